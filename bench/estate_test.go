@@ -16,6 +16,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/capacity"
 	"gongdi/service/store"
 	"gongdi/service/store/dbtest"
 	"gongdi/service/voting"
@@ -160,5 +161,6 @@ func engines(b *testing.B, run func(b *testing.B, address string)) {
 
 func TestMain(m *testing.M) {
 	slog.SetDefault(slog.New(slog.DiscardHandler)) // a server's log goes to a file, not to a screen
+	capacity.SetMinHeap()                          // as gongdi serve does
 	os.Exit(m.Run())
 }

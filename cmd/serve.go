@@ -16,6 +16,7 @@ import (
 
 	"gongdi/api/server"
 	"gongdi/config"
+	"gongdi/service/capacity"
 	"gongdi/service/store"
 )
 
@@ -48,6 +49,7 @@ func (c serveCommand) Run(s *environment) error {
 	if err != nil {
 		return errors.Join(err, web.closeEarly())
 	}
+	capacity.SetMinHeap()
 	slog.InfoContext(s, "serving", "address", listener.Addr().String())
 	return errors.Join(web.serveApp(s, h, settings), h.closeAll())
 }

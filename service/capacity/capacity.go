@@ -1,5 +1,5 @@
 // Package capacity bounds the work under way, of each person and in all, so
-// that one person cannot stop the others.
+// that one person cannot stop the others. It also paces the garbage collector.
 package capacity
 
 import (
