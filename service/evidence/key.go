@@ -2,7 +2,6 @@ package evidence
 
 import (
 	"crypto/ecdsa"
-	"crypto/rand"
 	"encoding/base64"
 	"encoding/pem"
 	"fmt"
@@ -30,8 +29,9 @@ func (k *Key) Public() *PublicKey { return k.public }
 
 // Sign signs a text by SM2 with SM3 and the standard's default signer's id
 // (GB/T 32918.2, GB/T 35276), DER in base64: at most 96 characters.
+// The nonce is derived from key and text (RFC 6979), so that a text has one signature.
 func (k *Key) Sign(text []byte) (string, error) {
-	signature, err := sm2.SignASN1(rand.Reader, k.private, text, sm2.DefaultSM2SignerOpts)
+	signature, err := sm2.SignDeterministic(k.private, text, sm2.DefaultSM2SignerOpts)
 	if err != nil {
 		return "", fmt.Errorf("sign: %w", err)
 	}

@@ -111,12 +111,15 @@ func Ties(condition string) string {
 	return "(" + presentTies + condition + " AND " + ActiveBinding + " UNION ALL " + formerTies + " AND " + condition + ")"
 }
 
-// PresentTies and FormerTies are the two halves of Ties, for a query that is asked often:
-// each is joined by its index, without a temporary table. PresentTies takes the present instant.
-const (
-	PresentTies = "(" + presentTies + ActiveBinding + ")"
-	FormerTies  = "(" + formerTies + ")"
+// JoinBindingsAndSales joins to homes, given as a column of ids, who is bound to them now as b,
+// and as f the owners that they have lost. It takes the present instant. A server plans it in a
+// third of the time of Ties.
+func JoinBindingsAndSales(property string) string {
+	return " LEFT JOIN bindings b /*! FORCE INDEX (bindings_property) */ ON b.property_id = " + property +
+		" AND " + ActiveBinding + " LEFT JOIN former_owners f ON f.property_id = " + property
+}
 
+const (
 	presentTies = `SELECT b.property_id, b.resident_id, b.relation, b.proof, b.owner_id, b.representation_id,
 COALESCE(b.decided_at, b.created_at) AS since, 0 AS former FROM bindings b WHERE `
 	formerTies = `SELECT b.property_id, b.resident_id, 'owner' AS relation, b.proof, b.owner_id, '' AS representation_id,

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"sync"
@@ -89,6 +90,7 @@ func (b *Batcher[In, Out]) nextBatch() []*batchCall[In, Out] {
 }
 
 func (b *Batcher[In, Out]) serveWaiting() {
+	runtime.Gosched() // requests that have arrived and wait for a processor join the first batch
 	for calls := b.nextBatch(); len(calls) > 0; calls = b.nextBatch() {
 		successor := time.AfterFunc(slowBatch, b.serveWaiting)
 		results, err := b.serveBatch(calls)
@@ -165,7 +167,7 @@ func (w *BatchWriter[In, Out]) writeBatch(ctx context.Context, requests []keyedI
 	for i, r := range requests {
 		inputs[i] = r.in
 	}
-	err = w.db.runTransaction(ctx, func(tx *gorm.DB) error {
+	err = w.db.runPipelined(ctx, func(tx *gorm.DB) error {
 		if outcomes, err = w.writeAll(tx, inputs); err != nil {
 			return err
 		}

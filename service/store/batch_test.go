@@ -6,8 +6,12 @@ import (
 	"slices"
 	"testing"
 	"testing/synctest"
+	"time"
+
+	"gorm.io/gorm"
 
 	"gongdi/service/store"
+	"gongdi/service/store/dbtest"
 )
 
 func TestCallsThatComeDuringABatchMakeTheNextWithoutThoseWhoLeft(t *testing.T) {
@@ -56,6 +60,68 @@ func TestABatchThatHangsOrPanicsStopsNoOther(t *testing.T) {
 		}
 		if got, err := b.Do(t.Context(), "next"); got != "next" || err != nil {
 			t.Errorf("the next is answered %q, %v", got, err)
+		}
+	})
+}
+
+// failureWriter writes rows of the table failures by their ids, and says which way each went.
+func failureWriter(db *store.DB) *store.BatchWriter[string, string] {
+	insert := func(tx *gorm.DB, id string) error {
+		return store.InsertRows(tx, "failures (id, subject, at)", [][]any{{id, "a'; DELETE FROM failures; -- ?", time.Now()}})
+	}
+	return store.NewBatchWriter(db, func(tx *gorm.DB, ids []string) (outcomes []*string, _ error) {
+		for _, id := range ids {
+			if err := insert(tx, id); err != nil {
+				return nil, err
+			}
+			outcomes = append(outcomes, new("in a batch"))
+		}
+		return outcomes, nil
+	}, func(*gorm.DB, string) (string, error) { return "alone", nil })
+}
+
+func TestABatchWhoseLastStatementFailsLeavesNothingBehind(t *testing.T) {
+	dbtest.Each(t, func(t *testing.T, db *store.DB) {
+		w := failureWriter(db)
+		for _, c := range []struct{ id, key, want string }{
+			{"1", "k1", "in a batch"},
+			{"2", "k1", "in a batch"}, // the key is taken: its first outcome is the answer
+			{"3", "k3", "in a batch"}, // on the same connection, whose BEGIN would commit what was left
+			{"3", "k4", "alone"},
+		} {
+			got, err := w.Do(store.WithKey(t.Context(), store.Key{Scope: "s", Key: c.key}), c.id)
+			if err != nil || got != c.want {
+				t.Errorf("%+v: %s, %v", c, got, err)
+			}
+		}
+		var ids []string
+		const written = "SELECT id FROM failures WHERE subject LIKE 'a''; DELETE%' ORDER BY id"
+		err := db.Read(t.Context()).Raw(written).Scan(&ids).Error
+		if err != nil || !slices.Equal(ids, []string{"1", "3"}) {
+			t.Errorf("written are %v (%v)", ids, err)
+		}
+	})
+}
+
+func TestQueriesOfABatchEachGetTheirOwnRowsOrAnError(t *testing.T) {
+	dbtest.Each(t, func(t *testing.T, db *store.DB) {
+		if _, err := failureWriter(db).Do(t.Context(), "1"); err != nil {
+			t.Fatal(err)
+		}
+		w := store.NewBatchWriter(db, func(tx *gorm.DB, last []string) ([]*[3]int, error) {
+			var rows [3][]*string
+			var queries []store.Query
+			for i, query := range []string{"SELECT id FROM failures WHERE id = '2'", "SELECT id FROM failures", last[0]} {
+				queries = append(queries, store.Query{SQL: query,
+					NextRow: store.AppendTo(&rows[i], func(id *string) []any { return []any{id} })})
+			}
+			err := store.RunQueries(tx, queries...)
+			return []*[3]int{{len(rows[0]), len(rows[1]), len(rows[2])}}, err
+		}, func(*gorm.DB, string) ([3]int, error) { return [3]int{-1}, nil })
+		for last, want := range map[string][3]int{"SELECT 'a' UNION SELECT 'b'": {0, 1, 2}, "SELECT nothing_at_all": {-1}} {
+			if got, err := w.Do(t.Context(), last); err != nil || got != want {
+				t.Errorf("%s: %v, %v", last, got, err)
+			}
 		}
 	})
 }

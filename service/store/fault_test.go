@@ -45,7 +45,7 @@ func (l *line) serve() {
 			buffer := make([]byte, 64<<10)
 			for {
 				n, err := program.Read(buffer)
-				if n > 0 && bytes.Contains(buffer[:n], []byte("COMMIT")) && l.swallow.CompareAndSwap(true, false) {
+				if bytes.HasSuffix(buffer[:n], []byte("COMMIT")) && l.swallow.CompareAndSwap(true, false) {
 					swallowed.Store(true)
 				}
 				if _, writeErr := server.Write(buffer[:n]); err != nil || writeErr != nil {

@@ -18,13 +18,13 @@ func InsertRows(tx *gorm.DB, into string, rows [][]any) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	values := "(?" + strings.Repeat(",?", len(rows[0])-1) + ")"
+	values := listPlaceholders(len(rows[0]))
 	statement := "INSERT INTO " + into + " VALUES " + values
 	if isSQLite(tx) {
 		return execEach(tx, statement, rows)
 	}
 	for some := range slices.Chunk(rows, rowsPerInsert) {
-		if err := execPlain(tx, statement+strings.Repeat(","+values, len(some)-1), slices.Concat(some...)); err != nil {
+		if err := execPlain(tx, statement+strings.Repeat(","+values, len(some)-1), some...); err != nil {
 			return err
 		}
 	}
@@ -84,7 +84,7 @@ func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowU
 	}
 	where, values := WhereKeys([]string{parent, "id"}, keys)
 	return execPlain(tx, "UPDATE "+table+" FORCE INDEX (PRIMARY) SET "+strings.Join(assignments, ", ")+" WHERE "+where,
-		append(args, values...))
+		args, values)
 }
 
 // valueByID is an expression that gives each row its value of one column.
@@ -117,16 +117,30 @@ func WhereKeys(columns []string, keys [][]any) (condition string, args []any) {
 	}
 	conditions := make([]string, len(groups))
 	for i, g := range groups {
-		conditions[i] = strings.Join(columns, " = ? AND ") + " IN (?" + strings.Repeat(",?", len(g)-len(columns)) + ")"
+		conditions[i] = strings.Join(columns, " = ? AND ") + " IN " + listPlaceholders(len(g)-last)
 	}
 	return "(" + strings.Join(conditions, " OR ") + ")", slices.Concat(groups...)
 }
 
+// WhereIn is the condition that a column has one of some values, of which there is at least one.
+func WhereIn(column string, values []string) (condition string, args []any) {
+	for _, value := range slices.Compact(slices.Sorted(slices.Values(values))) {
+		args = append(args, value)
+	}
+	return column + " IN " + listPlaceholders(len(args)), args
+}
+
+func listPlaceholders(n int) string { return "(?" + strings.Repeat(",?", n-1) + ")" }
+
 func isSQLite(tx *gorm.DB) bool { return tx.Name() == string(engineSQLite) }
 
 // execPlain runs a statement without gorm's reflection on each of its values.
-func execPlain(tx *gorm.DB, statement string, args []any) error {
-	_, err := tx.Statement.ConnPool.ExecContext(tx.Statement.Context, statement, args...)
+func execPlain(tx *gorm.DB, statement string, args ...[]any) error {
+	if p, pipelined := tx.Statement.ConnPool.(*pipeline); pipelined {
+		p.queueStatement(statement, args...)
+		return nil
+	}
+	_, err := tx.Statement.ConnPool.ExecContext(tx.Statement.Context, statement, slices.Concat(args...)...)
 	return translateError(tx, err)
 }
 

@@ -173,6 +173,21 @@ func TestARetryAfterAChangeOfMindOrTheCloseIsAnsweredAsTheFirst(t *testing.T) {
 	})
 }
 
+func TestAKeyThatHoldsAWholeAnswerIsStillRead(t *testing.T) {
+	eachRow(t, func(t *testing.T, o *office) {
+		b := &crowd{meeting: o.open(o.build(flats(1)...))}
+		b.vote(o.ctx, "1-1-1", vote.Agree)
+		ctx := store.WithKey(o.ctx, store.Key{Scope: "resident", Key: "first", Digest: "first"})
+		_, err := store.Do(ctx, o.db, func(*gorm.DB) (ballot.Cast, error) { return b.casts[0], nil })
+		o.must(err)
+		b.vote(o.ctx, "1-1-1", vote.Oppose)
+		b.vote(ctx, "1-1-1", vote.Agree)
+		if len(b.casts) != 3 || b.casts[2] != b.casts[0] || b.voter("1-1-1").Version != 2 {
+			t.Errorf("answered %+v", b.casts)
+		}
+	})
+}
+
 // rush lets twelve goroutines cast for 96 homes, and does something when a
 // third of the ballots are in.
 func (c *crowd) rush(meanwhile func()) {

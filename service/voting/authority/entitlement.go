@@ -31,15 +31,15 @@ import (
 // Service answers who may act for a voter.
 type Service struct {
 	*motion.Base
-	kinds sync.Map // of published motions, by id
-	seen  sightCache
-	ties  store.Batcher[string, []voterBinding] // of voters, whom every ballot asks for
+	kinds    sync.Map // of published motions, by id
+	seen     sightCache
+	bindings store.Batcher[string, []voterBinding] // of voters, whom every ballot asks for
 }
 
 // New makes the service.
 func New(base *motion.Base) *Service {
 	s := &Service{Base: base}
-	s.ties.Serve = s.readTies
+	s.bindings.Serve = s.readBindings
 	return s
 }
 
@@ -85,29 +85,51 @@ type voterBinding struct {
 
 // A voter's id is of one roll only, so the index on it alone finds the homes;
 // the motion is compared afterwards.
-var tiesOfVoters = selectTies(registry.PresentTies) + " UNION ALL " + selectTies(registry.FormerTies)
+var (
+	tiesOfVoter = "SELECT p.motion_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " + ownerThen +
+		" AS owner_then FROM roll_properties p JOIN " + registry.Ties(homesOfOne) +
+		" t ON t.property_id = p.property_id WHERE p.voter_id = ?"
 
-func selectTies(ties string) string {
-	return "SELECT p.motion_id, p.voter_id, t.resident_id, t.relation, t.proof, t.representation_id, t.former, " +
-		ownerThen + " AS owner_then FROM roll_properties p CROSS JOIN " + ties +
-		" t ON t.property_id = p.property_id WHERE p.voter_id IN ?"
+	// bindingsOfVoters gives the same for homes that have lost no owner, and marks the others as former.
+	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
+IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
+IFNULL(b.relation = 'owner' AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0), 0)
+FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
+		registry.JoinBindingsAndSales("p.property_id") + " WHERE "
+)
+
+// readTies finds who is tied to the homes of a voter. Every ballot asks this: those that come
+// together share a simple query, and only a home that has changed hands needs the whole rule.
+func (s *Service) readTies(ctx context.Context, voterID string) ([]voterBinding, error) {
+	bound, err := s.bindings.Do(ctx, voterID)
+	if err != nil || !slices.ContainsFunc(bound, func(t voterBinding) bool { return t.Former }) {
+		return bound, err
+	}
+	var ties []voterBinding
+	err = s.DB.Read(ctx).Raw(tiesOfVoter, voterID, s.Now(), voterID, voterID).Scan(&ties).Error
+	return ties, err
 }
 
-// readTies finds who is tied to the homes of each of some voters.
-func (s *Service) readTies(ctx context.Context, voterIDs []string) ([][]voterBinding, error) {
-	var all []voterBinding
-	if err := s.DB.Read(ctx).Raw(tiesOfVoters, s.Now(), voterIDs, voterIDs).Scan(&all).Error; err != nil {
-		return nil, err
-	}
-	ties := make([][]voterBinding, len(voterIDs))
+// readBindings answers bindingsOfVoters for each of some voters.
+func (s *Service) readBindings(ctx context.Context, voterIDs []string) ([][]voterBinding, error) {
+	var all []*voterBinding
+	where, args := store.WhereIn("p.voter_id", voterIDs)
+	err := store.RunQueries(s.DB.Read(ctx), store.Query{
+		SQL: bindingsOfVoters + where, Args: append([]any{s.Now()}, args...),
+		NextRow: store.AppendTo(&all, func(t *voterBinding) []any {
+			return []any{&t.MotionID, &t.VoterID, &t.ResidentID, &t.Relation, &t.Proof, &t.RepresentationID, &t.Former,
+				&t.OwnerThen}
+		}),
+	})
+	bound := make([][]voterBinding, len(voterIDs))
 	for i, id := range voterIDs {
-		for j := range all {
-			if all[j].VoterID == id {
-				ties[i] = append(ties[i], all[j])
+		for _, t := range all {
+			if t.VoterID == id && (t.ResidentID != "" || t.Former) {
+				bound[i] = append(bound[i], *t)
 			}
 		}
 	}
-	return ties, nil
+	return bound, err
 }
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
@@ -132,7 +154,7 @@ func (s *Service) MayCast(ctx context.Context, caller model.Caller, motionID, vo
 	if len(voterID) > store.IDLength { // it would go into a query that others share
 		return Entitlement{}, fault.ErrNotFound
 	}
-	ties, err := s.ties.Do(ctx, voterID)
+	ties, err := s.readTies(ctx, voterID)
 	if err != nil {
 		return Entitlement{}, fmt.Errorf("find who may cast in motion %s: %w", motionID, err)
 	}

@@ -29,7 +29,7 @@ import (
 type Service struct {
 	*motion.Base
 	Authority *authority.Service
-	casts     *store.BatchWriter[castRequest, Cast]
+	casts     *store.BatchWriter[castRequest, savedCast]
 }
 
 // New makes the service.
@@ -67,11 +67,33 @@ type Cast struct {
 // outside the window, and with ErrOwnerHasAnswered when a tenant or relative
 // follows an owner. Read castOne for its way; castBatch does the same for many at once.
 func (s *Service) Cast(ctx context.Context, caller model.Caller, e authority.Entitlement, v Vote) (Cast, error) {
-	cast, err := s.casts.Do(ctx, castRequest{Vote: v, residentID: caller.ID, entitlement: e})
-	if err == nil {
-		s.Tallies.Drop(v.MotionID)
+	saved, err := s.casts.Do(ctx, castRequest{Vote: v, residentID: caller.ID, entitlement: e})
+	if err != nil {
+		return Cast{}, err
 	}
-	return cast, err
+	s.Tallies.Drop(v.MotionID)
+	if saved.ballot == nil {
+		if saved.ballot, err = readBallot(s.DB.Read(ctx), v.MotionID, v.VoterID, saved.Receipt.Version); err != nil {
+			return Cast{}, err
+		}
+	}
+	return s.castOf(saved.ballot, saved.Receipt.Ref) // signed here, where no row is held any more
+}
+
+// savedCast names the version that a request wrote or found. An idempotency key keeps no
+// more than this: a version never changes, and its receipt is the same whenever it is signed.
+type savedCast struct {
+	Receipt struct {
+		Ref     string `json:"ref"`
+		Version int    `json:"version"`
+	}
+	ballot *model.Ballot // nil when the request is a repeated one
+}
+
+func newSavedCast(b *model.Ballot, row *model.RollVoter) savedCast {
+	saved := savedCast{ballot: b}
+	saved.Receipt.Ref, saved.Receipt.Version = row.Ref, b.Version
+	return saved
 }
 
 // castRequest is a vote with who casts it, and why they may.
@@ -81,38 +103,38 @@ type castRequest struct {
 	entitlement authority.Entitlement
 }
 
-func (s *Service) castOne(tx *gorm.DB, r castRequest) (Cast, error) {
+func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, _ error) {
 	w, row, err := s.lockVoterIfOpen(tx, r.MotionID, r.VoterID)
 	if err != nil {
-		return Cast{}, err
+		return none, err
 	}
 	standing, ledger, err := readCurrentBallot(tx, row)
 	if err != nil {
-		return Cast{}, err
+		return none, err
 	}
 	if err := s.Authority.StillGranted(tx, r.residentID, r.entitlement.GrantID, w.now); err != nil {
-		return Cast{}, err
+		return none, err
 	}
 	if err := w.checkPhoneBallot(r, row, ledger); err != nil {
-		return Cast{}, err
+		return none, err
 	}
 	formID, err := s.saveAnswers(tx, row, r.Choice, r.Form)
 	if err != nil {
-		return Cast{}, err
+		return none, err
 	}
 	if r.repeatsBallot(standing, row, formID) {
-		return s.castOf(standing, row.Ref)
+		return newSavedCast(standing, row), nil
 	}
 	b := r.newBallot(row, w.now)
 	b.FormID = formID
 	applyVersion(ledger, nil, b, row)
 	if err := s.saveVersion(tx, b, row); err != nil {
-		return Cast{}, err
+		return none, err
 	}
 	if err := messages.Send(tx, r.entitlement.Others, newCastNotification(r.MotionID), w.now); err != nil {
-		return Cast{}, err
+		return none, err
 	}
-	return s.castOf(b, row.Ref)
+	return newSavedCast(b, row), nil
 }
 
 // readCurrentBallot gives a voter's ledger and the version that counts, nil for none. Earlier
@@ -181,7 +203,16 @@ type window struct {
 func (w *window) isOpen() bool { return w.StatusAt(w.now) == model.StatusOpen }
 
 const motionWindows = `SELECT id, kind, stage, items, paper_check, demand_proof, published_at, opens_at, closes_at,
-count_until, paused_until, area_code FROM motions WHERE id IN ?`
+count_until, paused_until, area_code FROM motions /*! FORCE INDEX (PRIMARY) */ WHERE `
+
+// queryWindows reads motions under a lock. The caller sets their clock.
+func queryWindows(into *[]*window, lock func(query string) string, motionIDs ...string) store.Query {
+	where, args := store.WhereIn("id", motionIDs)
+	return store.Query{SQL: lock(motionWindows + where), Args: args, NextRow: store.AppendTo(into, func(w *window) []any {
+		return []any{&w.ID, &w.Kind, &w.Stage, store.JSONColumn(&w.Items), &w.PaperCheck, &w.DemandProof, &w.PublishedAt,
+			&w.OpensAt, &w.ClosesAt, &w.CountUntil, &w.PausedUntil, &w.AreaCode}
+	})}
+}
 
 // lockVoterIfOpen holds the motion (shared: a close waits for us) and the voter's
 // row (exclusive), in this order everywhere. The clock is read after both, so
@@ -198,15 +229,19 @@ func (s *Service) lockVoterIfOpen(tx *gorm.DB, motionID, voterID string) (*windo
 }
 
 func (s *Service) lockVoter(tx *gorm.DB, motionID, voterID string) (*window, *model.RollVoter, error) {
-	m, err := store.One[model.Motion](tx, "motion "+motionID, s.DB.Shared(motionWindows), []string{motionID})
-	if err != nil {
-		return nil, nil, err
+	var found []*window
+	if err := store.RunQueries(tx, queryWindows(&found, s.DB.Shared, motionID)); err != nil {
+		return nil, nil, fmt.Errorf("hold motion %s: %w", motionID, err)
+	}
+	if len(found) == 0 {
+		return nil, nil, fault.ErrNotFound
 	}
 	row, err := roll.LockVoter(s.DB, tx, motionID, voterID)
 	if err != nil {
 		return nil, nil, err
 	}
-	return &window{Motion: *m, now: s.Now()}, row, nil
+	found[0].now = s.Now()
+	return found[0], row, nil
 }
 
 func (w *window) checkItems(items []string) error {

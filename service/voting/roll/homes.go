@@ -103,26 +103,6 @@ func LockVoter(db *store.DB, tx *gorm.DB, motionID, voterID string) (*model.Roll
 	return store.One[model.RollVoter](tx, "voter "+voterID, db.Locked(voterByID), motionID, voterID)
 }
 
-// LockFreeVoters is LockVoter for several keys {motion, voter}, by the voters' ids and with
-// the columns that a ballot needs. It leaves out the rows that somebody else holds.
-func LockFreeVoters(db *store.DB, tx *gorm.DB, keys [][]any) (map[string]*model.RollVoter, error) {
-	if len(keys) == 0 {
-		return nil, nil
-	}
-	where, args := store.WhereKeys([]string{"motion_id", "id"}, keys)
-	var rows []*model.RollVoter
-	err := tx.Raw(db.LockedIfFree(`SELECT motion_id, id, ref, area, choice, channel, invalid_reason, by_owner, version,
-current_version, open_conflict, unconfirmed FROM roll_voters WHERE `+where), args...).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("hold %d voters: %w", len(keys), err)
-	}
-	byID := make(map[string]*model.RollVoter, len(rows))
-	for _, row := range rows {
-		byID[row.ID] = row
-	}
-	return byID, nil
-}
-
 const homesOfVoter = "SELECT * FROM roll_properties WHERE motion_id = ? AND voter_id = ? ORDER BY position"
 
 // HomesOf reads the homes that a voter stands for.

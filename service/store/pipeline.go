@@ -1,0 +1,83 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+)
+
+// pipeline is a transaction on a server with few round trips. Statements whose result
+// nobody reads (BEGIN, InsertRows, UpdateRows) are queued, and sent in one packet with the
+// next query or the COMMIT. The server stops at the first that fails, and the packet has its error.
+type pipeline struct {
+	*sql.Conn
+	statements []string
+	args       [][]any // in the order of their placeholders
+}
+
+// runPipelined is runTransaction for work to which it does not matter which statement failed.
+func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error {
+	if d.pipelines == nil {
+		return d.runTransaction(ctx, fn)
+	}
+	conn, err := d.pipelines.Conn(ctx)
+	if err != nil {
+		return err
+	}
+	committed := false
+	defer func() { releaseConn(ctx, conn, committed) }() // also when fn panics
+	p := &pipeline{Conn: conn, statements: []string{"BEGIN"}}
+	tx := d.write.WithContext(ctx)
+	tx.Statement.ConnPool = p
+	if err := fn(tx); err != nil {
+		return err
+	}
+	_, err = p.ExecContext(ctx, "COMMIT")
+	committed = err == nil
+	return translateError(tx, commitFault(err))
+}
+
+// releaseConn gives a connection back without a transaction: the next BEGIN would commit it.
+func releaseConn(ctx context.Context, conn *sql.Conn, committed bool) {
+	defer conn.Close()
+	if committed {
+		return
+	}
+	if _, err := conn.ExecContext(ctx, "ROLLBACK"); err != nil {
+		_ = conn.Raw(func(any) error { return driver.ErrBadConn }) // the pool drops it
+	}
+}
+
+func (p *pipeline) queueStatement(statement string, args ...[]any) {
+	p.statements, p.args = append(p.statements, statement), append(p.args, args...)
+}
+
+// takeQueue empties the queue into one text that ends with a statement.
+func (p *pipeline) takeQueue(statement string, args []any) (string, []any) {
+	p.queueStatement(statement, args)
+	statement, args = strings.Join(p.statements, ";"), slices.Concat(p.args...)
+	p.statements, p.args = nil, nil
+	return statement, args
+}
+
+// ExecContext runs the queue and a statement.
+func (p *pipeline) ExecContext(ctx context.Context, statement string, args ...any) (sql.Result, error) {
+	statement, args = p.takeQueue(statement, args)
+	return p.Conn.ExecContext(ctx, statement, args...)
+}
+
+// QueryContext runs the queue and a query.
+func (p *pipeline) QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error) {
+	query, args = p.takeQueue(query, args)
+	return p.Conn.QueryContext(ctx, query, args...)
+}
+
+// QueryRowContext runs the queue and a query for one row.
+func (p *pipeline) QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row {
+	query, args = p.takeQueue(query, args)
+	return p.Conn.QueryRowContext(ctx, query, args...)
+}

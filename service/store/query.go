@@ -1,0 +1,80 @@
+package store
+
+import (
+	"cmp"
+	"database/sql"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"gorm.io/gorm"
+)
+
+// Query is a query in plain SQL whose rows are read without gorm, whose reflection costs as
+// much as the query itself. It is for what is asked for every ballot, or of very many rows.
+type Query struct {
+	SQL  string
+	Args []any // one for each placeholder: a list is not expanded
+	// NextRow adds a row to the result, and gives the places of its columns.
+	NextRow func() []any
+}
+
+// AppendTo is a Query's NextRow that collects the rows in a list.
+func AppendTo[T any](list *[]*T, columns func(row *T) []any) func() []any {
+	return func() []any {
+		row := new(T)
+		*list = append(*list, row)
+		return columns(row)
+	}
+}
+
+// JSONColumn is the place of a column that holds JSON. NULL leaves the value as it is.
+func JSONColumn(value any) sql.Scanner { return jsonColumn{value} }
+
+type jsonColumn struct{ value any }
+
+// Scan decodes the column.
+func (c jsonColumn) Scan(column any) error {
+	var text sql.NullString
+	if err := text.Scan(column); err != nil || text.String == "" {
+		return err
+	}
+	return json.Unmarshal([]byte(text.String), c.value)
+}
+
+// RunQueries runs queries in their order, in one round trip where db is a batch's transaction.
+func RunQueries(db *gorm.DB, queries ...Query) error {
+	if p, pipelined := db.Statement.ConnPool.(*pipeline); pipelined {
+		for _, q := range queries[:len(queries)-1] {
+			p.queueStatement(q.SQL, q.Args)
+		}
+		return readResults(db, queries)
+	}
+	for one := range slices.Chunk(queries, 1) {
+		if err := readResults(db, one); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readResults sends the last query, behind those that are queued, and reads the results of all.
+func readResults(db *gorm.DB, queries []Query) error {
+	last := queries[len(queries)-1]
+	rows, err := db.Statement.ConnPool.QueryContext(db.Statement.Context, last.SQL, last.Args...)
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for i, q := range queries {
+		if i > 0 && !rows.NextResultSet() {
+			return cmp.Or(rows.Err(), errors.New("a query has no result"))
+		}
+		for rows.Next() {
+			if err := rows.Scan(q.NextRow()...); err != nil {
+				return err
+			}
+		}
+	}
+	return rows.Err()
+}
