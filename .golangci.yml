@@ -10,6 +10,7 @@ linters:
     - exhaustive
     - gocognit
     - gosec
+    - lll
     - misspell
     - nilerr
     - noctx
@@ -25,6 +26,8 @@ linters:
       default-signifies-exhaustive: true
     gocognit:
       min-complexity: 25
+    lll:
+      line-length: 120
     gosec:
       excludes:
         - G104 # errcheck has these
@@ -46,7 +49,9 @@ linters:
     presets: [std-error-handling]
     rules:
       - path: _test\.go
-        linters: [errcheck, gosec, noctx, gocognit, bodyclose, revive, unparam, sqlclosecheck]
+        linters: [errcheck, gosec, noctx, gocognit, bodyclose, revive, unparam, sqlclosecheck, lll]
+      - source: '`\w+:".*"`' # Go cannot break a struct tag
+        linters: [lll]
       - path: dbtest/
         linters: [errcheck, gosec, noctx]
 formatters:

@@ -23,10 +23,9 @@ import (
 	"gongdi/model/migration"
 )
 
-// floors are the storeys of the house, from the ground up: a package imports
-// only from storeys below its own. A package that is not listed stands on the
-// storey of the folder that holds it.
-var floors = [][]string{
+// layers lists the packages from the lowest up: a package imports only from layers
+// below its own. One that is not listed is in the layer of the folder that holds it.
+var layers = [][]string{
 	{"model/quantity"},
 	{"model/rule", "model/rule/vote", "model/rule/roster", "model/rule/share", "model/rule/term", "model/rule/complaint",
 		"model/rule/opinion", "model/rule/scheme", "model/rule/project", "model/rule/assess"},
@@ -59,8 +58,8 @@ var floors = [][]string{
 	{""},
 }
 
-// ends says which packages may know what the outside looks like.
-var ends = map[string][]string{
+// importers says which packages may import each library.
+var importers = map[string][]string{
 	"github.com/gin-gonic/gin":            {"api", "api/server"},
 	"github.com/danielgtaylor/huma/v2":    {"api"},
 	"github.com/xuri/excelize/v2":         {"service/document", "service/roster", "service/workbook"},
@@ -82,22 +81,22 @@ var ends = map[string][]string{
 	"github.com/prometheus/client_golang": {"api", "cmd"},
 }
 
-// apart are packages for tests, which may look at everything.
-func apart(pkg string) bool {
+// isForTests reports whether a package serves tests, and may so import everything.
+func isForTests(pkg string) bool {
 	return strings.HasSuffix(pkg, "test") || strings.HasPrefix(pkg, "bench")
 }
 
-func floorOf(pkg string) int {
+func layerOf(pkg string) int {
 	best, longest := -1, -1
-	for floor, packages := range floors {
+	for layer, packages := range layers {
 		for _, p := range packages {
 			if (pkg == p || strings.HasPrefix(pkg, p+"/")) && len(p) > longest {
-				best, longest = floor, len(p)
+				best, longest = layer, len(p)
 			}
 		}
 	}
 	if best < 0 {
-		return len(floors) - 1
+		return len(layers) - 1
 	}
 	return best
 }
@@ -112,12 +111,12 @@ func TestImportsPointDownOnly(t *testing.T) {
 		words := strings.Fields(line)
 		pkg := strings.TrimPrefix(strings.TrimPrefix(words[0], "gongdi"), "/")
 		for _, imported := range words[1:] {
-			checkEnds(t, pkg, imported)
+			checkImporter(t, pkg, imported)
 			below, ours := strings.CutPrefix(imported, "gongdi/")
-			if !ours || apart(pkg) || strings.HasPrefix(below, pkg+"/") {
+			if !ours || isForTests(pkg) || strings.HasPrefix(below, pkg+"/") {
 				continue
 			}
-			if floorOf(below) >= floorOf(pkg) {
+			if layerOf(below) >= layerOf(pkg) {
 				t.Errorf("%s must not import %s", pkg, below)
 			}
 			if strings.HasPrefix(pkg, "model/rule/") && below != "model/quantity" {
@@ -127,10 +126,10 @@ func TestImportsPointDownOnly(t *testing.T) {
 	}
 }
 
-func checkEnds(t *testing.T, pkg, imported string) {
+func checkImporter(t *testing.T, pkg, imported string) {
 	t.Helper()
-	for library, allowed := range ends {
-		if imported != library && !strings.HasPrefix(imported, library+"/") || apart(pkg) {
+	for library, allowed := range importers {
+		if imported != library && !strings.HasPrefix(imported, library+"/") || isForTests(pkg) {
 			continue
 		}
 		known := false
@@ -209,9 +208,6 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked"},
 	{"service/identity", "areas", "the county and its street are there before any estate, for accounts belong to them"},
 	{"service/messages", "staff staff_wechat wechat_accounts", "a message finds the accounts of a desk, and their phones"},
-	{"service/privacy", `begun_responses bindings complaints consent_entries files grants resident_tidings residents
-		sessions survey_forms survey_responses template_consents wechat_accounts`,
-		"what is forgotten of a person stands in one list, so that it can be read whole"},
 	{"service/registry", "motions roll_properties staff",
 		"an import is taken back only while no vote or account builds on it"},
 	{"service/voting", "owners property_changes representations roster_import_homes staff surveys",
@@ -219,7 +215,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.
-var exceptedWriters = []string{"cmd", "service/identity", "service/privacy"}
+var exceptedWriters = []string{"cmd", "service/identity"}
 
 // named are a package's tables: those it reads and those it writes, each with a
 // place where it does.
@@ -255,7 +251,7 @@ func TestEachTableHasOneOwner(t *testing.T) {
 		} {
 			for table, at := range use.tables {
 				owner := ownerOf[table]
-				if pkg == owner || strings.HasPrefix(pkg, owner+"/") || apart(pkg) || use.free(table) {
+				if pkg == owner || strings.HasPrefix(pkg, owner+"/") || isForTests(pkg) || use.free(table) {
 					continue
 				}
 				key := [2]string{exceptionFor(pkg), table}
@@ -394,11 +390,12 @@ type tableReader struct {
 }
 
 var (
-	inSQL       = regexp.MustCompile(`\b(DELETE FROM|INSERT INTO|UPDATE|FROM|JOIN)\s+([a-z_]+)`)
-	gormReads   = []string{"Model", "Take", "First", "Last", "Find", "Table"}
-	gormWrites  = []string{"Create", "CreateInBatches", "Save", "Delete", "FirstOrCreate"}
-	storeWrites = []string{"InsertRows", "InsertAll", "UpdateRows"}
-	gormNamings = schema.NamingStrategy{}
+	inSQL         = regexp.MustCompile(`\b(DELETE FROM|INSERT INTO|UPDATE|FROM|JOIN)\s+([a-z_]+)`)
+	gormReads     = []string{"Model", "Take", "First", "Last", "Find", "Table"}
+	gormWrites    = []string{"Create", "CreateInBatches", "Save", "Delete", "FirstOrCreate"}
+	storeWrites   = []string{"InsertRows", "InsertAll", "UpdateRows"}
+	storeErasures = []string{"DeleteRows", "EmptyColumns"}
+	gormNamings   = schema.NamingStrategy{}
 )
 
 func (r *tableReader) inspect(n ast.Node) bool {
@@ -415,6 +412,9 @@ func (r *tableReader) inspect(n ast.Node) bool {
 		method, ok := n.Fun.(*ast.SelectorExpr)
 		if ok && method.Sel.Name == "HoldRows" && len(n.Args) > 1 {
 			r.note(r.tableOf(n.Args[1]), false, n)
+		}
+		if ok && slices.Contains(storeErasures, method.Sel.Name) && len(n.Args) > 0 {
+			r.note(r.tableOf(n.Args[0]), true, n)
 		}
 		if ok && slices.Contains(storeWrites, method.Sel.Name) && len(n.Args) > 1 {
 			r.note(r.tableOf(n.Args[1]), true, n)

@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -19,6 +20,8 @@ var riddles = map[string]string{
 	"house": "app", "surroundings": "environment", "passport": "requestContext", "together": "groupCommit",
 	"passing": "isRetryable", "tiding": "message", "heed": "handleEvent", "tell": "send… or notify…",
 	"patiently": "…WithRetry", "hasten": "disableSync", "reckoning": "calculation", "news": "notification",
+	"reckoned": "computed", "plugIn": "install…", "hint": "push", "letter": "message", "breath": "…Pause",
+	"deeds": "actions", "binder": "…Writer", "sight": "visibility", "patience": "timeout",
 }
 
 func TestNamesArePlain(t *testing.T) {
@@ -51,7 +54,7 @@ func TestNamesArePlain(t *testing.T) {
 	}
 }
 
-// namesOf gives the names of a function or of types.
+// namesOf gives the names of a function, of types, or of a package's own values.
 func namesOf(declared ast.Decl) []*ast.Ident {
 	switch declared := declared.(type) {
 	case *ast.FuncDecl:
@@ -59,8 +62,11 @@ func namesOf(declared ast.Decl) []*ast.Ident {
 	case *ast.GenDecl:
 		var names []*ast.Ident
 		for _, spec := range declared.Specs {
-			if spec, ok := spec.(*ast.TypeSpec); ok {
+			switch spec := spec.(type) {
+			case *ast.TypeSpec:
 				names = append(names, spec.Name)
+			case *ast.ValueSpec:
+				names = append(names, slices.DeleteFunc(spec.Names, (*ast.Ident).IsExported)...) // those are codes
 			}
 		}
 		return names

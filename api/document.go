@@ -141,8 +141,8 @@ func problemSchema(r huma.Registry) *huma.Schema {
 	return ref
 }
 
-// shared are the parameters of many routes, each described once.
-var shared = []string{"id", "file_id", "voter_id", "property_id", "page", "page_size", "size"}
+// sharedParameters are the parameters of many routes, each described once.
+var sharedParameters = []string{"id", "file_id", "voter_id", "property_id", "page", "page_size", "size"}
 
 // shareParameters puts a reference where a route has one of the shared
 // parameters as all others have it.
@@ -157,7 +157,7 @@ func (a *API) shareParameters(r Route) {
 		if p.Schema != nil && p.Schema.Description == p.Description {
 			p.Schema.Description = "" // once is enough
 		}
-		if !slices.Contains(shared, p.Name) {
+		if !slices.Contains(sharedParameters, p.Name) {
 			continue
 		}
 		known := doc.Components.Parameters[p.Name]

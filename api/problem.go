@@ -158,8 +158,8 @@ var configureHuma = sync.OnceFunc(func() {
 	speakChinese()
 })
 
-// missing begins what is said of a field that was left out; its name follows.
-const missing = "缺少 "
+// missingPrefix begins what is said of a field that was left out; its name follows.
+const missingPrefix = "缺少 "
 
 // parameterWords are said of what stands in the address, by how huma begins to.
 var parameterWords = []struct{ begins, words string }{
@@ -191,7 +191,7 @@ func limitInWords(location, number string) string {
 // fieldInChinese takes the place of what huma and the decoder say in English. A
 // missing field is named by its location.
 func fieldInChinese(location, message string) ProblemField {
-	if name, is := strings.CutPrefix(message, missing); is {
+	if name, is := strings.CutPrefix(message, missingPrefix); is {
 		return ProblemField{Location: location + "." + name, Message: "请填写这一项"}
 	}
 	if strings.ContainsFunc(message, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
@@ -260,7 +260,7 @@ func speakChinese() {
 	validation.MsgExpectedMatchPattern = "格式不对%.0s"
 	validation.MsgExpectedMinItems = "至少 %d 项"
 	validation.MsgExpectedMaxItems = "最多 %d 项"
-	validation.MsgExpectedRequiredProperty = missing + "%s"
+	validation.MsgExpectedRequiredProperty = missingPrefix + "%s"
 	validation.MsgExpectedMatchAtLeastOneSchema = "不符合要求"
 	validation.MsgExpectedMatchExactlyOneSchema = "不符合要求"
 }

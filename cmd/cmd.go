@@ -36,7 +36,7 @@ type commands struct {
 		Import calendarImportCommand `cmd:"" help:"Take the State Council's notice of a year's holidays."`
 	} `cmd:"" help:"Holidays and working days."`
 	Figures struct {
-		Rebuild figuresCommand `cmd:"" help:"Reckon every figure of the overview anew from the rows."`
+		Rebuild figuresCommand `cmd:"" help:"Compute every figure of the overview anew from the rows."`
 	} `cmd:"" help:"Figures that are kept ready."`
 	Generate generateCommand `cmd:"" help:"Fill an empty database with a made-up county, to measure with."`
 	Backup   backupCommand   `cmd:"" help:"Write everything into one sealed file, while the office works on."`

@@ -58,14 +58,14 @@ func (l *connections) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if c := l.admit(accepted); c != nil {
+		if c := l.trackConnection(accepted); c != nil {
 			return c, nil
 		}
 		_ = accepted.Close() // nothing was said yet
 	}
 }
 
-func (l *connections) admit(accepted net.Conn) *connection {
+func (l *connections) trackConnection(accepted net.Conn) *connection {
 	c := &connection{Conn: accepted, of: l, idleSince: time.Now()}
 	if remote, err := netip.ParseAddrPort(accepted.RemoteAddr().String()); err == nil {
 		c.from = remote.Addr().Unmap()

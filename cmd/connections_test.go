@@ -67,13 +67,13 @@ func TestAConnectionInUseIsNeverClosed(t *testing.T) {
 	defer places.Close()
 	busy, there := net.Pipe()
 	defer there.Close()
-	first := places.admit(busy)
+	first := places.trackConnection(busy)
 	places.noteState(first, http.StateActive)
-	if places.admit(there) != nil {
+	if places.trackConnection(there) != nil {
 		t.Error("a request under way made room")
 	}
 	places.noteState(first, http.StateIdle)
-	if places.admit(there) == nil {
+	if places.trackConnection(there) == nil {
 		t.Error("an idle one made none")
 	}
 }

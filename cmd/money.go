@@ -73,10 +73,10 @@ func (s *street) liftMoney(ctx context.Context) error {
 	return s.bookExpenses(ctx, p)
 }
 
-type entering func(context.Context, model.Caller, *model.Pledge, funds.Entry) (*model.Voucher, error)
+type enterVoucherFunc func(context.Context, model.Caller, *model.Pledge, funds.Entry) (*model.Voucher, error)
 
 // bookFor has the clerk enter, and the colleague check.
-func (s *street) bookFor(ctx context.Context, enter entering, p *model.Pledge, fen quantity.Fen) error {
+func (s *street) bookFor(ctx context.Context, enter enterVoucherFunc, p *model.Pledge, fen quantity.Fen) error {
 	v, err := enter(ctx, s.clerk, p, funds.Entry{Amount: fen, OnDate: quantity.DateOf(s.clock.currentTime()),
 		Reference: "回单" + p.Label + strconv.FormatInt(int64(fen), 10)})
 	if err != nil {

@@ -57,12 +57,12 @@ func (c serveCommand) Run(s *environment) error {
 // Limits of one process: enough for an estate's evening, and no more than a
 // small server can hold.
 const (
-	headerTimeout = 5 * time.Second
-	readTimeout   = time.Minute
-	writeTimeout  = 2 * time.Minute
-	idleTimeout   = 2 * time.Minute
-	maxHeader     = 32 << 10
-	graceful      = 30 * time.Second
+	headerTimeout   = 5 * time.Second
+	readTimeout     = time.Minute
+	writeTimeout    = 2 * time.Minute
+	idleTimeout     = 2 * time.Minute
+	maxHeader       = 32 << 10
+	shutdownTimeout = 30 * time.Second
 
 	// memoryShare of what the machine or container has is the program's; beyond
 	// it garbage is collected without a pause, before the system ends the process.
@@ -142,7 +142,7 @@ func (web *webServer) serveApp(ctx context.Context, h *app, settings config.Sett
 		case err = <-web.failed:
 		}
 	}
-	closing, cancel := context.WithTimeout(context.WithoutCancel(ctx), graceful)
+	closing, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownTimeout)
 	defer cancel()
 	err = errors.Join(err, web.Shutdown(closing), metrics.Shutdown(closing))
 	stop()

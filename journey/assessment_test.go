@@ -25,7 +25,7 @@ const assessments = "/api/v1/staff/assessments/"
 
 func today(h *apitest.App) string { return string(quantity.DateOf(h.Now())) }
 
-// lastMonth is the month before the house's now: its name, and its first and
+// lastMonth is the month before the server's clock: its name, and its first and
 // last instant.
 func lastMonth(h *apitest.App) (name string, from, until time.Time) {
 	now := h.Now().In(quantity.Shanghai)
@@ -312,7 +312,7 @@ func TestEveryFigureOfAnAssessmentIsCountedFromTheRows(t *testing.T) {
 				}
 				if shown, _ := new(big.Rat).SetString(fmt.Sprint(got.At(at("score")...))); shown.Cmp(score) != 0 ||
 					(got.At(at("value")...) == nil) != (p.den == 0) {
-					t.Errorf("%s %s: score %s, reckoned %s", unit, code, shown, score)
+					t.Errorf("%s %s: score %s, computed %s", unit, code, shown, score)
 				}
 				total.Add(total, score)
 			}

@@ -123,7 +123,7 @@ func TestUploadsAreSealedAndUnusedOnesForgotten(t *testing.T) {
 	})
 }
 
-// stored lists the files in a house's folder.
+// stored lists the files in a server's folder.
 func stored(t testing.TB, h *apitest.App) []string {
 	t.Helper()
 	var found []string

@@ -24,7 +24,7 @@ func roster(t testing.TB) []byte {
 	return content
 }
 
-// street is a house with the list imported and a clerk logged in.
+// street is a server with the list imported and a clerk logged in.
 type street struct {
 	*apitest.App
 	clerk   string

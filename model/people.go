@@ -143,7 +143,7 @@ type InboxMessage struct {
 	At         time.Time
 	ReadAt     *time.Time
 
-	// The outbox: the hint at it on the phone, in the row of the message itself.
+	// The outbox: its push to the phone, in the row of the message itself.
 	PushState   string // what became of it
 	PushTries   int
 	PushAfter   *time.Time // due from; of one that is being sent, when its worker's hold lapses

@@ -45,23 +45,23 @@ type App struct {
 	T      testing.TB
 	URL    string
 	Wechat *standin.Platform
-	// KeyFile opens what is sealed in the house's database.
+	// KeyFile opens what is sealed in the server's database.
 	KeyFile     string
 	FilesFolder string
 	Vault       *vault.Vault
 	clock       atomic.Int64 // nanoseconds ahead of the real one
 }
 
-// Each opens a house on every engine that is there.
+// Each starts a server on every engine that is there.
 func Each(t *testing.T, test func(t *testing.T, h *App)) {
 	t.Helper()
 	dbtest.Each(t, func(t *testing.T, db *store.DB) { test(t, Open(t, db, nil)) })
 }
 
-// SQLite opens a house on the embedded engine alone.
+// SQLite starts a server on the embedded engine alone.
 func SQLite(t testing.TB) *App { return Open(t, dbtest.SQLite(t), nil) }
 
-// Open opens a house on a database, with the limits that are given.
+// Open starts a server on a database, with the limits that are given.
 func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
 	t.Helper()
 	slog.SetDefault(slog.New(slog.DiscardHandler))

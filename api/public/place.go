@@ -10,34 +10,13 @@ import (
 	"gongdi/service/registry"
 )
 
-// placeBody is where something is, by ids and names, and whom to call there.
-// What is not known, or is below it, is empty.
-type placeBody struct {
-	EstateID   string `json:"estate_id"`
-	Estate     string `json:"estate"`
-	BuildingID string `json:"building_id"`
-	Building   string `json:"building"`
-	UnitID     string `json:"unit_id"`
-	Unit       string `json:"unit"`
-	Community  string `json:"community"`
-	Telephone  string `json:"telephone"`
-}
-
-func placeOf(p *registry.Place) placeBody {
-	return placeBody{
-		EstateID: p.EstateID, Estate: p.Estate, BuildingID: p.BuildingID, Building: p.Building, UnitID: p.UnitID,
-		Unit:      p.Unit,
-		Community: p.Community, Telephone: p.Telephone,
-	}
-}
-
 type codeBody struct {
 	Type      string         `json:"type" enum:"estate,building,unit,motion,survey,meeting,notice"`
 	ID        string         `json:"id"`
 	Label     string         `json:"label"`
 	Community string         `json:"community"`
 	HowToBind string         `json:"how_to_bind"`
-	At        placeBody      `json:"at"`
+	At        registry.Place `json:"at"`
 	Motions   []openMotion   `json:"motions" doc:"open for everybody there; the first to close comes first"`
 	Notices   []openNotice   `json:"notices" doc:"publicity periods that run there"`
 	LiftPlans []openLiftPlan `json:"lift_plans" doc:"before that stairwell"`
@@ -73,7 +52,7 @@ func (h *handlers) lookUpCode(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body := codeBody{
-		Type: p.Type, ID: p.ID, Label: p.Label, Community: p.Community, HowToBind: h.howToBind(), At: placeOf(at),
+		Type: p.Type, ID: p.ID, Label: p.Label, Community: p.Community, HowToBind: h.howToBind(), At: *at,
 	}
 	if err := h.addRunning(ctx, at, &body); err != nil {
 		return nil, err
@@ -120,7 +99,7 @@ type noticeBody struct {
 	Published *time.Time       `json:"published_at"`
 	BeginsOn  quantity.Date    `json:"begins_on,omitempty" format:"date"`
 	EndsOn    quantity.Date    `json:"ends_on,omitempty" format:"date" doc:"of a publicity period: the last day to object"`
-	At        placeBody        `json:"at"`
+	At        registry.Place   `json:"at"`
 }
 
 func (h *handlers) showNotice(ctx context.Context, in *struct {
@@ -137,6 +116,6 @@ func (h *handlers) showNotice(ctx context.Context, in *struct {
 	return api.Answer(noticeBody{
 		ID: n.ID, Kind: n.Kind, Title: n.Title, HTML: n.HTML, Audience: n.AudienceLabel,
 		Published: n.PublishedAt,
-		BeginsOn:  n.BeginsOn, EndsOn: n.EndsOn, At: placeOf(at),
+		BeginsOn:  n.BeginsOn, EndsOn: n.EndsOn, At: *at,
 	}), nil
 }

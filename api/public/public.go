@@ -10,6 +10,7 @@ import (
 	"gongdi/api"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
 	"gongdi/service/wechat"
 )
 
@@ -56,7 +57,7 @@ type motionBody struct {
 	RollDigest string           `json:"roll_sm3"`
 	HowToBind  string           `json:"how_to_bind"`
 	Outcome    vote.Outcome     `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed"`
-	At         placeBody        `json:"at"`
+	At         registry.Place   `json:"at"`
 }
 
 type keyBody struct {
@@ -95,7 +96,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 	}
 	body := motionBody{
 		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
-		At: placeOf(at), Kind: m.Kind, Subject: m.Subject,
+		At: *at, Kind: m.Kind, Subject: m.Subject,
 		Scope: scopeBody{Type: m.ScopeType, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
 		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,

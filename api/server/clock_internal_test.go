@@ -12,8 +12,8 @@ func TestNoWorkOfTheClockWaitsForAnother(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		sealed, panicked := 0, 0
-		go runEvery(ctx, 10*time.Second, works{
-			"reckon":  func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() },
+		go runEvery(ctx, 10*time.Second, jobsByName{
+			"compute": func(ctx context.Context) error { <-ctx.Done(); return ctx.Err() },
 			"stumble": func(context.Context) error { panicked++; panic("at night") },
 			"seal":    func(context.Context) error { sealed++; return nil },
 		})

@@ -314,12 +314,12 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	beside.Go(func() { s.Messages.Work(ctx) })
 	beside.Go(func() { s.Jobs.Work(ctx) })
 	beside.Go(func() { // whoever changes the key waits twice this long
-		runEvery(ctx, 5*time.Second, works{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
+		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
 	})
 	beside.Go(func() { // whoever reads figures has what came since to count
-		runEvery(ctx, 2*time.Second, works{"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp})
+		runEvery(ctx, 2*time.Second, jobsByName{"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp})
 	})
-	runEvery(ctx, 10*time.Second, works{
+	runEvery(ctx, 10*time.Second, jobsByName{
 		"seal motions":    s.Voting.SealDue,
 		"remind voters":   s.Voting.SendReminders,
 		"end terms":       s.Registry.EndExpired,
@@ -340,12 +340,12 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	})
 }
 
-// works are kinds of work by their names.
-type works map[string]func(context.Context) error
+// jobsByName are kinds of work by their names.
+type jobsByName map[string]func(context.Context) error
 
 // runEvery does each kind of work at once and then every so often, beside the
 // others, until ctx ends. One that fails or panics is tried again at its next turn.
-func runEvery(ctx context.Context, every time.Duration, of works) {
+func runEvery(ctx context.Context, every time.Duration, of jobsByName) {
 	var beside sync.WaitGroup
 	defer beside.Wait()
 	for name, work := range of {

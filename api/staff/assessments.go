@@ -132,7 +132,7 @@ type assessmentBody struct {
 	Units   []assessedBody `json:"units"`
 }
 
-const rounding = "得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%"
+const roundingRule = "得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%"
 
 func newAssessedBody(l assessment.Line) assessedBody {
 	b := assessedBody{Unit: unitOf(l.Assessed, l.UnitName), Score: api.Hundredths(l.Score), Measured: l.Measured}
@@ -152,7 +152,7 @@ func newAssessedBody(l assessment.Line) assessedBody {
 		one := indicatorBody{Code: m.Indicator, Label: m.Label, Weight: m.Weight, Score: api.Hundredths(m.Score),
 			Evidence: evidenceBody{
 				Num: m.Num, NumIs: m.NumLabel, Den: m.Den, DenIs: m.DenLabel, NoData: !share.Known(),
-				Rounding: rounding,
+				Rounding: roundingRule,
 			}}
 		if m.Routes != "" {
 			one.Evidence.ShownBy = strings.Split(m.Routes, "\n")

@@ -155,19 +155,6 @@ func bankRowOf(r *funds.BankRow) bankRowBody {
 	return b
 }
 
-type bankEnteredBody struct {
-	Entered []bankOutcomeBody `json:"entered" doc:"receipts that wait for their check"`
-	Refused []bankOutcomeBody `json:"refused"`
-}
-
-type bankOutcomeBody struct {
-	Sheet     string `json:"sheet"`
-	Row       int    `json:"row"`
-	ReceiptID string `json:"receipt_id,omitempty"`
-	Code      string `json:"code,omitempty"`
-	Message   string `json:"message,omitempty"`
-}
-
 func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, in *struct {
 	PledgePath
 	Body struct {
@@ -178,7 +165,7 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 			Source   string `json:"source,omitempty" enum:"@source" maxLength:"24" doc:"of a pledge from several sources"`
 		} `json:"rows" minItems:"1" maxItems:"200"`
 	}
-}) (*api.Body[bankEnteredBody], error) {
+}) (*api.Body[funds.BankEntered], error) {
 	choices := make([]funds.BankChoice, 0, len(in.Body.Rows))
 	for _, r := range in.Body.Rows {
 		choices = append(choices, funds.BankChoice{Sheet: r.Sheet, Row: r.Row, PledgeID: r.PledgeID,
@@ -188,13 +175,5 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(bankEnteredBody{Entered: bankOutcomes(out.Entered), Refused: bankOutcomes(out.Refused)}), nil
-}
-
-func bankOutcomes(of []funds.BankOutcome) []bankOutcomeBody {
-	out := make([]bankOutcomeBody, 0, len(of))
-	for _, o := range of {
-		out = append(out, bankOutcomeBody{Sheet: o.Sheet, Row: o.Row, ReceiptID: o.Receipt, Code: o.Code, Message: o.Message})
-	}
-	return out
+	return api.Answer(*out), nil
 }

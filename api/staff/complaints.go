@@ -50,7 +50,7 @@ type openedCase struct {
 	Final      bool                 `json:"final" doc:"designated by the street for good"`
 	Ticket     string               `json:"ticket_12345,omitempty"`
 	AcceptDue  string               `json:"accept_due_at"`
-	FirstDue   string               `json:"first_due_at" doc:"as first reckoned"`
+	FirstDue   string               `json:"first_due_at" doc:"as first computed"`
 	ContactDue string               `json:"contact_due_at,omitempty"`
 	ReturnDue  string               `json:"return_due_at,omitempty"`
 }

@@ -72,17 +72,17 @@ type bodyBody struct {
 	Files      []string       `json:"file_ids"`
 }
 
-type keptBody struct {
+type estateManagementBody struct {
 	Management api.Maybe[managementBody] `json:"management" doc:"null while nothing is settled"`
 	Files      []string                  `json:"file_ids"`
 	Bodies     []bodyBody                `json:"bodies"`
 }
 
-func answerWithKept(k *projects.Management, err error) (*api.Body[keptBody], error) {
+func answerWithManagement(k *projects.Management, err error) (*api.Body[estateManagementBody], error) {
 	if err != nil {
 		return nil, err
 	}
-	b := keptBody{Files: k.Files}
+	b := estateManagementBody{Files: k.Files}
 	if m := k.Management; m != nil {
 		b.Management = api.Some(managementBody{ManagementTerms{
 			m.Mode, m.FromResidents, m.FromCommon, m.FeeMonthly, m.FeeArea,
@@ -98,8 +98,8 @@ func answerWithKept(k *projects.Management, err error) (*api.Body[keptBody], err
 	return api.Answer(b), nil
 }
 
-func (h *handlers) showManagement(ctx context.Context, in *ProjectPath) (*api.Body[keptBody], error) {
-	return answerWithKept(h.Projects.ReadManagement(ctx, in.ID))
+func (h *handlers) showManagement(ctx context.Context, in *ProjectPath) (*api.Body[estateManagementBody], error) {
+	return answerWithManagement(h.Projects.ReadManagement(ctx, in.ID))
 }
 
 func (h *handlers) settleManagement(ctx context.Context, estate *model.Estate, in *struct {
@@ -108,14 +108,14 @@ func (h *handlers) settleManagement(ctx context.Context, estate *model.Estate, i
 		ManagementTerms
 		Files []string `json:"file_ids,omitempty" maxItems:"20"`
 	}
-}) (*api.Body[keptBody], error) {
+}) (*api.Body[estateManagementBody], error) {
 	b := in.Body
 	for _, service := range b.Services {
 		if n := len([]rune(service)); n == 0 || n > 50 {
 			return nil, invalidField("body.services", "每项服务 1 至 50 个字")
 		}
 	}
-	return answerWithKept(h.Projects.SetManagement(ctx, api.Caller(ctx), estate,
+	return answerWithManagement(h.Projects.SetManagement(ctx, api.Caller(ctx), estate,
 		model.EstateManagement{
 			Mode: b.Mode, FromResidents: b.FromResidents,
 			FromCommon: b.FromCommon, FeeMonthly: b.FeeMonthly,
@@ -146,9 +146,9 @@ func (h *handlers) setUpBody(ctx context.Context, estate *model.Estate, in *stru
 		Text       string         `json:"text,omitempty" maxLength:"2000"`
 		Files      []string       `json:"file_ids" minItems:"1" maxItems:"20" doc:"election result, rules, record"`
 	}
-}) (*api.Body[keptBody], error) {
+}) (*api.Body[estateManagementBody], error) {
 	b := in.Body
-	return answerWithKept(h.Projects.SetUp(ctx, api.Caller(ctx), estate, model.ResidentBody{
+	return answerWithManagement(h.Projects.SetUp(ctx, api.Caller(ctx), estate, model.ResidentBody{
 		Kind: b.Kind, Name: b.Name, Members: b.Members, SetUpOn: b.SetUpOn,
 		RecordedOn: b.RecordedOn, Words: b.Text,
 	}, b.Files))
@@ -161,8 +161,8 @@ func (h *handlers) endBody(ctx context.Context, estate *model.Estate, in *struct
 		On     quantity.Date `json:"on" format:"date"`
 		Reason string        `json:"reason" minLength:"1" maxLength:"500"`
 	}
-}) (*api.Body[keptBody], error) {
-	return answerWithKept(h.Projects.EndBody(ctx, api.Caller(ctx), estate, in.BodyID,
+}) (*api.Body[estateManagementBody], error) {
+	return answerWithManagement(h.Projects.EndBody(ctx, api.Caller(ctx), estate, in.BodyID,
 		in.Body.On, in.Body.Reason))
 }
 

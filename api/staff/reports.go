@@ -16,7 +16,7 @@ func (h *handlers) registerReports(a *api.API) {
 		ending := "." + string(form)
 		for _, r := range []struct {
 			path, name string
-			write      monthly
+			write      monthlyReport
 		}{
 			{"monthly", "the monthly statistics of an area", h.Reporting.Monthly},
 			{"departments", "how departments handled a month's cases", h.Reporting.Bulletin},
@@ -43,7 +43,8 @@ type EstatePath struct {
 	ID string `path:"id"`
 }
 
-type monthly func(ctx context.Context, caller model.Caller, area model.Area, month reporting.Month, form reporting.Form,
+type monthlyReport func(ctx context.Context, caller model.Caller, area model.Area, month reporting.Month,
+	form reporting.Form,
 	w io.Writer) error
 
 var mediaTypes = map[reporting.Form]string{reporting.AsPDF: "application/pdf", reporting.AsBook: workbookType}
@@ -54,7 +55,7 @@ type reportRequest struct {
 }
 
 func (h *handlers) areaReport(name string, form reporting.Form,
-	write monthly) func(context.Context, *reportRequest) (*api.File, error) {
+	write monthlyReport) func(context.Context, *reportRequest) (*api.File, error) {
 	return func(ctx context.Context, in *reportRequest) (*api.File, error) {
 		month, err := h.Reporting.ReadMonth(in.Month)
 		if err != nil {

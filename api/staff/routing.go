@@ -48,21 +48,21 @@ func withStatusNoContent(r api.Route) api.Route {
 	return r
 }
 
-// mediated is a mediation with its case.
-type mediated struct {
+// mediationWithCase is a mediation with its case.
+type mediationWithCase struct {
 	c *model.Complaint
 	m complaints.Session
 }
 
 // onMediation puts a route under a mediation of a case that the caller may see.
-func (h *handlers) onMediation(r api.Route) api.RouteOn[mediated] {
-	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (mediated, error) {
+func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (mediationWithCase, error) {
 		c, err := h.Complaints.FindForStaff(ctx, caller, param("id"))
 		if err != nil {
-			return mediated{}, err
+			return mediationWithCase{}, err
 		}
 		m, err := h.Complaints.SessionOf(ctx, c.ID, param("mediation_id"))
-		return mediated{c, m}, err
+		return mediationWithCase{c, m}, err
 	})
 }
 
@@ -264,7 +264,7 @@ func newMediationBody(m complaints.Session) mediationBody {
 	return body
 }
 
-func (h *handlers) followUp(ctx context.Context, found mediated, in *struct {
+func (h *handlers) followUp(ctx context.Context, found mediationWithCase, in *struct {
 	CasePath
 	MediationID string `path:"mediation_id"`
 	Body        struct {
@@ -275,7 +275,7 @@ func (h *handlers) followUp(ctx context.Context, found mediated, in *struct {
 	return nil, h.Complaints.FollowUp(ctx, api.Caller(ctx), found.c, found.m, in.Body.Kept, in.Body.Text)
 }
 
-func (h *handlers) printAgreement(ctx context.Context, found mediated, in *struct {
+func (h *handlers) printAgreement(ctx context.Context, found mediationWithCase, in *struct {
 	CasePath
 	MediationID string `path:"mediation_id"`
 }) (*api.File, error) {

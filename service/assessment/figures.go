@@ -41,7 +41,7 @@ func (f facts) addFact(code, unit string, num, den int64, route string) {
 	f[code][unit] = was
 }
 
-const office = "GET /api/v1/staff/"
+const staffRoutePrefix = "GET /api/v1/staff/"
 
 // gatherFacts counts everything of a period in an area, with a handful of sums for
 // all units together.
@@ -60,7 +60,7 @@ func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area
 		if err != nil {
 			return err
 		}
-		route := fmt.Sprintf("%scomplaint-statistics?by=%s&from=%s&until=%s", office, by, p.From, p.Until)
+		route := fmt.Sprintf("%scomplaint-statistics?by=%s&from=%s&until=%s", staffRoutePrefix, by, p.From, p.Until)
 		for _, r := range rows[:len(rows)-1] {
 			f.addFact(assess.CasesInTime, r.Part, r.InTime, r.InTime+r.Late, route)
 			f.addFact(assess.CasesSatisfied, r.Part, r.Satisfied, r.Rated, route)
@@ -79,8 +79,8 @@ func (s *Service) periodBounds(p assess.Period, area string) map[string]any {
 	}
 }
 
-// counted is one line of a sum.
-type counted struct {
+// sumRow is one line of a sum.
+type sumRow struct {
 	Unit, ID          string
 	Num, Den, Reached int64
 }
@@ -96,19 +96,19 @@ WHERE s.step = 'assign' AND s.at >= @from AND s.at < @until AND c.area_code LIKE
 GROUP BY given.department_code`
 
 func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []counted
+	var rows []sumRow
 	if err := db.Raw(keptCases, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count what was returned: %w", err)
 	}
 	for _, r := range rows {
-		f.addFact(assess.CasesKept, r.Unit, r.Num, r.Den, office+"complaints?department="+r.Unit)
+		f.addFact(assess.CasesKept, r.Unit, r.Num, r.Den, staffRoutePrefix+"complaints?department="+r.Unit)
 	}
 	return nil
 }
 
-// votes are the rolls of the motions whose casting ended in the period: who
+// turnoutOfMotions are the rolls of the motions whose casting ended in the period: who
 // took part, and whose door was reached. Nobody's choice is read.
-const votes = `SELECT m.area_code AS unit, m.id AS id, COUNT(*) AS den,
+const turnoutOfMotions = `SELECT m.area_code AS unit, m.id AS id, COUNT(*) AS den,
 SUM(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END) AS num,
 SUM(CASE WHEN v.choice <> '' OR EXISTS (SELECT 1 FROM deliveries d
 WHERE d.motion_id = v.motion_id AND d.voter_id = v.id)
@@ -120,13 +120,13 @@ AND m.area_code LIKE @area
 GROUP BY m.area_code, m.id ORDER BY m.id`
 
 func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []counted
-	if err := db.Raw(votes, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
+	var rows []sumRow
+	if err := db.Raw(turnoutOfMotions, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count who took part: %w", err)
 	}
 	for _, r := range rows {
-		f.addFact(assess.Participation, r.Unit, r.Num, r.Den, office+"motions/"+r.ID+"/tally")
-		f.addFact(assess.DoorsReached, r.Unit, r.Reached, r.Den, office+"motions/"+r.ID+"/voters")
+		f.addFact(assess.Participation, r.Unit, r.Num, r.Den, staffRoutePrefix+"motions/"+r.ID+"/tally")
+		f.addFact(assess.DoorsReached, r.Unit, r.Reached, r.Den, staffRoutePrefix+"motions/"+r.ID+"/voters")
 	}
 	return nil
 }
@@ -153,8 +153,9 @@ func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p
 		}
 		for _, q := range results.Questions {
 			if q.Question.Type == opinion.Satisfaction {
-				f.addFact(assess.SurveyContent, v.AreaCode, countSatisfied(q, v.FairlyCounts), q.Valid, office+"surveys/"+v.ID+
-					"/results")
+				f.addFact(assess.SurveyContent, v.AreaCode, countSatisfied(q, v.FairlyCounts), q.Valid,
+					staffRoutePrefix+"surveys/"+v.ID+
+						"/results")
 			}
 		}
 	}
@@ -173,10 +174,10 @@ func countSatisfied(q opinion.Figure, fairly bool) int64 {
 	return n
 }
 
-// planned are the milestones of projects whose planned day lies in the period
+// plannedMilestones are the milestones of projects whose planned day lies in the period
 // and is past, or that came already: of the community where the estate lies, and
 // of whoever carries the project out.
-const planned = `SELECT p.id, p.area_code AS unit, p.party, COUNT(*) AS den,
+const plannedMilestones = `SELECT p.id, p.area_code AS unit, p.party, COUNT(*) AS den,
 SUM(CASE WHEN d.actual <> '' AND d.actual <= d.planned THEN 1 ELSE 0 END) AS num
 FROM project_dates d JOIN projects p ON p.id = d.project_id WHERE d.planned >= @first AND d.planned <= @last
 AND (d.actual <> '' OR d.planned < @today)
@@ -187,13 +188,13 @@ func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area stri
 		ID, Unit, Party string
 		Num, Den        int64
 	}
-	if err := db.Raw(planned, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
+	if err := db.Raw(plannedMilestones, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count what was planned of projects: %w", err)
 	}
 	for _, r := range rows {
 		for _, unit := range []string{r.Unit, r.Party} {
 			if unit != "" {
-				f.addFact(assess.Progress, unit, r.Num, r.Den, office+"projects/"+r.ID)
+				f.addFact(assess.Progress, unit, r.Num, r.Den, staffRoutePrefix+"projects/"+r.ID)
 			}
 		}
 	}
@@ -203,23 +204,24 @@ func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area stri
 // What a joint meeting decided and what a visit found, of which the day came in
 // the period and is past, or which is done already; of the county's too.
 const (
-	promised = `SELECT x.unit_code AS unit, COUNT(*) AS den,
+	promisedByUnit = `SELECT x.unit_code AS unit, COUNT(*) AS den,
 SUM(CASE WHEN x.done_on <> '' AND x.done_on <= x.due_on THEN 1 ELSE 0 END) AS num FROM `
 	dueIn = ` x WHERE x.due_on >= @first AND x.due_on <= @last AND (x.done_on <> '' OR x.due_on < @today)
 AND (x.area_code LIKE @area OR SUBSTR(@of, 1, LENGTH(x.area_code)) = x.area_code) GROUP BY x.unit_code`
-	dueDecisions = promised + "joint_decisions" + dueIn
-	faultsToMend = promised + "supervision_visits" + dueIn
+	dueDecisions = promisedByUnit + "joint_decisions" + dueIn
+	faultsToMend = promisedByUnit + "supervision_visits" + dueIn
 )
 
 func (s *Service) countPromises(db *gorm.DB, f facts, p assess.Period, area string) error {
 	for _, of := range []struct{ code, query, path string }{{assess.DecisionsDone, dueDecisions, "joint-decisions"},
 		{assess.FaultsMended, faultsToMend, "supervision-visits"}} {
-		var rows []counted
+		var rows []sumRow
 		if err := db.Raw(of.query, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
 			return fmt.Errorf("count %s: %w", of.code, err)
 		}
 		for _, r := range rows {
-			f.addFact(of.code, r.Unit, r.Num, r.Den, fmt.Sprintf("%s%s?unit=%s&from=%s&until=%s", office, of.path, r.Unit,
+			f.addFact(of.code, r.Unit, r.Num, r.Den, fmt.Sprintf("%s%s?unit=%s&from=%s&until=%s", staffRoutePrefix, of.path,
+				r.Unit,
 				p.From, p.Until))
 		}
 	}

@@ -68,7 +68,7 @@ func (f Filter) applyTo(query *gorm.DB, auditor model.Caller) *gorm.DB {
 		}
 	}
 	if f.Action != "" {
-		query = query.Where("action LIKE ? ESCAPE '!'", literal.Replace(f.Action)+"%")
+		query = query.Where("action LIKE ? ESCAPE '!'", likeEscaper.Replace(f.Action)+"%")
 	}
 	if !f.From.IsZero() {
 		query = query.Where("at >= ?", f.From.UTC())
@@ -79,7 +79,7 @@ func (f Filter) applyTo(query *gorm.DB, auditor model.Caller) *gorm.DB {
 	return query
 }
 
-var literal = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
+var likeEscaper = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
 
 func (l *Log) isIntact(e *model.AuditEntry) bool {
 	return subtle.ConstantTimeCompare([]byte(e.Seal), []byte(l.sealLine(e))) == 1

@@ -187,7 +187,7 @@ const chunk = 4 << 20
 func (b *bundle) addTable(ctx context.Context, s *store.Snapshot, table string) error {
 	var lines bytes.Buffer
 	var columns []string
-	part, sum := 0, &tally{}
+	part, sum := 0, &rowsDigest{}
 	flush := func() error {
 		part++
 		err := b.addFile(fmt.Sprintf("%s%s/%06d.jsonl", tablePrefix, table, part), lines.Bytes())
@@ -230,8 +230,8 @@ func writeLine(to *bytes.Buffer, value any) error {
 	return encoder.Encode(value)
 }
 
-// moment is an instant as a row of a backup has it, to tell it from a text.
-type moment struct {
+// instantValue is an instant as a row of a backup has it, to tell it from a text.
+type instantValue struct {
 	At time.Time `json:"at"`
 }
 
@@ -239,24 +239,26 @@ func plainRow(row []any) []any {
 	out := make([]any, len(row))
 	for i, v := range row {
 		if at, ok := v.(time.Time); ok {
-			v = moment{at.Truncate(time.Millisecond)}
+			v = instantValue{at.Truncate(time.Millisecond)}
 		}
 		out[i] = v
 	}
 	return out
 }
 
-// tally digests rows whatever their order, which engines differ in.
-type tally struct {
+// rowsDigest digests rows whatever their order, which engines differ in.
+type rowsDigest struct {
 	rows int64
 	all  [sha256.Size]byte
 }
 
-func (t *tally) addLine(line []byte) {
+func (t *rowsDigest) addLine(line []byte) {
 	t.rows++
 	for i, b := range sha256.Sum256(line) {
 		t.all[i] ^= b
 	}
 }
 
-func (t *tally) toTable() Table { return Table{Rows: t.rows, Digest: hex.EncodeToString(t.all[:])} }
+func (t *rowsDigest) toTable() Table {
+	return Table{Rows: t.rows, Digest: hex.EncodeToString(t.all[:])}
+}

@@ -58,7 +58,7 @@ func Restore(ctx context.Context, from io.Reader, passphrase string, to Target) 
 	if err != nil {
 		return Summary{}, ErrTorn
 	}
-	r := &restoreRun{zipped: unzipped, tar: tar.NewReader(unzipped), to: to, tallies: map[string]*tally{}}
+	r := &restoreRun{zipped: unzipped, tar: tar.NewReader(unzipped), to: to, tallies: map[string]*rowsDigest{}}
 	if err := r.readHeader(); err != nil {
 		return Summary{}, err
 	}
@@ -72,7 +72,7 @@ type restoreRun struct {
 	to      Target
 	start   Start
 	sum     Summary
-	tallies map[string]*tally
+	tallies map[string]*rowsDigest
 	keys    []byte
 	files   int
 }
@@ -98,16 +98,16 @@ func (r *restoreRun) readHeader() error {
 	return vault.Fits(r.to.KeyFile, content)
 }
 
-// largest entry of a backup: an upload, sealed, with room.
-const largest = 64 << 20
+// maxEntryBytes entry of a backup: an upload, sealed, with room.
+const maxEntryBytes = 64 << 20
 
 func (r *restoreRun) nextEntry() (string, []byte, error) {
 	header, err := r.tar.Next()
 	if err != nil {
 		return "", nil, err
 	}
-	content, err := io.ReadAll(io.LimitReader(r.tar, largest+1))
-	if err == nil && len(content) > largest {
+	content, err := io.ReadAll(io.LimitReader(r.tar, maxEntryBytes+1))
+	if err == nil && len(content) > maxEntryBytes {
 		err = ErrTorn
 	}
 	return header.Name, content, err
@@ -187,7 +187,7 @@ func (r *restoreRun) restoreRows(ctx context.Context, l *store.Loading, table st
 		return ErrTorn
 	}
 	if r.tallies[table] == nil {
-		r.tallies[table] = &tally{}
+		r.tallies[table] = &rowsDigest{}
 	}
 	var rows [][]any
 	for {

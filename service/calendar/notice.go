@@ -92,13 +92,13 @@ const (
 )
 
 var (
-	asides    = regexp.MustCompile(`\([^()]*\)|〔[^〕]*〕|(?:周|星期)[一二三四五六日天]`)
-	yearOf    = regexp.MustCompile(`(20[0-9]{2})年(?:部分)?(?:节假日|元旦|放假)`)
-	arranged  = regexp.MustCompile(`((?:` + span + `[、,和及]?)+)(?:均|都|正常|照常)?(调休上班|上班|放假|补休)`)
-	spans     = regexp.MustCompile(span)
-	dayParts  = regexp.MustCompile(`(?:(20[0-9]{2})年)?(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]`)
-	howMany   = regexp.MustCompile(`^[^。]*?共([0-9]+)天`)
-	longestIn = 31 // days that a notice has off in a row, at most
+	remarkPattern      = regexp.MustCompile(`\([^()]*\)|〔[^〕]*〕|(?:周|星期)[一二三四五六日天]`)
+	yearOf             = regexp.MustCompile(`(20[0-9]{2})年(?:部分)?(?:节假日|元旦|放假)`)
+	arrangementPattern = regexp.MustCompile(`((?:` + span + `[、,和及]?)+)(?:均|都|正常|照常)?(调休上班|上班|放假|补休)`)
+	spans              = regexp.MustCompile(span)
+	dayParts           = regexp.MustCompile(`(?:(20[0-9]{2})年)?(?:([0-9]{1,2})月)?([0-9]{1,2})[日号]`)
+	howMany            = regexp.MustCompile(`^[^。]*?共([0-9]+)天`)
+	longestIn          = 31 // days that a notice has off in a row, at most
 )
 
 // readText reads the notice as it is published. What it says of itself must
@@ -111,8 +111,8 @@ func readText(text string) (int, []model.Holiday, error) {
 		}
 		return r
 	}, width.Fold.String(text))
-	text = asides.ReplaceAllString(text, "")
-	arrangements, found := arranged.FindAllStringSubmatchIndex(text, -1), yearOf.FindStringSubmatch(text)
+	text = remarkPattern.ReplaceAllString(text, "")
+	arrangements, found := arrangementPattern.FindAllStringSubmatchIndex(text, -1), yearOf.FindStringSubmatch(text)
 	if len(arrangements) == 0 {
 		return 0, nil, ErrUnreadable
 	}

@@ -90,9 +90,9 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	switch {
 	case f.Words != "":
 	case f.Voice != "":
-		f.Words = spoken
+		f.Words = voiceOnlyText
 	case len(f.Files) > 0:
-		f.Words = pictured
+		f.Words = pictureOnlyText
 	}
 	if err := checkWords(f.Words); err != nil {
 		return Filed{}, err
@@ -164,8 +164,8 @@ func checkWords(words string) error {
 
 // What stands for the words of whoever only spoke, or only took a picture.
 const (
-	spoken   = "（语音反映，请听录音）"
-	pictured = "（只拍了照片，请看照片）"
+	voiceOnlyText   = "（语音反映，请听录音）"
+	pictureOnlyText = "（只拍了照片，请看照片）"
 )
 
 const estateByID = "SELECT * FROM estates WHERE id = ?"
@@ -225,7 +225,7 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	return nil
 }
 
-var blocks = regexp.MustCompile(`([0-9]{1,3})\s*(?:栋|幢|号楼|#)`)
+var buildingPattern = regexp.MustCompile(`([0-9]{1,3})\s*(?:栋|幢|号楼|#)`)
 
 // buildingIn finds the block that a place names, normalised; none is "".
 func buildingIn(place string) string {
@@ -235,7 +235,7 @@ func buildingIn(place string) string {
 		}
 		return r
 	}, place)
-	found := blocks.FindStringSubmatch(half)
+	found := buildingPattern.FindStringSubmatch(half)
 	if found == nil {
 		return ""
 	}

@@ -50,7 +50,7 @@ const (
 )
 
 // A parting is a column, the query for its labels, and the office's word.
-var partings = map[GroupBy]struct{ column, labels, word string }{
+var groupings = map[GroupBy]struct{ column, labels, word string }{
 	ByCategory:   {"c.category_code", "SELECT code, label FROM complaint_categories ORDER BY valid_from", "分类"},
 	ByDepartment: {"c.department_code", "SELECT code, name AS label FROM departments ORDER BY valid_from", "主办部门"},
 	ByEstate:     {"c.estate_id", "SELECT id AS code, name AS label FROM estates", "小区"},
@@ -76,7 +76,7 @@ SUM(CASE WHEN c.stars > 3 THEN 1 ELSE 0 END) AS satisfied `
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
 	selected, args := s.selectCases(caller, f)
 	from := "FROM complaints c WHERE " + selected
-	db, open, now, parting := s.DB.Read(ctx), openStates(), s.Now(), partings[by]
+	db, open, now, parting := s.DB.Read(ctx), openStates(), s.Now(), groupings[by]
 	values := append([]any{open, now, open, open, open, now, open, open}, args...)
 	var rows []Figures
 	var days []answeredWithin
@@ -163,7 +163,7 @@ func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filte
 	if err != nil {
 		return err
 	}
-	return document.CaseStatistics(w, partings[by].word, lines, from)
+	return document.CaseStatistics(w, groupings[by].word, lines, from)
 }
 
 // SupportingCases counts, as a column, the cases of an estate e that speak for its

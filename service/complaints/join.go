@@ -39,7 +39,7 @@ type NearbyCase struct {
 // nearDays is how far back a like case is looked for.
 const nearDays = 30
 
-const near = `SELECT c.id, c.number, c.category_code, c.building, c.status, c.filed_at, (SELECT COUNT(*)
+const nearbyCases = `SELECT c.id, c.number, c.category_code, c.building, c.status, c.filed_at, (SELECT COUNT(*)
 FROM complaint_joins j WHERE j.complaint_id = c.id) AS joined
 FROM complaints c WHERE c.estate_id = ? AND (? = '' OR c.category_code = ?) AND (? = '' OR c.building = ?)
 AND c.status IN ? AND c.filed_at >= ?
@@ -54,7 +54,7 @@ func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, cat
 	rows := []NearbyCase{}
 	since := s.Now().AddDate(0, 0, -nearDays)
 	block := buildingIn(building)
-	if err := s.DB.Read(ctx).Raw(near, estateID, category, category, block, block, openStates(), since, caller.ID,
+	if err := s.DB.Read(ctx).Raw(nearbyCases, estateID, category, category, block, block, openStates(), since, caller.ID,
 		caller.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("look for like cases: %w", err)
 	}

@@ -235,7 +235,7 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Li
 func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, limit int) ([]ListedCase, int64, error) {
 	own := caseSource{"FROM complaints c WHERE c.resident_id = ?", []any{caller.ID}}
 	joined := caseSource{"FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE j.resident_id = ? AND " +
-		neighbourly, []any{caller.ID, s.Now()}}
+		visibleToNeighbour, []any{caller.ID, s.Now()}}
 	rows, total, err := s.listCases(ctx, caller, []caseSource{own, joined}, "c.filed_at DESC, c.id DESC",
 		Filter{Offset: offset, Limit: limit})
 	if err != nil {

@@ -14,16 +14,16 @@ import (
 	"gongdi/service/registry"
 )
 
-// neighbourly is the condition, on complaints c and complaint_joins j, under
+// visibleToNeighbour is the condition, on complaints c and complaint_joins j, under
 // which who joined a case sees it: no dispute, and they live there still, or
 // reported the same themselves. It takes the present instant.
-const neighbourly = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
+const visibleToNeighbour = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	` b WHERE b.resident_id = j.resident_id AND b.estate_id = c.estate_id)
 OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND m.status = 'merged'
 AND m.estate_id = c.estate_id))`
 
 const joinsOf = "SELECT j.* FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE c.id = ? AND " +
-	neighbourly
+	visibleToNeighbour
 
 // joinOf is a resident's part in a neighbour's case; without one the case is
 // not found.
@@ -85,14 +85,15 @@ WHERE complaint_id = ? AND resident_id = ?`
 	return d.insertStep(d.tx, d.caller, d.c, step, d.act.Words)
 }
 
-// told are the steps whose words neighbours read too.
-var told = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Extend, complaint.DecideExtension,
+// stepsForNeighbours are the steps whose words neighbours read too.
+var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Extend,
+	complaint.DecideExtension,
 	complaint.Answer, complaint.Merge}
 
 // forNeighbour leaves of a step what a neighbour may read of it; who reported
 // the case, named by the office in its answer, is 反映人.
 func forNeighbour(step *OpenedStep, whose string) {
-	if !slices.Contains(told, step.Step) {
+	if !slices.Contains(stepsForNeighbours, step.Step) {
 		step.Said, step.Files = "", []string{}
 	}
 	step.Said = maskNumbers(step.Said)

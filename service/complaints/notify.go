@@ -32,11 +32,12 @@ var StepWords = map[complaint.Step]string{
 	model.StepRecomputed: "期限重新计算", model.StepJoined: "我也遇到", model.StepAbsorbed: "并入另一件",
 }
 
-// hidden are the steps that a resident does not read of; of the unspoken ones
+// hiddenSteps are the steps that a resident does not read of; of the unspoken ones
 // they read that it was taken, and not what was said.
 var (
-	hidden   = []complaint.Step{complaint.Return, complaint.CallBack, model.StepNote, model.StepCoTake, model.StepCoAnswer}
-	unspoken = []complaint.Step{complaint.Assign, complaint.Take}
+	hiddenSteps = []complaint.Step{complaint.Return, complaint.CallBack, model.StepNote, model.StepCoTake,
+		model.StepCoAnswer}
+	stepsWithoutText = []complaint.Step{complaint.Assign, complaint.Take}
 )
 
 // notifyResident tells whoever reported a case, and the neighbours who met the
@@ -83,7 +84,7 @@ func (d *runningStep) notifyResident() error {
 	return messages.Send(d.tx, neighbours, news, d.at)
 }
 
-// desks says which part of the office a piece of news is for.
+// desks says which part of the office a notification is for.
 type desks int
 
 const (
@@ -92,9 +93,9 @@ const (
 	streetDesk                   // the street's
 )
 
-// officeNews is what the office is told at once of a step that it has to act
+// officeNotifications is what the office is told at once of a step that it has to act
 // on; the rest stands in its work lists.
-var officeNews = map[complaint.Step]struct {
+var officeNotifications = map[complaint.Step]struct {
 	kind, words string
 	to          desks
 }{
@@ -115,16 +116,16 @@ func (d *runningStep) notifyDesks() error {
 
 func (s *Service) notifyOffice(tx *gorm.DB, c *model.Complaint, step complaint.Step, detail string,
 	at time.Time) error {
-	news, told := officeNews[step]
+	n, told := officeNotifications[step]
 	if !told {
 		return nil
 	}
-	text := "诉求 " + c.Number + " " + news.words
+	text := "诉求 " + c.Number + " " + n.words
 	if detail != "" {
 		text += "：" + detail
 	}
-	return s.notifyOf(tx, c, news.to,
-		messages.Notification{Kind: news.kind, Text: text, PushText: "一件诉求" + news.words}, at)
+	return s.notifyOf(tx, c, n.to,
+		messages.Notification{Kind: n.kind, Text: text, PushText: "一件诉求" + n.words}, at)
 }
 
 const helpersOf = `SELECT department_code FROM complaint_handlers WHERE complaint_id = ? AND lead_part = ?
@@ -148,12 +149,12 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, news messa
 	return messages.NotifyDesks(tx, codes, c.AreaCode, news, at)
 }
 
-// alertNews is what an alert says, and to whom: to the department the day
+// alertTexts is what an alert says, and to whom: to the department the day
 // before, to it and its contact when the deadline has passed, then to the
 // street, then to both, for the joint meeting.
-var alertNews = map[model.AlertKind]struct {
-	words, hint string
-	to          desks
+var alertTexts = map[model.AlertKind]struct {
+	text, pushText string
+	to             desks
 }{
 	model.AlertDueSoon: {"即将到期，请按时答复", "一件诉求即将到期", leadDesk},
 	model.AlertOverdue: {"已超过办结期限，请立即办理，联络员请跟进", "一件诉求已经逾期", leadDesk},
@@ -163,10 +164,10 @@ var alertNews = map[model.AlertKind]struct {
 
 // sendAlert tells who is to hear of an alert, in the transaction that raised it.
 func (s *Service) sendAlert(tx *gorm.DB, c *model.Complaint, kind model.AlertKind, at time.Time) error {
-	news := alertNews[kind]
-	text := fmt.Sprintf("诉求 %s（%s，%s到期）%s", c.Number, c.DepartmentName, messages.FormatInstant(c.DueAt), news.words)
-	return s.notifyOf(tx, c, news.to,
-		messages.Notification{Kind: "case_" + string(kind), Text: text, PushText: news.hint}, at)
+	alert := alertTexts[kind]
+	text := fmt.Sprintf("诉求 %s（%s，%s到期）%s", c.Number, c.DepartmentName, messages.FormatInstant(c.DueAt), alert.text)
+	return s.notifyOf(tx, c, alert.to,
+		messages.Notification{Kind: "case_" + string(kind), Text: text, PushText: alert.pushText}, at)
 }
 
 // notifyOfDanger tells the street and whose duty it is of a danger, when it is filed.

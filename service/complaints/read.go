@@ -137,7 +137,7 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 			continue
 		}
 		step := OpenedStep{ComplaintStep: row, Files: []string{}}
-		if caller.Kind != model.ResidentSession || !slices.Contains(unspoken, row.Step) {
+		if caller.Kind != model.ResidentSession || !slices.Contains(stepsWithoutText, row.Step) {
 			if step.Said, err = s.Vault.Reveal(stepWords, row.Words); err != nil {
 				return nil, fmt.Errorf("read a step of case %s: %w", id, err)
 			}

@@ -42,11 +42,11 @@ func (s *Service) unsealCase(caller model.Caller, o *OpenedCase) error {
 	return nil
 }
 
-var personal = regexp.MustCompile(`[0-9]{17}[0-9Xx]|1[3-9][0-9]{9}`)
+var personalNumber = regexp.MustCompile(`[0-9]{17}[0-9Xx]|1[3-9][0-9]{9}`)
 
 // maskNumbers hides the numbers that a text mentions: phones and document numbers.
 func maskNumbers(text string) string {
-	return personal.ReplaceAllStringFunc(text, func(number string) string {
+	return personalNumber.ReplaceAllStringFunc(text, func(number string) string {
 		if len(number) > 11 {
 			return roster.MaskDocument(number)
 		}
@@ -106,3 +106,6 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Comp
 	})
 	return out, err
 }
+
+// EraseContact erases whom to call about a case.
+var EraseContact = store.EmptyColumns("complaints", "contact_name", "contact_phone")

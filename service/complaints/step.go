@@ -224,7 +224,7 @@ func (d *runningStep) saveStep() error {
 	if err := d.saveCase(); err != nil {
 		return err
 	}
-	d.step.OpenToResident = !slices.Contains(hidden, d.act.Step)
+	d.step.OpenToResident = !slices.Contains(hiddenSteps, d.act.Step)
 	if err := d.insertStep(d.tx, d.caller, c, &d.step, d.act.Words); err != nil {
 		return err
 	}

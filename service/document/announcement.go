@@ -72,7 +72,7 @@ func (a *announcement) drawOutcome() {
 	a.drawParagraph(r.explainOutcome())
 	a.drawHeading("计票结果")
 	if r.isSurvey() {
-		a.drawFacts(breadth,
+		a.drawFacts(textWidth,
 			fact{"参与率", fmt.Sprintf("%s（参与%d户，共%d户）", percentText(r.Participating.Heads, r.Roll.Heads), r.Participating.Heads,
 				r.Roll.Heads)},
 			fact{"参与户中同意的比例", fmt.Sprintf("%s（同意%d户，参与%d户）", percentText(r.Agree.Heads, r.Participating.Heads), r.Agree.Heads,
@@ -93,7 +93,7 @@ func (a *announcement) drawMotion() {
 		scope, what = "调查范围", "调查事项"
 	}
 	a.drawHeading(what)
-	a.drawFacts(breadth,
+	a.drawFacts(textWidth,
 		fact{"事项名称", r.Title},
 		fact{scope, r.Scope},
 		fact{"召集人", r.Convener},
@@ -131,7 +131,7 @@ func (a *announcement) drawPeriod() {
 	if p.EarlyReason != "" {
 		facts = append(facts, fact{"提前截止", "是。理由：" + p.EarlyReason})
 	}
-	a.drawFacts(breadth, append(facts, p.extensionFacts()...)...)
+	a.drawFacts(textWidth, append(facts, p.extensionFacts()...)...)
 }
 
 func (p Period) extensionFacts() (facts []fact) {

@@ -62,7 +62,7 @@ func AssessmentBulletin(w io.Writer, a Assessment) error {
 		return fmt.Errorf("write an assessment: %w", err)
 	}
 	s.drawTitle("老旧小区改造工作考核通报", "（"+a.Period+"）")
-	s.drawFacts(breadth,
+	s.drawFacts(textWidth,
 		fact{"考核期", dayText(a.From) + "至" + dayText(a.Until)},
 		fact{"参评单位", fmt.Sprintf("%d 个，其中 %d 个有数据并参加排名", len(a.Units), a.Ranked)},
 		fact{"数据截至", instantText(a.AsOf)},

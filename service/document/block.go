@@ -7,17 +7,17 @@ import "strings"
 func (s *sheet) drawTitle(parts ...string) {
 	whole := s.printableText(strings.Join(parts, ""))
 	size := 22.0
-	if len(s.newMeasure(size, breadth, 0).wrapText(whole)) > 3 {
+	if len(s.newMeasure(size, textWidth, 0).wrapText(whole)) > 3 {
 		size = 18
 	}
-	m := s.newMeasure(size, breadth, 0)
-	if m.textLength(whole) <= breadth {
+	m := s.newMeasure(size, textWidth, 0)
+	if m.textLength(whole) <= textWidth {
 		parts = []string{whole}
 	}
 	for _, part := range parts {
 		for _, l := range balanceLines(m, s.printableText(part)) {
 			s.needHeight(size * 1.5)
-			s.drawLine(left+(breadth-m.textLength(l.text))/2, s.y, size*1.5, l.text, stroke{size: size})
+			s.drawLine(left+(textWidth-m.textLength(l.text))/2, s.y, size*1.5, l.text, textStyle{size: size})
 			s.y += size * 1.5
 		}
 	}
@@ -48,7 +48,7 @@ func (s *sheet) drawHeading(text string) {
 
 // headingHeight is what a heading takes at most.
 func (s *sheet) headingHeight(text string) float64 {
-	lines := s.newMeasure(15, breadth, 0).wrapText(s.printableText(chineseNumeral(int64(s.section+1)) + "、" + text))
+	lines := s.newMeasure(15, textWidth, 0).wrapText(s.printableText(chineseNumeral(int64(s.section+1)) + "、" + text))
 	return bodyLead*0.45 + 24*float64(len(lines)) + 3
 }
 
@@ -69,7 +69,7 @@ func (s *sheet) needWith(lines []string, height float64) {
 
 // noteHeight is what a note takes.
 func (s *sheet) noteHeight(text string) float64 {
-	return (smallLead + 1.5) * float64(len(s.newMeasure(smallSize, breadth, 0).wrapText(s.printableText(text))))
+	return (smallLead + 1.5) * float64(len(s.newMeasure(smallSize, textWidth, 0).wrapText(s.printableText(text))))
 }
 
 // drawSubheading begins a numbered part of a section, （一）.
@@ -81,8 +81,8 @@ func (s *sheet) drawSubheading(text string) {
 }
 
 func (s *sheet) drawHead(text string, size float64) {
-	for _, l := range s.newMeasure(size, breadth, 0).wrapText(s.printableText(text)) {
-		s.drawLine(left, s.y, 24, l.text, stroke{size: size})
+	for _, l := range s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text)) {
+		s.drawLine(left, s.y, 24, l.text, textStyle{size: size})
 		s.y += 24
 	}
 	s.y += 3
@@ -91,34 +91,34 @@ func (s *sheet) drawHead(text string, size float64) {
 // drawParagraph sets body text, each newline a paragraph whose first line is set
 // in by two characters.
 func (s *sheet) drawParagraph(text string) {
-	s.drawLines(left, s.newMeasure(bodySize, breadth, 2*bodySize), text, bodyLead)
+	s.drawLines(left, s.newMeasure(bodySize, textWidth, 2*bodySize), text, bodyLead)
 }
 
 // drawPlain sets body text that is not set in, such as the address of a letter.
 func (s *sheet) drawPlain(text string) {
-	s.drawLines(left, s.newMeasure(bodySize, breadth, 0), text, bodyLead)
+	s.drawLines(left, s.newMeasure(bodySize, textWidth, 0), text, bodyLead)
 }
 
 // writeInSize sets text in a size of its own, not set in.
 func (s *sheet) writeInSize(size float64, text string) {
-	s.drawLines(left, s.newMeasure(size, breadth, 0), text, size*leadOfSize)
+	s.drawLines(left, s.newMeasure(size, textWidth, 0), text, size*leadOfSize)
 }
 
 // sizedHeight is what such a text takes.
 func (s *sheet) sizedHeight(size float64, text string) float64 {
-	return size * leadOfSize * float64(len(s.newMeasure(size, breadth, 0).wrapText(s.printableText(text))))
+	return size * leadOfSize * float64(len(s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text))))
 }
 
 const leadOfSize = 1.55 // from line to line
 
 // drawNote sets small print.
 func (s *sheet) drawNote(text string) {
-	s.drawLines(left, s.newMeasure(smallSize, breadth, 0), text, smallLead+1.5)
+	s.drawLines(left, s.newMeasure(smallSize, textWidth, 0), text, smallLead+1.5)
 }
 
 // drawListing sets labels in small print, none of them torn.
 func (s *sheet) drawListing(labels []string) {
-	m := s.newMeasure(smallSize, breadth, 2*smallSize)
+	m := s.newMeasure(smallSize, textWidth, 2*smallSize)
 	m.separator = '、'
 	s.drawLines(left, m, joinLabels(labels), smallLead+1.5)
 	s.y += smallLead / 2
@@ -135,7 +135,7 @@ func (s *sheet) drawLines(x float64, m measure, text string, lead float64) {
 			indent = m.indent
 		}
 		s.needHeight(lead)
-		s.drawLine(x+indent, s.y, lead, l.text, stroke{size: size, spacing: letterSpacing(m, l, indent)})
+		s.drawLine(x+indent, s.y, lead, l.text, textStyle{size: size, spacing: letterSpacing(m, l, indent)})
 		s.y += lead
 		starts = l.ends
 	}
@@ -172,7 +172,7 @@ func (s *sheet) drawFacts(width float64, facts ...fact) {
 		}
 		lines := len(m.wrapText(s.printableText(f.value)))
 		s.needHeight(bodyLead * float64(min(lines, 3))) // a short one is not torn
-		s.drawLine(left, s.y, bodyLead, s.printableText(f.name)+"：", stroke{size: bodySize})
+		s.drawLine(left, s.y, bodyLead, s.printableText(f.name)+"：", textStyle{size: bodySize})
 		s.drawLines(left+column, m, f.value, bodyLead)
 	}
 }
@@ -180,14 +180,14 @@ func (s *sheet) drawFacts(width float64, facts ...fact) {
 // drawVerdict sets the result in a frame across the page.
 func (s *sheet) drawVerdict(text string) {
 	const size, lead = 16.0, 26.0
-	m := s.newMeasure(size, breadth-24, 0)
+	m := s.newMeasure(size, textWidth-24, 0)
 	lines := m.wrapText(s.printableText(text))
 	height := lead*float64(len(lines)) + 14
 	s.needHeight(height + bodyLead)
 	s.y += 4
-	s.drawFrame(left, s.y, breadth, height, 1.2)
+	s.drawFrame(left, s.y, textWidth, height, 1.2)
 	for i, l := range lines {
-		s.drawLine(left+(breadth-m.textLength(l.text))/2, s.y+7+lead*float64(i), lead, l.text, stroke{size: size})
+		s.drawLine(left+(textWidth-m.textLength(l.text))/2, s.y+7+lead*float64(i), lead, l.text, textStyle{size: size})
 	}
 	s.y += height + 8
 }

@@ -192,9 +192,9 @@ func (b *book) addSheet(name string) error {
 
 // The widths, in characters, that are read with ease on paper across.
 const (
-	widthOfA4 = 200.0
-	widthOfA3 = 290.0
-	labelling = 3 // columns that say what a row is of, repeated on each page
+	widthOfA4    = 200.0
+	widthOfA3    = 290.0
+	labelColumns = 3 // columns that say what a row is of, repeated on each page
 )
 
 // setLayout prepares a sheet for printing: A4 across, a wide one A3, and one that
@@ -212,7 +212,7 @@ func (b *book) setLayout(name string, heads int, widths []float64) error {
 	}
 	if whole > widthOfA3 {
 		wide = int(math.Ceil(whole / widthOfA3))
-		titles = fmt.Sprintf("'%s'!$A:$%s,%s", name, strings.TrimRight(cellName(labelling-1), "1"), titles)
+		titles = fmt.Sprintf("'%s'!$A:$%s,%s", name, strings.TrimRight(cellName(labelColumns-1), "1"), titles)
 	}
 	return errors.Join(
 		b.file.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: &fit}),
@@ -296,9 +296,9 @@ func inColumn(width float64) measure {
 	}}
 }
 
-// spread writes a text under a name over all further columns, on as many rows
+// writeAcrossColumns writes a text under a name over all further columns, on as many rows
 // as it needs.
-func (t *bookSheet) spread(name, text string) {
+func (t *bookSheet) writeAcrossColumns(name, text string) {
 	if t.book.err != nil {
 		return
 	}

@@ -52,7 +52,7 @@ func WriteMediation(w io.Writer, m MediationAgreement) error {
 		return err
 	}
 	s.drawTitle("人民调解协议书")
-	s.drawFacts(breadth, fact{"编号", m.Number}, fact{"调解时间", dayText(m.HeldOn)}, fact{"调解地点", m.Place},
+	s.drawFacts(textWidth, fact{"编号", m.Number}, fact{"调解时间", dayText(m.HeldOn)}, fact{"调解地点", m.Place},
 		fact{"参加人", joinLabels(m.Present)})
 	s.drawHeading("纠纷的主要事实、争议事项")
 	s.drawPlain(m.Facts)

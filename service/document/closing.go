@@ -29,16 +29,16 @@ const sealHeight = 119 + bodyLead/2
 func (s *sheet) drawSignatures(signatories ...fact) {
 	const lead, line = signatureLead, 170.0
 	for _, f := range signatories {
-		m := s.newMeasure(bodySize, breadth-line-30, 0)
+		m := s.newMeasure(bodySize, textWidth-line-30, 0)
 		lines := m.wrapText(s.printableText(f.name + "：" + f.value))
 		h := max(lead, float64(len(lines))*bodyLead+9)
 		s.requireHeight(h)
 		y := s.y + (h-float64(len(lines))*bodyLead)/2
 		for _, l := range lines {
-			s.drawLine(left, y, bodyLead, l.text, stroke{size: bodySize})
+			s.drawLine(left, y, bodyLead, l.text, textStyle{size: bodySize})
 			y += bodyLead
 		}
-		s.drawLine(right-line-30, y-bodyLead, bodyLead, "签名", stroke{size: bodySize})
+		s.drawLine(right-line-30, y-bodyLead, bodyLead, "签名", textStyle{size: bodySize})
 		s.setPen(0.6, 0)
 		s.pdf.Line(right-line, y-3, right, y-3)
 		s.y += h
@@ -57,7 +57,7 @@ func (s *sheet) requireHeight(height float64) {
 // right, over a place for a seal of 42 mm (盖章处).
 func (s *sheet) drawSealPlace(issuer, day string) {
 	const side = 119.0
-	m := s.newMeasure(bodySize, breadth*0.6, 0)
+	m := s.newMeasure(bodySize, textWidth*0.6, 0)
 	lines := m.wrapText(s.printableText(issuer))
 	lines = append(lines, line{text: s.printableText(day)})
 	h := max(side, float64(len(lines))*bodyLead+34)
@@ -73,10 +73,10 @@ func (s *sheet) drawSealPlace(issuer, day string) {
 	s.pdf.SetLineType("dashed")
 	s.pdf.Oval(centre-side/2, s.y+(h-side)/2, centre+side/2, s.y+(h+side)/2)
 
-	s.drawCentred(centre, s.y+(h-side)/2+12, "（盖章处）", stroke{size: smallSize, shade: 130})
+	s.drawCentred(centre, s.y+(h-side)/2+12, "（盖章处）", textStyle{size: smallSize, shade: 130})
 	y := s.y + (h-float64(len(lines))*bodyLead)/2 + 8
 	for _, l := range lines {
-		s.drawCentred(centre, y, l.text, stroke{size: bodySize})
+		s.drawCentred(centre, y, l.text, textStyle{size: bodySize})
 		y += bodyLead
 	}
 	s.y += h
@@ -143,7 +143,7 @@ func (s *sheet) signedAndSealed(issuer, day string, offices ...string) {
 	m := s.newMeasure(bodySize, 0, 0)
 	for _, o := range offices {
 		o = s.printableText(o) + "："
-		s.drawLine(left, y, bodyLead, o, stroke{size: bodySize})
+		s.drawLine(left, y, bodyLead, o, textStyle{size: bodySize})
 		from := left + m.textLength(o)
 		s.setPen(0.6, 0)
 		s.pdf.Line(from, y+bodyLead-2, from+130, y+bodyLead-2)
@@ -151,7 +151,7 @@ func (s *sheet) signedAndSealed(issuer, day string, offices ...string) {
 	}
 }
 
-func (s *sheet) drawCentred(centre, y float64, text string, k stroke) {
+func (s *sheet) drawCentred(centre, y float64, text string, k textStyle) {
 	s.drawLine(centre-s.newMeasure(k.size, 0, 0).textLength(text)/2, y, bodyLead, text, k)
 }
 
@@ -164,14 +164,14 @@ type square func(x, y, side float64)
 func (s *sheet) drawBesideCode(draw square, caption string, body func(width float64)) {
 	const side = 92.0
 	if draw == nil {
-		body(breadth)
+		body(textWidth)
 		return
 	}
 	s.needHeight(side + 2*smallLead)
 	draw(right-side, s.y+4, side)
-	s.drawCentred(right-side/2, s.y+side+1, s.printableText(caption), stroke{size: smallSize})
+	s.drawCentred(right-side/2, s.y+side+1, s.printableText(caption), textStyle{size: smallSize})
 	page, end := s.pages, s.y+side+2*smallLead
-	body(breadth - side - 18)
+	body(textWidth - side - 18)
 	if s.pages == page {
 		s.y = max(s.y, end)
 	}

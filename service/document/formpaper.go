@@ -45,7 +45,7 @@ func (s *sheet) drawQuestion(all []opinion.Question, i int) {
 	q := &all[i]
 	label := fmt.Sprintf("%d. %s%s", i+1, q.Label, questionHint(all, i))
 	s.skipHeight(3)
-	s.needHeight(bodyLead * float64(len(s.newMeasure(bodySize, breadth, 0).wrapText(s.printableText(label)))+1))
+	s.needHeight(bodyLead * float64(len(s.newMeasure(bodySize, textWidth, 0).wrapText(s.printableText(label)))+1))
 	s.drawPlain(label)
 	if q.Sensitive {
 		s.drawNote("　☐ 同意填写本题（涉及敏感个人信息，自愿填写；不勾选的不录入）")
@@ -113,23 +113,23 @@ func limitText(q *opinion.Question) (text string) {
 // drawChoices sets boxes in lines, none of them torn from its words.
 func (s *sheet) drawChoices(texts []string) {
 	const gap = 2 * bodySize
-	m, x := s.newMeasure(bodySize, breadth, 0), left+bodySize
+	m, x := s.newMeasure(bodySize, textWidth, 0), left+bodySize
 	begun := false
 	for _, text := range texts {
 		text = s.printableText(text)
 		width := m.textLength(text)
-		if begun && x+width > left+breadth {
+		if begun && x+width > left+textWidth {
 			s.y, x, begun = s.y+bodyLead, left+bodySize, false
 		}
-		if width > breadth-bodySize { // longer than a line: by itself
-			m.width = breadth - bodySize
+		if width > textWidth-bodySize { // longer than a line: by itself
+			m.width = textWidth - bodySize
 			s.drawLines(left+bodySize, m, text, bodyLead)
 			continue
 		}
 		if !begun {
 			s.needHeight(bodyLead)
 		}
-		s.drawLine(x, s.y, bodyLead, text, stroke{size: bodySize})
+		s.drawLine(x, s.y, bodyLead, text, textStyle{size: bodySize})
 		x, begun = x+width+gap, true
 	}
 	if begun {

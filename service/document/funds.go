@@ -330,7 +330,7 @@ func (s *sheet) drawCertificate(c *Certificate) {
 	if c.Share != nil {
 		share = c.Share.String() + " 元（扣除补贴和其他资金后）"
 	}
-	s.drawFacts(breadth, fact{"编号", c.Number}, fact{"出资人", joinLabels(c.Owners)}, fact{"房屋", c.Home},
+	s.drawFacts(textWidth, fact{"编号", c.Number}, fact{"出资人", joinLabels(c.Owners)}, fact{"房屋", c.Home},
 		fact{"项目", c.Purpose}, fact{"方案", c.Scheme}, fact{"本户分摊额", share})
 	s.skipHeight(6)
 	sum, fund := CertifiedPart{}, false

@@ -59,7 +59,7 @@ func LiftAgreement(w io.Writer, p LiftPaper) error {
 		return err
 	}
 	s.drawHeading("方案和概算")
-	s.drawFacts(breadth, p.variantFacts()...)
+	s.drawFacts(textWidth, p.variantFacts()...)
 	s.drawTable(p.costTable())
 	s.drawHeading("分摊办法和各户出资")
 	s.drawParagraph(p.Sharing + "分摊。楼层为入口以上的自然楼层。各户出资如下：")
@@ -180,7 +180,7 @@ func LiftShares(w io.Writer, p LiftPaper, from Provenance) error {
 	if err != nil {
 		return err
 	}
-	s.drawFacts(breadth, fact{"方案", fmt.Sprintf("%s（第 %d 版，%s编制）", p.Title, p.Version,
+	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版，%s编制）", p.Title, p.Version,
 		dayText(quantity.DateOf(p.WrittenAt)))}, fact{"分摊办法", p.Sharing})
 	s.drawHeading("概算")
 	s.drawTable(p.costTable())
@@ -232,7 +232,7 @@ func LiftCompensation(w io.Writer, p LiftPaper) error {
 	if err != nil {
 		return err
 	}
-	s.drawFacts(breadth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
+	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
 		fact{"补偿总额", p.Compensation.String() + " 元"})
 	s.skipHeight(6)
 	t := table{columns: []column{{"房屋", 4, flushLeft}, {"楼层", 1, centred}, {"补偿（元）", 3, flushRight}, {"产权人签收", 4, centred},
@@ -267,7 +267,7 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 	if err != nil {
 		return err
 	}
-	s.drawFacts(breadth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
+	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
 		fact{"分摊总额", p.ToShare.String() + " 元"})
 	s.drawParagraph("本户已阅读第 " + fmt.Sprint(p.Version) + " 版《加装电梯费用分摊协议》，同意按下列金额出资。" + lapseWords)
 	t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},

@@ -56,9 +56,9 @@ func DoorCard(w io.Writer, label string, words []string, code []byte) error {
 // inMiddle sets texts one under the other in the middle of the page.
 func (s *sheet) inMiddle(size, lead float64, texts ...string) {
 	for _, text := range texts {
-		for _, l := range balanceLines(s.newMeasure(size, breadth, 0), s.printableText(text)) {
+		for _, l := range balanceLines(s.newMeasure(size, textWidth, 0), s.printableText(text)) {
 			s.needHeight(lead)
-			s.drawCentred((left+right)/2, s.y, l.text, stroke{size: size})
+			s.drawCentred((left+right)/2, s.y, l.text, textStyle{size: size})
 			s.y += lead
 		}
 	}

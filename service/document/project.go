@@ -70,7 +70,7 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	p.drawMoney(s)
 	s.drawHeading("验收结论")
 	s.drawVerdict(map[bool]string{true: "验收合格", false: "未通过验收，整改后复验"}[p.Qualified])
-	s.drawFacts(breadth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion})
+	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion})
 	then := "整改完成后另行组织验收，并再次报告。"
 	if p.Qualified {
 		p.drawWarranty(s)
@@ -103,7 +103,7 @@ func HandoverRecord(w io.Writer, p ProjectPaper) error {
 		s.drawPlain(fmt.Sprintf("%d. %s", i+1, title))
 	}
 	s.drawHeading("验收和保修")
-	s.drawFacts(breadth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收结论",
+	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收结论",
 		map[bool]string{true: "合格", false: "整改后复验"}[p.Qualified]})
 	p.drawWarranty(s)
 	s.drawParagraph("保修期内出现质量问题的，由施工单位负责维修，" + orElse(p.Party, "代建单位") + "负责督促。")
@@ -114,7 +114,7 @@ func HandoverRecord(w io.Writer, p ProjectPaper) error {
 	if p.HandedOver != "" {
 		handed = dayText(p.HandedOver)
 	}
-	s.drawFacts(breadth, fact{"移交日期", handed}, fact{"接管单位", p.Office}, fact{"接管人", p.Receiver},
+	s.drawFacts(textWidth, fact{"移交日期", handed}, fact{"接管单位", p.Office}, fact{"接管人", p.Receiver},
 		fact{"遗留问题", openProblems(p.OpenProblems)})
 	s.drawNote(p.From.toSentence())
 	s.skipHeight(bodyLead / 2)
@@ -149,7 +149,7 @@ func orElse(text, otherwise string) string {
 
 func (p ProjectPaper) drawOverview(s *sheet) {
 	s.drawHeading("项目概况")
-	s.drawFacts(breadth,
+	s.drawFacts(textWidth,
 		fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community}, fact{"地址", p.Address},
 		fact{"规模", fmt.Sprintf("%d 栋、%d 个单元、%d 户，建筑面积 %s", p.Buildings, p.Units, p.Households, formatArea(p.Area))},
 		fact{"代建单位", p.Party}, fact{"施工单位", p.Contractor}, fact{"监理单位", p.Supervisor}, fact{"设计单位", p.Designer},
@@ -200,6 +200,6 @@ func (p ProjectPaper) drawMoney(s *sheet) {
 }
 
 func (p ProjectPaper) drawWarranty(s *sheet) {
-	s.drawFacts(breadth, fact{"防水工程保修至", dayText(p.Waterproofing)}, fact{"设备、管线、装修保修至", dayText(p.Equipment)})
+	s.drawFacts(textWidth, fact{"防水工程保修至", dayText(p.Waterproofing)}, fact{"设备、管线、装修保修至", dayText(p.Equipment)})
 	s.drawNote("依据《建设工程质量管理条例》第四十条：防水工程五年，电气管线、给排水管道、设备安装和装修工程两年，自竣工验收合格之日起计算。")
 }

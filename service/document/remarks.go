@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// explained are homes of which something must be said, and what it did to the
+// annotatedHomes are homes of which something must be said, and what it did to the
 // count.
-type explained struct {
+type annotatedHomes struct {
 	what, effect string
 	homes        []string
 }
 
-func (r *Result) toExplain() []explained {
-	all := []explained{
+func (r *Result) toExplain() []annotatedHomes {
+	all := []annotatedHomes{
 		{"名册中信息不完整的房屋", "，均计入名册", r.Incomplete},
 		{"纸质与线上意见不一致、未经本人确认的", "，以线上意见计票", r.Conflicts},
 		{"纸质意见截止时未经复核的", "，该份意见不计票", r.Unconfirmed},
@@ -21,7 +21,7 @@ func (r *Result) toExplain() []explained {
 		{"共有人提出异议、截止时未解决的", "，按无效计", r.Contested},
 		{"曾误录他户纸质票、已撤回的", "，撤回的不计票", r.Retracted},
 	}
-	var out []explained
+	var out []annotatedHomes
 	for _, e := range all {
 		if len(e.homes) > 0 {
 			out = append(out, e)
@@ -43,7 +43,7 @@ func (a *announcement) drawRemarks() {
 		a.drawTable(r.invalidReasons())
 	}
 	for _, e := range homes {
-		a.explain(e)
+		a.writeAnnotatedHomes(e)
 	}
 	if len(r.Proofs) > 0 {
 		a.drawPlain("参与者的身份核实方式：" + strings.Join(r.Proofs, "；") + "。")
@@ -57,7 +57,7 @@ func (a *announcement) drawRemarks() {
 	}
 }
 
-func (a *announcement) explain(e explained) {
+func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {
 	a.drawPlain(fmt.Sprintf("%s：共%d处%s。", e.what, len(e.homes), e.effect))
 	a.drawListing(e.homes)
 }

@@ -44,11 +44,11 @@ func (b *book) writeResult(r *Result, from Provenance) {
 	}
 	for _, f := range r.motionFacts() {
 		if f.value != "" {
-			t.spread(f.name, f.value)
+			t.writeAcrossColumns(f.name, f.value)
 		}
 	}
 	for _, f := range from.toFacts() {
-		t.spread(f.name, f.value)
+		t.writeAcrossColumns(f.name, f.value)
 	}
 	t.finishSheet()
 }

@@ -69,7 +69,7 @@ func WriteScheme(w io.Writer, p Scheme) error {
 		s.drawVerdict(words)
 	}
 	s.drawHeading("基本情况")
-	s.drawFacts(breadth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
+	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
 		fact{"名称更正", p.correctionText()},
 		fact{"编制", dayText(quantity.DateOf(p.WrittenAt))},
 		fact{"公布", p.publicationText()}, fact{"修改原因", p.Reason}, fact{"改造范围", p.Coverage}, fact{"改造重点", p.Focus},
@@ -163,7 +163,7 @@ func (s *sheet) drawMoney(p Scheme, below float64) {
 	if gap > 0 {
 		facts = append(facts, fact{"资金缺口", gap.String() + " 元"})
 	}
-	s.drawFacts(breadth, facts...)
+	s.drawFacts(textWidth, facts...)
 	t := table{columns: []column{{"资金来源", 3, flushLeft}, {"用于", 3, flushLeft}, {"金额（元）", 3, flushRight},
 		{"说明", 4, flushLeft}}}
 	for _, m := range p.Money {

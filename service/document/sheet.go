@@ -15,7 +15,7 @@ const (
 	pageWidth, pageHeight = 595.0, 842.0
 	left, right           = 72.0, pageWidth - 72.0
 	top, bottom           = 72.0, pageHeight - 68.0
-	breadth               = right - left
+	textWidth             = right - left
 
 	bodySize, bodyLead   = 12.0, 21.0
 	smallSize, smallLead = 9.5, 14.0
@@ -28,7 +28,7 @@ type sheet struct {
 	pdf     *gopdf.GoPdf
 	face    *typeface
 	running string // at the foot of each page, before the page number
-	copies  []copied
+	copies  []subdocument
 	y       float64
 	pages   int
 	section int // of the last heading, and its last part
@@ -37,17 +37,17 @@ type sheet struct {
 	err     error
 }
 
-// copied is a document of its own among several in one file, such as one
+// subdocument is a document of its own among several in one file, such as one
 // voter's paper: its pages carry its name and are numbered by themselves, so
 // that loose ones find together again.
-type copied struct {
+type subdocument struct {
 	name  string
 	first int
 }
 
 // beginSection begins one at the present page, which must be empty.
 func (s *sheet) beginSection(name string) {
-	s.copies = append(s.copies, copied{s.printableText(name), s.pages})
+	s.copies = append(s.copies, subdocument{s.printableText(name), s.pages})
 }
 
 // newSheet begins a document. Its name stands in the foot of each page and in
@@ -126,15 +126,15 @@ func (s *sheet) newMeasure(size, width, indent float64) measure {
 	return measure{width: width, indent: indent, of: of}
 }
 
-// A stroke is how a piece of text is set: size, distance added after each
+// textStyle is how a piece of text is set: size, distance added after each
 // character, and shade from 0, black, to 255.
-type stroke struct {
+type textStyle struct {
 	size, spacing float64
 	shade         uint8
 }
 
 // drawLine sets one line whose box of the given height begins at x, y.
-func (s *sheet) drawLine(x, y, height float64, text string, k stroke) {
+func (s *sheet) drawLine(x, y, height float64, text string, k textStyle) {
 	baseline := y + height/2 + k.size*0.38
 	m := s.newMeasure(k.size, 0, 0)
 	for text != "" {
@@ -156,7 +156,7 @@ func (s *sheet) drawLine(x, y, height float64, text string, k stroke) {
 	}
 }
 
-func (s *sheet) drawText(x, baseline float64, text string, k stroke) {
+func (s *sheet) drawText(x, baseline float64, text string, k textStyle) {
 	s.pdf.SetTextColor(k.shade, k.shade, k.shade)
 	s.pdf.SetXY(x, baseline)
 	s.keepError(s.pdf.SetFontSize(k.size))
@@ -235,7 +235,7 @@ func missingNote(missing []rune) string {
 
 // drawFooter prints 第x页/共y页 and, above a hairline, the running name, shortened.
 func (s *sheet) drawFooter(page int) {
-	k := stroke{size: 8.5, shade: 90}
+	k := textStyle{size: 8.5, shade: 90}
 	m := s.newMeasure(k.size, 0, 0)
 	running, first, last := s.partOf(page)
 	number := fmt.Sprintf("第%d页/共%d页", page-first+1, last-first+1)
@@ -245,7 +245,7 @@ func (s *sheet) drawFooter(page int) {
 	s.drawLine(right-m.textLength(number), y+3, smallLead, number, k)
 
 	name := []rune(strings.ReplaceAll(running, "\n", " "))
-	if n := m.fitCharacters(name, breadth*0.7); n < len(name) {
+	if n := m.fitCharacters(name, textWidth*0.7); n < len(name) {
 		name = append(name[:n], '…')
 	}
 	s.drawLine(left, y+3, smallLead, string(name), k)

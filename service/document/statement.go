@@ -59,7 +59,7 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 	}
 	s.drawTitle(p.Title, "公示情况说明")
 	s.drawHeading("公示的时间和范围")
-	s.drawFacts(breadth,
+	s.drawFacts(textWidth,
 		fact{"公示范围", p.Audience},
 		fact{"公示期", fmt.Sprintf("%s至%s，公示 %d 日（首日不计，末日为法定休假日的顺延）", dayText(p.BeginsOn), p.EndsOn.Until(p.Provisional),
 			p.Days)},

@@ -162,7 +162,7 @@ func SurveyPDF(w io.Writer, r SurveyReport) error {
 		return fmt.Errorf("write a survey's report: %w", err)
 	}
 	s.drawTitle(subject, "结果报告")
-	s.drawFacts(breadth, fact{"调查范围", r.Audience}, fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
+	s.drawFacts(textWidth, fact{"调查范围", r.Audience}, fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
 		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)}, fact{"计算口径", r.Rule})
 	if r.Few {
 		s.drawPlain("匿名问卷收回不足五份，不公布结果。")
@@ -199,7 +199,7 @@ func (s *sheet) answersTo(q SurveyQuestion, below float64) {
 	whole, end := s.headingHeight(q.Label)+s.noteHeight(said), below
 	for _, m := range q.Marks {
 		marks = append(marks, m.Name+"："+m.Value)
-		end += bodyLead * float64(len(s.newMeasure(bodySize, breadth, 0).wrapText(s.printableText(m.Name+"："+m.Value))))
+		end += bodyLead * float64(len(s.newMeasure(bodySize, textWidth, 0).wrapText(s.printableText(m.Name+"："+m.Value))))
 	}
 	for _, o := range q.Options {
 		whole += s.barHeight(o)
@@ -298,14 +298,14 @@ func (s *sheet) drawBar(o SurveyOption) {
 	height := s.barHeight(o)
 	s.needHeight(height)
 	for i, l := range s.barLines(o) {
-		s.drawLine(left, s.y+float64(i)*smallLead, smallLead, l.text, stroke{size: smallSize})
+		s.drawLine(left, s.y+float64(i)*smallLead, smallLead, l.text, textStyle{size: smallSize})
 	}
-	room := breadth - barName - barFigures
+	room := textWidth - barName - barFigures
 	s.drawShade(left+barName, s.y+2, room, smallLead-4, 240)
 	if o.Share > 0 {
 		s.drawShade(left+barName, s.y+2, room*min(float64(o.Share)/10_000, 1), smallLead-4, 120)
 	}
 	s.drawLine(left+barName+room+6, s.y, smallLead, fmt.Sprintf("%d（%s）", o.N, shareText(o.Share)),
-		stroke{size: smallSize})
+		textStyle{size: smallSize})
 	s.y += height
 }

@@ -90,7 +90,7 @@ func (t table) columnWidths() []float64 {
 	}
 	widths := make([]float64, len(t.columns))
 	for i, c := range t.columns {
-		widths[i] = breadth * c.share / sum
+		widths[i] = textWidth * c.share / sum
 	}
 	return widths
 }
@@ -169,7 +169,7 @@ func (s *sheet) drawGridRow(t table, widths []float64, cells [][]line, head bool
 			case t.columns[i].stand == flushRight:
 				at = x + widths[i] - cellPad - m.textLength(l.text)
 			}
-			s.drawLine(at, y, smallLead, l.text, stroke{size: smallSize})
+			s.drawLine(at, y, smallLead, l.text, textStyle{size: smallSize})
 			y += smallLead
 		}
 		x += widths[i]

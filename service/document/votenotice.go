@@ -46,7 +46,7 @@ func cancelNotice(w io.Writer, r Result) error {
 	}
 	a.drawPlain(r.Scope + "全体" + who + "：")
 	a.drawParagraph(fmt.Sprintf("%s在%s范围内组织的%s已于%s取消，没有结果，已经提交的意见不计票。", r.Convener, r.Scope, what, day))
-	a.drawFacts(breadth, fact{"取消原因", r.Period.CancelReason}, fact{"咨询电话", r.Telephone})
+	a.drawFacts(textWidth, fact{"取消原因", r.Period.CancelReason}, fact{"咨询电话", r.Telephone})
 	a.drawMotion()
 	a.drawSealPlace(r.Convener, day)
 	return a.writeFile(w)
@@ -74,7 +74,7 @@ func (a *announcement) whenAndWhere() {
 			fact{"票箱", r.BallotBox},
 			fact{"咨询电话", r.Telephone})
 	})
-	a.drawFacts(breadth, r.Period.extensionFacts()...)
+	a.drawFacts(textWidth, r.Period.extensionFacts()...)
 }
 
 func (a *announcement) drawChoices() {
@@ -123,7 +123,7 @@ func (a *announcement) roll() {
 	}
 	a.drawParagraph(roll + "对名册、面积或者产权人有异议的，请在截止以前向召集人提出，更正须经两人办理并在结果公告中写明。计票由监票人监督，结果封存后公告，每位参与人可以用回执核对。")
 	if len(r.Incomplete) > 0 {
-		a.explain(explained{"名册中信息不完整的房屋", "，均计入名册，请产权人尽快到社区补全", r.Incomplete})
+		a.writeAnnotatedHomes(annotatedHomes{"名册中信息不完整的房屋", "，均计入名册，请产权人尽快到社区补全", r.Incomplete})
 	}
 }
 
@@ -144,7 +144,7 @@ func AuthorisationForm(w io.Writer, r Result) error {
 		columns: []column{{"", 2, centred}, {"姓名（名称）", 3, flushLeft}, {"证件号码", 5, flushLeft}, {"手机号", 3, flushLeft}},
 		rows:    [][]string{{"委托人\n", "", "", ""}, {"代理人\n", "", "", ""}},
 	})
-	s.drawFacts(breadth,
+	s.drawFacts(textWidth,
 		fact{"房屋", r.Scope + "＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿"},
 		fact{"代理事项", matter},
 		fact{"代理权限", "☐ 按代理人的判断投票　　☐ 只投：☐同意　☐反对　☐弃权"},

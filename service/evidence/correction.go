@@ -113,7 +113,8 @@ func (b *Bundle) areasOverTime() map[string][]Area {
 const correctedExplanation = `
 六、名册更正
 
-本事项的名册在发布后更正过。corrections.jsonl 每行是一次更正：编号、时间、理由、被划去的名册行（before）、代之以的名册行（after）、更正前后的名册指纹。roll.jsonl 是更正后的名册；从它起，由后往前把每次更正的 after 换回 before，最后得到发布时公布指纹的名册。被划去的表决人的票仍在 ballots.jsonl 中，但不计入。
+本事项的名册在发布后更正过。corrections.jsonl 每行是一次更正：编号、时间、理由、被划去的名册行（before）、代之以的名册行（after）、更正前后的名册指纹。` +
+	`roll.jsonl 是更正后的名册；从它起，由后往前把每次更正的 after 换回 before，最后得到发布时公布指纹的名册。被划去的表决人的票仍在 ballots.jsonl 中，但不计入。
 result.json 的 corrected 写明更正次数、发布时的名册指纹，以及不作更正时的结论（outcome_uncorrected）。
 `
 

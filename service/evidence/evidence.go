@@ -15,7 +15,7 @@
 // that person's choice; a bundle is therefore for those entitled to it.
 package evidence
 
-// The formats of what leaves the house. A change of meaning is a new number.
+// The formats of what is published. A change of meaning is a new number.
 const (
 	bundleFormat  = "gongdi-evidence/1"
 	resultFormat  = "gongdi-result/2"

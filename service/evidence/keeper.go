@@ -27,7 +27,7 @@ func LoadKey(ctx context.Context, db *store.DB, v *vault.Vault) (*Key, error) {
 	if !errors.Is(err, gorm.ErrRecordNotFound) {
 		return key, err
 	}
-	if err := keepNewKey(ctx, db, v); err != nil && !errors.Is(err, gorm.ErrDuplicatedKey) {
+	if err := insertNewKey(ctx, db, v); err != nil && !errors.Is(err, gorm.ErrDuplicatedKey) {
 		return nil, fmt.Errorf("keep the signing key: %w", err)
 	}
 	return readKey(ctx, db, v)
@@ -68,7 +68,7 @@ func newKey(private *sm2.PrivateKey) (*Key, error) {
 
 const insertKey = "INSERT INTO signing_keys (name, public_key, private_key, created_at) VALUES (?, ?, ?, ?)"
 
-func keepNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
+func insertNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	private, err := sm2.GenerateKey(rand.Reader)
 	if err != nil {
 		return fmt.Errorf("make a key: %w", err)

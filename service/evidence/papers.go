@@ -149,6 +149,9 @@ func (p *Papers) listFigures() []figure {
 const papersExplanation = `
 截止后录入的纸质票
 
-截止后才录入的纸质票，须依据截止前收到的收票登记才计入。result.json 的 papers 列出收票登记（log：收到时间、登记时间、份数、经手人数、是否作废）以及登记份数、计入份数、截止后录入的份数和其中计入的份数。登记须写于截止之前，或者事后由两名以上经手人登记；一条登记的票数不超过其份数。
-ballots.jsonl 中这类票写有 receipt（所依据的登记），或者 unlogged（没有登记，不计入），其摘要的格式名为 gongdi-ballot/2，在 salt 之后另有 receipt、unlogged 两个字段。word 为 strike 的一行表示所依据的登记已作废，该票重新等待登记。
+截止后才录入的纸质票，须依据截止前收到的收票登记才计入。result.json 的 papers 列出收票登记（log：收到时间、登记时间、份数、经手人数、是否作废）以及登记份数、计入份数、截止后录入的份数和其中计入的份数。` +
+	`登记须写于截止之前，或者事后由两名以上经手人登记；一条登记的票数不超过其份数。
+ballots.jsonl 中这类票写有 receipt（所依据的登记），或者 unlogged（没有登记，不计入），` +
+	`其摘要的格式名为 gongdi-ballot/2，在 salt 之后另有 receipt、unlogged 两个字段。` +
+	`word 为 strike 的一行表示所依据的登记已作废，该票重新等待登记。
 `

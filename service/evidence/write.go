@@ -75,7 +75,7 @@ func Write(w io.Writer, c Contents) error {
 	if err != nil {
 		return err
 	}
-	b := &binder{zip: zip.NewWriter(w), at: sealed.Motion.SealedAt}
+	b := &bundleWriter{zip: zip.NewWriter(w), at: sealed.Motion.SealedAt}
 	b.writeText(resultFile, c.Seal.Text)
 	b.writeText(motionFile, c.Text)
 	b.writeFile(rollFile, func(w io.Writer) error { return writeLines(w, c.Roll, byRef) })
@@ -118,23 +118,23 @@ func shanghaiTime(t time.Time) string {
 	return t.In(quantity.Shanghai).Format("2006-01-02 15:04:05.000") + "（北京时间）"
 }
 
-// A binder puts files into a bundle and notes their digests; after an error it
+// bundleWriter puts files into a bundle and notes their digests; after an error it
 // does nothing more.
-type binder struct {
+type bundleWriter struct {
 	zip   *zip.Writer
 	at    time.Time
 	facts []manifestFact
 	err   error
 }
 
-func (b *binder) writeText(name, content string) {
+func (b *bundleWriter) writeText(name, content string) {
 	b.writeFile(name, func(w io.Writer) error {
 		_, err := io.WriteString(w, content)
 		return err
 	})
 }
 
-func (b *binder) writeFile(name string, fill func(io.Writer) error) {
+func (b *bundleWriter) writeFile(name string, fill func(io.Writer) error) {
 	if b.err != nil {
 		return
 	}
@@ -152,7 +152,7 @@ func (b *binder) writeFile(name string, fill func(io.Writer) error) {
 	b.facts = append(b.facts, manifestFact{Name: name, Size: sum.size, Digest: sum.sumDigest()})
 }
 
-func (b *binder) writeManifest(motionID, signature string) {
+func (b *bundleWriter) writeManifest(motionID, signature string) {
 	if b.err != nil {
 		return
 	}

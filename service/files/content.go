@@ -30,15 +30,15 @@ var (
 
 // Limits of what is taken.
 const (
-	Largest   = 20 << 20
-	longest   = 12_000     // pixels of a side
-	mostArea  = 50_000_000 // pixels
-	quality   = 88
-	typeJPEG  = "image/jpeg"
-	typePNG   = "image/png"
-	typeWebP  = "image/webp" // kept as JPEG
-	typePDF   = "application/pdf"
-	pdfMarker = "%PDF-"
+	Largest       = 20 << 20
+	maxSidePixels = 12_000     // pixels of a side
+	mostArea      = 50_000_000 // pixels
+	quality       = 88
+	typeJPEG      = "image/jpeg"
+	typePNG       = "image/png"
+	typeWebP      = "image/webp" // kept as JPEG
+	typePDF       = "application/pdf"
+	pdfMarker     = "%PDF-"
 
 	drawnWithin = 30 * time.Second
 	mostDrawn   = 2 * Largest // bytes that a picture may grow to
@@ -90,7 +90,7 @@ func redrawPicture(ctx context.Context, content []byte, draw func(io.Writer, ima
 	if err != nil || size.Width <= 0 || size.Height <= 0 {
 		return nil, ErrDamaged
 	}
-	if size.Width > longest || size.Height > longest || size.Width*size.Height > mostArea {
+	if size.Width > maxSidePixels || size.Height > maxSidePixels || size.Width*size.Height > mostArea {
 		return nil, ErrPicture
 	}
 	limited, cancel := context.WithTimeout(ctx, drawnWithin)
@@ -133,8 +133,8 @@ func (w whileWanted) Write(p []byte) (int, error) {
 	return w.to.Write(p)
 }
 
-// sounds are the recordings that phones make (语音), by what they are kept as.
-var sounds = map[string]string{
+// audioTypes are the recordings that phones make (语音), by what they are kept as.
+var audioTypes = map[string]string{
 	"audio/mpeg": "audio/mpeg", "audio/aac": "audio/aac", "audio/x-m4a": "audio/mp4", "audio/mp4": "audio/mp4",
 	"audio/amr": "audio/amr", "audio/wav": "audio/wav",
 }
@@ -153,7 +153,7 @@ func hasOnlySound(content []byte) bool {
 }
 
 func mediaTypeOf(found *mimetype.MIME) string {
-	for known, kept := range sounds {
+	for known, kept := range audioTypes {
 		if found.Is(known) {
 			return kept
 		}

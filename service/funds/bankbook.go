@@ -31,14 +31,17 @@ type BankChoice struct {
 
 // BankEntered is what came of the rows.
 type BankEntered struct {
-	Entered []BankOutcome
-	Refused []BankOutcome
+	Entered []BankOutcome `json:"entered" doc:"receipts that wait for their check"`
+	Refused []BankOutcome `json:"refused"`
 }
 
 // BankOutcome is what came of one row.
 type BankOutcome struct {
-	Sheet, Receipt, Code, Message string
-	Row                           int
+	Sheet   string `json:"sheet"`
+	Row     int    `json:"row"`
+	Receipt string `json:"receipt_id,omitempty"`
+	Code    string `json:"code,omitempty"`
+	Message string `json:"message,omitempty"`
 }
 
 // outcomeDetails is what came of rows as a problem answer carries it.
@@ -51,8 +54,8 @@ func outcomeDetails(of []BankOutcome) []map[string]any {
 	return out
 }
 
-// chosen is a choice with what it is about.
-type chosen struct {
+// choiceWithRow is a choice with what it is about.
+type choiceWithRow struct {
 	BankChoice
 	movementID string
 	pledge     *model.Pledge
@@ -86,7 +89,8 @@ func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *mode
 }
 
 // resolveChoices finds the rows and the pledges that were named.
-func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choices []BankChoice) ([]chosen, error) {
+func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choices []BankChoice) ([]choiceWithRow,
+	error) {
 	var rows []model.BankRow
 	if err := tx.Raw("SELECT * FROM bank_rows WHERE list_id = ?", list.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the rows of bank list %s: %w", list.ID, err)
@@ -99,7 +103,7 @@ func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choi
 	if err != nil {
 		return nil, err
 	}
-	out, taken := make([]chosen, 0, len(choices)), map[string]bool{}
+	out, taken := make([]choiceWithRow, 0, len(choices)), map[string]bool{}
 	for i, c := range choices {
 		at := fmt.Sprintf("body.rows[%d]", i)
 		found := slices.DeleteFunc(slices.Clone(by[c.Row]), func(r model.BankRow) bool {
@@ -118,7 +122,7 @@ func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choi
 		default:
 			taken[found[0].MovementID] = true
 			c.Sheet = found[0].Sheet
-			out = append(out, chosen{BankChoice: c, movementID: found[0].MovementID, pledge: p})
+			out = append(out, choiceWithRow{BankChoice: c, movementID: found[0].MovementID, pledge: p})
 		}
 	}
 	return out, nil
@@ -144,7 +148,7 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []BankChoice) (map[stri
 
 // holdBank holds what is booked in one order, so that two clerks wait for one
 // another: the movements, then the ledgers.
-func (s *Service) holdBank(tx *gorm.DB, rows []chosen) (map[string]*model.BankMovement, error) {
+func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model.BankMovement, error) {
 	ids := make([]string, 0, len(rows))
 	var ledgers []model.Purpose
 	for _, r := range rows {
@@ -174,7 +178,8 @@ func (s *Service) holdBank(tx *gorm.DB, rows []chosen) (map[string]*model.BankMo
 
 // enterRow enters one row, or notes why it is refused; only what is no refusal
 // ends the others.
-func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller, c *chosen, m *model.BankMovement,
+func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
+	m *model.BankMovement,
 	out *BankEntered) error {
 	receipt, err := s.enterMovement(ctx, tx, caller, c, m)
 	var refused *fault.Error
@@ -196,7 +201,7 @@ func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return nil
 }
 
-func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *chosen,
+func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement) (string, error) {
 	if m.Direction != model.MoneyIn {
 		return "", ErrOutgoing
@@ -242,7 +247,7 @@ func notEntered(tx *gorm.DB, m *model.BankMovement) error {
 }
 
 // sourceFor is the part of a pledge that a row fills when the clerk names none.
-func (s *Service) sourceFor(tx *gorm.DB, c *chosen, m *model.BankMovement) (model.Source, error) {
+func (s *Service) sourceFor(tx *gorm.DB, c *choiceWithRow, m *model.BankMovement) (model.Source, error) {
 	if c.Source != "" {
 		return c.Source, nil
 	}

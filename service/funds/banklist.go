@@ -73,7 +73,7 @@ func (s *Service) ReadBank(ctx context.Context, caller model.Caller, src io.Read
 	if dry {
 		var out *BankRead
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-			list, err := s.keepBank(ctx, tx, caller, sheet)
+			list, err := s.insertBankList(ctx, tx, caller, sheet)
 			if err != nil {
 				return err
 			}
@@ -88,7 +88,7 @@ func (s *Service) ReadBank(ctx context.Context, caller model.Caller, src io.Read
 		return out, err
 	}
 	list, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.BankList, error) {
-		return s.keepBank(ctx, tx, caller, sheet)
+		return s.insertBankList(ctx, tx, caller, sheet)
 	})
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func (s *Service) ReadBank(ctx context.Context, caller model.Caller, src io.Read
 	return s.readBankList(s.DB.Read(ctx), caller, list, 0, mostMovements)
 }
 
-func (s *Service) keepBank(ctx context.Context, tx *gorm.DB, caller model.Caller,
+func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.Caller,
 	sheet *bankSheet) (*model.BankList, error) {
 	list := &model.BankList{ID: store.NewID(), AreaCode: caller.AreaCode, CreatedBy: caller.ID, CreatedAt: s.Now()}
 	rows, findings := s.keyMovements(sheet, list)
@@ -109,7 +109,7 @@ func (s *Service) keepBank(ctx context.Context, tx *gorm.DB, caller model.Caller
 		return nil, fmt.Errorf("keep a bank's list: %w", err)
 	}
 	for some := range slices.Chunk(rows, atOnce) {
-		if err := keepMovements(tx, some); err != nil {
+		if err := insertMovements(tx, some); err != nil {
 			return nil, err
 		}
 	}
@@ -161,7 +161,7 @@ func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []na
 // the number of a day's entry, or of a slip.
 func namesOneMovement(reference string) bool { return len(reference) >= 8 }
 
-func keepMovements(tx *gorm.DB, some []namedMovement) error {
+func insertMovements(tx *gorm.DB, some []namedMovement) error {
 	rows, slots := make([]model.BankMovement, 0, len(some)), make([]string, 0, len(some))
 	for _, one := range some {
 		rows, slots = append(rows, one.BankMovement), append(slots, one.Slot)

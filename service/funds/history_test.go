@@ -353,7 +353,7 @@ func (h *history) agrees() {
 	}
 	h.noticeAgrees(want)
 	if o.Pledged != pledged || o.Pledges != pledges {
-		h.Errorf("%d pledges of %s, reckoned %d of %s", o.Pledges, o.Pledged, pledges, pledged)
+		h.Errorf("%d pledges of %s, computed %d of %s", o.Pledges, o.Pledged, pledges, pledged)
 	}
 	all, _, err := h.s.PledgesTo(ctx, h.purpose(), 0, 1000)
 	h.must(err)
@@ -365,7 +365,7 @@ func (h *history) agrees() {
 		}
 	}
 	if due != 0 {
-		h.Errorf("%s less is due back than is reckoned", due)
+		h.Errorf("%s less is due back than is computed", due)
 	}
 	for home, n := range standing {
 		if n > 1 {
@@ -375,7 +375,7 @@ func (h *history) agrees() {
 	promised, err := h.s.PledgedTo(ctx, h.purpose())
 	h.must(err)
 	if p := promised[model.Cash]; p.Pledged != pledged || p.Paid > p.Pledged {
-		h.Errorf("%+v is pledged in cash, reckoned %s", p, pledged)
+		h.Errorf("%+v is pledged in cash, computed %s", p, pledged)
 	}
 	odd, err := h.s.Unbalanced(ctx)
 	h.must(err)

@@ -192,7 +192,7 @@ func (s *Service) VouchersOf(ctx context.Context, pledgeID string) ([]model.Vouc
 	return rows, nil
 }
 
-const unbalanced = `SELECT voucher_id FROM ledger_lines GROUP BY voucher_id HAVING SUM(debit) <> SUM(credit)
+const unbalancedVouchers = `SELECT voucher_id FROM ledger_lines GROUP BY voucher_id HAVING SUM(debit) <> SUM(credit)
 UNION SELECT v.id FROM vouchers v WHERE v.stage IN ('booked', 'reversed') AND NOT EXISTS (SELECT 1
 FROM ledger_lines l WHERE l.voucher_id = v.id)
 UNION SELECT l.voucher_id FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
@@ -202,7 +202,7 @@ WHERE v.stage NOT IN ('booked', 'reversed')`
 // stage says; there are none.
 func (s *Service) Unbalanced(ctx context.Context) ([]string, error) {
 	var ids []string
-	if err := s.DB.Read(ctx).Raw(unbalanced).Scan(&ids).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(unbalancedVouchers).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("prove the ledger: %w", err)
 	}
 	return ids, nil

@@ -31,8 +31,8 @@ WHERE l.account = 'assets' AND l.pledge_id IN (SELECT k.pledge_id FROM ledger_li
 GROUP BY l.pledge_id
 HAVING SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) > 0 AND SUM(l.debit) = SUM(l.credit)`
 
-	// unlapsed is lapsed as a condition on the rows of one variant.
-	unlapsed = ` AND (p.plan_version = ? OR p.property_id = '') AND (p.least_homes IS NULL OR p.least_homes <= ?)
+	// whereNotLapsed is lapsed as a condition on the rows of one variant.
+	whereNotLapsed = ` AND (p.plan_version = ? OR p.property_id = '') AND (p.least_homes IS NULL OR p.least_homes <= ?)
 AND (p.most IS NULL OR p.most >= COALESCE(
 (SELECT s.fen FROM lift_shares s WHERE s.plan_id = p.purpose_id AND s.version = p.plan_version
 AND s.property_id = p.property_id), 0))`
@@ -58,7 +58,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 			signed = append(signed, id)
 		}
 	}
-	return standingPledges + unlapsed, []any{of.Type, of.ID, signed, of.Type, of.ID, state.Plan.As.Version,
+	return standingPledges + whereNotLapsed, []any{of.Type, of.ID, signed, of.Type, of.ID, state.Plan.As.Version,
 		state.countPaying()}, nil
 }
 

@@ -54,7 +54,7 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID str
 		if r.MotionID, err = raiseMotion(tx, propertyID, e.MotionID); err != nil {
 			return nil, err
 		}
-		return r, s.keepRaise(ctx, tx, caller, r)
+		return r, s.saveRaise(ctx, tx, caller, r)
 	})
 }
 
@@ -72,7 +72,7 @@ func (s *Service) newRaise(caller model.Caller, propertyID string, e Entry) *mod
 	}
 }
 
-func (s *Service) keepRaise(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
+func (s *Service) saveRaise(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(r).Error; err != nil {
 		return fmt.Errorf("keep money for home %s: %w", r.PropertyID, err)
 	}
@@ -200,7 +200,7 @@ func (s *Service) ReverseRaise(ctx context.Context, caller model.Caller, id, rea
 				Reference: r.Reference, Note: reason})
 			back.Slot, back.Reverses, back.EstateID, back.AreaCode, back.MotionID = "reversal|"+r.ID, r.ID, r.EstateID,
 				r.AreaCode, r.MotionID
-			return back, s.keepRaise(ctx, tx, caller, back)
+			return back, s.saveRaise(ctx, tx, caller, back)
 		})
 }
 

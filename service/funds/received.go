@@ -9,7 +9,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-const received = `SELECT l.purpose_id AS estate_id, l.source, SUM(l.credit - l.debit) AS fen FROM ledger_lines l
+const receivedByEstate = `SELECT l.purpose_id AS estate_id, l.source, SUM(l.credit - l.debit) AS fen FROM ledger_lines l
 WHERE l.account = 'funds' AND l.purpose_type = 'estate' AND l.purpose_id IN ?
 GROUP BY l.purpose_id, l.source`
 
@@ -21,7 +21,7 @@ func Received(tx *gorm.DB, estateIDs []string) (map[string]map[model.Source]quan
 		Source   model.Source
 		Fen      quantity.Fen
 	}
-	if err := tx.Raw(received, estateIDs).Scan(&rows).Error; err != nil {
+	if err := tx.Raw(receivedByEstate, estateIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("add up what has come in: %w", err)
 	}
 	out := map[string]map[model.Source]quantity.Fen{}

@@ -106,7 +106,7 @@ func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code stri
 				return cmp.Or(err, errSecondWrong)
 			}
 		}
-		if err := keepSession(tx, pass.Session); err != nil {
+		if err := insertSession(tx, pass.Session); err != nil {
 			return err
 		}
 		return s.Audit.Record(ctx, tx, ownEntry(callerOf(account, pass.Session.ID), "enter"))

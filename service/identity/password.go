@@ -23,8 +23,8 @@ const (
 	passwordClasses    = 3 // of lower case, upper case, digits and others
 )
 
-// common are passwords that satisfy the rules and are tried first, in lower case.
-var common = strings.Fields(`
+// commonPasswords are passwords that satisfy the rules and are tried first, in lower case.
+var commonPasswords = strings.Fields(`
 	password1 password1! password123 password@123 password123! passw0rd passw0rd! passw0rd1 p@ssw0rd p@ssw0rd1 p@ssw0rd123
 	p@ssword1 p@ssword123 admin123 admin@123 admin123! admin1234 admin@1234 admin#123 administrator1 root@123 root1234
 	abc12345 abc123456 abcd1234 abcd@1234 abc@1234 abc@12345 abc@123456 a1b2c3d4 aa123456 aa123456! aa@123456
@@ -53,7 +53,7 @@ func checkPassword(location, password, username string, role model.Role) error {
 	case strings.Contains(lower, username):
 		return ErrPasswordWeak.At(location, "密码不能包含用户名")
 	}
-	for _, known := range common {
+	for _, known := range commonPasswords {
 		if lower == known {
 			return ErrPasswordWeak.At(location, "这个密码太常见，容易被猜到")
 		}

@@ -17,11 +17,11 @@ const recentAtMost = 20_000
 // sessionCache keeps the last answers about tokens. The zero value keeps none yet.
 type sessionCache struct {
 	mu      sync.RWMutex
-	answers map[digest]answer
+	answers map[digest]cachedSession
 	gen     uint64
 }
 
-type answer struct {
+type cachedSession struct {
 	caller           model.Caller
 	at, sessionUntil time.Time
 }
@@ -42,16 +42,16 @@ func (r *sessionCache) currentGeneration() uint64 {
 	return r.gen
 }
 
-func (r *sessionCache) keepSession(d digest, f sessionState, now time.Time, generation uint64) {
+func (r *sessionCache) cacheSession(d digest, f sessionState, now time.Time, generation uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.gen != generation {
 		return
 	}
 	if r.answers == nil || len(r.answers) >= recentAtMost {
-		r.answers = map[digest]answer{}
+		r.answers = map[digest]cachedSession{}
 	}
-	r.answers[d] = answer{caller: f.caller, at: now, sessionUntil: f.expiresAt}
+	r.answers[d] = cachedSession{caller: f.caller, at: now, sessionUntil: f.expiresAt}
 }
 
 // dropAll drops everything, after something was revoked. Asking again costs

@@ -28,10 +28,10 @@ const (
 // it to be written. The zero value holds none.
 type sessionUses struct {
 	mu   sync.Mutex
-	uses map[digest]use
+	uses map[digest]sessionUse
 }
 
-type use struct {
+type sessionUse struct {
 	kind model.SessionKind
 	at   time.Time
 }
@@ -40,12 +40,12 @@ func (s *sessionUses) noteUse(d digest, kind model.SessionKind, at time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.uses == nil {
-		s.uses = map[digest]use{}
+		s.uses = map[digest]sessionUse{}
 	}
-	s.uses[d] = use{kind: kind, at: at}
+	s.uses[d] = sessionUse{kind: kind, at: at}
 }
 
-func (s *sessionUses) takeUses() map[digest]use {
+func (s *sessionUses) takeUses() map[digest]sessionUse {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	uses := s.uses
@@ -100,7 +100,7 @@ func (s *Service) noteUses(ctx context.Context) error {
 	return nil
 }
 
-func (s *Service) noteUse(tx *gorm.DB, d digest, u use) error {
+func (s *Service) noteUse(tx *gorm.DB, d digest, u sessionUse) error {
 	if u.kind == model.StaffSession {
 		return tx.Exec(noteStaff, u.at, d.String(), u.at).Error
 	}

@@ -42,8 +42,8 @@ const (
 ORDER BY made_at, id LIMIT 20`
 	takeJob = `UPDATE jobs SET stage = 'running', worker = ?, lease_until = ?, tries = tries + 1, done = 0, total = 0
 WHERE id = ? AND (stage = 'waiting' OR stage = 'running' AND lease_until < ?)`
-	keepJob  = "UPDATE jobs SET lease_until = ?, done = ?, total = ? WHERE id = ? AND worker = ? AND stage = 'running'"
-	giveBack = `UPDATE jobs SET stage = 'waiting', worker = '', lease_until = NULL, tries = tries - 1
+	renewLease = "UPDATE jobs SET lease_until = ?, done = ?, total = ? WHERE id = ? AND worker = ? AND stage = 'running'"
+	giveBack   = `UPDATE jobs SET stage = 'waiting', worker = '', lease_until = NULL, tries = tries - 1
 WHERE id = ? AND worker = ? AND stage = 'running'`
 	failJob = `UPDATE jobs SET stage = 'failed', lease_until = NULL, code = ?, detail = ?, ended_at = ?
 WHERE id = ? AND worker = ? AND stage = 'running'`
@@ -123,14 +123,14 @@ func (s *Service) workOn(ctx context.Context, id, worker string) error {
 // errLost ends the making of what is no longer the worker's to make.
 var errLost = errors.New("the job was cancelled or taken up by another worker")
 
-// made is a file that is kept and not yet the job's.
-type made struct {
+// madeFile is a file that is kept and not yet the job's.
+type madeFile struct {
 	file *model.File
 	name string
 }
 
 // makeFile has a kind make its file and keeps it, holding the job meanwhile.
-func (s *Service) makeFile(ctx context.Context, row *model.Job, worker string) (*made, error) {
+func (s *Service) makeFile(ctx context.Context, row *model.Job, worker string) (*madeFile, error) {
 	k, known := s.kinds[row.Kind]
 	if !known {
 		return nil, ErrKind
@@ -160,14 +160,14 @@ func (s *Service) makeFile(ctx context.Context, row *model.Job, worker string) (
 	end(nil)
 	<-held
 	if err == nil {
-		_, err = s.updateHeld(ctx, keepJob, s.Now().Add(s.leaseTime()), done.Load(), total.Load(), row.ID, worker)
+		_, err = s.updateHeld(ctx, renewLease, s.Now().Add(s.leaseTime()), done.Load(), total.Load(), row.ID, worker)
 	}
 	return out, err
 }
 
 // storeFile makes a job's file; a kind that panics does not end the program.
 func (s *Service) storeFile(ctx context.Context, row *model.Job, k Kind, j Job,
-	progress func(done, total int64)) (m *made, err error) {
+	progress func(done, total int64)) (m *madeFile, err error) {
 	defer func() {
 		if failure := recover(); failure != nil {
 			slog.ErrorContext(ctx, "an export panicked", "job", j.ID, "kind", j.Kind, "stack", string(debug.Stack()))
@@ -180,7 +180,7 @@ func (s *Service) storeFile(ctx context.Context, row *model.Job, k Kind, j Job,
 	}
 	f, err := s.Files.Store(ctx, files.NewFile{OwnerID: row.StaffID, About: aboutJob(row.ID), MediaType: r.MediaType,
 		Write: r.Write})
-	return &made{f, r.Name}, err
+	return &madeFile{f, r.Name}, err
 }
 
 // renewLease says that the worker lives and how far it has come, three times a lease,
@@ -196,7 +196,7 @@ func (s *Service) renewLease(ctx context.Context, end context.CancelCauseFunc, i
 		case <-turn.C:
 		}
 		done, total := come()
-		mine, err := s.updateHeld(ctx, keepJob, s.Now().Add(s.leaseTime()), done, total, id, worker)
+		mine, err := s.updateHeld(ctx, renewLease, s.Now().Add(s.leaseTime()), done, total, id, worker)
 		switch {
 		case ctx.Err() != nil:
 			return
@@ -238,7 +238,7 @@ func (s *Service) requestOf(ctx context.Context, row *model.Job, k Kind) (Job, e
 
 // finishJob says that the job is done with its file. A file of a try that came to
 // nothing is given up.
-func (s *Service) finishJob(ctx context.Context, row *model.Job, worker string, m *made) error {
+func (s *Service) finishJob(ctx context.Context, row *model.Job, worker string, m *madeFile) error {
 	now := s.Now()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		done := tx.Exec(doneJob, m.file.ID, m.name, m.file.Size, now, now.Add(keptFor), row.ID, worker)

@@ -14,9 +14,9 @@ import (
 	"gongdi/service/store"
 )
 
-// shipped are tables that other places have published or use. They are where a
+// defaultPresets are tables that other places have published or use. They are where a
 // street begins; what those who pay agree on is what counts.
-var shipped = []model.LiftPreset{
+var defaultPresets = []model.LiftPreset{
 	{
 		Name: "广州参考系数（三层为 1）", Source: "广州市指导意见的通行做法：三层为 1，二层 0.5，一层 0，四层起每层加 0.1；未核对原文，仅供协商参考",
 		Sharing: share.Sharing{Mode: share.Coefficient, Coefficients: map[int]int64{1: 0, 2: 50, 3: 100, 4: 110, 5: 120,
@@ -44,7 +44,7 @@ func (s *Service) Seed(ctx context.Context) error {
 		if n > 0 {
 			return nil
 		}
-		for _, p := range shipped {
+		for _, p := range defaultPresets {
 			p.ID, p.UpdatedAt = store.NewID(), s.Now()
 			if err := tx.Create(&p).Error; err != nil {
 				return fmt.Errorf("seed a preset: %w", err)

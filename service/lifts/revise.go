@@ -138,7 +138,7 @@ func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.
 	if err := s.dropRevision(tx, held.ID); err != nil {
 		return nil, err
 	}
-	if err := s.keepVersion(tx, p); err != nil {
+	if err := s.saveVersion(tx, p); err != nil {
 		return nil, err
 	}
 	text := "装电梯的方案改了，签过的请重新签\n交过的钱为您留着，重新签以前可以要求退回。方案：" + p.As.Title

@@ -50,7 +50,8 @@ func (s *Service) walkSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	if err := tx.Raw("SELECT * FROM lift_steps WHERE plan_id = ?", p.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the steps of lift plan %s: %w", p.ID, err)
 	}
-	w := walk{rows: map[model.Step]model.LiftStep{}, files: map[string][]model.File{}, today: quantity.DateOf(s.Now())}
+	w := gateFacts{rows: map[model.Step]model.LiftStep{}, files: map[string][]model.File{},
+		today: quantity.DateOf(s.Now())}
 	for _, r := range rows {
 		w.rows[r.Step] = r
 	}
@@ -85,8 +86,8 @@ func (s *Service) walkSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	return out, nil
 }
 
-// walk is what the gates of one variant are judged by.
-type walk struct {
+// gateFacts is what the gates of one variant are judged by.
+type gateFacts struct {
 	rows       map[model.Step]model.LiftStep
 	files      map[string][]model.File
 	state      *State
@@ -95,7 +96,7 @@ type walk struct {
 	today      quantity.Date
 }
 
-func (w *walk) unmetGates(rule model.StepRule, papers []model.File) []UnmetGate {
+func (w *gateFacts) unmetGates(rule model.StepRule, papers []model.File) []UnmetGate {
 	var out []UnmetGate
 	for _, before := range rule.After {
 		if w.rows[before].DoneOn == "" {
@@ -111,20 +112,20 @@ func (w *walk) unmetGates(rule model.StepRule, papers []model.File) []UnmetGate 
 	return out
 }
 
-var unpassed = map[voting.Verdict]string{ //nolint:gosec // words of the office, no secrets
+var notPassedTexts = map[voting.Verdict]string{ //nolint:gosec // words of the office, no secrets
 	voting.VerdictNone: "还没有对现行版本发起业主表决", voting.VerdictPending: "业主表决还没有结果", voting.VerdictNotPassed: "业主表决没有通过现行版本",
 	voting.VerdictUndetermined: "业主表决结果待定",
 }
 
 // whyUnmet says why a gate is not met; empty when it is.
-func (w *walk) whyUnmet(gate model.Gate, papers []model.File) string {
+func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 	switch gate {
 	case model.GatePaper:
 		if len(papers) == 0 {
 			return "还没有上传这一步的材料"
 		}
 	case model.GateMotion:
-		return unpassed[w.state.Verdict]
+		return notPassedTexts[w.state.Verdict]
 	case model.GateAgreement:
 		return w.unsignedText()
 	case model.GatePublicity:
@@ -143,7 +144,7 @@ func (w *walk) whyUnmet(gate model.Gate, papers []model.File) string {
 	return ""
 }
 
-func (w *walk) unsignedText() string {
+func (w *gateFacts) unsignedText() string {
 	missing, silent := 0, 0
 	for i := range w.state.Homes {
 		h := &w.state.Homes[i]

@@ -24,7 +24,7 @@ const (
 	otherReport  = `SELECT * FROM consent_entries WHERE resident_id = ? AND template_id = ? AND reason = 'accept'
 AND source <> ? AND paired_id = ''
 AND at BETWEEN ? AND ? ORDER BY at LIMIT 1`
-	reported = "SELECT COUNT(*) FROM consent_entries WHERE source_ref = ? AND source = ? AND template_id = ?"
+	countReported = "SELECT COUNT(*) FROM consent_entries WHERE source_ref = ? AND source = ? AND template_id = ?"
 )
 
 type consentKey struct{ resident, template string }
@@ -158,7 +158,7 @@ func (s *Service) recordConsent(tx *gorm.DB, c consentChange, source model.Conse
 		return err
 	}
 	var again int64
-	if err := tx.Raw(reported, ref, source, c.template).Scan(&again).Error; err != nil || again > 0 {
+	if err := tx.Raw(countReported, ref, source, c.template).Scan(&again).Error; err != nil || again > 0 {
 		return err
 	}
 	e := entryOf(c, 1)

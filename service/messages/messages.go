@@ -30,9 +30,9 @@ type Service struct {
 // Notification is what residents are told. A capability that has something to tell
 // makes one call, inside the transaction of the cause:
 //
-//	messages.Tell(tx, residents, messages.News{
+//	messages.Send(tx, residents, messages.Notification{
 //		Kind: "complaint_progress", AboutType: "complaint", AboutID: c.ID,
-//		Text: "您反映的事有答复了，请看一看\n" + words, Hint: "您反映的事有答复了",
+//		Text: "您反映的事有答复了，请看一看\n" + words, PushText: "您反映的事有答复了",
 //		Fields: map[string]string{"status": "已答复"},
 //	}, now)
 //
@@ -50,9 +50,9 @@ type Notification struct {
 	Asks bool
 	// PushText and Fields are what the phone may show, to whoever looks at it: no
 	// name, number, home or choice, and nothing that somebody wrote about their
-	// affairs. Hint is one line, best within 20 characters; Fields are the values
+	// affairs. PushText is one line, best within 20 characters; Fields are the values
 	// that templates may take by meaning (title, estate, closes, …), instants
-	// written by Instant.
+	// written by FormatInstant.
 	PushText string
 	Fields   map[string]string
 	// Until is from when the push is of no use; the zero value is after a day.
@@ -99,14 +99,14 @@ push_after, push_until, push_fields)`, rows)
 }
 
 const (
-	answered   = "UPDATE resident_tidings SET asks = FALSE WHERE about_type = ? AND about_id = ?"
-	answeredBy = answered + " AND resident_id = ?"
+	markAnswered   = "UPDATE resident_tidings SET asks = FALSE WHERE about_type = ? AND about_id = ?"
+	markAnsweredBy = markAnswered + " AND resident_id = ?"
 )
 
 // Answered notes that a resident has answered what messages about a thing ask,
 // in the transaction of the answer.
 func Answered(tx *gorm.DB, resident, aboutType, aboutID string) error {
-	if err := tx.Exec(answeredBy, aboutType, aboutID, resident).Error; err != nil {
+	if err := tx.Exec(markAnsweredBy, aboutType, aboutID, resident).Error; err != nil {
 		return fmt.Errorf("note the answer about %s %s: %w", aboutType, aboutID, err)
 	}
 	return nil
@@ -114,7 +114,7 @@ func Answered(tx *gorm.DB, resident, aboutType, aboutID string) error {
 
 // Decided notes that nobody's answer about a thing is waited for any more.
 func Decided(tx *gorm.DB, aboutType, aboutID string) error {
-	if err := tx.Exec(answered, aboutType, aboutID).Error; err != nil {
+	if err := tx.Exec(markAnswered, aboutType, aboutID).Error; err != nil {
 		return fmt.Errorf("note that %s %s is decided: %w", aboutType, aboutID, err)
 	}
 	return nil
@@ -220,3 +220,11 @@ func (s *Service) ReadAll(ctx context.Context, caller model.Caller) error {
 		return nil
 	})
 }
+
+// How the personal data of messages is erased.
+var (
+	EraseMessages       = store.DeleteRows("resident_tidings")
+	EraseRecipient      = store.EmptyColumns("resident_tidings", "resident_id") // of a message that staff have too
+	EraseConsents       = store.DeleteRows("template_consents")
+	EraseConsentEntries = store.DeleteRows("consent_entries")
+)

@@ -52,12 +52,12 @@ func notifyAccounts(tx *gorm.DB, query string, args map[string]any, news Notific
 		return nil
 	}
 	message := news.newMessage(at.UTC())
-	tidings := make([]model.InboxMessage, 0, len(whom))
+	all := make([]model.InboxMessage, 0, len(whom))
 	for _, w := range whom {
 		message.ID, message.StaffID, message.ResidentID = store.NewID(), w.StaffID, w.ResidentID
-		tidings = append(tidings, message)
+		all = append(all, message)
 	}
-	if err := tx.CreateInBatches(tidings, 500).Error; err != nil {
+	if err := tx.CreateInBatches(all, 500).Error; err != nil {
 		return fmt.Errorf("tell the office of %s %s: %w", news.AboutType, news.AboutID, err)
 	}
 	return nil

@@ -39,12 +39,12 @@ const (
 )
 
 const (
-	usefulFor = 24 * time.Hour // unless the cause says until when
-	held      = 5 * time.Minute
-	margin    = 30 * time.Second // no sending begins later before the hold lapses
-	claimed   = 100              // at once by one worker
-	senders   = 8                // of one worker
-	looked    = 400
+	usefulFor     = 24 * time.Hour // unless the cause says until when
+	leaseDuration = 5 * time.Minute
+	leaseMargin   = 30 * time.Second // no sending begins later before the hold lapses
+	maxClaimed    = 100              // at once by one worker
+	senders       = 8                // of one worker
+	maxCandidates = 400
 )
 
 // backoff is how long a push waits after each try that did nothing; after the
@@ -129,12 +129,13 @@ ORDER BY push_after LIMIT @most) lapsed`
 // workers seldom reach for the same.
 func (s *Service) duePushes(ctx context.Context) ([]string, error) {
 	var ids []string
-	if err := s.DB.Read(ctx).Raw(pushesDue, map[string]any{"now": s.Now(), "most": looked}).Scan(&ids).Error; err != nil {
+	args := map[string]any{"now": s.Now(), "most": maxCandidates}
+	if err := s.DB.Read(ctx).Raw(pushesDue, args).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("find messages to push: %w", err)
 	}
-	if len(ids) > claimed {
-		from := rand.N(len(ids) - claimed + 1)
-		ids = ids[from : from+claimed]
+	if len(ids) > maxClaimed {
+		from := rand.N(len(ids) - maxClaimed + 1)
+		ids = ids[from : from+maxClaimed]
 	}
 	return ids, nil
 }
@@ -162,7 +163,7 @@ func (s *Service) claimPushes(ctx context.Context, ids []string) (mine []pushMes
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		mine = nil
 		now, claim := s.Now(), store.NewID()
-		if err := tx.Exec(holdPushes, claim, now.Add(held), ids, now).Error; err != nil {
+		if err := tx.Exec(holdPushes, claim, now.Add(leaseDuration), ids, now).Error; err != nil {
 			return fmt.Errorf("hold messages: %w", err)
 		}
 		var rows []model.InboxMessage
@@ -222,7 +223,7 @@ func (s *Service) openIDs(tx *gorm.DB, rows []model.InboxMessage) (map[string]st
 // sendClaimed sends what was claimed. When ctx ends, or the hold is about to lapse,
 // the rest is given back.
 func (s *Service) sendClaimed(ctx context.Context, mine []pushMessage) error {
-	until := s.Now().Add(held - margin)
+	until := s.Now().Add(leaseDuration - leaseMargin)
 	work := make(chan *pushMessage)
 	failed := make([]error, senders)
 	var sending sync.WaitGroup
@@ -244,7 +245,8 @@ func (s *Service) sendClaimed(ctx context.Context, mine []pushMessage) error {
 const (
 	giveBack = `UPDATE resident_tidings SET push_after = ?, push_tries = push_tries - 1
 WHERE id = ? AND push_claim = ? AND push_state = 'sending'`
-	settle = `UPDATE resident_tidings SET push_state = ?, push_after = ?, push_code = ?, push_msgid = ?, push_granted = ?
+	setPushResult = `UPDATE resident_tidings SET push_state = ?, push_after = ?, push_code = ?, push_msgid = ?,
+push_granted = ?
 WHERE id = ? AND push_claim = ? AND push_state = 'sending'`
 )
 
@@ -265,7 +267,7 @@ func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) 
 	}
 	refund := l.PushGranted && (state == pushRetry || state == pushDead)
 	return store.Tx(finish, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(settle, state, after, wechat.Code(failed), msgID, l.PushGranted && !refund, l.ID, l.PushClaim)
+		done := tx.Exec(setPushResult, state, after, wechat.Code(failed), msgID, l.PushGranted && !refund, l.ID, l.PushClaim)
 		switch {
 		case done.Error != nil:
 			return fmt.Errorf("note the push of message %s: %w", l.ID, done.Error)

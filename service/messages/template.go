@@ -1,6 +1,7 @@
 package messages
 
 import (
+	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -33,14 +34,9 @@ const anyKind = "*"
 
 // standIn are the templates of the stand-in, which takes any: so that whoever
 // tries the product sees messages arrive.
-const standIn = `{
-"motion_opened":{"id":"standin-motion-opened","page":"pages/motion/detail?id={id}","fields":{"title":"thing1","estate":"thing2","opens":"time3","closes":"time4","=请在截止以前投票":"thing5"}},
-"motion_closing_48h":{"id":"standin-motion-closing","page":"pages/motion/detail?id={id}","fields":{"title":"thing1","closes":"time2","=未投票":"phrase3","text":"thing4"}},
-"motion_closing_4h":{"id":"standin-motion-closing","page":"pages/motion/detail?id={id}","fields":{"title":"thing1","closes":"time2","=未投票":"phrase3","text":"thing4"}},
-"motion_result":{"id":"standin-motion-result","page":"pages/motion/detail?id={id}","fields":{"title":"thing1","result":"phrase2","time":"date3","remark":"thing4"}},
-"notice":{"id":"standin-notice","page":"pages/notice/detail?id={id}","fields":{"title":"thing1","category":"phrase2","estate":"thing3","time":"time4"}},
-"*":{"id":"standin-news","fields":{"text":"thing1","time":"time2","remark":"thing3"}}
-}`
+//
+//go:embed standin.json
+var standIn string
 
 var fieldKey = regexp.MustCompile(`^[a-z_]+[0-9]+$`)
 
@@ -144,16 +140,16 @@ func fitToType(key, text, now string) string {
 	case "thing":
 		return orDash(store.FitColumn(text, 20))
 	case "phrase":
-		return orElse(store.Truncate(keepCharacters(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }), 5), "无")
+		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }), 5), "无")
 	case "name":
 		return orDash(store.Truncate(text, 10))
 	case "character_string":
-		return orDash(store.Truncate(keepCharacters(text, func(r rune) bool { return r > ' ' && r <= '~' }), 32))
+		return orDash(store.Truncate(filterCharacters(text, func(r rune) bool { return r > ' ' && r <= '~' }), 32))
 	case "letter":
-		return orElse(store.Truncate(keepCharacters(text, func(r rune) bool { return r <= 'z' && unicode.IsLetter(r) }),
+		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return r <= 'z' && unicode.IsLetter(r) }),
 			32), "x")
 	case "number":
-		return orElse(store.Truncate(keepCharacters(text, func(r rune) bool { return r == '.' || r >= '0' && r <= '9' }),
+		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return r == '.' || r >= '0' && r <= '9' }),
 			32), "0")
 	case "time", "date":
 		return orElse(text, now)
@@ -171,7 +167,7 @@ func orElse(text, usual string) string {
 
 func orDash(text string) string { return orElse(text, "-") }
 
-func keepCharacters(text string, good func(rune) bool) string {
+func filterCharacters(text string, good func(rune) bool) string {
 	return strings.Map(func(r rune) rune {
 		if good(r) {
 			return r

@@ -206,3 +206,6 @@ func (s *Service) CameTo(ctx context.Context, residentID, meetingID string) (*ti
 	}
 	return &rows[0].At, nil
 }
+
+// EraseAttendeeName erases the name of somebody who came to a meeting.
+var EraseAttendeeName = store.EmptyColumns("meeting_attendees", "name")

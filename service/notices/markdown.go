@@ -15,11 +15,11 @@ import (
 )
 
 var (
-	markdown = goldmark.New(goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Linkify))
-	policy   = htmlPolicy()
-	opening  = regexp.MustCompile(`<([A-Za-z/!?])`)
-	address  = regexp.MustCompile(`^<(https?://|mailto:|tel:)`)
-	script   = regexp.MustCompile(`(?i)(java|vb)script\s*:|data\s*:\s*text/html`)
+	markdown   = goldmark.New(goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Linkify))
+	policy     = htmlPolicy()
+	openingTag = regexp.MustCompile(`<([A-Za-z/!?])`)
+	address    = regexp.MustCompile(`^<(https?://|mailto:|tel:)`)
+	script     = regexp.MustCompile(`(?i)(java|vb)script\s*:|data\s*:\s*text/html`)
 )
 
 // htmlPolicy is what a page of a notice may hold: text with its structure, tables,
@@ -68,7 +68,7 @@ func escapeHTML(body string) string {
 func neutralizeTags(body string) string {
 	var out strings.Builder
 	last := 0
-	for _, at := range opening.FindAllStringIndex(body, -1) {
+	for _, at := range openingTag.FindAllStringIndex(body, -1) {
 		if !address.MatchString(body[at[0]:]) {
 			out.WriteString(body[last:at[0]])
 			out.WriteString("＜")

@@ -13,8 +13,8 @@ import (
 	"gongdi/service/vault"
 )
 
-// unchecked is what somebody wrote before there were checks of content.
-type unchecked struct {
+// uncheckedText is what somebody wrote before there were checks of content.
+type uncheckedText struct {
 	ID, AreaCode, Words, ResidentID, StaffID string
 }
 
@@ -41,7 +41,7 @@ func (s *Service) CheckEarlier(ctx context.Context) error {
 		{uncheckedObjections, objectionWords, ObjectionPapers},
 	} {
 		for last := ""; ; {
-			var rows []unchecked
+			var rows []uncheckedText
 			if err := s.DB.Read(ctx).Raw(sort.query, last).Scan(&rows).Error; err != nil {
 				return fmt.Errorf("find what was never checked: %w", err)
 			}
@@ -63,7 +63,7 @@ func (s *Service) CheckEarlier(ctx context.Context) error {
 	return nil
 }
 
-func (s *Service) submitEarlier(ctx context.Context, row unchecked, about model.About, words string) error {
+func (s *Service) submitEarlier(ctx context.Context, row uncheckedText, about model.About, words string) error {
 	by := model.Caller{Kind: model.ResidentSession, ID: row.ResidentID}
 	if row.ResidentID == "" {
 		by = model.Caller{Kind: model.StaffSession, ID: row.StaffID}

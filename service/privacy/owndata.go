@@ -30,16 +30,16 @@ type Service struct {
 	erased time.Time
 }
 
-// holding is one kind of thing that is kept about a resident.
-type holding struct {
+// dataKind is one kind of thing that is kept about a resident.
+type dataKind struct {
 	name   string
 	query  string // of a resident's id
 	sealed map[string]vault.Field
 }
 
-// masked are columns that are shown with their middle left out even to oneself:
+// maskedFields are columns that are shown with their middle left out even to oneself:
 // a phone that is lost or lent must not give a document's number away.
-var masked = map[vault.Field]func(string) string{
+var maskedFields = map[vault.Field]func(string) string{
 	"owner.document":       roster.MaskDocument,
 	"owner.phone":          roster.MaskPhone,
 	"property.certificate": roster.MaskCertificate,
@@ -53,8 +53,8 @@ JOIN motions m ON m.id = p.motion_id `
 
 const ofOwner = " WHERE b.resident_id = @id AND b.relation = 'owner' AND b.owner_id <> ''"
 
-// holdings lists all that is kept about a resident (PIPL art. 45).
-var holdings = []holding{
+// dataKinds lists all that is kept about a resident (PIPL art. 45).
+var dataKinds = []dataKind{
 	{"account", "SELECT id, nickname, phone, created_at FROM residents WHERE id = @id",
 		map[string]vault.Field{"phone": "resident.phone"}},
 	{"wechat", "SELECT app_id, open_id, created_at FROM wechat_accounts WHERE resident_id = @id", nil},
@@ -178,7 +178,7 @@ type Copy struct {
 // Law: PIPL art. 45.
 func (s *Service) CopyOf(ctx context.Context, residentID string) (Copy, error) {
 	out := Copy{At: s.Now(), Kept: map[string][]map[string]any{}}
-	for _, h := range holdings {
+	for _, h := range dataKinds {
 		rows := []map[string]any{}
 		if err := s.DB.Read(ctx).Raw(h.query, map[string]any{"id": residentID, "now": out.At}).Scan(&rows).Error; err != nil {
 			return out, fmt.Errorf("copy %s of a resident: %w", h.name, err)
@@ -211,7 +211,7 @@ func (s *Service) openFields(row map[string]any, sealed map[string]vault.Field) 
 		if err != nil {
 			return err
 		}
-		if mask := masked[sealed[name]]; mask != nil {
+		if mask := maskedFields[sealed[name]]; mask != nil {
 			plain = mask(plain)
 		}
 		row[name] = plain

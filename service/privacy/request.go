@@ -60,7 +60,7 @@ type OpenRequest struct {
 	Papers      []string `gorm:"-"`
 }
 
-const asked = `FROM data_requests r JOIN properties p ON p.id = r.property_id
+const requestsFrom = `FROM data_requests r JOIN properties p ON p.id = r.property_id
 WHERE r.area_code LIKE ? AND (? = '' OR r.status = ?)`
 
 // Requests lists those of the caller's area, the oldest first.
@@ -68,7 +68,7 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 	limit int) ([]OpenRequest, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[OpenRequest](db, store.List{
-		Of: "requests", Columns: "r.*, p.label", From: asked, Order: "r.at, r.id",
+		Of: "requests", Columns: "r.*, p.label", From: requestsFrom, Order: "r.at, r.id",
 		Args: []any{caller.AreaCode + "%", status, status},
 	}, offset, limit)
 	if err != nil {

@@ -73,7 +73,7 @@ func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Proj
 		if err := checkDates(dates, today); err != nil {
 			return nil, err
 		}
-		if err := keepDates(tx, p.ID, dates); err != nil {
+		if err := saveDates(tx, p.ID, dates); err != nil {
 			return nil, err
 		}
 		err = tx.Exec(`UPDATE projects SET result = ?, opinion = ?, reported_on = ?, receiver = ?, updated_at = ?

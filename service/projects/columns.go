@@ -19,12 +19,12 @@ type column struct {
 	also  []string
 	width float64
 	show  func(v *View) any
-	read  func(r *reading, text string) string // what is wrong, for the person
+	read  func(r *rowImport, text string) string // what is wrong, for the person
 }
 
-// reading is a row under way: the entry that it changes and what the register
+// rowImport is a row under way: the entry that it changes and what the register
 // and the ledger had.
-type reading struct {
+type rowImport struct {
 	entry    *Entry
 	register Register
 	stands   Register
@@ -48,15 +48,15 @@ type section struct {
 // Choice: names that other offices use; the county has published no form.
 var sections = slices.Concat([]section{{"基本情况", []column{
 	{numberHead, []string{"编号", "项目编码", "项目代码"}, 14, func(v *View) any { return v.Number },
-		func(*reading, string) string { return "" }},
+		func(*rowImport, string) string { return "" }},
 	{"批次年份", []string{"批次", "年度", "年度批次", "改造年度", "年份"}, 10, func(v *View) any { return int64(v.BatchYear) },
-		func(r *reading, text string) string {
+		func(r *rowImport, text string) string {
 			return readWhole(text, "年份", func(n int) { r.entry.BatchYear = n })
 		}},
 	{estateHead, []string{"小区名称", "老旧小区名称"}, 18, func(v *View) any { return v.Estate },
-		func(*reading, string) string { return "" }},
+		func(*rowImport, string) string { return "" }},
 	{"社区", []string{"所属社区", "社区名称"}, 14, func(v *View) any { return v.Community },
-		func(*reading, string) string { return "" }},
+		func(*rowImport, string) string { return "" }},
 	textColumn("项目名称", 30, 100, func(e *Entry) *string { return &e.Name }),
 	textColumn("地址", 24, 200, func(e *Entry) *string { return &e.Address }, "小区地址", "坐落"),
 	{"建成年份", []string{"建成年代", "建造年份", "建成时间"}, 10,
@@ -68,30 +68,31 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 		"涉及户数", "总户数"),
 	{"建筑面积(m²)", []string{"建筑面积", "总建筑面积"}, 14, func(v *View) any { return v.EffectiveRegister().Area }, readArea},
 	textColumn("数据更正理由", 20, 500, func(e *Entry) *string { return &e.OverrideReason }),
-	{"产权性质", nil, 10, func(v *View) any { return model.Natures[v.Nature] }, func(r *reading, text string) string {
+	{"产权性质", nil, 10, func(v *View) any { return model.Natures[v.Nature] }, func(r *rowImport, text string) string {
 		return readWord(text, model.Natures, func(n model.Nature) { r.entry.Nature = n })
 	}},
 	textColumn("原产权单位", 20, 100, func(e *Entry) *string { return &e.OriginalUnit }, "产权单位"),
-	{"有无维修资金", []string{"维修资金"}, 10, func(v *View) any { return fundWords[v.Fund] }, func(r *reading, text string) string {
-		return readWord(text, fundWords, func(f model.FundState) { r.entry.Fund = f })
-	}},
+	{"有无维修资金", []string{"维修资金"}, 10, func(v *View) any { return fundWords[v.Fund] },
+		func(r *rowImport, text string) string {
+			return readWord(text, fundWords, func(f model.FundState) { r.entry.Fund = f })
+		}},
 	degreeColumn("经度", func(e *Entry) **quantity.Degree { return &e.Longitude }),
 	degreeColumn("纬度", func(e *Entry) **quantity.Degree { return &e.Latitude }),
 	textColumn("改造前管理方式", 16, 100, func(e *Entry) *string { return &e.ManagedBefore }),
 	textColumn("改造后管理方式", 16, 100, func(e *Entry) *string { return &e.ManagedAfter }),
 }}, {"资金来源", append([]column{{"总投资(元)", []string{"总投资", "项目总投资", "投资额"}, 16, func(v *View) any { return v.Total },
-	func(r *reading, text string) string {
+	func(r *rowImport, text string) string {
 		return readMoney(r, text, func(f quantity.Fen) { r.entry.Total = f })
 	}}}, plannedColumns()...)}, {"到位资金", receivedColumns()}, {"责任分工", []column{
 	textColumn("责任单位", 18, 100, func(e *Entry) *string { return &e.ResponsibleUnit }),
 	textColumn("责任人", 10, 50, func(e *Entry) *string { return &e.ResponsiblePerson }),
 }}}, dateSections(), []section{{"进度", []column{
 	{"形象进度(%)", []string{"形象进度", "工程进度"}, 10, func(v *View) any { return quantity.Fen(v.WorksDone) },
-		func(r *reading, text string) string {
+		func(r *rowImport, text string) string {
 			return readProgress(r, text, &r.entry.WorksDone)
 		}},
 	{"支付进度(%)", []string{"支付进度", "资金支付进度"}, 10, func(v *View) any { return quantity.Fen(v.Paid) },
-		func(r *reading, text string) string {
+		func(r *rowImport, text string) string {
 			return readProgress(r, text, &r.entry.Paid)
 		}},
 }}, {"参建单位", []column{
@@ -223,7 +224,7 @@ func valueOrNil(n *int) any {
 }
 
 func textColumn(head string, width float64, most int, of func(*Entry) *string, also ...string) column {
-	return column{head, also, width, func(v *View) any { return *of(&v.Entry) }, func(r *reading, text string) string {
+	return column{head, also, width, func(v *View) any { return *of(&v.Entry) }, func(r *rowImport, text string) string {
 		if len([]rune(text)) > most {
 			return "太长"
 		}
@@ -245,7 +246,7 @@ func readWhole(text, what string, set func(int)) string {
 // what stands, stays.
 func countColumn(head string, of func(*Register) *int, override func(*Entry) **int, also ...string) column {
 	return column{head, also, 8, func(v *View) any { r := v.EffectiveRegister(); return int64(*of(&r)) },
-		func(r *reading, text string) string {
+		func(r *rowImport, text string) string {
 			if text == "" {
 				return ""
 			}
@@ -264,7 +265,7 @@ func setOverride[T comparable](said, register, stands T, override **T) {
 	}
 }
 
-func readBuilt(r *reading, text string) string {
+func readBuilt(r *rowImport, text string) string {
 	if text == "" {
 		return ""
 	}
@@ -279,7 +280,7 @@ func readBuilt(r *reading, text string) string {
 	})
 }
 
-func readArea(r *reading, text string) string {
+func readArea(r *rowImport, text string) string {
 	if text == "" {
 		return ""
 	}
@@ -297,7 +298,7 @@ func degreeColumn(head string, of func(*Entry) **quantity.Degree) column {
 			return at.String()
 		}
 		return ""
-	}, func(r *reading, text string) string {
+	}, func(r *rowImport, text string) string {
 		if text == "" {
 			*of(r.entry) = nil
 			return ""
@@ -326,7 +327,7 @@ func readWord[K comparable](text string, words map[K]string, set func(K)) string
 	return "没有这一项"
 }
 
-func readMoney(r *reading, text string, set func(quantity.Fen)) string {
+func readMoney(r *rowImport, text string, set func(quantity.Fen)) string {
 	if text == "" {
 		set(0)
 		return ""
@@ -341,7 +342,7 @@ func readMoney(r *reading, text string, set func(quantity.Fen)) string {
 
 // readProgress reads a percentage. A sheet keeps 85% as 0.85; where neither the
 // cell nor its head says per cent, what is at most 1 is such a part.
-func readProgress(r *reading, text string, into *int) string {
+func readProgress(r *rowImport, text string, into *int) string {
 	number, signed := strings.CutSuffix(strings.ReplaceAll(text, "％", "%"), "%")
 	scale := int64(1)
 	if !signed && !r.percent && (strings.HasPrefix(number, "0.") || number == "1" || number == "1.0") {
@@ -358,7 +359,7 @@ func readProgress(r *reading, text string, into *int) string {
 	return ""
 }
 
-func readParty(r *reading, text string) string {
+func readParty(r *rowImport, text string) string {
 	code, known := r.parties[text]
 	if !known && text != "" {
 		return "没有这个部门，代建单位应为责任部门的名称或者代码"
@@ -370,7 +371,7 @@ func readParty(r *reading, text string) string {
 func plannedColumns() (out []column) {
 	for _, s := range model.InvestedSources {
 		out = append(out, column{s.Name + "资金(元)", []string{s.Name + "资金", s.Name, s.Name + "出资", s.Name + "补助"}, 14,
-			func(v *View) any { return v.Money[s.Source] }, func(r *reading, text string) string {
+			func(v *View) any { return v.Money[s.Source] }, func(r *rowImport, text string) string {
 				return readMoney(r, text, func(f quantity.Fen) { r.entry.Money[s.Source] = f })
 			}})
 	}
@@ -400,7 +401,7 @@ func dateSections() (out []section) {
 	for _, m := range model.Milestones {
 		one := func(head string, also []string, of func(*model.ProjectDate) *quantity.Date) column {
 			return column{head, also, 16, func(v *View) any { d := v.Dates[m.Milestone]; return *of(&d) },
-				func(r *reading, text string) string {
+				func(r *rowImport, text string) string {
 					d, day := r.entry.Dates[m.Milestone], quantity.Date("")
 					if text != "" {
 						read, err := project.Day(text)

@@ -15,11 +15,11 @@ import (
 var classOf = map[string]model.WorkClass{"basic": model.ClassBasic, "improving": model.ClassComplete,
 	"enhancing": model.ClassUpgrade}
 
-// planned is where money that a scheme has found stands in the ledger.
+// plannedSources is where money that a scheme has found stands in the ledger.
 //
 // Choice: money of the treasury stands as the county's, which applies for it,
 // until somebody enters its level.
-var planned = map[model.MoneyGroup]model.InvestedSource{
+var plannedSources = map[model.MoneyGroup]model.InvestedSource{
 	model.FromTreasury: model.OfCounty, model.FromResidents: model.OfResidents, model.FromUnit: model.OfUnit,
 	model.FromPipes: model.OfPipelines, model.FromSociety: model.OfSociety,
 }
@@ -53,7 +53,7 @@ func fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
 		}
 		e.Total += v.As.Estimate
 		for _, f := range v.Funds {
-			e.Money[planned[model.GroupOf(f.Source)]] += f.Amount
+			e.Money[plannedSources[model.GroupOf(f.Source)]] += f.Amount
 		}
 		begins, ends := e.Dates[model.Started], e.Dates[model.Finished]
 		if v.As.StartsOn != "" && (begins.Planned == "" || v.As.StartsOn < begins.Planned) {

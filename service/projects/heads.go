@@ -9,9 +9,9 @@ import (
 	"gongdi/service/workbook"
 )
 
-// head is where a column stands in a sheet (from 0), and the units that the
+// columnHeading is where a column stands in a sheet (from 0), and the units that the
 // names over it give.
-type head struct {
+type columnHeading struct {
 	at int
 	units
 }
@@ -92,7 +92,7 @@ func columnOf(group, name string) int {
 	}
 	for _, one := range names {
 		if i := columnByName(one); i >= 0 {
-			if columns[i].isMoney() && columns[i].read != nil && slices.ContainsFunc(spent,
+			if columns[i].isMoney() && columns[i].read != nil && slices.ContainsFunc(actualAmountWords,
 				func(word string) bool { return strings.Contains(group, word) }) {
 				return -1
 			}
@@ -102,9 +102,9 @@ func columnOf(group, name string) int {
 	return -1
 }
 
-// spent are words of groups whose amounts came in or went out: they are not
+// actualAmountWords are words of groups whose amounts came in or went out: they are not
 // what was planned.
-var spent = []string{"到位", "支付", "完成", "下达"}
+var actualAmountWords = []string{"到位", "支付", "完成", "下达"}
 
 // ledgerReader goes through a workbook: above the names of each sheet, between
 // two rows of names, and through the projects or works below.
@@ -117,7 +117,7 @@ type ledgerReader struct {
 	above  []string // the row before, or the names, with merged ranges spread
 	row    int      // its number
 	before int      // of out.odd, where this sheet's begin
-	heads  map[int]head
+	heads  map[int]columnHeading
 	second bool // whether the names have a second row
 	works  map[string]int
 }
@@ -202,7 +202,7 @@ func textAt(cells []string, at int) string {
 // readHeader finds the columns of a row of names under their groups; one without the
 // number and the estate is none.
 func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool {
-	found, odd := map[int]head{}, []workbook.Finding(nil)
+	found, odd := map[int]columnHeading{}, []workbook.Finding(nil)
 	for at := range max(len(groups), len(spread)) {
 		over, text := textAt(groups, at), textAt(spread, at)
 		if at > 0 && textAt(cells, at) == "" && text == textAt(spread, at-1) && over == textAt(groups, at-1) {
@@ -218,7 +218,7 @@ func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool 
 			}
 			continue
 		}
-		h := head{at, own}
+		h := columnHeading{at, own}
 		if columns[i].isMoney() {
 			if h.units = own.combineUnits(wider).combineUnits(r.said); columns[i].read != nil && !h.tenThousand && !h.single {
 				odd = append(odd, newFinding(r.sheet, row, label, "unit_assumed", "没有写明单位，按元读取"))

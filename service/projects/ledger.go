@@ -79,7 +79,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err != nil {
 		return fmt.Errorf("write a project: %w", err)
 	}
-	if err := keepParts(tx, e); err != nil {
+	if err := saveParts(tx, e); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &e.Project, "create", "")
@@ -148,7 +148,7 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 		return fmt.Errorf("change project %s: %w", p.ID, err)
 	}
 	e.ID = row.ID
-	if err := keepParts(tx, e); err != nil {
+	if err := saveParts(tx, e); err != nil {
 		return err
 	}
 	if err := s.updateEstate(tx, &row); err != nil {
@@ -175,7 +175,7 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 		if err := refuseHistory(tx, p.ID); err != nil {
 			return err
 		}
-		if err := keepParts(tx, &Entry{Project: *held}); err != nil {
+		if err := saveParts(tx, &Entry{Project: *held}); err != nil {
 			return err
 		}
 		if err := tx.Exec("DELETE FROM projects WHERE id = ?", p.ID).Error; err != nil {
@@ -271,8 +271,8 @@ func checkDates(dates map[model.Milestone]model.ProjectDate, today quantity.Date
 	return nil
 }
 
-// keepParts writes the lines of a project anew.
-func keepParts(tx *gorm.DB, e *Entry) error {
+// saveParts writes the lines of a project anew.
+func saveParts(tx *gorm.DB, e *Entry) error {
 	for _, table := range []string{"project_works", "project_money"} {
 		if err := tx.Exec("DELETE FROM "+table+" WHERE project_id = ?", e.ID).Error; err != nil {
 			return fmt.Errorf("empty %s of project %s: %w", table, e.ID, err)
@@ -298,10 +298,10 @@ func keepParts(tx *gorm.DB, e *Entry) error {
 			return fmt.Errorf("write the money of project %s: %w", e.ID, err)
 		}
 	}
-	return keepDates(tx, e.ID, e.Dates)
+	return saveDates(tx, e.ID, e.Dates)
 }
 
-func keepDates(tx *gorm.DB, projectID string, dates map[model.Milestone]model.ProjectDate) error {
+func saveDates(tx *gorm.DB, projectID string, dates map[model.Milestone]model.ProjectDate) error {
 	if err := tx.Exec("DELETE FROM project_dates WHERE project_id = ?", projectID).Error; err != nil {
 		return fmt.Errorf("empty the dates of project %s: %w", projectID, err)
 	}
@@ -363,7 +363,7 @@ func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Projec
 		if err := checkDates(all, quantity.DateOf(s.Now())); err != nil {
 			return nil, err
 		}
-		if err := keepDates(tx, p.ID, all); err != nil {
+		if err := saveDates(tx, p.ID, all); err != nil {
 			return nil, err
 		}
 		if err := s.updateEstate(tx, held); err != nil {

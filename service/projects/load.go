@@ -228,7 +228,7 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 	}
 	e.Number = number
 	sound := true
-	reads := &reading{entry: e, register: register, stands: stands, parties: l.parties}
+	reads := &rowImport{entry: e, register: register, stands: stands, parties: l.parties}
 	for i, c := range columns {
 		h, there := r.heads[i]
 		if !there {

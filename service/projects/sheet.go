@@ -30,7 +30,7 @@ type ledgerRow struct {
 	row   int
 	cells map[int]string // by the place in columns
 	wrong map[int]string // what is wrong with a cell before it is read, for the person
-	heads map[int]head
+	heads map[int]columnHeading
 }
 
 func (r ledgerRow) cellText(head string) string {

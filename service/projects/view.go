@@ -92,7 +92,8 @@ const (
 AND (? = '' OR p.party = ?) AND (? = 0 OR p.batch_year = ?) AND (? = '' OR p.estate_id = ?)
 AND (? = '' OR NOT EXISTS (SELECT 1 FROM project_steps s WHERE s.project_id = p.id AND s.step = ?)
 AND (? = '' OR EXISTS (SELECT 1 FROM project_steps s WHERE s.project_id = p.id AND s.step = ?)))`
-	shown = `SELECT p.*, e.name AS estate, e.built_year AS register_year, COALESCE((SELECT a.name FROM areas a
+	projectsWithRegister = `SELECT p.*, e.name AS estate, e.built_year AS register_year, COALESCE((SELECT a.name
+FROM areas a
 WHERE a.code = e.area_code AND a.type = 'community'), '') AS community,
 (SELECT COUNT(*) FROM buildings b WHERE b.estate_id = p.estate_id) AS register_buildings,
 (SELECT COUNT(*) FROM units u WHERE u.estate_id = p.estate_id AND u.label <> '') AS register_units,
@@ -155,7 +156,8 @@ type shownRow struct {
 // loadProjects reads projects with all that belongs to them, some hundred at a time.
 func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
 	var rows []shownRow
-	err := tx.Raw(shown+where+ledgerOrder, append([]any{quantity.DateOf(s.Now())}, args...)...).Scan(&rows).Error
+	err := tx.Raw(projectsWithRegister+where+ledgerOrder,
+		append([]any{quantity.DateOf(s.Now())}, args...)...).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("list projects: %w", err)
 	}

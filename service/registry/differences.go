@@ -32,7 +32,7 @@ const (
 	kinds
 )
 
-var wording = [kinds]string{
+var differenceLabels = [kinds]string{
 	otherOwners:  "%d 套房屋换成了其他产权人，如%s",
 	someOwners:   "%d 套房屋的共有人有增减，如%s",
 	otherArea:    "%d 套房屋的面积有变化，最大的是%s",
@@ -160,7 +160,7 @@ func (d *differences) largestChanges() []string {
 	told := []string{}
 	for kind, g := range d.sentences {
 		if g.homes > 0 {
-			told = append(told, fmt.Sprintf(wording[kind], g.homes, g.example))
+			told = append(told, fmt.Sprintf(differenceLabels[kind], g.homes, g.example))
 		}
 	}
 	return slices.Clip(told[:min(len(told), 3)])

@@ -11,8 +11,8 @@ import (
 	"gongdi/service/store"
 )
 
-// site is an estate of a list, with the lines that belong to it.
-type site struct {
+// listedEstate is an estate of a list, with the lines that belong to it.
+type listedEstate struct {
 	estate    model.Estate
 	community string
 	fresh     bool // not stored yet
@@ -26,10 +26,10 @@ type division struct {
 	caller      model.Caller
 	street      string
 	communities []model.Area
-	fresh       []model.Area // of the communities, those not stored yet
-	sites       []*site      // all estates in the caller's area
-	used        []*site      // those in the list, in its order
-	placedIn    string       // id of the estate that the caller names; it goes before every name
+	fresh       []model.Area    // of the communities, those not stored yet
+	sites       []*listedEstate // all estates in the caller's area
+	used        []*listedEstate // those in the list, in its order
+	placedIn    string          // id of the estate that the caller names; it goes before every name
 }
 
 const (
@@ -47,7 +47,7 @@ func divisionOf(db *gorm.DB, caller model.Caller) (*division, error) {
 		return nil, fmt.Errorf("read the estates of %s: %w", caller.AreaCode, err)
 	}
 	for _, e := range estates {
-		d.sites = append(d.sites, &site{estate: e, community: d.nameOf(e.AreaCode)})
+		d.sites = append(d.sites, &listedEstate{estate: e, community: d.nameOf(e.AreaCode)})
 	}
 	return d, nil
 }
@@ -110,8 +110,8 @@ func (d *division) addCommunity(name string) (string, error) {
 // findSite finds the estate of a line. One that a list names without its community
 // is the only one of that name in the street; one stored without its community
 // is the same when a later list names it.
-func (d *division) findSite(l *line) (*site, error) {
-	placed := func(s *site) bool { return s.estate.ID == d.placedIn && s.estate.Name == l.estate }
+func (d *division) findSite(l *line) (*listedEstate, error) {
+	placed := func(s *listedEstate) bool { return s.estate.ID == d.placedIn && s.estate.Name == l.estate }
 	if at := slices.IndexFunc(d.sites, placed); at >= 0 {
 		return d.sites[at], nil
 	}
@@ -119,7 +119,7 @@ func (d *division) findSite(l *line) (*site, error) {
 	if err != nil {
 		return nil, err
 	}
-	var named []*site
+	var named []*listedEstate
 	for _, s := range d.sites {
 		if s.estate.Name != l.estate {
 			continue
@@ -137,7 +137,7 @@ func (d *division) findSite(l *line) (*site, error) {
 			return s, nil
 		}
 	}
-	s := &site{
+	s := &listedEstate{
 		estate:    model.Estate{ID: store.NewID(), AreaCode: code, Name: l.estate},
 		community: d.nameOf(code), fresh: true,
 	}
@@ -168,7 +168,7 @@ func (d *division) assignLine(l *line) (bool, error) {
 }
 
 // builtYear is the year that most lines give; of equals the later one.
-func (s *site) builtYear() *int {
+func (s *listedEstate) builtYear() *int {
 	best, most := 0, 0
 	for year, n := range s.years {
 		if n > most || n == most && year > best {

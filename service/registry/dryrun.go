@@ -26,8 +26,8 @@ const dryRunKept = 24 * time.Hour
 
 const dryRunOptions vault.Field = "roster.options"
 
-// said is what is kept of the options of a dry run.
-type said struct {
+// savedOptions is what is kept of the options of a dry run.
+type savedOptions struct {
 	FileName string            `json:"file_name"`
 	Estate   string            `json:"estate"`
 	Building string            `json:"building"`
@@ -36,10 +36,10 @@ type said struct {
 
 func fileOfDryRun(id string) model.About { return model.About{Type: "roster_dry_run", ID: id} }
 
-// keepDryRun keeps a list that was tried, sealed as uploads are, until it is
+// saveDryRun keeps a list that was tried, sealed as uploads are, until it is
 // applied or a day has passed. The row goes first: a file that no row names
 // would never be found again.
-func (s *Service) keepDryRun(
+func (s *Service) saveDryRun(
 	ctx context.Context, caller model.Caller, src io.ReaderAt, size int64, o ImportOptions, report Report,
 ) (Report, error) {
 	at := s.Now()
@@ -53,7 +53,8 @@ func (s *Service) keepDryRun(
 	if o.placedIn != "" {
 		estate = o.placedIn
 	}
-	options, err := json.Marshal(said{FileName: o.FileName, Estate: estate, Building: o.Building, Columns: o.Columns})
+	options, err := json.Marshal(savedOptions{FileName: o.FileName, Estate: estate, Building: o.Building,
+		Columns: o.Columns})
 	if err != nil {
 		return Report{}, fmt.Errorf("write the options of a dry run: %w", err)
 	}
@@ -108,7 +109,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	if err != nil {
 		return Report{}, fmt.Errorf("read dry run %s: %w", id, err)
 	}
-	var then said
+	var then savedOptions
 	if err := json.Unmarshal([]byte(options), &then); err != nil {
 		return Report{}, fmt.Errorf("read dry run %s: %w", id, err)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -12,8 +13,9 @@ import (
 )
 
 const (
-	unkeyed = "SELECT * FROM owners WHERE phone_end_index IS NULL AND id > ? ORDER BY id LIMIT ?"
-	keyEnds = `UPDATE owners SET phone_end_index = ?, document_end_index = ?, document_tail_index = ?, name_index = ?
+	ownersWithoutIndex = "SELECT * FROM owners WHERE phone_end_index IS NULL AND id > ? ORDER BY id LIMIT ?"
+	keyEnds            = `UPDATE owners SET phone_end_index = ?, document_end_index = ?, document_tail_index = ?,
+name_index = ?
 WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 )
 
@@ -24,14 +26,14 @@ WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 	for after := ""; ; {
 		var owners []model.Owner
-		if err := s.DB.Read(ctx).Raw(unkeyed, after, batch).Scan(&owners).Error; err != nil {
+		if err := s.DB.Read(ctx).Raw(ownersWithoutIndex, after, batch).Scan(&owners).Error; err != nil {
 			return fmt.Errorf("find owners to key: %w", err)
 		}
 		if len(owners) == 0 {
 			return failed
 		}
 		after = owners[len(owners)-1].ID
-		some := make([]rekeyed, len(owners))
+		some := make([]ownerIndexes, len(owners))
 		runParallel(len(owners), func(i int) { some[i] = s.recomputeKeys(owners[i]) })
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 			for i, o := range owners {
@@ -56,15 +58,31 @@ func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 	}
 }
 
-type rekeyed struct {
+type ownerIndexes struct {
 	owner model.Owner
 	err   error
 }
 
-func (s *Service) recomputeKeys(o model.Owner) rekeyed {
+func (s *Service) recomputeKeys(o model.Owner) ownerIndexes {
 	p, err := s.openOwner(o)
 	if err != nil {
-		return rekeyed{err: fmt.Errorf("read owner %s: %w", o.ID, err)}
+		return ownerIndexes{err: fmt.Errorf("read owner %s: %w", o.ID, err)}
 	}
-	return rekeyed{owner: s.sealOwner(p, o.PropertyID, o.Position)}
+	return ownerIndexes{owner: s.sealOwner(p, o.PropertyID, o.Position)}
+}
+
+// How the personal data of ties that are over is erased.
+var (
+	EraseBindingContact = store.EmptyColumns("bindings", "name", "phone")
+	EraseRepresentative = store.EmptyColumns("representations", "name", "phone", "phone_index", "words")
+)
+
+// EndBindingsOf ends all bindings and requests of a resident who leaves.
+func EndBindingsOf(tx *gorm.DB, residentID string, now time.Time) error {
+	const end = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE status IN ('pending', 'verified')
+AND resident_id = ?`
+	if err := tx.Exec(end, now, residentID).Error; err != nil {
+		return fmt.Errorf("end the bindings of a resident: %w", err)
+	}
+	return nil
 }

@@ -17,7 +17,7 @@ import (
 // siteEntry is an estate while a list is entered.
 type siteEntry struct {
 	*entry
-	site    *site
+	site    *listedEstate
 	stock   *storedEstate
 	count   count
 	changes Changes
@@ -27,7 +27,7 @@ type siteEntry struct {
 
 // enterSite enters the lines of one estate: new homes, changed ones, and those
 // that stay as they are.
-func (e *entry) enterSite(site *site) error {
+func (e *entry) enterSite(site *listedEstate) error {
 	st, err := stockOf(e.tx, site.estate.ID)
 	if err != nil {
 		return err

@@ -68,7 +68,7 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 		if err != nil || !o.DryRun || !o.Keep {
 			return report, err
 		}
-		return s.keepDryRun(ctx, caller, src, size, o, report)
+		return s.saveDryRun(ctx, caller, src, size, o, report)
 	}
 	sum, err := digestOf(src, size)
 	if err != nil {

@@ -13,8 +13,8 @@ const (
 	messageGone      = "binding_gone"     // the home is no longer on a list
 )
 
-// hints are what the phone shows of them: no home, no reason.
-var hints = map[string]string{
+// pushTexts are what the phone shows of them: no home, no reason.
+var pushTexts = map[string]string{
 	messageRequested: "有人申请绑定您的房子，是您家里人吗？",
 	messageGuessed:   "有人多次试着绑定您的房子，请看一看",
 	messageVerified:  "您的房子核实好了",
@@ -25,5 +25,5 @@ var hints = map[string]string{
 
 func newNotification(kind, bindingID, text string) messages.Notification {
 	return messages.Notification{Kind: kind, AboutType: "binding", AboutID: bindingID, Text: text,
-		Asks: kind == messageRequested, PushText: hints[kind]}
+		Asks: kind == messageRequested, PushText: pushTexts[kind]}
 }

@@ -11,10 +11,15 @@ import (
 // Place is where something is: its community, estate, building and stairwell,
 // as far as they are known, and whom to call there.
 type Place struct {
-	AreaCode, Community, Telephone string
-	EstateID, Estate               string
-	BuildingID, Building           string
-	UnitID, Unit                   string
+	AreaCode   string `json:"-"`
+	EstateID   string `json:"estate_id"`
+	Estate     string `json:"estate"`
+	BuildingID string `json:"building_id"`
+	Building   string `json:"building"`
+	UnitID     string `json:"unit_id"`
+	Unit       string `json:"unit"`
+	Community  string `json:"community"`
+	Telephone  string `json:"telephone"`
 }
 
 // Scopes are the ids of all that holds the place, for what is said to an area,

@@ -21,8 +21,8 @@ type lostOwners struct {
 
 // Whoever is on the roll of a vote keeps the say there that they had.
 const (
-	forgetFormer = "DELETE FROM former_owners WHERE owner_id IN ?"
-	keepFormer   = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
+	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
+	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
 SELECT o.id, COALESCE(b.resident_id, ''), o.property_id, o.name, COALESCE(MAX(b.proof), ''), ? FROM owners o
 LEFT JOIN bindings b ON b.property_id = o.property_id AND b.owner_id IN (o.id, '') AND ` + ActiveBinding +
 		` AND b.relation = 'owner' AND b.representation_id = ''
@@ -67,7 +67,7 @@ const (
 AND (owner_id IN ? OR owner_id = '')`
 	reopenTies = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
 until_at = NULL, decided_by = '', decided_at = NULL WHERE id IN ?`
-	theirs = `SELECT id, property_id FROM representations
+	representationsOfResident = `SELECT id, property_id FROM representations
 WHERE property_id IN ? AND (owner_id = '' OR owner_id IN ?) AND status = 'active' ORDER BY id`
 	endTheirs   = "UPDATE representations SET status = 'ended', ended_at = ?, reason = '产权人有变动' WHERE id IN ?"
 	textReopend = "名册上您房子的产权人变了，请等社区重新核实\n%s。"
@@ -86,7 +86,7 @@ func (s *Service) removeOwners(tx *gorm.DB, lost []lostOwners) (map[string]reope
 		}
 	}
 	for some := range slices.Chunk(owners, batch) {
-		if err := errors.Join(tx.Exec(forgetFormer, some).Error, tx.Exec(keepFormer, s.Now(), s.Now(),
+		if err := errors.Join(tx.Exec(forgetFormer, some).Error, tx.Exec(insertFormerOwners, s.Now(), s.Now(),
 			some).Error); err != nil {
 			return nil, fmt.Errorf("keep who votes under way belong to: %w", err)
 		}
@@ -98,7 +98,7 @@ func (s *Service) removeOwners(tx *gorm.DB, lost []lostOwners) (map[string]reope
 		return ended, nil
 	}
 	var represented []struct{ ID, PropertyID string }
-	if err := tx.Raw(theirs, homes, owners).Scan(&represented).Error; err != nil {
+	if err := tx.Raw(representationsOfResident, homes, owners).Scan(&represented).Error; err != nil {
 		return nil, fmt.Errorf("find representations of former owners: %w", err)
 	}
 	var ids []string

@@ -75,11 +75,11 @@ func (r *reversal) runReversal() error {
 }
 
 const (
-	homesBrought = "SELECT id FROM properties WHERE first_import = @id"
-	homesTouched = "(property_id IN (" + homesBrought + ") OR property_id IN (" + homesChanged + "))"
-	followed     = `SELECT COUNT(*) FROM roster_import_homes WHERE import_id IN
+	homesBrought      = "SELECT id FROM properties WHERE first_import = @id"
+	homesTouched      = "(property_id IN (" + homesBrought + ") OR property_id IN (" + homesChanged + "))"
+	countLaterImports = `SELECT COUNT(*) FROM roster_import_homes WHERE import_id IN
 (SELECT id FROM roster_imports WHERE at >= @at AND id <> @id AND reverted_at IS NULL) AND ` + homesTouched
-	corrected = `SELECT COUNT(*) FROM property_changes WHERE at >= @at AND import_id <> @id
+	countLaterCorrections = `SELECT COUNT(*) FROM property_changes WHERE at >= @at AND import_id <> @id
 AND import_id NOT IN (SELECT id FROM roster_imports WHERE reverted_at IS NOT NULL) AND ` + homesTouched
 	homesChanged = "SELECT property_id FROM roster_import_homes WHERE import_id = @id AND changed = 1"
 )
@@ -96,12 +96,12 @@ func (r *reversal) checkReversible() error {
 		return ErrImportBuiltOn
 	}
 	named := map[string]any{"id": r.id, "at": r.row.At}
-	if later, err := r.countRows(followed, named); err != nil {
+	if later, err := r.countRows(countLaterImports, named); err != nil {
 		return err
 	} else if later > 0 {
 		return ErrImportFollowed
 	}
-	corrections, err := r.countRows(corrected, named)
+	corrections, err := r.countRows(countLaterCorrections, named)
 	if err != nil {
 		return err
 	}

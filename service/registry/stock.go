@@ -129,7 +129,7 @@ func (c *count) addRow(p *model.Property, owners []model.Owner) {
 	c.addStocked(&h)
 }
 
-func (c *count) toFigures(site *site, stored bool) EstateFigures {
+func (c *count) toFigures(site *listedEstate, stored bool) EstateFigures {
 	f := EstateFigures{
 		Name: site.estate.Name, Community: site.community, Properties: len(c.parts), Area: c.area,
 		Heads: len(vote.Heads(c.parts)), Incomplete: c.incomplete,

@@ -48,18 +48,18 @@ func (m *motionFigures) funnelAt(now time.Time) Funnel {
 }
 
 const (
-	took = "v.choice IN ('agree', 'oppose', 'abstain')"
+	tookPart = "v.choice IN ('agree', 'oppose', 'abstain')"
 
 	// Whoever was given the ballot, opened it on the phone, was met at the door
 	// or left with the form was reached, and so was whoever took part.
 	reachedOf = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
-WHERE v.motion_id = ? AND (` + took + ` OR v.unconfirmed > 0
+WHERE v.motion_id = ? AND (` + tookPart + ` OR v.unconfirmed > 0
 OR EXISTS (SELECT 1 FROM deliveries d WHERE d.motion_id = v.motion_id AND d.voter_id = v.id)
 OR EXISTS (SELECT 1 FROM door_visits x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id
 AND x.result IN ('met', 'left_form', 'refused')))`
 	castOf = `SELECT b.cast_at, v.area FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id
 AND b.voter_id = v.id AND b.version = v.current_version
-WHERE v.motion_id = ? AND ` + took
+WHERE v.motion_id = ? AND ` + tookPart
 )
 
 func (s *Service) computeMotion(ctx context.Context, id string) (*figures, error) {

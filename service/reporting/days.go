@@ -41,14 +41,14 @@ func (s *Service) KeepDay(ctx context.Context) error {
 			return err
 		}
 		for _, a := range areas {
-			if err := s.keepDay(ctx, a.Code, day); err != nil {
+			if err := s.saveDay(ctx, a.Code, day); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-func (s *Service) keepDay(ctx context.Context, area string, day quantity.Date) error {
+func (s *Service) saveDay(ctx context.Context, area string, day quantity.Date) error {
 	all, err := s.readFigures(ctx, area)
 	if err != nil {
 		return err

@@ -102,7 +102,7 @@ WHERE l.estate_id = ? ORDER BY f.created_at, f.id`},
 JOIN files f ON f.about_type = 'voucher' AND f.about_id = v.id WHERE v.estate_id = ? ORDER BY f.created_at, f.id`},
 }
 
-var endings = map[string]string{"image/jpeg": ".jpg", "image/png": ".png", "application/pdf": ".pdf"}
+var fileExtensions = map[string]string{"image/jpeg": ".jpg", "image/png": ".png", "application/pdf": ".pdf"}
 
 // scansOf are the scans behind an estate's ballots, lifts or money, each once.
 func (s *Service) scansOf(ctx context.Context, at *Estate, behind string) ([]paper, error) {
@@ -121,7 +121,7 @@ func (s *Service) scansOf(ctx context.Context, at *Estate, behind string) ([]pap
 			continue
 		}
 		seen[f.ID] = true
-		name := fmt.Sprintf("%s/%04d-%s%s", of.folder, len(out)+1, fileName(f.Label), endings[f.MediaType])
+		name := fmt.Sprintf("%s/%04d-%s%s", of.folder, len(out)+1, fileName(f.Label), fileExtensions[f.MediaType])
 		out = append(out, paper{name, of.says + "：" + f.Label, func(w io.Writer) error {
 			_, content, err := s.Files.Content(ctx, model.About{Type: f.AboutType, ID: f.AboutID}, f.ID)
 			if err != nil {

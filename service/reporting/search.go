@@ -44,8 +44,8 @@ JOIN buildings b ON b.id = g.building_id WHERE g.staff_id = ?))`
 	gridBuildings = " AND (? = '' OR p.building_id IN (SELECT g.building_id FROM staff_buildings g WHERE g.staff_id = ?))"
 )
 
-// closed is a text without its spaces, as what is looked for is.
-const closed = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
+// withoutSpaces is a text without its spaces, as what is looked for is.
+const withoutSpaces = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
 
 // queries find a kind by one word in the caller's area: of the area, the word,
 // and twice the member of the grid.
@@ -59,14 +59,14 @@ JOIN properties p ON p.estate_id = e.id
 WHERE e.area_code LIKE ? AND INSTR(CONCAT(e.name, p.label), ?) > 0` + gridBuildings +
 		" ORDER BY e.name, p.sort_key, p.id",
 	"motion": `SELECT 'motion' AS kind, m.id, m.title AS label, m.scope_label AS detail, m.estate_id FROM motions m
-WHERE m.area_code LIKE ? AND INSTR(` + fmt.Sprintf(closed, "m.title") + `, ?) > 0` +
+WHERE m.area_code LIKE ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "m.title") + `, ?) > 0` +
 		fmt.Sprintf(gridEstates, "m.estate_id") + " ORDER BY m.created_at DESC, m.id DESC",
 	"scheme": `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
 JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code LIKE ? AND INSTR(` +
-		fmt.Sprintf(closed, "CONCAT(v.title, s.scope_label)") + `, ?) > 0
+		fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + `, ?) > 0
 AND (? = '' OR ? = '') ORDER BY s.created_at DESC, s.id DESC`,
 	"project": `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p
-WHERE p.area_code LIKE ? AND INSTR(` + fmt.Sprintf(closed, "CONCAT(p.number, p.name)") +
+WHERE p.area_code LIKE ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
 		`, ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number`,
 }
 
@@ -91,18 +91,18 @@ func (s *Service) Search(ctx context.Context, caller model.Caller, q, kind strin
 		if !caller.Role.May(rights[kind]) {
 			continue
 		}
-		found, err := s.searchKind(ctx, caller, q, kind, 0, few+1)
+		found, err := s.searchKind(ctx, caller, q, kind, 0, hitsOfEachKind+1)
 		if err != nil {
 			return nil, false, err
 		}
-		more = more || len(found) > few
-		hits = append(hits, found[:min(few, len(found))]...)
+		more = more || len(found) > hitsOfEachKind
+		hits = append(hits, found[:min(hitsOfEachKind, len(found))]...)
 	}
 	return hits, more, nil
 }
 
-// few of each kind are shown together.
-const few = 5
+// hitsOfEachKind of each kind are shown together.
+const hitsOfEachKind = 5
 
 // mostPeople bounds a search for people, which has no pages: who finds more
 // than that is to look in the estate.

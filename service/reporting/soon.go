@@ -23,9 +23,9 @@ type Deadline struct {
 // soonDays is how far ahead the first screen looks.
 const soonDays = 7
 
-// A dated query gives the deadlines of one kind: by instant, or by day, which
+// deadlineQuery query gives the deadlines of one kind: by instant, or by day, which
 // lasts until 23:59:59.
-type dated struct {
+type deadlineQuery struct {
 	kind, event string
 	right       model.Right
 	query       string
@@ -54,7 +54,7 @@ WHERE p.area_code LIKE @area AND x.closed_at IS NULL AND x.due_on >= @today AND 
 AND (@party = '' OR p.party = @party)`
 )
 
-var deadlines = []dated{
+var deadlines = []deadlineQuery{
 	{"motion", "opens", model.ReadMotions, fmt.Sprintf(motionsSoon, "opens_at")},
 	{"motion", "closes", model.ReadMotions, fmt.Sprintf(motionsSoon, "closes_at")},
 	{"motion", "count_ends", model.ReadMotions, fmt.Sprintf(motionsSoon, "count_until")},

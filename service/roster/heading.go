@@ -82,7 +82,7 @@ type meaning struct {
 	kind  areaKind   // of an area
 }
 
-var known = func() map[string]meaning {
+var knownHeadings = func() map[string]meaning {
 	words := make(map[string]meaning, 400)
 	for f, text := range vocabulary {
 		rank := 0
@@ -137,7 +137,7 @@ var forms = []struct {
 
 // nameOf reads the name of a column as it stands.
 func nameOf(word string) meaning {
-	if m, ok := known[word]; ok {
+	if m, ok := knownHeadings[word]; ok {
 		return m
 	}
 	for _, f := range forms {
@@ -152,8 +152,8 @@ func nameOf(word string) meaning {
 var qualifiers = []string{"房屋", "房产", "物业", "不动产", "所属", "所在", "本人", "产权", "居住", "现", "新"}
 
 var (
-	joins    = regexp.MustCompile(`[-/、或及和与,;|+]`)
-	trailing = regexp.MustCompile(`[0-9一二三]$`)
+	headingSeparators = regexp.MustCompile(`[-/、或及和与,;|+]`)
+	trailingNumber    = regexp.MustCompile(`[0-9一二三]$`)
 )
 
 // meaningOf says what a column holds by its headings from the top down: 产权人
@@ -216,7 +216,7 @@ func wordMeaning(word string) meaning {
 			return nameOf(rest)
 		}
 	}
-	if short := trailing.ReplaceAllString(word, ""); short != word {
+	if short := trailingNumber.ReplaceAllString(word, ""); short != word {
 		return nameOf(short)
 	}
 	return meaning{}
@@ -226,7 +226,7 @@ func wordMeaning(word string) meaning {
 // whole label in one column.
 func joinedField(word string) field {
 	var parts []field
-	for p := range strings.SplitSeq(joins.ReplaceAllString(word, "/"), "/") {
+	for p := range strings.SplitSeq(headingSeparators.ReplaceAllString(word, "/"), "/") {
 		parts = append(parts, nameOf(p).field)
 	}
 	first := parts[0]

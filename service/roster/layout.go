@@ -64,7 +64,8 @@ func layoutOf(t *table) layout {
 		l.at[address] = -1
 	}
 	if c := l.placedColumn(building); c != nil {
-		l.withUnit = l.at[unit] < 0 && slices.ContainsFunc(strings.Split(joins.ReplaceAllString(c.word, "/"), "/"),
+		l.withUnit = l.at[unit] < 0 && slices.ContainsFunc(strings.Split(headingSeparators.ReplaceAllString(c.word, "/"),
+			"/"),
 			func(word string) bool { return nameOf(word).field == unit })
 	}
 	l.chooseOwners(persons, strange)

@@ -20,12 +20,13 @@ const (
 	strangeLine          // a line of its own between the homes that is not understood
 )
 
-// signs are the first characters of what signing knows.
-const signs = "制填审复经核统负单联盖日注备说第以"
+// signatureInitials are the first characters of what signing knows.
+const signatureInitials = "制填审复经核统负单联盖日注备说第以"
 
 var (
-	summing = regexp.MustCompile(`(合计|总计|小计|共计|累计)[:：]?[^a-z]{0,12}$`)
-	signing = regexp.MustCompile(`^(制表|填表|填报|审核|复核|经办|核对|统计人|统计员|负责人|单位负责人|联系人|盖章|单位\(盖章|单位[:：]|日期|制作|注:|注：|注\d|` +
+	totalPattern     = regexp.MustCompile(`(合计|总计|小计|共计|累计)[:：]?[^a-z]{0,12}$`)
+	signaturePattern = regexp.MustCompile(`^(制表|填表|填报|审核|复核|经办|核对|统计人|统计员|负责人|单位负责人|` +
+		`联系人|盖章|单位\(盖章|单位[:：]|日期|制作|注:|注：|注\d|` +
 		`备注:|说明:|填写说明|填表说明|第\d+页|以下空白|以上)`)
 )
 
@@ -75,7 +76,7 @@ func (t *tableReader) classifyLone(row, column int, said string) (lineKind, plac
 	wide := merged && m.Right-m.Left >= 2
 	folded := rule.Fold(said)
 	switch {
-	case titling.MatchString(folded) || len([]rune(folded)) > 24 && column != t.at[address]:
+	case titlePattern.MatchString(folded) || len([]rune(folded)) > 24 && column != t.at[address]:
 		return otherLine, place{}
 	case wide || !t.isHomeColumn(column) && !t.isOwnerColumn(column):
 		if row+1 < t.last && !strings.ContainsAny(folded, "。;；") && (wide || column == t.left) {
@@ -156,7 +157,7 @@ func (t *tableReader) isSummary(row int, filled []int) bool {
 		}
 		folded := rule.Fold(said)
 		words := c == t.at[note] || t.isOwnerColumn(c) // where 张小计 may stand
-		if summing.MatchString(folded) && len([]rune(folded)) <= 20 && (!words || len([]rune(folded)) == 2) {
+		if totalPattern.MatchString(folded) && len([]rune(folded)) <= 20 && (!words || len([]rune(folded)) == 2) {
 			return true
 		}
 	}
@@ -166,10 +167,10 @@ func (t *tableReader) isSummary(row int, filled []int) bool {
 // isBelowList reports whether a row stands below the list and not in it: who made
 // it, who signed, what the columns mean.
 func (t *tableReader) isBelowList(row int, first string) bool {
-	if !strings.ContainsAny(first[:min(len(first), 3)], signs) {
+	if !strings.ContainsAny(first[:min(len(first), 3)], signatureInitials) {
 		return false
 	}
-	return signing.MatchString(rule.Fold(first)) && !t.hasArea(row)
+	return signaturePattern.MatchString(rule.Fold(first)) && !t.hasArea(row)
 }
 
 // isNumbering reports whether a row only counts the columns: 1, 2, 3, …

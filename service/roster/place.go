@@ -62,7 +62,7 @@ func estateIn(said string, stored []string) (place, bool) {
 		return place{estate: rule.PlaceName(s)}, true
 	}
 	s = titleStart.ReplaceAllString(strings.Trim(titleStart.ReplaceAllString(s, ""), "()《》\"“”"), "")
-	if m := inTitle.FindString(s); m != "" && titling.MatchString(s) {
+	if m := inTitle.FindString(s); m != "" && titlePattern.MatchString(s) {
 		s = m
 	}
 	s = listWords.ReplaceAllString(s, "")
@@ -119,7 +119,7 @@ type origin int
 const (
 	nowhere  origin = iota
 	stated          // the list says it, or the caller does
-	reckoned        // the name of the sheet or of the file reads as one
+	inferred        // the name of the sheet or of the file reads as one
 )
 
 // placeOfSheet says where the homes of a sheet are that do not say it
@@ -152,14 +152,14 @@ func placeOfSheet(above []string, sheet string, o Options) (place, origin) {
 		p.estate = fromSheet.estate
 	case fromSheet.estate != "":
 		p.estate = fromSheet.estate
-		return p, reckoned
+		return p, inferred
 	case title.estate != "":
 		p.estate = title.estate
 	case o.Estate != "":
 		p.estate = rule.PlaceName(o.Estate)
 	case fromFile.estate != "":
 		p.estate = fromFile.estate
-		return p, reckoned
+		return p, inferred
 	default:
 		return p, nowhere
 	}

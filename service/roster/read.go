@@ -301,7 +301,7 @@ func (t *tableReader) judgePlace(h *listedHome) {
 			t.told[once] = true
 			t.report.Errors = append(t.report.Errors, t.newFinding(EstateUnknown, t.header, -1, ""))
 		}
-	case t.origin == reckoned && h.text[estate] == "" && h.row.Estate == t.place.estate:
+	case t.origin == inferred && h.text[estate] == "" && h.row.Estate == t.place.estate:
 		t.warnOnce(EstateInferred, -1)
 	}
 }

@@ -183,7 +183,7 @@ func isGroupRow(g *grid, row, below int) bool {
 	for _, c := range filled {
 		cell := g.ownCell(row, c)
 		if cell.Kind != workbook.Text || strings.ContainsAny(cell.Text, ":：") || manyDigits(cell.Text) ||
-			titling.MatchString(rule.Fold(cell.Text)) || strings.IndexFunc(cell.Text, unicode.IsLetter) < 0 {
+			titlePattern.MatchString(rule.Fold(cell.Text)) || strings.IndexFunc(cell.Text, unicode.IsLetter) < 0 {
 			return false
 		}
 		if m, ok := g.mergedRange(row, c); ok && len(filled) == 1 && m.Right-m.Left+1 >= width {
@@ -453,4 +453,4 @@ func (t *table) listsOwners() bool {
 		t.hasColumn(func(c column) bool { return c.field == owner && c.who != somebody })
 }
 
-var titling = regexp.MustCompile(`(名册|名单|清册|信息表|登记表|一览表|统计表|明细表|花名册|台账|清单|[总字名见底查费示认决况]表)(\(.*\))?$`)
+var titlePattern = regexp.MustCompile(`(名册|名单|清册|信息表|登记表|一览表|统计表|明细表|花名册|台账|清单|[总字名见底查费示认决况]表)(\(.*\))?$`)

@@ -66,7 +66,7 @@ var (
 	roleStart = regexp.MustCompile(`^(现任|现|当前|登记|证载|房屋|房产|不动产|本房|主)`)
 	holding   = regexp.MustCompile(`^(?:房屋|房产|房地产|不动产)?(?:产权|所有权|权属|权利|房权|权证)(?:登记|持有|所有)?[人者]$|^(?:房屋?|房产|产权?|` +
 		`不动产权?|所有权)(?:证书?|本)[上载]?(?:登记|所有|持有)?人?$`)
-	formerly = regexp.MustCompile(`^(原|前|旧|曾|历史|上任|上手|老)`)
+	formerPattern = regexp.MustCompile(`^(原|前|旧|曾|历史|上任|上手|老)`)
 	// A right that is not today's ownership of the home: 权利人 under 抵押情况, 产权人 under 变更前.
 	otherRight = regexp.MustCompile(`^(?:原|前任?|曾|历史|上任|上手)(?:登记|产权|权属|权利|业主|房主|所有|信息|情况|记录)|` +
 		`(?:变更|过户|转让|转移|交易|继承)前|抵押|他项|查封|担保|居住权|车辆|机动车|宠物|出让方|转让方|卖方|^已故$`)
@@ -80,7 +80,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 		return meaning{}, false
 	}
 	last = withoutTold(last)
-	word := trailing.ReplaceAllString(last, "")
+	word := trailingNumber.ReplaceAllString(last, "")
 	if f := nameOf(word).field; nameOf(last).field != unknown || f != unknown && f != serial {
 		return meaning{}, false
 	}
@@ -117,7 +117,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 // withoutTold leaves out what else a column of names tells: 业主/联系电话.
 func withoutTold(word string) string {
 	var names []string
-	parts := strings.Split(joins.ReplaceAllString(word, "/"), "/")
+	parts := strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/")
 	for _, part := range parts {
 		told := slices.ContainsFunc(attributes, func(a attribute) bool {
 			rest, ok := cutEnd(part, a.words)
@@ -138,7 +138,7 @@ func withoutTold(word string) string {
 func besideOthers(w personRole, aside string) personRole {
 	switch {
 	case w == somebody || w == anyone || aside == "":
-	case formerly.MatchString(aside), otherRight.MatchString(aside):
+	case formerPattern.MatchString(aside), otherRight.MatchString(aside):
 		return somebody
 	case personWord.MatchString(aside) && (whoOf(aside) == somebody || whoOf(aside) == household):
 		return customer
@@ -162,14 +162,15 @@ func canNamePerson(word string) bool {
 // whoOf reads a word for a person. One that is not known is somebody who owns
 // nothing; one that names an owner and somebody else is perhaps an owner.
 func whoOf(word string) personRole {
-	word = strings.TrimSuffix(trailing.ReplaceAllString(roleEnd.ReplaceAllString(strings.Trim(word, "()的"), ""), ""), "的")
+	word = strings.TrimSuffix(trailingNumber.ReplaceAllString(roleEnd.ReplaceAllString(strings.Trim(word, "()的"), ""),
+		""), "的")
 	if word == "" {
 		return anyone
 	}
 	if w, ok := roles[word]; ok {
 		return w
 	}
-	if formerly.MatchString(word) {
+	if formerPattern.MatchString(word) {
 		return somebody
 	}
 	if holding.MatchString(word) {
@@ -181,8 +182,8 @@ func whoOf(word string) personRole {
 	if short := roleStart.ReplaceAllString(word, ""); short != word {
 		return whoOf(short)
 	}
-	if strings.Contains(joins.ReplaceAllString(word, "/"), "/") {
-		return whoOfSeveral(strings.Split(joins.ReplaceAllString(word, "/"), "/"))
+	if strings.Contains(headingSeparators.ReplaceAllString(word, "/"), "/") {
+		return whoOfSeveral(strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/"))
 	}
 	return somebody
 }

@@ -109,7 +109,8 @@ const (
 // Shown reports whether others may see it.
 func (s ReviewStatus) Shown() bool { return s == Passed }
 
-const standings = `SELECT about_id AS id, COUNT(*) AS parts, SUM(CASE WHEN state = 'pass' THEN 1 ELSE 0 END) AS passed,
+const verdictsByItem = `SELECT about_id AS id, COUNT(*) AS parts,
+SUM(CASE WHEN state = 'pass' THEN 1 ELSE 0 END) AS passed,
 SUM(CASE WHEN state = 'refused' THEN 1 ELSE 0 END) AS refused FROM safety_checks
 WHERE about_type = ? AND about_id IN ? GROUP BY about_id`
 
@@ -124,7 +125,7 @@ func Standings(db *gorm.DB, aboutType string, ids []string) (map[string]ReviewSt
 		ID                     string
 		Parts, Passed, Refused int
 	}
-	if err := db.Raw(standings, aboutType, ids).Scan(&rows).Error; err != nil {
+	if err := db.Raw(verdictsByItem, aboutType, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the checks of %s: %w", aboutType, err)
 	}
 	for _, r := range rows {

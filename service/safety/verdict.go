@@ -13,8 +13,8 @@ import (
 	"gongdi/service/wechat"
 )
 
-// remembered is longer than a push is fresh, and than a verdict is waited for.
-const remembered = 2 * time.Hour
+// eventRetention is longer than a push is fresh, and than a verdict is waited for.
+const eventRetention = 2 * time.Hour
 
 // HandleVerdict keeps a verdict that the platform pushes, and applies it when the
 // picture is known by its trace; one that comes before the platform has
@@ -69,7 +69,7 @@ func (s *Service) applyVerdict(c *model.SafetyCheck, trace string, v *wechat.Ver
 	return true
 }
 
-const unmatched = `SELECT c.id, e.trace_id, e.suggest, e.label FROM safety_checks c
+const unmatchedEvents = `SELECT c.id, e.trace_id, e.suggest, e.label FROM safety_checks c
 JOIN platform_events e ON e.trace_id = c.trace_id
 WHERE c.state = 'pending' AND c.trace_id <> '' LIMIT 200`
 
@@ -79,7 +79,7 @@ func (s *Service) matchEvents(ctx context.Context) error {
 		ID, TraceID, Suggest string
 		Label                int
 	}
-	if err := s.DB.Read(ctx).Raw(unmatched).Scan(&rows).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(unmatchedEvents).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("find verdicts that came early: %w", err)
 	}
 	for _, r := range rows {
@@ -100,7 +100,7 @@ func (s *Service) matchEvents(ctx context.Context) error {
 // DeleteOldEvents removes events that are too old to be repeated or waited for.
 func (s *Service) DeleteOldEvents(ctx context.Context) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Exec("DELETE FROM platform_events WHERE at < ?", s.Now().Add(-remembered)).Error; err != nil {
+		if err := tx.Exec("DELETE FROM platform_events WHERE at < ?", s.Now().Add(-eventRetention)).Error; err != nil {
 			return fmt.Errorf("forget events of the platform: %w", err)
 		}
 		return nil

@@ -26,8 +26,8 @@ const (
 	checkByID = "SELECT * FROM safety_checks WHERE id = ?"
 )
 
-// pauses follow each try without an answer; the last one repeats.
-var pauses = []time.Duration{15 * time.Second, time.Minute, 3 * time.Minute, 5 * time.Minute}
+// retryPauses follow each try without an answer; the last one repeats.
+var retryPauses = []time.Duration{15 * time.Second, time.Minute, 3 * time.Minute, 5 * time.Minute}
 
 // RunDue makes the checks that are due. Several replicas share them: each is
 // taken for a while, and taken up again by another when whoever took it died.
@@ -132,14 +132,14 @@ func (s *Service) askPlatform(ctx context.Context, c *model.SafetyCheck,
 		if err != nil {
 			return v, "", err
 		}
-		if gravity[found.Suggest] >= gravity[v.Suggest] {
+		if severity[found.Suggest] >= severity[v.Suggest] {
 			v = found
 		}
 	}
 	return v, "", nil
 }
 
-var gravity = map[wechat.Suggest]int{wechat.SuggestPass: 1, wechat.SuggestReview: 2, wechat.SuggestRisky: 3}
+var severity = map[wechat.Suggest]int{wechat.SuggestPass: 1, wechat.SuggestReview: 2, wechat.SuggestRisky: 3}
 
 func (s *Service) settleCheck(c *model.SafetyCheck, v wechat.Verdict) {
 	states := map[wechat.Suggest]model.SafetyState{
@@ -159,7 +159,7 @@ func (s *Service) forPerson(c *model.SafetyCheck, cause model.SafetyCause) {
 // scheduleRetry tries later. After some tries a person may look as well, and the
 // platform goes on being asked until half an hour is over.
 func (s *Service) scheduleRetry(c *model.SafetyCheck) {
-	next := s.Now().Add(pauses[min(c.Tries, len(pauses))-1])
+	next := s.Now().Add(retryPauses[min(c.Tries, len(retryPauses))-1])
 	if end := c.MadeAt.Add(VerdictWithin); next.After(end) {
 		next = end
 	}

@@ -15,15 +15,15 @@ import (
 	mysqldriver "github.com/go-sql-driver/mysql"
 )
 
-// serverPatience says how long a server is waited for that takes connections
+// serverTimeouts says how long a server is waited for that takes connections
 // and does not answer.
-type serverPatience struct {
+type serverTimeouts struct {
 	silence time.Duration // until it is asked whether it answers anybody
 	ask     time.Duration // until that question is given up
 	pause   time.Duration // until somebody tries again
 }
 
-var patience = serverPatience{silence: 5 * time.Second, ask: 10 * time.Second, pause: 5 * time.Second}
+var defaultTimeouts = serverTimeouts{silence: 5 * time.Second, ask: 10 * time.Second, pause: 5 * time.Second}
 
 // errSilent says that the server takes connections and does not answer.
 var errSilent = fmt.Errorf("the database server does not answer: %w", ErrAbsent)
@@ -33,7 +33,7 @@ var errSilent = fmt.Errorf("the database server does not answer: %w", ErrAbsent)
 // while the server answers others.
 type breaker struct {
 	driver.Connector
-	serverPatience
+	serverTimeouts
 	asking sync.Mutex // one asks at a time
 
 	mu    sync.Mutex
@@ -42,7 +42,7 @@ type breaker struct {
 }
 
 func newBreaker(cfg *mysqldriver.Config) (*breaker, error) {
-	b := &breaker{serverPatience: patience}
+	b := &breaker{serverTimeouts: defaultTimeouts}
 	plain, err := mysqldriver.NewConnector(cfg.Clone())
 	if err != nil {
 		return nil, fmt.Errorf("open mysql: %w", err)
@@ -51,7 +51,7 @@ func newBreaker(cfg *mysqldriver.Config) (*breaker, error) {
 		conn, err := (&net.Dialer{Timeout: b.ask}).DialContext(ctx, network, address)
 		if err != nil {
 			if late, is := errors.AsType[net.Error](err); is && late.Timeout() && ctx.Err() == nil {
-				b.leaveAlone(ctx)
+				b.pauseConnecting(ctx)
 			}
 			return nil, err
 		}
@@ -65,7 +65,7 @@ func newBreaker(cfg *mysqldriver.Config) (*breaker, error) {
 
 // Connect refuses at once while the server is silent, but for one try after each pause.
 func (b *breaker) Connect(ctx context.Context) (driver.Conn, error) {
-	if !b.mayTry() {
+	if !b.mayConnect() {
 		return nil, errSilent
 	}
 	conn, err := b.Connector.Connect(ctx)
@@ -75,7 +75,7 @@ func (b *breaker) Connect(ctx context.Context) (driver.Conn, error) {
 	return conn, err
 }
 
-func (b *breaker) mayTry() bool {
+func (b *breaker) mayConnect() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.until.IsZero() {
@@ -95,7 +95,7 @@ func (b *breaker) noteAnswer() {
 	b.heard, b.until = time.Now(), time.Time{}
 }
 
-func (b *breaker) leaveAlone(ctx context.Context) {
+func (b *breaker) pauseConnecting(ctx context.Context) {
 	slog.ErrorContext(ctx, "the database server does not answer")
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -110,8 +110,8 @@ func (b *breaker) lastAnswer() (answers, known bool) {
 	return answers, !answers || time.Since(b.heard) < b.silence
 }
 
-// answersBy asks the server by a connection of its own. Whatever it says is an answer.
-func (b *breaker) answersBy(plain driver.Connector) bool {
+// probeServer asks the server by a connection of its own. Whatever it says is an answer.
+func (b *breaker) probeServer(plain driver.Connector) bool {
 	b.asking.Lock()
 	defer b.asking.Unlock()
 	if answers, known := b.lastAnswer(); known {
@@ -121,7 +121,7 @@ func (b *breaker) answersBy(plain driver.Connector) bool {
 	defer cancel()
 	conn, err := plain.Connect(ctx)
 	if _, refused := errors.AsType[*mysqldriver.MySQLError](err); err != nil && !refused {
-		b.leaveAlone(ctx)
+		b.pauseConnecting(ctx)
 		return false
 	}
 	if err == nil {
@@ -148,7 +148,7 @@ func (c *watchedConn) Read(p []byte) (int, error) {
 		if n > 0 {
 			c.breaker.noteAnswer()
 		}
-		if n > 0 || !errors.Is(err, os.ErrDeadlineExceeded) || !c.breaker.answersBy(c.plain) {
+		if n > 0 || !errors.Is(err, os.ErrDeadlineExceeded) || !c.breaker.probeServer(c.plain) {
 			return n, err
 		}
 	}
@@ -162,7 +162,7 @@ func (c *watchedConn) Write(p []byte) (written int, err error) {
 		}
 		n, err := c.Conn.Write(p[written:])
 		written += n
-		if !errors.Is(err, os.ErrDeadlineExceeded) || n == 0 && !c.breaker.answersBy(c.plain) {
+		if !errors.Is(err, os.ErrDeadlineExceeded) || n == 0 && !c.breaker.probeServer(c.plain) {
 			return written, err
 		}
 	}

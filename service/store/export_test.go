@@ -8,9 +8,9 @@ import (
 
 // SetSilence has a test wait for a silent server for less long.
 func SetSilence(t *testing.T, d time.Duration) {
-	before := patience
-	patience = serverPatience{silence: d, ask: 5 * d, pause: d}
-	t.Cleanup(func() { patience = before })
+	before := defaultTimeouts
+	defaultTimeouts = serverTimeouts{silence: d, ask: 5 * d, pause: d}
+	t.Cleanup(func() { defaultTimeouts = before })
 }
 
 // MigrateTo brings an older schema about, to be filled and then brought up to

@@ -18,11 +18,11 @@ type groupCommit struct {
 	write   *gorm.DB
 	turn    sync.Mutex // who holds it works in the open transaction
 	waiting atomic.Int32
-	open    *shared // belongs to whoever holds the turn
+	open    *sharedTx // belongs to whoever holds the turn
 }
 
-// shared is one transaction of several writers.
-type shared struct {
+// sharedTx is one transaction of several writers.
+type sharedTx struct {
 	tx      *gorm.DB
 	writers int
 	done    chan struct{}
@@ -49,7 +49,7 @@ func (t *groupCommit) runShared(ctx context.Context, fn func(tx *gorm.DB) error)
 }
 
 func (t *groupCommit) joinShared(ctx context.Context, gone func() error,
-	fn func(tx *gorm.DB) error) (s *shared, err error) {
+	fn func(tx *gorm.DB) error) (s *sharedTx, err error) {
 	t.waiting.Add(1)
 	t.turn.Lock()
 	t.waiting.Add(-1)
@@ -81,12 +81,12 @@ func (t *groupCommit) joinShared(ctx context.Context, gone func() error,
 	return s, err
 }
 
-func (t *groupCommit) beginShared(ctx context.Context) (*shared, error) {
+func (t *groupCommit) beginShared(ctx context.Context) (*sharedTx, error) {
 	tx := t.write.WithContext(ctx).Begin()
 	if tx.Error != nil {
 		return nil, tx.Error
 	}
-	return &shared{tx: tx, done: make(chan struct{})}, nil
+	return &sharedTx{tx: tx, done: make(chan struct{})}, nil
 }
 
 // errUndone answers the writers of a transaction that could not go on; each
@@ -96,7 +96,7 @@ var errUndone = errors.New("the transaction was undone")
 // runInSavepoint runs fn between savepoints. It reports whether the transaction is
 // intact: when the engine has undone it on its own (a full disk), nobody else
 // may go on in it.
-func (s *shared) runInSavepoint(ctx context.Context, fn func(tx *gorm.DB) error) (intact bool, err error) {
+func (s *sharedTx) runInSavepoint(ctx context.Context, fn func(tx *gorm.DB) error) (intact bool, err error) {
 	if err := s.exec(ctx, "SAVEPOINT writer"); err != nil {
 		return false, err
 	}
@@ -107,19 +107,19 @@ func (s *shared) runInSavepoint(ctx context.Context, fn func(tx *gorm.DB) error)
 	return err == nil, err
 }
 
-func (s *shared) rollbackAll(ctx context.Context) error {
+func (s *sharedTx) rollbackAll(ctx context.Context) error {
 	if err := s.exec(ctx, "ROLLBACK TO writer"); err != nil {
 		return err
 	}
 	return s.exec(ctx, "RELEASE writer")
 }
 
-func (s *shared) exec(ctx context.Context, statement string) error {
+func (s *sharedTx) exec(ctx context.Context, statement string) error {
 	_, err := s.tx.Statement.ConnPool.ExecContext(ctx, statement)
 	return err
 }
 
-func (s *shared) finishMember(intact bool) {
+func (s *sharedTx) finishMember(intact bool) {
 	defer close(s.done)
 	if !intact {
 		s.err = errors.Join(errUndone, s.tx.Rollback().Error)

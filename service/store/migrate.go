@@ -65,7 +65,7 @@ func (d *DB) holdFile(ctx context.Context) (release func(), err error) {
 	if d.engine != engineSQLite {
 		return func() {}, nil
 	}
-	if err := keepPrivate(d.path + ".migrate"); err != nil {
+	if err := restrictToOwner(d.path + ".migrate"); err != nil {
 		return nil, err
 	}
 	beside, err := sql.Open("sqlite", "file:"+d.path+".migrate?_txlock=exclusive&_pragma=busy_timeout(60000)")

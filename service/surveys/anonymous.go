@@ -32,15 +32,15 @@ type content struct {
 	Answers json.RawMessage `json:"a"`
 }
 
-// stirred is how many earlier answers are written anew with each that comes:
+// answersRewritten is how many earlier answers are written anew with each that comes:
 // so none is ever the only one that a moment, a transaction or a place in the
 // file belongs to.
-const stirred = 15
+const answersRewritten = 15
 
 const (
-	participated = "SELECT COUNT(*) FROM survey_participants WHERE survey_id = ? AND party_id = ?"
-	someAnswers  = "SELECT * FROM survey_answers WHERE survey_id = ? AND id >= ? ORDER BY id LIMIT ?"
-	numbersTaken = "SELECT id FROM survey_answers WHERE id IN ?"
+	countParticipant = "SELECT COUNT(*) FROM survey_participants WHERE survey_id = ? AND party_id = ?"
+	someAnswers      = "SELECT * FROM survey_answers WHERE survey_id = ? AND id >= ? ORDER BY id LIMIT ?"
+	numbersTaken     = "SELECT id FROM survey_answers WHERE id IN ?"
 )
 
 // takeAnonymous keeps that a party took part, and apart from it what was
@@ -58,7 +58,7 @@ func (s *Service) takeAnonymous(ctx context.Context, v *model.Survey, a anonymou
 			return err
 		}
 		var before int
-		if err := tx.Raw(participated, v.ID, row.PartyID).Scan(&before).Error; err != nil {
+		if err := tx.Raw(countParticipant, v.ID, row.PartyID).Scan(&before).Error; err != nil {
 			return fmt.Errorf("look who took part in survey %s: %w", v.ID, err)
 		}
 		if before > 0 {
@@ -121,16 +121,17 @@ func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinio
 // under a seal that is new.
 func (s *Service) takeUp(tx *gorm.DB, surveyID string) ([]model.SurveyAnswer, error) {
 	var some []model.SurveyAnswer
-	if err := tx.Raw(someAnswers, surveyID, randomNumber(), stirred).Scan(&some).Error; err != nil {
+	if err := tx.Raw(someAnswers, surveyID, randomNumber(), answersRewritten).Scan(&some).Error; err != nil {
 		return nil, fmt.Errorf("take up answers of survey %s: %w", surveyID, err)
 	}
-	if short := stirred - len(some); short > 0 { // past the end one begins at the start
+	if short := answersRewritten - len(some); short > 0 { // past the end one begins at the start
 		var more []model.SurveyAnswer
-		if err := tx.Raw(someAnswers, surveyID, 0, stirred).Scan(&more).Error; err != nil {
+		if err := tx.Raw(someAnswers, surveyID, 0, answersRewritten).Scan(&more).Error; err != nil {
 			return nil, fmt.Errorf("take up answers of survey %s: %w", surveyID, err)
 		}
 		for _, a := range more {
-			if len(some) < stirred && !slices.ContainsFunc(some, func(b model.SurveyAnswer) bool { return a.ID == b.ID }) {
+			if len(some) < answersRewritten && !slices.ContainsFunc(some,
+				func(b model.SurveyAnswer) bool { return a.ID == b.ID }) {
 				some = append(some, a)
 			}
 		}

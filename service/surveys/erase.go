@@ -85,7 +85,7 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 }
 
 // eraseParts removes the figures of parts that are as good as single answers.
-func (s *Service) eraseParts(ctx context.Context, k *keptFigures) error {
+func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var rows []model.SurveyTally
 		if err := tx.Raw(partsKept, k.survey.ID, k.tallyID(whole)).Scan(&rows).Error; err != nil {
@@ -109,4 +109,25 @@ func (s *Service) eraseParts(ctx context.Context, k *keptFigures) error {
 		}
 		return nil
 	})
+}
+
+// How the personal data of single answers is erased.
+var (
+	EraseForm  = store.EmptyColumns("survey_forms", "sealed")
+	EraseDraft = store.DeleteRows("begun_responses")
+)
+
+// ForgetResident takes a resident who leaves from their answers and erases the encrypted
+// ones, which the surveys' figures then lose.
+func ForgetResident(tx *gorm.DB, residentID string) error {
+	const encrypted = "SELECT survey_id FROM survey_responses WHERE resident_id = ? AND sealed <> ''"
+	var surveys []string
+	if err := tx.Raw(encrypted, residentID).Scan(&surveys).Error; err != nil {
+		return fmt.Errorf("find the answers of a resident who leaves: %w", err)
+	}
+	err := tx.Exec("UPDATE survey_responses SET resident_id = '', sealed = '' WHERE resident_id = ?", residentID).Error
+	if err != nil {
+		return fmt.Errorf("erase the answers of a resident who leaves: %w", err)
+	}
+	return changes.Record(tx, changes.Survey, surveys...)
 }

@@ -29,9 +29,9 @@ func partOf(by Slicing, key string) string { return string(by) + "/" + key }
 // slicings are by what responses are counted.
 var slicings = []Slicing{ByEstate, ByBuilding, ByUnit, ByFloorGroup, ByRelation, ByChannel}
 
-// keptFigures are the figures of a survey as they are kept ready, and what is to be
+// storedFigures are the figures of a survey as they are kept ready, and what is to be
 // added to them, by the part of the survey.
-type keptFigures struct {
+type storedFigures struct {
 	survey    *model.Survey
 	questions []opinion.Question
 	blank     *opinion.Tally
@@ -39,21 +39,21 @@ type keptFigures struct {
 	recounted bool // changes hold every response, so that what is stored does not count
 }
 
-func (s *Service) newKept(v *model.Survey) (*keptFigures, error) {
+func (s *Service) newKept(v *model.Survey) (*storedFigures, error) {
 	questions, err := Questions(v)
 	if err != nil {
 		return nil, err
 	}
-	k := &keptFigures{survey: v, questions: questions, blank: opinion.NewTally(questions, v.FairlyCounts)}
+	k := &storedFigures{survey: v, questions: questions, blank: opinion.NewTally(questions, v.FairlyCounts)}
 	k.dropTallies()
 	return k, nil
 }
 
-func (k *keptFigures) tallyID(part string) string { return k.survey.ID + "/" + part }
+func (k *storedFigures) tallyID(part string) string { return k.survey.ID + "/" + part }
 
-func (k *keptFigures) dropTallies() { k.changes = map[string]*opinion.Tally{} }
+func (k *storedFigures) dropTallies() { k.changes = map[string]*opinion.Tally{} }
 
-func (k *keptFigures) tallyOf(part string) *opinion.Tally {
+func (k *storedFigures) tallyOf(part string) *opinion.Tally {
 	t, there := k.changes[part]
 	if !there {
 		t = k.blank.Like()
@@ -63,7 +63,7 @@ func (k *keptFigures) tallyOf(part string) *opinion.Tally {
 }
 
 // countReply adds a response to every part that it is in, or takes it back.
-func (k *keptFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answers)) {
+func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answers)) {
 	do(k.tallyOf(whole), r.answers)
 	for _, by := range slicings {
 		do(k.tallyOf(partOf(by, r.sliceKey(by))), r.answers)
@@ -71,7 +71,7 @@ func (k *keptFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answer
 }
 
 // countSheet adds an anonymous answer, which is in no part but the whole.
-func (k *keptFigures) countSheet(r reply) { k.tallyOf(whole).Add(r.answers) }
+func (k *storedFigures) countSheet(r reply) { k.tallyOf(whole).Add(r.answers) }
 
 const deltaField vault.Field = "figure_change.delta"
 
@@ -113,7 +113,7 @@ func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse
 	return changes.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Seal(deltaField, string(text)))
 }
 
-func (s *Service) countDelta(k *keptFigures, sealed string) error {
+func (s *Service) countDelta(k *storedFigures, sealed string) error {
 	text, err := s.Vault.Reveal(deltaField, sealed)
 	if err != nil {
 		return fmt.Errorf("open a change of survey %s: %w", k.survey.ID, err)
@@ -139,7 +139,7 @@ func (s *Service) countDelta(k *keptFigures, sealed string) error {
 
 // countChanges counts in memory what the stored figures lack, and gives the entries of
 // the log that this covers. All its reads must be of one instant (ReadAtOnce).
-func (s *Service) countChanges(db *gorm.DB, k *keptFigures) ([]changes.Change, error) {
+func (s *Service) countChanges(db *gorm.DB, k *storedFigures) ([]changes.Change, error) {
 	stored, err := s.readTallies(db, k, []string{whole})
 	if err != nil {
 		return nil, err
@@ -189,12 +189,12 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 				return fmt.Errorf("begin the figures of survey %s anew: %w", v.ID, err)
 			}
 		}
-		return s.keepTallies(tx, k)
+		return s.saveTallies(tx, k)
 	})
 }
 
-// keepTallies adds the changes to what is kept.
-func (s *Service) keepTallies(tx *gorm.DB, k *keptFigures) error {
+// saveTallies adds the changes to what is kept.
+func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 	parts := make([]string, 0, len(k.changes))
 	for part := range k.changes {
 		parts = append(parts, part)
@@ -220,7 +220,7 @@ func (s *Service) keepTallies(tx *gorm.DB, k *keptFigures) error {
 }
 
 // readTallies are parts as they are kept.
-func (s *Service) readTallies(db *gorm.DB, k *keptFigures, parts []string) (map[string]*opinion.Tally, error) {
+func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (map[string]*opinion.Tally, error) {
 	ids := make([]string, 0, len(parts))
 	for _, part := range parts {
 		ids = append(ids, k.tallyID(part))
@@ -232,7 +232,7 @@ func (s *Service) readTallies(db *gorm.DB, k *keptFigures, parts []string) (map[
 	return s.openTallies(k, rows)
 }
 
-func (s *Service) openTallies(k *keptFigures, rows []model.SurveyTally) (map[string]*opinion.Tally, error) {
+func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[string]*opinion.Tally, error) {
 	out := make(map[string]*opinion.Tally, len(rows))
 	if k.recounted {
 		return out, nil
@@ -252,7 +252,7 @@ func (s *Service) openTallies(k *keptFigures, rows []model.SurveyTally) (map[str
 }
 
 // tallyNow are the figures of one part: what is kept, and what countChanges has counted.
-func (s *Service) tallyNow(db *gorm.DB, k *keptFigures, part string) (*opinion.Tally, error) {
+func (s *Service) tallyNow(db *gorm.DB, k *storedFigures, part string) (*opinion.Tally, error) {
 	kept, err := s.readTallies(db, k, []string{part})
 	if err != nil {
 		return nil, err
@@ -262,7 +262,7 @@ func (s *Service) tallyNow(db *gorm.DB, k *keptFigures, part string) (*opinion.T
 }
 
 // talliesBy are the figures of every slice that anybody answered in.
-func (s *Service) talliesBy(db *gorm.DB, k *keptFigures, by Slicing) (map[string]*opinion.Tally, error) {
+func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[string]*opinion.Tally, error) {
 	const slicesOf = "SELECT * FROM survey_tallies WHERE id >= ? AND id < ?" // "0" comes next to "/"
 	var rows []model.SurveyTally
 	if err := db.Raw(slicesOf, k.tallyID(string(by))+"/", k.tallyID(string(by))+"0").Scan(&rows).Error; err != nil {
@@ -283,7 +283,7 @@ func (s *Service) talliesBy(db *gorm.DB, k *keptFigures, by Slicing) (map[string
 }
 
 // mergeNews adds the changes of parts that begin so to what is kept of them.
-func (k *keptFigures) mergeNews(kept map[string]*opinion.Tally, prefix string) {
+func (k *storedFigures) mergeNews(kept map[string]*opinion.Tally, prefix string) {
 	for part, news := range k.changes {
 		if !strings.HasPrefix(part, prefix) {
 			continue

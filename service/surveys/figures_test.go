@@ -115,7 +115,7 @@ func keptAre(t *testing.T, db *store.DB, luck *rand.Rand, homes, times int) {
 	compare("while none are kept")
 	check(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error { return changes.Record(tx, changes.Survey, v.ID) }))
 	check(t, s.CatchUp(t.Context()))
-	compare("reckoned anew")
+	compare("computed anew")
 }
 
 func check(t *testing.T, err error) {

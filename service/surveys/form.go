@@ -160,7 +160,7 @@ type CountedBallot struct {
 // the household's latest answers.
 func (s *Service) SetCurrentAnswers(tx *gorm.DB, v *model.Survey, g CountedBallot) error {
 	var earlier model.SurveyResponse
-	err := tx.Raw(s.DB.Locked(responded), v.ID, g.PropertyID).Take(&earlier).Error
+	err := tx.Raw(s.DB.Locked(responseOfParty), v.ID, g.PropertyID).Take(&earlier).Error
 	if err != nil && !errors.Is(err, gorm.ErrRecordNotFound) {
 		return fmt.Errorf("read an answer of survey %s: %w", v.ID, err)
 	}

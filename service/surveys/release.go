@@ -64,13 +64,13 @@ func (p *pending) surveys() []string {
 }
 
 const (
-	heldBack = "SELECT COUNT(*) FROM survey_answers WHERE survey_id = ? AND released = 0"
-	release  = "UPDATE survey_answers SET released = 1 WHERE survey_id = ? AND released = 0"
+	heldBack       = "SELECT COUNT(*) FROM survey_answers WHERE survey_id = ? AND released = 0"
+	releaseAnswers = "UPDATE survey_answers SET released = 1 WHERE survey_id = ? AND released = 0"
 )
 
 // letOut puts anonymous answers into the figures, by no fewer than five at a
 // time while the survey is open: so two looks never differ by one answer.
-func (s *Service) letOut(ctx context.Context, k *keptFigures) error {
+func (s *Service) letOut(ctx context.Context, k *storedFigures) error {
 	s.pending.letting.Lock()
 	defer s.pending.letting.Unlock()
 	v, over := k.survey, k.survey.StatusAt(s.Now()) == model.SurveyClosed
@@ -97,7 +97,7 @@ func (s *Service) letOut(ctx context.Context, k *keptFigures) error {
 		if left, err = s.placeAnswers(tx, k, slices.Clone(some), over); err != nil {
 			return err
 		}
-		return s.keepTallies(tx, k)
+		return s.saveTallies(tx, k)
 	})
 	if err == nil {
 		s.pending.putBack(v.ID, len(some), left)
@@ -107,7 +107,7 @@ func (s *Service) letOut(ctx context.Context, k *keptFigures) error {
 
 // releaseAll adds what waits to the figures of the whole; where none are kept
 // it counts all that ever was let out.
-func (s *Service) releaseAll(tx *gorm.DB, k *keptFigures) error {
+func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 	stored, err := s.readTallies(tx, k, []string{whole})
 	if err != nil {
 		return err
@@ -115,7 +115,7 @@ func (s *Service) releaseAll(tx *gorm.DB, k *keptFigures) error {
 	if err := s.eachSheet(tx, k.survey.ID, stored[whole] == nil, true, k.countSheet); err != nil {
 		return err
 	}
-	if err := tx.Exec(release, k.survey.ID).Error; err != nil {
+	if err := tx.Exec(releaseAnswers, k.survey.ID).Error; err != nil {
 		return fmt.Errorf("let out answers of survey %s: %w", k.survey.ID, err)
 	}
 	return nil
@@ -123,7 +123,7 @@ func (s *Service) releaseAll(tx *gorm.DB, k *keptFigures) error {
 
 // addHeldBack counts, for whoever reads, what still waits of a survey that is
 // over. While it is open nothing is shown but what was let out.
-func (s *Service) addHeldBack(db *gorm.DB, k *keptFigures, there bool) error {
+func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures, there bool) error {
 	over := k.survey.StatusAt(s.Now()) == model.SurveyClosed
 	if there && !over {
 		return nil
@@ -139,7 +139,7 @@ func (s *Service) addHeldBack(db *gorm.DB, k *keptFigures, there bool) error {
 // building, by no fewer than five at a time; when the survey is over also fewer
 // where five are there already. So what is stored of a place is of five or more,
 // and whoever is in a building's figures is in its estate's.
-func (s *Service) placeAnswers(tx *gorm.DB, k *keptFigures, some []placedAnswer, over bool) ([]placedAnswer, error) {
+func (s *Service) placeAnswers(tx *gorm.DB, k *storedFigures, some []placedAnswer, over bool) ([]placedAnswer, error) {
 	for _, step := range []struct {
 		by   Slicing
 		in   func(p *placedAnswer) bool
@@ -175,7 +175,8 @@ func (s *Service) placeAnswers(tx *gorm.DB, k *keptFigures, some []placedAnswer,
 	return slices.DeleteFunc(some, func(p placedAnswer) bool { return p.answers == nil }), nil
 }
 
-func (s *Service) readySlices(tx *gorm.DB, k *keptFigures, sizes map[string]int64, over bool) (map[string]bool, error) {
+func (s *Service) readySlices(tx *gorm.DB, k *storedFigures, sizes map[string]int64, over bool) (map[string]bool,
+	error) {
 	ready := map[string]bool{}
 	for part, n := range sizes {
 		if over && n < opinion.FewestShown {

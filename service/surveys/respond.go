@@ -197,12 +197,12 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 	return receipt, err
 }
 
-const responded = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
+const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
 
 // insertResponse writes the one answer of a party. The caller holds the home's row.
 func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 	var earlier model.SurveyResponse
-	err := tx.Raw(s.DB.Locked(responded), row.SurveyID, row.PartyID).Take(&earlier).Error
+	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
 	switch {
 	case errors.Is(err, gorm.ErrRecordNotFound):
 		row.ID, row.Version = store.NewID(), 1

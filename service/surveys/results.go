@@ -103,7 +103,7 @@ func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *
 	return r, err
 }
 
-func (s *Service) readResults(db *gorm.DB, k *keptFigures, by Slicing) (*Results, error) {
+func (s *Service) readResults(db *gorm.DB, k *storedFigures, by Slicing) (*Results, error) {
 	v := k.survey
 	all, err := s.tallyNow(db, k, whole)
 	if err != nil {
@@ -128,7 +128,7 @@ func (s *Service) readResults(db *gorm.DB, k *keptFigures, by Slicing) (*Results
 
 // takenPart says how answers came, and of an anonymous survey how many took
 // part, which the figures may lag behind.
-func (s *Service) takenPart(db *gorm.DB, k *keptFigures, r *Results) error {
+func (s *Service) takenPart(db *gorm.DB, k *storedFigures, r *Results) error {
 	if k.survey.Anonymous {
 		r.Hidden = r.Counted < opinion.FewestShown
 		if err := db.Raw("SELECT COUNT(*) FROM survey_participants WHERE survey_id = ?",
@@ -250,7 +250,7 @@ var sliceWords = map[string]string{
 	"mini_program": "小程序", "door": "入户", "1": "1层及以下", "2-3": "2—3层", "4-5": "4—5层", "6+": "6层及以上",
 }
 
-func (s *Service) readSlices(db *gorm.DB, k *keptFigures, by Slicing, counted int64) ([]Slice, error) {
+func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, counted int64) ([]Slice, error) {
 	parts, err := s.talliesBy(db, k, by)
 	if err != nil {
 		return nil, err

@@ -6,8 +6,8 @@ import (
 	"gongdi/model"
 )
 
-// deeds are what the office may do with a motion, by the names of its calls.
-var deeds = []struct {
+// officeActions are what the office may do with a motion, by the names of its calls.
+var officeActions = []struct {
 	name   string
 	right  model.Right
 	states []model.Status
@@ -33,7 +33,7 @@ var deeds = []struct {
 // offers nothing that is refused.
 func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 	status, allowed := m.StatusAt(s.Now()), []string{}
-	for _, d := range deeds {
+	for _, d := range officeActions {
 		if !caller.Role.May(d.right) || !slices.Contains(d.states, status) {
 			continue
 		}

@@ -75,7 +75,7 @@ func voterRow(d doors.Door) document.VoterRow {
 	return row
 }
 
-// recordExport logs that a result left the house.
+// recordExport logs that a result was exported.
 func (s *Service) recordExport(ctx context.Context, caller model.Caller, id string, right model.Right, verb,
 	reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

@@ -27,7 +27,8 @@ func (o *office) known(phone string) model.Caller {
 	return model.Caller{Kind: model.ResidentSession, ID: r.ID}
 }
 
-func (b *meeting) offer(at string, change ...func(*authority.GrantRequest)) (authority.GrantDetails, error) {
+func (b *meeting) offer(at string,
+	change ...func(*authority.GrantRequest)) (authority.GrantDetails, error) {
 	b.t.Helper()
 	o := authority.GrantRequest{VoterID: b.voters[at], Until: b.m.CountUntil}
 	for _, c := range change {

@@ -19,8 +19,8 @@ import (
 )
 
 const (
-	// late is after how long word of something is no longer news.
-	late = 24 * time.Hour
+	// maxReminderDelay is after how long word of something is no longer news.
+	maxReminderDelay = 24 * time.Hour
 	// toldAtOnce is how many residents one transaction tells.
 	toldAtOnce = 500
 
@@ -40,8 +40,8 @@ WHERE motion_id = ? AND kind = ? AND due_at = ?`
 func (s *Service) SendReminders(ctx context.Context) error {
 	now := s.Now()
 	var motions []model.Motion
-	if err := s.DB.Read(ctx).Raw(motionsToTell, now, now, now.Add(-late),
-		now.Add(-late)).Scan(&motions).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(motionsToTell, now, now, now.Add(-maxReminderDelay),
+		now.Add(-maxReminderDelay)).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find motions to tell of: %w", err)
 	}
 	if err := s.fallDue(ctx, motions, now); err != nil {
@@ -104,7 +104,7 @@ func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.
 		entered := slices.ContainsFunc(there, func(r model.MotionReminder) bool {
 			return r.MotionID == motions[i].ID && r.Kind == kind && r.DueAt.Equal(due)
 		})
-		if !entered && !due.Before(now.Add(-late)) {
+		if !entered && !due.Before(now.Add(-maxReminderDelay)) {
 			rows = append(rows, model.MotionReminder{MotionID: motions[i].ID, Kind: kind, DueAt: due})
 		}
 	}
@@ -193,7 +193,7 @@ func wordOf(tx *gorm.DB, m *model.Motion, kind model.ReminderKind) (messages.Not
 // outcomeWords are at most five characters, so that a template's phrase holds them.
 var outcomeWords = map[vote.Outcome]string{vote.Passed: "已通过", vote.NotPassed: "未通过", vote.Undetermined: "待定"}
 
-// newReminder is what is said of a motion. A hint that somebody has not voted is
+// newReminder is what is said of a motion. A push that somebody has not voted is
 // of no use after the close.
 func newReminder(m *model.Motion, kind model.ReminderKind) messages.Notification {
 	n := messages.Notification{

@@ -103,7 +103,7 @@ func TestWhatDiffersFromItsBallotsIsNotSealedAndHoldsUpNobody(t *testing.T) {
 	})
 }
 
-// bundle is the evidence as it leaves the house, checked with the office's key.
+// bundle is the evidence as it is exported, checked with the office's key.
 func (b *meeting) bundle() *evidence.Bundle {
 	b.t.Helper()
 	var file bytes.Buffer

@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	platform = "https://api.weixin.qq.com"
-	patience = 10 * time.Second       // a call, its retries included
-	breath   = 200 * time.Millisecond // before the first retry; twice that before the second
+	platform        = "https://api.weixin.qq.com"
+	callTimeout     = 10 * time.Second       // a call, its retries included
+	firstRetryPause = 200 * time.Millisecond // before the first retry; twice that before the second
 )
 
 // Config is the mini-program as the platform knows it, and how long to wait
@@ -55,8 +55,8 @@ func New(cfg Config) (*Client, error) {
 	c := &Client{
 		route:   line,
 		ready:   cfg.AppID != "" && cfg.Secret != "",
-		timeout: orElse(cfg.Timeout, patience),
-		pause:   orElse(cfg.Pause, breath),
+		timeout: orElse(cfg.Timeout, callTimeout),
+		pause:   orElse(cfg.Pause, firstRetryPause),
 		log:     cfg.Log,
 		// The SDK puts both into the login's address as they are.
 		auth: auth.NewAuth(&mpcontext.Context{
@@ -64,7 +64,7 @@ func New(cfg Config) (*Client, error) {
 				AppID:     url.QueryEscape(cfg.AppID),
 				AppSecret: url.QueryEscape(cfg.Secret),
 			},
-			AccessTokenContextHandle: passportTokens{},
+			AccessTokenContextHandle: contextTokens{},
 		}),
 	}
 	if c.log == nil {
@@ -79,7 +79,7 @@ func New(cfg Config) (*Client, error) {
 		return nil, err
 	}
 	c.tokens = &tokens{fetch: fetch, now: now}
-	plugIn()
+	installTransport()
 	return c, nil
 }
 

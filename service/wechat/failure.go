@@ -44,8 +44,8 @@ func (f *failure) Error() string {
 
 func (f *failure) Unwrap() error { return f.cause }
 
-// hints say what whoever runs the office can do about a code.
-var hints = map[int64]string{
+// adviceByCode say what whoever runs the office can do about a code.
+var adviceByCode = map[int64]string{
 	busy:    "the platform is busy",
 	40013:   "the appid is not the platform's",
 	40125:   "the secret is wrong",
@@ -56,7 +56,7 @@ var hints = map[int64]string{
 	1400001: "the quota of phone numbers is used up",
 }
 
-var reference = regexp.MustCompile(`rid: ?([0-9a-f]{8}-[0-9a-f]{8}-[0-9a-f]{8})`)
+var requestIDPattern = regexp.MustCompile(`rid: ?([0-9a-f]{8}-[0-9a-f]{8}-[0-9a-f]{8})`)
 
 // scrubError keeps of an error what may be logged and returned; nil stays nil.
 func scrubError(api string, err error) error {
@@ -68,8 +68,8 @@ func scrubError(api string, err error) error {
 	case errors.As(err, &known):
 		return known
 	case errors.As(err, &refused):
-		f := &failure{api: api, code: refused.ErrCode, reason: hints[refused.ErrCode]}
-		if m := reference.FindStringSubmatch(refused.ErrMsg); m != nil {
+		f := &failure{api: api, code: refused.ErrCode, reason: adviceByCode[refused.ErrCode]}
+		if m := requestIDPattern.FindStringSubmatch(refused.ErrMsg); m != nil {
 			f.rid = m[1]
 		}
 		return f
@@ -101,7 +101,7 @@ func networkFault(err error) string {
 		return "the connection broke"
 	case errors.As(err, &large):
 		return "the answer is too large"
-	case errors.Is(err, errNoPassport):
+	case errors.Is(err, errNoRequestContext):
 		return "a call outside a client"
 	}
 	return "the answer cannot be read"

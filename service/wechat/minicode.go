@@ -21,7 +21,7 @@ func (c *Client) MiniCode(ctx context.Context, scene, page string) ([]byte, stri
 	}{scene, page, false}
 	var picture []byte
 	err := c.withToken(ctx, "code", func(ctx context.Context) error {
-		token, err := passportTokens{}.GetAccessTokenContext(ctx)
+		token, err := contextTokens{}.GetAccessTokenContext(ctx)
 		if err != nil {
 			return err
 		}

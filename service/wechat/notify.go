@@ -48,7 +48,7 @@ func (c *Client) Notify(ctx context.Context, n Note) (msgID string, err error) {
 		message.Data[key] = value{text}
 	}
 	err = c.withToken(ctx, "notify", func(ctx context.Context) error {
-		token, err := passportTokens{}.GetAccessTokenContext(ctx)
+		token, err := contextTokens{}.GetAccessTokenContext(ctx)
 		if err != nil {
 			return err
 		}

@@ -92,12 +92,12 @@ func (d *PushReceiver) isSigned(signature string, q url.Values, more []string) b
 // readEvent is tolerant: the platform sends numbers as texts at times.
 func readEvent(message []byte) (Event, error) {
 	var m struct {
-		From    string      `json:"FromUserName"`
-		MsgType string      `json:"MsgType"`
-		Event   string      `json:"Event"`
-		Created word        `json:"CreateTime"`
-		Errcode json.Number `json:"errcode"`
-		Trace   string      `json:"trace_id"`
+		From    string       `json:"FromUserName"`
+		MsgType string       `json:"MsgType"`
+		Event   string       `json:"Event"`
+		Created textOrNumber `json:"CreateTime"`
+		Errcode json.Number  `json:"errcode"`
+		Trace   string       `json:"trace_id"`
 		Result  struct {
 			Suggest Suggest     `json:"suggest"`
 			Label   json.Number `json:"label"`

@@ -15,48 +15,47 @@ import (
 // answerLimit is the most that is read of one answer, in bytes.
 const answerLimit = 4 << 20
 
-// plugIn puts the SDK's calls through our lines. The SDK has one HTTP client
+// installTransport puts the SDK's calls through our transport. The SDK has one HTTP client
 // for the whole process, so it is set once and knows no address itself: each
 // call carries its own in its context.
-var plugIn = sync.OnceFunc(func() {
+var installTransport = sync.OnceFunc(func() {
 	util.DefaultHTTPClient = &http.Client{Transport: transport{}}
 })
 
-// A passport travels in the context of a call: by which line it goes, and with
-// which access token.
+// requestContext is what the context of a call carries: its route and its access token.
 type requestContext struct {
 	route *route
 	token string
 }
 
-type passportKey struct{}
+type requestContextKey struct{}
 
 func withRequestContext(ctx context.Context, p requestContext) context.Context {
-	return context.WithValue(ctx, passportKey{}, p)
+	return context.WithValue(ctx, requestContextKey{}, p)
 }
 
-// passportTokens gives the SDK the token that the call carries, so that a
+// contextTokens gives the SDK the token that the call carries, so that a
 // refused one is known for certain.
-type passportTokens struct{}
+type contextTokens struct{}
 
-var errNoPassport = errors.New("wechat: a call outside a client")
+var errNoRequestContext = errors.New("wechat: a call outside a client")
 
-func (passportTokens) GetAccessToken() (string, error) { return "", errNoPassport }
+func (contextTokens) GetAccessToken() (string, error) { return "", errNoRequestContext }
 
-func (passportTokens) GetAccessTokenContext(ctx context.Context) (string, error) {
-	if p, ok := ctx.Value(passportKey{}).(requestContext); ok && p.token != "" {
+func (contextTokens) GetAccessTokenContext(ctx context.Context) (string, error) {
+	if p, ok := ctx.Value(requestContextKey{}).(requestContext); ok && p.token != "" {
 		return p.token, nil
 	}
-	return "", errNoPassport
+	return "", errNoRequestContext
 }
 
 // transport hands each call to its line. A call without one goes nowhere.
 type transport struct{}
 
 func (transport) RoundTrip(r *http.Request) (*http.Response, error) {
-	p, ok := r.Context().Value(passportKey{}).(requestContext)
+	p, ok := r.Context().Value(requestContextKey{}).(requestContext)
 	if !ok {
-		return nil, errors.Join(errNoPassport, closeBody(r))
+		return nil, errors.Join(errNoRequestContext, closeBody(r))
 	}
 	return p.route.RoundTrip(r)
 }

@@ -35,8 +35,8 @@ var ErrNoJudge = errors.New("wechat: the platform does not judge this")
 // noJudge are the codes after which asking again is of no use.
 var noJudge = map[int64]bool{40003: true, 40066: true, 40129: true, 45002: true, 47001: true, 61010: true}
 
-// forum is the platform's scene for what people post.
-const forum = 3
+// forumScene is the platform's scene for what people post.
+const forumScene = 3
 
 // LongestText is how many characters the platform judges at once.
 const LongestText = 2500
@@ -46,7 +46,7 @@ const LongestText = 2500
 func (c *Client) CheckText(ctx context.Context, openID, text string) (Verdict, error) {
 	var v Verdict
 	err := c.withToken(ctx, "check text", func(ctx context.Context) error {
-		answer, err := c.newSecurity().MsgCheckContext(ctx, &security.MsgCheckRequest{OpenID: openID, Scene: forum,
+		answer, err := c.newSecurity().MsgCheckContext(ctx, &security.MsgCheckRequest{OpenID: openID, Scene: forumScene,
 			Content: text})
 		if err != nil {
 			return err
@@ -68,7 +68,7 @@ const picture = 2
 func (c *Client) CheckPicture(ctx context.Context, openID, address string) (trace string, err error) {
 	err = c.withToken(ctx, "check picture", func(ctx context.Context) (err error) {
 		trace, err = c.newSecurity().MediaCheckAsyncContext(ctx, &security.MediaCheckAsyncRequest{
-			MediaURL: address, MediaType: picture, OpenID: openID, Scene: forum,
+			MediaURL: address, MediaType: picture, OpenID: openID, Scene: forumScene,
 		})
 		return err
 	})

@@ -15,23 +15,23 @@ type Subscription struct {
 	ErrorCode  int64  // zero: it arrived
 }
 
-// word is a text that the platform sends as a number at times.
-type word string
+// textOrNumber is a text that the platform sends as a number at times.
+type textOrNumber string
 
 // UnmarshalJSON takes a text or a number.
-func (w *word) UnmarshalJSON(b []byte) error {
+func (w *textOrNumber) UnmarshalJSON(b []byte) error {
 	var text string
 	if err := json.Unmarshal(b, &text); err == nil {
-		*w = word(text)
+		*w = textOrNumber(text)
 		return nil
 	}
 	var number json.Number
 	err := json.Unmarshal(b, &number)
-	*w = word(number)
+	*w = textOrNumber(number)
 	return err
 }
 
-func (w word) toNumber() int64 {
+func (w textOrNumber) toNumber() int64 {
 	n, err := strconv.ParseInt(string(w), 10, 64)
 	if err != nil {
 		return 0
@@ -50,10 +50,10 @@ func readSubscriptions(message []byte) ([]Subscription, error) {
 		list = []byte("[" + string(list) + "]")
 	}
 	var rows []struct {
-		TemplateID word `json:"TemplateId"`
-		Status     word `json:"SubscribeStatusString"`
-		MsgID      word `json:"MsgID"`
-		ErrorCode  word `json:"ErrorCode"`
+		TemplateID textOrNumber `json:"TemplateId"`
+		Status     textOrNumber `json:"SubscribeStatusString"`
+		MsgID      textOrNumber `json:"MsgID"`
+		ErrorCode  textOrNumber `json:"ErrorCode"`
 	}
 	if len(list) > 0 && json.Unmarshal(list, &rows) != nil {
 		return nil, ErrPushTorn

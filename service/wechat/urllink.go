@@ -23,7 +23,7 @@ func (c *Client) URLLink(ctx context.Context, page, query string) (link string, 
 		Interval int    `json:"expire_interval"`
 	}{page, query, 1, linkDays}
 	err = c.withToken(ctx, "link", func(ctx context.Context) error {
-		token, err := passportTokens{}.GetAccessTokenContext(ctx)
+		token, err := contextTokens{}.GetAccessTokenContext(ctx)
 		if err != nil {
 			return err
 		}

@@ -13,8 +13,8 @@ import (
 // programs write so that Excel leaves the zeros, nor tells a quotation mark that
 // is never closed from the end of the list.
 
-// unnamed is what a sheet is called where the file does not name it.
-const unnamed = "Sheet1"
+// defaultSheetName is what a sheet is called where the file does not name it.
+const defaultSheetName = "Sheet1"
 
 // separatorWord begins the line sep=; with which a list may tell Excel.
 const separatorWord = "sep="
@@ -50,7 +50,7 @@ func openCSV(file *textFile) ([]table, error) {
 			}
 		}
 	}
-	return []table{{name: unnamed, rows: rows}}, nil
+	return []table{{name: defaultSheetName, rows: rows}}, nil
 }
 
 // findSeparator tries comma, semicolon and tab on the first lines, and takes

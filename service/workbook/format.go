@@ -16,7 +16,7 @@ type numberFormat struct {
 	zeros int // digits that are always shown: 4 for 0000
 }
 
-const general = "General" // the format of cells that have none
+const generalFormat = "General" // the format of cells that have none
 
 // builtinFormats are the numbers that stand for a format without naming it, as
 // Excel and WPS write them in China (ISO/IEC 29500-1, 18.8.30, zh-cn).
@@ -37,7 +37,7 @@ func formatOf(id int, code string) numberFormat {
 		code = builtinFormats[id]
 	}
 	if code == "" {
-		code = general
+		code = generalFormat
 	}
 	f := numberFormat{code: code, date: datePattern(code) != ""}
 	if section := plainSection(code); strings.Trim(section, "0") == "" {
@@ -98,7 +98,7 @@ func (f numberFormat) cellOfNumber(value float64, from1904 bool) Cell {
 }
 
 func (f numberFormat) cellOfText(text string, from1904 bool) Cell {
-	cell := Cell{Kind: Number, Text: text, Format: cmp.Or(f.code, general)}
+	cell := Cell{Kind: Number, Text: text, Format: cmp.Or(f.code, generalFormat)}
 	if f.date {
 		if cell.Kind = Date; from1904 {
 			cell.Text = addDays(text, days1904)

@@ -19,7 +19,7 @@ import (
 var sheetName = regexp.MustCompile(`<x:Name>([^<]+)</x:Name>`)
 
 func openHTML(file *textFile) ([]table, error) {
-	name := unnamed
+	name := defaultSheetName
 	tags := html.NewTokenizer(file.newReader())
 	tags.SetMaxBuf(maxTag)
 	for {
@@ -52,7 +52,7 @@ func sheetTitle(name string) string {
 		return r
 	}, name)
 	letters := []rune(strings.TrimSpace(name))
-	return cmp.Or(strings.TrimSpace(string(letters[:min(len(letters), 31)])), unnamed)
+	return cmp.Or(strings.TrimSpace(string(letters[:min(len(letters), 31)])), defaultSheetName)
 }
 
 // An htmlPage gathers the cells of a page's tables.
@@ -210,7 +210,7 @@ func (p *htmlPage) endCell() {
 // number itself beside it: 522424195001010008 is shown as 5.22424E+17.
 func (p *htmlPage) newCell(text string) Cell {
 	if p.isValue && isDigits(text) {
-		return Cell{Kind: Number, Text: text, Format: general}
+		return Cell{Kind: Number, Text: text, Format: generalFormat}
 	}
 	if _, err := strconv.ParseFloat(strings.ReplaceAll(text, ",", ""), 64); p.isValue && err == nil {
 		if p.value == "" {

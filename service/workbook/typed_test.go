@@ -41,7 +41,7 @@ func TestWhatWasTypedIsHadBackOrNotAtAll(t *testing.T) {
 		{text("1-1-101"), "1-1-101"},
 		{text("商铺1"), "商铺1"},
 		{Cell{Kind: Number, Text: "0101", Format: "0000"}, "0101"},
-		{Cell{Kind: Number, Text: "10101", Format: general}, "10101"},
+		{Cell{Kind: Number, Text: "10101", Format: generalFormat}, "10101"},
 		{Cell{Kind: Fault, Text: "#N/A"}, "?"},
 		{Cell{}, ""},
 	} {

@@ -55,9 +55,9 @@ type Cell struct {
 // faultWords are what programs show for a formula that went wrong.
 var faultWords = []string{"#NULL!", "#DIV/0!", "#VALUE!", "#REF!", "#NAME?", "#NUM!", "#N/A"}
 
-// exported are the ways in which programs write 0101 so that Excel leaves it a
+// quotedText are the ways in which programs write 0101 so that Excel leaves it a
 // text: ="0101" and '0101.
-var exported = regexp.MustCompile(`^(?:="(.*)"|'(\d.*))$`)
+var quotedText = regexp.MustCompile(`^(?:="(.*)"|'(\d.*))$`)
 
 // textCell makes a cell of words. A character that could not be read makes it a
 // fault: half a name is no name.
@@ -70,7 +70,7 @@ func textCell(text string) Cell {
 		return Cell{Kind: Fault, Text: text}
 	}
 	if text[0] == '=' || text[0] == '\'' {
-		if m := exported.FindStringSubmatch(text); m != nil {
+		if m := quotedText.FindStringSubmatch(text); m != nil {
 			text = m[1] + m[2]
 		}
 	}

@@ -15,7 +15,8 @@ const maxXMLWork = 1 << 30
 // namedFormats are formats that have a name instead of signs.
 var namedFormats = map[string]string{
 	"General Date": "yyyy/m/d h:mm", "Short Date": "yyyy/m/d", "Medium Date": "d-mmm-yy", "Long Date": `yyyy"年"m"月"d"日"`,
-	"Short Time": "h:mm", "Medium Time": "h:mm AM/PM", "Long Time": "h:mm:ss", "General Number": general, "Fixed": "0.00",
+	"Short Time": "h:mm", "Medium Time": "h:mm AM/PM", "Long Time": "h:mm:ss", "General Number": generalFormat,
+	"Fixed":    "0.00",
 	"Standard": "#,##0.00", "Percent": "0.00%", "Scientific": "0.00E+00",
 }
 

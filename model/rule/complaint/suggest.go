@@ -20,8 +20,8 @@ type Match struct {
 	score    int
 }
 
-// near is how many characters may lie between the words of one term.
-const near = 16
+// maxWordGap is how many characters may lie between the words of one term.
+const maxWordGap = 16
 
 //go:embed cues.txt
 var cuesFile string
@@ -169,12 +169,12 @@ func (l *lexicon) hidesShorter(sentence []rune, longer, p place) bool {
 	}
 	within := longer.start <= p.start && p.end <= longer.end
 	word := string(sentence[longer.start:longer.end])
-	return !within || l.hiding[word] || p.end-p.start == 1 && !l.alike(word, string(sentence[p.start:p.end]))
+	return !within || l.hiding[word] || p.end-p.start == 1 && !l.isSynonym(word, string(sentence[p.start:p.end]))
 }
 
-// alike reports whether a word means what one character of it does: 坏了 is 坏, and
+// isSynonym reports whether a word means what one character of it does: 坏了 is 坏, and
 // 漏水 can stand for 漏, but 水管 is no 水.
-func (l *lexicon) alike(a, b string) bool {
+func (l *lexicon) isSynonym(a, b string) bool {
 	rest, begins := strings.CutPrefix(a, b)
 	return begins && strings.Trim(rest, "了子头起到在住掉得") == "" || slices.ContainsFunc(l.lists[a],
 		func(list int) bool { return slices.Contains(l.lists[b], list) })
@@ -183,7 +183,7 @@ func (l *lexicon) alike(a, b string) bool {
 // Suggest finds the categories that words speak for, the likeliest first. What
 // names a danger comes before everything else.
 func Suggest(words string) []Match {
-	l, spoken := cues(), map[string][]spoke{}
+	l, spoken := cues(), map[string][]foundTerm{}
 	plain := strings.Join(strings.Fields(strings.ToLower(width.Narrow.String(words))), "")
 	begin := 0
 	for sentence := range strings.FieldsFuncSeq(plain, func(r rune) bool { return strings.ContainsRune("。!?;｡", r) }) {
@@ -202,8 +202,8 @@ func Suggest(words string) []Match {
 	return out
 }
 
-// spoke is a term that was found.
-type spoke struct {
+// foundTerm is a term that was found.
+type foundTerm struct {
 	term   *term
 	places []place // counted through all sentences
 	reason string
@@ -211,7 +211,7 @@ type spoke struct {
 
 // noteTerms notes the terms that a sentence holds, which begins at a character of
 // the whole text.
-func (l *lexicon) noteTerms(sentence []rune, begin int, spoken map[string][]spoke) {
+func (l *lexicon) noteTerms(sentence []rune, begin int, spoken map[string][]foundTerm) {
 	at := map[int][]place{}
 	for _, p := range l.findWords(sentence) {
 		for _, list := range l.lists[string(sentence[p.start:p.end])] {
@@ -231,7 +231,7 @@ func (l *lexicon) noteTerms(sentence []rune, begin int, spoken map[string][]spok
 					reason = append(reason, string(sentence[p.start:p.end]))
 					found[i] = place{begin + p.start, begin + p.end}
 				}
-				spoken[t.category] = append(spoken[t.category], spoke{t, found, strings.Join(reason, "、")})
+				spoken[t.category] = append(spoken[t.category], foundTerm{t, found, strings.Join(reason, "、")})
 				break
 			}
 		}
@@ -246,7 +246,7 @@ func findNearby(lists []int, at map[int][]place, found []place) []place {
 	}
 	for _, p := range at[lists[0]] {
 		apart := !slices.ContainsFunc(found, func(f place) bool { return p.start < f.end && f.start < p.end })
-		if apart && p.start-found[0].end <= near && found[0].start-p.end <= near {
+		if apart && p.start-found[0].end <= maxWordGap && found[0].start-p.end <= maxWordGap {
 			if all := findNearby(lists[1:], at, append(slices.Clone(found), p)); all != nil {
 				return all
 			}
@@ -260,8 +260,8 @@ func findNearby(lists []int, at map[int][]place, found []place) []place {
 // A term that has no word of its own beside the heavier ones says nothing new.
 // The sum stays below twice the heaviest, so a danger, which weighs 40 or more,
 // comes before all else.
-func weighCategory(category string, said []spoke) Match {
-	slices.SortStableFunc(said, func(a, b spoke) int {
+func weighCategory(category string, said []foundTerm) Match {
+	slices.SortStableFunc(said, func(a, b foundTerm) int {
 		return cmp.Or(cmp.Compare(b.term.weight, a.term.weight), cmp.Compare(len(b.reason), len(a.reason)))
 	})
 	m := Match{Category: category, Danger: said[0].term.danger, Reason: said[0].reason}

@@ -12,14 +12,15 @@ import (
 // ErrCell says that a cell of a ledger cannot be read as what it should be.
 var ErrCell = errors.New("a cell that cannot be read")
 
-var plain = strings.NewReplacer(",", "", "，", "", " ", "", "　", "", "￥", "", "¥", "", "元", "", "㎡", "", "m²", "", "平方米",
+var numberCleaner = strings.NewReplacer(",", "", "，", "", " ", "", "　", "", "￥", "", "¥", "", "元", "", "㎡", "", "m²",
+	"", "平方米",
 	"")
 
 // Hundredths reads a number of at most two decimals, times scale, into
 // hundredths: money in yuan, areas, percentages. What lies within a millionth of
 // a hundredth is that hundredth: cells keep numbers as binary fractions.
 func Hundredths(text string, scale int64) (int64, error) {
-	whole, fraction, _ := strings.Cut(plain.Replace(text), ".")
+	whole, fraction, _ := strings.Cut(numberCleaner.Replace(text), ".")
 	fraction += "00000000000000"
 	const kept = 8
 	digits := whole + fraction[:kept]

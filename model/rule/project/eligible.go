@@ -32,24 +32,25 @@ type Rule struct {
 }
 
 const (
-	objects   = "金府办〔2021〕140号 二(一)：“县城（鼓场街道办事处）范围内2000年以前建成的居住环境条件差、基础配套设施缺失、住宅老旧或破损严重、管理服务机制不建全、群众反映强烈，且不宜整体拆除重建的住宅小区”"
-	exclusion = "金府办〔2021〕140号 二(一)：“已纳入城镇棚户区改造计划、拟通过拆除新建（改建、扩建、翻建）实施改造的棚户区（居民住房），以及以居民自建住房为主的区域和城中村等，不属于城镇老旧小区范畴”"
+	scopeClause = "金府办〔2021〕140号 二(一)：“县城（鼓场街道办事处）范围内2000年以前建成的居住环境条件差、基础配套设施缺失、" +
+		"住宅老旧或破损严重、管理服务机制不建全、群众反映强烈，且不宜整体拆除重建的住宅小区”"
+	exclusionClause = "金府办〔2021〕140号 二(一)：“已纳入城镇棚户区改造计划、拟通过拆除新建（改建、扩建、翻建）实施改造的棚户区（居民住房），以及以居民自建住房为主的区域和城中村等，不属于城镇老旧小区范畴”"
 )
 
 // Rules are the policy's, in its order.
 //
 // Law: 金府办〔2021〕140号 二(一).
 var Rules = []Rule{
-	{BuiltBefore, "2000年以前建成", objects, false, true},
-	{PoorConditions, "居住环境条件差", objects, false, false},
-	{FacilitiesMissing, "基础配套设施缺失", objects, false, false},
-	{Worn, "住宅老旧或破损严重", objects, false, false},
-	{ManagementMissing, "管理服务机制不健全", objects, false, false},
-	{StrongComplaints, "群众反映强烈", objects, false, true},
-	{ShantyTown, "已纳入棚户区改造计划", exclusion, true, false},
-	{Rebuilding, "拟整体拆除重建", exclusion, true, false},
-	{SelfBuilt, "以居民自建住房为主", exclusion, true, false},
-	{UrbanVillage, "城中村", exclusion, true, false},
+	{BuiltBefore, "2000年以前建成", scopeClause, false, true},
+	{PoorConditions, "居住环境条件差", scopeClause, false, false},
+	{FacilitiesMissing, "基础配套设施缺失", scopeClause, false, false},
+	{Worn, "住宅老旧或破损严重", scopeClause, false, false},
+	{ManagementMissing, "管理服务机制不健全", scopeClause, false, false},
+	{StrongComplaints, "群众反映强烈", scopeClause, false, true},
+	{ShantyTown, "已纳入棚户区改造计划", exclusionClause, true, false},
+	{Rebuilding, "拟整体拆除重建", exclusionClause, true, false},
+	{SelfBuilt, "以居民自建住房为主", exclusionClause, true, false},
+	{UrbanVillage, "城中村", exclusionClause, true, false},
 }
 
 // Answer is what is known of an aspect.

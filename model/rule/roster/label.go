@@ -19,7 +19,7 @@ var (
 	numbered = regexp.MustCompile(`^(.*?)([0-9]+|[` + numeralRunes + `]+|[A-Z]|[` + sides + `])$`)
 	// numberedPart may stand before the A of 1期A栋; 城 of 城东楼 may not.
 	numberedPart = regexp.MustCompile(`^(?:.*[期区号])?[-0-9A-Z.]*$`)
-	simple       = regexp.MustCompile(`^(?:[A-Z]?[0-9]+(?:[-.][0-9]+)?[A-Z甲乙丙丁]?|[A-Z]|[` + sides + `]|[` + numeralRunes +
+	simpleLabel  = regexp.MustCompile(`^(?:[A-Z]?[0-9]+(?:[-.][0-9]+)?[A-Z甲乙丙丁]?|[A-Z]|[` + sides + `]|[` + numeralRunes +
 		`]+)$`)
 )
 
@@ -37,7 +37,7 @@ func Unit(text string) string {
 	if strings.HasPrefix(s, "无单元") {
 		return ""
 	}
-	if rest, ok := strings.CutPrefix(s, "单元"); ok && simple.MatchString(rest) {
+	if rest, ok := strings.CutPrefix(s, "单元"); ok && simpleLabel.MatchString(rest) {
 		s = rest
 	}
 	if s = WithoutZeros(normalizeOrdinal(s, unitWords, "单元")); s == "0单元" {
@@ -55,7 +55,7 @@ func normalizeOrdinal(text string, words []string, word string) string {
 	}
 	s := foldLabel(text)
 	core, cut := cutWord(strings.TrimPrefix(s, "第"), words)
-	if !cut && !simple.MatchString(core) {
+	if !cut && !simpleLabel.MatchString(core) {
 		return s
 	}
 	m := numbered.FindStringSubmatch(core)

@@ -22,21 +22,21 @@ var (
 		`[0-9]{2,4}年(?:[0-9]+月)?(?:[0-9]+日)?出?生?|[0-9]{4,}`)
 	nameLabel = regexp.MustCompile(`^(?:户主|业主|产权人|共有人|权利人|房主|姓名|本人|配偶|丈夫|妻子|夫|妻|父亲?|母亲?|儿?子|女儿?)[:：]|^(?:户主|业主|` +
 		`产权人|共有人|权利人|房主|已故)(\p{Han}{2,4})$`)
-	shares     = regexp.MustCompile(`[0-9]+/[0-9]+`)
-	andOthers  = regexp.MustCompile(`[等及]?(?:共)?[0-9一二三四五六七八九十两几多]*(?:人|户|位)(?:共有)?$`)
-	sameAs     = regexp.MustCompile(`^同(?:.*[0-9]|户主|业主|房主|产权人|[左右前后下])`) // 同101: whoever owns that home
-	twoNames   = regexp.MustCompile(`^(\p{Han}{2,4})(?:以及|和|与|及)(\p{Han}{2,4})$`)
-	several    = regexp.MustCompile(`^\p{Han}{2,3}(?:[-&+＋＆~～—]+\p{Han}{2,3})+$`) // 张三+李四+王五
-	couple     = regexp.MustCompile(`(?:夫妇|夫妻|一家|全家|两口子)$`)
-	plainAside = regexp.MustCompile(`^(?:户主|业主|产权人|房主|权利人|共有人?|本人|代表|男|女|夫|妻|丈夫|妻子|配偶|父|母|父亲|母亲|子|儿子|女儿|长子|次子|长女|` +
+	shares       = regexp.MustCompile(`[0-9]+/[0-9]+`)
+	andOthers    = regexp.MustCompile(`[等及]?(?:共)?[0-9一二三四五六七八九十两几多]*(?:人|户|位)(?:共有)?$`)
+	sameAs       = regexp.MustCompile(`^同(?:.*[0-9]|户主|业主|房主|产权人|[左右前后下])`) // 同101: whoever owns that home
+	twoNames     = regexp.MustCompile(`^(\p{Han}{2,4})(?:以及|和|与|及)(\p{Han}{2,4})$`)
+	joinedNames  = regexp.MustCompile(`^\p{Han}{2,3}(?:[-&+＋＆~～—]+\p{Han}{2,3})+$`) // 张三+李四+王五
+	coupleSuffix = regexp.MustCompile(`(?:夫妇|夫妻|一家|全家|两口子)$`)
+	plainAside   = regexp.MustCompile(`^(?:户主|业主|产权人|房主|权利人|共有人?|本人|代表|男|女|夫|妻|丈夫|妻子|配偶|父|母|父亲|母亲|子|儿子|女儿|长子|次子|长女|` +
 		`已故|故|去世|已去世|死亡|单独所有|共同共有|按份共有|汉族|电话|联系电话|手机|身份证号?码?|[-0-9Xx./%:：]*)*$`)
-	together = regexp.MustCompile(`^\p{Han}{5}\p{Han}*$`)
+	namesWithoutSeparator = regexp.MustCompile(`^\p{Han}{5}\p{Han}*$`)
 	// Others than owners in the same cell: 业主：张三 租客：李四.
-	labelled    = regexp.MustCompile(`[\s　]+((?:户主|业主|产权人|共有人|房主|租客|租户|承租人|使用人|现住人?|居住人|联系人|代理人|原业主|前业主)[:：])`)
+	roleLabel   = regexp.MustCompile(`[\s　]+((?:户主|业主|产权人|共有人|房主|租客|租户|承租人|使用人|现住人?|居住人|联系人|代理人|原业主|前业主)[:：])`)
 	otherPeople = regexp.MustCompile(`^(?:租客|租户|承租人?|使用人|现住人?|居住人|联系人|代理人|代办人?|(?:原|前)(?:业主|房主|产权人))(?:[:：]|` +
 		`\p{Han}{2,4}$)`)
 	// Why nobody is named: 无法联系, 未入住, 已搬走.
-	nobody = regexp.MustCompile(`^(?:不[在详明清知愿便肯配同住]|未[联登填知找办提接出售入住确核签]|无[法人房此业主信产]|没[人有找联]|拒[绝签访不接]|` +
+	noOwnerNote = regexp.MustCompile(`^(?:不[在详明清知愿便肯配同住]|未[联登填知找办提接出售入住确核签]|无[法人房此业主信产]|没[人有找联]|拒[绝签访不接]|` +
 		`暂[无缺不未时]|待[查定补核确办联完售]|失联|联系不|打不通|外出|已[搬迁拆故卖售过死去]|见备注|详见|空[置房户关挂])`)
 	nobodyWords = strings.Fields("查无 缺失 个人 私人 单位 法人 自然人 企业 男 女 是 否 有 同上 业主 产权人")
 )
@@ -56,7 +56,7 @@ func ReadNames(text string, count int) OwnerNames {
 		text = listNumber.ReplaceAllString(shares.ReplaceAllString(text, " "), "$1、")
 	}
 	if strings.ContainsAny(text, ":：") {
-		text = labelled.ReplaceAllString(text, "、$1")
+		text = roleLabel.ReplaceAllString(text, "、$1")
 	}
 	for _, part := range outsideBrackets(joinBrokenNames(text)) {
 		read.addPart(part, count)
@@ -72,7 +72,7 @@ func (read *OwnerNames) addPart(part string, count int) {
 		return
 	case IsBlank(part):
 		return
-	case several.MatchString(strings.TrimSpace(part)):
+	case joinedNames.MatchString(strings.TrimSpace(part)):
 		read.Names = append(read.Names, strings.FieldsFunc(part, func(r rune) bool { return !unicode.Is(unicode.Han, r) })...)
 		return
 	case NameKind(part) == Organisation:
@@ -109,7 +109,9 @@ func isPlainName(text string) bool {
 
 // AreTogether reports whether a name is so long that it is probably several,
 // written without a mark between them.
-func AreTogether(name string) bool { return together.MatchString(name) && NameKind(name) == Person }
+func AreTogether(name string) bool {
+	return namesWithoutSeparator.MatchString(name) && NameKind(name) == Person
+}
 
 // Names splits the owners in one cell (产权人). Commas and the like part them;
 // a space does only between names that are whole, and not within 张 三 or John
@@ -205,7 +207,7 @@ func (read *OwnerNames) cleanName(name string) string {
 		s = strings.Trim(besideName.ReplaceAllString(s, " "), " -:：,.")
 	}
 	s = courtesy.ReplaceAllString(nameLabel.ReplaceAllString(s, "$1"), "$1")
-	if short := couple.ReplaceAllString(s, ""); short != s && len([]rune(short)) > 1 {
+	if short := coupleSuffix.ReplaceAllString(s, ""); short != s && len([]rune(short)) > 1 {
 		s, read.More = short, true
 	}
 	if short := strings.TrimSuffix(andOthers.ReplaceAllString(s, ""), "等"); short != s && len([]rune(short)) > 1 &&
@@ -217,7 +219,7 @@ func (read *OwnerNames) cleanName(name string) string {
 		read.Aside, read.Notes = true, true
 		return ""
 	}
-	if sameAs.MatchString(s) || nobody.MatchString(s) && len([]rune(s)) <= 8 {
+	if sameAs.MatchString(s) || noOwnerNote.MatchString(s) && len([]rune(s)) <= 8 {
 		return ""
 	}
 	read.Notes = read.Notes || s != strings.TrimSpace(name)

@@ -32,7 +32,7 @@ import (
 type Service struct {
 	*motion.Base
 	kinds    sync.Map // of published motions, by id
-	seen     sightCache
+	seen     visibilityCache
 	bindings store.Batcher[string, []voterBinding] // of voters, whom every ballot asks for
 }
 
@@ -257,7 +257,8 @@ func (s *Service) OnRoll(ctx context.Context, caller model.Caller, motionID stri
 	return nil
 }
 
-var toBeTold = `SELECT DISTINCT t.resident_id FROM roll_properties p JOIN roll_voters v ON v.motion_id = p.motion_id
+var residentsToNotify = `SELECT DISTINCT t.resident_id FROM roll_properties p JOIN roll_voters v
+ON v.motion_id = p.motion_id
 AND v.id = p.voter_id
 JOIN ` + registry.Ties("b.property_id IN (SELECT property_id FROM roll_properties WHERE motion_id = ?)") +
 	` t ON t.property_id = p.property_id
@@ -271,7 +272,7 @@ AND (? = 0 OR v.choice = '' AND v.unconfirmed = 0) AND t.resident_id > ? ORDER B
 func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, silent bool, last string,
 	most int) ([]string, error) {
 	var residents []string
-	err := tx.Raw(toBeTold, m.ID, s.Now(), m.ID, m.ID, m.Kind, kind, silent, last, most).Scan(&residents).Error
+	err := tx.Raw(residentsToNotify, m.ID, s.Now(), m.ID, m.ID, m.Kind, kind, silent, last, most).Scan(&residents).Error
 	if err != nil {
 		return nil, fmt.Errorf("find whom to tell of motion %s: %w", m.ID, err)
 	}

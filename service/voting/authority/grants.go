@@ -100,7 +100,7 @@ func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantR
 			FromAt: now, UntilAt: store.Millisecond(o.Until), CreatedAt: now,
 		}
 		g.TokenHash = digestOfToken(s.tokenOf(g.ID))
-		return s.keepGrant(tx, g, motionID, o.VoterID)
+		return s.insertGrant(tx, g, motionID, o.VoterID)
 	})
 	granted.Token = s.tokenOf(granted.ID)
 	return granted, err
@@ -127,7 +127,7 @@ func (s *Service) motionOfVoter(ctx context.Context, voterID string) (string, er
 	return ids[0], nil
 }
 
-func (s *Service) keepGrant(tx *gorm.DB, g model.Grant, motionID, voterID string) (GrantDetails, error) {
+func (s *Service) insertGrant(tx *gorm.DB, g model.Grant, motionID, voterID string) (GrantDetails, error) {
 	out := GrantDetails{Grant: g}
 	var err error
 	if out.Homes, err = roll.HomesOf(tx, motionID, voterID); err != nil {
@@ -369,6 +369,19 @@ func readGrant(tx *gorm.DB, query string, arg any) (*model.Grant, error) {
 func saveGrant(tx *gorm.DB, g *model.Grant) error {
 	if err := tx.Select("*").Where("id = ?", g.ID).UpdateColumns(g).Error; err != nil {
 		return fmt.Errorf("save grant %s: %w", g.ID, err)
+	}
+	return nil
+}
+
+// EraseGrantNames erases who gave and who held a grant.
+var EraseGrantNames = store.EmptyColumns("grants", "agent_name", "principal_name", "agent_phone_index")
+
+// RevokeGrantsOf ends the grants that a resident who leaves has given or holds.
+func RevokeGrantsOf(tx *gorm.DB, residentID string, now time.Time) error {
+	const revoke = `UPDATE grants SET status = 'revoked', ended_at = ? WHERE (principal_id = ? OR agent_id = ?)
+AND status IN ('offered', 'pending', 'active')`
+	if err := tx.Exec(revoke, now, residentID, residentID).Error; err != nil {
+		return fmt.Errorf("revoke the grants of a resident: %w", err)
 	}
 	return nil
 }

@@ -81,7 +81,7 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 		if err := files.Attach(tx, caller, grantPapers(g.ID), p.Pictures, "body.file_ids"); err != nil {
 			return GrantDetails{}, err
 		}
-		out, err := s.keepGrant(tx, g, motionID, p.VoterID)
+		out, err := s.insertGrant(tx, g, motionID, p.VoterID)
 		if err != nil {
 			return GrantDetails{}, err
 		}

@@ -125,47 +125,47 @@ func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs
 	return nil
 }
 
-// sightCache keeps for a second that a resident may see a motion, because a phone
+// visibilityCache keeps for a second that a resident may see a motion, because a phone
 // that watches a tally asks again and again. Who moves out ends within it, as a
 // revoked session does.
-type sightCache struct {
+type visibilityCache struct {
 	mu    sync.RWMutex
-	until map[sight]time.Time
+	until map[visibilityKey]time.Time
 }
 
-type sight struct{ resident, motion string }
+type visibilityKey struct{ resident, motion string }
 
 const (
-	keepSight  = time.Second
-	mostSights = 20_000
+	visibilityTTL = time.Second
+	mostSights    = 20_000
 )
 
-func (k *sightCache) hasSight(s sight, now time.Time) bool {
+func (k *visibilityCache) hasSight(s visibilityKey, now time.Time) bool {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
 	until, ok := k.until[s]
-	return ok && now.Before(until) && !now.Before(until.Add(-keepSight))
+	return ok && now.Before(until) && !now.Before(until.Add(-visibilityTTL))
 }
 
-func (k *sightCache) keepSight(s sight, now time.Time) {
+func (k *visibilityCache) cacheVisible(s visibilityKey, now time.Time) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.until == nil || len(k.until) >= mostSights {
-		k.until = map[sight]time.Time{}
+		k.until = map[visibilityKey]time.Time{}
 	}
-	k.until[s] = now.Add(keepSight)
+	k.until[s] = now.Add(visibilityTTL)
 }
 
 // MaySee refuses, with not found, a motion that Sees would not find. Its
 // answer may be a second old.
 func (s *Service) MaySee(ctx context.Context, caller model.Caller, motionID string) error {
-	at, now := sight{caller.ID, motionID}, s.Now()
+	at, now := visibilityKey{caller.ID, motionID}, s.Now()
 	if s.seen.hasSight(at, now) {
 		return nil
 	}
 	if _, err := s.FindForResident(ctx, caller, motionID); err != nil {
 		return err
 	}
-	s.seen.keepSight(at, now)
+	s.seen.cacheVisible(at, now)
 	return nil
 }

@@ -187,7 +187,7 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 		if len(v.on) != len(motions) {
 			return out, ErrSameScope.At("body.motion_ids", "这几个事项的名册不同，请分别打印")
 		}
-		code, err := s.keepSheet(tx, caller, m, v)
+		code, err := s.insertSheet(tx, caller, m, v)
 		if err != nil {
 			return out, err
 		}
@@ -205,7 +205,7 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 	return out, nil
 }
 
-func (s *Service) keepSheet(tx *gorm.DB, caller model.Caller, m *model.Motion, v *sheetVoter) (paper.Code, error) {
+func (s *Service) insertSheet(tx *gorm.DB, caller model.Caller, m *model.Motion, v *sheetVoter) (paper.Code, error) {
 	code, err := paper.New(rand.Reader)
 	if err != nil {
 		return "", fmt.Errorf("draw a code: %w", err)

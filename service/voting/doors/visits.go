@@ -188,3 +188,6 @@ func (s *Service) ReachedOf(ctx context.Context, motionID string, voterIDs []str
 	}
 	return out, nil
 }
+
+// EraseVisitNote erases what was noted at a door.
+var EraseVisitNote = store.EmptyColumns("door_visits", "note")

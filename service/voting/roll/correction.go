@@ -105,7 +105,7 @@ func (s *Service) ApplyCorrection(ctx context.Context, caller model.Caller, moti
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(s.keepCorrection(tx, caller, m, c, before, after), s.UpdateQuestionnaire(tx, m)); err != nil {
+		if err := errors.Join(s.saveCorrection(tx, caller, m, c, before, after), s.UpdateQuestionnaire(tx, m)); err != nil {
 			return err
 		}
 		if err := notifyOfCorrection(tx, m, c, *c.DecidedAt); err != nil {

@@ -123,9 +123,9 @@ func (s *Service) strikeVoter(tx *gorm.DB, motionID, id, correctionID string) er
 	return tx.Exec(dropVoter, motionID, id).Error
 }
 
-// keepCorrection gives the roll its new fingerprint and figures, and keeps the
+// saveCorrection gives the roll its new fingerprint and figures, and keeps the
 // lines that differ.
-func (s *Service) keepCorrection(tx *gorm.DB, caller model.Caller, m *model.Motion, c *model.RollCorrection, before,
+func (s *Service) saveCorrection(tx *gorm.DB, caller model.Caller, m *model.Motion, c *model.RollCorrection, before,
 	after []evidence.RollLine) error {
 	var applied int
 	var incomplete int

@@ -106,16 +106,16 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 			return mate.VoterID
 		}
 	}
-	if on && !otherOwners(was.OwnerIDs, is.OwnerIDs) && !d.leaves(was) {
+	if on && !otherOwners(was.OwnerIDs, is.OwnerIDs) && !d.isSplitFromVoter(was) {
 		return was.VoterID
 	}
 	d.made++
 	return fmt.Sprintf("new-%d", d.made)
 }
 
-// leaves reports whether the registry no longer counts a home with another one
+// isSplitFromVoter reports whether the registry no longer counts a home with another one
 // of its voter that still has the owners of the roll.
-func (d *redrawing) leaves(home model.RollProperty) bool {
+func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
 		if p.VoterID == home.VoterID && id != home.PropertyID && p.OwnerIDs == d.fresh[id].OwnerIDs {
 			return true

@@ -60,12 +60,12 @@ func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 	m.At = p.cfg.Now()
 	if no != nil {
 		m.Errcode = no.Code
-		p.keepMessage(m)
+		p.saveMessage(m)
 		return nil, no
 	}
 	p.sent++
 	m.ID = p.sent
-	p.keepMessage(m)
+	p.saveMessage(m)
 	if u.heard && p.pushTo != "" {
 		event := p.subscribeEvent(m.To, "subscribe_msg_sent_event", map[string]any{
 			"TemplateId": m.Template, "MsgID": strconv.FormatInt(m.ID, 10), "ErrorCode": "0", "ErrorStatus": "success",
@@ -79,8 +79,8 @@ func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 	}{0, "ok", m.ID}, nil
 }
 
-// keepMessage notes what was sent or refused; the lock is held.
-func (p *Platform) keepMessage(m Message) {
+// saveMessage notes what was sent or refused; the lock is held.
+func (p *Platform) saveMessage(m Message) {
 	p.messages = append(p.messages, m)
 	if len(p.messages) > messagesKept {
 		p.messages = p.messages[1:]

@@ -146,14 +146,14 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 		}
 	}
 	if mode.First {
-		return held{answer, func() { send(r.Context()) }}, nil
+		return delayedAnswer{answer, func() { send(r.Context()) }}, nil
 	}
 	p.runLater(time.Duration(mode.DelayMS)*time.Millisecond, send)
 	return answer, nil
 }
 
-// held is an answer that waits for something else to be done.
-type held struct {
+// delayedAnswer is an answer that waits for something else to be done.
+type delayedAnswer struct {
 	answer any
 	before func()
 }

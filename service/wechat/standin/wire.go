@@ -96,7 +96,7 @@ func (p *Platform) servePlatform(w http.ResponseWriter, r *http.Request) {
 		writeAnswer(w, no)
 		return
 	}
-	if waiting, ok := answer.(held); ok {
+	if waiting, ok := answer.(delayedAnswer); ok {
 		waiting.before()
 		answer = waiting.answer
 	}

@@ -29,7 +29,7 @@ const book = useAction(async () => {
   list.value = await want(api.GET('/api/v1/staff/bank-lists/{id}', { params: { path: { id }, query: { page_size: 200 } } }))
   return outcome
 })
-const left = ref<Schema['StaffBankOutcomeBody'][]>([])
+const left = ref<Schema['BankOutcome'][]>([])
 const enter = async () => (left.value = (await book.run())?.refused ?? [])
 const candidateWords = (c: Row['candidates'][number]) => `${c.contributor.label || c.contributor.name || CODES.contributor[c.contributor.type]}，还差 ${yuan(c.left_fen)} 元`
 </script>
