@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -84,16 +85,38 @@ func finishStruct(v reflect.Value, unnamed *[]*StaffName) {
 			*unnamed = append(*unnamed, s)
 		}
 	default:
-		for field, value := range v.Fields() {
-			if !field.IsExported() {
-				continue
-			}
-			if value.Kind() == reflect.Slice && value.IsNil() && isAlwaysList(field.Tag) {
-				value.Set(reflect.MakeSlice(field.Type, 0, 0))
+		for _, field := range fieldsToFinish(v.Type()) {
+			value := v.Field(field.index)
+			if field.alwaysList && value.IsNil() {
+				value.Set(reflect.MakeSlice(value.Type(), 0, 0))
 			}
 			finishValue(value, unnamed)
 		}
 	}
+}
+
+type answerField struct {
+	index      int
+	alwaysList bool
+}
+
+// answerFields caches fieldsToFinish: to read a struct's tags costs more than to encode it.
+var answerFields sync.Map
+
+// fieldsToFinish are the fields of a struct that may hold a list, an instant or a name.
+func fieldsToFinish(t reflect.Type) []answerField {
+	if known, ok := answerFields.Load(t); ok {
+		return known.([]answerField)
+	}
+	var fields []answerField
+	for f := range t.Fields() {
+		kind := f.Type.Kind()
+		if f.IsExported() && (kind == reflect.Pointer || kind == reflect.Slice || kind == reflect.Struct) {
+			fields = append(fields, answerField{f.Index[0], kind == reflect.Slice && isAlwaysList(f.Tag)})
+		}
+	}
+	answerFields.Store(t, fields)
+	return fields
 }
 
 func isAlwaysList(tag reflect.StructTag) bool {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
 	"gongdi/api/apitest"
 	"gongdi/model"
@@ -109,6 +110,37 @@ func TestTheStreetFindsItsCandidates(t *testing.T) {
 				t.Errorf("another community sees it: %s", other.Raw)
 			}
 		}
+	})
+}
+
+func TestACandidateFallsBackWhenItsCasesAreAYearOld(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		const estate = "临江花园"
+		all := findings()
+		all = append(all[:4], all[5:]...) // nobody says how strongly residents speak: the cases do
+		s.Put(s.clerk, "/api/v1/staff/estates/"+s.estates[estate]+"/findings", map[string]any{"findings": all}).Want(200)
+		eligible := func(when string, want float64) {
+			t.Helper()
+			for range 2 { // before and after the figures are stored
+				a := s.Get(h.Staff(model.RoleStreet, apitest.Street), candidates+"?verdict=eligible").Want(200)
+				if a.Number("total") != want {
+					t.Errorf("%s: %s", when, a.Raw)
+				}
+				apitest.Check(t, h.Reporting.CatchUp(t.Context()))
+			}
+		}
+		owner := s.bind("complainer", s.stairwell(estate).home(0), "owner")
+		for _, text := range []string{"台阶开裂", "水管漏水", "路灯不亮"} {
+			eligible("with too few cases", 0)
+			s.Post(owner, "/api/v1/complaints", map[string]any{"text": text, "estate_id": s.estates[estate],
+				"contact": "none"}).Want(201)
+			h.Wait(10 * 24 * time.Hour)
+		}
+		h.Wait(330 * 24 * time.Hour)
+		eligible("360 days after the first of three", 1)
+		h.Wait(7 * 24 * time.Hour)
+		eligible("a year after it", 0)
 	})
 }
 

@@ -95,7 +95,7 @@ func (h *handlers) listCandidates(ctx context.Context, in *struct {
 	api.Page
 	Verdict project.Verdict `query:"verdict" enum:"@eligibility"`
 }) (*api.Body[api.List[candidateBody]], error) {
-	rows, total, err := h.Projects.Candidates(ctx, api.Caller(ctx), in.Verdict, in.Offset(), in.PageSize)
+	rows, total, err := h.Reporting.Candidates(ctx, api.Caller(ctx), in.Verdict, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

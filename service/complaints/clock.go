@@ -140,15 +140,35 @@ type AlertedCase struct {
 // of its own cases, the rest of the office of their area's.
 func (s *Service) Alerts(ctx context.Context, caller model.Caller, kind model.AlertKind, offset,
 	limit int) ([]AlertedCase, int64, error) {
-	from := `FROM complaint_alerts a JOIN complaints c ON c.id = a.complaint_id
-WHERE a.area_code LIKE ? AND (? = '' OR a.kind = ?)`
-	args := []any{caller.AreaCode + "%", kind, kind}
+	inArea, args := store.WhereArea("a.area_code", caller.AreaCode)
+	from := "FROM complaint_alerts a WHERE " + inArea + " AND (? = '' OR a.kind = ?)"
+	args = append(args, kind, kind)
 	if caller.Role == model.RoleDepartment {
 		from += " AND a.department_code = ?"
 		args = append(args, caller.Department)
 	}
-	return store.Page[AlertedCase](s.DB.Read(ctx), store.List{
-		Of: "alerts", Columns: "a.*, c.number, c.department_name, c.status", From: from, Order: "a.at DESC, a.complaint_id",
-		Args: args,
+	db := s.DB.Read(ctx)
+	alerts, total, err := store.Page[AlertedCase](db, store.List{
+		Of: "alerts", Columns: "a.*", From: from, Order: "a.at DESC, a.complaint_id", Args: args,
 	}, offset, limit)
+	if err != nil || len(alerts) == 0 {
+		return nil, total, err
+	}
+	ids := make([]string, len(alerts))
+	for i, a := range alerts {
+		ids[i] = a.ComplaintID
+	}
+	var cases []model.Complaint
+	err = db.Raw("SELECT id, number, department_name, status FROM complaints WHERE id IN ?", ids).Scan(&cases).Error
+	if err != nil {
+		return nil, 0, fmt.Errorf("read the cases of alerts: %w", err)
+	}
+	for _, c := range cases {
+		for i := range alerts {
+			if a := &alerts[i]; a.ComplaintID == c.ID {
+				a.Number, a.DepartmentName, a.Status = c.Number, c.DepartmentName, c.Status
+			}
+		}
+	}
+	return alerts, total, nil
 }

@@ -169,8 +169,19 @@ func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filte
 // SupportingCases counts, as a column, the cases of an estate e that speak for its
 // renewal (群众反映强烈): all but those refused or merged. It takes the instant
 // from which they are counted.
-const SupportingCases = `(SELECT COUNT(*) FROM complaints c WHERE c.estate_id = e.id AND c.filed_at >= ?
-AND c.kind IN ('complaint', 'help') AND c.status NOT IN ('refused', 'merged'))`
+const SupportingCases = "(SELECT COUNT(*) FROM complaints c WHERE c.estate_id = e.id AND " + supportsSince + ")"
+
+const supportsSince = "c.filed_at >= ? AND c.kind IN ('complaint', 'help') AND c.status NOT IN ('refused', 'merged')"
+
+// FindSupportingCase gives when the nth newest of an estate's SupportingCases was filed; zero if it has fewer.
+func FindSupportingCase(db *gorm.DB, estateID string, since time.Time, nth int) (filed time.Time, _ error) {
+	const query = "SELECT c.filed_at FROM complaints c WHERE c.estate_id = ? AND " + supportsSince +
+		" ORDER BY c.filed_at DESC LIMIT 1 OFFSET ?"
+	if err := db.Raw(query, estateID, since, nth-1).Scan(&filed).Error; err != nil {
+		return filed, fmt.Errorf("find the cases of estate %s: %w", estateID, err)
+	}
+	return filed, nil
+}
 
 const casesByCategory = `SELECT category_code AS code, COUNT(*) AS n FROM complaints
 WHERE estate_id = ? AND filed_at >= ? AND status NOT IN ('refused', 'merged') GROUP BY category_code`

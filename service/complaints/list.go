@@ -3,15 +3,19 @@ package complaints
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/registry"
+	"gongdi/service/store"
 )
 
 // Work is a list that the office works through.
@@ -158,10 +162,10 @@ AND p.state <> 'answered')`, caller.Department)
 	case model.RoleCommunity:
 		w.addCondition("c.status IN ?", []complaint.State{complaint.Rated, complaint.NotRated})
 	case model.RoleStreet, model.RoleGrid, model.RoleCounty, model.RoleAuditor, model.RoleAdmin:
-		w.addCondition("(c.status IN ? OR c.status IN ? AND c.department_code = ?)",
-			[]complaint.State{complaint.Submitted, complaint.Accepted, complaint.Returned, complaint.ExtensionAsked,
-				complaint.Reopened},
-			[]complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}, model.StreetDepartment)
+		withDepartment := []complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}
+		w.addCondition("c.status IN ?", append([]complaint.State{complaint.Submitted, complaint.Accepted,
+			complaint.Returned, complaint.ExtensionAsked, complaint.Reopened}, withDepartment...))
+		w.addCondition("(c.status NOT IN ? OR c.department_code = ?)", withDepartment, model.StreetDepartment)
 	}
 }
 
@@ -220,7 +224,10 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 // List is a page of what the caller may see: what is late first where a list
 // is worked through, else the newest first. On a work list dangers go before all.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
-	order := "c.filed_at DESC, c.id DESC"
+	if isInMonthsIndex(caller, f) {
+		return s.listNewest(ctx, caller, f)
+	}
+	order := newestFirst
 	if f.Work != AllWork || f.Overdue != nil || f.Status.Open() {
 		order = "c.due_at, c.id"
 	}
@@ -230,13 +237,70 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Li
 	return s.listCases(ctx, caller, s.visibleCases(caller, f), order, f)
 }
 
+const newestFirst = "c.filed_at DESC, c.id DESC"
+
+// isInMonthsIndex reports whether a list is of the newest cases, with a filter that the
+// index of months can answer.
+func isInMonthsIndex(caller model.Caller, f Filter) bool {
+	indexed := Filter{Status: f.Status, Department: f.Department, Category: f.Category, Kind: f.Kind}
+	indexed.Offset, indexed.Limit = f.Offset, f.Limit
+	return f == indexed && !f.Status.Open() && caller.Role != model.RoleDepartment
+}
+
+// shallowRows is up to where a page of all cases is found soonest by walking the index of the newest.
+const shallowRows = 200
+
+// listNewest counts cases month by month, and puts only the months of the page in order.
+func (s *Service) listNewest(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
+	db := s.DB.Read(ctx)
+	inArea, codes := store.WhereArea("c.area_code", caller.AreaCode)
+	if f.Offset < shallowRows && f == (Filter{Offset: f.Offset, Limit: f.Limit}) {
+		total, err := countCases(db, caseSource{"FROM complaints c WHERE " + inArea, codes})
+		if err != nil || total <= int64(f.Offset) {
+			return nil, total, err
+		}
+		rows, err := s.readCases(ctx, caller, s.visibleCases(caller, f), newestFirst, f)
+		return rows, total, err
+	}
+	selected, args := s.selectCases(caller, f)
+	indexed := "FROM complaints c" + s.DB.ForceIndex("complaints_by_month") + " WHERE " + selected + " AND "
+	months, areas, err := countByMonth(db, caseSource{indexed + inArea, slices.Concat(args, codes)})
+	onPage, offset, total := store.FindSections(months, f.Offset, f.Limit)
+	if len(onPage) == 0 {
+		return nil, total, err
+	}
+	source := caseSource{indexed + "c.area_code IN ? AND c.filed_month IN ?", append(args, areas, onPage)}
+	rows, err := s.readCases(ctx, caller, []caseSource{source}, newestFirst, Filter{Offset: offset, Limit: f.Limit})
+	return rows, total, err
+}
+
+// countByMonth counts cases by month, the latest first, and names the areas that have some.
+func countByMonth(db *gorm.DB, of caseSource) (months []store.Section, areas []string, _ error) {
+	query := "SELECT c.area_code, c.filed_month AS id, COUNT(*) AS size " + of.from + " GROUP BY 1, 2"
+	var counts []struct {
+		store.Section
+		AreaCode string
+	}
+	if err := db.Raw(query, of.args...).Scan(&counts).Error; err != nil {
+		return nil, nil, fmt.Errorf("count cases by month: %w", err)
+	}
+	sizes := map[string]int{}
+	for _, c := range counts {
+		sizes[c.ID], areas = sizes[c.ID]+c.Size, append(areas, c.AreaCode)
+	}
+	for _, month := range slices.Backward(slices.Sorted(maps.Keys(sizes))) {
+		months = append(months, store.Section{ID: month, Size: sizes[month]})
+	}
+	return months, slices.Compact(areas), nil
+}
+
 // ListMine is a page of a resident's own cases and of those that they joined,
 // the newest first.
 func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, limit int) ([]ListedCase, int64, error) {
 	own := caseSource{"FROM complaints c WHERE c.resident_id = ?", []any{caller.ID}}
 	joined := caseSource{"FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE j.resident_id = ? AND " +
 		visibleToNeighbour, []any{caller.ID, s.Now()}}
-	rows, total, err := s.listCases(ctx, caller, []caseSource{own, joined}, "c.filed_at DESC, c.id DESC",
+	rows, total, err := s.listCases(ctx, caller, []caseSource{own, joined}, newestFirst,
 		Filter{Offset: offset, Limit: limit})
 	if err != nil {
 		return nil, 0, err
@@ -259,8 +323,28 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 
 func (s *Service) listCases(ctx context.Context, caller model.Caller, sources []caseSource, order string,
 	f Filter) ([]ListedCase, int64, error) {
-	db := s.DB.Read(ctx)
-	var total int64
+	total, err := countCases(s.DB.Read(ctx), sources...)
+	if err != nil {
+		return nil, 0, err
+	}
+	rows, err := s.readCases(ctx, caller, sources, order, f)
+	return rows, total, err
+}
+
+func countCases(db *gorm.DB, sources ...caseSource) (total int64, _ error) {
+	for _, r := range sources {
+		var n int64
+		if err := db.Raw("SELECT COUNT(*) "+r.from, r.args...).Scan(&n).Error; err != nil {
+			return 0, fmt.Errorf("count cases: %w", err)
+		}
+		total += n
+	}
+	return total, nil
+}
+
+// readCases reads the page that a filter names of the cases of some sources.
+func (s *Service) readCases(ctx context.Context, caller model.Caller, sources []caseSource, order string,
+	f Filter) ([]ListedCase, error) {
 	var firsts []string
 	var args []any
 	skipped := 0 // by the index, where there is nothing to merge
@@ -268,11 +352,6 @@ func (s *Service) listCases(ctx context.Context, caller model.Caller, sources []
 		skipped = f.Offset
 	}
 	for _, r := range sources {
-		var n int64
-		if err := db.Raw("SELECT COUNT(*) "+r.from, r.args...).Scan(&n).Error; err != nil {
-			return nil, 0, fmt.Errorf("count cases: %w", err)
-		}
-		total += n
 		firsts = append(firsts, fmt.Sprintf("SELECT * FROM (SELECT c.id AS id %s ORDER BY %s LIMIT ? OFFSET ?) source%d",
 			r.from, order, len(firsts)))
 		args = append(append(args, r.args...), f.Offset+f.Limit-skipped, skipped)
@@ -281,8 +360,8 @@ func (s *Service) listCases(ctx context.Context, caller model.Caller, sources []
 		strings.Join(firsts, " UNION ALL ") + ") found JOIN complaints c ON c.id = found.id ORDER BY " + order +
 		" LIMIT ? OFFSET ?"
 	var rows []ListedCase
-	if err := db.Raw(page, append(args, f.Limit, f.Offset-skipped)...).Scan(&rows).Error; err != nil {
-		return nil, 0, fmt.Errorf("list cases: %w", err)
+	if err := s.DB.Read(ctx).Raw(page, append(args, f.Limit, f.Offset-skipped)...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list cases: %w", err)
 	}
-	return rows, total, s.describeRows(ctx, caller, rows)
+	return rows, s.describeRows(ctx, caller, rows)
 }

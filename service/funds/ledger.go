@@ -24,7 +24,7 @@ type LedgerEntry struct {
 }
 
 const (
-	movements   = "FROM ledger_lines l WHERE l.account = 'assets' AND l.area_code BETWEEN ? AND ?"
+	movements   = "FROM ledger_lines l WHERE l.account = 'assets'"
 	ofType      = " AND l.purpose_type = ?"
 	ofPurpose   = " AND l.purpose_id = ?"
 	bookedLines = "SELECT v.*, l.at, l.debit AS `in`, l.credit AS `out`, l.kind AS counts, p.label, p.contributor AS " +
@@ -40,9 +40,10 @@ type Filter struct {
 	EstateID string // with its lifts
 }
 
-// applyTo narrows a query over ledger lines whose first two places are the area's.
+// applyTo narrows a query over ledger lines l that ends with a condition.
 func (f Filter) applyTo(query string) (string, []any) {
-	args := []any{f.Area, f.Area + "~"} // all codes that begin so; SQLite has no index for LIKE
+	inArea, args := store.WhereArea("l.area_code", f.Area)
+	query += " AND " + inArea
 	if f.EstateID != "" {
 		query, args = query+" AND l.estate_id = ?", append(args, f.EstateID)
 	}
@@ -122,14 +123,13 @@ const (
 SUM(CASE WHEN l.kind = 'refund' THEN l.credit - l.debit ELSE 0 END) AS refunded,
 SUM(CASE WHEN l.kind = 'expense' THEN l.credit - l.debit ELSE 0 END) AS ` + "`out`" +
 		` FROM ledger_lines l WHERE l.account = 'assets'`
-	totalOf = movedOf + " AND l.area_code BETWEEN ? AND ?"
 )
 
 var totals = map[GroupBy]string{
-	BySource:  "SELECT l.source AS `key`, " + totalOf,
-	ByEstate:  "SELECT l.estate_id AS `key`, " + totalOf,
-	ByPurpose: "SELECT l.purpose_id AS `key`, " + totalOf,
-	ByMonth:   "SELECT SUBSTR(l.on_date, 1, 7) AS `key`, " + totalOf,
+	BySource:  "SELECT l.source AS `key`, " + movedOf,
+	ByEstate:  "SELECT l.estate_id AS `key`, " + movedOf,
+	ByPurpose: "SELECT l.purpose_id AS `key`, " + movedOf,
+	ByMonth:   "SELECT SUBSTR(l.on_date, 1, 7) AS `key`, " + movedOf,
 }
 
 // Totals adds a ledger up.

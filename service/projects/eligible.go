@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
+	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -76,15 +76,11 @@ func (s *Service) judgeEstates(tx *gorm.DB, ids ...string) ([]Candidate, error) 
 	return rows, nil
 }
 
-func (s *Service) newFacts(builtYear *int, cases int64) project.Estate {
-	return project.Estate{
-		BuiltYear: builtYear, BuiltUntil: s.BuiltUntil, Cases: cases, Strong: int64(s.strongSupport()),
+func (s *Service) weighCandidate(c *Candidate, found map[project.Aspect]*model.EstateFinding) {
+	facts := project.Estate{
+		BuiltYear: c.BuiltYear, BuiltUntil: s.BuiltUntil, Cases: c.Cases, Strong: int64(s.strongSupport()),
 		Found: map[project.Aspect]project.Answer{},
 	}
-}
-
-func (s *Service) weighCandidate(c *Candidate, found map[project.Aspect]*model.EstateFinding) {
-	facts := s.newFacts(c.BuiltYear, c.Cases)
 	for aspect, f := range found {
 		facts.Found[aspect] = f.Answer
 	}
@@ -100,51 +96,43 @@ const leastStrong = 3
 
 func (s *Service) strongSupport() int { return cmp.Or(s.StrongCases, leastStrong) }
 
-// Candidates lists the estates of the caller's area with what is missing for
-// each: first those that nothing is missing for.
-func (s *Service) Candidates(ctx context.Context, caller model.Caller, verdict project.Verdict, offset,
-	limit int) ([]Candidate, int64, error) {
-	db := s.DB.Read(ctx)
-	ids, err := s.rankEstates(db, caller.AreaCode, verdict)
-	if err != nil || offset >= len(ids) {
-		return nil, int64(len(ids)), err
+// Candidates judges some estates, in the order of their ids.
+func (s *Service) Candidates(ctx context.Context, ids []string) ([]Candidate, error) {
+	if len(ids) == 0 {
+		return nil, nil
 	}
-	page := ids[offset:min(offset+limit, len(ids))]
-	rows, err := s.judgeEstates(db, page...)
-	slices.SortFunc(rows, func(a, b Candidate) int { return slices.Index(page, a.ID) - slices.Index(page, b.ID) })
-	return rows, int64(len(ids)), err
+	rows, err := s.judgeEstates(s.DB.Read(ctx), ids...)
+	slices.SortFunc(rows, func(a, b Candidate) int { return slices.Index(ids, a.ID) - slices.Index(ids, b.ID) })
+	return rows, err
 }
 
-const factsOfEstates = `SELECT e.id, e.built_year, ` + complaints.SupportingCases + ` AS cases,
-(SELECT GROUP_CONCAT(CONCAT(f.aspect, '=', f.answer)) FROM estate_findings f WHERE f.estate_id = e.id) AS findings
-FROM estates e WHERE e.area_code LIKE ? ORDER BY e.area_code, e.name`
+// Rank is where an estate stands among the candidates.
+type Rank struct {
+	Verdict project.Verdict
+	Missing int // points
+}
 
-// rankEstates gives the ids of an area's estates by verdict and by how many points they miss.
-// It reads only what decides that; an empty verdict takes all.
-func (s *Service) rankEstates(db *gorm.DB, area string, only project.Verdict) ([]string, error) {
-	var rows []struct {
-		ID, Findings string
-		BuiltYear    *int
-		Cases        int64
+// Compare puts first the estates that nothing is missing for.
+func (r Rank) Compare(o Rank) int {
+	if r.Verdict == o.Verdict {
+		return r.Missing - o.Missing
 	}
-	if err := db.Raw(factsOfEstates, s.Now().AddDate(-1, 0, 0), area+"%").Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("rank the estates of area %s: %w", area, err)
+	return slices.Index(verdicts, r.Verdict) - slices.Index(verdicts, o.Verdict)
+}
+
+// RankOf judges an estate, and says when time alone may change that: once too few of its
+// cases are of the past year. The instant is zero for never, the rank for an estate that is gone.
+func (s *Service) RankOf(ctx context.Context, estateID string) (rank Rank, until time.Time, err error) {
+	db := s.DB.Read(ctx)
+	judged, err := s.judgeEstates(db, estateID)
+	if err != nil || len(judged) == 0 {
+		return rank, until, err
 	}
-	var ids []string
-	ranks := make(map[string][]int, len(rows))
-	for _, r := range rows {
-		facts := s.newFacts(r.BuiltYear, r.Cases)
-		for finding := range strings.SplitSeq(r.Findings, ",") {
-			aspect, answer, _ := strings.Cut(finding, "=")
-			facts.Found[project.Aspect(aspect)] = project.Answer(answer)
-		}
-		if verdict, points := project.Judge(facts); only == "" || verdict == only {
-			ids = append(ids, r.ID)
-			ranks[r.ID] = []int{slices.Index(verdicts, verdict), len(slices.DeleteFunc(points, project.Point.Met))}
-		}
+	filed, err := complaints.FindSupportingCase(db, estateID, s.Now().AddDate(-1, 0, 0), s.strongSupport())
+	if !filed.IsZero() {
+		until = filed.AddDate(1, 0, 0)
 	}
-	slices.SortStableFunc(ids, func(a, b string) int { return slices.Compare(ranks[a], ranks[b]) })
-	return ids, nil
+	return Rank{judged[0].Verdict, len(judged[0].Missing())}, until, err
 }
 
 var verdicts = []project.Verdict{project.Eligible, project.Incomplete, project.NotEligible, project.Excluded}

@@ -19,14 +19,8 @@ WHERE p.estate_id = @estate AND t.step IN (@survey, @acceptance)`
 // RenewalOf is what an estate comes to in 应改造户数累计完成率, by what was found of
 // it and by the steps that its projects have completed. An acceptance that the
 // county let pass without a day has that of its step.
-func (s *Service) RenewalOf(ctx context.Context, estateID string) (project.Renewal, error) {
-	db := s.DB.Read(ctx)
-	var r project.Renewal
-	judged, err := s.judgeEstates(db, estateID)
-	if err != nil || len(judged) == 0 {
-		return r, err
-	}
-	r.Verdict = judged[0].Verdict
+func (s *Service) RenewalOf(ctx context.Context, estateID string, found project.Verdict) (project.Renewal, error) {
+	db, r := s.DB.Read(ctx), project.Renewal{Verdict: found}
 	var completed []struct {
 		Step       project.Step
 		DoneAt     time.Time

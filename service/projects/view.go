@@ -13,6 +13,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/service/fault"
 	"gongdi/service/funds"
+	"gongdi/service/registry"
 )
 
 // View is a project as the ledger shows it.
@@ -97,9 +98,6 @@ FROM areas a
 WHERE a.code = e.area_code AND a.type = 'community'), '') AS community,
 (SELECT COUNT(*) FROM buildings b WHERE b.estate_id = p.estate_id) AS register_buildings,
 (SELECT COUNT(*) FROM units u WHERE u.estate_id = p.estate_id AND u.label <> '') AS register_units,
-(SELECT COUNT(*) FROM properties h WHERE h.estate_id = p.estate_id AND h.property_use IN ('', 'residential',
-'mixed')) AS register_households,
-(SELECT COALESCE(SUM(h.area), 0) FROM properties h WHERE h.estate_id = p.estate_id) AS register_area,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL) AS open_problems,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL
 AND q.due_on < ?) AS late_problems,
@@ -146,11 +144,10 @@ func (s *Service) readView(tx *gorm.DB, id string) (*View, error) {
 
 type shownRow struct {
 	model.Project
-	Estate, Community, PartyName                         string
-	RegisterYear                                         *int
-	RegisterBuildings, RegisterUnits, RegisterHouseholds int
-	RegisterArea                                         quantity.Area
-	OpenProblems, LateProblems                           int
+	Estate, Community, PartyName     string
+	RegisterYear                     *int
+	RegisterBuildings, RegisterUnits int
+	OpenProblems, LateProblems       int
 }
 
 // loadProjects reads projects with all that belongs to them, some hundred at a time.
@@ -169,7 +166,7 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 				Dates: map[model.Milestone]model.ProjectDate{}},
 			Estate: r.Estate, Community: r.Community, PartyName: r.PartyName, Received: map[model.MoneyGroup]quantity.Fen{},
 			OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
-			Register: Register{r.RegisterYear, r.RegisterBuildings, r.RegisterUnits, r.RegisterHouseholds, r.RegisterArea},
+			Register: Register{BuiltYear: r.RegisterYear, Buildings: r.RegisterBuildings, Units: r.RegisterUnits},
 		}
 		if v.ResponsiblePerson, err = s.Vault.Reveal(personField, r.ResponsiblePerson); err != nil {
 			return nil, fmt.Errorf("read project %s: %w", r.ID, err)
@@ -177,21 +174,25 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 		views = append(views, v)
 	}
 	for some := range slices.Chunk(views, 500) {
-		if err := errors.Join(loadParts(tx, some), loadReceived(tx, some)); err != nil {
+		if err := errors.Join(loadParts(tx, some), loadEstates(tx, some)); err != nil {
 			return nil, err
 		}
 	}
 	return views, nil
 }
 
-// loadReceived adds what has come in for each project's estate, and the other projects of
-// that estate: the ledger of money knows estates.
-func loadReceived(tx *gorm.DB, views []View) error {
+// loadEstates adds of each project's estate its homes, what has come in for it, and its
+// other projects: the ledger of money knows estates.
+func loadEstates(tx *gorm.DB, views []View) error {
 	estates := make([]string, len(views))
 	for i := range views {
 		estates[i] = views[i].EstateID
 	}
 	received, err := funds.Received(tx, estates)
+	if err != nil {
+		return err
+	}
+	homes, err := registry.SumHomes(tx, estates)
 	if err != nil {
 		return err
 	}
@@ -202,6 +203,7 @@ func loadReceived(tx *gorm.DB, views []View) error {
 	}
 	for i := range views {
 		v := &views[i]
+		v.Register.Households, v.Register.Area = int(homes[v.EstateID].Dwellings), homes[v.EstateID].Area
 		for source, fen := range received[v.EstateID] {
 			v.Received[model.GroupOf(source)] += fen
 		}

@@ -113,7 +113,7 @@ func Ties(condition string) string {
 
 // JoinBindingsAndSales joins to homes, given as a column of ids, who is bound to them now as b,
 // and as f the owners that they have lost. It takes the present instant. A server plans it in a
-// third of the time of Ties.
+// third of the time of Ties; the index in /*! */ spares it the search for one, and SQLite skips it.
 func JoinBindingsAndSales(property string) string {
 	return " LEFT JOIN bindings b /*! FORCE INDEX (bindings_property) */ ON b.property_id = " + property +
 		" AND " + ActiveBinding + " LEFT JOIN former_owners f ON f.property_id = " + property

@@ -2,7 +2,10 @@ package registry
 
 import (
 	"context"
+	"fmt"
 	"strings"
+
+	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -27,12 +30,9 @@ type Estate struct {
 }
 
 const (
-	estatesNamed = "FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE "
-	estateCounts = `e.id, e.area_code, e.name, e.built_year, e.accepted_on, e.created_at,
-COALESCE(a.name, '') AS community,
-(SELECT COUNT(*) FROM properties p WHERE p.estate_id = e.id) AS homes,
-(SELECT COUNT(*) FROM properties p WHERE p.estate_id = e.id AND p.incomplete <> '') AS incomplete,
-(SELECT COALESCE(SUM(p.area), 0) FROM properties p WHERE p.estate_id = e.id) AS area`
+	estatesNamed        = "FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE "
+	listedEstateColumns = "e.id, e.area_code, e.name, e.built_year, e.accepted_on, e.created_at, " +
+		"COALESCE(a.name, '') AS community"
 )
 
 // filterByName narrows a list of estates to those whose name holds a text.
@@ -59,10 +59,23 @@ func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, 
 // EstatesOf lists the estates in the caller's area.
 func (s *Service) EstatesOf(ctx context.Context, caller model.Caller, q string, p Page) ([]Estate, int64, error) {
 	where, args := filterByName("e.area_code LIKE ?", []any{caller.AreaCode + "%"}, q)
-	return store.Page[Estate](s.DB.Read(ctx), store.List{
-		Of: "estates", Columns: estateCounts, From: "FROM estates e WHERE " + where, Args: args,
+	db := s.DB.Read(ctx)
+	estates, total, err := store.Page[Estate](db, store.List{
+		Of: "estates", Columns: listedEstateColumns, From: "FROM estates e WHERE " + where, Args: args,
 		Order: "e.area_code, e.name, e.id", ByID: estatesNamed + "e.id",
 	}, p.Offset, p.Limit)
+	if err != nil {
+		return nil, 0, err
+	}
+	ids := make([]string, len(estates))
+	for i := range estates {
+		ids[i] = estates[i].ID
+	}
+	homes, err := SumHomes(db, ids)
+	for i, id := range ids {
+		estates[i].Homes, estates[i].Incomplete, estates[i].Area = homes[id].Homes, homes[id].Incomplete, homes[id].Area
+	}
+	return estates, total, err
 }
 
 // Building is a block with how many stairwells and homes it has.
@@ -111,4 +124,29 @@ func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, i
 		Of: "the units of estate " + estateID, Columns: unitColumns, From: unitsFrom, Order: "b.sort_key, u.sort_key, u.id",
 		Args: []any{estateID},
 	}, p.Offset, p.Limit)
+}
+
+// HomeSums are the homes of an estate, added up.
+type HomeSums struct {
+	EstateID                     string
+	Homes, Dwellings, Incomplete int64
+	Area                         quantity.Area // of those whose area is known
+}
+
+const sumsOfHomes = `SELECT p.estate_id, COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
+SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
+SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
+FROM properties p WHERE p.estate_id IN ? GROUP BY p.estate_id`
+
+// SumHomes adds up the homes of some estates, by their ids, in one pass over an index.
+func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
+	var rows []HomeSums
+	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("add up the homes of %d estates: %w", len(estateIDs), err)
+	}
+	byEstate := make(map[string]HomeSums, len(rows))
+	for _, r := range rows {
+		byEstate[r.EstateID] = r
+	}
+	return byEstate, nil
 }

@@ -72,8 +72,21 @@ func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error)
 
 // HomesOf lists the homes in the caller's area, in walking order.
 func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
-	where, args := h.buildWhere("p.estate_id IN (SELECT id FROM estates WHERE area_code LIKE ?)", caller.AreaCode+"%")
-	return s.listHomes(ctx, propertyColumns, where, args, h.Page)
+	where, args := h.buildWhere("p.estate_id = e.id")
+	query := "SELECT e.id, (SELECT COUNT(*) FROM properties p WHERE " + where +
+		") AS size FROM estates e WHERE e.area_code LIKE ? AND ? IN ('', e.id) ORDER BY e.id"
+	var estates []store.Section
+	args = append(args, caller.AreaCode+"%", h.EstateID)
+	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&estates).Error; err != nil {
+		return nil, 0, fmt.Errorf("count the homes of area %s: %w", caller.AreaCode, err)
+	}
+	onPage, offset, total := store.FindSections(estates, h.Offset, h.Limit)
+	if len(onPage) == 0 {
+		return nil, total, nil
+	}
+	where, args = h.buildWhere("p.estate_id IN ?", onPage)
+	rows, _, err := s.listHomes(ctx, propertyColumns, where, args, Page{Offset: offset, Limit: h.Limit})
+	return rows, total, err
 }
 
 func (s *Service) listHomes(ctx context.Context, columns, where string, args []any, p Page) ([]Property, int64, error) {

@@ -59,6 +59,9 @@ func (c *figureCache) loadNewer(db *gorm.DB) error {
 		if err := json.Unmarshal([]byte(row.Body), f); err != nil {
 			return fmt.Errorf("read the figures of %s %s: %w", row.Kind, row.SubjectID, err)
 		}
+		if f.Estate != nil && f.Estate.Verdict == "" { // stored without its rank, and so out of date
+			f.Estate.Criteria = ""
+		}
 		older, newer = append(older, c.figuresOf(f.subject)), append(newer, f)
 	}
 	if c.bySubject == nil {
@@ -115,14 +118,15 @@ func (streets figuresByStreet) withinArea(area string) figuresByStreet {
 }
 
 type streetFigures struct {
-	all      []*figures
-	expires  time.Time // the first of them; zero if none does
-	criteria []string  // that its estates were judged by
-	summary  atomic.Pointer[summary]
+	all           []*figures
+	expires       time.Time // the first of them; zero if none does
+	criteria      []string  // that its estates were judged by
+	summary       atomic.Pointer[summary]
+	sortedEstates func() []*figures // sorted when first asked for
 }
 
 func newStreetFigures(all []*figures) *streetFigures {
-	s := &streetFigures{all: all}
+	s := &streetFigures{all: all, sortedEstates: sync.OnceValue(func() []*figures { return sortEstates(all) })}
 	for _, f := range all {
 		if !f.Expires.IsZero() && (s.expires.IsZero() || f.Expires.Before(s.expires)) {
 			s.expires = f.Expires

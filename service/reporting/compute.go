@@ -13,6 +13,7 @@ import (
 	"gongdi/service/changes"
 	"gongdi/service/complaints"
 	"gongdi/service/funds"
+	"gongdi/service/projects"
 	"gongdi/service/registry"
 )
 
@@ -194,6 +195,8 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 // estateFigures count an estate's homes. Whether they should be renewed, and since when
 // they were, is by rule/project.
 type estateFigures struct {
+	Name string
+	projects.Rank
 	Buildings  int64
 	Households int64         // its dwellings
 	Area       quantity.Area // of the homes whose area is known
@@ -202,33 +205,26 @@ type estateFigures struct {
 	Criteria   string        // the settings that it was judged by
 }
 
-const (
-	homesOfEstate = `SELECT COUNT(DISTINCT p.building_id) AS buildings, COALESCE(SUM(p.area), 0) AS area,
+const homesOfEstate = `SELECT COUNT(DISTINCT p.building_id) AS buildings, COALESCE(SUM(p.area), 0) AS area,
 COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS households
 FROM properties p WHERE p.estate_id = ?`
 
-	// The cases of the last year decide where a finding says that residents do not complain.
-	oldestDecidingCase = `SELECT c.filed_at FROM estate_findings f JOIN complaints c ON c.estate_id = f.estate_id
-WHERE f.estate_id = ? AND f.aspect = 'strong_complaints' AND f.answer = 'no' AND c.filed_at >= ?
-ORDER BY c.filed_at LIMIT 1`
-)
-
 func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error) {
-	db, f := s.DB.Read(ctx), &figures{Estate: &estateFigures{}}
-	var filed time.Time
+	db, e := s.DB.Read(ctx), &estateFigures{}
+	var row model.Estate
 	err := errors.Join(
-		db.Raw("SELECT area_code FROM estates WHERE id = ?", id).Scan(&f.Area).Error,
-		db.Raw(homesOfEstate, id).Scan(f.Estate).Error,
-		db.Raw(oldestDecidingCase, id, s.Now().AddDate(-1, 0, 0)).Scan(&filed).Error,
+		db.Raw("SELECT area_code, name FROM estates WHERE id = ?", id).Scan(&row).Error,
+		db.Raw(homesOfEstate, id).Scan(e).Error,
 	)
 	if err != nil {
 		return nil, fmt.Errorf("count the homes of estate %s: %w", id, err)
 	}
-	if !filed.IsZero() {
-		f.Expires = filed.AddDate(1, 0, 0)
+	f := &figures{Area: row.AreaCode, Estate: e}
+	if e.Rank, f.Expires, err = s.Projects.RankOf(ctx, id); err != nil {
+		return nil, err
 	}
-	renewal, err := s.Projects.RenewalOf(ctx, id)
-	f.Estate.Due, f.Estate.RenewedOn = renewal.Counts()
-	f.Estate.Criteria = s.Projects.Criteria()
+	renewal, err := s.Projects.RenewalOf(ctx, id, e.Verdict)
+	e.Due, e.RenewedOn = renewal.Counts()
+	e.Name, e.Criteria = row.Name, s.Projects.Criteria()
 	return f, err
 }

@@ -89,17 +89,22 @@ func withLiftPlans(db *gorm.DB, subjects []changes.Subject) ([]changes.Subject, 
 	return subjects, nil
 }
 
-// readStreets gives all figures of an area as the rows are now. It writes nothing.
-func (s *Service) readStreets(ctx context.Context, area string) (figuresByStreet, error) {
+// readStreets gives all figures of an area as the rows are now; where kinds are named, those
+// of other kinds may be out of date. It writes nothing.
+func (s *Service) readStreets(ctx context.Context, area string, kinds ...changes.Kind) (figuresByStreet, error) {
 	stored, stale, err := s.findFigures(s.DB.Read(ctx), area)
 	if err != nil {
 		return nil, err
+	}
+	if len(kinds) > 0 {
+		stale = slices.DeleteFunc(stale, func(f *figures) bool { return !slices.Contains(kinds, f.subject.Kind) })
 	}
 	fresh := make([]*figures, len(stale))
 	for i, f := range stale {
 		if fresh[i], err = s.computeFigures(ctx, f.subject); err != nil {
 			return nil, err
 		}
+		fresh[i].subject = f.subject
 	}
 	return stored.withReplaced(stale, fresh).withinArea(area), nil
 }

@@ -29,13 +29,13 @@ func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfac
 	if err := s.DB.Read(ctx).Raw(satisfactionSurveys, area+"%", roundsShown).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the surveys of area %s: %w", area, err)
 	}
+	all, err := s.Surveys.WholeResults(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]Satisfaction, 0, len(rows))
-	for i := range rows {
-		v := &rows[i]
-		results, err := s.Surveys.Results(ctx, v, surveys.Unsliced)
-		if err != nil {
-			return nil, err
-		}
+	for _, results := range all {
+		v := results.Survey
 		one := Satisfaction{SurveyID: v.ID, Title: v.Title, Audience: v.AudienceLabel, Results: results}
 		if one.Round, err = s.roundOf(ctx, v); err != nil {
 			return nil, err

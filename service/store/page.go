@@ -36,13 +36,56 @@ func Page[T any](db *gorm.DB, l List, offset, limit int) (rows []T, total int64,
 	// The two numbers are part of the text: beside arguments that have names
 	// there is no place for others.
 	from := fmt.Sprintf("%s ORDER BY %s LIMIT %d OFFSET %d", l.From, l.Order, limit, offset)
-	if l.ByID != "" { // MySQL takes no LIMIT directly within IN
-		from = l.ByID + " IN (SELECT id FROM (SELECT id " + from + ") ids) ORDER BY " + l.Order
+	args := l.Args
+	if l.ByID != "" { // a query of its own: as a subquery, a deep page has MariaDB read the whole table
+		var ids []string
+		if err := db.Raw("SELECT id "+from, args...).Scan(&ids).Error; err != nil {
+			return nil, 0, fmt.Errorf("find a page of %s: %w", l.Of, err)
+		}
+		from, args = l.ByID+" IN ? ORDER BY "+l.Order, []any{ids}
 	}
-	if err := db.Raw("SELECT "+l.Columns+" "+from, l.Args...).Scan(&rows).Error; err != nil {
+	if err := db.Raw("SELECT "+l.Columns+" "+from, args...).Scan(&rows).Error; err != nil {
 		return nil, 0, fmt.Errorf("list %s: %w", l.Of, err)
 	}
 	return rows, total, nil
+}
+
+// Section is the rows of a list that share the first key of its order, such as the homes of an estate.
+type Section struct {
+	ID   string
+	Size int
+}
+
+// FindSections finds a page in a list that was counted by its sections, which come in the
+// list's order. It gives the sections in which the page lies, and its offset within these:
+// read by their keys, the page costs the same however deep it is.
+func FindSections(sections []Section, offset, limit int) (ids []string, within int, total int64) {
+	before := 0
+	for _, s := range sections {
+		if s.Size > 0 && before+s.Size > offset && before < offset+limit {
+			if len(ids) == 0 {
+				within = offset - before
+			}
+			ids = append(ids, s.ID)
+		}
+		before += s.Size
+	}
+	return ids, within, int64(before)
+}
+
+// ForceIndex follows a table in a query and names the index to read it by, where an
+// engine would choose a worse one.
+func (d *DB) ForceIndex(name string) string {
+	if d.engine == engineSQLite {
+		return " INDEXED BY " + name
+	}
+	return " FORCE INDEX (" + name + ")"
+}
+
+// WhereArea is the condition that a column holds the code of an area or of a part of it.
+// Unlike LIKE it lets SQLite use an index, which it then prefers to most others.
+func WhereArea(column, code string) (condition string, args []any) {
+	return column + " BETWEEN ? AND ?", []any{code, code + "~"}
 }
 
 // One reads the row that a query finds, or not found; of says what it is, as an

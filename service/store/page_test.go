@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gorm.io/gorm"
+	"pgregory.net/rapid"
 
 	"gongdi/service/store"
 	"gongdi/service/store/dbtest"
@@ -63,6 +64,37 @@ func TestAPageIsPartOfAListThatIsCountedWhole(t *testing.T) {
 		if _, _, err := store.Page[string](db.Read(ctx), store.List{Of: "nothing", Columns: "id", From: "FROM nowhere",
 			Order: "id"}, 0, 1); err == nil {
 			t.Error("a list of a table that is not there was read")
+		}
+	})
+}
+
+func TestAPageIsFoundInTheSectionsOfItsList(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		var sections []store.Section
+		var all []string
+		rowsOf := map[string][]string{}
+		for i, size := range rapid.SliceOfN(rapid.IntRange(0, 5), 0, 6).Draw(t, "sizes") {
+			id := fmt.Sprint(i)
+			sections = append(sections, store.Section{ID: id, Size: size})
+			for row := range size {
+				rowsOf[id] = append(rowsOf[id], fmt.Sprint(id, "/", row))
+			}
+			all = append(all, rowsOf[id]...)
+		}
+		offset, limit := rapid.IntRange(0, 32).Draw(t, "offset"), rapid.IntRange(1, 12).Draw(t, "limit")
+		pageOf := func(rows []string, offset int) []string {
+			return rows[min(offset, len(rows)):min(offset+limit, len(rows))]
+		}
+		ids, within, total := store.FindSections(sections, offset, limit)
+		var read []string
+		for _, id := range ids {
+			read = append(read, rowsOf[id]...)
+			if !slices.ContainsFunc(pageOf(all, offset), func(row string) bool { return slices.Contains(rowsOf[id], row) }) {
+				t.Errorf("section %s is read and has no row on the page", id)
+			}
+		}
+		if got := pageOf(read, within); !slices.Equal(got, pageOf(all, offset)) || total != int64(len(all)) {
+			t.Errorf("got %v of %d, want %v of %d", got, total, pageOf(all, offset), len(all))
 		}
 	})
 }

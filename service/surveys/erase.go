@@ -55,7 +55,7 @@ func (s *Service) Erase(ctx context.Context, before time.Time) error {
 }
 
 func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
-	k, err := s.newKept(v)
+	k, err := s.newStoredFigures(v)
 	if err != nil {
 		return err
 	}

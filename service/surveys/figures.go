@@ -39,7 +39,7 @@ type storedFigures struct {
 	recounted bool // changes hold every response, so that what is stored does not count
 }
 
-func (s *Service) newKept(v *model.Survey) (*storedFigures, error) {
+func (s *Service) newStoredFigures(v *model.Survey) (*storedFigures, error) {
 	questions, err := Questions(v)
 	if err != nil {
 		return nil, err
@@ -165,12 +165,12 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) ([]changes.Change,
 
 // storeFigures applies the log to the stored figures of a survey, or fails with changes.ErrTaken.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
-	k, err := s.newKept(v)
+	k, err := s.newStoredFigures(v)
 	if err != nil {
 		return err
 	}
 	if v.Anonymous {
-		return s.letOut(ctx, k)
+		return s.releaseSheets(ctx, k)
 	}
 	var entries []changes.Change
 	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
@@ -257,7 +257,7 @@ func (s *Service) tallyNow(db *gorm.DB, k *storedFigures, part string) (*opinion
 	if err != nil {
 		return nil, err
 	}
-	k.mergeNews(kept, part)
+	k.addChanges(kept, part)
 	return cmp.Or(kept[part], k.blank), nil
 }
 
@@ -272,7 +272,7 @@ func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[stri
 	if err != nil {
 		return nil, err
 	}
-	k.mergeNews(parts, partOf(by, ""))
+	k.addChanges(parts, partOf(by, ""))
 	out := make(map[string]*opinion.Tally, len(parts))
 	for part, t := range parts {
 		if t.N > 0 {
@@ -282,8 +282,8 @@ func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[stri
 	return out, nil
 }
 
-// mergeNews adds the changes of parts that begin so to what is kept of them.
-func (k *storedFigures) mergeNews(kept map[string]*opinion.Tally, prefix string) {
+// addChanges adds the changes of parts that begin so to what is kept of them.
+func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string) {
 	for part, news := range k.changes {
 		if !strings.HasPrefix(part, prefix) {
 			continue

@@ -68,9 +68,9 @@ const (
 	releaseAnswers = "UPDATE survey_answers SET released = 1 WHERE survey_id = ? AND released = 0"
 )
 
-// letOut puts anonymous answers into the figures, by no fewer than five at a
+// releaseSheets puts anonymous answers into the figures, by no fewer than five at a
 // time while the survey is open: so two looks never differ by one answer.
-func (s *Service) letOut(ctx context.Context, k *storedFigures) error {
+func (s *Service) releaseSheets(ctx context.Context, k *storedFigures) error {
 	s.pending.letting.Lock()
 	defer s.pending.letting.Unlock()
 	v, over := k.survey, k.survey.StatusAt(s.Now()) == model.SurveyClosed

@@ -85,64 +85,91 @@ func (r reply) sliceKey(by Slicing) string {
 // Results are the figures of a survey as they are now: those that are kept,
 // with what came since. Reading them writes nothing.
 func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *Results, err error) {
-	k, err := s.newKept(v)
-	if err != nil {
-		return nil, err
-	}
-	if v.Anonymous {
-		s.pending.letting.Lock()
-		defer s.pending.letting.Unlock()
-	}
-	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
-		if _, err := s.countChanges(db, k); err != nil {
+	err = s.readAtOnce(ctx, v.Anonymous, func(db *gorm.DB) error {
+		var k *storedFigures
+		if r, k, err = s.readWhole(db, v); err != nil {
 			return err
 		}
-		r, err = s.readResults(db, k, by)
-		return err
+		return s.addParts(db, k, by, r)
 	})
 	return r, err
 }
 
-func (s *Service) readResults(db *gorm.DB, k *storedFigures, by Slicing) (*Results, error) {
-	v := k.survey
+// WholeResults is Results for several surveys, without channels, visits and slices.
+func (s *Service) WholeResults(ctx context.Context, surveys []model.Survey) ([]*Results, error) {
+	if len(surveys) == 0 {
+		return nil, nil
+	}
+	results := make([]*Results, len(surveys))
+	anonymous := slices.ContainsFunc(surveys, func(v model.Survey) bool { return v.Anonymous })
+	return results, s.readAtOnce(ctx, anonymous, func(db *gorm.DB) (err error) {
+		for i := range surveys {
+			if results[i], _, err = s.readWhole(db, &surveys[i]); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// readAtOnce reads figures as of one instant; of anonymous surveys, while no answers are released.
+func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *gorm.DB) error) error {
+	if anonymous {
+		s.pending.letting.Lock()
+		defer s.pending.letting.Unlock()
+	}
+	return s.DB.ReadAtOnce(ctx, read)
+}
+
+// readWhole gives the figures of all responses. Of an anonymous survey more may have taken
+// part than are counted yet.
+func (s *Service) readWhole(db *gorm.DB, v *model.Survey) (*Results, *storedFigures, error) {
+	k, err := s.newStoredFigures(v)
+	if err != nil {
+		return nil, nil, err
+	}
+	if _, err := s.countChanges(db, k); err != nil {
+		return nil, nil, err
+	}
 	all, err := s.tallyNow(db, k, whole)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	r := &Results{Survey: v, Base: v.Base, Visits: map[string]int64{}, Counted: all.N, Responses: all.N}
-	r.Kept = !v.Anonymous || by == ByEstate || by == ByBuilding || by == Unsliced
-	if err := s.takenPart(db, k, r); err != nil {
-		return nil, err
+	if v.Anonymous {
+		r.Hidden = r.Counted < opinion.FewestShown
+		const query = "SELECT COUNT(*) FROM survey_participants WHERE survey_id = ?"
+		if err := db.Raw(query, v.ID).Scan(&r.Responses).Error; err != nil {
+			return nil, nil, fmt.Errorf("count who took part in survey %s: %w", v.ID, err)
+		}
 	}
 	r.Rate = opinion.Percent(r.Responses, r.Base)
 	if !r.Hidden {
 		r.Questions = all.Figures()
 	}
-	if by != Unsliced && r.Kept {
-		if r.Slices, err = s.readSlices(db, k, by, all.N); err != nil {
-			return nil, err
-		}
-	}
-	return r, s.countVisits(db, v, r)
+	return r, k, nil
 }
 
-// takenPart says how answers came, and of an anonymous survey how many took
-// part, which the figures may lag behind.
-func (s *Service) takenPart(db *gorm.DB, k *storedFigures, r *Results) error {
-	if k.survey.Anonymous {
-		r.Hidden = r.Counted < opinion.FewestShown
-		if err := db.Raw("SELECT COUNT(*) FROM survey_participants WHERE survey_id = ?",
-			k.survey.ID).Scan(&r.Responses).Error; err != nil {
-			return fmt.Errorf("count who took part in survey %s: %w", k.survey.ID, err)
+// addParts adds how the answers came, the slices that were asked for, and the visits.
+func (s *Service) addParts(db *gorm.DB, k *storedFigures, by Slicing, r *Results) (err error) {
+	v := k.survey
+	if !v.Anonymous {
+		channels, err := s.talliesBy(db, k, ByChannel)
+		if err != nil {
+			return err
 		}
-		return nil
+		r.Channels = make(map[string]int64, len(channels))
+		for channel, t := range channels {
+			r.Channels[channel] = t.N
+		}
 	}
-	channels, err := s.talliesBy(db, k, ByChannel)
-	r.Channels = make(map[string]int64, len(channels))
-	for channel, t := range channels {
-		r.Channels[channel] = t.N
+	r.Kept = !v.Anonymous || by == ByEstate || by == ByBuilding || by == Unsliced
+	if by != Unsliced && r.Kept {
+		if r.Slices, err = s.readSlices(db, k, by, r.Counted); err != nil {
+			return err
+		}
 	}
-	return err
+	return s.countVisits(db, v, r)
 }
 
 func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {

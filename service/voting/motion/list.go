@@ -29,16 +29,13 @@ type Page struct {
 	Offset, Limit int
 }
 
-const (
-	motionsInArea = "FROM motions WHERE area_code LIKE ?"
-	motionsInGrid = ` AND estate_id IN (SELECT b.estate_id FROM staff_buildings s
+const motionsInGrid = ` AND estate_id IN (SELECT b.estate_id FROM staff_buildings s
 JOIN buildings b ON b.id = s.building_id WHERE s.staff_id = ?)`
-)
 
 // ForStaff lists the motions of the caller's area, newest first; drafts only to
 // who may write them.
 func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]model.Motion, int64, error) {
-	from := motionsInArea
+	from := "FROM motions" + s.DB.ForceIndex("motions_listed") + " WHERE area_code LIKE ?"
 	if !caller.Role.May(model.DraftMotions) {
 		from += " AND stage <> 'draft'"
 	}

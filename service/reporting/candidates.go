@@ -1,0 +1,47 @@
+package reporting
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/rule/project"
+	"gongdi/service/changes"
+	"gongdi/service/projects"
+)
+
+// Candidates lists the estates of the caller's area with what is missing for each: first
+// those that nothing is missing for. An empty verdict takes all. The order comes from the
+// estates' figures, so that only the page's own estates are judged.
+func (s *Service) Candidates(ctx context.Context, caller model.Caller, only project.Verdict, offset,
+	limit int) ([]projects.Candidate, int64, error) {
+	streets, err := s.readStreets(ctx, caller.AreaCode, changes.Estate)
+	if err != nil {
+		return nil, 0, err
+	}
+	byRank, total := map[projects.Rank][]string{}, 0
+	for _, code := range slices.Sorted(maps.Keys(streets)) {
+		for _, f := range streets[code].sortedEstates() {
+			if rank := f.Estate.Rank; only == "" || rank.Verdict == only {
+				byRank[rank], total = append(byRank[rank], f.subject.ID), total+1
+			}
+		}
+	}
+	ids := make([]string, 0, total)
+	for _, rank := range slices.SortedFunc(maps.Keys(byRank), projects.Rank.Compare) {
+		ids = append(ids, byRank[rank]...)
+	}
+	rows, err := s.Projects.Candidates(ctx, ids[min(offset, total):min(offset+limit, total)])
+	return rows, int64(total), err
+}
+
+// sortEstates gives the figures of estates, by community and name.
+func sortEstates(all []*figures) []*figures {
+	estates := slices.DeleteFunc(slices.Clone(all), func(f *figures) bool { return f.Estate == nil })
+	slices.SortFunc(estates, func(a, b *figures) int {
+		return cmp.Or(cmp.Compare(a.Area, b.Area), cmp.Compare(a.Estate.Name, b.Estate.Name))
+	})
+	return estates
+}
