@@ -8,3 +8,4 @@ CREATE INDEX complaints_due ON complaints (status, due_at, area_code, danger, de
 DROP INDEX complaints_list ON complaints;
 CREATE INDEX motions_listed ON motions (created_at, id, area_code, stage, opens_at, closes_at, count_until, estate_id);
 DROP INDEX motions_newest ON motions;
+CREATE INDEX complaints_summed ON complaints (area_code, department_code, status, due_at, answered_at, days_taken, returns, reopened, stars, call_back);
