@@ -2,6 +2,7 @@ package journey
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -228,6 +229,46 @@ func TestWhatHasExpiredIsErased(t *testing.T) {
 		}
 		if _, err := s.folder().Get(t.Context(), picture); err == nil {
 			t.Error("the picture is still in the folder")
+		}
+	})
+}
+
+func TestNamesInUnusedGrantsAndRepresentationsGoThreeYearsAfterTheirEnd(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		long, lately := h.Now().UTC().AddDate(-4, 0, 0), h.Now().UTC().AddDate(-2, 0, 0)
+		grants := []model.Grant{
+			{ID: "gone: ran out", Status: model.GrantActive, UntilAt: long},
+			{ID: "gone: never decided", Status: model.GrantPending, UntilAt: long},
+			{ID: "gone: refused", Status: model.GrantRefused, UntilAt: long},
+			{ID: "gone: revoked", Status: model.GrantRevoked, UntilAt: lately, EndedAt: &long},
+			{ID: "kept: ran out lately", Status: model.GrantActive, UntilAt: lately},
+			{ID: "kept: revoked lately", Status: model.GrantRevoked, UntilAt: lately, EndedAt: &lately},
+		}
+		representations := []model.Representation{
+			{ID: "gone: refused", Status: model.RepresentationRefused},
+			{ID: "gone: ended", Status: model.RepresentationEnded, EndedAt: &long},
+			{ID: "kept: ended lately", Status: model.RepresentationEnded, EndedAt: &lately},
+			{ID: "kept: runs", Status: model.RepresentationActive},
+		}
+		for i := range grants {
+			g := &grants[i]
+			g.AgentName, g.TokenHash, g.Source, g.FromAt, g.CreatedAt = "sealed", g.ID, "paper", long, long
+		}
+		for i := range representations {
+			r := &representations[i]
+			r.Name, r.Basis, r.EnteredAt, r.DecidedAt = "sealed", "guardian", long, &long
+		}
+		apitest.Check(t, store.Tx(t.Context(), h.DB, func(tx *gorm.DB) error {
+			return errors.Join(tx.Create(&grants).Error, tx.Create(&representations).Error)
+		}))
+		apitest.Check(t, h.Privacy.Erase(t.Context()))
+		var rows []struct{ ID, Name string }
+		apitest.Check(t, h.DB.Read(t.Context()).Raw(
+			"SELECT id, agent_name AS name FROM grants UNION ALL SELECT id, name FROM representations").Scan(&rows).Error)
+		for _, r := range rows {
+			if len(rows) != 10 || (r.Name == "") != strings.HasPrefix(r.ID, "gone") {
+				t.Errorf("%s has the name %q", r.ID, r.Name)
+			}
 		}
 	})
 }

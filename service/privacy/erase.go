@@ -28,8 +28,8 @@ var eraseRequests = store.DeleteRows("data_requests")
 
 // expired is erased about once an hour; @before is the end of what must be kept.
 // Names and phones of ties that are over go, unless somebody cast by them:
-// those belong to the record of the vote. The papers of what is gone belong to
-// nothing any more, and are swept.
+// those belong to the record of the vote. The files of erased rows are unlinked, and
+// later deleted as unused.
 var expired = []erasure{
 	{messages.EraseMessages, "at < @before"},
 	{messages.EraseConsentEntries, "at < @before"},
@@ -43,17 +43,18 @@ AND (contact_name <> '' OR contact_phone <> '')`},
 	{registry.EraseBindingContact, `status IN ('ended', 'rejected') AND decided_at < @before
 AND (name <> '' OR phone <> '')
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.resident_id = bindings.resident_id)`},
-	{authority.EraseGrantNames, `status IN ('revoked', 'refused') AND ended_at < @before
+	{authority.EraseGrantNames, `COALESCE(ended_at, until_at) < @before
 AND (agent_name <> '' OR principal_name <> '') AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{registry.EraseRepresentative,
-		`status IN ('refused', 'ended') AND decided_at < @before AND (until_at IS NULL OR until_at < @before)
+		`status IN ('refused', 'ended') AND COALESCE(ended_at, decided_at) < @before
+AND (until_at IS NULL OR until_at < @before)
 AND name <> '' AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.representation_id = representations.id)`},
 	{files.EraseLink,
 		`created_at < @before AND (about_type = 'data_request' AND NOT EXISTS (SELECT 1 FROM data_requests r
 WHERE r.id = files.about_id)
 OR about_type = 'survey_response'
 OR about_type = 'grant' AND EXISTS (SELECT 1 FROM grants g
-WHERE g.id = files.about_id AND g.status IN ('revoked', 'refused') AND g.agent_name = '')
+WHERE g.id = files.about_id AND (g.status IN ('revoked', 'refused') OR g.until_at < @before) AND g.agent_name = '')
 OR about_type = 'representation' AND EXISTS (SELECT 1 FROM representations r
 WHERE r.id = files.about_id AND r.name = ''))`},
 }

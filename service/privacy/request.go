@@ -137,9 +137,10 @@ WHERE id = ? AND status = 'open'`
 			return fmt.Errorf("read request %s: %w", id, err)
 		}
 		words := map[model.DataRequestStatus]string{model.RequestDone: "已更正", model.RequestRefused: "经核对未作更改"}[status]
-		news := messages.Notification{Kind: "data_request", AboutType: "data_request", AboutID: id, Text: "您要改的资料有答复了：" +
-			words + "\n" + answer, PushText: "您要改的资料有答复了"}
-		if err := messages.Send(tx, []string{r.ResidentID}, news, s.Now()); err != nil {
+		notification := messages.Notification{Kind: "data_request", AboutType: "data_request", AboutID: id,
+			Text: "您要改的资料有答复了：" +
+				words + "\n" + answer, PushText: "您要改的资料有答复了"}
+		if err := messages.Send(tx, []string{r.ResidentID}, notification, s.Now()); err != nil {
 			return err
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{

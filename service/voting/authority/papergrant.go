@@ -132,10 +132,11 @@ func (s *Service) decideGrant(tx *gorm.DB, caller model.Caller, g *model.Grant, 
 	if err := identity.OtherThan(tx, caller, g.EnteredBy, ErrOwnGrantWork); err != nil {
 		return err
 	}
-	g.DecidedBy, g.Status = caller.ID, model.GrantRefused
+	g.DecidedBy = caller.ID
 	if approve {
 		return s.activateGrant(tx, g, now)
 	}
+	g.Status, g.EndedAt = model.GrantRefused, &now
 	return nil
 }
 
