@@ -5,6 +5,10 @@ import (
 	"io"
 	"strings"
 
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongdi/service/fault"
+
 	"gongdi/model"
 	"gongdi/service/files"
 )
@@ -56,4 +60,24 @@ func Shown(f *model.File, content []byte) *File {
 	ending := strings.TrimPrefix(f.MediaType[strings.IndexByte(f.MediaType, '/'):], "/")
 	return &File{ContentType: f.MediaType, ContentDisposition: how + `; filename="` + f.ID + "." + ending + `"`,
 		Body: content}
+}
+
+// Upload is one file sent as a form, under the name "file".
+type Upload struct {
+	RawBody huma.MultipartFormFiles[UploadForm]
+}
+
+// UploadForm is the form of an upload.
+type UploadForm struct {
+	File huma.FormFile `form:"file" contentType:"application/octet-stream" doc:"the file; needed"`
+}
+
+// Content is the file that was sent: what it holds, how long it is, and the
+// name that the sender gives it.
+func (u *Upload) Content() (content io.ReaderAt, size int64, name string, err error) {
+	file := u.RawBody.Data().File
+	if !file.IsSet {
+		return nil, 0, "", fault.InvalidField("body.file", "请选择要上传的文件")
+	}
+	return file.File, file.Size, file.Filename, nil
 }

@@ -18,7 +18,7 @@ type InboxBody struct {
 // MessageBody is one message.
 type MessageBody struct {
 	ID     string       `json:"id"`
-	Kind   string       `json:"kind" doc:"of news: new ones may come, and say what they want in their text"`
+	Kind   string       `json:"kind" doc:"of notification: new ones may come, and say what they want in their text"`
 	About  MessageAbout `json:"about"`
 	Text   string       `json:"text" doc:"the first line says what happened and what to do now"`
 	Asks   bool         `json:"asks" doc:"it waits for the reader's answer"`

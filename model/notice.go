@@ -248,7 +248,7 @@ const (
 	SuggestionNotAdopted SuggestionStatus = "not_adopted"
 )
 
-// Broadcast is news for a notice's whole audience, told in the background:
+// Broadcast is a notification for a notice's whole audience, told in the background:
 // Reached is the last resident who has it.
 type Broadcast struct {
 	ID       string `gorm:"primaryKey"`

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"time"
 
+	"gongdi/service/surveys"
+
 	"gongdi/api"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -111,4 +113,32 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 		body.Outcome = t.Result.Outcome
 	}
 	return api.Answer(body), nil
+}
+
+type privacyBody struct {
+	Version string `json:"version" doc:"what a binding names as read and accepted"`
+	Text    string `json:"text" doc:"Markdown, in Chinese"`
+}
+
+func (h *handlers) showPrivacyNotice(context.Context, *struct{}) (*api.Body[privacyBody], error) {
+	version, text := h.Identity.Privacy()
+	return api.Answer(privacyBody{Version: version, Text: text}), nil
+}
+
+type surveyPage struct {
+	Title    string          `json:"title"`
+	Audience string          `json:"audience"`
+	Results  api.ResultsBody `json:"results"`
+}
+
+// showSurvey shows the figures that the office has opened: never a word that
+// somebody wrote.
+func (h *handlers) showSurvey(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[surveyPage], error) {
+	r, err := h.Surveys.PublicResults(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(surveyPage{r.Survey.Title, r.Survey.AudienceLabel, api.SurveyResults(r, surveys.Unsliced)}), nil
 }

@@ -184,7 +184,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 		body.Outcome = t.Result.Outcome
 	}
 	if len(body.MyBallots) == 0 {
-		if body.WhyNot, err = h.Voting.Authority.WhyNot(ctx, api.Caller(ctx), m.ID); err != nil {
+		if body.WhyNot, err = h.Voting.Authority.ExplainBoughtLater(ctx, api.Caller(ctx), m.ID); err != nil {
 			return nil, err
 		}
 	}

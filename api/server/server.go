@@ -234,7 +234,7 @@ func (s *Server) addReporting(o Options) {
 		Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
 }
 
-// newMessageService reads which kinds of news the mini-program's account has a template
+// newMessageService reads which kinds of notification the mini-program's account has a template
 // for, and when no phone rings.
 func newMessageService(o Options) (*messages.Service, error) {
 	w := o.Settings.Wechat

@@ -49,7 +49,7 @@ type thingBody struct {
 
 type deadBody struct {
 	ID    string    `json:"id"`
-	Kind  string    `json:"kind" doc:"of news: new ones may come"`
+	Kind  string    `json:"kind" doc:"of notification: new ones may come"`
 	About thingBody `json:"about"`
 	State string    `json:"state" enum:"@message_state"`
 	Code  int64     `json:"errcode" doc:"the platform's"`

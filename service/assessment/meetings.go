@@ -92,11 +92,11 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("note a decision: %w", err)
 	}
-	news := messages.Notification{
+	notification := messages.Notification{
 		Kind: "joint_decision", AboutType: "joint_decision", AboutID: row.ID, PushText: "联席会议有一项议定事项",
 		Text: fmt.Sprintf("联席会议（%s）第%d项由贵单位办理，请于%s前完成", m.HeldOn.Words(), number, row.DueOn.Words()),
 	}
-	return notifyUnit(tx, row.Assessed, m.AreaCode, news, row.At)
+	return notifyUnit(tx, row.Assessed, m.AreaCode, notification, row.At)
 }
 
 // Decide adds a decision to a meeting.

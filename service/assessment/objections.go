@@ -48,9 +48,9 @@ func (s *Service) Object(ctx context.Context, caller model.Caller, p assess.Peri
 		if err := tx.Create(&o).Error; err != nil {
 			return err
 		}
-		news := messages.Notification{Kind: "assessment_objection", AboutType: "assessment", AboutID: p.Name,
+		notification := messages.Notification{Kind: "assessment_objection", AboutType: "assessment", AboutID: p.Name,
 			Text: p.Words() + "考核：有单位提出异议，请答复", PushText: "考核有一件异议"}
-		if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, area, news, o.At); err != nil {
+		if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, area, notification, o.At); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ObjectAssessments,
@@ -128,9 +128,10 @@ WHERE id = ? AND answered_at IS NULL`
 		if done.RowsAffected == 0 {
 			return ErrAnswered
 		}
-		news := messages.Notification{Kind: "assessment_answer", AboutType: "assessment", AboutID: o.Period, Text: p.Words() +
-			"考核：贵单位的异议已答复", PushText: "考核异议已答复"}
-		if err := notifyUnit(tx, o.Assessed, o.AreaCode, news, s.Now()); err != nil {
+		notification := messages.Notification{Kind: "assessment_answer", AboutType: "assessment", AboutID: o.Period,
+			Text: p.Words() +
+				"考核：贵单位的异议已答复", PushText: "考核异议已答复"}
+		if err := notifyUnit(tx, o.Assessed, o.AreaCode, notification, s.Now()); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductAssessments,

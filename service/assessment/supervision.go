@@ -39,12 +39,12 @@ type Visit struct {
 // visit may see them.
 func VisitPictures(id string) model.About { return model.About{Type: "supervision_visit", ID: id} }
 
-// notifyUnit puts news into the inboxes of a unit's accounts.
-func notifyUnit(tx *gorm.DB, unit model.Assessed, area string, news messages.Notification, at time.Time) error {
+// notifyUnit puts a notification into the inboxes of a unit's accounts.
+func notifyUnit(tx *gorm.DB, unit model.Assessed, area string, notification messages.Notification, at time.Time) error {
 	if unit.UnitKind == assess.Community {
-		return messages.NotifyCommunity(tx, unit.UnitCode, news, at)
+		return messages.NotifyCommunity(tx, unit.UnitCode, notification, at)
 	}
-	return messages.NotifyDesks(tx, []string{unit.UnitCode}, area, news, at)
+	return messages.NotifyDesks(tx, []string{unit.UnitCode}, area, notification, at)
 }
 
 // NoteVisit notes a visit on the spot with its pictures, and tells the unit what
@@ -74,9 +74,10 @@ func (s *Service) NoteVisit(ctx context.Context, caller model.Caller, v model.Su
 		if v.DueOn != "" {
 			text += "，请于" + v.DueOn.Words() + "前整改"
 		}
-		news := messages.Notification{Kind: "supervision_visit", AboutType: "supervision_visit", AboutID: v.ID, Text: text,
+		notification := messages.Notification{Kind: "supervision_visit", AboutType: "supervision_visit", AboutID: v.ID,
+			Text:     text,
 			PushText: "有一项督查整改事项"}
-		if err := notifyUnit(tx, v.Assessed, area, news, v.At); err != nil {
+		if err := notifyUnit(tx, v.Assessed, area, notification, v.At); err != nil {
 			return nil, err
 		}
 		return &Visit{SupervisionVisit: v, Found: found, Files: pictures},

@@ -58,14 +58,15 @@ func (d *runningStep) notifyResident() error {
 	default:
 		return nil
 	}
-	news := messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID, PushText: "您反映的事" + headline,
+	notification := messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID, PushText: "您反映的事" +
+		headline,
 		Asks: d.act.Step == complaint.Answer}
-	news.Text = news.PushText + rest
-	if news.Asks {
-		news.Text += "请在7日内评价；没有办好的，15日内可以要求重办。"
+	notification.Text = notification.PushText + rest
+	if notification.Asks {
+		notification.Text += "请在7日内评价；没有办好的，15日内可以要求重办。"
 	}
 	if c.ResidentID != "" {
-		if err := messages.Send(d.tx, []string{c.ResidentID}, news, d.at); err != nil {
+		if err := messages.Send(d.tx, []string{c.ResidentID}, notification, d.at); err != nil {
 			return err
 		}
 	}
@@ -76,12 +77,12 @@ func (d *runningStep) notifyResident() error {
 	if err != nil {
 		return err
 	}
-	if news.Asks {
-		headline, news.Asks = "有答复了，请看看办好了没有", false
+	if notification.Asks {
+		headline, notification.Asks = "有答复了，请看看办好了没有", false
 	}
-	news.PushText = "您也遇到的事" + headline
-	news.Text = news.PushText + rest
-	return messages.Send(d.tx, neighbours, news, d.at)
+	notification.PushText = "您也遇到的事" + headline
+	notification.Text = notification.PushText + rest
+	return messages.Send(d.tx, neighbours, notification, d.at)
 }
 
 // desks says which part of the office a notification is for.
@@ -132,7 +133,8 @@ const helpersOf = `SELECT department_code FROM complaint_handlers WHERE complain
 ORDER BY department_code`
 
 // notifyOf tells some desks of a case.
-func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, news messages.Notification, at time.Time) error {
+func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notification messages.Notification,
+	at time.Time) error {
 	var codes []string
 	if to&helperDesk != 0 {
 		if err := tx.Raw(helpersOf, c.ID, false).Scan(&codes).Error; err != nil {
@@ -145,8 +147,8 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, news messa
 	if to&streetDesk != 0 {
 		codes = append(codes, model.StreetDepartment)
 	}
-	news.AboutType, news.AboutID = "complaint", c.ID
-	return messages.NotifyDesks(tx, codes, c.AreaCode, news, at)
+	notification.AboutType, notification.AboutID = "complaint", c.ID
+	return messages.NotifyDesks(tx, codes, c.AreaCode, notification, at)
 }
 
 // alertTexts is what an alert says, and to whom: to the department the day

@@ -71,9 +71,9 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 		if one.Standing.isOver() || one.Standing.Status == StatusReceived || len(owners[one.PropertyID]) == 0 {
 			continue
 		}
-		news := messages.Notification{Kind: "pledge_due", AboutType: "pledge", AboutID: one.ID,
+		notification := messages.Notification{Kind: "pledge_due", AboutType: "pledge", AboutID: one.ID,
 			Text: fmt.Sprintf("%s，请在%s以前存好\n%s。手机上不收钱，谁在手机上向您要都别给。", why, one.DueOn.Words(), p.Label), PushText: why}
-		if err := messages.Send(tx, owners[one.PropertyID], news, s.Now()); err != nil {
+		if err := messages.Send(tx, owners[one.PropertyID], notification, s.Now()); err != nil {
 			return 0, err
 		}
 		if err := tx.Exec("UPDATE pledges SET reminded_on = ? WHERE id = ?", quantity.DateOf(s.Now()),

@@ -149,9 +149,10 @@ func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string)
 		if running, err := readCampaign(tx, unitID); err != nil || running.ID != c.ID {
 			return running, err
 		}
-		news := messages.Notification{Kind: "lift", AboutType: "unit", AboutID: u.ID, Text: "邻居想装电梯，请说说您愿不愿意\n" + u.Label +
+		notification := messages.Notification{Kind: "lift", AboutType: "unit", AboutID: u.ID, Text: "邻居想装电梯，请说说您愿不愿意\n" +
+			u.Label +
 			"。只是先问一问，以后还可以改。", Asks: true, PushText: "邻居想装电梯，请说说您愿不愿意"}
-		return &c, notifyNeighbours(tx, u.ID, news, s)
+		return &c, notifyNeighbours(tx, u.ID, notification, s)
 	})
 }
 

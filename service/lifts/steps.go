@@ -42,10 +42,10 @@ func StepFiles(planID string, step model.Step) model.About {
 
 // Steps are the official steps of a variant in their order.
 func (s *Service) Steps(ctx context.Context, p *model.LiftPlan) ([]StepProgress, error) {
-	return s.walkSteps(s.DB.Read(ctx), p)
+	return s.readSteps(s.DB.Read(ctx), p)
 }
 
-func (s *Service) walkSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, error) {
+func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, error) {
 	var rows []model.LiftStep
 	if err := tx.Raw("SELECT * FROM lift_steps WHERE plan_id = ?", p.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the steps of lift plan %s: %w", p.ID, err)
@@ -189,7 +189,7 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID st
 		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
 			return nil, fmt.Errorf("note step %s of lift plan %s: %w", row.Step, planID, err)
 		}
-		all, err := s.walkSteps(tx, p)
+		all, err := s.readSteps(tx, p)
 		if err != nil {
 			return nil, err
 		}

@@ -212,7 +212,7 @@ func (s *Service) Allow(ctx context.Context, residentID, tap string, results map
 	})
 }
 
-// templateNamed finds a template's id by itself or by the kind of news.
+// templateNamed finds a template's id by itself or by the kind of notification.
 func (s *Service) templateNamed(key string) (string, bool) {
 	if t, known := s.Templates[key]; known {
 		return t.ID, true
@@ -228,7 +228,7 @@ func (s *Service) templateNamed(key string) (string, bool) {
 // Consent is how many more messages of a kind a resident allows; kinds of one
 // template share them.
 type Consent struct {
-	Kind       string `json:"kind" doc:"of news; * for all without a template of their own"`
+	Kind       string `json:"kind" doc:"of notification; * for all without a template of their own"`
 	TemplateID string `json:"template_id" doc:"to ask with; kinds may share one"`
 	Allowed    int    `json:"allowed" doc:"how many more may be sent"`
 	LongTerm   bool   `json:"long_term" doc:"allowed once and for all"`

@@ -19,7 +19,7 @@ type Service struct {
 	DB *store.DB
 	store.Clock
 	// Platform sends the pushes; AppID is whose openids are good there, and
-	// Templates are the account's, by the kind of news. Without any the inbox
+	// Templates are the account's, by the kind of notification. Without any the inbox
 	// stands alone.
 	Platform  Notifier
 	AppID     string
@@ -62,11 +62,11 @@ type Notification struct {
 // textMost is the longest text of a message, in characters.
 const textMost = 500
 
-// Send puts news into residents' inboxes, and so into the outbox, inside the
+// Send puts a notification into residents' inboxes, and so into the outbox, inside the
 // transaction of its cause. For a whole audience leave word of the cause in one
 // row, and call Send in the background by some hundreds.
-func Send(tx *gorm.DB, residents []string, news Notification, at time.Time) error {
-	return SendAll(tx, news.For(residents, at))
+func Send(tx *gorm.DB, residents []string, notification Notification, at time.Time) error {
+	return SendAll(tx, notification.For(residents, at))
 }
 
 // For makes the message of each resident, for SendAll.

@@ -26,39 +26,39 @@ JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
 WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
 FROM staff a WHERE a.disabled_at IS NULL AND a.role = 'community' AND a.area_code = @area ORDER BY a.id`
 
-// NotifyDesks puts news into the inbox of every account of some departments that
+// NotifyDesks puts a notification into the inbox of every account of some departments that
 // reaches an area, the street's by its own code, inside the transaction of the
 // cause. Who linked WeChat and allows it is notified on the phone; a push
 // names no resident, as everywhere.
-func NotifyDesks(tx *gorm.DB, departments []string, area string, news Notification, at time.Time) error {
+func NotifyDesks(tx *gorm.DB, departments []string, area string, notification Notification, at time.Time) error {
 	if len(departments) == 0 {
 		return nil
 	}
 	return notifyAccounts(tx, deskAccounts, map[string]any{"area": area, "departments": departments,
-		"street": model.StreetDepartment}, news, at)
+		"street": model.StreetDepartment}, notification, at)
 }
 
-// NotifyCommunity puts news into the inbox of every account of a community.
-func NotifyCommunity(tx *gorm.DB, area string, news Notification, at time.Time) error {
-	return notifyAccounts(tx, communityAccounts, map[string]any{"area": area}, news, at)
+// NotifyCommunity puts a notification into the inbox of every account of a community.
+func NotifyCommunity(tx *gorm.DB, area string, notification Notification, at time.Time) error {
+	return notifyAccounts(tx, communityAccounts, map[string]any{"area": area}, notification, at)
 }
 
-func notifyAccounts(tx *gorm.DB, query string, args map[string]any, news Notification, at time.Time) error {
+func notifyAccounts(tx *gorm.DB, query string, args map[string]any, notification Notification, at time.Time) error {
 	var whom []struct{ StaffID, ResidentID string }
 	if err := tx.Raw(query, args).Scan(&whom).Error; err != nil {
-		return fmt.Errorf("find whom to tell of %s %s: %w", news.AboutType, news.AboutID, err)
+		return fmt.Errorf("find whom to tell of %s %s: %w", notification.AboutType, notification.AboutID, err)
 	}
 	if len(whom) == 0 {
 		return nil
 	}
-	message := news.newMessage(at.UTC())
+	message := notification.newMessage(at.UTC())
 	all := make([]model.InboxMessage, 0, len(whom))
 	for _, w := range whom {
 		message.ID, message.StaffID, message.ResidentID = store.NewID(), w.StaffID, w.ResidentID
 		all = append(all, message)
 	}
 	if err := tx.CreateInBatches(all, 500).Error; err != nil {
-		return fmt.Errorf("tell the office of %s %s: %w", news.AboutType, news.AboutID, err)
+		return fmt.Errorf("tell the office of %s %s: %w", notification.AboutType, notification.AboutID, err)
 	}
 	return nil
 }

@@ -15,15 +15,15 @@ import (
 	"gongdi/service/store"
 )
 
-// Template is how the mini-program's account shows one kind of news, or, under
+// Template is how the mini-program's account shows one kind of notification, or, under
 // the kind "*", all that have none of their own. Kinds may share a template.
 type Template struct {
 	ID string `json:"id"` // the platform's
 	// Fields say which of the template's keys holds what: {"title":"thing1"}.
-	// Every news has text, time and remark; its cause adds others (title,
+	// Every notification has text, time and remark; its cause adds others (title,
 	// estate, closes, …). What begins with "=" is fixed wording.
 	Fields map[string]string `json:"fields"`
-	// Page is opened by a touch; {id} stands for what the news is about. The
+	// Page is opened by a touch; {id} stands for what the notification is about. The
 	// inbox when empty.
 	Page string `json:"page"`
 	// LongTerm is one that is allowed once and for all (长期订阅).
@@ -67,7 +67,7 @@ func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error)
 	return templates, nil
 }
 
-// templateOf finds how a kind of news is shown.
+// templateOf finds how a kind of notification is shown.
 func (s *Service) templateOf(kind string) (Template, bool) {
 	t, known := s.Templates[kind]
 	if !known {

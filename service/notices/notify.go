@@ -113,7 +113,7 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 	return more, err
 }
 
-// Progress is how far the news of a notice has come.
+// Progress is how far the notification of a notice has come.
 type Progress struct {
 	Told int
 	Done bool

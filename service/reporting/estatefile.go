@@ -131,7 +131,7 @@ func numberOf(text string) int64 {
 	return n
 }
 
-func wordOf(words map[string]string) func(string) any {
+func labelLookup(words map[string]string) func(string) any {
 	return func(code string) any { return words[code] }
 }
 
@@ -148,11 +148,11 @@ ORDER BY b.sort_key`,
 n.stage FROM notices n
 WHERE n.stage <> 'draft' AND ` + toEstate + ` ORDER BY n.published_at, n.id`,
 		[]listColumn{{"标题", nil}, {"种类", func(kind string) any { return notices.KindWords[model.NoticeKind(kind)] }},
-			{"范围", nil}, {"公示开始", dayOf}, {"公示结束", dayOf}, {"版本", countOf}, {"状态", wordOf(stageWords)}}}
+			{"范围", nil}, {"公示开始", dayOf}, {"公示结束", dayOf}, {"版本", countOf}, {"状态", labelLookup(stageWords)}}}
 	liftsList = list{"05-加装电梯", "加装电梯方案", `SELECT l.unit_label, v.title, l.version, l.stage FROM lift_plans l
 JOIN lift_plan_versions v ON v.plan_id = l.id AND v.version = l.version WHERE l.estate_id = @estate
 ORDER BY l.created_at, l.id`,
-		[]listColumn{{"单元", nil}, {"方案", nil}, {"版本", countOf}, {"状态", wordOf(stageWords)}}}
+		[]listColumn{{"单元", nil}, {"方案", nil}, {"版本", countOf}, {"状态", labelLookup(stageWords)}}}
 )
 
 // papersOf are an estate's papers in the order of their numbers.

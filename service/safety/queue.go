@@ -100,9 +100,9 @@ func (s *Service) decideCheck(ctx context.Context, caller model.Caller, id strin
 			return ErrDecided
 		}
 		if to == model.SafetyRefused && was.AuthorID != "" {
-			news := messages.Notification{Kind: "safety", AboutType: was.AboutType, AboutID: was.AboutID,
+			notification := messages.Notification{Kind: "safety", AboutType: was.AboutType, AboutID: was.AboutID,
 				Text: "您写的内容别人看不到，可以改一改再交\n没有通过审核：" + reason, PushText: "您写的内容没有通过审核"}
-			if err := messages.Send(tx, []string{was.AuthorID}, news, now); err != nil {
+			if err := messages.Send(tx, []string{was.AuthorID}, notification, now); err != nil {
 				return err
 			}
 		}

@@ -119,8 +119,8 @@ func (b *Batcher[In, Out]) serveBatch(calls []*batchCall[In, Out]) (results []Ou
 	return b.Serve(context.Background(), inputs)
 }
 
-// BatchWriter is Do for requests of one kind that come at the same time: they share a
-// transaction, in which their idempotency keys commit too.
+// BatchWriter writes concurrent requests of one kind in one transaction, in which their
+// idempotency keys commit too.
 type BatchWriter[In, Out any] struct {
 	db       *DB
 	writeAll func(tx *gorm.DB, inputs []In) ([]*Out, error)
@@ -144,7 +144,7 @@ func NewBatchWriter[In, Out any](db *DB, writeAll func(*gorm.DB, []In) ([]*Out, 
 	return w
 }
 
-// Do writes one request, with the guarantees of the function Do.
+// Do writes one request, with the guarantees of store.Do.
 func (w *BatchWriter[In, Out]) Do(ctx context.Context, in In) (none Out, _ error) {
 	if w.db.skipsLockedRows() {
 		key, repeatable := keyOf(ctx)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"database/sql/driver"
+	"errors"
 	"slices"
 	"strings"
 
@@ -14,7 +15,7 @@ import (
 // nobody reads (BEGIN, InsertRows, UpdateRows) are queued, and sent in one packet with the
 // next query or the COMMIT. The server stops at the first that fails, and the packet has its error.
 type pipeline struct {
-	*sql.Conn
+	conn       *sql.Conn
 	statements []string
 	args       [][]any // in the order of their placeholders
 }
@@ -30,7 +31,7 @@ func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error
 	}
 	committed := false
 	defer func() { releaseConn(ctx, conn, committed) }() // also when fn panics
-	p := &pipeline{Conn: conn, statements: []string{"BEGIN"}}
+	p := &pipeline{conn: conn, statements: []string{"BEGIN"}}
 	tx := d.write.WithContext(ctx)
 	tx.Statement.ConnPool = p
 	if err := fn(tx); err != nil {
@@ -41,7 +42,7 @@ func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error
 	return translateError(tx, commitFault(err))
 }
 
-// releaseConn gives a connection back without a transaction: the next BEGIN would commit it.
+// releaseConn rolls back before it returns a connection, whose next BEGIN would commit unfinished work.
 func releaseConn(ctx context.Context, conn *sql.Conn, committed bool) {
 	defer conn.Close()
 	if committed {
@@ -67,17 +68,22 @@ func (p *pipeline) takeQueue(statement string, args []any) (string, []any) {
 // ExecContext runs the queue and a statement.
 func (p *pipeline) ExecContext(ctx context.Context, statement string, args ...any) (sql.Result, error) {
 	statement, args = p.takeQueue(statement, args)
-	return p.Conn.ExecContext(ctx, statement, args...)
+	return p.conn.ExecContext(ctx, statement, args...)
 }
 
 // QueryContext runs the queue and a query.
 func (p *pipeline) QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error) {
 	query, args = p.takeQueue(query, args)
-	return p.Conn.QueryContext(ctx, query, args...)
+	return p.conn.QueryContext(ctx, query, args...)
 }
 
 // QueryRowContext runs the queue and a query for one row.
 func (p *pipeline) QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row {
 	query, args = p.takeQueue(query, args)
-	return p.Conn.QueryRowContext(ctx, query, args...)
+	return p.conn.QueryRowContext(ctx, query, args...)
+}
+
+// PrepareContext refuses: a prepared statement would run before the queue, and so outside the transaction.
+func (*pipeline) PrepareContext(context.Context, string) (*sql.Stmt, error) {
+	return nil, errors.ErrUnsupported
 }

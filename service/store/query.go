@@ -42,7 +42,7 @@ func (c jsonColumn) Scan(column any) error {
 	return json.Unmarshal([]byte(text.String), c.value)
 }
 
-// RunQueries runs queries in their order, in one round trip where db is a batch's transaction.
+// RunQueries runs one or more queries in their order, in one round trip where db is a batch's transaction.
 func RunQueries(db *gorm.DB, queries ...Query) error {
 	if p, pipelined := db.Statement.ConnPool.(*pipeline); pipelined {
 		for _, q := range queries[:len(queries)-1] {

@@ -162,7 +162,7 @@ const (
 )
 
 // HoldRows keeps rows as they are until the transaction ends, on every node of a
-// cluster: a lock ends at its node, a row that was written does not. What a
+// cluster. A row lock is known to one node only; a write conflicts on all of them. What a
 // transaction decides on and does not change itself is held so.
 func (d *DB) HoldRows(tx *gorm.DB, table, where string, args ...any) error {
 	if d.engine == engineSQLite {

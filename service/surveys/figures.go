@@ -284,14 +284,14 @@ func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[stri
 
 // addChanges adds the changes of parts that begin so to what is kept of them.
 func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string) {
-	for part, news := range k.changes {
+	for part, change := range k.changes {
 		if !strings.HasPrefix(part, prefix) {
 			continue
 		}
 		if kept[part] == nil {
 			kept[part] = k.blank.Like()
 		}
-		kept[part].Merge(news)
+		kept[part].Merge(change)
 	}
 }
 

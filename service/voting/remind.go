@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// maxReminderDelay is after how long word of something is no longer news.
+	// maxReminderDelay is after how long a reminder is no longer sent.
 	maxReminderDelay = 24 * time.Hour
 	// toldAtOnce is how many residents one transaction tells.
 	toldAtOnce = 500
@@ -141,11 +141,11 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 			}
 		}
 		now := s.Now()
-		news, err := wordOf(tx, m, r.Kind)
+		notification, err := notificationOf(tx, m, r.Kind)
 		if err != nil {
 			return err
 		}
-		if err := messages.Send(tx, residents, news, now); err != nil {
+		if err := messages.Send(tx, residents, notification, now); err != nil {
 			return err
 		}
 		if len(residents) > 0 {
@@ -159,9 +159,9 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 	return more, err
 }
 
-// wordOf is what is told of a motion; of its end how it ended, never what
+// notificationOf is what is told of a motion; of its end how it ended, never what
 // anybody chose.
-func wordOf(tx *gorm.DB, m *model.Motion, kind model.ReminderKind) (messages.Notification, error) {
+func notificationOf(tx *gorm.DB, m *model.Motion, kind model.ReminderKind) (messages.Notification, error) {
 	n := newReminder(m, kind)
 	if m.Stage == model.StageCancelled {
 		n.Fields["result"] = "已取消"

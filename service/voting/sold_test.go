@@ -26,10 +26,10 @@ func TestAHomeSoldDuringAVoteKeepsItsVoter(t *testing.T) {
 
 		_, err := b.try(buyer, b.ballot("1-1-1", vote.Agree))
 		o.refuses(err, authority.ErrBoughtLater, "")
-		if why, err := o.Authority.WhyNot(o.ctx, buyer, b.m.ID); err != nil || why == "" {
+		if why, err := o.Authority.ExplainBoughtLater(o.ctx, buyer, b.m.ID); err != nil || why == "" {
 			t.Errorf("the buyer is told %q, %v", why, err)
 		}
-		if why, err := o.Authority.WhyNot(o.ctx, seller, b.m.ID); err != nil || why != "" {
+		if why, err := o.Authority.ExplainBoughtLater(o.ctx, seller, b.m.ID); err != nil || why != "" {
 			t.Errorf("the seller is told %q, %v", why, err)
 		}
 		_, err = b.try(seller, b.ballot("1-1-1", vote.Oppose))

@@ -69,7 +69,7 @@ func (e Entitlement) Channel() vote.Channel {
 	return vote.Online
 }
 
-// voterBinding is a tie: a binding to a home of the voter, present or of an owner who has sold since.
+// voterBinding is a resident's link to a home of a voter: a present one, or that of an owner who has sold since.
 type voterBinding struct {
 	MotionID   string
 	VoterID    string
@@ -293,9 +293,9 @@ func OwnersBound(tx *gorm.DB, motionID, voterID string, now time.Time) ([]string
 	return ids, nil
 }
 
-// WhyNot says to an owner who has no say in a motion because of when they
+// ExplainBoughtLater says to an owner who has no say in a motion because of when they
 // bought; empty for everybody else.
-func (s *Service) WhyNot(ctx context.Context, caller model.Caller, motionID string) (string, error) {
+func (s *Service) ExplainBoughtLater(ctx context.Context, caller model.Caller, motionID string) (string, error) {
 	var ties []voterBinding
 	if err := s.DB.Read(ctx).Raw(ownerOnRoll, caller.ID, s.Now(), caller.ID, motionID).Scan(&ties).Error; err != nil {
 		return "", fmt.Errorf("find the homes of a resident in motion %s: %w", motionID, err)

@@ -16,7 +16,7 @@ import (
 // or a change of one from the phone. It leaves to castOne (as nil) whatever is refused or
 // repeated, has a grant, a questionnaire, a paper or a dispute, or whose row somebody holds.
 func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, error) {
-	windows, voters, err := s.lockBatch(tx, requests)
+	motionsByID, voters, err := s.lockBatch(tx, requests)
 	if err != nil {
 		return nil, err
 	}
@@ -24,20 +24,20 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 	var versions []newVersion
 	var notifications []model.InboxMessage
 	for i, r := range requests {
-		w, voter := windows[r.MotionID], voters[r.VoterID]
+		m, voter := motionsByID[r.MotionID], voters[r.VoterID]
 		delete(voters, r.VoterID) // a second ballot for this voter comes after the batch
-		if w == nil || !w.isOpen() || voter == nil || voter.row.MotionID != w.ID || !r.isPlain() {
+		if m == nil || !m.isOpen() || voter == nil || voter.row.MotionID != m.ID || !r.isPlain() {
 			continue
 		}
 		row := &voter.row
 		ledger, known := ledgerFromRow(row)
-		if !known || w.checkPhoneBallot(r, row, ledger) != nil || r.repeatsBallot(&voter.standing, row, "") {
+		if !known || m.checkPhoneBallot(r, row, ledger) != nil || r.repeatsBallot(&voter.standing, row, "") {
 			continue
 		}
-		b := r.newBallot(row, w.now)
+		b := r.newBallot(row, m.now)
 		applyVersion(ledger, nil, b, row)
 		casts[i], versions = new(newSavedCast(b, row)), append(versions, newVersion{b, row})
-		notifications = append(notifications, newCastNotification(w.ID).For(r.entitlement.Others, w.now)...)
+		notifications = append(notifications, newCastNotification(m.ID).For(r.entitlement.Others, m.now)...)
 	}
 	if err := s.insertVersions(tx, versions...); err != nil {
 		return nil, err
@@ -71,29 +71,30 @@ func (l *lockedVoter) listColumns() []any {
 
 // lockBatch holds motions and voters as lockVoterIfOpen does, and leaves out those that it
 // would have to wait for, and motions with a questionnaire. Both come by their ids.
-func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (map[string]*window, map[string]*lockedVoter, error) {
+func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (map[string]*lockedMotion, map[string]*lockedVoter,
+	error) {
 	motionIDs, keys := make([]string, len(requests)), make([][]any, len(requests))
 	for i, r := range requests {
 		motionIDs[i], keys[i] = r.MotionID, []any{r.MotionID, r.VoterID}
 	}
-	var motions []*window
+	var motions []*lockedMotion
 	var voters []*lockedVoter
 	where, args := store.WhereKeys([]string{"v.motion_id", "v.id"}, keys)
-	err := store.RunQueries(tx, queryWindows(&motions, s.DB.SharedIfFree, motionIDs...), store.Query{
+	err := store.RunQueries(tx, queryMotions(&motions, s.DB.SharedIfFree, motionIDs...), store.Query{
 		SQL: s.DB.LockedIfFree(votersWithBallots + where), Args: args,
 		NextRow: store.AppendTo(&voters, (*lockedVoter).listColumns),
 	})
 	if err != nil {
 		return nil, nil, fmt.Errorf("hold %d voters and their motions: %w", len(keys), err)
 	}
-	now, windows := s.Now(), make(map[string]*window, len(motions))
-	for _, w := range motions {
-		questionnaire, err := s.QuestionnaireOf(tx, w.ID)
+	now, motionsByID := s.Now(), make(map[string]*lockedMotion, len(motions))
+	for _, m := range motions {
+		questionnaire, err := s.QuestionnaireOf(tx, m.ID)
 		if err != nil {
 			return nil, nil, err
 		}
 		if questionnaire == nil {
-			w.now, windows[w.ID] = now, w
+			m.now, motionsByID[m.ID] = now, m
 		}
 	}
 	byID := make(map[string]*lockedVoter, len(voters))
@@ -102,7 +103,7 @@ func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (map[string]*wi
 			byID[v.row.ID] = v
 		}
 	}
-	return windows, byID, nil
+	return motionsByID, byID, nil
 }
 
 // ledgerFromRow is a voter's ledger where the row alone tells it: nothing has come in, or

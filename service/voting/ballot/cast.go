@@ -65,7 +65,8 @@ type Cast struct {
 // Cast records a new version of a ballot; earlier versions stay and the latest
 // counts. The same again is the same ballot. It refuses with ErrNotOpen
 // outside the window, and with ErrOwnerHasAnswered when a tenant or relative
-// follows an owner. Read castOne for its way; castBatch does the same for many at once.
+// follows an owner. The entitlement is that of a moment before; a grant is checked again
+// under the locks. Read castOne for its way; castBatch does the same for many at once.
 func (s *Service) Cast(ctx context.Context, caller model.Caller, e authority.Entitlement, v Vote) (Cast, error) {
 	saved, err := s.casts.Do(ctx, castRequest{Vote: v, residentID: caller.ID, entitlement: e})
 	if err != nil {
@@ -104,7 +105,7 @@ type castRequest struct {
 }
 
 func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, _ error) {
-	w, row, err := s.lockVoterIfOpen(tx, r.MotionID, r.VoterID)
+	m, row, err := s.lockVoterIfOpen(tx, r.MotionID, r.VoterID)
 	if err != nil {
 		return none, err
 	}
@@ -112,10 +113,10 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, _ error) 
 	if err != nil {
 		return none, err
 	}
-	if err := s.Authority.StillGranted(tx, r.residentID, r.entitlement.GrantID, w.now); err != nil {
+	if err := s.Authority.StillGranted(tx, r.residentID, r.entitlement.GrantID, m.now); err != nil {
 		return none, err
 	}
-	if err := w.checkPhoneBallot(r, row, ledger); err != nil {
+	if err := m.checkPhoneBallot(r, row, ledger); err != nil {
 		return none, err
 	}
 	formID, err := s.saveAnswers(tx, row, r.Choice, r.Form)
@@ -125,13 +126,13 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, _ error) 
 	if r.repeatsBallot(standing, row, formID) {
 		return newSavedCast(standing, row), nil
 	}
-	b := r.newBallot(row, w.now)
+	b := r.newBallot(row, m.now)
 	b.FormID = formID
 	applyVersion(ledger, nil, b, row)
 	if err := s.saveVersion(tx, b, row); err != nil {
 		return none, err
 	}
-	if err := messages.Send(tx, r.entitlement.Others, newCastNotification(r.MotionID), w.now); err != nil {
+	if err := messages.Send(tx, r.entitlement.Others, newCastNotification(r.MotionID), m.now); err != nil {
 		return none, err
 	}
 	return newSavedCast(b, row), nil
@@ -153,12 +154,12 @@ func readCurrentBallot(tx *gorm.DB, row *model.RollVoter) (standing *model.Ballo
 // checkPhoneBallot refuses a ballot that may not take the place of the one that stands:
 // a tenant or relative cannot replace an owner's or agent's ballot, nor an agent the owner's own.
 // (A proxy paper may replace the owner's paper, with a reason: see enterPaper.)
-func (w *window) checkPhoneBallot(r castRequest, row *model.RollVoter, ledger vote.Ledger) error {
-	if err := cmp.Or(w.checkItems(r.Items), mayReplace(ledger)); err != nil {
+func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, ledger vote.Ledger) error {
+	if err := cmp.Or(m.checkItems(r.Items), mayReplace(ledger)); err != nil {
 		return err
 	}
 	switch {
-	case w.DemandProof != "" && r.entitlement.Proof.Rank() < w.DemandProof.Rank():
+	case m.DemandProof != "" && r.entitlement.Proof.Rank() < m.DemandProof.Rank():
 		return ErrProofTooWeak
 	case AnsweredByOwner(row, r.entitlement.Relation):
 		return ErrOwnerHasAnswered
@@ -194,43 +195,44 @@ func newCastNotification(motionID string) messages.Notification {
 	}
 }
 
-// window is what a motion's row says about casting now.
-type window struct {
+// lockedMotion is a motion that a transaction holds, and the time when it got the lock.
+type lockedMotion struct {
 	model.Motion
 	now time.Time
 }
 
-func (w *window) isOpen() bool { return w.StatusAt(w.now) == model.StatusOpen }
+func (m *lockedMotion) isOpen() bool { return m.StatusAt(m.now) == model.StatusOpen }
 
-const motionWindows = `SELECT id, kind, stage, items, paper_check, demand_proof, published_at, opens_at, closes_at,
+const motionsToLock = `SELECT id, kind, stage, items, paper_check, demand_proof, published_at, opens_at, closes_at,
 count_until, paused_until, area_code FROM motions /*! FORCE INDEX (PRIMARY) */ WHERE `
 
-// queryWindows reads motions under a lock. The caller sets their clock.
-func queryWindows(into *[]*window, lock func(query string) string, motionIDs ...string) store.Query {
+// queryMotions reads motions under a lock. The caller sets their clock.
+func queryMotions(into *[]*lockedMotion, lock func(query string) string, motionIDs ...string) store.Query {
 	where, args := store.WhereIn("id", motionIDs)
-	return store.Query{SQL: lock(motionWindows + where), Args: args, NextRow: store.AppendTo(into, func(w *window) []any {
-		return []any{&w.ID, &w.Kind, &w.Stage, store.JSONColumn(&w.Items), &w.PaperCheck, &w.DemandProof, &w.PublishedAt,
-			&w.OpensAt, &w.ClosesAt, &w.CountUntil, &w.PausedUntil, &w.AreaCode}
-	})}
+	return store.Query{SQL: lock(motionsToLock + where), Args: args,
+		NextRow: store.AppendTo(into, func(m *lockedMotion) []any {
+			return []any{&m.ID, &m.Kind, &m.Stage, store.JSONColumn(&m.Items), &m.PaperCheck, &m.DemandProof, &m.PublishedAt,
+				&m.OpensAt, &m.ClosesAt, &m.CountUntil, &m.PausedUntil, &m.AreaCode}
+		})}
 }
 
 // lockVoterIfOpen holds the motion (shared: a close waits for us) and the voter's
 // row (exclusive), in this order everywhere. The clock is read after both, so
 // that whoever waited past the close is too late.
-func (s *Service) lockVoterIfOpen(tx *gorm.DB, motionID, voterID string) (*window, *model.RollVoter, error) {
-	w, row, err := s.lockVoter(tx, motionID, voterID)
+func (s *Service) lockVoterIfOpen(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
+	m, row, err := s.lockVoter(tx, motionID, voterID)
 	if err != nil {
 		return nil, nil, err
 	}
-	if !w.isOpen() {
-		return nil, nil, motion.WhyNotOpen(&w.Motion)
+	if !m.isOpen() {
+		return nil, nil, motion.WhyNotOpen(&m.Motion)
 	}
-	return w, row, nil
+	return m, row, nil
 }
 
-func (s *Service) lockVoter(tx *gorm.DB, motionID, voterID string) (*window, *model.RollVoter, error) {
-	var found []*window
-	if err := store.RunQueries(tx, queryWindows(&found, s.DB.Shared, motionID)); err != nil {
+func (s *Service) lockVoter(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
+	var found []*lockedMotion
+	if err := store.RunQueries(tx, queryMotions(&found, s.DB.Shared, motionID)); err != nil {
 		return nil, nil, fmt.Errorf("hold motion %s: %w", motionID, err)
 	}
 	if len(found) == 0 {
@@ -244,9 +246,9 @@ func (s *Service) lockVoter(tx *gorm.DB, motionID, voterID string) (*window, *mo
 	return found[0], row, nil
 }
 
-func (w *window) checkItems(items []string) error {
+func (m *lockedMotion) checkItems(items []string) error {
 	for i, code := range items {
-		known := slices.ContainsFunc(w.Items, func(item model.Item) bool { return item.Code == code })
+		known := slices.ContainsFunc(m.Items, func(item model.Item) bool { return item.Code == code })
 		if !known {
 			return fault.InvalidField(fmt.Sprintf("body.items[%d]", i), "没有这一项")
 		}

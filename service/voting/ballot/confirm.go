@@ -134,15 +134,15 @@ func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.
 // notifyOfPaper tells the owners on the phone, except who did it, that a paper
 // was counted for their home, or that it differs and waits for them.
 func notifyOfPaper(tx *gorm.DB, b *model.Ballot, except string, now time.Time) error {
-	news := messages.Notification{AboutType: "motion", AboutID: b.MotionID, PushText: "您家的票有变动，请看一看"}
+	notification := messages.Notification{AboutType: "motion", AboutID: b.MotionID, PushText: "您家的票有变动，请看一看"}
 	switch b.Standing {
 	case vote.Conflict:
-		news.Kind = "ballot_conflict"
-		news.Asks = true
-		news.Text = "您家投了两次，选的不一样，请您定一个\n纸上和手机上不一样。现在按手机上的算，计票结束以前可以改。"
+		notification.Kind = "ballot_conflict"
+		notification.Asks = true
+		notification.Text = "您家投了两次，选的不一样，请您定一个\n纸上和手机上不一样。现在按手机上的算，计票结束以前可以改。"
 	case vote.Counted, vote.Rejected:
-		news.Kind = "ballot_entered"
-		news.Text = "您家的纸质票收到了，请看对不对\n不对的，截止以前在手机上重新投，或者联系社区。"
+		notification.Kind = "ballot_entered"
+		notification.Text = "您家的纸质票收到了，请看对不对\n不对的，截止以前在手机上重新投，或者联系社区。"
 	case vote.Unconfirmed:
 		return nil
 	}
@@ -151,7 +151,7 @@ func notifyOfPaper(tx *gorm.DB, b *model.Ballot, except string, now time.Time) e
 		return err
 	}
 	owners = slices.DeleteFunc(owners, func(id string) bool { return id == except })
-	return messages.Send(tx, owners, news, now)
+	return messages.Send(tx, owners, notification, now)
 }
 
 // WaitingPaper is an entry that waits for its second check, as whoever checks

@@ -46,7 +46,7 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 		return nil, authority.ErrNotYourBallot
 	}
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (*model.Dispute, error) {
-		w, row, err := s.lockVoterIfOpen(tx, motionID, voterID)
+		m, row, err := s.lockVoterIfOpen(tx, motionID, voterID)
 		if err != nil {
 			return nil, err
 		}
@@ -66,7 +66,7 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 		}
 		b := model.Ballot{
 			MotionID: motionID, VoterID: voterID, Version: row.Version + 1, ID: store.NewID(), Channel: vote.Online,
-			Choice: vote.Invalid, InvalidReason: model.InvalidDisputed, CastAt: w.now, ResidentID: caller.ID,
+			Choice: vote.Invalid, InvalidReason: model.InvalidDisputed, CastAt: m.now, ResidentID: caller.ID,
 			Relation: e.Relation, Proof: e.Proof, Word: vote.Dispute, Area: row.Area,
 		}
 		if err := s.appendVersion(tx, versions, &b, row); err != nil {
@@ -74,7 +74,7 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 		}
 		d := &model.Dispute{
 			ID: store.NewID(), MotionID: motionID, VoterID: voterID, Version: b.Version, ResidentID: caller.ID,
-			Reason: s.Vault.Seal(disputeReason, reason), Status: model.DisputeOpen, OpenedAt: w.now,
+			Reason: s.Vault.Seal(disputeReason, reason), Status: model.DisputeOpen, OpenedAt: m.now,
 		}
 		if err := tx.Create(d).Error; err != nil {
 			return nil, fmt.Errorf("keep a dispute of voter %s: %w", voterID, err)
@@ -183,23 +183,23 @@ func (s *Service) settleDispute(ctx context.Context, tx *gorm.DB, caller model.C
 }
 
 // closeDispute notes how a dispute was settled, and tells the co-owners.
-func (s *Service) closeDispute(ctx context.Context, tx *gorm.DB, caller model.Caller, w *window, d *model.Dispute,
+func (s *Service) closeDispute(ctx context.Context, tx *gorm.DB, caller model.Caller, m *lockedMotion, d *model.Dispute,
 	a Agreement) error {
 	d, err := endDispute(tx, a.MotionID, d.VoterID, d.Version, model.DisputeSettled, func(d *model.Dispute) {
 		d.SettledBy, d.SharesNum, d.SharesDen = a.By, a.Shares[0], a.Shares[1]
-		d.Words, d.EndedAt = s.Vault.Seal(disputeWords, strings.TrimSpace(a.Words)), &w.now
+		d.Words, d.EndedAt = s.Vault.Seal(disputeWords, strings.TrimSpace(a.Words)), &m.now
 	})
 	if err != nil {
 		return err
 	}
-	owners, err := authority.OwnersBound(tx, a.MotionID, d.VoterID, w.now)
+	owners, err := authority.OwnersBound(tx, a.MotionID, d.VoterID, m.now)
 	if err != nil {
 		return err
 	}
 	if err := notifyOfDispute(tx, d, owners, "家里人对投票的不同意见定下来了，请看一看\n社区按共有人写的意见登记。"); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "settle_dispute", string(a.By))
+	return s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "settle_dispute", string(a.By))
 }
 
 // twoThirds compares without dividing; shares above the whole are no shares.

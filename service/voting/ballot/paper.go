@@ -129,7 +129,8 @@ func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) erro
 }
 
 // savePaper stores an entry with its scans, and tells the owners.
-func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Caller, w *window, versions []model.Ballot,
+func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Caller, m *lockedMotion,
+	versions []model.Ballot,
 	b *model.Ballot, row *model.RollVoter, p Paper) error {
 	if err := s.appendVersion(tx, versions, b, row); err != nil {
 		return err
@@ -137,18 +138,18 @@ func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Calle
 	if err := files.Attach(tx, caller, scansOf(b.ID), p.Scans, "body.scan_file_ids"); err != nil {
 		return err
 	}
-	if err := notifyOfPaper(tx, b, "", w.now); err != nil {
+	if err := notifyOfPaper(tx, b, "", m.now); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &w.Motion, "enter", p.Reason)
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &m.Motion, "enter", p.Reason)
 }
 
-func (s *Service) holdForPaper(tx *gorm.DB, motionID, voterID string) (*window, *model.RollVoter, error) {
-	w, row, err := s.lockVoter(tx, motionID, voterID)
+func (s *Service) holdForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMotion, *model.RollVoter, error) {
+	m, row, err := s.lockVoter(tx, motionID, voterID)
 	if err != nil {
 		return nil, nil, err
 	}
-	return w, row, takesPaper(&w.Motion, w.now)
+	return m, row, takesPaper(&m.Motion, m.now)
 }
 
 // takesPaper refuses papers before the opening and after counting has ended.
@@ -161,7 +162,7 @@ func takesPaper(m *model.Motion, now time.Time) error {
 
 // checkPaper holds the paper's dates against the vote's: signed from the day
 // of publication to the closing day, received before the close.
-func (w *window) checkPaper(p Paper) error {
+func (m *lockedMotion) checkPaper(p Paper) error {
 	switch {
 	case (p.Choice == vote.Invalid) != (p.InvalidReason != model.InvalidNone):
 		return fault.InvalidField("body.invalid_reason", "无效票须说明原因，有效票不填")
@@ -169,13 +170,13 @@ func (w *window) checkPaper(p Paper) error {
 		return fault.InvalidField("body.proxy", "委托投票须填写代理人、事项、权限和期限")
 	case p.Proxy != nil && p.Proxy.Until < p.SignedOn && p.Choice != vote.Invalid:
 		return fault.InvalidField("body.proxy.until", "签署时委托期限已过，请核对日期，或者按无效票录入")
-	case p.SignedOn > quantity.DateOf(w.now):
+	case p.SignedOn > quantity.DateOf(m.now):
 		return fault.InvalidField("body.signed_on", "签署日期不能在将来")
-	case p.SignedOn < quantity.DateOf(*w.PublishedAt) || p.SignedOn > quantity.DateOf(w.ClosesAt):
+	case p.SignedOn < quantity.DateOf(*m.PublishedAt) || p.SignedOn > quantity.DateOf(m.ClosesAt):
 		return fault.InvalidField("body.signed_on", "签署日期应在发布日至截止日之间")
-	case p.ReceivedAt != nil && p.ReceivedAt.After(w.now):
+	case p.ReceivedAt != nil && p.ReceivedAt.After(m.now):
 		return fault.InvalidField("body.received_at", "收到时间不能在将来")
-	case p.ReceivedAt != nil && p.InvalidReason != model.InvalidLate && !w.inTime(*p.ReceivedAt):
+	case p.ReceivedAt != nil && p.InvalidReason != model.InvalidLate && !m.inTime(*p.ReceivedAt):
 		return ErrPaperLate.At("body.received_at", "应在发布后、截止前")
 	}
 	return nil
@@ -183,11 +184,11 @@ func (w *window) checkPaper(p Paper) error {
 
 // checkSigner takes a tenant's or relative's paper in a survey alone, and not
 // after an owner's answer.
-func (w *window) checkSigner(p Paper, row *model.RollVoter) error {
+func (m *lockedMotion) checkSigner(p Paper, row *model.RollVoter) error {
 	switch {
 	case p.Relation == "" || p.Relation == model.RelationOwner:
 		return nil
-	case w.Kind != model.Willingness:
+	case m.Kind != model.Willingness:
 		return fault.InvalidField("body.relation", "业主表决须由产权人签名")
 	case row.ByOwner && row.Choice != "" && row.Choice != vote.Invalid:
 		return ErrOwnerHasAnswered
@@ -195,11 +196,12 @@ func (w *window) checkSigner(p Paper, row *model.RollVoter) error {
 	return nil
 }
 
-func (w *window) inTime(received time.Time) bool {
-	return received.Before(w.ClosesAt) && !received.Before(*w.PublishedAt)
+func (m *lockedMotion) inTime(received time.Time) bool {
+	return received.Before(m.ClosesAt) && !received.Before(*m.PublishedAt)
 }
 
-func (s *Service) newPaperBallot(caller model.Caller, p Paper, w *window, row *model.RollVoter) (model.Ballot, error) {
+func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, row *model.RollVoter) (model.Ballot,
+	error) {
 	proxy := ""
 	if p.Proxy != nil {
 		text, err := json.Marshal(p.Proxy)
@@ -216,9 +218,9 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, w *window, row *m
 	return model.Ballot{
 		MotionID: p.MotionID, VoterID: p.VoterID, Version: row.Version + 1, ID: store.NewID(),
 		Channel: p.Channel, Choice: p.Choice, Items: p.Items, InvalidReason: p.InvalidReason,
-		SignedOn: p.SignedOn, ReceivedAt: received, CastAt: w.now, StaffID: caller.ID,
+		SignedOn: p.SignedOn, ReceivedAt: received, CastAt: m.now, StaffID: caller.ID,
 		Relation: cmp.Or(p.Relation, model.RelationOwner), Proof: model.ProofPaper, Proxy: proxy,
-		DoubleCheck: w.PaperCheck == model.PaperDouble, Reason: p.Reason, SheetID: p.SheetID,
+		DoubleCheck: m.PaperCheck == model.PaperDouble, Reason: p.Reason, SheetID: p.SheetID,
 		RepresentationID: p.RepresentationID, Area: row.Area,
 	}, nil
 }

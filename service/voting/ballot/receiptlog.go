@@ -45,7 +45,7 @@ func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewRec
 		if err != nil {
 			return nil, err
 		}
-		w := &window{Motion: *m, now: s.Now()}
+		w := &lockedMotion{Motion: *m, now: s.Now()}
 		if err := takesPaper(m, w.now); err != nil {
 			return nil, err
 		}
@@ -185,18 +185,18 @@ AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed')
 // and so on the time when it came in. After the close a paper without a line
 // that carries it is Unlogged: it is listed and does not count. Papers that named the
 // line before the close have taken their sheets of it.
-func (s *Service) attachToReceipt(tx *gorm.DB, w *window, b *model.Ballot, receiptID string) error {
-	late := !w.now.Before(w.ClosesAt)
+func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
+	late := !m.now.Before(m.ClosesAt)
 	b.Unlogged = late
 	if receiptID == "" {
 		return nil
 	}
-	if err := s.DB.HoldRows(tx, "paper_receipts", "motion_id = ? AND id = ?", w.ID, receiptID); err != nil {
+	if err := s.DB.HoldRows(tx, "paper_receipts", "motion_id = ? AND id = ?", m.ID, receiptID); err != nil {
 		return err
 	}
 	var lines []model.PaperReceipt
-	if err := tx.Raw(receiptOfMotion, w.ID, receiptID).Scan(&lines).Error; err != nil {
-		return fmt.Errorf("find a line of the receipt log of motion %s: %w", w.ID, err)
+	if err := tx.Raw(receiptOfMotion, m.ID, receiptID).Scan(&lines).Error; err != nil {
+		return fmt.Errorf("find a line of the receipt log of motion %s: %w", m.ID, err)
 	}
 	if len(lines) == 0 {
 		return nil
@@ -207,10 +207,10 @@ func (s *Service) attachToReceipt(tx *gorm.DB, w *window, b *model.Ballot, recei
 	}
 	if late {
 		var others []string
-		if err := tx.Raw(restingOn+" AND b.voter_id <> ?", w.ID, receiptID, b.VoterID).Scan(&others).Error; err != nil {
-			return fmt.Errorf("count the papers on a line of the receipt log of motion %s: %w", w.ID, err)
+		if err := tx.Raw(restingOn+" AND b.voter_id <> ?", m.ID, receiptID, b.VoterID).Scan(&others).Error; err != nil {
+			return fmt.Errorf("count the papers on a line of the receipt log of motion %s: %w", m.ID, err)
 		}
-		if !line.Rule().Carries(w.ClosesAt, len(others)) {
+		if !line.Rule().Carries(m.ClosesAt, len(others)) {
 			return nil
 		}
 		b.Unlogged, b.ReceiptID = false, line.ID

@@ -11,16 +11,16 @@ func TestACountBegunBeforeABallotIsNotKeptAfterIt(t *testing.T) {
 	var k Cache
 	_, turn := k.Find("m", now)
 	k.Drop("m") // a ballot, while we count
-	k.Store("m", &Tally{}, turn, now.Add(keptFor))
+	k.Store("m", &Tally{}, turn, now.Add(cacheTTL))
 	if kept, _ := k.Find("m", now); kept != nil {
 		t.Error("a stale count is kept")
 	}
 	_, turn = k.Find("m", now)
-	k.Store("m", &Tally{}, turn, now.Add(keptFor))
-	if kept, _ := k.Find("m", now.Add(keptFor-1)); kept == nil {
+	k.Store("m", &Tally{}, turn, now.Add(cacheTTL))
+	if kept, _ := k.Find("m", now.Add(cacheTTL-1)); kept == nil {
 		t.Error("an unchanged count is not kept")
 	}
-	if kept, _ := k.Find("m", now.Add(keptFor)); kept != nil {
+	if kept, _ := k.Find("m", now.Add(cacheTTL)); kept != nil {
 		t.Error("it is kept for more than a second")
 	}
 }
@@ -28,9 +28,9 @@ func TestACountBegunBeforeABallotIsNotKeptAfterIt(t *testing.T) {
 func TestKeptTalliesAreBounded(t *testing.T) {
 	now := time.Date(2026, 9, 1, 1, 0, 0, 0, time.UTC)
 	var k Cache
-	for i := range 3 * mostKept {
-		k.Store(fmt.Sprint(i), &Tally{}, 0, now.Add(keptFor))
-		if len(k.kept) > mostKept {
+	for i := range 3 * maxCached {
+		k.Store(fmt.Sprint(i), &Tally{}, 0, now.Add(cacheTTL))
+		if len(k.kept) > maxCached {
 			t.Fatalf("%d are kept", len(k.kept))
 		}
 	}

@@ -58,10 +58,11 @@ func (s *Service) OpenCheck(ctx context.Context, caller model.Caller, id string,
 			m.ScopeID).Scan(&owners).Error; err != nil {
 			return fmt.Errorf("find whom to tell of motion %s: %w", id, err)
 		}
-		news := messages.Notification{Kind: "roll_check", AboutType: "motion", AboutID: id, Text: "请您看看名册上您家对不对：" + m.Title +
+		notification := messages.Notification{Kind: "roll_check", AboutType: "motion", AboutID: id, Text: "请您看看名册上您家对不对：" +
+			m.Title +
 			"\n房子、面积、产权人，哪里不对就告诉我们。", Asks: true, PushText: "请您看看名册上您家对不对",
 			Fields: map[string]string{"title": m.Title, "estate": m.ScopeLabel}, Until: until}
-		if err := messages.Send(tx, owners, news, now); err != nil {
+		if err := messages.Send(tx, owners, notification, now); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.DraftMotions, m, "open_roll_check", "")
@@ -278,9 +279,10 @@ func (s *Service) AnswerReport(ctx context.Context, caller model.Caller, m *mode
 			return fmt.Errorf("find who reported %s: %w", id, err)
 		}
 		words := map[model.ReportStatus]string{model.ReportMended: "已更正", model.ReportKept: "经核对未作更改"}[outcome]
-		news := messages.Notification{Kind: "roll_report", AboutType: "motion", AboutID: m.ID, Text: "您说名册不对，有答复了：" + words +
+		notification := messages.Notification{Kind: "roll_report", AboutType: "motion", AboutID: m.ID, Text: "您说名册不对，有答复了：" +
+			words +
 			"\n" + answer, PushText: "您说名册不对，有答复了"}
-		if err := messages.Send(tx, []string{resident}, news, now); err != nil {
+		if err := messages.Send(tx, []string{resident}, notification, now); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.DraftMotions, m, "answer_report", string(outcome))

@@ -1,0 +1,43 @@
+package changes_test
+
+import (
+	"errors"
+	"testing"
+
+	"gorm.io/gorm"
+
+	"gongdi/service/changes"
+	"gongdi/service/store"
+	"gongdi/service/store/dbtest"
+)
+
+func TestEachChangeIsAppliedOnceAndALaterOneStays(t *testing.T) {
+	dbtest.Each(t, func(t *testing.T, db *store.DB) {
+		estate := changes.Subject{Kind: changes.Estate, ID: "a"}
+		record := func() []changes.Change {
+			t.Helper()
+			err := store.Tx(t.Context(), db, func(tx *gorm.DB) error {
+				return errors.Join(changes.Record(tx, changes.Estate, "a", "", "a"), changes.Record(tx, changes.Motion, "a"))
+			})
+			entries, errList := changes.List(db.Read(t.Context()), estate)
+			if err := errors.Join(err, errList); err != nil {
+				t.Fatal(err)
+			}
+			return entries
+		}
+		remove := func(entries []changes.Change) error {
+			return store.Tx(t.Context(), db, func(tx *gorm.DB) error { return changes.Remove(tx, estate, entries) })
+		}
+		first, both := record(), record()
+		if err := remove(first); len(first) != 1 || len(both) != 2 || err != nil {
+			t.Fatalf("%d entries, then %d: %v", len(first), len(both), err)
+		}
+		if err := remove(both); !errors.Is(err, changes.ErrTaken) {
+			t.Errorf("the second replica: %v", err)
+		}
+		left, err := changes.ListSubjects(db.Read(t.Context()), changes.Estate)
+		if err != nil || len(left) != 1 || left[0] != estate {
+			t.Errorf("what came later is to be computed yet: %v, %v", left, err)
+		}
+	})
+}
