@@ -3,6 +3,7 @@ package store_test
 import (
 	"context"
 	"errors"
+	"os"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -124,4 +125,42 @@ func TestQueriesOfABatchEachGetTheirOwnRowsOrAnError(t *testing.T) {
 			}
 		}
 	})
+}
+
+// takesSeveralStatements reports whether a batch's connection runs two statements that are sent as one.
+func takesSeveralStatements(t *testing.T, db *store.DB) bool {
+	t.Helper()
+	w := store.NewBatchWriter(db, func(tx *gorm.DB, _ []int) ([]*bool, error) {
+		return []*bool{new(tx.Exec("DO 1; DO 2").Error == nil)}, nil
+	}, func(*gorm.DB, int) (bool, error) { return false, errors.New("there was no batch") })
+	several, err := w.Do(t.Context(), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return several
+}
+
+func TestOnlyABatchOnASingleMariaDBSendsSeveralStatementsAtOnce(t *testing.T) {
+	if os.Getenv("GONGDI_TEST_MYSQL") == "" {
+		t.Skip("an embedded database has no packets")
+	}
+	db, err := store.Open(t.Context(), dbtest.ServerAddress(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	var single bool // other servers do not know the variable
+	db.Read(t.Context()).Raw("SELECT NOT @@wsrep_on AND VERSION() LIKE '%MariaDB%'").Scan(&single)
+	if got := takesSeveralStatements(t, db); got != single {
+		t.Errorf("several statements: %v, a single MariaDB: %v", got, single)
+	}
+	if db.Read(t.Context()).Exec("DO 1; DO 2").Error == nil {
+		t.Error("an ordinary connection takes several statements")
+	}
+}
+
+func TestOnAClusterABatchSendsOneStatementAtATime(t *testing.T) {
+	if takesSeveralStatements(t, dbtest.Cluster(t)[0]) {
+		t.Error("a node takes several statements at once")
+	}
 }

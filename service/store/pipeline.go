@@ -5,9 +5,11 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
+	"io"
 	"slices"
 	"strings"
 
+	mysqldriver "github.com/go-sql-driver/mysql"
 	"gorm.io/gorm"
 )
 
@@ -20,12 +22,44 @@ type pipeline struct {
 	args       [][]any // in the order of their placeholders
 }
 
+var errNoPipelines = errors.New("the server is no single MariaDB")
+
+// singleMariaDB connects only to a MariaDB that is no node of a cluster. Galera may roll a
+// transaction back between two statements of a packet without an error, and commits those
+// that follow one by one: ballots would be acknowledged and lost. Other servers are untried.
+type singleMariaDB struct{ driver.Connector }
+
+// Connect asks on every connection, for a server may become a node while this program runs.
+func (c singleMariaDB) Connect(ctx context.Context) (driver.Conn, error) {
+	conn, err := c.Connector.Connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	const isSingle = `SHOW GLOBAL VARIABLES WHERE variable_name = 'wsrep_on' AND value = 'OFF'
+AND @@version LIKE '%MariaDB%'`
+	rows, err := conn.(driver.QueryerContext).QueryContext(ctx, isSingle, nil)
+	if err == nil {
+		err = errors.Join(rows.Next(make([]driver.Value, 2)), rows.Close())
+	}
+	if _, refused := errors.AsType[*mysqldriver.MySQLError](err); refused || errors.Is(err, io.EOF) {
+		err = errNoPipelines
+	}
+	if err != nil {
+		return nil, errors.Join(err, conn.Close())
+	}
+	return conn, nil
+}
+
 // runPipelined is runTransaction for work to which it does not matter which statement failed.
 func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error {
-	if d.pipelines == nil {
+	if d.pipelines == nil || d.noPipelines.Load() {
 		return d.runTransaction(ctx, fn)
 	}
 	conn, err := d.pipelines.Conn(ctx)
+	if errors.Is(err, errNoPipelines) {
+		d.noPipelines.Store(true)
+		return d.runTransaction(ctx, fn)
+	}
 	if err != nil {
 		return err
 	}

@@ -135,11 +135,11 @@ func sqliteCopy(t testing.TB) string {
 // tests, so an emptied one is lent again.
 type pool struct {
 	mu   sync.Mutex
-	free []string
+	free map[string][]string // by server
 	made int
 }
 
-var servers pool
+var servers = pool{free: map[string][]string{}}
 
 func (p *pool) takeDatabase(t testing.TB, dsn string) string {
 	t.Helper()
@@ -150,8 +150,8 @@ func (p *pool) takeDatabase(t testing.TB, dsn string) string {
 		t.Fatal("GONGDI_TEST_MYSQL cannot be read")
 	}
 	var name string
-	if n := len(p.free); n > 0 {
-		name, p.free = p.free[n-1], p.free[:n-1]
+	if n := len(p.free[dsn]); n > 0 {
+		name, p.free[dsn] = p.free[dsn][n-1], p.free[dsn][:n-1]
 	} else {
 		name = p.createDatabase(t, cfg)
 	}
@@ -160,7 +160,7 @@ func (p *pool) takeDatabase(t testing.TB, dsn string) string {
 		dropTables(t, cfg)
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.free = append(p.free, name)
+		p.free[dsn] = append(p.free[dsn], name)
 	})
 	return "mysql:" + cfg.FormatDSN()
 }
