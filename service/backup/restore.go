@@ -98,7 +98,7 @@ func (r *restoreRun) readHeader() error {
 	return vault.Fits(r.to.KeyFile, content)
 }
 
-// maxEntryBytes entry of a backup: an upload, sealed, with room.
+// maxEntryBytes is the largest entry of a backup: an encrypted upload, with room to spare.
 const maxEntryBytes = 64 << 20
 
 func (r *restoreRun) nextEntry() (string, []byte, error) {

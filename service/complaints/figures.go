@@ -49,7 +49,7 @@ const (
 	ByCommunity  GroupBy = "community"
 )
 
-// A parting is a column, the query for its labels, and the office's word.
+// groupings give the column to group by, the query for its labels, and the office's word.
 var groupings = map[GroupBy]struct{ column, labels, word string }{
 	ByCategory:   {"c.category_code", "SELECT code, label FROM complaint_categories ORDER BY valid_from", "分类"},
 	ByDepartment: {"c.department_code", "SELECT code, name AS label FROM departments ORDER BY valid_from", "主办部门"},
@@ -76,16 +76,16 @@ SUM(CASE WHEN c.stars > 3 THEN 1 ELSE 0 END) AS satisfied `
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
 	selected, args := s.selectCases(caller, f)
 	from := "FROM complaints c WHERE " + selected
-	db, open, now, parting := s.DB.Read(ctx), openStates(), s.Now(), groupings[by]
+	db, open, now, grouping := s.DB.Read(ctx), openStates(), s.Now(), groupings[by]
 	values := append([]any{open, now, open, open, open, now, open, open}, args...)
 	var rows []Figures
 	var days []answeredWithin
 	var labels []struct{ Code, Label string }
 	err := errors.Join(
-		db.Raw("SELECT "+parting.column+" AS part, "+sums+from+" GROUP BY "+parting.column, values...).Scan(&rows).Error,
-		db.Raw("SELECT "+parting.column+" AS part, c.days_taken AS days, COUNT(*) AS cases "+from+
-			" AND c.answered_at IS NOT NULL GROUP BY "+parting.column+", c.days_taken", args...).Scan(&days).Error,
-		db.Raw(parting.labels).Scan(&labels).Error,
+		db.Raw("SELECT "+grouping.column+" AS part, "+sums+from+" GROUP BY "+grouping.column, values...).Scan(&rows).Error,
+		db.Raw("SELECT "+grouping.column+" AS part, c.days_taken AS days, COUNT(*) AS cases "+from+
+			" AND c.answered_at IS NOT NULL GROUP BY "+grouping.column+", c.days_taken", args...).Scan(&days).Error,
+		db.Raw(grouping.labels).Scan(&labels).Error,
 	)
 	if err != nil {
 		return nil, fmt.Errorf("add up cases: %w", err)

@@ -32,7 +32,7 @@ var StepWords = map[complaint.Step]string{
 	model.StepRecomputed: "期限重新计算", model.StepJoined: "我也遇到", model.StepAbsorbed: "并入另一件",
 }
 
-// hiddenSteps are the steps that a resident does not read of; of the unspoken ones
+// hiddenSteps are the steps that a resident does not read of; of stepsWithoutText
 // they read that it was taken, and not what was said.
 var (
 	hiddenSteps = []complaint.Step{complaint.Return, complaint.CallBack, model.StepNote, model.StepCoTake,

@@ -31,7 +31,7 @@ WHERE l.account = 'assets' AND l.pledge_id IN (SELECT k.pledge_id FROM ledger_li
 GROUP BY l.pledge_id
 HAVING SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) > 0 AND SUM(l.debit) = SUM(l.credit)`
 
-	// whereNotLapsed is lapsed as a condition on the rows of one variant.
+	// whereNotLapsed is the condition under which a pledge to one variant has not lapsed.
 	whereNotLapsed = ` AND (p.plan_version = ? OR p.property_id = '') AND (p.least_homes IS NULL OR p.least_homes <= ?)
 AND (p.most IS NULL OR p.most >= COALESCE(
 (SELECT s.fen FROM lift_shares s WHERE s.plan_id = p.purpose_id AND s.version = p.plan_version

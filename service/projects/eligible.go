@@ -96,7 +96,7 @@ const leastStrong = 3
 
 func (s *Service) strongSupport() int { return cmp.Or(s.StrongCases, leastStrong) }
 
-// Candidates judges some estates, in the order of their ids.
+// Candidates judges some estates, and gives them in the order in which they are named.
 func (s *Service) Candidates(ctx context.Context, ids []string) ([]Candidate, error) {
 	if len(ids) == 0 {
 		return nil, nil

@@ -101,7 +101,7 @@ func (s *Service) Search(ctx context.Context, caller model.Caller, q, kind strin
 	return hits, more, nil
 }
 
-// hitsOfEachKind of each kind are shown together.
+// hitsOfEachKind is how many hits of each kind are shown together.
 const hitsOfEachKind = 5
 
 // mostPeople bounds a search for people, which has no pages: who finds more

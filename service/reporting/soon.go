@@ -23,7 +23,7 @@ type Deadline struct {
 // soonDays is how far ahead the first screen looks.
 const soonDays = 7
 
-// deadlineQuery query gives the deadlines of one kind: by instant, or by day, which
+// deadlineQuery gives the deadlines of one kind: by instant, or by day, which
 // lasts until 23:59:59.
 type deadlineQuery struct {
 	kind, event string

@@ -42,7 +42,7 @@ type Waiting struct {
 
 const api = "/api/v1/staff"
 
-// A chore is a job with the right that its list needs and the query that
+// workKind is a job with the right that its list needs and the query that
 // counts it, place by place, the nearest first.
 type workKind struct {
 	code, label, list string
@@ -106,7 +106,7 @@ ORDER BY e.name, e.id, b.sort_key`
 WHERE n.area_code LIKE @area AND n.stage = 'published' GROUP BY n.audience_label ORDER BY n.audience_label`
 )
 
-var chores = []workKind{
+var workKinds = []workKind{
 	{"bindings", "住户身份待核实", "/bindings?status=pending", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "bindings", "x.status = 'pending'")},
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +
@@ -142,7 +142,7 @@ func JobWords() map[string]string {
 	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork} {
 		words[j.Code] = j.Label
 	}
-	for _, c := range chores {
+	for _, c := range workKinds {
 		words[c.code] = c.label
 	}
 	for _, c := range caseWork {
@@ -210,7 +210,7 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller, noted map[s
 	}
 	now := s.Now()
 	values := map[string]any{"area": caller.AreaCode + "%", "today": quantity.DateOf(now)}
-	for _, c := range chores {
+	for _, c := range workKinds {
 		if !caller.Role.May(c.right) {
 			continue
 		}

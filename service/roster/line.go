@@ -20,7 +20,7 @@ const (
 	strangeLine          // a line of its own between the homes that is not understood
 )
 
-// signatureInitials are the first characters of what signing knows.
+// signatureInitials are the first characters of what signaturePattern matches.
 const signatureInitials = "制填审复经核统负单联盖日注备说第以"
 
 var (
