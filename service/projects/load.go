@@ -14,6 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/fault"
+	"gongdi/service/registry"
 	"gongdi/service/store"
 	"gongdi/service/workbook"
 )
@@ -102,8 +103,7 @@ type site struct {
 const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community,
 (SELECT COUNT(*) FROM buildings b WHERE b.estate_id = e.id) AS buildings,
 (SELECT COUNT(*) FROM units u WHERE u.estate_id = e.id AND u.label <> '') AS units,
-(SELECT COUNT(*) FROM properties h WHERE h.estate_id = e.id AND h.property_use IN ('', 'residential',
-'mixed')) AS households,
+(SELECT COUNT(*) FROM properties p WHERE p.estate_id = e.id AND ` + registry.Dwelling + `) AS households,
 (SELECT COALESCE(SUM(h.area), 0) FROM properties h WHERE h.estate_id = e.id) AS area_size
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code LIKE ?`
 

@@ -258,7 +258,7 @@ func (l *Loading) Insert(ctx context.Context, table string, columns []string, ro
 	if !slices.Equal(known, columns) {
 		return fmt.Errorf("table %s has other columns than the backup", table)
 	}
-	line := "(" + strings.TrimSuffix(strings.Repeat("?,", len(columns)), ",") + ")"
+	line := listPlaceholders(len(columns))
 	for some := range slices.Chunk(rows, max(1, mostPlaceholders/len(columns))) {
 		values := make([]any, 0, len(some)*len(columns))
 		for _, row := range some {

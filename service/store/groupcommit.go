@@ -97,24 +97,24 @@ var errUndone = errors.New("the transaction was undone")
 // intact: when the engine has undone it on its own (a full disk), nobody else
 // may go on in it.
 func (s *sharedTx) runInSavepoint(ctx context.Context, fn func(tx *gorm.DB) error) (intact bool, err error) {
-	if err := s.exec(ctx, "SAVEPOINT writer"); err != nil {
+	if err := s.runStatement(ctx, "SAVEPOINT writer"); err != nil {
 		return false, err
 	}
 	if err := fn(s.tx.WithContext(ctx)); err != nil {
 		return s.rollbackAll(ctx) == nil, err
 	}
-	err = s.exec(ctx, "RELEASE writer")
+	err = s.runStatement(ctx, "RELEASE writer")
 	return err == nil, err
 }
 
 func (s *sharedTx) rollbackAll(ctx context.Context) error {
-	if err := s.exec(ctx, "ROLLBACK TO writer"); err != nil {
+	if err := s.runStatement(ctx, "ROLLBACK TO writer"); err != nil {
 		return err
 	}
-	return s.exec(ctx, "RELEASE writer")
+	return s.runStatement(ctx, "RELEASE writer")
 }
 
-func (s *sharedTx) exec(ctx context.Context, statement string) error {
+func (s *sharedTx) runStatement(ctx context.Context, statement string) error {
 	_, err := s.tx.Statement.ConnPool.ExecContext(ctx, statement)
 	return err
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // Query is a query in plain SQL whose rows are read without gorm, whose reflection costs as
-// much as the query itself. It is for what is asked for every ballot, or of very many rows.
+// much as the query itself. It is for what is asked for every ballot.
 type Query struct {
 	SQL  string
 	Args []any // one for each placeholder: a list is not expanded
