@@ -16,6 +16,9 @@ import (
 
 const (
 	maxBatch = 64
+	// minSecondBatch is the smallest batch that is worth running beside another: a batch as
+	// such costs about as much as four of its rows. See docs/speed.md.
+	minSecondBatch = 8
 	// slowBatch is how long the next batch waits for the one before it, so that a
 	// connection that hangs stops only those who use it.
 	slowBatch = 200 * time.Millisecond
@@ -27,10 +30,12 @@ const (
 type Batcher[In, Out any] struct {
 	// Serve answers a batch: one result for each input in their order, or one error for all.
 	Serve func(ctx context.Context, inputs []In) ([]Out, error)
+	// Parallel lets a second batch run beside the first, when minSecondBatch calls wait.
+	Parallel bool
 
 	mu      sync.Mutex
 	waiting []*batchCall[In, Out]
-	serving bool
+	workers int // goroutines in serveWaiting
 }
 
 type batchCall[In, Out any] struct {
@@ -63,8 +68,8 @@ func (b *Batcher[In, Out]) addCall(c *batchCall[In, Out]) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.waiting = append(b.waiting, c)
-	if !b.serving {
-		b.serving = true
+	if b.workers == 0 || b.Parallel && b.workers == 1 && len(b.waiting) >= minSecondBatch {
+		b.workers++
 		go b.serveWaiting()
 	}
 }
@@ -80,12 +85,17 @@ func (b *Batcher[In, Out]) removeCall(c *batchCall[In, Out]) bool {
 	return i >= 0
 }
 
+// nextBatch gives a worker its calls, or none when it is to end.
 func (b *Batcher[In, Out]) nextBatch() []*batchCall[In, Out] {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	n := min(len(b.waiting), maxBatch)
+	if n == 0 || b.workers > 1 && n < minSecondBatch {
+		b.workers--
+		return nil
+	}
 	calls := b.waiting[:n:n]
-	b.waiting, b.serving = b.waiting[n:], n > 0
+	b.waiting = b.waiting[n:]
 	return calls
 }
 
@@ -140,7 +150,7 @@ type keyedInput[In any] struct {
 func NewBatchWriter[In, Out any](db *DB, writeAll func(*gorm.DB, []In) ([]*Out, error),
 	writeOne func(*gorm.DB, In) (Out, error)) *BatchWriter[In, Out] {
 	w := &BatchWriter[In, Out]{db: db, writeAll: writeAll, writeOne: writeOne}
-	w.batches.Serve = w.writeBatch
+	w.batches.Serve, w.batches.Parallel = w.writeBatch, db.engine != engineSQLite // which has one writer
 	return w
 }
 

@@ -41,6 +41,29 @@ func TestCallsThatComeDuringABatchMakeTheNextWithoutThoseWhoLeft(t *testing.T) {
 	})
 }
 
+func TestASecondBatchRunsBesideTheFirstOnceEightWaitAndNoThird(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		begun, end := make(chan int, 3), make(chan struct{})
+		b := store.Batcher[int, int]{Parallel: true, Serve: func(_ context.Context, inputs []int) ([]int, error) {
+			begun <- len(inputs)
+			<-end
+			return inputs, nil
+		}}
+		for i := range 20 {
+			go b.Do(t.Context(), i)
+			synctest.Wait()
+		}
+		if len(begun) != 2 {
+			t.Errorf("%d batches run at a time", len(begun))
+		}
+		close(end)
+		if sizes := []int{<-begun, <-begun, <-begun}; !slices.Equal(sizes, []int{1, 8, 11}) {
+			t.Errorf("the batches have %v calls", sizes)
+		}
+		synctest.Wait()
+	})
+}
+
 func TestABatchThatHangsOrPanicsStopsNoOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hang := make(chan struct{})
