@@ -55,7 +55,9 @@ func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 			resource, err = r.load(ctx, caller, hc.Param)
 			ctx = context.WithValue(ctx, resourceInContext{}, resource)
 		}
-		if err == nil && r.Check != nil {
+		if r.HandlerChecks {
+			ctx = context.WithValue(ctx, checkInContext{}, func() error { return r.Check(hc.Context(), caller, hc.Param) })
+		} else if err == nil && r.Check != nil {
 			err = r.Check(ctx, caller, hc.Param)
 		}
 		if err != nil {
@@ -67,6 +69,17 @@ func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 		}
 		next(huma.WithContext(hc, ctx))
 	}
+}
+
+type checkInContext struct{}
+
+// refuseBody answers a request whose body does not reach its handler. Where the handler
+// would have judged the right (Route.HandlerChecks), a refusal of that comes first.
+func refuseBody(ctx context.Context, err error) *Problem {
+	if check, pending := ctx.Value(checkInContext{}).(func() error); pending {
+		err = cmp.Or(check(), err)
+	}
+	return problemOf(ctx, err)
 }
 
 func (a *API) identifyCaller(ctx context.Context, r Route, token string) (model.Caller, error) {
@@ -117,7 +130,7 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 		if r.MaxBody > defaultBody {
 			done, err := a.bodies.Reserve(senderOf(hc.Context()), bodySize(c.Request, r.MaxBody))
 			if err != nil {
-				writeProblem(c, problemOf(hc.Context(), err))
+				writeProblem(c, refuseBody(hc.Context(), err))
 				return
 			}
 			defer done()
@@ -128,7 +141,7 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 			// Kept in memory, as the limit allows: no part of an upload goes into a temporary file.
 			if err := c.Request.ParseMultipartForm(r.MaxBody); err != nil {
 				discardBody(c.Request, sent, r.MaxBody)
-				writeProblem(c, problemOf(hc.Context(), bodyFault(err)))
+				writeProblem(c, refuseBody(hc.Context(), bodyFault(err)))
 				return
 			}
 			next(hc)
@@ -140,13 +153,13 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 		}
 		if err != nil {
 			discardBody(c.Request, sent, r.MaxBody)
-			writeProblem(c, problemOf(hc.Context(), bodyFault(err)))
+			writeProblem(c, refuseBody(hc.Context(), bodyFault(err)))
 			return
 		}
 		c.Request.Body = io.NopCloser(bytes.NewReader(body))
 		key, err := idempotencyKey(c, Caller(hc.Context()), body)
 		if err != nil {
-			writeProblem(c, problemOf(hc.Context(), err))
+			writeProblem(c, refuseBody(hc.Context(), err))
 			return
 		}
 		if key != nil {

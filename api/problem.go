@@ -152,8 +152,8 @@ var configureHuma = sync.OnceFunc(func() {
 	huma.NewError = func(status int, _ string, errs ...error) huma.StatusError {
 		return validationProblem(status, errs)
 	}
-	huma.NewErrorWithContext = func(_ huma.Context, status int, _ string, errs ...error) huma.StatusError {
-		return validationProblem(status, errs)
+	huma.NewErrorWithContext = func(hc huma.Context, status int, _ string, errs ...error) huma.StatusError {
+		return refuseBody(hc.Context(), validationProblem(status, errs))
 	}
 	speakChinese()
 })

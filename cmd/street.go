@@ -413,11 +413,7 @@ func (s *street) castOnPhone(ctx context.Context, m *model.Motion, door doors.Do
 	if err != nil || !ok {
 		return err
 	}
-	e, err := s.Voting.Authority.MayCast(ctx, r.caller, m.ID, door.ID)
-	if err != nil {
-		return err
-	}
-	_, err = s.Voting.Ballots.Cast(ctx, r.caller, e, ballot.Vote{MotionID: m.ID, VoterID: door.ID, Choice: choice,
+	_, err = s.Voting.Ballots.Cast(ctx, r.caller, ballot.Vote{MotionID: m.ID, VoterID: door.ID, Choice: choice,
 		Items: tickedItems(m, door.Position)})
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -120,7 +121,9 @@ func TestFromAListInExcelToACheckedResult(t *testing.T) {
 		_, other := homeOf(s.voters(s.put("石岭小区", nil))[0])
 		stranger := s.bind("stranger", other, "owner")
 		s.Get(stranger, path).Code(404, "not_found")
-		s.Put(stranger, path+"/ballots/"+myVoter, "{").Code(403, "not_your_ballot")
+		for _, body := range []string{`{"choice":"agree"}`, `{"choice":"maybe"}`, "{", "\xff", strings.Repeat(" ", 300<<10)} {
+			s.Put(stranger, path+"/ballots/"+myVoter, body).Code(403, "not_your_ballot")
+		}
 
 		s.Wait(3 * time.Hour)
 		s.clerk = h.Staff(model.RoleStreet, apitest.Street) // the office's log-in has idled out

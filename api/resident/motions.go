@@ -111,8 +111,9 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.Handle(a, getRoute("/motions", tag, "motions of one's own estates"), h.listMotions)
 	show := api.On(getRoute("/motions/{id}", tag, "a motion, with the ballots one may cast"), h.seesMotion)
 	api.HandleOn(a, show, h.showMotion)
-	cast := api.On(newRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "cast or change a ballot"), h.mayCast)
-	api.HandleOn(a, cast, h.cast)
+	cast := newRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "cast or change a ballot")
+	cast.Check, cast.HandlerChecks = h.checkMayCast, true
+	api.Handle(a, cast, h.cast)
 	tally := getRoute("/motions/{id}/tally", tag, "how a motion stands")
 	tally.Check = h.maySeeMotion
 	api.Handle(a, tally, h.showTally)
@@ -124,6 +125,11 @@ func (h *handlers) registerMotions(a *api.API) {
 
 func (h *handlers) mayCast(ctx context.Context, caller model.Caller, param api.Params) (authority.Entitlement, error) {
 	return h.Voting.Authority.MayCast(ctx, caller, param("id"), param("voter_id"))
+}
+
+func (h *handlers) checkMayCast(ctx context.Context, caller model.Caller, param api.Params) error {
+	_, err := h.mayCast(ctx, caller, param)
+	return err
 }
 
 func (h *handlers) onRoll(ctx context.Context, caller model.Caller, param api.Params) error {
@@ -213,7 +219,7 @@ func (h *handlers) addQuestionnaire(ctx context.Context, motionID string, body *
 	return err
 }
 
-func (h *handlers) cast(ctx context.Context, entitlement authority.Entitlement, in *struct {
+func (h *handlers) cast(ctx context.Context, in *struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
 	Body    struct {
@@ -223,7 +229,7 @@ func (h *handlers) cast(ctx context.Context, entitlement authority.Entitlement, 
 		api.FilledIn
 	}
 }) (*api.Body[castBody], error) {
-	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx), entitlement, ballot.Vote{
+	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx), ballot.Vote{
 		MotionID: in.ID, VoterID: in.VoterID, Choice: in.Body.Choice, Items: in.Body.Items,
 		Comment: in.Body.Comment, Form: in.Body.Filled(),
 	})

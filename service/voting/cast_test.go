@@ -99,8 +99,6 @@ func TestAFaultyBallotNamesThePlace(t *testing.T) {
 		} {
 			_, err := b.try(b.e.of("1-1-1"), v)
 			o.refuses(err, fault.ErrNotFound, "")
-			_, err = o.Ballots.Cast(o.ctx, b.e.of("1-1-1"), authority.Entitlement{Relation: model.RelationOwner}, v)
-			o.refuses(err, fault.ErrNotFound, "")
 		}
 		if n := o.number("SELECT COUNT(*) FROM ballots"); n != 0 {
 			t.Errorf("%d ballots", n)

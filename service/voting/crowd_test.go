@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -17,6 +18,7 @@ import (
 	"gongdi/service/evidence"
 	"gongdi/service/store"
 	"gongdi/service/voting"
+	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
@@ -42,13 +44,7 @@ func (c *crowd) nextOffice() *office {
 
 // vote casts and keeps the answer; nothing but not open may refuse it.
 func (c *crowd) vote(ctx context.Context, at string, choice vote.Choice) bool {
-	who, office := c.e.of(at), c.nextOffice()
-	e, err := office.Authority.MayCast(ctx, who, c.m.ID, c.voters[at])
-	if err != nil {
-		c.t.Errorf("may cast: %v", err)
-		return false
-	}
-	cast, err := office.Ballots.Cast(ctx, who, e, c.ballot(at, choice))
+	cast, err := c.nextOffice().Ballots.Cast(ctx, c.e.of(at), c.ballot(at, choice))
 	if err != nil {
 		if !errors.Is(err, motion.ErrNotOpen) {
 			c.t.Errorf("casting says %v", err)
@@ -398,6 +394,27 @@ func TestBallotsCastTogetherEachKeepTheirOwnChoice(t *testing.T) {
 				t.Errorf("counted %+v", got)
 			}
 			c.sound()
+		}
+	})
+}
+
+func TestNeighboursInTheSameBatchCastOnlyTheirOwnBallots(t *testing.T) {
+	eachRow(t, func(t *testing.T, o *office) {
+		c := &crowd{meeting: o.open(o.build(flats(24)...))}
+		places := slices.Sorted(maps.Keys(c.voters))
+		var residents sync.WaitGroup
+		for i, at := range places {
+			neighbour := c.e.of(places[(i+1)%len(places)])
+			residents.Go(func() {
+				if _, err := c.try(neighbour, c.ballot(at, vote.Oppose)); !errors.Is(err, authority.ErrNotYourBallot) {
+					t.Errorf("the neighbour of %s is answered %v", at, err)
+				}
+			})
+			residents.Go(func() { c.vote(o.ctx, at, vote.Agree) })
+		}
+		residents.Wait()
+		if n := o.number("SELECT COUNT(*) FROM ballots"); n != 24 || c.finish().Totals.Agree.Heads != 24 {
+			t.Errorf("%d ballots", n)
 		}
 	})
 }

@@ -274,8 +274,7 @@ func TestWhoeverIsBarredCastsForNobodyFromThen(t *testing.T) {
 		o.must(err)
 		_, err = o.Authority.BarAgent(o.ctx, clerk, "物业某", "19900000031", "property_company")
 		o.must(err)
-		_, err = b.Ballots.Cast(o.ctx, agent, onTheWay, b.ballot("1-1-2", vote.Agree))
-		o.refuses(err, authority.ErrNotYourBallot, "")
+		o.refuses(b.stillGranted(agent, onTheWay), authority.ErrNotYourBallot, "")
 		_, err = b.try(agent, b.ballot("1-1-1", vote.Oppose)) // used, and ended all the same
 		o.refuses(err, authority.ErrNotYourBallot, "")
 		if v := b.voter("1-1-1"); v.Choice != vote.Agree {

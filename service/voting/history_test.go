@@ -290,8 +290,7 @@ func (h *history) revoked(i int, at string) {
 	asked, err := h.Authority.MayCast(h.ctx, h.seats[i].agent, h.m.ID, h.voters[at])
 	h.must(err)
 	h.must(h.Authority.RevokeGrant(h.ctx, who, h.seats[i].grant))
-	_, err = h.Ballots.Cast(h.ctx, h.seats[i].agent, asked, h.ballot(at, vote.Agree)) // was on the way
-	h.refuses(err, authority.ErrNotYourBallot, "")
+	h.refuses(h.stillGranted(h.seats[i].agent, asked), authority.ErrNotYourBallot, "")
 	_, err = h.try(h.seats[i].agent, h.ballot(at, vote.Agree))
 	h.refuses(err, authority.ErrNotYourBallot, "")
 	h.took["revoke"]++

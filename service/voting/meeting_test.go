@@ -3,11 +3,15 @@ package voting_test
 import (
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
+	"gongdi/service/store"
 	"gongdi/service/voting"
+	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/count"
 )
@@ -115,13 +119,15 @@ func (b *meeting) ballot(at string, choice vote.Choice) ballot.Vote {
 	return ballot.Vote{MotionID: b.m.ID, VoterID: b.voters[at], Choice: choice}
 }
 
-// try casts as the API does: who may, then the ballot.
 func (b *meeting) try(who model.Caller, v ballot.Vote) (ballot.Cast, error) {
-	e, err := b.Authority.MayCast(b.ctx, who, v.MotionID, v.VoterID)
-	if err != nil {
-		return ballot.Cast{}, err
-	}
-	return b.Ballots.Cast(b.ctx, who, e, v)
+	return b.Ballots.Cast(b.ctx, who, v)
+}
+
+// stillGranted is what a ballot is told that found its entitlement and then waited for a lock.
+func (b *meeting) stillGranted(who model.Caller, e authority.Entitlement) error {
+	return store.Tx(b.ctx, b.DB, func(tx *gorm.DB) error {
+		return b.Authority.StillGranted(tx, who.ID, e.GrantID, b.Now())
+	})
 }
 
 // cast is a home's first owner on the phone.

@@ -1,7 +1,6 @@
 package authority
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -25,12 +24,11 @@ ORDER BY g.created_at, g.id`
 
 // asAgent finds why somebody who is no owner may cast for a voter all the same.
 // A grant counts while its principal is an owner on this motion's roll.
-func (s *Service) asAgent(ctx context.Context, caller model.Caller, motionID, voterID string,
+func (s *Service) asAgent(db *gorm.DB, residentID, motionID, voterID string,
 	ties []voterBinding) (Entitlement, bool, error) {
 	now := s.Now()
 	var grants []struct{ ID, PrincipalID string }
-	err := s.DB.Read(ctx).Raw(grantsForVoter, caller.ID, now, now, motionID, motionID, voterID, motionID,
-		voterID).Scan(&grants).Error
+	err := db.Raw(grantsForVoter, residentID, now, now, motionID, motionID, voterID, motionID, voterID).Scan(&grants).Error
 	if err != nil {
 		return Entitlement{}, false, fmt.Errorf("find grants for voter %s: %w", voterID, err)
 	}
@@ -42,7 +40,7 @@ func (s *Service) asAgent(ctx context.Context, caller model.Caller, motionID, vo
 			continue
 		}
 		e := Entitlement{Relation: model.RelationAgent, GrantID: g.ID}
-		if e.Proof, err = s.strongestProof(ctx, caller.ID); err != nil {
+		if e.Proof, err = s.strongestProof(db, residentID); err != nil {
 			return e, false, err
 		}
 		if principal >= 0 {
@@ -71,8 +69,8 @@ func (s *Service) StillGranted(tx *gorm.DB, agentID, grantID string, now time.Ti
 
 // strongestProof is the best proof that somebody has given of who they are; whoever
 // has none was known by the phone that the platform vouched for.
-func (s *Service) strongestProof(ctx context.Context, residentID string) (model.Proof, error) {
-	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), residentID, s.Now())
+func (s *Service) strongestProof(db *gorm.DB, residentID string) (model.Proof, error) {
+	homes, err := registry.HomesBoundTo(db, residentID, s.Now())
 	best := model.ProofRosterPhone
 	for _, h := range homes {
 		if h.Proof.Rank() > best.Rank() {

@@ -15,7 +15,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"gorm.io/gorm"
@@ -31,17 +30,11 @@ import (
 // Service answers who may act for a voter.
 type Service struct {
 	*motion.Base
-	kinds    sync.Map // of published motions, by id
-	seen     visibilityCache
-	bindings store.Batcher[string, []voterBinding] // of voters, whom every ballot asks for
+	seen visibilityCache
 }
 
 // New makes the service.
-func New(base *motion.Base) *Service {
-	s := &Service{Base: base}
-	s.bindings.Serve = s.readBindings
-	return s
-}
+func New(base *motion.Base) *Service { return &Service{Base: base} }
 
 // ErrNotYourBallot refuses whoever may not cast for a voter.
 var ErrNotYourBallot = fault.New(fault.Forbidden, "not_your_ballot", "这不是您的表决票")
@@ -98,38 +91,55 @@ FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 		registry.JoinBindingsAndSales("p.property_id") + " WHERE "
 )
 
-// readTies finds who is tied to the homes of a voter. Every ballot asks this: those that come
-// together share a simple query, and only a home that has changed hands needs the whole rule.
-func (s *Service) readTies(ctx context.Context, voterID string) ([]voterBinding, error) {
-	bound, err := s.bindings.Do(ctx, voterID)
-	if err != nil || !slices.ContainsFunc(bound, func(t voterBinding) bool { return t.Former }) {
-		return bound, err
-	}
-	var ties []voterBinding
-	err = s.DB.Read(ctx).Raw(tiesOfVoter, voterID, s.Now(), voterID, voterID).Scan(&ties).Error
-	return ties, err
-}
+// Bindings say who is tied to the homes of some voters.
+type Bindings []*voterBinding
 
-// readBindings answers bindingsOfVoters for each of some voters.
-func (s *Service) readBindings(ctx context.Context, voterIDs []string) ([][]voterBinding, error) {
-	var all []*voterBinding
+// QueryBindings reads the bindings of voters. Every ballot asks this, so it is the simple query.
+func (s *Service) QueryBindings(into *Bindings, voterIDs ...string) store.Query {
 	where, args := store.WhereIn("p.voter_id", voterIDs)
-	err := store.RunQueries(s.DB.Read(ctx), store.Query{
+	return store.Query{
 		SQL: bindingsOfVoters + where, Args: append([]any{s.Now()}, args...),
-		NextRow: store.AppendTo(&all, func(t *voterBinding) []any {
+		NextRow: store.AppendTo((*[]*voterBinding)(into), func(t *voterBinding) []any {
 			return []any{&t.MotionID, &t.VoterID, &t.ResidentID, &t.Relation, &t.Proof, &t.RepresentationID, &t.Former,
 				&t.OwnerThen}
 		}),
-	})
-	bound := make([][]voterBinding, len(voterIDs))
-	for i, id := range voterIDs {
-		for _, t := range all {
-			if t.VoterID == id && (t.ResidentID != "" || t.Former) {
-				bound[i] = append(bound[i], *t)
-			}
+	}
+}
+
+// ofVoter gives a voter's ties. They are not complete when one of its homes has changed hands.
+func (all Bindings) ofVoter(voterID string) (ties []voterBinding, complete bool) {
+	for _, t := range all {
+		switch {
+		case t.VoterID != voterID:
+		case t.Former:
+			return nil, false
+		case t.ResidentID != "":
+			ties = append(ties, *t)
 		}
 	}
-	return bound, err
+	return ties, true
+}
+
+// AsOwner is MayCast for the usual case, which needs no further query: an owner of homes
+// that have not changed hands. For everybody else ok is false, and MayCast decides.
+func (all Bindings) AsOwner(residentID, motionID, voterID string) (e Entitlement, ok bool) {
+	ties, complete := all.ofVoter(voterID)
+	e = entitlementByTies(ties, residentID, motionID)
+	return e, complete && e.Relation == model.RelationOwner
+}
+
+// readTies finds who is tied to the homes of a voter.
+func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) {
+	var bound Bindings
+	if err := store.RunQueries(db, s.QueryBindings(&bound, voterID)); err != nil {
+		return nil, err
+	}
+	ties, complete := bound.ofVoter(voterID)
+	if complete {
+		return ties, nil
+	}
+	err := db.Raw(tiesOfVoter, voterID, s.Now(), voterID, voterID).Scan(&ties).Error
+	return ties, err
 }
 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
@@ -151,34 +161,25 @@ func (t voterBinding) givesSay() bool {
 // MayCast finds why a resident may cast for a voter. It refuses with
 // ErrNotYourBallot, and with not found when the motion or voter is not there.
 func (s *Service) MayCast(ctx context.Context, caller model.Caller, motionID, voterID string) (Entitlement, error) {
-	if len(voterID) > store.IDLength { // it would go into a query that others share
-		return Entitlement{}, fault.ErrNotFound
-	}
-	ties, err := s.readTies(ctx, voterID)
+	return s.MayCastIn(s.DB.Read(ctx), caller.ID, motionID, voterID)
+}
+
+// MayCastIn is MayCast within a transaction.
+func (s *Service) MayCastIn(db *gorm.DB, residentID, motionID, voterID string) (Entitlement, error) {
+	ties, err := s.readTies(db, voterID)
 	if err != nil {
 		return Entitlement{}, fmt.Errorf("find who may cast in motion %s: %w", motionID, err)
 	}
-	e := Entitlement{}
-	kind, err := s.kindOf(ctx, motionID)
+	kind, err := kindOf(db, motionID)
 	if err != nil {
-		return e, err
+		return Entitlement{}, err
 	}
 	for i := range ties {
 		ties[i].Kind = kind
 	}
-	for _, t := range ties {
-		switch {
-		case t.MotionID != motionID || !t.givesSay():
-		case t.ResidentID == caller.ID:
-			if e.Relation == "" || t.Relation == model.RelationOwner {
-				e.Relation, e.Proof, e.RepresentationID = t.Relation, t.Proof, t.RepresentationID
-			}
-		case t.Relation == model.RelationOwner && !slices.Contains(e.Others, t.ResidentID):
-			e.Others = append(e.Others, t.ResidentID)
-		}
-	}
+	e := entitlementByTies(ties, residentID, motionID)
 	if e.Relation != model.RelationOwner {
-		agent, granted, err := s.asAgent(ctx, caller, motionID, voterID, ties)
+		agent, granted, err := s.asAgent(db, residentID, motionID, voterID, ties)
 		if err != nil {
 			return Entitlement{}, err
 		}
@@ -188,44 +189,54 @@ func (s *Service) MayCast(ctx context.Context, caller model.Caller, motionID, vo
 		}
 	}
 	bought := func(t voterBinding) bool {
-		return t.ResidentID == caller.ID && t.MotionID == motionID && t.Relation == model.RelationOwner && !t.Former
+		return t.ResidentID == residentID && t.MotionID == motionID && t.Relation == model.RelationOwner && !t.Former
 	}
 	if e.Relation == "" && slices.ContainsFunc(ties, bought) {
 		return e, ErrBoughtLater
 	}
 	if e.Relation == "" {
 		// Somebody else's, if it is there at all.
-		return e, cmp.Or(s.HasVoter(ctx, motionID, voterID), error(ErrNotYourBallot))
+		return e, cmp.Or(hasVoter(db, motionID, voterID), error(ErrNotYourBallot))
 	}
 	return e, nil
 }
 
+// entitlementByTies is what a resident's own ties give; its Relation is empty when they give no say.
+func entitlementByTies(ties []voterBinding, residentID, motionID string) (e Entitlement) {
+	for _, t := range ties {
+		switch {
+		case t.MotionID != motionID || !t.givesSay():
+		case t.ResidentID == residentID:
+			if e.Relation == "" || t.Relation == model.RelationOwner {
+				e.Relation, e.Proof, e.RepresentationID = t.Relation, t.Proof, t.RepresentationID
+			}
+		case t.Relation == model.RelationOwner && !slices.Contains(e.Others, t.ResidentID):
+			e.Others = append(e.Others, t.ResidentID)
+		}
+	}
+	return e
+}
+
 const kindOfMotion = "SELECT kind FROM motions WHERE id = ? AND stage <> 'draft'"
 
-// kindOf is the kind of a published motion, which never changes and is asked
-// for with every ballot.
-func (s *Service) kindOf(ctx context.Context, motionID string) (model.MotionKind, error) {
-	if kind, known := s.kinds.Load(motionID); known {
-		return kind.(model.MotionKind), nil
-	}
-	var kind model.MotionKind
-	err := s.DB.Read(ctx).Raw(kindOfMotion, motionID).Row().Scan(&kind)
+// kindOf is the kind of a published motion.
+func kindOf(db *gorm.DB, motionID string) (kind model.MotionKind, _ error) {
+	err := db.Raw(kindOfMotion, motionID).Row().Scan(&kind)
 	if errors.Is(err, sql.ErrNoRows) {
 		return "", fault.ErrNotFound
 	}
 	if err != nil {
 		return "", fmt.Errorf("find the kind of motion %s: %w", motionID, err)
 	}
-	s.kinds.Store(motionID, kind)
 	return kind, nil
 }
 
 const voterThere = "SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ?"
 
-// HasVoter refuses a voter that is not on a motion's roll, with not found.
-func (s *Service) HasVoter(ctx context.Context, motionID, voterID string) error {
+// hasVoter refuses a voter that is not on a motion's roll, with not found.
+func hasVoter(db *gorm.DB, motionID, voterID string) error {
 	var n int64
-	if err := s.DB.Read(ctx).Raw(voterThere, motionID, voterID).Scan(&n).Error; err != nil {
+	if err := db.Raw(voterThere, motionID, voterID).Scan(&n).Error; err != nil {
 		return fmt.Errorf("find a voter in motion %s: %w", motionID, err)
 	}
 	if n == 0 {

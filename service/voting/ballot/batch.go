@@ -9,14 +9,15 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/messages"
 	"gongdi/service/store"
+	"gongdi/service/voting/authority"
 )
 
 // castBatch casts ballots that came at the same time, with one statement a table. It takes
-// the usual ones, by the same checks and the same rule as castOne: a voter's first ballot,
+// the usual ones, by the same checks and the same rule as castOne: an owner's first ballot,
 // or a change of one from the phone. It leaves to castOne (as nil) whatever is refused or
-// repeated, has a grant, a questionnaire, a paper or a dispute, or whose row somebody holds.
+// repeated, is not an owner's, has a questionnaire, a paper or a dispute, or whose row somebody holds.
 func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, error) {
-	motionsByID, voters, err := s.lockBatch(tx, requests)
+	locked, err := s.lockBatch(tx, requests)
 	if err != nil {
 		return nil, err
 	}
@@ -24,9 +25,13 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 	var versions []newVersion
 	var notifications []model.InboxMessage
 	for i, r := range requests {
-		m, voter := motionsByID[r.MotionID], voters[r.VoterID]
-		delete(voters, r.VoterID) // a second ballot for this voter comes after the batch
-		if m == nil || !m.isOpen() || voter == nil || voter.row.MotionID != m.ID || !r.isPlain() {
+		var isOwner bool
+		if r.entitlement, isOwner = locked.bindings.AsOwner(r.residentID, r.MotionID, r.VoterID); !isOwner {
+			continue
+		}
+		m, voter := locked.motions[r.MotionID], locked.voters[r.VoterID]
+		delete(locked.voters, r.VoterID) // a second ballot for this voter comes after the batch
+		if m == nil || !m.isOpen() || voter == nil || voter.row.MotionID != m.ID || r.hasAnswers() {
 			continue
 		}
 		row := &voter.row
@@ -45,9 +50,13 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 	return casts, messages.SendAll(tx, notifications)
 }
 
-// isPlain reports whether a ballot comes without a grant and without answers.
-func (r castRequest) isPlain() bool {
-	return r.entitlement.GrantID == "" && len(r.Form.Answers)+len(r.Form.Ticked) == 0
+func (r castRequest) hasAnswers() bool { return len(r.Form.Answers)+len(r.Form.Ticked) > 0 }
+
+// lockedBatch is what a batch has read. Motions and voters come by their ids.
+type lockedBatch struct {
+	motions  map[string]*lockedMotion
+	voters   map[string]*lockedVoter
+	bindings authority.Bindings
 }
 
 // lockedVoter is a voter's row, with what repeatsBallot compares of the ballot that stands.
@@ -70,40 +79,41 @@ func (l *lockedVoter) listColumns() []any {
 }
 
 // lockBatch holds motions and voters as lockVoterIfOpen does, and leaves out those that it
-// would have to wait for, and motions with a questionnaire. Both come by their ids.
-func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (map[string]*lockedMotion, map[string]*lockedVoter,
-	error) {
-	motionIDs, keys := make([]string, len(requests)), make([][]any, len(requests))
+// would have to wait for, and motions with a questionnaire. Then it reads who may cast.
+func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, error) {
+	n := len(requests)
+	motionIDs, voterIDs, keys := make([]string, n), make([]string, n), make([][]any, n)
 	for i, r := range requests {
-		motionIDs[i], keys[i] = r.MotionID, []any{r.MotionID, r.VoterID}
+		motionIDs[i], voterIDs[i], keys[i] = r.MotionID, r.VoterID, []any{r.MotionID, r.VoterID}
 	}
+	locked := &lockedBatch{motions: map[string]*lockedMotion{}, voters: make(map[string]*lockedVoter, n)}
 	var motions []*lockedMotion
 	var voters []*lockedVoter
 	where, args := store.WhereKeys([]string{"v.motion_id", "v.id"}, keys)
-	err := store.RunQueries(tx, queryMotions(&motions, s.DB.SharedIfFree, motionIDs...), store.Query{
-		SQL: s.DB.LockedIfFree(votersWithBallots + where), Args: args,
-		NextRow: store.AppendTo(&voters, (*lockedVoter).listColumns),
-	})
+	err := store.RunQueries(tx,
+		queryMotions(&motions, s.DB.SharedIfFree, motionIDs...),
+		store.Query{SQL: s.DB.LockedIfFree(votersWithBallots + where), Args: args,
+			NextRow: store.AppendTo(&voters, (*lockedVoter).listColumns)},
+		s.Authority.QueryBindings(&locked.bindings, voterIDs...))
 	if err != nil {
-		return nil, nil, fmt.Errorf("hold %d voters and their motions: %w", len(keys), err)
+		return nil, fmt.Errorf("hold %d voters and their motions: %w", n, err)
 	}
-	now, motionsByID := s.Now(), make(map[string]*lockedMotion, len(motions))
+	now := s.Now()
 	for _, m := range motions {
 		questionnaire, err := s.QuestionnaireOf(tx, m.ID)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		if questionnaire == nil {
-			m.now, motionsByID[m.ID] = now, m
+			m.now, locked.motions[m.ID] = now, m
 		}
 	}
-	byID := make(map[string]*lockedVoter, len(voters))
 	for _, v := range voters {
 		if v.standing.Version == v.row.CurrentVersion { // else somebody holds the ballot's row
-			byID[v.row.ID] = v
+			locked.voters[v.row.ID] = v
 		}
 	}
-	return motionsByID, byID, nil
+	return locked, nil
 }
 
 // ledgerFromRow is a voter's ledger where the row alone tells it: nothing has come in, or

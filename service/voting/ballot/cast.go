@@ -63,12 +63,15 @@ type Cast struct {
 }
 
 // Cast records a new version of a ballot; earlier versions stay and the latest
-// counts. The same again is the same ballot. It refuses with ErrNotOpen
-// outside the window, and with ErrOwnerHasAnswered when a tenant or relative
-// follows an owner. The entitlement is that of a moment before; a grant is checked again
-// under the locks. Read castOne for its way; castBatch does the same for many at once.
-func (s *Service) Cast(ctx context.Context, caller model.Caller, e authority.Entitlement, v Vote) (Cast, error) {
-	saved, err := s.casts.Do(ctx, castRequest{Vote: v, residentID: caller.ID, entitlement: e})
+// counts. The same again is the same ballot. It judges who may cast in its own transaction, and
+// refuses as authority.MayCast does; then with ErrNotOpen outside the window, and with
+// ErrOwnerHasAnswered when a tenant or relative follows an owner.
+// Read castOne for its way; castBatch does the same for many at once.
+func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, error) {
+	if max(len(v.MotionID), len(v.VoterID)) > store.IDLength { // they go into queries that others share
+		return Cast{}, fault.ErrNotFound
+	}
+	saved, err := s.casts.Do(ctx, castRequest{Vote: v, residentID: caller.ID})
 	if err != nil {
 		return Cast{}, err
 	}
@@ -97,14 +100,17 @@ func newSavedCast(b *model.Ballot, row *model.RollVoter) savedCast {
 	return saved
 }
 
-// castRequest is a vote with who casts it, and why they may.
+// castRequest is a vote with who casts it.
 type castRequest struct {
 	Vote
 	residentID  string
-	entitlement authority.Entitlement
+	entitlement authority.Entitlement // why they may; found in the transaction
 }
 
-func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, _ error) {
+func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error) {
+	if r.entitlement, err = s.Authority.MayCastIn(tx, r.residentID, r.MotionID, r.VoterID); err != nil {
+		return none, err
+	}
 	m, row, err := s.lockVoterIfOpen(tx, r.MotionID, r.VoterID)
 	if err != nil {
 		return none, err
