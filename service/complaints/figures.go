@@ -74,8 +74,8 @@ SUM(CASE WHEN c.stars > 3 THEN 1 ELSE 0 END) AS satisfied `
 // Figures adds up the cases of a list, by the list's own query, part by part;
 // the last is the whole.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
-	selected, args := s.selectCases(caller, f)
-	from := "FROM complaints c WHERE " + selected
+	selected := s.selectCases(casesInArea(caller), caller, f)
+	from, args := selected.from, selected.args
 	db, open, now, grouping := s.DB.Read(ctx), openStates(), s.Now(), groupings[by]
 	values := append([]any{open, now, open, open, open, now, open, open}, args...)
 	var rows []Figures

@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -58,26 +59,76 @@ type caseSource struct {
 	args []any
 }
 
-// visibleCases are those to what the caller may see. A department's are two that
-// never meet, what it leads and what it helps with: so each has its index.
-func (s *Service) visibleCases(caller model.Caller, f Filter) []caseSource {
-	from, args := s.selectCases(caller, f)
-	all := caseSource{"FROM complaints c WHERE " + from, args}
-	if caller.Role != model.RoleDepartment {
-		return []caseSource{all}
-	}
-	own := append([]any{caller.Department}, args...)
-	return []caseSource{
-		{"FROM complaints c WHERE c.department_code = ? AND " + from, own},
-		{`FROM complaint_handlers h JOIN complaints c ON c.id = h.complaint_id
-WHERE h.department_code = ? AND h.lead_part = 0 AND ` + from, own},
-	}
+func casesInArea(caller model.Caller) caseSource {
+	return caseSource{"FROM complaints c WHERE c.area_code LIKE ?", []any{caller.AreaCode + "%"}}
 }
 
-// selectCases is what a list and the statistics over it have in common.
-func (s *Service) selectCases(caller model.Caller, f Filter) (conditions string, args []any) {
-	q := &caseConditions{}
-	q.addCondition("c.area_code LIKE ?", caller.AreaCode+"%")
+func (w *caseSource) addCondition(condition string, args ...any) {
+	w.from, w.args = w.from+" AND "+condition, slices.Concat(w.args, args)
+}
+
+// isByDeadline reports whether a list is one that is worked through: its cases are in few states.
+func (f Filter) isByDeadline() bool {
+	return f.Work != AllWork || f.Overdue != nil && *f.Overdue || f.Status.Open()
+}
+
+// isNumber reports whether a query is for a case's number or a ticket.
+func isNumber(query string) bool {
+	return query != "" && !strings.ContainsFunc(query, func(r rune) bool { return r > unicode.MaxASCII })
+}
+
+// chooseIndex names the index that has a list's cases together, with what narrows it. Left to
+// themselves both engines may walk all cases in the list's order to find a few. It is empty
+// where a key finds them.
+func chooseIndex(caller model.Caller, f Filter) string {
+	switch {
+	case f.PropertyID != "" || isNumber(f.Query):
+		return ""
+	case f.EstateID != "":
+		return "complaints_of_estate"
+	case f.isByDeadline():
+		return "complaints_open"
+	case f.Query == "" && (f.Department != "" || caller.Role == model.RoleDepartment):
+		return "complaints_of_department"
+	case f.Query != "" || f.Overdue != nil:
+		return "complaints_searched"
+	}
+	return "complaints_by_month"
+}
+
+// visibleCases are those of a list that the caller may see. A department's are two that
+// never meet, what it leads and what it helps with: so each has its index.
+func (s *Service) visibleCases(db *gorm.DB, caller model.Caller, f Filter) ([]caseSource, error) {
+	// The plus keeps SQLite from preferring the department's index to a key.
+	all, leads := casesInArea(caller), "+c.department_code = ?"
+	if index := chooseIndex(caller, f); index != "" {
+		areas, err := s.DB.ListAreas(db, "complaints", caller.AreaCode)
+		if err != nil {
+			return nil, err
+		}
+		all = caseSource{"FROM complaints c" + s.DB.ForceIndex(index) + " WHERE c.area_code IN ?", []any{areas}}
+		leads = "c.department_code = ?"
+		if f.From != "" {
+			all.addCondition("c.filed_month >= ?", f.From[:7])
+		}
+		if f.Until != "" {
+			all.addCondition("c.filed_month <= ?", f.Until[:7])
+		}
+	}
+	all = s.selectCases(all, caller, f)
+	if caller.Role != model.RoleDepartment {
+		return []caseSource{all}, nil
+	}
+	helps := caseSource{`FROM complaint_handlers h CROSS JOIN complaints c ON c.id = h.complaint_id
+WHERE h.department_code = ? AND h.lead_part = 0 AND c.area_code LIKE ?`,
+		[]any{caller.Department, caller.AreaCode + "%"}}
+	all.addCondition(leads, caller.Department)
+	return []caseSource{all, s.selectCases(helps, caller, f)}, nil
+}
+
+// selectCases narrows cases by a filter, for a list and for the statistics over it.
+func (s *Service) selectCases(source caseSource, caller model.Caller, f Filter) caseSource {
+	q := &source
 	for _, c := range []struct{ column, value string }{
 		{"c.status", string(f.Status)}, {"c.department_code", f.Department}, {"c.category_code", f.Category}, {"c.estate_id",
 			f.EstateID}, {"c.area_code", f.Area}, {"c.kind", string(f.Kind)},
@@ -99,7 +150,7 @@ func (s *Service) selectCases(caller model.Caller, f Filter) (conditions string,
 	} else if f.Overdue != nil {
 		q.addCondition("NOT (c.status IN ? AND c.due_at < ?)", openStates(), now)
 	}
-	q.limitToQuery(f.Query)
+	q.limitToQuery(f.Query, cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
 	if f.From != "" {
 		q.addCondition("c.filed_at >= ?", f.From.Start().UTC())
 	}
@@ -107,33 +158,24 @@ func (s *Service) selectCases(caller model.Caller, f Filter) (conditions string,
 		q.addCondition("c.filed_at < ?", f.Until.AddDays(1).Start().UTC())
 	}
 	q.limitToWork(caller, f.Work, now)
-	return strings.Join(q.parts, " AND "), q.args
-}
-
-type caseConditions struct {
-	parts []string
-	args  []any
-}
-
-func (w *caseConditions) addCondition(part string, args ...any) {
-	w.parts = append(w.parts, part)
-	w.args = append(w.args, args...)
+	return source
 }
 
 // limitToQuery finds a number or a ticket; words in Chinese find the block, the
 // estate or the department. What residents wrote is sealed and not searched.
-func (w *caseConditions) limitToQuery(query string) {
+func (w *caseSource) limitToQuery(query, area string) {
 	switch {
 	case query == "":
-	case strings.IndexFunc(query, func(r rune) bool { return r > unicode.MaxASCII }) < 0:
+	case isNumber(query):
 		w.addCondition("(c.number = ? OR c.ticket = ?)", query, query)
 	default:
-		w.addCondition(`(c.building = ? OR c.ticket = ? OR INSTR(c.department_name, ?) > 0 OR c.estate_id IN (SELECT e.id
-FROM estates e WHERE INSTR(e.name, ?) > 0))`, query, query, query, query)
+		inArea, codes := store.WhereArea("e.area_code", area)
+		w.addCondition("(c.estate_id IN (SELECT e.id FROM estates e WHERE "+inArea+` AND INSTR(e.name, ?) > 0)
+OR c.building = ? OR c.ticket = ? OR INSTR(c.department_name, ?) > 0)`, append(codes, query, query, query, query)...)
 	}
 }
 
-func (w *caseConditions) limitToWork(caller model.Caller, work Work, now time.Time) {
+func (w *caseSource) limitToWork(caller model.Caller, work Work, now time.Time) {
 	switch work {
 	case WorkMine:
 		w.limitToCaller(caller)
@@ -153,7 +195,7 @@ func (w *caseConditions) limitToWork(caller model.Caller, work Work, now time.Ti
 	}
 }
 
-func (w *caseConditions) limitToCaller(caller model.Caller) {
+func (w *caseSource) limitToCaller(caller model.Caller) {
 	switch caller.Role {
 	case model.RoleDepartment:
 		w.addCondition("c.status IN ?", openStates())
@@ -224,74 +266,70 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 // List is a page of what the caller may see: what is late first where a list
 // is worked through, else the newest first. On a work list dangers go before all.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
-	if isInMonthsIndex(caller, f) {
-		return s.listNewest(ctx, caller, f)
+	db := s.DB.Read(ctx)
+	if f.Offset < shallowRows && f == (Filter{Offset: f.Offset, Limit: f.Limit}) && caller.Role != model.RoleDepartment {
+		inArea, codes := store.WhereArea("c.area_code", caller.AreaCode)
+		total, err := countCases(db, caseSource{"FROM complaints c WHERE " + inArea, codes})
+		if err != nil {
+			return nil, 0, err
+		}
+		if total >= manyCases {
+			rows, err := s.readCases(ctx, caller, []caseSource{casesInArea(caller)}, newestFirst, f)
+			return rows, total, err
+		}
 	}
-	order := newestFirst
-	if f.Work != AllWork || f.Overdue != nil || f.Status.Open() {
-		order = "c.due_at, c.id"
+	sources, err := s.visibleCases(db, caller, f)
+	switch {
+	case err != nil:
+		return nil, 0, err
+	case f.Work != AllWork:
+		return s.listCases(ctx, caller, sources, "c.danger = '', c.due_at, c.id", f)
+	case f.isByDeadline():
+		return s.listCases(ctx, caller, sources, "c.due_at, c.id", f)
+	case chooseIndex(caller, f) == "":
+		return s.listCases(ctx, caller, sources, newestFirst, f)
 	}
-	if f.Work != AllWork {
-		order = "c.danger = '', " + order
-	}
-	return s.listCases(ctx, caller, s.visibleCases(caller, f), order, f)
+	return s.listByMonths(ctx, caller, sources, f)
 }
 
 const newestFirst = "c.filed_at DESC, c.id DESC"
 
-// isInMonthsIndex reports whether a list is of the newest cases, with a filter that the
-// index of months can answer.
-func isInMonthsIndex(caller model.Caller, f Filter) bool {
-	indexed := Filter{Status: f.Status, Department: f.Department, Category: f.Category, Kind: f.Kind}
-	indexed.Offset, indexed.Limit = f.Offset, f.Limit
-	return f == indexed && !f.Status.Open() && caller.Role != model.RoleDepartment
-}
+// Among all cases of an area that has manyCases, the first shallowRows are found soonest by
+// walking the index of the newest.
+const shallowRows, manyCases = 200, 2000
 
-// shallowRows is up to where a page of all cases is found soonest by walking the index of the newest.
-const shallowRows = 200
-
-// listNewest counts cases month by month, and puts only the months of the page in order.
-func (s *Service) listNewest(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
-	db := s.DB.Read(ctx)
-	inArea, codes := store.WhereArea("c.area_code", caller.AreaCode)
-	if f.Offset < shallowRows && f == (Filter{Offset: f.Offset, Limit: f.Limit}) {
-		total, err := countCases(db, caseSource{"FROM complaints c WHERE " + inArea, codes})
-		if err != nil || total <= int64(f.Offset) {
-			return nil, total, err
-		}
-		rows, err := s.readCases(ctx, caller, s.visibleCases(caller, f), newestFirst, f)
-		return rows, total, err
-	}
-	selected, args := s.selectCases(caller, f)
-	indexed := "FROM complaints c" + s.DB.ForceIndex("complaints_by_month") + " WHERE " + selected + " AND "
-	months, areas, err := countByMonth(db, caseSource{indexed + inArea, slices.Concat(args, codes)})
+// listByMonths counts cases month by month, and puts only the months of the page in order.
+func (s *Service) listByMonths(ctx context.Context, caller model.Caller, sources []caseSource,
+	f Filter) ([]ListedCase, int64, error) {
+	months, err := countByMonth(s.DB.Read(ctx), sources)
 	onPage, offset, total := store.FindSections(months, f.Offset, f.Limit)
 	if len(onPage) == 0 {
 		return nil, total, err
 	}
-	source := caseSource{indexed + "c.area_code IN ? AND c.filed_month IN ?", append(args, areas, onPage)}
-	rows, err := s.readCases(ctx, caller, []caseSource{source}, newestFirst, Filter{Offset: offset, Limit: f.Limit})
+	for i := range sources {
+		sources[i].addCondition("c.filed_month IN ?", onPage)
+	}
+	rows, err := s.readCases(ctx, caller, sources, newestFirst, Filter{Offset: offset, Limit: f.Limit})
 	return rows, total, err
 }
 
-// countByMonth counts cases by month, the latest first, and names the areas that have some.
-func countByMonth(db *gorm.DB, of caseSource) (months []store.Section, areas []string, _ error) {
-	query := "SELECT c.area_code, c.filed_month AS id, COUNT(*) AS size " + of.from + " GROUP BY 1, 2"
-	var counts []struct {
-		store.Section
-		AreaCode string
-	}
-	if err := db.Raw(query, of.args...).Scan(&counts).Error; err != nil {
-		return nil, nil, fmt.Errorf("count cases by month: %w", err)
-	}
+// countByMonth counts cases by month, the latest first.
+func countByMonth(db *gorm.DB, sources []caseSource) (months []store.Section, _ error) {
 	sizes := map[string]int{}
-	for _, c := range counts {
-		sizes[c.ID], areas = sizes[c.ID]+c.Size, append(areas, c.AreaCode)
+	for _, of := range sources { // grouped in the order of the index, which needs no sorting
+		query := "SELECT c.filed_month AS id, COUNT(*) AS size " + of.from + " GROUP BY c.area_code, c.filed_month"
+		var counts []store.Section
+		if err := db.Raw(query, of.args...).Scan(&counts).Error; err != nil {
+			return nil, fmt.Errorf("count cases by month: %w", err)
+		}
+		for _, c := range counts {
+			sizes[c.ID] += c.Size
+		}
 	}
 	for _, month := range slices.Backward(slices.Sorted(maps.Keys(sizes))) {
 		months = append(months, store.Section{ID: month, Size: sizes[month]})
 	}
-	return months, slices.Compact(areas), nil
+	return months, nil
 }
 
 // ListMine is a page of a resident's own cases and of those that they joined,
@@ -324,8 +362,8 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 func (s *Service) listCases(ctx context.Context, caller model.Caller, sources []caseSource, order string,
 	f Filter) ([]ListedCase, int64, error) {
 	total, err := countCases(s.DB.Read(ctx), sources...)
-	if err != nil {
-		return nil, 0, err
+	if err != nil || total <= int64(f.Offset) {
+		return nil, total, err
 	}
 	rows, err := s.readCases(ctx, caller, sources, order, f)
 	return rows, total, err

@@ -88,6 +88,25 @@ func WhereArea(column, code string) (condition string, args []any) {
 	return column + " BETWEEN ? AND ?", []any{code, code + "~"}
 }
 
+// SQLite jumps from one value of an index to the next only when it is told to.
+const areasBySteps = `WITH RECURSIVE found (code) AS (SELECT MIN(area_code) FROM %[1]s WHERE area_code >= ?
+UNION ALL SELECT (SELECT MIN(area_code) FROM %[1]s WHERE area_code > code) FROM found WHERE code < ?)
+SELECT code FROM found WHERE code < ?`
+
+// ListAreas finds the codes of an area and its parts that a table has rows of, by an index that
+// begins with area_code. Given as a list, they let a query use the next column of such an index too.
+func (d *DB) ListAreas(db *gorm.DB, table, code string) (codes []string, _ error) {
+	where, args := WhereArea("area_code", code)
+	query := "SELECT DISTINCT area_code FROM " + table + " WHERE " + where
+	if d.engine == engineSQLite {
+		query, args = fmt.Sprintf(areasBySteps, table), append(args, args[1])
+	}
+	if err := db.Raw(query, args...).Scan(&codes).Error; err != nil {
+		return nil, fmt.Errorf("find the areas of %s: %w", table, err)
+	}
+	return codes, nil
+}
+
 // One reads the row that a query finds, or not found; of says what it is, as an
 // error names it.
 func One[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
