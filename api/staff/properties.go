@@ -84,7 +84,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	Room       string `query:"room" maxLength:"64"`
 	Incomplete string `query:"incomplete" enum:"any,@incomplete"`
 }) (*api.Body[api.List[HomeBody]], error) {
-	homes, total, err := h.Registry.HomesOf(ctx, api.Caller(ctx), registry.Homes{
+	homes, total, err := h.Reporting.Homes(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
 		Page: toPage(in.Page),
 	})

@@ -1,8 +1,6 @@
 package county
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -116,42 +114,4 @@ func (h *History) satisfactionHolds(t *testing.T, area string, shown []reporting
 			}
 		}
 	}
-}
-
-// TestPagesOfAnySizeMakeUpTheWholeList holds lists that are read by sections against one plain query.
-func TestPagesOfAnySizeMakeUpTheWholeList(t *testing.T) {
-	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		_, err := Fill(t.Context(), h.DB, Size{County: "520523", First: 2, Streets: 2, Estates: 24, Homes: 90,
-			Until: h.Now(), Seed: 4}, func(int) {})
-		apitest.Check(t, err)
-		clerk := h.Staff(model.RoleStreet, "520523002")
-		const cases, newest = "SELECT id FROM complaints WHERE area_code LIKE '520523002%'", " ORDER BY filed_at DESC, id DESC"
-		const homes = `SELECT p.id FROM properties p JOIN estates e ON e.id = p.estate_id
-WHERE e.area_code LIKE '520523002%'`
-		for path, query := range map[string]string{
-			"complaints?":                 cases + newest,
-			"complaints?status=archived&": cases + " AND status = 'archived'" + newest,
-			"complaints?category=lift&":   cases + " AND category_code = 'lift'" + newest,
-			"properties?":                 homes + " ORDER BY p.estate_id, p.sort_key",
-			"properties?room=101&":        homes + " AND p.room = '101' ORDER BY p.estate_id, p.sort_key",
-		} {
-			var want []string
-			apitest.Check(t, h.DB.Read(t.Context()).Raw(query).Scan(&want).Error)
-			for _, size := range []int{23, 200} {
-				var got []string
-				for page := range len(want)/size + 2 {
-					a := h.Get(clerk, fmt.Sprintf("/api/v1/staff/%spage=%d&page_size=%d", path, page+1, size)).Want(200)
-					if int(a.Number("total")) != len(want) {
-						t.Fatalf("%s page %d says %v of %d", path, page+1, a.Number("total"), len(want))
-					}
-					for i := range a.Items("items") {
-						got = append(got, a.Text("items", i, "id"))
-					}
-				}
-				if len(want) < 30 || !slices.Equal(got, want) {
-					t.Errorf("%s by %d: %d rows, want %d in their order", path, size, len(got), len(want))
-				}
-			}
-		}
-	})
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -77,6 +78,18 @@ func ListSubjects(db *gorm.DB, kinds ...Kind) (subjects []Subject, err error) {
 		return nil, fmt.Errorf("find whose figures have changed: %w", err)
 	}
 	return subjects, nil
+}
+
+// AgeOfOldest is how long the oldest entry of some kinds has waited; zero when there is none.
+func AgeOfOldest(db *gorm.DB, kinds ...Kind) (time.Duration, error) {
+	var id *string
+	if err := db.Raw("SELECT MIN(id) FROM figure_changes WHERE kind IN ?", kinds).Row().Scan(&id); err != nil {
+		return 0, fmt.Errorf("find the oldest change: %w", err)
+	}
+	if id == nil {
+		return 0, nil
+	}
+	return max(time.Since(store.TimeOfID(*id)), 0), nil
 }
 
 // List reads all entries of a subject.

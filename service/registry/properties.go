@@ -80,13 +80,32 @@ func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]
 	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&estates).Error; err != nil {
 		return nil, 0, fmt.Errorf("count the homes of area %s: %w", caller.AreaCode, err)
 	}
+	return s.HomesIn(ctx, estates, h)
+}
+
+// HomesIn is HomesOf for estates whose homes are counted already, in the order of their ids.
+func (s *Service) HomesIn(ctx context.Context, estates []store.Section, h Homes) ([]Property, int64, error) {
 	onPage, offset, total := store.FindSections(estates, h.Offset, h.Limit)
 	if len(onPage) == 0 {
 		return nil, total, nil
 	}
-	where, args = h.buildWhere("p.estate_id IN ?", onPage)
+	where, args := h.buildWhere("p.estate_id IN ?", onPage)
 	rows, _, err := s.listHomes(ctx, propertyColumns, where, args, Page{Offset: offset, Limit: h.Limit})
 	return rows, total, err
+}
+
+// CountHomes counts the homes of an estate by what they lack; complete ones stand under "".
+func CountHomes(db *gorm.DB, estateID string) (map[string]int, error) {
+	const query = "SELECT incomplete AS id, COUNT(*) AS size FROM properties WHERE estate_id = ? GROUP BY incomplete"
+	var rows []store.Section
+	if err := db.Raw(query, estateID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("count the homes of estate %s: %w", estateID, err)
+	}
+	homes := make(map[string]int, len(rows))
+	for _, r := range rows {
+		homes[r.ID] = r.Size
+	}
+	return homes, nil
 }
 
 func (s *Service) listHomes(ctx context.Context, columns, where string, args []any, p Page) ([]Property, int64, error) {

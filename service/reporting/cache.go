@@ -40,6 +40,18 @@ func (c *figureCache) readStored(db *gorm.DB,
 	return c.byStreet, asked, nil
 }
 
+// countEstates counts the estates of a county or street, as far as they were read.
+func (c *figureCache) countEstates(area string) (n int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for code, street := range c.byStreet {
+		if strings.HasPrefix(code, area) {
+			n += street.estates
+		}
+	}
+	return n
+}
+
 // figuresOf gives empty figures for a subject that has none.
 func (c *figureCache) figuresOf(subject changes.Subject) *figures {
 	return cmp.Or(c.bySubject[subject], &figures{subject: subject})
@@ -59,7 +71,7 @@ func (c *figureCache) loadNewer(db *gorm.DB) error {
 		if err := json.Unmarshal([]byte(row.Body), f); err != nil {
 			return fmt.Errorf("read the figures of %s %s: %w", row.Kind, row.SubjectID, err)
 		}
-		if f.Estate != nil && f.Estate.Verdict == "" { // stored without its rank, and so out of date
+		if f.Estate != nil && f.Estate.Homes == nil { // stored by an older version, and so out of date
 			f.Estate.Criteria = ""
 		}
 		older, newer = append(older, c.figuresOf(f.subject)), append(newer, f)
@@ -117,8 +129,23 @@ func (streets figuresByStreet) withinArea(area string) figuresByStreet {
 	return within
 }
 
+// validUntil is when the first figure expires, or latest if none does before. It is zero
+// when an estate was judged by other criteria.
+func (streets figuresByStreet) validUntil(latest time.Time, criteria string) time.Time {
+	for _, s := range streets {
+		if s.hasOtherCriteria(criteria) {
+			return time.Time{}
+		}
+		if !s.expires.IsZero() && s.expires.Before(latest) {
+			latest = s.expires
+		}
+	}
+	return latest
+}
+
 type streetFigures struct {
 	all           []*figures
+	estates       int
 	expires       time.Time // the first of them; zero if none does
 	criteria      []string  // that its estates were judged by
 	summary       atomic.Pointer[summary]
@@ -131,16 +158,23 @@ func newStreetFigures(all []*figures) *streetFigures {
 		if !f.Expires.IsZero() && (s.expires.IsZero() || f.Expires.Before(s.expires)) {
 			s.expires = f.Expires
 		}
-		if f.Estate != nil && !slices.Contains(s.criteria, f.Estate.Criteria) {
+		if f.Estate == nil {
+			continue
+		}
+		s.estates++
+		if !slices.Contains(s.criteria, f.Estate.Criteria) {
 			s.criteria = append(s.criteria, f.Estate.Criteria)
 		}
 	}
 	return s
 }
 
+func (s *streetFigures) hasOtherCriteria(criteria string) bool {
+	return slices.ContainsFunc(s.criteria, func(c string) bool { return c != criteria })
+}
+
 func (s *streetFigures) listExpired(now time.Time, criteria string) []*figures {
-	otherCriteria := slices.ContainsFunc(s.criteria, func(c string) bool { return c != criteria })
-	if !otherCriteria && (s.expires.IsZero() || now.Before(s.expires)) {
+	if !s.hasOtherCriteria(criteria) && (s.expires.IsZero() || now.Before(s.expires)) {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(s.all), func(f *figures) bool { return !f.hasExpired(now, criteria) })

@@ -197,6 +197,7 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 type estateFigures struct {
 	Name string
 	projects.Rank
+	Homes      map[string]int `gorm:"-"` // see registry.CountHomes
 	Buildings  int64
 	Households int64         // its dwellings
 	Area       quantity.Area // of the homes whose area is known
@@ -218,6 +219,9 @@ func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error
 	)
 	if err != nil {
 		return nil, fmt.Errorf("count the homes of estate %s: %w", id, err)
+	}
+	if e.Homes, err = registry.CountHomes(db, id); err != nil {
+		return nil, err
 	}
 	f := &figures{Area: row.AreaCode, Estate: e}
 	if e.Rank, f.Expires, err = s.Projects.RankOf(ctx, id); err != nil {

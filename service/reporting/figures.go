@@ -37,11 +37,14 @@ func (f *figures) hasExpired(now time.Time, criteria string) bool {
 	return !f.Expires.IsZero() && !now.Before(f.Expires) || f.Estate != nil && f.Estate.Criteria != criteria
 }
 
-// findFigures gives the stored figures, and those of an area that are out of date. A
-// subject without figures may lie in any area.
-func (s *Service) findFigures(db *gorm.DB, area string) (stored figuresByStreet, stale []*figures, err error) {
+var allKinds = []changes.Kind{changes.Motion, changes.Estate, changes.Cases, changes.Purpose}
+
+// findFigures gives the stored figures, and those of an area and of some kinds that are out
+// of date. A subject without figures may lie in any area.
+func (s *Service) findFigures(db *gorm.DB, area string, kinds []changes.Kind) (stored figuresByStreet,
+	stale []*figures, err error) {
 	// The log first: what leaves it meanwhile is in the table afterwards.
-	changed, err := changes.ListSubjects(db, changes.Motion, changes.Estate, changes.Cases, changes.Purpose)
+	changed, err := changes.ListSubjects(db, kinds...)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -59,7 +62,7 @@ func (s *Service) findFigures(db *gorm.DB, area string) (stored figuresByStreet,
 		}
 	}
 	for _, f := range bySubject {
-		if f.Area == "" || f.liesIn(area) {
+		if (f.Area == "" || f.liesIn(area)) && slices.Contains(kinds, f.subject.Kind) {
 			stale = append(stale, f)
 		}
 	}
@@ -89,15 +92,11 @@ func withLiftPlans(db *gorm.DB, subjects []changes.Subject) ([]changes.Subject, 
 	return subjects, nil
 }
 
-// readStreets gives all figures of an area as the rows are now; where kinds are named, those
-// of other kinds may be out of date. It writes nothing.
+// readStreets gives all figures of an area, those of some kinds as the rows are now. It writes nothing.
 func (s *Service) readStreets(ctx context.Context, area string, kinds ...changes.Kind) (figuresByStreet, error) {
-	stored, stale, err := s.findFigures(s.DB.Read(ctx), area)
+	stored, stale, err := s.findFigures(s.DB.Read(ctx), area, kinds)
 	if err != nil {
 		return nil, err
-	}
-	if len(kinds) > 0 {
-		stale = slices.DeleteFunc(stale, func(f *figures) bool { return !slices.Contains(kinds, f.subject.Kind) })
 	}
 	fresh := make([]*figures, len(stale))
 	for i, f := range stale {
@@ -109,9 +108,38 @@ func (s *Service) readStreets(ctx context.Context, area string, kinds ...changes
 	return stored.withReplaced(stale, fresh).withinArea(area), nil
 }
 
+// In an area of more than manyEstates, hundreds of subjects may have changed at any moment,
+// and to compute them would take each reader a second. Its overview shows the stored figures
+// while they are less than maxDelay behind; CatchUp runs every two seconds.
+const (
+	manyEstates = 2000
+	maxDelay    = 10 * time.Second
+)
+
+// readRecentStreets gives all figures of an area, and the instant up to which they hold every change.
+func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figuresByStreet, asOf time.Time, _ error) {
+	now, db := s.Now(), s.DB.Read(ctx)
+	if s.cache.countEstates(area) > manyEstates {
+		delay, err := changes.AgeOfOldest(db, allKinds...) // the log first, as in findFigures
+		if err != nil {
+			return nil, now, err
+		}
+		stored, _, err := s.cache.readStored(db, nil)
+		if err != nil {
+			return nil, now, err
+		}
+		stored = stored.withinArea(area)
+		if asOf = stored.validUntil(now.Add(-delay), s.Projects.Criteria()); now.Sub(asOf) < maxDelay {
+			return stored, store.Millisecond(asOf), nil
+		}
+	}
+	streets, err := s.readStreets(ctx, area, allKinds...)
+	return streets, now, err
+}
+
 // readFigures is readStreets as one list, in no order.
 func (s *Service) readFigures(ctx context.Context, area string) (all []*figures, err error) {
-	streets, err := s.readStreets(ctx, area)
+	streets, err := s.readStreets(ctx, area, allKinds...)
 	for _, street := range streets {
 		all = append(all, street.all...)
 	}
@@ -124,7 +152,7 @@ const subjectsAtOnce = 50
 // CatchUp stores the figures that are out of date, so that readers have few to compute.
 // Every replica may call it; one that comes second leaves the work to the first.
 func (s *Service) CatchUp(ctx context.Context) error {
-	_, stale, err := s.findFigures(s.DB.Read(ctx), "")
+	_, stale, err := s.findFigures(s.DB.Read(ctx), "", allKinds)
 	if err != nil {
 		return err
 	}

@@ -110,16 +110,17 @@ func (s *Service) Area(ctx context.Context, caller model.Caller, code string) (m
 	return rows[0], nil
 }
 
-// Overview is the first page of an area, as of now. Reading it writes nothing.
+// Overview is the first page of an area: as of now, or in a very large area as of some
+// seconds ago (AsOf). Reading it writes nothing.
 func (s *Service) Overview(ctx context.Context, area model.Area) (*Overview, error) {
-	streets, err := s.readStreets(ctx, area.Code)
+	streets, asOf, err := s.readRecentStreets(ctx, area.Code)
 	if err != nil {
 		return nil, err
 	}
 	now := s.Now()
 	all := streets.summaryAt(now)
 	o := &Overview{
-		Area: area, AsOf: now, Sums: all.sums.withTotals(), Turnout: sortDays(all.turnout),
+		Area: area, AsOf: asOf, Sums: all.sums.withTotals(), Turnout: sortDays(all.turnout),
 		Funnels: funnelsAt(slices.Concat(all.open, all.sealed), now), Estates: funnelsAt(all.notPassed, now),
 	}
 	if o.Streets, err = s.sumStreets(ctx, area, streets, now); err != nil {

@@ -18,5 +18,14 @@ func NewID() string {
 	return idAlphabet.EncodeToString(b[:])
 }
 
+// TimeOfID is when an identifier was made, by its maker's clock; zero for any other text.
+func TimeOfID(id string) time.Time {
+	b, err := idAlphabet.DecodeString(id)
+	if err != nil || len(id) != IDLength {
+		return time.Time{}
+	}
+	return time.UnixMilli(int64(binary.BigEndian.Uint64(b) >> 16))
+}
+
 // IDLength is how many characters an id has.
 const IDLength = 26
