@@ -1,11 +1,13 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 
+	"golang.org/x/sync/errgroup"
 	"gorm.io/gorm"
 
 	"gongdi/model"
@@ -88,11 +90,7 @@ type Filter struct {
 }
 
 const (
-	ledgerOrder = " ORDER BY p.batch_year DESC, p.number, p.id"
-	ledgerRows  = `FROM projects p WHERE p.area_code LIKE ?
-AND (? = '' OR p.party = ?) AND (? = 0 OR p.batch_year = ?) AND (? = '' OR p.estate_id = ?)
-AND (? = '' OR NOT EXISTS (SELECT 1 FROM project_steps s WHERE s.project_id = p.id AND s.step = ?)
-AND (? = '' OR EXISTS (SELECT 1 FROM project_steps s WHERE s.project_id = p.id AND s.step = ?)))`
+	ledgerOrder          = " ORDER BY p.batch_year DESC, p.number, p.id"
 	projectsWithRegister = `SELECT p.*, e.name AS estate, e.built_year AS register_year, COALESCE((SELECT a.name
 FROM areas a
 WHERE a.code = e.area_code AND a.type = 'community'), '') AS community,
@@ -107,23 +105,52 @@ FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 
 // List lists the ledger of a member of staff: of their area, a department's own.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
-	party := ""
+	where, args := "p.area_code LIKE ?", []any{caller.AreaCode + "%"}
+	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
 	if caller.Role == model.RoleDepartment {
-		if party = caller.Department; party == "" {
+		if caller.Department == "" {
 			return nil, 0, nil
 		}
+		narrow("p.party = ?", caller.Department)
 	}
-	before, _ := f.Step.Before()
-	args := []any{caller.AreaCode + "%", party, party, f.BatchYear, f.BatchYear, f.EstateID, f.EstateID, f.Step, f.Step,
-		before, before}
+	if f.BatchYear != 0 {
+		narrow("p.batch_year = ?", f.BatchYear)
+	}
+	if f.EstateID != "" {
+		narrow("p.estate_id = ?", f.EstateID)
+	}
+	const withStep = " IN (SELECT project_id FROM project_steps WHERE step = ?)"
+	if f.Step != "" {
+		narrow("p.id NOT"+withStep, f.Step)
+	}
+	if before, _ := f.Step.Before(); before != "" {
+		narrow("p.id"+withStep, before)
+	}
 	db := s.DB.Read(ctx)
-	var total int64
-	if err := db.Raw("SELECT COUNT(*) "+ledgerRows, args...).Scan(&total).Error; err != nil {
-		return nil, 0, fmt.Errorf("count projects: %w", err)
+	var all []struct{ ID, EstateID string } // a county has a few thousand: one pass counts them and finds the page
+	err := db.Raw("SELECT p.id, p.estate_id FROM projects p WHERE "+where+ledgerOrder, args...).Scan(&all).Error
+	if err != nil {
+		return nil, 0, fmt.Errorf("find projects: %w", err)
 	}
-	const onPage = "p.id IN (SELECT id FROM (SELECT p.id " + ledgerRows + ledgerOrder + " LIMIT ? OFFSET ?) ids)"
-	views, err := s.loadProjects(db, onPage, append(args, limit, offset)...)
-	return views, total, err
+	var ids, estates []string
+	for _, p := range all[min(offset, len(all)):min(offset+limit, len(all))] {
+		ids, estates = append(ids, p.ID), append(estates, p.EstateID)
+	}
+	views, err := s.loadPage(db, ids, estates)
+	return views, int64(len(all)), err
+}
+
+// loadPage is loadProjects outside a transaction, where its two halves can be read at the same time.
+func (s *Service) loadPage(db *gorm.DB, ids, estates []string) ([]View, error) {
+	var facts estateFacts
+	var group errgroup.Group
+	group.Go(func() (err error) { facts, err = readEstateFacts(db, estates); return err })
+	views, err := s.readProjects(db, "p.id IN ?", ids)
+	if err := cmp.Or(group.Wait(), err); err != nil {
+		return nil, err
+	}
+	facts.addTo(views)
+	return views, nil
 }
 
 // Read is one project.
@@ -152,6 +179,26 @@ type shownRow struct {
 
 // loadProjects reads projects with all that belongs to them, some hundred at a time.
 func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
+	views, err := s.readProjects(tx, where, args...)
+	if err != nil {
+		return nil, err
+	}
+	for some := range slices.Chunk(views, 500) {
+		estates := make([]string, len(some))
+		for i := range some {
+			estates[i] = some[i].EstateID
+		}
+		facts, err := readEstateFacts(tx, estates)
+		if err != nil {
+			return nil, err
+		}
+		facts.addTo(some)
+	}
+	return views, nil
+}
+
+// readProjects reads projects with their own parts, but without estateFacts.
+func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
 	var rows []shownRow
 	err := tx.Raw(projectsWithRegister+where+ledgerOrder,
 		append([]any{quantity.DateOf(s.Now())}, args...)...).Scan(&rows).Error
@@ -174,46 +221,48 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 		views = append(views, v)
 	}
 	for some := range slices.Chunk(views, 500) {
-		if err := errors.Join(loadParts(tx, some), loadEstates(tx, some)); err != nil {
+		if err := loadParts(tx, some); err != nil {
 			return nil, err
 		}
 	}
 	return views, nil
 }
 
-// loadEstates adds of each project's estate its homes, what has come in for it, and its
-// other projects: the ledger of money knows estates.
-func loadEstates(tx *gorm.DB, views []View) error {
-	estates := make([]string, len(views))
-	for i := range views {
-		estates[i] = views[i].EstateID
+// estateFacts are of projects' estates the homes, what has come in for them, and all their
+// projects: the ledger of money knows estates.
+type estateFacts struct {
+	homes    map[string]registry.HomeSums
+	received map[string]map[model.Source]quantity.Fen
+	projects []struct{ EstateID, Number string }
+}
+
+func readEstateFacts(tx *gorm.DB, estates []string) (f estateFacts, err error) {
+	if f.received, err = funds.Received(tx, estates); err != nil {
+		return f, err
 	}
-	received, err := funds.Received(tx, estates)
-	if err != nil {
-		return err
-	}
-	homes, err := registry.SumHomes(tx, estates)
-	if err != nil {
-		return err
+	if f.homes, err = registry.SumHomes(tx, estates); err != nil {
+		return f, err
 	}
 	const query = "SELECT estate_id, number FROM projects WHERE estate_id IN ? ORDER BY number"
-	var all []struct{ EstateID, Number string }
-	if err := tx.Raw(query, estates).Scan(&all).Error; err != nil {
-		return fmt.Errorf("find the projects of estates: %w", err)
+	if err := tx.Raw(query, estates).Scan(&f.projects).Error; err != nil {
+		return f, fmt.Errorf("find the projects of estates: %w", err)
 	}
+	return f, nil
+}
+
+func (f estateFacts) addTo(views []View) {
 	for i := range views {
 		v := &views[i]
-		v.Register.Households, v.Register.Area = int(homes[v.EstateID].Dwellings), homes[v.EstateID].Area
-		for source, fen := range received[v.EstateID] {
+		v.Register.Households, v.Register.Area = int(f.homes[v.EstateID].Dwellings), f.homes[v.EstateID].Area
+		for source, fen := range f.received[v.EstateID] {
 			v.Received[model.GroupOf(source)] += fen
 		}
-		for _, p := range all {
+		for _, p := range f.projects {
 			if p.EstateID == v.EstateID && p.Number != v.Number {
 				v.SharedWith = append(v.SharedWith, p.Number)
 			}
 		}
 	}
-	return nil
 }
 
 func loadParts(tx *gorm.DB, views []View) error {
