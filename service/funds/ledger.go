@@ -25,8 +25,6 @@ type LedgerEntry struct {
 
 const (
 	movements   = "FROM ledger_lines l WHERE l.account = 'assets'"
-	ofType      = " AND l.purpose_type = ?"
-	ofPurpose   = " AND l.purpose_id = ?"
 	bookedLines = "SELECT v.*, l.at, l.debit AS `in`, l.credit AS `out`, l.kind AS counts, p.label, p.contributor AS " +
 		"contrib, p.name AS called FROM (SELECT l.voucher_id, l.at, l.kind, l.debit, l.credit "
 	inOrder    = " ORDER BY l.at, l.voucher_id"
@@ -47,11 +45,13 @@ func (f Filter) applyTo(query string) (string, []any) {
 	if f.EstateID != "" {
 		query, args = query+" AND l.estate_id = ?", append(args, f.EstateID)
 	}
-	if f.Purpose.Type != "" {
-		query, args = query+ofType, append(args, f.Purpose.Type)
-	}
-	if f.Purpose.ID != "" {
-		query, args = query+ofPurpose, append(args, f.Purpose.ID)
+	switch of := f.Purpose; {
+	case of.Type != "" && of.ID != "":
+		query, args = query+" AND l.purpose_type = ? AND l.purpose_id = ?", append(args, of.Type, of.ID)
+	case of.Type != "": // the plus has SQLite read the area's lines, not those of all areas
+		query, args = query+" AND +l.purpose_type = ?", append(args, of.Type)
+	case of.ID != "":
+		query, args = query+" AND l.purpose_id = ?", append(args, of.ID)
 	}
 	return query, args
 }

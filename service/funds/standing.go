@@ -305,8 +305,9 @@ const (
 	pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
 	// ownPledge is the condition on pledges that a resident made, or that are for a
 	// home of theirs; it takes what valuesOfOwnPledge gives.
-	ownPledge = "(p.resident_id = ? OR p.property_id IN (SELECT b.property_id FROM " + registry.ActiveBindings +
-		" b WHERE b.resident_id = ? AND b.relation = 'owner'))"
+	ownPledge = `p.id IN (SELECT id FROM (SELECT id FROM pledges WHERE resident_id = ? UNION SELECT o.id FROM ` +
+		registry.ActiveBindings + ` b JOIN pledges o ON o.property_id = b.property_id
+WHERE b.resident_id = ? AND b.relation = 'owner') own)`
 )
 
 // PledgesTo lists what is pledged to a purpose, in the order in which it came.

@@ -11,6 +11,7 @@ import (
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/complaints"
 	"gongdi/service/fault"
+	"gongdi/service/store"
 )
 
 // ErrShort asks for more of a word.
@@ -47,26 +48,26 @@ JOIN buildings b ON b.id = g.building_id WHERE g.staff_id = ?))`
 // withoutSpaces is a text without its spaces, as what is looked for is.
 const withoutSpaces = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
 
-// queries find a kind by one word in the caller's area: of the area, the word,
-// and twice the member of the grid.
+// queries find a kind by one word in the caller's area: of the area (as
+// store.WhereArea gives it), the word, and twice the member of the grid.
 var queries = map[string]string{
 	"estate": `SELECT 'estate' AS kind, e.id, e.name AS label, COALESCE(a.name, '') AS detail, e.id AS estate_id
 FROM estates e
-LEFT JOIN areas a ON a.code = e.area_code WHERE e.area_code LIKE ? AND INSTR(e.name, ?) > 0` +
+LEFT JOIN areas a ON a.code = e.area_code WHERE e.area_code BETWEEN ? AND ? AND INSTR(e.name, ?) > 0` +
 		fmt.Sprintf(gridEstates, "e.id") + " ORDER BY e.name, e.id",
 	"home": `SELECT 'home' AS kind, p.id, p.label, e.name AS detail, e.id AS estate_id FROM estates e
 JOIN properties p ON p.estate_id = e.id
-WHERE e.area_code LIKE ? AND INSTR(CONCAT(e.name, p.label), ?) > 0` + gridBuildings +
+WHERE e.area_code BETWEEN ? AND ? AND INSTR(CONCAT(e.name, p.label), ?) > 0` + gridBuildings +
 		" ORDER BY e.name, p.sort_key, p.id",
 	"motion": `SELECT 'motion' AS kind, m.id, m.title AS label, m.scope_label AS detail, m.estate_id FROM motions m
-WHERE m.area_code LIKE ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "m.title") + `, ?) > 0` +
+WHERE m.area_code BETWEEN ? AND ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "m.title") + `, ?) > 0` +
 		fmt.Sprintf(gridEstates, "m.estate_id") + " ORDER BY m.created_at DESC, m.id DESC",
 	"scheme": `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
-JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code LIKE ? AND INSTR(` +
+JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND ? AND INSTR(` +
 		fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + `, ?) > 0
 AND (? = '' OR ? = '') ORDER BY s.created_at DESC, s.id DESC`,
 	"project": `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p
-WHERE p.area_code LIKE ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
+WHERE p.area_code BETWEEN ? AND ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
 		`, ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number`,
 }
 
@@ -124,7 +125,8 @@ func (s *Service) searchKind(ctx context.Context, caller model.Caller, q, kind s
 		narrow = caller.Department
 	}
 	var rows []Hit
-	args := []any{caller.AreaCode + "%", searchWord(kind, q), narrow, narrow, limit, offset}
+	_, args := store.WhereArea("", caller.AreaCode)
+	args = append(args, searchWord(kind, q), narrow, narrow, limit, offset)
 	if err := s.DB.Read(ctx).Raw(queries[kind]+" LIMIT ? OFFSET ?", args...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("search for a %s: %w", kind, err)
 	}

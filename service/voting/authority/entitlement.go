@@ -249,7 +249,7 @@ const ofResident = "b.resident_id = ?"
 
 var ownerOnRoll = "SELECT t.relation, t.former, " + ownerThen + " AS owner_then, m.kind FROM " +
 	registry.Ties(ofResident) + ` t
-JOIN roll_properties p ON p.property_id = t.property_id JOIN motions m ON m.id = p.motion_id
+CROSS JOIN roll_properties p ON p.property_id = t.property_id JOIN motions m ON m.id = p.motion_id
 WHERE p.motion_id = ? AND t.relation = 'owner'`
 
 // OnRoll reports whether a resident is an owner on a motion's roll; it refuses

@@ -14,19 +14,20 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Where somebody is at home, or may cast for somebody who is, or was an owner on
-// the roll.
+// The motions of where somebody is at home, or may cast for somebody who is, or was an owner
+// on the roll. As three conditions with OR, MariaDB would try them on every motion.
 var (
-	ownEstates = `(estate_id IN (SELECT b.estate_id FROM ` + registry.ActiveBindings + ` b WHERE b.resident_id = ?)
-OR estate_id IN (SELECT estate_id FROM grants WHERE agent_id = ? AND status = 'active' AND until_at > ?)
-OR id IN (SELECT p.motion_id FROM ` + registry.Ties(ofResident) +
-		` t JOIN roll_properties p ON p.property_id = t.property_id
-WHERE t.former = 1 AND ` + ownerThen + `))`
-	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownEstates
+	ownMotions = `id IN (SELECT id FROM (SELECT m.id FROM ` + registry.ActiveBindings + ` b
+CROSS JOIN motions m ON m.estate_id = b.estate_id WHERE b.resident_id = ?
+UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_id
+WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?
+UNION SELECT p.motion_id FROM ` + registry.Ties(ofResident) + ` t
+CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1 AND ` + ownerThen + `) own)`
+	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownMotions
 )
 
-// valuesOfOwnEstates are what ownEstates takes.
-func (s *Service) valuesOfOwnEstates(residentID string) []any {
+// valuesOfOwnMotions are what ownMotions takes.
+func (s *Service) valuesOfOwnMotions(residentID string) []any {
 	now := s.Now()
 	return []any{now, residentID, residentID, now, residentID, now, residentID}
 }
@@ -35,21 +36,22 @@ func (s *Service) valuesOfOwnEstates(residentID string) []any {
 // where they hold a grant.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, motionID string) (*model.Motion, error) {
 	return store.One[model.Motion](s.DB.Read(ctx), "motion "+motionID, motionSeen,
-		append([]any{motionID}, s.valuesOfOwnEstates(caller.ID)...)...)
+		append([]any{motionID}, s.valuesOfOwnMotions(caller.ID)...)...)
 }
 
-var motionsOfResident = "FROM motions WHERE stage <> 'draft' AND " + ownEstates
+var motionsOfResident = "FROM motions WHERE stage <> 'draft' AND " + ownMotions
 
 // ForResident lists the motions of one's own estates, newest first.
 func (s *Service) ForResident(ctx context.Context, caller model.Caller, p motion.Page) ([]model.Motion, int64, error) {
 	filter, args := motion.StatusFilter(p.Status, s.Now())
-	return s.ListMotions(ctx, motionsOfResident+filter, append(s.valuesOfOwnEstates(caller.ID), args...), p)
+	return s.ListMotions(ctx, motionsOfResident+filter, append(s.valuesOfOwnMotions(caller.ID), args...), p)
 }
 
+// CROSS JOIN has SQLite begin with the resident's few homes, not with the motion's whole roll.
 var votersOfResident = "SELECT v.*, t.relation, t.former, " + ownerThen + " AS owner_then FROM " +
 	registry.Ties(ofResident) + ` t
-JOIN roll_properties p ON p.property_id = t.property_id
-JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
+CROSS JOIN roll_properties p ON p.property_id = t.property_id
+CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
 ORDER BY v.position`
 
@@ -95,8 +97,8 @@ func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 	return mine, s.addGranted(ctx, caller, ids, mine)
 }
 
-const votersGranted = `SELECT DISTINCT v.* FROM grants g JOIN grant_properties gp ON gp.grant_id = g.id
-JOIN roll_properties p ON p.property_id = gp.property_id JOIN roll_voters v ON v.motion_id = p.motion_id
+const votersGranted = `SELECT DISTINCT v.* FROM grants g CROSS JOIN grant_properties gp ON gp.grant_id = g.id
+CROSS JOIN roll_properties p ON p.property_id = gp.property_id CROSS JOIN roll_voters v ON v.motion_id = p.motion_id
 AND v.id = p.voter_id
 WHERE g.agent_id = ? AND g.status = 'active' AND p.motion_id IN ? ORDER BY v.position`
 
