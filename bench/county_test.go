@@ -1,13 +1,17 @@
 package bench
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
+	"net/url"
 	"os"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -41,7 +45,7 @@ func BenchmarkCounty(b *testing.B) {
 	})
 }
 
-// measureOverview reads the first page at rest, and each time after a motion has changed.
+// measureOverview reads the first page at rest, and while a hundred motions change each second.
 func (t *town) measureOverview(b *testing.B) {
 	apitest.Check(b, errors.Join(t.Reporting.CatchUp(b.Context()), t.Surveys.CatchUp(b.Context())))
 	reader := t.Staff(model.RoleCounty, "520523")
@@ -50,45 +54,80 @@ func (t *town) measureOverview(b *testing.B) {
 			return t.send(http.MethodGet, reader, "/api/v1/staff/overview?area="+area, "", http.StatusOK)
 		}
 	}
-	var d model.Delivery
-	apitest.Check(b, t.DB.Read(b.Context()).Raw(`SELECT d.* FROM motions m JOIN deliveries d ON m.id = d.motion_id
-WHERE m.stage = 'published' LIMIT 1`).Take(&d).Error)
 	b.Run("at-rest", func(b *testing.B) {
 		compare(b, 1,
 			arm{"county", page("520523")}, arm{"street", page("520523002")}, arm{"community", page("520523002001")})
 	})
-	changed := func(worker int, i int64) error {
-		d.ID, d.At = store.NewID(), t.Now().UTC()
-		err := store.Tx(b.Context(), t.DB, func(tx *gorm.DB) error {
-			return errors.Join(tx.Create(&d).Error, changes.Record(tx, changes.Motion, d.MotionID))
-		})
-		return errors.Join(err, page("520523")(worker, i))
-	}
-	b.Run("changed", func(b *testing.B) { compare(b, 1, arm{"county", changed}) })
+	b.Run("busy", func(b *testing.B) {
+		var open []string
+		apitest.Check(b, t.DB.Read(b.Context()).Raw("SELECT id FROM motions WHERE stage = 'published'").Scan(&open).Error)
+		ctx := context.WithoutCancel(b.Context())
+		defer repeat(b, 10*time.Millisecond, func() error {
+			return store.Tx(ctx, t.DB, func(tx *gorm.DB) error {
+				return changes.Record(tx, changes.Motion, open[rand.IntN(len(open))])
+			})
+		})()
+		defer repeat(b, 2*time.Second, func() error { return t.Reporting.CatchUp(ctx) })()
+		for _, a := range []arm{{"county", page("520523")}, {"street", page("520523002")}} {
+			rate, p99 := drive(b, a, 1, 10*time.Second, new(atomic.Int64))
+			b.ReportMetric(1000/rate, a.name+"-mean-ms")
+			b.ReportMetric(p99.Seconds()*1000, a.name+"-p99ms")
+		}
+	})
+	apitest.Check(b, t.Reporting.CatchUp(b.Context()))
 }
 
-// measureLists reads the first, the middle and the last page of each list that has several,
-// as the county and as a street.
-func (t *town) measureLists(b *testing.B) {
-	for role, area := range map[model.Role]string{model.RoleCounty: "520523", model.RoleStreet: "520523002"} {
-		reader := t.Staff(role, area)
-		for _, r := range t.API.Routes() {
-			if r.Method != http.MethodGet || r.Audience != api.Staff || strings.ContainsAny(r.Path, "{.") {
-				continue
-			}
-			var list struct {
-				Items []any
-				Total int
-			}
-			if json.Unmarshal(t.Get(reader, r.Path).Raw, &list) != nil || len(list.Items) != 50 {
-				continue
-			}
-			b.Run(string(role)+strings.TrimPrefix(r.Path, "/api/v1/staff"), func(b *testing.B) {
-				b.ReportMetric(float64(list.Total), "rows")
-				for name, page := range map[string]int{"first": 1, "middle": list.Total/100 + 1, "last": list.Total / 50} {
-					b.ReportMetric(t.medianMilliseconds(b, reader, fmt.Sprint(r.Path, "?page=", page)), name+"-ms")
+// repeat does a job at intervals until stop is called.
+func repeat(b *testing.B, interval time.Duration, job func() error) (stop func()) {
+	ticker, stopped := time.NewTicker(interval), make(chan struct{})
+	go func() {
+		defer ticker.Stop()
+		for {
+			select {
+			case <-ticker.C:
+				if err := job(); err != nil {
+					b.Error(err)
 				}
-			})
+			case stopped <- struct{}{}:
+				return
+			}
+		}
+	}()
+	return func() { <-stopped }
+}
+
+// filters are measured beside the whole of a list.
+var filters = map[string][]string{
+	"staff/complaints": {"list=mine", "list=overdue", "status=archived", "department=water", "kind=help", "from=2020-01-01",
+		"q=" + url.QueryEscape("小区0001")},
+	"staff/properties": {"incomplete=any", "room=101"},
+	"staff/projects":   {"step=evaluation"},
+}
+
+// measureLists reads the first, the middle and the last page of each list that has several
+// or has filters, as the county, a street and a resident.
+func (t *town) measureLists(b *testing.B) {
+	for who, reader := range map[string]string{"county": t.Staff(model.RoleCounty, "520523"),
+		"street": t.Staff(model.RoleStreet, "520523002"), "resident": t.tokens[0]} {
+		for _, r := range t.API.Routes() {
+			if r.Method != http.MethodGet || (r.Audience == api.Staff) == (who == "resident") ||
+				strings.ContainsAny(r.Path, "{.") {
+				continue
+			}
+			name := strings.TrimPrefix(r.Path, "/api/v1/")
+			for _, filter := range append([]string{""}, filters[name]...) {
+				var list struct{ Total *int }
+				if json.Unmarshal(t.Get(reader, r.Path+"?"+filter).Raw, &list) != nil || list.Total == nil ||
+					*list.Total < 50 && filter == "" && who != "resident" {
+					continue
+				}
+				b.Run(who+"/"+name+"?"+filter, func(b *testing.B) {
+					b.ReportMetric(float64(*list.Total), "rows")
+					for at, page := range map[string]int{"first": 1, "middle": *list.Total/100 + 1, "last": max(*list.Total/50, 1)} {
+						b.ReportMetric(t.medianMilliseconds(b, reader, fmt.Sprint(r.Path, "?page=", page, "&", filter)), at+"-ms")
+					}
+				})
+			}
 		}
 	}
 }
