@@ -13,7 +13,8 @@ import (
 
 // Homes is registry.HomesOf. A list of a whole area is not counted for each page: the
 // estates' figures say how many homes each has.
-func (s *Service) Homes(ctx context.Context, caller model.Caller, h registry.Homes) ([]registry.Property, int64, error) {
+func (s *Service) Homes(ctx context.Context, caller model.Caller,
+	h registry.Homes) ([]registry.Property, int64, error) {
 	if h != (registry.Homes{Incomplete: h.Incomplete, Page: h.Page}) {
 		return s.Registry.HomesOf(ctx, caller, h)
 	}

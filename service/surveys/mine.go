@@ -69,8 +69,9 @@ var mineStatus = map[model.SurveyStatus]string{
 // close last first.
 func (s *Service) ListMine(ctx context.Context, caller model.Caller, status model.SurveyStatus, offset,
 	limit int) ([]model.Survey, int64, error) {
-	from := `FROM surveys s WHERE s.stage = 'published' AND s.id IN (SELECT h.survey_id FROM ` + registry.ActiveBindingsNow +
-		" b JOIN survey_homes h ON h.property_id = b.property_id WHERE b.resident_id = @resident)" + mineStatus[status]
+	from := `FROM surveys s WHERE s.stage = 'published' AND s.id IN (SELECT h.survey_id FROM ` +
+		registry.ActiveBindingsNow + ` b JOIN survey_homes h ON h.property_id = b.property_id
+WHERE b.resident_id = @resident)` + mineStatus[status]
 	return store.Page[model.Survey](s.DB.Read(ctx), store.List{
 		Of: "a resident's surveys", Columns: "s.*", From: from, Order: "s.closes_at DESC, s.id DESC",
 		Args: []any{map[string]any{"resident": caller.ID, "now": s.Now()}},
