@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/fault"
@@ -252,6 +254,31 @@ func TestAMotionMayDemandAProof(t *testing.T) {
 		b.cast("1-1-2", vote.Agree)
 		b.cast("1-1-3", vote.Agree)
 		b.shall("1-1-1", vote.Agree, vote.Counted, vote.Agree) // a signed paper always may
+	})
+}
+
+func TestAGrantThatEndsWhileItsBallotWaitsForALockCastsNothing(t *testing.T) {
+	eachRow(t, func(t *testing.T, o *office) {
+		if o.db.Locked("") == "" {
+			t.Skip("an embedded database has one writer")
+		}
+		b := o.open(o.build(flats(1)...))
+		agent, owner, voter := o.known("19900000031"), b.e.of("1-1-1"), b.voters["1-1-1"]
+		g, err := o.Authority.CreateGrant(o.ctx, owner, authority.GrantRequest{VoterID: voter, Until: b.m.CountUntil})
+		o.must(err)
+		_, err = o.Authority.AcceptGrant(o.ctx, agent, g.Token)
+		o.must(err)
+		answered := make(chan error, 1)
+		o.must(store.Tx(o.ctx, o.db, func(tx *gorm.DB) error {
+			o.must(o.db.HoldRows(tx, "roll_voters", "motion_id = ? AND id = ?", b.m.ID, voter))
+			go func() {
+				_, err := b.try(agent, b.ballot("1-1-1", vote.Agree))
+				answered <- err
+			}()
+			time.Sleep(100 * time.Millisecond) // refused however long the phone takes to come and wait
+			return o.Authority.RevokeGrant(o.ctx, owner, g.ID)
+		}))
+		o.refuses(<-answered, authority.ErrNotYourBallot, "")
 	})
 }
 
