@@ -94,6 +94,9 @@ type FilledForm struct {
 	Ticked     []string // sensitive questions whose answering was agreed to
 }
 
+// HasAnswers reports whether anything was filled in or ticked.
+func (f FilledForm) HasAnswers() bool { return len(f.Answers)+len(f.Ticked) > 0 }
+
 const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property_id = ? ORDER BY laid_at DESC, id DESC"
 
 // SaveAnswers keeps what a household filled in, whole or not at all, and names it. The

@@ -23,7 +23,7 @@ func (s *Service) saveAnswers(tx *gorm.DB, row *model.RollVoter, choice vote.Cho
 		return "", err
 	}
 	if v == nil || choice == vote.Invalid {
-		if len(f.Answers)+len(f.Ticked) > 0 {
+		if f.HasAnswers() {
 			return "", fault.InvalidField("body.answers", "这张表决票上没有问卷，或者无效票不录入问卷")
 		}
 		return "", nil

@@ -31,7 +31,7 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 		}
 		m, voter := locked.motions[r.MotionID], locked.voters[r.VoterID]
 		delete(locked.voters, r.VoterID) // a second ballot for this voter comes after the batch
-		if m == nil || !m.isOpen() || voter == nil || voter.row.MotionID != m.ID || r.hasAnswers() {
+		if m == nil || !m.isOpen() || voter == nil || voter.row.MotionID != m.ID || r.Form.HasAnswers() {
 			continue
 		}
 		row := &voter.row
@@ -49,8 +49,6 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 	}
 	return casts, messages.SendAll(tx, notifications)
 }
-
-func (r castRequest) hasAnswers() bool { return len(r.Form.Answers)+len(r.Form.Ticked) > 0 }
 
 // lockedBatch is what a batch has read. Motions and voters come by their ids.
 type lockedBatch struct {
