@@ -12,7 +12,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/identity"
 	"gongdi/service/store"
 )
 
@@ -27,7 +26,7 @@ func BenchmarkCases(b *testing.B) {
 		fileMany(b, t.DB, t.Now().UTC())
 		month := quantity.DateOf(t.Now().AddDate(0, -1, 0))[:7]
 		from, until := string(month)+"-01", string(month)+"-28"
-		water := t.department("water")
+		water := t.Department("water", apitest.Street)
 		arms := []arm{}
 		for _, q := range []struct{ name, path string }{
 			{"newest", "complaints"},
@@ -56,17 +55,6 @@ func BenchmarkCases(b *testing.B) {
 		}
 		compare(b, 1, arms...)
 	})
-}
-
-// department makes an account of a department, and logs it in.
-func (t *town) department(code string) (token string) {
-	_, err := t.Identity.CreateStaff(t.T.Context(), identity.Console, identity.NewStaff{
-		Username: "bench-" + code, Role: model.RoleDepartment, AreaCode: apitest.Street, Department: code,
-		Password: apitest.Password,
-	})
-	apitest.Check(t.T, err)
-	return t.Post("", "/api/v1/staff/session", map[string]any{"username": "bench-" + code,
-		"password": apitest.Password}).Want(http.StatusOK).Text("token")
 }
 
 // fileMany writes cases of the last five years: nineteen of twenty are done.

@@ -62,12 +62,12 @@ func (t *town) measureOverview(b *testing.B) {
 		var open []string
 		apitest.Check(b, t.DB.Read(b.Context()).Raw("SELECT id FROM motions WHERE stage = 'published'").Scan(&open).Error)
 		ctx := context.WithoutCancel(b.Context())
-		defer repeat(b, 10*time.Millisecond, func() error {
+		defer repeatJob(b, 10*time.Millisecond, func() error {
 			return store.Tx(ctx, t.DB, func(tx *gorm.DB) error {
 				return changes.Record(tx, changes.Motion, open[rand.IntN(len(open))])
 			})
 		})()
-		defer repeat(b, 2*time.Second, func() error { return t.Reporting.CatchUp(ctx) })()
+		defer repeatJob(b, 2*time.Second, func() error { return t.Reporting.CatchUp(ctx) })()
 		for _, a := range []arm{{"county", page("520523")}, {"street", page("520523002")}} {
 			rate, p99 := drive(b, a, 1, 10*time.Second, new(atomic.Int64))
 			b.ReportMetric(1000/rate, a.name+"-mean-ms")
@@ -77,8 +77,8 @@ func (t *town) measureOverview(b *testing.B) {
 	apitest.Check(b, t.Reporting.CatchUp(b.Context()))
 }
 
-// repeat does a job at intervals until stop is called.
-func repeat(b *testing.B, interval time.Duration, job func() error) (stop func()) {
+// repeatJob does a job at intervals until stop is called.
+func repeatJob(b *testing.B, interval time.Duration, job func() error) (stop func()) {
 	ticker, stopped := time.NewTicker(interval), make(chan struct{})
 	go func() {
 		defer ticker.Stop()

@@ -355,7 +355,7 @@ func TestAnAssessmentFromItsWeightsToTheLastWord(t *testing.T) {
 		name, from, until := lastMonth(h)
 		y := &yearOf{street: s, random: rand.New(rand.NewPCG(1, 7)), from: from, until: until}
 		apitest.Check(t, store.Tx(t.Context(), h.DB, y.write))
-		county, water, community := h.Staff(model.RoleCounty, "520523"), department(h, "water"),
+		county, water, community := h.Staff(model.RoleCounty, "520523"), h.Department("water", apitest.Street),
 			h.Staff(model.RoleCommunity, communities[0])
 		here := assessments + name
 		month := h.Now().In(quantity.Shanghai).Format("2006-01")
@@ -447,10 +447,10 @@ func TestWeightsSumToAHundredAndHoldForPeriodsToCome(t *testing.T) {
 	weights["cases_in_time"] = 51
 	h.Post(s.clerk, "/api/v1/staff/assessment-weights", set(today(h))).Code(422, "invalid_request")
 	weights["cases_in_time"] = 50
-	h.Post(department(h, "water"), "/api/v1/staff/assessment-weights", set(today(h))).Code(403, "forbidden")
+	h.Post(h.Department("water", apitest.Street), "/api/v1/staff/assessment-weights", set(today(h))).Code(403, "forbidden")
 	h.Post(s.clerk, "/api/v1/staff/assessment-weights", set(today(h))).Want(204)
 	weightIn := func(period string) float64 {
-		got := h.Get(department(h, "water"), assessments+period).Want(200)
+		got := h.Get(h.Department("water", apitest.Street), assessments+period).Want(200)
 		return got.Number("units", 0, "indicators", 0, "weight")
 	}
 	last, _, _ := lastMonth(h)
@@ -461,7 +461,7 @@ func TestWeightsSumToAHundredAndHoldForPeriodsToCome(t *testing.T) {
 	if got := weightIn(h.Now().In(quantity.Shanghai).Format("2006-01")); got != 50 {
 		t.Errorf("a period to come weighs %v", got)
 	}
-	held := h.Get(department(h, "water"), "/api/v1/staff/assessment-weights").Want(200)
+	held := h.Get(h.Department("water", apitest.Street), "/api/v1/staff/assessment-weights").Want(200)
 	if held.Number("total") != 9+7+7 {
 		t.Errorf("%s", held.Raw)
 	}

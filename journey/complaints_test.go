@@ -12,24 +12,9 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 const cases = "/api/v1/staff/complaints/"
-
-// department makes an account of a department, as the command does.
-func department(h *apitest.App, code string) string {
-	h.T.Helper()
-	username := "department-" + store.NewID()
-	_, err := h.Identity.CreateStaff(h.T.Context(), identity.Console, identity.NewStaff{
-		Username: username, Role: model.RoleDepartment, AreaCode: apitest.Street, Department: code,
-		Password: apitest.Password,
-	})
-	apitest.Check(h.T, err)
-	return h.Post("", "/api/v1/staff/session", map[string]any{"username": username,
-		"password": apitest.Password}).Want(200).Text("token")
-}
 
 func word(more ...any) map[string]any {
 	body := map[string]any{"text": "已经处理"}
@@ -74,7 +59,7 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 		h.Get(other, "/api/v1/complaints/"+id).Code(404, "not_found")
 		h.Get(other, "/api/v1/complaints/"+id+"/files/"+picture).Code(404, "not_found")
 		h.Get(resident, "/api/v1/complaints/"+id+"/files/"+picture).Want(200)
-		lift, water := department(h, "market_regulation"), department(h, "water")
+		lift, water := h.Department("market_regulation", apitest.Street), h.Department("water", apitest.Street)
 		h.Get(lift, cases+id).Want(200) // its duty, though it can do nothing yet
 		h.Post(lift, cases+id+"/take", "").Code(409, "step_not_allowed")
 		h.Get(water, cases+id).Code(404, "not_found")
@@ -99,7 +84,7 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 			"/api/v1/staff/complaints?status=assigned&department=market_regulation&overdue=false").Want(200).Number("total"); n != 1 {
 			t.Errorf("%v cases", n)
 		}
-		co := department(h, "construction_group")
+		co := h.Department("construction_group", apitest.Street)
 		h.Post(co, cases+id+"/answer", "").Code(409, "step_not_allowed")
 		s.steps(co, id, "take", "answer")
 		s.steps(lift, id, "take", "contact", "extend")
@@ -183,7 +168,7 @@ func TestWhoLeavesNoContactIsNotFoundByTheirDoor(t *testing.T) {
 func TestAReturnedCaseIsDesignatedInTheEnd(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
-		resident, water := h.Resident("somebody"), department(h, "water")
+		resident, water := h.Resident("somebody"), h.Department("water", apitest.Street)
 		id := h.Post(resident, "/api/v1/complaints", map[string]any{"text": "下水道堵塞", "contact": "phone"}).Want(201)
 		if id.Text("category") != "water_drain_works" || !strings.HasPrefix(id.Text("category_reason"), "下水道") {
 			t.Errorf("%s", id.Raw)
@@ -207,7 +192,7 @@ func TestAReturnedCaseIsDesignatedInTheEnd(t *testing.T) {
 			"contact": "none"}).Want(201).Text("id")
 		s.steps(s.clerk, late, "accept", "assign")
 		h.Wait(12 * 24 * time.Hour)
-		h.Post(department(h, "water"), cases+late+"/return", word()).Code(409, "step_not_allowed")
+		h.Post(h.Department("water", apitest.Street), cases+late+"/return", word()).Code(409, "step_not_allowed")
 	})
 }
 
@@ -215,7 +200,7 @@ func TestOfTwoAtOnceOneWinsAndTheOtherIsTold(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		clerks := []string{s.clerk, h.Staff(model.RoleStreet, apitest.Street)}
-		takers := []string{department(h, "street"), department(h, "street")}
+		takers := []string{h.Department("street", apitest.Street), h.Department("street", apitest.Street)}
 		for range 4 {
 			id := h.Post(h.Resident("somebody"), "/api/v1/complaints",
 				map[string]any{"text": "路灯不亮", "category": "other", "contact": "none"}).Want(201).Text("id")

@@ -169,5 +169,5 @@ func TestPicturesOfACaseComeSmall(t *testing.T) {
 		h.Get(token, prefix+id+"/files/"+picture+"?size=huge").Code(422, "invalid_request")
 	}
 	h.Get(h.Resident("other"), "/api/v1/complaints/"+id+"/files/"+picture+"?size=thumb").Code(404, "not_found")
-	h.Get(department(h, "water"), cases+id+"/files/"+picture+"?size=thumb").Code(404, "not_found")
+	h.Get(h.Department("water", apitest.Street), cases+id+"/files/"+picture+"?size=thumb").Code(404, "not_found")
 }

@@ -105,7 +105,7 @@ func TestStepsNameWhoTookThem(t *testing.T) {
 	resident := h.Resident("somebody")
 	filed := h.Post(resident, "/api/v1/complaints", map[string]any{"text": "下水道堵塞", "contact": "none"}).Want(201)
 	id, water := filed.Text("id"), filed.Text("department", "name")
-	lead := department(h, filed.Text("department", "code"))
+	lead := h.Department(filed.Text("department", "code"), apitest.Street)
 	s.steps(s.clerk, id, "accept", "assign")
 	h.Post(lead, cases+id+"/take", word()).Want(200)
 	h.Post(lead, cases+id+"/extend", map[string]any{"text": "要等管材到货", "working_days": 3}).Want(200)

@@ -121,7 +121,7 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		s.file(path, "budget_review", "施工图预算评审报告")
 		s.file(path, "tender", "中标通知书")
 		s.Put(s.clerk, path, s.renewal(map[string]any{"contractor": "某建筑公司"})).Want(200)
-		party := department(h, "construction_group")
+		party := h.Department("construction_group", apitest.Street)
 		s.Put(party, path+"/dates", map[string]any{"dates": map[string]any{"tendered": map[string]any{"actual": s.day(-30)},
 			"started":  map[string]any{"planned": s.day(-22), "actual": s.day(-20)},
 			"finished": map[string]any{"actual": s.day(-2)}}}).Want(200)
@@ -288,7 +288,7 @@ func TestAPartySeesItsOwnAndResidentsWhatIsWorked(t *testing.T) {
 			"invalid_request")
 		s.Post(s.clerk, projects, s.renewal(map[string]any{"estate_id": s.estates["石岭小区"], "households": 99})).Code(422,
 			"invalid_request")
-		party, other := department(h, "construction_group"), department(h, "water")
+		party, other := h.Department("construction_group", apitest.Street), h.Department("water", apitest.Street)
 		if own := s.Get(party, projects).Want(200); own.Number("total") != 1 || own.Text("items", 0, "estate") != estate {
 			t.Errorf("%s", own.Raw)
 		}
@@ -620,7 +620,7 @@ func TestAProjectMadeByMistakeIsWithdrawn(t *testing.T) {
 		}
 		s.Put(s.clerk, path, s.renewal(map[string]any{"longitude": "east", "latitude": 27.4})).Code(422, "invalid_request")
 		s.Post(s.clerk, path+"/withdraw", map[string]any{}).Code(422, "invalid_request")
-		s.Post(department(h, "construction_group"), path+"/withdraw", map[string]any{"reason": "重复登记"}).Code(403, "forbidden")
+		s.Post(h.Department("construction_group", apitest.Street), path+"/withdraw", map[string]any{"reason": "重复登记"}).Code(403, "forbidden")
 		s.Post(s.clerk, path+"/withdraw", map[string]any{"reason": "重复登记"}).Want(204)
 		s.Get(s.clerk, path).Code(404, "not_found")
 		s.Post(s.clerk, path+"/withdraw", map[string]any{"reason": "重复登记"}).Code(404, "not_found")

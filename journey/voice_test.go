@@ -33,8 +33,8 @@ func TestAVoiceNoteIsKeptBesideTheWords(t *testing.T) {
 			t.Errorf("%d bytes of %s", len(heard.Raw), heard.Header.Get("Content-Type"))
 		}
 		h.Get(other, "/api/v1/complaints/"+id+"/files/"+voice).Code(404, "not_found")
-		h.Get(department(h, "market_regulation"), cases+id+"/files/"+voice).Code(404, "not_found")
-		h.Get(department(h, "water"), cases+id+"/files/"+voice).Want(200)
+		h.Get(h.Department("market_regulation", apitest.Street), cases+id+"/files/"+voice).Code(404, "not_found")
+		h.Get(h.Department("water", apitest.Street), cases+id+"/files/"+voice).Want(200)
 		for name, fields := range map[string]map[string]any{
 			"一分钟": {"voice_id": upload(recording(2_400_001))},
 			"一段":  {"voice_id": upload(recording(100)), "file_ids": []string{upload(recording(100))}},

@@ -115,10 +115,20 @@ func Check(t testing.TB, err error) {
 // Staff makes an account and logs it in.
 func (h *App) Staff(role model.Role, area string) (token string) {
 	h.T.Helper()
-	username := strings.ToLower(string(role)) + "-" + store.NewID()
-	_, err := h.Identity.CreateStaff(context.Background(), identity.Console, identity.NewStaff{
-		Username: username, Role: role, AreaCode: area, Name: "测试", Password: Password,
-	})
+	return h.createAndLogIn(identity.NewStaff{Role: role, AreaCode: area, Name: "测试"})
+}
+
+// Department makes an account of a department, by its code, and logs it in.
+func (h *App) Department(code, area string) (token string) {
+	h.T.Helper()
+	return h.createAndLogIn(identity.NewStaff{Role: model.RoleDepartment, AreaCode: area, Department: code})
+}
+
+func (h *App) createAndLogIn(account identity.NewStaff) (token string) {
+	h.T.Helper()
+	username := strings.ToLower(string(account.Role)) + "-" + store.NewID()
+	account.Username, account.Password = username, Password
+	_, err := h.Identity.CreateStaff(context.Background(), identity.Console, account)
 	Check(h.T, err)
 	answer := h.Post("", "/api/v1/staff/session", map[string]any{"username": username, "password": Password})
 	answer.Want(http.StatusOK)

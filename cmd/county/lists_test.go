@@ -15,14 +15,13 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/changes"
-	"gongdi/service/identity"
 	"gongdi/service/reporting"
 	"gongdi/service/store"
 )
 
 const street = "520523002"
 
-func fill(t *testing.T, h *apitest.App, estates, homes int) *gorm.DB {
+func fillCounty(t *testing.T, h *apitest.App, estates, homes int) *gorm.DB {
 	t.Helper()
 	_, err := Fill(t.Context(), h.DB, Size{County: "520523", First: 2, Streets: 2, Estates: estates, Homes: homes,
 		Until: h.Now(), Seed: 4}, func(int) {})
@@ -30,7 +29,7 @@ func fill(t *testing.T, h *apitest.App, estates, homes int) *gorm.DB {
 	return h.DB.Read(t.Context())
 }
 
-func write(t *testing.T, h *apitest.App, fn func(tx *gorm.DB) error) {
+func writeRows(t *testing.T, h *apitest.App, fn func(tx *gorm.DB) error) {
 	t.Helper()
 	apitest.Check(t, store.Tx(t.Context(), h.DB, fn))
 }
@@ -58,8 +57,8 @@ func checkPages(t *testing.T, h *apitest.App, token, path, query string, args ..
 
 func TestPagesOfHomesMakeUpTheWholeListAlsoRightAfterACorrection(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		db := fill(t, h, 12, 45)
-		write(t, h, func(tx *gorm.DB) error {
+		db := fillCounty(t, h, 12, 45)
+		writeRows(t, h, func(tx *gorm.DB) error {
 			return tx.Exec(`UPDATE properties SET incomplete = CASE room WHEN '101' THEN 'area_missing' ELSE 'owner_missing' END
 WHERE room IN ('101', '302')`).Error
 		})
@@ -107,19 +106,15 @@ func multiplyCases(t *testing.T, h *apitest.App) {
 				State: model.PartAnswered, At: c.FiledAt})
 		}
 	}
-	write(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, more) })
-	write(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, helped) })
+	writeRows(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, more) })
+	writeRows(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, helped) })
 }
 
 func TestPagesOfCasesMakeUpTheWholeListWhateverNarrowsIt(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		db := fill(t, h, 24, 90)
+		db := fillCounty(t, h, 24, 90)
 		multiplyCases(t, h)
-		_, err := h.Identity.CreateStaff(t.Context(), identity.Console, identity.NewStaff{Username: "shuiwu",
-			Role: model.RoleDepartment, AreaCode: street, Department: "water", Password: apitest.Password})
-		apitest.Check(t, err)
-		login := map[string]any{"username": "shuiwu", "password": apitest.Password}
-		water := h.Post("", "/api/v1/staff/session", login).Want(200).Text("token")
+		water := h.Department("water", street)
 		readers := map[string]string{
 			h.Staff(model.RoleStreet, street):          "area_code LIKE '520523002%'",
 			h.Staff(model.RoleCommunity, street+"001"): "area_code = '520523002001'",
@@ -167,7 +162,7 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 
 func TestOnlyAVeryLargeCountyShowsFiguresThatAreSecondsOldAndSaysSo(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		db := fill(t, h, 2, 10)
+		db := fillCounty(t, h, 2, 10)
 		apitest.Check(t, h.Reporting.Rebuild(t.Context()))
 		read := func(code string) (o *reporting.Overview, cases int64) {
 			area, err := h.Reporting.Area(t.Context(), model.Caller{Kind: model.StaffSession, AreaCode: code}, code)
@@ -180,8 +175,8 @@ func TestOnlyAVeryLargeCountyShowsFiguresThatAreSecondsOldAndSaysSo(t *testing.T
 		apitest.Check(t, db.Where("area_code LIKE ?", street+"%").Take(&c).Error)
 		fileCase := func() {
 			c.ID, c.Number = store.NewID(), c.Number+"1"
-			write(t, h, func(tx *gorm.DB) error { return tx.Create(&c).Error })
-			write(t, h, func(tx *gorm.DB) error { return changes.Record(tx, changes.Cases, c.AreaCode) })
+			writeRows(t, h, func(tx *gorm.DB) error { return tx.Create(&c).Error })
+			writeRows(t, h, func(tx *gorm.DB) error { return changes.Record(tx, changes.Cases, c.AreaCode) })
 		}
 		want := func(when string, ofCounty, ofStreet int64) {
 			t.Helper()
@@ -199,8 +194,8 @@ func TestOnlyAVeryLargeCountyShowsFiguresThatAreSecondsOldAndSaysSo(t *testing.T
 		for i := range more {
 			more[i].SubjectID, more[i].Version = store.NewID(), estate.Version+1
 		}
-		write(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, more) })
-		write(t, h, func(tx *gorm.DB) error { return tx.Exec("UPDATE figure_versions SET version = version + 1").Error })
+		writeRows(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, more) })
+		writeRows(t, h, func(tx *gorm.DB) error { return tx.Exec("UPDATE figure_versions SET version = version + 1").Error })
 		apitest.Check(t, h.Reporting.CatchUp(t.Context()))
 		want("stored", 5, 3)
 
@@ -210,7 +205,7 @@ func TestOnlyAVeryLargeCountyShowsFiguresThatAreSecondsOldAndSaysSo(t *testing.T
 		if o, _ := read("520523"); o.AsOf.After(filed.Add(time.Millisecond)) {
 			t.Errorf("figures without a case of %v are as of %v", filed, o.AsOf)
 		}
-		write(t, h, func(tx *gorm.DB) error {
+		writeRows(t, h, func(tx *gorm.DB) error {
 			return tx.Exec("UPDATE figure_changes SET id = ?", strings.Repeat("0", store.IDLength)).Error
 		})
 		want("when nobody has stored it for long", 6, 4)
