@@ -113,7 +113,7 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.HandleOn(a, show, h.showMotion)
 	cast := newRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "cast or change a ballot")
 	cast.Check, cast.HandlerChecks = h.checkMayCast, true
-	api.Handle(a, cast, h.cast)
+	api.Handle(a, cast, h.castBallot)
 	tally := getRoute("/motions/{id}/tally", tag, "how a motion stands")
 	tally.Check = h.maySeeMotion
 	api.Handle(a, tally, h.showTally)
@@ -219,7 +219,7 @@ func (h *handlers) addQuestionnaire(ctx context.Context, motionID string, body *
 	return err
 }
 
-func (h *handlers) cast(ctx context.Context, in *struct {
+func (h *handlers) castBallot(ctx context.Context, in *struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
 	Body    struct {
