@@ -21,13 +21,16 @@ import (
 const (
 	// maxReminderDelay is after how long a reminder is no longer sent.
 	maxReminderDelay = 24 * time.Hour
+	// firstClosingReminder is how long before the close those who have not voted are first reminded.
+	firstClosingReminder = 48 * time.Hour
 	// toldAtOnce is how many residents one transaction tells.
 	toldAtOnce = 500
 
-	motionsToTell = `SELECT * FROM motions WHERE stage = 'published' AND opens_at <= ? AND closes_at > ?
-OR stage = 'sealed' AND sealed_at > ?
-OR stage = 'cancelled' AND cancelled_at > ?
-ORDER BY id LIMIT 1000`
+	// Only those of which something may have fallen due since maxReminderDelay: see dueOf.
+	motionsToTell = `SELECT id, stage, opens_at, closes_at, sealed_at, cancelled_at FROM motions
+WHERE stage = 'published' AND opens_at <= @now AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
+OR stage = 'sealed' AND sealed_at > @since
+OR stage = 'cancelled' AND cancelled_at > @since`
 	openReminders = "SELECT * FROM motion_reminders WHERE done_at IS NULL ORDER BY due_at, motion_id, kind LIMIT 50"
 	oneReminder   = "SELECT * FROM motion_reminders WHERE motion_id = ? AND kind = ? AND due_at = ?"
 	saveReminder  = `UPDATE motion_reminders SET reached = ?, told = ?, done_at = ?
@@ -40,12 +43,14 @@ WHERE motion_id = ? AND kind = ? AND due_at = ?`
 func (s *Service) SendReminders(ctx context.Context) error {
 	now := s.Now()
 	var motions []model.Motion
-	if err := s.DB.Read(ctx).Raw(motionsToTell, now, now, now.Add(-maxReminderDelay),
-		now.Add(-maxReminderDelay)).Scan(&motions).Error; err != nil {
+	values := map[string]any{"now": now, "since": now.Add(-maxReminderDelay), "soon": now.Add(firstClosingReminder)}
+	if err := s.DB.Read(ctx).Raw(motionsToTell, values).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find motions to tell of: %w", err)
 	}
-	if err := s.fallDue(ctx, motions, now); err != nil {
-		return err
+	for some := range slices.Chunk(motions, 200) {
+		if err := s.fallDue(ctx, some, now); err != nil {
+			return err
+		}
 	}
 	var open []model.MotionReminder
 	if err := s.DB.Read(ctx).Raw(openReminders).Scan(&open).Error; err != nil {
@@ -76,7 +81,7 @@ func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	for _, r := range []struct {
 		kind   model.ReminderKind
 		before time.Duration
-	}{{model.RemindClosing48, 48 * time.Hour}, {model.RemindClosing4, 4 * time.Hour}} {
+	}{{model.RemindClosing48, firstClosingReminder}, {model.RemindClosing4, 4 * time.Hour}} {
 		if at := m.ClosesAt.Add(-r.before); !at.After(now) && at.After(m.OpensAt) {
 			kind, due = r.kind, at
 		}
@@ -89,9 +94,6 @@ func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.
 	ids := make([]string, 0, len(motions))
 	for _, m := range motions {
 		ids = append(ids, m.ID)
-	}
-	if len(ids) == 0 {
-		return nil
 	}
 	var there []model.MotionReminder
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM motion_reminders WHERE motion_id IN ?",
@@ -112,7 +114,7 @@ func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.
 		return nil
 	}
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Clauses(clause.OnConflict{DoNothing: true}).CreateInBatches(rows, 200).Error
+		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error
 	})
 	if err != nil {
 		return fmt.Errorf("let word of motions fall due: %w", err)
