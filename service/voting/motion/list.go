@@ -35,11 +35,15 @@ JOIN buildings b ON b.id = s.building_id WHERE s.staff_id = ?)`
 // ForStaff lists the motions of the caller's area, newest first; drafts only to
 // who may write them.
 func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]model.Motion, int64, error) {
-	from := "FROM motions" + s.DB.ForceIndex("motions_listed") + " WHERE area_code LIKE ?"
+	index := "motions_of_area"
+	if model.StreetOf(caller.AreaCode) == "" { // a county's are all: they are walked in the list's order
+		index = "motions_listed"
+	}
+	inArea, own := store.WhereArea("area_code", caller.AreaCode)
+	from := "FROM motions" + s.DB.ForceIndex(index) + " WHERE " + inArea
 	if !caller.Role.May(model.DraftMotions) {
 		from += " AND stage <> 'draft'"
 	}
-	own := []any{caller.AreaCode + "%"}
 	if caller.Role == model.RoleGrid {
 		from, own = from+motionsInGrid, append(own, caller.ID)
 	}
