@@ -74,6 +74,10 @@ SUM(CASE WHEN c.stars > 3 THEN 1 ELSE 0 END) AS satisfied `
 // Figures adds up the cases of a list, by the list's own query, part by part;
 // the last is the whole.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
+	var err error
+	if f.words, err = s.matchWords(s.DB.Read(ctx), caller, f.Query); err != nil {
+		return nil, err
+	}
 	selected := s.selectCases(casesInArea(caller), caller, f)
 	from, args := selected.from, selected.args
 	db, open, now, grouping := s.DB.Read(ctx), openStates(), s.Now(), groupings[by]
@@ -81,7 +85,7 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	var rows []Figures
 	var days []answeredWithin
 	var labels []struct{ Code, Label string }
-	err := errors.Join(
+	err = errors.Join(
 		db.Raw("SELECT "+grouping.column+" AS part, "+sums+from+" GROUP BY "+grouping.column, values...).Scan(&rows).Error,
 		db.Raw("SELECT "+grouping.column+" AS part, c.days_taken AS days, COUNT(*) AS cases "+from+
 			" AND c.answered_at IS NOT NULL GROUP BY "+grouping.column+", c.days_taken", args...).Scan(&days).Error,

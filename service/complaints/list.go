@@ -3,6 +3,7 @@ package complaints
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -51,6 +52,8 @@ type Filter struct {
 	Until      quantity.Date // the last day
 	Offset     int
 	Limit      int
+
+	words *wordMatches // of a Query in Chinese; set by matchWords
 }
 
 // caseSource is a query of cases without its columns: FROM … WHERE ….
@@ -84,7 +87,7 @@ func chooseIndex(caller model.Caller, f Filter) string {
 	switch {
 	case f.PropertyID != "" || isNumber(f.Query):
 		return ""
-	case f.EstateID != "":
+	case f.EstateID != "" || f.words != nil && f.words.fewEstates:
 		return "complaints_of_estate"
 	case f.isByDeadline():
 		return "complaints_open"
@@ -102,7 +105,7 @@ func (s *Service) visibleCases(db *gorm.DB, caller model.Caller, f Filter) ([]ca
 	// The plus keeps SQLite from preferring the department's index to a key.
 	all, leads := casesInArea(caller), "+c.department_code = ?"
 	if index := chooseIndex(caller, f); index != "" {
-		areas, err := s.DB.ListAreas(db, "complaints", caller.AreaCode)
+		areas, err := s.DB.ListValues(db, "complaints", "area_code", caller.AreaCode)
 		if err != nil {
 			return nil, err
 		}
@@ -115,15 +118,14 @@ func (s *Service) visibleCases(db *gorm.DB, caller model.Caller, f Filter) ([]ca
 			all.addCondition("c.filed_month <= ?", f.Until[:7])
 		}
 	}
-	all = s.selectCases(all, caller, f)
 	if caller.Role != model.RoleDepartment {
-		return []caseSource{all}, nil
+		return []caseSource{s.selectCases(all, caller, f)}, nil
 	}
 	helps := caseSource{`FROM complaint_handlers h CROSS JOIN complaints c ON c.id = h.complaint_id
 WHERE h.department_code = ? AND h.lead_part = 0 AND c.area_code LIKE ?`,
 		[]any{caller.Department, caller.AreaCode + "%"}}
 	all.addCondition(leads, caller.Department)
-	return []caseSource{all, s.selectCases(helps, caller, f)}, nil
+	return []caseSource{s.selectCases(all, caller, f), s.selectCases(helps, caller, f)}, nil
 }
 
 // selectCases narrows cases by a filter, for a list and for the statistics over it.
@@ -150,7 +152,11 @@ func (s *Service) selectCases(source caseSource, caller model.Caller, f Filter) 
 	} else if f.Overdue != nil {
 		q.addCondition("NOT (c.status IN ? AND c.due_at < ?)", openStates(), now)
 	}
-	q.limitToQuery(f.Query, cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
+	if f.words != nil {
+		q.addCondition(f.words.condition, f.words.args...)
+	} else if f.Query != "" {
+		q.addCondition("(c.number = ? OR c.ticket = ?)", f.Query, f.Query)
+	}
 	if f.From != "" {
 		q.addCondition("c.filed_at >= ?", f.From.Start().UTC())
 	}
@@ -161,18 +167,48 @@ func (s *Service) selectCases(source caseSource, caller model.Caller, f Filter) 
 	return source
 }
 
-// limitToQuery finds a number or a ticket; words in Chinese find the block, the
-// estate or the department. What residents wrote is sealed and not searched.
-func (w *caseSource) limitToQuery(query, area string) {
-	switch {
-	case query == "":
-	case isNumber(query):
-		w.addCondition("(c.number = ? OR c.ticket = ?)", query, query)
-	default:
-		inArea, codes := store.WhereArea("e.area_code", area)
-		w.addCondition("(c.estate_id IN (SELECT e.id FROM estates e WHERE "+inArea+` AND INSTR(e.name, ?) > 0)
-OR c.building = ? OR c.ticket = ? OR INSTR(c.department_name, ?) > 0)`, append(codes, query, query, query, query)...)
+// wordMatches is the condition that a case is of a block, ticket, estate or department that a query names.
+type wordMatches struct {
+	condition  string
+	args       []any
+	fewEstates bool // it names nothing but these, whose own index finds the cases soonest
+}
+
+// mostFewEstates is up to how many estates are few.
+const mostFewEstates = 20
+
+// matchWords looks up what a query in Chinese names, so that no text is searched in each case.
+// What residents wrote is encrypted and not searched.
+func (s *Service) matchWords(db *gorm.DB, caller model.Caller, query string) (*wordMatches, error) {
+	if query == "" || isNumber(query) {
+		return nil, nil
 	}
+	var estates, tickets, blocks []string
+	inArea, codes := store.WhereArea("area_code", cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
+	byName := "SELECT id FROM estates WHERE " + inArea + " AND INSTR(name, ?) > 0"
+	departments, err := s.DB.ListValues(db, "complaints", "department_name", "")
+	err = errors.Join(err,
+		db.Raw(byName, append(codes, query)...).Scan(&estates).Error,
+		db.Raw("SELECT ticket FROM complaints WHERE ticket = ? LIMIT 1", query).Scan(&tickets).Error)
+	if err != nil {
+		return nil, fmt.Errorf("find what a query of cases names: %w", err)
+	}
+	departments = slices.DeleteFunc(departments, func(name string) bool { return !strings.Contains(name, query) })
+	if strings.HasSuffix(query, "栋") { // see buildingIn
+		blocks = []string{query}
+	}
+	m := &wordMatches{fewEstates: len(estates) <= mostFewEstates && len(departments)+len(tickets)+len(blocks) == 0}
+	var terms []string
+	for _, c := range []struct {
+		column string
+		values []string
+	}{{"c.department_name", departments}, {"c.building", blocks}, {"c.ticket", tickets}} {
+		if len(c.values) > 0 {
+			terms, m.args = append(terms, c.column+" IN ? OR "), append(m.args, c.values)
+		}
+	}
+	m.condition, m.args = "("+strings.Join(terms, "")+"c.estate_id IN ?)", append(m.args, estates)
+	return m, nil
 }
 
 func (w *caseSource) limitToWork(caller model.Caller, work Work, now time.Time) {
@@ -236,18 +272,24 @@ func (l *ListedCase) AsksForRating(now time.Time) bool {
 // gistMost is how many characters a list shows of what somebody wrote.
 const gistMost = 40
 
+const categoryLabels = "SELECT code, label FROM complaint_categories WHERE " + validOnDay
+
 // describeRows adds what a row is recognised by: its category and first words.
 func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []ListedCase) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	r, err := routingOn(s.DB.Read(ctx), quantity.DateOf(s.Now()))
-	if err != nil {
-		return err
+	var categories []struct{ Code, Label string }
+	today := quantity.DateOf(s.Now())
+	if err := s.DB.Read(ctx).Raw(categoryLabels, today, today).Scan(&categories).Error; err != nil {
+		return fmt.Errorf("read the labels of categories: %w", err)
+	}
+	labels := make(map[string]string, len(categories))
+	for _, c := range categories {
+		labels[c.Code] = c.Label
 	}
 	for i := range rows {
-		category, _ := r.findCategory(rows[i].CategoryCode)
-		rows[i].CategoryName = category.Label
+		rows[i].CategoryName = labels[rows[i].CategoryCode]
 		words, err := s.Vault.Reveal(caseWords, rows[i].Words)
 		if err != nil {
 			return fmt.Errorf("read case %s: %w", rows[i].ID, err)
@@ -278,6 +320,10 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Li
 			return rows, total, err
 		}
 	}
+	var err error
+	if f.words, err = s.matchWords(db, caller, f.Query); err != nil {
+		return nil, 0, err
+	}
 	sources, err := s.visibleCases(db, caller, f)
 	switch {
 	case err != nil:
@@ -301,35 +347,34 @@ const shallowRows, manyCases = 200, 2000
 // listByMonths counts cases month by month, and puts only the months of the page in order.
 func (s *Service) listByMonths(ctx context.Context, caller model.Caller, sources []caseSource,
 	f Filter) ([]ListedCase, int64, error) {
-	months, err := countByMonth(s.DB.Read(ctx), sources)
-	onPage, offset, total := store.FindSections(months, f.Offset, f.Limit)
-	if len(onPage) == 0 {
-		return nil, total, err
-	}
-	for i := range sources {
-		sources[i].addCondition("c.filed_month IN ?", onPage)
-	}
-	rows, err := s.readCases(ctx, caller, sources, newestFirst, Filter{Offset: offset, Limit: f.Limit})
-	return rows, total, err
-}
-
-// countByMonth counts cases by month, the latest first.
-func countByMonth(db *gorm.DB, sources []caseSource) (months []store.Section, _ error) {
-	sizes := map[string]int{}
-	for _, of := range sources { // grouped in the order of the index, which needs no sorting
+	sizes, monthsOf := map[string]int{}, make([][]string, len(sources))
+	for i, of := range sources { // grouped in the order of the index, which needs no sorting
 		query := "SELECT c.filed_month AS id, COUNT(*) AS size " + of.from + " GROUP BY c.area_code, c.filed_month"
 		var counts []store.Section
-		if err := db.Raw(query, of.args...).Scan(&counts).Error; err != nil {
-			return nil, fmt.Errorf("count cases by month: %w", err)
+		if err := s.DB.Read(ctx).Raw(query, of.args...).Scan(&counts).Error; err != nil {
+			return nil, 0, fmt.Errorf("count cases by month: %w", err)
 		}
 		for _, c := range counts {
-			sizes[c.ID] += c.Size
+			sizes[c.ID], monthsOf[i] = sizes[c.ID]+c.Size, append(monthsOf[i], c.ID)
 		}
 	}
+	var months []store.Section
 	for _, month := range slices.Backward(slices.Sorted(maps.Keys(sizes))) {
 		months = append(months, store.Section{ID: month, Size: sizes[month]})
 	}
-	return months, nil
+	onPage, offset, total := store.FindSections(months, f.Offset, f.Limit)
+	if len(onPage) == 0 {
+		return nil, total, nil
+	}
+	var read []caseSource
+	for i, of := range sources {
+		if slices.ContainsFunc(onPage, func(month string) bool { return slices.Contains(monthsOf[i], month) }) {
+			of.addCondition("c.filed_month IN ?", onPage)
+			read = append(read, of)
+		}
+	}
+	rows, err := s.readCases(ctx, caller, read, newestFirst, Filter{Offset: offset, Limit: f.Limit})
+	return rows, total, err
 }
 
 // ListMine is a page of a resident's own cases and of those that they joined,

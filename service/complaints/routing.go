@@ -27,10 +27,9 @@ type routing struct {
 }
 
 const (
-	categoriesOn = `SELECT * FROM complaint_categories WHERE valid_from <= ? AND (valid_until = '' OR valid_until >= ?)
-ORDER BY sort, code`
-	departmentsOn = `SELECT * FROM departments WHERE valid_from <= ? AND (valid_until = '' OR valid_until >= ?)
-ORDER BY duty_row, code`
+	validOnDay    = "valid_from <= ? AND (valid_until = '' OR valid_until >= ?)"
+	categoriesOn  = "SELECT * FROM complaint_categories WHERE " + validOnDay + " ORDER BY sort, code"
+	departmentsOn = "SELECT * FROM departments WHERE " + validOnDay + " ORDER BY duty_row, code"
 )
 
 // routingOn reads who handles what on a day.

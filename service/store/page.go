@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"time"
+	"unicode"
 
 	"gorm.io/gorm"
 
@@ -89,22 +90,22 @@ func WhereArea(column, code string) (condition string, args []any) {
 }
 
 // SQLite jumps from one value of an index to the next only when it is told to.
-const areasBySteps = `WITH RECURSIVE found (code) AS (SELECT MIN(area_code) FROM %[1]s WHERE area_code >= ?
-UNION ALL SELECT (SELECT MIN(area_code) FROM %[1]s WHERE area_code > code) FROM found WHERE code < ?)
-SELECT code FROM found WHERE code < ?`
+const valuesBySteps = `WITH RECURSIVE found (one) AS (SELECT MIN(%[2]s) FROM %[1]s WHERE %[2]s >= ?
+UNION ALL SELECT (SELECT MIN(%[2]s) FROM %[1]s WHERE %[2]s > one) FROM found WHERE one < ?)
+SELECT one FROM found WHERE one < ?`
 
-// ListAreas finds the codes of an area and its parts that a table has rows of, by an index that
-// begins with area_code. Given as a list, they let a query use the next column of such an index too.
-func (d *DB) ListAreas(db *gorm.DB, table, code string) (codes []string, _ error) {
-	where, args := WhereArea("area_code", code)
-	query := "SELECT DISTINCT area_code FROM " + table + " WHERE " + where
+// ListValues finds the few different values of a column that begin with a prefix, by an index that
+// begins with that column. Given as a list, they let a query use the next column of such an index too.
+func (d *DB) ListValues(db *gorm.DB, table, column, prefix string) (values []string, _ error) {
+	query := fmt.Sprintf("SELECT DISTINCT %[2]s FROM %[1]s WHERE %[2]s >= ? AND %[2]s < ?", table, column)
+	args := []any{prefix, prefix + string(unicode.MaxRune)}
 	if d.engine == engineSQLite {
-		query, args = fmt.Sprintf(areasBySteps, table), append(args, args[1])
+		query, args = fmt.Sprintf(valuesBySteps, table, column), append(args, args[1])
 	}
-	if err := db.Raw(query, args...).Scan(&codes).Error; err != nil {
-		return nil, fmt.Errorf("find the areas of %s: %w", table, err)
+	if err := db.Raw(query, args...).Scan(&values).Error; err != nil {
+		return nil, fmt.Errorf("find the values of %s.%s: %w", table, column, err)
 	}
-	return codes, nil
+	return values, nil
 }
 
 // One reads the row that a query finds, or not found; of says what it is, as an
