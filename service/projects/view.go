@@ -16,6 +16,7 @@ import (
 	"gongdi/service/fault"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
+	"gongdi/service/store"
 )
 
 // View is a project as the ledger shows it.
@@ -119,16 +120,15 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	if f.EstateID != "" {
 		narrow("p.estate_id = ?", f.EstateID)
 	}
-	const withStep = " IN (SELECT project_id FROM project_steps WHERE step = ?)"
-	if f.Step != "" {
-		narrow("p.id NOT"+withStep, f.Step)
-	}
-	if before, _ := f.Step.Before(); before != "" {
-		narrow("p.id"+withStep, before)
-	}
 	db := s.DB.Read(ctx)
-	var all []struct{ ID, EstateID string } // a county has a few thousand: one pass counts them and finds the page
-	err := db.Raw("SELECT p.id, p.estate_id FROM projects p WHERE "+where+ledgerOrder, args...).Scan(&all).Error
+	var all []*listedProject // a county has a few thousand: one pass counts them and finds the page
+	err := store.RunQueries(db, store.Query{
+		SQL: "SELECT p.id, p.estate_id FROM projects p WHERE " + where + ledgerOrder, Args: args,
+		NextRow: store.AppendTo(&all, func(p *listedProject) []any { return []any{&p.ID, &p.EstateID} }),
+	})
+	if err == nil && f.Step != "" {
+		all, err = keepAtStep(db, all, f.Step)
+	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("find projects: %w", err)
 	}
@@ -138,6 +138,22 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	}
 	views, err := s.loadPage(db, ids, estates)
 	return views, int64(len(all)), err
+}
+
+type listedProject struct{ ID, EstateID string }
+
+// keepAtStep keeps the projects that have completed the step before one, and not that one. As
+// two subqueries of the list this takes MariaDB three times as long.
+func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listedProject, error) {
+	const query = "SELECT project_id FROM project_steps WHERE step = ? ORDER BY project_id"
+	var done, doneBefore []string
+	before, _ := step.Before()
+	err := errors.Join(db.Raw(query, step).Scan(&done).Error, db.Raw(query, before).Scan(&doneBefore).Error)
+	return slices.DeleteFunc(all, func(p *listedProject) bool {
+		_, passed := slices.BinarySearch(done, p.ID)
+		_, reached := slices.BinarySearch(doneBefore, p.ID)
+		return passed || before != "" && !reached
+	}), err
 }
 
 // loadPage is loadProjects outside a transaction, where its two halves can be read at the same time.

@@ -11,7 +11,7 @@ import (
 )
 
 // Query is a query in plain SQL whose rows are read without gorm, whose reflection costs as
-// much as the query itself. It is for what is asked for every ballot.
+// much as the query itself. It is for what is asked for every ballot, and for thousands of short rows.
 type Query struct {
 	SQL  string
 	Args []any // one for each placeholder: a list is not expanded
