@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"context"
 	"errors"
 	"fmt"
 
@@ -50,5 +51,13 @@ func (c generateCommand) Run(s *environment) (err error) {
 	if _, err := county.Fill(s, h.db, size, told); err != nil {
 		return err
 	}
-	return h.Reporting.Rebuild(s)
+	// What a server would do at its start, and be busy with for minutes: deadlines, alerts, figures.
+	for _, step := range []func(context.Context) error{
+		h.Calendar.Seed, h.Complaints.HandleDue, h.Reporting.Rebuild, h.Surveys.CatchUp,
+	} {
+		if err := step(s); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -10,10 +10,10 @@ import (
 	"time"
 )
 
-// TestAProductionInstallBeginsWithItsKey walks through the operations page on
-// an empty machine, up to the first account.
-func TestAProductionInstallBeginsWithItsKey(t *testing.T) {
-	folder := t.TempDir()
+// install gives an empty folder, and a way to run commands that keep everything in it.
+func install(t *testing.T, env string) (folder string, command func(input string, args ...string) (int, string)) {
+	t.Helper()
+	folder = t.TempDir()
 	for _, pair := range os.Environ() { // of whoever runs the tests
 		if name, value, _ := strings.Cut(pair, "="); strings.HasPrefix(name, "GONGDI_") {
 			t.Setenv(name, value)
@@ -23,18 +23,24 @@ func TestAProductionInstallBeginsWithItsKey(t *testing.T) {
 		}
 	}
 	for name, value := range map[string]string{
-		"GONGDI_ENV": "production", "GONGDI_DATABASE": "sqlite:" + filepath.Join(folder, "data", "gongdi.db"),
+		"GONGDI_ENV": env, "GONGDI_DATABASE": "sqlite:" + filepath.Join(folder, "data", "gongdi.db"),
 		"GONGDI_DATA_KEY_FILE": filepath.Join(folder, "data", "data.key"), "GONGDI_FILES": "file:" +
 			filepath.Join(folder, "data", "files"),
 	} {
 		t.Setenv(name, value)
 	}
-	command := func(input string, args ...string) (int, string) {
+	return folder, func(input string, args ...string) (int, string) {
 		var out bytes.Buffer
 		code := runCommand(&environment{Context: context.Background(), in: strings.NewReader(input), out: &out,
 			now: time.Now}, args)
 		return code, out.String()
 	}
+}
+
+// TestAProductionInstallBeginsWithItsKey walks through the operations page on
+// an empty machine, up to the first account.
+func TestAProductionInstallBeginsWithItsKey(t *testing.T) {
+	folder, command := install(t, "production")
 	if code, _ := command("", "migrate"); code == 0 {
 		t.Error("production begins without a key")
 	}
