@@ -47,7 +47,8 @@ func TestPeopleAreFoundByTheLastFour(t *testing.T) {
 		_, home := homeOf(voters[0])
 		_, other := homeOf(voters[1])
 		const room = "1001"
-		s.exec("UPDATE properties SET label = '1栋1单元1001' WHERE id = ?", other)
+		s.exec("UPDATE properties SET room = ?, label = '1栋1单元1001' WHERE id = ?", room, other)
+		apitest.Check(t, h.Reporting.Rebuild(t.Context()))
 		s.put("临江花园", map[string]any{"title": "停车位" + room})
 		elsewhere := s.Staff(model.RoleCommunity, apitest.Street+"002")
 		found := func(when string, want bool, words ...string) {

@@ -22,10 +22,13 @@ type hitsBody struct {
 
 func (h *handlers) searchEverything(ctx context.Context, in *struct {
 	api.Page
-	Q    string `query:"q" required:"true" minLength:"1" maxLength:"60" doc:"two characters at least; people by the whole name, the whole or the last four of a phone, or the whole, the last six or the last four of a document's number"`
-	Kind string `query:"kind" enum:"estate,home,person,motion,case,scheme,project" doc:"five of each unless given"`
+	Q        string `query:"q" required:"true" minLength:"1" maxLength:"60" doc:"two characters at least; people by the whole name, the whole or the last four of a phone, or the whole, the last six or the last four of a document's number"`
+	Kind     string `query:"kind" enum:"estate,home,person,motion,case,scheme,project" doc:"five of each unless given"`
+	EstateID string `query:"estate_id" maxLength:"64" doc:"homes of this estate only"`
 }) (*api.Body[hitsBody], error) {
-	hits, more, err := h.Reporting.Search(ctx, api.Caller(ctx), in.Q, in.Kind, in.Offset(), in.PageSize)
+	hits, more, err := h.Reporting.Search(ctx, api.Caller(ctx), reporting.Query{
+		Words: in.Q, Kind: in.Kind, EstateID: in.EstateID, Offset: in.Offset(), Limit: in.PageSize,
+	})
 	if err != nil {
 		return nil, err
 	}

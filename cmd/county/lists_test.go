@@ -1,6 +1,7 @@
 package county
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
+	"gongdi/model/rule/project"
 	"gongdi/service/changes"
 	"gongdi/service/reporting"
 	"gongdi/service/store"
@@ -68,8 +70,12 @@ WHERE room IN ('101', '302')`).Error
 			street + "002": h.Staff(model.RoleCommunity, street+"002")}
 		check := func() {
 			for area, token := range readers {
-				for filter, where := range map[string]string{"": "1 = 1", "room=101": "p.room = '101'",
-					"incomplete=any": "p.incomplete <> ''", "incomplete=area_missing": "p.incomplete = 'area_missing'"} {
+				for filter, where := range map[string]string{
+					"": "1 = 1", "room=0101": "p.room = '101'", "room=1001": "p.room = '1001'", "building=2": "p.label LIKE '2栋%'",
+					"unit=2": "p.label LIKE '%2单元%'", "building=1&unit=2&room=302": "p.label = '1栋2单元302'",
+					"incomplete=any": "p.incomplete <> ''", "incomplete=area_missing": "p.incomplete = 'area_missing'",
+					"incomplete=any&unit=1": "p.incomplete <> '' AND p.label LIKE '%1单元%'",
+				} {
 					if checkPages(t, h, token, "properties?"+filter, homes+where+" ORDER BY p.estate_id, p.sort_key", area+"%") == 0 {
 						t.Errorf("no homes with %s in %s", filter, area)
 					}
@@ -82,6 +88,112 @@ WHERE room IN ('101', '302')`).Error
 		h.Do("PATCH", readers[street], "/api/v1/staff/properties/"+id,
 			map[string]any{"area_m2": 80, "reason": "补录"}).Want(200)
 		check()
+	})
+}
+
+func TestASearchFindsTheHomesWhoseAddressHoldsTheWord(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 12, 45)
+		apitest.Check(t, h.Reporting.Rebuild(t.Context()))
+		var last model.Building
+		apitest.Check(t, db.Raw(`SELECT b.* FROM buildings b JOIN estates e ON e.id = b.estate_id
+WHERE e.name = '模拟小区0011' AND b.label = '1栋'`).Scan(&last).Error)
+		clerk, grid := h.Staff(model.RoleStreet, street), h.Staff(model.RoleGrid, street+"001")
+		member := h.Get(clerk, "/api/v1/staff/grid-members").Want(200).Text("items", 0, "id")
+		h.Put(clerk, "/api/v1/staff/grid-members/"+member+"/buildings",
+			map[string]any{"building_ids": []string{last.ID}}).Want(200)
+		for _, c := range []struct {
+			token, typed, word, estate, where string
+			want                              int
+		}{
+			{clerk, "模拟", "模拟", "", "1 = 1", 270},
+			{clerk, "1-2-301", "1栋2单元301", "", "1 = 1", 6},
+			{clerk, "1-2-301", "1栋2单元301", last.EstateID, "e.id = @estate", 1},
+			{clerk, "小区00112栋1单元2", "小区00112栋1单元2", "", "1 = 1", 2}, // from the estate's name into the room
+			{clerk, "1002", "1002", "", "1 = 1", 12},
+			{clerk, "101102", "101102", "", "1 = 1", 0}, // not from one room into the next
+			{grid, "101", "101", "", "p.building_id = @building", 2},
+		} {
+			var got, want []string
+			apitest.Check(t, db.Raw(`SELECT p.id FROM properties p JOIN estates e ON e.id = p.estate_id
+WHERE e.area_code LIKE '520523002%' AND INSTR(CONCAT(e.name, p.label), @word) > 0 AND `+c.where+
+				" ORDER BY e.name, p.sort_key",
+				map[string]any{"word": c.word, "estate": last.EstateID, "building": last.ID}).Scan(&want).Error)
+			for page, more := 1, true; more; page++ {
+				a := h.Get(c.token, fmt.Sprintf("/api/v1/staff/search?kind=home&q=%s&estate_id=%s&page=%d",
+					url.QueryEscape(c.typed), c.estate, page)).Want(200)
+				for i := range a.Items("items") {
+					got = append(got, a.Text("items", i, "id"))
+				}
+				more = a.At("more") == true
+			}
+			if !slices.Equal(got, want) || len(got) != c.want {
+				t.Errorf("%s where %s: %d homes, want %d in the order of these %d", c.typed, c.where, len(got), c.want, len(want))
+			}
+		}
+	})
+}
+
+func TestProjectsAreListedByTheStepThatTheyAreAt(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 60, 2)
+		var ids []string
+		apitest.Check(t, db.Raw("SELECT id FROM projects ORDER BY id").Scan(&ids).Error)
+		writeRows(t, h, func(tx *gorm.DB) (err error) {
+			for i, id := range ids {
+				err = cmp.Or(err,
+					tx.Exec("DELETE FROM project_steps WHERE project_id = ? AND step IN ?", id, project.Steps[i%5:]).Error)
+			}
+			return err
+		})
+		county := h.Staff(model.RoleCounty, "520523")
+		for completed, step := range project.Steps {
+			if checkPages(t, h, county, "projects?step="+string(step), `SELECT id FROM projects p
+WHERE (SELECT COUNT(*) FROM project_steps s WHERE s.project_id = p.id) = ? ORDER BY batch_year DESC, number`,
+				completed) == 0 {
+				t.Errorf("no project is at %s", step)
+			}
+		}
+	})
+}
+
+func TestASurveysRoundCountsAllThatWentBefore(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 11, 10)
+		var ids []string
+		apitest.Check(t, db.Raw("SELECT id FROM surveys ORDER BY created_at DESC, id DESC").Scan(&ids).Error)
+		writeRows(t, h, func(tx *gorm.DB) (err error) {
+			for i, follows := range []string{ids[1], ids[2], ids[3], "", "gone", ids[2]} {
+				err = cmp.Or(err, tx.Exec("UPDATE surveys SET follows_id = ? WHERE id = ?", follows, ids[i]).Error)
+			}
+			return err
+		})
+		overview := h.Get(h.Staff(model.RoleCounty, "520523"), "/api/v1/staff/overview").Want(200)
+		for i, want := range []float64{4, 3, 2, 1, 1, 3} {
+			if got := overview.Number("satisfaction", i, "round"); got != want {
+				t.Errorf("survey %d is of round %v, want %v", i, got, want)
+			}
+		}
+	})
+}
+
+func TestEachOfMoreThanAThousandOpenMotionsIsAnnounced(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 1, 2)
+		var open model.Motion
+		apitest.Check(t, db.Where("stage = 'published'").Take(&open).Error)
+		open.OpensAt = h.Now().UTC().Add(-time.Hour)
+		motions := slices.Repeat([]model.Motion{open}, 1100)
+		for i := range motions {
+			motions[i].ID = store.NewID()
+		}
+		writeRows(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, motions) })
+		apitest.Check(t, h.Voting.SendReminders(t.Context()))
+		var due int64
+		apitest.Check(t, db.Table("motion_reminders").Where("kind = ?", model.RemindOpened).Count(&due).Error)
+		if due != 1100 {
+			t.Errorf("%d motions are announced", due)
+		}
 	})
 }
 
@@ -101,6 +213,9 @@ func multiplyCases(t *testing.T, h *apitest.App) {
 		if i%9 == 0 {
 			c.Kind, c.Building, c.AreaCode, c.EstateID = "help", "9栋", street, ""
 		}
+		if i%17 == 0 {
+			c.DepartmentName, c.Ticket = "县水利局", "金热线7"
+		}
 		if more = append(more, c); i%13 == 0 && c.DepartmentCode != "water" {
 			helped = append(helped, model.ComplaintHandler{ComplaintID: c.ID, DepartmentCode: "water",
 				State: model.PartAnswered, At: c.FiledAt})
@@ -112,7 +227,7 @@ func multiplyCases(t *testing.T, h *apitest.App) {
 
 func TestPagesOfCasesMakeUpTheWholeListWhateverNarrowsIt(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		db := fillCounty(t, h, 24, 90)
+		db := fillCounty(t, h, 48, 44)
 		multiplyCases(t, h)
 		water := h.Department("water", street)
 		readers := map[string]string{
@@ -122,10 +237,12 @@ func TestPagesOfCasesMakeUpTheWholeListWhateverNarrowsIt(t *testing.T) {
 			water: `area_code LIKE '520523002%' AND (department_code = 'water'
 OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 		}
-		var estate model.Estate
+		var estate, other model.Estate
 		apitest.Check(t, db.Where("area_code = ?", street+"001").Take(&estate).Error)
+		apitest.Check(t, db.Where("area_code = ?", street+"002").Take(&other).Error)
+		writeRows(t, h, func(tx *gorm.DB) error { return tx.Model(&other).Update("name", "街道宿舍小区").Error })
 		from, until := quantity.DateOf(h.Now()).AddDays(-200), quantity.DateOf(h.Now()).AddDays(-100)
-		values := map[string]any{"now": h.Now().UTC(), "estate": estate.ID, "from": from.Start().UTC(),
+		values := map[string]any{"now": h.Now().UTC(), "estate": estate.ID, "other": other.ID, "from": from.Start().UTC(),
 			"until": until.Start().UTC(), "end": until.AddDays(1).Start().UTC(),
 			"open": slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })}
 		const newest, due = " ORDER BY filed_at DESC, id DESC", " ORDER BY due_at, id"
@@ -142,7 +259,11 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 			"list=reopened":                      "reopened > 0 AND status IN @open" + due,
 			"q=T7":                               "ticket = 'T7'" + newest,
 			"q=" + url.QueryEscape("9栋"):         "building = '9栋'" + newest,
-			"q=" + url.QueryEscape("水务"):         "department_code = 'water'" + newest,
+			"q=" + url.QueryEscape("水务"):         "department_name = '县水务局'" + newest,
+			"q=" + url.QueryEscape("水利"):         "department_name = '县水利局'" + newest,
+			"q=" + url.QueryEscape("金热线7"):       "ticket = '金热线7'" + newest,
+			"q=" + url.QueryEscape("小区"):         "estate_id <> ''" + newest,
+			"q=" + url.QueryEscape("街道"):         "(department_name = '鼓场街道办事处' OR estate_id = @other)" + newest,
 			"q=" + url.QueryEscape(estate.Name):  "estate_id = @estate" + newest,
 			"from=" + string(from):               "filed_at >= @from" + newest,
 			"until=" + string(until):             "filed_at < @end" + newest,
@@ -157,10 +278,11 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 				t.Errorf("%q finds only %d", filter, most)
 			}
 		}
+		checkPages(t, h, water, "complaints?q="+url.QueryEscape("没有的"), "SELECT id FROM complaints WHERE 1 = 0")
 	})
 }
 
-func TestOnlyAVeryLargeCountyShowsFiguresThatAreSecondsOldAndSaysSo(t *testing.T) {
+func TestOnlyAVeryLargeCountyShowsStoredFiguresAndSaysHowOldTheyAre(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		db := fillCounty(t, h, 2, 10)
 		apitest.Check(t, h.Reporting.Rebuild(t.Context()))
@@ -208,6 +330,11 @@ func TestOnlyAVeryLargeCountyShowsFiguresThatAreSecondsOldAndSaysSo(t *testing.T
 		writeRows(t, h, func(tx *gorm.DB) error {
 			return tx.Exec("UPDATE figure_changes SET id = ?", strings.Repeat("0", store.IDLength)).Error
 		})
-		want("when nobody has stored it for long", 6, 4)
+		want("when nobody has stored it for long", 5, 4)
+		if o, _ := read("520523"); filed.Sub(o.AsOf) < 24*time.Hour {
+			t.Errorf("figures without a very old change are as of %v", o.AsOf)
+		}
+		apitest.Check(t, h.Reporting.CatchUp(t.Context()))
+		want("caught up", 6, 4)
 	})
 }

@@ -92,13 +92,34 @@ func AgeOfOldest(db *gorm.DB, kinds ...Kind) (time.Duration, error) {
 	return max(time.Since(store.TimeOfID(*id)), 0), nil
 }
 
-// List reads all entries of a subject.
-func List(db *gorm.DB, of Subject) (entries []Change, err error) {
-	const query = "SELECT id, delta FROM figure_changes WHERE kind = ? AND subject_id = ? ORDER BY id"
-	if err := db.Raw(query, of.Kind, of.ID).Scan(&entries).Error; err != nil {
-		return nil, fmt.Errorf("read the changes of %s %s: %w", of.Kind, of.ID, err)
+// List reads all entries of some subjects, the oldest of each first.
+func List(db *gorm.DB, subjects ...Subject) (map[Subject][]Change, error) {
+	entries := map[Subject][]Change{}
+	for kind, ids := range ByKind(subjects) {
+		const query = `SELECT subject_id, id, delta FROM figure_changes WHERE kind = ? AND subject_id IN ?
+ORDER BY subject_id, id`
+		var rows []struct {
+			SubjectID string
+			Change
+		}
+		if err := db.Raw(query, kind, ids).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read the changes of kind %s: %w", kind, err)
+		}
+		for _, row := range rows {
+			of := Subject{kind, row.SubjectID}
+			entries[of] = append(entries[of], row.Change)
+		}
 	}
 	return entries, nil
+}
+
+// ByKind gives the ids of subjects by their kind.
+func ByKind(subjects []Subject) map[Kind][]string {
+	ids := map[Kind][]string{}
+	for _, subject := range subjects {
+		ids[subject.Kind] = append(ids[subject.Kind], subject.ID)
+	}
+	return ids
 }
 
 // ErrTaken says that another replica has stored figures meanwhile, which may be newer.

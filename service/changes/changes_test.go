@@ -23,7 +23,7 @@ func TestEachChangeIsAppliedOnceAndALaterOneStays(t *testing.T) {
 			if err := errors.Join(err, errList); err != nil {
 				t.Fatal(err)
 			}
-			return entries
+			return entries[estate]
 		}
 		remove := func(entries []changes.Change) error {
 			return store.Tx(t.Context(), db, func(tx *gorm.DB) error { return changes.Remove(tx, estate, entries) })

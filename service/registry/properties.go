@@ -72,40 +72,9 @@ func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error)
 
 // HomesOf lists the homes in the caller's area, in walking order.
 func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
-	where, args := h.buildWhere("p.estate_id = e.id")
-	query := "SELECT e.id, (SELECT COUNT(*) FROM properties p WHERE " + where +
-		") AS size FROM estates e WHERE e.area_code LIKE ? AND ? IN ('', e.id) ORDER BY e.id"
-	var estates []store.Section
-	args = append(args, caller.AreaCode+"%", h.EstateID)
-	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&estates).Error; err != nil {
-		return nil, 0, fmt.Errorf("count the homes of area %s: %w", caller.AreaCode, err)
-	}
-	return s.HomesIn(ctx, estates, h)
-}
-
-// HomesIn is HomesOf for estates whose homes are counted already, in the order of their ids.
-func (s *Service) HomesIn(ctx context.Context, estates []store.Section, h Homes) ([]Property, int64, error) {
-	onPage, offset, total := store.FindSections(estates, h.Offset, h.Limit)
-	if len(onPage) == 0 {
-		return nil, total, nil
-	}
-	where, args := h.buildWhere("p.estate_id IN ?", onPage)
-	rows, _, err := s.listHomes(ctx, propertyColumns, where, args, Page{Offset: offset, Limit: h.Limit})
-	return rows, total, err
-}
-
-// CountHomes counts the homes of an estate by what they lack; complete ones stand under "".
-func CountHomes(db *gorm.DB, estateID string) (map[string]int, error) {
-	const query = "SELECT incomplete AS id, COUNT(*) AS size FROM properties WHERE estate_id = ? GROUP BY incomplete"
-	var rows []store.Section
-	if err := db.Raw(query, estateID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count the homes of estate %s: %w", estateID, err)
-	}
-	homes := make(map[string]int, len(rows))
-	for _, r := range rows {
-		homes[r.ID] = r.Size
-	}
-	return homes, nil
+	inArea, codes := store.WhereArea("area_code", caller.AreaCode)
+	where, args := h.buildWhere("p.estate_id IN (SELECT id FROM estates WHERE "+inArea+")", codes...)
+	return s.listHomes(ctx, propertyColumns, where, args, h.Page)
 }
 
 func (s *Service) listHomes(ctx context.Context, columns, where string, args []any, p Page) ([]Property, int64, error) {

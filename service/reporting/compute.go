@@ -1,11 +1,16 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
+
+	"gorm.io/gorm"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -17,17 +22,33 @@ import (
 	"gongdi/service/registry"
 )
 
-func (s *Service) computeFigures(ctx context.Context, of changes.Subject) (*figures, error) {
-	switch of.Kind {
-	case changes.Motion:
-		return s.computeMotion(ctx, of.ID)
-	case changes.Cases:
-		return s.computeCases(ctx, of.ID)
-	case changes.Purpose:
-		return s.computePurpose(ctx, of.ID)
-	default:
-		return s.computeEstate(ctx, of.ID)
+// computeFigures gives the figures of some subjects, in their order.
+func (s *Service) computeFigures(ctx context.Context, subjects []changes.Subject) ([]*figures, error) {
+	motions := map[string]*figures{}
+	for some := range slices.Chunk(changes.ByKind(subjects)[changes.Motion], subjectsAtOnce) {
+		if err := s.computeMotions(ctx, some, motions); err != nil {
+			return nil, err
+		}
 	}
+	all := make([]*figures, len(subjects))
+	for i, of := range subjects {
+		var err error
+		switch of.Kind {
+		case changes.Motion:
+			all[i] = cmp.Or(motions[of.ID], &figures{})
+		case changes.Cases:
+			all[i], err = s.computeCases(ctx, of.ID)
+		case changes.Purpose:
+			all[i], err = s.computePurpose(ctx, of.ID)
+		default:
+			all[i], err = s.computeEstate(ctx, of.ID)
+		}
+		if err != nil {
+			return nil, err
+		}
+		all[i].subject = of
+	}
+	return all, nil
 }
 
 // motionFigures say whom a motion reached, who took part and, once it is sealed, how it
@@ -53,53 +74,81 @@ const (
 
 	// Whoever was given the ballot, opened it on the phone, was met at the door
 	// or left with the form was reached, and so was whoever took part.
-	reachedOf = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
-WHERE v.motion_id = ? AND (` + tookPart + ` OR v.unconfirmed > 0
+	reachedVoters = `SELECT v.motion_id, v.area, b.cast_at FROM roll_voters v
+LEFT JOIN ballots b ON ` + tookPart + ` AND b.motion_id = v.motion_id AND b.voter_id = v.id
+AND b.version = v.current_version
+WHERE v.motion_id IN ? AND (` + tookPart + ` OR v.unconfirmed > 0
 OR EXISTS (SELECT 1 FROM deliveries d WHERE d.motion_id = v.motion_id AND d.voter_id = v.id)
 OR EXISTS (SELECT 1 FROM door_visits x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id
 AND x.result IN ('met', 'left_form', 'refused')))`
-	castOf = `SELECT b.cast_at, v.area FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id
-AND b.voter_id = v.id AND b.version = v.current_version
-WHERE v.motion_id = ? AND ` + tookPart
+	countedMotions = `SELECT m.*, (SELECT e.name FROM estates e WHERE e.id = m.estate_id) AS estate FROM motions m
+WHERE m.id IN ? AND m.stage IN ('published', 'sealed')`
 )
 
-func (s *Service) computeMotion(ctx context.Context, id string) (*figures, error) {
+// computeMotions adds to a map the figures of those of some motions that are published or sealed.
+func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[string]*figures) error {
 	db := s.DB.Read(ctx)
-	var m model.Motion
-	err := db.Raw("SELECT * FROM motions WHERE id = ? AND stage IN ('published', 'sealed')", id).Scan(&m).Error
+	var motions []struct {
+		model.Motion
+		Estate string
+	}
+	if err := db.Raw(countedMotions, ids).Scan(&motions).Error; err != nil {
+		return fmt.Errorf("read motions: %w", err)
+	}
+	counts, err := countVoters(db, ids)
 	if err != nil {
-		return nil, fmt.Errorf("read motion %s: %w", id, err)
+		return fmt.Errorf("count who took part in motions: %w", err)
 	}
-	if m.ID == "" {
-		return &figures{}, nil
+	for i := range motions {
+		m, c := &motions[i].Motion, counts[motions[i].ID]
+		f := &motionFigures{
+			Funnel: Funnel{
+				MotionID: m.ID, Title: m.Title, EstateID: m.EstateID, Estate: motions[i].Estate, ScopeLabel: m.ScopeLabel,
+				Kind: m.Kind, ClosesAt: m.ClosesAt, Roll: vote.Count{Heads: m.RollHeads, Area: m.RollArea},
+				Reached: c.reached, Part: c.part,
+			},
+			Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil, Turnout: sortDays(c.days),
+			Question: fmt.Sprintf("%s/%s/%s", m.ScopeID, m.Kind, m.Subject),
+		}
+		if err := s.judgeShortfall(ctx, m, f); err != nil {
+			return err
+		}
+		byID[m.ID] = &figures{Area: m.AreaCode, Motion: f}
 	}
-	f := &motionFigures{
-		Funnel: Funnel{
-			MotionID: id, Title: m.Title, EstateID: m.EstateID, ScopeLabel: m.ScopeLabel, Kind: m.Kind,
-			ClosesAt: m.ClosesAt, Roll: vote.Count{Heads: m.RollHeads, Area: m.RollArea},
-		},
-		Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil,
-		Question: fmt.Sprintf("%s/%s/%s", m.ScopeID, m.Kind, m.Subject),
+	return nil
+}
+
+// voterCounts are those whom a motion reached and who took part, the latter also by day.
+type voterCounts struct {
+	reached, part vote.Count
+	days          map[quantity.Date]vote.Count
+}
+
+func countVoters(db *gorm.DB, motionIDs []string) (map[string]*voterCounts, error) {
+	counts := make(map[string]*voterCounts, len(motionIDs))
+	for _, id := range motionIDs {
+		counts[id] = &voterCounts{days: map[quantity.Date]vote.Count{}}
 	}
-	var cast []struct {
-		CastAt time.Time
-		Area   quantity.Area
-	}
-	err = errors.Join(
-		db.Raw("SELECT name FROM estates WHERE id = ?", m.EstateID).Scan(&f.Estate).Error,
-		db.Raw(castOf, id).Scan(&cast).Error,
-		db.Raw(reachedOf, id).Scan(&f.Reached).Error,
-	)
+	rows, err := db.Raw(reachedVoters, motionIDs).Rows()
 	if err != nil {
-		return nil, fmt.Errorf("count who took part in motion %s: %w", id, err)
+		return nil, err
 	}
-	days := map[quantity.Date]vote.Count{}
-	for _, c := range cast {
-		day, one := quantity.DateOf(c.CastAt), vote.Count{Heads: 1, Area: c.Area}
-		days[day], f.Part = days[day].Add(one), f.Part.Add(one)
+	defer rows.Close()
+	var id sql.RawBytes
+	var area int64
+	var castAt sql.NullTime
+	for rows.Next() {
+		if err := rows.Scan(&id, &area, &castAt); err != nil {
+			return nil, err
+		}
+		c, one := counts[string(id)], vote.Count{Heads: 1, Area: quantity.Area(area)}
+		c.reached = c.reached.Add(one)
+		if castAt.Valid {
+			day := quantity.DateOf(castAt.Time)
+			c.days[day], c.part = c.days[day].Add(one), c.part.Add(one)
+		}
 	}
-	f.Turnout = sortDays(days)
-	return &figures{Area: m.AreaCode, Motion: f}, s.judgeShortfall(ctx, &m, f)
+	return counts, rows.Err()
 }
 
 // judgeShortfall says what is missing: for the quorum, which participation alone
@@ -197,7 +246,8 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 type estateFigures struct {
 	Name string
 	projects.Rank
-	Homes      map[string]int `gorm:"-"` // see registry.CountHomes
+	Doors      *registry.DoorList `gorm:"-"` // nil where an older version stored them
+	Homes      map[string]int     `gorm:"-"` // by what they lack: for the version before, during an upgrade
 	Buildings  int64
 	Households int64         // its dwellings
 	Area       quantity.Area // of the homes whose area is known
@@ -220,8 +270,13 @@ func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error
 	if err != nil {
 		return nil, fmt.Errorf("count the homes of estate %s: %w", id, err)
 	}
-	if e.Homes, err = registry.CountHomes(db, id); err != nil {
-		return nil, err
+	doors, err := registry.ReadDoorList(db, id)
+	if err != nil {
+		return nil, fmt.Errorf("read the doors of estate %s: %w", id, err)
+	}
+	e.Doors, e.Homes = &doors, map[string]int{}
+	for d := range doors.All() {
+		e.Homes[d.Incomplete]++
 	}
 	f := &figures{Area: row.AreaCode, Estate: e}
 	if e.Rank, f.Expires, err = s.Projects.RankOf(ctx, id); err != nil {

@@ -37,6 +37,14 @@ func (f *figures) hasExpired(now time.Time, criteria string) bool {
 	return !f.Expires.IsZero() && !now.Before(f.Expires) || f.Estate != nil && f.Estate.Criteria != criteria
 }
 
+func subjectsOf(all []*figures) []changes.Subject {
+	subjects := make([]changes.Subject, len(all))
+	for i, f := range all {
+		subjects[i] = f.subject
+	}
+	return subjects
+}
+
 var allKinds = []changes.Kind{changes.Motion, changes.Estate, changes.Cases, changes.Purpose}
 
 // findFigures gives the stored figures, and those of an area and of some kinds that are out
@@ -98,23 +106,17 @@ func (s *Service) readStreets(ctx context.Context, area string, kinds ...changes
 	if err != nil {
 		return nil, err
 	}
-	fresh := make([]*figures, len(stale))
-	for i, f := range stale {
-		if fresh[i], err = s.computeFigures(ctx, f.subject); err != nil {
-			return nil, err
-		}
-		fresh[i].subject = f.subject
+	fresh, err := s.computeFigures(ctx, subjectsOf(stale))
+	if err != nil {
+		return nil, err
 	}
 	return stored.withReplaced(stale, fresh).withinArea(area), nil
 }
 
-// In an area of more than manyEstates, hundreds of subjects may have changed at any moment,
-// and to compute them would take each reader a second. Its overview shows the stored figures
-// while they are less than maxDelay behind; CatchUp runs every two seconds.
-const (
-	manyEstates = 2000
-	maxDelay    = 10 * time.Second
-)
+// In an area of more than manyEstates, hundreds of subjects may have changed at any moment, and
+// thousands after a corrected calendar: to compute them would take each reader up to half a
+// minute. Its overview shows the stored figures; CatchUp runs every two seconds.
+const manyEstates = 2000
 
 // readRecentStreets gives all figures of an area, and the instant up to which they hold every change.
 func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figuresByStreet, asOf time.Time, _ error) {
@@ -129,7 +131,7 @@ func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figures
 			return nil, now, err
 		}
 		stored = stored.withinArea(area)
-		if asOf = stored.validUntil(now.Add(-delay), s.Projects.Criteria()); now.Sub(asOf) < maxDelay {
+		if asOf = stored.validUntil(now.Add(-delay), s.Projects.Criteria()); !asOf.IsZero() {
 			return stored, store.Millisecond(asOf), nil
 		}
 	}
@@ -156,12 +158,8 @@ func (s *Service) CatchUp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	subjects := make([]changes.Subject, len(stale))
-	for i, f := range stale {
-		subjects[i] = f.subject
-	}
 	var failure error
-	for some := range slices.Chunk(subjects, subjectsAtOnce) {
+	for some := range slices.Chunk(subjectsOf(stale), subjectsAtOnce) {
 		err := s.storeFigures(ctx, some)
 		if errors.Is(err, changes.ErrTaken) {
 			break
@@ -212,11 +210,9 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 	if err != nil {
 		return err
 	}
-	entries := make([][]changes.Change, len(subjects))
-	for i, subject := range subjects {
-		if entries[i], err = changes.List(db, subject); err != nil {
-			return err
-		}
+	entries, err := changes.List(db, subjects...)
+	if err != nil {
+		return err
 	}
 	rows, err := s.computeRows(ctx, subjects, version+1)
 	if err != nil {
@@ -227,8 +223,8 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 		if taken.RowsAffected == 0 {
 			return cmp.Or(taken.Error, changes.ErrTaken)
 		}
-		for i, subject := range subjects {
-			if err := changes.Remove(tx, subject, entries[i]); err != nil {
+		for _, subject := range subjects {
+			if err := changes.Remove(tx, subject, entries[subject]); err != nil {
 				return err
 			}
 		}
@@ -237,13 +233,13 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 }
 
 func (s *Service) computeRows(ctx context.Context, subjects []changes.Subject, version int64) ([]model.Figure, error) {
+	all, err := s.computeFigures(ctx, subjects)
+	if err != nil {
+		return nil, err
+	}
 	rows := make([]model.Figure, len(subjects))
 	for i, subject := range subjects {
-		f, err := s.computeFigures(ctx, subject)
-		if err != nil {
-			return nil, err
-		}
-		body, err := json.Marshal(f)
+		body, err := json.Marshal(all[i])
 		if err != nil {
 			return nil, fmt.Errorf("write the figures of %s %s: %w", subject.Kind, subject.ID, err)
 		}

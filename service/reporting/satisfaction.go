@@ -1,8 +1,10 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -25,7 +27,7 @@ AND questions LIKE '%"satisfaction"%'
 ORDER BY created_at DESC, id DESC LIMIT ?`
 
 func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfaction, error) {
-	var rows []model.Survey
+	var rows []*model.Survey
 	if err := s.DB.Read(ctx).Raw(satisfactionSurveys, area+"%", roundsShown).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the surveys of area %s: %w", area, err)
 	}
@@ -33,13 +35,14 @@ func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfac
 	if err != nil {
 		return nil, err
 	}
+	rounds, err := s.countRounds(ctx, rows)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]Satisfaction, 0, len(rows))
-	for _, results := range all {
+	for i, results := range all {
 		v := results.Survey
-		one := Satisfaction{SurveyID: v.ID, Title: v.Title, Audience: v.AudienceLabel, Results: results}
-		if one.Round, err = s.roundOf(ctx, v); err != nil {
-			return nil, err
-		}
+		one := Satisfaction{SurveyID: v.ID, Title: v.Title, Audience: v.AudienceLabel, Round: rounds[i], Results: results}
 		for _, q := range results.Questions {
 			if q.Question.Type == opinion.Satisfaction {
 				one.Questions = append(one.Questions, q)
@@ -53,18 +56,29 @@ func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfac
 // mostRounds ends the walk along surveys that follow one another.
 const mostRounds = 20
 
-func (s *Service) roundOf(ctx context.Context, v *model.Survey) (int, error) {
-	round := 1
-	for follows := v.FollowsID; follows != "" && round < mostRounds; round++ {
-		var earlier []string
-		if err := s.DB.Read(ctx).Raw("SELECT follows_id FROM surveys WHERE id = ?",
-			follows).Scan(&earlier).Error; err != nil {
-			return 0, fmt.Errorf("find the round of survey %s: %w", v.ID, err)
-		}
-		if len(earlier) == 0 {
-			break
-		}
-		follows = earlier[0]
+// countRounds gives the round of each survey. It goes back from all of them at once, a round a query.
+func (s *Service) countRounds(ctx context.Context, all []*model.Survey) ([]int, error) {
+	rounds, earlier := slices.Repeat([]int{1}, len(all)), make([]string, len(all))
+	for i, v := range all {
+		earlier[i] = v.FollowsID
 	}
-	return round, nil
+	for round := 2; round <= mostRounds && cmp.Or(earlier...) != ""; round++ {
+		var rows []struct{ ID, FollowsID string }
+		err := s.DB.Read(ctx).Raw("SELECT id, follows_id FROM surveys WHERE id IN ?", earlier).Scan(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("find the rounds of surveys: %w", err)
+		}
+		follows := map[string]string{}
+		for _, row := range rows {
+			follows[row.ID] = row.FollowsID
+		}
+		for i, id := range earlier {
+			if before, found := follows[id]; found {
+				rounds[i], earlier[i] = round, before
+			} else {
+				earlier[i] = ""
+			}
+		}
+	}
+	return rounds, nil
 }

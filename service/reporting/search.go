@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"gongdi/model"
@@ -37,67 +38,68 @@ var rights = map[string]model.Right{
 	"scheme": model.ReadSchemes, "project": model.ReadProjects,
 }
 
-// grid narrows to the buildings of a member of the grid, by a column that holds
-// a building's or an estate's id.
-const (
-	gridEstates = ` AND (? = '' OR %s IN (SELECT b.estate_id FROM staff_buildings g
+// gridEstates narrows to the estates of a member of the grid, by a column that holds an estate's id.
+const gridEstates = ` AND (? = '' OR %s IN (SELECT b.estate_id FROM staff_buildings g
 JOIN buildings b ON b.id = g.building_id WHERE g.staff_id = ?))`
-	gridBuildings = " AND (? = '' OR p.building_id IN (SELECT g.building_id FROM staff_buildings g WHERE g.staff_id = ?))"
-)
 
 // withoutSpaces is a text without its spaces, as what is looked for is.
 const withoutSpaces = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
 
-// queries find a kind by one word in the caller's area: of the area (as
-// store.WhereArea gives it), the word, and twice the member of the grid.
-var queries = map[string]string{
-	"estate": `SELECT 'estate' AS kind, e.id, e.name AS label, COALESCE(a.name, '') AS detail, e.id AS estate_id
-FROM estates e
-LEFT JOIN areas a ON a.code = e.area_code WHERE e.area_code BETWEEN ? AND ? AND INSTR(e.name, ?) > 0` +
-		fmt.Sprintf(gridEstates, "e.id") + " ORDER BY e.name, e.id",
-	"home": `SELECT 'home' AS kind, p.id, p.label, e.name AS detail, e.id AS estate_id FROM estates e
-JOIN properties p ON p.estate_id = e.id
-WHERE e.area_code BETWEEN ? AND ? AND INSTR(CONCAT(e.name, p.label), ?) > 0` + gridBuildings +
-		" ORDER BY e.name, p.sort_key, p.id",
-	"motion": `SELECT 'motion' AS kind, m.id, m.title AS label, m.scope_label AS detail, m.estate_id FROM motions m
-WHERE m.area_code BETWEEN ? AND ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "m.title") + `, ?) > 0` +
-		fmt.Sprintf(gridEstates, "m.estate_id") + " ORDER BY m.created_at DESC, m.id DESC",
-	"scheme": `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
+// searchQuery finds a kind by one word in the caller's area. Its arguments are the area (as
+// store.WhereArea gives it), the word, and twice the member of the grid or the department.
+func (s *Service) searchQuery(kind string) string {
+	switch kind {
+	case "estate":
+		return `SELECT 'estate' AS kind, e.id, e.name AS label, e.id AS estate_id,
+COALESCE((SELECT a.name FROM areas a WHERE a.code = e.area_code), '') AS detail FROM estates e
+WHERE e.area_code BETWEEN ? AND ? AND INSTR(e.name, ?) > 0` +
+			fmt.Sprintf(gridEstates, "e.id") + " ORDER BY e.name, e.id"
+	case "motion":
+		return `SELECT 'motion' AS kind, m.id, m.title AS label, m.scope_label AS detail, m.estate_id FROM motions m` +
+			s.DB.ForceIndex("motions_of_area") + " WHERE m.area_code BETWEEN ? AND ? AND INSTR(" +
+			fmt.Sprintf(withoutSpaces, "m.title") + ", ?) > 0" +
+			fmt.Sprintf(gridEstates, "m.estate_id") + " ORDER BY m.created_at DESC, m.id DESC"
+	case "scheme":
+		return `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
 JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND ? AND INSTR(` +
-		fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + `, ?) > 0
-AND (? = '' OR ? = '') ORDER BY s.created_at DESC, s.id DESC`,
-	"project": `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p
+			fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + `, ?) > 0
+AND (? = '' OR ? = '') ORDER BY s.created_at DESC, s.id DESC`
+	default:
+		return `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p
 WHERE p.area_code BETWEEN ? AND ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
-		`, ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number`,
+			`, ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number`
+	}
 }
 
-// Search looks for one kind, a page of it, or with no kind for the first few of
-// each that the caller may see. More says that there is another page.
-func (s *Service) Search(ctx context.Context, caller model.Caller, q, kind string, offset,
-	limit int) (hits []Hit, more bool, err error) {
-	if q = strings.Join(strings.Fields(q), ""); len([]rune(q)) < 2 {
+// Query is what is looked for.
+type Query struct {
+	Words         string
+	Kind          string // one of SearchKinds; without one the first few of each that the caller may see
+	EstateID      string // narrows homes to an estate
+	Offset, Limit int    // of one kind
+}
+
+// Search finds what the caller may see by a few words. More says that there is another page.
+func (s *Service) Search(ctx context.Context, caller model.Caller, q Query) (hits []Hit, more bool, _ error) {
+	if q.Words = strings.Join(strings.Fields(q.Words), ""); len([]rune(q.Words)) < 2 {
 		return nil, false, ErrShort.At("query.q", "至少两个字")
 	}
-	if kind != "" {
-		if !caller.Role.May(rights[kind]) {
-			return nil, false, fault.ErrForbidden
-		}
-		hits, err = s.searchKind(ctx, caller, q, kind, offset, limit+1)
-		if len(hits) > limit {
-			return hits[:limit], true, err
-		}
-		return hits, false, err
+	kinds := []string{q.Kind}
+	if q.Kind == "" {
+		kinds = slices.DeleteFunc(slices.Clone(SearchKinds), func(k string) bool { return !caller.Role.May(rights[k]) })
+		q.Offset, q.Limit = 0, hitsOfEachKind
+	} else if !caller.Role.May(rights[q.Kind]) {
+		return nil, false, fault.ErrForbidden
 	}
-	for _, kind := range SearchKinds {
-		if !caller.Role.May(rights[kind]) {
-			continue
-		}
-		found, err := s.searchKind(ctx, caller, q, kind, 0, hitsOfEachKind+1)
+	shown := q.Limit
+	q.Limit++ // one more tells whether there is another page
+	for _, kind := range kinds {
+		q.Kind = kind
+		found, err := s.searchKind(ctx, caller, q)
 		if err != nil {
 			return nil, false, err
 		}
-		more = more || len(found) > hitsOfEachKind
-		hits = append(hits, found[:min(hitsOfEachKind, len(found))]...)
+		hits, more = append(hits, found[:min(shown, len(found))]...), more || len(found) > shown
 	}
 	return hits, more, nil
 }
@@ -109,26 +111,27 @@ const hitsOfEachKind = 5
 // than that is to look in the estate.
 const mostPeople = 50
 
-func (s *Service) searchKind(ctx context.Context, caller model.Caller, q, kind string, offset,
-	limit int) ([]Hit, error) {
-	switch kind {
+func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
+	switch q.Kind {
+	case "home":
+		return s.searchHomes(ctx, caller, q)
 	case "person":
-		return s.searchPeople(ctx, caller, q, offset, limit)
+		return s.searchPeople(ctx, caller, q)
 	case "case":
-		return s.searchCases(ctx, caller, q, offset, limit)
+		return s.searchCases(ctx, caller, q)
 	}
 	narrow := ""
 	switch {
 	case caller.Role == model.RoleGrid:
 		narrow = caller.ID
-	case caller.Role == model.RoleDepartment && kind == "project":
+	case caller.Role == model.RoleDepartment && q.Kind == "project":
 		narrow = caller.Department
 	}
 	var rows []Hit
 	_, args := store.WhereArea("", caller.AreaCode)
-	args = append(args, searchWord(kind, q), narrow, narrow, limit, offset)
-	if err := s.DB.Read(ctx).Raw(queries[kind]+" LIMIT ? OFFSET ?", args...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("search for a %s: %w", kind, err)
+	args = append(args, searchWord(q.Kind, q.Words), narrow, narrow, q.Limit, q.Offset)
+	if err := s.DB.Read(ctx).Raw(s.searchQuery(q.Kind)+" LIMIT ? OFFSET ?", args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("search for a %s: %w", q.Kind, err)
 	}
 	return rows, nil
 }
@@ -150,21 +153,21 @@ func searchWord(kind, q string) string {
 	return q
 }
 
-func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q string, offset, limit int) ([]Hit, error) {
-	found, err := s.Registry.FindPeople(ctx, caller, q, mostPeople)
+func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
+	found, err := s.Registry.FindPeople(ctx, caller, q.Words, mostPeople)
 	if err != nil {
 		return nil, err
 	}
 	var hits []Hit
-	for _, f := range found[min(offset, len(found)):min(offset+limit, len(found))] {
+	for _, f := range found[min(q.Offset, len(found)):min(q.Offset+q.Limit, len(found))] {
 		hits = append(hits, Hit{Kind: "person", ID: f.PropertyID, Label: f.NameMasked, Detail: f.Estate + f.Label,
 			EstateID: f.EstateID})
 	}
 	return hits, nil
 }
 
-func (s *Service) searchCases(ctx context.Context, caller model.Caller, q string, offset, limit int) ([]Hit, error) {
-	rows, _, err := s.Complaints.List(ctx, caller, complaints.Filter{Query: q, Offset: offset, Limit: limit})
+func (s *Service) searchCases(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
+	rows, _, err := s.Complaints.List(ctx, caller, complaints.Filter{Query: q.Words, Offset: q.Offset, Limit: q.Limit})
 	var refusal *fault.Error
 	if errors.As(err, &refusal) {
 		return nil, nil // no number, ticket or name: nothing is called so

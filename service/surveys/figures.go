@@ -35,6 +35,8 @@ type storedFigures struct {
 	survey    *model.Survey
 	questions []opinion.Question
 	blank     *opinion.Tally
+	whole     *opinion.Tally   // as it is stored; nil if it is not, or does not count
+	entries   []changes.Change // of the log, which changes hold
 	changes   map[string]*opinion.Tally
 	recounted bool // changes hold every response, so that what is stored does not count
 }
@@ -44,14 +46,11 @@ func (s *Service) newStoredFigures(v *model.Survey) (*storedFigures, error) {
 	if err != nil {
 		return nil, err
 	}
-	k := &storedFigures{survey: v, questions: questions, blank: opinion.NewTally(questions, v.FairlyCounts)}
-	k.dropTallies()
-	return k, nil
+	return &storedFigures{survey: v, questions: questions, blank: opinion.NewTally(questions, v.FairlyCounts),
+		changes: map[string]*opinion.Tally{}}, nil
 }
 
 func (k *storedFigures) tallyID(part string) string { return k.survey.ID + "/" + part }
-
-func (k *storedFigures) dropTallies() { k.changes = map[string]*opinion.Tally{} }
 
 func (k *storedFigures) tallyOf(part string) *opinion.Tally {
 	t, there := k.changes[part]
@@ -137,51 +136,72 @@ func (s *Service) countDelta(k *storedFigures, sealed string) error {
 	return nil
 }
 
-// countChanges counts in memory what the stored figures lack, and gives the entries of
-// the log that this covers. All its reads must be of one instant (ReadAtOnce).
-func (s *Service) countChanges(db *gorm.DB, k *storedFigures) ([]changes.Change, error) {
-	stored, err := s.readTallies(db, k, []string{whole})
+// readFigures reads the stored figures of some surveys, and counts in memory what they lack.
+// All its reads must be of one instant (ReadAtOnce).
+func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*storedFigures, _ error) {
+	var ids []string
+	var subjects []changes.Subject
+	for _, v := range surveys {
+		k, err := s.newStoredFigures(v)
+		if err != nil {
+			return nil, err
+		}
+		all, ids, subjects = append(all, k), append(ids, k.tallyID(whole)), append(subjects, subjectOf(v.ID))
+	}
+	var rows []model.SurveyTally
+	if err := db.Raw(talliesByID, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the figures of surveys: %w", err)
+	}
+	entries, err := changes.List(db, subjects...)
 	if err != nil {
 		return nil, err
 	}
-	if k.survey.Anonymous {
-		return nil, s.addHeldBack(db, k, stored[whole] != nil)
-	}
-	entries, err := changes.List(db, subjectOf(k.survey.ID))
-	if err != nil {
-		return nil, err
-	}
-	if stored[whole] == nil || slices.ContainsFunc(entries, func(c changes.Change) bool { return c.Delta == "" }) {
-		k.recounted = true
-		return entries, s.eachResponse(db, k.survey, k.questions, func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
-	}
-	for _, c := range entries {
-		if err := s.countDelta(k, c.Delta); err != nil {
+	for _, k := range all {
+		stored, err := s.openTallies(k, rows)
+		if err != nil {
+			return nil, err
+		}
+		k.whole, k.entries = stored[whole], entries[subjectOf(k.survey.ID)]
+		if err := s.countChanges(db, k); err != nil {
 			return nil, err
 		}
 	}
-	return entries, nil
+	return all, nil
+}
+
+// countChanges counts the entries of the log, or every response where the entries do not suffice.
+func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
+	if k.survey.Anonymous {
+		return s.addHeldBack(db, k, k.whole != nil)
+	}
+	if k.whole == nil || slices.ContainsFunc(k.entries, func(c changes.Change) bool { return c.Delta == "" }) {
+		k.whole, k.recounted = nil, true
+		return s.eachResponse(db, k.survey, k.questions, func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
+	}
+	for _, c := range k.entries {
+		if err := s.countDelta(k, c.Delta); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // storeFigures applies the log to the stored figures of a survey, or fails with changes.ErrTaken.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
-	k, err := s.newStoredFigures(v)
-	if err != nil {
-		return err
-	}
 	if v.Anonymous {
-		return s.releaseSheets(ctx, k)
+		return s.releaseSheets(ctx, v)
 	}
-	var entries []changes.Change
-	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
-		entries, err = s.countChanges(db, k)
+	var read []*storedFigures
+	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {
+		read, err = s.readFigures(db, v)
 		return err
 	})
-	if err != nil || len(entries) == 0 {
+	if err != nil || len(read[0].entries) == 0 {
 		return err
 	}
+	k := read[0]
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := changes.Remove(tx, subjectOf(v.ID), entries); err != nil {
+		if err := changes.Remove(tx, subjectOf(v.ID), k.entries); err != nil {
 			return err
 		}
 		if k.recounted {
@@ -219,6 +239,8 @@ func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
+const talliesByID = "SELECT * FROM survey_tallies WHERE id IN ?"
+
 // readTallies are parts as they are kept.
 func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (map[string]*opinion.Tally, error) {
 	ids := make([]string, 0, len(parts))
@@ -226,18 +248,22 @@ func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (ma
 		ids = append(ids, k.tallyID(part))
 	}
 	var rows []model.SurveyTally
-	if err := db.Raw("SELECT * FROM survey_tallies WHERE id IN ?", ids).Scan(&rows).Error; err != nil {
+	if err := db.Raw(talliesByID, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the figures of survey %s: %w", k.survey.ID, err)
 	}
 	return s.openTallies(k, rows)
 }
 
+// openTallies decrypts those of the rows that are of the survey.
 func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[string]*opinion.Tally, error) {
 	out := make(map[string]*opinion.Tally, len(rows))
 	if k.recounted {
 		return out, nil
 	}
 	for _, row := range rows {
+		if row.SurveyID != k.survey.ID {
+			continue
+		}
 		state, err := s.Vault.Reveal(tallyField, row.State)
 		if err != nil {
 			return nil, fmt.Errorf("open the figures %s: %w", row.ID, err)
@@ -251,14 +277,12 @@ func (s *Service) openTallies(k *storedFigures, rows []model.SurveyTally) (map[s
 	return out, nil
 }
 
-// tallyNow are the figures of one part: what is kept, and what countChanges has counted.
-func (s *Service) tallyNow(db *gorm.DB, k *storedFigures, part string) (*opinion.Tally, error) {
-	kept, err := s.readTallies(db, k, []string{part})
-	if err != nil {
-		return nil, err
-	}
-	k.addChanges(kept, part)
-	return cmp.Or(kept[part], k.blank), nil
+// wholeNow are the figures of all responses: what is stored, and what readFigures has counted.
+func (k *storedFigures) wholeNow() *opinion.Tally {
+	now := k.blank.Like()
+	now.Merge(cmp.Or(k.whole, k.blank))
+	now.Merge(cmp.Or(k.changes[whole], k.blank))
+	return now
 }
 
 // talliesBy are the figures of every slice that anybody answered in.

@@ -70,10 +70,10 @@ const (
 
 // releaseSheets puts anonymous answers into the figures, by no fewer than five at a
 // time while the survey is open: so two looks never differ by one answer.
-func (s *Service) releaseSheets(ctx context.Context, k *storedFigures) error {
+func (s *Service) releaseSheets(ctx context.Context, v *model.Survey) error {
 	s.pending.letting.Lock()
 	defer s.pending.letting.Unlock()
-	v, over := k.survey, k.survey.StatusAt(s.Now()) == model.SurveyClosed
+	over := v.StatusAt(s.Now()) == model.SurveyClosed
 	var n int
 	if err := s.DB.Read(ctx).Raw(heldBack, v.ID).Scan(&n).Error; err != nil {
 		return fmt.Errorf("count answers of survey %s: %w", v.ID, err)
@@ -86,8 +86,11 @@ func (s *Service) releaseSheets(ctx context.Context, k *storedFigures) error {
 		return nil
 	}
 	var left []placedAnswer
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
-		k.dropTallies()
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		k, err := s.newStoredFigures(v)
+		if err != nil {
+			return err
+		}
 		if err := s.DB.HoldRows(tx, "surveys", "id = ?", v.ID); err != nil {
 			return err
 		}

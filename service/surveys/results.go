@@ -86,25 +86,32 @@ func (r reply) sliceKey(by Slicing) string {
 // with what came since. Reading them writes nothing.
 func (s *Service) Results(ctx context.Context, v *model.Survey, by Slicing) (r *Results, err error) {
 	err = s.readAtOnce(ctx, v.Anonymous, func(db *gorm.DB) error {
-		var k *storedFigures
-		if r, k, err = s.readWhole(db, v); err != nil {
+		read, err := s.readFigures(db, v)
+		if err != nil {
 			return err
 		}
-		return s.addParts(db, k, by, r)
+		if r, err = wholeResults(db, read[0]); err != nil {
+			return err
+		}
+		return s.addParts(db, read[0], by, r)
 	})
 	return r, err
 }
 
 // WholeResults is Results for several surveys, without channels, visits and slices.
-func (s *Service) WholeResults(ctx context.Context, surveys []model.Survey) ([]*Results, error) {
+func (s *Service) WholeResults(ctx context.Context, surveys []*model.Survey) ([]*Results, error) {
 	if len(surveys) == 0 {
 		return nil, nil
 	}
 	results := make([]*Results, len(surveys))
-	anonymous := slices.ContainsFunc(surveys, func(v model.Survey) bool { return v.Anonymous })
-	return results, s.readAtOnce(ctx, anonymous, func(db *gorm.DB) (err error) {
-		for i := range surveys {
-			if results[i], _, err = s.readWhole(db, &surveys[i]); err != nil {
+	anonymous := slices.ContainsFunc(surveys, func(v *model.Survey) bool { return v.Anonymous })
+	return results, s.readAtOnce(ctx, anonymous, func(db *gorm.DB) error {
+		read, err := s.readFigures(db, surveys...)
+		if err != nil {
+			return err
+		}
+		for i, k := range read {
+			if results[i], err = wholeResults(db, k); err != nil {
 				return err
 			}
 		}
@@ -121,33 +128,23 @@ func (s *Service) readAtOnce(ctx context.Context, anonymous bool, read func(db *
 	return s.DB.ReadAtOnce(ctx, read)
 }
 
-// readWhole gives the figures of all responses. Of an anonymous survey more may have taken
+// wholeResults gives the figures of all responses. Of an anonymous survey more may have taken
 // part than are counted yet.
-func (s *Service) readWhole(db *gorm.DB, v *model.Survey) (*Results, *storedFigures, error) {
-	k, err := s.newStoredFigures(v)
-	if err != nil {
-		return nil, nil, err
-	}
-	if _, err := s.countChanges(db, k); err != nil {
-		return nil, nil, err
-	}
-	all, err := s.tallyNow(db, k, whole)
-	if err != nil {
-		return nil, nil, err
-	}
+func wholeResults(db *gorm.DB, k *storedFigures) (*Results, error) {
+	v, all := k.survey, k.wholeNow()
 	r := &Results{Survey: v, Base: v.Base, Visits: map[string]int64{}, Counted: all.N, Responses: all.N}
 	if v.Anonymous {
 		r.Hidden = r.Counted < opinion.FewestShown
 		const query = "SELECT COUNT(*) FROM survey_participants WHERE survey_id = ?"
 		if err := db.Raw(query, v.ID).Scan(&r.Responses).Error; err != nil {
-			return nil, nil, fmt.Errorf("count who took part in survey %s: %w", v.ID, err)
+			return nil, fmt.Errorf("count who took part in survey %s: %w", v.ID, err)
 		}
 	}
 	r.Rate = opinion.Percent(r.Responses, r.Base)
 	if !r.Hidden {
 		r.Questions = all.Figures()
 	}
-	return r, k, nil
+	return r, nil
 }
 
 // addParts adds how the answers came, the slices that were asked for, and the visits.

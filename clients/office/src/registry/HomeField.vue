@@ -11,8 +11,8 @@ const homes = useQuery(async () => {
   const q = words.value.trim()
   const { estateId } = props
   if (q.length < 2) return []
-  const { items } = await want(api.GET('/api/v1/staff/search', { params: { query: { q, kind: 'home', page_size: 200 } } }))
-  return items.filter((hit) => !estateId || hit.estate_id === estateId)
+  const { items } = await want(api.GET('/api/v1/staff/search', { params: { query: { q, kind: 'home', estate_id: estateId, page_size: 200 } } }))
+  return items
 })
 watch(homes.data, (found) => (home.value = found?.[0]?.id ?? ''))
 </script>
