@@ -99,9 +99,11 @@ func repeatJob(b *testing.B, interval time.Duration, job func() error) (stop fun
 // filters are measured beside the whole of a list.
 var filters = map[string][]string{
 	"staff/complaints": {"list=mine", "list=overdue", "status=archived", "department=water", "kind=help", "from=2020-01-01",
-		"q=" + url.QueryEscape("小区0001")},
-	"staff/properties": {"incomplete=any", "room=101"},
+		"q=" + url.QueryEscape("小区0001"), "q=" + url.QueryEscape("水务"), "q=" + url.QueryEscape("小区")},
+	"staff/properties": {"incomplete=any", "room=101", "building=1&unit=1"},
 	"staff/projects":   {"step=evaluation"},
+	"staff/motions":    {"status=closed"},
+	"staff/search":     {"q=1-2-301", "kind=home&q=1-2-301", "q=" + url.QueryEscape("小区0001")},
 }
 
 // measureLists reads the first, the middle and the last page of each list that has several

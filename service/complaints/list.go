@@ -406,45 +406,64 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 
 func (s *Service) listCases(ctx context.Context, caller model.Caller, sources []caseSource, order string,
 	f Filter) ([]ListedCase, int64, error) {
-	total, err := countCases(s.DB.Read(ctx), sources...)
-	if err != nil || total <= int64(f.Offset) {
-		return nil, total, err
+	var read []caseSource
+	var total int64
+	for _, of := range sources {
+		n, err := countCases(s.DB.Read(ctx), of)
+		if err != nil {
+			return nil, 0, err
+		}
+		if total += n; n > 0 {
+			read = append(read, of)
+		}
 	}
-	rows, err := s.readCases(ctx, caller, sources, order, f)
+	if total <= int64(f.Offset) {
+		return nil, total, nil
+	}
+	rows, err := s.readCases(ctx, caller, read, order, f)
 	return rows, total, err
 }
 
-func countCases(db *gorm.DB, sources ...caseSource) (total int64, _ error) {
-	for _, r := range sources {
-		var n int64
-		if err := db.Raw("SELECT COUNT(*) "+r.from, r.args...).Scan(&n).Error; err != nil {
-			return 0, fmt.Errorf("count cases: %w", err)
-		}
-		total += n
+func countCases(db *gorm.DB, of caseSource) (n int64, _ error) {
+	if err := db.Raw("SELECT COUNT(*) "+of.from, of.args...).Scan(&n).Error; err != nil {
+		return 0, fmt.Errorf("count cases: %w", err)
 	}
-	return total, nil
+	return n, nil
 }
 
-// readCases reads the page that a filter names of the cases of some sources.
+const casesByID = `SELECT c.*, COALESCE((SELECT e.name FROM estates e WHERE e.id = c.estate_id), '') AS estate
+FROM complaints c WHERE c.id IN ?`
+
+// readCases reads the page that a filter names of the cases of some sources. The database puts
+// only their ids in order: whole cases MariaDB would sort in a file.
 func (s *Service) readCases(ctx context.Context, caller model.Caller, sources []caseSource, order string,
 	f Filter) ([]ListedCase, error) {
-	var firsts []string
-	var args []any
-	skipped := 0 // by the index, where there is nothing to merge
-	if len(sources) == 1 {
-		skipped = f.Offset
+	query, args := "SELECT c.id "+sources[0].from, sources[0].args
+	if len(sources) > 1 {
+		var firsts []string
+		args = nil
+		for i, of := range sources {
+			firsts = append(firsts, fmt.Sprintf("SELECT * FROM (SELECT c.id AS id %s ORDER BY %s LIMIT ?) source%d",
+				of.from, order, i))
+			args = slices.Concat(args, of.args, []any{f.Offset + f.Limit})
+		}
+		query = "SELECT c.id FROM (" + strings.Join(firsts, " UNION ALL ") + ") found JOIN complaints c ON c.id = found.id"
 	}
-	for _, r := range sources {
-		firsts = append(firsts, fmt.Sprintf("SELECT * FROM (SELECT c.id AS id %s ORDER BY %s LIMIT ? OFFSET ?) source%d",
-			r.from, order, len(firsts)))
-		args = append(append(args, r.args...), f.Offset+f.Limit-skipped, skipped)
-	}
-	page := "SELECT c.*, COALESCE((SELECT e.name FROM estates e WHERE e.id = c.estate_id), '') AS estate FROM (" +
-		strings.Join(firsts, " UNION ALL ") + ") found JOIN complaints c ON c.id = found.id ORDER BY " + order +
-		" LIMIT ? OFFSET ?"
+	var ids []string
 	var rows []ListedCase
-	if err := s.DB.Read(ctx).Raw(page, append(args, f.Limit, f.Offset-skipped)...).Scan(&rows).Error; err != nil {
+	db := s.DB.Read(ctx)
+	err := db.Raw(query+" ORDER BY "+order+" LIMIT ? OFFSET ?", slices.Concat(args, []any{f.Limit, f.Offset})...).
+		Scan(&ids).Error
+	if err == nil && len(ids) > 0 {
+		err = db.Raw(casesByID, ids).Scan(&rows).Error
+	}
+	if err != nil {
 		return nil, fmt.Errorf("list cases: %w", err)
 	}
+	places := make(map[string]int, len(ids))
+	for i, id := range ids {
+		places[id] = i
+	}
+	slices.SortFunc(rows, func(a, b ListedCase) int { return places[a.ID] - places[b.ID] })
 	return rows, s.describeRows(ctx, caller, rows)
 }
