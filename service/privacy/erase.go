@@ -89,10 +89,8 @@ func (s *Service) Erase(ctx context.Context) error {
 
 func (s *Service) eraseBefore(ctx context.Context, e erasure, before time.Time) error {
 	for {
-		gone, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (int64, error) {
-			return e.EraseSome(tx, e.where, map[string]any{"before": before}, rowsAtOnce)
-		})
-		if err != nil || gone < rowsAtOnce {
+		more, err := e.EraseSome(ctx, s.DB, e.where, map[string]any{"before": before}, rowsAtOnce)
+		if err != nil || !more {
 			return err
 		}
 	}

@@ -1,7 +1,9 @@
 package store
 
 import (
+	"context"
 	"fmt"
+	"maps"
 	"strings"
 
 	"gorm.io/gorm"
@@ -28,8 +30,23 @@ func (e Erasure) Erase(tx *gorm.DB, where string, args map[string]any) (int64, e
 	return done.RowsAffected, nil
 }
 
-// EraseSome is Erase for at most so many rows of a table whose key is id.
-func (e Erasure) EraseSome(tx *gorm.DB, where string, args map[string]any, most int) (int64, error) {
-	return e.Erase(tx, fmt.Sprintf("id IN (SELECT id FROM (SELECT id FROM %s WHERE %s LIMIT %d) AS due)",
-		e.table, where, most), args)
+// EraseSome is Erase in a transaction of its own, for at most so many rows of a table whose key
+// is id. It looks for them beforehand, which may take seconds, so that no writer waits for that.
+func (e Erasure) EraseSome(ctx context.Context, db *DB, where string, args map[string]any,
+	most int) (more bool, _ error) {
+	var ids []string
+	err := db.Read(ctx).Raw(fmt.Sprintf("SELECT id FROM %s WHERE %s LIMIT %d", e.table, where, most), args).
+		Scan(&ids).Error
+	if err != nil {
+		return false, fmt.Errorf("find what to erase of %s: %w", e.table, err)
+	}
+	if len(ids) == 0 {
+		return false, nil
+	}
+	args = maps.Clone(args)
+	args["ids"] = ids
+	return len(ids) == most, Tx(ctx, db, func(tx *gorm.DB) error {
+		_, err := e.Erase(tx, "id IN @ids AND ("+where+") = 1", args) // "= 1": the rows are found by their ids
+		return err
+	})
 }
