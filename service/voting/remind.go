@@ -27,7 +27,7 @@ const (
 	toldAtOnce = 500
 
 	// Only those of which something may have fallen due since maxReminderDelay: see dueOf.
-	motionsToTell = `SELECT id, stage, opens_at, closes_at, sealed_at, cancelled_at FROM motions
+	motionsToTell = `SELECT id, stage, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
 WHERE stage = 'published' AND opens_at <= @now AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
 OR stage = 'sealed' AND sealed_at > @since
 OR stage = 'cancelled' AND cancelled_at > @since`
@@ -44,7 +44,8 @@ func (s *Service) SendReminders(ctx context.Context) error {
 	now := s.Now()
 	var motions []model.Motion
 	values := map[string]any{"now": now, "since": now.Add(-maxReminderDelay), "soon": now.Add(firstClosingReminder)}
-	if err := s.DB.Read(ctx).Raw(motionsToTell, values).Scan(&motions).Error; err != nil {
+	query := fmt.Sprintf(motionsToTell, s.DB.ForceIndex("motions_to_remind"))
+	if err := s.DB.Read(ctx).Raw(query, values).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find motions to tell of: %w", err)
 	}
 	for some := range slices.Chunk(motions, 200) {
