@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -327,14 +326,12 @@ func TestOnlyAVeryLargeCountyShowsStoredFiguresAndSaysHowOldTheyAre(t *testing.T
 		if o, _ := read("520523"); o.AsOf.After(filed.Add(time.Millisecond)) {
 			t.Errorf("figures without a case of %v are as of %v", filed, o.AsOf)
 		}
-		writeRows(t, h, func(tx *gorm.DB) error {
-			return tx.Exec("UPDATE figure_changes SET id = ?", strings.Repeat("0", store.IDLength)).Error
-		})
+		h.Wait(time.Minute)
 		want("when nobody has stored it for long", 5, 4)
-		if o, _ := read("520523"); filed.Sub(o.AsOf) < 24*time.Hour {
-			t.Errorf("figures without a very old change are as of %v", o.AsOf)
-		}
 		apitest.Check(t, h.Reporting.CatchUp(t.Context()))
 		want("caught up", 6, 4)
+		if o, _ := read("520523"); o.AsOf.Before(filed.Add(50 * time.Second)) {
+			t.Errorf("figures stored a minute after %v are as of %v", filed, o.AsOf)
+		}
 	})
 }

@@ -25,6 +25,12 @@ type figureCache struct {
 	byStreet  figuresByStreet
 }
 
+// snapshot is the stored figures, with their summaries made, and the instant up to which they hold every change.
+type snapshot struct {
+	streets figuresByStreet
+	asOf    time.Time
+}
+
 // readStored brings the cache up to date. It gives all figures, and those of some subjects.
 func (c *figureCache) readStored(db *gorm.DB,
 	subjects []changes.Subject) (figuresByStreet, map[changes.Subject]*figures, error) {
@@ -38,18 +44,6 @@ func (c *figureCache) readStored(db *gorm.DB,
 		asked[subject] = c.figuresOf(subject)
 	}
 	return c.byStreet, asked, nil
-}
-
-// countEstates counts the estates of a county or street, as far as they were read.
-func (c *figureCache) countEstates(area string) (n int) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for code, street := range c.byStreet {
-		if strings.HasPrefix(code, area) {
-			n += street.estates
-		}
-	}
-	return n
 }
 
 // figuresOf gives empty figures for a subject that has none.
@@ -127,6 +121,13 @@ func (streets figuresByStreet) withinArea(area string) figuresByStreet {
 		}
 	}
 	return within
+}
+
+func (streets figuresByStreet) countEstates() (n int) {
+	for _, street := range streets {
+		n += street.estates
+	}
+	return n
 }
 
 // validUntil is when the first figure expires, or latest if none does before. It is zero

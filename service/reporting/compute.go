@@ -82,7 +82,7 @@ OR EXISTS (SELECT 1 FROM deliveries d WHERE d.motion_id = v.motion_id AND d.vote
 OR EXISTS (SELECT 1 FROM door_visits x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id
 AND x.result IN ('met', 'left_form', 'refused')))`
 	countedMotions = `SELECT m.*, (SELECT e.name FROM estates e WHERE e.id = m.estate_id) AS estate FROM motions m
-WHERE m.id IN ? AND m.stage IN ('published', 'sealed')`
+WHERE m.id IN ? AND +m.stage IN ('published', 'sealed')` // the plus keeps SQLite from an index of stages
 )
 
 // computeMotions adds to a map the figures of those of some motions that are published or sealed.

@@ -115,28 +115,38 @@ func (s *Service) readStreets(ctx context.Context, area string, kinds ...changes
 
 // In an area of more than manyEstates, hundreds of subjects may have changed at any moment, and
 // thousands after a corrected calendar: to compute them would take each reader up to half a
-// minute. Its overview shows the stored figures; CatchUp runs every two seconds.
+// minute. Its overview shows the snapshot that CatchUp leaves every two seconds.
 const manyEstates = 2000
 
 // readRecentStreets gives all figures of an area, and the instant up to which they hold every change.
 func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figuresByStreet, asOf time.Time, _ error) {
-	now, db := s.Now(), s.DB.Read(ctx)
-	if s.cache.countEstates(area) > manyEstates {
-		delay, err := changes.AgeOfOldest(db, allKinds...) // the log first, as in findFigures
-		if err != nil {
-			return nil, now, err
-		}
-		stored, _, err := s.cache.readStored(db, nil)
-		if err != nil {
-			return nil, now, err
-		}
-		stored = stored.withinArea(area)
-		if asOf = stored.validUntil(now.Add(-delay), s.Projects.Criteria()); !asOf.IsZero() {
-			return stored, store.Millisecond(asOf), nil
+	if recent := s.recent.Load(); recent != nil {
+		streets := recent.streets.withinArea(area)
+		asOf = streets.validUntil(recent.asOf, s.Projects.Criteria())
+		if streets.countEstates() > manyEstates && !asOf.IsZero() {
+			return streets, store.Millisecond(asOf), nil
 		}
 	}
+	now := s.Now()
 	streets, err := s.readStreets(ctx, area, allKinds...)
 	return streets, now, err
+}
+
+func (s *Service) takeSnapshot(ctx context.Context) error {
+	now, db := s.Now(), s.DB.Read(ctx)
+	delay, err := changes.AgeOfOldest(db, allKinds...) // the log first, as in findFigures
+	if err != nil {
+		return err
+	}
+	stored, _, err := s.cache.readStored(db, nil)
+	if err != nil {
+		return err
+	}
+	for _, street := range stored {
+		street.summaryAt(now)
+	}
+	s.recent.Store(&snapshot{stored, now.Add(-delay)})
+	return nil
 }
 
 // readFigures is readStreets as one list, in no order.
@@ -154,12 +164,22 @@ const subjectsAtOnce = 50
 // CatchUp stores the figures that are out of date, so that readers have few to compute.
 // Every replica may call it; one that comes second leaves the work to the first.
 func (s *Service) CatchUp(ctx context.Context) error {
-	_, stale, err := s.findFigures(s.DB.Read(ctx), "", allKinds)
+	stored, stale, err := s.findFigures(s.DB.Read(ctx), "", allKinds)
 	if err != nil {
 		return err
 	}
-	var failure error
-	for some := range slices.Chunk(subjectsOf(stale), subjectsAtOnce) {
+	if stored.countEstates() <= manyEstates {
+		s.recent.Store(nil)
+		return s.storeInParts(ctx, subjectsOf(stale))
+	}
+	if s.recent.Load() == nil { // a server may start with minutes of work
+		err = s.takeSnapshot(ctx)
+	}
+	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx))
+}
+
+func (s *Service) storeInParts(ctx context.Context, subjects []changes.Subject) (failure error) {
+	for some := range slices.Chunk(subjects, subjectsAtOnce) {
 		err := s.storeFigures(ctx, some)
 		if errors.Is(err, changes.ErrTaken) {
 			break

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"gorm.io/gorm"
 
@@ -45,9 +46,10 @@ type Service struct {
 	Files      *files.Service
 	store.Clock
 
-	cache figureCache
-	daily sync.Mutex
-	kept  quantity.Date // the last day that is kept of every area
+	cache  figureCache
+	recent atomic.Pointer[snapshot] // only where there are manyEstates
+	daily  sync.Mutex
+	kept   quantity.Date // the last day that is kept of every area
 }
 
 // Estate is an estate with where it lies.
