@@ -362,7 +362,7 @@ func (h *handlers) listProjects(ctx context.Context, in *struct {
 	api.Page
 	LedgerFilter
 }) (*api.Body[api.List[projectBody]], error) {
-	rows, total, err := h.Projects.List(ctx, api.Caller(ctx), in.toFilter(), in.Offset(), in.PageSize)
+	rows, total, err := h.Reporting.ListProjects(ctx, api.Caller(ctx), in.toFilter(), in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

@@ -156,6 +156,33 @@ WHERE (SELECT COUNT(*) FROM project_steps s WHERE s.project_id = p.id) = ? ORDER
 	})
 }
 
+func TestTheLedgerGivesAnEstatesSizeAsItIsAlsoRightAfterACorrection(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 24, 45)
+		clerk := h.Staff(model.RoleStreet, street)
+		check := func(when string, households float64) (estateID string) {
+			t.Helper()
+			listed := h.Get(clerk, "/api/v1/staff/projects").Want(200)
+			one := h.Get(clerk, "/api/v1/staff/projects/"+listed.Text("items", 0, "id")).Want(200)
+			for field, want := range map[string]float64{
+				"buildings": 2, "units": 3, "households": households, "area_m2": one.Number("area_m2"),
+			} {
+				if got := listed.Number("items", 0, field); got != want || one.Number(field) != want {
+					t.Errorf("%s: %s listed %v, alone %v, want %v", when, field, got, one.Number(field), want)
+				}
+			}
+			return one.Text("estate_id")
+		}
+		check("without figures", 45)
+		apitest.Check(t, h.Reporting.Rebuild(t.Context()))
+		var home model.Property
+		apitest.Check(t, db.Where("estate_id = ?", check("with figures", 45)).Take(&home).Error)
+		h.Do("PATCH", clerk, "/api/v1/staff/properties/"+home.ID,
+			map[string]any{"use": "commercial", "area_m2": 300, "reason": "更正"}).Want(200)
+		check("corrected", 44)
+	})
+}
+
 func TestASurveysRoundCountsAllThatWentBefore(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		db := fillCounty(t, h, 11, 10)

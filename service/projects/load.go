@@ -307,7 +307,9 @@ func columnAt(location string) string {
 }
 
 func registerOf(p site) Register {
-	return Register{p.BuiltYear, int(p.Buildings), int(p.Units), int(p.Households), quantity.Area(p.AreaSize)}
+	return Register{p.BuiltYear, registry.EstateSize{
+		Buildings: int(p.Buildings), Units: int(p.Units), Households: int(p.Households), Area: quantity.Area(p.AreaSize),
+	}}
 }
 
 // copyEntry is an entry that can be changed without changing the one it is of.

@@ -13,6 +13,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/identity"
+	"gongdi/service/registry"
 	"gongdi/service/store"
 	"gongdi/service/workbook"
 )
@@ -150,7 +151,7 @@ func (l *ledgerSheet) addWork(sheet string, row int, heads map[string]int, cells
 // Export writes the ledger as .xlsx in the shape that Load reads; that it was
 // written is logged.
 func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w io.Writer) error {
-	views, total, err := s.List(ctx, caller, f, 0, mostRows)
+	views, total, err := s.List(ctx, caller, f, 0, mostRows, registry.ReadSizes)
 	if err != nil {
 		return err
 	}

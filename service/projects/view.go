@@ -34,9 +34,8 @@ type View struct {
 
 // Register is what the register knows of an estate.
 type Register struct {
-	BuiltYear                    *int
-	Buildings, Units, Households int
-	Area                         quantity.Area
+	BuiltYear *int
+	registry.EstateSize
 }
 
 // EffectiveRegister is what the ledger says of an estate: the register, but for what was
@@ -95,8 +94,6 @@ const (
 	projectsWithRegister = `SELECT p.*, e.name AS estate, e.built_year AS register_year, COALESCE((SELECT a.name
 FROM areas a
 WHERE a.code = e.area_code AND a.type = 'community'), '') AS community,
-(SELECT COUNT(*) FROM buildings b WHERE b.estate_id = p.estate_id) AS register_buildings,
-(SELECT COUNT(*) FROM units u WHERE u.estate_id = p.estate_id AND u.label <> '') AS register_units,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL) AS open_problems,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL
 AND q.due_on < ?) AS late_problems,
@@ -104,8 +101,13 @@ COALESCE((SELECT MAX(d.name) FROM departments d WHERE d.code = p.party AND d.val
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 )
 
-// List lists the ledger of a member of staff: of their area, a department's own.
-func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
+// SizeReader gives the sizes of some estates by their ids, as registry.ReadSizes does.
+type SizeReader func(db *gorm.DB, estateIDs []string) (map[string]registry.EstateSize, error)
+
+// List lists the ledger of a member of staff: of their area, a department's own. To add up
+// the homes of a page's estates takes as long as all the rest, so the caller may have them ready.
+func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int,
+	readSizes SizeReader) ([]View, int64, error) {
 	where, args := "p.area_code LIKE ?", []any{caller.AreaCode + "%"}
 	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
 	if caller.Role == model.RoleDepartment {
@@ -136,7 +138,7 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	for _, p := range all[min(offset, len(all)):min(offset+limit, len(all))] {
 		ids, estates = append(ids, p.ID), append(estates, p.EstateID)
 	}
-	views, err := s.loadPage(db, ids, estates)
+	views, err := s.loadPage(db, ids, estates, readSizes)
 	return views, int64(len(all)), err
 }
 
@@ -157,10 +159,10 @@ func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listed
 }
 
 // loadPage is loadProjects outside a transaction, where its two halves can be read at the same time.
-func (s *Service) loadPage(db *gorm.DB, ids, estates []string) ([]View, error) {
+func (s *Service) loadPage(db *gorm.DB, ids, estates []string, readSizes SizeReader) ([]View, error) {
 	var facts estateFacts
 	var group errgroup.Group
-	group.Go(func() (err error) { facts, err = readEstateFacts(db, estates); return err })
+	group.Go(func() (err error) { facts, err = readEstateFacts(db, estates, readSizes); return err })
 	views, err := s.readProjects(db, "p.id IN ?", ids)
 	if err := cmp.Or(group.Wait(), err); err != nil {
 		return nil, err
@@ -187,10 +189,9 @@ func (s *Service) readView(tx *gorm.DB, id string) (*View, error) {
 
 type shownRow struct {
 	model.Project
-	Estate, Community, PartyName     string
-	RegisterYear                     *int
-	RegisterBuildings, RegisterUnits int
-	OpenProblems, LateProblems       int
+	Estate, Community, PartyName string
+	RegisterYear                 *int
+	OpenProblems, LateProblems   int
 }
 
 // loadProjects reads projects with all that belongs to them, some hundred at a time.
@@ -204,7 +205,7 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 		for i := range some {
 			estates[i] = some[i].EstateID
 		}
-		facts, err := readEstateFacts(tx, estates)
+		facts, err := readEstateFacts(tx, estates, registry.ReadSizes)
 		if err != nil {
 			return nil, err
 		}
@@ -229,7 +230,7 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 				Dates: map[model.Milestone]model.ProjectDate{}},
 			Estate: r.Estate, Community: r.Community, PartyName: r.PartyName, Received: map[model.MoneyGroup]quantity.Fen{},
 			OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
-			Register: Register{BuiltYear: r.RegisterYear, Buildings: r.RegisterBuildings, Units: r.RegisterUnits},
+			Register: Register{BuiltYear: r.RegisterYear},
 		}
 		if v.ResponsiblePerson, err = s.Vault.Reveal(personField, r.ResponsiblePerson); err != nil {
 			return nil, fmt.Errorf("read project %s: %w", r.ID, err)
@@ -244,19 +245,19 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	return views, nil
 }
 
-// estateFacts are of projects' estates the homes, what has come in for them, and all their
+// estateFacts are of projects' estates the sizes, what has come in for them, and all their
 // projects: the ledger of money knows estates.
 type estateFacts struct {
-	homes    map[string]registry.HomeSums
+	sizes    map[string]registry.EstateSize
 	received map[string]map[model.Source]quantity.Fen
 	projects []struct{ EstateID, Number string }
 }
 
-func readEstateFacts(tx *gorm.DB, estates []string) (f estateFacts, err error) {
+func readEstateFacts(tx *gorm.DB, estates []string, readSizes SizeReader) (f estateFacts, err error) {
 	if f.received, err = funds.Received(tx, estates); err != nil {
 		return f, err
 	}
-	if f.homes, err = registry.SumHomes(tx, estates); err != nil {
+	if f.sizes, err = readSizes(tx, estates); err != nil {
 		return f, err
 	}
 	const query = "SELECT estate_id, number FROM projects WHERE estate_id IN ? ORDER BY number"
@@ -269,7 +270,7 @@ func readEstateFacts(tx *gorm.DB, estates []string) (f estateFacts, err error) {
 func (f estateFacts) addTo(views []View) {
 	for i := range views {
 		v := &views[i]
-		v.Register.Households, v.Register.Area = int(f.homes[v.EstateID].Dwellings), f.homes[v.EstateID].Area
+		v.Register.EstateSize = f.sizes[v.EstateID]
 		for source, fen := range f.received[v.EstateID] {
 			v.Received[model.GroupOf(source)] += fen
 		}

@@ -71,7 +71,7 @@ func (s *Service) EstatesOf(ctx context.Context, caller model.Caller, q string, 
 	for i := range estates {
 		ids[i] = estates[i].ID
 	}
-	homes, err := SumHomes(db, ids)
+	homes, err := sumHomes(db, ids)
 	for i, id := range ids {
 		estates[i].Homes, estates[i].Incomplete, estates[i].Area = homes[id].Homes, homes[id].Incomplete, homes[id].Area
 	}
@@ -126,8 +126,8 @@ func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, i
 	}, p.Offset, p.Limit)
 }
 
-// HomeSums are the homes of an estate, added up.
-type HomeSums struct {
+// homeSums are the homes of an estate, added up.
+type homeSums struct {
 	EstateID                     string
 	Homes, Dwellings, Incomplete int64
 	Area                         quantity.Area // of those whose area is known
@@ -138,15 +138,45 @@ SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
 FROM properties p WHERE p.estate_id IN ? GROUP BY p.estate_id`
 
-// SumHomes adds up the homes of some estates, by their ids, in one pass over an index.
-func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
-	var rows []HomeSums
+// sumHomes adds up the homes of some estates, by their ids, in one pass over an index.
+func sumHomes(db *gorm.DB, estateIDs []string) (map[string]homeSums, error) {
+	var rows []homeSums
 	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("add up the homes of %d estates: %w", len(estateIDs), err)
 	}
-	byEstate := make(map[string]HomeSums, len(rows))
+	byEstate := make(map[string]homeSums, len(rows))
 	for _, r := range rows {
 		byEstate[r.EstateID] = r
 	}
 	return byEstate, nil
+}
+
+// EstateSize is how large an estate is.
+type EstateSize struct {
+	Buildings, Units int
+	Households       int           // its dwellings
+	Area             quantity.Area // of the homes whose area is known
+}
+
+const placesOfEstates = `SELECT e.id, (SELECT COUNT(*) FROM buildings b WHERE b.estate_id = e.id) AS buildings,
+(SELECT COUNT(*) FROM units u WHERE u.estate_id = e.id AND u.label <> '') AS units FROM estates e WHERE e.id IN ?`
+
+// ReadSizes gives the sizes of some estates, by their ids.
+func ReadSizes(db *gorm.DB, estateIDs []string) (map[string]EstateSize, error) {
+	homes, err := sumHomes(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	var rows []struct {
+		ID               string
+		Buildings, Units int
+	}
+	if err := db.Raw(placesOfEstates, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("count the buildings of %d estates: %w", len(estateIDs), err)
+	}
+	sizes := make(map[string]EstateSize, len(rows))
+	for _, r := range rows {
+		sizes[r.ID] = EstateSize{r.Buildings, r.Units, int(homes[r.ID].Dwellings), homes[r.ID].Area}
+	}
+	return sizes, nil
 }

@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
 )
 
 var someAreas = []string{"520523", "520523001", "520523001001", "520523001002", "520523002001", "520524001001"}
@@ -32,7 +33,8 @@ func drawFigures(t *rapid.T, id int) *figures {
 		m.Outcome = string([]vote.Outcome{vote.Passed, vote.NotPassed}[id%2])
 	}
 	return &figures{
-		Area: area, Motion: m, Estate: &estateFigures{Due: true, Households: n},
+		Area: area, Motion: m, Estate: &estateFigures{Due: true,
+			EstateSize: registry.EstateSize{Households: int(n)}},
 		Cases: []Cases{{Department: fmt.Sprint(n % 3), Received: n}}, Money: []Money{{Source: "x", Paid: quantity.Fen(n)}},
 	}
 }

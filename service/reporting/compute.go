@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -246,35 +245,29 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 type estateFigures struct {
 	Name string
 	projects.Rank
-	Doors      *registry.DoorList `gorm:"-"` // nil where an older version stored them
-	Homes      map[string]int     `gorm:"-"` // by what they lack: for the version before, during an upgrade
-	Buildings  int64
-	Households int64         // its dwellings
-	Area       quantity.Area // of the homes whose area is known
-	Due        bool          // 应改造
-	RenewedOn  quantity.Date // empty until then
-	Criteria   string        // the settings that it was judged by
+	Doors *registry.DoorList // nil where an older version stored them
+	Homes map[string]int     // by what they lack: for the version before, during an upgrade
+	registry.EstateSize
+	Due       bool          // 应改造
+	RenewedOn quantity.Date // empty until then
+	Criteria  string        // the settings that it was judged by
 }
-
-const homesOfEstate = `SELECT COUNT(DISTINCT p.building_id) AS buildings, COALESCE(SUM(p.area), 0) AS area,
-COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS households
-FROM properties p WHERE p.estate_id = ?`
 
 func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error) {
 	db, e := s.DB.Read(ctx), &estateFigures{}
 	var row model.Estate
-	err := errors.Join(
-		db.Raw("SELECT area_code, name FROM estates WHERE id = ?", id).Scan(&row).Error,
-		db.Raw(homesOfEstate, id).Scan(e).Error,
-	)
+	if err := db.Raw("SELECT area_code, name FROM estates WHERE id = ?", id).Scan(&row).Error; err != nil {
+		return nil, fmt.Errorf("read estate %s: %w", id, err)
+	}
+	sizes, err := registry.ReadSizes(db, []string{id})
 	if err != nil {
-		return nil, fmt.Errorf("count the homes of estate %s: %w", id, err)
+		return nil, err
 	}
 	doors, err := registry.ReadDoorList(db, id)
 	if err != nil {
 		return nil, fmt.Errorf("read the doors of estate %s: %w", id, err)
 	}
-	e.Doors, e.Homes = &doors, map[string]int{}
+	e.EstateSize, e.Doors, e.Homes = sizes[id], &doors, map[string]int{}
 	for d := range doors.All() {
 		e.Homes[d.Incomplete]++
 	}

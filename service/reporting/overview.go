@@ -262,9 +262,9 @@ func (p *Progress) addProgress(o Progress) {
 }
 
 func (p *Progress) addEstate(e *estateFigures) {
-	p.Estates, p.Households = p.Estates+1, p.Households+e.Households
+	p.Estates, p.Households = p.Estates+1, p.Households+int64(e.Households)
 	if e.RenewedOn != "" {
-		p.DoneEstates, p.DoneHouseholds = p.DoneEstates+1, p.DoneHouseholds+e.Households
+		p.DoneEstates, p.DoneHouseholds = p.DoneEstates+1, p.DoneHouseholds+int64(e.Households)
 	}
 }
 

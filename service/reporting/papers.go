@@ -102,13 +102,13 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 		if e == nil || !e.Due {
 			continue
 		}
-		r.Estates, r.Buildings = r.Estates+1, r.Buildings+e.Buildings
-		r.Households, r.Area = r.Households+e.Households, r.Area+e.Area
+		r.Estates, r.Buildings = r.Estates+1, r.Buildings+int64(e.Buildings)
+		r.Households, r.Area = r.Households+int64(e.Households), r.Area+e.Area
 		if e.RenewedOn != "" && e.RenewedOn <= last {
-			r.DoneEstates, r.DoneHouseholds = r.DoneEstates+1, r.DoneHouseholds+e.Households
+			r.DoneEstates, r.DoneHouseholds = r.DoneEstates+1, r.DoneHouseholds+int64(e.Households)
 		}
 		if e.RenewedOn >= first && e.RenewedOn <= last {
-			r.MonthEstates, r.MonthDone = r.MonthEstates+1, r.MonthDone+e.Households
+			r.MonthEstates, r.MonthDone = r.MonthEstates+1, r.MonthDone+int64(e.Households)
 		}
 		byArea[f.Area] = r
 	}
