@@ -72,6 +72,11 @@ for (const role of Object.keys(behind)) {
     t.after(() => browser.close())
     const faults = []
     const names = [] // of pictures; several things share a screen
+    // The menu asks again each minute, which would count against whatever screen is open then.
+    await page.addInitScript(() => {
+      const repeat = setInterval
+      globalThis.setInterval = (work, ms) => (ms === 60_000 ? 0 : repeat(work, ms))
+    })
     await page.goto(`${BASE}/office/?demo=${role}`)
     await page.locator('.nav').waitFor()
     await page.evaluate(axe)
