@@ -95,16 +95,11 @@ type loader struct {
 }
 
 type site struct {
-	ID, Name, Community                    string
-	BuiltYear                              *int
-	Buildings, Units, Households, AreaSize int64
+	ID, Name, Community string
+	Register
 }
 
-const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community,
-(SELECT COUNT(*) FROM buildings b WHERE b.estate_id = e.id) AS buildings,
-(SELECT COUNT(*) FROM units u WHERE u.estate_id = e.id AND u.label <> '') AS units,
-(SELECT COUNT(*) FROM properties p WHERE p.estate_id = e.id AND ` + registry.Dwelling + `) AS households,
-(SELECT COALESCE(SUM(h.area), 0) FROM properties h WHERE h.estate_id = e.id) AS area_size
+const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code LIKE ?`
 
 // saidIn reads what residents of a file's projects said, if it has such columns.
@@ -153,8 +148,19 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	if err != nil {
 		return nil, fmt.Errorf("read what a ledger names: %w", err)
 	}
-	for _, p := range places {
-		l.places[p.Name] = append(l.places[p.Name], p)
+	for some := range slices.Chunk(places, 500) {
+		ids := make([]string, len(some))
+		for i := range some {
+			ids[i] = some[i].ID
+		}
+		sizes, err := registry.ReadSizes(tx, ids)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range some {
+			p.EstateSize = sizes[p.ID]
+			l.places[p.Name] = append(l.places[p.Name], p)
+		}
 	}
 	for _, p := range parties {
 		l.parties[p.Name], l.parties[p.Code] = p.Code, p.Code
@@ -220,7 +226,7 @@ func (l *loader) loadRow(ctx context.Context, r ledgerRow) error {
 func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*Entry, bool) {
 	e := &Entry{Project: model.Project{EstateID: place.ID}, Money: map[model.InvestedSource]quantity.Fen{},
 		Dates: map[model.Milestone]model.ProjectDate{}}
-	register := registerOf(place)
+	register := place.Register
 	stands := register
 	if old != nil {
 		*e = copyEntry(&old.Entry)
@@ -304,12 +310,6 @@ func columnAt(location string) string {
 	heads := map[string]string{"body.batch_year": "批次年份", "body.built_year": "建成年份", "body.override_reason": "数据更正理由",
 		"body.longitude": "经度", "body.party": "代建单位"}
 	return cmp.Or(heads[location], numberHead)
-}
-
-func registerOf(p site) Register {
-	return Register{p.BuiltYear, registry.EstateSize{
-		Buildings: int(p.Buildings), Units: int(p.Units), Households: int(p.Households), Area: quantity.Area(p.AreaSize),
-	}}
 }
 
 // copyEntry is an entry that can be changed without changing the one it is of.
