@@ -172,7 +172,7 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 // countChanges counts the entries of the log, or every response where the entries do not suffice.
 func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
-		return s.addHeldBack(db, k, k.whole != nil)
+		return s.addHeldBack(db, k)
 	}
 	if k.whole == nil || slices.ContainsFunc(k.entries, func(c changes.Change) bool { return c.Delta == "" }) {
 		k.whole, k.recounted = nil, true

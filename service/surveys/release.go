@@ -126,8 +126,8 @@ func (s *Service) releaseAll(tx *gorm.DB, k *storedFigures) error {
 
 // addHeldBack counts, for whoever reads, what still waits of a survey that is
 // over. While it is open nothing is shown but what was let out.
-func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures, there bool) error {
-	over := k.survey.StatusAt(s.Now()) == model.SurveyClosed
+func (s *Service) addHeldBack(db *gorm.DB, k *storedFigures) error {
+	there, over := k.whole != nil, k.survey.StatusAt(s.Now()) == model.SurveyClosed
 	if there && !over {
 		return nil
 	}
