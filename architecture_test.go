@@ -203,6 +203,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		"a thousand homes of the demo, and a county to measure with, are written at once"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},
+	{"service/changes", "figures", "their version tells that entries have left the log"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "lift_plans lift_shares owners staff",
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked"},

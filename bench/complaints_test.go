@@ -24,6 +24,7 @@ func BenchmarkCases(b *testing.B) {
 	engines(b, func(b *testing.B, address string) {
 		t := found(b, address, 100, 1)
 		fileMany(b, t.DB, t.Now().UTC())
+		apitest.Check(b, t.Complaints.RefreshCache(b.Context()))
 		month := quantity.DateOf(t.Now().AddDate(0, -1, 0))[:7]
 		from, until := string(month)+"-01", string(month)+"-28"
 		water := t.Department("water", apitest.Street)

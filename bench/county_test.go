@@ -99,7 +99,8 @@ func repeatJob(b *testing.B, interval time.Duration, job func() error) (stop fun
 // filters are measured beside the whole of a list.
 var filters = map[string][]string{
 	"staff/complaints": {"list=mine", "list=overdue", "status=archived", "department=water", "kind=help", "from=2020-01-01",
-		"q=" + url.QueryEscape("小区0001"), "q=" + url.QueryEscape("水务"), "q=" + url.QueryEscape("小区")},
+		"q=" + url.QueryEscape("小区0001"), "q=" + url.QueryEscape("水务"), "q=" + url.QueryEscape("小区"),
+		"kind=complaint&q=" + url.QueryEscape("1栋")},
 	"staff/properties": {"incomplete=any", "room=101", "building=1&unit=1"},
 	"staff/projects":   {"step=evaluation"},
 	"staff/motions":    {"status=closed"},

@@ -52,14 +52,20 @@ func (d desk) has(total int, kind string, of int) {
 	}
 }
 
+// secondComplaints is the service of another replica.
+func (s *street) secondComplaints() *complaints.Service {
+	first := s.Complaints
+	return &complaints.Service{DB: first.DB, Vault: first.Vault, Audit: first.Audit, Clock: first.Clock, Street: first.Street}
+}
+
 // ticks lets two replicas do at once what falls due.
 func (s *street) ticks(until time.Time) {
 	s.T.Helper()
 	s.Wait(until.Sub(s.Now()))
-	second := *s.Complaints
+	second := s.secondComplaints()
 	var work sync.WaitGroup
 	failed := make([]error, 4)
-	for i, replica := range []*complaints.Service{s.Complaints, &second, s.Complaints, &second} {
+	for i, replica := range []*complaints.Service{s.Complaints, second, s.Complaints, second} {
 		work.Go(func() { failed[i] = replica.HandleDue(context.WithoutCancel(s.T.Context())) })
 	}
 	work.Wait()

@@ -16,6 +16,7 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/project"
 	"gongdi/service/changes"
+	"gongdi/service/complaints"
 	"gongdi/service/reporting"
 	"gongdi/service/store"
 )
@@ -133,6 +134,19 @@ WHERE e.area_code LIKE '520523002%' AND INSTR(CONCAT(e.name, p.label), @word) > 
 	})
 }
 
+func TestCandidatesSayHowManyHomesTheyHave(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		fillCounty(t, h, 2, 45)
+		apitest.Check(t, h.Reporting.Rebuild(t.Context()))
+		listed := h.Get(h.Staff(model.RoleStreet, street), "/api/v1/staff/project-candidates").Want(200)
+		alone, err := h.Projects.EligibilityOf(t.Context(), listed.Text("items", 0, "estate_id"))
+		apitest.Check(t, err)
+		if listed.Number("items", 0, "homes") != 45 || alone.Homes != 45 {
+			t.Errorf("alone %d homes, listed %s", alone.Homes, listed.Raw)
+		}
+	})
+}
+
 func TestProjectsAreListedByTheStepThatTheyAreAt(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		db := fillCounty(t, h, 60, 2)
@@ -235,7 +249,10 @@ func multiplyCases(t *testing.T, h *apitest.App) {
 		c.ID, c.Number, c.Ticket = store.NewID(), fmt.Sprintf("8%09d", i), fmt.Sprint("T", i%300)
 		c.FiledAt, c.DueAt = c.FiledAt.Add(-time.Duration(i%5)*100*time.Hour), c.DueAt.AddDate(0, 0, i%11*9)
 		c.FiledMonth, c.Status = string(quantity.DateOf(c.FiledAt))[:7], complaint.States[i%len(complaint.States)]
-		c.Reopened = i % 3
+		c.Reopened, c.Returns, c.Alerts = i%3, i%7/5, i%5
+		if i%19 == 0 {
+			c.Danger, c.CallBack = model.GasDanger, model.CalledSettled
+		}
 		if i%9 == 0 {
 			c.Kind, c.Building, c.AreaCode, c.EstateID = "help", "9栋", street, ""
 		}
@@ -244,7 +261,7 @@ func multiplyCases(t *testing.T, h *apitest.App) {
 		}
 		if more = append(more, c); i%13 == 0 && c.DepartmentCode != "water" {
 			helped = append(helped, model.ComplaintHandler{ComplaintID: c.ID, DepartmentCode: "water",
-				State: model.PartAnswered, At: c.FiledAt})
+				State: []model.HandlerState{model.PartAnswered, model.PartTaken}[i/13%3/2], At: c.FiledAt})
 		}
 	}
 	writeRows(t, h, func(tx *gorm.DB) error { return store.InsertAll(tx, more) })
@@ -270,19 +287,24 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 		from, until := quantity.DateOf(h.Now()).AddDays(-200), quantity.DateOf(h.Now()).AddDays(-100)
 		values := map[string]any{"now": h.Now().UTC(), "estate": estate.ID, "other": other.ID, "from": from.Start().UTC(),
 			"until": until.Start().UTC(), "end": until.AddDays(1).Start().UTC(),
-			"open": slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })}
+			"open": openStates}
 		const newest, due = " ORDER BY filed_at DESC, id DESC", " ORDER BY due_at, id"
+		const work = " ORDER BY danger = '', due_at, id"
 		const late = "(status IN @open AND due_at < @now)"
 		for filter, where := range map[string]string{
-			"":                                   "1 = 1" + newest,
-			"status=archived":                    "status = 'archived'" + newest,
-			"status=assigned":                    "status = 'assigned'" + due,
-			"category=lift&kind=help":            "category_code = 'lift' AND kind = 'help'" + newest,
-			"department=water":                   "department_code = 'water'" + newest,
-			"estate_id=" + estate.ID:             "estate_id = @estate" + newest,
-			"overdue=true":                       late + due,
-			"overdue=false":                      "NOT " + late + newest,
-			"list=reopened":                      "reopened > 0 AND status IN @open" + due,
+			"":                        "1 = 1" + newest,
+			"status=archived":         "status = 'archived'" + newest,
+			"status=assigned":         "status = 'assigned'" + due,
+			"category=lift&kind=help": "category_code = 'lift' AND kind = 'help'" + newest,
+			"department=water":        "department_code = 'water'" + newest,
+			"estate_id=" + estate.ID:  "estate_id = @estate" + newest,
+			"overdue=true":            late + due,
+			"overdue=false":           "NOT " + late + newest,
+			"list=reopened":           "reopened > 0 AND status IN @open" + work,
+			"list=overdue":            late + work,
+			"list=returned":           "status = 'returned'" + work,
+			"list=joint_meeting":      "alerts >= 4 AND status IN @open" + work,
+			"kind=complaint&q=" + url.QueryEscape("1栋"): "kind = 'complaint' AND building = '1栋'" + newest,
 			"q=T7":                               "ticket = 'T7'" + newest,
 			"q=" + url.QueryEscape("9栋"):         "building = '9栋'" + newest,
 			"q=" + url.QueryEscape("水务"):         "department_name = '县水务局'" + newest,
@@ -305,6 +327,67 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 			}
 		}
 		checkPages(t, h, water, "complaints?q="+url.QueryEscape("没有的"), "SELECT id FROM complaints WHERE 1 = 0")
+		for token, where := range map[string]string{
+			water: "status IN @open AND id IN (SELECT complaint_id FROM complaint_handlers WHERE state <> 'answered')",
+			h.Staff(model.RoleCommunity, street+"001"): "status IN ('rated', 'not_rated') AND area_code = '520523002001'",
+			h.Staff(model.RoleStreet, street): `(status IN ('submitted', 'accepted', 'returned', 'extension_asked', 'reopened')
+OR status IN @open AND department_code = 'street')`,
+		} {
+			query := "SELECT id FROM complaints WHERE area_code LIKE '520523002%' AND filed_at <= @now AND " + where + work
+			if n := checkPages(t, h, token, "complaints?list=mine", query, values); n < 5 {
+				t.Errorf("only %d cases wait where %s", n, where)
+			}
+		}
+	})
+}
+
+var openStates = slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })
+
+const statisticsOfCases = `SELECT COUNT(*) AS received, SUM(status IN @open AND due_at >= @now) AS open,
+SUM(status NOT IN @open AND answered_at <= due_at) AS in_time,
+SUM(status NOT IN @open AND answered_at > due_at OR status IN @open AND due_at < @now) AS late,
+SUM(status NOT IN @open AND answered_at IS NULL) AS unanswered, COUNT(answered_at) AS answered,
+SUM(returns > 0) AS returned, SUM(reopened > 0) AS reopened, SUM(stars > 0) AS rated, SUM(stars > 3) AS satisfied,
+SUM(status NOT IN @open AND answered_at IS NOT NULL) AS settled,
+SUM(status NOT IN @open AND answered_at IS NOT NULL AND call_back <> '') AS called_back FROM complaints WHERE `
+
+func TestStatisticsOfCasesAreWhatTheRowsAddUpTo(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 8, 44)
+		multiplyCases(t, h)
+		reader := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: street}
+		for by, column := range map[complaints.GroupBy]string{
+			complaints.ByCategory: "category_code", complaints.ByDepartment: "department_code", complaints.ByEstate: "estate_id",
+			complaints.ByMonth: "filed_month", complaints.ByCommunity: "area_code",
+		} {
+			parts, err := h.Complaints.Figures(t.Context(), reader, complaints.Filter{}, by)
+			apitest.Check(t, err)
+			var received int64
+			for i, got := range parts {
+				where := "area_code LIKE '520523002%' AND (" + column + " = @part OR @whole)"
+				values := map[string]any{"open": openStates, "now": h.Now().UTC(), "part": got.Part, "whole": i == len(parts)-1}
+				var want complaints.Figures
+				var days []int64
+				apitest.Check(t, db.Raw(statisticsOfCases+where, values).Scan(&want).Error)
+				apitest.Check(t, db.Raw("SELECT days_taken FROM complaints WHERE answered_at IS NOT NULL AND "+where+
+					" ORDER BY days_taken DESC", values).Scan(&days).Error)
+				for longer, day := range days { // the least day within which the share was answered
+					if within := len(days) - longer; within*2 >= len(days) {
+						want.MedianDays = day
+						if within*10 >= len(days)*9 {
+							want.NinetiethDays = day
+						}
+					}
+				}
+				if want.Part, want.Label = got.Part, got.Label; got != want {
+					t.Errorf("by %s:\n got %+v\nwant %+v", by, got, want)
+				}
+				received += got.Received
+			}
+			if whole := parts[len(parts)-1].Received; received != 2*whole || whole < 300 {
+				t.Errorf("by %s the parts have %d of %d cases", by, received-whole, whole)
+			}
+		}
 	})
 }
 

@@ -85,7 +85,7 @@ func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) er
 		}
 	}
 	scheduleNextCheck(c, cal)
-	return updateCase(tx, c)
+	return s.updateCase(tx, c)
 }
 
 // Recompute computes the deadlines of open cases anew over a corrected calendar,
@@ -110,7 +110,7 @@ func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) e
 			c.Promise = describeTerm(c)
 		}
 		c.UpdatedAt = s.Now()
-		if err := updateCase(tx, c); err != nil {
+		if err := s.updateCase(tx, c); err != nil {
 			return err
 		}
 		if c.DueAt.Equal(was) {

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"gorm.io/gorm"
@@ -36,6 +37,8 @@ type Service struct {
 	store.Clock
 	// Street is the area of a case whose estate is not known.
 	Street string
+
+	cachedAreas sync.Map // *cachedArea by its code
 }
 
 const (

@@ -3,9 +3,9 @@ package complaints
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"time"
 
@@ -49,103 +49,106 @@ const (
 	ByCommunity  GroupBy = "community"
 )
 
-// groupings give the column to group by, the query for its labels, and the office's word.
-var groupings = map[GroupBy]struct{ column, labels, word string }{
-	ByCategory:   {"c.category_code", "SELECT code, label FROM complaint_categories ORDER BY valid_from", "分类"},
-	ByDepartment: {"c.department_code", "SELECT code, name AS label FROM departments ORDER BY valid_from", "主办部门"},
-	ByEstate:     {"c.estate_id", "SELECT id AS code, name AS label FROM estates", "小区"},
-	ByCommunity:  {"c.area_code", "SELECT code, name AS label FROM areas", "社区"},
-	ByMonth:      {"c.filed_month", "SELECT DISTINCT filed_month AS code, filed_month AS label FROM complaints", "月份"},
+// groupings give the part that a case belongs to, the query for the parts' labels, and the office's word.
+var groupings = map[GroupBy]struct {
+	partOf       func(*caseSummary) string
+	labels, word string
+}{
+	ByCategory: {func(c *caseSummary) string { return c.category },
+		"SELECT code, label FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
+	ByDepartment: {func(c *caseSummary) string { return c.department },
+		"SELECT code, name AS label FROM departments WHERE code IN ? ORDER BY valid_from", "主办部门"},
+	ByEstate: {func(c *caseSummary) string { return c.estateID },
+		"SELECT id AS code, name AS label FROM estates WHERE id IN ?", "小区"},
+	ByCommunity: {func(c *caseSummary) string { return c.area },
+		"SELECT code, name AS label FROM areas WHERE code IN ?", "社区"},
+	ByMonth: {func(c *caseSummary) string { return c.month }, "", "月份"},
 }
 
-const sums = `COUNT(*) AS received,
-SUM(CASE WHEN c.status IN ? AND c.due_at >= ? THEN 1 ELSE 0 END) AS open,
-SUM(CASE WHEN c.status NOT IN ? AND c.answered_at IS NOT NULL AND c.answered_at <= c.due_at THEN 1
-ELSE 0 END) AS in_time,
-SUM(CASE WHEN c.status NOT IN ? AND c.answered_at > c.due_at OR c.status IN ? AND c.due_at < ? THEN 1
-ELSE 0 END) AS late,
-SUM(CASE WHEN c.returns > 0 THEN 1 ELSE 0 END) AS returned,
-SUM(CASE WHEN c.reopened > 0 THEN 1 ELSE 0 END) AS reopened,
-SUM(CASE WHEN c.status NOT IN ? AND c.answered_at IS NOT NULL THEN 1 ELSE 0 END) AS settled,
-SUM(CASE WHEN c.status NOT IN ? AND c.answered_at IS NOT NULL AND c.call_back <> '' THEN 1 ELSE 0 END) AS called_back,
-SUM(CASE WHEN c.stars > 0 THEN 1 ELSE 0 END) AS rated,
-SUM(CASE WHEN c.stars > 3 THEN 1 ELSE 0 END) AS satisfied `
-
-// Figures adds up the cases of a list, by the list's own query, part by part;
-// the last is the whole.
+// Figures adds up the cases of a list part by part; the last is the whole.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
-	var err error
-	if f.words, err = s.matchWords(s.DB.Read(ctx), caller, f.Query); err != nil {
+	db, now, grouping := s.DB.Read(ctx), s.Now().UnixMilli(), groupings[by]
+	cases, err := s.findCases(db, caller, f)
+	if err != nil {
 		return nil, err
 	}
-	selected := s.selectCases(casesInArea(caller), caller, f)
-	from, args := selected.from, selected.args
-	db, open, now, grouping := s.DB.Read(ctx), openStates(), s.Now(), groupings[by]
-	values := append([]any{open, now, open, open, open, now, open, open}, args...)
-	var rows []Figures
-	var days []answeredWithin
-	var labels []struct{ Code, Label string }
-	err = errors.Join(
-		db.Raw("SELECT "+grouping.column+" AS part, "+sums+from+" GROUP BY "+grouping.column, values...).Scan(&rows).Error,
-		db.Raw("SELECT "+grouping.column+" AS part, c.days_taken AS days, COUNT(*) AS cases "+from+
-			" AND c.answered_at IS NOT NULL GROUP BY "+grouping.column+", c.days_taken", args...).Scan(&days).Error,
-		db.Raw(grouping.labels).Scan(&labels).Error,
-	)
-	if err != nil {
-		return nil, fmt.Errorf("add up cases: %w", err)
-	}
-	whole := Figures{Label: "合计"}
-	for i := range rows {
-		r := &rows[i]
-		r.Label = cmp.Or(r.Part, "未填写")
-		r.Unanswered = r.Received - r.InTime - r.Late - r.Open
-		for _, l := range labels {
-			if l.Code == r.Part && l.Label != "" {
-				r.Label = l.Label
-			}
+	parts, whole := map[string]*caseCounts{}, &caseCounts{Figures: Figures{Label: "合计"}}
+	for _, c := range cases {
+		code := grouping.partOf(c)
+		part := parts[code]
+		if part == nil {
+			part = &caseCounts{Figures: Figures{Part: code, Label: cmp.Or(code, "未填写")}}
+			parts[code] = part
 		}
-		r.computePercentiles(slices.DeleteFunc(slices.Clone(days), func(t answeredWithin) bool { return t.Part != r.Part }))
-		whole.addFigures(*r)
+		part.addCase(c, now)
+		whole.addCase(c, now)
 	}
-	whole.computePercentiles(days)
+	if grouping.labels != "" {
+		if err := labelParts(db, grouping.labels, parts); err != nil {
+			return nil, err
+		}
+	}
+	var rows []Figures
+	for _, part := range parts {
+		rows = append(rows, part.withPercentiles())
+	}
 	slices.SortFunc(rows, func(a, b Figures) int {
 		return cmp.Or(cmp.Compare(b.Received, a.Received), cmp.Compare(a.Part, b.Part))
 	})
-	return append(rows, whole), nil
+	return append(rows, whole.withPercentiles()), nil
 }
 
-// answeredWithin is how many cases were answered within so many days.
-type answeredWithin struct {
-	Part        string
-	Days, Cases int64
-}
-
-// computePercentiles finds the median and the ninetieth percentile: the first day by
-// which at least that share was answered.
-func (f *Figures) computePercentiles(days []answeredWithin) {
-	slices.SortStableFunc(days, func(a, b answeredWithin) int { return cmp.Compare(a.Days, b.Days) })
-	f.Answered = 0
-	for _, t := range days {
-		f.Answered += t.Cases
-	}
-	f.MedianDays, f.NinetiethDays = percentileDay(days, f.Answered, 50), percentileDay(days, f.Answered, 90)
-}
-
-func percentileDay(days []answeredWithin, all, share int64) int64 {
-	var so int64
-	for _, t := range days {
-		if so += t.Cases; so*100 >= all*share {
-			return t.Days
+func labelParts(db *gorm.DB, query string, parts map[string]*caseCounts) error {
+	for codes := range slices.Chunk(slices.Collect(maps.Keys(parts)), 500) {
+		var labels []struct{ Code, Label string }
+		if err := db.Raw(query, codes).Scan(&labels).Error; err != nil {
+			return fmt.Errorf("name the parts of cases: %w", err)
+		}
+		for _, l := range labels {
+			parts[l.Code].Label = cmp.Or(l.Label, parts[l.Code].Label)
 		}
 	}
-	return 0
+	return nil
 }
 
-func (f *Figures) addFigures(o Figures) {
-	f.Received, f.InTime, f.Late, f.Open = f.Received+o.Received, f.InTime+o.InTime, f.Late+o.Late, f.Open+o.Open
-	f.Returned, f.Reopened, f.Rated, f.Satisfied = f.Returned+o.Returned, f.Reopened+o.Reopened, f.Rated+o.Rated,
-		f.Satisfied+o.Satisfied
-	f.CalledBack, f.Settled, f.Unanswered = f.CalledBack+o.CalledBack, f.Settled+o.Settled, f.Unanswered+o.Unanswered
+// caseCounts are figures while they are added up.
+type caseCounts struct {
+	Figures
+	days []int32 // that each answer took
+}
+
+func (f *caseCounts) addCase(c *caseSummary, now int64) {
+	count := func(figure *int64, counts bool) {
+		if counts {
+			*figure++
+		}
+	}
+	settled := !c.open && c.answered
+	f.Received++
+	count(&f.Open, c.open && !c.isOverdue(now))
+	count(&f.InTime, settled && c.answeredAt <= c.dueAt)
+	count(&f.Late, settled && c.answeredAt > c.dueAt || c.isOverdue(now))
+	count(&f.Unanswered, !c.open && !c.answered)
+	count(&f.Returned, c.returned)
+	count(&f.Reopened, c.reopened)
+	count(&f.Settled, settled)
+	count(&f.CalledBack, settled && c.calledBack)
+	count(&f.Rated, c.stars > 0)
+	count(&f.Satisfied, c.stars > 3)
+	if c.answered {
+		f.days = append(f.days, c.daysTaken)
+	}
+}
+
+// withPercentiles adds the median and the ninetieth percentile: the first day by
+// which at least that share was answered.
+func (f *caseCounts) withPercentiles() Figures {
+	if n := len(f.days); n > 0 {
+		slices.Sort(f.days)
+		dayOf := func(percent int) int64 { return int64(f.days[(n*percent+99)/100-1]) }
+		f.Answered, f.MedianDays, f.NinetiethDays = int64(n), dayOf(50), dayOf(90)
+	}
+	return f.Figures
 }
 
 // FiguresSheet writes the statistics as they are on the screen.

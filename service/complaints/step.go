@@ -221,7 +221,7 @@ func (d *runningStep) refuseStep(allowed []complaint.Step) error {
 // saveStep writes the case and the step, and tells who is concerned.
 func (d *runningStep) saveStep() error {
 	c := d.c
-	if err := d.saveCase(); err != nil {
+	if err := d.updateCase(d.tx, c); err != nil {
 		return err
 	}
 	d.step.OpenToResident = !slices.Contains(hiddenSteps, d.act.Step)
@@ -244,18 +244,18 @@ func (d *runningStep) saveStep() error {
 		strings.ReplaceAll(string(d.act.Step), "-", "_"), "")
 }
 
-func (d *runningStep) saveCase() error { return updateCase(d.tx, d.c) }
-
-func updateCase(tx *gorm.DB, c *model.Complaint) error {
+func (s *Service) updateCase(tx *gorm.DB, c *model.Complaint) error {
 	if err := tx.Select("*").Where("id = ?", c.ID).UpdateColumns(c).Error; err != nil {
 		return fmt.Errorf("save case %s: %w", c.ID, err)
 	}
-	return recordChange(tx, c)
+	return s.recordChange(tx, c)
 }
 
-// recordChange has the overview follow a case; cases also decide whether an estate is to be renewed.
-func recordChange(tx *gorm.DB, c *model.Complaint) error {
-	if err := changes.Record(tx, changes.Cases, c.AreaCode); err != nil {
+// recordChange has lists and the overview follow a case and its handlers; cases also decide
+// whether an estate is to be renewed.
+func (s *Service) recordChange(tx *gorm.DB, c *model.Complaint) error {
+	area := changes.Subject{Kind: changes.Cases, ID: c.AreaCode}
+	if err := changes.RecordDelta(tx, area, s.Vault.Seal(changes.DeltaField, c.ID)); err != nil {
 		return err
 	}
 	return changes.Record(tx, changes.Estate, c.EstateID)

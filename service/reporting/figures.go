@@ -170,12 +170,12 @@ func (s *Service) CatchUp(ctx context.Context) error {
 	}
 	if stored.countEstates() <= manyEstates {
 		s.recent.Store(nil)
-		return s.storeInParts(ctx, subjectsOf(stale))
+		return errors.Join(s.storeInParts(ctx, subjectsOf(stale)), s.Complaints.RefreshCache(ctx))
 	}
 	if s.recent.Load() == nil { // a server may start with minutes of work
 		err = s.takeSnapshot(ctx)
 	}
-	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx))
+	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx), s.Complaints.RefreshCache(ctx))
 }
 
 func (s *Service) storeInParts(ctx context.Context, subjects []changes.Subject) (failure error) {
@@ -202,6 +202,7 @@ UNION SELECT kind, subject_id FROM figures`
 
 // Rebuild computes every figure anew, for rows that were written past the services.
 func (s *Service) Rebuild(ctx context.Context) error {
+	s.Complaints.ClearCache()
 	var subjects []changes.Subject
 	if err := s.DB.Read(ctx).Raw(allSubjects).Scan(&subjects).Error; err != nil {
 		return fmt.Errorf("list what has figures: %w", err)

@@ -3,6 +3,7 @@ package store
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"time"
 	"unicode"
@@ -23,6 +24,8 @@ type List struct {
 	// ByID, for a long list, is "FROM … WHERE x.id". From then names one table, in which only the
 	// ids of the page are looked for; Columns are read and computed for these rows alone.
 	ByID string
+	// Reversed, beside ByID, is Order the other way round: the later pages are then found from the end.
+	Reversed string
 }
 
 // Page counts a list and reads up to limit rows of it from an offset on; there
@@ -36,7 +39,11 @@ func Page[T any](db *gorm.DB, l List, offset, limit int) (rows []T, total int64,
 	}
 	// The two numbers are part of the text: beside arguments that have names
 	// there is no place for others.
-	from := fmt.Sprintf("%s ORDER BY %s LIMIT %d OFFSET %d", l.From, l.Order, limit, offset)
+	const page = "%s ORDER BY %s LIMIT %d OFFSET %d"
+	from := fmt.Sprintf(page, l.From, l.Order, limit, offset)
+	if left := int(total) - offset; l.Reversed != "" && left < offset {
+		from = fmt.Sprintf(page, l.From, l.Reversed, min(limit, left), max(left-limit, 0))
+	}
 	args := l.Args
 	if l.ByID != "" { // a query of its own: as a subquery, a deep page has MariaDB read the whole table
 		var ids []string
@@ -51,27 +58,30 @@ func Page[T any](db *gorm.DB, l List, offset, limit int) (rows []T, total int64,
 	return rows, total, nil
 }
 
-// Section is the rows of a list that share the first key of its order, such as the homes of an estate.
-type Section struct {
-	ID   string
-	Size int
+// SortPage gives a page of a list in memory as if all of it were sorted, in linear time however
+// deep the page lies. It reorders the list, of which no two rows may compare as equal.
+func SortPage[T any](list []T, offset, limit int, compare func(a, b T) int) []T {
+	from, to := min(offset, len(list)), min(offset+limit, len(list))
+	sortPart(list, from, to, compare)
+	return list[from:to]
 }
 
-// FindSections finds a page in a list that was counted by its sections, which come in the
-// list's order. It gives the sections in which the page lies, and its offset within these:
-// read by their keys, the page costs the same however deep it is.
-func FindSections(sections []Section, offset, limit int) (ids []string, within int, total int64) {
-	before := 0
-	for _, s := range sections {
-		if s.Size > 0 && before+s.Size > offset && before < offset+limit {
-			if len(ids) == 0 {
-				within = offset - before
-			}
-			ids = append(ids, s.ID)
-		}
-		before += s.Size
+// sortPart is a quicksort that leaves out what does not reach into list[from:to].
+func sortPart[T any](list []T, from, to int, compare func(a, b T) int) {
+	if len(list) < 2 || max(from, 0) >= min(to, len(list)) {
+		return
 	}
-	return ids, within, int64(before)
+	last, pivot, before := len(list)-1, rand.IntN(len(list)), 0
+	list[pivot], list[last] = list[last], list[pivot]
+	for i := range last {
+		if compare(list[i], list[last]) < 0 {
+			list[i], list[before] = list[before], list[i]
+			before++
+		}
+	}
+	list[before], list[last] = list[last], list[before]
+	sortPart(list[:before], from, to, compare)
+	sortPart(list[before+1:], from-before-1, to-before-1, compare)
 }
 
 // ForceIndex follows a table in a query and names the index to read it by, where an
@@ -95,7 +105,7 @@ UNION ALL SELECT (SELECT MIN(%[2]s) FROM %[1]s WHERE %[2]s > one) FROM found WHE
 SELECT one FROM found WHERE one < ?`
 
 // ListValues finds the few different values of a column that begin with a prefix, by an index that
-// begins with that column. Given as a list, they let a query use the next column of such an index too.
+// begins with that column.
 func (d *DB) ListValues(db *gorm.DB, table, column, prefix string) (values []string, _ error) {
 	query := fmt.Sprintf("SELECT DISTINCT %[2]s FROM %[1]s WHERE %[2]s >= ? AND %[2]s < ?", table, column)
 	args := []any{prefix, prefix + string(unicode.MaxRune)}

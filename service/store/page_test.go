@@ -1,6 +1,7 @@
 package store_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -42,6 +43,8 @@ func TestAPageIsPartOfAListThatIsCountedWhole(t *testing.T) {
 				Args: []any{map[string]any{"who": "mine"}}},
 			"ids first": {Columns: "f.id", From: "FROM failures f WHERE subject = ? OR 1 = 0", Order: "f.id DESC",
 				Args: spare, ByID: "FROM failures f JOIN failures g ON g.id = f.id WHERE f.id"},
+			"from the end": {Columns: "id", From: "FROM failures WHERE subject = ?", Order: "id DESC", Reversed: "id",
+				Args: spare, ByID: "FROM failures WHERE id"},
 			"empty": {Columns: "id", From: "FROM failures WHERE 1 = 0", Order: "id DESC"},
 		} {
 			want := all
@@ -68,33 +71,13 @@ func TestAPageIsPartOfAListThatIsCountedWhole(t *testing.T) {
 	})
 }
 
-func TestAPageIsFoundInTheSectionsOfItsList(t *testing.T) {
+func TestAPageInMemoryIsThatOfTheSortedList(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		var sections []store.Section
-		var all []string
-		rowsOf := map[string][]string{}
-		for i, size := range rapid.SliceOfN(rapid.IntRange(0, 5), 0, 6).Draw(t, "sizes") {
-			id := fmt.Sprint(i)
-			sections = append(sections, store.Section{ID: id, Size: size})
-			for row := range size {
-				rowsOf[id] = append(rowsOf[id], fmt.Sprint(id, "/", row))
-			}
-			all = append(all, rowsOf[id]...)
-		}
-		offset, limit := rapid.IntRange(0, 32).Draw(t, "offset"), rapid.IntRange(1, 12).Draw(t, "limit")
-		pageOf := func(rows []string, offset int) []string {
-			return rows[min(offset, len(rows)):min(offset+limit, len(rows))]
-		}
-		ids, within, total := store.FindSections(sections, offset, limit)
-		var read []string
-		for _, id := range ids {
-			read = append(read, rowsOf[id]...)
-			if !slices.ContainsFunc(pageOf(all, offset), func(row string) bool { return slices.Contains(rowsOf[id], row) }) {
-				t.Errorf("section %s is read and has no row on the page", id)
-			}
-		}
-		if got := pageOf(read, within); !slices.Equal(got, pageOf(all, offset)) || total != int64(len(all)) {
-			t.Errorf("got %v of %d, want %v of %d", got, total, pageOf(all, offset), len(all))
+		list := rapid.SliceOfNDistinct(rapid.Int(), 0, 60, rapid.ID).Draw(t, "list")
+		offset, limit := rapid.IntRange(0, 64).Draw(t, "offset"), rapid.IntRange(0, 20).Draw(t, "limit")
+		want := slices.Sorted(slices.Values(list))[min(offset, len(list)):min(offset+limit, len(list))]
+		if got := store.SortPage(list, offset, limit, cmp.Compare); !slices.Equal(got, want) {
+			t.Errorf("got %v, want %v", got, want)
 		}
 	})
 }

@@ -72,8 +72,6 @@ func (k *storedFigures) countReply(r reply, do func(*opinion.Tally, opinion.Answ
 // countSheet adds an anonymous answer, which is in no part but the whole.
 func (k *storedFigures) countSheet(r reply) { k.tallyOf(whole).Add(r.answers) }
 
-const deltaField vault.Field = "figure_change.delta"
-
 // delta is a response as it enters the figures, or leaves them.
 type delta struct {
 	Leaves                         bool
@@ -109,11 +107,11 @@ func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse
 	if err != nil {
 		return fmt.Errorf("write down what response %s changes: %w", row.ID, err)
 	}
-	return changes.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Seal(deltaField, string(text)))
+	return changes.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Seal(changes.DeltaField, string(text)))
 }
 
 func (s *Service) countDelta(k *storedFigures, sealed string) error {
-	text, err := s.Vault.Reveal(deltaField, sealed)
+	text, err := s.Vault.Reveal(changes.DeltaField, sealed)
 	if err != nil {
 		return fmt.Errorf("open a change of survey %s: %w", k.survey.ID, err)
 	}

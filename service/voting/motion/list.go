@@ -54,7 +54,8 @@ func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]mod
 // ListMotions reads a page of motions, the newest first.
 func (s *Base) ListMotions(ctx context.Context, from string, args []any, p Page) ([]model.Motion, int64, error) {
 	return store.Page[model.Motion](s.DB.Read(ctx), store.List{Of: "motions", Columns: "*", From: from,
-		Order: "created_at DESC, id DESC", Args: args, ByID: "FROM motions WHERE id"}, p.Offset, p.Limit)
+		Order: "created_at DESC, id DESC", Reversed: "created_at, id", Args: args, ByID: "FROM motions WHERE id"},
+		p.Offset, p.Limit)
 }
 
 // StatusFilter narrows a list to a status at an instant, as Motion.StatusAt

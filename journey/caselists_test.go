@@ -1,0 +1,91 @@
+package journey
+
+import (
+	"context"
+	"slices"
+	"testing"
+
+	"golang.org/x/sync/errgroup"
+	"gorm.io/gorm"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/changes"
+	"gongdi/service/complaints"
+	"gongdi/service/store"
+)
+
+func (s *street) fileLiftCase() (id string) {
+	s.T.Helper()
+	return s.Post(s.clerk, "/api/v1/staff/complaints",
+		map[string]any{"text": "电梯异响", "category": "lift", "estate_id": s.estates["临江花园"]}).Want(201).Text("id")
+}
+
+func TestEveryReplicaListsACaseAsItIsNow(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		replicas := []*complaints.Service{s.Complaints, s.secondComplaints()}
+		clerk := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: apitest.Street}
+		helper := clerk
+		helper.Role, helper.Department = model.RoleDepartment, "construction_group"
+		want := func(when string, reader model.Caller, f complaints.Filter, ids ...string) {
+			t.Helper()
+			f.Limit = 10
+			for i, replica := range replicas {
+				rows, total, err := replica.List(t.Context(), reader, f)
+				apitest.Check(t, err)
+				same := slices.EqualFunc(rows, ids, func(row complaints.ListedCase, id string) bool { return row.ID == id })
+				if !same || total != int64(len(ids)) {
+					t.Errorf("%s: replica %d lists %d of %d cases, want %v", when, i, len(rows), total, ids)
+				}
+			}
+		}
+		submitted, mine := complaints.Filter{Status: complaint.Submitted}, complaints.Filter{Work: complaints.WorkMine}
+		want("before any", clerk, submitted)
+		first := s.fileLiftCase()
+		want("the first of its area", clerk, submitted, first)
+		second := s.fileLiftCase()
+		s.steps(s.clerk, first, "accept", "assign")
+		want("while the changes are in the log", clerk, submitted, second)
+		want("assigned", helper, mine, first)
+
+		s.steps(h.Department(helper.Department, apitest.Street), first, "take", "answer")
+		apitest.Check(t, s.Reporting.CatchUp(t.Context()))
+		want("after changes have left the log unseen", helper, mine)
+		want("answered by the helper", helper, complaints.Filter{}, first)
+
+		apitest.Check(t, store.Tx(t.Context(), s.DB, func(tx *gorm.DB) error {
+			if err := tx.Exec("UPDATE complaints SET status = 'accepted' WHERE id = ?", second).Error; err != nil {
+				return err
+			}
+			return changes.Record(tx, changes.Cases, apitest.Street+"001")
+		}))
+		want("changed by the version before, whose entries name no case", clerk, submitted)
+	})
+}
+
+func TestACaseIsListedAtOnceWhileOthersReadAndFiguresAreStored(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		replica := s.secondComplaints()
+		clerk := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: apitest.Street}
+		filing, stop := context.WithCancel(t.Context())
+		var others errgroup.Group
+		defer func() { stop(); apitest.Check(t, others.Wait()) }()
+		for _, work := range []func(context.Context) error{s.Reporting.CatchUp, replica.RefreshCache, replica.RefreshCache} {
+			others.Go(func() (err error) {
+				for filing.Err() == nil && err == nil {
+					err = work(t.Context())
+				}
+				return err
+			})
+		}
+		for filed := range int64(30) {
+			s.fileLiftCase()
+			if _, total, err := replica.List(t.Context(), clerk, complaints.Filter{}); err != nil || total != filed+1 {
+				t.Fatalf("%d of %d cases are listed: %v", total, filed+1, err)
+			}
+		}
+	})
+}

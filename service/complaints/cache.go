@@ -1,0 +1,107 @@
+package complaints
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"gorm.io/gorm"
+
+	"gongdi/service/changes"
+)
+
+// cachedArea is the summaries of the cases of exactly one area. Each reader first compares
+// them with the log of package changes, so they hold whatever any replica has committed.
+type cachedArea struct {
+	mu      sync.Mutex
+	cases   []caseSummary   // readers share it, so it is replaced and never changed
+	version int64           // of the area's stored figures when all its cases were read
+	applied map[string]bool // entries of the log, by their ids; nil until the cases were read
+}
+
+// summariesIn gives the summaries of all cases in an area and its parts, as the rows are now.
+func (s *Service) summariesIn(db *gorm.DB, area string) ([][]caseSummary, error) {
+	logs, err := changes.ReadLogs(db, changes.Cases, area) // the log first: the rows are then at least as new
+	if err != nil {
+		return nil, err
+	}
+	codes, err := s.DB.ListValues(db, "complaints", "area_code", area)
+	if err != nil {
+		return nil, err
+	}
+	byArea := make([][]caseSummary, len(codes))
+	for i, code := range codes {
+		cached, _ := s.cachedAreas.LoadOrStore(code, &cachedArea{})
+		if byArea[i], err = s.refreshArea(db, cached.(*cachedArea), code, logs[code]); err != nil {
+			return nil, err
+		}
+	}
+	return byArea, nil
+}
+
+// mostChangedCases is up to how many changed cases are read by their ids.
+const mostChangedCases = 200
+
+// refreshArea reads anew the cases that new entries name in their delta, and all where an entry
+// names none or entries may have left the log unseen.
+func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, code string, log changes.Log) ([]caseSummary, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	unapplied := slices.DeleteFunc(slices.Clone(log.Entries), func(c changes.Change) bool { return a.applied[c.ID] })
+	switch {
+	case log.Version < a.version: // somebody who read the log later has read all cases
+	case a.applied == nil || log.Version > a.version || len(unapplied) > mostChangedCases ||
+		slices.ContainsFunc(unapplied, func(c changes.Change) bool { return c.Delta == "" }):
+		cases, err := readSummaries(db, "c.area_code = ?", code)
+		if err != nil {
+			return nil, err
+		}
+		a.cases, a.version, a.applied = cases, log.Version, map[string]bool{}
+	case len(unapplied) > 0:
+		cases, err := s.withChanges(db, a.cases, unapplied)
+		if err != nil {
+			return nil, err
+		}
+		a.cases = cases
+	}
+	for _, c := range log.Entries {
+		a.applied[c.ID] = true
+	}
+	return a.cases, nil
+}
+
+// withChanges is a copy of some summaries in which the cases that the entries name are read anew.
+func (s *Service) withChanges(db *gorm.DB, cases []caseSummary, entries []changes.Change) ([]caseSummary, error) {
+	ids := make([]string, len(entries))
+	for i, c := range entries {
+		var err error
+		if ids[i], err = s.Vault.Reveal(changes.DeltaField, c.Delta); err != nil {
+			return nil, fmt.Errorf("read which case change %s is of: %w", c.ID, err)
+		}
+	}
+	changed, err := readSummaries(db, "c.id IN ?", ids)
+	if err != nil {
+		return nil, err
+	}
+	isChanged := map[[26]byte]bool{}
+	for _, c := range changed {
+		isChanged[c.id] = true
+	}
+	all := slices.Grow(changed, len(cases))
+	for _, c := range cases {
+		if !isChanged[c.id] {
+			all = append(all, c)
+		}
+	}
+	return all, nil
+}
+
+// RefreshCache reads the cases that have changed, at first all, so that no list has to wait for them.
+func (s *Service) RefreshCache(ctx context.Context) error {
+	_, err := s.summariesIn(s.DB.Read(ctx), "")
+	return err
+}
+
+// ClearCache has all cases read anew, for rows that were written past the services.
+func (s *Service) ClearCache() { s.cachedAreas.Clear() }
