@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -68,6 +69,44 @@ func TestAFewWordsFindWhatOneMaySee(t *testing.T) {
 		if s.count("SELECT COUNT(*) FROM audit_log WHERE action LIKE 'search%'") == 0 {
 			t.Error("that people were looked for is not logged")
 		}
+	})
+}
+
+func TestASearchFindsTheMotionsThatOneMayOpen(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		county := s.Staff(model.RoleCounty, "520523")
+		want := func(when, token string, ids ...string) {
+			t.Helper()
+			var got []string
+			for page, more := 1, true; more; page++ {
+				a := s.Get(token, fmt.Sprint("/api/v1/staff/search?kind=motion&page_size=2&page=", page, "&q=",
+					url.QueryEscape("停车位"))).Want(200)
+				for i := range a.Items("items") {
+					got = append(got, a.Text("items", i, "id"))
+				}
+				more = a.At("more") == true
+			}
+			if !slices.Equal(got, ids) {
+				t.Errorf("%s: found %v, want %v", when, got, ids)
+			}
+		}
+		s.put("临江花园", map[string]any{"title": "路灯"})
+		cancelled := s.put("临江花园", map[string]any{"title": "停车 位"})
+		running := s.put("临江花园", map[string]any{"title": "停车\u3000位二期"})
+		draft := s.Post(s.clerk, "/api/v1/staff/motions/"+running+"/copy", nil).Want(201).Text("id")
+		check := func(when string) {
+			want(when, s.clerk, draft, running, cancelled)
+			want(when+", who writes no drafts", county, running, cancelled)
+			want(when+", elsewhere", s.Staff(model.RoleCommunity, apitest.Street+"002"))
+		}
+		check("without figures")
+		apitest.Check(t, s.Reporting.CatchUp(t.Context()))
+		check("with figures")
+		s.Post(s.clerk, "/api/v1/staff/motions/"+cancelled+"/cancel", map[string]any{"reason": "重来"}).Want(200)
+		check("just cancelled")
+		apitest.Check(t, s.Reporting.CatchUp(t.Context()))
+		check("cancelled")
 	})
 }
 

@@ -46,14 +46,13 @@ type Evidence struct {
 
 const (
 	candidates = `SELECT e.id, e.name, e.area_code, e.built_year, COALESCE(a.name, '') AS community,
-(SELECT COUNT(*) FROM properties p WHERE p.estate_id = e.id) AS homes,
 ` + complaints.SupportingCases + ` AS cases,
 COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id), '') AS project
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
 )
 
-// judgeEstates judges estates by their ids, in no order.
+// judgeEstates judges estates by their ids, in no order. It does not count their homes.
 func (s *Service) judgeEstates(tx *gorm.DB, ids ...string) ([]Candidate, error) {
 	var rows []Candidate
 	if err := tx.Raw(candidates, s.Now().AddDate(-1, 0, 0), ids).Scan(&rows).Error; err != nil {
@@ -96,7 +95,8 @@ const leastStrong = 3
 
 func (s *Service) strongSupport() int { return cmp.Or(s.StrongCases, leastStrong) }
 
-// Candidates judges some estates, and gives them in the order in which they are named.
+// Candidates judges some estates, and gives them in the order in which they are named. Homes is
+// left to the caller.
 func (s *Service) Candidates(ctx context.Context, ids []string) ([]Candidate, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -151,6 +151,9 @@ func (s *Service) readCandidate(tx *gorm.DB, estateID string) (*Candidate, error
 		return nil, fault.ErrNotFound
 	}
 	c := &rows[0]
+	if err := tx.Raw("SELECT COUNT(*) FROM properties WHERE estate_id = ?", estateID).Scan(&c.Homes).Error; err != nil {
+		return nil, fmt.Errorf("count the homes of estate %s: %w", estateID, err)
+	}
 	for i := range c.Points {
 		if c.Points[i].Found == nil {
 			continue

@@ -21,19 +21,30 @@ func (s *Service) Candidates(ctx context.Context, caller model.Caller, only proj
 	if err != nil {
 		return nil, 0, err
 	}
-	byRank, total := map[projects.Rank][]string{}, 0
+	byRank, total := map[projects.Rank][]*figures{}, 0
 	for _, code := range slices.Sorted(maps.Keys(streets)) {
 		for _, f := range streets[code].sortedEstates() {
 			if rank := f.Estate.Rank; only == "" || rank.Verdict == only {
-				byRank[rank], total = append(byRank[rank], f.subject.ID), total+1
+				byRank[rank], total = append(byRank[rank], f), total+1
 			}
 		}
 	}
-	ids := make([]string, 0, total)
+	ranked := make([]*figures, 0, total)
 	for _, rank := range slices.SortedFunc(maps.Keys(byRank), projects.Rank.Compare) {
-		ids = append(ids, byRank[rank]...)
+		ranked = append(ranked, byRank[rank]...)
 	}
-	rows, err := s.Projects.Candidates(ctx, ids[min(offset, total):min(offset+limit, total)])
+	var ids []string
+	homes := map[string]int64{}
+	for _, f := range ranked[min(offset, total):min(offset+limit, total)] {
+		ids = append(ids, f.subject.ID)
+		for range f.Estate.Doors.All() {
+			homes[f.subject.ID]++
+		}
+	}
+	rows, err := s.Projects.Candidates(ctx, ids)
+	for i := range rows {
+		rows[i].Homes = homes[rows[i].ID]
+	}
 	return rows, int64(total), err
 }
 

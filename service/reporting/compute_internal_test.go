@@ -34,7 +34,7 @@ func TestADoorIsFoundAsPeopleSayIt(t *testing.T) {
 	for typed, want := range map[string]string{
 		"1-2-301": "1栋2单元301", "金园小区01-2-0301": "金园小区1栋2单元301", "1栋3-2": "1栋3-2",
 	} {
-		if got := searchWord("home", typed); got != want {
+		if got := normalizeAddress(typed); got != want {
 			t.Errorf("%s is looked for as %s", typed, got)
 		}
 	}

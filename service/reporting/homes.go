@@ -25,8 +25,18 @@ func (s *Service) Homes(ctx context.Context, caller model.Caller,
 		return nil, 0, err
 	}
 	slices.SortFunc(estates, func(a, b *figures) int { return cmp.Compare(a.subject.ID, b.subject.ID) })
-	matches := h.Matcher()
-	doors, total := findDoors(estates, h.Offset, h.Limit, func(*figures) func(registry.Door) bool { return matches })
+	var doors []registry.Door
+	matches, total := h.Matcher(), 0
+	for _, f := range estates {
+		for d := range f.Estate.Doors.All() {
+			if !matches(d) {
+				continue
+			}
+			if total++; total > h.Offset && len(doors) < h.Limit {
+				doors = append(doors, d)
+			}
+		}
+	}
 	homes, err := s.Registry.HomesAt(ctx, doors)
 	return homes, int64(total), err
 }
@@ -41,9 +51,7 @@ func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query)
 		return nil, err
 	}
 	estates = slices.DeleteFunc(estates, func(f *figures) bool { return q.EstateID != "" && f.subject.ID != q.EstateID })
-	slices.SortFunc(estates, func(a, b *figures) int {
-		return cmp.Or(cmp.Compare(a.Estate.Name, b.Estate.Name), cmp.Compare(a.subject.ID, b.subject.ID))
-	})
+	slices.SortFunc(estates, compareEstateNames)
 	var units []string
 	if caller.Role == model.RoleGrid {
 		if err := s.DB.Read(ctx).Raw(unitsOfGrid, caller.ID).Scan(&units).Error; err != nil {
@@ -51,16 +59,20 @@ func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query)
 		}
 		slices.Sort(units)
 	}
-	word, address := []byte(searchWord("home", q.Words)), []byte{}
-	doors, _ := findDoors(estates, q.Offset, q.Limit, func(f *figures) func(registry.Door) bool {
-		name := rule.WithoutZeros(f.Estate.Name) // as the word is
-		return func(d registry.Door) bool {
+	word, address := []byte(normalizeAddress(q.Words)), []byte{}
+	var doors []registry.Door
+	end := q.Offset + q.Limit
+	for i := 0; i < len(estates) && len(doors) < end; i++ {
+		name := rule.WithoutZeros(estates[i].Estate.Name) // as the word is
+		for d := range estates[i].Estate.Doors.All() {
 			address = append(append(append(append(address[:0], name...), d.Building...), d.Unit...), d.Room...)
 			_, own := slices.BinarySearch(units, d.UnitID)
-			return (own || caller.Role != model.RoleGrid) && bytes.Contains(address, word)
+			if (own || caller.Role != model.RoleGrid) && bytes.Contains(address, word) {
+				doors = append(doors, d)
+			}
 		}
-	})
-	homes, err := s.Registry.HomesAt(ctx, doors)
+	}
+	homes, err := s.Registry.HomesAt(ctx, doors[min(q.Offset, len(doors)):min(end, len(doors))])
 	hits := make([]Hit, len(homes))
 	for i, p := range homes {
 		hits[i] = Hit{Kind: "home", ID: p.ID, Label: p.Label, Detail: p.Estate, EstateID: p.EstateID}
@@ -75,21 +87,4 @@ func (s *Service) readEstates(ctx context.Context, area string) (estates []*figu
 		estates = append(estates, street.sortedEstates()...)
 	}
 	return estates, err
-}
-
-// findDoors counts the doors of some estates that match, and gives a page of them.
-func findDoors(estates []*figures, offset, limit int,
-	matcherOf func(*figures) func(registry.Door) bool) (page []registry.Door, total int) {
-	for _, f := range estates {
-		matches := matcherOf(f)
-		for d := range f.Estate.Doors.All() {
-			if !matches(d) {
-				continue
-			}
-			if total++; total > offset && len(page) < limit {
-				page = append(page, d)
-			}
-		}
-	}
-	return page, total
 }

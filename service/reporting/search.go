@@ -1,8 +1,8 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -38,38 +38,18 @@ var rights = map[string]model.Right{
 	"scheme": model.ReadSchemes, "project": model.ReadProjects,
 }
 
-// gridEstates narrows to the estates of a member of the grid, by a column that holds an estate's id.
-const gridEstates = ` AND (? = '' OR %s IN (SELECT b.estate_id FROM staff_buildings g
-JOIN buildings b ON b.id = g.building_id WHERE g.staff_id = ?))`
-
 // withoutSpaces is a text without its spaces, as what is looked for is.
 const withoutSpaces = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
 
-// searchQuery finds a kind by one word in the caller's area. Its arguments are the area (as
-// store.WhereArea gives it), the word, and twice the member of the grid or the department.
-func (s *Service) searchQuery(kind string) string {
-	switch kind {
-	case "estate":
-		return `SELECT 'estate' AS kind, e.id, e.name AS label, e.id AS estate_id,
-COALESCE((SELECT a.name FROM areas a WHERE a.code = e.area_code), '') AS detail FROM estates e
-WHERE e.area_code BETWEEN ? AND ? AND INSTR(e.name, ?) > 0` +
-			fmt.Sprintf(gridEstates, "e.id") + " ORDER BY e.name, e.id"
-	case "motion":
-		return `SELECT 'motion' AS kind, m.id, m.title AS label, m.scope_label AS detail, m.estate_id FROM motions m` +
-			s.DB.ForceIndex("motions_of_area") + " WHERE m.area_code BETWEEN ? AND ? AND INSTR(" +
-			fmt.Sprintf(withoutSpaces, "m.title") + ", ?) > 0" +
-			fmt.Sprintf(gridEstates, "m.estate_id") + " ORDER BY m.created_at DESC, m.id DESC"
-	case "scheme":
-		return `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
+// Each takes the area (as store.WhereArea gives it) and the word; that of projects also twice a department.
+var (
+	schemesByWord = `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
 JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND ? AND INSTR(` +
-			fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + `, ?) > 0
-AND (? = '' OR ? = '') ORDER BY s.created_at DESC, s.id DESC`
-	default:
-		return `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p
+		fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + ", ?) > 0 ORDER BY s.created_at DESC, s.id DESC"
+	projectsByWord = `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p%s
 WHERE p.area_code BETWEEN ? AND ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
-			`, ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number`
-	}
-}
+		", ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number"
+)
 
 // Query is what is looked for.
 type Query struct {
@@ -113,24 +93,29 @@ const mostPeople = 50
 
 func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
 	switch q.Kind {
+	case "estate":
+		return s.searchEstates(ctx, caller, q)
 	case "home":
 		return s.searchHomes(ctx, caller, q)
 	case "person":
 		return s.searchPeople(ctx, caller, q)
+	case "motion":
+		return s.searchMotions(ctx, caller, q)
 	case "case":
 		return s.searchCases(ctx, caller, q)
 	}
-	narrow := ""
-	switch {
-	case caller.Role == model.RoleGrid:
-		narrow = caller.ID
-	case caller.Role == model.RoleDepartment && q.Kind == "project":
-		narrow = caller.Department
+	_, args := store.WhereArea("", caller.AreaCode)
+	query, args := schemesByWord, append(args, q.Words)
+	if q.Kind == "project" {
+		party := ""
+		if caller.Role == model.RoleDepartment {
+			party = caller.Department
+		}
+		query, args = fmt.Sprintf(projectsByWord, s.DB.ForceIndex("projects_listed")), append(args, party, party)
 	}
 	var rows []Hit
-	_, args := store.WhereArea("", caller.AreaCode)
-	args = append(args, searchWord(q.Kind, q.Words), narrow, narrow, q.Limit, q.Offset)
-	if err := s.DB.Read(ctx).Raw(s.searchQuery(q.Kind)+" LIMIT ? OFFSET ?", args...).Scan(&rows).Error; err != nil {
+	err := s.DB.Read(ctx).Raw(query+" LIMIT ? OFFSET ?", append(args, q.Limit, q.Offset)...).Scan(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("search for a %s: %w", q.Kind, err)
 	}
 	return rows, nil
@@ -139,18 +124,63 @@ func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) 
 // shortDoor is a door as people say it: 1-2-301 for 1栋2单元301.
 var shortDoor = regexp.MustCompile(`([0-9A-Za-z]+)-([0-9]+)-([0-9]+)$`)
 
-// searchWord is a text as the names of a kind are kept.
-func searchWord(kind, q string) string {
-	folded := rule.PlaceName(q)
-	switch {
-	case folded == "":
-		return q
-	case kind == "estate":
-		return folded
-	case kind == "home":
-		return rule.WithoutZeros(shortDoor.ReplaceAllString(folded, "${1}栋${2}单元${3}"))
+// normalizeName gives a text as the names of places are kept.
+func normalizeName(q string) string { return cmp.Or(rule.PlaceName(q), q) }
+
+// normalizeAddress gives a text as the addresses of homes are kept.
+func normalizeAddress(q string) string {
+	return rule.WithoutZeros(shortDoor.ReplaceAllString(normalizeName(q), "${1}栋${2}单元${3}"))
+}
+
+const estatesOfGrid = `SELECT b.estate_id FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
+WHERE g.staff_id = ?`
+
+// matchGridEstates tells the estates in which a member of the grid has a building; for anybody else all.
+func (s *Service) matchGridEstates(ctx context.Context, caller model.Caller) (func(estateID string) bool, error) {
+	if caller.Role != model.RoleGrid {
+		return func(string) bool { return true }, nil
 	}
-	return q
+	var estates []string
+	if err := s.DB.Read(ctx).Raw(estatesOfGrid, caller.ID).Scan(&estates).Error; err != nil {
+		return nil, fmt.Errorf("find the estates of a member of the grid: %w", err)
+	}
+	return func(id string) bool { return slices.Contains(estates, id) }, nil
+}
+
+func (s *Service) searchEstates(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
+	estates, err := s.readEstates(ctx, caller.AreaCode)
+	if err != nil {
+		return nil, err
+	}
+	isOwn, err := s.matchGridEstates(ctx, caller)
+	if err != nil {
+		return nil, err
+	}
+	word := normalizeName(q.Words)
+	estates = slices.DeleteFunc(estates, func(f *figures) bool {
+		return !strings.Contains(f.Estate.Name, word) || !isOwn(f.subject.ID)
+	})
+	if estates = store.SortPage(estates, q.Offset, q.Limit, compareEstateNames); len(estates) == 0 {
+		return nil, nil
+	}
+	hits, codes := make([]Hit, len(estates)), make([]string, len(estates))
+	for i, f := range estates {
+		hits[i], codes[i] = Hit{Kind: "estate", ID: f.subject.ID, Label: f.Estate.Name, EstateID: f.subject.ID}, f.Area
+	}
+	var areas []model.Area
+	if err := s.DB.Read(ctx).Raw("SELECT code, name FROM areas WHERE code IN ?", codes).Scan(&areas).Error; err != nil {
+		return nil, fmt.Errorf("name the areas of estates: %w", err)
+	}
+	for i, code := range codes {
+		if at := slices.IndexFunc(areas, func(a model.Area) bool { return a.Code == code }); at >= 0 {
+			hits[i].Detail = areas[at].Name
+		}
+	}
+	return hits, nil
+}
+
+func compareEstateNames(a, b *figures) int {
+	return cmp.Or(strings.Compare(a.Estate.Name, b.Estate.Name), strings.Compare(a.subject.ID, b.subject.ID))
 }
 
 func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
@@ -168,10 +198,6 @@ func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query
 
 func (s *Service) searchCases(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
 	rows, _, err := s.Complaints.List(ctx, caller, complaints.Filter{Query: q.Words, Offset: q.Offset, Limit: q.Limit})
-	var refusal *fault.Error
-	if errors.As(err, &refusal) {
-		return nil, nil // no number, ticket or name: nothing is called so
-	}
 	if err != nil {
 		return nil, err
 	}
