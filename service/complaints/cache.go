@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync"
 
@@ -49,17 +48,17 @@ func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, code string, log chang
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	unapplied := slices.DeleteFunc(slices.Clone(log.Entries), func(c changes.Change) bool { return a.applied[c.ID] })
+	ids, named := s.casesOfChanges(unapplied)
 	switch {
 	case log.Version < a.version: // somebody who read the log later has read all cases
-	case a.applied == nil || log.Version > a.version || len(unapplied) > mostChangedCases ||
-		slices.ContainsFunc(unapplied, func(c changes.Change) bool { return c.Delta == "" }):
+	case a.applied == nil || log.Version > a.version || !named:
 		cases, err := readSummaries(db, "c.area_code = ?", code)
 		if err != nil {
 			return nil, err
 		}
 		a.cases, a.version, a.applied = cases, log.Version, map[string]bool{}
-	case len(unapplied) > 0:
-		cases, err := s.withChanges(db, a.cases, unapplied)
+	case len(ids) > 0:
+		cases, err := withChanged(db, a.cases, ids)
 		if err != nil {
 			return nil, err
 		}
@@ -71,15 +70,24 @@ func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, code string, log chang
 	return a.cases, nil
 }
 
-// withChanges is a copy of some summaries in which the cases that the entries name are read anew.
-func (s *Service) withChanges(db *gorm.DB, cases []caseSummary, entries []changes.Change) ([]caseSummary, error) {
-	ids := make([]string, len(entries))
-	for i, c := range entries {
-		var err error
-		if ids[i], err = s.Vault.Reveal(changes.DeltaField, c.Delta); err != nil {
-			return nil, fmt.Errorf("read which case change %s is of: %w", c.ID, err)
-		}
+// casesOfChanges gives the cases that some entries name. It is not ok if they are many,
+// or if one names none that can be read.
+func (s *Service) casesOfChanges(entries []changes.Change) (ids []string, ok bool) {
+	if len(entries) > mostChangedCases {
+		return nil, false
 	}
+	for _, c := range entries {
+		id, err := s.Vault.Reveal(changes.DeltaField, c.Delta)
+		if err != nil || id == "" {
+			return nil, false
+		}
+		ids = append(ids, id)
+	}
+	return ids, true
+}
+
+// withChanged is a copy of some summaries in which some cases are read anew.
+func withChanged(db *gorm.DB, cases []caseSummary, ids []string) ([]caseSummary, error) {
 	changed, err := readSummaries(db, "c.id IN ?", ids)
 	if err != nil {
 		return nil, err

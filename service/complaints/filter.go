@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -71,15 +72,35 @@ func (s *Service) findCases(db *gorm.DB, caller model.Caller, f Filter,
 	if err != nil {
 		return nil, err
 	}
+	from, end := f.filingPeriod()
+	onlyOpen := f.keepsOnlyOpen(caller)
 	var found []*caseSummary
 	for _, cases := range candidates {
 		for i := range cases {
-			if c := &cases[i]; meetsAll(c, conditions) {
+			// What leaves out most cases is asked first, and without a call.
+			if c := &cases[i]; (c.open || !onlyOpen) && c.filedAt >= from && c.filedAt < end && meetsAll(c, conditions) {
 				found = append(found, c)
 			}
 		}
 	}
 	return found, nil
+}
+
+// filingPeriod is from when, and before when, the cases were filed, in Unix milliseconds.
+func (f Filter) filingPeriod() (from, end int64) {
+	from, end = math.MinInt64, math.MaxInt64
+	if f.From != "" {
+		from = f.From.Start().UnixMilli()
+	}
+	if f.Until != "" {
+		end = f.Until.AddDays(1).Start().UnixMilli()
+	}
+	return from, end
+}
+
+// keepsOnlyOpen is true of every work list but a community's own, which calls back.
+func (f Filter) keepsOnlyOpen(caller model.Caller) bool {
+	return f.Work != AllWork && (f.Work != WorkMine || caller.Role != model.RoleCommunity)
 }
 
 func meetsAll(c *caseSummary, conditions []condition) bool {
@@ -113,7 +134,7 @@ func (s *Service) readCandidates(db *gorm.DB, caller model.Caller, f Filter) ([]
 	return [][]caseSummary{cases}, err
 }
 
-// listConditions are those of a filter but for its Query and PropertyID.
+// listConditions are those of a filter but for its Query, PropertyID and period.
 func (f Filter) listConditions(caller model.Caller, at time.Time) (all []condition) {
 	add := func(asked bool, c condition) {
 		if asked {
@@ -123,14 +144,6 @@ func (f Filter) listConditions(caller model.Caller, at time.Time) (all []conditi
 	now := at.UnixMilli()
 	add(f.Work != AllWork, matchWork(caller, f.Work, at))
 	add(f.Overdue != nil, func(c *caseSummary) bool { return c.isOverdue(now) == *f.Overdue })
-	if f.From != "" {
-		from := f.From.Start().UnixMilli()
-		all = append(all, func(c *caseSummary) bool { return c.filedAt >= from })
-	}
-	if f.Until != "" {
-		end := f.Until.AddDays(1).Start().UnixMilli()
-		all = append(all, func(c *caseSummary) bool { return c.filedAt < end })
-	}
 	add(f.Status != "", func(c *caseSummary) bool { return c.status == f.Status })
 	add(f.Department != "", func(c *caseSummary) bool { return c.department == f.Department })
 	add(f.Category != "", func(c *caseSummary) bool { return c.category == f.Category })
@@ -141,6 +154,7 @@ func (f Filter) listConditions(caller model.Caller, at time.Time) (all []conditi
 	return all
 }
 
+// matchWork is what a work list asks beyond keepsOnlyOpen.
 func matchWork(caller model.Caller, work Work, now time.Time) condition {
 	switch work {
 	case WorkMine:
@@ -148,18 +162,18 @@ func matchWork(caller model.Caller, work Work, now time.Time) condition {
 	case WorkDueToday:
 		today := quantity.DateOf(now)
 		from, end := today.Start().UnixMilli(), today.AddDays(1).Start().UnixMilli()
-		return func(c *caseSummary) bool { return c.open && c.dueAt >= from && c.dueAt < end }
+		return func(c *caseSummary) bool { return c.dueAt >= from && c.dueAt < end }
 	case WorkOverdue:
 		at := now.UnixMilli()
 		return func(c *caseSummary) bool { return c.isOverdue(at) }
 	case WorkReturned:
 		return func(c *caseSummary) bool { return c.status == complaint.Returned }
 	case WorkReopened:
-		return func(c *caseSummary) bool { return c.open && c.reopened }
+		return func(c *caseSummary) bool { return c.reopened }
 	case WorkJoint:
-		return func(c *caseSummary) bool { return c.open && int(c.alerts) >= len(model.AlertKinds) }
+		return func(c *caseSummary) bool { return int(c.alerts) >= len(model.AlertKinds) }
 	case WorkDanger:
-		return func(c *caseSummary) bool { return c.open && c.danger }
+		return func(c *caseSummary) bool { return c.danger }
 	default:
 		return func(*caseSummary) bool { return true }
 	}
@@ -168,13 +182,13 @@ func matchWork(caller model.Caller, work Work, now time.Time) condition {
 func matchWaitingFor(caller model.Caller) condition {
 	switch caller.Role {
 	case model.RoleDepartment:
-		return func(c *caseSummary) bool { return c.open && listsCode(c.unanswered, caller.Department) }
+		return func(c *caseSummary) bool { return listsCode(c.unanswered, caller.Department) }
 	case model.RoleCommunity:
 		return func(c *caseSummary) bool { return c.status == complaint.Rated || c.status == complaint.NotRated }
 	default:
 		withDepartment := []complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}
 		return func(c *caseSummary) bool {
-			return c.open && (!slices.Contains(withDepartment, c.status) || c.department == model.StreetDepartment)
+			return !slices.Contains(withDepartment, c.status) || c.department == model.StreetDepartment
 		}
 	}
 }
