@@ -68,12 +68,12 @@ func TestEveryReplicaListsACaseAsItIsNow(t *testing.T) {
 func TestACaseIsListedAtOnceWhileOthersReadAndFiguresAreStored(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
-		replica := s.secondComplaints()
+		replica := s.secondComplaints() // the first stores the figures
 		clerk := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: apitest.Street}
 		filing, stop := context.WithCancel(t.Context())
 		var others errgroup.Group
 		defer func() { stop(); apitest.Check(t, others.Wait()) }()
-		for _, work := range []func(context.Context) error{s.Reporting.CatchUp, replica.RefreshCache, replica.RefreshCache} {
+		for _, work := range []func(context.Context) error{s.Reporting.CatchUp, s.Complaints.RefreshCache, replica.RefreshCache} {
 			others.Go(func() (err error) {
 				for filing.Err() == nil && err == nil {
 					err = work(t.Context())
@@ -83,8 +83,10 @@ func TestACaseIsListedAtOnceWhileOthersReadAndFiguresAreStored(t *testing.T) {
 		}
 		for filed := range int64(30) {
 			s.fileLiftCase()
-			if _, total, err := replica.List(t.Context(), clerk, complaints.Filter{}); err != nil || total != filed+1 {
-				t.Fatalf("%d of %d cases are listed: %v", total, filed+1, err)
+			for i, by := range []*complaints.Service{s.Complaints, replica} {
+				if _, total, err := by.List(t.Context(), clerk, complaints.Filter{}); err != nil || total != filed+1 {
+					t.Fatalf("replica %d lists %d of %d cases: %v", i, total, filed+1, err)
+				}
 			}
 		}
 	})

@@ -15,8 +15,8 @@ import (
 type cachedArea struct {
 	mu      sync.Mutex
 	cases   []caseSummary   // readers share it, so it is replaced and never changed
-	version int64           // of the area's stored figures when all its cases were read
-	applied map[string]bool // entries of the log, by their ids; nil until the cases were read
+	version int64           // of the area's stored figures: cases holds all changes that these hold
+	applied map[string]bool // entries of the log that cases holds, by their ids; nil until it was read
 }
 
 // summariesIn gives the summaries of all cases in an area and its parts, as the rows are now.
@@ -50,13 +50,12 @@ func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, code string, log chang
 	unapplied := slices.DeleteFunc(slices.Clone(log.Entries), func(c changes.Change) bool { return a.applied[c.ID] })
 	ids, named := s.casesOfChanges(unapplied)
 	switch {
-	case log.Version < a.version: // somebody who read the log later has read all cases
 	case a.applied == nil || log.Version > a.version || !named:
 		cases, err := readSummaries(db, "c.area_code = ?", code)
 		if err != nil {
 			return nil, err
 		}
-		a.cases, a.version, a.applied = cases, log.Version, map[string]bool{}
+		a.cases, a.version = cases, max(a.version, log.Version)
 	case len(ids) > 0:
 		cases, err := withChanged(db, a.cases, ids)
 		if err != nil {
@@ -64,6 +63,7 @@ func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, code string, log chang
 		}
 		a.cases = cases
 	}
+	a.applied = make(map[string]bool, len(log.Entries))
 	for _, c := range log.Entries {
 		a.applied[c.ID] = true
 	}
@@ -109,6 +109,17 @@ func withChanged(db *gorm.DB, cases []caseSummary, ids []string) ([]caseSummary,
 func (s *Service) RefreshCache(ctx context.Context) error {
 	_, err := s.summariesIn(s.DB.Read(ctx), "")
 	return err
+}
+
+// NoteStored says that figures of an area, which this service gave, were stored under a version. The
+// entries that left the log with them are in the cache, which so need not be read anew.
+func (s *Service) NoteStored(area string, version int64) {
+	if cached, found := s.cachedAreas.Load(area); found {
+		a := cached.(*cachedArea)
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		a.version = max(a.version, version)
+	}
 }
 
 // ClearCache has all cases read anew, for rows that were written past the services.

@@ -239,7 +239,7 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 	if err != nil {
 		return err
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		taken := tx.Exec("UPDATE figure_versions SET version = version + 1 WHERE version = ?", version)
 		if taken.RowsAffected == 0 {
 			return cmp.Or(taken.Error, changes.ErrTaken)
@@ -251,6 +251,13 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 		}
 		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&rows).Error
 	})
+	if err != nil {
+		return err
+	}
+	for _, area := range changes.ByKind(subjects)[changes.Cases] {
+		s.Complaints.NoteStored(area, version+1)
+	}
+	return nil
 }
 
 func (s *Service) computeRows(ctx context.Context, subjects []changes.Subject, version int64) ([]model.Figure, error) {
