@@ -147,10 +147,15 @@ type listedProject struct{ ID, EstateID string }
 // keepAtStep keeps the projects that have completed the step before one, and not that one. As
 // two subqueries of the list this takes MariaDB three times as long.
 func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listedProject, error) {
-	const query = "SELECT project_id FROM project_steps WHERE step = ? ORDER BY project_id"
+	completed := func(step project.Step, ids *[]string) store.Query {
+		return store.Query{
+			SQL: "SELECT project_id FROM project_steps WHERE step = ? ORDER BY project_id", Args: []any{string(step)},
+			NextRow: func() []any { *ids = append(*ids, ""); return []any{&(*ids)[len(*ids)-1]} },
+		}
+	}
 	var done, doneBefore []string
 	before, _ := step.Before()
-	err := errors.Join(db.Raw(query, step).Scan(&done).Error, db.Raw(query, before).Scan(&doneBefore).Error)
+	err := store.RunQueries(db, completed(step, &done), completed(before, &doneBefore))
 	return slices.DeleteFunc(all, func(p *listedProject) bool {
 		_, passed := slices.BinarySearch(done, p.ID)
 		_, reached := slices.BinarySearch(doneBefore, p.ID)
@@ -289,13 +294,24 @@ func loadParts(tx *gorm.DB, views []View) error {
 	}
 	var works []model.ProjectWork
 	var money []model.ProjectMoney
-	var dates []model.ProjectDate
-	var steps []model.ProjectStep
+	var dates []*model.ProjectDate // these two are a dozen rows a project
+	var steps []*model.ProjectStep
+	ofProjects, args := store.WhereIn("project_id", ids)
 	err := errors.Join(
 		tx.Raw("SELECT * FROM project_works WHERE project_id IN ? ORDER BY project_id, position", ids).Scan(&works).Error,
 		tx.Raw("SELECT * FROM project_money WHERE project_id IN ?", ids).Scan(&money).Error,
-		tx.Raw("SELECT * FROM project_dates WHERE project_id IN ?", ids).Scan(&dates).Error,
-		tx.Raw("SELECT * FROM project_steps WHERE project_id IN ? ORDER BY done_at", ids).Scan(&steps).Error,
+		store.RunQueries(tx, store.Query{
+			SQL: "SELECT project_id, milestone, planned, actual FROM project_dates WHERE " + ofProjects, Args: args,
+			NextRow: store.AppendTo(&dates, func(d *model.ProjectDate) []any {
+				return []any{&d.ProjectID, &d.Milestone, &d.Planned, &d.Actual}
+			}),
+		}, store.Query{
+			SQL:  "SELECT project_id, step, staff_id, done_at, pass_reason, lacked FROM project_steps WHERE " + ofProjects,
+			Args: args,
+			NextRow: store.AppendTo(&steps, func(d *model.ProjectStep) []any {
+				return []any{&d.ProjectID, &d.Step, &d.StaffID, &d.DoneAt, &d.PassReason, store.JSONColumn(&d.Lacked)}
+			}),
+		}),
 	)
 	if err != nil {
 		return fmt.Errorf("read what belongs to projects: %w", err)
@@ -307,10 +323,11 @@ func loadParts(tx *gorm.DB, views []View) error {
 		at[m.ProjectID].Money[m.Source] = m.Planned
 	}
 	for _, d := range dates {
-		at[d.ProjectID].Dates[d.Milestone] = d
+		at[d.ProjectID].Dates[d.Milestone] = *d
 	}
+	slices.SortStableFunc(steps, func(a, b *model.ProjectStep) int { return a.DoneAt.Compare(b.DoneAt) })
 	for _, d := range steps {
-		at[d.ProjectID].Steps = append(at[d.ProjectID].Steps, d)
+		at[d.ProjectID].Steps = append(at[d.ProjectID].Steps, *d)
 	}
 	return nil
 }
