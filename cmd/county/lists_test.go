@@ -43,7 +43,7 @@ func checkPages(t *testing.T, h *apitest.App, token, path, query string, args ..
 	apitest.Check(t, h.DB.Read(t.Context()).Raw(query, args...).Scan(&want).Error)
 	size := min(len(want)/4+1, 190)
 	for page := range len(want)/size + 2 {
-		a := h.Get(token, fmt.Sprintf("/api/v1/staff/%s&page=%d&page_size=%d", path, page+1, size)).Want(200)
+		a := h.Get(token, fmt.Sprintf("/api/v1/%s&page=%d&page_size=%d", path, page+1, size)).Want(200)
 		if int(a.Number("total")) != len(want) {
 			t.Fatalf("%s page %d says %v of %d", path, page+1, a.Number("total"), len(want))
 		}
@@ -76,7 +76,7 @@ WHERE room IN ('101', '302')`).Error
 					"incomplete=any": "p.incomplete <> ''", "incomplete=area_missing": "p.incomplete = 'area_missing'",
 					"incomplete=any&unit=1": "p.incomplete <> '' AND p.label LIKE '%1单元%'",
 				} {
-					if checkPages(t, h, token, "properties?"+filter, homes+where+" ORDER BY p.estate_id, p.sort_key", area+"%") == 0 {
+					if checkPages(t, h, token, "staff/properties?"+filter, homes+where+" ORDER BY p.estate_id, p.sort_key", area+"%") == 0 {
 						t.Errorf("no homes with %s in %s", filter, area)
 					}
 				}
@@ -134,6 +134,18 @@ WHERE e.area_code LIKE '520523002%' AND INSTR(CONCAT(e.name, p.label), @word) > 
 	})
 }
 
+func TestPagesOfMotionsAndOfAResidentsEstatesMakeUpTheWholeList(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		fillCounty(t, h, 22, 2)
+		motions := checkPages(t, h, h.Staff(model.RoleCounty, "520523"), "staff/motions?",
+			"SELECT id FROM motions ORDER BY created_at DESC, id DESC")
+		estates := checkPages(t, h, h.Resident("somebody"), "estates?", "SELECT id FROM estates ORDER BY name, id")
+		if motions < 22 || estates != 22 {
+			t.Errorf("%d motions, %d estates", motions, estates)
+		}
+	})
+}
+
 func TestCandidatesSayHowManyHomesTheyHave(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		fillCounty(t, h, 2, 45)
@@ -161,7 +173,7 @@ func TestProjectsAreListedByTheStepThatTheyAreAt(t *testing.T) {
 		})
 		county := h.Staff(model.RoleCounty, "520523")
 		for completed, step := range project.Steps {
-			if checkPages(t, h, county, "projects?step="+string(step), `SELECT id FROM projects p
+			if checkPages(t, h, county, "staff/projects?step="+string(step), `SELECT id FROM projects p
 WHERE (SELECT COUNT(*) FROM project_steps s WHERE s.project_id = p.id) = ? ORDER BY batch_year DESC, number`,
 				completed) == 0 {
 				t.Errorf("no project is at %s", step)
@@ -320,13 +332,13 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 			most := 0
 			for token, visible := range readers {
 				query := "SELECT id FROM complaints WHERE filed_at <= @now AND " + visible + " AND " + where
-				most = max(most, checkPages(t, h, token, "complaints?"+filter, query, values))
+				most = max(most, checkPages(t, h, token, "staff/complaints?"+filter, query, values))
 			}
 			if most < 5 || filter == "" && most < 2000 {
 				t.Errorf("%q finds only %d", filter, most)
 			}
 		}
-		checkPages(t, h, water, "complaints?q="+url.QueryEscape("没有的"), "SELECT id FROM complaints WHERE 1 = 0")
+		checkPages(t, h, water, "staff/complaints?q="+url.QueryEscape("没有的"), "SELECT id FROM complaints WHERE 1 = 0")
 		for token, where := range map[string]string{
 			water: "status IN @open AND id IN (SELECT complaint_id FROM complaint_handlers WHERE state <> 'answered')",
 			h.Staff(model.RoleCommunity, street+"001"): "status IN ('rated', 'not_rated') AND area_code = '520523002001'",
@@ -334,7 +346,7 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 OR status IN @open AND department_code = 'street')`,
 		} {
 			query := "SELECT id FROM complaints WHERE area_code LIKE '520523002%' AND filed_at <= @now AND " + where + work
-			if n := checkPages(t, h, token, "complaints?list=mine", query, values); n < 5 {
+			if n := checkPages(t, h, token, "staff/complaints?list=mine", query, values); n < 5 {
 				t.Errorf("only %d cases wait where %s", n, where)
 			}
 		}

@@ -2,7 +2,10 @@ package complaints
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"gorm.io/gorm"
@@ -10,9 +13,37 @@ import (
 	"gongdi/service/changes"
 )
 
+// caseCache holds the areas that have cases (docs/adr/0031).
+type caseCache struct {
+	mu    sync.Mutex
+	areas map[string]*cachedArea // by their codes; nil until they were looked for
+}
+
+// areasWithin gives an area and its parts. Only the first call looks for them among the cases:
+// an area that gets its first case later has a log.
+func (c *caseCache) areasWithin(db *gorm.DB, area string, logs map[string]changes.Log) ([]*cachedArea, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var codes []string
+	if c.areas == nil {
+		if err := db.Raw("SELECT DISTINCT area_code FROM complaints").Scan(&codes).Error; err != nil {
+			return nil, fmt.Errorf("find the areas that have cases: %w", err)
+		}
+		c.areas = map[string]*cachedArea{}
+	}
+	for _, code := range slices.AppendSeq(codes, maps.Keys(logs)) {
+		if c.areas[code] == nil {
+			c.areas[code] = &cachedArea{code: code}
+		}
+	}
+	outside := func(a *cachedArea) bool { return !strings.HasPrefix(a.code, area) }
+	return slices.DeleteFunc(slices.Collect(maps.Values(c.areas)), outside), nil
+}
+
 // cachedArea is the summaries of the cases of exactly one area. Each reader first compares
 // them with the log of package changes, so they hold whatever any replica has committed.
 type cachedArea struct {
+	code    string
 	mu      sync.Mutex
 	cases   []caseSummary   // readers share it, so it is replaced and never changed
 	version int64           // of the area's stored figures: cases holds all changes that these hold
@@ -25,14 +56,13 @@ func (s *Service) summariesIn(db *gorm.DB, area string) ([][]caseSummary, error)
 	if err != nil {
 		return nil, err
 	}
-	codes, err := s.DB.ListValues(db, "complaints", "area_code", area)
+	areas, err := s.cache.areasWithin(db, area, logs)
 	if err != nil {
 		return nil, err
 	}
-	byArea := make([][]caseSummary, len(codes))
-	for i, code := range codes {
-		cached, _ := s.cachedAreas.LoadOrStore(code, &cachedArea{})
-		if byArea[i], err = s.refreshArea(db, cached.(*cachedArea), code, logs[code]); err != nil {
+	byArea := make([][]caseSummary, len(areas))
+	for i, a := range areas {
+		if byArea[i], err = s.refreshArea(db, a, logs[a.code]); err != nil {
 			return nil, err
 		}
 	}
@@ -44,14 +74,14 @@ const mostChangedCases = 200
 
 // refreshArea reads anew the cases that new entries name in their delta, and all where an entry
 // names none or entries may have left the log unseen.
-func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, code string, log changes.Log) ([]caseSummary, error) {
+func (s *Service) refreshArea(db *gorm.DB, a *cachedArea, log changes.Log) ([]caseSummary, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	unapplied := slices.DeleteFunc(slices.Clone(log.Entries), func(c changes.Change) bool { return a.applied[c.ID] })
 	ids, named := s.casesOfChanges(unapplied)
 	switch {
 	case a.applied == nil || log.Version > a.version || !named:
-		cases, err := readSummaries(db, "c.area_code = ?", code)
+		cases, err := readSummaries(db, "c.area_code = ?", a.code)
 		if err != nil {
 			return nil, err
 		}
@@ -114,8 +144,10 @@ func (s *Service) RefreshCache(ctx context.Context) error {
 // NoteStored says that figures of an area, which this service gave, were stored under a version. The
 // entries that left the log with them are in the cache, which so need not be read anew.
 func (s *Service) NoteStored(area string, version int64) {
-	if cached, found := s.cachedAreas.Load(area); found {
-		a := cached.(*cachedArea)
+	s.cache.mu.Lock()
+	a := s.cache.areas[area]
+	s.cache.mu.Unlock()
+	if a != nil {
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		a.version = max(a.version, version)
@@ -123,4 +155,8 @@ func (s *Service) NoteStored(area string, version int64) {
 }
 
 // ClearCache has all cases read anew, for rows that were written past the services.
-func (s *Service) ClearCache() { s.cachedAreas.Clear() }
+func (s *Service) ClearCache() {
+	s.cache.mu.Lock()
+	defer s.cache.mu.Unlock()
+	s.cache.areas = nil
+}

@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"gorm.io/gorm"
@@ -38,7 +37,7 @@ type Service struct {
 	// Street is the area of a case whose estate is not known.
 	Street string
 
-	cachedAreas sync.Map // *cachedArea by its code
+	cache caseCache
 }
 
 const (

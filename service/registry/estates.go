@@ -51,8 +51,8 @@ func filterByName(where string, args []any, q string) (string, []any) {
 func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, int64, error) {
 	where, args := filterByName("1 = 1", nil, q)
 	return store.Page[EstateName](s.DB.Read(ctx), store.List{
-		Of: "estates", Columns: "e.id, e.name, COALESCE(a.name, '') AS community", From: estatesNamed + where,
-		Order: "e.name, e.id", Args: args,
+		Of: "estates", Columns: "e.id, e.name, COALESCE(a.name, '') AS community", From: "FROM estates e WHERE " + where,
+		Order: "e.name, e.id", Reversed: "e.name DESC, e.id DESC", Args: args, ByID: estatesNamed + "e.id",
 	}, p.Offset, p.Limit)
 }
 

@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"strings"
 	"time"
-	"unicode"
 
 	"gorm.io/gorm"
 
@@ -97,25 +96,6 @@ func (d *DB) ForceIndex(name string) string {
 // Unlike LIKE it lets SQLite use an index, which it then prefers to most others.
 func WhereArea(column, code string) (condition string, args []any) {
 	return column + " BETWEEN ? AND ?", []any{code, code + "~"}
-}
-
-// SQLite jumps from one value of an index to the next only when it is told to.
-const valuesBySteps = `WITH RECURSIVE found (one) AS (SELECT MIN(%[2]s) FROM %[1]s WHERE %[2]s >= ?
-UNION ALL SELECT (SELECT MIN(%[2]s) FROM %[1]s WHERE %[2]s > one) FROM found WHERE one < ?)
-SELECT one FROM found WHERE one < ?`
-
-// ListValues finds the few different values of a column that begin with a prefix, by an index that
-// begins with that column.
-func (d *DB) ListValues(db *gorm.DB, table, column, prefix string) (values []string, _ error) {
-	query := fmt.Sprintf("SELECT DISTINCT %[2]s FROM %[1]s WHERE %[2]s >= ? AND %[2]s < ?", table, column)
-	args := []any{prefix, prefix + string(unicode.MaxRune)}
-	if d.engine == engineSQLite {
-		query, args = fmt.Sprintf(valuesBySteps, table, column), append(args, args[1])
-	}
-	if err := db.Raw(query, args...).Scan(&values).Error; err != nil {
-		return nil, fmt.Errorf("find the values of %s.%s: %w", table, column, err)
-	}
-	return values, nil
 }
 
 // One reads the row that a query finds, or not found; of says what it is, as an
