@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/changes"
 	"gongdi/service/store"
+	"gongdi/service/voting/motion"
 )
 
 // searchMotions finds a word in the titles of the motions that the caller may open, the newest first.
@@ -54,10 +55,10 @@ func (s *Service) readTitles(db *gorm.DB, caller model.Caller) (motions []*Funne
 	if err != nil {
 		return nil, fmt.Errorf("read the titles of motions: %w", err)
 	}
-	isRead, seesDrafts := map[string]bool{}, caller.Role.May(model.DraftMotions)
+	isRead := map[string]bool{}
 	for i := range rows {
 		m := &rows[i]
-		if !isRead[m.ID] && caller.Covers(m.AreaCode) && (seesDrafts || m.Stage != model.StageDraft) {
+		if !isRead[m.ID] && motion.IsVisibleToStaff(caller, m) {
 			motions = append(motions, &Funnel{MotionID: m.ID, Title: m.Title, ScopeLabel: m.ScopeLabel, EstateID: m.EstateID})
 		}
 		isRead[m.ID] = true

@@ -104,7 +104,7 @@ func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string)
 	if err != nil {
 		return nil, err
 	}
-	if !caller.Covers(m.AreaCode) || m.Stage == model.StageDraft && !caller.Role.May(model.DraftMotions) {
+	if !IsVisibleToStaff(caller, m) {
 		return nil, fault.ErrNotFound
 	}
 	if caller.Role == model.RoleGrid {
@@ -194,4 +194,9 @@ type Remark struct {
 // NewRemark words a remark.
 func NewRemark(code, format string, values ...any) Remark {
 	return Remark{Code: code, Message: fmt.Sprintf(format, values...)}
+}
+
+// IsVisibleToStaff reports whether a motion lies in the caller's area, and is no draft unless they may write drafts.
+func IsVisibleToStaff(caller model.Caller, m *model.Motion) bool {
+	return caller.Covers(m.AreaCode) && (m.Stage != model.StageDraft || caller.Role.May(model.DraftMotions))
 }
