@@ -317,7 +317,9 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
 	})
 	beside.Go(func() { // whoever reads figures has what came since to count
-		runEvery(ctx, 2*time.Second, jobsByName{"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp})
+		runEvery(ctx, 2*time.Second, jobsByName{
+			"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp, "read cases": s.Complaints.RefreshCache,
+		})
 	})
 	runEvery(ctx, 10*time.Second, jobsByName{
 		"seal motions":    s.Voting.SealDue,

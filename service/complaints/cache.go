@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/service/changes"
+	"gongdi/service/store"
 )
 
 // caseCache holds the areas that have cases (docs/adr/0031).
@@ -122,7 +123,7 @@ func withChanged(db *gorm.DB, cases []caseSummary, ids []string) ([]caseSummary,
 	if err != nil {
 		return nil, err
 	}
-	isChanged := map[[26]byte]bool{}
+	isChanged := map[[store.IDLength]byte]bool{}
 	for _, c := range changed {
 		isChanged[c.id] = true
 	}

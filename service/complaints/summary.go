@@ -11,6 +11,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
+	"gongdi/service/store"
 )
 
 // caseSummary is what lists and statistics ask of a case. It holds nothing that a resident
@@ -20,7 +21,7 @@ type caseSummary struct {
 	*caseLocation
 	filedAt, dueAt, answeredAt        int64 // Unix milliseconds
 	daysTaken                         int32
-	id                                [26]byte
+	id                                [store.IDLength]byte
 	stars, alerts                     int8
 	open, answered, danger, anonymous bool
 	returned, reopened, calledBack    bool

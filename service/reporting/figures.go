@@ -170,12 +170,12 @@ func (s *Service) CatchUp(ctx context.Context) error {
 	}
 	if stored.countEstates() <= manyEstates {
 		s.recent.Store(nil)
-		return errors.Join(s.storeInParts(ctx, subjectsOf(stale)), s.Complaints.RefreshCache(ctx))
+		return s.storeInParts(ctx, subjectsOf(stale))
 	}
 	if s.recent.Load() == nil { // a server may start with minutes of work
 		err = s.takeSnapshot(ctx)
 	}
-	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx), s.Complaints.RefreshCache(ctx))
+	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx))
 }
 
 func (s *Service) storeInParts(ctx context.Context, subjects []changes.Subject) (failure error) {
