@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -349,6 +350,45 @@ OR status IN @open AND department_code = 'street')`,
 			if n := checkPages(t, h, token, "staff/complaints?list=mine", query, values); n < 5 {
 				t.Errorf("only %d cases wait where %s", n, where)
 			}
+		}
+	})
+}
+
+func TestTheWorkOfTheDayCountsEachOfMoreThan500Cases(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		db := fillCounty(t, h, 16, 44)
+		multiplyCases(t, h)
+		now := h.Now().UTC()
+		writeRows(t, h, func(tx *gorm.DB) error { // all wait for the street, and those of one block are late too
+			return tx.Exec(`UPDATE complaints SET status = 'submitted', due_at = CASE building WHEN '9栋' THEN ? ELSE ? END`,
+				now.AddDate(0, 0, -2), now.AddDate(0, 0, 2)).Error
+		})
+		var want []complaints.PlaceCount
+		apitest.Check(t, db.Raw(`SELECT c.estate_id, COALESCE(e.name, '') AS estate, c.building, COUNT(*) AS count,
+SUM(c.building = '9栋') AS overdue FROM complaints c LEFT JOIN estates e ON e.id = c.estate_id
+WHERE c.area_code LIKE ? GROUP BY c.estate_id, e.name, c.building`, street+"%").Scan(&want).Error)
+		today, err := h.Reporting.Todo(t.Context(),
+			model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: street})
+		apitest.Check(t, err)
+		jobs, cases := map[string]reporting.Job{}, today.Total
+		for _, j := range today.Jobs {
+			if jobs[j.Code] = j; !strings.HasPrefix(j.Code, "cases") {
+				cases -= j.Count
+			}
+		}
+		var all, late int64
+		for _, p := range want {
+			all, late = all+p.Count, late+p.Overdue
+			if !slices.ContainsFunc(jobs["cases"].Places, func(w reporting.Waiting) bool {
+				return p == complaints.PlaceCount{EstateID: w.EstateID, Estate: w.Estate, Building: w.Building,
+					Count: w.Count, Overdue: w.Overdue}
+			}) {
+				t.Errorf("no place %+v", p)
+			}
+		}
+		if j := jobs["cases"]; all <= 500 || cases != all || j.Count != all || j.Overdue != late ||
+			jobs["cases_overdue"].Count != late {
+			t.Errorf("%d cases in the total, %d wait, %d of them late; want %d and %d", cases, j.Count, j.Overdue, all, late)
 		}
 	})
 }

@@ -49,6 +49,8 @@ const (
 	ByCommunity  GroupBy = "community"
 )
 
+const estateLabels = "SELECT id AS code, name AS label FROM estates WHERE id IN ?"
+
 // groupings give the part that a case belongs to, the query for the parts' labels, and the office's word.
 var groupings = map[GroupBy]struct {
 	partOf       func(*caseSummary) string
@@ -58,8 +60,7 @@ var groupings = map[GroupBy]struct {
 		"SELECT code, label FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
 	ByDepartment: {func(c *caseSummary) string { return c.department },
 		"SELECT code, name AS label FROM departments WHERE code IN ? ORDER BY valid_from", "主办部门"},
-	ByEstate: {func(c *caseSummary) string { return c.estateID },
-		"SELECT id AS code, name AS label FROM estates WHERE id IN ?", "小区"},
+	ByEstate: {func(c *caseSummary) string { return c.estateID }, estateLabels, "小区"},
 	ByCommunity: {func(c *caseSummary) string { return c.area },
 		"SELECT code, name AS label FROM areas WHERE code IN ?", "社区"},
 	ByMonth: {func(c *caseSummary) string { return c.month }, "", "月份"},
@@ -77,19 +78,21 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 		code := grouping.partOf(c)
 		part := parts[code]
 		if part == nil {
-			part = &caseCounts{Figures: Figures{Part: code, Label: cmp.Or(code, "未填写")}}
+			part = &caseCounts{Figures: Figures{Part: code}}
 			parts[code] = part
 		}
 		part.addCase(c, now)
 		whole.addCase(c, now)
 	}
+	var labels map[string]string
 	if grouping.labels != "" {
-		if err := labelParts(db, grouping.labels, parts); err != nil {
+		if labels, err = readLabels(db, grouping.labels, slices.Collect(maps.Keys(parts))); err != nil {
 			return nil, err
 		}
 	}
 	var rows []Figures
-	for _, part := range parts {
+	for code, part := range parts {
+		part.Label = cmp.Or(labels[code], code, "未填写")
 		rows = append(rows, part.withPercentiles())
 	}
 	slices.SortFunc(rows, func(a, b Figures) int {
@@ -98,17 +101,19 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	return append(rows, whole.withPercentiles()), nil
 }
 
-func labelParts(db *gorm.DB, query string, parts map[string]*caseCounts) error {
-	for codes := range slices.Chunk(slices.Collect(maps.Keys(parts)), 500) {
-		var labels []struct{ Code, Label string }
-		if err := db.Raw(query, codes).Scan(&labels).Error; err != nil {
-			return fmt.Errorf("name the parts of cases: %w", err)
+// readLabels gives the labels of some codes; of several for one code the last that the query finds.
+func readLabels(db *gorm.DB, query string, codes []string) (map[string]string, error) {
+	labels := make(map[string]string, len(codes))
+	for some := range slices.Chunk(codes, 500) {
+		var rows []struct{ Code, Label string }
+		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("name the parts of cases: %w", err)
 		}
-		for _, l := range labels {
-			parts[l.Code].Label = cmp.Or(l.Label, parts[l.Code].Label)
+		for _, row := range rows {
+			labels[row.Code] = row.Label
 		}
 	}
-	return nil
+	return labels, nil
 }
 
 // caseCounts are figures while they are added up.

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -72,13 +74,7 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 // List is a page of what the caller may see: what is late first where a list
 // is worked through, else the newest first. On a work list dangers go before all.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
-	var visible []condition
-	if caller.Role == model.RoleDepartment {
-		visible = append(visible, func(c *caseSummary) bool {
-			return c.department == caller.Department || listsCode(c.helpers, caller.Department)
-		})
-	}
-	found, err := s.findCases(s.DB.Read(ctx), caller, f, visible...)
+	found, err := s.findVisibleCases(s.DB.Read(ctx), caller, f)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -88,6 +84,16 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Li
 	}
 	rows, err := s.readCases(ctx, caller, ids)
 	return rows, int64(len(found)), err
+}
+
+// findVisibleCases is findCases, of which a department sees those that it leads or helps with.
+func (s *Service) findVisibleCases(db *gorm.DB, caller model.Caller, f Filter) ([]*caseSummary, error) {
+	if caller.Role != model.RoleDepartment {
+		return s.findCases(db, caller, f)
+	}
+	return s.findCases(db, caller, f, func(c *caseSummary) bool {
+		return c.department == caller.Department || listsCode(c.helpers, caller.Department)
+	})
 }
 
 func (f Filter) chooseOrder() func(a, b *caseSummary) int {

@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -162,8 +161,7 @@ type Today struct {
 
 // Todo reads what the first screen of a member of staff shows.
 func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error) {
-	cases := map[string]bool{}
-	jobs, err := s.listJobs(ctx, caller, cases)
+	jobs, total, err := s.listJobs(ctx, caller)
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +170,7 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 			j.Places[i].setPrintCall()
 		}
 	}
-	t := &Today{Jobs: jobs, Total: sumOf(jobs) + int64(len(cases))}
+	t := &Today{Jobs: jobs, Total: total}
 	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil || !caller.Role.May(model.ReadComplaints) {
 		return t, err
 	}
@@ -190,51 +188,44 @@ func (w *Waiting) setPrintCall() {
 	}
 }
 
-// sumOf adds up what waits, but for cases.
-func sumOf(jobs []Job) int64 {
-	var n int64
+func sumOf(jobs []Job) (n int64) {
 	for _, j := range jobs {
-		if !slices.ContainsFunc(caseWork, func(w caseList) bool { return w.code == j.Code }) {
-			n += j.Count
-		}
+		n += j.Count
 	}
 	return n
 }
 
-// listJobs are all kinds of work that wait; what nobody has to do is left out. The
-// cases among it are noted, each once.
-func (s *Service) listJobs(ctx context.Context, caller model.Caller, noted map[string]bool) ([]Job, error) {
+// listJobs are all kinds of work that wait; what nobody has to do is left out. In the total a
+// case that stands in several jobs is one.
+func (s *Service) listJobs(ctx context.Context, caller model.Caller) (_ []Job, total int64, _ error) {
 	jobs, err := s.doorJobs(ctx, caller)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	now := s.Now()
-	values := map[string]any{"area": caller.AreaCode + "%", "today": quantity.DateOf(now)}
+	values := map[string]any{"area": caller.AreaCode + "%", "today": quantity.DateOf(s.Now())}
 	for _, c := range workKinds {
 		if !caller.Role.May(c.right) {
 			continue
 		}
 		job := Job{Code: c.code, Label: c.label, List: api + c.list}
 		if err := s.DB.Read(ctx).Raw(c.count, values).Scan(&job.Places).Error; err != nil {
-			return nil, fmt.Errorf("count what waits, %s: %w", c.code, err)
+			return nil, 0, fmt.Errorf("count what waits, %s: %w", c.code, err)
 		}
 		jobs = append(jobs, job.sumPlaces())
 	}
-	cases, err := s.caseJobs(ctx, caller, now, noted)
+	ofCases, cases, err := s.caseJobs(ctx, caller)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
-	jobs = append(jobs, cases...)
+	checks := contentWork
 	if caller.Role.May(model.CheckContent) {
-		_, total, err := s.Safety.Checks(ctx, caller, safety.Listing{})
-		if err != nil {
-			return nil, err
+		if _, checks.Count, err = s.Safety.Checks(ctx, caller, safety.Listing{}); err != nil {
+			return nil, 0, err
 		}
-		checks := contentWork
-		checks.Count = total
-		jobs = append(jobs, checks)
 	}
-	return slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 }), nil
+	total = sumOf(jobs) + cases + checks.Count
+	jobs = slices.Concat(jobs, ofCases, []Job{checks})
+	return slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 }), total, nil
 }
 
 // sumPlaces adds a job up from its places, and leads each to its own list.
@@ -301,10 +292,6 @@ func (j *Job) addWaiting(at Waiting, n int64, list string) {
 	}
 }
 
-// mostCases is how many cases are told apart by place; more than so many a day
-// are counted and not placed.
-const mostCases = 500
-
 type caseList struct {
 	code, label string
 	work        complaints.Work
@@ -313,41 +300,26 @@ type caseList struct {
 var caseWork = []caseList{{"cases", "投诉待办理", complaints.WorkMine}, {"cases_due", "投诉今日到期", complaints.WorkDueToday},
 	{"cases_overdue", "投诉超期", complaints.WorkOverdue}}
 
-// caseJobs are the complaints' own work lists.
-func (s *Service) caseJobs(ctx context.Context, caller model.Caller, now time.Time,
-	noted map[string]bool) ([]Job, error) {
+// caseJobs are the complaints' own work lists, and how many cases stand in any of them.
+func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job, cases int64, _ error) {
 	if !caller.Role.May(model.ReadComplaints) {
-		return nil, nil
+		return nil, 0, nil
 	}
-	var jobs []Job
+	lists := []complaints.Work{complaints.WorkMine}
+	if caller.Role.May(model.HandleCases) { // where others are late, a community can only look on
+		lists = append(lists, complaints.WorkDueToday, complaints.WorkOverdue)
+	}
+	places, cases, err := s.Complaints.CountWork(ctx, caller, lists...)
+	if err != nil {
+		return nil, 0, err
+	}
 	for _, w := range caseWork {
-		if w.work != complaints.WorkMine && !caller.Role.May(model.HandleCases) {
-			continue // others are late: a community can only look on
-		}
-		rows, total, err := s.Complaints.List(ctx, caller, complaints.Filter{Work: w.work, Limit: mostCases})
-		if err != nil {
-			return nil, err
-		}
 		job := Job{Code: w.code, Label: w.label, List: api + "/complaints?list=" + string(w.work)}
-		for i := range rows {
-			noted[rows[i].ID] = true
-			job.addPlace(&rows[i], now)
+		for _, p := range places[w.work] {
+			job.Places = append(job.Places,
+				Waiting{EstateID: p.EstateID, Estate: p.Estate, Building: p.Building, Count: p.Count, Overdue: p.Overdue})
 		}
-		job = job.sumPlaces()
-		job.Count = total
-		jobs = append(jobs, job)
+		jobs = append(jobs, job.sumPlaces())
 	}
-	return jobs, nil
-}
-
-func (j *Job) addPlace(c *complaints.ListedCase, now time.Time) {
-	i := slices.IndexFunc(j.Places, func(p Waiting) bool { return p.EstateID == c.EstateID && p.Building == c.Building })
-	if i < 0 {
-		i = len(j.Places)
-		j.Places = append(j.Places, Waiting{EstateID: c.EstateID, Estate: c.Estate, Building: c.Building})
-	}
-	j.Places[i].Count++
-	if c.Status.Open() && c.DueAt.Before(now) {
-		j.Places[i].Overdue++
-	}
+	return jobs, cases, nil
 }

@@ -83,6 +83,7 @@ const (
 	motionsToWalk = `SELECT * FROM motions WHERE estate_id = ? AND stage = 'published' AND opens_at <= ?
 AND count_until > ? ORDER BY closes_at, id`
 	pageOfDoors = 200
+	mostCases   = 500 // of one estate in one work list
 )
 
 func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
