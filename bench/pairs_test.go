@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -19,8 +20,9 @@ const (
 	perRound = 400 * time.Millisecond
 )
 
-// compare runs the arms in turn, so many rounds, and reports each arm's rate
-// and its ratio to the first arm's within the round.
+// compare runs the arms in turn, so many rounds, and reports each arm's rate and its ratio to the
+// first arm's within the round. Their order is shuffled: each pays for what the database has
+// left to do of the one before it.
 func compare(b *testing.B, workers int, arms ...arm) {
 	b.Helper()
 	rates := make([][]float64, len(arms))
@@ -31,9 +33,8 @@ func compare(b *testing.B, workers int, arms ...arm) {
 	}
 	b.ResetTimer()
 	for range b.N {
-		for round := range rounds {
-			for k := range arms {
-				i := (k + round) % len(arms)
+		for range rounds {
+			for _, i := range rand.Perm(len(arms)) {
 				rate, p99 := drive(b, arms[i], workers, perRound, &seq)
 				rates[i] = append(rates[i], rate)
 				slow[i] = max(slow[i], p99)
