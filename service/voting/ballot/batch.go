@@ -41,13 +41,24 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 		}
 		b := r.newBallot(row, m.now)
 		applyVersion(ledger, nil, b, row)
-		casts[i], versions = new(newSavedCast(b, row)), append(versions, newVersion{b, row})
+		casts[i], versions = new(s.newSavedCast(b, row)), append(versions, newVersion{b, row})
 		notifications = append(notifications, newCastNotification(m.ID).For(r.entitlement.Others, m.now)...)
 	}
 	if err := s.insertVersions(tx, versions...); err != nil {
 		return nil, err
 	}
+	go signReceipts(casts)
 	return casts, messages.SendAll(tx, notifications)
+}
+
+// signReceipts uses the time that the database takes to commit. A receipt, or the error of
+// signing it, reaches nobody but through Cast, and so only after the commit.
+func signReceipts(casts []*savedCast) {
+	for _, saved := range casts {
+		if saved != nil {
+			_, _ = saved.sign()
+		}
+	}
 }
 
 // lockedBatch is what a batch has read. Motions and voters come by their ids.

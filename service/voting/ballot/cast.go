@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"gorm.io/gorm"
@@ -76,12 +77,14 @@ func (s *Service) Cast(ctx context.Context, caller model.Caller, v Vote) (Cast, 
 		return Cast{}, err
 	}
 	s.Tallies.Drop(v.MotionID)
-	if saved.ballot == nil {
-		if saved.ballot, err = readBallot(s.DB.Read(ctx), v.MotionID, v.VoterID, saved.Receipt.Version); err != nil {
-			return Cast{}, err
-		}
+	if saved.sign != nil {
+		return saved.sign()
 	}
-	return s.castOf(saved.ballot, saved.Receipt.Ref) // signed here, where no row is held any more
+	b, err := readBallot(s.DB.Read(ctx), v.MotionID, v.VoterID, saved.Receipt.Version)
+	if err != nil {
+		return Cast{}, err
+	}
+	return s.castOf(b, saved.Receipt.Ref)
 }
 
 // savedCast names the version that a request wrote or found. An idempotency key keeps no
@@ -91,11 +94,12 @@ type savedCast struct {
 		Ref     string `json:"ref"`
 		Version int    `json:"version"`
 	}
-	ballot *model.Ballot // nil when the request is a repeated one
+	// sign signs the receipt, once. No transaction waits for it. It is nil when the request is a repeated one.
+	sign func() (Cast, error)
 }
 
-func newSavedCast(b *model.Ballot, row *model.RollVoter) savedCast {
-	saved := savedCast{ballot: b}
+func (s *Service) newSavedCast(b *model.Ballot, row *model.RollVoter) savedCast {
+	saved := savedCast{sign: sync.OnceValues(func() (Cast, error) { return s.castOf(b, row.Ref) })}
 	saved.Receipt.Ref, saved.Receipt.Version = row.Ref, b.Version
 	return saved
 }
@@ -130,7 +134,7 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 		return none, err
 	}
 	if r.repeatsBallot(standing, row, formID) {
-		return newSavedCast(standing, row), nil
+		return s.newSavedCast(standing, row), nil
 	}
 	b := r.newBallot(row, m.now)
 	b.FormID = formID
@@ -141,7 +145,7 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 	if err := messages.Send(tx, r.entitlement.Others, newCastNotification(r.MotionID), m.now); err != nil {
 		return none, err
 	}
-	return newSavedCast(b, row), nil
+	return s.newSavedCast(b, row), nil
 }
 
 // readCurrentBallot gives a voter's ledger and the version that counts, nil for none. Earlier
