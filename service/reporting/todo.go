@@ -245,7 +245,7 @@ func (j Job) sumPlaces() Job {
 
 // A motion's doors, building by building: those to visit while it is open, and
 // papers to check and conflicts to settle until it is sealed. Of the grid only
-// its own buildings. Voters are grouped before titles and names are joined, which takes a third of the time.
+// its own buildings. Voters are grouped before titles and names are joined: a short key sorts faster.
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
 CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
