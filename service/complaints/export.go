@@ -22,7 +22,7 @@ var ErrTooManyCases = fault.New(fault.TooLarge, "complaints_too_many", "一次�
 
 const mostExported = 10_000
 
-const answersOf = `SELECT s.complaint_id, s.words FROM complaint_steps s
+const answersOf = `SELECT s.complaint_id AS id, s.words AS text FROM complaint_steps s
 WHERE s.step = 'answer' AND s.complaint_id IN ? ORDER BY s.complaint_id, s.number`
 
 // KindWords are the kinds in the office's words.
@@ -84,22 +84,15 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 
 // latestAnswers are the latest ones, sealed, by case.
 func (s *Service) latestAnswers(db *gorm.DB, rows []ListedCase) (map[string]string, error) {
-	out := map[string]string{}
-	const at = 500
-	for from := 0; from < len(rows); from += at {
-		ids := []string{}
-		for _, r := range rows[from:min(from+at, len(rows))] {
-			ids = append(ids, r.ID)
-		}
-		var found []struct{ ComplaintID, Words string }
-		if err := db.Raw(answersOf, ids).Scan(&found).Error; err != nil {
-			return nil, fmt.Errorf("read answers: %w", err)
-		}
-		for _, a := range found {
-			out[a.ComplaintID] = a.Words
-		}
+	ids := make([]string, len(rows))
+	for i := range rows {
+		ids[i] = rows[i].ID
 	}
-	return out, nil
+	answers, err := readTexts(db, answersOf, ids)
+	if err != nil {
+		return nil, fmt.Errorf("read answers: %w", err)
+	}
+	return answers, nil
 }
 
 func (s *Service) newCaseLine(c *ListedCase, answer string) (document.CaseLine, error) {

@@ -49,7 +49,7 @@ const (
 	ByCommunity  GroupBy = "community"
 )
 
-const estateLabels = "SELECT id AS code, name AS label FROM estates WHERE id IN ?"
+const estateLabels = "SELECT id, name AS text FROM estates WHERE id IN ?"
 
 // groupings give the part that a case belongs to, the query for the parts' labels, and the office's word.
 var groupings = map[GroupBy]struct {
@@ -57,12 +57,12 @@ var groupings = map[GroupBy]struct {
 	labels, word string
 }{
 	ByCategory: {func(c *caseSummary) string { return c.category },
-		"SELECT code, label FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
+		"SELECT code AS id, label AS text FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
 	ByDepartment: {func(c *caseSummary) string { return c.department },
-		"SELECT code, name AS label FROM departments WHERE code IN ? ORDER BY valid_from", "主办部门"},
+		"SELECT code AS id, name AS text FROM departments WHERE code IN ? ORDER BY valid_from", "主办部门"},
 	ByEstate: {func(c *caseSummary) string { return c.estateID }, estateLabels, "小区"},
 	ByCommunity: {func(c *caseSummary) string { return c.area },
-		"SELECT code, name AS label FROM areas WHERE code IN ?", "社区"},
+		"SELECT code AS id, name AS text FROM areas WHERE code IN ?", "社区"},
 	ByMonth: {func(c *caseSummary) string { return c.month }, "", "月份"},
 }
 
@@ -86,8 +86,8 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	}
 	var labels map[string]string
 	if grouping.labels != "" {
-		if labels, err = readLabels(db, grouping.labels, slices.Collect(maps.Keys(parts))); err != nil {
-			return nil, err
+		if labels, err = readTexts(db, grouping.labels, slices.Collect(maps.Keys(parts))); err != nil {
+			return nil, fmt.Errorf("name the parts of cases: %w", err)
 		}
 	}
 	var rows []Figures
@@ -101,19 +101,19 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	return append(rows, whole.withPercentiles()), nil
 }
 
-// readLabels gives the labels of some codes; of several for one code the last that the query finds.
-func readLabels(db *gorm.DB, query string, codes []string) (map[string]string, error) {
-	labels := make(map[string]string, len(codes))
-	for some := range slices.Chunk(codes, 500) {
-		var rows []struct{ Code, Label string }
+// readTexts runs a query of id and text for any number of ids. Of several texts for one id the last counts.
+func readTexts(db *gorm.DB, query string, ids []string) (map[string]string, error) {
+	texts := make(map[string]string, len(ids))
+	for some := range slices.Chunk(ids, 500) {
+		var rows []struct{ ID, Text string }
 		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("name the parts of cases: %w", err)
+			return nil, err
 		}
 		for _, row := range rows {
-			labels[row.Code] = row.Label
+			texts[row.ID] = row.Text
 		}
 	}
-	return labels, nil
+	return texts, nil
 }
 
 // caseCounts are figures while they are added up.

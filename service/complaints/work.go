@@ -2,6 +2,7 @@ package complaints
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -34,13 +35,16 @@ func (s *Service) CountWork(ctx context.Context, caller model.Caller,
 		slices.SortFunc(found, dangerFirst)
 		places[work] = countByPlace(found, now)
 	}
-	names, err := readLabels(db, estateLabels, slices.Collect(maps.Keys(estates)))
+	names, err := readTexts(db, estateLabels, slices.Collect(maps.Keys(estates)))
+	if err != nil {
+		return nil, 0, fmt.Errorf("name the estates of cases: %w", err)
+	}
 	for _, list := range places {
 		for i := range list {
 			list[i].Estate = names[list[i].EstateID]
 		}
 	}
-	return places, int64(len(cases)), err
+	return places, int64(len(cases)), nil
 }
 
 func countByPlace(cases []*caseSummary, now int64) (places []PlaceCount) {
