@@ -10,6 +10,7 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/vote"
 	"gongdi/service/store"
+	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/count"
 )
 
@@ -76,10 +77,12 @@ func (b *builder) newVoter(r *rows, m *model.Motion, i, come int, sealed bool) *
 		if b.chance.IntN(6) == 0 {
 			v.Choice = vote.Oppose
 		}
-		r.ballots = append(r.ballots, model.Ballot{
+		cast := model.Ballot{
 			MotionID: m.ID, VoterID: v.ID, Version: 1, ID: store.NewID(), Channel: vote.Online, Choice: v.Choice,
 			Items: []string{}, CastAt: at, Standing: vote.Counted, Area: v.Area,
-		})
+		}
+		cast.Digest = ballot.VersionOf(&cast, v.Ref).Digest()
+		r.ballots = append(r.ballots, cast)
 	}
 	if b.chance.IntN(10) < 5 {
 		r.deliveries = append(r.deliveries, model.Delivery{ID: store.NewID(), MotionID: m.ID, VoterID: v.ID,
