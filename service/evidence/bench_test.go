@@ -9,8 +9,7 @@ func BenchmarkReceipt(b *testing.B) {
 	v := s.lines[0].Version
 	b.ReportAllocs()
 	for b.Loop() {
-		_ = v.Digest()
-		if _, err := s.key.Receipt(v); err != nil {
+		if _, err := s.key.Receipt(v, v.Digest()); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -20,7 +19,7 @@ func BenchmarkReceiptsAtOnce(b *testing.B) {
 	s := newSample(b, 20, 1)
 	b.RunParallel(func(p *testing.PB) {
 		for p.Next() {
-			if _, err := s.key.Receipt(s.lines[0].Version); err != nil {
+			if _, err := s.key.Receipt(s.lines[0].Version, s.lines[0].Recorded); err != nil {
 				b.Error(err)
 			}
 		}

@@ -69,7 +69,7 @@ func TestAReceiptOfBeforeACorrectionHolds(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, l := range []BallotLine{s.lines[0], s.lines[len(s.lines)-1]} { // of an enlarged voter, and of a struck one
-		receipt, err := s.key.Receipt(l.Version)
+		receipt, err := s.key.Receipt(l.Version, l.Digest())
 		if err != nil {
 			t.Fatal(err)
 		}

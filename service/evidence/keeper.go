@@ -63,7 +63,12 @@ func newKey(private *sm2.PrivateKey) (*Key, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Key{Name: keyName, public: public, private: private, fingerprint: public.Fingerprint()}, nil
+	signerHash, err := sm2.CalculateZA(&private.PublicKey, nil) // with the default signer's id
+	if err != nil {
+		return nil, fmt.Errorf("hash the signer's id: %w", err)
+	}
+	return &Key{Name: keyName, public: public, private: private, fingerprint: public.Fingerprint(),
+		signerHash: signerHash}, nil
 }
 
 const insertKey = "INSERT INTO signing_keys (name, public_key, private_key, created_at) VALUES (?, ?, ?, ?)"

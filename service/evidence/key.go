@@ -5,8 +5,10 @@ import (
 	"encoding/base64"
 	"encoding/pem"
 	"fmt"
+	"slices"
 
 	"github.com/emmansun/gmsm/sm2"
+	"github.com/emmansun/gmsm/sm3"
 	"github.com/emmansun/gmsm/smx509"
 
 	"gongdi/service/fault"
@@ -22,6 +24,7 @@ type Key struct {
 	private *sm2.PrivateKey
 
 	fingerprint string // of public, kept because every receipt carries it
+	signerHash  []byte // Z_A of GB/T 32918.2, which is hashed before every text
 }
 
 // Public is the half of the key that everybody may have.
@@ -31,7 +34,8 @@ func (k *Key) Public() *PublicKey { return k.public }
 // (GB/T 32918.2, GB/T 35276), DER in base64: at most 96 characters.
 // The nonce is derived from key and text (RFC 6979), so that a text has one signature.
 func (k *Key) Sign(text []byte) (string, error) {
-	signature, err := sm2.SignDeterministic(k.private, text, sm2.DefaultSM2SignerOpts)
+	hash := sm3.Sum(slices.Concat(k.signerHash, text))
+	signature, err := sm2.SignDeterministic(k.private, hash[:], nil)
 	if err != nil {
 		return "", fmt.Errorf("sign: %w", err)
 	}

@@ -2,12 +2,14 @@ package evidence
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
 
+	"github.com/emmansun/gmsm/sm2"
 	"gorm.io/gorm"
 
 	"gongdi/service/store"
@@ -100,6 +102,17 @@ func TestASignatureIsOfOneTextByOneKey(t *testing.T) {
 		if k.Public().Signed([]byte("text"), s) {
 			t.Errorf("%q passes", s)
 		}
+	}
+}
+
+func TestASignatureIsTheStandardOneWithTheDefaultSignersID(t *testing.T) {
+	k := testKey(t)
+	want, err := sm2.SignDeterministic(k.private, []byte("text"), sm2.DefaultSM2SignerOpts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := k.Sign([]byte("text")); err != nil || got != base64.StdEncoding.EncodeToString(want) {
+		t.Errorf("got %q, %v", got, err)
 	}
 }
 

@@ -30,11 +30,12 @@ type Receipt struct {
 	Signature string    `json:"signature"`
 }
 
-// Receipt signs for a version. A voter is one head, however many homes.
-func (k *Key) Receipt(v Version) (Receipt, error) {
+// Receipt signs for a version and the digest that was recorded with it. A voter is one head,
+// however many homes.
+func (k *Key) Receipt(v Version, digest string) (Receipt, error) {
 	r := Receipt{
 		Format: receiptFormat, MotionID: v.MotionID, Ref: v.Ref, Version: v.Version,
-		Digest: v.Digest(), Salt: v.Salt, Heads: 1, Area: v.Area,
+		Digest: digest, Salt: v.Salt, Heads: 1, Area: v.Area,
 		CastAt: toMillisecond(v.CastAt), Key: k.fingerprint,
 	}
 	var err error

@@ -14,7 +14,7 @@ import (
 
 func receiptOf(t *testing.T, k *Key, v Version) Receipt {
 	t.Helper()
-	r, err := k.Receipt(v)
+	r, err := k.Receipt(v, v.Digest())
 	if err != nil {
 		t.Fatal(err)
 	}

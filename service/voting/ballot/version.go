@@ -176,7 +176,7 @@ func entryOf(b *model.Ballot) vote.Entry { return VersionOf(b, "").Entry() }
 
 // castOf is a ballot with the office's signature under its receipt.
 func (s *Service) castOf(b *model.Ballot, ref string) (Cast, error) {
-	receipt, err := s.Key.Receipt(VersionOf(b, ref))
+	receipt, err := s.Key.Receipt(VersionOf(b, ref), b.Digest)
 	if err != nil {
 		return Cast{}, err
 	}
