@@ -44,6 +44,9 @@ AND @@version LIKE '%MariaDB%'`
 	if _, refused := errors.AsType[*mysqldriver.MySQLError](err); refused || errors.Is(err, io.EOF) {
 		err = errNoPipelines
 	}
+	if err == nil { // the server keeps the memory in which it parses a batch, instead of allocating it each time
+		_, err = conn.(driver.ExecerContext).ExecContext(ctx, "SET SESSION query_prealloc_size = 524288", nil)
+	}
 	if err != nil {
 		return nil, errors.Join(err, conn.Close())
 	}
