@@ -35,6 +35,8 @@ linters:
         - G301 # folders are made 0700
         - G304 # the operator names files
         - G404 # chance that decides nothing secret
+    staticcheck:
+      dot-import-whitelist: [gongdi/service/voting/votingtest]
     revive:
       rules:
         - name: exported
@@ -48,7 +50,7 @@ linters:
   exclusions:
     presets: [std-error-handling]
     rules:
-      - path: _test\.go
+      - path: _test\.go|votingtest/
         linters: [errcheck, gosec, noctx, gocognit, bodyclose, revive, unparam, sqlclosecheck, lll]
       - source: '`\w+:".*"`' # Go cannot break a struct tag
         linters: [lll]

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"strings"
@@ -16,10 +17,10 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
 	"github.com/gin-gonic/gin"
 
+	"gongdi/internal/capacity"
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/capacity"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 type callerInContext struct{}
@@ -39,12 +40,11 @@ func MayRepeat(ctx context.Context) bool {
 	return named
 }
 
-// authorize judges the token, the right, and the right on the thing, in that
+// authorize judges the network, the token, the right, and the right on the thing, in that
 // order and before anything of the body is read.
 func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
-		ctx := hc.Context()
-		caller, err := a.identifyCaller(ctx, r, a.tokenOf(r, hc))
+		ctx, caller, err := a.admitCaller(r, hc)
 		ctx = context.WithValue(ctx, callerInContext{}, caller)
 		ctx = context.WithValue(ctx, namedInContext{}, hc.Header("Idempotency-Key") != "")
 		if c := humagin.Unwrap(hc); r.MaxBody > defaultBody {
@@ -100,7 +100,7 @@ func checkRight(r Route, caller model.Caller) error {
 	switch {
 	case r.Audience == Resident && caller.Kind != model.ResidentSession,
 		r.Audience == Staff && caller.Kind != model.StaffSession,
-		r.Audience == Staff && !caller.Role.May(r.Right):
+		r.Audience == Staff && !caller.May(r.Right):
 		return fault.ErrForbidden
 	case caller.MustChange && !r.Renewing:
 		return ErrPasswordChange
@@ -189,10 +189,13 @@ func bodySize(r *http.Request, most int64) int64 {
 
 func bodyFault(err error) error {
 	var tooLarge *http.MaxBytesError
-	if errors.As(err, &tooLarge) {
-		return ErrTooLarge
+	switch {
+	case !errors.As(err, &tooLarge):
+		return ErrUnreadable
+	case tooLarge.Limit >= 1<<20:
+		return fault.New(fault.TooLarge, ErrTooLarge.Code, fmt.Sprintf("%s：最大 %d MB", ErrTooLarge.Detail, tooLarge.Limit>>20))
 	}
-	return ErrUnreadable
+	return ErrTooLarge
 }
 
 const longestKey = 128

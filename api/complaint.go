@@ -5,10 +5,10 @@ import (
 	"errors"
 	"time"
 
+	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/complaints"
-	"gongdi/service/files"
 )
 
 // DepartmentBody names who handles something.
@@ -25,19 +25,23 @@ type NumberBody struct {
 
 // CategoryBody is what can be reported, who handles it, and why.
 type CategoryBody struct {
-	Code        string           `json:"code"`
-	Label       string           `json:"label"`
-	Department  DepartmentBody   `json:"department"`
-	Co          []DepartmentBody `json:"co"`
-	Clause      string           `json:"clause" doc:"of 金府办〔2021〕140号"`
-	ResolveDays int              `json:"resolve_working_days"`
+	Code          string           `json:"code"`
+	Label         string           `json:"label"`
+	Department    DepartmentBody   `json:"department"`
+	Co            []DepartmentBody `json:"co"`
+	Clause        string           `json:"clause" doc:"the department's duties, as the county words them"`
+	ResolveDays   int              `json:"resolve_working_days"`
+	ComplexDays   int              `json:"complex_working_days"`
+	ExtensionDays int              `json:"extension_working_days" doc:"the most that an extension may add"`
+	Closes        int              `json:"closes_minutes" doc:"after midnight; later reports count from the next day; 0 for never"`
 }
 
 // Category shows a category.
 func Category(r complaints.RoutedCategory) CategoryBody {
 	body := CategoryBody{
 		Code: r.Category.Code, Label: r.Category.Label, Department: DepartmentBody{r.Department.Code, r.Department.Name},
-		Clause: r.Clause, ResolveDays: r.Category.ResolveDays,
+		Clause: r.Clause, ResolveDays: r.Category.ResolveDays, ComplexDays: r.Category.ComplexDays,
+		ExtensionDays: r.Category.ExtensionDays, Closes: r.Category.Closes,
 	}
 	for _, d := range r.Co {
 		body.Co = append(body.Co, DepartmentBody{d.Code, d.Name})
@@ -51,7 +55,7 @@ type CaseBody struct {
 	Number      string          `json:"number" doc:"to be said on the phone"`
 	Kind        model.CaseKind  `json:"kind" enum:"@complaint_kind"`
 	Category    string          `json:"category"`
-	CategoryIs  string          `json:"category_label,omitempty"`
+	CategoryIs  string          `json:"category_label"`
 	Gist        string          `json:"gist,omitempty" doc:"the first words, in a list; of a neighbour's case its kind and block"`
 	Joins       bool            `json:"joined,omitempty" doc:"a neighbour's case that the resident joined: without words, pictures and who reported it; the rating is the reader's own"`
 	CategoryBy  string          `json:"category_reason,omitempty" doc:"the word by which it was found"`

@@ -60,13 +60,39 @@ func newOpenAPIConfig(version string) huma.Config {
 var bodyPackages = regexp.MustCompile(`\b(resident|staff|public|identity|registry|doors|notices|surveys|` +
 	`reporting|complaints|projects|lifts|messages|privacy|workbook)\.`)
 
+// registryPart matches a subpackage of service/registry whose views are published.
+var registryPart = regexp.MustCompile(`\b(importing|binding|representation)\.`)
+
+// staffSubject matches a subpackage of api/staff.
+var staffSubject = regexp.MustCompile(`gongdi/api/staff/\w+`)
+
 // nameSchema tells apart bodies of one name in two packages.
 func nameSchema(t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
-	if pkg := bodyPackages.FindStringSubmatch(t.String()); pkg != nil {
+	if pkg := bodyPackages.FindStringSubmatch(registryPart.ReplaceAllString(spellType(t), "registry.")); pkg != nil {
 		return strings.ToUpper(pkg[1][:1]) + pkg[1][1:] + name
 	}
 	return name
+}
+
+// spellType is t.String with every subpackage of api/staff spelled "staff", so that
+// published schema names do not depend on the subject's folder.
+func spellType(t reflect.Type) string {
+	switch {
+	case staffSubject.MatchString(t.PkgPath()):
+		return "staff." + t.Name()
+	case t.Name() != "":
+		return staffSubject.ReplaceAllString(t.String(), "staff")
+	case t.Kind() == reflect.Pointer, t.Kind() == reflect.Slice, t.Kind() == reflect.Map:
+		return spellType(t.Elem())
+	case t.Kind() == reflect.Struct:
+		var fields strings.Builder
+		for field := range t.Fields() {
+			fields.WriteString(spellType(field.Type) + " " + string(field.Tag) + "; ")
+		}
+		return fields.String()
+	}
+	return t.String()
 }
 
 // Description is what Document writes, for whoever holds answers against it.
@@ -108,7 +134,7 @@ func (a *API) describeResponses(r Route, out reflect.Type) map[string]*huma.Resp
 	case reflect.TypeFor[TallyAnswer]():
 		schema := a.huma.OpenAPI().Components.Schemas.Schema(reflect.TypeFor[Tally](), true, "")
 		all[status] = &huma.Response{Content: map[string]*huma.MediaType{"application/json": {Schema: schema}}}
-	case reflect.TypeFor[File]():
+	case reflect.TypeFor[File](), reflect.TypeFor[Stream]():
 		media := cmp.Or(mediaTypes[path.Ext(r.Path)], "application/octet-stream")
 		all[status] = &huma.Response{Content: map[string]*huma.MediaType{media: {Schema: &huma.Schema{Type: "string",
 			Format: "binary"}}}}

@@ -7,10 +7,10 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 
+	"gongdi/internal/files"
 	"gongdi/model"
-	"gongdi/service/files"
 )
 
 // Uploaded is a file that was taken.

@@ -154,6 +154,24 @@ type OverviewBody struct {
 	Refunded quantity.Fen            `json:"refunded_fen" doc:"went back to who contributed"`
 	Out      quantity.Fen            `json:"out_fen" doc:"was spent"`
 	Balances map[string]quantity.Fen `json:"balances" doc:"by source"`
+
+	Sources   []SourceTotalBody `json:"sources" doc:"what came in, went back and was spent, by source"`
+	Uses      []funds.Use       `json:"uses,omitempty" doc:"for residents: what was spent by reason, the 200 largest"`
+	Published *PublishedLedger  `json:"published,omitempty" doc:"for residents: the ledger as last published"`
+}
+
+// SourceTotalBody is what one source comes to.
+type SourceTotalBody struct {
+	Source   model.Source `json:"source" enum:"@source"`
+	In       quantity.Fen `json:"in_fen"`
+	Refunded quantity.Fen `json:"refunded_fen"`
+	Out      quantity.Fen `json:"out_fen"`
+}
+
+// PublishedLedger is the notice that publishes income and expenses (收支公布).
+type PublishedLedger struct {
+	NoticeID string    `json:"notice_id"`
+	At       time.Time `json:"at"`
 }
 
 // Overview shows a purpose's figures.
@@ -161,6 +179,8 @@ func Overview(o *funds.Overview) OverviewBody {
 	b := OverviewBody{Pledged: o.Pledged, Pledges: o.Pledges, Balances: Balances(o.Sources)}
 	for _, t := range o.Sources {
 		b.In, b.Refunded, b.Out = b.In+t.In, b.Refunded+t.Refunded, b.Out+t.Out
+		b.Sources = append(b.Sources, SourceTotalBody{Source: model.Source(t.Key), In: t.In, Refunded: t.Refunded,
+			Out: t.Out})
 	}
 	return b
 }

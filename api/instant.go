@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 )
 
 // The years of instants that are taken. What lies outside no deed of an office

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 )
 
 func TestInstantsOutOfTheCalendarAreNamed(t *testing.T) {

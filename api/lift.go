@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"time"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
-	"gongdi/service/fault"
 	"gongdi/service/lifts"
 	"gongdi/service/voting"
 )

@@ -14,6 +14,7 @@ type LiftSignatureBody struct {
 	ID         string           `json:"id"`
 	PropertyID string           `json:"property_id"`
 	Version    int              `json:"agreement_version"`
+	Kind       model.LiftPaper  `json:"kind" enum:"@lift_paper" doc:"consent: to the use of the home's own part"`
 	Accept     bool             `json:"accept"`
 	Status     string           `json:"status" enum:"@signature_status"`
 	Channel    string           `json:"channel" enum:"@channel"`
@@ -32,7 +33,7 @@ type LiftReceiptBody struct {
 func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
 	b := LiftSignatureBody{
 		ID: s.ID, PropertyID: s.PropertyID, Version: s.Version, Accept: s.Accept, Status: "signed", Channel: s.Channel,
-		SignedOn: s.SignedOn, At: s.At,
+		Kind: s.Kind, SignedOn: s.SignedOn, At: s.At,
 	}
 	switch {
 	case !s.Stands():

@@ -15,11 +15,11 @@ import (
 
 	"github.com/alicebob/miniredis/v2"
 
-	"gongdi/service/store"
+	"gongdi/internal/store"
 )
 
-// cache is the address of the Redis that GONGDI_TEST_REDIS names, or of an imitation.
-func cache(t *testing.T) string {
+// redisAddress is the address of the Redis that GONGDI_TEST_REDIS names, or of an imitation.
+func redisAddress(t *testing.T) string {
 	t.Helper()
 	if address := os.Getenv("GONGDI_TEST_REDIS"); address != "" {
 		return address
@@ -35,7 +35,7 @@ func limitsAt(t *testing.T, address string, perSecond int) *SharedLimits {
 }
 
 func TestReplicasCountTogether(t *testing.T) {
-	address := cache(t)
+	address := redisAddress(t)
 	one, other := limitsAt(t, address, 2), limitsAt(t, address, 2)
 	one.patience, other.patience = time.Minute, time.Minute // a machine may be busy
 	caller, refused := store.NewID(), false

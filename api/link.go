@@ -9,8 +9,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongdi/service/fault"
-	"gongdi/service/vault"
+	"gongdi/internal/fault"
+	"gongdi/internal/vault"
 )
 
 // A page shows a picture, and prints a document, by its address alone: neither

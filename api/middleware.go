@@ -15,10 +15,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
+	"gongdi/internal/capacity"
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/service/audit"
-	"gongdi/service/capacity"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 var (

@@ -14,7 +14,7 @@ type NoticeBody struct {
 	Kind      model.NoticeKind   `json:"kind" enum:"@notice_kind"`
 	Subject   string             `json:"subject,omitempty" enum:"@publicity_subject" doc:"of a publicity period"`
 	Title     string             `json:"title"`
-	Body      string             `json:"body" doc:"Markdown"`
+	Body      string             `json:"body" doc:"plain text; only '# ' headings and pipe tables are markup"`
 	HTML      string             `json:"html" doc:"of the body, sanitised"`
 	Status    model.NoticeStatus `json:"status" enum:"@notice_status"`
 	Audience  AudienceBody       `json:"audience"`
@@ -34,6 +34,24 @@ type NoticeBody struct {
 	EndsOn        quantity.Date `json:"ends_on,omitempty" format:"date" doc:"the last day, until 24:00"`
 	Provisional   bool          `json:"ends_provisional,omitempty" doc:"the calendar of that year is not out"`
 	Reason        string        `json:"withdrawn_reason,omitempty"`
+
+	Warnings []NoticeWarning `json:"warnings,omitempty" doc:"about its text; for staff, not in lists"`
+}
+
+// NoticeWarning says that something of a notice will not reach its reader as it was meant.
+type NoticeWarning struct {
+	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide"`
+	Message string `json:"message"`
+}
+
+// NoticeWarnings checks a notice's title and body for its writer.
+func NoticeWarnings(title, body string) ([]NoticeWarning, error) {
+	found, err := notices.CheckText(title, body)
+	out := make([]NoticeWarning, 0, len(found))
+	for _, w := range found {
+		out = append(out, NoticeWarning(w))
+	}
+	return out, err
 }
 
 // AudienceBody is whom a notice is for.

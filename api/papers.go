@@ -5,6 +5,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/ballot"
 )
@@ -24,8 +25,29 @@ type WaitingPaper struct {
 	Relation      model.Relation      `json:"relation" enum:"owner,tenant,family,agent" doc:"of who signed to the home"`
 	ReceivedAt    *time.Time          `json:"received_at,omitempty"`
 	EnteredAt     time.Time           `json:"entered_at"`
+	Own           bool                `json:"own,omitempty" doc:"the caller entered it, and so cannot check it"`
 	Scans         []string            `json:"scan_file_ids"`
 	LacksReceipt  bool                `json:"receipt_missing" doc:"typed after the close, it also waits for its line of the receipt log"`
+	Marked
+	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire"`
+}
+
+// Reading is what a second checker reads on a paper.
+type Reading struct {
+	Choice vote.Choice `json:"choice" enum:"@choice"`
+	Items  []string    `json:"items,omitempty" maxItems:"50"`
+	Marked
+	FilledIn
+}
+
+// Of returns the reading of a voter's paper.
+func (r Reading) Of(motionID, voterID string) (ballot.Reading, error) {
+	marks, voiding, err := ReadMarks(r.Marks)
+	if voiding != model.InvalidNone {
+		r.Choice = vote.Invalid
+	}
+	return ballot.Reading{MotionID: motionID, VoterID: voterID, Choice: r.Choice, Items: r.Items, Options: r.Options,
+		Marks: marks, Form: r.Filled()}, err
 }
 
 // Home is a home by what it is called.
@@ -42,7 +64,7 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 		SignedOn: p.SignedOn, Relation: p.SignedBy(), ReceivedAt: p.ReceivedAt,
 		EnteredAt:    p.CastAt,
 		Scans:        p.Scans,
-		LacksReceipt: p.LacksReceipt,
+		LacksReceipt: p.LacksReceipt, Marked: MarkedOf(p.MotionID, p.Marks), Answers: p.Answers,
 	}
 	for _, h := range p.Properties {
 		out.Properties = append(out.Properties, Home{ID: h.PropertyID, Label: h.Label})

@@ -19,9 +19,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/validation"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Problem is an RFC 9457 answer. Detail is for the person, Code for programs.
@@ -100,8 +100,15 @@ func problemOf(ctx context.Context, err error) *Problem {
 	case errors.As(err, &p):
 		return p
 	case errors.As(err, &f):
-		return newProblem(f)
-	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
+		if p = newProblem(f); p.Status >= http.StatusInternalServerError {
+			logCause(ctx, f, err)
+		}
+		return p
+	case errors.Is(err, context.Canceled): // the client has left
+		slog.InfoContext(ctx, "request cancelled", "error", err)
+		return newProblem(errTimeout)
+	case errors.Is(err, context.DeadlineExceeded):
+		slog.WarnContext(ctx, "request timed out", "error", err)
 		return newProblem(errTimeout)
 	}
 	slog.ErrorContext(ctx, "request failed", "error", err)
@@ -109,6 +116,16 @@ func problemOf(ctx context.Context, err error) *Problem {
 		return newProblem(unavailable)
 	}
 	return newProblem(errInternal)
+}
+
+// logCause logs why a fault is answered with a 5xx: as an error where it wraps a cause, such
+// as a bucket's refusal, and as a warning where the code says all, as under overload.
+func logCause(ctx context.Context, f *fault.Error, err error) {
+	level := slog.LevelError
+	if err.Error() == f.Code {
+		level = slog.LevelWarn
+	}
+	slog.Log(ctx, level, "request failed", "code", f.Code, "error", err)
 }
 
 // Error gives the code, for logs.
@@ -153,6 +170,9 @@ var configureHuma = sync.OnceFunc(func() {
 		return validationProblem(status, errs)
 	}
 	huma.NewErrorWithContext = func(hc huma.Context, status int, _ string, errs ...error) huma.StatusError {
+		if status >= http.StatusInternalServerError {
+			slog.ErrorContext(hc.Context(), "request failed", "error", errors.Join(errs...))
+		}
 		return refuseBody(hc.Context(), validationProblem(status, errs))
 	}
 	speakChinese()

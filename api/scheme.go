@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"time"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/scheme"
-	"gongdi/service/fault"
 	"gongdi/service/schemes"
 	"gongdi/service/voting"
 )

@@ -1,12 +1,15 @@
 package api
 
 import (
+	"gongdi/internal/files"
+	"gongdi/internal/wechat"
 	"gongdi/service/assessment"
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
+	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/county"
 	"gongdi/service/doorcode"
-	"gongdi/service/files"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/jobs"
@@ -16,35 +19,45 @@ import (
 	"gongdi/service/privacy"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/registry/importing"
+	"gongdi/service/registry/representation"
 	"gongdi/service/reporting"
 	"gongdi/service/safety"
 	"gongdi/service/schemes"
 	"gongdi/service/surveys"
+	"gongdi/service/system"
 	"gongdi/service/voting"
-	"gongdi/service/wechat"
 )
 
 // Services are all that calls are answered from, each made once by server.New.
 type Services struct {
-	Assessment *assessment.Service
-	Audit      *audit.Log
-	Calendar   *calendar.Service
-	Codes      *doorcode.Service
-	Complaints *complaints.Service
-	Desk       *wechat.PushReceiver
-	Files      *files.Service
-	Funds      *funds.Service
-	Identity   *identity.Service
-	Jobs       *jobs.Service
-	Privacy    *privacy.Service
-	Lifts      *lifts.Service
-	Messages   *messages.Service
-	Notices    *notices.Service
-	Projects   *projects.Service
-	Registry   *registry.Service
-	Reporting  *reporting.Service
-	Safety     *safety.Service
-	Schemes    *schemes.Service
-	Surveys    *surveys.Service
-	Voting     *voting.Service
+	Assessment      *assessment.Service
+	Audit           *audit.Log
+	AuditTrail      *reporting.AuditTrail
+	Calendar        *calendar.Service
+	Codes           *doorcode.Service
+	Committees      *committees.Service
+	Complaints      *complaints.Service
+	County          *county.Service
+	Desk            *wechat.PushReceiver
+	Files           *files.Service
+	Funds           *funds.Service
+	Identity        *identity.Service
+	Jobs            *jobs.Service
+	Privacy         *privacy.Service
+	Lifts           *lifts.Service
+	Messages        *messages.Service
+	Notices         *notices.Service
+	Projects        *projects.Service
+	Registry        *registry.Service
+	Imports         *importing.Service
+	Bindings        *binding.Service
+	Representations *representation.Service
+	Reporting       *reporting.Service
+	Safety          *safety.Service
+	Schemes         *schemes.Service
+	Surveys         *surveys.Service
+	System          *system.Service
+	Voting          *voting.Service
 }

@@ -5,9 +5,9 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"sync"
 	"time"
 
+	"gongdi/internal/cache"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -40,7 +40,14 @@ type Tally struct {
 	ByProof       []ProofTally     `json:"by_proof" nullable:"true"`
 	Readings      Maybe[Readings]  `json:"readings"`
 	Papers        Maybe[Papers]    `json:"papers" doc:"of a sealed result"`
+	Voided        *Count           `json:"voided,omitempty" doc:"who has not voted since their ballot was voided; of a sealed result"`
+	Altered       bool             `json:"records_altered,omitempty" doc:"stored ballots differ from the signed result: no breakdowns"`
 	Cancelled     *Cancelled       `json:"cancelled,omitempty"`
+
+	Options   []OptionTally  `json:"options" nullable:"true" doc:"in printed order; null without options"`
+	OpenSeats *int           `json:"open_seats" nullable:"true" doc:"of an election"`
+	NextStep  count.NextStep `json:"next_step,omitempty" enum:"@next_step" doc:"what a sealed motion with open seats offers"`
+	Lot       *DrawnLot      `json:"lot,omitempty" doc:"standings, open seats and outcome include it"`
 }
 
 // Cancelled is when and why a motion was cancelled.
@@ -134,8 +141,8 @@ type Shortfall struct {
 	Reachable     *bool          `json:"reachable" nullable:"true"`
 }
 
-// PartTally is the count of one building or unit. Residents are not shown what
-// fewer than five came to: withheld, and the figures are null.
+// PartTally is the count of one building or unit. For residents the choices are null,
+// and so is a participation of fewer than five: withheld.
 type PartTally struct {
 	Building      string       `json:"building"`
 	Unit          string       `json:"unit,omitempty"`
@@ -188,7 +195,7 @@ func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
 		MotionID: motionID, Status: t.Status, AsOf: Time(t.AsOf), Rule: RuleOf(t.Rule),
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
-		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason),
+		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered,
 	}
 	short := t.Result.Shortfall
 	if !t.Open {
@@ -200,10 +207,14 @@ func TallyOf(motionID string, t *count.Tally) Tally {
 	}
 	out.Agree, out.Oppose = Some(CountOf(t.Totals.Agree)), Some(CountOf(t.Totals.Oppose))
 	out.Abstain, out.Invalid = Some(CountOf(t.Totals.Abstain)), Some(CountOf(t.Totals.Invalid))
+	if t.Totals.Voided.Heads > 0 {
+		out.Voided = new(CountOf(t.Totals.Voided))
+	}
 	result := t.Result
 	out.Approved, out.Passed, out.Outcome = &result.Approved, &result.Passed, &result.Outcome
 	out.Shortfall = Some(shortfallOf(short))
 	out.addParts(t)
+	out.addOptions(t)
 	out.Readings, out.ByProof = Some(readingsOf(t)), []ProofTally{}
 	for _, p := range t.Proofs {
 		out.ByProof = append(out.ByProof, ProofTally{Proof: p.Proof, Participating: Some(CountOf(p.Count))})
@@ -249,23 +260,22 @@ func partsOf(parts []count.Part) []PartTally {
 	return out
 }
 
-// hideFromResidents blanks what residents are not shown.
+// hideFromResidents leaves of buildings, units and channels only the participation, and not that of small
+// groups: the area of a choice that few made would name their homes.
 func (out *Tally) hideFromResidents(t *count.Tally) {
 	buildings, units := t.Withheld()
-	for i, hidden := range buildings {
-		if hidden {
-			out.ByBuilding[i].hideChoices()
-		}
+	for i, small := range buildings {
+		out.ByBuilding[i].hideChoices(small)
 	}
-	for i, hidden := range units {
-		if hidden {
-			out.ByUnit[i].hideChoices()
-		}
+	for i, small := range units {
+		out.ByUnit[i].hideChoices(small)
 	}
-	for i, hidden := range t.WithheldChannels() {
-		if hidden {
-			out.ByChannel[i] = ChannelTally{Channel: out.ByChannel[i].Channel, Withheld: true}
+	for i, small := range t.WithheldChannels() {
+		shown := ChannelTally{Channel: out.ByChannel[i].Channel, Withheld: small}
+		if !small {
+			shown.Participating = out.ByChannel[i].Participating
 		}
+		out.ByChannel[i] = shown
 	}
 	for i, hidden := range t.WithheldProofs() {
 		if hidden {
@@ -274,23 +284,25 @@ func (out *Tally) hideFromResidents(t *count.Tally) {
 	}
 }
 
-func (p *PartTally) hideChoices() {
-	*p = PartTally{Building: p.Building, Unit: p.Unit, Roll: p.Roll, Withheld: true}
+func (p *PartTally) hideChoices(small bool) {
+	shown := PartTally{Building: p.Building, Unit: p.Unit, Roll: p.Roll, Withheld: small}
+	if !small {
+		shown.Participating = p.Participating
+	}
+	*p = shown
 }
 
 // TallyPages writes each tally once, for as long as the service keeps it.
 type TallyPages struct {
-	// ForResidents withholds the figures of small groups.
+	// ForResidents withholds the choices of parts, and the participation of small ones.
 	ForResidents bool
 
-	mu    sync.Mutex
-	pages map[string]tallyPage
+	pages cache.Cache[*count.Tally, tallyPage]
 }
 
 type tallyPage struct {
-	tally *count.Tally
-	tag   string
-	body  []byte
+	tag  string
+	body []byte
 }
 
 // TallyAnswer is a tally as it is sent, or nothing but a 304.
@@ -316,12 +328,9 @@ func (p *TallyPages) Answer(motionID string, t *count.Tally, known string) (*Tal
 	return out, nil
 }
 
-const mostPages = 1000
-
 func (p *TallyPages) renderTally(motionID string, t *count.Tally) (tallyPage, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if page, ok := p.pages[motionID]; ok && page.tally == t {
+	page, ticket, ok := p.pages.Get(t, time.Now())
+	if ok {
 		return page, nil
 	}
 	shaped := TallyOf(motionID, t)
@@ -338,10 +347,7 @@ func (p *TallyPages) renderTally(motionID string, t *count.Tally) (tallyPage, er
 		return tallyPage{}, fmt.Errorf("write tally: %w", err)
 	}
 	digest := sha256.Sum256(same)
-	if p.pages == nil || len(p.pages) >= mostPages {
-		p.pages = map[string]tallyPage{}
-	}
-	page := tallyPage{tally: t, tag: `"` + hex.EncodeToString(digest[:12]) + `"`, body: body}
-	p.pages[motionID] = page
+	page = tallyPage{tag: `"` + hex.EncodeToString(digest[:12]) + `"`, body: body}
+	p.pages.Put(t, page, ticket)
 	return page, nil
 }

@@ -11,7 +11,7 @@ import (
 	"gongdi/service/voting/count"
 )
 
-// TestResidentsSeeNoSmallChannel nor level of proof, the office sees all.
+// TestResidentsSeeNoSmallChannel nor level of proof, and no channel's choices; the office sees all.
 func TestResidentsSeeNoSmallChannel(t *testing.T) {
 	heads := func(n int64) vote.Count { return vote.Count{Heads: n} }
 	tally := &count.Tally{
@@ -53,7 +53,7 @@ func TestResidentsSeeNoSmallChannel(t *testing.T) {
 		for _, channel := range page.ByChannel {
 			hidden := c.hidden[channel.Channel]
 			if channel.Withheld != hidden || (string(channel.Participating) == "null") != hidden ||
-				(string(channel.Oppose) == "null") != hidden {
+				(string(channel.Oppose) == "null") != c.residents {
 				t.Errorf("for residents %v: %+v", c.residents, channel)
 			}
 		}

@@ -11,11 +11,15 @@ import (
 	"gongdi/api"
 	"gongdi/api/server"
 	"gongdi/config"
-	"gongdi/service/files"
+	"gongdi/internal/accesslog"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
+	"gongdi/service/backup"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/vault"
-	"gongdi/service/wechat"
+	"gongdi/service/settings"
+	"gongdi/service/system"
 )
 
 // app is an open, migrated database with the services above it.
@@ -24,56 +28,130 @@ type app struct {
 	db         *store.DB
 	newLimiter io.Closer // to Redis
 	files      files.Storage
+	keys       *vault.Vault
+	limits     api.Limiter
+	now        func() time.Time
+	startedAt  time.Time
+	accessLog  *accesslog.Log // nil where it is off; only a server opens it
+
+	given     config.Settings    // by the environment
+	effective config.Settings    // with those that were set in the browser
+	reloads   chan chan struct{} // requests to apply stored settings; each is closed when that is done
 }
 
 // openApp opens what the settings name. Without migrate an older schema is left
 // as it is.
-func openApp(ctx context.Context, settings config.Settings, migrate bool, now func() time.Time) (*app, error) {
-	keys, err := vault.Open(settings.DataKeyFile, settings.Env == config.Development)
+func openApp(ctx context.Context, given config.Settings, migrate bool, now func() time.Time) (*app, error) {
+	db, err := openDatabase(ctx, given)
 	if err != nil {
 		return nil, err
 	}
-	db, err := store.Open(ctx, settings.Database)
-	if err != nil {
-		return nil, err
+	h := &app{db: db, given: given, now: now, startedAt: now(), reloads: make(chan chan struct{})}
+	if given.AccessLog != "" {
+		h.accessLog = &accesslog.Log{Folder: given.AccessLog, Days: given.AccessLogDays, Now: now}
 	}
-	h := &app{db: db}
-	if err := h.newServices(ctx, settings, keys, migrate, now); err != nil {
+	if err := h.open(ctx, migrate); err != nil {
 		return nil, errors.Join(err, h.closeAll())
 	}
 	return h, nil
 }
 
-func (h *app) newServices(ctx context.Context, settings config.Settings, keys *vault.Vault, migrate bool,
-	now func() time.Time) error {
-	if migrate {
-		if err := store.Migrate(ctx, h.db); err != nil {
-			return err
-		}
-	} else if current, err := store.Current(ctx, h.db); err != nil || !current {
-		return errors.Join(errors.New("the database's schema is older than this program: run gongdi migrate"), err)
+func (h *app) open(ctx context.Context, migrate bool) (err error) {
+	mayCreate := h.given.Env == config.Development || h.given.DataKeyCreate
+	if h.keys, err = backup.OpenDataKey(ctx, h.db, h.given.DataKeyFile, mayCreate); err != nil {
+		return err
 	}
-	platform, err := wechat.New(wechat.Config{
-		AppID: settings.Wechat.AppID, Secret: settings.Wechat.Secret, Token: settings.Wechat.Token,
-		AESKey: settings.Wechat.AESKey, BaseURL: settings.Wechat.BaseURL,
-	})
+	schema, err := store.ReadSchema(ctx, h.db)
+	if err != nil {
+		return err
+	}
+	if err = schema.CheckServable(); migrate && errors.Is(err, store.ErrSchemaOlder) {
+		err = backUpAndMigrate(ctx, h.db, h.given, h.now)
+	}
+	if err != nil {
+		return err
+	}
+	if h.limits, err = h.openLimits(h.given); err != nil {
+		return err
+	}
+	if h.files, err = files.Open(ctx, h.given.Files, fileKeys(h.given)); err == nil {
+		err = files.CheckWritable(ctx, h.files)
+	}
+	if err != nil {
+		return fmt.Errorf("GONGDI_FILES: %w", err)
+	}
+	effective, err := h.readEffective(ctx)
+	if err != nil {
+		return err
+	}
+	if err := h.newServices(ctx, effective); err != nil {
+		return err
+	}
+	if err := h.seedAreas(ctx, effective); err != nil {
+		return err
+	}
+	return h.warnOfDifferences(ctx)
+}
+
+func (h *app) readEffective(ctx context.Context) (config.Settings, error) {
+	stored, err := settings.Load(ctx, h.db, h.keys)
+	return h.given.WithStored(stored), err
+}
+
+// newServices makes the services for some settings; on an error those that there are stay.
+func (h *app) newServices(ctx context.Context, effective config.Settings) error {
+	platform, err := wechat.New(wechatConfig(effective.Wechat))
 	if err != nil {
 		return fmt.Errorf("GONGDI_WECHAT_BASE_URL: %w", err)
 	}
-	limits, err := h.openLimits(settings)
+	web := effective.Web
+	official, err := wechat.New(wechat.Config{AppID: web.AppID, Secret: web.Secret, BaseURL: effective.Wechat.BaseURL})
+	if err != nil {
+		return fmt.Errorf("GONGDI_WEB_APPID: %w", err)
+	}
+	checkWechat := func(ctx context.Context, appID, secret string) error {
+		w := effective.Wechat
+		if appID == w.AppID && secret == w.Secret {
+			return platform.CheckConnection(ctx)
+		}
+		if appID == web.AppID && secret == web.Secret {
+			return official.CheckConnection(ctx)
+		}
+		w.AppID, w.Secret = appID, secret
+		other, err := wechat.New(wechatConfig(w))
+		if err != nil {
+			return err
+		}
+		return other.CheckConnection(ctx)
+	}
+	o := server.Options{
+		Settings: effective, DB: h.db, Files: h.files, Vault: h.keys, Platform: platform, Limits: h.limits, Now: h.now,
+		OAuth: official,
+	}
+	made, err := server.New(ctx, o)
 	if err != nil {
 		return err
 	}
-	if h.files, err = files.Open(ctx, settings.Files, fileKeys(settings)); err != nil {
-		return fmt.Errorf("GONGDI_FILES: %w", err)
-	}
-	h.Server, err = server.New(ctx, server.Options{
-		Settings: settings, DB: h.db, Files: h.files, Vault: keys, Platform: platform, Limits: limits, Now: now,
-	})
+	made.AddSystem(o, system.Host{StartedAt: h.startedAt, CheckWechat: checkWechat, Reload: h.requestReload,
+		AccessLog: h.accessLog})
+	h.Server, h.effective = made, effective
+	return nil
+}
+
+func wechatConfig(w config.Wechat) wechat.Config {
+	return wechat.Config{AppID: w.AppID, Secret: w.Secret, Token: w.Token, AESKey: w.AESKey, BaseURL: w.BaseURL}
+}
+
+// openDatabase connects, and refuses a server that lacks what the program needs.
+func openDatabase(ctx context.Context, settings config.Settings) (*store.DB, error) {
+	db, err := store.Open(ctx, settings.Database)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return h.seedAreas(ctx, settings)
+	if err := db.CheckServer(ctx); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	return db, nil
 }
 
 func fileKeys(s config.Settings) files.Keys {
@@ -112,6 +190,9 @@ func (h *app) closeAll() error {
 	var err error
 	if h.newLimiter != nil {
 		err = h.newLimiter.Close()
+	}
+	if h.accessLog != nil {
+		err = errors.Join(err, h.accessLog.Close())
 	}
 	if h.files != nil {
 		err = errors.Join(err, h.files.Close())

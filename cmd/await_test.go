@@ -10,7 +10,8 @@ import (
 	"time"
 
 	"gongdi/config"
-	"gongdi/service/store"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 )
 
 func ask(t *testing.T, l net.Listener, path string) (status int, body string) {
@@ -32,6 +33,7 @@ func ask(t *testing.T, l net.Listener, path string) (status int, body string) {
 }
 
 func TestAnOlderSchemaIsNeverReadyAndWaitedFor(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	ctx := context.Background()
 	settings := config.Settings{Database: "sqlite:" + filepath.Join(t.TempDir(), "old.db")}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")

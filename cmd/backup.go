@@ -6,17 +6,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"gongdi/config"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/audit"
 	"gongdi/service/backup"
-	"gongdi/service/files"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 type backupCommand struct {
@@ -30,78 +32,60 @@ func (backupCommand) Help() string {
 		"gongdi-2026-11-24.age < passphrase.txt"
 }
 
-var errBackupThere = errors.New("there is a file of that name already: a backup is never written over")
-
 // Run writes a backup and restores it to see that it can be. Only then it
 // takes its name.
-func (c backupCommand) Run(s *environment) error {
-	settings, passphrase, err := s.settingsAndPassphrase(config.Read)
+func (c backupCommand) Run(s *environment) (err error) {
+	settings, passphrase, err := s.settingsAndPassphrase(readForBackup)
 	if err != nil {
 		return err
 	}
-	if _, err := os.Lstat(c.To); err == nil {
-		return errBackupThere
-	}
-	draft, err := os.CreateTemp(filepath.Dir(c.To), ".gongdi-backup-")
+	lock, err := backup.PassphraseLock(passphrase)
 	if err != nil {
-		return fmt.Errorf("write the backup: %w", err)
-	}
-	defer os.Remove(draft.Name()) // gone already when all went well
-	sum, err := backUp(s, settings, passphrase, draft)
-	if err = errors.Join(err, draft.Sync(), draft.Close()); err != nil {
 		return err
 	}
-	opened := 0
-	if !c.NoVerify {
-		if opened, err = rehearseRestore(s, draft.Name(), passphrase); err != nil {
-			return fmt.Errorf("the backup cannot be restored: %w", err)
-		}
+	db, folder, err := openStores(s, settings)
+	if err != nil {
+		return err
 	}
-	if err := os.Rename(draft.Name(), c.To); err != nil {
-		return fmt.Errorf("write the backup: %w", err)
+	defer func() { err = errors.Join(err, folder.Close(), db.Close()) }()
+	keys, err := backup.OpenDataKey(s, db, settings.DataKeyFile, false)
+	if err != nil {
+		return err
 	}
-	p := printSummary(s.out, "备份完成，所含时点：", sum)
-	if !c.NoVerify {
-		p.printLine("已试恢复，逐表核对无误，%d 处加密内容都能用其中的密钥打开", opened)
+	backups := newBackups(settings, db, folder, keys, s.now)
+	written, err := backup.WriteFile(s, backups.Source, lock, c.To, !c.NoVerify)
+	if err != nil {
+		return err
+	}
+	if err := backups.Record(s, model.BackupCommand, written); err != nil { // as on a schema that is yet to be migrated
+		slog.WarnContext(s, "the backup is whole, but is not in the audit log", "error", err)
+	}
+	p := printSummary(s.out, "备份完成，所含时点：", written.Summary)
+	if written.Verified {
+		p.printLine("已试恢复，逐表核对无误，%d 处加密内容都能用其中的密钥打开", written.Decrypted)
 	}
 	return p.err
 }
 
-func backUp(s *environment, settings config.Settings, passphrase string, to io.Writer) (backup.Summary, error) {
-	db, folder, err := openStores(s, settings)
+// readForBackup only warns of settings that would stop a server: they are no reason to be without a backup.
+func readForBackup(file string) (config.Settings, error) {
+	settings, err := config.Parse(file)
 	if err != nil {
-		return backup.Summary{}, err
+		return settings, err
 	}
-	sum, err := backup.Create(s, backup.Source{DB: db, Files: folder, KeyFile: settings.DataKeyFile, Now: s.now},
-		passphrase, to)
-	return sum, errors.Join(err, folder.Close(), db.Close())
+	if _, err := config.ReadWithoutKey(file); err != nil {
+		slog.Warn("a server would refuse these settings", "error", err)
+	}
+	return settings, nil
 }
 
-// rehearseRestore restores a backup into a place beside it that is thrown away, and
-// opens whatever is sealed there.
-func rehearseRestore(ctx context.Context, path, passphrase string) (int, error) {
-	place, err := os.MkdirTemp(filepath.Dir(path), ".gongdi-rehearsal-")
-	if err != nil {
-		return 0, fmt.Errorf("make a place to restore into: %w", err)
+func newBackups(settings config.Settings, db *store.DB, folder files.Storage, keys *vault.Vault,
+	now func() time.Time) *backup.Service {
+	return &backup.Service{
+		Source: backup.Source{DB: db, Files: folder, KeyFile: settings.DataKeyFile, Now: now},
+		Vault:  keys, Audit: &audit.Log{DB: db, Vault: keys, Now: now},
+		Folder: settings.BackupFolder(), FolderFixed: settings.IsFixed("GONGDI_BACKUP_DIR"),
 	}
-	defer os.RemoveAll(place)
-	into := config.Settings{
-		Database: "sqlite:" + filepath.Join(place, "gongdi.db"), Files: "file:" + filepath.Join(place, "files"),
-		DataKeyFile: filepath.Join(place, "data.key"),
-	}
-	if _, err := restoreBackup(ctx, path, passphrase, into); err != nil {
-		return 0, err
-	}
-	keys, err := vault.Open(into.DataKeyFile, false)
-	if err != nil {
-		return 0, err
-	}
-	db, folder, err := openStores(ctx, into)
-	if err != nil {
-		return 0, err
-	}
-	opened, err := backup.Readable(ctx, db, folder, keys)
-	return opened, errors.Join(err, folder.Close(), db.Close())
 }
 
 func restoreBackup(ctx context.Context, path, passphrase string, to config.Settings) (backup.Summary, error) {
@@ -120,7 +104,7 @@ func restoreBackup(ctx context.Context, path, passphrase string, to config.Setti
 }
 
 func openStores(ctx context.Context, settings config.Settings) (*store.DB, files.Storage, error) {
-	db, err := store.Open(ctx, settings.Database)
+	db, err := openDatabase(ctx, settings)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -148,11 +132,18 @@ func (c restoreCommand) Run(s *environment) error {
 	if err != nil {
 		return err
 	}
+	if err := refuseUnderServer(s, settings); err != nil {
+		return err
+	}
 	sum, err := restoreBackup(s, c.From, passphrase, settings)
+	if errors.Is(err, store.ErrNotEmpty) || errors.Is(err, vault.ErrOther) {
+		return fmt.Errorf("%w\nif a server was started here already, stop it and move its database, %s and its "+
+			"uploads away", err, settings.DataKeyFile)
+	}
 	if err != nil {
 		return err
 	}
-	return printSummary(s.out, "恢复完成，逐表核对无误，数据的时点：", sum).err
+	return holdRestoredVotes(s, settings, sum.At, printSummary(s.out, "恢复完成，逐表核对无误，数据的时点：", sum))
 }
 
 func printSummary(out io.Writer, what string, sum backup.Summary) *printer {
@@ -171,8 +162,6 @@ func printSummary(out io.Writer, what string, sum backup.Summary) *printer {
 
 var errNoPassphrase = errors.New("the passphrase comes on standard input and has at least 12 characters")
 
-const passphraseLeast = 12
-
 func (s *environment) settingsAndPassphrase(read settingsReader) (config.Settings, string, error) {
 	settings, err := s.readSettingsBy(read)
 	if err != nil {
@@ -183,7 +172,7 @@ func (s *environment) settingsAndPassphrase(read settingsReader) (config.Setting
 		return settings, "", fmt.Errorf("read the passphrase: %w", err)
 	}
 	passphrase := strings.TrimRight(line, "\r\n")
-	if len([]rune(passphrase)) < passphraseLeast {
+	if len([]rune(passphrase)) < backup.PassphraseLeast {
 		return settings, "", errNoPassphrase
 	}
 	return settings, passphrase, nil
@@ -236,6 +225,10 @@ var (
 )
 
 func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
+	schema, err := store.ReadSchema(ctx, r.db)
+	if err = errors.Join(err, schema.CheckKnown()); err != nil { // it may have encrypted columns that are unknown here
+		return err
+	}
 	if !c.ResealOnly {
 		if err := r.keys.Rotate(); err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"os/signal"
 	"syscall"
@@ -14,12 +15,15 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"gongdi/api/server"
 	"gongdi/config"
 )
 
 // commands is what `gongdi --help` shows.
 type commands struct {
 	Config string `help:"Settings file of NAME=VALUE lines; the environment prevails." type:"path" placeholder:"FILE"`
+
+	Version kong.VersionFlag `help:"Print the version and the commit."`
 
 	Serve   serveCommand     `cmd:"" help:"Serve the API."`
 	Demo    demoCommand      `cmd:"" help:"Try it: an embedded database, a stand-in for WeChat and a street with seven estates."`
@@ -28,6 +32,7 @@ type commands struct {
 	Staff   struct {
 		Create staffCreateCommand `cmd:"" help:"Make an account of the office; the password comes on standard input."`
 	} `cmd:"" help:"Accounts of the office."`
+	Area   areaCommands `cmd:"" help:"Streets and communities."`
 	Roster struct {
 		Import   rosterImportCommand   `cmd:"" help:"Import an owners' list (.xlsx)."`
 		Template rosterTemplateCommand `cmd:"" help:"Write an empty owners' list to fill in."`
@@ -66,6 +71,9 @@ func (s *environment) readSettingsBy(read settingsReader) (config.Settings, erro
 	if err == nil {
 		err = startLog(settings.LogLevel)
 	}
+	for _, warning := range settings.Warnings() {
+		slog.WarnContext(s, warning)
+	}
 	return settings, err
 }
 
@@ -80,13 +88,17 @@ func Main(args []string) int {
 // errSaid is a failure that the command has told about itself.
 var errSaid = errors.New("said")
 
+func newParser(c *commands, out io.Writer) (*kong.Kong, error) {
+	return kong.New(c,
+		kong.Name("gongdi"), kong.Vars{"version": "gongdi " + server.Build()},
+		kong.Description("Gongdi 共缔: rolls, votes and results of old estates' renewal, as the Civil Code counts them."),
+		kong.UsageOnError(), kong.Writers(out, os.Stderr), kong.Exit(func(code int) { panic(exit(code)) }),
+	)
+}
+
 func runCommand(s *environment, args []string) int {
 	var c commands
-	parser, err := kong.New(&c,
-		kong.Name("gongdi"),
-		kong.Description("Gongdi 共缔: rolls, votes and results of old estates' renewal, as the Civil Code counts them."),
-		kong.UsageOnError(), kong.Writers(s.out, os.Stderr), kong.Exit(func(code int) { panic(exit(code)) }),
-	)
+	parser, err := newParser(&c, s.out)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "gongdi:", err)
 		return 2

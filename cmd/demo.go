@@ -4,17 +4,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
 	"os"
 	"path/filepath"
-	"sync/atomic"
 	"time"
 
 	"gongdi/config"
+	"gongdi/internal/demo"
+	"gongdi/internal/wechat/standin"
+	"gongdi/model/quantity"
 	"gongdi/service/identity"
-	"gongdi/service/wechat/standin"
 )
 
 type demoCommand struct {
@@ -42,9 +44,9 @@ func (c demoCommand) Run(s *environment) (err error) {
 		return err
 	}
 	defer stop()
-	clock := &clock{now: s.now}
+	clock := demo.NewClock(s.now)
 	settings := demoSettings(folder, platformAddress, c.RateLimit)
-	h, err := openApp(s, settings, true, clock.currentTime)
+	h, err := openApp(s, settings, true, clock.Now)
 	if err != nil {
 		return err
 	}
@@ -53,8 +55,8 @@ func (c demoCommand) Run(s *environment) (err error) {
 	if err := h.db.DisableSync(s); err != nil {
 		return err
 	}
-	street := &street{app: h, platform: platform, clock: clock}
-	if err := street.seedStreet(s); err != nil {
+	street := demo.New(h.Server, platform, clock)
+	if err := street.Seed(s); err != nil {
 		return fmt.Errorf("seed the demo: %w", explainRefusal(err))
 	}
 	listener, err := listenNear(s, c.Listen)
@@ -64,15 +66,15 @@ func (c demoCommand) Run(s *environment) (err error) {
 	office := "http://" + listener.Addr().String()
 	h.Safety.Public = office
 	platform.PushOnceThere(office + pushPath)
-	h.ShowLogins(street.logins, street.first)
-	if err := street.printWelcome(s.out, listener.Addr().String(), platformAddress); err != nil {
+	h.ShowLogins(street.Logins())
+	if err := printWelcome(s.out, street, platform, clock.Now(), listener.Addr().String(), platformAddress); err != nil {
 		return err
 	}
 	past, forget := context.WithCancel(s)
 	remembered := make(chan struct{})
 	go func() {
 		defer close(remembered)
-		street.seedPastYear(past)
+		street.SeedPastYear(past)
 	}()
 	err = newWebServer(listener, settings).serveApp(s, h, settings)
 	forget()
@@ -134,13 +136,29 @@ func listenNear(ctx context.Context, address string) (net.Listener, error) {
 	return (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort(host, "0"))
 }
 
-// clock can be turned back, so that a demo has a past.
-type clock struct {
-	now  func() time.Time
-	back atomic.Int64 // nanoseconds
+// printWelcome prints what a newcomer needs.
+func printWelcome(w io.Writer, street *demo.Street, wechat *standin.Platform, now time.Time,
+	api, platform string) error {
+	logins, first := street.Logins()
+	out := &printer{to: w}
+	out.printLine("Gongdi 共缔 demo")
+	out.printLine("  console          http://%s/office/", api)
+	out.printLine("  phone            http://%s/phone/", api)
+	out.printLine("  API              http://%s", api)
+	out.printLine("  description      http://%s/docs", api)
+	out.printLine("  WeChat stand-in  %s/_standin/", platform)
+	out.printLine("")
+	out.printLine("A resident, an owner in 临江花园 who has yet to vote on its scheme (the code serves once, for " +
+		"five minutes):")
+	out.printLine("  code             %s", wechat.LoginCode(first))
+	out.printLine("  another code     curl -s %s/_standin/codes -d '{\"openid\":\"%s\"}'", platform, first)
+	out.printLine("")
+	out.printLine("The office:")
+	for _, l := range logins {
+		out.printLine("  %-12s     %s  %s  http://%s/office/?demo=%s", l.Role, l.Username, l.Password, api, l.Role)
+	}
+	out.printLine("")
+	out.printLine("Seeded at %s; Ctrl-C ends the demo and deletes its data.",
+		now.In(quantity.Shanghai).Format(time.DateTime))
+	return out.err
 }
-
-func (c *clock) currentTime() time.Time { return c.now().Add(-time.Duration(c.back.Load())) }
-
-// daysAgo turns the clock to so many days ago; a negative number is ahead.
-func (c *clock) daysAgo(days float64) { c.back.Store(int64(days * 24 * float64(time.Hour))) }

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 )
 
 // explainRefusal says a refusal in words, where a command has no problem answer.

@@ -5,7 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"gongdi/cmd/county"
+	"gongdi/internal/demo"
+	"gongdi/internal/demo/county"
 )
 
 type generateCommand struct {
@@ -41,14 +42,14 @@ func (c generateCommand) Run(s *environment) (err error) {
 	if estates > 0 {
 		return errInhabited
 	}
-	size := county.Size{County: streetCode[:6], First: 2, Streets: min(max(c.Streets, 1), 200), Estates: c.Estates,
+	size := county.Size{County: demo.StreetCode[:6], First: 2, Streets: min(max(c.Streets, 1), 200), Estates: c.Estates,
 		Homes: c.Homes, Until: s.now(), Seed: c.Seed}
 	told := func(n int) {
 		if n%100 == 0 {
 			fmt.Fprintln(s.out, n, "estates")
 		}
 	}
-	if _, err := county.Fill(s, h.db, size, told); err != nil {
+	if _, err := county.Fill(s, h.db, h.Voting.Base, size, told); err != nil {
 		return err
 	}
 	// What a server would do at its start, and be busy with for minutes: deadlines, alerts, figures.

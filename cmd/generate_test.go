@@ -4,10 +4,12 @@ import (
 	"os"
 	"testing"
 
-	"gongdi/service/store"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 )
 
 func TestAGeneratedCountyLeavesNoBacklogForTheServer(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	_, command := install(t, "development")
 	for _, args := range [][]string{{"generate", "--estates", "10", "--homes", "80"}, {"migrate"}} {
 		if code, said := command("", args...); code != 0 {

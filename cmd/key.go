@@ -1,12 +1,18 @@
 package cmd
 
 import (
+	"context"
 	"errors"
+	"io/fs"
+	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"gongdi/config"
-	"gongdi/service/vault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/service/backup"
 )
 
 type createKeyCommand struct{}
@@ -21,12 +27,18 @@ var errKeyThere = errors.New("there is a data key already: what is stored can on
 
 // Run makes the key. The other settings need not be complete yet.
 func (createKeyCommand) Run(s *environment) error {
-	path, err := config.DataKeyFile(s.config)
+	settings, err := config.Parse(s.config)
 	if err != nil {
 		return err
 	}
+	path := settings.DataKeyFile
 	if _, err := os.Lstat(path); err == nil {
 		return errKeyThere
+	}
+	if inUse, err := isDatabaseInUse(s, settings); err != nil { // it need not be running yet
+		slog.WarnContext(s, "the database cannot be reached: the new key serves only if it is empty", "error", err)
+	} else if inUse {
+		return backup.ErrDataKeyMissing
 	}
 	if _, err := vault.Open(path, true); err != nil {
 		return err
@@ -36,10 +48,24 @@ func (createKeyCommand) Run(s *environment) error {
 	}
 	p := &printer{to: s.out}
 	p.printLine("数据密钥已生成：%s", path)
-	p.printLine("没有它，谁也读不出姓名、证件号码和电话，备份也救不回来。现在就做：")
+	p.printLine("没有它，谁也读不出姓名、证件号码和电话。现在就做：")
 	p.printLine("  1. 把这个文件抄到两个 U 盘，分别锁进两处保险柜，注明日期和街道；")
 	p.printLine("  2. 抄件不要和数据库的抄件放在一起，不要用微信或者邮件传；")
-	p.printLine("  3. 每晚运行 gongdi backup：备份里有密钥，用口令封存，口令另外保管。")
-	p.printLine("接着：gongdi migrate，再用 gongdi staff create 建第一个账号。")
+	p.printLine("  3. 设置备份口令：每份备份里都有密钥，用口令加密，口令另外保管。")
+	p.printLine("接着：运行 gongdi serve，在浏览器中打开它显示的链接。")
 	return p.err
+}
+
+func isDatabaseInUse(ctx context.Context, settings config.Settings) (bool, error) {
+	if path, isFile := strings.CutPrefix(settings.Database, "sqlite:"); isFile {
+		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+			return false, nil // opening would make it
+		}
+	}
+	db, err := store.Open(ctx, settings.Database)
+	if err != nil {
+		return false, err
+	}
+	inUse, err := backup.IsInUse(ctx, db)
+	return inUse, errors.Join(err, db.Close())
 }

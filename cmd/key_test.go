@@ -8,20 +8,29 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"gongdi/internal/store/dbtest"
 )
 
-// install gives an empty folder, and a way to run commands that keep everything in it.
-func install(t *testing.T, env string) (folder string, command func(input string, args ...string) (int, string)) {
+// clearSettings unsets the settings of whoever runs the tests.
+func clearSettings(t *testing.T) {
 	t.Helper()
-	folder = t.TempDir()
-	for _, pair := range os.Environ() { // of whoever runs the tests
-		if name, value, _ := strings.Cut(pair, "="); strings.HasPrefix(name, "GONGDI_") {
+	for _, pair := range os.Environ() {
+		name, value, _ := strings.Cut(pair, "=")
+		if strings.HasPrefix(name, "GONGDI_") && !strings.HasPrefix(name, "GONGDI_TEST_") {
 			t.Setenv(name, value)
 			if err := os.Unsetenv(name); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
+}
+
+// install gives an empty folder, and a way to run commands that keep everything in it.
+func install(t *testing.T, env string) (folder string, command func(input string, args ...string) (int, string)) {
+	t.Helper()
+	folder = t.TempDir()
+	clearSettings(t)
 	for name, value := range map[string]string{
 		"GONGDI_ENV": env, "GONGDI_DATABASE": "sqlite:" + filepath.Join(folder, "data", "gongdi.db"),
 		"GONGDI_DATA_KEY_FILE": filepath.Join(folder, "data", "data.key"), "GONGDI_FILES": "file:" +
@@ -40,6 +49,7 @@ func install(t *testing.T, env string) (folder string, command func(input string
 // TestAProductionInstallBeginsWithItsKey walks through the operations page on
 // an empty machine, up to the first account.
 func TestAProductionInstallBeginsWithItsKey(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	folder, command := install(t, "production")
 	if code, _ := command("", "migrate"); code == 0 {
 		t.Error("production begins without a key")

@@ -1,13 +1,21 @@
 package cmd
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"log/slog"
+	"time"
 
-	"gongdi/service/store"
+	"gongdi/config"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/service/backup"
 )
 
-type migrateCommand struct{}
+type migrateCommand struct {
+	NoBackup bool `help:"Do not back a SQLite database up first."`
+}
 
 // Help shows an example.
 func (migrateCommand) Help() string {
@@ -15,20 +23,52 @@ func (migrateCommand) Help() string {
 }
 
 // Run migrates.
-func (migrateCommand) Run(s *environment) error {
+func (c migrateCommand) Run(s *environment) error {
 	settings, err := s.readSettings()
 	if err != nil {
 		return err
 	}
-	db, err := store.Open(s, settings.Database)
+	db, err := openDatabase(s, settings)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(store.Migrate(s, db), db.Close()); err != nil {
+	if c.NoBackup {
+		err = store.Migrate(s, db)
+	} else {
+		err = backUpAndMigrate(s, db, settings, s.now)
+	}
+	if err == nil {
+		err = upgradeVotesIfKeyed(s, settings, db)
+	}
+	if err := errors.Join(err, db.Close()); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintln(s.out, "the schema is up to date")
 	return err
+}
+
+// backUpAndMigrate migrates, after a backup where a SQLite database in use is about to change.
+func backUpAndMigrate(ctx context.Context, db *store.DB, settings config.Settings, now func() time.Time) error {
+	schema, err := store.ReadSchema(ctx, db)
+	if err != nil {
+		return err
+	}
+	inUse, err := backup.IsInUse(ctx, db)
+	if err != nil {
+		return err
+	}
+	if db.Path() == "" || !inUse || schema.Version >= schema.Known {
+		return store.Migrate(ctx, db)
+	}
+	keys, err := backup.OpenDataKey(ctx, db, settings.DataKeyFile, false)
+	if err != nil {
+		slog.WarnContext(ctx, "no backup can be made before migrating", "error", err)
+	}
+	folder, err := files.Open(ctx, settings.Files, fileKeys(settings))
+	if err != nil {
+		return fmt.Errorf("GONGDI_FILES: %w", err)
+	}
+	return errors.Join(newBackups(settings, db, folder, keys, now).Migrate(ctx), folder.Close())
 }
 
 type configCommand struct{}

@@ -14,8 +14,10 @@ import (
 	"time"
 
 	"gongdi/config"
+	"gongdi/internal/demo"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/service/document/papertest"
-	"gongdi/service/store"
 )
 
 // clerk asks the API as the demo's street does.
@@ -75,6 +77,9 @@ const ofStaff = "/api/v1/staff/"
 // writes it.
 const bulletin = ofStaff + "assessments/{period}/bulletin.pdf"
 
+// auditExport is never posted: it is the auditor's, and holds account names and action codes on purpose.
+const auditExport = ofStaff + "audit.xlsx"
+
 // purposes are what money is gathered for, as lists of it ask.
 func (c *clerk) purposes() (out []string) {
 	c.Helper()
@@ -98,6 +103,20 @@ func (c *clerk) places(path string) (out []string) {
 			"held_on": "2026-01-05", "place": "社区", "present": []string{"住户甲", "住户乙"}, "outcome": "agreed",
 			"facts": "楼上漏水，楼下天花板受损。", "agreement": "楼上一周内修好水管。"}, &held)
 		out = []string{strings.Replace(path, "{mediation_id}", held.ID, 1)}
+	case strings.Contains(path, "{body_id}"):
+		for _, id := range c.list(ofStaff + kind + "?page_size=50") {
+			var page struct{ Bodies []struct{ ID string } }
+			c.read(http.MethodGet, ofStaff+kind+"/"+id+"/committee", nil, &page)
+			for _, body := range page.Bodies {
+				out = append(out, strings.NewReplacer("{id}", id, "{body_id}", body.ID).Replace(path))
+			}
+		}
+	case strings.HasSuffix(path, "/preview.pdf"):
+		var draft struct{ ID string }
+		c.read(http.MethodPost, ofStaff+kind, map[string]any{"kind": "announcement", "title": "停水通知",
+			"body": "1~3栋上午停水。", "audience": map[string]string{"type": "estate", "id": c.list(ofStaff + "estates")[0]}},
+			&draft)
+		out = []string{strings.Replace(path, "{id}", draft.ID, 1)}
 	case kind == "codes":
 		for _, of := range []string{"estate", "motion", "survey", "notice"} {
 			for _, id := range c.list(ofStaff + of + "s?page_size=50") {
@@ -139,12 +158,18 @@ func (c *clerk) readPapers(made map[string]int) {
 	c.read(http.MethodGet, "/openapi.json", nil, &api)
 	for path, methods := range api.Paths {
 		pdf, book := strings.HasSuffix(path, ".pdf"), strings.HasSuffix(path, ".xlsx")
-		if !strings.HasPrefix(path, ofStaff) || methods["get"] == nil || !pdf && !book || path == bulletin {
+		if !strings.HasPrefix(path, ofStaff) || methods["get"] == nil || !pdf && !book || path == bulletin ||
+			path == auditExport {
 			continue
 		}
 		made[path] += 0
 		for _, place := range c.places(path) {
 			made[path] += c.check(place, c.call(http.MethodGet, place, nil))
+			if draft, ok := strings.CutSuffix(place, "/preview.pdf"); ok { // a draft has no other papers
+				if answer := c.call(http.MethodDelete, draft, nil); answer.Code != http.StatusNoContent {
+					c.Fatalf("%s: %d %s", draft, answer.Code, answer.Body)
+				}
+			}
 		}
 	}
 	for _, id := range c.list(ofStaff + "motions?page_size=50") {
@@ -201,6 +226,7 @@ func (c *clerk) check(name string, answer *httptest.ResponseRecorder) int {
 // TestEveryPaperOfTheDemoCanBePosted makes all papers of seven estates: now,
 // when what runs now is over, and by an office that has no mini-program.
 func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	if err := startLog("error"); err != nil {
 		t.Fatal(err)
 	}
@@ -210,10 +236,10 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stop()
-	clock, settings := &clock{now: time.Now}, demoSettings(t.TempDir(), address, 0)
+	clock, settings := demo.NewClock(time.Now), demoSettings(t.TempDir(), address, 0)
 	run := func(then func(h *app)) {
 		t.Helper()
-		h, err := openApp(env, settings, true, clock.currentTime)
+		h, err := openApp(env, settings, true, clock.Now)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -227,14 +253,13 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 	}
 	made := map[string]int{}
 	run(func(h *app) {
-		s := &street{app: h, platform: platform, clock: clock}
-		if err := s.seedStreet(env); err != nil {
+		if err := demo.New(h.Server, platform, clock).Seed(env); err != nil {
 			t.Fatal(explainRefusal(err))
 		}
 		newClerk(t, h).readPapers(made)
 	})
 	settings.Wechat = config.Wechat{}
-	clock.daysAgo(-60)
+	clock = demo.NewClock(func() time.Time { return time.Now().AddDate(0, 0, 60) })
 	run(func(h *app) {
 		if err := h.Voting.SealDue(context.WithoutCancel(env)); err != nil {
 			t.Fatal(err)

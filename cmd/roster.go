@@ -9,18 +9,18 @@ import (
 	"slices"
 	"strings"
 
-	"gongdi/config"
+	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/registry"
-	"gongdi/service/roster"
-	"gongdi/service/workbook"
+	"gongdi/service/registry/importing"
+	"gongdi/service/registry/roster"
 )
 
 type rosterImportCommand struct {
 	File        string `arg:"" help:"The list: .xlsx, .xls or .csv." type:"existingfile"`
 	DryRun      bool   `help:"Report only; store nothing."`
 	AcceptValid bool   `help:"Store the sound rows, and the faulty ones that name a home as incomplete."`
+	Area        string `help:"Code of the street; without it that of GONGDI_AREA, or the first one."`
 	Estate      string `help:"Id or name of the estate of a list that names none."`
 	Building    string `help:"Building of a list that names none."`
 	Columns     string `help:"What columns are, by their letters, as JSON."`
@@ -45,10 +45,6 @@ func (c rosterImportCommand) Run(s *environment) error {
 	if err != nil {
 		return err
 	}
-	code, _, err := config.Division(settings.Area, 9)
-	if err != nil {
-		return err
-	}
 	file, err := os.Open(c.File)
 	if err != nil {
 		return fmt.Errorf("open the list: %w", err)
@@ -62,16 +58,20 @@ func (c rosterImportCommand) Run(s *environment) error {
 	if err != nil {
 		return err
 	}
-	columns, err := registry.ReadColumns(c.Columns)
+	columns, err := importing.ReadColumns(c.Columns)
 	if err != nil {
 		return errors.Join(explainRefusal(err), h.closeAll())
 	}
-	street := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: code}
-	report, err := h.Registry.ImportRoster(s, street, file, info.Size(), registry.ImportOptions{
+	area, err := h.chooseStreet(s, c.Area)
+	if err != nil {
+		return errors.Join(err, h.closeAll())
+	}
+	street := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: area.Code}
+	report, err := h.Imports.ImportRoster(s, street, file, info.Size(), importing.ImportOptions{
 		DryRun: c.DryRun, AcceptValid: c.AcceptValid, FileName: filepath.Base(c.File),
 		Estate: c.Estate, Building: c.Building, Columns: columns, Replace: c.Replace, Reason: c.Reason,
 	})
-	refused := slices.ContainsFunc(registry.Reported, func(r *fault.Error) bool { return errors.Is(err, r) })
+	refused := slices.ContainsFunc(importing.Reported, func(r *fault.Error) bool { return errors.Is(err, r) })
 	if err != nil && !refused {
 		return errors.Join(explainRefusal(err), h.closeAll())
 	}
@@ -84,7 +84,7 @@ func (c rosterImportCommand) Run(s *environment) error {
 	return nil
 }
 
-func (c rosterImportCommand) printReport(s *environment, r registry.Report) error {
+func (c rosterImportCommand) printReport(s *environment, r importing.Report) error {
 	if c.JSON {
 		encoder := json.NewEncoder(s.out)
 		encoder.SetIndent("", "  ")

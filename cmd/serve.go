@@ -16,8 +16,8 @@ import (
 
 	"gongdi/api/server"
 	"gongdi/config"
-	"gongdi/service/capacity"
-	"gongdi/service/store"
+	"gongdi/internal/capacity"
+	"gongdi/internal/store"
 )
 
 type serveCommand struct {
@@ -26,7 +26,8 @@ type serveCommand struct {
 
 // Help shows an example.
 func (serveCommand) Help() string {
-	return "Example:\n  GONGDI_LISTEN=127.0.0.1:8080 gongdi serve\n\nSIGTERM finishes the requests under way and exits 0."
+	return "Example:\n  GONGDI_LISTEN=127.0.0.1:8080 gongdi serve\n\nOn a database without accounts it " +
+		"prints a link to the setup. SIGTERM finishes the requests under way and exits 0."
 }
 
 // Run serves until the context ends.
@@ -48,6 +49,14 @@ func (c serveCommand) Run(s *environment) error {
 	h, err := openApp(s, settings, !c.NoMigrate, s.now)
 	if err != nil {
 		return errors.Join(err, web.closeEarly())
+	}
+	if h.accessLog != nil {
+		if err := h.accessLog.Check(); err != nil {
+			return errors.Join(fmt.Errorf("GONGDI_ACCESS_LOG: %w", err), web.closeEarly(), h.closeAll())
+		}
+	}
+	if err := h.announceStart(s, listener.Addr()); err != nil {
+		return errors.Join(err, web.closeEarly(), h.closeAll())
 	}
 	capacity.SetMinHeap()
 	slog.InfoContext(s, "serving", "address", listener.Addr().String())
@@ -109,7 +118,7 @@ func (web *webServer) awaitSchema(ctx context.Context, settings config.Settings)
 		return err
 	}
 	for first := true; ctx.Err() == nil; first = false {
-		if current, err := store.Current(ctx, db); err == nil && current {
+		if schema, err := store.ReadSchema(ctx, db); err == nil && schema.Version >= schema.Known {
 			break
 		}
 		if first {
@@ -126,15 +135,22 @@ func (web *webServer) awaitSchema(ctx context.Context, settings config.Settings)
 
 // serveApp answers until ctx ends, then lets the requests under way finish.
 func (web *webServer) serveApp(ctx context.Context, h *app, settings config.Settings) error {
+	release, err := h.db.MarkInUse(ctx)
+	if err != nil {
+		return errors.Join(err, web.closeEarly())
+	}
+	defer release()
+	if err := h.Voting.StartHeartbeat(ctx); err != nil {
+		return errors.Join(err, web.closeEarly())
+	}
 	if _, err := memlimit.SetGoMemLimitWithOpts(memlimit.WithRatio(memoryShare),
 		memlimit.WithProvider(memlimit.ApplyFallback(memlimit.FromCgroup, memlimit.FromSystem))); err != nil {
 		slog.WarnContext(ctx, "the memory of this machine is not known: set GOMEMLIMIT", "error", err)
 	}
 	working, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var background sync.WaitGroup
-	background.Go(func() { h.RunClockJobs(working) })
-	background.Go(func() { h.Check(working) })
 	web.setHandler(h.API.Handler())
+	background.Go(func() { h.runServices(working, web) })
 	metrics, err := serveMetrics(ctx, settings.MetricsListen, web.failed, &background)
 	if err == nil {
 		select {

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"gongdi/config"
-	"gongdi/service/wechat/standin"
+	"gongdi/internal/wechat/standin"
 )
 
 type standinCommand struct {
@@ -21,7 +21,8 @@ type standinCommand struct {
 // Help shows an example.
 func (standinCommand) Help() string {
 	return "Example:\n  gongdi wechat-standin --listen 127.0.0.1:8090\n  GONGDI_WECHAT_BASE_URL=http://127.0.0.1:8090 " +
-		"gongdi serve\n\nIt takes appid, secret, token and AES key from GONGDI_WECHAT_*."
+		"gongdi serve\n\nIt takes appid, secret, token and AES key from GONGDI_WECHAT_*,\n" +
+		"the official account from GONGDI_WEB_*, and its domain from GONGDI_PUBLIC_URL."
 }
 
 var errNotLoopback = errors.New("the stand-in serves on a loopback address only")
@@ -54,7 +55,10 @@ func (c standinCommand) Run(s *environment) error {
 const pushPath = "/api/v1/public/wechat/push"
 
 func newStandin(settings config.Settings, s *environment) *standin.Platform {
+	_, domain, _ := strings.Cut(strings.TrimSuffix(settings.PublicURL, "/"), "://")
 	return standin.New(standin.Config{
+		Official: standin.OfficialAccount{AppID: settings.Web.AppID, Secret: settings.Web.Secret, Domain: domain,
+			Linked: settings.Web.AppID != ""},
 		AppID: settings.Wechat.AppID, Secret: settings.Wechat.Secret, Token: settings.Wechat.Token,
 		AESKey: settings.Wechat.AESKey, Now: s.now,
 	})

@@ -1,7 +1,6 @@
 package cmd
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -13,6 +12,7 @@ type verifyCommand struct {
 	Bundle  string `arg:"" help:"The evidence, a .zip." type:"existingfile"`
 	Key     string `help:"The office's public key (PEM), from somewhere else than the bundle." type:"existingfile" placeholder:"FILE"`
 	Receipt string `help:"A receipt to look up in the bundle, as JSON." type:"existingfile" placeholder:"FILE"`
+	JSON    bool   `help:"Print one JSON object with stable codes instead of sentences."`
 }
 
 // Help shows an example.
@@ -25,39 +25,65 @@ func (verifyCommand) Help() string {
 
 // Run checks the bundle.
 func (c verifyCommand) Run(s *environment) error {
+	v, err := c.verifyFiles()
+	switch {
+	case c.JSON:
+		err = printVerification(s, v, err)
+	case err != nil:
+		return explainRefusal(err)
+	default:
+		err = errors.Join(printReport(s, v.report), printReceipt(s, v))
+	}
+	if err == nil && !v.sound() {
+		return errSaid
+	}
+	return err
+}
+
+// verification is what checking a bundle, and perhaps a receipt, came to.
+type verification struct {
+	report  evidence.Report
+	receipt *evidence.ReceiptReport
+	number  string // of the receipt
+}
+
+func (v *verification) sound() bool {
+	return v != nil && v.report.Sound() &&
+		(v.receipt == nil || v.receipt.Presence == evidence.Present && v.receipt.Signed == nil)
+}
+
+func (c verifyCommand) verifyFiles() (*verification, error) {
 	trusted, err := c.readTrustedKey()
 	if err != nil {
-		return explainRefusal(err)
+		return nil, err
 	}
 	file, err := os.Open(c.Bundle)
 	if err != nil {
-		return fmt.Errorf("open the bundle: %w", err)
+		return nil, fmt.Errorf("open the bundle: %w", err)
 	}
 	defer file.Close()
 	info, err := file.Stat()
 	if err != nil {
-		return fmt.Errorf("open the bundle: %w", err)
+		return nil, fmt.Errorf("open the bundle: %w", err)
 	}
 	bundle, err := evidence.Open(file, info.Size())
 	if err != nil {
-		return explainRefusal(err)
+		return nil, err
 	}
-	report := bundle.Verify(trusted)
-	sound := report.Sound()
-	if err := printReport(s, report); err != nil {
-		return err
+	v := &verification{report: bundle.Verify(trusted)}
+	if c.Receipt == "" {
+		return v, nil
 	}
-	if c.Receipt != "" {
-		found, err := c.checkReceipt(s, bundle, trusted)
-		if err != nil {
-			return err
-		}
-		sound = sound && found
+	text, err := os.ReadFile(c.Receipt)
+	if err != nil {
+		return nil, fmt.Errorf("read the receipt: %w", err)
 	}
-	if !sound {
-		return errSaid
+	receipt, err := evidence.ParseReceipt(text)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	v.receipt, v.number = new(bundle.CheckReceipt(receipt, trusted)), evidence.ReceiptNumber(receipt.Digest)
+	return v, nil
 }
 
 func (c verifyCommand) readTrustedKey() (*evidence.PublicKey, error) {
@@ -71,44 +97,41 @@ func (c verifyCommand) readTrustedKey() (*evidence.PublicKey, error) {
 	return evidence.ParsePublicKey(string(text))
 }
 
-func (c verifyCommand) checkReceipt(s *environment, bundle *evidence.Bundle,
-	trusted *evidence.PublicKey) (bool, error) {
-	text, err := os.ReadFile(c.Receipt)
-	if err != nil {
-		return false, fmt.Errorf("read the receipt: %w", err)
+func printReceipt(s *environment, v *verification) error {
+	r, out := v.receipt, &printer{to: s.out}
+	if r == nil {
+		return nil
 	}
-	var receipt evidence.Receipt
-	if err := json.Unmarshal(text, &receipt); err != nil {
-		return false, errors.New("the receipt cannot be read: expected its JSON")
+	out.printLine("回执：%s", r.Message)
+	if r.Signed == nil {
+		out.printLine("回执号 %s", v.number)
 	}
-	report := bundle.CheckReceipt(receipt, trusted)
-	out := &printer{to: s.out}
-	out.printLine("回执：%s", report.Message)
-	if report.Version != nil {
-		out.printLine("第 %d 版，选择 %s，计入面积 %s ㎡", report.Version.Version, evidenceWords[string(report.Version.Choice)],
-			report.Version.Area)
-		if !report.Current {
+	if r.Version != nil {
+		out.printLine("第 %d 版，选择 %s，计入面积 %s ㎡", r.Version.Version, describeBallot(v.report.Sealed.Motion, r.Version),
+			r.Version.Area)
+		if !r.Current {
 			out.printLine("这一版之后又有更改，计票的是后来的一版")
 		}
 	}
-	return report.Presence == evidence.Present && report.Signed == nil, out.err
+	return out.err
 }
 
 // evidenceWords says codes of the evidence to people.
 var evidenceWords = map[string]string{ //nolint:gosec // words of a result, no credentials
 	"passed": "通过", "not_passed": "未通过", "undetermined": "待定", "agree": "同意", "oppose": "反对", "abstain": "弃权",
-	"invalid": "无效",
+	"invalid": "无效", "partly_elected": "部分当选", "partly_passed": "部分通过", "elected": "当选", "alternate": "候补",
+	"tied": "票数相同", "not_elected": "未当选",
 }
 
 func printReport(s *environment, r evidence.Report) error {
 	out := &printer{to: s.out}
 	out.printLine("%s（%s）", r.Sealed.Motion.Title, r.Sealed.Motion.ID)
 	out.printLine("名册 %d 人 %s ㎡，指纹 %s", r.Tally.Roll.Heads, r.Tally.Roll.Area, r.Sealed.Roll.Digest)
-	out.printLine("参与 %d 人 %s ㎡；同意 %d 人 %s ㎡；反对 %d 人 %s ㎡；弃权 %d 人 %s ㎡；无效 %d 人 %s ㎡",
-		r.Tally.Participating.Heads, r.Tally.Participating.Area, r.Tally.Agree.Heads, r.Tally.Agree.Area,
-		r.Tally.Oppose.Heads, r.Tally.Oppose.Area, r.Tally.Abstain.Heads, r.Tally.Abstain.Area, r.Tally.Invalid.Heads,
-		r.Tally.Invalid.Area)
-	out.printLine("重新计算的结论：%s", evidenceWords[string(r.Result.Outcome)])
+	if len(r.Questions) == 0 {
+		printCount(out, r.Tally, "同意", "反对")
+		out.printLine("重新计算的结论：%s", evidenceWords[string(r.Result.Outcome)])
+	}
+	printQuestions(out, r)
 	for _, f := range r.Findings {
 		out.printLine("不符 %s：%s（%s）", f.Where, f.Message, f.Code)
 	}

@@ -34,12 +34,20 @@ type Settings struct {
 	FilesAccessKey     string   `env:"GONGDI_FILES_ACCESS_KEY" secret:"true"` // of a bucket
 	FilesSecretKey     string   `env:"GONGDI_FILES_SECRET_KEY" secret:"true"`
 	DataKeyFile        string   `env:"GONGDI_DATA_KEY_FILE" envDefault:"data/data.key"`
+	DataKeyCreate      bool     `env:"GONGDI_DATA_KEY_CREATE"` // in production too, for an empty database
+	BackupDir          string   `env:"GONGDI_BACKUP_DIR"`
 	PublicURL          string   `env:"GONGDI_PUBLIC_URL"` // of the office on the internet: plain codes, pictures to be judged, pushes
 	RateLimit          int      `env:"GONGDI_RATE_LIMIT" envDefault:"50"`
 	TrustedProxies     []string `env:"GONGDI_TRUSTED_PROXIES"`
 	LogLevel           string   `env:"GONGDI_LOG_LEVEL" envDefault:"info"`
 
 	Wechat Wechat `envPrefix:"GONGDI_WECHAT_"`
+	Web    Web    `envPrefix:"GONGDI_WEB_"`
+	Site   Site   `envPrefix:"GONGDI_"`
+
+	StaffNetworks []string `env:"GONGDI_STAFF_NETWORKS"`
+	AccessLog     string   `env:"GONGDI_ACCESS_LOG"` // a folder
+	AccessLogDays int      `env:"GONGDI_ACCESS_LOG_DAYS" envDefault:"366"`
 
 	StaffTOTP    TOTP          `env:"GONGDI_STAFF_TOTP" envDefault:"optional"`
 	StaffSession time.Duration `env:"GONGDI_STAFF_SESSION" envDefault:"12h"`
@@ -50,6 +58,8 @@ type Settings struct {
 
 	NoticeDays   int `env:"GONGDI_VOTE_NOTICE_DAYS" envDefault:"15"`
 	CountingDays int `env:"GONGDI_VOTE_COUNTING_DAYS" envDefault:"3"`
+	// VersionsADay is how often a resident may cast one ballot in a day; 0 is the default.
+	VersionsADay int `env:"GONGDI_VOTE_VERSIONS_A_DAY" envDefault:"30"`
 	BuiltUntil   int `env:"GONGDI_BUILT_UNTIL" envDefault:"2000"`
 	StrongCases  int `env:"GONGDI_STRONG_CASES" envDefault:"3"` // cases of a year that are 群众反映强烈
 
@@ -60,6 +70,11 @@ type Settings struct {
 	ObjectionDays int      `env:"GONGDI_OBJECTION_DAYS" envDefault:"5"` // working days to answer one
 
 	LiftObjectionsPass bool `env:"GONGDI_LIFT_OBJECTIONS_PASS"` // a lift goes on while written objections stand
+
+	// PublicityDays is retired: its values are stored at the start, and changed in the console.
+	PublicityDays map[string]int `env:"GONGDI_PUBLICITY_DAYS"`
+
+	given map[string]string // the environment and the file
 }
 
 // Wechat is the mini-program's registration with the platform.
@@ -98,8 +113,9 @@ const (
 // one is named: a line NAME=VALUE each, # before remarks.
 func Read(file string) (Settings, error) {
 	s, err := ReadWithoutKey(file)
-	if _, missing := os.Stat(s.DataKeyFile); s.Env == Production && missing != nil {
-		err = errors.Join(err, errors.New("GONGDI_DATA_KEY_FILE is missing: make it once with gongdi create-key"))
+	if _, missing := os.Stat(s.DataKeyFile); s.Env == Production && missing != nil && !s.DataKeyCreate {
+		err = errors.Join(err, errors.New("GONGDI_DATA_KEY_FILE is missing: for a new database make it once with "+
+			"gongdi create-key; for one in use put your copy back, or run gongdi restore: every backup holds the key"))
 	}
 	return s, err
 }
@@ -113,11 +129,10 @@ func ReadWithoutKey(file string) (Settings, error) {
 	return s, errors.Join(s.checkSettings(), unknown)
 }
 
-// DataKeyFile is the path that the settings name for the data key, whatever
-// else they lack: it is asked for before there is a key.
-func DataKeyFile(file string) (string, error) {
+// Parse reads the settings without checking them, for commands that need only a few.
+func Parse(file string) (Settings, error) {
 	s, _, err := parse(file)
-	return s.DataKeyFile, err
+	return s, err
 }
 
 // parse also tells, in production, of settings that are none: a slip in a name
@@ -138,6 +153,7 @@ func parse(file string) (s Settings, unknown, err error) {
 	if err := env.ParseWithOptions(&s, env.Options{Environment: values}); err != nil {
 		return s, nil, fmt.Errorf("read the settings: %w", err)
 	}
+	s.given = values
 	if s.Env != Production {
 		return s, nil, nil
 	}
@@ -182,7 +198,7 @@ func trimQuotes(value string) string {
 }
 
 func (s *Settings) checkSettings() error {
-	var wrong []error
+	wrong := []error{s.checkReview()}
 	refuse := func(bad bool, text string) {
 		if bad {
 			wrong = append(wrong, errors.New(text))
@@ -194,8 +210,12 @@ func (s *Settings) checkSettings() error {
 	refuse(s.NoticeDays < 0 || s.NoticeDays > 365, "GONGDI_VOTE_NOTICE_DAYS must be 0 to 365")
 	refuse(s.Principals < 1 || s.Principals > 50, "GONGDI_AGENT_PRINCIPALS must be 1 to 50")
 	refuse(s.ObjectionDays < 1 || s.ObjectionDays > 60, "GONGDI_OBJECTION_DAYS must be 1 to 60")
+	for subject, days := range s.PublicityDays {
+		refuse(days < 1 || days > 366, "GONGDI_PUBLICITY_DAYS: "+subject+" must be 1 to 366")
+	}
 	refuse(s.RetentionDays < 30, "GONGDI_RETENTION_DAYS must be at least 30")
 	refuse(s.CountingDays < 0 || s.CountingDays > 60, "GONGDI_VOTE_COUNTING_DAYS must be 0 to 60")
+	refuse(s.VersionsADay < 0 || s.VersionsADay > 100_000, "GONGDI_VOTE_VERSIONS_A_DAY must be 0 to 100000")
 	if _, _, err := Division(s.County, 6); err != nil {
 		wrong = append(wrong, fmt.Errorf("GONGDI_COUNTY: %w", err))
 	}
@@ -209,6 +229,23 @@ func (s *Settings) checkSettings() error {
 		s.checkProduction(refuse)
 	}
 	return errors.Join(wrong...)
+}
+
+// Warnings names the settings that are accepted but need attention.
+func (s Settings) Warnings() (warnings []string) {
+	if len(s.PublicityDays) > 0 {
+		warnings = append(warnings, "GONGDI_PUBLICITY_DAYS is retired: the server stores its values once, "+
+			"after which they are changed in the console and the setting can be removed")
+	}
+	if s.Env == Production && s.MetricsListen != "" && !s.MetricsUnpublished && !isInside(s.MetricsListen) {
+		warnings = append(warnings, "GONGDI_METRICS_LISTEN can be reached from outside; where its port is not "+
+			"published set GONGDI_METRICS_UNPUBLISHED=true")
+	}
+	if len(s.StaffNetworks) > 0 && len(s.TrustedProxies) == 0 {
+		warnings = append(warnings, "GONGDI_STAFF_NETWORKS without GONGDI_TRUSTED_PROXIES: behind a proxy every "+
+			"request is judged by the proxy's own address")
+	}
+	return warnings
 }
 
 // checkProduction refuses what is only fit for trying things out.
@@ -233,9 +270,6 @@ func (s *Settings) checkProduction(refuse func(bad bool, text string)) {
 		refuse(!isProxy(proxy), "GONGDI_TRUSTED_PROXIES must name the proxy, or its own network: "+proxy+
 			" would let anybody pretend any address")
 	}
-	refuse(s.MetricsListen != "" && !s.MetricsUnpublished && !isInside(s.MetricsListen),
-		"GONGDI_METRICS_LISTEN can be reached from outside; where its port is not published say "+
-			"GONGDI_METRICS_UNPUBLISHED=true")
 	refuse(s.PublicURL != "" && !isPublic(s.PublicURL),
 		"GONGDI_PUBLIC_URL must be the office's address on the internet, https://HOST")
 	if s.Redis != "" {
@@ -296,6 +330,9 @@ func (s Settings) Print(w io.Writer) error {
 func printFields(w io.Writer, prefix string, v reflect.Value) error {
 	for i := range v.NumField() {
 		field := v.Type().Field(i)
+		if !field.IsExported() {
+			continue
+		}
 		if nested, ok := field.Tag.Lookup("envPrefix"); ok {
 			if err := printFields(w, prefix+nested, v.Field(i)); err != nil {
 				return err
@@ -305,6 +342,9 @@ func printFields(w io.Writer, prefix string, v reflect.Value) error {
 		value := fmt.Sprint(v.Field(i).Interface())
 		if list, ok := v.Field(i).Interface().([]string); ok {
 			value = strings.Join(list, ",")
+		}
+		if days, ok := v.Field(i).Interface().(map[string]int); ok {
+			value = formatPairs(days)
 		}
 		if field.Tag.Get("secret") != "" {
 			value = hideSecrets(value)
@@ -316,6 +356,14 @@ func printFields(w io.Writer, prefix string, v reflect.Value) error {
 		}
 	}
 	return nil
+}
+
+func formatPairs(values map[string]int) string {
+	var pairs []string
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		pairs = append(pairs, fmt.Sprintf("%s:%d", name, values[name]))
+	}
+	return strings.Join(pairs, ",")
 }
 
 // hideInURL drops what may be a key from an address: who logs in, and all
@@ -334,7 +382,7 @@ func hideInURL(value string) string {
 			switch {
 			case name == "endpoint" && strings.Contains(given[i], "://"):
 				given[i] = hideInURL(given[i])
-			case name != "endpoint" && name != "region":
+			case name != "endpoint" && name != "region" && name != "style":
 				given[i] = "hidden"
 			}
 		}

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -126,7 +127,11 @@ func TestProductionRefusesWhatLetsSomebodyIn(t *testing.T) {
 			t.Setenv("GONGDI_ENV", "production")
 			t.Setenv("GONGDI_DATA_KEY_FILE", key)
 			t.Setenv(c.name, c.value)
-			if _, err := Read(""); c.sound != (err == nil) || err != nil && !strings.Contains(err.Error(), c.name) {
+			s, err := Read("")
+			if c.name == "GONGDI_METRICS_LISTEN" && err == nil && len(s.Warnings()) > 0 { // starts, with a warning
+				err = errors.New(s.Warnings()[0])
+			}
+			if c.sound != (err == nil) || err != nil && !strings.Contains(err.Error(), c.name) {
 				t.Errorf("%v", err)
 			}
 		})

@@ -28,6 +28,16 @@ type Area struct {
 	Parent    string
 	Telephone string // whom residents call; may be empty
 	CreatedAt time.Time
+	// AddedLater tells the streets that were added from the one that the installation began with.
+	AddedLater bool
+}
+
+// AreaSetting is one setting of a street, or with an empty area of the county. Its content is JSON.
+type AreaSetting struct {
+	AreaCode string `gorm:"primaryKey"`
+	Kind     string `gorm:"primaryKey"`
+	Code     string `gorm:"primaryKey"`
+	Content  string
 }
 
 // offices are, after the name of their area, who calls owners together where
@@ -35,7 +45,15 @@ type Area struct {
 var offices = map[AreaType]string{County: "推进老旧小区改造工作组办公室", Street: "办事处", Community: "居民委员会"}
 
 // Office is the office of an area by its name: 石岭社区居民委员会.
-func (a *Area) Office() string { return a.Name + offices[a.Type] }
+func (a *Area) Office() string {
+	switch {
+	case a.Type == Street && (strings.HasSuffix(a.Name, "镇") || strings.HasSuffix(a.Name, "乡")):
+		return a.Name + "人民政府"
+	case a.Type == Street && strings.HasSuffix(a.Name, offices[Street]):
+		return a.Name
+	}
+	return a.Name + offices[a.Type]
+}
 
 // Within reports whether an area code lies in, or is, another one.
 func Within(code, outer string) bool { return outer != "" && strings.HasPrefix(code, outer) }

@@ -55,8 +55,9 @@ type Ballot struct {
 	ID             string
 	Channel        vote.Channel
 	Choice         vote.Choice
-	Items          []string `gorm:"serializer:json"`
-	Comment        string   // sealed
+	Items          []string    `gorm:"serializer:json"`
+	Marks          []vote.Mark `gorm:"serializer:json"` // on options, or on the questions of an assembly
+	Comment        string      // sealed
 	CommentDigest  string
 	InvalidReason  InvalidReason
 	SignedOn       quantity.Date
@@ -84,6 +85,7 @@ type Ballot struct {
 	Area             quantity.Area
 	Salt             string
 	Digest           string
+	MAC              string // under the data key
 }
 
 // SignedBy is what whoever gave the ballot is to the home: of a paper under a power of
@@ -121,8 +123,8 @@ var Enterable = InvalidReasons[:len(InvalidReasons)-1]
 // entitled owner's, and could be argued to take part.
 func (r InvalidReason) Disputable() bool { return r == InvalidSpoiled || r == InvalidDisputed }
 
-// Result is a sealed result (封存结果): the tally as it is shown, and the text
-// that the office signed.
+// Result is a sealed result (封存结果): the text that the office signed. Tally and
+// PublicKey are copies for outside readers, which this program never trusts.
 type Result struct {
 	MotionID   string `gorm:"primaryKey"`
 	SealedAt   time.Time

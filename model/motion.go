@@ -18,6 +18,7 @@ type Motion struct {
 	Kind        MotionKind
 	Subject     Subject
 	Convener    string // 召集人
+	Policy      string // that a survey of wishes cites, as Policy.Cite wrote it; may be empty
 	BallotBox   string // where papers are put, as it is printed (票箱)
 	Title       string
 	Text        string `gorm:"column:body"`
@@ -25,6 +26,13 @@ type Motion struct {
 	Summary     string // what, how much, when: a few lines above the text; may be empty
 	Items       []Item `gorm:"serializer:json"`
 	IncludeUses []Use  `gorm:"serializer:json"`
+
+	Method    vote.Method
+	Contest   Contest    `gorm:"serializer:json"` // of a motion with options
+	Questions []Question `gorm:"serializer:json"` // of an assembly
+	// Set on a question that was taken out of its assembly; see Motions.
+	AssemblyID, AssemblyTitle string `gorm:"-"`
+
 	QuorumNum   int64
 	QuorumDen   int64
 	ApprovalNum int64
@@ -53,6 +61,13 @@ type Motion struct {
 	BeforeLog bool
 
 	VersionDigest string // SM3 of the scheme or lift plan version that is decided; empty for none
+
+	// The hold that it is on, if any; see Hold.
+	HoldReason          HoldReason
+	HoldFrom, HoldUntil *time.Time
+
+	MAC             string // of a published motion and its history
+	UpgradedBallots int64  // how many versions got their MAC at the upgrade
 
 	RollDigest     string
 	RollHeads      int64
@@ -113,6 +128,8 @@ var Subjects = map[Subject][]MotionKind{
 	"fund_raise":            {Special},           // (6)
 	"fund_use":              {Ordinary},          // (5)
 	"hire_manager":          {Ordinary},          // (4)
+	"dismiss_manager":       {Ordinary},          // (4)
+	"management_mode":       {Ordinary},          // (4)
 	"committee":             {Ordinary},          // (3)
 	"rules":                 {Ordinary},          // (1), (2)
 	"scheme":                {Ordinary, Special}, // (9), cautious: (7)
@@ -170,14 +187,14 @@ const (
 
 // StatusAt derives the status from the clock, so that no job that is late
 // lets a vote in or keeps one out: open from opens_at inclusive to closes_at
-// exclusive, counting until count_until exclusive.
+// exclusive, counting until count_until exclusive, or for as long as it is on hold.
 func (m *Motion) StatusAt(now time.Time) Status {
 	switch {
 	case m.Stage == StageDraft:
 		return StatusDraft
 	case m.Stage == StageCancelled:
 		return StatusCancelled
-	case m.Stage == StageSealed || !now.Before(m.CountUntil):
+	case m.Stage == StageSealed || !now.Before(m.CountUntil) && m.HoldReason == "":
 		return StatusClosed
 	case !now.Before(m.ClosesAt), m.PausedUntil != nil && now.Before(*m.PausedUntil):
 		return StatusCounting
@@ -204,9 +221,10 @@ func (m *Motion) Rule() vote.Rule {
 	case Ordinary:
 		return vote.Ordinary
 	default:
-		return vote.Willingness(
+		rule := vote.Willingness(
 			vote.Fraction{Num: m.QuorumNum, Den: m.QuorumDen},
 			vote.Fraction{Num: m.ApprovalNum, Den: m.ApprovalDen}, m.AgreeBase)
+		return m.citePolicy(rule)
 	}
 }
 

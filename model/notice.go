@@ -14,7 +14,7 @@ type Notice struct {
 	Kind          NoticeKind
 	Subject       string // of a publicity period: which least number of days it has
 	Title         string
-	Body          string // Markdown
+	Body          string // as typed: plain text with headings and pipe tables
 	HTML          string `gorm:"column:html"` // of the body, sanitised
 	AudienceType  AudienceType
 	AudienceID    string

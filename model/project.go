@@ -27,6 +27,7 @@ type Project struct {
 	BatchYear         int    // 批次
 	EstateID          string
 	AreaCode          string
+	StreetCode        string // within which its number is unique
 	Name              string
 	Address           string
 	BuiltYear         *int
@@ -47,6 +48,7 @@ type Project struct {
 	ResponsiblePerson string // sealed
 	Party             string // code of the department that carries it out (代建); empty for none
 	Contractor        string
+	ContractorPhone   string `gorm:"column:contractor_telephone"` // at the site; shown to residents
 	Supervisor        string
 	Designer          string
 	WorksDone         int // 形象进度, in hundredths of a percent
@@ -323,7 +325,8 @@ type EstateManagement struct {
 	FeeArea       quantity.Fen // of a square metre, a month; 0 for none
 	Services      []string     `gorm:"serializer:json"` // 菜单式购买社会服务
 	Company       string
-	MotionID      string // the owners' vote that hired it
+	MotionID      string // the owners' vote that hired it, or chose the mode
+	Source        RecordSource
 	BeginsOn      quantity.Date
 	EndsOn        quantity.Date
 	Words         string
@@ -352,7 +355,9 @@ type ResidentBody struct {
 	SetUpOn    quantity.Date
 	RecordedOn quantity.Date // 备案; empty until then
 	EndedOn    quantity.Date // empty while it stands
+	TermEndsOn quantity.Date // the last day of its term; empty when not known
 	MotionID   string        // the owners' vote that elected it
+	Source     RecordSource
 	Words      string
 	StaffID    string
 	EnteredAt  time.Time

@@ -27,9 +27,14 @@ const (
 	ReadTally      Right = "tally.read"
 	ExportResult   Right = "result.export" // announcement and workbook
 	ExportEvidence Right = "evidence.export"
+	AnswerEvidence Right = "evidence.answer" // owners' requests for the bundle
 	ReadAudit      Right = "audit.read"
 	UploadFiles    Right = "files.upload"
 	ManageAccounts Right = "accounts.manage"
+	ManageAreas    Right = "areas.manage"  // add and rename streets and communities
+	ManageCounty   Right = "county.manage" // policy, eligible years, ranks
+	ReadSystem     Right = "system.read"   // status and backups
+	ManageSystem   Right = "system.manage" // backups and WeChat
 	ReadCalendar   Right = "calendar.read"
 	TendMessages   Right = "messages.tend"
 	WriteNotices   Right = "notices.write"
@@ -45,6 +50,7 @@ const (
 	RevealCase      Right = "complaints.reveal" // contact and full words; logged
 	ReadCaseFigures Right = "complaints.figures"
 	SetRouting      Right = "complaints.routing" // departments, categories, terms
+	ReadRouting     Right = "routing.read"
 	MediateCases    Right = "complaints.mediate"
 	ReadDepartments Right = "departments.read"
 	ReadLifts       Right = "lifts.read"    // intents by home, variants, who has signed
@@ -82,6 +88,8 @@ const (
 	SettleKeeping   Right = "management.settle" // long-term management of an estate
 	ReadManagements Right = "management.read"
 
+	SetCommitteeRules Right = "management.set" // a street's periods and sizes
+
 	ReadSchemes   Right = "schemes.read"
 	WriteSchemes  Right = "schemes.write"     // draft, publish, tie to a vote, withdraw
 	EditCatalogue Right = "schemes.catalogue" // classes and contents
@@ -109,9 +117,14 @@ var rights = map[Right][]Role{
 	ReadTally:      {RoleStreet, RoleCommunity, RoleCounty},
 	ExportResult:   {RoleStreet, RoleCommunity},
 	ExportEvidence: {RoleStreet, RoleCommunity},
+	AnswerEvidence: {RoleStreet},
 	UploadFiles:    {RoleStreet, RoleCommunity, RoleGrid, RoleDepartment},
 	ReadAudit:      {RoleAuditor},
 	ManageAccounts: {RoleAdmin},
+	ManageAreas:    {RoleAdmin},
+	ManageCounty:   {RoleAdmin},
+	ReadSystem:     {RoleAdmin, RoleStreet},
+	ManageSystem:   {RoleAdmin},
 	ReadCalendar:   Roles,
 	EditCalendar:   {RoleStreet, RoleAdmin},
 	TendMessages:   {RoleStreet},
@@ -126,7 +139,8 @@ var rights = map[Right][]Role{
 	CallBackCases:   {RoleStreet, RoleCommunity},
 	RevealCase:      {RoleStreet, RoleCommunity, RoleDepartment},
 	ReadCaseFigures: {RoleStreet, RoleCommunity, RoleCounty},
-	SetRouting:      {RoleStreet},
+	SetRouting:      {RoleStreet, RoleAdmin},
+	ReadRouting:     {RoleStreet, RoleCommunity, RoleDepartment, RoleAdmin},
 	MediateCases:    {RoleStreet, RoleCommunity},
 	ReadDepartments: {RoleStreet, RoleCommunity, RoleDepartment, RoleCounty, RoleAdmin},
 	ReadLifts:       {RoleStreet, RoleCommunity},
@@ -164,6 +178,8 @@ var rights = map[Right][]Role{
 	SettleKeeping:   {RoleStreet, RoleCommunity},
 	ReadManagements: {RoleStreet, RoleCommunity, RoleCounty},
 
+	SetCommitteeRules: {RoleStreet},
+
 	ReadSchemes:   {RoleStreet, RoleCommunity, RoleCounty},
 	WriteSchemes:  {RoleStreet, RoleCommunity},
 	EditCatalogue: {RoleStreet},
@@ -171,11 +187,19 @@ var rights = map[Right][]Role{
 	Search:        {RoleStreet, RoleCommunity, RoleGrid, RoleDepartment, RoleCounty},
 }
 
-// Rights lists what a role may do, in the order of the alphabet.
-func (r Role) Rights() []Right {
+// sharedRights reach every street of an installation, so that one street of several has none of them.
+var sharedRights = []Right{ManageCounty, ReadSystem, ManageSystem, EditCalendar}
+
+// May reports whether a member of staff has a right where they act.
+func (c Caller) May(right Right) bool {
+	return c.Role.May(right) && (!c.AmongStreets || !slices.Contains(sharedRights, right))
+}
+
+// Rights lists what a member of staff may do, in the order of the alphabet.
+func (c Caller) Rights() []Right {
 	var own []Right
-	for right, roles := range rights {
-		if slices.Contains(roles, r) {
+	for right := range rights {
+		if c.May(right) {
 			own = append(own, right)
 		}
 	}

@@ -54,6 +54,8 @@ type Caller struct {
 	AreaCode  string
 	// Department is whose cases one of role department sees.
 	Department string
+	// AmongStreets: the account belongs to one street of several.
+	AmongStreets bool
 	// MustChange: the account may do nothing but change its password.
 	MustChange bool
 	// MustEnrol: the account may do nothing but set up its second factor.
@@ -76,6 +78,9 @@ type AuditEntry struct {
 	Reason     string
 	RequestID  string
 	Seal       string
+	// Number is the line's place in the log, 0 until a job gives it one; NumberMAC binds it to the line.
+	Number    int64
+	NumberMAC string
 }
 
 // TableName is one log, not entries.

@@ -20,14 +20,15 @@ import (
 	"gongdi/api"
 	"gongdi/api/server"
 	"gongdi/config"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
+	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/service/files"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
-	"gongdi/service/wechat"
-	"gongdi/service/wechat/standin"
+	"gongdi/service/system"
 )
 
 // Street is the area that every test server knows.
@@ -84,10 +85,12 @@ func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
 	folder, err := files.OpenFolder("file:" + h.FilesFolder)
 	Check(t, err)
 	t.Cleanup(func() { Check(t, folder.Close()) })
-	h.Server, err = server.New(context.Background(), server.Options{
+	options := server.Options{
 		Settings: settings, DB: db, Files: folder, Vault: h.Vault, Platform: client, Limits: limits, Now: h.Now,
-	})
+	}
+	h.Server, err = server.New(context.Background(), options)
 	Check(t, err)
+	h.AddSystem(options, system.Host{})
 	h.Identity.Cost = identity.Cost{MemoryKiB: 64, Passes: 1, Lanes: 1} // tests hash often
 	Check(t, h.Identity.SeedAreas(context.Background(),
 		identity.NamedArea{Code: "520523", Name: "金沙县"}, identity.NamedArea{Code: Street, Name: "鼓场街道"}))

@@ -7,7 +7,9 @@ import (
 	"gongdi/api"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
+	"gongdi/service/system"
 )
 
 type codeBody struct {
@@ -20,13 +22,15 @@ type codeBody struct {
 	Motions   []openMotion   `json:"motions" doc:"open for everybody there; the first to close comes first"`
 	Notices   []openNotice   `json:"notices" doc:"publicity periods that run there"`
 	LiftPlans []openLiftPlan `json:"lift_plans" doc:"before that stairwell"`
+	Site      system.Site    `json:"site"`
 }
 
 type openMotion struct {
-	ID       string    `json:"id"`
-	Title    string    `json:"title"`
-	Question string    `json:"question"`
-	ClosesAt time.Time `json:"closes_at"`
+	ID       string      `json:"id"`
+	Title    string      `json:"title"`
+	Question string      `json:"question"`
+	ClosesAt time.Time   `json:"closes_at"`
+	Method   vote.Method `json:"method" enum:"@method"`
 }
 
 type openNotice struct {
@@ -53,6 +57,7 @@ func (h *handlers) lookUpCode(ctx context.Context, in *struct {
 	}
 	body := codeBody{
 		Type: p.Type, ID: p.ID, Label: p.Label, Community: p.Community, HowToBind: h.howToBind(), At: *at,
+		Site: h.System.ReadSite(),
 	}
 	if err := h.addRunning(ctx, at, &body); err != nil {
 		return nil, err
@@ -71,7 +76,7 @@ func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *cod
 	}
 	for _, m := range motions {
 		body.Motions = append(body.Motions, openMotion{ID: m.ID, Title: m.Title, Question: m.Question,
-			ClosesAt: m.ClosesAt})
+			ClosesAt: m.ClosesAt, Method: api.TermsOf(&m).Method})
 	}
 	running, err := h.Notices.RunningFor(ctx, at.Scopes())
 	if err != nil {

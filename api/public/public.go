@@ -8,12 +8,13 @@ import (
 	"time"
 
 	"gongdi/service/surveys"
+	"gongdi/service/voting/motion"
 
 	"gongdi/api"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
-	"gongdi/service/wechat"
 )
 
 type handlers struct {
@@ -27,11 +28,13 @@ func Register(a *api.API, s *api.Services, handleEvent func(ctx context.Context,
 	h := &handlers{s, handleEvent}
 	api.Handle(a, getRoute("/privacy", "公开", "what is kept of residents, and why"), h.showPrivacyNotice)
 	api.Handle(a, getRoute("/motions/{id}", "公开", "what is put to the vote, and how to take part"), h.showMotion)
+	api.Handle(a, getRoute("/assemblies/{id}", "公开", "what an assembly asks, and how to take part"), h.showAssembly)
 	api.Handle(a, getRoute("/surveys/{id}/results", "公开", "the figures of a survey that the office has opened"),
 		h.showSurvey)
 	api.Handle(a, getRoute("/codes/{scene}", "公开", "what a scanned code leads to, and what runs there"), h.lookUpCode)
 	api.Handle(a, getRoute("/notices/{id}", "公开", "a published notice, for whoever stands before its sheet"), h.showNotice)
 	api.Handle(a, getRoute("/result-key", "公开", "the key that receipts and results are signed with"), h.resultKey)
+	api.Handle(a, getRoute("/site", "公开", "the sponsor, the filing numbers, and how residents take part"), h.showSite)
 	h.registerPushes(a)
 }
 
@@ -40,26 +43,28 @@ func getRoute(path, tag, name string) api.Route {
 }
 
 type motionBody struct {
-	ID         string           `json:"id"`
-	Title      string           `json:"title"`
-	Text       string           `json:"text"`
-	Question   string           `json:"question" doc:"in one sentence, as on the paper"`
-	Summary    string           `json:"summary" doc:"what, how much, when; may be empty"`
-	Version    string           `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
-	Kind       model.MotionKind `json:"kind" enum:"@motion_kind"`
-	Subject    model.Subject    `json:"subject" enum:"@motion_subject"`
-	Scope      scopeBody        `json:"scope"`
-	Convener   string           `json:"convener"`
-	Status     model.Status     `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
-	OpensAt    time.Time        `json:"opens_at"`
-	ClosesAt   time.Time        `json:"closes_at"`
-	EndedEarly *time.Time       `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
-	CountUntil time.Time        `json:"count_until"`
-	Cancelled  *api.Cancelled   `json:"cancelled,omitempty"`
-	RollDigest string           `json:"roll_sm3"`
-	HowToBind  string           `json:"how_to_bind"`
-	Outcome    vote.Outcome     `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed"`
-	At         registry.Place   `json:"at"`
+	ID         string              `json:"id"`
+	Title      string              `json:"title"`
+	Text       string              `json:"text"`
+	Question   string              `json:"question" doc:"in one sentence, as on the paper"`
+	Summary    string              `json:"summary" doc:"what, how much, when; may be empty"`
+	Version    string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Kind       model.MotionKind    `json:"kind" enum:"@motion_kind"`
+	Subject    model.Subject       `json:"subject" enum:"@motion_subject"`
+	Scope      scopeBody           `json:"scope"`
+	Convener   string              `json:"convener"`
+	Status     model.Status        `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	OpensAt    time.Time           `json:"opens_at"`
+	ClosesAt   time.Time           `json:"closes_at"`
+	EndedEarly *time.Time          `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
+	CountUntil time.Time           `json:"count_until"`
+	Cancelled  *api.Cancelled      `json:"cancelled,omitempty"`
+	Hold       api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	RollDigest string              `json:"roll_sm3"`
+	HowToBind  string              `json:"how_to_bind"`
+	Outcome    vote.Outcome        `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed"`
+	At         registry.Place      `json:"at"`
+	api.Agenda
 }
 
 type keyBody struct {
@@ -77,12 +82,24 @@ type scopeBody struct {
 	Label string          `json:"label"`
 }
 
-// howToBind says how to take part: on paper alone while there is no mini-program.
+// howToBind says how to take part: on paper alone without mini-program or official account.
 func (h *handlers) howToBind() string {
 	if h.Codes.OnPaper {
 		return "请到社区领取纸质表决票，填好签名后交回社区或投入票箱。"
 	}
+	if h.Codes.InBrowser {
+		return "用微信扫描单元门或公告上的二维码，选择房屋，填写产权人姓名和证件号码后六位，即可参与。不方便用手机的，可到社区领取纸质表决票。"
+	}
 	return "打开微信小程序登录，选择小区和房屋，填写产权人姓名和证件号码后六位（或用登记的手机号验证），即可参与。不方便用手机的，可到社区领取纸质表决票。"
+}
+
+func (h *handlers) showAssembly(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[motionBody], error) {
+	if _, err := motion.OnlyAssembly(h.Voting.Published(ctx, in.ID)); err != nil {
+		return nil, err
+	}
+	return h.showMotion(ctx, in)
 }
 
 func (h *handlers) showMotion(ctx context.Context, in *struct {
@@ -90,6 +107,9 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 }) (*api.Body[motionBody], error) {
 	m, err := h.Voting.Published(ctx, in.ID)
 	if err != nil {
+		return nil, err
+	}
+	if m, err = h.Voting.SealIfOver(ctx, m); err != nil {
 		return nil, err
 	}
 	at, err := h.Registry.PlaceOf(ctx, string(m.ScopeType), m.ScopeID)
@@ -103,7 +123,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
 		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,
 		Cancelled:  api.CancelledAt(m.CancelledAt, m.CancelReason),
-		RollDigest: m.RollDigest, HowToBind: h.howToBind(),
+		RollDigest: m.RollDigest, HowToBind: h.howToBind(), Hold: api.HoldOf(m), Agenda: api.AgendaOf(m),
 	}
 	if body.Status == model.StatusClosed {
 		t, err := h.Voting.Tally(ctx, m.ID)
@@ -111,6 +131,7 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 			return nil, err
 		}
 		body.Outcome = t.Result.Outcome
+		body.AddOutcomes(t)
 	}
 	return api.Answer(body), nil
 }
@@ -120,8 +141,14 @@ type privacyBody struct {
 	Text    string `json:"text" doc:"Markdown, in Chinese"`
 }
 
-func (h *handlers) showPrivacyNotice(context.Context, *struct{}) (*api.Body[privacyBody], error) {
-	version, text := h.Identity.Privacy()
+func (h *handlers) showPrivacyNotice(ctx context.Context, in *struct {
+	Area     string `query:"area" maxLength:"12" doc:"of several streets, whose notice it is"`
+	Property string `query:"property_id" maxLength:"64" doc:"the same, by a home"`
+}) (*api.Body[privacyBody], error) {
+	version, text, err := h.Identity.ShowPrivacy(ctx, in.Area, in.Property)
+	if err != nil {
+		return nil, err
+	}
 	return api.Answer(privacyBody{Version: version, Text: text}), nil
 }
 

@@ -7,8 +7,8 @@ import (
 	"net/url"
 
 	"gongdi/api"
-	"gongdi/service/fault"
-	"gongdi/service/wechat"
+	"gongdi/internal/fault"
+	"gongdi/internal/wechat"
 )
 
 // What is refused of pushes. Neither changes anything.

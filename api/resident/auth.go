@@ -7,7 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
 )
 
 type enteredBody struct {
@@ -31,23 +31,23 @@ type meBody struct {
 
 // TieBody is a binding as oneself sees it; exported because it is embedded.
 type TieBody struct {
-	ID         string                  `json:"id"`
-	PropertyID string                  `json:"property_id"`
-	Label      string                  `json:"label"`
-	EstateID   string                  `json:"estate_id"`
-	Estate     string                  `json:"estate"`
-	BuildingID string                  `json:"building_id"`
-	Building   string                  `json:"building"`
-	UnitID     string                  `json:"unit_id" doc:"of its stairwell; empty where it has none"`
-	Unit       string                  `json:"unit"`
-	Community  string                  `json:"community"`
-	Telephone  string                  `json:"telephone" doc:"of the community; empty when it has given none"`
-	Relation   model.Relation          `json:"relation" enum:"owner,tenant,family"`
-	Status     model.BindingStatus     `json:"status" enum:"@binding_status"`
-	Reason     string                  `json:"reason,omitempty" doc:"of a rejection"`
-	CreatedAt  time.Time               `json:"created_at"`
-	DecidedAt  *time.Time              `json:"decided_at" nullable:"true"`
-	Pending    registry.PendingBecause `json:"pending_because,omitempty" enum:"@pending_because" doc:"of a request that was just made: nothing matched, or somebody has to look"`
+	ID         string                 `json:"id"`
+	PropertyID string                 `json:"property_id"`
+	Label      string                 `json:"label"`
+	EstateID   string                 `json:"estate_id"`
+	Estate     string                 `json:"estate"`
+	BuildingID string                 `json:"building_id"`
+	Building   string                 `json:"building"`
+	UnitID     string                 `json:"unit_id" doc:"of its stairwell; empty where it has none"`
+	Unit       string                 `json:"unit"`
+	Community  string                 `json:"community"`
+	Telephone  string                 `json:"telephone" doc:"of the community; empty when it has given none"`
+	Relation   model.Relation         `json:"relation" enum:"owner,tenant,family"`
+	Status     model.BindingStatus    `json:"status" enum:"@binding_status"`
+	Reason     string                 `json:"reason,omitempty" doc:"of a rejection"`
+	CreatedAt  time.Time              `json:"created_at"`
+	DecidedAt  *time.Time             `json:"decided_at" nullable:"true"`
+	Pending    binding.PendingBecause `json:"pending_because,omitempty" enum:"@pending_because" doc:"of a request that was just made: nothing matched, or somebody has to look"`
 }
 
 func (h *handlers) registerSessions(a *api.API) {
@@ -79,6 +79,7 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	api.NoteAccount(ctx, resident.ID)
 	return api.Answer(enteredBody{Token: pass.Token, ExpiresAt: pass.Session.ExpiresAt,
 		Resident: newPersonBody(resident)}), nil
 }
@@ -89,7 +90,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 	if err != nil {
 		return nil, err
 	}
-	ties, err := h.Registry.BindingsOf(ctx, id)
+	ties, err := h.Bindings.BindingsOf(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +108,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 
 func newPersonBody(r model.Resident) personBody { return personBody{ID: r.ID, Nickname: r.Nickname} }
 
-func newBindingBody(b registry.Bound) TieBody {
+func newBindingBody(b binding.Bound) TieBody {
 	return TieBody{
 		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
 		BuildingID: b.BuildingID, Building: b.Building, UnitID: b.UnitID, Unit: b.Unit, Community: b.Community,

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"gongdi/api/apitest"
-	"gongdi/service/wechat/standin"
+	"gongdi/internal/wechat/standin"
 )
 
 func TestLoggingInWithWechat(t *testing.T) {

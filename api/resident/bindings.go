@@ -6,7 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/model"
-	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
 )
 
 func (h *handlers) registerBindings(a *api.API) {
@@ -21,7 +21,7 @@ func (h *handlers) registerBindings(a *api.API) {
 }
 
 func (h *handlers) isMine(ctx context.Context, caller model.Caller, param api.Params) error {
-	return h.Registry.HasBinding(ctx, caller, param("id"))
+	return h.Bindings.HasBinding(ctx, caller, param("id"))
 }
 
 func (h *handlers) requestBinding(ctx context.Context, in *struct {
@@ -34,7 +34,7 @@ func (h *handlers) requestBinding(ctx context.Context, in *struct {
 		PrivacyVersion string         `json:"privacy_version" maxLength:"64"`
 	}
 }) (*api.Body[TieBody], error) {
-	bound, err := h.Registry.Bind(ctx, api.Caller(ctx), registry.BindRequest{
+	bound, err := h.Bindings.Bind(ctx, api.Caller(ctx), binding.BindRequest{
 		PropertyID: in.Body.PropertyID, Name: in.Body.Name, IDLast6: in.Body.IDLast6, PhoneCode: in.Body.PhoneCode,
 		Relation: in.Body.Relation, PrivacyVersion: in.Body.PrivacyVersion,
 	})
@@ -45,7 +45,7 @@ func (h *handlers) requestBinding(ctx context.Context, in *struct {
 }
 
 func (h *handlers) listBindings(ctx context.Context, _ *struct{}) (*api.Body[api.List[TieBody]], error) {
-	ties, err := h.Registry.BindingsOf(ctx, api.Caller(ctx).ID)
+	ties, err := h.Bindings.BindingsOf(ctx, api.Caller(ctx).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -55,5 +55,5 @@ func (h *handlers) listBindings(ctx context.Context, _ *struct{}) (*api.Body[api
 func (h *handlers) moveOut(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Nothing, error) {
-	return nil, h.Registry.MoveOut(ctx, api.Caller(ctx), in.ID)
+	return nil, h.Bindings.MoveOut(ctx, api.Caller(ctx), in.ID)
 }

@@ -8,7 +8,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/roster"
+	"gongdi/service/registry/roster"
 )
 
 // street imports the template's examples and gives a clerk's token.

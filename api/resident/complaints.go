@@ -42,8 +42,10 @@ func (h *handlers) registerComplaints(a *api.API) {
 	api.Handle(a, join, h.meToo)
 }
 
-func (h *handlers) listCategories(ctx context.Context, _ *struct{}) (*api.Body[api.List[api.CategoryBody]], error) {
-	rows, err := h.Complaints.Categories(ctx)
+func (h *handlers) listCategories(ctx context.Context, in *struct {
+	EstateID string `query:"estate_id" maxLength:"64" doc:"whose street handles it; that of one's homes when left out"`
+}) (*api.Body[api.List[api.CategoryBody]], error) {
+	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), in.EstateID)
 	if err != nil {
 		return nil, err
 	}
@@ -67,10 +69,11 @@ type suggestedBody struct {
 
 func (h *handlers) suggestCategory(ctx context.Context, in *struct {
 	Body struct {
-		Text string `json:"text" minLength:"1" maxLength:"2000"`
+		Text     string `json:"text" minLength:"1" maxLength:"2000"`
+		EstateID string `json:"estate_id,omitempty" maxLength:"64" doc:"whose street handles it"`
 	}
 }) (*api.Body[suggestedBody], error) {
-	found, numbers, err := h.Complaints.Suggest(ctx, in.Body.Text)
+	found, numbers, err := h.Complaints.Suggest(ctx, api.Caller(ctx), in.Body.EstateID, in.Body.Text)
 	if err != nil {
 		return nil, err
 	}

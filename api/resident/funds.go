@@ -6,9 +6,9 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
 )
@@ -31,7 +31,7 @@ func (h *handlers) registerFunds(a *api.API) {
 		path string
 		kind model.PurposeType
 	}{{"/lift-plans/{id}/funds", model.ForLift}, {"/estates/{id}/funds", model.ForEstate}} {
-		r := api.On(getRoute(of.path, tag, "what is pledged and what came in and went out, in totals"),
+		r := api.On(getRoute(of.path, tag, "what is pledged and what came in and went out, by source and use"),
 			func(ctx context.Context, caller model.Caller, param api.Params) (*funds.Purpose, error) {
 				return h.Funds.FindForResident(ctx, caller, model.Purpose{Type: of.kind, ID: param("id")})
 			})
@@ -103,5 +103,14 @@ func (h *handlers) fundsOverview(ctx context.Context, purpose *funds.Purpose,
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.Overview(o)), nil
+	body := api.Overview(o)
+	if body.Uses, err = h.Funds.UsesOf(ctx, purpose.Purpose); err != nil {
+		return nil, err
+	}
+	notice, err := h.Notices.LatestAnnouncement(ctx, api.Caller(ctx),
+		model.About{Type: string(purpose.Type), ID: purpose.ID})
+	if notice != nil {
+		body.Published = &api.PublishedLedger{NoticeID: notice.ID, At: *notice.PublishedAt}
+	}
+	return api.Answer(body), err
 }

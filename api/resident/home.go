@@ -13,6 +13,8 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
+	"gongdi/service/system"
+	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 )
@@ -26,6 +28,12 @@ type homeBody struct {
 	Running     []taskBody   `json:"running" doc:"what runs and one has done one's part of"`
 	Asked       ownCases     `json:"asked" doc:"what one has reported"`
 	Unread      int64        `json:"unread" doc:"messages"`
+
+	Renewals    []renewalBody        `json:"renewals" doc:"of one's estates that have a project or a published scheme"`
+	Disruptions []disruptionBody     `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
+	Payments    []paymentBody        `json:"payments" doc:"what one has still to pay, the earliest first"`
+	Scrutinies  []authority.Scrutiny `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
+	Site        system.Site          `json:"site"`
 }
 
 // placedHome is a tie to a home, with the lift plans before its stairwell.
@@ -35,8 +43,10 @@ type placedHome struct {
 }
 
 type planTitle struct {
-	ID    string `json:"id"`
-	Title string `json:"title"`
+	ID          string `json:"id"`
+	Title       string `json:"title"`
+	Voted       bool   `json:"voted,omitempty" doc:"the present version is or was put to the owners' vote"`
+	AsksConsent bool   `json:"asks_consent,omitempty" doc:"it occupies the home's own part, and no owner has answered"`
 }
 
 // taskBody is something that runs, and what one may do about it.
@@ -81,12 +91,12 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 	if err != nil {
 		return nil, err
 	}
-	body := homeBody{Nickname: person.Nickname, PhoneMasked: phone}
+	body := homeBody{Nickname: person.Nickname, PhoneMasked: phone, Site: h.System.ReadSite()}
 	if body.Homes, err = h.placedHomes(ctx, caller); err != nil {
 		return nil, err
 	}
 	for _, add := range []func(context.Context, model.Caller, *homeBody) error{h.addMotions, h.addNotices, h.addSurveys,
-		h.addChecks, h.addCases} {
+		h.addChecks, h.addCases, h.addRenewals, h.addDisruptions, h.addPayments, h.addScrutinies} {
 		if err := add(ctx, caller, &body); err != nil {
 			return nil, err
 		}
@@ -122,7 +132,7 @@ func compareEnds(t taskBody) int {
 }
 
 func (h *handlers) placedHomes(ctx context.Context, caller model.Caller) ([]placedHome, error) {
-	ties, err := h.Registry.BindingsOf(ctx, caller.ID)
+	ties, err := h.Bindings.BindingsOf(ctx, caller.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -138,12 +148,17 @@ func (h *handlers) placedHomes(ctx context.Context, caller model.Caller) ([]plac
 			return nil, err
 		}
 	}
+	asked, err := h.Lifts.ConsentsAsked(ctx, plans)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]placedHome, 0, len(ties))
 	for _, t := range ties {
 		home := placedHome{TieBody: newBindingBody(t)}
 		for _, p := range plans {
 			if p.UnitID == t.UnitID && t.Status == model.BindingVerified {
-				home.LiftPlans = append(home.LiftPlans, planTitle{ID: p.ID, Title: p.Title})
+				home.LiftPlans = append(home.LiftPlans, planTitle{ID: p.ID, Title: p.Title, Voted: p.MotionID != "",
+					AsksConsent: t.Relation == model.RelationOwner && slices.Contains(asked[p.ID], t.PropertyID)})
 			}
 		}
 		out = append(out, home)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"slices"
 	"time"
 
 	"gongdi/api"
@@ -203,6 +204,14 @@ type myShareBody struct {
 	VariantBody
 	Agreement *api.LiftSignatureBody `json:"agreement,omitempty" doc:"what the home has declared on this version"`
 	Variants  []VariantBody          `json:"variants" doc:"all that lie before the stairwell, this one too"`
+
+	Relation   model.Relation         `json:"relation" enum:"owner,tenant,family" doc:"of the caller to the home"`
+	Occupied   bool                   `json:"occupied" doc:"the home's own part is occupied, which needs its consent"`
+	Consent    *api.LiftSignatureBody `json:"consent,omitempty" doc:"what the home has declared on being occupied"`
+	Formed     bool                   `json:"agreement_formed" doc:"all who pay have signed; no signature can be taken back"`
+	Ended      bool                   `json:"ended" doc:"the plan is withdrawn, or the owners voted it down"`
+	OtherHomes []api.Home             `json:"other_homes" doc:"the caller's in the same stairwell"`
+	Telephone  string                 `json:"telephone" doc:"of the community; empty when it has given none"`
 }
 
 func newVariantBody(m lifts.OwnShare) VariantBody {
@@ -239,11 +248,40 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	if err := h.couldCover(ctx, tie, &body); err != nil {
 		return nil, err
 	}
-	if own := state.Home(tie.PropertyID); own != nil && own.Agreement != nil {
-		signature := api.LiftSignature(own.Agreement)
-		body.Agreement = &signature
+	body.Relation, body.Formed, body.Ended = tie.Relation, state.Formed(), state.RefuseEnded() != nil
+	if own := state.Home(tie.PropertyID); own != nil {
+		body.Occupied = own.Share.Occupied
+		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
+	}
+	if err := h.addOtherHomes(ctx, p.UnitID, &body); err != nil {
+		return nil, err
 	}
 	return api.Answer(body), nil
+}
+
+func signatureOrNil(row *model.LiftSignature) *api.LiftSignatureBody {
+	if row == nil {
+		return nil
+	}
+	signature := api.LiftSignature(row)
+	return &signature
+}
+
+// addOtherHomes adds the caller's other homes in the stairwell, and the community's telephone.
+func (h *handlers) addOtherHomes(ctx context.Context, unitID string, body *myShareBody) error {
+	bindings, err := h.Bindings.BindingsOf(ctx, api.Caller(ctx).ID)
+	for i := range bindings {
+		b := newBindingBody(bindings[i])
+		if b.UnitID != unitID || b.Status != model.BindingVerified {
+			continue
+		}
+		body.Telephone = b.Telephone
+		if home := (api.Home{ID: b.PropertyID, Label: b.Label}); home.ID != body.PropertyID &&
+			!slices.Contains(body.OtherHomes, home) {
+			body.OtherHomes = append(body.OtherHomes, home)
+		}
+	}
+	return err
 }
 
 // couldCover says what the home's account of the maintenance fund could cover.

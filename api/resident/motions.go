@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"io"
 	"net/http"
 	"time"
 
@@ -12,37 +11,41 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
+	"gongdi/service/schemes"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 )
 
 type motionBody struct {
-	ID          string           `json:"id"`
-	Title       string           `json:"title"`
-	Text        string           `json:"text"`
-	Question    string           `json:"question" doc:"in one sentence, as on the paper"`
-	Summary     string           `json:"summary" doc:"what, how much, when; may be empty"`
-	Version     string           `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
-	Kind        model.MotionKind `json:"kind" enum:"@motion_kind"`
-	Subject     model.Subject    `json:"subject" enum:"@motion_subject"`
-	Scope       scopeBody        `json:"scope"`
-	Convener    string           `json:"convener"`
-	Status      model.Status     `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
-	Rule        api.Rule         `json:"rule"`
-	Items       []itemBody       `json:"items"`
-	PublishedAt *time.Time       `json:"published_at"`
-	OpensAt     time.Time        `json:"opens_at"`
-	ClosesAt    time.Time        `json:"closes_at"`
-	EndedEarly  *time.Time       `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
-	CountUntil  time.Time        `json:"count_until"`
-	Cancelled   *api.Cancelled   `json:"cancelled,omitempty"`
-	WhyNot      string           `json:"why_not,omitempty" doc:"why an owner has no say in it; of a motion by itself, not in lists"`
-	Roll        rollBody         `json:"roll"`
-	MyBallots   []ballotBody     `json:"my_ballots"`
-	Outcome     vote.Outcome     `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed; of a motion by itself, not in lists"`
+	ID          string              `json:"id"`
+	Title       string              `json:"title"`
+	Text        string              `json:"text"`
+	Question    string              `json:"question" doc:"in one sentence, as on the paper"`
+	Summary     string              `json:"summary" doc:"what, how much, when; may be empty"`
+	Version     string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Kind        model.MotionKind    `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject       `json:"subject" enum:"@motion_subject"`
+	Scope       scopeBody           `json:"scope"`
+	Convener    string              `json:"convener"`
+	Status      model.Status        `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	Rule        api.Rule            `json:"rule"`
+	Items       []itemBody          `json:"items"`
+	PublishedAt *time.Time          `json:"published_at"`
+	OpensAt     time.Time           `json:"opens_at"`
+	ClosesAt    time.Time           `json:"closes_at"`
+	EndedEarly  *time.Time          `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
+	CountUntil  time.Time           `json:"count_until"`
+	Cancelled   *api.Cancelled      `json:"cancelled,omitempty"`
+	Hold        api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	WhyNot      string              `json:"why_not,omitempty" doc:"why an owner has no say in it; of a motion by itself, not in lists"`
+	Roll        rollBody            `json:"roll"`
+	MyBallots   []ballotBody        `json:"my_ballots"`
+	Outcome     vote.Outcome        `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed; in lists only with outcomes=true"`
 
-	Survey *api.Questionnaire `json:"survey,omitempty" doc:"asked on the same form; of a motion by itself, not in lists"`
+	Scheme *schemes.VotedVersion `json:"scheme,omitempty" doc:"that is decided; of a motion by itself, not in lists"`
+	Survey *api.Questionnaire    `json:"survey,omitempty" doc:"asked on the same form; of a motion by itself, not in lists"`
+	api.Agenda
 }
 
 type scopeBody struct {
@@ -81,6 +84,7 @@ type ballotBody struct {
 	Disputed bool         `json:"disputed,omitempty" doc:"co-owners have not settled what stands; until they do it does not count"`
 	Dispute  *openDispute `json:"dispute,omitempty" doc:"to the co-owners, while it is open"`
 	Sealed   bool         `json:"in_result,omitempty" doc:"it was counted in the sealed result"`
+	api.Marked
 }
 
 type openDispute struct {
@@ -92,6 +96,7 @@ type openDispute struct {
 type paperBody struct {
 	Choice   vote.Choice   `json:"choice" enum:"agree,oppose,abstain"`
 	SignedOn quantity.Date `json:"signed_on" format:"date"`
+	api.Marked
 }
 
 type propertyBody struct {
@@ -104,6 +109,7 @@ type castBody struct {
 	Choice  vote.Choice      `json:"choice" enum:"agree,oppose,abstain"`
 	CastAt  time.Time        `json:"cast_at"`
 	Receipt evidence.Receipt `json:"receipt"`
+	Options []string         `json:"options,omitempty"`
 }
 
 func (h *handlers) registerMotions(a *api.API) {
@@ -114,11 +120,14 @@ func (h *handlers) registerMotions(a *api.API) {
 	cast := newRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "cast or change a ballot")
 	cast.Check, cast.HandlerChecks = h.checkMayCast, true
 	api.Handle(a, cast, h.castBallot)
+	h.registerProof(a)
+	h.registerAssemblies(a)
 	tally := getRoute("/motions/{id}/tally", tag, "how a motion stands")
 	tally.Check = h.maySeeMotion
 	api.Handle(a, tally, h.showTally)
+	h.registerMotionFiles(a, tag)
 	request := newRoute(http.MethodPost, "/motions/{id}/evidence", tag,
-		"the evidence of a sealed result, for an owner on its roll")
+		"the evidence of a sealed result, for a scrutineer or once it is granted; logged")
 	request.Check = h.onRoll
 	api.Handle(a, request, h.requestEvidence)
 }
@@ -138,7 +147,8 @@ func (h *handlers) onRoll(ctx context.Context, caller model.Caller, param api.Pa
 
 func (h *handlers) listMotions(ctx context.Context, in *struct {
 	api.Page
-	Status model.Status `query:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	Status   model.Status `query:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	Outcomes bool         `query:"outcomes" doc:"add the outcome of each sealed motion"`
 }) (*api.Body[api.List[motionBody]], error) {
 	motions, total, err := h.Voting.Authority.ForResident(ctx, api.Caller(ctx), motion.Page{
 		Status: in.Status, Offset: in.Offset(), Limit: in.PageSize,
@@ -150,14 +160,38 @@ func (h *handlers) listMotions(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(motions, total, func(m model.Motion) motionBody {
+	list := api.ListOf(motions, total, func(m model.Motion) motionBody {
 		return h.newMotionBody(api.Caller(ctx), &m, mine[m.ID])
-	})), nil
+	})
+	for i := 0; in.Outcomes && i < len(list.Items); i++ {
+		if err := h.addOutcome(ctx, &list.Items[i]); err != nil {
+			return nil, err
+		}
+	}
+	return api.Answer(list), nil
+}
+
+// addOutcome adds the outcome of a motion that is sealed.
+func (h *handlers) addOutcome(ctx context.Context, body *motionBody) error {
+	if body.Status != model.StatusClosed {
+		return nil
+	}
+	t, err := h.Voting.Tally(ctx, body.ID)
+	if err != nil {
+		return err
+	}
+	body.Outcome = t.Result.Outcome
+	body.AddOutcomes(t)
+	return nil
 }
 
 func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	ID string `path:"id"`
 }) (*api.Body[motionBody], error) {
+	m, err := h.Voting.SealIfOver(ctx, m)
+	if err != nil {
+		return nil, err
+	}
 	mine, err := h.Voting.Ballots.MineIn(ctx, api.Caller(ctx), []model.Motion{*m})
 	if err != nil {
 		return nil, err
@@ -172,7 +206,8 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 			return nil, err
 		}
 		if paper != nil {
-			body.MyBallots[i].Paper = &paperBody{Choice: paper.Choice, SignedOn: paper.SignedOn}
+			body.MyBallots[i].Paper = &paperBody{Choice: paper.Choice, SignedOn: paper.SignedOn,
+				Marked: api.MarkedOf(m.ID, paper.Marks)}
 		}
 		if body.MyBallots[i].CastBy == string(model.RelationAgent) {
 			_, phone, err := h.Identity.Resident(ctx, v.Standing.ResidentID)
@@ -182,14 +217,13 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 			body.MyBallots[i].AgentPhone = phone
 		}
 	}
-	if body.Status == model.StatusClosed {
-		t, err := h.Voting.Tally(ctx, m.ID)
-		if err != nil {
-			return nil, err
-		}
-		body.Outcome = t.Result.Outcome
+	if err := h.addOutcome(ctx, &body); err != nil {
+		return nil, err
 	}
-	if len(body.MyBallots) == 0 {
+	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m.ID); err != nil {
+		return nil, err
+	}
+	if len(body.MyBallots) == 0 && m.AssemblyID == "" {
 		if body.WhyNot, err = h.Voting.Authority.ExplainBoughtLater(ctx, api.Caller(ctx), m.ID); err != nil {
 			return nil, err
 		}
@@ -225,19 +259,20 @@ func (h *handlers) castBallot(ctx context.Context, in *struct {
 	Body    struct {
 		Choice  vote.Choice `json:"choice" enum:"agree,oppose,abstain"`
 		Items   []string    `json:"items,omitempty" maxItems:"50"`
+		Options []string    `json:"options,omitempty" maxItems:"60" doc:"the chosen, with agree"`
 		Comment string      `json:"comment,omitempty" maxLength:"500"`
 		api.FilledIn
 	}
 }) (*api.Body[castBody], error) {
 	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx), ballot.Vote{
 		MotionID: in.ID, VoterID: in.VoterID, Choice: in.Body.Choice, Items: in.Body.Items,
-		Comment: in.Body.Comment, Form: in.Body.Filled(),
+		Comment: in.Body.Comment, Form: in.Body.Filled(), Options: in.Body.Options,
 	})
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(castBody{VoterID: c.VoterID, Choice: c.Choice, CastAt: c.CastAt,
-		Receipt: c.Receipt}), nil
+		Receipt: c.Receipt, Options: api.MarkedOf(in.ID, c.Marks).Options}), nil
 }
 
 func (h *handlers) showTally(ctx context.Context, in *struct {
@@ -257,9 +292,7 @@ func (h *handlers) requestEvidence(ctx context.Context, in *struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }) (*api.File, error) {
-	return api.Save("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
-		return h.Voting.Bundle(ctx, api.Caller(ctx), in.ID, in.Body.Reason, w)
-	})
+	return h.writeEvidence(ctx, in.ID, in.Body.Reason)
 }
 
 func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ballot.OwnVoter) motionBody {
@@ -269,9 +302,10 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), Rule: api.RuleOf(m.Rule()),
 		PublishedAt: m.PublishedAt, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
-		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,
+		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil, Hold: api.HoldOf(m),
 		Cancelled: api.CancelledAt(m.CancelledAt, m.CancelReason),
 		Roll:      rollBody{Heads: m.RollHeads, Area: m.RollArea, Digest: m.RollDigest},
+		Agenda:    api.AgendaOf(m),
 	}
 	for _, i := range m.Items {
 		body.Items = append(body.Items, itemBody(i))
@@ -298,7 +332,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 		at := v.Standing.CastAt
 		shown := v.Standing.Receipt
 		body.Choice, body.CastAt, body.Receipt = v.Standing.Choice, &at, &shown
-		body.CastBy = castBy(caller, v.Standing)
+		body.CastBy, body.Marked = castBy(caller, v.Standing), api.MarkedOf(v.Voter.MotionID, v.Standing.Marks)
 	}
 	return body
 }

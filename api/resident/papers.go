@@ -27,6 +27,22 @@ func (h *handlers) registerPapers(a *api.API) {
 	check := newRoute(http.MethodPost, "/motions/{id}/confirmations", tag, "confirm entries as a scrutineer")
 	check.Check = h.findScrutinised
 	api.Handle(a, check, h.checkPapers)
+	read := newRoute(http.MethodPut, "/motions/{id}/papers/{voter_id}/reading", tag,
+		"record, as a scrutineer, that a waiting paper reads differently from its entry")
+	read.Check, read.Status = h.findScrutinised, http.StatusNoContent
+	api.Handle(a, read, h.recordReading)
+}
+
+func (h *handlers) recordReading(ctx context.Context, in *struct {
+	ID      string `path:"id"`
+	VoterID string `path:"voter_id"`
+	Body    api.Reading
+}) (*api.Nothing, error) {
+	reading, err := in.Body.Of(in.ID, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	return nil, h.Voting.Ballots.RecordReading(ctx, api.Caller(ctx), reading)
 }
 
 func (h *handlers) findScrutinised(ctx context.Context, caller model.Caller, param api.Params) error {

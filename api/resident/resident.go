@@ -23,6 +23,7 @@ func Register(a *api.API, s *api.Services) {
 	h.registerEstates(a)
 	h.registerBindings(a)
 	h.registerMotions(a)
+	h.registerEvidence(a)
 	h.registerPapers(a)
 	h.registerDisputes(a)
 	h.registerGrants(a)

@@ -16,6 +16,8 @@ func (h *handlers) registerWorks(a *api.API) {
 		"the renewal of one's estate, and what is worked from today on at one's stairwell")), h.showWorks)
 	api.Handle(a, h.onHomeEstate(getRoute("/estates/{id}/works/files/{file_id}", tag, "a picture of the works")),
 		h.worksPicture)
+	api.Handle(a, h.onHomeEstate(getRoute("/estates/{id}/management", "长效管理",
+		"the committee and the manager of one's estate")), h.showManagement)
 }
 
 // onHomeEstate puts a route under an estate in which the caller has a home.
@@ -43,6 +45,7 @@ type worksProjectBody struct {
 	Total      quantity.Fen                 `json:"total_fen"`
 	Party      string                       `json:"party"`
 	Contractor string                       `json:"contractor"`
+	Telephone  string                       `json:"contractor_telephone,omitempty" doc:"at the site"`
 	Supervisor string                       `json:"supervisor"`
 	Warranty   *project.Warranty            `json:"warranty,omitempty"`
 }
@@ -72,7 +75,7 @@ func worksProject(v *projects.View) worksProjectBody {
 		Number: v.Number, Name: v.Name, Step: v.CurrentStep(), StepName: project.StepNames[v.CurrentStep()],
 		Works: api.Works(v.Works), Dates: api.Dates(v.Dates), WorksDone: v.WorksDone,
 		Total: v.Total, Party: v.PartyName, Contractor: v.Contractor, Supervisor: v.Supervisor,
-		Warranty: api.Warranty(v),
+		Warranty: api.Warranty(v), Telephone: v.ContractorPhone,
 	}
 }
 

@@ -41,7 +41,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 func TestTheDescriptionIsSound(t *testing.T) {
 	h := apitest.SQLite(t)
 	served := h.Get("", "/openapi.json").Want(http.StatusOK)
-	if len(served.Raw) > 600_000 {
+	if len(served.Raw) > 1250*len(h.API.Routes()) { // bytes a route; shared schemas are not repeated
 		t.Errorf("the description has %d bytes", len(served.Raw))
 	}
 	loader := openapi3.NewLoader()

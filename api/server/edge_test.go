@@ -8,8 +8,8 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/apitest"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/store/dbtest"
 )
 
 func TestWhatIsNoCallIsAProblemToo(t *testing.T) {
@@ -64,6 +64,7 @@ func TestWhatIsNoCallIsAProblemToo(t *testing.T) {
 // TestWhoeverSendsALargeBodyReadsTheAnswer sends files that are refused before or
 // while they are read.
 func TestWhoeverSendsALargeBodyReadsTheAnswer(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	h := apitest.SQLite(t)
 	h.Upload("no-token", "/api/v1/files", "a.png", make([]byte, 15<<20)).Code(http.StatusUnauthorized, "token_invalid")
 	h.Upload(h.Resident("r"), "/api/v1/files", "a.png", make([]byte, 30<<20)).Code(http.StatusRequestEntityTooLarge,

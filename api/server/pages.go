@@ -1,6 +1,7 @@
 package server
 
 import (
+	"bytes"
 	"fmt"
 	"io/fs"
 	"net"
@@ -16,8 +17,8 @@ import (
 	"gongdi/api"
 	"gongdi/clients"
 	"gongdi/config"
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // pagePolicy lets a client's pages load from this address and nowhere else; blob: is what
@@ -27,13 +28,23 @@ const pagePolicy = "default-src 'self'; connect-src 'self' blob:; img-src 'self'
 	"frame-src 'self' blob:; worker-src 'self' blob:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; " +
 	"object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
 
-// servePages answers the console under /office/. Before a stand-in for WeChat it
-// answers the residents' pages under /phone/ too, and the stand-in's own orders
-// under /_standin/, so that a browser has one address for all three.
+// servePages answers the console under /office/ and, with an official account, the residents'
+// pages under /phone/. Before a stand-in for WeChat it answers those without one too, and the
+// stand-in's own orders under /_standin/, so that a browser has one address for all three.
 func servePages(engine *gin.Engine, settings config.Settings) error {
-	engine.GET("/", func(c *gin.Context) { c.Redirect(http.StatusFound, "/office/") })
-	if err := serveClient(engine, "/office", "office/dist"); err != nil {
+	engine.GET("/", func(c *gin.Context) {
+		if settings.Web.AppID != "" && strings.Contains(c.Request.UserAgent(), "MicroMessenger") {
+			c.Redirect(http.StatusFound, "/phone/")
+			return
+		}
+		c.Redirect(http.StatusFound, "/office/")
+	})
+	serveManual(engine)
+	if err := serveClient(engine, "/office", "office/dist", ""); err != nil {
 		return err
+	}
+	if settings.Web.AppID != "" {
+		return serveClient(engine, "/phone", "resident/dist", oauthMark)
 	}
 	if settings.Env != config.Development || settings.Wechat.BaseURL == "" {
 		return nil
@@ -43,16 +54,24 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 		return fmt.Errorf("GONGDI_WECHAT_BASE_URL: %w", err)
 	}
 	engine.Any("/_standin/*path", passToStandin(standin))
-	return serveClient(engine, "/phone", "resident/dist")
+	return serveClient(engine, "/phone", "resident/dist", "")
 }
 
+// oauthMark tells the residents' client to log in through the official account.
+const oauthMark = `<meta name="gongdi-login" content="oauth">`
+
 // serveClient answers the built files of one client below a path. An address
-// without a file is one of the client's own pages: the index answers it.
-func serveClient(engine *gin.Engine, at, folder string) error {
+// without a file is one of the client's own pages: the index answers it, with a mark in its head.
+func serveClient(engine *gin.Engine, at, folder, mark string) error {
 	files, err := fs.Sub(clients.Built, folder)
 	if err != nil {
 		return fmt.Errorf("the client at %s: %w", at, err)
 	}
+	index, err := fs.ReadFile(files, "index.html")
+	if err != nil {
+		return fmt.Errorf("the client at %s: %w", at, err)
+	}
+	index = bytes.Replace(index, []byte("</head>"), []byte(mark+"</head>"), 1)
 	answer := func(c *gin.Context) {
 		name := strings.TrimPrefix(path.Clean(c.Param("path")), "/")
 		_, err := fs.Stat(files, name)
@@ -65,11 +84,12 @@ func serveClient(engine *gin.Engine, at, folder string) error {
 		default:
 			c.Header("Cache-Control", "no-cache")
 		}
-		if err != nil || name == "" {
-			name = "index.html"
-		}
 		c.Header("Content-Security-Policy", pagePolicy)
 		c.Header("X-Frame-Options", "SAMEORIGIN")
+		if err != nil || name == "index.html" {
+			c.Data(http.StatusOK, "text/html; charset=utf-8", index)
+			return
+		}
 		http.ServeFileFS(c.Writer, c.Request, files, name)
 	}
 	engine.GET(at, func(c *gin.Context) { c.Redirect(http.StatusFound, at+"/") })

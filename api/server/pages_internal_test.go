@@ -10,7 +10,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongdi/config"
-	"gongdi/service/wechat/standin"
+	"gongdi/internal/wechat/standin"
 )
 
 func TestPagesAreServedWithTheirPolicy(t *testing.T) {
@@ -37,6 +37,11 @@ func TestPagesAreServedWithTheirPolicy(t *testing.T) {
 		{"the first address leads to the console", "GET", alone + "/", "", 302, ""},
 		{"the console", "GET", alone + "/office/", "", 200, "<title>"},
 		{"a page of the console", "GET", alone + "/office/motions/01ABC", "", 200, "<title>"},
+		{"the manual's first address leads to its contents", "GET", alone + "/manual/", "", 302, ""},
+		{"the manual, in production too", "GET", production + "/manual/zh/guide.md", "", 200, `<h2 id="导入业主名册">`},
+		{"a link between its pages", "GET", alone + "/manual/zh/README.md", "", 200, `<a href="guide.md">`},
+		{"a picture of the manual", "GET", alone + "/manual/zh/pictures/today.png", "", 200, "PNG"},
+		{"nothing beside the manual", "GET", alone + "/manual/embed.go", "", 404, "not_found"},
 		{"its head", "HEAD", alone + "/office/", "", 200, ""},
 		{"an asset of an older build", "GET", alone + "/office/assets/index-0.js", "", 404, "not_found"},
 		{"nothing above the folder", "GET", alone + "/office/../../embed.go", "", 404, ""},

@@ -17,18 +17,22 @@ import (
 	"gongdi/api"
 	"gongdi/api/public"
 	"gongdi/api/resident"
-	"gongdi/api/staff"
 	"gongdi/config"
+	"gongdi/internal/capacity"
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/assessment"
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
-	"gongdi/service/capacity"
+	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/county"
 	"gongdi/service/doorcode"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/jobs"
@@ -38,16 +42,17 @@ import (
 	"gongdi/service/privacy"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/registry/importing"
+	"gongdi/service/registry/representation"
 	"gongdi/service/reporting"
 	"gongdi/service/safety"
 	"gongdi/service/schemes"
-	"gongdi/service/store"
+	"gongdi/service/settings"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
-	"gongdi/service/wechat"
 )
 
 // Version is what this program calls itself.
@@ -59,7 +64,8 @@ type Options struct {
 	DB       *store.DB
 	Vault    *vault.Vault
 	Platform Platform
-	Limits   api.Limiter // nil for none
+	OAuth    identity.OAuth // of the official account, where the settings name one
+	Limits   api.Limiter    // nil for none
 	Files    files.Storage
 	Now      func() time.Time
 }
@@ -88,29 +94,35 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	at, err := readDivision(o.Settings)
-	if err != nil {
-		return nil, err
-	}
 	s := &Server{DB: o.DB, keys: o.Vault, now: o.Now}
 	s.Audit = &audit.Log{DB: o.DB, Vault: o.Vault, Now: o.Now}
+	if o.Settings.DataKeyFile != "" {
+		s.Audit.AnchorFile = o.Settings.DataKeyFile + ".audit"
+	}
 	if s.Messages, err = newMessageService(o); err != nil {
 		return nil, err
 	}
-	s.addRegister(o, at)
+	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {
 		return nil, err
 	}
-	s.addCases(o, at)
-	s.addRenewal(o, key, at)
+	s.addCases(o)
+	s.addRenewal(o, key)
 	s.addReporting(o)
-	if err := errors.Join(s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
+	if err := errors.Join(s.Voting.Upgrade(ctx), s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
+		return nil, err
+	}
+	if err := s.Notices.ImportTerms(ctx, o.Settings.PublicityDays); err != nil {
+		return nil, fmt.Errorf("GONGDI_PUBLICITY_DAYS: %w", err)
+	}
+	networks, err := o.Settings.ParseStaffNetworks()
+	if err != nil {
 		return nil, err
 	}
 	s.API, err = api.New(api.Options{
 		Sessions: s.Identity, Ledger: s.Audit, Limits: o.Limits,
-		TrustedProxies: o.Settings.TrustedProxies, Version: Version,
+		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Version: Version,
 		Vault: o.Vault, Now: o.Now,
 	})
 	if err != nil {
@@ -124,30 +136,30 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if err := s.API.FillEnums(codes); err != nil {
 		return nil, err
 	}
+	s.API.AcceptNullLists()
+	s.serveWebLogin(o.Settings)
 	return s, servePages(s.API.Engine(), o.Settings)
 }
 
-// division is where the office is: the street with its code, and its county.
-type division struct{ streetCode, street, county string }
-
-func readDivision(of config.Settings) (d division, err error) {
-	if d.streetCode, d.street, err = config.Division(of.Area, 9); err != nil {
-		return d, fmt.Errorf("the street's name: %w", err)
-	}
-	if _, d.county, err = config.Division(of.County, 6); err != nil {
-		return d, fmt.Errorf("the county's name: %w", err)
-	}
-	return d, nil
-}
-
 // addRegister adds accounts, files, and the register of homes and their owners.
-func (s *Server) addRegister(o Options, at division) {
+func (s *Server) addRegister(o Options) {
+	s.County = &county.Service{DB: o.DB, Audit: s.Audit, BuiltUntil: o.Settings.BuiltUntil}
+	if o.Settings.IsFixed(settings.County) {
+		s.County.County = o.Settings.County
+	}
+	if o.Settings.IsFixed(settings.Street) {
+		s.County.Street = o.Settings.Area
+	}
 	s.Identity = &identity.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Platform: o.Platform, AppID: o.Settings.Wechat.AppID, Clock: o.Now,
-		Office:       identity.Office{Name: at.county + at.street + "办事处", Contact: o.Settings.OfficeContact},
+		Contact:      o.Settings.OfficeContact,
 		StaffSession: o.Settings.StaffSession, StaffIdle: o.Settings.StaffIdle,
 		RequireTOTP: o.Settings.StaffTOTP == config.TOTPRequired, SecondAdmin: o.Settings.StaffSecondAdmin,
+		RetentionDays: o.Settings.RetentionDays,
 	}
+	s.Identity.DataHandler = o.Settings.Site.DataHandler
+	s.Identity.Official = identity.OfficialAccount{OAuth: o.OAuth, AppID: o.Settings.Web.AppID,
+		WithUnionID: o.Settings.Web.UnionID || o.Settings.Wechat.AppID != ""}
 	s.Files = &files.Service{DB: o.DB, Vault: o.Vault, Place: o.Files, Clock: o.Now,
 		Drawing: &capacity.Queue{AtOnce: capacity.HalfTheCores(), Waiting: 100}}
 	s.Registry = &registry.Service{
@@ -155,6 +167,8 @@ func (s *Server) addRegister(o Options, at division) {
 		BuiltUntil: o.Settings.BuiltUntil,
 		Voted:      roll.HasHomeSince,
 	}
+	s.Imports, s.Bindings = &importing.Service{Service: s.Registry}, &binding.Service{Service: s.Registry}
+	s.Representations = &representation.Service{Service: s.Bindings}
 }
 
 // addVoting adds surveys, motions, and the codes that lead to them.
@@ -163,11 +177,20 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	s.Voting = voting.New(&motion.Base{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		Terms: motion.Terms{NoticeDays: o.Settings.NoticeDays, CountingDays: o.Settings.CountingDays,
-			Principals: o.Settings.Principals},
-		Surveys: s.Surveys,
+			VersionsADay: o.Settings.VersionsADay,
+			Principals:   o.Settings.Principals},
+		Surveys: s.Surveys, Files: s.Files,
+		Versions: map[model.RefType]motion.FindVersion{
+			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
+		},
 	})
 	s.Codes = &doorcode.Service{DB: o.DB, Public: o.Settings.PublicURL, Platform: o.Platform, Now: o.Now,
-		OnPaper: o.Settings.Wechat.AppID == "", Telephone: s.Identity.TelephoneOf}
+		Telephone: s.Identity.TelephoneOf, Account: o.Settings.Wechat.AppID}
+	s.Codes.InBrowser = o.Settings.Wechat.AppID == "" && o.Settings.Web.AppID != "" && o.Settings.PublicURL != ""
+	s.Codes.OnPaper = o.Settings.Wechat.AppID == "" && !s.Codes.InBrowser
+	if o.Settings.Wechat.BaseURL != "" {
+		s.Codes.Account += "@standin" // its codes open nothing in WeChat
+	}
 	if !s.Codes.OnPaper {
 		s.Voting.Code = s.Codes.OfMotion
 	}
@@ -194,25 +217,28 @@ func (s *Server) addNotices(o Options) error {
 }
 
 // addCases adds complaints, and the calendar by which their days and those of notices run.
-func (s *Server) addCases(o Options, at division) {
-	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, Street: at.streetCode}
+func (s *Server) addCases(o Options) {
+	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.Calendar = &calendar.Service{DB: o.DB, Audit: s.Audit, Changed: []calendar.Recompute{s.Notices.Recompute,
 		s.Complaints.Recompute}}
 }
 
 // addRenewal adds lifts, the money, projects and schemes.
-func (s *Server) addRenewal(o Options, key *evidence.Key, at division) {
+func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		ObjectionsPass: o.Settings.LiftObjectionsPass}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
+	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now}
 	s.Projects = &projects.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Surveys: s.Surveys, Clock: o.Now, BuiltUntil: o.Settings.BuiltUntil,
-		StrongCases: o.Settings.StrongCases,
-		Office:      at.street + "办事处", County: at.county,
+		StrongCases: o.Settings.StrongCases, Key: key,
 	}
 	s.Schemes = &schemes.Service{DB: o.DB, Audit: s.Audit, Voting: s.Voting, Notices: s.Notices, Surveys: s.Surveys,
 		Clock: o.Now}
+	s.Voting.Links = map[model.RefType]voting.LinkOption{
+		model.RefScheme: s.Schemes.LinkOption, model.RefLiftPlan: s.Lifts.LinkOption,
+	}
 }
 
 // addReporting adds what reads the whole: scores, figures, long lists, and what is
@@ -222,7 +248,7 @@ func (s *Server) addReporting(o Options) {
 		Surveys: s.Surveys, Clock: o.Now}
 	s.Reporting = &reporting.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Voting: s.Voting, Complaints: s.Complaints, Surveys: s.Surveys,
-		Funds:    s.Funds,
+		Funds: s.Funds, Committees: s.Committees,
 		Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes, Safety: s.Safety, Files: s.Files, Clock: o.Now,
 	}
 	s.Jobs = &jobs.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
@@ -230,6 +256,7 @@ func (s *Server) addReporting(o Options) {
 		Funds: s.Funds}
 	s.Jobs.RegisterLists()
 	s.Reporting.Offer(s.Jobs)
+	s.AuditTrail = &reporting.AuditTrail{DB: o.DB, Log: s.Audit, Identity: s.Identity, Verbs: auditVerbs()}
 	s.Privacy = &privacy.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
 }
@@ -252,7 +279,7 @@ func newMessageService(o Options) (*messages.Service, error) {
 
 func (s *Server) registerRoutes() {
 	resident.Register(s.API, &s.Services)
-	staff.Register(s.API, &s.Services)
+	registerStaff(s.API, &s.Services)
 	public.Register(s.API, &s.Services, s.handleEvent)
 	s.API.Engine().GET("/healthz", answerAlive)
 	s.API.Engine().GET("/readyz", s.serveReady)
@@ -269,6 +296,7 @@ func (s *Server) serveReady(c *gin.Context) {
 		api.WriteFault(c, store.ErrAbsent)
 		return
 	case err != nil, !current:
+		slog.WarnContext(ctx, "this program cannot serve the database's schema", "error", err)
 		api.WriteFault(c, errNotReady)
 		return
 	}
@@ -313,33 +341,44 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	defer beside.Wait()
 	beside.Go(func() { s.Messages.Work(ctx) })
 	beside.Go(func() { s.Jobs.Work(ctx) })
+	beside.Go(func() { s.checkpointAudit(ctx) })
 	beside.Go(func() { // whoever changes the key waits twice this long
 		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
 	})
 	beside.Go(func() { // whoever reads figures has what came since to count
 		runEvery(ctx, 2*time.Second, jobsByName{
-			"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp, "read cases": s.Complaints.RefreshCache,
+			"count surveys": s.Surveys.CatchUp, "store figures": s.Reporting.CatchUp,
 		})
 	})
 	runEvery(ctx, 10*time.Second, jobsByName{
 		"seal motions":    s.Voting.SealDue,
 		"remind voters":   s.Voting.SendReminders,
-		"end terms":       s.Registry.EndExpired,
+		"end terms":       s.Representations.EndExpired,
 		"cases":           s.Complaints.HandleDue,
 		"tell audiences":  s.Notices.Deliver,
 		"tell of surveys": s.Surveys.Deliver,
 		"tend sessions":   s.Identity.MaintainSessions,
 		"forget answers":  s.forgetAnswers,
-		"forget tries":    s.Registry.ForgetTries,
+		"forget tries":    s.Bindings.ForgetTries,
 		"key last fours":  s.Registry.KeyEnds,
 		"erase":           s.Privacy.Erase,
 		"keep the day":    s.Reporting.KeepDay,
 		"sweep uploads":   s.Files.RemoveUnused,
-		"forget dry runs": s.Registry.ForgetDryRuns,
+		"forget dry runs": s.Imports.ForgetDryRuns,
 		"expire exports":  s.Jobs.Expire,
 		"forget events":   s.Safety.DeleteOldEvents,
 		"measure storage": func(context.Context) error { _, err := s.freeStorage(); return err },
 	})
+}
+
+// checkpointAudit numbers new audit lines every second, and once more when ctx has ended.
+func (s *Server) checkpointAudit(ctx context.Context) {
+	runEvery(ctx, time.Second, jobsByName{"number audit lines": s.Audit.Checkpoint})
+	last, cancel := audit.WithoutCancel(ctx)
+	defer cancel()
+	if err := s.Audit.Checkpoint(last); err != nil {
+		slog.ErrorContext(ctx, "the last audit lines stay unnumbered until the next start", "error", err)
+	}
 }
 
 // jobsByName are kinds of work by their names.

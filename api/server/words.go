@@ -10,6 +10,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/assess"
+	"gongdi/model/rule/committee"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
@@ -17,17 +18,20 @@ import (
 	"gongdi/model/rule/share"
 	"gongdi/model/rule/vote"
 	"gongdi/service/audit"
+	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/evidence"
 	"gongdi/service/funds"
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
-	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	findings "gongdi/service/registry/roster"
 	"gongdi/service/reporting"
-	findings "gongdi/service/roster"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/count"
 	"gongdi/service/voting/doors"
 )
 
@@ -101,8 +105,9 @@ func wordsOfRows[Row any](rows []Row, wordOf func(Row) (code, text string)) Word
 // all codes of the list choice. clients/words.json is made from it.
 func Words() map[string]WordList {
 	all := map[string]WordList{}
-	for _, part := range []func() map[string]WordList{homeWords, votingWords, noticeWords, caseWords, moneyWords,
-		worksWords, officeWords} {
+	for _, part := range []func() map[string]WordList{homeWords, votingWords, contestWords, noticeWords,
+		caseWords, moneyWords,
+		worksWords, systemWords, officeWords} {
 		maps.Copy(all, part())
 	}
 	return all
@@ -130,16 +135,16 @@ func homeWords() map[string]WordList {
 			{"tenure", "产权性质"}, {"note", "备注"}, {"owners", "产权人"}, {"incomplete", "待补全"},
 		}),
 		"incomplete": listOf([]word[findings.Code]{
-			{findings.AreaMissing, "没有面积"}, {findings.AreaInvalid, "面积看不懂"}, {findings.AreaNotPositive, "面积应当大于零"},
-			{findings.OwnerMissing, "没有产权人"}, {findings.IDNumberInvalid, "证件号码不对"},
+			{findings.AreaMissing, "缺少面积"}, {findings.AreaInvalid, "面积无法识别"}, {findings.AreaNotPositive, "面积应当大于零"},
+			{findings.OwnerMissing, "缺少产权人"}, {findings.IDNumberInvalid, "证件号码有误"},
 			{findings.OwnerIDMismatch, "人数和证件数不一致"},
 		}),
 		"owner_kind": listOf([]word[model.OwnerKind]{
 			{model.OwnerPerson, "个人"}, {model.OwnerOrganisation, "单位"}, {model.OwnerUnknown, "不明"},
 		}),
-		"pending_because": listOf([]word[registry.PendingBecause]{
-			{registry.NothingMatched, "与名册不符"}, {registry.MatchingPaused, "今天输错的次数太多"},
-			{registry.ForCommunity, "由社区核实"},
+		"pending_because": listOf([]word[binding.PendingBecause]{
+			{binding.NothingMatched, "与名册不符"}, {binding.MatchingPaused, "当日输错次数过多"},
+			{binding.ForCommunity, "由社区核实"},
 		}),
 		"proof": sortWords(voting.ProofWords),
 		"relation": listOf([]word[model.Relation]{
@@ -147,11 +152,11 @@ func homeWords() map[string]WordList {
 			{model.RelationAgent, "代理人"},
 		}),
 		"representation_status": listOf([]word[model.RepresentationStatus]{
-			{model.RepresentationPending, "等审核"}, {model.RepresentationActive, "有效"},
-			{model.RepresentationRefused, "没有通过"}, {model.RepresentationEnded, "已结束"},
+			{model.RepresentationPending, "待审核"}, {model.RepresentationActive, "有效"},
+			{model.RepresentationRefused, "未通过"}, {model.RepresentationEnded, "已结束"},
 		}),
 		"request_status": listOf([]word[model.DataRequestStatus]{
-			{model.RequestOpen, "等答复"}, {model.RequestDone, "已改正"}, {model.RequestRefused, "没有改"},
+			{model.RequestOpen, "待答复"}, {model.RequestDone, "已改正"}, {model.RequestRefused, "未更正"},
 		}),
 		"roster_finding": sortWords(findings.Messages()),
 		"tenure": listOf([]word[model.Tenure]{
@@ -166,24 +171,24 @@ func homeWords() map[string]WordList {
 // votingWords are of motions, ballots and papers.
 func votingWords() map[string]WordList {
 	return map[string]WordList{
-		"agree_base":     listOf([]word[vote.Base]{{vote.Participants, "参与的人"}, {vote.Roll, "全体"}}),
-		"barred_because": listOf([]word[string]{{"staff", "街道、社区工作人员"}, {"property_company", "物业公司的人"}}),
+		"agree_base":     listOf([]word[vote.Base]{{vote.Participants, "参与者"}, {vote.Roll, "全体"}}),
+		"barred_because": listOf([]word[string]{{"staff", "街道、社区工作人员"}, {"property_company", "物业服务企业人员"}}),
 		"channel":        listOf([]word[string]{{"phone", "手机"}, {"paper", "纸质"}}),
 		"choice": listOf([]word[vote.Choice]{
 			{vote.Agree, "同意"}, {vote.Oppose, "反对"}, {vote.Abstain, "弃权"}, {vote.Invalid, "无效"},
 		}),
 		"correction_status": listOf([]word[model.CorrectionStatus]{
-			{model.CorrectionProposed, "等复核"}, {model.CorrectionApplied, "已更正"}, {model.CorrectionRefused, "没有更正"},
+			{model.CorrectionProposed, "待复核"}, {model.CorrectionApplied, "已更正"}, {model.CorrectionRefused, "未更正"},
 		}),
 		"delivery_way": listOf([]word[model.DeliveryWay]{
 			{model.Opened, "在手机上打开了表决"}, {model.Message, "手机收到了表决通知"}, {model.Handed, "表决票当面交给业主"},
 			{model.Posted, "表决票放入信箱"},
 		}),
 		"dispute_status": listOf([]word[model.DisputeStatus]{
-			{model.DisputeOpen, "没有解决"}, {model.DisputeSettled, "已解决"}, {model.DisputeWithdrawn, "已撤回"},
+			{model.DisputeOpen, "未解决"}, {model.DisputeSettled, "已解决"}, {model.DisputeWithdrawn, "已撤回"},
 		}),
 		"door_state": listOf([]word[doors.State]{
-			{doors.TookPart, "已参与"}, {doors.Unconfirmed, "等核对"}, {doors.Visited, "去过"}, {doors.NobodyHome, "没人在家"},
+			{doors.TookPart, "已参与"}, {doors.Unconfirmed, "待核对"}, {doors.Visited, "去过"}, {doors.NobodyHome, "没人在家"},
 			{doors.Delivered, "已送达"}, {doors.Untouched, "没去过"},
 		}),
 		"caster": listOf([]word[string]{
@@ -191,28 +196,29 @@ func votingWords() map[string]WordList {
 		}),
 		"grant_side": listOf([]word[string]{{"principal", "委托人"}, {"agent", "受托人"}}),
 		"grant_status": listOf([]word[model.GrantStatus]{
-			{model.GrantOffered, "等对方接受"}, {model.GrantPending, "等审核"}, {model.GrantActive, "有效"},
-			{model.GrantRevoked, "已撤销"}, {model.GrantRefused, "没有通过"}, {"expired", "已过期"},
+			{model.GrantOffered, "待对方接受"}, {model.GrantPending, "待审核"}, {model.GrantActive, "有效"},
+			{model.GrantRevoked, "已撤销"}, {model.GrantRefused, "未通过"}, {"expired", "已过期"},
 		}),
 		"invalid_reason": sortWords(voting.InvalidWords),
 		"live_tally":     listOf([]word[model.LiveTally]{{model.LiveParticipation, "谁已参与"}, {model.LiveFull, "全部票数"}}),
 		"motion_kind":    sortWords(reporting.MotionKindWords),
 		"motion_status":  sortWords(reporting.MotionStatusWords),
+		"hold_reason":    sortWords(voting.HoldWords),
 		"motion_subject": sortWords(voting.SubjectWords),
 		"outcome":        sortWords(reporting.OutcomeWords),
 		"paper_check":    listOf([]word[model.PaperCheck]{{model.PaperDouble, "两人核对"}, {model.PaperSingle, "一人录入"}}),
 		"paper_state": listOf([]word[ballot.PaperState]{
-			{ballot.PaperCounted, "已计入"}, {ballot.PaperUnconfirmed, "等第二人核对"}, {ballot.PaperConflict, "等业主确认"},
+			{ballot.PaperCounted, "已计入"}, {ballot.PaperUnconfirmed, "待第二人核对"}, {ballot.PaperConflict, "待业主确认"},
 			{ballot.PaperInvalid, "无效"}, {ballot.PaperReplaced, "已更正"}, {ballot.PaperRetracted, "已收回"},
 		}),
 		"participation": sortWords(jobs.ParticipationWords),
 		"receipt_way":   sortWords(voting.WayWords),
 		"report_status": listOf([]word[model.ReportStatus]{
-			{model.ReportOpen, "等答复"}, {model.ReportMended, "已更正"}, {model.ReportKept, "没有更正"},
+			{model.ReportOpen, "待答复"}, {model.ReportMended, "已更正"}, {model.ReportKept, "未更正"},
 		}),
 		"roll_change": listOf([]word[model.ChangeKind]{
 			{model.ChangeArea, "面积"}, {model.ChangeOwners, "产权人"}, {model.ChangeAdd, "增加房屋"},
-			{model.ChangeRemove, "去掉房屋"}, {model.ChangeMove, "改为另一人的票"},
+			{model.ChangeRemove, "删除房屋"}, {model.ChangeMove, "改为另一人的票"},
 		}),
 		"scope": listOf([]word[model.ScopeType]{
 			{model.ScopeEstate, "整个小区"}, {model.ScopeBuilding, "一栋楼"}, {model.ScopeUnit, "一个单元"},
@@ -221,10 +227,33 @@ func votingWords() map[string]WordList {
 			{model.ByAgreement, "协商一致"}, {model.ByShares, "由占份额三分之二以上的共有人决定"},
 		}),
 		"verdict": listOf([]word[voting.Verdict]{
-			{voting.VerdictNone, "还没有表决"}, {voting.VerdictPending, "正在表决"}, {voting.VerdictPassed, "通过"},
-			{voting.VerdictNotPassed, "没有通过"}, {voting.VerdictUndetermined, "暂不能认定"},
+			{voting.VerdictNone, "未表决"}, {voting.VerdictPending, "正在表决"}, {voting.VerdictPassed, "通过"},
+			{voting.VerdictNotPassed, "未通过"}, {voting.VerdictUndetermined, "暂不能认定"},
 		}),
 		"visit": sortWords(reporting.VisitWords, model.NobodyHome, model.MetOwner),
+	}
+}
+
+// contestWords are of motions with options, and of assemblies.
+func contestWords() map[string]WordList {
+	return map[string]WordList{
+		"method": listOf([]word[vote.Method]{
+			{vote.YesNo, "是否同意"}, {vote.ChooseOne, "多选一"}, {vote.Election, "选举"}, {vote.Assembly, "业主大会"},
+		}),
+		"election_order": listOf([]word[vote.Order]{
+			{vote.HeadsThenArea, "先按人数，再按面积"}, {vote.SumOfShares, "按人数占比与面积占比之和"},
+		}),
+		"election_tie": listOf([]word[vote.TieBreak]{{vote.Revote, "再次投票"}, {vote.ByLot, "抽签"}}),
+		"next_step":    listOf([]word[count.NextStep]{{count.DrawLot, "登记抽签结果"}, {count.HoldRunOff, "起草再次投票"}}),
+		"option_ref": listOf([]word[model.RefType]{
+			{model.RefScheme, "改造方案"}, {model.RefLiftPlan, "加梯方案"}, {model.RefCompany, "物业服务企业"},
+			{model.RefMode, "管理方式"},
+		}),
+		"option_standing": listOf([]word[vote.OptionStanding]{
+			{vote.Elected, "当选"}, {vote.Alternate, "候补"}, {vote.Tied, "票数相同"}, {vote.NotElected, "未当选"},
+		}),
+		"paper_fault": wordsOfRows(model.Enterable,
+			func(r model.InvalidReason) (string, string) { return string(r), voting.InvalidWords[r] }),
 	}
 }
 
@@ -238,8 +267,8 @@ func noticeWords() map[string]WordList {
 		"grade":        wordsOfRows(opinion.Grades, func(g opinion.Option) (string, string) { return g.Code, g.Label }),
 		"meeting_kind": listOf([]word[model.MeetingKind]{{model.Mobilisation, "动员会"}, {model.Council, "居民议事会"}}),
 		"meeting_status": listOf([]word[model.MeetingStatus]{
-			{model.MeetingCalled, "还没有开"}, {model.MeetingUnderWay, "正在开"}, {model.MeetingOver, "开完了"},
-			{model.MeetingCancelled, "取消了"},
+			{model.MeetingCalled, "未开始"}, {model.MeetingUnderWay, "进行中"}, {model.MeetingOver, "已结束"},
+			{model.MeetingCancelled, "已取消"},
 		}),
 		"notice_kind": sortWords(notices.KindWords, model.Publicity),
 		"notice_status": listOf([]word[model.NoticeStatus]{
@@ -258,14 +287,14 @@ func noticeWords() map[string]WordList {
 		}),
 		"suggestion_status": sortWords(notices.SuggestionWords),
 		"survey_channel": listOf([]word[model.SurveyChannel]{
-			{model.SurveyByPhone, "小程序"}, {model.SurveyAtDoor, "入户"},
+			{model.SurveyByPhone, "微信"}, {model.SurveyAtDoor, "入户"},
 		}),
 		"survey_slice": listOf([]word[surveys.Slicing]{
 			{surveys.ByEstate, "小区"}, {surveys.ByBuilding, "楼栋"}, {surveys.ByUnit, "单元"},
 			{surveys.ByFloorGroup, "楼层"}, {surveys.ByRelation, "填写人"}, {surveys.ByChannel, "填写方式"},
 		}),
 		"survey_status": listOf([]word[model.SurveyStatus]{
-			{model.SurveyUnpublished, "草稿"}, {model.SurveyScheduled, "还没开始"}, {model.SurveyOpen, "正在填"},
+			{model.SurveyUnpublished, "草稿"}, {model.SurveyScheduled, "未开始"}, {model.SurveyOpen, "进行中"},
 			{model.SurveyClosed, "已结束"},
 		}),
 		"survey_unit": listOf([]word[model.SurveyUnit]{{model.PerHousehold, "一户一表"}, {model.PerPerson, "按人"}}),
@@ -279,18 +308,18 @@ func noticeWords() map[string]WordList {
 func caseWords() map[string]WordList {
 	return map[string]WordList{
 		"alert": listOf([]word[model.AlertKind]{
-			{model.AlertDueSoon, "快到期"}, {model.AlertOverdue, "超期"}, {model.AlertStreet, "报街道"},
+			{model.AlertDueSoon, "即将到期"}, {model.AlertOverdue, "超期"}, {model.AlertStreet, "报街道"},
 			{model.AlertJoint, "提交联席会议"},
 		}),
 		"call_back": listOf([]word[model.CallBackResult]{
 			{model.CalledSettled, "已解决"}, {model.CalledNot, "未解决"}, {model.CalledNobody, "没有联系上"},
 		}),
 		"case_list": listOf([]word[complaints.Work]{
-			{complaints.WorkMine, "等您办理"}, {complaints.WorkDueToday, "今天到期"}, {complaints.WorkOverdue, "超期"},
+			{complaints.WorkMine, "待办理"}, {complaints.WorkDueToday, "今天到期"}, {complaints.WorkOverdue, "超期"},
 			{complaints.WorkReturned, "退回的"}, {complaints.WorkReopened, "重办的"}, {complaints.WorkJoint, "提交联席会议的"},
 		}),
 		"complaint_channel": listOf([]word[model.CaseChannel]{
-			{model.ByMiniProgram, "小程序"}, {model.ByCall, "打电话来的"}, {model.ByWalkIn, "上门来的"},
+			{model.ByMiniProgram, "微信"}, {model.ByCall, "来电"}, {model.ByWalkIn, "来访"},
 			{model.ByHotline, "12345热线"},
 		}),
 		"complaint_kind":   sortWords(complaints.KindWords),
@@ -299,7 +328,7 @@ func caseWords() map[string]WordList {
 		"contact":          listOf([]word[string]{{"phone", "可以打电话给我"}, {"none", "不留联系方式"}}),
 		"content_kind":     listOf([]word[model.SafetyKind]{{model.SafetyText, "文字"}, {model.SafetyPicture, "图片"}}),
 		"content_state": listOf([]word[model.SafetyState]{
-			{model.SafetyPending, "正在检查"}, {model.SafetyPass, "可以显示"}, {model.SafetyReview, "等人工审核"},
+			{model.SafetyPending, "正在检查"}, {model.SafetyPass, "可以显示"}, {model.SafetyReview, "待人工审核"},
 			{model.SafetyRisky, "有风险"}, {model.SafetyRefused, "不予显示"},
 		}),
 		"danger": listOf([]word[model.Danger]{
@@ -309,14 +338,14 @@ func caseWords() map[string]WordList {
 		"refusal_reason": wordsOfRows(model.RefusalReasons,
 			func(r struct{ Code, Label, Words, Note string }) (string, string) { return r.Code, r.Label }),
 		"mediation": listOf([]word[model.MediationOutcome]{
-			{model.MediationAgreed, "达成协议"}, {model.MediationAdjourned, "下次再谈"}, {model.MediationFailed, "没有谈成"},
+			{model.MediationAgreed, "达成协议"}, {model.MediationAdjourned, "择期再调解"}, {model.MediationFailed, "调解不成"},
 		}),
 		"review_cause": listOf([]word[model.SafetyCause]{
-			{model.CausePlatform, "平台拿不准"}, {model.CauseDown, "平台没有答复"}, {model.CauseNoVerdict, "平台没有给出结论"},
+			{model.CausePlatform, "平台建议人工审核"}, {model.CauseDown, "平台未响应"}, {model.CauseNoVerdict, "平台没有给出结论"},
 			{model.CauseNotJudged, "平台没有检查"}, {model.CauseOffice, "工作人员要求审核"},
 		}),
 		"statistics_by": listOf([]word[complaints.GroupBy]{
-			{complaints.ByCategory, "按什么事"}, {complaints.ByDepartment, "按部门"}, {complaints.ByEstate, "按小区"},
+			{complaints.ByCategory, "按类别"}, {complaints.ByDepartment, "按部门"}, {complaints.ByEstate, "按小区"},
 			{complaints.ByMonth, "按月"}, {complaints.ByCommunity, "按社区"},
 		}),
 		"who": listOf([]word[string]{{"resident", "居民"}, {"staff", "工作人员"}, {"clock", "到期自动"}}),
@@ -332,7 +361,7 @@ func moneyWords() map[string]WordList {
 			{funds.WhyAmount, "金额相同"},
 		}),
 		"bank_row": listOf([]word[string]{
-			{"open", "等对应"}, {"entered", "已登记"}, {"booked", "已入账"}, {"outgoing", "支出"},
+			{"open", "待匹配"}, {"entered", "已登记"}, {"booked", "已入账"}, {"outgoing", "支出"},
 		}),
 		"certainty": listOf([]word[funds.Certainty]{
 			{funds.SureHigh, "很可能"}, {funds.SureMedium, "可能"}, {funds.SureLow, "不一定"},
@@ -342,13 +371,14 @@ func moneyWords() map[string]WordList {
 		"lapse":         sortWords(funds.LapseWords),
 		"ledger_by": listOf([]word[funds.GroupBy]{
 			{funds.BySource, "按来源"}, {funds.ByEstate, "按小区"}, {funds.ByPurpose, "按用途"}, {funds.ByMonth, "按月"},
+			{funds.ByLift, "按电梯"},
 		}),
 		"pledge_status": sortWords(funds.StatusWords),
 		"purpose":       listOf([]word[model.PurposeType]{{model.ForLift, "加装电梯"}, {model.ForEstate, "小区改造"}}),
 		"source":        sortWords(model.Sources),
 		"voucher":       sortWords(funds.VoucherWords),
 		"voucher_status": listOf([]word[model.VoucherStage]{
-			{model.VoucherEntered, "等复核"}, {model.VoucherBooked, "已入账"}, {model.VoucherRejected, "没有通过"},
+			{model.VoucherEntered, "待复核"}, {model.VoucherBooked, "已入账"}, {model.VoucherRejected, "未通过"},
 			{model.VoucherReversed, "已冲销"},
 		}),
 	}
@@ -372,12 +402,12 @@ func worksWords() map[string]WordList {
 		}),
 		"aspect":    wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
 		"body_kind": listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
-		"change":    listOf([]word[string]{{"added", "新增"}, {"removed", "去掉"}, {"changed", "修改"}}),
+		"change":    listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
 		"eligibility": listOf([]word[project.Verdict]{
-			{project.Eligible, "符合"}, {project.Incomplete, "还没有查完"}, {project.NotEligible, "不符合"},
+			{project.Eligible, "符合"}, {project.Incomplete, "待排查"}, {project.NotEligible, "不符合"},
 			{project.Excluded, "不在范围内"},
 		}),
-		"finding":         listOf([]word[string]{{"yes", "属实"}, {"no", "不属实"}, {"unknown", "还没有排查"}}),
+		"finding":         listOf([]word[string]{{"yes", "属实"}, {"no", "不属实"}, {"unknown", "未排查"}}),
 		"invested_source": invested,
 		"lift_concern": listOf([]word[model.Concern]{
 			{model.ConcernDaylight, "采光"}, {model.ConcernNoise, "噪声"}, {model.ConcernAccess, "通行"},
@@ -392,7 +422,13 @@ func worksWords() map[string]WordList {
 		}),
 		"lift_step": wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }),
 		"management": listOf([]word[model.ManagementMode]{
-			{model.SelfManaged, "居民自己管理"}, {model.CompanyManaged, "业主选聘物业公司"},
+			{model.SelfManaged, "居民自治管理"}, {model.CompanyManaged, "业主选聘物业公司"},
+		}),
+		"member_office": sortWords(committees.OfficeWords, committees.Offices...),
+		"preparer_role": sortWords(committees.PreparerWords, "leader", "community", "developer", "owner"),
+		"founding_step": sortWords(committee.StepNames, committee.Steps...),
+		"record_source": listOf([]word[model.RecordSource]{
+			{model.SourceVote, "依据表决结果"}, {model.SourcePapers, "依据纸质材料登记"},
 		}),
 		"milestone":   milestones,
 		"money_group": groups,
@@ -405,22 +441,22 @@ func worksWords() map[string]WordList {
 		}),
 		"project_step": sortWords(project.StepNames),
 		"scheme_cause": listOf([]word[scheme.Cause]{
-			{scheme.Unsaid, "没有摸底"}, {scheme.IsDeferred, "以后做"}, {scheme.WithoutMoney, "资金没有落实"},
+			{scheme.Unsaid, "没有摸底"}, {scheme.IsDeferred, "暂缓"}, {scheme.WithoutMoney, "资金没有落实"},
 		}),
 		"scheme_field": listOf([]word[string]{
 			{"title", "标题"}, {"coverage", "改造范围"}, {"focus", "改造重点"}, {"measures", "推进措施"}, {"starts_on", "开工日期"},
 			{"ends_on", "完工日期"},
 		}),
 		"scheme_state": listOf([]word[scheme.State]{
-			{scheme.Planned, "这次做"}, {scheme.Deferred, "以后做"}, {scheme.Sound, "完好，不用做"},
+			{scheme.Planned, "纳入本次改造"}, {scheme.Deferred, "暂缓"}, {scheme.Sound, "现状完好"},
 		}),
 		"share_mode":       sortWords(lifts.ModeWords),
-		"signature_status": listOf([]word[string]{{"signed", "已签字"}, {"unconfirmed", "等复核"}, {"taken_back", "已收回"}}),
+		"signature_status": listOf([]word[string]{{"signed", "已签字"}, {"unconfirmed", "待复核"}, {"taken_back", "已收回"}}),
 		"stance": listOf([]word[model.Stance]{
 			{model.StanceWant, "想装"}, {model.StanceNeutral, "都可以"}, {model.StanceAgainst, "不想装"},
 		}),
 		"step_status": listOf([]word[string]{
-			{"waiting", "还没有开始"}, {"open", "正在办"}, {"under_way", "正在办"}, {"done", "办完了"},
+			{"waiting", "未开始"}, {"open", "办理中"}, {"under_way", "办理中"}, {"done", "已完成"},
 		}),
 		"will_pay": listOf([]word[model.WillPay]{
 			{model.WouldPay, "愿意出"}, {model.WouldNotPay, "不愿意出"}, {model.UnsureToPay, "还没想好"},
@@ -435,9 +471,10 @@ func worksWords() map[string]WordList {
 func officeWords() map[string]WordList {
 	return map[string]WordList{
 		"act": listOf([]word[string]{
-			{"edit", "修改"}, {"discard", "删掉草稿"}, {"copy", "复制"}, {"roll_check", "请业主核对名册"}, {"review", "审核"},
-			{"publish", "发布"}, {"revise", "改正文"}, {"withdraw", "撤回"}, {"post", "登记张贴"}, {"extend", "延长"},
+			{"edit", "修改"}, {"discard", "删除草稿"}, {"copy", "复制"}, {"roll_check", "请业主核对名册"}, {"review", "审核"},
+			{"publish", "发布"}, {"revise", "修改正文"}, {"withdraw", "撤回"}, {"post", "登记张贴"}, {"extend", "延长"},
 			{"cancel", "取消"}, {"visit", "走访"}, {"print_papers", "打印表决票"}, {"enter_paper", "录入纸质票"},
+			{"resume", "按原定时间继续"}, {"void_ballots", "作废选票"},
 			{"check_paper", "核对纸质票"}, {"close", "封存"}, {"export_result", "下载结果"}, {"export_evidence", "下载核验材料"},
 			{"hear", "登记意见"}, {"note_step", "登记办理步骤"}, {"tie_motion", "对应表决"}, {"confirm_revision", "复核修改"},
 			{"drop_revision", "放弃修改"}, {"enter_signature", "登记签字"}, {"confirm_signature", "复核签字"},
@@ -450,25 +487,36 @@ func officeWords() map[string]WordList {
 			{model.County, "县"}, {model.Street, "街道"}, {model.Community, "社区"},
 		}),
 		"assessed":      listOf([]word[assess.Kind]{{assess.Community, "社区"}, {assess.Department, "部门"}}),
-		"audit_outcome": listOf([]word[model.AuditOutcome]{{model.AuditDone, "办成"}, {model.AuditRefused, "拒绝"}}),
+		"audit_outcome": listOf([]word[model.AuditOutcome]{{model.AuditDone, "成功"}, {model.AuditRefused, "拒绝"}}),
 		"media_type": listOf([]word[string]{
 			{"image/jpeg", "照片"}, {"image/png", "图片"}, {"application/pdf", "PDF文件"}, {"audio/mpeg", "录音"},
 			{"audio/aac", "录音"}, {"audio/mp4", "录音"}, {"audio/amr", "录音"}, {"audio/wav", "录音"},
 		}),
 		"deadline": listOf([]word[string]{
 			{"opens", "开始投票"}, {"closes", "截止"}, {"count_ends", "计票结束，封存结果"}, {"publicity_ends", "公示期满"},
-			{"objection_due", "异议要答复"}, {"begins", "开会"}, {"problem_due", "问题要整改好"},
+			{"objection_due", "异议答复期限"}, {"begins", "开会"}, {"problem_due", "问题整改期限"},
+			{"founding_due", "业委会筹建期限"}, {"renewal_due", "换届选举期限"},
 		}),
 		"export": listOf([]word[string]{
 			{"roster", "房屋和产权人名册"}, {"estate_file", "一小区一档（全部材料）"}, {"voters", "一次表决的名单"}, {"complaints", "投诉台账"},
 			{"ledger", "资金收支"}, {"survey", "问卷的答案"},
 		}),
+		"lift_paper": listOf([]word[model.LiftPaper]{
+			{model.LiftAgreement, "费用分摊协议"}, {model.LiftConsent, "占用专有部分同意书"},
+		}),
+		"leaf_state": listOf([]word[evidence.LeafState]{
+			{"counted", "已计入"}, {"invalid", "无效"}, {"voided", "已作废"}, {"none", "未投票"},
+		}),
+		"evidence_status": listOf([]word[model.EvidenceStatus]{
+			{model.EvidenceNotAsked, "未申请"}, {model.EvidenceOpen, "待答复"}, {model.EvidenceGranted, "已同意提供"},
+			{model.EvidenceRefused, "不予提供"},
+		}),
 		"export_status": listOf([]word[model.JobStage]{
-			{model.JobWaiting, "在排队"}, {model.JobRunning, "正在做"}, {model.JobDone, "做好了"},
-			{model.JobFailed, "没有做成，请再导出一次"}, {model.JobCancelled, "已取消"}, {model.JobExpired, "过期了，请再导出一次"},
+			{model.JobWaiting, "排队中"}, {model.JobRunning, "正在生成"}, {model.JobDone, "已完成"},
+			{model.JobFailed, "导出失败，请重新导出"}, {model.JobCancelled, "已取消"}, {model.JobExpired, "已过期，请重新导出"},
 		}),
 		"indicator":     indicatorWords(),
-		"message_state": listOf([]word[string]{{"dead", "没有送达"}, {"unknown", "不知道是否送达"}}),
+		"message_state": listOf([]word[string]{{"dead", "未送达"}, {"unknown", "送达情况未知"}}),
 		"role": listOf([]word[model.Role]{
 			{model.RoleStreet, "街道"}, {model.RoleCommunity, "社区"}, {model.RoleGrid, "网格员"},
 			{model.RoleDepartment, "部门"}, {model.RoleCounty, "县级"}, {model.RoleAuditor, "审计"},
@@ -482,6 +530,7 @@ func officeWords() map[string]WordList {
 			{"estate", "小区"}, {"building", "楼栋"}, {"unit", "单元"}, {"home", "房屋"}, {"person", "产权人"},
 			{"motion", "表决"}, {"notice", "公告公示"}, {"survey", "问卷"}, {"meeting", "会议"}, {"case", "投诉"},
 			{"complaint", "投诉"}, {"scheme", "改造方案"}, {"project", "改造项目"}, {"roll_check", "名册核对"},
+			{"committee", "业主委员会"},
 		}),
 		"todo": sortWords(reporting.JobWords()),
 	}

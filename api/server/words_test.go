@@ -36,7 +36,8 @@ func TestClientsHaveTheWordsOfThePapers(t *testing.T) {
 
 // TestEveryCodeHasItsWord holds the enums of the description against the lists of words.
 func TestEveryCodeHasItsWord(t *testing.T) {
-	unseen := []string{"thumb", "true", "false", "any", "console", "housing_fund", "labour", "comfort_before_safety"}
+	unseen := []string{"thumb", "true", "false", "any", "console", "housing_fund", "labour", "comfort_before_safety",
+		"left", "right"}
 	lists := server.Words()
 	hasAll := func(codes []any) bool {
 		for _, list := range lists {

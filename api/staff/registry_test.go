@@ -10,8 +10,9 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongdi/api/apitest"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/roster"
+	"gongdi/service/registry/roster"
 )
 
 const community = apitest.Street + "001"
@@ -109,6 +110,7 @@ func TestAListWithErrors(t *testing.T) {
 }
 
 func TestFilesThatAreNoLists(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	h.Upload(token, imports, "a.xlsx", []byte("PK nothing")).Code(http.StatusUnprocessableEntity, "roster_unreadable")

@@ -26,21 +26,24 @@ type spread[T any] struct {
 	path, tag string
 	right     model.Right
 	under     func(api.Route) api.RouteOn[T]
-	doorText  func(T) (doorcode.DoorText, error)
+	doorText  func(context.Context, T) (doorcode.DoorText, error)
 	toRemind  func(ctx context.Context, thing T, of doorsOf) ([]document.Reminder, int64, error)
 }
 
-func (h *handlers) registerSpreads(a *api.API) {
+// RegisterSpreads declares the posters and reminders of votes and notices.
+func (h *Handlers) RegisterSpreads(a *api.API) {
 	registerSpread(h, a, spread[*model.Motion]{
-		path: "/motions/{id}", tag: "表决管理", right: model.ReadVoters, under: h.onMotion,
-		doorText: h.Voting.Doors.DoorText,
+		path: "/motions/{id}", tag: "表决管理", right: model.ReadVoters, under: h.OnMotion,
+		doorText: func(_ context.Context, m *model.Motion) (doorcode.DoorText, error) {
+			return h.Voting.Doors.DoorText(m)
+		},
 		toRemind: func(ctx context.Context, m *model.Motion, of doorsOf) ([]document.Reminder, int64, error) {
 			return h.Voting.Doors.ToRemind(ctx, api.Caller(ctx), m,
 				doors.Query{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})
 		},
 	})
 	registerSpread(h, a, spread[*model.Notice]{
-		path: "/notices/{id}", tag: noticesTag, right: model.ReadNotices, under: h.onNotice,
+		path: "/notices/{id}", tag: NoticesTag, right: model.ReadNotices, under: h.OnNotice,
 		doorText: h.Notices.DoorText,
 		toRemind: func(ctx context.Context, n *model.Notice, of doorsOf) ([]document.Reminder, int64, error) {
 			return h.Notices.ToRemind(ctx, api.Caller(ctx), n,
@@ -49,10 +52,11 @@ func (h *handlers) registerSpreads(a *api.API) {
 	})
 }
 
-func (h *handlers) spreadSurveys(a *api.API) {
+// SpreadSurveys declares the posters and reminders of surveys.
+func (h *Handlers) SpreadSurveys(a *api.API) {
 	registerSpread(h, a, spread[*model.Survey]{
-		path: "/surveys/{id}", tag: surveysTag, right: model.EnterSurveys, under: h.onSurvey,
-		doorText: h.Surveys.DoorText,
+		path: "/surveys/{id}", tag: SurveysTag, right: model.EnterSurveys, under: h.OnSurvey,
+		doorText: func(_ context.Context, v *model.Survey) (doorcode.DoorText, error) { return h.Surveys.DoorText(v) },
 		toRemind: func(ctx context.Context, v *model.Survey, of doorsOf) ([]document.Reminder, int64, error) {
 			return h.Surveys.ToRemind(ctx, api.Caller(ctx), v,
 				surveys.DoorsAsked{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})
@@ -61,14 +65,14 @@ func (h *handlers) spreadSurveys(a *api.API) {
 }
 
 // registerSpread puts the four calls under a thing.
-func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
-	api.HandleOn(a, s.under(getRoute(s.path+"/kit", s.tag,
+func registerSpread[T any](h *Handlers, a *api.API, s spread[T]) {
+	api.HandleOn(a, s.under(GetRoute(s.path+"/kit", s.tag,
 		"a ready-made text with its link, for the stairwell's chat group", s.right)), s.makeKit(h.Codes))
-	api.HandleOn(a, s.under(getRoute(s.path+"/poster.pdf", s.tag, "a poster with the code, A4", s.right)),
+	api.HandleOn(a, s.under(GetRoute(s.path+"/poster.pdf", s.tag, "a poster with the code, A4", s.right)),
 		s.writePoster(h.Codes))
-	api.HandleOn(a, s.under(getRoute(s.path+"/reminders", s.tag,
+	api.HandleOn(a, s.under(GetRoute(s.path+"/reminders", s.tag,
 		"doors still to be reminded, in walking order; the grid sees its own buildings", s.right)), s.listReminders)
-	api.HandleOn(a, s.under(getRoute(s.path+"/reminders.xlsx", s.tag,
+	api.HandleOn(a, s.under(GetRoute(s.path+"/reminders.xlsx", s.tag,
 		"doors still to be reminded, as a workbook for who looks after a building", s.right)), s.reminderBook(h.Identity))
 }
 
@@ -91,7 +95,7 @@ type kitBody struct {
 
 func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *SpreadPath) (*api.Body[kitBody], error) {
 	return func(ctx context.Context, thing T, _ *SpreadPath) (*api.Body[kitBody], error) {
-		w, err := s.doorText(thing)
+		w, err := s.doorText(ctx, thing)
 		if err != nil {
 			return nil, err
 		}
@@ -105,7 +109,7 @@ func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Sp
 
 func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *SpreadPath) (*api.File, error) {
 	return func(ctx context.Context, thing T, in *SpreadPath) (*api.File, error) {
-		w, err := s.doorText(thing)
+		w, err := s.doorText(ctx, thing)
 		if err != nil {
 			return nil, err
 		}
@@ -158,7 +162,7 @@ func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, 
 		if err != nil {
 			return nil, err
 		}
-		return api.Save(sheetType, "reminders-"+in.ID+".xlsx",
+		return api.Save(WorkbookType, "reminders-"+in.ID+".xlsx",
 			func(w io.Writer) error { return document.WriteReminders(w, all, from) })
 	}
 }

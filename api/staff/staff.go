@@ -1,5 +1,5 @@
-// Package staff is the API of the office: lists, corrections, votes and their
-// results, each inside the caller's area.
+// Package staff holds what the office's routes share. The routes themselves are
+// in its subpackages, one for each subject, and stay inside the caller's area.
 package staff
 
 import (
@@ -7,90 +7,131 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 )
 
-type handlers struct {
-	*api.Services
-	tallies api.TallyPages
-}
+// Handlers is embedded by the handlers of each subject.
+type Handlers struct{ *api.Services }
 
-// Register declares all the office's routes.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Services: s}
-	h.registerSessions(a)
-	h.registerTOTP(a)
-	h.registerAccounts(a)
-	h.registerAuditLog(a)
-	h.registerImports(a)
-	h.registerEstates(a)
-	h.registerProperties(a)
-	h.registerBindings(a)
-	h.registerMotions(a)
-	h.registerBallots(a)
-	h.registerPapers(a)
-	h.registerDoors(a)
-	h.registerSheets(a)
-	h.rollChecks(a)
-	h.registerCorrections(a)
-	h.registerRepresentations(a)
-	h.registerGrants(a)
-	h.registerCalendar(a)
-	h.registerNotices(a)
-	h.registerMeetings(a)
-	h.registerComplaints(a)
-	h.caseSteps(a)
-	h.registerRouting(a)
-	h.registerHotline(a)
-	h.registerLifts(a)
-	h.registerPages(a)
-	h.registerFunds(a)
-	h.registerCandidates(a)
-	h.registerProjects(a)
-	h.registerManagements(a)
-	h.registerSurveys(a)
-	h.registerTodo(a)
-	h.registerSchemes(a)
-	h.registerOverview(a)
-	h.registerAssessments(a)
-	h.registerSupervision(a)
-	h.registerReports(a)
-	h.registerExports(a)
-	h.registerSearch(a)
-	h.registerMessages(a)
-	h.registerContentChecks(a)
-	h.registerDoorCodes(a)
-	h.registerSpreads(a)
-	h.dataRequests(a)
-	h.registerDisputes(a)
-	h.registerResults(a)
-	h.registerFiles(a)
-}
-
-func newRoute(method, path, tag, name string, right model.Right) api.Route {
+// NewRoute declares a route below /api/v1/staff.
+func NewRoute(method, path, tag, name string, right model.Right) api.Route {
 	return api.Route{Method: method, Path: "/api/v1/staff" + path, Tag: tag, Name: name, Audience: api.Staff, Right: right}
 }
 
-func getRoute(path, tag, name string, right model.Right) api.Route {
-	return newRoute(http.MethodGet, path, tag, name, right)
+// GetRoute declares a GET route.
+func GetRoute(path, tag, name string, right model.Right) api.Route {
+	return NewRoute(http.MethodGet, path, tag, name, right)
 }
 
-func postRoute(path, tag, name string, right model.Right) api.Route {
-	return newRoute(http.MethodPost, path, tag, name, right)
+// PostRoute declares a POST route.
+func PostRoute(path, tag, name string, right model.Right) api.Route {
+	return NewRoute(http.MethodPost, path, tag, name, right)
 }
 
-// onMotion puts a route under a motion that the caller may see.
-func (h *handlers) onMotion(r api.Route) api.RouteOn[*model.Motion] {
+// DeleteRoute declares a DELETE route that answers 204.
+func DeleteRoute(path, tag, name string, right model.Right) api.Route {
+	r := NewRoute(http.MethodDelete, path, tag, name, right)
+	r.Status = http.StatusNoContent
+	return r
+}
+
+// WithStatusNoContent makes a route answer 204.
+func WithStatusNoContent(r api.Route) api.Route {
+	r.Status = http.StatusNoContent
+	return r
+}
+
+// WithStatusCreated makes a route answer 201.
+func WithStatusCreated(r api.Route) api.Route {
+	r.Status = http.StatusCreated
+	return r
+}
+
+// PDFType is the media type of a PDF file.
+const PDFType = "application/pdf"
+
+// WorkbookType is the media type of an .xlsx file.
+const WorkbookType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+
+// ReasonBody is a request about one object that carries only a reason.
+type ReasonBody struct {
+	ID   string `path:"id"`
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}
+
+// MaybeDay parses a date that may be empty.
+func MaybeDay(at, text string) (quantity.Date, error) {
+	if text == "" {
+		return "", nil
+	}
+	return DayIn(at, text)
+}
+
+// DayIn reads a day of a body or query.
+func DayIn(at, text string) (quantity.Date, error) {
+	day, err := quantity.ParseDate(text)
+	if err != nil || day < "1970-01-01" || day > "9998-12-31" {
+		return "", fault.ErrInvalid.At(at, "应为日期，如 2026-09-18")
+	}
+	return day, nil
+}
+
+// IgnoreProgress is the progress of a file that is made while somebody waits for it.
+func IgnoreProgress(_, _ int64) {}
+
+// OnMotion puts a route under a motion that the caller may see.
+func (h *Handlers) OnMotion(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, api.ByID(h.Voting.FindForStaff))
 }
 
-// onVoter puts a route under a voter on the roll of a motion that the caller may see.
-func (h *handlers) onVoter(r api.Route) api.RouteOn[*model.Motion] {
-	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
-		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
-		if err != nil {
-			return nil, err
+// OnNotice puts a route under a notice of the caller's area; to read, also
+// under one of the street that reaches it.
+func (h *Handlers) OnNotice(r api.Route) api.RouteOn[*model.Notice] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Notice, error) {
+		if r.Right == model.ReadNotices {
+			return h.Notices.FindReadable(ctx, caller, param("id"))
 		}
-		return m, h.Voting.Doors.HasDoor(ctx, caller, m, param("voter_id"))
+		return h.Notices.FindForStaff(ctx, caller, param("id"))
 	})
+}
+
+// OnSurvey puts a route under a survey of the caller's area; to read it and to
+// take it to the doors, also under one that reaches their area.
+func (h *Handlers) OnSurvey(r api.Route) api.RouteOn[*model.Survey] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Survey, error) {
+		if r.Right == model.ReadSurveys || r.Right == model.EnterSurveys {
+			return h.Surveys.FindReadable(ctx, caller, param("id"))
+		}
+		return h.Surveys.FindForStaff(ctx, caller, param("id"))
+	})
+}
+
+// OnEstate puts a route under an estate of the caller's area.
+func (h *Handlers) OnEstate(r api.Route) api.Route {
+	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		return h.Registry.HasEstate(ctx, caller, param("id"))
+	}
+	return r
+}
+
+// NoticesTag groups the routes of notices.
+const NoticesTag = "公告公示"
+
+// SurveysTag groups the routes of surveys.
+const SurveysTag = "问卷"
+
+// AnswerWithNotice answers with a notice or passes its error on.
+func (h *Handlers) AnswerWithNotice(n *model.Notice, err error) (*api.Body[api.NoticeBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	body := api.Notice(n, h.Notices.Now())
+	if body.Warnings, err = api.NoticeWarnings(n.Title, n.Body); err != nil {
+		return nil, err
+	}
+	return api.Answer(body), nil
 }

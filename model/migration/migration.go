@@ -1,6 +1,9 @@
 // Package migration holds the schema as numbered SQL files. Every statement
 // is a step of its own, because DDL is not transactional on the MySQL protocol:
 // a start that was cut off goes on where it stopped.
+//
+// A file whose first line is "-- compatible" declares that the previous program may go on
+// serving the database after it, as in a rolling upgrade. Any other file needs older servers stopped.
 package migration
 
 import (
@@ -19,6 +22,8 @@ var files embed.FS
 type Step struct {
 	Version   int64
 	Statement string
+	// Compatible is set when programs that do not know the step may still serve the database.
+	Compatible bool
 }
 
 // Steps lists the whole schema in order.
@@ -38,10 +43,23 @@ func Steps() ([]Step, error) {
 			return nil, fmt.Errorf("read migration %s: %w", name, err)
 		}
 		for i, statement := range splitStatements(string(text)) {
-			steps = append(steps, Step{Version: number*1000 + int64(i) + 1, Statement: statement})
+			steps = append(steps, Step{Version: number*1000 + int64(i) + 1, Statement: statement,
+				Compatible: strings.HasPrefix(string(text), "-- compatible\n")})
 		}
 	}
 	return steps, nil
+}
+
+// OldestProgram returns the schema version that a program must know to serve the newest schema:
+// that of the last step which is not compatible.
+func OldestProgram() (version int64, _ error) {
+	steps, err := Steps()
+	for _, step := range steps {
+		if !step.Compatible {
+			version = step.Version
+		}
+	}
+	return version, err
 }
 
 func splitStatements(text string) []string {

@@ -9,18 +9,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
 	"gongdi/service/audit"
 	"gongdi/service/complaints"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 )
 
 // Service keeps assessments, and reads the figures of others.
@@ -37,15 +39,16 @@ func (s *Service) today() quantity.Date { return quantity.DateOf(s.Now()) }
 
 // What is refused of an assessment.
 var (
-	ErrRunning   = fault.New(fault.Conflict, "period_running", "这一期还没有结束")
-	ErrNotFrozen = fault.New(fault.Conflict, "assessment_not_frozen", "这一期考核还没有定稿")
+	ErrRunning   = fault.New(fault.Conflict, "period_running", "这一期尚未结束")
+	ErrNotFrozen = fault.New(fault.Conflict, "assessment_not_frozen", "这一期考核尚未定稿")
 )
 
 // Table is the assessment of a period: live until it is frozen.
 type Table struct {
 	model.Assessment
 	Span    assess.Period
-	Ranked  int // units that have a place
+	Ranked  int  // units that have a place
+	Hidden  bool // the county hides ranks and points: all of them are zero
 	Lines   []Line
 	Weights map[assess.Kind]map[string]int64
 }
@@ -103,10 +106,31 @@ func (s *Service) Table(ctx context.Context, caller model.Caller, p assess.Perio
 	if err := s.withObjections(db, t); err != nil {
 		return nil, err
 	}
+	profile, err := county.ReadProfile(db)
+	if err != nil {
+		return nil, err
+	}
+	if profile.HideRanks {
+		t.hideRanks()
+	}
 	if unit, all := ownUnit(caller); !all {
 		t.Lines = linesOf(t.Lines, unit)
 	}
 	return t, nil
+}
+
+// hideRanks leaves of each line what was counted, and puts the lines in the order of their codes.
+func (t *Table) hideRanks() {
+	t.Hidden, t.Ranked = true, 0
+	for i := range t.Lines {
+		l := &t.Lines[i]
+		l.Place, l.Score, l.Measured = 0, 0, 0
+		l.Marks = slices.DeleteFunc(l.Marks, func(m model.AssessmentMark) bool { return m.Indicator == "" })
+		for j := range l.Marks {
+			l.Marks[j].Score, l.Marks[j].Weight = 0, 0
+		}
+	}
+	inOrder(t.Lines)
 }
 
 func linesOf(lines []Line, unit model.Assessed) []Line {
@@ -128,7 +152,7 @@ func (s *Service) computeTable(ctx context.Context, db *gorm.DB, p assess.Period
 		return nil, err
 	}
 	for _, kind := range assess.Kinds {
-		if t.Weights[kind], err = weightsOn(db, kind, p.From); err != nil {
+		if t.Weights[kind], err = weightsOn(db, area, kind, p.From); err != nil {
 			return nil, err
 		}
 	}
@@ -214,47 +238,36 @@ type namedUnit struct {
 	Name           string
 }
 
-const (
-	communitiesIn = "SELECT code AS unit_code, name FROM areas WHERE type = 'community' AND code LIKE ? ORDER BY code"
-	departmentsAt = `SELECT code AS unit_code, name FROM departments
-WHERE valid_from <= ? AND (valid_until = '' OR valid_until >= ?) ORDER BY duty_row, code`
-)
+const communitiesIn = `SELECT 'community' AS unit_kind, code AS unit_code, name FROM areas
+WHERE type = 'community' AND code LIKE ? ORDER BY code`
 
 func (s *Service) listUnits(db *gorm.DB, p assess.Period, area string) ([]namedUnit, error) {
-	day := min(p.Until, s.today())
-	var communities, departments []namedUnit
-	err := errors.Join(
-		db.Raw(communitiesIn, area+"%").Scan(&communities).Error,
-		db.Raw(departmentsAt, day, day).Scan(&departments).Error,
-	)
-	if err != nil {
+	var units []namedUnit
+	directory, err := county.ReadDirectory(db)
+	if err = errors.Join(err, db.Raw(communitiesIn, area+"%").Scan(&units).Error); err != nil {
 		return nil, fmt.Errorf("find who is assessed: %w", err)
 	}
-	for i := range communities {
-		communities[i].UnitKind = assess.Community
+	for _, d := range directory.ListOn(area, min(p.Until, s.today())) {
+		units = append(units, namedUnit{model.Assessed{UnitKind: assess.Department, UnitCode: d.Code}, d.Name})
 	}
-	for i := range departments {
-		departments[i].UnitKind = assess.Department
-	}
-	return append(communities, departments...), nil
+	return units, nil
 }
 
-const (
-	communityThere  = "SELECT COUNT(*) FROM areas WHERE type = 'community' AND code = ? AND code LIKE ?"
-	departmentThere = "SELECT COUNT(*) FROM departments WHERE code = ? AND valid_from <= ?"
-)
+const communityThere = "SELECT COUNT(*) > 0 FROM areas WHERE type = 'community' AND code = ? AND code LIKE ?"
 
 // requireUnitInArea refuses a unit that is not in a table's area.
 func (s *Service) requireUnitInArea(db *gorm.DB, area string, unit model.Assessed, at string) error {
-	query, second := communityThere, area+"%"
+	var there bool
 	if unit.UnitKind == assess.Department {
-		query, second = departmentThere, string(s.today())
-	}
-	var n int64
-	if err := db.Raw(query, unit.UnitCode, second).Scan(&n).Error; err != nil {
+		directory, err := county.ReadDirectory(db)
+		if err != nil {
+			return err
+		}
+		there = directory.Has(unit.UnitCode)
+	} else if err := db.Raw(communityThere, unit.UnitCode, area+"%").Scan(&there).Error; err != nil {
 		return fmt.Errorf("find a unit: %w", err)
 	}
-	if n == 0 {
+	if !there {
 		return fault.InvalidField(at, "没有这个单位")
 	}
 	return nil

@@ -6,12 +6,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
+	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 // Bulletin writes a frozen table as a circular (考核通报): places, the figures
@@ -36,21 +37,34 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, p assess.Pe
 	if err != nil {
 		return err
 	}
-	return document.AssessmentBulletin(w, t.toDocument(issuer, from.By))
+	profile, err := county.ReadProfile(s.DB.Read(ctx))
+	if err != nil {
+		return err
+	}
+	if profile.HideRanks {
+		t.hideRanks()
+	}
+	d := t.toDocument(issuer, from.By)
+	d.Policy = profile.Policy.CiteSection(" 五（五）")
+	return document.AssessmentBulletin(w, d)
 }
 
 func (t *Table) toDocument(issuer, author string) document.Assessment {
 	d := document.Assessment{
 		Period: t.Span.Words(), Author: author, From: t.Span.From, Until: t.Span.Until, Issuer: issuer,
 		Day: quantity.DateOf(t.AsOf), AsOf: t.AsOf, Version: t.Version, Reason: t.Reason, Ranked: t.Ranked,
+		Hidden: t.Hidden,
 	}
 	for _, l := range t.Lines {
 		if l.Place == 0 && !t.ranksKind(l.UnitKind) {
 			continue
 		}
 		unit := document.AssessedUnit{
-			Place: l.Place, Name: l.UnitName, Community: l.UnitKind == assess.Community, Reached: int64(l.Result().Percent()),
+			Place: l.Place, Name: l.UnitName, Community: l.UnitKind == assess.Community,
 			Score: int64(l.Score), Measured: l.Measured,
+		}
+		if l.Measured > 0 {
+			unit.Reached = int64(l.Result().Percent())
 		}
 		for _, m := range l.Marks {
 			if m.Indicator == "" {

@@ -7,10 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // errAgain asks why a table that is frozen is to be frozen again; it may have

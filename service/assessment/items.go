@@ -6,10 +6,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // mostItems is how far items by hand may move a unit in one period, up or down.
@@ -32,8 +33,11 @@ func itemsOf(db *gorm.DB, period, area string) (map[model.Assessed][]model.Asses
 	return out, nil
 }
 
-// Items lists what was entered by hand for a period, struck ones too.
+// Items lists what was entered by hand for a period, struck ones too; nothing while points are hidden.
 func (s *Service) Items(ctx context.Context, caller model.Caller, p assess.Period) ([]model.AssessmentItem, error) {
+	if profile, err := county.ReadProfile(s.DB.Read(ctx)); err != nil || profile.HideRanks {
+		return nil, err
+	}
 	var rows []model.AssessmentItem
 	query := "SELECT * FROM assessment_items WHERE period = ? AND area_code = ? ORDER BY at, id"
 	if err := s.DB.Read(ctx).Raw(query, p.Name, tableArea(caller)).Scan(&rows).Error; err != nil {
@@ -50,6 +54,11 @@ func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Per
 		return nil, fault.ErrInvalid.At("body.points", "不能为0")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.AssessmentItem, error) {
+		if profile, err := county.ReadProfile(tx); err != nil {
+			return nil, err
+		} else if profile.HideRanks {
+			return nil, ErrRanksHidden
+		}
 		area := tableArea(caller)
 		if err := s.requireUnitInArea(tx, area, item.Assessed, "body.unit.code"); err != nil {
 			return nil, err
@@ -78,6 +87,9 @@ func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Per
 			model.Object{Type: "assessment_item", ID: item.ID, AreaCode: area}, "enter_item", "")
 	})
 }
+
+// ErrRanksHidden refuses points that nobody would be shown.
+var ErrRanksHidden = fault.New(fault.Conflict, "ranks_hidden", "考核不计分、不排名，不能加分或减分")
 
 // ErrStruck says that an item counts no longer.
 var ErrStruck = fault.New(fault.Conflict, "item_struck", "这一项已经撤销")

@@ -8,12 +8,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
+	"gongdi/service/county"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const (
@@ -195,7 +196,12 @@ func (s *Service) listDecisions(db *gorm.DB, where string, args []any, offset, l
 	if err != nil {
 		return nil, 0, err
 	}
+	directory, err := county.ReadDirectory(db)
+	if err != nil {
+		return nil, 0, err
+	}
 	for i := range rows {
+		rows[i].UnitName = directory.NameOf(rows[i].AreaCode, rows[i].UnitName)
 		what, errWhat := s.Vault.Reveal(decisionWords, rows[i].Words)
 		outcome, errOutcome := s.Vault.Reveal(decisionDone, rows[i].DoneWords)
 		if err := errors.Join(errWhat, errOutcome); err != nil {

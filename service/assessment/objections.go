@@ -7,12 +7,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const (

@@ -9,14 +9,15 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
-	"gongdi/service/fault"
-	"gongdi/service/files"
+	"gongdi/service/county"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const (
@@ -97,9 +98,8 @@ type Filter struct {
 	Limit       int
 }
 
-// withUnit reads how a row's unit is called too; a department by its latest name.
+// withUnit reads how a row's unit is called too; of a department the code, which Directory.NameOf names.
 const withUnit = `x.*, COALESCE((SELECT a.name FROM areas a WHERE x.unit_kind = 'community' AND a.code = x.unit_code),
-(SELECT d.name FROM departments d WHERE x.unit_kind = 'department' AND d.code = x.unit_code AND d.valid_until = ''),
 x.unit_code) AS unit_name`
 
 // visibleTo narrows a list to what a caller may see: their area's, and what the
@@ -148,7 +148,12 @@ func (s *Service) Visits(ctx context.Context, caller model.Caller, n Filter) ([]
 	if err != nil {
 		return nil, 0, err
 	}
+	directory, err := county.ReadDirectory(db)
+	if err != nil {
+		return nil, 0, err
+	}
 	for i := range rows {
+		rows[i].UnitName = directory.NameOf(rows[i].AreaCode, rows[i].UnitName)
 		found, errFound := s.Vault.Reveal(visitFindings, rows[i].Findings)
 		said, errSaid := s.Vault.Reveal(visitDone, rows[i].DoneWords)
 		if err := errors.Join(errFound, errSaid); err != nil {

@@ -1,29 +1,65 @@
 package assessment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
-const weightsAt = `SELECT * FROM assessment_weights
-WHERE unit_kind = ? AND valid_from <= ? AND (valid_until = '' OR valid_until >= ?)`
+// ownWeights are the dated weights that one street of several has set, by kind of unit.
+const ownWeights county.Setting[[]model.AssessmentWeight] = "assessment_weights"
+
+// endBefore returns the weights of a kind as far as they hold before a day, and those of other kinds.
+func endBefore(rows []model.AssessmentWeight, kind assess.Kind, day quantity.Date) (kept []model.AssessmentWeight) {
+	for _, r := range rows {
+		if r.UnitKind == kind && r.ValidFrom >= day {
+			continue
+		}
+		if r.UnitKind == kind && (r.ValidUntil == "" || r.ValidUntil >= day) {
+			r.ValidUntil = day.AddDays(-1)
+		}
+		kept = append(kept, r)
+	}
+	return kept
+}
+
+// readWeights returns the weights of an area: the county's until the street's own begin.
+func readWeights(db *gorm.DB, area string) (rows []model.AssessmentWeight, _ error) {
+	own, err := ownWeights.Read(db, area)
+	if err = errors.Join(err, db.Raw("SELECT * FROM assessment_weights").Scan(&rows).Error); err != nil {
+		return nil, fmt.Errorf("read the weights: %w", err)
+	}
+	for _, set := range own {
+		rows = append(endBefore(rows, set[0].UnitKind, set[0].ValidFrom), set...)
+	}
+	slices.SortFunc(rows, func(a, b model.AssessmentWeight) int {
+		return cmp.Or(cmp.Compare(a.UnitKind, b.UnitKind), cmp.Compare(a.ValidFrom, b.ValidFrom),
+			cmp.Compare(b.Weight, a.Weight), cmp.Compare(a.Indicator, b.Indicator))
+	})
+	return rows, nil
+}
 
 // weightsOn are those that hold on a day; an indicator without a row weighs
 // nothing.
-func weightsOn(db *gorm.DB, kind assess.Kind, day quantity.Date) (map[string]int64, error) {
-	var rows []model.AssessmentWeight
-	if err := db.Raw(weightsAt, kind, day, day).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the weights of a %s: %w", kind, err)
+func weightsOn(db *gorm.DB, area string, kind assess.Kind, day quantity.Date) (map[string]int64, error) {
+	rows, err := readWeights(db, area)
+	if err != nil {
+		return nil, err
 	}
+	rows = slices.DeleteFunc(rows, func(r model.AssessmentWeight) bool {
+		return r.UnitKind != kind || r.ValidFrom > day || r.ValidUntil != "" && r.ValidUntil < day
+	})
 	out := map[string]int64{}
 	for _, i := range assess.Of(kind) {
 		out[i.Code] = 0
@@ -37,14 +73,8 @@ func weightsOn(db *gorm.DB, kind assess.Kind, day quantity.Date) (map[string]int
 }
 
 // Weights lists every weight that held, holds or will, by kind and date.
-func (s *Service) Weights(ctx context.Context) ([]model.AssessmentWeight, error) {
-	var rows []model.AssessmentWeight
-	if err := s.DB.Read(ctx).Raw(
-		`SELECT * FROM assessment_weights ORDER BY unit_kind, valid_from, weight DESC,
-indicator`).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list weights: %w", err)
-	}
-	return rows, nil
+func (s *Service) Weights(ctx context.Context, caller model.Caller) ([]model.AssessmentWeight, error) {
+	return readWeights(s.DB.Read(ctx), caller.AreaCode)
 }
 
 // SetWeights sets what a kind is measured by from a day on, of the periods
@@ -59,20 +89,24 @@ func (s *Service) SetWeights(ctx context.Context, caller model.Caller, kind asse
 		return fault.ErrInvalid.At("body.from", "不能早于今天")
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		err := errors.Join(
-			tx.Exec("DELETE FROM assessment_weights WHERE unit_kind = ? AND valid_from >= ?", kind, from).Error,
-			tx.Exec(`UPDATE assessment_weights SET valid_until = ?
-WHERE unit_kind = ? AND (valid_until = '' OR valid_until >= ?)`, from.AddDays(-1), kind, from).Error,
-		)
-		if err != nil {
-			return fmt.Errorf("end the weights of a %s: %w", kind, err)
-		}
 		rows := make([]model.AssessmentWeight, 0, len(weights))
 		for _, i := range assess.Of(kind) {
 			rows = append(rows, model.AssessmentWeight{UnitKind: kind, Indicator: i.Code, ValidFrom: from,
 				Weight: weights[i.Code]})
 		}
-		if err := tx.Create(&rows).Error; err != nil {
+		own, err := ownWeights.Read(tx, caller.AreaCode)
+		if err != nil {
+			return err
+		}
+		dated := append(endBefore(own[string(kind)], kind, from), rows...)
+		err = ownWeights.Write(tx, caller, string(kind), dated, func() error {
+			return errors.Join(
+				tx.Exec("DELETE FROM assessment_weights WHERE unit_kind = ? AND valid_from >= ?", kind, from).Error,
+				tx.Exec(`UPDATE assessment_weights SET valid_until = ?
+WHERE unit_kind = ? AND (valid_until = '' OR valid_until >= ?)`, from.AddDays(-1), kind, from).Error,
+				tx.Create(&rows).Error)
+		})
+		if err != nil {
 			return fmt.Errorf("set the weights of a %s: %w", kind, err)
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductAssessments,

@@ -10,12 +10,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
 )
 
 var (
@@ -198,9 +198,8 @@ func TestAChangedLineShows(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				checked, changed, err := l.Check(context.Background())
-				if err != nil || checked != 2 || len(changed) != 1 || changed[0] != id {
-					t.Errorf("checked %d, changed %v, %v", checked, changed, err)
+				if r := verify(t, l); r.Intact || r.Lines != 2 || r.Changed != 1 || r.ChangedAt[0].ID != id {
+					t.Errorf("%+v", r)
 				}
 			})
 		})

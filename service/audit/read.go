@@ -2,12 +2,12 @@ package audit
 
 import (
 	"context"
-	"crypto/subtle"
 	"fmt"
 	"strings"
 	"time"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/model"
 )
@@ -18,6 +18,7 @@ type Filter struct {
 	Action     string // with all that begins with it: "accounts.manage" finds "accounts.manage.create"
 	ObjectType string
 	ObjectID   string
+	ObjectIDs  clause.Expression // a query of ids
 	Outcome    model.AuditOutcome
 	From       time.Time // inclusive
 	Until      time.Time // exclusive
@@ -67,6 +68,9 @@ func (f Filter) applyTo(query *gorm.DB, auditor model.Caller) *gorm.DB {
 			query = query.Where(column+" = ?", value)
 		}
 	}
+	if f.ObjectIDs != nil {
+		query = query.Where("object_id IN (?)", f.ObjectIDs)
+	}
 	if f.Action != "" {
 		query = query.Where("action LIKE ? ESCAPE '!'", likeEscaper.Replace(f.Action)+"%")
 	}
@@ -80,32 +84,3 @@ func (f Filter) applyTo(query *gorm.DB, auditor model.Caller) *gorm.DB {
 }
 
 var likeEscaper = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
-
-func (l *Log) isIntact(e *model.AuditEntry) bool {
-	return subtle.ConstantTimeCompare([]byte(e.Seal), []byte(l.sealLine(e))) == 1
-}
-
-// batch is how many lines are held at once while the log is checked.
-const batch = 500
-
-// Check reads every line again and names those that are not as they were
-// written. It cannot tell that a line was removed whole.
-func (l *Log) Check(ctx context.Context) (checked int, changed []string, err error) {
-	for last := ""; ; {
-		var entries []model.AuditEntry
-		err := l.DB.Read(ctx).Where("id > ?", last).Order("id").Limit(batch).Find(&entries).Error
-		if err != nil {
-			return checked, changed, fmt.Errorf("check the audit log: %w", err)
-		}
-		for _, e := range entries {
-			if !l.isIntact(&e) {
-				changed = append(changed, e.ID)
-			}
-			last = e.ID
-		}
-		checked += len(entries)
-		if len(entries) < batch {
-			return checked, changed, nil
-		}
-	}
-}

@@ -20,9 +20,9 @@ import (
 
 	"filippo.io/age"
 
-	"gongdi/service/files"
-	"gongdi/service/store"
-	"gongdi/service/vault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 )
 
 const format = "gongdi-backup/1"
@@ -63,12 +63,15 @@ var WorkFactor = 18
 // Create writes everything, sealed with a passphrase, while the office works
 // on: the database as it stood at one instant, its files, and the data key.
 func Create(ctx context.Context, from Source, passphrase string, to io.Writer) (Summary, error) {
-	recipient, err := age.NewScryptRecipient(passphrase)
+	lock, err := PassphraseLock(passphrase)
 	if err != nil {
-		return Summary{}, fmt.Errorf("take the passphrase: %w", err)
+		return Summary{}, err
 	}
-	recipient.SetWorkFactor(WorkFactor)
-	sealed, err := age.Encrypt(to, recipient)
+	return write(ctx, from, lock, to)
+}
+
+func write(ctx context.Context, from Source, lock Lock, to io.Writer) (Summary, error) {
+	sealed, err := age.Encrypt(to, lock.recipients...)
 	if err != nil {
 		return Summary{}, fmt.Errorf("seal the backup: %w", err)
 	}

@@ -15,12 +15,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/files"
+	"gongdi/internal/files/filestest"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/service/backup"
-	"gongdi/service/files"
-	"gongdi/service/files/filestest"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
 )
 
 const passphrase = "correct horse battery staple"
@@ -153,6 +153,7 @@ func TestWhatIsRestoredIsReadableWithItsOwnKey(t *testing.T) {
 // TestFilesOfABucketAreBackedUpAndRestored goes from a bucket into another one,
 // and from a bucket into a folder.
 func TestFilesOfABucketAreBackedUpAndRestored(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		inBucket := func(o *office) *filestest.Shelf {
 			shelf := &filestest.Shelf{Objects: map[string][]byte{}}
@@ -291,6 +292,7 @@ func (s stopping) Read([]byte) (int, error) {
 }
 
 func TestARestoreTouchesNothingThatIsThere(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	o := newOffice(t, dbtest.SQLite(t))
 	o.upload("file-a", "what was then")
 	sealed := o.backup()

@@ -8,7 +8,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -17,9 +16,9 @@ import (
 
 	"filippo.io/age"
 
-	"gongdi/service/files"
-	"gongdi/service/store"
-	"gongdi/service/vault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 )
 
 // What can be wrong with a backup.
@@ -45,11 +44,10 @@ const mostWork = 22
 // is not whole, or whose restoring is cut short, leaves the database empty and
 // places no key; the files that were put back are taken up by the next try.
 func Restore(ctx context.Context, from io.Reader, passphrase string, to Target) (Summary, error) {
-	identity, err := age.NewScryptIdentity(passphrase)
-	if err != nil {
-		return Summary{}, fmt.Errorf("take the passphrase: %w", err)
-	}
-	identity.SetMaxWorkFactor(mostWork)
+	return restoreWith(ctx, from, passphraseIdentity(passphrase), to)
+}
+
+func restoreWith(ctx context.Context, from io.Reader, identity age.Identity, to Target) (Summary, error) {
 	opened, err := age.Decrypt(from, identity)
 	if err != nil {
 		return Summary{}, ErrPassphrase

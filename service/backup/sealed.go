@@ -9,9 +9,9 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/service/files"
-	"gongdi/service/store"
-	"gongdi/service/vault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 )
 
 // Column is where sealed texts lie.
@@ -25,6 +25,7 @@ type Column struct {
 // Columns lists every place of the database that holds sealed texts.
 var Columns = []Column{
 	{"signing_keys", []string{"name"}, "private_key", "signing_key.private"},
+	{"settings", []string{"name"}, "content", "setting.value"},
 	{"staff", []string{"id"}, "name", "staff.name"},
 	{"staff", []string{"id"}, "totp_secret", "staff.totp"},
 	{"staff", []string{"id"}, "totp_offered", "staff.totp"},
@@ -34,6 +35,7 @@ var Columns = []Column{
 	{"owners", []string{"id"}, "name", "owner.name"},
 	{"owners", []string{"id"}, "document", "owner.document"},
 	{"owners", []string{"id"}, "phone", "owner.phone"},
+	{"evidence_requests", []string{"id"}, "reason", "evidence_request.reason"},
 	{"former_owners", []string{"owner_id", "resident_id"}, "name", "owner.name"},
 	{"properties", []string{"id"}, "certificate", "property.certificate"},
 	{"properties", []string{"id"}, "note", "property.note"},
@@ -48,6 +50,8 @@ var Columns = []Column{
 	{"ballots", []string{"motion_id", "voter_id", "version"}, "comment", "ballot.comment"},
 	{"ballots", []string{"motion_id", "voter_id", "version"}, "proxy", "ballot.proxy"},
 	{"ballots", []string{"motion_id", "voter_id", "version"}, "witnesses", "ballot.witnesses"},
+	{"motion_lots", []string{"motion_id"}, "witnesses", "motion_lot.witnesses"},
+	{"voided_ballots", []string{"id"}, "versions", "voided_ballot.versions"},
 	{"disputes", []string{"id"}, "reason", "dispute.reason"},
 	{"disputes", []string{"id"}, "words", "dispute.words"},
 	{"grants", []string{"id"}, "principal_name", "grant.name"},
@@ -91,6 +95,9 @@ var Columns = []Column{
 	{"scrutineers", []string{"motion_id", "resident_id"}, "name", "scrutineer.name"},
 	{"door_visits", []string{"id"}, "note", "door_visit.note"},
 	{"lift_hearings", []string{"id"}, "words", "lift_hearing.words"},
+	{"body_members", []string{"id"}, "name", "body_member.name"},
+	{"foundings", []string{"id"}, "preparers", "founding.preparers"},
+	{"foundings", []string{"id"}, "minutes", "founding.minutes"},
 	{"pledges", []string{"id"}, "name", "pledge.name"},
 	{"vouchers", []string{"id"}, "payee", "voucher.payee"},
 	{"jobs", []string{"id"}, "params", "job.params"},

@@ -15,11 +15,11 @@ import (
 	"github.com/6tail/lunar-go/HolidayUtil"
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
 	"gongdi/service/audit"
-	"gongdi/service/store"
 )
 
 // Service answers when periods end.

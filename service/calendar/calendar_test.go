@@ -11,15 +11,15 @@ import (
 	lunar "github.com/6tail/lunar-go/calendar"
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
 )
 
 func open(t *testing.T, db *store.DB) *calendar.Service {

@@ -15,10 +15,10 @@ import (
 
 	"golang.org/x/text/width"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
-	"gongdi/service/fault"
 )
 
 // What is refused of a notice.

@@ -1,5 +1,5 @@
-// Package changes is the log by which stored figures follow the rows, for the overview,
-// for surveys and for lists of cases. Whoever changes what figures are computed from calls Record in the same
+// Package changes is the log by which stored figures follow the rows, for the overview
+// and for surveys. Whoever changes what figures are computed from calls Record in the same
 // transaction. A job computes the figures, and stores them in the transaction in which it
 // calls Remove. A reader computes in memory what is still in the log, and writes nothing.
 // Entries are only added and removed, so that no writer waits for another.
@@ -13,9 +13,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Kind says what figures are of.
@@ -115,42 +115,6 @@ ORDER BY subject_id, id`
 		}
 	}
 	return entries, nil
-}
-
-// Log says how far a subject has come. Its entries leave only in the transaction that gives its
-// figures a new version, so whoever knows both has missed no change.
-type Log struct {
-	Version int64 // of its stored figures; 0 without any
-	Entries []Change
-}
-
-// One statement, so that it sees both tables at the same instant.
-const logsOfSubjects = `SELECT subject_id, version, '' AS id, '' AS delta FROM figures WHERE kind = ? AND %[1]s
-UNION ALL SELECT subject_id, 0, id, delta FROM figure_changes WHERE kind = ? AND %[1]s`
-
-// ReadLogs reads the logs of an area and its parts, by their codes, for a kind whose subjects are areas.
-func ReadLogs(db *gorm.DB, kind Kind, area string) (map[string]Log, error) {
-	var rows []struct {
-		SubjectID string
-		Version   int64
-		Change
-	}
-	inArea, codes := store.WhereArea("subject_id", area)
-	args := append([]any{kind}, codes...)
-	if err := db.Raw(fmt.Sprintf(logsOfSubjects, inArea), slices.Repeat(args, 2)...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the logs of kind %s: %w", kind, err)
-	}
-	logs := map[string]Log{}
-	for _, row := range rows {
-		log := logs[row.SubjectID]
-		if row.ID == "" {
-			log.Version = row.Version
-		} else {
-			log.Entries = append(log.Entries, row.Change)
-		}
-		logs[row.SubjectID] = log
-	}
-	return logs, nil
 }
 
 // ByKind gives the ids of subjects by their kind.

@@ -6,9 +6,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/service/changes"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 )
 
 func TestEachChangeIsAppliedOnceAndALaterOneStays(t *testing.T) {

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
-	"gongdi/service/fault"
 )
 
 // assignCase gives the case to its lead and those who help, and copies what was

@@ -6,14 +6,13 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
 	"gongdi/service/calendar"
-	"gongdi/service/store"
 )
 
 const dueNow = "SELECT id FROM complaints WHERE next_at <= ? ORDER BY next_at, id LIMIT 200"
@@ -73,11 +72,11 @@ func (s *Service) raiseAlerts(tx *gorm.DB, c *model.Complaint, now time.Time) er
 		}
 		a := model.ComplaintAlert{ComplaintID: c.ID, DueAt: c.DueAt, Kind: kind, DepartmentCode: c.DepartmentCode,
 			AreaCode: c.AreaCode, At: now}
-		raised := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&a)
-		if raised.Error != nil {
-			return fmt.Errorf("raise an alert: %w", raised.Error)
+		raised, err := store.InsertNew(tx, &a)
+		if err != nil {
+			return fmt.Errorf("raise an alert: %w", err)
 		}
-		if raised.RowsAffected == 0 {
+		if !raised {
 			continue // this deadline had it before a correction of the calendar
 		}
 		if err := s.sendAlert(tx, c, kind, now); err != nil {

@@ -14,6 +14,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -21,11 +25,8 @@ import (
 	"gongdi/model/rule/term"
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
-	"gongdi/service/fault"
-	"gongdi/service/files"
+	"gongdi/service/county"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service keeps cases.
@@ -34,10 +35,6 @@ type Service struct {
 	Vault *vault.Vault
 	Audit *audit.Log
 	store.Clock
-	// Street is the area of a case whose estate is not known.
-	Street string
-
-	cache caseCache
 }
 
 const (
@@ -117,7 +114,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.setFiler(tx, caller, c, f); err != nil {
 		return Filed{}, err
 	}
-	r, err := routingOn(tx, quantity.DateOf(now))
+	r, err := routingOn(tx, c.AreaCode, quantity.DateOf(now))
 	if err != nil {
 		return Filed{}, err
 	}
@@ -146,7 +143,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.notifyOfDanger(tx, c, s.Now()); err != nil {
 		return Filed{}, err
 	}
-	numbers, err := numbersFor(tx, c.Danger)
+	numbers, err := numbersFor(tx, c.AreaCode, c.Danger)
 	if err != nil || caller.Kind != model.StaffSession {
 		return Filed{Case: *c, Numbers: numbers}, err
 	}
@@ -176,12 +173,12 @@ const estateByID = "SELECT * FROM estates WHERE id = ?"
 // files inside their own.
 func (s *Service) locateCase(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	estateID string) (*model.Estate, error) {
-	c.AreaCode = s.Street
 	if estateID == "" {
-		if caller.Kind == model.StaffSession {
-			c.AreaCode = caller.AreaCode
+		var err error
+		if c.AreaCode, err = findArea(tx, caller, ""); err == nil && c.AreaCode == "" {
+			err = errWhichStreet
 		}
-		return nil, nil
+		return nil, err
 	}
 	var e model.Estate
 	err := tx.Raw(estateByID, estateID).Take(&e).Error
@@ -315,14 +312,29 @@ func FilesOf(id string) model.About { return model.About{Type: "complaint", ID: 
 // StepPapers is what the pictures of a step belong to.
 func StepPapers(stepID string) model.About { return model.About{Type: "complaint_step", ID: stepID} }
 
-func numbersFor(db *gorm.DB, danger model.Danger) ([]model.EmergencyNumber, error) {
+var errWhichStreet = fault.New(fault.Invalid, fault.ErrInvalid.Code, "请先绑定房屋，或者扫小区门口的码，才能交给您所在的街道").
+	At("body.estate_id", "请选择小区")
+
+// findArea returns the area whose routing holds for a caller: an account's own; for a resident that of
+// an estate, else of their homes. It is empty where that does not settle the street.
+func findArea(db *gorm.DB, caller model.Caller, estateID string) (area string, _ error) {
+	if caller.Kind == model.StaffSession {
+		return caller.AreaCode, nil
+	}
+	if estateID == "" {
+		return county.FindResidentStreet(db, caller.ID)
+	}
+	if err := db.Raw("SELECT area_code FROM estates WHERE id = ?", estateID).Scan(&area).Error; err != nil {
+		return "", fmt.Errorf("find estate %s: %w", estateID, err)
+	}
+	return area, nil
+}
+
+// numbersFor returns whom to call in a danger.
+func numbersFor(db *gorm.DB, area string, danger model.Danger) ([]model.EmergencyNumber, error) {
 	if danger == model.NoDanger {
 		return nil, nil
 	}
-	var rows []model.EmergencyNumber
-	if err := db.Raw("SELECT * FROM emergency_numbers WHERE danger = ? AND number <> '' ORDER BY sort",
-		danger).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the emergency numbers: %w", err)
-	}
-	return rows, nil
+	rows, err := readNumbers(db, area)
+	return slices.DeleteFunc(rows, func(n model.EmergencyNumber) bool { return n.Danger != danger || n.Number == "" }), err
 }

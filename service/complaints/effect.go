@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // applyStep does what a step does beside moving the state.
@@ -234,11 +234,11 @@ func (d *runningStep) takeHelperStep() error {
 	if err != nil {
 		return fmt.Errorf("move a part in case %s: %w", d.c.ID, err)
 	}
-	r, err := routingOn(d.tx, quantity.DateOf(d.at))
+	r, err := routingOn(d.tx, d.c.AreaCode, quantity.DateOf(d.at))
 	if err != nil {
 		return err
 	}
-	name := r.departments[d.part.DepartmentCode].Name
+	name := r.directory.NameOf(d.c.AreaCode, d.part.DepartmentCode)
 	d.act.Step, d.step = step, model.ComplaintStep{Step: step, DepartmentCode: d.part.DepartmentCode, DepartmentName: name}
 	return d.saveStep()
 }

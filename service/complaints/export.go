@@ -8,13 +8,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 // ErrTooManyCases asks to narrow a list that is to be written to one file.

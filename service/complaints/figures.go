@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
 )
@@ -51,44 +52,52 @@ const (
 
 const estateLabels = "SELECT id, name AS text FROM estates WHERE id IN ?"
 
-// groupings give the part that a case belongs to, the query for the parts' labels, and the office's word.
-var groupings = map[GroupBy]struct {
-	partOf       func(*caseSummary) string
-	labels, word string
-}{
-	ByCategory: {func(c *caseSummary) string { return c.category },
+// groupings give the column that parts the cases, the query for the parts' labels, and the office's word.
+var groupings = map[GroupBy]struct{ column, labels, word string }{
+	ByCategory: {"c.category_code",
 		"SELECT code AS id, label AS text FROM complaint_categories WHERE code IN ? ORDER BY valid_from", "分类"},
-	ByDepartment: {func(c *caseSummary) string { return c.department },
-		"SELECT code AS id, name AS text FROM departments WHERE code IN ? ORDER BY valid_from", "主办部门"},
-	ByEstate: {func(c *caseSummary) string { return c.estateID }, estateLabels, "小区"},
-	ByCommunity: {func(c *caseSummary) string { return c.area },
-		"SELECT code AS id, name AS text FROM areas WHERE code IN ?", "社区"},
-	ByMonth: {func(c *caseSummary) string { return c.month }, "", "月份"},
+	ByDepartment: {"c.department_code", "", "主办部门"},
+	ByEstate:     {"c.estate_id", estateLabels, "小区"},
+	ByCommunity:  {"c.area_code", "SELECT code AS id, name AS text FROM areas WHERE code IN ?", "社区"},
+	ByMonth:      {"c.filed_month", "", "月份"},
 }
+
+// caseGroup counts the cases that are alike in everything the statistics ask.
+type caseGroup struct {
+	Part                                             string
+	IsOpen, IsAnswered, IsLate                       bool
+	DaysTaken                                        int64
+	Cases                                            int64
+	Returned, Reopened, CalledBack, Rated, Satisfied int64
+}
+
+// caseGroups takes the open states twice, then the present instant.
+const caseGroups = `SELECT %s AS part, c.status IN ? AS is_open, c.answered_at IS NOT NULL AS is_answered,
+CASE WHEN c.status IN ? THEN c.due_at < ? ELSE COALESCE(c.answered_at > c.due_at, 0) END AS is_late, c.days_taken,
+COUNT(*) AS cases, SUM(c.returns > 0) AS returned, SUM(c.reopened > 0) AS reopened,
+SUM(c.call_back <> '') AS called_back, SUM(c.stars > 0) AS rated, SUM(c.stars > 3) AS satisfied
+%s GROUP BY 1, 2, 3, 4, 5`
 
 // Figures adds up the cases of a list part by part; the last is the whole.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
-	db, now, grouping := s.DB.Read(ctx), s.Now().UnixMilli(), groupings[by]
-	cases, err := s.findCases(db, caller, f)
+	db, grouping, q := s.DB.Read(ctx), groupings[by], s.newQuery(caller, f, statisticsIndex)
+	var groups []caseGroup
+	err := db.Raw(fmt.Sprintf(caseGroups, grouping.column, s.fromCases(q)),
+		append([]any{openStates(), openStates(), s.Now()}, q.args...)...).Scan(&groups).Error
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("add up cases: %w", err)
 	}
 	parts, whole := map[string]*caseCounts{}, &caseCounts{Figures: Figures{Label: "合计"}}
-	for _, c := range cases {
-		code := grouping.partOf(c)
-		part := parts[code]
-		if part == nil {
-			part = &caseCounts{Figures: Figures{Part: code}}
-			parts[code] = part
+	for _, g := range groups {
+		if parts[g.Part] == nil {
+			parts[g.Part] = &caseCounts{Figures: Figures{Part: g.Part}}
 		}
-		part.addCase(c, now)
-		whole.addCase(c, now)
+		parts[g.Part].addGroup(g)
+		whole.addGroup(g)
 	}
-	var labels map[string]string
-	if grouping.labels != "" {
-		if labels, err = readTexts(db, grouping.labels, slices.Collect(maps.Keys(parts))); err != nil {
-			return nil, fmt.Errorf("name the parts of cases: %w", err)
-		}
+	labels, err := readLabels(db, caller.AreaCode, by, slices.Collect(maps.Keys(parts)))
+	if err != nil {
+		return nil, fmt.Errorf("name the parts of cases: %w", err)
 	}
 	var rows []Figures
 	for code, part := range parts {
@@ -99,6 +108,25 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 		return cmp.Or(cmp.Compare(b.Received, a.Received), cmp.Compare(a.Part, b.Part))
 	})
 	return append(rows, whole.withPercentiles()), nil
+}
+
+// readLabels returns what an area calls some parts of its cases.
+func readLabels(db *gorm.DB, area string, by GroupBy, parts []string) (map[string]string, error) {
+	if query := groupings[by].labels; query != "" {
+		return readTexts(db, query, parts)
+	}
+	labels := map[string]string{}
+	if by != ByDepartment {
+		return labels, nil
+	}
+	d, err := county.ReadDirectory(db)
+	if err != nil {
+		return nil, err
+	}
+	for _, code := range parts {
+		labels[code] = d.NameOf(area, code)
+	}
+	return labels, nil
 }
 
 // readTexts runs a query of id and text for any number of ids. Of several texts for one id the last counts.
@@ -119,29 +147,28 @@ func readTexts(db *gorm.DB, query string, ids []string) (map[string]string, erro
 // caseCounts are figures while they are added up.
 type caseCounts struct {
 	Figures
-	days []int32 // that each answer took
+	days []int64 // that each answer took
 }
 
-func (f *caseCounts) addCase(c *caseSummary, now int64) {
-	count := func(figure *int64, counts bool) {
-		if counts {
-			*figure++
-		}
+func (f *caseCounts) addGroup(g caseGroup) {
+	f.Received += g.Cases
+	switch {
+	case g.IsLate:
+		f.Late += g.Cases
+	case g.IsOpen:
+		f.Open += g.Cases
+	case g.IsAnswered:
+		f.InTime += g.Cases
+	default:
+		f.Unanswered += g.Cases
 	}
-	settled := !c.open && c.answered
-	f.Received++
-	count(&f.Open, c.open && !c.isOverdue(now))
-	count(&f.InTime, settled && c.answeredAt <= c.dueAt)
-	count(&f.Late, settled && c.answeredAt > c.dueAt || c.isOverdue(now))
-	count(&f.Unanswered, !c.open && !c.answered)
-	count(&f.Returned, c.returned)
-	count(&f.Reopened, c.reopened)
-	count(&f.Settled, settled)
-	count(&f.CalledBack, settled && c.calledBack)
-	count(&f.Rated, c.stars > 0)
-	count(&f.Satisfied, c.stars > 3)
-	if c.answered {
-		f.days = append(f.days, c.daysTaken)
+	f.Returned, f.Reopened = f.Returned+g.Returned, f.Reopened+g.Reopened
+	f.Rated, f.Satisfied = f.Rated+g.Rated, f.Satisfied+g.Satisfied
+	if g.IsAnswered {
+		f.days = append(f.days, slices.Repeat([]int64{g.DaysTaken}, int(g.Cases))...)
+	}
+	if g.IsAnswered && !g.IsOpen {
+		f.Settled, f.CalledBack = f.Settled+g.Cases, f.CalledBack+g.CalledBack
 	}
 }
 
@@ -150,7 +177,7 @@ func (f *caseCounts) addCase(c *caseSummary, now int64) {
 func (f *caseCounts) withPercentiles() Figures {
 	if n := len(f.days); n > 0 {
 		slices.Sort(f.days)
-		dayOf := func(percent int) int64 { return int64(f.days[(n*percent+99)/100-1]) }
+		dayOf := func(percent int) int64 { return f.days[(n*percent+99)/100-1] }
 		f.Answered, f.MedianDays, f.NinetiethDays = int64(n), dayOf(50), dayOf(90)
 	}
 	return f.Figures

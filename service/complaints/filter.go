@@ -2,21 +2,15 @@ package complaints
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
-	"math"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
 
-	"gorm.io/gorm"
-
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // Work is a list that the office works through.
@@ -53,164 +47,130 @@ type Filter struct {
 	Limit      int
 }
 
-// condition reports whether a case belongs to a list.
-type condition func(c *caseSummary) bool
-
-// findCases gives the cases of the caller's area that a filter keeps and that meet some further
-// conditions, in no order: for a list, and for the statistics over it.
-func (s *Service) findCases(db *gorm.DB, caller model.Caller, f Filter,
-	conditions ...condition) ([]*caseSummary, error) {
-	conditions = append(conditions, f.listConditions(caller, s.Now())...)
-	if f.Query != "" && !isNumber(f.Query) {
-		named, err := matchWords(db, caller, f.Query)
-		if err != nil {
-			return nil, err
-		}
-		conditions = append(conditions, named)
-	}
-	candidates, err := s.readCandidates(db, caller, f)
-	if err != nil {
-		return nil, err
-	}
-	from, end := f.filingPeriod()
-	onlyOpen := f.keepsOnlyOpen(caller)
-	var found []*caseSummary
-	for _, cases := range candidates {
-		for i := range cases {
-			// What leaves out most cases is asked first, and without a call.
-			if c := &cases[i]; (c.open || !onlyOpen) && c.filedAt >= from && c.filedAt < end && meetsAll(c, conditions) {
-				found = append(found, c)
-			}
-		}
-	}
-	return found, nil
+// caseQuery selects cases c: its conditions all hold.
+type caseQuery struct {
+	index      string // empty where a key finds the few cases
+	conditions []string
+	args       []any
 }
 
-// filingPeriod is from when, and before when, the cases were filed, in Unix milliseconds.
-func (f Filter) filingPeriod() (from, end int64) {
-	from, end = math.MinInt64, math.MaxInt64
+func (q *caseQuery) where(condition string, args ...any) {
+	q.conditions, q.args = append(q.conditions, condition), append(q.args, args...)
+}
+
+// fromCases returns the query's FROM and WHERE clauses.
+func (s *Service) fromCases(q *caseQuery) string {
+	from := "FROM complaints c"
+	if q.index != "" {
+		from += s.DB.ForceIndex(q.index)
+	}
+	return from + " WHERE " + strings.Join(q.conditions, " AND ")
+}
+
+// The covering indexes of lists, of work lists and of statistics.
+const (
+	listIndex       = "complaints_listed"
+	openIndex       = "complaints_open_listed"
+	statisticsIndex = "complaints_counted"
+)
+
+// isOverdue takes the open states and the present instant.
+const isOverdue = "(c.status IN ? AND c.due_at < ?)"
+
+// newQuery selects the cases of the caller's area that a filter keeps, by the given index unless another is better.
+func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQuery {
+	q := &caseQuery{index: index}
+	inArea, codes := store.WhereArea("c.area_code", caller.AreaCode)
+	q.where(inArea, codes...)
+	for _, equal := range [][2]string{
+		{"c.status", string(f.Status)}, {"c.department_code", f.Department}, {"c.category_code", f.Category},
+		{"c.kind", string(f.Kind)}, {"c.estate_id", f.EstateID}, {"c.area_code", f.Area},
+	} {
+		if equal[1] != "" {
+			q.where(equal[0]+" = ?", equal[1])
+		}
+	}
 	if f.From != "" {
-		from = f.From.Start().UnixMilli()
+		q.where("c.filed_at >= ?", f.From.Start().UTC())
 	}
 	if f.Until != "" {
-		end = f.Until.AddDays(1).Start().UnixMilli()
+		q.where("c.filed_at < ?", f.Until.AddDays(1).Start().UTC())
 	}
-	return from, end
-}
-
-// keepsOnlyOpen is true of every work list but a community's own, which calls back.
-func (f Filter) keepsOnlyOpen(caller model.Caller) bool {
-	return f.Work != AllWork && (f.Work != WorkMine || caller.Role != model.RoleCommunity)
-}
-
-func meetsAll(c *caseSummary, conditions []condition) bool {
-	for _, meets := range conditions {
-		if !meets(c) {
-			return false
-		}
+	if f.Named {
+		q.where("c.anonymous = 0")
 	}
-	return true
-}
-
-// isNumber reports whether a query is for a case's number or a ticket.
-func isNumber(query string) bool {
-	return query != "" && !strings.ContainsFunc(query, func(r rune) bool { return r > unicode.MaxASCII })
-}
-
-// readCandidates gives the cases of the caller's area, or the few of them that a number or a home finds.
-func (s *Service) readCandidates(db *gorm.DB, caller model.Caller, f Filter) ([][]caseSummary, error) {
-	if !isNumber(f.Query) && f.PropertyID == "" {
-		return s.summariesIn(db, caller.AreaCode)
+	if f.Overdue != nil {
+		q.where(isOverdue+" = ?", openStates(), s.Now(), *f.Overdue)
 	}
-	where, args := "c.area_code LIKE ?", []any{caller.AreaCode + "%"}
-	if isNumber(f.Query) {
-		where, args = where+" AND (c.number = ? OR c.ticket = ?)", append(args, f.Query, f.Query)
+	if f.Work != AllWork {
+		q.matchWork(caller, f.Work, s.Now())
+	}
+	if f.Query != "" {
+		q.matchWords(caller, f.Query)
 	}
 	if f.PropertyID != "" {
-		where += " AND c.resident_id IN (SELECT b.resident_id FROM " + registry.ActiveBindings + " b WHERE b.property_id = ?)"
-		args = append(args, s.Now(), f.PropertyID)
+		q.index = ""
+		q.where("c.resident_id IN (SELECT b.resident_id FROM "+registry.ActiveBindings+" b WHERE b.property_id = ?)",
+			s.Now(), f.PropertyID)
 	}
-	cases, err := readSummaries(db, where, args...)
-	return [][]caseSummary{cases}, err
+	return q
 }
 
-// listConditions are those of a filter but for its Query, PropertyID and period.
-func (f Filter) listConditions(caller model.Caller, at time.Time) (all []condition) {
-	add := func(asked bool, c condition) {
-		if asked {
-			all = append(all, c)
-		}
+// newListQuery is newQuery for a list, in which a department sees the cases that it leads or helps with.
+func (s *Service) newListQuery(caller model.Caller, f Filter) *caseQuery {
+	q := s.newQuery(caller, f, listIndex)
+	if caller.Role == model.RoleDepartment {
+		q.where("(c.department_code = ? OR "+handledBy+" AND lead_part = 0))", caller.Department, caller.Department)
 	}
-	now := at.UnixMilli()
-	add(f.Work != AllWork, matchWork(caller, f.Work, at))
-	add(f.Overdue != nil, func(c *caseSummary) bool { return c.isOverdue(now) == *f.Overdue })
-	add(f.Status != "", func(c *caseSummary) bool { return c.status == f.Status })
-	add(f.Department != "", func(c *caseSummary) bool { return c.department == f.Department })
-	add(f.Category != "", func(c *caseSummary) bool { return c.category == f.Category })
-	add(f.Kind != "", func(c *caseSummary) bool { return c.kind == f.Kind })
-	add(f.EstateID != "", func(c *caseSummary) bool { return c.estateID == f.EstateID })
-	add(f.Area != "", func(c *caseSummary) bool { return c.area == f.Area })
-	add(f.Named, func(c *caseSummary) bool { return !c.anonymous })
-	return all
+	return q
 }
 
-// matchWork is what a work list asks beyond keepsOnlyOpen.
-func matchWork(caller model.Caller, work Work, now time.Time) condition {
+// handledBy takes a department, and leaves its bracket open for a further condition.
+const handledBy = "c.id IN (SELECT complaint_id FROM complaint_handlers WHERE department_code = ?"
+
+func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
+	if work == WorkMine && caller.Role == model.RoleCommunity { // it calls back when a case is over
+		q.where("c.status IN ?", []complaint.State{complaint.Rated, complaint.NotRated})
+		return
+	}
+	q.index = openIndex
+	q.where("c.status IN ?", openStates())
 	switch work {
 	case WorkMine:
-		return matchWaitingFor(caller)
+		if caller.Role == model.RoleDepartment {
+			q.where(handledBy+" AND state <> 'answered')", caller.Department)
+		} else {
+			q.where("(c.status NOT IN ? OR c.department_code = ?)",
+				[]complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}, model.StreetDepartment)
+		}
 	case WorkDueToday:
 		today := quantity.DateOf(now)
-		from, end := today.Start().UnixMilli(), today.AddDays(1).Start().UnixMilli()
-		return func(c *caseSummary) bool { return c.dueAt >= from && c.dueAt < end }
+		q.where("c.due_at >= ? AND c.due_at < ?", today.Start().UTC(), today.AddDays(1).Start().UTC())
 	case WorkOverdue:
-		at := now.UnixMilli()
-		return func(c *caseSummary) bool { return c.isOverdue(at) }
+		q.where("c.due_at < ?", now)
 	case WorkReturned:
-		return func(c *caseSummary) bool { return c.status == complaint.Returned }
+		q.where("c.status = ?", complaint.Returned)
 	case WorkReopened:
-		return func(c *caseSummary) bool { return c.reopened }
+		q.where("c.reopened > 0")
 	case WorkJoint:
-		return func(c *caseSummary) bool { return int(c.alerts) >= len(model.AlertKinds) }
+		q.where("c.alerts >= ?", len(model.AlertKinds))
 	case WorkDanger:
-		return func(c *caseSummary) bool { return c.danger }
-	default:
-		return func(*caseSummary) bool { return true }
+		q.where("c.danger <> ''")
+	case AllWork:
 	}
 }
 
-func matchWaitingFor(caller model.Caller) condition {
-	switch caller.Role {
-	case model.RoleDepartment:
-		return func(c *caseSummary) bool { return listsCode(c.unanswered, caller.Department) }
-	case model.RoleCommunity:
-		return func(c *caseSummary) bool { return c.status == complaint.Rated || c.status == complaint.NotRated }
-	default:
-		withDepartment := []complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}
-		return func(c *caseSummary) bool {
-			return !slices.Contains(withDepartment, c.status) || c.department == model.StreetDepartment
-		}
+// matchWords finds a query in ASCII as a case's number or ticket, and one in Chinese as its block or ticket, or in
+// the name of its estate or department. What residents wrote is encrypted and not searched.
+func (q *caseQuery) matchWords(caller model.Caller, query string) {
+	if !strings.ContainsFunc(query, func(r rune) bool { return r > unicode.MaxASCII }) {
+		q.index = ""
+		q.where("c.id IN (SELECT id FROM (SELECT id FROM complaints WHERE number = ? "+
+			"UNION SELECT id FROM complaints WHERE ticket = ?) keyed)", query, query)
+		return
 	}
-}
-
-// matchWords is the condition that a query in Chinese is a case's block or ticket, or a part
-// of the name of its estate or department. What residents wrote is encrypted and not searched.
-func matchWords(db *gorm.DB, caller model.Caller, query string) (condition, error) {
-	var estates, withTicket []string
-	inArea, codes := store.WhereArea("area_code", cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
-	byName := "SELECT id FROM estates WHERE " + inArea + " AND INSTR(name, ?) > 0"
-	err := errors.Join(
-		db.Raw(byName, append(codes, query)...).Scan(&estates).Error,
-		db.Raw("SELECT id FROM complaints WHERE ticket = ?", query).Scan(&withTicket).Error)
-	if err != nil {
-		return nil, fmt.Errorf("find what a query of cases names: %w", err)
-	}
-	isNamed := make(map[string]bool, len(estates))
-	for _, id := range estates {
-		isNamed[id] = true
-	}
-	return func(c *caseSummary) bool {
-		return isNamed[c.estateID] || c.building == query || strings.Contains(c.departmentName, query) ||
-			len(withTicket) > 0 && slices.Contains(withTicket, c.caseID())
-	}, nil
+	_, codes := store.WhereArea("", cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
+	q.where(`(c.building = ? OR INSTR(c.department_name, ?) > 0
+OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND ? AND INSTR(name, ?) > 0)
+OR c.id IN (SELECT id FROM complaints WHERE ticket = ?))`, query, query, codes[0], codes[1], query, query)
 }

@@ -1,22 +1,27 @@
 package complaints
 
 import (
-	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
+	"gongdi/model/rule/term"
 	"gongdi/service/calendar"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/workbook"
+	"gongdi/service/document"
 )
 
 // What is refused of a file of the 12345 centre as a whole.
@@ -32,6 +37,7 @@ type Tickets struct {
 	Rows     int
 	Filed    []TicketFiled
 	Known    int // were here already and were left as they are
+	Closed   int // the centre has closed them; they are left out with a warning
 	Errors   []workbook.Finding
 	Warnings []workbook.Finding
 }
@@ -43,13 +49,10 @@ type TicketFiled struct {
 	Case   model.Complaint
 }
 
-// errKnown says that a ticket is here already.
-var errKnown = errors.New("the ticket is here")
-
 // errDry undoes what a dry run has filed.
 var errDry = errors.New("a dry run")
 
-// ImportTickets files the rows of the 12345 centre's .xlsx, each in a
+// ImportTickets files the rows of the 12345 centre's table, each in a
 // transaction of its own and each ticket once: a file that is sent again, or
 // was cut off, files only what is not here yet. The term runs from the time
 // that the centre took the call.
@@ -68,68 +71,180 @@ func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io
 	if err != nil {
 		return Tickets{}, err
 	}
-	out, seen := Tickets{Rows: len(rows)}, map[string]bool{}
+	run := ticketImport{Service: s, caller: caller, dry: dry, now: now, cal: cal, estates: estates, categories: categories,
+		seen: map[[2]string]bool{}, out: Tickets{Rows: len(rows)}}
 	for _, r := range rows {
-		f, wrong, odd := r.toFiling(now, cal)
-		if seen[f.Ticket] && f.Ticket != "" {
-			wrong = append(wrong, r.newFinding(ticketColumn, "repeated", "同一文件中已有这个工单编号"))
+		if err := run.importRow(ctx, r); err != nil {
+			return run.out, fmt.Errorf("file row %d: %w", r.Number, err)
 		}
-		seen[f.Ticket] = true
-		f.EstateID = cmp.Or(estates.findIn(r.Text(estateColumn)), estates.findIn(f.Place), estates.findIn(f.Words))
-		if f.EstateID == "" && r.Says(estateColumn) {
-			odd = append(odd, r.newFinding(estateColumn, "estate_unknown", "没有这个小区，未关联小区"))
+	}
+	return run.out, nil
+}
+
+// ticketImport is one file under way.
+type ticketImport struct {
+	*Service
+	caller     model.Caller
+	dry        bool
+	now        time.Time
+	cal        term.Calendar
+	estates    estateNames
+	categories map[string]string
+	seen       map[[2]string]bool // a number with its sheet, and with its words
+	out        Tickets
+}
+
+// readRow returns what a row would file, with its errors and warnings.
+func (t *ticketImport) readRow(r row) (f Filing, wrong, odd []workbook.Finding) {
+	f, wrong, odd = r.toFiling(t.now, t.cal)
+	inSheet, withWords := [2]string{f.Ticket, "sheet " + r.Sheet}, [2]string{f.Ticket, "words " + f.Words}
+	if f.Ticket != "" && (t.seen[inSheet] || t.seen[withWords]) {
+		wrong = append(wrong, r.newFinding(ticketColumn, "repeated", "同一文件中已有这个工单编号；如果是另一件诉求，请改用不同的编号"))
+	}
+	t.seen[inSheet], t.seen[withWords] = true, true
+	odd = append(odd, r.findEstate(t.estates, &f)...)
+	if label := r.Text(categoryColumn); label != "" {
+		if f.Category = t.categories[label]; f.Category == "" {
+			odd = append(odd, r.newFinding(categoryColumn, "category_unknown", "没有这个分类，按内容分类"))
 		}
-		if label := r.Text(categoryColumn); label != "" {
-			if f.Category = categories[label]; f.Category == "" {
-				odd = append(odd, r.newFinding(categoryColumn, "category_unknown", "没有这个分类，按内容分类"))
-			}
+	}
+	return f, wrong, odd
+}
+
+func (t *ticketImport) importRow(ctx context.Context, r row) error {
+	f, wrong, odd := t.readRow(r)
+	if len(wrong) > 0 {
+		t.out.Errors = append(t.out.Errors, wrong...)
+		return nil
+	}
+	closed, returned, state := r.readState()
+	came, err := t.fileTicket(ctx, f, r, closed)
+	for attempt := 0; errors.Is(err, gorm.ErrDuplicatedKey) && attempt < 3; attempt++ { // filed by somebody else just now
+		came, err = t.fileTicket(ctx, f, r, closed)
+	}
+	if err != nil {
+		return err
+	}
+	warn := func(what column, at int, code, message string) {
+		t.out.Warnings = append(t.out.Warnings, r.findingAt(what, at, code, message))
+	}
+	switch number := r.Column(ticketColumn); {
+	case came.same != nil:
+		t.out.Known++
+		if came.hidden {
+			warn(ticketColumn, number, "secrecy_added", "来电人要求保密，已登记的诉求 "+came.same.Number+" 同时改为保密")
 		}
-		if len(wrong) > 0 {
-			out.Errors = append(out.Errors, wrong...)
-			continue
+		if returned {
+			warn(stateColumn, state, "ticket_returned", "这张工单被退回重办，内容没有变化，不再新建；请查看诉求 "+came.same.Number)
 		}
-		filed, err := s.fileTicket(ctx, caller, f, dry)
-		if errors.Is(err, errKnown) {
-			out.Known++
-			continue
-		}
+		return nil
+	case closed:
+		t.out.Closed++
+		warn(stateColumn, state, "ticket_closed", "12345 中心已办结或撤销这张工单，不再登记；如果仍需办理，请清空这一格")
+		return nil
+	case came.earlier != "":
+		warn(ticketColumn, number, "ticket_reused",
+			"这个编号已用于诉求 "+came.earlier+"，但内容不同，另行登记一件；如果是同一件事，请登记后合并")
+	case answeredState.MatchString(r.Text(stateColumn)):
+		warn(stateColumn, r.Column(stateColumn), "ticket_answered", "这张工单已有答复，仍按新诉求登记，请核对是否还需办理")
+	}
+	t.out.Warnings = append(t.out.Warnings, odd...)
+	t.out.Filed = append(t.out.Filed, TicketFiled{Row: r.Number, Ticket: f.Ticket, Case: came.filed.Case})
+	return nil
+}
+
+// ticketOutcome is what became of a ticket.
+type ticketOutcome struct {
+	filed   Filed
+	same    *model.Complaint // the case that has its number and its words
+	hidden  bool             // that case was made anonymous
+	earlier string           // the number of the latest case with its number and other words
+}
+
+// fileTicket files a ticket unless it is closed or a case has its number and words. It returns
+// gorm.ErrDuplicatedKey when somebody else files one of that number at the same moment.
+func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
+	closed bool) (out ticketOutcome, err error) {
+	err = store.Tx(ctx, t.DB, func(tx *gorm.DB) error {
+		var cases []model.Complaint
+		err := tx.Raw("SELECT id, number, words, anonymous, area_code FROM complaints WHERE ticket = ? ORDER BY id",
+			f.Ticket).Scan(&cases).Error
 		if err != nil {
-			return out, fmt.Errorf("file row %d: %w", r.Number, err)
+			return fmt.Errorf("look for a ticket: %w", err)
 		}
-		out.Warnings = append(out.Warnings, odd...)
-		out.Filed = append(out.Filed, TicketFiled{Row: r.Number, Ticket: f.Ticket, Case: filed.Case})
+		taken := len(cases) // in any street: the centre may send one ticket to several
+		cases = slices.DeleteFunc(cases, func(c model.Complaint) bool {
+			street := model.StreetOf(t.caller.AreaCode)
+			return street != "" && model.StreetOf(c.AreaCode) != "" && !model.Within(c.AreaCode, street)
+		})
+		if out, err = t.compareCases(cases, f.Words, r.Text(wordsColumn)); err != nil {
+			return err
+		}
+		switch {
+		case out.same != nil && f.Anonymous && !out.same.Anonymous && t.caller.Covers(out.same.AreaCode):
+			out.hidden, err = true, t.hideCaller(tx, out.same.ID)
+		case out.same == nil && !closed:
+			// A ticket that comes back without a word on secrecy may be the same caller's.
+			f.Anonymous = f.Anonymous || len(cases) > 0 && cases[len(cases)-1].Anonymous &&
+				!r.Says(anonymousColumn, publicColumn)
+			out.filed, err = t.insertTicket(ctx, tx, f, taken)
+		}
+		if err == nil && t.dry {
+			return errDry
+		}
+		return err
+	})
+	if errors.Is(err, errDry) {
+		out.filed.Case.ID, out.filed.Case.Number, err = "", "", nil
+	}
+	return out, err
+}
+
+// compareCases finds the case that has a ticket's words, with or without its title, and as an
+// export masks them.
+func (t *ticketImport) compareCases(cases []model.Complaint, words, withoutTitle string) (out ticketOutcome, _ error) {
+	plain := func(text string) string { return roster.Fold(maskNumbers(document.PlainText(text))) }
+	said := []string{plain(words), plain(withoutTitle)}
+	for i := range cases {
+		stored, err := t.Vault.Reveal(caseWords, cases[i].Words)
+		if err != nil {
+			return out, fmt.Errorf("read case %s: %w", cases[i].ID, err)
+		}
+		_, body, titled := strings.Cut(stored, "\n")
+		if slices.Contains(said, plain(stored)) || titled && plain(body) == said[0] {
+			return ticketOutcome{same: &cases[i]}, nil
+		}
+		out.earlier = cases[i].Number
 	}
 	return out, nil
 }
 
-func (s *Service) fileTicket(ctx context.Context, caller model.Caller, f Filing, dry bool) (filed Filed, err error) {
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var here int64
-		if err := tx.Raw("SELECT COUNT(*) FROM hotline_tickets WHERE ticket = ?", f.Ticket).Scan(&here).Error; err != nil {
-			return fmt.Errorf("look for a ticket: %w", err)
-		}
-		if here > 0 {
-			return errKnown
-		}
-		if filed, err = s.fileCase(ctx, tx, caller, f); err != nil {
-			return err
-		}
-		err := tx.Exec("INSERT INTO hotline_tickets (ticket, complaint_id) VALUES (?, ?)", f.Ticket, filed.Case.ID).Error
-		switch {
-		case errors.Is(err, gorm.ErrDuplicatedKey):
-			return errKnown // somebody else sent the file at this moment
-		case err != nil:
-			return fmt.Errorf("note a ticket: %w", err)
-		case dry:
-			return errDry
-		}
-		return nil
-	})
-	if errors.Is(err, errDry) {
-		filed.Case.ID, filed.Case.Number = "", ""
-		err = nil
+// hideCaller keeps the caller of a case from departments.
+func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
+	c, err := t.lockCase(tx, id)
+	if err != nil {
+		return err
 	}
-	return filed, err
+	c.Anonymous = true
+	return t.updateCase(tx, c)
+}
+
+// insertTicket files a case under a key that only one import can take: the ticket's number, or
+// for a further case of that number its digest and a count.
+func (t *ticketImport) insertTicket(ctx context.Context, tx *gorm.DB, f Filing, earlier int) (Filed, error) {
+	key := f.Ticket
+	if earlier > 0 {
+		key = fmt.Sprintf("%.20x#%d", sha256.Sum256([]byte(f.Ticket)), earlier)
+	}
+	filed, err := t.fileCase(ctx, tx, t.caller, f)
+	if err != nil {
+		return filed, err
+	}
+	err = tx.Exec("INSERT INTO hotline_tickets (ticket, complaint_id) VALUES (?, ?)", key, filed.Case.ID).Error
+	if err != nil {
+		return filed, fmt.Errorf("note a ticket: %w", err)
+	}
+	return filed, nil
 }
 
 // ticketRows reads the rows below the header of each sheet that has one.
@@ -159,7 +274,7 @@ func (s *Service) estatesAndCategories(ctx context.Context,
 		"%").Scan(&known).Error; err != nil {
 		return nil, nil, fmt.Errorf("read the estates: %w", err)
 	}
-	routed, err := s.Categories(ctx)
+	routed, err := s.Categories(ctx, caller, "")
 	if err != nil {
 		return nil, nil, err
 	}

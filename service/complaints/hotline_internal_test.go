@@ -10,9 +10,9 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
-	"gongdi/service/workbook"
 )
 
 func TestFilesOfTheCentreAreRead(t *testing.T) {

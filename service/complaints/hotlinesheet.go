@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/store"
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/term"
-	"gongdi/service/store"
-	"gongdi/service/workbook"
 )
 
 // column is what a column of the centre's file holds.
@@ -32,6 +32,8 @@ const (
 	timeColumn
 	dueColumn
 	anonymousColumn
+	publicColumn // 否 is a wish for secrecy
+	stateColumn
 )
 
 // tickets are the names under which the columns are known, with or without
@@ -53,12 +55,16 @@ var tickets = workbook.List[column]{
 			"地点 位置",
 		estateColumn:   "小区 小区名称 小区名 所属小区 所在小区 涉及小区 事发小区",
 		categoryColumn: "分类 诉求分类 归口类型 问题分类 问题类别 事项分类 事项类别 内容分类 三级分类 二级分类 一级分类",
-		timeColumn:     "受理时间 来电时间 反映时间 登记时间 诉求时间 工单时间 受理日期 来电日期 登记日期 创建时间 生成时间 派单时间 下派时间 转办时间 交办时间",
+		timeColumn: "受理时间 来电时间 反映时间 登记时间 诉求时间 工单时间 受理日期 来电日期 登记日期 创建时间 生成时间 派单时间 下派时间 转办时间 交办时间 " +
+			"反映日期 诉求日期 创建日期 派单日期 转办日期 交办日期 日期 时间",
 		dueColumn: "办结时限 办结期限 要求办结时间 要求办结日期 应办结时间 应办结日期 办结截止时间 办结截止日期 办理截止时间 办理截止日期 处理截止时间 反馈截止时间 回复截止时间 要求反馈时间 " +
 			"要求回复时间 限办时间 限办日期 限办时限 办理时限 办理期限 处理时限 处理期限 处置时限 承办时限 反馈时限 回复时限 答复时限 截止时间 截止日期 到期时间 到期日期 时限 期限",
 		anonymousColumn: "是否保密 是否匿名 匿名 保密",
+		publicColumn:    "是否公开",
+		stateColumn:     "工单状态 状态",
 	}),
 	Needed: [][]column{{ticketColumn}, {wordsColumn}},
+	Guess:  guessTicketColumn,
 }
 
 func numberHeadings(headings map[column]string) map[column][]string {
@@ -84,14 +90,22 @@ type row struct{ *workbook.Record[column] }
 // newFinding says what is wrong with a cell of the row, and what to do.
 // It quotes no name, place or words, and masks numbers, also one that slipped into another column.
 func (r row) newFinding(what column, code, message string) workbook.Finding {
-	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: tickets.Headings[what][0], Cell: r.Place(what),
-		Heading: r.HeadingAt(r.Column(what)), Code: code, Message: message}
-	if what == phoneColumn {
-		f.Value = roster.MaskPhone(r.Text(what))
-	} else if slices.Contains([]column{ticketColumn, kindColumn, categoryColumn, timeColumn, dueColumn}, what) {
-		f.Value = maskNumbers(r.Text(what))
+	return r.findingAt(what, r.Column(what), code, message)
+}
+
+// findingAt is newFinding at one of several columns.
+func (r row) findingAt(what column, at int, code, message string) workbook.Finding {
+	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: tickets.Headings[what][0],
+		Cell: workbook.CellName(at, r.Number), Heading: r.HeadingAt(at), Code: code, Message: message,
+		Label: store.FitColumn(r.Text(ticketColumn), ticketMost)}
+	switch text := r.Shown(at).Words(); what {
+	case phoneColumn:
+		f.Value = roster.MaskPhone(text)
+	case wordsColumn, titleColumn, nameColumn, placeColumn:
+	default:
+		f.Value = maskNumbers(text)
 	}
-	f.Value = store.FitColumn(f.Value, ticketMost)
+	f.Value, f.Label = store.FitColumn(f.Value, ticketMost), maskNumbers(f.Label)
 	return f
 }
 
@@ -108,8 +122,13 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 	f = Filing{
 		Kind: model.Complaining, Channel: model.ByHotline, Ticket: r.Text(ticketColumn), Words: r.Text(wordsColumn),
 		Place: r.Text(placeColumn),
-		Name:  r.Text(nameColumn), Anonymous: strings.HasPrefix(r.Text(anonymousColumn), "是"),
+		Name:  r.Text(nameColumn),
 	}
+	if r.Overflows() {
+		shifted := r.findingAt(wordsColumn, len(r.Header.Headings), "row_overflows", workbook.OverflowMessage)
+		return f, append(wrong, shifted), nil
+	}
+	f.Anonymous, odd = r.readSecrecy()
 	if title := r.Text(titleColumn); title != "" && !strings.Contains(f.Words, title) {
 		f.Words = strings.TrimSpace(title + "\n" + f.Words)
 	}
@@ -151,8 +170,8 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 
 // readTimes reads when the centre took the call and until when it wants the answer.
 func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workbook.Finding) {
-	if r.Says(timeColumn) {
-		took, _, sound := r.Cell(timeColumn).Instant(quantity.Shanghai)
+	if !r.Shown(r.Column(timeColumn)).IsNothing() {
+		took, _, sound := r.instantOf(timeColumn)
 		if sound && !took.After(now) && took.After(now.AddDate(-1, 0, 0)) {
 			f.At = took.UTC()
 		} else {
@@ -165,6 +184,9 @@ func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workb
 			from = now
 		}
 		due, sound := deadlineIn(r.Cell(dueColumn), from, cal)
+		if at, dayOnly, dated := r.instantOf(dueColumn); dated && !dayOnly {
+			due, sound = at, true
+		}
 		if sound && due.After(f.At) && due.Before(now.AddDate(1, 0, 0)) {
 			f.Due = due.UTC()
 		} else {
@@ -219,9 +241,9 @@ func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Ti
 // estateNames are the estates of an area by name.
 type estateNames map[string]string
 
-// findIn finds the estate that a text names: the longest name in it. Two different
+// nameIn returns the estate that a text names: the longest name in it. Two different
 // ones are none.
-func (e estateNames) findIn(text string) string {
+func (e estateNames) nameIn(text string) string {
 	text = roster.Fold(text)
 	var found []string
 	for name := range e {
@@ -238,7 +260,7 @@ func (e estateNames) findIn(text string) string {
 	if len(found) == 0 {
 		return ""
 	}
-	return e[found[0]]
+	return found[0]
 }
 
 // shortName leaves out the 小区 behind a name that is long enough without it.

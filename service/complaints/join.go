@@ -9,12 +9,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // What is refused of «me too».
@@ -58,7 +58,7 @@ func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, cat
 		caller.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("look for like cases: %w", err)
 	}
-	r, err := routingOn(s.DB.Read(ctx), quantity.DateOf(s.Now()))
+	r, err := routingOn(s.DB.Read(ctx), "", quantity.DateOf(s.Now()))
 	if err != nil {
 		return nil, err
 	}

@@ -1,19 +1,15 @@
 package complaints
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
-	"gorm.io/gorm"
-
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/store"
 )
 
 func openStates() []complaint.State {
@@ -74,57 +70,28 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 // List is a page of what the caller may see: what is late first where a list
 // is worked through, else the newest first. On a work list dangers go before all.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
-	found, err := s.findVisibleCases(s.DB.Read(ctx), caller, f)
+	q := s.newListQuery(caller, f)
+	order, reversed := f.chooseOrder()
+	ids, total, err := store.Page[string](s.DB.Read(ctx), store.List{Of: "cases", Columns: "c.id",
+		From: s.fromCases(q), Args: q.args, Order: order, Reversed: reversed, ByID: "FROM complaints c WHERE c.id"},
+		f.Offset, f.Limit)
 	if err != nil {
 		return nil, 0, err
 	}
-	var ids []string
-	for _, c := range store.SortPage(found, f.Offset, f.Limit, f.chooseOrder()) {
-		ids = append(ids, c.caseID())
-	}
 	rows, err := s.readCases(ctx, caller, ids)
-	return rows, int64(len(found)), err
+	return rows, total, err
 }
 
-// findVisibleCases is findCases, of which a department sees those that it leads or helps with.
-func (s *Service) findVisibleCases(db *gorm.DB, caller model.Caller, f Filter) ([]*caseSummary, error) {
-	if caller.Role != model.RoleDepartment {
-		return s.findCases(db, caller, f)
-	}
-	return s.findCases(db, caller, f, func(c *caseSummary) bool {
-		return c.department == caller.Department || listsCode(c.helpers, caller.Department)
-	})
-}
+const dangerFirst = "c.danger = '', c.due_at, c.id"
 
-func (f Filter) chooseOrder() func(a, b *caseSummary) int {
+func (f Filter) chooseOrder() (order, reversed string) {
 	switch {
 	case f.Work != AllWork:
-		return dangerFirst
+		return dangerFirst, "c.danger <> '', c.due_at DESC, c.id DESC"
 	case f.Overdue != nil && *f.Overdue || f.Status.Open():
-		return dueFirst
+		return "c.due_at, c.id", "c.due_at DESC, c.id DESC"
 	}
-	return newestFirst
-}
-
-func newestFirst(a, b *caseSummary) int {
-	if a.filedAt != b.filedAt {
-		return cmp.Compare(b.filedAt, a.filedAt)
-	}
-	return bytes.Compare(b.id[:], a.id[:])
-}
-
-func dueFirst(a, b *caseSummary) int {
-	return cmp.Or(cmp.Compare(a.dueAt, b.dueAt), bytes.Compare(a.id[:], b.id[:]))
-}
-
-func dangerFirst(a, b *caseSummary) int {
-	switch {
-	case a.danger == b.danger:
-		return dueFirst(a, b)
-	case a.danger:
-		return -1
-	}
-	return 1
+	return "c.filed_at DESC, c.id DESC", "c.filed_at, c.id"
 }
 
 const casesOfResident = `FROM (SELECT c.id, c.filed_at FROM complaints c WHERE c.resident_id = ?

@@ -9,12 +9,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // mergeCase joins a case to another one, which goes on for both.

@@ -8,9 +8,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
 )
 

@@ -8,11 +8,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 )
 
 // FindForStaff is a case as a member of staff may see it: in their area, and for a
@@ -81,13 +81,13 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	if o.Files, err = files.List(db, FilesOf(c.ID)); err != nil {
 		return o, err
 	}
-	if o.Numbers, err = numbersFor(db, c.Danger); err != nil {
+	if o.Numbers, err = numbersFor(db, c.AreaCode, c.Danger); err != nil {
 		return o, err
 	}
 	if o.Steps, err = s.readSteps(db, caller, c.ID); err != nil {
 		return o, err
 	}
-	r, err := routingOn(db, quantity.DateOf(s.Now()))
+	r, err := routingOn(db, c.AreaCode, quantity.DateOf(s.Now()))
 	if err != nil {
 		return o, err
 	}
@@ -105,7 +105,8 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 		return o, fmt.Errorf("read what belongs to case %s: %w", c.ID, err)
 	}
 	for _, p := range parts {
-		o.Handlers = append(o.Handlers, OpenedHandler{ComplaintHandler: p, Name: r.departments[p.DepartmentCode].Name})
+		o.Handlers = append(o.Handlers, OpenedHandler{ComplaintHandler: p,
+			Name: r.directory.NameOf(c.AreaCode, p.DepartmentCode)})
 	}
 	if caller.Kind != model.ResidentSession || c.ResidentID == caller.ID {
 		return o, nil

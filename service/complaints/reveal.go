@@ -9,11 +9,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // unsealCase reads what is sealed, masked for the reader.

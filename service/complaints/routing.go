@@ -1,7 +1,6 @@
 package complaints
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,10 +8,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
-	"gongdi/service/fault"
+	"gongdi/service/county"
 	"gongdi/service/messages"
 )
 
@@ -23,38 +23,54 @@ const builder = "construction_group"
 type routing struct {
 	day         quantity.Date
 	categories  []model.Category
-	departments map[string]model.Department
+	departments map[string]model.Department // without the retired ones
+	directory   *county.Directory
 }
 
 const (
-	validOnDay    = "valid_from <= ? AND (valid_until = '' OR valid_until >= ?)"
-	categoriesOn  = "SELECT * FROM complaint_categories WHERE " + validOnDay + " ORDER BY sort, code"
-	departmentsOn = "SELECT * FROM departments WHERE " + validOnDay + " ORDER BY duty_row, code"
+	validOnDay   = "valid_from <= ? AND (valid_until = '' OR valid_until >= ?)"
+	categoriesOn = "SELECT * FROM complaint_categories WHERE " + validOnDay + " ORDER BY sort, code"
 )
 
-// routingOn reads who handles what on a day.
+// routingOn reads who handles what in an area on a day.
 //
 // Law: 金府办〔2021〕140号 四; what the policy does not divide falls to the
 // street, 「作为辖区内老旧小区改造工作的责任主体，协调处理老旧小区改造中的各类群众问题」.
-func routingOn(db *gorm.DB, day quantity.Date) (*routing, error) {
-	r := &routing{day: day, departments: map[string]model.Department{}}
-	var departments []model.Department
-	for _, read := range []struct {
-		query string
-		args  []any
-		into  any
-	}{
-		{categoriesOn, []any{day, day}, &r.categories},
-		{departmentsOn, []any{day, day}, &departments},
-	} {
-		if err := db.Raw(read.query, read.args...).Scan(read.into).Error; err != nil {
-			return nil, fmt.Errorf("read who handles what: %w", err)
+func routingOn(db *gorm.DB, area string, day quantity.Date) (*routing, error) {
+	directory, err := county.ReadDirectory(db)
+	if err != nil {
+		return nil, err
+	}
+	r := &routing{day: day, departments: map[string]model.Department{}, directory: directory}
+	for _, d := range directory.ListOn(area, day) {
+		if directory.IsActive(d.Code) {
+			r.departments[d.Code] = d
 		}
 	}
-	for _, d := range departments {
-		r.departments[d.Code] = d
+	if err := db.Raw(categoriesOn, day, day).Scan(&r.categories).Error; err != nil {
+		return nil, fmt.Errorf("read who handles what: %w", err)
 	}
-	return r, nil
+	if !directory.HasSeveral() {
+		return r, nil
+	}
+	own, err := ownCategories.Read(db, area)
+	for i, shared := range r.categories {
+		if c, isSet := own[shared.Code]; isSet && c.ValidFrom <= day {
+			c.Label = shared.Label // the county's, so that the streets' statistics add up
+			r.categories[i] = c
+		}
+	}
+	return r, err
+}
+
+// routingFor reads today's routing for a caller; see findArea.
+func (s *Service) routingFor(db *gorm.DB, caller model.Caller, estateID string) (_ *routing, area string, _ error) {
+	area, err := findArea(db, caller, estateID)
+	if err != nil {
+		return nil, "", err
+	}
+	r, err := routingOn(db, area, quantity.DateOf(s.Now()))
+	return r, area, err
 }
 
 func (r *routing) findCategory(code string) (model.Category, bool) {
@@ -173,8 +189,8 @@ type RoutedCategory struct {
 }
 
 // Categories lists what can be reported today, with who handles it and why.
-func (s *Service) Categories(ctx context.Context) ([]RoutedCategory, error) {
-	r, err := routingOn(s.DB.Read(ctx), quantity.DateOf(s.Now()))
+func (s *Service) Categories(ctx context.Context, caller model.Caller, estateID string) ([]RoutedCategory, error) {
+	r, _, err := s.routingFor(s.DB.Read(ctx), caller, estateID)
 	if err != nil {
 		return nil, err
 	}
@@ -187,9 +203,10 @@ func (s *Service) Categories(ctx context.Context) ([]RoutedCategory, error) {
 
 // Suggest finds categories from words, with the reason, and whom to call at
 // once when the words speak of a danger.
-func (s *Service) Suggest(ctx context.Context, words string) ([]Suggestion, []model.EmergencyNumber, error) {
+func (s *Service) Suggest(ctx context.Context, caller model.Caller,
+	estateID, words string) ([]Suggestion, []model.EmergencyNumber, error) {
 	db := s.DB.Read(ctx)
-	r, err := routingOn(db, quantity.DateOf(s.Now()))
+	r, area, err := s.routingFor(db, caller, estateID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -197,24 +214,8 @@ func (s *Service) Suggest(ctx context.Context, words string) ([]Suggestion, []mo
 	if len(found) == 0 {
 		return found, nil, nil
 	}
-	numbers, err := numbersFor(db, found[0].Danger)
+	numbers, err := numbersFor(db, area, found[0].Danger)
 	return found, numbers, err
-}
-
-// Departments lists those that handle cases on a day.
-func (s *Service) Departments(ctx context.Context) ([]model.Department, error) {
-	r, err := routingOn(s.DB.Read(ctx), quantity.DateOf(s.Now()))
-	if err != nil {
-		return nil, err
-	}
-	out := make([]model.Department, 0, len(r.departments))
-	for _, d := range r.departments {
-		out = append(out, d)
-	}
-	slices.SortFunc(out, func(a, b model.Department) int {
-		return cmp.Or(cmp.Compare(a.DutyRow, b.DutyRow), cmp.Compare(a.Code, b.Code))
-	})
-	return out, nil
 }
 
 // describeTerm says a term in words, to be copied to the case.

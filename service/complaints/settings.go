@@ -1,21 +1,24 @@
 package complaints
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/vault"
+	"gongdi/service/county"
 )
 
 const (
@@ -23,41 +26,46 @@ const (
 	departmentPhone   vault.Field = "department.contact_phone"
 )
 
-// DepartmentChange is what the street sets of a department from today on.
+// What one street of several sets for itself.
+const (
+	ownCategories county.Setting[model.Category]        = "complaint_category"
+	ownNumbers    county.Setting[model.EmergencyNumber] = "emergency_number"
+)
+
+// DepartmentChange is what is set of a department from today on.
 type DepartmentChange struct {
 	Code, Name, Clause, Contact, Phone string
 }
 
-// SetDepartment names a department anew from today on, or adds one; what was
-// routed before keeps the name that it had.
+// SetDepartment names a department anew from today on, adds one, or brings a retired one back; what
+// was routed before keeps the name that it had. One street of several sets its own office only.
 func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d DepartmentChange) error {
-	phone := ""
 	if d.Phone != "" {
 		clean, sound := roster.CleanPhone(d.Phone)
 		if !sound {
 			return fault.ErrInvalid.At("body.contact_phone", "请填写正确的电话号码")
 		}
-		phone = clean
+		d.Phone = clean
 	}
 	today := quantity.DateOf(s.Now())
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		r, err := routingOn(tx, today)
+		r, err := routingOn(tx, caller.AreaCode, today)
 		if err != nil {
 			return err
 		}
-		row, there := r.departments[d.Code]
-		if !there {
-			row = model.Department{Code: d.Code}
-		}
-		row.Name = d.Name
-		if d.Clause != "" {
-			row.Clause = d.Clause
-		}
-		row.ContactName, row.ContactPhone = s.Vault.Seal(departmentContact, d.Contact), s.Vault.Seal(departmentPhone, phone)
-		if err := endValidRow(tx, "departments", d.Code, today); err != nil {
+		row := r.departments[d.Code]
+		if row.Code, err = findStoredCode(r.directory, caller, d.Code); err != nil {
 			return err
 		}
-		row.ValidFrom, row.ValidUntil = today, ""
+		row.Name, row.Clause, row.ValidFrom, row.ValidUntil = d.Name, cmp.Or(d.Clause, row.Clause), today, ""
+		// Whoever is not shown the contact cannot mean to erase it.
+		if caller.Role.May(model.ReadComplaints) || d.Contact != "" || d.Phone != "" {
+			row.ContactName = s.Vault.Seal(departmentContact, d.Contact)
+			row.ContactPhone = s.Vault.Seal(departmentPhone, d.Phone)
+		}
+		if err := endValidRow(tx, "departments", row.Code, today); err != nil {
+			return err
+		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("set department %s: %w", d.Code, err)
 		}
@@ -69,6 +77,59 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 			return err
 		}
 		return s.changeSetting(ctx, tx, caller, "department", d.Code)
+	})
+}
+
+// findStoredCode returns the code of the rows that a caller changes by a department's code.
+func findStoredCode(d *county.Directory, caller model.Caller, code string) (string, error) {
+	street := model.StreetOf(caller.AreaCode)
+	switch isOffice := code == model.StreetDepartment; {
+	case isOffice && street == "" && d.HasSeveral():
+		return "", fault.InvalidField("path.code", "街道办事处的名称和联系人由各街道自行设置")
+	case isOffice:
+		return d.OfficeCode(street), nil
+	case d.ScopeOf(caller) != "":
+		return "", county.ErrCountySetting
+	}
+	return code, nil
+}
+
+// ErrDepartmentNeeded refuses to retire a department that cases depend on.
+var ErrDepartmentNeeded = fault.New(fault.Conflict, "department_needed", "街道办事处承接无人认领的事项，不能停用")
+
+const openCasesOfDepartment = `SELECT COUNT(*) FROM complaints c WHERE c.status IN ? AND (c.department_code = ?
+OR c.id IN (SELECT complaint_id FROM complaint_handlers WHERE department_code = ? AND state <> 'answered'))`
+
+// RetireDepartment ends a department that has no open case. From today on its categories fall to the
+// street; closed cases, projects and frozen assessments keep its name.
+func (s *Service) RetireDepartment(ctx context.Context, caller model.Caller, code string) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		d, err := county.ReadDirectory(tx)
+		switch {
+		case err != nil:
+			return err
+		case !d.IsActive(code):
+			return fault.ErrNotFound
+		case d.ScopeOf(caller) != "":
+			return county.ErrCountySetting
+		case code == model.StreetDepartment:
+			return ErrDepartmentNeeded
+		}
+		var open int64
+		if err := tx.Raw(openCasesOfDepartment, openStates(), code, code).Scan(&open).Error; err != nil {
+			return fmt.Errorf("count the open cases of %s: %w", code, err)
+		}
+		if open > 0 {
+			return fault.New(fault.Conflict, ErrDepartmentNeeded.Code,
+				fmt.Sprintf("该部门还有 %d 件未办结的诉求，请办结或改派后再停用", open))
+		}
+		err = tx.Exec("UPDATE departments SET valid_until = ? WHERE code = ? AND valid_until = ''",
+			quantity.DateOf(s.Now()).AddDays(-1), code).Error
+		if err != nil {
+			return fmt.Errorf("retire department %s: %w", code, err)
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.SetRouting, Verb: "retire",
+			ObjectType: "department", ObjectID: code})
 	})
 }
 
@@ -109,7 +170,7 @@ type CategoryChange struct {
 func (s *Service) SetCategory(ctx context.Context, caller model.Caller, ch CategoryChange) error {
 	today := quantity.DateOf(s.Now())
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		r, err := routingOn(tx, today)
+		r, err := routingOn(tx, caller.AreaCode, today)
 		if err != nil {
 			return err
 		}
@@ -117,14 +178,17 @@ func (s *Service) SetCategory(ctx context.Context, caller model.Caller, ch Categ
 		if !there {
 			return fault.ErrNotFound
 		}
+		if ch.Label != "" && ch.Label != c.Label && r.directory.ScopeOf(caller) != "" {
+			return county.ErrCountySetting.At("body.label", "分类名称全县统一")
+		}
 		if err := ch.applyTo(&c, r); err != nil {
 			return err
 		}
-		if err := endValidRow(tx, "complaint_categories", ch.Code, today); err != nil {
-			return err
-		}
 		c.ValidFrom, c.ValidUntil = today, ""
-		if err := tx.Create(&c).Error; err != nil {
+		err = ownCategories.Write(tx, caller, c.Code, c, func() error {
+			return errors.Join(endValidRow(tx, "complaint_categories", c.Code, today), tx.Create(&c).Error)
+		})
+		if err != nil {
 			return fmt.Errorf("set category %s: %w", ch.Code, err)
 		}
 		return s.changeSetting(ctx, tx, caller, "category", ch.Code)
@@ -139,7 +203,9 @@ func (ch CategoryChange) applyTo(c *model.Category, r *routing) error {
 		if _, there := r.departments[ch.Department]; !there {
 			return fault.InvalidField("body.department", "没有这个部门")
 		}
-		c.DepartmentCode = ch.Department
+		if c.DepartmentCode != ch.Department {
+			c.DepartmentCode, c.ClauseOf = ch.Department, ch.Department
+		}
 	}
 	if ch.Co != nil {
 		for i, code := range ch.Co {
@@ -162,22 +228,33 @@ func (ch CategoryChange) applyTo(c *model.Category, r *routing) error {
 }
 
 // Numbers are whom to call in each danger, also those that nobody has set yet.
-func (s *Service) Numbers(ctx context.Context) (rows []model.EmergencyNumber, err error) {
-	err = s.DB.Read(ctx).Raw("SELECT * FROM emergency_numbers ORDER BY danger, sort, label").Scan(&rows).Error
-	if err != nil {
+func (s *Service) Numbers(ctx context.Context, caller model.Caller) ([]model.EmergencyNumber, error) {
+	return readNumbers(s.DB.Read(ctx), caller.AreaCode)
+}
+
+func numberKey(n model.EmergencyNumber) string { return string(n.Danger) + " " + n.Label }
+
+func readNumbers(db *gorm.DB, area string) (rows []model.EmergencyNumber, err error) {
+	if err := db.Raw("SELECT * FROM emergency_numbers").Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the emergency numbers: %w", err)
 	}
-	return rows, nil
+	rows, err = ownNumbers.Overlay(db, area, rows, numberKey)
+	slices.SortFunc(rows, func(a, b model.EmergencyNumber) int {
+		return cmp.Or(cmp.Compare(a.Danger, b.Danger), cmp.Compare(a.Sort, b.Sort), cmp.Compare(a.Label, b.Label))
+	})
+	return rows, err
 }
 
 // SetNumber sets whom to call in a danger, the gas company above all.
 func (s *Service) SetNumber(ctx context.Context, caller model.Caller, n model.EmergencyNumber) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		err := errors.Join(
-			tx.Exec("DELETE FROM emergency_numbers WHERE danger = ? AND label = ?", n.Danger, n.Label).Error,
-			tx.Exec("INSERT INTO emergency_numbers (danger, number, label, sort) VALUES (?, ?, ?, 9)", n.Danger, n.Number,
-				n.Label).Error,
-		)
+		n.Sort = 9 // after those that are the same everywhere
+		err := ownNumbers.Write(tx, caller, numberKey(n), n, func() error {
+			return errors.Join(
+				tx.Exec("DELETE FROM emergency_numbers WHERE danger = ? AND label = ?", n.Danger, n.Label).Error,
+				tx.Exec("INSERT INTO emergency_numbers (danger, number, label, sort) VALUES (?, ?, ?, ?)", n.Danger,
+					n.Number, n.Label, n.Sort).Error)
+		})
 		if err != nil {
 			return fmt.Errorf("set an emergency number: %w", err)
 		}
@@ -194,10 +271,11 @@ type KnownDepartment struct {
 // Contacts lists the departments of today, each with its contact (联络员) for
 // those who work on cases.
 func (s *Service) Contacts(ctx context.Context, caller model.Caller) ([]KnownDepartment, error) {
-	rows, err := s.Departments(ctx)
+	directory, err := county.ReadDirectory(s.DB.Read(ctx))
 	if err != nil {
 		return nil, err
 	}
+	rows := directory.ListOn(caller.AreaCode, quantity.DateOf(s.Now()))
 	out := make([]KnownDepartment, 0, len(rows))
 	for _, d := range rows {
 		if !caller.Role.May(model.ReadComplaints) {

@@ -10,16 +10,17 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
 	"gongdi/service/calendar"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/files"
+	"gongdi/service/county"
 	"gongdi/service/messages"
-	"gongdi/service/store"
 )
 
 // ErrStep refuses a step that the state does not allow; it carries the state,
@@ -116,7 +117,7 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if d.cal, err = calendar.Load(tx, quantity.DateOf(c.DueFrom)); err != nil {
 		return nil, err
 	}
-	if d.r, err = routingOn(tx, quantity.DateOf(d.at)); err != nil {
+	if d.r, err = routingOn(tx, c.AreaCode, quantity.DateOf(d.at)); err != nil {
 		return nil, err
 	}
 	c.Status, c.UpdatedAt = to, d.at
@@ -248,14 +249,13 @@ func (s *Service) updateCase(tx *gorm.DB, c *model.Complaint) error {
 	if err := tx.Select("*").Where("id = ?", c.ID).UpdateColumns(c).Error; err != nil {
 		return fmt.Errorf("save case %s: %w", c.ID, err)
 	}
-	return s.recordChange(tx, c)
+	return recordChange(tx, c)
 }
 
-// recordChange has lists and the overview follow a case and its handlers; cases also decide
+// recordChange marks the overview's figures as out of date; cases also decide
 // whether an estate is to be renewed.
-func (s *Service) recordChange(tx *gorm.DB, c *model.Complaint) error {
-	area := changes.Subject{Kind: changes.Cases, ID: c.AreaCode}
-	if err := changes.RecordDelta(tx, area, s.Vault.Seal(changes.DeltaField, c.ID)); err != nil {
+func recordChange(tx *gorm.DB, c *model.Complaint) error {
+	if err := changes.Record(tx, changes.Cases, c.AreaCode); err != nil {
 		return err
 	}
 	return changes.Record(tx, changes.Estate, c.EstateID)
@@ -282,11 +282,7 @@ func (s *Service) insertStep(tx *gorm.DB, caller model.Caller, c *model.Complain
 	return nil
 }
 
-const (
-	departmentNow = `SELECT name FROM departments
-WHERE code = ? AND valid_from <= ? AND (valid_until = '' OR valid_until >= ?)`
-	areaName = "SELECT name FROM areas WHERE code = ?"
-)
+const areaName = "SELECT name FROM areas WHERE code = ?"
 
 // officeOf names the office that a member of staff acts for: their department,
 // their community, else the street.
@@ -298,8 +294,10 @@ func (s *Service) officeOf(tx *gorm.DB, caller model.Caller) (name string, err e
 	case model.RoleCommunity, model.RoleGrid:
 		err = tx.Raw(areaName, caller.AreaCode).Scan(&name).Error
 	case model.RoleDepartment, model.RoleStreet, model.RoleCounty, model.RoleAuditor, model.RoleAdmin:
-		today := quantity.DateOf(s.Now())
-		err = tx.Raw(departmentNow, cmp.Or(caller.Department, model.StreetDepartment), today, today).Scan(&name).Error
+		var d *county.Directory
+		if d, err = county.ReadDirectory(tx); err == nil {
+			name = d.NameOf(caller.AreaCode, cmp.Or(caller.Department, model.StreetDepartment))
+		}
 	}
 	if err != nil {
 		return "", fmt.Errorf("name the office that acts: %w", err)

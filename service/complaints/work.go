@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 // PlaceCount is how many cases of a work list lie in one building. Building is empty for
@@ -21,19 +20,21 @@ type PlaceCount struct {
 // first. In the total a case that stands in several lists is one.
 func (s *Service) CountWork(ctx context.Context, caller model.Caller,
 	lists ...Work) (places map[Work][]PlaceCount, total int64, err error) {
-	db, now := s.DB.Read(ctx), s.Now().UnixMilli()
+	db := s.DB.Read(ctx)
 	places = map[Work][]PlaceCount{}
-	cases, estates := map[[store.IDLength]byte]bool{}, map[string]bool{}
+	cases, estates := map[string]bool{}, map[string]bool{}
 	for _, work := range lists {
-		found, err := s.findVisibleCases(db, caller, Filter{Work: work})
-		if err != nil {
-			return nil, 0, err
+		q := s.newListQuery(caller, Filter{Work: work})
+		var found []placedCase
+		query := "SELECT c.id, c.estate_id, c.building, " + isOverdue + " AS overdue " + s.fromCases(q) +
+			" ORDER BY " + dangerFirst
+		if err := db.Raw(query, append([]any{openStates(), s.Now()}, q.args...)...).Scan(&found).Error; err != nil {
+			return nil, 0, fmt.Errorf("count the work list %s: %w", work, err)
 		}
 		for _, c := range found {
-			cases[c.id], estates[c.estateID] = true, true
+			cases[c.ID], estates[c.EstateID] = true, true
 		}
-		slices.SortFunc(found, dangerFirst)
-		places[work] = countByPlace(found, now)
+		places[work] = countByPlace(found)
 	}
 	names, err := readTexts(db, estateLabels, slices.Collect(maps.Keys(estates)))
 	if err != nil {
@@ -47,16 +48,21 @@ func (s *Service) CountWork(ctx context.Context, caller model.Caller,
 	return places, int64(len(cases)), nil
 }
 
-func countByPlace(cases []*caseSummary, now int64) (places []PlaceCount) {
+type placedCase struct {
+	ID, EstateID, Building string
+	Overdue                bool
+}
+
+func countByPlace(cases []placedCase) (places []PlaceCount) {
 	positions := map[PlaceCount]int{}
 	for _, c := range cases {
-		place := PlaceCount{EstateID: c.estateID, Building: c.building}
+		place := PlaceCount{EstateID: c.EstateID, Building: c.Building}
 		i, known := positions[place]
 		if !known {
 			i, positions[place], places = len(places), len(places), append(places, place)
 		}
 		places[i].Count++
-		if c.isOverdue(now) {
+		if c.Overdue {
 			places[i].Overdue++
 		}
 	}

@@ -16,8 +16,15 @@ func ResultPDF(w io.Writer, r Result) error {
 		return fmt.Errorf("announce result: %w", err)
 	}
 	a.drawOpening()
-	a.drawOutcome()
-	a.drawMotion()
+	if r.isAssembly() {
+		a.drawOutcomes()
+		a.drawIncidents()
+		a.drawCounts()
+	} else {
+		a.drawOutcome()
+		a.drawIncidents()
+		a.drawMotion()
+	}
 	a.drawPeriod()
 	a.drawItems()
 	a.drawParts()
@@ -43,8 +50,14 @@ func newSheetOf(r *Result, vote, survey string) (*announcement, error) {
 	if subject := SubjectOf(r.Title); subject != "" {
 		about = "关于" + subject + "的"
 	}
+	if r.isAssembly() {
+		about = r.Title
+	}
 	if r.isSurvey() {
 		what = survey
+	}
+	if r.Draft {
+		what += "（草稿）"
 	}
 	s, err := newSheet(about + what)
 	if err != nil {
@@ -65,11 +78,16 @@ func (a *announcement) drawOpening() {
 	a.drawParagraph(fmt.Sprintf("%s作为召集人，在%s范围内组织业主进行了表决。表决已经结束，现将结果公告如下。", r.Convener, r.Scope))
 }
 
+const alteredText = "数据库中的名册或表决票在封存之后被改动过。所列数字均取自封存时签署的结果，不受影响；分项统计和明细不予列出。"
+
 // drawOutcome sets the verdict, why it is so, and the figures that it rests on.
 func (a *announcement) drawOutcome() {
 	r := a.r
 	a.drawVerdict(r.verdictText())
 	a.drawParagraph(r.explainOutcome())
+	if r.Altered {
+		a.drawParagraph(alteredText)
+	}
 	a.drawHeading("计票结果")
 	if r.isSurvey() {
 		a.drawFacts(textWidth,
@@ -81,26 +99,36 @@ func (a *announcement) drawOutcome() {
 				r.Roll.Heads)})
 		a.skipHeight(6)
 	}
-	a.drawTable(r.requirementTable())
-	a.drawTable(r.figureTable())
-	a.drawNote("百分比舍去两位小数以后的部分，不进位，仅供阅读；是否达到要求以整数直接比较，不以百分比比较。弃权计入参与、不计入同意；无效的不计入参与。")
+	a.drawFigures(r)
+	a.drawNote(percentNote)
+}
+
+const percentNote = "百分比舍去两位小数以后的部分，不进位，仅供阅读；是否达到要求以整数直接比较，不以百分比比较。弃权计入参与、不计入同意；无效的不计入参与。"
+
+// drawFigures sets what a motion had to reach, and what was counted.
+func (s *sheet) drawFigures(r *Result) {
+	s.drawTable(r.requirementTable())
+	if r.Selection != nil {
+		s.drawVotes(r)
+	}
+	s.drawTable(r.figureTable())
 }
 
 func (a *announcement) drawMotion() {
 	r := a.r
-	scope, what, rule := "表决范围", "表决事项", "计票规则"
+	if r.isAssembly() {
+		a.drawAgenda()
+		return
+	}
+	scope, what := "表决范围", "表决事项"
 	if r.isSurvey() {
 		scope, what = "调查范围", "调查事项"
 	}
 	a.drawHeading(what)
-	a.drawFacts(textWidth,
-		fact{"事项名称", r.Title},
-		fact{scope, r.Scope},
-		fact{"召集人", r.Convener},
-		fact{"事项类别", r.procedureText()},
-		fact{"法定事项", r.Subject},
-		fact{rule, r.ruleText()})
+	names := []fact{{"事项名称", r.Title}, {scope, r.Scope}, {"召集人", r.Convener}}
+	a.drawFacts(textWidth, append(names, r.ruleFacts()...)...)
 	a.question()
+	a.drawOptions(r.Selection)
 	a.grounds()
 }
 

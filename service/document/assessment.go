@@ -3,6 +3,7 @@ package document
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +15,8 @@ import (
 type Assessment struct {
 	Period, Issuer, Reason string
 	Author                 string
+	Policy                 string // as it is cited
+	Hidden                 bool   // the indicators only: no places and no points
 	From, Until, Day       quantity.Date
 	AsOf                   time.Time
 	Version, Ranked        int
@@ -62,22 +65,30 @@ func AssessmentBulletin(w io.Writer, a Assessment) error {
 		return fmt.Errorf("write an assessment: %w", err)
 	}
 	s.drawTitle("老旧小区改造工作考核通报", "（"+a.Period+"）")
+	units := fmt.Sprintf("%d 个", len(a.Units))
+	if !a.Hidden {
+		units += fmt.Sprintf("，其中 %d 个有数据并参加排名", a.Ranked)
+	}
 	s.drawFacts(textWidth,
 		fact{"考核期", dayText(a.From) + "至" + dayText(a.Until)},
-		fact{"参评单位", fmt.Sprintf("%d 个，其中 %d 个有数据并参加排名", len(a.Units), a.Ranked)},
+		fact{"参评单位", units},
 		fact{"数据截至", instantText(a.AsOf)},
 		fact{"制表", a.Author},
 		fact{"版次", editionText(a)})
-	s.drawHeading("得分和名次")
-	s.drawTable(placesTable(a.Units))
-	s.drawNote("满分100分。名次按得分率由高到低，得分率相同的名次相同；没有任何数据的单位不参加排名。“有数据权重”是该单位本期有数据的指标的权重合计，得分率是指标得分占它的比例，再计加减分。")
-	s.drawItems(a.Units)
-	closing := []string{"各项得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%。依据：金府办〔2021〕140号 五（五）。指标、权重和加减分由街道、县确定。"}
+	closing := []string{"百分率向下取到0.01%；本期没有数据的单位不列入。依据：" + a.Policy + "。"}
+	if !a.Hidden {
+		s.drawHeading("得分和名次")
+		s.drawTable(placesTable(a.Units))
+		s.drawNote("满分100分。名次按得分率由高到低，得分率相同的名次相同；没有任何数据的单位不参加排名。" +
+			"“有数据权重”是该单位本期有数据的指标的权重合计，得分率是指标得分占它的比例，再计加减分。")
+		s.drawItems(a.Units)
+		closing[0] = "各项得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%。依据：" + a.Policy + "。指标、权重和加减分由街道、县确定。"
+	}
 	for _, part := range []struct {
 		name      string
 		community bool
 	}{{"社区各项指标", true}, {"部门、单位各项指标", false}} {
-		t, labels := marksTable(a.Units, part.community)
+		t, labels := marksTable(a, part.community)
 		if len(t.rows) == 0 {
 			continue
 		}
@@ -118,29 +129,40 @@ func placesTable(units []AssessedUnit) table {
 
 // marksTable sets a kind's units against its indicators, numbered; the labels
 // say what each number stands for. A unit without data is left out.
-func marksTable(units []AssessedUnit, community bool) (t table, labels []string) {
-	for _, u := range units {
-		if u.Community != community || u.Place == 0 {
+func marksTable(a Assessment, community bool) (t table, labels []string) {
+	for _, u := range a.Units {
+		hasData := slices.ContainsFunc(u.Marks, func(m AssessedMark) bool { return m.Den > 0 })
+		if u.Community != community || u.Place == 0 && (!a.Hidden || !hasData) {
 			continue
 		}
 		if t.columns == nil {
 			t.columns = []column{{"单位", 4, flushLeft}}
 			for i, m := range u.Marks {
-				t.columns = append(t.columns, column{fmt.Sprintf("指标%d\n%d分", i+1, m.Weight), 3, centred})
+				head := fmt.Sprintf("指标%d", i+1)
+				if !a.Hidden {
+					head += fmt.Sprintf("\n%d分", m.Weight)
+				}
+				t.columns = append(t.columns, column{head, 3, centred})
 				labels = append(labels, fmt.Sprintf("指标%d：%s＝%s ÷ %s", i+1, m.Label, m.NumLabel, m.DenLabel))
 			}
 		}
 		row := []string{u.Name}
 		for _, m := range u.Marks {
-			if m.Den == 0 {
-				row = append(row, "无数据")
-				continue
-			}
-			row = append(row, fmt.Sprintf("%s分 %d/%d", pointsText(m.Score), m.Num, m.Den))
+			row = append(row, m.cellText(a.Hidden))
 		}
 		t.rows = append(t.rows, row)
 	}
 	return t, labels
+}
+
+func (m AssessedMark) cellText(hidePoints bool) string {
+	switch {
+	case m.Den == 0:
+		return "无数据"
+	case hidePoints:
+		return fmt.Sprintf("%s%% %d/%d", pointsText(m.Percent), m.Num, m.Den)
+	}
+	return fmt.Sprintf("%s分 %d/%d", pointsText(m.Score), m.Num, m.Den)
 }
 
 func (s *sheet) drawItems(units []AssessedUnit) {

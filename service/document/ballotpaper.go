@@ -1,6 +1,7 @@
 package document
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"regexp"
@@ -14,6 +15,8 @@ import (
 // motions that stand on them, and the voters in walking order.
 type Papers struct {
 	Estate, Convener string
+	Title            string // of an assembly or a motion with options, whose papers have a layout of their own
+	Specimen         bool   // a sample, without a list to sign
 	BallotBox        string // where papers are put; may be empty
 	Telephone        string // whom to ask; may be empty
 	ByPhone          bool   // whether one can vote on the phone too
@@ -31,6 +34,7 @@ type PaperMotion struct {
 	Items       []string
 	Closes      time.Time
 	Form        *PaperForm // nil for none
+	Selection   *Selection // nil for yes or no
 }
 
 // PaperVoter is whom a paper is for.
@@ -87,26 +91,91 @@ func (v *PaperVoter) totalArea() string {
 	return text
 }
 
+// papersInPart is how many papers are held in memory before they are written.
+const papersInPart = 50
+
 // BallotPapers writes the papers, a list to sign before each stairwell's. It is
-// A4, to be printed on one side.
+// A4, to be printed on one side. The file is written in parts, each followed by the
+// PDF comment "%papers DONE/TOTAL", from which a client shows the progress.
 func BallotPapers(w io.Writer, p Papers) error {
-	name := p.Estate + p.ballotName()
-	s, err := newSheet(name)
-	if err != nil {
-		return err
-	}
-	for i := range p.Voters {
-		v := &p.Voters[i]
-		if i == 0 || v.Building != p.Voters[i-1].Building || v.Unit != p.Voters[i-1].Unit {
-			s.beginPage()
-			s.beginSection(p.Estate + v.Building + v.Unit + p.ballotName() + "签名表")
-			s.signatureList(p, v.Building, v.Unit)
+	file := newJoinedPDF(w)
+	var part bytes.Buffer
+	for from := 0; from < len(p.Voters); from += papersInPart {
+		to := min(from+papersInPart, len(p.Voters))
+		s, err := newSheet(p.Estate + p.ballotName())
+		if err != nil {
+			return err
 		}
-		s.beginPage()
-		s.beginSection(p.Estate + p.ballotName() + "　" + v.Code)
-		s.drawBallot(p, v)
+		for i := from; i < to; i++ {
+			s.drawVoter(p, i)
+		}
+		part.Reset()
+		if err := s.writeFile(&part); err != nil {
+			return err
+		}
+		if err := file.addPart(part.Bytes(), s.pages, fmt.Sprintf("papers %d/%d", to, len(p.Voters))); err != nil {
+			return fmt.Errorf("write papers: %w", err)
+		}
 	}
-	return s.writeFile(w)
+	return file.finish()
+}
+
+// drawVoter sets one voter's paper, after the list to sign where a stairwell begins.
+func (s *sheet) drawVoter(p Papers, i int) {
+	v := &p.Voters[i]
+	if !p.Specimen && (i == 0 || v.Building != p.Voters[i-1].Building || v.Unit != p.Voters[i-1].Unit) {
+		s.beginPage()
+		s.beginSection(p.Estate + v.Building + v.Unit + p.ballotName() + "签名表")
+		s.signatureList(p, v.Building, v.Unit)
+		s.noteMissing()
+	}
+	s.beginPage()
+	if p.Title != "" {
+		s.drawQuestionBallot(p, v)
+		return
+	}
+	s.beginSection(p.Estate + p.ballotName() + "　" + v.Code)
+	s.continued = func() { s.drawContinuation(v) }
+	s.drawBallot(p, v)
+	s.noteMissing()
+	s.continued = nil
+}
+
+// drawContinuation heads a further page of a paper with its home and its code, so that a loose
+// or scanned page finds its voter.
+func (s *sheet) drawContinuation(v *PaperVoter) {
+	const side = 64.0
+	s.drawCode(v.Code, right-side, s.y, side)
+	m := s.newMeasure(bodySize, 0, 0)
+	for i, text := range []string{"房屋：" + joinLabels(v.homeLabels()), "产权人：" + orUnknown(joinLabels(v.Owners)),
+		"编号：" + v.Code} {
+		letters := []rune(strings.ReplaceAll(s.printableText(text), "\n", " "))
+		if n := m.fitCharacters(letters, textWidth-side-30); n < len(letters) {
+			letters = append(letters[:n], '…')
+		}
+		s.drawLine(left, s.y+bodyLead*float64(i), bodyLead, string(letters), textStyle{size: bodySize})
+	}
+	s.y += side + 12
+	s.setPen(0.4, 150)
+	s.pdf.Line(left, s.y, right, s.y)
+	s.y += 6
+}
+
+// explanation is what stands above the question: the summary and the text, without repeating
+// each other or the question, which stands at the boxes.
+func (m PaperMotion) explanation() string {
+	question, summary := strings.TrimSpace(m.Question), strings.TrimSpace(m.Summary)
+	text := "\n" + strings.TrimSpace(blankLines.ReplaceAllString(lineEnds.Replace(m.Text), "\n")) + "\n"
+	if question != "" {
+		text = strings.ReplaceAll(text, "\n"+blankLines.ReplaceAllString(question, "\n")+"\n", "\n")
+		if strings.HasSuffix(question, "？") || strings.HasSuffix(question, "?") { // a whole sentence
+			text = "\n" + strings.TrimPrefix(text[1:], question)
+		}
+	}
+	if summary = blankLines.ReplaceAllString(summary, "\n"); summary != question && !strings.Contains(text, summary) {
+		text = summary + text
+	}
+	return strings.TrimSpace(text)
 }
 
 func (p Papers) isSurvey() bool { return len(p.Motions) > 0 && p.Motions[0].Kind == Willingness }
@@ -147,6 +216,22 @@ func (s *sheet) signatureList(p Papers, building, unit string) {
 // second page.
 var blankLines = regexp.MustCompile(`\n\s*\n`)
 
+// heading is the title, unless that is the question itself.
+func (m PaperMotion) heading() string {
+	if m.Title == m.Question {
+		return "征求意见的事项"
+	}
+	return m.Title
+}
+
+func (m PaperMotion) boxedItems() []string {
+	items := make([]string, 0, len(m.Items))
+	for _, item := range m.Items {
+		items = append(items, "☐ "+item)
+	}
+	return items
+}
+
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	s.drawTitle(p.Estate, p.ballotName())
 	s.drawBesideCode(s.newQRSquare(v.Code), v.Code, func(width float64) {
@@ -156,21 +241,22 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	})
 	instructions := strings.Join(p.fillingInstructions(), "\n")
 	signing := s.sizedHeight(adviceSize, instructions) + 4 + signingHeight
+	if len(s.missing) > 0 {
+		signing += bodyLead/2 + s.noteHeight(missingNote(s.missing))
+	}
 	for i, m := range p.Motions {
-		s.drawHeading(m.Title)
+		s.drawHeading(m.heading())
 		page := s.pages
-		if m.Summary != "" {
-			s.drawParagraph(m.Summary)
+		if text := m.explanation(); text != "" {
+			s.drawParagraph(text)
 		}
-		s.drawParagraph(blankLines.ReplaceAllString(m.Text, "\n"))
 		ticking := bodyLead * 5
 		if i == len(p.Motions)-1 && m.Form == nil { // the last choice and the name to it share a page
 			ticking += s.sizedHeight(bodySize, "☐ "+strings.Join(m.Items, "　　☐ ")) + signing
 		}
 		s.keepTogether(ticking)
-		if s.pages > page { // nobody ticks a box without its question and its home
-			s.drawPlain("（接上页）" + m.Title)
-			s.drawPlain("房屋：" + v.homesText() + "　产权人：" + orUnknown(joinLabels(v.Owners)))
+		if s.pages > page { // nobody ticks a box without its question
+			s.drawPlain("（接上页）" + m.heading())
 		}
 		s.skipHeight(6)
 		if m.Question != "" {
@@ -179,11 +265,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 		s.writeInSize(largeSize, "☐ 同意　　☐ 反对　　☐ 弃权　（只选一项，打√）")
 		if len(m.Items) > 0 {
 			s.drawPlain("希望改造的内容（可多选）：")
-			var items strings.Builder
-			for _, item := range m.Items {
-				items.WriteString("☐ " + item + "　　")
-			}
-			s.drawPlain(items.String())
+			s.drawChoices(m.boxedItems())
 		}
 		if m.Form != nil {
 			s.drawForm(*m.Form)

@@ -66,8 +66,10 @@ func TestEachPaperShowsItsCodeOnEachPage(t *testing.T) {
 	}
 	for i, v := range p.Voters {
 		first, second := 1+2*i, 2+2*i
-		if got := readCode(t, pictures[first]); got != v.Code {
-			t.Errorf("page %d reads %q, want %q", first+1, got, v.Code)
+		for _, at := range []int{first, second} {
+			if got := readCode(t, pictures[at]); got != v.Code || !strings.Contains(body(pages[at:at+1]), v.Homes[0].Label) {
+				t.Errorf("page %d reads %q, want %q and its home", at+1, got, v.Code)
+			}
 		}
 		for at, number := range map[int]string{first: "第1页/共2页", second: "第2页/共2页"} {
 			if text := body(pages[at : at+1]); !strings.Contains(feet(pages[at]), v.Code) ||

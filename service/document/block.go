@@ -59,7 +59,7 @@ func (s *sheet) notes(lines []string) {
 	}
 }
 
-// needWith is need for lines of small print and what stands under them.
+// needWith is needHeight for lines of small print and what stands under them.
 func (s *sheet) needWith(lines []string, height float64) {
 	for _, l := range lines {
 		height += s.noteHeight(l)
@@ -82,6 +82,7 @@ func (s *sheet) drawSubheading(text string) {
 
 func (s *sheet) drawHead(text string, size float64) {
 	for _, l := range s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text)) {
+		s.needHeight(24)
 		s.drawLine(left, s.y, 24, l.text, textStyle{size: size})
 		s.y += 24
 	}

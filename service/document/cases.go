@@ -22,7 +22,7 @@ func CaseStatistics(w io.Writer, part string, rows []CaseFigures, from Provenanc
 	b := newBook(from)
 	t := b.newSheet("诉求件统计", field{part, 26}, field{"受理", 10}, field{"按期办结", 10}, field{"逾期", 10}, field{"在办未到期", 12},
 		field{"不予受理或并案", 16}, field{"退回", 10}, field{"重办", 10},
-		field{"满意", 10}, field{"评价数", 10}, field{"满意率", 12}, field{"一半在几天内答复", 18}, field{"九成在几天内答复", 18}, field{"已回访", 10},
+		field{"满意", 10}, field{"评价数", 10}, field{"满意率", 12}, field{"答复天数中位数", 18}, field{"答复天数九成分位", 18}, field{"已回访", 10},
 		field{"应回访", 10})
 	for _, r := range rows {
 		t.addRow(r.Label, r.Received, r.InTime, r.Late, r.Open, r.Unanswered, r.Returned, r.Reopened, r.Satisfied, r.Rated,

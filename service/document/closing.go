@@ -45,7 +45,7 @@ func (s *sheet) drawSignatures(signatories ...fact) {
 	}
 }
 
-// requireHeight is need for what cannot be divided: more than a page is refused.
+// requireHeight is needHeight for what cannot be divided: more than a page is refused.
 func (s *sheet) requireHeight(height float64) {
 	s.needHeight(height)
 	if s.heightLeft() < height {

@@ -17,11 +17,15 @@ type countedLine struct {
 
 // countedLines are the figures in the order in which they are announced.
 func (r *Result) countedLines() []countedLine {
+	agree, oppose := "同意", "反对"
+	if r.Selection != nil {
+		agree, oppose = "作出选择", "都不同意"
+	}
 	return []countedLine{
 		{"名册", r.Roll, Figure{}, "—"},
 		{"参与", r.Participating, r.Roll, "名册"},
-		{"同意", r.Agree, r.Participating, "参与"},
-		{"反对", r.Oppose, r.Participating, "参与"},
+		{agree, r.Agree, r.Participating, "参与"},
+		{oppose, r.Oppose, r.Participating, "参与"},
 		{"弃权", r.Abstain, r.Participating, "参与"},
 		{"无效", r.Invalid, r.Roll, "名册"},
 	}
@@ -74,12 +78,17 @@ func (r *Result) compareWithRule() []comparison {
 			compareHeads("同意户数", "户", of, r.Approval, [2]Figure{base, r.Agree}),
 		}
 	}
-	return []comparison{
+	quorum := []comparison{
 		compareHeads("参与人数", "人", "名册", r.Quorum, [2]Figure{r.Roll, r.Participating}),
 		compareAreas("参与面积", "名册", r.Quorum, [2]Figure{r.Roll, r.Participating}),
+	}
+	if r.Selection != nil { // each option is compared by itself
+		return quorum
+	}
+	return append(quorum,
 		compareHeads("同意人数", "人", "参与", r.Approval, [2]Figure{r.Participating, r.Agree}),
 		compareAreas("同意面积", "参与", r.Approval, [2]Figure{r.Participating, r.Agree}),
-	}
+	)
 }
 
 // compareHeads compares numbers: pair is the base and what was reached.
@@ -117,8 +126,8 @@ func (r *Result) requirementTable() table {
 	return t
 }
 
-// partTable is the table of buildings, units or channels; the columns of the
-// roll are there if any part has one.
+// partTable is the participation of buildings, units or channels; the columns of the roll are there
+// if any part has one. It has no choices: the area of one that few made would name their homes.
 func (r *Result) partTable(head string, parts []Part) table {
 	rolled := false
 	for _, p := range parts {
@@ -130,26 +139,15 @@ func (r *Result) partTable(head string, parts []Part) table {
 	} else {
 		t.columns = append(t.columns, column{"参与", 4, centred})
 	}
-	t.columns = append(t.columns, column{"同意", 4, centred}, column{"反对", 4, centred}, column{"弃权", 4, centred},
-		column{"无效", 4, centred})
 	for _, p := range parts {
-		row := []string{p.Label}
+		row := []string{p.Label, r.figureText(p.Roll), r.figureText(p.Participating), r.participationRate(p)}
 		if p.Withheld {
-			if rolled {
-				row = append(row, r.figureText(p.Roll), "不公布", "—")
-			} else {
-				row = append(row, "不公布")
-			}
-			t.rows = append(t.rows, append(row, "—", "—", "—", "—"))
-			continue
+			row[2], row[3] = "不公布", "—"
 		}
-		if rolled {
-			row = append(row, r.figureText(p.Roll), r.figureText(p.Participating), r.participationRate(p))
-		} else {
-			row = append(row, r.figureText(p.Participating))
+		if !rolled {
+			row = []string{row[0], row[2]}
 		}
-		t.rows = append(t.rows, append(row, r.figureText(p.Agree), r.figureText(p.Oppose), r.figureText(p.Abstain),
-			r.figureText(p.Invalid)))
+		t.rows = append(t.rows, row)
 	}
 	return t
 }
@@ -171,9 +169,9 @@ func (r *Result) participationRate(p Part) string {
 }
 
 func (r *Result) invalidReasons() table {
-	t := table{columns: []column{{"原因", 6, flushLeft}, {"人数（人）", 2, centred}, {"面积（㎡）", 3, centred}}}
+	t := table{columns: []column{{"无效的原因", 6, flushLeft}, {"人数（人）", 2, centred}, {"面积（㎡）", 3, centred}}}
 	if r.isSurvey() {
-		t.columns = []column{{"原因", 6, flushLeft}, {"户数（户）", 2, centred}}
+		t.columns = []column{{"无效的原因", 6, flushLeft}, {"户数（户）", 2, centred}}
 	}
 	for _, reason := range r.InvalidReasons {
 		t.rows = append(t.rows, []string{reason.Label, numberText(reason.Heads), reason.Area.Grouped()})

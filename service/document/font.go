@@ -104,12 +104,37 @@ func (f *typeface) glyphWidth(r rune) int {
 // each once, in the order of the text. They are printed as 〓 with a note on
 // the last page that names them; ask beforehand where a name must be right.
 func Missing(text string) ([]rune, error) {
+	if !strings.ContainsFunc(text, isUncommon) {
+		return nil, nil
+	}
 	face, err := loadFace()
 	if err != nil {
 		return nil, err
 	}
 	_, missing := face.replaceUnprintable(text)
 	return missing, nil
+}
+
+// isUncommon reports whether the font must be asked about a character. It has all others, so
+// that an ordinary text is checked without loading it.
+func isUncommon(r rune) bool {
+	return r > '~' && (r < '一' || r > '龥') && !strings.ContainsRune("，。、；：？！（）《》“”‘’—…·　", r)
+}
+
+// MissingWarning returns the office's warning about characters of a text that cannot be printed,
+// or "" when all can. The subject says where they stand: 正文, 产权人姓名.
+func MissingWarning(subject, text string) (string, error) {
+	const mostNamed = 20
+	missing, err := Missing(text)
+	if len(missing) == 0 {
+		return "", err
+	}
+	names := make([]string, 0, mostNamed)
+	for _, r := range missing[:min(len(missing), mostNamed)] {
+		names = append(names, fmt.Sprintf("%c（U+%04X）", r, r))
+	}
+	return fmt.Sprintf("%s中有 %d 个字符不在打印字库中，将打印为〓：%s。请改用其他写法，或打印后手工补写", subject,
+		len(missing), joinLabels(names)), nil
 }
 
 // replaceUnprintable gives the text as it can be printed, and the characters it had to

@@ -68,7 +68,7 @@ func WritePledges(w io.Writer, l PledgeList) error {
 	s.drawTitle(l.Purpose, "认缴清单")
 	closing := ending{words: []string{pledgeNote, pledgeWords(l.Lift), l.From.toSentence()}}
 	if len(l.Lines) == 0 {
-		s.drawPlain("还没有认缴。")
+		s.drawPlain("暂无认缴。")
 		s.end(closing)
 		return s.writeFile(w)
 	}
@@ -209,7 +209,7 @@ func WriteLedger(w io.Writer, l LedgerList) error {
 	closing := ending{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", l.From.toSentence()},
 		offices: []string{"制表", "复核"}}
 	if len(l.Entries) == 0 {
-		s.drawPlain("还没有收支。")
+		s.drawPlain("暂无收支。")
 		s.end(closing)
 		return s.writeFile(w)
 	}

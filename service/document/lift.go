@@ -228,7 +228,7 @@ func LiftSharesBook(w io.Writer, p LiftPaper, from Provenance) error {
 
 // LiftCompensation writes who is compensated by how much (补偿清单).
 func LiftCompensation(w io.Writer, p LiftPaper) error {
-	s, err := p.newPage("加装电梯补偿清单")
+	s, err := p.newPage("加装电梯补偿协议（补偿清单）")
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document/papertest"
 )
@@ -43,7 +44,8 @@ func everyPaper(n int) map[string]func(io.Writer) error {
 	work := WorkPart{Title: "待入户", Heads: []WorkHead{{Name: "房屋", Share: 1}}}
 	statement := PublicityStatement{Title: "关于临江花园改造方案的公示", Audience: "临江花园", Days: 7, BeginsOn: "2026-09-16",
 		EndsOn: "2026-09-23", From: from}
-	project := ProjectPaper{Name: "临江花园改造项目", Estate: "临江花园", Office: "鼓场街道办事处", County: "金沙县", Area: 1_093_140,
+	project := ProjectPaper{Name: "临江花园改造项目", Estate: "临江花园", Office: "鼓场街道办事处", County: "金沙县",
+		Policy: model.DefaultPolicy.Cite(), Area: 1_093_140,
 		Accepted: "2026-06-01", Qualified: true, WrittenOn: "2026-06-10", From: from}
 	assessed := Assessment{Period: "2026年11月", Issuer: "鼓场街道办事处", From: "2026-11-01", Until: "2026-11-30",
 		Day: "2026-12-01", AsOf: at(3, 9), Version: 1}

@@ -9,14 +9,19 @@ import (
 type PosterText struct {
 	Sort, Title, Where string
 	Lines              []string
-	Code               []byte // a picture; none where there is no mini-program
+	Code               []byte      // a picture; none where there is no mini-program
+	CodeToCome         bool        // its place is marked
+	Notice             *NoticeText // nil for the poster of a vote or a survey
 }
 
 const posterSize = 15.0 // of the words of a poster
 
 // WritePoster writes a sheet for a stairwell: what it is about, by when, and a code
-// that is scanned from two steps away. A4, one page.
+// that is scanned from two steps away. A4, one page; a notice is printed in full.
 func WritePoster(w io.Writer, p PosterText) error {
+	if p.Notice != nil {
+		return writeNotice(w, p)
+	}
 	s, err := newSheet(p.Sort + "：" + p.Title)
 	if err != nil {
 		return fmt.Errorf("make a poster: %w", err)

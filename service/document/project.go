@@ -12,6 +12,7 @@ import (
 type ProjectPaper struct {
 	Number, Name, Estate, Community, Address string
 	Office, County                           string // the street's office, the county
+	Policy                                   string // as it is cited
 	Issuer                                   string // who reports the acceptance
 	Buildings, Units, Households             int
 	Area                                     quantity.Area
@@ -62,7 +63,7 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	}
 	s.drawTitle(about, what)
 	s.drawPlain(p.County + "人民政府办公室：")
-	s.drawParagraph("按照《金沙县2021-2022年度城镇老旧小区改造工作方案》（金府办〔2021〕140号）要求，" + p.Name + "已经完成建设并组织了工程验收，现将验收情况报告如下。")
+	s.drawParagraph("按照" + p.Policy + "要求，" + p.Name + "已经完成建设并组织了工程验收，现将验收情况报告如下。")
 	p.drawOverview(s)
 	s.drawHeading("改造内容完成情况")
 	p.drawFinishedWorks(s)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -20,6 +21,7 @@ func TestAnAcceptanceSaysWhatMoneyIsShared(t *testing.T) {
 	}{{nil, false}, {[]string{"2021-0003", "2022-0001"}, true}} {
 		p := ProjectPaper{
 			Number: "2021-0001", Name: "临江花园2021年老旧小区改造项目", Estate: "临江花园", Office: "鼓场街道办事处", County: "金沙县",
+			Policy:   model.DefaultPolicy.Cite(),
 			Accepted: "2022-06-01", Qualified: true, WrittenOn: "2022-06-10",
 			Money: []ProjectMoney{{"财政", quantity.Fen(100_00), quantity.Fen(70_00)}}, SharedWith: c.shared,
 		}
@@ -39,6 +41,7 @@ func TestAnAcceptanceSaysWhatMoneyIsShared(t *testing.T) {
 func TestAnAcceptanceNamesItsUnitAndWhatTheCountyLetPass(t *testing.T) {
 	p := ProjectPaper{
 		Name: "临江花园改造项目", Accepted: "2022-06-01", Qualified: true, WrittenOn: "2022-06-10", Office: "鼓场街道办事处", County: "金沙县",
+		Policy: model.DefaultPolicy.Cite(),
 		Issuer: "县住房和城乡建设局",
 		CountyWords: []CountyWord{{Step: "项目建设", On: "2022-05-20", Reason: "管网由水务局另行实施。",
 			Lacked: []string{"台账中完成量为0的改造内容：给排水管网"}}},

@@ -35,11 +35,11 @@ func (r *Result) toExplain() []annotatedHomes {
 func (a *announcement) drawRemarks() {
 	r := a.r
 	homes := r.toExplain()
-	if len(r.InvalidReasons)+len(homes)+len(r.Proofs)+len(r.Bases) > 0 {
+	invalid := len(r.InvalidReasons) > 0 && !r.isAssembly() // there they stand with each question
+	if invalid || len(homes)+len(r.Proofs)+len(r.Bases) > 0 {
 		a.drawHeading("需要说明的情况")
 	}
-	if len(r.InvalidReasons) > 0 {
-		a.drawPlain("无效的原因：")
+	if invalid {
 		a.drawTable(r.invalidReasons())
 	}
 	for _, e := range homes {
@@ -74,11 +74,24 @@ func (a *announcement) drawCorrections() {
 		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), instantText(c.At), strings.Join(c.Changes, "；"), c.Reason})
 	}
 	a.drawTable(t)
-	effect := "按发布时的名册计算，结论相同。"
-	if a.r.Uncorrected != a.r.Outcome {
-		effect = "按发布时的名册计算，结论为“" + a.r.Uncorrected.outcomeText() + "”，与本公告的结论不同。"
+	a.drawPlain("更正的影响：" + a.r.correctionEffect() + "每次更正由一人提出、另一人确认，更正前后的名册均在证据包中。")
+}
+
+// correctionEffect compares the outcome with that under the roll as it was published.
+func (r *Result) correctionEffect() string {
+	var effects strings.Builder
+	for i := range r.Questions {
+		effects.WriteString(questionNumber(i) + r.Questions[i].correctionEffect())
 	}
-	a.drawPlain("更正的影响：" + effect + "每次更正由一人提出、另一人确认，更正前后的名册均在证据包中。")
+	switch {
+	case r.isAssembly():
+		return effects.String()
+	case r.Selection != nil && r.Uncorrected != Undetermined:
+		return "按发布时的名册计算，当选的为：" + orElse(joinLabels(r.Selection.ElectedUncorrected), "无") + "。"
+	case r.Uncorrected != r.Outcome:
+		return "按发布时的名册计算，结论为“" + r.Uncorrected.outcomeText() + "”，与本公告的结论不同。"
+	}
+	return "按发布时的名册计算，结论相同。"
 }
 
 // drawReceiptLog lists the papers as they came in.

@@ -33,6 +33,7 @@ type Share struct{ Part, Base int64 }
 type ReportBar struct {
 	Label string
 	Share
+	Money bool // part and base are fen, and the line shows only their ratio: the table has the sums
 }
 
 // ReportPDF writes a report: A4.
@@ -86,7 +87,7 @@ func (p ReportPart) chart() []SurveyOption {
 	chart := make([]SurveyOption, 0, len(p.Bars))
 	for _, b := range p.Bars {
 		n, _ := basisPoints(b.Part, b.Base)
-		chart = append(chart, SurveyOption{Label: b.Label, N: b.Part, Share: n})
+		chart = append(chart, SurveyOption{Label: b.Label, N: b.Part, Share: n, shareOnly: b.Money})
 	}
 	return chart
 }

@@ -15,7 +15,7 @@ func TestAChartIsNotParted(t *testing.T) {
 			p.Rows = append(p.Rows, []any{fmt.Sprintf("第%d社区", i), int64(i)})
 		}
 		for i := range 8 {
-			p.Bars = append(p.Bars, ReportBar{fmt.Sprintf("图%d号", i), Share{1, 3}})
+			p.Bars = append(p.Bars, ReportBar{Label: fmt.Sprintf("图%d号", i), Share: Share{1, 3}})
 		}
 		pages := pagesOf(t, func(w io.Writer) error {
 			return ReportPDF(w, Report{Title: "月报", Scope: "鼓场街道", Parts: []ReportPart{p}, From: taken})

@@ -22,9 +22,10 @@ type Outcome string
 
 // The outcomes, by the codes of the API.
 const (
-	Passed       Outcome = "passed"
-	NotPassed    Outcome = "not_passed"
-	Undetermined Outcome = "undetermined" // the law can be read both ways, and it matters
+	Passed        Outcome = "passed"
+	NotPassed     Outcome = "not_passed"
+	Undetermined  Outcome = "undetermined"   // the law can be read both ways, and it matters
+	PartlyElected Outcome = "partly_elected" // some seats of an election stay open
 )
 
 // Participation is how a voter took part. It never says what was chosen.
@@ -106,6 +107,11 @@ type Result struct {
 	Citation string // the rule's source, in Chinese
 	Period   Period
 
+	Draft bool // a notice that is only a preview
+
+	Selection *Selection // nil for yes or no
+	Questions []Result   // of an assembly
+
 	Outcome            Outcome
 	UndeterminedReason string
 
@@ -135,6 +141,13 @@ type Result struct {
 	Proofs  []string // how the identity of those taking part was proven, a phrase each
 	Bases   []string // who voted in an owner's place, a phrase each
 	Silence string   // the reading under the estate's own rule on silence; empty without one
+
+	Holds                  []Hold
+	VoidedMissing          *Figure // who has not voted since their ballot was voided; nil where none was
+	AuthenticatedAtUpgrade int64   // ballot versions that got their MAC at the upgrade
+
+	// Altered says that the stored rows differ from the signed result, so that only signed figures are printed.
+	Altered bool
 
 	RollDigest string // SM3 of the frozen roll, hexadecimal
 	ChainHead  string // last link of the chain of ballot versions

@@ -12,10 +12,16 @@ import (
 // in square metres, shares are rounded down.
 func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) error {
 	b := newBook(from)
-	b.writeResult(&r, from)
-	b.writeParts("分楼栋", "楼栋", &r, r.Buildings)
-	b.writeParts("分单元", "单元", &r, r.Units)
-	b.writeParts("渠道", "渠道", &r, r.Channels)
+	if r.isAssembly() {
+		b.writeQuestions(&r, from)
+		b.writeVotes(r.Questions)
+	} else {
+		b.writeResult("结果", &r, from)
+		b.writeVotes([]Result{r})
+	}
+	b.writeParts("分楼栋", "楼栋", &r, r.partsOfAll(func(q *Result) []Part { return q.Buildings }))
+	b.writeParts("分单元", "单元", &r, r.partsOfAll(func(q *Result) []Part { return q.Units }))
+	b.writeParts("渠道", "渠道", &r, r.partsOfAll(func(q *Result) []Part { return q.Channels }))
 	b.writeItems(&r)
 	b.writeHomes(&r)
 	b.writeReceiptLog(&r)
@@ -24,8 +30,8 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) e
 }
 
 // writeResult lists the figures, the comparisons and what describes the motion.
-func (b *book) writeResult(r *Result, from Provenance) {
-	t := b.newSheet("结果", field{"项目", 22}, field{"人数（户数）", 44}, field{"占比", 14}, field{"面积（㎡）", 18}, field{"面积占比", 14},
+func (b *book) writeResult(name string, r *Result, from Provenance) {
+	t := b.newSheet(name, field{"项目", 22}, field{"人数（户数）", 44}, field{"占比", 14}, field{"面积（㎡）", 18}, field{"面积占比", 14},
 		field{"占比的基数", 14})
 	for _, l := range r.countedLines() {
 		t.addRow(l.name, l.figure.Heads, proportion{l.figure.Heads, l.base.Heads},
@@ -59,13 +65,19 @@ func (r *Result) motionFacts() []fact {
 	facts := []fact{
 		{"结论", verdict}, {"待定的原因", r.UndeterminedReason},
 		{"事项名称", r.Title}, {"小区", r.Estate}, {"范围", r.Scope}, {"召集人", r.Convener},
-		{"事项类别", r.procedureText()}, {"法定事项", r.Subject}, {"计票规则", r.ruleText()}, {"规则依据", r.Citation},
+	}
+	facts = append(append(facts, r.ruleFacts()...), []fact{
+		{"规则依据", r.Citation}, {"抽签", r.Selection.lotText()},
 		{"公告发布", instantText(r.Period.Published)}, {"开始时间", instantText(r.Period.Opens)},
 		{"截止时间", instantText(r.Period.Closes)}, {"计票截止", instantText(r.Period.CountUntil)},
 		{"结果封存", instantText(r.Period.Sealed)}, {"提前截止的理由", r.Period.EarlyReason},
-	}
+	}...)
 	for _, e := range r.Period.Extensions {
 		facts = append(facts, fact{"截止延期", fmt.Sprintf("%s→%s：%s", instantText(e.From), instantText(e.To), e.Reason)})
+	}
+	facts = append(facts, r.incidentFacts()...)
+	if r.Altered {
+		facts = append(facts, fact{"特别说明", alteredText})
 	}
 	if r.Papers != nil {
 		facts = append(facts, fact{"纸质票", r.Papers.countText()})
@@ -81,7 +93,11 @@ func (b *book) writeParts(name, head string, r *Result, parts []Part) {
 		return
 	}
 	fields := []field{{head, 20}}
-	for _, column := range []string{"名册", "参与", "参与率", "同意", "反对", "弃权", "无效"} {
+	agree, oppose := "同意", "反对"
+	if r.hasSelection() {
+		agree, oppose = "同意或作出选择", "反对或都不同意"
+	}
+	for _, column := range []string{"名册", "参与", "参与率", agree, oppose, "弃权", "无效"} {
 		unit := [2]string{"人数", "面积（㎡）"}
 		if r.isSurvey() {
 			unit[0] = "户数"

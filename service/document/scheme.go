@@ -26,6 +26,7 @@ type Scheme struct {
 	Drawings                  []string
 	Warning, Digest, Reason   string
 	Issuer                    string // in whose name it goes out
+	PartsBy                   string // the clause that names the six parts of the contents; may be empty
 }
 
 // SchemeClass is a class with its contents.
@@ -153,7 +154,11 @@ func (s *sheet) drawContents(p Scheme) {
 		t.rows = append(t.rows, []string{"小计", "", sum.String(), "", ""})
 		s.drawTable(t.filled())
 	}
-	s.drawNote("估算只计纳入本次改造的内容。内容按《金沙县2021-2022年度城镇老旧小区改造工作方案》二（二）的六项，分类按国办发〔2020〕23号。")
+	note := "估算只计纳入本次改造的内容。"
+	if p.PartsBy != "" {
+		note += "内容按" + p.PartsBy + "的六项，"
+	}
+	s.drawNote(note + "分类按国办发〔2020〕23号。")
 }
 
 // drawMoney sets what a scheme costs and who gives it, with room below for the end.

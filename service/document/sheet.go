@@ -22,7 +22,7 @@ const (
 )
 
 // A sheet is a document under way: text flows from top to bottom and onto new
-// pages. The first failure is kept and given by finish, so that the calls
+// pages. The first failure is kept and given by writeFile, so that the calls
 // between read like the paper itself.
 type sheet struct {
 	pdf     *gopdf.GoPdf
@@ -35,19 +35,22 @@ type sheet struct {
 	part    int
 	missing []rune
 	err     error
+	// continued draws the head of each further page of the present subdocument; nil for none.
+	continued func()
 }
 
 // subdocument is a document of its own among several in one file, such as one
 // voter's paper: its pages carry its name and are numbered by themselves, so
 // that loose ones find together again.
 type subdocument struct {
-	name  string
-	first int
+	name   string
+	first  int
+	footer func(page, pages int) // draws the foot of its pages; nil for the usual one
 }
 
 // beginSection begins one at the present page, which must be empty.
 func (s *sheet) beginSection(name string) {
-	s.copies = append(s.copies, subdocument{s.printableText(name), s.pages})
+	s.copies = append(s.copies, subdocument{name: s.printableText(name), first: s.pages})
 }
 
 // newSheet begins a document. Its name stands in the foot of each page and in
@@ -85,6 +88,9 @@ func (s *sheet) newPage() {
 	s.pdf.AddPage()
 	s.pages++
 	s.y = top
+	if s.continued != nil {
+		s.continued()
+	}
 }
 
 // needHeight begins a new page unless so much height is left on this one.
@@ -94,7 +100,7 @@ func (s *sheet) needHeight(height float64) {
 	}
 }
 
-// keepTogether is need for what fits on a page; what is longer begins where it is.
+// keepTogether is needHeight for what fits on a page; what is longer begins where it is.
 func (s *sheet) keepTogether(height float64) {
 	if height <= bottom-top {
 		s.needHeight(height)
@@ -204,10 +210,7 @@ func (s *sheet) keepError(err error) {
 // writeFile notes the characters that could not be printed, numbers the pages
 // and writes the file.
 func (s *sheet) writeFile(w io.Writer) error {
-	if len(s.missing) > 0 {
-		s.skipHeight(bodyLead / 2)
-		s.drawNote(missingNote(s.missing))
-	}
+	s.noteMissing()
 	for page := 1; page <= s.pages; page++ {
 		s.keepError(s.pdf.SetPage(page))
 		s.drawFooter(page)
@@ -225,6 +228,15 @@ func (s *sheet) writeFile(w io.Writer) error {
 	return nil
 }
 
+// noteMissing names the characters that could not be printed since the last such note.
+func (s *sheet) noteMissing() {
+	if len(s.missing) > 0 {
+		s.skipHeight(bodyLead / 2)
+		s.drawNote(missingNote(s.missing))
+		s.missing = nil
+	}
+}
+
 func missingNote(missing []rune) string {
 	points := make([]string, len(missing))
 	for i, r := range missing {
@@ -237,28 +249,32 @@ func missingNote(missing []rune) string {
 func (s *sheet) drawFooter(page int) {
 	k := textStyle{size: 8.5, shade: 90}
 	m := s.newMeasure(k.size, 0, 0)
-	running, first, last := s.partOf(page)
-	number := fmt.Sprintf("第%d页/共%d页", page-first+1, last-first+1)
+	part, last := s.partOf(page)
+	if part.footer != nil {
+		part.footer(page-part.first+1, last-part.first+1)
+		return
+	}
+	number := fmt.Sprintf("第%d页/共%d页", page-part.first+1, last-part.first+1)
 	y := bottom + 18
 	s.setPen(0.4, 150)
 	s.pdf.Line(left, y, right, y)
 	s.drawLine(right-m.textLength(number), y+3, smallLead, number, k)
 
-	name := []rune(strings.ReplaceAll(running, "\n", " "))
+	name := []rune(strings.ReplaceAll(part.name, "\n", " "))
 	if n := m.fitCharacters(name, textWidth*0.7); n < len(name) {
 		name = append(name[:n], '…')
 	}
 	s.drawLine(left, y+3, smallLead, string(name), k)
 }
 
-// partOf is what the pages around a page are of, from the first to the last.
-func (s *sheet) partOf(page int) (name string, first, last int) {
-	name, first, last = s.running, 1, s.pages
+// partOf returns the subdocument that a page is of, and its last page.
+func (s *sheet) partOf(page int) (part subdocument, last int) {
+	part = subdocument{name: s.running, first: 1}
 	for _, c := range s.copies {
 		if c.first > page {
-			return name, first, c.first - 1
+			return part, c.first - 1
 		}
-		name, first = c.name, c.first
+		part = c
 	}
-	return name, first, last
+	return part, s.pages
 }

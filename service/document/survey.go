@@ -50,6 +50,7 @@ type SurveyQuestion struct {
 type SurveyOption struct {
 	Code, Label string
 	N, Share    int64
+	shareOnly   bool
 }
 
 // SurveyMark is a figure of a question as a whole.
@@ -305,7 +306,10 @@ func (s *sheet) drawBar(o SurveyOption) {
 	if o.Share > 0 {
 		s.drawShade(left+barName, s.y+2, room*min(float64(o.Share)/10_000, 1), smallLead-4, 120)
 	}
-	s.drawLine(left+barName+room+6, s.y, smallLead, fmt.Sprintf("%d（%s）", o.N, shareText(o.Share)),
-		textStyle{size: smallSize})
+	figures := shareText(o.Share)
+	if !o.shareOnly {
+		figures = fmt.Sprintf("%d（%s）", o.N, figures)
+	}
+	s.drawLine(left+barName+room+6, s.y, smallLead, figures, textStyle{size: smallSize})
 	s.y += height
 }

@@ -152,6 +152,9 @@ func splitLines(cells [][]line, n int) (part, rest [][]line) {
 
 // drawGridRow draws the cells of a row and moves below it.
 func (s *sheet) drawGridRow(t table, widths []float64, cells [][]line, head bool) {
+	if cells == nil { // a table without a head
+		return
+	}
 	h := rowHeight(cells)
 	x := left
 	for i, lines := range cells {

@@ -24,7 +24,7 @@ func mendTextLayer(pdf []byte) []byte {
 		return pdf
 	}
 	table := pdf[at[0]:at[1]]
-	mended := beyond.ReplaceAllFunc(table, padTwoDigits)
+	mended := beyond.ReplaceAllFunc(table, encodeSurrogatePair)
 	mended = bytes.ReplaceAll(mended, []byte(">\n<"), []byte("><"))
 	if len(mended) > len(table) {
 		return pdf
@@ -34,7 +34,7 @@ func mendTextLayer(pdf []byte) []byte {
 	return pdf
 }
 
-func padTwoDigits(digits []byte) []byte {
+func encodeSurrogatePair(digits []byte) []byte {
 	r, err := strconv.ParseUint(string(digits[1:len(digits)-1]), 16, 32)
 	if err != nil {
 		return digits

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"strings"
 
 	"gongdi/model/quantity"
 )
@@ -97,13 +98,17 @@ func (a *announcement) howToVote() {
 		"共有的房屋由一名共有人投票即可；其他共有人有异议的，请在截止以前提出。",
 		"弃权计入参与；未投票的不计入参与，也不视为同意。",
 	}
-	phone := "手机：在微信小程序中绑定房屋后，打开本事项，选择同意、反对或弃权并提交。截止以前可以更改，以最后一次为准，每次提交都有回执。手机与纸质意见不一致的，以手机为准，直到本人确认。"
+	phone := "手机：用微信扫码，绑定房屋后，打开本事项，选择同意、反对或弃权并提交。截止以前可以更改，以最后一次为准，每次提交都有回执。手机与纸质意见不一致的，以手机为准，直到本人确认。"
+	if a.r.isAssembly() || a.r.Selection != nil {
+		phone = strings.Replace(phone, "选择同意、反对或弃权并提交", "逐项作答，核对后一并提交", 1)
+		lines = append(lines, "纸质票上未填写的议题按弃权计；超选或者涂改不清的，仅该议题无效；未签名的，整张无效。")
+	}
 	if a.r.isSurvey() {
 		lines = []string{
 			"纸质：填写社区送达的征询意见表，签名并写明日期，于截止以前投入票箱或交给入户人员。",
 			"每户一份；产权人、承租人或者家庭成员均可填写，产权人的意见优先。",
 		}
-		phone = "手机：在微信小程序中绑定房屋后，打开本事项，选择意见并提交。截止以前可以更改，以最后一次为准。"
+		phone = "手机：用微信扫码，绑定房屋后，打开本事项，选择意见并提交。截止以前可以更改，以最后一次为准。"
 	}
 	if len(a.r.Code) > 0 {
 		lines = append([]string{phone}, lines...)
@@ -137,6 +142,10 @@ func AuthorisationForm(w io.Writer, r Result) error {
 		return fmt.Errorf("prepare a power of attorney: %w", err)
 	}
 	matter := "“" + cmp.Or(SubjectOf(r.Title), r.Title) + "”的表决"
+	instruction := "☐ 只投：☐同意　☐反对　☐弃权"
+	if r.isAssembly() || r.Selection != nil {
+		instruction = "☐ 按委托人另附的书面意见投票"
+	}
 	s.drawTitle("授权委托书")
 	s.drawPlain(r.Convener + "：")
 	s.drawParagraph("委托人是下列房屋的产权人，现委托下列代理人，在" + matter + "中代为投票。")
@@ -147,7 +156,7 @@ func AuthorisationForm(w io.Writer, r Result) error {
 	s.drawFacts(textWidth,
 		fact{"房屋", r.Scope + "＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿"},
 		fact{"代理事项", matter},
-		fact{"代理权限", "☐ 按代理人的判断投票　　☐ 只投：☐同意　☐反对　☐弃权"},
+		fact{"代理权限", "☐ 按代理人的判断投票　　" + instruction},
 		fact{"代理期限", "自签署之日起至" + instantText(r.Period.Closes) + "止，另定的：＿＿＿＿＿＿＿＿"})
 	s.skipHeight(bodyLead / 2)
 	s.drawNote("代理人须为完全民事行为能力人，不得转委托；社区、街道的工作人员和本小区物业服务企业的人员不得担任代理人；一名代理人至多代理的委托人数以召集人的规定为准。委托人自己的投票总是优先，委托在使用以前可以撤销。")

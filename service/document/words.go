@@ -120,6 +120,8 @@ func (r *Result) isSurvey() bool { return r.Kind == Willingness }
 // requirement that was not met.
 func (r *Result) explainOutcome() string {
 	switch {
+	case r.Selection != nil && r.Outcome != Undetermined && r.Quorum.HeadsMet && r.Quorum.AreaMet:
+		return r.explainSelection()
 	case r.Outcome == Passed && r.isSurvey():
 		return "参与户数和同意户数都达到了要求。"
 	case r.Outcome == Passed:
@@ -144,7 +146,7 @@ func (r *Result) verdictText() string {
 	if r.isSurvey() {
 		name = "调查结果"
 	}
-	return name + "：" + r.Outcome.outcomeText()
+	return name + "：" + r.outcomeText()
 }
 
 func (o Outcome) outcomeText() string {
@@ -153,6 +155,8 @@ func (o Outcome) outcomeText() string {
 		return "通过"
 	case NotPassed:
 		return "未通过"
+	case PartlyElected:
+		return "部分当选"
 	default:
 		return "待定"
 	}
@@ -175,8 +179,20 @@ func (r *Result) ruleText() string {
 	if r.isSurvey() {
 		return fmt.Sprintf("参与户数应达到全体户数的%s；同意户数应达到%s户数的%s。", r.Quorum.Ratio, r.agreeBase(), r.Approval.Ratio)
 	}
+	if r.Selection != nil {
+		return fmt.Sprintf("参与表决的业主，其专有部分面积和人数均应占%s。", r.Quorum.Ratio) + r.Selection.ruleText(r.Approval.Ratio)
+	}
 	return fmt.Sprintf("参与表决的业主，其专有部分面积和人数均应占%s；其中同意的业主，其专有部分面积和人数均应占参与表决的%s。",
 		r.Quorum.Ratio, r.Approval.Ratio)
+}
+
+// ruleFacts name the kind of a motion and state how it is counted.
+func (r *Result) ruleFacts() []fact {
+	facts := []fact{{"事项类别", r.procedureText()}, {"法定事项", r.Subject}}
+	if r.Selection != nil {
+		facts = append(facts, fact{"名额", r.Selection.seatsText()})
+	}
+	return append(facts, fact{"计票规则", r.ruleText()})
 }
 
 func (r *Result) agreeBase() string {

@@ -49,7 +49,8 @@ func (m measure) wrapText(text string) []line {
 func (m measure) fitCharacters(text []rune, width float64) int {
 	used, stop := 0.0, 0
 	for i, r := range text {
-		if i > 0 && m.mayBreak(text[i-1], r) {
+		afterBox := i > 1 && text[i-1] == ' ' && strings.ContainsRune(boxes, text[i-2]) // its label follows
+		if i > 0 && !afterBox && m.mayBreak(text[i-1], r) {
 			stop = i
 		}
 		used += m.of(r)

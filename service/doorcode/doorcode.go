@@ -1,20 +1,20 @@
 // Package doorcode makes the codes that lead from a door, a poster or a notice
-// into the mini-program.
+// into the mini-program or the browser build.
 package doorcode
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"strings"
 	"time"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Platform draws the mini-program's own codes.
@@ -27,12 +27,16 @@ type Platform interface {
 type Service struct {
 	DB       *store.DB
 	Platform Platform
-	// Public is the address that a plain code leads to, while the platform
-	// draws none; a plain code holds the scene alone when it is empty.
+	// Account names the mini-program whose codes are stored: those of another open another program.
+	Account string
+	// Public is the address that a plain code leads to while there is no
+	// mini-program; a plain code holds the scene alone when it is empty.
 	Public string
-	// OnPaper says that there is no mini-program yet: cards and posters name the
+	// OnPaper says that residents cannot take part by phone yet: cards and posters name the
 	// ballot box and a telephone instead of a code.
 	OnPaper bool
+	// InBrowser says that there is an official account and no mini-program: codes are plain.
+	InBrowser bool
 	// Telephone is whom the residents of an area call; empty when nobody is named.
 	Telephone func(ctx context.Context, areaCode string) (string, error)
 	Now       func() time.Time
@@ -42,6 +46,7 @@ type Service struct {
 // for it in the scene where that is not its id.
 type target struct {
 	AreaCode, Label, Scene string
+	ID                     string     // where the scene does not hold it
 	BallotBox              string     // of a motion
 	PlaceType, PlaceID     string     // what it concerns: a street down to a stairwell
 	Since                  *time.Time // before it nobody outside knows of it
@@ -65,12 +70,16 @@ audience_id AS place_id FROM surveys WHERE id = ? AND stage = 'published'`},
 audience_id AS place_id FROM notices WHERE id = ? AND stage = 'published'`},
 }
 
+// meetingByScene finds a meeting by the sign-in code that its scene holds, or by its id. Anybody may
+// ask, so the label does not repeat the code.
+const meetingByScene = `SELECT m.id, m.area_code, m.title AS label FROM (SELECT ? AS scene) s
+JOIN meetings m ON (m.code = s.scene OR m.id = s.scene) WHERE m.cancelled_at IS NULL`
+
 // Code is a drawn code.
 type Code struct {
 	Label, Scene string
 	Picture      []byte
 	MediaType    string
-	Plain        bool // a plain QR, because the platform drew none
 }
 
 const page = "pages/door/index"
@@ -90,14 +99,18 @@ func (s *Service) Resolve(ctx context.Context, scene string) (Destination, error
 		if k.letter != letter {
 			continue
 		}
-		t, err := s.lookUpTarget(ctx, k.query, id)
+		query := k.query
+		if kind == "meeting" {
+			query = meetingByScene
+		}
+		t, err := s.lookUpTarget(ctx, query, id)
 		if err != nil {
 			return Destination{}, err
 		}
 		if t.Since != nil && t.Since.After(s.Now()) {
 			return Destination{}, fault.ErrNotFound
 		}
-		p := Destination{Type: kind, ID: id, Label: t.Label, PlaceType: t.PlaceType, PlaceID: t.PlaceID}
+		p := Destination{Type: kind, ID: cmp.Or(t.ID, id), Label: t.Label, PlaceType: t.PlaceType, PlaceID: t.PlaceID}
 		if err := s.DB.Read(ctx).Raw("SELECT name FROM areas WHERE code = ?",
 			t.AreaCode).Scan(&p.Community).Error; err != nil {
 			return Destination{}, fmt.Errorf("find where a code leads to: %w", err)
@@ -133,10 +146,8 @@ func (s *Service) lookUpTarget(ctx context.Context, query, id string) (t target,
 	return t, nil
 }
 
-const pixels = 430
-
 // CodeFor draws the code of a thing: the mini-program's own, or a plain one while
-// the platform gives none.
+// there is no mini-program. It returns ErrNotDrawn when WeChat fails.
 func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id string) (Code, error) {
 	t, err := s.findTarget(ctx, caller, kind, id)
 	if err != nil {
@@ -145,21 +156,14 @@ func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id str
 	return s.drawCode(ctx, t.Label, kinds[kind].letter+":"+cmp.Or(t.Scene, id))
 }
 
-// OfMotion draws the code of a motion as a picture.
+// OfMotion returns the code of a motion as a picture, or none when WeChat fails:
+// a result is printed without a code rather than late or with a dead one.
 func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error) {
 	c, err := s.drawCode(ctx, m.Title, kinds["motion"].letter+":"+m.ID)
-	return c.Picture, err
-}
-
-func (s *Service) drawCode(ctx context.Context, label, scene string) (c Code, err error) {
-	c = Code{Label: label, Scene: scene}
-	if c.Picture, c.MediaType, err = s.Platform.MiniCode(ctx, c.Scene, page); err == nil {
-		return c, nil
+	if errors.Is(err, ErrNotDrawn) {
+		return nil, nil
 	}
-	slog.WarnContext(ctx, "the platform draws no code; a plain one stands in", "error", err)
-	c.Plain, c.MediaType = true, "image/png"
-	c.Picture, err = document.QR(s.pageAddress(c.Scene), pixels)
-	return c, err
+	return c.Picture, err
 }
 
 func (s *Service) pageAddress(scene string) string {
@@ -187,6 +191,9 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 		return err
 	}
 	words := []string{"打开微信扫一扫，绑定自己的房屋。", "可以查看公告公示、参加表决和意愿调查、提出意见，随时收到提醒。", "不用手机的，请联系社区，纸质表决同样有效。"}
+	if s.InBrowser { // which sends no reminders
+		words[1] = "可以查看公告公示、参加表决和意愿调查、提出意见。"
+	}
 	switch kind {
 	case "motion":
 		words = []string{"打开微信扫一扫，查看全文并投票。", "截止以前可以更改，每次提交都有回执。", "不用手机的，请向社区领取表决票，签名后交回。"}
@@ -195,7 +202,7 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 	case "notice":
 		words = []string{"打开微信扫一扫，查看全文和附件。", "公示期内可以提出书面异议和建议。", "不用手机的，请向社区索取纸质文本。"}
 	case "meeting":
-		words = []string{"打开微信扫一扫，或在小程序里输入签到码签到。", "会议开始前一小时起可以签到，会议结束为止。", "不用手机的，请在纸质签到表上签名。"}
+		words = []string{"打开微信扫一扫，即可签到。", "会议开始前一小时起可以签到，会议结束为止。", "不用手机的，请在纸质签到表上签名。"}
 	}
 	return document.DoorCard(w, c.Label, words, c.Picture)
 }

@@ -3,7 +3,7 @@ package doorcode
 import (
 	"testing"
 
-	"gongdi/service/store"
+	"gongdi/internal/store"
 )
 
 // longestScene is what the platform takes of a code, in characters.

@@ -18,14 +18,17 @@ type DoorText struct {
 	Sort     string // 表决, 公示, 问卷
 	Title    string
 	Where    string
-	Lines    []string // by when
-	How      []string // to take part with the mini-program; none once it is over
+	Lines    []string             // by when
+	How      []string             // to take part with the mini-program; none once it is over
+	Notice   *document.NoticeText // printed in full; nil for a vote or a survey
 }
 
 // GroupText is a ready-made text for a chat group (业主群), and the link in it. The
 // link is empty, and the text without one, while the platform makes none and
 // the office has no address of its own.
 type GroupText struct{ Text, Link, Scene string }
+
+func (w DoorText) isDraft() bool { return w.Notice != nil && w.Notice.Draft }
 
 func (w DoorText) toScene() string { return kinds[w.Kind].letter + ":" + w.ID }
 
@@ -46,7 +49,9 @@ func (s *Service) KitOf(ctx context.Context, w DoorText) (GroupText, error) {
 		k.Text = strings.Join(lines, "\n")
 		return k, nil
 	}
-	if k.Link, err = s.Platform.URLLink(ctx, page, "scene="+k.Scene); err != nil {
+	if s.InBrowser {
+		k.Link = s.pageAddress(k.Scene)
+	} else if k.Link, err = s.Platform.URLLink(ctx, page, "scene="+k.Scene); err != nil {
 		slog.WarnContext(ctx, "the platform makes no link; the office's own stands in", "error", err)
 		if s.Public != "" {
 			k.Link = s.pageAddress(k.Scene)
@@ -64,7 +69,11 @@ func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	if !s.OnPaper || len(w.How) == 0 {
 		return slices.Concat(w.Lines, w.How), nil
 	}
-	t, err := s.lookUpTarget(ctx, kinds[w.Kind].query, w.ID)
+	query := kinds[w.Kind].query
+	if w.isDraft() {
+		query = "SELECT area_code FROM notices WHERE id = ?"
+	}
+	t, err := s.lookUpTarget(ctx, query, w.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -78,8 +87,10 @@ func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	p := document.PosterText{Sort: cmp.Or(w.Sort, "通知"), Title: w.Title, Where: w.Where, Lines: lines}
-	if s.OnPaper {
+	p := document.PosterText{Sort: cmp.Or(w.Sort, "通知"), Title: w.Title, Where: w.Where, Lines: lines,
+		Notice: w.Notice}
+	p.CodeToCome = !s.OnPaper && w.isDraft()
+	if s.OnPaper || p.CodeToCome {
 		return document.WritePoster(out, p)
 	}
 	c, err := s.drawCode(ctx, w.Title, w.toScene())

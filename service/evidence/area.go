@@ -30,7 +30,8 @@ type Count struct {
 
 func countOf(c vote.Count) Count { return Count{Heads: c.Heads, Area: Area(c.Area)} }
 
-func (c Count) toVoteCount() vote.Count {
+// VoteCount returns the count as the rule takes it.
+func (c Count) VoteCount() vote.Count {
 	return vote.Count{Heads: c.Heads, Area: quantity.Area(c.Area)}
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/emmansun/gmsm/sm3"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 )
 
 // ErrBundle says that a file is no bundle at all.
@@ -19,8 +19,10 @@ var ErrBundle = fault.New(fault.Unreadable, "bundle_unreadable", "不是可以�
 // The most that is unpacked of each file, in bytes: room for 200,000 voters and
 // far from what would exhaust a computer.
 var fileLimits = map[string]int64{
-	resultFile:      1 << 20,
+	resultFile:      8 << 20,
 	motionFile:      1 << 20,
+	questionsFile:   1 << 20,
+	lotsFile:        256 << 10,
 	rollFile:        64 << 20,
 	correctionsFile: 64 << 20,
 	ballotsFile:     192 << 20,
@@ -31,31 +33,34 @@ var fileLimits = map[string]int64{
 
 const (
 	maxLine    = 32 << 10
-	maxEntries = 64 // of a bundle, where eight belong at most
+	maxEntries = 64 // of a bundle, where ten belong at most
 )
 
 // Bundle is an evidence bundle that has been read, sound or not. Lines that
 // cannot be read are left out and noted.
 type Bundle struct {
-	manifest     manifest
-	resultText   []byte
-	sealed       Sealed
-	legible      bool // the result could be read
-	text         []byte
-	explained    []byte
-	key          *PublicKey
-	roll         []RollLine
-	rollAt       []int // the line number of each
-	corrections  []Correction
-	correctionAt []int
-	ballots      []BallotLine
-	ballotAt     []int
-	facts        map[string]manifestFact
-	found        findings
+	manifest      manifest
+	resultText    []byte
+	sealed        Sealed
+	legible       bool // the result could be read
+	text          []byte
+	explained     []byte
+	key           *PublicKey
+	roll          []RollLine
+	rollAt        []int // the line number of each
+	corrections   []Correction
+	correctionAt  []int
+	ballots       []BallotLine
+	ballotAt      []int
+	lots          []Lot
+	lotAt         []int
+	questionTexts map[string]string
+	facts         map[string]manifestFact
+	found         findings
 }
 
 // Open reads a bundle within limits, whatever is in it. It refuses only what is
-// no bundle at all.
+// no bundle at all (ErrBundle), or one of a later release (ErrNewerFormat).
 func Open(r io.ReaderAt, size int64) (*Bundle, error) {
 	archive, err := zip.NewReader(r, size)
 	if err != nil || len(archive.File) > maxEntries {
@@ -66,8 +71,10 @@ func Open(r io.ReaderAt, size int64) (*Bundle, error) {
 	if files[manifestFile] == nil && files[resultFile] == nil {
 		return nil, ErrBundle
 	}
-	b.readTexts(files)
-	for _, name := range append(contentFiles(b.sealed), manifestFile) {
+	if err := b.readTexts(files); err != nil {
+		return nil, err
+	}
+	for _, name := range append(contentFiles(b.sealed, false), manifestFile) {
 		if files[name] == nil {
 			b.found.addFinding("file_missing", name, "缺少这个文件")
 		}
@@ -78,6 +85,10 @@ func Open(r io.ReaderAt, size int64) (*Bundle, error) {
 	})
 	b.readFile(files[correctionsFile], func(r io.Reader) error {
 		b.corrections, b.correctionAt, err = readLines(r, correctionsFile, Correction.inCanonicalForm, &b.found)
+		return err
+	})
+	b.readFile(files[lotsFile], func(r io.Reader) error {
+		b.lots, b.lotAt, err = readLines(r, lotsFile, Lot.inCanonicalForm, &b.found)
 		return err
 	})
 	b.readFile(files[ballotsFile], func(r io.Reader) error {
@@ -102,12 +113,17 @@ func (b *Bundle) sortOut(entries []*zip.File) map[string]*zip.File {
 	return files
 }
 
-func (b *Bundle) readTexts(files map[string]*zip.File) {
+func (b *Bundle) readTexts(files map[string]*zip.File) error {
 	manifestText := b.readSmallFile(files[manifestFile])
 	b.checkReadable(manifestFile, manifestText, readJSON(manifestText, &b.manifest))
 	b.resultText = b.readSmallFile(files[resultFile])
+	if needsNewerProgram(manifestText, bundleFormat) || needsNewerProgram(b.resultText, resultFormat) {
+		return ErrNewerFormat
+	}
 	b.legible = b.checkReadable(resultFile, b.resultText, readJSON(b.resultText, &b.sealed))
 	b.text = b.readSmallFile(files[motionFile])
+	texts := b.readSmallFile(files[questionsFile])
+	b.checkReadable(questionsFile, texts, readJSON(texts, &b.questionTexts))
 	b.explained = b.readSmallFile(files[explanationFile])
 	if pem := b.readSmallFile(files[keyFile]); pem != nil {
 		var err error
@@ -115,6 +131,7 @@ func (b *Bundle) readTexts(files map[string]*zip.File) {
 			b.found.addFinding("key_unreadable", keyFile, "公钥文件不能读取")
 		}
 	}
+	return nil
 }
 
 // checkReadable notes a text that cannot be read, or is not as it was written, and

@@ -105,7 +105,11 @@ func TestAChangedByteIsNoticed(t *testing.T) {
 			if amended {
 				p.amend(t)
 			}
-			report := verify(t, p.pack(t), nil)
+			packed := p.pack(t)
+			if _, err := Open(bytes.NewReader(packed), int64(len(packed))); errors.Is(err, ErrNewerFormat) {
+				return // the byte was a format's number, and the bundle is refused
+			}
+			report := verify(t, packed, nil)
 			if amended && name == explanationFile {
 				if !slices.Contains(codes(report.Remarks), "explanation_differs") {
 					r.Fatal("an explanation that was rewritten is not remarked on")
@@ -119,7 +123,7 @@ func TestAChangedByteIsNoticed(t *testing.T) {
 
 func TestAFileThatIsGoneOrTooManyIsNoticed(t *testing.T) {
 	s := newSample(t, 5, 6)
-	for _, name := range append(contentFiles(Sealed{}), manifestFile) {
+	for _, name := range append(contentFiles(Sealed{}, false), manifestFile) {
 		p := unpack(t, s.bundle(t))
 		p.names = slices.DeleteFunc(p.names, func(n string) bool { return n == name })
 		if got := codes(verify(t, p.pack(t), nil).Findings); !slices.Contains(got, "file_missing") {
@@ -239,7 +243,8 @@ func TestASealedFigureThatDoesNotComeOutIsNamed(t *testing.T) {
 		says   string
 	}{
 		{func(s *Sealed) { s.Tally.Agree.Heads++ }, "tally_differs", "同意：封存结果为"},
-		{func(s *Sealed) { s.Tally.ByChannel[1].Oppose.Area++ }, "tally_differs", "反对（paper）"},
+		{func(s *Sealed) { s.Tally.ByChannel[1].Participating.Area++ }, "tally_differs", "参与（paper）"},
+		{func(s *Sealed) { s.Ballots.Root = s.Ballots.ChainHead }, "chain_differs", "树根"},
 		{func(s *Sealed) { s.Tally.ByReason[0].Heads++ }, "tally_differs", "无效（spoiled）"},
 		{func(s *Sealed) { s.Tally.Items = nil }, "tally_differs", "勾选 lift"},
 		{func(s *Sealed) { s.Tally.Items = append(s.Tally.Items, ItemTally{Code: "x"}) }, "result_differs", ""},

@@ -11,6 +11,7 @@ const (
 	Present   Presence = "present"
 	Absent    Presence = "absent"
 	Altered   Presence = "altered"
+	Voided    Presence = "voided"       // the street voided it, and the result says so
 	Elsewhere Presence = "other_motion" // the receipt is of another motion
 )
 
@@ -47,6 +48,7 @@ var messages = map[Presence]string{
 	Present:   "证据包里有这张票，内容与回执一致",
 	Absent:    "证据包里没有这张票",
 	Altered:   "证据包里这张票的内容与回执不一致",
+	Voided:    "这张票未通过校验，已被街道作废，理由见封存结果",
 	Elsewhere: "这份回执属于另一个事项",
 }
 
@@ -58,6 +60,11 @@ func (b *Bundle) lookUp(r Receipt, report *ReceiptReport) {
 	i := slices.IndexFunc(b.ballots, func(l BallotLine) bool {
 		return l.Ref == r.Ref && l.Version.Version == r.Version
 	})
+	at, voided := b.sealed.Motion.voidedRefs()[r.Ref]
+	if voided && !r.CastAt.After(at) && (i < 0 || b.ballots[i].Recorded != r.Digest) {
+		report.Presence = Voided
+		return
+	}
 	if i < 0 {
 		report.Presence = Absent
 		return

@@ -58,9 +58,11 @@ func correctedOf(m Motion, rule vote.Rule, roll []RollLine, corrections []Correc
 		return nil
 	}
 	first := publishedRoll(roll, corrections)
+	tally := Recount(m.Items, first, lines)
+	tally.Voided = countMissing(m, first, lines)
 	return &Corrected{
 		Count: int64(len(corrections)), Published: RollDigest(m.ID, first),
-		Uncorrected: rule.Decide(Recount(m.Items, first, lines).Totals()).Outcome,
+		Uncorrected: verdictOf(m, rule, tally, countQuestions(m, first, lines)).Outcome,
 	}
 }
 

@@ -64,6 +64,8 @@ func TestEveryFieldIsInTheDigest(t *testing.T) {
 		switch field.Interface().(type) {
 		case []string:
 			v.Items = []string{""}
+		case []vote.Mark:
+			v.Marks = []vote.Mark{{}}
 		case *time.Time:
 			v.ReceivedAt = &opens
 		case time.Time:
@@ -82,6 +84,20 @@ func TestEveryFieldIsInTheDigest(t *testing.T) {
 			t.Errorf("%s reads like %s", name, other)
 		}
 		seen[v.Digest()] = name
+	}
+}
+
+func TestEveryPartOfAMarkIsInTheDigest(t *testing.T) {
+	seen := map[string]bool{}
+	for _, marks := range [][]vote.Mark{
+		{{}}, {{}, {}}, {{MotionID: "a"}}, {{Choice: "a"}}, {{Options: []string{"a"}}}, {{Options: []string{"a", "b"}}},
+		{{Options: []string{"ab"}}}, {{Options: []string{"a"}}, {}}, {{}, {Options: []string{"a"}}},
+	} {
+		digest := Version{Marks: marks}.Digest()
+		if seen[digest] {
+			t.Errorf("%v reads like other marks", marks)
+		}
+		seen[digest] = true
 	}
 }
 

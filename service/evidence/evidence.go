@@ -18,13 +18,20 @@ package evidence
 // The formats of what is published. A change of meaning is a new number.
 const (
 	bundleFormat  = "gongdi-evidence/1"
-	resultFormat  = "gongdi-result/2"
+	resultFormat  = "gongdi-result/3"
+	secondFormat  = "gongdi-result/2" // without a Merkle root, with choices by channel
 	firstFormat   = "gongdi-result/1" // sealed before a result had its question and its receipt log; good for ever
 	receiptFormat = "gongdi-receipt/1"
 	ballotFormat  = "gongdi-ballot/1"
 	lateFormat    = "gongdi-ballot/2" // of papers typed after the close
+	marksFormat   = "gongdi-ballot/3" // of ballots with marks
+	ownerFormat   = "gongdi-owner/1"
+	wordingFormat = "gongdi-wording/1"
+	lotFormat     = "gongdi-lot/1"
 	commentFormat = "gongdi-comment/1"
 	partsFormat   = "gongdi-parts/1"
 	rollFormat    = "gongdi-roll/1"
+	leafFormat    = "gongdi-leaf/1"
+	placesFormat  = "gongdi-places/1"
 	chainFormat   = "gongdi-chain/1"
 )

@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"slices"
 	"time"
 
 	"gongdi/model"
@@ -30,6 +31,15 @@ type Motion struct {
 	Question      string `json:"question,omitempty"`
 	Summary       string `json:"summary,omitempty"`
 	VersionDigest string `json:"version_sm3,omitempty"`
+
+	// Since gongdi-result/3, each left out where it does not apply.
+	Voided []Voiding `json:"voided,omitempty"`
+	// AuthenticatedAtUpgrade is how many versions got their MAC at the upgrade, not when they were cast.
+	AuthenticatedAtUpgrade int64 `json:"authenticated_at_upgrade,omitempty"`
+	// BeforeLog says that papers were typed after the close when none had to name its line of the receipt log.
+	BeforeLog bool `json:"before_receipt_log,omitempty"`
+	// Questions are those of an assembly, or the motion itself where it has options.
+	Questions []Question `json:"questions,omitempty"`
 }
 
 // Item is one wished content (改造内容) that could be ticked.
@@ -54,7 +64,8 @@ func MotionOf(m *model.Motion, events []model.MotionEvent, sealedAt time.Time) M
 		ScopeLabel: m.ScopeLabel, Convener: m.Convener,
 		OpensAt: m.OpensAt, ClosesAt: m.ClosesAt, CountUntil: m.CountUntil,
 		SealedAt: sealedAt, ClosedEarly: m.ClosedEarly,
-		Question: m.Question, Summary: m.Summary, VersionDigest: m.VersionDigest,
+		Question: m.Question, Summary: m.Summary, VersionDigest: m.VersionDigest, BeforeLog: m.BeforeLog,
+		AuthenticatedAtUpgrade: m.UpgradedBallots, Questions: questionsOf(m),
 	}
 	if m.PublishedAt != nil {
 		facts.PublishedAt = *m.PublishedAt
@@ -77,5 +88,12 @@ func (m Motion) inCanonicalForm() Motion {
 	for i := range m.Events {
 		m.Events[i].At = toMillisecond(m.Events[i].At)
 	}
+	m.Voided = slices.Clone(m.Voided)
+	for i := range m.Voided {
+		m.Voided[i].At = toMillisecond(m.Voided[i].At)
+	}
 	return m
 }
+
+// HasText reports whether a text is the one that was put to the vote.
+func (m Motion) HasText(text string) bool { return m.TextDigest == digestOf([]byte(text)) }

@@ -20,6 +20,7 @@ func (b Ballots) listFigures() []figure {
 	return []figure{
 		{"表决票版本数", strconv.FormatInt(b.Count, 10)},
 		{"票链末环", b.ChainHead},
+		{"计入票的树根", b.Root},
 	}
 }
 
@@ -37,10 +38,19 @@ func (t Tally) listFigures() []figure {
 		all = append(all, figure{"无效（" + truncatePrintable(string(r.Reason)) + "）", r.String()})
 	}
 	for _, c := range t.ByChannel {
-		all = append(all, c.listFigures("（"+truncatePrintable(string(c.Channel))+"）")...)
+		of := "（" + truncatePrintable(string(c.Channel)) + "）"
+		if c.Choices != nil {
+			all = append(all, c.listFigures(of)...)
+		}
+		if c.Participating != nil {
+			all = append(all, figure{"参与" + of, c.Participating.String()})
+		}
 	}
 	for _, i := range t.Items {
 		all = append(all, figure{"勾选 " + truncatePrintable(i.Code), i.String()})
+	}
+	if t.Voided != nil {
+		all = append(all, figure{"作废后未重新投票的", t.Voided.String()})
 	}
 	return all
 }

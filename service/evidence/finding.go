@@ -21,6 +21,9 @@ type Report struct {
 	Findings []Finding // what does not match, at most maxFindings of them
 	Further  int       // how many more there were
 	Remarks  []Finding // what matches but can be objected to, or cannot be known
+
+	Questions []QuestionResult // recounted, in the order of Sealed.Motion.Questions
+	Lots      []Lot            // those that are signed and fit
 }
 
 // Sound reports whether everything matches. Without a key from elsewhere that

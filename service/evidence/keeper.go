@@ -6,13 +6,14 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/emmansun/gmsm/sm2"
 	"gorm.io/gorm"
 
-	"gongdi/service/store"
-	"gongdi/service/vault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 )
 
 const (
@@ -43,7 +44,7 @@ func readKey(ctx context.Context, db *store.DB, v *vault.Vault) (*Key, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reveal the signing key: %w", err)
 	}
-	scalar, err := hex.DecodeString(text)
+	scalar, err := hex.DecodeString(strings.TrimSuffix(text, upgradedMark))
 	if err != nil {
 		return nil, errors.New("the signing key is damaged")
 	}
@@ -82,8 +83,43 @@ func insertNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
 	if err != nil {
 		return err
 	}
-	sealed := v.Seal(privateKey, hex.EncodeToString(private.D.FillBytes(make([]byte, 32))))
+	sealed := v.Seal(privateKey, hex.EncodeToString(private.D.FillBytes(make([]byte, 32)))+upgradedMark)
 	return store.Tx(ctx, db, func(tx *gorm.DB) error {
 		return tx.Exec(insertKey, keyName, key.public.PEM(), sealed, toMillisecond(time.Now())).Error
+	})
+}
+
+// upgradedMark follows the private key, inside its encryption, in a database whose votes
+// have MACs. A release from before there were MACs cannot read such a key, and does not start.
+const upgradedMark = " macs"
+
+func revealPrivateKey(db *gorm.DB, v *vault.Vault) (string, error) {
+	var encrypted string
+	if err := db.Raw("SELECT private_key FROM signing_keys WHERE name = ?", keyName).Scan(&encrypted).Error; err != nil {
+		return "", fmt.Errorf("read the signing key: %w", err)
+	}
+	text, err := v.Reveal(privateKey, encrypted)
+	if err != nil {
+		return "", fmt.Errorf("reveal the signing key: %w", err)
+	}
+	return text, nil
+}
+
+// IsUpgraded reports whether the unsealed votes of this database have been given their MACs.
+// Only a signing key that was stored without the mark says no; a missing one does not.
+func IsUpgraded(db *gorm.DB, v *vault.Vault) (bool, error) {
+	text, err := revealPrivateKey(db, v)
+	return text == "" || strings.HasSuffix(text, upgradedMark), err
+}
+
+// MarkUpgraded makes IsUpgraded true for good.
+func MarkUpgraded(ctx context.Context, db *store.DB, v *vault.Vault) error {
+	return store.Tx(ctx, db, func(tx *gorm.DB) error {
+		text, err := revealPrivateKey(tx, v)
+		if err != nil {
+			return err
+		}
+		marked := v.Seal(privateKey, strings.TrimSuffix(text, upgradedMark)+upgradedMark)
+		return tx.Exec("UPDATE signing_keys SET private_key = ? WHERE name = ?", marked, keyName).Error
 	})
 }

@@ -1,14 +1,11 @@
 package evidence
 
 import (
-	"flag"
 	"os"
 	"testing"
 )
 
-var update = flag.Bool("update", false, "write testdata anew")
-
-// The first was sealed as gongdi-result/1 and is never written anew.
+// They were sealed as gongdi-result/1 and /2, and are never written anew.
 const (
 	keptPath   = "testdata/bundle.zip"
 	secondPath = "testdata/bundle-2.zip"
@@ -26,15 +23,6 @@ func keptBundle(t testing.TB) []byte {
 // A bundle lies in somebody's drawer for ten years: these must stay sound,
 // whatever becomes of the program.
 func TestABundleFromEarlierStaysSound(t *testing.T) {
-	if *update {
-		s := lateSample(t)
-		for name, content := range map[string][]byte{secondPath: s.bundle(t),
-			"testdata/key-2.pem": []byte(s.key.Public().PEM())} {
-			if err := os.WriteFile(name, content, 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
 	for bundle, pem := range map[string]string{keptPath: "testdata/key.pem", secondPath: "testdata/key-2.pem"} {
 		text, err := os.ReadFile(pem)
 		if err != nil {

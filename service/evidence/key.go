@@ -11,7 +11,7 @@ import (
 	"github.com/emmansun/gmsm/sm3"
 	"github.com/emmansun/gmsm/smx509"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 )
 
 // ErrPublicKey says that a text is not a public key that this program wrote.

@@ -12,9 +12,9 @@ import (
 	"github.com/emmansun/gmsm/sm2"
 	"gorm.io/gorm"
 
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 )
 
 func openVault(t *testing.T) *vault.Vault {

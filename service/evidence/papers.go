@@ -50,7 +50,7 @@ func papersOf(m Motion, roll []RollLine, lines []BallotLine, log []ReceiptLine) 
 		if stands {
 			p.Counted++
 		}
-		if stands && !current.CastAt.Before(m.ClosesAt) {
+		if stands && current.lateOf(m) {
 			p.LateCounting++
 		}
 		if slices.ContainsFunc(own, func(i int) bool {
@@ -77,7 +77,11 @@ func (v Version) isPaper() bool {
 }
 
 // lateOf says that a version is a paper that was typed after the close.
-func (v Version) lateOf(m Motion) bool { return v.isPaper() && !v.CastAt.Before(m.ClosesAt) }
+// That may be a close which an extension lifted afterwards.
+func (v Version) lateOf(m Motion) bool {
+	marked := v.Receipt != "" || v.Unlogged
+	return v.isPaper() && (!v.CastAt.Before(m.ClosesAt) || marked && m.wasReopenedAfter(v.CastAt))
+}
 
 func takenBack(lines []BallotLine, own []int, version int) bool {
 	return slices.ContainsFunc(own, func(i int) bool {

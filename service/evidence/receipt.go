@@ -1,15 +1,19 @@
 package evidence
 
 import (
+	"bytes"
+	"encoding/json"
+	"strings"
 	"time"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
 )
 
 // What a receipt can be refused for.
 var (
-	ErrReceiptForeign  = fault.New(fault.Invalid, "receipt_other_key", "回执是用另一把密钥签发的，用这把公钥不能核对")
-	ErrReceiptUnsigned = fault.New(fault.Invalid, "receipt_not_signed", "回执的签名不成立，内容被改动过，或者不是本系统签发的")
+	ErrReceiptUnreadable = fault.New(fault.Unreadable, "receipt_unreadable", "不是可以读取的回执文件")
+	ErrReceiptForeign    = fault.New(fault.Invalid, "receipt_other_key", "回执是用另一把密钥签发的，用这把公钥不能核对")
+	ErrReceiptUnsigned   = fault.New(fault.Invalid, "receipt_not_signed", "回执的签名不成立，内容被改动过，或者不是本系统签发的")
 )
 
 // Receipt is the office's signed promise that it took one version of a ballot
@@ -22,6 +26,7 @@ type Receipt struct {
 	Ref       string    `json:"ref"`
 	Version   int       `json:"version"`
 	Digest    string    `json:"digest"`
+	Number    string    `json:"number,omitempty" doc:"回执号 of this version: the digest's first eight digits"`
 	Salt      string    `json:"salt,omitempty"` // not under the signature, but in the digest
 	Heads     int64     `json:"heads"`
 	Area      Area      `json:"area_m2"`
@@ -35,12 +40,40 @@ type Receipt struct {
 func (k *Key) Receipt(v Version, digest string) (Receipt, error) {
 	r := Receipt{
 		Format: receiptFormat, MotionID: v.MotionID, Ref: v.Ref, Version: v.Version,
-		Digest: digest, Salt: v.Salt, Heads: 1, Area: v.Area,
+		Digest: digest, Number: ReceiptNumber(digest), Salt: v.Salt, Heads: 1, Area: v.Area,
 		CastAt: toMillisecond(v.CastAt), Key: k.fingerprint,
 	}
 	var err error
 	r.Signature, err = k.Sign(r.signedText())
 	return r, err
+}
+
+// ReceiptNumber is the number that people read out (回执号), such as "843A D05F". Each version has its own.
+func ReceiptNumber(digest string) string {
+	if len(digest) < 8 {
+		return ""
+	}
+	return strings.ToUpper(digest[:4] + " " + digest[4:8])
+}
+
+// ParseReceipt reads a receipt's file: the receipt itself, or an object that has it under
+// "receipt", as the answer to a ballot does.
+func ParseReceipt(text []byte) (Receipt, error) {
+	text = bytes.TrimPrefix(text, []byte("\uFEFF"))
+	var wrapped struct {
+		Receipt json.RawMessage `json:"receipt"`
+	}
+	if json.Unmarshal(text, &wrapped) == nil && wrapped.Receipt != nil {
+		text = wrapped.Receipt
+	}
+	if needsNewerProgram(text, receiptFormat) {
+		return Receipt{}, ErrNewerFormat
+	}
+	var r Receipt
+	if json.Unmarshal(text, &r) != nil || r.Format == "" {
+		return Receipt{}, ErrReceiptUnreadable
+	}
+	return r, nil
 }
 
 func (r Receipt) signedText() []byte {
@@ -67,7 +100,8 @@ func (r Receipt) Verify(p *PublicKey) error {
 	switch {
 	case r.Key != p.Fingerprint():
 		return ErrReceiptForeign
-	case r.Format != receiptFormat || !p.Signed(r.signedText(), r.Signature):
+	case r.Format != receiptFormat || !p.Signed(r.signedText(), r.Signature),
+		r.Number != "" && r.Number != ReceiptNumber(r.Digest):
 		return ErrReceiptUnsigned
 	}
 	return nil

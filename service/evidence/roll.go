@@ -60,3 +60,16 @@ func RollDigest(motionID string, lines []RollLine) string {
 func byRef(a, b RollLine) int { return strings.Compare(a.Ref, b.Ref) }
 
 func (l RollLine) inCanonicalForm() RollLine { return l }
+
+// PlacesDigest binds each voter's reference to the building and stairwell in which the voter is counted.
+func PlacesDigest(voters []model.RollVoter) string {
+	r := newRecord(placesFormat)
+	for _, v := range slices.SortedFunc(slices.Values(voters), func(a, b model.RollVoter) int {
+		return cmp.Compare(a.Ref, b.Ref)
+	}) {
+		r.addField("ref", v.Ref)
+		r.addField("building", v.Building)
+		r.addField("unit", v.Unit)
+	}
+	return r.sumDigest()
+}

@@ -27,11 +27,29 @@ func (k *Key) Seal(s Sealed) (Seal, error) {
 	return Seal{Text: string(text), Signature: signature, KeyName: k.Name, PublicKey: k.public.PEM()}, err
 }
 
+// ErrResultUnsigned says that a stored result is not one that the office signed for its motion.
+var ErrResultUnsigned = errors.New("the signature of the stored result does not hold")
+
+// OpenResult checks a stored result against this key and returns what it says of a motion.
+func (p *PublicKey) OpenResult(motionID, text, signature string) (Sealed, error) {
+	if !p.Signed([]byte(text), signature) {
+		return Sealed{}, ErrResultUnsigned
+	}
+	s, err := ParseSealed(text)
+	if err == nil && s.Motion.ID != motionID {
+		return Sealed{}, ErrResultUnsigned
+	}
+	return s, err
+}
+
 var errNotAsWritten = errors.New("not as this program writes it")
 
 // ParseSealed reads the text of a Seal. It refuses a text that is not, to the
 // byte, what this program writes.
 func ParseSealed(text string) (Sealed, error) {
+	if needsNewerProgram([]byte(text), resultFormat) {
+		return Sealed{}, ErrNewerFormat
+	}
 	var s Sealed
 	if err := readJSON([]byte(text), &s); err != nil {
 		return Sealed{}, fmt.Errorf("read the result: %w", err)

@@ -1,11 +1,17 @@
 package evidence
 
-import "gongdi/model/rule/vote"
+import (
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+)
 
 // Sealed is a result as the office signs it (封存结果): what was asked and when,
 // by which rule, of which roll, on which ballots, and what came of it.
 type Sealed struct {
-	Format  string  `json:"format"`
+	Format string `json:"format"`
+	// Requires names what a program must know beyond the format.
+	Requires []string `json:"requires,omitempty"`
+
 	Motion  Motion  `json:"motion"`
 	Rule    Rule    `json:"rule"`
 	Roll    Roll    `json:"roll"`
@@ -17,6 +23,44 @@ type Sealed struct {
 	Corrected *Corrected `json:"corrected,omitempty"`
 	// Papers is there since gongdi-result/2.
 	Papers *Papers `json:"papers,omitempty"`
+	// Annex is there since gongdi-result/3.
+	Annex *Annex `json:"annex,omitempty"`
+	// Questions are the counts of Motion.Questions, in their order.
+	Questions []QuestionResult `json:"questions,omitempty"`
+}
+
+// Annex is what the announcement prints beside the count. It is signed, but a bundle cannot recount it.
+type Annex struct {
+	// Places is the PlacesDigest of the buildings and stairwells by which the result is broken down.
+	Places  string       `json:"places_sm3"`
+	Bases   []BasisTally `json:"representatives,omitempty"`
+	Silence *Silence     `json:"silence,omitempty"`
+	// Wording is the WordingDigest of the scrutineers' names and of what corrections changed.
+	Wording string `json:"wording_sm3,omitempty"`
+}
+
+// WordingDigest binds texts without telling them; no texts have none.
+func WordingDigest(texts []string) string {
+	if len(texts) == 0 {
+		return ""
+	}
+	r := newRecord(wordingFormat)
+	for _, text := range texts {
+		r.addField("text", text)
+	}
+	return r.sumDigest()
+}
+
+// BasisTally is how many voters were voted for on one basis, such as by a guardian.
+type BasisTally struct {
+	Basis model.Basis `json:"basis"`
+	Heads int64       `json:"heads"`
+}
+
+// Silence is the estate's own rule on silence, and who was given the ballot and did not answer.
+type Silence struct {
+	model.Silence
+	Silent Count `json:"silent"`
 }
 
 // Rule is the arithmetic that decided, with its source.
@@ -43,7 +87,8 @@ func ruleOf(r vote.Rule) Rule {
 	}
 }
 
-func (r Rule) toVoteRule() vote.Rule {
+// VoteRule returns the rule as it decides.
+func (r Rule) VoteRule() vote.Rule {
 	return vote.Rule{
 		Code: r.Code, Quorum: vote.Fraction(r.Quorum), Approval: vote.Fraction(r.Approval),
 		Base: vote.Base(r.Base), HeadsOnly: r.HeadsOnly, Citation: r.Citation,
@@ -63,6 +108,8 @@ type Roll struct {
 type Ballots struct {
 	Count     int64  `json:"versions"`
 	ChainHead string `json:"chain_head"`
+	// Root is that of the Tree over each voter's counted version, since gongdi-result/3.
+	Root string `json:"root,omitempty"`
 }
 
 // KeyName says which key signed.
@@ -76,20 +123,38 @@ type KeyName struct {
 // office's own tally must come to the same.
 func Compose(m Motion, rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine,
 	log []ReceiptLine) Sealed {
-	s := Sealed{Format: resultFormat, Motion: m.inCanonicalForm(), Rule: ruleOf(rule), Roll: rollOf(m.ID, roll)}
+	return composeAs(resultFormat, m, rule, roll, corrections, lines, log)
+}
+
+// composeAs is Compose for a result of any format that was released.
+func composeAs(format string, m Motion, rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine,
+	log []ReceiptLine) Sealed {
+	s := Sealed{Format: format, Motion: m.inCanonicalForm(), Rule: ruleOf(rule), Roll: rollOf(m.ID, roll)}
 	s.Ballots.ChainHead, s.Ballots.Count = Chain(m.ID, s.Roll.Digest, lines)
 	s.Tally = Recount(m.Items, roll, lines)
-	s.Result = resultOf(rule.Decide(s.Tally.Totals()))
+	if format != firstFormat && format != secondFormat {
+		s.Ballots.Root = NewTree(s.Motion, roll, lines).Root()
+		s.Tally.Voided = countMissing(m, roll, lines)
+		s.Tally.hideChannelChoices()
+	}
+	s.addQuestions(rule, roll, corrections, lines)
 	s.Corrected = correctedOf(m, rule, roll, corrections, lines)
-	s.Papers = papersOf(s.Motion, roll, lines, log)
+	if format != firstFormat && !m.BeforeLog {
+		s.Papers = papersOf(s.Motion, roll, lines, log)
+	}
 	return s
 }
 
-// BeforeLog is the result of a motion in whose counting papers were taken when
-// none had to name its line of the receipt log yet.
-func (s Sealed) BeforeLog() Sealed {
-	s.Format, s.Papers = firstFormat, nil
-	return s
+// Covers reports whether a roll and ballot versions are those that were signed.
+func (s Sealed) Covers(roll []RollLine, lines []BallotLine) bool {
+	for i := range lines {
+		if lines[i].Digest() != lines[i].Recorded {
+			return false
+		}
+	}
+	digest := RollDigest(s.Motion.ID, roll)
+	head, _ := Chain(s.Motion.ID, digest, lines)
+	return digest == s.Roll.Digest && head == s.Ballots.ChainHead
 }
 
 func rollOf(motionID string, lines []RollLine) Roll {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 )
 
@@ -20,6 +21,8 @@ type Tally struct {
 	Items       []ItemTally    `json:"items"`
 	Conflicts   int64          `json:"open_conflicts"`     // papers that differ from the phone, never confirmed
 	Unconfirmed int64          `json:"unconfirmed_papers"` // papers that nobody checked; they take no part
+	// Voided is who has no ballot since theirs was voided; there only where ballots were voided.
+	Voided *Count `json:"voided,omitempty"`
 }
 
 // Choices is who chose what.
@@ -36,10 +39,21 @@ type ReasonTally struct {
 	Count
 }
 
-// ChannelTally is what came in by one channel.
+// ChannelTally is what came in by one channel: the choices until gongdi-result/2, since then
+// only who took part, because a channel that few used would name them.
 type ChannelTally struct {
 	Channel vote.Channel `json:"channel"`
-	Choices
+	*Choices
+	Participating *Count `json:"participating,omitempty"`
+}
+
+func (t *Tally) hideChannelChoices() {
+	for i, c := range t.ByChannel {
+		taking := c.Agree
+		taking.addCount(c.Oppose)
+		taking.addCount(c.Abstain)
+		t.ByChannel[i] = ChannelTally{Channel: c.Channel, Participating: &taking}
+	}
 }
 
 // ItemTally is who of those taking part ticked one wished content.
@@ -80,12 +94,29 @@ func resultOf(r vote.Result) Result {
 	}
 }
 
+// VoteResult returns the result as the rule gave it.
+func (r Result) VoteResult() vote.Result {
+	s := r.Shortfall
+	return vote.Result{
+		QuorumMet: r.QuorumMet, Approved: r.Approved, Passed: r.Passed, Outcome: r.Outcome,
+		Shortfall: vote.Shortfall{
+			QuorumHeads: s.QuorumHeads, QuorumArea: quantity.Area(s.QuorumArea),
+			ApprovalHeads: s.ApprovalHeads, ApprovalArea: quantity.Area(s.ApprovalArea),
+			ToPassHeads: s.ToPassHeads, ToPassArea: quantity.Area(s.ToPassArea), Reachable: s.Reachable,
+		},
+	}
+}
+
 // Totals is the tally as the rule takes it.
 func (t Tally) Totals() vote.Totals {
-	return vote.Totals{
-		Roll: t.Roll.toVoteCount(), Agree: t.Agree.toVoteCount(), Oppose: t.Oppose.toVoteCount(),
-		Abstain: t.Abstain.toVoteCount(), Invalid: t.Invalid.toVoteCount(), Disputable: t.Disputable.toVoteCount(),
+	totals := vote.Totals{
+		Roll: t.Roll.VoteCount(), Agree: t.Agree.VoteCount(), Oppose: t.Oppose.VoteCount(),
+		Abstain: t.Abstain.VoteCount(), Invalid: t.Invalid.VoteCount(), Disputable: t.Disputable.VoteCount(),
 	}
+	if t.Voided != nil {
+		totals.Voided = t.Voided.VoteCount()
+	}
+	return totals
 }
 
 // Recount counts from the roll and the ballot versions: for each voter the
@@ -127,7 +158,7 @@ func newTally(items []Item) Tally {
 		t.ByReason = append(t.ByReason, ReasonTally{Reason: reason})
 	}
 	for _, channel := range []vote.Channel{vote.Online, vote.Paper, vote.Proxy} {
-		t.ByChannel = append(t.ByChannel, ChannelTally{Channel: channel})
+		t.ByChannel = append(t.ByChannel, ChannelTally{Channel: channel, Choices: &Choices{}})
 	}
 	for _, item := range items {
 		t.Items = append(t.Items, ItemTally{Code: item.Code})

@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"slices"
 	"strconv"
@@ -14,7 +15,7 @@ import (
 // can be computed from it. With trusted, a public key that came from elsewhere,
 // the signature must be of that key; with nil only the bundle's own key is at
 // hand, and the report says so in a remark. A bundle that cannot be opened is
-// ErrBundle; everything else is a finding.
+// ErrBundle, one of a later release ErrNewerFormat; everything else is a finding.
 func Verify(r io.ReaderAt, size int64, trusted *PublicKey) (Report, error) {
 	b, err := Open(r, size)
 	if err != nil {
@@ -32,14 +33,18 @@ func (b *Bundle) Verify(trusted *PublicKey) Report {
 	if b.legible {
 		c.checkMotion()
 		c.checkRule()
+		c.checkQuestions()
 		c.rollLines()
 		c.walkBack()
 		c.ballotLines()
+		c.checkMarks()
 		c.latePapers()
-		counted := Compose(b.sealed.Motion, b.sealed.Rule.toVoteRule(), b.roll, b.corrections, b.ballots,
-			b.sealed.receiptLog())
+		c.remarkOnIncidents()
+		counted := composeAs(b.sealed.Format, b.sealed.Motion, b.sealed.Rule.VoteRule(), b.roll, b.corrections,
+			b.ballots, b.sealed.receiptLog())
 		c.checkResult(counted)
 		report.Tally, report.Result = counted.Tally, counted.Result
+		report.Questions, report.Lots = counted.Questions, c.checkLots(cmp.Or(trusted, b.key), counted)
 	}
 	report.Findings, report.Further, report.Remarks = c.found.list, c.found.further, c.remarked.list
 	return report
@@ -68,7 +73,12 @@ func (c *check) checkFiles() {
 				said.Size, truncatePrintable(said.Digest), is.Size, truncatePrintable(is.Digest))
 		}
 	}
-	if !slices.Equal(listed, contentFiles(c.sealed)) {
+	for _, name := range []string{questionsFile, lotsFile} {
+		if _, there := c.facts[name]; there && !slices.Contains(listed, name) {
+			c.found.addFinding("file_unknown", name, "证据包里有不属于它的文件")
+		}
+	}
+	if !slices.Equal(listed, contentFiles(c.sealed, len(c.lots) > 0)) {
 		c.found.addFinding("manifest_incomplete", manifestFile, "清单所列的文件与证据包应有的文件不一致")
 	}
 	if c.legible && string(c.explained) != explainBundle(c.sealed) {
@@ -98,7 +108,7 @@ func (c *check) checkSignature(trusted *PublicKey) {
 
 func (c *check) checkMotion() {
 	m := c.sealed.Motion
-	if c.sealed.Format != resultFormat && c.sealed.Format != firstFormat {
+	if !slices.Contains([]string{firstFormat, secondFormat, resultFormat}, c.sealed.Format) {
 		c.found.addFinding("format_unknown", resultFile, "封存结果的格式不是 %s", resultFormat)
 	}
 	if m.TextDigest != digestOf(c.text) {
@@ -115,7 +125,7 @@ func (c *check) checkMotion() {
 // checkRule holds the sealed rule against the law's own: whoever seals does not
 // choose the majority of an owners' vote.
 func (c *check) checkRule() {
-	r := c.sealed.Rule.toVoteRule()
+	r := c.sealed.Rule.VoteRule()
 	lawful := r
 	switch r.Code {
 	case vote.Special.Code:
@@ -152,14 +162,13 @@ func (c *check) rollLines() {
 // checkResult compares what is sealed with what comes out, figure by figure.
 func (c *check) checkResult(counted Sealed) {
 	said := c.sealed
-	counted.Key = said.Key
-	if said.Format == firstFormat {
-		counted = counted.BeforeLog()
-	}
+	counted.Key, counted.Annex = said.Key, said.Annex
 	c.checkFigures("roll_differs", rollFile, said.Roll.listFigures(), counted.Roll.listFigures())
 	c.checkFigures("chain_differs", ballotsFile, said.Ballots.listFigures(), counted.Ballots.listFigures())
 	c.checkFigures("tally_differs", resultFile, said.Tally.listFigures(), counted.Tally.listFigures())
 	c.checkFigures("outcome_differs", resultFile, said.Result.listFigures(), counted.Result.listFigures())
+	c.checkFigures("question_differs", resultFile, listQuestionFigures(said.Questions),
+		listQuestionFigures(counted.Questions))
 	c.checkFigures("corrected_differs", resultFile, said.Corrected.listFigures(), counted.Corrected.listFigures())
 	c.checkFigures("papers_differ", resultFile, said.Papers.listFigures(), counted.Papers.listFigures())
 	a, errSaid := writeJSON(said)

@@ -38,6 +38,9 @@ type Version struct {
 	// on, or that it had none and so does not count.
 	Receipt  string `json:"receipt,omitempty"`
 	Unlogged bool   `json:"unlogged,omitempty"`
+
+	// Marks are the ticked options, or the answers to an assembly's questions.
+	Marks []vote.Mark `json:"marks,omitempty"`
 }
 
 // BallotLine is a version with the digest that was recorded with it and that
@@ -77,6 +80,9 @@ func (v Version) Digest() string {
 	if v.Receipt != "" || v.Unlogged {
 		format = lateFormat
 	}
+	if len(v.Marks) > 0 {
+		format = marksFormat
+	}
 	r := newRecord(format)
 	r.addField("motion_id", v.MotionID)
 	r.addField("ref", v.Ref)
@@ -104,9 +110,16 @@ func (v Version) Digest() string {
 	r.addField("standing", string(v.Standing))
 	r.addField("area_m2", v.Area.String())
 	r.addField("salt", v.Salt)
-	if format == lateFormat {
+	if format != ballotFormat {
 		r.addField("receipt", v.Receipt)
 		r.addBool("unlogged", v.Unlogged)
+	}
+	for _, m := range v.Marks {
+		r.addField("question", m.MotionID)
+		r.addField("mark", string(m.Choice))
+		for _, code := range m.Options {
+			r.addField("option", code)
+		}
 	}
 	return r.sumDigest()
 }
@@ -123,6 +136,7 @@ func (v Version) Entry() vote.Entry {
 		Version:          v.Version,
 		Channel:          v.Channel,
 		Choice:           v.Choice,
+		Marks:            vote.KeyOf(v.Marks),
 		Reason:           string(v.InvalidReason),
 		Double:           v.DoubleCheck,
 		Unlogged:         v.Unlogged,

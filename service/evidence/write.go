@@ -23,6 +23,8 @@ import (
 const (
 	resultFile      = "result.json"
 	motionFile      = "motion.txt"
+	questionsFile   = "questions.json" // only of an assembly
+	lotsFile        = "lots.jsonl"     // only where a lot was drawn
 	rollFile        = "roll.jsonl"
 	correctionsFile = "corrections.jsonl" // only where the roll was corrected
 	ballotsFile     = "ballots.jsonl"
@@ -32,8 +34,15 @@ const (
 )
 
 // contentFiles are those that the manifest of a result lists.
-func contentFiles(s Sealed) []string {
-	files := []string{resultFile, motionFile, rollFile}
+func contentFiles(s Sealed, withLots bool) []string {
+	files := []string{resultFile, motionFile}
+	if s.Motion.IsAssembly() {
+		files = append(files, questionsFile)
+	}
+	if withLots {
+		files = append(files, lotsFile)
+	}
+	files = append(files, rollFile)
 	if s.Corrected != nil {
 		files = append(files, correctionsFile)
 	}
@@ -62,6 +71,9 @@ type Contents struct {
 	Roll        iter.Seq2[RollLine, error]
 	Corrections []Correction // in their order
 	Ballots     iter.Seq2[BallotLine, error]
+
+	QuestionTexts map[string]string // of an assembly, by the questions' ids
+	Lots          []Lot
 }
 
 // ErrOrder says that the roll or the ballots came in another order than the
@@ -78,9 +90,17 @@ func Write(w io.Writer, c Contents) error {
 	b := &bundleWriter{zip: zip.NewWriter(w), at: sealed.Motion.SealedAt}
 	b.writeText(resultFile, c.Seal.Text)
 	b.writeText(motionFile, c.Text)
+	if sealed.Motion.IsAssembly() {
+		b.writeValue(questionsFile, c.QuestionTexts)
+	}
+	if len(c.Lots) > 0 {
+		b.writeFile(lotsFile, func(w io.Writer) error { return writeAll(w, c.Lots, Lot.inCanonicalForm) })
+	}
 	b.writeFile(rollFile, func(w io.Writer) error { return writeLines(w, c.Roll, byRef) })
 	if sealed.Corrected != nil {
-		b.writeFile(correctionsFile, func(w io.Writer) error { return writeCorrections(w, c.Corrections) })
+		b.writeFile(correctionsFile, func(w io.Writer) error {
+			return writeAll(w, c.Corrections, Correction.inCanonicalForm)
+		})
 	}
 	b.writeFile(ballotsFile, func(w io.Writer) error { return writeLines(w, normalizedLines(c.Ballots), byTime) })
 	b.writeText(keyFile, c.Seal.PublicKey)
@@ -105,6 +125,12 @@ func explainBundle(s Sealed) string {
 	}
 	if s.Papers != nil {
 		text += papersExplanation
+	}
+	if s.Ballots.Root != "" {
+		text += treeExplanation
+	}
+	if len(s.Questions) > 0 {
+		text += questionsExplanation
 	}
 	return strings.NewReplacer(
 		"{title}", s.Motion.Title,
@@ -156,9 +182,12 @@ func (b *bundleWriter) writeManifest(motionID, signature string) {
 	if b.err != nil {
 		return
 	}
-	m := manifest{Format: bundleFormat, MotionID: motionID, Files: b.facts, Signature: signature}
-	b.writeFile(manifestFile, func(w io.Writer) error {
-		text, err := writeJSON(m)
+	b.writeValue(manifestFile, manifest{Format: bundleFormat, MotionID: motionID, Files: b.facts, Signature: signature})
+}
+
+func (b *bundleWriter) writeValue(name string, value any) {
+	b.writeFile(name, func(w io.Writer) error {
+		text, err := writeJSON(value)
 		if err == nil {
 			_, err = w.Write(text)
 		}
@@ -176,9 +205,9 @@ func normalizedLines(lines iter.Seq2[BallotLine, error]) iter.Seq2[BallotLine, e
 	}
 }
 
-func writeCorrections(w io.Writer, corrections []Correction) error {
-	for _, c := range corrections {
-		text, err := lineOf(c.inCanonicalForm())
+func writeAll[T any](w io.Writer, values []T, normal func(T) T) error {
+	for _, value := range values {
+		text, err := lineOf(normal(value))
 		if err != nil {
 			return err
 		}

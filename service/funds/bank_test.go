@@ -10,6 +10,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -55,14 +56,14 @@ func TestListsOfManyBanksAreRead(t *testing.T) {
 		"income and outgo apart": {
 			{"某银行账户明细"}, {"户名：某街道", "", "币种：人民币"}, {},
 			{"交易时间", "收入金额", "支出金额", "账户余额", "对方账号", "对方户名", "交易用途", "交易流水号"},
-			{"2026-05-01 10:11:12", "13,461.54", "", "1", "6222", "王某某", "3栋2单元501电梯款", "2026050100001"},
-			{"2026-05-02", "", "250.00", "1", "6222", "某公司", "勘察费", "2026050200002"},
+			{"2026-05-01 10:11:12", "13,461.54", "", "13,461.54", "6222", "王某某", "3栋2单元501电梯款", "2026050100001"},
+			{"2026-05-02", "", "250.00", "13,211.54", "6222", "某公司", "勘察费", "2026050200002"},
 			{"合计", "13,461.54", "250.00"},
 		},
 		"debit and credit": {
 			{"记账日期", "借方发生额/元(支取)", "贷方发生额/元(收入)", "余额", "对方户名", "摘要", "备注", "账户明细编号-交易流水号"},
-			{"20260501", "0.00", 13461.54, 1, "王某某", "", "3栋2单元501电梯款", "2026050100001"},
-			{"20260502", 250, "0.00", 1, "某公司", "勘察费", "-", "2026050200002"},
+			{"20260501", "0.00", 13461.54, 13461.54, "王某某", "", "3栋2单元501电梯款", "2026050100001"},
+			{"20260502", 250, "0.00", 13211.54, "某公司", "勘察费", "-", "2026050200002"},
 		},
 		"one signed amount": {
 			{"交易日期[ Transaction Date ]", "交易金额[ Trade Amount ]", "付款人名称[ Payer's Name ]",
@@ -87,7 +88,7 @@ func TestListsOfManyBanksAreRead(t *testing.T) {
 				t.Fatal(err, got)
 			}
 			for i := range got.lines {
-				got.lines[i].sheet, got.lines[i].row = "", 0
+				got.lines[i].sheet, got.lines[i].row, got.lines[i].formerly = "", 0, firstReading{}
 			}
 			if !slices.Equal(got.lines, want) {
 				t.Errorf("%+v", got.lines)
@@ -224,12 +225,15 @@ func FuzzAmount(f *testing.F) {
 	for _, s := range []string{"1,234.50", "(5)", "¥-1", "1E5", "", "..", "9e99"} {
 		f.Add(s)
 	}
+	amountOf := func(text string) (int64, error) {
+		return workbook.Cell{Kind: workbook.Text, Text: text}.Hundredths(workbook.Money, workbook.Unit{})
+	}
 	f.Fuzz(func(t *testing.T, s string) {
-		fen, ok := amountOf(s)
-		if !ok {
+		fen, err := amountOf(s)
+		if err != nil {
 			return
 		}
-		if again, ok := amountOf(fen.String()); !ok || again != fen {
+		if again, err := amountOf(quantity.Fen(fen).String()); err != nil || again != fen {
 			t.Errorf("%q: %d, again %d", s, fen, again)
 		}
 	})

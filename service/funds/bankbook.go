@@ -9,10 +9,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // What is refused of rows of a bank's list.

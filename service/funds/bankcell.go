@@ -1,46 +1,24 @@
 package funds
 
 import (
-	"math/big"
-	"regexp"
 	"strings"
 
+	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/workbook"
 )
 
-var (
-	amountForm = regexp.MustCompile(`^[+-]?[0-9]{1,3}(?:,[0-9]{3})+(?:\.[0-9]+)?$|` +
-		`^[+-]?[0-9]{1,18}(?:\.[0-9]{0,20})?$|^[+-]?[0-9](?:\.[0-9]{1,17})?E[+-]?[0-9]{1,2}$`)
-	currency = strings.NewReplacer("人民币", "", "RMB", "", "CNY", "", "¥", "", "￥", "", "元", "", "，", ",")
-)
-
-// amountOf reads money as banks write it, 1,234.50 or ¥-500, or as a sheet
-// keeps numbers, 13461.540000000001; what is in brackets is less than nothing.
-// It refuses what is not whole fen.
-func amountOf(text string) (quantity.Fen, bool) {
-	s := currency.Replace(strings.ToUpper(rule.Compact(text)))
-	if inner, ok := strings.CutPrefix(s, "("); ok && strings.HasSuffix(inner, ")") {
-		s = "-" + strings.TrimSuffix(inner, ")")
+// amountAt reads the money in a cell; an empty one, or one that says nothing, is 0.
+func (t *bankTable) amountAt(r *bankRow, column int) (quantity.Fen, error) {
+	if column < 0 || column >= len(r.Cells) || r.Cells[column].IsNothing() {
+		return 0, nil
 	}
-	if !amountForm.MatchString(s) {
-		return 0, false
+	unit := t.units[column]
+	if written := r.Text(unitColumn); written != "" {
+		unit = workbook.UnitAbove([]string{"单位:" + written}, workbook.Money).Or(unit)
 	}
-	yuan, ok := new(big.Rat).SetString(strings.ReplaceAll(s, ",", ""))
-	if !ok {
-		return 0, false
-	}
-	fen := yuan.Mul(yuan, big.NewRat(100, 1))
-	whole, ok := new(big.Int).SetString(fen.FloatString(0), 10)
-	if !ok || !whole.IsInt64() {
-		return 0, false
-	}
-	// A sheet's binary number is off by less than a millionth of a fen.
-	if off := fen.Sub(fen, new(big.Rat).SetInt(whole)); off.Abs(off).Cmp(big.NewRat(1, 1_000_000)) > 0 {
-		return 0, false
-	}
-	return quantity.Fen(whole.Int64()), true
+	fen, err := r.Cells[column].Hundredths(workbook.Money, unit)
+	return quantity.Fen(fen), err
 }
 
 // referenceOf reads the bank's own number; it is not whole where a sheet has
@@ -54,4 +32,20 @@ func referenceOf(c workbook.Cell) (reference string, whole bool) {
 		return "", false
 	}
 	return strings.TrimLeft(rule.Compact(typed), "'`"), true
+}
+
+// isPlaceholder reports whether a reference is what banks print where there is none: zeros, or nines.
+func isPlaceholder(reference string) bool {
+	return strings.Trim(reference, "0-_./") == "" || len(reference) >= 8 && strings.Trim(reference, "9") == ""
+}
+
+// joinTexts returns what some columns of a row say, one after the other.
+func joinTexts(r *bankRow, columns ...int) string {
+	var words []string
+	for _, i := range columns {
+		if w := r.At(i).Text; !rule.IsBlank(w) {
+			words = append(words, w)
+		}
+	}
+	return rule.Clean(strings.Join(words, " "), longestWords)
 }

@@ -7,20 +7,18 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
-	"gongdi/service/workbook"
 )
 
 const (
@@ -100,6 +98,11 @@ func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.
 	sheet *bankSheet) (*model.BankList, error) {
 	list := &model.BankList{ID: store.NewID(), AreaCode: caller.AreaCode, CreatedBy: caller.ID, CreatedAt: s.Now()}
 	rows, findings := s.keyMovements(sheet, list)
+	warnings, err := matchStored(tx, rows)
+	if err != nil {
+		return nil, err
+	}
+	findings = append(findings, warnings...)
 	text, err := json.Marshal(append(slices.Clone(sheet.findings), findings...))
 	if err != nil {
 		return nil, fmt.Errorf("write the findings of a bank's list: %w", err)
@@ -117,49 +120,6 @@ func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.
 }
 
 func aboutBank(id string) model.About { return model.About{Type: "bank_list", ID: id} }
-
-type namedMovement struct {
-	model.BankMovement
-	row model.BankRow
-}
-
-// keyMovements gives each line its key. A line that the file has named before is
-// left out with a finding; of lines without the bank's reference the second,
-// equal one is another movement.
-func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []BankFinding) {
-	times, seen := map[string]int{}, map[string]bool{}
-	for _, l := range sheet.lines {
-		payer := strings.ToLower(rule.Compact(l.payer))
-		facts := []string{string(l.direction), strconv.FormatInt(int64(l.amount), 10), payer}
-		if namesOneMovement(l.reference) {
-			facts = append(facts, "reference", strings.ToLower(l.reference))
-		} else {
-			facts = append(facts, "facts", string(l.on), l.reference, rule.Fold(l.words))
-			times[strings.Join(facts, "\x00")]++
-			facts = append(facts, strconv.Itoa(times[strings.Join(facts, "\x00")]))
-		}
-		m := model.BankMovement{
-			ID: store.NewID(), Slot: s.Vault.Index(bankMovement, strings.Join(facts, "\x00")), Direction: l.direction,
-			OnDate: l.on, Amount: l.amount, Reference: l.reference,
-			Payer: s.Vault.Seal(bankPayer, l.payer), PayerIndex: s.Vault.Index(bankPayer, payer),
-			Words: s.Vault.Seal(bankWords, l.words), CreatedAt: list.CreatedAt,
-		}
-		if seen[m.Slot] {
-			findings = append(findings, BankFinding{Finding: workbook.Finding{
-				Sheet: l.sheet, Row: l.row, Code: "repeated", Message: "同一文件中已有这个流水号",
-			}})
-			continue
-		}
-		seen[m.Slot] = true
-		out = append(out, namedMovement{m, model.BankRow{ListID: list.ID, Position: len(out), Sheet: l.sheet, Line: l.row,
-			MovementID: m.ID}})
-	}
-	return out, findings
-}
-
-// namesOneMovement reports whether a bank's reference names one movement: a short one is
-// the number of a day's entry, or of a slip.
-func namesOneMovement(reference string) bool { return len(reference) >= 8 }
 
 func insertMovements(tx *gorm.DB, some []namedMovement) error {
 	rows, slots := make([]model.BankMovement, 0, len(some)), make([]string, 0, len(some))

@@ -1,17 +1,19 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
+	"regexp"
+	"slices"
 	"strings"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/fault"
-	"gongdi/service/workbook"
 )
 
 // What is refused of a bank's list as a whole.
@@ -39,7 +41,11 @@ type bankLine struct {
 	amount           quantity.Fen
 	reference, payer string
 	words            string
+	formerly         firstReading
 }
+
+// firstReading is what releases up to schema 297001 read of a row, and keyed its movement by.
+type firstReading struct{ reference, payer, words string }
 
 // bankSheet is a bank's list while it is read.
 type bankSheet struct {
@@ -47,6 +53,9 @@ type bankSheet struct {
 	rows     int
 	lines    []bankLine
 	findings []BankFinding
+
+	tables  []*bankRows
+	entries []*bankEntry
 }
 
 // bankRow is a row below the names of the columns.
@@ -58,184 +67,170 @@ func readBank(ctx context.Context, src io.ReaderAt, size int64, today quantity.D
 	headers, err := bankLists.Read(ctx, src, size, b.takeRow)
 	switch {
 	case errors.Is(err, workbook.ErrUnreadable):
-		return nil, ErrBankUnreadable
+		return nil, ErrBankUnreadable.Because(err)
 	case errors.Is(err, workbook.ErrTooLarge):
-		return nil, ErrTooManyMovements
+		return nil, ErrTooManyMovements.Because(err)
 	case err != nil:
 		return nil, err
 	case headers == 0:
 		return nil, ErrNoBankHeader
 	}
+	b.settle()
 	return b, nil
 }
 
+// takeRow keeps a row with its table.
 func (b *bankSheet) takeRow(r *bankRow) error {
-	if !r.Says(dayColumn, inColumn, outColumn, amountColumn, referenceColumn, payerColumn) || isSummary(r.Cells) {
-		return nil
+	if len(b.tables) == 0 || b.tables[len(b.tables)-1].header != r.Header {
+		b.tables = append(b.tables, &bankRows{header: r.Header})
 	}
-	if b.rows++; b.rows > mostMovements {
-		return ErrTooManyMovements
+	t := b.tables[len(b.tables)-1]
+	switch kind := kindOfRow(r); kind {
+	case noRow:
+		t.section = cmp.Or(sectionFlow(r), t.section)
+	case datedSumRow:
+		e := bankEntry{record: r}
+		e.warn(r.Column(dayColumn), "sum_line", "这一行是合计，不作为到账")
+		b.findings = append(b.findings, e.warnings...)
+	case openingRow:
+		t.all = append(t.all, placedRow{r, kind, t.section})
+	case movementRow:
+		if b.rows++; b.rows > mostMovements {
+			return ErrTooManyMovements
+		}
+		t.all = append(t.all, placedRow{r, kind, t.section})
 	}
-	b.readRow(r)
 	return nil
 }
 
-// isSummary reports whether a row adds up others.
-func isSummary(cells []workbook.Cell) bool {
-	for _, cell := range cells {
-		s := rule.Compact(cell.Text)
-		if s == "" {
-			continue
-		}
-		for _, word := range []string{"合计", "总计", "小计", "本页", "本期合计", "期初", "期末", "承前页", "过次页", "借方合计", "贷方合计", "累计", "总笔数",
-			"制表", "打印"} {
-			if strings.HasPrefix(s, word) {
-				return true
-			}
-		}
-		return false
-	}
-	return false
+// bankRows are the rows below one header, as they come.
+type bankRows struct {
+	header  *workbook.Header
+	all     []placedRow
+	section flow
 }
 
-func (b *bankSheet) addFinding(r *bankRow, column int, code, message string, warning bool) {
-	b.findings = append(b.findings, BankFinding{Warning: warning, Finding: workbook.Finding{
-		Sheet: r.Sheet, Row: r.Number, Column: workbook.Letters(column), Heading: r.HeadingAt(column),
-		Code: code, Message: message,
-	}})
+type placedRow struct {
+	*bankRow
+	kind    rowKind
+	section flow
 }
 
-// Longest texts of a row, in characters.
+// rowKind says what a row below a header is.
+type rowKind uint8
+
 const (
-	longestReference = 64
-	longestPayer     = 100
-	longestWords     = 500
+	noRow rowKind = iota // a title, a signature, a line of sums
+	datedSumRow
+	openingRow // 期初余额
+	movementRow
 )
 
-func (b *bankSheet) readRow(r *bankRow) {
-	l := bankLine{sheet: r.Sheet, row: r.Number}
-	if !b.readDay(&l, r) || !b.readAmount(&l, r) {
-		return
-	}
-	for _, i := range r.Columns[referenceColumn] {
-		reference, whole := referenceOf(r.At(i))
-		switch {
-		case !whole:
-			b.addFinding(r, i, "reference_rounded", "流水号被表格存成了数字，末尾几位已经丢失，不能用来核对；请把这一列设为“文本”格式后重新导出", true)
-		case len([]rune(reference)) > longestReference:
-			b.addFinding(r, i, "reference_too_long", fmt.Sprintf("流水号最多%d个字", longestReference), true)
-		case reference != "" && l.reference == "":
-			l.reference = reference
-		}
-	}
-	l.payer = rule.Clean(r.Text(payerColumn), longestPayer)
+var (
+	sumWords = regexp.MustCompile(`^(?:本[页日月期年]|当[日月]|[日月]|借方|贷方|收入|支出|交易)*(?:合计|总计|小计|累计|汇总|总笔数|总金额)` +
+		`(?:金额|笔数|发生额|收入|支出)?(?:[:(].*|[0-9].*)?$|^(?:sub)?total:?$`)
+	openingWords = regexp.MustCompile(`^(?:期初|[年月]初|承[前上]页|上[期页月年日](?:结转|余额|结余))`)
+	footerWords  = regexp.MustCompile(`^(?:合计|总计|小计|本页|本期|期末|过次页|[借贷]方|收入|支出|累计|总笔数|制表|打印|导出|#|共[0-9计]|第[0-9]+页)`)
+)
+
+// kindOfRow takes a row with a day and an amount for a movement, whatever word it begins with,
+// unless a cell is nothing but a word for a sum and it names nobody.
+func kindOfRow(r *bankRow) rowKind {
 	var words []string
-	for _, i := range r.Columns[wordsColumn] {
-		if w := r.At(i).Text; !rule.IsBlank(w) {
-			words = append(words, w)
+	for _, c := range r.Cells {
+		if !c.IsNothing() {
+			words = append(words, rule.Fold(c.Text))
 		}
 	}
-	l.words = rule.Clean(strings.Join(words, " "), longestWords)
-	b.lines = append(b.lines, l)
-}
-
-func (b *bankSheet) readDay(l *bankLine, r *bankRow) bool {
-	at := r.Column(dayColumn)
-	moment, _, sound := r.At(at).Instant(quantity.Shanghai)
-	day := quantity.DateOf(moment)
+	day, _ := dayOf(r)
+	amount := r.Says(inColumn, outColumn, amountColumn)
+	named := slices.ContainsFunc([]bankColumn{payerColumn, partyColumn, referenceColumn}, func(c bankColumn) bool {
+		return r.Says(c) && !sumWords.MatchString(rule.Fold(r.Text(c)))
+	})
+	sum := slices.ContainsFunc(words, sumWords.MatchString)
 	switch {
-	case !r.Says(dayColumn):
-		b.addFinding(r, at, "date_missing", "没有填写交易日期", false)
-	case !sound:
-		b.addFinding(r, at, "date_unreadable", "交易日期无法识别", false)
-	case day > b.today:
-		b.addFinding(r, at, "date_in_future", "交易日期在将来", false)
-	default:
-		l.on = day
-		return true
+	case len(words) == 0:
+		return noRow
+	case slices.ContainsFunc(words, openingWords.MatchString) && (day == "" || !amount) && !named:
+		return openingRow
+	case day != "" && amount && sum && !named:
+		return datedSumRow
+	case day != "" && amount:
+		return movementRow
+	case sum && !named, footerWords.MatchString(words[0]) && !named,
+		len(words) == 1 && day == "" && !figure.MatchString(words[0]),
+		!amount && !named && !r.Says(dayColumn, nameColumn):
+		return noRow
 	}
-	return false
+	return movementRow
 }
 
-// readAmount reads what came in or went out: from two columns, or from one with a
-// sign or a mark beside it.
-func (b *bankSheet) readAmount(l *bankLine, r *bankRow) bool {
-	if in := r.Column(inColumn); in >= 0 {
-		out := r.Column(outColumn)
-		came, soundIn := amountIn(r, in)
-		went, soundOut := amountIn(r, out)
-		switch {
-		case !soundIn:
-			b.addFinding(r, in, "amount_unreadable", "金额不是数字，或者小数超过两位", false)
-		case !soundOut:
-			b.addFinding(r, out, "amount_unreadable", "金额不是数字，或者小数超过两位", false)
-		case came != 0 && went != 0:
-			b.addFinding(r, in, "amount_both", "收入和支出都填写了金额", false)
-		case went != 0:
-			return b.setAmount(l, r, out, -went)
-		default:
-			return b.setAmount(l, r, in, came)
+// sectionFlow is the direction that a line of its own gives the rows below it: 二、支出明细.
+func sectionFlow(r *bankRow) flow {
+	filled := slices.DeleteFunc(slices.Clone(r.Cells), workbook.Cell.IsNothing)
+	if len(filled) != 1 || len(filled[0].Text) > 60 || strings.ContainsAny(filled[0].Text, ":：") {
+		return noFlow
+	}
+	return flowOfTitle(filled[0].Text)
+}
+
+// readTable works out what the rows of one table mean, and returns them in the order of time.
+func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
+	t := &bankTable{}
+	for _, r := range rows.all {
+		if r.kind == movementRow {
+			t.rows = append(t.rows, r.bankRow)
 		}
-		return false
 	}
-	at := r.Column(amountColumn)
-	amount, sound := amountIn(r, at)
-	if !sound {
-		b.addFinding(r, at, "amount_unreadable", "金额不是数字，或者小数超过两位", false)
-		return false
+	if len(t.rows) == 0 {
+		return nil
 	}
-	if mark := r.Column(signColumn); mark >= 0 {
-		sign := signOf(r.At(mark).Text)
-		if sign == 0 {
-			b.addFinding(r, mark, "direction_unknown", "看不出是收入还是支出", false)
-			return false
+	t.readLayout()
+	var entries []*bankEntry
+	for _, r := range rows.all {
+		e := &bankEntry{record: r.bankRow, table: t, opening: true}
+		if r.kind == movementRow {
+			e = t.readEntry(r.bankRow, b.today)
+			b.entries = append(b.entries, e)
 		}
-		amount = max(amount, -amount) * sign
+		e.section = r.section
+		entries = append(entries, e)
 	}
-	return b.setAmount(l, r, at, amount)
+	entries = t.inOrderOfTime(entries)
+	if t.settleFlows(entries) {
+		r, at := t.head(), t.plain[0]
+		b.findings = append(b.findings, BankFinding{Warning: true, Finding: workbook.Finding{
+			Sheet: r.Sheet, Row: r.Header.Row, Column: workbook.Letters(at), Cell: workbook.CellName(at, r.Header.Row),
+			Heading: r.HeadingAt(at), Code: "direction_assumed", Message: "表中没有写明收入还是支出，已全部按收入读取，请核对其中没有支出",
+		}})
+	}
+	markReversals(entries)
+	t.checkBalances(entries)
+	entries = slices.DeleteFunc(entries, func(e *bankEntry) bool { return e.opening })
+	for _, e := range entries {
+		e.payer = t.otherParty(e.record, e.flow)
+	}
+	return entries
 }
 
-// amountIn reads an amount; an empty cell is 0, a date or a fault of the
-// program is none.
-func amountIn(r *bankRow, column int) (quantity.Fen, bool) {
-	if column < 0 || column >= len(r.Cells) {
-		return 0, true
+// settle turns the rows of all tables into lines and findings, in the order of the file.
+func (b *bankSheet) settle() {
+	var inTime []*bankEntry
+	for _, rows := range b.tables {
+		inTime = append(inTime, b.readTable(rows)...)
 	}
-	switch c := r.Cells[column]; {
-	case c.Kind == workbook.Fault || c.Kind == workbook.Date:
-		return 0, false
-	case rule.IsBlank(c.Text):
-		return 0, true
-	default:
-		return amountOf(c.Text)
+	slices.SortStableFunc(inTime, func(x, y *bankEntry) int { return cmp.Compare(x.on, y.on) })
+	holdReversed(inTime)
+	warnOfReturns(inTime)
+	for _, e := range b.entries {
+		if e.fault != nil {
+			b.findings = append(b.findings, *e.fault)
+			continue
+		}
+		if e.direction = model.MoneyIn; e.flow == flowOut {
+			e.direction = model.MoneyOut
+		}
+		b.lines, b.findings = append(b.lines, e.bankLine), append(b.findings, e.warnings...)
 	}
-}
-
-// signOf reads 贷, 收 or 来账 as money that came in: banks book from their side.
-func signOf(text string) quantity.Fen {
-	switch s := rule.Fold(text); {
-	case s == "":
-		return 0
-	case strings.ContainsAny(s, "贷收入进来存") || s == "c" || s == "cr" || s == "+":
-		return 1
-	case strings.ContainsAny(s, "借支付出往取") || s == "d" || s == "dr" || s == "-":
-		return -1
-	}
-	return 0
-}
-
-func (b *bankSheet) setAmount(l *bankLine, r *bankRow, column int, amount quantity.Fen) bool {
-	l.direction, l.amount = model.MoneyIn, amount
-	if amount < 0 {
-		l.direction, l.amount = model.MoneyOut, -amount
-	}
-	switch {
-	case amount == 0:
-		b.addFinding(r, column, "amount_missing", "没有填写金额，或者金额为零", false)
-	case l.amount > quantity.MaxFen:
-		b.addFinding(r, column, "amount_too_large", "金额超过上限", false)
-	default:
-		return true
-	}
-	return false
+	b.tables, b.entries = nil, nil
 }

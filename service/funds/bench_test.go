@@ -4,10 +4,10 @@ import (
 	"os"
 	"testing"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 )
 
 // BenchmarkTenThousandHouseholds measures one ledger of 10,000 homes that each

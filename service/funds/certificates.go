@@ -9,10 +9,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
 )

@@ -7,10 +7,10 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 )
 
 // TestOnAClusterALedgerIsNotOverspent has an expense for all that is there checked on

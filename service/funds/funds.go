@@ -12,14 +12,14 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service holds what the ledger depends on.

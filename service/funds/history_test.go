@@ -13,21 +13,22 @@ import (
 	"gorm.io/gorm"
 	"pgregory.net/rapid"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 )
 
 // TestTheLedgerAgreesWithItsVouchers plays histories of pledges, signatures,
 // money, corrections and new versions of a plan, and computes every figure anew
 // from a list of what was done.
 func TestTheLedgerAgreesWithItsVouchers(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		s := serviceOn(t, db)
 		key, err := evidence.LoadKey(t.Context(), db, s.Vault)

@@ -7,9 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
 )
 
 // LedgerEntry is a voucher as the ledger lists it (收支台账).
@@ -114,6 +114,7 @@ const (
 	BySource  GroupBy = "source"
 	ByEstate  GroupBy = "estate"
 	ByPurpose GroupBy = "purpose"
+	ByLift    GroupBy = "lift" // ByPurpose, of lifts alone
 	ByMonth   GroupBy = "month"
 )
 
@@ -129,6 +130,7 @@ var totals = map[GroupBy]string{
 	BySource:  "SELECT l.source AS `key`, " + movedOf,
 	ByEstate:  "SELECT l.estate_id AS `key`, " + movedOf,
 	ByPurpose: "SELECT l.purpose_id AS `key`, " + movedOf,
+	ByLift:    "SELECT l.purpose_id AS `key`, " + movedOf + " AND l.purpose_type = 'lift'",
 	ByMonth:   "SELECT SUBSTR(l.on_date, 1, 7) AS `key`, " + movedOf,
 }
 
@@ -170,15 +172,6 @@ func (s *Service) OverviewOf(ctx context.Context, of model.Purpose) (*Overview, 
 	}
 	o.Sources, err = totalsOf(db, Filter{Purpose: of}, BySource)
 	return o, err
-}
-
-// Waiting lists vouchers that wait for their check, the oldest first.
-func (s *Service) Waiting(ctx context.Context, caller model.Caller, offset, limit int) ([]model.Voucher, int64, error) {
-	return store.Page[model.Voucher](s.DB.Read(ctx), store.List{
-		Of: "vouchers", Columns: "*", From: "FROM vouchers WHERE area_code LIKE ? AND stage = 'entered'",
-		Order: "entered_at, id",
-		Args:  []any{caller.AreaCode + "%"},
-	}, offset, limit)
 }
 
 // VouchersOf lists the vouchers of a pledge, the oldest first.

@@ -8,10 +8,10 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 )
 
@@ -104,7 +104,12 @@ func (s *Service) withinSubsidy(tx *gorm.DB, p *Pledged, part model.PledgePart, 
 
 func (s *Service) withinBalance(tx *gorm.DB, p *Pledged, part model.PledgePart) error {
 	balance, err := s.fundBalance(tx, p.PropertyID)
-	if err != nil && !errors.Is(err, errNoBalance) {
+	if errors.Is(err, errNoBalance) {
+		refusal := ErrAboveBalance.Carrying("at_most_fen", int64(0))
+		refusal.Detail = "本户的维修资金余额尚未登记，须先由社区登记余额，才能用维修资金出资"
+		return refusal
+	}
+	if err != nil {
 		return err
 	}
 	// A balance is drawn when money comes in; what is open of other pledges is not.
@@ -185,6 +190,26 @@ func (s *Service) BalanceOf(ctx context.Context, propertyID string) (*model.Main
 	return &rows[0], nil
 }
 
+// HomeBalance is a home with its recorded maintenance fund; Balance is nil when none is recorded.
+type HomeBalance struct {
+	PropertyID, Label string
+	Balance           *quantity.Fen
+	AsOf              quantity.Date
+}
+
+// BalancesFor lists the homes that a purpose concerns, with their maintenance funds.
+func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int) ([]HomeBalance, int64, error) {
+	where, id := "p.estate_id = ?", p.EstateID
+	if p.Type == model.ForLift {
+		where, id = "p.unit_id = ?", p.UnitID
+	}
+	return store.Page[HomeBalance](s.DB.Read(ctx), store.List{
+		Of: "maintenance funds", Columns: "p.id AS property_id, p.label, b.balance, b.as_of",
+		From:  "FROM properties p LEFT JOIN maintenance_balances b ON b.property_id = p.id WHERE " + where,
+		Order: "p.sort_key, p.id", Args: []any{id},
+	}, offset, limit)
+}
+
 // HomeArea is the area of a home that a member of staff covers.
 func (s *Service) HomeArea(ctx context.Context, caller model.Caller, propertyID string) (string, error) {
 	var areas []string
@@ -203,13 +228,21 @@ func (s *Service) HomeArea(ctx context.Context, caller model.Caller, propertyID 
 // used.
 //
 // Law: Civil Code art. 278 para. 1 (5), by the ordinary majority.
-func fundMotion(tx *gorm.DB, propertyID string) (string, error) {
-	return passedMotion(tx, propertyID, model.Ordinary, "fund_use", "", ErrNoFundMotion)
+func (s *Service) fundMotion(tx *gorm.DB, v *model.Voucher) (string, error) {
+	return s.passedMotion(tx, v.PropertyID, model.Ordinary, "fund_use", func(d voting.Decided) bool {
+		switch won := d.Adopted(); { // an option that names a lift plan or a scheme allows the money for that alone
+		case won != nil && won.Ref != nil && won.Ref.Type == model.RefLiftPlan:
+			return v.PurposeType == model.ForLift && v.PurposeID == won.Ref.ID
+		case won != nil && won.Ref != nil && won.Ref.Type == model.RefScheme:
+			return v.PurposeType != model.ForLift
+		}
+		return true
+	}, ErrNoFundMotion)
 }
 
-func passedMotion(tx *gorm.DB, propertyID string, kind model.MotionKind, subject model.Subject, only string,
-	refusal error) (string, error) {
-	id, err := voting.PassedFor(tx, propertyID, kind, subject, only)
+func (s *Service) passedMotion(tx *gorm.DB, propertyID string, kind model.MotionKind, subject model.Subject,
+	accepts func(voting.Decided) bool, refusal error) (string, error) {
+	id, err := voting.PassedFor(tx, s.Lifts.Key, propertyID, kind, subject, accepts)
 	if err == nil && id == "" {
 		return "", refusal
 	}

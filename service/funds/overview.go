@@ -16,8 +16,7 @@ import (
 // their pledge, and what came in is that much.
 const (
 	standingPledges = `WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.stage <> 'withdrawn'
-AND (p.property_id IN ? OR p.id NOT IN (` +
-		refundedPledges + `))`
+AND (p.id NOT IN (` + refundedPledges + `) OR p.property_id IN ? AND NOT ` + hasSuccessor + `)`
 
 	sumOfPledges = `SELECT COUNT(*) AS pledges, COALESCE(SUM((SELECT SUM(t.amount) FROM pledge_parts t
 WHERE t.pledge_id = p.id)), 0) AS pledged FROM pledges p `
@@ -42,7 +41,7 @@ AND s.property_id = p.property_id), 0))`
 // none when no pledge to the purpose can.
 func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string, args []any, err error) {
 	if of.Type != model.ForLift {
-		return standingPledges, []any{of.Type, of.ID, []string{}, of.Type, of.ID}, nil
+		return standingPledges, []any{of.Type, of.ID, of.Type, of.ID, []string{}}, nil
 	}
 	read, err := s.Lifts.StateIn(db, of.ID, 0)
 	if err != nil {
@@ -58,7 +57,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 			signed = append(signed, id)
 		}
 	}
-	return standingPledges + whereNotLapsed, []any{of.Type, of.ID, signed, of.Type, of.ID, state.Plan.As.Version,
+	return standingPledges + whereNotLapsed, []any{of.Type, of.ID, of.Type, of.ID, signed, state.Plan.As.Version,
 		state.countPaying()}, nil
 }
 

@@ -7,13 +7,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 // ErrPaperTooLong asks to narrow what is to be written to one file.

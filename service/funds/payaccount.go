@@ -6,11 +6,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 const (

@@ -7,12 +7,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // What is refused of pledges.

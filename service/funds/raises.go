@@ -8,11 +8,12 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/store"
+	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
 
@@ -51,7 +52,7 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID str
 				return nil, fault.InvalidField("body.motion_id", "应为本小区筹集维修资金的表决（特别事项）")
 			}
 		}
-		if r.MotionID, err = raiseMotion(tx, propertyID, e.MotionID); err != nil {
+		if r.MotionID, err = s.raiseMotion(tx, propertyID, e.MotionID); err != nil {
 			return nil, err
 		}
 		return r, s.saveRaise(ctx, tx, caller, r)
@@ -60,8 +61,9 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID str
 
 // raiseMotion is the passed vote that lets the maintenance fund of a home be
 // raised; only names one of them.
-func raiseMotion(tx *gorm.DB, propertyID, only string) (string, error) {
-	return passedMotion(tx, propertyID, model.Special, "fund_raise", only, ErrNoRaiseMotion)
+func (s *Service) raiseMotion(tx *gorm.DB, propertyID, only string) (string, error) {
+	return s.passedMotion(tx, propertyID, model.Special, "fund_raise",
+		func(d voting.Decided) bool { return only == "" || d.Motion.ID == only }, ErrNoRaiseMotion)
 }
 
 func (s *Service) newRaise(caller model.Caller, propertyID string, e Entry) *model.FundRaise {

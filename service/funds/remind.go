@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 const (

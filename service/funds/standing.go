@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 )
 
@@ -52,7 +52,7 @@ type PledgeState struct {
 	RefundDue quantity.Fen                  // of one that is withdrawn or has lapsed, or above what is pledged
 	LapsesIf  []Lapse
 	Because   Lapse // of one that has lapsed
-	Ended     bool  // withdrawn or lapsed: no money may come in for it any more
+	Ended     bool  // withdrawn, lapsed or superseded: no money may come in for it any more
 }
 
 // isOver reports whether nothing is promised by a pledge now. One that was refunded
@@ -172,6 +172,8 @@ const atOnce = 500
 type sums struct {
 	in, back quantity.Fen
 	net      map[model.Source]quantity.Fen
+	// superseded: refunded in full, and another pledge of the home counts instead.
+	superseded bool
 }
 
 // standingOf says where a pledge stands. What a home has signed binds it whatever
@@ -182,7 +184,7 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 		st.Pledged += part.Amount
 	}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.owesShare(p.PropertyID)
-	st.Ended = p.Stage == model.PledgeWithdrawn || because != ""
+	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
 	switch {
 	case got.in > 0 && left == 0 && (st.Ended || !signed):
 		st.Status = StatusRefunded
@@ -229,7 +231,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		s.net[r.Source] += r.In - r.Refunded
 		out[r.PledgeID] = s
 	}
-	return out, nil
+	return out, markSuperseded(tx, out)
 }
 
 func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {

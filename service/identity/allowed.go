@@ -3,8 +3,8 @@ package identity
 import (
 	"errors"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // Step is something that the office can do with a thing: the name of its call,

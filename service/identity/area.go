@@ -8,8 +8,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // Division is an area with the areas directly below it, in the order of their codes.
@@ -70,11 +71,7 @@ func (s *Service) SeedAreas(ctx context.Context, county, street NamedArea) error
 		if err := tx.Model(&model.Area{}).Count(&known).Error; err != nil || known > 0 {
 			return err
 		}
-		now := s.Now()
-		return tx.Create(&[]model.Area{
-			{Code: county.Code, Name: county.Name, Type: model.County, CreatedAt: now},
-			{Code: street.Code, Name: street.Name, Type: model.Street, Parent: county.Code, CreatedAt: now},
-		}).Error
+		return s.insertDivision(tx, county, street)
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return nil // another starter was first
@@ -83,4 +80,16 @@ func (s *Service) SeedAreas(ctx context.Context, county, street NamedArea) error
 		return fmt.Errorf("seed the areas: %w", err)
 	}
 	return nil
+}
+
+// insertDivision stores the county and the first street of a new database, and fits its profile to them.
+func (s *Service) insertDivision(tx *gorm.DB, above, street NamedArea) error {
+	areas := []model.Area{
+		{Code: above.Code, Name: above.Name, Type: model.County, CreatedAt: s.Now()},
+		{Code: street.Code, Name: street.Name, Type: model.Street, Parent: above.Code, CreatedAt: s.Now()},
+	}
+	if err := tx.Create(&areas).Error; err != nil {
+		return err
+	}
+	return county.Install(tx, areas[0], areas[1])
 }

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/service/audit"
 	"gongdi/service/identity"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
 )
 
 func BenchmarkWho(b *testing.B) {

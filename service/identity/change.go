@@ -6,9 +6,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // What is told to whoever cannot change their own password.
@@ -38,7 +38,7 @@ func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, 
 	if err != nil {
 		return err
 	}
-	defer s.recent.dropAll()
+	defer s.recent.Clear()
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now, err := s.lockAccount(tx, caller.ID)
 		if err != nil {

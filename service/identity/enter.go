@@ -10,10 +10,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Credentials are what a member of staff shows to be let in.
@@ -28,6 +28,9 @@ type Credentials struct {
 // after ten wrong passwords within fifteen minutes it is ErrAccountLocked.
 func (s *Service) EnterStaff(ctx context.Context, shown Credentials, device string) (NewSession, Account, error) {
 	c, err := s.readClaim(ctx, shown.Username)
+	if err == nil {
+		err = checkNetwork(ctx, c.account)
+	}
 	if err != nil {
 		return NewSession{}, Account{}, err
 	}

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/crypto/argon2"
 
-	"gongdi/service/capacity"
+	"gongdi/internal/capacity"
 )
 
 // Cost of one password's hash with Argon2id.

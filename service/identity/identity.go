@@ -8,10 +8,12 @@ import (
 	"context"
 	"time"
 
+	"gongdi/internal/cache"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
+	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/store"
-	"gongdi/service/vault"
-	"gongdi/service/wechat"
 )
 
 // Platform is the mini-program platform (微信小程序).
@@ -30,8 +32,15 @@ type Service struct {
 	Audit    *audit.Log
 	Platform Platform
 	AppID    string // of the mini-program; openids are valid for one only
-	Office   Office
+	// Contact is where the first street answers for personal data: a telephone or an address.
+	Contact string
+	// DataHandler is the body that answers for personal data in every street; empty for the street's office.
+	DataHandler string
+	// Official is the zero value without an official account.
+	Official OfficialAccount
 	store.Clock
+	// RetentionDays is the period that the privacy notice names; zero is three years.
+	RetentionDays int
 
 	// ResidentSession is how long a resident stays logged in after the last
 	// use; zero is thirty days.
@@ -51,14 +60,8 @@ type Service struct {
 	// Cost of hashing a password; zero is DefaultCost.
 	Cost Cost
 
-	recent sessionCache
+	recent cache.Cache[digest, model.Caller]
 	seen   sessionUses
-}
-
-// Office is who answers for personal data (个人信息处理者) in the privacy notice.
-type Office struct {
-	Name    string // "金沙县鼓场街道办事处"
-	Contact string // a telephone or an address; the counter when empty
 }
 
 func (s *Service) residentSession() time.Duration {

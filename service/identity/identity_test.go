@@ -10,13 +10,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/audit"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
-	"gongdi/service/wechat"
 )
 
 // platform takes a code for the openid or the number that it stands for.

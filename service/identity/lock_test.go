@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const makerOf = `SELECT s.name, s.username, COALESCE(a.name, '') AS area, COALESCE(a.type, '') AS area_type

@@ -6,9 +6,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // DisableStaff ends an account: it is logged out everywhere at once and cannot
@@ -79,7 +79,7 @@ func (s *Service) setPassword(tx *gorm.DB, id, hash string, mustChange bool, kee
 // and keeps who did.
 func (s *Service) manageAccount(ctx context.Context, by model.Caller, id, verb, reason string,
 	change func(*gorm.DB, model.Staff) error) error {
-	defer s.recent.dropAll()
+	defer s.recent.Clear()
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		account, err := s.lockAccount(tx, id)
 		if err != nil {

@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Names gives the names of accounts by id, or their usernames where they have

@@ -5,8 +5,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // ErrPasswordWeak answers a password that the rules do not allow.

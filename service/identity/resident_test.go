@@ -7,10 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/service/fault"
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/wechat"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/wechat"
 )
 
 func TestAPhoneIsKeptSealedAndShownMasked(t *testing.T) {
@@ -40,9 +40,10 @@ func TestOnlyThePresentNoticeIsAccepted(t *testing.T) {
 	each(t, func(t *testing.T, b *bench) {
 		_, resident := b.resident("openid-1")
 		accept := func(version string) error {
-			return store.Tx(ctx, b.db, func(tx *gorm.DB) error { return b.Accept(ctx, tx, resident.ID, version) })
+			return store.Tx(ctx, b.db, func(tx *gorm.DB) error { return b.Accept(ctx, tx, resident.ID, "", version) })
 		}
-		version, _ := b.Privacy()
+		version, _, err := b.ShowPrivacy(ctx, "", "")
+		b.must(err)
 		for _, other := range []string{"", "1", version + "0", strings.ToUpper(version) + " "} {
 			if err := accept(other); !errors.Is(err, identity.ErrPrivacyNotAccepted) {
 				t.Errorf("%q: %v", other, err)
@@ -58,17 +59,25 @@ func TestOnlyThePresentNoticeIsAccepted(t *testing.T) {
 }
 
 func TestTheNoticeNamesTheOfficeAndItsVersionIsItsText(t *testing.T) {
-	plain, named := &identity.Service{}, &identity.Service{Office: identity.Office{Name: "金沙县鼓场街道办事处",
-		Contact: "0857-0000000"}}
-	version, text := named.Privacy()
+	each(t, checkNotice)
+}
+
+func checkNotice(t *testing.T, b *bench) {
+	read := func(contact string) (version, text string) {
+		b.Contact = contact
+		version, text, err := b.ShowPrivacy(ctx, "", "")
+		b.must(err)
+		return version, text
+	}
+	version, text := read("0857-0000000")
 	if !strings.Contains(text, "金沙县鼓场街道办事处") || !strings.Contains(text, "0857-0000000") {
 		t.Error("whom to ask is missing")
 	}
-	other, plainText := plain.Privacy()
+	other, plainText := read("")
 	if strings.Contains(text+plainText, "{{") {
 		t.Error("a place was not filled in")
 	}
-	if again, _ := named.Privacy(); version != again || version == other || len(version) > 32 {
+	if again, _ := read("0857-0000000"); version != again || version == other || len(version) > 32 {
 		t.Errorf("versions %q, %q, %q", version, again, other)
 	}
 	// PIPL art. 17: whoever, why, how, what, how long, which rights.

@@ -6,9 +6,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Sessions lists where the caller is logged in, the latest log-in first.
@@ -51,7 +51,7 @@ func (s *Service) RevokeAll(ctx context.Context, caller model.Caller) error {
 
 func (s *Service) revokeSessions(ctx context.Context, caller model.Caller, verb string,
 	end func(tx *gorm.DB) error) error {
-	defer s.recent.dropAll()
+	defer s.recent.Clear()
 	err := store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := end(tx); err != nil || caller.Kind != model.StaffSession {
 			return err

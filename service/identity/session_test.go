@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/wechat"
 )
 
 func TestTheSamePersonIsOneResidentHoweverOftenTheyComeFirst(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 const (
@@ -72,7 +72,7 @@ func (s *Service) MaintainSessions(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("drop old wrong tries: %w", err)
 	}
-	return nil
+	return s.deleteLoginStates(ctx)
 }
 
 const (

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 )
 

@@ -4,17 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // What is refused of a log-in by linked WeChat.
 var (
-	ErrWechatNotLinked = fault.New(fault.Unauthenticated, "wechat_not_linked", "这个微信还没有关联工作人员账号，请先用账号密码登录并关联")
+	ErrWechatNotLinked = fault.New(fault.Unauthenticated, "wechat_not_linked", "这个微信尚未关联工作人员账号，请先用账号密码登录并关联")
 	ErrChooseAccount   = fault.New(fault.Conflict, "choose_account", "这个微信关联了几个账号，请选择以哪个身份登录")
 )
 
@@ -112,6 +113,9 @@ WHERE l.app_id = ? AND l.open_id = ? AND l.unlinked_at IS NULL AND a.disabled_at
 func (s *Service) EnterStaffByWechat(ctx context.Context, code, staffID, totp,
 	device string) (NewSession, Account, error) {
 	person, err := s.Platform.Login(ctx, code)
+	if err != nil && isOutside(ctx) {
+		err = ErrNetwork
+	}
 	if err != nil {
 		return NewSession{}, Account{}, err
 	}
@@ -119,7 +123,11 @@ func (s *Service) EnterStaffByWechat(ctx context.Context, code, staffID, totp,
 	if err := s.DB.Read(ctx).Raw(linkedAccounts, s.AppID, person.OpenID).Scan(&accounts).Error; err != nil {
 		return NewSession{}, Account{}, fmt.Errorf("find linked accounts: %w", err)
 	}
+	accounts = slices.DeleteFunc(accounts, func(a model.Staff) bool { return checkNetwork(ctx, a) != nil })
 	account, err := chooseAccount(accounts, staffID)
+	if errors.Is(err, ErrWechatNotLinked) && isOutside(ctx) {
+		err = ErrNetwork
+	}
 	if err != nil {
 		return NewSession{}, Account{}, err
 	}

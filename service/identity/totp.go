@@ -14,10 +14,10 @@ import (
 	"github.com/pquerna/otp/hotp"
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // What is answered of a second factor (动态口令).
@@ -212,7 +212,7 @@ func (s *Service) reauthenticate(ctx context.Context, caller model.Caller, passw
 // changeOwnAccount changes one's own account under its lock, and keeps that it was done.
 func (s *Service) changeOwnAccount(ctx context.Context, caller model.Caller, verb string,
 	change func(*gorm.DB, model.Staff) error) error {
-	defer s.recent.dropAll()
+	defer s.recent.Clear()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		account, err := s.lockAccount(tx, caller.ID)
 		if err != nil {

@@ -4,12 +4,12 @@ import (
 	"context"
 	"io"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/funds"
 	"gongdi/service/surveys"
 )

@@ -14,14 +14,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/jobs"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
 )
 
 // office is one replica with a clock that can be turned on.
@@ -244,9 +244,7 @@ func TestAKilledProcessLeavesItsExportToAnother(t *testing.T) {
 		beKilled(t, address, os.Getenv("GONGDI_TEST_JOBS_FOLDER"))
 		return
 	}
-	if os.Getenv("GONGDI_TEST_LONG") == "" {
-		t.Skip("long: set GONGDI_TEST_LONG")
-	}
+	dbtest.SkipUnlessLong(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		folder := t.TempDir()
 		db, err := store.Open(t.Context(), address)

@@ -12,10 +12,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/files"
-	"gongdi/service/store"
 )
 
 // Work makes exports until ctx ends, one at a time; what it is making then is

@@ -8,10 +8,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -138,38 +138,60 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, m
 		if err != nil && !errors.Is(err, fault.ErrNotFound) {
 			return err
 		}
-		var building string
-		if err := tx.Raw("SELECT building_id FROM units WHERE id = ?", held.UnitID).Scan(&building).Error; err != nil {
-			return fmt.Errorf("find the building of unit %s: %w", held.UnitID, err)
+		if m != nil && m.HasOptions() {
+			return fault.InvalidField("body.motion_id", "多选一的表决请在选项中指定方案，发布时自动对应")
 		}
-		if m == nil || m.Kind != model.Special || m.Subject != "lift" || m.Stage == model.StageCancelled ||
-			!m.Asks(held.EstateID, building, held.UnitID) {
-			return fault.InvalidField("body.motion_id", "应为本单元业主的加装电梯表决（特别事项）")
-		}
-		p, err := readVersion(tx, held, held.Version)
+		p, err := s.linkVersion(tx, held, m, "body.motion_id")
 		if err != nil {
 			return err
 		}
-		verdict, err := s.verdictOn(tx, p)
-		if err != nil {
-			return err
-		}
-		if err := refuseDecided(verdict); err != nil {
-			return err
-		}
-		err = tx.Exec("UPDATE lift_plan_versions SET motion_id = ? WHERE plan_id = ? AND version = ?", motionID, planID,
-			held.Version).Error
-		if err != nil {
-			return fmt.Errorf("tie motion %s to lift plan %s: %w", motionID, planID, err)
-		}
-		if err := changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: planID}); err != nil {
-			return err
-		}
-		if err := voting.BindVersion(tx, motionID, p.As.Digest); err != nil {
+		if err := voting.BindVersion(s.DB, tx, s.Vault, motionID, p.As.Digest); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, held, "tie_motion", "")
 	})
+}
+
+// LinkOption makes a motion that is being published the vote on the variant that one of its options names.
+func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
+	held, err := s.lockPlan(tx, ref.ID)
+	if err != nil {
+		return err
+	}
+	if held.Version != ref.Version {
+		return fault.InvalidField(at, "加装电梯方案在起草表决之后修改过，请重新选择")
+	}
+	_, err = s.linkVersion(tx, held, m, at)
+	return err
+}
+
+// linkVersion stores the motion, nil if there is none, that votes on the present version of a locked variant.
+func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion, at string) (*Plan, error) {
+	var building string
+	if err := tx.Raw("SELECT building_id FROM units WHERE id = ?", held.UnitID).Scan(&building).Error; err != nil {
+		return nil, fmt.Errorf("find the building of unit %s: %w", held.UnitID, err)
+	}
+	if m == nil || m.Kind != model.Special || m.Subject != "lift" || m.Stage == model.StageCancelled ||
+		!m.Asks(held.EstateID, building, held.UnitID) {
+		return nil, fault.InvalidField(at, "应为本单元业主的加装电梯表决（特别事项）")
+	}
+	p, err := readVersion(tx, held, held.Version)
+	if err != nil {
+		return nil, err
+	}
+	verdict, err := s.verdictOn(tx, p)
+	if err != nil {
+		return nil, err
+	}
+	if err := refuseDecided(verdict); err != nil {
+		return nil, err
+	}
+	err = tx.Exec("UPDATE lift_plan_versions SET motion_id = ? WHERE plan_id = ? AND version = ?", m.ID, held.ID,
+		held.Version).Error
+	if err != nil {
+		return nil, fmt.Errorf("tie motion %s to lift plan %s: %w", m.ID, held.ID, err)
+	}
+	return p, changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID})
 }
 
 // ErrVoted says that the owners have decided on this version.

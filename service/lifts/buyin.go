@@ -3,10 +3,10 @@ package lifts
 import (
 	"context"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
-	"gongdi/service/fault"
 )
 
 // ErrJoinsAlready says that a home need not buy in.

@@ -9,11 +9,11 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // ErrOwnerHasSpoken says that a tenant's or relative's word does not replace

@@ -9,14 +9,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service holds what lifts depend on.

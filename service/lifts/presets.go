@@ -2,16 +2,17 @@ package lifts
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/share"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // defaultPresets are tables that other places have published or use. They are where a
@@ -57,26 +58,44 @@ func (s *Service) Seed(ctx context.Context) error {
 const presetsOfArea = `SELECT * FROM lift_presets WHERE area_code = '' OR ? LIKE CONCAT(area_code, '%')
 ORDER BY area_code, id`
 
+// ownPresets are shipped presets as one street of several has changed them, by id. A dropped one has no name.
+const ownPresets county.Setting[model.LiftPreset] = "lift_preset"
+
 // Presets lists the tables that a member of staff may begin from.
 func (s *Service) Presets(ctx context.Context, caller model.Caller) ([]model.LiftPreset, error) {
 	var rows []model.LiftPreset
 	if err := s.DB.Read(ctx).Raw(presetsOfArea, caller.AreaCode).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the presets: %w", err)
 	}
-	return rows, nil
+	rows, err := ownPresets.Overlay(s.DB.Read(ctx), caller.AreaCode, rows, func(p model.LiftPreset) string { return p.ID })
+	return slices.DeleteFunc(rows, func(p model.LiftPreset) bool { return p.Name == "" }), err
 }
 
 // PresetOf is a preset that a street may edit: its own, or a shipped one.
 func (s *Service) PresetOf(ctx context.Context, caller model.Caller, id string) (*model.LiftPreset, error) {
-	var p model.LiftPreset
-	err := s.DB.Read(ctx).Raw("SELECT * FROM lift_presets WHERE id = ?", id).Take(&p).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && p.AreaCode != "" && p.AreaCode != caller.AreaCode {
-		return nil, fault.ErrNotFound
-	}
+	all, err := s.Presets(ctx, caller)
 	if err != nil {
-		return nil, fmt.Errorf("read preset %s: %w", id, err)
+		return nil, err
 	}
-	return &p, nil
+	for _, p := range all {
+		if p.ID == id && (p.AreaCode == "" || p.AreaCode == caller.AreaCode) {
+			return &p, nil
+		}
+	}
+	return nil, fault.ErrNotFound
+}
+
+// writePreset calls write, unless that would change a shipped preset for other streets too.
+func writePreset(tx *gorm.DB, caller model.Caller, p model.LiftPreset, write func() error) error {
+	var shipped int
+	err := tx.Raw("SELECT COUNT(*) FROM lift_presets WHERE id = ? AND area_code = ''", p.ID).Scan(&shipped).Error
+	if err != nil {
+		return err
+	}
+	if shipped == 0 {
+		return write()
+	}
+	return ownPresets.Write(tx, caller, p.ID, p, write)
 }
 
 // SetPreset adds a table, or changes one; a shipped one becomes the street's
@@ -91,7 +110,7 @@ func (s *Service) SetPreset(ctx context.Context, caller model.Caller, p model.Li
 	}
 	p.AreaCode, p.UpdatedBy, p.UpdatedAt = caller.AreaCode, caller.ID, s.Now()
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.LiftPreset, error) {
-		if err := tx.Save(&p).Error; err != nil {
+		if err := writePreset(tx, caller, p, func() error { return tx.Save(&p).Error }); err != nil {
 			return nil, fmt.Errorf("keep preset %s: %w", p.ID, err)
 		}
 		return &p, s.notePreset(ctx, tx, caller, p.ID, verb)
@@ -115,7 +134,8 @@ func checkPreset(by share.Sharing) error {
 // DropPreset takes a table away; plans that began from it stay as they are.
 func (s *Service) DropPreset(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Exec("DELETE FROM lift_presets WHERE id = ?", id).Error; err != nil {
+		drop := func() error { return tx.Exec("DELETE FROM lift_presets WHERE id = ?", id).Error }
+		if err := writePreset(tx, caller, model.LiftPreset{ID: id}, drop); err != nil {
 			return fmt.Errorf("drop preset %s: %w", id, err)
 		}
 		return s.notePreset(ctx, tx, caller, id, "drop")

@@ -8,12 +8,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/document"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 // PrintAgreement writes the cost agreement on a version (费用分摊协议), A4, to be

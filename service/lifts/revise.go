@@ -13,12 +13,12 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 )
 
@@ -171,7 +171,7 @@ func (s *Service) countTouched(tx *gorm.DB, p *Plan) (t Impact, err error) {
 		}
 	}
 	if t.Verdict = voting.VerdictNone; p.As.MotionID != "" {
-		stage, outcome, err := voting.OutcomeOf(tx, p.As.MotionID)
+		stage, outcome, err := voting.OutcomeOf(tx, s.Key, p.As.MotionID, p.asOption())
 		if err != nil {
 			return t, err
 		}

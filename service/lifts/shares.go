@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
-	"gongdi/service/fault"
 )
 
 // What is refused of a division, each at its place in the body.

@@ -8,12 +8,12 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/notices"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 )
 
@@ -101,7 +101,7 @@ func (w *gateFacts) unmetGates(rule model.StepRule, papers []model.File) []Unmet
 	for _, before := range rule.After {
 		if w.rows[before].DoneOn == "" {
 			at := slices.IndexFunc(model.Steps, func(r model.StepRule) bool { return r.Code == before })
-			out = append(out, UnmetGate{model.GateBefore, "“" + model.Steps[at].Name + "”还没有办结"})
+			out = append(out, UnmetGate{model.GateBefore, "“" + model.Steps[at].Name + "”尚未办结"})
 		}
 	}
 	for _, gate := range rule.Gates {
@@ -113,7 +113,7 @@ func (w *gateFacts) unmetGates(rule model.StepRule, papers []model.File) []Unmet
 }
 
 var notPassedTexts = map[voting.Verdict]string{ //nolint:gosec // words of the office, no secrets
-	voting.VerdictNone: "还没有对现行版本发起业主表决", voting.VerdictPending: "业主表决还没有结果", voting.VerdictNotPassed: "业主表决没有通过现行版本",
+	voting.VerdictNone: "尚未对现行版本发起业主表决", voting.VerdictPending: "业主表决尚无结果", voting.VerdictNotPassed: "业主表决没有通过现行版本",
 	voting.VerdictUndetermined: "业主表决结果待定",
 }
 
@@ -122,7 +122,7 @@ func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 	switch gate {
 	case model.GatePaper:
 		if len(papers) == 0 {
-			return "还没有上传这一步的材料"
+			return "尚未上传这一步的材料"
 		}
 	case model.GateMotion:
 		return notPassedTexts[w.state.Verdict]
@@ -131,9 +131,9 @@ func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 	case model.GatePublicity:
 		switch {
 		case w.ends == "":
-			return "现行版本还没有公示"
+			return "现行版本尚未公示"
 		case w.ends >= w.today:
-			return "公示期到" + w.ends.Words() + "为止，还没有结束"
+			return "公示期到" + w.ends.Words() + "为止，尚未结束"
 		}
 	case model.GateObjections:
 		if w.objections > 0 {

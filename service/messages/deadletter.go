@@ -6,9 +6,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // Progress is how far the outbox has come: of Total messages Drained are done
@@ -19,19 +20,46 @@ type Progress struct {
 	States  map[string]int64 `json:"states" doc:"waiting, sending, retry; done: sent, none (no consent or template), expired, refused, dead, unknown"`
 }
 
-const (
-	weekByState = "SELECT push_state AS state, COUNT(*) AS n FROM resident_tidings WHERE at > ? GROUP BY push_state"
-	ofOneThing  = `SELECT push_state AS state, COUNT(*) AS n FROM resident_tidings WHERE about_id = ? AND about_type = ?
-GROUP BY push_state`
-)
+// areaOfMessage is the area of what a message is about, or else of its recipient.
+const areaOfMessage = `COALESCE(CASE about_type
+WHEN 'motion' THEN (SELECT x.area_code FROM motions x WHERE x.id = resident_tidings.about_id)
+WHEN 'complaint' THEN (SELECT x.area_code FROM complaints x WHERE x.id = resident_tidings.about_id)
+WHEN 'survey' THEN (SELECT x.area_code FROM surveys x WHERE x.id = resident_tidings.about_id)
+WHEN 'lift_plan' THEN (SELECT x.area_code FROM lift_plans x WHERE x.id = resident_tidings.about_id)
+WHEN 'notice' THEN (SELECT x.area_code FROM notices x WHERE x.id = resident_tidings.about_id) END,
+(SELECT x.area_code FROM staff x WHERE x.id = resident_tidings.staff_id AND LENGTH(x.area_code) > 6),
+(SELECT e.area_code FROM bindings b JOIN estates e ON e.id = b.estate_id
+WHERE b.resident_id = resident_tidings.resident_id ORDER BY b.status = 'verified' DESC, b.id DESC LIMIT 1), ?)`
+
+// narrowTo adds to a condition that a message belongs to the caller's street, where there are several.
+// What belongs to none is the first street's.
+func narrowTo(db *gorm.DB, caller model.Caller, where string, args ...any) (string, []any, error) {
+	d, err := county.ReadDivision(db)
+	street := d.ScopeOf(caller)
+	if street == "" {
+		return where, args, err
+	}
+	return where + " AND SUBSTR(" + areaOfMessage + ", 1, 9) = ?", append(args, d.Streets[0].Code, street), nil
+}
 
 // ProgressOf counts the messages about one thing by their state, or with a
 // zero About the last week's.
 func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, error) {
-	query := s.DB.Read(ctx).Raw(weekByState, s.Now().AddDate(0, 0, -7))
+	return s.ProgressFor(ctx, model.Caller{}, about)
+}
+
+// ProgressFor is ProgressOf within the caller's street.
+func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about model.About) (Progress, error) {
+	where, args := "at > ?", []any{s.Now().AddDate(0, 0, -7)}
 	if about.ID != "" {
-		query = s.DB.Read(ctx).Raw(ofOneThing, about.ID, about.Type)
+		where, args = "about_id = ? AND about_type = ?", []any{about.ID, about.Type}
 	}
+	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
+	if err != nil {
+		return Progress{}, err
+	}
+	query := s.DB.Read(ctx).Raw("SELECT push_state AS state, COUNT(*) AS n FROM resident_tidings WHERE "+where+
+		" GROUP BY push_state", args...)
 	var rows []struct {
 		State string
 		N     int64
@@ -58,11 +86,16 @@ func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, 
 	return p, nil
 }
 
-// ListDead lists the messages that could not be pushed or nobody knows whether they
+// ListDead lists a street's messages that could not be pushed or nobody knows whether they
 // were, the newest first.
-func (s *Service) ListDead(ctx context.Context, offset, limit int) ([]model.InboxMessage, int64, error) {
+func (s *Service) ListDead(ctx context.Context, caller model.Caller,
+	offset, limit int) ([]model.InboxMessage, int64, error) {
+	where, args, err := narrowTo(s.DB.Read(ctx), caller, isUndelivered)
+	if err != nil {
+		return nil, 0, err
+	}
 	return store.Page[model.InboxMessage](s.DB.Read(ctx), store.List{
-		Of: "dead letters", Columns: "*", From: "FROM resident_tidings WHERE push_state IN ('dead', 'unknown')",
+		Of: "dead letters", Columns: "*", From: "FROM resident_tidings WHERE " + where, Args: args,
 		Order: "at DESC, id DESC",
 	}, offset, limit)
 }
@@ -71,39 +104,39 @@ func (s *Service) ListDead(ctx context.Context, offset, limit int) ([]model.Inbo
 var ErrNotDead = fault.New(fault.Conflict, "message_not_dead", "这条消息不需要重新发送")
 
 const (
-	sendAgain = `UPDATE resident_tidings SET push_state = 'retry', push_tries = 0, push_after = ?, push_until = ?,
-push_granted = 0 `
-	oneDead = sendAgain + "WHERE id = ? AND push_state IN ('dead', 'unknown')"
-	// Those that may have arrived are sent again one by one, by who has looked.
-	everyDead = sendAgain + "WHERE push_state = 'dead'"
+	isUndelivered = "push_state IN ('dead', 'unknown')"
+	sendAgain     = `UPDATE resident_tidings SET push_state = 'retry', push_tries = 0, push_after = ?, push_until = ?,
+push_granted = 0 WHERE `
 )
 
-// Resend puts a dead letter into the outbox again, for a day.
-func (s *Service) Resend(ctx context.Context, id string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		now := s.Now()
-		done := tx.Exec(oneDead, now, now.Add(usefulFor), id)
-		if done.Error != nil {
-			return fmt.Errorf("send message %s again: %w", id, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrNotDead
-		}
-		return nil
-	})
+// Resend puts a dead letter of the caller's street into the outbox again, for a day.
+func (s *Service) Resend(ctx context.Context, caller model.Caller, id string) error {
+	n, err := s.resendWhere(ctx, caller, isUndelivered+" AND id = ?", id)
+	if err == nil && n == 0 {
+		return ErrNotDead
+	}
+	return err
 }
 
-// ResendAll puts every dead letter into the outbox again: after a mistake of
-// the settings, or a day without the platform.
-func (s *Service) ResendAll(ctx context.Context) (n int64, err error) {
+// ResendAll puts every dead letter of the caller's street into the outbox again: after a mistake of the
+// settings, or a day without the platform. Those that may have arrived are sent again one by one.
+func (s *Service) ResendAll(ctx context.Context, caller model.Caller) (int64, error) {
+	return s.resendWhere(ctx, caller, "push_state = 'dead'")
+}
+
+func (s *Service) resendWhere(ctx context.Context, caller model.Caller, where string, args ...any) (n int64, _ error) {
+	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
+	if err != nil {
+		return 0, err
+	}
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
-		done := tx.Exec(everyDead, now, now.Add(usefulFor))
+		done := tx.Exec(sendAgain+where, append([]any{now, now.Add(usefulFor)}, args...)...)
 		n = done.RowsAffected
 		return done.Error
 	})
 	if err != nil {
-		return 0, fmt.Errorf("send the dead letters again: %w", err)
+		return 0, fmt.Errorf("send dead letters again: %w", err)
 	}
 	return n, nil
 }

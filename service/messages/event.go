@@ -7,8 +7,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 // The platform's events about subscribe messages.

@@ -9,9 +9,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Service reads inboxes, and announces what is new in them by subscribe messages (订阅消息).
@@ -149,7 +149,7 @@ const (
 	// A later message takes the place of those about the same thing.
 	newestOfThing = ` AND NOT EXISTS (SELECT 1 FROM resident_tidings l
 WHERE l.resident_id = t.resident_id AND l.staff_id = t.staff_id
-AND l.about_type = t.about_type AND l.about_id = t.about_id AND l.id > t.id)`
+AND l.about_type = t.about_type AND l.about_id = t.about_id AND (l.at > t.at OR l.at = t.at AND l.id > t.id))`
 )
 
 // ofReader says whose messages a caller reads: their own, and as an account of
@@ -225,6 +225,6 @@ func (s *Service) ReadAll(ctx context.Context, caller model.Caller) error {
 var (
 	EraseMessages       = store.DeleteRows("resident_tidings")
 	EraseRecipient      = store.EmptyColumns("resident_tidings", "resident_id") // of a message that staff have too
-	EraseConsents       = store.DeleteRows("template_consents")
+	EraseConsents       = store.DeleteRows("template_consents").By("resident_id")
 	EraseConsentEntries = store.DeleteRows("consent_entries")
 )

@@ -9,11 +9,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 )
 
 func TestWhoeverIsToldFindsItInTheirInboxAlone(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 // deskAccounts are the accounts that may log in and act for departments in an

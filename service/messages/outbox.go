@@ -13,10 +13,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
-	"gongdi/service/wechat"
 )
 
 // Notifier sends subscribe messages.

@@ -11,11 +11,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/wechat"
 )
 
 // A post office plays the platform: it delivers, or does what it is told.
@@ -241,7 +241,7 @@ func TestWhatBecomesOfAMessageByWhatThePlatformSays(t *testing.T) {
 		if d.post.asked != 6 {
 			d.t.Errorf("asked %d times", d.post.asked)
 		}
-		n, err := d.ResendAll(d.t.Context())
+		n, err := d.ResendAll(d.t.Context(), model.Caller{})
 		d.must(err)
 		d.post.instead = nil
 		d.push(1)

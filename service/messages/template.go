@@ -4,15 +4,14 @@ import (
 	_ "embed"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"regexp"
 	"strings"
 	"time"
 	"unicode"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
 )
 
 // Template is how the mini-program's account shows one kind of notification, or, under
@@ -32,13 +31,11 @@ type Template struct {
 
 const anyKind = "*"
 
-// standIn are the templates of the stand-in, which takes any: so that whoever
-// tries the product sees messages arrive.
+// standIn are the templates of the stand-in, so that whoever tries the
+// product and allows messages sees them arrive.
 //
 //go:embed standin.json
 var standIn string
-
-var fieldKey = regexp.MustCompile(`^[a-z_]+[0-9]+$`)
 
 // ReadTemplates reads the setting GONGDI_WECHAT_TEMPLATES. Left empty it means
 // none, or before a stand-in the stand-in's.
@@ -54,15 +51,8 @@ func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error)
 		return nil, errors.New(`GONGDI_WECHAT_TEMPLATES must be JSON such as ` +
 			`{"notice":{"id":"…","fields":{"title":"thing1","time":"time2"}}}`)
 	}
-	for kind, t := range templates {
-		if t.ID == "" || len(t.ID) > 64 || len(t.Fields) == 0 {
-			return nil, fmt.Errorf("GONGDI_WECHAT_TEMPLATES: %q needs an id and fields", kind)
-		}
-		for _, key := range t.Fields {
-			if !fieldKey.MatchString(key) {
-				return nil, fmt.Errorf("GONGDI_WECHAT_TEMPLATES: %q has the key %q, which is no thing1 or time2", kind, key)
-			}
-		}
+	if err := validateTemplates(templates); err != nil {
+		return nil, err
 	}
 	return templates, nil
 }
@@ -132,27 +122,33 @@ func (n Notification) pushFields() string {
 
 const fieldsMost = 1000
 
+var firstNumber = regexp.MustCompile(`\d{1,20}(\.\d{1,10})?`)
+
 // fitToType makes a text what the key's type holds, cut on a character: the platform
 // refuses what is longer, empty, or of other signs.
 func fitToType(key, text, now string) string {
 	text = oneLine(text)
-	switch kind := strings.TrimRight(key, "0123456789"); kind {
+	switch typeOfKey(key) {
 	case "thing":
 		return orDash(store.FitColumn(text, 20))
+	case "short_thing":
+		return orDash(store.FitColumn(text, 5))
 	case "phrase":
 		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }), 5), "无")
 	case "name":
-		return orDash(store.Truncate(text, 10))
+		return orDash(store.Truncate(filterCharacters(text, func(r rune) bool { return !unicode.IsDigit(r) }), 10))
 	case "character_string":
 		return orDash(store.Truncate(filterCharacters(text, func(r rune) bool { return r > ' ' && r <= '~' }), 32))
 	case "letter":
 		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return r <= 'z' && unicode.IsLetter(r) }),
 			32), "x")
 	case "number":
-		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return r == '.' || r >= '0' && r <= '9' }),
-			32), "0")
+		return orElse(firstNumber.FindString(text), "0")
 	case "time", "date":
-		return orElse(text, now)
+		if isInstant(text) {
+			return text
+		}
+		return now
 	default:
 		return orDash(text)
 	}

@@ -24,6 +24,9 @@ func TestTextsAreFittedToTheTypeOfTheirKey(t *testing.T) {
 		{"letter5", "ab1中", "ab"},
 		{"number6", "12.5元", "12.5"},
 		{"number6", "", "0"},
+		{"number6", "1.2.3", "1.2"},
+		{"short_thing1", "停水停电通知", "停水停电…"},
+		{"time7", "请投票", "now"},
 		{"time7", "", "now"},
 		{"date7", "2026年11月2日 12:00", "2026年11月2日 12:00"},
 		{"amount8", "", "-"},
@@ -60,10 +63,22 @@ func TestATemplateIsFilledAndOpensItsPage(t *testing.T) {
 
 func TestSettingsThatMakeNoSenseAreRefused(t *testing.T) {
 	for _, text := range []string{`{`, `{"notice":{"id":"","fields":{"text":"thing1"}}}`, `{"notice":{"id":"a"}}`,
-		`{"notice":{"id":"a","fields":{"text":"thing"}}}`} {
+		`{"notice":{"id":"a","fields":{"text":"thing"}}}`,
+		`{"notice":{"id":"a","fields":{"title":"time1"}}}`,
+		`{"notice":{"id":"a","fields":{"=明天":"date1"}}}`,
+		`{"notice":{"id":"a","fields":{"text":"amount1"}}}`,
+		`{"notice":{"id":"a","fields":{"=很多":"amount1"}}}`,
+		`{"notice":{"id":"a","fields":{"text":"words1"}}}`,
+		`{"notice":{"id":"a","fields":{"text":"thing1","title":"thing1"}}}`,
+		`{"notice":{"id":"a","fields":{"text":"thing1"}},"*":{"id":"a","fields":{"text":"thing2"}}}`} {
 		if _, err := ReadTemplates(text, false); err == nil {
 			t.Errorf("%s was taken", text)
 		}
+	}
+	const sound = `{"*":{"id":"a","fields":{"text":"short_thing1","closes":"date2","=08:00~18:00":"time3",
+"=0857-7220000":"phone_number4"}}}`
+	if _, err := ReadTemplates(sound, false); err != nil {
+		t.Error(err)
 	}
 	if none, err := ReadTemplates("", false); err != nil || len(none) != 0 {
 		t.Errorf("%v, %v", none, err)

@@ -11,12 +11,12 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // What is refused of somebody who signs in.
@@ -206,6 +206,3 @@ func (s *Service) CameTo(ctx context.Context, residentID, meetingID string) (*ti
 	}
 	return &rows[0].At, nil
 }
-
-// EraseAttendeeName erases the name of somebody who came to a meeting.
-var EraseAttendeeName = store.EmptyColumns("meeting_attendees", "name")

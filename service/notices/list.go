@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 // Listing narrows a list of notices.

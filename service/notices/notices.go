@@ -8,13 +8,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
 	"gongdi/service/safety"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service keeps notices.

@@ -8,10 +8,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 const (

@@ -8,10 +8,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/files"
-	"gongdi/service/store"
 )
 
 // Objected is an objection with its dated steps, readable.

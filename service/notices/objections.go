@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // ErrObjectionStep says that an objection does not go from where it stands to

@@ -8,16 +8,16 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
-	"gongdi/service/fault"
 	"gongdi/service/notices"
 	"gongdi/service/safety"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
 )
 
 const community = "520523001001"

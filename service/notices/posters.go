@@ -6,16 +6,40 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
+	"gongdi/service/identity"
 	"gongdi/service/messages"
 )
 
 // DoorText is what a stairwell is told of a notice. It refuses with
 // ErrNotPublished for a draft and for one that was withdrawn.
-func (s *Service) DoorText(n *model.Notice) (doorcode.DoorText, error) {
-	w := doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel}
+func (s *Service) DoorText(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
 	if n.Stage != model.NoticePublished {
-		return w, ErrNotPublished
+		return doorcode.DoorText{}, ErrNotPublished
 	}
+	return s.doorTextOf(ctx, n)
+}
+
+// PreviewText is the DoorText that a draft would have if it were published now. It refuses with
+// ErrNotDraft.
+func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcode.DoorText, error) {
+	if err := refuseUnlessDraft(draft); err != nil {
+		return doorcode.DoorText{}, err
+	}
+	n := *draft
+	if err := beginPeriod(s.DB.Read(ctx), &n, s.Now()); err != nil {
+		return doorcode.DoorText{}, err
+	}
+	return s.doorTextOf(ctx, &n)
+}
+
+func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
+	w := doorcode.DoorText{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel}
+	issuer, err := s.issuerOf(ctx, n)
+	if err != nil {
+		return w, err
+	}
+	w.Notice = &document.NoticeText{Body: n.Body, Attachments: len(n.Files.IDs()), Issuer: issuer,
+		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft}
 	if n.HappensFrom != nil {
 		w.Lines = append(w.Lines, "时间："+messages.FormatInstant(*n.HappensFrom)+untilWords(n))
 	}
@@ -32,6 +56,16 @@ func (s *Service) DoorText(n *model.Notice) (doorcode.DoorText, error) {
 	}
 	w.How = []string{"请各户打开查看，看后点“已知晓”。"}
 	return w, nil
+}
+
+// issuerOf is the office of whoever wrote a notice, or that of its audience where no account did.
+func (s *Service) issuerOf(ctx context.Context, n *model.Notice) (string, error) {
+	db := s.DB.Read(ctx)
+	from, err := identity.Maker(db, s.Vault, n.CreatedBy, s.Now())
+	if err != nil || from.Unit != "" {
+		return from.Unit, err
+	}
+	return identity.OfficeOf(db, n.AreaCode)
 }
 
 func untilWords(n *model.Notice) string {

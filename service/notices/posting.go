@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/files"
-	"gongdi/service/store"
 )
 
 // Posted is a sheet that was posted, with its pictures.

@@ -7,10 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/calendar"
-	"gongdi/service/fault"
 )
 
 // Publish shows a draft to its audience, at once or from an instant on, and
@@ -37,18 +37,28 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	return s.insertVersion(tx, n, caller, "", from)
 }
 
+// beginPeriod sets a notice's first day, and the last of its publicity period if it has one.
+func beginPeriod(tx *gorm.DB, n *model.Notice, from time.Time) error {
+	n.BeginsOn = quantity.DateOf(from)
+	if n.PublicityDays == 0 {
+		return nil
+	}
+	c, err := calendar.Load(tx, n.BeginsOn)
+	if err != nil {
+		return err
+	}
+	end := c.PublicityEnd(n.BeginsOn, n.PublicityDays)
+	n.EndsOn, n.EndsProvisional = end.Date, end.Provisional
+	return nil
+}
+
 // insertVersion makes the present text a version, from an instant on.
 func (s *Service) insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason string,
 	from time.Time) error {
 	n.Version++
-	n.BeginsOn = quantity.DateOf(from)
-	if n.PublicityDays > 0 {
-		c, err := calendar.Load(tx, n.BeginsOn)
-		if err != nil {
-			return err
-		}
-		end := c.PublicityEnd(n.BeginsOn, n.PublicityDays)
-		n.EndsOn, n.EndsProvisional = end.Date, end.Provisional
+	n.HTML = renderHTML(n.Body)
+	if err := beginPeriod(tx, n, from); err != nil {
+		return err
 	}
 	v := model.NoticeVersion{
 		NoticeID: n.ID, Version: n.Version, Title: n.Title, Body: n.Body, HTML: n.HTML, Files: n.Files, Reason: reason,

@@ -8,10 +8,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // RecordToldInPerson notes that households whom the caller looks after were told at

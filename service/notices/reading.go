@@ -9,11 +9,11 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // audiencesOf are all audiences that a resident's homes belong to.

@@ -10,9 +10,9 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 )
 
 // ErrNothingToReview says that a published notice has no revision that waits.
@@ -73,7 +73,7 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 			return err
 		}
 		r := model.NoticeRevision{
-			NoticeID: n.ID, Title: strings.TrimSpace(d.Title), Body: escapeHTML(d.Body), Files: n.Files, Reason: d.Reason,
+			NoticeID: n.ID, Title: strings.TrimSpace(d.Title), Body: d.Body, Files: n.Files, Reason: d.Reason,
 			ProposedBy: caller.ID, At: s.Now(),
 		}
 		if r.Title == "" || strings.TrimSpace(r.Body) == "" {
@@ -106,14 +106,11 @@ func (s *Service) checkRevisable(n *model.Notice) error {
 	return nil
 }
 
-func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice, r model.NoticeRevision) (err error) {
+func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice, r model.NoticeRevision) error {
 	if err := s.checkRevisable(n); err != nil {
 		return err
 	}
 	n.Title, n.Body, n.Files = r.Title, r.Body, r.Files
-	if n.HTML, err = renderMarkdown(r.Body); err != nil {
-		return err
-	}
 	from := s.Now()
 	if n.PublishedAt.After(from) {
 		from = *n.PublishedAt

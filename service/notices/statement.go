@@ -4,15 +4,15 @@ import (
 	"context"
 	"io"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/safety"
 )
 
 // ErrRunning says that a publicity period is not over.
-var ErrRunning = fault.New(fault.Conflict, "publicity_running", "公示期还没有结束")
+var ErrRunning = fault.New(fault.Conflict, "publicity_running", "公示期尚未结束")
 
 // passedWords is what a statement, which is posted, says of a resident's words.
 func passedWords(standing safety.ReviewStatus, words string) string {

@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,12 +9,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // Term is the least length of a publicity period, with its source.
@@ -34,8 +36,10 @@ var ShippedTerms = []Term{
 	{"other", "其他", 1, "由街道设定", 1},
 }
 
-// Terms are the least lengths of publicity periods as they are set.
-func (s *Service) Terms(ctx context.Context) ([]Term, error) {
+const ownTerms county.Setting[int] = "publicity_term"
+
+// Terms are the least lengths of publicity periods as they are set for an area.
+func (s *Service) Terms(ctx context.Context, area string) ([]Term, error) {
 	var set []struct {
 		Subject   string
 		LeastDays int
@@ -49,7 +53,11 @@ func (s *Service) Terms(ctx context.Context) ([]Term, error) {
 			out[i].Days = row.LeastDays
 		}
 	}
-	return out, nil
+	own, err := ownTerms.Read(s.DB.Read(ctx), area)
+	for i := range out {
+		out[i].Days = cmp.Or(own[out[i].Subject], out[i].Days)
+	}
+	return out, err
 }
 
 // SetTerm sets the least length of a subject, for what is written from now on.
@@ -62,8 +70,10 @@ func (s *Service) SetTerm(ctx context.Context, caller model.Caller, subject stri
 		return ErrPeriodShort.At("body.least_days", fmt.Sprintf("法规要求至少 %d 日", ShippedTerms[i].Lawful))
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		err := errors.Join(tx.Exec("DELETE FROM publicity_terms WHERE subject = ?", subject).Error,
-			tx.Exec("INSERT INTO publicity_terms (subject, least_days) VALUES (?, ?)", subject, days).Error)
+		err := ownTerms.Write(tx, caller, subject, days, func() error {
+			return errors.Join(tx.Exec("DELETE FROM publicity_terms WHERE subject = ?", subject).Error,
+				tx.Exec("INSERT INTO publicity_terms (subject, least_days) VALUES (?, ?)", subject, days).Error)
+		})
 		if err != nil {
 			return fmt.Errorf("set the term of %s: %w", subject, err)
 		}

@@ -6,11 +6,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/files"
 	"gongdi/service/safety"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // uncheckedText is what somebody wrote before there were checks of content.

@@ -6,57 +6,20 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/service/complaints"
-	"gongdi/service/files"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
-	"gongdi/service/notices"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
-	"gongdi/service/voting/doors"
 )
 
 // erasure is which rows of a table are erased; how, the table's owner says.
 type erasure struct {
 	store.Erasure
 	where string
-}
-
-var eraseRequests = store.DeleteRows("data_requests")
-
-// expired is erased about once an hour; @before is the end of what must be kept.
-// Names and phones of ties that are over go, unless somebody cast by them:
-// those belong to the record of the vote. The files of erased rows are unlinked, and
-// later deleted as unused.
-var expired = []erasure{
-	{messages.EraseMessages, "at < @before"},
-	{messages.EraseConsentEntries, "at < @before"},
-	{complaints.EraseContact, `status IN ('archived', 'refused', 'merged') AND updated_at < @before
-AND (contact_name <> '' OR contact_phone <> '')`},
-	{surveys.EraseForm, "laid_at < @before AND sealed <> ''"},
-	{surveys.EraseDraft, "updated_at < @before"},
-	{eraseRequests, "status <> 'open' AND answered_at < @before"},
-	{notices.EraseAttendeeName, "at < @before AND name <> ''"},
-	{doors.EraseVisitNote, "at < @before AND note <> ''"},
-	{registry.EraseBindingContact, `status IN ('ended', 'rejected') AND decided_at < @before
-AND (name <> '' OR phone <> '')
-AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.resident_id = bindings.resident_id)`},
-	{authority.EraseGrantNames, `COALESCE(ended_at, until_at) < @before
-AND (agent_name <> '' OR principal_name <> '') AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
-	{registry.EraseRepresentative,
-		`status IN ('refused', 'ended') AND COALESCE(ended_at, decided_at) < @before
-AND (until_at IS NULL OR until_at < @before)
-AND name <> '' AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.representation_id = representations.id)`},
-	{files.EraseLink,
-		`created_at < @before AND (about_type = 'data_request' AND NOT EXISTS (SELECT 1 FROM data_requests r
-WHERE r.id = files.about_id)
-OR about_type = 'survey_response'
-OR about_type = 'grant' AND EXISTS (SELECT 1 FROM grants g
-WHERE g.id = files.about_id AND (g.status IN ('revoked', 'refused') OR g.until_at < @before) AND g.agent_name = '')
-OR about_type = 'representation' AND EXISTS (SELECT 1 FROM representations r
-WHERE r.id = files.about_id AND r.name = ''))`},
 }
 
 // rowsAtOnce is how many rows one transaction of erasing holds at most.
@@ -87,7 +50,7 @@ func (s *Service) Erase(ctx context.Context) error {
 	return nil
 }
 
-func (s *Service) eraseBefore(ctx context.Context, e erasure, before time.Time) error {
+func (s *Service) eraseBefore(ctx context.Context, e expiry, before time.Time) error {
 	for {
 		more, err := e.EraseSome(ctx, s.DB, e.where, map[string]any{"before": before}, rowsAtOnce)
 		if err != nil || !more {
@@ -97,11 +60,11 @@ func (s *Service) eraseBefore(ctx context.Context, e erasure, before time.Time) 
 }
 
 // ofLeaver is erased of the resident @id who leaves, in this order. Names stay where
-// somebody cast by them, because they belong to the record of the vote.
+// somebody cast, signed, objected or pledged by them, because they belong to that record.
 var ofLeaver = []erasure{
 	{authority.EraseGrantNames, `(principal_id = @id OR agent_id = @id)
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
-	{registry.EraseBindingContact, "resident_id = @id AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.resident_id = @id)"},
+	{registry.EraseBindingContact, "resident_id = @id AND " + hasNoRecords("@id")},
 	{complaints.EraseContact, "resident_id = @id"},
 	{surveys.EraseForm, "id IN (SELECT form_id FROM ballots WHERE resident_id = @id AND form_id <> '')"},
 	{surveys.EraseDraft, "resident_id = @id"},
@@ -110,6 +73,7 @@ AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{messages.EraseConsents, "resident_id = @id"},
 	{messages.EraseConsentEntries, "resident_id = @id"},
 	{eraseRequests, "resident_id = @id AND status = 'open'"},
+	{authority.EraseEvidenceRequests, "resident_id = @id AND status = 'open'"},
 	{files.EraseLink, `owner_kind = 'resident' AND owner_id = @id AND about_type = 'data_request'
 AND NOT EXISTS (SELECT 1 FROM data_requests r WHERE r.id = files.about_id)`},
 }

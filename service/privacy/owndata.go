@@ -9,12 +9,12 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service answers residents who ask what is kept about them, and erases what
@@ -88,7 +88,7 @@ FROM ` + registry.ActiveBindingsNow + ` b JOIN notice_reads r ON r.property_id =
 JOIN notices n ON n.id = r.notice_id JOIN properties p ON p.id = r.property_id
 WHERE b.resident_id = @id ORDER BY r.read_at`, nil},
 	{"ballots", `SELECT m.title AS motion, b.version, b.channel, b.choice, b.items, b.comment, b.relation, b.proof,
-b.cast_at
+b.marks, b.cast_at
 FROM ballots b JOIN motions m ON m.id = b.motion_id WHERE b.resident_id = @id AND b.word = '' AND b.confirms = 0
 ORDER BY b.cast_at`, map[string]vault.Field{"comment": "ballot.comment"}},
 	{"words_on_ballots", `SELECT m.title AS motion, CASE WHEN b.word = '' THEN 'confirm' ELSE b.word END AS word,
@@ -158,6 +158,9 @@ JOIN surveys s ON s.id = d.survey_id WHERE d.resident_id = @id ORDER BY d.update
 WHERE p.party_id = @id ORDER BY s.title`, nil},
 	{"data_requests", `SELECT words, status, answer, at, answered_at FROM data_requests WHERE resident_id = @id
 ORDER BY at`, map[string]vault.Field{"words": "data_request.words"}},
+	{"evidence_requests", `SELECT m.title AS motion, r.reason, r.status, r.answer, r.at, r.answered_at
+FROM evidence_requests r JOIN motions m ON m.id = r.motion_id WHERE r.resident_id = @id ORDER BY r.at`,
+		map[string]vault.Field{"reason": "evidence_request.reason"}},
 	{"message_consents", "SELECT template_id, allowed, updated_at FROM template_consents WHERE resident_id = @id", nil},
 	{"message_consent_entries", `SELECT template_id, delta, reason, source, at FROM consent_entries
 WHERE resident_id = @id ORDER BY at, id`, nil},

@@ -9,19 +9,20 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/service/county"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 // What is refused of an acceptance.
 var (
-	ErrNotAccepted  = fault.New(fault.Conflict, "project_not_accepted", "还没有登记验收")
-	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容还没有完成，不能登记为验收合格；确需验收的，由县级在“项目建设”一步写明理由放行")
+	ErrNotAccepted  = fault.New(fault.Conflict, "project_not_accepted", "尚未登记验收")
+	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容尚未完成，不能登记为验收合格；确需验收的，由县级在“项目建设”一步写明理由放行")
 )
 
 // Acceptance is what an acceptance came to, and what followed it.
@@ -158,10 +159,19 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 	if err != nil {
 		return document.ProjectPaper{}, err
 	}
+	division, err := county.ReadDivision(s.DB.Read(ctx))
+	if err != nil {
+		return document.ProjectPaper{}, err
+	}
+	profile, err := county.ReadProfile(s.DB.Read(ctx))
+	if err != nil {
+		return document.ProjectPaper{}, err
+	}
+	street, _ := division.FindStreet(v.AreaCode)
 	stands, warranty := v.EffectiveRegister(), project.WarrantyFrom(accepted)
 	p := document.ProjectPaper{
-		Number: v.Number, Name: v.Name, Estate: v.Estate, Community: v.Community, Address: v.Address, Office: s.Office,
-		County: s.County, Issuer: cmp.Or(v.ResponsibleUnit, s.Office),
+		Number: v.Number, Name: v.Name, Estate: v.Estate, Community: v.Community, Address: v.Address, Office: street.Office(),
+		County: division.County.Name, Policy: profile.Policy.Cite(), Issuer: cmp.Or(v.ResponsibleUnit, street.Office()),
 		Buildings: stands.Buildings, Units: stands.Units, Households: stands.Households, Area: stands.Area, Total: v.Total,
 		Party: v.PartyName, Contractor: v.Contractor, Supervisor: v.Supervisor, Designer: v.Designer,
 		Started: v.Dates[model.Started].Actual, Finished: v.Dates[model.Finished].Actual,

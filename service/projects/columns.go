@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
@@ -19,17 +21,19 @@ type column struct {
 	also  []string
 	width float64
 	show  func(v *View) any
-	read  func(r *rowImport, text string) string // what is wrong, for the person
+	read  func(r *rowImport, text string) string // of a cell that says something; returns what is wrong
 }
 
 // rowImport is a row under way: the entry that it changes and what the register
 // and the ledger had.
 type rowImport struct {
-	entry    *Entry
-	register Register
-	stands   Register
-	units    // of the column
-	parties  map[string]string
+	entry     *Entry
+	register  Register
+	stands    Register
+	cell      workbook.Cell // at hand
+	unit      workbook.Unit // of its column
+	monthOnly bool          // it holds a month where a day is asked for
+	parties   map[string]string
 }
 
 const (
@@ -50,8 +54,8 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	{numberHead, []string{"编号", "项目编码", "项目代码"}, 14, func(v *View) any { return v.Number },
 		func(*rowImport, string) string { return "" }},
 	{"批次年份", []string{"批次", "年度", "年度批次", "改造年度", "年份"}, 10, func(v *View) any { return int64(v.BatchYear) },
-		func(r *rowImport, text string) string {
-			return readWhole(text, "年份", func(n int) { r.entry.BatchYear = n })
+		func(r *rowImport, _ string) string {
+			return r.readYear("年份", func(n int) { r.entry.BatchYear = n })
 		}},
 	{estateHead, []string{"小区名称", "老旧小区名称"}, 18, func(v *View) any { return v.Estate },
 		func(*rowImport, string) string { return "" }},
@@ -80,20 +84,22 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	degreeColumn("纬度", func(e *Entry) **quantity.Degree { return &e.Latitude }),
 	textColumn("改造前管理方式", 16, 100, func(e *Entry) *string { return &e.ManagedBefore }),
 	textColumn("改造后管理方式", 16, 100, func(e *Entry) *string { return &e.ManagedAfter }),
-}}, {"资金来源", append([]column{{"总投资(元)", []string{"总投资", "项目总投资", "投资额"}, 16, func(v *View) any { return v.Total },
-	func(r *rowImport, text string) string {
-		return readMoney(r, text, func(f quantity.Fen) { r.entry.Total = f })
+}}, {"资金来源", append([]column{{"总投资(元)",
+	[]string{"总投资", "项目总投资", "投资额", "计划投资", "计划总投资", "计划投资额", "总投资额", "投资总额", "概算总投资", "总投资概算"}, 16,
+	func(v *View) any { return v.Total },
+	func(r *rowImport, _ string) string {
+		return readMoney(r, func(f quantity.Fen) { r.entry.Total = f })
 	}}}, plannedColumns()...)}, {"到位资金", receivedColumns()}, {"责任分工", []column{
 	textColumn("责任单位", 18, 100, func(e *Entry) *string { return &e.ResponsibleUnit }),
 	textColumn("责任人", 10, 50, func(e *Entry) *string { return &e.ResponsiblePerson }),
 }}}, dateSections(), []section{{"进度", []column{
 	{"形象进度(%)", []string{"形象进度", "工程进度"}, 10, func(v *View) any { return quantity.Fen(v.WorksDone) },
-		func(r *rowImport, text string) string {
-			return readProgress(r, text, &r.entry.WorksDone)
+		func(r *rowImport, _ string) string {
+			return readProgress(r, &r.entry.WorksDone)
 		}},
 	{"支付进度(%)", []string{"支付进度", "资金支付进度"}, 10, func(v *View) any { return quantity.Fen(v.Paid) },
-		func(r *rowImport, text string) string {
-			return readProgress(r, text, &r.entry.Paid)
+		func(r *rowImport, _ string) string {
+			return readProgress(r, &r.entry.Paid)
 		}},
 }}, {"参建单位", []column{
 	{"代建单位", []string{"实施单位"}, 18, func(v *View) any { return v.PartyName }, readParty},
@@ -117,10 +123,24 @@ var columns = func() (all []column) {
 // isMoney reports whether a column holds amounts.
 func (c column) isMoney() bool { return strings.HasSuffix(c.head, "(元)") }
 
-// fillsDown reports whether an empty cell below others of a merged range says what
-// they say.
-func (c column) fillsDown() bool {
-	return slices.Contains([]string{"批次年份", estateHead, "社区"}, c.head)
+// measure is what the numbers of a column measure; 0 for words and days.
+func (c column) measure() workbook.Measure {
+	switch {
+	case c.isMoney():
+		return workbook.Money
+	case strings.HasSuffix(c.head, "(m²)"):
+		return workbook.Area
+	case strings.HasSuffix(c.head, "(%)"):
+		return workbook.Percent
+	case strings.HasSuffix(c.head, "数"):
+		return workbook.Count
+	}
+	return 0
+}
+
+// isNothing reports whether a cell of the column says nothing. 无 is an answer to 有无维修资金.
+func (c column) isNothing(cell workbook.Cell) bool {
+	return cell.IsNothing() && (c.head != "有无维修资金" || cell.Text != "无")
 }
 
 var (
@@ -233,24 +253,29 @@ func textColumn(head string, width float64, most int, of func(*Entry) *string, a
 	}}
 }
 
-func readWhole(text, what string, set func(int)) string {
-	n, err := project.Whole(text)
+func (r *rowImport) readWhole(what string, set func(int)) string {
+	n, err := r.cell.Whole(r.unit)
 	if err != nil {
-		return what + "应为整数"
+		return workbook.ExplainNumber(err, r.unit, what+"应为整数")
 	}
 	set(n)
 	return ""
+}
+
+// readYear reads a year, also that of a month or a day.
+func (r *rowImport) readYear(what string, set func(int)) string {
+	if day, _, sound := r.cell.Day(); sound && len(r.cell.Text) > len("2026") && !strings.HasSuffix(r.cell.Text, "年") {
+		r.cell = workbook.Cell{Kind: workbook.Text, Text: day[:4]}
+	}
+	return r.readWhole(what, set)
 }
 
 // countColumn is a number that the register has, too: what agrees with it, or with
 // what stands, stays.
 func countColumn(head string, of func(*Register) *int, override func(*Entry) **int, also ...string) column {
 	return column{head, also, 8, func(v *View) any { r := v.EffectiveRegister(); return int64(*of(&r)) },
-		func(r *rowImport, text string) string {
-			if text == "" {
-				return ""
-			}
-			return readWhole(text, head, func(n int) { setOverride(n, *of(&r.register), *of(&r.stands), override(r.entry)) })
+		func(r *rowImport, _ string) string {
+			return r.readWhole(head, func(n int) { setOverride(n, *of(&r.register), *of(&r.stands), override(r.entry)) })
 		}}
 }
 
@@ -265,11 +290,8 @@ func setOverride[T comparable](said, register, stands T, override **T) {
 	}
 }
 
-func readBuilt(r *rowImport, text string) string {
-	if text == "" {
-		return ""
-	}
-	return readWhole(text, "建成年份", func(n int) {
+func readBuilt(r *rowImport, _ string) string {
+	return r.readYear("建成年份", func(n int) {
 		known := func(year *int) int {
 			if year == nil {
 				return 0
@@ -280,13 +302,10 @@ func readBuilt(r *rowImport, text string) string {
 	})
 }
 
-func readArea(r *rowImport, text string) string {
-	if text == "" {
-		return ""
-	}
-	n, err := project.Hundredths(text, r.scaleFactor())
-	if err != nil {
-		return "面积应为最多两位小数的数字"
+func readArea(r *rowImport, _ string) string {
+	n, err := r.cell.Hundredths(workbook.Area, r.unit)
+	if err != nil || n < 0 {
+		return workbook.ExplainNumber(err, r.unit, "面积应为最多两位小数的数字")
 	}
 	setOverride(quantity.Area(n), r.register.Area, r.stands.Area, &r.entry.Area)
 	return ""
@@ -299,11 +318,7 @@ func degreeColumn(head string, of func(*Entry) **quantity.Degree) column {
 		}
 		return ""
 	}, func(r *rowImport, text string) string {
-		if text == "" {
-			*of(r.entry) = nil
-			return ""
-		}
-		d, err := quantity.ParseDegree(text)
+		d, err := quantity.ParseDegree(roster.Compact(text))
 		if err != nil {
 			return "经纬度应为 106.223456 这样的度数"
 		}
@@ -313,13 +328,8 @@ func degreeColumn(head string, of func(*Entry) **quantity.Degree) column {
 }
 
 func readWord[K comparable](text string, words map[K]string, set func(K)) string {
-	var none K
-	if text == "" {
-		set(none)
-		return ""
-	}
 	for k, w := range words {
-		if w == text {
+		if w == roster.Compact(text) {
 			set(k)
 			return ""
 		}
@@ -327,33 +337,19 @@ func readWord[K comparable](text string, words map[K]string, set func(K)) string
 	return "没有这一项"
 }
 
-func readMoney(r *rowImport, text string, set func(quantity.Fen)) string {
-	if text == "" {
-		set(0)
-		return ""
-	}
-	n, err := project.Hundredths(text, r.scaleFactor())
-	if err != nil || quantity.Fen(n) > quantity.MaxFen {
-		return "金额应为最多两位小数的数字"
+func readMoney(r *rowImport, set func(quantity.Fen)) string {
+	n, err := r.cell.Hundredths(workbook.Money, r.unit)
+	if err != nil || n < 0 || quantity.Fen(n) > quantity.MaxFen {
+		return workbook.ExplainNumber(err, r.unit, "金额应为最多两位小数的数字")
 	}
 	set(quantity.Fen(n))
 	return ""
 }
 
-// readProgress reads a percentage. A sheet keeps 85% as 0.85; where neither the
-// cell nor its head says per cent, what is at most 1 is such a part.
-func readProgress(r *rowImport, text string, into *int) string {
-	number, signed := strings.CutSuffix(strings.ReplaceAll(text, "％", "%"), "%")
-	scale := int64(1)
-	if !signed && !r.percent && (strings.HasPrefix(number, "0.") || number == "1" || number == "1.0") {
-		scale = 100
-	}
-	n, err := project.Hundredths(number, scale)
-	if text == "" {
-		n, err = 0, nil
-	}
-	if err != nil || n > project.AllDone {
-		return "进度应为 0 至 100"
+func readProgress(r *rowImport, into *int) string {
+	n, err := r.cell.Hundredths(workbook.Percent, r.unit)
+	if err != nil || n < 0 || n > project.AllDone {
+		return workbook.ExplainNumber(err, r.unit, "进度应为 0 至 100")
 	}
 	*into = int(n)
 	return ""
@@ -361,7 +357,7 @@ func readProgress(r *rowImport, text string, into *int) string {
 
 func readParty(r *rowImport, text string) string {
 	code, known := r.parties[text]
-	if !known && text != "" {
+	if !known {
 		return "没有这个部门，代建单位应为责任部门的名称或者代码"
 	}
 	r.entry.Party = code
@@ -371,8 +367,8 @@ func readParty(r *rowImport, text string) string {
 func plannedColumns() (out []column) {
 	for _, s := range model.InvestedSources {
 		out = append(out, column{s.Name + "资金(元)", []string{s.Name + "资金", s.Name, s.Name + "出资", s.Name + "补助"}, 14,
-			func(v *View) any { return v.Money[s.Source] }, func(r *rowImport, text string) string {
-				return readMoney(r, text, func(f quantity.Fen) { r.entry.Money[s.Source] = f })
+			func(v *View) any { return v.Money[s.Source] }, func(r *rowImport, _ string) string {
+				return readMoney(r, func(f quantity.Fen) { r.entry.Money[s.Source] = f })
 			}})
 	}
 	return out
@@ -386,31 +382,19 @@ func receivedColumns() (out []column) {
 	return append(out, column{"到位资金共用项目", nil, 16, func(v *View) any { return strings.Join(v.SharedWith, "、") }, nil})
 }
 
-// dayHeads are the columns that hold days.
-var dayHeads = func() map[string]bool {
-	out := map[string]bool{}
-	for _, s := range dateSections() {
-		for _, c := range s.columns {
-			out[c.head] = true
-		}
-	}
-	return out
-}()
-
 func dateSections() (out []section) {
 	for _, m := range model.Milestones {
 		one := func(head string, also []string, of func(*model.ProjectDate) *quantity.Date) column {
 			return column{head, also, 16, func(v *View) any { d := v.Dates[m.Milestone]; return *of(&d) },
-				func(r *rowImport, text string) string {
-					d, day := r.entry.Dates[m.Milestone], quantity.Date("")
-					if text != "" {
-						read, err := project.Day(text)
-						if err != nil {
-							return "日期应为 2021-03-05 这样的日子"
-						}
-						day = read
+				func(r *rowImport, _ string) string {
+					day, monthOnly, sound := r.cell.Day()
+					if !sound {
+						return "日期应为 2021-03-05 这样的格式"
 					}
-					*of(&d) = day
+					d := r.entry.Dates[m.Milestone]
+					if !monthOnly || !strings.HasPrefix(string(*of(&d)), day[:len("2026-03")]) { // a stored day says more
+						*of(&d), r.monthOnly = quantity.Date(day), monthOnly
+					}
 					r.entry.Dates[m.Milestone] = d
 					return ""
 				}}

@@ -10,14 +10,15 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/complaints"
-	"gongdi/service/fault"
-	"gongdi/service/files"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // Candidate is an estate with what the policy says of it.
@@ -69,16 +70,20 @@ func (s *Service) judgeEstates(tx *gorm.DB, ids ...string) ([]Candidate, error) 
 		}
 		of[found[i].EstateID][found[i].Aspect] = &found[i]
 	}
+	profile, err := county.ReadProfile(tx)
+	if err != nil {
+		return nil, err
+	}
 	for i := range rows {
-		s.weighCandidate(&rows[i], of[rows[i].ID])
+		s.weighCandidate(&rows[i], profile, of[rows[i].ID])
 	}
 	return rows, nil
 }
 
-func (s *Service) weighCandidate(c *Candidate, found map[project.Aspect]*model.EstateFinding) {
+func (s *Service) weighCandidate(c *Candidate, profile county.Profile, found map[project.Aspect]*model.EstateFinding) {
 	facts := project.Estate{
-		BuiltYear: c.BuiltYear, BuiltUntil: s.BuiltUntil, Cases: c.Cases, Strong: int64(s.strongSupport()),
-		Found: map[project.Aspect]project.Answer{},
+		BuiltYear: c.BuiltYear, BuiltUntil: profile.LastYear(s.BuiltUntil), Cases: c.Cases,
+		Strong: int64(s.strongSupport()), Found: map[project.Aspect]project.Answer{},
 	}
 	for aspect, f := range found {
 		facts.Found[aspect] = f.Answer
@@ -86,6 +91,9 @@ func (s *Service) weighCandidate(c *Candidate, found map[project.Aspect]*model.E
 	verdict, points := project.Judge(facts)
 	c.Verdict = verdict
 	for _, p := range points {
+		if profile.Policy != model.DefaultPolicy {
+			p.Clause = profile.Policy.Cite()
+		}
 		c.Points = append(c.Points, Evidence{Point: p, Found: found[p.Aspect]})
 	}
 }

@@ -27,11 +27,11 @@ var plannedSources = map[model.MoneyGroup]model.InvestedSource{
 // fillFromSchemes takes works, money and the planned days of a new project from
 // the schemes that the owners' votes passed, of the estate, its buildings and
 // its stairwells. What is entered with the project comes before them.
-func fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
+func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
 	if len(e.Works) > 0 || len(e.Money) > 0 || e.Total > 0 {
 		return nil
 	}
-	approved, err := schemes.ApprovedIn(ctx, tx, e.EstateID)
+	approved, err := schemes.ApprovedIn(ctx, tx, s.Key, e.EstateID)
 	if err != nil {
 		return err
 	}

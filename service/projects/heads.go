@@ -4,56 +4,31 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/project"
-	"gongdi/service/workbook"
+	"gongdi/model/rule/roster"
 )
 
-// columnHeading is where a column stands in a sheet (from 0), and the units that the
-// names over it give.
+// columnHeading is where a column stands in a sheet (from 0), what the sheet calls it, and the unit
+// that the names and lines over it give.
 type columnHeading struct {
-	at int
-	units
+	at    int
+	label string
+	unit  workbook.Unit
 }
 
-// units are what names of columns say of the numbers below.
-type units struct{ tenThousand, single, percent bool }
-
-// combineUnits are the units of a name below another; the nearer one counts.
-func (u units) combineUnits(over units) units {
-	if !u.tenThousand && !u.single {
-		u.tenThousand, u.single = over.tenThousand, over.single
+// normalizeHead is how a head is compared; a unit alone is no name.
+func normalizeHead(head string) string {
+	if workbook.IsUnit(head) || roster.IsBlank(head) {
+		return ""
 	}
-	u.percent = u.percent || over.percent
-	return u
-}
-
-// scaleFactor is what a number is multiplied by: 10,000 for 万元 and 万m².
-func (u units) scaleFactor() int64 {
-	if u.tenThousand {
-		return 10_000
-	}
-	return 1
-}
-
-var (
-	sameSigns = strings.NewReplacer("（", "(", "）", ")", "：", ":", "％", "%", "平方米", "m²", "㎡", "m²", "m2", "m²")
-)
-
-// normalizeHead is how a head is compared, and the units that it gives.
-func normalizeHead(head string) (string, units) {
 	name, _ := workbook.Heading(head)
-	head = sameSigns.Replace(strings.Join(strings.Fields(head), ""))
-	return name, units{
-		tenThousand: strings.Contains(head, "万元") || strings.Contains(head, "万m²"), single: strings.Contains(head, "(元)"),
-		percent: strings.Contains(head, "%"),
-	}
+	return strings.TrimSuffix(name, "%")
 }
 
-// unitOver is the unit of money that a line above the names gives (单位：万元).
-func unitOver(cells []string) units {
-	line := strings.ReplaceAll(sameSigns.Replace(strings.Join(strings.Fields(strings.Join(cells, "")), "")), "人民币", "")
-	return units{tenThousand: strings.Contains(line, "单位:万元"), single: strings.Contains(line, "单位:元")}
+// unitOf returns the unit of a column: the nearest of its name, its group and the lines above.
+func unitOf(m workbook.Measure, name, group string, above []string) workbook.Unit {
+	return workbook.UnitOf(name, m).Or(workbook.UnitOf(group, m)).Or(workbook.UnitAbove(above, m))
 }
 
 var numberColumn, estateColumn = columnNamed(numberHead), columnNamed(estateHead)
@@ -64,11 +39,21 @@ func columnNamed(head string) int {
 
 // columnByName is the column that goes by a name; -1 for none.
 func columnByName(name string) int {
-	return slices.IndexFunc(columns, func(c column) bool {
-		own, _ := normalizeHead(c.head)
-		return own == name || slices.Contains(c.also, name)
-	})
+	if i, known := columnsByName[name]; known {
+		return i
+	}
+	return -1
 }
+
+var columnsByName = func() map[string]int {
+	out := map[string]int{}
+	for i, c := range slices.Backward(columns) { // the first with a name has it
+		for _, name := range append([]string{normalizeHead(c.head)}, c.also...) {
+			out[name] = i
+		}
+	}
+	return out
+}()
 
 // columnOf is the column that a name stands for under the name of its group
 // (开工 over 计划, 资金来源 over 中央); -1 for none.
@@ -113,40 +98,34 @@ type ledgerReader struct {
 	found bool // a ledger, in any sheet
 
 	sheet  string
-	said   units    // above the names
-	above  []string // the row before, or the names, with merged ranges spread
-	row    int      // its number
-	before int      // of out.odd, where this sheet's begin
+	said   []string        // the lines above the names
+	fields int             // of the line of names in a text file
+	last   []workbook.Cell // what counted in the row before, for marks that repeat it
+	above  []string        // the row before, or the names, with merged ranges spread
+	row    int             // its number
+	before int             // of out.odd, where this sheet's begin
 	heads  map[int]columnHeading
 	second bool // whether the names have a second row
 	works  map[string]int
 }
 
-func (r *ledgerReader) takeRow(sheet string, row int, own, wide []workbook.Cell) error {
+func (r *ledgerReader) takeRow(sheet string, row workbook.Row, wide []workbook.Cell) error {
 	if sheet != r.sheet {
 		*r = ledgerReader{out: r.out, found: r.found, sheet: sheet, before: len(r.out.odd)}
 	}
-	if r.heads != nil && r.works == nil && (row != r.row+1 || r.second) {
-		return r.readProject(sheet, row, own, wide)
-	}
-	cells, spread := cellWords(own), cellWords(wide)
 	switch {
 	case r.works != nil:
-		r.out.addWork(sheet, row, r.works, cells)
+		r.readWork(row, wide)
 	case r.heads == nil:
-		r.considerHeader(row, cells, spread)
-	case row == r.row+1 && !r.second && r.isSecond(cells):
-		r.second = true
-		r.readHeader(row, r.above, cells, spread)
+		r.fields = row.Fields
+		r.considerHeader(row.Number, cellWords(row.Cells), cellWords(wide))
+	case row.Number == r.row+1 && !r.second && r.isSecond(cellWords(row.Cells)):
+		r.second, r.fields = true, max(r.fields, row.Fields)
+		r.readHeader(row.Number, r.above, cellWords(row.Cells), cellWords(wide))
 	default:
-		return r.readProject(sheet, row, own, wide)
+		return r.readProject(row, wide)
 	}
 	return nil
-}
-
-func (r *ledgerReader) readProject(sheet string, row int, own, wide []workbook.Cell) error {
-	return r.out.addRow(ledgerRow{sheet: sheet, row: row, cells: map[int]string{}, wrong: map[int]string{},
-		heads: r.heads}, own, wide)
 }
 
 func cellWords(cells []workbook.Cell) []string {
@@ -169,7 +148,7 @@ func (r *ledgerReader) considerHeader(row int, cells, spread []string) {
 		groups = r.above
 	}
 	if !r.readHeader(row, groups, cells, spread) {
-		r.said = unitOver(cells).combineUnits(r.said)
+		r.said = append(r.said[max(0, len(r.said)-20):], strings.Join(cells, " "))
 	}
 	r.above, r.row = spread, row
 }
@@ -183,9 +162,7 @@ func (r *ledgerReader) isSecond(cells []string) bool {
 		}
 	}
 	for at, text := range cells {
-		name, _ := normalizeHead(text)
-		group, _ := normalizeHead(textAt(r.above, at))
-		if name != "" && columnOf(group, name) >= 0 {
+		if text != "" && columnOf(normalizeHead(textAt(r.above, at)), normalizeHead(text)) >= 0 {
 			return true
 		}
 	}
@@ -203,28 +180,29 @@ func textAt(cells []string, at int) string {
 // number and the estate is none.
 func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool {
 	found, odd := map[int]columnHeading{}, []workbook.Finding(nil)
+	if !slices.ContainsFunc(slices.Concat(groups, spread), func(text string) bool { return strings.Contains(text, "区") }) {
+		return false // no column for the estate
+	}
 	for at := range max(len(groups), len(spread)) {
 		over, text := textAt(groups, at), textAt(spread, at)
 		if at > 0 && textAt(cells, at) == "" && text == textAt(spread, at-1) && over == textAt(groups, at-1) {
 			continue // the same merged range
 		}
-		group, wider := normalizeHead(over)
-		name, own := normalizeHead(text)
 		label := strings.Trim(strings.Join(slices.Compact([]string{over, text}), "／"), "／")
-		i := columnOf(group, name)
+		i := columnOf(normalizeHead(over), normalizeHead(text))
 		if _, again := found[i]; i < 0 || again {
 			if label != "" && label != "序号" {
-				odd = append(odd, newFinding(r.sheet, row, label, "column_unknown", "没有这一列，未录入"))
+				odd = append(odd, headFinding(r.sheet, row, at, label, "column_unknown", "没有这一列，未录入"))
 			}
 			continue
 		}
-		h := columnHeading{at, own}
-		if columns[i].isMoney() {
-			if h.units = own.combineUnits(wider).combineUnits(r.said); columns[i].read != nil && !h.tenThousand && !h.single {
-				odd = append(odd, newFinding(r.sheet, row, label, "unit_assumed", "没有写明单位，按元读取"))
-			}
+		h := columnHeading{at: at, label: label}
+		if m := columns[i].measure(); m != 0 {
+			h.unit = unitOf(m, text, over, r.said)
 		}
-		h.percent = h.percent || wider.percent
+		if columns[i].isMoney() && columns[i].read != nil && !h.unit.Written {
+			odd = append(odd, headFinding(r.sheet, row, at, label, "unit_assumed", "没有写明单位，按元读取"))
+		}
 		found[i] = h
 	}
 	_, numbered := found[numberColumn]
@@ -238,13 +216,13 @@ func (r *ledgerReader) readHeader(row int, groups, cells, spread []string) bool 
 
 // isSum reports whether a cell names a row of sums.
 func isSum(text string) bool {
-	return slices.Contains([]string{"合计", "总计", "小计"}, strings.Join(strings.Fields(text), ""))
+	return slices.Contains([]string{"合计", "总计", "小计", "total"}, strings.TrimSuffix(roster.Fold(text), ":"))
 }
 
 // cellShows reports whether a cell says what the ledger shows there.
-func cellShows(text string, value any) bool {
+func cellShows(c workbook.Cell, value any) bool {
 	hundredths := func(n int64) bool {
-		read, err := project.Hundredths(text, 1)
+		read, err := c.Hundredths(workbook.Count, workbook.Unit{})
 		return err == nil && read == n
 	}
 	switch v := value.(type) {
@@ -253,7 +231,7 @@ func cellShows(text string, value any) bool {
 	case int64:
 		return hundredths(v * 100)
 	case string:
-		return text == v
+		return cellText(c.Words()) == v
 	}
 	return false
 }

@@ -1,6 +1,10 @@
 package projects
 
-import "testing"
+import (
+	"testing"
+
+	"gongdi/internal/workbook"
+)
 
 func TestANameIsReadUnderItsGroup(t *testing.T) {
 	for _, c := range []struct{ group, name, want string }{
@@ -11,8 +15,8 @@ func TestANameIsReadUnderItsGroup(t *testing.T) {
 		{"施工单位", "名称", "施工单位"}, {"参建单位", "监理单位", "监理单位"}, {"工程进度（%）", "形象进度", "形象进度(%)"}, {"坐标", "经度", "经度"},
 		{"其他", "备注", ""}, {"", "", ""},
 	} {
-		group, _ := normalizeHead(c.group)
-		name, _ := normalizeHead(c.name)
+		group := normalizeHead(c.group)
+		name := normalizeHead(c.name)
 		got := ""
 		if i := columnOf(group, name); i >= 0 {
 			got = columns[i].head
@@ -27,8 +31,8 @@ func TestANameIsReadUnderItsGroup(t *testing.T) {
 func TestEveryColumnIsFoundByItsOwnName(t *testing.T) {
 	for _, part := range sections {
 		for _, c := range part.columns {
-			group, _ := normalizeHead(part.name)
-			name, _ := normalizeHead(c.head)
+			group := normalizeHead(part.name)
+			name := normalizeHead(c.head)
 			if i := columnOf(group, name); i < 0 || columns[i].head != c.head {
 				t.Errorf("%s over %s is column %d", part.name, c.head, i)
 			}
@@ -39,16 +43,15 @@ func TestEveryColumnIsFoundByItsOwnName(t *testing.T) {
 func TestTheNearerUnitCounts(t *testing.T) {
 	for _, c := range []struct {
 		above, group, name string
-		want               int64
+		want               int
 	}{
-		{"", "", "总投资", 1}, {"单位：万元", "", "总投资", 10_000}, {"金额单位：人民币万元", "", "总投资", 10_000}, {"单位：万元", "资金来源（元）", "中央", 1},
-		{"单位：元", "资金来源(万元)", "中央", 10_000}, {"", "资金来源(万元)", "居民(元)", 1}, {"施工单位：某公司", "", "总投资", 1},
-		{"", "", "建筑面积（万㎡）", 10_000}, {"", "", "单元数", 1},
+		{"", "", "总投资", 0}, {"单位：万元", "", "总投资", 4}, {"金额单位：人民币万元", "", "总投资", 4}, {"单位：万元", "资金来源（元）", "中央", 0},
+		{"单位：元", "资金来源(万元)", "中央", 4}, {"", "资金来源(万元)", "居民(元)", 0}, {"施工单位：某公司", "", "总投资", 0},
+		{"", "", "建筑面积（万㎡）", 4}, {"", "", "单元数", 0},
 	} {
-		_, group := normalizeHead(c.group)
-		_, name := normalizeHead(c.name)
-		if got := name.combineUnits(group).combineUnits(unitOver([]string{c.above})).scaleFactor(); got != c.want {
-			t.Errorf("%s, %s, %s: %d, want %d", c.above, c.group, c.name, got, c.want)
+		m := columns[columnOf(normalizeHead(c.group), normalizeHead(c.name))].measure()
+		if got := unitOf(m, c.name, c.group, []string{c.above}); got != (workbook.Unit{Written: got.Written, Power: c.want}) {
+			t.Errorf("%s, %s, %s: %v, want the power %d", c.above, c.group, c.name, got, c.want)
 		}
 	}
 }

@@ -9,13 +9,15 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/model/rule/roster"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/vault"
+	"gongdi/service/county"
 )
 
 // What is refused of the ledger's entries.
@@ -39,7 +41,7 @@ type Entry struct {
 // one of its batch, without works and money those of the approved schemes.
 func (s *Service) Create(ctx context.Context, caller model.Caller, e Entry) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		if err := fillFromSchemes(ctx, tx, &e); err != nil {
+		if err := s.fillFromSchemes(ctx, tx, &e); err != nil {
 			return nil, err
 		}
 		if err := s.createProject(ctx, tx, caller, &e); err != nil {
@@ -71,6 +73,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	}
 	e.ID, e.AreaCode, e.CreatedBy, e.CreatedAt, e.UpdatedAt = store.NewID(), of.AreaCode, caller.ID, s.Now(), s.Now()
 	row := e.Project
+	row.StreetCode = model.StreetOf(of.AreaCode)
 	row.ResponsiblePerson = s.sealPerson(e.ResponsiblePerson)
 	err = tx.Create(&row).Error
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
@@ -132,6 +135,7 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	row := e.Project
 	row.ID, row.EstateID, row.AreaCode, row.CreatedBy, row.CreatedAt, row.UpdatedAt = held.ID, held.EstateID,
 		held.AreaCode, held.CreatedBy, held.CreatedAt, s.Now()
+	row.StreetCode = held.StreetCode
 	row.Result, row.Opinion, row.ReportedOn, row.Receiver = held.Result, held.Opinion, held.ReportedOn, held.Receiver
 	if row.Number == "" {
 		row.Number = held.Number
@@ -229,6 +233,12 @@ func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 	case overrides && e.OverrideReason == "":
 		return fault.InvalidField("body.override_reason", "与房屋档案不同的，请写明理由")
 	}
+	if e.ContractorPhone != "" {
+		if _, sound := roster.CleanPhone(e.ContractorPhone); !sound {
+			return fault.InvalidField("body.contractor_telephone", "电话号码不正确")
+		}
+		e.ContractorPhone = roster.Clean(e.ContractorPhone, 40)
+	}
 	if err := checkDates(e.Dates, quantity.DateOf(s.Now())); err != nil {
 		return err
 	}
@@ -244,14 +254,11 @@ func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 }
 
 func (s *Service) isDepartment(tx *gorm.DB, code string) error {
-	var n int
-	if err := tx.Raw("SELECT COUNT(*) FROM departments WHERE code = ?", code).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find department %s: %w", code, err)
-	}
-	if n == 0 {
+	d, err := county.ReadDirectory(tx)
+	if err == nil && !d.Has(code) {
 		return fault.InvalidField("body.party", "没有这个部门")
 	}
-	return nil
+	return err
 }
 
 func checkDates(dates map[model.Milestone]model.ProjectDate, today quantity.Date) error {

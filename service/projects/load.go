@@ -11,12 +11,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
+	"gongdi/model/rule/roster"
+	"gongdi/service/county"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/workbook"
 )
 
 // What is refused of a ledger in Excel as a whole.
@@ -39,11 +41,12 @@ type ImportResult struct {
 	Unchanged int                `json:"unchanged"`
 	Errors    []workbook.Finding `json:"errors" doc:"rows that were left out"`
 	Warnings  []workbook.Finding `json:"warnings"`
+	Items     []ImportedProject  `json:"items" doc:"the projects that are created or changed"`
 }
 
-// ImportLedger reads an existing ledger from .xlsx: columns in any order under a head
-// that is found, one project to a row, named by its number. Only the columns
-// that are there are changed; a row that is as the ledger has it changes
+// ImportLedger reads an existing ledger from a table: columns in any order under a head
+// that is found, one project to a row, named by its number. Only the cells
+// that say something change it; a row that is as the ledger has it changes
 // nothing. Faulty rows are named and left out, the others kept.
 func (s *Service) ImportLedger(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	dry bool) (*ImportResult, error) {
@@ -140,11 +143,8 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 		l.known[views[i].Number] = &views[i]
 	}
 	var places []site
-	var parties []struct{ Code, Name string }
-	err = errors.Join(
-		tx.Raw(sites, caller.AreaCode+"%").Scan(&places).Error,
-		tx.Raw("SELECT code, name FROM departments ORDER BY valid_from").Scan(&parties).Error,
-	)
+	directory, err := county.ReadDirectory(tx)
+	err = errors.Join(err, tx.Raw(sites, caller.AreaCode+"%").Scan(&places).Error)
 	if err != nil {
 		return nil, fmt.Errorf("read what a ledger names: %w", err)
 	}
@@ -162,19 +162,20 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 			l.places[p.Name] = append(l.places[p.Name], p)
 		}
 	}
-	for _, p := range parties {
-		l.parties[p.Name], l.parties[p.Code] = p.Code, p.Code
-	}
+	l.parties = directory.CodesByName(caller.AreaCode)
 	return l, nil
 }
 
 func (l *loader) addFault(r ledgerRow, column, code, message string) {
-	l.out.Errors = append(l.out.Errors, newFinding(r.sheet, r.row, column, code, message))
+	l.out.Errors = append(l.out.Errors, r.newFinding(column, code, message))
 }
 
 // findEstate finds the estate that a row is about.
 func (l *loader) findEstate(r ledgerRow) (site, bool) {
 	found := l.places[r.cellText(estateHead)]
+	if len(found) == 0 {
+		found = l.places[roster.PlaceName(r.cellText(estateHead))]
+	}
 	if community := r.cellText("社区"); community != "" && len(found) > 1 {
 		found = slices.DeleteFunc(slices.Clone(found), func(p site) bool { return p.Community != community })
 	}
@@ -191,9 +192,18 @@ func (l *loader) findEstate(r ledgerRow) (site, bool) {
 
 func (l *loader) loadRow(ctx context.Context, r ledgerRow) error {
 	number := r.cellText(numberHead)
+	if l.known[number] == nil && l.known[roster.Compact(number)] != nil { // in full-width digits
+		number = roster.Compact(number)
+	}
 	switch {
-	case r.wrong[numberColumn] != "":
+	case r.overflows:
+		l.addFault(r, numberHead, "row_overflows", workbook.OverflowMessage)
+		return nil
+	case r.cells[numberColumn].Cut():
 		l.addFault(r, numberHead, "number_cut", r.wrong[numberColumn])
+		return nil
+	case r.wrong[numberColumn] != "":
+		l.addFault(r, numberHead, "unreadable", r.wrong[numberColumn])
 		return nil
 	case number == "":
 		l.addFault(r, numberHead, "missing", "没有填写项目编号")
@@ -236,7 +246,7 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 	sound := true
 	reads := &rowImport{entry: e, register: register, stands: stands, parties: l.parties}
 	for i, c := range columns {
-		h, there := r.heads[i]
+		cell, there := r.cells[i]
 		if !there {
 			continue
 		}
@@ -244,10 +254,12 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 			l.warnComputedColumn(r, i, old)
 			continue
 		}
-		reads.units = h.units
-		if wrong := cmp.Or(r.wrong[i], c.read(reads, r.cells[i])); wrong != "" {
+		reads.cell, reads.unit, reads.monthOnly = cell, r.heads[i].unit, false
+		if wrong := cmp.Or(r.wrong[i], c.read(reads, cellText(cell.Words()))); wrong != "" {
 			l.addFault(r, c.head, "unreadable", wrong)
 			sound = false
+		} else if reads.monthOnly {
+			l.out.Warnings = append(l.out.Warnings, r.newFinding(c.head, "day_assumed", "只写了月份，按当月 1 日录入"))
 		}
 	}
 	if works := l.sheet.works[number]; len(works) > 0 {
@@ -263,29 +275,32 @@ func (l *loader) readEntry(r ledgerRow, number string, place site, old *View) (*
 // warnComputedColumn notes, once for a sheet, a column whose cells say other than what
 // the program computes: they are not read.
 func (l *loader) warnComputedColumn(r ledgerRow, i int, old *View) {
-	c, text := columns[i], r.cells[i]
+	c := columns[i]
 	noted := slices.ContainsFunc(l.out.Warnings, func(f workbook.Finding) bool {
 		return f.Sheet == r.sheet && f.Column == c.head &&
 			f.Code == "column_reckoned"
 	})
-	if noted || text == "" || old != nil && cellShows(text, c.show(old)) {
+	if noted || old != nil && cellShows(r.cells[i], c.show(old)) {
 		return
 	}
-	l.out.Warnings = append(l.out.Warnings, newFinding(r.sheet, r.row, c.head, "column_reckoned", "这一列由系统计算，表中的内容未录入"))
+	l.out.Warnings = append(l.out.Warnings, r.newFinding(c.head, "column_reckoned", "这一列由系统计算，表中的内容未录入"))
 }
 
 func (l *loader) saveEntry(ctx context.Context, r ledgerRow, e *Entry, old *View) error {
 	var err error
+	item := describeChanges(r, e, old)
 	switch {
 	case old == nil:
 		if err = l.createProject(ctx, l.tx, l.caller, e); err == nil {
 			l.out.Created++
+			l.out.Items = append(l.out.Items, item)
 		}
 	case sameEntry(e, &old.Entry):
 		l.out.Unchanged++
 	default:
 		if err = l.replaceProject(ctx, l.tx, l.caller, &old.Project, e, "import"); err == nil {
 			l.out.Changed++
+			l.out.Items = append(l.out.Items, item)
 		}
 	}
 	var refusal *fault.Error
@@ -350,9 +365,4 @@ func plainOf(e *Entry) Entry {
 	}
 	out.Works = works
 	return out
-}
-
-// newFinding names a column of the ledger by its heading.
-func newFinding(sheet string, row int, heading, code, message string) workbook.Finding {
-	return workbook.Finding{Sheet: sheet, Row: row, Column: heading, Heading: heading, Code: code, Message: message}
 }

@@ -9,12 +9,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/evidence"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 )
 
 // Service holds what projects depend on.
@@ -23,13 +24,12 @@ type Service struct {
 	Vault   *vault.Vault
 	Audit   *audit.Log
 	Surveys *surveys.Service
+	Key     *evidence.Key // that results are checked against
 	store.Clock
-	// BuiltUntil is the last year that the street takes for 「2000年以前」.
+	// BuiltUntil is the last eligible year of completion, unless the county's profile sets one.
 	BuiltUntil int
 	// StrongCases is how many cases of a year are 群众反映强烈.
 	StrongCases int
-	// Office and County are what papers call the street's office and the county.
-	Office, County string
 }
 
 const estateByID = "SELECT * FROM estates WHERE id = ?"

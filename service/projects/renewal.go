@@ -6,9 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/service/county"
 )
 
 const completedOf = `SELECT t.step, t.done_at, t.lacked, d.actual AS accepted_on FROM project_steps t
@@ -51,4 +54,7 @@ func (s *Service) RenewalOf(ctx context.Context, estateID string, found project.
 
 // Criteria name the settings that estates are judged by: what was judged by
 // others is out of date.
-func (s *Service) Criteria() string { return fmt.Sprintf("%d/%d", s.BuiltUntil, s.strongSupport()) }
+func (s *Service) Criteria(db *gorm.DB) (string, error) {
+	profile, err := county.ReadProfile(db)
+	return fmt.Sprintf("%d/%d", profile.LastYear(s.BuiltUntil), s.strongSupport()), err
+}

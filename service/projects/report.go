@@ -6,12 +6,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // ErrProblemClosed says that a problem was closed before.
@@ -200,33 +200,6 @@ func (s *Service) Papers(ctx context.Context, projectID string) ([]Paper, error)
 	return rows, err
 }
 
-// mostDays is how far ahead works of a day are announced.
-const mostDays = 60
-
-// Announce says what is worked on a day, in a stairwell, a building or all of
-// the estate. What was said of the same day and place before is replaced.
-func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Project,
-	d model.ProjectDay) (*model.ProjectDay, error) {
-	if today := quantity.DateOf(s.Now()); d.OnDate < today || d.OnDate > today.AddDays(mostDays) {
-		return nil, fault.InvalidField("body.on", "请选择今天起 60 天以内的日期")
-	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectDay, error) {
-		if err := placeDay(tx, p.EstateID, &d); err != nil {
-			return nil, err
-		}
-		d.ID, d.ProjectID, d.EstateID, d.StaffID, d.EnteredAt = store.NewID(), p.ID, p.EstateID, caller.ID, s.Now()
-		err := tx.Exec("DELETE FROM project_days WHERE project_id = ? AND on_date = ? AND building_id = ? AND unit_id = ?",
-			p.ID, d.OnDate, d.BuildingID, d.UnitID).Error
-		if err == nil {
-			err = tx.Create(&d).Error
-		}
-		if err != nil {
-			return nil, fmt.Errorf("announce works of project %s: %w", p.ID, err)
-		}
-		return &d, s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, p, "announce", "")
-	})
-}
-
 // placeDay finds the building of a stairwell, and refuses what lies elsewhere.
 func placeDay(tx *gorm.DB, estateID string, d *model.ProjectDay) error {
 	query, id, at := "", "", ""
@@ -299,8 +272,8 @@ func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID stri
 	if site.View, err = s.readView(db, latest[0]); err != nil {
 		return nil, err
 	}
-	if err := db.Raw(daysNear, estateID, quantity.DateOf(s.Now()), s.Now(), caller.ID).Scan(&site.Days).Error; err != nil {
-		return nil, fmt.Errorf("list the works in estate %s: %w", estateID, err)
+	if site.Days, err = s.DaysFor(ctx, caller, estateID); err != nil {
+		return nil, err
 	}
 	const few = 10
 	site.Reports, _, err = s.Reports(ctx, latest[0], 0, few)

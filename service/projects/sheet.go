@@ -8,14 +8,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/workbook"
 	"gongdi/model"
-	"gongdi/model/rule/project"
 	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/identity"
-	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/workbook"
 )
 
 // ledgerSheet is what was found in a file.
@@ -29,64 +27,117 @@ type ledgerSheet struct {
 type ledgerRow struct {
 	sheet string
 	row   int
-	cells map[int]string // by the place in columns
-	wrong map[int]string // what is wrong with a cell before it is read, for the person
+	cells map[int]workbook.Cell // by the place in columns; only those that say something
+	wrong map[int]string        // what is wrong with a cell before it is read, for the person
 	heads map[int]columnHeading
+
+	overflows bool // a line of text with more fields than the header
 }
 
-func (r ledgerRow) cellText(head string) string {
-	return r.cells[columnNamed(head)]
-}
+func (r ledgerRow) cellText(head string) string { return cellText(r.cells[columnNamed(head)].Words()) }
 
 func readLedger(ctx context.Context, src io.ReaderAt, size int64) (*ledgerSheet, error) {
 	r := ledgerReader{out: &ledgerSheet{works: map[string][]model.ProjectWork{}}}
-	err := workbook.Spread(ctx, src, size, func(sheet string, row workbook.Row, wide []workbook.Cell) error {
-		return r.takeRow(sheet, row.Number, row.Cells, wide)
-	})
+	err := workbook.Spread(ctx, src, size, r.takeRow)
 	if err == nil && !r.found {
 		err = ErrNoLedger
 	}
 	return r.out, err
 }
 
-// addRow keeps a row in which a project is written. A row without number and
-// estate, as of sums and signatures, is none.
-func (l *ledgerSheet) addRow(r ledgerRow, cells, spread []workbook.Cell) error {
-	of := func(cells []workbook.Cell, at int) string {
-		if at < len(cells) {
-			return cellText(cells[at].Words())
+// resolveCells returns what counts in each cell of a row: the cell above for 同上 and 〃, and the
+// content of a merged range that comes down, unless that is an amount, which counts once.
+func (r *ledgerReader) resolveCells(row workbook.Row, wide []workbook.Cell, amounts []int) []workbook.Cell {
+	cells := make([]workbook.Cell, len(wide))
+	copy(cells, row.Cells)
+	for at := range cells {
+		if row.MergedFromAbove(at) && !slices.Contains(amounts, at) {
+			cells[at] = wide[at]
 		}
-		return ""
+		if workbook.IsDitto(cells[at].Text) && at < len(r.last) {
+			cells[at] = r.last[at]
+		} else if workbook.IsDitto(cells[at].Text) && r.last != nil {
+			cells[at] = workbook.Cell{}
+		}
 	}
+	r.last = cells
+	return cells
+}
+
+// amountColumns are where money, areas and counts stand in the sheet.
+func (r *ledgerReader) amountColumns() (amounts []int) {
 	for i, h := range r.heads {
-		if r.cells[i] = of(cells, h.at); r.cells[i] == "" && columns[i].fillsDown() {
-			r.cells[i] = of(spread, h.at)
-		}
-		if h.at >= len(cells) {
-			continue
-		}
-		switch c := cells[h.at]; {
-		case c.Kind == workbook.Fault:
-			r.wrong[i] = "单元格里是公式错误 " + c.Text + "，请改为实际内容"
-		case c.Kind == workbook.Date && dayHeads[columns[i].head]:
-			r.cells[i] = c.Text
-		case i == numberColumn && c.Cut():
-			r.wrong[i] = "项目编号被表格软件当成数字保存，末尾几位已经丢失；请先把这一列设为“文本”格式，再重新填写"
+		if m := columns[i].measure(); m != 0 && m != workbook.Percent {
+			amounts = append(amounts, h.at)
 		}
 	}
-	number := r.heads[numberColumn].at
-	if above := of(spread, number); r.cellText(numberHead) == "" && above != "" {
-		l.odd = append(l.odd, newFinding(r.sheet, r.row, numberHead, "row_continued", "合并单元格的续行未录入，改造内容请写在“改造内容”表中"))
+	return amounts
+}
+
+// readProject keeps a row in which a project is written. A row without number and
+// estate, as of sums and signatures, is none.
+func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error {
+	amounts := r.amountColumns()
+	cells := r.resolveCells(row, wide, amounts)
+	p := ledgerRow{sheet: r.sheet, row: row.Number, cells: map[int]workbook.Cell{}, wrong: map[int]string{},
+		heads: r.heads}
+	for i, h := range r.heads {
+		if h.at < len(cells) && !columns[i].isNothing(cells[h.at]) {
+			p.cells[i], p.wrong[i] = cells[h.at], whatIsWrong(i, cells[h.at])
+		}
+	}
+	switch number, estate := p.cellText(numberHead), p.cellText(estateHead); {
+	case row.MergedFromAbove(r.heads[numberColumn].at):
+		r.out.odd = append(r.out.odd, p.newFinding(numberHead, "row_continued", "合并单元格的续行未录入，改造内容请写在“改造内容”表中"))
 		return nil
-	}
-	if name := r.cellText(numberHead) + r.cellText(estateHead); name == "" || isSum(r.cellText(numberHead)) ||
-		isSum(r.cellText(estateHead)) {
+	case number+estate == "" || isSum(number) || isSum(estate):
 		return nil
+	case row.Overflows(r.fields, amounts...):
+		p.overflows = true
 	}
-	if l.rows = append(l.rows, r); len(l.rows) > mostRows {
+	for i, c := range columns {
+		if h, there := r.heads[i]; there && c.read != nil && slices.Contains(amounts, h.at) && row.MergedFromAbove(h.at) {
+			r.out.odd = append(r.out.odd, p.newFinding(c.head, "amount_merged", "合并单元格中的数量只计入第一个项目，本行未录入，请分别填写"))
+		}
+	}
+	if r.out.rows = append(r.out.rows, p); len(r.out.rows) > mostRows {
 		return ErrLedgerLong
 	}
 	return nil
+}
+
+// whatIsWrong says why a cell cannot be read in any way; empty if it may be.
+func whatIsWrong(column int, c workbook.Cell) string {
+	switch {
+	case c.Kind == workbook.Fault:
+		return "单元格里是公式错误 " + c.Text + "，请改为实际内容"
+	case workbook.IsDitto(c.Text):
+		return "写的是“同上”，但上面没有内容"
+	case c.Strike != workbook.NotStruck:
+		return "单元格划了删除线，请删除其中的内容，或者去掉删除线"
+	case column == numberColumn && c.Cut():
+		return "项目编号被表格软件当成数字保存，末尾几位已经丢失；请先把这一列设为“文本”格式，再重新填写"
+	}
+	return ""
+}
+
+// newFinding names the cell of a column of the ledger, and quotes it unless it is a person's name.
+func (r ledgerRow) newFinding(head, code, message string) workbook.Finding {
+	f := workbook.Finding{Sheet: r.sheet, Row: r.row, Column: head, Heading: head, Code: code, Message: message,
+		Label: store.FitColumn(r.cellText(numberHead), 32)}
+	if h, there := r.heads[columnNamed(head)]; there {
+		f.Cell, f.Heading = workbook.CellName(h.at, r.row), h.label
+	}
+	if head != "责任人" {
+		f.Value = store.FitColumn(r.cellText(head), 60)
+	}
+	return f
+}
+
+// headFinding names a cell by the heading that the sheet gives its column.
+func headFinding(sheet string, row, at int, heading, code, message string) workbook.Finding {
+	return workbook.Finding{Sheet: sheet, Row: row, Column: heading, Cell: workbook.CellName(at, row), Heading: heading,
+		Code: code, Message: message}
 }
 
 // cellText is a text as it was before it was guarded for a sheet.
@@ -101,9 +152,12 @@ func cellText(text string) string {
 var worksHeads = []string{numberHead, "类别", "内容", "单位", "数量", "完成"}
 
 func worksHead(cells []string) map[string]int {
+	if !slices.ContainsFunc(cells, func(text string) bool { return strings.Contains(text, "类") }) {
+		return nil
+	}
 	found := map[string]int{}
 	for at, text := range cells {
-		if name, _ := normalizeHead(text); slices.Contains(worksHeads, name) {
+		if name := normalizeHead(text); slices.Contains(worksHeads, name) {
 			found[name] = at
 		}
 	}
@@ -113,45 +167,44 @@ func worksHead(cells []string) map[string]int {
 	return found
 }
 
-func (l *ledgerSheet) addWork(sheet string, row int, heads map[string]int, cells []string) {
-	of := func(name string) string {
-		if at := heads[name]; at < len(cells) {
-			return cellText(cells[at])
+// readWork adds a line of works to its project.
+func (r *ledgerReader) readWork(row workbook.Row, wide []workbook.Cell) {
+	amounts := []int{r.works["数量"], r.works["完成"]}
+	cells := r.resolveCells(row, wide, amounts)
+	cell := func(name string) workbook.Cell {
+		if at := r.works[name]; at < len(cells) && !cells[at].IsNothing() {
+			return cells[at]
 		}
-		return ""
+		return workbook.Cell{}
 	}
-	number := of(numberHead)
-	if number == "" {
+	of := func(name string) string { return cellText(cell(name).Words()) }
+	if of(numberHead) == "" {
 		return
 	}
 	w := model.ProjectWork{Item: of("内容"), Unit: of("单位")}
-	wrong := readWord(of("类别"), model.WorkClasses, func(c model.WorkClass) { w.Class = c })
-	at := "类别"
+	wrong, at := readWord(of("类别"), model.WorkClasses, func(c model.WorkClass) { w.Class = c }), "类别"
 	for name, into := range map[string]*int64{"数量": &w.Quantity, "完成": &w.Done} {
-		text := of(name)
-		if text == "" {
-			continue
+		n, err := cell(name).Hundredths(workbook.Count, workbook.Unit{})
+		if *into = n; cell(name).Kind != workbook.Empty && (err != nil || n < 0) {
+			wrong, at = workbook.ExplainNumber(err, workbook.Unit{}, "应为最多两位小数的数字"), name
 		}
-		n, err := project.Hundredths(text, 1)
-		if err != nil {
-			wrong, at = "应为最多两位小数的数字", name
-		}
-		*into = n
 	}
 	switch {
-	case wrong == "" && (w.Class == "" || w.Item == "" || len([]rune(w.Item)) > 100 || len([]rune(w.Unit)) > 16):
+	case row.Overflows(r.fields, amounts...):
+		wrong = workbook.OverflowMessage
+	case wrong == "" && (w.Item == "" || len([]rune(w.Item)) > 100 || len([]rune(w.Unit)) > 16):
 		wrong, at = "没有写明，或者太长", "内容"
 	case wrong == "":
-		l.works[number] = append(l.works[number], w)
+		r.out.works[of(numberHead)] = append(r.out.works[of(numberHead)], w)
 		return
 	}
-	l.faults = append(l.faults, newFinding(sheet, row, at, "work_unreadable", wrong))
+	r.out.faults = append(r.out.faults, headFinding(r.sheet, row.Number, r.works[at], at, "work_unreadable", wrong))
 }
 
 // Export writes the ledger as .xlsx in the shape that Load reads; that it was
 // written is logged.
 func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w io.Writer) error {
-	views, total, err := s.List(ctx, caller, f, 0, mostRows, registry.ReadSizes)
+	views, total, err := s.List(ctx, caller, f, 0, mostRows)
 	if err != nil {
 		return err
 	}

@@ -5,10 +5,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 )
 
 func TestAWorkIsCountedUnderItsHeading(t *testing.T) {

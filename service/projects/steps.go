@@ -8,17 +8,17 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
 	"gongdi/service/notices"
 	"gongdi/service/registry"
 	"gongdi/service/schemes"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
@@ -100,10 +100,10 @@ func (s *Service) consentsOf(ctx context.Context, estateIDs []string) (map[strin
 func (s *Service) gatherConsents(tx *gorm.DB, estateID string) (Consents, []surveys.EndedSurvey, error) {
 	var c Consents
 	var err error
-	if c.Willing, err = voting.LatestVote(tx, estateID, "", model.Willingness); err != nil {
+	if c.Willing, err = voting.LatestVote(tx, s.Key, estateID, "", model.Willingness); err != nil {
 		return c, nil, err
 	}
-	if c.Scheme, err = voting.LatestVote(tx, estateID, schemeSubject, model.Ordinary, model.Special); err != nil {
+	if c.Scheme, err = voting.LatestVote(tx, s.Key, estateID, schemeSubject, model.Ordinary, model.Special); err != nil {
 		return c, nil, err
 	}
 	over, err := surveys.EndedOf(tx, estateID, s.Now())
@@ -166,7 +166,7 @@ func (s *Service) gatherFacts(ctx context.Context, tx *gorm.DB, v *View) (projec
 	if err := s.gatherSurveys(tx, v.EstateID, &f); err != nil {
 		return f, err
 	}
-	if err := findAgreedScheme(ctx, tx, v.EstateID, &f); err != nil {
+	if err := s.findAgreedScheme(ctx, tx, v.EstateID, &f); err != nil {
 		return f, err
 	}
 	if err := gatherPapers(tx, v.ID, &f); err != nil {
@@ -179,8 +179,8 @@ func (s *Service) gatherFacts(ctx context.Context, tx *gorm.DB, v *View) (projec
 // findAgreedScheme looks for the estate's scheme in the version that the owners' vote
 // passed, and how it was shown; an estate whose scheme is on paper has the vote
 // on the subject, and what was shown to the whole estate.
-func findAgreedScheme(ctx context.Context, tx *gorm.DB, estateID string, f *project.Facts) error {
-	scheme, err := schemes.Approved(ctx, tx, estateID)
+func (s *Service) findAgreedScheme(ctx context.Context, tx *gorm.DB, estateID string, f *project.Facts) error {
+	scheme, err := schemes.Approved(ctx, tx, s.Key, estateID)
 	if err != nil {
 		return err
 	}

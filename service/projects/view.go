@@ -10,13 +10,14 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/fault"
+	"gongdi/service/county"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // View is a project as the ledger shows it.
@@ -96,18 +97,12 @@ FROM areas a
 WHERE a.code = e.area_code AND a.type = 'community'), '') AS community,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL) AS open_problems,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL
-AND q.due_on < ?) AS late_problems,
-COALESCE((SELECT MAX(d.name) FROM departments d WHERE d.code = p.party AND d.valid_until = ''), p.party) AS party_name
+AND q.due_on < ?) AS late_problems
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 )
 
-// SizeReader gives the sizes of some estates by their ids, as registry.ReadSizes does.
-type SizeReader func(db *gorm.DB, estateIDs []string) (map[string]registry.EstateSize, error)
-
-// List lists the ledger of a member of staff: of their area, a department's own. To add up
-// the homes of a page's estates takes as long as all the rest, so the caller may have them ready.
-func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int,
-	readSizes SizeReader) ([]View, int64, error) {
+// List lists the ledger of a member of staff: of their area, a department's own.
+func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
 	where, args := "p.area_code LIKE ?", []any{caller.AreaCode + "%"}
 	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
 	if caller.Role == model.RoleDepartment {
@@ -138,7 +133,7 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	for _, p := range all[min(offset, len(all)):min(offset+limit, len(all))] {
 		ids, estates = append(ids, p.ID), append(estates, p.EstateID)
 	}
-	views, err := s.loadPage(db, ids, estates, readSizes)
+	views, err := s.loadPage(db, ids, estates)
 	return views, int64(len(all)), err
 }
 
@@ -164,10 +159,10 @@ func keepAtStep(db *gorm.DB, all []*listedProject, step project.Step) ([]*listed
 }
 
 // loadPage is loadProjects outside a transaction, where its two halves can be read at the same time.
-func (s *Service) loadPage(db *gorm.DB, ids, estates []string, readSizes SizeReader) ([]View, error) {
+func (s *Service) loadPage(db *gorm.DB, ids, estates []string) ([]View, error) {
 	var facts estateFacts
 	var group errgroup.Group
-	group.Go(func() (err error) { facts, err = readEstateFacts(db, estates, readSizes); return err })
+	group.Go(func() (err error) { facts, err = readEstateFacts(db, estates); return err })
 	views, err := s.readProjects(db, "p.id IN ?", ids)
 	if err := cmp.Or(group.Wait(), err); err != nil {
 		return nil, err
@@ -194,9 +189,9 @@ func (s *Service) readView(tx *gorm.DB, id string) (*View, error) {
 
 type shownRow struct {
 	model.Project
-	Estate, Community, PartyName string
-	RegisterYear                 *int
-	OpenProblems, LateProblems   int
+	Estate, Community          string
+	RegisterYear               *int
+	OpenProblems, LateProblems int
 }
 
 // loadProjects reads projects with all that belongs to them, some hundred at a time.
@@ -210,7 +205,7 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 		for i := range some {
 			estates[i] = some[i].EstateID
 		}
-		facts, err := readEstateFacts(tx, estates, registry.ReadSizes)
+		facts, err := readEstateFacts(tx, estates)
 		if err != nil {
 			return nil, err
 		}
@@ -227,14 +222,18 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 	if err != nil {
 		return nil, fmt.Errorf("list projects: %w", err)
 	}
+	directory, err := county.ReadDirectory(tx)
+	if err != nil {
+		return nil, err
+	}
 	views := make([]View, 0, len(rows))
 	for i := range rows {
 		r := &rows[i]
 		v := View{
 			Entry: Entry{Project: r.Project, Money: map[model.InvestedSource]quantity.Fen{},
 				Dates: map[model.Milestone]model.ProjectDate{}},
-			Estate: r.Estate, Community: r.Community, PartyName: r.PartyName, Received: map[model.MoneyGroup]quantity.Fen{},
-			OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
+			Estate: r.Estate, Community: r.Community, PartyName: directory.NameOf(r.AreaCode, r.Party),
+			Received: map[model.MoneyGroup]quantity.Fen{}, OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
 			Register: Register{BuiltYear: r.RegisterYear},
 		}
 		if v.ResponsiblePerson, err = s.Vault.Reveal(personField, r.ResponsiblePerson); err != nil {
@@ -258,11 +257,11 @@ type estateFacts struct {
 	projects []struct{ EstateID, Number string }
 }
 
-func readEstateFacts(tx *gorm.DB, estates []string, readSizes SizeReader) (f estateFacts, err error) {
+func readEstateFacts(tx *gorm.DB, estates []string) (f estateFacts, err error) {
 	if f.received, err = funds.Received(tx, estates); err != nil {
 		return f, err
 	}
-	if f.sizes, err = readSizes(tx, estates); err != nil {
+	if f.sizes, err = registry.ReadSizes(tx, estates); err != nil {
 		return f, err
 	}
 	const query = "SELECT estate_id, number FROM projects WHERE estate_id IN ? ORDER BY number"

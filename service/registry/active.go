@@ -7,8 +7,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // ActiveBinding is the one condition, on bindings b, under which a binding to a

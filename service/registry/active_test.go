@@ -8,8 +8,11 @@ import (
 	"testing"
 )
 
-// writes of bindings, which name the status itself.
-var writes = regexp.MustCompile(`UPDATE bindings|tiesToGone|pendingOrVerified|b\.status IN \('pending', 'verified'\)`)
+// backupVerified is no status of a binding.
+const backupVerified = "state = 'verified'"
+
+// writes of bindings, which name the status itself, and orders, which give no right.
+var writes = regexp.MustCompile(`ORDER BY b\.status|UPDATE bindings|tiesToGone|familyBindings|PendingOrVerified|b\.status IN \('pending', 'verified'\)`)
 
 // TestOneConditionSaysWhoIsBound reads every query of the program: whichever
 // asks who is bound to a home asks by ActiveBinding.
@@ -17,7 +20,8 @@ func TestOneConditionSaysWhoIsBound(t *testing.T) {
 	root := os.DirFS("../..")
 	found := 0
 	err := fs.WalkDir(root, ".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+		if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") ||
+			strings.Contains(path, "/votingtest/") {
 			return err
 		}
 		text, err := fs.ReadFile(root, path)
@@ -26,7 +30,7 @@ func TestOneConditionSaysWhoIsBound(t *testing.T) {
 		}
 		found += strings.Count(string(text), "ActiveBinding")
 		for n, line := range strings.Split(string(text), "\n") {
-			if path != "service/registry/active.go" && strings.Contains(line, "'verified'") && !writes.MatchString(line) &&
+			if path != "service/registry/active.go" && strings.Contains(strings.ReplaceAll(line, backupVerified, ""), "'verified'") && !writes.MatchString(line) &&
 				!strings.Contains(line, "ActiveBinding") {
 				t.Errorf("%s:%d asks who is bound to a home in its own words: %s", path, n+1, strings.TrimSpace(line))
 			}

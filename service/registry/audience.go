@@ -7,9 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Audience is whom something of the office is for: a street, a community, an

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
 )
 

@@ -14,9 +14,9 @@ import (
 	"github.com/go-sql-driver/mysql"
 	"github.com/xuri/excelize/v2"
 
-	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/service/registry/importing"
 )
 
 // streetList makes up the list of a whole street: homes over estates of some
@@ -106,11 +106,11 @@ func benchmarkImport(b *testing.B, lists [2][]byte, open func(testing.TB) *store
 	}
 }
 
-func measured(b *testing.B, o *office, list []byte, name string) registry.Report {
+func measured(b *testing.B, o *office, list []byte, name string) importing.Report {
 	b.Helper()
 	heap, started := watchHeap(), time.Now()
 	report, err := o.ImportRoster(o.ctx, street, bytes.NewReader(list), int64(len(list)),
-		registry.ImportOptions{Replace: true, Reason: "换成新名册"})
+		importing.ImportOptions{Replace: true, Reason: "换成新名册"})
 	took := time.Since(started)
 	b.ReportMetric(float64(heap())/(1<<20), name+"-MiB")
 	b.ReportMetric(took.Seconds(), name+"-s")

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
-	"gongdi/service/registry"
-	"gongdi/service/store"
+	"gongdi/service/registry/binding"
 )
 
 const (
@@ -29,33 +29,33 @@ func (o *office) settle() {
 func TestWhoIsVerifiedAtOnce(t *testing.T) {
 	cases := []struct {
 		name string
-		ask  registry.BindRequest
+		ask  binding.BindRequest
 		at   string
 		want model.BindingStatus
 		by   model.Proof
 	}{
-		{"name and last six", registry.BindRequest{Name: "李某某", IDLast6: li[12:]}, door, model.BindingVerified,
+		{"name and last six", binding.BindRequest{Name: "李某某", IDLast6: li[12:]}, door, model.BindingVerified,
 			model.ProofDocument},
-		{"each co-owner, with the name as people write it", registry.BindRequest{Name: " 阿依古丽・买买提 ",
+		{"each co-owner, with the name as people write it", binding.BindRequest{Name: " 阿依古丽・买买提 ",
 			IDLast6: strings.ToLower(zhou[12:])}, door, model.BindingVerified, model.ProofDocument},
-		{"name and the roster's phone", registry.BindRequest{Name: "李某某", PhoneCode: phoneOfLi}, door, model.BindingVerified,
+		{"name and the roster's phone", binding.BindRequest{Name: "李某某", PhoneCode: phoneOfLi}, door, model.BindingVerified,
 			model.ProofRosterPhone},
-		{"the wrong number with the right phone", registry.BindRequest{Name: "李某某", IDLast6: "000000", PhoneCode: phoneOfLi},
+		{"the wrong number with the right phone", binding.BindRequest{Name: "李某某", IDLast6: "000000", PhoneCode: phoneOfLi},
 			door, model.BindingVerified, model.ProofRosterPhone},
-		{"both: the stronger proof is kept", registry.BindRequest{Name: "李某某", IDLast6: li[12:], PhoneCode: phoneOfLi}, door,
+		{"both: the stronger proof is kept", binding.BindRequest{Name: "李某某", IDLast6: li[12:], PhoneCode: phoneOfLi}, door,
 			model.BindingVerified, model.ProofDocument},
-		{"who acts for an organisation", registry.BindRequest{Name: "某某商贸有限公司", IDLast6: "100Y43"}, neighbour,
+		{"who acts for an organisation", binding.BindRequest{Name: "某某商贸有限公司", IDLast6: "100Y43"}, neighbour,
 			model.BindingVerified, model.ProofDocument},
-		{"one's name with another's number", registry.BindRequest{Name: "李某某", IDLast6: zhou[12:]}, door,
+		{"one's name with another's number", binding.BindRequest{Name: "李某某", IDLast6: zhou[12:]}, door,
 			model.BindingPending, ""},
-		{"one's name with another's phone", registry.BindRequest{Name: "李某某", PhoneCode: phoneOfZhou}, door,
+		{"one's name with another's phone", binding.BindRequest{Name: "李某某", PhoneCode: phoneOfZhou}, door,
 			model.BindingPending, ""},
-		{"the right number at another home", registry.BindRequest{Name: "李某某", IDLast6: li[12:]}, neighbour,
+		{"the right number at another home", binding.BindRequest{Name: "李某某", IDLast6: li[12:]}, neighbour,
 			model.BindingPending, ""},
-		{"a name alone", registry.BindRequest{Name: "李某某"}, door, model.BindingPending, ""},
-		{"a tenant, whatever matches", registry.BindRequest{Name: "李某某", IDLast6: li[12:], Relation: model.RelationTenant},
+		{"a name alone", binding.BindRequest{Name: "李某某"}, door, model.BindingPending, ""},
+		{"a tenant, whatever matches", binding.BindRequest{Name: "李某某", IDLast6: li[12:], Relation: model.RelationTenant},
 			door, model.BindingPending, ""},
-		{"a relative, whatever matches", registry.BindRequest{Name: "李某某", IDLast6: li[12:], Relation: model.RelationFamily},
+		{"a relative, whatever matches", binding.BindRequest{Name: "李某某", IDLast6: li[12:], Relation: model.RelationFamily},
 			door, model.BindingPending, ""},
 	}
 	each(t, func(t *testing.T, o *office) {
@@ -81,14 +81,14 @@ func TestWhatABindingMustSay(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.settle()
 		who, version := o.resident(), ""
-		version, _ = o.Identity.Privacy()
-		sound := registry.BindRequest{PropertyID: o.door(door), Name: "李某某", IDLast6: li[12:], Relation: model.RelationOwner,
+		version = o.privacyVersion()
+		sound := binding.BindRequest{PropertyID: o.door(door), Name: "李某某", IDLast6: li[12:], Relation: model.RelationOwner,
 			PrivacyVersion: version}
-		for location, spoil := range map[string]func(*registry.BindRequest){
-			"body.property_id": func(r *registry.BindRequest) { r.PropertyID = store.NewID() },
-			"body.name":        func(r *registry.BindRequest) { r.Name = "  " },
-			"body.id_last6":    func(r *registry.BindRequest) { r.IDLast6 = "1234" },
-			"body.relation":    func(r *registry.BindRequest) { r.Relation = "guest" },
+		for location, spoil := range map[string]func(*binding.BindRequest){
+			"body.property_id": func(r *binding.BindRequest) { r.PropertyID = store.NewID() },
+			"body.name":        func(r *binding.BindRequest) { r.Name = "  " },
+			"body.id_last6":    func(r *binding.BindRequest) { r.IDLast6 = "1234" },
+			"body.relation":    func(r *binding.BindRequest) { r.Relation = "guest" },
 		} {
 			r := sound
 			spoil(&r)
@@ -126,7 +126,7 @@ func TestANewRequestReplacesThePendingOne(t *testing.T) {
 			t.Errorf("%d failures, of one wrong try", n)
 		}
 		_, err = o.Verify(o.ctx, street, first.ID)
-		o.refuses(err, registry.ErrBindingDecided)
+		o.refuses(err, binding.ErrBindingDecided)
 	})
 }
 
@@ -144,7 +144,7 @@ func TestAfterTenWrongTriesEachFurtherOneIsRefusedUntilTheNextDay(t *testing.T) 
 		}
 		for _, right := range []string{wu[12:], "999999"} {
 			_, err := o.bind(who, "1栋1单元301", "吴某某", right)
-			o.refuses(err, registry.ErrTooManyTries)
+			o.refuses(err, binding.ErrTooManyTries)
 			var refusal *fault.Error
 			if errors.As(err, &refusal) && refusal.RetryAfter != 14*time.Hour { // ten in the morning
 				t.Errorf("try again after %v", refusal.RetryAfter)
@@ -154,7 +154,7 @@ func TestAfterTenWrongTriesEachFurtherOneIsRefusedUntilTheNextDay(t *testing.T) 
 		if b, err := o.bind(other, "1栋1单元301", "吴某某", wu[12:]); err != nil || b.Status != model.BindingVerified {
 			t.Errorf("somebody else: %+v, %v", b, err)
 		}
-		if b, err := o.request(who, registry.BindRequest{PropertyID: o.door("1栋1单元302"), Name: "李某某",
+		if b, err := o.request(who, binding.BindRequest{PropertyID: o.door("1栋1单元302"), Name: "李某某",
 			Relation: model.RelationTenant}); err != nil || b.Status != model.BindingPending {
 			t.Errorf("a tenant guesses nothing: %+v, %v", b, err)
 		}
@@ -189,7 +189,7 @@ func TestTenWrongTriesAtOneHomePauseMatchingThereAndLockNobodyOut(t *testing.T) 
 			o.must(err)
 		}
 		o.now = o.now.Add(24 * time.Hour)
-		if b, err := o.bind(owner, door, "李某某", li[12:]); err != nil || b.Pending != registry.ForCommunity {
+		if b, err := o.bind(owner, door, "李某某", li[12:]); err != nil || b.Pending != binding.ForCommunity {
 			t.Errorf("the next day a first owner waits for the community: %+v, %v", b, err)
 		}
 	})
@@ -212,7 +212,7 @@ func TestAPatientNeighbourNeverBecomesTheOwner(t *testing.T) {
 			}
 			o.now = o.now.Add(24 * time.Hour)
 		}
-		wife := func() registry.Bound {
+		wife := func() binding.Bound {
 			b, err := o.bind(o.resident(), door, "阿依古丽·买买提", zhou[12:])
 			o.must(err)
 			return b
@@ -229,7 +229,7 @@ func TestAPatientNeighbourNeverBecomesTheOwner(t *testing.T) {
 			t.Errorf("told %d times too early", n)
 		}
 		guess(1)
-		if b := wife(); b.Status != model.BindingPending || b.Pending != registry.ForCommunity {
+		if b := wife(); b.Status != model.BindingPending || b.Pending != binding.ForCommunity {
 			t.Errorf("after 30 tries: %+v", b)
 		}
 		if n := o.number(told); n != 2 {
@@ -281,7 +281,7 @@ func TestWrongTriesAreCountedExactlyHoweverManyComeAtOnce(t *testing.T) {
 		phones.Wait()
 		refused := 0
 		for _, err := range answers {
-			if errors.Is(err, registry.ErrTooManyTries) {
+			if errors.Is(err, binding.ErrTooManyTries) {
 				refused++
 			} else if err != nil {
 				t.Error(err)
@@ -298,8 +298,8 @@ func TestARepeatedRequestCountsAndSpendsItsPhoneCodeOnce(t *testing.T) {
 		o.settle()
 		who := o.resident()
 		key := store.WithKey(o.ctx, store.Key{Scope: "resident:" + who.ID, Key: "k", Digest: "d"})
-		version, _ := o.Identity.Privacy()
-		ask := registry.BindRequest{
+		version := o.privacyVersion()
+		ask := binding.BindRequest{
 			PropertyID: o.door(door), Name: "周某某", PhoneCode: phoneOfLi, Relation: model.RelationOwner, PrivacyVersion: version,
 		}
 		first, err := o.Bind(key, who, ask)

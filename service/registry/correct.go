@@ -7,13 +7,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // ErrPropertyChanged says that somebody else changed the home after it was read.
@@ -21,13 +21,15 @@ var ErrPropertyChanged = fault.New(fault.Conflict, "property_changed", "这套�
 
 // Correction is what the office changes of a home; nil stays as it is.
 type Correction struct {
-	Area       *quantity.Area
-	AreaSource *model.AreaSource
-	Owners     []OwnerCorrection // all of them, in order; nil for no change
-	Floor      *int
-	Use        *model.Use
-	Reason     string
-	Version    *int // that was read, for whoever must not overwrite another's change
+	Area        *quantity.Area
+	AreaSource  *model.AreaSource
+	Owners      []OwnerCorrection // all of them, in order; nil for no change
+	Floor       *int
+	Use         *model.Use
+	Certificate *string // empty removes it
+	Tenure      *model.Tenure
+	Reason      string
+	Version     *int // that was read, for whoever must not overwrite another's change
 }
 
 // OwnerCorrection is one owner as they are to be. Document, Phone and Share
@@ -46,7 +48,7 @@ type OwnerCorrection struct {
 // keeps. A home that lacks nothing any more is no longer incomplete; rolls that
 // are frozen stay as they are.
 func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c Correction) (Sheet, error) {
-	reason, err := checkReason(c.Reason)
+	reason, err := CheckReason(c.Reason)
 	if err != nil {
 		return Sheet{}, err
 	}
@@ -58,27 +60,35 @@ func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c
 	}
 	_, err = store.Do(ctx, s.DB, func(tx *gorm.DB) (int, error) { // what is kept of a repeatable request names nobody
 		r, err := s.correctHome(tx, id, c)
-		if err != nil || len(changedFields(r.before, r.after)) == 0 {
+		if err != nil || len(ChangedFields(r.Before, r.After)) == 0 {
 			return 0, err
 		}
-		r.entry.StaffID, r.entry.Reason = caller.ID, reason
+		r.Entry.StaffID, r.Entry.Reason = caller.ID, reason
 		if err := s.saveRevision(tx, r); err != nil {
 			return 0, err
 		}
-		area, err := s.areaOf(tx, r.property.EstateID)
-		if err != nil {
-			return 0, err
-		}
-		return r.property.Version, s.Audit.Record(ctx, tx, audit.Entry{
-			Actor: caller, Right: model.EditRegistry, Verb: "correct", ObjectType: "property", ObjectID: id, AreaCode: area,
-			Reason: reason,
-		})
+		return r.Property.Version, s.AuditHome(ctx, tx, caller, &r.Property, "correct", reason)
 	})
 	if err != nil {
 		return Sheet{}, err
 	}
 	return s.Home(ctx, caller, id)
 }
+
+// AuditHome writes the audit entry for a change to a home.
+func (s *Service) AuditHome(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.Property,
+	verb, reason string) error {
+	area, err := s.AreaOf(tx, p.EstateID)
+	if err != nil {
+		return err
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{
+		Actor: caller, Right: model.EditRegistry, Verb: verb, ObjectType: "property", ObjectID: p.ID, AreaCode: area,
+		Reason: reason,
+	})
+}
+
+const certificateLimit = 100
 
 var uses = []model.Use{
 	model.UseUnknown, model.UseResidential, model.UseMixed, model.UseCommercial, model.UseOffice, model.UseParking,
@@ -90,9 +100,16 @@ var areaSources = []model.AreaSource{
 }
 
 func (c *Correction) checkCorrection() error {
-	switch {
-	case c.Area == nil && c.AreaSource == nil && c.Owners == nil && c.Floor == nil && c.Use == nil:
+	if c.Area == nil && c.AreaSource == nil && c.Owners == nil && c.Floor == nil && c.Use == nil &&
+		c.Certificate == nil && c.Tenure == nil {
 		return fault.InvalidField("body", "没有要修改的内容")
+	}
+	return c.CheckValues()
+}
+
+// CheckValues validates the values that a correction names.
+func (c *Correction) CheckValues() error {
+	switch {
 	case c.Area != nil && *c.Area <= 0:
 		return fault.InvalidField("body.area_m2", "面积应当大于零")
 	case c.AreaSource != nil && !slices.Contains(areaSources, *c.AreaSource):
@@ -105,36 +122,46 @@ func (c *Correction) checkCorrection() error {
 	return nil
 }
 
-func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*revision, error) {
+// lockRevision locks a home and begins a change of it; version is the one that the caller read.
+func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision, error) {
 	var p model.Property
-	err := tx.Raw(s.DB.Locked(propertyByID), id).Take(&p).Error
+	err := tx.Raw(s.DB.Locked(PropertyByID), id).Take(&p).Error
 	if err != nil {
 		return nil, fmt.Errorf("hold home %s: %w", id, store.NotFound(err))
 	}
-	if c.Version != nil && *c.Version != p.Version {
+	if version != nil && *version != p.Version {
 		return nil, ErrPropertyChanged
 	}
-	owners, err := ownersOf(tx, []string{id})
+	owners, err := ReadOwners(tx, []string{id})
 	if err != nil {
 		return nil, err
 	}
-	r := &revision{property: p, owners: owners[id]}
-	if r.before, err = s.openHome(p, owners[id]); err != nil {
+	r := &Revision{Property: p, Owners: owners[id]}
+	if r.Before, err = s.OpenHome(p, owners[id]); err != nil {
 		return nil, err
 	}
-	r.after = r.before
-	if err := s.applyCorrection(&r.after, c); err != nil {
+	r.After = r.Before
+	return r, nil
+}
+
+func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, error) {
+	r, err := s.lockRevision(tx, id, c.Version)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.ApplyCorrection(&r.After, c); err != nil {
 		return nil, err
 	}
 	if c.Floor != nil {
-		if r.property.SortKey, err = s.orderOf(tx, &p, c.Floor); err != nil {
+		if r.Property.SortKey, err = s.OrderOf(tx, &r.Property, c.Floor); err != nil {
 			return nil, err
 		}
 	}
-	return r, s.reviseHome(r)
+	return r, s.ReviseHome(r)
 }
 
-func (s *Service) applyCorrection(h *home, c Correction) (err error) {
+// ApplyCorrection changes the state of a home in memory.
+func (s *Service) ApplyCorrection(h *HomeState, c Correction) (err error) {
 	if c.Area != nil {
 		h.Area = c.Area
 	}
@@ -147,40 +174,47 @@ func (s *Service) applyCorrection(h *home, c Correction) (err error) {
 	if c.Use != nil {
 		h.Use = *c.Use
 	}
+	if c.Certificate != nil {
+		h.Certificate = rule.Clean(*c.Certificate, certificateLimit)
+	}
+	if c.Tenure != nil {
+		h.Tenure = *c.Tenure
+	}
 	if c.Owners != nil {
 		if h.Owners, err = ownersAfter(h.Owners, c.Owners, quantity.DateOf(s.Now())); err != nil {
 			return err
 		}
 	}
-	h.assessCompleteness(h.Incomplete)
+	h.AssessCompleteness(h.Incomplete)
 	return nil
 }
 
 const placeLabels = `SELECT b.label AS building, u.label AS unit FROM buildings b
 JOIN units u ON u.building_id = b.id WHERE u.id = ?`
 
-func (s *Service) orderOf(tx *gorm.DB, p *model.Property, floor *int) (string, error) {
+// OrderOf returns a home's sort key for a floor.
+func (s *Service) OrderOf(tx *gorm.DB, p *model.Property, floor *int) (string, error) {
 	var labels struct{ Building, Unit string }
 	if err := tx.Raw(placeLabels, p.UnitID).Take(&labels).Error; err != nil {
 		return "", fmt.Errorf("find the unit of home %s: %w", p.ID, err)
 	}
-	return homeSortKey(rule.Home{Building: labels.Building, Unit: labels.Unit, Room: p.Room}, floor), nil
+	return HomeSortKey(rule.Home{Building: labels.Building, Unit: labels.Unit, Room: p.Room}, floor), nil
 }
 
 // saveRevision stores a correction.
-func (s *Service) saveRevision(tx *gorm.DB, r *revision) error {
-	if err := tx.Select("*").Where("id = ?", r.property.ID).Updates(&r.property).Error; err != nil {
-		return fmt.Errorf("change home %s: %w", r.property.ID, err)
+func (s *Service) saveRevision(tx *gorm.DB, r *Revision) error {
+	if err := tx.Select("*").Where("id = ?", r.Property.ID).Updates(&r.Property).Error; err != nil {
+		return fmt.Errorf("change home %s: %w", r.Property.ID, err)
 	}
-	if _, err := s.removeOwners(tx, []lostOwners{{property: r.property,
-		owners: removedOwners(r.before, r.after)}}); err != nil {
+	if _, err := s.RemoveOwners(tx, []LostOwners{{Property: r.Property,
+		Owners: RemovedOwners(r.Before, r.After)}}); err != nil {
 		return err
 	}
-	if err := s.saveOwners(tx, r); err != nil {
+	if err := s.SaveOwners(tx, r); err != nil {
 		return err
 	}
-	if err := tx.Create(&r.entry).Error; err != nil {
-		return fmt.Errorf("keep the history of home %s: %w", r.property.ID, err)
+	if err := tx.Create(&r.Entry).Error; err != nil {
+		return fmt.Errorf("keep the history of home %s: %w", r.Property.ID, err)
 	}
-	return changes.Record(tx, changes.Estate, r.property.EstateID)
+	return changes.Record(tx, changes.Estate, r.Property.EstateID)
 }

@@ -6,10 +6,11 @@ import (
 	"sync"
 	"testing"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
+	"gongdi/service/registry/binding"
 )
 
 func TestCompletingAHomeMendsItAndKeepsItsHistory(t *testing.T) {
@@ -94,7 +95,7 @@ func TestAnOwnerWithoutANameEndsWithTheSale(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.settle()
 		who := o.resident()
-		b, err := o.request(who, registry.BindRequest{PropertyID: o.door(door), Name: "继承人某", Relation: model.RelationOwner})
+		b, err := o.request(who, binding.BindRequest{PropertyID: o.door(door), Name: "继承人某", Relation: model.RelationOwner})
 		o.must(err)
 		_, err = o.Verify(o.ctx, clerkOf(firstCode), b.ID)
 		o.must(err)

@@ -7,12 +7,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // Dates are an estate's years that its list does not hold, or has wrong; a nil
@@ -27,7 +27,7 @@ const setDates = "UPDATE estates SET built_year = ?, accepted_on = ? WHERE id = 
 
 // DateEstate sets when an estate was built and when its renovation was accepted.
 func (s *Service) DateEstate(ctx context.Context, caller model.Caller, id string, d Dates) (*model.Estate, error) {
-	reason, err := checkReason(d.Reason)
+	reason, err := CheckReason(d.Reason)
 	if err != nil {
 		return nil, err
 	}

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
+	"gongdi/internal/fault"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
 )
 
 func TestAnEstatesDatesAreThoseOfTheCalendar(t *testing.T) {

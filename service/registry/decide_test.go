@@ -6,15 +6,16 @@ import (
 	"sync"
 	"testing"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
 )
 
 // waiting makes a pending binding of somebody who names an owner.
-func (o *office) waiting() registry.Bound {
+func (o *office) waiting() binding.Bound {
 	o.t.Helper()
-	b, err := o.request(o.resident(), registry.BindRequest{
+	b, err := o.request(o.resident(), binding.BindRequest{
 		PropertyID: o.door(door), Name: "李某某", PhoneCode: phoneOfZhou, Relation: model.RelationOwner,
 	})
 	o.must(err)
@@ -25,7 +26,7 @@ func TestTheCommunitySeesWhatARequestMatches(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.settle()
 		b := o.waiting()
-		cases, total, err := o.CasesOf(o.ctx, clerkOf(firstCode), registry.Cases{Status: model.BindingPending,
+		cases, total, err := o.CasesOf(o.ctx, clerkOf(firstCode), binding.Cases{Status: model.BindingPending,
 			Page: registry.Page{Limit: 10}})
 		o.must(err)
 		if total != 1 || len(cases) != 1 {
@@ -39,7 +40,7 @@ func TestTheCommunitySeesWhatARequestMatches(t *testing.T) {
 			strings.Contains(second.NameMasked, "依古丽") {
 			t.Errorf("%+v", c.Owners)
 		}
-		for name, of := range map[string]registry.Cases{
+		for name, of := range map[string]binding.Cases{
 			"another status": {Status: model.BindingVerified}, "another estate": {EstateID: "none"},
 		} {
 			of.Limit = 10
@@ -48,7 +49,7 @@ func TestTheCommunitySeesWhatARequestMatches(t *testing.T) {
 			}
 		}
 		if _, total, err := o.CasesOf(o.ctx, clerkOf("520523001009"),
-			registry.Cases{Page: registry.Page{Limit: 10}}); err != nil || total != 0 {
+			binding.Cases{Page: registry.Page{Limit: 10}}); err != nil || total != 0 {
 			t.Errorf("another community sees %d (%v)", total, err)
 		}
 	})
@@ -67,7 +68,7 @@ func TestVerifyingAndRejectingAreLoggedAndTold(t *testing.T) {
 			verified.ID); name != "李*某" {
 			t.Errorf("verified as %q", name)
 		}
-		tenant, err := o.request(o.resident(), registry.BindRequest{PropertyID: o.door(door), Name: "王某某",
+		tenant, err := o.request(o.resident(), binding.BindRequest{PropertyID: o.door(door), Name: "王某某",
 			Relation: model.RelationTenant})
 		o.must(err)
 		_, err = o.Reject(o.ctx, clerk, tenant.ID, "  ")
@@ -114,7 +115,7 @@ func TestOfTwoClerksOneDecides(t *testing.T) {
 			for _, err := range errs {
 				if err == nil {
 					won++
-				} else if !errors.Is(err, registry.ErrBindingDecided) {
+				} else if !errors.Is(err, binding.ErrBindingDecided) {
 					t.Error(err)
 				}
 			}
@@ -126,9 +127,9 @@ func TestOfTwoClerksOneDecides(t *testing.T) {
 }
 
 // asking is a request that tries nothing.
-func (o *office) asking() registry.Bound {
+func (o *office) asking() binding.Bound {
 	o.t.Helper()
-	b, err := o.request(o.resident(), registry.BindRequest{PropertyID: o.door(door), Name: "王某某",
+	b, err := o.request(o.resident(), binding.BindRequest{PropertyID: o.door(door), Name: "王某某",
 		Relation: model.RelationFamily})
 	o.must(err)
 	return b

@@ -8,8 +8,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 const (
@@ -26,7 +26,7 @@ WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 	for after := ""; ; {
 		var owners []model.Owner
-		if err := s.DB.Read(ctx).Raw(ownersWithoutIndex, after, batch).Scan(&owners).Error; err != nil {
+		if err := s.DB.Read(ctx).Raw(ownersWithoutIndex, after, BatchSize).Scan(&owners).Error; err != nil {
 			return fmt.Errorf("find owners to key: %w", err)
 		}
 		if len(owners) == 0 {
@@ -34,7 +34,7 @@ func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 		}
 		after = owners[len(owners)-1].ID
 		some := make([]ownerIndexes, len(owners))
-		runParallel(len(owners), func(i int) { some[i] = s.recomputeKeys(owners[i]) })
+		RunParallel(len(owners), func(i int) { some[i] = s.recomputeKeys(owners[i]) })
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 			for i, o := range owners {
 				if some[i].err != nil {

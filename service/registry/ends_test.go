@@ -8,9 +8,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // found are the doors of the people whom a word finds.

@@ -7,10 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/store"
 )
 
 // EstateName is an estate as a resident looks for it.
@@ -149,6 +149,16 @@ func sumHomes(db *gorm.DB, estateIDs []string) (map[string]homeSums, error) {
 		byEstate[r.EstateID] = r
 	}
 	return byEstate, nil
+}
+
+// CountHomes returns how many homes of any use some estates have, by their ids.
+func CountHomes(db *gorm.DB, estateIDs []string) (map[string]int64, error) {
+	sums, err := sumHomes(db, estateIDs)
+	homes := make(map[string]int64, len(sums))
+	for id, sum := range sums {
+		homes[id] = sum.Homes
+	}
+	return homes, err
 }
 
 // EstateSize is how large an estate is.

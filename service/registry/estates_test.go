@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
 )
 

@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/store"
 )
 
 // Found is an owner of a home, masked.
@@ -64,20 +64,20 @@ func (s *Service) lookUpsOf(q string) []lookUp {
 	if q == "" {
 		return nil
 	}
-	by := []lookUp{{"o.name_index = ?", []any{s.nameIndex(q)}}}
+	by := []lookUp{{"o.name_index = ?", []any{s.NameIndex(q)}}}
 	switch len(q) {
 	case endLength:
 		by = append(by, lookUp{"o.phone_end_index = ?", []any{s.Vault.Index(ownerPhoneEnd, q)}},
 			lookUp{"o.document_end_index = ?", []any{s.Vault.Index(ownerNumberEnd, q)}})
 	case tailLength:
 		by = append(by, lookUp{"o.document_end_index = ? AND o.document_tail_index = ?",
-			[]any{s.Vault.Index(ownerNumberEnd, lastDigits(q, endLength)), s.Vault.Index(ownerTail, q)}})
+			[]any{s.Vault.Index(ownerNumberEnd, lastDigits(q, endLength)), s.Vault.Index(OwnerTailField, q)}})
 	case 11:
-		end, _ := s.endDigests(person{Phone: q})
-		by = append(by, lookUp{"o.phone_end_index = ? AND o.phone_index = ?", []any{end, s.Vault.Index(ownerPhone, q)}})
+		end, _ := s.endDigests(Person{Phone: q})
+		by = append(by, lookUp{"o.phone_end_index = ? AND o.phone_index = ?", []any{end, s.Vault.Index(OwnerPhoneField, q)}})
 	}
 	if _, kind, sound := rule.JudgeDocument("", q, "", quantity.DateOf(s.Now())); sound {
-		_, end := s.endDigests(person{Document: q, DocumentKind: kind, Sound: true})
+		_, end := s.endDigests(Person{Document: q, DocumentKind: kind, Sound: true})
 		by = append(by, lookUp{"o.document_end_index = ? AND o.document_index = ?",
 			[]any{end, s.Vault.Index(ownerNumber, rule.DocumentKey(kind, q, ""))}})
 	}

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
 )
 
 // Change is one entry of a home's history, personal data masked.
@@ -61,11 +61,11 @@ func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]C
 }
 
 func (s *Service) readState(sealed string) (State, error) {
-	text, err := s.Vault.Reveal(pastState, sealed)
+	text, err := s.Vault.Reveal(PastStateField, sealed)
 	if err != nil {
 		return State{}, fmt.Errorf("read a home's history: %w", err)
 	}
-	var h home
+	var h HomeState
 	if err := json.Unmarshal([]byte(text), &h); err != nil {
 		return State{}, fmt.Errorf("read a home's history: %w", err)
 	}

@@ -8,12 +8,12 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/roster"
+	"gongdi/service/registry/roster"
 )
 
-// home is what a property is, apart from where, as the office reads it. Its
+// HomeState is what a property is, apart from where, as the office reads it. Its
 // JSON is what the history keeps, sealed.
-type home struct {
+type HomeState struct {
 	Area         *quantity.Area   `json:"area_m2"`
 	AreaSource   model.AreaSource `json:"area_source"`
 	Floor        *int             `json:"floor"`
@@ -23,13 +23,13 @@ type home struct {
 	Tenure       model.Tenure     `json:"tenure"`
 	Note         string           `json:"note"`
 	Incomplete   string           `json:"incomplete"`
-	Owners       []person         `json:"owners"`
+	Owners       []Person         `json:"owners"`
 	MoreOwners   bool             `json:"-"` // of a list that does not name them all: 李四等3人
 }
 
-// openHome reads a stored home; owners come in their order.
-func (s *Service) openHome(p model.Property, owners []model.Owner) (home, error) {
-	h := home{
+// OpenHome reads a stored home; owners come in their order.
+func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, error) {
+	h := HomeState{
 		Area: p.Area, AreaSource: p.AreaSource, Floor: p.Floor, FloorPrinted: p.FloorPrinted, Use: p.Use,
 		Tenure: p.Tenure, Incomplete: p.Incomplete,
 	}
@@ -50,8 +50,8 @@ func (s *Service) openHome(p model.Property, owners []model.Owner) (home, error)
 	return h, nil
 }
 
-// closeHome sets a home's columns, and makes the rows of its owners.
-func (s *Service) closeHome(p *model.Property, h home) []model.Owner {
+// CloseHome sets a home's columns, and makes the rows of its owners.
+func (s *Service) CloseHome(p *model.Property, h HomeState) []model.Owner {
 	p.Area, p.AreaSource, p.Floor, p.FloorPrinted, p.Use = h.Area, h.AreaSource, h.Floor, h.FloorPrinted, h.Use
 	p.Tenure, p.Incomplete = h.Tenure, h.Incomplete
 	p.Certificate, p.Note = s.Vault.Seal(certificate, h.Certificate), s.Vault.Seal(propertyNote, h.Note)
@@ -67,10 +67,10 @@ var (
 	numberFaults = []roster.Code{roster.IDNumberInvalid, roster.OwnerIDMismatch}
 )
 
-// assessCompleteness says what keeps a home incomplete, in the importer's order; the codes
+// AssessCompleteness says what keeps a home incomplete, in the importer's order; the codes
 // told before name the fault where one is still there.
-func (h *home) assessCompleteness(told ...string) {
-	unsound := slices.ContainsFunc(h.Owners, func(p person) bool { return p.Document != "" && !p.Sound })
+func (h *HomeState) AssessCompleteness(told ...string) {
+	unsound := slices.ContainsFunc(h.Owners, func(p Person) bool { return p.Document != "" && !p.Sound })
 	switch {
 	case h.Area == nil:
 		h.Incomplete = containsCode(areaFaults, told)
@@ -92,7 +92,8 @@ func containsCode(faults []roster.Code, told []string) string {
 	return string(faults[0])
 }
 
-func (h home) toJSON() (string, error) {
+// ToJSON returns the state as it is stored in the history.
+func (h HomeState) ToJSON() (string, error) {
 	text, err := json.Marshal(h)
 	if err != nil {
 		return "", fmt.Errorf("write down a home: %w", err)
@@ -100,17 +101,17 @@ func (h home) toJSON() (string, error) {
 	return string(text), nil
 }
 
-// changedFields names what differs between two states, for the history.
-func changedFields(before, after home) []string {
+// ChangedFields names what differs between two states, for the history.
+func ChangedFields(before, after HomeState) []string {
 	var fields []string
 	note := func(name string, same bool) {
 		if !same {
 			fields = append(fields, name)
 		}
 	}
-	note("area_m2", equalValues(before.Area, after.Area))
+	note("area_m2", EqualValues(before.Area, after.Area))
 	note("area_source", before.AreaSource == after.AreaSource)
-	note("floor", equalValues(before.Floor, after.Floor) && before.FloorPrinted == after.FloorPrinted)
+	note("floor", EqualValues(before.Floor, after.Floor) && before.FloorPrinted == after.FloorPrinted)
 	note("use", before.Use == after.Use)
 	note("certificate", before.Certificate == after.Certificate)
 	note("tenure", before.Tenure == after.Tenure)
@@ -120,18 +121,19 @@ func changedFields(before, after home) []string {
 	return fields
 }
 
-func equalValues[T comparable](a, b *T) bool {
+// EqualValues reports whether two optional values are both absent or equal.
+func EqualValues[T comparable](a, b *T) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
 	return *a == *b
 }
 
-// removedOwners are the owners that a change took away.
-func removedOwners(before, after home) []string {
+// RemovedOwners are the owners that a change took away.
+func RemovedOwners(before, after HomeState) []string {
 	var ids []string
 	for _, b := range before.Owners {
-		if !slices.ContainsFunc(after.Owners, func(p person) bool { return p.ID == b.ID }) {
+		if !slices.ContainsFunc(after.Owners, func(p Person) bool { return p.ID == b.ID }) {
 			ids = append(ids, b.ID)
 		}
 	}
@@ -139,17 +141,17 @@ func removedOwners(before, after home) []string {
 }
 
 // newChange is the entry of one change.
-func (s *Service) newChange(p *model.Property, before, after home) (model.PropertyChange, error) {
-	was, err := before.toJSON()
+func (s *Service) newChange(p *model.Property, before, after HomeState) (model.PropertyChange, error) {
+	was, err := before.ToJSON()
 	if err != nil {
 		return model.PropertyChange{}, err
 	}
-	is, err := after.toJSON()
+	is, err := after.ToJSON()
 	if err != nil {
 		return model.PropertyChange{}, err
 	}
 	return model.PropertyChange{
-		PropertyID: p.ID, Version: p.Version, Fields: strings.Join(changedFields(before, after), ","),
-		BeforeState: s.Vault.Seal(pastState, was), AfterState: s.Vault.Seal(pastState, is), At: s.Now(),
+		PropertyID: p.ID, Version: p.Version, Fields: strings.Join(ChangedFields(before, after), ","),
+		BeforeState: s.Vault.Seal(PastStateField, was), AfterState: s.Vault.Seal(PastStateField, is), At: s.Now(),
 	}, nil
 }

@@ -9,9 +9,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
-	"gongdi/service/store"
+	"gongdi/service/registry/importing"
 )
 
 var (
@@ -20,7 +21,7 @@ var (
 	wu   = number(3)
 )
 
-func codes(r registry.Report) []string {
+func codes(r importing.Report) []string {
 	var out []string
 	for _, f := range r.Errors {
 		out = append(out, f.Code)
@@ -33,8 +34,8 @@ func TestAListWithErrorsIsRefusedWholeUnlessTheSoundRowsAreAccepted(t *testing.T
 		faulty := home("102")
 		faulty.area = ""
 		rows := []row{home("101").owned("李某某", li), faulty.owned("周某某", zhou), home("101").owned("吴某某", wu)}
-		refused, err := o.take(street, registry.ImportOptions{}, rows...)
-		o.refuses(err, registry.ErrRosterHasErrors)
+		refused, err := o.take(street, importing.ImportOptions{}, rows...)
+		o.refuses(err, importing.ErrRosterHasErrors)
 		if !slices.Equal(codes(refused), []string{"area_missing", "duplicate_property"}) || refused.Applied ||
 			refused.ID != "" {
 			t.Errorf("%+v", refused)
@@ -43,14 +44,14 @@ func TestAListWithErrorsIsRefusedWholeUnlessTheSoundRowsAreAccepted(t *testing.T
 FROM roster_imports) + (SELECT COUNT(*) FROM areas WHERE type = 'community')`); n != 0 {
 			t.Errorf("a refused list left %d rows", n)
 		}
-		dry, err := o.take(street, registry.ImportOptions{DryRun: true}, rows...)
+		dry, err := o.take(street, importing.ImportOptions{DryRun: true}, rows...)
 		o.must(err)
-		taken, err := o.take(street, registry.ImportOptions{AcceptValid: true}, rows...)
+		taken, err := o.take(street, importing.ImportOptions{AcceptValid: true}, rows...)
 		o.must(err)
 		if dry.Estates[0].ID != "" || dry.Applied || taken.Estates[0].ID == "" || !taken.Applied || taken.ID == "" {
 			t.Errorf("dry %+v, taken %+v", dry, taken)
 		}
-		for _, r := range []registry.Report{refused, dry, taken} {
+		for _, r := range []importing.Report{refused, dry, taken} {
 			e := r.Estates[0]
 			if r.Rows != 3 || r.Valid != 1 || r.Incomplete != 1 || e.Properties != 1 || e.Heads != 1 || e.Area != 8050 ||
 				e.Incomplete != 1 || r.Changes.Created != 2 {
@@ -93,7 +94,7 @@ func TestTheSameListAgainChangesNothingAndALaterOneSaysWhatChanged(t *testing.T)
 		rows := []row{home("101").owned("李某某", li), home("102").owned("周某某", zhou), home("201").owned("吴某某", wu)}
 		o.enter(rows...)
 		before := o.text("SELECT GROUP_CONCAT(id) FROM (SELECT id FROM owners ORDER BY id) o")
-		if c := o.enter(rows...).Changes; c != (registry.Changes{Unchanged: 3}) {
+		if c := o.enter(rows...).Changes; c != (importing.Changes{Unchanged: 3}) {
 			t.Errorf("the same list again: %+v", c)
 		}
 		if after := o.text("SELECT GROUP_CONCAT(id) FROM (SELECT id FROM owners ORDER BY id) o"); after != before {
@@ -104,7 +105,7 @@ func TestTheSameListAgainChangesNothingAndALaterOneSaysWhatChanged(t *testing.T)
 		fourth := home("202").owned("郑某某", number(4))
 		fourth.building = "２幢" // a new building
 		changed := o.enter(rows[0], rows[1], fourth)
-		if c := changed.Changes; c != (registry.Changes{Created: 1, Updated: 2, Missing: 1, Buildings: 1, Units: 1}) {
+		if c := changed.Changes; c != (importing.Changes{Created: 1, Updated: 2, Missing: 1, Buildings: 1, Units: 1}) {
 			t.Errorf("a later list: %+v", c)
 		}
 		if e := changed.Estates[0]; e.Properties != 4 || e.Area != 8100+3*8050 || e.Heads != 4 {
@@ -125,7 +126,7 @@ func TestSpellingsOfOnePlaceAreOnePlace(t *testing.T) {
 		o.enter(home("101").owned("李某某", li))
 		other := home("101").owned("李某某", li)
 		other.community, other.estate, other.building, other.unit, other.room = "新城社区居委会", " 甲 园", "１号楼", "一单元", "１０１室"
-		if c := o.enter(other).Changes; c != (registry.Changes{Unchanged: 1}) {
+		if c := o.enter(other).Changes; c != (importing.Changes{Unchanged: 1}) {
 			t.Errorf("%+v", c)
 		}
 		bare := home("101").owned("李某某", li)
@@ -150,7 +151,7 @@ func TestAFaultyRowNeverWipesWhatTheOfficeCompleted(t *testing.T) {
 		without.phones, unsound.phones = "19900000003", "19900000004" // other lines, with the old faults
 		silent := home("103").owned("吴某某", "")                        // no number is no fault, and wipes none
 		later := o.enter(without, unsound, silent)
-		for _, r := range []registry.Report{same, later} {
+		for _, r := range []importing.Report{same, later} {
 			if e := r.Estates[0]; e.Properties != 3 || e.Area != 9999+2*8050 || e.Incomplete != 0 || e.Heads != 3 ||
 				r.Incomplete != 2 {
 				t.Errorf("%+v", r)
@@ -198,16 +199,16 @@ func TestACommunityImportsItsOwnHomesOnly(t *testing.T) {
 		clerk := clerkOf(firstCode)
 		own := home("102").owned("周某某", zhou)
 		own.community = ""
-		r, err := o.take(clerk, registry.ImportOptions{}, own)
+		r, err := o.take(clerk, importing.ImportOptions{}, own)
 		o.must(err)
 		if r.Changes.Created != 1 || r.Changes.Estates != 0 || r.Estates[0].Community != "新城社区" {
 			t.Errorf("%+v", r)
 		}
 		other := home("103").owned("吴某某", wu)
 		other.community = "河滨社区"
-		for _, options := range []registry.ImportOptions{{}, {DryRun: true}} {
+		for _, options := range []importing.ImportOptions{{}, {DryRun: true}} {
 			_, err = o.take(clerk, options, other, home("104").owned("", "")) // whatever else is wrong
-			o.refuses(err, registry.ErrOutsideArea)
+			o.refuses(err, importing.ErrOutsideArea)
 		}
 		if n := o.number("SELECT COUNT(*) FROM areas WHERE type = 'community'"); n != 1 {
 			t.Errorf("%d communities", n)
@@ -325,7 +326,7 @@ func TestAStreetHasNoMoreThan999Communities(t *testing.T) {
 			}
 			return tx.CreateInBatches(areas, 300).Error
 		}))
-		_, err := o.take(street, registry.ImportOptions{}, home("101").owned("李某某", li))
-		o.refuses(err, registry.ErrAreaFull)
+		_, err := o.take(street, importing.ImportOptions{}, home("101").owned("李某某", li))
+		o.refuses(err, importing.ErrAreaFull)
 	})
 }

@@ -13,16 +13,18 @@ import (
 	"github.com/xuri/excelize/v2"
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
-	"gongdi/service/vault"
+	"gongdi/service/registry/binding"
+	"gongdi/service/registry/importing"
 	"gongdi/service/voting/roll"
-	"gongdi/service/wechat"
 )
 
 // start is ten in the morning in Shanghai.
@@ -70,7 +72,14 @@ type office struct {
 	db  *store.DB
 	now time.Time
 	*registry.Service
+	*imports
+	*bindings
 }
+
+type (
+	imports  = importing.Service
+	bindings = binding.Service
+)
 
 func each(t *testing.T, test func(t *testing.T, o *office)) {
 	t.Helper()
@@ -86,6 +95,7 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	log := &audit.Log{DB: db, Vault: v, Now: now}
 	people := &identity.Service{DB: db, Vault: v, Audit: log, Platform: &phones{used: map[string]bool{}}, Clock: now}
 	o.Service = &registry.Service{DB: db, Vault: v, Audit: log, Identity: people, Clock: now, Voted: roll.HasHomeSince}
+	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}
 	o.must(store.Tx(o.ctx, db, createIn(&[]model.Area{
 		{Code: countyCode, Name: "测试县", Type: model.County, CreatedAt: start},
 		{Code: streetCode, Name: "测试街道", Type: model.Street, Parent: countyCode, CreatedAt: start},
@@ -194,16 +204,16 @@ func sheetOf(t testing.TB, rows ...row) []byte {
 	return b.Bytes()
 }
 
-func (o *office) take(caller model.Caller, options registry.ImportOptions, rows ...row) (registry.Report, error) {
+func (o *office) take(caller model.Caller, options importing.ImportOptions, rows ...row) (importing.Report, error) {
 	o.t.Helper()
 	list := sheetOf(o.t, rows...)
 	return o.ImportRoster(o.ctx, caller, bytes.NewReader(list), int64(len(list)), options)
 }
 
 // enter imports sound rows for the street.
-func (o *office) enter(rows ...row) registry.Report {
+func (o *office) enter(rows ...row) importing.Report {
 	o.t.Helper()
-	report, err := o.take(street, registry.ImportOptions{AcceptValid: true}, rows...)
+	report, err := o.take(street, importing.ImportOptions{AcceptValid: true}, rows...)
 	o.must(err)
 	return report
 }
@@ -234,15 +244,21 @@ func (o *office) correct(label string, c registry.Correction) registry.Sheet {
 }
 
 // bind asks to be bound as owner by name and last six.
-func (o *office) bind(who model.Caller, label, name, last6 string) (registry.Bound, error) {
+func (o *office) bind(who model.Caller, label, name, last6 string) (binding.Bound, error) {
 	o.t.Helper()
-	return o.request(who, registry.BindRequest{PropertyID: o.door(label), Name: name, IDLast6: last6,
+	return o.request(who, binding.BindRequest{PropertyID: o.door(label), Name: name, IDLast6: last6,
 		Relation: model.RelationOwner})
 }
 
 // request asks with the present privacy notice.
-func (o *office) request(who model.Caller, r registry.BindRequest) (registry.Bound, error) {
+func (o *office) request(who model.Caller, r binding.BindRequest) (binding.Bound, error) {
 	o.t.Helper()
-	r.PrivacyVersion, _ = o.Identity.Privacy()
+	r.PrivacyVersion = o.privacyVersion()
 	return o.Bind(o.ctx, who, r)
+}
+
+func (o *office) privacyVersion() string {
+	version, _, err := o.Identity.ShowPrivacy(o.ctx, "", "")
+	o.must(err)
+	return version
 }

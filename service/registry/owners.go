@@ -7,19 +7,23 @@ import (
 	"slices"
 	"strconv"
 
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/fault"
 )
 
-const nameLimit = 100
+// NameLimit is the most characters of a name.
+const NameLimit = 100
 
 // ownersAfter makes the owners of a home as the office gives them, and
 // recognises those who were owners before.
-func ownersAfter(before []person, given []OwnerCorrection, today quantity.Date) ([]person, error) {
-	after := make([]person, len(given))
+func ownersAfter(before []Person, given []OwnerCorrection, today quantity.Date) ([]Person, error) {
+	after := make([]Person, len(given))
 	for i, g := range given {
-		if at := slices.IndexFunc(before, func(p person) bool { return g.ID != "" && p.ID == g.ID }); at >= 0 &&
+		if at := slices.IndexFunc(before, func(p Person) bool { return g.ID != "" && p.ID == g.ID }); at >= 0 &&
 			g.Name == "" {
 			g.Name = before[at].Name
 		}
@@ -53,13 +57,13 @@ func ownersAfter(before []person, given []OwnerCorrection, today quantity.Date) 
 
 // pairOwners pairs the owners given with those before: by id where one is named,
 // else as anywhere.
-func pairOwners(after, before []person, given []OwnerCorrection) ([]*person, error) {
-	was, rest := make([]*person, len(after)), slices.Clone(before)
+func pairOwners(after, before []Person, given []OwnerCorrection) ([]*Person, error) {
+	was, rest := make([]*Person, len(after)), slices.Clone(before)
 	for i, g := range given {
 		if g.ID == "" {
 			continue
 		}
-		at := slices.IndexFunc(rest, func(p person) bool { return p.ID == g.ID })
+		at := slices.IndexFunc(rest, func(p Person) bool { return p.ID == g.ID })
 		if at < 0 {
 			return nil, fault.InvalidField(fmt.Sprintf("body.owners[%d].id", i), "没有找到这位产权人")
 		}
@@ -73,18 +77,18 @@ func pairOwners(after, before []person, given []OwnerCorrection) ([]*person, err
 			unnamed = append(unnamed, i)
 		}
 	}
-	others := make([]person, len(unnamed))
+	others := make([]Person, len(unnamed))
 	for n, i := range unnamed {
 		others[n] = after[i]
 	}
-	for n, found := range matchPeople(others, rest) {
+	for n, found := range MatchPeople(others, rest) {
 		was[unnamed[n]], after[unnamed[n]].ID = found, others[n].ID
 	}
 	return was, nil
 }
 
 // inheritMissing keeps what was not given from the same person before.
-func (p *person) inheritMissing(was *person, g OwnerCorrection) {
+func (p *Person) inheritMissing(was *Person, g OwnerCorrection) {
 	if was == nil {
 		return
 	}
@@ -106,8 +110,8 @@ func (g OwnerCorrection) documentKind() rule.DocumentKind {
 	return rule.DocumentKind(*g.DocumentKind)
 }
 
-func (g OwnerCorrection) toPerson(at string, today quantity.Date) (person, error) {
-	p := person{Name: rule.Clean(g.Name, nameLimit)}
+func (g OwnerCorrection) toPerson(at string, today quantity.Date) (Person, error) {
+	p := Person{Name: rule.Clean(g.Name, NameLimit)}
 	if rule.IsBlank(p.Name) {
 		return p, fault.InvalidField(at+".name", "请填写产权人姓名或者名称")
 	}
@@ -148,4 +152,23 @@ func parseShare(text string) (num, den int64, ok bool) {
 	}
 	den, err = strconv.ParseInt(m[2], 10, 64)
 	return num, den, err == nil && num > 0 && num <= den
+}
+
+// Queries of homes and their owners, by a list of ids.
+const (
+	HomesByID  = "SELECT * FROM properties WHERE id IN ? ORDER BY id"
+	ownersByID = "SELECT * FROM owners WHERE property_id IN ? ORDER BY property_id, position"
+)
+
+// ReadOwners reads the owners of some homes, by the homes' ids.
+func ReadOwners(tx *gorm.DB, propertyIDs []string) (map[string][]model.Owner, error) {
+	var rows []model.Owner
+	if err := tx.Raw(ownersByID, propertyIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read owners: %w", err)
+	}
+	owners := make(map[string][]model.Owner, len(propertyIDs))
+	for _, o := range rows {
+		owners[o.PropertyID] = append(owners[o.PropertyID], o)
+	}
+	return owners, nil
 }

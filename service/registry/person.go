@@ -4,16 +4,16 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
-// person is one owner as the office reads them. Sound is false for a number
+// Person is one owner as the office reads them. Sound is false for a number
 // that keeps no standard: it is kept, but joins no homes.
-type person struct {
+type Person struct {
 	ID       string          `json:"id"`
 	Kind     model.OwnerKind `json:"kind"`
 	Name     string          `json:"name"`
@@ -26,7 +26,8 @@ type person struct {
 	ShareDen     int64             `json:"share_den,omitempty"`
 }
 
-func nameKey(name string) string { return rule.NameKey(name) }
+// NameKey returns the form in which names are compared.
+func NameKey(name string) string { return rule.NameKey(name) }
 
 // How much of a number's end a resident tells, and staff look for.
 const (
@@ -42,12 +43,12 @@ func lastDigits(number string, length int) string {
 	return number[len(number)-length:]
 }
 
-// documentKey is the same of all homes that a person owns with one document.
-func (p person) documentKey() string { return rule.DocumentKey(p.DocumentKind, p.Document, p.Name) }
+// DocumentKey is the same of all homes that a person owns with one document.
+func (p Person) DocumentKey() string { return rule.DocumentKey(p.DocumentKind, p.Document, p.Name) }
 
 // endDigests are the digests of the last four of a person's phone, without its
 // extension, and document number.
-func (s *Service) endDigests(p person) (phone, document string) {
+func (s *Service) endDigests(p Person) (phone, document string) {
 	line, _, _ := strings.Cut(p.Phone, "-")
 	phone = s.Vault.Index(ownerPhoneEnd, lastDigits(line, endLength))
 	if !p.hasSeveralNumbers() {
@@ -57,42 +58,44 @@ func (s *Service) endDigests(p person) (phone, document string) {
 }
 
 // sealOwner makes the row of an owner.
-func (s *Service) sealOwner(p person, propertyID string, position int) model.Owner {
+func (s *Service) sealOwner(p Person, propertyID string, position int) model.Owner {
 	o := model.Owner{
 		ID: p.ID, PropertyID: propertyID, Position: position, Kind: p.Kind,
-		Name: s.Vault.Seal(ownerName, p.Name), NameIndex: s.nameIndex(p.Name), NameMasked: p.maskedName(),
+		Name: s.Vault.Seal(ownerName, p.Name), NameIndex: s.NameIndex(p.Name), NameMasked: p.MaskedName(),
 		Document: s.Vault.Seal(ownerNumber, p.Document), DocumentKind: string(p.DocumentKind),
-		Phone:      s.Vault.Seal(ownerPhone, p.Phone),
-		PhoneIndex: s.Vault.Index(ownerPhone, p.Phone), ShareNum: p.ShareNum, ShareDen: p.ShareDen,
+		Phone:      s.Vault.Seal(OwnerPhoneField, p.Phone),
+		PhoneIndex: s.Vault.Index(OwnerPhoneField, p.Phone), ShareNum: p.ShareNum, ShareDen: p.ShareDen,
 	}
 	if o.ID == "" {
 		o.ID = store.NewID()
 	}
 	if p.Sound {
-		o.DocumentIndex = s.Vault.Index(ownerNumber, p.documentKey())
+		o.DocumentIndex = s.Vault.Index(ownerNumber, p.DocumentKey())
 	}
 	if !p.hasSeveralNumbers() {
-		o.DocumentTailIndex = s.Vault.Index(ownerTail, rule.DocumentEnd(p.DocumentKind, p.Document, tailLength))
+		o.DocumentTailIndex = s.Vault.Index(OwnerTailField, rule.DocumentEnd(p.DocumentKind, p.Document, tailLength))
 	}
 	o.PhoneEndIndex, o.DocumentEndIndex = s.endDigests(p)
 	return o
 }
 
 // hasSeveralNumbers reports whether what stands as the number is a cell with more than one.
-func (p person) hasSeveralNumbers() bool {
+func (p Person) hasSeveralNumbers() bool {
 	return !p.Sound && (utf8.RuneCountInString(p.Document) > 18 || strings.ContainsAny(p.Document, " 、,，;；/"))
 }
 
-func (p person) maskedName() string { return rule.MaskName(rule.Kind(p.Kind), p.Name) }
+// MaskedName returns the name as lists show it.
+func (p Person) MaskedName() string { return rule.MaskName(rule.Kind(p.Kind), p.Name) }
 
-func (s *Service) nameIndex(name string) string { return NameIndex(s.Vault, name) }
+// NameIndex returns the HMAC by which a name is looked up.
+func (s *Service) NameIndex(name string) string { return NameIndex(s.Vault, name) }
 
 // NameIndex is the digest under which owners of a name are found.
-func NameIndex(v *vault.Vault, name string) string { return v.Index(ownerName, nameKey(name)) }
+func NameIndex(v *vault.Vault, name string) string { return v.Index(ownerName, NameKey(name)) }
 
 // openOwner reads the row of an owner.
-func (s *Service) openOwner(o model.Owner) (p person, err error) {
-	p = person{ID: o.ID, Kind: o.Kind, DocumentKind: rule.DocumentKind(o.DocumentKind), Sound: o.DocumentIndex != "",
+func (s *Service) openOwner(o model.Owner) (p Person, err error) {
+	p = Person{ID: o.ID, Kind: o.Kind, DocumentKind: rule.DocumentKind(o.DocumentKind), Sound: o.DocumentIndex != "",
 		ShareNum: o.ShareNum, ShareDen: o.ShareDen}
 	if p.Name, err = s.Vault.Reveal(ownerName, o.Name); err != nil {
 		return p, err
@@ -100,35 +103,35 @@ func (s *Service) openOwner(o model.Owner) (p person, err error) {
 	if p.Document, err = s.Vault.Reveal(ownerNumber, o.Document); err != nil {
 		return p, err
 	}
-	p.Phone, err = s.Vault.Reveal(ownerPhone, o.Phone)
+	p.Phone, err = s.Vault.Reveal(OwnerPhoneField, o.Phone)
 	return p, err
 }
 
 // setIdentity sets what follows from the number, its kind where one is told, and
 // the name.
-func (p *person) setIdentity(told rule.DocumentKind, today quantity.Date) {
+func (p *Person) setIdentity(told rule.DocumentKind, today quantity.Date) {
 	kind, from, sound := rule.JudgeDocument(told, p.Document, p.Name, today)
 	p.Kind, p.DocumentKind, p.Sound = model.OwnerKind(kind), from, sound
 }
 
 // sameDocument reports whether both have one sound document.
-func (p person) sameDocument(before person) bool {
-	return p.Sound && before.Sound && p.documentKey() == before.documentKey()
+func (p Person) sameDocument(before Person) bool {
+	return p.Sound && before.Sound && p.DocumentKey() == before.DocumentKey()
 }
 
 // isSamePerson reports whether an owner is one of before. The number decides where both
 // have a sound one of the same kind, else the name; two numbers are two people.
-func (p person) isSamePerson(before person) bool {
+func (p Person) isSamePerson(before Person) bool {
 	if p.Sound && before.Sound && p.DocumentKind == before.DocumentKind {
 		return p.sameDocument(before)
 	}
-	now, then := nameKey(p.Name), nameKey(before.Name)
-	return now == then || isMaskOf(now, then) || isMaskOf(then, now)
+	now, then := NameKey(p.Name), NameKey(before.Name)
+	return now == then || IsMaskOf(now, then) || IsMaskOf(then, now)
 }
 
-// isMaskOf reports whether a name is another one with characters hidden by
+// IsMaskOf reports whether a name is another one with characters hidden by
 // stars, as in lists that were posted: 张** or 张*某.
-func isMaskOf(masked, name string) bool {
+func IsMaskOf(masked, name string) bool {
 	begins, ends := strings.Index(masked, "*"), strings.LastIndex(masked, "*")
 	if begins < 0 || len(masked) == ends-begins+1 || strings.Contains(name, "*") {
 		return false
@@ -137,12 +140,12 @@ func isMaskOf(masked, name string) bool {
 	return len(name) > shown && strings.HasPrefix(name, masked[:begins]) && strings.HasSuffix(name, masked[ends+1:])
 }
 
-// matchPeople gives to each owner the id of the same person before, because
+// MatchPeople gives to each owner the id of the same person before, because
 // bindings and frozen rolls refer to it; pairs with one number go first. It
 // returns who was before, by position; nil for a new one.
-func matchPeople(now, before []person) []*person {
-	found, taken := make([]*person, len(now)), make([]bool, len(before))
-	match := func(same func(p, b person) bool) {
+func MatchPeople(now, before []Person) []*Person {
+	found, taken := make([]*Person, len(now)), make([]bool, len(before))
+	match := func(same func(p, b Person) bool) {
 		for i := range now {
 			for j := range before {
 				if found[i] == nil && !taken[j] && same(now[i], before[j]) {
@@ -152,7 +155,7 @@ func matchPeople(now, before []person) []*person {
 			}
 		}
 	}
-	match(person.sameDocument)
-	match(person.isSamePerson)
+	match(Person.sameDocument)
+	match(Person.isSamePerson)
 	return found
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 // Place is where something is: its community, estate, building and stairwell,
@@ -31,20 +31,20 @@ func (p Place) Scopes() []string {
 
 // Where no community's own telephone is known, the street's is given.
 const (
-	estateColumns = `e.area_code, CASE WHEN a.type = 'community' THEN a.name ELSE '' END AS community,
+	EstateColumns = `e.area_code, CASE WHEN a.type = 'community' THEN a.name ELSE '' END AS community,
 CASE WHEN a.telephone <> '' THEN a.telephone ELSE COALESCE(s.telephone, '') END AS telephone, e.id AS estate_id,
 e.name AS estate`
-	areasOfEstate = ` LEFT JOIN areas a ON a.code = e.area_code
+	AreasOfEstate = ` LEFT JOIN areas a ON a.code = e.area_code
 LEFT JOIN areas s ON s.code = a.parent AND s.type = 'street' `
 )
 
 var placeByID = map[string]string{
-	"estate": "SELECT " + estateColumns + " FROM estates e" + areasOfEstate + "WHERE e.id = ?",
-	"building": "SELECT " + estateColumns +
-		", b.id AS building_id, b.label AS building FROM buildings b JOIN estates e ON e.id = b.estate_id" + areasOfEstate +
+	"estate": "SELECT " + EstateColumns + " FROM estates e" + AreasOfEstate + "WHERE e.id = ?",
+	"building": "SELECT " + EstateColumns +
+		", b.id AS building_id, b.label AS building FROM buildings b JOIN estates e ON e.id = b.estate_id" + AreasOfEstate +
 		"WHERE b.id = ?",
-	"unit": "SELECT " + estateColumns + `, b.id AS building_id, b.label AS building, u.id AS unit_id, u.label AS unit
-FROM units u JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id` + areasOfEstate +
+	"unit": "SELECT " + EstateColumns + `, b.id AS building_id, b.label AS building, u.id AS unit_id, u.label AS unit
+FROM units u JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id` + AreasOfEstate +
 		"WHERE u.id = ?",
 	"community": `SELECT a.code AS area_code, a.name AS community,
 CASE WHEN a.telephone <> '' THEN a.telephone ELSE COALESCE(s.telephone, '') END AS telephone FROM areas a

@@ -3,13 +3,13 @@ package registry
 import (
 	"context"
 	"fmt"
-	"strings"
+	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/store"
 )
 
 // Property is a home with the words for where it is.
@@ -39,23 +39,27 @@ e.name AS estate`
 	walkingOrder = "p.estate_id, p.sort_key, p.id"
 )
 
-func (h Homes) buildWhere(first string, args ...any) (string, []any) {
-	terms := []string{first}
-	narrow := func(term, value string) {
-		if value != "" {
-			terms, args = append(terms, term), append(args, value)
+// buildFrom returns the FROM and WHERE clauses for the homes of some estates, which are given as a placeholder or
+// as a column. A building or unit is looked up first, so that only its own homes are read.
+func (h Homes) buildFrom(estates string, ofEstates ...any) (string, []any) {
+	buildings, units := rule.BuildingSpellings(h.Building), rule.UnitSpellings(h.Unit)
+	from, args := "FROM properties p WHERE p.estate_id IN ("+estates+")", slices.Clone(ofEstates)
+	if len(buildings)+len(units) > 0 {
+		from = `FROM buildings b CROSS JOIN units u ON u.building_id = b.id CROSS JOIN properties p
+ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE b.estate_id IN (` + estates + ")"
+	}
+	narrow := func(asked bool, term string, values ...any) {
+		if asked {
+			from, args = from+" AND "+term, append(args, values...)
 		}
 	}
-	narrow("p.estate_id = ?", h.EstateID)
-	narrow("(SELECT b.label FROM buildings b WHERE b.id = p.building_id) = ?", rule.Building(h.Building))
-	narrow("(SELECT u.label FROM units u WHERE u.id = p.unit_id) = ?", rule.Unit(h.Unit))
-	narrow("p.room = ?", rule.Room(h.Room))
-	if h.Incomplete == Any {
-		terms = append(terms, "p.incomplete <> ''")
-	} else {
-		narrow("p.incomplete = ?", h.Incomplete)
-	}
-	return strings.Join(terms, " AND "), args
+	narrow(len(buildings) > 0, "b.label IN ?", buildings)
+	narrow(len(units) > 0, "u.label IN ?", units)
+	rooms := rule.RoomSpellings(h.Room)
+	narrow(len(rooms) > 0, "p.room IN ?", rooms)
+	narrow(h.Incomplete == Any, "p.incomplete <> ''")
+	narrow(h.Incomplete != Any && h.Incomplete != "", "p.incomplete = ?", h.Incomplete)
+	return from, args
 }
 
 // Doors lists the homes of an estate in walking order, with nothing about
@@ -66,22 +70,56 @@ func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error)
 	if err != nil {
 		return nil, 0, fmt.Errorf("find estate %s: %w", h.EstateID, store.NotFound(err))
 	}
-	where, args := h.buildWhere("1 = 1")
-	return s.listHomes(ctx, doorColumns, where, args, h.Page)
+	return s.listHomes(ctx, doorColumns, h, "id = ?", h.EstateID)
 }
 
 // HomesOf lists the homes in the caller's area, in walking order.
 func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
-	inArea, codes := store.WhereArea("area_code", caller.AreaCode)
-	where, args := h.buildWhere("p.estate_id IN (SELECT id FROM estates WHERE "+inArea+")", codes...)
-	return s.listHomes(ctx, propertyColumns, where, args, h.Page)
+	inArea, args := store.WhereArea("area_code", caller.AreaCode)
+	if h.EstateID != "" {
+		inArea, args = inArea+" AND id = ?", append(args, h.EstateID)
+	}
+	return s.listHomes(ctx, propertyColumns, h, inArea, args...)
 }
 
-func (s *Service) listHomes(ctx context.Context, columns, where string, args []any, p Page) ([]Property, int64, error) {
-	return store.Page[Property](s.DB.Read(ctx), store.List{
-		Of: "homes", Columns: columns, From: "FROM properties p WHERE " + where, Order: walkingOrder, Args: args,
-		ByID: propertiesFrom + "p.id",
-	}, p.Offset, p.Limit)
+// listHomes counts the homes of each estate that meets a condition, and then sorts only the homes of the
+// estates that the page lies in.
+func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereEstates string,
+	ofEstates ...any) (homes []Property, total int64, _ error) {
+	db := s.DB.Read(ctx)
+	var counts []struct {
+		EstateID string
+		Homes    int64
+	}
+	from, args := h.buildFrom("e.id")
+	err := db.Raw("SELECT e.id AS estate_id, (SELECT COUNT(*) "+from+") AS homes FROM estates e WHERE "+whereEstates+
+		" ORDER BY 1", append(args, ofEstates...)...).Scan(&counts).Error
+	if err != nil {
+		return nil, 0, fmt.Errorf("count homes: %w", err)
+	}
+	var onPage, ids []string
+	skip := int64(h.Offset)
+	for _, c := range counts {
+		if total+c.Homes <= int64(h.Offset) {
+			skip -= c.Homes
+		} else if c.Homes > 0 && total < int64(h.Offset+h.Limit) {
+			onPage = append(onPage, c.EstateID)
+		}
+		total += c.Homes
+	}
+	if len(onPage) == 0 {
+		return nil, total, nil
+	}
+	from, args = h.buildFrom("?", onPage)
+	err = db.Raw("SELECT p.id "+from+" ORDER BY "+walkingOrder+" LIMIT ? OFFSET ?",
+		append(args, h.Limit, skip)...).Scan(&ids).Error
+	if err == nil {
+		err = db.Raw("SELECT "+columns+" "+propertiesFrom+"p.id IN ? ORDER BY "+walkingOrder, ids).Scan(&homes).Error
+	}
+	if err != nil {
+		return nil, 0, fmt.Errorf("list homes: %w", err)
+	}
+	return homes, total, nil
 }
 
 // Listed is a home of an estate with its owners masked, as a list shows it.
@@ -149,29 +187,29 @@ func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (Sheet,
 	if err != nil {
 		return Sheet{}, fmt.Errorf("read home %s: %w", id, store.NotFound(err))
 	}
-	rows, err := ownersOf(db, []string{id})
+	rows, err := ReadOwners(db, []string{id})
 	if err != nil {
 		return Sheet{}, err
 	}
-	h, err := s.openHome(p.Property, rows[id])
+	h, err := s.OpenHome(p.Property, rows[id])
 	if err != nil {
 		return Sheet{}, err
 	}
 	return Sheet{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners)}, nil
 }
 
-func maskOwners(people []person) []Owner {
+func maskOwners(people []Person) []Owner {
 	owners := make([]Owner, 0, len(people))
 	for _, p := range people {
 		owners = append(owners, Owner{
-			ID: p.ID, Kind: p.Kind, Name: p.maskedName(), Document: rule.MaskDocument(p.Document),
+			ID: p.ID, Kind: p.Kind, Name: p.MaskedName(), Document: rule.MaskDocument(p.Document),
 			DocumentKind: p.DocumentKind, Sound: p.Sound, Phone: rule.MaskPhone(p.Phone), Share: p.shareText(),
 		})
 	}
 	return owners
 }
 
-func (p person) shareText() string {
+func (p Person) shareText() string {
 	if p.ShareDen == 0 {
 		return ""
 	}

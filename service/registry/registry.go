@@ -1,7 +1,7 @@
 // Package registry knows the estates of a street, their buildings, stairwells
-// and homes, who owns them, and which resident is tied to which home. Lists of
-// owners come in here; what they lack the office completes. A roll that a vote
-// has frozen is a copy and is never touched.
+// and homes, and who owns them. Its subpackages import owners' lists, bind
+// residents and record representatives. A roll that a vote has frozen is a copy
+// and is never touched.
 package registry
 
 import (
@@ -11,13 +11,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service keeps the registry.
@@ -38,18 +38,18 @@ type Service struct {
 
 // What personal data is sealed and looked up as.
 const (
-	ownerName      vault.Field = "owner.name"
-	ownerNumber    vault.Field = "owner.document"
-	ownerTail      vault.Field = "owner.document_tail"
-	ownerNumberEnd vault.Field = "owner.document_end"
-	ownerPhone     vault.Field = "owner.phone"
-	ownerPhoneEnd  vault.Field = "owner.phone_end"
-	certificate    vault.Field = "property.certificate"
-	propertyNote   vault.Field = "property.note"
-	pastState      vault.Field = "property.state"
-	listLine       vault.Field = "roster.line"
-	boundName      vault.Field = "binding.name"
-	boundPhone     vault.Field = "binding.phone"
+	ownerName       vault.Field = "owner.name"
+	ownerNumber     vault.Field = "owner.document"
+	OwnerTailField  vault.Field = "owner.document_tail"
+	ownerNumberEnd  vault.Field = "owner.document_end"
+	OwnerPhoneField vault.Field = "owner.phone"
+	ownerPhoneEnd   vault.Field = "owner.phone_end"
+	certificate     vault.Field = "property.certificate"
+	propertyNote    vault.Field = "property.note"
+	PastStateField  vault.Field = "property.state"
+	ListLineField   vault.Field = "roster.line"
+	BoundNameField  vault.Field = "binding.name"
+	BoundPhoneField vault.Field = "binding.phone"
 )
 
 // place is where a home or a binding lies, for judging who may see it.
@@ -58,14 +58,15 @@ type place struct {
 	AreaCode string
 }
 
+// Queries by one id.
 const (
-	propertyByID    = "SELECT * FROM properties WHERE id = ?"
+	PropertyByID    = "SELECT * FROM properties WHERE id = ?"
 	placeOfEstate   = "SELECT id, area_code FROM estates WHERE id = ?"
 	placeOfProperty = "SELECT p.id, e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?"
 )
 
-// requireInArea finds a thing by its id in the caller's area; elsewhere it is not there.
-func (s *Service) requireInArea(ctx context.Context, caller model.Caller, query, id string) error {
+// RequireInArea finds a thing by its id in the caller's area; elsewhere it is not there.
+func (s *Service) RequireInArea(ctx context.Context, caller model.Caller, query, id string) error {
 	var p place
 	err := s.DB.Read(ctx).Raw(query, id).Take(&p).Error
 	if err != nil {
@@ -79,12 +80,12 @@ func (s *Service) requireInArea(ctx context.Context, caller model.Caller, query,
 
 // HasEstate refuses with not found unless an estate lies in the caller's area.
 func (s *Service) HasEstate(ctx context.Context, caller model.Caller, id string) error {
-	return s.requireInArea(ctx, caller, placeOfEstate, id)
+	return s.RequireInArea(ctx, caller, placeOfEstate, id)
 }
 
 // HasProperty refuses with not found unless a home lies in the caller's area.
 func (s *Service) HasProperty(ctx context.Context, caller model.Caller, id string) error {
-	return s.requireInArea(ctx, caller, placeOfProperty, id)
+	return s.RequireInArea(ctx, caller, placeOfProperty, id)
 }
 
 // Page is a part of a list.

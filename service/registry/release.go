@@ -13,10 +13,10 @@ import (
 	"gongdi/service/messages"
 )
 
-// lostOwners is a home with the owners that it no longer has.
-type lostOwners struct {
-	property model.Property
-	owners   []string
+// LostOwners is a home with the owners that it no longer has.
+type LostOwners struct {
+	Property model.Property
+	Owners   []string
 }
 
 // Whoever is on the roll of a vote keeps the say there that they had.
@@ -73,19 +73,19 @@ WHERE property_id IN ? AND (owner_id = '' OR owner_id IN ?) AND status = 'active
 	textReopend = "名册上您房子的产权人变了，请等社区重新核实\n%s。"
 )
 
-// removeOwners removes the owners that homes no longer have. Who was bound as one of
+// RemoveOwners removes the owners that homes no longer have. Who was bound as one of
 // them, or as nobody by name, has to be looked at again by the community, and is told. It gives what
 // ended so, by home.
-func (s *Service) removeOwners(tx *gorm.DB, lost []lostOwners) (map[string]reopenedTies, error) {
-	labels, ended := map[string]string{}, map[string]reopenedTies{}
+func (s *Service) RemoveOwners(tx *gorm.DB, lost []LostOwners) (map[string]ReopenedTies, error) {
+	labels, ended := map[string]string{}, map[string]ReopenedTies{}
 	var homes, owners []string
 	for _, l := range lost {
-		if len(l.owners) > 0 {
-			labels[l.property.ID] = l.property.Label
-			homes, owners = append(homes, l.property.ID), append(owners, l.owners...)
+		if len(l.Owners) > 0 {
+			labels[l.Property.ID] = l.Property.Label
+			homes, owners = append(homes, l.Property.ID), append(owners, l.Owners...)
 		}
 	}
-	for some := range slices.Chunk(owners, batch) {
+	for some := range slices.Chunk(owners, BatchSize) {
 		if err := errors.Join(tx.Exec(forgetFormer, some).Error, tx.Exec(insertFormerOwners, s.Now(), s.Now(),
 			some).Error); err != nil {
 			return nil, fmt.Errorf("keep who votes under way belong to: %w", err)
@@ -126,7 +126,7 @@ func (s *Service) removeOwners(tx *gorm.DB, lost []lostOwners) (map[string]reope
 			UntilAt: b.UntilAt, DecidedBy: b.DecidedBy, DecidedAt: b.DecidedAt,
 		})
 		ended[b.PropertyID] = of
-		told := newNotification(messageReopened, b.ID, fmt.Sprintf(textReopend, labels[b.PropertyID]))
+		told := NewNotification(messageReopened, b.ID, fmt.Sprintf(textReopend, labels[b.PropertyID]))
 		if err := messages.Send(tx, []string{b.ResidentID}, told, s.Now()); err != nil {
 			return nil, err
 		}
@@ -139,9 +139,9 @@ func (s *Service) removeOwners(tx *gorm.DB, lost []lostOwners) (map[string]reope
 	return ended, nil
 }
 
-// reopenedTies is what a change of owners ended at one home, so that it can be
+// ReopenedTies is what a change of owners ended at one home, so that it can be
 // renewed when the change is taken back.
-type reopenedTies struct {
+type ReopenedTies struct {
 	Bindings        []reopenedBinding `json:"bindings,omitempty"`
 	Representations []string          `json:"representations,omitempty"`
 }
@@ -157,8 +157,8 @@ type reopenedBinding struct {
 	DecidedAt        *time.Time  `json:"decided_at,omitempty"`
 }
 
-// toJSON is empty when nothing ended.
-func (t reopenedTies) toJSON() (string, error) {
+// ToJSON is empty when nothing ended.
+func (t ReopenedTies) ToJSON() (string, error) {
 	if len(t.Bindings)+len(t.Representations) == 0 {
 		return "", nil
 	}

@@ -7,17 +7,17 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 const reasonLimit = 500
 
-// checkReason checks the reason that somebody gives for what they do.
-func checkReason(reason string) (string, error) {
+// CheckReason checks the reason that somebody gives for what they do.
+func CheckReason(reason string) (string, error) {
 	reason = strings.TrimSpace(reason)
 	switch {
 	case reason == "":
@@ -49,7 +49,7 @@ type RevealedOwner struct {
 // Reveal shows whose one home is in full, for a reason that goes into the
 // audit log with who asked.
 func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, reason string) (Revealed, error) {
-	reason, err := checkReason(reason)
+	reason, err := CheckReason(reason)
 	if err != nil {
 		return Revealed{}, err
 	}
@@ -59,14 +59,14 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 	var out Revealed
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var p model.Property
-		if err := tx.Raw(propertyByID, propertyID).Take(&p).Error; err != nil {
+		if err := tx.Raw(PropertyByID, propertyID).Take(&p).Error; err != nil {
 			return fmt.Errorf("reveal home %s: %w", propertyID, err)
 		}
-		owners, err := ownersOf(tx, []string{propertyID})
+		owners, err := ReadOwners(tx, []string{propertyID})
 		if err != nil {
 			return err
 		}
-		h, err := s.openHome(p, owners[propertyID])
+		h, err := s.OpenHome(p, owners[propertyID])
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 				Share: o.shareText(),
 			})
 		}
-		area, err := s.areaOf(tx, p.EstateID)
+		area, err := s.AreaOf(tx, p.EstateID)
 		if err != nil {
 			return err
 		}
@@ -89,7 +89,8 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 	return out, err
 }
 
-func (s *Service) areaOf(tx *gorm.DB, estateID string) (string, error) {
+// AreaOf returns the area code of an estate.
+func (s *Service) AreaOf(tx *gorm.DB, estateID string) (string, error) {
 	var p place
 	if err := tx.Raw(placeOfEstate, estateID).Take(&p).Error; err != nil {
 		return "", fmt.Errorf("find the area of estate %s: %w", estateID, err)

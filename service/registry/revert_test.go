@@ -7,14 +7,15 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
+	"gongdi/service/registry/importing"
 )
 
 // later enters a list after a while.
-func (o *office) later(options registry.ImportOptions, rows ...row) registry.Report {
+func (o *office) later(options importing.ImportOptions, rows ...row) importing.Report {
 	o.t.Helper()
 	o.now = o.now.Add(time.Hour)
 	r, err := o.take(street, options, rows...)
@@ -32,19 +33,19 @@ func TestAnImportIsTakenBackAsAWhole(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		rows := []row{home("101").owned("李某某", li), home("102").owned("周某某", zhou)}
 		rows[0].year, rows[1].year = "", ""
-		first := o.later(registry.ImportOptions{}, rows...)
+		first := o.later(importing.ImportOptions{}, rows...)
 		owner, stranger := o.resident(), o.resident()
 		_, err := o.bind(owner, "1栋1单元101", "李某某", li[12:])
 		o.must(err)
 		wrong := []row{home("101").owned("吴某某", wu), home("102").owned("郑某某", number(4)), home("103").owned("王某某", number(5))}
 		wrong[0].area, wrong[2].building, wrong[2].community = "99", "9栋", ""
-		replaced := o.later(registry.ImportOptions{Replace: true, Reason: "核对过"}, wrong...)
+		replaced := o.later(importing.ImportOptions{Replace: true, Reason: "核对过"}, wrong...)
 		_, err = o.bind(stranger, "9栋1单元103", "王某某", number(5)[12:])
 		o.must(err)
 
-		o.refuses(o.revert(first.ID), registry.ErrImportFollowed)
+		o.refuses(o.revert(first.ID), importing.ErrImportFollowed)
 		o.must(o.revert(replaced.ID))
-		o.refuses(o.revert(replaced.ID), registry.ErrImportReverted)
+		o.refuses(o.revert(replaced.ID), importing.ErrImportReverted)
 		ties, err := o.BindingsOf(o.ctx, owner.ID)
 		o.must(err)
 		if len(ties) != 1 || ties[0].Status != model.BindingVerified {
@@ -59,7 +60,7 @@ func TestAnImportIsTakenBackAsAWhole(t *testing.T) {
 			o.number("SELECT COUNT(*) FROM buildings") != 1 || o.number("SELECT COUNT(built_year) FROM estates") != 0 {
 			t.Errorf("%d homes are as before", n)
 		}
-		if c := o.later(registry.ImportOptions{}, rows...); c.Changes != (registry.Changes{Unchanged: 2}) {
+		if c := o.later(importing.ImportOptions{}, rows...); c.Changes != (importing.Changes{Unchanged: 2}) {
 			t.Errorf("the list from before changes something: %+v", c.Changes)
 		} else {
 			o.must(o.revert(c.ID))
@@ -77,16 +78,16 @@ WHERE type = 'community') + (SELECT COUNT(*) FROM property_changes)`)
 
 func TestAnImportStaysOnceSomethingRestsOnIt(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
-		taken := o.later(registry.ImportOptions{}, home("101").owned("李某某", li))
+		taken := o.later(importing.ImportOptions{}, home("101").owned("李某某", li))
 		o.correct("1栋1单元101", registry.Correction{Area: ptr(areaOf("99.99"))})
-		o.refuses(o.revert(taken.ID), registry.ErrImportBuiltOn)
+		o.refuses(o.revert(taken.ID), importing.ErrImportBuiltOn)
 		other := home("101").owned("李某某", li)
 		other.estate = "乙园"
-		taken = o.later(registry.ImportOptions{}, other)
+		taken = o.later(importing.ImportOptions{}, other)
 		frozen := model.RollProperty{MotionID: "m", PropertyID: o.text("SELECT id FROM properties WHERE estate_id = ?",
 			taken.Estates[0].ID), VoterID: "v"}
 		o.must(store.Tx(o.ctx, o.db, createIn(&frozen)))
-		o.refuses(o.revert(taken.ID), registry.ErrImportBuiltOn)
+		o.refuses(o.revert(taken.ID), importing.ErrImportBuiltOn)
 		o.refuses(o.revert("nothing"), fault.ErrNotFound)
 	})
 }
@@ -95,10 +96,10 @@ func TestAVoteOfAnotherBuildingDoesNotKeepAnImport(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		elsewhere := home("201").owned("周某某", zhou)
 		elsewhere.building = "2栋"
-		o.later(registry.ImportOptions{}, home("101").owned("李某某", li), elsewhere)
+		o.later(importing.ImportOptions{}, home("101").owned("李某某", li), elsewhere)
 		larger := home("101").owned("李某某", li)
 		larger.area = "99"
-		changed := o.later(registry.ImportOptions{}, larger)
+		changed := o.later(importing.ImportOptions{}, larger)
 		at := o.now
 		vote := func(id, door string) {
 			motion := model.Motion{
@@ -115,9 +116,9 @@ func TestAVoteOfAnotherBuildingDoesNotKeepAnImport(t *testing.T) {
 		}
 		vote("other", "2栋1单元201")
 		o.must(o.revert(changed.ID))
-		changed = o.later(registry.ImportOptions{}, larger)
+		changed = o.later(importing.ImportOptions{}, larger)
 		at = o.now
 		vote("own", "1栋1单元101")
-		o.refuses(o.revert(changed.ID), registry.ErrImportBuiltOn)
+		o.refuses(o.revert(changed.ID), importing.ErrImportBuiltOn)
 	})
 }

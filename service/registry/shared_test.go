@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"gongdi/service/registry"
+	"gongdi/service/registry/importing"
 )
 
 type expectation struct {
@@ -35,34 +35,34 @@ func TestTheOfficesOwnListIsStoredExactly(t *testing.T) {
 		t.Fatal(err)
 	}
 	each(t, func(t *testing.T, o *office) {
-		take := func(options registry.ImportOptions) (registry.Report, error) {
+		take := func(options importing.ImportOptions) (importing.Report, error) {
 			return o.ImportRoster(o.ctx, street, bytes.NewReader(list), int64(len(list)), options)
 		}
-		dry, err := take(registry.ImportOptions{DryRun: true})
+		dry, err := take(importing.ImportOptions{DryRun: true})
 		o.must(err)
 		want.check(t, dry)
-		_, err = take(registry.ImportOptions{})
-		o.refuses(err, registry.ErrRosterHasErrors)
+		_, err = take(importing.ImportOptions{})
+		o.refuses(err, importing.ErrRosterHasErrors)
 		if n := o.number("SELECT COUNT(*) FROM estates"); n != 0 {
 			t.Fatalf("%d estates stored by a refused list", n)
 		}
-		first, err := take(registry.ImportOptions{AcceptValid: true})
+		first, err := take(importing.ImportOptions{AcceptValid: true})
 		o.must(err)
 		want.check(t, first)
 		if stored := int(o.number("SELECT COUNT(*) FROM properties")); stored != want.Valid+want.Incomplete ||
 			first.Changes.Created != stored {
 			t.Errorf("%d stored, %+v", stored, first.Changes)
 		}
-		again, err := take(registry.ImportOptions{AcceptValid: true})
+		again, err := take(importing.ImportOptions{AcceptValid: true})
 		o.must(err)
 		want.check(t, again)
-		if c := again.Changes; c != (registry.Changes{Unchanged: want.Valid + want.Incomplete}) {
+		if c := again.Changes; c != (importing.Changes{Unchanged: want.Valid + want.Incomplete}) {
 			t.Errorf("the same list again changes something: %+v", c)
 		}
 	})
 }
 
-func (want expectation) check(t *testing.T, r registry.Report) {
+func (want expectation) check(t *testing.T, r importing.Report) {
 	t.Helper()
 	if r.Rows != want.Rows || r.Valid != want.Valid || r.Incomplete != want.Incomplete ||
 		len(r.Errors) != len(want.Errors) {

@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/migration"
 	"gongdi/service/registry"
-	"gongdi/service/workbook"
+	"gongdi/service/registry/importing"
 )
 
 const filterByName = "陈试甲"
@@ -257,10 +258,10 @@ func TestListsOfOfficesBindTheirOwners(t *testing.T) {
 			{"other-documents", map[string]string{"赵试甲": "345678", "钱试甲": "234567", "孙试甲": "345678"}},
 			{"names-with-notes", map[string]string{"陈试甲": "210206", "周试甲": "220214", "李试甲": "230227", "卫试甲": "24023x"}},
 		} {
-			list, err := os.ReadFile("../roster/testdata/cases/" + c.list + ".xlsx")
+			list, err := os.ReadFile("roster/testdata/cases/" + c.list + ".xlsx")
 			o.must(err)
 			report, err := o.ImportRoster(o.ctx, street, bytes.NewReader(list), int64(len(list)),
-				registry.ImportOptions{FileName: c.list + ".xlsx"})
+				importing.ImportOptions{FileName: c.list + ".xlsx"})
 			if err != nil || report.Valid != len(c.last) {
 				t.Fatalf("%s: %+v, %v", c.list, report, err)
 			}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"gongdi/model"
-	"gongdi/service/registry"
+	"gongdi/service/registry/importing"
 )
 
 // street of homes: so many in a building, each with an owner of its own.
@@ -66,10 +66,10 @@ func TestTheListOfAnotherEstateStopsBeforeItReplacesAnybody(t *testing.T) {
 			}
 			o.enter(place(c.stored)...)
 			before := o.number("SELECT COUNT(*) FROM property_changes") + o.number("SELECT COUNT(*) FROM properties")
-			dry, err := o.take(street, registry.ImportOptions{DryRun: true}, place(c.later)...)
+			dry, err := o.take(street, importing.ImportOptions{DryRun: true}, place(c.later)...)
 			o.must(err)
 			stopped := len(dry.Errors) > 0 && dry.Errors[0].Code == "roster_replaces_estate"
-			refused, err := o.take(street, registry.ImportOptions{AcceptValid: true, Replace: true},
+			refused, err := o.take(street, importing.ImportOptions{AcceptValid: true, Replace: true},
 				place(c.later)...) // no reason
 			if stopped != c.stops || (err != nil) != c.stops {
 				t.Errorf("%s: %v, %v", c.name, dry.Errors, err)
@@ -78,12 +78,12 @@ func TestTheListOfAnotherEstateStopsBeforeItReplacesAnybody(t *testing.T) {
 			if !c.stops {
 				continue
 			}
-			o.refuses(err, registry.ErrRosterReplaces)
+			o.refuses(err, importing.ErrRosterReplaces)
 			if after := o.number("SELECT COUNT(*) FROM property_changes") +
 				o.number("SELECT COUNT(*) FROM properties"); after != before || refused.Applied {
 				t.Errorf("%s: something is stored", c.name)
 			}
-			told, err := o.take(street, registry.ImportOptions{Replace: true, Reason: "产权已经转移"}, place(c.later)...)
+			told, err := o.take(street, importing.ImportOptions{Replace: true, Reason: "产权已经转移"}, place(c.later)...)
 			o.must(err)
 			if n := o.number("SELECT COUNT(*) FROM audit_log WHERE object_id = ? AND reason = '产权已经转移'", told.ID); n != 1 ||
 				len(told.Errors) > 0 {
@@ -99,7 +99,7 @@ func TestTheReportSaysInWordsWhatChangesMost(t *testing.T) {
 		o.enter(rows...)
 		later := sold(rows, 2)[:9]
 		later[1].area, later[5].area, later[6].area = "200", "90.50", "120"
-		r, err := o.take(street, registry.ImportOptions{DryRun: true}, later...)
+		r, err := o.take(street, importing.ImportOptions{DryRun: true}, later...)
 		o.must(err)
 		want := []string{
 			"2 套房屋换成了其他产权人，如1栋1单元101：赵* 变为 钱*",
@@ -136,7 +136,7 @@ func TestAListThatNamesNoEstateIsPlacedByTheCaller(t *testing.T) {
 		other.community = "河滨社区"
 		o.enter(other) // another 甲园
 		for estate, at := range map[string]string{"nobody": "query.estate", store26: "query.estate", "甲园": "query.estate"} {
-			_, err := o.take(street, registry.ImportOptions{Estate: estate}, home("102").owned("周某某", zhou))
+			_, err := o.take(street, importing.ImportOptions{Estate: estate}, home("102").owned("周某某", zhou))
 			o.refusesAt(err, at)
 		}
 	})

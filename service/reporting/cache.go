@@ -65,9 +65,6 @@ func (c *figureCache) loadNewer(db *gorm.DB) error {
 		if err := json.Unmarshal([]byte(row.Body), f); err != nil {
 			return fmt.Errorf("read the figures of %s %s: %w", row.Kind, row.SubjectID, err)
 		}
-		if f.Estate != nil && f.Estate.Doors == nil { // stored by an older version, and so out of date
-			f.Estate.Criteria = ""
-		}
 		older, newer = append(older, c.figuresOf(f.subject)), append(newer, f)
 	}
 	if c.bySubject == nil {

@@ -10,6 +10,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/service/changes"
 	"gongdi/service/projects"
+	"gongdi/service/registry"
 )
 
 // Candidates lists the estates of the caller's area with what is missing for each: first
@@ -34,14 +35,14 @@ func (s *Service) Candidates(ctx context.Context, caller model.Caller, only proj
 		ranked = append(ranked, byRank[rank]...)
 	}
 	var ids []string
-	homes := map[string]int64{}
 	for _, f := range ranked[min(offset, total):min(offset+limit, total)] {
 		ids = append(ids, f.subject.ID)
-		for range f.Estate.Doors.All() {
-			homes[f.subject.ID]++
-		}
 	}
 	rows, err := s.Projects.Candidates(ctx, ids)
+	if err != nil {
+		return nil, 0, err
+	}
+	homes, err := registry.CountHomes(s.DB.Read(ctx), ids)
 	for i := range rows {
 		rows[i].Homes = homes[rows[i].ID]
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,6 +20,7 @@ import (
 	"gongdi/service/funds"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
+	"gongdi/service/voting"
 )
 
 // computeFigures gives the figures of some subjects, in their order.
@@ -56,15 +58,16 @@ type motionFigures struct {
 	Funnel
 	Stage                         model.Stage
 	OpensAt, CountUntil, SealedAt time.Time
-	Question                      string // the same of motions that put the same subject to the same homes
-	Missing                       int64  // in 0.01 % of the roll: for the quorum, and once sealed to pass
-	Turnout                       []Day  // by the day of the version that counts
+	Hold                          model.HoldReason `json:",omitempty"`
+	Question                      string           // the same of motions that put the same subject to the same homes
+	Missing                       int64            // in 0.01 % of the roll: for the quorum, and once sealed to pass
+	Turnout                       []Day            // by the day of the version that counts
 }
 
 func (m *motionFigures) funnelAt(now time.Time) Funnel {
 	f := m.Funnel
-	f.Status = (&model.Motion{Stage: m.Stage, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt, CountUntil: m.CountUntil}).
-		StatusAt(now)
+	f.Status = (&model.Motion{Stage: m.Stage, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt, CountUntil: m.CountUntil,
+		HoldReason: m.Hold}).StatusAt(now)
 	return f
 }
 
@@ -106,8 +109,8 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 				Kind: m.Kind, ClosesAt: m.ClosesAt, Roll: vote.Count{Heads: m.RollHeads, Area: m.RollArea},
 				Reached: c.reached, Part: c.part,
 			},
-			Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil, Turnout: sortDays(c.days),
-			Question: fmt.Sprintf("%s/%s/%s", m.ScopeID, m.Kind, m.Subject),
+			Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil, Turnout: sortDays(c.days), Hold: m.HoldReason,
+			Question: questionKey(m),
 		}
 		if err := s.judgeShortfall(ctx, m, f); err != nil {
 			return err
@@ -115,6 +118,11 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 		byID[m.ID] = &figures{Area: m.AreaCode, Motion: f}
 	}
 	return nil
+}
+
+// questionKey is equal for motions of which the later takes the earlier's place.
+func questionKey(m *model.Motion) string {
+	return fmt.Sprintf("%s/%s/%s", m.ScopeID, m.Kind, m.Subject)
 }
 
 // voterCounts are those whom a motion reached and who took part, the latter also by day.
@@ -159,14 +167,27 @@ func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motion
 		f.Missing = distanceToQuorum(short.QuorumHeads, short.QuorumArea, f.Roll)
 		return nil
 	}
-	t, err := s.Voting.SealedTally(ctx, m)
+	t, err := s.Voting.SignedTally(ctx, m.ID)
+	if errors.Is(err, voting.ErrResultBroken) { // it decides nothing, and does not stop the other figures
+		f.SealedAt, f.Outcome, f.Part = *m.SealedAt, string(vote.Undetermined), vote.Count{}
+		return nil
+	}
 	if err != nil {
 		return err
 	}
 	short := t.Result.Shortfall
-	f.SealedAt, f.Outcome = *m.SealedAt, string(t.Result.Outcome)
+	f.SealedAt, f.Outcome, f.Roll = t.AsOf, string(t.Result.Outcome), t.Totals.Roll
 	f.Part, f.Agree = t.Totals.Participating(), new(t.Totals.Agree)
 	f.Quorum = vote.Count{Heads: short.QuorumHeads, Area: short.QuorumArea}
+	for _, q := range slices.Backward(m.Motions()) { // an assembly stands for its first question that is still open
+		if own := t.Find(q.ID); own != nil && own.Result.Outcome != vote.Passed {
+			f.Question = questionKey(q)
+		}
+	}
+	if !m.IsPlain() { // agreement is counted by option or by question
+		f.Agree, f.Missing = nil, distanceToQuorum(short.QuorumHeads, short.QuorumArea, f.Roll)
+		return nil
+	}
 	f.ToPass = &vote.Count{Heads: short.ToPassHeads, Area: short.ToPassArea}
 	f.Missing = distanceToQuorum(short.ToPassHeads, short.ToPassArea, f.Roll)
 	return nil
@@ -245,8 +266,6 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 type estateFigures struct {
 	Name string
 	projects.Rank
-	Doors *registry.DoorList // nil where an older version stored them
-	Homes map[string]int     // by what they lack: for the version before, during an upgrade
 	registry.EstateSize
 	Due       bool          // 应改造
 	RenewedOn quantity.Date // empty until then
@@ -259,24 +278,21 @@ func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error
 	if err := db.Raw("SELECT area_code, name FROM estates WHERE id = ?", id).Scan(&row).Error; err != nil {
 		return nil, fmt.Errorf("read estate %s: %w", id, err)
 	}
+	criteria, err := s.Projects.Criteria(db) // before it is judged, so that a change meanwhile shows
+	if err != nil {
+		return nil, err
+	}
 	sizes, err := registry.ReadSizes(db, []string{id})
 	if err != nil {
 		return nil, err
 	}
-	doors, err := registry.ReadDoorList(db, id)
-	if err != nil {
-		return nil, fmt.Errorf("read the doors of estate %s: %w", id, err)
-	}
-	e.EstateSize, e.Doors, e.Homes = sizes[id], &doors, map[string]int{}
-	for d := range doors.All() {
-		e.Homes[d.Incomplete]++
-	}
+	e.EstateSize = sizes[id]
 	f := &figures{Area: row.AreaCode, Estate: e}
 	if e.Rank, f.Expires, err = s.Projects.RankOf(ctx, id); err != nil {
 		return nil, err
 	}
 	renewal, err := s.Projects.RenewalOf(ctx, id, e.Verdict)
 	e.Due, e.RenewedOn = renewal.Counts()
-	e.Name, e.Criteria = row.Name, s.Projects.Criteria()
+	e.Name, e.Criteria = row.Name, criteria
 	return f, err
 }

@@ -8,9 +8,9 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/store"
 )
 
 const (

@@ -225,7 +225,7 @@ const mostWorks = 100
 // written of those that are accepted.
 func (s *Service) worksOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
 	f := projects.Filter{EstateID: at.ID}
-	views, _, err := s.ListProjects(ctx, caller, f, 0, mostWorks)
+	views, _, err := s.Projects.List(ctx, caller, f, 0, mostWorks)
 	if err != nil || len(views) == 0 {
 		return nil, err
 	}

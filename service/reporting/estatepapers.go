@@ -21,7 +21,8 @@ AND n.audience_id IN (SELECT b.id FROM buildings b WHERE b.estate_id = @estate)
 OR n.audience_type = 'unit' AND n.audience_id IN (SELECT u.id FROM units u WHERE u.estate_id = @estate))`
 
 	noticePage = `<!DOCTYPE html>
-<html lang="zh-CN"><head><meta charset="utf-8"><title>%[1]s</title></head>
+<html lang="zh-CN"><head><meta charset="utf-8"><title>%[1]s</title>
+<style>body{overflow-wrap:anywhere}table{border-collapse:collapse}td,th{border:1px solid;padding:4px}</style></head>
 <body><h1>%[1]s</h1>
 <p>%[2]s，%[3]s发布，第 %[4]d 版</p>
 %[5]s</body></html>

@@ -13,9 +13,9 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/changes"
-	"gongdi/service/store"
 )
 
 // figures are those of one motion, one estate, the cases of one area, or one purpose of
@@ -63,7 +63,11 @@ func (s *Service) findFigures(db *gorm.DB, area string, kinds []changes.Kind) (s
 	if err != nil {
 		return nil, nil, err
 	}
-	now, criteria := s.Now(), s.Projects.Criteria()
+	criteria, err := s.Projects.Criteria(db)
+	if err != nil {
+		return nil, nil, err
+	}
+	now := s.Now()
 	for _, street := range stored {
 		for _, f := range street.listExpired(now, criteria) {
 			bySubject[f.subject] = f
@@ -122,7 +126,11 @@ const manyEstates = 2000
 func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figuresByStreet, asOf time.Time, _ error) {
 	if recent := s.recent.Load(); recent != nil {
 		streets := recent.streets.withinArea(area)
-		asOf = streets.validUntil(recent.asOf, s.Projects.Criteria())
+		criteria, err := s.Projects.Criteria(s.DB.Read(ctx))
+		if err != nil {
+			return nil, asOf, err
+		}
+		asOf = streets.validUntil(recent.asOf, criteria)
 		if streets.countEstates() > manyEstates && !asOf.IsZero() {
 			return streets, store.Millisecond(asOf), nil
 		}
@@ -202,7 +210,6 @@ UNION SELECT kind, subject_id FROM figures`
 
 // Rebuild computes every figure anew, for rows that were written past the services.
 func (s *Service) Rebuild(ctx context.Context) error {
-	s.Complaints.ClearCache()
 	var subjects []changes.Subject
 	if err := s.DB.Read(ctx).Raw(allSubjects).Scan(&subjects).Error; err != nil {
 		return fmt.Errorf("list what has figures: %w", err)
@@ -239,7 +246,7 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 	if err != nil {
 		return err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		taken := tx.Exec("UPDATE figure_versions SET version = version + 1 WHERE version = ?", version)
 		if taken.RowsAffected == 0 {
 			return cmp.Or(taken.Error, changes.ErrTaken)
@@ -251,13 +258,7 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 		}
 		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&rows).Error
 	})
-	if err != nil {
-		return err
-	}
-	for _, area := range changes.ByKind(subjects)[changes.Cases] {
-		s.Complaints.NoteStored(area, version+1)
-	}
-	return nil
+
 }
 
 func (s *Service) computeRows(ctx context.Context, subjects []changes.Subject, version int64) ([]model.Figure, error) {

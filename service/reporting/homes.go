@@ -1,90 +1,88 @@
 package reporting
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/changes"
-	"gongdi/service/registry"
 )
 
-// Homes is registry.HomesOf. The homes of a whole area are counted and found in the doors
-// that the estates' figures hold, so that only those of the page are read.
-func (s *Service) Homes(ctx context.Context, caller model.Caller,
-	h registry.Homes) ([]registry.Property, int64, error) {
-	if h.EstateID != "" {
-		return s.Registry.HomesOf(ctx, caller, h)
+// homesByWord takes the ids of estates; its conditions follow.
+const homesByWord = `SELECT 'home' AS kind, p.id, p.label, e.name AS detail, e.id AS estate_id FROM estates e
+CROSS JOIN properties p%s ON p.estate_id = e.id WHERE e.id IN ?`
+
+// estatesAtOnce is how many estates one query searches, so that a full page ends the search early.
+const estatesAtOnce = 32
+
+// searchHomes finds a word in the estate's name with the door behind it, ordered by the estates' names.
+func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query) (hits []Hit, _ error) {
+	where, args := store.WhereArea("area_code", caller.AreaCode)
+	if q.EstateID != "" {
+		where, args = where+" AND id = ?", append(args, q.EstateID)
 	}
-	estates, err := s.readEstates(ctx, caller.AreaCode)
-	if err != nil {
-		return nil, 0, err
+	var estates []Estate
+	query := "SELECT id, name FROM estates WHERE " + where + " ORDER BY name, id"
+	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&estates).Error; err != nil {
+		return nil, fmt.Errorf("read the names of estates: %w", err)
 	}
-	slices.SortFunc(estates, func(a, b *figures) int { return cmp.Compare(a.subject.ID, b.subject.ID) })
-	var doors []registry.Door
-	matches, total := h.Matcher(), 0
-	for _, f := range estates {
-		for d := range f.Estate.Doors.All() {
-			if !matches(d) {
-				continue
-			}
-			if total++; total > h.Offset && len(doors) < h.Limit {
-				doors = append(doors, d)
-			}
+	rest := Query{Kind: q.Kind, Words: q.Words, Limit: q.Offset + q.Limit}
+	for some := range slices.Chunk(estates, estatesAtOnce) {
+		found, err := s.searchHomesOf(ctx, caller, some, rest)
+		if err != nil {
+			return nil, err
+		}
+		if hits, rest.Limit = append(hits, found...), rest.Limit-len(found); rest.Limit == 0 {
+			break
 		}
 	}
-	homes, err := s.Registry.HomesAt(ctx, doors)
-	return homes, int64(total), err
+	return hits[min(q.Offset, len(hits)):], nil
 }
 
-const unitsOfGrid = `SELECT u.id FROM staff_buildings g JOIN units u ON u.building_id = g.building_id
-WHERE g.staff_id = ?`
-
-// searchHomes finds a word in the estate's name with the door behind it, by the estates' names.
-func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
-	estates, err := s.readEstates(ctx, caller.AreaCode)
-	if err != nil {
-		return nil, err
+func (s *Service) searchHomesOf(ctx context.Context, caller model.Caller, estates []Estate, q Query) ([]Hit, error) {
+	ids := make([]string, len(estates))
+	for i, e := range estates {
+		ids[i] = e.ID
 	}
-	estates = slices.DeleteFunc(estates, func(f *figures) bool { return q.EstateID != "" && f.subject.ID != q.EstateID })
-	slices.SortFunc(estates, compareEstateNames)
-	var units []string
+	query, args := fmt.Sprintf(homesByWord, s.DB.ForceIndex("properties_listed")), []any{ids}
 	if caller.Role == model.RoleGrid {
-		if err := s.DB.Read(ctx).Raw(unitsOfGrid, caller.ID).Scan(&units).Error; err != nil {
-			return nil, fmt.Errorf("find the units of a member of the grid: %w", err)
-		}
-		slices.Sort(units)
+		query += " AND p.building_id IN (SELECT building_id FROM staff_buildings WHERE staff_id = ?)"
+		args = append(args, caller.ID)
 	}
-	word, address := []byte(normalizeAddress(q.Words)), []byte{}
-	var doors []registry.Door
-	end := q.Offset + q.Limit
-	for i := 0; i < len(estates) && len(doors) < end; i++ {
-		name := rule.WithoutZeros(estates[i].Estate.Name) // as the word is
-		for d := range estates[i].Estate.Doors.All() {
-			address = append(append(append(append(address[:0], name...), d.Building...), d.Unit...), d.Room...)
-			_, own := slices.BinarySearch(units, d.UnitID)
-			if (own || caller.Role != model.RoleGrid) && bytes.Contains(address, word) {
-				doors = append(doors, d)
+	// Labels stored under an older normalisation are found as they are typed.
+	var matches []string
+	for _, word := range slices.Compact([]string{normalizeAddress(q.Words), expandDoor(q.Words)}) {
+		matches, args = append(matches, "INSTR(p.label, ?) > 0"), append(args, word)
+		byRest := groupByRest(estates, word)
+		for _, rest := range slices.Sorted(maps.Keys(byRest)) {
+			matches = append(matches, "e.id IN ? AND SUBSTR(p.label, 1, ?) = ?")
+			args = append(args, byRest[rest], len([]rune(rest)), rest)
+		}
+	}
+	query += " AND (" + strings.Join(matches, " OR ") + ") ORDER BY e.name, e.id, p.sort_key, p.id"
+	return s.readHits(ctx, q, query, args...)
+}
+
+// groupByRest finds the estates whose name holds a word or ends with its beginning. It groups their ids by
+// the rest of the word, with which a door's label must begin.
+func groupByRest(estates []Estate, word string) map[string][]string {
+	ids := map[string][]string{}
+	for _, e := range estates {
+		for _, name := range slices.Compact([]string{e.Name, rule.WithoutZeros(e.Name)}) {
+			if strings.Contains(name, word) {
+				ids[""] = append(ids[""], e.ID)
+				break
+			}
+			for i := range word {
+				if i > 0 && strings.HasSuffix(name, word[:i]) {
+					ids[word[i:]] = append(ids[word[i:]], e.ID)
+				}
 			}
 		}
 	}
-	homes, err := s.Registry.HomesAt(ctx, doors[min(q.Offset, len(doors)):min(end, len(doors))])
-	hits := make([]Hit, len(homes))
-	for i, p := range homes {
-		hits[i] = Hit{Kind: "home", ID: p.ID, Label: p.Label, Detail: p.Estate, EstateID: p.EstateID}
-	}
-	return hits, err
-}
-
-// readEstates gives the figures of an area's estates as the rows are now, in no order.
-func (s *Service) readEstates(ctx context.Context, area string) (estates []*figures, _ error) {
-	streets, err := s.readStreets(ctx, area, changes.Estate)
-	for _, street := range streets {
-		estates = append(estates, street.sortedEstates()...)
-	}
-	return estates, err
+	return ids
 }

@@ -8,10 +8,11 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
+	"gongdi/service/county"
 )
 
 // Overview is the first page's figures of an area. They name no person, and
@@ -125,6 +126,11 @@ func (s *Service) Overview(ctx context.Context, area model.Area) (*Overview, err
 	}
 	if o.Streets, err = s.sumStreets(ctx, area, streets, now); err != nil {
 		return nil, err
+	}
+	for i, c := range o.Cases {
+		if c.Department == model.StreetDepartment && len(o.Streets) > 1 {
+			o.Cases[i].Label = county.AllOffices
+		}
 	}
 	o.Satisfaction, err = s.listSatisfaction(ctx, area.Code)
 	return o, err

@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/projects"
 )
 
@@ -52,7 +52,9 @@ func (m Month) lastDay() quantity.Date {
 	return quantity.Date(day.AddDate(0, 1, -1).Format(time.DateOnly))
 }
 
-func (m Month) monthText() string { return string(m[:4]) + "年" + string(m[5:]) + "月" }
+func (m Month) monthText() string {
+	return string(m[:4]) + "年" + strings.TrimPrefix(string(m[5:]), "0") + "月"
+}
 
 func workHeads(names ...string) []document.WorkHead {
 	out := make([]document.WorkHead, 0, len(names))
@@ -195,12 +197,12 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 		if m.Source == "" {
 			name = "合计"
 		} else if m.Pledged > 0 {
-			part.Bars = append(part.Bars, document.ReportBar{Label: name + "到账率",
-				Share: document.Share{Part: int64(m.Paid) / 100, Base: int64(m.Pledged) / 100}})
+			part.Bars = append(part.Bars, document.ReportBar{Label: name + "到账率", Money: true,
+				Share: document.Share{Part: int64(min(m.Received-m.Refunded, m.Pledged)), Base: int64(m.Pledged)}})
 		}
-		part.Rows = append(part.Rows, []any{name, m.Pledged, m.Received, m.Refunded, m.Spent})
+		part.Rows = append(part.Rows, []any{name, m.Pledged, m.Received - m.Refunded, m.Refunded, m.Spent})
 	}
-	part.Note = "认缴为仍然有效的认缴，不是到账；已冲销的凭证不计入。图为有效认缴中已到账（元）的比例。"
+	part.Note = "认缴为仍然有效的认缴，不是到账；到账已扣除退还；已冲销的凭证不计入。图为到账（元）占有效认缴的比例。"
 	return part
 }
 
@@ -247,7 +249,8 @@ var (
 		model.StatusScheduled: "未开始", model.StatusOpen: "进行中", model.StatusCounting: "计票中", model.StatusClosed: "已结束"}
 	// OutcomeWords are the outcomes of a motion in the office's words.
 	OutcomeWords = map[string]string{string(vote.Passed): "通过", string(vote.NotPassed): "未通过",
-		string(vote.Undetermined): "待定"}
+		string(vote.Undetermined): "待定", string(vote.PartlyElected): "部分当选",
+		string(vote.PartlyPassed): "部分通过"}
 )
 
 func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Report, error) {

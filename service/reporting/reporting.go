@@ -11,22 +11,23 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
+	"gongdi/service/committees"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/safety"
 	"gongdi/service/schemes"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 	"gongdi/service/voting"
 )
 
@@ -36,6 +37,7 @@ type Service struct {
 	Vault      *vault.Vault
 	Audit      *audit.Log
 	Voting     *voting.Service
+	Committees *committees.Service
 	Complaints *complaints.Service
 	Surveys    *surveys.Service
 	Funds      *funds.Service

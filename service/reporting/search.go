@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/complaints"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // ErrShort asks for more of a word.
@@ -113,12 +113,15 @@ func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) 
 		}
 		query, args = fmt.Sprintf(projectsByWord, s.DB.ForceIndex("projects_listed")), append(args, party, party)
 	}
-	var rows []Hit
-	err := s.DB.Read(ctx).Raw(query+" LIMIT ? OFFSET ?", append(args, q.Limit, q.Offset)...).Scan(&rows).Error
+	return s.readHits(ctx, q, query, args...)
+}
+
+func (s *Service) readHits(ctx context.Context, q Query, query string, args ...any) (hits []Hit, _ error) {
+	err := s.DB.Read(ctx).Raw(query+" LIMIT ? OFFSET ?", append(args, q.Limit, q.Offset)...).Scan(&hits).Error
 	if err != nil {
 		return nil, fmt.Errorf("search for a %s: %w", q.Kind, err)
 	}
-	return rows, nil
+	return hits, nil
 }
 
 // shortDoor is a door as people say it: 1-2-301 for 1栋2单元301.
@@ -127,60 +130,40 @@ var shortDoor = regexp.MustCompile(`([0-9A-Za-z]+)-([0-9]+)-([0-9]+)$`)
 // normalizeName gives a text as the names of places are kept.
 func normalizeName(q string) string { return cmp.Or(rule.PlaceName(q), q) }
 
+// expandDoor spells out a short door at the end of an address.
+func expandDoor(q string) string { return shortDoor.ReplaceAllString(q, "${1}栋${2}单元${3}") }
+
 // normalizeAddress gives a text as the addresses of homes are kept.
-func normalizeAddress(q string) string {
-	return rule.WithoutZeros(shortDoor.ReplaceAllString(normalizeName(q), "${1}栋${2}单元${3}"))
-}
+func normalizeAddress(q string) string { return rule.WithoutZeros(expandDoor(normalizeName(q))) }
 
-const estatesOfGrid = `SELECT b.estate_id FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
-WHERE g.staff_id = ?`
-
-// matchGridEstates tells the estates in which a member of the grid has a building; for anybody else all.
-func (s *Service) matchGridEstates(ctx context.Context, caller model.Caller) (func(estateID string) bool, error) {
+// whereOwnEstate narrows a column of estate ids, for a member of the grid, to where they have a building.
+func whereOwnEstate(caller model.Caller, column string) (string, []any) {
 	if caller.Role != model.RoleGrid {
-		return func(string) bool { return true }, nil
+		return "", nil
 	}
-	var estates []string
-	if err := s.DB.Read(ctx).Raw(estatesOfGrid, caller.ID).Scan(&estates).Error; err != nil {
-		return nil, fmt.Errorf("find the estates of a member of the grid: %w", err)
-	}
-	return func(id string) bool { return slices.Contains(estates, id) }, nil
+	return " AND " + column + ` IN (SELECT b.estate_id FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
+WHERE g.staff_id = ?)`, []any{caller.ID}
 }
 
 func (s *Service) searchEstates(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
-	estates, err := s.readEstates(ctx, caller.AreaCode)
-	if err != nil {
-		return nil, err
-	}
-	isOwn, err := s.matchGridEstates(ctx, caller)
-	if err != nil {
-		return nil, err
-	}
-	word := normalizeName(q.Words)
-	estates = slices.DeleteFunc(estates, func(f *figures) bool {
-		return !strings.Contains(f.Estate.Name, word) || !isOwn(f.subject.ID)
-	})
-	if estates = store.SortPage(estates, q.Offset, q.Limit, compareEstateNames); len(estates) == 0 {
-		return nil, nil
-	}
-	hits, codes := make([]Hit, len(estates)), make([]string, len(estates))
-	for i, f := range estates {
-		hits[i], codes[i] = Hit{Kind: "estate", ID: f.subject.ID, Label: f.Estate.Name, EstateID: f.subject.ID}, f.Area
-	}
-	var areas []model.Area
-	if err := s.DB.Read(ctx).Raw("SELECT code, name FROM areas WHERE code IN ?", codes).Scan(&areas).Error; err != nil {
-		return nil, fmt.Errorf("name the areas of estates: %w", err)
-	}
-	for i, code := range codes {
-		if at := slices.IndexFunc(areas, func(a model.Area) bool { return a.Code == code }); at >= 0 {
-			hits[i].Detail = areas[at].Name
-		}
-	}
-	return hits, nil
+	inArea, args := store.WhereArea("e.area_code", caller.AreaCode)
+	own, grid := whereOwnEstate(caller, "e.id")
+	return s.readHits(ctx, q, `SELECT 'estate' AS kind, e.id, e.name AS label, e.id AS estate_id,
+COALESCE((SELECT a.name FROM areas a WHERE a.code = e.area_code), '') AS detail FROM estates e WHERE `+
+		inArea+own+" AND INSTR(e.name, ?) > 0 ORDER BY e.name, e.id",
+		append(append(args, grid...), normalizeName(q.Words))...)
 }
 
-func compareEstateNames(a, b *figures) int {
-	return cmp.Or(strings.Compare(a.Estate.Name, b.Estate.Name), strings.Compare(a.subject.ID, b.subject.ID))
+// searchMotions finds a word in the titles of the motions that the caller may open, the newest first.
+func (s *Service) searchMotions(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
+	where, args := store.WhereArea("area_code", caller.AreaCode)
+	if !caller.Role.May(model.DraftMotions) {
+		where += " AND stage <> 'draft'"
+	}
+	own, grid := whereOwnEstate(caller, "estate_id")
+	return s.readHits(ctx, q, "SELECT 'motion' AS kind, id, title AS label, scope_label AS detail, estate_id FROM motions"+
+		s.DB.ForceIndex("motions_of_area")+" WHERE "+where+own+" AND INSTR("+fmt.Sprintf(withoutSpaces, "title")+
+		", ?) > 0 ORDER BY id DESC", append(append(args, grid...), q.Words)...) // ids grow with time
 }
 
 func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {

@@ -12,7 +12,7 @@ import (
 
 // Deadline is something that begins, ends or is due in the next days (近期期限).
 type Deadline struct {
-	Type   string    `json:"type" enum:"motion,notice,meeting,survey,project"`
+	Type   string    `json:"type" enum:"motion,notice,meeting,survey,project,committee"`
 	ID     string    `json:"id"`
 	Event  string    `json:"event" enum:"@deadline"`
 	Title  string    `json:"title"`

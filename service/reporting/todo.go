@@ -10,9 +10,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
-	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
 	"gongdi/service/safety"
 	"gongdi/service/voting/doors"
+	"gongdi/service/voting/motion"
 )
 
 // Job is one kind of work that waits for a clerk (今日待办).
@@ -37,6 +38,8 @@ type Waiting struct {
 	Overdue  int64  `json:"overdue"`
 	List     string `json:"list,omitempty" doc:"the call that lists what waits here"`
 	Print    string `json:"print,omitempty" doc:"the call that prints what waits in this building"`
+
+	DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
 }
 
 const api = "/api/v1/staff"
@@ -69,6 +72,12 @@ FROM disputes x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.
 JOIN roll_voters v ON v.motion_id = x.motion_id AND v.id = x.voter_id
 WHERE m.area_code LIKE @area AND m.stage = 'published' AND x.status = 'open'
 GROUP BY m.id, m.title, e.id, e.name, v.building ORDER BY e.name, m.id, v.building`
+	readingsOpen = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
+COUNT(DISTINCT x.voter_id) AS count, 0 AS overdue
+FROM paper_readings x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
+JOIN roll_voters v ON v.motion_id = x.motion_id AND v.id = x.voter_id AND v.unconfirmed = x.version
+WHERE x.entered_by = @staff AND m.area_code LIKE @area AND m.stage = 'published'
+GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 	rollReports = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
 FROM roll_reports x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
@@ -79,13 +88,22 @@ COUNT(*) AS count, 0 AS overdue
 FROM roll_corrections x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code LIKE @area AND m.stage = 'published' AND x.status = 'proposed' GROUP BY m.id, m.title, e.id, e.name
 ORDER BY e.name, m.id`
+	evidenceRequests = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
+COUNT(*) AS count, 0 AS overdue
+FROM evidence_requests x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
+WHERE m.area_code LIKE @area AND x.status = 'open' GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
+	votesOnHold = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
+1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue
+FROM motions m JOIN estates e ON e.id = m.estate_id
+WHERE m.id IN ` + motion.Held + ` AND m.area_code LIKE @area ORDER BY m.closes_at, m.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id
 WHERE x.area_code LIKE @area AND x.source = 'paper' AND x.status = 'pending' GROUP BY e.id, e.name
 ORDER BY e.name, e.id`
 	vouchersEntered = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
-FROM vouchers x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code LIKE @area AND x.stage = 'entered' GROUP BY e.id, e.name ORDER BY e.name, e.id`
+FROM (SELECT estate_id FROM vouchers WHERE area_code LIKE @area AND stage = 'entered'
+UNION ALL SELECT estate_id FROM fund_raises WHERE area_code LIKE @area AND stage = 'entered') x
+JOIN estates e ON e.id = x.estate_id GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	accountsNamed = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM pay_account_changes x JOIN estates e ON e.id = x.estate_id
 WHERE x.area_code LIKE @area GROUP BY e.id, e.name ORDER BY e.name, e.id`
@@ -106,16 +124,19 @@ WHERE n.area_code LIKE @area AND n.stage = 'published' GROUP BY n.audience_label
 )
 
 var workKinds = []workKind{
+	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
 	{"bindings", "住户身份待核实", "/bindings?status=pending", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "bindings", "x.status = 'pending'")},
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +
-		fmt.Sprintf(atHome, "("+registry.GuessedHomes+")", "1 = 1")},
+		fmt.Sprintf(atHome, "("+binding.GuessedHomes+")", "1 = 1")},
 	{"representations", "代表、监护等身份待审核", "/representations?status=pending", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "representations", "x.status = 'pending'")},
 	{"grants", "纸质委托书待审核", "/grants?status=pending", model.CheckPaper, grantsPending},
 	{"disputes", "共有人争议待处理", "/motions/{id}/disputes", model.CheckPaper, disputesOpen},
+	{"paper_readings", "纸质票复核不一致，待更正", "/motions/{id}/readings", model.EnterPaper, readingsOpen},
 	{"roll_reports", "名册异议待答复", "/motions/{id}/roll-reports", model.DraftMotions, rollReports},
 	{"roll_corrections", "名册更正待复核", "/motions/{id}/roll-corrections", model.ConductMotions, corrections},
+	{"evidence_requests", "核验材料申请待答复", "/motions/{id}/evidence-requests", model.AnswerEvidence, evidenceRequests},
 	{"objections", "公示异议今日到期或逾期", "/objections", model.WriteNotices, objectionsDue},
 	{"revisions", "公告修改待审核", "/notices", model.WriteNotices, revisionsWaiting},
 	{"data_requests", "个人信息更正申请待答复", "/data-requests?status=open", model.DecideBindings, homes +
@@ -139,6 +160,9 @@ var (
 func JobWords() map[string]string {
 	words := map[string]string{}
 	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork} {
+		words[j.Code] = j.Label
+	}
+	for _, j := range committeeWork {
 		words[j.Code] = j.Label
 	}
 	for _, c := range workKinds {
@@ -171,7 +195,10 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 		}
 	}
 	t := &Today{Jobs: jobs, Total: total}
-	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil || !caller.Role.May(model.ReadComplaints) {
+	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil {
+		return nil, err
+	}
+	if err := s.addCommitteeWork(ctx, caller, t); err != nil || !caller.Role.May(model.ReadComplaints) {
 		return t, err
 	}
 	t.Danger, _, err = s.Complaints.List(ctx, caller, complaints.Filter{Work: complaints.WorkDanger, Limit: 20})
@@ -202,7 +229,8 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller) (_ []Job, t
 	if err != nil {
 		return nil, 0, err
 	}
-	values := map[string]any{"area": caller.AreaCode + "%", "today": quantity.DateOf(s.Now())}
+	values := map[string]any{"area": caller.AreaCode + "%", "today": quantity.DateOf(s.Now()), "staff": caller.ID,
+		"now": s.Now()}
 	for _, c := range workKinds {
 		if !caller.Role.May(c.right) {
 			continue
@@ -251,7 +279,8 @@ CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.confl
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
 SUM(v.unconfirmed > 0) AS papers, SUM(v.open_conflict > 0) AS conflicts FROM roll_voters v
 WHERE v.motion_id IN (SELECT id FROM motions
-WHERE area_code LIKE @area AND stage = 'published' AND opens_at <= @now AND count_until > @now)
+WHERE area_code LIKE @area AND stage = 'published' AND opens_at <= @now
+AND (count_until > @now OR id IN ` + motion.Held + `))
 GROUP BY v.motion_id, v.building) d JOIN motions m ON m.id = d.motion_id JOIN estates e ON e.id = m.estate_id
 WHERE @grid = '' OR EXISTS (SELECT 1 FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
 WHERE g.staff_id = @grid AND b.estate_id = m.estate_id AND b.label = d.building)

@@ -81,9 +81,9 @@ func (s *Service) TodoSheet(ctx context.Context, caller model.Caller, at *Estate
 
 const (
 	motionsToWalk = `SELECT * FROM motions WHERE estate_id = ? AND stage = 'published' AND opens_at <= ?
-AND count_until > ? ORDER BY closes_at, id`
+AND (count_until > ? OR hold_reason <> '') ORDER BY closes_at, id`
 	pageOfDoors = 200
-	mostCases   = 500 // of one estate in one work list
+	pageOfCases = 500
 )
 
 func (s *Service) doorsTo(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
@@ -237,7 +237,7 @@ func (s *Service) casesTo(ctx context.Context, caller model.Caller, at *Estate, 
 	}
 	now := s.Now()
 	for _, w := range caseWork {
-		rows, _, err := s.Complaints.List(ctx, caller, complaints.Filter{Work: w.work, EstateID: at.ID, Limit: mostCases})
+		rows, err := s.listAllCases(ctx, caller, complaints.Filter{Work: w.work, EstateID: at.ID})
 		if err != nil {
 			return err
 		}
@@ -255,4 +255,17 @@ func (s *Service) casesTo(ctx context.Context, caller model.Caller, at *Estate, 
 		}
 	}
 	return nil
+}
+
+// listAllCases reads every case that a filter finds, page by page.
+func (s *Service) listAllCases(ctx context.Context, caller model.Caller,
+	f complaints.Filter) ([]complaints.ListedCase, error) {
+	var all []complaints.ListedCase
+	for f.Limit = pageOfCases; ; f.Offset += pageOfCases {
+		rows, total, err := s.Complaints.List(ctx, caller, f)
+		all = append(all, rows...)
+		if err != nil || int64(f.Offset+pageOfCases) >= total {
+			return all, err
+		}
+	}
 }

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/vault"
-	"gongdi/service/wechat"
 )
 
 const mediaAddress vault.Field = "safety.media"

@@ -6,11 +6,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
-	"gongdi/service/store"
 )
 
 // ErrDecided says that a check has that end already.

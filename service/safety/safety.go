@@ -10,12 +10,12 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/files"
-	"gongdi/service/store"
-	"gongdi/service/vault"
-	"gongdi/service/wechat"
 )
 
 // Judge is the platform, as far as it judges what people write and show.

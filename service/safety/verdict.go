@@ -6,11 +6,10 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
+	"gongdi/internal/wechat"
 	"gongdi/model"
-	"gongdi/service/store"
-	"gongdi/service/wechat"
 )
 
 // eventRetention is longer than a push is fresh, and than a verdict is waited for.
@@ -49,11 +48,10 @@ func RecordEvent(tx *gorm.DB, e wechat.Event, now time.Time) (fresh bool, err er
 	if e.Verdict != nil {
 		row.Suggest, row.Label = string(e.Verdict.Suggest), e.Verdict.Label
 	}
-	done := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
-	if done.Error != nil {
-		return false, fmt.Errorf("keep an event of the platform: %w", done.Error)
+	if fresh, err = store.InsertNew(tx, &row); err != nil {
+		return false, fmt.Errorf("keep an event of the platform: %w", err)
 	}
-	return done.RowsAffected > 0, nil
+	return fresh, nil
 }
 
 // applyVerdict applies a verdict to a check that still waits for this one.

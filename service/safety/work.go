@@ -10,10 +10,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/identity"
-	"gongdi/service/store"
-	"gongdi/service/wechat"
 )
 
 const (

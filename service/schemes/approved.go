@@ -7,8 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
+	"gongdi/service/evidence"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -30,7 +31,8 @@ func isDecidedBy(tx *gorm.DB, m *model.Motion, row *model.Scheme) (bool, error) 
 	return m.Subject == "scheme" && m.OwnersVote() && m.Asks(row.EstateID, building, unit), nil
 }
 
-func verdictOf(tx *gorm.DB, row *model.Scheme, motionID string) (voting.Verdict, error) {
+func verdictOf(tx *gorm.DB, key *evidence.Key, row *model.Scheme, version int,
+	motionID string) (voting.Verdict, error) {
 	if motionID == "" {
 		return voting.VerdictNone, nil
 	}
@@ -45,7 +47,8 @@ func verdictOf(tx *gorm.DB, row *model.Scheme, motionID string) (voting.Verdict,
 	if err != nil || !fits {
 		return voting.VerdictNone, err
 	}
-	stage, outcome, err := voting.OutcomeOf(tx, motionID)
+	stage, outcome, err := voting.OutcomeOf(tx, key, motionID,
+		&model.OptionRef{Type: model.RefScheme, ID: row.ID, Version: version})
 	switch {
 	case err != nil:
 		return "", err
@@ -57,7 +60,7 @@ func verdictOf(tx *gorm.DB, row *model.Scheme, motionID string) (voting.Verdict,
 
 // VerdictOn is what the owners' vote on a version came to.
 func (s *Service) VerdictOn(ctx context.Context, v *Version) (voting.Verdict, error) {
-	return verdictOf(s.DB.Read(ctx), &v.Scheme, v.As.MotionID)
+	return verdictOf(s.DB.Read(ctx), s.Voting.Key, &v.Scheme, v.As.Version, v.As.MotionID)
 }
 
 const votedVersions = `SELECT version, motion_id FROM scheme_versions WHERE scheme_id = ? AND motion_id <> ''
@@ -65,7 +68,7 @@ ORDER BY version DESC`
 
 // decidedVersion finds the latest version of a scheme on which the owners' vote came
 // to a verdict; 0 for none.
-func decidedVersion(tx *gorm.DB, row *model.Scheme, as voting.Verdict) (int, error) {
+func decidedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme, as voting.Verdict) (int, error) {
 	var tied []struct {
 		Version  int
 		MotionID string
@@ -74,7 +77,7 @@ func decidedVersion(tx *gorm.DB, row *model.Scheme, as voting.Verdict) (int, err
 		return 0, fmt.Errorf("find the votes on scheme %s: %w", row.ID, err)
 	}
 	for _, t := range tied {
-		v, err := verdictOf(tx, row, t.MotionID)
+		v, err := verdictOf(tx, key, row, t.Version, t.MotionID)
 		if err != nil || v == as {
 			return t.Version, err
 		}
@@ -84,7 +87,7 @@ func decidedVersion(tx *gorm.DB, row *model.Scheme, as voting.Verdict) (int, err
 
 // requireNoVerdict refuses when a version of a scheme has a verdict.
 func (s *Service) requireNoVerdict(tx *gorm.DB, row *model.Scheme, as voting.Verdict, refusal error) error {
-	number, err := decidedVersion(tx, row, as)
+	number, err := decidedVersion(tx, s.Voting.Key, row, as)
 	if err == nil && number > 0 {
 		return refusal
 	}
@@ -100,7 +103,7 @@ ORDER BY created_at, id`
 // Approved is an estate's own scheme in the version that the owners' vote
 // passed, the latest of several; nil when none did. A later version that is not
 // voted on leaves it standing.
-func Approved(ctx context.Context, tx *gorm.DB, estateID string) (*Version, error) {
+func Approved(ctx context.Context, tx *gorm.DB, key *evidence.Key, estateID string) (*Version, error) {
 	var rows []model.Scheme
 	if err := tx.WithContext(ctx).Raw(standingOfPlace, string(model.ScopeEstate)+":"+
 		estateID).Scan(&rows).Error; err != nil {
@@ -109,12 +112,12 @@ func Approved(ctx context.Context, tx *gorm.DB, estateID string) (*Version, erro
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	return approvedVersion(tx.WithContext(ctx), &rows[0])
+	return approvedVersion(tx.WithContext(ctx), key, &rows[0])
 }
 
 // ApprovedIn are all schemes of an estate, of its buildings and of its
 // stairwells in the versions that the owners' votes passed.
-func ApprovedIn(ctx context.Context, tx *gorm.DB, estateID string) ([]Version, error) {
+func ApprovedIn(ctx context.Context, tx *gorm.DB, key *evidence.Key, estateID string) ([]Version, error) {
 	tx = tx.WithContext(ctx)
 	var rows []model.Scheme
 	if err := tx.Raw(standingOfEstate, estateID).Scan(&rows).Error; err != nil {
@@ -122,7 +125,7 @@ func ApprovedIn(ctx context.Context, tx *gorm.DB, estateID string) ([]Version, e
 	}
 	var out []Version
 	for i := range rows { // as many as the estate has stairwells at most
-		v, err := approvedVersion(tx, &rows[i])
+		v, err := approvedVersion(tx, key, &rows[i])
 		if err != nil {
 			return nil, err
 		}
@@ -133,8 +136,8 @@ func ApprovedIn(ctx context.Context, tx *gorm.DB, estateID string) ([]Version, e
 	return out, nil
 }
 
-func approvedVersion(tx *gorm.DB, row *model.Scheme) (*Version, error) {
-	number, err := decidedVersion(tx, row, voting.VerdictPassed)
+func approvedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme) (*Version, error) {
+	number, err := decidedVersion(tx, key, row, voting.VerdictPassed)
 	if err != nil || number == 0 {
 		return nil, err
 	}
@@ -144,5 +147,5 @@ func approvedVersion(tx *gorm.DB, row *model.Scheme) (*Version, error) {
 // ApprovedVersion is the number of the version that the owners' vote passed; 0
 // for none.
 func (s *Service) ApprovedVersion(ctx context.Context, row *model.Scheme) (int, error) {
-	return decidedVersion(s.DB.Read(ctx), row, voting.VerdictPassed)
+	return decidedVersion(s.DB.Read(ctx), s.Voting.Key, row, voting.VerdictPassed)
 }

@@ -1,16 +1,19 @@
 package schemes
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
+	"gongdi/service/county"
 )
 
 // Content is an entry of the catalogue with its class.
@@ -20,26 +23,53 @@ type Content struct {
 	ComesLast bool
 }
 
-const allContents = `SELECT c.*, k.name AS class_name, k.comes_last FROM scheme_contents c
-JOIN scheme_classes k ON k.code = c.class_code
-ORDER BY c.position, c.code`
+// What one street of several has changed or added in the catalogue.
+const (
+	ownClasses  county.Setting[model.SchemeClass]   = "scheme_class"
+	ownContents county.Setting[model.SchemeContent] = "scheme_content"
+)
 
-func readContents(db *gorm.DB) ([]Content, error) {
-	var rows []Content
-	if err := db.Raw(allContents).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the catalogue: %w", err)
+func readClasses(db *gorm.DB, area string) (classes []model.SchemeClass, err error) {
+	if err := db.Raw("SELECT * FROM scheme_classes").Scan(&classes).Error; err != nil {
+		return nil, fmt.Errorf("read the classes of the catalogue: %w", err)
 	}
-	return rows, nil
+	classes, err = ownClasses.Overlay(db, area, classes, func(c model.SchemeClass) string { return c.Code })
+	slices.SortFunc(classes, func(a, b model.SchemeClass) int {
+		return cmp.Or(cmp.Compare(a.Position, b.Position), cmp.Compare(a.Code, b.Code))
+	})
+	return classes, err
 }
 
-// Catalogue is what schemes may contain, and the classes of it.
-func (s *Service) Catalogue(ctx context.Context) ([]model.SchemeClass, []Content, error) {
-	var classes []model.SchemeClass
-	db := s.DB.Read(ctx)
-	if err := db.Raw("SELECT * FROM scheme_classes ORDER BY position, code").Scan(&classes).Error; err != nil {
-		return nil, nil, fmt.Errorf("read the classes of the catalogue: %w", err)
+// readContents reads the catalogue of an area, in its order.
+func readContents(db *gorm.DB, area string) ([]Content, error) {
+	var rows []model.SchemeContent
+	if err := db.Raw("SELECT * FROM scheme_contents").Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the catalogue: %w", err)
 	}
-	rows, err := readContents(db)
+	rows, err := ownContents.Overlay(db, area, rows, func(c model.SchemeContent) string { return c.Code })
+	if err != nil {
+		return nil, err
+	}
+	classes, err := readClasses(db, area)
+	contents := make([]Content, 0, len(rows))
+	for _, c := range rows {
+		if i := slices.IndexFunc(classes, func(k model.SchemeClass) bool { return k.Code == c.ClassCode }); i >= 0 {
+			contents = append(contents, Content{SchemeContent: c, ClassName: classes[i].Name, ComesLast: classes[i].ComesLast})
+		}
+	}
+	slices.SortFunc(contents, func(a, b Content) int {
+		return cmp.Or(cmp.Compare(a.Position, b.Position), cmp.Compare(a.Code, b.Code))
+	})
+	return contents, err
+}
+
+// Catalogue is what the schemes of an area may contain, and the classes of it.
+func (s *Service) Catalogue(ctx context.Context, area string) ([]model.SchemeClass, []Content, error) {
+	classes, err := readClasses(s.DB.Read(ctx), area)
+	if err != nil {
+		return nil, nil, err
+	}
+	rows, err := readContents(s.DB.Read(ctx), area)
 	return classes, rows, err
 }
 
@@ -48,7 +78,9 @@ func (s *Service) Catalogue(ctx context.Context) ([]model.SchemeClass, []Content
 func (s *Service) SetClass(ctx context.Context, caller model.Caller, c model.SchemeClass) error {
 	c.UpdatedBy, c.UpdatedAt = caller.ID, s.Now()
 	return s.changeCatalogue(ctx, caller, "scheme_class", c.Code, func(tx *gorm.DB) error {
-		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&c).Error
+		return ownClasses.Write(tx, caller, c.Code, c, func() error {
+			return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&c).Error
+		})
 	})
 }
 
@@ -57,14 +89,16 @@ func (s *Service) SetClass(ctx context.Context, caller model.Caller, c model.Sch
 func (s *Service) SetContent(ctx context.Context, caller model.Caller, c model.SchemeContent) error {
 	c.UpdatedBy, c.UpdatedAt = caller.ID, s.Now()
 	return s.changeCatalogue(ctx, caller, "scheme_content", c.Code, func(tx *gorm.DB) error {
-		var n int
-		if err := tx.Raw("SELECT COUNT(*) FROM scheme_classes WHERE code = ?", c.ClassCode).Scan(&n).Error; err != nil {
+		classes, err := readClasses(tx, caller.AreaCode)
+		if err != nil {
 			return err
 		}
-		if n == 0 {
+		if !slices.ContainsFunc(classes, func(k model.SchemeClass) bool { return k.Code == c.ClassCode }) {
 			return fault.InvalidField("body.class", "没有这个类别")
 		}
-		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&c).Error
+		return ownContents.Write(tx, caller, c.Code, c, func() error {
+			return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&c).Error
+		})
 	})
 }
 

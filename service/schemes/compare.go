@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
+	"gongdi/service/county"
 	"gongdi/service/notices"
 )
 
@@ -79,8 +80,9 @@ func (v *Version) findLine(code string) *model.SchemeLine {
 
 // Warning is Order's for one version, with the words of what it names.
 type Warning struct {
-	Early []string
-	Open  []OpenContent
+	Early  []string
+	Open   []OpenContent
+	Policy model.Policy
 }
 
 // OpenContent is a content that comes first and is not settled.
@@ -99,7 +101,11 @@ func (w *Warning) Words() string {
 		}
 		text += o.Name + "（" + words[o.Cause] + "）"
 	}
-	return text + "。应当先地下后地上，先解决房屋安全、后考虑功能提升（金府办〔2021〕140号）。"
+	text += "。应当先地下后地上，先解决房屋安全、后考虑功能提升"
+	if w.Policy == model.DefaultPolicy { // of another policy it is not known that it says so
+		text += "（" + w.Policy.Number + "）"
+	}
+	return text + "。"
 }
 
 func joinNames(names []string) (text string) {
@@ -116,7 +122,7 @@ func joinNames(names []string) (text string) {
 // underground is open, in it and in the schemes around it; nil when it does not.
 func (s *Service) WarningOn(ctx context.Context, v *Version) (*Warning, error) {
 	db := s.DB.Read(ctx)
-	all, err := readContents(db)
+	all, err := readContents(db, v.Scheme.AreaCode)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +141,11 @@ func (s *Service) WarningOn(ctx context.Context, v *Version) (*Warning, error) {
 	if found == nil {
 		return nil, nil
 	}
-	w := &Warning{}
+	profile, err := county.ReadProfile(db)
+	if err != nil {
+		return nil, err
+	}
+	w := &Warning{Policy: profile.Policy}
 	for _, code := range found.Early {
 		w.Early = append(w.Early, names[code])
 	}

@@ -6,11 +6,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 )
 
 // Draft is what a version is written from.
@@ -35,7 +35,7 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 		StartsOn: d.StartsOn, EndsOn: d.EndsOn, Drawings: append([]model.SchemeDrawing{}, d.Drawings...), Reason: d.Reason,
 		CreatedBy: caller.ID, CreatedAt: s.Now(),
 	}}
-	offered, err := wordsOf(tx, before)
+	offered, err := wordsOf(tx, row.AreaCode, before)
 	if err != nil {
 		return nil, err
 	}
@@ -52,18 +52,21 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 	return v, files.Attach(tx, caller, FilesOf(row.ID), ids, "body.drawings")
 }
 
-const offeredContents = `SELECT c.code, c.position, c.part, c.class_code, k.name AS class_name, c.name, c.unit
-FROM scheme_contents c JOIN scheme_classes k ON k.code = c.class_code WHERE c.retired = 0`
-
 // wordsOf gives the words of every content that a version may name.
-func wordsOf(tx *gorm.DB, before []model.SchemeLine) (map[string]model.SchemeLine, error) {
-	var rows []model.SchemeLine
-	if err := tx.Raw(offeredContents).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the catalogue: %w", err)
+func wordsOf(tx *gorm.DB, area string, before []model.SchemeLine) (map[string]model.SchemeLine, error) {
+	contents, err := readContents(tx, area)
+	if err != nil {
+		return nil, err
 	}
 	out := map[string]model.SchemeLine{}
-	for _, l := range slices.Concat(before, rows) {
+	for _, l := range before {
 		out[l.Code] = l
+	}
+	for _, c := range contents {
+		if !c.Retired {
+			out[c.Code] = model.SchemeLine{Code: c.Code, Position: c.Position, Part: c.Part, ClassCode: c.ClassCode,
+				ClassName: c.ClassName, Name: c.Name, Unit: c.Unit}
+		}
 	}
 	return out, nil
 }

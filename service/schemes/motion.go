@@ -10,12 +10,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
-	"gongdi/service/fault"
 	"gongdi/service/notices"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -31,7 +31,7 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 		if err != nil {
 			return err
 		}
-		if err := checkVotable(tx, row); err != nil {
+		if err := s.checkVotable(tx, row); err != nil {
 			return err
 		}
 		fits, err := s.mayDecide(tx, motionID, row)
@@ -39,7 +39,7 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 			return err
 		}
 		if !fits {
-			return fault.InvalidField("body.motion_id", "应为本范围业主对改造方案的表决，并且还没有开始")
+			return fault.InvalidField("body.motion_id", "应为本范围业主对改造方案的表决，并且尚未开始")
 		}
 		for _, change := range []struct {
 			statement string
@@ -56,7 +56,7 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 		if err != nil {
 			return err
 		}
-		if err := voting.BindVersion(tx, motionID, v.As.Digest); err != nil {
+		if err := voting.BindVersion(s.DB, tx, s.Voting.Vault, motionID, v.As.Digest); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.WriteSchemes, row, "tie_motion", "")
@@ -66,7 +66,7 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 // checkVotable refuses a present version that is not published, or that the owners
 // have decided on or are deciding on. One that they refused may be put to them
 // again.
-func checkVotable(tx *gorm.DB, row *model.Scheme) error {
+func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 	if row.Published != row.Version {
 		return ErrUnshown
 	}
@@ -74,7 +74,7 @@ func checkVotable(tx *gorm.DB, row *model.Scheme) error {
 	if err != nil {
 		return err
 	}
-	switch found, err := verdictOf(tx, row, v.As.MotionID); found {
+	switch found, err := verdictOf(tx, s.Voting.Key, row, v.As.Version, v.As.MotionID); found {
 	case voting.VerdictPassed, voting.VerdictPending, voting.VerdictUndetermined:
 		return ErrVoted
 	case voting.VerdictNone, voting.VerdictNotPassed:
@@ -98,7 +98,7 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	if row.Stage != model.SchemeOpen {
 		return nil, ErrWithdrawn
 	}
-	if err := checkVotable(tx, row); err != nil {
+	if err := s.checkVotable(tx, row); err != nil {
 		return nil, err
 	}
 	v, err := readVersion(tx, row, row.Version)
@@ -176,7 +176,7 @@ func inShort(f quantity.Fen) string {
 // monthOf is the month of a day: 2027年1月.
 func monthOf(d quantity.Date) string { return d.Start().In(quantity.Shanghai).Format("2006年1月") }
 
-// fullText are a version in plain paragraphs, which read as Markdown, too.
+// fullText are a version in plain paragraphs.
 func (v *Version) fullText() string {
 	var b strings.Builder
 	put := func(name, text string) {
@@ -211,6 +211,9 @@ func (s *Service) mayDecide(tx *gorm.DB, motionID string, row *model.Scheme) (bo
 	}
 	if err != nil || m.Stage != model.StageDraft && (m.Stage != model.StagePublished || !m.OpensAt.After(s.Now())) {
 		return false, err
+	}
+	if m.HasOptions() {
+		return false, fault.InvalidField("body.motion_id", "多选一的表决请在选项中指定方案，发布时自动对应")
 	}
 	return isDecidedBy(tx, m, row)
 }

@@ -8,6 +8,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
+	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
 	"gongdi/service/voting"
@@ -41,7 +42,14 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 	if v.As.PublishedTitle != "" && v.As.PublishedTitle != v.As.Title {
 		p.PublishedTitle, p.CorrectedOn = v.As.PublishedTitle, quantity.DateOf(*v.As.CorrectedAt)
 	}
-	classes, _, err := s.Catalogue(ctx)
+	profile, err := county.ReadProfile(s.DB.Read(ctx))
+	if err != nil {
+		return err
+	}
+	if profile.Policy == model.DefaultPolicy {
+		p.PartsBy = "《" + profile.Policy.Title + "》二（二）"
+	}
+	classes, err := readClasses(s.DB.Read(ctx), v.Scheme.AreaCode)
 	if err != nil {
 		return err
 	}

@@ -10,12 +10,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
 	"gongdi/service/notices"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
@@ -36,9 +36,9 @@ var (
 	ErrWithdrawn = fault.New(fault.Conflict, "scheme_withdrawn", "这个方案已经撤回")
 	ErrInVote    = fault.New(fault.Conflict, "scheme_in_vote", "业主正在表决这个方案，结束以前不能公布新版本或者撤回")
 	ErrApproved  = fault.New(fault.Conflict, "scheme_approved", "业主已经表决通过这个方案，不能撤回；需要调整的，请编制新版本另行表决")
-	ErrEmpty     = fault.New(fault.Conflict, "scheme_empty", "方案还没有改造内容，不能公布")
+	ErrEmpty     = fault.New(fault.Conflict, "scheme_empty", "方案尚无改造内容，不能公布")
 	ErrPublished = fault.New(fault.Conflict, "scheme_published", "这一版已经公布，不再更改")
-	ErrUnshown   = fault.New(fault.Conflict, "scheme_not_published", "现行版本还没有公布")
+	ErrUnshown   = fault.New(fault.Conflict, "scheme_not_published", "现行版本尚未公布")
 )
 
 // Scope is what a scheme is for.
@@ -146,7 +146,8 @@ func (s *Service) listSchemes(ctx context.Context, from string, args []any, offs
 		return nil, 0, err
 	}
 	for i := range rows {
-		if rows[i].Verdict, err = verdictOf(db, &rows[i].Scheme, rows[i].As.MotionID); err != nil {
+		rows[i].Verdict, err = verdictOf(db, s.Voting.Key, &rows[i].Scheme, rows[i].As.Version, rows[i].As.MotionID)
+		if err != nil {
 			return nil, 0, err
 		}
 	}

@@ -50,7 +50,7 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.S
 	if err != nil {
 		return nil, err
 	}
-	all, err := readContents(db)
+	all, err := readContents(db, place.AreaCode)
 	if err != nil {
 		return nil, err
 	}

@@ -11,10 +11,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const sheetField vault.Field = "survey_answer.content"

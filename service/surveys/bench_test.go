@@ -11,14 +11,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 )
 
 // BenchmarkFiguresOfAHundredThousand reads the figures of a hundred thousand

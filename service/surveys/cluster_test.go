@@ -9,11 +9,11 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/audit"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 	"gongdi/service/surveys"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/fault"
 )
 
 // Comparison sets a survey beside an earlier round of it.

@@ -11,10 +11,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/changes"
-	"gongdi/service/store"
 )
 
 const (
@@ -33,7 +33,7 @@ WHERE survey_id = ? AND released = 1 LIMIT 500) AS due)`
 
 // Erase forgets what was answered in surveys that were over before an instant:
 // answers, and the figures of parts in which fewer than five answered. The
-// totals stay as the survey's published result, with who took part.
+// totals stay as the survey's published result, with which homes took part.
 //
 // Law: PIPL art. 19, art. 47.
 func (s *Service) Erase(ctx context.Context, before time.Time) error {
@@ -115,6 +115,10 @@ func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 var (
 	EraseForm  = store.EmptyColumns("survey_forms", "sealed")
 	EraseDraft = store.DeleteRows("begun_responses")
+
+	EraseRespondent    = store.EmptyColumns("survey_responses", "resident_id")
+	UnlinkRespondents  = store.UnlinkColumn("survey_responses", "survey_id", "party_id")
+	UnlinkParticipants = store.UnlinkColumn("survey_participants", "survey_id", "party_id")
 )
 
 // ForgetResident takes a resident who leaves from their answers and erases the encrypted

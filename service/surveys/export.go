@@ -14,12 +14,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 )
 
 //go:embed templates.json

@@ -12,11 +12,11 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/changes"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const tallyField vault.Field = "survey_tally.state"
@@ -187,7 +187,7 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 // storeFigures applies the log to the stored figures of a survey, or fails with changes.ErrTaken.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	if v.Anonymous {
-		return s.releaseSheets(ctx, v)
+		return s.releaseAnonymousAnswers(ctx, v)
 	}
 	var read []*storedFigures
 	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) (err error) {

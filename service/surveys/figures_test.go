@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/big"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"sort"
 	"strings"
@@ -16,12 +15,12 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 	"gongdi/service/surveys"
 )
 
@@ -29,6 +28,7 @@ import (
 // questionnaires, and again; looks between; and counts what is exported in
 // another way, also after the figures were computed anew.
 func TestKeptFiguresAreThoseOfTheCodedData(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		for seed := range uint64(8) {
 			keptAre(t, db, rand.New(rand.NewPCG(seed, 8)), 12, 40) //nolint:gosec // chance that can be repeated
@@ -37,9 +37,7 @@ func TestKeptFiguresAreThoseOfTheCodedData(t *testing.T) {
 }
 
 func TestKeptFiguresOfAHundredThousand(t *testing.T) {
-	if os.Getenv("GONGDI_TEST_LONG") == "" {
-		t.Skip("GONGDI_TEST_LONG is not set")
-	}
+	dbtest.SkipUnlessLong(t)
 	//nolint:gosec // chance that can be repeated
 	keptAre(t, dbtest.SQLite(t), rand.New(rand.NewPCG(1, 8)), 100_000, 110_000)
 }

@@ -8,11 +8,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 const surveyByMotion = "SELECT * FROM surveys WHERE motion_id = ?"
@@ -138,6 +138,18 @@ func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (strin
 		return "", fmt.Errorf("lay a form of survey %s: %w", v.ID, err)
 	}
 	return form.ID, nil
+}
+
+// AnswersOnForm returns what was answered on a stored form; nil without one.
+func (s *Service) AnswersOnForm(db *gorm.DB, formID string) (opinion.Answers, error) {
+	if formID == "" {
+		return nil, nil
+	}
+	form, err := store.One[model.SurveyForm](db, "form "+formID, "SELECT * FROM survey_forms WHERE id = ?", formID)
+	if err != nil {
+		return nil, err
+	}
+	return s.answersOf(&model.SurveyResponse{ID: form.ID, Answers: form.Answers, Sealed: form.Sealed})
 }
 
 func formsOf(tx *gorm.DB, surveyID, propertyID string) ([]model.SurveyForm, error) {

@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/store/dbtest"
 	"gongdi/service/surveys"
 )
 

@@ -9,12 +9,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // Home is a home of a survey's audience that a resident is bound to.

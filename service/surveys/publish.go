@@ -6,11 +6,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // takeHomes writes down the audience as it is. A slice by floors is as lifts are

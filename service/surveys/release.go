@@ -9,9 +9,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/store"
 )
 
 // placedAnswer is an anonymous answer with where it is from: in memory only.
@@ -68,9 +68,9 @@ const (
 	releaseAnswers = "UPDATE survey_answers SET released = 1 WHERE survey_id = ? AND released = 0"
 )
 
-// releaseSheets puts anonymous answers into the figures, by no fewer than five at a
+// releaseAnonymousAnswers puts anonymous answers into the figures, by no fewer than five at a
 // time while the survey is open: so two looks never differ by one answer.
-func (s *Service) releaseSheets(ctx context.Context, v *model.Survey) error {
+func (s *Service) releaseAnonymousAnswers(ctx context.Context, v *model.Survey) error {
 	s.pending.letting.Lock()
 	defer s.pending.letting.Unlock()
 	over := v.StatusAt(s.Now()) == model.SurveyClosed

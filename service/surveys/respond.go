@@ -9,12 +9,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // Reply is what is sent as an answer.

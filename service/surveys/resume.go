@@ -9,11 +9,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // ErrDraftOnPhone says that an unfinished answer to an anonymous survey is kept

@@ -11,10 +11,10 @@ import (
 	"strconv"
 	"strings"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
-	"gongdi/service/fault"
-	"gongdi/service/workbook"
 )
 
 // ReadQuestionnaire reads the questions of a workbook. It refuses with

@@ -9,13 +9,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Service keeps surveys.

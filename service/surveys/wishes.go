@@ -7,9 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/fault"
 )
 
 // WishPart are the wished contents of a part of the audience, the most wanted

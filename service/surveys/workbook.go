@@ -12,10 +12,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 )
 
 // What is refused of a questionnaire in a workbook.

@@ -10,10 +10,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"gongdi/internal/fault"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
-	"gongdi/service/fault"
-	"gongdi/service/roster"
+	"gongdi/service/registry/roster"
 )
 
 func read(t interface{ Context() context.Context }, file []byte) ([]opinion.Question, error) {

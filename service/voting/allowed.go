@@ -33,6 +33,9 @@ var officeActions = []struct {
 // offers nothing that is refused.
 func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 	status, allowed := m.StatusAt(s.Now()), []string{}
+	if m.AssemblyID != "" { // all of this is done for the assembly
+		return allowed
+	}
 	for _, d := range officeActions {
 		if !caller.Role.May(d.right) || !slices.Contains(d.states, status) {
 			continue
@@ -40,7 +43,15 @@ func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 		if d.name == "close" && status == model.StatusOpen && caller.Role != model.RoleStreet {
 			continue // 提前截止
 		}
-		allowed = append(allowed, d.name)
+		if m.HoldReason == "" || d.name != "close" && d.name != "extend" {
+			allowed = append(allowed, d.name)
+		}
+	}
+	if m.HoldReason != "" && caller.Role == model.RoleStreet {
+		allowed = append(allowed, "resume", "extend", "void_ballots")
+		if status != model.StatusScheduled {
+			allowed = append(allowed, "close")
+		}
 	}
 	return allowed
 }

@@ -9,13 +9,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
@@ -42,7 +42,7 @@ func (s *Service) Workbook(ctx context.Context, caller model.Caller, id string, 
 	}
 	var rows []document.VoterRow
 	const page = 500
-	for offset := 0; ; offset += page {
+	for offset := 0; !r.Altered; offset += page {
 		doors, _, err := s.Doors.List(ctx, doors.Query{MotionID: id, Offset: offset, Limit: page})
 		if err != nil {
 			return err
@@ -94,38 +94,32 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 		return document.Result{}, err
 	}
 	db := s.DB.Read(ctx)
-	tally, err := s.SealedTally(ctx, m)
+	checked, err := s.resultToPrint(db, m)
 	if err != nil {
 		return document.Result{}, err
 	}
-	kept, err := readResult(db, id)
-	if err != nil {
-		return document.Result{}, err
-	}
-	sealed, err := evidence.ParseSealed(kept.SealedText)
-	if err != nil {
-		return document.Result{}, err
-	}
+	m, sealed := checked.asSigned(m), checked.Sealed
 	r, err := s.publishedResult(ctx, db, m)
 	if err != nil {
 		return document.Result{}, err
 	}
-	addTally(&r, m, tally)
+	if r.Period, err = periodOf(m, sealed.Motion.Events); err != nil {
+		return document.Result{}, err
+	}
 	r.ChainHead, r.KeyDigest = sealed.Ballots.ChainHead, sealed.Key.Fingerprint
 	if p := sealed.Papers; p != nil {
 		r.Papers = &document.PaperCount{Logged: p.Logged, Counted: p.Counted, TypedLate: p.TypedLate,
 			LateCounting: p.LateCounting}
 	}
-	if r.Supervisors, err = s.Authority.NamesOfScrutineers(ctx, id); err != nil {
+	if err := s.addIncidents(db, sealed, &r); err != nil {
 		return document.Result{}, err
 	}
-	if err := s.addCorrections(db, m, sealed, &r); err != nil {
-		return document.Result{}, err
+	if r.Altered = checked.tally.Altered; !r.Altered {
+		r.Supervisors, err = s.Authority.NamesOfScrutineers(ctx, id)
+		err = errors.Join(err, s.addCorrections(db, m, sealed, &r), s.addIntake(ctx, m, &r), s.addHomes(db, m, &r))
 	}
-	if err := s.addIntake(ctx, m, &r); err != nil {
-		return document.Result{}, err
-	}
-	return r, s.addHomes(db, m, &r)
+	addCounts(&r, m, checked.tally, sealed.Motion.Events)
+	return r, err
 }
 
 // addCorrections tells what was changed in the published roll and what came of it.
@@ -164,19 +158,12 @@ func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Re
 
 // publishedResult is what is known of a motion when its roll is frozen.
 func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Motion) (document.Result, error) {
-	rule := m.Rule()
 	r := document.Result{
-		Kind: document.Kind(m.Kind), Title: m.Title, Text: m.Text, Scope: m.ScopeLabel, Convener: m.Convener,
-		BallotBox: m.BallotBox,
-		Citation:  rule.Citation, Roll: document.Figure{Heads: m.RollHeads, Area: m.RollArea}, RollDigest: m.RollDigest,
+		Scope: m.ScopeLabel, Convener: m.Convener, BallotBox: m.BallotBox,
+		Roll: document.Figure{Heads: m.RollHeads, Area: m.RollArea}, RollDigest: m.RollDigest,
 		KeyDigest: s.Key.Public().Fingerprint(),
-		Quorum:    newRequirement(rule.Quorum, 0, 0), Approval: newRequirement(rule.Approval, 0, 0),
-		AgreeOfRoll: rule.Base == vote.Roll,
 	}
-	if m.OwnersVote() && (m.Kind == model.Ordinary ||
-		m.Subject != "other") { // which item a special motion is of, "other" does not say
-		r.Subject = SubjectWords[m.Subject]
-	}
+	addWording(&r, m)
 	for _, item := range m.Items {
 		r.Items = append(r.Items, document.Item{Label: item.Label})
 	}
@@ -188,7 +175,13 @@ func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Mot
 	if s.Code != nil {
 		r.Code, errCode = s.Code(ctx, m)
 	}
-	return r, errors.Join(errPhone, errCode, s.addPeriod(db, m, &r))
+	history, errEvents := motion.ReadHistory(db, m.ID)
+	if err := errors.Join(errPhone, errCode, errEvents); err != nil {
+		return r, err
+	}
+	var err error
+	r.Period, err = periodOf(m, evidence.MotionOf(m, history.Events, m.CountUntil).Events)
+	return r, err
 }
 
 func addTally(r *document.Result, m *model.Motion, t *count.Tally) {
@@ -200,7 +193,7 @@ func addTally(r *document.Result, m *model.Motion, t *count.Tally) {
 	r.Approval = newRequirement(t.Rule.Approval, t.Result.Shortfall.ApprovalHeads, t.Result.Shortfall.ApprovalArea)
 	r.Signed = quantity.DateOf(*m.SealedAt)
 	if t.Result.Outcome == vote.Undetermined {
-		r.UndeterminedReason = "有产权人交来的表决票因填写有误等原因未计入参与表决。若将其计为参与而未同意，结论即有不同；法律对此没有明文，故结果待定。"
+		r.UndeterminedReason = undeterminedReason(t)
 	}
 	hidden := t.WithheldProofs()
 	for i, p := range t.Proofs {
@@ -251,36 +244,27 @@ func newPart(label string, t vote.Totals) document.Part {
 	}
 }
 
-func (s *Service) addPeriod(db *gorm.DB, m *model.Motion, r *document.Result) error {
-	r.Period = document.Period{
-		Published: *m.PublishedAt, Opens: m.OpensAt, Closes: m.ClosesAt, CountUntil: m.CountUntil,
-	}
+func periodOf(m *model.Motion, events []evidence.Event) (document.Period, error) {
+	p := document.Period{Published: *m.PublishedAt, Opens: m.OpensAt, Closes: m.ClosesAt, CountUntil: m.CountUntil}
 	if m.SealedAt != nil {
-		r.Period.Sealed = *m.SealedAt
+		p.Sealed = *m.SealedAt
 	}
 	if m.CancelledAt != nil {
-		r.Period.Cancelled, r.Period.CancelReason = *m.CancelledAt, m.CancelReason
-	}
-	events, err := eventsOf(db, m.ID)
-	if err != nil {
-		return err
+		p.Cancelled, p.CancelReason = *m.CancelledAt, m.CancelReason
 	}
 	for _, e := range events {
-		switch e.Kind {
-		case model.EventExtended:
-			from, to, err := readExtension(e)
+		switch kind := model.MotionEventKind(e.Kind); {
+		case kind == model.EventExtended:
+			from, to, err := readExtension(e.Detail)
 			if err != nil {
-				return err
+				return p, err
 			}
-			r.Period.Extensions = append(r.Period.Extensions, document.Extension{From: from, To: to, Reason: e.Reason})
-		case model.EventClosed:
-			if m.ClosedEarly {
-				r.Period.EarlyReason = e.Reason
-			}
-		case model.EventPublished, model.EventCancelled, model.EventCorrected:
+			p.Extensions = append(p.Extensions, document.Extension{From: from, To: to, Reason: e.Reason})
+		case kind == model.EventClosed && m.ClosedEarly:
+			p.EarlyReason = e.Reason
 		}
 	}
-	return nil
+	return p, nil
 }
 
 // lacksReceipt says that the paper that waits was typed after the close, and has
@@ -327,6 +311,7 @@ func (s *Service) NoticeOf(ctx context.Context, m *model.Motion, w io.Writer) er
 	if err := db.Raw(incompleteOf, m.ID).Scan(&r.Incomplete).Error; err != nil {
 		return fmt.Errorf("list the incomplete homes of motion %s: %w", m.ID, err)
 	}
+	addQuestions(&r, m)
 	return document.VoteNotice(w, r)
 }
 
@@ -342,5 +327,6 @@ func (s *Service) AuthorisationOf(ctx context.Context, m *model.Motion, w io.Wri
 	if err != nil {
 		return err
 	}
+	addQuestions(&r, m)
 	return document.AuthorisationForm(w, r)
 }

@@ -51,6 +51,8 @@ var SubjectWords = map[model.Subject]string{
 	"fund_raise":            "筹集建筑物及其附属设施的维修资金（第一款第六项）",
 	"fund_use":              "使用建筑物及其附属设施的维修资金（第一款第五项）",
 	"hire_manager":          "选聘和解聘物业服务企业或者其他管理人（第一款第四项）",
+	"dismiss_manager":       "解聘物业服务企业或者其他管理人（第一款第四项）",
+	"management_mode":       "选择物业管理方式（第一款第四项）",
 	"committee":             "选举业主委员会或者更换业主委员会成员（第一款第三项）",
 	"rules":                 "制定和修改业主大会议事规则、管理规约（第一款第一项、第二项）",
 	"scheme":                "老旧小区改造方案",

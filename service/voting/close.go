@@ -8,34 +8,46 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/voting/motion"
 )
 
 // ErrEarlyCloseByStreet refuses a community that closes a vote before its time.
 var ErrEarlyCloseByStreet = fault.New(fault.Forbidden, "early_close_by_street", "提前截止须由街道办理")
 
-// Seal makes a result final by hand (封存): in counting at any time, before the
-// close (截止) only by the street office and for a reason, which the result prints.
+// Seal makes a result final by hand (封存): in counting at any time; before the
+// close (截止), or on hold, only by the street office and for a reason, which the result prints.
+// If a record fails authentication it puts the motion on hold and refuses with ErrEvidenceBroken.
 func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
+	if err := s.DetectOutage(ctx); err != nil {
+		return nil, err
+	}
 	if err := s.pauseVotes(ctx, caller, id, reason); err != nil {
 		return nil, err
 	}
-	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
+	m, err := s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		if err := s.maySeal(caller, m, reason); err != nil {
+			return err
+		}
+		proof, err := s.checkForSeal(tx, m)
+		if err != nil {
+			return err
+		}
+		if err := s.endHold(tx, m); err != nil {
 			return err
 		}
 		m.ClosedEarly = s.Now().Before(m.ClosesAt)
 		if err := s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventClosed, Reason: reason}); err != nil {
 			return err
 		}
-		if err := s.sealMotion(tx, m); err != nil {
+		if err := s.sealMotion(tx, m, proof); err != nil {
 			return err
 		}
 		return s.UpdateQuestionnaire(tx, m)
 	})
+	return m, s.holdIfBroken(ctx, id, err)
 }
 
 func (s *Service) maySeal(caller model.Caller, m *model.Motion, reason string) error {
@@ -47,6 +59,8 @@ func (s *Service) maySeal(caller model.Caller, m *model.Motion, reason string) e
 		return motion.ErrNotOpen
 	case status == model.StatusClosed, status == model.StatusCancelled:
 		return motion.WhyClosed(m)
+	case m.HoldReason != "":
+		return mayDecideHold(caller, m, reason)
 	case !now.Before(m.ClosesAt):
 		return nil
 	case caller.Role != model.RoleStreet:
@@ -77,11 +91,15 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 	})
 }
 
-const motionsDue = "SELECT id FROM motions WHERE stage = ? AND count_until <= ? ORDER BY count_until LIMIT 100"
+const motionsDue = `SELECT id FROM motions WHERE stage = ? AND count_until <= ? AND hold_reason = ''
+ORDER BY count_until LIMIT 100`
 
 // SealDue seals every motion whose counting has ended; whoever comes second
-// finds it sealed. One that cannot be sealed does not hold up the others.
+// finds it sealed. It also keeps the heartbeat. One that cannot be sealed does not hold up the others.
 func (s *Service) SealDue(ctx context.Context) error {
+	if err := s.DetectOutage(ctx); err != nil {
+		return err
+	}
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(motionsDue, model.StagePublished, s.Now()).Scan(&ids).Error; err != nil {
 		return fmt.Errorf("find motions to seal: %w", err)
@@ -95,12 +113,38 @@ func (s *Service) SealDue(ctx context.Context) error {
 	return errors.Join(failures...)
 }
 
-// sealIfDue gives a motion that is over, and seals it if the job has not come to it.
+// sealIfDue seals a motion that is over if the job has not come to it, or puts it on hold, and returns it.
 func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, error) {
-	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
+	if err := s.DetectOutage(ctx); err != nil {
+		return nil, err
+	}
+	m, err := s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		if m.Stage != model.StagePublished || m.StatusAt(s.Now()) != model.StatusClosed {
 			return nil
 		}
-		return s.sealMotion(tx, m)
+		proof, err := s.checkForSeal(tx, m)
+		if err != nil {
+			return err
+		}
+		if err := s.sealMotion(tx, m, proof); err != nil {
+			return err
+		}
+		return s.warnStreetOfProxies(tx, m)
 	})
+	if err = s.holdIfBroken(ctx, id, err); errors.Is(err, motion.ErrEvidenceBroken) {
+		return motion.Read(s.DB.Read(ctx), id)
+	}
+	return m, err
+}
+
+// SealIfOver returns a motion as it stands after a seal that is due: sealed, or on hold.
+func (s *Service) SealIfOver(ctx context.Context, m *model.Motion) (*model.Motion, error) {
+	if m.Stage != model.StagePublished || m.StatusAt(s.Now()) != model.StatusClosed {
+		return m, nil
+	}
+	sealed, err := s.sealIfDue(ctx, m.VoteID())
+	if err != nil || m.AssemblyID == "" {
+		return sealed, err
+	}
+	return sealed.FindMotion(m.ID), nil
 }

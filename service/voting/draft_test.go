@@ -7,12 +7,13 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
+	. "gongdi/service/voting/votingtest"
 )
 
 func TestAFaultyDraftNamesThePlace(t *testing.T) {
@@ -25,14 +26,14 @@ func TestAFaultyDraftNamesThePlace(t *testing.T) {
 		{"an estate's id as a building's", "body.scope.id", func(d *voting.Draft) { d.ScopeType = model.ScopeBuilding }},
 		{"a scope of no known type", "body.scope.type", func(d *voting.Draft) { d.ScopeType = "street" }},
 		{"it closes when it opens", "body.closes_at", func(d *voting.Draft) { d.ClosesAt = d.OpensAt }},
-		{"it closes before it opens", "body.closes_at", func(d *voting.Draft) { d.ClosesAt = d.OpensAt.Add(-ms) }},
+		{"it closes before it opens", "body.closes_at", func(d *voting.Draft) { d.ClosesAt = d.OpensAt.Add(-Millisecond) }},
 		{"no opening", "body.opens_at", func(d *voting.Draft) { d.OpensAt = time.Time{} }},
 		{"a slip in the year of the close", "body.closes_at",
 			func(d *voting.Draft) { d.ClosesAt = d.ClosesAt.AddDate(200, 0, 0) }},
 		{"a slip in the year of counting", "body.count_until",
 			func(d *voting.Draft) { d.CountUntil = new(d.ClosesAt.AddDate(200, 0, 0)) }},
 		{"counting ends before the close", "body.count_until",
-			func(d *voting.Draft) { d.CountUntil = new(d.ClosesAt.Add(-ms)) }},
+			func(d *voting.Draft) { d.CountUntil = new(d.ClosesAt.Add(-Millisecond)) }},
 		{"no such subject", "body.subject", func(d *voting.Draft) { d.Subject = "weather" }},
 		{"a lift by the ordinary majority", "body.subject", func(d *voting.Draft) {
 			d.Kind, d.Subject = model.Ordinary,
@@ -47,49 +48,49 @@ func TestAFaultyDraftNamesThePlace(t *testing.T) {
 		{"a quorum other than the law's", "body.quorum", func(d *voting.Draft) { d.Quorum = third }},
 		{"an approval other than the law's", "body.quorum", func(d *voting.Draft) { d.Approval = third }},
 		{"a base other than the law's", "body.quorum", func(d *voting.Draft) { d.AgreeBase = vote.Roll }},
-		{"more than all", "body.approval", func(d *voting.Draft) { survey(d); d.Approval = &vote.Fraction{Num: 3, Den: 2} }},
+		{"more than all", "body.approval", func(d *voting.Draft) { Survey(d); d.Approval = &vote.Fraction{Num: 3, Den: 2} }},
 		{"a quorum of nobody", "body.approval",
-			func(d *voting.Draft) { survey(d); d.Quorum = &vote.Fraction{Num: 0, Den: 2} }},
-		{"no such base", "body.approval", func(d *voting.Draft) { survey(d); d.AgreeBase = "street" }},
+			func(d *voting.Draft) { Survey(d); d.Quorum = &vote.Fraction{Num: 0, Den: 2} }},
+		{"no such base", "body.approval", func(d *voting.Draft) { Survey(d); d.AgreeBase = "street" }},
 	}
-	eachRow(t, func(t *testing.T, o *office) {
-		e := o.build(flats(1)...)
-		sound := o.draft(e)
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Flats(1)...)
+		sound := o.Draft(e)
 		for _, c := range cases {
 			t.Run(c.name, func(t *testing.T) {
-				o := o.during(t)
-				d := o.proposal(e)
+				o := o.During(t)
+				d := o.Proposal(e)
 				c.change(&d)
-				_, err := o.CreateDraft(o.ctx, clerk, d)
-				o.refuses(err, fault.ErrInvalid, c.location)
-				_, err = o.ReplaceDraft(o.ctx, clerk, sound.ID, d)
-				o.refuses(err, fault.ErrInvalid, c.location)
+				_, err := o.CreateDraft(o.Ctx, Clerk, d)
+				o.Refuses(err, fault.ErrInvalid, c.location)
+				_, err = o.ReplaceDraft(o.Ctx, Clerk, sound.ID, d)
+				o.Refuses(err, fault.ErrInvalid, c.location)
 			})
 		}
-		_, err := o.CreateDraft(o.ctx, neighbour, o.proposal(e))
-		o.refuses(err, fault.ErrInvalid, "body.scope.id")
-		if n := o.number("SELECT COUNT(*) FROM motions"); n != 1 {
+		_, err := o.CreateDraft(o.Ctx, Neighbour, o.Proposal(e))
+		o.Refuses(err, fault.ErrInvalid, "body.scope.id")
+		if n := o.Number("SELECT COUNT(*) FROM motions"); n != 1 {
 			t.Errorf("%d motions", n)
 		}
 	})
 }
 
 func TestWhatADraftLeavesOutIsSet(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		e := o.build(flats(1)...)
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Flats(1)...)
 		unsaid := func(d *voting.Draft) { d.PaperCheck = "" }
-		m := o.draft(e, unsaid)
+		m := o.Draft(e, unsaid)
 		if m.LiveTally != model.LiveParticipation || m.PaperCheck != model.PaperDouble || m.Subject != "other" ||
-			m.Convener != "测试社区居民委员会" || !m.CountUntil.Equal(m.ClosesAt.Add(3*day)) || m.AreaCode != communityCode {
+			m.Convener != "测试社区居民委员会" || !m.CountUntil.Equal(m.ClosesAt.Add(3*Day)) || m.AreaCode != CommunityCode {
 			t.Errorf("got %+v", m)
 		}
-		if m := o.draft(e, survey, unsaid); m.PaperCheck != model.PaperSingle {
+		if m := o.Draft(e, Survey, unsaid); m.PaperCheck != model.PaperSingle {
 			t.Errorf("papers of a survey are checked %s", m.PaperCheck)
 		}
-		if rule := o.draft(e, survey).Rule(); rule != vote.DefaultWillingness {
+		if rule := o.Draft(e, Survey).Rule(); rule != vote.DefaultWillingness {
 			t.Errorf("a survey is decided by %+v", rule)
 		}
-		own := o.draft(e, survey, func(d *voting.Draft) {
+		own := o.Draft(e, Survey, func(d *voting.Draft) {
 			d.Quorum, d.Approval, d.AgreeBase = &vote.Fraction{Num: 1, Den: 2}, &vote.Fraction{Num: 4, Den: 5, Strict: true},
 				vote.Roll
 			d.Convener, d.CountUntil = "筹备组", new(d.ClosesAt)
@@ -104,22 +105,22 @@ func TestWhatADraftLeavesOutIsSet(t *testing.T) {
 }
 
 func TestTheScopeIsNamedDownToTheStairwell(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		e := o.build(home{at: "3-1-101"})
-		name := "测试小区" + e.id
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Home{At: "3-1-101"})
+		name := "测试小区" + e.ID
 		for kind, want := range map[model.ScopeType][2]string{
-			model.ScopeEstate: {e.id, name}, model.ScopeBuilding: {e.buildings["3栋"], name +
-				"3栋"}, model.ScopeUnit: {e.units["3栋1单元"], name + "3栋1单元"},
+			model.ScopeEstate: {e.ID, name}, model.ScopeBuilding: {e.Buildings["3栋"], name +
+				"3栋"}, model.ScopeUnit: {e.Units["3栋1单元"], name + "3栋1单元"},
 		} {
-			m := o.draft(e, func(d *voting.Draft) { d.ScopeType, d.ScopeID = kind, want[0] })
-			if m.ScopeLabel != want[1] || m.EstateID != e.id {
+			m := o.Draft(e, func(d *voting.Draft) { d.ScopeType, d.ScopeID = kind, want[0] })
+			if m.ScopeLabel != want[1] || m.EstateID != e.ID {
 				t.Errorf("%s is called %s", kind, m.ScopeLabel)
 			}
 		}
-		o.exec("UPDATE estates SET name = ? WHERE id = ?", strings.Repeat("长", 100), e.id)
-		o.exec("UPDATE buildings SET label = ? WHERE id = ?", strings.Repeat("栋", 64), e.buildings["3栋"])
-		o.exec("UPDATE units SET label = ? WHERE id = ?", strings.Repeat("元", 64), e.units["3栋1单元"])
-		long := o.draft(e, func(d *voting.Draft) { d.ScopeType, d.ScopeID = model.ScopeUnit, e.units["3栋1单元"] })
+		o.Exec("UPDATE estates SET name = ? WHERE id = ?", strings.Repeat("长", 100), e.ID)
+		o.Exec("UPDATE buildings SET label = ? WHERE id = ?", strings.Repeat("栋", 64), e.Buildings["3栋"])
+		o.Exec("UPDATE units SET label = ? WHERE id = ?", strings.Repeat("元", 64), e.Units["3栋1单元"])
+		long := o.Draft(e, func(d *voting.Draft) { d.ScopeType, d.ScopeID = model.ScopeUnit, e.Units["3栋1单元"] })
 		if n := len([]rune(long.ScopeLabel)); n != 200 {
 			t.Errorf("the longest name has %d characters", n)
 		}
@@ -127,47 +128,47 @@ func TestTheScopeIsNamedDownToTheStairwell(t *testing.T) {
 }
 
 func TestADraftCanBeChangedCopiedAndDeleted(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		e := o.build(flats(1)...)
-		m := o.draft(e, wishes)
-		o.clock.set(start.Add(time.Hour))
-		d := o.proposal(e)
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Flats(1)...)
+		m := o.Draft(e, Wishes)
+		o.Time.Set(Start.Add(time.Hour))
+		d := o.Proposal(e)
 		d.Kind, d.Title, d.Items, d.IncludeUses = model.Willingness, "改造意愿调查", nil, []model.Use{model.UseCommercial}
-		changed, err := o.ReplaceDraft(o.ctx, colleague, m.ID, d)
-		o.must(err)
-		kept, err := o.FindForStaff(o.ctx, clerk, m.ID)
-		o.must(err)
-		if kept.Title != d.Title || len(kept.Items) != 0 || kept.CreatedBy != clerk.ID ||
-			!kept.UpdatedAt.Equal(start.Add(time.Hour)) {
+		changed, err := o.ReplaceDraft(o.Ctx, Colleague, m.ID, d)
+		o.Must(err)
+		kept, err := o.FindForStaff(o.Ctx, Clerk, m.ID)
+		o.Must(err)
+		if kept.Title != d.Title || len(kept.Items) != 0 || kept.CreatedBy != Clerk.ID ||
+			!kept.UpdatedAt.Equal(Start.Add(time.Hour)) {
 			t.Errorf("kept %+v", kept)
 		}
-		copied, err := o.Copy(o.ctx, colleague, m.ID)
-		o.must(err)
-		if copied.ID == m.ID || copied.CreatedBy != colleague.ID ||
+		copied, err := o.Copy(o.Ctx, Colleague, m.ID)
+		o.Must(err)
+		if copied.ID == m.ID || copied.CreatedBy != Colleague.ID ||
 			!reflect.DeepEqual(voting.DraftOf(copied), voting.DraftOf(changed)) {
 			t.Errorf("copied as %+v", copied)
 		}
-		o.must(o.DeleteDraft(o.ctx, clerk, m.ID))
-		_, err = o.FindForStaff(o.ctx, clerk, m.ID)
-		o.refuses(err, fault.ErrNotFound, "")
-		o.refuses(o.DeleteDraft(o.ctx, clerk, m.ID), fault.ErrNotFound, "")
-		if _, err := o.FindForStaff(o.ctx, clerk, copied.ID); err != nil {
+		o.Must(o.DeleteDraft(o.Ctx, Clerk, m.ID))
+		_, err = o.FindForStaff(o.Ctx, Clerk, m.ID)
+		o.Refuses(err, fault.ErrNotFound, "")
+		o.Refuses(o.DeleteDraft(o.Ctx, Clerk, m.ID), fault.ErrNotFound, "")
+		if _, err := o.FindForStaff(o.Ctx, Clerk, copied.ID); err != nil {
 			t.Errorf("the copy is gone too: %v", err)
 		}
 	})
 }
 
 func TestWhatIsPublishedIsCopiedButNotChangedOrDeleted(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		b := o.announce(o.build(flats(1)...), wishes)
-		b.finish()
-		_, err := o.ReplaceDraft(o.ctx, clerk, b.m.ID, o.proposal(b.e))
-		o.refuses(err, motion.ErrNotDraft, "")
-		o.refuses(o.DeleteDraft(o.ctx, clerk, b.m.ID), motion.ErrNotDraft, "")
-		_, err = o.Publish(o.ctx, clerk, b.m.ID)
-		o.refuses(err, motion.ErrNotDraft, "")
-		m, err := o.Copy(o.ctx, clerk, b.m.ID)
-		o.must(err)
+	EachRow(t, func(t *testing.T, o *Office) {
+		b := o.Announced(o.Build(Flats(1)...), Wishes)
+		b.Finish()
+		_, err := o.ReplaceDraft(o.Ctx, Clerk, b.Motion.ID, o.Proposal(b.Estate))
+		o.Refuses(err, motion.ErrNotDraft, "")
+		o.Refuses(o.DeleteDraft(o.Ctx, Clerk, b.Motion.ID), motion.ErrNotDraft, "")
+		_, err = o.Publish(o.Ctx, Clerk, b.Motion.ID)
+		o.Refuses(err, motion.ErrNotDraft, "")
+		m, err := o.Copy(o.Ctx, Clerk, b.Motion.ID)
+		o.Must(err)
 		if m.Stage != model.StageDraft || m.PublishedAt != nil || m.SealedAt != nil || m.RollDigest != "" ||
 			len(m.Items) != 2 {
 			t.Errorf("the copy is %+v", m)
@@ -176,16 +177,16 @@ func TestWhatIsPublishedIsCopiedButNotChangedOrDeleted(t *testing.T) {
 }
 
 func TestDraftsAreForThoseWhoMayWriteThemAndMotionsForTheirArea(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		e := o.build(flats(1)...)
-		draft := o.draft(e).ID
-		o.clock.set(start.Add(ms))
-		published := o.announce(e).m.ID
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Flats(1)...)
+		draft := o.Draft(e).ID
+		o.Time.Set(Start.Add(Millisecond))
+		published := o.Announced(e).Motion.ID
 		for who, want := range map[*model.Caller][]string{
-			&street: {published, draft}, &clerk: {published, draft}, &county: {published}, &neighbour: nil,
+			&Street: {published, draft}, &Clerk: {published, draft}, &County: {published}, &Neighbour: nil,
 		} {
-			rows, total, err := o.ForStaff(o.ctx, *who, motion.Page{Limit: 10})
-			o.must(err)
+			rows, total, err := o.ForStaff(o.Ctx, *who, motion.Page{Limit: 10})
+			o.Must(err)
 			var got []string
 			for _, m := range rows {
 				got = append(got, m.ID)
@@ -194,25 +195,25 @@ func TestDraftsAreForThoseWhoMayWriteThemAndMotionsForTheirArea(t *testing.T) {
 				t.Errorf("%s is shown %v of %d, want %v", who.ID, got, total, want)
 			}
 			for _, id := range []string{draft, published} {
-				if _, err := o.FindForStaff(o.ctx, *who, id); (err == nil) != slices.Contains(want, id) {
+				if _, err := o.FindForStaff(o.Ctx, *who, id); (err == nil) != slices.Contains(want, id) {
 					t.Errorf("%s: %v", who.ID, err)
 				}
 			}
 		}
-		_, err := o.Tally(o.ctx, draft)
-		o.refuses(err, fault.ErrNotFound, "")
+		_, err := o.Tally(o.Ctx, draft)
+		o.Refuses(err, fault.ErrNotFound, "")
 	})
 }
 
 // A resident reads one plain question, whatever kind of title the office wrote.
 func TestATitleBecomesOneQuestion(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		e := o.build(flats(1)...)
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Flats(1)...)
 		for title, want := range map[string]string{
 			"是否同意更换电梯？": "是否同意更换电梯？", "关于更换电梯的表决公告": "您同意“更换电梯”吗？", "“屋顶”改造": "您同意“‘屋顶’改造”吗？",
 			"表决": "您同意“表决”吗？",
 		} {
-			if m := o.draft(e, func(d *voting.Draft) { d.Title = title }); m.Question != want {
+			if m := o.Draft(e, func(d *voting.Draft) { d.Title = title }); m.Question != want {
 				t.Errorf("%s asks %q, want %q", title, m.Question, want)
 			}
 		}

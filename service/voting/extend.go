@@ -9,42 +9,65 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/voting/motion"
 )
 
 // Extend moves the close, and the end of counting with it, to a later instant
-// (延期). It is possible until the close.
+// (延期). It is possible until the close; on hold also after it, for the street, and it ends the hold.
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
 	reason string) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
 	if !closesAt.Before(latest) {
 		return nil, fault.InvalidField("body.closes_at", "年份不对")
 	}
+	if err := s.DetectOutage(ctx); err != nil {
+		return nil, err
+	}
 	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
-		if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {
-			return motion.WhyNotOpen(m)
+		if err := s.mayExtend(caller, m, closesAt, reason); err != nil {
+			return err
 		}
-		if !closesAt.After(m.ClosesAt) {
-			return fault.InvalidField("body.closes_at", "延期后的截止时间应晚于原截止时间")
-		}
-		before := m.ClosesAt
+		before, held := m.ClosesAt, m.HoldReason != ""
 		m.ClosesAt, m.CountUntil, m.UpdatedAt = closesAt, closesAt.Add(m.CountUntil.Sub(before)), s.Now()
+		m.SetHold(nil)
 		if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m)); err != nil {
 			return err
+		}
+		if held {
+			if err := s.notifyOfDecision(tx, m, "投票时间延长了", reason); err != nil {
+				return err
+			}
 		}
 		detail := before.Format(time.RFC3339Nano) + " " + closesAt.Format(time.RFC3339Nano)
 		return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventExtended, Reason: reason, Detail: detail})
 	})
 }
 
+func (s *Service) mayExtend(caller model.Caller, m *model.Motion, closesAt time.Time, reason string) error {
+	if m.HoldReason != "" {
+		if err := mayDecideHold(caller, m, reason); err != nil {
+			return err
+		}
+	} else if status := m.StatusAt(s.Now()); status != model.StatusScheduled && status != model.StatusOpen {
+		return motion.WhyNotOpen(m)
+	}
+	switch {
+	case !closesAt.After(m.ClosesAt):
+		return fault.InvalidField("body.closes_at", "延期后的截止时间应晚于原截止时间")
+	case !closesAt.After(s.Now()):
+		return fault.InvalidField("body.closes_at", "延期后的截止时间应晚于现在")
+	}
+	return nil
+}
+
 // Cancel ends a published motion without a result (撤销). Everybody on its roll is
 // told, as of its opening.
 func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
-	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
+	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		switch m.StatusAt(s.Now()) {
 		case model.StatusDraft:
 			return motion.ErrNotPublished
@@ -54,6 +77,7 @@ func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason st
 		}
 		now := s.Now()
 		m.Stage, m.CancelledAt, m.CancelReason, m.UpdatedAt = model.StageCancelled, &now, reason, now
+		m.SetHold(nil)
 		if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m),
 			registry.ForgetFormerNames(tx, m.ID)); err != nil {
 			return err
@@ -63,13 +87,13 @@ func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason st
 }
 
 // readExtension reads from which close to which an extension went.
-func readExtension(e model.MotionEvent) (from, to time.Time, err error) {
-	before, after, _ := strings.Cut(e.Detail, " ")
+func readExtension(detail string) (from, to time.Time, err error) {
+	before, after, _ := strings.Cut(detail, " ")
 	if from, err = time.Parse(time.RFC3339Nano, before); err == nil {
 		to, err = time.Parse(time.RFC3339Nano, after)
 	}
 	if err != nil {
-		return from, to, fmt.Errorf("read extension %s: %w", e.ID, err)
+		return from, to, fmt.Errorf("read extension %q: %w", detail, err)
 	}
 	return from, to, nil
 }

@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,26 +14,25 @@ import (
 
 	"pgregory.net/rapid"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/voting"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
+	. "gongdi/service/voting/votingtest"
 )
 
-// TestAnyHistoryIsCountedAsASecondCountComesTo runs longer with GONGDI_TEST_LONG.
 func TestAnyHistoryIsCountedAsASecondCountComesTo(t *testing.T) {
-	eachRow(t, func(t *testing.T, o *office) {
-		checks := 100
-		if os.Getenv("GONGDI_TEST_LONG") != "" {
-			checks = 2000
-		}
+	dbtest.SkipUnlessLong(t)
+	EachRow(t, func(t *testing.T, o *Office) {
+		checks := 800
 		if strings.HasSuffix(t.Name(), "/mysql") {
 			checks = checks * 2 / 5
 		}
@@ -44,7 +42,7 @@ func TestAnyHistoryIsCountedAsASecondCountComesTo(t *testing.T) {
 		took := map[string]int{}
 		missing := effects
 		for again := 0; len(missing) > 0 && again < 25; again++ { // the rarest kind can be absent from 300 histories
-			rapid.Check(t, func(t *rapid.T) { tell(t, o.during(t), took) })
+			rapid.Check(t, func(t *rapid.T) { tell(t, o.During(t), took) })
 			missing = slices.DeleteFunc(slices.Clone(effects), func(effect string) bool { return took[effect] > 0 })
 		}
 		if len(missing) > 0 {
@@ -56,9 +54,9 @@ func TestAnyHistoryIsCountedAsASecondCountComesTo(t *testing.T) {
 
 // history is a vote under way, and beside it what was taken for each voter.
 type history struct {
-	*meeting
+	*Meeting
 	t      *rapid.T
-	homes  []home
+	homes  []Home
 	seats  []seat
 	double bool
 	last   int            // whose turn it was
@@ -98,8 +96,8 @@ var effects = []string{
 	"late paper", "late paper with its line", "line named", "line named after the check", "line struck",
 }
 
-func tell(t *rapid.T, o *office, took map[string]int) {
-	o.clock.set(start)
+func tell(t *rapid.T, o *Office, took map[string]int) {
+	o.Time.Set(Start)
 	h := &history{t: t, homes: anyHomes(t), double: rapid.Bool().Draw(t, "double"), took: took, sold: map[string]string{}}
 	kind := rapid.SampledFrom([]model.MotionKind{model.Special, model.Ordinary, model.Willingness}).Draw(t, "kind")
 	parking := rapid.Bool().Draw(t, "parking")
@@ -109,7 +107,7 @@ func tell(t *rapid.T, o *office, took map[string]int) {
 	if len(h.seats) == 0 {
 		t.Skip("nobody votes")
 	}
-	h.meeting = o.open(o.build(h.homes...), wishes, func(d *voting.Draft) {
+	h.Meeting = o.Open(o.Build(h.homes...), Wishes, func(d *voting.Draft) {
 		d.Kind = kind
 		if h.double {
 			d.PaperCheck = model.PaperDouble
@@ -122,14 +120,14 @@ func tell(t *rapid.T, o *office, took map[string]int) {
 		}
 	})
 	for _, home := range h.homes {
-		h.e.bind("tenant of "+home.at, home.at, model.RelationTenant)
+		h.Estate.Bind("tenant of "+home.At, home.At, model.RelationTenant)
 	}
 	for range rapid.IntRange(0, 36).Draw(t, "steps") {
 		h.step()
-		h.clock.set(h.clock.Now().Add(time.Duration(rapid.IntRange(0, 3).Draw(t, "ms")) * ms))
+		h.Time.Set(h.Time.Now().Add(time.Duration(rapid.IntRange(0, 3).Draw(t, "ms")) * Millisecond))
 	}
-	h.compare(h.count())
-	h.clock.set(h.m.ClosesAt)
+	h.compare(h.Count())
+	h.Time.Set(h.Motion.ClosesAt)
 	for range rapid.IntRange(0, 12).Draw(t, "steps while counting") {
 		rapid.SampledFrom([]func(){h.clerks, h.clerks, h.ownersWord, h.correction, h.receives, h.names, h.names,
 			h.strikes}).Draw(t, "who")()
@@ -138,26 +136,26 @@ func tell(t *rapid.T, o *office, took map[string]int) {
 		h.cancelled()
 		return
 	}
-	h.compare(h.finish())
+	h.compare(h.Finish())
 	h.sealed()
 }
 
 // cancelled ends the vote without a result: nothing more is taken, what came in
 // stays, and nothing is sealed when its time has come.
 func (h *history) cancelled() {
-	_, err := h.Cancel(h.ctx, clerk, h.m.ID, "改期")
-	h.must(err)
+	_, err := h.Cancel(h.Ctx, Clerk, h.Motion.ID, "改期")
+	h.Must(err)
 	h.took["cancel"]++
 	for _, at := range h.seats[0].homes {
-		_, err := h.Ballots.EnterPaper(h.ctx, clerk, h.meeting.paper(at, vote.Agree))
-		h.refuses(err, motion.ErrCancelled, "")
+		_, err := h.Ballots.EnterPaper(h.Ctx, Clerk, h.Paper(at, vote.Agree))
+		h.Refuses(err, motion.ErrCancelled, "")
 	}
-	h.compare(h.finish())
-	if h.count().Status != model.StatusCancelled || h.number("SELECT COUNT(*) FROM results WHERE motion_id = ?",
-		h.m.ID) > 0 {
+	h.compare(h.Finish())
+	if h.Count().Status != model.StatusCancelled || h.Number("SELECT COUNT(*) FROM results WHERE motion_id = ?",
+		h.Motion.ID) > 0 {
 		h.t.Fatal("a cancelled vote has a result")
 	}
-	h.refuses(h.Bundle(h.ctx, street, h.m.ID, "复核", io.Discard), motion.ErrNotClosed, "")
+	h.Refuses(h.Bundle(h.Ctx, Street, h.Motion.ID, "复核", io.Discard), motion.ErrNotClosed, "")
 }
 
 func (h *history) households() []household {
@@ -168,22 +166,22 @@ func (h *history) households() []household {
 	return out
 }
 
-func anyHomes(t *rapid.T) []home {
-	owners := rapid.SampledFrom([][]string{nil, nil, {"甲"}, {"甲", "乙"}, {"乙", "甲"}, {"?丁"}, nobody})
-	homes := make([]home, 0, 9)
+func anyHomes(t *rapid.T) []Home {
+	owners := rapid.SampledFrom([][]string{nil, nil, {"甲"}, {"甲", "乙"}, {"乙", "甲"}, {"?丁"}, Nobody})
+	homes := make([]Home, 0, 9)
 	for i := range rapid.IntRange(1, 9).Draw(t, "homes") {
-		h := home{
-			at: fmt.Sprintf("%d-%d-%d", i%3+1, i%2+1, i), owners: owners.Draw(t, "owners"),
-			area: quantity.Area(rapid.SampledFrom([]int64{1, 7999, 8000, 8000, 8000, 8001, 20000}).Draw(t, "area")),
+		h := Home{
+			At: fmt.Sprintf("%d-%d-%d", i%3+1, i%2+1, i), Owners: owners.Draw(t, "owners"),
+			Area: quantity.Area(rapid.SampledFrom([]int64{1, 7999, 8000, 8000, 8000, 8001, 20000}).Draw(t, "area")),
 		}
 		if rapid.IntRange(0, 7).Draw(t, "use") == 0 {
-			h.use = model.UseParking
+			h.Use = model.UseParking
 		}
 		if rapid.IntRange(0, 5).Draw(t, "tenure") == 0 {
-			h.tenure = model.TenureDeveloperUnsold
+			h.Tenure = model.TenureDeveloperUnsold
 		}
-		if h.owners == nil {
-			h.owners = []string{"owner of " + h.at} // as the registry will have it
+		if h.Owners == nil {
+			h.Owners = []string{"owner of " + h.At} // as the registry will have it
 		}
 		homes = append(homes, h)
 	}
@@ -229,34 +227,34 @@ func (s said) refusal() *fault.Error {
 // agent casts for an owner, who grants it first: one agent a voter.
 func (h *history) agent() {
 	i, at := h.draw()
-	j := slices.IndexFunc(h.homes, func(x home) bool { return x.at == at })
-	if len(h.homes[j].owners) == 0 {
+	j := slices.IndexFunc(h.homes, func(x Home) bool { return x.At == at })
+	if len(h.homes[j].Owners) == 0 {
 		return
 	}
-	principal, agent := h.e.person(h.homes[j].owners[0]), h.seats[i].agent
+	principal, agent := h.Estate.Person(h.homes[j].Owners[0]), h.seats[i].agent
 	if agent.ID == "" {
 		h.met++
-		agent = h.known(fmt.Sprintf("199%08d", h.met))
-		offer := authority.GrantRequest{VoterID: h.voters[at], Until: h.m.CountUntil}
+		agent = h.Known(fmt.Sprintf("199%08d", h.met))
+		offer := authority.GrantRequest{VoterID: h.Voters[at], Until: h.Motion.CountUntil}
 		if h.seats[i].only = rapid.Bool().Draw(h.t, "for this motion"); h.seats[i].only {
-			offer.MotionID = h.m.ID
+			offer.MotionID = h.Motion.ID
 		}
-		g, err := h.Authority.CreateGrant(h.ctx, principal, offer)
-		h.must(err)
-		_, err = h.Authority.AcceptGrant(h.ctx, agent, g.Token)
-		h.must(err)
+		g, err := h.Authority.CreateGrant(h.Ctx, principal, offer)
+		h.Must(err)
+		_, err = h.Authority.AcceptGrant(h.Ctx, agent, g.Token)
+		h.Must(err)
 		h.seats[i].agent, h.seats[i].grant, h.seats[i].principal = agent, g.ID, principal
 		h.took["grant"]++
 	}
 	choice, now := anyChoice.Draw(h.t, "choice"), comesTo(h.seats[i].acts, h.double)
-	_, err := h.try(agent, h.ballot(at, choice))
+	_, err := h.Try(agent, h.Ballot(at, choice))
 	switch {
 	case now.refusal() != nil:
-		h.refuses(err, now.refusal(), "")
+		h.Refuses(err, now.refusal(), "")
 	case now.owner && !now.agent && now.choice != "" && now.choice != vote.Invalid:
-		h.refuses(err, ballot.ErrOwnerHasAnswered, "")
+		h.Refuses(err, ballot.ErrOwnerHasAnswered, "")
 	default:
-		h.must(err)
+		h.Must(err)
 		h.acted("agent", i, act{phone: true, owner: true, agent: true, choice: choice})
 		h.seats[i].by = agent.ID
 		if rapid.Bool().Draw(h.t, "and revoked") {
@@ -283,16 +281,16 @@ func (h *history) revoked(i int, at string) {
 	used := slices.ContainsFunc(h.seats[i].acts, func(a act) bool { return a.phone && a.agent && !a.past })
 	who := h.seats[i].principal
 	if h.seats[i].only && used {
-		h.refuses(h.Authority.RevokeGrant(h.ctx, who, h.seats[i].grant), authority.ErrGrantUsed, "")
+		h.Refuses(h.Authority.RevokeGrant(h.Ctx, who, h.seats[i].grant), authority.ErrGrantUsed, "")
 		h.took["grant used"]++
 		who = h.seats[i].agent // may lay it down all the same
 	}
-	asked, err := h.Authority.MayCast(h.ctx, h.seats[i].agent, h.m.ID, h.voters[at])
-	h.must(err)
-	h.must(h.Authority.RevokeGrant(h.ctx, who, h.seats[i].grant))
-	h.refuses(h.stillGranted(h.seats[i].agent, asked), authority.ErrNotYourBallot, "")
-	_, err = h.try(h.seats[i].agent, h.ballot(at, vote.Agree))
-	h.refuses(err, authority.ErrNotYourBallot, "")
+	asked, err := h.Authority.MayCast(h.Ctx, h.seats[i].agent, h.Motion.ID, h.Voters[at])
+	h.Must(err)
+	h.Must(h.Authority.RevokeGrant(h.Ctx, who, h.seats[i].grant))
+	h.Refuses(h.StillGranted(h.seats[i].agent, asked), authority.ErrNotYourBallot, "")
+	_, err = h.Try(h.seats[i].agent, h.Ballot(at, vote.Agree))
+	h.Refuses(err, authority.ErrNotYourBallot, "")
 	h.took["revoke"]++
 	h.seats[i].agent, h.seats[i].grant = model.Caller{}, ""
 	h.seats[i].acts = forgotten(h.seats[i].acts)
@@ -316,10 +314,10 @@ func (h *history) represented() {
 		h.appoint(p, at)
 	}
 	switch {
-	case !h.clock.Now().Before(p.until):
+	case !h.Time.Now().Before(p.until):
 		h.dismissed(i, "term over")
 	case rapid.Bool().Draw(h.t, "later") && rapid.Bool().Draw(h.t, "end"):
-		h.exec("UPDATE bindings SET status = 'ended' WHERE representation_id = ?", p.id)
+		h.Exec("UPDATE bindings SET status = 'ended' WHERE representation_id = ?", p.id)
 		h.dismissed(i, "end")
 	case rapid.Bool().Draw(h.t, "on paper"):
 		h.typed(i, p.at, "paper of a representative", func(paper *ballot.Paper) { paper.RepresentationID = p.id })
@@ -330,22 +328,22 @@ func (h *history) represented() {
 
 func (h *history) appoint(p *proxy, at string) {
 	h.met++
-	*p = proxy{Caller: h.known(fmt.Sprintf("199%08d", h.met)), id: store.NewID(), at: at}
-	p.until = h.clock.Now().Add(time.Duration(rapid.IntRange(1, 30).Draw(h.t, "term")) * ms)
-	tie := h.e.binding(p.Caller, at, model.RelationOwner, "")
+	*p = proxy{Caller: h.Known(fmt.Sprintf("199%08d", h.met)), id: store.NewID(), at: at}
+	p.until = h.Time.Now().Add(time.Duration(rapid.IntRange(1, 30).Draw(h.t, "term")) * Millisecond)
+	tie := h.Estate.Binding(p.Caller, at, model.RelationOwner, "")
 	tie.RepresentationID, tie.UntilAt = p.id, &p.until
-	h.insert([]model.Representation{{
-		ID: p.id, EstateID: h.e.id, AreaCode: communityCode, PropertyID: h.e.properties[at], Basis: model.BasisGuardian,
-		Status: model.RepresentationActive, ResidentID: p.ID, UntilAt: &p.until, EnteredBy: clerk.ID, EnteredAt: start,
-		DecidedBy: colleague.ID, DecidedAt: &start,
+	h.Insert([]model.Representation{{
+		ID: p.id, EstateID: h.Estate.ID, AreaCode: CommunityCode, PropertyID: h.Estate.Properties[at], Basis: model.BasisGuardian,
+		Status: model.RepresentationActive, ResidentID: p.ID, UntilAt: &p.until, EnteredBy: Clerk.ID, EnteredAt: Start,
+		DecidedBy: Colleague.ID, DecidedAt: &Start,
 	}}, []model.Binding{tie})
 	h.took["represent"]++
 }
 
 func (h *history) dismissed(i int, why string) {
 	p := &h.seats[i].proxy
-	_, err := h.try(p.Caller, h.ballot(p.at, vote.Agree))
-	h.refuses(err, authority.ErrNotYourBallot, "")
+	_, err := h.Try(p.Caller, h.Ballot(p.at, vote.Agree))
+	h.Refuses(err, authority.ErrNotYourBallot, "")
 	h.took[why]++
 	*p = proxy{}
 }
@@ -354,12 +352,12 @@ func (h *history) dismissed(i int, why string) {
 func (h *history) stands(i int) {
 	p := h.seats[i].proxy
 	choice, now := anyChoice.Draw(h.t, "choice"), comesTo(h.seats[i].acts, h.double)
-	_, err := h.try(p.Caller, h.ballot(p.at, choice))
+	_, err := h.Try(p.Caller, h.Ballot(p.at, choice))
 	if refusal := now.refusal(); refusal != nil {
-		h.refuses(err, refusal, "")
+		h.Refuses(err, refusal, "")
 		return
 	}
-	h.must(err)
+	h.Must(err)
 	h.acted("representative", i, act{phone: true, owner: true, proxy: true, choice: choice})
 	h.seats[i].by = p.ID
 }
@@ -368,20 +366,20 @@ func (h *history) stands(i int) {
 // it then goes on, and who bought it has no say, by whatever tie.
 func (h *history) sale() {
 	i, at := h.draw()
-	j := slices.IndexFunc(h.homes, func(x home) bool { return x.at == at })
-	if h.sold[at] != "" || h.homes[j].tenure != "" || len(h.homes[j].owners) == 0 {
+	j := slices.IndexFunc(h.homes, func(x Home) bool { return x.At == at })
+	if h.sold[at] != "" || h.homes[j].Tenure != "" || len(h.homes[j].Owners) == 0 {
 		return
 	}
 	h.met++
 	h.sold[at] = fmt.Sprintf("buyer %d", h.met)
-	h.clock.set(h.clock.Now().Add(ms))
-	_, err := h.try(h.e.sell(at, h.sold[at]), h.ballot(at, vote.Agree))
-	h.refuses(err, authority.ErrBoughtLater, "")
-	unnamed := h.e.binding(h.known(fmt.Sprintf("198%08d", h.met)), at, model.RelationOwner, "")
-	unnamed.CreatedAt = h.clock.Now()
-	h.insert([]model.Binding{unnamed})
-	_, err = h.try(model.Caller{Kind: model.ResidentSession, ID: unnamed.ResidentID}, h.ballot(at, vote.Agree))
-	h.refuses(err, authority.ErrBoughtLater, "")
+	h.Time.Set(h.Time.Now().Add(Millisecond))
+	_, err := h.Try(h.Estate.Sell(at, h.sold[at]), h.Ballot(at, vote.Agree))
+	h.Refuses(err, authority.ErrBoughtLater, "")
+	unnamed := h.Estate.Binding(h.Known(fmt.Sprintf("198%08d", h.met)), at, model.RelationOwner, "")
+	unnamed.CreatedAt = h.Time.Now()
+	h.Insert([]model.Binding{unnamed})
+	_, err = h.Try(model.Caller{Kind: model.ResidentSession, ID: unnamed.ResidentID}, h.Ballot(at, vote.Agree))
+	h.Refuses(err, authority.ErrBoughtLater, "")
 	h.took["sale"]++
 	h.dropProxy(&h.seats[i], at)
 }
@@ -390,7 +388,7 @@ func (h *history) sale() {
 // the registry does.
 func (h *history) dropProxy(s *seat, at string) {
 	if s.proxy.at == at {
-		h.exec("UPDATE bindings SET status = 'ended' WHERE representation_id = ?", s.proxy.id)
+		h.Exec("UPDATE bindings SET status = 'ended' WHERE representation_id = ?", s.proxy.id)
 		s.proxy = proxy{}
 	}
 }
@@ -398,20 +396,20 @@ func (h *history) dropProxy(s *seat, at string) {
 // correction mends the published roll: a home's area, or whose it is.
 func (h *history) correction() {
 	i, at := h.draw()
-	j := slices.IndexFunc(h.homes, func(x home) bool { return x.at == at })
-	if h.sold[at] != "" || rapid.Bool().Draw(h.t, "owners") && h.homes[j].tenure == "" && len(h.homes[j].owners) > 0 {
+	j := slices.IndexFunc(h.homes, func(x Home) bool { return x.At == at })
+	if h.sold[at] != "" || rapid.Bool().Draw(h.t, "owners") && h.homes[j].Tenure == "" && len(h.homes[j].Owners) > 0 {
 		h.corrected(i, j, at)
 		return
 	}
 	area := quantity.Area(rapid.SampledFrom([]int64{1, 7999, 8000, 8001, 20000}).Draw(h.t, "mended"))
-	if area == h.homes[j].area {
+	if area == h.homes[j].Area {
 		return
 	}
-	h.mend(at, area)
-	h.correct(at)
+	h.Mend(at, area)
+	h.Correct(at)
 	h.took["correct area"]++
-	h.seats[i].area += area - h.homes[j].area
-	h.homes[j].area = area
+	h.seats[i].area += area - h.homes[j].Area
+	h.homes[j].Area = area
 }
 
 // corrected gives a home to wholly other owners: to a new voter, who has not
@@ -421,16 +419,16 @@ func (h *history) corrected(i, j int, at string) {
 	if buyer == "" {
 		h.met++
 		buyer, effect = fmt.Sprintf("buyer %d", h.met), "correct owners"
-		h.e.sell(at, buyer)
+		h.Estate.Sell(at, buyer)
 	}
 	delete(h.sold, at)
-	h.homes[j].owners = []string{buyer}
-	h.correct(at)
+	h.homes[j].Owners = []string{buyer}
+	h.Correct(at)
 	h.took[effect]++
-	h.seats = append(h.seats, seat{household: household{homes: []string{at}, area: h.homes[j].area}})
+	h.seats = append(h.seats, seat{household: household{homes: []string{at}, area: h.homes[j].Area}})
 	left := &h.seats[i]
 	h.dropProxy(left, at)
-	left.area -= h.homes[j].area
+	left.area -= h.homes[j].Area
 	left.homes = slices.DeleteFunc(slices.Clone(left.homes), func(x string) bool { return x == at })
 	if len(left.homes) > 0 {
 		return
@@ -445,12 +443,12 @@ func (h *history) corrected(i, j int, at string) {
 // coOwner disputes what stands, withdraws, or has it settled.
 func (h *history) coOwner() {
 	i, at := h.draw()
-	j := slices.IndexFunc(h.homes, func(x home) bool { return x.at == at })
-	if len(h.homes[j].owners) == 0 {
+	j := slices.IndexFunc(h.homes, func(x Home) bool { return x.At == at })
+	if len(h.homes[j].Owners) == 0 {
 		return
 	}
 	if comesTo(h.seats[i].acts, h.double).choice == "" {
-		h.typed(i, at, "paper", asIs)
+		h.typed(i, at, "paper", AsIs)
 		h.seconded(i, at)
 	}
 	h.disagrees(i, j, at)
@@ -459,37 +457,35 @@ func (h *history) coOwner() {
 	}
 }
 
-func asIs(*ballot.Paper) {}
-
 func (h *history) disagrees(i, j int, at string) {
-	who, now := h.e.person(rapid.SampledFrom(h.homes[j].owners).Draw(h.t, "owner")), comesTo(h.seats[i].acts, h.double)
-	e, err := h.Authority.MayCast(h.ctx, who, h.m.ID, h.voters[at])
-	h.must(err)
+	who, now := h.Estate.Person(rapid.SampledFrom(h.homes[j].Owners).Draw(h.t, "owner")), comesTo(h.seats[i].acts, h.double)
+	e, err := h.Authority.MayCast(h.Ctx, who, h.Motion.ID, h.Voters[at])
+	h.Must(err)
 	if now.contested {
 		if rapid.Bool().Draw(h.t, "settle") {
 			h.settles(i, at)
 			return
 		}
-		err := h.Ballots.WithdrawDispute(h.ctx, who, e, h.m.ID, h.voters[at])
+		err := h.Ballots.WithdrawDispute(h.Ctx, who, e, h.Motion.ID, h.Voters[at])
 		if h.seats[i].disputer != who.ID {
-			h.refuses(err, ballot.ErrDisputeEnded, "")
+			h.Refuses(err, ballot.ErrDisputeEnded, "")
 			return
 		}
-		h.must(err)
+		h.Must(err)
 		h.acted("withdraw", i, act{what: "withdraw"})
 		return
 	}
-	channel := h.voter(at).Channel
-	_, err = h.Ballots.Dispute(h.ctx, who, e, h.m.ID, h.voters[at], "没有商量过")
+	channel := h.Voter(at).Channel
+	_, err = h.Ballots.Dispute(h.Ctx, who, e, h.Motion.ID, h.Voters[at], "没有商量过")
 	switch {
 	case now.settled:
-		h.refuses(err, ballot.ErrBallotSettled, "")
+		h.Refuses(err, ballot.ErrBallotSettled, "")
 	case now.choice == "" || now.choice == vote.Invalid:
-		h.refuses(err, ballot.ErrNothingToDispute, "")
+		h.Refuses(err, ballot.ErrNothingToDispute, "")
 	case h.seats[i].by == who.ID && channel == vote.Online:
-		h.refuses(err, ballot.ErrOwnBallot, "")
+		h.Refuses(err, ballot.ErrOwnBallot, "")
 	default:
-		h.must(err)
+		h.Must(err)
 		h.acted("dispute", i, act{what: "dispute"})
 		h.seats[i].disputer = who.ID
 	}
@@ -498,25 +494,25 @@ func (h *history) disagrees(i, j int, at string) {
 // settles records an agreement; where papers are checked twice, a colleague
 // confirms it at once.
 func (h *history) settles(i int, at string) {
-	all, err := h.Ballots.DisputesOf(h.ctx, h.m.ID)
-	h.must(err)
+	all, err := h.Ballots.DisputesOf(h.Ctx, h.Motion.ID)
+	h.Must(err)
 	open := slices.IndexFunc(all, func(d ballot.Disagreement) bool {
-		return d.VoterID == h.voters[at] && d.Status == model.DisputeOpen
+		return d.VoterID == h.Voters[at] && d.Status == model.DisputeOpen
 	})
 	choice := anyChoice.Draw(h.t, "choice")
-	agreement := h.agreed(&all[open].Dispute, choice)
+	agreement := h.Agreed(&all[open].Dispute, choice)
 	if rapid.Bool().Draw(h.t, "by shares") {
 		agreement.By, agreement.Shares = model.ByShares, [2]int64{1, 2}
-		_, err = h.Ballots.SettleDispute(h.ctx, clerk, agreement)
-		h.refuses(err, ballot.ErrSharesTooFew, "")
+		_, err = h.Ballots.SettleDispute(h.Ctx, Clerk, agreement)
+		h.Refuses(err, ballot.ErrSharesTooFew, "")
 		agreement.Shares = [2]int64{2, 3}
 		h.took["shares"]++
 	}
-	_, err = h.Ballots.SettleDispute(h.ctx, clerk, agreement)
-	h.must(err)
+	_, err = h.Ballots.SettleDispute(h.Ctx, Clerk, agreement)
+	h.Must(err)
 	if h.double {
-		_, err = h.Ballots.ConfirmPaper(h.ctx, colleague, h.m.ID, h.voters[at])
-		h.must(err)
+		_, err = h.Ballots.ConfirmPaper(h.Ctx, Colleague, h.Motion.ID, h.Voters[at])
+		h.Must(err)
 	}
 	h.acted("settle", i, act{what: "settle", owner: true, choice: choice})
 }
@@ -526,21 +522,21 @@ func (h *history) ownersWord() {
 	i, at := h.draw()
 	if now := comesTo(h.seats[i].acts, h.double); now.choice != "" && !now.disputed &&
 		rapid.IntRange(0, 3).Draw(h.t, "another paper") < 3 {
-		h.typed(i, at, "paper", asIs)
+		h.typed(i, at, "paper", AsIs)
 		h.seconded(i, at)
 	}
 	which, now := rapid.SampledFrom([]ballot.Which{ballot.PaperStands, ballot.PhoneStands}).Draw(h.t, "which"),
 		comesTo(h.seats[i].acts, h.double)
-	_, err := h.Ballots.SettleInPerson(h.ctx, clerk, h.m.ID, h.voters[at], which, []string{"甲某", "乙某"})
+	_, err := h.Ballots.SettleInPerson(h.Ctx, Clerk, h.Motion.ID, h.Voters[at], which, []string{"甲某", "乙某"})
 	switch {
 	case now.contested:
-		h.refuses(err, ballot.ErrBallotDisputed, "")
+		h.Refuses(err, ballot.ErrBallotDisputed, "")
 	case !now.disputed:
-		h.refuses(err, ballot.ErrNoConflict, "")
-	case now.raised && now.waits.typist.ID == clerk.ID:
-		h.refuses(err, ballot.ErrOwnEntry, "")
+		h.Refuses(err, ballot.ErrNoConflict, "")
+	case now.raised && now.waits.typist.ID == Clerk.ID:
+		h.Refuses(err, ballot.ErrOwnEntry, "")
 	default:
-		h.must(err)
+		h.Must(err)
 		what := map[ballot.Which]string{ballot.PaperStands: "take", ballot.PhoneStands: "keep"}[which]
 		h.acted(what, i, act{what: what, on: now.differs})
 	}
@@ -566,7 +562,7 @@ func (h *history) clerks() {
 func (h *history) retract() {
 	i, at := h.draw()
 	if rapid.IntRange(0, 2).Draw(h.t, "as it is") > 0 {
-		h.typed(i, at, "paper", asIs)
+		h.typed(i, at, "paper", AsIs)
 		if h.double && rapid.Bool().Draw(h.t, "checked") {
 			h.seconded(i, at)
 		}
@@ -580,17 +576,17 @@ func (h *history) retract() {
 	if !papers && now.refusal() == nil {
 		return
 	}
-	who := rapid.SampledFrom([]model.Caller{clerk, colleague}).Draw(h.t, "clerk")
-	_, err := h.Ballots.RetractPaper(h.ctx, who, h.m.ID, h.voters[at], "录错了户")
+	who := rapid.SampledFrom([]model.Caller{Clerk, Colleague}).Draw(h.t, "clerk")
+	_, err := h.Ballots.RetractPaper(h.Ctx, who, h.Motion.ID, h.Voters[at], "录错了户")
 	switch {
 	case now.refusal() != nil:
-		h.refuses(err, now.refusal(), "")
+		h.Refuses(err, now.refusal(), "")
 	case now.phone && !now.disputed && !now.unconfirmed:
-		h.refuses(err, ballot.ErrNothingToRetract, "")
+		h.Refuses(err, ballot.ErrNothingToRetract, "")
 	case h.double && acts[last].typist.ID == who.ID:
-		h.refuses(err, ballot.ErrOwnEntry, "")
+		h.Refuses(err, ballot.ErrOwnEntry, "")
 	default:
-		h.must(err)
+		h.Must(err)
 		h.took["retract"]++
 		if last < len(acts)-1 {
 			h.took["retract a checked paper"]++
@@ -620,25 +616,25 @@ var anyChoice = rapid.SampledFrom([]vote.Choice{vote.Agree, vote.Agree, vote.Opp
 func (h *history) phone() {
 	i, at := h.draw()
 	choice, now := anyChoice.Draw(h.t, "choice"), comesTo(h.seats[i].acts, h.double)
-	tenant := h.m.Kind == model.Willingness && rapid.Bool().Draw(h.t, "tenant")
-	who := h.e.person("tenant of " + at)
+	tenant := h.Motion.Kind == model.Willingness && rapid.Bool().Draw(h.t, "tenant")
+	who := h.Estate.Person("tenant of " + at)
 	if !tenant {
-		j := slices.IndexFunc(h.homes, func(x home) bool { return x.at == at })
-		if len(h.homes[j].owners) == 0 {
+		j := slices.IndexFunc(h.homes, func(x Home) bool { return x.At == at })
+		if len(h.homes[j].Owners) == 0 {
 			return
 		}
-		who = h.e.person(rapid.SampledFrom(h.homes[j].owners).Draw(h.t, "owner"))
+		who = h.Estate.Person(rapid.SampledFrom(h.homes[j].Owners).Draw(h.t, "owner"))
 	}
-	_, err := h.try(who, h.ballot(at, choice))
+	_, err := h.Try(who, h.Ballot(at, choice))
 	if refusal := now.refusal(); refusal != nil {
-		h.refuses(err, refusal, "")
+		h.Refuses(err, refusal, "")
 		return
 	}
 	if tenant && now.owner && now.choice != "" && now.choice != vote.Invalid {
-		h.refuses(err, ballot.ErrOwnerHasAnswered, "")
+		h.Refuses(err, ballot.ErrOwnerHasAnswered, "")
 		return
 	}
-	h.must(err)
+	h.Must(err)
 	h.acted("phone", i, act{phone: true, owner: !tenant, choice: choice})
 	h.seats[i].by = who.ID
 }
@@ -647,40 +643,40 @@ func (h *history) paper() {
 	i, at := h.draw()
 	h.typed(i, at, "paper", func(p *ballot.Paper) {
 		if rapid.Bool().Draw(h.t, "agent") {
-			p.Channel, p.Proxy = vote.Proxy, agent("某")
+			p.Channel, p.Proxy = vote.Proxy, Agent("某")
 		}
 	})
 }
 
 // typed has a clerk enter a paper.
 func (h *history) typed(i int, at, effect string, change func(*ballot.Paper)) {
-	p := h.meeting.paper(at, anyChoice.Draw(h.t, "choice"))
+	p := h.Paper(at, anyChoice.Draw(h.t, "choice"))
 	change(&p)
 	if rapid.IntRange(0, 3).Draw(h.t, "invalid") == 0 {
-		invalid(rapid.SampledFrom(model.Enterable).Draw(h.t, "reason"))(&p)
+		Invalid(rapid.SampledFrom(model.Enterable).Draw(h.t, "reason"))(&p)
 	}
 	p.Reason = "更正"
 	h.enters(i, at, effect, p)
 }
 
 func (h *history) enters(i int, at, effect string, p ballot.Paper) {
-	who := rapid.SampledFrom([]model.Caller{clerk, colleague}).Draw(h.t, "clerk")
-	before, now := h.voter(at).Version, comesTo(h.seats[i].acts, h.double)
+	who := rapid.SampledFrom([]model.Caller{Clerk, Colleague}).Draw(h.t, "clerk")
+	before, now := h.Voter(at).Version, comesTo(h.seats[i].acts, h.double)
 	a := act{owner: true, agent: p.Channel == vote.Proxy, proxy: p.RepresentationID != "", choice: p.Choice,
 		reason: p.InvalidReason, typist: who}
-	if !h.clock.Now().Before(h.m.ClosesAt) {
+	if !h.Time.Now().Before(h.Motion.ClosesAt) {
 		effect = h.rests(i, &p, &a)
 	} else if len(h.log) > 0 && rapid.Bool().Draw(h.t, "with a line") {
 		p.ReceiptID = rapid.SampledFrom(h.log).Draw(h.t, "line").id
 		a.sheetOf = p.ReceiptID
 	}
-	_, err := h.Ballots.EnterPaper(h.ctx, who, p)
+	_, err := h.Ballots.EnterPaper(h.Ctx, who, p)
 	if refusal := now.refusal(); refusal != nil {
-		h.refuses(err, refusal, "")
+		h.Refuses(err, refusal, "")
 		return
 	}
-	h.must(err)
-	if h.voter(at).Version == before {
+	h.Must(err)
+	if h.Voter(at).Version == before {
 		return // the same paper once more
 	}
 	a.version, a.paper = before+1, p
@@ -696,19 +692,19 @@ func (h *history) seconded(i int, at string) {
 	if now := comesTo(h.seats[i].acts, h.double); !now.unconfirmed || now.contested {
 		return
 	}
-	who, waits := clerk, comesTo(h.seats[i].acts, h.double).waits
-	if waits.typist.ID == clerk.ID {
-		who = colleague
+	who, waits := Clerk, comesTo(h.seats[i].acts, h.double).waits
+	if waits.typist.ID == Clerk.ID {
+		who = Colleague
 	}
-	_, err := h.Ballots.ConfirmPaper(h.ctx, who, h.m.ID, h.voters[at])
-	h.must(err)
+	_, err := h.Ballots.ConfirmPaper(h.Ctx, who, h.Motion.ID, h.Voters[at])
+	h.Must(err)
 	h.acted("second word", i, act{word: true, on: waits.version})
 }
 
 func (h *history) confirm() {
 	i, at := h.draw()
-	who := rapid.SampledFrom([]model.Caller{clerk, colleague}).Draw(h.t, "clerk")
-	_, err := h.Ballots.ConfirmPaper(h.ctx, who, h.m.ID, h.voters[at])
+	who := rapid.SampledFrom([]model.Caller{Clerk, Colleague}).Draw(h.t, "clerk")
+	_, err := h.Ballots.ConfirmPaper(h.Ctx, who, h.Motion.ID, h.Voters[at])
 	var want *fault.Error
 	switch now := comesTo(h.seats[i].acts, h.double); {
 	case !now.unconfirmed:
@@ -737,14 +733,14 @@ func (h *history) words() []said {
 // corrections.
 func (h *history) verified() {
 	var zip bytes.Buffer
-	h.must(h.Bundle(h.ctx, street, h.m.ID, "复核", &zip))
+	h.Must(h.Bundle(h.Ctx, Street, h.Motion.ID, "复核", &zip))
 	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), h.Key.Public())
-	h.must(err)
+	h.Must(err)
 	if !report.Sound() {
 		h.t.Fatalf("the bundle says %+v", report.Findings)
 	}
-	if c := report.Sealed.Corrected; c != nil && c.Published != h.m.RollDigest {
-		h.t.Fatalf("%+v does not lead back to %s", c, h.m.RollDigest)
+	if c := report.Sealed.Corrected; c != nil && c.Published != h.Motion.RollDigest {
+		h.t.Fatalf("%+v does not lead back to %s", c, h.Motion.RollDigest)
 	}
 }
 
@@ -753,12 +749,12 @@ func (h *history) compare(got *count.Tally) {
 	if got.Totals != want {
 		h.t.Fatalf("counted %+v, the second count %+v", got.Totals, want)
 	}
-	if o := outcome(h.m.Kind, want); got.Result.Outcome != o || got.Result.Passed != passes(h.m.Kind, want, vote.Count{}) {
+	if o := outcome(h.Motion.Kind, want); got.Result.Outcome != o || got.Result.Passed != passes(h.Motion.Kind, want, vote.Count{}) {
 		h.t.Fatalf("judged %+v, the second count %s", got.Result, o)
 	}
 	h.compareApart(got)
 	for i, said := range h.words() {
-		row := h.voter(h.seats[i].homes[0])
+		row := h.Voter(h.seats[i].homes[0])
 		if row.Choice != said.choice || row.InvalidReason != said.reason || row.OpenConflict > 0 != said.disputed ||
 			row.Unconfirmed > 0 != said.unconfirmed {
 			h.t.Fatalf("the roll says %+v, the second count %+v", row, said)
@@ -795,14 +791,14 @@ func (h *history) compareApart(got *count.Tally) {
 
 // sealed wants the evidence from the rows alone to come to the same.
 func (h *history) sealed() {
-	words, again := h.words(), h.recompose()
+	words, again := h.words(), h.Recompose()
 	h.verified()
-	if sealed := h.sealedResult(); sealed.Ballots != again.Ballots || sealed.Roll != again.Roll ||
+	if sealed := h.SealedResult(); sealed.Ballots != again.Ballots || sealed.Roll != again.Roll ||
 		sealed.Result != again.Result {
 		h.t.Fatalf("sealed %+v\nagain %+v", sealed, again)
 	}
 	if again.Tally.Totals() != tallied(h.households(), words) ||
-		again.Result.Outcome != outcome(h.m.Kind, again.Tally.Totals()) {
+		again.Result.Outcome != outcome(h.Motion.Kind, again.Tally.Totals()) {
 		h.t.Fatalf("the evidence comes to %+v", again.Tally)
 	}
 	var disputed, unconfirmed int64

@@ -6,6 +6,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gongdi/service/voting/ballot"
+	. "gongdi/service/voting/votingtest"
 )
 
 // receipt is a line of the receipt log, as a second calculation needs it.
@@ -18,16 +19,16 @@ type receipt struct {
 
 // receives notes that papers came in, before the close or after it.
 func (h *history) receives() {
-	late, received := !h.clock.Now().Before(h.m.ClosesAt), h.clock.Now()
+	late, received := !h.Time.Now().Before(h.Motion.ClosesAt), h.Time.Now()
 	if late {
-		received = h.m.ClosesAt.Add(-ms)
+		received = h.Motion.ClosesAt.Add(-Millisecond)
 	}
 	r := receipt{sheets: rapid.IntRange(1, 2).Draw(h.t, "sheets")}
 	names := []string{"甲某", "乙某"}[:rapid.IntRange(1, 2).Draw(h.t, "collectors")]
-	line, err := h.Ballots.LogReceipt(h.ctx, clerk, ballot.NewReceipt{
-		MotionID: h.m.ID, Way: "box", Place: "门厅", Sheets: r.sheets, Collectors: names, ReceivedAt: received,
+	line, err := h.Ballots.LogReceipt(h.Ctx, Clerk, ballot.NewReceipt{
+		MotionID: h.Motion.ID, Way: "box", Place: "门厅", Sheets: r.sheets, Collectors: names, ReceivedAt: received,
 	})
-	h.must(err)
+	h.Must(err)
 	r.id, r.proves = line.ID, !late || len(names) == 2
 	h.log = append(h.log, r)
 }
@@ -65,7 +66,7 @@ func (h *history) names() {
 	i, at := h.draw()
 	late := comesTo(h.seats[i].acts, h.double).late
 	if late == nil {
-		h.typed(i, at, "paper", asIs)
+		h.typed(i, at, "paper", AsIs)
 		if late = comesTo(h.seats[i].acts, h.double).late; late == nil {
 			return
 		}
@@ -85,8 +86,8 @@ func (h *history) strikes() {
 	if i < 0 {
 		return
 	}
-	_, err := h.Ballots.StrikeReceipt(h.ctx, clerk, h.m.ID, h.log[i].id, "写错了")
-	h.must(err)
+	_, err := h.Ballots.StrikeReceipt(h.Ctx, Clerk, h.Motion.ID, h.log[i].id, "写错了")
+	h.Must(err)
 	h.log[i].struck = true
 	for s := range h.seats {
 		for n := range h.seats[s].acts {

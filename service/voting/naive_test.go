@@ -11,9 +11,10 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/ballot"
+	. "gongdi/service/voting/votingtest"
 )
 
-// What follows counts a vote a second time, from the law and the contract and
+// What follows counts a vote a second time, from the law and the API description and
 // from nothing that the service is made of.
 
 // act is one thing that was taken for a voter.
@@ -146,31 +147,31 @@ type household struct {
 
 // households makes the voters of some homes by asking, for each pair, whether
 // they are one's.
-func households(homes []home, kind model.MotionKind, parking bool) []household {
+func households(homes []Home, kind model.MotionKind, parking bool) []household {
 	var out []household
-	var owners []home
+	var owners []Home
 	for _, h := range homes {
-		if h.use == model.UseParking && !parking {
+		if h.Use == model.UseParking && !parking {
 			continue
 		}
-		i := slices.IndexFunc(owners, func(o home) bool { return kind != model.Willingness && oneOwner(o, h) })
+		i := slices.IndexFunc(owners, func(o Home) bool { return kind != model.Willingness && oneOwner(o, h) })
 		if i < 0 {
 			i, out, owners = len(out), append(out, household{}), append(owners, h)
 		}
-		out[i].homes, out[i].area = append(out[i].homes, h.at), out[i].area+h.area
+		out[i].homes, out[i].area = append(out[i].homes, h.At), out[i].area+h.Area
 	}
 	return out
 }
 
-func oneOwner(a, b home) bool {
-	if a.tenure == model.TenureDeveloperUnsold || b.tenure == model.TenureDeveloperUnsold {
-		return a.tenure == b.tenure
+func oneOwner(a, b Home) bool {
+	if a.Tenure == model.TenureDeveloperUnsold || b.Tenure == model.TenureDeveloperUnsold {
+		return a.Tenure == b.Tenure
 	}
-	known := func(h home) bool {
-		return len(h.owners) > 0 && !slices.ContainsFunc(h.owners, func(o string) bool { return strings.HasPrefix(o, "?") })
+	known := func(h Home) bool {
+		return len(h.Owners) > 0 && !slices.ContainsFunc(h.Owners, func(o string) bool { return strings.HasPrefix(o, "?") })
 	}
 	return known(a) && known(b) &&
-		fmt.Sprint(slices.Sorted(slices.Values(a.owners))) == fmt.Sprint(slices.Sorted(slices.Values(b.owners)))
+		fmt.Sprint(slices.Sorted(slices.Values(a.Owners))) == fmt.Sprint(slices.Sorted(slices.Values(b.Owners)))
 }
 
 // tallied sums what voters said.

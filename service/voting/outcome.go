@@ -1,16 +1,15 @@
 package voting
 
 import (
-	"encoding/json"
 	"errors"
-	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
-	"gongdi/service/voting/count"
+	"gongdi/service/evidence"
 	"gongdi/service/voting/motion"
 )
 
@@ -23,31 +22,36 @@ type VoteState struct {
 	Totals   vote.Totals  // of a sealed one
 }
 
-const votesOfEstate = `SELECT m.id, m.stage, COALESCE(r.tally, '') AS tally FROM motions m
-LEFT JOIN results r ON r.motion_id = m.id
-WHERE m.estate_id = ? AND m.scope_type = 'estate' AND m.kind IN ? AND (? = '' OR m.subject = ?)
+const votesOfEstate = `SELECT * FROM motions m WHERE m.estate_id = ? AND m.scope_type = 'estate'
+AND (m.kind IN ? AND (? = '' OR m.subject = ?) OR m.method = 'assembly')
 AND m.stage IN ('published', 'sealed') ORDER BY m.published_at DESC, m.id DESC`
+
+// stateOf returns where a motion stands, for what a ref names; of a sealed one, as it was signed with the key.
+// With options, only the votes for the first of them agree.
+func stateOf(tx *gorm.DB, key *evidence.Key, m *model.Motion, ref *model.OptionRef) (VoteState, error) {
+	d, err := DecisionOf(tx, key, m)
+	if len(d.Options) > 0 {
+		first := d.Options[0].Count
+		d.Totals.Agree, d.Totals.Oppose = first, d.Totals.Oppose.Add(d.Totals.Agree.Sub(first))
+	}
+	return VoteState{MotionID: m.ID, Stage: m.Stage, Outcome: d.OutcomeFor(ref), Totals: d.Totals}, err
+}
 
 // LatestVote finds the latest vote of a whole estate, of any of the kinds and on
 // the subject if one is named, that passed; where none has, the latest one.
-func LatestVote(tx *gorm.DB, estateID string, subject model.Subject, kinds ...model.MotionKind) (VoteState, error) {
-	var rows []struct {
-		ID    string
-		Stage model.Stage
-		Tally string
-	}
-	if err := tx.Raw(votesOfEstate, estateID, kinds, subject, subject).Scan(&rows).Error; err != nil {
-		return VoteState{}, fmt.Errorf("find the votes of estate %s: %w", estateID, err)
+func LatestVote(tx *gorm.DB, key *evidence.Key, estateID string, subject model.Subject,
+	kinds ...model.MotionKind) (VoteState, error) {
+	motions, err := readQuestions(tx, func(m *model.Motion) bool {
+		return slices.Contains(kinds, m.Kind) && (subject == "" || m.Subject == subject)
+	}, votesOfEstate, estateID, kinds, subject, subject)
+	if err != nil {
+		return VoteState{}, err
 	}
 	var latest VoteState
-	for i, row := range rows {
-		stood := VoteState{MotionID: row.ID, Stage: row.Stage}
-		if row.Tally != "" {
-			var t count.Tally
-			if err := json.Unmarshal([]byte(row.Tally), &t); err != nil {
-				return VoteState{}, fmt.Errorf("read the result of motion %s: %w", row.ID, err)
-			}
-			stood.Outcome, stood.Totals = t.Result.Outcome, t.Totals
+	for i, m := range motions {
+		stood, err := stateOf(tx, key, m, nil)
+		if err != nil {
+			return VoteState{}, err
 		}
 		if stood.Outcome == vote.Passed {
 			return stood, nil
@@ -89,47 +93,39 @@ func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 
 // OutcomeOf is what became of a motion: its stage, and the outcome when it is
 // sealed. A draft that was deleted counts as one that is never published.
-func OutcomeOf(tx *gorm.DB, motionID string) (model.Stage, vote.Outcome, error) {
+// Among options, the version that a ref names has passed only as the winner.
+func OutcomeOf(tx *gorm.DB, key *evidence.Key, motionID string,
+	ref *model.OptionRef) (model.Stage, vote.Outcome, error) {
 	m, err := motion.Read(tx, motionID)
 	switch {
 	case errors.Is(err, fault.ErrNotFound):
 		return model.StageDraft, "", nil
 	case err != nil:
 		return "", "", err
-	case m.Stage != model.StageSealed:
-		return m.Stage, "", nil
 	}
-	var row model.Result
-	if err := tx.Raw(resultOfMotion, motionID).Take(&row).Error; err != nil {
-		return "", "", fmt.Errorf("read the result of motion %s: %w", motionID, err)
-	}
-	var t count.Tally
-	if err := json.Unmarshal([]byte(row.Tally), &t); err != nil {
-		return "", "", fmt.Errorf("read the result of motion %s: %w", motionID, err)
-	}
-	return m.Stage, t.Result.Outcome, nil
+	state, err := stateOf(tx, key, m, ref)
+	return state.Stage, state.Outcome, err
 }
 
-const sealedForHome = `SELECT m.id FROM motions m JOIN properties p ON p.id = ?
-WHERE m.kind = ? AND m.subject = ? AND m.stage = 'sealed'
+const sealedForHome = `SELECT m.* FROM motions m JOIN properties p ON p.id = ?
+WHERE (m.kind = ? AND m.subject = ? OR m.method = 'assembly') AND m.stage = 'sealed'
 AND m.estate_id = p.estate_id AND (m.scope_type = 'estate' OR m.scope_type = 'building'
 AND m.scope_id = p.building_id OR m.scope_type = 'unit' AND m.scope_id = p.unit_id)
 ORDER BY m.sealed_at DESC, m.id DESC`
 
-// PassedFor finds the newest motion of a kind and subject that covers a home and has passed;
-// empty for none. With onlyID no other motion is considered.
-func PassedFor(tx *gorm.DB, propertyID string, kind model.MotionKind, subject model.Subject,
-	onlyID string) (string, error) {
-	var ids []string
-	if err := tx.Raw(sealedForHome, propertyID, kind, subject).Scan(&ids).Error; err != nil {
-		return "", fmt.Errorf("find the votes on %s of home %s: %w", subject, propertyID, err)
+// PassedFor finds the newest motion of a kind and subject that covers a home, has passed and is accepted;
+// empty for none.
+func PassedFor(tx *gorm.DB, key *evidence.Key, propertyID string, kind model.MotionKind, subject model.Subject,
+	accepts func(Decided) bool) (string, error) {
+	motions, err := readQuestions(tx, func(m *model.Motion) bool { return m.Kind == kind && m.Subject == subject },
+		sealedForHome, propertyID, kind, subject)
+	if err != nil {
+		return "", err
 	}
-	for _, id := range ids {
-		if onlyID != "" && id != onlyID {
-			continue
-		}
-		if _, outcome, err := OutcomeOf(tx, id); err != nil || outcome == vote.Passed {
-			return id, err
+	for _, m := range motions {
+		d, err := DecisionOf(tx, key, m)
+		if err != nil || d.OutcomeFor(nil) == vote.Passed && accepts(Decided{m, d}) {
+			return m.ID, err
 		}
 	}
 	return "", nil

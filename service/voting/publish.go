@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
 	"gongdi/service/voting/motion"
@@ -28,7 +29,7 @@ type Preflight struct {
 
 // CheckDraft tells what publishing would meet, and changes nothing.
 func (s *Service) CheckDraft(ctx context.Context, m *model.Motion) (Preflight, error) {
-	r, err := roll.Draw(s.DB.Read(ctx), m)
+	r, err := roll.Draw(s.DB.Read(ctx), s.Vault, m)
 	if err != nil {
 		return Preflight{}, err
 	}
@@ -52,7 +53,7 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		if m.Stage != model.StageDraft {
 			return Publication{}, motion.ErrNotDraft
 		}
-		r, err := roll.Draw(tx, m)
+		r, err := roll.Draw(tx, s.Vault, m)
 		if err != nil {
 			return Publication{}, err
 		}
@@ -62,6 +63,9 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		}
 		if len(found.Missing) > 0 {
 			return Publication{}, motion.ErrNotReady.Carrying("missing", found.Missing)
+		}
+		if err := s.linkOptions(tx, m); err != nil {
+			return Publication{}, err
 		}
 		return Publication{Motion: m, Warnings: found.Warnings}, s.publishRoll(ctx, tx, caller, m, r)
 	})
@@ -75,13 +79,17 @@ func (s *Service) publishRoll(ctx context.Context, tx *gorm.DB, caller model.Cal
 	}
 	m.Stage, m.PublishedAt, m.UpdatedAt = model.StagePublished, &now, now
 	m.RollDigest, m.RollHeads, m.RollArea, m.RollIncomplete = r.Digest, int64(len(r.Voters)), r.Area, len(r.Incomplete)
-	if err := r.Insert(tx); err != nil {
+	if err := errors.Join(citePolicy(tx, m), r.Insert(tx)); err != nil {
 		return err
 	}
 	if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m)); err != nil {
 		return fault.First(err)
 	}
-	return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventPublished, Detail: m.RollDigest})
+	event := model.MotionEvent{Kind: model.EventPublished, Detail: m.RollDigest}
+	if err := s.RecordEvent(ctx, tx, caller, m, event); err != nil {
+		return err
+	}
+	return motion.Authenticate(tx, s.Vault, m.ID)
 }
 
 const reportsOpen = "SELECT COUNT(*) FROM roll_reports WHERE motion_id = ? AND status = 'open'"
@@ -97,7 +105,16 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	if n := countLacking(r, func(p model.RollProperty) bool { return p.Area == nil }); m.OwnersVote() && n > 0 {
 		f.Missing = append(f.Missing, motion.NewRemark("area_unknown", "名册中有 %d 套房屋面积不明，业主表决须先补全", n))
 	}
-	f.Warnings = s.publishWarnings(m, r, now)
+	ofPapers, err := s.paperWarnings(tx, m, r.Properties)
+	if err != nil {
+		return f, err
+	}
+	missing, ofContests, err := s.Assembly.CheckContests(tx, m)
+	if err != nil {
+		return f, err
+	}
+	f.Missing = append(f.Missing, missing...)
+	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofPapers, ofContests)
 	if m.CheckUntil != nil && m.CheckUntil.After(now) {
 		f.Warnings = append(f.Warnings, motion.NewRemark("roll_check_running",
 			"名册核对到%s才结束；现在发布，名册随即固定，之后的意见只能按名册更正办理", messages.FormatInstant(*m.CheckUntil)))
@@ -107,7 +124,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 		return f, fmt.Errorf("count the reports on motion %s: %w", m.ID, err)
 	}
 	if open > 0 {
-		f.Warnings = append(f.Warnings, motion.NewRemark("roll_reports_open", "业主对名册提出的 %d 条意见还没有答复", open))
+		f.Warnings = append(f.Warnings, motion.NewRemark("roll_reports_open", "业主对名册提出的 %d 条意见尚未答复", open))
 	}
 	objections, err := notices.CountOpenObjections(tx, model.Matter{Type: "motion", ID: m.ID})
 	if objections > 0 {
@@ -137,7 +154,7 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 	if n := countLacking(r, unknown); n > 0 {
 		out = append(out, motion.NewRemark("owner_unknown", "%d 套房屋产权人不明，各按一人计算", n))
 	}
-	return append(out, r.ProbablyOneOwner()...)
+	return append(append(out, r.WarnOfSharedNumbers()...), r.ProbablyOneOwner()...)
 }
 
 func countLacking(r *roll.Roll, lacks func(model.RollProperty) bool) int {

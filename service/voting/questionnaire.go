@@ -7,8 +7,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 )

@@ -2,7 +2,7 @@ package voting
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -10,11 +10,10 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
 )
 
@@ -144,7 +143,7 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 			}
 		}
 		now := s.Now()
-		notification, err := notificationOf(tx, m, r.Kind)
+		notification, err := s.notificationOf(tx, m, r.Kind)
 		if err != nil {
 			return err
 		}
@@ -164,7 +163,8 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 
 // notificationOf is what is told of a motion; of its end how it ended, never what
 // anybody chose.
-func notificationOf(tx *gorm.DB, m *model.Motion, kind model.ReminderKind) (messages.Notification, error) {
+func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
+	kind model.ReminderKind) (messages.Notification, error) {
 	n := newReminder(m, kind)
 	if m.Stage == model.StageCancelled {
 		n.Fields["result"] = "已取消"
@@ -175,13 +175,12 @@ func notificationOf(tx *gorm.DB, m *model.Motion, kind model.ReminderKind) (mess
 	if kind != model.RemindResult || m.Stage != model.StageSealed {
 		return n, nil
 	}
-	r, err := readResult(tx, m.ID)
+	t, err := readResult(tx, s.Key, m.ID)
+	if errors.Is(err, ErrResultBroken) { // no outcome is told, and other reminders go on
+		return n, nil
+	}
 	if err != nil {
 		return n, err
-	}
-	var t count.Tally
-	if err := json.Unmarshal([]byte(r.Tally), &t); err != nil {
-		return n, fmt.Errorf("read the sealed tally of motion %s: %w", m.ID, err)
 	}
 	words := outcomeWords[t.Result.Outcome]
 	n.Fields["result"] = words
@@ -194,7 +193,8 @@ func notificationOf(tx *gorm.DB, m *model.Motion, kind model.ReminderKind) (mess
 }
 
 // outcomeWords are at most five characters, so that a template's phrase holds them.
-var outcomeWords = map[vote.Outcome]string{vote.Passed: "已通过", vote.NotPassed: "未通过", vote.Undetermined: "待定"}
+var outcomeWords = map[vote.Outcome]string{vote.Passed: "已通过", vote.NotPassed: "未通过", vote.Undetermined: "待定",
+	vote.PartlyElected: "部分当选", vote.PartlyPassed: "部分通过"}
 
 // newReminder is what is said of a motion. A push that somebody has not voted is
 // of no use after the close.

@@ -3,8 +3,8 @@ package voting
 import (
 	"context"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
 )
@@ -12,9 +12,12 @@ import (
 // Tally is how a published motion stands. A sealed one is answered as it was
 // sealed; one whose time is over is sealed first.
 func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
+	if assemblyID, known := s.assemblies.Load(id); known {
+		return s.questionTally(ctx, assemblyID.(string), id)
+	}
 	now := s.Now()
-	kept, turn := s.Tallies.Find(id, now)
-	if kept != nil {
+	kept, ticket, ok := s.Tallies.Get(id, now)
+	if ok {
 		return kept, nil
 	}
 	m, err := motion.Read(s.DB.Read(ctx), id)
@@ -24,10 +27,12 @@ func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	if m.Stage == model.StageDraft {
 		return nil, fault.ErrNotFound
 	}
-	if m.Stage == model.StagePublished && m.StatusAt(now) == model.StatusClosed {
-		if m, err = s.sealIfDue(ctx, id); err != nil {
-			return nil, err
-		}
+	if m.AssemblyID != "" {
+		s.assemblies.Store(id, m.AssemblyID)
+		return s.questionTally(ctx, m.AssemblyID, id)
+	}
+	if m, err = s.SealIfOver(ctx, m); err != nil {
+		return nil, err
 	}
 	var t *count.Tally
 	if m.Stage == model.StageSealed {
@@ -38,6 +43,18 @@ func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Tallies.Store(id, t, turn, count.ExpiryOf(m, now))
+	s.Tallies.Put(id, t, ticket, m.OpensAt, m.ClosesAt, m.CountUntil) // the status changes then
 	return t, nil
+}
+
+// questionTally takes a question's tally from its assembly's, which is counted and cached as a whole.
+func (s *Service) questionTally(ctx context.Context, assemblyID, id string) (*count.Tally, error) {
+	whole, err := s.Tally(ctx, assemblyID)
+	if err != nil {
+		return nil, err
+	}
+	if t := whole.Find(id); t != nil {
+		return t, nil
+	}
+	return nil, ErrResultBroken
 }

@@ -123,6 +123,9 @@ func (e Estate) judgePoint(r Rule) Point {
 	switch r.Aspect {
 	case BuiltBefore:
 		p.Answer, p.Why = e.judgeYear()
+		if e.BuiltUntil != 1999 && e.BuiltUntil != 2000 {
+			p.Name = fmt.Sprintf("%d年底前建成", e.BuiltUntil)
+		}
 	case StrongComplaints:
 		p.Why = fmt.Sprintf("近一年有效诉求 %d 件，%d 件以上为反映强烈", e.Cases, e.Strong)
 		if e.Cases >= e.Strong {

@@ -98,7 +98,7 @@ const GapEligibility = "eligibility"
 func (f Facts) Missing(step Step) []Gap {
 	var g gaps
 	if before, has := step.Before(); has {
-		g.addUnless(f.Done[before], "step_before", "上一步“"+StepNames[before]+"”还没有完成")
+		g.addUnless(f.Done[before], "step_before", "上一步“"+StepNames[before]+"”尚未完成")
 	}
 	switch step {
 	case Survey:
@@ -124,7 +124,7 @@ func (g *gaps) addUnless(met bool, code, message string) {
 }
 
 var verdictWords = map[Verdict]string{
-	Incomplete: "改造对象资格还有情况没有排查", NotEligible: "小区不符合改造对象的条件", Excluded: "小区属于政策排除的范围", "": "改造对象资格还没有认定",
+	Incomplete: "改造对象资格还有情况没有排查", NotEligible: "小区不符合改造对象的条件", Excluded: "小区属于政策排除的范围", "": "改造对象资格尚未认定",
 }
 
 // checkSurvey: 「组织开展居民改造意愿调查工作，在群众改造意愿的基础上…提出改造建议」.
@@ -139,25 +139,25 @@ func (f Facts) checkSurvey(g *gaps) {
 	case f.Willing == NotPassed:
 		g.addUnless(false, "willingness", "改造意愿调查没有通过")
 	case f.Willing == Pending:
-		g.addUnless(false, "willingness", "改造意愿调查还没有结果")
+		g.addUnless(false, "willingness", "改造意愿调查尚无结果")
 	case f.Asked > 0:
 		g.addUnless(false, "willingness", fmt.Sprintf("意愿调查只有 %d 户作答，应达到 %d 户的三分之二", f.Answered, f.Asked))
 	default:
-		g.addUnless(false, "willingness", "还没有开展改造意愿调查")
+		g.addUnless(false, "willingness", "尚未开展改造意愿调查")
 	}
 }
 
 //nolint:gosec // words of a finding
-var schemeWords = map[Outcome]string{NoVote: "改造方案还没有交业主表决", Pending: "改造方案的表决还没有结果", NotPassed: "改造方案的表决没有通过"}
+var schemeWords = map[Outcome]string{NoVote: "改造方案尚未交业主表决", Pending: "改造方案的表决尚无结果", NotPassed: "改造方案的表决没有通过"}
 
 // checkDesign: 「先设计、拉清单、做预算、分责任、抓实施」.
 func (f Facts) checkDesign(g *gaps) {
 	g.addUnless(f.Scheme == Passed, "scheme", schemeWords[f.Scheme])
 	switch {
 	case f.ShownUntil == "":
-		g.addUnless(false, "publicity", "改造方案还没有公示")
+		g.addUnless(false, "publicity", "改造方案尚未公示")
 	case f.ShownUntil >= f.Today:
-		g.addUnless(false, "publicity", "公示期到"+f.ShownUntil.Words()+"为止，还没有结束")
+		g.addUnless(false, "publicity", "公示期到"+f.ShownUntil.Words()+"为止，尚未结束")
 	}
 	g.addUnless(f.Objections == 0, "objections", fmt.Sprintf("还有 %d 件书面异议没有处理完", f.Objections))
 	g.addUnless(f.Works > 0, "works", "台账没有改造内容清单")
@@ -172,12 +172,12 @@ func (f Facts) checkDesign(g *gaps) {
 
 // checkConstruction: 「建立项目台账，完成设计施工图预算评审，组织工程招标，确定施工单位」.
 func (f Facts) checkConstruction(g *gaps) {
-	g.addUnless(f.Reviewed, "budget_review", "还没有施工图预算评审的材料")
-	g.addUnless(f.TenderOn != "" && f.Tendered, "tender", "还没有招标日期和中标（比选）材料")
-	g.addUnless(f.Contractor != "", "contractor", "还没有确定施工单位")
-	g.addUnless(f.StartOn != "", "started", "还没有开工日期")
-	g.addUnless(f.DoneOn != "", "finished", "还没有完工日期")
-	g.addUnless(f.WorksDone == AllDone, "works_done", fmt.Sprintf("形象进度 %d.%02d%%，还没有完成", f.WorksDone/100,
+	g.addUnless(f.Reviewed, "budget_review", "尚无施工图预算评审的材料")
+	g.addUnless(f.TenderOn != "" && f.Tendered, "tender", "尚无招标日期和中标（比选）材料")
+	g.addUnless(f.Contractor != "", "contractor", "尚未确定施工单位")
+	g.addUnless(f.StartOn != "", "started", "尚无开工日期")
+	g.addUnless(f.DoneOn != "", "finished", "尚无完工日期")
+	g.addUnless(f.WorksDone == AllDone, "works_done", fmt.Sprintf("形象进度 %d.%02d%%，尚未完成", f.WorksDone/100,
 		f.WorksDone%100))
 	g.addUnless(len(f.Untouched) == 0, "works_at_zero", "台账中完成量为0的改造内容："+strings.Join(f.Untouched, "、"))
 	g.addUnless(f.OpenProblems == 0, "problems", fmt.Sprintf("还有 %d 个问题没有销号", f.OpenProblems))
@@ -185,16 +185,20 @@ func (f Facts) checkConstruction(g *gaps) {
 
 // checkAcceptance: 「验收合格后，向县人民政府办公室上报验收情况；验收完成的小区应及时交付鼓场街道办事处接管」.
 func (f Facts) checkAcceptance(g *gaps) {
-	g.addUnless(f.AcceptedOn != "", "accepted", "还没有验收日期")
-	g.addUnless(f.Qualified, "qualified", "验收结论不是合格")
-	g.addUnless(f.AcceptanceReport, "acceptance_report", "还没有上传验收报告")
-	g.addUnless(f.ReportedOn != "", "reported", "还没有向县政府办公室上报")
-	g.addUnless(f.HandedOverOn != "" && f.HandoverRecord, "handover", "还没有移交街道的日期和移交记录")
+	g.addUnless(f.AcceptedOn != "", "accepted", "尚无验收日期")
+	if f.AcceptedOn == "" {
+		g.addUnless(f.Qualified, "qualified", "尚未登记验收结论")
+	} else {
+		g.addUnless(f.Qualified, "qualified", "验收未通过，待整改后复验")
+	}
+	g.addUnless(f.AcceptanceReport, "acceptance_report", "尚未上传验收报告")
+	g.addUnless(f.ReportedOn != "", "reported", "尚未向县政府办公室上报")
+	g.addUnless(f.HandedOverOn != "" && f.HandoverRecord, "handover", "尚无移交街道的日期和移交记录")
 }
 
 // checkEvaluation: 「评估完善」, and the long-term management of 二(五).
 func (f Facts) checkEvaluation(g *gaps) {
-	g.addUnless(f.Satisfaction, "satisfaction", "验收以后还没有完成满意度调查")
+	g.addUnless(f.Satisfaction, "satisfaction", "验收以后尚未完成满意度调查")
 	g.addUnless(f.Unmanaged == "", "management", f.Unmanaged)
 	g.addUnless(f.AcceptedOn != "", "warranty", "没有验收日期，保修期无法起算")
 }

@@ -67,7 +67,7 @@ func TestAGateSaysWhatIsMissing(t *testing.T) {
 		{"not handed over", Acceptance, func(f *Facts) { f.HandedOverOn = "" }, []string{"handover"}},
 		{"nobody was asked how satisfied they are", Evaluation, func(f *Facts) { f.Satisfaction = false },
 			[]string{"satisfaction"}},
-		{"nobody keeps it", Evaluation, func(f *Facts) { f.Unmanaged = "还没有确定" }, []string{"management"}},
+		{"nobody keeps it", Evaluation, func(f *Facts) { f.Unmanaged = "尚未确定" }, []string{"management"}},
 		{"no warranty without acceptance", Evaluation, func(f *Facts) { f.AcceptedOn = "" }, []string{"warranty"}},
 	} {
 		f := ready()

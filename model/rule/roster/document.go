@@ -4,6 +4,8 @@
 package roster
 
 import (
+	"math/bits"
+	"strconv"
 	"strings"
 
 	"gongdi/model/quantity"
@@ -47,6 +49,17 @@ func SoundResident(number string, today quantity.Date) bool {
 	}
 	born, err := quantity.ParseDate(number[6:10] + "-" + number[10:12] + "-" + number[12:14])
 	return err == nil && born >= "1800-01-01" && born <= today
+}
+
+// MayBeRounded reports whether a number of 18 digits looks as a spreadsheet leaves one that it took for
+// a quantity: with zeros after the 15th digit, or as the nearest float64.
+func MayBeRounded(number string) bool {
+	n, err := strconv.ParseUint(number, 10, 64)
+	if err != nil || len(number) != numberLength {
+		return false
+	}
+	const mantissaBits = 53
+	return n%1000 == 0 || bits.Len64(n)-bits.TrailingZeros64(n) <= mantissaBits
 }
 
 // SoundOrganisation reports whether a code keeps GB 32100-2015: 18 characters

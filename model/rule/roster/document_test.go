@@ -118,3 +118,14 @@ func TestDocumentNumbersAreCleaned(t *testing.T) {
 		}
 	}
 }
+
+func TestARoundedNumberIsKnownByItsEnd(t *testing.T) {
+	for number, want := range map[string]bool{
+		"522424196001013000": true, "522424197001011200": true, "522424197001011264": true,
+		"522424197001011237": false, "52242419700101100X": false, "1000": false, "": false,
+	} {
+		if MayBeRounded(number) != want {
+			t.Errorf("%q: want %v", number, want)
+		}
+	}
+}

@@ -89,20 +89,23 @@ func cutWord(s string, words []string) (string, bool) {
 	return s, false
 }
 
-var leadingZeros = regexp.MustCompile(`(^|[^0-9.])0+([0-9])`)
-
 // WithoutZeros drops the zeros before each number, as in 01栋, 0101 and 商铺01.
 // What is 0 alone stays.
 func WithoutZeros(s string) string {
-	if !strings.Contains(s, "0") {
-		return s
+	isDigit := func(i int) bool { return i >= 0 && i < len(s) && s[i] >= '0' && s[i] <= '9' }
+	for i := 0; i < len(s); i++ {
+		for s[i] == '0' && isDigit(i+1) && !isDigit(i-1) && (i == 0 || s[i-1] != '.') {
+			s = s[:i] + s[i+1:]
+		}
 	}
-	return leadingZeros.ReplaceAllString(s, "$1$2")
+	return s
 }
 
 // Room gives the one word for a home within its stairwell (房号): 101 for 101室,
 // 0101, １０１, 一〇一 or the number 101. Words such as 商铺1 or 501跃 stay.
-func Room(text string) string {
+func Room(text string) string { return WithoutZeros(roomWithZeros(text)) }
+
+func roomWithZeros(text string) string {
 	if isNormalLabel(text, "") {
 		return text
 	}
@@ -117,7 +120,7 @@ func Room(text string) string {
 		}
 		s = numeralsToDigits(core)
 	}
-	return WithoutZeros(s)
+	return s
 }
 
 func endsLikeNumber(s string) bool {

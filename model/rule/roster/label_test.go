@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -226,4 +227,15 @@ func TestZerosAreNoOtherHomeUnlessTheySaySo(t *testing.T) {
 			t.Errorf("%v is %s, %v is %s", c.a, a, c.b, b)
 		}
 	}
+}
+
+// Stored labels were normalised by this pattern, so the result must never differ from it.
+func TestZerosAreDroppedAsInStoredLabels(t *testing.T) {
+	leadingZeros := regexp.MustCompile(`(^|[^0-9.])0+([0-9])`)
+	rapid.Check(t, func(t *rapid.T) {
+		label := rapid.StringOf(rapid.SampledFrom([]rune("00001.-栋A"))).Draw(t, "label")
+		if got, want := WithoutZeros(label), leadingZeros.ReplaceAllString(label, "$1$2"); got != want {
+			t.Fatalf("%q becomes %q, want %q", label, got, want)
+		}
+	})
 }

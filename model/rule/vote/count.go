@@ -34,6 +34,9 @@ type Totals struct {
 	// Disputable is the part of Invalid that could be argued to take part: a
 	// spoiled paper of an entitled owner, an unsettled dispute of co-owners.
 	Disputable Count
+
+	// Voided is who has no ballot because theirs was voided: what they chose is not known.
+	Voided Count `json:",omitzero"`
 }
 
 // Participating is who takes part (参与表决): whoever agreed, opposed or

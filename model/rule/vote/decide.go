@@ -50,16 +50,15 @@ type Result struct {
 
 // Decide judges a count. When nobody takes part nothing is met. The Outcome is
 // Undetermined where counting every disputable paper as taking part without
-// agreeing would turn the verdict. A rule that is not Valid is met by nothing.
+// agreeing, or the unknown choices of voided ballots, would turn the verdict. A rule that is not Valid is met by
+// nothing.
 func (r Rule) Decide(t Totals) Result {
 	if !r.Valid() {
 		return Result{Outcome: NotPassed}
 	}
 	res := r.judgeTotals(t)
-	argued := t
-	argued.Abstain = t.Abstain.Add(t.Disputable)
 	switch {
-	case r.judgeTotals(argued).Passed != res.Passed:
+	case r.couldTurn(t, res.Passed):
 		res.Outcome = Undetermined
 	case res.Passed:
 		res.Outcome = Passed
@@ -67,6 +66,23 @@ func (r Rule) Decide(t Totals) Result {
 		res.Outcome = NotPassed
 	}
 	return res
+}
+
+// couldTurn reports whether another reading of the count gives another verdict. Of voided
+// ballots the two extremes are enough: all agreed, or all opposed.
+func (r Rule) couldTurn(t Totals, passed bool) bool {
+	argued := t
+	argued.Abstain = t.Abstain.Add(t.Disputable)
+	for _, reading := range []Totals{t, argued} {
+		agreed, opposed := reading, reading
+		agreed.Agree, opposed.Oppose = reading.Agree.Add(t.Voided), reading.Oppose.Add(t.Voided)
+		for _, other := range []Totals{reading, agreed, opposed} {
+			if r.judgeTotals(other).Passed != passed {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // judgeTotals judges one reading of the papers, without an outcome: the four

@@ -91,6 +91,9 @@ var Ordinary = Rule{
 // those agree.
 var DefaultWillingness = Willingness(Fraction{Num: 2, Den: 3}, Fraction{Num: 2, Den: 3}, Participants)
 
+// WillingnessTerms follows the policy in the citation of a survey of wishes.
+const WillingnessTerms = "按户计算，一户一票，比例由本次征询公布；不属于《中华人民共和国民法典》第二百七十八条规定的业主共同决定。"
+
 // Willingness is the policy's survey with the office's own ratios. It counts
 // households, no areas, and decides nothing under art. 278.
 func Willingness(quorum, approval Fraction, base Base) Rule {
@@ -101,7 +104,6 @@ func Willingness(quorum, approval Fraction, base Base) Rule {
 		HeadsOnly: true,
 		Base:      base,
 		Citation: "《金沙县2021-2022年度城镇老旧小区改造工作方案》（金府办〔2021〕140号）第三部分第（一）项：" +
-			"“组织开展居民改造意愿调查工作”；按户计算，一户一票，比例由本次征询公布；" +
-			"不属于《中华人民共和国民法典》第二百七十八条规定的业主共同决定。",
+			"“组织开展居民改造意愿调查工作”；" + WillingnessTerms,
 	}
 }

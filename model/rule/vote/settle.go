@@ -19,7 +19,7 @@ const (
 // Standing is what has become of an entry.
 type Standing string
 
-// The standings of an entry. Rejected is the contract's "invalid".
+// The standings of an entry. The API calls Rejected "invalid".
 const (
 	Counted     Standing = "counted"     // it is the ballot, or says the same as the ballot
 	Unconfirmed Standing = "unconfirmed" // waits for a second person's check, or its line of the receipt log
@@ -53,6 +53,7 @@ type Entry struct {
 	Version int
 	Channel Channel
 	Choice  Choice
+	Marks   string // KeyOf its marks
 	Reason  string // why a paper is invalid; empty for others
 	Phone   bool   // cast on a phone, by the owner or an agent, at an instant that nobody dates
 	Double  bool   // a paper that counts only after a second person's check
@@ -70,6 +71,8 @@ type Entry struct {
 	Confirms         int
 	ConfirmedByOwner bool
 }
+
+func (e Entry) saysSame(o Entry) bool { return e.Choice == o.Choice && e.Marks == o.Marks }
 
 // A Ledger is what the versions of one voter's ballot come to. The zero Ledger
 // is a voter of whom nothing has come in. A copy can be asked what an entry would do.
@@ -260,7 +263,7 @@ func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 		l.conflicting = Entry{}
 	}
 	l.waiting = paper
-	if !l.current.Phone || paper.Choice == Invalid || paper.Choice == l.current.Choice {
+	if !l.current.Phone || paper.Choice == Invalid || paper.saysSame(l.current) {
 		return Unconfirmed
 	}
 	l.conflicting = paper
@@ -359,7 +362,7 @@ func (l *Ledger) judgePaper(paper Entry) Standing {
 		return l.takeEntry(paper)
 	case paper.Choice == Invalid:
 		return Rejected
-	case paper.Choice != l.current.Choice:
+	case !paper.saysSame(l.current):
 		l.conflicting = paper
 		return Conflict
 	}

@@ -7,9 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 )
 
 // A grant speaks for a voter when it runs now, reaches the motion, and covers

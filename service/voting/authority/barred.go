@@ -8,14 +8,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 // Somebody is barred by their phone, in a part of the division that holds the

@@ -19,18 +19,19 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/cache"
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/voting/motion"
 )
 
 // Service answers who may act for a voter.
 type Service struct {
 	*motion.Base
-	seen visibilityCache
+	seen cache.Cache[visibilityKey, struct{}]
 }
 
 // New makes the service.
@@ -223,7 +224,10 @@ const kindOfMotion = "SELECT kind FROM motions WHERE id = ? AND stage <> 'draft'
 func kindOf(db *gorm.DB, motionID string) (kind model.MotionKind, _ error) {
 	err := db.Raw(kindOfMotion, motionID).Row().Scan(&kind)
 	if errors.Is(err, sql.ErrNoRows) {
-		return "", fault.ErrNotFound
+		if m, err := motion.Read(db, motionID); err != nil || m.Stage == model.StageDraft {
+			return "", cmp.Or(err, error(fault.ErrNotFound))
+		}
+		return "", motion.ErrPartOfAssembly // it is published and has no row of its own
 	}
 	if err != nil {
 		return "", fmt.Errorf("find the kind of motion %s: %w", motionID, err)

@@ -8,22 +8,22 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 	"gongdi/service/voting/motion"
 )
 
 // What is refused of a grant on paper.
 var (
 	ErrGrantDecided = fault.New(fault.Conflict, "grant_decided", "这项委托已经审核过")
-	ErrAgentUnknown = fault.New(fault.Conflict, "agent_unknown", "代理人还没有在小程序验证这个手机号，请其先登录并验证")
+	ErrAgentUnknown = fault.New(fault.Conflict, "agent_unknown", "代理人尚未在微信里验证这个手机号，请其先登录并验证")
 	ErrOwnGrantWork = fault.New(fault.Forbidden, "own_grant_entry", "不能审核自己录入的委托书")
 )
 

@@ -7,11 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/fault"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 	"gongdi/service/voting/motion"
 )
 
@@ -71,7 +71,7 @@ WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NOT NULL`
 // DismissScrutineer ends a scrutineer's part in a motion; what they checked stays checked.
 func (s *Service) DismissScrutineer(ctx context.Context, caller model.Caller, motionID, residentID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		m, err := motion.Read(tx, motionID)
+		m, err := s.LockMotion(tx, motionID)
 		if err != nil {
 			return err
 		}
@@ -107,13 +107,13 @@ ORDER BY s.named_at, s.resident_id`
 
 // ScrutineersOf lists a motion's present scrutineers.
 func (s *Service) ScrutineersOf(ctx context.Context, motionID string) ([]NamedScrutineer, error) {
-	return s.listScrutineers(ctx, presentScrutineers, motionID)
+	return s.listScrutineers(s.DB.Read(ctx), presentScrutineers, motionID)
 }
 
 // NamesOfScrutineers are the scrutineers as the result names them: the present ones,
 // and who checked papers before they were dismissed.
 func (s *Service) NamesOfScrutineers(ctx context.Context, motionID string) ([]string, error) {
-	acting, err := s.listScrutineers(ctx, actingScrutineers, motionID)
+	acting, err := s.listScrutineers(s.DB.Read(ctx), actingScrutineers, motionID)
 	if err != nil {
 		return nil, err
 	}
@@ -128,9 +128,19 @@ func (s *Service) NamesOfScrutineers(ctx context.Context, motionID string) ([]st
 	return names, nil
 }
 
-func (s *Service) listScrutineers(ctx context.Context, query, motionID string) ([]NamedScrutineer, error) {
+// DescribeScrutineers returns all that NamesOfScrutineers rests on, for the result to sign. Each name
+// comes with its resident's id, so that nobody finds it by trying names against a digest.
+func (s *Service) DescribeScrutineers(db *gorm.DB, motionID string) (texts []string, _ error) {
+	acting, err := s.listScrutineers(db, actingScrutineers, motionID)
+	for _, n := range acting {
+		texts = append(texts, fmt.Sprintf("%s %t %s", n.ResidentID, n.DismissedAt != nil, n.FullName))
+	}
+	return texts, err
+}
+
+func (s *Service) listScrutineers(db *gorm.DB, query, motionID string) ([]NamedScrutineer, error) {
 	var rows []model.Scrutineer
-	if err := s.DB.Read(ctx).Raw(query, motionID).Scan(&rows).Error; err != nil {
+	if err := db.Raw(query, motionID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the scrutineers of motion %s: %w", motionID, err)
 	}
 	out := make([]NamedScrutineer, 0, len(rows))

@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
-	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/voting/motion"
 )
 
@@ -35,8 +33,10 @@ func (s *Service) valuesOfOwnMotions(residentID string) []any {
 // FindForResident is a published motion of one of the resident's own estates, or of one
 // where they hold a grant.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, motionID string) (*model.Motion, error) {
-	return store.One[model.Motion](s.DB.Read(ctx), "motion "+motionID, motionSeen,
-		append([]any{motionID}, s.valuesOfOwnMotions(caller.ID)...)...)
+	db := s.DB.Read(ctx)
+	return motion.OrQuestion(db, motionID, func(id string) (*model.Motion, error) {
+		return store.One[model.Motion](db, "motion "+id, motionSeen, append([]any{id}, s.valuesOfOwnMotions(caller.ID)...)...)
+	})
 }
 
 var motionsOfResident = "FROM motions WHERE stage <> 'draft' AND " + ownMotions
@@ -127,47 +127,21 @@ func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs
 	return nil
 }
 
-// visibilityCache keeps for a second that a resident may see a motion, because a phone
-// that watches a tally asks again and again. Who moves out ends within it, as a
-// revoked session does.
-type visibilityCache struct {
-	mu    sync.RWMutex
-	until map[visibilityKey]time.Time
-}
-
+// visibilityKey says that a resident may see a motion. It is cached because a phone
+// that watches a tally asks again and again.
 type visibilityKey struct{ resident, motion string }
-
-const (
-	visibilityTTL = time.Second
-	mostSights    = 20_000
-)
-
-func (k *visibilityCache) hasSight(s visibilityKey, now time.Time) bool {
-	k.mu.RLock()
-	defer k.mu.RUnlock()
-	until, ok := k.until[s]
-	return ok && now.Before(until) && !now.Before(until.Add(-visibilityTTL))
-}
-
-func (k *visibilityCache) cacheVisible(s visibilityKey, now time.Time) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.until == nil || len(k.until) >= mostSights {
-		k.until = map[visibilityKey]time.Time{}
-	}
-	k.until[s] = now.Add(visibilityTTL)
-}
 
 // MaySee refuses, with not found, a motion that Sees would not find. Its
 // answer may be a second old.
 func (s *Service) MaySee(ctx context.Context, caller model.Caller, motionID string) error {
-	at, now := visibilityKey{caller.ID, motionID}, s.Now()
-	if s.seen.hasSight(at, now) {
+	key := visibilityKey{caller.ID, motionID}
+	_, ticket, ok := s.seen.Get(key, s.Now())
+	if ok {
 		return nil
 	}
 	if _, err := s.FindForResident(ctx, caller, motionID); err != nil {
 		return err
 	}
-	s.seen.cacheVisible(at, now)
+	s.seen.Put(key, struct{}{}, ticket)
 	return nil
 }

@@ -6,9 +6,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 )

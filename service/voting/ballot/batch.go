@@ -1,14 +1,15 @@
 package ballot
 
 import (
+	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/messages"
-	"gongdi/service/store"
 	"gongdi/service/voting/authority"
 )
 
@@ -36,10 +37,18 @@ func (s *Service) castBatch(tx *gorm.DB, requests []castRequest) ([]*savedCast, 
 		}
 		row := &voter.row
 		ledger, known := ledgerFromRow(row)
-		if !known || m.checkPhoneBallot(r, row, ledger) != nil || r.repeatsBallot(&voter.standing, row, "") {
+		if !known || m.checkVote(&r.Vote) != nil {
+			continue
+		}
+		if m.checkPhoneBallot(r, row, ledger) != nil || r.repeatsBallot(&voter.standing, row, "") {
 			continue
 		}
 		b := r.newBallot(row, m.now)
+		if err := s.checkLimit(tx, b); errors.Is(err, ErrTooManyChanges) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
 		applyVersion(ledger, nil, b, row)
 		casts[i], versions = new(s.newSavedCast(b, row)), append(versions, newVersion{b, row})
 		notifications = append(notifications, newCastNotification(m.ID).For(r.entitlement.Others, m.now)...)
@@ -76,7 +85,7 @@ type lockedVoter struct {
 
 const votersWithBallots = `SELECT v.motion_id, v.id, v.ref, v.area, v.choice, v.channel, v.invalid_reason, v.by_owner,
 v.version, v.current_version, v.open_conflict, v.unconfirmed, IFNULL(b.version, 0), IFNULL(b.resident_id, ''), b.items,
-IFNULL(b.form_id, ''), IFNULL(b.comment_digest, ''), IFNULL(b.salt, '')
+IFNULL(b.form_id, ''), IFNULL(b.comment_digest, ''), IFNULL(b.salt, ''), b.marks
 FROM roll_voters v /*! FORCE INDEX (PRIMARY) */
 LEFT JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version WHERE `
 
@@ -84,7 +93,7 @@ func (l *lockedVoter) listColumns() []any {
 	v, b := &l.row, &l.standing
 	return []any{&v.MotionID, &v.ID, &v.Ref, &v.Area, &v.Choice, &v.Channel, &v.InvalidReason, &v.ByOwner,
 		&v.Version, &v.CurrentVersion, &v.OpenConflict, &v.Unconfirmed, &b.Version, &b.ResidentID, store.JSONColumn(&b.Items),
-		&b.FormID, &b.CommentDigest, &b.Salt}
+		&b.FormID, &b.CommentDigest, &b.Salt, store.JSONColumn(&b.Marks)}
 }
 
 // lockBatch holds motions and voters as lockVoterIfOpen does, and leaves out those that it
@@ -110,7 +119,7 @@ func (s *Service) lockBatch(tx *gorm.DB, requests []castRequest) (*lockedBatch, 
 	now := s.Now()
 	for _, m := range motions {
 		questionnaire, err := s.QuestionnaireOf(tx, m.ID)
-		if err != nil {
+		if err := errors.Join(err, s.loadForm(tx, m)); err != nil {
 			return nil, err
 		}
 		if questionnaire == nil {

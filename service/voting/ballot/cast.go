@@ -14,12 +14,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
 	"gongdi/service/messages"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
@@ -48,6 +48,8 @@ type Vote struct {
 	MotionID, VoterID string
 	Choice            vote.Choice
 	Items             []string
+	Options           []string    // of a motion with options
+	Marks             []vote.Mark // on each question of an assembly, in the place of Choice
 	Comment           string
 	Form              surveys.FilledForm // answers to the questionnaire that the motion carries
 }
@@ -56,6 +58,7 @@ type Vote struct {
 type Cast struct {
 	VoterID string
 	Choice  vote.Choice
+	Marks   []vote.Mark
 	CastAt  time.Time
 	Receipt evidence.Receipt
 
@@ -124,6 +127,9 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 		return none, err
 	}
 	if err := s.Authority.StillGranted(tx, r.residentID, r.entitlement.GrantID, m.now); err != nil {
+		return none, err
+	}
+	if err := m.checkVote(&r.Vote); err != nil {
 		return none, err
 	}
 	if err := m.checkPhoneBallot(r, row, ledger); err != nil {
@@ -208,13 +214,14 @@ func newCastNotification(motionID string) messages.Notification {
 // lockedMotion is a motion that a transaction holds, and the time when it got the lock.
 type lockedMotion struct {
 	model.Motion
-	now time.Time
+	now  time.Time
+	form []vote.Question // nil for a plain motion
 }
 
 func (m *lockedMotion) isOpen() bool { return m.StatusAt(m.now) == model.StatusOpen }
 
 const motionsToLock = `SELECT id, kind, stage, items, paper_check, demand_proof, published_at, opens_at, closes_at,
-count_until, paused_until, area_code FROM motions /*! FORCE INDEX (PRIMARY) */ WHERE `
+count_until, paused_until, hold_reason, area_code, method FROM motions /*! FORCE INDEX (PRIMARY) */ WHERE `
 
 // queryMotions reads motions under a lock. The caller sets their clock.
 func queryMotions(into *[]*lockedMotion, lock func(query string) string, motionIDs ...string) store.Query {
@@ -222,7 +229,7 @@ func queryMotions(into *[]*lockedMotion, lock func(query string) string, motionI
 	return store.Query{SQL: lock(motionsToLock + where), Args: args,
 		NextRow: store.AppendTo(into, func(m *lockedMotion) []any {
 			return []any{&m.ID, &m.Kind, &m.Stage, store.JSONColumn(&m.Items), &m.PaperCheck, &m.DemandProof, &m.PublishedAt,
-				&m.OpensAt, &m.ClosesAt, &m.CountUntil, &m.PausedUntil, &m.AreaCode}
+				&m.OpensAt, &m.ClosesAt, &m.CountUntil, &m.PausedUntil, &m.HoldReason, &m.AreaCode, &m.Method}
 		})}
 }
 
@@ -253,7 +260,7 @@ func (s *Service) lockVoter(tx *gorm.DB, motionID, voterID string) (*lockedMotio
 		return nil, nil, err
 	}
 	found[0].now = s.Now()
-	return found[0], row, nil
+	return found[0], row, s.loadForm(tx, found[0])
 }
 
 func (m *lockedMotion) checkItems(items []string) error {
@@ -276,7 +283,7 @@ func (r castRequest) repeatsBallot(standing *model.Ballot, row *model.RollVoter,
 		return false
 	}
 	return standing.ResidentID == r.residentID && slices.Equal(standing.Items, r.Items) && standing.FormID == formID &&
-		standing.CommentDigest == evidence.CommentDigest(r.Comment, standing.Salt)
+		standing.CommentDigest == evidence.CommentDigest(r.Comment, standing.Salt) && sameMarks(standing.Marks, r.Marks)
 }
 
 func (r castRequest) newBallot(row *model.RollVoter, now time.Time) *model.Ballot {
@@ -285,6 +292,6 @@ func (r castRequest) newBallot(row *model.RollVoter, now time.Time) *model.Ballo
 		MotionID: r.MotionID, VoterID: r.VoterID, Version: row.Version + 1, ID: store.NewID(),
 		Channel: e.Channel(), Choice: r.Choice, Items: r.Items, Comment: r.Comment, GrantID: e.GrantID,
 		RepresentationID: e.RepresentationID, CastAt: now, ResidentID: r.residentID, Relation: e.Relation,
-		Proof: e.Proof, Area: row.Area,
+		Proof: e.Proof, Area: row.Area, Marks: r.Marks,
 	}
 }

@@ -8,12 +8,13 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
-	"gongdi/service/store"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -162,7 +163,8 @@ type WaitingPaper struct {
 	OwnersMasked   string
 	Properties     []model.RollProperty
 	Scans          []string
-	LacksReceipt   bool // typed after the close, it waits for its line of the receipt log
+	Answers        opinion.Answers // to the questionnaire
+	LacksReceipt   bool            // typed after the close, it waits for its line of the receipt log
 }
 
 // ToCheck lists the entries of a motion that wait for their second check, in
@@ -192,9 +194,13 @@ func (s *Service) ToCheck(ctx context.Context, motionID string, offset, limit in
 		if err != nil {
 			return nil, 0, err
 		}
+		answers, err := s.Surveys.AnswersOnForm(db, b.FormID)
+		if err != nil {
+			return nil, 0, err
+		}
 		out = append(out, WaitingPaper{
 			Ballot: *b, Scans: scans, LacksReceipt: ledger.Unlogged().Version == v.Unconfirmed, Building: v.Building,
-			Unit: v.Unit, OwnersMasked: v.OwnersMasked, Properties: properties[v.ID],
+			Unit: v.Unit, OwnersMasked: v.OwnersMasked, Properties: properties[v.ID], Answers: answers,
 		})
 	}
 	return out, total, nil

@@ -6,10 +6,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
-	"gongdi/service/vault"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 )
@@ -50,7 +50,7 @@ func (s *Service) SettleInPerson(ctx context.Context, caller model.Caller, motio
 	if len(witnesses) < 2 {
 		return "", ErrTwoWitnesses.At("body.witnesses", "请填写两名不同的见证人")
 	}
-	names, err := s.sealNames(ballotWitnesses, witnesses, "body.witnesses")
+	names, err := s.SealNames(ballotWitnesses, witnesses, "body.witnesses")
 	if err != nil {
 		return "", err
 	}

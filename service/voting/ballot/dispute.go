@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,14 +10,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/messages"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -126,7 +127,9 @@ type Agreement struct {
 	MotionID, DisputeID string
 	By                  model.Settlement
 	Choice              vote.Choice
-	Shares              [2]int64 // held by those who settled, when by shares
+	Options             []string
+	Marks               []vote.Mark // on each question of an assembly
+	Shares              [2]int64    // held by those who settled, when by shares
 	SignedOn            quantity.Date
 	Words               string
 	Scans               []string
@@ -172,6 +175,12 @@ func (s *Service) settleDispute(ctx context.Context, tx *gorm.DB, caller model.C
 		Choice: a.Choice, SignedOn: a.SignedOn, CastAt: w.now, StaffID: caller.ID, Relation: model.RelationOwner,
 		Proof: model.ProofPaper, Word: vote.Settle, Confirms: d.Version, DoubleCheck: w.PaperCheck == model.PaperDouble,
 		Area: row.Area,
+	}
+	for i := range versions { // the household's latest answers, not those of a checker's reading
+		b.FormID = cmp.Or(versions[i].FormID, b.FormID)
+	}
+	if b.Choice, b.Marks, err = w.checkMarks(marking{choice: a.Choice, options: a.Options, marks: a.Marks}); err != nil {
+		return "", err
 	}
 	if err := s.appendVersion(tx, versions, &b, row); err != nil {
 		return "", err

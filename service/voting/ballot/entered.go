@@ -7,10 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
@@ -57,7 +57,7 @@ func (s *Service) PaperOf(ctx context.Context, caller model.Caller, motionID, vo
 			}
 		}
 		if !p.Own {
-			p.Choice, p.Items, p.InvalidReason = "", nil, ""
+			p.Choice, p.Items, p.Marks, p.InvalidReason = "", nil, nil, ""
 		}
 		return p, nil
 	}

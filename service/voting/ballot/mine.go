@@ -3,9 +3,9 @@ package ballot
 import (
 	"context"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/store"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/roll"
 )

@@ -7,19 +7,18 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
-	"gongdi/service/files"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 	"gongdi/service/voting/motion"
 )
 
@@ -29,6 +28,8 @@ type Paper struct {
 	Channel           vote.Channel // paper or proxy
 	Choice            vote.Choice
 	Items             []string
+	Options           []string    // of a motion with options
+	Marks             []vote.Mark // on the questions of an assembly; not nil, though all may be blank
 	InvalidReason     model.InvalidReason
 	SignedOn          quantity.Date
 	ReceivedAt        *time.Time
@@ -77,7 +78,7 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err := errors.Join(w.checkPaper(p), w.checkItems(p.Items), w.checkSigner(p, row)); err != nil {
 		return "", fault.First(err)
 	}
-	if err := checkRepresentation(tx, p); err != nil {
+	if err := cmp.Or(w.checkPaperMarks(&p), checkRepresentation(tx, p)); err != nil {
 		return "", err
 	}
 	versions, ledger, err := ledgerOf(tx, row)
@@ -109,7 +110,8 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 				return "", err
 			}
 		case same: // typed twice, perhaps now with its scan
-			return standsNow(row, last), files.Attach(tx, caller, scansOf(last.ID), p.Scans, "body.scan_file_ids")
+			return standsNow(row, last, ledger.Current().Marks),
+				files.Attach(tx, caller, scansOf(last.ID), p.Scans, "body.scan_file_ids")
 		case p.Reason == "":
 			return "", ErrReasonMissing.At("body.reason", "请填写更改的理由")
 		}
@@ -217,7 +219,7 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, 
 	}
 	return model.Ballot{
 		MotionID: p.MotionID, VoterID: p.VoterID, Version: row.Version + 1, ID: store.NewID(),
-		Channel: p.Channel, Choice: p.Choice, Items: p.Items, InvalidReason: p.InvalidReason,
+		Channel: p.Channel, Choice: p.Choice, Items: p.Items, Marks: p.Marks, InvalidReason: p.InvalidReason,
 		SignedOn: p.SignedOn, ReceivedAt: received, CastAt: m.now, StaffID: caller.ID,
 		Relation: cmp.Or(p.Relation, model.RelationOwner), Proof: model.ProofPaper, Proxy: proxy,
 		DoubleCheck: m.PaperCheck == model.PaperDouble, Reason: p.Reason, SheetID: p.SheetID,
@@ -250,18 +252,18 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 	}
 	return a.Channel == b.Channel && a.Relation == b.Relation && a.Choice == b.Choice &&
 		a.InvalidReason == b.InvalidReason && was == is && a.RepresentationID == b.RepresentationID &&
-		a.SignedOn == b.SignedOn && a.FormID == b.FormID && slices.Equal(a.Items, b.Items) &&
+		a.SignedOn == b.SignedOn && a.FormID == b.FormID && slices.Equal(a.Items, b.Items) && sameMarks(a.Marks, b.Marks) &&
 		(b.Unlogged || b.ReceiptID != "" || sameInstant(a.ReceivedAt, b.ReceivedAt)), nil
 }
 
 // standsNow is how an entry of before stands after all that came since.
-func standsNow(row *model.RollVoter, b *model.Ballot) vote.Standing {
+func standsNow(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
 	switch {
 	case b.Version == row.OpenConflict:
 		return vote.Conflict
 	case b.Version == row.Unconfirmed:
 		return vote.Unconfirmed
-	case b.Choice != vote.Invalid && b.Choice == row.Choice:
+	case b.Choice != vote.Invalid && b.Choice == row.Choice && vote.KeyOf(b.Marks) == currentMarks:
 		return vote.Counted
 	}
 	return vote.Rejected
@@ -306,7 +308,7 @@ func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, sheet *mo
 			p.SheetID = sheet.ID
 			standing, err := s.enterPaper(ctx, tx, caller, p)
 			if err != nil {
-				return nil, atEntry(err, i)
+				return nil, motion.Relocate(err, "body.", fmt.Sprintf("body.entries[%d].", i))
 			}
 			out = append(out, standing)
 		}
@@ -318,18 +320,4 @@ func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, sheet *mo
 		}
 	}
 	return standings, err
-}
-
-// atEntry moves a fault of one entry to its place among several.
-func atEntry(err error, i int) error {
-	var refused *fault.Error
-	if !errors.As(err, &refused) || len(refused.Fields) == 0 {
-		return err
-	}
-	moved := *refused
-	moved.Fields = slices.Clone(refused.Fields)
-	for n := range moved.Fields {
-		moved.Fields[n].Location = strings.Replace(moved.Fields[n].Location, "body.", fmt.Sprintf("body.entries[%d].", i), 1)
-	}
-	return &moved
 }

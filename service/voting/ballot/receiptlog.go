@@ -11,12 +11,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 	"gongdi/service/voting/roll"
 )
 
@@ -36,7 +36,7 @@ const receiptCollectors vault.Field = "paper_receipt.collectors"
 // LogReceipt notes that papers came in. What came after the close is refused with
 // ErrPaperLate: it is not counted, however early it was signed.
 func (s *Service) LogReceipt(ctx context.Context, caller model.Caller, in NewReceipt) (*model.PaperReceipt, error) {
-	names, err := s.sealNames(receiptCollectors, in.Collectors, "body.collectors")
+	names, err := s.SealNames(receiptCollectors, in.Collectors, "body.collectors")
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +103,7 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 		if err := s.detachFromReceipt(tx, caller, m, &line.PaperReceipt); err != nil {
 			return err
 		}
-		if line.Names, err = s.openNames(receiptCollectors, line.Collectors); err != nil {
+		if line.Names, err = s.OpenNames(receiptCollectors, line.Collectors); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, m, "strike_receipt", reason)
@@ -130,7 +130,7 @@ func (s *Service) IntakeOf(ctx context.Context, motionID string) ([]LoggedReceip
 	}
 	out := make([]LoggedReceipt, 0, len(rows))
 	for _, r := range rows {
-		names, err := s.openNames(receiptCollectors, r.Collectors)
+		names, err := s.OpenNames(receiptCollectors, r.Collectors)
 		if err != nil {
 			return nil, err
 		}
@@ -141,8 +141,8 @@ func (s *Service) IntakeOf(ctx context.Context, motionID string) ([]LoggedReceip
 
 const longestName = 50
 
-// sealNames seals the names of people who were there: each once, none empty.
-func (s *Service) sealNames(field vault.Field, names []string, location string) (string, error) {
+// SealNames seals the names of people who were there: each once, none empty.
+func (s *Service) SealNames(field vault.Field, names []string, location string) (string, error) {
 	var trimmed []string
 	for i, name := range names {
 		name = strings.TrimSpace(name)
@@ -158,8 +158,8 @@ func (s *Service) sealNames(field vault.Field, names []string, location string) 
 	return s.Vault.Seal(field, string(text)), nil
 }
 
-// openNames opens a sealed list of names.
-func (s *Service) openNames(field vault.Field, sealed string) ([]string, error) {
+// OpenNames opens a sealed list of names.
+func (s *Service) OpenNames(field vault.Field, sealed string) ([]string, error) {
 	text, err := s.Vault.Reveal(field, sealed)
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", field, err)
@@ -223,7 +223,7 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 
 // receiptLine is a line of the receipt log as the evidence has it.
 func (s *Service) receiptLine(r *model.PaperReceipt) (evidence.ReceiptLine, error) {
-	names, err := s.openNames(receiptCollectors, r.Collectors)
+	names, err := s.OpenNames(receiptCollectors, r.Collectors)
 	return evidence.ReceiptLine{
 		ID: r.ID, ReceivedAt: r.ReceivedAt, NotedAt: r.At, Sheets: r.Sheets, Collectors: len(names),
 		Struck: r.StruckAt != nil,

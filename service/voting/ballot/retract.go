@@ -5,9 +5,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
 	"gongdi/service/voting/authority"

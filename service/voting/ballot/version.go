@@ -7,12 +7,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/changes"
 	"gongdi/service/evidence"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 )
 
 const ballotComment vault.Field = "ballot.comment"
@@ -30,7 +30,7 @@ func readBallot(tx *gorm.DB, motionID, voterID string, version int) (*model.Ball
 const intoBallots = `ballots (motion_id, voter_id, version, id, channel, choice, items, comment, comment_digest,
 invalid_reason, signed_on, received_at, cast_at, resident_id, staff_id, relation, proof, proxy, double_check, confirms,
 word, sheet_id, receipt_id, unlogged, grant_id, form_id, representation_id, witnesses, standing, reason, area, salt,
-digest, early_receipt_id)`
+digest, early_receipt_id, mac, marks)`
 
 var voterColumns = []string{"choice", "channel", "invalid_reason", "by_owner", "version", "current_version",
 	"open_conflict", "unconfirmed"}
@@ -52,11 +52,19 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 		if err != nil {
 			return fmt.Errorf("write the items of a ballot: %w", err)
 		}
+		var marks any // NULL for none
+		if len(b.Marks) > 0 {
+			text, err := json.Marshal(b.Marks)
+			if err != nil {
+				return fmt.Errorf("write the marks of a ballot: %w", err)
+			}
+			marks = string(text)
+		}
 		ballots[i] = []any{b.MotionID, b.VoterID, b.Version, b.ID, b.Channel, b.Choice, string(items),
 			s.Vault.Seal(ballotComment, b.Comment), b.CommentDigest, b.InvalidReason, b.SignedOn, b.ReceivedAt, b.CastAt,
 			b.ResidentID, b.StaffID, b.Relation, b.Proof, b.Proxy, b.DoubleCheck, b.Confirms,
 			b.Word, b.SheetID, b.ReceiptID, b.Unlogged, b.GrantID, b.FormID, b.RepresentationID, b.Witnesses, b.Standing,
-			b.Reason, b.Area, b.Salt, b.Digest, b.EarlyReceiptID}
+			b.Reason, b.Area, b.Salt, b.Digest, b.EarlyReceiptID, MAC(s.Vault, b), marks}
 		voters[i] = store.RowUpdate{ParentID: row.MotionID, ID: row.ID, Values: []any{row.Choice, row.Channel,
 			row.InvalidReason, row.ByOwner, row.Version, row.CurrentVersion, row.OpenConflict, row.Unconfirmed}}
 	}
@@ -73,7 +81,7 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 func newDecisionOn(b *model.Ballot, row *model.RollVoter, now time.Time) model.Ballot {
 	return model.Ballot{
 		MotionID: b.MotionID, VoterID: b.VoterID, Version: row.Version + 1, ID: store.NewID(),
-		Channel: b.Channel, Choice: b.Choice, Items: b.Items, InvalidReason: b.InvalidReason,
+		Channel: b.Channel, Choice: b.Choice, Items: b.Items, Marks: b.Marks, InvalidReason: b.InvalidReason,
 		SignedOn: b.SignedOn, ReceivedAt: b.ReceivedAt, CastAt: now, Confirms: b.Version, FormID: b.FormID, Area: row.Area,
 	}
 }
@@ -122,6 +130,9 @@ func (s *Service) appendVersion(tx *gorm.DB, versions []model.Ballot, b *model.B
 
 // saveVersion writes a version that was applied, and lets the questionnaire's answers follow.
 func (s *Service) saveVersion(tx *gorm.DB, b *model.Ballot, row *model.RollVoter) error {
+	if err := s.checkLimit(tx, b); err != nil {
+		return err
+	}
 	if err := s.insertVersions(tx, newVersion{b, row}); err != nil {
 		return err
 	}
@@ -168,7 +179,7 @@ func VersionOf(b *model.Ballot, ref string) evidence.Version {
 		CastAt: b.CastAt, Relation: b.Relation, Proof: b.Proof, DoubleCheck: b.DoubleCheck, Confirms: b.Confirms,
 		Word:     b.Word,
 		Standing: b.Standing, Area: evidence.Area(b.Area), Salt: b.Salt,
-		Receipt: b.ReceiptID, Unlogged: b.Unlogged,
+		Receipt: b.ReceiptID, Unlogged: b.Unlogged, Marks: b.Marks,
 	}
 }
 
@@ -180,6 +191,6 @@ func (s *Service) castOf(b *model.Ballot, ref string) (Cast, error) {
 	if err != nil {
 		return Cast{}, err
 	}
-	return Cast{VoterID: b.VoterID, Choice: b.Choice, CastAt: b.CastAt, Receipt: receipt,
+	return Cast{VoterID: b.VoterID, Choice: b.Choice, Marks: b.Marks, CastAt: b.CastAt, Receipt: receipt,
 		ResidentID: b.ResidentID, Relation: b.Relation}, nil
 }

@@ -45,17 +45,32 @@ const silentVoters = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area
 WHERE v.motion_id = ? AND v.choice = '' AND EXISTS (SELECT 1 FROM deliveries d
   WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ?)`
 
-func readSilence(tx *gorm.DB, m *model.Motion, t *Tally) (*SilentReading, error) {
+// addSilence adds the reading to each yes/no question: nobody can follow a majority among options.
+func (t *Tally) addSilence(rule model.Silence, silent vote.Count) {
+	for _, q := range t.Counted() {
+		if !q.Method.HasOptions() {
+			q.Silence = q.readingOf(rule, silent)
+		}
+	}
+}
+
+// countSilent returns nil for a motion without a rule on silence.
+func countSilent(tx *gorm.DB, m *model.Motion) (*vote.Count, error) {
 	if m.Silence == nil || !m.OwnersVote() {
 		return nil, nil
 	}
-	r := &SilentReading{Rule: *m.Silence}
-	if err := tx.Raw(silentVoters, m.ID, true, m.ClosesAt).Scan(&r.Silent).Error; err != nil {
+	var silent vote.Count
+	if err := tx.Raw(silentVoters, m.ID, true, m.ClosesAt).Scan(&silent).Error; err != nil {
 		return nil, fmt.Errorf("count the silent voters of motion %s: %w", m.ID, err)
 	}
-	r.Totals, r.Follows = vote.FollowMajority(t.Totals, r.Silent)
+	return &silent, nil
+}
+
+func (t *Tally) readingOf(rule model.Silence, silent vote.Count) *SilentReading {
+	r := &SilentReading{Rule: rule, Silent: silent}
+	r.Totals, r.Follows = vote.FollowMajority(t.Totals, silent)
 	r.Passed = t.Rule.Decide(r.Totals).Passed
-	return r, nil
+	return r
 }
 
 // partsToHide says which parts may not be shown beside the whole; one alone is it.

@@ -19,6 +19,8 @@ import (
 
 // Tally is a count at an instant (计票).
 type Tally struct {
+	MotionID  string
+	Method    vote.Method
 	Status    model.Status
 	AsOf      time.Time
 	Rule      vote.Rule
@@ -32,8 +34,21 @@ type Tally struct {
 	Proofs    []Proof
 	Bases     []Basis        `json:",omitempty"`
 	Silence   *SilentReading `json:",omitempty"`
+
+	// Of a motion with options, in printed order, and only while Open.
+	Options   []Option `json:",omitempty"`
+	OpenSeats int      `json:",omitempty"`
+	Lot       *Lot     `json:",omitempty"`
+	Next      NextStep `json:",omitempty"`
+	// Motions are an assembly's questions. Its own Totals say who handed in a ballot, all as abstaining.
+	Motions []*Tally `json:",omitempty"`
+	// Uncorrected is a sealed question's verdict on the roll as published, where that was corrected.
+	Uncorrected *evidence.Uncorrected `json:",omitempty"`
+
 	// Papers is there once the result is sealed.
 	Papers *evidence.Papers `json:",omitempty"`
+	// Altered says that the stored ballots differ from the signed result, which is then given without breakdowns.
+	Altered bool `json:",omitempty"`
 	// Why and when the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`
@@ -83,36 +98,50 @@ GROUP BY building, unit, channel, choice, invalid_reason`
 
 // Votes computes a motion's tally from its roll.
 func Votes(tx *gorm.DB, m *model.Motion, now time.Time) (*Tally, error) {
-	var rows []tallyRow
-	if err := tx.Raw(tallyRows, m.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count motion %s: %w", m.ID, err)
+	t := &Tally{MotionID: m.ID, Method: m.Method, Status: m.StatusAt(now), AsOf: now, Rule: m.Rule(),
+		CancelledAt: m.CancelledAt, CancelReason: m.CancelReason}
+	undecided := m.HoldReason != "" && t.Status == model.StatusCounting // the street decides without knowing the choices
+	t.Open = m.LiveTally == model.LiveFull && !undecided || t.Status == model.StatusClosed
+	count := t.countChoices
+	if !m.IsPlain() {
+		count = t.countMarked
 	}
-	t := &Tally{Status: m.StatusAt(now), AsOf: now, Rule: m.Rule(), CancelledAt: m.CancelledAt,
-		CancelReason: m.CancelReason}
-	for _, row := range rows {
-		t.addRow(row)
-	}
-	slices.SortFunc(t.Buildings, InWalkingOrder)
-	slices.SortFunc(t.Units, InWalkingOrder)
-	t.Result = t.Rule.Decide(t.Totals)
-	t.Open = m.LiveTally == model.LiveFull || t.Status == model.StatusClosed
-	if !t.Open {
-		return t, nil
+	if err := count(tx, m); err != nil || !t.Open {
+		return t, err
 	}
 	var err error
-	if t.Proofs, err = countProofs(tx, m); err != nil {
-		return nil, err
-	}
 	if t.Bases, err = countBases(tx, m); err != nil {
 		return nil, err
 	}
-	if t.Silence, err = readSilence(tx, m, t); err != nil {
-		return nil, err
-	}
-	if len(m.Items) > 0 {
-		t.Items, err = countItems(tx, m)
+	silent, err := countSilent(tx, m)
+	if silent != nil {
+		t.addSilence(*m.Silence, *silent)
 	}
 	return t, err
+}
+
+func (t *Tally) countMarked(tx *gorm.DB, m *model.Motion) error {
+	voters, err := readMarkedVoters(tx, m.ID, t.Open)
+	t.countMarks(m, voters, vote.Count{})
+	return err
+}
+
+func (t *Tally) countChoices(tx *gorm.DB, m *model.Motion) (err error) {
+	var rows []tallyRow
+	if err := tx.Raw(tallyRows, m.ID).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("count motion %s: %w", m.ID, err)
+	}
+	for _, row := range rows {
+		t.addRow(row)
+	}
+	t.sortParts()
+	if t.Result = t.Rule.Decide(t.Totals); !t.Open {
+		return nil
+	}
+	if t.Proofs, err = countProofs(tx, m); err == nil && len(m.Items) > 0 {
+		t.Items, err = countItems(tx, m)
+	}
+	return err
 }
 
 func (t *Tally) addRow(row tallyRow) {
@@ -133,6 +162,19 @@ func (t *Tally) addRow(row tallyRow) {
 		}
 		t.Reasons = append(t.Reasons, Reason{Reason: row.InvalidReason, Count: row.Count})
 	}
+}
+
+// sortParts gives the parts one order, however the rows came.
+func (t *Tally) sortParts() {
+	byPlace := func(a, b Part) int {
+		return cmp.Or(InWalkingOrder(a, b), cmp.Compare(a.Building, b.Building), cmp.Compare(a.Unit, b.Unit))
+	}
+	slices.SortFunc(t.Buildings, byPlace)
+	slices.SortFunc(t.Units, byPlace)
+	slices.SortFunc(t.Channels, func(a, b Channel) int { return cmp.Compare(a.Channel, b.Channel) })
+	slices.SortFunc(t.Reasons, func(a, b Reason) int {
+		return slices.Index(model.InvalidReasons, a.Reason) - slices.Index(model.InvalidReasons, b.Reason)
+	})
 }
 
 // InWalkingOrder puts 2栋 before 10栋.
@@ -269,6 +311,9 @@ GROUP BY choice, invalid_reason`
 // DependsOnUnresolved reports whether the outcome differs with what the voters in
 // question might come to: all agree, all oppose, or none takes part.
 func DependsOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
+	if !m.IsPlain() {
+		return marksDependOnUnresolved(db, m)
+	}
 	var all, open []tallyRow
 	err := db.Raw(tallyRows, m.ID).Scan(&all).Error
 	if err == nil {

@@ -7,10 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // HasDoor refuses, with not found, a voter that is not on a motion's roll, or

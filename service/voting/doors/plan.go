@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/fault"
 )
 
 // State is what is known of a home's door, never what was chosen there.

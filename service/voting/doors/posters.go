@@ -20,6 +20,9 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.DoorText, error) {
 	if !m.OwnersVote() {
 		w.Sort = "意愿调查"
 	}
+	if m.IsAssembly() {
+		w.Sort = "业主大会"
+	}
 	closes := messages.FormatInstant(m.ClosesAt)
 	switch m.StatusAt(s.Now()) {
 	case model.StatusDraft:

@@ -5,20 +5,19 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/paper"
 	"gongdi/service/document"
-	"gongdi/service/fault"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
@@ -42,11 +41,11 @@ type Printing struct {
 	VoterID        string // for one paper alone
 }
 
-// PrintPapers makes a sheet for each voter, with a code that names the voter and the
-// motions on it, and writes them in walking order. Voters who stand for the
+// PreparePapers stores a sheet for each voter, with a code that names the voter and the
+// motions on it, and returns what to print, in walking order. Voters who stand for the
 // same homes in several motions get one sheet for all of them; where the
 // motions' rolls differ, each motion its own.
-func (s *Service) PrintPapers(ctx context.Context, caller model.Caller, p Printing, w io.Writer) error {
+func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Printing) (document.Papers, error) {
 	var papers document.Papers
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		motions, err := s.findPrintable(tx, caller, p.MotionIDs)
@@ -60,20 +59,17 @@ func (s *Service) PrintPapers(ctx context.Context, caller model.Caller, p Printi
 		if papers, err = s.drawSheets(tx, caller, motions, voters); err != nil {
 			return err
 		}
-		for i, m := range motions {
-			if papers.Motions[i].Form, err = s.questionsOnPaper(tx, m.ID); err != nil {
-				return err
-			}
+		for _, m := range motions {
 			if err := s.Audit.RecordOn(ctx, tx, caller, model.PrintPapers, m, "print", ""); err != nil {
 				return err
 			}
 		}
 		return nil
 	})
-	if err != nil {
-		return err
+	if err == nil && len(papers.Voters) == 0 { // a repeated request: its first answer is not stored
+		err = ErrNothingToPrint.At("body", "这次打印已经提交过，请重新打印")
 	}
-	return document.BallotPapers(w, papers)
+	return papers, err
 }
 
 func (s *Service) findPrintable(tx *gorm.DB, caller model.Caller, ids []string) ([]*model.Motion, error) {
@@ -91,6 +87,9 @@ func (s *Service) findPrintable(tx *gorm.DB, caller model.Caller, ids []string) 
 		}
 		if i > 0 && (m.EstateID != motions[0].EstateID || m.OwnersVote() != motions[0].OwnersVote()) {
 			return nil, ErrSameScope.At(fmt.Sprintf("body.motion_ids[%d]", i), "与第一个事项的范围或类别不同")
+		}
+		if len(ids) > 1 && !m.IsPlain() {
+			return nil, ErrSameScope.At(fmt.Sprintf("body.motion_ids[%d]", i), "业主大会、多选一和选举的表决票须单独打印")
 		}
 		motions = append(motions, m)
 	}
@@ -162,24 +161,11 @@ func homesKey(homes []model.RollProperty) string {
 // is not theirs.
 func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.Motion,
 	voters []*sheetVoter) (document.Papers, error) {
-	m := motions[0]
-	out := document.Papers{Convener: m.Convener, BallotBox: m.BallotBox, ByPhone: s.Code != nil, Privacy: privacyLine}
-	if err := tx.Raw("SELECT name FROM estates WHERE id = ?", m.EstateID).Scan(&out.Estate).Error; err != nil {
-		return out, fmt.Errorf("read an estate's name: %w", err)
-	}
-	var err error
-	if out.Telephone, err = identity.Telephone(tx, m.AreaCode); err != nil {
+	out, err := s.papersOf(tx, motions)
+	if err != nil {
 		return out, err
 	}
-	for _, m := range motions {
-		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary, Text: m.Text,
-			Question: m.Question, Closes: m.ClosesAt}
-		for _, item := range m.Items {
-			question.Items = append(question.Items, item.Label)
-		}
-		out.Motions = append(out.Motions, question)
-	}
-	names, err := s.ownerNames(tx, voters)
+	names, err := s.ownerNames(tx, homesOfVoters(voters))
 	if err != nil {
 		return out, err
 	}
@@ -187,7 +173,7 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 		if len(v.on) != len(motions) {
 			return out, ErrSameScope.At("body.motion_ids", "这几个事项的名册不同，请分别打印")
 		}
-		code, err := s.insertSheet(tx, caller, m, v)
+		code, err := s.insertSheet(tx, caller, motions[0], v)
 		if err != nil {
 			return out, err
 		}
@@ -201,6 +187,35 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 			}
 		}
 		out.Voters = append(out.Voters, printed)
+	}
+	return out, nil
+}
+
+// papersOf returns what all papers of some motions have in common.
+func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Papers, error) {
+	first := motions[0]
+	out := document.Papers{Convener: first.Convener, BallotBox: first.BallotBox, ByPhone: s.Code != nil,
+		Privacy: privacyLine}
+	if err := tx.Raw("SELECT name FROM estates WHERE id = ?", first.EstateID).Scan(&out.Estate).Error; err != nil {
+		return out, fmt.Errorf("read an estate's name: %w", err)
+	}
+	var err error
+	if out.Telephone, err = identity.Telephone(tx, first.AreaCode); err != nil {
+		return out, err
+	}
+	if !first.IsPlain() {
+		out.Title, motions = first.Title, first.Motions()
+	}
+	for _, m := range motions {
+		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary, Text: m.Text,
+			Question: m.Question, Closes: m.ClosesAt, Selection: SelectionOf(m)}
+		for _, item := range m.Items {
+			question.Items = append(question.Items, item.Label)
+		}
+		if question.Form, err = s.questionsOnPaper(tx, m.ID); err != nil {
+			return out, err
+		}
+		out.Motions = append(out.Motions, question)
 	}
 	return out, nil
 }
@@ -294,14 +309,18 @@ func (s *Service) questionsOnPaper(tx *gorm.DB, motionID string) (*document.Pape
 	return &document.PaperForm{Title: v.Title, Intro: v.Intro, Questions: questions}, err
 }
 
-// ownerNames reads the full names of the owners that the roll has, by home: a
-// paper names whom it is for. A home whose owner the roll did not know takes
-// the owners of today.
-func (s *Service) ownerNames(tx *gorm.DB, voters []*sheetVoter) (map[string][]string, error) {
+func homesOfVoters(voters []*sheetVoter) []model.RollProperty {
 	var homes []model.RollProperty
 	for _, v := range voters {
 		homes = append(homes, v.homes...)
 	}
+	return homes
+}
+
+// ownerNames reads the full names of the owners that the roll has, by home: a
+// paper names whom it is for. A home whose owner the roll did not know takes
+// the owners of today.
+func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty) (map[string][]string, error) {
 	names := map[string][]string{}
 	for chunk := range slices.Chunk(homes, 500) {
 		ids := make([]string, 0, len(chunk))

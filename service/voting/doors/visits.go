@@ -7,12 +7,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/changes"
-	"gongdi/service/fault"
-	"gongdi/service/files"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 )

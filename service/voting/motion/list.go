@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 const openAtPlace = `SELECT * FROM motions WHERE estate_id = ? AND scope_id IN ? AND stage = 'published'
@@ -26,6 +26,7 @@ func (s *Base) OpenAt(ctx context.Context, estateID string, scopes []string) ([]
 // Page narrows a list of motions to a status, and to a part of it.
 type Page struct {
 	Status        model.Status
+	Assemblies    bool // no other motions
 	Offset, Limit int
 }
 
@@ -47,6 +48,9 @@ func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]mod
 	if caller.Role == model.RoleGrid {
 		from, own = from+motionsInGrid, append(own, caller.ID)
 	}
+	if p.Assemblies {
+		from += " AND method = 'assembly'"
+	}
 	filter, args := StatusFilter(p.Status, s.Now())
 	return s.ListMotions(ctx, from+filter, append(own, args...), p)
 }
@@ -57,6 +61,10 @@ func (s *Base) ListMotions(ctx context.Context, from string, args []any, p Page)
 		Order: "created_at DESC, id DESC", Reversed: "created_at, id", Args: args, ByID: "FROM motions WHERE id"},
 		p.Offset, p.Limit)
 }
+
+// Held is the subquery of the few motions on hold, which count beyond count_until. It
+// has an index of its own, so that a list's index still covers the list.
+const Held = "(SELECT id FROM motions WHERE hold_reason > '')"
 
 // StatusFilter narrows a list to a status at an instant, as Motion.StatusAt
 // derives it.
@@ -69,9 +77,9 @@ func StatusFilter(status model.Status, now time.Time) (string, []any) {
 	case model.StatusOpen:
 		return " AND stage = 'published' AND opens_at <= ? AND closes_at > ?", []any{now, now}
 	case model.StatusCounting:
-		return " AND stage = 'published' AND closes_at <= ? AND count_until > ?", []any{now, now}
+		return " AND stage = 'published' AND closes_at <= ? AND (count_until > ? OR id IN " + Held + ")", []any{now, now}
 	case model.StatusClosed:
-		return " AND (stage = 'sealed' OR stage = 'published' AND count_until <= ?)", []any{now}
+		return " AND (stage = 'sealed' OR stage = 'published' AND count_until <= ? AND id NOT IN " + Held + ")", []any{now}
 	case model.StatusCancelled:
 		return " AND stage = 'cancelled'", nil
 	default:

@@ -11,14 +11,16 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/cache"
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 	"gongdi/service/surveys"
-	"gongdi/service/vault"
 	"gongdi/service/voting/count"
 )
 
@@ -30,15 +32,20 @@ type Base struct {
 	Key   *evidence.Key
 	store.Clock
 	Terms   Terms
+	Files   *files.Service   // for the attachments of a copy
 	Surveys *surveys.Service // whose questionnaires go with motions
 	// Code draws the code that leads a phone to a motion, as a picture; nil where
 	// there is no mini-program, so that people vote on paper alone.
 	Code func(ctx context.Context, m *model.Motion) ([]byte, error)
 
-	Tallies count.Cache
+	// Versions find what an option may stand for, in the services that keep it.
+	Versions map[model.RefType]FindVersion
+
+	Tallies cache.Cache[string, *count.Tally]
 	// questionnaires are what published motions carry, by motion, or nil: what is
 	// frozen never changes, and every ballot asks for it.
 	questionnaires sync.Map
+	forms          sync.Map // likewise; see FormOf
 }
 
 // Terms are the local rules of procedure.
@@ -51,6 +58,8 @@ type Terms struct {
 	CountingDays int
 	// Principals is how many an agent may cast for at once, 3 unless set.
 	Principals int
+	// VersionsADay is how often a resident may cast one ballot in a day, 30 unless set.
+	VersionsADay int
 }
 
 // MaxPrincipals is how many an agent may cast for at once.
@@ -87,9 +96,11 @@ func WhyClosed(m *model.Motion) error {
 
 const motionByID = "SELECT * FROM motions WHERE id = ?"
 
-// Read reads a motion that exists.
+// Read reads a motion, an assembly, or one question of an assembly.
 func Read(tx *gorm.DB, id string) (*model.Motion, error) {
-	return store.One[model.Motion](tx, "motion "+id, motionByID, id)
+	return OrQuestion(tx, id, func(id string) (*model.Motion, error) {
+		return store.One[model.Motion](tx, "motion "+id, motionByID, id)
+	})
 }
 
 // LockMotion reads a motion that nobody else changes or votes in until the transaction ends.
@@ -97,9 +108,9 @@ func (s *Base) LockMotion(tx *gorm.DB, id string) (*model.Motion, error) {
 	return store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", id)
 }
 
-// FindForStaff is a motion as a member of staff may see it: in their area, and for who
+// FindAnyForStaff is a motion or question as a member of staff may see it: in their area, and for who
 // only reads figures not before it is published.
-func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Motion, error) {
+func (s *Base) FindAnyForStaff(ctx context.Context, caller model.Caller, id string) (*model.Motion, error) {
 	m, err := Read(s.DB.Read(ctx), id)
 	if err != nil {
 		return nil, err
@@ -116,8 +127,15 @@ func (s *Base) FindForStaff(ctx context.Context, caller model.Caller, id string)
 }
 
 // ChangeMotion runs fn on a motion that nobody else changes meanwhile; ballots under
-// way are waited for, and later ones wait.
+// way are waited for, and later ones wait. It refuses as KeepAuthentic does.
 func (s *Base) ChangeMotion(ctx context.Context, id string,
+	fn func(tx *gorm.DB, m *model.Motion) error) (*model.Motion, error) {
+	return s.changeLocked(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
+		return KeepAuthentic(tx, s.Vault, m, func() error { return fn(tx, m) })
+	})
+}
+
+func (s *Base) changeLocked(ctx context.Context, id string,
 	fn func(tx *gorm.DB, m *model.Motion) error) (*model.Motion, error) {
 	m, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Motion, error) {
 		m, err := s.LockMotion(tx, id)
@@ -200,3 +218,6 @@ func NewRemark(code, format string, values ...any) Remark {
 func IsVisibleToStaff(caller model.Caller, m *model.Motion) bool {
 	return caller.Covers(m.AreaCode) && (m.Stage != model.StageDraft || caller.Role.May(model.DraftMotions))
 }
+
+// AttachmentsOf is what the attachments of a motion belong to.
+func AttachmentsOf(id string) model.About { return model.About{Type: "motion", ID: id} }

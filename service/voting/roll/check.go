@@ -10,14 +10,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
-	"gongdi/service/store"
-	"gongdi/service/vault"
 	"gongdi/service/voting/motion"
 )
 
@@ -110,7 +110,7 @@ func (s *Service) ChecksOf(ctx context.Context, caller model.Caller) ([]Entry, e
 }
 
 func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, own []string) ([]Entry, error) {
-	r, err := Draw(db, m)
+	r, err := Draw(db, s.Vault, m)
 	if err != nil {
 		return nil, err
 	}

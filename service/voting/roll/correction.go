@@ -8,12 +8,12 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/evidence"
-	"gongdi/service/fault"
-	"gongdi/service/files"
 	"gongdi/service/identity"
-	"gongdi/service/store"
 	"gongdi/service/voting/motion"
 )
 
@@ -42,9 +42,9 @@ func (s *Service) ProposeCorrection(ctx context.Context, caller model.Caller, mo
 		if err := s.checkCorrectable(m); err != nil {
 			return err
 		}
-		plan, err := planCorrection(tx, m, homes)
+		plan, err := s.planCorrection(tx, m, homes)
 		if err == nil && len(plan.changes) < len(homes) { // what is right already plays no part
-			plan, err = planCorrection(tx, m, homesIn(plan.changes))
+			plan, err = s.planCorrection(tx, m, homesIn(plan.changes))
 		}
 		if err != nil {
 			return err

@@ -8,9 +8,9 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/fault"
-	"gongdi/service/store"
 )
 
 // correctionPlan is what a correction would do to a roll.
@@ -24,12 +24,12 @@ type correctionPlan struct {
 
 const homesOfRoll = "SELECT * FROM roll_properties WHERE motion_id = ? ORDER BY position"
 
-func planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (*correctionPlan, error) {
+func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (*correctionPlan, error) {
 	p := &correctionPlan{motion: m}
 	if err := tx.Raw(homesOfRoll, m.ID).Scan(&p.before).Error; err != nil {
 		return nil, fmt.Errorf("read the homes on the roll of motion %s: %w", m.ID, err)
 	}
-	fresh, err := Draw(tx, m)
+	fresh, err := Draw(tx, s.Vault, m)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
 // sameAsProposed plans anew and refuses when it is not what was proposed and
 // read by whoever applies it.
 func (s *Service) sameAsProposed(tx *gorm.DB, m *model.Motion, c *model.RollCorrection) (*correctionPlan, error) {
-	plan, err := planCorrection(tx, m, homesIn(c.Changes))
+	plan, err := s.planCorrection(tx, m, homesIn(c.Changes))
 	var refused *fault.Error
 	if errors.As(err, &refused) {
 		return nil, ErrCorrectionOutdated

@@ -8,8 +8,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/store"
 )
 
 const motionsOfHome = `SELECT m.* FROM roll_properties p JOIN motions m ON m.id = p.motion_id
@@ -64,7 +64,8 @@ func HasHomeSince(tx *gorm.DB, properties []string, since time.Time) (bool, erro
 }
 
 const votesThatStay = `SELECT m.* FROM roll_properties p JOIN motions m ON m.id = p.motion_id
-WHERE p.property_id = ? AND m.stage = 'published' AND m.count_until > ? ORDER BY m.closes_at, m.id`
+WHERE p.property_id = ? AND m.stage = 'published' AND (m.count_until > ? OR m.hold_reason <> '')
+ORDER BY m.closes_at, m.id`
 
 // StayingWith lists the votes under way whose roll has a home: whoever owned it
 // when the roll was published votes there, whatever the registry says now.
@@ -76,7 +77,8 @@ func (s *Service) StayingWith(ctx context.Context, propertyID string) ([]model.M
 	return rows, nil
 }
 
-const votesThatStayAfterImport = `SELECT * FROM motions WHERE stage = 'published' AND count_until > ? AND id IN (
+const votesThatStayAfterImport = `SELECT * FROM motions WHERE stage = 'published' 
+AND (count_until > ? OR hold_reason <> '') AND id IN (
   SELECT p.motion_id FROM roster_import_homes h
   JOIN property_changes c ON c.property_id = h.property_id AND c.import_id = h.import_id AND c.fields LIKE '%owners%'
   JOIN roll_properties p ON p.property_id = h.property_id WHERE h.import_id = ? AND h.changed = 1)

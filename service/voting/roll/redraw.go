@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/fault"
 )
 
 // redrawing brings named homes of a roll to what the registry says now, and

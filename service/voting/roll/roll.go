@@ -4,19 +4,19 @@
 package roll
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
-	"gongdi/service/store"
 	"gongdi/service/voting/motion"
 )
 
@@ -27,6 +27,7 @@ type Service struct{ *motion.Base }
 type Roll struct {
 	Voters     []model.RollVoter
 	owners     map[string][]model.Owner // by home
+	shared     []sharedNumber
 	Properties []model.RollProperty
 	Digest     string
 	Area       quantity.Area
@@ -55,7 +56,7 @@ var scopeColumn = map[model.ScopeType]string{
 
 // Draw makes the roll of a motion from the registry: who is one voter with
 // which homes, and the fingerprint of it all.
-func Draw(tx *gorm.DB, m *model.Motion) (*Roll, error) {
+func Draw(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
 	var homes []rollHome
 	if err := tx.Raw(fmt.Sprintf(rollHomes, scopeColumn[m.ScopeType]), m.ScopeID).Scan(&homes).Error; err != nil {
 		return nil, fmt.Errorf("read the homes of motion %s: %w", m.ID, err)
@@ -65,7 +66,15 @@ func Draw(tx *gorm.DB, m *model.Motion) (*Roll, error) {
 	if err != nil {
 		return nil, err
 	}
-	return composeRoll(m, homes, owners), nil
+	var shared []sharedNumber
+	if m.OwnersVote() {
+		if shared, err = separateCutNumbers(tx, v, homes, owners); err != nil {
+			return nil, err
+		}
+	}
+	r := composeRoll(m, homes, owners)
+	r.shared = shared
+	return r, nil
 }
 
 func ownersByHome(tx *gorm.DB, m *model.Motion) (map[string][]model.Owner, error) {
@@ -224,20 +233,24 @@ func (r *Roll) ProbablyOneOwner() []motion.Remark {
 }
 
 const (
-	rolledVoters     = "SELECT id, ref, area, incomplete FROM roll_voters WHERE motion_id = ? ORDER BY ref"
+	rolledVoters     = "SELECT id, ref, area, incomplete FROM roll_voters WHERE motion_id = ?"
 	rolledProperties = "SELECT * FROM roll_properties WHERE motion_id = ? ORDER BY voter_id, property_id"
 )
 
 // Lines is the roll as it stands, by reference.
 func Lines(tx *gorm.DB, motionID string) ([]evidence.RollLine, error) {
 	var voters []model.RollVoter
-	var properties []model.RollProperty
-	err := errors.Join(
-		tx.Raw(rolledVoters, motionID).Scan(&voters).Error,
-		tx.Raw(rolledProperties, motionID).Scan(&properties).Error,
-	)
-	if err != nil {
+	if err := tx.Raw(rolledVoters, motionID).Scan(&voters).Error; err != nil {
 		return nil, fmt.Errorf("read the roll of motion %s: %w", motionID, err)
+	}
+	return LinesOf(tx, motionID, voters)
+}
+
+// LinesOf is Lines for voters that were read already.
+func LinesOf(tx *gorm.DB, motionID string, voters []model.RollVoter) ([]evidence.RollLine, error) {
+	var properties []model.RollProperty
+	if err := tx.Raw(rolledProperties, motionID).Scan(&properties).Error; err != nil {
+		return nil, fmt.Errorf("read the homes on the roll of motion %s: %w", motionID, err)
 	}
 	own := map[string][]model.RollProperty{}
 	for _, p := range properties {
@@ -247,5 +260,6 @@ func Lines(tx *gorm.DB, motionID string) ([]evidence.RollLine, error) {
 	for i := range voters {
 		lines = append(lines, rollLine(&voters[i], own[voters[i].ID]))
 	}
+	slices.SortFunc(lines, func(a, b evidence.RollLine) int { return strings.Compare(a.Ref, b.Ref) })
 	return lines, nil
 }

@@ -1,0 +1,70 @@
+package api
+
+import (
+	"github.com/danielgtaylor/huma/v2"
+)
+
+// AcceptNullLists lets requests send null for a list, as Go and Java clients do for an empty
+// one. A required list that must not be empty stays refused, and no list of a response
+// becomes nullable. It is called once, when all routes are there.
+func (a *API) AcceptNullLists() {
+	doc := a.huma.OpenAPI()
+	inRequests, inResponses := map[*huma.Schema]bool{}, map[*huma.Schema]bool{}
+	for _, item := range doc.Paths {
+		for _, operation := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
+			if operation == nil {
+				continue
+			}
+			if body := operation.RequestBody; body != nil && body.Content["application/json"] != nil {
+				a.collectSchemas(body.Content["application/json"].Schema, inRequests)
+			}
+			for _, response := range operation.Responses {
+				if content := response.Content["application/json"]; content != nil {
+					a.collectSchemas(content.Schema, inResponses)
+				}
+			}
+		}
+	}
+	for schema := range inRequests {
+		if !inResponses[schema] {
+			allowNullLists(schema)
+		}
+	}
+}
+
+// batches are lists of things to do, for which null asks for nothing.
+var batches = map[string]bool{"findings": true, "ids": true, "rows": true, "voter_ids": true}
+
+func allowNullLists(object *huma.Schema) {
+	required := map[string]bool{}
+	for _, name := range object.Required {
+		required[name] = true
+	}
+	for name, property := range object.Properties {
+		mustHaveItems := required[name] && property.MinItems != nil && *property.MinItems > 0 && !batches[name]
+		if property.Type == huma.TypeArray && !mustHaveItems {
+			property.Nullable = true
+		}
+	}
+}
+
+// collectSchemas adds a schema and all that it refers to.
+func (a *API) collectSchemas(s *huma.Schema, into map[*huma.Schema]bool) {
+	if s == nil || into[s] {
+		return
+	}
+	into[s] = true
+	if s.Ref != "" {
+		a.collectSchemas(a.huma.OpenAPI().Components.Schemas.SchemaFromRef(s.Ref), into)
+	}
+	a.collectSchemas(s.Items, into)
+	if values, ok := s.AdditionalProperties.(*huma.Schema); ok {
+		a.collectSchemas(values, into)
+	}
+	for _, part := range s.Properties {
+		a.collectSchemas(part, into)
+	}
+	for _, part := range s.OneOf {
+		a.collectSchemas(part, into)
+	}
+}

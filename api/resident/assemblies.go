@@ -1,0 +1,66 @@
+package resident
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/evidence"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/motion"
+)
+
+// registerAssemblies declares an assembly's own calls. Those on a ballot's proof, conflict and dispute
+// are a motion's, with the assembly's id.
+func (h *handlers) registerAssemblies(a *api.API) {
+	const tag = "业主大会"
+	show := getRoute("/assemblies/{id}", tag, "an assembly with its motions, and the ballots one may cast")
+	api.HandleOn(a, api.On(show, h.seesAssembly), h.showMotion)
+	tally := getRoute("/assemblies/{id}/tally", tag, "how an assembly and each of its motions stand")
+	api.Handle(a, api.On(tally, h.seesAssembly), h.showAssemblyTally)
+	cast := newRoute(http.MethodPut, "/assemblies/{id}/ballots/{voter_id}", tag, "answer all motions, or none is stored")
+	cast.Check, cast.HandlerChecks = h.checkMayCast, true
+	api.Handle(a, cast, h.castAssemblyBallot)
+}
+
+func (h *handlers) seesAssembly(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
+	return motion.OnlyAssembly(h.seesMotion(ctx, caller, param))
+}
+
+func (h *handlers) showAssemblyTally(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[api.AssemblyTally], error) {
+	t, err := h.Voting.Tally(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AssemblyTallyOf(t, true)), nil
+}
+
+type submittedBody struct {
+	VoterID string           `json:"voter_id"`
+	CastAt  time.Time        `json:"cast_at"`
+	Receipt evidence.Receipt `json:"receipt" doc:"one for all answers; its motion_id is the assembly's"`
+}
+
+func (h *handlers) castAssemblyBallot(ctx context.Context, in *struct {
+	ID      string `path:"id"`
+	VoterID string `path:"voter_id"`
+	Body    struct {
+		Answers []api.Mark `json:"answers" minItems:"1" maxItems:"12" doc:"one for each motion"`
+		Comment string     `json:"comment,omitempty" maxLength:"500"`
+	}
+}) (*api.Body[submittedBody], error) {
+	marks, _, err := api.ReadMarks(append([]api.Mark{}, in.Body.Answers...))
+	if err != nil {
+		return nil, motion.Relocate(err, "body.marks", "body.answers")
+	}
+	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx),
+		ballot.Vote{MotionID: in.ID, VoterID: in.VoterID, Marks: marks, Comment: in.Body.Comment})
+	if err != nil {
+		return nil, motion.Relocate(err, "body.marks", "body.answers")
+	}
+	return api.Answer(submittedBody{VoterID: c.VoterID, CastAt: c.CastAt, Receipt: c.Receipt}), nil
+}

@@ -1,0 +1,68 @@
+package resident
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/model"
+)
+
+type evidenceRequestBody struct {
+	Status model.EvidenceStatus `json:"status" enum:"none,open,granted,refused" doc:"a scrutineer's is granted"`
+	Answer string               `json:"answer" doc:"of the street"`
+}
+
+// EvidencePath names a motion.
+type EvidencePath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) registerEvidence(a *api.API) {
+	route := func(method, path, name string) api.Route {
+		r := newRoute(method, "/motions/{id}/"+path, "表决", name)
+		r.Check = h.onRoll
+		return r
+	}
+	api.Handle(a, route(http.MethodGet, "evidence-request", "whether one may take the evidence"), h.showEvidenceRequest)
+	api.Handle(a, route(http.MethodPut, "evidence-request", "ask the street for the evidence; logged"), h.askForEvidence)
+	api.Handle(a, route(http.MethodGet, "evidence.zip", "the evidence, for a scrutineer or once it is granted; logged"),
+		func(ctx context.Context, in *EvidencePath) (*api.File, error) { return h.writeEvidence(ctx, in.ID, "") })
+}
+
+func (h *handlers) showEvidenceRequest(ctx context.Context, in *EvidencePath) (*api.Body[evidenceRequestBody], error) {
+	r, err := h.Voting.Authority.FindEvidenceRequest(ctx, api.Caller(ctx), in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(evidenceRequestBody{Status: r.Status, Answer: r.Answer}), nil
+}
+
+func (h *handlers) askForEvidence(ctx context.Context, in *struct {
+	EvidencePath
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[evidenceRequestBody], error) {
+	m, err := h.Voting.EnsureSealed(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.Voting.Authority.RequestEvidence(ctx, api.Caller(ctx), m, in.Body.Reason); err != nil {
+		return nil, err
+	}
+	return h.showEvidenceRequest(ctx, &in.EvidencePath)
+}
+
+func (h *handlers) writeEvidence(ctx context.Context, motionID, reason string) (*api.File, error) {
+	if _, err := h.Voting.EnsureSealed(ctx, motionID); err != nil {
+		return nil, err
+	}
+	if err := h.Voting.Authority.MayTakeEvidence(ctx, api.Caller(ctx), motionID); err != nil {
+		return nil, err
+	}
+	return api.Save("application/zip", "evidence-"+motionID+".zip", func(w io.Writer) error {
+		return h.Voting.Bundle(ctx, api.Caller(ctx), motionID, reason, w)
+	})
+}

@@ -1,0 +1,117 @@
+package resident
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+// renewalBody says that an estate has a project or a published scheme.
+type renewalBody struct {
+	EstateID  string        `json:"estate_id"`
+	WorksDone *int          `json:"works_done_bp,omitempty" doc:"hundredths of a percent; absent without a project"`
+	Days      []api.DayBody `json:"days" doc:"today's and tomorrow's work at one's stairwells and in the whole estate"`
+}
+
+// disruptionBody is an announced outage, or announced works.
+type disruptionBody struct {
+	NoticeID string           `json:"notice_id"`
+	Kind     model.NoticeKind `json:"kind" enum:"@notice_kind"`
+	Title    string           `json:"title"`
+	Audience api.AudienceBody `json:"audience"`
+	From     time.Time        `json:"from"`
+	Until    *time.Time       `json:"until,omitempty"`
+}
+
+// paymentBody is a pledge that has a due date and is not paid in full.
+type paymentBody struct {
+	PledgeID string          `json:"pledge_id"`
+	Purpose  api.PurposeBody `json:"purpose"`
+	Label    string          `json:"label" doc:"of the home"`
+	ToCome   quantity.Fen    `json:"to_come_fen"`
+	DueOn    quantity.Date   `json:"due_on" format:"date"`
+}
+
+// addRenewals adds the renewal of each estate in which the caller has a verified home.
+func (h *handlers) addRenewals(ctx context.Context, caller model.Caller, body *homeBody) error {
+	var estates []string
+	for i := range body.Homes {
+		if home := &body.Homes[i]; home.Status == model.BindingVerified && !slices.Contains(estates, home.EstateID) {
+			estates = append(estates, home.EstateID)
+		}
+	}
+	if len(estates) == 0 {
+		return nil
+	}
+	progress, err := h.Projects.WorksDoneIn(ctx, estates)
+	if err != nil {
+		return err
+	}
+	planned, err := h.Schemes.EstatesWithSchemes(ctx, estates)
+	if err != nil {
+		return err
+	}
+	for _, id := range estates {
+		if done, hasProject := progress[id]; hasProject {
+			days, err := h.nearDays(ctx, caller, id)
+			if err != nil {
+				return err
+			}
+			body.Renewals = append(body.Renewals, renewalBody{EstateID: id, WorksDone: &done, Days: days})
+		} else if slices.Contains(planned, id) {
+			body.Renewals = append(body.Renewals, renewalBody{EstateID: id})
+		}
+	}
+	return nil
+}
+
+// nearDays lists today's and tomorrow's work that concerns the caller.
+func (h *handlers) nearDays(ctx context.Context, caller model.Caller, estateID string) ([]api.DayBody, error) {
+	all, err := h.Projects.DaysFor(ctx, caller, estateID)
+	tomorrow := quantity.DateOf(h.Projects.Now()).AddDays(1)
+	var days []api.DayBody
+	for i := range all {
+		if all[i].OnDate <= tomorrow {
+			days = append(days, api.WorksDay(all[i]))
+		}
+	}
+	return days, err
+}
+
+func (h *handlers) addDisruptions(ctx context.Context, caller model.Caller, body *homeBody) error {
+	endOfTomorrow := quantity.DateOf(h.Notices.Now()).AddDays(2).Start()
+	all, err := h.Notices.Disruptions(ctx, caller, endOfTomorrow)
+	for i := range all {
+		n := &all[i]
+		body.Disruptions = append(body.Disruptions, disruptionBody{
+			NoticeID: n.ID, Kind: n.Kind, Title: n.Title, From: *n.HappensFrom, Until: n.HappensUntil,
+			Audience: api.AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel},
+		})
+	}
+	return err
+}
+
+func (h *handlers) addPayments(ctx context.Context, caller model.Caller, body *homeBody) error {
+	due, err := h.Funds.PaymentsDue(ctx, caller)
+	for i := range due {
+		body.Payments = append(body.Payments, newPaymentBody(&due[i]))
+	}
+	return err
+}
+
+func newPaymentBody(p *funds.Pledged) paymentBody {
+	return paymentBody{
+		PledgeID: p.ID, Purpose: api.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Label: p.Label,
+		ToCome: p.MoneyToCome(), DueOn: p.DueOn,
+	}
+}
+
+func (h *handlers) addScrutinies(ctx context.Context, caller model.Caller, body *homeBody) (err error) {
+	body.Scrutinies, err = h.Voting.Authority.ScrutiniesOf(ctx, caller)
+	return err
+}

@@ -1,0 +1,43 @@
+package resident
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/service/voting/motion"
+)
+
+func (h *handlers) registerMotionFiles(a *api.API, tag string) {
+	list := getRoute("/motions/{id}/files", tag, "the attachments of a motion")
+	list.Check = h.maySeeMotion
+	api.Handle(a, list, h.listMotionFiles)
+	show := getRoute("/motions/{id}/files/{file_id}", tag, "an attachment")
+	show.Check = h.maySeeMotion
+	api.Handle(a, show, h.showMotionFile)
+}
+
+type motionFilesBody struct {
+	Files []string `json:"file_ids"`
+}
+
+func (h *handlers) listMotionFiles(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[motionFilesBody], error) {
+	ids, err := h.Files.IDs(ctx, motion.AttachmentsOf(in.ID))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(motionFilesBody{ids}), nil
+}
+
+func (h *handlers) showMotionFile(ctx context.Context, in *struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, motion.AttachmentsOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

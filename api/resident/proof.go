@@ -1,0 +1,37 @@
+package resident
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/service/evidence"
+)
+
+type proofBody struct {
+	Result    string                   `json:"result" doc:"the signed text, to the byte; JSON with motion.id and ballots.root"`
+	Signature string                   `json:"signature" doc:"SM2 on result, DER in base64"`
+	PublicKey string                   `json:"public_key" doc:"PEM; trust it only if its fingerprint is the receipt's key"`
+	Leaf      api.Maybe[evidence.Leaf] `json:"leaf" doc:"null for a result from before gongdi-result/3"`
+	Path      []evidence.Step          `json:"path" doc:"from the leaf up to ballots.root"`
+}
+
+func (h *handlers) registerProof(a *api.API) {
+	proof := getRoute("/motions/{id}/ballots/{voter_id}/proof", "表决", "one's own ballot's path in the signed result")
+	proof.Check = h.checkMayCast
+	api.Handle(a, proof, h.showProof)
+}
+
+func (h *handlers) showProof(ctx context.Context, in *struct {
+	ID      string `path:"id"`
+	VoterID string `path:"voter_id"`
+}) (*api.Body[proofBody], error) {
+	p, err := h.Voting.PathOf(ctx, in.ID, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	body := proofBody{Result: p.Seal.Text, Signature: p.Seal.Signature, PublicKey: p.Seal.PublicKey, Path: p.Path}
+	if p.Leaf != nil {
+		body.Leaf = api.Some(*p.Leaf)
+	}
+	return api.Answer(body), nil
+}

@@ -1,0 +1,75 @@
+package server
+
+import (
+	"context"
+	"runtime/debug"
+	"time"
+
+	"gongdi/model"
+	"gongdi/service/backup"
+	"gongdi/service/settings"
+	"gongdi/service/system"
+)
+
+// commit is set by the linker in a build that has no repository to ask.
+var commit string
+
+// Build returns the version and the commit of this program.
+func Build() string {
+	revision := commit
+	if info, ok := debug.ReadBuildInfo(); ok && revision == "" {
+		for _, setting := range info.Settings {
+			if setting.Key == "vcs.revision" {
+				revision = setting.Value
+			}
+		}
+	}
+	if revision == "" {
+		return Version + " (commit unknown)"
+	}
+	return Version + " (" + revision[:min(len(revision), 7)] + ")"
+}
+
+// AddSystem adds the first start, the status and backups, which need the process that serves.
+// It is called before the first request.
+func (s *Server) AddSystem(o Options, host system.Host) {
+	s.API.SetAccessLog(host.AccessLog)
+	s.System = &system.Service{
+		Host: host, DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Messages: s.Messages,
+		Calendar: s.Calendar, Settings: o.Settings, Version: Build(), Now: o.Now,
+		StaffNetworks: o.Settings.StaffNetworks, TrustsProxy: len(o.Settings.TrustedProxies) > 0,
+		County: s.County,
+		Backups: &backup.Service{
+			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now},
+			Vault:  o.Vault, Audit: s.Audit, Folder: o.Settings.BackupFolder(),
+			FolderFixed: o.Settings.IsFixed(settings.BackupFolder),
+		},
+	}
+}
+
+// RunBackups makes the backups that fall due, until ctx ends. Every replica may do it.
+func (s *Server) RunBackups(ctx context.Context) {
+	runEvery(ctx, 3*time.Second, jobsByName{"back up": s.System.Backups.RunDue})
+}
+
+func systemWords() map[string]WordList {
+	return map[string]WordList{
+		"backup_kind": listOf([]word[model.BackupKind]{
+			{model.BackupNightly, "每日自动"}, {model.BackupManual, "手动"}, {model.BackupCommand, "命令行"},
+			{model.BackupUpgrade, "升级前"},
+		}),
+		"backup_state": listOf([]word[model.BackupState]{
+			{model.BackupRequested, "等待开始"}, {model.BackupRunning, "正在备份"}, {model.BackupVerified, "校验通过"},
+			{model.BackupUnverified, "未校验"}, {model.BackupFailed, "失败"},
+		}),
+		"check_level": listOf([]word[model.CheckLevel]{
+			{model.CheckOK, "正常"}, {model.CheckUnset, "未配置"}, {model.CheckWarning, "警告"},
+		}),
+		"system_check": listOf([]word[string]{
+			{"version", "软件版本"}, {"backup", "数据备份"}, {"storage", "存储空间"}, {"wechat", "微信连接"},
+			{"templates", "消息模板"}, {"messages", "未送达消息"}, {"holidays", "节假日安排"},
+			{"site", "主办单位"}, {"networks", "办公网络"}, {"access_log", "访问日志"},
+			{"areas", "辖区设置"},
+		}),
+	}
+}

@@ -1,0 +1,108 @@
+package server
+
+import (
+	"errors"
+	"log/slog"
+	"net/http"
+	"strings"
+
+	"github.com/gin-gonic/gin"
+
+	"gongdi/api"
+	"gongdi/config"
+	"gongdi/internal/fault"
+	"gongdi/internal/wechat"
+	"gongdi/service/identity"
+)
+
+// The prefix keeps other sites below the same domain, such as gov.cn, from setting these cookies.
+const (
+	ticketCookie = "__Host-gongdi-login"
+	tokenCookie  = "__Host-gongdi-token" //nolint:gosec // a name
+	// tokenHandover is the time in seconds that the page has to load and take its token.
+	tokenHandover = 300
+)
+
+// webLogin logs residents in through the official account.
+type webLogin struct {
+	identity *identity.Service
+	public   string
+}
+
+func (s *Server) serveWebLogin(settings config.Settings) {
+	engine := s.API.Engine()
+	if file := settings.Web.VerifyFile; config.IsVerifyFile(file) { // WeChat fetches it before it accepts the domain
+		content := strings.TrimSuffix(strings.TrimPrefix(file, "MP_verify_"), ".txt")
+		engine.GET("/"+file, func(c *gin.Context) { c.String(http.StatusOK, content) })
+	}
+	if settings.Web.AppID == "" {
+		return
+	}
+	login := webLogin{identity: s.Identity, public: strings.TrimSuffix(settings.PublicURL, "/")}
+	engine.GET("/oauth/start", login.start)
+	engine.GET("/oauth/callback", login.finish)
+}
+
+func (l webLogin) start(c *gin.Context) {
+	if l.public == "" {
+		writeNote(c, http.StatusServiceUnavailable, note{Head: "手机办理还没有开通", Lines: []string{atTheCounter}})
+		return
+	}
+	if !strings.Contains(c.Request.UserAgent(), "MicroMessenger") {
+		writeNote(c, http.StatusOK, note{Head: "请用微信打开", Lines: []string{"打开微信，点“扫一扫”，再扫一次这个码。", atTheCounter}})
+		return
+	}
+	address, ticket, err := l.identity.BeginWebLogin(l.public+"/oauth/callback", c.Query("to"))
+	if err != nil {
+		refuseLogin(c, "/", err)
+		return
+	}
+	setCookie(c, ticketCookie, ticket, int(identity.WebLoginLife.Seconds()))
+	if !l.identity.Official.WithUnionID {
+		c.Redirect(http.StatusFound, address)
+		return
+	}
+	writeNote(c, http.StatusOK, note{ // WeChat shows its dialogue only after a tap
+		Head: "先用微信登录", Lines: []string{"微信问您的时候，请点“允许”。", "只用来认出是您，不保存昵称和头像。", atTheCounter},
+		Button: "用微信登录", Link: address,
+	})
+}
+
+func (l webLogin) finish(c *gin.Context) {
+	callback := identity.WebCallback{State: c.Query("state"), Code: c.Query("code"), Device: c.Request.UserAgent()}
+	if cookie, err := c.Request.Cookie(ticketCookie); err == nil {
+		callback.Ticket = cookie.Value
+	}
+	pass, page, err := l.identity.FinishWebLogin(c.Request.Context(), callback)
+	if err != nil {
+		refuseLogin(c, page, err)
+		return
+	}
+	api.NoteAccount(c.Request.Context(), pass.Session.SubjectID)
+	setCookie(c, tokenCookie, pass.Token, tokenHandover) // never in an address, which people share
+	c.Redirect(http.StatusSeeOther, "/phone/#"+page)
+}
+
+// setCookie sets a cookie that comes back with WeChat's redirect. The page may read only its token.
+func setCookie(c *gin.Context, name, value string, seconds int) {
+	http.SetCookie(c.Writer, &http.Cookie{ //nolint:gosec // see above
+		Name: name, Value: value, Path: "/", MaxAge: seconds, Secure: true, HttpOnly: name != tokenCookie,
+		SameSite: http.SameSiteLaxMode,
+	})
+}
+
+func refuseLogin(c *gin.Context, page string, err error) {
+	status, why := http.StatusServiceUnavailable, "系统暂时没有回应，请稍后再试"
+	var refusal *fault.Error
+	switch {
+	case errors.Is(err, wechat.ErrSnapshot):
+		writeNote(c, http.StatusForbidden, note{Head: wechat.ErrSnapshot.Detail})
+		return
+	case errors.As(err, &refusal) && refusal.Kind != fault.Unavailable:
+		status, why = http.StatusForbidden, refusal.Detail
+	default:
+		slog.ErrorContext(c.Request.Context(), "a log-in in the browser failed", "error", err)
+	}
+	writeNote(c, status, note{Head: "没有登录上", Lines: []string{why + "。", atTheCounter}, Button: "再试一次",
+		Link: "/phone/#" + page})
+}

@@ -1,0 +1,144 @@
+package accounts
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/identity"
+)
+
+type areaBody struct {
+	Code     string         `json:"code"`
+	Name     string         `json:"name"`
+	Type     model.AreaType `json:"type" enum:"@area_type"`
+	Call     string         `json:"telephone,omitempty" doc:"whom its residents call"`
+	Children []areaBody     `json:"children"`
+}
+
+type accountPath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) registerAccounts(a *api.API) {
+	const tag = "账号"
+	create := staff.PostRoute("/accounts", tag, "make an account, which must change its password first",
+		model.ManageAccounts)
+	create.Status = http.StatusCreated
+	api.Handle(a, create, h.createAccount)
+	api.Handle(a, staff.GetRoute("/accounts", tag, "accounts of one's area", model.ManageAccounts), h.listAccounts)
+	api.HandleOn(a, h.onAccount(staff.GetRoute("/accounts/{id}", tag, "an account", model.ManageAccounts)), h.showAccount)
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/disable", tag, "end an account", model.ManageAccounts)),
+		h.disableAccount)
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/restore", tag, "let a disabled account in again",
+		model.ManageAccounts)), h.restoreAccount)
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/password", tag,
+		"give an account a password to be changed, and unlock it", model.ManageAccounts)), h.resetPassword)
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/reset-totp", tag,
+		"end the second factor of somebody who lost it",
+		model.ManageAccounts)), h.resetTOTP)
+	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/confirm", tag,
+		"let an account be used that another administrator has made or reset", model.ManageAccounts)), h.confirmAccount)
+	api.Handle(a, staff.GetRoute("/areas", tag, "one's own part of the division", model.ReadAreas), h.listAreas)
+	call := api.On(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/areas/{code}/telephone", tag,
+		"say whom the residents of a street or community call", model.EditRegistry)),
+		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
+			return h.Identity.HasArea(ctx, caller, param("code"))
+		})
+	api.Handle(a, call, h.setTelephone)
+}
+
+// onAccount puts a route under an account of the caller's area.
+func (h *handlers) onAccount(r api.Route) api.RouteOn[identity.Account] {
+	return api.On(r, api.ByID(h.Identity.AccountWithin))
+}
+
+func (h *handlers) createAccount(ctx context.Context, in *struct {
+	Body struct {
+		Username string     `json:"username" minLength:"2" maxLength:"64"`
+		Password string     `json:"password" minLength:"1"`
+		Role     model.Role `json:"role" enum:"@role"`
+		Area     string     `json:"area" minLength:"1" maxLength:"12"`
+		Dept     string     `json:"department,omitempty" maxLength:"32" doc:"code of the department, for the role department"`
+		Name     string     `json:"name,omitempty" maxLength:"50"`
+	}
+}) (*api.Body[identity.Account], error) {
+	account, err := h.Identity.CreateStaff(ctx, api.Caller(ctx), identity.NewStaff{
+		Username: in.Body.Username, Password: in.Body.Password, Role: in.Body.Role, AreaCode: in.Body.Area,
+		Department: in.Body.Dept, Name: in.Body.Name,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(account), nil
+}
+
+func (h *handlers) listAccounts(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[identity.Account]],
+	error) {
+	return api.AnswerPage(h.Identity.Accounts(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
+}
+
+func (h *handlers) showAccount(ctx context.Context, account identity.Account,
+	_ *accountPath) (*api.Body[identity.Account], error) {
+	return api.Answer(account), nil
+}
+
+func (h *handlers) disableAccount(ctx context.Context, in *staff.ReasonBody) (*api.Body[identity.Account], error) {
+	return h.answerWithAccount(ctx, in.ID, h.Identity.DisableStaff(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+}
+
+func (h *handlers) restoreAccount(ctx context.Context, in *staff.ReasonBody) (*api.Body[identity.Account], error) {
+	return h.answerWithAccount(ctx, in.ID, h.Identity.RestoreStaff(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+}
+
+func (h *handlers) confirmAccount(ctx context.Context, in *accountPath) (*api.Body[identity.Account], error) {
+	return h.answerWithAccount(ctx, in.ID, h.Identity.ConfirmStaff(ctx, api.Caller(ctx), in.ID))
+}
+
+func (h *handlers) resetPassword(ctx context.Context, in *struct {
+	ID   string `path:"id"`
+	Body struct {
+		Password string `json:"password" minLength:"1"`
+	}
+}) (*api.Body[identity.Account], error) {
+	return h.answerWithAccount(ctx, in.ID, h.Identity.ResetPassword(ctx, api.Caller(ctx), in.ID, in.Body.Password))
+}
+
+func (h *handlers) answerWithAccount(ctx context.Context, id string, err error) (*api.Body[identity.Account], error) {
+	if err != nil {
+		return nil, err
+	}
+	account, err := h.Identity.AccountWithin(ctx, api.Caller(ctx), id)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(account), nil
+}
+
+func (h *handlers) listAreas(ctx context.Context, _ *struct{}) (*api.Body[[]areaBody], error) {
+	tree, err := h.Identity.Areas(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newAreaBodies(tree)), nil
+}
+
+func (h *handlers) setTelephone(ctx context.Context, in *struct {
+	Code string `path:"code"`
+	Body struct {
+		Telephone string `json:"telephone" maxLength:"40" doc:"empty takes it back"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Identity.SetTelephone(ctx, api.Caller(ctx), in.Code, in.Body.Telephone)
+}
+
+func newAreaBodies(parts []identity.Division) []areaBody {
+	bodies := make([]areaBody, 0, len(parts))
+	for _, d := range parts {
+		bodies = append(bodies, areaBody{Code: d.Code, Name: d.Name, Type: d.Type, Call: d.Telephone,
+			Children: newAreaBodies(d.Parts)})
+	}
+	return bodies
+}

@@ -1,0 +1,99 @@
+package accounts
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/reporting"
+)
+
+type lineBody struct {
+	ID         string             `json:"id"`
+	Number     int64              `json:"number" doc:"its place in the whole log; 0 in its first seconds"`
+	At         time.Time          `json:"at"`
+	ActorKind  string             `json:"actor_kind" enum:"staff,resident,console," doc:"console: a command on the server; empty: somebody who is not logged in"`
+	ActorID    string             `json:"actor_id"`
+	Staff      api.StaffName      `json:"staff" doc:"of an account of the office; else its name is empty"`
+	Action     string             `json:"action" doc:"the right that was used, and what was done with it; new ones may come"`
+	ObjectType string             `json:"object_type"`
+	ObjectID   string             `json:"object_id"`
+	ObjectKind string             `json:"object_kind" doc:"object_type in the office's words"`
+	ObjectName string             `json:"object_name" doc:"a title, case number, address or username; may be empty"`
+	Area       string             `json:"area"`
+	Outcome    model.AuditOutcome `json:"outcome" enum:"@audit_outcome"`
+	Code       string             `json:"code" doc:"of a refusal"`
+	Reason     string             `json:"reason"`
+	RequestID  string             `json:"request_id"`
+	Sound      bool               `json:"sound" doc:"false when the line is not as it was written"`
+}
+
+func (h *handlers) registerAuditLog(a *api.API) {
+	route := func(path, name string) api.Route { return staff.GetRoute(path, "审计", name, model.ReadAudit) }
+	api.Handle(a, route("/audit", "the audit log of one's area, the newest first"), h.listAudit)
+	api.Handle(a, route("/audit.xlsx", "the same as a workbook, 50,000 lines at most; logged"), h.exportAudit)
+	api.Handle(a, route("/audit/actors", "the accounts that have lines in one's area"), h.listAuditActors)
+	api.Handle(a, route("/audit/integrity", "check the whole log for deleted, changed and reordered lines"), h.verifyAudit)
+}
+
+// AuditQuery narrows the audit log.
+type AuditQuery struct {
+	ActorID    string             `query:"actor_id" maxLength:"26"`
+	Action     string             `query:"action" maxLength:"64" doc:"with all that begins with it"`
+	ObjectType string             `query:"object_type" maxLength:"24"`
+	ObjectID   string             `query:"object_id" maxLength:"64"`
+	ObjectName string             `query:"object_name" maxLength:"100" doc:"a part of it"`
+	Outcome    model.AuditOutcome `query:"outcome" enum:"@audit_outcome"`
+	From       time.Time          `query:"from" doc:"inclusive"`
+	Until      time.Time          `query:"until" doc:"exclusive"`
+}
+
+func (q *AuditQuery) toFilter() reporting.AuditFilter {
+	return reporting.AuditFilter{ObjectName: q.ObjectName, Filter: audit.Filter{
+		ActorID: q.ActorID, Action: q.Action, ObjectType: q.ObjectType, ObjectID: q.ObjectID,
+		Outcome: q.Outcome, From: q.From, Until: q.Until,
+	}}
+}
+
+func (h *handlers) listAudit(ctx context.Context, in *struct {
+	api.Page
+	AuditQuery
+}) (*api.Body[api.List[lineBody]], error) {
+	f := in.toFilter()
+	f.Offset, f.Limit = in.Offset(), in.PageSize
+	lines, total, err := h.AuditTrail.List(ctx, api.Caller(ctx), f)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(lines, total, func(l reporting.AuditLine) lineBody {
+		return lineBody{
+			ID: l.ID, Number: l.Number, At: l.At, ActorKind: l.ActorKind, ActorID: l.ActorID,
+			Staff: api.StaffName{ID: l.ActorID}, Action: l.Action, ObjectType: l.ObjectType, ObjectID: l.ObjectID,
+			ObjectKind: audit.ObjectWords(l.ObjectType), ObjectName: l.ObjectName, Area: l.AreaCode,
+			Outcome: l.Outcome, Code: l.Code, Reason: l.Reason, RequestID: l.RequestID, Sound: l.Sound,
+		}
+	})), nil
+}
+
+func (h *handlers) exportAudit(ctx context.Context, in *AuditQuery) (*api.File, error) {
+	return api.Save(staff.WorkbookType, "audit.xlsx", func(w io.Writer) error {
+		return h.AuditTrail.Export(ctx, api.Caller(ctx), in.toFilter(), w)
+	})
+}
+
+func (h *handlers) listAuditActors(ctx context.Context, _ *struct{}) (*api.Body[api.List[reporting.AuditActor]],
+	error) {
+	return api.AnswerAll(h.AuditTrail.ListActors(ctx, api.Caller(ctx)))
+}
+
+func (h *handlers) verifyAudit(ctx context.Context, _ *struct{}) (*api.Body[audit.Integrity], error) {
+	report, err := h.Audit.Verify(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(report), nil
+}

@@ -1,0 +1,99 @@
+package accounts
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/county"
+	"gongdi/service/identity"
+)
+
+func (h *handlers) registerCounty(a *api.API) {
+	const tag = "辖区"
+	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/areas", tag, "add a street or a community",
+		model.ManageAreas)), h.addArea)
+	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area", model.ManageAreas)
+	api.Handle(a, api.On(rename, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
+		return h.Identity.HasArea(ctx, caller, param("code"))
+	}), h.renameArea)
+	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount), h.showCounty)
+	api.Handle(a, staff.NewRoute(http.MethodPut, "/county", tag, "set the county's profile", model.ManageCounty),
+		h.setProfile)
+	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/county/administrator", tag,
+		"become the county's administrator, where it has none and one street", model.ManageAccounts)), h.adoptCounty)
+}
+
+func (h *handlers) addArea(ctx context.Context, in *struct {
+	Body struct {
+		Code string `json:"code" maxLength:"20" doc:"nine digits for a street, twelve for a community"`
+		Name string `json:"name" maxLength:"100"`
+	}
+}) (*api.Body[areaBody], error) {
+	return answerWithArea(h.Identity.AddArea(ctx, api.Caller(ctx), in.Body.Code, in.Body.Name))
+}
+
+func (h *handlers) renameArea(ctx context.Context, in *struct {
+	Code string `path:"code"`
+	Body struct {
+		Name string `json:"name" maxLength:"100"`
+	}
+}) (*api.Body[areaBody], error) {
+	return answerWithArea(h.Identity.RenameArea(ctx, api.Caller(ctx), in.Code, in.Body.Name))
+}
+
+func answerWithArea(area model.Area, err error) (*api.Body[areaBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newAreaBodies([]identity.Division{{Area: area}})[0]), nil
+}
+
+// CountyProfile is what the county sets for all its streets.
+type CountyProfile struct {
+	PolicyTitle  string `json:"policy_title" maxLength:"100" doc:"of the document that papers cite"`
+	PolicyNumber string `json:"policy_number" maxLength:"50" doc:"发文字号; may be empty"`
+	BuiltUntil   int    `json:"built_until" minimum:"1949" maximum:"2100" doc:"the last eligible year of completion"`
+	HideRanks    bool   `json:"hide_ranks" doc:"the assessment shows no ranks and no points"`
+}
+
+type countyBody struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+	CountyProfile
+	EditsShared bool `json:"edits_shared" doc:"the caller's area covers every street"`
+	MayAdopt    bool `json:"may_adopt" doc:"the caller may become the county's administrator"`
+}
+
+func (h *handlers) showCounty(ctx context.Context, _ *struct{}) (*api.Body[countyBody], error) {
+	d, p, err := h.County.Show(ctx)
+	if err != nil {
+		return nil, err
+	}
+	mayAdopt, err := h.Identity.MayAdoptCounty(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(countyBody{
+		Code: d.County.Code, Name: d.County.Name, EditsShared: d.ScopeOf(api.Caller(ctx)) == "", MayAdopt: mayAdopt,
+		CountyProfile: CountyProfile{PolicyTitle: p.Policy.Title, PolicyNumber: p.Policy.Number,
+			BuiltUntil: p.BuiltUntil, HideRanks: p.HideRanks},
+	}), nil
+}
+
+func (h *handlers) setProfile(ctx context.Context, in *struct{ Body CountyProfile }) (*api.Body[countyBody], error) {
+	err := h.County.SetProfile(ctx, api.Caller(ctx), county.Profile{
+		Policy:     model.Policy{Title: in.Body.PolicyTitle, Number: in.Body.PolicyNumber},
+		BuiltUntil: in.Body.BuiltUntil, HideRanks: in.Body.HideRanks,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return h.showCounty(ctx, nil)
+}
+
+func (h *handlers) adoptCounty(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.Identity.AdoptCounty(ctx, api.Caller(ctx))
+}

@@ -1,0 +1,21 @@
+// Package accounts serves the office's routes for sessions, accounts, uploads, data requests and the audit log.
+package accounts
+
+import (
+	"gongdi/api"
+	"gongdi/api/staff"
+)
+
+type handlers struct{ staff.Handlers }
+
+// Register declares the routes of this package.
+func Register(a *api.API, s *api.Services) {
+	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	h.registerSessions(a)
+	h.registerTOTP(a)
+	h.registerAccounts(a)
+	h.registerCounty(a)
+	h.registerAuditLog(a)
+	h.dataRequests(a)
+	h.registerFiles(a)
+}

@@ -1,0 +1,175 @@
+// Package committees serves the office's routes for owners' committees and their founding.
+package committees
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/committee"
+	"gongdi/service/committees"
+)
+
+type handlers struct{ staff.Handlers }
+
+const tag = "业主委员会"
+
+// Register declares the routes of this package.
+func Register(a *api.API, s *api.Services) {
+	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	api.HandleOn(a, h.onEstate(http.MethodGet, "/committee",
+		"an estate's committees and groups with their members, its founding, and what is to be done"), h.showPage)
+	form := h.onEstate(http.MethodPost, "/committee", "form the committee that was elected, with its officers and term")
+	form.Status = http.StatusCreated
+	api.HandleOn(a, form, h.formCommittee)
+	api.HandleOn(a, h.onEstate(http.MethodPost, "/committee/newcomers",
+		"add to the committee whom a by-election or a lot has chosen"), h.seatNewcomers)
+	api.HandleOn(a, h.onEstate(http.MethodPut, "/founding/steps/{step}",
+		"record the application, the preparatory group or the posting; the first opens the file"), h.recordStep)
+	api.HandleOn(a, h.onEstate(http.MethodPost, "/founding/abandon", "close a founding without a committee"),
+		h.abandonFounding)
+	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/preparers.pdf", "the preparatory group's names to post, A4"),
+		h.printPreparers)
+	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/files/{file_id}", "a paper of a founding"), h.showFile)
+	api.HandleOn(a, h.onEstate(http.MethodPatch, "/bodies/{body_id}",
+		"record a body's filing, its term, further papers, and members that its papers name"), h.amendBody)
+	api.HandleOn(a, h.onEstate(http.MethodPatch, "/bodies/{body_id}/members/{member_id}",
+		"a member leaves, moves up, takes another office or names another home"), h.changeMember)
+	api.HandleOn(a, h.onEstate(http.MethodGet, "/bodies/{body_id}/filing.pdf",
+		"the papers for filing an elected committee, A4"), h.printFiling)
+	api.Handle(a, staff.GetRoute("/committee-rules", tag, "the periods and sizes of the caller's street",
+		model.SettleKeeping), h.showRules)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/committee-rules", tag,
+		"set the periods and sizes of the caller's street", model.SetCommitteeRules)), h.setRules)
+}
+
+// onEstate declares a route below an estate of the caller's area, and below the body that its path names.
+func (h *handlers) onEstate(method, path, name string) api.RouteOn[*model.Estate] {
+	r := staff.NewRoute(method, "/estates/{id}"+path, tag, name, model.SettleKeeping)
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Estate, error) {
+		e, err := h.Projects.EstateOf(ctx, caller, param("id"))
+		if err != nil || param("body_id") == "" {
+			return e, err
+		}
+		return e, h.Committees.HasBody(ctx, e.ID, param("body_id"))
+	})
+}
+
+// EstatePath names an estate.
+type EstatePath struct {
+	ID string `path:"id"`
+}
+
+// BodyPath names a residents' body.
+type BodyPath struct {
+	EstatePath
+	BodyID string `path:"body_id"`
+}
+
+type page = api.Body[committees.CommitteePage]
+
+// answerWithPage answers with the page as it is after a change, or passes the change's error on.
+func (h *handlers) answerWithPage(ctx context.Context, e *model.Estate, err error) (*page, error) {
+	if err != nil {
+		return nil, err
+	}
+	p, err := h.Committees.ReadPage(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(*p), nil
+}
+
+func (h *handlers) showPage(ctx context.Context, e *model.Estate, _ *EstatePath) (*page, error) {
+	return h.answerWithPage(ctx, e, nil)
+}
+
+func (h *handlers) formCommittee(ctx context.Context, e *model.Estate, in *struct {
+	EstatePath
+	Body committees.FirstMeeting
+}) (*page, error) {
+	return h.answerWithPage(ctx, e, h.Committees.Form(ctx, api.Caller(ctx), e, in.Body))
+}
+
+func (h *handlers) seatNewcomers(ctx context.Context, e *model.Estate, _ *EstatePath) (*page, error) {
+	return h.answerWithPage(ctx, e, h.Committees.SeatNewcomers(ctx, api.Caller(ctx), e))
+}
+
+func (h *handlers) recordStep(ctx context.Context, e *model.Estate, in *struct {
+	EstatePath
+	Step committee.Step `path:"step" enum:"applied,prepared,posted"`
+	Body committees.StepEntry
+}) (*page, error) {
+	return h.answerWithPage(ctx, e, h.Committees.RecordStep(ctx, api.Caller(ctx), e, in.Step, in.Body))
+}
+
+func (h *handlers) abandonFounding(ctx context.Context, e *model.Estate, in *staff.ReasonBody) (*page, error) {
+	return h.answerWithPage(ctx, e, h.Committees.AbandonFounding(ctx, api.Caller(ctx), e, in.Body.Reason))
+}
+
+func (h *handlers) amendBody(ctx context.Context, e *model.Estate, in *struct {
+	BodyPath
+	Body struct {
+		RecordedOn quantity.Date          `json:"recorded_on,omitempty" format:"date" doc:"备案"`
+		TermEndsOn quantity.Date          `json:"term_ends_on,omitempty" format:"date"`
+		People     []committees.NewMember `json:"people,omitempty" maxItems:"100" doc:"are added"`
+		Files      []string               `json:"file_ids,omitempty" maxItems:"20" doc:"are added"`
+		Reason     string                 `json:"reason,omitempty" maxLength:"500" doc:"needed to correct a term"`
+	}
+}) (*page, error) {
+	b := in.Body
+	return h.answerWithPage(ctx, e, h.Committees.AmendBody(ctx, api.Caller(ctx), e, in.BodyID, committees.Amendment{
+		TermEndsOn: b.TermEndsOn, RecordedOn: b.RecordedOn, People: b.People, Papers: b.Files, Reason: b.Reason,
+	}))
+}
+
+func (h *handlers) changeMember(ctx context.Context, e *model.Estate, in *struct {
+	BodyPath
+	MemberID string `path:"member_id"`
+	Body     committees.MemberChange
+}) (*page, error) {
+	return h.answerWithPage(ctx, e, h.Committees.ChangeMember(ctx, api.Caller(ctx), e, in.BodyID, in.MemberID, in.Body))
+}
+
+func (h *handlers) printFiling(ctx context.Context, e *model.Estate, in *BodyPath) (*api.File, error) {
+	return api.Save(staff.PDFType, "filing.pdf", func(w io.Writer) error {
+		return h.Committees.PrintFiling(ctx, api.Caller(ctx), e, in.BodyID, w)
+	})
+}
+
+func (h *handlers) printPreparers(ctx context.Context, e *model.Estate, _ *EstatePath) (*api.File, error) {
+	return api.Save(staff.PDFType, "preparers.pdf", func(w io.Writer) error {
+		return h.Committees.PrintPreparers(ctx, e, w)
+	})
+}
+
+func (h *handlers) showFile(ctx context.Context, e *model.Estate, in *struct {
+	EstatePath
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	about, err := h.Committees.FindFoundingOfFile(ctx, e, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := h.Files.Content(ctx, about, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) showRules(ctx context.Context, _ *struct{}) (*api.Body[committee.Rules], error) {
+	rules, err := h.Committees.RulesOf(ctx, api.Caller(ctx).AreaCode)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(rules), nil
+}
+
+func (h *handlers) setRules(ctx context.Context, in *struct{ Body committee.Rules }) (*api.Nothing, error) {
+	return nil, h.Committees.SetRules(ctx, api.Caller(ctx), in.Body)
+}

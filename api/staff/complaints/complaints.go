@@ -1,0 +1,206 @@
+package complaints
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/complaints"
+)
+
+func (h *handlers) registerComplaints(a *api.API) {
+	const tag = "诉求"
+	file := staff.PostRoute("/complaints", tag, "report for somebody who calls or walks in", model.FileComplaints)
+	file.Status = http.StatusCreated
+	api.Handle(a, file, h.fileComplaint)
+	api.Handle(a, staff.GetRoute("/complaints", tag, "work lists and search", model.ReadComplaints), h.listComplaints)
+	api.Handle(a, staff.GetRoute("/complaint-alerts", tag,
+		"what is due, overdue, gone up to the street and the joint meeting",
+		model.ReadComplaints), h.listAlerts)
+	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}", tag, "a case with its steps", model.ReadComplaints)),
+		h.showComplaint)
+	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}/files/{file_id}", tag, "a picture, or the voice note",
+		model.ReadComplaints)), h.complaintFile)
+	api.HandleOn(a, h.onComplaint(staff.PostRoute("/complaints/{id}/reveal", tag,
+		"the words and the contact in full, for a purpose that is logged", model.RevealCase)), h.revealCase)
+}
+
+// onComplaint puts a route under a case that the caller may see.
+func (h *handlers) onComplaint(r api.Route) api.RouteOn[*model.Complaint] {
+	return api.On(r, api.ByID(h.Complaints.FindForStaff))
+}
+
+// CasePath names a case.
+type CasePath struct {
+	ID string `path:"id"`
+}
+
+type openedCase struct {
+	api.OpenedCase
+	Channel    model.CaseChannel    `json:"channel" enum:"@complaint_channel"`
+	Anonymous  bool                 `json:"anonymous"`
+	Contact    string               `json:"contact_masked,omitempty"`
+	Phone      string               `json:"phone_masked,omitempty"`
+	CallBack   model.CallBackResult `json:"call_back,omitempty" enum:"@call_back"`
+	Returns    int                  `json:"returns"`
+	AskedDays  int                  `json:"extension_asked_days,omitempty" doc:"working days that an extension asks for, or asked"`
+	Final      bool                 `json:"final" doc:"designated by the street for good"`
+	Ticket     string               `json:"ticket_12345,omitempty"`
+	AcceptDue  string               `json:"accept_due_at"`
+	FirstDue   string               `json:"first_due_at" doc:"as first computed"`
+	ContactDue string               `json:"contact_due_at,omitempty"`
+	ReturnDue  string               `json:"return_due_at,omitempty"`
+}
+
+func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Body[openedCase], error) {
+	o, err := h.Complaints.ReadCase(ctx, api.Caller(ctx), c)
+	if err != nil {
+		return nil, err
+	}
+	const form = "2006-01-02T15:04:05Z07:00"
+	body := openedCase{
+		OpenedCase: api.Opened(o, h.Complaints.Now()), Channel: c.Channel, Anonymous: c.Anonymous, Contact: o.Contact,
+		Phone: o.Phone, CallBack: c.CallBack,
+		Returns: c.Returns, AskedDays: c.AskedDays, Final: c.Final, Ticket: c.Ticket,
+		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
+	}
+	if c.ContactDueAt != nil {
+		body.ContactDue = api.Time(*c.ContactDueAt).Format(form)
+	}
+	if c.ReturnDueAt != nil {
+		body.ReturnDue = api.Time(*c.ReturnDueAt).Format(form)
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) showComplaint(ctx context.Context, c *model.Complaint, _ *CasePath) (*api.Body[openedCase], error) {
+	return h.openedCase(ctx, c)
+}
+
+func (h *handlers) fileComplaint(ctx context.Context, in *struct {
+	Body struct {
+		Text      string            `json:"text" minLength:"1" maxLength:"2000"`
+		Kind      model.CaseKind    `json:"kind,omitempty" enum:"@complaint_kind" default:"complaint"`
+		Channel   model.CaseChannel `json:"channel,omitempty" enum:"call,walk_in" default:"call"`
+		Category  string            `json:"category,omitempty" maxLength:"40"`
+		EstateID  string            `json:"estate_id,omitempty" maxLength:"64"`
+		Place     string            `json:"place,omitempty" maxLength:"200"`
+		Name      string            `json:"name,omitempty" maxLength:"50"`
+		Phone     string            `json:"phone,omitempty" maxLength:"40"`
+		Anonymous bool              `json:"anonymous,omitempty" doc:"to departments"`
+		Files     []string          `json:"file_ids,omitempty" maxItems:"9"`
+		Voice     string            `json:"voice_id,omitempty" maxLength:"64"`
+		Danger    model.Danger      `json:"danger,omitempty" enum:"@danger"`
+	}
+}) (*api.Body[api.FiledBody], error) {
+	b := in.Body
+	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
+		Kind: b.Kind, Channel: b.Channel, Words: b.Text, Category: b.Category,
+		EstateID: b.EstateID, Place: b.Place,
+		Files: b.Files, Voice: b.Voice, Danger: b.Danger, Name: b.Name, Phone: b.Phone, Anonymous: b.Anonymous,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.FiledCase(filed, h.Complaints.Now())), nil
+}
+
+// CaseFilter is how lists and statistics are narrowed.
+type CaseFilter struct {
+	Status     complaint.State `query:"status" enum:"@complaint_status"`
+	Department string          `query:"department" maxLength:"32"`
+	Category   string          `query:"category" maxLength:"40"`
+	EstateID   string          `query:"estate_id" maxLength:"64"`
+	Kind       model.CaseKind  `query:"kind" enum:"@complaint_kind"`
+	Overdue    string          `query:"overdue" enum:"true,false"`
+	Work       complaints.Work `query:"list" enum:"@case_list"`
+	Query      string          `query:"q" maxLength:"64" doc:"a number, a ticket of the 12345 centre, a block, or a part of an estate's or department's name"`
+	From       string          `query:"from" maxLength:"10" doc:"filed from this day on"`
+	Until      string          `query:"until" maxLength:"10" doc:"filed until this day"`
+}
+
+func (f CaseFilter) toFilter() (complaints.Filter, error) {
+	out := complaints.Filter{
+		Status: f.Status, Department: f.Department, Category: f.Category, EstateID: f.EstateID,
+		Kind: f.Kind,
+		Work: f.Work, Query: f.Query,
+	}
+	if f.Overdue != "" {
+		overdue := f.Overdue == "true"
+		out.Overdue = &overdue
+	}
+	for _, d := range []struct {
+		name, text string
+		into       *quantity.Date
+	}{{"from", f.From, &out.From}, {"until", f.Until, &out.Until}} {
+		if d.text == "" {
+			continue
+		}
+		parsed, err := quantity.ParseDate(d.text)
+		if err != nil || parsed < "1970-01-01" || parsed > "9998-12-31" {
+			return out, fault.ErrInvalid.At("query."+d.name, "应为日期，如 2026-09-18")
+		}
+		*d.into = parsed
+	}
+	return out, nil
+}
+
+func (h *handlers) listComplaints(ctx context.Context, in *struct {
+	api.Page
+	CaseFilter
+}) (*api.Body[api.List[api.CaseBody]], error) {
+	f, err := in.toFilter()
+	if err != nil {
+		return nil, err
+	}
+	f.Offset, f.Limit = in.Offset(), in.PageSize
+	rows, total, err := h.Complaints.List(ctx, api.Caller(ctx), f)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Complaints.Now()
+	return api.Answer(api.ListOf(rows, total, api.ListedCase(now))), nil
+}
+
+type alertBody struct {
+	ComplaintID string          `json:"complaint_id"`
+	Number      string          `json:"number"`
+	Kind        model.AlertKind `json:"kind" enum:"@alert"`
+	Department  string          `json:"department"`
+	Status      complaint.State `json:"status" enum:"@complaint_status"`
+	DueAt       string          `json:"due_at"`
+	At          string          `json:"at"`
+}
+
+func (h *handlers) listAlerts(ctx context.Context, in *struct {
+	api.Page
+	Kind model.AlertKind `query:"kind" enum:"@alert"`
+}) (*api.Body[api.List[alertBody]], error) {
+	rows, total, err := h.Complaints.Alerts(ctx, api.Caller(ctx), in.Kind, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	const form = "2006-01-02T15:04:05Z07:00"
+	return api.Answer(api.ListOf(rows, total, func(r complaints.AlertedCase) alertBody {
+		return alertBody{
+			ComplaintID: r.ComplaintID, Number: r.Number, Kind: r.Kind, Department: r.DepartmentName,
+			Status: r.Status,
+			DueAt:  api.Time(r.DueAt).Format(form), At: api.Time(r.At).Format(form),
+		}
+	})), nil
+}
+
+func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *api.CasePaper) (*api.File, error) {
+	return in.Show(ctx, c, h.Complaints, h.Files)
+}
+
+func (h *handlers) revealCase(ctx context.Context, c *model.Complaint,
+	in *staff.ReasonBody) (*api.Body[complaints.Revealed], error) {
+	r, err := h.Complaints.Reveal(ctx, api.Caller(ctx), c, in.Body.Reason)
+	return api.Answer(r), err
+}

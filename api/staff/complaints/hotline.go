@@ -1,0 +1,91 @@
+package complaints
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/workbook"
+	"gongdi/model"
+)
+
+// largestTickets is the largest file of tickets: some 5,000 rows.
+const largestTickets = 8 << 20
+
+func (h *handlers) registerHotline(a *api.API) {
+	const tag = "诉求"
+	load := staff.PostRoute("/complaint-imports", tag,
+		"file the tickets of the 12345 centre's workbook, each once; 200 for a dry run", model.ConductCases)
+	load.Status, load.MaxBody = http.StatusCreated, largestTickets
+	api.Handle(a, load, h.importTickets)
+	api.Handle(a, staff.GetRoute("/complaints.xlsx", tag,
+		"the list as a workbook, with the 12345 centre's tickets and the answers", model.ConductCases), h.exportComplaints)
+}
+
+type ticketsBody struct {
+	Rows     int                `json:"rows"`
+	Filed    int                `json:"filed"`
+	Known    int                `json:"known" doc:"were here already"`
+	Closed   int                `json:"closed" doc:"closed by the centre; left out with a warning"`
+	Errors   []workbook.Finding `json:"errors" doc:"rows that were not filed"`
+	Warnings []workbook.Finding `json:"warnings" doc:"of rows that were filed, known or closed"`
+	Items    []ticketBody       `json:"items" doc:"the cases that were filed"`
+}
+
+type ticketBody struct {
+	Row        int                `json:"row"`
+	Ticket     string             `json:"ticket_12345"`
+	ID         string             `json:"id,omitempty"`
+	Number     string             `json:"number,omitempty"`
+	Category   string             `json:"category"`
+	Department api.DepartmentBody `json:"department"`
+	DueAt      time.Time          `json:"due_at"`
+	Anonymous  bool               `json:"anonymous" doc:"departments do not see the caller"`
+	EstateID   string             `json:"estate_id,omitempty"`
+}
+
+type ticketsAnswer struct {
+	Status int
+	Body   ticketsBody
+}
+
+func (h *handlers) importTickets(ctx context.Context, in *struct {
+	api.Upload
+	DryRun bool `query:"dry_run" doc:"report, and file nothing"`
+}) (*ticketsAnswer, error) {
+	content, size, _, err := in.Content()
+	if err != nil {
+		return nil, err
+	}
+	came, err := h.Complaints.ImportTickets(ctx, api.Caller(ctx), content, size, in.DryRun)
+	if err != nil {
+		return nil, err
+	}
+	answer := &ticketsAnswer{Status: http.StatusCreated, Body: ticketsBody{
+		Rows: came.Rows, Filed: len(came.Filed), Known: came.Known, Closed: came.Closed, Errors: came.Errors,
+		Warnings: came.Warnings,
+	}}
+	if in.DryRun {
+		answer.Status = http.StatusOK
+	}
+	for _, f := range came.Filed {
+		answer.Body.Items = append(answer.Body.Items, ticketBody{
+			Row: f.Row, Ticket: f.Ticket, ID: f.Case.ID, Number: f.Case.Number, Category: f.Case.CategoryCode,
+			Department: api.DepartmentBody{Code: f.Case.DepartmentCode, Name: f.Case.DepartmentName},
+			DueAt:      f.Case.DueAt, Anonymous: f.Case.Anonymous, EstateID: f.Case.EstateID,
+		})
+	}
+	return answer, nil
+}
+
+func (h *handlers) exportComplaints(ctx context.Context, in *CaseFilter) (*api.File, error) {
+	f, err := in.toFilter()
+	if err != nil {
+		return nil, err
+	}
+	return api.Save(staff.WorkbookType, "complaints.xlsx",
+		func(w io.Writer) error { return h.Complaints.Export(ctx, api.Caller(ctx), f, w, staff.IgnoreProgress) })
+}

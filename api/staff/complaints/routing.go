@@ -1,0 +1,292 @@
+package complaints
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/complaints"
+)
+
+func (h *handlers) registerRouting(a *api.API) {
+	const tag = "诉求"
+	api.Handle(a, staff.GetRoute("/departments", tag,
+		"who handles cases, with each one's contact, except for administrators",
+		model.ReadDepartments), h.listDepartments)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/departments/{code}", tag,
+		"name a department anew from today on, or add one", model.SetRouting)), h.setDepartment)
+	api.Handle(a, staff.DeleteRoute("/departments/{code}", tag, "retire a department that has no open case",
+		model.SetRouting), h.retireDepartment)
+	api.Handle(a, staff.GetRoute("/complaint-categories", tag, "what can be reported, who handles it and why",
+		model.ReadRouting), h.listCategories)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/complaint-categories/{code}", tag,
+		"who handles a category and its terms, from today on", model.SetRouting)), h.setCategory)
+	api.Handle(a, staff.GetRoute("/emergency-numbers", tag, "whom a resident who reports a danger is told to call",
+		model.SetRouting), h.listNumbers)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/emergency-numbers", tag,
+		"whom to call in a danger, such as the gas company", model.SetRouting)), h.setNumber)
+	api.Handle(a, staff.GetRoute("/complaint-statistics", tag, "figures over the same selection as the lists",
+		model.ReadCaseFigures), h.caseFigures)
+	api.Handle(a, staff.GetRoute("/complaint-statistics.xlsx", tag, "the same as a workbook", model.ReadCaseFigures),
+		h.caseFiguresSheet)
+	mediate := h.onComplaint(staff.WithStatusNoContent(staff.PostRoute("/complaints/{id}/mediations", tag,
+		"note a mediation",
+		model.MediateCases)))
+	mediate.Status = http.StatusCreated
+	api.Handle(a, mediate, h.recordMediation)
+	api.Handle(a, h.onComplaint(staff.GetRoute("/complaints/{id}/mediations", tag, "the mediations of a case",
+		model.MediateCases)), h.listMediations)
+	api.HandleOn(a,
+		h.onMediation(staff.WithStatusNoContent(staff.PostRoute("/complaints/{id}/mediations/{mediation_id}/follow-up",
+			tag, "whether the agreement is kept", model.MediateCases))), h.followUp)
+	api.HandleOn(a, h.onMediation(staff.GetRoute("/complaints/{id}/mediations/{mediation_id}/agreement.pdf", tag,
+		"the agreement, to be signed", model.MediateCases)), h.printAgreement)
+}
+
+// mediationWithCase is a mediation with its case.
+type mediationWithCase struct {
+	c *model.Complaint
+	m complaints.Session
+}
+
+// onMediation puts a route under a mediation of a case that the caller may see.
+func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (mediationWithCase, error) {
+		c, err := h.Complaints.FindForStaff(ctx, caller, param("id"))
+		if err != nil {
+			return mediationWithCase{}, err
+		}
+		m, err := h.Complaints.SessionOf(ctx, c.ID, param("mediation_id"))
+		return mediationWithCase{c, m}, err
+	})
+}
+
+func (h *handlers) listCategories(ctx context.Context, _ *struct{}) (*api.Body[api.List[api.CategoryBody]], error) {
+	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), "")
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, api.Category)), nil
+}
+
+type departmentBody struct {
+	Code    string        `json:"code"`
+	Name    string        `json:"name"`
+	Clause  string        `json:"clause"`
+	Row     int           `json:"duty_row" doc:"of the policy's 17; 0 for one that the street added"`
+	From    quantity.Date `json:"valid_from" format:"date"`
+	Contact string        `json:"contact_name,omitempty"`
+	Phone   string        `json:"contact_phone,omitempty"`
+}
+
+func (h *handlers) listDepartments(ctx context.Context, _ *struct{}) (*api.Body[api.List[departmentBody]], error) {
+	rows, err := h.Complaints.Contacts(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, func(d complaints.KnownDepartment) departmentBody {
+		return departmentBody{Code: d.Code, Name: d.Name, Clause: d.Clause, Row: d.DutyRow, From: d.ValidFrom,
+			Contact: d.Contact, Phone: d.Phone}
+	})), nil
+}
+
+func (h *handlers) setDepartment(ctx context.Context, in *struct {
+	Code string `path:"code" pattern:"^[a-z][a-z0-9_]{1,31}$"`
+	Body struct {
+		Name    string `json:"name" minLength:"1" maxLength:"100"`
+		Clause  string `json:"clause,omitempty" maxLength:"2000"`
+		Contact string `json:"contact_name,omitempty" maxLength:"50"`
+		Phone   string `json:"contact_phone,omitempty" maxLength:"40"`
+	}
+}) (*api.Nothing, error) {
+	b := in.Body
+	return nil, h.Complaints.SetDepartment(ctx, api.Caller(ctx),
+		complaints.DepartmentChange{Code: in.Code, Name: b.Name, Clause: b.Clause, Contact: b.Contact, Phone: b.Phone})
+}
+
+func (h *handlers) retireDepartment(ctx context.Context, in *struct {
+	Code string `path:"code"`
+}) (*api.Nothing, error) {
+	return nil, h.Complaints.RetireDepartment(ctx, api.Caller(ctx), in.Code)
+}
+
+func (h *handlers) setCategory(ctx context.Context, in *struct {
+	Code string `path:"code" maxLength:"40"`
+	Body struct {
+		Label         string   `json:"label,omitempty" maxLength:"100"`
+		Department    string   `json:"department,omitempty" maxLength:"32"`
+		Co            []string `json:"co,omitempty" maxItems:"5"`
+		ResolveDays   *int     `json:"resolve_working_days,omitempty" minimum:"1" maximum:"90"`
+		ComplexDays   *int     `json:"complex_working_days,omitempty" minimum:"1" maximum:"90"`
+		ExtensionDays *int     `json:"extension_working_days,omitempty" minimum:"1" maximum:"30"`
+		Closes        *int     `json:"closes_minutes,omitempty" minimum:"0" maximum:"1439" doc:"after midnight; what comes later counts from the next working day; 0 for never"`
+	}
+}) (*api.Nothing, error) {
+	b := in.Body
+	return nil, h.Complaints.SetCategory(ctx, api.Caller(ctx), complaints.CategoryChange{
+		Code: in.Code, Label: b.Label, Department: b.Department, Co: b.Co, ResolveDays: b.ResolveDays,
+		ComplexDays: b.ComplexDays, ExtensionDays: b.ExtensionDays, Closes: b.Closes,
+	})
+}
+
+type emergencyNumberBody struct {
+	Danger model.Danger `json:"danger" enum:"@danger"`
+	Label  string       `json:"label"`
+	Number string       `json:"number" doc:"empty while nobody has set it; residents do not see it then"`
+}
+
+func (h *handlers) listNumbers(ctx context.Context, _ *struct{}) (*api.Body[api.List[emergencyNumberBody]], error) {
+	rows, err := h.Complaints.Numbers(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, func(n model.EmergencyNumber) emergencyNumberBody {
+		return emergencyNumberBody{n.Danger, n.Label, n.Number}
+	})), nil
+}
+
+func (h *handlers) setNumber(ctx context.Context, in *struct {
+	Body struct {
+		Danger model.Danger `json:"danger" enum:"@danger"`
+		Label  string       `json:"label" minLength:"1" maxLength:"100" doc:"燃气抢修, say"`
+		Number string       `json:"number" pattern:"^[0-9-]{3,20}$"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Complaints.SetNumber(ctx, api.Caller(ctx), model.EmergencyNumber{Danger: in.Body.Danger,
+		Label: in.Body.Label, Number: in.Body.Number})
+}
+
+type caseFiguresList struct {
+	Items []complaints.Figures `json:"items"`
+	Total int                  `json:"total"`
+	Whole complaints.Figures   `json:"whole"`
+}
+
+// FiguresQuery is which figures are asked for.
+type FiguresQuery struct {
+	CaseFilter
+	By string `query:"by" enum:"@statistics_by" default:"category"`
+}
+
+func (h *handlers) caseFigures(ctx context.Context, in *FiguresQuery) (*api.Body[caseFiguresList], error) {
+	f, err := in.toFilter()
+	if err != nil {
+		return nil, err
+	}
+	rows, err := h.Complaints.Figures(ctx, api.Caller(ctx), f, complaints.GroupBy(in.By))
+	if err != nil {
+		return nil, err
+	}
+	last := len(rows) - 1
+	return api.Answer(caseFiguresList{Items: rows[:last], Total: last, Whole: rows[last]}), nil
+}
+
+func (h *handlers) caseFiguresSheet(ctx context.Context, in *FiguresQuery) (*api.File, error) {
+	f, err := in.toFilter()
+	if err != nil {
+		return nil, err
+	}
+	const workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+	return api.Save(workbook, "complaints-by-"+in.By+".xlsx", func(w io.Writer) error {
+		return h.Complaints.FiguresSheet(ctx, api.Caller(ctx), f, complaints.GroupBy(in.By), w)
+	})
+}
+
+func (h *handlers) recordMediation(ctx context.Context, in *struct {
+	CasePath
+	Body struct {
+		HeldOn    string                 `json:"held_on" format:"date"`
+		Place     string                 `json:"place" minLength:"1" maxLength:"100"`
+		Present   []string               `json:"present" minItems:"1" maxItems:"20" doc:"who came, and as what"`
+		Outcome   model.MediationOutcome `json:"outcome" enum:"@mediation"`
+		Facts     string                 `json:"facts" minLength:"1" maxLength:"2000"`
+		Agreement string                 `json:"agreement,omitempty" maxLength:"2000"`
+		DueOn     string                 `json:"due_on,omitempty" maxLength:"10"`
+	}
+}) (*api.Body[mediationBody], error) {
+	b := in.Body
+	held, err := quantity.ParseDate(b.HeldOn)
+	if err != nil {
+		return nil, fault.ErrInvalid.At("body.held_on", "应为日期，如 2026-09-18")
+	}
+	var due quantity.Date
+	if b.DueOn != "" {
+		if due, err = quantity.ParseDate(b.DueOn); err != nil {
+			return nil, fault.ErrInvalid.At("body.due_on", "应为日期，如 2026-09-18")
+		}
+	}
+	for _, name := range b.Present {
+		if len([]rune(name)) > 50 {
+			return nil, fault.ErrInvalid.At("body.present", "每人最多 50 个字")
+		}
+	}
+	m, err := h.Complaints.Mediate(ctx, api.Caller(ctx), in.ID, complaints.Session{
+		Mediation: model.Mediation{HeldOn: held, Place: b.Place, Outcome: b.Outcome, DueOn: due},
+		Came:      b.Present, Said: b.Facts, Agreed: b.Agreement,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newMediationBody(m)), nil
+}
+
+type mediationBody struct {
+	ID         string                 `json:"id"`
+	Number     int                    `json:"number"`
+	HeldOn     quantity.Date          `json:"held_on" format:"date"`
+	Place      string                 `json:"place"`
+	Present    []string               `json:"present"`
+	Outcome    model.MediationOutcome `json:"outcome" enum:"@mediation"`
+	Facts      string                 `json:"facts"`
+	Agreement  string                 `json:"agreement,omitempty"`
+	DueOn      quantity.Date          `json:"due_on,omitempty"`
+	Kept       *bool                  `json:"kept,omitempty"`
+	FollowUp   string                 `json:"follow_up,omitempty"`
+	FollowedAt *time.Time             `json:"followed_at,omitempty"`
+}
+
+func (h *handlers) listMediations(ctx context.Context, in *CasePath) (*api.Body[api.List[mediationBody]], error) {
+	rows, err := h.Complaints.Sessions(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, newMediationBody)), nil
+}
+
+func newMediationBody(m complaints.Session) mediationBody {
+	body := mediationBody{
+		ID: m.ID, Number: m.Number, HeldOn: m.HeldOn, Place: m.Place, Present: m.Came, Outcome: m.Outcome,
+		Facts: m.Said, Agreement: m.Agreed,
+		DueOn: m.DueOn, FollowUp: m.Followed, FollowedAt: m.FollowedAt,
+	}
+	if m.FollowedAt != nil {
+		body.Kept = &m.Kept
+	}
+	return body
+}
+
+func (h *handlers) followUp(ctx context.Context, found mediationWithCase, in *struct {
+	CasePath
+	MediationID string `path:"mediation_id"`
+	Body        struct {
+		Kept bool   `json:"kept"`
+		Text string `json:"text" minLength:"1" maxLength:"2000"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Complaints.FollowUp(ctx, api.Caller(ctx), found.c, found.m, in.Body.Kept, in.Body.Text)
+}
+
+func (h *handlers) printAgreement(ctx context.Context, found mediationWithCase, in *struct {
+	CasePath
+	MediationID string `path:"mediation_id"`
+}) (*api.File, error) {
+	return api.Save("application/pdf", "mediation-"+in.MediationID+".pdf", func(w io.Writer) error {
+		return h.Complaints.Agreement(ctx, api.Caller(ctx), found.c, found.m, w)
+	})
+}

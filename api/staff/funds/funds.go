@@ -1,0 +1,204 @@
+package funds
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+const fundsTag = "资金"
+
+func (h *handlers) registerFunds(a *api.API) {
+	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/pledges", fundsTag,
+		"enter a pledge that the office was handed",
+		model.KeepFunds)), h.enterPledge)
+	api.Handle(a, staff.GetRoute("/pledges", fundsTag, "what is pledged to a purpose, with what came in", model.ReadFunds),
+		h.listPledges)
+	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}", fundsTag, "a pledge", model.ReadFunds)), h.showPledge)
+	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/confirm", fundsTag, "confirm a pledge with who made it",
+		model.KeepFunds)), h.confirmPledge)
+	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/withdraw", fundsTag, "take a pledge back for who made it",
+		model.KeepFunds)), h.withdrawPledge)
+	api.HandleOn(a, h.onPledge(staff.NewRoute(http.MethodPut, "/pledges/{id}/ground", fundsTag,
+		"say why the policy lets the treasury pay", model.KeepFunds)), h.groundPledge)
+	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/receipts", fundsTag,
+		"enter money that came in; another person books it", model.KeepFunds))), h.enterReceipt)
+	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/refunds", fundsTag,
+		"enter money that went back; another person books it", model.KeepFunds))), h.enterRefund)
+	api.Handle(a, h.onPledge(staff.GetRoute("/pledges/{id}/receipts", fundsTag, "the vouchers of a pledge",
+		model.ReadFunds)),
+		h.listVouchers)
+	const fund = "/properties/{id}/maintenance-fund"
+	home := api.ByID(h.Funds.HomeArea)
+	show := staff.GetRoute(fund, fundsTag, "what the maintenance fund's account of a home holds", model.ReadFunds)
+	api.Handle(a, api.On(show, home), h.showBalance)
+	put := staff.NewRoute(http.MethodPut, fund, fundsTag, "record what the maintenance fund's account of a home holds",
+		model.KeepFunds)
+	api.HandleOn(a, api.On(put, home), h.recordBalance)
+	api.Handle(a, staff.GetRoute("/maintenance-funds", fundsTag,
+		"the maintenance funds of the homes that a purpose concerns", model.ReadFunds), h.listBalances)
+	h.registerRaises(a)
+	h.bankLists(a)
+	h.registerVouchers(a)
+	h.registerLedger(a)
+	h.registerPayAccounts(a)
+	h.fundPapers(a)
+}
+
+func (h *handlers) onPledge(r api.Route) api.RouteOn[*model.Pledge] {
+	return api.On(r, api.ByID(h.Funds.PledgeOf))
+}
+
+type pledgeRequest struct {
+	Purpose     api.PurposeBody     `json:"purpose"`
+	Contributor api.ContributorBody `json:"contributor"`
+	api.SourceBody
+	DueOn  quantity.Date      `json:"due_on,omitempty" format:"date"`
+	Ground model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground" doc:"why the policy lets the treasury pay"`
+}
+
+func (b *pledgeRequest) toDraft() (funds.Draft, error) {
+	d := funds.Draft{
+		Purpose: b.Purpose.Purpose(), Contributor: b.Contributor.Type,
+		PropertyID: b.Contributor.PropertyID, Name: b.Contributor.Name,
+		Parts: api.Parts([]api.SourceBody{b.SourceBody}), DueOn: b.DueOn, Ground: b.Ground,
+	}
+	switch household := d.Contributor == model.Household; {
+	case household && d.PropertyID == "":
+		return d, fault.InvalidField("body.contributor.property_id", "请写明哪一户")
+	case !household && d.PropertyID != "":
+		return d, fault.InvalidField("body.contributor.property_id", "只有住户有房屋")
+	case !household && d.Name == "":
+		d.Name = funds.ContributorWords[d.Contributor]
+	case household:
+		d.Name = "" // whose home it is, the register knows
+	}
+	return d, nil
+}
+
+func (h *handlers) enterPledge(ctx context.Context,
+	in *struct{ Body pledgeRequest }) (*api.Body[api.PledgeBody], error) {
+	d, err := in.Body.toDraft()
+	if err != nil {
+		return nil, err
+	}
+	p, err := h.Funds.PurposeOf(ctx, api.Caller(ctx), d.Purpose, "body.purpose.id")
+	if err != nil {
+		return nil, err
+	}
+	return api.PledgeOr(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
+}
+
+// PurposeQuery names a purpose in a query.
+type PurposeQuery struct {
+	Type model.PurposeType `query:"purpose_type" required:"true" enum:"@purpose"`
+	ID   string            `query:"purpose_id" required:"true" minLength:"1" maxLength:"64"`
+}
+
+func (h *handlers) findPurpose(ctx context.Context, q PurposeQuery) (*funds.Purpose, error) {
+	return h.Funds.PurposeOf(ctx, api.Caller(ctx), model.Purpose{Type: q.Type, ID: q.ID},
+		"query.purpose_id")
+}
+
+func (h *handlers) listPledges(ctx context.Context, in *struct {
+	api.Page
+	PurposeQuery
+}) (*api.Body[api.List[api.PledgeBody]], error) {
+	p, err := h.findPurpose(ctx, in.PurposeQuery)
+	if err != nil {
+		return nil, err
+	}
+	return api.Pledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
+}
+
+// PledgePath names a pledge.
+type PledgePath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,
+	_ *PledgePath) (*api.Body[api.PledgeBody], error) {
+	return api.PledgeOr(h.Funds.ReadStanding(ctx, pledge))
+}
+
+func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *struct {
+	PledgePath
+	Body struct {
+		DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"by when the money is to come in"`
+	} `required:"false"`
+}) (*api.Body[api.PledgeBody], error) {
+	return api.PledgeOr(h.Funds.Confirm(ctx, api.Caller(ctx), pledge,
+		in.Body.DueOn))
+}
+
+func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
+	_ *PledgePath) (*api.Body[api.PledgeBody], error) {
+	return api.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+}
+
+func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *struct {
+	PledgePath
+	Body struct {
+		Ground model.FiscalGround `json:"ground" enum:"@fiscal_ground"`
+	}
+}) (*api.Body[api.PledgeBody], error) {
+	return api.PledgeOr(h.Funds.Ground(ctx, api.Caller(ctx), pledge,
+		in.Body.Ground))
+}
+
+type balanceBody struct {
+	Balance *quantity.Fen `json:"balance_fen" nullable:"true" doc:"null when nothing is recorded; what is drawn here is taken off"`
+	AsOf    quantity.Date `json:"as_of,omitempty" format:"date"`
+}
+
+type homeBalanceBody struct {
+	PropertyID string        `json:"property_id"`
+	Label      string        `json:"label"`
+	Balance    *quantity.Fen `json:"balance_fen" nullable:"true" doc:"null when nothing is recorded"`
+	AsOf       quantity.Date `json:"as_of,omitempty" format:"date"`
+}
+
+func (h *handlers) listBalances(ctx context.Context, in *struct {
+	api.Page
+	PurposeQuery
+}) (*api.Body[api.List[homeBalanceBody]], error) {
+	p, err := h.findPurpose(ctx, in.PurposeQuery)
+	if err != nil {
+		return nil, err
+	}
+	rows, total, err := h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, func(b funds.HomeBalance) homeBalanceBody {
+		return homeBalanceBody(b)
+	})), nil
+}
+
+func (h *handlers) showBalance(ctx context.Context, in *PledgePath) (*api.Body[balanceBody], error) {
+	b, err := h.Funds.BalanceOf(ctx, in.ID)
+	if err != nil || b == nil {
+		return api.Answer(balanceBody{}), err
+	}
+	return api.Answer(balanceBody{Balance: &b.Balance, AsOf: b.AsOf}), nil
+}
+
+func (h *handlers) recordBalance(ctx context.Context, code string, in *struct {
+	PledgePath
+	Body struct {
+		Balance quantity.Fen  `json:"balance_fen" minimum:"0" maximum:"1000000000000"`
+		AsOf    quantity.Date `json:"as_of" format:"date"`
+	}
+}) (*api.Body[balanceBody], error) {
+	b := model.MaintenanceBalance{Balance: in.Body.Balance, AsOf: in.Body.AsOf}
+	if err := h.Funds.RecordBalance(ctx, api.Caller(ctx), in.ID, code, b); err != nil {
+		return nil, err
+	}
+	return h.showBalance(ctx, &in.PledgePath)
+}

@@ -1,0 +1,348 @@
+package funds
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerVouchers(a *api.API) {
+	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/expenses", fundsTag,
+		"enter what was paid; another person books it",
+		model.KeepFunds)), h.enterExpense)
+	api.Handle(a, staff.GetRoute("/receipts", fundsTag, "vouchers that wait for their check", model.ReadFunds),
+		h.waitingVouchers)
+	api.HandleOn(a, h.onVoucher(staff.GetRoute("/receipts/{id}", fundsTag, "a voucher", model.ReadFunds)), h.showVoucher)
+	api.Handle(a, h.onVoucher(staff.GetRoute("/receipts/{id}/files/{file_id}", fundsTag, "a picture of a voucher",
+		model.ReadFunds)), h.voucherFile)
+	api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/check", fundsTag, "book what another entered",
+		model.CheckFunds)),
+		func(ctx context.Context, v *model.Voucher, _ *PledgePath) (*api.Body[voucherBody], error) {
+			return answerWithVoucher(h.Funds.Check(ctx, api.Caller(ctx), v))
+		})
+	for _, r := range []struct {
+		verb, name string
+		do         func(context.Context, model.Caller, *model.Voucher, string) (*model.Voucher, error)
+	}{
+		{"reject", "send back what does not agree with its paper", h.Funds.Reject},
+		{"reverse", "enter the correction of a booked voucher; another person books it", h.Funds.Reverse},
+	} {
+		api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/"+r.verb, fundsTag, r.name, model.CheckFunds)),
+			func(ctx context.Context, v *model.Voucher, in *reasonRequest) (*api.Body[voucherBody], error) {
+				return answerWithVoucher(r.do(ctx, api.Caller(ctx), v, in.Body.Reason))
+			})
+	}
+}
+
+type reasonRequest struct {
+	ID   string `path:"id"`
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}
+
+func (h *handlers) onVoucher(r api.Route) api.RouteOn[*model.Voucher] {
+	return api.On(r, api.ByID(h.Funds.VoucherOf))
+}
+
+type voucherBody struct {
+	ID        string             `json:"id"`
+	Status    model.VoucherStage `json:"status" enum:"@voucher_status"`
+	Kind      model.VoucherKind  `json:"kind" enum:"@voucher"`
+	Source    model.Source       `json:"source" enum:"@source"`
+	Amount    quantity.Fen       `json:"amount_fen"`
+	OnDate    quantity.Date      `json:"received_on" format:"date" doc:"on which money moved"`
+	Reference string             `json:"reference"`
+	Note      string             `json:"note,omitempty"`
+	PledgeID  string             `json:"pledge_id,omitempty"`
+	MotionID  string             `json:"motion_id,omitempty" doc:"the passed vote that allows it"`
+	Ground    model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground" doc:"why the policy lets the treasury pay"`
+	Reverses  string             `json:"reverses,omitempty"`
+	EnteredBy string             `json:"entered_by"`
+	EnteredAt time.Time          `json:"entered_at"`
+	CheckedBy string             `json:"checked_by,omitempty"`
+	CheckedAt *time.Time         `json:"checked_at,omitempty"`
+	Enterer   api.StaffName      `json:"entered_staff"`
+	Checker   *api.StaffName     `json:"checked_staff,omitempty"`
+	Details   *voucherDetails    `json:"details,omitempty" doc:"in the list of those that wait for their check"`
+}
+
+func voucherOf(v model.Voucher) voucherBody {
+	return voucherBody{
+		ID: v.ID, Status: v.Stage, Kind: v.Kind, Source: v.Source, Amount: v.Amount,
+		OnDate: v.OnDate, Reference: v.Reference,
+		Note: v.Note, PledgeID: v.PledgeID, MotionID: v.MotionID, Ground: v.Ground, Reverses: v.Reverses,
+		EnteredBy: v.EnteredBy, EnteredAt: v.EnteredAt,
+		CheckedBy: v.CheckedBy, CheckedAt: v.CheckedAt, Enterer: api.StaffName{ID: v.EnteredBy},
+		Checker: api.StaffOf(v.CheckedBy),
+	}
+}
+
+func answerWithVoucher(v *model.Voucher, err error) (*api.Body[voucherBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(voucherOf(*v)), nil
+}
+
+type entryRequest struct {
+	PledgePath
+	Body struct {
+		Source    string        `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
+		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
+		OnDate    quantity.Date `json:"received_on" format:"date" doc:"on which money moved"`
+		Reference string        `json:"reference" minLength:"1" maxLength:"64" doc:"of the bank's slip; the same one is entered once"`
+		Note      string        `json:"note,omitempty" maxLength:"200"`
+		Files     []string      `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}
+
+func (in *entryRequest) toEntry() funds.Entry {
+	b := in.Body
+	return funds.Entry{
+		Source: api.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
+		Reference: b.Reference, Note: b.Note, Files: b.Files,
+	}
+}
+
+func (h *handlers) enterReceipt(ctx context.Context, pledge *model.Pledge,
+	in *entryRequest) (*api.Body[voucherBody], error) {
+	return answerWithVoucher(h.Funds.Receive(ctx, api.Caller(ctx), pledge, in.toEntry()))
+}
+
+func (h *handlers) enterRefund(ctx context.Context, pledge *model.Pledge,
+	in *entryRequest) (*api.Body[voucherBody], error) {
+	return answerWithVoucher(h.Funds.Refund(ctx, api.Caller(ctx), pledge, in.toEntry()))
+}
+
+func (h *handlers) enterExpense(ctx context.Context, in *struct {
+	Body struct {
+		Purpose   api.PurposeBody `json:"purpose"`
+		Source    string          `json:"source" enum:"@source,housing_fund,labour"`
+		Amount    quantity.Fen    `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
+		OnDate    quantity.Date   `json:"paid_on" format:"date"`
+		Reference string          `json:"reference" minLength:"1" maxLength:"64" doc:"of the invoice or the bank's slip"`
+		Note      string          `json:"note" minLength:"1" maxLength:"200" doc:"what for; it is published"`
+		Payee     string          `json:"payee,omitempty" maxLength:"100"`
+		Files     []string        `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}) (*api.Body[voucherBody], error) {
+	b := in.Body
+	p, err := h.Funds.PurposeOf(ctx, api.Caller(ctx), b.Purpose.Purpose(), "body.purpose.id")
+	if err != nil {
+		return nil, err
+	}
+	return answerWithVoucher(h.Funds.Spend(ctx, api.Caller(ctx), p, funds.Entry{
+		Source: api.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
+		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files,
+	}))
+}
+
+func (h *handlers) showVoucher(ctx context.Context, voucher *model.Voucher,
+	_ *PledgePath) (*api.Body[voucherBody], error) {
+	return answerWithVoucher(voucher, nil)
+}
+
+func (h *handlers) voucherFile(ctx context.Context, in *struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	f, content, err := h.Files.Content(ctx, funds.FilesOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) listVouchers(ctx context.Context, in *PledgePath) (*api.Body[api.List[voucherBody]], error) {
+	rows, err := h.Funds.VouchersOf(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, voucherOf)), nil
+}
+
+func (h *handlers) registerLedger(a *api.API) {
+	api.Handle(a, staff.GetRoute("/ledger", fundsTag, "income and expenditure with vouchers", model.ReadFunds),
+		h.showLedger)
+	api.Handle(a, staff.GetRoute("/ledger/totals", fundsTag, "totals by source, estate, purpose, lift or month",
+		model.ReadFunds),
+		h.ledgerTotals)
+	api.Handle(a, staff.PostRoute("/ledger/publish", fundsTag, "publish income and use as a notice", model.WriteNotices),
+		h.publishLedger)
+	api.Handle(a, staff.PostRoute("/ledger/remind", fundsTag, "remind homes whose pledge is due", model.KeepFunds),
+		h.remindPledges)
+}
+
+type ledgerBody struct {
+	api.List[ledgerItem]
+	Balances map[string]quantity.Fen `json:"balances" doc:"what is left, by source"`
+	Overview *api.OverviewBody       `json:"overview,omitempty" doc:"of one purpose: what is pledged and what came in, side by side"`
+	Purpose  *ledgerPurpose          `json:"purpose,omitempty" doc:"of one purpose: its name and place"`
+}
+
+type ledgerPurpose struct {
+	Label    string `json:"label"`
+	EstateID string `json:"estate_id"`
+	UnitID   string `json:"unit_id,omitempty" doc:"of a lift"`
+}
+
+type ledgerItem struct {
+	ID          string             `json:"id"`
+	At          time.Time          `json:"at" doc:"when it was booked"`
+	OnDate      quantity.Date      `json:"on" format:"date" doc:"on which money moved"`
+	Kind        model.VoucherKind  `json:"kind" enum:"@voucher"`
+	Source      model.Source       `json:"source" enum:"@source"`
+	In          quantity.Fen       `json:"in_fen"`
+	Out         quantity.Fen       `json:"out_fen"`
+	Reference   string             `json:"reference"`
+	Note        string             `json:"note,omitempty"`
+	Payee       string             `json:"payee,omitempty"`
+	PledgeID    string             `json:"pledge_id,omitempty"`
+	Contributor model.Contributor  `json:"contributor,omitempty" enum:"@contributor"`
+	Name        string             `json:"name,omitempty"`
+	PropertyID  string             `json:"property_id,omitempty"`
+	Label       string             `json:"label,omitempty"`
+	MotionID    string             `json:"motion_id,omitempty"`
+	Ground      model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground"`
+	Reverses    string             `json:"reverses,omitempty"`
+	Reversed    bool               `json:"reversed" doc:"a correction took it back"`
+	EnteredBy   string             `json:"entered_by"`
+	CheckedBy   string             `json:"checked_by"`
+	Enterer     api.StaffName      `json:"entered_staff"`
+	Checker     api.StaffName      `json:"checked_staff"`
+}
+
+func ledgerItemOf(b funds.LedgerEntry) ledgerItem {
+	return ledgerItem{
+		ID: b.ID, At: b.At, OnDate: b.OnDate, Kind: b.Kind, Source: b.Source,
+		In: b.In, Out: b.Out, Reference: b.Reference,
+		Note: b.Note, Payee: b.Payee, PledgeID: b.PledgeID, Contributor: b.Contrib, Name: b.CalledBy,
+		PropertyID: b.PropertyID, Label: b.Label, MotionID: b.MotionID,
+		Ground: b.Ground, Reverses: b.Reverses, Reversed: b.Stage == model.VoucherReversed, EnteredBy: b.EnteredBy,
+		CheckedBy: b.CheckedBy,
+		Enterer:   api.StaffName{ID: b.EnteredBy}, Checker: api.StaffName{ID: b.CheckedBy},
+	}
+}
+
+// LedgerQuery narrows the ledger.
+type LedgerQuery struct {
+	Type model.PurposeType `query:"purpose_type" enum:"@purpose"`
+	ID   string            `query:"purpose_id" maxLength:"64"`
+}
+
+func (q LedgerQuery) toFilter(ctx context.Context) funds.Filter {
+	return funds.Filter{Area: api.Caller(ctx).AreaCode, Purpose: model.Purpose{Type: q.Type, ID: q.ID}}
+}
+
+// filterInArea refuses a purpose outside the caller's area.
+func (h *handlers) filterInArea(ctx context.Context, q LedgerQuery) (funds.Filter, error) {
+	f := q.toFilter(ctx)
+	if q.Type == "" || q.ID == "" {
+		return f, nil
+	}
+	_, err := h.findPurpose(ctx, PurposeQuery(q))
+	return f, err
+}
+
+func (h *handlers) showLedger(ctx context.Context, in *struct {
+	api.Page
+	LedgerQuery
+}) (*api.Body[ledgerBody], error) {
+	f, err := h.filterInArea(ctx, in.LedgerQuery)
+	if err != nil {
+		return nil, err
+	}
+	rows, total, err := h.Funds.Ledger(ctx, f, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	sources, err := h.Funds.Totals(ctx, f, funds.BySource)
+	if err != nil {
+		return nil, err
+	}
+	body := ledgerBody{List: api.ListOf(rows, total, ledgerItemOf), Balances: api.Balances(sources)}
+	if in.Type != "" && in.ID != "" {
+		o, err := h.Funds.OverviewOf(ctx, f.Purpose)
+		if err != nil {
+			return nil, err
+		}
+		view := api.Overview(o)
+		p, err := h.findPurpose(ctx, PurposeQuery(in.LedgerQuery))
+		if err != nil {
+			return nil, err
+		}
+		body.Overview, body.Purpose = &view, &ledgerPurpose{Label: p.Label, EstateID: p.EstateID, UnitID: p.UnitID}
+	}
+	return api.Answer(body), nil
+}
+
+type totalBody struct {
+	Key      string       `json:"key"`
+	In       quantity.Fen `json:"in_fen" doc:"came in; what a correction took back is in no figure"`
+	Refunded quantity.Fen `json:"refunded_fen" doc:"went back to who contributed"`
+	Out      quantity.Fen `json:"out_fen" doc:"was spent"`
+	Balance  quantity.Fen `json:"balance_fen"`
+}
+
+func (h *handlers) ledgerTotals(ctx context.Context, in *struct {
+	LedgerQuery
+	By funds.GroupBy `query:"by" default:"source" enum:"@ledger_by"`
+}) (*api.Body[api.List[totalBody]], error) {
+	f, err := h.filterInArea(ctx, in.LedgerQuery)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := h.Funds.Totals(ctx, f, in.By)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, func(t funds.Total) totalBody {
+		return totalBody{Key: t.Key, In: t.In, Refunded: t.Refunded, Out: t.Out,
+			Balance: t.Balance()}
+	})), nil
+}
+
+type purposeRequest struct {
+	Body struct {
+		Purpose api.PurposeBody `json:"purpose"`
+	}
+}
+
+func (h *handlers) publishLedger(ctx context.Context, in *purposeRequest) (*api.Body[noticeRef], error) {
+	p, err := h.Funds.PurposeOf(ctx, api.Caller(ctx), in.Body.Purpose.Purpose(), "body.purpose.id")
+	if err != nil {
+		return nil, err
+	}
+	n, err := h.Funds.Publish(ctx, api.Caller(ctx), h.Notices, p)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(noticeRef{NoticeID: n.ID, Published: n.Stage == model.NoticePublished}), nil
+}
+
+type noticeRef struct {
+	NoticeID  string `json:"notice_id"`
+	Published bool   `json:"published" doc:"false while another person is to review it"`
+}
+
+type remindedBody struct {
+	Reminded int `json:"reminded" doc:"pledges that somebody was told of"`
+}
+
+func (h *handlers) remindPledges(ctx context.Context, in *purposeRequest) (*api.Body[remindedBody], error) {
+	p, err := h.Funds.PurposeOf(ctx, api.Caller(ctx), in.Body.Purpose.Purpose(), "body.purpose.id")
+	if err != nil {
+		return nil, err
+	}
+	n, err := h.Funds.Remind(ctx, api.Caller(ctx), p)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(remindedBody{Reminded: n}), nil
+}

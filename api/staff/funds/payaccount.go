@@ -1,0 +1,112 @@
+package funds
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerPayAccounts(a *api.API) {
+	api.Handle(a, staff.GetRoute("/ledger/account", fundsTag, "into which account households pay, and by when",
+		model.ReadFunds),
+		h.showPayAccount)
+	api.Handle(a, staff.NewRoute(http.MethodPut, "/ledger/account", fundsTag,
+		"say into which account households are to pay, and by when; another person confirms it", model.KeepFunds),
+		h.namePayAccount)
+	api.Handle(a, staff.GetRoute("/ledger/accounts", fundsTag, "accounts that wait for another person's check",
+		model.ReadFunds),
+		h.listWaitingAccounts)
+	confirm := api.On(staff.PostRoute("/ledger/accounts/{id}/confirm", fundsTag,
+		"confirm the account that another named; whoever has pledged is told", model.CheckFunds),
+		api.ByID(h.Funds.FindWaitingAccount))
+	api.HandleOn(a, confirm, h.confirmPayAccount)
+}
+
+type payAccountBody struct {
+	Account *api.AccountBody    `json:"account,omitempty" doc:"none yet: left out"`
+	DueOn   quantity.Date       `json:"due_on,omitempty" format:"date"`
+	Waiting *waitingAccountBody `json:"waiting,omitempty" doc:"what one person has named and another has yet to confirm"`
+}
+
+type waitingAccountBody struct {
+	ID        string           `json:"id"`
+	Purpose   api.PurposeBody  `json:"purpose"`
+	Label     string           `json:"label" doc:"what the money is for"`
+	Account   *api.AccountBody `json:"account"`
+	DueOn     quantity.Date    `json:"due_on" format:"date"`
+	EnteredAt time.Time        `json:"entered_at"`
+	Enterer   api.StaffName    `json:"entered_staff"`
+}
+
+func waitingAccountOf(w funds.WaitingAccount) waitingAccountBody {
+	return waitingAccountBody{
+		ID: w.ID, Purpose: api.PurposeBody{Type: w.PurposeType, ID: w.PurposeID}, Label: w.Label,
+		Account: api.AccountOf(w.PayAccount), DueOn: w.DueOn, EnteredAt: w.EnteredAt,
+		Enterer: api.StaffName{ID: w.EnteredBy},
+	}
+}
+
+func (h *handlers) showPayAccount(ctx context.Context, in *PurposeQuery) (*api.Body[payAccountBody], error) {
+	p, err := h.findPurpose(ctx, *in)
+	if err != nil {
+		return nil, err
+	}
+	return h.answerWithPayAccount(ctx, p)
+}
+
+func (h *handlers) answerWithPayAccount(ctx context.Context, p *funds.Purpose) (*api.Body[payAccountBody], error) {
+	a, err := h.Funds.PayAccountOf(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	waiting, err := h.Funds.WaitingAccounts(ctx, api.Caller(ctx), p.ID)
+	out := payAccountBody{Account: api.AccountOf(a), DueOn: a.DueOn}
+	for _, w := range waiting {
+		body := waitingAccountOf(w)
+		out.Waiting = &body
+	}
+	return api.Answer(out), err
+}
+
+func (h *handlers) listWaitingAccounts(ctx context.Context,
+	_ *struct{}) (*api.Body[api.List[waitingAccountBody]], error) {
+	rows, err := h.Funds.WaitingAccounts(ctx, api.Caller(ctx), "")
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, waitingAccountOf)), nil
+}
+
+func (h *handlers) namePayAccount(ctx context.Context, in *struct {
+	PurposeQuery
+	Body struct {
+		Account api.AccountBody `json:"account"`
+		DueOn   quantity.Date   `json:"due_on" format:"date" doc:"by when the money is to come in"`
+	}
+}) (*api.Body[payAccountBody], error) {
+	p, err := h.findPurpose(ctx, in.PurposeQuery)
+	if err != nil {
+		return nil, err
+	}
+	to := model.PayAccount{Holder: in.Body.Account.Holder, Bank: in.Body.Account.Bank,
+		AccountNumber: in.Body.Account.Number, DueOn: in.Body.DueOn}
+	if _, err := h.Funds.NamePayAccount(ctx, api.Caller(ctx), p, to); err != nil {
+		return nil, err
+	}
+	return h.answerWithPayAccount(ctx, p)
+}
+
+func (h *handlers) confirmPayAccount(ctx context.Context, change *model.PayAccountChange,
+	_ *PledgePath) (*api.Body[remindedBody], error) {
+	n, err := h.Funds.ConfirmPayAccount(ctx, api.Caller(ctx), change)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(remindedBody{Reminded: n}), nil
+}

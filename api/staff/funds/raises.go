@@ -1,0 +1,110 @@
+package funds
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerRaises(a *api.API) {
+	const path = "/properties/{id}/maintenance-fund/raises"
+	home := api.ByID(h.Funds.HomeArea)
+	enter, list := staff.WithStatusCreated(staff.PostRoute(path, fundsTag,
+		"enter money raised for a home's maintenance fund after the special vote; another person adds it", model.KeepFunds)),
+		staff.GetRoute(path, fundsTag, "what was raised for a home's maintenance fund", model.ReadFunds)
+	api.Handle(a, api.On(enter, home), h.enterRaise)
+	api.Handle(a, api.On(list, home), h.listRaises)
+	const one = "/fund-raises/{id}"
+	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "money raised for a maintenance fund", model.ReadFunds)),
+		func(ctx context.Context, raise *model.FundRaise, _ *PledgePath) (*api.Body[RaiseBody], error) {
+			return answerWithRaise(raise, nil)
+		})
+	api.Handle(a, h.onRaise(staff.PostRoute(one+"/check", fundsTag, "add what another entered to the home's account",
+		model.CheckFunds)), func(ctx context.Context, in *PledgePath) (*api.Body[RaiseBody], error) {
+		return answerWithRaise(h.Funds.CheckRaise(ctx, api.Caller(ctx), in.ID))
+	})
+	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reject", fundsTag, "send back what does not agree with its paper",
+		model.CheckFunds)), func(ctx context.Context, in *reasonRequest) (*api.Body[RaiseBody], error) {
+		return answerWithRaise(h.Funds.RejectRaise(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+	})
+	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reverse", fundsTag,
+		"enter the correction of raised money; another person books it", model.CheckFunds)),
+		func(ctx context.Context, in *reasonRequest) (*api.Body[RaiseBody], error) {
+			return answerWithRaise(h.Funds.ReverseRaise(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+		})
+}
+
+func (h *handlers) onRaise(r api.Route) api.RouteOn[*model.FundRaise] {
+	return api.On(r, api.ByID(h.Funds.RaiseOf))
+}
+
+// RaiseBody is a payment into a home's maintenance fund.
+type RaiseBody struct {
+	ID         string             `json:"id"`
+	Status     model.VoucherStage `json:"status" enum:"@voucher_status"`
+	PropertyID string             `json:"property_id"`
+	MotionID   string             `json:"motion_id" doc:"the passed special vote that allows it"`
+	Amount     quantity.Fen       `json:"amount_fen"`
+	OnDate     quantity.Date      `json:"received_on" format:"date"`
+	Reference  string             `json:"reference"`
+	Note       string             `json:"note,omitempty"`
+	Reverses   string             `json:"reverses,omitempty"`
+	EnteredBy  string             `json:"entered_by"`
+	EnteredAt  time.Time          `json:"entered_at"`
+	CheckedBy  string             `json:"checked_by,omitempty"`
+	CheckedAt  *time.Time         `json:"checked_at,omitempty"`
+	Enterer    api.StaffName      `json:"entered_staff"`
+	Checker    *api.StaffName     `json:"checked_staff,omitempty"`
+}
+
+// RaiseOf converts a payment for a response.
+func RaiseOf(r model.FundRaise) RaiseBody {
+	return RaiseBody{
+		ID: r.ID, Status: r.Stage, PropertyID: r.PropertyID, MotionID: r.MotionID, Amount: r.Amount,
+		OnDate: r.OnDate, Reference: r.Reference,
+		Note: r.Note, Reverses: r.Reverses, EnteredBy: r.EnteredBy, EnteredAt: r.EnteredAt, CheckedBy: r.CheckedBy,
+		CheckedAt: r.CheckedAt,
+		Enterer:   api.StaffName{ID: r.EnteredBy}, Checker: api.StaffOf(r.CheckedBy),
+	}
+}
+
+func answerWithRaise(r *model.FundRaise, err error) (*api.Body[RaiseBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(RaiseOf(*r)), nil
+}
+
+func (h *handlers) enterRaise(ctx context.Context, in *struct {
+	PledgePath
+	Body struct {
+		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
+		OnDate    quantity.Date `json:"received_on" format:"date" doc:"on which money came in"`
+		Reference string        `json:"reference" minLength:"1" maxLength:"64" doc:"of the bank's slip; the same one is entered once for a home"`
+		MotionID  string        `json:"motion_id,omitempty" maxLength:"64" doc:"the special vote that allows it; the newest that passed unless given"`
+		Note      string        `json:"note,omitempty" maxLength:"200"`
+	}
+}) (*api.Body[RaiseBody], error) {
+	b := in.Body
+	return answerWithRaise(h.Funds.Raise(ctx, api.Caller(ctx), in.ID, funds.RaiseEntry{
+		Entry: funds.Entry{Amount: b.Amount, OnDate: b.OnDate, Reference: b.Reference,
+			Note: b.Note},
+		MotionID: b.MotionID,
+	}))
+}
+
+func (h *handlers) listRaises(ctx context.Context, in *struct {
+	PledgePath
+	api.Page
+}) (*api.Body[api.List[RaiseBody]], error) {
+	rows, total, err := h.Funds.Raises(ctx, in.ID, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, RaiseOf)), nil
+}

@@ -1,0 +1,64 @@
+package funds
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/service/funds"
+)
+
+// voucherDetails is what the second person compares with the paper, beside amount and date.
+type voucherDetails struct {
+	Purpose      api.PurposeBody      `json:"purpose"`
+	PurposeLabel string               `json:"purpose_label"`
+	Contributor  *api.ContributorBody `json:"contributor,omitempty" doc:"who pays, or is paid back"`
+	Payee        string               `json:"payee,omitempty" doc:"of an expense"`
+	FileIDs      []string             `json:"file_ids"`
+}
+
+type waitingRaiseBody struct {
+	RaiseBody
+	Estate string `json:"estate"`
+	Label  string `json:"label" doc:"of the home"`
+}
+
+type waitingBody struct {
+	api.List[voucherBody]
+	Raises api.List[waitingRaiseBody] `json:"fund_raises" doc:"the oldest that wait; none when a purpose is named"`
+}
+
+func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
+	api.Page
+	PurposeID string `query:"purpose_id" maxLength:"64" doc:"only those of one variant or estate"`
+}) (*api.Body[waitingBody], error) {
+	rows, total, err := h.Funds.Waiting(ctx, api.Caller(ctx), in.PurposeID, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	body := waitingBody{List: api.ListOf(rows, total, waitingVoucherOf)}
+	if in.PurposeID != "" {
+		return api.Answer(body), nil
+	}
+	raises, total, err := h.Funds.WaitingRaises(ctx, api.Caller(ctx), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	body.Raises = api.ListOf(raises, total, func(r funds.WaitingRaise) waitingRaiseBody {
+		return waitingRaiseBody{RaiseBody: RaiseOf(r.FundRaise), Estate: r.Estate, Label: r.Label}
+	})
+	return api.Answer(body), nil
+}
+
+func waitingVoucherOf(v funds.WaitingVoucher) voucherBody {
+	body := voucherOf(v.Voucher)
+	body.Details = &voucherDetails{
+		Purpose: api.PurposeBody{Type: v.PurposeType, ID: v.PurposeID}, PurposeLabel: v.PurposeLabel,
+		Payee: v.Payee, FileIDs: v.FileIDs,
+	}
+	if v.PledgeID != "" {
+		body.Details.Contributor = &api.ContributorBody{
+			Type: v.Contributor, PropertyID: v.PropertyID, Label: v.Label, Name: v.Name,
+		}
+	}
+	return body
+}

@@ -1,0 +1,66 @@
+package lifts
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/lifts"
+)
+
+func (h *handlers) liftSteps(a *api.API) {
+	const tag = "加装电梯"
+	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/steps", tag,
+		"the official steps, what each needs and what is missing", model.ReadLifts)), h.showSteps)
+	walk := api.On(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/steps/{step}", tag,
+		"note how far a step has come; done only when what it needs is there", model.PlanLifts), h.liftStep)
+	api.Handle(a, walk, h.walkStep)
+	file := api.On(staff.GetRoute("/lift-plans/{id}/steps/{step}/files/{file_id}", tag, "a paper of a step",
+		model.ReadLifts),
+		h.liftStep)
+	api.Handle(a, file, h.stepFile)
+}
+
+func (h *handlers) liftStep(ctx context.Context, caller model.Caller, param api.Params) (*model.LiftPlan, error) {
+	p, err := h.Lifts.PlanOf(ctx, caller, param("id"))
+	if err != nil {
+		return nil, err
+	}
+	return p, lifts.HasStep(model.Step(param("step")))
+}
+
+func (h *handlers) showSteps(ctx context.Context, plan *model.LiftPlan,
+	_ *LiftPath) (*api.Body[api.List[api.LiftStepBody]], error) {
+	return api.LiftSteps(h.Lifts.Steps(ctx, plan))
+}
+
+func (h *handlers) walkStep(ctx context.Context, in *struct {
+	LiftPath
+	Step string `path:"step" enum:"@lift_step"`
+	Body struct {
+		BegunOn quantity.Date `json:"begun_on,omitempty" format:"date"`
+		DoneOn  quantity.Date `json:"done_on,omitempty" format:"date"`
+		Note    string        `json:"note,omitempty" maxLength:"500"`
+		Files   []string      `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}) (*api.Body[api.List[api.LiftStepBody]], error) {
+	return api.LiftSteps(h.Lifts.RecordStep(ctx, api.Caller(ctx), in.ID, model.LiftStep{
+		Step: model.Step(in.Step), BegunOn: in.Body.BegunOn, DoneOn: in.Body.DoneOn,
+		Note: in.Body.Note,
+	}, in.Body.Files))
+}
+
+func (h *handlers) stepFile(ctx context.Context, in *struct {
+	LiftPath
+	Step   string `path:"step" enum:"@lift_step"`
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	f, content, err := h.Files.Content(ctx, lifts.StepFiles(in.ID, model.Step(in.Step)), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

@@ -1,0 +1,147 @@
+package notices
+
+import (
+	"context"
+	"io"
+	"strings"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/term"
+	"gongdi/service/calendar"
+)
+
+func (h *handlers) registerCalendar(a *api.API) {
+	const tag = "日历"
+	api.Handle(a, staff.GetRoute("/calendar/working-days", tag,
+		"the last of so many working days; the first day is not counted",
+		model.ReadCalendar), h.workingDays)
+	api.Handle(a, staff.GetRoute("/calendar/publicity-end", tag, "the last day of a publicity period of natural days",
+		model.ReadCalendar), h.publicityEnd)
+	api.Handle(a, staff.GetRoute("/calendar/holidays", tag,
+		"the holidays of a year and the weekend days that are worked; the statutory ones until its notice is out",
+		model.ReadCalendar), h.listHolidays)
+	upload := staff.PostRoute("/calendar/holidays", tag,
+		"the State Council's notice of a year as a file, its text or JSON; in effect at once", model.EditCalendar)
+	upload.MaxBody = 2 << 20
+	api.Handle(a, upload, h.uploadHolidays)
+	api.Handle(a, staff.PostRoute("/calendar/notices", tag,
+		"the State Council's notice of a year as pasted text; in effect at once", model.EditCalendar), h.pasteHolidays)
+}
+
+// PeriodQuery asks when a period ends.
+type PeriodQuery struct {
+	From string `query:"from" required:"true" format:"date"`
+	Days int    `query:"days" required:"true" minimum:"1" maximum:"366"`
+}
+
+func (r PeriodQuery) startDate() (quantity.Date, error) {
+	from, err := quantity.ParseDate(r.From)
+	if err != nil || from < "2000-01-01" || from > "2100-01-01" {
+		return "", fault.InvalidField("query.from", "应为日期，如 2026-09-18")
+	}
+	return from, nil
+}
+
+func (h *handlers) workingDays(ctx context.Context, in *PeriodQuery) (*api.Body[term.End], error) {
+	from, err := in.startDate()
+	if err != nil {
+		return nil, err
+	}
+	end, err := h.Calendar.WorkingDays(ctx, from, in.Days)
+	return api.Answer(end), err
+}
+
+func (h *handlers) publicityEnd(ctx context.Context, in *PeriodQuery) (*api.Body[term.End], error) {
+	from, err := in.startDate()
+	if err != nil {
+		return nil, err
+	}
+	end, err := h.Calendar.PublicityEnd(ctx, from, in.Days)
+	return api.Answer(end), err
+}
+
+type holidayBody struct {
+	Date quantity.Date `json:"date" format:"date"`
+	Name string        `json:"name"`
+	Off  bool          `json:"isOffDay" doc:"a holiday; else a weekend day that is worked"`
+}
+
+func newHolidayBodies(days []model.Holiday) []holidayBody {
+	out := make([]holidayBody, 0, len(days))
+	for _, d := range days {
+		out = append(out, holidayBody{Date: d.Day, Name: d.Name, Off: d.Off})
+	}
+	return out
+}
+
+type holidaysBody struct {
+	api.List[holidayBody]
+	Published bool `json:"published" doc:"the year's notice is out; else these are the statutory holidays alone"`
+}
+
+func (h *handlers) listHolidays(ctx context.Context, in *struct {
+	Year int `query:"year" required:"true" minimum:"2000" maximum:"2100"`
+	Last int `query:"until_year" maximum:"2100" doc:"the following years too"`
+}) (*api.Body[holidaysBody], error) {
+	var days []model.Holiday
+	published := true
+	for year := in.Year; year <= max(in.Year, in.Last); year++ {
+		ofYear, hasNotice, err := h.Calendar.Year(ctx, year)
+		if err != nil {
+			return nil, err
+		}
+		days, published = append(days, ofYear...), published && hasNotice
+	}
+	return api.Answer(holidaysBody{api.List[holidayBody]{Items: newHolidayBodies(days), Total: int64(len(days))},
+		published}), nil
+}
+
+type holidayChangeBody struct {
+	Year    int           `json:"year"`
+	Days    []holidayBody `json:"days" doc:"all that the notice names"`
+	Added   []holidayBody `json:"added"`
+	Changed []holidayBody `json:"changed"`
+	Removed []holidayBody `json:"removed"`
+}
+
+func (h *handlers) uploadHolidays(ctx context.Context, in *struct {
+	api.Upload
+	DryRun bool `query:"dry_run" doc:"report, and change nothing"`
+}) (*api.Body[holidayChangeBody], error) {
+	notice, err := in.Reader()
+	if err != nil {
+		return nil, err
+	}
+	return h.publishHolidays(ctx, notice, in.DryRun)
+}
+
+func (h *handlers) pasteHolidays(ctx context.Context, in *struct {
+	DryRun bool `query:"dry_run" doc:"report, and change nothing"`
+	Body   struct {
+		Text string `json:"text" minLength:"1" maxLength:"20000" doc:"from its title to its end"`
+	}
+}) (*api.Body[holidayChangeBody], error) {
+	return h.publishHolidays(ctx, strings.NewReader(in.Body.Text), in.DryRun)
+}
+
+func (h *handlers) publishHolidays(ctx context.Context, notice io.Reader,
+	dryRun bool) (*api.Body[holidayChangeBody], error) {
+	var change calendar.Change
+	var err error
+	if dryRun {
+		change, err = h.Calendar.Check(ctx, notice)
+	} else {
+		change, err = h.Calendar.Publish(ctx, api.Caller(ctx), notice)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(holidayChangeBody{
+		Year: change.Year, Days: newHolidayBodies(change.Days), Added: newHolidayBodies(change.Added),
+		Changed: newHolidayBodies(change.Changed), Removed: newHolidayBodies(change.Removed),
+	}), nil
+}

@@ -1,0 +1,106 @@
+package notices
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/registry/binding"
+)
+
+func (h *handlers) registerMessages(a *api.API) {
+	const tag = "消息推送"
+	inbox := api.Inbox{Messages: h.Messages}
+	api.Handle(a, staff.GetRoute("/inbox", tag, "one's own messages, the newest first", model.ReadOwnAccount), inbox.List)
+	read := staff.PostRoute("/inbox/{id}/read", tag, "a message was read", model.ReadOwnAccount)
+	read.Status, read.Check = http.StatusNoContent, inbox.Own
+	api.Handle(a, read, inbox.Read)
+	all := staff.PostRoute("/inbox/read", tag, "all messages were read", model.ReadOwnAccount)
+	all.Status = http.StatusNoContent
+	api.Handle(a, all, inbox.ReadAll)
+	api.Handle(a, staff.GetRoute("/messages/progress", tag,
+		"how far the outbox has come, of the last week or of one thing",
+		model.TendMessages), h.pushProgress)
+	api.Handle(a, staff.GetRoute("/messages/dead", tag, "messages that could not be pushed, or nobody knows",
+		model.TendMessages), h.deadLetters)
+	again := staff.PostRoute("/messages/{id}/resend", tag, "push a dead letter again", model.TendMessages)
+	again.Status = http.StatusNoContent
+	api.Handle(a, again, h.resendMessage)
+	api.Handle(a, staff.PostRoute("/messages/resend", tag,
+		"push every dead letter again, except those of which nobody knows",
+		model.TendMessages), h.resendAll)
+}
+
+func (h *handlers) pushProgress(ctx context.Context, in *struct {
+	Type string `query:"about_type" maxLength:"32" doc:"motion, notice, …; with about_id"`
+	ID   string `query:"about_id" maxLength:"64"`
+}) (*api.Body[messages.Progress], error) {
+	p, err := h.Messages.ProgressFor(ctx, api.Caller(ctx), model.About{Type: in.Type, ID: in.ID})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(p), nil
+}
+
+type thingBody struct {
+	Type string `json:"type" doc:"motion, notice, complaint, …: new ones may come"`
+	ID   string `json:"id"`
+}
+
+type deadBody struct {
+	ID    string    `json:"id"`
+	Kind  string    `json:"kind" doc:"of notification: new ones may come"`
+	About thingBody `json:"about"`
+	State string    `json:"state" enum:"@message_state"`
+	Code  int64     `json:"errcode" doc:"the platform's"`
+	Tries int       `json:"tries"`
+	At    time.Time `json:"at"`
+
+	Resident *binding.Recipient `json:"resident,omitempty" doc:"whom it is for, if they have a home in the street"`
+	Staff    *api.StaffName     `json:"staff,omitempty" doc:"whom it is for, if that is an account"`
+}
+
+func (h *handlers) deadLetters(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[deadBody]], error) {
+	rows, total, err := h.Messages.ListDead(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	ids := make([]string, len(rows))
+	for i := range rows {
+		ids[i] = rows[i].ResidentID
+	}
+	residents, err := h.Bindings.FindRecipients(ctx, api.Caller(ctx), ids)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, func(t model.InboxMessage) deadBody {
+		body := deadBody{ID: t.ID, Kind: t.Kind, About: thingBody{Type: t.AboutType, ID: t.AboutID}, State: t.PushState,
+			Code: t.PushCode, Tries: t.PushTries, At: t.At, Staff: api.StaffOf(t.StaffID)}
+		if t.StaffID == "" {
+			body.Resident = residents[t.ResidentID]
+		}
+		return body
+	})), nil
+}
+
+func (h *handlers) resendMessage(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Nothing, error) {
+	return nil, h.Messages.Resend(ctx, api.Caller(ctx), in.ID)
+}
+
+type resentBody struct {
+	Resent int64 `json:"resent"`
+}
+
+func (h *handlers) resendAll(ctx context.Context, _ *struct{}) (*api.Body[resentBody], error) {
+	n, err := h.Messages.ResendAll(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(resentBody{n}), nil
+}

@@ -1,0 +1,204 @@
+package notices
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/notices"
+)
+
+func (h *handlers) registerNotices(a *api.API) {
+	write := staff.PostRoute("/notices", staff.NoticesTag, "write a notice", model.WriteNotices)
+	write.Status = http.StatusCreated
+	api.Handle(a, write, h.writeNotice)
+	api.Handle(a, staff.GetRoute("/notices", staff.NoticesTag, "the notices of one's area, and of the street",
+		model.ReadNotices),
+		h.listNotices)
+	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice, and how far it has come",
+		model.ReadNotices)), h.showNotice)
+	api.Handle(a, h.OnNotice(staff.NewRoute(http.MethodPut, "/notices/{id}", staff.NoticesTag, "rewrite a draft",
+		model.WriteNotices)),
+		h.rewriteNotice)
+	api.Handle(a, h.OnNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)),
+		h.discardNotice)
+	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/files/{file_id}", staff.NoticesTag,
+		"an attachment, a picture of a posted sheet, a paper of an objection", model.ReadNotices)), h.noticeFile)
+	h.noticeStages(a)
+	h.registerPreview(a)
+	h.registerReaders(a)
+	h.registerPublicity(a)
+	h.registerObjections(a)
+	h.registerSuggestions(a)
+}
+
+type noticeDraft struct {
+	Kind     string           `json:"kind" minLength:"1" maxLength:"24" doc:"announcement, publicity, policy, works, outage, meeting, or 公告, 公示, 政策解读, 施工通知, 停水停电通知, 动员会通知"`
+	Subject  string           `json:"subject,omitempty" maxLength:"24" doc:"of a publicity period, as its terms name it; other when empty"`
+	Title    string           `json:"title" minLength:"1" maxLength:"100"`
+	Body     string           `json:"body" minLength:"1" maxLength:"20000" doc:"plain text; only '# ' headings and pipe tables are markup"`
+	Audience api.AudienceBody `json:"audience"`
+	Days     int              `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the least that the subject has when left out"`
+	About    *api.AboutBody   `json:"about,omitempty"`
+	From     *time.Time       `json:"from,omitempty"`
+	Until    *time.Time       `json:"until,omitempty"`
+	Pinned   bool             `json:"pinned,omitempty"`
+	Urgent   bool             `json:"urgent,omitempty"`
+	Files    []string         `json:"file_ids,omitempty" maxItems:"20"`
+
+	Picture    string `json:"picture_id,omitempty" maxLength:"26" doc:"an upload that is shown large"`
+	Neighbours *bool  `json:"neighbours,omitempty" doc:"of a publicity period in a unit or building: whether the owners of the rest of the building or estate may read it and object; those of a lift may unless this says no"`
+}
+
+func (d noticeDraft) toDraft() (notices.Draft, error) {
+	kind, known := model.NoticeKinds[d.Kind]
+	if !known {
+		return notices.Draft{}, fault.InvalidField("body.kind", "没有这种公告")
+	}
+	draft := notices.Draft{
+		Kind: kind, Subject: d.Subject, Title: d.Title, Body: d.Body, AudienceType: d.Audience.Type,
+		AudienceID:    d.Audience.ID,
+		PublicityDays: d.Days, From: d.From, Until: d.Until, Pinned: d.Pinned, Urgent: d.Urgent, Files: d.Files,
+		Picture: d.Picture, Neighbours: d.Neighbours,
+	}
+	if d.About != nil {
+		draft.AboutType, draft.AboutID, draft.AboutVersion = d.About.Type, d.About.ID, d.About.Version
+	}
+	return draft, nil
+}
+
+func (h *handlers) writeNotice(ctx context.Context, in *struct{ Body noticeDraft }) (*api.Body[api.NoticeBody], error) {
+	draft, err := in.Body.toDraft()
+	if err != nil {
+		return nil, err
+	}
+	return h.AnswerWithNotice(h.Notices.Write(ctx, api.Caller(ctx), draft))
+}
+
+// NoticePath names a notice.
+type NoticePath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
+	NoticePath
+	Body noticeDraft
+}) (*api.Body[api.NoticeBody], error) {
+	draft, err := in.Body.toDraft()
+	if err != nil {
+		return nil, err
+	}
+	return h.AnswerWithNotice(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
+}
+
+func (h *handlers) discardNotice(ctx context.Context, in *NoticePath) (*api.Nothing, error) {
+	return nil, h.Notices.Discard(ctx, api.Caller(ctx), in.ID)
+}
+
+func (h *handlers) listNotices(ctx context.Context, in *struct {
+	api.Page
+	Kind model.NoticeKind `query:"kind" enum:"@notice_kind"`
+}) (*api.Body[api.List[api.NoticeBody]], error) {
+	rows, total, err := h.Notices.ForStaff(ctx, api.Caller(ctx),
+		notices.Listing{Kind: in.Kind, Offset: in.Offset(), Limit: in.PageSize})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total,
+		func(n model.Notice) api.NoticeBody { return api.Notice(&n, h.Notices.Now()) })), nil
+}
+
+type officeNotice struct {
+	api.NoticeBody
+	Homes      int64 `json:"households"`
+	Read       int64 `json:"households_read"`
+	Confirmed  int64 `json:"households_confirmed"`
+	InPerson   int64 `json:"households_told_in_person"`
+	Told       int   `json:"residents_told" doc:"by message, of the latest version"`
+	AllTold    bool  `json:"all_told"`
+	Reviewed   bool  `json:"reviewed"`
+	Objections int   `json:"objections"`
+
+	Allowed []string `json:"allowed" enum:"edit,discard,review,publish,revise,withdraw,post" doc:"what the caller may do with it now"`
+
+	Versions []api.VersionBody `json:"versions"`
+	Postings []postingBody     `json:"postings" doc:"where its sheet hung"`
+	Proposed *proposedBody     `json:"revision,omitempty" doc:"a material edit that waits for review"`
+}
+
+type proposedBody struct {
+	Title  string   `json:"title"`
+	Body   string   `json:"body"`
+	Reason string   `json:"reason"`
+	Files  []string `json:"file_ids"`
+}
+
+func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePath) (*api.Body[officeNotice], error) {
+	reach, err := h.Notices.ReachOf(ctx, api.Caller(ctx), n)
+	if err != nil {
+		return nil, err
+	}
+	progress, err := h.Notices.ProgressOf(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	objections, err := h.Notices.ObjectionCount(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	body := officeNotice{
+		NoticeBody: api.Notice(n, h.Notices.Now()), Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed,
+		InPerson: reach.Told,
+		Told:     progress.Told, AllTold: progress.Done, Reviewed: n.ReviewedBy != "", Objections: objections,
+	}
+	if body.Allowed, err = h.Notices.Allowed(ctx, api.Caller(ctx), n); err != nil {
+		return nil, err
+	}
+	if body.Warnings, err = api.NoticeWarnings(n.Title, n.Body); err != nil {
+		return nil, err
+	}
+	err = h.withHistory(ctx, n, &body)
+	return api.Answer(body), err
+}
+
+// withHistory adds the versions, posted sheets, and an edit that waits.
+func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeNotice) error {
+	versions, err := h.Notices.Versions(ctx, n.ID)
+	if err != nil {
+		return err
+	}
+	to.Versions = api.Versions(versions)
+	postings, err := h.Notices.Postings(ctx, n.ID)
+	if err != nil {
+		return err
+	}
+	to.Postings = []postingBody{}
+	for _, p := range postings {
+		to.Postings = append(to.Postings, newPostingBody(p))
+	}
+	r, err := h.Notices.RevisionOf(ctx, n.ID)
+	if r != nil {
+		to.Proposed = &proposedBody{Title: r.Title, Body: r.Body, Reason: r.Reason, Files: r.Files.IDs()}
+	}
+	return err
+}
+
+func (h *handlers) noticeFile(ctx context.Context, notice *model.Notice, in *struct {
+	NoticePath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	about, err := h.Notices.FileAbout(ctx, api.Caller(ctx), notice, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

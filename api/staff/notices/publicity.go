@@ -1,0 +1,84 @@
+package notices
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/notices"
+)
+
+func (h *handlers) registerPublicity(a *api.API) {
+	api.Handle(a, staff.GetRoute("/publicity-terms", staff.NoticesTag,
+		"the least length of a publicity period by its subject",
+		model.ReadNotices), h.publicityTerms)
+	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/publicity-terms/{subject}", staff.NoticesTag,
+		"set the least length of a publicity period, for what is written from now on", model.SetRouting)), h.setPublicityTerm)
+	hung := h.OnNotice(staff.PostRoute("/notices/{id}/postings", staff.NoticesTag,
+		"its sheet hangs on a wall, with pictures as proof",
+		model.ReadNotices))
+	hung.Status = http.StatusCreated
+	api.HandleOn(a, hung, h.postNotice)
+	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/statement.pdf", staff.NoticesTag,
+		"what came of a publicity period, A4",
+		model.WriteNotices)), h.publicityStatement)
+}
+
+func (h *handlers) publicityTerms(ctx context.Context, _ *struct{}) (*api.Body[api.List[notices.Term]], error) {
+	return api.AnswerAll(h.Notices.Terms(ctx, api.Caller(ctx).AreaCode))
+}
+
+func (h *handlers) setPublicityTerm(ctx context.Context, in *struct {
+	Subject string `path:"subject" enum:"@publicity_subject"`
+	Body    struct {
+		Days int `json:"least_days" minimum:"1" maximum:"366"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Notices.SetTerm(ctx, api.Caller(ctx), in.Subject, in.Body.Days)
+}
+
+type postingBody struct {
+	ID       string        `json:"id"`
+	Place    string        `json:"place"`
+	PostedOn quantity.Date `json:"posted_on" format:"date"`
+	Version  int           `json:"version"`
+	Files    []string      `json:"file_ids"`
+	At       time.Time     `json:"at"`
+}
+
+func newPostingBody(p notices.Posted) postingBody {
+	return postingBody{ID: p.ID, Place: p.Place, PostedOn: p.PostedOn, Version: p.Version,
+		Files: p.Pictures, At: p.At}
+}
+
+func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *struct {
+	NoticePath
+	Body struct {
+		Place    string   `json:"place" minLength:"1" maxLength:"100"`
+		PostedOn string   `json:"posted_on" format:"date"`
+		Files    []string `json:"file_ids" minItems:"1" maxItems:"9"`
+	}
+}) (*api.Body[postingBody], error) {
+	on, err := quantity.ParseDate(in.Body.PostedOn)
+	if err != nil {
+		return nil, fault.InvalidField("body.posted_on", "应为日期，如 2026-09-18")
+	}
+	p := notices.Posted{Posting: model.Posting{Place: in.Body.Place, PostedOn: on}, Pictures: in.Body.Files}
+	p, err = h.Notices.RecordPosting(ctx, api.Caller(ctx), notice, p)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newPostingBody(p)), nil
+}
+
+func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *NoticePath) (*api.File, error) {
+	return api.Save("application/pdf", "publicity-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Notices.Statement(ctx, api.Caller(ctx), notice, w)
+	})
+}

@@ -1,0 +1,48 @@
+package notices
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/notices"
+)
+
+func (h *handlers) registerReaders(a *api.API) {
+	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/readers", staff.NoticesTag,
+		"who knows of it, by household; the grid sees its own buildings", model.ReadNotices)), h.listReaders)
+	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/readers/units", staff.NoticesTag,
+		"how many have still to be told, unit by unit", model.ReadNotices)), h.listUnitReach)
+	tell := h.OnNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag, "households that were told in person",
+		model.ReadNotices))
+	tell.Status = http.StatusNoContent
+	api.HandleOn(a, tell, h.recordToldInPerson)
+}
+
+func (h *handlers) listReaders(ctx context.Context, notice *model.Notice, in *struct {
+	NoticePath
+	api.Page
+	Missing  bool   `query:"missing" doc:"only those who have still to be told"`
+	Building string `query:"building" maxLength:"64"`
+	Unit     string `query:"unit" maxLength:"64"`
+}) (*api.Body[api.List[notices.Reader]], error) {
+	return api.AnswerPage(h.Notices.ReadersOf(ctx, api.Caller(ctx), notice, notices.Readers{
+		Missing: in.Missing, Building: in.Building, Unit: in.Unit, Offset: in.Offset(), Limit: in.PageSize,
+	}))
+}
+
+func (h *handlers) recordToldInPerson(ctx context.Context, notice *model.Notice, in *struct {
+	NoticePath
+	Body struct {
+		Homes []string `json:"property_ids" minItems:"1" maxItems:"200"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Notices.RecordToldInPerson(ctx, api.Caller(ctx), notice, in.Body.Homes)
+}
+
+func (h *handlers) listUnitReach(ctx context.Context, notice *model.Notice,
+	_ *NoticePath) (*api.Body[api.List[notices.UnitReach]], error) {
+	return api.AnswerAll(h.Notices.ReachByUnit(ctx, api.Caller(ctx), notice))
+}

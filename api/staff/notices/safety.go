@@ -1,0 +1,84 @@
+package notices
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/safety"
+)
+
+func (h *handlers) registerContentChecks(a *api.API) {
+	const tag = "内容安全"
+	under := func(r api.Route) api.RouteOn[*model.SafetyCheck] {
+		return api.On(r, api.ByID(h.Safety.FindForStaff))
+	}
+	api.Handle(a, staff.GetRoute("/content-checks", tag,
+		"what residents wrote for others to see and a person has to look at",
+		model.CheckContent), h.listChecks)
+	api.HandleOn(a, under(staff.GetRoute("/content-checks/{id}/picture", tag, "the picture of a check",
+		model.CheckContent)),
+		h.checkedPicture)
+	pass := under(staff.PostRoute("/content-checks/{id}/pass", tag, "let it be shown", model.CheckContent))
+	pass.Status = http.StatusNoContent
+	api.Handle(a, pass, h.passContent)
+	refuse := under(staff.PostRoute("/content-checks/{id}/refuse", tag,
+		"let it not be shown, for a reason that the author reads", model.CheckContent))
+	refuse.Status = http.StatusNoContent
+	api.Handle(a, refuse, h.refuseContent)
+}
+
+type checkBody struct {
+	ID        string            `json:"id"`
+	Kind      model.SafetyKind  `json:"kind" enum:"@content_kind"`
+	About     api.AboutBody     `json:"about"`
+	Text      string            `json:"text,omitempty"`
+	State     model.SafetyState `json:"state" enum:"@content_state"`
+	Cause     model.SafetyCause `json:"cause,omitempty" enum:"@review_cause" doc:"why a person has to look"`
+	Label     int               `json:"label,omitempty" doc:"the platform's"`
+	At        time.Time         `json:"at"`
+	DecidedAt *time.Time        `json:"decided_at,omitempty"`
+	Reason    string            `json:"reason,omitempty"`
+}
+
+func (h *handlers) listChecks(ctx context.Context, in *struct {
+	api.Page
+	State model.SafetyState `query:"state" enum:"@content_state" doc:"left out: what waits for a person"`
+}) (*api.Body[api.List[checkBody]], error) {
+	rows, total, err := h.Safety.Checks(ctx, api.Caller(ctx), safety.Listing{State: in.State,
+		Offset: in.Offset(), Limit: in.PageSize})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, func(c safety.OpenCheck) checkBody {
+		return checkBody{
+			ID: c.ID, Kind: c.Kind, About: api.AboutBody{Type: c.AboutType, ID: c.AboutID}, Text: c.Said,
+			State: c.State,
+			Cause: c.Cause, Label: c.Label, At: c.MadeAt, DecidedAt: c.DecidedAt, Reason: c.Reason,
+		}
+	})), nil
+}
+
+// CheckPath names a check.
+type CheckPath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) checkedPicture(ctx context.Context, check *model.SafetyCheck, _ *CheckPath) (*api.File, error) {
+	f, content, err := h.Safety.PictureOf(ctx, check)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) passContent(ctx context.Context, in *CheckPath) (*api.Nothing, error) {
+	return nil, h.Safety.Pass(ctx, api.Caller(ctx), in.ID)
+}
+
+func (h *handlers) refuseContent(ctx context.Context, in *staff.ReasonBody) (*api.Nothing, error) {
+	return nil, h.Safety.Refuse(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+}

@@ -1,0 +1,147 @@
+package projects
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/project"
+	"gongdi/service/projects"
+)
+
+const projectTag = "改造项目"
+
+func (h *handlers) registerCandidates(a *api.API) {
+	api.Handle(a, staff.GetRoute("/project-candidates", projectTag,
+		"estates with what the policy says of them and what is missing", model.ReadCandidates), h.listCandidates)
+	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/eligibility", projectTag,
+		"the policy's conditions for one estate, with the evidence", model.ReadCandidates)), h.showEligibility)
+	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/findings", projectTag,
+		"enter what was found of an estate; what is not named stays", model.JudgeEstates)), h.findEstate)
+	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/findings/{aspect}/files/{file_id}", projectTag,
+		"a picture or paper of a finding", model.ReadCandidates)), h.findingFile)
+}
+
+// onCandidate puts a route under an estate in the caller's area.
+func (h *handlers) onCandidate(r api.Route) api.RouteOn[*model.Estate] {
+	return api.On(r, api.ByID(h.Projects.EstateOf))
+}
+
+type candidateBody struct {
+	EstateID  string          `json:"estate_id"`
+	Estate    string          `json:"estate"`
+	Community string          `json:"community"`
+	BuiltYear *int            `json:"built_year" nullable:"true"`
+	Homes     int64           `json:"homes"`
+	Cases     int64           `json:"cases" doc:"complaints and requests for help of the past year"`
+	Project   string          `json:"project,omitempty" doc:"the number of its latest project"`
+	Verdict   project.Verdict `json:"verdict" enum:"@eligibility"`
+	Missing   []project.Gap   `json:"missing" doc:"what speaks against it, or is not known"`
+	Points    []evidence      `json:"conditions,omitempty" doc:"all of them; of one estate only"`
+}
+
+type evidence struct {
+	Aspect   project.Aspect `json:"aspect" enum:"@aspect"`
+	Name     string         `json:"name"`
+	Clause   string         `json:"clause" doc:"of the policy"`
+	Excludes bool           `json:"excludes" doc:"an estate of which it is true is none of the policy's"`
+	Answer   project.Answer `json:"answer" enum:"@finding"`
+	Met      bool           `json:"met" doc:"speaks for the estate"`
+	Why      string         `json:"why"`
+	Words    string         `json:"words,omitempty" doc:"of the evidence"`
+	FoundBy  string         `json:"found_by,omitempty"`
+	Staff    *api.StaffName `json:"staff,omitempty" doc:"who found it"`
+	FoundAt  *time.Time     `json:"found_at,omitempty"`
+	Files    []string       `json:"file_ids"`
+}
+
+func newCandidateBody(c projects.Candidate) candidateBody {
+	b := candidateBody{
+		EstateID: c.ID, Estate: c.Name, Community: c.Community, BuiltYear: c.BuiltYear, Homes: c.Homes, Cases: c.Cases,
+		Project: c.Project,
+		Verdict: c.Verdict,
+	}
+	for _, p := range c.Missing() {
+		b.Missing = append(b.Missing, project.Gap{Code: string(p.Aspect), Message: p.Name + "：" + p.Why})
+	}
+	return b
+}
+
+func answerWithCandidate(c *projects.Candidate, err error) (*api.Body[candidateBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	b := newCandidateBody(*c)
+	for _, p := range c.Points {
+		e := evidence{
+			Aspect: p.Aspect, Name: p.Name, Clause: p.Clause, Excludes: p.Excludes, Answer: "unknown", Met: p.Met(),
+			Why: p.Why, Files: p.Files,
+		}
+		if p.Answer != project.Unknown {
+			e.Answer = p.Answer
+		}
+		if p.Found != nil {
+			e.Words, e.FoundBy, e.FoundAt, e.Staff = p.Found.Words, p.Found.StaffID, &p.Found.FoundAt,
+				api.StaffOf(p.Found.StaffID)
+		}
+		b.Points = append(b.Points, e)
+	}
+	return api.Answer(b), nil
+}
+
+func (h *handlers) listCandidates(ctx context.Context, in *struct {
+	api.Page
+	Verdict project.Verdict `query:"verdict" enum:"@eligibility"`
+}) (*api.Body[api.List[candidateBody]], error) {
+	rows, total, err := h.Reporting.Candidates(ctx, api.Caller(ctx), in.Verdict, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, newCandidateBody)), nil
+}
+
+func (h *handlers) showEligibility(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[candidateBody], error) {
+	return answerWithCandidate(h.Projects.EligibilityOf(ctx, in.ID))
+}
+
+type findingRequest struct {
+	Aspect project.Aspect `json:"aspect" enum:"poor_conditions,facilities_missing,worn,management_missing,strong_complaints,shanty_town,rebuilding,self_built,urban_village"`
+	Answer project.Answer `json:"answer" enum:"@finding" doc:"unknown takes a finding back"`
+	Words  string         `json:"words,omitempty" maxLength:"500" doc:"the evidence; needed with yes and no"`
+	Files  []string       `json:"file_ids,omitempty" maxItems:"20"`
+}
+
+func (h *handlers) findEstate(ctx context.Context, estate *model.Estate, in *struct {
+	ID   string `path:"id"`
+	Body struct {
+		Findings []findingRequest `json:"findings" minItems:"1" maxItems:"20"`
+	}
+}) (*api.Body[candidateBody], error) {
+	found := make([]projects.NewFinding, 0, len(in.Body.Findings))
+	for _, f := range in.Body.Findings {
+		answer := f.Answer
+		if f.Answer == "unknown" {
+			answer = project.Unknown
+		}
+		found = append(found, projects.NewFinding{Aspect: f.Aspect, Answer: answer, Words: f.Words,
+			Files: f.Files})
+	}
+	return answerWithCandidate(h.Projects.RecordFindings(ctx, api.Caller(ctx), estate, found))
+}
+
+func (h *handlers) findingFile(ctx context.Context, in *struct {
+	ID     string `path:"id"`
+	Aspect string `path:"aspect" enum:"@aspect"`
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	f, content, err := h.Files.Content(ctx, projects.FindingPapers(in.ID, project.Aspect(in.Aspect)), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

@@ -1,0 +1,212 @@
+package projects
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/committees"
+	"gongdi/service/projects"
+)
+
+func (h *handlers) registerManagements(a *api.API) {
+	const tag = "长效管理"
+	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management", tag,
+		"how an estate is kept, and the bodies of its residents", model.ReadManagements)), h.showManagement)
+	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/management", tag,
+		"settle how an estate is kept: by its residents, or by a company that the owners hired", model.SettleKeeping)),
+		h.settleManagement)
+	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag, "a paper of it",
+		model.ReadManagements)), h.managementFile)
+	api.HandleOn(a, h.onCandidate(staff.WithStatusCreated(staff.PostRoute("/estates/{id}/bodies", tag,
+		"record a committee or a group of residents, with its papers", model.SettleKeeping))), h.setUpBody)
+	api.HandleOn(a, h.onBody(staff.PostRoute("/estates/{id}/bodies/{body_id}/end", tag, "note that a body is no more",
+		model.SettleKeeping)), h.endBody)
+	api.Handle(a, h.onBody(staff.GetRoute("/estates/{id}/bodies/{body_id}/files/{file_id}", tag, "a paper of a body",
+		model.ReadManagements)), h.bodyFile)
+}
+
+// onBody puts a route under a body of residents of the caller's area.
+func (h *handlers) onBody(r api.Route) api.RouteOn[*model.Estate] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Estate, error) {
+		e, err := h.Projects.EstateOf(ctx, caller, param("id"))
+		if err != nil {
+			return nil, err
+		}
+		return e, h.Committees.HasBody(ctx, e.ID, param("body_id"))
+	})
+}
+
+// ManagementTerms say how an estate is kept.
+type ManagementTerms struct {
+	Mode          model.ManagementMode `json:"mode" enum:"@management"`
+	FromResidents quantity.Fen         `json:"from_residents_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"居民缴费, a year"`
+	FromCommon    quantity.Fen         `json:"from_common_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"公共收益, a year"`
+	FeeMonthly    quantity.Fen         `json:"fee_monthly_fen,omitempty" minimum:"0" maximum:"100000000" doc:"of a home, a month"`
+	FeeArea       quantity.Fen         `json:"fee_area_fen,omitempty" minimum:"0" maximum:"1000000" doc:"of a square metre, a month"`
+	Services      []string             `json:"services,omitempty" maxItems:"40" doc:"菜单式购买的服务; each at most 50 characters"`
+	Company       string               `json:"company,omitempty" maxLength:"100"`
+	BeginsOn      quantity.Date        `json:"begins_on" format:"date"`
+	EndsOn        quantity.Date        `json:"ends_on,omitempty" format:"date"`
+	Text          string               `json:"text,omitempty" maxLength:"2000"`
+}
+
+type managementBody struct {
+	ManagementTerms
+	MotionID  string    `json:"motion_id,omitempty" doc:"the owners' vote that hired the company, or chose the mode"`
+	UpdatedAt time.Time `json:"updated_at"`
+
+	Source      model.RecordSource `json:"source" enum:"@record_source"`
+	DismissedOn quantity.Date      `json:"dismissed_on,omitempty" format:"date" doc:"ends_on is then no later"`
+	DismissalID string             `json:"dismissal_id,omitempty" doc:"the assembly or motion that dismissed it"`
+}
+
+type chosenBody struct {
+	Mode     model.ManagementMode `json:"mode" enum:"@management"`
+	Company  string               `json:"company,omitempty"`
+	VoteID   string               `json:"vote_id" doc:"the assembly or motion"`
+	SealedAt time.Time            `json:"sealed_at"`
+}
+
+type bodyBody struct {
+	ID         string         `json:"id"`
+	Kind       model.BodyKind `json:"kind" enum:"@body_kind"`
+	Name       string         `json:"name"`
+	Members    int            `json:"members"`
+	SetUpOn    quantity.Date  `json:"set_up_on" format:"date"`
+	RecordedOn quantity.Date  `json:"recorded_on,omitempty" format:"date" doc:"备案"`
+	EndedOn    quantity.Date  `json:"ended_on,omitempty" format:"date"`
+	MotionID   string         `json:"motion_id,omitempty" doc:"the owners' vote that elected it"`
+	Text       string         `json:"text,omitempty"`
+	Files      []string       `json:"file_ids"`
+
+	TermEndsOn quantity.Date      `json:"term_ends_on,omitempty" format:"date"`
+	Source     model.RecordSource `json:"source" enum:"@record_source"`
+}
+
+type estateManagementBody struct {
+	Management api.Maybe[managementBody] `json:"management" doc:"null while nothing is settled"`
+	Files      []string                  `json:"file_ids"`
+	Bodies     []bodyBody                `json:"bodies"`
+
+	Chosen *chosenBody `json:"chosen,omitempty" doc:"the option that won the owners' latest vote on the management"`
+	Task   string      `json:"task,omitempty" doc:"what the office has to do after that vote"`
+}
+
+func answerWithManagement(k *projects.Management, err error) (*api.Body[estateManagementBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	b := estateManagementBody{Files: k.Files, Task: k.Task()}
+	if c := k.Chosen; c != nil && c.Source == model.SourceVote {
+		b.Chosen = &chosenBody{c.Mode, c.Company, c.VoteID, c.SealedAt}
+	}
+	if m := k.Management; m != nil {
+		endsOn := min(cmp.Or(m.EndsOn, k.DismissedOn), cmp.Or(k.DismissedOn, m.EndsOn))
+		b.Management = api.Some(managementBody{ManagementTerms{
+			m.Mode, m.FromResidents, m.FromCommon, m.FeeMonthly, m.FeeArea,
+			append([]string{}, m.Services...), m.Company, m.BeginsOn, endsOn, m.Words,
+		}, m.MotionID, m.UpdatedAt, m.Source, k.DismissedOn, k.DismissalID})
+	}
+	for _, one := range k.Bodies {
+		b.Bodies = append(b.Bodies, bodyBody{
+			one.ID, one.Kind, one.Name, one.Members, one.SetUpOn, one.RecordedOn, one.EndedOn,
+			one.MotionID, one.Words, one.Files, one.TermEndsOn, one.Source,
+		})
+	}
+	return api.Answer(b), nil
+}
+
+func (h *handlers) showManagement(ctx context.Context, in *ProjectPath) (*api.Body[estateManagementBody], error) {
+	return answerWithManagement(h.Projects.ReadManagement(ctx, in.ID))
+}
+
+func (h *handlers) settleManagement(ctx context.Context, estate *model.Estate, in *struct {
+	ProjectPath
+	Body struct {
+		ManagementTerms
+		Files []string `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}) (*api.Body[estateManagementBody], error) {
+	b := in.Body
+	for _, service := range b.Services {
+		if n := len([]rune(service)); n == 0 || n > 50 {
+			return nil, invalidField("body.services", "每项服务 1 至 50 个字")
+		}
+	}
+	return answerWithManagement(h.Projects.SetManagement(ctx, api.Caller(ctx), estate,
+		model.EstateManagement{
+			Mode: b.Mode, FromResidents: b.FromResidents,
+			FromCommon: b.FromCommon, FeeMonthly: b.FeeMonthly,
+			FeeArea: b.FeeArea, Services: append([]string{}, b.Services...), Company: b.Company,
+			BeginsOn: b.BeginsOn, EndsOn: b.EndsOn, Words: b.Text,
+		}, b.Files))
+}
+
+func (h *handlers) managementFile(ctx context.Context, in *struct {
+	ProjectPath
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	f, content, err := h.Files.Content(ctx, projects.ManagementPapers(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) setUpBody(ctx context.Context, estate *model.Estate, in *struct {
+	ProjectPath
+	Body struct {
+		Kind       model.BodyKind `json:"kind" enum:"@body_kind"`
+		Name       string         `json:"name" minLength:"1" maxLength:"100"`
+		Members    int            `json:"members" minimum:"1" maximum:"100"`
+		SetUpOn    quantity.Date  `json:"set_up_on" format:"date"`
+		RecordedOn quantity.Date  `json:"recorded_on,omitempty" format:"date"`
+		Text       string         `json:"text,omitempty" maxLength:"2000"`
+		Files      []string       `json:"file_ids" minItems:"1" maxItems:"20" doc:"election result, rules, record"`
+
+		TermEndsOn quantity.Date          `json:"term_ends_on,omitempty" format:"date"`
+		People     []committees.NewMember `json:"people,omitempty" maxItems:"100" doc:"members and alternates by name"`
+	}
+}) (*api.Body[estateManagementBody], error) {
+	b := in.Body
+	err := h.Committees.EnterBody(ctx, api.Caller(ctx), estate, model.ResidentBody{
+		Kind: b.Kind, Name: b.Name, Members: b.Members, SetUpOn: b.SetUpOn,
+		RecordedOn: b.RecordedOn, Words: b.Text, TermEndsOn: b.TermEndsOn,
+	}, b.People, b.Files)
+	if err != nil {
+		return nil, err
+	}
+	return h.showManagement(ctx, &in.ProjectPath)
+}
+
+func (h *handlers) endBody(ctx context.Context, estate *model.Estate, in *struct {
+	ProjectPath
+	BodyID string `path:"body_id"`
+	Body   struct {
+		On     quantity.Date `json:"on" format:"date"`
+		Reason string        `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[estateManagementBody], error) {
+	if err := h.Committees.EndBody(ctx, api.Caller(ctx), estate, in.BodyID, in.Body.On, in.Body.Reason); err != nil {
+		return nil, err
+	}
+	return h.showManagement(ctx, &in.ProjectPath)
+}
+
+func (h *handlers) bodyFile(ctx context.Context, in *struct {
+	ProjectPath
+	BodyID string `path:"body_id"`
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	f, content, err := h.Files.Content(ctx, committees.BodyPapers(in.BodyID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

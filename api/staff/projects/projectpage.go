@@ -1,0 +1,57 @@
+package projects
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+)
+
+// registerProjectPage declares a whole screen in one response, put together from the
+// lists that can also be read one by one.
+func (h *handlers) registerProjectPage(a *api.API) {
+	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/page", projectTag,
+		"a project with its problems, reports, papers and the works of the next days", model.ReadProjects)), h.projectPage)
+}
+
+// firstRows is how much of a long list a page begins with.
+var firstRows = api.Page{Page: 1, PageSize: 20}
+
+type projectPageBody struct {
+	Project  projectBody                `json:"project"`
+	Problems api.List[problemBody]      `json:"problems" doc:"the first twenty, open ones first"`
+	Reports  api.List[api.ReportBody]   `json:"reports" doc:"the latest twenty"`
+	Papers   api.List[projectPaperBody] `json:"papers"`
+	Days     api.List[api.DayBody]      `json:"days" doc:"from today on"`
+}
+
+func (h *handlers) projectPage(ctx context.Context, in *ProjectPath) (*api.Body[projectPageBody], error) {
+	project, err := h.showProject(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	problems, err := h.listProblems(ctx, &struct {
+		api.Page
+		ProjectPath
+	}{firstRows, *in})
+	if err != nil {
+		return nil, err
+	}
+	reports, err := h.listWorksReports(ctx, &struct {
+		api.Page
+		ProjectPath
+	}{firstRows, *in})
+	if err != nil {
+		return nil, err
+	}
+	papers, err := h.listProjectPapers(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	days, err := h.listWorksDays(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(projectPageBody{project.Body, problems.Body, reports.Body, papers.Body, days.Body}), nil
+}

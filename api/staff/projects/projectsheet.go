@@ -1,0 +1,54 @@
+package projects
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/projects"
+)
+
+// largestLedger is the largest file of a project ledger.
+const largestLedger = 8 << 20
+
+func (h *handlers) projectSheets(a *api.API) {
+	load := staff.PostRoute("/project-imports", projectTag,
+		"read an existing ledger from Excel, each project by its number; 200 for a dry run", model.ImportProjects)
+	load.Status, load.MaxBody = http.StatusCreated, largestLedger
+	api.Handle(a, load, h.loadProjects)
+	api.Handle(a, staff.GetRoute("/projects.xlsx", projectTag,
+		"the ledger as a workbook of the shape that an import reads",
+		model.ExportProjects), h.exportProjects)
+}
+
+type loadedAnswer struct {
+	Status int
+	Body   projects.ImportResult
+}
+
+func (h *handlers) loadProjects(ctx context.Context, in *struct {
+	api.Upload
+	DryRun bool `query:"dry_run" doc:"report, and keep nothing"`
+}) (*loadedAnswer, error) {
+	content, size, _, err := in.Content()
+	if err != nil {
+		return nil, err
+	}
+	came, err := h.Projects.ImportLedger(ctx, api.Caller(ctx), content, size, in.DryRun)
+	if err != nil {
+		return nil, err
+	}
+	answer := &loadedAnswer{http.StatusCreated, *came}
+	if in.DryRun {
+		answer.Status = http.StatusOK
+	}
+	return answer, nil
+}
+
+func (h *handlers) exportProjects(ctx context.Context, in *LedgerFilter) (*api.File, error) {
+	return api.Save(staff.WorkbookType, "projects.xlsx",
+		func(w io.Writer) error { return h.Projects.Export(ctx, api.Caller(ctx), in.toFilter(), w) })
+}

@@ -1,0 +1,128 @@
+package projects
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/vote"
+	"gongdi/service/projects"
+	"gongdi/service/surveys"
+	"gongdi/service/voting"
+)
+
+func invalidField(location, message string) error { return fault.InvalidField(location, message) }
+
+type stepBody struct {
+	Step       project.Step   `json:"step" enum:"@project_step"`
+	Name       string         `json:"name"`
+	Status     string         `json:"status" enum:"done,open,waiting"`
+	DoneAt     *time.Time     `json:"done_at,omitempty"`
+	DoneBy     string         `json:"done_by,omitempty"`
+	Staff      *api.StaffName `json:"staff,omitempty" doc:"who completed it"`
+	PassReason string         `json:"pass_reason,omitempty" doc:"why the county let it pass"`
+	Lacked     []project.Gap  `json:"lacked,omitempty" doc:"what it lacked then"`
+	Missing    []project.Gap  `json:"missing" doc:"what it lacks now"`
+}
+
+func stepOf(stage projects.Stage, at string) stepBody {
+	b := stepBody{Step: stage.Step, Name: project.StepNames[stage.Step], Status: "waiting",
+		Missing: stage.Missing}
+	switch {
+	case stage.Row != nil:
+		b.Status, b.DoneAt, b.DoneBy, b.PassReason = "done", &stage.Row.DoneAt, stage.Row.StaffID,
+			stage.Row.PassReason
+		b.Staff = api.StaffOf(b.DoneBy)
+		if b.PassReason != "" {
+			b.Lacked = stage.Row.Lacked
+		}
+	case string(stage.Step) == at:
+		b.Status = "open"
+	}
+	return b
+}
+
+type consentsBody struct {
+	Willing      *consentBody `json:"willingness,omitempty"`
+	Scheme       *consentBody `json:"scheme,omitempty"`
+	Survey       *askedBody   `json:"survey,omitempty" doc:"the latest other survey that is over"`
+	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the latest survey that is over"`
+}
+
+type consentBody struct {
+	MotionID      string       `json:"motion_id"`
+	Outcome       vote.Outcome `json:"outcome" enum:"pending,passed,not_passed,undetermined"`
+	Heads         int64        `json:"heads,omitempty" doc:"on the roll; these are of a sealed vote"`
+	Participating int64        `json:"participating_heads,omitempty"`
+	Agree         int64        `json:"agree_heads,omitempty"`
+}
+
+type askedBody struct {
+	SurveyID string          `json:"survey_id"`
+	Title    string          `json:"title"`
+	Base     int64           `json:"base" doc:"homes that were asked"`
+	Answered int64           `json:"answered"`
+	EndedAt  time.Time       `json:"ended_at"`
+	Rate     *api.Hundredths `json:"satisfied_percent,omitempty" doc:"满意率; not there where too few answered"`
+}
+
+func consentOf(v voting.VoteState) *consentBody {
+	if v.MotionID == "" {
+		return nil
+	}
+	b := &consentBody{MotionID: v.MotionID, Outcome: v.Outcome}
+	if v.Outcome == "" {
+		b.Outcome = "pending"
+		return b
+	}
+	b.Heads, b.Participating, b.Agree = v.Totals.Roll.Heads, v.Totals.Participating().Heads, v.Totals.Agree.Heads
+	return b
+}
+
+func consentsOf(c projects.Consents) *consentsBody {
+	return &consentsBody{Willing: consentOf(c.Willing), Scheme: consentOf(c.Scheme), Survey: askedOf(c.Survey, nil),
+		Satisfaction: askedOf(c.Satisfaction, c.Rate)}
+}
+
+func askedOf(e *surveys.EndedSurvey, rate *opinion.Hundredths) *askedBody {
+	if e == nil {
+		return nil
+	}
+	return &askedBody{e.Survey.ID, e.Survey.Title, e.Survey.Base, e.Answered, e.EndedAt, (*api.Hundredths)(rate)}
+}
+
+func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struct {
+	ProjectPath
+	Step string `path:"step" enum:"@project_step"`
+	Body struct {
+		PassReason string `json:"pass_reason,omitempty" maxLength:"500" doc:"by the county: why it lets pass what the gate lacks"`
+	}
+}) (*api.Body[projectBody], error) {
+	v, err := h.Projects.Complete(ctx, api.Caller(ctx), p, project.Step(in.Step),
+		in.Body.PassReason)
+	return h.answerWithProject(ctx, v, err)
+}
+
+func (h *handlers) acceptProject(ctx context.Context, p *model.Project, in *struct {
+	ProjectPath
+	Body struct {
+		On         quantity.Date          `json:"on" format:"date"`
+		Result     model.AcceptanceResult `json:"result" enum:"@acceptance_result"`
+		Opinion    string                 `json:"opinion,omitempty" maxLength:"2000"`
+		ReportedOn quantity.Date          `json:"reported_on,omitempty" format:"date" doc:"to 县政府办公室"`
+		HandedOn   quantity.Date          `json:"handed_over_on,omitempty" format:"date" doc:"to the street"`
+		Receiver   string                 `json:"receiver,omitempty" maxLength:"100" doc:"the office or section that took it over"`
+	}
+}) (*api.Body[projectBody], error) {
+	b := in.Body
+	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, projects.Acceptance{
+		On: b.On, Result: b.Result, Opinion: b.Opinion,
+		ReportedOn: b.ReportedOn, HandedOn: b.HandedOn, Receiver: b.Receiver,
+	})
+	return h.answerWithProject(ctx, v, err)
+}

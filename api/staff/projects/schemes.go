@@ -1,0 +1,247 @@
+package projects
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	staffvoting "gongdi/api/staff/voting"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/schemes"
+)
+
+const schemesTag = "改造方案"
+
+func (h *handlers) registerSchemes(a *api.API) {
+	create := staff.PostRoute("/schemes", schemesTag, "begin the scheme of an estate, a building or a stairwell",
+		model.WriteSchemes)
+	create.Status = http.StatusCreated
+	api.Handle(a, create, h.createScheme)
+	api.Handle(a, staff.PostRoute("/schemes/suggest", schemesTag,
+		"contents for a scheme from the residents' wishes and cases, with their bases; nothing is kept", model.WriteSchemes),
+		h.suggestScheme)
+	api.Handle(a, staff.GetRoute("/schemes", schemesTag, "the schemes of one's area", model.ReadSchemes), h.listSchemes)
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}", schemesTag, "a scheme in a version", model.ReadSchemes)),
+		h.showScheme)
+	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}", schemesTag,
+		"change a draft, or make a new version of what is published", model.WriteSchemes)), h.reviseScheme)
+	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/publish", schemesTag,
+		"show the present version to the residents; it is never changed again", model.WriteSchemes)), h.publishScheme)
+	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/withdraw", schemesTag,
+		"take a scheme back that is not approved",
+		model.WriteSchemes)), h.withdrawScheme)
+	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/versions", schemesTag, "all versions", model.ReadSchemes)),
+		h.schemeVersions)
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/versions/{n}/diff", schemesTag,
+		"what a version says otherwise than an earlier one", model.ReadSchemes)), h.schemeDiff)
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/scheme.pdf", schemesTag, "a version, A4", model.ReadSchemes)),
+		h.printScheme)
+	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/files/{file_id}", schemesTag, "a drawing", model.ReadSchemes)),
+		h.schemeFile)
+	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/suggestions", schemesTag,
+		"what residents suggested, and where it went", model.WriteNotices)), h.schemeSuggestions)
+	notice := h.onScheme(staff.PostRoute("/schemes/{id}/notice", schemesTag,
+		"draft the notice that publicises the present version", model.WriteNotices))
+	notice.Status = http.StatusCreated
+	api.HandleOn(a, notice, h.announceScheme)
+	motion := h.onScheme(staff.PostRoute("/schemes/{id}/motion", schemesTag,
+		"draft the owners' vote on the present version",
+		model.DraftMotions))
+	motion.Status = http.StatusCreated
+	api.HandleOn(a, motion, h.putScheme)
+	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/motion", schemesTag,
+		"name the owners' vote on the present version", model.WriteSchemes)), h.tieScheme)
+	h.registerCatalogue(a)
+}
+
+// onScheme puts a route under a scheme of the caller's area.
+func (h *handlers) onScheme(r api.Route) api.RouteOn[*model.Scheme] {
+	return api.On(r, api.ByID(h.Schemes.FindForStaff))
+}
+
+// SchemePath names a scheme.
+type SchemePath struct {
+	ID string `path:"id"`
+}
+
+type schemeVersionQuery struct {
+	SchemePath
+	Version int `query:"version" minimum:"0" maximum:"100000" doc:"an earlier one; the present one unless given"`
+}
+
+func (h *handlers) answerWithScheme(ctx context.Context, v *schemes.Version,
+	err error) (*api.Body[api.SchemeBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.SchemeOf(ctx, h.Schemes, v, v.Scheme.Version)
+}
+
+func (h *handlers) createScheme(ctx context.Context, in *struct {
+	Body struct {
+		Scope api.SchemeScopeBody `json:"scope"`
+		api.SchemeDraftBody
+	}
+}) (*api.Body[api.SchemeBody], error) {
+	v, err := h.Schemes.Create(ctx, api.Caller(ctx), in.Body.Scope.Type, in.Body.Scope.ID,
+		in.Body.Draft(""))
+	return h.answerWithScheme(ctx, v, err)
+}
+
+func (h *handlers) listSchemes(ctx context.Context, in *struct {
+	api.Page
+	EstateID string `query:"estate_id" maxLength:"64"`
+}) (*api.Body[api.List[api.SchemeListBody]], error) {
+	rows, total, err := h.Schemes.ListOfEstate(ctx, api.Caller(ctx), in.EstateID, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, api.SchemeListed)), nil
+}
+
+func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
+	in *schemeVersionQuery) (*api.Body[api.SchemeBody], error) {
+	v, err := h.Schemes.Read(ctx, row, in.Version)
+	return h.answerWithScheme(ctx, v, err)
+}
+
+func (h *handlers) reviseScheme(ctx context.Context, in *struct {
+	SchemePath
+	Body struct {
+		api.SchemeDraftBody
+		Reason string `json:"reason,omitempty" maxLength:"500" doc:"needed when the present version is published"`
+	}
+}) (*api.Body[api.SchemeBody], error) {
+	v, err := h.Schemes.Revise(ctx, api.Caller(ctx), in.ID, in.Body.Draft(in.Body.Reason))
+	return h.answerWithScheme(ctx, v, err)
+}
+
+func (h *handlers) publishScheme(ctx context.Context, in *SchemePath) (*api.Body[api.SchemeBody], error) {
+	v, err := h.Schemes.Publish(ctx, api.Caller(ctx), in.ID)
+	return h.answerWithScheme(ctx, v, err)
+}
+
+func (h *handlers) withdrawScheme(ctx context.Context, in *struct {
+	SchemePath
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Schemes.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+}
+
+func (h *handlers) schemeVersions(ctx context.Context,
+	in *SchemePath) (*api.Body[api.List[api.SchemeVersionBody]], error) {
+	rows, err := h.Schemes.Versions(ctx, in.ID, false)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, api.SchemeVersion)), nil
+}
+
+func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {
+	SchemePath
+	api.SchemeVersions
+}) (*api.Body[api.SchemeDiffBody], error) {
+	return in.Compare(ctx, row, h.Schemes.Read)
+}
+
+func (h *handlers) printScheme(ctx context.Context, row *model.Scheme, in *schemeVersionQuery) (*api.File, error) {
+	v, err := h.Schemes.Read(ctx, row, in.Version)
+	if err != nil {
+		return nil, err
+	}
+	return api.Save("application/pdf", "scheme.pdf", func(w io.Writer) error { return h.Schemes.Print(ctx, v, w) })
+}
+
+func (h *handlers) schemeFile(ctx context.Context, in *struct {
+	SchemePath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, schemes.FilesOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) schemeSuggestions(ctx context.Context,
+	in *SchemePath) (*api.Body[api.List[api.SchemeSuggestionBody]], error) {
+	rows, err := h.Schemes.Suggestions(ctx, in.ID, "")
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, api.SchemeSuggestion(api.Caller(ctx)))), nil
+}
+
+func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *struct {
+	SchemePath
+	Body struct {
+		Days int `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the least that the street has set when left out"`
+	}
+}) (*api.Body[api.NoticeBody], error) {
+	return h.AnswerWithNotice(h.Schemes.Announce(ctx, api.Caller(ctx), row, in.Body.Days))
+}
+
+func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct {
+	SchemePath
+	Body struct {
+		Kind     model.MotionKind `json:"kind" enum:"ordinary,special"`
+		OpensAt  time.Time        `json:"opens_at"`
+		ClosesAt time.Time        `json:"closes_at"`
+	}
+}) (*api.Body[staffvoting.MotionBody], error) {
+	m, err := h.Schemes.DraftMotion(ctx, api.Caller(ctx), row, schemes.Vote{
+		Kind: in.Body.Kind, OpensAt: in.Body.OpensAt, ClosesAt: in.Body.ClosesAt,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(staffvoting.NewMotionBody(ctx, h.Services, m)), nil
+}
+
+func (h *handlers) tieScheme(ctx context.Context, in *struct {
+	SchemePath
+	Body struct {
+		MotionID string `json:"motion_id" minLength:"1" maxLength:"64" doc:"a special or ordinary motion, subject scheme, of the same owners, their building or their estate, that has not opened"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Schemes.LinkMotion(ctx, api.Caller(ctx), in.ID, in.Body.MotionID)
+}
+
+type adviceBody struct {
+	SurveyID   string               `json:"survey_id,omitempty" doc:"the latest survey of wishes there; none when left out"`
+	Survey     string               `json:"survey,omitempty"`
+	Base       int64                `json:"base" doc:"homes that were asked"`
+	Responses  int64                `json:"responses"`
+	Suppressed bool                 `json:"suppressed" doc:"too few answered an anonymous survey to be shown"`
+	CasesSince quantity.Date        `json:"cases_since" format:"date" doc:"cases are those of the whole estate"`
+	Items      []api.SchemeWishBody `json:"items" doc:"the most wanted first, then what is complained of, then what the policy has looked at first"`
+}
+
+func (h *handlers) suggestScheme(ctx context.Context, in *struct {
+	Body struct {
+		Scope api.SchemeScopeBody `json:"scope"`
+	}
+}) (*api.Body[adviceBody], error) {
+	advice, err := h.Schemes.Suggest(ctx, api.Caller(ctx), in.Body.Scope.Type, in.Body.Scope.ID)
+	if err != nil {
+		return nil, err
+	}
+	b := adviceBody{CasesSince: advice.Since, Suppressed: advice.Part.Hidden}
+	if advice.Survey != nil {
+		b.SurveyID, b.Survey, b.Base = advice.Survey.ID, advice.Survey.Title, advice.Part.Base
+	}
+	if !advice.Part.Hidden {
+		b.Responses = advice.Part.Responses
+	}
+	for _, p := range advice.Items {
+		b.Items = append(b.Items, api.SchemeWish(p))
+	}
+	return api.Answer(b), nil
+}

@@ -1,0 +1,120 @@
+package registry
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/registry/binding"
+)
+
+// TieBody is a binding as the community decides it.
+type TieBody struct {
+	ID         string              `json:"id"`
+	PropertyID string              `json:"property_id"`
+	Label      string              `json:"label"`
+	EstateID   string              `json:"estate_id"`
+	Estate     string              `json:"estate"`
+	Relation   model.Relation      `json:"relation" enum:"owner,tenant,family"`
+	Status     model.BindingStatus `json:"status" enum:"@binding_status"`
+	Proof      model.Proof         `json:"proof" enum:"document,roster_phone,in_person," doc:"document, roster_phone, in_person; empty until verified"`
+	Reason     string              `json:"reason" doc:"of a rejection"`
+	CreatedAt  time.Time           `json:"created_at"`
+	DecidedAt  *time.Time          `json:"decided_at" nullable:"true"`
+}
+
+type caseBody struct {
+	TieBody
+	Name        string             `json:"name" doc:"as the resident wrote it, to compare with the document shown"`
+	PhoneMasked string             `json:"phone_masked"`
+	Owners      []binding.Likeness `json:"owners" doc:"the home's owners in the roster, and what of the request matches them"`
+}
+
+func (h *handlers) registerBindings(a *api.API) {
+	const tag = "绑定审核"
+	api.Handle(a, staff.GetRoute("/bindings", tag, "residents' ties to homes of one's area, the oldest first",
+		model.DecideBindings), h.listBindings)
+	api.Handle(a, staff.GetRoute("/wrong-tries", tag,
+		"homes whose owners somebody keeps guessing at, with the telephones to call; logged", model.DecideBindings),
+		h.listWrongTries)
+	followed := staff.PostRoute("/wrong-tries/{property_id}/follow-up", tag,
+		"say what the owners said; the home is shown again after new tries", model.DecideBindings)
+	followed.Status = http.StatusNoContent
+	followed.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		return h.Registry.HasProperty(ctx, caller, param("property_id"))
+	}
+	api.Handle(a, followed, h.followUpTries)
+	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/verify", tag, "accept who has shown in person who they are",
+		model.DecideBindings)), h.verifyBinding)
+	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/reject", tag,
+		"refuse, with the reason that the resident is told",
+		model.DecideBindings)), h.rejectBinding)
+}
+
+// onCase puts a route under a binding to a home of the caller's area.
+func (h *handlers) onCase(r api.Route) api.Route {
+	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		return h.Bindings.HasCase(ctx, caller, param("id"))
+	}
+	return r
+}
+
+func (h *handlers) listBindings(ctx context.Context, in *struct {
+	api.Page
+	Status   model.BindingStatus `query:"status" enum:"@binding_status"`
+	EstateID string              `query:"estate_id" maxLength:"64"`
+}) (*api.Body[api.List[caseBody]], error) {
+	cases, total, err := h.Bindings.CasesOf(ctx, api.Caller(ctx), binding.Cases{
+		Status: in.Status, EstateID: in.EstateID, Page: toPage(in.Page),
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(cases, total, caseOf)), nil
+}
+
+func (h *handlers) verifyBinding(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[TieBody], error) {
+	return answerWithBinding(h.Bindings.Verify(ctx, api.Caller(ctx), in.ID))
+}
+
+func (h *handlers) rejectBinding(ctx context.Context, in *staff.ReasonBody) (*api.Body[TieBody], error) {
+	return answerWithBinding(h.Bindings.Reject(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+}
+
+func (h *handlers) listWrongTries(ctx context.Context, _ *struct{}) (*api.Body[api.List[binding.GuessedHome]], error) {
+	return api.AnswerAll(h.Bindings.GuessedHomesOf(ctx, api.Caller(ctx)))
+}
+
+func (h *handlers) followUpTries(ctx context.Context, in *struct {
+	PropertyID string `path:"property_id"`
+	Body       struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500" doc:"what the owners said"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Bindings.FollowUpTries(ctx, api.Caller(ctx), in.PropertyID, in.Body.Reason)
+}
+
+func answerWithBinding(b binding.Bound, err error) (*api.Body[TieBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newBindingBody(b)), nil
+}
+
+func newBindingBody(b binding.Bound) TieBody {
+	return TieBody{
+		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
+		Relation: b.Relation,
+		Status:   b.Status, Proof: b.Proof, Reason: b.Reason, CreatedAt: b.CreatedAt,
+		DecidedAt: b.DecidedAt,
+	}
+}
+
+func caseOf(c binding.Case) caseBody {
+	return caseBody{TieBody: newBindingBody(c.Bound), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners}
+}

@@ -1,0 +1,86 @@
+package registry
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/registry"
+	"gongdi/service/registry/importing"
+)
+
+// registerHomeChanges declares adding a home, removing one, and a change of ownership.
+func (h *handlers) registerHomeChanges(a *api.API) {
+	const tag = "房屋档案"
+	api.Handle(a, h.OnEstate(staff.WithStatusCreated(staff.PostRoute("/estates/{id}/properties", tag,
+		"add a home that the list left out", model.EditRegistry))), h.addHome)
+	api.Handle(a, h.onHome(staff.WithStatusNoContent(staff.PostRoute("/properties/{id}/remove", tag,
+		"delete a home that was added by hand in error and that nothing refers to", model.EditRegistry))), h.removeHome)
+	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/transfer", tag,
+		"record a sale, an inheritance or a gift", model.EditRegistry)), h.transferHome)
+}
+
+type newHomeBody struct {
+	Building    string                     `json:"building" minLength:"1" maxLength:"40"`
+	Unit        string                     `json:"unit,omitempty" maxLength:"40"`
+	Room        string                     `json:"room" minLength:"1" maxLength:"40"`
+	Floor       *int                       `json:"floor,omitempty" minimum:"-99999" maximum:"999999"`
+	Use         *model.Use                 `json:"use,omitempty" enum:"@use"`
+	Area        *api.Area                  `json:"area_m2,omitempty"`
+	AreaSource  *model.AreaSource          `json:"area_source,omitempty" enum:"@area_source"`
+	Certificate *string                    `json:"certificate,omitempty" maxLength:"100"`
+	Tenure      *model.Tenure              `json:"tenure,omitempty" enum:"@tenure"`
+	Owners      []registry.OwnerCorrection `json:"owners,omitempty" maxItems:"200"`
+	Reason      string                     `json:"reason" minLength:"1" maxLength:"400"`
+}
+
+func (h *handlers) addHome(ctx context.Context, in *struct {
+	ID   string `path:"id"`
+	Body newHomeBody
+}) (*api.Body[sheetBody], error) {
+	b := &in.Body
+	return answerWithSheet(h.Imports.AddHome(ctx, api.Caller(ctx), in.ID, importing.NewHome{
+		Building: b.Building, Unit: b.Unit, Room: b.Room,
+		Correction: registry.Correction{
+			Area: (*quantity.Area)(b.Area), AreaSource: b.AreaSource, Owners: b.Owners, Floor: b.Floor, Use: b.Use,
+			Certificate: b.Certificate, Tenure: b.Tenure, Reason: b.Reason,
+		},
+	}))
+}
+
+func (h *handlers) removeHome(ctx context.Context, in *staff.ReasonBody) (*api.Nothing, error) {
+	return nil, h.Imports.RemoveHome(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+}
+
+type transferBody struct {
+	Owners      []registry.OwnerCorrection `json:"owners" minItems:"1" maxItems:"200" doc:"all; who stays is named by id"`
+	On          quantity.Date              `json:"transferred_on" format:"date"`
+	Certificate string                     `json:"certificate,omitempty" maxLength:"100" doc:"the new one"`
+	Version     *int                       `json:"version,omitempty" doc:"the one that was read"`
+	Reason      string                     `json:"reason" minLength:"1" maxLength:"400"`
+}
+
+func (h *handlers) transferHome(ctx context.Context, in *struct {
+	HomePath
+	Body transferBody
+}) (*api.Body[sheetBody], error) {
+	b := &in.Body
+	body, err := answerWithSheet(h.Registry.TransferHome(ctx, api.Caller(ctx), in.ID, registry.Transfer{
+		Owners: b.Owners, On: b.On, Certificate: b.Certificate, Reason: b.Reason, Version: b.Version,
+	}))
+	if err != nil {
+		return nil, err
+	}
+	return h.withStayingVotes(ctx, body)
+}
+
+// withStayingVotes adds the votes under way that still belong to the former owners.
+func (h *handlers) withStayingVotes(ctx context.Context, body *api.Body[sheetBody]) (*api.Body[sheetBody], error) {
+	votes, err := h.Voting.Roll.StayingWith(ctx, body.Body.ID)
+	for _, m := range votes {
+		body.Body.Votes = append(body.Body.Votes, stayingVote{ID: m.ID, Title: m.Title})
+	}
+	return body, err
+}

@@ -1,0 +1,118 @@
+package registry
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	stafffunds "gongdi/api/staff/funds"
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/complaints"
+	"gongdi/service/funds"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/voting/doors"
+)
+
+// homePage is all that is known of a home, for whoever stands at the counter or
+// calls. People are masked; votes say who took part, never what was chosen.
+type homePage struct {
+	Home     sheetBody              `json:"home"`
+	Bindings []boundBody            `json:"bindings" doc:"who is tied to it on the phone"`
+	Motions  []homeMotion           `json:"motions" doc:"the newest ten"`
+	Cases    []api.CaseBody         `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
+	Pledges  []api.PledgeBody       `json:"pledges"`
+	Raised   []stafffunds.RaiseBody `json:"raised" doc:"into its maintenance fund"`
+}
+
+type boundBody struct {
+	ID          string              `json:"id"`
+	Relation    model.Relation      `json:"relation" enum:"owner,tenant,family"`
+	Status      model.BindingStatus `json:"status" enum:"pending,verified,rejected"`
+	Proof       model.Proof         `json:"proof,omitempty" enum:"@proof"`
+	NameMasked  string              `json:"name_masked" doc:"empty where a telephone alone was shown"`
+	PhoneMasked string              `json:"phone_masked"`
+	CreatedAt   time.Time           `json:"created_at"`
+}
+
+type homeMotion struct {
+	ID            string              `json:"id"`
+	Title         string              `json:"title"`
+	Status        model.Status        `json:"status" enum:"scheduled,open,counting,closed"`
+	ClosesAt      time.Time           `json:"closes_at"`
+	VoterID       string              `json:"voter_id"`
+	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
+	Unconfirmed   bool                `json:"unconfirmed"`
+	Conflict      bool                `json:"conflict"`
+}
+
+// recentOfHome is how many motions and cases the page of a home shows.
+const recentOfHome = 10
+
+func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePage], error) {
+	caller := api.Caller(ctx)
+	home, err := answerWithSheet(h.Registry.Home(ctx, caller, in.ID))
+	if err != nil {
+		return nil, err
+	}
+	body := homePage{Home: home.Body}
+	ties, _, err := h.Bindings.CasesOf(ctx, caller, binding.Cases{PropertyID: in.ID, Page: registry.Page{Limit: 50}})
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range ties {
+		if t.Status != model.BindingEnded {
+			body.Bindings = append(body.Bindings, boundOf(t))
+		}
+	}
+	motions, err := h.Voting.Roll.OfHome(ctx, in.ID, recentOfHome)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range motions {
+		body.Motions = append(body.Motions, homeMotion{
+			ID: m.ID, Title: m.Title, Status: m.StatusAt(h.Voting.Now()), ClosesAt: m.ClosesAt,
+			VoterID:       m.Voter.ID,
+			Participation: doors.ParticipationOf(&m.Voter), Unconfirmed: m.Voter.Unconfirmed > 0,
+			Conflict: m.Voter.OpenConflict > 0,
+		})
+	}
+	cases, total, err := h.Complaints.List(ctx, caller, complaints.Filter{PropertyID: in.ID, Named: true,
+		Limit: recentOfHome})
+	if err != nil {
+		return nil, err
+	}
+	body.Cases = api.ListOf(cases, total, api.ListedCase(h.Complaints.Now())).Items
+	pledges, total, err := h.Funds.PledgesOfHome(ctx, in.ID, 0, 50)
+	if err != nil {
+		return nil, err
+	}
+	body.Pledges = api.ListOf(pledges, total, func(p funds.Pledged) api.PledgeBody { return api.Pledge(&p) }).Items
+	raised, total, err := h.Funds.Raises(ctx, in.ID, 0, 50)
+	if err != nil {
+		return nil, err
+	}
+	body.Raised = api.ListOf(raised, total, stafffunds.RaiseOf).Items
+	return api.Answer(body), nil
+}
+
+// mostRevealed is how many cases of a home are revealed, the newest.
+const mostRevealed = 200
+
+func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.List[api.CaseBody]],
+	error) {
+	cases, total, err := h.Complaints.RevealHome(ctx, api.Caller(ctx), in.ID, in.Body.Reason, mostRevealed)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(cases, total, api.ListedCase(h.Complaints.Now()))), nil
+}
+
+func boundOf(c binding.Case) boundBody {
+	return boundBody{
+		ID: c.ID, Relation: c.Relation, Status: c.Status, Proof: c.Proof,
+		NameMasked: roster.MaskName(roster.Person, c.Name), PhoneMasked: c.PhoneMasked, CreatedAt: c.CreatedAt,
+	}
+}

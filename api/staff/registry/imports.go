@@ -1,0 +1,215 @@
+package registry
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/workbook"
+	"gongdi/model"
+	"gongdi/service/registry"
+	"gongdi/service/registry/importing"
+	"gongdi/service/registry/roster"
+)
+
+// largestList is the largest file of a list: some 200,000 homes.
+const largestList = 20 << 20
+
+type reportBody struct {
+	ID         string                    `json:"id" doc:"of the import, or of the dry run; empty when nothing was kept"`
+	Rows       int                       `json:"rows"`
+	Valid      int                       `json:"valid"`
+	Incomplete int                       `json:"incomplete"`
+	Errors     []workbook.Finding        `json:"errors"`
+	Warnings   []workbook.Finding        `json:"warnings"`
+	Estates    []importing.EstateFigures `json:"estates"`
+	Changes    importing.Changes         `json:"changes"`
+	Applied    bool                      `json:"applied"`
+	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
+	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"until when a dry run can be applied by its id"`
+	Votes      []stayingVote             `json:"votes_unchanged,omitempty" doc:"after other owners were stored: votes under way that still belong to whoever owned the homes when the roll was published"`
+}
+
+// importBody is one import in the list of them.
+type importBody struct {
+	ID         string            `json:"id"`
+	StaffID    string            `json:"staff_id"`
+	Staff      api.StaffName     `json:"staff"`
+	At         time.Time         `json:"at"`
+	Rows       int               `json:"rows"`
+	Valid      int               `json:"valid"`
+	Incomplete int               `json:"incomplete"`
+	Errors     int               `json:"errors"`
+	Changes    importing.Changes `json:"changes"`
+	RevertedAt *time.Time        `json:"reverted_at,omitempty"`
+}
+
+type importAnswer struct {
+	Status int
+	Body   reportBody
+}
+
+func (h *handlers) registerImports(a *api.API) {
+	const tag = "名册导入"
+	load := staff.PostRoute("/roster-imports", tag, "read a list of owners; 200 for a dry run", model.ImportRoster)
+	load.Status, load.MaxBody = http.StatusCreated, largestList
+	api.Handle(a, load, h.importRoster)
+	marked := staff.PostRoute("/roster-imports/marked", tag,
+		"a copy of a list with its findings marked; nothing is stored",
+		model.ImportRoster)
+	marked.MaxBody = largestList
+	api.Handle(a, marked, h.markRoster)
+	api.Handle(a, staff.GetRoute("/roster-imports/template", tag, "an empty list to fill in", model.ImportRoster),
+		h.writeRosterTemplate)
+	api.Handle(a, staff.GetRoute("/roster-imports", tag, "the imports of one's area, the latest first",
+		model.ImportRoster),
+		h.listImports)
+	apply := api.On(staff.PostRoute("/roster-imports/{id}/apply", tag, "import the list of a dry run of the last 24 hours",
+		model.ImportRoster), api.ByID(h.Imports.ImportOf))
+	api.Handle(a, apply, h.applyRoster)
+	revert := api.On(staff.PostRoute("/roster-imports/{id}/revert", tag,
+		"take an import back as a whole, with what was bound through it", model.ImportRoster), api.ByID(h.Imports.ImportOf))
+	api.Handle(a, revert, h.revertRoster)
+	show := api.On(staff.GetRoute("/roster-imports/{id}", tag, "the report of an import or a dry run", model.ImportRoster),
+		api.ByID(h.Imports.ImportOf))
+	api.HandleOn(a, show, h.showImport)
+}
+
+func (h *handlers) importRoster(ctx context.Context, in *struct {
+	api.Upload
+	DryRun      bool   `query:"dry_run" doc:"report, and store nothing; the list can be applied by the id for 24 hours"`
+	AcceptValid bool   `query:"accept_valid" doc:"store faulty rows that name a home as incomplete"`
+	Estate      string `query:"estate" maxLength:"100" doc:"id or name of the estate of a list that names none"`
+	Building    string `query:"building" maxLength:"64" doc:"building of a list that names none"`
+	Columns     string `query:"columns" maxLength:"2000" doc:"what columns are, by their letters, as JSON: {\"I\":\"area\"}"`
+	Replace     bool   `query:"replace" doc:"store a list that changes the owners of most homes, or nearly doubles them"`
+	Reason      string `query:"reason" maxLength:"500" doc:"why it replaces them"`
+}) (*importAnswer, error) {
+	content, size, name, err := in.Content()
+	if err != nil {
+		return nil, err
+	}
+	columns, err := importing.ReadColumns(in.Columns)
+	if err != nil {
+		return nil, err
+	}
+	report, err := h.Imports.ImportRoster(ctx, api.Caller(ctx), content, size, importing.ImportOptions{
+		DryRun: in.DryRun, Keep: true, AcceptValid: in.AcceptValid, FileName: name,
+		Estate: in.Estate, Building: in.Building, Columns: columns, Replace: in.Replace, Reason: in.Reason,
+	})
+	if err != nil {
+		return nil, withReport(err, report)
+	}
+	if in.DryRun {
+		return &importAnswer{Status: http.StatusOK, Body: reportOf(report)}, nil
+	}
+	body, err := h.newImportedBody(ctx, report)
+	return &importAnswer{Status: http.StatusCreated, Body: body}, err
+}
+
+// newImportedBody answers with a list that was stored, and the votes that it leaves as they are.
+func (h *handlers) newImportedBody(ctx context.Context, report importing.Report) (reportBody, error) {
+	body := reportOf(report)
+	votes, err := h.Voting.Roll.StayingAfterImport(ctx, report.ID)
+	for _, m := range votes {
+		body.Votes = append(body.Votes, stayingVote{ID: m.ID, Title: m.Title})
+	}
+	return body, err
+}
+
+// withReport puts the report beside a refusal that has one.
+func withReport(err error, report importing.Report) error {
+	for _, refusal := range importing.Reported {
+		if errors.Is(err, refusal) {
+			return refusal.Carrying("report", api.Finished(reportOf(report)))
+		}
+	}
+	return err
+}
+
+func (h *handlers) applyRoster(ctx context.Context, in *struct {
+	ID   string `path:"id"`
+	Body *struct {
+		AcceptValid bool   `json:"accept_valid,omitempty" doc:"store faulty rows that name a home as incomplete"`
+		Replace     bool   `json:"replace,omitempty" doc:"store a list that changes the owners of most homes, or nearly doubles them"`
+		Reason      string `json:"reason,omitempty" maxLength:"500" doc:"why it replaces them"`
+	}
+}) (*api.Body[reportBody], error) {
+	var o importing.ImportOptions
+	if in.Body != nil {
+		o.AcceptValid, o.Replace, o.Reason = in.Body.AcceptValid, in.Body.Replace, in.Body.Reason
+	}
+	report, err := h.Imports.ApplyDryRun(ctx, api.Caller(ctx), in.ID, o)
+	if err != nil {
+		return nil, withReport(err, report)
+	}
+	body, err := h.newImportedBody(ctx, report)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) revertRoster(ctx context.Context, in *struct {
+	ID   string `path:"id"`
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[reportBody], error) {
+	i, err := h.Imports.RevertImport(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(importOf(i)), nil
+}
+
+func (h *handlers) markRoster(ctx context.Context, in *struct{ api.Upload }) (*api.File, error) {
+	content, size, name, err := in.Content()
+	if err != nil {
+		return nil, err
+	}
+	return api.Save(staff.WorkbookType, "roster-marked.xlsx", func(w io.Writer) error {
+		return h.Imports.Mark(ctx, content, size, importing.ImportOptions{FileName: name}, w)
+	})
+}
+
+func (h *handlers) writeRosterTemplate(context.Context, *struct{}) (*api.File, error) {
+	return api.Save(staff.WorkbookType, "roster-template.xlsx", roster.Template)
+}
+
+func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[importBody]], error) {
+	imports, total, err := h.Imports.ImportsOf(ctx, api.Caller(ctx),
+		registry.Page{Offset: in.Offset(), Limit: in.PageSize})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(imports, total, func(i importing.Import) importBody {
+		return importBody{
+			ID: i.ID, StaffID: i.StaffID, Staff: api.StaffName{ID: i.StaffID}, At: i.At, Rows: i.Rows, Valid: i.Valid,
+			Incomplete: i.Incomplete, Errors: len(i.Errors), Changes: i.Changes, RevertedAt: i.RevertedAt,
+		}
+	})), nil
+}
+
+func (h *handlers) showImport(ctx context.Context, imported importing.Import, _ *struct {
+	ID string `path:"id"`
+}) (*api.Body[reportBody], error) {
+	return api.Answer(importOf(imported)), nil
+}
+
+func importOf(i importing.Import) reportBody {
+	body := reportOf(i.Report)
+	body.Applied, body.RevertedAt = i.Applied && i.RevertedAt == nil, i.RevertedAt
+	return body
+}
+
+func reportOf(r importing.Report) reportBody {
+	return reportBody{
+		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
+		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt,
+	}
+}

@@ -1,0 +1,186 @@
+package registry
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/registry"
+)
+
+// HomeBody is a home as the office lists it.
+type HomeBody struct {
+	ID         string           `json:"id"`
+	EstateID   string           `json:"estate_id"`
+	Estate     string           `json:"estate"`
+	Label      string           `json:"label"`
+	Building   string           `json:"building"`
+	Unit       string           `json:"unit"`
+	Room       string           `json:"room"`
+	Floor      *int             `json:"floor" nullable:"true"`
+	Use        model.Use        `json:"use" enum:"@use," doc:"empty when it is not known"`
+	Area       *quantity.Area   `json:"area_m2" nullable:"true"`
+	AreaSource model.AreaSource `json:"area_source" enum:"@area_source," doc:"registry, survey, contract, declared; empty when it is not known"`
+	Tenure     model.Tenure     `json:"tenure" enum:"@tenure,"`
+	Incomplete string           `json:"incomplete" enum:"@incomplete," doc:"the finding that is still to be mended; empty for a sound home"`
+	Version    int              `json:"version"`
+	UpdatedAt  time.Time        `json:"updated_at"`
+}
+
+// sheetBody is a home with its owners, masked.
+type sheetBody struct {
+	HomeBody
+	LabelPrinted      string           `json:"label_printed" doc:"as the list has it"`
+	FloorPrinted      string           `json:"floor_printed"`
+	CertificateMasked string           `json:"certificate_masked"`
+	Owners            []registry.Owner `json:"owners"`
+	AddedByHand       bool             `json:"added_by_hand" doc:"no imported list has written it"`
+	Votes             []stayingVote    `json:"votes_unchanged,omitempty" doc:"after a change of owners: votes under way that still belong to whoever owned the home when the roll was published"`
+}
+
+type stayingVote struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+}
+
+// HomePath names a home.
+type HomePath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) registerProperties(a *api.API) {
+	const tag = "房屋档案"
+	api.Handle(a, staff.GetRoute("/properties", tag, "homes of one's area; incomplete ones to be mended",
+		model.ReadRegistry),
+		h.listHomes)
+	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}", tag, "a home, its owners masked", model.ReadRegistry)),
+		h.showHome)
+	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/page", tag,
+		"all that is known of a home in one answer, for the counter and the telephone", model.ReadRegistry)), h.showPage)
+	api.Handle(a, h.onHome(staff.NewRoute(http.MethodPatch, "/properties/{id}", tag, "complete or correct a home",
+		model.EditRegistry)), h.correctHome)
+	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/history", tag, "what was changed of a home, the latest first",
+		model.ReadRegistry)), h.listHomeChanges)
+	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/reveal", tag,
+		"whose a home is, in full; logged with the reason",
+		model.RevealPerson)), h.revealPerson)
+	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/complaints/reveal", tag,
+		"what a home reported, also without leaving a contact; logged with the reason", model.RevealPerson)),
+		h.revealHomeCases)
+}
+
+// onHome puts a route under a home of the caller's area.
+func (h *handlers) onHome(r api.Route) api.Route {
+	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		return h.Registry.HasProperty(ctx, caller, param("id"))
+	}
+	return r
+}
+
+func (h *handlers) listHomes(ctx context.Context, in *struct {
+	api.Page
+	EstateID   string `query:"estate_id" maxLength:"64"`
+	Building   string `query:"building" maxLength:"64"`
+	Unit       string `query:"unit" maxLength:"64"`
+	Room       string `query:"room" maxLength:"64"`
+	Incomplete string `query:"incomplete" enum:"any,@incomplete"`
+}) (*api.Body[api.List[HomeBody]], error) {
+	homes, total, err := h.Registry.HomesOf(ctx, api.Caller(ctx), registry.Homes{
+		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
+		Page: toPage(in.Page),
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(homes, total, homeOf)), nil
+}
+
+func (h *handlers) showHome(ctx context.Context, in *HomePath) (*api.Body[sheetBody], error) {
+	return answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), in.ID))
+}
+
+type correctionBody struct {
+	Area        *api.Area                  `json:"area_m2,omitempty"`
+	AreaSource  *model.AreaSource          `json:"area_source,omitempty" enum:"@area_source"`
+	Owners      []registry.OwnerCorrection `json:"owners,omitempty" maxItems:"200" doc:"all of them, in order"`
+	Floor       *int                       `json:"floor,omitempty" minimum:"-99999" maximum:"999999"`
+	Use         *model.Use                 `json:"use,omitempty" enum:"@use"`
+	Certificate *string                    `json:"certificate,omitempty" maxLength:"100" doc:"empty removes it"`
+	Tenure      *model.Tenure              `json:"tenure,omitempty" enum:"@tenure"`
+	Version     *int                       `json:"version,omitempty" doc:"the one that was read; another's change since then is 409"`
+	Reason      string                     `json:"reason" minLength:"1" maxLength:"500"`
+}
+
+func (h *handlers) correctHome(ctx context.Context, in *struct {
+	HomePath
+	Body correctionBody
+}) (*api.Body[sheetBody], error) {
+	b := &in.Body
+	body, err := answerWithSheet(h.Registry.Correct(ctx, api.Caller(ctx), in.ID, registry.Correction{
+		Area: (*quantity.Area)(b.Area), AreaSource: b.AreaSource, Owners: b.Owners, Floor: b.Floor, Use: b.Use,
+		Certificate: b.Certificate, Tenure: b.Tenure, Reason: b.Reason, Version: b.Version,
+	}))
+	if err != nil || in.Body.Owners == nil {
+		return body, err
+	}
+	return h.withStayingVotes(ctx, body)
+}
+
+type changeBody struct {
+	ID       string         `json:"id"`
+	Version  int            `json:"version"`
+	At       time.Time      `json:"at"`
+	StaffID  string         `json:"staff_id"`
+	Staff    api.StaffName  `json:"staff"`
+	ImportID string         `json:"import_id" doc:"of the list that brought it; empty when a person did"`
+	Reason   string         `json:"reason"`
+	Fields   []string       `json:"fields" enum:"@home_field"`
+	Before   registry.State `json:"before"`
+	After    registry.State `json:"after"`
+}
+
+func (h *handlers) listHomeChanges(ctx context.Context, in *struct {
+	HomePath
+	api.Page
+}) (*api.Body[api.List[changeBody]], error) {
+	changes, total, err := h.Registry.HistoryOf(ctx, in.ID, toPage(in.Page))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(changes, total, func(c registry.Change) changeBody {
+		return changeBody{
+			ID: c.ID, Version: c.Version, At: c.At, StaffID: c.StaffID, Staff: api.StaffName{ID: c.StaffID},
+			ImportID: c.ImportID,
+			Reason:   c.Reason,
+			Fields:   c.Fields, Before: c.Before, After: c.After,
+		}
+	})), nil
+}
+
+func (h *handlers) revealPerson(ctx context.Context, in *staff.ReasonBody) (*api.Body[registry.Revealed], error) {
+	full, err := h.Registry.Reveal(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+	return api.Answer(full), err
+}
+
+func homeOf(p registry.Property) HomeBody {
+	return HomeBody{
+		ID: p.ID, EstateID: p.EstateID, Estate: p.Estate, Label: p.Label, Building: p.Building, Unit: p.Unit, Room: p.Room,
+		Floor: p.Floor, Use: p.Use, Area: p.Area, AreaSource: p.AreaSource,
+		Tenure:     p.Tenure,
+		Incomplete: p.Incomplete, Version: p.Version, UpdatedAt: p.UpdatedAt,
+	}
+}
+
+func answerWithSheet(s registry.Sheet, err error) (*api.Body[sheetBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(sheetBody{
+		HomeBody: homeOf(s.Property), LabelPrinted: s.LabelPrinted, FloorPrinted: s.FloorPrinted,
+		CertificateMasked: s.CertificateMasked, Owners: s.Owners, AddedByHand: s.ImportID == "",
+	}), nil
+}

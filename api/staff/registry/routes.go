@@ -1,0 +1,20 @@
+// Package registry serves the office's routes for estates, homes, owners, their lists and bindings.
+package registry
+
+import (
+	"gongdi/api"
+	"gongdi/api/staff"
+)
+
+type handlers struct{ staff.Handlers }
+
+// Register declares the routes of this package.
+func Register(a *api.API, s *api.Services) {
+	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	h.registerImports(a)
+	h.registerEstates(a)
+	h.registerProperties(a)
+	h.registerHomeChanges(a)
+	h.registerBindings(a)
+	h.registerRepresentations(a)
+}

@@ -1,0 +1,360 @@
+package reports
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/assess"
+	"gongdi/service/assessment"
+)
+
+func (h *handlers) registerAssessments(a *api.API) {
+	const tag = "考核"
+	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}", tag,
+		"the table of a month or a quarter; a unit reads its own line", model.ReadAssessments)), h.showAssessment)
+	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}/bulletin.pdf", tag, "the frozen table as a circular",
+		model.ConductAssessments)), h.assessmentBulletin)
+	freeze := h.onPeriod(staff.PostRoute("/assessments/{period}/freeze", tag,
+		"keep the figures as they are; again with a reason, as another version", model.ConductAssessments))
+	api.HandleOn(a, freeze, h.freezeAssessment)
+	object := h.onPeriod(staff.PostRoute("/assessments/{period}/objection", tag, "what a unit has against its line, once",
+		model.ObjectAssessments))
+	object.Status = http.StatusNoContent
+	api.HandleOn(a, object, h.objectAssessment)
+	answer := staff.PostRoute("/assessments/{period}/objections/{objection_id}/answer", tag,
+		"answer an objection, for good",
+		model.ConductAssessments)
+	answer.Status = http.StatusNoContent
+	api.HandleOn(a, api.On(answer, h.findAssessmentObjection), h.answerObjection)
+	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}/items", tag,
+		"what was entered by hand, struck ones too",
+		model.ConductAssessments)), h.listItems)
+	item := h.onPeriod(staff.PostRoute("/assessments/{period}/items", tag, "give or take points by hand, with the reason",
+		model.ConductAssessments))
+	item.Status = http.StatusCreated
+	api.HandleOn(a, item, h.addItem)
+	strike := staff.PostRoute("/assessments/{period}/items/{item_id}/strike", tag, "take an item back",
+		model.ConductAssessments)
+	strike.Status = http.StatusNoContent
+	api.HandleOn(a, api.On(strike, h.findAssessmentItem), h.strikeItem)
+	api.Handle(a, staff.GetRoute("/assessment-weights", tag, "what each indicator weighs, by date", model.ReadAssessments),
+		h.listWeights)
+	weigh := staff.PostRoute("/assessment-weights", tag, "set what a kind of unit is measured by, from a day on",
+		model.ConductAssessments)
+	weigh.Status = http.StatusNoContent
+	api.Handle(a, weigh, h.setWeights)
+}
+
+func (h *handlers) onPeriod(r api.Route) api.RouteOn[assess.Period] {
+	return api.On(r, func(_ context.Context, _ model.Caller, param api.Params) (assess.Period, error) {
+		return h.Assessment.Period(param("period"))
+	})
+}
+
+// PeriodPath names a period.
+type PeriodPath struct {
+	Period string `path:"period" doc:"2026-11, 2026-Q4"`
+}
+
+// assessedUnit names a community or a department.
+type assessedUnit struct {
+	Kind assess.Kind `json:"kind" enum:"@assessed"`
+	Code string      `json:"code" minLength:"1" maxLength:"32"`
+	Name string      `json:"name,omitempty" readOnly:"true"`
+}
+
+func (b assessedUnit) toUnit() model.Assessed {
+	return model.Assessed{UnitKind: b.Kind, UnitCode: b.Code}
+}
+
+func unitOf(u model.Assessed, name string) assessedUnit {
+	return assessedUnit{Kind: u.UnitKind, Code: u.UnitCode, Name: name}
+}
+
+type evidenceBody struct {
+	Num      int64    `json:"numerator"`
+	NumIs    string   `json:"numerator_is"`
+	Den      int64    `json:"denominator"`
+	DenIs    string   `json:"denominator_is"`
+	NoData   bool     `json:"no_data" doc:"nothing was there to be judged; it scores nothing"`
+	ShownBy  []string `json:"shown_by" doc:"calls that show what was counted"`
+	Rounding string   `json:"rounding"`
+}
+
+type indicatorBody struct {
+	Code     string          `json:"code" enum:"@indicator"`
+	Label    string          `json:"label"`
+	Weight   int64           `json:"weight" doc:"points"`
+	Value    *api.Hundredths `json:"value" nullable:"true" doc:"per cent, rounded down; null without data"`
+	Score    api.Hundredths  `json:"score" doc:"points, rounded half up"`
+	Evidence evidenceBody    `json:"evidence"`
+}
+
+type handItemBody struct {
+	Points api.Hundredths `json:"points"`
+	Reason string         `json:"reason"`
+}
+
+type objectionOfUnit struct {
+	ID         string     `json:"id"`
+	Text       string     `json:"text"`
+	At         time.Time  `json:"at"`
+	Answer     string     `json:"answer,omitempty"`
+	Upheld     bool       `json:"upheld"`
+	AnsweredAt *time.Time `json:"answered_at"`
+}
+
+type assessedBody struct {
+	Unit       assessedUnit     `json:"unit"`
+	Score      api.Hundredths   `json:"score"`
+	Reached    *api.Hundredths  `json:"reached_percent" nullable:"true" doc:"the share of what could be reached, by which units are ranked; null without any data"`
+	Rank       *int             `json:"rank" doc:"equal shares have one; null without any data, and for departments in a street's table"`
+	Measured   int64            `json:"measured_weight" doc:"of the indicators of which there is data"`
+	Indicators []indicatorBody  `json:"indicators"`
+	Items      []handItemBody   `json:"items" doc:"entered by hand"`
+	Objection  *objectionOfUnit `json:"objection,omitempty"`
+}
+
+type assessmentBody struct {
+	Period  string         `json:"period"`
+	From    quantity.Date  `json:"from" format:"date"`
+	Until   quantity.Date  `json:"until" format:"date"`
+	Area    string         `json:"area"`
+	Frozen  bool           `json:"frozen"`
+	Version int            `json:"version" doc:"0 while it is not frozen"`
+	Reason  string         `json:"reason,omitempty"`
+	AsOf    time.Time      `json:"as_of"`
+	Ranked  int            `json:"ranked"`
+	Hidden  bool           `json:"ranks_hidden" doc:"the county hides ranks and points: ranks are null, scores and weights 0"`
+	Units   []assessedBody `json:"units"`
+}
+
+const roundingRule = "得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%"
+
+func newAssessedBody(l assessment.Line) assessedBody {
+	b := assessedBody{Unit: unitOf(l.Assessed, l.UnitName), Score: api.Hundredths(l.Score), Measured: l.Measured}
+	if l.Place > 0 {
+		b.Rank = &l.Place
+	}
+	if l.Measured > 0 {
+		reached := api.Hundredths(l.Result().Percent())
+		b.Reached = &reached
+	}
+	for _, m := range l.Marks {
+		if m.Indicator == "" {
+			b.Items = append(b.Items, handItemBody{api.Hundredths(m.Score), m.Label})
+			continue
+		}
+		share := assess.Share{Num: m.Num, Den: m.Den}
+		one := indicatorBody{Code: m.Indicator, Label: m.Label, Weight: m.Weight, Score: api.Hundredths(m.Score),
+			Evidence: evidenceBody{
+				Num: m.Num, NumIs: m.NumLabel, Den: m.Den, DenIs: m.DenLabel, NoData: !share.Known(),
+				Rounding: roundingRule,
+			}}
+		if m.Routes != "" {
+			one.Evidence.ShownBy = strings.Split(m.Routes, "\n")
+		}
+		if share.Known() {
+			value := api.Hundredths(share.Percent())
+			one.Value = &value
+		}
+		b.Indicators = append(b.Indicators, one)
+	}
+	if o := l.Objection; o != nil {
+		b.Objection = &objectionOfUnit{ID: o.ID, Text: o.Said, At: o.At, Answer: o.Reply, Upheld: o.Upheld,
+			AnsweredAt: o.AnsweredAt}
+	}
+	return b
+}
+
+func (h *handlers) showAssessment(ctx context.Context, period assess.Period, in *struct {
+	PeriodPath
+	Version int `query:"version" minimum:"0" maximum:"10000" doc:"an earlier frozen one"`
+}) (*api.Body[assessmentBody], error) {
+	return h.assessmentOf(ctx, period, in.Version)
+}
+
+func (h *handlers) assessmentOf(ctx context.Context, period assess.Period,
+	version int) (*api.Body[assessmentBody], error) {
+	t, err := h.Assessment.Table(ctx, api.Caller(ctx), period, version)
+	if err != nil {
+		return nil, err
+	}
+	body := assessmentBody{
+		Period: t.Period, From: t.Span.From, Until: t.Span.Until, Area: t.AreaCode, Frozen: t.Version > 0,
+		Version: t.Version, Reason: t.Reason,
+		AsOf: t.AsOf, Ranked: t.Ranked, Hidden: t.Hidden, Units: make([]assessedBody, 0, len(t.Lines)),
+	}
+	for _, l := range t.Lines {
+		body.Units = append(body.Units, newAssessedBody(l))
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) assessmentBulletin(ctx context.Context, p assess.Period, in *struct {
+	PeriodPath
+	Version int `query:"version" minimum:"0" maximum:"10000"`
+}) (*api.File, error) {
+	return api.Save("application/pdf", "assessment-"+p.Name+".pdf", func(w io.Writer) error {
+		return h.Assessment.Bulletin(ctx, api.Caller(ctx), p, in.Version, w)
+	})
+}
+
+func (h *handlers) freezeAssessment(ctx context.Context, period assess.Period, in *struct {
+	PeriodPath
+	Body *struct {
+		Reason string `json:"reason,omitempty" maxLength:"500" doc:"needed for another version"`
+	}
+}) (*api.Body[assessmentBody], error) {
+	reason := ""
+	if in.Body != nil {
+		reason = in.Body.Reason
+	}
+	if err := h.Assessment.Freeze(ctx, api.Caller(ctx), period, reason); err != nil {
+		return nil, err
+	}
+	return h.assessmentOf(ctx, period, 0)
+}
+
+func (h *handlers) objectAssessment(ctx context.Context, period assess.Period, in *struct {
+	PeriodPath
+	Body struct {
+		Text string `json:"text" minLength:"1" maxLength:"2000"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Assessment.Object(ctx, api.Caller(ctx), period, in.Body.Text)
+}
+
+func (h *handlers) answerObjection(ctx context.Context, objection *assessment.Objection, in *struct {
+	PeriodPath
+	ObjectionID string `path:"objection_id"`
+	Body        struct {
+		Text   string `json:"text" minLength:"1" maxLength:"2000"`
+		Upheld bool   `json:"upheld"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Assessment.Answer(ctx, api.Caller(ctx), objection, in.Body.Text,
+		in.Body.Upheld)
+}
+
+type enteredItem struct {
+	ID           string         `json:"id"`
+	Unit         assessedUnit   `json:"unit"`
+	Points       api.Hundredths `json:"points"`
+	Reason       string         `json:"reason"`
+	At           time.Time      `json:"at"`
+	StruckAt     *time.Time     `json:"struck_at"`
+	StruckReason string         `json:"struck_reason,omitempty"`
+}
+
+func enteredItemOf(i model.AssessmentItem) enteredItem {
+	return enteredItem{
+		ID: i.ID, Unit: unitOf(i.Assessed, ""), Points: api.Hundredths(i.Points), Reason: i.Reason, At: i.At,
+		StruckAt: i.StruckAt, StruckReason: i.StruckReason,
+	}
+}
+
+func (h *handlers) listItems(ctx context.Context, period assess.Period,
+	_ *PeriodPath) (*api.Body[api.List[enteredItem]], error) {
+	rows, err := h.Assessment.Items(ctx, api.Caller(ctx), period)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, enteredItemOf)), nil
+}
+
+func (h *handlers) addItem(ctx context.Context, period assess.Period, in *struct {
+	PeriodPath
+	Body struct {
+		Unit   assessedUnit   `json:"unit"`
+		Points api.Hundredths `json:"points" doc:"above or below 0, at most two decimals; at most 10 a unit and period in all"`
+		Reason string         `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[enteredItem], error) {
+	if strings.TrimSpace(in.Body.Reason) == "" {
+		return nil, fault.ErrInvalid.At("body.reason", "请填写理由")
+	}
+	item, err := h.Assessment.AddItem(ctx, api.Caller(ctx), period, model.AssessmentItem{
+		Assessed: in.Body.Unit.toUnit(), Points: assess.Hundredths(in.Body.Points), Reason: in.Body.Reason,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(enteredItemOf(*item)), nil
+}
+
+func (h *handlers) strikeItem(ctx context.Context, item *model.AssessmentItem, in *struct {
+	PeriodPath
+	ItemID string `path:"item_id"`
+	Body   struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Assessment.StrikeItem(ctx, api.Caller(ctx), item, in.Body.Reason)
+}
+
+type weightBody struct {
+	Kind      assess.Kind   `json:"kind" enum:"@assessed"`
+	Indicator string        `json:"indicator" enum:"@indicator"`
+	Label     string        `json:"label"`
+	Weight    int64         `json:"weight"`
+	From      quantity.Date `json:"from" format:"date"`
+	Until     quantity.Date `json:"until,omitempty" doc:"the last day; none while it holds"`
+}
+
+func (h *handlers) listWeights(ctx context.Context, _ *struct{}) (*api.Body[api.List[weightBody]], error) {
+	rows, err := h.Assessment.Weights(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	labels := map[string]string{}
+	for _, kind := range assess.Kinds {
+		for _, i := range assess.Of(kind) {
+			labels[i.Code] = i.Label
+		}
+	}
+	return api.Answer(api.AllOf(rows, func(w model.AssessmentWeight) weightBody {
+		return weightBody{Kind: w.UnitKind, Indicator: w.Indicator, Label: labels[w.Indicator], Weight: w.Weight,
+			From: w.ValidFrom, Until: w.ValidUntil}
+	})), nil
+}
+
+func (h *handlers) setWeights(ctx context.Context, in *struct {
+	Body struct {
+		Kind    assess.Kind      `json:"kind" enum:"@assessed"`
+		From    string           `json:"from" format:"date" doc:"of the periods that begin then or later; not before today"`
+		Weights map[string]int64 `json:"weights" maxProperties:"40" doc:"of every indicator of the kind, together 100"`
+	}
+}) (*api.Nothing, error) {
+	from, err := staff.DayIn("body.from", in.Body.From)
+	if err != nil {
+		return nil, err
+	}
+	return nil, h.Assessment.SetWeights(ctx, api.Caller(ctx), in.Body.Kind, from, in.Body.Weights)
+}
+
+func (h *handlers) findAssessmentObjection(ctx context.Context, caller model.Caller,
+	param api.Params) (*assessment.Objection, error) {
+	p, err := h.Assessment.Period(param("period"))
+	if err != nil {
+		return nil, err
+	}
+	return h.Assessment.ObjectionOf(ctx, caller, p, param("objection_id"))
+}
+
+func (h *handlers) findAssessmentItem(ctx context.Context, caller model.Caller,
+	param api.Params) (*model.AssessmentItem, error) {
+	p, err := h.Assessment.Period(param("period"))
+	if err != nil {
+		return nil, err
+	}
+	return h.Assessment.ItemOf(ctx, caller, p, param("item_id"))
+}

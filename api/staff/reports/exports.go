@@ -1,0 +1,111 @@
+package reports
+
+import (
+	"context"
+	"mime"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/jobs"
+)
+
+func (h *handlers) registerExports(a *api.API) {
+	const tag = "导出"
+	ask := staff.PostRoute("/exports", tag, "have a long list made as a file, apart from this request; logged",
+		model.RunExports)
+	ask.Status = http.StatusAccepted
+	api.Handle(a, ask, h.askExport)
+	api.Handle(a, staff.GetRoute("/exports", tag, "one's own exports, the newest first", model.RunExports), h.listExports)
+	mine := func(r api.Route) api.RouteOn[*model.Job] {
+		return api.On(r, api.ByID(h.Jobs.Find))
+	}
+	api.HandleOn(a, mine(staff.GetRoute("/exports/{id}", tag, "how far one's export has come", model.RunExports)),
+		h.showExport)
+	api.Handle(a, mine(staff.DeleteRoute("/exports/{id}", tag, "cancel one's export, or remove its file",
+		model.RunExports)),
+		h.cancelExport)
+	api.HandleOn(a, mine(staff.GetRoute("/exports/{id}/file", tag, "what came of it; logged", model.RunExports)),
+		h.exportFile)
+}
+
+type exportBody struct {
+	ID       string          `json:"id"`
+	Kind     string          `json:"kind" enum:"@export"`
+	Status   model.JobStage  `json:"status" enum:"@export_status"`
+	Progress int64           `json:"progress" doc:"in per cent, rounded down"`
+	Done     int64           `json:"done"`
+	Total    int64           `json:"total" doc:"0 until it is known"`
+	MadeAt   time.Time       `json:"made_at"`
+	EndedAt  *time.Time      `json:"ended_at,omitempty"`
+	Code     string          `json:"code,omitempty" doc:"why it failed"`
+	Detail   string          `json:"detail,omitempty"`
+	File     *exportFileBody `json:"file,omitempty"`
+}
+
+type exportFileBody struct {
+	Name      string     `json:"name"`
+	Size      int64      `json:"size"`
+	ExpiresAt *time.Time `json:"expires_at,omitempty"`
+}
+
+func newExportBody(j model.Job) exportBody {
+	b := exportBody{
+		ID: j.ID, Kind: j.Kind, Status: j.Stage, Done: j.Done, Total: j.Total, MadeAt: j.MadeAt,
+		EndedAt: j.EndedAt, Code: j.Code, Detail: j.Detail,
+	}
+	switch {
+	case j.Stage == model.JobDone:
+		b.Progress = 100
+		b.File = &exportFileBody{Name: j.FileName, Size: j.FileSize, ExpiresAt: j.ExpiresAt}
+	case j.Total > 0:
+		b.Progress = min(99, j.Done*100/j.Total)
+	}
+	return b
+}
+
+func (h *handlers) askExport(ctx context.Context, in *struct {
+	Body struct {
+		Kind    string            `json:"kind" minLength:"1" maxLength:"40" doc:"voters (of a motion), roster (of an estate), survey, complaints, ledger, estate_file (一小区一档, a zip with an index), and others that the office is given"`
+		ID      string            `json:"id,omitempty" maxLength:"64" doc:"of the motion, estate, survey or purpose; of complaints an estate, or all"`
+		Options map[string]string `json:"options,omitempty" doc:"voters: status, building, unit; roster: building, unit, incomplete; complaints: status, department, category, kind, from, until, q; ledger: purpose_type"`
+	}
+}) (*api.Body[exportBody], error) {
+	j, err := h.Jobs.Request(ctx, api.Caller(ctx), in.Body.Kind, jobs.Params{ID: in.Body.ID, Options: in.Body.Options})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newExportBody(*j)), nil
+}
+
+func (h *handlers) listExports(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[exportBody]], error) {
+	rows, total, err := h.Jobs.ListOwn(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, newExportBody)), nil
+}
+
+// ExportPath names an export.
+type ExportPath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) showExport(ctx context.Context, job *model.Job, _ *ExportPath) (*api.Body[exportBody], error) {
+	return api.Answer(newExportBody(*job)), nil
+}
+
+func (h *handlers) cancelExport(ctx context.Context, in *ExportPath) (*api.Nothing, error) {
+	return nil, h.Jobs.Cancel(ctx, api.Caller(ctx), in.ID)
+}
+
+func (h *handlers) exportFile(ctx context.Context, row *model.Job, _ *ExportPath) (*api.File, error) {
+	f, content, err := h.Jobs.File(ctx, api.Caller(ctx), row)
+	if err != nil {
+		return nil, err
+	}
+	return &api.File{ContentType: f.MediaType, ContentDisposition: mime.FormatMediaType("attachment",
+		map[string]string{"filename": row.FileName}), Body: content}, nil
+}

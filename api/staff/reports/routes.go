@@ -1,0 +1,21 @@
+// Package reports serves the office's routes for the overview, search, reports, exports and assessment.
+package reports
+
+import (
+	"gongdi/api"
+	"gongdi/api/staff"
+)
+
+type handlers struct{ staff.Handlers }
+
+// Register declares the routes of this package.
+func Register(a *api.API, s *api.Services) {
+	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	h.registerTodo(a)
+	h.registerOverview(a)
+	h.registerAssessments(a)
+	h.registerSupervision(a)
+	h.registerReports(a)
+	h.registerExports(a)
+	h.registerSearch(a)
+}

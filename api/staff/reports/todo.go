@@ -1,0 +1,55 @@
+package reports
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/reporting"
+)
+
+// registerTodo is what waits for whoever asks, and the same to take along.
+func (h *handlers) registerTodo(a *api.API) {
+	const tag = "今日待办"
+	api.Handle(a, staff.GetRoute("/todo", tag, "what waits for the caller today, place by place", model.ReadTodo),
+		h.listTodo)
+	api.Handle(a, staff.GetRoute("/todo.pdf", tag, "what waits in an estate or building, in walking order, A4",
+		model.ReadTodo),
+		h.printTodo)
+}
+
+type todoBody struct {
+	AsOf  time.Time       `json:"as_of"`
+	Items []reporting.Job `json:"items"`
+	Total int64           `json:"total" doc:"of all; a case that stands in several rows is one"`
+
+	Danger []api.CaseBody       `json:"danger" doc:"open cases with a danger, the first due first"`
+	Soon   []reporting.Deadline `json:"soon" doc:"what begins, ends or is due within seven days, the nearest first"`
+}
+
+func (h *handlers) listTodo(ctx context.Context, _ *struct{}) (*api.Body[todoBody], error) {
+	today, err := h.Reporting.Todo(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	now := h.Reporting.Now()
+	body := todoBody{AsOf: now, Items: today.Jobs, Total: today.Total, Soon: today.Soon}
+	body.Danger = api.AllOf(today.Danger, api.ListedCase(now)).Items
+	return api.Answer(body), nil
+}
+
+func (h *handlers) printTodo(ctx context.Context, in *struct {
+	EstateID string `query:"estate_id" required:"true" minLength:"1" maxLength:"64"`
+	Building string `query:"building" maxLength:"64" doc:"all of the estate's when left out"`
+}) (*api.File, error) {
+	at, err := h.Reporting.Estate(ctx, api.Caller(ctx), in.EstateID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Save("application/pdf", "todo.pdf", func(w io.Writer) error {
+		return h.Reporting.TodoSheet(ctx, api.Caller(ctx), at, in.Building, w)
+	})
+}

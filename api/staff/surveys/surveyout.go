@@ -1,0 +1,107 @@
+package surveys
+
+import (
+	"context"
+	"io"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/surveys"
+)
+
+func (h *handlers) surveyOut(a *api.API) {
+	h.SpreadSurveys(a)
+	api.Handle(a, staff.GetRoute("/survey-templates", staff.SurveysTag, "questionnaires to begin from", model.ReadSurveys),
+		h.surveyTemplates)
+	h.registerQuestionnaires(a)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/wishes", staff.SurveysTag,
+		"wished contents, ranked, by estate, building or unit", model.ReadSurveyCounts)), h.surveyWishes)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/report.pdf", staff.SurveysTag,
+		"the figures with bars, to be printed",
+		model.ReadSurveyCounts)), h.surveyPDF)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/results.xlsx", staff.SurveysTag,
+		"figures, coded answers and the code book; logged", model.ExportSurveys)), h.surveyBook)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/answers.csv", staff.SurveysTag, "coded answers; logged",
+		model.ExportSurveys)), h.surveyCSV)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "answers in words that hold a text",
+		model.ExportSurveys)), h.surveyTexts)
+}
+
+func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.List[surveys.Template]], error) {
+	rows, err := surveys.Templates()
+	for i := range rows {
+		rows[i].Questions = api.QuestionsOf(rows[i].Questions)
+	}
+	return api.AnswerAll(rows, err)
+}
+
+func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	By string `query:"by" enum:"estate,building,unit" maxLength:"16"`
+}) (*api.Body[api.WishesBody], error) {
+	by, err := surveys.ReadLevel(in.By)
+	if err != nil {
+		return nil, err
+	}
+	w, err := h.Surveys.Wishes(ctx, survey, by)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.SurveyWishes(w, by)), nil
+}
+
+// ComparedPath names a survey and an earlier round of it.
+type ComparedPath struct {
+	SurveyPath
+	Compare string `query:"compare" maxLength:"26" doc:"an earlier survey to be set beside; the round before, unless given"`
+}
+
+func (h *handlers) surveyPDF(ctx context.Context, survey *model.Survey, in *ComparedPath) (*api.File, error) {
+	return api.Save("application/pdf", "survey.pdf", func(w io.Writer) error {
+		return h.Surveys.Report(ctx, api.Caller(ctx), survey, in.Compare, w)
+	})
+}
+
+func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *ComparedPath) (*api.File, error) {
+	r, coded, err := h.Surveys.Export(ctx, api.Caller(ctx), survey, staff.IgnoreProgress)
+	if err != nil {
+		return nil, err
+	}
+	earlier, err := h.Surveys.Compare(ctx, api.Caller(ctx), r, in.Compare)
+	if err != nil {
+		return nil, err
+	}
+	report, err := h.Surveys.Printed(ctx, api.Caller(ctx), r, earlier)
+	if err != nil {
+		return nil, err
+	}
+	return api.Save("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "survey.xlsx",
+		func(w io.Writer) error {
+			return surveys.WriteBook(w, report, coded)
+		})
+}
+
+func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {
+	_, coded, err := h.Surveys.Export(ctx, api.Caller(ctx), survey, staff.IgnoreProgress)
+	if err != nil {
+		return nil, err
+	}
+	return api.Save("text/csv; charset=utf-8", "answers.csv",
+		func(w io.Writer) error { return document.CodedCSV(w, coded) })
+}
+
+func (h *handlers) surveyTexts(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	api.Page
+	Question string `query:"question" maxLength:"32"`
+	Holds    string `query:"q" maxLength:"100"`
+}) (*api.Body[api.List[surveys.TextAnswer]], error) {
+	said, err := h.Surveys.Texts(ctx, survey, in.Question, in.Holds)
+	if err != nil {
+		return nil, err
+	}
+	page := said[min(in.Offset(), len(said)):min(in.Offset()+in.PageSize, len(said))]
+	return api.Answer(api.ListOf(page, int64(len(said)), func(s surveys.TextAnswer) surveys.TextAnswer { return s })), nil
+}

@@ -1,0 +1,252 @@
+package surveys
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/service/surveys"
+)
+
+func (h *handlers) registerSurveys(a *api.API) {
+	write := staff.PostRoute("/surveys", staff.SurveysTag, "write a survey", model.WriteSurveys)
+	write.Status = http.StatusCreated
+	api.Handle(a, write, h.writeSurvey)
+	api.Handle(a, staff.GetRoute("/surveys", staff.SurveysTag, "the surveys of one's area, and of the street",
+		model.ReadSurveys),
+		h.listSurveys)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}", staff.SurveysTag, "a survey with its questions",
+		model.ReadSurveys)),
+		h.showSurvey)
+	api.Handle(a, h.OnSurvey(staff.NewRoute(http.MethodPut, "/surveys/{id}", staff.SurveysTag, "rewrite a draft",
+		model.WriteSurveys)),
+		h.rewriteSurvey)
+	discard := h.OnSurvey(staff.DeleteRoute("/surveys/{id}", staff.SurveysTag, "delete a draft", model.WriteSurveys))
+	api.Handle(a, discard, h.discardSurvey)
+	again := h.OnSurvey(staff.PostRoute("/surveys/{id}/copy", staff.SurveysTag,
+		"a draft of the same questions: a new version, or the next round", model.WriteSurveys))
+	again.Status = http.StatusCreated
+	api.HandleOn(a, again, h.copySurvey)
+	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
+		"freeze a survey and have its audience told",
+		model.WriteSurveys)), h.publishSurvey)
+	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag, "end a survey before its time",
+		model.WriteSurveys)), h.closeSurvey)
+	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,
+		"let everybody read the figures, or no longer", model.WriteSurveys)), h.openResults)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
+		"the homes in walking order, and what came of visits", model.EnterSurveys)), h.surveyDoors)
+	api.HandleOn(a, h.onSurveyDoor(staff.NewRoute(http.MethodPut, "/surveys/{id}/responses/{property_id}",
+		staff.SurveysTag,
+		"enter a visit, and what was answered at the door", model.EnterSurveys)), h.enterResponse)
+	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/results", staff.SurveysTag, "the figures as they are now",
+		model.ReadSurveyCounts)), h.surveyResults)
+	api.HandleOn(a, h.onSurveyDoor(staff.GetRoute("/surveys/{id}/responses/{property_id}", staff.SurveysTag,
+		"what a home answered, with its scans; logged", model.ExportSurveys)), h.showResponse)
+	api.HandleOn(a, h.onSurveyDoor(staff.GetRoute("/surveys/{id}/responses/{property_id}/scans/{file_id}",
+		staff.SurveysTag,
+		"a scan of the paper that an answer was entered from", model.ExportSurveys)), h.responseScan)
+	h.surveyOut(a)
+}
+
+type surveyDoor struct {
+	survey *model.Survey
+	home   *model.SurveyHome
+}
+
+func (h *handlers) onSurveyDoor(r api.Route) api.RouteOn[surveyDoor] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (surveyDoor, error) {
+		v, err := h.Surveys.FindReadable(ctx, caller, param("id"))
+		if r.Right == model.ExportSurveys {
+			v, err = h.Surveys.FindForStaff(ctx, caller, param("id"))
+		}
+		if err != nil {
+			return surveyDoor{}, err
+		}
+		home, err := h.Surveys.HasDoor(ctx, caller, v, param("property_id"))
+		return surveyDoor{v, home}, err
+	})
+}
+
+type surveyDraft struct {
+	Title        string             `json:"title" minLength:"1" maxLength:"100"`
+	Intro        string             `json:"intro,omitempty" maxLength:"2000"`
+	Audience     api.AudienceBody   `json:"audience"`
+	Unit         model.SurveyUnit   `json:"unit" enum:"@survey_unit"`
+	Anonymous    bool               `json:"anonymous,omitempty"`
+	FairlyCounts bool               `json:"fairly_counts,omitempty" doc:"基本满意 counts as satisfied"`
+	OpensAt      time.Time          `json:"opens_at"`
+	ClosesAt     time.Time          `json:"closes_at"`
+	Questions    []opinion.Question `json:"questions"`
+	MotionID     string             `json:"motion_id,omitempty" maxLength:"64" doc:"a draft motion of kind willingness that it is to stand on one form with; the period is the motion's"`
+}
+
+func (d surveyDraft) toDraft() surveys.Draft {
+	return surveys.Draft{
+		Title: d.Title, Intro: d.Intro, AudienceType: d.Audience.Type, AudienceID: d.Audience.ID,
+		Unit:      d.Unit,
+		Anonymous: d.Anonymous, FairlyCounts: d.FairlyCounts, OpensAt: d.OpensAt, ClosesAt: d.ClosesAt,
+		Questions: d.Questions, MotionID: d.MotionID,
+	}
+}
+
+func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[api.OpenedSurvey], error) {
+	if err != nil {
+		return nil, err
+	}
+	whole, err := api.WholeSurvey(v, h.Surveys.Now())
+	return api.Answer(whole), err
+}
+
+func (h *handlers) writeSurvey(ctx context.Context,
+	in *struct{ Body surveyDraft }) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(h.Voting.WriteQuestionnaire(ctx, api.Caller(ctx), in.Body.toDraft()))
+}
+
+func (h *handlers) listSurveys(ctx context.Context,
+	in *struct{ api.Page }) (*api.Body[api.List[api.SurveyBody]], error) {
+	rows, total, err := h.Surveys.List(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	now := h.Surveys.Now()
+	return api.Answer(api.ListOf(rows, total, func(v model.Survey) api.SurveyBody { return api.Survey(&v, now) })), nil
+}
+
+// SurveyPath names a survey.
+type SurveyPath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
+	_ *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(survey, nil)
+}
+
+func (h *handlers) rewriteSurvey(ctx context.Context, in *struct {
+	SurveyPath
+	Body surveyDraft
+}) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(h.Voting.ReplaceQuestionnaire(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
+}
+
+func (h *handlers) discardSurvey(ctx context.Context, in *SurveyPath) (*api.Nothing, error) {
+	return nil, h.Surveys.Discard(ctx, api.Caller(ctx), in.ID)
+}
+
+func (h *handlers) copySurvey(ctx context.Context, survey *model.Survey,
+	_ *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(h.Surveys.Copy(ctx, api.Caller(ctx), survey))
+}
+
+func (h *handlers) publishSurvey(ctx context.Context, in *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(h.Surveys.Publish(ctx, api.Caller(ctx), in.ID))
+}
+
+func (h *handlers) closeSurvey(ctx context.Context, in *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(h.Surveys.Close(ctx, api.Caller(ctx), in.ID))
+}
+
+func (h *handlers) openResults(ctx context.Context, in *struct {
+	SurveyPath
+	Body struct {
+		Open bool `json:"open"`
+	}
+}) (*api.Body[api.OpenedSurvey], error) {
+	return h.answerWithSurvey(h.Surveys.OpenResults(ctx, api.Caller(ctx), in.ID, in.Body.Open))
+}
+
+func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	api.Page
+	staff.SpreadDoors
+	Open bool `query:"open" doc:"only those that are still to be asked"`
+}) (*api.Body[api.List[surveys.Door]], error) {
+	return api.AnswerPage(h.Surveys.Doors(ctx, api.Caller(ctx), survey,
+		surveys.DoorsAsked{Open: in.Open, Building: in.Building, Unit: in.Unit, Offset: in.Offset(), Limit: in.PageSize}))
+}
+
+func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struct {
+	SurveyPath
+	PropertyID string `path:"property_id"`
+	Body       struct {
+		Answers  opinion.Answers   `json:"answers,omitempty" doc:"when the visit was answered"`
+		Visit    model.SurveyVisit `json:"visit" enum:"@survey_visit"`
+		Relation model.Relation    `json:"relation,omitempty" enum:"owner,tenant,family" doc:"who answered"`
+		Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
+		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"of the paper; not in an anonymous survey"`
+	}
+}) (*api.Body[api.ResponseReceipt], error) {
+	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, surveys.Reply{
+		Answers: in.Body.Answers, Ticked: in.Body.Ticked, Relation: in.Body.Relation,
+		Visit: in.Body.Visit, Scans: in.Body.Scans,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.Receipt(door.survey, receipt, in.Body.Answers)), nil
+}
+
+type responseBody struct {
+	api.ResponseReceipt
+	Scans []string `json:"scan_file_ids"`
+}
+
+// ResponsePath names what a home answered.
+type ResponsePath struct {
+	SurveyPath
+	PropertyID string `path:"property_id"`
+}
+
+func (h *handlers) showResponse(ctx context.Context, door surveyDoor,
+	in *ResponsePath) (*api.Body[responseBody], error) {
+	a, err := h.Surveys.Response(ctx, api.Caller(ctx), door.survey, in.PropertyID)
+	if err != nil {
+		return nil, err
+	}
+	receipt := &surveys.Receipt{PropertyID: in.PropertyID, Visit: door.home.Visit, Relation: a.Relation,
+		Channel: a.Channel, Version: a.Version, At: &a.AnsweredAt}
+	return api.Answer(responseBody{api.Receipt(door.survey, receipt, a.Whole), a.ScanIDs}), nil
+}
+
+func (h *handlers) responseScan(ctx context.Context, door surveyDoor, in *struct {
+	ResponsePath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	a, err := h.Surveys.Response(ctx, api.Caller(ctx), door.survey, in.PropertyID)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := in.Show(ctx, h.Files, surveys.FilesOf(a.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	By      string `query:"by" enum:"@survey_slice" maxLength:"16"`
+	Compare string `query:"compare" maxLength:"26" doc:"an earlier survey to be set beside; the round before, unless given"`
+}) (*api.Body[api.ResultsBody], error) {
+	by, err := surveys.ReadSlicing(in.By)
+	if err != nil {
+		return nil, err
+	}
+	r, err := h.Surveys.Results(ctx, survey, by)
+	if err != nil {
+		return nil, err
+	}
+	earlier, err := h.Surveys.Compare(ctx, api.Caller(ctx), r, in.Compare)
+	if err != nil {
+		return nil, err
+	}
+	body := api.SurveyResults(r, by)
+	body.Compared = api.Compared(earlier)
+	return api.Answer(body), nil
+}

@@ -1,0 +1,55 @@
+package system
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/service/settings"
+	"gongdi/service/system"
+)
+
+// registerSetup declares the first start. Nobody can log in yet: its requests carry the link's code.
+func (h *handlers) registerSetup(a *api.API) {
+	route := func(method, path, name string) api.Route {
+		return api.Route{Method: method, Path: "/api/v1/public/setup" + path, Tag: tag, Name: name, Audience: api.Anyone}
+	}
+	api.Handle(a, route(http.MethodGet, "", "whether the server waits for its setup"), h.showSetup)
+	api.Handle(a, route(http.MethodPost, "/check", "validate the steps so far; stores nothing"), h.checkSetup)
+	api.Handle(a, staff.WithStatusNoContent(route(http.MethodPost, "", "complete the setup, once")), h.completeSetup)
+}
+
+type setupStateBody struct {
+	Needed bool `json:"needed"`
+}
+
+func (h *handlers) showSetup(ctx context.Context, _ *struct{}) (*api.Body[setupStateBody], error) {
+	code, err := h.System.SetupCode(ctx)
+	return api.Answer(setupStateBody{Needed: code != ""}), err
+}
+
+type setupCheckBody struct {
+	FixedArea   system.AreaChoice `json:"fixed_area" doc:"as far as the environment sets it"`
+	Folder      string            `json:"folder" doc:"of backups, unless another is chosen"`
+	FolderFixed bool              `json:"folder_fixed"`
+	WechatFixed bool              `json:"wechat_fixed"`
+	Disk        backupFolderBody  `json:"disk" doc:"of the folder that was checked"`
+	Form        system.SiteForm   `json:"form"`
+}
+
+func (h *handlers) checkSetup(ctx context.Context, in *struct{ Body system.Setup }) (*api.Body[setupCheckBody], error) {
+	folder, err := h.System.CheckSetup(ctx, in.Body)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(setupCheckBody{
+		FixedArea: h.System.FixedArea(), Folder: h.System.Backups.Folder, FolderFixed: h.System.Backups.FolderFixed,
+		WechatFixed: h.System.Settings.IsFixed(settings.WechatAppID), Disk: newFolderBody(folder),
+		Form: h.System.ReadSiteForm(),
+	}), nil
+}
+
+func (h *handlers) completeSetup(ctx context.Context, in *struct{ Body system.Setup }) (*api.Nothing, error) {
+	return nil, h.System.CompleteSetup(ctx, in.Body)
+}

@@ -1,0 +1,126 @@
+// Package system serves the first start, the status page and backups.
+package system
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/backup"
+	"gongdi/service/settings"
+	"gongdi/service/system"
+)
+
+const tag = "系统"
+
+type handlers struct{ staff.Handlers }
+
+// Register declares the routes of this package.
+func Register(a *api.API, s *api.Services) {
+	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	h.registerSetup(a)
+	put := func(path, name string) api.Route {
+		return staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, path, tag, name, model.ManageSystem))
+	}
+	api.Handle(a, staff.GetRoute("/system/status", tag, "what needs attention", model.ReadSystem), h.showStatus)
+	api.Handle(a, staff.GetRoute("/system/backups", tag, "the last backups", model.ReadSystem), h.listBackups)
+	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/backups", tag, "request a backup now",
+		model.ManageSystem)), h.requestBackup)
+	api.Handle(a, staff.PostRoute("/system/backup-folder", tag, "try a folder for backups", model.ManageSystem),
+		h.checkFolder)
+	api.Handle(a, put("/system/backup-settings", "set the backups' folder and passphrase"), h.setBackups)
+	api.Handle(a, put("/system/wechat", "set the mini-program's registration"), h.setWechat)
+	api.Handle(a, put("/system/official-account", "set the official account"), h.setOfficialAccount)
+	api.Handle(a, put("/system/site", "set the sponsor and the filing numbers"), h.setSite)
+}
+
+type systemStatusBody struct {
+	CheckedAt   time.Time       `json:"checked_at"`
+	Checks      []system.Check  `json:"checks"`
+	WechatFixed bool            `json:"wechat_fixed" doc:"the environment sets it"`
+	AppID       string          `json:"appid"`
+	PublicURL   string          `json:"public_url"`
+	Form        system.SiteForm `json:"form"`
+}
+
+func (h *handlers) showStatus(ctx context.Context, _ *struct{}) (*api.Body[systemStatusBody], error) {
+	set := h.System.Settings
+	return api.Answer(systemStatusBody{
+		CheckedAt: h.System.Now(), Checks: h.System.ReadStatus(ctx), WechatFixed: set.IsFixed(settings.WechatAppID),
+		AppID: set.Value(settings.WechatAppID), PublicURL: set.Value(settings.PublicURL), Form: h.System.ReadSiteForm(),
+	}), nil
+}
+
+type backupBody struct {
+	Number    int64             `json:"number"`
+	Kind      model.BackupKind  `json:"kind" enum:"@backup_kind"`
+	State     model.BackupState `json:"state" enum:"@backup_state"`
+	StartedAt time.Time         `json:"started_at"`
+	Path      string            `json:"path"`
+	Size      int64             `json:"size" doc:"bytes"`
+	Problem   string            `json:"problem" doc:"in words; empty when there is none"`
+}
+
+type backupsBody struct {
+	api.List[backupBody]
+	Warning       string `json:"warning" doc:"why there is no verified backup of the last 26 hours; else empty"`
+	Folder        string `json:"folder" doc:"empty where backups are switched off"`
+	FolderFixed   bool   `json:"folder_fixed" doc:"the environment sets it"`
+	HasPassphrase bool   `json:"has_passphrase"`
+	Office        string `json:"office" doc:"for the recovery sheet"`
+}
+
+func (h *handlers) listBackups(ctx context.Context, _ *struct{}) (*api.Body[backupsBody], error) {
+	division, _, err := h.County.Show(ctx)
+	if err != nil {
+		return nil, err
+	}
+	st, err := h.System.Backups.ReadStatus(ctx)
+	return api.Answer(backupsBody{
+		List: api.AllOf(st.Recent, func(b model.Backup) backupBody {
+			return backupBody{Number: b.Number, Kind: b.Kind, State: b.State, StartedAt: b.StartedAt, Path: b.Path,
+				Size: b.Size, Problem: backup.DescribeProblem(b)}
+		}),
+		Warning: st.Warning, Folder: st.Folder, FolderFixed: h.System.Backups.FolderFixed,
+		HasPassphrase: st.HasPassphrase, Office: division.Operator(),
+	}), err
+}
+
+func (h *handlers) requestBackup(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.System.Backups.Request(ctx, api.Caller(ctx))
+}
+
+type backupFolderBody struct {
+	Free   int64 `json:"free" doc:"bytes"`
+	Shared bool  `json:"shared" doc:"it is on the disk of the database or the uploads"`
+}
+
+func newFolderBody(f backup.Folder) backupFolderBody {
+	return backupFolderBody{Free: int64(f.Free), Shared: f.Shared} //nolint:gosec // no disk has 8 EiB
+}
+
+func (h *handlers) checkFolder(ctx context.Context, in *struct{ Body system.BackupChoice }) (
+	*api.Body[backupFolderBody], error) {
+	folder, err := h.System.CheckFolder(ctx, "body.folder", in.Body.Folder)
+	return api.Answer(newFolderBody(folder)), err
+}
+
+func (h *handlers) setBackups(ctx context.Context, in *struct{ Body system.BackupChoice }) (*api.Nothing, error) {
+	return nil, h.System.SetBackups(ctx, api.Caller(ctx), in.Body)
+}
+
+func (h *handlers) setWechat(ctx context.Context, in *struct{ Body system.WechatChoice }) (*api.Nothing, error) {
+	return nil, h.System.SetWechat(ctx, api.Caller(ctx), in.Body)
+}
+
+func (h *handlers) setOfficialAccount(ctx context.Context, in *struct{ Body system.OfficialAccountChoice }) (
+	*api.Nothing, error) {
+	return nil, h.System.SetOfficialAccount(ctx, api.Caller(ctx), in.Body)
+}
+
+func (h *handlers) setSite(ctx context.Context, in *struct{ Body system.Site }) (*api.Nothing, error) {
+	return nil, h.System.SetSite(ctx, api.Caller(ctx), in.Body)
+}

@@ -1,0 +1,175 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+// registerAssemblies declares an assembly's own calls. Every call on a motion's roll, doors, papers and
+// result also takes an assembly's id, and then acts on the whole ballot.
+func (h *handlers) registerAssemblies(a *api.API) {
+	const tag, one = "业主大会", "/assemblies/{id}"
+	get := func(path, name string, right model.Right) api.RouteOn[*model.Motion] {
+		return api.On(staff.GetRoute(one+path, tag, name, right), h.findAssembly)
+	}
+	conduct := func(path, name string) api.RouteOn[*model.Motion] {
+		return api.On(staff.PostRoute(one+path, tag, name, model.ConductMotions), h.findAssembly)
+	}
+	create := staff.PostRoute("/assemblies", tag, "draft an assembly with its motions", model.DraftMotions)
+	create.Status, create.MaxBody = http.StatusCreated, largestAssembly
+	api.Handle(a, create, h.writeAssembly)
+	replace := staff.NewRoute(http.MethodPut, one, tag, "change an assembly's draft as a whole", model.DraftMotions)
+	replace.MaxBody = largestAssembly
+	api.Handle(a, api.On(replace, h.findAssembly), h.rewriteAssembly)
+	api.Handle(a, staff.GetRoute("/assemblies", tag, "assemblies of one's area", model.ReadMotions), h.listAssemblies)
+	api.HandleOn(a, get("", "an assembly", model.ReadMotions), h.showMotion)
+	api.Handle(a, conduct("/publish", "freeze the roll and publish all its motions"), h.publishMotion)
+	api.Handle(a, conduct("/extend", "move an assembly's close"), h.extendMotion)
+	api.Handle(a, conduct("/close", "seal the results of all its motions"), h.closeMotion)
+	api.Handle(a, conduct("/cancel", "end an assembly without a result"), h.cancelMotion)
+	api.HandleOn(a, get("/voters", "who has handed in a ballot, never what was chosen", model.ReadVoters), h.listVoters)
+	api.Handle(a, get("/tally", "how an assembly and each of its motions stand", model.ReadTally), h.showAssemblyTally)
+	api.Handle(a, get("/result.pdf", "the announcement of all results, A4", model.ExportResult), h.writeAnnouncement)
+	api.Handle(a, get("/evidence.zip", "what all results are proven from", model.ExportEvidence), h.writeEvidence)
+	enter := api.On(staff.NewRoute(http.MethodPut, one+"/ballots/{voter_id}", tag, "enter an assembly's signed paper",
+		model.EnterPaper), h.findAssembly)
+	enter.Check = h.checkDoor
+	api.Handle(a, enter, h.enterAssemblyPaper)
+}
+
+// largestAssembly is room for twelve full texts with their options, in bytes.
+const largestAssembly = 1 << 20
+
+func (h *handlers) findAssembly(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
+	return motion.OnlyAssembly(h.Voting.FindAnyForStaff(ctx, caller, param("id")))
+}
+
+func (h *handlers) checkDoor(ctx context.Context, caller model.Caller, param api.Params) error {
+	m, err := h.findAssembly(ctx, caller, param)
+	if err != nil {
+		return err
+	}
+	return h.Voting.Doors.HasDoor(ctx, caller, m, param("voter_id"))
+}
+
+type assemblyDraftBody struct {
+	Scope       scopeBody           `json:"scope"`
+	Title       string              `json:"title" minLength:"1" maxLength:"100"`
+	Text        string              `json:"text,omitempty" maxLength:"5000" doc:"the motions' titles when left out"`
+	Summary     string              `json:"summary,omitempty" maxLength:"300"`
+	Convener    string              `json:"convener,omitempty" maxLength:"100"`
+	BallotBox   string              `json:"ballot_box,omitempty" maxLength:"200"`
+	OpensAt     time.Time           `json:"opens_at"`
+	ClosesAt    time.Time           `json:"closes_at"`
+	CountUntil  *time.Time          `json:"count_until,omitempty" doc:"three days after the close unless given"`
+	LiveTally   model.LiveTally     `json:"live_tally,omitempty" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck    `json:"paper_check,omitempty" enum:"@paper_check"`
+	DemandProof model.Proof         `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person"`
+	IncludeUses []model.Use         `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
+	Unfinished  bool                `json:"unfinished,omitempty" doc:"store it though options are still too few"`
+	Motions     []questionDraftBody `json:"motions" minItems:"1" maxItems:"12"`
+}
+
+type questionDraftBody struct {
+	ID       string           `json:"id,omitempty" maxLength:"64" doc:"on a change: keeps the motion and its files"`
+	Kind     model.MotionKind `json:"kind" enum:"special,ordinary"`
+	Subject  model.Subject    `json:"subject,omitempty" enum:"@motion_subject"`
+	Title    string           `json:"title" minLength:"1" maxLength:"100"`
+	Text     string           `json:"text" minLength:"1" maxLength:"5000"`
+	Question string           `json:"question,omitempty" maxLength:"100"`
+	Summary  string           `json:"summary,omitempty" maxLength:"300"`
+	ContestDraft
+}
+
+func (b *assemblyDraftBody) toDraft() voting.Draft {
+	d := voting.Draft{
+		Method: vote.Assembly, ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Title: b.Title, Text: b.Text,
+		Summary: b.Summary, Convener: b.Convener, BallotBox: b.BallotBox, OpensAt: b.OpensAt, ClosesAt: b.ClosesAt,
+		CountUntil: b.CountUntil, LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DemandProof: b.DemandProof,
+		IncludeUses: b.IncludeUses, Unfinished: b.Unfinished,
+	}
+	for _, q := range b.Motions {
+		d.Motions = append(d.Motions, voting.Draft{ID: q.ID, Kind: q.Kind, Subject: q.Subject, Title: q.Title,
+			Text: q.Text, Question: q.Question, Summary: q.Summary, Method: q.Method, Contest: q.toContest()})
+	}
+	return d
+}
+
+// questionBody is one motion of an assembly as the office sees it.
+type questionBody struct {
+	api.QuestionText
+	ContestBody
+	Status model.Status `json:"status" enum:"@motion_status" doc:"the assembly's"`
+	Files  []string     `json:"file_ids,omitempty" doc:"attachments; of an assembly by itself, not in lists"`
+}
+
+func newQuestionBodies(m *model.Motion, status model.Status) (bodies []questionBody) {
+	if m.IsAssembly() {
+		for _, q := range m.Motions() {
+			bodies = append(bodies, questionBody{QuestionText: api.TextOf(q), ContestBody: newContestBody(q), Status: status})
+		}
+	}
+	return bodies
+}
+
+func (h *handlers) writeAssembly(ctx context.Context,
+	in *struct{ Body assemblyDraftBody }) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.CreateDraft(ctx, api.Caller(ctx), in.Body.toDraft()))
+}
+
+func (h *handlers) rewriteAssembly(ctx context.Context, in *struct {
+	MotionPath
+	Body assemblyDraftBody
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.ReplaceDraft(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
+}
+
+func (h *handlers) listAssemblies(ctx context.Context, in *motionsAsked) (*api.Body[api.List[MotionBody]], error) {
+	return h.answerWithList(ctx, motion.Page{Status: in.Status, Assemblies: true, Offset: in.Offset(), Limit: in.PageSize})
+}
+
+func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.Body[api.AssemblyTally], error) {
+	t, err := h.Voting.Tally(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AssemblyTallyOf(t, false)), nil
+}
+
+type assemblyPaperBody struct {
+	Channel    vote.Channel  `json:"channel" enum:"paper,proxy"`
+	Answers    []api.Mark    `json:"answers,omitempty" maxItems:"12" doc:"a motion without one is an abstention"`
+	SignedOn   quantity.Date `json:"signed_on" format:"date"`
+	ReceivedAt *time.Time    `json:"received_at,omitempty"`
+	ReceiptID  string        `json:"receipt_id,omitempty" maxLength:"64" doc:"its line of the receipt log"`
+	Scans      []string      `json:"scan_file_ids,omitempty" maxItems:"20"`
+	Proxy      *proxyBody    `json:"proxy,omitempty"`
+	Reason     string        `json:"reason,omitempty" maxLength:"500" doc:"why an earlier entry is changed"`
+
+	InvalidReason    model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"voids the whole paper"`
+	RepresentationID string              `json:"representation_id,omitempty" maxLength:"64"`
+}
+
+func (h *handlers) enterAssemblyPaper(ctx context.Context, in *struct {
+	VoterPath
+	Body assemblyPaperBody
+}) (*api.Body[standingBody], error) {
+	b := in.Body
+	paper := paperBody{Channel: b.Channel, Choice: vote.Abstain, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
+		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Scans: b.Scans, Proxy: b.Proxy, Reason: b.Reason,
+		RepresentationID: b.RepresentationID, Marked: api.Marked{Marks: append([]api.Mark{}, b.Answers...)}}
+	if b.InvalidReason != model.InvalidNone {
+		paper.Choice = vote.Invalid
+	}
+	answer, err := h.storePaper(ctx, in.VoterPath, paper)
+	return answer, motion.Relocate(err, "body.marks", "body.answers")
+}

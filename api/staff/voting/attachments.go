@@ -1,0 +1,42 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+func (h *handlers) registerAttachments(a *api.API) {
+	const tag = "表决管理"
+	set := h.onQuestion(staff.NewRoute(http.MethodPut, "/motions/{id}/files", tag,
+		"set all attachments of a draft; publishing fixes them", model.DraftMotions))
+	set.Status = http.StatusNoContent
+	api.Handle(a, set, h.setAttachments)
+	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/files/{file_id}", tag, "an attachment", model.ReadMotions)),
+		h.showAttachment)
+}
+
+func (h *handlers) setAttachments(ctx context.Context, in *struct {
+	MotionPath
+	Body struct {
+		Files []string `json:"file_ids" maxItems:"20"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Voting.SetAttachments(ctx, api.Caller(ctx), in.ID, in.Body.Files)
+}
+
+func (h *handlers) showAttachment(ctx context.Context, in *struct {
+	MotionPath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, motion.AttachmentsOf(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

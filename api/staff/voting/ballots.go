@@ -1,0 +1,209 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/doors"
+)
+
+func (h *handlers) registerBallots(a *api.API) {
+	const tag = "入户与纸质票"
+	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}/voters", tag,
+		"the doors to visit: who took part, never what was chosen", model.ReadVoters)), h.listVoters)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/visits", tag, "doors left by building and unit",
+		model.ReadVoters)),
+		h.listDoorVisits)
+	api.Handle(a, h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "enter a signed paper",
+		model.EnterPaper)), h.enterPaper)
+	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}", tag,
+		"how a voter's paper stands, never what was cast on the phone", model.EnterPaper)), h.showPaper)
+	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/confirm", tag,
+		"confirm another person's entry",
+		model.CheckPaper)), h.confirmPaper)
+}
+
+type voterBody struct {
+	VoterID       string              `json:"voter_id"`
+	OwnersMasked  string              `json:"owners_masked"`
+	Properties    []propertyBody      `json:"properties"`
+	Building      string              `json:"building"`
+	Unit          string              `json:"unit"`
+	Area          quantity.Area       `json:"area_m2"`
+	Heads         int64               `json:"heads"`
+	Incomplete    bool                `json:"incomplete"`
+	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
+	Unconfirmed   bool                `json:"unconfirmed"`
+	Conflict      bool                `json:"conflict"`
+}
+
+type propertyBody struct {
+	ID    string `json:"id"`
+	Label string `json:"label"`
+}
+
+func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	api.Page
+	Status   doors.Participation `query:"status" enum:"@participation"`
+	Building string              `query:"building" maxLength:"64"`
+	Unit     string              `query:"unit" maxLength:"64"`
+}) (*api.Body[api.List[voterBody]], error) {
+	doors, total, err := h.Voting.Doors.ListFor(ctx, api.Caller(ctx), m, doors.Query{
+		MotionID: m.VoteID(), Participation: in.Status, Building: in.Building, Unit: in.Unit,
+		Offset: in.Offset(), Limit: in.PageSize,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(doors, total, newVoterBody)), nil
+}
+
+func newVoterBody(d doors.Door) voterBody {
+	body := voterBody{
+		VoterID: d.ID, OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
+		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Participation: d.Participation,
+		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0,
+	}
+	for _, p := range d.Properties {
+		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
+	}
+	return body
+}
+
+func (h *handlers) listDoorVisits(ctx context.Context, m *model.Motion,
+	_ *MotionPath) (*api.Body[api.List[doors.Visit]], error) {
+	return api.AnswerAll(h.Voting.Doors.CountLeft(ctx, api.Caller(ctx), m))
+}
+
+type paperBody struct {
+	Channel       vote.Channel        `json:"channel" enum:"paper,proxy"`
+	Choice        vote.Choice         `json:"choice" enum:"@choice"`
+	Items         []string            `json:"items,omitempty" maxItems:"50"`
+	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"spoiled,unsigned,not_owner,no_authority,late,forged"`
+	SignedOn      quantity.Date       `json:"signed_on" format:"date"`
+	ReceivedAt    *time.Time          `json:"received_at,omitempty"`
+	ReceiptID     string              `json:"receipt_id,omitempty" maxLength:"64" doc:"the line of the receipt log that it came in with; without one a paper entered after the close does not count"`
+	Scans         []string            `json:"scan_file_ids,omitempty" maxItems:"20"`
+	Proxy         *proxyBody          `json:"proxy,omitempty"`
+	Relation      model.Relation      `json:"relation,omitempty" enum:"owner,tenant,family" doc:"of who signed to the home, in a survey"`
+	Reason        string              `json:"reason,omitempty" maxLength:"500" doc:"why an earlier entry is changed"`
+
+	RepresentationID string `json:"representation_id,omitempty" maxLength:"64" doc:"of who signed in the owner's place"`
+	api.FilledIn
+	api.Marked
+}
+
+type proxyBody struct {
+	Agent  string        `json:"agent" minLength:"1" maxLength:"50"`
+	Matter string        `json:"matter" minLength:"1" maxLength:"200"`
+	Scope  string        `json:"scope" minLength:"1" maxLength:"200"`
+	Until  quantity.Date `json:"until" format:"date"`
+}
+
+type standingBody struct {
+	VoterID  string                `json:"voter_id"`
+	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
+	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"on entering a proxy paper"`
+}
+
+// VoterPath names a voter on a motion's roll.
+type VoterPath struct {
+	MotionPath
+	VoterID string `path:"voter_id"`
+}
+
+func (h *handlers) enterPaper(ctx context.Context, in *struct {
+	VoterPath
+	Body paperBody
+}) (*api.Body[standingBody], error) {
+	return h.storePaper(ctx, in.VoterPath, in.Body)
+}
+
+func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody) (*api.Body[standingBody], error) {
+	p := body.toPaper(in.ID, in.VoterID)
+	if err := addMarks(&p, body.Marked); err != nil {
+		return nil, err
+	}
+	answer, err := answerWithStanding(in.VoterID)(h.Voting.Ballots.EnterPaper(ctx, api.Caller(ctx), p))
+	if err == nil {
+		answer.Body.Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, p)
+	}
+	return answer, err
+}
+
+// addMarks adds ticks and answers to a paper. A missing signature or authority on one answer voids them all.
+func addMarks(p *ballot.Paper, sent api.Marked) error {
+	marks, voiding, err := api.ReadMarks(sent.Marks)
+	if p.Options, p.Marks = sent.Options, marks; voiding != model.InvalidNone {
+		p.Choice, p.InvalidReason = vote.Invalid, voiding
+	}
+	return err
+}
+
+type enteredPaper struct {
+	VoterID       string              `json:"voter_id"`
+	State         ballot.PaperState   `json:"state" enum:"@paper_state"`
+	Channel       vote.Channel        `json:"channel" enum:"paper,proxy"`
+	SignedOn      quantity.Date       `json:"signed_on" format:"date"`
+	ReceivedAt    *time.Time          `json:"received_at,omitempty"`
+	EnteredAt     time.Time           `json:"entered_at"`
+	Relation      model.Relation      `json:"relation" enum:"owner,tenant,family,agent" doc:"of who signed to the home"`
+	Staff         api.StaffName       `json:"staff" doc:"who entered it"`
+	Own           bool                `json:"own" doc:"the caller did: the members below are there only then"`
+	Choice        vote.Choice         `json:"choice,omitempty" enum:"@choice"`
+	Items         []string            `json:"items,omitempty"`
+	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`
+	Scans         []string            `json:"scan_file_ids" doc:"for who entered it, and who checks papers"`
+	api.Marked
+}
+
+func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[enteredPaper], error) {
+	p, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), in.ID, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(enteredPaper{
+		VoterID: in.VoterID, State: p.State, Channel: p.Channel, SignedOn: p.SignedOn,
+		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(),
+		EnteredAt: p.CastAt, Staff: api.StaffName{ID: p.StaffID}, Own: p.Own, Choice: p.Choice, Items: p.Items,
+		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: api.MarkedOf(in.ID, p.Marks),
+	}), nil
+}
+
+func (h *handlers) confirmPaper(ctx context.Context, in *VoterPath) (*api.Body[standingBody], error) {
+	return answerWithStanding(in.VoterID)(h.Voting.Ballots.ConfirmPaper(ctx, api.Caller(ctx), in.ID, in.VoterID))
+}
+
+func answerWithStanding(voterID string) func(vote.Standing, error) (*api.Body[standingBody], error) {
+	return func(s vote.Standing, err error) (*api.Body[standingBody], error) {
+		if err != nil {
+			return nil, err
+		}
+		return api.Answer(standingBody{VoterID: voterID, Standing: s}), nil
+	}
+}
+
+func (b *paperBody) toPaper(motionID, voterID string) ballot.Paper {
+	p := ballot.Paper{
+		MotionID: motionID, VoterID: voterID, Channel: b.Channel, Choice: b.Choice,
+		Items: b.Items, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
+		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Relation: b.Relation, Reason: b.Reason,
+		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.Filled(),
+	}
+	if b.Proxy != nil {
+		p.Proxy = b.Proxy.toProxy()
+	}
+	return p
+}
+
+func (b *proxyBody) toProxy() *ballot.Proxy {
+	return &ballot.Proxy{Agent: b.Agent, Matter: b.Matter, Scope: b.Scope, Until: b.Until}
+}

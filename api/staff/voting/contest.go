@@ -1,0 +1,118 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/count"
+)
+
+// registerContests declares what is done for one question with options.
+func (h *handlers) registerContests(a *api.API) {
+	const tag = "表决管理"
+	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/withdrawals", tag,
+		"record that a candidate or option has withdrawn; until the seal", model.ConductMotions)), h.withdrawOption)
+	lot := h.onQuestion(staff.PostRoute("/motions/{id}/lot", tag, "record the lot that ended a tie", model.ConductMotions))
+	lot.Status = http.StatusCreated
+	api.HandleOn(a, lot, h.recordLot)
+	runOff := h.onQuestion(staff.PostRoute("/motions/{id}/run-off", tag,
+		"draft the run-off or re-vote of a sealed motion; the same one if it is drafted already", model.DraftMotions))
+	runOff.Status = http.StatusCreated
+	api.HandleOn(a, runOff, h.draftRunOff)
+}
+
+// onQuestion is OnMotion for a route that also serves one question of an assembly.
+func (h *handlers) onQuestion(r api.Route) api.RouteOn[*model.Motion] {
+	return api.On(r, api.ByID(h.Voting.FindAnyForStaff))
+}
+
+// ContestDraft is how a draft is to be decided.
+type ContestDraft struct {
+	Method     vote.Method   `json:"method,omitempty" enum:"yes_no,choose_one,election"`
+	Options    []optionBody  `json:"options,omitempty" maxItems:"60"`
+	Seats      int           `json:"seats,omitempty" minimum:"0" maximum:"30" doc:"of an election"`
+	Alternates int           `json:"alternates,omitempty" minimum:"0" maximum:"30"`
+	Order      vote.Order    `json:"order,omitempty" enum:"@election_order"`
+	Tie        vote.TieBreak `json:"tie,omitempty" enum:"@election_tie"`
+}
+
+type optionBody struct {
+	Code       string         `json:"code" minLength:"1" maxLength:"40"`
+	Label      string         `json:"label" minLength:"1" maxLength:"100"`
+	Detail     string         `json:"detail,omitempty" maxLength:"1000"`
+	OwnerID    string         `json:"owner_id,omitempty" maxLength:"64" doc:"a candidate's line of the owners' list"`
+	PropertyID string         `json:"property_id,omitempty" maxLength:"64" doc:"finds the owner where it is left out"`
+	Consented  bool           `json:"consented,omitempty" doc:"the candidate agrees to what is shown of them"`
+	Ref        *optionRefBody `json:"ref,omitempty" doc:"what the option stands for"`
+	Home       string         `json:"home,omitempty" readOnly:"true"`
+	Building   string         `json:"building,omitempty" readOnly:"true"`
+	Withdrawn  bool           `json:"withdrawn,omitempty" readOnly:"true"`
+}
+
+type optionRefBody struct {
+	Type    model.RefType `json:"type" enum:"@option_ref"`
+	ID      string        `json:"id,omitempty" maxLength:"64" doc:"of a mode: self or company"`
+	Version int           `json:"version,omitempty" minimum:"0" doc:"the present one when left out"`
+	Digest  string        `json:"sm3,omitempty" readOnly:"true"`
+}
+
+func (b ContestDraft) toContest() model.Contest {
+	c := model.Contest{Seats: b.Seats, Alternates: b.Alternates, Order: b.Order, Tie: b.Tie}
+	for _, o := range b.Options {
+		option := model.Option{Code: o.Code, Label: o.Label, Detail: o.Detail, OwnerID: o.OwnerID,
+			PropertyID: o.PropertyID, Consented: o.Consented}
+		if o.Ref != nil {
+			option.Ref = &model.OptionRef{Type: o.Ref.Type, ID: o.Ref.ID, Version: o.Ref.Version}
+		}
+		c.Options = append(c.Options, option)
+	}
+	return c
+}
+
+// ContestBody is a motion's terms and options as the office sees them.
+type ContestBody struct {
+	api.ContestTerms
+	Options []optionBody `json:"options" doc:"in printed order"`
+}
+
+func newContestBody(m *model.Motion) ContestBody {
+	body := ContestBody{ContestTerms: api.TermsOf(m)}
+	for _, o := range m.Contest.Options {
+		body.Options = append(body.Options, optionBody{Code: o.Code, Label: o.Label, Detail: o.Detail, OwnerID: o.OwnerID,
+			PropertyID: o.PropertyID, Consented: o.Consented, Ref: (*optionRefBody)(o.Ref), Home: o.Home,
+			Building: o.Building, Withdrawn: o.Withdrawn})
+	}
+	return body
+}
+
+func (h *handlers) withdrawOption(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body struct {
+		Code   string `json:"code" minLength:"1" maxLength:"40"`
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.Withdraw(ctx, api.Caller(ctx), m, in.Body.Code, in.Body.Reason))
+}
+
+func (h *handlers) recordLot(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body api.DrawnLot
+}) (*api.Body[api.Tally], error) {
+	if err := h.Voting.RecordLot(ctx, api.Caller(ctx), m, count.Lot(in.Body)); err != nil {
+		return nil, err
+	}
+	t, err := h.Voting.Tally(ctx, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.TallyOf(m.ID, t)), nil
+}
+
+func (h *handlers) draftRunOff(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.DraftRunOff(ctx, api.Caller(ctx), m))
+}

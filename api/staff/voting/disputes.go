@@ -1,0 +1,90 @@
+package voting
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/ballot"
+)
+
+func (h *handlers) registerDisputes(a *api.API) {
+	const tag = "入户与纸质票"
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/disputes", tag, "co-owners who differ over a ballot",
+		model.CheckPaper)), h.listDisputes)
+	settle := api.On(staff.PostRoute("/motions/{id}/disputes/{dispute_id}/settle", tag,
+		"record how co-owners settled it, from their signed paper", model.CheckPaper),
+		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
+			m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
+			if err != nil {
+				return nil, err
+			}
+			return m, h.Voting.Ballots.HasDispute(ctx, m.ID, param("dispute_id"))
+		})
+	api.Handle(a, settle, h.settleDispute)
+}
+
+type disputeBody struct {
+	ID         string              `json:"id"`
+	VoterID    string              `json:"voter_id"`
+	Properties []propertyBody      `json:"properties"`
+	Reason     string              `json:"reason"`
+	Status     model.DisputeStatus `json:"status" enum:"@dispute_status"`
+	SettledBy  model.Settlement    `json:"settled_by,omitempty" enum:"@settlement"`
+	OpenedAt   time.Time           `json:"opened_at"`
+	EndedAt    *time.Time          `json:"ended_at,omitempty"`
+}
+
+func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[api.List[disputeBody]], error) {
+	rows, err := h.Voting.Ballots.DisputesOf(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, func(d ballot.Disagreement) disputeBody {
+		body := disputeBody{
+			ID: d.ID, VoterID: d.VoterID, Reason: d.Reason, Status: d.Status,
+			SettledBy: d.SettledBy, OpenedAt: d.OpenedAt, EndedAt: d.EndedAt,
+		}
+		for _, p := range d.Properties {
+			body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
+		}
+		return body
+	})), nil
+}
+
+type settledBody struct {
+	Standing vote.Standing `json:"standing" enum:"counted,unconfirmed,invalid"`
+}
+
+func (h *handlers) settleDispute(ctx context.Context, in *struct {
+	MotionPath
+	DisputeID string `path:"dispute_id"`
+	Body      struct {
+		By       model.Settlement `json:"by" enum:"@settlement"`
+		Choice   vote.Choice      `json:"choice" enum:"agree,oppose,abstain"`
+		Shares   []int64          `json:"shares,omitempty" minItems:"2" maxItems:"2" doc:"held by those who settled, as [numerator, denominator]"`
+		SignedOn quantity.Date    `json:"signed_on" format:"date"`
+		Words    string           `json:"words,omitempty" maxLength:"500"`
+		Files    []string         `json:"file_ids,omitempty" maxItems:"20"`
+		api.Marked
+	}
+}) (*api.Body[settledBody], error) {
+	marks, _, err := api.ReadMarks(in.Body.Marks)
+	if err != nil {
+		return nil, err
+	}
+	a := ballot.Agreement{
+		MotionID: in.ID, DisputeID: in.DisputeID, By: in.Body.By, Choice: in.Body.Choice,
+		SignedOn: in.Body.SignedOn, Words: in.Body.Words, Scans: in.Body.Files, Options: in.Body.Options, Marks: marks,
+	}
+	copy(a.Shares[:], in.Body.Shares)
+	stands, err := h.Voting.Ballots.SettleDispute(ctx, api.Caller(ctx), a)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(settledBody{Standing: stands}), nil
+}

@@ -1,0 +1,150 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/voting/doors"
+)
+
+// registerDoors are what is known of a voter's door beside the vote: visits and
+// deliveries, and who of the grid looks after which building.
+func (h *handlers) registerDoors(a *api.API) {
+	const tag = "入户与纸质票"
+	visit := staff.PostRoute("/motions/{id}/voters/{voter_id}/visits", tag, "note what came of a visit", model.VisitDoors)
+	visit.Status = http.StatusCreated
+	api.HandleOn(a, h.onVoter(visit), h.recordVisit)
+	back := staff.DeleteRoute("/motions/{id}/voters/{voter_id}/visits/{visit_id}", tag,
+		"take back a visit that one noted by mistake", model.VisitDoors)
+	api.HandleOn(a, h.onVoter(back), h.takeBackVisit)
+	deliver := staff.PostRoute("/motions/{id}/voters/{voter_id}/deliveries", tag,
+		"note that the ballot was handed over or posted", model.VisitDoors)
+	deliver.Status = http.StatusCreated
+	api.HandleOn(a, h.onVoter(deliver), h.recordDelivery)
+	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/contacts", tag,
+		"visits and deliveries at a door",
+		model.VisitDoors)), h.showContacts)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/doors", tag, "a building door by door", model.ReadVoters)),
+		h.doorPlan)
+	api.Handle(a, staff.GetRoute("/grid-members", tag, "the grid of one's area, with its buildings", model.AssignGrid),
+		h.listGrid)
+	assign := api.On(staff.NewRoute(http.MethodPut, "/grid-members/{id}/buildings", tag,
+		"give a member of the grid the buildings to look after", model.AssignGrid), api.ByID(h.Voting.Doors.InGrid))
+	api.HandleOn(a, assign, h.assignGrid)
+}
+
+type visitedBody struct {
+	ID     string            `json:"id"`
+	Result model.VisitResult `json:"result" enum:"@visit"`
+	Note   string            `json:"note"`
+	At     time.Time         `json:"at"`
+	Staff  api.StaffName     `json:"staff" doc:"who was there"`
+}
+
+func newVisitedBody(v model.DoorVisit) visitedBody {
+	return visitedBody{ID: v.ID, Result: v.Result, Note: v.Note, At: v.At,
+		Staff: api.StaffName{ID: v.StaffID}}
+}
+
+func (h *handlers) recordVisit(ctx context.Context, m *model.Motion, in *struct {
+	VoterPath
+	Body struct {
+		Result model.VisitResult `json:"result" enum:"@visit"`
+		Note   string            `json:"note,omitempty" maxLength:"200"`
+		At     *time.Time        `json:"at,omitempty" doc:"when it was made, for one that is sent later; now when left out"`
+	}
+}) (*api.Body[visitedBody], error) {
+	note := doors.VisitNote{Result: in.Body.Result, Note: in.Body.Note, At: in.Body.At}
+	v, err := h.Voting.Doors.RecordVisit(ctx, api.Caller(ctx), m, in.VoterID, note)
+	if err != nil {
+		return nil, err
+	}
+	v.Note = in.Body.Note
+	return api.Answer(newVisitedBody(*v)), nil
+}
+
+func (h *handlers) takeBackVisit(ctx context.Context, m *model.Motion, in *struct {
+	VoterPath
+	VisitID string `path:"visit_id"`
+}) (*api.Nothing, error) {
+	return nil, h.Voting.Doors.TakeBackVisit(ctx, api.Caller(ctx), m, in.VoterID, in.VisitID)
+}
+
+type deliveredBody struct {
+	ID     string            `json:"id"`
+	Way    model.DeliveryWay `json:"way" enum:"@delivery_way"`
+	Proven bool              `json:"proven"`
+	At     time.Time         `json:"at"`
+	Staff  *api.StaffName    `json:"staff,omitempty" doc:"who brought it; nobody where the phone itself told"`
+}
+
+func newDeliveredBody(d model.Delivery) deliveredBody {
+	return deliveredBody{ID: d.ID, Way: d.Way, Proven: d.Proven, At: d.At, Staff: api.StaffOf(d.StaffID)}
+}
+
+func (h *handlers) recordDelivery(ctx context.Context, m *model.Motion, in *struct {
+	VoterPath
+	Body struct {
+		Way   model.DeliveryWay `json:"way" enum:"handed,posted"`
+		Files []string          `json:"file_ids,omitempty" maxItems:"10" doc:"the signature, or a picture of what was posted"`
+	}
+}) (*api.Body[deliveredBody], error) {
+	d, err := h.Voting.Doors.RecordDelivery(ctx, api.Caller(ctx), m, in.VoterID,
+		in.Body.Way, in.Body.Files)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newDeliveredBody(*d)), nil
+}
+
+type contactsBody struct {
+	Visits     []visitedBody   `json:"visits"`
+	Deliveries []deliveredBody `json:"deliveries"`
+}
+
+func (h *handlers) showContacts(ctx context.Context, in *VoterPath) (*api.Body[contactsBody], error) {
+	reached, err := h.Voting.Doors.ReachedOf(ctx, in.ID, []string{in.VoterID})
+	if err != nil {
+		return nil, err
+	}
+	body, there := contactsBody{}, reached[in.VoterID]
+	for _, v := range there.Visits {
+		body.Visits = append(body.Visits, newVisitedBody(v))
+	}
+	for _, d := range there.Deliveries {
+		body.Deliveries = append(body.Deliveries, newDeliveredBody(d))
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) listGrid(ctx context.Context, _ *struct{}) (*api.Body[api.List[doors.GridMember]], error) {
+	return api.AnswerAll(h.Voting.Doors.ListGridMembers(ctx, api.Caller(ctx)))
+}
+
+func (h *handlers) assignGrid(ctx context.Context, staff *model.Staff, in *struct {
+	ID   string `path:"id"`
+	Body struct {
+		Buildings []string `json:"building_ids" maxItems:"500"`
+	}
+}) (*api.Body[api.List[doors.GridMember]], error) {
+	if err := h.Voting.Doors.AssignBuildings(ctx, api.Caller(ctx), staff,
+		in.Body.Buildings); err != nil {
+		return nil, err
+	}
+	return h.listGrid(ctx, nil)
+}
+
+func (h *handlers) doorPlan(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Building string `query:"building" maxLength:"64" doc:"the first one when left out; * for all that one may see"`
+}) (*api.Body[doors.Plan], error) {
+	plan, err := h.Voting.Doors.Plan(ctx, api.Caller(ctx), m, in.Building)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(*plan), nil
+}

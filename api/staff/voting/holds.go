@@ -1,0 +1,58 @@
+package voting
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+type holdReportBody struct {
+	Holds         []api.Hold           `json:"holds" doc:"all that the motion has had, the first first"`
+	MotionAltered bool                 `json:"motion_altered" doc:"its text, dates, history or roll fail authentication"`
+	Voters        []voting.BrokenVoter `json:"voters" doc:"whose ballots fail authentication"`
+	Voided        int                  `json:"voided" doc:"how many ballots were voided so far"`
+}
+
+func (h *handlers) registerHolds(a *api.API) {
+	const tag = "表决管理"
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/hold", tag,
+		"why a motion is on hold, and what fails authentication", model.ConductMotions)), h.reportHold)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/resume", tag,
+		"end a hold with the dates unchanged; for the street", model.ConductMotions)), h.resumeMotion)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/void-ballots", tag,
+		"void ballots that fail authentication; for the street", model.ConductMotions)), h.voidBallots)
+}
+
+func (h *handlers) reportHold(ctx context.Context, in *MotionPath) (*api.Body[holdReportBody], error) {
+	r, err := h.Voting.ReportHold(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	body := holdReportBody{MotionAltered: r.Mismatch.Motion, Voters: r.Mismatch.Voters, Voided: r.Voided}
+	for _, hold := range r.Holds {
+		body.Holds = append(body.Holds, api.NewHold(hold))
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) resumeMotion(ctx context.Context, in *struct {
+	MotionPath
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.Resume(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+}
+
+func (h *handlers) voidBallots(ctx context.Context, in *struct {
+	MotionPath
+	Body struct {
+		Voters []string `json:"voter_ids,omitempty" maxItems:"20000" doc:"all that fail authentication when left out"`
+		Reason string   `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.VoidBallots(ctx, api.Caller(ctx), in.ID, in.Body.Voters, in.Body.Reason))
+}

@@ -1,0 +1,399 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+// MotionBody is a motion as the office sees it. It is exported, as are the
+// others that are embedded, because the description leaves out what is not.
+type MotionBody struct {
+	ID          string              `json:"id"`
+	Status      model.Status        `json:"status" enum:"@motion_status"`
+	Scope       scopeBody           `json:"scope"`
+	Estate      string              `json:"estate_id"`
+	Kind        model.MotionKind    `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject       `json:"subject" enum:"@motion_subject"`
+	Convener    string              `json:"convener"`
+	BallotBox   string              `json:"ballot_box" doc:"where papers are put, as notices and ballots name it"`
+	Title       string              `json:"title"`
+	Text        string              `json:"text"`
+	Question    string              `json:"question" doc:"in one sentence, as on the phone and on paper; fixed at publication"`
+	Summary     string              `json:"summary"`
+	Version     string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Items       []itemBody          `json:"items"`
+	IncludeUses []model.Use         `json:"include_uses" enum:"@use"`
+	Rule        api.Rule            `json:"rule"`
+	LiveTally   model.LiveTally     `json:"live_tally" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck    `json:"paper_check" enum:"@paper_check"`
+	DemandProof model.Proof         `json:"demand_proof" enum:"roster_phone,document,in_person,"`
+	OpensAt     time.Time           `json:"opens_at"`
+	ClosesAt    time.Time           `json:"closes_at"`
+	CountUntil  time.Time           `json:"count_until"`
+	PublishedAt *time.Time          `json:"published_at"`
+	SealedAt    *time.Time          `json:"sealed_at"`
+	Hold        api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	ClosedEarly bool                `json:"closed_early"`
+	Cancelled   *api.Cancelled      `json:"cancelled,omitempty"`
+	Roll        api.Maybe[rollBody] `json:"roll"`
+	CreatedAt   time.Time           `json:"created_at"`
+	Allowed     []string            `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"what the caller may do with it now"`
+	SurveyID    string              `json:"survey_id,omitempty" doc:"the questionnaire on the same form; of a motion by itself, not in lists"`
+	Files       []string            `json:"file_ids,omitempty" doc:"attachments; of a motion by itself, not in lists"`
+	Silence     *silenceBody        `json:"silence_rule,omitempty"`
+	Waiting     *officeWorkBody     `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
+
+	ContestBody
+	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
+	AssemblyID string         `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
+}
+
+type silenceBody struct {
+	Rule      string        `json:"rule"`
+	Clause    string        `json:"clause"`
+	Quote     string        `json:"quote"`
+	AdoptedOn quantity.Date `json:"adopted_on" format:"date"`
+}
+
+type officeWorkBody struct {
+	Bindings    int64 `json:"bindings" doc:"residents of the estate who wait to be known"`
+	Papers      int64 `json:"papers" doc:"that wait for their second check"`
+	Conflicts   int64 `json:"conflicts" doc:"papers that differ from the phone"`
+	Disputes    int64 `json:"disputes" doc:"co-owners who differ"`
+	Corrections int64 `json:"roll_corrections" doc:"all, also those that are settled"`
+}
+
+type scopeBody struct {
+	Type  model.ScopeType `json:"type" enum:"@scope"`
+	ID    string          `json:"id" minLength:"1" maxLength:"64"`
+	Label string          `json:"label,omitempty" readOnly:"true"`
+}
+
+type itemBody struct {
+	Code  string `json:"code" minLength:"1" maxLength:"40"`
+	Label string `json:"label" minLength:"1" maxLength:"100"`
+}
+
+type rollBody struct {
+	Heads      int64         `json:"heads"`
+	Area       quantity.Area `json:"area_m2"`
+	Incomplete int           `json:"incomplete"`
+	Digest     string        `json:"sm3,omitempty"`
+}
+
+type draftBody struct {
+	Scope       scopeBody        `json:"scope"`
+	Kind        model.MotionKind `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject    `json:"subject,omitempty" enum:"@motion_subject"`
+	Convener    string           `json:"convener,omitempty" maxLength:"100"`
+	BallotBox   string           `json:"ballot_box,omitempty" maxLength:"200" doc:"where papers are put; the convener's office when left out"`
+	Title       string           `json:"title" minLength:"1" maxLength:"100"`
+	Text        string           `json:"text" minLength:"1" maxLength:"5000"`
+	Question    string           `json:"question,omitempty" maxLength:"100" doc:"made from subject and place when left out"`
+	Summary     string           `json:"summary,omitempty" maxLength:"300" doc:"what, how much, when"`
+	OpensAt     time.Time        `json:"opens_at"`
+	ClosesAt    time.Time        `json:"closes_at"`
+	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"three days after the close unless given"`
+	LiveTally   model.LiveTally  `json:"live_tally,omitempty" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck `json:"paper_check,omitempty" enum:"@paper_check"`
+	DemandProof model.Proof      `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person" doc:"the least proof of identity for casting on a phone"`
+	Items       []itemBody       `json:"items,omitempty" maxItems:"50"`
+	IncludeUses []model.Use      `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
+	Quorum      []int64          `json:"quorum,omitempty" minItems:"2" maxItems:"2" doc:"[numerator, denominator]; willingness only"`
+	Approval    []int64          `json:"approval,omitempty" minItems:"2" maxItems:"2" doc:"[numerator, denominator]; willingness only"`
+	AgreeBase   vote.Base        `json:"agree_base,omitempty" enum:"@agree_base" doc:"willingness only"`
+
+	ContestDraft
+	Unfinished bool `json:"unfinished,omitempty" doc:"store it though options are still too few"`
+}
+
+// MotionPath names a motion.
+type MotionPath struct {
+	ID string `path:"id"`
+}
+
+func (h *handlers) registerMotions(a *api.API) {
+	const tag = "表决管理"
+	created := staff.PostRoute("/motions", tag, "draft a motion", model.DraftMotions)
+	created.Status = http.StatusCreated
+	api.Handle(a, created, h.writeMotion)
+	api.Handle(a, staff.GetRoute("/motions", tag, "motions of one's area", model.ReadMotions), h.listMotions)
+	api.Handle(a, h.OnMotion(staff.NewRoute(http.MethodPut, "/motions/{id}/silence-rule", tag,
+		"the estate's own rule that the silent follow the majority; shown beside the result, never deciding it",
+		model.ConductMotions)), h.setSilence)
+	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}", tag, "a motion", model.ReadMotions)), h.showMotion)
+	api.Handle(a, h.OnMotion(staff.NewRoute(http.MethodPut, "/motions/{id}", tag, "change a draft as a whole",
+		model.DraftMotions)), h.rewriteMotion)
+	discard := h.OnMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}", tag, "delete a draft", model.DraftMotions))
+	discard.Status = http.StatusNoContent
+	api.Handle(a, discard, h.discardMotion)
+	copied := h.OnMotion(staff.PostRoute("/motions/{id}/copy", tag, "a new draft of any motion", model.DraftMotions))
+	copied.Status = http.StatusCreated
+	api.Handle(a, copied, h.copyMotion)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/preflight", tag, "what publishing would meet",
+		model.DraftMotions)),
+		h.showPreflight)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/seal-preflight", tag, "what sealing would meet",
+		model.ConductMotions)), h.sealPreflight)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/publish", tag, "freeze the roll and publish",
+		model.ConductMotions)),
+		h.publishMotion)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/extend", tag, "move the close", model.ConductMotions)),
+		h.extendMotion)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/close", tag, "seal the result", model.ConductMotions)),
+		h.closeMotion)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
+		h.cancelMotion)
+}
+
+func (h *handlers) writeMotion(ctx context.Context, in *struct{ Body draftBody }) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.CreateDraft(ctx, api.Caller(ctx), in.Body.toDraft()))
+}
+
+func (h *handlers) rewriteMotion(ctx context.Context, in *struct {
+	MotionPath
+	Body draftBody
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.ReplaceDraft(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
+}
+
+func (h *handlers) copyMotion(ctx context.Context, in *MotionPath) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.Copy(ctx, api.Caller(ctx), in.ID))
+}
+
+func (h *handlers) discardMotion(ctx context.Context, in *MotionPath) (*api.Nothing, error) {
+	return nil, h.Voting.DeleteDraft(ctx, api.Caller(ctx), in.ID)
+}
+
+func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+	v, err := h.Voting.FindQuestionnaire(ctx, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	body := NewMotionBody(ctx, h.Services, m)
+	if v != nil {
+		body.SurveyID = v.ID
+	}
+	if body.Files, err = h.Files.IDs(ctx, motion.AttachmentsOf(m.ID)); err != nil {
+		return nil, err
+	}
+	for i := range body.Motions {
+		q := &body.Motions[i]
+		if q.Files, err = h.Files.IDs(ctx, motion.AttachmentsOf(q.ID)); err != nil {
+			return nil, err
+		}
+	}
+	work, err := h.Voting.Doors.OfficeWorkOn(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	body.Waiting = (*officeWorkBody)(&work)
+	return api.Answer(body), nil
+}
+
+type motionsAsked struct {
+	api.Page
+	Status model.Status `query:"status" enum:"@motion_status"`
+}
+
+func (h *handlers) listMotions(ctx context.Context, in *motionsAsked) (*api.Body[api.List[MotionBody]], error) {
+	return h.answerWithList(ctx, motion.Page{Status: in.Status, Offset: in.Offset(), Limit: in.PageSize})
+}
+
+func (h *handlers) answerWithList(ctx context.Context, page motion.Page) (*api.Body[api.List[MotionBody]], error) {
+	motions, total, err := h.Voting.ForStaff(ctx, api.Caller(ctx), page)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(motions, total, func(m model.Motion) MotionBody {
+		return NewMotionBody(ctx, h.Services,
+			&m)
+	})), nil
+}
+
+type preflightBody struct {
+	Roll     rollBody        `json:"roll"`
+	Missing  []motion.Remark `json:"missing"`
+	Warnings []motion.Remark `json:"warnings"`
+}
+
+func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
+	_ *MotionPath) (*api.Body[preflightBody], error) {
+	found, err := h.Voting.CheckDraft(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(preflightBody{
+		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
+		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings),
+	}), nil
+}
+
+type sealPreflightBody struct {
+	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty"`
+	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
+}
+
+func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
+	_ *MotionPath) (*api.Body[sealPreflightBody], error) {
+	found, err := h.Voting.CheckSeal(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	unlogged, err := h.Voting.CheckReceiptLog(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(sealPreflightBody{Warnings: append(found.Matters, unlogged...), Decides: found.Decides}), nil
+}
+
+type publishedBody struct {
+	MotionBody
+	Warnings []motion.Remark `json:"warnings"`
+}
+
+func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body[publishedBody], error) {
+	p, err := h.Voting.Publish(ctx, api.Caller(ctx), in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(publishedBody{MotionBody: NewMotionBody(ctx, h.Services, p.Motion),
+		Warnings: orEmptyRemarks(p.Warnings)}), nil
+}
+
+func (h *handlers) extendMotion(ctx context.Context, in *struct {
+	MotionPath
+	Body struct {
+		ClosesAt time.Time `json:"closes_at"`
+		Reason   string    `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason))
+}
+
+func (h *handlers) closeMotion(ctx context.Context, in *struct {
+	MotionPath
+	Body *struct {
+		Reason string `json:"reason,omitempty" maxLength:"500" doc:"needed before closes_at, and on hold"`
+	}
+}) (*api.Body[MotionBody], error) {
+	reason := ""
+	if in.Body != nil {
+		reason = in.Body.Reason
+	}
+	return h.answerWithMotion(ctx)(h.Voting.Seal(ctx, api.Caller(ctx), in.ID, reason))
+}
+
+func (h *handlers) cancelMotion(ctx context.Context, in *struct {
+	MotionPath
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.Cancel(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+}
+
+func (h *handlers) answerWithMotion(ctx context.Context) func(*model.Motion, error) (*api.Body[MotionBody], error) {
+	return func(m *model.Motion, err error) (*api.Body[MotionBody], error) {
+		if err != nil {
+			return nil, err
+		}
+		return api.Answer(NewMotionBody(ctx, h.Services, m)), nil
+	}
+}
+
+func (b *draftBody) toDraft() voting.Draft {
+	d := voting.Draft{
+		ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Kind: b.Kind,
+		Subject: b.Subject, Convener: b.Convener, BallotBox: b.BallotBox, Title: b.Title, Text: b.Text,
+		Question: b.Question, Summary: b.Summary,
+		OpensAt: b.OpensAt, ClosesAt: b.ClosesAt, CountUntil: b.CountUntil,
+		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck,
+		DemandProof: b.DemandProof,
+		IncludeUses: b.IncludeUses, Quorum: newFraction(b.Quorum), Approval: newFraction(b.Approval),
+		AgreeBase: b.AgreeBase, Method: b.Method, Contest: b.toContest(), Unfinished: b.Unfinished,
+	}
+	for _, i := range b.Items {
+		d.Items = append(d.Items, model.Item(i))
+	}
+	return d
+}
+
+func newFraction(pair []int64) *vote.Fraction {
+	if len(pair) != 2 {
+		return nil
+	}
+	return &vote.Fraction{Num: pair[0], Den: pair[1]}
+}
+
+// NewMotionBody converts a motion for a response to staff.
+func NewMotionBody(ctx context.Context, s *api.Services, m *model.Motion) MotionBody {
+	body := MotionBody{
+		ID: m.ID, Status: m.StatusAt(s.Voting.Now()), Estate: m.EstateID,
+		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel},
+		Kind:  m.Kind, Subject: m.Subject, Convener: m.Convener, BallotBox: m.BallotBox, Title: m.Title,
+		Text:     m.Text,
+		Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
+		IncludeUses: append([]model.Use{}, m.IncludeUses...), Rule: api.RuleOf(m.Rule()),
+		LiveTally: m.LiveTally, PaperCheck: m.PaperCheck, DemandProof: m.DemandProof,
+		OpensAt: m.OpensAt, ClosesAt: m.ClosesAt, CountUntil: m.CountUntil,
+		PublishedAt: m.PublishedAt, SealedAt: m.SealedAt, ClosedEarly: m.ClosedEarly, Hold: api.HoldOf(m),
+		Cancelled: api.CancelledAt(m.CancelledAt, m.CancelReason), CreatedAt: m.CreatedAt,
+		Allowed: s.Voting.Allowed(api.Caller(ctx), m), ContestBody: newContestBody(m), AssemblyID: m.AssemblyID,
+	}
+	body.Motions = newQuestionBodies(m, body.Status)
+	for _, i := range m.Items {
+		body.Items = append(body.Items, itemBody(i))
+	}
+	if r := m.Silence; r != nil {
+		body.Silence = &silenceBody{Rule: r.Rule, Clause: r.Clause, Quote: r.Quote, AdoptedOn: r.AdoptedOn}
+	}
+	if m.PublishedAt != nil {
+		body.Roll = api.Some(rollBody{Heads: m.RollHeads, Area: m.RollArea, Incomplete: m.RollIncomplete,
+			Digest: m.RollDigest})
+	}
+	return body
+}
+
+func orEmptyRemarks(found []motion.Remark) []motion.Remark {
+	return append([]motion.Remark{}, found...)
+}
+
+func (h *handlers) setSilence(ctx context.Context, in *struct {
+	MotionPath
+	Body struct {
+		Rule      string        `json:"rule" minLength:"1" maxLength:"100" doc:"管理规约 or 业主大会议事规则"`
+		Clause    string        `json:"clause" minLength:"1" maxLength:"50"`
+		Quote     string        `json:"quote" minLength:"1" maxLength:"500"`
+		AdoptedOn quantity.Date `json:"adopted_on" format:"date"`
+		Files     []string      `json:"file_ids" minItems:"1" maxItems:"10"`
+	}
+}) (*api.Body[MotionBody], error) {
+	m, err := h.Voting.SetSilence(ctx, api.Caller(ctx), in.ID, model.Silence{
+		Rule: in.Body.Rule, Clause: in.Body.Clause, Quote: in.Body.Quote, AdoptedOn: in.Body.AdoptedOn,
+	}, in.Body.Files)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(NewMotionBody(ctx, h.Services, m)), nil
+}
+
+// onVoter puts a route under a voter on the roll of a motion that the caller may see.
+func (h *handlers) onVoter(r api.Route) api.RouteOn[*model.Motion] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
+		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
+		if err != nil {
+			return nil, err
+		}
+		return m, h.Voting.Doors.HasDoor(ctx, caller, m, param("voter_id"))
+	})
+}

@@ -1,0 +1,132 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/doors"
+)
+
+// registerPaperwork declares what helps with papers: the check before printing, a paper found by
+// its door, and a second checker's differing reading.
+func (h *handlers) registerPaperwork(a *api.API) {
+	const tag = "入户与纸质票"
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/print-check", tag,
+		"how many papers printing would make, and characters that the font lacks", model.PrintPapers)), h.checkPrinting)
+	api.HandleOn(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/paper", tag,
+		"what a voter's paper asks, to enter one without its code", model.EnterPaper)), h.showBlankPaper)
+	record := h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}/reading", tag,
+		"record that a waiting paper reads differently from its entry", model.CheckPaper))
+	record.Status = http.StatusNoContent
+	api.Handle(a, record, h.recordReading)
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/readings", tag,
+		"differing readings of papers that wait; without the right to check, of one's own entries", model.EnterPaper)),
+		h.listReadings)
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/receipt-numbers/{number}", tag,
+		"the ballot of a receipt number that a resident reads out; never its choice", model.CheckPaper)), h.findByNumber)
+}
+
+func (h *handlers) checkPrinting(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Building string `query:"building" maxLength:"64"`
+	Unit     string `query:"unit" maxLength:"64"`
+	VoterID  string `query:"voter_id" maxLength:"64"`
+}) (*api.Body[doors.PrintCheck], error) {
+	check, err := h.Voting.Doors.CheckPrinting(ctx, m,
+		doors.Printing{Building: in.Building, Unit: in.Unit, VoterID: in.VoterID})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(check), nil
+}
+
+func (h *handlers) showBlankPaper(ctx context.Context, m *model.Motion,
+	in *VoterPath) (*api.Body[printedLineBody], error) {
+	line, err := h.Voting.Doors.FindLine(ctx, m, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	body, err := h.newPrintedLine(ctx, line)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) recordReading(ctx context.Context, in *struct {
+	VoterPath
+	Body api.Reading
+}) (*api.Nothing, error) {
+	reading, err := in.Body.Of(in.ID, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	return nil, h.Voting.Ballots.RecordReading(ctx, api.Caller(ctx), reading)
+}
+
+type readingBody struct {
+	VoterID      string         `json:"voter_id"`
+	Properties   []propertyBody `json:"properties"`
+	Entered      api.Reading    `json:"entered"`
+	EnteredBy    api.StaffName  `json:"entered_by"`
+	Read         api.Reading    `json:"read"`
+	ReadBy       api.StaffName  `json:"read_by"`
+	ReadAt       time.Time      `json:"read_at"`
+	ByScrutineer bool           `json:"by_scrutineer,omitempty" doc:"read_by is then a resident, named 监票人"`
+}
+
+func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[api.List[readingBody]], error) {
+	rows, err := h.Voting.Ballots.ListReadings(ctx, api.Caller(ctx), in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(rows, func(r ballot.OpenReading) readingBody {
+		body := readingBody{
+			VoterID: r.VoterID, ByScrutineer: r.ByScrutineer,
+			Entered: api.Reading{Choice: r.Entry.Choice, Items: r.Entry.Items, Marked: api.MarkedOf(in.ID, r.Entry.Marks),
+				FilledIn: api.FilledIn{Answers: r.EnteredAnswers}},
+			Read: api.Reading{Choice: r.Choice, Items: r.Items, Marked: api.MarkedOf(in.ID, r.Marks),
+				FilledIn: api.FilledIn{Answers: r.Answers}},
+			EnteredBy: api.StaffName{ID: r.EnteredBy}, ReadBy: api.StaffName{ID: r.ReadBy}, ReadAt: r.ReadAt,
+		}
+		if r.ByScrutineer {
+			body.ReadBy.Name = "监票人"
+		}
+		for _, p := range r.Homes {
+			body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
+		}
+		return body
+	})), nil
+}
+
+type numberedBody struct {
+	VoterID    string         `json:"voter_id"`
+	Properties []propertyBody `json:"properties" doc:"empty for a voter who was struck from the roll"`
+	Version    int            `json:"version"`
+	Channel    vote.Channel   `json:"channel" enum:"online,paper,proxy"`
+	CastAt     time.Time      `json:"cast_at"`
+	Current    bool           `json:"current" doc:"it is the version that counts"`
+}
+
+func (h *handlers) findByNumber(ctx context.Context, in *struct {
+	MotionPath
+	Number string `path:"number"`
+}) (*api.Body[api.List[numberedBody]], error) {
+	found, err := h.Voting.Ballots.FindByNumber(ctx, in.ID, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(found, func(b ballot.NumberedBallot) numberedBody {
+		body := numberedBody{VoterID: b.VoterID, Version: b.Version, Channel: b.Channel, CastAt: b.CastAt, Current: b.Current}
+		for _, p := range b.Homes {
+			body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
+		}
+		return body
+	})), nil
+}

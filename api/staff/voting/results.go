@@ -1,0 +1,53 @@
+package voting
+
+import (
+	"context"
+	"io"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+)
+
+func (h *handlers) registerResults(a *api.API) {
+	const tag = "结果与证据"
+	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/tally", tag, "how a motion stands", model.ReadTally)),
+		h.showTally)
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/result.pdf", tag, "the announcement of the result, A4",
+		model.ExportResult)), h.writeAnnouncement)
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/result.xlsx", tag, "the result as a workbook",
+		model.ExportResult)),
+		h.writeWorkbook)
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/evidence.zip", tag, "what the result is proven from",
+		model.ExportEvidence)), h.writeEvidence)
+	h.registerEvidenceRequests(a, tag)
+}
+
+func (h *handlers) showTally(ctx context.Context, in *struct {
+	MotionPath
+	Known string `header:"If-None-Match"`
+}) (*api.TallyAnswer, error) {
+	t, err := h.Voting.Tally(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return h.tallies.Answer(in.ID, t, in.Known)
+}
+
+func (h *handlers) writeAnnouncement(ctx context.Context, in *MotionPath) (*api.File, error) {
+	return api.Save("application/pdf", "result-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.Announce(ctx, api.Caller(ctx), in.ID, w)
+	})
+}
+
+func (h *handlers) writeWorkbook(ctx context.Context, in *MotionPath) (*api.File, error) {
+	return api.Save(staff.WorkbookType, "result-"+in.ID+".xlsx", func(w io.Writer) error {
+		return h.Voting.Workbook(ctx, api.Caller(ctx), in.ID, w)
+	})
+}
+
+func (h *handlers) writeEvidence(ctx context.Context, in *MotionPath) (*api.File, error) {
+	return api.Save("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
+		return h.Voting.Bundle(ctx, api.Caller(ctx), in.ID, "", w)
+	})
+}

@@ -1,0 +1,242 @@
+package voting
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/doors"
+	"gongdi/service/voting/motion"
+)
+
+// registerSheets are the printed papers: made for a stairwell, and entered by their codes.
+func (h *handlers) registerSheets(a *api.API) {
+	const tag = "入户与纸质票"
+	api.Handle(a, staff.PostRoute("/sheets/print", tag,
+		"papers to be signed, one a voter, with a list for each stairwell, A4",
+		model.PrintPapers), h.printSheets)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/notice.pdf", tag, "the notice of the vote, A4",
+		model.PrintPapers)),
+		h.voteNotice)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/authorisation.pdf", tag, "a power of attorney to fill in, A4",
+		model.PrintPapers)), h.writeAuthorisation)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/specimen.pdf", tag,
+		"a specimen of the ballot, or the notice; also of a draft, A4", model.DraftMotions)), h.writeSpecimen)
+	show := api.On(staff.GetRoute("/sheets/{code}", tag, "a printed paper by its code", model.EnterPaper), h.findSheet)
+	api.HandleOn(a, show, h.showSheet)
+	enter := api.On(staff.PostRoute("/sheets/{code}", tag, "enter all that stands on a printed paper", model.EnterPaper),
+		h.findSheet)
+	api.HandleOn(a, enter, h.enterSheet)
+}
+
+type foundSheet struct {
+	sheet *model.Sheet
+	lines []doors.SheetLine
+}
+
+func (h *handlers) findSheet(ctx context.Context, caller model.Caller, param api.Params) (foundSheet, error) {
+	sheet, lines, err := h.Voting.Doors.FindSheet(ctx, caller, param("code"))
+	return foundSheet{sheet, lines}, err
+}
+
+func (h *handlers) printSheets(ctx context.Context, in *struct {
+	Body struct {
+		MotionIDs []string `json:"motion_ids" minItems:"1" maxItems:"5" uniqueItems:"true"`
+		Building  string   `json:"building,omitempty" maxLength:"64"`
+		Unit      string   `json:"unit,omitempty" maxLength:"64"`
+		VoterID   string   `json:"voter_id,omitempty" maxLength:"64" doc:"for one paper alone"`
+	}
+}) (*api.Stream, error) {
+	papers, err := h.Voting.Doors.PreparePapers(ctx, api.Caller(ctx), doors.Printing{MotionIDs: in.Body.MotionIDs,
+		Building: in.Body.Building, Unit: in.Body.Unit, VoterID: in.Body.VoterID})
+	if err != nil {
+		return nil, err
+	}
+	return api.SaveStream("application/pdf", "papers.pdf",
+		func(w io.Writer) error { return document.BallotPapers(w, papers) }), nil
+}
+
+func (h *handlers) voteNotice(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
+	return api.Save("application/pdf", "notice-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.NoticeOf(ctx, m, w)
+	})
+}
+
+func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Notice bool `query:"notice" doc:"the notice in place of the ballot"`
+}) (*api.File, error) {
+	return api.Save("application/pdf", "specimen-"+in.ID+".pdf", func(w io.Writer) error {
+		if in.Notice {
+			return h.Voting.PreviewNotice(ctx, m, w)
+		}
+		papers, err := h.Voting.Doors.Specimen(ctx, m)
+		if err != nil {
+			return err
+		}
+		return document.BallotPapers(w, papers)
+	})
+}
+
+func (h *handlers) writeAuthorisation(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
+	return api.Save("application/pdf", "authorisation-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.AuthorisationOf(ctx, m, w)
+	})
+}
+
+type printedBody struct {
+	Code      string            `json:"code"`
+	PrintedAt time.Time         `json:"printed_at"`
+	Lines     []printedLineBody `json:"lines"`
+}
+
+type printedLineBody struct {
+	MotionID      string              `json:"motion_id"`
+	Title         string              `json:"title"`
+	Status        model.Status        `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	Items         []itemBody          `json:"items"`
+	VoterID       string              `json:"voter_id"`
+	OwnersMasked  string              `json:"owners_masked"`
+	Properties    []propertyBody      `json:"properties"`
+	Area          quantity.Area       `json:"area_m2"`
+	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
+	Unconfirmed   bool                `json:"unconfirmed"`
+	Conflict      bool                `json:"conflict"`
+
+	PaperState ballot.PaperState  `json:"paper_state,omitempty" enum:"@paper_state" doc:"of the latest paper entered"`
+	Survey     *api.Questionnaire `json:"survey,omitempty" doc:"asked on the same form"`
+	api.Agenda
+}
+
+func (h *handlers) showSheet(ctx context.Context, found foundSheet, _ *struct {
+	Code string `path:"code"`
+}) (*api.Body[printedBody], error) {
+	body := printedBody{Code: found.sheet.Code, PrintedAt: found.sheet.PrintedAt}
+	for _, l := range found.lines {
+		line, err := h.newPrintedLine(ctx, l)
+		if err != nil {
+			return nil, err
+		}
+		body.Lines = append(body.Lines, line)
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line printedLineBody, err error) {
+	line = printedLineBody{
+		MotionID: l.Motion.ID, Title: l.Motion.Title, Status: l.Motion.StatusAt(h.Voting.Now()),
+		VoterID: l.Voter.ID, OwnersMasked: l.Voter.OwnersMasked, Area: l.Voter.Area,
+		Participation: doors.ParticipationOf(&l.Voter), Unconfirmed: l.Voter.Unconfirmed > 0,
+		Conflict: l.Voter.OpenConflict > 0, Agenda: api.AgendaOf(l.Motion),
+	}
+	for _, i := range l.Motion.Items {
+		line.Items = append(line.Items, itemBody(i))
+	}
+	for _, p := range l.Homes {
+		line.Properties = append(line.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
+	}
+	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
+	case err == nil:
+		line.PaperState = entered.State
+	case !errors.Is(err, fault.ErrNotFound):
+		return line, err
+	}
+	line.Survey, err = h.findQuestionnaire(ctx, l.Motion.ID)
+	return line, err
+}
+
+func (h *handlers) findQuestionnaire(ctx context.Context, motionID string) (*api.Questionnaire, error) {
+	v, err := h.Voting.FindQuestionnaire(ctx, motionID)
+	if err != nil {
+		return nil, err
+	}
+	return api.QuestionnaireOf(v)
+}
+
+type entryBody struct {
+	MotionID      string              `json:"motion_id" minLength:"1" maxLength:"64"`
+	Choice        vote.Choice         `json:"choice" enum:"@choice"`
+	Items         []string            `json:"items,omitempty" maxItems:"50"`
+	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"spoiled,unsigned,not_owner,no_authority,late,forged"`
+	ReceiptID     string              `json:"receipt_id,omitempty" maxLength:"64" doc:"the line of this motion's receipt log; the sheet's own where left out"`
+	api.FilledIn
+	api.Marked
+}
+
+type enteredSheetBody struct {
+	Entries []enteredLineBody `json:"entries"`
+}
+
+type enteredLineBody struct {
+	MotionID string                `json:"motion_id"`
+	VoterID  string                `json:"voter_id"`
+	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
+	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"of a proxy paper"`
+}
+
+func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct {
+	Code string `path:"code"`
+	Body struct {
+		Channel    vote.Channel   `json:"channel" enum:"paper,proxy"`
+		SignedOn   quantity.Date  `json:"signed_on" format:"date"`
+		ReceivedAt *time.Time     `json:"received_at,omitempty"`
+		ReceiptID  string         `json:"receipt_id,omitempty" maxLength:"64" doc:"the line of the receipt log that it came in with"`
+		Proxy      *proxyBody     `json:"proxy,omitempty"`
+		Relation   model.Relation `json:"relation,omitempty" enum:"owner,tenant,family" doc:"of who signed to the home, in a survey"`
+		Entries    []entryBody    `json:"entries" minItems:"1" maxItems:"5"`
+		Scans      []string       `json:"scan_file_ids,omitempty" maxItems:"20"`
+		Reason     string         `json:"reason,omitempty" maxLength:"500" doc:"why an earlier entry is changed"`
+	}
+}) (*api.Body[enteredSheetBody], error) {
+	voters := map[string]string{}
+	for _, l := range found.lines {
+		voters[l.Motion.ID] = l.Voter.ID
+	}
+	entries := make([]ballot.Paper, 0, len(in.Body.Entries))
+	body := enteredSheetBody{}
+	for i, e := range in.Body.Entries {
+		voter, on := voters[e.MotionID]
+		if !on {
+			return nil, fault.InvalidField(fmt.Sprintf("body.entries[%d].motion_id", i), "这张纸上没有这个事项，或者填写了两次")
+		}
+		delete(voters, e.MotionID)
+		p := ballot.Paper{
+			MotionID: e.MotionID, VoterID: voter, Channel: in.Body.Channel, Choice: e.Choice,
+			Items:         e.Items,
+			InvalidReason: e.InvalidReason, SignedOn: in.Body.SignedOn,
+			ReceivedAt: in.Body.ReceivedAt,
+			ReceiptID:  cmp.Or(e.ReceiptID, in.Body.ReceiptID), Reason: in.Body.Reason,
+			Relation: in.Body.Relation, Form: e.Filled(),
+		}
+		if in.Body.Proxy != nil {
+			p.Proxy = in.Body.Proxy.toProxy()
+		}
+		if err := addMarks(&p, e.Marked); err != nil {
+			return nil, motion.Relocate(err, "body.", fmt.Sprintf("body.entries[%d].", i))
+		}
+		entries = append(entries, p)
+		body.Entries = append(body.Entries, enteredLineBody{MotionID: e.MotionID, VoterID: voter})
+	}
+	standings, err := h.Voting.Ballots.EnterSheet(ctx, api.Caller(ctx), found.sheet, entries, in.Body.Scans)
+	if err != nil {
+		return nil, err
+	}
+	for i, s := range standings {
+		body.Entries[i].Standing = s
+		if body.Entries[i].Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, entries[i]); err != nil {
+			return nil, err
+		}
+	}
+	return api.Answer(body), nil
+}

@@ -1,0 +1,303 @@
+package cmd
+
+import (
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/alecthomas/kong"
+
+	"gongdi/api/apitest"
+	"gongdi/config"
+	"gongdi/internal/store/dbtest"
+)
+
+// eachRelease runs a test on the fixtures of each released commit; testdata/releases/record.mjs makes them.
+func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
+	t.Helper()
+	backups, err := filepath.Glob("testdata/releases/*/backup.age")
+	if err != nil || len(backups) < 2 {
+		t.Fatalf("fixtures of %d releases: %v", len(backups), err)
+	}
+	for _, path := range backups {
+		t.Run(filepath.Base(filepath.Dir(path)), func(t *testing.T) { test(t, filepath.Dir(path)) })
+	}
+}
+
+func readFixture(t *testing.T, folder, name string) []byte {
+	t.Helper()
+	file, err := os.Open(filepath.Join(folder, name))
+	apitest.Check(t, err)
+	defer file.Close()
+	var from io.Reader = file
+	if strings.HasSuffix(name, ".gz") {
+		from, err = gzip.NewReader(file)
+		apitest.Check(t, err)
+	}
+	content, err := io.ReadAll(from)
+	apitest.Check(t, err)
+	return content
+}
+
+func TestReleasedCommandsAndFlagsAreKept(t *testing.T) {
+	parser, err := newParser(&commands{}, io.Discard)
+	apitest.Check(t, err)
+	byName := map[string]*kong.Node{}
+	for _, command := range parser.Model.Leaves(false) {
+		byName[command.Path()] = command
+	}
+	eachRelease(t, func(t *testing.T, folder string) {
+		for line := range strings.Lines(string(readFixture(t, folder, "commands.txt"))) {
+			name, rest, _ := strings.Cut(line, ":")
+			if byName[name] == nil {
+				t.Errorf("the command %q is gone", name)
+				continue
+			}
+			compareCommand(t, byName[name], strings.Fields(rest))
+		}
+	})
+}
+
+func compareCommand(t *testing.T, command *kong.Node, released []string) {
+	t.Helper()
+	required := map[string]bool{}
+	for _, flag := range slices.Concat(command.AllFlags(false)...) {
+		required["--"+flag.Name] = flag.Required
+	}
+	for _, argument := range command.Positional {
+		required["<"+argument.Name+">"] = argument.Required
+	}
+	for _, word := range released {
+		if _, kept := required[word]; !kept {
+			t.Errorf("%s has lost %s", command.Path(), word)
+		}
+		delete(required, word)
+	}
+	for word, is := range required {
+		if is {
+			t.Errorf("%s requires %s, which the release did not have", command.Path(), word)
+		}
+	}
+}
+
+func TestReleasedSettingsKeepTheirNamesAndDefaults(t *testing.T) {
+	eachRelease(t, func(t *testing.T, folder string) {
+		clearSettings(t)
+		settings, err := config.Read("")
+		apitest.Check(t, err)
+		var printed strings.Builder
+		apitest.Check(t, settings.Print(&printed))
+		for line := range strings.Lines(string(readFixture(t, folder, "settings.txt"))) {
+			if !strings.Contains(printed.String(), strings.Replace(line, "map[]", "", 1)) {
+				t.Errorf("gone or changed: %s", line)
+			}
+		}
+	})
+}
+
+var composeSetting = regexp.MustCompile(`(?m)^ +(GONGDI_\w+): "?(.*?)"?$`)
+
+func TestReleasedExampleFilesStartInProduction(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
+	eachRelease(t, func(t *testing.T, folder string) {
+		data, command := install(t, "production")
+		example := filepath.Join(folder, "example.env")
+		for _, m := range composeSetting.FindAllStringSubmatch(string(readFixture(t, folder, "compose.yaml")), -1) {
+			if m[1] != "GONGDI_DATABASE" && m[1] != "GONGDI_REDIS" { // hosts of the containers
+				t.Setenv(m[1], m[2])
+			}
+		}
+		t.Setenv("GONGDI_PUBLICITY_DAYS", "lift_scheme:20,vote:10")
+		for _, args := range [][]string{
+			{"create-key"}, {"config"}, {"migrate"}, {"figures", "rebuild"}, {"backup", filepath.Join(data, "backup.age")},
+		} {
+			if code, said := command("a passphrase of tests", append(args, "--config", example)...); code != 0 {
+				t.Fatalf("%v: exit %d, %s", args, code, said)
+			}
+		}
+		t.Setenv("GONGDI_PUBLICITY_DAYS", "")
+		terms, err := openTestApp(t, time.Now).Notices.Terms(t.Context(), "")
+		apitest.Check(t, err)
+		for _, term := range terms {
+			want := map[string]int{"lift_scheme": 20, "vote": 15, "result": 7}[term.Subject]
+			if want != 0 && term.Days != want {
+				t.Errorf("%s: %d days after the setting was removed, want %d", term.Subject, term.Days, want)
+			}
+		}
+	})
+}
+
+func openTestApp(t *testing.T, now func() time.Time) *app {
+	t.Helper()
+	settings, err := config.Read("")
+	apitest.Check(t, err)
+	h, err := openApp(t.Context(), settings, true, now)
+	apitest.Check(t, err)
+	t.Cleanup(func() { apitest.Check(t, h.closeAll()) })
+	return h
+}
+
+// recording is what a release answered about the data in its backup.
+type recording struct {
+	At           time.Time
+	Tokens       map[string]string
+	Plan, Sealed string // a lift with a refunded pledge; a sealed vote
+	Answers      []struct {
+		Who, Path string
+		Body      any
+	}
+}
+
+func TestReleasedBackupsRestoreWithTheSameAnswers(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
+	eachRelease(t, func(t *testing.T, folder string) {
+		var recorded recording
+		apitest.Check(t, json.Unmarshal(readFixture(t, folder, "answers.json.gz"), &recorded))
+		for engine, address := range dbtest.EmptyAddresses(t) {
+			t.Run(engine, func(t *testing.T) {
+				data, command := install(t, "development")
+				t.Setenv("GONGDI_DATABASE", address)
+				t.Setenv("GONGDI_RATE_LIMIT", "0")
+				if code, said := command("a passphrase of tests", "restore", filepath.Join(folder, "backup.age")); code != 0 {
+					t.Fatalf("restore: %s", said)
+				}
+				h := openTestApp(t, func() time.Time { return recorded.At })
+				web := httptest.NewServer(h.API.Handler())
+				defer web.Close()
+				client := &apitest.App{Server: h.Server, T: t, URL: web.URL}
+				for _, a := range recorded.Answers {
+					got := client.Get(recorded.Tokens[a.Who], a.Path).Want(http.StatusOK)
+					if a.Path == "/api/v1/inbox" {
+						dropHeldVotes(a.Body.(map[string]any), got.Body)
+					}
+					for _, difference := range compareAnswers("", a.Body, got.Body) {
+						if line := filepath.Base(folder) + " " + a.Path + " " + difference; !isIntended(line) {
+							t.Error(line)
+						}
+					}
+				}
+				checkReleasedRequests(t, client, recorded)
+				checkStreetIsAdded(t, client)
+				again := filepath.Join(data, "evidence.zip")
+				bundle := client.Get(recorded.Tokens["street"], "/api/v1/staff/motions/"+recorded.Sealed+"/evidence.zip")
+				apitest.Check(t, os.WriteFile(again, bundle.Want(http.StatusOK).Raw, 0o600))
+				for _, path := range []string{filepath.Join(folder, "evidence.zip"), again} {
+					if code, said := command("", "verify", path); code != 0 {
+						t.Errorf("verify %s: %s", path, said)
+					}
+				}
+			})
+		}
+	})
+}
+
+// dropHeldVotes removes from both inboxes the votes that the restore put on hold: that message is now their newest.
+func dropHeldVotes(released, got map[string]any) {
+	held := map[string]bool{}
+	for _, item := range got["items"].([]any) {
+		if message := item.(map[string]any); message["kind"] == "motion_held" {
+			held[fmt.Sprint(message["about"])] = true
+		}
+	}
+	for _, inbox := range []map[string]any{released, got} {
+		inbox["items"] = slices.DeleteFunc(inbox["items"].([]any), func(item any) bool {
+			message := item.(map[string]any)
+			if !held[fmt.Sprint(message["about"])] {
+				return false
+			}
+			inbox["total"] = inbox["total"].(float64) - 1
+			if message["read_at"] == nil {
+				inbox["unread"] = inbox["unread"].(float64) - 1
+			}
+			return true
+		})
+	}
+}
+
+// checkReleasedRequests sends what the releases accepted, and has the home that paid left in peace.
+func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
+	t.Helper()
+	const staff = "/api/v1/staff"
+	clerk, lift := recorded.Tokens["street"], map[string]any{"type": "lift", "id": recorded.Plan}
+	reminded := h.Post(clerk, staff+"/ledger/remind", map[string]any{"purpose": lift}).Want(http.StatusOK)
+	if !regexp.MustCompile(`^\{"\w+":0\}`).Match(reminded.Raw) {
+		t.Errorf("a home that has paid is reminded: %s", reminded.Raw)
+	}
+	pledges := h.Get(clerk, staff+"/pledges?purpose_type=lift&purpose_id="+recorded.Plan).Want(http.StatusOK)
+	if pledges.Text("items", 0, "status") != "refunded" || pledges.Text("items", 1, "status") != "received" {
+		t.Errorf("refunded, pledged again and paid: %s", pledges.Raw)
+	}
+	estate := h.Get(clerk, staff+"/estates").Text("items", 0, "id")
+	h.Put(clerk, staff+"/estates/"+estate+"/findings", `{"findings":null}`).Want(http.StatusOK)
+	grid := h.Post("", staff+"/session", map[string]any{"username": "demo-grid", "password": "Gong-Di-2026"})
+	h.Put(clerk, staff+"/grid-members/"+grid.Text("staff", "id")+"/buildings", `{"building_ids":null}`).Want(http.StatusOK)
+	h.Post(clerk, staff+"/notices", map[string]any{"kind": "announcement", "subject": "", "title": "通知", "body": "正文",
+		"audience": map[string]any{"type": "estate", "id": estate}}).Want(http.StatusCreated)
+	h.Get(clerk, staff+"/ledger/totals?by=lift").Want(http.StatusOK)
+	labour := h.Post(clerk, staff+"/pledges", map[string]any{"purpose": map[string]any{"type": "estate", "id": estate},
+		"contributor": map[string]any{"type": "household", "property_id": h.Get(clerk,
+			staff+"/properties?estate_id="+estate).Text("items", 0, "id")}, "source": "labour", "amount_fen": 200})
+	for _, source := range []string{"labour", ""} {
+		h.Post(clerk, staff+"/pledges/"+labour.Want(http.StatusCreated).Text("id")+"/receipts", map[string]any{
+			"source": source, "amount_fen": 100, "received_on": recorded.At.Format(time.DateOnly), "reference": "R" + source,
+		}).Want(http.StatusCreated)
+	}
+}
+
+// intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
+var intendedDifferences = map[string]string{
+	`^c8b6ff9 .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
+	`\.as_of `:                            "the time of the request",
+	`\.receipt\.signature `:               "SM2 signatures are randomised",
+	`\.steps\.missing`:                    "what a project's step needs is advice, not data",
+	`^00c3fcf .*\.out_fen `:               "refunds and reversals were counted as spending",
+	`^00c3fcf .*\.lapses_when `:           "the same causes in another order",
+	`^00c3fcf .*\.rule\.citation `:        "the quotation was completed",
+	`^00c3fcf .*\.shortfall .*was <nil>`:  "the missing participation shows while choices are hidden",
+	`^00c3fcf .*/complaints.* \.(items\.due_at|due_at|promise|steps has)`: "a deadline fell on New Year's Day",
+	`^00c3fcf .*/complaints/.* \.steps\.department `:                      "a step names who took it",
+	`^00c3fcf /api/v1/inbox \.(items has|total|unread)`:                   "the inbox shows the newest message of each thing",
+}
+
+func isIntended(difference string) bool {
+	for pattern := range intendedDifferences {
+		if regexp.MustCompile(pattern).MatchString(difference) {
+			return true
+		}
+	}
+	return false
+}
+
+// compareAnswers lists where an answer lacks or changes something of a released one. It may have more members.
+func compareAnswers(path string, released, got any) (differences []string) {
+	switch want := released.(type) {
+	case map[string]any:
+		members, _ := got.(map[string]any)
+		for name, value := range want {
+			differences = append(differences, compareAnswers(path+"."+name, value, members[name])...)
+		}
+	case []any:
+		items, _ := got.([]any)
+		if len(items) != len(want) {
+			return []string{fmt.Sprintf("%s has %d items, and had %d", path, len(items), len(want))}
+		}
+		for i := range want {
+			differences = append(differences, compareAnswers(path, want[i], items[i])...)
+		}
+	default:
+		if items, isList := got.([]any); released != got && (released != nil || !isList || len(items) > 0) {
+			return []string{fmt.Sprintf("%s is %v, and was %v", path, got, released)}
+		}
+	}
+	return differences
+}

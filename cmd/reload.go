@@ -1,0 +1,69 @@
+package cmd
+
+import (
+	"context"
+	"log/slog"
+	"reflect"
+	"sync"
+	"time"
+)
+
+// reloadEvery is how soon a replica applies what was set in the browser through another.
+const reloadEvery = 5 * time.Second
+
+// requestReload returns once the stored settings are in effect in this process.
+func (h *app) requestReload(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, reloadEvery)
+	defer cancel()
+	done := make(chan struct{})
+	select {
+	case h.reloads <- done:
+		<-done
+	case <-ctx.Done(): // the next regular look applies them
+	}
+}
+
+// runServices serves requests and runs the background jobs until ctx ends. When the stored
+// settings change it replaces the services; requests under way finish on the old ones.
+func (h *app) runServices(ctx context.Context, web *webServer) {
+	var backups sync.WaitGroup
+	defer backups.Wait()
+	first := h.Server
+	backups.Go(func() { first.RunBackups(ctx) }) // it reads its settings itself, and a reload must not cut it short
+	for ctx.Err() == nil {
+		services := h.Server
+		working, stop := context.WithCancel(ctx)
+		var jobs sync.WaitGroup
+		jobs.Go(func() { services.RunClockJobs(working) })
+		jobs.Go(func() { services.Check(working) })
+		h.awaitReload(ctx, web)
+		stop()
+		jobs.Wait()
+	}
+}
+
+// awaitReload returns when ctx has ended or new services answer.
+func (h *app) awaitReload(ctx context.Context, web *webServer) {
+	ticker := time.NewTicker(reloadEvery)
+	defer ticker.Stop()
+	for reloaded := false; !reloaded; {
+		done := make(chan struct{})
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+		case done = <-h.reloads:
+		}
+		effective, err := h.readEffective(ctx)
+		if err == nil && !reflect.DeepEqual(effective, h.effective) {
+			err = h.newServices(ctx, effective)
+			reloaded = err == nil
+		}
+		if reloaded {
+			web.setHandler(h.API.Handler())
+		} else if err != nil && ctx.Err() == nil {
+			slog.WarnContext(ctx, "the stored settings were not applied", "error", err)
+		}
+		close(done)
+	}
+}

@@ -1,0 +1,101 @@
+package cmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/config"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/audit"
+	"gongdi/service/evidence"
+	"gongdi/service/identity"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+// refuseUnderServer returns store.ErrInUse while a server uses the database that the settings name.
+func refuseUnderServer(ctx context.Context, settings config.Settings) error {
+	db, err := openDatabase(ctx, settings)
+	if err != nil {
+		return err
+	}
+	return errors.Join(db.CheckUnused(ctx), db.Close())
+}
+
+// upgradeVotes gives the unsealed votes of a migrated database their MACs, if it is from before there were any.
+// It returns as much of the voting service as a command needs without a server.
+func upgradeVotes(s *environment, db *store.DB, keys *vault.Vault) (*voting.Service, error) {
+	key, err := evidence.LoadKey(s, db, keys)
+	if err != nil {
+		return nil, err
+	}
+	votes := voting.New(&motion.Base{DB: db, Vault: keys, Key: key, Clock: s.now,
+		Audit: &audit.Log{DB: db, Vault: keys, Now: s.now}})
+	return votes, votes.Upgrade(s)
+}
+
+// upgradeVotesIfKeyed is upgradeVotes where the data key is at hand; else the first start does it.
+func upgradeVotesIfKeyed(s *environment, settings config.Settings, db *store.DB) error {
+	keys, err := vault.Open(settings.DataKeyFile, false)
+	if errors.Is(err, vault.ErrNoKey) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if done, err := evidence.IsUpgraded(db.Read(s), keys); err != nil || done { // a new database stays empty
+		return err
+	}
+	_, err = upgradeVotes(s, db, keys)
+	return err
+}
+
+// holdRestoredVotes records a restore in the audit log, puts every unsealed vote on hold and lists them.
+func holdRestoredVotes(s *environment, settings config.Settings, backedUpAt time.Time, out *printer) (err error) {
+	keys, err := vault.Open(settings.DataKeyFile, false)
+	if err != nil {
+		return err
+	}
+	db, err := openDatabase(s, settings)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	votes, err := upgradeVotes(s, db, keys)
+	if err != nil {
+		return err
+	}
+	held, err := votes.HoldRestored(s, backedUpAt)
+	if err != nil {
+		return fmt.Errorf("the votes are not on hold; empty the database and restore again: %w", err)
+	}
+	county, _, err := config.Division(settings.County, 6)
+	if err != nil {
+		return err
+	}
+	// A county that was named in the browser is in the database only.
+	if err := db.Read(s).Raw("SELECT COALESCE(MIN(code), ?) FROM areas", county).Scan(&county).Error; err != nil {
+		return fmt.Errorf("read the county: %w", err)
+	}
+	reason := fmt.Sprintf("从 %s 的备份恢复，%d 项表决暂缓封存", shanghaiMinute(backedUpAt), len(held))
+	err = store.Tx(s, db, func(tx *gorm.DB) error {
+		return votes.Audit.Record(s, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
+			Verb: "restore", ObjectType: "backup", AreaCode: county, Reason: reason})
+	})
+	if len(held) > 0 {
+		out.printLine("以下 %d 项表决暂缓封存，备份之后的投票可能缺失；请街道在后台选择继续、延长或封存：", len(held))
+	}
+	for _, m := range held {
+		out.printLine("  %s  %s（%s），%s 截止", m.ID, m.Title, m.ScopeLabel, shanghaiMinute(m.ClosesAt))
+	}
+	return errors.Join(err, out.err)
+}
+
+func shanghaiMinute(t time.Time) string { return t.In(quantity.Shanghai).Format("2006-01-02 15:04") }

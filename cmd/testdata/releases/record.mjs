@@ -1,0 +1,171 @@
+// Records what a release offered and stored, for cmd/release_test.go.
+//
+//   node cmd/testdata/releases/record.mjs COMMIT PROGRAM
+//
+// PROGRAM is that commit, built. The folder COMMIT gets its API description, commands and settings,
+// a backup of its demo with a few awkward cases added, and its answers about that data.
+import { execFileSync, spawn } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import { gzipSync } from 'node:zlib'
+
+const [commit, program] = process.argv.slice(2)
+const here = fileURLToPath(new URL('.', import.meta.url))
+const out = join(here, commit)
+const staff = '/api/v1/staff'
+const run = (args, options) => execFileSync(program, args, { encoding: 'utf8', ...options })
+const show = (path) => execFileSync('git', ['show', `${commit}:${path}`], { cwd: here, maxBuffer: 1 << 26 })
+const save = (name, content) => writeFileSync(join(out, name), content)
+const tokens = {}
+let base
+
+async function send(who, method, path, body) {
+  await sleep(25) // stays below the rate limit
+  const headers = who ? { Authorization: `Bearer ${tokens[who]}` } : {}
+  if (body && !(body instanceof FormData)) [headers['Content-Type'], body] = ['application/json', JSON.stringify(body)]
+  return fetch(new URL(path, base), { method, headers, body })
+}
+
+async function call(who, method, path, body) {
+  const response = await send(who, method, path, body)
+  if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`)
+  return response.json()
+}
+
+async function logInResident(standin, openid) {
+  const { code } = await call('', 'POST', `${standin}codes`, { openid })
+  tokens[openid] = (await call('', 'POST', '/api/v1/auth/wechat', { code })).token
+}
+
+// One line a command: its words, its arguments and its flags.
+function listCommands() {
+  const names = [...run(['--help']).split('Commands:')[1].matchAll(/^ {2}([a-z-]+(?: [a-z]+)?)\b/gm)].map((m) => m[1])
+  return names.map((name) => {
+    const help = run([...name.split(' '), '--help'])
+    const args = help.split('\n')[0].match(/<[a-z-]+>/g) ?? []
+    const flags = [...help.split('Flags:')[1].matchAll(/^ +(?:-\w, )?(--[a-z-]+)/gm)].map((m) => m[1])
+    return `${name}: ${[...args, ...flags].join(' ')}\n`
+  })
+}
+
+// Homes whose labels a later normalisation would write differently; returns the queries that find them.
+async function addLabels() {
+  const form = new FormData()
+  form.append('file', new Blob([readFileSync(join(here, 'labels.xlsx'))]), 'labels.xlsx')
+  const estate = (await call('street', 'POST', `${staff}/roster-imports`, form)).estates[0].id
+  const homes = (await call('street', 'GET', `${staff}/properties?estate_id=${estate}`)).items
+  return homes.flatMap(({ building, unit, room, label }) => [
+    ['payer', `/api/v1/estates/${estate}/properties?${new URLSearchParams({ building, unit })}`],
+    ['street', `${staff}/properties?${new URLSearchParams({ estate_id: estate, building, unit, room })}`],
+    ['street', `${staff}/search?${new URLSearchParams({ kind: 'home', q: `门牌小区${label}` })}`],
+  ])
+}
+
+// A home pledges to a lift, pays, is refunded, pledges again through the office, signs and pays.
+async function addRefundedPledge() {
+  const estate = (await call('street', 'GET', `${staff}/estates`)).items.find((e) => e.name === '供电局家属院').id
+  const { id: unitID, building, unit } = (await call('street', 'GET', `${staff}/estates/${estate}/units`)).items.at(-1)
+  const query = new URLSearchParams({ estate_id: estate, building, unit })
+  const home = (await call('street', 'GET', `${staff}/properties?${query}`)).items.at(-1).id
+  const { version } = await call('', 'GET', '/api/v1/public/privacy')
+  const binding = { property_id: home, name: '某人', relation: 'owner', privacy_version: version }
+  const bound = await call('payer', 'POST', '/api/v1/me/bindings', binding)
+  await call('street', 'POST', `${staff}/bindings/${bound.id}/verify`)
+  const plan = await call('street', 'POST', `${staff}/lift-plans`, {
+    unit_id: unitID, title: '方案一', cost_fen: 45000000, other_fen: 0, subsidy: { mode: 'fixed', amount_fen: 10000000 },
+    sharing: { mode: 'coefficient', coefficients: { 1: 0, 2: 50, 3: 100, 4: 110, 5: 120, 6: 130, 7: 140 } },
+  })
+  const amount = plan.shares.find((share) => share.property_id === home).share_fen
+  const today = new Date(Date.now() + 8 * 3600e3).toISOString().slice(0, 10)
+  const book = async (pledge, kind, reference) => {
+    const entry = { amount_fen: amount, received_on: today, reference }
+    const voucher = await call('street', 'POST', `${staff}/pledges/${pledge.id}/${kind}`, entry)
+    await call('checker', 'POST', `${staff}/receipts/${voucher.id}/check`)
+  }
+  const pledge = () => call('street', 'POST', `${staff}/pledges`, {
+    purpose: { type: 'lift', id: plan.id }, contributor: { type: 'household', property_id: home },
+    source: 'cash', amount_fen: amount, due_on: today,
+  })
+  const first = await pledge()
+  await book(first, 'receipts', 'A')
+  await book(first, 'refunds', 'B')
+  await book(await pledge(), 'receipts', 'C')
+  await call('payer', 'PUT', `/api/v1/lift-plans/${plan.id}/agreement/${home}`, { agreement_version: 1, accept: true })
+  return plan.id
+}
+
+// Lists, and for the first few of their items each page below them.
+const lists = {
+  estates: ['/buildings', '/units'], properties: [''], motions: ['', '/tally', '/voters?page_size=10'],
+  notices: [''], complaints: [''], surveys: ['', '/results'], 'lift-plans': ['', '/agreement'], pledges: [''],
+  projects: [''], schemes: [''], bindings: [], receipts: [],
+}
+
+async function listQueries() {
+  const queries = ['source', 'estate', 'lift', 'month'].map((by) => ['street', `${staff}/ledger/totals?by=${by}`])
+  for (const [name, pages] of Object.entries(lists)) {
+    const path = `${staff}/${name}?page_size=12`
+    const response = await send('street', 'GET', path)
+    if (!response.ok) continue
+    queries.push(['street', path])
+    for (const { id } of (await response.json()).items) {
+      queries.push(...pages.map((page) => ['street', `${staff}/${name}/${id}${page}`]))
+    }
+  }
+  for (const path of ['me', 'motions', 'pledges', 'notices', 'complaints', 'inbox', 'public/result-key']) {
+    queries.push(['payer', `/api/v1/${path}`], ['demo-resident-017', `/api/v1/${path}`])
+  }
+  return queries
+}
+
+async function record(welcome, data) {
+  base = /API +(\S+)/.exec(welcome)[1]
+  const env = {
+    GONGDI_DATABASE: `sqlite:${data}/gongdi.db`, GONGDI_FILES: `file:${data}/files`,
+    GONGDI_DATA_KEY_FILE: `${data}/data.key`,
+  }
+  const password = 'Gong-Di-2026'
+  run(['staff', 'create', '--username', 'checker', '--role', 'street', '--area', '520523001'], { env, input: password })
+  for (const [who, username] of [['street', 'demo-street'], ['checker', 'checker']]) {
+    tokens[who] = (await call('', 'POST', `${staff}/session`, { username, password })).token
+  }
+  for (const openid of ['payer', 'demo-resident-017']) await logInResident(/stand-in +(\S+)/.exec(welcome)[1], openid)
+  const queries = await addLabels()
+  const plan = await addRefundedPledge()
+  const purpose = `purpose_type=lift&purpose_id=${plan}`
+  queries.push(['street', `${staff}/pledges?${purpose}`], ['street', `${staff}/ledger?${purpose}`])
+  await sleep(30_000) // the demo adds its past year in the background
+  queries.push(...(await listQueries()))
+  run(['backup', '--no-verify', join(out, 'backup.age')], { env, input: 'a passphrase of tests' })
+  const answers = []
+  for (const [who, path] of queries) {
+    const response = await send(who, 'GET', path)
+    if (response.ok) answers.push({ who, path, body: await response.json() })
+    else console.warn(`left out: ${response.status} ${path}`)
+  }
+  const sealed = (await call('street', 'GET', `${staff}/motions?status=closed`)).items.at(-1).id
+  const bundle = await send('street', 'GET', `${staff}/motions/${sealed}/evidence.zip`)
+  save('evidence.zip', Buffer.from(await bundle.arrayBuffer()))
+  save('answers.json.gz', gzipSync(JSON.stringify({ at: new Date(), tokens, plan, sealed, answers })))
+}
+
+rmSync(out, { recursive: true, force: true })
+mkdirSync(out)
+save('openapi.json.gz', gzipSync(JSON.stringify(JSON.parse(show('docs/openapi.json')))))
+save('example.env', show('.env.example'))
+save('compose.yaml', show('compose.yaml'))
+save('commands.txt', listCommands().join(''))
+save('settings.txt', run(['config'], { env: {} }))
+const temporary = mkdtempSync(join(tmpdir(), 'gongdi-release-'))
+const demo = spawn(program, ['demo', '--listen', '127.0.0.1:0'], { env: { TMPDIR: temporary, GONGDI_RATE_LIMIT: '0' } })
+try {
+  let welcome = ''
+  demo.stdout.on('data', (text) => (welcome += text))
+  while (!welcome.includes('Seeded at') && demo.exitCode === null) await sleep(200)
+  await record(welcome, join(temporary, readdirSync(temporary)[0]))
+} finally {
+  demo.on('exit', () => rmSync(temporary, { recursive: true })).kill()
+}

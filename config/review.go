@@ -1,0 +1,72 @@
+package config
+
+import (
+	"errors"
+	"fmt"
+	"net/netip"
+	"regexp"
+	"strings"
+)
+
+// Web is the official account (公众号) through which residents log in to /phone/.
+type Web struct {
+	AppID  string `env:"APPID"`
+	Secret string `env:"SECRET" secret:"true"`
+	// VerifyFile names the file by which WeChat verifies the domain: MP_verify_….txt.
+	VerifyFile string `env:"VERIFY_FILE"`
+	// UnionID asks for the unionid before there is a mini-program; with one it is always asked for.
+	UnionID bool `env:"UNIONID"`
+}
+
+// Site is who answers for the service, as both clients show it.
+type Site struct {
+	Sponsor      string `env:"SPONSOR"`
+	DataHandler  string `env:"DATA_HANDLER"`
+	ICPFiling    string `env:"ICP_FILING"`
+	PoliceFiling string `env:"POLICE_FILING"`
+	AppFiling    string `env:"APP_FILING"`
+}
+
+// accessLogDaysLeast covers a year with a leap day (互联网政务应用安全管理规定 art. 20).
+const accessLogDaysLeast = 366
+
+var verifyFile = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
+
+// IsVerifyFile reports whether a name is that of a file by which WeChat verifies a domain.
+func IsVerifyFile(name string) bool { return verifyFile.MatchString(name) }
+
+// ParseStaffNetworks returns the networks from which staff may call; none allows all.
+// An address alone is a network of one.
+func (s Settings) ParseStaffNetworks() ([]netip.Prefix, error) {
+	var networks []netip.Prefix
+	for _, text := range s.StaffNetworks {
+		network, err := netip.ParsePrefix(strings.TrimSpace(text))
+		if ip, notAlone := netip.ParseAddr(strings.TrimSpace(text)); notAlone == nil {
+			network, err = ip.Unmap().Prefix(ip.Unmap().BitLen())
+		}
+		if err != nil {
+			return nil, fmt.Errorf("GONGDI_STAFF_NETWORKS: %q is no network such as 10.20.0.0/16", text)
+		}
+		networks = append(networks, network)
+	}
+	return networks, nil
+}
+
+// checkReview validates the official account, the staff networks and the access log.
+func (s *Settings) checkReview() error {
+	_, err := s.ParseStaffNetworks()
+	refuse := func(bad bool, text string) {
+		if bad {
+			err = errors.Join(err, errors.New(text))
+		}
+	}
+	refuse(s.AccessLogDays < accessLogDaysLeast, "GONGDI_ACCESS_LOG_DAYS must be at least 366")
+	refuse((s.Web.AppID == "") != (s.Web.Secret == ""), "GONGDI_WEB_APPID and GONGDI_WEB_SECRET belong together")
+	refuse(s.Web.AppID != "" && s.Web.AppID == s.Wechat.AppID,
+		"GONGDI_WEB_APPID must be the official account's AppID, not the mini-program's")
+	refuse(s.Web.VerifyFile != "" && !IsVerifyFile(s.Web.VerifyFile),
+		"GONGDI_WEB_VERIFY_FILE must be the name of WeChat's file, MP_verify_….txt")
+	refuse(s.Env == Production && s.Web.AppID != "" && strings.HasPrefix(s.PublicURL, "http:"),
+		"GONGDI_PUBLIC_URL must begin with https:// for the log-in through GONGDI_WEB_APPID")
+	return err
+}

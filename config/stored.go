@@ -1,0 +1,67 @@
+package config
+
+import (
+	"path/filepath"
+	"strings"
+)
+
+// storable returns the settings that the browser can set, by name. Backups read their stored folder themselves.
+func (s *Settings) storable() map[string]*string {
+	return map[string]*string{
+		"GONGDI_COUNTY": &s.County, "GONGDI_AREA": &s.Area, "GONGDI_OFFICE_CONTACT": &s.OfficeContact,
+		"GONGDI_PUBLIC_URL": &s.PublicURL, "GONGDI_WECHAT_APPID": &s.Wechat.AppID,
+		"GONGDI_WECHAT_SECRET": &s.Wechat.Secret, "GONGDI_WECHAT_TOKEN": &s.Wechat.Token,
+		"GONGDI_WECHAT_AES_KEY": &s.Wechat.AESKey,
+		"GONGDI_WEB_APPID":      &s.Web.AppID, "GONGDI_WEB_SECRET": &s.Web.Secret,
+		"GONGDI_WEB_VERIFY_FILE": &s.Web.VerifyFile, "GONGDI_SPONSOR": &s.Site.Sponsor,
+		"GONGDI_DATA_HANDLER": &s.Site.DataHandler, "GONGDI_ICP_FILING": &s.Site.ICPFiling,
+		"GONGDI_POLICE_FILING": &s.Site.PoliceFiling, "GONGDI_APP_FILING": &s.Site.AppFiling,
+	}
+}
+
+// Value returns a setting that the browser can set.
+func (s Settings) Value(name string) string {
+	if value := s.storable()[name]; value != nil {
+		return *value
+	}
+	return ""
+}
+
+// IsFixed reports whether the environment or the settings' file gives a value, which the browser
+// then cannot change. An AppID fixes its secrets too. Settings that were not read are all fixed.
+func (s Settings) IsFixed(name string) bool {
+	if s.given == nil || strings.HasPrefix(name, "GONGDI_WECHAT_") && s.given["GONGDI_WECHAT_APPID"] != "" {
+		return true
+	}
+	return s.given[name] != "" || strings.HasPrefix(name, "GONGDI_WEB_") && s.given["GONGDI_WEB_APPID"] != ""
+}
+
+// WithStored returns the settings with the values that were set in the browser, where they are not fixed.
+func (s Settings) WithStored(stored map[string]string) Settings {
+	for name, value := range s.storable() {
+		if stored[name] != "" && !s.IsFixed(name) {
+			*value = stored[name]
+		}
+	}
+	return s
+}
+
+// BackupFolder is GONGDI_BACKUP_DIR, by default "backups" beside a SQLite database or else beside the
+// data key. Settings that were not read, such as the demo's, have no default: they make no backups.
+func (s Settings) BackupFolder() string {
+	folder := s.BackupDir
+	if folder == "" {
+		if s.given == nil {
+			return ""
+		}
+		beside, isFile := strings.CutPrefix(s.Database, "sqlite:")
+		if !isFile {
+			beside = s.DataKeyFile
+		}
+		folder = filepath.Join(filepath.Dir(beside), "backups")
+	}
+	if whole, err := filepath.Abs(folder); err == nil {
+		return whole
+	}
+	return folder
+}

@@ -1,0 +1,86 @@
+// Package cache holds answers in memory for at most a second, for what clients
+// request again and again. Another replica's change is seen within that second.
+package cache
+
+import (
+	"maps"
+	"sync"
+	"time"
+)
+
+// TTL is the longest time that a value is cached.
+const TTL = time.Second
+
+const (
+	minSweep   = 256    // entries at which expired ones are first removed
+	maxEntries = 20_000 // bounds the memory; beyond it the cache starts empty
+)
+
+// Cache maps keys to short-lived values. The zero value is empty and ready for use.
+type Cache[K comparable, V any] struct {
+	mu         sync.RWMutex
+	entries    map[K]entry[V]
+	generation uint64
+	sweepAt    int
+}
+
+type entry[V any] struct {
+	value       V
+	from, until time.Time
+}
+
+// Ticket is returned by Get and passed to Put. It keeps a value that was read
+// before an invalidation from being cached after it.
+type Ticket struct {
+	generation uint64
+	at         time.Time
+}
+
+// Get returns the value that is valid at now. After a miss, read the value and call Put with the ticket.
+func (c *Cache[K, V]) Get(key K, now time.Time) (value V, ticket Ticket, ok bool) {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	if e, found := c.entries[key]; found && !now.Before(e.from) && now.Before(e.until) {
+		value, ok = e.value, true
+	}
+	return value, Ticket{c.generation, now}, ok
+}
+
+// Put caches a value for TTL from the ticket's instant, or until the first of the deadlines after it.
+func (c *Cache[K, V]) Put(key K, value V, ticket Ticket, deadlines ...time.Time) {
+	until := ticket.at.Add(TTL)
+	for _, deadline := range deadlines {
+		if deadline.After(ticket.at) && deadline.Before(until) {
+			until = deadline
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if ticket.generation != c.generation {
+		return
+	}
+	if len(c.entries) >= c.sweepAt {
+		maps.DeleteFunc(c.entries, func(_ K, e entry[V]) bool { return !ticket.at.Before(e.until) })
+		if c.entries == nil || len(c.entries) >= maxEntries/2 {
+			c.entries = map[K]entry[V]{}
+		}
+		c.sweepAt = max(2*len(c.entries), minSweep)
+	}
+	c.entries[key] = entry[V]{value, ticket.at, until}
+}
+
+// Drop invalidates one key.
+func (c *Cache[K, V]) Drop(key K) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.generation++
+	delete(c.entries, key)
+}
+
+// Clear invalidates every key.
+func (c *Cache[K, V]) Clear() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.generation++
+	clear(c.entries)
+}

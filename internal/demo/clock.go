@@ -1,0 +1,21 @@
+package demo
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// Clock can be turned back, so that a demo has a past.
+type Clock struct {
+	now  func() time.Time
+	back atomic.Int64 // nanoseconds
+}
+
+// NewClock returns a clock that follows now.
+func NewClock(now func() time.Time) *Clock { return &Clock{now: now} }
+
+// Now returns the time that the clock shows.
+func (c *Clock) Now() time.Time { return c.now().Add(-time.Duration(c.back.Load())) }
+
+// daysAgo turns the clock to so many days ago; a negative number is ahead.
+func (c *Clock) daysAgo(days float64) { c.back.Store(int64(days * 24 * float64(time.Hour))) }

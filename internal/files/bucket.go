@@ -1,0 +1,182 @@
+package files
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"math"
+	"net"
+	"net/http"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+)
+
+// ErrUnavailable says that the bucket gives no answer: nothing was kept.
+var ErrUnavailable = fault.New(fault.Unavailable, "files_unavailable", "文件暂时无法存取，请稍后再试")
+
+const (
+	bucketPatience = time.Minute // one file, with its retries
+	bucketTries    = 3
+)
+
+// bucket keeps uploads as objects of a bucket that speaks S3 (OSS, COS, OBS,
+// MinIO, …).
+type bucket struct {
+	client       *minio.Client
+	name, prefix string
+	idle         interface{ CloseIdleConnections() }
+}
+
+// hostStyleDomains are the services that want the bucket in the host name: COS, OBS and OSS.
+// The client does the same for AWS by itself.
+var hostStyleDomains = []string{".myqcloud.com", ".tencentcos.cn", ".myhuaweicloud.com", ".myhuaweicloud.eu",
+	".aliyuncs.com"}
+
+// chooseLookup returns where requests name the bucket; style is "host", "path", or empty to go by the service.
+func chooseLookup(style, host string) (minio.BucketLookupType, error) {
+	insists := slices.ContainsFunc(hostStyleDomains, func(d string) bool {
+		return strings.HasSuffix(strings.ToLower(host), d)
+	})
+	switch {
+	case style == "host", style == "" && insists:
+		return minio.BucketLookupDNS, nil
+	case style == "path":
+		return minio.BucketLookupPath, nil
+	case style == "":
+		return minio.BucketLookupAuto, nil
+	}
+	return 0, errors.New("the bucket's style must be host or path")
+}
+
+type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
+
+// openBucket connects to a bucket; dial is nil for the usual network.
+func openBucket(ctx context.Context, address string, keys Keys, dial dialFunc) (*bucket, error) {
+	at, err := url.Parse(address)
+	if err != nil || at.Host == "" || at.Scheme != "s3" {
+		return nil, ErrAddress
+	}
+	endpoint, err := url.Parse(at.Query().Get("endpoint"))
+	if err != nil || endpoint.Host == "" || endpoint.Scheme != "http" && endpoint.Scheme != "https" {
+		return nil, ErrAddress
+	}
+	line, err := minio.DefaultTransport(endpoint.Scheme == "https")
+	if err != nil {
+		return nil, fmt.Errorf("prepare the line to the bucket: %w", err)
+	}
+	if dial != nil {
+		line.DialContext, line.Proxy = dial, nil
+	}
+	lookup, err := chooseLookup(at.Query().Get("style"), endpoint.Hostname())
+	if err != nil {
+		return nil, err
+	}
+	client, err := minio.New(endpoint.Host, &minio.Options{
+		Creds: credentials.NewStaticV4(keys.Access, keys.Secret, ""), Secure: endpoint.Scheme == "https",
+		Region: at.Query().Get("region"), Transport: line, MaxRetries: bucketTries, BucketLookup: lookup,
+	})
+	if err != nil {
+		return nil, fmt.Errorf("prepare the bucket: %w", err)
+	}
+	b := &bucket{client: client, name: at.Host, prefix: strings.Trim(at.Path, "/"), idle: line}
+	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
+	defer cancel()
+	there, err := client.BucketExists(ctx, b.name)
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("open bucket %s: %w", b.name, err), b.Close())
+	}
+	if !there {
+		return nil, errors.Join(fmt.Errorf("there is no bucket %s", b.name), b.Close())
+	}
+	return b, nil
+}
+
+// CheckWritable writes, reads and removes an object, so that a bucket's refusal shows at the
+// start. A folder is not tried: a server with a full disk still starts, to be read.
+func CheckWritable(ctx context.Context, s Storage) error {
+	if _, isBucket := s.(*bucket); !isBucket {
+		return nil
+	}
+	id := store.NewID()
+	if err := s.Put(ctx, id, []byte("write check")); err != nil {
+		return err
+	}
+	_, err := s.Get(ctx, id)
+	if removeErr := s.Remove(ctx, id); removeErr != nil {
+		slog.WarnContext(ctx, "the bucket refuses to delete: expired files will stay", "error", removeErr)
+	}
+	return err
+}
+
+// Close lets the lines to the bucket go.
+func (b *bucket) Close() error {
+	b.idle.CloseIdleConnections()
+	return nil
+}
+
+// Free is without bound: a bucket grows.
+func (*bucket) Free() (uint64, error) { return math.MaxUint64, nil }
+
+func (b *bucket) objectKey(id string) string {
+	_, name := pathOf(id)
+	return path.Join(b.prefix, name)
+}
+
+func (b *bucket) Get(ctx context.Context, id string) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
+	defer cancel()
+	object, err := b.client.GetObject(ctx, b.name, b.objectKey(id), minio.GetObjectOptions{})
+	if err != nil {
+		return nil, b.translateError("read", id, err)
+	}
+	content, err := io.ReadAll(object)
+	if err = errors.Join(err, object.Close()); err != nil {
+		return nil, b.translateError("read", id, err)
+	}
+	return content, nil
+}
+
+func (b *bucket) Put(ctx context.Context, id string, content []byte) error {
+	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
+	defer cancel()
+	_, err := b.client.PutObject(ctx, b.name, b.objectKey(id), bytes.NewReader(content), int64(len(content)),
+		minio.PutObjectOptions{
+			ContentType: "application/octet-stream", DisableMultipart: true, SendContentMd5: true,
+		})
+	if err != nil {
+		return b.translateError("write", id, err)
+	}
+	return nil
+}
+
+func (b *bucket) Remove(ctx context.Context, id string) error {
+	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
+	defer cancel()
+	err := b.client.RemoveObject(ctx, b.name, b.objectKey(id), minio.RemoveObjectOptions{})
+	if err != nil && minio.ToErrorResponse(err).StatusCode != http.StatusNotFound {
+		return b.translateError("remove", id, err)
+	}
+	return nil
+}
+
+// translateError tells what is not there from a bucket that is of no help.
+func (b *bucket) translateError(what, id string, err error) error {
+	var answer minio.ErrorResponse
+	if errors.As(err, &answer) && answer.Code == minio.NoSuchKey {
+		return fmt.Errorf("%s file %s: %w", what, id, fs.ErrNotExist)
+	}
+	return fmt.Errorf("%w: %s file %s: %w", ErrUnavailable, what, id, err)
+}

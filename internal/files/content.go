@@ -1,0 +1,162 @@
+package files
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"image"
+	"image/jpeg"
+	"image/png"
+	"io"
+	"time"
+
+	"github.com/gabriel-vasile/mimetype"
+	_ "golang.org/x/image/webp" // reads pictures that phones send
+
+	"gongdi/internal/fault"
+)
+
+// What is refused of an upload.
+var (
+	ErrEmpty       = fault.New(fault.Invalid, "file_empty", "文件是空的，请重新选择")
+	ErrTooLarge    = fault.New(fault.TooLarge, "file_too_large", "文件超过 20 MB，请压缩后再上传")
+	ErrUnsupported = fault.New(fault.Invalid, "file_type_unsupported",
+		"只能上传 JPEG、PNG、WebP 图片、PDF 文件或 MP3、AAC、M4A、AMR、WAV 录音")
+	ErrHEIC    = fault.New(fault.Invalid, "file_type_heic", "暂不支持 HEIC 照片，请在手机相机设置中改为“兼容性最佳”（JPEG）后再拍")
+	ErrDamaged = fault.New(fault.Invalid, "file_damaged", "文件已损坏，打不开，请重新拍摄或扫描")
+	ErrPicture = fault.New(fault.Invalid, "picture_too_large", "图片尺寸过大，请缩小后再上传")
+	ErrActive  = fault.New(fault.Invalid, "pdf_active", "PDF 文件中含有加密或可执行内容，请重新扫描")
+)
+
+// Limits of what is taken.
+const (
+	Largest       = 20 << 20
+	maxSidePixels = 12_000     // pixels of a side
+	mostArea      = 50_000_000 // pixels
+	quality       = 88
+	typeJPEG      = "image/jpeg"
+	typePNG       = "image/png"
+	typeWebP      = "image/webp" // kept as JPEG
+	typePDF       = "application/pdf"
+	pdfMarker     = "%PDF-"
+
+	drawnWithin = 30 * time.Second
+	mostDrawn   = 2 * Largest // bytes that a picture may grow to
+)
+
+// cleanContent judges a file by what it holds, whatever it is called, and gives what
+// may be kept of it: of a picture its pixels, upright, and nothing else that
+// the camera wrote, such as the place.
+func cleanContent(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
+	switch {
+	case len(content) == 0:
+		return "", nil, ErrEmpty
+	case len(content) > Largest:
+		return "", nil, ErrTooLarge
+	}
+	found := mimetype.Detect(content)
+	switch {
+	case found.Is(typeJPEG), found.Is(typeWebP):
+		if err := checkScans(content); found.Is(typeJPEG) && err != nil {
+			return "", nil, err
+		}
+		kept, err = redrawPicture(ctx, content, func(to io.Writer, i image.Image) error {
+			return jpeg.Encode(to, turnUpright(i, readOrientation(content)), &jpeg.Options{Quality: quality})
+		})
+		return typeJPEG, kept, err
+	case found.Is(typePNG):
+		kept, err = redrawPicture(ctx, content, func(to io.Writer, i image.Image) error { return png.Encode(to, i) })
+		return typePNG, kept, err
+	case mediaTypeOf(found) != "":
+		return mediaTypeOf(found), content, nil
+	case found.Is("video/mp4") && hasOnlySound(content):
+		return "audio/mp4", content, nil
+	case found.Is(typePDF):
+		if err := checkPDF(content); err != nil {
+			return "", nil, err
+		}
+		return typePDF, content, nil
+	case found.Is("image/heic"), found.Is("image/heif"), found.Is("image/heic-sequence"), found.Is("image/heif-sequence"):
+		return "", nil, ErrHEIC
+	}
+	return "", nil, ErrUnsupported
+}
+
+// redrawPicture draws a picture anew, after its size was read and before it is
+// decoded: a few bytes may claim a billion pixels. It ends with its request, and
+// after half a minute.
+func redrawPicture(ctx context.Context, content []byte, draw func(io.Writer, image.Image) error) ([]byte, error) {
+	size, _, err := image.DecodeConfig(bytes.NewReader(content))
+	if err != nil || size.Width <= 0 || size.Height <= 0 {
+		return nil, ErrDamaged
+	}
+	if size.Width > maxSidePixels || size.Height > maxSidePixels || size.Width*size.Height > mostArea {
+		return nil, ErrPicture
+	}
+	limited, cancel := context.WithTimeout(ctx, drawnWithin)
+	defer cancel()
+	decoded, _, err := image.Decode(whileWanted{limited, bytes.NewReader(content), nil})
+	var out bytes.Buffer
+	if err == nil {
+		err = draw(whileWanted{limited, nil, &out}, decoded)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return nil, fmt.Errorf("draw a picture: %w", ctx.Err())
+	case limited.Err() != nil, out.Len() > mostDrawn:
+		return nil, ErrPicture
+	case err != nil:
+		return nil, ErrDamaged
+	}
+	return out.Bytes(), nil
+}
+
+// whileWanted reads and writes until its context ends: so ends a decoder or an
+// encoder, which know of none.
+type whileWanted struct {
+	ctx  context.Context
+	from io.Reader
+	to   io.Writer
+}
+
+func (w whileWanted) Read(p []byte) (int, error) {
+	if err := w.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return w.from.Read(p)
+}
+
+func (w whileWanted) Write(p []byte) (int, error) {
+	if err := w.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return w.to.Write(p)
+}
+
+// audioTypes are the recordings that phones make (语音), by what they are kept as.
+var audioTypes = map[string]string{
+	"audio/mpeg": "audio/mpeg", "audio/aac": "audio/aac", "audio/x-m4a": "audio/mp4", "audio/mp4": "audio/mp4",
+	"audio/amr": "audio/amr", "audio/wav": "audio/wav",
+}
+
+// hasOnlySound reports whether an MP4 file has tracks of sound and none of pictures:
+// many phones and browsers name their recordings as they name films. A track says
+// what it is 12 bytes after the name of its handler's box.
+func hasOnlySound(content []byte) bool {
+	kinds := map[string]bool{}
+	for _, box := range bytes.Split(content, []byte("hdlr"))[1:] {
+		if len(box) >= 12 {
+			kinds[string(box[8:12])] = true
+		}
+	}
+	return kinds["soun"] && !kinds["vide"]
+}
+
+func mediaTypeOf(found *mimetype.MIME) string {
+	for known, kept := range audioTypes {
+		if found.Is(known) {
+			return kept
+		}
+	}
+	return ""
+}

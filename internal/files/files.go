@@ -1,0 +1,333 @@
+// Package files keeps what people upload: scans of papers, pictures of
+// certificates and of what was posted. A file is judged by what it holds, kept
+// sealed, and seen only with what it belongs to.
+package files
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/emmansun/gmsm/sm3"
+	"gorm.io/gorm"
+
+	"gongdi/internal/capacity"
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+)
+
+// Service takes and gives files.
+type Service struct {
+	DB    *store.DB
+	Vault *vault.Vault
+	Place Storage
+	store.Clock
+	// Drawing bounds how many pictures are drawn anew at once, and so the memory.
+	Drawing *capacity.Queue
+}
+
+const content vault.Field = "file.content"
+
+// CheckMayUpload refuses with ErrNoRoom on a disk that fills up, and with
+// ErrQuota whoever sends more than they use: before their file is read.
+func (s *Service) CheckMayUpload(ctx context.Context, caller model.Caller) error {
+	if err := s.checkRoom(); err != nil {
+		return err
+	}
+	return s.checkQuota(ctx, caller)
+}
+
+// Upload keeps a file that somebody sends; it belongs to nothing yet. It
+// refuses as CheckMayUpload does.
+func (s *Service) Upload(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, error) {
+	if err := s.CheckMayUpload(ctx, caller); err != nil {
+		return nil, err
+	}
+	f, sealed, err := s.readUpload(ctx, caller, from)
+	if err != nil {
+		return nil, err
+	}
+	// The row first: bytes that no row names would never be found again, and a
+	// row whose bytes did not come belongs to nothing and is swept. Nobody knows
+	// its id until both are there.
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(f).Error })
+	if err != nil {
+		return nil, fmt.Errorf("keep an upload: %w", err)
+	}
+	if err := s.checkQuota(ctx, caller); err != nil { // of several at once, each sees the others' rows
+		return nil, errors.Join(err, s.giveUp(ctx, f.ID))
+	}
+	if err := s.Place.Put(ctx, f.ID, sealed); err != nil {
+		return nil, err
+	}
+	return f, nil
+}
+
+// readUpload reads, judges and seals an upload. So many at once, in turn: each
+// takes a core, and several times its size in memory.
+func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, []byte, error) {
+	leave, err := s.Drawing.Enter(ctx, caller.ID)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer leave()
+	sent, err := io.ReadAll(io.LimitReader(from, Largest+1))
+	if err != nil {
+		return nil, nil, fmt.Errorf("read an upload: %w", err)
+	}
+	mediaType, kept, err := cleanContent(ctx, sent)
+	if err != nil {
+		return nil, nil, err
+	}
+	sum := sm3.New()
+	for piece := range slices.Chunk(kept, 256<<10) { // others are answered between two
+		_, _ = sum.Write(piece) // never fails
+	}
+	f := &model.File{
+		ID: store.NewID(), OwnerKind: caller.Kind, OwnerID: caller.ID, MediaType: mediaType,
+		Size: int64(len(kept)), Digest: hex.EncodeToString(sum.Sum(nil)), CreatedAt: s.Now(),
+	}
+	return f, []byte(s.Vault.Seal(content, string(kept))), nil
+}
+
+const filesByID = "SELECT * FROM files WHERE id IN ?"
+
+// Attach makes the caller's own uploads belong to a thing, in the transaction
+// that makes the thing; those that belong to it already stay, whoever sent them.
+// It refuses, at a location of the body, what is not there, not theirs, or
+// belongs to another thing.
+func Attach(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	var rows []model.File
+	if err := tx.Raw(filesByID, ids).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("find uploads: %w", err)
+	}
+	for i, id := range ids {
+		at := slices.IndexFunc(rows, func(f model.File) bool { return f.ID == id })
+		if at < 0 || slices.Contains(ids[:i], id) || !canAttach(rows[at], caller, about) {
+			return fault.InvalidField(fmt.Sprintf("%s[%d]", location, i), "没有找到上传的文件")
+		}
+	}
+	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE id IN ?", about.Type, about.ID, ids).Error
+	if err != nil {
+		return fmt.Errorf("attach uploads to %s %s: %w", about.Type, about.ID, err)
+	}
+	return nil
+}
+
+func canAttach(f model.File, caller model.Caller, about model.About) bool {
+	if f.AboutType != "" {
+		return f.AboutType == about.Type && f.AboutID == about.ID
+	}
+	return f.OwnerKind == caller.Kind && f.OwnerID == caller.ID
+}
+
+// DetachBut lets go of a thing's files but for some; they are removed unless
+// they are attached again soon.
+func DetachBut(tx *gorm.DB, about model.About, ids []string) error {
+	err := tx.Exec("UPDATE files SET about_type = '', about_id = '' WHERE about_type = ? AND about_id = ? AND id NOT IN ?",
+		about.Type, about.ID, append([]string{""}, ids...)).Error
+	if err != nil {
+		return fmt.Errorf("let go of files of %s %s: %w", about.Type, about.ID, err)
+	}
+	return nil
+}
+
+// Move has the files of a thing belong to another.
+func Move(tx *gorm.DB, from, to model.About) error {
+	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ?", to.Type, to.ID,
+		from.Type, from.ID).Error
+	if err != nil {
+		return fmt.Errorf("move the files of %s %s: %w", from.Type, from.ID, err)
+	}
+	return nil
+}
+
+// IDs are the files of a thing, in the order in which they came.
+func (s *Service) IDs(ctx context.Context, about model.About) ([]string, error) {
+	of, err := List(s.DB.Read(ctx), about)
+	ids := make([]string, 0, len(of))
+	for _, f := range of {
+		ids = append(ids, f.ID)
+	}
+	return ids, err
+}
+
+const (
+	filesOf = "SELECT * FROM files WHERE about_type = ? AND about_id = ? ORDER BY created_at, id"
+	ownFile = "SELECT * FROM files WHERE id = ? AND owner_kind = ? AND owner_id = ?"
+	fileOf  = "SELECT * FROM files WHERE id = ? AND about_type = ? AND about_id = ?"
+)
+
+// List lists the files that belong to a thing.
+func List(db *gorm.DB, about model.About) ([]model.File, error) {
+	var rows []model.File
+	if err := db.Raw(filesOf, about.Type, about.ID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the files of %s %s: %w", about.Type, about.ID, err)
+	}
+	return rows, nil
+}
+
+// IDsOf are the files of some things of one type, by thing, in the order in which
+// they came.
+func IDsOf(db *gorm.DB, aboutType string, ids []string) (map[string][]string, error) {
+	byThing := map[string][]string{}
+	rows, err := ListOf(db, aboutType, ids)
+	for _, f := range rows {
+		byThing[f.AboutID] = append(byThing[f.AboutID], f.ID)
+	}
+	return byThing, err
+}
+
+// ListOf lists the files that belong to any of some things of one type.
+func ListOf(db *gorm.DB, aboutType string, ids []string) ([]model.File, error) {
+	var rows []model.File
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	err := db.Raw("SELECT * FROM files WHERE about_type = ? AND about_id IN ? ORDER BY created_at, id", aboutType,
+		ids).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the files of each %s: %w", aboutType, err)
+	}
+	return rows, nil
+}
+
+// AboutOf is what a file belongs to; not found when it belongs to nothing.
+func AboutOf(db *gorm.DB, id string) (model.About, error) {
+	about, err := store.One[model.About](db, "file "+id,
+		"SELECT about_type AS type, about_id AS id FROM files WHERE id = ? AND about_type NOT IN ('', ?)", id, discarded)
+	if err != nil {
+		return model.About{}, err
+	}
+	return *about, nil
+}
+
+// IsPicture reports whether an upload is a picture.
+func IsPicture(db *gorm.DB, id string) (is bool, err error) {
+	err = db.Raw("SELECT COUNT(*) > 0 FROM files WHERE id = ? AND media_type LIKE 'image/%'", id).Scan(&is).Error
+	if err != nil {
+		return false, fmt.Errorf("find upload %s: %w", id, err)
+	}
+	return is, nil
+}
+
+// Content is a file that belongs to a thing, with what it holds. Whoever asks
+// has shown that they may see the thing.
+func (s *Service) Content(ctx context.Context, about model.About, id string) (*model.File, []byte, error) {
+	f, err := s.fileOf(ctx, about, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	kept, err := s.readContent(ctx, id)
+	return f, kept, err
+}
+
+// ReadOwn is a file that the caller sent themselves, with what it holds.
+func (s *Service) ReadOwn(ctx context.Context, caller model.Caller, id string) (*model.File, []byte, error) {
+	f, err := s.findFile(ctx, id, ownFile, id, caller.Kind, caller.ID)
+	if err != nil {
+		return nil, nil, err
+	}
+	kept, err := s.readContent(ctx, id)
+	return f, kept, err
+}
+
+func (s *Service) fileOf(ctx context.Context, about model.About, id string) (*model.File, error) {
+	if about.Type == "" {
+		return nil, fault.ErrNotFound
+	}
+	return s.findFile(ctx, id, fileOf, id, about.Type, about.ID)
+}
+
+func (s *Service) findFile(ctx context.Context, id, query string, args ...any) (*model.File, error) {
+	var rows []model.File
+	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find file %s: %w", id, err)
+	}
+	if len(rows) == 0 || rows[0].AboutType == discarded {
+		return nil, fault.ErrNotFound
+	}
+	return &rows[0], nil
+}
+
+func (s *Service) readContent(ctx context.Context, id string) ([]byte, error) {
+	sealed, err := s.Place.Get(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	kept, err := s.Vault.Reveal(content, string(sealed))
+	if err != nil {
+		return nil, fmt.Errorf("read file %s: %w", id, err)
+	}
+	return []byte(kept), nil
+}
+
+// Find is an upload that belongs to a thing, whichever it is. Whoever asks has
+// shown that they may see the file.
+func (s *Service) Find(ctx context.Context, id string) (*model.File, error) {
+	var rows []model.File
+	if err := s.DB.Read(ctx).Raw("SELECT * FROM files WHERE id = ? AND about_type NOT IN ('', ?)", id,
+		discarded).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find file %s: %w", id, err)
+	}
+	if len(rows) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	return &rows[0], nil
+}
+
+// discarded marks what is to be removed: nothing can be made to own it any more.
+const discarded = "(discarded)"
+
+// Discard gives up the files of a thing, in the transaction that removes it.
+func Discard(tx *gorm.DB, about model.About) error {
+	if err := tx.Exec("UPDATE files SET about_type = ? WHERE about_type = ? AND about_id = ?", discarded, about.Type,
+		about.ID).Error; err != nil {
+		return fmt.Errorf("give up the files of %s %s: %w", about.Type, about.ID, err)
+	}
+	return nil
+}
+
+// looseFor is how long an upload may belong to nothing.
+const looseFor = 48 * time.Hour
+
+const (
+	giveUpLoose    = "UPDATE files SET about_type = ? WHERE about_type = '' AND created_at < ?"
+	discardedFiles = "SELECT id FROM files WHERE about_type = ? ORDER BY created_at LIMIT 200"
+)
+
+// RemoveUnused removes uploads that nobody used or that were given up: the bytes
+// first, so that after a stop halfway the row still says what is to go.
+func (s *Service) RemoveUnused(ctx context.Context) error {
+	before := s.Now().Add(-looseFor)
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(giveUpLoose, discarded, before).Error })
+	if err != nil {
+		return fmt.Errorf("give up loose uploads: %w", err)
+	}
+	var ids []string
+	if err := s.DB.Read(ctx).Raw(discardedFiles, discarded).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("find uploads to remove: %w", err)
+	}
+	for _, id := range ids {
+		if err := errors.Join(s.Place.Remove(ctx, thumbID(id)), s.Place.Remove(ctx, id)); err != nil {
+			return err
+		}
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec("DELETE FROM files WHERE id = ?", id).Error })
+		if err != nil {
+			return fmt.Errorf("forget upload %s: %w", id, err)
+		}
+	}
+	return nil
+}
+
+// EraseLink takes files from what they belong to; they are then swept.
+var EraseLink = store.EmptyColumns("files", "about_type", "about_id")

@@ -1,0 +1,67 @@
+package files
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// What keeps uploads from filling the disk.
+var (
+	ErrQuota  = fault.New(fault.TooMany, "upload_quota", "您最近上传的文件太多。请先提交已经上传的，或者两天后再传").After(time.Hour)
+	ErrNoRoom = fault.New(fault.Unavailable, "storage_low", "服务器空间不足，暂时不能上传文件；投票和其他操作不受影响").After(10 * time.Minute)
+)
+
+// Of what somebody sent within two days so much may belong to nothing, and a
+// resident may send so much in all.
+const (
+	mostLooseFiles = 200
+	mostLoose      = 220 << 20 // sealed they take a third more: under 300 MiB of the disk
+	mostOfResident = 1 << 30
+)
+
+// Reserve is the free space, in bytes, below which no uploads are taken:
+// ballots need it more.
+const Reserve = 1 << 30
+
+const sentLately = `SELECT COUNT(CASE WHEN about_type = '' THEN 1 END) AS loose_files,
+COALESCE(SUM(CASE WHEN about_type = '' THEN size ELSE 0 END), 0) AS loose,
+COALESCE(SUM(size), 0) AS sent FROM files WHERE owner_kind = ? AND owner_id = ? AND created_at > ?`
+
+func (s *Service) checkQuota(ctx context.Context, caller model.Caller) error {
+	var lately struct{ LooseFiles, Loose, Sent int64 }
+	if err := s.DB.Read(ctx).Raw(sentLately, caller.Kind, caller.ID,
+		s.Now().Add(-looseFor)).Scan(&lately).Error; err != nil {
+		return fmt.Errorf("count what somebody sent: %w", err)
+	}
+	if lately.LooseFiles > mostLooseFiles || lately.Loose > mostLoose || caller.Kind == model.ResidentSession &&
+		lately.Sent > mostOfResident {
+		return ErrQuota
+	}
+	return nil
+}
+
+// checkRoom is ErrNoRoom below the reserve.
+func (s *Service) checkRoom() error {
+	free, err := s.Place.Free()
+	if err != nil {
+		return fmt.Errorf("see how much room is left for files: %w", err)
+	}
+	if free < Reserve {
+		return ErrNoRoom
+	}
+	return nil
+}
+
+// giveUp has an upload swept that nobody will ask for.
+func (s *Service) giveUp(ctx context.Context, id string) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return tx.Exec("UPDATE files SET about_type = ? WHERE id = ?", discarded, id).Error
+	})
+}

@@ -1,0 +1,51 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// Disk is a file system, with its sizes in bytes.
+type Disk struct {
+	Device      string // equal for paths on one file system
+	Free, Total uint64
+}
+
+// Free is how many bytes can still be written to the disk that holds a path.
+func Free(path string) (uint64, error) {
+	disk, err := ReadDisk(path)
+	return disk.Free, err
+}
+
+// Path is the file of a SQLite database; empty for a server.
+func (d *DB) Path() string { return d.path }
+
+// Size is about how many bytes the database takes, with its indexes.
+func (d *DB) Size(ctx context.Context) (size uint64, _ error) {
+	query := "SELECT page_count * page_size FROM pragma_page_count(), pragma_page_size()"
+	if d.engine == engineMySQL {
+		query = `SELECT COALESCE(SUM(data_length + index_length), 0) FROM information_schema.tables
+WHERE table_schema = DATABASE()`
+	}
+	if err := d.Read(ctx).Raw(query).Row().Scan(&size); err != nil {
+		return 0, fmt.Errorf("measure the database: %w", err)
+	}
+	return size, nil
+}
+
+// CopyTo writes a consistent copy of a SQLite database, replacing the file at path only when it is whole.
+func (d *DB) CopyTo(ctx context.Context, path string) error {
+	draft, err := os.CreateTemp(filepath.Dir(path), ".gongdi-copy-")
+	if err != nil {
+		return fmt.Errorf("copy the database: %w", err)
+	}
+	defer os.Remove(draft.Name()) // gone already when all went well
+	err = d.write.WithContext(ctx).Exec("VACUUM INTO ?", draft.Name()).Error
+	if err = errors.Join(err, draft.Sync(), draft.Close()); err != nil {
+		return fmt.Errorf("copy the database: %w", err)
+	}
+	return os.Rename(draft.Name(), path)
+}

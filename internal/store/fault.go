@@ -1,0 +1,97 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"net"
+	"time"
+
+	mysqldriver "github.com/go-sql-driver/mysql"
+	sqlite "modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+
+	"gongdi/internal/fault"
+)
+
+// What people are told when the database cannot do its work.
+var (
+	ErrAbsent = fault.New(fault.Unavailable, "database_unavailable",
+		"系统暂时连不上数据库，这次操作没有生效，请稍后重试").After(5 * time.Second)
+	ErrContended      = fault.New(fault.Unavailable, "busy", "同时办理的人太多，这次操作没有生效，请稍后重试").After(time.Second)
+	ErrFull           = fault.New(fault.Unavailable, "storage_full", "服务器磁盘已满，现在只能查看，这次操作没有生效。请联系街道办事处").After(time.Minute)
+	ErrOutcomeUnknown = fault.New(fault.Unavailable, "outcome_unknown",
+		"连接中断，不能确定这次操作是否生效。请刷新查看是否已生效").After(5 * time.Second)
+)
+
+// commitFault is ErrOutcomeUnknown when the connection broke after the commit
+// was sent and before it was answered. What the server refused, and what was
+// never sent, is known not to be in effect.
+func commitFault(err error) error {
+	var refused *mysqldriver.MySQLError
+	switch {
+	case err == nil, errors.As(err, &refused), errors.Is(err, driver.ErrBadConn), errors.Is(err, sql.ErrTxDone),
+		errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
+		return err
+	}
+	return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
+}
+
+// Server error numbers of a database that is full, or not there for us.
+const (
+	mysqlDiskFull       = 1021
+	mysqlTableFull      = 1114
+	mysqlHandlerError   = 1030 // "Got error 28 from storage engine"
+	mysqlTooManyClients = 1040
+	mysqlShutdown       = 1053
+	mysqlReadOnly       = 1290
+)
+
+// FaultOf is what people are told of an error of the database itself; nil for
+// any other. Of several errors the first that has a word counts: what undoing a
+// failed transaction says is the lesser one.
+func FaultOf(err error) *fault.Error {
+	switch e := err.(type) { //nolint:errorlint // each link of the chain is looked at
+	case nil:
+		return nil
+	case *mysqldriver.MySQLError:
+		switch e.Number {
+		case mysqlDiskFull, mysqlTableFull, mysqlHandlerError:
+			return ErrFull
+		case mysqlTooManyClients, mysqlShutdown, mysqlReadOnly, outsidePrimary, commitRefused:
+			return ErrAbsent
+		case mysqlLockTimeout, mysqlDeadlock, tidbWriteConflict, tidbRetryable, recordChanged:
+			return ErrContended
+		}
+		return nil
+	case *sqlite.Error:
+		switch e.Code() & 0xff {
+		case sqlite3.SQLITE_FULL:
+			return ErrFull
+		case sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_CANTOPEN,
+			sqlite3.SQLITE_READONLY:
+			return ErrAbsent
+		}
+		return nil
+	case *net.OpError:
+		return ErrAbsent
+	case *fault.Error:
+		if e == ErrAbsent {
+			return e
+		}
+		return nil
+	case interface{ Unwrap() []error }:
+		for _, one := range e.Unwrap() {
+			if told := FaultOf(one); told != nil {
+				return told
+			}
+		}
+		return nil
+	}
+	if err == mysqldriver.ErrInvalidConn || err == driver.ErrBadConn { //nolint:errorlint // as above
+		return ErrAbsent
+	}
+	return FaultOf(errors.Unwrap(err))
+}

@@ -1,0 +1,134 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"sync"
+	"time"
+)
+
+// ErrInUse refuses what must not happen under a running server.
+var ErrInUse = errors.New("a server is using this database: stop every server first")
+
+// The lock's name on a MySQL server, where names are shared by all databases and have at most 64 characters.
+const inUseLock = "CONCAT('gongdi:', LEFT(DATABASE(), 57))"
+
+// MarkInUse shows other processes that a server uses this database, until release is called or the
+// process ends. The mark is a lock and no row, so that it outlasts the emptying of the database.
+func (d *DB) MarkInUse(ctx context.Context) (release func(), err error) {
+	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
+	if d.engine == engineMySQL {
+		tried, done := make(chan struct{}), make(chan struct{})
+		go func() { defer close(done); d.holdNamedLock(ctx, sync.OnceFunc(func() { close(tried) })) }()
+		<-tried
+		return func() { stop(); <-done }, nil
+	}
+	lock, err := d.openInUseFile("deferred", 5000)
+	if err != nil {
+		stop()
+		return nil, err
+	}
+	release = func() {
+		stop() // ends the transaction
+		if err := lock.Close(); err != nil {
+			slog.WarnContext(ctx, "release the server's lock", "error", err)
+		}
+	}
+	tx, err := lock.BeginTx(ctx, nil)
+	if err == nil { // a reader shares the file with other servers
+		err = tx.QueryRowContext(ctx, "SELECT COUNT(*) FROM sqlite_master").Scan(new(int))
+	}
+	if err != nil {
+		release()
+		return nil, fmt.Errorf("take the server's lock: %w", err)
+	}
+	return release, nil
+}
+
+// openInUseFile opens the file whose lock marks an SQLite database. Its name
+// begins with a dot, so that it stays when the database's files are deleted by a pattern.
+func (d *DB) openInUseFile(mode string, waitMillis int) (*sql.DB, error) {
+	path := filepath.Join(filepath.Dir(d.path), "."+filepath.Base(d.path)+".serving")
+	if err := restrictToOwner(path); err != nil {
+		return nil, err
+	}
+	lock, err := sql.Open("sqlite", fmt.Sprintf("file:%s?_txlock=%s&_pragma=busy_timeout(%d)", path, mode, waitMillis))
+	if err != nil {
+		return nil, fmt.Errorf("open the server's lock: %w", err)
+	}
+	return lock, nil
+}
+
+// holdNamedLock tries for the named lock until ctx ends: one of several replicas has it, and
+// a connection may be lost. Galera has no named locks; there a restore refuses only a database that is not empty.
+func (d *DB) holdNamedLock(ctx context.Context, tried func()) {
+	for ctx.Err() == nil {
+		if err := d.keepNamedLock(ctx, tried); err != nil && ctx.Err() == nil {
+			slog.DebugContext(ctx, "take the server's lock", "error", err)
+		}
+		sleepUnlessDone(ctx, lockRetry)
+	}
+}
+
+const lockRetry = 5 * time.Second
+
+func (d *DB) keepNamedLock(ctx context.Context, tried func()) error {
+	defer tried()
+	pool, err := d.write.DB()
+	if err != nil {
+		return err
+	}
+	conn, err := pool.Conn(ctx)
+	if err != nil {
+		return err
+	}
+	var got sql.NullBool
+	err = conn.QueryRowContext(ctx, "SELECT GET_LOCK("+inUseLock+", 0)").Scan(&got)
+	tried()
+	for err == nil && got.Bool && sleepUnlessDone(ctx, lockRetry) {
+		err = conn.PingContext(ctx)
+	}
+	if got.Bool {
+		releasing, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+		defer cancel()
+		_, failure := conn.ExecContext(releasing, "DO RELEASE_LOCK("+inUseLock+")")
+		err = errors.Join(err, failure)
+	}
+	return errors.Join(err, conn.Close())
+}
+
+func sleepUnlessDone(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}
+
+// CheckUnused returns ErrInUse while a server has marked this database.
+func (d *DB) CheckUnused(ctx context.Context) error {
+	if d.engine == engineMySQL {
+		var holder sql.NullInt64
+		if err := d.write.WithContext(ctx).Raw("SELECT IS_USED_LOCK(" + inUseLock + ")").Row().Scan(&holder); err != nil {
+			slog.WarnContext(ctx, "whether a server uses this database is not known", "error", err)
+		}
+		if holder.Valid {
+			return ErrInUse
+		}
+		return nil
+	}
+	lock, err := d.openInUseFile("exclusive", 200)
+	if err != nil {
+		return err
+	}
+	tx, err := lock.BeginTx(ctx, nil)
+	if err != nil {
+		return errors.Join(fmt.Errorf("%w (%w)", ErrInUse, err), lock.Close())
+	}
+	return errors.Join(tx.Rollback(), lock.Close())
+}

@@ -1,0 +1,179 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+)
+
+// rowsPerInsert keeps a statement well below the size of a server's packet.
+const rowsPerInsert = 500
+
+// InsertRows adds rows to "table (column, …)" in the way that each engine is quickest: a
+// server gets many in one statement, SQLite one prepared statement many times.
+func InsertRows(tx *gorm.DB, into string, rows [][]any) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	values := listPlaceholders(len(rows[0]))
+	statement := "INSERT INTO " + into + " VALUES " + values
+	if isSQLite(tx) {
+		return execEach(tx, statement, rows)
+	}
+	for some := range slices.Chunk(rows, rowsPerInsert) {
+		if err := execPlain(tx, statement+strings.Repeat(","+values, len(some)-1), some...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// InsertAll is InsertRows for entities, with all their columns as they are: unlike gorm's
+// Create it sets no defaults and no times.
+func InsertAll[T any](tx *gorm.DB, entities []T) error {
+	statement := gorm.Statement{DB: tx}
+	if err := statement.Parse(new(T)); err != nil {
+		return fmt.Errorf("find the columns of a table: %w", err)
+	}
+	table := statement.Schema
+	rows := make([][]any, len(entities))
+	for i := range rows {
+		rows[i] = make([]any, len(table.DBNames))
+	}
+	for column, name := range table.DBNames {
+		field := table.FieldsByDBName[name]
+		for i := range entities {
+			rows[i][column], _ = field.ValueOf(tx.Statement.Context, reflect.ValueOf(&entities[i]))
+		}
+	}
+	return InsertRows(tx, table.Table+" (`"+strings.Join(table.DBNames, "`, `")+"`)", rows)
+}
+
+// RowUpdate is the new values of one row, whose key is its parent's id and its own.
+type RowUpdate struct {
+	ParentID, ID string
+	Values       []any // comparable, one for each column
+}
+
+// UpdateRows gives each row its own values, in one statement on a server. The table's key
+// is (parent, id), and no id comes twice in it.
+func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowUpdate) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	if isSQLite(tx) {
+		values := make([][]any, len(rows))
+		for i, r := range rows {
+			values[i] = append(slices.Clip(r.Values), r.ParentID, r.ID)
+		}
+		return execEach(tx, "UPDATE "+table+" SET "+strings.Join(columns, " = ?, ")+" = ? WHERE "+parent+
+			" = ? AND id = ?", values)
+	}
+	var assignments []string
+	var args []any
+	for i, column := range columns {
+		expression, values := valueByID(rows, i)
+		assignments, args = append(assignments, column+" = "+expression), append(args, values...)
+	}
+	keys := make([][]any, len(rows))
+	for i, r := range rows {
+		keys[i] = []any{r.ParentID, r.ID}
+	}
+	where, values := WhereKeys([]string{parent, "id"}, keys)
+	return execPlain(tx, "UPDATE "+table+" FORCE INDEX (PRIMARY) SET "+strings.Join(assignments, ", ")+" WHERE "+where,
+		args, values)
+}
+
+// valueByID is an expression that gives each row its value of one column.
+func valueByID(rows []RowUpdate, column int) (expression string, args []any) {
+	first := rows[0].Values[column]
+	for _, r := range rows {
+		if r.Values[column] != first {
+			args = append(args, r.ID, r.Values[column])
+		}
+	}
+	if len(args) == 0 {
+		return "?", []any{first}
+	}
+	return "CASE id" + strings.Repeat(" WHEN ? THEN ?", len(args)/2) + " ELSE ? END", append(args, first)
+}
+
+// WhereKeys is the condition that finds one or more rows by a key of several columns. Keys
+// that differ only in the last column share a list, which a server searches instead of
+// comparing each row with each key.
+func WhereKeys(columns []string, keys [][]any) (condition string, args []any) {
+	last := len(columns) - 1
+	var groups [][]any // the common values, then the last of each key
+	for _, key := range keys {
+		at := slices.IndexFunc(groups, func(g []any) bool { return slices.Equal(g[:last], key[:last]) })
+		if at < 0 {
+			groups = append(groups, slices.Clip(key))
+		} else {
+			groups[at] = append(groups[at], key[last])
+		}
+	}
+	conditions := make([]string, len(groups))
+	for i, g := range groups {
+		conditions[i] = strings.Join(columns, " = ? AND ") + " IN " + listPlaceholders(len(g)-last)
+	}
+	return "(" + strings.Join(conditions, " OR ") + ")", slices.Concat(groups...)
+}
+
+// WhereIn is the condition that a column has one of some values, of which there is at least one.
+func WhereIn(column string, values []string) (condition string, args []any) {
+	for _, value := range slices.Compact(slices.Sorted(slices.Values(values))) {
+		args = append(args, value)
+	}
+	return column + " IN " + listPlaceholders(len(args)), args
+}
+
+func listPlaceholders(n int) string { return "(?" + strings.Repeat(",?", n-1) + ")" }
+
+func isSQLite(tx *gorm.DB) bool { return tx.Name() == string(engineSQLite) }
+
+// execPlain runs a statement without gorm's reflection on each of its values.
+func execPlain(tx *gorm.DB, statement string, args ...[]any) error {
+	if p, pipelined := tx.Statement.ConnPool.(*pipeline); pipelined {
+		p.queueStatement(statement, args...)
+		return nil
+	}
+	_, err := tx.Statement.ConnPool.ExecContext(tx.Statement.Context, statement, slices.Concat(args...)...)
+	return translateError(tx, err)
+}
+
+func execEach(tx *gorm.DB, statement string, rows [][]any) error {
+	ctx := tx.Statement.Context
+	prepared, err := tx.Statement.ConnPool.PrepareContext(ctx, statement)
+	if err != nil {
+		return err
+	}
+	defer prepared.Close()
+	for _, row := range rows {
+		if _, err := prepared.ExecContext(ctx, row...); err != nil {
+			return translateError(tx, err)
+		}
+	}
+	return nil
+}
+
+// translateError names a broken constraint as gorm's own calls do, without the values that broke it.
+func translateError(tx *gorm.DB, err error) error {
+	if translator, ok := tx.Dialector.(gorm.ErrorTranslator); ok && err != nil {
+		return translator.Translate(err)
+	}
+	return err
+}
+
+// InsertNew inserts a row and reports whether it is new; a duplicate key is no error. The
+// affected rows of ON CONFLICT DO NOTHING cannot tell: MySQL counts the row that it found.
+func InsertNew(tx *gorm.DB, row any) (bool, error) {
+	err := tx.Create(row).Error
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return false, nil
+	}
+	return err == nil, err
+}

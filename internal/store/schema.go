@@ -1,0 +1,118 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model/migration"
+)
+
+// Why a program cannot work on a database's schema.
+var (
+	ErrSchemaOlder = errors.New("the database's schema is older than this program: run gongdi migrate")
+	ErrSchemaNewer = errors.New("the database's schema is newer than this program: install the version that migrated it")
+)
+
+// Schema relates a database's schema to this program's.
+type Schema struct {
+	Version int64 // of the database; 0 when it was never migrated
+	Known   int64 // the newest that this program knows
+	// Compatible is set when a newer schema declares that this program may serve it.
+	Compatible bool
+}
+
+// CheckServable returns ErrSchemaOlder or ErrSchemaNewer unless this program may serve the schema.
+func (s Schema) CheckServable() error {
+	switch {
+	case s.Version < s.Known:
+		return ErrSchemaOlder
+	case s.Compatible:
+		return nil
+	}
+	return s.CheckKnown()
+}
+
+// CheckKnown returns ErrSchemaNewer for any newer schema, compatible or not.
+func (s Schema) CheckKnown() error {
+	if s.Version > s.Known {
+		return fmt.Errorf("%w (schema %d, this program knows %d)", ErrSchemaNewer, s.Version, s.Known)
+	}
+	return nil
+}
+
+// The table is bookkeeping of migrations: like goose's own, it is in no backup.
+const (
+	compatibilityTable  = "goose_compatibility"
+	createCompatibility = "CREATE TABLE IF NOT EXISTS " + compatibilityTable +
+		" (version BIGINT NOT NULL PRIMARY KEY, oldest_program BIGINT NOT NULL)"
+	oldestProgram = "SELECT oldest_program FROM " + compatibilityTable + " WHERE version >= ? ORDER BY version LIMIT 1"
+)
+
+// ReadSchema reads the version of a database's schema.
+func ReadSchema(ctx context.Context, db *DB) (s Schema, err error) {
+	if s.Known, err = Newest(); err != nil {
+		return s, err
+	}
+	if migrated, err := db.HasTable(ctx, "goose_db_version"); err != nil || !migrated {
+		return s, err
+	}
+	var version sql.NullInt64
+	err = db.Read(ctx).Raw("SELECT MAX(version_id) FROM goose_db_version WHERE is_applied = ?", true).Row().Scan(&version)
+	if err != nil {
+		return s, fmt.Errorf("read the schema's version: %w", err)
+	}
+	if s.Version = version.Int64; s.Version <= s.Known {
+		return s, nil
+	}
+	if declared, err := db.HasTable(ctx, compatibilityTable); err != nil || !declared {
+		return s, err
+	}
+	var oldest []int64
+	if err := db.Read(ctx).Raw(oldestProgram, s.Version).Scan(&oldest).Error; err != nil {
+		return s, fmt.Errorf("read which programs may serve the schema: %w", err)
+	}
+	s.Compatible = len(oldest) == 1 && oldest[0] <= s.Known
+	return s, nil
+}
+
+// Current reports whether this program may serve the database's schema.
+func Current(ctx context.Context, db *DB) (bool, error) {
+	s, err := ReadSchema(ctx, db)
+	return err == nil && s.CheckServable() == nil, err
+}
+
+// HasTable reports whether the database has a table, whatever its schema's version.
+func (d *DB) HasTable(ctx context.Context, name string) (bool, error) {
+	query := "SELECT COUNT(*) FROM sqlite_master WHERE type = 'table' AND name = ?"
+	if d.engine == engineMySQL {
+		query = "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?"
+	}
+	var n int
+	if err := d.Read(ctx).Raw(query, name).Row().Scan(&n); err != nil {
+		return false, fmt.Errorf("look for table %s: %w", name, err)
+	}
+	return n > 0, nil
+}
+
+// declareCompatibility stores which programs may serve this program's schema. It runs before
+// the first step, so that servers of a compatible version stay ready throughout.
+func (d *DB) declareCompatibility(ctx context.Context, version int64) error {
+	oldest, err := migration.OldestProgram()
+	if err != nil {
+		return err
+	}
+	if err := d.write.WithContext(ctx).Exec(createCompatibility).Error; err != nil {
+		return fmt.Errorf("create table %s: %w", compatibilityTable, err)
+	}
+	err = Tx(ctx, d, func(tx *gorm.DB) error {
+		return tx.Exec("INSERT INTO "+compatibilityTable+" (version, oldest_program) VALUES (?, ?)", version, oldest).Error
+	})
+	if err != nil && !errors.Is(err, gorm.ErrDuplicatedKey) {
+		return fmt.Errorf("declare which programs may serve the schema: %w", err)
+	}
+	return nil
+}

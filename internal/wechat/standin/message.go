@@ -1,0 +1,92 @@
+package standin
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"strconv"
+	"time"
+)
+
+const messagesKept = 10_000
+
+// Text is one field of a message as the platform carries it.
+type Text struct {
+	Value string `json:"value"`
+}
+
+// Message is a subscribe message (订阅消息) as it reached the person's phone, or
+// was refused.
+type Message struct {
+	ID       int64           `json:"msgid"`
+	To       string          `json:"touser"`
+	Template string          `json:"template_id"`
+	Page     string          `json:"page"`
+	Data     map[string]Text `json:"data"`
+	State    string          `json:"miniprogram_state"`
+	Lang     string          `json:"lang"`
+	At       time.Time       `json:"at"`
+	Errcode  int             `json:"errcode"` // zero: delivered
+}
+
+// answerSend is subscribe/send.
+func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
+	var ask struct {
+		Message
+		Data json.RawMessage `json:"data"`
+	}
+	if decodeJSON(body, &ask) != nil {
+		return nil, newRefusal(47001)
+	}
+	m := ask.Message
+	switch {
+	case !openIDShaped(m.To):
+		return nil, newRefusal(40003)
+	case m.Template == "":
+		return nil, newRefusal(40037)
+	case decodeJSON(ask.Data, &m.Data) != nil:
+		return nil, newRefusal(47001)
+	}
+	no := checkData(m.Data)
+	u := p.findUser(m.To)
+	if no == nil && !u.takeGrant(m.Template) {
+		no = newRefusal(43101)
+	}
+	m.At = p.cfg.Now()
+	if no != nil {
+		m.Errcode = no.Code
+		p.saveMessage(m)
+		return nil, no
+	}
+	p.sent++
+	m.ID = p.sent
+	p.saveMessage(m)
+	if u.heard && p.pushTo != "" {
+		event := p.subscribeEvent(m.To, "subscribe_msg_sent_event", map[string]any{
+			"TemplateId": m.Template, "MsgID": strconv.FormatInt(m.ID, 10), "ErrorCode": "0", "ErrorStatus": "success",
+		})
+		p.runLater(0, func(ctx context.Context) { _ = p.deliverEvent(ctx, event) }) // who does not listen does without
+	}
+	return struct {
+		Code int    `json:"errcode"`
+		Text string `json:"errmsg"`
+		ID   int64  `json:"msgid"`
+	}{0, "ok", m.ID}, nil
+}
+
+// saveMessage notes what was sent or refused; the lock is held.
+func (p *Platform) saveMessage(m Message) {
+	p.messages = append(p.messages, m)
+	if len(p.messages) > messagesKept {
+		p.messages = p.messages[1:]
+	}
+}
+
+// takeGrant uses up a grant; whoever never allowed the template has none.
+func (u *user) takeGrant(template string) bool {
+	if u.grants[template] <= 0 {
+		return false
+	}
+	u.grants[template]--
+	return true
+}

@@ -1,0 +1,174 @@
+package workbook
+
+import (
+	"bytes"
+	"cmp"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// A numberFormat is how a program shows numbers.
+type numberFormat struct {
+	code  string
+	date  bool
+	zeros int // digits that are always shown: 4 for 0000
+
+	struck bool // the font of the style is struck through
+}
+
+const generalFormat = "General" // the format of cells that have none
+
+// builtinFormats are the numbers that stand for a format without naming it, as
+// Excel and WPS write them in China (ISO/IEC 29500-1, 18.8.30, zh-cn).
+var builtinFormats = map[int]string{
+	1: "0", 2: "0.00", 3: "#,##0", 4: "#,##0.00", 9: "0%", 10: "0.00%", 11: "0.00E+00", 12: "# ?/?", 13: "# ??/??",
+	14: "yyyy/m/d", 15: "d-mmm-yy", 16: "d-mmm", 17: "mmm-yy", 18: "h:mm AM/PM", 19: "h:mm:ss AM/PM",
+	20: "h:mm", 21: "h:mm:ss", 22: "yyyy/m/d h:mm", 27: `yyyy"年"m"月"`, 28: `m"月"d"日"`, 29: `m"月"d"日"`,
+	30: "m-d-yy", 31: `yyyy"年"m"月"d"日"`, 32: `h"时"mm"分"`, 33: `h"时"mm"分"ss"秒"`,
+	34: `上午/下午h"时"mm"分"`, 35: `上午/下午h"时"mm"分"ss"秒"`, 36: `yyyy"年"m"月"`,
+	45: "mm:ss", 46: "[h]:mm:ss", 47: "mm:ss.0", 49: "@", 50: `yyyy"年"m"月"`, 51: `m"月"d"日"`, 52: `yyyy"年"m"月"`,
+	53: `m"月"d"日"`, 54: `m"月"d"日"`, 55: `上午/下午h"时"mm"分"`, 56: `上午/下午h"时"mm"分"ss"秒"`,
+	57: `yyyy"年"m"月"`, 58: `m"月"d"日"`,
+}
+
+// formatOf gives the format of a number, which a file may describe itself.
+func formatOf(id int, code string) numberFormat {
+	if code == "" {
+		code = builtinFormats[id]
+	}
+	if code == "" {
+		code = generalFormat
+	}
+	f := numberFormat{code: code, date: datePattern(code) != ""}
+	if section := plainSection(code); strings.Trim(section, "0") == "" {
+		f.zeros = len(section)
+	}
+	return f
+}
+
+// plainSection is a format for numbers above zero without its words, colours
+// and blanks.
+func plainSection(code string) string {
+	var b strings.Builder
+	for i := 0; i < len(code); i++ {
+		switch c := code[i]; c {
+		case ';':
+			return b.String()
+		case '"':
+			i += 1 + max(0, strings.IndexByte(code[i+1:], '"'))
+		case '[':
+			end := max(0, strings.IndexByte(code[i:], ']'))
+			if word := strings.ToLower(code[i : i+end]); strings.Trim(word, "[hms") == "" {
+				b.WriteString(strings.TrimPrefix(word, "["))
+			}
+			i += end
+		case '\\', '_', '*':
+			i++
+		case ' ':
+		default:
+			b.WriteByte(c)
+		}
+	}
+	return b.String()
+}
+
+// datePattern gives the parts of a date or time in their order, each once: md
+// for m"月"d"日", dm for d-mmm, ymd, hms. It is empty for a format of numbers.
+func datePattern(code string) string {
+	section := strings.ToLower(plainSection(code))
+	if strings.HasPrefix(section, "general") || strings.HasPrefix(section, "g/") {
+		return ""
+	}
+	section = strings.NewReplacer("am/pm", "h", "a/p", "h", "e+", "", "e-", "").Replace(section)
+	var b []byte
+	for i := range len(section) {
+		if c := section[i]; bytes.IndexByte([]byte("ymdhse"), c) >= 0 && (len(b) == 0 || b[len(b)-1] != c) {
+			b = append(b, c)
+		}
+	}
+	return string(b)
+}
+
+// cellOfNumber makes a cell of a number as a program keeps it.
+func (f numberFormat) cellOfNumber(value float64, from1904 bool) Cell {
+	if math.IsInf(value, 0) || math.IsNaN(value) {
+		return Cell{Kind: Fault}
+	}
+	return f.cellOfText(plainNumber(value), from1904)
+}
+
+func (f numberFormat) cellOfText(text string, from1904 bool) Cell {
+	cell := Cell{Kind: Number, Text: text, Format: cmp.Or(f.code, generalFormat)}
+	if f.date {
+		if cell.Kind = Date; from1904 {
+			cell.Text = addDays(text, days1904)
+		}
+		return cell
+	}
+	if missing := f.zeros - len(text); missing > 0 && isDigits(text) {
+		cell.Text = strings.Repeat("0", missing) + text
+	}
+	return cell
+}
+
+// cellOfDigits makes a cell of a number in digits. A whole number is left as it
+// stands, so that it can be seen when it has too many.
+func (f numberFormat) cellOfDigits(value string, from1904 bool) (Cell, error) {
+	value = strings.TrimSpace(value)
+	if value == "" {
+		return Cell{}, nil
+	}
+	if isDigits(value) && (value[0] != '0' || value == "0") {
+		return f.cellOfText(value, from1904), nil
+	}
+	number, err := strconv.ParseFloat(value, 64)
+	if err != nil {
+		return Cell{}, ErrUnreadable
+	}
+	return f.cellOfNumber(number, from1904), nil
+}
+
+// plainNumber writes a number without an exponent and with the 15 digits that
+// spreadsheets show: 80.450000000000003 is 80.45.
+func plainNumber(value float64) string {
+	shown, err := strconv.ParseFloat(strconv.FormatFloat(value, 'e', 14, 64), 64)
+	if err != nil || shown == 0 { // never -0
+		return "0"
+	}
+	return strconv.FormatFloat(shown, 'f', -1, 64)
+}
+
+func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
+
+// Days are counted from here; files of old Macintosh programs count from 1904.
+var dayZero = time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
+
+const days1904 = 1462
+
+func addDays(count string, days int) string {
+	whole, fraction, _ := strings.Cut(count, ".")
+	n, err := strconv.Atoi(whole)
+	if err != nil {
+		return count
+	}
+	if whole = strconv.Itoa(n + days); fraction != "" {
+		return whole + "." + fraction
+	}
+	return whole
+}
+
+// dateCell reads a date that is written in words of ISO 8601.
+func (f numberFormat) dateCell(value string) Cell {
+	for _, layout := range []string{"2006-01-02T15:04:05Z07:00", "2006-01-02T15:04:05", "2006-01-02"} {
+		if t, err := time.Parse(layout, strings.TrimSpace(value)); err == nil {
+			cell := Cell{Kind: Date, Text: plainNumber(float64(t.Unix()-dayZero.Unix()) / 86400), Format: f.code}
+			if !f.date {
+				cell.Format = builtinFormats[14]
+			}
+			return cell
+		}
+	}
+	return textCell(value)
+}

@@ -1,0 +1,203 @@
+package workbook
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	rule "gongdi/model/rule/roster"
+)
+
+// namedColumn is what a heading stands for. Of several for one field the least rank is the best.
+type namedColumn[F comparable] struct {
+	field F
+	rank  int
+	known bool
+}
+
+func (l *List[F]) columnNames() map[string]namedColumn[F] {
+	out := map[string]namedColumn[F]{}
+	for field, names := range l.Headings {
+		for rank, name := range names {
+			out[name] = namedColumn[F]{field, rank, true}
+		}
+	}
+	return out
+}
+
+// listReader goes through a sheet.
+type listReader[F comparable] struct {
+	list    *List[F]
+	sheet   string
+	names   map[string]namedColumn[F]
+	seen    map[string]namedColumn[F] // by the text of a cell
+	merged  map[Range]Cell
+	columns Columns[F]
+	header  *Header
+
+	last, lastWide []string // the row above, as texts and with merged ranges spread
+	lastAt         int
+	fresh          bool // the row above is the header: a second row of names may follow
+	above          []Cell
+	lines          []string // that are no rows of a table
+}
+
+// maxLinesAbove is how many lines above a table are remembered.
+const maxLinesAbove = 40
+
+// guessed is the rank of a column that List.Guess names.
+const guessed = math.MaxInt
+
+func textsOf(cells []Cell) []string {
+	texts := make([]string, len(cells))
+	for i, c := range cells {
+		texts[i] = strings.TrimSpace(c.Text)
+	}
+	return texts
+}
+
+func filledOf(texts []string) []string {
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" })
+}
+
+func (r *listReader[F]) readRow(row Row) *Record[F] {
+	texts, wide := textsOf(row.Cells), row.spreadMerged(r.merged)
+	isHeader := r.takeHeader(row, texts)
+	r.last, r.lastWide, r.lastAt = texts, textsOf(wide), row.Number
+	if isHeader {
+		r.above = nil
+		return nil
+	}
+	if filled := filledOf(texts); r.columns == nil || len(filled) == 1 {
+		r.lines = append(r.lines[max(0, len(r.lines)-maxLinesAbove+1):], strings.Join(filled, " "))
+	}
+	if r.columns == nil {
+		return nil
+	}
+	r.above = followDitto(row.Cells, r.above)
+	return &Record[F]{Sheet: r.sheet, Number: row.Number, Columns: r.columns, Cells: r.above, Header: r.header,
+		row: row, wide: wide}
+}
+
+// takeHeader takes a row of names, of one line or of two, and a row of units below it.
+func (r *listReader[F]) takeHeader(row Row, texts []string) bool {
+	next, fresh := r.last != nil && row.Number == r.lastAt+1, r.fresh
+	r.fresh = false
+	if next && fresh && r.takeUnits(texts) {
+		return true
+	}
+	header := Header{Row: row.Number, fields: row.Fields}
+	if next && (fresh || r.columns == nil || len(filledOf(r.last)) <= 2) {
+		header.Groups = r.lastWide
+	}
+	if next && (fresh || r.columns == nil) && r.onlyNames(texts, fresh) {
+		both := header
+		if both.Headings = joinHeaderRows(r.last, texts); fresh {
+			both.fields = max(both.fields, r.header.fields)
+		}
+		if r.acceptHeader(both) {
+			return true
+		}
+	}
+	header.Headings = texts
+	r.fresh = r.acceptHeader(header)
+	return r.fresh
+}
+
+// takeUnits adds a row that holds only units to the headings above it.
+func (r *listReader[F]) takeUnits(texts []string) bool {
+	if slices.ContainsFunc(texts, func(text string) bool { return !IsUnit(text) && !rule.IsBlank(text) }) {
+		return false
+	}
+	for i, text := range texts[:min(len(texts), len(r.header.Headings))] {
+		if IsUnit(text) {
+			r.header.Headings[i] += "(" + strings.Trim(rule.Fold(text), "()") + ")"
+		}
+	}
+	return true
+}
+
+func (r *listReader[F]) acceptHeader(header Header) bool {
+	found := r.findColumns(header.Headings)
+	if found == nil {
+		return false
+	}
+	kept := header
+	kept.Above = slices.Clone(r.lines)
+	r.columns, r.header = found, &kept
+	return true
+}
+
+func (r *listReader[F]) columnNamed(text string) namedColumn[F] {
+	if text == "" || len(text) > maxHeading {
+		return namedColumn[F]{}
+	}
+	named, seen := r.seen[text]
+	if seen {
+		return named
+	}
+	name, _ := Heading(text)
+	if named = r.names[name]; !named.known && r.list.Guess != nil && len(name) <= 60 {
+		named.field, named.known = r.list.Guess(rule.Fold(text))
+		named.rank = guessed
+	}
+	if len(r.seen) < 10_000 {
+		r.seen[text] = named
+	}
+	return named
+}
+
+// findColumns returns the columns of a row of names; nil when it is no header.
+func (r *listReader[F]) findColumns(texts []string) Columns[F] {
+	found, strange := Columns[F]{}, 0
+	for i, text := range texts {
+		if named := r.columnNamed(text); named.known {
+			found[named.field] = append(found[named.field], i)
+		} else if text != "" {
+			if strange++; strange == 20 && len(found) == 0 {
+				return nil
+			}
+		}
+	}
+	for _, set := range r.list.Needed {
+		if !slices.ContainsFunc(set, func(f F) bool { return len(found[f]) > 0 }) {
+			return nil
+		}
+	}
+	for _, at := range found {
+		slices.SortStableFunc(at, func(a, b int) int {
+			return cmp.Compare(r.columnNamed(texts[a]).rank, r.columnNamed(texts[b]).rank)
+		})
+	}
+	return found
+}
+
+// onlyNames reports whether a row holds names of columns and nothing else.
+func (r *listReader[F]) onlyNames(texts []string, belowHeader bool) bool {
+	n := 0
+	for _, text := range texts {
+		switch named := r.columnNamed(text); {
+		case text == "":
+		case named.known && (named.rank != guessed || strings.Contains(text, "是否")):
+			n++
+		case !r.list.Grouped || !belowHeader && !named.known || strings.ContainsAny(text, "0123456789"):
+			return false
+		}
+	}
+	return n > 0
+}
+
+// joinHeaderRows is a header of two rows in one: what stands below counts.
+func joinHeaderRows(upper, lower []string) []string {
+	out := slices.Clone(upper)
+	for i, text := range lower {
+		switch {
+		case i >= len(out):
+			out = append(out, text)
+		case text != "":
+			out[i] = text
+		}
+	}
+	return out
+}

@@ -1,0 +1,255 @@
+package workbook
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"golang.org/x/net/html"
+)
+
+// Pages with tables, which property software and registers call .xls. All
+// tables of a page are one sheet, one below the other, as Excel shows them:
+// many programs write the heading as a table of its own.
+
+var sheetName = regexp.MustCompile(`<x:Name>([^<]+)</x:Name>`)
+
+func openHTML(file *textFile) ([]table, error) {
+	name := defaultSheetName
+	tags := html.NewTokenizer(file.newReader())
+	tags.SetMaxBuf(maxTag)
+	for {
+		switch tags.Next() {
+		case html.ErrorToken:
+			return nil, ErrUnreadable
+		case html.CommentToken:
+			if m := sheetName.FindSubmatch(tags.Raw()); m != nil {
+				name = sheetTitle(html.UnescapeString(string(m[1])))
+			}
+		case html.StartTagToken:
+			if tag, _ := tags.TagName(); string(tag) == "table" {
+				rows := func(ctx context.Context, take func(Row) error) error {
+					p := &htmlPage{take: func(r Row) error { return r.handOver(ctx, take) }}
+					return p.readPage(file.newReader())
+				}
+				return []table{{name: name, rows: rows}}, nil
+			}
+		default:
+		}
+	}
+}
+
+// sheetTitle makes a name that Excel takes for a sheet.
+func sheetTitle(name string) string {
+	name = strings.Map(func(r rune) rune {
+		if strings.ContainsRune(`:\/?*[]'`, r) {
+			return ' '
+		}
+		return r
+	}, name)
+	letters := []rune(strings.TrimSpace(name))
+	return cmp.Or(strings.TrimSpace(string(letters[:min(len(letters), 31)])), defaultSheetName)
+}
+
+// An htmlPage gathers the cells of a page's tables.
+type htmlPage struct {
+	take   func(Row) error
+	depth  int // of tables within tables
+	number int // of the row at hand
+	inRow  bool
+	passed bool // a table within the row has ended
+	cells  []Cell
+	merges mergedRanges
+	above  []Range // merged ranges that come down into the row
+
+	inCell  bool
+	column  int // of the cell at hand, or the next one, from 0
+	next    int // of the one after it
+	text    strings.Builder
+	isValue bool   // the cell holds a number
+	value   string // the number, where the page gives more of it than it shows
+	hidden  string // the element at hand whose text is not shown
+
+	struck, inStrike bool // by the style of the cell; by an element within it
+	runs             runFonts
+}
+
+func (p *htmlPage) readPage(src io.Reader) error {
+	tags := html.NewTokenizer(src)
+	tags.SetMaxBuf(maxTag)
+	for {
+		var err error
+		switch tags.Next() {
+		case html.ErrorToken:
+			if !errors.Is(tags.Err(), io.EOF) {
+				return ErrUnreadable
+			}
+			return p.endRow()
+		case html.TextToken:
+			if p.inCell && p.hidden == "" {
+				text := tags.Text()
+				p.text.Write(text)
+				p.runs |= runIn(p.inStrike, text)
+			}
+		case html.StartTagToken, html.SelfClosingTagToken:
+			err = p.openTag(tags.Token())
+		case html.EndTagToken:
+			name, _ := tags.TagName()
+			err = p.closeTag(string(name))
+		default:
+		}
+		if err != nil {
+			return err
+		}
+		if p.text.Len() > 4*maxField {
+			return ErrUnreadable
+		}
+	}
+}
+
+func (p *htmlPage) openTag(tag html.Token) error {
+	switch tag.Data {
+	case "script", "style":
+		p.hidden = tag.Data
+	case "s", "strike", "del":
+		p.inStrike = true
+	case "br":
+		p.text.WriteByte('\v')
+	case "table":
+		p.endCell()
+		if p.depth++; p.depth > 1 && len(p.cells) > 0 {
+			return ErrUnreadable // a table in a cell beside others
+		}
+		return p.endTable()
+	case "tr":
+		if err := p.endRow(); err != nil {
+			return err
+		}
+		p.beginRow()
+	case "td", "th":
+		p.endCell()
+		if p.depth > 0 {
+			return p.beginCell(tag.Attr)
+		}
+	}
+	return nil
+}
+
+func (p *htmlPage) closeTag(name string) error {
+	switch name {
+	case p.hidden:
+		p.hidden = ""
+	case "s", "strike", "del":
+		p.inStrike = false
+	case "td", "th":
+		p.endCell()
+	case "tr":
+		return p.endRow()
+	case "table":
+		p.depth = max(0, p.depth-1)
+		if err := p.endTable(); err != nil {
+			return err
+		}
+		p.passed = p.depth > 0
+	}
+	return nil
+}
+
+func (p *htmlPage) beginRow() {
+	p.inRow, p.passed, p.column = true, false, 0
+	p.number++
+	p.above = p.merges.rangesAt(p.number)
+}
+
+func (p *htmlPage) beginCell(attributes []html.Attribute) error {
+	if !p.inRow {
+		passed := p.passed
+		p.beginRow()
+		p.passed = passed
+	}
+	for coversColumn(p.above, p.column) {
+		p.column++
+	}
+	p.inCell, p.isValue, p.value = true, false, ""
+	p.struck, p.inStrike, p.runs = false, false, 0
+	across, down := 1, 1
+	for _, a := range attributes {
+		switch a.Key {
+		case "style":
+			p.struck = strings.Contains(a.Val, "line-through")
+		case "colspan":
+			across = spanOf(a.Val, maxColumns)
+		case "rowspan":
+			down = spanOf(a.Val, 1<<16)
+		case "x:num", "sdval": // of Excel, of LibreOffice
+			p.isValue, p.value = true, a.Val
+		}
+	}
+	p.next = p.column + across
+	if across > 1 || down > 1 {
+		return p.merges.addRange(Range{Top: p.number, Left: p.column + 1, Bottom: p.number + down - 1, Right: p.next})
+	}
+	return nil
+}
+
+func spanOf(value string, most int) int {
+	n, err := strconv.Atoi(strings.TrimSpace(value))
+	if err != nil {
+		return 1
+	}
+	return min(max(n, 1), most)
+}
+
+func (p *htmlPage) endCell() {
+	if !p.inCell {
+		return
+	}
+	p.inCell = false
+	words := strings.Split(p.text.String(), "\v")
+	for i, w := range words {
+		words[i] = strings.Join(strings.Fields(w), " ")
+	}
+	p.text.Reset()
+	cell := p.newCell(strings.Trim(strings.Join(words, "\n"), "\n"))
+	placeCell(&p.cells, p.column, cell.withStrike(p.struck, p.runs))
+	p.column = p.next
+}
+
+// newCell makes a cell of what the page shows. Pages that Excel wrote give the
+// number itself beside it: 522424195001010008 is shown as 5.22424E+17.
+func (p *htmlPage) newCell(text string) Cell {
+	if p.isValue && isDigits(text) {
+		return Cell{Kind: Number, Text: text, Format: generalFormat}
+	}
+	commasGroup := p.value != "" || !strings.Contains(text, ",") || grouped.MatchString(strings.TrimPrefix(text, "-"))
+	if _, err := strconv.ParseFloat(strings.ReplaceAll(text, ",", ""), 64); p.isValue && commasGroup && err == nil {
+		if p.value == "" {
+			p.value = strings.ReplaceAll(text, ",", "")
+		}
+		if cell, err := (numberFormat{}).cellOfDigits(p.value, false); err == nil {
+			return cell
+		}
+	}
+	return textCell(text)
+}
+
+func (p *htmlPage) endRow() error {
+	p.endCell()
+	row := Row{Number: p.number, Cells: p.cells}
+	p.inRow, p.cells = false, nil
+	if len(row.Cells) > 0 && p.passed {
+		return ErrUnreadable // a table in a cell beside others
+	}
+	row.Merges = p.merges.rangesAt(row.Number)
+	return p.take(row)
+}
+
+func (p *htmlPage) endTable() error {
+	err := p.endRow()
+	p.merges = mergedRanges{}
+	return err
+}

@@ -1,0 +1,67 @@
+package workbook
+
+import (
+	"fmt"
+	"unicode/utf8"
+
+	"gongdi/internal/fault"
+)
+
+// Limits bound what is read of one file, over all its sheets.
+type Limits struct {
+	Rows  int // that hold something
+	Cells int // of each row from column A to the last cell that holds something
+	Text  int // bytes of all cells together; a shared text counts in each cell that shows it
+}
+
+var (
+	// Large are the limits of Open: enough for the owners of a street.
+	Large = Limits{Rows: 400_000, Cells: 3_000_000, Text: 64 << 20}
+	// Small are the limits of List.Read and Spread.
+	Small = Limits{Rows: 30_000, Cells: 500_000, Text: 16 << 20}
+)
+
+// MaxCellLength is the most characters in one cell.
+const MaxCellLength = 10_000
+
+// Limits of a file's structure. A list of 200,000 homes unpacks to some 150 MiB.
+const (
+	maxColumns       = 256 // columns after IV are not read: what stands there is no list
+	maxParts         = 2_000
+	maxUnpacked      = 192 << 20 // bytes of one part
+	maxUnpackedInAll = 512 << 20 // bytes of all sheets
+	maxTexts         = 64 << 20  // bytes of the table of texts, which is held in memory
+	maxMerges        = 100_000
+)
+
+// tooLarge returns ErrTooLarge with a sentence that states the limit.
+func tooLarge(format string, values ...any) error {
+	return fault.New(fault.TooLarge, ErrTooLarge.Code, fmt.Sprintf(format, values...))
+}
+
+func tooManyCells(limit int) error {
+	return tooLarge("表格太大：一个文件最多 %d 万个单元格，请删除用不到的列和工作表，或者分成几个文件", limit/10_000)
+}
+
+// chargeRow adds a row to what was read of the book, and returns ErrTooLarge past a limit.
+func (b *Book) chargeRow(sheet string, row Row) error {
+	b.used.Rows++
+	b.used.Cells += len(row.Cells)
+	for i := range row.Cells {
+		text := row.Cells[i].Text
+		if len(text) > MaxCellLength && utf8.RuneCountInString(text) > MaxCellLength {
+			return tooLarge("工作表“%.31s”的单元格 %s%d 太长：一个单元格最多 %d 个字，请缩短后再上传",
+				sheet, Letters(i), row.Number, MaxCellLength)
+		}
+		b.used.Text += len(text)
+	}
+	switch {
+	case b.used.Rows > b.limits.Rows:
+		return tooLarge("表格太长：一个文件最多 %d 万行，请分成几个文件", b.limits.Rows/10_000)
+	case b.used.Cells > b.limits.Cells:
+		return tooManyCells(b.limits.Cells)
+	case b.used.Text > b.limits.Text:
+		return tooLarge("表格中的文字太多：一个文件最多 %d MB 文字，请删除用不到的列，或者分成几个文件", b.limits.Text>>20)
+	}
+	return nil
+}

@@ -1,0 +1,58 @@
+package workbook
+
+import (
+	"cmp"
+	"context"
+	"io"
+)
+
+// Spread hands over the rows of all sheets within the Small limits, and beside each the same row
+// with the content of every merged range in all the cells that it covers. It refuses
+// as Open and Rows do; an error of take stops it and is returned.
+func Spread(ctx context.Context, src io.ReaderAt, size int64,
+	take func(sheet string, row Row, wide []Cell) error) (err error) {
+	book, err := Open(ctx, src, size)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(err, book.Close()) }()
+	book.limits = Small
+	for _, sheet := range book.Sheets() {
+		merged := map[Range]Cell{} // those that began above
+		if err := book.Rows(ctx, sheet, func(row Row) error {
+			return take(sheet, row,
+				row.spreadMerged(merged))
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// MergedFromAbove reports whether a merged range that began in an earlier row comes down a column (from 0).
+func (r Row) MergedFromAbove(column int) bool {
+	for _, m := range r.Merges {
+		if m.Left == column+1 && m.Top < r.Number {
+			return true
+		}
+	}
+	return false
+}
+
+func (r Row) spreadMerged(merged map[Range]Cell) []Cell {
+	wide := append([]Cell{}, r.Cells...)
+	for _, m := range r.Merges {
+		if m.Top == r.Number && m.Left <= len(r.Cells) {
+			merged[m] = r.Cells[m.Left-1]
+		}
+		for len(wide) < min(m.Right, maxColumns) {
+			wide = append(wide, Cell{})
+		}
+		for i := m.Left - 1; i < min(m.Right, maxColumns); i++ {
+			if wide[i].Kind == Empty {
+				wide[i] = merged[m]
+			}
+		}
+	}
+	return wide
+}

@@ -1,0 +1,73 @@
+package workbook
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+var (
+	monthAndDay = regexp.MustCompile(`^(\d{1,2})月(\d{1,2})日$`)
+	dayAndMonth = regexp.MustCompile(`^(\d{1,2})-([A-Z][a-z]{2})$`)
+	otherDate   = regexp.MustCompile(`^([A-Z][a-z]{2}-\d\d|\d{1,2}-[A-Z][a-z]{2}-\d\d|` +
+		`\d{4}年\d{1,2}月(\d{1,2}日)?|` +
+		`(\d{4}/\d{1,2}/\d{1,2}|\d{1,2}/\d{1,2}/\d{4}|(19|20)\d\d-[01]\d-[0-3]\d)( .*)?)$`)
+	cutNumber = regexp.MustCompile(`^\d(\.\d+)?E\+\d+$`)
+)
+
+var months = []string{"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"}
+
+// Typed gives back what a person typed into a cell that holds a label, such as
+// a room. Programs turn 1-1 and 5-6 into a day of the current year and show
+// 1月1日 or 1-Jan. It is false where the typed text cannot be had back with
+// certainty: 1-2002 and 2002-1 both become Jan-02, 1-2-3 becomes 2001/2/3. A day
+// that has lost its format is a number such as 45292; whether it can be a label
+// is for the caller to say.
+func (c Cell) Typed() (text string, ok bool) {
+	switch c.Kind {
+	case Empty, Number:
+		return c.Text, true
+	case Date:
+		days, err := strconv.Atoi(c.Text)
+		pattern := datePattern(c.Format)
+		if err != nil || days < 61 || pattern != "md" && (pattern != "dm" ||
+			!strings.Contains(strings.ToLower(c.Format), "mmm")) {
+			return "", false
+		}
+		day := dayZero.AddDate(0, 0, days)
+		return monthDay(int(day.Month()), day.Day())
+	case Text:
+		text := strings.TrimSpace(c.Text)
+		if m := monthAndDay.FindStringSubmatch(text); m != nil {
+			return monthDay(countOf([]byte(m[1])), countOf([]byte(m[2])))
+		}
+		if m := dayAndMonth.FindStringSubmatch(text); m != nil && slices.Contains(months, m[2]) {
+			return monthDay(slices.Index(months, m[2])+1, countOf([]byte(m[1])))
+		}
+		return c.Text, !otherDate.MatchString(text)
+	default:
+	}
+	return "", false
+}
+
+func monthDay(month, day int) (string, bool) {
+	if month < 1 || month > 12 || day < 1 || day > 31 {
+		return "", false
+	}
+	return strconv.Itoa(month) + "-" + strconv.Itoa(day), true
+}
+
+// Cut reports whether the cell has lost digits: spreadsheets keep 15 of a
+// number, so that a longer one (a resident's has 18) is never whole.
+func (c Cell) Cut() bool {
+	switch c.Kind {
+	case Number:
+		whole, _, _ := strings.Cut(strings.TrimLeft(c.Text, "-0"), ".")
+		return len(whole) > 15
+	case Text:
+		return strings.Contains(c.Text, "E+") && cutNumber.MatchString(strings.TrimSpace(c.Text))
+	default:
+	}
+	return false
+}

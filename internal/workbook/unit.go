@@ -1,0 +1,173 @@
+package workbook
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	rule "gongdi/model/rule/roster"
+)
+
+// Measure is what the numbers of a column measure.
+type Measure uint8
+
+// Measures, with the unit in which they are returned.
+const (
+	Money   Measure = iota + 1 // yuan
+	Area                       // square metres
+	Count                      // homes, buildings, years
+	Percent                    // per cent
+)
+
+// Unit is the unit that a table writes for a column; the zero Unit is none.
+type Unit struct {
+	Written bool
+	Power   int    // of ten, by which a number is multiplied: 4 for 万元, -2 for 分
+	Unknown string // the words, where they are not understood
+}
+
+// Or returns the unit if it is written, else the one that stands further from the number.
+func (u Unit) Or(further Unit) Unit {
+	if u.Written {
+		return u
+	}
+	return further
+}
+
+var (
+	multipliers = map[string]int{"": 0, "十": 1, "百": 2, "千": 3, "万": 4, "十万": 5, "百万": 6, "千万": 7, "亿": 8}
+	baseUnits   = map[Measure]map[string]int{
+		Money:   {"元": 0, "圆": 0, "yuan": 0, "角": -1, "分": -2},
+		Area:    {"m2": 0, "m^2": 0, "平方米": 0, "平米": 0, "平方": 0, "平": 0, "米2": 0, "sqm": 0},
+		Count:   {"户": 0, "栋": 0, "幢": 0, "个": 0, "套": 0, "单元": 0, "个单元": 0, "年": 0, "年度": 0},
+		Percent: {"%": 0, "百分比": 0, "百分数": 0, "‰": -1},
+	}
+	// otherUnits are recognised as units and never converted.
+	otherUnits = map[Measure]*regexp.Regexp{
+		Money: regexp.MustCompile(`^[十百千万亿]*(?:[^单]{1,3}元|[港台外美韩]币|美金|英镑|卢布|法郎|泰铢|厘|块|w|k|usd|hkd|eur|jpy|gbp|[$€£])$|` +
+			`^[十百千万亿兆]{2,}元?$`),
+		Area: regexp.MustCompile(`^[十百千万亿]*(?:公?亩|公顷|坪|平方.{1,2}|km2|hm2|ha|ft2|sqft|米)$`),
+	}
+	currencyWords = strings.NewReplacer("人民币", "", "rmb", "", "cny", "", "¥", "", "+", "", "-", "")
+	wordBreaks    = regexp.MustCompile(`[\s(),:;/、。]+|单位[为是]?`)
+	// unitAtEnd is a unit behind a heading, without brackets: 总投资万元, 金额/分.
+	unitAtEnd = regexp.MustCompile(`(?:[十百千]?[万亿]|[百千])?(?:[美港欧日]?元|m2|平方米|平米)$|[十百千]?[万亿](?:平方?)?$`)
+)
+
+// parseUnit reads one word as a unit of a measure. A multiplier alone (万) fits any.
+func parseUnit(word string, m Measure) Unit {
+	word = currencyWords.Replace(word)
+	if word == "" {
+		return Unit{}
+	}
+	base := strings.TrimLeft(word, "十百千万亿")
+	if power, known := baseUnits[m][word]; known {
+		return Unit{Written: true, Power: power}
+	}
+	times, multiplied := multipliers[strings.TrimSuffix(word, base)]
+	if power, known := baseUnits[m][base]; multiplied && (known || base == "" && m != Percent) {
+		return Unit{Written: true, Power: times + power}
+	}
+	if other := otherUnits[m]; other != nil && !strings.ContainsAny(word[:1], "0123456789") && other.MatchString(word) {
+		return Unit{Written: true, Unknown: word}
+	}
+	return Unit{}
+}
+
+// unitWords splits a text into the words that may be units.
+func unitWords(text string) []string {
+	fields := strings.Fields(text)
+	for i, field := range fields {
+		fields[i] = rule.Fold(field)
+	}
+	return slices.DeleteFunc(wordBreaks.Split(strings.Join(fields, " "), -1), func(word string) bool { return word == "" })
+}
+
+// IsUnit reports whether a cell says a unit and nothing else, as in a row of units below the headings.
+func IsUnit(text string) bool {
+	if len(text) > 40 {
+		return false
+	}
+	words := unitWords(text)
+	return len(words) == 1 && words[0] != "单元" && words[0] != "年度" &&
+		slices.ContainsFunc([]Measure{Money, Area, Count, Percent}, func(m Measure) bool {
+			return parseUnit(words[0], m).Written
+		})
+}
+
+// UnitOf returns the unit that a heading writes, in brackets or behind its name.
+func UnitOf(heading string, m Measure) Unit {
+	if len(heading) > maxHeading {
+		return Unit{}
+	}
+	heading = rule.Fold(heading)
+	if m == Percent && strings.Contains(heading, "%") {
+		return Unit{Written: true}
+	}
+	var found Unit
+	for i, word := range unitWords(heading) {
+		u := parseUnit(word, m)
+		if i == 0 && (!u.Written || u.Unknown != "") { // the name itself
+			u = Unit{}
+			if !strings.HasSuffix(word, "单元") {
+				u = parseUnit(unitAtEnd.FindString(word), m)
+			}
+		} else if !u.Written && (m == Money || m == Area) && isOtherUnit(word, heading) {
+			u = Unit{Written: true, Unknown: word}
+		}
+		found = agree(found, u, heading)
+	}
+	return found
+}
+
+// isOtherUnit reports whether a word of a heading is a unit of another measure, or is called a unit.
+func isOtherUnit(word, heading string) bool {
+	called := strings.Contains(heading, "单位:"+word) && currencyWords.Replace(word) != ""
+	return called || parseUnit(word, Money).Written || parseUnit(word, Area).Written || word == "%" ||
+		slices.Contains([]string{"吨", "斤", "公斤", "克", "千克"}, word)
+}
+
+// agree joins two units that are written for the same numbers; two different ones are not understood.
+func agree(a, b Unit, words string) Unit {
+	if a.Written && b.Written && a != b {
+		return Unit{Written: true, Unknown: rule.Clean(words, 30)}
+	}
+	return a.Or(b)
+}
+
+var endsInDigit = regexp.MustCompile(`[0-9]$`)
+
+// UnitAbove returns the unit that the lines above a table write for a measure (单位：万元、万㎡). The
+// last line that writes one counts. A foreign currency (币种：美元) is a unit that is not understood.
+func UnitAbove(lines []string, m Measure) Unit {
+	var found Unit
+	for _, line := range lines {
+		if u := unitInLine(line, m); u.Written && (found.Unknown == "" || u.Unknown != "") {
+			found = u
+		}
+	}
+	return found
+}
+
+func unitInLine(line string, m Measure) (found Unit) {
+	if len(line) > 5*maxHeading || m != Money && m != Area {
+		return Unit{}
+	}
+	before := ""
+	for _, word := range unitWords(line) {
+		u := parseUnit(word, m)
+		_, multiplierAlone := multipliers[word]
+		switch {
+		case endsInDigit.MatchString(before) && !strings.HasSuffix(before, "m2") && !strings.Contains(line, "单位"):
+			// 共 12.5 万元 is an amount
+		case strings.HasPrefix(before, "币") && u.Unknown == "": // 币种：人民币元
+		case u.Unknown != "" && !strings.ContainsAny(line, "位币(（"): // a name
+		case multiplierAlone && m == Area && !strings.Contains(before, "面积"):
+		case multiplierAlone && m == Money && strings.Contains(before, "面积"):
+		default:
+			found = agree(found, u, word)
+		}
+		before = word
+	}
+	return found
+}

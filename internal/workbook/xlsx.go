@@ -1,0 +1,288 @@
+package workbook
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"io"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf16"
+)
+
+// An xlsx is a workbook of Office Open XML. Sheets are unpacked while they are
+// read, so that a long one takes no more memory than a short one; excelize
+// holds them whole and gives cells without their kind and format.
+type xlsx struct {
+	parts    map[string]*zip.File // by their names in small letters
+	texts    []string
+	runs     map[int]runFonts // of the texts that have runs
+	formats  []numberFormat   // by the number of a cell's style
+	sheets   []*xlsxSheet
+	from1904 bool // days are counted from 1904
+}
+
+// maxTextCount is for tables of texts that are all empty.
+const maxTextCount = 4 << 20
+
+func openXLSX(src io.ReaderAt, size int64) ([]table, error) {
+	archive, err := zip.NewReader(src, size)
+	if err != nil {
+		return nil, ErrUnreadable
+	}
+	if len(archive.File) > maxParts {
+		return nil, ErrTooLarge
+	}
+	x := &xlsx{parts: map[string]*zip.File{}, runs: map[int]runFonts{}}
+	for _, part := range archive.File {
+		x.parts[strings.ToLower(strings.ReplaceAll(part.Name, `\`, "/"))] = part
+	}
+	main := "xl/workbook.xml"
+	roots, err := x.readLinks("")
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range roots {
+		if l.kind == "officeDocument" {
+			main = l.target
+		}
+	}
+	if x.parts[strings.ToLower(main)] == nil && x.parts["xl/_rels/workbook.xml.rels"] == nil ||
+		strings.HasPrefix(main, "word/") || strings.HasPrefix(main, "ppt/") || strings.HasSuffix(main, ".bin") {
+		return nil, refuseArchive(x.parts)
+	}
+	links, err := x.readLinks(main)
+	if err != nil {
+		return nil, err
+	}
+	tables, err := x.readSheets(main, links)
+	if err != nil {
+		return nil, err
+	}
+	scanned := make(chan error, 1)
+	go func() { scanned <- x.scanSheets() }()
+	if err := cmp.Or(x.readShared(links), <-scanned); err != nil {
+		return nil, err
+	}
+	return tables, nil
+}
+
+// readShared reads the texts and styles that the sheets refer to.
+func (x *xlsx) readShared(links []link) (err error) {
+	for _, l := range links {
+		switch l.kind {
+		case "sharedStrings":
+			err = x.readTexts(l.target)
+		case "styles":
+			err = x.readStyles(l.target)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readPart goes through the tags of a part. One that is not there has none.
+func (x *xlsx) readPart(name string, limit uint64, visit func(*xmlReader) error) error {
+	return x.readThrough(name, limit, func(r io.Reader) io.Reader { return r }, visit)
+}
+
+// readThrough is readPart with the part's bytes passed through a reader.
+func (x *xlsx) readThrough(name string, limit uint64, through func(io.Reader) io.Reader,
+	visit func(*xmlReader) error) error {
+	part := x.parts[strings.ToLower(name)]
+	if part == nil {
+		return nil
+	}
+	if part.UncompressedSize64 > limit {
+		return tooLarge("表格太大：解压后一个工作表最多 %d MB、文字最多 %d MB，请删除用不到的行和列，或者分成几个文件",
+			maxUnpacked>>20, maxTexts>>20)
+	}
+	content, err := part.Open()
+	if err != nil {
+		return ErrUnreadable
+	}
+	defer func() { _ = content.Close() }()
+	tags := newXMLReader(through(content))
+	for tags.nextToken() {
+		if err := visit(tags); err != nil {
+			return err
+		}
+	}
+	if tags.err != nil {
+		return ErrUnreadable
+	}
+	return nil
+}
+
+// A link leads from one part to another: kind is the last word of its type.
+type link struct{ id, kind, target string }
+
+func (x *xlsx) readLinks(from string) (links []link, err error) {
+	folder, file := path.Split(from)
+	err = x.readPart(folder+"_rels/"+file+".rels", maxTexts, func(tags *xmlReader) error {
+		if tags.kind != xmlOpen || tags.name != "Relationship" {
+			return nil
+		}
+		if len(links) > maxParts {
+			return ErrTooLarge
+		}
+		target := strings.ReplaceAll(tags.attrText("Target"), `\`, "/")
+		if absolute, ok := strings.CutPrefix(target, "/"); ok {
+			target = absolute
+		} else {
+			target = path.Join(folder, target)
+		}
+		links = append(links, link{id: tags.attrText("Id"), kind: path.Base(tags.attrText("Type")), target: target})
+		return nil
+	})
+	return links, err
+}
+
+func (x *xlsx) readTexts(name string) error {
+	var text textReader
+	return x.readPart(name, maxTexts, func(tags *xmlReader) error {
+		text.visitTag(tags)
+		if tags.kind != xmlEnd || tags.name != "si" {
+			return nil
+		}
+		if len(x.texts) >= maxTextCount {
+			return ErrTooLarge
+		}
+		words, runs := text.endText()
+		if runs != cellFont {
+			x.runs[len(x.texts)] = runs
+		}
+		x.texts = append(x.texts, strings.TrimSpace(words))
+		return nil
+	})
+}
+
+// A textReader gathers the text of an entry that may have several runs, without
+// the signs that say how it is pronounced.
+type textReader struct {
+	text          []byte
+	inside, sound bool
+	font, runs    runFonts // of the run at hand, 0 for the cell's; of all so far
+}
+
+func (r *textReader) visitTag(tags *xmlReader) {
+	switch {
+	case tags.kind == xmlText && r.inside && !r.sound:
+		r.text = tags.addText(r.text)
+		if len(bytes.TrimSpace(tags.raw)) > 0 {
+			r.runs |= cmp.Or(r.font, cellFont)
+		}
+	case tags.kind != xmlText && tags.name == "t":
+		r.inside = tags.kind == xmlOpen
+	case tags.kind != xmlText && tags.name == "rPh":
+		r.sound = tags.kind == xmlOpen
+	case tags.name == "r":
+		r.font = 0
+	case tags.kind == xmlOpen && tags.name == "rPr":
+		r.font = plainFont
+	case tags.kind == xmlOpen && tags.name == "strike":
+		r.font = fontOf(isOn(tags.attribute("val")))
+	}
+}
+
+// isOn reads the value of an element such as <strike/>, which is true unless it says otherwise.
+func isOn(value []byte) bool { return string(value) != "0" && string(value) != "false" }
+
+func (r *textReader) endText() (string, runFonts) {
+	text, runs := string(r.text), cmp.Or(r.runs, cellFont)
+	r.text, r.runs = r.text[:0], 0
+	return unescapeOffice(text), runs
+}
+
+var officeEscape = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+
+// unescapeOffice gives the characters that office programs write as _x000D_.
+func unescapeOffice(text string) string {
+	if !strings.Contains(text, "_x") {
+		return text
+	}
+	return officeEscape.ReplaceAllStringFunc(text, func(escape string) string {
+		n, err := strconv.ParseUint(escape[2:6], 16, 16)
+		if err != nil || utf16.IsSurrogate(rune(n)) {
+			return escape
+		}
+		return string(rune(n))
+	})
+}
+
+func (x *xlsx) readStyles(name string) error {
+	custom := map[int]string{}
+	known := map[int]numberFormat{}
+	ofCells, ofFonts := false, false
+	fonts, struck := 0, map[int]bool{}
+	return x.readPart(name, maxTexts, func(tags *xmlReader) error {
+		switch {
+		case tags.name == "cellXfs":
+			ofCells = tags.kind == xmlOpen
+		case tags.name == "fonts":
+			ofFonts = tags.kind == xmlOpen
+		case tags.kind != xmlOpen:
+		case tags.name == "font" && ofFonts:
+			fonts++
+		case tags.name == "strike" && ofFonts:
+			struck[fonts-1] = isOn(tags.attribute("val"))
+		case tags.name == "numFmt":
+			custom[countOf(tags.attribute("numFmtId"))] = tags.attrText("formatCode")
+		case tags.name == "xf" && ofCells:
+			id := countOf(tags.attribute("numFmtId"))
+			format, ok := known[id]
+			if !ok {
+				format = formatOf(id, custom[id])
+				known[id] = format
+			}
+			format.struck = struck[countOf(tags.attribute("fontId"))]
+			if x.formats = append(x.formats, format); len(x.formats) > 1<<16 {
+				return ErrUnreadable // no program has as many
+			}
+		}
+		return nil
+	})
+}
+
+func (x *xlsx) readSheets(main string, links []link) ([]table, error) {
+	var tables []table
+	err := x.readPart(main, maxTexts, func(tags *xmlReader) error {
+		if tags.kind != xmlOpen {
+			return nil
+		}
+		switch tags.name {
+		case "workbookPr": // Excel 2013 and later write a second one, without the flag
+			flag := string(tags.attribute("date1904"))
+			x.from1904 = x.from1904 || flag == "1" || flag == "true"
+		case "sheet":
+			if state := string(tags.attribute("state")); state == "hidden" || state == "veryHidden" {
+				return nil
+			}
+			for _, l := range links {
+				if l.id == tags.attrText("id") && l.kind == "worksheet" {
+					s := &xlsxSheet{book: x, part: l.target}
+					x.sheets = append(x.sheets, s)
+					tables = append(tables, table{name: tags.attrText("name"), rows: s.readRows})
+				}
+			}
+		}
+		return nil
+	})
+	return tables, err
+}
+
+// countOf reads a count from an attribute; what is none is 0.
+func countOf(raw []byte) int {
+	n := 0
+	for _, c := range raw {
+		if c < '0' || c > '9' || n > 1<<30 {
+			return 0
+		}
+		n = n*10 + int(c-'0')
+	}
+	return n
+}

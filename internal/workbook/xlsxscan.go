@@ -1,0 +1,65 @@
+package workbook
+
+import (
+	"bytes"
+	"io"
+	"strings"
+)
+
+// scanSheets goes over the sheets without reading their cells. It gathers the merged ranges, which
+// stand after the rows, and refuses a workbook past the limits before memory is spent on it.
+func (x *xlsx) scanSheets() error {
+	var count valueCounter
+	merges := 0
+	for _, s := range x.sheets {
+		err := x.readThrough(s.part, maxUnpacked, count.over, s.scanTag)
+		merges += len(s.scanned.waiting)
+		switch {
+		case count.values > Large.Cells:
+			return tooManyCells(Large.Cells)
+		case count.bytes > maxUnpackedInAll:
+			return tooLarge("表格太大：解压后全部工作表最多 %d MB，请删除用不到的工作表", maxUnpackedInAll>>20)
+		case merges > 10*maxMerges:
+			return tooLarge("合并单元格太多：一个文件最多 %d 万处，请取消合并后再上传", 10*maxMerges/10_000)
+		case err != nil:
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *xlsxSheet) scanTag(tags *xmlReader) error {
+	if tags.kind == xmlOpen && tags.name == "sheetData" {
+		tags.skipContent()
+	}
+	if tags.kind != xmlOpen || tags.name != "mergeCell" {
+		return nil
+	}
+	first, last, found := strings.Cut(tags.attrText("ref"), ":")
+	if !found {
+		return nil
+	}
+	left, right := columnOf([]byte(first))+1, columnOf([]byte(last))+1
+	return s.scanned.addRange(Range{Top: rowOf(first), Left: left, Bottom: rowOf(last), Right: right})
+}
+
+// valueCounter counts the cells with a value in the bytes that pass, and ends them past a limit.
+type valueCounter struct {
+	src           io.Reader
+	values, bytes int
+}
+
+func (c *valueCounter) over(src io.Reader) io.Reader {
+	c.src = src
+	return c
+}
+
+func (c *valueCounter) Read(p []byte) (int, error) {
+	if c.values > Large.Cells || c.bytes > maxUnpackedInAll {
+		return 0, ErrTooLarge
+	}
+	n, err := c.src.Read(p)
+	c.values += bytes.Count(p[:n], []byte("v></")) + bytes.Count(p[:n], []byte("is></"))
+	c.bytes += n
+	return n, err
+}

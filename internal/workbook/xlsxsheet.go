@@ -1,0 +1,181 @@
+package workbook
+
+import (
+	"context"
+	"strings"
+)
+
+// An xlsxSheet is one part of an xlsx that holds a sheet.
+type xlsxSheet struct {
+	book    *xlsx
+	part    string
+	merges  mergedRanges
+	scanned mergedRanges // all of them, before any row is read
+	number  int          // of the row at hand
+
+	// The cell at hand.
+	column  int // from 0
+	style   int
+	kind    string
+	value   []byte
+	formula bool
+	inValue bool
+	text    textReader
+}
+
+func (s *xlsxSheet) readRows(ctx context.Context, take func(Row) error) error {
+	if s.book.parts[strings.ToLower(s.part)] == nil {
+		return ErrUnreadable
+	}
+	s.merges = s.scanned
+	var cells []Cell
+	inside := false
+	s.number = 0
+	return s.book.readPart(s.part, maxUnpacked, func(tags *xmlReader) error {
+		switch {
+		case tags.name == "sheetData":
+			inside = tags.kind == xmlOpen
+		case !inside: // a row in what follows is that of a drawing
+		case tags.name != "row":
+			return s.visitTag(tags, &cells)
+		case tags.kind == xmlOpen:
+			return s.beginRow(tags)
+		default:
+			row := Row{Number: s.number, Cells: cells, Merges: s.merges.rangesAt(s.number)}
+			cells = nil
+			return row.handOver(ctx, take)
+		}
+		return nil
+	})
+}
+
+func (s *xlsxSheet) beginRow(tags *xmlReader) error {
+	before := s.number
+	if s.number++; len(tags.attribute("r")) > 0 {
+		s.number = countOf(tags.attribute("r"))
+	}
+	if s.column = -1; s.number <= before {
+		return ErrUnreadable
+	}
+	return nil
+}
+
+// visitTag takes a tag or a text within a row and adds the cell that it ends.
+func (s *xlsxSheet) visitTag(tags *xmlReader, cells *[]Cell) error {
+	s.text.visitTag(tags)
+	switch {
+	case tags.kind == xmlText:
+		if s.inValue {
+			s.value = tags.addText(s.value)
+		}
+	case tags.name == "v":
+		s.inValue = tags.kind == xmlOpen
+	case tags.name == "f":
+		s.formula = true
+	case tags.name != "c":
+	case tags.kind == xmlOpen:
+		before := s.column
+		s.column++
+		if ref := tags.attribute("r"); len(ref) > 0 {
+			s.column = columnOf(ref)
+		}
+		if s.column <= before {
+			return ErrUnreadable
+		}
+		s.style, s.kind = countOf(tags.attribute("s")), cellKind(tags.attribute("t"))
+		s.value, s.formula = s.value[:0], false
+	case s.column >= maxColumns:
+		s.text.endText()
+	default:
+		cell, err := s.newCell()
+		if err != nil {
+			return err
+		}
+		if cell.Kind == Empty {
+			return nil
+		}
+		if *cells == nil {
+			*cells = make([]Cell, 0, max(s.column+1, 16))
+		}
+		for len(*cells) < s.column {
+			*cells = append(*cells, Cell{})
+		}
+		*cells = append(*cells, cell)
+	}
+	return nil
+}
+
+// cellKind spares an allocation for the word that says what a cell holds.
+func cellKind(raw []byte) string {
+	switch string(raw) {
+	case "", "n":
+		return "n"
+	case "s":
+		return "s"
+	case "str":
+		return "str"
+	}
+	return string(raw)
+}
+
+func (s *xlsxSheet) newCell() (Cell, error) {
+	var format numberFormat
+	if s.style < len(s.book.formats) {
+		format = s.book.formats[s.style]
+	}
+	switch s.kind {
+	case "s":
+		return s.sharedText(format)
+	case "inlineStr":
+		text, runs := s.text.endText()
+		return textCell(text).withStrike(format.struck, runs), nil
+	}
+	cell, err := s.valueCell(format)
+	return cell.withStrike(format.struck, cellFont), err
+}
+
+func (s *xlsxSheet) valueCell(format numberFormat) (Cell, error) {
+	value := string(s.value)
+	switch s.kind {
+	case "n":
+		if value == "" && s.formula {
+			return Cell{Kind: Fault}, nil
+		}
+		return format.cellOfDigits(value, s.book.from1904)
+	case "b":
+		return truthCell(value), nil
+	case "e":
+		return Cell{Kind: Fault, Text: value}, nil
+	case "d":
+		return format.dateCell(value), nil
+	}
+	return textCell(unescapeOffice(value)), nil
+}
+
+func (s *xlsxSheet) sharedText(format numberFormat) (Cell, error) {
+	if len(s.value) == 0 {
+		return Cell{}, nil
+	}
+	index := countOf(s.value)
+	if index >= len(s.book.texts) || index == 0 && string(s.value) != "0" {
+		return Cell{}, ErrUnreadable
+	}
+	return textCell(s.book.texts[index]).withStrike(format.struck, s.book.runs[index]), nil
+}
+
+// columnOf reads the letters of a reference such as AB12, from 0; -1 for none.
+func columnOf(ref []byte) int {
+	n := 0
+	for _, c := range ref {
+		if c < 'A' || c > 'Z' || n > 1<<20 {
+			break
+		}
+		n = n*26 + int(c-'A') + 1
+	}
+	return n - 1
+}
+
+// rowOf reads the number of a reference such as AB12.
+func rowOf(ref string) int {
+	return countOf([]byte(strings.TrimLeft(ref, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")))
+}

@@ -1,0 +1,48 @@
+package model
+
+import "time"
+
+// Backup is one attempt at a backup.
+type Backup struct {
+	Number    int64 `gorm:"primaryKey;autoIncrement:false"`
+	Kind      BackupKind
+	State     BackupState
+	StartedAt time.Time
+	AliveAt   time.Time // renewed while it runs; its end afterwards
+	Path      string
+	Size      int64  // bytes
+	Problem   string // the code of why it failed
+}
+
+// BackupKind says what caused a backup.
+type BackupKind string
+
+// The kinds of backup.
+const (
+	BackupNightly BackupKind = "nightly"
+	BackupManual  BackupKind = "manual" // requested in the console
+	BackupCommand BackupKind = "command"
+	BackupUpgrade BackupKind = "upgrade" // before a migration
+)
+
+// BackupState is how far a backup has come.
+type BackupState string
+
+// The states of a backup.
+const (
+	BackupRequested  BackupState = "requested"
+	BackupRunning    BackupState = "running"
+	BackupVerified   BackupState = "verified"
+	BackupUnverified BackupState = "unverified" // written with --no-verify
+	BackupFailed     BackupState = "failed"
+)
+
+// CheckLevel is the result of one check of the system's status.
+type CheckLevel string
+
+// The results.
+const (
+	CheckOK      CheckLevel = "ok"
+	CheckUnset   CheckLevel = "unset"
+	CheckWarning CheckLevel = "warning"
+)

@@ -1,0 +1,28 @@
+package model
+
+import "time"
+
+// EvidenceRequest is an owner's request for the bundle of a result (核验材料申请).
+type EvidenceRequest struct {
+	ID         string `gorm:"primaryKey"`
+	MotionID   string
+	ResidentID string
+	Home       string // the label of the owner's first home on the roll
+	Reason     string // encrypted
+	Status     EvidenceStatus
+	Answer     string
+	AnsweredBy string
+	AnsweredAt *time.Time
+	At         time.Time
+}
+
+// EvidenceStatus says whether an owner may take the bundle.
+type EvidenceStatus string
+
+// The statuses; EvidenceNotAsked is never stored.
+const (
+	EvidenceNotAsked EvidenceStatus = "none"
+	EvidenceOpen     EvidenceStatus = "open"
+	EvidenceGranted  EvidenceStatus = "granted"
+	EvidenceRefused  EvidenceStatus = "refused"
+)

@@ -1,0 +1,139 @@
+// Package committee holds the rules of founding an owners' committee (业主委员会): its
+// periods and sizes, and whom several elections have chosen together.
+package committee
+
+import (
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// Rules are the periods, in natural days unless named otherwise, and the sizes that a street works by.
+type Rules struct {
+	PrepareDays   int `json:"prepare_days" minimum:"1" maximum:"366" doc:"from the application to the 筹备组"`
+	PostDays      int `json:"post_days" minimum:"1" maximum:"90" doc:"from the posting to the meeting, at least"`
+	MeetingDays   int `json:"meeting_days" minimum:"1" maximum:"366" doc:"from the 筹备组 to the meeting"`
+	OfficersDays  int `json:"officers_days" minimum:"1" maximum:"90" doc:"from the election to the first meeting"`
+	FilingDays    int `json:"filing_days" minimum:"1" maximum:"90" doc:"from the election to the filing"`
+	RenewalMonths int `json:"renewal_months" minimum:"1" maximum:"12" doc:"from the next election to the term's end"`
+	LeastMembers  int `json:"least_members" minimum:"3" maximum:"30"`
+	MostMembers   int `json:"most_members" minimum:"3" maximum:"30"`
+	TermYears     int `json:"term_years" minimum:"1" maximum:"10" doc:"at most"`
+}
+
+// Defaults hold where a street has set nothing.
+//
+// Law: 物业管理条例 art. 14 (15 days of notice) and art. 16 (30 days to file). Choice: the
+// others follow 建房〔2009〕274号 as it is commonly quoted; local rules differ.
+var Defaults = Rules{
+	PrepareDays: 60, PostDays: 15, MeetingDays: 90, OfficersDays: 7, FilingDays: 30, RenewalMonths: 3,
+	LeastMembers: 5, MostMembers: 11, TermYears: 5,
+}
+
+// IsRegularSize reports whether a committee has an odd number of members within the limits.
+func (r Rules) IsRegularSize(members int) bool {
+	return members%2 == 1 && members >= r.LeastMembers && members <= r.MostMembers
+}
+
+// LatestTermEnd returns the last day of the longest term whose first day is given.
+func (r Rules) LatestTermEnd(first quantity.Date) quantity.Date {
+	return quantity.DateOf(first.Start().AddDate(r.TermYears, 0, -1))
+}
+
+// RenewalDue returns the day by which the next committee is to be elected.
+//
+// Law: Civil Code art. 202, 「没有对应日的，月末日为期间的最后一日」.
+func (r Rules) RenewalDue(termEnds quantity.Date) quantity.Date {
+	year, month, day := termEnds.Start().Date()
+	last := time.Date(year, month-time.Month(r.RenewalMonths)+1, 0, 0, 0, 0, 0, quantity.Shanghai)
+	return quantity.DateOf(last.AddDate(0, 0, min(0, day-last.Day())))
+}
+
+// Step is a step of a founding.
+type Step string
+
+// The steps.
+const (
+	Applied  Step = "applied"
+	Prepared Step = "prepared"
+	Posted   Step = "posted"
+	Convened Step = "convened"
+	Elected  Step = "elected"
+	Officers Step = "officers"
+	Filed    Step = "filed"
+)
+
+// Steps are in the order in which they are taken.
+var Steps = []Step{Applied, Prepared, Posted, Convened, Elected, Officers, Filed}
+
+// StepNames are the office's words.
+var StepNames = map[Step]string{
+	Applied: "收到成立申请", Prepared: "成立筹备组", Posted: "公示筹备事项", Convened: "召开业主大会",
+	Elected: "选出委员", Officers: "推选主任、副主任", Filed: "备案",
+}
+
+// Progress is what is known of a founding.
+type Progress struct {
+	Done     map[Step]quantity.Date
+	OpensOn  quantity.Date // of the published election, also while that day is ahead
+	SealedOn quantity.Date // of the latest election that has chosen anybody
+}
+
+// Due returns the last day for a step that is not done; none where no period runs yet, or a
+// later step is done. It is provisional while it is counted from a day that may still move.
+//
+// Law: Civil Code art. 201, the day on which a period begins is not counted. Choice: the
+// days for filing run from the seal at which the committee reaches its least size.
+func (r Rules) Due(step Step, p Progress) (due quantity.Date, provisional bool) {
+	if p.hasReached(step) {
+		return "", false
+	}
+	switch step {
+	case Prepared:
+		return addDays(p.Done[Applied], r.PrepareDays), false
+	case Posted:
+		if p.OpensOn != "" {
+			return p.OpensOn.AddDays(-r.PostDays), false
+		}
+		return addDays(p.Done[Prepared], r.MeetingDays-r.PostDays), p.Done[Prepared] != ""
+	case Convened:
+		return addDays(p.Done[Prepared], r.MeetingDays), false
+	case Officers:
+		return addDays(p.Done[Elected], r.OfficersDays), false
+	case Filed:
+		if p.Done[Elected] == "" {
+			return addDays(p.SealedOn, r.FilingDays), p.SealedOn != ""
+		}
+		return p.Done[Elected].AddDays(r.FilingDays), false
+	case Applied, Elected:
+	}
+	return "", false
+}
+
+// hasReached reports whether a step, or one after it, is done.
+func (p Progress) hasReached(step Step) bool {
+	from := false
+	for _, s := range Steps {
+		if from = from || s == step; from && p.Done[s] != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// Next returns the step after the last one that is done; none when all are.
+func (p Progress) Next() Step {
+	for _, s := range Steps {
+		if !p.hasReached(s) {
+			return s
+		}
+	}
+	return ""
+}
+
+func addDays(from quantity.Date, days int) quantity.Date {
+	if from == "" {
+		return ""
+	}
+	return from.AddDays(days)
+}

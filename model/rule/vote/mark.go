@@ -1,0 +1,110 @@
+package vote
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Method is what a motion asks for.
+type Method string
+
+// The methods. An Assembly (业主大会) decides nothing itself: it carries motions of the other three on one ballot.
+const (
+	YesNo     Method = "yes_no"
+	ChooseOne Method = "choose_one"
+	Election  Method = "election"
+	Assembly  Method = "assembly"
+)
+
+// HasOptions reports whether agreeing means naming options.
+func (m Method) HasOptions() bool { return m == ChooseOne || m == Election }
+
+// A Mark is what a ballot says on one question. With options, Agree names the chosen and Oppose is
+// 都不同意. Invalid is a question that was spoiled on an otherwise valid paper.
+type Mark struct {
+	MotionID string   `json:"motion_id"`
+	Choice   Choice   `json:"choice"`
+	Options  []string `json:"options,omitempty"` // in printed order
+}
+
+// MarkOn returns what a ballot says on a question: its mark, or without one the ballot's own choice.
+//
+// Choice: a question left blank on a signed paper is an abstention, and an invalid paper is invalid on
+// every question (docs/adr/0032-assemblies.md).
+func MarkOn(motionID string, choice Choice, marks []Mark) Mark {
+	if choice != Invalid {
+		for _, m := range marks {
+			if m.MotionID == motionID {
+				return m
+			}
+		}
+	}
+	return Mark{MotionID: motionID, Choice: choice}
+}
+
+// KeyOf returns a text that is equal for ballots with the same marks, whatever the order of the ticks.
+func KeyOf(marks []Mark) string {
+	var key strings.Builder
+	for _, m := range marks {
+		key.WriteString(m.MotionID + " " + string(m.Choice))
+		for _, code := range slices.Sorted(slices.Values(m.Options)) {
+			key.WriteString(" " + strconv.Itoa(len(code)) + ":" + code)
+		}
+		key.WriteByte('\n')
+	}
+	return key.String()
+}
+
+// A Question is what may be marked on one motion. A yes/no question has no Codes and no Seats.
+type Question struct {
+	MotionID string
+	Codes    []string // in printed order
+	Seats    int
+}
+
+// Flaw is why a mark cannot stand on a question; the zero value is none.
+type Flaw int
+
+// The flaws.
+const (
+	NoFlaw Flaw = iota
+	NothingTicked
+	TooManyTicks
+	TickedTwice
+	UnknownOption
+	TicksWithoutAgreeing
+)
+
+// FindFlaw checks a mark: agreement names 1 to Seats different options, and no other choice names any.
+//
+// Law: estates' election rules void a ballot with more ticks than seats and take one with fewer.
+func (q Question) FindFlaw(m Mark) Flaw {
+	for i, code := range m.Options {
+		switch {
+		case !slices.Contains(q.Codes, code):
+			return UnknownOption
+		case slices.Contains(m.Options[:i], code):
+			return TickedTwice
+		}
+	}
+	switch ticks := len(m.Options); {
+	case m.Choice != Agree && ticks > 0:
+		return TicksWithoutAgreeing
+	case ticks > q.Seats:
+		return TooManyTicks
+	case m.Choice == Agree && ticks == 0 && q.Seats > 0:
+		return NothingTicked
+	}
+	return NoFlaw
+}
+
+// InPrintedOrder returns the ticked codes as the question lists them.
+func (q Question) InPrintedOrder(ticked []string) (codes []string) {
+	for _, code := range q.Codes {
+		if slices.Contains(ticked, code) {
+			codes = append(codes, code)
+		}
+	}
+	return codes
+}

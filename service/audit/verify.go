@@ -1,0 +1,110 @@
+package audit
+
+import (
+	"context"
+	"crypto/hmac"
+	"fmt"
+	"time"
+
+	"gongdi/model"
+)
+
+// batch is how many lines are numbered or verified at once.
+const batch = 500
+
+// mostListed bounds the gaps and changed lines that a Integrity lists; all are counted.
+const mostListed = 100
+
+// Integrity says whether the log is as it was written.
+type Integrity struct {
+	Intact     bool          `json:"intact"`
+	Lines      int64         `json:"lines" doc:"that were checked, of all areas"`
+	Unnumbered int64         `json:"unnumbered" doc:"of these, so new that their deletion would not show yet"`
+	Missing    int64         `json:"missing" doc:"at least so many lines were deleted"`
+	Gaps       []NumberGap   `json:"gaps" doc:"the first 100"`
+	Changed    int64         `json:"changed" doc:"lines that were changed, moved or added from outside"`
+	ChangedAt  []ChangedLine `json:"changed_lines" doc:"the first 100"`
+	CheckedAt  time.Time     `json:"checked_at"`
+}
+
+// NumberGap is a run of numbers that no line has.
+type NumberGap struct {
+	First  int64      `json:"first"`
+	Last   int64      `json:"last"`
+	After  *time.Time `json:"after,omitempty" doc:"the line before the gap; none at the beginning"`
+	Before *time.Time `json:"before,omitempty" doc:"the line after the gap; none at the end"`
+}
+
+// ChangedLine is a line whose content or number does not match its MAC.
+type ChangedLine struct {
+	ID     string    `json:"id"`
+	Number int64     `json:"number"`
+	At     time.Time `json:"at"`
+}
+
+func (l *Log) isIntact(e *model.AuditEntry) bool {
+	return hmac.Equal([]byte(e.Seal), []byte(l.sealLine(e))) &&
+		(e.Number == 0 && e.NumberMAC == "" || hmac.Equal([]byte(e.NumberMAC), []byte(l.numberMAC(e.Number, e))))
+}
+
+// Verify reads the whole log and reports deleted, changed and reordered lines. It writes nothing.
+func (l *Log) Verify(ctx context.Context) (Integrity, error) {
+	l.verifying.Lock() // one at a time: it reads every line
+	defer l.verifying.Unlock()
+	end, err := l.findEnd(l.DB.Read(ctx))
+	if err != nil {
+		return Integrity{}, err
+	}
+	scan := verification{Integrity: Integrity{CheckedAt: l.Now()}, end: end.number}
+	for query := l.DB.Read(ctx); ; {
+		var lines []model.AuditEntry
+		if err := query.Order("number, id").Limit(batch).Find(&lines).Error; err != nil {
+			return Integrity{}, fmt.Errorf("verify the audit log: %w", err)
+		}
+		for i := range lines {
+			scan.addLine(&lines[i], l.isIntact(&lines[i]))
+		}
+		if len(lines) < batch {
+			break
+		}
+		last := lines[batch-1]
+		query = l.DB.Read(ctx).Where("number >= ? AND (number > ? OR id > ?)", last.Number, last.Number, last.ID)
+	}
+	scan.addGap(end.number, nil)
+	scan.Intact = scan.Missing == 0 && scan.Changed == 0
+	return scan.Integrity, nil
+}
+
+// verification is a Integrity in the making; lines come in the order of their numbers.
+type verification struct {
+	Integrity
+	end, reached int64
+	reachedAt    *time.Time
+}
+
+func (v *verification) addLine(e *model.AuditEntry, intact bool) {
+	v.Lines++
+	if !intact {
+		if v.Changed++; v.Changed <= mostListed {
+			v.ChangedAt = append(v.ChangedAt, ChangedLine{ID: e.ID, Number: e.Number, At: e.At})
+		}
+	}
+	switch {
+	case e.Number <= 0:
+		v.Unnumbered++
+	case intact || e.Number <= v.end: // a made-up number beyond the end proves no gap
+		v.addGap(e.Number-1, new(e.At))
+		v.reached, v.reachedAt = e.Number, new(e.At)
+	}
+}
+
+// addGap records the numbers up to last that were not reached.
+func (v *verification) addGap(last int64, before *time.Time) {
+	if last <= v.reached {
+		return
+	}
+	v.Missing += last - v.reached
+	if len(v.Gaps) < mostListed {
+		v.Gaps = append(v.Gaps, NumberGap{First: v.reached + 1, Last: last, After: v.reachedAt, Before: before})
+	}
+}

@@ -1,0 +1,60 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+)
+
+const whereTheKeyIs = "put your copy of the file back (mode 0600), or run gongdi restore into a new database: " +
+	"every backup holds the key"
+
+// What can be wrong with the data key of a database in use.
+var (
+	ErrDataKeyMissing = errors.New("the data key is missing and this database is in use, so no new one is made; " +
+		whereTheKeyIs)
+	ErrDataKeyOther = errors.New("the data key is not this database's; " + whereTheKeyIs)
+)
+
+// OpenDataKey opens the key file of a database. A missing one is made only if create is set
+// and the database holds nothing encrypted.
+func OpenDataKey(ctx context.Context, db *store.DB, path string, create bool) (*vault.Vault, error) {
+	sample, err := readSample(ctx, db)
+	if err != nil {
+		return nil, err
+	}
+	keys, err := vault.Open(path, create && sample == "")
+	if errors.Is(err, vault.ErrNoKey) && sample != "" {
+		err = ErrDataKeyMissing
+	} else if err == nil {
+		if _, wrong := keys.Reveal(signingKey, sample); wrong != nil {
+			err = ErrDataKeyOther
+		}
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return keys, nil
+}
+
+// IsInUse reports whether a database holds anything encrypted.
+func IsInUse(ctx context.Context, db *store.DB) (bool, error) {
+	sample, err := readSample(ctx, db)
+	return sample != "", err
+}
+
+const signingKey vault.Field = "signing_key.private"
+
+// readSample returns the encrypted signing key, which is the first thing that a database encrypts.
+func readSample(ctx context.Context, db *store.DB) (sample string, _ error) {
+	if there, err := db.HasTable(ctx, "signing_keys"); err != nil || !there {
+		return "", err
+	}
+	if err := db.Read(ctx).Raw("SELECT private_key FROM signing_keys LIMIT 1").Scan(&sample).Error; err != nil {
+		return "", fmt.Errorf("see whether the database is in use: %w", err)
+	}
+	return sample, nil
+}

@@ -1,0 +1,180 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/audit"
+	"gongdi/service/settings"
+)
+
+// Why a backup is not made.
+var (
+	ErrNoPassphrase = fault.New(fault.Conflict, "backup_passphrase_unset", "尚未设置备份口令，系统不会自动备份")
+	ErrSwitchedOff  = fault.New(fault.Conflict, "backup_switched_off", "演示模式不备份")
+)
+
+const (
+	nightlyHour = 2                // Beijing time
+	retryAfter  = time.Hour        // a failed attempt
+	heartbeat   = 30 * time.Second // of a running backup
+	deadAfter   = 5 * time.Minute  // without a heartbeat
+)
+
+// Service makes the automatic backups of a server. Every replica may run it.
+type Service struct {
+	Source
+	Vault *vault.Vault
+	Audit *audit.Log
+	// Folder is where backups go unless another is stored; empty switches them off.
+	Folder      string
+	FolderFixed bool // by the environment, which prevails over a stored one
+}
+
+// console is who makes a backup that nobody asked for in the browser.
+var console = model.Caller{Kind: "console"}
+
+// readSettings returns the folder and the stored settings.
+func (s *Service) readSettings(ctx context.Context) (folder string, stored map[string]string, err error) {
+	if stored, err = settings.Load(ctx, s.DB, s.Vault); err != nil || s.FolderFixed || s.Folder == "" {
+		return s.Folder, stored, err
+	}
+	return cmp.Or(stored[settings.BackupFolder], s.Folder), stored, nil
+}
+
+// Request asks for a backup now; the next replica to look makes it. While one is under way it adds none.
+func (s *Service) Request(ctx context.Context, caller model.Caller) error {
+	folder, stored, err := s.readSettings(ctx)
+	switch {
+	case err != nil:
+		return err
+	case folder == "":
+		return ErrSwitchedOff
+	case stored[publicSetting] == "":
+		return ErrNoPassphrase
+	}
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		last, err := readLast(tx, "1 = 1")
+		if err != nil || s.isUnderWay(last) {
+			return err
+		}
+		row := s.newRow(last, model.BackupManual, model.BackupRequested)
+		if isNew, err := store.InsertNew(tx, &row); err != nil || !isNew {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, auditEntry(caller, "request_backup", row))
+	})
+}
+
+// RunDue makes the backup that was requested, or the night's if it is still missing. Of
+// several replicas one does.
+func (s *Service) RunDue(ctx context.Context) error {
+	folder, stored, err := s.readSettings(ctx)
+	if err != nil || folder == "" || stored[publicSetting] == "" {
+		return err
+	}
+	row, err := s.claimDue(ctx)
+	if err != nil || row == nil {
+		return err
+	}
+	beating, stop := context.WithCancel(ctx)
+	go repeat(beating, heartbeat, func() { s.renew(beating, row.Number) })
+	written, failure := s.writeInto(ctx, folder, stored, nightlyName)
+	stop()
+	noting, cancel := audit.WithoutCancel(ctx)
+	defer cancel()
+	err = store.Tx(noting, s.DB, func(tx *gorm.DB) error { return s.finish(noting, tx, *row, written, failure) })
+	if failure != nil || err != nil {
+		return errors.Join(failure, err)
+	}
+	slog.InfoContext(ctx, "backup verified", "path", written.Path, "bytes", written.Size)
+	return errors.Join(prune(folder, s.Now()), s.removeOldCopy())
+}
+
+func (s *Service) writeInto(ctx context.Context, folder string, stored map[string]string,
+	layout string) (Written, error) {
+	lock, err := storedLock(stored)
+	if err != nil {
+		return Written{}, err
+	}
+	if _, err := s.CheckFolder(folder); err != nil {
+		return Written{}, err
+	}
+	if err := removeLeftovers(folder, s.Now()); err != nil {
+		slog.WarnContext(ctx, "remove what killed backups left", "error", err)
+	}
+	return WriteFile(ctx, s.Source, lock, filepath.Join(folder, s.Now().In(quantity.Shanghai).Format(layout)), true)
+}
+
+// claimDue returns the row of the backup that this replica is to make; nil for none.
+func (s *Service) claimDue(ctx context.Context) (claimed *model.Backup, _ error) {
+	last, err := readLast(s.DB.Read(ctx), "1 = 1")
+	if err != nil {
+		return nil, err
+	}
+	if last.State != model.BackupRequested {
+		if due, err := s.isNightlyDue(ctx, last); err != nil || !due {
+			return nil, err
+		}
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		claimed = nil
+		row, won, err := s.claimAfter(tx, last)
+		if won {
+			claimed = &row
+		}
+		return err
+	})
+	return claimed, err
+}
+
+func (s *Service) claimAfter(tx *gorm.DB, last model.Backup) (row model.Backup, won bool, err error) {
+	if last.State == model.BackupRequested {
+		taken := tx.Exec("UPDATE backups SET state = 'running', alive_at = ? WHERE number = ? AND state = 'requested'",
+			s.now(), last.Number)
+		return last, taken.RowsAffected == 1, taken.Error
+	}
+	row = s.newRow(last, model.BackupNightly, model.BackupRunning)
+	won, err = store.InsertNew(tx, &row)
+	return row, won, err
+}
+
+func (s *Service) isNightlyDue(ctx context.Context, last model.Backup) (bool, error) {
+	pause := retryAfter
+	if last.Problem == interrupted {
+		pause = deadAfter
+	}
+	if s.isUnderWay(last) || last.State == model.BackupFailed && s.Now().Sub(last.AliveAt) < pause {
+		return false, nil
+	}
+	good, err := readLast(s.DB.Read(ctx), "state = 'verified' AND kind IN ('nightly', 'manual')")
+	day := s.Now().In(quantity.Shanghai).Add(-nightlyHour * time.Hour)
+	night := time.Date(day.Year(), day.Month(), day.Day(), nightlyHour, 0, 0, 0, quantity.Shanghai)
+	return good.StartedAt.Before(night), err
+}
+
+func (s *Service) isUnderWay(b model.Backup) bool {
+	return b.State == model.BackupRequested || b.State == model.BackupRunning && s.Now().Sub(b.AliveAt) < deadAfter
+}
+
+func (s *Service) renew(ctx context.Context, number int64) {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return tx.Exec("UPDATE backups SET alive_at = ? WHERE number = ?", s.now(), number).Error
+	})
+	if err != nil && ctx.Err() == nil {
+		slog.WarnContext(ctx, "note that the backup is running", "error", err)
+	}
+}
+
+func (s *Service) now() time.Time { return s.Now().UTC().Truncate(time.Millisecond) }

@@ -1,0 +1,81 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"log/slog"
+	"os"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// copySuffix ends the name of the copy that an office without a passphrase gets before a migration.
+const copySuffix = ".before-upgrade"
+
+// Migrate backs a SQLite database up and then migrates it. Without a passphrase, or without a
+// Vault, it warns, copies the database's file where there is room, and migrates all the same.
+func (s *Service) Migrate(ctx context.Context) error {
+	written, err := s.writeBeforeUpgrade(ctx)
+	switch {
+	case errors.Is(err, ErrNoPassphrase):
+		slog.WarnContext(ctx, "no backup passphrase is set, so no backup was made before migrating: "+
+			"an administrator sets one on the status page of the console")
+		if err := s.copyDatabase(ctx); err != nil {
+			slog.WarnContext(ctx, "the database was not copied before migrating", "error", err)
+		}
+	case errors.Is(err, ErrExists): // another process is migrating too
+	case err != nil:
+		return errors.Join(errors.New("nothing was migrated, because the backup before it failed; "+
+			"mend that, or run gongdi migrate --no-backup"), err)
+	}
+	if err := store.Migrate(ctx, s.DB); err != nil || written.Path == "" {
+		return err
+	}
+	return s.Record(ctx, model.BackupUpgrade, written)
+}
+
+func (s *Service) writeBeforeUpgrade(ctx context.Context) (Written, error) {
+	hasSettings, err := s.DB.HasTable(ctx, "settings")
+	if err != nil {
+		return Written{}, err
+	}
+	if !hasSettings || s.Vault == nil {
+		return Written{}, ErrNoPassphrase
+	}
+	folder, stored, err := s.readSettings(ctx)
+	if err != nil {
+		return Written{}, err
+	}
+	return s.writeInto(ctx, folder, stored, upgradeName)
+}
+
+func (s *Service) copyDatabase(ctx context.Context) error {
+	size, err := s.DB.Size(ctx)
+	free, freeErr := s.DB.Free()
+	if err = errors.Join(err, freeErr); err != nil {
+		return err
+	}
+	if free < files.Reserve+2*size { // the migration needs room too
+		return ErrNoRoom
+	}
+	if err := s.DB.CopyTo(ctx, s.DB.Path()+copySuffix); err != nil {
+		return err
+	}
+	slog.InfoContext(ctx, "copied the database before migrating", "path", s.DB.Path()+copySuffix)
+	return nil
+}
+
+// removeOldCopy removes the copy of before an upgrade once it has expired.
+func (s *Service) removeOldCopy() error {
+	if s.DB.Path() == "" {
+		return nil
+	}
+	info, err := os.Stat(s.DB.Path() + copySuffix)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && s.Now().Sub(info.ModTime()) < upgradeKept {
+		return nil
+	}
+	return errors.Join(err, os.Remove(s.DB.Path()+copySuffix))
+}

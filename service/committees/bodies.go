@@ -1,0 +1,152 @@
+package committees
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+)
+
+// What is refused of a body.
+var (
+	ErrBodyEnded       = fault.New(fault.Conflict, "body_ended", "这个组织已经终止")
+	ErrCommitteeStands = fault.New(fault.Conflict, "committee_stands", "本小区已有在任的业主委员会，请先登记终止")
+)
+
+// BodyPapers is what the papers of a residents' body belong to.
+func BodyPapers(id string) model.About { return model.About{Type: "resident_body", ID: id} }
+
+// HasBody refuses with not found a body that is not of the estate.
+func (s *Service) HasBody(ctx context.Context, estateID, id string) error {
+	_, err := store.One[model.ResidentBody](s.DB.Read(ctx), "body "+id,
+		"SELECT * FROM resident_bodies WHERE estate_id = ? AND id = ?", estateID, id)
+	return err
+}
+
+// EnterBody records a committee or a group from its papers, with the members that they name.
+func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.Estate, b model.ResidentBody,
+	people []NewMember, papers []string) error {
+	if b.SetUpOn > s.today() || b.RecordedOn > s.today() || b.RecordedOn != "" && b.RecordedOn < b.SetUpOn {
+		return fault.InvalidField("body.set_up_on", "日期不能在将来，备案不能早于成立")
+	}
+	b.ID, b.EstateID, b.AreaCode, b.StaffID, b.EnteredAt = store.NewID(), e.ID, e.AreaCode, caller.ID, s.Now()
+	b.Source = model.SourcePapers
+	return s.change(ctx, caller, e, "set_up", "", func(tx *gorm.DB, r *records) error {
+		if err := r.checkTerm(&b); err != nil {
+			return err
+		}
+		for _, election := range r.elections { // a yes/no vote on a list of names, which the papers hold
+			if b.Kind == model.Committee && !election.Motion.HasOptions() && election.Outcome == vote.Passed &&
+				quantity.DateOf(election.SealedAt) <= b.SetUpOn {
+				b.MotionID = election.Motion.ID
+			}
+		}
+		if err := saveRow(tx, &b); err != nil {
+			return err
+		}
+		if err := s.addFromPapers(tx, r, &b, people); err != nil {
+			return err
+		}
+		return files.Attach(tx, caller, BodyPapers(b.ID), papers, "body.file_ids")
+	})
+}
+
+// checkTerm refuses a term that is too long, or by which a second committee would stand.
+func (r *records) checkTerm(b *model.ResidentBody) error {
+	switch latest := r.rules.LatestTermEnd(b.SetUpOn); {
+	case b.TermEndsOn != "" && b.TermEndsOn < b.SetUpOn:
+		return fault.InvalidField("body.term_ends_on", "任期届满日不能早于成立日期")
+	case b.Kind == model.Committee && b.TermEndsOn > latest:
+		return fault.InvalidField("body.term_ends_on",
+			fmt.Sprintf("任期最长 %d 年，届满日不能晚于%s", r.rules.TermYears, latest.Words()))
+	}
+	if b.Kind == model.Committee && b.StandsOn(r.today) && slices.ContainsFunc(r.bodies, func(o model.ResidentBody) bool {
+		return o.ID != b.ID && o.Kind == model.Committee && o.StandsOn(r.today)
+	}) {
+		return ErrCommitteeStands
+	}
+	return nil
+}
+
+// Amendment completes or corrects the record of a body. What is empty stays as it is.
+type Amendment struct {
+	TermEndsOn, RecordedOn quantity.Date
+	People                 []NewMember // are added
+	Papers                 []string    // are added
+	Reason                 string
+}
+
+// AmendBody records a body's term, its filing, further papers, and members that its papers name.
+// The filing completes the body's founding.
+func (s *Service) AmendBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, a Amendment) error {
+	return s.change(ctx, caller, e, "amend_body", a.Reason, func(tx *gorm.DB, r *records) error {
+		b, err := r.findOpenBody(id)
+		if err != nil {
+			return err
+		}
+		if a.TermEndsOn != "" && a.TermEndsOn != b.TermEndsOn {
+			if b.TermEndsOn != "" && a.Reason == "" {
+				return fault.InvalidField("body.reason", "更正任期须写明依据")
+			}
+			b.TermEndsOn = a.TermEndsOn
+			if err := r.checkTerm(b); err != nil {
+				return err
+			}
+		}
+		if a.RecordedOn != "" {
+			b.RecordedOn = a.RecordedOn
+			if err := s.recordFiling(tx, r, b); err != nil {
+				return err
+			}
+		}
+		return cmp.Or(s.addFromPapers(tx, r, b, a.People), saveRow(tx, b),
+			files.Attach(tx, caller, BodyPapers(b.ID), a.Papers, "body.file_ids"))
+	})
+}
+
+func (s *Service) recordFiling(tx *gorm.DB, r *records, b *model.ResidentBody) error {
+	if err := s.checkDay("body.recorded_on", b.RecordedOn, b.SetUpOn, "成立日期"); err != nil {
+		return err
+	}
+	return s.closeFoundingOf(tx, r, b, model.FoundingFiled)
+}
+
+func (r *records) findOpenBody(id string) (*model.ResidentBody, error) {
+	b, err := r.findBody(id)
+	if err == nil && b.EndedOn != "" {
+		return nil, ErrBodyEnded
+	}
+	return b, err
+}
+
+// EndBody records the day from which a body is no more.
+func (s *Service) EndBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, on quantity.Date,
+	reason string) error {
+	return s.change(ctx, caller, e, "end_body", reason, func(tx *gorm.DB, r *records) error {
+		b, err := r.findOpenBody(id)
+		if err != nil {
+			return err
+		}
+		if on < b.SetUpOn {
+			return ErrBodyEnded.At("body.on", "终止日期不能早于成立日期（"+b.SetUpOn.Words()+"）")
+		}
+		return s.endBody(tx, r, b, on)
+	})
+}
+
+func (s *Service) endBody(tx *gorm.DB, r *records, b *model.ResidentBody, on quantity.Date) error {
+	b.EndedOn = on
+	if err := saveRow(tx, b); err != nil {
+		return err
+	}
+	return s.closeFoundingOf(tx, r, b, model.FoundingAbandoned)
+}

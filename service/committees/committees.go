@@ -1,0 +1,98 @@
+// Package committees stores an estate's owners' committee (业主委员会) and residents' groups
+// with their members, and leads a founding from the application to the filing.
+package committees
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/committee"
+	"gongdi/service/audit"
+	"gongdi/service/county"
+	"gongdi/service/evidence"
+)
+
+// Service holds what committees depend on.
+type Service struct {
+	DB    *store.DB
+	Vault *vault.Vault
+	Audit *audit.Log
+	Key   *evidence.Key // that results are checked against
+	store.Clock
+}
+
+const (
+	nameField      vault.Field = "body_member.name"
+	preparersField vault.Field = "founding.preparers"
+	minutesField   vault.Field = "founding.minutes"
+)
+
+func (s *Service) today() quantity.Date { return quantity.DateOf(s.Now()) }
+
+// change runs an edit on an estate's records, which nobody else changes meanwhile, and audits it.
+func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Estate, verb, reason string,
+	edit func(tx *gorm.DB, r *records) error) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := s.DB.HoldRows(tx, "estates", "id = ?", e.ID); err != nil {
+			return err
+		}
+		r, err := s.readRecords(tx, e)
+		if err != nil {
+			return err
+		}
+		if err := edit(tx, r); err != nil {
+			return err
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.SettleKeeping, e, verb, reason)
+	})
+}
+
+// saveRow inserts an entity, or replaces the one with its id.
+func saveRow(tx *gorm.DB, row any) error {
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(row).Error; err != nil {
+		return fmt.Errorf("store a %T: %w", row, err)
+	}
+	return nil
+}
+
+// checkDay refuses a day in the future, or before the one that it must follow.
+func (s *Service) checkDay(at string, day, earliest quantity.Date, event string) error {
+	switch {
+	case day > s.today():
+		return fault.InvalidField(at, "日期不能晚于今天")
+	case day < earliest:
+		return fault.InvalidField(at, "不能早于"+event+"（"+earliest.Words()+"）")
+	}
+	return nil
+}
+
+// RulesOf returns the periods and sizes of the street that an area lies in.
+func (s *Service) RulesOf(ctx context.Context, areaCode string) (committee.Rules, error) {
+	return county.ReadCommitteeRules(s.DB.Read(ctx), areaCode)
+}
+
+// SetRules sets the periods and sizes of the caller's street. They apply to steps that are not done yet.
+func (s *Service) SetRules(ctx context.Context, caller model.Caller, r committee.Rules) error {
+	switch {
+	case r.MostMembers < r.LeastMembers:
+		return fault.InvalidField("body.most_members", "委员人数上限不能少于下限")
+	case r.MeetingDays < r.PostDays:
+		return fault.InvalidField("body.meeting_days", "召开业主大会的期限不能短于会前公示的天数")
+	}
+	street := model.StreetOf(caller.AreaCode)
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := county.SaveCommitteeRules(tx, street, r); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.SetCommitteeRules, Verb: "set",
+			ObjectType: "area", ObjectID: street, AreaCode: street})
+	})
+}

@@ -1,0 +1,292 @@
+package committees
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/committee"
+	"gongdi/model/rule/roster"
+	"gongdi/service/registry"
+	"gongdi/service/voting"
+)
+
+// What is refused of a founding.
+var (
+	ErrNoFounding    = fault.New(fault.Conflict, "no_founding", "本小区没有正在进行的业主委员会筹建")
+	ErrTooFewElected = fault.New(fault.Conflict, "too_few_elected", "当选委员不足最低人数，业主委员会尚不能成立")
+	ErrFormed        = fault.New(fault.Conflict, "committee_formed", "业主委员会已经成立；需要撤销的，请登记终止")
+)
+
+// FoundingPapers is what the papers of a founding belong to: the application, pictures of what was posted.
+func FoundingPapers(id string) model.About { return model.About{Type: "founding", ID: id} }
+
+// Preparer is a member of the preparatory group (筹备组).
+type Preparer struct {
+	Name string `json:"name" minLength:"1" maxLength:"100"`
+	Role string `json:"role" enum:"@preparer_role"`
+}
+
+// PreparerWords are whom a preparer stands for.
+var PreparerWords = map[string]string{
+	"leader": "组长（街道代表）", "community": "居委会代表", "developer": "建设单位代表", "owner": "业主代表",
+	"other": "其他单位代表",
+}
+
+// StepEntry is one of the steps that the office records before the election.
+type StepEntry struct {
+	On        quantity.Date `json:"on" format:"date"`
+	Preparers []Preparer    `json:"preparers,omitempty" maxItems:"31" doc:"with the step prepared"`
+	Papers    []string      `json:"file_ids,omitempty" maxItems:"20" doc:"are added to the file"`
+}
+
+// RecordStep records or corrects the application, the preparatory group or the posting. The first opens the file.
+func (s *Service) RecordStep(ctx context.Context, caller model.Caller, e *model.Estate, step committee.Step,
+	entry StepEntry) error {
+	return s.change(ctx, caller, e, "record_founding", committee.StepNames[step], func(tx *gorm.DB, r *records) error {
+		f := s.ensureFounding(r)
+		days := map[committee.Step]*quantity.Date{
+			committee.Applied: &f.AppliedOn, committee.Prepared: &f.PreparedOn, committee.Posted: &f.PostedOn,
+		}
+		if days[step] == nil {
+			return fault.ErrNotFound
+		}
+		*days[step] = entry.On
+		if err := s.checkStepOrder(step, r.progressOf(f)); err != nil {
+			return err
+		}
+		if step == committee.Prepared {
+			text, err := encodePreparers(entry.Preparers)
+			if err != nil {
+				return err
+			}
+			f.Preparers = s.Vault.Seal(preparersField, text)
+		}
+		return cmp.Or(saveRow(tx, f), files.Attach(tx, caller, FoundingPapers(f.ID), entry.Papers, "body.file_ids"))
+	})
+}
+
+// checkStepOrder refuses a day in the future, before an earlier step's, or after a later step's.
+func (s *Service) checkStepOrder(step committee.Step, p committee.Progress) error {
+	on, at := p.Done[step], slices.Index(committee.Steps, step)
+	for _, earlier := range committee.Steps[:at+1] {
+		if err := s.checkDay("body.on", on, p.Done[earlier], committee.StepNames[earlier]); err != nil {
+			return err
+		}
+	}
+	for _, later := range committee.Steps[at+1:] {
+		if day := p.Done[later]; day != "" && day < on {
+			return fault.InvalidField("body.on", "不能晚于"+committee.StepNames[later]+"（"+day.Words()+"）")
+		}
+	}
+	return nil
+}
+
+func encodePreparers(given []Preparer) (string, error) {
+	if len(given) == 0 {
+		return "", fault.InvalidField("body.preparers", "请填写筹备组成员")
+	}
+	list := slices.Clone(given)
+	for i := range list {
+		if list[i].Name = roster.Clean(list[i].Name, registry.NameLimit); roster.IsBlank(list[i].Name) {
+			return "", fault.InvalidField(fmt.Sprintf("body.preparers[%d].name", i), "请填写姓名")
+		}
+	}
+	text, err := json.Marshal(list)
+	return string(text), err
+}
+
+func (s *Service) decodePreparers(f *model.Founding) (list []Preparer, err error) {
+	text, err := s.Vault.Reveal(preparersField, f.Preparers)
+	if err == nil && text != "" {
+		err = json.Unmarshal([]byte(text), &list)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the preparatory group of founding %s: %w", f.ID, err)
+	}
+	return list, nil
+}
+
+// ensureFounding returns the open founding, or a new one that is not stored yet.
+func (s *Service) ensureFounding(r *records) *model.Founding {
+	if f := r.openFounding(); f != nil {
+		return f
+	}
+	return &model.Founding{ID: store.NewID(), EstateID: r.estate.ID, AreaCode: r.estate.AreaCode,
+		Stage: model.FoundingOpen, OpenedAt: s.Now()}
+}
+
+// progressOf gathers the days of a founding from its row, the elections and its committee.
+func (r *records) progressOf(f *model.Founding) committee.Progress {
+	p := committee.Progress{Done: map[committee.Step]quantity.Date{
+		committee.Applied: f.AppliedOn, committee.Prepared: f.PreparedOn, committee.Posted: f.PostedOn,
+		committee.Convened: f.ConvenedOn, committee.Elected: f.ElectedOn,
+	}, OpensOn: f.ConvenedOn}
+	if b := findFirst(r.bodies, func(b *model.ResidentBody) bool { return b.ID == f.BodyID }); b != nil {
+		p.Done[committee.Officers], p.Done[committee.Filed] = b.SetUpOn, b.RecordedOn
+		return p
+	}
+	if e := r.findMeeting(f); e != nil {
+		if p.OpensOn = quantity.DateOf(e.Motion.OpensAt); p.OpensOn <= r.today {
+			p.Done[committee.Convened] = p.OpensOn
+		}
+	}
+	if n := len(r.next.Rounds); n > 0 {
+		p.SealedOn, p.Done[committee.Elected] = r.next.Rounds[n-1].SealedOn, r.next.ReachedOn(r.rules.LeastMembers)
+	}
+	return p
+}
+
+// findMeeting returns the election with which a founding's meeting opens: the one that has chosen its first
+// members, or else the latest for a whole committee that was not over when the file was opened.
+func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
+	for i := range r.elections {
+		e := &r.elections[i]
+		if len(r.next.Rounds) > 0 && e.Motion.ID == r.next.Rounds[0].MotionID {
+			return e
+		}
+		if e.Motion.Contest.Seats >= r.rules.LeastMembers && r.bodyElectedBy(e.Motion.ID) == "" &&
+			(e.Motion.Stage != model.StageSealed || e.SealedAt.After(f.OpenedAt)) {
+			found = e
+		}
+	}
+	return found
+}
+
+// closeFoundingOf closes the open founding that has led to a body.
+func (s *Service) closeFoundingOf(tx *gorm.DB, r *records, b *model.ResidentBody, stage model.FoundingStage) error {
+	f := r.openFounding()
+	if f == nil || f.BodyID != b.ID {
+		return nil
+	}
+	f.Stage, f.ClosedAt = stage, new(s.Now())
+	return saveRow(tx, f)
+}
+
+// AbandonFounding closes a founding that will lead to no committee. Its elections form none afterwards.
+func (s *Service) AbandonFounding(ctx context.Context, caller model.Caller, e *model.Estate, reason string) error {
+	return s.change(ctx, caller, e, "abandon_founding", reason, func(tx *gorm.DB, r *records) error {
+		f := s.ensureFounding(r)
+		switch {
+		case r.openFounding() == nil && len(r.next.Rounds) == 0:
+			return ErrNoFounding
+		case f.BodyID != "":
+			return ErrFormed
+		}
+		f.Stage, f.ClosedAt = model.FoundingAbandoned, new(s.Now())
+		return saveRow(tx, f)
+	})
+}
+
+// FirstMeeting is the meeting at which the elected members choose their officers.
+type FirstMeeting struct {
+	Name       string        `json:"name,omitempty" maxLength:"100" doc:"of the committee; by default after the estate"`
+	On         quantity.Date `json:"on" format:"date"`
+	Place      string        `json:"place" minLength:"1" maxLength:"100"`
+	Director   string        `json:"director" minLength:"1" maxLength:"100" doc:"the key of an elected member"`
+	Deputies   []string      `json:"deputies" minItems:"1" maxItems:"5" uniqueItems:"true" doc:"their keys"`
+	TermEndsOn quantity.Date `json:"term_ends_on" format:"date"`
+	Minutes    string        `json:"minutes,omitempty" maxLength:"2000" doc:"what else was decided"`
+	Replace    bool          `json:"replace,omitempty" doc:"the committee that stands ends on that day (换届)"`
+	Papers     []string      `json:"file_ids,omitempty" maxItems:"20"`
+}
+
+// candidateKey names an option of an election.
+func candidateKey(motionID, code string) string { return motionID + ":" + code }
+
+// Form makes a committee of the members whom the signed results have elected.
+func (s *Service) Form(ctx context.Context, caller model.Caller, e *model.Estate, m FirstMeeting) error {
+	return s.change(ctx, caller, e, "form_committee", "", func(tx *gorm.DB, r *records) error {
+		electedOn := r.next.ReachedOn(r.rules.LeastMembers)
+		if electedOn == "" {
+			return ErrTooFewElected
+		}
+		last := r.next.Members[len(r.next.Members)-1]
+		if err := s.checkDay("body.on", m.On, last.SealedOn, "选举结果封存之日"); err != nil {
+			return err
+		}
+		if err := s.endPredecessors(tx, r, m); err != nil {
+			return err
+		}
+		b := &model.ResidentBody{
+			ID: store.NewID(), EstateID: e.ID, AreaCode: e.AreaCode, Kind: model.Committee,
+			Name:    cmp.Or(roster.Clean(m.Name, 100), store.FitColumn(e.Name, 95)+"业主委员会"),
+			Members: len(r.next.Members), SetUpOn: m.On, TermEndsOn: m.TermEndsOn, MotionID: r.next.Rounds[0].MotionID,
+			Source: model.SourceVote, StaffID: caller.ID, EnteredAt: s.Now(),
+		}
+		rows := newElectedMembers(b, 1, r.next.Members, r.next.Alternates)
+		if err := cmp.Or(r.checkTerm(b), assignOffices(rows, m)); err != nil {
+			return err
+		}
+		for _, row := range rows {
+			row.FirstOffice = row.Office
+			if err := s.saveMember(tx, row); err != nil {
+				return err
+			}
+		}
+		f := s.ensureFounding(r)
+		f.ConvenedOn, f.ElectedOn = r.progressOf(f).OpensOn, electedOn
+		f.BodyID, f.Place, f.Minutes = b.ID, m.Place, s.Vault.Seal(minutesField, m.Minutes)
+		return cmp.Or(saveRow(tx, b), saveRow(tx, f), files.Attach(tx, caller, BodyPapers(b.ID), m.Papers, "body.file_ids"))
+	})
+}
+
+// endPredecessors ends the committees that are still on record: one that stands only if the caller says so.
+func (s *Service) endPredecessors(tx *gorm.DB, r *records, m FirstMeeting) error {
+	for i := range r.bodies {
+		b := &r.bodies[i]
+		if b.Kind != model.Committee || b.EndedOn != "" {
+			continue
+		}
+		if b.StandsOn(m.On) && !m.Replace {
+			return ErrCommitteeStands
+		}
+		if err := s.checkDay("body.on", m.On, b.SetUpOn, "上一届成立之日"); err != nil {
+			return err
+		}
+		if err := s.endBody(tx, r, b, min(m.On, cmp.Or(b.TermEndsOn, m.On))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func assignOffices(rows []*member, m FirstMeeting) error {
+	assign := func(key, at string, office model.MemberOffice) error {
+		i := slices.IndexFunc(rows, func(m *member) bool { return candidateKey(m.MotionID, m.OptionCode) == key })
+		switch {
+		case i < 0 || !rows[i].hasSeat():
+			return fault.InvalidField(at, "须从当选委员中推选")
+		case rows[i].Office != model.OfficeMember:
+			return fault.InvalidField(at, "主任和副主任不能是同一人")
+		}
+		rows[i].Office = office
+		return nil
+	}
+	err := assign(m.Director, "body.director", model.OfficeDirector)
+	for i, key := range m.Deputies {
+		err = cmp.Or(err, assign(key, fmt.Sprintf("body.deputies[%d]", i), model.OfficeDeputy))
+	}
+	return err
+}
+
+// FindFoundingOfFile returns the founding of an estate to which a file belongs.
+func (s *Service) FindFoundingOfFile(ctx context.Context, e *model.Estate, fileID string) (model.About, error) {
+	tx := s.DB.Read(ctx)
+	about, err := files.AboutOf(tx, fileID)
+	if err != nil {
+		return about, err
+	}
+	_, err = store.One[model.Founding](tx, "founding "+about.ID,
+		"SELECT * FROM foundings WHERE estate_id = ? AND id = ?", e.ID, about.ID)
+	return FoundingPapers(about.ID), err
+}

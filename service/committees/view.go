@@ -1,0 +1,281 @@
+package committees
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/committee"
+)
+
+// CommitteePage is all that the office sees of an estate's committee.
+type CommitteePage struct {
+	Estate    string          `json:"estate"`
+	Rules     committee.Rules `json:"rules"`
+	Founding  *FoundingView   `json:"founding,omitempty" doc:"the one under way, or that of the standing committee"`
+	Elected   *ElectedView    `json:"elected,omitempty" doc:"whom elections have chosen for a committee not formed yet"`
+	Newcomers []ElectedPerson `json:"newcomers" doc:"chosen for the standing committee, and not listed yet"`
+	Bodies    []BodyView      `json:"bodies" doc:"the newest first"`
+	Tasks     []CommitteeTask `json:"tasks"`
+}
+
+// FoundingView is a founding with its steps.
+type FoundingView struct {
+	ID        string             `json:"id,omitempty" doc:"absent until something is recorded"`
+	Open      bool               `json:"open"`
+	Next      committee.Step     `json:"next,omitempty" enum:"@founding_step"`
+	Steps     []FoundingStepView `json:"steps"`
+	Preparers []Preparer         `json:"preparers"`
+	VoteID    string             `json:"vote_id,omitempty" doc:"the assembly or motion that elects"`
+	Files     []string           `json:"file_ids"`
+	Warnings  []string           `json:"warnings" doc:"what may be objected to"`
+}
+
+// FoundingStepView is one step with its day or its deadline.
+type FoundingStepView struct {
+	Code        committee.Step `json:"code" enum:"@founding_step"`
+	Name        string         `json:"name"`
+	DoneOn      quantity.Date  `json:"done_on,omitempty" format:"date"`
+	DueOn       quantity.Date  `json:"due_on,omitempty" format:"date"`
+	Provisional bool           `json:"provisional" doc:"the deadline may still move"`
+}
+
+// ElectedView is a committee that is elected, or partly so, and not formed.
+type ElectedView struct {
+	Seats     int             `json:"seats"`
+	OpenSeats int             `json:"open_seats"`
+	Lacking   int             `json:"lacking" doc:"members to the least size"`
+	People    []ElectedPerson `json:"people"`
+}
+
+// ElectedPerson is an elected member or an alternate.
+type ElectedPerson struct {
+	Key       string        `json:"key"`
+	Name      string        `json:"name"`
+	Home      string        `json:"home"`
+	Alternate bool          `json:"alternate"`
+	Heads     int64         `json:"heads"`
+	Area      quantity.Area `json:"area_m2"`
+}
+
+// BodyView is a committee or a group with its members.
+type BodyView struct {
+	ID         string             `json:"id"`
+	Kind       model.BodyKind     `json:"kind" enum:"@body_kind"`
+	Name       string             `json:"name"`
+	Source     model.RecordSource `json:"source" enum:"@record_source"`
+	Stands     bool               `json:"stands" doc:"not ended, and within its term"`
+	Members    int                `json:"members" doc:"at its founding"`
+	Vacancies  int                `json:"vacancies"`
+	SetUpOn    quantity.Date      `json:"set_up_on" format:"date"`
+	TermEndsOn quantity.Date      `json:"term_ends_on,omitempty" format:"date"`
+	RecordedOn quantity.Date      `json:"recorded_on,omitempty" format:"date" doc:"备案"`
+	EndedOn    quantity.Date      `json:"ended_on,omitempty" format:"date"`
+	VoteID     string             `json:"vote_id,omitempty" doc:"the assembly or motion that elected it"`
+	People     []MemberView       `json:"people" doc:"by office; who has left comes last"`
+	Files      []string           `json:"file_ids"`
+}
+
+// MemberView is a member or an alternate.
+type MemberView struct {
+	ID        string             `json:"id"`
+	Name      string             `json:"name"`
+	Office    model.MemberOffice `json:"office" enum:"@member_office"`
+	Home      string             `json:"home"`
+	Building  string             `json:"building"`
+	SinceOn   quantity.Date      `json:"since_on" format:"date"`
+	LeftOn    quantity.Date      `json:"left_on,omitempty" format:"date"`
+	Sold      bool               `json:"sold" doc:"no longer among the owners of that home"`
+	MayMoveUp bool               `json:"may_move_up" doc:"the next alternate, while a seat is empty"`
+}
+
+// Offices are in the order in which members are listed.
+var Offices = []model.MemberOffice{model.OfficeDirector, model.OfficeDeputy, model.OfficeMember, model.OfficeAlternate}
+
+// OfficeWords are the office's words.
+var OfficeWords = map[model.MemberOffice]string{
+	model.OfficeDirector: "主任", model.OfficeDeputy: "副主任", model.OfficeMember: "委员",
+	model.OfficeAlternate: "候补委员",
+}
+
+// ReadPage returns an estate's bodies, its founding and what the office has to do about them.
+func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage, error) {
+	tx := s.DB.Read(ctx)
+	r, err := s.readRecords(tx, e)
+	if err != nil {
+		return nil, err
+	}
+	homes, err := r.readHomes(tx)
+	if err != nil {
+		return nil, err
+	}
+	page := &CommitteePage{Estate: e.Name, Rules: r.rules, Bodies: r.viewBodies(homes)}
+	members, alternates := r.listNewcomers()
+	page.Newcomers = viewElected(homes, members, alternates)
+	if len(r.next.Rounds) > 0 {
+		page.Elected = &ElectedView{Seats: r.next.Rounds[0].Seats, OpenSeats: r.next.OpenSeats(),
+			Lacking: max(0, r.rules.LeastMembers-len(r.next.Members)),
+			People:  viewElected(homes, r.next.Members, r.next.Alternates)}
+	}
+	if f := s.findShownFounding(r); f != nil {
+		if page.Founding, err = s.viewFounding(tx, r, f); err != nil {
+			return nil, err
+		}
+	}
+	for i := range page.Bodies {
+		if page.Bodies[i].Files, err = ListFileIDs(tx, BodyPapers(page.Bodies[i].ID)); err != nil {
+			return nil, err
+		}
+	}
+	page.Tasks = page.listTasks(r.today)
+	return page, nil
+}
+
+// ListPublicBodies returns the bodies that residents are shown: those that were not ended.
+func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]BodyView, error) {
+	tx := s.DB.Read(ctx)
+	r, err := s.readMembers(tx, &model.Estate{ID: estateID})
+	if err != nil {
+		return nil, err
+	}
+	homes, err := r.readHomes(tx)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(r.viewBodies(homes), func(b BodyView) bool { return b.EndedOn != "" }), nil
+}
+
+// ListFileIDs returns the ids of a thing's papers.
+func ListFileIDs(tx *gorm.DB, about model.About) ([]string, error) {
+	of, err := files.IDsOf(tx, about.Type, []string{about.ID})
+	return of[about.ID], err
+}
+
+// readHomes reads the homes of members and of the elected.
+func (r *records) readHomes(tx *gorm.DB) (map[string]home, error) {
+	var ids []string
+	for i := range r.members {
+		ids = append(ids, r.members[i].PropertyID)
+	}
+	for _, c := range slices.Concat(r.next.Members, r.next.Alternates, r.own.Members, r.own.Alternates) {
+		ids = append(ids, c.PropertyID)
+	}
+	return readHomes(tx, r.estate.ID, ids)
+}
+
+func viewElected(homes map[string]home, members, alternates []committee.Candidate) (people []ElectedPerson) {
+	for i, c := range slices.Concat(members, alternates) {
+		people = append(people, ElectedPerson{Key: candidateKey(c.MotionID, c.Code), Name: c.Name,
+			Home: homes[c.PropertyID].Label, Alternate: i >= len(members), Heads: c.Heads, Area: c.Area})
+	}
+	return people
+}
+
+func (r *records) viewBodies(homes map[string]home) (views []BodyView) {
+	for i := range r.bodies {
+		views = append(views, r.viewBody(&r.bodies[i], homes))
+	}
+	return views
+}
+
+func (r *records) viewBody(b *model.ResidentBody, homes map[string]home) BodyView {
+	v := BodyView{
+		ID: b.ID, Kind: b.Kind, Name: b.Name, Source: b.Source, Stands: b.StandsOn(r.today), Members: b.Members,
+		Vacancies: r.countVacancies(b), SetUpOn: b.SetUpOn, TermEndsOn: b.TermEndsOn, RecordedOn: b.RecordedOn,
+		EndedOn: b.EndedOn, VoteID: r.voteIDOf(b.MotionID),
+	}
+	listed := r.membersOf(b.ID)
+	for _, m := range listed {
+		home := homes[m.PropertyID]
+		owns := slices.ContainsFunc(home.owners, func(o model.Owner) bool { return o.ID == m.OwnerID })
+		v.People = append(v.People, MemberView{
+			ID: m.ID, Name: m.name, Office: m.Office, Home: home.Label, Building: home.Building, SinceOn: m.SinceOn,
+			LeftOn: m.LeftOn, Sold: m.LeftOn == "" && m.OwnerID != "" && !owns,
+			MayMoveUp: v.Stands && v.Vacancies > 0 && isNextAlternate(listed, m),
+		})
+	}
+	rank := func(m MemberView) int {
+		if m.LeftOn != "" {
+			return len(Offices)
+		}
+		return slices.Index(Offices, m.Office)
+	}
+	slices.SortStableFunc(v.People, func(a, b MemberView) int { return rank(a) - rank(b) })
+	return v
+}
+
+// voteIDOf returns the assembly that holds an election, or the election itself.
+func (r *records) voteIDOf(motionID string) string {
+	for i := range r.elections {
+		if m := r.elections[i].Motion; m.ID == motionID {
+			return m.VoteID()
+		}
+	}
+	return motionID
+}
+
+// findShownFounding returns the open founding, one that an election has begun, or that of the standing committee.
+func (s *Service) findShownFounding(r *records) *model.Founding {
+	if f := r.openFounding(); f != nil {
+		return f
+	}
+	if unrecorded := (&model.Founding{Stage: model.FoundingOpen, OpenedAt: s.Now()}); r.findMeeting(unrecorded) != nil {
+		return unrecorded
+	}
+	standing := r.standingCommittee()
+	return findFirst(r.foundings, func(f *model.Founding) bool { return standing != nil && f.BodyID == standing.ID })
+}
+
+func (s *Service) viewFounding(tx *gorm.DB, r *records, f *model.Founding) (v *FoundingView, err error) {
+	p := r.progressOf(f)
+	v = &FoundingView{ID: f.ID, Open: f.Stage == model.FoundingOpen, Next: p.Next()}
+	for _, step := range committee.Steps {
+		due, provisional := r.rules.Due(step, p)
+		v.Steps = append(v.Steps, FoundingStepView{step, committee.StepNames[step], p.Done[step], due, provisional})
+	}
+	size := len(r.next.Members)
+	if b := findFirst(r.bodies, func(b *model.ResidentBody) bool { return b.ID == f.BodyID }); b != nil {
+		v.VoteID, size = r.voteIDOf(b.MotionID), b.Members
+	} else if e := r.findMeeting(f); e != nil {
+		v.VoteID = e.Motion.VoteID()
+	}
+	if v.Preparers, err = s.decodePreparers(f); err != nil {
+		return nil, err
+	}
+	v.Warnings = listWarnings(r.rules, p, v.Preparers, size)
+	if f.ID != "" {
+		v.Files, err = ListFileIDs(tx, FoundingPapers(f.ID))
+	}
+	return v, err
+}
+
+// listWarnings says where a founding departs from the rules. It is recorded all the same, as it happened.
+func listWarnings(rules committee.Rules, p committee.Progress, preparers []Preparer, members int) (warnings []string) {
+	roles := map[string]int{}
+	for _, preparer := range preparers {
+		roles[preparer.Role]++
+	}
+	n, posted := len(preparers), p.Done[committee.Posted]
+	for _, w := range []struct {
+		applies bool
+		text    string
+	}{
+		{n > 0 && n%2 == 0, "筹备组人数应为单数。"},
+		{2*roles["owner"] < n, "筹备组中业主代表应不少于一半。"},
+		{n > 0 && roles["leader"] != 1, "筹备组应有一名组长，由街道代表担任。"},
+		{posted != "" && p.OpensOn != "" && posted.AddDays(rules.PostDays) > p.OpensOn,
+			fmt.Sprintf("筹备事项的公示距业主大会召开不足 %d 日。", rules.PostDays)},
+		{members >= rules.LeastMembers && !rules.IsRegularSize(members),
+			fmt.Sprintf("委员应为 %d 至 %d 人的单数，当选 %d 人。", rules.LeastMembers, rules.MostMembers, members)},
+	} {
+		if w.applies {
+			warnings = append(warnings, w.text)
+		}
+	}
+	return warnings
+}

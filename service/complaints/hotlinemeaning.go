@@ -1,0 +1,174 @@
+package complaints
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"gongdi/internal/workbook"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
+)
+
+// ticketForms are headings that centres word freely; the first that fits decides.
+var ticketForms = []struct {
+	column column
+	form   *regexp.Regexp
+}{
+	{anonymousColumn, regexp.MustCompile(`保密|匿名|隐名|隐私|隐藏|密级|不(?:愿意?|予|同意|要求)?(?:公开|透露|留名)|anonym|confidential`)},
+	{publicColumn, regexp.MustCompile(`公开|公布|实名|透露|(?:信息|姓名|电话|号码).*(?:提供|告知|转交)|(?:提供|告知|转交).*(?:信息|姓名|电话|号码)`)},
+	{stateColumn, regexp.MustCompile(`^(?:12345)?(?:工单|办理|处理|处置|当前|办件|案件|事件|诉求|办结|流转|受理)*(?:状态|进度|环节)$|` +
+		`^是否已?(?:办结|结案|归档)$`)},
+	{estateColumn, regexp.MustCompile(`^(?:所属|所在|涉及|涉事|事发|居住|投诉|反映|相关|物业|住宅)*(?:小区|楼盘|院落)(?:名称?)?(?:[/、或].*)?$`)},
+}
+
+func guessTicketColumn(heading string) (column, bool) {
+	name, _ := workbook.Heading(heading)
+	for _, f := range ticketForms {
+		if f.form.MatchString(name) {
+			return f.column, true
+		}
+	}
+	return 0, false
+}
+
+var (
+	yesWords = strings.Fields(`是 是的 y yes true 1 √ ✓ ✔ 要 需要 要求 同意 愿意 可以 可 允许`)
+	noWords  = strings.Fields(`否 不 不是 n no false 0 × ✗ 不要 不需要 无需 不用 不要求 未要求 无要求 不同意 不愿意 不可以 不允许 拒绝`)
+	// Words that mean the same under any heading.
+	secretWords = regexp.MustCompile(`^(?:是[,(]?)?(?:市民|来电人|诉求人)?(?:要求|需要?|请|希望)?(?:个人)?(?:信息)?` +
+		`(?:保密|匿名|不(?:予|愿意?|同意)?公开)\)?$`)
+	openWords = regexp.MustCompile(`^(?:否[,(]?)?(?:(?:不|非|未|无|无需|不需要?|不用|[不未]要求)(?:保密|匿名)|(?:可以?|同意|愿意)?公开|实名)\)?$`)
+	// wishInText is the wish within a sentence, also after 不 or 未, which deny it.
+	wishInText = regexp.MustCompile(`[不未无]?(?:要求|请|希望|需要?)[^,。;不]{0,10}(?:保密|匿名)|[(【](?:保密|匿名)件?[)】]|` +
+		`匿名(?:举报|投诉|反映)|不愿意?(?:透露|公开)`)
+)
+
+// wishOf reads a cell under a heading about secrecy, or about making public. What is not
+// understood is a wish for secrecy.
+func wishOf(c workbook.Cell, aboutPublic bool) (secret, understood bool) {
+	text := roster.Fold(c.Text)
+	switch {
+	case c.Kind == workbook.Fault:
+		return true, false
+	case strings.Trim(text, "-/\\") == "" || text == "null" || text == "nan" || text == "none",
+		text == "无" && !aboutPublic:
+		return false, true
+	case openWords.MatchString(text):
+		return false, true
+	case secretWords.MatchString(text):
+		return true, true
+	case slices.Contains(yesWords, text):
+		return !aboutPublic, true
+	case slices.Contains(noWords, text):
+		return aboutPublic, true
+	}
+	return true, false
+}
+
+// readSecrecy reports whether the caller asked for secrecy, in any cell of the row.
+func (r row) readSecrecy() (secret bool, odd []workbook.Finding) {
+	for _, what := range []column{anonymousColumn, publicColumn} {
+		for _, at := range r.Columns[what] {
+			wish, understood := wishOf(r.Shown(at), what == publicColumn)
+			if secret = secret || wish; !understood {
+				odd = append(odd, r.findingAt(what, at, "secrecy_assumed", "看不出来电人是否要求保密，已按保密处理"))
+			}
+		}
+	}
+	for at, c := range r.Cells {
+		if secret || c.Kind != workbook.Text {
+			continue
+		}
+		text := roster.Fold(c.Text)
+		if secretWords.MatchString(text) || slices.ContainsFunc(wishInText.FindAllString(text, 5), isWish) {
+			secret = true
+			odd = append(odd, r.findingAt(wordsColumn, at, "secrecy_assumed", "这一格提到保密或匿名，已按保密处理"))
+		}
+	}
+	return secret, odd
+}
+
+func isWish(words string) bool {
+	return strings.HasPrefix(words, "不愿") || !strings.ContainsAny(string([]rune(words)[:1]), "不未无")
+}
+
+var (
+	closedState = regexp.MustCompile(`^(?:工单)?已?经?(?:办结|结案|结单|关闭|关单|归档|完结|撤销|撤单|撤诉|撤回|作废|取消|终止)(?:归档)?(?:[(,-].*)?$|` +
+		`^已(?:完成|解决|办理|处理|办)$|^(?:办理|处理)?(?:完成|完毕)$|^closed$`)
+	returnedState = regexp.MustCompile(`重办|退回|重派|再次|二次|驳回|不满意`)
+	answeredState = regexp.MustCompile(`^已(?:回复|答复|反馈|回访|评价)|^待(?:回访|评价|归档)`)
+)
+
+// readState reports whether the centre has closed the ticket or sends it back, and in which column.
+func (r row) readState() (closed, returned bool, at int) {
+	for _, at := range r.Columns[stateColumn] {
+		if returnedState.MatchString(r.Shown(at).Text) {
+			return false, true, at
+		}
+	}
+	for _, at := range r.Columns[stateColumn] {
+		text := roster.Fold(r.Shown(at).Text)
+		if closedState.MatchString(text) || strings.HasPrefix(r.HeadingAt(at), "是否") && slices.Contains(yesWords, text) {
+			return true, false, at
+		}
+	}
+	for _, at := range r.Unnamed() {
+		if text := r.Shown(at).Text; len(text) <= 12 && strings.HasPrefix(text, "已") && closedState.MatchString(text) &&
+			!r.Says(stateColumn) && strings.ContainsAny(text, "结关归") {
+			return true, false, at
+		}
+	}
+	return false, false, -1
+}
+
+// instantOf reads a day with its time of day, which may stand in another of the field's columns.
+func (r row) instantOf(what column) (at time.Time, dayOnly, sound bool) {
+	for _, i := range r.Columns[what] {
+		c := r.Shown(i)
+		if _, clock := c.Clock(); clock || c.IsNothing() {
+			continue
+		}
+		if at, dayOnly, sound = c.Instant(quantity.Shanghai); !sound || !dayOnly {
+			return at, dayOnly, sound
+		}
+		for _, other := range r.Columns[what] {
+			if since, clock := r.Shown(other).Clock(); clock {
+				return at.Add(since), false, true
+			}
+		}
+		return at, true, true
+	}
+	return time.Time{}, false, false
+}
+
+var (
+	// withinEstate is what may stand beside an estate's name in its own column.
+	withinEstate = regexp.MustCompile(`^(?:.*(?:社区|街道|[路街]|号))?\|(?:小区)?(?:[0-9a-z一二三四五六七八九十]+(?:栋|幢|号楼|单元|#|-).*)?$`)
+	namesEstate  = regexp.MustCompile(`小区|苑|花园|家园|新村|家属院|宿舍|公寓`)
+)
+
+// findEstate returns the estate of a row. What its own column or its address says stands: an estate
+// that is not here is not replaced by one that the words mention.
+func (r row) findEstate(estates estateNames, f *Filing) (odd []workbook.Finding) {
+	if own := r.Shown(r.Column(estateColumn)); !own.IsNothing() {
+		name := estates.nameIn(own.Text)
+		switch f.EstateID = estates[name]; {
+		case name == "":
+			odd = append(odd, r.newFinding(estateColumn, "estate_unknown", "没有这个小区，未关联小区"))
+		case !withinEstate.MatchString(strings.Replace(roster.Fold(own.Text), shortName(name), "|", 1)):
+			odd = append(odd, r.newFinding(estateColumn, "estate_assumed", "小区名称不完全相同，已关联到"+name+"，请核对"))
+		}
+		return odd
+	}
+	if f.EstateID = estates[estates.nameIn(f.Place)]; f.EstateID != "" {
+		return nil
+	}
+	mentioned := estates.nameIn(f.Words)
+	if mentioned != "" && namesEstate.MatchString(f.Place) && !strings.HasPrefix(f.Place, "小区") {
+		return append(odd, r.newFinding(placeColumn, "estate_unknown", "地址中的小区不在名册中，未关联小区；内容提到了"+mentioned))
+	}
+	f.EstateID = estates[mentioned]
+	return nil
+}

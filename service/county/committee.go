@@ -1,0 +1,24 @@
+package county
+
+import (
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/committee"
+)
+
+const committeeRules Setting[committee.Rules] = "committee"
+
+// ReadCommitteeRules returns the periods and sizes of owners' committees in the street that an area lies in.
+func ReadCommitteeRules(db *gorm.DB, area string) (committee.Rules, error) {
+	own, err := committeeRules.Read(db, area)
+	if rules, isSet := own["rules"]; isSet {
+		return rules, nil
+	}
+	return committee.Defaults, err
+}
+
+// SaveCommitteeRules stores them for the street that an area lies in.
+func SaveCommitteeRules(tx *gorm.DB, area string, rules committee.Rules) error {
+	return committeeRules.Save(tx, model.StreetOf(area), "rules", rules)
+}

@@ -1,0 +1,109 @@
+// Package county holds what the streets of an installation share, and what each sets for itself:
+// the county's profile, its departments, and a street's own settings over the county's.
+package county
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+)
+
+// ErrCountySetting refuses one street of several a change of what they all share.
+var ErrCountySetting = fault.New(fault.Forbidden, "county_setting", "此项由各街道共用，请联系县级管理员修改")
+
+// Division is the county with its streets. The street that the installation began with comes first.
+type Division struct {
+	County  model.Area
+	Streets []model.Area
+}
+
+// ReadDivision returns the stored county and streets; both are empty before they are seeded.
+func ReadDivision(db *gorm.DB) (d Division, _ error) {
+	var areas []model.Area
+	err := db.Raw("SELECT * FROM areas WHERE type IN ('county', 'street') ORDER BY added_later, code").Scan(&areas).Error
+	if err != nil {
+		return d, fmt.Errorf("read the streets: %w", err)
+	}
+	for _, area := range areas {
+		if area.Type == model.Street {
+			d.Streets = append(d.Streets, area)
+		} else if d.County.Code == "" {
+			d.County = area
+		}
+	}
+	return d, nil
+}
+
+// HasSeveral reports whether there is more than one street.
+func (d Division) HasSeveral() bool { return len(d.Streets) > 1 }
+
+// IsFirst reports whether a street is the one that the installation began with.
+func (d Division) IsFirst(street string) bool {
+	return len(d.Streets) > 0 && d.Streets[0].Code == street
+}
+
+// IsShared reports whether a street has been added to the first one. Until then the first street has
+// the installation to itself; the made-up streets of the demo and of measurements do not count.
+func (d Division) IsShared() bool {
+	return slices.ContainsFunc(d.Streets, func(s model.Area) bool { return s.AddedLater })
+}
+
+// FindStreet returns the street that an area lies in, or else the first one unless IsShared.
+func (d Division) FindStreet(area string) (model.Area, bool) {
+	for _, street := range d.Streets {
+		if model.Within(area, street.Code) {
+			return street, true
+		}
+	}
+	if len(d.Streets) == 0 || d.IsShared() {
+		return model.Area{}, false
+	}
+	return d.Streets[0], true
+}
+
+// Operator names who runs the installation: the only street's office, or the county.
+func (d Division) Operator() string {
+	if street, only := d.FindStreet(""); only {
+		return d.County.Name + street.Office()
+	}
+	return d.County.Name
+}
+
+// ScopeOf returns the street whose own settings a caller changes. It is empty for a caller who
+// changes the county's: an account of the county, or of the only street.
+func (d Division) ScopeOf(caller model.Caller) string {
+	if !d.IsShared() {
+		return ""
+	}
+	return model.StreetOf(caller.AreaCode)
+}
+
+// ReadScope is Division.ScopeOf for whoever has not read the division.
+func ReadScope(db *gorm.DB, caller model.Caller) (string, error) {
+	d, err := ReadDivision(db)
+	return d.ScopeOf(caller), err
+}
+
+const streetsOfResident = `SELECT DISTINCT SUBSTR(e.area_code, 1, 9) FROM bindings b
+JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = ? AND b.status IN ('pending', 'verified')`
+
+// FindResidentStreet returns the only street, or the one in which all homes of a resident lie.
+// It returns nothing when that does not settle it.
+func FindResidentStreet(db *gorm.DB, residentID string) (string, error) {
+	d, err := ReadDivision(db)
+	if street, only := d.FindStreet(""); err != nil || only {
+		return street.Code, err
+	}
+	var streets []string
+	if err := db.Raw(streetsOfResident, residentID).Scan(&streets).Error; err != nil {
+		return "", fmt.Errorf("find a resident's street: %w", err)
+	}
+	if len(streets) != 1 {
+		return "", nil
+	}
+	return streets[0], nil
+}

@@ -1,0 +1,167 @@
+package county
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// Directory is the county's departments with their history.
+//
+// The department "street" stands for the office of the street that a thing lies in. The rows of that
+// code are the first street's; every other street's are stored under its nine digits.
+type Directory struct {
+	Division
+	rows []model.Department // the oldest first
+}
+
+// ReadDirectory reads the division and the departments.
+func ReadDirectory(db *gorm.DB) (*Directory, error) {
+	division, err := ReadDivision(db)
+	if err != nil {
+		return nil, err
+	}
+	d := &Directory{Division: division}
+	if err := db.Raw("SELECT * FROM departments ORDER BY valid_from").Scan(&d.rows).Error; err != nil {
+		return nil, fmt.Errorf("read the departments: %w", err)
+	}
+	return d, nil
+}
+
+func isOfficeRow(code string) bool { return code != "" && code[0] >= '0' && code[0] <= '9' }
+
+func (d *Directory) findLatest(code string) (model.Department, bool) {
+	for _, row := range slices.Backward(d.rows) {
+		if row.Code == code {
+			return row, true
+		}
+	}
+	return model.Department{}, false
+}
+
+// Has reports whether a code is or was a department's.
+func (d *Directory) Has(code string) bool {
+	_, there := d.findLatest(code)
+	return there && !isOfficeRow(code)
+}
+
+// IsActive reports whether a code is that of a department which is not retired.
+func (d *Directory) IsActive(code string) bool {
+	row, there := d.findLatest(code)
+	return there && !isOfficeRow(code) && row.ValidUntil == ""
+}
+
+// OfficeCode returns the code under which the office of a street is stored.
+func (d *Directory) OfficeCode(street string) string {
+	if street == "" || d.IsFirst(street) {
+		return model.StreetDepartment
+	}
+	return street
+}
+
+// AllOffices is what the county calls the offices of several streets together.
+const AllOffices = "各街道办事处"
+
+// localize turns a row of the department "street" into the office that serves an area.
+func (d *Directory) localize(row model.Department, area string) model.Department {
+	street, known := d.FindStreet(area)
+	if row.Code != model.StreetDepartment || !d.HasSeveral() || d.IsFirst(model.StreetOf(area)) {
+		return row
+	}
+	row.Name, row.ContactName, row.ContactPhone = AllOffices, "", ""
+	if !known || model.StreetOf(area) == "" {
+		return row
+	}
+	row.Name = street.Office()
+	if own, there := d.findLatest(street.Code); there {
+		row.Name, row.Clause, row.ContactName, row.ContactPhone = own.Name, own.Clause, own.ContactName, own.ContactPhone
+	}
+	return row
+}
+
+// ListOn returns the departments of a day as an area knows them, in the order of their duties.
+func (d *Directory) ListOn(area string, day quantity.Date) []model.Department {
+	var out []model.Department
+	for _, row := range d.rows {
+		if !isOfficeRow(row.Code) && row.ValidFrom <= day && (row.ValidUntil == "" || row.ValidUntil >= day) {
+			out = append(out, d.localize(row, area))
+		}
+	}
+	slices.SortFunc(out, func(a, b model.Department) int {
+		return cmp.Or(cmp.Compare(a.DutyRow, b.DutyRow), cmp.Compare(a.Code, b.Code))
+	})
+	return out
+}
+
+// NameOf returns the latest name of a department in an area, of a retired one too; of no department, the code.
+func (d *Directory) NameOf(area, code string) string {
+	row, there := d.findLatest(code)
+	if !there {
+		return code
+	}
+	return d.localize(row, area).Name
+}
+
+// CodesByName returns the code of each department by every name that it had in an area, and by its code.
+func (d *Directory) CodesByName(area string) map[string]string {
+	codes := map[string]string{}
+	for _, row := range d.rows {
+		if !isOfficeRow(row.Code) {
+			codes[d.localize(row, area).Name], codes[row.Code] = row.Code, row.Code
+		}
+	}
+	return codes
+}
+
+// RenameOffice gives the office of a street the name that follows from the street's.
+func RenameOffice(tx *gorm.DB, street model.Area) error {
+	d, err := ReadDirectory(tx)
+	if err != nil {
+		return err
+	}
+	err = tx.Exec("UPDATE departments SET name = ? WHERE code = ? AND valid_until = ''", street.Office(),
+		d.OfficeCode(street.Code)).Error
+	if err != nil {
+		return fmt.Errorf("rename the office of %s: %w", street.Code, err)
+	}
+	return nil
+}
+
+// localNames are the departments that are named after their place: in the default county, and in any other.
+var localNames = map[string][2]string{
+	"construction_group": {"县建投集团公司", "代建单位"},
+	"ecology":            {"市生态环境局金沙分局", "生态环境部门"},
+	"power_supply":       {"金沙供电局", "供电企业"},
+	"water_supply":       {"金沙弘禹供水有限责任公司", "供水企业"},
+	"telecom_operators":  {"贵州移动、联通、电信金沙分公司", "通信运营企业"},
+	"cable_tv":           {"贵州广电网络金沙分公司", "广电网络企业"},
+}
+
+// Install fits the departments and the policy of a new database to its county and street, once these are stored.
+func Install(tx *gorm.DB, county, street model.Area) error {
+	profile, variant := Profile{Policy: model.DefaultPolicy}, 0
+	if county.Code != model.DefaultCounty {
+		profile, variant = Profile{Policy: model.NationalPolicy}, 1
+	}
+	err := profiles.Save(tx, "", "county", profile)
+	if level, _ := utf8.DecodeLastRuneInString(county.Name); strings.ContainsRune("区市旗", level) {
+		err = errors.Join(err, tx.Exec(
+			"UPDATE departments SET name = REPLACE(name, '县', ?), clause = REPLACE(clause, '县', ?)",
+			string(level), string(level)).Error)
+	}
+	for code, names := range localNames {
+		err = errors.Join(err, tx.Exec("UPDATE departments SET name = ? WHERE code = ?", names[variant], code).Error)
+	}
+	if err != nil {
+		return fmt.Errorf("install the county's profile: %w", err)
+	}
+	return RenameOffice(tx, street)
+}

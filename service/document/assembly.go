@@ -1,0 +1,114 @@
+package document
+
+import "fmt"
+
+// The notice, the announcement and the workbook of an assembly (业主大会). Its Result holds what the
+// questions share; each of Result.Questions holds its own wording, rule and figures.
+
+func (r *Result) isAssembly() bool { return len(r.Questions) > 0 }
+
+// hasSelection reports whether the motion, or a question of the assembly, has options.
+func (r *Result) hasSelection() bool {
+	for i := range r.Questions {
+		if r.Questions[i].Selection != nil {
+			return true
+		}
+	}
+	return r.Selection != nil
+}
+
+func questionNumber(i int) string { return "议题" + chineseNumeral(int64(i+1)) }
+
+// drawAgenda sets each question of a notice with its rule and its options.
+func (a *announcement) drawAgenda() {
+	a.drawHeading("议题")
+	if a.r.Text != "" {
+		a.drawParagraph(blankLines.ReplaceAllString(a.r.Text, "\n"))
+	}
+	a.drawPlain(fmt.Sprintf("本次业主大会共%d项议题，使用同一份名册、同一张表决票，各议题分别计票。", len(a.r.Questions)))
+	for i := range a.r.Questions {
+		q := &a.r.Questions[i]
+		a.drawSubheading(q.Title)
+		a.drawWording(q)
+		a.drawOptions(q.Selection)
+	}
+}
+
+// drawWording sets what a question asks and by which rule it is counted.
+func (a *announcement) drawWording(q *Result) {
+	a.drawFacts(textWidth, append(q.ruleFacts(), fact{"全文", blankLines.ReplaceAllString(q.Text, "\n")})...)
+	if q.Citation != "" {
+		a.drawNote("依据：" + q.Citation)
+	}
+}
+
+// drawOutcomes sets all verdicts in one table, before the count of each question.
+func (a *announcement) drawOutcomes() {
+	t := table{columns: []column{
+		{"序号", 1, centred}, {"议题", 5, flushLeft}, {"参与（人）", 2, centred}, {"参与面积（㎡）", 3, centred},
+		{"结果", 5, flushLeft},
+	}}
+	for i := range a.r.Questions {
+		q := &a.r.Questions[i]
+		verdict := q.outcomeText()
+		if q.Selection != nil && q.Selection.Election && q.Outcome != Undetermined {
+			verdict += "\n" + q.explainOutcome()
+		}
+		t.rows = append(t.rows, []string{
+			chineseNumeral(int64(i + 1)), q.Title, numberText(q.Participating.Heads), q.Participating.Area.Grouped(), verdict,
+		})
+	}
+	a.drawHeading("表决结果")
+	a.drawPlain(fmt.Sprintf("名册共%d人，专有部分面积合计%s。", a.r.Roll.Heads, formatArea(a.r.Roll.Area)))
+	a.drawTable(t)
+	if a.r.Altered {
+		a.drawParagraph(alteredText)
+	}
+}
+
+// drawCounts sets the count of each question.
+func (a *announcement) drawCounts() {
+	a.drawHeading("各议题的计票")
+	a.drawNote(percentNote)
+	for i := range a.r.Questions {
+		q := &a.r.Questions[i]
+		a.drawSubheading(q.Title)
+		a.drawParagraph("结果：" + q.outcomeText() + "。" + q.explainOutcome())
+		a.drawFigures(q)
+		if len(q.InvalidReasons) > 0 {
+			a.drawTable(q.invalidReasons())
+		}
+		a.drawWording(q)
+	}
+}
+
+// writeQuestions writes the verdicts of an assembly on one sheet, then a sheet for each question.
+func (b *book) writeQuestions(r *Result, from Provenance) {
+	t := b.newSheet("结果", field{"序号", 16}, field{"议题", 40}, field{"参与人数", 12}, field{"参与面积（㎡）", 18},
+		field{"结果", 40})
+	for i := range r.Questions {
+		q := &r.Questions[i]
+		t.addRow(questionNumber(i), q.Title, q.Participating.Heads, squareMetres(q.Participating.Area), q.outcomeText())
+	}
+	t.writeAcrossColumns("业主大会", r.Title)
+	t.writeFacts(from)
+	t.finishSheet()
+	for i := range r.Questions {
+		b.writeResult(questionNumber(i), &r.Questions[i], from)
+	}
+}
+
+// partsOfAll returns the buildings, units or channels of a motion; in an assembly those of each question.
+func (r *Result) partsOfAll(pick func(*Result) []Part) []Part {
+	if !r.isAssembly() {
+		return pick(r)
+	}
+	var all []Part
+	for i := range r.Questions {
+		for _, p := range pick(&r.Questions[i]) {
+			p.Label = questionNumber(i) + "：" + p.Label
+			all = append(all, p)
+		}
+	}
+	return all
+}

@@ -1,0 +1,263 @@
+package document
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// The ballot of an assembly, and of a motion with options, in points. Its margins are narrower than
+// a letter's, so that four questions fit on a page in 12-point type.
+const (
+	ballotLeft, ballotRight = 45.0, pageWidth - 45.0
+	ballotWidth             = ballotRight - ballotLeft
+	ballotTop, ballotLead   = 36.0, 18.0
+	signingTop              = 706.0 // the questions end above it
+	ballotFoot              = 802.0
+	markInset, markSide     = 22.0, 16.0 // the corner marks
+	tickSide, tickRow       = 15.0, 25.0
+	tickIndent, tickGap     = 24.0, 6.0
+	ballotCodeSide          = 78.0
+)
+
+// A ballotRow is a line of a question, or of its boxes; a page breaks only between rows.
+type ballotRow struct {
+	height float64
+	draw   func(y float64)
+}
+
+func heightOf(rows []ballotRow) (sum float64) {
+	for _, r := range rows {
+		sum += r.height
+	}
+	return sum
+}
+
+// A questionBallot is one voter's paper while it is drawn.
+type questionBallot struct {
+	*sheet
+	papers Papers
+	voter  *PaperVoter
+}
+
+// drawQuestionBallot sets one voter's paper. Every page has the home, the code and a place to sign.
+func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
+	b := questionBallot{s, p, v}
+	s.copies = append(s.copies, subdocument{first: s.pages, footer: b.drawFoot})
+	b.drawHeader()
+	freshPage := signingTop - s.y
+	b.drawInstructions()
+	for i, m := range p.Motions {
+		heading := cmp.Or(m.Question, m.Title)
+		if len(p.Motions) > 1 {
+			heading = chineseNumeral(int64(i+1)) + "、" + heading
+		}
+		rows := slices.Concat(b.textRows(heading+m.tickLimit(), 13), b.textRows(m.Summary, bodySize), b.boxRows(m))
+		height := heightOf(rows)
+		if height > freshPage { // it is divided anyway, but does not begin without a box
+			height = 4 * tickRow
+		}
+		if s.y+height > signingTop {
+			b.turnPage()
+		}
+		b.drawRows(rows, "（接上页）"+heading)
+		s.y += 4
+		if i < len(p.Motions)-1 {
+			s.setPen(0.5, 0)
+			s.pdf.Line(ballotLeft, s.y, ballotRight, s.y)
+			s.y += 5
+		}
+	}
+	if len(s.missing) > 0 {
+		b.drawRows(b.textRows(missingNote(s.missing), smallSize), "")
+	}
+	b.drawSigning()
+	s.missing = nil
+}
+
+func (m PaperMotion) tickLimit() string {
+	if m.Selection != nil && m.Selection.Election && m.Selection.Seats > 1 {
+		return fmt.Sprintf("（最多选 %d 人，可以少选）", m.Selection.Seats)
+	}
+	return "（限选 1 项）"
+}
+
+// drawRows sets rows, and repeats a heading where they go on to another page.
+func (b questionBallot) drawRows(rows []ballotRow, heading string) {
+	for _, row := range rows {
+		if b.y+row.height > signingTop {
+			b.turnPage()
+			b.drawClipped(ballotLeft, b.y, ballotWidth, heading, 13)
+			b.y += ballotLead + 3
+		}
+		row.draw(b.y)
+		b.y += row.height
+	}
+}
+
+func (b questionBallot) turnPage() {
+	b.drawSigning()
+	b.newPage()
+	b.drawHeader()
+}
+
+// drawClipped sets a text on one line, cut short where it is wider.
+func (b questionBallot) drawClipped(x, y, width float64, text string, size float64) {
+	letters := []rune(strings.ReplaceAll(b.printableText(text), "\n", " "))
+	if m := b.newMeasure(size, 0, 0); m.textLength(string(letters)) > width {
+		letters = append(letters[:m.fitCharacters(letters, width-size)], '…')
+	}
+	b.drawLine(x, y, ballotLead, string(letters), textStyle{size: size})
+}
+
+func (b questionBallot) drawHeader() {
+	const titleSize, nameColumn, mostLines = 19.0, 84.0, 6
+	p, v := b.papers, b.voter
+	b.y = ballotTop
+	name := strings.TrimSuffix(p.Title, "表决")
+	if !strings.Contains(name, p.Estate) {
+		name = p.Estate + name
+	}
+	title := b.newMeasure(titleSize, ballotWidth-24, 0)
+	for _, l := range balanceLines(title, b.printableText(name+"表决票")) {
+		b.drawLine((pageWidth-title.textLength(l.text))/2, b.y, 28, l.text, textStyle{size: titleSize})
+		b.y += 28
+	}
+	b.y += 8
+	codeCentre, codeEnd := ballotRight-ballotCodeSide/2-14, b.y+ballotCodeSide+ballotLead+8
+	b.drawCode(v.Code, codeCentre-ballotCodeSide/2, b.y, ballotCodeSide)
+	b.drawCentred(codeCentre, b.y+ballotCodeSide+5, v.Code, textStyle{size: bodySize})
+
+	values := b.newMeasure(bodySize, ballotWidth-nameColumn-ballotCodeSide-42, 0)
+	for _, f := range []fact{
+		{"房屋", joinLabels(v.homeLabels())}, {"产权人", orUnknown(joinLabels(v.Owners))},
+		{"专有部分面积", v.totalArea()}, {"交回截止", instantText(p.earliestClose())}, {"召集人", p.Convener},
+		{"票箱", p.BallotBox}, {"咨询电话", p.Telephone},
+	} {
+		if f.value == "" {
+			continue
+		}
+		b.drawLine(ballotLeft, b.y, ballotLead, f.name, textStyle{size: bodySize})
+		values.separator = 0
+		if f.name == "房屋" || f.name == "产权人" {
+			values.separator = '、'
+		}
+		lines := values.wrapText(b.printableText(f.value))
+		if len(lines) > mostLines { // the list to sign names them all
+			lines = append(lines[:mostLines-1], line{text: "……（其余见签名表）"})
+		}
+		for _, l := range lines {
+			b.drawLine(ballotLeft+nameColumn, b.y, ballotLead, l.text, textStyle{size: bodySize})
+			b.y += ballotLead
+		}
+	}
+	b.y = max(b.y, codeEnd) + 5
+}
+
+func (b questionBallot) drawInstructions() {
+	handing := "3. 请于截止时间前投入票箱或交给社区工作人员。"
+	if b.papers.ByPhone {
+		handing = "3. 请于截止时间前交回。与手机投票不一致的，本人确认前以手机投票为准。"
+	}
+	lines := []string{
+		"1. 请在所选项左侧方框内打√。未选的按弃权计；超选或涂改不清的，仅该议题无效。",
+		"2. 未签名的，整张表决票无效。委托他人签名的，须附书面授权委托书。",
+		handing,
+		"4. 本票所载个人信息仅用于本次表决的身份核实、计票和存档。",
+	}
+	const lead, padding = 16.5, 5.0
+	height := lead*float64(len(lines)) + 2*padding
+	b.drawFrame(ballotLeft, b.y, ballotWidth, height, 0.7)
+	for i, text := range lines {
+		b.drawLine(ballotLeft+8, b.y+padding+lead*float64(i), lead, text, textStyle{size: bodySize})
+	}
+	b.y += height + 7
+}
+
+func (b questionBallot) textRows(text string, size float64) (rows []ballotRow) {
+	if text == "" {
+		return nil
+	}
+	lead := size * 1.55
+	for _, l := range b.newMeasure(size, ballotWidth, 0).wrapText(b.printableText(text)) {
+		rows = append(rows, ballotRow{lead, func(y float64) {
+			b.drawLine(ballotLeft, y, lead, l.text, textStyle{size: size})
+		}})
+	}
+	return rows
+}
+
+// boxRows returns the boxes of a question, in the order of the keys by which a clerk enters them.
+func (b questionBallot) boxRows(m PaperMotion) []ballotRow {
+	if m.Selection == nil {
+		return b.gridRows([]string{"同意", "反对", "弃权"})
+	}
+	labels := make([]string, 0, len(m.Selection.Options))
+	for i, o := range m.Selection.Options {
+		label := fmt.Sprintf("%d. %s", i+1, o.name())
+		if o.Withdrawn {
+			label += "已退出"
+		}
+		labels = append(labels, b.printableText(label))
+	}
+	return append(b.gridRows(labels), b.gridRows([]string{"都不同意", "弃权"})...)
+}
+
+// gridRows sets boxes in three columns; in two or one where a label needs the width.
+func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
+	m, columns := b.newMeasure(bodySize, 0, 0), 3
+	labelWidth := func() float64 { return (ballotWidth-tickIndent)/float64(columns) - tickSide - 3*tickGap }
+	for columns > 1 && slices.ContainsFunc(labels, func(l string) bool { return m.textLength(l) > labelWidth() }) {
+		columns--
+	}
+	m.width = labelWidth()
+	for row := range slices.Chunk(labels, columns) {
+		cells := make([][]line, len(row))
+		for i, label := range row {
+			cells[i] = m.wrapText(label)
+		}
+		rows = append(rows, ballotRow{tickRow + ballotLead*float64(mostLines(cells)-1), func(y float64) {
+			for i, lines := range cells {
+				x := ballotLeft + tickIndent + float64(i)*(ballotWidth-tickIndent)/float64(columns)
+				b.drawFrame(x, y+(tickRow-tickSide)/2, tickSide, tickSide, 1.3)
+				for j, l := range lines {
+					b.drawLine(x+tickSide+tickGap, y+ballotLead*float64(j), tickRow, l.text, textStyle{size: bodySize})
+				}
+			}
+		}})
+	}
+	return rows
+}
+
+func (b questionBallot) drawSigning() {
+	const head, field, width = 20.0, 42.0, ballotWidth / 3
+	y, k := signingTop+6, textStyle{size: bodySize}
+	for i, name := range []string{"产权人签名（单位盖章）", "代理人或监护人签名", "签名日期"} {
+		x := ballotLeft + width*float64(i)
+		b.drawFrame(x, y, width, head, 0.7)
+		b.drawFrame(x, y+head, width, field, 0.7)
+		b.drawCentred(x+width/2, y, name, k)
+	}
+	b.drawLine(ballotRight-8*bodySize, y+head, field, "年　　月　　日", k)
+	y += head + field + 6
+	b.drawLine(ballotLeft, y, ballotLead, "收票人：＿＿＿＿＿＿＿＿　　收票时间：＿＿＿＿年＿＿月＿＿日＿＿时", k)
+	b.y = y + ballotLead
+}
+
+// drawFoot sets the corner marks, by which a scan is seen to be whole, and whose page of how many it is.
+func (b questionBallot) drawFoot(page, pages int) {
+	for _, x := range []float64{markInset, pageWidth - markInset - markSide} {
+		for _, y := range []float64{markInset, pageHeight - markInset - markSide} {
+			b.drawShade(x, y, markSide, markSide, 0)
+		}
+	}
+	m, k := b.newMeasure(bodySize, 0, 0), textStyle{size: bodySize}
+	number := fmt.Sprintf("第%d页/共%d页", page, pages)
+	numberLeft := ballotRight - 6 - m.textLength(number)
+	codeLeft := numberLeft - 24 - m.textLength(b.voter.Code)
+	b.drawClipped(ballotLeft+6, ballotFoot, codeLeft-ballotLeft-18, b.papers.Estate+" "+joinLabels(b.voter.homeLabels()),
+		bodySize)
+	b.drawLine(codeLeft, ballotFoot, ballotLead, b.voter.Code, k)
+	b.drawLine(numberLeft, ballotFoot, ballotLead, number, k)
+}

@@ -1,0 +1,220 @@
+package document
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// Filing is what an elected owners' committee hands in (业主委员会备案材料).
+type Filing struct {
+	Estate, Committee, Office, County string
+	SetUpOn, TermEndsOn, DueOn        quantity.Date
+	PrintedOn                         quantity.Date
+	Steps                             []NamedText // of the founding, with their days
+	Meetings                          []FilingMeeting
+	RuleTexts                         []NamedText
+	Place, Minutes                    string // of the committee's first meeting
+	FirstMembers                      []FilingMember
+	Members                           []FilingMember // today's, alternates among them
+	Remarks                           []string
+}
+
+// NamedText is a text under its name.
+type NamedText struct{ Name, Text string }
+
+// FilingMeeting is one sealed vote of the owners.
+type FilingMeeting struct {
+	Title, Convener                          string
+	PublishedAt, OpensAt, ClosesAt, SealedAt time.Time
+	ClosedEarly                              bool
+	RollHeads                                int64
+	RollArea                                 quantity.Area
+	Questions                                []FilingQuestion
+}
+
+// FilingQuestion is one question with its count.
+type FilingQuestion struct {
+	Title, Outcome string
+	Heads          int64 // of those who took part
+	Area           quantity.Area
+	Lines          []FilingLine
+}
+
+// FilingLine is the count of one answer, option or candidate.
+type FilingLine struct {
+	Label, Standing string
+	Heads           int64
+	Area            quantity.Area
+}
+
+// FilingMember is a member or an alternate.
+type FilingMember struct {
+	Name, Office, Home string
+	Alternate          bool
+	SinceOn            quantity.Date
+}
+
+const (
+	filingForm     = "业主委员会备案申请表"
+	filingMeetings = "业主大会会议记录和决定"
+	filingMinutes  = "业主委员会首次会议记录"
+	filingMembers  = "业主委员会委员名单"
+)
+
+// WriteFiling writes the papers, each from a new page and with page numbers of its own.
+func WriteFiling(w io.Writer, f *Filing) error {
+	s, err := newSheet(f.Committee + "备案材料")
+	if err != nil {
+		return fmt.Errorf("write a committee's filing: %w", err)
+	}
+	s.beginPaper(f.Estate, filingForm)
+	s.drawFilingForm(f)
+	s.beginPaper(f.Estate, filingMeetings)
+	for i := range f.Meetings {
+		s.drawFilingMeeting(&f.Meetings[i])
+	}
+	s.endFiling(f, "以上票数取自封存时签署的表决结果；同意、反对和各选项的比例以参与表决的人数、面积为基数。",
+		f.Estate+"业主大会", "记录人", "监票人")
+	for _, rule := range f.RuleTexts {
+		s.beginPaper("", rule.Name)
+		s.drawParagraph(rule.Text)
+	}
+	s.beginPaper(f.Estate, filingMinutes)
+	s.drawFirstMeeting(f)
+	s.beginPaper(f.Estate, filingMembers)
+	s.drawFacts(textWidth, fact{"任期", dayText(f.SetUpOn) + "至" + dayText(f.TermEndsOn)})
+	s.skipHeight(bodyLead / 2)
+	t := table{columns: []column{{"序号", 1, centred}, {"姓名", 2.4, centred}, {"职务", 2, centred},
+		{"房屋", 3.4, flushLeft}, {"任职日期", 3, centred}}, below: signedAndSealedHeight + 2*bodyLead}
+	for i, m := range f.Members {
+		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), m.Name, m.Office, orElse(m.Home, "未登记"), dayText(m.SinceOn)})
+	}
+	s.drawTable(t)
+	s.endFiling(f, "名单截至"+dayText(f.PrintedOn)+"。候补委员按所列顺序递补。", f.Committee, "主任")
+	return s.writeFile(w)
+}
+
+// beginPaper starts one of several papers in a file.
+func (s *sheet) beginPaper(estate, name string) {
+	if s.y > top {
+		s.newPage()
+	}
+	s.section = 0
+	s.beginSection(estate + name)
+	s.drawTitle(estate, name)
+}
+
+func (s *sheet) endFiling(f *Filing, note, issuer string, signers ...string) {
+	s.end(ending{words: []string{note}, offices: signers, sealed: true,
+		from: Provenance{Unit: issuer, At: f.PrintedOn.Start()}})
+}
+
+func (s *sheet) drawFilingForm(f *Filing) {
+	s.drawPlain(f.County + "物业管理行政主管部门、" + f.Office + "：")
+	s.drawParagraph(f.Committee + "已经业主大会选举产生，根据《物业管理条例》第十六条，现申请备案。")
+	facts := []fact{{"任期", dayText(f.SetUpOn) + "至" + dayText(f.TermEndsOn)}}
+	facts = append(facts, groupByOffice(f.Members)...)
+	for _, step := range f.Steps {
+		facts = append(facts, fact{step.Name, step.Text})
+	}
+	s.drawFacts(textWidth, append(facts, fact{"备案期限", dayText(f.DueOn)})...)
+	papers := []string{filingMeetings}
+	for _, rule := range f.RuleTexts {
+		papers = append(papers, rule.Name)
+	}
+	s.skipHeight(bodyLead / 2)
+	s.drawPlain("所附材料：")
+	for i, name := range append(papers, filingMinutes, filingMembers) {
+		s.drawParagraph(fmt.Sprintf("%d. %s", i+1, name))
+	}
+	s.notes(f.Remarks)
+	s.endFiling(f, "", f.Committee, "主任", "经办人")
+}
+
+// groupByOffice lists the names under each office; members come sorted by office.
+func groupByOffice(members []FilingMember) (facts []fact) {
+	for _, m := range members {
+		if last := len(facts) - 1; last >= 0 && facts[last].name == m.Office {
+			facts[last].value += "、" + m.Name
+		} else {
+			facts = append(facts, fact{m.Office, m.Name})
+		}
+	}
+	return facts
+}
+
+func (s *sheet) drawFilingMeeting(m *FilingMeeting) {
+	period := instantText(m.OpensAt) + "至" + instantText(m.ClosesAt)
+	if m.ClosedEarly {
+		period += "（提前截止）"
+	}
+	s.drawHeading(m.Title)
+	s.drawFacts(textWidth, fact{"召集人", m.Convener}, fact{"发出通知", instantText(m.PublishedAt)},
+		fact{"表决期间", period}, fact{"封存", instantText(m.SealedAt)},
+		fact{"业主总数", fmt.Sprintf("%d 人，专有部分面积 %s", m.RollHeads, formatArea(m.RollArea))})
+	for _, q := range m.Questions {
+		s.drawSubheading(q.Title)
+		s.drawParagraph(fmt.Sprintf("参与表决 %d 人（%s），面积 %s（%s）。结果：%s。", q.Heads,
+			percentText(q.Heads, m.RollHeads), formatArea(q.Area), percentText(int64(q.Area), int64(m.RollArea)), q.Outcome))
+		t := table{columns: []column{{"意见或选项", 4, flushLeft}, {"人数", 1.4, flushRight}, {"比例", 1.8, flushRight},
+			{"面积（㎡）", 2.4, flushRight}, {"比例", 1.8, flushRight}, {"结果", 2.6, centred}}}
+		for _, l := range q.Lines {
+			t.rows = append(t.rows, []string{l.Label, numberText(l.Heads), percentText(l.Heads, q.Heads), l.Area.Grouped(),
+				percentText(int64(l.Area), int64(q.Area)), l.Standing})
+		}
+		s.drawTable(t.filled())
+	}
+}
+
+func (s *sheet) drawFirstMeeting(f *Filing) {
+	var decisions []string
+	for _, office := range groupByOffice(f.FirstMembers)[:2] { // there is a director and a deputy
+		decisions = append(decisions, office.value+"为"+office.name)
+	}
+	s.drawFacts(textWidth, fact{"时间", dayText(f.SetUpOn)}, fact{"地点", f.Place})
+	s.drawHeading("会议决定")
+	s.drawParagraph("推选" + strings.Join(decisions, "，") + "。")
+	if f.Minutes != "" {
+		s.drawParagraph(f.Minutes)
+	}
+	s.drawHeading("出席委员签名")
+	for _, m := range f.FirstMembers {
+		if !m.Alternate {
+			s.drawSignatures(fact{m.Office, m.Name})
+		}
+	}
+}
+
+// PreparersNotice is the posted list of a preparatory group (筹备组成员名单公示).
+type PreparersNotice struct {
+	Estate, Office, Telephone string
+	FormedOn                  quantity.Date
+	Preparers                 []NamedText // whom each stands for, and the name
+}
+
+// WritePreparers writes the notice.
+func WritePreparers(w io.Writer, n PreparersNotice) error {
+	s, err := newSheet(n.Estate + "业主大会筹备组成员名单公示")
+	if err != nil {
+		return fmt.Errorf("write the list of a preparatory group: %w", err)
+	}
+	s.drawTitle(n.Estate, "业主大会筹备组成员名单公示")
+	s.drawParagraph(fmt.Sprintf("%s业主大会筹备组于%s成立，由 %d 人组成，负责业主大会会议的筹备工作。现将成员名单公示如下。",
+		n.Estate, dayText(n.FormedOn), len(n.Preparers)))
+	s.skipHeight(bodyLead / 2)
+	var facts []fact
+	for _, p := range n.Preparers {
+		facts = append(facts, fact{p.Name, p.Text})
+	}
+	s.drawFacts(textWidth, facts...)
+	s.skipHeight(bodyLead / 2)
+	s.keepTogether(sealHeight + 3*bodyLead)
+	s.drawParagraph("业主对名单有异议的，请向" + n.Office + "书面提出。")
+	s.drawFacts(textWidth, fact{"联系电话", n.Telephone})
+	s.drawSealPlace(n.Office, dayText(n.FormedOn))
+	return s.writeFile(w)
+}

@@ -1,0 +1,100 @@
+package document
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strconv"
+)
+
+// A joinedPDF writes the files of several sheets as one PDF, each as soon as it is made. gopdf
+// holds every drawing instruction until it writes, so a long document is made in parts. It reads
+// only what gopdf writes: one cross-reference table, the catalogue first, the page tree second.
+type joinedPDF struct {
+	w       io.Writer
+	written int
+	offsets []int  // of the objects, from number 1
+	trees   []byte // references to the parts' page trees
+	pages   int
+	info    []byte // the first part's properties, as they stand in its trailer
+	err     error
+}
+
+var (
+	errNoTable = errors.New("a part has no cross-reference table")
+	xrefEntry  = regexp.MustCompile(`(\d{10}) 00000 n`)
+	reference  = regexp.MustCompile(`(\d+) 0 (R|obj)\b`)
+	infoEntry  = regexp.MustCompile(`(?s)/Info <<.*?>>\n`)
+)
+
+func newJoinedPDF(w io.Writer) *joinedPDF {
+	j := &joinedPDF{w: w, offsets: make([]int, 2)} // catalogue and root of the page tree come last
+	j.write([]byte("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n"))
+	return j
+}
+
+func (j *joinedPDF) write(b []byte) {
+	if j.err == nil {
+		_, j.err = j.w.Write(b)
+		j.written += len(b)
+	}
+}
+
+// addPart appends the pages of a file, then a comment line that a reader of the stream may watch for.
+func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
+	table := bytes.LastIndex(file, []byte("\nxref\n")) + 1
+	if table == 0 {
+		return errNoTable
+	}
+	var starts []int
+	for _, entry := range xrefEntry.FindAllSubmatch(file[table:], -1) {
+		starts = append(starts, atoi(entry[1]))
+	}
+	starts = append(starts, table)
+	shift := len(j.offsets) - 1 // the part's own catalogue is left out
+	for i := 1; i < len(starts)-1; i++ {
+		object := file[starts[i]:starts[i+1]]
+		end := bytes.Index(object, []byte("stream\n"))
+		if end < 0 {
+			end = len(object)
+		}
+		dictionary := reference.ReplaceAllFunc(object[:end], func(ref []byte) []byte {
+			number, rest, _ := bytes.Cut(ref, []byte(" "))
+			return fmt.Appendf(nil, "%d %s", atoi(number)+shift, rest)
+		})
+		if i == 1 {
+			dictionary = bytes.Replace(dictionary, []byte("<<\n"), []byte("<<\n  /Parent 2 0 R\n"), 1)
+		}
+		j.offsets = append(j.offsets, j.written)
+		j.write(dictionary)
+		j.write(object[end:])
+	}
+	if j.info == nil {
+		j.info = bytes.Clone(infoEntry.Find(file[table:]))
+	}
+	j.trees, j.pages = fmt.Appendf(j.trees, "%d 0 R ", 2+shift), j.pages+pages
+	j.write([]byte("%" + comment + "\n"))
+	return j.err
+}
+
+// atoi reads digits that a pattern has matched.
+func atoi(digits []byte) int {
+	n, _ := strconv.Atoi(string(digits))
+	return n
+}
+
+func (j *joinedPDF) finish() error {
+	j.offsets[0] = j.written
+	j.write([]byte("1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\n"))
+	j.offsets[1] = j.written
+	j.write(fmt.Appendf(nil, "2 0 obj\n<< /Type /Pages /Count %d /Kids [ %s] >>\nendobj\n", j.pages, j.trees))
+	end := fmt.Appendf(nil, "xref\n0 %d\n0000000000 65535 f \n", len(j.offsets)+1)
+	for _, offset := range j.offsets {
+		end = fmt.Appendf(end, "%010d 00000 n \n", offset)
+	}
+	j.write(fmt.Appendf(end, "trailer\n<<\n/Size %d\n/Root 1 0 R\n%s>>\nstartxref\n%d\n%%%%EOF\n",
+		len(j.offsets)+1, j.info, j.written))
+	return j.err
+}

@@ -1,0 +1,98 @@
+package document
+
+import (
+	"regexp"
+	"strings"
+)
+
+// MaxTableColumns is the widest table of a notice that a phone and an A4 page can show.
+// The lines of a wider one stay plain text.
+const MaxTableColumns = 12
+
+// A Block is one part of a notice's text: a heading, a table or a paragraph.
+type Block struct {
+	Heading int        // its level from 1 to 6; 0 for a table or a paragraph
+	Text    string     // of a heading or a paragraph, with its line breaks
+	Rows    [][]string // of a table, the head first; a row may have fewer cells than another
+	// WideTable marks a paragraph that holds the lines of a table with too many columns.
+	WideTable bool
+}
+
+var (
+	headingLine = regexp.MustCompile(`^(#{1,6})[ \t]+(\S.*)$`)
+	ruleCell    = regexp.MustCompile(`^:?-+:?$`)
+	lineEnds    = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u2028", "\n", "\u2029", "\n")
+)
+
+// ParseText splits a notice's text into blocks. Only two things are markup: "# " at the start of
+// a line, and a pipe table with a rule under its head. Every other character is text, so that
+// 3*2*100 and 1~3栋 reach the reader as typed. The page and the PDF are both made from the result.
+func ParseText(text string) []Block {
+	lines := strings.Split(lineEnds.Replace(text), "\n")
+	var blocks []Block
+	var paragraph []string
+	endParagraph := func() {
+		if len(paragraph) > 0 {
+			blocks = append(blocks, Block{Text: strings.Join(paragraph, "\n")})
+		}
+		paragraph = nil
+	}
+	for i := 0; i < len(lines); i++ {
+		heading := headingLine.FindStringSubmatch(lines[i])
+		if heading != nil {
+			endParagraph()
+			blocks = append(blocks, Block{Heading: len(heading[1]), Text: heading[2]})
+			continue
+		}
+		rows, width := tableAt(lines[i:])
+		switch {
+		case width > MaxTableColumns:
+			endParagraph()
+			blocks = append(blocks, Block{Text: strings.Join(lines[i:i+len(rows)+1], "\n"), WideTable: true})
+			i += len(rows)
+		case rows != nil:
+			endParagraph()
+			blocks = append(blocks, Block{Rows: rows})
+			i += len(rows)
+		case strings.TrimSpace(lines[i]) == "":
+			endParagraph()
+		default:
+			paragraph = append(paragraph, lines[i])
+		}
+	}
+	endParagraph()
+	return blocks
+}
+
+// tableAt returns the table that lines begin with, without its rule, and its widest row's cell count.
+func tableAt(lines []string) (rows [][]string, width int) {
+	if len(lines) < 2 || !strings.Contains(lines[0], "|") || !strings.Contains(lines[1], "|") {
+		return nil, 0
+	}
+	head, rule := splitCells(lines[0]), splitCells(lines[1])
+	if len(head) != len(rule) {
+		return nil, 0
+	}
+	for _, cell := range rule {
+		if !ruleCell.MatchString(cell) {
+			return nil, 0
+		}
+	}
+	rows, width = [][]string{head}, len(head)
+	for _, l := range lines[2:] {
+		if !strings.Contains(l, "|") {
+			break
+		}
+		cells := splitCells(l)
+		rows, width = append(rows, cells), max(width, len(cells))
+	}
+	return rows, width
+}
+
+func splitCells(row string) []string {
+	cells := strings.Split(strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(row), "|"), "|"), "|")
+	for i := range cells {
+		cells[i] = strings.TrimSpace(cells[i])
+	}
+	return cells
+}

@@ -1,0 +1,33 @@
+package evidence
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongdi/internal/fault"
+)
+
+// ErrNewerFormat says that a bundle, result or receipt was written by a later release.
+var ErrNewerFormat = fault.New(fault.Unreadable, "format_newer", "这份文件的格式比本程序新，请使用新版本的程序核对")
+
+// isNewer reports whether a format is a later number of one that this program writes.
+func isNewer(format, own string) bool {
+	name, number, _ := strings.Cut(format, "/")
+	ownName, ownNumber, _ := strings.Cut(own, "/")
+	n, err := strconv.Atoi(number)
+	known, ownErr := strconv.Atoi(ownNumber)
+	return err == nil && ownErr == nil && name == ownName && n > known
+}
+
+// needsNewerProgram reads only the two members that every format has in common: "format", and
+// "requires", which names features beyond it. This program knows one, of a result.
+func needsNewerProgram(text []byte, own string) bool {
+	var head struct {
+		Format   string   `json:"format"`
+		Requires []string `json:"requires"`
+	}
+	unknown := func(feature string) bool { return own != resultFormat || feature != optionsFeature }
+	return json.Unmarshal(text, &head) == nil && (isNewer(head.Format, own) || slices.ContainsFunc(head.Requires, unknown))
+}

@@ -1,0 +1,157 @@
+package evidence
+
+import (
+	"encoding/hex"
+	"slices"
+	"strings"
+
+	"github.com/emmansun/gmsm/sm3"
+
+	"gongdi/model/rule/vote"
+)
+
+// LeafState says what became of a voter's ballot in a result.
+type LeafState string
+
+// The states of a leaf.
+const (
+	LeafCounted LeafState = "counted" // a ballot takes part
+	LeafInvalid LeafState = "invalid" // an invalid paper, or an open dispute of co-owners
+	LeafVoided  LeafState = "voided"  // the street voided the ballot, and none came after it
+	LeafNone    LeafState = "none"
+)
+
+// Leaf is one voter of the final roll with the version that counts. It binds the
+// choice through the salted digest and does not reveal it.
+type Leaf struct {
+	MotionID string    `json:"motion_id"`
+	Ref      string    `json:"ref"`
+	State    LeafState `json:"state" enum:"counted,invalid,voided,none"`
+	Version  int       `json:"version" doc:"the version that counts; 0 for none"`
+	Digest   string    `json:"digest" doc:"of that version, as on its receipt; empty for none"`
+	Versions int       `json:"versions" doc:"how many versions the voter has in the bundle"`
+	VoidedAt string    `json:"voided_at" doc:"when the voter's earlier versions were last voided, in UTC; else empty"`
+}
+
+// Step is a sibling on the way from a leaf to the root.
+type Step struct {
+	Side   string `json:"side" enum:"left,right" doc:"on which side the sibling stands"`
+	Digest string `json:"sm3"`
+}
+
+// Tree is the Merkle tree over the leaves of a result, sorted by reference. It is
+// the tree of RFC 6962 section 2.1 with SM3.
+type Tree struct {
+	leaves []Leaf
+	levels [][]node // the leaves' hashes first, the root last
+}
+
+type node = [sm3.Size]byte
+
+// The prefixes keep a leaf from being read as an inner node.
+const (
+	leafPrefix = 0
+	nodePrefix = 1
+)
+
+// NewTree builds the tree of a motion from its final roll and its ballot versions.
+func NewTree(m Motion, roll []RollLine, lines []BallotLine) *Tree {
+	t := &Tree{leaves: leavesOf(m, roll, lines)}
+	level := make([]node, len(t.leaves))
+	for i, leaf := range t.leaves {
+		level[i] = leaf.hash()
+	}
+	t.levels = [][]node{level}
+	for len(level) > 1 {
+		above := make([]node, 0, (len(level)+1)/2)
+		for pair := range slices.Chunk(level, 2) {
+			if len(pair) == 1 {
+				above = append(above, pair[0])
+				continue
+			}
+			above = append(above, hashPair(pair[0][:], pair[1][:]))
+		}
+		level, t.levels = above, append(t.levels, above)
+	}
+	return t
+}
+
+func leavesOf(m Motion, roll []RollLine, lines []BallotLine) []Leaf {
+	versions, voided := byVoter(lines), m.voidedRefs()
+	leaves := make([]Leaf, 0, len(roll))
+	for _, voter := range roll {
+		leaf := Leaf{MotionID: m.ID, Ref: voter.Ref, State: LeafNone, Versions: len(versions[voter.Ref])}
+		if at, ok := voided[voter.Ref]; ok {
+			leaf.State, leaf.VoidedAt = LeafVoided, at.UTC().Format(instantLayout)
+		}
+		if _, current := replayVersions(lines, versions[voter.Ref]); current != nil {
+			leaf.State, leaf.Version, leaf.Digest = LeafCounted, current.Version.Version, current.Recorded
+			if current.Choice == vote.Invalid {
+				leaf.State = LeafInvalid
+			}
+		}
+		leaves = append(leaves, leaf)
+	}
+	slices.SortStableFunc(leaves, func(a, b Leaf) int { return strings.Compare(a.Ref, b.Ref) })
+	return leaves
+}
+
+func (l Leaf) hash() node {
+	r := append(append(make(record, 0, 256), leafPrefix), leafFormat+"\n"...)
+	r.addField("motion_id", l.MotionID)
+	r.addField("ref", l.Ref)
+	r.addField("state", string(l.State))
+	r.addNumber("version", int64(l.Version))
+	r.addField("digest", l.Digest)
+	r.addNumber("versions", int64(l.Versions))
+	r.addField("voided_at", l.VoidedAt)
+	return sm3.Sum(r)
+}
+
+func hashPair(left, right []byte) node {
+	return sm3.Sum(slices.Concat([]byte{nodePrefix}, left, right))
+}
+
+// Root returns the root in hexadecimal digits; that of an empty roll is the digest of nothing.
+func (t *Tree) Root() string {
+	if len(t.leaves) == 0 {
+		return digestOf(nil)
+	}
+	return hex.EncodeToString(t.levels[len(t.levels)-1][0][:])
+}
+
+// Path returns a voter's leaf and its siblings from the bottom up, or false for a reference that is not on the roll.
+func (t *Tree) Path(ref string) (Leaf, []Step, bool) {
+	at, found := slices.BinarySearchFunc(t.leaves, ref, func(l Leaf, ref string) int {
+		return strings.Compare(l.Ref,
+			ref)
+	})
+	if !found {
+		return Leaf{}, nil, false
+	}
+	leaf, path := t.leaves[at], []Step{}
+	for _, level := range t.levels {
+		if sibling := at ^ 1; sibling < len(level) {
+			side := "right"
+			if sibling < at {
+				side = "left"
+			}
+			path = append(path, Step{Side: side, Digest: hex.EncodeToString(level[sibling][:])})
+		}
+		at /= 2
+	}
+	return leaf, path, true
+}
+
+// RootBy returns the root that a path leads to from the leaf, as a phone computes it.
+func (l Leaf) RootBy(path []Step) string {
+	sum := l.hash()
+	for _, step := range path {
+		if sibling := linkOf(step.Digest); step.Side == "left" {
+			sum = hashPair(sibling, sum[:])
+		} else {
+			sum = hashPair(sum[:], sibling)
+		}
+	}
+	return hex.EncodeToString(sum[:])
+}

@@ -1,0 +1,244 @@
+package evidence
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+)
+
+// optionsFeature is named in the "requires" of a result whose ballots carry marks.
+const optionsFeature = "options"
+
+// Question is a motion with options, or one of an assembly, as it was frozen at publication.
+type Question struct {
+	ID            string        `json:"id"`
+	Title         string        `json:"title"`
+	TextDigest    string        `json:"text_sm3"`
+	Question      string        `json:"question"`
+	Summary       string        `json:"summary,omitempty"`
+	Kind          string        `json:"kind"`
+	Subject       string        `json:"subject"`
+	VersionDigest string        `json:"version_sm3,omitempty"`
+	Method        vote.Method   `json:"method"`
+	Options       []Option      `json:"options,omitempty"`
+	Seats         int           `json:"seats,omitempty"`
+	Alternates    int           `json:"alternates,omitempty"`
+	Order         vote.Order    `json:"order,omitempty"`
+	Tie           vote.TieBreak `json:"tie,omitempty"`
+	FollowsID     string        `json:"follows_id,omitempty"`
+}
+
+// Option is an option as it is signed. A candidate's home is bound by digest, because every voter reads this.
+type Option struct {
+	Code      string           `json:"code"`
+	Label     string           `json:"label"`
+	Detail    string           `json:"detail,omitempty"`
+	Building  string           `json:"building,omitempty"`
+	Owner     string           `json:"owner_sm3,omitempty"`
+	Withdrawn bool             `json:"withdrawn,omitempty"`
+	Ref       *model.OptionRef `json:"ref,omitempty"`
+}
+
+// QuestionResult is the count of one question and what came of it.
+type QuestionResult struct {
+	ID        string        `json:"id"`
+	Rule      Rule          `json:"rule"`
+	Tally     Tally         `json:"tally"`
+	Options   []OptionTally `json:"options,omitempty"`
+	OpenSeats int           `json:"open_seats,omitempty"`
+	Result    Result        `json:"result"`
+	// Uncorrected is what the roll as published would have come to; there only where it was corrected.
+	Uncorrected *Uncorrected `json:"uncorrected,omitempty"`
+}
+
+// OptionTally is who ticked an option, and what became of it.
+type OptionTally struct {
+	Code string `json:"code"`
+	Count
+	Rank     int                 `json:"rank"`
+	Standing vote.OptionStanding `json:"standing"`
+}
+
+// Uncorrected is a question's verdict on the roll as published.
+type Uncorrected struct {
+	Outcome vote.Outcome `json:"outcome"`
+	Elected []string     `json:"elected,omitempty"`
+}
+
+func questionsOf(m *model.Motion) (questions []Question) {
+	if m.IsPlain() {
+		return nil
+	}
+	for _, one := range m.Motions() {
+		questions = append(questions, questionOf(one))
+	}
+	return questions
+}
+
+func questionOf(m *model.Motion) Question {
+	c := m.Contest
+	q := Question{
+		ID: m.ID, Title: m.Title, TextDigest: digestOf([]byte(m.Text)), Question: m.Question, Summary: m.Summary,
+		Kind: string(m.Kind), Subject: string(m.Subject), VersionDigest: m.VersionDigest, Method: m.Method,
+		Seats: c.Seats, Alternates: c.Alternates, Order: c.Order, Tie: c.Tie, FollowsID: c.FollowsID,
+	}
+	for _, o := range c.Options {
+		signed := Option{Code: o.Code, Label: o.Label, Detail: o.Detail, Building: o.Building, Withdrawn: o.Withdrawn,
+			Ref: o.Ref}
+		if o.OwnerID != "" {
+			r := newRecord(ownerFormat)
+			r.addField("owner_id", o.OwnerID)
+			r.addField("property_id", o.PropertyID)
+			r.addField("home", o.Home)
+			signed.Owner = r.sumDigest()
+		}
+		q.Options = append(q.Options, signed)
+	}
+	return q
+}
+
+// IsAssembly reports whether the facts are an assembly's.
+func (m Motion) IsAssembly() bool { return len(m.Questions) > 0 && m.Questions[0].ID != m.ID }
+
+// Asked reports whether a stored motion, question or assembly has the options and questions that were signed.
+func (m Motion) Asked(stored *model.Motion) bool {
+	if stored.AssemblyID == "" {
+		return reflect.DeepEqual(m.Questions, questionsOf(stored))
+	}
+	own := questionOf(stored)
+	return slices.ContainsFunc(m.Questions, func(q Question) bool { return reflect.DeepEqual(q, own) })
+}
+
+// VoteRule returns the law's rule for the question; the zero Rule, which nothing meets, for an unknown kind.
+func (q Question) VoteRule() vote.Rule {
+	return map[string]vote.Rule{vote.Special.Code: vote.Special, vote.Ordinary.Code: vote.Ordinary}[q.Kind]
+}
+
+// Terms returns the terms as the rule takes them.
+func (q Question) Terms() vote.Seats {
+	return vote.Seats{Seats: q.Seats, Alternates: q.Alternates, Order: q.Order}
+}
+
+func (q Question) form() vote.Question {
+	form := vote.Question{MotionID: q.ID, Seats: q.Seats}
+	for _, o := range q.Options {
+		form.Codes = append(form.Codes, o.Code)
+	}
+	return form
+}
+
+// Seating returns the result of a question with options as the rule gave it.
+func (r QuestionResult) Seating(q Question) vote.Seating {
+	s := vote.Seating{Result: r.Result.VoteResult(), OpenSeats: r.OpenSeats}
+	for i, o := range r.Options {
+		s.Places = append(s.Places, vote.Place{Rank: o.Rank, Standing: o.Standing,
+			Option: vote.Option{Code: o.Code, Count: o.VoteCount(), Withdrawn: q.Options[i].Withdrawn}})
+	}
+	return s
+}
+
+// countedBallot is the version that counts for a voter of the roll.
+type countedBallot struct {
+	*BallotLine
+	weight Count
+}
+
+// countQuestions counts every question of a motion alone, from one replay of the versions.
+func countQuestions(m Motion, roll []RollLine, lines []BallotLine) []QuestionResult {
+	if len(m.Questions) == 0 {
+		return nil
+	}
+	var whole Count
+	var ballots []countedBallot
+	versions := byVoter(lines)
+	for _, voter := range roll {
+		weight := Count{Heads: voter.Heads, Area: voter.Area}
+		whole.addCount(weight)
+		if _, current := replayVersions(lines, versions[voter.Ref]); current != nil {
+			ballots = append(ballots, countedBallot{current, weight})
+		}
+	}
+	voided := countMissing(m, roll, lines)
+	results := make([]QuestionResult, len(m.Questions))
+	for i, q := range m.Questions {
+		t := newTally(nil)
+		t.Roll, t.Voided, t.ByChannel = whole, voided, []ChannelTally{}
+		results[i] = countQuestion(q, t, ballots)
+	}
+	return results
+}
+
+func countQuestion(q Question, t Tally, ballots []countedBallot) QuestionResult {
+	ticks := map[string]vote.Count{}
+	for _, b := range ballots {
+		mark := vote.MarkOn(q.ID, b.Choice, b.Marks)
+		t.countBallot(vote.Entry{Choice: mark.Choice, Reason: string(cmp.Or(b.InvalidReason, model.InvalidSpoiled))},
+			b.weight)
+		for _, code := range mark.Options {
+			ticks[code] = ticks[code].Add(b.weight.VoteCount())
+		}
+	}
+	rule := q.VoteRule()
+	r := QuestionResult{ID: q.ID, Rule: ruleOf(rule), Tally: t}
+	r.Rule.Citation = "" // a later release may word it better, and must still recount this to the byte
+	if !q.Method.HasOptions() {
+		r.Result = resultOf(rule.Decide(t.Totals()))
+		return r
+	}
+	options := make([]vote.Option, len(q.Options))
+	for i, o := range q.Options {
+		options[i] = vote.Option{Code: o.Code, Count: ticks[o.Code], Withdrawn: o.Withdrawn}
+	}
+	seating := rule.Elect(q.Terms(), t.Totals(), options)
+	r.Result, r.OpenSeats = resultOf(seating.Result), seating.OpenSeats
+	for _, p := range seating.Places {
+		r.Options = append(r.Options, OptionTally{Code: p.Code, Count: countOf(p.Count), Rank: p.Rank, Standing: p.Standing})
+	}
+	return r
+}
+
+// verdictOf judges a motion: by its rule, by its options, or an assembly by how its questions went.
+func verdictOf(m Motion, rule vote.Rule, t Tally, questions []QuestionResult) vote.Result {
+	var verdicts []vote.Result
+	for _, q := range questions {
+		verdicts = append(verdicts, q.Result.VoteResult())
+	}
+	switch {
+	case m.IsAssembly():
+		return vote.Summarise(rule.Attendance(t.Totals()), verdicts)
+	case len(verdicts) > 0:
+		return verdicts[0]
+	}
+	return rule.Decide(t.Totals())
+}
+
+// addQuestions adds the count of each question, and the verdict, to a result that has its tally.
+func (s *Sealed) addQuestions(rule vote.Rule, roll []RollLine, corrections []Correction, lines []BallotLine) {
+	s.Questions = countQuestions(s.Motion, roll, lines)
+	s.Result = resultOf(verdictOf(s.Motion, rule, s.Tally, s.Questions))
+	if len(s.Questions) == 0 {
+		return
+	}
+	s.Requires = []string{optionsFeature}
+	if s.Motion.IsAssembly() {
+		s.Tally.Abstain = Count{} // an assembly's ballots choose nothing as a whole
+	}
+	if len(corrections) == 0 {
+		return
+	}
+	for i, first := range countQuestions(s.Motion, publishedRoll(roll, corrections), lines) {
+		s.Questions[i].Uncorrected = &Uncorrected{Outcome: first.Result.Outcome,
+			Elected: first.Seating(s.Motion.Questions[i]).With(vote.Elected)}
+	}
+}
+
+const questionsExplanation = `
+选项、选举和业主大会
+result.json 的 motion.questions 是发布时固定的各项议题：表决方式（yes_no 是否同意，choose_one 多选一，election 选举）、选项、名额、排序和票数相同时的办法；` +
+	`questions 是各议题单独的计票。业主大会各议题的原文在 questions.json 中；业主大会本身的 tally 只计交票的人数和面积，result 只是各议题结论的汇总。
+ballots.jsonl 的 marks 是一张票对各议题的选择和所选的选项；没有写在 marks 中的议题以该行的 choice 为准。这类票的摘要格式名为 gongdi-ballot/3。
+每个选项须取得参与表决的人数和面积的多数才能当选；已退出的选项（withdrawn）仍计票，但不分配名额。lots.jsonl（如有）是封存后登记并签名的抽签结果。
+`

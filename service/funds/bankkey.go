@@ -1,0 +1,105 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/workbook"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+)
+
+type namedMovement struct {
+	model.BankMovement
+	row       model.BankRow
+	firstSlot string // the key of its first reading, under which it may be stored
+}
+
+// namesOneMovement reports whether a bank's reference names one movement: a short one is
+// the number of a day's entry, or of a slip.
+func namesOneMovement(reference string) bool { return len(reference) >= 8 && !isPlaceholder(reference) }
+
+// movementFacts returns what tells a movement from others: the bank's reference if that is unique,
+// else the day, the words, and how often the file has said the same.
+func movementFacts(l *bankLine, said firstReading, unique bool, times map[string]int) string {
+	facts := []string{string(l.direction), strconv.FormatInt(int64(l.amount), 10),
+		strings.ToLower(rule.Compact(said.payer))}
+	if unique {
+		return strings.Join(append(facts, "reference", strings.ToLower(said.reference)), "\x00")
+	}
+	key := strings.Join(append(facts, "facts", string(l.on), said.reference, rule.Fold(said.words)), "\x00")
+	times[key]++
+	return key + "\x00" + strconv.Itoa(times[key])
+}
+
+// keyMovements gives each line its key. A line that the file has named before is
+// left out with a finding; of lines without the bank's reference the second,
+// equal one is another movement.
+func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []BankFinding) {
+	times, firstTimes, seen := map[string]int{}, map[string]int{}, map[string]bool{}
+	for _, l := range sheet.lines {
+		facts := movementFacts(&l, firstReading{l.reference, l.payer, l.words}, namesOneMovement(l.reference), times)
+		m := model.BankMovement{
+			ID: store.NewID(), Slot: s.Vault.Index(bankMovement, facts), Direction: l.direction,
+			OnDate: l.on, Amount: l.amount, Reference: l.reference,
+			Payer:      s.Vault.Seal(bankPayer, l.payer),
+			PayerIndex: s.Vault.Index(bankPayer, strings.ToLower(rule.Compact(l.payer))),
+			Words:      s.Vault.Seal(bankWords, l.words), CreatedAt: list.CreatedAt,
+		}
+		if seen[m.Slot] {
+			findings = append(findings, BankFinding{Finding: workbook.Finding{
+				Sheet: l.sheet, Row: l.row, Code: "repeated", Message: "同一文件中已有这个流水号",
+			}})
+			continue
+		}
+		seen[m.Slot] = true
+		first := movementFacts(&l, l.formerly, len(l.formerly.reference) >= 8, firstTimes)
+		out = append(out, namedMovement{m,
+			model.BankRow{ListID: list.ID, Position: len(out), Sheet: l.sheet, Line: l.row, MovementID: m.ID},
+			s.Vault.Index(bankMovement, first)})
+	}
+	return out, findings
+}
+
+// sameMovementWithin is by how many days two lists may date one movement apart: one gives the day
+// of the transfer, another that of the booking.
+const sameMovementWithin = 10
+
+// matchStored gives a row the key of its first reading where the movement is stored under that, so
+// that it is not booked twice, and warns where a stored movement of its key has a far other day.
+func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []BankFinding, err error) {
+	taken, days := map[string]bool{}, map[string]quantity.Date{}
+	var slots []string
+	for i := range rows {
+		taken[rows[i].Slot] = true
+		slots = append(slots, rows[i].Slot, rows[i].firstSlot)
+	}
+	for some := range slices.Chunk(slices.Compact(slots), atOnce) {
+		var stored []model.BankMovement
+		if err := tx.Raw("SELECT slot, on_date FROM bank_movements WHERE slot IN ?", some).Scan(&stored).Error; err != nil {
+			return nil, fmt.Errorf("find stored bank movements: %w", err)
+		}
+		for _, m := range stored {
+			days[m.Slot] = m.OnDate
+		}
+	}
+	for i := range rows {
+		r := &rows[i]
+		switch day, stored := days[r.Slot]; {
+		case !stored && !taken[r.firstSlot] && days[r.firstSlot] == r.OnDate:
+			r.Slot, taken[r.firstSlot] = r.firstSlot, true
+		case stored && (day > r.OnDate.AddDays(sameMovementWithin) || r.OnDate > day.AddDays(sameMovementWithin)):
+			warnings = append(warnings, BankFinding{Warning: true, Finding: workbook.Finding{
+				Sheet: r.row.Sheet, Row: r.row.Line, Code: "reference_known",
+				Message: "流水号、付款人和金额与 " + string(day) + " 的一笔相同，按同一笔处理；如果是另一笔，请手工登记",
+			}})
+		}
+	}
+	return warnings, nil
+}

@@ -1,0 +1,165 @@
+package funds
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/internal/workbook"
+	rule "gongdi/model/rule/roster"
+)
+
+// bankTable is the rows below one header, with what its columns mean.
+type bankTable struct {
+	rows []*bankRow
+
+	in, out, plain []int // columns of amounts that came in, went out, or may be either
+	marks          []int // columns that state the direction
+	texts          []int // columns of words, and those that are not known
+	units          map[int]workbook.Unit
+	title          flow   // of all rows, by a line above them or the sheet's name
+	holder         string // the account's own name, where the list gives it
+	ownName        bool   // nameColumn holds it
+}
+
+// head is a row by which the table's headings are looked up.
+func (t *bankTable) head() *bankRow { return t.rows[0] }
+
+// readLayout works out the columns by their headings and by what stands in them.
+func (t *bankTable) readLayout() {
+	r := t.head()
+	t.in, t.out = slices.Clone(r.Columns[inColumn]), slices.Clone(r.Columns[outColumn])
+	for _, at := range r.Columns[amountColumn] {
+		switch flowOfColumn(r, at) {
+		case flowIn:
+			t.in = append(t.in, at)
+		case flowOut:
+			t.out = append(t.out, at)
+		default:
+			t.plain = append(t.plain, at)
+		}
+	}
+	t.texts = slices.Concat(r.Columns[wordsColumn], r.Columns[goodsColumn], r.Unnamed())
+	t.findMarks()
+	t.readUnits()
+	t.title = flowOfTitle(r.Sheet)
+	for _, line := range r.Header.Above {
+		t.title = cmp.Or(flowOfTitle(line), t.title)
+		if m := holderLine.FindStringSubmatch(line); m != nil {
+			t.holder = rule.Fold(m[1])
+		}
+	}
+	t.ownName = len(r.Columns[payerColumn])+len(r.Columns[partyColumn]) > 0 && !t.namesArePayers() ||
+		t.isConstant(nameColumn) && t.isStatement() || strings.HasPrefix(r.HeadingAt(r.Column(nameColumn)), "本方")
+}
+
+var holderLine = regexp.MustCompile(`(?:^|\s)(?:本方|账户|客户)?(?:户\s*名|账户名称?|客户名称|单位名称|企业名称)\s*[:：]\s*\[?([^\s\]]+)`)
+
+// flowOfColumn is the direction in the brackets behind a heading, or in the row above it.
+func flowOfColumn(r *bankRow, at int) flow {
+	_, aside := workbook.Heading(r.HeadingAt(at))
+	group := r.GroupAt(at)
+	if group == "" && at > 0 && r.HeadingAt(at-1) != "" && !slices.Contains(r.Columns[amountColumn], at-1) &&
+		slices.Contains(r.Unnamed(), at-1) {
+		group = r.GroupAt(at - 1) // over 笔数 and 金额, not merged
+	}
+	return cmp.Or(flowOf(aside), flowOf(group))
+}
+
+// findMarks takes the columns that are headed as directions, or else those whose cells are directions.
+func (t *bankTable) findMarks() {
+	r := t.head()
+	if t.marks = r.Columns[signColumn]; len(t.marks) > 0 || len(t.in) > 0 && len(t.out) > 0 {
+		return
+	}
+	unnamed := r.Unnamed()
+	for _, at := range slices.Concat(unnamed, r.Columns[stateColumn], r.Columns[wordsColumn]) {
+		filled, flows := 0, 0
+		for _, row := range t.rows {
+			if c := row.Shown(at); !c.IsNothing() {
+				filled++
+				if flowOf(c.Text) != noFlow {
+					flows++
+				}
+			}
+		}
+		if flows > 0 && (flows == len(t.rows) || slices.Contains(unnamed, at) && 2*flows >= filled) {
+			t.marks = append(t.marks, at)
+		}
+	}
+}
+
+func (t *bankTable) amountColumns() []int { return slices.Concat(t.in, t.out, t.plain) }
+
+func (t *bankTable) readUnits() {
+	r := t.head()
+	above := workbook.UnitAbove(r.Header.Above, workbook.Money)
+	t.units = map[int]workbook.Unit{}
+	for _, at := range slices.Concat(t.amountColumns(), r.Columns[balanceColumn], r.Columns[feeColumn]) {
+		t.units[at] = workbook.UnitOf(r.HeadingAt(at), workbook.Money).
+			Or(workbook.UnitOf(r.GroupAt(at), workbook.Money)).Or(above)
+		if above.Unknown != "" && t.units[at].Unknown == "" && t.units[at].Power == 0 {
+			t.units[at] = above // 元 of another currency
+		}
+	}
+}
+
+// isStatement reports whether the table is a bank's statement of one account rather than a list of payers.
+func (t *bankTable) isStatement() bool {
+	r := t.head()
+	signs := 0
+	for _, sign := range []bool{len(t.rows) > 1, len(t.out)+len(t.marks) > 0, len(r.Columns[accountColumn]) > 0,
+		strings.Contains(r.HeadingAt(r.Column(inColumn)), "贷")} {
+		if sign {
+			signs++
+		}
+	}
+	return signs > 1 || len(r.Columns[balanceColumn]) > 0
+}
+
+// namesArePayers reports whether 姓名 beside a column for the other party names different people.
+func (t *bankTable) namesArePayers() bool {
+	return !t.isConstant(nameColumn) && len(t.head().Columns[accountColumn]) == 0
+}
+
+// isConstant reports whether a column says the same in every row.
+func (t *bankTable) isConstant(column bankColumn) bool {
+	first := t.head().Text(column)
+	return first != "" && !slices.ContainsFunc(t.rows, func(r *bankRow) bool { return r.Text(column) != first })
+}
+
+// takesOutgoing reports whether the table has a place for money that left.
+func (t *bankTable) takesOutgoing() bool { return len(t.out) > 0 || len(t.marks) > 0 || len(t.in) == 0 }
+
+// listsReceipts reports whether the headings are those of a list of payments received: 到账日期, 缴款人.
+func (t *bankTable) listsReceipts() bool {
+	r := t.head()
+	if len(r.Columns[payeeColumn]) > 0 {
+		return len(t.rows) > 1 && t.isConstant(payeeColumn)
+	}
+	return slices.ContainsFunc(r.Header.Headings, func(heading string) bool {
+		return receiptWords.MatchString(rule.Fold(heading)) && !strings.HasPrefix(heading, "付款日") &&
+			!strings.HasPrefix(heading, "付款时") && !strings.HasPrefix(heading, "付款金")
+	})
+}
+
+var accountNumber = regexp.MustCompile(`[0-9*][0-9* -]{4,}[0-9*]`)
+
+// otherParty returns who paid, or who was paid; never the account's own name.
+func (t *bankTable) otherParty(r *bankRow, f flow) string {
+	payer := r.Text(payerColumn)
+	if f == flowOut && len(r.Columns[payeeColumn]) > 0 {
+		payer = r.Text(payeeColumn)
+	}
+	party := strings.Trim(accountNumber.ReplaceAllString(r.Text(partyColumn), ""), " \t\n/|,，:：;；-_()（）")
+	name := cmp.Or(payer, party)
+	if !t.ownName {
+		name = cmp.Or(name, r.Text(nameColumn))
+	}
+	if folded := rule.Fold(name); folded == t.holder || t.ownName && folded == rule.Fold(r.Text(nameColumn)) &&
+		len(r.Columns[accountColumn]) > 0 {
+		return ""
+	}
+	return rule.Clean(name, longestPayer)
+}

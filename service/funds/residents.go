@@ -1,0 +1,54 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// Use is what was spent for one stated reason (事由).
+type Use struct {
+	Note   string       `json:"note" doc:"the reason on the vouchers; may be empty"`
+	Amount quantity.Fen `json:"amount_fen"`
+}
+
+// The reversal of an expense leaves its voucher in the stage reversed.
+const usesOfPurpose = `SELECT v.note, SUM(v.amount) AS amount FROM ledger_lines l JOIN vouchers v ON v.id = l.voucher_id
+WHERE l.account = 'assets' AND l.purpose_type = ? AND l.purpose_id = ? AND v.kind = 'expense' AND v.stage = 'booked'
+GROUP BY v.note ORDER BY 2 DESC, 1 LIMIT ?`
+
+// UsesOf adds up the booked expenses of a purpose by their reason: the 200 largest, without payees.
+func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
+	var uses []Use
+	if err := s.DB.Read(ctx).Raw(usesOfPurpose, of.Type, of.ID, mostEntries).Scan(&uses).Error; err != nil {
+		return nil, fmt.Errorf("add up the expenses of %s %s: %w", of.Type, of.ID, err)
+	}
+	return uses, nil
+}
+
+const duePledgesOfResident = "SELECT p.* FROM pledges p WHERE " + ownPledge +
+	" AND p.stage <> 'withdrawn' AND p.due_on <> '' ORDER BY p.due_on, p.id"
+
+// PaymentsDue lists a resident's pledges that have a due date and for which money is
+// still to come, the earliest first. Goods and labour are no payment.
+func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) ([]Pledged, error) {
+	db := s.DB.Read(ctx)
+	var rows []model.Pledge
+	if err := db.Raw(duePledgesOfResident, s.valuesOfOwnPledge(caller)...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find due payments: %w", err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	all, err := s.standAll(db, rows, map[string]*planState{})
+	return slices.DeleteFunc(all, func(p Pledged) bool { return p.Standing.isOver() || p.MoneyToCome() == 0 }), err
+}
+
+// MoneyToCome is what is still to be paid, without the goods and labour that are still to be given.
+func (p *Pledged) MoneyToCome() quantity.Fen {
+	inKind := max(amountFrom(p.Parts, model.InKind)-p.Standing.BySource[model.InKind], 0)
+	return max(p.Standing.StillToCome()-inKind, 0)
+}

@@ -1,0 +1,41 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+)
+
+// hasSuccessor is the condition that the home of lift pledge p has another pledge on the same
+// version that counts in its place: one that was not refunded in full, or a later one. A
+// refunded pledge with a successor is over, although the home's signature still binds it to pay.
+const hasSuccessor = `(p.purpose_type = 'lift' AND p.property_id <> '' AND EXISTS (SELECT 1 FROM pledges o
+WHERE o.purpose_type = p.purpose_type AND o.purpose_id = p.purpose_id AND o.property_id = p.property_id
+AND o.plan_version = p.plan_version AND o.id <> p.id AND o.stage <> 'withdrawn'
+AND (o.created_at > p.created_at OR o.created_at = p.created_at AND o.id > p.id OR NOT EXISTS (
+  SELECT 1 FROM ledger_lines m WHERE m.pledge_id = o.id AND m.account = 'assets' GROUP BY m.pledge_id
+  HAVING SUM(CASE WHEN m.kind = 'receipt' THEN m.debit - m.credit ELSE 0 END) > 0 AND SUM(m.debit) = SUM(m.credit)))))`
+
+// markSuperseded sets sums.superseded on the pledges that were refunded in full and have a successor.
+func markSuperseded(tx *gorm.DB, byPledge map[string]sums) error {
+	var refunded []string
+	for id, s := range byPledge {
+		if s.in > 0 && s.in == s.back {
+			refunded = append(refunded, id)
+		}
+	}
+	for some := range slices.Chunk(refunded, atOnce) {
+		var ids []string
+		err := tx.Raw("SELECT p.id FROM pledges p WHERE p.id IN ? AND "+hasSuccessor, some).Scan(&ids).Error
+		if err != nil {
+			return fmt.Errorf("find the successors of refunded pledges: %w", err)
+		}
+		for _, id := range ids {
+			s := byPledge[id]
+			s.superseded = true
+			byPledge[id] = s
+		}
+	}
+	return nil
+}

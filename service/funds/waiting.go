@@ -1,0 +1,80 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// WaitingVoucher is a voucher with all that its second reader compares with the paper.
+type WaitingVoucher struct {
+	model.Voucher
+	PurposeLabel string
+	Contributor  model.Contributor
+	Label        string   // of the household's home
+	Name         string   // of another contributor
+	FileIDs      []string `gorm:"-"`
+}
+
+const (
+	waitingColumns = `v.*, p.contributor, p.label, p.name,
+CASE WHEN l.id IS NULL THEN CONCAT(e.name, '改造') ELSE CONCAT(l.unit_label, '加装电梯') END AS purpose_label`
+	waitingFrom = `FROM vouchers v JOIN estates e ON e.id = v.estate_id LEFT JOIN pledges p ON p.id = v.pledge_id
+LEFT JOIN lift_plans l ON l.id = v.purpose_id WHERE v.area_code LIKE ? AND v.stage = 'entered'`
+)
+
+// Waiting lists the vouchers that wait for their check, the oldest first; with
+// a purpose id, only those of that purpose.
+func (s *Service) Waiting(ctx context.Context, caller model.Caller, purposeID string,
+	offset, limit int) ([]WaitingVoucher, int64, error) {
+	db := s.DB.Read(ctx)
+	list := store.List{
+		Of: "vouchers", Columns: waitingColumns, From: waitingFrom, Order: "v.entered_at, v.id",
+		Args: []any{caller.AreaCode + "%"},
+	}
+	if purposeID != "" {
+		list.From, list.Args = list.From+" AND v.purpose_id = ?", append(list.Args, purposeID)
+	}
+	rows, total, err := store.Page[WaitingVoucher](db, list, offset, limit)
+	if err != nil || len(rows) == 0 {
+		return nil, total, err
+	}
+	ids := make([]string, 0, len(rows))
+	for i := range rows {
+		ids = append(ids, rows[i].ID)
+	}
+	scans, err := files.IDsOf(db, FilesOf("").Type, ids)
+	if err != nil {
+		return nil, 0, err
+	}
+	for i := range rows {
+		v := &rows[i]
+		v.FileIDs = scans[v.ID]
+		if v.Name, err = s.Vault.Reveal(pledgeName, v.Name); err != nil {
+			return nil, 0, fmt.Errorf("read who contributed: %w", err)
+		}
+		if v.Payee, err = s.Vault.Reveal(voucherPayee, v.Payee); err != nil {
+			return nil, 0, fmt.Errorf("read who was paid: %w", err)
+		}
+	}
+	return rows, total, nil
+}
+
+// WaitingRaise is a payment into a maintenance fund that waits for its check.
+type WaitingRaise struct {
+	model.FundRaise
+	Estate, Label string
+}
+
+// WaitingRaises lists the oldest payments into maintenance funds that wait for their check.
+func (s *Service) WaitingRaises(ctx context.Context, caller model.Caller, limit int) ([]WaitingRaise, int64, error) {
+	return store.Page[WaitingRaise](s.DB.Read(ctx), store.List{
+		Of: "raised money", Columns: "r.*, e.name AS estate, p.label",
+		From: `FROM fund_raises r JOIN estates e ON e.id = r.estate_id JOIN properties p ON p.id = r.property_id
+WHERE r.stage = 'entered' AND r.area_code LIKE ?`,
+		Order: "r.entered_at, r.id", Args: []any{caller.AreaCode + "%"},
+	}, 0, limit)
+}

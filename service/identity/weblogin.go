@@ -1,0 +1,111 @@
+package identity
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/internal/wechat"
+	"gongdi/model"
+)
+
+// ErrLoginState refuses a callback whose state is not this browser's, has expired or was used.
+var ErrLoginState = fault.New(fault.Forbidden, "login_state_invalid", "这个链接已经用过，或者过期了")
+
+// WebLoginLife is how long a log-in in the browser may take.
+const WebLoginLife = 30 * time.Minute
+
+const loginTicket vault.Field = "login.ticket"
+
+// OAuth is WeChat's log-in through an official account (网页授权).
+type OAuth interface {
+	AuthorizeURL(callback, state string, withUnionID bool) (string, error)
+	LoginInBrowser(ctx context.Context, code string) (wechat.Session, error)
+}
+
+// OfficialAccount is the account (公众号) through which residents log in to the browser build.
+type OfficialAccount struct {
+	OAuth
+	AppID string
+	// WithUnionID asks for the unionid, which costs the resident a dialogue.
+	WithUnionID bool
+}
+
+// ownPage matches a page of the residents' client, with its escaped parameters.
+var ownPage = regexp.MustCompile(`^/pages(/\w{1,30}){1,4}(\?[\w%=&:.~-]{0,500})?$`)
+
+// BeginWebLogin returns WeChat's address, and the encrypted ticket that only this browser must hold.
+// Anything but one of the client's own pages is replaced by its first page. Nothing is stored.
+func (s *Service) BeginWebLogin(callback, page string) (address, ticket string, err error) {
+	if !ownPage.MatchString(page) {
+		page = "/"
+	}
+	state, until := rand.Text(), strconv.FormatInt(s.Now().Add(WebLoginLife).Unix(), 10)
+	address, err = s.Official.AuthorizeURL(callback, state, s.Official.WithUnionID)
+	return address, s.Vault.Seal(loginTicket, state+" "+until+" "+page), err
+}
+
+// WebCallback is what a browser brings back from WeChat.
+type WebCallback struct{ Ticket, State, Code, Device string }
+
+// FinishWebLogin logs a resident in. It returns the page at which the log-in began with a refusal
+// too: ErrLoginState, or WeChat's.
+func (s *Service) FinishWebLogin(ctx context.Context, c WebCallback) (_ NewSession, page string, _ error) {
+	plain, err := s.Vault.Reveal(loginTicket, c.Ticket)
+	parts := strings.Split(plain, " ")
+	if err != nil || len(parts) != 3 {
+		return NewSession{}, "/", ErrLoginState
+	}
+	state, page := parts[0], parts[2]
+	until, err := strconv.ParseInt(parts[1], 10, 64)
+	if err != nil || s.Now().Unix() >= until || subtle.ConstantTimeCompare([]byte(state), []byte(c.State)) != 1 {
+		return NewSession{}, page, ErrLoginState
+	}
+	if err := s.useLoginState(ctx, state, time.Unix(until, 0)); err != nil {
+		return NewSession{}, page, err
+	}
+	person, err := s.Official.LoginInBrowser(ctx, c.Code)
+	if err != nil {
+		return NewSession{}, page, err
+	}
+	pass := s.newPass(model.ResidentSession, "", c.Device)
+	_, err = s.logResidentIn(ctx, s.Official.AppID, person, &pass)
+	return pass, page, err
+}
+
+// useLoginState succeeds once for a state, on whichever replica.
+func (s *Service) useLoginState(ctx context.Context, state string, until time.Time) error {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return tx.Exec("INSERT INTO used_login_states (state_hash, expires_at) VALUES (?, ?)",
+			digestOf(state).String(), until.UTC()).Error
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return ErrLoginState
+	}
+	if err != nil {
+		return fmt.Errorf("use a log-in state: %w", err)
+	}
+	return nil
+}
+
+// deleteLoginStates deletes the states that no replica takes any more, even one whose clock is behind.
+func (s *Service) deleteLoginStates(ctx context.Context) error {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return tx.Exec("DELETE FROM used_login_states WHERE expires_at < ?", s.Now().Add(-WebLoginLife)).Error
+	})
+	if err != nil {
+		return fmt.Errorf("delete expired log-in states: %w", err)
+	}
+	return nil
+}

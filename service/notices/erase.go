@@ -1,0 +1,10 @@
+package notices
+
+import "gongdi/internal/store"
+
+// How the personal data of meetings and suggestions is erased.
+var (
+	EraseAttendee    = store.EmptyColumns("meeting_attendees", "name", "resident_id")
+	UnlinkAttendees  = store.UnlinkColumn("meeting_attendees", "meeting_id", "attendee")
+	EraseSuggestions = store.DeleteRows("suggestions")
+)

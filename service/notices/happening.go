@@ -1,0 +1,53 @@
+package notices
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// A notice without an end lasts for the day on which it begins.
+const disruptionsForHomes = `SELECT * FROM notices WHERE audience_id IN ? AND stage = 'published' AND published_at <= ?
+AND kind IN ('outage', 'works') AND happens_from < ?
+AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY happens_from, id LIMIT 20`
+
+// Disruptions lists the outages and works announced for a resident's homes that
+// have not ended and begin before the given instant, the earliest first.
+func (s *Service) Disruptions(ctx context.Context, caller model.Caller, before time.Time) ([]model.Notice, error) {
+	db, now := s.DB.Read(ctx), s.Now()
+	audiences, err := s.audiencesOf(db, caller.ID)
+	if err != nil || len(audiences) == 0 {
+		return nil, err
+	}
+	var rows []model.Notice
+	err = db.Raw(disruptionsForHomes, audiences, now, before.UTC(), now, quantity.DateOf(now).Start().UTC()).
+		Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list outages and works: %w", err)
+	}
+	return rows, nil
+}
+
+const latestAnnouncement = `SELECT * FROM notices WHERE about_type = ? AND about_id = ? AND kind = 'announcement'
+AND stage = 'published' AND published_at <= ? AND audience_id IN ? ORDER BY published_at DESC, id DESC LIMIT 1`
+
+// LatestAnnouncement returns the newest announcement about something that a resident can read, or nil.
+func (s *Service) LatestAnnouncement(ctx context.Context, caller model.Caller,
+	about model.About) (*model.Notice, error) {
+	db := s.DB.Read(ctx)
+	audiences, err := s.audiencesOf(db, caller.ID)
+	if err != nil || len(audiences) == 0 {
+		return nil, err
+	}
+	var rows []model.Notice
+	if err := db.Raw(latestAnnouncement, about.Type, about.ID, s.Now(), audiences).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the announcement about %s %s: %w", about.Type, about.ID, err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	return &rows[0], nil
+}

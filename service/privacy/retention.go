@@ -1,0 +1,124 @@
+package privacy
+
+import (
+	"context"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/service/complaints"
+	"gongdi/service/identity"
+	"gongdi/service/lifts"
+	"gongdi/service/messages"
+	"gongdi/service/notices"
+	"gongdi/service/registry"
+	"gongdi/service/safety"
+	"gongdi/service/surveys"
+	"gongdi/service/voting/authority"
+	"gongdi/service/voting/doors"
+)
+
+// Every table that holds a resident's id is in one of records, shortLived and expired.
+// The privacy notice (service/identity/privacy.md) tells residents the same.
+
+// records are never erased automatically: ballots, signatures, objections and money.
+var records = []string{
+	"ballots", "scrutineers", "former_owners", // who cast, who watched, who was entitled
+	"lift_signatures",
+	"objections", "disputes", "roll_reports",
+	"pledges",
+	"audit_log",
+}
+
+// shortLived are erased by their own packages, apart from the retention period.
+var shortLived = []string{
+	"residents", "wechat_accounts", // when the resident leaves
+	"sessions",      // when they expire
+	"binding_tries", // after 60 days
+}
+
+// eraser is a store.Erasure or a store.Unlinking.
+type eraser interface {
+	Table() string
+	EraseSome(ctx context.Context, db *store.DB, where string, args map[string]any, most int) (more bool, _ error)
+}
+
+// expiry is which rows are due; how they are erased, the table's owner says.
+type expiry struct {
+	eraser
+	where string
+}
+
+var eraseRequests = store.DeleteRows("data_requests")
+
+const (
+	caseIsOver  = "status IN ('archived', 'refused', 'merged') AND updated_at < @before"
+	oldCases    = " IN (SELECT id FROM complaints WHERE " + caseIsOver + ")"
+	oldSurveys  = "survey_id IN (SELECT id FROM surveys WHERE COALESCE(closed_at, closes_at) < @before)"
+	isAResident = " IN (SELECT id FROM residents)"
+)
+
+// hasNoRecords is the condition that a resident has not cast, signed, objected or pledged.
+func hasNoRecords(resident string) string {
+	condition := "1 = 1"
+	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges"} {
+		condition += " AND " + resident + " NOT IN (SELECT resident_id FROM " + table + ")"
+	}
+	return condition
+}
+
+// expired is erased about once an hour, in this order; @before is the end of what must be kept.
+// Names and phones of ties that are over go, unless a record rests on them. The files of erased
+// rows are unlinked, and later deleted as unused.
+var expired = []expiry{
+	{messages.EraseMessages, "at < @before"},
+	{messages.EraseConsentEntries, "at < @before"},
+	{messages.EraseConsents, "updated_at < @before"},
+
+	{complaints.EraseCase, caseIsOver + ` AND (resident_id <> '' OR words <> '' OR place <> '' OR rating_words <> ''
+OR contact_name <> '' OR contact_phone <> '')`},
+	{complaints.EraseStepText, "words <> '' AND complaint_id" + oldCases},
+	{complaints.EraseStepAuthor, "actor_kind = 'resident' AND actor_id <> '' AND complaint_id" + oldCases},
+	{complaints.EraseJoinText, "rating_words <> '' AND complaint_id" + oldCases},
+	{complaints.UnlinkJoins, "resident_id" + isAResident + " AND complaint_id" + oldCases},
+	{files.EraseLink, "about_type = 'complaint' AND about_id" + oldCases},
+	{files.EraseLink, "about_type = 'complaint_step' AND about_id IN (SELECT id FROM complaint_steps WHERE complaint_id" +
+		oldCases + ")"},
+
+	{surveys.EraseForm, "laid_at < @before AND sealed <> ''"},
+	{surveys.EraseDraft, "updated_at < @before"},
+	{surveys.EraseRespondent, "resident_id <> '' AND " + oldSurveys},
+	{surveys.UnlinkRespondents, "party_id" + isAResident + " AND " + oldSurveys},
+	{surveys.UnlinkParticipants, "party_id" + isAResident + " AND " + oldSurveys},
+
+	{notices.EraseAttendee, "at < @before AND (name <> '' OR resident_id <> '')"},
+	{notices.UnlinkAttendees, "at < @before AND attendee" + isAResident},
+	{notices.EraseSuggestions, "COALESCE(answered_at, at) < @before"},
+	{safety.EraseChecks, `about_type = 'suggestion' AND made_at < @before
+AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)`},
+	{safety.EraseCheckedText, "state IN ('pass', 'refused') AND made_at < @before AND (words <> '' OR author_id <> '')"},
+
+	{lifts.EraseIntents, "at < @before"},
+	{lifts.EraseCampaignStarter, "started_at < @before AND resident_id <> ''"},
+
+	{eraseRequests, "status <> 'open' AND answered_at < @before"},
+	{authority.EraseEvidenceRequests, "COALESCE(answered_at, at) < @before"},
+	{doors.EraseVisitNote, "at < @before AND note <> ''"},
+	{identity.EraseAcceptances, "resident_id IN (SELECT id FROM residents WHERE left_at < @before) AND " +
+		hasNoRecords("privacy_acceptances.resident_id")},
+	{registry.EraseBindingContact, `status IN ('ended', 'rejected') AND decided_at < @before
+AND (name <> '' OR phone <> '') AND ` + hasNoRecords("bindings.resident_id")},
+	{authority.EraseGrantNames, `COALESCE(ended_at, until_at) < @before
+AND (agent_name <> '' OR principal_name <> '') AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
+	{registry.EraseRepresentative,
+		`status IN ('refused', 'ended') AND COALESCE(ended_at, decided_at) < @before
+AND (until_at IS NULL OR until_at < @before)
+AND name <> '' AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.representation_id = representations.id)`},
+	{files.EraseLink,
+		`created_at < @before AND (about_type = 'data_request' AND NOT EXISTS (SELECT 1 FROM data_requests r
+WHERE r.id = files.about_id)
+OR about_type = 'survey_response'
+OR about_type = 'grant' AND EXISTS (SELECT 1 FROM grants g
+WHERE g.id = files.about_id AND (g.status IN ('revoked', 'refused') OR g.until_at < @before) AND g.agent_name = '')
+OR about_type = 'representation' AND EXISTS (SELECT 1 FROM representations r
+WHERE r.id = files.about_id AND r.name = ''))`},
+}

@@ -1,0 +1,134 @@
+package projects
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+)
+
+// ManagementSubjects are the subjects of votes on who manages an estate, in the order in which the questions of
+// one assembly take effect.
+var ManagementSubjects = []model.Subject{"dismiss_manager", "hire_manager", "management_mode"}
+
+// Chosen is what the owners have last decided about the management.
+type Chosen struct {
+	Mode     model.ManagementMode
+	Hired    bool               // a company is hired, not only the mode chosen
+	Company  string             // empty after a yes/no vote, whose papers name it
+	Source   model.RecordSource // vote where an option has won
+	MotionID string
+	VoteID   string // the assembly, or the motion itself
+	SealedAt time.Time
+}
+
+// applyVotes finds what the owners have chosen, and whether they have dismissed the company on record.
+func (k *Management) applyVotes(votes []voting.Decided) {
+	votes = slices.DeleteFunc(votes, func(d voting.Decided) bool { return d.OutcomeFor(nil) != vote.Passed })
+	slices.SortStableFunc(votes, func(a, b voting.Decided) int {
+		if a.Motion.VoteID() != b.Motion.VoteID() {
+			return a.SealedAt.Compare(b.SealedAt)
+		}
+		return slices.Index(ManagementSubjects, a.Motion.Subject) - slices.Index(ManagementSubjects, b.Motion.Subject)
+	})
+	var recorded *Chosen // what the record cites, once that vote is reached
+	for i := range votes {
+		d := &votes[i]
+		if d.Motion.Subject == "dismiss_manager" {
+			k.applyDismissal(d, recorded)
+			continue
+		}
+		c := newChosen(d)
+		if k.Management != nil && k.Management.MotionID == d.Motion.ID {
+			recorded = c
+		}
+		if c != nil && (c.Hired || c.Mode != model.CompanyManaged || k.Chosen == nil || !k.Chosen.Hired) {
+			k.Chosen = c
+		}
+	}
+}
+
+// applyDismissal ends the company that was on record when the dismissal was sealed or, with none on record, the
+// hire. A company that was hired after the dismissal was published is not the one that it means.
+func (k *Management) applyDismissal(d *voting.Decided, recorded *Chosen) {
+	isMeant := func(c *Chosen) bool { return c == nil || !d.Motion.PublishedAt.Before(c.SealedAt) }
+	m := k.Management
+	onRecord := m != nil && m.Mode == model.CompanyManaged && k.DismissedOn == ""
+	if onRecord && !m.UpdatedAt.After(d.SealedAt) && isMeant(recorded) {
+		k.DismissedOn, k.DismissalID = quantity.DateOf(d.SealedAt), d.Motion.VoteID()
+		if k.Chosen == recorded {
+			k.Chosen = nil
+		}
+		return
+	}
+	if !onRecord && k.Chosen != nil && k.Chosen.Hired && isMeant(k.Chosen) {
+		k.Chosen = nil
+	}
+}
+
+// newChosen reads a vote that passed; nil where it names neither a company nor a mode.
+func newChosen(d *voting.Decided) *Chosen {
+	c := &Chosen{Mode: model.CompanyManaged, Source: model.SourceVote, MotionID: d.Motion.ID,
+		VoteID: d.Motion.VoteID(), SealedAt: d.SealedAt}
+	won, hires := d.Adopted(), d.Motion.Subject == "hire_manager"
+	switch {
+	case won == nil && hires && !onlyDismisses(d.Motion.Title):
+		c.Hired, c.Source = true, model.SourcePapers
+	case won == nil:
+		return nil
+	case won.Ref != nil && won.Ref.Type == model.RefMode:
+		c.Mode = model.ManagementMode(won.Ref.ID)
+	case won.Ref != nil && won.Ref.Type == model.RefCompany, won.Ref == nil && hires:
+		c.Hired, c.Company = true, won.Label
+	default:
+		return nil
+	}
+	return c
+}
+
+// onlyDismisses reports whether a title speaks of dismissing and of no hiring. Such votes were held under the
+// subject hire_manager before dismissal had its own; they hire nobody.
+func onlyDismisses(title string) bool {
+	return strings.Contains(title, "解聘") && !strings.Contains(strings.ReplaceAll(title, "解聘", ""), "聘")
+}
+
+// isRecorded reports whether the record was written after the owners' choice.
+func (k *Management) isRecorded() bool {
+	m := k.Management
+	return m != nil && (m.MotionID == k.Chosen.MotionID || m.UpdatedAt.After(k.Chosen.SealedAt))
+}
+
+// IsPending reports whether an option has won that the record does not show yet.
+func (k *Management) IsPending() bool {
+	c, m := k.Chosen, k.Management
+	if c == nil || c.Source != model.SourceVote || k.isRecorded() {
+		return false
+	}
+	return m == nil || m.Mode != c.Mode || c.Hired && (m.Company != c.Company || k.DismissedOn != "")
+}
+
+// isBound reports whether the mode must be the one that won: until the time on record for it has run out.
+func (k *Management) isBound(today quantity.Date) bool {
+	c, m := k.Chosen, k.Management
+	if c == nil || c.Source != model.SourceVote {
+		return false
+	}
+	return !k.isRecorded() || m.MotionID == c.MotionID && (m.EndsOn == "" || m.EndsOn >= today)
+}
+
+// Task returns what the office has to do after a vote on the management; empty for nothing.
+func (k *Management) Task() string {
+	switch {
+	case k.IsPending() && k.Chosen.Mode == model.CompanyManaged && !k.Chosen.Hired:
+		return "业主已表决选聘物业公司管理，尚未选定公司"
+	case k.IsPending():
+		return "业主表决选定的管理方式尚未登记"
+	case k.DismissedOn != "":
+		return "物业公司已于" + k.DismissedOn.Words() + "经业主表决解聘，须重新确定管理方式"
+	}
+	return ""
+}

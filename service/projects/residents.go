@@ -1,0 +1,29 @@
+package projects
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// WorksDoneIn returns the progress of each estate's latest project, in hundredths
+// of a percent. An estate without a project has no entry.
+func (s *Service) WorksDoneIn(ctx context.Context, estateIDs []string) (map[string]int, error) {
+	var rows []model.Project
+	err := s.DB.Read(ctx).Raw("SELECT estate_id, works_done FROM projects WHERE estate_id IN ? ORDER BY batch_year, id",
+		estateIDs).Scan(&rows).Error
+	done := make(map[string]int, len(rows))
+	for i := range rows {
+		done[rows[i].EstateID] = rows[i].WorksDone
+	}
+	return done, wrapError(err, "read the progress of estates")
+}
+
+// DaysFor lists the work from today on at a resident's stairwells in an estate,
+// at their buildings, and in the whole estate.
+func (s *Service) DaysFor(ctx context.Context, caller model.Caller, estateID string) ([]Day, error) {
+	var days []Day
+	err := s.DB.Read(ctx).Raw(daysNear, estateID, quantity.DateOf(s.Now()), s.Now(), caller.ID).Scan(&days).Error
+	return days, wrapError(err, "list the works in estate "+estateID)
+}

@@ -1,0 +1,268 @@
+package binding
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// BindRequest is a resident's word that they belong to a home. Only the owner,
+// or one who acts for an organisation that owns it, binds as owner.
+type BindRequest struct {
+	PropertyID     string
+	Name           string // may be empty with a PhoneCode: the list's own number for the home is enough
+	IDLast6        string // of the document number; may be empty
+	PhoneCode      string // of the platform's phone button; may be empty
+	Relation       model.Relation
+	PrivacyVersion string
+}
+
+// claim is a request with what is known of it beforehand.
+type claim struct {
+	BindRequest
+	residentID string
+	phone      string
+	refused    error // what already forbids it, unless it is a repetition
+}
+
+// lastSix may be five characters where the whole number has no more, as on some officers' cards.
+var lastSix = regexp.MustCompile(`^[0-9A-Z]{5,6}$`)
+
+// Bind ties a resident to a home (绑定). An owner whose name and last six of the
+// document number, or name and the roster's phone, match is verified at once;
+// everybody else is pending for the community. What did not match is never
+// told. It refuses with ErrTooManyTries and identity.ErrPrivacyNotAccepted.
+func (s *Service) Bind(ctx context.Context, caller model.Caller, r BindRequest) (Bound, error) {
+	if err := r.normalizeRequest(); err != nil {
+		return Bound{}, err
+	}
+	if err := s.Identity.CheckPrivacy(s.DB.Read(ctx), r.PropertyID, r.PrivacyVersion); err != nil {
+		return Bound{}, err
+	}
+	c := claim{BindRequest: r, residentID: caller.ID}
+	c.phone, c.refused = s.preparePhone(ctx, c)
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Bound, error) {
+		if c.refused != nil {
+			return Bound{}, c.refused
+		}
+		return s.bindHome(ctx, tx, c)
+	})
+}
+
+func (r *BindRequest) normalizeRequest() error {
+	r.Name = rule.Clean(r.Name, registry.NameLimit)
+	r.IDLast6 = strings.ToUpper(rule.Fold(r.IDLast6))
+	switch {
+	case registry.NameKey(r.Name) == "" && r.PhoneCode == "":
+		return fault.InvalidField("body.name", "请填写姓名")
+	case r.IDLast6 != "" && !lastSix.MatchString(r.IDLast6):
+		return fault.InvalidField("body.id_last6", "请填写证件号码的后六位")
+	case !slices.Contains([]model.Relation{model.RelationOwner, model.RelationTenant, model.RelationFamily}, r.Relation):
+		return fault.InvalidField("body.relation", "应为产权人、承租人或者家庭成员")
+	}
+	return nil
+}
+
+// isTry reports whether the request is a try at matching: an owner's, or that
+// of whoever names nobody and shows a telephone alone.
+func (c claim) isTry() bool {
+	return c.Name == "" || c.Relation == model.RelationOwner && (c.IDLast6 != "" || c.phone != "")
+}
+
+const homeThere = "SELECT id FROM properties WHERE id = ?"
+
+// preparePhone does what needs no transaction: a phone code works only once, so that
+// it is not spent on what is refused anyway.
+func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
+	var row struct{ ID string }
+	err := s.DB.Read(ctx).Raw(homeThere, c.PropertyID).Take(&row).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) {
+		return "", fault.InvalidField("body.property_id", "没有找到这套房屋")
+	}
+	if err != nil {
+		return "", fmt.Errorf("find home %s: %w", c.PropertyID, err)
+	}
+	if c.PhoneCode == "" {
+		return "", nil
+	}
+	if c.Relation == model.RelationOwner || c.Name == "" {
+		if err := s.refuseSpent(s.DB.Read(ctx), c.residentID); err != nil {
+			return "", err
+		}
+	}
+	return s.Identity.Phone(ctx, c.PhoneCode)
+}
+
+// Queries of bindings.
+const (
+	PendingOrVerified = `SELECT * FROM bindings WHERE status IN ('pending', 'verified')
+AND resident_id = ? AND property_id = ? ORDER BY id`
+)
+
+// bindHome runs with the resident and the home held, in this order, so that wrong
+// tries are counted exactly however many come at once.
+func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, error) {
+	if _, err := identity.HoldResident(s.DB, tx, c.residentID); err != nil {
+		return Bound{}, err
+	}
+	p, err := s.holdHome(tx, c.PropertyID)
+	if err != nil {
+		return Bound{}, err
+	}
+	if err := s.notifyOwners(ctx, tx, c); err != nil {
+		return Bound{}, err
+	}
+	var standing []model.Binding
+	if err := tx.Raw(PendingOrVerified, c.residentID, c.PropertyID).Scan(&standing).Error; err != nil {
+		return Bound{}, fmt.Errorf("find bindings to home %s: %w", c.PropertyID, err)
+	}
+	for _, b := range standing {
+		if b.ActiveAt(s.Now()) && b.Relation == c.Relation {
+			return s.readBinding(tx, b.ID)
+		}
+	}
+	b, because, err := s.judgeClaim(tx, c)
+	if err != nil {
+		return Bound{}, err
+	}
+	b.EstateID = p.EstateID
+	if err := s.ReplaceBinding(tx, b, standing); err != nil {
+		return Bound{}, err
+	}
+	if err := s.NotifyOfBinding(tx, b, p.Label); err != nil {
+		return Bound{}, err
+	}
+	if because == NothingMatched {
+		if err := s.warnOwners(tx, b, p.Label); err != nil {
+			return Bound{}, err
+		}
+	}
+	out, err := s.readBinding(tx, b.ID)
+	out.Pending = because
+	return out, err
+}
+
+func (s *Service) notifyOwners(ctx context.Context, tx *gorm.DB, c claim) error {
+	if err := s.Identity.Accept(ctx, tx, c.residentID, c.PropertyID, c.PrivacyVersion); err != nil {
+		return err
+	}
+	if c.phone == "" {
+		return nil
+	}
+	return s.Identity.AttachPhone(ctx, tx, c.residentID, c.phone)
+}
+
+// judgeClaim makes the binding of a claim, verified where it matches, or says why it
+// is pending.
+func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecause, error) {
+	now := s.Now()
+	b := &model.Binding{
+		ID: store.NewID(), ResidentID: c.residentID, PropertyID: c.PropertyID, Relation: c.Relation,
+		Status: model.BindingPending,
+		Name:   s.Vault.Seal(registry.BoundNameField, c.Name), Phone: s.Vault.Seal(registry.BoundPhoneField, c.phone),
+		PrivacyVersion: c.PrivacyVersion,
+		CreatedAt:      now,
+	}
+	if !c.isTry() {
+		return b, ForCommunity, nil
+	}
+	if err := s.refuseSpent(tx, c.residentID); err != nil {
+		return nil, "", err
+	}
+	if because, err := s.matchingEnded(tx, c); err != nil || because != "" {
+		return b, because, err
+	}
+	owner, proof, err := s.matchOwner(tx, c)
+	if err != nil {
+		return nil, "", err
+	}
+	if proof == model.ProofNone {
+		return b, NothingMatched, s.insertTry(tx, c.residentID, c.PropertyID)
+	}
+	b.Proof, b.Status, b.DecidedAt = proof, model.BindingVerified, &now
+	if c.Relation == model.RelationOwner {
+		b.OwnerID = owner
+	}
+	return b, "", nil
+}
+
+// matchOwner compares a claim with each owner of the home; the stronger proof goes first.
+func (s *Service) matchOwner(tx *gorm.DB, c claim) (ownerID string, proof model.Proof, err error) {
+	owners, err := registry.ReadOwners(tx, []string{c.PropertyID})
+	if err != nil {
+		return "", model.ProofNone, err
+	}
+	name, number, phone := s.NameIndex(c.Name), s.Vault.Index(registry.OwnerTailField, c.IDLast6),
+		s.Vault.Index(registry.OwnerPhoneField, c.phone)
+	for _, o := range owners[c.PropertyID] {
+		switch {
+		case c.Name == "" && phone != "" && o.PhoneIndex == phone:
+			return o.ID, model.ProofRosterPhone, nil
+		case o.NameIndex != name:
+		case number != "" && o.DocumentTailIndex == number:
+			return o.ID, model.ProofDocument, nil
+		case phone != "" && o.PhoneIndex == phone && proof == model.ProofNone:
+			ownerID, proof = o.ID, model.ProofRosterPhone
+		}
+	}
+	return ownerID, proof, nil
+}
+
+const endTies = "UPDATE bindings SET status = 'ended', decided_at = ? WHERE id IN ?"
+
+// ReplaceBinding stores a binding in the place of one's pending one; a verified one
+// also takes the place of what the resident was to the home before.
+func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
+	var ended []string
+	for _, old := range standing {
+		if old.Status == model.BindingPending || b.Status == model.BindingVerified {
+			ended = append(ended, old.ID)
+		}
+	}
+	if len(ended) > 0 {
+		if err := tx.Exec(endTies, b.CreatedAt, ended).Error; err != nil {
+			return fmt.Errorf("end earlier bindings: %w", err)
+		}
+	}
+	if err := tx.Create(b).Error; err != nil {
+		return fmt.Errorf("store a binding: %w", err)
+	}
+	return nil
+}
+
+const textRequested = "有人申请绑定您的房子，是您家里人吗？\n%s。不认识的话，请联系社区。"
+
+// NotifyOfBinding tells every other bound owner of the home, without saying who asks.
+func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) error {
+	others, err := s.ownersToTell(tx, b.PropertyID, b.ResidentID)
+	if err != nil {
+		return err
+	}
+	return messages.Send(tx, others, registry.NewNotification(registry.MessageRequested, b.ID,
+		fmt.Sprintf(textRequested, label)), s.Now())
+}
+
+// ownersToTell are the residents bound as owners of a home, but for one.
+func (s *Service) ownersToTell(tx *gorm.DB, propertyID, except string) ([]string, error) {
+	owners, err := registry.OwnersOf(tx, []string{propertyID}, s.Now())
+	var ids []string
+	for _, o := range owners {
+		if o.ResidentID != except {
+			ids = append(ids, o.ResidentID)
+		}
+	}
+	return ids, err
+}

@@ -1,0 +1,157 @@
+package binding
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// ErrBindingDecided says that a binding no longer waits for a decision.
+var ErrBindingDecided = fault.New(fault.Conflict, "binding_decided", "这项绑定申请已经处理过，或者已经撤回")
+
+const (
+	placeOfBinding = "SELECT b.id, e.area_code FROM bindings b JOIN estates e ON e.id = b.estate_id WHERE b.id = ?"
+	bindingByID    = "SELECT * FROM bindings WHERE id = ?"
+	homeOfBinding  = "SELECT p.* FROM properties p JOIN bindings b ON b.property_id = p.id WHERE b.id = ?"
+	textVerified   = "社区核实好了，您可以投票、反映问题了\n房子：%s。"
+	textRejected   = "您的房子没有核实通过，请改一改再申请\n%s：%s"
+)
+
+// HasCase refuses with not found unless a binding lies in the caller's area.
+func (s *Service) HasCase(ctx context.Context, caller model.Caller, id string) error {
+	return s.RequireInArea(ctx, caller, placeOfBinding, id)
+}
+
+// Verify accepts a pending binding whose resident has shown in person who they
+// are (核实).
+func (s *Service) Verify(ctx context.Context, caller model.Caller, id string) (Bound, error) {
+	return s.decideBinding(ctx, caller, id, func(tx *gorm.DB, b *model.Binding,
+		p *model.Property) (messages.Notification, error) {
+		b.Status, b.Proof = model.BindingVerified, model.ProofInPerson
+		if b.Relation == model.RelationOwner {
+			owner, err := s.findNamesake(tx, b)
+			if err != nil {
+				return messages.Notification{}, err
+			}
+			b.OwnerID = owner
+		}
+		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
+			return messages.Notification{}, fmt.Errorf("end earlier bindings: %w", err)
+		}
+		return registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textVerified, p.Label)), nil
+	})
+}
+
+const endOthers = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE status = 'verified'
+AND resident_id = ? AND property_id = ? AND id <> ?`
+
+// Reject refuses a pending binding, for a reason that the resident is told.
+func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason string) (Bound, error) {
+	reason, err := registry.CheckReason(reason)
+	if err != nil {
+		return Bound{}, err
+	}
+	return s.decideBinding(ctx, caller, id,
+		func(_ *gorm.DB, b *model.Binding, p *model.Property) (messages.Notification, error) {
+			b.Status, b.Reason = model.BindingRejected, reason
+			return registry.NewNotification(registry.MessageRejected, b.ID, fmt.Sprintf(textRejected, p.Label, reason)), nil
+		})
+}
+
+// decideBinding runs fn on a pending binding that nobody else decides meanwhile. The
+// home is held before the binding, as everywhere.
+func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id string,
+	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (Bound, error) {
+	if err := s.HasCase(ctx, caller, id); err != nil {
+		return Bound{}, err
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Bound, error) {
+		b, p, err := s.holdCase(tx, id)
+		if err != nil {
+			return Bound{}, err
+		}
+		if b.Status != model.BindingPending {
+			return Bound{}, ErrBindingDecided
+		}
+		now := s.Now()
+		b.DecidedBy, b.DecidedAt = caller.ID, &now
+		told, err := fn(tx, b, p)
+		if err != nil {
+			return Bound{}, err
+		}
+		if err := tx.Select("*").Where("id = ?", id).Updates(b).Error; err != nil {
+			return Bound{}, fmt.Errorf("decide binding %s: %w", id, err)
+		}
+		if err := messages.Decided(tx, told.AboutType, told.AboutID); err != nil {
+			return Bound{}, err
+		}
+		if err := messages.Send(tx, []string{b.ResidentID}, told, now); err != nil {
+			return Bound{}, err
+		}
+		area, err := s.AreaOf(tx, b.EstateID)
+		if err != nil {
+			return Bound{}, err
+		}
+		err = s.Audit.Record(ctx, tx, audit.Entry{
+			Actor: caller, Right: model.DecideBindings, Verb: string(b.Status), ObjectType: "binding", ObjectID: id,
+			AreaCode: area, Reason: b.Reason,
+		})
+		if err != nil {
+			return Bound{}, err
+		}
+		return s.readBinding(tx, id)
+	})
+}
+
+func (s *Service) holdCase(tx *gorm.DB, id string) (*model.Binding, *model.Property, error) {
+	var p model.Property
+	if err := tx.Raw(homeOfBinding, id).Take(&p).Error; err != nil {
+		return nil, nil, fmt.Errorf("find the home of binding %s: %w", id, err)
+	}
+	home, err := s.holdHome(tx, p.ID)
+	if err != nil {
+		return nil, nil, err
+	}
+	var b model.Binding
+	if err := tx.Raw(s.DB.Locked(bindingByID), id).Take(&b).Error; err != nil {
+		return nil, nil, fmt.Errorf("hold binding %s: %w", id, err)
+	}
+	return &b, home, nil
+}
+
+// holdHome keeps others from the homes' bindings and owners until the transaction ends.
+func (s *Service) holdHome(tx *gorm.DB, id string) (*model.Property, error) {
+	return store.HoldOne[model.Property](s.DB, tx, "home", "properties", id)
+}
+
+// findNamesake is the one owner of the home by the name that a binding gives; none
+// when there is no such owner, or are several.
+func (s *Service) findNamesake(tx *gorm.DB, b *model.Binding) (string, error) {
+	name, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
+	if err != nil {
+		return "", fmt.Errorf("read binding %s: %w", b.ID, err)
+	}
+	owners, err := registry.ReadOwners(tx, []string{b.PropertyID})
+	if err != nil {
+		return "", err
+	}
+	index, found := s.NameIndex(name), ""
+	for _, o := range owners[b.PropertyID] {
+		if o.NameIndex != index {
+			continue
+		}
+		if found != "" {
+			return "", nil
+		}
+		found = o.ID
+	}
+	return found, nil
+}

@@ -1,0 +1,104 @@
+package binding
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/registry"
+)
+
+// GuessedHome is a home whose owners somebody keeps naming by wrong numbers,
+// perhaps to vote in their place. The community calls them.
+type GuessedHome struct {
+	PropertyID string        `json:"property_id"`
+	Label      string        `json:"label"`
+	EstateID   string        `json:"estate_id"`
+	Estate     string        `json:"estate"`
+	Tries      int64         `json:"tries" doc:"wrong ones within 60 days that nobody has followed up"`
+	People     int64         `json:"people" doc:"who made them"`
+	Owners     []ListedOwner `json:"owners" gorm:"-"`
+}
+
+// ListedOwner is an owner with the list's telephone, in full: it is there to be called.
+type ListedOwner struct {
+	NameMasked string `json:"name_masked"`
+	Phone      string `json:"phone" doc:"of the list, to call; empty when it has none"`
+}
+
+// GuessedHomes selects the property_id of every home that has ten wrong tries
+// which the community has not followed up.
+const GuessedHomes = `SELECT property_id FROM binding_tries WHERE looked_at IS NULL
+GROUP BY property_id HAVING COUNT(*) >= 10`
+
+const guessedHomes = `SELECT p.id AS property_id, p.label, e.id AS estate_id, e.name AS estate, COUNT(*) AS tries,
+COUNT(DISTINCT t.resident_id) AS people
+FROM binding_tries t JOIN properties p ON p.id = t.property_id JOIN estates e ON e.id = p.estate_id
+WHERE t.looked_at IS NULL AND e.area_code LIKE ? GROUP BY p.id, p.label, e.id, e.name HAVING COUNT(*) >= 10
+ORDER BY tries DESC, p.id LIMIT 200`
+
+// GuessedHomesOf lists the homes of the caller's area that are guessed at, the
+// most tries first. That their owners' telephones were read is logged.
+func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]GuessedHome, error) {
+	var homes []GuessedHome
+	if err := s.DB.Read(ctx).Raw(guessedHomes, caller.AreaCode+"%").Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("list the homes that are guessed at: %w", err)
+	}
+	if len(homes) == 0 {
+		return nil, nil
+	}
+	ids := make([]string, 0, len(homes))
+	for _, h := range homes {
+		ids = append(ids, h.PropertyID)
+	}
+	owners, err := registry.ReadOwners(s.DB.Read(ctx), ids)
+	if err != nil {
+		return nil, err
+	}
+	for i := range homes {
+		for _, o := range owners[homes[i].PropertyID] {
+			phone, err := s.Vault.Reveal(registry.OwnerPhoneField, o.Phone)
+			if err != nil {
+				return nil, fmt.Errorf("read the telephone of owner %s: %w", o.ID, err)
+			}
+			homes[i].Owners = append(homes[i].Owners, ListedOwner{o.NameMasked, phone})
+		}
+	}
+	return homes, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		for _, h := range homes {
+			err := s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "telephone",
+				ObjectType: "property", ObjectID: h.PropertyID, AreaCode: caller.AreaCode})
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// FollowUpTries notes that the community has spoken to the owners of a home
+// that was guessed at. The tries go on counting; only new ones are shown.
+func (s *Service) FollowUpTries(ctx context.Context, caller model.Caller, propertyID, reason string) error {
+	reason, err := registry.CheckReason(reason)
+	if err != nil {
+		return err
+	}
+	if err := s.HasProperty(ctx, caller, propertyID); err != nil {
+		return err
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		err := tx.Exec("UPDATE binding_tries SET looked_at = ? WHERE property_id = ? AND looked_at IS NULL", s.Now(),
+			propertyID).Error
+		if err != nil {
+			return fmt.Errorf("follow up wrong tries at home %s: %w", propertyID, err)
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{
+			Actor: caller, Right: model.DecideBindings, Verb: "follow_up", ObjectType: "property", ObjectID: propertyID,
+			AreaCode: caller.AreaCode, Reason: reason,
+		})
+	})
+}

@@ -1,0 +1,43 @@
+package binding
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+)
+
+// Recipient is a resident as a list of messages shows them.
+type Recipient struct {
+	ResidentID string `json:"-"`
+	Name       string `json:"name_masked"`
+	PropertyID string `json:"property_id"`
+	Estate     string `json:"estate"`
+	Label      string `json:"label" doc:"of the home"`
+}
+
+// The last row of a resident counts: a verified binding, else the newest.
+const recipientsIn = `SELECT b.resident_id, b.name, b.property_id, e.name AS estate, p.label FROM bindings b
+JOIN estates e ON e.id = b.estate_id JOIN properties p ON p.id = b.property_id
+WHERE b.resident_id IN ? AND e.area_code LIKE ? ORDER BY b.status = 'verified', b.id`
+
+// FindRecipients names residents by a home in the caller's area. Those who have none are left out.
+func (s *Service) FindRecipients(ctx context.Context, caller model.Caller,
+	residentIDs []string) (map[string]*Recipient, error) {
+	var rows []Recipient
+	if err := s.DB.Read(ctx).Raw(recipientsIn, residentIDs, caller.AreaCode+"%").Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the homes of residents: %w", err)
+	}
+	found := make(map[string]*Recipient, len(rows))
+	for i := range rows {
+		name, err := s.Vault.Reveal(registry.BoundNameField, rows[i].Name)
+		if err != nil {
+			return nil, fmt.Errorf("read the name of resident %s: %w", rows[i].ResidentID, err)
+		}
+		rows[i].Name = rule.MaskName(rule.Person, name)
+		found[rows[i].ResidentID] = &rows[i]
+	}
+	return found, nil
+}

@@ -1,0 +1,175 @@
+package importing
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/changes"
+	"gongdi/service/registry"
+)
+
+// Refusals of adding and removing a single home.
+var (
+	ErrPropertyExists = fault.New(fault.Conflict, "property_exists", "这个小区已有这套房屋，请在它的页面上更正")
+	ErrPropertyInUse  = fault.New(fault.Conflict, "property_in_use",
+		"只能删除手工新增、且没有绑定、表决或其他业务记录的房屋；导入的房屋请撤回那次导入")
+)
+
+// NewHome is a home that the imported list left out. Area and owners may be
+// missing; the home is then incomplete, as from a list.
+type NewHome struct {
+	Building, Unit, Room string
+	registry.Correction
+}
+
+// AddHome adds one home to an estate, with its building and stairwell if they
+// are new. The address is normalised as in an import, so that a later list finds
+// the home again. Frozen rolls do not change.
+func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID string, n NewHome) (registry.Sheet,
+	error) {
+	reason, err := registry.CheckReason(n.Reason)
+	if err != nil {
+		return registry.Sheet{}, err
+	}
+	place, err := n.normalisePlace()
+	if err != nil {
+		return registry.Sheet{}, err
+	}
+	if err := n.CheckValues(); err != nil {
+		return registry.Sheet{}, err
+	}
+	id, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
+		p, err := s.placeNewHome(tx, estateID, place)
+		if err != nil {
+			return "", err
+		}
+		r := &registry.Revision{Property: p}
+		if err := s.ApplyCorrection(&r.After, n.Correction); err != nil {
+			return "", err
+		}
+		r.Property.SortKey = registry.HomeSortKey(place, r.After.Floor)
+		if err := s.ReviseHome(r); err != nil {
+			return "", err
+		}
+		r.Entry.StaffID, r.Entry.Reason = caller.ID, "新增房屋："+reason
+		if err := insertHome(tx, r); err != nil {
+			return "", err
+		}
+		return p.ID, s.AuditHome(ctx, tx, caller, &p, "add", reason)
+	})
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return registry.Sheet{}, ErrPropertyExists
+	}
+	if err != nil {
+		return registry.Sheet{}, err
+	}
+	return s.Home(ctx, caller, id)
+}
+
+func (n *NewHome) normalisePlace() (rule.Home, error) {
+	read := rule.Place(n.Building, n.Unit, n.Room)
+	place := rule.Home{
+		Building: rule.Clean(read.Building, labelLimit), Unit: rule.Clean(read.Unit, labelLimit),
+		Room: rule.Clean(read.Room, labelLimit),
+	}
+	switch {
+	case place.Building == "":
+		return place, fault.InvalidField("body.building", "请填写楼栋")
+	case place.Room == "":
+		return place, fault.InvalidField("body.room", "请填写房号")
+	case rule.AreSeveral(place.Room):
+		return place, fault.InvalidField("body.room", "一次只能新增一套房屋")
+	}
+	return place, nil
+}
+
+// placeNewHome returns the row of a home at a free address, and stores its
+// building and stairwell if they are new.
+func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (model.Property, error) {
+	p := model.Property{ID: store.NewID(), EstateID: estateID, Room: place.Room, CreatedAt: s.Now()}
+	p.Label = place.Building + place.Unit + place.Room
+	p.LabelPrinted = p.Label
+	area, err := s.AreaOf(tx, estateID)
+	if err != nil {
+		return p, err
+	}
+	if err := s.holdStreet(tx, area); err != nil {
+		return p, err
+	}
+	stock, err := stockOf(tx, estateID)
+	if err != nil {
+		return p, err
+	}
+	if known := stock.homes[rule.Key(place.Building, place.Unit, place.Room)]; known != nil {
+		return p, ErrPropertyExists.Carrying("id", known.ID)
+	}
+	if p.BuildingID = stock.buildings[place.Building]; p.BuildingID == "" {
+		p.BuildingID = store.NewID()
+		if err := tx.Create(&model.Building{
+			ID: p.BuildingID, EstateID: estateID, Label: place.Building, SortKey: registry.SortKey(place.Building,
+				registry.LabelKeyLimit),
+		}).Error; err != nil {
+			return p, fmt.Errorf("add a building: %w", err)
+		}
+	}
+	if p.UnitID = stock.units[[2]string{place.Building, place.Unit}]; p.UnitID == "" {
+		p.UnitID = store.NewID()
+		if err := tx.Create(&model.Unit{
+			ID: p.UnitID, EstateID: estateID, BuildingID: p.BuildingID, Label: place.Unit,
+			SortKey: registry.SortKey(place.Unit, registry.LabelKeyLimit),
+		}).Error; err != nil {
+			return p, fmt.Errorf("add a unit: %w", err)
+		}
+	}
+	return p, nil
+}
+
+func insertHome(tx *gorm.DB, r *registry.Revision) error {
+	if err := tx.Create(&r.Property).Error; err != nil {
+		return fmt.Errorf("add a home: %w", err)
+	}
+	if err := errors.Join(store.InsertAll(tx, r.Owners), tx.Create(&r.Entry).Error); err != nil {
+		return fmt.Errorf("add the owners and history of home %s: %w", r.Property.ID, err)
+	}
+	return changes.Record(tx, changes.Estate, r.Property.EstateID)
+}
+
+// RemoveHome deletes a home that was added by hand in error. It refuses with
+// ErrPropertyInUse a home that an import knows or that anything refers to.
+func (s *Service) RemoveHome(ctx context.Context, caller model.Caller, id, reason string) error {
+	reason, err := registry.CheckReason(reason)
+	if err != nil {
+		return err
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		p, err := store.One[model.Property](tx, "home "+id, s.DB.Locked(registry.PropertyByID), id)
+		if err != nil {
+			return err
+		}
+		table, err := s.DB.Referring(tx, "property_id", "@id", map[string]any{"id": id}, "owners", "property_changes")
+		if err != nil {
+			return err
+		}
+		if p.ImportID != "" || table != "" {
+			return ErrPropertyInUse
+		}
+		estate := []string{p.EstateID}
+		if err := errors.Join(
+			tx.Exec("DELETE FROM owners WHERE property_id = ?", id).Error,
+			tx.Exec("DELETE FROM property_changes WHERE property_id = ?", id).Error,
+			tx.Exec("DELETE FROM properties WHERE id = ?", id).Error,
+			tx.Exec(dropUnits, estate, estate).Error, tx.Exec(dropBuildings, estate, estate).Error,
+			changes.Record(tx, changes.Estate, p.EstateID),
+		); err != nil {
+			return fmt.Errorf("remove home %s: %w", id, err)
+		}
+		return s.AuditHome(ctx, tx, caller, p, "drop", p.Label+"："+reason)
+	})
+}

@@ -1,0 +1,159 @@
+package importing
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+)
+
+// ErrRosterApplied says that a dry run has become an import.
+var ErrRosterApplied = fault.New(fault.Conflict, "roster_applied", "这份名册已经导入过了")
+
+// dryRunKept is how long a dry run can be applied.
+const dryRunKept = 24 * time.Hour
+
+const dryRunOptions vault.Field = "roster.options"
+
+// savedOptions is what is kept of the options of a dry run.
+type savedOptions struct {
+	FileName string            `json:"file_name"`
+	Estate   string            `json:"estate"`
+	Building string            `json:"building"`
+	Columns  map[string]string `json:"columns,omitempty"`
+}
+
+func fileOfDryRun(id string) model.About { return model.About{Type: "roster_dry_run", ID: id} }
+
+// saveDryRun keeps a list that was tried, sealed as uploads are, until it is
+// applied or a day has passed. The row goes first: a file that no row names
+// would never be found again.
+func (s *Service) saveDryRun(
+	ctx context.Context, caller model.Caller, src io.ReaderAt, size int64, o ImportOptions, report Report,
+) (Report, error) {
+	at := s.Now()
+	expires := at.Add(dryRunKept)
+	report.ID, report.ExpiresAt = store.NewID(), &expires
+	text, err := report.toJSON()
+	if err != nil {
+		return Report{}, err
+	}
+	estate := o.Estate
+	if o.placedIn != "" {
+		estate = o.placedIn
+	}
+	options, err := json.Marshal(savedOptions{FileName: o.FileName, Estate: estate, Building: o.Building,
+		Columns: o.Columns})
+	if err != nil {
+		return Report{}, fmt.Errorf("write the options of a dry run: %w", err)
+	}
+	row := model.RosterDryRun{
+		ID: report.ID, StaffID: caller.ID, AreaCode: caller.AreaCode, Options: s.Vault.Seal(dryRunOptions, string(options)),
+		Report: text, At: at, ExpiresAt: expires,
+	}
+	if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(&row).Error }); err != nil {
+		return Report{}, fmt.Errorf("keep a dry run: %w", err)
+	}
+	_, err = s.Files.Store(ctx, files.NewFile{
+		OwnerID: caller.ID, About: fileOfDryRun(row.ID), MediaType: "application/octet-stream",
+		Write: func(w io.Writer) error {
+			_, err := io.Copy(w, io.NewSectionReader(src, 0, size))
+			return err
+		},
+	})
+	if err != nil {
+		return Report{}, err
+	}
+	return report, nil
+}
+
+const dryRunOf = "SELECT * FROM roster_dry_runs WHERE id = ? AND area_code LIKE ? AND expires_at > ?"
+
+// dryRun finds a dry run of the caller's area that can still be applied.
+func (s *Service) dryRun(ctx context.Context, caller model.Caller, id string) (model.RosterDryRun, error) {
+	var row model.RosterDryRun
+	err := s.DB.Read(ctx).Raw(dryRunOf, id, caller.AreaCode+"%", s.Now()).Take(&row).Error
+	if err != nil {
+		return row, fmt.Errorf("read dry run %s: %w", id, store.NotFound(err))
+	}
+	return row, nil
+}
+
+// ApplyDryRun imports the list of a dry run as if it came again, where it was
+// tried and as its columns were told then. The registry may have changed since:
+// the report is made anew, and it refuses as ImportRoster does. An import keeps
+// the id of its dry run.
+func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id string, o ImportOptions) (Report, error) {
+	row, err := s.dryRun(ctx, caller, id)
+	if errors.Is(err, fault.ErrNotFound) {
+		if _, err := s.ImportOf(ctx, caller, id); err != nil {
+			return Report{}, err
+		}
+		return Report{}, ErrRosterApplied
+	}
+	if err != nil {
+		return Report{}, err
+	}
+	options, err := s.Vault.Reveal(dryRunOptions, row.Options)
+	if err != nil {
+		return Report{}, fmt.Errorf("read dry run %s: %w", id, err)
+	}
+	var then savedOptions
+	if err := json.Unmarshal([]byte(options), &then); err != nil {
+		return Report{}, fmt.Errorf("read dry run %s: %w", id, err)
+	}
+	kept, err := s.Files.IDs(ctx, fileOfDryRun(id))
+	if err != nil {
+		return Report{}, err
+	}
+	if len(kept) == 0 { // still on its way in, or the program stopped meanwhile
+		return Report{}, fault.ErrNotFound
+	}
+	_, content, err := s.Files.Content(ctx, fileOfDryRun(id), kept[0])
+	if err != nil {
+		return Report{}, err
+	}
+	o.FileName, o.Estate, o.Building, o.Columns, o.dryRun = then.FileName, then.Estate, then.Building, then.Columns, id
+	caller.AreaCode = row.AreaCode
+	return s.ImportRoster(ctx, caller, bytes.NewReader(content), int64(len(content)), o)
+}
+
+// endDryRun forgets a dry run, in the transaction of its import.
+func (s *Service) endDryRun(tx *gorm.DB, id string) error {
+	ended := tx.Exec("DELETE FROM roster_dry_runs WHERE id = ?", id)
+	if ended.Error != nil {
+		return fmt.Errorf("forget dry run %s: %w", id, ended.Error)
+	}
+	if ended.RowsAffected == 0 {
+		return ErrRosterApplied
+	}
+	return files.Discard(tx, fileOfDryRun(id))
+}
+
+// ForgetDryRuns gives up those that can no longer be applied; the sweep of the
+// uploads removes their files.
+func (s *Service) ForgetDryRuns(ctx context.Context) error {
+	var ids []string
+	if err := s.DB.Read(ctx).Raw("SELECT id FROM roster_dry_runs WHERE expires_at <= ?",
+		s.Now()).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("find dry runs that expired: %w", err)
+	}
+	for _, id := range ids {
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.endDryRun(tx, id) })
+		if err != nil && !errors.Is(err, ErrRosterApplied) {
+			return err
+		}
+	}
+	return nil
+}

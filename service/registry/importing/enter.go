@@ -1,0 +1,204 @@
+package importing
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/changes"
+	"gongdi/service/registry"
+)
+
+// siteEntry is an estate while a list is entered.
+type siteEntry struct {
+	*entry
+	site    *listedEstate
+	stock   *storedEstate
+	count   count
+	changes Changes
+	told    differences
+	found   []model.RosterImportHome
+}
+
+// enterSite enters the lines of one estate: new homes, changed ones, and those
+// that stay as they are.
+func (e *entry) enterSite(site *listedEstate) error {
+	st, err := stockOf(e.tx, site.estate.ID)
+	if err != nil {
+		return err
+	}
+	s := &siteEntry{entry: e, site: site, stock: st}
+	if err := s.setBuiltYear(); err != nil {
+		return err
+	}
+	s.placeAmongStored()
+	var fresh, differing []*line
+	for _, l := range site.lines {
+		h := st.homes[l.homeKey()]
+		switch {
+		case h == nil:
+			fresh = append(fresh, l)
+			continue
+		case h.ListDigest == l.digest:
+			s.changes.Unchanged++
+			s.count.addStocked(h)
+			s.found = append(s.found, model.RosterImportHome{ImportID: s.id, PropertyID: h.ID})
+		default:
+			differing = append(differing, l)
+		}
+		h.said = true
+	}
+	for _, h := range st.homes {
+		if !h.said {
+			s.changes.Missing++
+			s.count.addStocked(h)
+		}
+	}
+	s.told.compareStock(st, site.lines, fresh)
+	if err := s.enterPlaces(fresh); err != nil {
+		return err
+	}
+	if err := s.createHomes(fresh); err != nil {
+		return err
+	}
+	for some := range slices.Chunk(differing, registry.BatchSize) {
+		if err := s.updateHomes(some); err != nil {
+			return err
+		}
+	}
+	if err := insertRows(s.entry, s.found); err != nil {
+		return fmt.Errorf("note what the import found: %w", err)
+	}
+	figures := s.count.toFigures(site, e.isStoring())
+	figures.Changes, figures.Largest = s.changes, s.told.largestChanges()
+	if finding := s.told.whyStrange(site.estate.Name); finding != nil {
+		e.strange = append(e.strange, *finding)
+	}
+	e.report.Estates = append(e.report.Estates, figures)
+	e.report.Changes.addChanges(s.changes)
+	site.seen = nil // no longer needed
+	if !e.isStoring() {
+		return nil
+	}
+	return changes.Record(e.tx, changes.Estate, site.estate.ID)
+}
+
+const dateEstate = "UPDATE estates SET built_year = ? WHERE id = ? AND built_year IS NULL"
+
+// setBuiltYear gives an estate the year that an earlier list did not say.
+func (s *siteEntry) setBuiltYear() error {
+	year := s.site.builtYear()
+	if s.site.fresh || year == nil || s.site.estate.BuiltYear != nil || !s.isStoring() {
+		return nil
+	}
+	s.report.Dated = append(s.report.Dated, s.site.estate.ID)
+	return s.tx.Exec(dateEstate, *year, s.site.estate.ID).Error
+}
+
+// enterPlaces adds the buildings and stairwells of new homes. A home without a
+// stairwell stands in one without a name.
+func (s *siteEntry) enterPlaces(lines []*line) error {
+	var buildings []model.Building
+	var units []model.Unit
+	for _, l := range lines {
+		b, u := l.place.Building, l.place.Unit
+		if s.stock.buildings[b] == "" {
+			s.stock.buildings[b] = store.NewID()
+			buildings = append(buildings, model.Building{
+				ID: s.stock.buildings[b], EstateID: s.site.estate.ID, Label: b, SortKey: registry.SortKey(b,
+					registry.LabelKeyLimit),
+			})
+		}
+		if at := [2]string{b, u}; s.stock.units[at] == "" {
+			s.stock.units[at] = store.NewID()
+			units = append(units, model.Unit{
+				ID: s.stock.units[at], EstateID: s.site.estate.ID, BuildingID: s.stock.buildings[b], Label: u,
+				SortKey: registry.SortKey(u, registry.LabelKeyLimit),
+			})
+		}
+	}
+	s.changes.Buildings, s.changes.Units = len(buildings), len(units)
+	if err := insertRows(s.entry, buildings); err != nil {
+		return fmt.Errorf("add buildings: %w", err)
+	}
+	if err := insertRows(s.entry, units); err != nil {
+		return fmt.Errorf("add units: %w", err)
+	}
+	return nil
+}
+
+// sealedAhead is how many homes are encrypted while those before them are inserted.
+const sealedAhead = 100
+
+// homeRows are new homes as they are stored.
+type homeRows struct {
+	homes  []model.Property
+	owners []model.Owner
+}
+
+// createHomes adds new homes with their owners.
+func (s *siteEntry) createHomes(lines []*line) (err error) {
+	s.changes.Created += len(lines)
+	ready := make(chan homeRows, 2)
+	go func() {
+		defer close(ready)
+		for some := range slices.Chunk(lines, sealedAhead) {
+			ready <- s.newHomes(some)
+		}
+	}()
+	for rows := range ready { // to the end, so that the goroutine ends
+		if err == nil {
+			err = insertRows(s.entry, rows.homes)
+		}
+		if err == nil {
+			err = insertRows(s.entry, rows.owners)
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("add homes and owners: %w", err)
+	}
+	return nil
+}
+
+// newHomes makes and counts rows, in the order of their keys: so the database appends them.
+func (s *siteEntry) newHomes(lines []*line) (rows homeRows) {
+	for _, l := range lines {
+		home, owners := s.newHome(l)
+		s.count.addRow(&home, owners)
+		rows.homes, rows.owners = append(rows.homes, home), append(rows.owners, owners...)
+	}
+	slices.SortFunc(rows.homes, func(a, b model.Property) int { return strings.Compare(a.ID, b.ID) })
+	slices.SortFunc(rows.owners, func(a, b model.Owner) int { return strings.Compare(a.ID, b.ID) })
+	return rows
+}
+
+func (s *siteEntry) newHome(l *line) (model.Property, []model.Owner) {
+	p := model.Property{
+		ID: store.NewID(), EstateID: s.site.estate.ID, BuildingID: s.stock.buildings[l.place.Building],
+		UnitID: s.stock.units[[2]string{l.place.Building, l.place.Unit}], Room: l.place.Room,
+		Label: l.place.Building + l.place.Unit + l.place.Room, LabelPrinted: l.printed,
+		SortKey:  registry.HomeSortKey(l.place, l.home.Floor),
+		ImportID: s.id, FirstImport: s.id, ListDigest: l.digest, Version: 1, CreatedAt: s.at, UpdatedAt: s.at,
+	}
+	return p, s.CloseHome(&p, l.home)
+}
+
+// lockHomes reads homes, and keeps others from changing them meanwhile.
+func (e *entry) lockHomes(ids []string) (map[string]model.Property, map[string][]model.Owner, error) {
+	query := registry.HomesByID
+	if e.isStoring() {
+		query = e.DB.Locked(registry.HomesByID)
+	}
+	var rows []model.Property
+	if err := e.tx.Raw(query, ids).Scan(&rows).Error; err != nil {
+		return nil, nil, fmt.Errorf("hold homes: %w", err)
+	}
+	homes := make(map[string]model.Property, len(rows))
+	for _, p := range rows {
+		homes[p.ID] = p
+	}
+	owners, err := registry.ReadOwners(e.tx, ids)
+	return homes, owners, err
+}

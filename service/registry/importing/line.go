@@ -1,0 +1,177 @@
+package importing
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/county"
+	"gongdi/service/registry"
+	"gongdi/service/registry/roster"
+)
+
+// line is a row of a list that names a home: where it is, and what the list
+// says of it. The home's Incomplete is the row's finding.
+type line struct {
+	sheet             string
+	number            int
+	community, estate string
+	place             rule.Home
+	printed           string
+	withoutPhase      string // the building without the phase that a column 期 puts before it
+	builtYear         int
+	home              registry.HomeState
+	digest            string // keyed, of all that the list says
+}
+
+// paper is a list that was read.
+type paper struct {
+	lines  []*line
+	report Report
+}
+
+// Columns of the registry that a list could overflow.
+const (
+	labelLimit  = 64
+	floorLimit  = 32
+	numberLimit = 300
+)
+
+// readRoster reads a list by the county's eligible years.
+func (s *Service) readRoster(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions,
+	each func(roster.Row) error) (report roster.Report, _ error) {
+	profile, err := county.ReadProfile(s.DB.Read(ctx))
+	if err != nil {
+		return report, err
+	}
+	return roster.Read(ctx, src, size, roster.Options{
+		Today: quantity.DateOf(s.Now()), BuiltThrough: profile.LastYear(s.BuiltUntil), FileName: o.FileName,
+		Estate: o.Estate, Building: o.Building, Columns: o.Columns, Stored: o.stored,
+	}, each)
+}
+
+func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions) (*paper, error) {
+	p := &paper{}
+	var digesting errgroup.Group // beside the reading
+	digested := 0
+	digestRest := func() {
+		rest := p.lines[digested:]
+		digested = len(p.lines)
+		digesting.Go(func() error { return s.digestLines(rest) })
+	}
+	report, err := s.readRoster(ctx, src, size, o, func(row roster.Row) error {
+		if row.Sound() || row.Incomplete() {
+			p.lines = append(p.lines, lineOf(&row))
+		}
+		if len(p.lines) == digested+registry.BatchSize {
+			digestRest()
+		}
+		return nil
+	})
+	digestRest()
+	p.report = reportOf(report)
+	if err := cmp.Or(err, digesting.Wait()); err != nil {
+		return p, err
+	}
+	setAccessoriesApart(p.lines)
+	p.report.Warnings = append(p.report.Warnings, probablyOneOwner(p.lines)...)
+	return p, nil
+}
+
+func (s *Service) digestLines(lines []*line) error {
+	for _, l := range lines {
+		if err := s.digestLine(l); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// digestLine leaves out that a number is an identity card's, which was not told of
+// lists that are stored already.
+func (s *Service) digestLine(l *line) error {
+	said := l.home
+	said.Owners = slices.Clone(said.Owners)
+	for i := range said.Owners {
+		if said.Owners[i].DocumentKind == rule.IDCard {
+			said.Owners[i].DocumentKind = ""
+		}
+	}
+	text, err := said.ToJSON()
+	if err != nil {
+		return err
+	}
+	l.digest = s.Vault.Index(registry.ListLineField, fmt.Sprintf("1 %q %s", l.printed, text))
+	return nil
+}
+
+func lineOf(row *roster.Row) *line {
+	l := &line{
+		sheet: row.Sheet, number: row.Number, community: row.Community, estate: row.Estate,
+		place: rule.Home{
+			Building: rule.Clean(row.Building, labelLimit),
+			Unit:     rule.Clean(row.Unit, labelLimit),
+			Room:     rule.Clean(row.Room, labelLimit),
+		},
+		printed:      row.Printed.Building + row.Printed.Unit + row.Printed.Room,
+		withoutPhase: rule.Clean(row.WithoutPhase, labelLimit),
+		home: registry.HomeState{
+			Area: row.Area, AreaSource: model.AreaSource(row.AreaSource),
+			Floor: row.Floor, FloorPrinted: rule.Clean(row.FloorLabel, floorLimit), Use: model.Use(row.Use),
+			Certificate: row.Certificate, Tenure: model.Tenure(row.Tenure), Note: row.Note,
+			MoreOwners: row.MoreOwners,
+		},
+	}
+	if row.BuiltYear != nil {
+		l.builtYear = *row.BuiltYear
+	}
+	if row.Finding != nil {
+		l.home.Incomplete = string(row.Finding.Code)
+	}
+	l.takeOwners(row)
+	return l
+}
+
+// takeOwners takes the owners over. What cannot be told to whom it belongs is kept
+// where the office finds it: numbers with the first owner, unsound; further
+// phones in the note.
+func (l *line) takeOwners(row *roster.Row) {
+	numbered := false
+	for _, o := range row.Owners {
+		numbered = numbered || o.Document != ""
+		l.home.Owners = append(l.home.Owners, registry.Person{
+			Kind: model.OwnerKind(o.Kind), Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind,
+			Sound: o.DocumentSound,
+			Phone: o.Phone, ShareNum: o.ShareNum, ShareDen: o.ShareDen,
+		})
+	}
+	phones := slices.Clone(row.SparePhones)
+	if mobile := slices.IndexFunc(phones, rule.IsMobile); len(l.home.Owners) == 1 && mobile >= 0 &&
+		!rule.IsMobile(l.home.Owners[0].Phone) {
+		l.home.Owners[0].Phone, phones[mobile] = phones[mobile], l.home.Owners[0].Phone
+	}
+	if row.RawDocument != "" && !numbered {
+		if len(l.home.Owners) > 0 {
+			l.home.Owners[0].Document = rule.Clean(row.RawDocument, numberLimit)
+		} else {
+			l.addRemark("证件号码", row.RawDocument)
+		}
+	}
+	if len(phones) > 0 {
+		l.addRemark("其他电话", strings.Join(phones, "、"))
+	}
+}
+
+func (l *line) addRemark(what, text string) {
+	l.home.Note = strings.TrimPrefix(l.home.Note+"；"+what+"："+text, "；")
+}
+
+func (l *line) homeKey() string { return rule.Key(l.place.Building, l.place.Unit, l.place.Room) }

@@ -1,0 +1,23 @@
+package importing
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"gongdi/service/registry/roster"
+)
+
+// Mark writes a copy of a list with the findings in it marked. It stores
+// nothing, and knows only what the list itself shows.
+func (s *Service) Mark(ctx context.Context, src io.ReaderAt, size int64, o ImportOptions, w io.Writer) error {
+	report, err := s.readRoster(ctx, src, size, o, func(roster.Row) error { return nil })
+	if err != nil && !errors.Is(err, roster.ErrEstateUnknown) {
+		return fmt.Errorf("read a list: %w", err)
+	}
+	if err := roster.Mark(ctx, src, size, append(report.Errors, report.Warnings...), w); err != nil {
+		return fmt.Errorf("mark a list: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,78 @@
+package importing
+
+import (
+	"slices"
+
+	"gongdi/service/registry"
+)
+
+// mergeHome is what a stored home becomes by a list's line. What the list says
+// replaces what was; where it says nothing, or where it is faulty and the
+// office has completed the home, the stored values stay.
+func mergeHome(before, said registry.HomeState) registry.HomeState {
+	after := said
+	if after.Area == nil {
+		after.Area, after.AreaSource = before.Area, before.AreaSource
+	} else if after.AreaSource == "" && registry.EqualValues(after.Area, before.Area) {
+		after.AreaSource = before.AreaSource
+	}
+	if after.Floor == nil {
+		after.Floor = before.Floor
+		after.FloorPrinted = firstNonEmpty(after.FloorPrinted, before.FloorPrinted)
+	}
+	after.Use = firstNonEmpty(after.Use, before.Use)
+	after.Certificate = firstNonEmpty(after.Certificate, before.Certificate)
+	after.Tenure = firstNonEmpty(after.Tenure, before.Tenure)
+	after.Note = firstNonEmpty(after.Note, before.Note)
+	after.Owners = mergeOwners(before, said)
+	after.AssessCompleteness(said.Incomplete, before.Incomplete)
+	return after
+}
+
+func firstNonEmpty[T ~string](a, b T) T {
+	if a == "" {
+		return b
+	}
+	return a
+}
+
+func mergeOwners(before, said registry.HomeState) []registry.Person {
+	unsound := slices.ContainsFunc(said.Owners, func(p registry.Person) bool { return p.Document != "" && !p.Sound })
+	if len(said.Owners) == 0 || unsound && before.Incomplete == "" {
+		return before.Owners
+	}
+	owners := slices.Clone(said.Owners)
+	known := registry.MatchPeople(owners, before.Owners)
+	if said.MoreOwners && slices.ContainsFunc(known, func(p *registry.Person) bool { return p != nil }) {
+		for i := range before.Owners { // whom the list does not name stays
+			if was := &before.Owners[i]; !slices.Contains(known, was) {
+				owners, known = append(owners, *was), append(known, was)
+			}
+		}
+	}
+	others := len(owners) != len(before.Owners)
+	for i, was := range known {
+		if was == nil {
+			others = true
+			continue
+		}
+		o := &owners[i]
+		if was.Sound && !o.Sound {
+			o.Document, o.DocumentKind, o.Sound, o.Kind = was.Document, was.DocumentKind, true, was.Kind
+		}
+		if registry.IsMaskOf(registry.NameKey(o.Name), registry.NameKey(was.Name)) {
+			o.Name = was.Name
+		}
+		o.Phone = firstNonEmpty(o.Phone, was.Phone)
+		o.ShareNum, o.ShareDen = was.ShareNum, was.ShareDen
+	}
+	if others || said.Owners[0].ShareDen > 0 { // the shares were those of other people together, or the list gives them
+		for i := range owners {
+			owners[i].ShareNum, owners[i].ShareDen = 0, 0
+		}
+		for i, o := range said.Owners {
+			owners[i].ShareNum, owners[i].ShareDen = o.ShareNum, o.ShareDen
+		}
+	}
+	return owners
+}

@@ -1,0 +1,66 @@
+package importing
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry/roster"
+)
+
+var chinese = regexp.MustCompile(`\p{Han}`)
+
+// placeList finds the estate that the caller gives for rows that name none, by
+// its id or its name. A name that is not stored yet makes an estate, where a
+// list without a community makes one; no estate's name is without a Chinese
+// character, so that anything else is an id.
+func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportOptions) error {
+	var estates []model.Estate
+	if err := s.DB.Read(ctx).Raw(estatesIn, caller.AreaCode+"%").Scan(&estates).Error; err != nil {
+		return fmt.Errorf("read the estates of %s: %w", caller.AreaCode, err)
+	}
+	given, name := strings.TrimSpace(o.Estate), rule.PlaceName(o.Estate)
+	o.Estate, o.Reason = name, strings.TrimSpace(o.Reason)
+	var named []model.Estate
+	for _, e := range estates {
+		o.stored = append(o.stored, e.Name)
+		if e.ID == given {
+			o.Estate, o.placedIn = e.Name, e.ID
+		}
+		if e.Name == name {
+			named = append(named, e)
+		}
+	}
+	switch {
+	case given == "" || o.placedIn != "":
+	case len(named) == 1:
+		o.placedIn = named[0].ID
+	case len(named) > 1:
+		return fault.InvalidField("query.estate", "有几个小区叫这个名字，请用小区的编号")
+	case !chinese.MatchString(name):
+		return fault.InvalidField("query.estate", "没有找到这个小区，请从小区列表中选择，或者填写小区名称")
+	}
+	return nil
+}
+
+// ReadColumns reads what a caller says of columns, {"I": "area"}; nothing is none.
+func ReadColumns(text string) (map[string]string, error) {
+	if strings.TrimSpace(text) == "" {
+		return nil, nil
+	}
+	var columns map[string]string
+	if err := json.Unmarshal([]byte(text), &columns); err != nil {
+		return nil, fault.InvalidField("query.columns", "请写明哪一列是什么内容，例如 I 列是面积")
+	}
+	for letters, word := range columns {
+		if !roster.IsColumnName(word) {
+			return nil, fault.InvalidField("query.columns", letters+" 列：没有这种内容，请从列表中选择")
+		}
+	}
+	return columns, nil
+}

@@ -1,0 +1,102 @@
+package importing
+
+import (
+	"strconv"
+	"time"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
+	"gongdi/model/quantity"
+	"gongdi/service/registry/roster"
+)
+
+// What the import of a list refuses.
+var (
+	ErrRosterHasErrors = fault.New(fault.Invalid, "roster_has_errors", "名册中有错误，没有导入；请改正后重新上传，或者选择先导入无误的部分")
+	ErrRosterReplaces  = fault.New(fault.Conflict, "roster_replaces_estate",
+		"这份名册看起来不是这个小区的，或者房号的写法变了，没有导入；请先核对报告，确实要导入的，请选择替换并填写原因")
+	ErrAreaUnchosen = fault.New(fault.Invalid, string(roster.AreaUnchosen), roster.AreaUnchosen.Message())
+	ErrOutsideArea  = fault.New(fault.Forbidden, "outside_area", "名册中有其他社区的房屋，您只能导入本社区的名册")
+	ErrAreaFull     = fault.New(fault.Conflict, "area_full", "本街道的社区编码已经用完，请联系系统管理人员")
+)
+
+// Reported are the refusals that come with the report of the list.
+var Reported = []*fault.Error{roster.ErrEstateUnknown, ErrRosterReplaces, ErrRosterHasErrors, ErrAreaUnchosen}
+
+// Report is what a list of owners holds and what its import changed (导入报告).
+// Valid counts the sound rows, Incomplete the faulty ones that still name a
+// home. What it quotes of people is masked.
+type Report struct {
+	ID         string             `json:"id"` // empty when nothing was kept
+	Rows       int                `json:"rows"`
+	Valid      int                `json:"valid"`
+	Incomplete int                `json:"incomplete"`
+	Errors     []workbook.Finding `json:"errors"`
+	Warnings   []workbook.Finding `json:"warnings"`
+	Estates    []EstateFigures    `json:"estates"`
+	Changes    Changes            `json:"changes"`
+	Applied    bool               `json:"applied"`
+	ExpiresAt  *time.Time         `json:"expires_at,omitempty"` // of a dry run: until when it can be applied
+	Dated      []string           `json:"dated,omitempty"`      // stored estates whose year of completion the list was first to say
+}
+
+// EstateFigures are those of one estate in the list as it is stored
+// afterwards, or would be. Properties, Area and Heads count sound homes,
+// parking and storage too.
+type EstateFigures struct {
+	ID         string        `json:"id" doc:"empty while the estate is only in the list"`
+	Name       string        `json:"name"`
+	Community  string        `json:"community"`
+	Properties int           `json:"properties"`
+	Area       quantity.Area `json:"area_m2"`
+	Heads      int           `json:"heads"`
+	Incomplete int           `json:"incomplete"`
+	Changes    Changes       `json:"changes"`
+	Largest    []string      `json:"largest_changes" doc:"three at most, as sentences, people masked"`
+}
+
+// Changes says what an import did to the registry. Missing homes are stored
+// and not in the list; they are kept.
+type Changes struct {
+	Created     int `json:"created"`
+	Updated     int `json:"updated"`
+	Unchanged   int `json:"unchanged"`
+	Missing     int `json:"missing" doc:"stored and not in the list; they are kept"`
+	Buildings   int `json:"buildings" doc:"new ones, as the three below"`
+	Units       int `json:"units"`
+	Estates     int `json:"estates"`
+	Communities int `json:"communities"`
+}
+
+func (c *Changes) addChanges(more Changes) {
+	c.Created += more.Created
+	c.Updated += more.Updated
+	c.Unchanged += more.Unchanged
+	c.Missing += more.Missing
+	c.Buildings += more.Buildings
+	c.Units += more.Units
+	c.Estates += more.Estates
+	c.Communities += more.Communities
+}
+
+func reportOf(r roster.Report) Report {
+	return Report{
+		Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete,
+		Errors: newFindings(r.Errors), Warnings: newFindings(r.Warnings), Estates: []EstateFigures{},
+	}
+}
+
+func newFindings(found []roster.Finding) []workbook.Finding {
+	out := make([]workbook.Finding, 0, len(found))
+	for _, f := range found {
+		cell := ""
+		if f.Column != "" {
+			cell = f.Column + strconv.Itoa(f.Row)
+		}
+		out = append(out, workbook.Finding{
+			Sheet: f.Sheet, Row: f.Row, Column: f.Column, Cell: cell, Code: string(f.Code), Message: f.Message,
+			Heading: f.Heading, Value: f.Value, Label: f.Label, Probably: f.Probably,
+		})
+	}
+	return out
+}

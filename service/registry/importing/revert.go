@@ -1,0 +1,348 @@
+package importing
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/changes"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// What taking an import back refuses.
+var (
+	ErrImportReverted = fault.New(fault.Conflict, "import_reverted", "这次导入已经撤回")
+	ErrImportFollowed = fault.New(fault.Conflict, "import_followed", "之后又导入过同样的房屋，请先撤回后来的导入")
+	ErrImportBuiltOn  = fault.New(fault.Conflict, "import_built_on", "已经有表决、更正或者其他业务以这次导入为依据，不能整体撤回；有误的房屋请逐户更正")
+)
+
+// reversal takes one import back, in one transaction.
+type reversal struct {
+	*entry // writes under the id of the import, so that what it did and its end are one pair in the history
+	row    model.RosterImport
+	reason string
+}
+
+// RevertImport takes an import back as a whole (撤回导入): the homes that it
+// brought go, with what was bound to them and the places that are empty then;
+// those that it changed are as before, and so are their owners' bindings. It
+// refuses with ErrImportFollowed and ErrImportBuiltOn once something rests on it.
+func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, reason string) (Import, error) {
+	reason, err := registry.CheckReason(reason)
+	if err != nil {
+		return Import{}, err
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := s.holdStreet(tx, caller.AreaCode); err != nil {
+			return err
+		}
+		var row model.RosterImport
+		err := tx.Raw("SELECT * "+importsFrom+" AND id = ?", caller.AreaCode+"%", id).Take(&row).Error
+		if err != nil {
+			return fmt.Errorf("read import %s: %w", id, store.NotFound(err))
+		}
+		r := &reversal{entry: s.newImport(ctx, tx, caller, &paper{}, ImportOptions{}), row: row, reason: reason}
+		r.id = id
+		return r.runReversal()
+	})
+	if err != nil {
+		return Import{}, err
+	}
+	return s.ImportOf(ctx, caller, id)
+}
+
+func (r *reversal) runReversal() error {
+	for _, step := range []func() error{r.checkReversible, r.restoreHomes, r.restoreYears, r.removeHomes, r.removePlaces} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	if err := r.tx.Exec("UPDATE roster_imports SET reverted_at = ? WHERE id = ?", r.at, r.id).Error; err != nil {
+		return fmt.Errorf("mark import %s as reverted: %w", r.id, err)
+	}
+	return r.Audit.Record(r.ctx, r.tx, audit.Entry{
+		Actor: r.caller, Right: model.ImportRoster, Verb: "revert", ObjectType: "roster_import", ObjectID: r.id,
+		AreaCode: r.row.AreaCode, Reason: r.reason,
+	})
+}
+
+const (
+	homesBrought      = "SELECT id FROM properties WHERE first_import = @id"
+	homesTouched      = "(property_id IN (" + homesBrought + ") OR property_id IN (" + homesChanged + "))"
+	countLaterImports = `SELECT COUNT(*) FROM roster_import_homes WHERE import_id IN
+(SELECT id FROM roster_imports WHERE at >= @at AND id <> @id AND reverted_at IS NULL) AND ` + homesTouched
+	countLaterCorrections = `SELECT COUNT(*) FROM property_changes WHERE at >= @at AND import_id <> @id
+AND import_id NOT IN (SELECT id FROM roster_imports WHERE reverted_at IS NOT NULL) AND ` + homesTouched
+	homesChanged = "SELECT property_id FROM roster_import_homes WHERE import_id = @id AND changed = 1"
+)
+
+// ofHomes are the registry's own tables, which go or change with a home.
+var ofHomes = []string{"owners", "bindings", "property_changes", "roster_import_homes"}
+
+// checkReversible refuses an import that something rests on already.
+func (r *reversal) checkReversible() error {
+	switch {
+	case r.row.RevertedAt != nil:
+		return ErrImportReverted
+	case !r.row.Traced: // from before imports were traced
+		return ErrImportBuiltOn
+	}
+	named := map[string]any{"id": r.id, "at": r.row.At}
+	if later, err := r.countRows(countLaterImports, named); err != nil {
+		return err
+	} else if later > 0 {
+		return ErrImportFollowed
+	}
+	corrections, err := r.countRows(countLaterCorrections, named)
+	if err != nil {
+		return err
+	}
+	var changed []string
+	if err := r.tx.Raw(homesChanged, named).Scan(&changed).Error; err != nil {
+		return fmt.Errorf("find what import %s changed: %w", r.id, err)
+	}
+	voted, err := r.Voted(r.tx, changed, r.row.At)
+	if err != nil {
+		return err
+	}
+	table, err := r.DB.Referring(r.tx, "property_id", homesBrought, named, ofHomes...)
+	if err != nil {
+		return err
+	}
+	if corrections > 0 || voted || table != "" {
+		return ErrImportBuiltOn
+	}
+	return nil
+}
+
+func (r *reversal) countRows(query string, named map[string]any) (n int64, err error) {
+	if err := r.tx.Raw(query, named).Scan(&n).Error; err != nil {
+		return 0, fmt.Errorf("see what rests on import %s: %w", r.id, err)
+	}
+	return n, nil
+}
+
+// restoreHomes gives the homes that the import changed their state before.
+func (r *reversal) restoreHomes() error {
+	var changed []model.RosterImportHome
+	if err := r.tx.Raw("SELECT * FROM roster_import_homes WHERE import_id = ? AND changed = 1 ORDER BY property_id",
+		r.id).Scan(&changed).Error; err != nil {
+		return fmt.Errorf("find what import %s changed: %w", r.id, err)
+	}
+	for some := range slices.Chunk(changed, registry.BatchSize) {
+		if err := r.restoreBatch(some); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
+	ids := make([]string, 0, len(changed))
+	for _, c := range changed {
+		ids = append(ids, c.PropertyID)
+	}
+	homes, owners, err := r.lockHomes(ids)
+	if err != nil {
+		return err
+	}
+	var past []model.PropertyChange
+	if err := r.tx.Raw("SELECT * FROM property_changes WHERE import_id = ? AND property_id IN ?", r.id,
+		ids).Scan(&past).Error; err != nil {
+		return fmt.Errorf("read what import %s changed: %w", r.id, err)
+	}
+	before := map[string]string{}
+	for _, c := range past {
+		before[c.PropertyID] = c.BeforeState
+	}
+	revisions := make([]*registry.Revision, 0, len(changed))
+	var estates []string
+	for _, c := range changed {
+		v, err := r.reverseHome(homes[c.PropertyID], owners[c.PropertyID], before[c.PropertyID])
+		if err != nil {
+			return err
+		}
+		v.Property.ImportID, v.Property.ListDigest, v.Property.LabelPrinted = c.ImportBefore, c.DigestBefore, c.PrintedBefore
+		revisions, estates = append(revisions, v), append(estates, v.Property.EstateID)
+	}
+	if err := changes.Record(r.tx, changes.Estate, estates...); err != nil {
+		return err
+	}
+	if _, err := r.saveRevisions(revisions); err != nil {
+		return err
+	}
+	for _, c := range changed {
+		if err := r.restoreBindings(homes[c.PropertyID].Label, c.Reopened); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// reverseHome is the change of a home back to a state of its history.
+func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before string) (*registry.Revision, error) {
+	now, err := r.OpenHome(p, owners)
+	if err != nil {
+		return nil, err
+	}
+	text, err := r.Vault.Reveal(registry.PastStateField, before)
+	if err != nil {
+		return nil, fmt.Errorf("read the history of home %s: %w", p.ID, err)
+	}
+	v := &registry.Revision{Property: p, Owners: owners, Before: now}
+	if err := json.Unmarshal([]byte(text), &v.After); err != nil {
+		return nil, fmt.Errorf("read the history of home %s: %w", p.ID, err)
+	}
+	if !registry.EqualValues(v.Before.Floor, v.After.Floor) {
+		if v.Property.SortKey, err = r.OrderOf(r.tx, &p, v.After.Floor); err != nil {
+			return nil, err
+		}
+	}
+	if err := r.ReviseHome(v); err != nil {
+		return nil, err
+	}
+	v.Entry.ImportID, v.Entry.StaffID, v.Entry.Reason = r.id, r.caller.ID, "撤回导入："+r.reason
+	return v, nil
+}
+
+const (
+	bindAgain = `UPDATE bindings SET status = 'verified', owner_id = ?, proof = ?, representation_id = ?, until_at = ?,
+decided_by = ?, decided_at = ?
+WHERE id = ? AND status = 'pending'`
+	representAgain = `UPDATE representations SET status = 'active', ended_at = NULL, reason = ''
+WHERE id IN ? AND status = 'ended'`
+	textRebound = "名册改回来了，您的房子不用重新核实\n%s。"
+)
+
+// restoreBindings verifies again whom the import made pending, unless somebody has
+// decided on them meanwhile.
+func (r *reversal) restoreBindings(label, reopened string) error {
+	if reopened == "" {
+		return nil
+	}
+	var were registry.ReopenedTies
+	if err := json.Unmarshal([]byte(reopened), &were); err != nil {
+		return fmt.Errorf("read what import %s reopened: %w", r.id, err)
+	}
+	if len(were.Representations) > 0 {
+		if err := r.tx.Exec(representAgain, were.Representations).Error; err != nil {
+			return fmt.Errorf("renew representations: %w", err)
+		}
+	}
+	for _, b := range were.Bindings {
+		done := r.tx.Exec(bindAgain, b.OwnerID, b.Proof, b.RepresentationID, b.UntilAt, b.DecidedBy, b.DecidedAt, b.ID)
+		if done.Error != nil {
+			return fmt.Errorf("renew binding %s: %w", b.ID, done.Error)
+		}
+		if done.RowsAffected == 0 {
+			continue
+		}
+		if err := messages.Send(r.tx, []string{b.ResidentID}, registry.NewNotification(registry.MessageVerified, b.ID,
+			fmt.Sprintf(textRebound, label)), r.at); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// restoreYears forgets the years of completion that the list was first to say.
+func (r *reversal) restoreYears() error {
+	i, err := importOf(r.row)
+	if err != nil || len(i.Dated) == 0 {
+		return err
+	}
+	if err := r.tx.Exec("UPDATE estates SET built_year = NULL WHERE id IN ?", i.Dated).Error; err != nil {
+		return fmt.Errorf("forget years of completion: %w", err)
+	}
+	return changes.Record(r.tx, changes.Estate, i.Dated...)
+}
+
+const (
+	tiesToBrought = `SELECT b.id, b.resident_id, p.label FROM bindings b JOIN properties p ON p.id = b.property_id
+WHERE p.first_import = ? AND b.status IN ('pending', 'verified') ORDER BY b.id`
+	textGone = "名册要重做，请过几天再绑定您的房子\n%s。"
+)
+
+// removeHomes removes what the import brought, and tells who was bound to it.
+func (r *reversal) removeHomes() error {
+	var ties []struct{ ID, ResidentID, Label string }
+	if err := r.tx.Raw(tiesToBrought, r.id).Scan(&ties).Error; err != nil {
+		return fmt.Errorf("find bindings to the homes of import %s: %w", r.id, err)
+	}
+	for _, b := range ties {
+		if err := messages.Send(r.tx, []string{b.ResidentID},
+			registry.NewNotification(registry.MessageGone, b.ID, fmt.Sprintf(textGone, b.Label)), r.at); err != nil {
+			return err
+		}
+	}
+	for _, table := range ofHomes {
+		if err := r.tx.Exec("DELETE FROM "+table+" WHERE property_id IN ("+homesBrought+")",
+			map[string]any{"id": r.id}).Error; err != nil {
+			return fmt.Errorf("remove %s of import %s: %w", table, r.id, err)
+		}
+	}
+	return nil
+}
+
+const (
+	estatesOfHomes = "SELECT DISTINCT estate_id FROM properties WHERE first_import = ?"
+	dropHomes      = "DELETE FROM properties WHERE first_import = ?"
+	dropUnits      = `DELETE FROM units WHERE estate_id IN ? AND id NOT IN (SELECT unit_id FROM properties
+WHERE estate_id IN ?)`
+	dropBuildings = `DELETE FROM buildings WHERE estate_id IN ? AND id NOT IN (SELECT building_id FROM properties
+WHERE estate_id IN ?)`
+	emptyEstates = `SELECT id FROM estates WHERE id IN @estates AND created_at = @at AND id NOT IN (SELECT estate_id
+FROM properties WHERE estate_id IN @estates)`
+	emptyAreas = `DELETE FROM areas WHERE type = 'community' AND created_at = ? AND code LIKE ?
+AND code NOT IN (SELECT area_code FROM estates) AND code NOT IN (SELECT area_code FROM staff)`
+)
+
+// removePlaces removes the homes themselves and what is empty without them. An
+// estate or a community that the import made stays while anything else is in it.
+func (r *reversal) removePlaces() error {
+	var estates []string
+	if err := r.tx.Raw(estatesOfHomes, r.id).Scan(&estates).Error; err != nil {
+		return fmt.Errorf("find the estates of import %s: %w", r.id, err)
+	}
+	if len(estates) == 0 {
+		return nil
+	}
+	drop := func(query string, args ...any) error {
+		if err := r.tx.Exec(query, args...).Error; err != nil {
+			return fmt.Errorf("remove what import %s brought: %w", r.id, err)
+		}
+		return nil
+	}
+	err := errors.Join(drop(dropHomes, r.id), drop(dropUnits, estates, estates), drop(dropBuildings, estates, estates),
+		changes.Record(r.tx, changes.Estate, estates...))
+	if err != nil {
+		return err
+	}
+	named := map[string]any{"estates": estates, "at": r.row.At}
+	table, err := r.DB.Referring(r.tx, "estate_id", emptyEstates, named)
+	if err != nil {
+		return err
+	}
+	if table != "" {
+		return ErrImportBuiltOn
+	}
+	var empty []string
+	if err := r.tx.Raw(emptyEstates, named).Scan(&empty).Error; err != nil {
+		return fmt.Errorf("find empty estates: %w", err)
+	}
+	if len(empty) > 0 {
+		if err := drop("DELETE FROM estates WHERE id IN ?", empty); err != nil {
+			return err
+		}
+	}
+	return drop(emptyAreas, r.row.At, r.row.AreaCode+"%")
+}

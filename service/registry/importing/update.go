@@ -1,0 +1,107 @@
+package importing
+
+import (
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// updateHomes changes homes that are stored otherwise than the list has them.
+func (s *siteEntry) updateHomes(lines []*line) error {
+	ids := make([]string, 0, len(lines))
+	for _, l := range lines {
+		ids = append(ids, s.stock.homes[l.homeKey()].ID)
+	}
+	homes, owners, err := s.lockHomes(ids)
+	if err != nil {
+		return err
+	}
+	revisions, failures := make([]*registry.Revision, len(lines)), make([]error, len(lines))
+	registry.RunParallel(len(lines), func(i int) {
+		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]])
+	})
+	for _, err := range failures {
+		if err != nil {
+			return err
+		}
+	}
+	first := len(s.found)
+	for i, r := range revisions {
+		was := homes[ids[i]]
+		s.found = append(s.found, model.RosterImportHome{
+			ImportID: s.id, PropertyID: was.ID, Changed: r.Entry.ID != "",
+			ImportBefore: was.ImportID, DigestBefore: was.ListDigest, PrintedBefore: was.LabelPrinted,
+		})
+		s.count.addRow(&r.Property, r.Owners)
+		if r.Entry.ID == "" {
+			s.changes.Unchanged++
+		} else {
+			s.changes.Updated++
+			s.told.noteChange(r)
+		}
+	}
+	if !s.isStoring() {
+		return nil
+	}
+	ended, err := s.saveRevisions(revisions)
+	if err != nil {
+		return err
+	}
+	for i := range s.found[first:] {
+		if s.found[first+i].Reopened, err = ended[s.found[first+i].PropertyID].ToJSON(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// compareLine merges a line into its home. A line that only says in other words
+// what is stored leaves it as it is.
+func (s *siteEntry) compareLine(l *line, p model.Property, owners []model.Owner) (*registry.Revision, error) {
+	before, err := s.OpenHome(p, owners)
+	if err != nil {
+		return nil, err
+	}
+	r := &registry.Revision{Property: p, Owners: owners, Before: before, After: mergeHome(before, l.home)}
+	r.Property.ListDigest, r.Property.LabelPrinted = l.digest, l.printed
+	if len(registry.ChangedFields(r.Before, r.After)) == 0 {
+		return r, nil
+	}
+	r.Property.ImportID, r.Property.SortKey = s.id, registry.HomeSortKey(l.place, r.After.Floor)
+	if err := s.ReviseHome(r); err != nil {
+		return nil, err
+	}
+	r.Entry.ImportID, r.Entry.StaffID, r.Entry.Reason = s.id, s.caller.ID, "导入名册"
+	return r, nil
+}
+
+// saveRevisions stores what changed in a batch of homes, and gives what ended with
+// former owners, by home.
+func (e *entry) saveRevisions(revisions []*registry.Revision) (map[string]registry.ReopenedTies, error) {
+	var homes []model.Property
+	var past []model.PropertyChange
+	var lost []registry.LostOwners
+	for _, r := range revisions {
+		homes = append(homes, r.Property)
+		if r.Entry.ID == "" {
+			continue
+		}
+		past = append(past, r.Entry)
+		lost = append(lost, registry.LostOwners{Property: r.Property, Owners: registry.RemovedOwners(r.Before, r.After)})
+	}
+	if err := registry.UpdateRows(e.tx, homes); err != nil {
+		return nil, fmt.Errorf("change homes: %w", err)
+	}
+	ended, err := e.RemoveOwners(e.tx, lost)
+	if err != nil {
+		return nil, err
+	}
+	if err := e.SaveOwners(e.tx, revisions...); err != nil {
+		return nil, err
+	}
+	if err := insertRows(e, past); err != nil {
+		return nil, fmt.Errorf("keep the history of homes: %w", err)
+	}
+	return ended, nil
+}

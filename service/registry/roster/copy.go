@@ -1,0 +1,93 @@
+package roster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strconv"
+
+	"github.com/xuri/excelize/v2"
+
+	"gongdi/internal/workbook"
+)
+
+// copyList makes an .xlsx of a list of another kind: the same cells in the same
+// places, with their number formats and merged ranges.
+func copyList(ctx context.Context, src io.ReaderAt, size int64) (_ *excelize.File, err error) {
+	book, err := workbook.Open(ctx, src, size)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = cmp.Or(err, book.Close()) }()
+	c := copier{file: excelize.NewFile(), styles: map[workbook.Cell]int{}}
+	for i, sheet := range book.Sheets() {
+		if i == 0 {
+			err = c.file.SetSheetName("Sheet1", sheet)
+		} else {
+			_, err = c.file.NewSheet(sheet)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("name a sheet: %w", err)
+		}
+		c.sheet, c.merged = sheet, map[workbook.Range]bool{}
+		if err := book.Rows(ctx, sheet, c.copyRow); err != nil {
+			return nil, err
+		}
+	}
+	return c.file, nil
+}
+
+type copier struct {
+	file   *excelize.File
+	styles map[workbook.Cell]int // by number format and strike
+	sheet  string
+	merged map[workbook.Range]bool
+}
+
+func (c *copier) copyRow(row workbook.Row) error {
+	for i, cell := range row.Cells {
+		if err := c.copyCell(workbook.Letters(i)+strconv.Itoa(row.Number), cell); err != nil {
+			return fmt.Errorf("copy a cell: %w", err)
+		}
+	}
+	for _, m := range row.Merges {
+		if c.merged[m] {
+			continue
+		}
+		c.merged[m] = true
+		first, last := workbook.Letters(m.Left-1)+strconv.Itoa(m.Top), workbook.Letters(m.Right-1)+strconv.Itoa(m.Bottom)
+		if err := c.file.MergeCell(c.sheet, first, last); err != nil {
+			return fmt.Errorf("merge cells: %w", err)
+		}
+	}
+	return nil
+}
+
+// copyCell writes a text as a text, never as a formula, and a number as the number
+// that it was, so that the copy reads like the list.
+func (c *copier) copyCell(place string, cell workbook.Cell) error {
+	set, look := c.file.SetCellDefault, excelize.Style{CustomNumFmt: &cell.Format}
+	switch cell.Kind {
+	case workbook.Empty:
+		return nil
+	case workbook.Text, workbook.Fault:
+		if set, look.CustomNumFmt = c.file.SetCellStr, nil; cell.Strike == workbook.NotStruck {
+			return set(c.sheet, place, cell.Text)
+		}
+	default:
+	}
+	if cell.Strike != workbook.NotStruck { // or the copy would name a former owner
+		look.Font = &excelize.Font{Strike: true}
+	}
+	key := workbook.Cell{Format: cell.Format, Strike: cell.Strike}
+	style, known := c.styles[key]
+	if !known {
+		var err error
+		if style, err = c.file.NewStyle(&look); err != nil {
+			return err
+		}
+		c.styles[key] = style
+	}
+	return cmp.Or(set(c.sheet, place, cell.Text), c.file.SetCellStyle(c.sheet, place, place, style))
+}

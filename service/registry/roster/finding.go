@@ -1,0 +1,137 @@
+package roster
+
+import (
+	"maps"
+	"slices"
+)
+
+// A Code says what is wrong with a row or a column, for programs.
+type Code string
+
+// Errors. A row has one of them at most: the two that leave it out before the
+// others, and these in the order in which they stand here.
+const (
+	RoomMissing       Code = "room_missing"       // no room: the row names no home
+	DuplicateProperty Code = "duplicate_property" // the later of two rows for one home
+	AreaMissing       Code = "area_missing"
+	AreaInvalid       Code = "area_invalid" // no number, or more than two decimals
+	AreaNotPositive   Code = "area_not_positive"
+	OwnerMissing      Code = "owner_missing"
+	IDNumberInvalid   Code = "id_number_invalid" // keeps neither GB 11643 nor GB 32100
+	OwnerIDMismatch   Code = "owner_id_mismatch" // names and numbers differ in count
+	CellIsDate        Code = "cell_is_date"      // a program made a day of what was typed, 1-1 or 5-6
+	NumberCut         Code = "number_cut"        // a number cell keeps 15 digits
+	AreaDiffers       Code = "area_differs"      // rows of the co-owners of one home
+	EstateUnknown     Code = "estate_unknown"    // once a sheet: nothing says which estate it is
+	AreaUnchosen      Code = "area_unchosen"     // at both headings: 建筑面积 beside 专有建筑面积
+	AreaUnitUnknown   Code = "area_unit_unknown"
+	RowOverflows      Code = "row_overflows" // a line of text with more fields than the header
+	OwnerStateUnknown Code = "owner_state_unknown"
+	NamePartlyStruck  Code = "name_partly_struck"
+)
+
+// Warnings. They never stop a row.
+const (
+	PhoneInvalid           Code = "phone_invalid"
+	BuiltYearOutOfScope    Code = "built_year_out_of_scope"
+	ColumnUnknown          Code = "column_unknown"
+	OwnerFromHouseholdHead Code = "owner_from_household_head" // 户主 is not 产权人
+	AreaKindMixed          Code = "area_kind_mixed"           // 建筑面积 beside 专有部分面积 or 套内面积
+	AreaAddedUp            Code = "area_added_up"             // of 套内 and 分摊
+	AreaSourceMissing      Code = "area_source_missing"       // once a file: no row says 登记, 实测 or 合同
+	AreaFromCharges        Code = "area_from_charges"         // 计费面积 is what fees are computed from
+	OwnerUncertain         Code = "owner_uncertain"           // 户名, 客户名称
+	OwnersUnnamed          Code = "owners_unnamed"            // 李四等3人
+	OwnerNameAside         Code = "owner_name_aside"          // 张三（李四代）
+	OwnersTogether         Code = "owners_together"           // 赵甲钱乙孙丙: several names without a mark between them
+	RoomsTogether          Code = "rooms_together"            // 101、102 in one cell
+	CoOwnerAssumed         Code = "co_owner_assumed"          // a row with an area and without a room
+	EstateInferred         Code = "estate_reckoned"           // from the name of the sheet or of the file
+	LineUnknown            Code = "line_unknown"
+	OthersLeftOut          Code = "others_left_out" // people whom 身份 or 与业主关系 calls tenants, family and the like
+	FormerLeftOut          Code = "former_left_out" // once a sheet: lines whose state is 历史 or 已注销
+	NameStruck             Code = "name_struck"
+	UseUnclear             Code = "use_unclear" // a name mentions parking spaces or cellars, and no column gives the use
+	ShareUnreadable        Code = "share_unreadable"
+	NumberOfAccessory      Code = "number_of_accessory" // a stored cellar or parking space has the home's number
+)
+
+var messages = map[Code]string{
+	RoomMissing:            "房号没有填写，本行没有计入",
+	DuplicateProperty:      "与前面的一行是同一套房屋，本行没有计入",
+	AreaMissing:            "面积没有填写",
+	AreaInvalid:            "面积不是数字，或者小数超过两位",
+	AreaNotPositive:        "面积应当大于零",
+	OwnerMissing:           "产权人没有填写",
+	IDNumberInvalid:        "证件号码有误：位数、出生日期或者校验码不符",
+	OwnerIDMismatch:        "产权人与证件号码的个数不一致",
+	CellIsDate:             "单元格里是日期，不是原来填写的内容：请把单元格设为文本格式，再重新填写（如房号、楼层）",
+	NumberCut:              "号码被表格软件当成数字，末尾几位已经丢失：请把单元格设为文本格式，再重新填写完整号码",
+	AreaDiffers:            "同一套房屋的几行面积不一致，请核对",
+	EstateUnknown:          "名册没有写明是哪个小区，没有导入：请先选择小区再上传，或者在表格中加一列“小区名称”",
+	PhoneInvalid:           "联系电话不是有效的手机或者固定电话号码",
+	BuiltYearOutOfScope:    "建成年份晚于改造范围，请核实",
+	ColumnUnknown:          "不认识这一列的列名，这一列没有导入",
+	OwnerFromHouseholdHead: "这一列是户主或住户，不一定是产权人，请核对",
+	AreaKindMixed:          "面积的口径不一致（专有部分面积、建筑面积、套内面积），请核对",
+	AreaAddedUp:            "没有建筑面积合计一列，已经按套内面积加分摊面积计算，请核对",
+	AreaFromCharges:        "这一列是收费用的面积，不一定与登记的面积相同，请核对",
+	OwnerUncertain:         "这一列是户名或客户，不一定是产权人，请核对",
+	OwnersUnnamed:          "产权人没有写全（等几人、夫妇），请补充其他共有人的姓名",
+	OwnerNameAside:         "姓名旁边的说明没有当作产权人，已经写入备注，请核对",
+	OwnersTogether:         "姓名很长，可能是几个人的姓名写在一起，请核对，并用顿号分开",
+	RoomsTogether:          "房号一栏写了几套，已经按一套房屋计入；如果是几套，请每套写一行，并填写各自的面积",
+	CoOwnerAssumed:         "下面有一行没有填写房号，按本套房屋的共有人计入，请核对",
+	EstateInferred:         "小区是按工作表或文件的名称判断的，请核对",
+	LineUnknown:            "没有看懂这一行，没有计入：如果是小区、楼栋或单元的名称，请在每行单独填写",
+	OthersLeftOut:          "这一列写明是租客、家属等的人没有当作产权人，请核对",
+	AreaSourceMissing:      "没有写明面积来源（登记、实测、合同），请补充",
+	AreaUnchosen:           "表中既有建筑面积又有专有建筑面积，请选择按哪一列计算表决面积",
+	AreaUnitUnknown:        "面积的单位无法识别或换算，请改为平方米",
+	RowOverflows:           "这一行的列数比表头多，内容可能已经错位（数字或文字中有逗号），面积和产权人没有导入；请核对后另存为 Excel 格式",
+	OwnerStateUnknown:      "看不出这一行是现在的产权人还是原产权人，没有当作产权人；请填写“现势”或“历史”",
+	NamePartlyStruck:       "姓名的一部分划了删除线，本行没有当作产权人；请删去原产权人，只保留现在的产权人",
+	FormerLeftOut:          "写明是历史或已注销的行没有当作产权人，请核对",
+	NameStruck:             "姓名划了删除线，没有当作产权人，请核对",
+	UseUnclear:             "名称中提到车位或储藏室，但没有“用途”一列，已按住宅计入表决；如有车位、储藏室，请加一列“用途”",
+	ShareUnreadable:        "份额无法识别、与产权人对不上或者合计超过全部，没有录入份额，请核对",
+	NumberOfAccessory:      "名册中已有同一房号的车位或储藏室，会被本行覆盖；如果本行是住宅，请填写用途，并把车位或储藏室写在同一份名册中",
+}
+
+// LeavesOut reports whether a row with this error names no home of its own, so
+// that it cannot even be stored as incomplete.
+func (c Code) LeavesOut() bool { return c == RoomMissing || c == DuplicateProperty }
+
+var warnings = []Code{
+	PhoneInvalid, BuiltYearOutOfScope, ColumnUnknown, OwnerFromHouseholdHead, AreaKindMixed, AreaAddedUp,
+	AreaSourceMissing,
+	AreaFromCharges,
+	OwnerUncertain, OwnersUnnamed, OwnerNameAside, CoOwnerAssumed, EstateInferred, LineUnknown,
+	OthersLeftOut, OwnersTogether, RoomsTogether, FormerLeftOut, NameStruck, UseUnclear, ShareUnreadable,
+	NumberOfAccessory,
+}
+
+// isError reports whether the code is an error and not a warning.
+func (c Code) isError() bool { return !slices.Contains(warnings, c) }
+
+// Message is the sentence for the person; it holds no content of any cell.
+func (c Code) Message() string { return messages[c] }
+
+// Messages gives the sentence of every code.
+func Messages() map[Code]string { return maps.Clone(messages) }
+
+// A Finding is one error or warning at its place in the workbook. Row is the
+// spreadsheet's own number from 1, Column its letters, empty where the sheet
+// has no such column.
+type Finding struct {
+	Sheet   string
+	Row     int
+	Column  string
+	Code    Code
+	Message string
+
+	Heading  string // of the column, as the list writes it
+	Value    string // the cell at fault, masked where it is personal
+	Label    string // the home, as the list calls it
+	Probably string // for an unknown column: what it probably is, in the words of Options.Columns
+}

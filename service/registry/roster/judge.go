@@ -1,0 +1,234 @@
+package roster
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/internal/workbook"
+	rule "gongdi/model/rule/roster"
+)
+
+// Lengths that the longest honest cell keeps within.
+const (
+	labelLimit       = 60
+	certificateLimit = 200
+	noteLimit        = 500
+)
+
+// judgeHome completes a home, says what is wrong with it, counts it and hands it
+// over.
+func (t *tableReader) judgeHome(h *listedHome) error {
+	if t.report.Rows >= maxHomes {
+		return errTooManyHomes
+	}
+	row := &h.row
+	t.describeHome(h)
+	owners := readOwners(h.owners, t.options.Today)
+	row.Owners, row.MoreOwners, row.SparePhones = owners.list, owners.More, owners.spare
+	if owners.unsound || owners.mismatched {
+		row.RawDocument = rule.Clean(owners.documents, documentLimit)
+	}
+	if owners.Notes {
+		row.Note = rule.Clean(strings.TrimPrefix(row.Note+"；产权人栏："+owners.written, "；"), noteLimit)
+	}
+	if code, f := t.firstFault(h, &owners); code != "" {
+		finding := t.cellFinding(code, h, f)
+		if code == DuplicateProperty {
+			finding.Message = t.repeatedRow(h)
+		}
+		row.Finding = cmp.Or(h.doubt, &finding)
+	}
+	if !giveShares(row.Owners, h.shares) {
+		t.addWarning(t.cellFinding(ShareUnreadable, h, share))
+	}
+	t.judgePlace(h)
+	t.judgeKind(estateName{row.Community, row.Estate})
+	t.countRow(row, h.doubt != nil)
+	t.warnAboutHome(h, &owners)
+	return t.hand(*row)
+}
+
+// describeHome reads what a list says of a home beside its owners.
+func (t *tableReader) describeHome(h *listedHome) {
+	row := &h.row
+	row.FloorLabel = rule.Clean(h.text[floor], labelLimit)
+	if h.people != nil { // the use may stand in the other sheet
+		row.Use = cmp.Or(rule.UseOf(h.text[use]), row.Use)
+	}
+	row.AreaSource = cmp.Or(rule.AreaSourceOf(h.text[areaSource]), t.source)
+	row.Certificate = rule.Clean(h.text[certificate], certificateLimit)
+	row.Tenure = rule.TenureOf(h.text[tenure])
+	row.Note = rule.Clean(h.text[note], noteLimit)
+	t.sourced = t.sourced || row.AreaSource != ""
+	if n, ok := rule.Floor(h.text[floor]); ok {
+		row.Floor = &n
+	}
+	if n, ok := rule.BuiltYear(h.text[builtYear]); ok {
+		row.BuiltYear = &n
+	}
+	if a, err := rule.Area(h.text[area]); err == nil && a > 0 && !h.differs {
+		row.Area = &a
+	}
+}
+
+// firstFault gives the first error that applies to a home, and the field it is in.
+// A row without a room and the second one for a home come before the others:
+// they are left out whatever else is wrong with them. The first row for a home
+// keeps it, faulty or not.
+func (t *tableReader) firstFault(h *listedHome, owners *owners) (Code, field) {
+	switch {
+	case h.fault == CellIsDate && h.row.Room == "":
+		return CellIsDate, h.at
+	case h.row.Room == "":
+		return RoomMissing, room
+	case t.isRepeated(h):
+		return DuplicateProperty, room
+	case h.fault == RowOverflows, h.fault == AreaUnitUnknown, h.fault == CellIsDate && h.at != document && h.at != owner:
+		return h.fault, h.at
+	case h.differs:
+		return AreaDiffers, area
+	}
+	if code := areaFault(h.text[area]); code != "" {
+		return code, area
+	}
+	if h.fault != "" {
+		return h.fault, h.at
+	}
+	return owners.firstFault()
+}
+
+func areaFault(text string) Code {
+	a, err := rule.Area(text)
+	switch {
+	case errors.Is(err, rule.ErrAreaBlank):
+		return AreaMissing
+	case err != nil:
+		return AreaInvalid
+	case a <= 0:
+		return AreaNotPositive
+	}
+	return ""
+}
+
+// columnOf is where a field stands in the sheet, or what stands for it; -1 for
+// none.
+func (t *tableReader) columnOf(f field) int {
+	first := func(columns func(ownerColumns) []int) int {
+		for _, o := range t.owners {
+			if c := columns(o); len(c) > 0 {
+				return c[0]
+			}
+		}
+		return -1
+	}
+	switch f {
+	case owner:
+		return max(t.at[ownerNumber], first(func(o ownerColumns) []int { return o.names }))
+	case document:
+		return first(func(o ownerColumns) []int { return o.documents })
+	case documentKind:
+		return first(func(o ownerColumns) []int { return o.kinds })
+	case phone:
+		return first(func(o ownerColumns) []int { return o.phones })
+	case share:
+		if len(t.shares) > 0 {
+			return t.shares[0].index
+		}
+	case room:
+		if t.at[room] < 0 {
+			return t.at[address]
+		}
+	default:
+	}
+	return t.at[f]
+}
+
+// cellFinding is a finding at the cell of a home, with what stands there.
+func (t *tableReader) cellFinding(code Code, h *listedHome, f field) Finding {
+	at, number := t, h.number
+	if h.people != nil && t.columnOf(f) < 0 {
+		at, number = h.people.table, h.people.number
+	}
+	found := at.newFinding(code, number, at.columnOf(f), maskCell(f, h))
+	found.Label = cmp.Or(h.row.Label(), h.row.Printed.Building+h.row.Printed.Unit+h.row.Printed.Room)
+	return found
+}
+
+// newFinding is a finding at a cell; column -1 is none.
+func (t *tableReader) newFinding(code Code, row, column int, value string) Finding {
+	f := Finding{Sheet: t.grid.name, Row: row, Column: workbook.Letters(column), Code: code, Message: code.Message(),
+		Value: value}
+	for _, c := range t.columns {
+		if c.index == column {
+			f.Heading = rule.Clean(c.heading, labelLimit)
+		}
+	}
+	return f
+}
+
+// maskCell is what a cell says, without what would tell a person.
+func maskCell(f field, h *listedHome) string {
+	var shown []string
+	for _, o := range h.owners {
+		switch f {
+		case owner:
+			for _, name := range rule.Names(o.names, 0) {
+				shown = append(shown, rule.MaskName(rule.NameKind(name), name))
+			}
+		case document:
+			for _, number := range rule.Documents(o.documents) {
+				shown = append(shown, rule.MaskDocument(number))
+			}
+		case phone:
+			phones, _ := rule.Phones(o.phones)
+			for _, number := range phones {
+				shown = append(shown, rule.MaskPhone(number))
+			}
+		default:
+		}
+	}
+	switch f {
+	case owner, document, phone:
+		return rule.Clean(strings.Join(shown, "、"), labelLimit)
+	case certificate:
+		return rule.MaskCertificate(h.text[f])
+	default:
+	}
+	return rule.Clean(h.text[f], labelLimit)
+}
+
+// repeatedRow names the row that has the home already.
+func (t *tableReader) repeatedRow(h *listedHome) string {
+	first := t.seen[t.seenKey(h)]
+	if first.sheet != t.grid.name {
+		return fmt.Sprintf("与工作表“%s”第 %d 行是同一套房屋，本行没有计入", first.sheet, first.row)
+	}
+	return fmt.Sprintf("与第 %d 行是同一套房屋，本行没有计入", first.row)
+}
+
+// warnAboutHome warns of what does not stop a row.
+func (t *tableReader) warnAboutHome(h *listedHome, owners *owners) {
+	for _, w := range []struct {
+		code  Code
+		field field
+		found bool
+	}{
+		{PhoneInvalid, phone, !owners.phonesSound},
+		{BuiltYearOutOfScope, builtYear, h.row.BuiltYear != nil && *h.row.BuiltYear > t.options.BuiltThrough},
+		{OwnersUnnamed, owner, owners.More},
+		{OwnerNameAside, owner, owners.Aside && !owners.More},
+		{CoOwnerAssumed, owner, h.assumed},
+		{AreaKindMixed, area, h.innerOnly},
+		{OwnersTogether, owner, slices.ContainsFunc(h.row.Owners, func(o Owner) bool {
+			return o.Kind == rule.Person && rule.AreTogether(o.Name)
+		})},
+		{RoomsTogether, room, rule.AreSeveral(h.row.Room)},
+	} {
+		if w.found {
+			t.addWarning(t.cellFinding(w.code, h, w.field))
+		}
+	}
+}

@@ -1,0 +1,227 @@
+package roster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+
+	"gongdi/internal/workbook"
+)
+
+// findingsHeading stands over the column that Mark adds. The importer knows it
+// and passes it over, so that a corrected copy can be read as it is.
+const findingsHeading = "导入问题"
+
+const (
+	errorFill   = "FFC7CE"
+	warningFill = "FFEB9C"
+)
+
+// openPassword is what protects the files of those who protect a sheet without
+// giving a password; office programs open them without asking.
+const openPassword = "VelvetSweatshop"
+
+// maxUnpacked are the bytes that a workbook may unpack to, all in memory: above
+// a limit of its own the library writes sheets to temporary files.
+const maxUnpacked = 192 << 20
+
+// Mark writes the workbook again with the cells of the findings filled, red
+// for errors and yellow for warnings, and a column 导入问题 with their
+// sentences. Nothing else in it is changed. It refuses with ErrUnreadable.
+func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, w io.Writer) (err error) {
+	margins, err := marginsOf(ctx, src, size, findings)
+	if err != nil {
+		return err
+	}
+	m := marker{styles: map[fill]int{}}
+	err = recoverUnreadable(func() (err error) {
+		m.file, err = excelize.OpenReader(io.NewSectionReader(src, 0, size), excelize.Options{
+			Password: openPassword, UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxUnpacked,
+		})
+		return err
+	})
+	if err != nil { // another program's file, of which only the cells are taken
+		if m.file, err = copyList(ctx, src, size); err != nil {
+			return err
+		}
+	}
+	defer func() { err = cmp.Or(err, m.file.Close()) }()
+	bySheet := map[string][]Finding{}
+	for _, f := range findings {
+		bySheet[f.Sheet] = append(bySheet[f.Sheet], f)
+	}
+	for sheet, margin := range margins {
+		if err := recoverUnreadable(func() error { return m.markSheet(sheet, margin, bySheet[sheet]) }); err != nil {
+			return fmt.Errorf("mark a sheet: %w", err)
+		}
+	}
+	if err := m.file.Write(w, excelize.Options{}); err != nil {
+		return fmt.Errorf("write the marked workbook: %w", err)
+	}
+	return nil
+}
+
+// recoverUnreadable turns a panic of the library, which some damaged files cause, into
+// ErrUnreadable.
+func recoverUnreadable(do func() error) (err error) {
+	defer func() {
+		if recover() != nil {
+			err = ErrUnreadable
+		}
+	}()
+	return do()
+}
+
+// A margin is where the sentences go: a column (from 1) of its own, its
+// heading's row, and the rows in it that an earlier Mark has written.
+type margin struct {
+	column int
+	header int
+	stale  []int
+}
+
+// marginsOf finds the margins of the sheets that have findings.
+func marginsOf(ctx context.Context, src io.ReaderAt, size int64, findings []Finding) (_ map[string]margin, err error) {
+	book, err := workbook.Open(ctx, src, size)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = cmp.Or(err, book.Close()) }()
+	margins := map[string]margin{}
+	for _, sheet := range book.Sheets() {
+		if !slices.ContainsFunc(findings, func(f Finding) bool { return f.Sheet == sheet }) {
+			continue
+		}
+		g := &grid{name: sheet}
+		if err := book.Rows(ctx, sheet, g.addRow); err != nil {
+			return nil, err
+		}
+		margins[sheet] = marginOf(g)
+	}
+	return margins, nil
+}
+
+func marginOf(g *grid) margin {
+	var m margin
+	width, earlier := 0, -1
+	for row := range g.rows {
+		width = max(width, g.rowWidth(row))
+		for i, c := range g.rows[row].Cells {
+			if earlier < 0 && c.Text == findingsHeading {
+				earlier = i
+			}
+		}
+		if earlier >= 0 && hasContent(g.ownCell(row, earlier)) {
+			m.stale = append(m.stale, g.rows[row].Number)
+		}
+	}
+	if tables := tablesOf(g, func(int) (field, bool) { return unknown, false }); len(tables) > 0 {
+		m.header = tables[0].header
+	}
+	m.column = width + 1
+	if earlier >= 0 {
+		m.column = earlier + 1
+	}
+	return m
+}
+
+type fill struct {
+	style int
+	color string
+}
+
+type marker struct {
+	file   *excelize.File
+	styles map[fill]int
+}
+
+func (m *marker) markSheet(sheet string, at margin, findings []Finding) error {
+	for _, row := range at.stale {
+		if err := m.writeText(sheet, at.column, row, ""); err != nil {
+			return err
+		}
+	}
+	column := workbook.Letters(at.column - 1)
+	if err := m.file.SetColWidth(sheet, column, column, 44); err != nil {
+		return fmt.Errorf("widen the column: %w", err)
+	}
+	if err := m.writeText(sheet, at.column, cmp.Or(at.header, 1), findingsHeading); err != nil {
+		return err
+	}
+	sentences := map[int][]string{}
+	for _, f := range findings {
+		if f.Row < 1 || f.Row > excelize.TotalRows {
+			continue
+		}
+		sentences[f.Row] = append(sentences[f.Row], f.Code.Message())
+		if err := m.fillFinding(sheet, f); err != nil {
+			return err
+		}
+	}
+	for row, said := range sentences {
+		if row == at.header {
+			said = append([]string{findingsHeading}, said...)
+		}
+		if err := m.writeText(sheet, at.column, row, strings.Join(said, "；")); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writeText puts a text of our own into a cell, never a formula.
+func (m *marker) writeText(sheet string, column, row int, text string) error {
+	cell, err := excelize.CoordinatesToCellName(column, row)
+	if err == nil {
+		err = m.file.SetCellStr(sheet, cell, text)
+	}
+	if err != nil {
+		return fmt.Errorf("write into the margin: %w", err)
+	}
+	return nil
+}
+
+// fillFinding colours the cell of a finding and keeps the rest of its style.
+func (m *marker) fillFinding(sheet string, f Finding) error {
+	if f.Column == "" {
+		return nil
+	}
+	cell := fmt.Sprintf("%s%d", f.Column, f.Row)
+	old, err := m.file.GetCellStyle(sheet, cell)
+	if err != nil {
+		return fmt.Errorf("read a style: %w", err)
+	}
+	want := fill{style: old, color: warningFill}
+	if f.Code.isError() {
+		want.color = errorFill
+	}
+	style, known := m.styles[want]
+	if !known {
+		if style, err = m.filledStyle(want); err != nil {
+			return err
+		}
+		m.styles[want] = style
+	}
+	if err := m.file.SetCellStyle(sheet, cell, cell, style); err != nil {
+		return fmt.Errorf("fill a cell: %w", err)
+	}
+	return nil
+}
+
+func (m *marker) filledStyle(want fill) (int, error) {
+	s, err := m.file.GetStyle(want.style)
+	if err != nil || s == nil {
+		s = &excelize.Style{}
+	}
+	s.Fill = excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{want.color}}
+	style, err := m.file.NewStyle(s)
+	if err != nil {
+		return 0, fmt.Errorf("make a style: %w", err)
+	}
+	return style, nil
+}

@@ -1,0 +1,140 @@
+package roster
+
+import (
+	"slices"
+	"strings"
+
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+)
+
+const documentLimit = 500
+
+// owners are those of one home, read from the cells that tell of them.
+type owners struct {
+	rule.OwnerNames
+	list        []Owner
+	spare       []string // phones beyond one for each owner
+	phonesSound bool
+	mismatched  bool   // names and numbers differ in count
+	unsound     bool   // a number that is none
+	documents   string // the cells, where it cannot be told whose number is whose
+	written     string // the cells with names
+}
+
+// readOwners gives names, numbers and phones to owners in the order in which
+// they are written. Numbers that differ from the names in count are given to
+// nobody.
+func readOwners(cells []ownerCells, today quantity.Date) owners {
+	o := owners{phonesSound: true}
+	var groups []ownerGroup
+	names, documents, whole := 0, 0, true
+	for _, c := range cells {
+		g := groupOf(c)
+		o.More, o.Aside, o.Notes = o.More || g.More, o.Aside || g.Aside, o.Notes || g.Notes
+		o.phonesSound = o.phonesSound && g.phonesSound
+		o.documents, o.written = joinWords(o.documents, c.documents), joinWords(o.written, c.names)
+		names, documents = names+len(g.Names), documents+len(g.documents)
+		whole = whole && (len(g.documents) == 0 || len(g.documents) == len(g.Names))
+		groups = append(groups, g)
+	}
+	if !whole { // the numbers may all stand in one merged cell
+		groups = []ownerGroup{poolGroups(groups)}
+		o.mismatched = names != documents
+	}
+	for _, g := range groups {
+		o.addGroup(g, today)
+	}
+	return o
+}
+
+func joinWords(before, text string) string {
+	if before == "" || text == "" {
+		return before + text
+	}
+	return before + "、" + text
+}
+
+// An ownerGroup is what one set of cells says of its owners.
+type ownerGroup struct {
+	rule.OwnerNames
+	documents   []string
+	kinds       []rule.DocumentKind
+	phones      []string
+	phonesSound bool
+	cut         bool // its numbers are not sound, whatever their check characters say
+}
+
+func groupOf(c ownerCells) ownerGroup {
+	g := ownerGroup{documents: rule.Documents(c.documents), cut: c.cut}
+	g.OwnerNames = rule.ReadNames(c.names, len(g.documents))
+	g.phones, g.phonesSound = rule.Phones(c.phones)
+	for kind := range strings.FieldsFuncSeq(c.kinds, func(r rune) bool { return strings.ContainsRune("、,，;；\n", r) }) {
+		g.kinds = append(g.kinds, rule.DocumentKindOf(kind))
+	}
+	return g
+}
+
+func poolGroups(groups []ownerGroup) ownerGroup {
+	var all ownerGroup
+	for _, g := range groups {
+		all.Names = append(all.Names, g.Names...)
+		all.documents = append(all.documents, g.documents...)
+		all.kinds = append(all.kinds, g.kinds...)
+		all.phones = append(all.phones, g.phones...)
+		all.cut = all.cut || g.cut
+	}
+	return all
+}
+
+// documentKindAt is the document of the owner at i; one kind counts for all.
+func (g *ownerGroup) documentKindAt(i int) rule.DocumentKind {
+	switch {
+	case len(g.kinds) == 1:
+		return g.kinds[0]
+	case i < len(g.kinds):
+		return g.kinds[i]
+	}
+	return ""
+}
+
+func (o *owners) addGroup(g ownerGroup, today quantity.Date) {
+	if o.mismatched {
+		for i, number := range g.documents {
+			_, _, sound := rule.JudgeDocument(g.documentKindAt(i), number, "", today)
+			o.unsound = o.unsound || !sound
+		}
+	}
+	for i, name := range g.Names {
+		one := Owner{Name: name}
+		if !o.mismatched && i < len(g.documents) {
+			one.Document = g.documents[i]
+		}
+		one.Kind, one.DocumentKind, one.DocumentSound = rule.JudgeDocument(g.documentKindAt(i), one.Document, name, today)
+		one.DocumentSound = one.DocumentSound && !g.cut
+		o.unsound = o.unsound || one.Document != "" && !one.DocumentSound
+		if i < len(g.phones) {
+			one.Phone = g.phones[i]
+		}
+		if !slices.ContainsFunc(o.list, func(other Owner) bool {
+			return other.Name == name &&
+				other.Document == one.Document
+		}) {
+			o.list = append(o.list, one)
+		}
+	}
+	o.spare = append(o.spare, g.phones[min(len(g.Names), len(g.phones)):]...)
+}
+
+// firstFault is the first error of a home's owners. No number at all is none.
+func (o *owners) firstFault() (Code, field) {
+	switch {
+	case len(o.list) == 0:
+		return OwnerMissing, owner
+	case o.unsound:
+		return IDNumberInvalid, document
+	case o.mismatched:
+		return OwnerIDMismatch, document
+	}
+	return "", unknown
+}

@@ -1,0 +1,102 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/committees"
+	"gongdi/service/projects"
+)
+
+const taskManager = "managers"
+
+var committeeWork = []Job{
+	{Code: committees.TaskFounding, Label: "业委会筹建待办理"},
+	{Code: committees.TaskMembers, Label: "业委会成员变动待处理"},
+	{Code: committees.TaskTerm, Label: "业委会任期待处理"},
+	{Code: taskManager, Label: "物业管理表决结果待处理"},
+}
+
+// estatesToCheck are those in which a committee or a manager may need the office: their signed results are
+// read one by one, so the others are left out here. A vote is brought up for a year after its seal.
+const estatesToCheck = `SELECT e.* FROM estates e WHERE e.area_code LIKE @area AND e.id IN (
+SELECT estate_id FROM foundings WHERE stage = 'open'
+UNION SELECT estate_id FROM resident_bodies WHERE kind = 'committee' AND ended_on = ''
+GROUP BY estate_id HAVING COUNT(*) > 1 OR MAX(term_ends_on) BETWEEN '0' AND @ending
+UNION SELECT x.estate_id FROM body_members x JOIN resident_bodies b ON b.id = x.body_id
+LEFT JOIN owners o ON o.id = x.owner_id
+WHERE b.area_code LIKE @area AND b.ended_on = '' AND (x.left_on <> '' OR x.owner_id <> '' AND o.id IS NULL)
+UNION SELECT estate_id FROM motions WHERE area_code LIKE @area AND stage = 'sealed' AND sealed_at > @since
+AND scope_type = 'estate' AND (subject IN @subjects OR method = 'assembly')) ORDER BY e.name, e.id`
+
+// addCommitteeWork adds the tasks and deadlines of foundings, committees and managers.
+func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *Today) error {
+	if !caller.Role.May(model.SettleKeeping) {
+		return nil
+	}
+	var estates []model.Estate
+	err := s.DB.Read(ctx).Raw(estatesToCheck, map[string]any{
+		"area": caller.AreaCode + "%", "since": s.Now().AddDate(-1, 0, 0),
+		"ending":   quantity.DateOf(s.Now().AddDate(0, 16, 0)), // beyond the longest notice that can be set
+		"subjects": append([]model.Subject{"committee"}, projects.ManagementSubjects...),
+	}).Scan(&estates).Error
+	if err != nil {
+		return fmt.Errorf("find the estates with a committee or a vote on their management: %w", err)
+	}
+	jobs := slices.Clone(committeeWork)
+	for i := range estates {
+		tasks, err := s.listEstateTasks(ctx, &estates[i])
+		if err != nil {
+			return err
+		}
+		for _, task := range tasks {
+			job := &jobs[slices.IndexFunc(jobs, func(j Job) bool { return j.Code == task.Code })]
+			job.addEstateTask(&estates[i], task)
+			t.addDeadline(&estates[i], task, quantity.DateOf(s.Now()))
+		}
+	}
+	jobs = slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 })
+	t.Jobs, t.Total = append(t.Jobs, jobs...), t.Total+sumOf(jobs)
+	slices.SortStableFunc(t.Soon, func(a, b Deadline) int { return a.At.Compare(b.At) })
+	return nil
+}
+
+func (s *Service) listEstateTasks(ctx context.Context, e *model.Estate) ([]committees.CommitteeTask, error) {
+	page, err := s.Committees.ReadPage(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	management, err := s.Projects.ReadManagement(ctx, e.ID)
+	if err != nil || management.Task() == "" {
+		return page.Tasks, err
+	}
+	return append(page.Tasks, committees.CommitteeTask{Code: taskManager, Text: management.Task()}), nil
+}
+
+func (j *Job) addEstateTask(e *model.Estate, task committees.CommitteeTask) {
+	at := Waiting{EstateID: e.ID, Estate: e.Name, Title: task.Text, DueOn: task.DueOn, Count: 1,
+		List: api + "/estates/" + e.ID + "/committee"}
+	if task.Code == taskManager {
+		at.List = api + "/estates/" + e.ID + "/management"
+	}
+	if task.Overdue {
+		at.Overdue = 1
+	}
+	j.List, j.Places, j.Count, j.Overdue = api+"/estates", append(j.Places, at), j.Count+1, j.Overdue+at.Overdue
+}
+
+func (t *Today) addDeadline(e *model.Estate, task committees.CommitteeTask, today quantity.Date) {
+	if task.DueOn < today || task.DueOn > today.AddDays(soonDays) {
+		return
+	}
+	d := Deadline{Type: "committee", ID: e.ID, Event: "founding_due", Title: e.Name + "：" + task.Text, Estate: e.Name,
+		At: task.DueOn.AddDays(1).Start().Add(-time.Second)}
+	if task.Code == committees.TaskTerm {
+		d.Event = "renewal_due"
+	}
+	t.Soon = append(t.Soon, d)
+}

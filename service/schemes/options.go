@@ -1,0 +1,48 @@
+package schemes
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+// LinkOption makes a motion that is being published the vote on the version that one of its options names.
+func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error {
+	row, err := s.lockScheme(tx, ref.ID)
+	if err != nil {
+		return err
+	}
+	fits, err := isDecidedBy(tx, m, row)
+	if err != nil {
+		return err
+	}
+	if !fits {
+		return fault.InvalidField(at, "选择改造方案的表决，事项应为改造方案，范围应包括方案涉及的业主")
+	}
+	approved, err := decidedVersion(tx, s.Voting.Key, row, voting.VerdictPassed)
+	if err != nil {
+		return err
+	}
+	v, err := readVersion(tx, row, ref.Version)
+	if err != nil {
+		return err
+	}
+	verdict, err := verdictOf(tx, s.Voting.Key, row, ref.Version, v.As.MotionID)
+	if err != nil {
+		return err
+	}
+	if approved >= ref.Version || v.As.MotionID != m.ID &&
+		(verdict == voting.VerdictPending || verdict == voting.VerdictUndetermined) {
+		return ErrVoted.At(at, fmt.Sprintf("“%s”第 %d 版已经交付表决，或者更新的版本已经通过", v.As.Title, ref.Version))
+	}
+	err = tx.Exec("UPDATE scheme_versions SET motion_id = ? WHERE scheme_id = ? AND version = ?", m.ID, ref.ID,
+		ref.Version).Error
+	if err != nil {
+		return fmt.Errorf("link motion %s to scheme %s: %w", m.ID, ref.ID, err)
+	}
+	return nil
+}

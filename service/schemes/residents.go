@@ -1,0 +1,51 @@
+package schemes
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+// EstatesWithSchemes returns those of the estates that have a published scheme.
+func (s *Service) EstatesWithSchemes(ctx context.Context, estateIDs []string) ([]string, error) {
+	var found []string
+	err := s.DB.Read(ctx).Raw("SELECT DISTINCT estate_id FROM schemes WHERE estate_id IN ? AND published > 0",
+		estateIDs).Scan(&found).Error
+	if err != nil {
+		return nil, fmt.Errorf("find estates with schemes: %w", err)
+	}
+	return found, nil
+}
+
+// VotedVersion names the version of a scheme that a motion decides.
+type VotedVersion struct {
+	ID       string `json:"id"`
+	Version  int    `json:"version"`
+	EstateID string `json:"-"`
+}
+
+const versionOfMotion = `SELECT s.id, v.version, s.estate_id FROM scheme_versions v JOIN schemes s ON s.id = v.scheme_id
+WHERE v.motion_id = ? AND v.published_at IS NOT NULL ORDER BY v.version DESC LIMIT 1`
+
+// FindVotedVersion returns the published version that a motion decides. It returns
+// nil when there is none, or when the caller has no home in its estate and so cannot read it.
+func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, motionID string) (*VotedVersion, error) {
+	db := s.DB.Read(ctx)
+	var rows []VotedVersion
+	if err := db.Raw(versionOfMotion, motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the scheme of motion %s: %w", motionID, err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	if m, err := motion.Read(db, motionID); err != nil || m.HasOptions() { // each option names its own
+		return nil, err
+	}
+	if lives, err := registry.LivesIn(db, caller.ID, rows[0].EstateID, s.Now()); err != nil || !lives {
+		return nil, err
+	}
+	return &rows[0], nil
+}

@@ -1,0 +1,79 @@
+// Package settings stores what is set in the browser, encrypted, by name.
+package settings
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+)
+
+// Field is what values are encrypted as.
+const Field vault.Field = "setting.value"
+
+// The settings that the browser can set. Each has the name of the environment's, which prevails.
+const (
+	County       = "GONGDI_COUNTY"
+	Street       = "GONGDI_AREA"
+	Contact      = "GONGDI_OFFICE_CONTACT"
+	BackupFolder = "GONGDI_BACKUP_DIR"
+	PublicURL    = "GONGDI_PUBLIC_URL"
+	WechatAppID  = "GONGDI_WECHAT_APPID"
+	WechatSecret = "GONGDI_WECHAT_SECRET" //nolint:gosec // a name
+	WechatToken  = "GONGDI_WECHAT_TOKEN"  //nolint:gosec // a name
+	WechatAESKey = "GONGDI_WECHAT_AES_KEY"
+
+	WebAppID      = "GONGDI_WEB_APPID"
+	WebSecret     = "GONGDI_WEB_SECRET" //nolint:gosec // a name
+	WebVerifyFile = "GONGDI_WEB_VERIFY_FILE"
+
+	Sponsor      = "GONGDI_SPONSOR"
+	DataHandler  = "GONGDI_DATA_HANDLER"
+	ICPFiling    = "GONGDI_ICP_FILING"
+	PoliceFiling = "GONGDI_POLICE_FILING"
+	AppFiling    = "GONGDI_APP_FILING"
+)
+
+// Load returns all stored settings, decrypted.
+func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]string, error) {
+	var rows []struct{ Name, Content string }
+	if err := db.Read(ctx).Raw("SELECT name, content FROM settings").Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the stored settings: %w", err)
+	}
+	values := make(map[string]string, len(rows))
+	for _, row := range rows {
+		value, err := keys.Reveal(Field, row.Content)
+		if err != nil {
+			return nil, fmt.Errorf("decrypt the setting %s: %w", row.Name, err)
+		}
+		values[row.Name] = value
+	}
+	return values, nil
+}
+
+// Save replaces some settings.
+func Save(tx *gorm.DB, keys *vault.Vault, values map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		if err := tx.Exec("DELETE FROM settings WHERE name = ?", name).Error; err != nil {
+			return fmt.Errorf("replace the setting %s: %w", name, err)
+		}
+		if err := Add(tx, keys, name, values[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Add stores a setting that must be new; otherwise its error wraps gorm.ErrDuplicatedKey.
+func Add(tx *gorm.DB, keys *vault.Vault, name, value string) error {
+	err := tx.Exec("INSERT INTO settings (name, content) VALUES (?, ?)", name, keys.Seal(Field, value)).Error
+	if err != nil {
+		return fmt.Errorf("store the setting %s: %w", name, err)
+	}
+	return nil
+}

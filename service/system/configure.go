@@ -1,0 +1,169 @@
+package system
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/url"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/backup"
+	"gongdi/service/settings"
+)
+
+// ErrWechatRefused says that WeChat gave no token for an AppID and a secret.
+var ErrWechatRefused = fault.New(fault.Invalid, "wechat_check_failed",
+	"无法连接微信。请核对小程序 ID 和密钥，并确认服务器可访问外网、其 IP 已加入微信的白名单")
+
+// BackupChoice is where backups go and what opens them.
+type BackupChoice struct {
+	Folder     string `json:"folder" minLength:"1" maxLength:"500"`
+	Passphrase string `json:"passphrase,omitempty" maxLength:"200" doc:"at least 12 characters; never stored"`
+}
+
+// WechatChoice is the mini-program's registration.
+type WechatChoice struct {
+	AppID     string `json:"appid" minLength:"1" maxLength:"64"`
+	Secret    string `json:"secret" minLength:"1" maxLength:"128"`
+	Token     string `json:"token,omitempty" maxLength:"32" doc:"of pushed messages"`
+	AESKey    string `json:"aes_key,omitempty" maxLength:"43" doc:"of pushed messages"`
+	PublicURL string `json:"public_url,omitempty" maxLength:"200" doc:"https://HOST"`
+}
+
+// CheckFolder tries a folder for backups; at is where a refusal points.
+func (s *Service) CheckFolder(ctx context.Context, at, path string) (backup.Folder, error) {
+	switch path = filepath.Clean(strings.TrimSpace(path)); {
+	case s.Backups.Folder == "":
+		return backup.Folder{}, backup.ErrSwitchedOff
+	case s.Backups.FolderFixed && path != filepath.Clean(s.Backups.Folder):
+		return backup.Folder{}, ErrFixed
+	case !filepath.IsAbs(path):
+		return backup.Folder{}, fault.InvalidField(at, "请填写服务器上的完整路径，以斜线开头")
+	}
+	folder, err := s.Backups.CheckFolder(path)
+	if errors.Is(err, backup.ErrFolder) {
+		slog.WarnContext(ctx, "the backup folder cannot be written", "error", err)
+		return folder, backup.ErrFolder.At(at, "目录无法写入。请安装人员确认目录属于共缔的运行账号，且服务有权写入")
+	}
+	return folder, err
+}
+
+// backupSettings validates a choice and returns what to store; at is the choice's place in the body.
+func (s *Service) backupSettings(ctx context.Context, at string, c BackupChoice,
+	needsKey bool) (map[string]string, error) {
+	folder, err := s.CheckFolder(ctx, at+".folder", c.Folder)
+	if err != nil {
+		return nil, err
+	}
+	values := map[string]string{}
+	if c.Passphrase != "" || needsKey {
+		if utf8.RuneCountInString(c.Passphrase) < backup.PassphraseLeast || strings.ContainsAny(c.Passphrase, "\r\n") {
+			return nil, fault.InvalidField(at+".passphrase", "备份口令至少 12 个字符，不能换行")
+		}
+		if values, err = backup.NewKey(c.Passphrase); err != nil {
+			return nil, err
+		}
+	}
+	if !s.Backups.FolderFixed {
+		values[settings.BackupFolder] = folder.Path
+	}
+	return values, nil
+}
+
+// SetBackups stores the folder and, if one is given, a new passphrase, and requests a backup.
+// Earlier backups still open with the passphrase of their time.
+func (s *Service) SetBackups(ctx context.Context, caller model.Caller, c BackupChoice) error {
+	status, err := s.Backups.ReadStatus(ctx)
+	if err != nil {
+		return err
+	}
+	values, err := s.backupSettings(ctx, "body", c, !status.HasPassphrase)
+	if err != nil {
+		return err
+	}
+	verb := "set_backup_folder"
+	if c.Passphrase != "" {
+		verb = "set_backup_passphrase"
+	}
+	if err := s.save(ctx, caller, verb, values); err != nil {
+		return err
+	}
+	requesting, cancel := audit.WithoutCancel(ctx) // the request's idempotency key is spent
+	defer cancel()
+	return s.Backups.Request(requesting, caller)
+}
+
+var aesKeyPattern = regexp.MustCompile(`^[A-Za-z0-9]{43}$`)
+
+// wechatSettings validates a choice, also with WeChat, and returns what to store.
+func (s *Service) wechatSettings(ctx context.Context, at string, c WechatChoice) (map[string]string, error) {
+	c.AppID, c.Secret = strings.TrimSpace(c.AppID), strings.TrimSpace(c.Secret)
+	c.PublicURL = strings.TrimSuffix(strings.TrimSpace(c.PublicURL), "/")
+	switch {
+	case s.Settings.IsFixed(settings.WechatAppID) || s.CheckWechat == nil:
+		return nil, ErrFixed
+	case c.AppID == s.Settings.Value(settings.WebAppID):
+		return nil, fault.InvalidField(at+".appid", "这是公众号的 ID，请填写小程序的 ID")
+	case c.AESKey != "" && !aesKeyPattern.MatchString(c.AESKey):
+		return nil, fault.InvalidField(at+".aes_key", "消息加密密钥应为 43 位字母或数字")
+	case (c.Token == "") != (c.AESKey == ""):
+		return nil, fault.InvalidField(at+".token", "消息推送的令牌和加密密钥须同时填写")
+	case c.PublicURL != "" && !isSiteAddress(c.PublicURL):
+		return nil, fault.InvalidField(at+".public_url", siteAddressHint)
+	}
+	if err := s.CheckWechat(ctx, c.AppID, c.Secret); err != nil {
+		slog.WarnContext(ctx, "WeChat refused the AppID and secret", "error", err)
+		return nil, ErrWechatRefused
+	}
+	if c.PublicURL == "" && s.Settings.Value(settings.WebAppID) != "" { // the official account needs it
+		c.PublicURL = s.Settings.Value(settings.PublicURL)
+	}
+	return map[string]string{
+		settings.WechatAppID: c.AppID, settings.WechatSecret: c.Secret, settings.WechatToken: c.Token,
+		settings.WechatAESKey: c.AESKey, settings.PublicURL: c.PublicURL,
+	}, nil
+}
+
+const siteAddressHint = "请填写使用 HTTPS 的完整网址，只到域名为止，不带路径"
+
+var domainPattern = regexp.MustCompile(`\.[A-Za-z][A-Za-z0-9-]+$`)
+
+func isSiteAddress(text string) bool {
+	u, err := url.Parse(text)
+	return err == nil && text == "https://"+u.Host && domainPattern.MatchString(u.Hostname())
+}
+
+// SetWechat stores a registration that WeChat accepts, and puts it into effect.
+func (s *Service) SetWechat(ctx context.Context, caller model.Caller, c WechatChoice) error {
+	values, err := s.wechatSettings(ctx, "body", c)
+	if err != nil {
+		return err
+	}
+	return s.saveAndReload(ctx, caller, "set_wechat", values)
+}
+
+func (s *Service) saveAndReload(ctx context.Context, caller model.Caller, verb string, values map[string]string) error {
+	if err := s.save(ctx, caller, verb, values); err != nil {
+		return err
+	}
+	s.reload(ctx)
+	return nil
+}
+
+func (s *Service) save(ctx context.Context, caller model.Caller, verb string, values map[string]string) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := settings.Save(tx, s.Vault, values); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageSystem, Verb: verb})
+	})
+}

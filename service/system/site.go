@@ -1,0 +1,184 @@
+package system
+
+import (
+	"context"
+	"log/slog"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/settings"
+)
+
+// Site is who answers for the service. Both clients show it.
+type Site struct {
+	Sponsor      string `json:"sponsor" maxLength:"60" doc:"主办单位"`
+	DataHandler  string `json:"data_handler" maxLength:"60" doc:"个人信息处理者; empty for each street's office"`
+	ICPFiling    string `json:"icp_filing" maxLength:"60" doc:"ICP 备案号"`
+	PoliceFiling string `json:"police_filing" maxLength:"60" doc:"公安联网备案号"`
+	AppFiling    string `json:"app_filing" maxLength:"60" doc:"政务应用程序备案号"`
+}
+
+type siteField struct {
+	name, setting string
+	value         *string
+}
+
+func (c *Site) fields() []siteField {
+	return []siteField{
+		{"sponsor", settings.Sponsor, &c.Sponsor}, {"data_handler", settings.DataHandler, &c.DataHandler},
+		{"icp_filing", settings.ICPFiling, &c.ICPFiling}, {"police_filing", settings.PoliceFiling, &c.PoliceFiling},
+		{"app_filing", settings.AppFiling, &c.AppFiling},
+	}
+}
+
+// ReadSite returns the sponsor and the filing numbers in effect.
+func (s *Service) ReadSite() (site Site) {
+	for _, f := range site.fields() {
+		*f.value = s.Settings.Value(f.setting)
+	}
+	return site
+}
+
+// SiteForm is what the forms of WeChat and the sponsor begin with.
+type SiteForm struct {
+	Site       Site     `json:"site"`
+	WebAppID   string   `json:"web_appid"`
+	VerifyFile string   `json:"verify_file"`
+	PublicURL  string   `json:"public_url"`
+	Fixed      []string `json:"fixed" doc:"the fields here and in site that the environment sets"`
+}
+
+// ReadSiteForm returns the values in effect, without secrets.
+func (s *Service) ReadSiteForm() SiteForm {
+	form := SiteForm{Fixed: []string{}}
+	for _, f := range append(form.Site.fields(), siteField{"web_appid", settings.WebAppID, &form.WebAppID},
+		siteField{"verify_file", settings.WebVerifyFile, &form.VerifyFile},
+		siteField{"public_url", settings.PublicURL, &form.PublicURL}) {
+		if *f.value = s.Settings.Value(f.setting); s.Settings.IsFixed(f.setting) {
+			form.Fixed = append(form.Fixed, f.name)
+		}
+	}
+	return form
+}
+
+// siteSettings validates a site and returns what to store; at is its place in the body.
+func (s *Service) siteSettings(at string, c Site) (map[string]string, error) {
+	values := map[string]string{}
+	for _, f := range c.fields() {
+		switch value := strings.TrimSpace(*f.value); {
+		case strings.ContainsFunc(value, unicode.IsControl):
+			return nil, fault.InvalidField(at+"."+f.name, "不能换行")
+		case s.conflicts(f.setting, value):
+			return nil, ErrFixed
+		case !s.Settings.IsFixed(f.setting):
+			values[f.setting] = value
+		}
+	}
+	return values, nil
+}
+
+// conflicts reports whether the environment sets another value.
+func (s *Service) conflicts(setting, value string) bool {
+	given := strings.TrimSpace(s.Settings.Value(setting))
+	return s.Settings.IsFixed(setting) && value != "" && strings.TrimSuffix(given, "/") != value
+}
+
+// SetSite stores the sponsor and the filing numbers, and puts them into effect.
+func (s *Service) SetSite(ctx context.Context, caller model.Caller, c Site) error {
+	values, err := s.siteSettings("body", c)
+	if err != nil {
+		return err
+	}
+	return s.saveAndReload(ctx, caller, "set_site", values)
+}
+
+// OfficialAccountChoice is the official account (公众号) through which residents log in to the browser build.
+type OfficialAccountChoice struct {
+	AppID      string `json:"appid" minLength:"1" maxLength:"64"`
+	Secret     string `json:"secret" minLength:"1" maxLength:"128"`
+	PublicURL  string `json:"public_url" maxLength:"200" doc:"https://HOST"`
+	VerifyFile string `json:"verify_file,omitempty" maxLength:"80" doc:"MP_verify_….txt, by which WeChat verifies the host"`
+}
+
+var errOfficialRefused = fault.New(fault.Invalid, ErrWechatRefused.Code,
+	"无法连接公众号。请核对开发者 ID 和密码，并确认服务器可访问外网、其 IP 已加入公众号的白名单")
+
+var verifyFilePattern = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
+
+// officialSettings validates a choice, also with WeChat, and returns what to store.
+func (s *Service) officialSettings(ctx context.Context, at string, c OfficialAccountChoice) (map[string]string, error) {
+	c.AppID, c.Secret, c.VerifyFile = strings.TrimSpace(c.AppID), strings.TrimSpace(c.Secret),
+		strings.TrimSpace(c.VerifyFile)
+	c.PublicURL = strings.TrimSuffix(strings.TrimSpace(c.PublicURL), "/")
+	switch {
+	case s.Settings.IsFixed(settings.WebAppID) || s.CheckWechat == nil || s.conflicts(settings.PublicURL, c.PublicURL):
+		return nil, ErrFixed
+	case c.AppID == s.Settings.Value(settings.WechatAppID):
+		return nil, fault.InvalidField(at+".appid", "这是小程序的 ID，请填写公众号的开发者 ID")
+	case !isSiteAddress(c.PublicURL):
+		return nil, fault.InvalidField(at+".public_url", siteAddressHint)
+	case c.VerifyFile != "" && !verifyFilePattern.MatchString(c.VerifyFile):
+		return nil, fault.InvalidField(at+".verify_file", "请填写从公众号后台下载的校验文件的完整文件名")
+	}
+	if err := s.CheckWechat(ctx, c.AppID, c.Secret); err != nil {
+		slog.WarnContext(ctx, "WeChat refused the official account's AppID and secret", "error", err)
+		return nil, errOfficialRefused
+	}
+	return map[string]string{
+		settings.WebAppID: c.AppID, settings.WebSecret: c.Secret, settings.WebVerifyFile: c.VerifyFile,
+		settings.PublicURL: c.PublicURL,
+	}, nil
+}
+
+// SetOfficialAccount stores an official account that WeChat accepts, and puts it into effect.
+func (s *Service) SetOfficialAccount(ctx context.Context, caller model.Caller, c OfficialAccountChoice) error {
+	values, err := s.officialSettings(ctx, "body", c)
+	if err != nil {
+		return err
+	}
+	return s.saveAndReload(ctx, caller, "set_wechat", values)
+}
+
+func (s *Service) checkSite(context.Context) (Check, error) {
+	site := s.ReadSite()
+	if site.Sponsor == "" {
+		return Check{Level: model.CheckUnset, Summary: "未填写主办单位", Detail: "主办单位和备案号显示在工作台和居民端"}, nil
+	}
+	filings := slices.DeleteFunc([]string{site.ICPFiling, site.PoliceFiling, site.AppFiling},
+		func(number string) bool { return number == "" })
+	if len(filings) == 0 {
+		filings = []string{"未填写备案号"}
+	}
+	return Check{Level: model.CheckOK, Summary: site.Sponsor, Detail: strings.Join(filings, "，")}, nil
+}
+
+const askInstaller = "请安装人员在服务器配置文件中填写"
+
+func (s *Service) checkNetworks(context.Context) (Check, error) {
+	switch {
+	case len(s.StaffNetworks) == 0:
+		return Check{Level: model.CheckUnset, Summary: "工作人员可从任何网络登录", Detail: askInstaller}, nil
+	case !s.TrustsProxy:
+		return Check{Level: model.CheckWarning, Summary: "未指定可信代理：经反向代理的访问，都按代理的地址判断", Detail: askInstaller}, nil
+	}
+	return Check{Level: model.CheckOK, Summary: "仅限 " + strings.Join(s.StaffNetworks, "、"),
+		Detail: "启用动态口令的网格员不受限制"}, nil
+}
+
+func (s *Service) checkAccessLog(ctx context.Context) (Check, error) {
+	if s.AccessLog == nil {
+		return Check{Level: model.CheckUnset, Summary: "未启用", Detail: askInstaller}, nil
+	}
+	c := Check{Level: model.CheckOK, Summary: "正在记录，保留 " + strconv.Itoa(s.AccessLog.Days) + " 天",
+		Detail: s.AccessLog.Folder + "（不在自动备份之内）"}
+	if err := s.AccessLog.Check(); err != nil {
+		slog.WarnContext(ctx, "the access log cannot be written", "error", err)
+		c.Level, c.Summary = model.CheckWarning, "无法写入，请检查目录权限和磁盘空间"
+	}
+	return c, nil
+}

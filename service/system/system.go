@@ -1,0 +1,64 @@
+// Package system sets a new installation up, changes what the browser may set, and reports its status.
+package system
+
+import (
+	"context"
+	"time"
+
+	"gongdi/internal/accesslog"
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/service/audit"
+	"gongdi/service/backup"
+	"gongdi/service/calendar"
+	"gongdi/service/county"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+)
+
+// ErrFixed refuses to change what the environment sets.
+var ErrFixed = fault.New(fault.Conflict, "setting_fixed", "此项由服务器配置文件指定，请联系安装人员修改")
+
+// Settings are the server's settings in effect, by their names in the environment.
+type Settings interface {
+	Value(name string) string
+	// IsFixed reports whether the environment sets it, so that the browser cannot.
+	IsFixed(name string) bool
+}
+
+// Host is what the process that serves provides. Its zero value suits a server that is never restarted.
+type Host struct {
+	StartedAt time.Time
+	// CheckWechat tries an AppID and a secret with WeChat.
+	CheckWechat func(ctx context.Context, appID, secret string) error
+	// Reload puts the stored settings into effect.
+	Reload func(ctx context.Context)
+	// AccessLog is nil where it is switched off.
+	AccessLog *accesslog.Log
+}
+
+// Service is the installation as a whole.
+type Service struct {
+	Host
+	DB       *store.DB
+	Vault    *vault.Vault
+	Audit    *audit.Log
+	Identity *identity.Service
+	Backups  *backup.Service
+	Messages *messages.Service
+	County   *county.Service
+	Calendar *calendar.Service
+	Settings Settings
+	Version  string // with the commit
+	Now      func() time.Time
+
+	StaffNetworks []string
+	TrustsProxy   bool
+}
+
+func (s *Service) reload(ctx context.Context) {
+	if s.Reload != nil {
+		s.Reload(ctx)
+	}
+}

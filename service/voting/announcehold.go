@@ -1,0 +1,80 @@
+package voting
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+	"gongdi/service/evidence"
+	"gongdi/service/identity"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+var decisionWords = map[model.MotionEventKind]string{
+	model.EventResumed: "按原定时间继续", model.EventExtended: "延长表决", model.EventClosed: "按现有票数封存",
+}
+
+// addIncidents adds the signed holds, the street's decisions on them, and voided ballots.
+func (s *Service) addIncidents(db *gorm.DB, sealed evidence.Sealed, r *document.Result) error {
+	history, err := motion.ReadHistory(db, sealed.Motion.ID)
+	if err != nil {
+		return err
+	}
+	held := false
+	for _, e := range sealed.Motion.Events {
+		kind := model.MotionEventKind(e.Kind)
+		decision := document.Decision{At: e.At, What: decisionWords[kind], Reason: e.Reason}
+		if kind == model.EventVoided {
+			decision.What = "作废" + e.Detail + "户未通过校验的表决票"
+		}
+		if hold, ok := model.ParseHold(e.Detail); ok {
+			held = true
+			r.Holds = append(r.Holds,
+				document.Hold{Cause: document.HoldCause(hold.Reason), From: hold.From, Until: hold.Until})
+			continue
+		}
+		if !held || decision.What == "" {
+			continue
+		}
+		if decision.By, err = s.decidedBy(db, history.Events, kind, e.At); err != nil {
+			return err
+		}
+		last := &r.Holds[len(r.Holds)-1]
+		last.Decisions, held = append(last.Decisions, decision), kind == model.EventVoided
+	}
+	if voided := sealed.Tally.Voided; voided != nil {
+		r.VoidedMissing = new(newFigure(voided.VoteCount()))
+	}
+	r.AuthenticatedAtUpgrade = sealed.Motion.AuthenticatedAtUpgrade
+	return nil
+}
+
+// decidedBy names the member of staff of a signed event, who is not in the signed text; empty if the row is gone.
+func (s *Service) decidedBy(db *gorm.DB, stored []model.MotionEvent, kind model.MotionEventKind,
+	at time.Time) (string, error) {
+	for _, e := range stored {
+		if e.Kind == kind && e.At.Equal(at) {
+			from, err := identity.Maker(db, s.Vault, e.StaffID, at)
+			return from.By, err
+		}
+	}
+	return "", nil
+}
+
+// undeterminedReason says why a verdict is undetermined.
+func undeterminedReason(t *count.Tally) string {
+	if t.Method.HasOptions() {
+		return "有表决票因填写有误、争议或者被作废而未计入参与表决。若将其计入，当选的结果可能不同；法律对此没有明文，故结果待定。"
+	}
+	without := t.Totals
+	without.Voided = vote.Count{}
+	if t.Rule.Decide(without).Outcome == vote.Undetermined {
+		return "有产权人交来的表决票因填写有误等原因未计入参与表决。若将其计为参与而未同意，结论即有不同；法律对此没有明文，故结果待定。"
+	}
+	return fmt.Sprintf("有%d户的表决票因记录未通过校验被作废，且没有重新投票。其选择足以改变结论，故结果待定。", t.Totals.Voided.Heads)
+}

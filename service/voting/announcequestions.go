@@ -1,0 +1,105 @@
+package voting
+
+import (
+	"context"
+	"io"
+	"slices"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+	"gongdi/service/evidence"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/doors"
+)
+
+// addWording sets what one motion or question asks, and by which rule.
+func addWording(r *document.Result, m *model.Motion) {
+	rule := m.Rule()
+	r.Kind, r.Title, r.Text, r.Citation = document.Kind(m.Kind), m.Title, m.Text, rule.Citation
+	r.Quorum, r.Approval = newRequirement(rule.Quorum, 0, 0), newRequirement(rule.Approval, 0, 0)
+	r.AgreeOfRoll, r.Selection, r.Subject = rule.Base == vote.Roll, doors.SelectionOf(m), ""
+	if !m.IsAssembly() && m.Question != m.Title && !strings.Contains(m.Text, m.Question) &&
+		(m.AssemblyID != "" || m.HasOptions()) {
+		r.Text = m.Question + "\n" + m.Text
+	}
+	// Which item a special motion is of, "other" does not say.
+	if m.OwnersVote() && (m.Kind == model.Ordinary || m.Subject != "other") {
+		r.Subject = SubjectWords[m.Subject]
+	}
+}
+
+// addQuestions gives an assembly's result its questions, each with what they all share.
+func addQuestions(r *document.Result, m *model.Motion) {
+	if !m.IsAssembly() {
+		return
+	}
+	shared := *r
+	for _, q := range m.Motions() {
+		one := shared
+		addWording(&one, q)
+		r.Questions = append(r.Questions, one)
+	}
+}
+
+// addCounts adds the count of a motion, or of an assembly and each of its questions. It comes last,
+// because the questions copy what they share.
+func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evidence.Event) {
+	addQuestions(r, m)
+	addTally(r, m, t)
+	addVotes(r, t, events)
+	for i, q := range t.Motions {
+		addTally(&r.Questions[i], m, q)
+		addVotes(&r.Questions[i], q, events)
+	}
+}
+
+// addVotes adds what became of each option.
+func addVotes(r *document.Result, t *count.Tally, events []evidence.Event) {
+	if t.Uncorrected != nil {
+		r.Uncorrected = document.Outcome(t.Uncorrected.Outcome)
+	}
+	c := r.Selection
+	if c == nil {
+		return
+	}
+	if t.Lot != nil {
+		c.Lot = &document.Lot{On: t.Lot.DrawnOn, Witnesses: t.Lot.Witnesses}
+	}
+	for i, o := range t.Options {
+		printed := &c.Options[i]
+		printed.Votes, printed.Standing, printed.Rank = newFigure(o.Count), document.Standing(o.Standing), o.Rank
+		if o.ByLot {
+			c.Lot.Winners = append(c.Lot.Winners, o.Label)
+		}
+		if t.Uncorrected != nil && slices.Contains(t.Uncorrected.Elected, o.Code) {
+			c.ElectedUncorrected = append(c.ElectedUncorrected, o.Label)
+		}
+		for _, e := range events {
+			if model.MotionEventKind(e.Kind) == model.EventWithdrawn && e.Detail == t.MotionID+" "+o.Code {
+				printed.Withdrawal = document.Decision{At: e.At, Reason: e.Reason}
+			}
+		}
+	}
+}
+
+// PreviewNotice writes a motion's notice; of a draft, as it would read if it were published now.
+func (s *Service) PreviewNotice(ctx context.Context, m *model.Motion, w io.Writer) error {
+	if m.Stage != model.StageDraft {
+		return s.NoticeOf(ctx, m, w)
+	}
+	found, err := s.CheckDraft(ctx, m)
+	if err != nil {
+		return err
+	}
+	published := *m
+	published.PublishedAt, published.RollHeads, published.RollArea = new(s.Now()), found.Heads, found.Area
+	r, err := s.publishedResult(ctx, s.DB.Read(ctx), &published)
+	if err != nil {
+		return err
+	}
+	r.Draft = true
+	addQuestions(&r, m)
+	return document.VoteNotice(w, r)
+}

@@ -1,0 +1,210 @@
+// Package assembly checks and stores what a ballot asks beyond yes or no: options, candidates and
+// seats, and the questions of an owners' assembly.
+package assembly
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/county"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+const mostToChooseFrom = 6
+
+// Service checks options and candidates against an estate's records.
+type Service struct{ *motion.Base }
+
+// FillContest checks and completes a motion's method, options and seats. An unfinished draft may lack options.
+func (s *Service) FillContest(db *gorm.DB, m *model.Motion, hasItems, unfinished bool) error {
+	c := &m.Contest
+	if err := checkMethod(m, hasItems); err != nil || !m.HasOptions() {
+		return err
+	}
+	if m.Method == vote.Election {
+		c.Order, c.Tie = cmp.Or(c.Order, vote.HeadsThenArea), cmp.Or(c.Tie, vote.Revote)
+	} else {
+		c.Seats = 1
+	}
+	if lack := lackOfOptions(m); lack != "" && !unfinished {
+		return fault.InvalidField("body.options", lack)
+	}
+	c.Options = slices.Clone(c.Options)
+	for i := range c.Options {
+		if err := s.fillOption(db, m, &c.Options[i], c.Options[:i]); err != nil {
+			return motion.Relocate(err, "body.", fmt.Sprintf("body.options[%d].", i))
+		}
+	}
+	return nil
+}
+
+func checkMethod(m *model.Motion, hasItems bool) error {
+	c := m.Contest
+	switch {
+	case !m.HasOptions() && len(c.Options) > 0:
+		return fault.InvalidField("body.options", "只有多选一和选举才有选项")
+	case m.Method != vote.Election && (c.Seats > 1 || c.Seats == 1 && !m.HasOptions() || c.Alternates > 0 ||
+		c.Order != "" || c.Tie != ""):
+		return fault.InvalidField("body.seats", "只有选举才设名额、候补、排序和票数相同时的办法")
+	case !m.HasOptions():
+		return nil
+	case !m.OwnersVote() || hasItems:
+		return fault.InvalidField("body.method", "意愿调查和附有勾选内容的事项不能多选一或选举")
+	case m.Subject == "dismiss_manager":
+		return fault.InvalidField("body.method", "解聘只能表决是否同意")
+	case m.Method == vote.ChooseOne && len(c.Options) > mostToChooseFrom:
+		return fault.InvalidField("body.options", "多选一最多六个选项")
+	case m.Method == vote.ChooseOne:
+		return nil
+	case m.Kind != model.Ordinary:
+		return fault.InvalidField("body.kind", "选举依照民法典第二百七十八条适用过半数的规则")
+	case c.Seats < 1:
+		return fault.InvalidField("body.seats", "请填写应选名额")
+	case c.Alternates < 0 || c.Alternates > c.Seats:
+		return fault.InvalidField("body.alternates", "候补名额不能多于应选名额")
+	}
+	return nil
+}
+
+// lackOfOptions says why a motion has too few options to be put to the vote; empty if it has enough.
+func lackOfOptions(m *model.Motion) string {
+	switch n := len(m.Contest.Options); {
+	case m.Method == vote.ChooseOne && n < 2:
+		return "多选一至少要有两个选项"
+	case m.Method == vote.Election && n < m.Contest.Seats:
+		return fmt.Sprintf("候选人只有 %d 名，少于应选名额 %d 名", n, m.Contest.Seats)
+	}
+	return ""
+}
+
+func (s *Service) fillOption(db *gorm.DB, m *model.Motion, o *model.Option, earlier []model.Option) error {
+	if o.Label = strings.TrimSpace(o.Label); o.Label == "" {
+		return fault.InvalidField("body.label", "请填写名称")
+	}
+	if slices.ContainsFunc(earlier, func(e model.Option) bool { return e.Code == o.Code }) {
+		return fault.InvalidField("body.code", "编号重复")
+	}
+	if err := errors.Join(s.linkCandidate(db, m, o), s.resolveRef(db, m, o)); err != nil {
+		return fault.First(err)
+	}
+	if o.OwnerID != "" && slices.ContainsFunc(earlier, func(e model.Option) bool { return e.OwnerID == o.OwnerID }) {
+		return fault.InvalidField("body.owner_id", "这位业主已经是候选人")
+	}
+	return nil
+}
+
+// listedOwner is a line of the owners' list.
+type listedOwner struct{ ID, PropertyID, NameIndex, Home, Building string }
+
+const listedOwners = `SELECT o.id, o.property_id, o.name_index, p.label AS home, b.label AS building FROM owners o
+JOIN properties p ON p.id = o.property_id JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND `
+
+// findOwners returns a candidate's own line of the estate's list, or without an owner's id all of their home.
+func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedOwner, _ error) {
+	where, id := "o.id = ?", o.OwnerID
+	if id == "" {
+		where, id = "o.property_id = ?", o.PropertyID
+	}
+	if err := db.Raw(listedOwners+where, estateID, id).Scan(&owners).Error; err != nil {
+		return nil, fmt.Errorf("find a candidate among the owners of estate %s: %w", estateID, err)
+	}
+	return owners, nil
+}
+
+// linkCandidate finds a candidate in the owners' list. One who is copied from an earlier motion is linked already.
+func (s *Service) linkCandidate(db *gorm.DB, m *model.Motion, o *model.Option) error {
+	if o.OwnerID == "" && o.PropertyID == "" || o.Home != "" {
+		return nil
+	}
+	owners, err := findOwners(db, m.EstateID, o)
+	if err != nil {
+		return err
+	}
+	if len(owners) == 0 || o.PropertyID != "" && owners[0].PropertyID != o.PropertyID {
+		return fault.InvalidField("body.owner_id", "本小区的业主名册中没有候选人"+o.Label+"，请重新选择")
+	}
+	if len(owners) > 1 {
+		name := registry.NameIndex(s.Vault, o.Label)
+		if owners = slices.DeleteFunc(owners, func(l listedOwner) bool { return l.NameIndex != name }); len(owners) != 1 {
+			return fault.InvalidField("body.owner_id", "这套房屋有几位产权人，请指明是哪一位")
+		}
+	}
+	o.OwnerID, o.PropertyID, o.Home, o.Building = owners[0].ID, owners[0].PropertyID, owners[0].Home, owners[0].Building
+	return nil
+}
+
+// resolveRef checks what an option stands for, and pins a scheme or lift plan to one version by its digest.
+func (s *Service) resolveRef(db *gorm.DB, m *model.Motion, o *model.Option) (err error) {
+	if o.Ref == nil || o.Ref.Digest != "" {
+		return nil
+	}
+	o.Ref = new(*o.Ref)
+	mode := model.ManagementMode(o.Ref.ID)
+	switch find := s.Versions[o.Ref.Type]; {
+	case o.Ref.Type == model.RefCompany,
+		o.Ref.Type == model.RefMode && (mode == model.SelfManaged || mode == model.CompanyManaged):
+		return nil
+	case find == nil:
+		return fault.InvalidField("body.ref", "没有这种管理方式或方案")
+	default:
+		o.Ref.Version, o.Ref.Digest, err = find(db, m.EstateID, o.Ref.ID, o.Ref.Version)
+	}
+	if errors.Is(err, fault.ErrNotFound) {
+		return fault.InvalidField("body.ref", "本小区没有这个方案，或者这一版尚未公布、已经撤回")
+	}
+	return err
+}
+
+// CheckContests returns what publishing would meet in a draft's options and candidates.
+func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warnings []motion.Remark, _ error) {
+	rules, err := county.ReadCommitteeRules(db, draft.AreaCode)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, m := range draft.Motions() {
+		if lack := lackOfOptions(m); lack != "" {
+			missing = append(missing, motion.NewRemark("options_too_few", "“%s”：%s", m.Title, lack))
+		}
+		if m.Method != vote.Election {
+			continue
+		}
+		if m.Contest.FollowsID == "" && !rules.IsRegularSize(m.Contest.Seats) {
+			warnings = append(warnings, motion.NewRemark("committee_size",
+				"“%s”应选 %d 名；业主委员会一般由 %d 至 %d 人的单数组成，补选不受此限", m.Title, m.Contest.Seats,
+				rules.LeastMembers, rules.MostMembers))
+		}
+		for i := range m.Contest.Options {
+			found, err := s.candidateWarnings(db, m, &m.Contest.Options[i])
+			if err != nil {
+				return nil, nil, err
+			}
+			warnings = append(warnings, found...)
+		}
+	}
+	return missing, warnings, nil
+}
+
+func (s *Service) candidateWarnings(db *gorm.DB, m *model.Motion, o *model.Option) (out []motion.Remark, _ error) {
+	owners, err := findOwners(db, m.EstateID, o)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(owners) == 0:
+		out = append(out, motion.NewRemark("candidate_unlinked", "候选人%s没有对应到业主名册中的业主", o.Label))
+	case owners[0].NameIndex != registry.NameIndex(s.Vault, o.Label):
+		out = append(out, motion.NewRemark("candidate_name_differs", "候选人%s与%s所选产权人的姓名不一致，请核对", o.Label, o.Home))
+	}
+	if !o.Consented {
+		out = append(out, motion.NewRemark("consent_missing", "候选人%s尚未确认同意公示", o.Label))
+	}
+	return out, nil
+}

@@ -1,0 +1,59 @@
+package voting
+
+import (
+	"context"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// SetAttachments makes the given uploads a draft's attachments, and no others. Publishing fixes
+// them with the question: afterwards it refuses with motion.ErrNotDraft.
+func (s *Service) SetAttachments(ctx context.Context, caller model.Caller, id string, fileIDs []string) error {
+	of, err := motion.Read(s.DB.Read(ctx), id)
+	if err != nil {
+		return err
+	}
+	_, err = s.ChangeMotion(ctx, of.VoteID(), func(tx *gorm.DB, m *model.Motion) error {
+		if m.Stage != model.StageDraft {
+			return motion.ErrNotDraft
+		}
+		if err := files.Attach(tx, caller, motion.AttachmentsOf(id), fileIDs, "body.file_ids"); err != nil {
+			return err
+		}
+		if err := files.DetachBut(tx, motion.AttachmentsOf(id), append([]string{""}, fileIDs...)); err != nil {
+			return err
+		}
+		m.UpdatedAt = s.Now()
+		if err := motion.Save(tx, m); err != nil {
+			return err
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.DraftMotions, m, "set_attachments", "")
+	})
+	return err
+}
+
+// attachable returns the ids that a motion's attachments may belong to: its own, then its questions'.
+func attachable(m *model.Motion) []string {
+	ids := []string{m.ID}
+	for _, q := range m.Questions {
+		ids = append(ids, q.ID)
+	}
+	return ids
+}
+
+// duplicateAttachments stores a motion's attachments again for its copy, in the order of attachable.
+func (s *Service) duplicateAttachments(ctx context.Context, caller model.Caller, of *model.Motion) ([][]string, error) {
+	var all [][]string
+	for _, id := range attachable(of) {
+		fileIDs, err := s.Files.Duplicate(ctx, caller, motion.AttachmentsOf(id))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, fileIDs)
+	}
+	return all, nil
+}

@@ -1,0 +1,36 @@
+package authority
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/vault"
+	"gongdi/model/rule/roster"
+)
+
+// The names of who may not be an agent in an area, by the field that they are encrypted as.
+var barredNames = map[vault.Field]string{
+	barredName:   "SELECT name FROM barred_agents WHERE ? LIKE CONCAT(area_code, '%')",
+	"staff.name": "SELECT name FROM staff WHERE disabled_at IS NULL AND ? LIKE CONCAT(area_code, '%')",
+}
+
+// BarredNames returns the roster.NameKey of everybody who may not be an agent in an area: those
+// on the list, and the office's own staff. A name proves no identity, so it only serves to warn.
+func (s *Service) BarredNames(db *gorm.DB, areaCode string) (map[string]bool, error) {
+	keys := map[string]bool{}
+	for field, query := range barredNames {
+		var names []string
+		if err := db.Raw(query, areaCode).Scan(&names).Error; err != nil {
+			return nil, fmt.Errorf("list who may not be an agent: %w", err)
+		}
+		for _, encrypted := range names {
+			name, err := s.Vault.Reveal(field, encrypted)
+			if err != nil {
+				return nil, fmt.Errorf("read the name of who may not be an agent: %w", err)
+			}
+			keys[roster.NameKey(name)] = true
+		}
+	}
+	return keys, nil
+}

@@ -1,0 +1,33 @@
+package authority
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gongdi/model"
+)
+
+// Scrutiny is a motion of which a resident is a scrutineer, until its count ends.
+type Scrutiny struct {
+	MotionID   string    `json:"motion_id"`
+	Title      string    `json:"title"`
+	Papers     int       `json:"papers" doc:"how many wait for their check"`
+	CountUntil time.Time `json:"count_until"`
+}
+
+const scrutiniesOfResident = `SELECT m.id AS motion_id, m.title, m.count_until,
+(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id AND v.unconfirmed > 0) AS papers
+FROM scrutineers s JOIN motions m ON m.id = s.motion_id
+WHERE s.resident_id = ? AND s.dismissed_at IS NULL AND m.stage = ? AND (m.count_until > ? OR m.hold_reason <> '')
+ORDER BY m.count_until, m.id`
+
+// ScrutiniesOf lists the motions whose papers the caller may check.
+func (s *Service) ScrutiniesOf(ctx context.Context, caller model.Caller) ([]Scrutiny, error) {
+	var rows []Scrutiny
+	if err := s.DB.Read(ctx).Raw(scrutiniesOfResident, caller.ID, model.StagePublished, s.Now()).
+		Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the motions of a scrutineer: %w", err)
+	}
+	return rows, nil
+}

@@ -1,0 +1,118 @@
+package ballot
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/voting/motion"
+)
+
+// ProxyWarning is about the proxy papers in one agent's name. They count all the same: two people
+// may share a name, so a clerk has to look.
+type ProxyWarning struct {
+	Code    string   `json:"code" doc:"proxy_agent_barred, proxy_agent_many"`
+	Message string   `json:"message"`
+	Homes   []string `json:"homes"`
+	Finding string   `json:"-"` // the message without what to do before the seal
+}
+
+// proxyPapers are the valid ones that count or wait, with their voters' homes. A paper that a second
+// person confirmed counts through a later version, which has no proxy of its own.
+const proxyPapers = `SELECT b.voter_id, b.proxy, p.label FROM roll_voters v
+JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
+JOIN roll_properties p ON p.motion_id = v.motion_id AND p.voter_id = v.id
+WHERE v.motion_id = ? AND (v.channel = 'proxy' OR v.unconfirmed > 0 OR v.open_conflict > 0)
+AND b.proxy <> '' AND b.choice <> 'invalid' AND (b.version IN (v.current_version, v.unconfirmed, v.open_conflict)
+OR b.version IN (SELECT c.confirms FROM ballots c WHERE c.motion_id = v.motion_id AND c.voter_id = v.id
+AND c.version IN (v.current_version, v.unconfirmed, v.open_conflict))) ORDER BY p.position`
+
+// agentPapers is what stands in one name.
+type agentPapers struct {
+	name   string
+	voters map[string]bool
+	homes  []string
+}
+
+func (a *agentPapers) warn(code, remedy, finding string) ProxyWarning {
+	return ProxyWarning{Code: code, Homes: a.homes, Finding: finding, Message: finding + "请核实；确系同一人的，" + remedy}
+}
+
+// ProxyWarnings returns the warnings on all of a motion's proxy papers: of a name that may not be
+// an agent, and of a name on more papers than one agent may hold.
+func (s *Service) ProxyWarnings(db *gorm.DB, m *model.Motion) ([]ProxyWarning, error) {
+	return s.warnOfProxies(db, m, "")
+}
+
+// WarningsOnEntry returns the ProxyWarnings that concern a paper which was just entered.
+func (s *Service) WarningsOnEntry(ctx context.Context, p Paper) ([]ProxyWarning, error) {
+	if p.Proxy == nil {
+		return nil, nil
+	}
+	m, err := motion.Read(s.DB.Read(ctx), p.MotionID)
+	if err != nil {
+		return nil, err
+	}
+	return s.warnOfProxies(s.DB.Read(ctx), m, p.VoterID)
+}
+
+func (s *Service) warnOfProxies(db *gorm.DB, m *model.Motion, onlyVoter string) ([]ProxyWarning, error) {
+	agents, err := s.papersByAgent(db, m.ID)
+	if err != nil || len(agents) == 0 {
+		return nil, err
+	}
+	barred, err := s.Authority.BarredNames(db, m.AreaCode)
+	if err != nil {
+		return nil, err
+	}
+	var warnings []ProxyWarning
+	for _, a := range agents {
+		if onlyVoter != "" && !a.voters[onlyVoter] {
+			continue
+		}
+		name, papers := roster.MaskName(roster.Person, a.name), len(a.voters)
+		if barred[roster.NameKey(a.name)] {
+			warnings = append(warnings, a.warn("proxy_agent_barred", "请改按无效票录入",
+				fmt.Sprintf("代理人 %s 与工作人员或不得担任代理人的人员同名，涉及 %d 张委托票。", name, papers)))
+		}
+		if most := s.Terms.MaxPrincipals(); papers > most {
+			warnings = append(warnings, a.warn("proxy_agent_many", "超出部分请改按无效票录入",
+				fmt.Sprintf("代理人 %s 名下已有 %d 张委托票，一人最多接受 %d 份委托。", name, papers, most)))
+		}
+	}
+	return warnings, nil
+}
+
+func (s *Service) papersByAgent(db *gorm.DB, motionID string) ([]*agentPapers, error) {
+	var rows []struct{ VoterID, Proxy, Label string }
+	if err := db.Raw(proxyPapers, motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the proxy papers of motion %s: %w", motionID, err)
+	}
+	var agents []*agentPapers
+	byName := map[string]*agentPapers{}
+	for _, row := range rows {
+		var proxy Proxy
+		text, err := s.Vault.Reveal(ballotProxy, row.Proxy)
+		if err == nil {
+			err = json.Unmarshal([]byte(text), &proxy)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("read the proxy of voter %s: %w", row.VoterID, err)
+		}
+		key := roster.NameKey(proxy.Agent)
+		if byName[key] == nil {
+			byName[key] = &agentPapers{name: proxy.Agent, voters: map[string]bool{}}
+			agents = append(agents, byName[key])
+		}
+		a := byName[key]
+		if a.voters[row.VoterID] = true; !slices.Contains(a.homes, row.Label) {
+			a.homes = append(a.homes, row.Label)
+		}
+	}
+	return agents, nil
+}

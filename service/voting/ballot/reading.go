@@ -1,0 +1,143 @@
+package ballot
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/vote"
+	"gongdi/service/surveys"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
+)
+
+// Reading is what a second checker sees on a voter's paper.
+type Reading struct {
+	MotionID, VoterID string
+	Choice            vote.Choice
+	Items, Options    []string
+	Marks             []vote.Mark
+	Form              surveys.FilledForm // not compared where its answers are nil
+}
+
+const dropReading = "DELETE FROM paper_readings WHERE motion_id = ? AND voter_id = ? AND version = ? AND read_by = ?"
+
+// RecordReading records that a checker reads a waiting paper differently from its entry. The paper
+// goes on waiting, and whoever entered it finds the reading among their work. A checker's later
+// reading of the same entry replaces their earlier one.
+//
+// It refuses with ErrNothingWaiting and ErrOwnEntry, and a reading that equals the entry.
+func (s *Service) RecordReading(ctx context.Context, caller model.Caller, r Reading) error {
+	_, err := motion.ChangeVotes(ctx, s.Base, r.MotionID, func(tx *gorm.DB) (bool, error) {
+		m, row, err := s.holdForPaper(tx, r.MotionID, r.VoterID)
+		if err != nil {
+			return false, err
+		}
+		entry, err := waitingEntry(tx, caller, m, row)
+		if err != nil {
+			return false, err
+		}
+		read, err := s.compareReading(tx, m, row, entry, r)
+		if err != nil {
+			return false, err
+		}
+		read.ReadBy, read.ByScrutineer = caller.ID, caller.Kind != model.StaffSession
+		if err := tx.Exec(dropReading, r.MotionID, r.VoterID, entry.Version, caller.ID).Error; err != nil {
+			return false, fmt.Errorf("replace a reading: %w", err)
+		}
+		if err := tx.Create(read).Error; err != nil {
+			return false, fmt.Errorf("store a reading: %w", err)
+		}
+		return true, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "read_differently", "")
+	})
+	return err
+}
+
+// compareReading returns a reading as it is stored, and refuses one that equals the entry.
+func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVoter, entry *model.Ballot,
+	r Reading) (_ *model.PaperReading, err error) {
+	read := &model.PaperReading{ID: store.NewID(), MotionID: r.MotionID, VoterID: r.VoterID, Version: entry.Version,
+		EnteredBy: entry.StaffID, Items: r.Items, ReadAt: m.now}
+	seen := marking{choice: r.Choice, options: r.Options, marks: r.Marks, onPaper: true}
+	read.Choice, read.Marks, err = m.checkMarks(seen)
+	if err := cmp.Or(err, m.checkItems(r.Items)); err != nil {
+		return nil, err
+	}
+	if r.Form.Answers != nil {
+		if read.FormID, err = s.saveAnswers(tx, row, read.Choice, r.Form); err != nil {
+			return nil, err
+		}
+	}
+	if read.Choice == entry.Choice && sameMarks(read.Marks, entry.Marks) &&
+		(read.FormID == "" || read.FormID == entry.FormID) &&
+		slices.Equal(slices.Sorted(slices.Values(r.Items)), slices.Sorted(slices.Values(entry.Items))) {
+		return nil, fault.InvalidField("body.choice", "与录入的内容一致，请直接核对通过")
+	}
+	return read, nil
+}
+
+// waitingEntry returns the entry of a voter that waits for the caller's check.
+func waitingEntry(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter) (*model.Ballot, error) {
+	if row.Unconfirmed == 0 {
+		return nil, ErrNothingWaiting
+	}
+	versions, err := readBallots(tx, row.MotionID, row.ID)
+	if err != nil {
+		return nil, err
+	}
+	entry := &versions[row.Unconfirmed-1]
+	return entry, mayCheck(tx, caller, entry, m.now)
+}
+
+// OpenReading is a differing reading with the entry that it differs from.
+type OpenReading struct {
+	model.PaperReading
+	Entry model.Ballot
+	Homes []model.RollProperty
+	// The questionnaire's answers as they were read and entered.
+	Answers, EnteredAnswers opinion.Answers
+}
+
+const openReadings = `SELECT r.* FROM paper_readings r
+JOIN roll_voters v ON v.motion_id = r.motion_id AND v.id = r.voter_id AND v.unconfirmed = r.version
+WHERE r.motion_id = ? ORDER BY v.position, r.id`
+
+// ListReadings returns the differing readings of papers that still wait, in walking order: all
+// for who checks papers, and those of their own entries for anybody else.
+func (s *Service) ListReadings(ctx context.Context, caller model.Caller, motionID string) ([]OpenReading, error) {
+	db := s.DB.Read(ctx)
+	var rows []model.PaperReading
+	if err := db.Raw(openReadings, motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the readings of motion %s: %w", motionID, err)
+	}
+	var out []OpenReading
+	for _, r := range rows {
+		if r.EnteredBy != caller.ID && !caller.Role.May(model.CheckPaper) {
+			continue
+		}
+		versions, err := readBallots(db, motionID, r.VoterID)
+		if err != nil {
+			return nil, err
+		}
+		homes, err := roll.HomesOf(db, motionID, r.VoterID)
+		if err != nil {
+			return nil, err
+		}
+		open := OpenReading{PaperReading: r, Entry: versions[r.Version-1], Homes: homes}
+		if open.Answers, err = s.Surveys.AnswersOnForm(db, r.FormID); err != nil {
+			return nil, err
+		}
+		if open.EnteredAnswers, err = s.Surveys.AnswersOnForm(db, open.Entry.FormID); err != nil {
+			return nil, err
+		}
+		out = append(out, open)
+	}
+	return out, nil
+}

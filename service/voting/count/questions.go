@@ -1,0 +1,220 @@
+package count
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/evidence"
+)
+
+// Option is an option with its votes and what became of it.
+type Option struct {
+	model.Option
+	Count    vote.Count
+	Rank     int
+	Standing vote.OptionStanding
+	ByLot    bool `json:",omitempty"` // it was drawn
+}
+
+// Lot is a lot that ended a tie.
+type Lot struct {
+	Drawn     []string
+	DrawnOn   quantity.Date
+	Witnesses []string
+}
+
+// NextStep is what a sealed question with open seats offers.
+type NextStep string
+
+// The steps.
+const (
+	DrawLot    NextStep = "lot"
+	HoldRunOff NextStep = "run_off"
+)
+
+// Counted returns the tallies of what is counted: an assembly's questions, or else the tally itself.
+func (t *Tally) Counted() []*Tally {
+	if t.Method == vote.Assembly {
+		return t.Motions
+	}
+	return []*Tally{t}
+}
+
+// Find returns the tally itself or one of its questions by the motion's id; nil for none.
+func (t *Tally) Find(motionID string) *Tally {
+	for _, one := range append([]*Tally{t}, t.Motions...) {
+		if one.MotionID == motionID {
+			return one
+		}
+	}
+	return nil
+}
+
+// Seating returns the options as the rule judged them.
+func (t *Tally) Seating() vote.Seating {
+	s := vote.Seating{Result: t.Result, OpenSeats: t.OpenSeats}
+	for _, o := range t.Options {
+		s.Places = append(s.Places, vote.Place{Rank: o.Rank, Standing: o.Standing,
+			Option: vote.Option{Code: o.Code, Count: o.Count, Withdrawn: o.Withdrawn}})
+	}
+	return s
+}
+
+func (t *Tally) setSeating(options []model.Option, s vote.Seating) {
+	t.Result, t.OpenSeats, t.Options = s.Result, s.OpenSeats, make([]Option, len(options))
+	for i, p := range s.Places {
+		t.Options[i] = Option{Option: options[i], Count: p.Count, Rank: p.Rank, Standing: p.Standing,
+			ByLot: t.Lot != nil && slices.Contains(t.Lot.Drawn, p.Code)}
+	}
+}
+
+func (t *Tally) summarise() {
+	verdicts := make([]vote.Result, len(t.Motions))
+	for i, q := range t.Motions {
+		verdicts[i] = q.Result
+	}
+	t.Result = vote.Summarise(t.Rule.Attendance(t.Totals), verdicts)
+}
+
+// addSignedQuestions adds what a result signs of its questions, after the lots.
+func (t *Tally) addSignedQuestions(s evidence.Sealed, lots []evidence.Lot) {
+	if !s.Motion.IsAssembly() {
+		if len(s.Questions) > 0 {
+			t.addSignedOptions(s, 0, lots)
+		}
+		return
+	}
+	t.Method, t.Totals.Abstain = vote.Assembly, s.Tally.Participating.VoteCount()
+	for i, signed := range s.Questions {
+		q := newSigned(signed.ID, s.Motion.Questions[i].VoteRule(), signed.Tally, signed.Result)
+		q.AsOf, q.Papers = t.AsOf, t.Papers
+		q.addSignedOptions(s, i, lots)
+		t.Motions = append(t.Motions, q)
+	}
+	t.summarise()
+}
+
+func (t *Tally) addSignedOptions(s evidence.Sealed, i int, lots []evidence.Lot) {
+	q := s.Motion.Questions[i]
+	if t.Method, t.Uncorrected = q.Method, s.Questions[i].Uncorrected; !q.Method.HasOptions() {
+		return
+	}
+	seating := s.Questions[i].Seating(q)
+	for _, lot := range lots {
+		if after, fits := s.SeatingAfter(lot); fits && lot.MotionID == q.ID {
+			seating, t.Lot = after, &Lot{Drawn: lot.Drawn, DrawnOn: lot.DrawnOn}
+		}
+	}
+	options := make([]model.Option, len(q.Options))
+	for i, o := range q.Options {
+		options[i] = model.Option{Code: o.Code, Label: o.Label, Detail: o.Detail, Building: o.Building,
+			Withdrawn: o.Withdrawn, Ref: o.Ref}
+	}
+	t.setSeating(options, seating)
+	if q.Tie == vote.ByLot && seating.Outcome != vote.Undetermined && len(seating.With(vote.Tied)) > 0 {
+		t.Next = DrawLot
+	} else if codes, _ := seating.RunOff(q.Method, q.Terms()); len(codes) > 0 {
+		t.Next = HoldRunOff
+	}
+}
+
+// onQuestion returns the voters with what they chose on one question in the place of their ballots' choices.
+func onQuestion(voters []Voter, motionID string) []Voter {
+	rows, out := make([]model.RollVoter, len(voters)), make([]Voter, len(voters))
+	for i, v := range voters {
+		rows[i] = *v.RollVoter
+		if rows[i].Choice = vote.MarkOn(motionID, v.Choice, v.Marks).Choice; rows[i].Choice == vote.Invalid {
+			rows[i].InvalidReason = cmp.Or(v.InvalidReason, model.InvalidSpoiled)
+		}
+		out[i] = Voter{RollVoter: &rows[i], Proof: v.Proof, Marks: v.Marks}
+	}
+	return out
+}
+
+// markedVoters reads a roll with the marks that count. While choices are hidden it leaves out those from
+// phones: only a paper can spoil a question, and so change who takes part in it.
+const markedVoters = `SELECT v.building, v.unit, v.channel, v.choice, v.invalid_reason, v.area, v.unconfirmed,
+v.open_conflict, IFNULL(b.proof, ''), b.marks FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')
+AND b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version WHERE v.motion_id = ?`
+
+func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, error) {
+	var rows []*Voter
+	err := store.RunQueries(tx, store.Query{SQL: markedVoters, Args: []any{withChoices, motionID},
+		NextRow: store.AppendTo(&rows, func(v *Voter) []any {
+			v.RollVoter = &model.RollVoter{}
+			return []any{&v.Building, &v.Unit, &v.Channel, &v.Choice, &v.InvalidReason, &v.Area, &v.Unconfirmed,
+				&v.OpenConflict, &v.Proof, store.JSONColumn(&v.Marks)}
+		})})
+	if err != nil {
+		return nil, fmt.Errorf("count the marks of motion %s: %w", motionID, err)
+	}
+	voters := make([]Voter, len(rows))
+	for i, v := range rows {
+		voters[i] = *v
+	}
+	return voters, nil
+}
+
+// countMarks counts a running motion with options, or an assembly, from its voters. Unknown are those
+// whose choice is to be taken as open.
+func (t *Tally) countMarks(m *model.Motion, voters []Voter, unknown vote.Count) {
+	empty := *t
+	sum := t.addParts(voters)
+	t.Totals, t.Reasons = sum.Totals, sum.Reasons
+	t.Totals.Voided = unknown
+	switch {
+	case m.IsAssembly():
+		for _, one := range m.Motions() {
+			q := empty
+			q.MotionID, q.Method, q.Rule = one.ID, one.Method, one.Rule()
+			q.countMarks(one, onQuestion(voters, one.ID), unknown)
+			t.Motions = append(t.Motions, &q)
+		}
+		t.summarise()
+	case !t.Open:
+		t.Result = t.Rule.Attendance(t.Totals)
+	case m.HasOptions():
+		t.setSeating(m.Contest.Options, t.Rule.Elect(m.Contest.Terms(), t.Totals, countTicks(m, voters)))
+	default:
+		t.Result = t.Rule.Decide(t.Totals)
+	}
+}
+
+func countTicks(m *model.Motion, voters []Voter) []vote.Option {
+	ticks := map[string]vote.Count{}
+	for _, v := range voters {
+		for _, code := range vote.MarkOn(m.ID, v.Choice, v.Marks).Options {
+			ticks[code] = ticks[code].Add(vote.Count{Heads: 1, Area: v.Area})
+		}
+	}
+	options := make([]vote.Option, len(m.Contest.Options))
+	for i, o := range m.Contest.Options {
+		options[i] = vote.Option{Code: o.Code, Count: ticks[o.Code], Withdrawn: o.Withdrawn}
+	}
+	return options
+}
+
+// marksDependOnUnresolved is DependsOnUnresolved for ballots with marks: the voters in question count as unknown.
+func marksDependOnUnresolved(db *gorm.DB, m *model.Motion) (bool, error) {
+	voters, err := readMarkedVoters(db, m.ID, true)
+	if err != nil {
+		return false, err
+	}
+	var unknown vote.Count
+	for i, v := range voters {
+		if v.Unconfirmed > 0 || v.OpenConflict > 0 || v.InvalidReason.Disputable() {
+			unknown = unknown.Add(vote.Count{Heads: 1, Area: v.Area})
+			voters[i] = Voter{RollVoter: &model.RollVoter{Area: v.Area}}
+		}
+	}
+	t := &Tally{Rule: m.Rule(), Open: true}
+	t.countMarks(m, voters, unknown)
+	return t.Result.Outcome == vote.Undetermined, nil
+}

@@ -1,0 +1,133 @@
+package voting
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/evidence"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+// Decided is a motion, or a question of an assembly, with what its signed result says.
+type Decided struct {
+	Motion *model.Motion
+	Decision
+}
+
+// readQuestions returns the motions that a query finds, each assembly as its questions, as far as they match.
+func readQuestions(tx *gorm.DB, matches func(*model.Motion) bool, query string, args ...any) ([]*model.Motion, error) {
+	var rows []model.Motion
+	if err := tx.Raw(query, args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the votes that something rests on: %w", err)
+	}
+	var found []*model.Motion
+	for i := range rows {
+		for _, m := range rows[i].Motions() {
+			if matches(m) {
+				found = append(found, m)
+			}
+		}
+	}
+	return found, nil
+}
+
+func decideAll(tx *gorm.DB, key *evidence.Key, motions []*model.Motion) ([]Decided, error) {
+	all := make([]Decided, 0, len(motions))
+	for _, m := range motions {
+		d, err := DecisionOf(tx, key, m)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, Decided{m, d})
+	}
+	return all, nil
+}
+
+const votesOnSubjects = `SELECT * FROM motions m WHERE m.estate_id = ? AND m.scope_type = 'estate'
+AND m.stage IN ('published', 'sealed') AND (m.subject IN ? OR m.method = 'assembly')
+ORDER BY m.sealed_at IS NULL, m.sealed_at, m.opens_at, m.id`
+
+// ListDecided returns the owners' votes of a whole estate on some subjects: the sealed ones in the order of their
+// seals, then those that are published.
+func ListDecided(tx *gorm.DB, key *evidence.Key, estateID string, subjects ...model.Subject) ([]Decided, error) {
+	motions, err := readQuestions(tx, func(m *model.Motion) bool {
+		return m.OwnersVote() && slices.Contains(subjects, m.Subject)
+	}, votesOnSubjects, estateID, subjects)
+	if err != nil {
+		return nil, err
+	}
+	return decideAll(tx, key, motions)
+}
+
+// ReadDecided returns a vote and its questions, in the printed order; a single motion is its own only question.
+// It refuses with ErrResultBroken unless the stored texts are those that were signed.
+func ReadDecided(tx *gorm.DB, key *evidence.Key, voteID string) (*model.Motion, []Decided, error) {
+	m, err := motion.Read(tx, voteID)
+	if err != nil {
+		return nil, nil, err
+	}
+	signed, err := readResult(tx, key, voteID)
+	if err != nil {
+		return nil, nil, err
+	}
+	if !signed.Motion.HasText(m.Text) || !signed.Motion.Asked(m) {
+		return nil, nil, ErrResultBroken
+	}
+	m = signed.asSigned(m)
+	questions, err := decideAll(tx, key, m.Motions())
+	return m, questions, err
+}
+
+// Adopted returns the option that won and is to be carried out; nil for none. Beside options that name a scheme,
+// a lift plan, a company or a mode, one that names nothing (维持现状) adopts nothing.
+func (d Decision) Adopted() *count.Option {
+	winner := d.Winner()
+	if winner == nil || d.Outcome != vote.Passed ||
+		winner.Ref == nil && slices.ContainsFunc(d.Options, func(o count.Option) bool { return o.Ref != nil }) {
+		return nil
+	}
+	return winner
+}
+
+// OutcomeFor returns the outcome for what hangs on a motion. A motion with options has passed only for the
+// option that won: for a ref, the winner must name it; for nil, any adopted option will do.
+func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
+	if len(d.Options) == 0 || d.Outcome == "" || d.Outcome == vote.Undetermined {
+		return d.Outcome
+	}
+	won := d.Adopted()
+	if d.Method == vote.Election || won == nil || ref != nil && (won.Ref == nil || won.Ref.Type != ref.Type ||
+		won.Ref.ID != ref.ID || won.Ref.Version != ref.Version) {
+		return vote.NotPassed
+	}
+	return vote.Passed
+}
+
+// LinkOption records that a motion which is being published decides on the version that an option names.
+// It refuses at a location of the draft.
+type LinkOption func(tx *gorm.DB, m *model.Motion, ref *model.OptionRef, at string) error
+
+// linkOptions links the schemes and lift plans that a draft's options name. A vote on the maintenance fund only
+// says what the money is for, and decides on no version.
+func (s *Service) linkOptions(tx *gorm.DB, draft *model.Motion) error {
+	for n, m := range draft.Motions() {
+		for i, o := range m.Contest.Options {
+			if o.Ref == nil || s.Links[o.Ref.Type] == nil || m.Subject == "fund_use" || m.Subject == "fund_raise" {
+				continue
+			}
+			at := fmt.Sprintf("body.options[%d].ref", i)
+			if draft.IsAssembly() {
+				at = fmt.Sprintf("body.motions[%d].options[%d].ref", n, i)
+			}
+			if err := s.Links[o.Ref.Type](tx, m, o.Ref, at); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

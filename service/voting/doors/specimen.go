@@ -1,0 +1,38 @@
+package doors
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+)
+
+// Specimen returns a motion's ballot for a made-up voter (样票). It has no code, so it cannot be entered.
+func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Papers, error) {
+	papers, err := s.papersOf(s.DB.Read(ctx), []*model.Motion{m})
+	papers.Specimen = true
+	papers.Voters = []document.PaperVoter{{
+		Code: "样票，投票无效", Homes: []document.PaperHome{{Label: "某栋某室"}}, Owners: []string{"某业主"},
+		Area: quantity.Area(8000),
+	}}
+	return papers, err
+}
+
+// SelectionOf returns a motion's options and seats as they are printed; nil for yes or no.
+func SelectionOf(m *model.Motion) *document.Selection {
+	if !m.HasOptions() {
+		return nil
+	}
+	c := m.Contest
+	out := &document.Selection{
+		Election: m.Method == vote.Election, Seats: c.Seats, Alternates: c.Alternates,
+		BySumOfShares: c.Order == vote.SumOfShares, TiesByLot: c.Tie == vote.ByLot,
+	}
+	for _, o := range c.Options {
+		out.Options = append(out.Options,
+			document.Option{Label: o.Label, Detail: o.Detail, Building: o.Building, Withdrawn: o.Withdrawn})
+	}
+	return out
+}

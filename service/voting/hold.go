@@ -1,0 +1,228 @@
+package voting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/motion"
+)
+
+// What is refused of a hold.
+var (
+	ErrNotHeld      = fault.New(fault.Conflict, "motion_not_held", "这项表决没有暂缓封存")
+	ErrHoldByStreet = fault.New(fault.Forbidden, "hold_by_street", "暂缓封存的表决须由街道处理")
+)
+
+// HoldWords are the reasons of a hold in the office's words.
+var HoldWords = map[model.HoldReason]string{
+	model.HoldRestored: "系统从备份恢复", model.HoldOutage: "服务中断", model.HoldEvidenceBroken: "记录未通过校验",
+}
+
+// holdMessages tell residents of a hold; the title follows the first line.
+var holdMessages = map[model.HoldReason][2]string{
+	model.HoldRestored:       {"系统出过故障，请看您家的票还在不在", "不在的，截止以前请重新投。已经截止的，等街道通知。"},
+	model.HoldOutage:         {"系统停过一段时间，投票结果晚些再出", "还没投的，截止以前还可以投。已经截止的，等街道通知。"},
+	model.HoldEvidenceBroken: {"有投票记录需要核查，结果晚些再出", "您不用做什么。如果要您重新投，会再通知。"},
+}
+
+// placeHold puts a published motion on hold (暂缓封存) and tells its voters. It does nothing
+// if the motion has ended or had this hold already. Every hold is an event that the result
+// prints; the motion shows the gravest.
+func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*model.Motion, error) {
+	hold.From, hold.Until = store.Millisecond(hold.From), store.Millisecond(hold.Until)
+	return s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
+		if m.Stage != model.StagePublished {
+			return nil
+		}
+		m.PausedUntil = nil // an early close has come to nothing
+		if known, err := hadHold(tx, m, hold); err != nil || known {
+			return errors.Join(err, motion.Save(tx, m))
+		}
+		if m.HoldReason != model.HoldRestored || hold.Reason == model.HoldRestored {
+			m.SetHold(&hold)
+		}
+		m.UpdatedAt = s.Now()
+		slog.WarnContext(ctx, "a vote is put on hold", "motion", id, "reason", hold.Reason)
+		words := holdMessages[hold.Reason]
+		return errors.Join(
+			motion.Save(tx, m),
+			s.RecordEvent(ctx, tx, identity.Console, m, model.MotionEvent{Kind: model.EventHeld, Detail: hold.Detail()}),
+			s.notifyVoters(tx, m, messages.Notification{Kind: "motion_held", AboutType: "motion", AboutID: id,
+				PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]}),
+		)
+	})
+}
+
+// hadHold reports whether a hold adds nothing: replicas find the same outage, and a vote
+// that is on hold needs no second one for what its seal would find anyway.
+func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
+	if hold.Reason != model.HoldOutage {
+		return hold.Reason == model.HoldEvidenceBroken && m.HoldReason != "", nil
+	}
+	history, err := motion.ReadHistory(tx, m.ID)
+	for _, e := range history.Events {
+		if had, ok := model.ParseHold(e.Detail); ok && had.Reason == hold.Reason && had.From.Equal(hold.From) {
+			return true, nil
+		}
+	}
+	return false, err
+}
+
+func (s *Service) notifyVoters(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
+	for last := ""; ; {
+		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, false, last, toldAtOnce)
+		if err != nil {
+			return err
+		}
+		if err := messages.Send(tx, residents, n, s.Now()); err != nil || len(residents) < toldAtOnce {
+			return err
+		}
+		last = residents[len(residents)-1]
+	}
+}
+
+// holdIfBroken passes on the failure of a seal, after putting the motion on hold if its evidence was the cause.
+func (s *Service) holdIfBroken(ctx context.Context, id string, failure error) error {
+	if !errors.Is(failure, motion.ErrEvidenceBroken) {
+		return failure
+	}
+	now := s.Now()
+	hold := model.Hold{Reason: model.HoldEvidenceBroken, From: now, Until: now}
+	apart, cancel := apartFrom(ctx)
+	defer cancel()
+	if _, err := s.placeHold(apart, id, hold); err != nil {
+		return err
+	}
+	return failure
+}
+
+// mayDecideHold refuses everybody but the street, with a reason, on a motion that is on hold.
+func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
+	switch {
+	case m.HoldReason == "":
+		return ErrNotHeld
+	case caller.Role != model.RoleStreet:
+		return ErrHoldByStreet
+	case strings.TrimSpace(reason) == "":
+		return fault.InvalidField("body.reason", "处理暂缓封存的表决须说明理由")
+	}
+	return nil
+}
+
+// replicaSkew is how far another replica's clock may be ahead.
+const replicaSkew = time.Minute
+
+// endHold ends a hold with the dates unchanged, except that an end of counting which has passed moves to now.
+func (s *Service) endHold(tx *gorm.DB, m *model.Motion) error {
+	now := s.Now()
+	m.SetHold(nil)
+	if m.UpdatedAt = now; now.Before(m.CountUntil) {
+		return nil
+	}
+	last, err := ballot.LastCastAt(tx, m.ID, now.Add(replicaSkew))
+	if m.CountUntil = now; !last.Before(now) { // counting ends after its last paper
+		m.CountUntil = last.Add(time.Millisecond)
+	}
+	return err
+}
+
+// Resume ends a hold with the dates unchanged (按原定时间继续). If counting is over, the
+// result is sealed next. It refuses with ErrNotHeld and ErrHoldByStreet.
+func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
+	if err := s.DetectOutage(ctx); err != nil {
+		return nil, err
+	}
+	return s.ChangeMotion(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
+		if err := mayDecideHold(caller, m, reason); err != nil {
+			return err
+		}
+		if err := s.endHold(tx, m); err != nil {
+			return err
+		}
+		return errors.Join(
+			motion.Save(tx, m),
+			s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventResumed, Reason: reason}),
+			s.notifyOfDecision(tx, m, "投票照原来的时间进行", reason),
+		)
+	})
+}
+
+// notifyOfDecision tells voters how a hold ended. While they can vote it goes out as the opening does, with a push.
+func (s *Service) notifyOfDecision(tx *gorm.DB, m *model.Motion, decision, reason string) error {
+	n := newReminder(m, model.RemindOpened)
+	n.PushText = decision + "，请看您家的票在不在"
+	n.Text = n.PushText + "：" + m.Title + "\n不在的请投一次，" + messages.FormatInstant(m.ClosesAt) + "截止。理由：" + reason
+	if !s.Now().Before(m.ClosesAt) {
+		n = messages.Notification{Kind: "motion_resumed", AboutType: "motion", AboutID: m.ID, PushText: "投票不再延长"}
+		n.Text = n.PushText + "，按已经收到的票计算：" + m.Title + "\n理由：" + reason
+	}
+	return s.notifyVoters(tx, m, n)
+}
+
+// HoldReport is what the street needs to decide on a hold.
+type HoldReport struct {
+	Holds    []model.Hold // all that the motion has had, the first first
+	Mismatch Mismatch
+	Voided   int // voters whose ballots were voided so far
+}
+
+// ReportHold lists a published motion's holds and what fails authentication now. It changes nothing.
+func (s *Service) ReportHold(ctx context.Context, id string) (report HoldReport, err error) {
+	err = s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
+		m, err := motion.Read(db, id)
+		if err != nil {
+			return err
+		}
+		if m.HoldReason == "" {
+			return ErrNotHeld
+		}
+		history, err := motion.ReadHistory(db, id)
+		if err != nil {
+			return err
+		}
+		report = HoldReport{Voided: len(history.Voided)}
+		for _, e := range history.Events {
+			if hold, ok := model.ParseHold(e.Detail); ok {
+				report.Holds = append(report.Holds, hold)
+			}
+		}
+		r, err := readRecords(db, id)
+		if err == nil {
+			report.Mismatch, err = s.findMismatch(db, m, r)
+		}
+		return err
+	})
+	return report, err
+}
+
+// HoldRestored puts every published, unsealed vote on hold after a restore from a backup of
+// some instant, and returns them.
+func (s *Service) HoldRestored(ctx context.Context, backedUpAt time.Time) ([]*model.Motion, error) {
+	const unsealed = "SELECT id FROM motions WHERE stage = 'published' ORDER BY closes_at, id"
+	var ids []string
+	if err := s.DB.Read(ctx).Raw(unsealed).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("find the unsealed votes: %w", err)
+	}
+	hold := model.Hold{Reason: model.HoldRestored, From: backedUpAt, Until: s.Now()}
+	held := make([]*model.Motion, 0, len(ids))
+	for _, id := range ids {
+		m, err := s.placeHold(ctx, id, hold)
+		if err != nil {
+			return held, err
+		}
+		held = append(held, m)
+	}
+	return held, s.storeHeartbeat(ctx, hold.Until) // the time since the backup is no outage besides
+}

@@ -1,0 +1,76 @@
+package voting
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/voting/motion"
+)
+
+const usableAccounts = "SELECT role, area_code FROM staff WHERE disabled_at IS NULL AND unconfirmed_by = ''"
+
+// paperWarnings returns what will go wrong with a draft's papers: nobody to check them, and
+// characters that cannot be printed.
+func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]motion.Remark, error) {
+	out, err := s.Doors.GlyphWarnings(tx, m, homes)
+	if err != nil || m.PaperCheck != model.PaperDouble {
+		return out, err
+	}
+	var accounts []model.Staff
+	if err := tx.Raw(usableAccounts).Scan(&accounts).Error; err != nil {
+		return nil, fmt.Errorf("find who could check the papers of motion %s: %w", m.ID, err)
+	}
+	checkers := 0
+	for _, a := range accounts {
+		if a.Role.May(model.CheckPaper) && model.Within(m.AreaCode, a.AreaCode) {
+			checkers++
+		}
+	}
+	if checkers < 2 {
+		out = append(out, motion.Remark{Code: "no_second_checker", Message: "纸质票须两人核对，但本辖区没有第二个可以核对的账号，" +
+			"未经核对的纸质票不计入。请管理员增加街道或社区账号，或者发布后指定监票人"})
+	}
+	return out, nil
+}
+
+const paperInUse = `SELECT (EXISTS (SELECT 1 FROM sheet_ballots WHERE motion_id = @motion)
+OR EXISTS (SELECT 1 FROM ballots WHERE motion_id = @motion AND channel <> 'online' AND staff_id <> ''))
+AND NOT EXISTS (SELECT 1 FROM paper_receipts WHERE motion_id = @motion AND struck_at IS NULL)`
+
+// CheckReceiptLog returns a warning for sealing when papers were printed or entered and the
+// receipt log (收票登记) is empty.
+func (s *Service) CheckReceiptLog(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	var unlogged bool
+	if err := s.DB.Read(ctx).Raw(paperInUse, map[string]any{"motion": m.ID}).Scan(&unlogged).Error; err != nil {
+		return nil, fmt.Errorf("read the receipt log of motion %s: %w", m.ID, err)
+	}
+	if !unlogged {
+		return nil, nil
+	}
+	return []OpenMatter{{Code: "receipt_log_empty",
+		Message: "本次表决使用了纸质票，但收票登记为空，无法证明纸质票的份数和收到时间。请先补登，封存后不能再登记"}}, nil
+}
+
+// warnStreetOfProxies tells the street what it would have been warned of, had it sealed by hand.
+func (s *Service) warnStreetOfProxies(tx *gorm.DB, m *model.Motion) error {
+	warnings, err := s.Ballots.ProxyWarnings(tx, m)
+	if err != nil {
+		return err
+	}
+	for _, w := range warnings {
+		n := messages.Notification{Kind: "office_proxy_papers", AboutType: "motion", AboutID: m.ID,
+			PushText: "已封存的表决有委托票需要核查"}
+		n.Text = store.FitColumn("“"+m.Title+"”已到时封存，下列委托票已按录入计票，请在公告结果前核查："+w.Finding+"\n"+
+			strings.Join(w.Homes, "、"), 400)
+		if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, m.AreaCode, n, s.Now()); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,227 @@
+package voting
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/evidence"
+	"gongdi/service/messages"
+	"gongdi/service/voting/assembly"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+// What is refused of a question with open seats.
+var (
+	ErrNoLot    = fault.New(fault.Conflict, "no_lot", "这项表决不需要抽签，或者抽签结果已经登记")
+	ErrNoRunOff = fault.New(fault.Conflict, "no_run_off", "这项表决没有需要再次投票的名额或选项")
+)
+
+const lotWitnesses vault.Field = "motion_lot.witnesses"
+
+// Withdraw records that a candidate or option of a published motion has withdrawn (退出). It stays on the
+// ballot and in the count, and is passed over when the seats are given. Voters are told while they can still vote.
+func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Motion, code,
+	reason string) (*model.Motion, error) {
+	m, err := s.ChangeMotion(ctx, of.VoteID(), func(tx *gorm.DB, m *model.Motion) error {
+		now := s.Now()
+		if m.Stage == model.StageDraft {
+			return motion.ErrNotPublished
+		}
+		if status := m.StatusAt(now); status == model.StatusClosed || status == model.StatusCancelled {
+			return motion.WhyClosed(m)
+		}
+		options := m.Contest.Options
+		if q := assembly.QuestionIn(m, of.ID); q != nil {
+			options = q.Contest.Options
+		}
+		at := slices.IndexFunc(options, func(o model.Option) bool { return o.Code == code })
+		if at < 0 {
+			return fault.InvalidField("body.code", "没有这位候选人或这个选项")
+		}
+		if options[at].Withdrawn {
+			return nil
+		}
+		options[at].Withdrawn, m.UpdatedAt = true, now
+		event := model.MotionEvent{Kind: model.EventWithdrawn, Reason: reason, Detail: of.ID + " " + code}
+		if err := errors.Join(motion.Save(tx, m), s.RecordEvent(ctx, tx, caller, m, event)); err != nil ||
+			!now.Before(m.ClosesAt) {
+			return err
+		}
+		return s.notifyVoters(tx, m, messages.Notification{Kind: "option_withdrawn", AboutType: "motion", AboutID: m.ID,
+			PushText: "票上有一项退出了，请看一看",
+			Text:     options[at].Label + "退出了：" + of.Title + "\n投过的票，截止以前可以改。"})
+	})
+	if err != nil {
+		return nil, err
+	}
+	return m.FindMotion(of.ID), nil
+}
+
+// RecordLot records and signs the lot that ended a tie, once. It refuses with ErrNoLot.
+func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.Motion, drawn count.Lot) error {
+	if len(drawn.Witnesses) < 2 {
+		return fault.InvalidField("body.witnesses", "抽签须有两名以上见证人")
+	}
+	witnesses, err := s.Ballots.SealNames(lotWitnesses, drawn.Witnesses, "body.witnesses")
+	if err != nil {
+		return err
+	}
+	if err := s.sealFirst(ctx, of); err != nil {
+		return err
+	}
+	_, err = s.ChangeMotion(ctx, of.VoteID(), func(tx *gorm.DB, m *model.Motion) error {
+		record, err := s.signLot(tx, of, drawn)
+		if err != nil {
+			return err
+		}
+		err = tx.Create(&model.MotionLot{MotionID: of.ID, VoteID: m.ID, Record: record, Witnesses: witnesses}).Error
+		if err != nil {
+			return fmt.Errorf("store the lot of motion %s: %w", of.ID, err)
+		}
+		n := newReminder(m, model.RemindResult)
+		n.PushText, n.Fields["result"] = "抽签有结果了", "已抽签"
+		n.Text = n.PushText + "：" + of.Title
+		return errors.Join(motion.Save(tx, m), s.notifyVoters(tx, m, n), // saved, so that the overview counts anew
+			s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "record_lot", of.Title))
+	})
+	return err
+}
+
+// sealFirst is EnsureSealed apart from a request's idempotency key, which belongs to the write that follows.
+func (s *Service) sealFirst(request context.Context, of *model.Motion) error {
+	ctx, cancel := apartFrom(request)
+	defer cancel()
+	_, err := s.EnsureSealed(ctx, of.VoteID())
+	return err
+}
+
+func (s *Service) signLot(tx *gorm.DB, of *model.Motion, drawn count.Lot) (string, error) {
+	r, err := readResult(tx, s.Key, of.VoteID())
+	if err != nil {
+		return "", err
+	}
+	t, now := r.signedTally().Find(of.ID), s.Now()
+	if t == nil || t.Next != count.DrawLot {
+		return "", ErrNoLot
+	}
+	if drawn.DrawnOn < quantity.DateOf(r.Motion.SealedAt) || drawn.DrawnOn > quantity.DateOf(now) {
+		return "", fault.InvalidField("body.drawn_on", "抽签日期应在封存之日与今天之间")
+	}
+	lot := evidence.Lot{MotionID: of.ID, Drawn: drawn.Drawn, DrawnOn: drawn.DrawnOn, Witnesses: len(drawn.Witnesses),
+		RecordedAt: now}
+	if _, fits := r.SeatingAfter(lot); !fits {
+		return "", fault.InvalidField("body.drawn", fmt.Sprintf("应从票数相同的候选人中抽出 %d 名", t.OpenSeats))
+	}
+	if lot, err = s.Key.SignLot(lot, r.seal.Text); err != nil {
+		return "", err
+	}
+	record, err := json.Marshal(lot)
+	return string(record), err
+}
+
+// readLots adds the lots that were signed for a result. One that was not breaks the result.
+func (r *signedResult) readLots(tx *gorm.DB, key *evidence.Key) error {
+	if !slices.ContainsFunc(r.Motion.Questions, func(q evidence.Question) bool { return q.Tie == vote.ByLot }) {
+		return nil
+	}
+	var rows []model.MotionLot
+	err := tx.Raw("SELECT * FROM motion_lots WHERE vote_id = ? ORDER BY motion_id", r.Motion.ID).Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("read the lots of motion %s: %w", r.Motion.ID, err)
+	}
+	r.witnesses = make(map[string]string, len(rows))
+	for _, row := range rows {
+		var lot evidence.Lot
+		if json.Unmarshal([]byte(row.Record), &lot) != nil || !lot.IsSigned(key.Public(), r.seal.Text) {
+			return ErrResultBroken
+		}
+		r.lots, r.witnesses[lot.MotionID] = append(r.lots, lot), row.Witnesses
+	}
+	return nil
+}
+
+// nameWitnesses adds the witnesses' names to the lots of a tally.
+func (s *Service) nameWitnesses(r *signedResult, t *count.Tally) (err error) {
+	for _, q := range t.Counted() {
+		if q.Lot != nil && err == nil {
+			q.Lot.Witnesses, err = s.Ballots.OpenNames(lotWitnesses, r.witnesses[q.MotionID])
+		}
+	}
+	return err
+}
+
+const motionsWithOptions = `SELECT * FROM motions WHERE estate_id = ? AND stage <> 'cancelled'
+AND method IN ('choose_one', 'election')`
+
+// DraftRunOff drafts the vote that follows a sealed question without a winner or with open seats (再次投票).
+// It is a new vote with its own notice, roll and quorum. If there is one already, that is returned.
+// It refuses with ErrNoRunOff.
+func (s *Service) DraftRunOff(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
+	if err := s.sealFirst(ctx, of); err != nil {
+		return nil, err
+	}
+	d, err := s.planRunOff(s.DB.Read(ctx), of)
+	if err != nil {
+		return nil, err
+	}
+	draft, err := s.newDraft(ctx, caller, d)
+	if err != nil {
+		return nil, err
+	}
+	attachments, err := s.duplicateAttachments(ctx, caller, of)
+	if err != nil {
+		return nil, err
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Motion, error) {
+		if _, err := s.LockMotion(tx, of.VoteID()); err != nil {
+			return nil, err
+		}
+		var others []*model.Motion
+		if err := tx.Raw(motionsWithOptions, of.EstateID).Scan(&others).Error; err != nil {
+			return nil, fmt.Errorf("find the run-off of motion %s: %w", of.ID, err)
+		}
+		if at := slices.IndexFunc(others, func(m *model.Motion) bool { return m.Contest.FollowsID == of.ID }); at >= 0 {
+			return others[at], nil
+		}
+		return s.insertDraft(ctx, tx, caller, *draft, attachments...)
+	})
+}
+
+func (s *Service) planRunOff(db *gorm.DB, of *model.Motion) (Draft, error) {
+	r, err := readResult(db, s.Key, of.VoteID())
+	if err != nil {
+		return Draft{}, err
+	}
+	if !r.Motion.Asked(of) {
+		return Draft{}, ErrResultBroken
+	}
+	t := r.signedTally().Find(of.ID)
+	if t.Next != count.HoldRunOff {
+		return Draft{}, ErrNoRunOff
+	}
+	codes, terms := t.Seating().RunOff(of.Method, of.Contest.Terms())
+	d := DraftOf(of)
+	d.Contest.Options = slices.DeleteFunc(d.Contest.Options,
+		func(o model.Option) bool { return !slices.Contains(codes, o.Code) })
+	d.Contest.Seats, d.Contest.Alternates, d.Contest.FollowsID = terms.Seats, terms.Alternates, of.ID
+	if of.Contest.FollowsID == "" {
+		d.Title = store.FitColumn(of.Title, 94) + "（再次投票）"
+	}
+	// Two days more than the notice needs, so that it can be checked and published in time.
+	d.OpensAt = quantity.DateOf(s.Now()).Start().AddDate(0, 0, s.Terms.NoticeDays+2).Add(9 * time.Hour)
+	d.ClosesAt, d.CountUntil = d.OpensAt.Add(max(of.ClosesAt.Sub(of.OpensAt).Round(time.Hour), 24*time.Hour)), nil
+	return d, nil
+}

@@ -1,0 +1,38 @@
+package votingtest
+
+import (
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/voting/authority"
+)
+
+// Known is a resident whose phone the platform vouched for, at home nowhere.
+func (o *Office) Known(phone string) model.Caller {
+	o.T.Helper()
+	r := model.Resident{ID: store.NewID(), CreatedAt: Start}
+	if phone != "" {
+		r.PhoneIndex = o.Vault.Index("resident.phone", phone)
+	}
+	o.Insert([]model.Resident{r})
+	return model.Caller{Kind: model.ResidentSession, ID: r.ID}
+}
+
+func (b *Meeting) Offer(at string,
+	change ...func(*authority.GrantRequest)) (authority.GrantDetails, error) {
+	b.T.Helper()
+	o := authority.GrantRequest{VoterID: b.Voters[at], Until: b.Motion.CountUntil}
+	for _, c := range change {
+		c(&o)
+	}
+	return b.Authority.CreateGrant(b.Ctx, b.Estate.Of(at), o)
+}
+
+// GrantTo lets somebody cast for a home.
+func (b *Meeting) GrantTo(agent model.Caller, at string, change ...func(*authority.GrantRequest)) authority.GrantDetails {
+	b.T.Helper()
+	g, err := b.Offer(at, change...)
+	b.Must(err)
+	_, err = b.Authority.AcceptGrant(b.Ctx, agent, g.Token)
+	b.Must(err)
+	return g
+}

@@ -1,0 +1,152 @@
+// Package votingtest is the fixture of the tests of voting and its parts: an office with a clock that
+// stands, estates of invented owners, and votes among them.
+package votingtest
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/audit"
+	"gongdi/service/evidence"
+	"gongdi/service/surveys"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+// Start is nine in the morning in Shanghai; every office opens then.
+var Start = time.Date(2026, 9, 1, 1, 0, 0, 0, time.UTC)
+
+const (
+	Day         = 24 * time.Hour
+	Millisecond = time.Millisecond
+
+	StreetCode    = "520523001"
+	CommunityCode = "520523001001"
+)
+
+var (
+	Street    = model.Caller{Kind: model.StaffSession, ID: "street", Role: model.RoleStreet, AreaCode: StreetCode}
+	Clerk     = model.Caller{Kind: model.StaffSession, ID: "clerk", Role: model.RoleCommunity, AreaCode: CommunityCode}
+	Colleague = model.Caller{Kind: model.StaffSession, ID: "colleague", Role: model.RoleCommunity, AreaCode: CommunityCode}
+	Neighbour = model.Caller{Kind: model.StaffSession, ID: "neighbour", Role: model.RoleCommunity,
+		AreaCode: "520523001002"}
+	County = model.Caller{Kind: model.StaffSession, ID: "county", Role: model.RoleCounty, AreaCode: "520523"}
+)
+
+// tester is what a test and a run of a property have in common.
+type tester interface {
+	Helper()
+	Errorf(format string, args ...any)
+	Fatal(args ...any)
+	Fatalf(format string, args ...any)
+}
+
+// clock is a time that stands until a test moves it.
+type clock struct {
+	mu sync.Mutex
+	at time.Time
+}
+
+func (c *clock) Now() time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.at
+}
+
+func (c *clock) Set(t time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.at = t
+}
+
+// Office is the voting service of one community on one database.
+type Office struct {
+	T     tester
+	Ctx   context.Context
+	Store *store.DB
+	Time  *clock
+	*voting.Service
+}
+
+func EachRow(t *testing.T, test func(t *testing.T, o *Office)) {
+	t.Helper()
+	dbtest.Each(t, func(t *testing.T, db *store.DB) { test(t, NewOffice(t, db)) })
+}
+
+func NewOffice(t *testing.T, db *store.DB) *Office {
+	t.Helper()
+	o := &Office{T: t, Ctx: context.Background(), Store: db, Time: &clock{at: Start}}
+	v, err := vault.Open(filepath.Join(t.TempDir(), "data.key"), true)
+	o.Must(err)
+	key, err := evidence.LoadKey(o.Ctx, db, v)
+	o.Must(err)
+	log := &audit.Log{DB: db, Vault: v, Now: o.Time.Now}
+	o.Service = voting.New(&motion.Base{
+		Files: &files.Service{DB: db},
+		DB:    db, Vault: v, Audit: log, Key: key, Clock: o.Time.Now,
+		Surveys: &surveys.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now},
+		Terms:   motion.Terms{NoticeDays: 15, CountingDays: 3},
+	})
+	o.Insert(&[]model.Area{
+		{Code: StreetCode, Name: "测试街道", Type: model.Street, Parent: "520523", CreatedAt: Start},
+		{Code: CommunityCode, Name: "测试社区", Type: model.Community, Parent: StreetCode, CreatedAt: Start},
+	})
+	return o
+}
+
+// Replica is another process of the same office.
+func (o *Office) Replica() *Office { return o.On(o.Store) }
+
+// On is another process of the same office, at another node of its database.
+func (o *Office) On(db *store.DB) *Office {
+	r := *o
+	r.Store = db
+	log := &audit.Log{DB: db, Vault: o.Vault, Now: o.Now}
+	r.Service = voting.New(&motion.Base{DB: db, Vault: o.Vault, Audit: log, Key: o.Key, Clock: o.Now,
+		Surveys: &surveys.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now}, Terms: o.Terms})
+	return &r
+}
+
+// During is the office as one run of a property sees it.
+func (o *Office) During(t tester) *Office {
+	r := *o
+	r.T = t
+	return &r
+}
+
+func (o *Office) Must(err error) {
+	o.T.Helper()
+	if err != nil {
+		o.T.Fatal(err)
+	}
+}
+
+// Refuses wants one refusal, and where it names a place, that place.
+func (o *Office) Refuses(err error, want *fault.Error, location string) {
+	o.T.Helper()
+	var got *fault.Error
+	if !errors.As(err, &got) || !errors.Is(got, want) {
+		o.T.Fatalf("got %v, want %s", err, want.Code)
+	}
+	if location != "" && (len(got.Fields) != 1 || got.Fields[0].Location != location || got.Fields[0].Message == "") {
+		o.T.Fatalf("fields %+v, want %s", got.Fields, location)
+	}
+}
+
+// Number reads one whole number from the database.
+func (o *Office) Number(query string, args ...any) int64 {
+	o.T.Helper()
+	var n int64
+	o.Must(o.Store.Read(o.Ctx).Raw(query, args...).Scan(&n).Error)
+	return n
+}

@@ -1,0 +1,125 @@
+package votingtest
+
+import (
+	"bytes"
+
+	"github.com/xuri/excelize/v2"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/evidence"
+	"gongdi/service/voting/authority"
+	"gongdi/service/voting/ballot"
+)
+
+// Own is why the first owner of a home may cast for it.
+func (b *Meeting) Own(at string) (model.Caller, authority.Entitlement) {
+	b.T.Helper()
+	who := b.Estate.Of(at)
+	e, err := b.Authority.MayCast(b.Ctx, who, b.Motion.ID, b.Voters[at])
+	b.Must(err)
+	return who, e
+}
+
+// Inbox counts what somebody was told of one kind.
+func (b *Meeting) Inbox(who model.Caller, kind string) int64 {
+	return b.Number("SELECT COUNT(*) FROM resident_tidings WHERE resident_id = ? AND kind = ?", who.ID, kind)
+}
+
+func (b *Meeting) As(name string) (model.Caller, authority.Entitlement) {
+	b.T.Helper()
+	who := b.Estate.People[name]
+	e, err := b.Authority.MayCast(b.Ctx, who, b.Motion.ID, b.Voters["1-1-1"])
+	b.Must(err)
+	return who, e
+}
+
+func (b *Meeting) Object(name string) (*model.Dispute, error) {
+	b.T.Helper()
+	who, e := b.As(name)
+	return b.Ballots.Dispute(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], "没有商量过")
+}
+
+func (b *Meeting) Agreed(d *model.Dispute, choice vote.Choice) ballot.Agreement {
+	return ballot.Agreement{
+		MotionID: b.Motion.ID, DisputeID: d.ID, By: model.ByAgreement, Choice: choice, SignedOn: quantity.DateOf(b.Time.Now()),
+	}
+}
+
+func AsIs(*ballot.Paper) {}
+
+func On(receiptID string) func(*ballot.Paper) {
+	return func(p *ballot.Paper) { p.ReceiptID = receiptID }
+}
+
+// Receive notes sheets that came in just before the close.
+func (b *Meeting) Receive(sheets int, collectors ...string) string {
+	b.T.Helper()
+	received := b.Time.Now()
+	if !received.Before(b.Motion.ClosesAt) {
+		received = b.Motion.ClosesAt.Add(-Millisecond)
+	}
+	line, err := b.Ballots.LogReceipt(b.Ctx, Clerk, ballot.NewReceipt{
+		MotionID: b.Motion.ID, Way: "box", Place: "门厅", Sheets: sheets, Collectors: collectors, ReceivedAt: received,
+	})
+	b.Must(err)
+	return line.ID
+}
+
+// Sound wants the bundle to hold.
+func (b *Meeting) Sound() {
+	b.T.Helper()
+	var zip bytes.Buffer
+	b.Must(b.Bundle(b.Ctx, Street, b.Motion.ID, "复核", &zip))
+	report, err := evidence.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
+	b.Must(err)
+	if !report.Sound() {
+		b.T.Errorf("the bundle says %+v", report.Findings)
+	}
+}
+
+func Agent(name string) *ballot.Proxy {
+	return &ballot.Proxy{Agent: name, Matter: "表决加装电梯", Scope: "同意或反对", Until: "2099-12-31"}
+}
+
+func Invalid(reason model.InvalidReason) func(*ballot.Paper) {
+	return func(p *ballot.Paper) { p.Choice, p.InvalidReason = vote.Invalid, reason }
+}
+
+// Scan is an upload of a member of staff.
+func (o *Office) Scan(by model.Caller) string {
+	o.T.Helper()
+	f := model.File{ID: store.NewID(), OwnerKind: by.Kind, OwnerID: by.ID, MediaType: "image/png", Size: 1,
+		CreatedAt: Start}
+	o.Insert([]model.File{f})
+	return f.ID
+}
+
+// Back takes back a paper and wants what then stands.
+func (b *Meeting) Back(who model.Caller, at string, counts vote.Choice) {
+	b.T.Helper()
+	row, err := b.Ballots.RetractPaper(b.Ctx, who, b.Motion.ID, b.Voters[at], "录错了户")
+	b.Must(err)
+	if kept := b.Voter(at); kept.Choice != counts || *row != kept {
+		b.T.Errorf("kept %+v, answered %+v, want %q", kept, row, counts)
+	}
+}
+
+// Supervisors are the scrutineers as the result's workbook names them.
+func (b *Meeting) Supervisors() string {
+	b.T.Helper()
+	var file bytes.Buffer
+	b.Must(b.Workbook(b.Ctx, Street, b.Motion.ID, &file))
+	book, err := excelize.OpenReader(&file)
+	b.Must(err)
+	rows, err := book.GetRows("结果")
+	b.Must(err)
+	for _, row := range rows {
+		if len(row) > 1 && row[0] == "监票人" {
+			return row[1]
+		}
+	}
+	return ""
+}

@@ -1,0 +1,202 @@
+package votingtest
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document/papertest"
+	"gongdi/service/evidence"
+	"gongdi/service/voting"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/motion"
+)
+
+// SixOwners is an ordinary vote in which the first owners have chosen so.
+func (o *Office) SixOwners(choices ...vote.Choice) *Meeting {
+	o.T.Helper()
+	b := o.Open(o.Build(Flats(6)...), Plainly)
+	for i, choice := range choices {
+		b.Cast(fmt.Sprint("1-1-", i+1), choice)
+	}
+	return b
+}
+
+// RewriteChoice changes a ballot in the database as well as anybody can without the key.
+func (b *Meeting) RewriteChoice(at string, choice vote.Choice) {
+	b.T.Helper()
+	row := b.Voter(at)
+	v := b.VersionsOf(at)[row.CurrentVersion-1]
+	v.Choice = choice
+	b.Exec("UPDATE ballots SET choice = ?, digest = ? WHERE motion_id = ? AND voter_id = ? AND version = ?",
+		choice, ballot.VersionOf(&v, row.Ref).Digest(), b.Motion.ID, row.ID, v.Version)
+	b.Exec("UPDATE roll_voters SET choice = ? WHERE motion_id = ? AND id = ?", choice, b.Motion.ID, row.ID)
+}
+
+// InsertBallot copies a real ballot, MAC and all, to an owner who never voted.
+func (b *Meeting) InsertBallot(at, from string) {
+	b.T.Helper()
+	row, v := b.Voter(at), b.VersionsOf(from)[0]
+	v.ID, v.VoterID, v.Area = store.NewID(), row.ID, row.Area
+	v.Digest = ballot.VersionOf(&v, row.Ref).Digest()
+	b.Insert(&[]model.Ballot{v})
+	b.Exec(`UPDATE roll_voters SET choice = ?, channel = 'online', by_owner = 1, version = 1, current_version = 1
+WHERE motion_id = ? AND id = ?`, v.Choice, b.Motion.ID, row.ID)
+}
+
+// WantHold wants a motion unsealed and on a hold.
+func (b *Meeting) WantHold(reason model.HoldReason) {
+	b.T.Helper()
+	m := b.Reread()
+	if m.Stage != model.StagePublished || m.HoldReason != reason {
+		b.T.Fatalf("it is %s with hold %q, want hold %q", m.Stage, m.HoldReason, reason)
+	}
+	if n := b.Number("SELECT COUNT(*) FROM results WHERE motion_id = ?", m.ID); n != 0 {
+		b.T.Fatal("a result was signed")
+	}
+}
+
+// WantBroken wants a close to be refused for the ballots of these homes.
+func (b *Meeting) WantBroken(homes ...string) {
+	b.T.Helper()
+	_, err := b.Seal(b.Ctx, Street, b.Motion.ID, "封存")
+	b.Refuses(err, motion.ErrEvidenceBroken, "")
+	refusal, _ := errors.AsType[*fault.Error](err)
+	var got, want []string
+	for _, v := range refusal.Extra["voters"].([]voting.BrokenVoter) {
+		got = append(got, v.VoterID)
+	}
+	for _, at := range homes {
+		want = append(want, b.Voters[at])
+	}
+	if !slices.Equal(got, want) {
+		b.T.Fatalf("voters %v are listed, want those of %v", got, homes)
+	}
+	b.WantHold(model.HoldEvidenceBroken)
+}
+
+// Announcement is the text of the result's PDF, without white space.
+func (b *Meeting) Announcement(t *testing.T) string {
+	t.Helper()
+	var pdf bytes.Buffer
+	b.Must(b.Announce(b.Ctx, Street, b.Motion.ID, &pdf))
+	return strings.Join(strings.Fields(strings.Join(papertest.Paragraphs(t, pdf.Bytes()), "")), "")
+}
+
+// RunUpgrade makes the database one from before there were MACs, and upgrades it.
+func (o *Office) RunUpgrade() {
+	o.T.Helper()
+	var encrypted string
+	o.Must(o.Store.Read(o.Ctx).Raw("SELECT private_key FROM signing_keys").Scan(&encrypted).Error)
+	key, err := o.Vault.Reveal("signing_key.private", encrypted)
+	o.Must(err)
+	o.Exec("UPDATE signing_keys SET private_key = ?", o.Vault.Seal("signing_key.private", key[:64]))
+	o.Exec("UPDATE motions SET mac = ''")
+	o.Exec("UPDATE ballots SET mac = ''")
+	o.Must(o.Upgrade(o.Ctx))
+}
+
+// Accepted tells done from not open; anything else is a failure.
+func (o *Office) Accepted(err error) bool {
+	o.T.Helper()
+	if err != nil {
+		o.Refuses(err, motion.ErrNotOpen, "")
+	}
+	return err == nil
+}
+
+// RunUntil has a server run until an instant, and stop.
+func (o *Office) RunUntil(at time.Time) {
+	o.T.Helper()
+	o.Time.Set(at)
+	o.Exec("DELETE FROM heartbeats")
+	o.Must(o.StartHeartbeat(o.Ctx))
+}
+
+func (b *Meeting) Result() model.Result {
+	b.T.Helper()
+	var rows []model.Result
+	b.Must(b.Store.Read(b.Ctx).Where("motion_id = ?", b.Motion.ID).Find(&rows).Error)
+	if len(rows) != 1 {
+		b.T.Fatalf("%d results", len(rows))
+	}
+	return rows[0]
+}
+
+// ReadBundle is the evidence as it is exported, checked with the office's key.
+func (b *Meeting) ReadBundle() *evidence.Bundle {
+	b.T.Helper()
+	var file bytes.Buffer
+	b.Must(b.Bundle(b.Ctx, Clerk, b.Motion.ID, "", &file))
+	opened, err := evidence.Open(bytes.NewReader(file.Bytes()), int64(file.Len()))
+	b.Must(err)
+	if report := opened.Verify(b.Key.Public()); !report.Sound() {
+		b.T.Fatalf("the bundle does not hold: %+v", report.Findings)
+	}
+	return opened
+}
+
+// Recompose counts a motion from what is kept of it, digest by digest.
+func (b *Meeting) Recompose() evidence.Sealed {
+	b.T.Helper()
+	m := b.Reread()
+	refs := map[string]string{}
+	for _, v := range b.RollRows() {
+		refs[v.ID] = v.Ref
+	}
+	var struck []model.StruckVoter
+	b.Must(b.Store.Read(b.Ctx).Where("motion_id = ?", b.Motion.ID).Find(&struck).Error)
+	for _, v := range struck {
+		refs[v.ID] = v.Ref
+	}
+	var rows []model.Ballot
+	b.Must(b.Store.Read(b.Ctx).Where("motion_id = ?", b.Motion.ID).Find(&rows).Error)
+	var lines []evidence.BallotLine
+	for _, r := range rows {
+		v := evidence.Version{
+			MotionID: r.MotionID, Ref: refs[r.VoterID], Version: r.Version, Channel: r.Channel, Choice: r.Choice, Items: r.Items,
+			CommentDigest: r.CommentDigest, InvalidReason: r.InvalidReason, SignedOn: r.SignedOn, ReceivedAt: r.ReceivedAt,
+			CastAt: r.CastAt, Relation: r.Relation, Proof: r.Proof, DoubleCheck: r.DoubleCheck, Confirms: r.Confirms,
+			Word:     r.Word,
+			Standing: r.Standing, Area: evidence.Area(r.Area), Salt: r.Salt,
+			Receipt: r.ReceiptID, Unlogged: r.Unlogged,
+		}
+		if v.Digest() != r.Digest {
+			b.T.Fatalf("version %d of %s has another digest than was recorded", r.Version, r.VoterID)
+		}
+		lines = append(lines, evidence.BallotLine{Version: v, Recorded: r.Digest})
+	}
+	return evidence.Compose(evidence.MotionOf(m, nil, b.Time.Now()), m.Rule(), b.rollLines(), nil, lines, nil)
+}
+
+// Filled is a motion with every sort of ballot, in several buildings.
+func (o *Office) Filled() *Meeting {
+	o.T.Helper()
+	b := o.Open(o.Build(
+		Home{At: "1-1-1", Owners: []string{"甲"}}, Home{At: "1-1-2", Area: 9001}, Home{At: "1-2-1", Area: 7777},
+		Home{At: "2-1-1", Area: 10103},
+		Home{At: "2-1-2", Owners: []string{"甲"}}, Home{At: "2-2-1", Area: 6050}, Home{At: "10-1-1"}, Home{At: "10-1-2"},
+		Home{At: "10-1-3", Area: 1},
+	), Wishes, Shown)
+	for at, v := range map[string]ballot.Vote{
+		"1-1-1": {Choice: vote.Agree, Items: []string{"lift", "pipes"}}, "1-1-2": {Choice: vote.Oppose},
+		"1-2-1": {Choice: vote.Abstain, Items: []string{"lift"}},
+	} {
+		v.MotionID, v.VoterID = b.Motion.ID, b.Voters[at]
+		_, err := b.Try(b.Estate.Of(at), v)
+		o.Must(err)
+	}
+	b.Enter("2-1-1", vote.Agree, func(p *ballot.Paper) { p.Items = []string{"pipes"} })
+	b.Enter("2-2-1", vote.Oppose, func(p *ballot.Paper) { p.Channel, p.Proxy = vote.Proxy, Agent("某") })
+	b.Enter("10-1-1", vote.Invalid)
+	b.Enter("10-1-2", vote.Invalid, Invalid(model.InvalidForged), func(p *ballot.Paper) { p.Items = []string{"lift"} })
+	return b
+}

@@ -1,0 +1,469 @@
+package journey
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+	"gongdi/service/document/papertest"
+)
+
+// smallEstate has twelve homes of 60 ㎡, each with one owner. Owners 1 to 7 stand as the candidates A to G.
+type smallEstate struct {
+	*street
+	id, path string
+	homes    []string
+}
+
+const smallName = "试点小区"
+
+var ownerNames = strings.Fields("测试甲 测试乙 测试丙 测试丁 测试戊 测试己 测试庚 测试辛 测试壬 测试癸 测试子 测试丑")
+
+func openSmallEstate(h *apitest.App) *smallEstate {
+	h.T.Helper()
+	list := "小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人,建成年份\n"
+	for i, name := range ownerNames {
+		list += fmt.Sprintf("%s,试点社区,1栋,1单元,%d,%d0%d,住宅,60,%s,1995\n", smallName, i/2+1, i/2+1, i%2+1, name)
+	}
+	s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
+	id := s.Upload(s.clerk, "/api/v1/staff/roster-imports", "list.csv", []byte(list)).Want(201).Text("estates", 0, "id")
+	s.estates = map[string]string{smallName: id}
+	e := &smallEstate{street: s, id: id, path: "/api/v1/staff/estates/" + id}
+	homes := s.Get(s.clerk, "/api/v1/staff/properties?estate_id="+id).Want(200)
+	for i := range ownerNames {
+		e.homes = append(e.homes, homes.Text("items", i, "id"))
+	}
+	return e
+}
+
+func (e *smallEstate) waitDays(n int) {
+	e.Wait(time.Duration(n) * 24 * time.Hour)
+	e.clerk = e.Staff(model.RoleStreet, apitest.Street)
+}
+
+// election is a question with some of the candidates A to G.
+func (e *smallEstate) election(codes string, seats, alternates int) fields {
+	var options []fields
+	for _, code := range codes {
+		options = append(options, fields{"code": string(code), "label": ownerNames[code-'A'],
+			"property_id": e.homes[code-'A'], "consented": true})
+	}
+	return fields{"kind": "ordinary", "subject": "committee", "title": "选举业主委员会委员", "text": "请选举。",
+		"method": "election", "options": options, "seats": seats, "alternates": alternates}
+}
+
+func yesNo(subject, title string) fields {
+	return fields{"kind": "ordinary", "subject": subject, "title": title, "text": title + "的全文。"}
+}
+
+// chooseOne is a question whose options have the codes A, B and so on.
+func chooseOne(subject string, options ...fields) fields {
+	for i, o := range options {
+		o["code"] = string(rune('A' + i))
+	}
+	q := yesNo(subject, "选择一项")
+	q["method"], q["options"] = "choose_one", options
+	return q
+}
+
+// draftAssembly returns the draft of an assembly that opens at once.
+func (e *smallEstate) draftAssembly(questions ...fields) apitest.Answer {
+	e.T.Helper()
+	return e.Post(e.clerk, "/api/v1/staff/assemblies", fields{
+		"scope": fields{"type": "estate", "id": e.id}, "title": "业主大会会议", "paper_check": "single",
+		"opens_at": e.Now().Add(-time.Minute), "closes_at": e.Now().Add(time.Hour), "motions": questions,
+	}).Want(201)
+}
+
+// hold has an assembly vote and seals it. Owner i ticks ticks[i % len(ticks)] wherever there are options,
+// and agrees elsewhere.
+func (e *smallEstate) hold(ticks string, questions ...fields) (draft apitest.Answer) {
+	e.T.Helper()
+	draft = e.draftAssembly(questions...)
+	path, papers := "/api/v1/staff/assemblies/"+draft.Text("id"), strings.Fields(ticks)
+	e.Post(e.clerk, path+"/publish", nil).Want(200)
+	for i, v := range e.voters(draft.Text("id")) {
+		var answers []fields
+		for n, q := range questions {
+			answer := fields{"motion_id": draft.Text("motions", n, "id"), "choice": "agree"}
+			if q["options"] != nil {
+				answer["options"] = strings.Split(papers[i%len(papers)], "")
+			}
+			answers = append(answers, answer)
+		}
+		voter, _ := homeOf(v)
+		e.Put(e.clerk, path+"/ballots/"+voter,
+			fields{"channel": "paper", "signed_on": e.day(0), "answers": answers}).Want(200)
+	}
+	e.Post(e.clerk, path+"/close", fields{"reason": "全部收回"}).Want(200)
+	e.Wait(time.Second)
+	return draft
+}
+
+func (e *smallEstate) page() apitest.Answer {
+	e.T.Helper()
+	return e.Get(e.clerk, e.path+"/committee").Want(200)
+}
+
+func (e *smallEstate) patch(path string, body fields) apitest.Answer {
+	e.T.Helper()
+	return e.Do(http.MethodPatch, e.clerk, e.path+path, body)
+}
+
+// form has the first two of the elected become the officers.
+func (e *smallEstate) form(more fields) apitest.Answer {
+	e.T.Helper()
+	page := e.page()
+	body := fields{"on": e.day(0), "place": "社区会议室", "term_ends_on": e.day(365),
+		"director": page.Text("elected", "people", 0, "key"), "deputies": []string{page.Text("elected", "people", 1, "key")}}
+	maps.Copy(body, more)
+	return e.Post(e.clerk, e.path+"/committee", body)
+}
+
+// wantTasks compares the rows of 今日待办 on committees and managers, each as "code due overdue".
+func (e *smallEstate) wantTasks(want ...string) {
+	e.T.Helper()
+	var got []string
+	todo := e.Get(e.clerk, "/api/v1/staff/todo").Want(200)
+	for i := range todo.Items("items") {
+		code := todo.Text("items", i, "code")
+		for n := range todo.Items("items", i, "places") {
+			if code == "foundings" || code == "managers" || strings.HasPrefix(code, "committee_") {
+				due, _ := todo.At("items", i, "places", n, "due_on").(string)
+				late := strings.Repeat("overdue", int(todo.Number("items", i, "places", n, "overdue")))
+				got = append(got, strings.TrimSpace(code+" "+due+" "+late))
+			}
+		}
+	}
+	if !slices.Equal(got, want) {
+		e.T.Errorf("tasks are %q, want %q", got, want)
+	}
+}
+
+// wantMembers compares the newest body's list, each as the last character of the name and the office.
+func wantMembers(t testing.TB, page apitest.Answer, want string) {
+	t.Helper()
+	var got []string
+	for i := range page.Items("bodies", 0, "people") {
+		if page.At("bodies", 0, "people", i, "left_on") == nil {
+			got = append(got, strings.TrimPrefix(page.Text("bodies", 0, "people", i, "name"), "测试")+
+				page.Text("bodies", 0, "people", i, "office"))
+		}
+	}
+	if strings.Join(got, " ") != want {
+		t.Errorf("members are %q, want %q", got, want)
+	}
+}
+
+// tiedTicks elect A to D with 12, 11, 10 and 9 votes, and leave E and F tied with 7.
+const tiedTicks = "ABCDE ABCDE ABCDE ABCDE ABCDF ABCDF ABCDF ABCDF ABCEF ABCEF ABDEF AG"
+
+func TestACommitteeIsFoundedAndFiled(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		step := func(code string, body fields) apitest.Answer {
+			return e.Put(e.clerk, e.path+"/founding/steps/"+code, body)
+		}
+		e.Post(e.clerk, e.path+"/founding/abandon", fields{"reason": "撤回"}).Code(409, "no_founding")
+		step("applied", fields{"on": e.day(1)}).Code(422, "invalid_request")
+		opened := step("applied", fields{"on": e.day(-61), "file_ids": []string{e.paperPicture(t)}}).Want(200)
+		e.Get(e.clerk, e.path+"/founding/files/"+opened.Text("founding", "file_ids", 0)).Want(200)
+		e.wantTasks("foundings " + e.day(-1) + " overdue")
+		e.Get(e.clerk, e.path+"/founding/preparers.pdf").Code(409, "no_preparers")
+		group := []fields{{"name": "测试组长", "role": "leader"}, {"name": "测试辛", "role": "owner"}}
+		step("prepared", fields{"on": e.day(-62), "preparers": group}).Code(422, "invalid_request")
+		step("prepared", fields{"on": e.day(-20)}).Code(422, "invalid_request")
+		if got := step("prepared", fields{"on": e.day(-20), "preparers": group}).Want(200); got.Text("founding",
+			"warnings", 0) != "筹备组人数应为单数。" {
+			t.Errorf("%s", got.Raw)
+		}
+		e.Get(e.clerk, e.path+"/founding/preparers.pdf").Want(200)
+		step("posted", fields{"on": e.day(-15)}).Want(200)
+		e.wantTasks("foundings " + e.day(70))
+
+		first := e.hold(tiedTicks, yesNo("rules", "议事规则"), yesNo("rules", "管理规约"), e.election("ABCDEFG", 5, 2))
+		if page := e.page(); page.Number("elected", "lacking") != 1 ||
+			page.At("founding", "steps", 6, "provisional") != true || page.Text("founding", "vote_id") != first.Text("id") {
+			t.Errorf("after the tie: %s", page.Raw)
+		}
+		e.form(nil).Code(409, "too_few_elected")
+		e.waitDays(20)
+		e.hold("F F E", e.election("EF", 1, 0))
+		e.wantTasks("foundings " + e.day(7))
+		if soon := e.Get(e.clerk, "/api/v1/staff/todo"); soon.Text("soon", 0, "event") != "founding_due" {
+			t.Errorf("%s", soon.Raw)
+		}
+		people := e.page()
+		for _, wrong := range []fields{
+			{"on": e.day(-1)}, {"term_ends_on": e.day(5*365 + 2)}, {"director": people.Text("elected", "people", 5, "key")},
+			{"director": people.Text("elected", "people", 1, "key")},
+		} {
+			e.form(wrong).Code(422, "invalid_request")
+		}
+		formed := e.form(fields{"minutes": "每月开会一次。"}).Want(201)
+		wantMembers(t, formed, "甲director 乙deputy 丙member 丁member 己member 戊alternate")
+		if formed.Text("bodies", 0, "source") != "vote" || formed.Text("bodies", 0, "vote_id") != first.Text("id") ||
+			formed.At("elected") != nil {
+			t.Errorf("%s", formed.Raw)
+		}
+		e.Post(e.clerk, e.path+"/founding/abandon", fields{"reason": "撤回"}).Code(409, "committee_formed")
+		e.wantTasks("foundings " + e.day(30))
+
+		body := "/bodies/" + formed.Text("bodies", 0, "id")
+		pdf := e.Get(e.clerk, e.path+body+"/filing.pdf").Want(200).Raw
+		papertest.CheckPDF(t, "filing.pdf", pdf)
+		text := strings.ReplaceAll(strings.Join(papertest.Paragraphs(t, pdf), ""), " ", "")
+		for _, want := range []string{"备案申请表", "应选5名，当选4名", "应选1名，当选1名", "议事规则的全文。", "管理规约的全文。",
+			"推选测试甲为主任，测试乙为副主任。", "每月开会一次。", "1栋1单元302"} {
+			if !strings.Contains(text, want) {
+				t.Errorf("the filing papers lack %q", want)
+			}
+		}
+		e.patch(body, fields{"recorded_on": e.day(-1)}).Code(422, "invalid_request")
+		e.patch(body, fields{"people": []fields{{"name": "测试丑", "office": "member"}}}).Code(422, "invalid_request")
+		e.patch(body, fields{"recorded_on": e.day(0)}).Want(200)
+		e.wantTasks()
+
+		seen := e.Get(e.bind("tenant", e.homes[11], "tenant"), "/api/v1/estates/"+e.id+"/management").Want(200)
+		wantMembers(t, seen, "甲director 乙deputy 丙member 丁member 己member 戊alternate")
+		if seen.Text("bodies", 0, "people", 0, "building") != "1栋" || strings.Contains(string(seen.Raw), "单元") {
+			t.Errorf("residents see the building and no door: %s", seen.Raw)
+		}
+		e.Get(h.Resident("stranger"), "/api/v1/estates/"+e.id+"/management").Code(404, "not_found")
+		e.Get(h.Staff(model.RoleCommunity, e.addCommunity()), e.path+"/committee").Code(404, "not_found")
+	})
+}
+
+// addCommunity imports a home in a second community and returns that community's code.
+func (e *smallEstate) addCommunity() string {
+	list := "小区,社区,楼栋,单元,房号,面积,产权人\n别处小区,别处社区,1栋,1单元,101,60,测试寅\n"
+	e.Upload(e.clerk, "/api/v1/staff/roster-imports", "other.csv", []byte(list)).Want(201)
+	return apitest.Street + "002"
+}
+
+// rankedTicks elect A to E with 12 to 9 votes; F has 7, and is the alternate.
+const rankedTicks = "ABCDE ABCDE ABCDE ABCDE ABCDE ABCDF ABCDF ABCDF ABCEF ABCEF ABDEF ABEFG"
+
+func TestMembersChangeAndATermEnds(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		e.hold(rankedTicks, e.election("ABCDEFG", 5, 2))
+		formed := e.form(nil).Want(201)
+		body := "/bodies/" + formed.Text("bodies", 0, "id")
+		e.patch(body, fields{"recorded_on": e.day(0)}).Want(200)
+		change := func(i int, c fields) apitest.Answer {
+			c["reason"] = "会议决定"
+			return e.patch(body+"/members/"+formed.Text("bodies", 0, "people", i, "id"), c)
+		}
+		change(5, fields{"office": "member"}).Code(409, "no_vacancy")
+		e.Post(e.clerk, staffHomes+e.homes[2]+"/transfer", fields{"owners": []fields{{"name": "测试买家"}},
+			"transferred_on": e.day(0), "reason": "买卖"}).Want(200)
+		e.wantTasks("committee_members")
+		if page := e.page(); page.At("bodies", 0, "people", 2, "sold") != true ||
+			page.At("bodies", 0, "people", 3, "sold") != false {
+			t.Errorf("%s", page.Raw)
+		}
+		change(2, fields{"property_id": e.homes[3]}).Code(422, "invalid_request")
+		change(2, fields{"left_on": e.day(0)}).Want(200)
+		change(2, fields{"office": "director"}).Code(409, "member_left")
+		e.wantTasks("committee_members")
+		change(5, fields{"office": "member"}).Want(200)
+		wantMembers(t, change(3, fields{"office": "director"}).Want(200), "丁director 乙deputy 甲member 戊member 己member")
+		e.wantTasks()
+
+		change(4, fields{"left_on": e.day(0)}).Want(200)
+		e.Post(e.clerk, e.path+"/committee/newcomers", nil).Code(409, "no_newcomers")
+		e.hold("G", e.election("G", 1, 0))
+		wantMembers(t, e.Post(e.clerk, e.path+"/committee/newcomers", nil).Want(200),
+			"丁director 乙deputy 甲member 己member 庚member")
+		e.Post(e.clerk, e.path+"/committee/newcomers", nil).Code(409, "no_newcomers")
+		e.wantTasks()
+
+		self := fields{"mode": "self", "from_residents_fen": 100, "begins_on": e.day(0)}
+		e.Put(e.clerk, e.path+"/management", self).Want(200)
+		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(fields{"estate_id": e.id})).Want(201).Text("id")
+		lacksManagement := func() bool {
+			return strings.Contains(string(e.Get(e.clerk, project+"/page").Want(200).Raw), `"code":"management"`)
+		}
+		e.waitDays(365)
+		if lacksManagement() {
+			t.Error("a committee does not stand on the last day of its term")
+		}
+		e.waitDays(1)
+		if !lacksManagement() {
+			t.Error("an expired committee satisfies the long-term management")
+		}
+		e.Put(e.clerk, e.path+"/management", self).Code(409, "body_missing")
+		if page := e.page(); page.Text("tasks", 0, "code") != "committee_terms" {
+			t.Errorf("%s", page.Raw)
+		}
+		e.wantTasks("committee_terms " + e.page().Text("tasks", 0, "due_on") + " overdue")
+	})
+}
+
+func TestOnlyOneCommitteeStands(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		enter := func() apitest.Answer {
+			return e.Post(e.clerk, e.path+"/bodies", fields{"kind": "committee", "name": "老业委会", "members": 2,
+				"set_up_on": e.day(-400), "file_ids": []string{e.paperPicture(t)}})
+		}
+		old := enter().Want(201)
+		if old.Text("bodies", 0, "source") != "papers" {
+			t.Errorf("%s", old.Raw)
+		}
+		enter().Code(409, "committee_stands")
+		body := "/bodies/" + old.Text("bodies", 0, "id")
+		e.Get(e.clerk, e.path+body+"/filing.pdf").Code(409, "body_from_papers")
+		person := func(name, office string) fields { return fields{"name": name, "office": office} }
+		for _, wrong := range [][]fields{
+			{person("测试甲", "director"), person("测试乙", "director")}, {person("测试甲", "member"), person("测试甲", "member")},
+			{person("测试甲", "member"), person("测试乙", "member"), person("测试丙", "member")}, {person(" ", "member")},
+			{{"name": "测试甲", "office": "member", "property_id": e.homes[1]}},
+		} {
+			e.patch(body, fields{"people": wrong}).Code(422, "invalid_request")
+		}
+		named := e.patch(body, fields{"people": []fields{person("测试辛", "director"), person("测试壬", "member"),
+			person("测试癸", "alternate"), person("测试子", "alternate")}}).Want(200)
+		member := func(i int) string { return body + "/members/" + named.Text("bodies", 0, "people", i, "id") }
+		e.patch(member(1), fields{"left_on": e.day(0), "reason": "辞职"}).Want(200)
+		e.patch(member(3), fields{"office": "member", "reason": "递补"}).Code(409, "alternate_not_next")
+
+		e.hold(rankedTicks, e.election("ABCDEFG", 5, 0))
+		e.Post(e.clerk, e.path+"/founding/abandon", fields{"reason": "选举被撤销"}).Want(200)
+		if page := e.page(); page.At("elected") != nil {
+			t.Errorf("an abandoned election still forms a committee: %s", page.Raw)
+		}
+		e.hold(rankedTicks, e.election("ABCDEFG", 5, 0))
+		rules := e.Get(e.clerk, "/api/v1/staff/committee-rules").Want(200).Body
+		setLeast := func(n int) apitest.Answer {
+			rules["least_members"] = n
+			return e.Put(e.clerk, "/api/v1/staff/committee-rules", rules)
+		}
+		setLeast(13).Code(422, "invalid_request")
+		setLeast(3).Want(204)
+		if least := e.page().Number("rules", "least_members"); least != 3 {
+			t.Errorf("the least size is %v", least)
+		}
+		e.form(nil).Code(409, "committee_stands")
+		if got := e.form(fields{"replace": true}).Want(201); got.At("bodies", 0, "stands") != true ||
+			got.Text("bodies", 1, "ended_on") != e.day(0) {
+			t.Errorf("%s", got.Raw)
+		}
+	})
+}
+
+func TestTheManagerOnRecordIsTheOneThatWon(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		hire := func(company string) apitest.Answer {
+			return e.Put(e.clerk, e.path+"/management", fields{"mode": "company", "company": company, "fee_area_fen": 60,
+				"begins_on": e.day(0)})
+		}
+		companies := func() fields {
+			return chooseOne("hire_manager", fields{"label": "甲物业", "ref": fields{"type": "company"}},
+				fields{"label": "乙物业", "ref": fields{"type": "company"}})
+		}
+		self := fields{"mode": "self", "from_residents_fen": 100, "begins_on": e.day(0)}
+		e.Post(e.clerk, e.path+"/bodies", fields{"kind": "group", "name": "自治小组", "members": 3, "set_up_on": e.day(0),
+			"file_ids": []string{e.paperPicture(t)}}).Want(201)
+		e.hold("A B", companies(), yesNo("hire_manager", "解聘甲物业")) // a tie, and a dismissal under the old subject
+		hire("甲物业").Code(409, "manager_not_hired")
+
+		won := e.hold("B B A", companies())
+		e.wantTasks("managers")
+		hire("甲物业").Code(409, "manager_not_chosen")
+		e.Put(e.clerk, e.path+"/management", self).Code(409, "manager_not_chosen")
+		if got := hire("乙物业").Want(200); got.Text("management", "source") != "vote" ||
+			got.Text("management", "motion_id") != won.Text("motions", 0, "id") {
+			t.Errorf("%s", got.Raw)
+		}
+		e.wantTasks()
+
+		e.hold("A", companies(), yesNo("dismiss_manager", "解聘乙物业"))
+		seen := e.Get(e.bind("tenant", e.homes[0], "tenant"), "/api/v1/estates/"+e.id+"/management").Want(200)
+		if seen.Text("manager", "dismissed_on") != e.day(0) || seen.Text("elected_company") != "甲物业" {
+			t.Errorf("%s", seen.Raw)
+		}
+		hire("乙物业").Code(409, "manager_not_chosen")
+		if got := hire("甲物业").Want(200); got.At("management", "dismissed_on") != nil {
+			t.Errorf("the dismissal of its predecessor ends the new company: %s", got.Raw)
+		}
+
+		e.hold("A", yesNo("dismiss_manager", "解聘甲物业"))
+		if got := e.Get(e.clerk, e.path+"/management").Want(200); got.Text("management", "ends_on") != e.day(0) {
+			t.Errorf("%s", got.Raw)
+		}
+		e.wantTasks("managers")
+		hire("甲物业").Code(409, "manager_not_hired")
+		e.Put(e.clerk, e.path+"/management", self).Want(200)
+		hire("甲物业").Code(409, "manager_not_hired")
+
+		e.hold("B", chooseOne("management_mode", fields{"label": "自治", "ref": fields{"type": "mode", "id": "self"}},
+			fields{"label": "请物业", "ref": fields{"type": "mode", "id": "company"}}))
+		e.Put(e.clerk, e.path+"/management", self).Code(409, "manager_not_chosen")
+		hire("甲物业").Code(409, "manager_not_hired")
+	})
+}
+
+func TestOnlyTheSchemeAndTheLiftThatWonHavePassed(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		scheme := e.scheme(smallName, nil).Text("id")
+		path := schemeOffice + "/" + scheme
+		e.Post(e.clerk, path+"/publish", nil).Want(200)
+		second := e.schemeFor(smallName, fields{"focus": "先修屋面", "reason": "另一种做法"})
+		delete(second, "scope")
+		e.Put(e.clerk, path, second).Want(200)
+		e.Post(e.clerk, path+"/publish", nil).Want(200)
+		version := func(n int) fields {
+			return fields{"label": fmt.Sprint("方案", n), "ref": fields{"type": "scheme", "id": scheme, "version": n}}
+		}
+		e.hold("C", chooseOne("scheme", version(1), version(2), fields{"label": "维持现状"}))
+		if got := e.Get(e.clerk, path).Want(200); got.Text("verdict") != "not_passed" || got.Number("approved_version") != 0 {
+			t.Errorf("an option that names no scheme has won: %s", got.Raw)
+		}
+		e.hold("A A B", chooseOne("scheme", version(1), version(2)))
+		if got := e.Get(e.clerk, path).Want(200); got.Text("verdict") != "not_passed" || got.Number("approved_version") != 1 {
+			t.Errorf("the first version has won: %s", got.Raw)
+		}
+		again := e.draftAssembly(chooseOne("scheme", version(1), version(2))).Text("id")
+		e.Post(e.clerk, "/api/v1/staff/assemblies/"+again+"/publish", nil).Code(409, "scheme_voted")
+
+		w := e.stairwell(smallName)
+		var plans []string
+		var options []fields
+		for _, title := range []string{"方案一", "方案二"} {
+			id := e.Post(e.clerk, lifts, w.variant(fields{"title": title})).Want(201).Text("id")
+			plans = append(plans, id)
+			options = append(options, fields{"label": title, "ref": fields{"type": "lift_plan", "id": id}})
+		}
+		question := chooseOne("lift", options...)
+		question["kind"] = "special"
+		e.hold("B B B A", question)
+		for i, want := range []string{"not_passed", "passed"} {
+			if got := e.Get(e.clerk, lifts+"/"+plans[i]+"/agreement").Want(200); got.Text("verdict") != want {
+				t.Errorf("variant %d: %s", i+1, got.Raw)
+			}
+		}
+
+		raise := func(ticks string) (string, apitest.Answer) {
+			q := chooseOne("fund_raise", options[1], fields{"label": "暂不筹集"})
+			q["kind"] = "special"
+			id := e.hold(ticks, q).Text("motions", 0, "id")
+			return id, e.Post(e.clerk, staffHomes+e.homes[0]+"/maintenance-fund/raises",
+				fields{"amount_fen": 100, "received_on": e.day(0), "reference": "续筹"})
+		}
+		_, refused := raise("B")
+		refused.Code(409, "raise_motion_needed")
+		if id, got := raise("A"); got.Want(201).Text("motion_id") != id {
+			t.Errorf("%s", got.Raw)
+		}
+	})
+}

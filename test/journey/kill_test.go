@@ -1,0 +1,287 @@
+package journey
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+	"gongdi/model"
+	"gongdi/service/evidence"
+)
+
+// buildServer makes the program that tests kill and attack.
+func buildServer(t *testing.T) (binary string) {
+	t.Helper()
+	binary = filepath.Join(t.TempDir(), "gongdi")
+	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", binary, "../..").CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return binary
+}
+
+// A hundred kills, or as many as fit into the time that a run of all tests has
+// for them.
+const (
+	mostKills = 100
+	killingAt = 90 * time.Second
+)
+
+// TestNothingAcknowledgedIsLostWhenTheProcessDies kills the server at random
+// moments of a vote, while lists are imported and exported and a backup is
+// written, and starts it again, over and over. GONGDI_TEST_KILLS=all takes the
+// time for all hundred.
+func TestNothingAcknowledgedIsLostWhenTheProcessDies(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
+	binary := buildServer(t)
+	list := roster(t)
+	dbtest.EachAddress(t, func(t *testing.T, address string) {
+		db, err := store.Open(t.Context(), address)
+		apitest.Check(t, err)
+		s := open(t, apitest.Open(t, db, nil))
+		motion := s.put("临江花园", nil)
+		type phone struct{ token, voter string }
+		var phones []phone
+		for i, v := range s.voters(motion)[:16] {
+			voter, home := homeOf(v)
+			phones = append(phones, phone{s.bind(fmt.Sprint("k-", i), home, "tenant"), voter})
+		}
+		apitest.Check(t, db.Close())
+		server := &victim{t: t, binary: binary, database: address, keyFile: s.KeyFile,
+			settings: []string{"GONGDI_FILES=file:" + s.FilesFolder}}
+		path := "/api/v1/motions/" + motion + "/ballots/"
+		last := make([]int, len(phones)) // the last acknowledged version of each
+		begun, kills := time.Now(), 0
+		for ; kills < mostKills && (os.Getenv("GONGDI_TEST_KILLS") == "all" || time.Since(begun) < killingAt); kills++ {
+			server.start()
+			var work sync.WaitGroup
+			ctx, stop := context.WithCancel(t.Context())
+			for i, p := range phones {
+				work.Go(func() {
+					for n := 0; ctx.Err() == nil; n++ {
+						version, ok := server.cast(ctx, p.token, path+p.voter, []string{"agree", "oppose"}[n%2])
+						if !ok {
+							return
+						}
+						last[i] = max(last[i], version)
+					}
+				})
+			}
+			work.Go(func() { server.upload(ctx, s.clerk, "/api/v1/staff/roster-imports?accept_valid=true", list) })
+			work.Go(func() { server.post(ctx, s.clerk, exportOffice, map[string]any{"kind": "ledger"}, nil) })
+			if kills%10 == 0 {
+				folder := t.TempDir()
+				backingUp, ended := context.WithCancel(ctx)
+				work.Go(func() {
+					defer ended()
+					_ = server.backUp(ctx, filepath.Join(folder, "cut.age"))
+				})
+				waitForBytes(backingUp, folder)
+			} else {
+				time.Sleep(time.Duration(50+rand.IntN(150)) * time.Millisecond)
+			}
+			server.kill()
+			stop()
+			work.Wait()
+		}
+		db, err = store.Open(t.Context(), address)
+		apitest.Check(t, err)
+		defer db.Close()
+		acknowledged := 0
+		for i, p := range phones {
+			var row model.RollVoter
+			apitest.Check(t, db.Read(t.Context()).Raw("SELECT * FROM roll_voters WHERE motion_id = ? AND id = ?", motion,
+				p.voter).Take(&row).Error)
+			var kept int64
+			apitest.Check(t, db.Read(t.Context()).Raw("SELECT COUNT(*) FROM ballots WHERE motion_id = ? AND voter_id = ?",
+				motion, p.voter).Scan(&kept).Error)
+			if row.CurrentVersion < last[i] || kept != int64(row.Version) {
+				t.Errorf("acknowledged version %d, stands %d, kept %d", last[i], row.CurrentVersion, kept)
+			}
+			acknowledged += last[i]
+		}
+		if acknowledged == 0 {
+			t.Error("nothing was cast between the kills")
+		}
+		server.start()
+		defer server.kill()
+		apitest.Check(t, server.backUp(t.Context(), filepath.Join(t.TempDir(), "whole.age")))
+		server.checkResult(s.clerk, motion, db)
+		t.Logf("%d kills, %d casts acknowledged", kills, acknowledged)
+	})
+}
+
+// waitForBytes waits until something has been written into a folder.
+func waitForBytes(ctx context.Context, folder string) {
+	for ; ctx.Err() == nil; time.Sleep(5 * time.Millisecond) {
+		entries, _ := os.ReadDir(folder)
+		for _, entry := range entries {
+			if info, err := entry.Info(); err == nil && info.Size() > 0 {
+				return
+			}
+		}
+	}
+}
+
+// backUp writes a backup while the server works on.
+func (v *victim) backUp(ctx context.Context, to string) error {
+	backup := exec.CommandContext(ctx, v.binary, "backup", to)
+	backup.Env, backup.Stdin = v.process.Env, strings.NewReader("a passphrase of this test\n")
+	if out, err := backup.CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, out)
+	}
+	return nil
+}
+
+// checkResult seals a motion, and holds its tally against the rows and its
+// evidence against itself.
+func (v *victim) checkResult(clerk, motion string, db *store.DB) {
+	v.t.Helper()
+	staff := "/api/v1/staff/motions/" + motion
+	if status := v.post(v.t.Context(), clerk, staff+"/close", map[string]any{"reason": "核对"},
+		nil); status != http.StatusOK {
+		v.t.Fatalf("the result is not sealed: %d", status)
+	}
+	var tally struct{ Agree, Oppose struct{ Heads int64 } }
+	v.get(v.t.Context(), clerk, staff+"/tally", &tally)
+	for choice, counted := range map[string]int64{"agree": tally.Agree.Heads, "oppose": tally.Oppose.Heads} {
+		var stands int64
+		apitest.Check(v.t, db.Read(v.t.Context()).Raw("SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND choice = ?",
+			motion, choice).Scan(&stands).Error)
+		if stands != counted {
+			v.t.Errorf("%s: %d counted, %d stand", choice, counted, stands)
+		}
+	}
+	request, err := http.NewRequestWithContext(v.t.Context(), http.MethodGet, v.url+staff+"/evidence.zip", nil)
+	apitest.Check(v.t, err)
+	request.Header.Set("Authorization", "Bearer "+clerk)
+	response, err := http.DefaultClient.Do(request)
+	apitest.Check(v.t, err)
+	defer response.Body.Close()
+	proof, err := io.ReadAll(response.Body)
+	apitest.Check(v.t, err)
+	report, err := evidence.Verify(bytes.NewReader(proof), int64(len(proof)), nil)
+	apitest.Check(v.t, err)
+	if !report.Sound() {
+		v.t.Errorf("the evidence is not sound: %+v", report.Findings)
+	}
+}
+
+// victim is a server of its own process.
+type victim struct {
+	t                         *testing.T
+	binary, database, keyFile string
+	url                       string
+	settings                  []string // beside the usual
+	mayWait                   bool     // a 503 is an answer: its database is being replaced
+	process                   *exec.Cmd
+}
+
+func (v *victim) start() {
+	v.t.Helper()
+	listener, err := (&net.ListenConfig{}).Listen(v.t.Context(), "tcp", "127.0.0.1:0")
+	apitest.Check(v.t, err)
+	address := listener.Addr().String()
+	apitest.Check(v.t, listener.Close())
+	v.url = "http://" + address
+	v.process = exec.CommandContext(v.t.Context(), v.binary, "serve")
+	v.process.Env = append(os.Environ(), "GONGDI_LISTEN="+address, "GONGDI_DATABASE="+v.database, "GONGDI_RATE_LIMIT=0",
+		"GONGDI_LOG_LEVEL=error", "GONGDI_DATA_KEY_FILE="+v.keyFile, "GONGDI_VOTE_VERSIONS_A_DAY=100000")
+	v.process.Env = append(v.process.Env, v.settings...)
+	v.process.Stderr = os.Stderr
+	apitest.Check(v.t, v.process.Start())
+	for range 3000 { // a machine may be busy
+		if response, err := http.Get(v.url + "/readyz"); err == nil {
+			_ = response.Body.Close()
+			if response.StatusCode == http.StatusOK {
+				return
+			}
+		}
+		time.Sleep(20 * time.Millisecond)
+	}
+	v.t.Fatal("the server did not come up")
+}
+
+func (v *victim) kill() {
+	v.t.Helper()
+	apitest.Check(v.t, v.process.Process.Kill())
+	_ = v.process.Wait()
+}
+
+// cast answers the version that was acknowledged.
+func (v *victim) cast(ctx context.Context, token, path, choice string) (int, bool) {
+	return v.submit(ctx, token, path, `{"choice":"`+choice+`"}`)
+}
+
+// submit is cast with a whole body.
+func (v *victim) submit(ctx context.Context, token, path, body string) (int, bool) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodPut, v.url+path, strings.NewReader(body))
+	if err != nil {
+		return 0, false
+	}
+	request.Header.Set("Authorization", "Bearer "+token)
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return 0, false // killed meanwhile
+	}
+	defer response.Body.Close()
+	content, err := io.ReadAll(response.Body)
+	var answer struct{ Receipt struct{ Version int } }
+	if err != nil || json.Unmarshal(content, &answer) != nil {
+		return 0, false
+	}
+	if response.StatusCode == http.StatusServiceUnavailable && v.mayWait {
+		return 0, false
+	}
+	if response.StatusCode != http.StatusOK {
+		v.t.Errorf("%d %s", response.StatusCode, content)
+		return 0, false
+	}
+	return answer.Receipt.Version, true
+}
+
+// TestNobodyIsFoundInTheDatabaseFile searches the file and its log for what
+// the list says about people.
+func TestNobodyIsFoundInTheDatabaseFile(t *testing.T) {
+	dbtest.EachAddress(t, func(t *testing.T, address string) {
+		path, embedded := strings.CutPrefix(address, "sqlite:")
+		if !embedded {
+			t.Skip("a server's files are its own")
+		}
+		db, err := store.Open(t.Context(), address)
+		apitest.Check(t, err)
+		s := open(t, apitest.Open(t, db, nil))
+		motion := s.put("临江花园", nil)
+		voter, home := homeOf(s.voters(motion)[0])
+		token := s.bind("somebody", home, "tenant")
+		s.Put(token, "/api/v1/motions/"+motion+"/ballots/"+voter, map[string]any{"choice": "agree",
+			"comment": "王小明的意见"}).Want(200)
+		apitest.Check(t, db.Close())
+		var stored []byte
+		for _, file := range []string{path, path + "-wal"} {
+			content, err := os.ReadFile(file)
+			if err == nil {
+				stored = append(stored, content...)
+			}
+		}
+		for _, secret := range append(people(t), token, "王小明的意见") {
+			if bytes.Contains(stored, []byte(secret)) {
+				t.Errorf("found a text of %d characters that nobody may read", len([]rune(secret)))
+			}
+		}
+	})
+}

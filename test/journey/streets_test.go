@@ -1,0 +1,277 @@
+package journey
+
+import (
+	"bytes"
+	"net/http"
+	"strings"
+	"testing"
+
+	"gorm.io/gorm"
+
+	"gongdi/api/apitest"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/document/papertest"
+	"gongdi/service/messages"
+)
+
+const (
+	secondStreet = "520523002"
+	staffAPI     = "/api/v1/staff/"
+)
+
+type object = map[string]any
+
+// twoStreets are two streets that each have a clerk and an estate 临江里, and the county's administrator.
+type twoStreets struct {
+	first, second *street
+	admin         string
+}
+
+func listIn(t *testing.T, community string) []byte {
+	return workbook(t, []any{"社区", "小区名称", "楼栋", "房号", "专有部分面积", "产权人", "建成年份"},
+		[]any{community, "临江里", "1栋", "101", "80.50", "测试甲", 2003})
+}
+
+func openTwo(t *testing.T, h *apitest.App) twoStreets {
+	t.Helper()
+	w := twoStreets{admin: h.Staff(model.RoleAdmin, apitest.Street[:6])}
+	h.Post(w.admin, staffAPI+"areas", object{"code": secondStreet, "name": "岩孔镇"}).Want(http.StatusCreated)
+	begin := func(code string) *street {
+		s := &street{App: h, clerk: h.Staff(model.RoleStreet, code)}
+		list := h.Upload(s.clerk, importsPath, "list.xlsx", listIn(t, "新城社区")).Want(http.StatusCreated)
+		s.estates = map[string]string{"临江里": list.Text("estates", 0, "id")}
+		return s
+	}
+	w.first, w.second = begin(apitest.Street), begin(secondStreet)
+	return w
+}
+
+func (s *street) onlyHome() string {
+	return s.Get(s.clerk, staffAPI+"properties?estate_id="+s.estates["临江里"]).Text("items", 0, "id")
+}
+
+// says fails unless an answer holds a text, and none of some others.
+func says(a apitest.Answer, text string, never ...string) {
+	a.T.Helper()
+	if !bytes.Contains(a.Raw, []byte(text)) {
+		a.T.Errorf("no %s in %.600s", text, a.Raw)
+	}
+	for _, other := range never {
+		if bytes.Contains(a.Raw, []byte(other)) {
+			a.T.Errorf("%s in %.600s", other, a.Raw)
+		}
+	}
+}
+
+func TestTheOnlyStreetsAdministratorAddsAnother(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		admin, colleague := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleAdmin, apitest.Street)
+		countyWide := h.Staff(model.RoleStreet, "520523")
+		add := func(code, name string) apitest.Answer {
+			return h.Post(admin, staffAPI+"areas", object{"code": code, "name": name})
+		}
+		add(secondStreet, "岩孔镇").Code(403, "county_admin_needed")
+		says(h.Get(admin, staffAPI+"county"), `"may_adopt":true`)
+		h.Post(admin, staffAPI+"county/administrator", nil).Want(204)
+		h.Post(colleague, staffAPI+"county/administrator", nil).Code(403, "county_admin_needed")
+		for _, code := range []string{"", "520523", "52052300", "520524002", "52052300x", "520523009001"} {
+			says(add(code, "岩孔镇").Want(422), "body.code")
+		}
+		says(add(secondStreet, "岩 孔").Want(422), "body.name")
+		add(secondStreet, "鼓场街道").Code(409, "area_exists")
+		add(apitest.Street, "岩孔镇").Code(409, "area_exists")
+		add(secondStreet, " 岩孔镇 ").Want(201)
+		add(secondStreet+"001", "永丰社区").Want(201)
+
+		if area := h.Get(countyWide, staffAPI+"session").Text("area"); area != apitest.Street {
+			t.Errorf("a clerk now acts in %s", area)
+		}
+		account := object{"username": "second", "password": apitest.Password, "role": "street", "area": "520523"}
+		h.Post(admin, staffAPI+"accounts", account).Want(422)
+		account["area"] = secondStreet
+		h.Post(colleague, staffAPI+"accounts", account).Want(422)
+		h.Post(admin, staffAPI+"accounts", account).Want(201)
+
+		h.Do(http.MethodPatch, colleague, staffAPI+"areas/"+secondStreet, object{"name": "别处"}).Want(404)
+		h.Put(colleague, staffAPI+"system/backup-settings", object{}).Code(403, "forbidden")
+		h.Post(countyWide, staffAPI+"calendar/notices", object{}).Code(403, "forbidden")
+		says(h.Get(colleague, staffAPI+"session"), "accounts.manage", "system.", "county.manage", "calendar.edit")
+	})
+}
+
+func TestWhatAStreetSetsIsItsOwn(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w := openTwo(t, h)
+		presets := h.Get(w.first.clerk, staffAPI+"lift-presets")
+		weights := object{}
+		for _, row := range h.Get(w.first.clerk, staffAPI+"assessment-weights").Items("items") {
+			if row := row.(object); row["kind"] == "department" {
+				weights[row["indicator"].(string)] = 0
+			}
+		}
+		weights["cases_in_time"] = 100
+		for _, c := range []struct {
+			write, read, shows string
+			body               any
+		}{
+			{"PUT publicity-terms/result", "publicity-terms", `"least_days":23`, object{"least_days": 23}},
+			{"PUT complaint-categories/gas", "complaint-categories", `"resolve_working_days":23`,
+				object{"department": "water", "resolve_working_days": 23}},
+			{"PUT departments/street", "departments", "19900000023",
+				object{"name": "岩孔镇人民政府", "contact_phone": "19900000023"}},
+			{"PUT emergency-numbers", "emergency-numbers", "7200023",
+				object{"danger": "gas", "label": "燃气抢修", "number": "7200023"}},
+			{"PUT scheme-catalogue/classes/own", "scheme-catalogue", "自定类", object{"name": "自定类", "position": 9}},
+			{"PUT scheme-catalogue/contents/well", "scheme-catalogue", "水井",
+				object{"part": 1, "class": "own", "name": "水井", "unit": "口", "position": 9}},
+			{"PUT lift-presets/" + presets.Text("items", 0, "id"), "lift-presets", "本镇办法",
+				object{"name": "本镇办法", "source": "镇政府", "sharing": presets.At("items", 0, "sharing")}},
+			{"DELETE lift-presets/" + presets.Text("items", 1, "id"), "lift-presets", `"total":2`, nil},
+			{"POST assessment-weights", "assessment-weights", `"weight":100`,
+				object{"kind": "department", "from": w.first.day(1), "weights": weights}},
+		} {
+			before := h.Get(w.first.clerk, staffAPI+c.read).Raw
+			method, path, _ := strings.Cut(c.write, " ")
+			if a := h.Do(method, w.second.clerk, staffAPI+path, c.body); a.Status > 299 {
+				t.Fatalf("%s: %s", c.write, a.Raw)
+			}
+			says(h.Get(w.second.clerk, staffAPI+c.read), c.shows, "鼓场")
+			if after := h.Get(w.first.clerk, staffAPI+c.read).Raw; !bytes.Equal(before, after) {
+				t.Errorf("%s reaches the other street: %.400s", c.write, after)
+			}
+		}
+		notice := func(s *street) apitest.Answer {
+			return h.Post(s.clerk, staffAPI+"notices", object{"kind": "publicity", "subject": "result", "title": "结果",
+				"body": "正文", "publicity_days": 7, "audience": object{"type": "estate", "id": s.estates["临江里"]}})
+		}
+		notice(w.first).Want(201)
+		notice(w.second).Code(422, "publicity_short")
+
+		h.Put(w.second.clerk, staffAPI+"departments/water", object{"name": "水务站"}).Code(403, "county_setting")
+		h.Put(w.second.clerk, staffAPI+"complaint-categories/gas", object{"label": "煤气"}).Code(403, "county_setting")
+		h.Put(w.admin, staffAPI+"complaint-categories/gas", object{"department": "housing"}).Want(204)
+		smell := object{"text": "楼道有煤气味", "kind": "complaint", "channel": "call"}
+		says(h.Post(w.first.clerk, staffAPI+"complaints", smell).Want(201), "县住房和城乡建设局", "7200023")
+		says(h.Post(w.second.clerk, staffAPI+"complaints", smell).Want(201), "县水务局")
+		says(h.Post(h.Resident("passer-by"), "/api/v1/complaint-suggestions",
+			object{"text": "楼道有煤气味", "estate_id": w.second.estates["临江里"]}), "7200023")
+	})
+}
+
+func TestResidentsMeetTheirOwnStreet(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w := openTwo(t, h)
+		home := w.second.onlyHome()
+		own := h.Get("", "/api/v1/public/privacy?property_id="+home)
+		says(own, "金沙县岩孔镇人民政府", "鼓场")
+		says(h.Get("", "/api/v1/public/privacy"), "您房屋所在地的街道办事处", "鼓场", "岩孔")
+		resident := h.Resident("second")
+		bind := func(version string) apitest.Answer {
+			return h.Post(resident, "/api/v1/me/bindings", object{"property_id": home, "name": "测试乙",
+				"relation": "tenant", "privacy_version": version})
+		}
+		lamp := object{"text": "楼道灯不亮"}
+		says(h.Post(resident, "/api/v1/complaints", lamp).Want(422), "body.estate_id")
+		bind(h.Get("", "/api/v1/public/privacy?area="+apitest.Street).Text("version")).Code(422, "privacy_not_accepted")
+		bind(own.Text("version")).Want(201)
+		w.first.bind("first", w.first.onlyHome(), "tenant") // by the general notice
+
+		says(h.Post(resident, "/api/v1/complaints", lamp).Want(201), "岩孔镇人民政府", "鼓场")
+		h.Post(h.Resident("first"), "/api/v1/complaints", lamp).Want(201)
+		says(h.Get(w.first.clerk, staffAPI+"complaints"), `"total":1`, "岩孔")
+		says(h.Get(h.Staff(model.RoleCounty, "520523"), staffAPI+"overview"), `"label":"各街道办事处"`)
+		h.Do(http.MethodPatch, w.admin, staffAPI+"areas/"+secondStreet, object{"name": "岩孔街道"}).Want(200)
+		says(h.Get(w.second.clerk, staffAPI+"overview"), "岩孔街道办事处", "岩孔镇", "鼓场")
+		says(h.Get(resident, "/api/v1/complaint-categories"), "岩孔街道办事处", "鼓场")
+
+		apitest.Check(t, store.Tx(t.Context(), h.DB, func(tx *gorm.DB) error {
+			notification := messages.Notification{Kind: "binding", AboutType: "binding", AboutID: "b", Text: "消息"}
+			if err := messages.Send(tx, []string{h.Get(resident, "/api/v1/me").Text("id")}, notification, h.Now()); err != nil {
+				return err
+			}
+			return tx.Exec("UPDATE resident_tidings SET push_state = 'dead' WHERE about_id = 'b'").Error
+		}))
+		dead := h.Get(w.second.clerk, staffAPI+"messages/dead")
+		says(dead, `"name_masked":"测*乙","property_id":"`+home)
+		says(h.Get(w.first.clerk, staffAPI+"messages/dead"), `"total":0`)
+		h.Post(w.first.clerk, staffAPI+"messages/"+dead.Text("items", 0, "id")+"/resend", nil).Want(409)
+		says(h.Post(w.first.clerk, staffAPI+"messages/resend", nil), `"resent":0`)
+		says(h.Post(w.second.clerk, staffAPI+"messages/resend", nil), `"resent":1`)
+	})
+}
+
+func TestListsAndNumbersStayInTheirStreet(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w := openTwo(t, h)
+		tickets := workbook(t, ticketHeads, []any{"BJ-1", "", "", "求助", "楼道灯不亮", "", "临江里"})
+		for _, s := range []*street{w.first, w.second} {
+			says(h.Upload(s.clerk, imports, "a.xlsx", tickets), `"filed":1`, "ticket_reused")
+			says(h.Upload(s.clerk, imports, "a.xlsx", tickets), `"known":1`)
+			project := object{"estate_id": s.estates["临江里"], "number": "1", "batch_year": 2025, "party": "street"}
+			h.Post(s.clerk, staffAPI+"projects", project).Want(201)
+			project["batch_year"] = 2026
+			h.Post(s.clerk, staffAPI+"projects", project).Want(409)
+		}
+		says(h.Get(w.second.clerk, staffAPI+"projects"), "岩孔镇人民政府", "鼓场")
+		h.Upload(w.second.clerk, importsPath, "a.xlsx", listIn(t, "金沙县鼓场街道新城社区")).Code(403, "outside_area")
+
+		h.Do(http.MethodPatch, w.admin, staffAPI+"areas/"+secondStreet+"001", object{"name": "永丰社区"}).Want(200)
+		h.Upload(w.second.clerk, importsPath, "a.xlsx", listIn(t, "新城社区")).Want(201)
+		says(h.Get(w.second.clerk, staffAPI+"estates"), `"total":1`, "新城")
+	})
+}
+
+func TestARetiredDepartmentGetsNoCase(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
+		retire := func(code string) apitest.Answer {
+			return h.Do(http.MethodDelete, s.clerk, staffAPI+"departments/"+code, nil)
+		}
+		file := func() apitest.Answer {
+			return h.Post(s.clerk, staffAPI+"complaints", object{"text": "电表坏了", "category": "power",
+				"kind": "complaint", "channel": "call"}).Want(201)
+		}
+		id := file().Text("id")
+		retire("street").Code(409, "department_needed")
+		says(retire("power_supply").Code(409, "department_needed"), "还有 1 件")
+		h.Post(s.clerk, cases+id+"/refuse", word("reason", "litigation")).Want(200)
+		retire("power_supply").Want(204)
+		retire("power_supply").Want(404)
+		says(file(), "鼓场街道办事处", "供电局")
+		says(h.Get(s.clerk, staffAPI+"departments"), "县水务局", "供电局")
+		says(h.Get(s.clerk, staffAPI+"complaint-statistics?by=department"), "金沙供电局")
+	})
+}
+
+func TestTheCountysProfileReachesFiguresAndPapers(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w := openTwo(t, h)
+		clerk := w.second.clerk
+		month, _, _ := lastMonth(h)
+		table := staffAPI + "assessments/" + month
+		item := object{"unit": object{"kind": "community", "code": secondStreet + "001"}, "points": 2.75, "reason": "走访认真"}
+		h.Post(clerk, table+"/items", item).Want(201)
+		says(h.Post(clerk, table+"/freeze", nil), `"score":2.75`)
+		says(h.Get(clerk, staffAPI+"project-candidates?verdict=not_eligible"), "临江里")
+
+		profile := object{"policy_title": "《老旧小区改造实施细则》", "policy_number": "测政办〔2026〕1号", "built_until": 2005,
+			"hide_ranks": true}
+		h.Put(h.Staff(model.RoleAdmin, secondStreet), staffAPI+"county", profile).Want(403)
+		h.Put(w.admin, staffAPI+"county", profile).Want(200)
+		const cited = "《老旧小区改造实施细则》（测政办〔2026〕1号）"
+		says(h.Get(clerk, staffAPI+"project-candidates?verdict=not_eligible"), `"total":0`)
+		says(h.Get(clerk, staffAPI+"estates/"+w.second.estates["临江里"]+"/eligibility"), cited, "金府办")
+		says(h.Get(clerk, staffAPI+"motions/"+w.second.put("临江里", nil)), cited, "金府办")
+
+		says(h.Get(clerk, table), `"ranks_hidden":true`, "2.75", "走访认真", `"weight":1`, `"weight":2`)
+		says(h.Get(clerk, table+"/items"), `"total":0`)
+		h.Post(clerk, table+"/items", item).Code(409, "ranks_hidden")
+		printed := strings.Join(papertest.Paragraphs(t, h.Get(clerk, table+"/bulletin.pdf").Want(200).Raw), "")
+		says(apitest.Answer{T: t, Raw: []byte(printed)}, "测政办", "名次", "排名", "得分", "2.75", "金府办", "鼓场")
+
+		profile["hide_ranks"] = false
+		h.Put(w.admin, staffAPI+"county", profile).Want(200)
+		says(h.Get(clerk, table), `"score":2.75`)
+	})
+}
