@@ -7,8 +7,11 @@ import LogIn from './session/LogIn.vue'
 import LogInAgain from './session/LogInAgain.vue'
 import NewPassword from './session/NewPassword.vue'
 import SideMenu from './parts/SideMenu.vue'
+import BackupWarning from './system/BackupWarning.vue'
+import SponsorLine from './system/SponsorLine.vue'
 
 const GridPage = defineAsyncComponent(() => import('./grid/GridPage.vue')) // on the phone, in the stairwell
+const GridAccount = defineAsyncComponent(() => import('./session/GridAccount.vue'))
 
 const ready = ref(false)
 reopenSession().finally(() => (ready.value = true))
@@ -28,15 +31,19 @@ onErrorCaptured((error) => {
 
 <template>
   <template v-if="ready">
-    <GridPage v-if="isGrid" />
+    <RouterView v-if="$route.path === '/setup'" :key="$route.fullPath" />
+    <GridAccount v-else-if="isGrid && session.member && $route.path === '/account'" />
+    <GridPage v-else-if="isGrid" />
     <LogIn v-else-if="!session.member" />
     <NewPassword v-else-if="session.member.must_change_password" />
     <div v-else class="office">
       <SideMenu :member="session.member" />
       <main id="content">
-        <p v-if="broken" class="told" role="alert">这一页有一处没有显示出来，请重新打开。</p>
-        <p v-if="unanswered.size" class="told" role="status">有的内容还没有取到，正在再试。您填写的内容还在。</p>
+        <p v-if="broken" class="told" role="alert">页面部分内容显示失败，请刷新。</p>
+        <p v-if="unanswered.size" class="told" role="status">部分内容加载失败，正在重试。您填写的内容还在。</p>
+        <BackupWarning v-if="session.member.rights.includes('system.read')" :may-manage="session.member.rights.includes('system.manage')" />
         <RouterView :key="String($route.meta.stays ?? $route.path)" />
+        <SponsorLine />
       </main>
     </div>
     <LogInAgain v-if="session.ended && session.member" :member="session.member" />

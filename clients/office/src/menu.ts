@@ -11,8 +11,8 @@ interface Entry {
 const GROUPS: Entry[][] = [
   [
     { path: '/today', words: '今日待办', right: 'todo.read' },
-    { path: '/motions', words: '表决', right: 'motions.read' },
-    { path: '/notices', words: '公告公示', right: 'notices.write', within: ['/meetings'] },
+    { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies'] },
+    { path: '/notices', words: '公告公示', right: 'notices.write', within: ['/meetings', '/messages'] },
     { path: '/complaints', words: '投诉', right: 'complaints.read' },
     { path: '/surveys', words: '问卷', right: 'surveys.read' },
     { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
@@ -27,7 +27,9 @@ const GROUPS: Entry[][] = [
   ],
   [
     { path: '/exports', words: '导出', right: 'exports.run' },
-    { path: '/settings', words: '设置', right: 'calendar.edit' },
+    { path: '/system', words: '系统状态', right: 'system.manage' },
+    { path: '/settings', words: '设置', right: 'complaints.routing' },
+    { path: '/areas', words: '辖区', right: 'areas.manage' },
     { path: '/accounts', words: '账号', right: 'accounts.manage' },
     { path: '/audit', words: '操作记录', right: 'audit.read' },
   ],

@@ -39,6 +39,16 @@ export function day(instant: string | Date, now: Date = new Date()): string {
   return (sameYear ? '' : at.year + '年') + `${at.month}月${at.day}日`
 }
 
+/** 2027年1月18日, for whatever is published, printed or confirmed: it is read on other days too. */
+export function fullDay(instant: string | Date): string {
+  const at = inChina(instant)
+  return `${at.year}年${at.month}月${at.day}日`
+}
+export const fullDayAndTime = (instant: string | Date) => `${fullDay(instant)} ${inChina(instant).time}`
+
+/** When something starts that is published now: a start in the past is a start at once. */
+export const startWords = (instant: string) => (new Date(instant) <= new Date() ? '马上开始' : fullDayAndTime(instant) + ' 开始')
+
 export const dayAndTime = (instant: string | Date) => `${day(instant)} ${inChina(instant).time}`
 export const timeOf = (instant: string | Date) => inChina(instant).time
 export const weekday = (instant: string | Date) => inChina(instant).weekday

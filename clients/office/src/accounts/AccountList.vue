@@ -19,7 +19,8 @@ const SIZE = 50
 const page = ref(1)
 const accounts = useQuery(() => want(api.GET('/api/v1/staff/accounts', { params: { query: { page: page.value, page_size: SIZE } } })))
 const areas = useQuery(loadAreas)
-const areaName = (code: string) => areas.data.value?.find((a) => a.code === code)?.name ?? code
+const nameOf = (code: string) => areas.data.value?.find((a) => a.code === code)?.name
+const areaName = (code: string) => (code.length > 9 ? (nameOf(code.slice(0, 9)) ?? '') : '') + (nameOf(code) ?? code)
 const chosen = ref<Account>()
 const asked = ref<'' | 'new' | 'password' | 'disable' | 'restore' | 'totp'>('')
 
@@ -42,7 +43,7 @@ async function act(step: 'disable' | 'restore' | 'reset-totp', reason: string) {
 </script>
 
 <template>
-  <PageHead title="账号" lead="谁离开岗位，当天停用。"><button class="go" @click="ask('new')">新建账号</button></PageHead>
+  <PageHead title="账号" lead="人员离岗当天应停用账号。"><button class="go" @click="ask('new')">新建账号</button></PageHead>
   <section class="card">
     <LoadState :data="accounts.data.value" :failed="accounts.failed.value" @again="accounts.refresh">
       <table class="t">
@@ -52,9 +53,9 @@ async function act(step: 'disable' | 'restore' | 'reset-totp', reason: string) {
             <td>{{ a.name }}</td><td>{{ a.username }}</td><td>{{ CODES.role[a.role] }}</td><td class="soft">{{ areaName(a.area) }}</td>
             <td>
               <span v-if="a.disabled_at" class="tag none">{{ day(a.disabled_at) }}停用</span>
-              <span v-else-if="a.awaits_confirmation" class="tag wait">等另一位管理员确认</span>
+              <span v-else-if="a.awaits_confirmation" class="tag wait">待其他管理员确认</span>
               <span v-else-if="a.locked_until" class="tag late">输错密码，锁定中</span>
-              <span v-else-if="a.must_change_password" class="tag wait">还没有换过密码</span>
+              <span v-else-if="a.must_change_password" class="tag wait">未修改初始密码</span>
               <span v-else class="tag done">在用</span>
               <small v-if="a.wechat_linked_at" class="soft"> {{ day(a.wechat_linked_at) }}起可用微信登录</small>
             </td>
@@ -77,7 +78,7 @@ async function act(step: 'disable' | 'restore' | 'reset-totp', reason: string) {
   <AccountForm v-if="asked === 'new'" @close="asked = ''" @made="done" />
   <PasswordReset v-if="asked === 'password'" :account="chosen!" @close="asked = ''" @done="done" />
   <DeedDialog v-if="asked === 'disable'" title="停用这个账号？" deed="停用" stay="不停用" reason="停用的原因" :run="(r) => act('disable', r)" @close="asked = ''">
-    <p>{{ chosen!.name }}（{{ chosen!.username }}）马上退出登录，不能再进来。</p>
+    <p>{{ chosen!.name }}（{{ chosen!.username }}）立即退出登录，且不能再登录。</p>
   </DeedDialog>
   <DeedDialog v-if="asked === 'restore'" title="恢复这个账号？" deed="恢复" stay="不恢复" reason="恢复的原因" :run="(r) => act('restore', r)" @close="asked = ''">
     <p>{{ chosen!.name }}（{{ chosen!.username }}）可以用原来的密码登录。</p>

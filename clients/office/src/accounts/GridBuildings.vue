@@ -38,7 +38,7 @@ const store = useAction(async () => {
       </LoadState>
       <p class="hint">共选了 {{ chosen.length }} 栋，可以换一个小区接着选。</p>
       <ActionNote :refused="store.refused.value" />
-      <p class="ends"><button type="button" @click="$emit('close')">返回</button><button class="go" :disabled="store.busy.value">存好</button></p>
+      <p class="ends"><button type="button" @click="$emit('close')">返回</button><button class="go" :disabled="store.busy.value">保存</button></p>
     </form>
   </ModalDialog>
 </template>

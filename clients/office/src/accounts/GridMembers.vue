@@ -16,12 +16,12 @@ const chosen = ref<string>()
   </PageHead>
   <section class="card">
     <LoadState :data="members.data.value" :failed="members.failed.value" @again="members.refresh">
-      <p v-if="!members.data.value?.total">还没有网格员的账号，请街道管理员新建。</p>
+      <p v-if="!members.data.value?.total">暂无网格员账号，请街道管理员新建。</p>
       <table v-else class="t">
         <thead><tr><th>网格员</th><th>楼栋</th><td /></tr></thead>
         <tbody>
           <tr v-for="m in members.data.value.items" :key="m.id">
-            <td>{{ m.username }}</td><td>{{ m.buildings.map((b) => b.estate + b.label).join('、') || '还没有分配' }}</td>
+            <td>{{ m.username }}</td><td>{{ m.buildings.map((b) => b.estate + b.label).join('、') || '未分配' }}</td>
             <td class="n"><button class="link" @click="chosen = m.id">分配楼栋</button></td>
           </tr>
         </tbody>

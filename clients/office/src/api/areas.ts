@@ -1,4 +1,5 @@
 import { api, want, type Schema } from './client'
+import { useQuery } from './query'
 
 export type Area = Schema['StaffAreaBody'] & { depth: number }
 
@@ -7,3 +8,6 @@ export async function loadAreas(): Promise<Area[]> {
   const flat = (area: Schema['StaffAreaBody'], depth: number): Area[] => [{ ...area, depth }, ...area.children.flatMap((child) => flat(child as Schema['StaffAreaBody'], depth + 1))]
   return (await want(api.GET('/api/v1/staff/areas'))).flatMap((area) => flat(area, 0))
 }
+
+/** The county with its profile, and what the reader may change of it. */
+export const useCounty = () => useQuery(() => want(api.GET('/api/v1/staff/county')))

@@ -15,12 +15,17 @@ async function send(request: Request): Promise<Response> {
   if (write) request.headers.set('Idempotency-Key', keyOf(write))
   const again = request.clone()
   let answer = await fetch(withToken(request))
-  if (answer.status === 401 && new URL(request.url).pathname !== LOG_IN) {
+  if (new URL(request.url).pathname !== LOG_IN && (await needsLogIn(answer))) {
     await waitForLogIn()
     answer = await fetch(withToken(again))
   }
   if (answer.status < 500) unanswered.delete(write)
   return answer
+}
+
+/** Outside the staff networks an ended session is refused like a stranger; a grid worker logs in again. */
+async function needsLogIn(answer: Response): Promise<boolean> {
+  return answer.status === 401 || (answer.status === 403 && (await answer.clone().text()).includes('"network_not_allowed"'))
 }
 
 function withToken(request: Request): Request {
@@ -49,7 +54,7 @@ type Answer<T> = Promise<{ data?: T; error?: unknown; response: Response }>
 /** The data of an answer; anything else is thrown as a Refusal with the server's own words. */
 export async function want<T>(call: Answer<T>): Promise<T> {
   const { data, error, response } = await call.catch(() => {
-    throw new Refusal(0, 'not_reached', '没有连上。您填写的内容还在，请再试一次。')
+    throw new Refusal(0, 'not_reached', '网络连接失败。您填写的内容还在，请再试一次。')
   })
   if (!response.ok) throw refusalOf(response, error as Problem | undefined)
   return data as T

@@ -30,6 +30,13 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
     saveSoon()
   })
 
+  /** Waits until what is on the screen is stored; false when that was refused. */
+  async function stored(): Promise<boolean> {
+    while (save.busy.value) await new Promise((resume) => setTimeout(resume, 50))
+    if (changed.value) await save.run()
+    return !changed.value
+  }
+
   function key(event: KeyboardEvent) {
     if (event.key.toLowerCase() !== 's' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -41,5 +48,5 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
     clearTimeout(timer)
     if (changed.value && isComplete()) void save.run()
   })
-  return { save, changed, saveSoon }
+  return { save, changed, saveSoon, stored }
 }

@@ -4,7 +4,10 @@ type Download = Promise<{ data?: unknown; error?: unknown; response: Response }>
 
 /** Saves a file that the server makes, under the name that the server gives it. */
 export async function saveFile(call: Download, name: string) {
-  const blob = (await want(call)) as Blob
+  saveBlob((await want(call)) as Blob, name)
+}
+
+export function saveBlob(blob: Blob, name: string) {
   const link = document.createElement('a')
   link.href = URL.createObjectURL(blob)
   link.download = name

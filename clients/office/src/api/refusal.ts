@@ -24,12 +24,12 @@ export class Refusal extends Error {
 
 export function refusalOf(response: Response, problem: Problem = {}): Refusal {
   const wait = Number(response.headers.get('Retry-After')) || 0
-  const words = problem.detail || '没有办成，请过一会儿再试。您填写的内容还在。'
+  const words = problem.detail || '操作失败，请稍后重试。您填写的内容还在。'
   return new Refusal(response.status, problem.code ?? '', words, wait, problem)
 }
 
 export function asRefusal(error: unknown): Refusal {
   if (error instanceof Refusal) return error
   console.error(error) // a mistake of this program
-  return new Refusal(0, 'unexpected', '这一步没有办成，请重新打开这一页再试。')
+  return new Refusal(0, 'unexpected', '操作失败，请刷新页面后重试。')
 }

@@ -21,6 +21,8 @@ const isOver = computed(() => choices.some((p) => p.code === period.value && p.i
 const params = computed(() => ({ path: { period: period.value } }))
 const table = useQuery(() => want(api.GET('/api/v1/staff/assessments/{period}', { params: params.value })))
 const units = computed(() => [...(table.data.value?.units ?? [])].sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)))
+const hidden = computed(() => !!table.data.value?.ranks_hidden)
+const hasData = (u: Schema['StaffAssessedBody']) => u.indicators?.some((i) => !i.evidence.no_data)
 const ranked = computed(() => units.value.filter((u) => u.rank))
 const unranked = computed(() => units.value.filter((u) => !u.rank))
 const chosen = ref('')
@@ -37,7 +39,8 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
 
 <template>
   <PageHead title="考核与督查">
-    <select v-model="period" class="in" aria-label="哪一期"><option v-for="p in choices" :key="p.code" :value="p.code">{{ p.words }}</option></select>
+    <select v-model="period" class="in" aria-label="考核期"><option v-for="p in choices" :key="p.code" :value="p.code">{{ p.words }}</option></select>
+    <RouterLink v-if="conducts && table.data.value && !hidden" class="button" to="/assessments/weights">考核权重</RouterLink>
     <button v-if="table.data.value?.frozen" :disabled="bulletin.busy.value" @click="bulletin.run">打印通报</button>
     <button v-if="conducts && isOver" class="go" @click="freezing = true">{{ table.data.value?.frozen ? '重新确定' : '确定这一期' }}</button>
   </PageHead>
@@ -46,32 +49,33 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
   <LoadState :data="table.data.value" :failed="table.failed.value" thing="这一期的考核" @again="table.refresh">
     <div class="cols">
       <section class="card">
-        <h2>排名 <small>{{ table.data.value!.frozen ? '已确定' : dayAndTime(table.data.value!.as_of) + ' 的数字，暂定' }}</small></h2>
+        <h2>{{ hidden ? '考核单位' : '排名' }} <small>{{ table.data.value!.frozen ? '已确定' : dayAndTime(table.data.value!.as_of) + ' 的数字，暂定' }}</small></h2>
         <p v-if="!units.length" class="soft">这一期没有考核的单位。</p>
         <table class="t tight">
           <tbody>
             <tr v-for="u in ranked" :key="u.unit.code">
               <td class="n">{{ u.rank }}</td><td><button class="link" :aria-pressed="u === open" @click="chosen = u.unit.code">{{ u.unit.name }}</button> <span v-if="u.objection && !u.objection.answered_at" class="tag wait">有异议</span></td>
-              <td class="gb"><BarLine :whole="100" :parts="[{ value: Math.max(0, u.score) }]" /></td><td class="n">{{ u.score.toFixed(2) }} 分</td>
+              <td class="gb"><BarLine :whole="100" :parts="[{ value: Math.max(0, u.reached_percent ?? 0) }]" /></td><td class="n">得分率 {{ u.reached_percent?.toFixed(2) }}%</td>
             </tr>
           </tbody>
         </table>
+        <p v-if="ranked.length" class="hint">按得分率排名：指标得分占本期有数据指标满分的比例，再计加减分。</p>
         <template v-if="unranked.length">
-          <h3>不排名</h3>
-          <table class="t tight" aria-label="不排名">
+          <h3 v-if="!hidden">不排名</h3>
+          <table class="t tight" :aria-label="hidden ? '考核单位' : '不排名'">
             <tbody>
               <tr v-for="u in unranked" :key="u.unit.code">
                 <td><button class="link" :aria-pressed="u === open" @click="chosen = u.unit.code">{{ u.unit.name }}</button> <span v-if="u.objection && !u.objection.answered_at" class="tag wait">有异议</span></td>
-                <td class="n soft">{{ u.measured_weight ? '部门不在街道排名' : '这一期没有数据' }}</td>
+                <td class="n soft">{{ !hasData(u) ? '这一期没有数据' : hidden ? '' : '部门不在街道排名' }}</td>
               </tr>
             </tbody>
           </table>
         </template>
       </section>
-      <UnitScore v-if="open" :key="period + open.unit.code" :period="period" :line="open" :conducts="conducts" :is-over="isOver" @changed="table.refresh" />
+      <UnitScore v-if="open" :key="period + open.unit.code" :period="period" :line="open" :conducts="conducts" :hide-points="hidden" :is-over="isOver" :frozen="table.data.value!.frozen" @changed="table.refresh" />
     </div>
   </LoadState>
-  <DeedDialog v-if="freezing" title="确定这一期的考核？" deed="确定" stay="先不确定" :reason="table.data.value?.frozen ? '为什么要重新确定' : undefined" :run="freeze" @close="freezing = false">
+  <DeedDialog v-if="freezing" title="确定这一期的考核？" deed="确定" stay="暂不确定" :reason="table.data.value?.frozen ? '重新确定的原因' : undefined" :run="freeze" @close="freezing = false">
     <p>{{ units.length }} 个单位，按现在的数字确定，各单位会收到通知。再改要写原因，原来的一版仍然留着。</p>
   </DeedDialog>
 </template>

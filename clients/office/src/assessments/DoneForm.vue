@@ -14,8 +14,8 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="办好了" deed="记下" :run="store" @close="$emit('close')">
+  <FormDialog title="办结" deed="保存" :run="store" @close="$emit('close')">
     <p class="w">{{ what }}</p>
-    <label class="w">怎么办的<input v-model="text" required maxlength="1000" /></label>
+    <label class="w">办理情况<input v-model="text" required maxlength="1000" /></label>
   </FormDialog>
 </template>

@@ -10,6 +10,7 @@ import { dateOf, day } from '../words'
 import AssessmentTabs from './AssessmentTabs.vue'
 import DoneForm from './DoneForm.vue'
 import MeetingForm from './MeetingForm.vue'
+import MeetingRecords from './MeetingRecords.vue'
 
 // What joint meetings decided, by whom and by when it is to be done.
 const SIZE = 50
@@ -18,6 +19,8 @@ const decisions = useQuery(() => want(api.GET('/api/v1/staff/joint-decisions', {
 const conducts = session.member!.rights.includes('assessments.conduct')
 const writing = ref(false)
 const done = ref<Schema['StaffDecisionBody']>()
+const records = ref<InstanceType<typeof MeetingRecords>>()
+const stored = () => Promise.all([decisions.refresh(), records.value?.refresh()])
 </script>
 
 <template>
@@ -25,15 +28,15 @@ const done = ref<Schema['StaffDecisionBody']>()
   <AssessmentTabs />
   <section class="card">
     <LoadState :data="decisions.data.value" :failed="decisions.failed.value" @again="decisions.refresh">
-      <p v-if="!decisions.data.value?.total">还没有议定的事项。</p>
+      <p v-if="!decisions.data.value?.total">暂无议定的事项。</p>
       <template v-else>
         <table class="t">
-          <thead><tr><th>会议</th><th>议定的事</th><th>由谁办</th><th>期限</th><td /></tr></thead>
+          <thead><tr><th>会议</th><th>议定事项</th><th>责任单位</th><th>期限</th><td /></tr></thead>
           <tbody>
             <tr v-for="d in decisions.data.value.items" :key="d.id">
               <td>{{ d.meeting }}<br /><small class="soft">{{ day(d.held_on) }}</small></td><td>{{ d.text }}<br v-if="d.done_text" /><small class="soft">{{ d.done_text }}</small></td><td>{{ d.unit.name }}</td>
               <td :class="{ late: !d.done_on && d.due_on < dateOf() }">{{ day(d.due_on) }}</td>
-              <td class="n"><span v-if="d.done_on" class="tag done">{{ day(d.done_on) }}办好</span><button v-else class="link" :aria-label="'办好了：' + d.text" @click="done = d">办好了</button></td>
+              <td class="n"><span v-if="d.done_on" class="tag done">{{ day(d.done_on) }}办结</span><button v-else class="link" :aria-label="'办结：' + d.text" @click="done = d">办结</button></td>
             </tr>
           </tbody>
         </table>
@@ -41,6 +44,7 @@ const done = ref<Schema['StaffDecisionBody']>()
       </template>
     </LoadState>
   </section>
-  <MeetingForm v-if="writing" @close="writing = false" @stored="decisions.refresh" />
+  <MeetingRecords v-if="conducts" ref="records" @decided="decisions.refresh" />
+  <MeetingForm v-if="writing" @close="writing = false" @stored="stored" />
   <DoneForm v-if="done" :id="done.id" of="joint-decisions" :what="done.text" @close="done = undefined" @done="decisions.refresh" />
 </template>

@@ -27,9 +27,9 @@ async function store() {
     <fieldset v-for="(d, i) in decisions" :key="i" class="w">
       <legend>议定的第 {{ i + 1 }} 件事</legend>
       <label class="all">做什么<input v-model="d.text" maxlength="500" /></label>
-      <template v-if="d.text"><UnitField v-model="d.unit" /><label>哪天以前<input v-model="d.due_on" type="date" required /></label></template>
+      <template v-if="d.text"><UnitField v-model="d.unit" /><label>完成期限<input v-model="d.due_on" type="date" required /></label></template>
     </fieldset>
-    <p class="w"><button type="button" class="link" @click="decisions.push(newDecision())">再加一件</button></p>
+    <p class="w"><button type="button" class="link" @click="decisions.push(newDecision())">增加一项</button></p>
     <label class="w">纪要<textarea v-model="form.minutes" rows="3" /></label>
   </FormDialog>
 </template>

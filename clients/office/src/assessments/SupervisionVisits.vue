@@ -36,16 +36,16 @@ async function store() {
   <AssessmentTabs />
   <section class="card">
     <LoadState :data="visits.data.value" :failed="visits.failed.value" @again="visits.refresh">
-      <p v-if="!visits.data.value?.total">还没有督查记录。</p>
+      <p v-if="!visits.data.value?.total">暂无督查记录。</p>
       <template v-else>
         <table class="t">
-          <thead><tr><th>日期</th><th>地点</th><th>发现什么</th><th>由谁整改</th><th>期限</th><td /></tr></thead>
+          <thead><tr><th>日期</th><th>地点</th><th>发现的问题</th><th>整改单位</th><th>期限</th><td /></tr></thead>
           <tbody>
             <tr v-for="v in visits.data.value.items" :key="v.id">
               <td>{{ day(v.held_on) }}</td><td>{{ v.place }}</td>
-              <td>{{ v.findings }} <FileLinks :paths="(v.file_ids ?? []).map((file) => `/api/v1/staff/supervision-visits/${v.id}/files/${file}`)" words="看照片" /><br v-if="v.done_text" /><small class="soft">{{ v.done_text }}</small></td>
+              <td>{{ v.findings }} <FileLinks :paths="(v.file_ids ?? []).map((file) => `/api/v1/staff/supervision-visits/${v.id}/files/${file}`)" words="查看照片" /><br v-if="v.done_text" /><small class="soft">{{ v.done_text }}</small></td>
               <td>{{ v.unit.name }}</td><td :class="{ late: !v.done_on && v.due_on && v.due_on < dateOf() }">{{ v.due_on && day(v.due_on) }}</td>
-              <td class="n"><span v-if="v.done_on" class="tag done">{{ day(v.done_on) }}整改好</span><button v-else-if="v.due_on" class="link" :aria-label="'整改好了：' + v.findings" @click="done = v">整改好了</button></td>
+              <td class="n"><span v-if="v.done_on" class="tag done">{{ day(v.done_on) }}整改完成</span><button v-else-if="v.due_on" class="link" :aria-label="'整改完成：' + v.findings" @click="done = v">整改完成</button></td>
             </tr>
           </tbody>
         </table>
@@ -56,9 +56,9 @@ async function store() {
   <FormDialog v-if="writing" title="登记督查" deed="登记" :run="store" @close="writing = false">
     <label>日期<input v-model="form.held_on" type="date" required /></label>
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
-    <label class="w">发现什么<textarea v-model="form.findings" rows="3" required maxlength="2000" /></label>
+    <label class="w">发现的问题<textarea v-model="form.findings" rows="3" required maxlength="2000" /></label>
     <UnitField v-model="form.unit" />
-    <label>哪天以前整改好<input v-model="form.due_on" type="date" /></label>
+    <label>整改期限<input v-model="form.due_on" type="date" /></label>
     <FileField v-model="files" class="w" label="现场照片" accept="image/jpeg,image/png" />
   </FormDialog>
   <DoneForm v-if="done" :id="done.id" of="supervision-visits" :what="done.findings" @close="done = undefined" @done="visits.refresh" />

@@ -26,5 +26,5 @@ const chosen = computed({
 </script>
 
 <template>
-  <label>由谁办<select v-model="chosen" required><option value="" disabled>选择社区或者部门</option><option v-for="u in units.data.value" :key="u.code" :value="u.code">{{ u.name }}</option></select></label>
+  <label>责任单位<select v-model="chosen" required><option value="" disabled>选择社区或者部门</option><option v-for="u in units.data.value" :key="u.code" :value="u.code">{{ u.name }}</option></select></label>
 </template>

@@ -26,12 +26,12 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/complaint-statisti
   <ActionNote :refused="table.refused.value" />
   <section class="card">
     <div class="filters">
-      <ChoiceBar v-model="by" :choices="BY" label="怎么分" />
+      <ChoiceBar v-model="by" :choices="BY" label="统计方式" />
       <label>从<input v-model="from" type="date" /></label><label>到<input v-model="until" type="date" /></label>
     </div>
     <LoadState :data="figures.data.value" :failed="figures.failed.value" @again="figures.refresh">
       <table class="t tight">
-        <thead><tr><th>{{ BY[by].slice(1) }}</th><th class="n">收到</th><th class="n">按期</th><th class="n">超期</th><th class="n">在办</th><th class="n">要求重办</th><th class="n">满意 / 评价</th><th class="n">一半在几天内办结</th></tr></thead>
+        <thead><tr><th>{{ BY[by].slice(1) }}</th><th class="n">收到</th><th class="n">按期</th><th class="n">超期</th><th class="n">在办</th><th class="n">要求重办</th><th class="n">满意 / 评价</th><th class="n">办结天数中位数</th></tr></thead>
         <tbody>
           <tr v-for="r in rows" :key="r.code" :class="{ sum: r.code === 'whole' }">
             <td>{{ r.label || r.code }}</td><td class="n">{{ count(r.received) }}</td><td class="n">{{ count(r.in_time) }}</td><td class="n" :class="{ late: r.late }">{{ count(r.late) }}</td><td class="n">{{ count(r.open) }}</td><td class="n">{{ count(r.reopened) }}</td>

@@ -71,13 +71,13 @@ async function taken() {
         <h2 class="words">{{ c.text }} <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span></h2>
         <p v-if="c.files.length" class="files">
           <VoiceNote v-for="file in c.files.filter(isVoice)" :key="file.id" :path="pathOf(file)" />
-          <FileLinks :paths="c.files.filter((file) => !isVoice(file)).map(pathOf)" words="看照片" />
+          <FileLinks :paths="c.files.filter((file) => !isVoice(file)).map(pathOf)" words="查看照片" />
         </p>
         <p v-if="c.danger && c.emergency_numbers.length" class="told late">先打电话：{{ c.emergency_numbers.map((n) => `${n.label} ${n.number}`).join('、') }}</p>
         <div class="term">
           <div v-if="running">
             <DayStrip v-if="days.data.value?.length" :days="days.data.value" />
-            <p>{{ c.promise || '还没有派单' }}<b v-if="c.danger" class="late">，{{ dayAndTime(c.due_at) }} 前要到场处理</b></p>
+            <p>{{ c.promise || '尚未派单' }}<b v-if="c.danger" class="late">，{{ dayAndTime(c.due_at) }} 前要到场处理</b></p>
           </div>
           <p v-if="c.clause"><b>为什么由{{ c.department.name }}办</b><br /><span class="soft">“{{ c.clause }}”</span></p>
         </div>

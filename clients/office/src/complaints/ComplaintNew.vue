@@ -24,12 +24,12 @@ const file = useAction(async () => {
 
 <template>
   <PageHead title="代居民登记">
-    <template #crumb><RouterLink to="/complaints">投诉</RouterLink> / 新的一件</template>
+    <template #crumb><RouterLink to="/complaints">投诉</RouterLink> / 新诉求</template>
   </PageHead>
   <form class="card" @submit.prevent="file.run">
     <div class="form">
-      <div class="w"><ChoiceBar v-model="form.channel" :choices="{ call: CODES.complaint_channel.call!, walk_in: CODES.complaint_channel.walk_in! }" label="怎么来的" /></div>
-      <label class="w">什么事<textarea v-model="form.text" rows="4" required maxlength="2000" placeholder="照居民的话写。由哪个部门办，会自己找出来。" /></label>
+      <div class="w"><ChoiceBar v-model="form.channel" :choices="{ call: CODES.complaint_channel.call!, walk_in: CODES.complaint_channel.walk_in! }" label="来源渠道" /></div>
+      <label class="w">事项<textarea v-model="form.text" rows="4" required maxlength="2000" placeholder="按居民原话填写，系统自动匹配主办部门。" /></label>
       <label>小区<select v-model="form.estate_id"><option value="">不在小区里</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
       <label>具体地点<input v-model="form.place" maxlength="100" placeholder="例如：3栋2单元门口" /></label>
       <label>姓名<input v-model="form.name" maxlength="50" /></label>

@@ -10,11 +10,13 @@ import PageTurner from '../parts/PageTurner.vue'
 import CaseRow from './CaseRow.vue'
 import CaseView from './CaseView.vue'
 import TicketImport from './TicketImport.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
+import BulkAssignment from './BulkAssignment.vue'
 
 // The cases on the left, the one that is open on the right.
 const props = defineProps<{ id?: string }>()
 const SIZE = 50
-const LISTS = { mine: session.member?.role === 'department' ? '等部门办理' : '等街道办理', overdue: '超期', all: '全部' }
+const LISTS = { mine: session.member?.role === 'department' ? '待部门办理' : '待街道办理', overdue: '超期', all: '全部' }
 type ListName = keyof typeof LISTS
 
 const route = useRoute()
@@ -38,12 +40,25 @@ function step(by: number) {
   if (next) void open(next.id)
 }
 const may = (right: string) => session.member!.rights.includes(right)
+const assigning = ref(false)
+const assignments = ref(0) // the open case is read anew after each
+function assigned() {
+  assignments.value++
+  void cases.refresh()
+}
+function loadTable() {
+  const query = { list: list.value === 'all' ? undefined : list.value, q: words.value.trim() || undefined }
+  return api.GET('/api/v1/staff/complaints.xlsx', { params: { query }, parseAs: 'blob' })
+}
 const importing = ref(false)
 </script>
 
 <template>
   <PageHead title="投诉">
     <RouterLink v-if="may('complaints.figures')" class="button" to="/complaints/statistics">统计</RouterLink>
+    <RouterLink v-if="may('complaints.conduct')" class="button" to="/complaints/alerts">预警与督办</RouterLink>
+    <DownloadButton name="投诉清单.xlsx" :load="loadTable">下载当前清单</DownloadButton>
+    <button v-if="may('complaints.conduct')" @click="assigning = true">批量派单</button>
     <button v-if="may('complaints.conduct')" @click="importing = true">导入 12345 工单</button>
     <RouterLink v-if="may('complaints.file')" class="button go" to="/complaints/new">代居民登记</RouterLink>
   </PageHead>
@@ -58,15 +73,16 @@ const importing = ref(false)
           <CaseRow v-for="c in items" :key="c.id" :case="c" :open="c.id === opened" @click="open(c.id)" />
         </ul>
         <div class="inside">
-          <p v-if="!items.length">{{ list === 'mine' ? '没有等您办理的投诉。' : '没有这样的投诉。' }}</p>
+          <p v-if="!items.length">{{ list === 'mine' ? '没有待办理的投诉。' : '没有这样的投诉。' }}</p>
           <PageTurner v-else v-model="page" :total="cases.data.value!.total" :size="SIZE" unit="件" />
           <p class="hint">天数都按工作日算。</p>
         </div>
       </LoadState>
     </section>
-    <CaseView v-if="opened" :id="opened" :key="opened" @changed="cases.refresh" />
+    <CaseView v-if="opened" :id="opened" :key="opened + assignments" @changed="cases.refresh" />
     <section v-else class="card"><p class="soft">点左边一件，看它的办理经过。</p></section>
   </div>
+  <BulkAssignment v-if="assigning" @close="assigning = false" @assigned="assigned" />
   <TicketImport v-if="importing" @close="importing = false" @filed="cases.refresh" />
 </template>
 

@@ -7,6 +7,7 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf, day } from '../words'
+import FormButton from '../parts/FormButton.vue'
 
 // Neighbours who were brought to one table, and what they agreed on.
 type Mediation = Schema['StaffMediationBody']
@@ -23,6 +24,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/complaints/{id}/mediations', { params, body: { ...rest, present, ...agreed } }))
   await mediations.refresh()
 }
+const followUp = reactive({ kept: true, text: '' })
+async function follow(mediation_id: string) {
+  await want(api.POST('/api/v1/staff/complaints/{id}/mediations/{mediation_id}/follow-up', { params: { path: { ...params.path, mediation_id } }, body: followUp }))
+  await mediations.refresh()
+}
 const print = useAction((m: Mediation) => {
   const path = { ...params.path, mediation_id: m.id }
   return saveFile(api.GET('/api/v1/staff/complaints/{id}/mediations/{mediation_id}/agreement.pdf', { params: { path }, parseAs: 'blob' }), '调解协议.pdf')
@@ -31,16 +37,25 @@ const print = useAction((m: Mediation) => {
 
 <template>
   <h3>调解 <button class="link" @click="writing = true">登记一次调解</button></h3>
-  <p v-for="m in mediations.data.value?.items" :key="m.id">{{ day(m.held_on) }}，{{ m.place }}：{{ CODES.mediation[m.outcome] }}。{{ m.agreement }} <button v-if="m.outcome === 'agreed'" class="link" :disabled="print.busy.value" @click="print.run(m)">打印协议</button></p>
+  <div v-for="m in mediations.data.value?.items" :key="m.id">{{ day(m.held_on) }}，{{ m.place }}：{{ CODES.mediation[m.outcome] }}。{{ m.agreement }} <button v-if="m.outcome === 'agreed'" class="link" :disabled="print.busy.value" @click="print.run(m)">打印协议</button>
+    <div v-if="m.outcome === 'agreed'">
+      <span v-if="m.followed_at" :class="{ late: !m.kept }">{{ day(m.followed_at) }}回访，{{ m.kept ? '已履行' : '未履行' }}：{{ m.follow_up }}　</span>
+      <span v-else class="soft">{{ m.due_on ? `履行期限${day(m.due_on)}，` : '' }}待回访　</span>
+      <FormButton class="link" words="登记履行情况" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: m.kept ?? true, text: m.follow_up ?? '' })">
+        <label>协议履行<select v-model="followUp.kept"><option :value="true">已履行</option><option :value="false">未履行</option></select></label>
+        <label class="w">回访情况<textarea v-model="followUp.text" rows="3" required maxlength="2000" /></label>
+      </FormButton>
+    </div>
+  </div>
   <ActionNote :refused="print.refused.value" />
   <FormDialog v-if="writing" title="登记调解" deed="登记" :run="store" @close="writing = false">
     <label>日期<input v-model="form.held_on" type="date" required /></label>
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
-    <label class="w">谁参加了，用顿号隔开<input v-model="form.present" required /></label>
+    <label class="w">参加人，用顿号隔开<input v-model="form.present" required /></label>
     <label class="w">事情经过<textarea v-model="form.facts" rows="2" required maxlength="2000" /></label>
     <label>结果<select v-model="form.outcome"><option v-for="(words, outcome) in CODES.mediation" :key="outcome" :value="outcome">{{ words }}</option></select></label>
     <template v-if="form.outcome === 'agreed'">
-      <label>哪天以前做到<input v-model="form.due_on" type="date" /></label>
+      <label>履行期限<input v-model="form.due_on" type="date" /></label>
       <label class="w">协议内容<textarea v-model="form.agreement" rows="2" required maxlength="2000" /></label>
     </template>
   </FormDialog>

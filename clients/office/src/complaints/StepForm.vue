@@ -26,7 +26,7 @@ const take = useAction(async (more: Act = {}) => {
 
 <template>
   <form class="step" @submit.prevent="take.run()">
-    <label v-if="words.needs === 'department'">由谁办理
+    <label v-if="words.needs === 'department'">承办单位
       <select v-model="form.department"><option v-for="d in departments.data.value" :key="d.code" :value="d.code">{{ d.name }}</option></select>
     </label>
     <label v-if="words.needs === 'working_days'">延几个工作日<input v-model.number="form.working_days" type="number" min="1" /></label>
@@ -35,7 +35,7 @@ const take = useAction(async (more: Act = {}) => {
       <select v-model="form.reason" required><option v-for="(label, code) in CODES.refusal_reason" :key="code" :value="code">{{ label }}</option></select>
     </label>
     <label v-if="words.needs === 'result'">回访结果
-      <select v-model="form.result"><option value="resolved">解决了</option><option value="unresolved">没有解决</option><option value="unreached">没有联系上</option></select>
+      <select v-model="form.result"><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
     </label>
     <label>{{ words.label }}<textarea v-model="form.text" rows="3" required maxlength="2000" autofocus /></label>
     <ActionNote :refused="take.refused.value" />

@@ -1,32 +1,40 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
-import { api, want, type Schema } from '../api/client'
-import FileField from '../parts/FileField.vue'
-import FormDialog from '../parts/FormDialog.vue'
+import { api, want } from '../api/client'
+import ImportDialog from '../parts/ImportDialog.vue'
+import { formOf } from '../parts/tables'
+import { dayAndTime } from '../words'
 
-// The workbook of the 12345 centre: looked through first, then filed.
-const emit = defineEmits<{ close: []; filed: [] }>()
-const files = ref<File[]>([])
-const checked = shallowRef<Schema['StaffTicketsBody']>()
-
-async function send(dry_run: boolean) {
-  const body = new FormData()
-  body.append('file', files.value[0]!)
-  return want(api.POST('/api/v1/staff/complaint-imports', { params: { query: { dry_run } }, body: body as never }))
-}
-const check = async () => (checked.value = await send(true))
-async function file() {
-  await send(false)
-  emit('filed')
-}
+// The table of the 12345 centre: previewed first, then filed.
+defineEmits<{ close: []; filed: [] }>()
+const send = (file: File, dry_run: boolean) =>
+  want(api.POST('/api/v1/staff/complaint-imports', { params: { query: { dry_run } }, body: formOf(file) }))
 </script>
 
 <template>
-  <FormDialog v-if="!checked" title="导入 12345 工单" deed="先核对" stays :run="check" @close="$emit('close')">
-    <FileField v-model="files" class="w" label="12345 中心发来的表格（.xlsx）" accept=".xlsx" required />
-  </FormDialog>
-  <FormDialog v-else title="导入 12345 工单" :deed="`登记 ${checked.items.length} 件`" :run="file" @close="$emit('close')">
-    <p class="w">{{ checked.rows }} 行，{{ checked.items.length }} 件是新的，{{ checked.known }} 件已经登记过。</p>
-    <p v-for="e in checked.errors" :key="e.row + e.column" class="w late">第 {{ e.row }} 行 {{ e.heading }}：{{ e.message }}</p>
-  </FormDialog>
+  <ImportDialog
+    v-slot="{ report }"
+    title="导入 12345 工单"
+    label="12345 中心发来的表格"
+    row-name="工单编号"
+    :send="send"
+    :deed="(report) => `登记 ${report.filed} 件`"
+    @close="$emit('close')"
+    @stored="$emit('filed')"
+  >
+    <p>{{ report.rows }} 行：新登记 {{ report.filed }} 件，已登记过 {{ report.known }} 件，已办结 {{ report.closed }} 件。</p>
+    <table v-if="report.items.length" class="t tight">
+      <thead>
+        <tr><th>工单编号</th><th>承办部门</th><th>办理期限</th><th>小区</th><th>来电人</th></tr>
+      </thead>
+      <tbody>
+        <tr v-for="(ticket, i) in report.items" :key="i">
+          <td>{{ ticket.ticket_12345 }}</td>
+          <td>{{ ticket.department.name }}</td>
+          <td>{{ dayAndTime(ticket.due_at) }}</td>
+          <td>{{ ticket.estate_id ? '已关联' : '未关联' }}</td>
+          <td>{{ ticket.anonymous ? '对部门保密' : '部门可见' }}</td>
+        </tr>
+      </tbody>
+    </table>
+  </ImportDialog>
 </template>

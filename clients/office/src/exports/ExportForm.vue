@@ -32,11 +32,11 @@ const make = useAction(async () => {
 
 <template>
   <form class="card" @submit.prevent="make.run()">
-    <h2>导出什么</h2>
+    <h2>导出内容</h2>
     <label>名单<select v-model="kind"><option v-for="[code] in kinds" :key="code" :value="code">{{ CODES.export[code] }}</option></select></label>
-    <label v-if="about">哪一个<select v-model="of" required><option value="" disabled>请选择</option><option v-for="c in choices.data.value" :key="c.id" :value="c.id">{{ c.words }}</option></select></label>
+    <label v-if="about">导出对象<select v-model="of" required><option value="" disabled>请选择</option><option v-for="c in choices.data.value" :key="c.id" :value="c.id">{{ c.words }}</option></select></label>
     <p class="hint">会留下记录。</p>
-    <ActionNote :refused="make.refused.value" :done="make.done.value">开始做了。</ActionNote>
+    <ActionNote :refused="make.refused.value" :done="make.done.value">已开始导出。</ActionNote>
     <p class="ends"><button class="go" :disabled="make.busy.value">导出</button></p>
   </form>
 </template>

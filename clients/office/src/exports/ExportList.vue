@@ -7,7 +7,6 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
-import PageHead from '../parts/PageHead.vue'
 import { CODES, count, dayAndTime } from '../words'
 import ExportForm from './ExportForm.vue'
 
@@ -27,13 +26,12 @@ const remove = useAction(async (id: string) => {
 </script>
 
 <template>
-  <PageHead title="导出" lead="长的名单在后台做成文件，做好了在这里下载。" />
   <div class="cols">
     <section class="card">
       <LoadState :data="exported.data.value" :failed="exported.failed.value" @again="exported.refresh">
-        <div v-if="!exported.data.value?.total" class="empty"><p>还没有导出过。</p></div>
+        <div v-if="!exported.data.value?.total" class="empty"><p>暂无导出记录。</p></div>
         <table v-else class="t">
-          <thead><tr><th>什么</th><th>时间</th><th>状态</th><td /></tr></thead>
+          <thead><tr><th>内容</th><th>时间</th><th>状态</th><td /></tr></thead>
           <tbody>
             <tr v-for="e in exported.data.value.items" :key="e.id">
               <td>{{ CODES.export[e.kind] }}</td><td>{{ dayAndTime(e.made_at) }}</td>

@@ -16,9 +16,9 @@ const confirm = useAction(async (id: string) => {
 
 <template>
   <section v-if="accounts.data.value?.total || confirm.done.value" class="card">
-    <h2>收款账户等另一个人核对 <small>对着银行的开户证明，一个数字一个数字地看</small></h2>
+    <h2>收款账户待复核 <small>请对照银行开户证明逐位核对</small></h2>
     <table v-if="accounts.data.value?.total" class="t tight">
-      <thead><tr><th>用在哪里</th><th>户名</th><th>开户行</th><th>账号</th><th>交款截止</th><th>谁填的</th><th /></tr></thead>
+      <thead><tr><th>用途</th><th>户名</th><th>开户行</th><th>账号</th><th>交款截止</th><th>填写人</th><th /></tr></thead>
       <tbody>
         <tr v-for="a in accounts.data.value.items" :key="a.id">
           <td><RouterLink :to="`/funds/${a.purpose.type}/${a.purpose.id}`">{{ a.label }}</RouterLink></td><td>{{ a.account.holder }}</td><td>{{ a.account.bank }}</td><td>{{ a.account.number }}</td><td>{{ day(a.due_on) }}</td><td>{{ a.entered_staff.name }}</td>
@@ -26,6 +26,6 @@ const confirm = useAction(async (id: string) => {
         </tr>
       </tbody>
     </table>
-    <ActionNote :refused="confirm.refused.value" :done="confirm.done.value">收款账户核对好了，通知了认缴的住户。</ActionNote>
+    <ActionNote :refused="confirm.refused.value" :done="confirm.done.value">收款账户已复核，已通知认缴住户。</ActionNote>
   </section>
 </template>

@@ -19,11 +19,11 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="收款账户" deed="交给同事核对" :run="store" @close="$emit('close')">
+  <FormDialog title="收款账户" deed="提交复核" :run="store" @close="$emit('close')">
     <label class="w">户名<input v-model="form.holder" required minlength="2" maxlength="100" /></label>
     <label>开户行<input v-model="form.bank" required minlength="2" maxlength="100" /></label>
     <label>账号<input v-model="form.number" required inputmode="numeric" maxlength="40" /></label>
-    <label>哪天以前交<input v-model="form.due_on" type="date" required /></label>
+    <label>交款期限<input v-model="form.due_on" type="date" required /></label>
     <p class="hint w">请对照银行的开户证明填写。另一位同事核对以后才算数，认缴了的住户那时收到通知，在手机上看到户名、开户行和账号。</p>
   </FormDialog>
 </template>

@@ -23,10 +23,10 @@ async function store() {
   <FormDialog title="登记支出" deed="登记" :run="store" @close="$emit('close')">
     <YuanField v-model="form.amount_fen" label="金额" required />
     <label>日期<input v-model="form.paid_on" type="date" required /></label>
-    <label>付给谁<input v-model="form.payee" required maxlength="100" /></label>
-    <label>从哪一笔钱里付<select v-model="form.source"><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}</option></select></label>
-    <label>发票或者流水号<input v-model="form.reference" required maxlength="100" /></label>
-    <label>用来做什么<input v-model="form.note" required maxlength="200" /></label>
+    <label>收款方<input v-model="form.payee" required maxlength="100" /></label>
+    <label>资金来源<select v-model="form.source"><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}</option></select></label>
+    <label>发票或者流水号<input v-model="form.reference" required maxlength="64" /></label>
+    <label>支出用途（向居民公开，勿写姓名、房号）<input v-model="form.note" required maxlength="200" /></label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />
     <p class="hint w">另一位同事核对后入账。</p>
   </FormDialog>

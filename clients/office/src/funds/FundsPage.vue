@@ -32,12 +32,12 @@ const purposes = useQuery(async () => {
     <LoadState :data="purposes.data.value" :failed="purposes.failed.value" @again="purposes.refresh">
       <p v-if="!purposes.data.value?.length">先导入名册，再登记资金。</p>
       <table v-else class="t">
-        <thead><tr><th>用在哪里</th><th class="n">收入（元）</th><th class="n">退还（元）</th><th class="n">支出（元）</th><th class="n">结余（元）</th></tr></thead>
+        <thead><tr><th>用途</th><th class="n">收入（元）</th><th class="n">退还（元）</th><th class="n">支出（元）</th><th class="n">结余（元）</th></tr></thead>
         <tbody>
           <tr v-for="p in purposes.data.value" :key="p.link">
             <td><RouterLink :to="p.link">{{ p.name }}</RouterLink></td>
             <template v-if="p.total"><td class="n">{{ yuan(p.total.in_fen) }}</td><td class="n">{{ yuan(p.total.refunded_fen) }}</td><td class="n">{{ yuan(p.total.out_fen) }}</td><td class="n">{{ yuan(p.total.balance_fen) }}</td></template>
-            <td v-else colspan="4" class="n soft">还没有记账</td>
+            <td v-else colspan="4" class="n soft">尚未记账</td>
           </tr>
         </tbody>
       </table>

@@ -5,7 +5,7 @@ import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, day, yuan } from '../words'
 
 type Item = Schema['StaffLedgerItem']
-defineProps<{ items: Item[] }>()
+defineProps<{ items: Item[]; total: number }>()
 const emit = defineEmits<{ changed: [] }>()
 const wrong = ref<Item>()
 
@@ -17,10 +17,10 @@ async function reverse(reason: string) {
 
 <template>
   <section class="card">
-    <h2>每一笔 <small>{{ items.length }} 笔</small></h2>
-    <p v-if="!items.length" class="soft">还没有入账的收支。</p>
+    <h2>收支明细 <small>{{ total }} 笔</small></h2>
+    <p v-if="!items.length" class="soft">暂无入账的收支。</p>
     <table v-else class="t tight">
-      <thead><tr><th>日期</th><th>什么</th><th>谁</th><th>凭证号</th><th class="n">收入（元）</th><th class="n">支出（元）</th><td /></tr></thead>
+      <thead><tr><th>日期</th><th>内容</th><th>交款人或收款方</th><th>凭证号</th><th class="n">收入（元）</th><th class="n">支出（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="i in items" :key="i.id">
           <td>{{ day(i.on) }}</td><td>{{ CODES.voucher[i.kind] }} <span class="soft">{{ CODES.source[i.source] }}</span></td><td>{{ i.label || i.name || i.payee }} <span class="soft">{{ i.note }}</span></td><td>{{ i.reference }}</td>
@@ -29,7 +29,8 @@ async function reverse(reason: string) {
         </tr>
       </tbody>
     </table>
-    <DeedDialog v-if="wrong" title="冲销这一笔？" deed="冲销" stay="不冲销" reason="为什么记错了" :run="reverse" @close="wrong = undefined">
+    <slot />
+    <DeedDialog v-if="wrong" title="冲销这一笔？" deed="冲销" stay="不冲销" reason="冲销原因" :run="reverse" @close="wrong = undefined">
       <p>{{ wrong.reference }}，{{ yuan(wrong.in_fen || wrong.out_fen) }} 元。原来的一笔仍然列出，另记一笔相反的，由另一个人核对后入账。</p>
     </DeedDialog>
   </section>

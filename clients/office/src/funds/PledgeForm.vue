@@ -1,38 +1,103 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watchEffect } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import { useQuery } from '../api/query'
 import FormDialog from '../parts/FormDialog.vue'
+import HundredthsInput from '../parts/HundredthsInput.vue'
 import YuanField from '../parts/YuanField.vue'
 import HomeField from '../registry/HomeField.vue'
-import { CODES } from '../words'
-import { SOURCES, type Purpose, type Source } from './purpose'
+import { CODES, dateOf, day, yuan } from '../words'
+import { recordBalance, SOURCES, type Ground, type Purpose, type Source } from './purpose'
 
 // A pledge that somebody handed in at the office.
-const props = defineProps<{ purpose: Purpose }>()
+const props = defineProps<{ purpose: Purpose; estateId: string }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 type Contributor = Schema['ContributorBody']['type']
 const form = reactive({ amount_fen: 0, source: 'cash' as Source, due_on: '' })
 const type = ref<Contributor>('household')
 const name = ref('')
 const home = ref('')
-const contributors = computed(() => CODES.contributor as Record<Contributor, string>)
+const ground = ref<Ground>()
+
+const sources = computed<Source[]>(() => {
+  if (type.value === 'treasury') return ['fiscal']
+  if (type.value === 'all_owners') return ['common_income']
+  if (type.value !== 'household') return [type.value, 'donation', 'in_kind']
+  return ['cash', ...(props.purpose.type === 'lift' ? ['hpf' as const] : []), 'maintenance_fund', 'donation', 'in_kind']
+})
+watchEffect(() => (form.source = sources.value[0]!))
+
+const joining = useQuery(async () => {
+  if (props.purpose.type !== 'lift') return []
+  const plan = await want(api.GET('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.purpose.id } } }))
+  return plan.shares.filter((share) => share.joins)
+})
+const fund = useQuery(async () => {
+  if (form.source !== 'maintenance_fund' || !home.value) return undefined
+  return want(api.GET('/api/v1/staff/properties/{id}/maintenance-fund', { params: { path: { id: home.value } } }))
+})
+const lacksBalance = computed(() => fund.data.value?.balance_fen === null)
+const balance = reactive({ fen: undefined as number | undefined, as_of: dateOf() })
 
 async function store() {
-  const contributor = type.value === 'household' ? { type: type.value, property_id: home.value } : { type: type.value, ...(name.value.trim() && { name: name.value.trim() }) }
-  const { due_on, ...rest } = form
-  const ground = type.value === 'treasury' ? { ground: 'public_infrastructure' as const } : {}
-  await want(api.POST('/api/v1/staff/pledges', { body: { ...rest, ...ground, ...(due_on && { due_on }), contributor, purpose: props.purpose } }))
+  if (lacksBalance.value) {
+    await recordBalance(home.value, balance.fen!, balance.as_of)
+    await fund.refresh()
+  }
+  const who = type.value === 'household' ? { property_id: home.value } : { name: name.value.trim() || undefined }
+  const body = {
+    ...form,
+    due_on: form.due_on || undefined,
+    ground: type.value === 'treasury' ? ground.value : undefined,
+    contributor: { type: type.value, ...who },
+    purpose: props.purpose,
+  }
+  await want(api.POST('/api/v1/staff/pledges', { body }))
   emit('stored')
 }
 </script>
 
 <template>
   <FormDialog title="登记认缴" deed="登记" :run="store" @close="$emit('close')">
-    <label class="w">谁出<select v-model="type"><option v-for="(label, code) in contributors" :key="code" :value="code">{{ label }}</option></select></label>
-    <HomeField v-if="type === 'household'" v-model="home" :estate-id="purpose.type === 'estate' ? purpose.id : undefined" />
-    <label v-else>单位名称<input v-model="name" maxlength="100" /></label>
+    <label class="w">
+      出资人
+      <select v-model="type">
+        <option v-for="(words, code) in CODES.contributor" :key="code" :value="code">{{ words }}</option>
+      </select>
+    </label>
+    <label v-if="type !== 'household'">单位名称<input v-model="name" maxlength="100" /></label>
+    <HomeField v-else-if="purpose.type === 'estate'" v-model="home" :estate-id="estateId" />
+    <label v-else class="w">
+      房屋
+      <select v-model="home" required>
+        <option value="" disabled>请选择</option>
+        <option v-for="h in joining.data.value" :key="h.property_id" :value="h.property_id">
+          {{ h.label }}，分摊 {{ yuan(h.share_fen) }} 元
+        </option>
+      </select>
+    </label>
     <YuanField v-model="form.amount_fen" label="金额" required />
-    <label>用什么出<select v-model="form.source"><option v-for="(label, source) in SOURCES" :key="source" :value="source">{{ label }}</option></select></label>
-    <label>哪天以前交<input v-model="form.due_on" type="date" /></label>
+    <label>
+      出资方式
+      <select v-model="form.source">
+        <option v-for="source in sources" :key="source" :value="source">{{ SOURCES[source] }}</option>
+      </select>
+    </label>
+    <label v-if="type === 'treasury'">
+      财政出资依据
+      <select v-model="ground" required>
+        <option v-for="(words, code) in CODES.fiscal_ground" :key="code" :value="code">{{ words }}</option>
+      </select>
+    </label>
+    <template v-if="lacksBalance">
+      <p class="told w">本户的维修资金余额尚未登记，请对照维修资金对账单填写。</p>
+      <label>账面余额（元）<HundredthsInput v-model="balance.fen" required /></label>
+      <label>对账日期<input v-model="balance.as_of" type="date" :max="dateOf()" required /></label>
+    </template>
+    <p v-else-if="fund.data.value" class="hint w">
+      本户维修资金余额 {{ yuan(fund.data.value.balance_fen!) }} 元（{{ day(fund.data.value.as_of!) }}对账）。
+    </p>
+    <p v-if="form.source === 'maintenance_fund'" class="hint w">登记到账前，须经业主表决同意使用维修资金。</p>
+    <label>交款期限<input v-model="form.due_on" type="date" /></label>
   </FormDialog>
 </template>

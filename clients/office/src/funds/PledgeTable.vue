@@ -6,10 +6,12 @@ import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, yuan } from '../words'
-import { whoPledged, type Pledge } from './purpose'
+import { whoPledged, type Ground, type Pledge } from './purpose'
 import VoucherForm from './VoucherForm.vue'
+import FormButton from '../parts/FormButton.vue'
+import PledgeVouchers from './PledgeVouchers.vue'
 
-defineProps<{ pledges: Pledge[] }>()
+defineProps<{ pledges: Pledge[]; total: number }>()
 const emit = defineEmits<{ changed: [] }>()
 const entering = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const withdrawn = ref<Pledge>()
@@ -23,6 +25,12 @@ async function withdraw() {
   await want(api.POST('/api/v1/staff/pledges/{id}/withdraw', { params: { path: { id: withdrawn.value!.id } } }))
   emit('changed')
 }
+const opened = ref<Pledge>()
+const ground = ref<Ground>()
+async function storeGround(id: string) {
+  await want(api.PUT('/api/v1/staff/pledges/{id}/ground', { params: { path: { id } }, body: { ground: ground.value! } }))
+  emit('changed')
+}
 const certificate = useAction((p: Pledge) =>
   saveFile(api.GET('/api/v1/staff/pledges/{id}/certificate.pdf', { params: { path: { id: p.id } }, parseAs: 'blob' }), whoPledged(p) + '出资证明.pdf'),
 )
@@ -30,23 +38,30 @@ const certificate = useAction((p: Pledge) =>
 
 <template>
   <section class="card">
-    <h2>谁认缴了 <small>{{ pledges.length }} 笔</small></h2>
-    <p v-if="!pledges.length" class="soft">还没有人认缴。</p>
+    <h2>认缴清单 <small>{{ total }} 笔</small></h2>
+    <p v-if="!pledges.length" class="soft">暂无认缴。</p>
     <table v-else class="t tight">
-      <thead><tr><th>谁</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
+      <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="p in pledges" :key="p.id">
-          <td>{{ whoPledged(p) }}</td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td>
-          <td class="n deeds">
-            <button v-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人确认了</button>
+          <td>{{ whoPledged(p) }}</td><td>{{ p.sources.map((s) => CODES.source[s.source]).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td>
+          <td class="n row-actions">
+            <FormButton v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" words="出资依据" title="财政出资依据" :run="() => storeGround(p.id)" @open="ground = p.ground">
+              <label class="w">政策依据<select v-model="ground" required><option v-for="(words, code) in CODES.fiscal_ground" :key="code" :value="code">{{ words }}</option></select></label>
+              <p class="hint w">适用于此后登记的到账；已登记的凭证保留原依据。</p>
+            </FormButton>
+            <button v-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
             <button v-if="p.to_come_fen" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
             <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
             <button v-if="!OVER.includes(p.status)" class="link" :aria-label="'撤回认缴：' + whoPledged(p)" @click="withdrawn = p">撤回</button>
+            <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>
             <button v-if="p.received_fen" class="link" :disabled="certificate.busy.value" @click="certificate.run(p)">证明</button>
           </td>
         </tr>
       </tbody>
     </table>
+    <slot />
+    <PledgeVouchers v-if="opened" :pledge="opened" @close="opened = undefined" />
     <ActionNote :refused="confirm.refused.value ?? certificate.refused.value" />
     <DeedDialog v-if="withdrawn" title="撤回这笔认缴？" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
       <p>{{ whoPledged(withdrawn) }}，{{ yuan(withdrawn.amount_fen) }} 元。<template v-if="withdrawn.received_fen">已经到账的 {{ yuan(withdrawn.received_fen) }} 元要退还。</template></p>
@@ -54,7 +69,3 @@ const certificate = useAction((p: Pledge) =>
     <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="entering = undefined" @stored="$emit('changed')" />
   </section>
 </template>
-
-<style scoped>
-.deeds > * { margin-left: 14px; }
-</style>

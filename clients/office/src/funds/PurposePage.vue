@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
@@ -16,6 +16,9 @@ import LedgerTable from './LedgerTable.vue'
 import PledgeForm from './PledgeForm.vue'
 import PledgeTable from './PledgeTable.vue'
 import type { Purpose } from './purpose'
+import PageTurner from '../parts/PageTurner.vue'
+import PledgePapers from './PledgePapers.vue'
+import VoucherChecks from './VoucherChecks.vue'
 
 // Income and expenditure of one lift or one estate, each with its voucher.
 const props = defineProps<{ type: Purpose['type']; id: string }>()
@@ -24,19 +27,19 @@ const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
 const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
 const asked = ref<'' | 'pledge' | 'expense' | 'account'>('')
 
-const name = useQuery(async () => {
-  if (props.type === 'lift') return (await want(api.GET('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } } }))).unit + '加装电梯'
-  const estates = await want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } }))
-  return (estates.items.find((e) => e.id === props.id)?.name ?? '') + '改造'
-})
-const ledger = useQuery(() => want(api.GET('/api/v1/staff/ledger', { params: { query: { ...query.value, page_size: 200 } } })))
-const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: { query: { ...query.value, page_size: 200 } } })))
+const SIZE = 200
+const pages = reactive({ ledger: 1, pledges: 1 })
+const ledger = useQuery(() => want(api.GET('/api/v1/staff/ledger', { params: { query: { ...query.value, page: pages.ledger, page_size: SIZE } } })))
+const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: { query: { ...query.value, page: pages.pledges, page_size: SIZE } } })))
+const place = computed(() => ledger.data.value?.purpose)
+const name = computed(() => place.value?.label ?? '台账')
+const checks = ref<InstanceType<typeof VoucherChecks>>()
 const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query: query.value } })))
 const sums = computed(() => ledger.data.value?.overview)
-const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh()])
+const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), checks.value?.refresh()])
 
-const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.data.value + '收支.xlsx'))
-const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.data.value + '收支.pdf'))
+const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
+const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.pdf'))
 const publish = useAction(async () => {
   const notice = await want(api.POST('/api/v1/staff/ledger/publish', { body: { purpose: purpose.value } }))
   await router.push(notice.published ? '/notices/' + notice.notice_id : `/notices/${notice.notice_id}/draft`)
@@ -47,8 +50,8 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
 </script>
 
 <template>
-  <PageHead :title="name.data.value ?? '台账'">
-    <template #crumb><RouterLink to="/funds">资金台账</RouterLink></template>
+  <PageHead :title="name">
+    <template #crumb><RouterLink to="/funds">资金台账</RouterLink><template v-if="place?.unit_id"> / <RouterLink :to="`/lifts/${place.unit_id}?plan=${id}`">电梯方案</RouterLink></template></template>
     <button :disabled="table.busy.value" @click="table.run">下载表格</button>
     <button :disabled="print.busy.value" @click="print.run">打印</button>
     <button :disabled="publish.busy.value" @click="publish.run">向业主公开</button>
@@ -57,23 +60,29 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
     <button @click="asked = 'expense'">登记支出</button>
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
-  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? publish.refused.value ?? remind.refused.value" :done="remind.done.value">{{ reminded ? `提醒了 ${reminded} 户。` : '没有到期还没交的住户。' }}</ActionNote>
+  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? publish.refused.value ?? remind.refused.value" :done="remind.done.value">{{ reminded ? `提醒了 ${reminded} 户。` : '没有到期未缴的住户。' }}</ActionNote>
   <ActionNote class="note" :refused="account.failed.value" />
-  <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 还没有核对，住户看不到。<RouterLink to="/funds">另一位同事在资金台账里核对</RouterLink>。</p>
+  <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。<RouterLink to="/funds">另一位同事在资金台账里核对</RouterLink>。</p>
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">
     <section v-if="sums" class="card">
       <table class="t tight">
         <tbody>
-          <tr><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen }]" /></td><td class="n">到账 {{ yuan(sums.in_fen) }} / {{ yuan(sums.pledged_fen) }} 元</td></tr>
+          <tr><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen }]" /></td><td class="n">到账 {{ yuan(sums.in_fen - sums.refunded_fen) }} / {{ yuan(sums.pledged_fen) }} 元</td></tr>
           <tr><td>已用</td><td class="gb"><BarLine :whole="sums.in_fen" :parts="[{ value: sums.out_fen }, { value: sums.refunded_fen, look: 'grey' }]" /></td><td class="n">支出 {{ yuan(sums.out_fen) }} 元，退还 {{ yuan(sums.refunded_fen) }} 元</td></tr>
         </tbody>
       </table>
       <p v-if="account.data.value?.account" class="soft">交到 {{ account.data.value.account.holder }}，{{ account.data.value.account.bank }}，{{ account.data.value.account.number }}，{{ day(account.data.value.due_on!) }}前</p>
     </section>
-    <PledgeTable :pledges="pledges.data.value?.items ?? []" @changed="changed" />
-    <LedgerTable :items="ledger.data.value!.items" @changed="changed" />
+    <VoucherChecks ref="checks" :purpose-id="id" @checked="changed" />
+    <PledgeTable :pledges="pledges.data.value?.items ?? []" :total="pledges.data.value?.total ?? 0" @changed="changed">
+      <PageTurner v-if="(pledges.data.value?.total ?? 0) > SIZE" v-model="pages.pledges" :total="pledges.data.value!.total" :size="SIZE" unit="笔" />
+      <PledgePapers :purpose="purpose" :name="name" :is-empty="!pledges.data.value?.total" />
+    </PledgeTable>
+    <LedgerTable :items="ledger.data.value!.items" :total="ledger.data.value!.total" @changed="changed">
+      <PageTurner v-if="ledger.data.value!.total > SIZE" v-model="pages.ledger" :total="ledger.data.value!.total" :size="SIZE" unit="笔" />
+    </LedgerTable>
   </LoadState>
-  <PledgeForm v-if="asked === 'pledge'" :purpose="purpose" @close="asked = ''" @stored="changed" />
+  <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
   <AccountForm v-if="asked === 'account'" :purpose="purpose" :named="account.data.value!" @close="asked = ''" @stored="changed" />
   <ExpenseForm v-if="asked === 'expense'" :purpose="purpose" @close="asked = ''" @stored="changed" />
 </template>

@@ -1,47 +1,99 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
-import DeedDialog from '../parts/DeedDialog.vue'
+import DeedButton from '../parts/DeedButton.vue'
+import FileLinks from '../parts/FileLinks.vue'
 import { CODES, day, yuan } from '../words'
-import type { Voucher } from './purpose'
+import { filesOf, nameOf } from './purpose'
 
-// What one person entered and another books.
+// What one person entered and another books: everything, or what belongs to one purpose.
+const props = defineProps<{ purposeId?: string }>()
 const emit = defineEmits<{ checked: [] }>()
-const vouchers = useQuery(() => want(api.GET('/api/v1/staff/receipts', { params: { query: { page_size: 200 } } })))
-const refused = ref<Voucher>()
+const waiting = useQuery(() =>
+  want(api.GET('/api/v1/staff/receipts', { params: { query: { page_size: 200, purpose_id: props.purposeId } } })),
+)
+defineExpose({ refresh: waiting.refresh })
+
+const rows = computed(() => [
+  ...(waiting.data.value?.items ?? []).map((v) => ({
+    ...v,
+    of: 'receipts' as const,
+    what: `${CODES.voucher[v.kind]}，${CODES.source[v.source]}`,
+    who: v.details!.contributor ? nameOf(v.details!.contributor) : v.details!.payee,
+    purpose: v.details!.purpose_label,
+    link: `/funds/${v.details!.purpose.type}/${v.details!.purpose.id}`,
+    files: filesOf(v, v.details!.file_ids),
+  })),
+  ...(waiting.data.value?.fund_raises.items ?? []).map((r) => ({
+    ...r,
+    of: 'fund-raises' as const,
+    what: r.reverses ? '冲销续筹' : '续筹',
+    who: r.label,
+    purpose: r.estate + '维修资金',
+    link: '/homes/' + r.property_id,
+    files: [],
+  })),
+])
+type Row = (typeof rows.value)[number]
+const total = computed(() => (waiting.data.value?.total ?? 0) + (waiting.data.value?.fund_raises.total ?? 0))
 
 async function changed() {
-  await vouchers.refresh()
+  await waiting.refresh()
   emit('checked')
 }
-const check = useAction(async (id: string) => {
-  await want(api.POST('/api/v1/staff/receipts/{id}/check', { params: { path: { id } } }))
+const check = useAction(async ({ of, id }: Row) => {
+  await want(api.POST(`/api/v1/staff/${of}/{id}/check`, { params: { path: { id } } }))
   await changed()
 })
-async function reject(reason: string) {
-  await want(api.POST('/api/v1/staff/receipts/{id}/reject', { params: { path: { id: refused.value!.id } }, body: { reason } }))
+async function reject({ of, id }: Row, reason: string) {
+  await want(api.POST(`/api/v1/staff/${of}/{id}/reject`, { params: { path: { id } }, body: { reason } }))
   await changed()
 }
 </script>
 
 <template>
-  <section v-if="vouchers.data.value?.total" class="card">
-    <h2>等另一个人核对 <small>{{ vouchers.data.value.total }} 笔，对着单据看金额、日期、凭证号</small></h2>
+  <section v-if="total" class="card">
+    <h2>凭证待复核 <small>{{ total }} 笔尚未入账，请登记人以外的同事对照单据核对</small></h2>
     <table class="t tight">
-      <thead><tr><th>日期</th><th>什么</th><th>凭证号</th><th>说明</th><th class="n">金额（元）</th><td /></tr></thead>
+      <thead>
+        <tr>
+          <th>交款人或收款方</th>
+          <th>用途</th>
+          <th>凭证号</th>
+          <th>日期和登记人</th>
+          <th class="n">金额（元）</th>
+          <td />
+        </tr>
+      </thead>
       <tbody>
-        <tr v-for="v in vouchers.data.value.items" :key="v.id">
-          <td>{{ day(v.received_on) }}</td><td>{{ CODES.voucher[v.kind] }} <span class="soft">{{ CODES.source[v.source] }}</span></td><td>{{ v.reference }}</td><td class="soft">{{ v.note }}</td><td class="n">{{ yuan(v.amount_fen) }}</td>
-          <td class="n"><button @click="refused = v">退回</button> <button class="go" :disabled="check.busy.value" :aria-label="'核对无误，入账 ' + v.reference" @click="check.run(v.id)">无误，入账</button></td>
+        <tr v-for="row in rows" :key="row.id">
+          <td>{{ row.who }}<br /><small class="soft">{{ row.what }}</small></td>
+          <td>
+            <RouterLink :to="row.link">{{ row.purpose }}</RouterLink><br /><small class="soft">{{ row.note }}</small>
+          </td>
+          <td>{{ row.reference }}<br /><FileLinks :paths="row.files" words="查看单据" /></td>
+          <td>{{ day(row.received_on) }}<br /><small class="soft">{{ row.entered_staff.name }}</small></td>
+          <td class="n">{{ yuan(row.amount_fen) }}</td>
+          <td class="n row-actions">
+            <DeedButton words="退回" title="退回这一笔？" reason="退回原因" :run="(reason) => reject(row, reason)">
+              {{ row.reference }}，{{ yuan(row.amount_fen) }} 元。退回后由登记人重新登记。
+            </DeedButton>
+            <button
+              class="go"
+              :disabled="check.busy.value"
+              :aria-label="'核对无误，入账 ' + row.reference"
+              @click="check.run(row)"
+            >
+              无误，入账
+            </button>
+          </td>
         </tr>
       </tbody>
     </table>
+    <p v-if="total > rows.length" class="hint">显示最早的 {{ rows.length }} 笔，复核后显示其余。</p>
     <ActionNote :refused="check.refused.value" />
-    <DeedDialog v-if="refused" title="退回这一笔？" deed="退回" stay="不退回" reason="哪里和单据不一样" :run="reject" @close="refused = undefined">
-      <p>{{ refused.reference }}，{{ yuan(refused.amount_fen) }} 元。退回后由登记的人重新录。</p>
-    </DeedDialog>
   </section>
 </template>

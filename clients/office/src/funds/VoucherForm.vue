@@ -30,7 +30,7 @@ async function store() {
   <FormDialog :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :run="store" @close="$emit('close')">
     <YuanField v-model="form.amount_fen" label="金额" required />
     <label>日期<input v-model="form.received_on" type="date" required /></label>
-    <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="100" /></label>
+    <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="64" /></label>
     <label>来源<select v-model="form.source"><option v-for="part in pledge.sources" :key="part.source" :value="part.source">{{ SOURCES[part.source] }}</option></select></label>
     <label class="w">说明<input v-model="form.note" maxlength="200" /></label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />

@@ -1,13 +1,18 @@
-import type { Schema } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { CODES } from '../words'
 
 export type Purpose = Schema['PurposeBody']
 export type Pledge = Schema['PledgeBody']
-export type Voucher = Schema['StaffVoucherBody']
+export type Ground = NonNullable<Pledge['ground']>
 export type Source = Pledge['sources'][number]['source']
 
 /** Sources of money, each once; the housing fund has two codes. */
 export const SOURCES = CODES.source as Record<Source, string>
 
-export const whoPledged = ({ contributor: c }: Pledge) => c.label || c.name || CODES.contributor[c.type]!
+export const nameOf = (c: Pledge['contributor']) => c.label || c.name || CODES.contributor[c.type]!
+export const whoPledged = (pledge: Pledge) => nameOf(pledge.contributor)
 export const filesOf = (voucher: { id: string }, ids: string[] = []) => ids.map((id) => `/api/v1/staff/receipts/${voucher.id}/files/${id}`)
+
+/** Records what a home's maintenance fund holds. */
+export const recordBalance = (id: string, balance_fen: number, as_of: string) =>
+  want(api.PUT('/api/v1/staff/properties/{id}/maintenance-fund', { params: { path: { id } }, body: { balance_fen, as_of } }))

@@ -17,7 +17,7 @@ api.GET('/api/v1/staff/motions/{id}/voters', { params: { path: { id: props.motio
 </script>
 
 <template>
-  <p class="who-is"><b>{{ home.label }}　{{ owners }}</b><button class="link" @click="$emit('close')">关上</button></p>
+  <p class="who-is"><b>{{ home.label }}　{{ owners }}</b><button class="link" @click="$emit('close')">关闭</button></p>
   <div class="pair"><button v-for="[result, words] in DEEDS" :key="result" @click="$emit('noted', result)">{{ words }}</button></div>
   <p class="more"><button class="link" @click="$emit('photo')">拍纸质票</button><button class="link" @click="$emit('noted', 'moved')">已经搬走</button></p>
 </template>

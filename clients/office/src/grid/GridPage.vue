@@ -2,6 +2,7 @@
 import { computed, onMounted, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import DifferentReadings from '../papers/DifferentReadings.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import { logOut } from '../session/reopen'
@@ -9,6 +10,7 @@ import DoorTap from './DoorTap.vue'
 import GridDoors from './GridDoors.vue'
 import { isKept, readKept, writeKept, type Result } from './kept'
 import { keepPage } from './offline'
+import PaperCorrection from './PaperCorrection.vue'
 import PaperPhoto from './PaperPhoto.vue'
 import { useVisits } from './useVisits'
 
@@ -21,6 +23,8 @@ const building = ref('')
 const stair = ref('')
 const picked = ref<Home>()
 const photographing = ref(false)
+const correcting = ref('') // the voter whose paper was read differently
+const readings = ref<InstanceType<typeof DifferentReadings>>()
 
 const plan = useQuery(async () => {
   const wanted = motion.value
@@ -59,7 +63,9 @@ const leave = () => (visits.unsent.length ? (leaving.value = true) : void logOut
 
 const justNoted = computed(() => new Map(visits.unsent.map((v) => [v.property, v.result])))
 const isLeft = (home: Home) => !['took_part', 'unconfirmed'].includes(home.state)
-const left = (of: typeof units.value) => of.flatMap((u) => u.floors.flatMap((f) => f.homes)).filter(isLeft).length
+const homesOf = (of: typeof units.value) => of.flatMap((u) => u.floors.flatMap((f) => f.homes))
+const left = (of: typeof units.value) => new Set(homesOf(of).filter(isLeft).map((home) => home.voter_id)).size // an owner's homes are one 户
+const unsentVoters = computed(() => new Set(visits.unsent.map((v) => v.voter)).size)
 
 function choose(name: string) {
   building.value = name
@@ -75,15 +81,16 @@ function note(result: Result) {
 
 <template>
   <div class="phone">
-    <header><h1>{{ plan.data.value?.titles.find((t) => t.id === plan.data.value?.id)?.estate || '我的楼栋' }}</h1><button class="link" @click="leave">退出</button></header>
+    <header><RouterLink to="/account" class="account">账号</RouterLink><h1>{{ plan.data.value?.titles.find((t) => t.id === plan.data.value?.id)?.estate || '我的楼栋' }}</h1><button class="link" @click="leave">退出</button></header>
     <main>
       <LoadState :data="plan.data.value" :failed="plan.failed.value" @again="plan.refresh">
         <select v-if="(plan.data.value?.titles.length ?? 0) > 1" v-model="motion" class="in" aria-label="哪一次表决">
           <option value="">{{ plan.data.value!.titles[0]!.title }}</option>
           <option v-for="t in plan.data.value!.titles.slice(1)" :key="t.id" :value="t.id">{{ t.title }}</option>
         </select>
-        <p v-if="!unit" class="empty">还没有给您分配楼栋，或者现在没有表决。请联系社区。</p>
+        <p v-if="!unit" class="empty">尚未分配楼栋，或当前没有表决。请联系社区。</p>
         <template v-else>
+          <div class="readings"><DifferentReadings ref="readings" :motion-id="plan.data.value!.id" @correct="correcting = $event" /></div>
           <div class="choices"><button v-for="name in buildings" :key="name" :class="{ on: name === here }" :aria-pressed="name === here" @click="choose(name)">{{ name }} 还有 {{ left(units.filter((u) => u.building === name)) }} 户</button></div>
           <div class="choices"><button v-for="u in stairs" :key="u.unit" :class="{ on: u === unit }" :aria-pressed="u === unit" @click="stair = u.unit">{{ u.unit }} {{ left([u]) }} 户</button></div>
           <GridDoors v-model="picked" :unit="unit" :noted="justNoted" />
@@ -92,13 +99,14 @@ function note(result: Result) {
     </main>
     <footer>
       <p v-if="visits.refused.value" class="late" role="alert">{{ visits.refused.value }}</p>
-      <p v-if="visits.unsent.length" role="status">等信号，已记下 {{ visits.unsent.length }} 户</p>
+      <p v-if="visits.unsent.length" role="status">等信号，已记下 {{ unsentVoters }} 户</p>
       <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" @noted="note" @close="picked = undefined" @photo="photographing = true" />
-      <p v-else>点一户，记下这次上门</p>
+      <p v-else>选择门牌，登记走访</p>
     </footer>
-    <DeedDialog v-if="leaving" title="现在退出？" deed="丢掉并退出" stay="先不退出" :run="logOut" @close="leaving = false">
-      <p>还有 {{ visits.unsent.length }} 户没有发出去，退出就丢了。有信号时会自己发出。</p>
+    <DeedDialog v-if="leaving" title="现在退出？" deed="放弃并退出" stay="暂不退出" :run="logOut" @close="leaving = false">
+      <p>尚有 {{ unsentVoters }} 户的走访记录未上传，退出后将丢失。恢复信号后会自动上传。</p>
     </DeedDialog>
+    <PaperCorrection v-if="correcting" :motion-id="plan.data.value!.id" :voter-id="correcting" @close="correcting = ''" @entered="readings?.refresh()" />
     <PaperPhoto v-if="photographing" @close="photographing = false" @entered="plan.refresh" />
   </div>
 </template>
@@ -107,9 +115,11 @@ function note(result: Result) {
 .phone { display: flex; flex-direction: column; min-height: 100vh; max-width: 560px; margin: 0 auto; font-size: 18px; }
 header { position: sticky; top: 0; z-index: 1; display: grid; place-content: center; height: 48px; background: var(--surface); border-bottom: 1px solid var(--line); }
 h1 { font-size: 19px; }
+header .account { position: absolute; left: 0; top: 0; padding: 0 16px; line-height: 48px; }
 header .link { position: absolute; right: 0; top: 0; height: 48px; padding: 0 16px; }
 main { flex: 1; padding: 12px 20px; }
 .in { margin-bottom: 8px; font-size: 18px; min-height: 48px; }
+.readings :deep(.card) { margin-bottom: 8px; }
 .choices { display: flex; flex-wrap: wrap; gap: 8px; margin-bottom: 8px; }
 .choices button { flex: 1; min-height: 48px; border: 0; border-radius: 10px; background: var(--surface); color: var(--ink-2); }
 .choices .on { background: var(--brand-soft); color: var(--brand-deep); font-weight: 600; }

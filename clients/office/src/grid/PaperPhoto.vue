@@ -2,21 +2,21 @@
 import { onUnmounted, shallowRef } from 'vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import PaperForm from '../papers/PaperForm.vue'
-import { takePictures, type Picture } from '../papers/pictures'
+import { releasePictures, takePicture, type Picture } from '../papers/pictures'
 
 // A signed paper photographed at the door: its code is read from the picture.
 const emit = defineEmits<{ close: []; entered: [] }>()
 const picture = shallowRef<Picture>()
 
-function taken(event: Event) {
+async function taken(event: Event) {
   const [file] = (event.target as HTMLInputElement).files ?? []
-  if (file) picture.value = takePictures([file])[0]
+  if (file) picture.value = await takePicture(file)
 }
 function entered() {
   emit('entered')
   emit('close')
 }
-onUnmounted(() => picture.value && URL.revokeObjectURL(picture.value.url))
+onUnmounted(() => picture.value && releasePictures([picture.value]))
 </script>
 
 <template>
@@ -24,7 +24,7 @@ onUnmounted(() => picture.value && URL.revokeObjectURL(picture.value.url))
     <PaperForm v-if="picture" :picture="picture" @entered="entered" @aside="$emit('close')" />
     <template v-else>
       <label class="button go">拍照<input type="file" accept="image/*" capture="environment" @change="taken" /></label>
-      <p class="ends"><button @click="$emit('close')">关上</button></p>
+      <p class="ends"><button @click="$emit('close')">关闭</button></p>
     </template>
   </ModalDialog>
 </template>

@@ -1,33 +1,32 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
-import { useQuery } from '../api/query'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, day } from '../words'
 
 // Neighbours whom the lift affects, and what they said.
-const props = defineProps<{ id: string; homes: Schema['LiftHomeStateBody'][] }>()
+const props = defineProps<{ id: string; homes: Schema['LiftHomeStateBody'][]; hearings: Schema['StaffHearingBody'][] }>()
+const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.id } }
-const hearings = useQuery(() => want(api.GET('/api/v1/staff/lift-plans/{id}/hearings', { params })))
 const writing = ref(false)
 const form = reactive({ property_id: '', heard_on: dateOf(), text: '' })
 async function store() {
   const { property_id, ...rest } = form
   await want(api.POST('/api/v1/staff/lift-plans/{id}/hearings', { params, body: { ...rest, ...(property_id && { property_id }) } }))
   form.text = ''
-  await hearings.refresh()
+  emit('changed')
 }
 </script>
 
 <template>
   <section class="card">
-    <h2>听过谁的意见 <small>{{ hearings.data.value?.total ?? 0 }} 次</small><button class="link note" @click="writing = true">登记意见</button></h2>
-    <p v-if="!hearings.data.value?.total" class="soft">低层和受影响的住户，要当面听取意见。</p>
-    <p v-for="h in hearings.data.value?.items" :key="h.id">{{ day(h.heard_on) }}　{{ h.label || '其他邻居' }}：{{ h.text }}</p>
+    <h2>意见征询记录 <small>{{ hearings.length }} 次</small><button class="link note" @click="writing = true">登记意见</button></h2>
+    <p v-if="!hearings.length" class="soft">低层和受影响的住户，要当面听取意见。</p>
+    <p v-for="h in hearings" :key="h.id">{{ day(h.heard_on) }}　{{ h.label || '其他邻居' }}：{{ h.text }}</p>
     <FormDialog v-if="writing" title="登记意见" deed="登记" :run="store" @close="writing = false">
       <label>哪一户<select v-model="form.property_id"><option value="">其他邻居</option><option v-for="h in homes" :key="h.property_id" :value="h.property_id">{{ h.label }}</option></select></label>
-      <label>哪天<input v-model="form.heard_on" type="date" required /></label>
-      <label class="w">说了什么，怎么答复的<textarea v-model="form.text" rows="3" required maxlength="2000" /></label>
+      <label>日期<input v-model="form.heard_on" type="date" required /></label>
+      <label class="w">意见及答复<textarea v-model="form.text" rows="3" required maxlength="2000" /></label>
     </FormDialog>
   </section>
 </template>

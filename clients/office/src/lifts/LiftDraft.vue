@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
-import { api, want, type Schema } from '../api/client'
+import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -10,87 +10,176 @@ import PageHead from '../parts/PageHead.vue'
 import StairwellShares from '../parts/StairwellShares.vue'
 import YuanField from '../parts/YuanField.vue'
 import { CODES, yuan } from '../words'
+import CostFields from './CostFields.vue'
+import FloorTable from './FloorTable.vue'
+import HouseholdTable from './HouseholdTable.vue'
+import { copyOf, formOf, sumOf, termsOf, usesFloors, WORKS, type Sharing, type Terms } from './terms'
 import UnitChoice from './UnitChoice.vue'
 
 // A variant of who pays what: a new one, or another version of one that a
 // stairwell has already seen.
-type Sharing = Schema['LiftSharingBody']
 const props = defineProps<{ id?: string }>()
-const route = useRoute()
 const router = useRouter()
-const unit = ref((route.query.unit as string) ?? '')
-const form = reactive({ title: '', cost_fen: 0, subsidy_fen: 0 })
-const sharing = ref<Sharing>({ mode: 'equal' })
+const askedUnit = useRoute().query.unit as string | undefined
+const unit = ref(askedUnit ?? '')
+const form = ref(formOf())
 const reason = ref('')
-const EASY: Sharing['mode'][] = ['equal', 'area'] // without a table
+const EQUAL: Sharing = { mode: 'equal' }
 
 const given = useQuery(async () => {
   const [presets, plan] = await Promise.all([
-    want(api.GET('/api/v1/staff/lift-presets')), props.id ? want(api.GET('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } } })) : undefined,
+    want(api.GET('/api/v1/staff/lift-presets')),
+    props.id ? want(api.GET('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } } })) : undefined,
   ])
   if (plan) {
     unit.value = plan.unit_id
-    Object.assign(form, { title: plan.title, cost_fen: plan.cost_fen, subsidy_fen: plan.subsidy_fen })
-    sharing.value = plan.sharing
+    form.value = formOf(plan)
   }
-  const choices = [
-    ...(plan ? [{ words: '和现在一样', sharing: plan.sharing }] : []),
-    ...EASY.map((mode) => ({ words: CODES.share_mode[mode]!, sharing: { mode } as Sharing })), ...presets.items.map((p) => ({ words: p.name, sharing: p.sharing })),
+  return { plan, presets: presets.items }
+})
+const mode = computed({
+  get: () => form.value.sharing.mode,
+  set: (chosen) => {
+    const { coefficients } = form.value.sharing
+    form.value.sharing = { mode: chosen, ...(chosen.startsWith('coefficient') && { coefficients }) }
+  },
+})
+const preset = ref<Sharing>()
+watch(preset, (sharing) => sharing && (form.value.sharing = copyOf(sharing)))
+const yearlyChoices = computed(() => {
+  const stored = given.data.value?.plan?.running?.sharing
+  return [
+    ...(stored ? [{ name: '保持不变：' + CODES.share_mode[stored.mode], sharing: stored }] : []),
+    ...(['equal', 'area'] as const).map((each) => ({ name: CODES.share_mode[each], sharing: { mode: each } })),
+    ...(given.data.value?.presets ?? []),
   ]
-  sharing.value = choices[0]!.sharing
-  return { plan, choices }
 })
-const body = computed(() => {
-  const { plan } = given.data.value ?? {}
-  const { households, running, works, cost_items, compensation_fen, other_fen } = plan ?? {} // what this page does not ask stays
-  const sameCost = form.cost_fen === plan?.cost_fen
-  return {
-    title: form.title.trim(), cost_fen: form.cost_fen, sharing: sharing.value, subsidy: { mode: 'fixed' as const, amount_fen: form.subsidy_fen },
-    households, running, works, compensation_fen, other_fen, ...(sameCost && { cost_items }),
-  }
-})
-const preview = useQuery(async () => {
-  const plan = { ...body.value, title: '预算', unit_id: unit.value }
-  return plan.unit_id && plan.cost_fen ? want(api.POST('/api/v1/staff/lift-plans/preview', { body: plan })) : undefined
-})
-const most = computed(() => Math.max(0, ...(preview.data.value?.shares ?? []).map((h) => h.share_fen)))
 
+const compute = (terms: Omit<Terms, 'title'>) =>
+  want(api.POST('/api/v1/staff/lift-plans/preview', { body: { ...terms, title: '测算', unit_id: unit.value } }))
+const stairwell = useQuery(async () => (unit.value ? compute({ cost_fen: 100, sharing: EQUAL }) : undefined))
+const floors = computed(() => stairwell.data.value?.shares.map((home) => home.floor).filter(Boolean) ?? [])
+watch(unit, () => props.id || (form.value.households = []))
+
+const terms = computed(() => termsOf(form.value))
+const preview = useQuery(async () =>
+  unit.value && terms.value.cost_fen ? compute({ ...terms.value, cost_items: [] }) : undefined,
+)
+const result = computed(() => (preview.failed.value ? undefined : preview.data.value))
+const most = computed(() => Math.max(0, ...(result.value?.shares ?? []).map((home) => home.share_fen)))
+// Agreed sums must come to what is shared, which the preview refuses to say until they do.
+const toShare = useQuery(async () => {
+  if (mode.value !== 'fixed' || !unit.value) return undefined
+  const { cost_fen, subsidy, other_fen, compensation_fen } = terms.value
+  return (await compute({ cost_fen, subsidy, other_fen, compensation_fen, sharing: EQUAL })).to_share_fen
+})
+const agreed = computed(() => sumOf(form.value.households.map((h) => (h.joins ? h.fixed_fen : 0))))
+
+/** Residents see a variant once it is saved, so Enter in a field does not save. */
+const stayInField = (event: KeyboardEvent) => event.target instanceof HTMLInputElement && event.preventDefault()
 const store = useAction(async () => {
-  if (props.id) await want(api.PUT('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } }, body: { ...body.value, reason: reason.value.trim() } }))
-  else await want(api.POST('/api/v1/staff/lift-plans', { body: { ...body.value, unit_id: unit.value } }))
-  await router.push('/lifts/' + unit.value)
+  if (props.id) {
+    const body = { ...terms.value, reason: reason.value.trim() }
+    await want(api.PUT('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } }, body }))
+    return router.push({ path: '/lifts/' + unit.value, query: { plan: props.id } })
+  }
+  const plan = await want(api.POST('/api/v1/staff/lift-plans', { body: { ...terms.value, unit_id: unit.value } }))
+  return router.push({ path: '/lifts/' + unit.value, query: { plan: plan.id } })
 })
 </script>
 
 <template>
   <LoadState :data="given.data.value" :failed="given.failed.value" thing="这个方案" @again="given.refresh">
-    <PageHead :title="id ? '改方案' : '新建加装电梯方案'">
-      <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink> / {{ given.data.value?.plan?.unit ?? '新建' }}</template>
-      <button class="go" :disabled="store.busy.value || !preview.data.value || !form.title.trim() || (!!id && !reason.trim())" @click="store.run">存好</button>
-    </PageHead>
-    <ActionNote class="note" :refused="store.refused.value ?? preview.failed.value" />
-    <div class="cols">
-      <section class="card">
-        <div class="form">
-          <UnitChoice v-if="!id" v-model="unit" />
-          <label class="w">方案名称<input v-model="form.title" maxlength="100" placeholder="例如：方案一：按楼层系数" /></label>
-          <YuanField v-model="form.cost_fen" label="总价" />
-          <YuanField v-model="form.subsidy_fen" label="补贴" />
-          <label class="w">怎么分摊<select v-model="sharing"><option v-for="c in given.data.value!.choices" :key="c.words" :value="c.sharing">{{ c.words }}</option></select></label>
-          <label v-if="id" class="w">为什么改<input v-model="reason" maxlength="500" /></label>
+    <form @submit.prevent="store.run()" @keydown.enter="stayInField">
+      <PageHead :title="id ? '修改方案' : '新建加装电梯方案'">
+        <template #crumb>
+          <RouterLink to="/lifts">加装电梯</RouterLink> / {{ stairwell.data.value?.unit ?? '新建' }}
+        </template>
+        <button class="go" :disabled="store.busy.value || !result">保存</button>
+      </PageHead>
+      <ActionNote class="note" :refused="store.refused.value ?? stairwell.failed.value" />
+      <div class="cols">
+        <section class="card">
+          <div class="form">
+            <UnitChoice v-if="!id && !askedUnit" v-model="unit" />
+            <label class="w">
+              方案名称<input v-model="form.title" required maxlength="100" placeholder="例如：方案一：按楼层系数" />
+            </label>
+            <CostFields v-model="form" />
+            <label class="w">
+              分摊方式
+              <select v-model="mode">
+                <option v-for="(words, code) in CODES.share_mode" :key="code" :value="code">{{ words }}</option>
+              </select>
+            </label>
+            <label class="w">
+              套用常用系数表
+              <select v-model="preset">
+                <option :value="undefined">不套用</option>
+                <option v-for="p in given.data.value!.presets" :key="p.id" :value="p.sharing">{{ p.name }}</option>
+              </select>
+            </label>
+            <FloorTable v-if="usesFloors(form.sharing)" :key="mode" v-model="form.sharing" :floors="floors" />
+            <label v-if="id" class="w">修改原因<input v-model="reason" required maxlength="500" /></label>
+          </div>
+          <p class="hint">
+            系数仅供协商参考，由各户自行商定。
+            <template v-if="id">已有签字、表决或交款的，须另一位同事复核后生效，各户须重新签字。</template>
+          </p>
+        </section>
+        <div class="stack">
+          <section class="card">
+            <h2>
+              各户出资 <small v-if="result">各户共出 {{ yuan(result.to_share_fen) }} 元</small>
+            </h2>
+            <StairwellShares v-if="result" :homes="result.shares" :most="most" plain />
+            <ActionNote v-else-if="preview.failed.value" :refused="preview.failed.value" />
+            <p v-else class="soft">选择单元并填写总价后自动测算。</p>
+          </section>
+          <section class="card">
+            <h2>运行费用和工程信息</h2>
+            <div class="form">
+              <YuanField v-model="form.yearly_fen" label="每年运行维护费" />
+              <label>
+                运行费分摊
+                <select v-model="form.yearlySharing">
+                  <option :value="undefined">与加装费用相同</option>
+                  <option v-for="(c, i) in yearlyChoices" :key="i" :value="c.sharing">{{ c.name }}</option>
+                </select>
+              </label>
+              <label v-for="(words, name) in WORKS" :key="name">
+                {{ words }}<input v-model="form.works[name]" maxlength="200" />
+              </label>
+            </div>
+            <p class="hint">图纸文件在保存后上传：用于报批的，在“办理进度”中登记；给居民看的，作为方案公示的附件。</p>
+          </section>
         </div>
-        <p class="hint">系数只供协商参考，由各户自己商定。<template v-if="id">已经有人签字、表决或者交款的，要另一位同事复核后才生效，各户要重新签字。</template></p>
+      </div>
+      <section v-if="stairwell.data.value" class="card">
+        <h2>逐户约定 <small>不参加的住户、低层补偿、占用专有部分；补偿计入各户分摊的总额</small></h2>
+        <p v-if="toShare.data.value !== undefined" class="told" :class="{ ok: agreed === toShare.data.value }">
+          应分摊 {{ yuan(toShare.data.value) }} 元，已约定 {{ yuan(agreed) }} 元，差额
+          {{ yuan(toShare.data.value - agreed) }} 元。
+        </p>
+        <p v-if="form.unassigned_fen" class="hint">
+          原方案有补偿 {{ yuan(form.unassigned_fen) }} 元未分到户；逐户填写后，以各户合计为准。
+        </p>
+        <HouseholdTable
+          v-model="form.households"
+          :homes="stairwell.data.value.shares"
+          :shares="result?.shares"
+          :sharing="form.sharing"
+        />
       </section>
-      <section class="card">
-        <h2>每户出多少 <small v-if="preview.data.value">各户共出 {{ yuan(preview.data.value.to_share_fen) }} 元</small></h2>
-        <StairwellShares v-if="preview.data.value" :homes="preview.data.value.shares" :most="most" plain />
-        <p v-else class="soft">选好单元，写好总价，这里会算出来。</p>
-      </section>
-    </div>
+    </form>
   </LoadState>
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
-.note { margin-bottom: 14px; }
+.cols {
+  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+}
+.note {
+  margin-bottom: 14px;
+}
 </style>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
@@ -16,21 +17,30 @@ import LiftSteps from './LiftSteps.vue'
 import LiftVote from './LiftVote.vue'
 import SignatureChecks from './SignatureChecks.vue'
 import SignatureForm from './SignatureForm.vue'
+import VoucherChecks from '../funds/VoucherChecks.vue'
+import LiftHomes from './LiftHomes.vue'
+import LiftIntents from './LiftIntents.vue'
+import type { Scans } from './signatures'
 
-// A stairwell's variants side by side; the one that was voted on leads.
+// A stairwell's variants side by side; the one that was voted on leads, unless the address names another.
 const props = defineProps<{ unit: string }>()
+const route = useRoute()
 const page = useQuery(async () => {
+  const asked = route.query.plan
   const { items } = await want(api.GET('/api/v1/staff/lift-plans', { params: { query: { unit_id: props.unit } } }))
   const open = items.filter((p) => p.status === 'open').sort((a, b) => Number(!!b.motion_id) - Number(!!a.motion_id))
-  if (!open[0]) return []
-  const { variants, variant_agreements: states } = await want(api.GET('/api/v1/staff/lift-plans/{id}/page', { params: { path: { id: open[0].id } } }))
-  return open.flatMap((listed) => {
-    const i = variants.items.findIndex((v) => v.id === listed.id)
-    return i < 0 ? [] : [{ listed, plan: variants.items[i]!, state: states[i]! }]
+  const { id } = open.find((p) => p.id === asked) ?? open[0] ?? {}
+  if (!id) return null
+  const whole = await want(api.GET('/api/v1/staff/lift-plans/{id}/page', { params: { path: { id } } }))
+  const variants = open.flatMap((listed) => {
+    const i = whole.variants.items.findIndex((v) => v.id === listed.id)
+    return i < 0 ? [] : [{ listed, plan: whole.variants.items[i]!, state: whole.variant_agreements[i]! }]
   })
+  return { id, variants, steps: whole.steps.items, hearings: whole.hearings.items, scans: whole.scans as Scans }
 })
-const first = computed(() => page.data.value?.[0])
-const most = computed(() => Math.max(0, ...(page.data.value ?? []).flatMap(({ state }) => state.homes.map((h) => h.share_fen))))
+const variants = computed(() => page.data.value?.variants ?? [])
+const first = computed(() => variants.value.find((v) => v.listed.id === page.data.value?.id))
+const most = computed(() => Math.max(0, ...variants.value.flatMap(({ state }) => state.homes.map((h) => h.share_fen))))
 const signing = ref(false)
 const voted = ref<Schema['StaffLiftListBody']>()
 const dropped = ref<Schema['StaffLiftListBody']>()
@@ -48,42 +58,46 @@ async function withdraw(reason: string) {
   <LoadState :data="page.data.value" :failed="page.failed.value" thing="这个单元的方案" @again="page.refresh">
     <template v-if="!first">
       <PageHead title="加装电梯"><RouterLink class="button go" :to="'/lifts/new?unit=' + unit">新建方案</RouterLink></PageHead>
-      <div class="card empty"><p>这个单元还没有方案。</p></div>
+      <div class="card empty"><p>本单元暂无方案。</p></div>
     </template>
     <template v-else>
       <PageHead :title="first.listed.unit + '加装电梯'">
         <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink></template>
         <ActionNote :refused="shares.refused.value ?? agreement.refused.value" />
-        <RouterLink class="button" :to="'/lifts/new?unit=' + unit">再做一个方案</RouterLink>
-        <RouterLink class="button" :to="'/funds/lift/' + first.listed.id">看每一笔钱</RouterLink>
+        <RouterLink class="button" :to="'/lifts/new?unit=' + unit">新增方案</RouterLink>
+        <RouterLink class="button" :to="'/funds/lift/' + first.listed.id">查看收支</RouterLink>
         <button :disabled="shares.busy.value" @click="shares.run">打印各户分摊表</button>
         <button :disabled="agreement.busy.value" @click="agreement.run">打印协议</button>
         <button class="go" @click="signing = true">登记签字</button>
       </PageHead>
-      <SignatureChecks :plan-id="first.listed.id" :state="first.state" @confirmed="page.refresh" />
-      <LiftRevision v-for="{ plan } in page.data.value" :key="plan.id" :plan="plan" @decided="page.refresh" />
+      <SignatureChecks v-for="{ listed, state } in variants" :key="listed.id" :plan-id="listed.id" :title="listed.title" :state="state" :scans="page.data.value!.scans" @confirmed="page.refresh" />
+      <VoucherChecks :purpose-id="first.listed.id" />
+      <LiftRevision v-for="{ plan } in variants" :key="plan.id" :plan="plan" @decided="page.refresh" />
       <div class="variants">
-        <section v-for="({ listed, state }, i) in page.data.value" :key="listed.id" class="card" :class="{ chosen: i === 0 && listed.motion_id }">
+        <section v-for="{ listed, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
           <h2>{{ listed.title }} <small v-if="listed.motion_id" class="tag done">{{ CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
           <StairwellShares :homes="state.homes" :most="most" :plain="!listed.motion_id" />
           <p class="deeds">
-            <RouterLink v-if="listed.motion_id" :to="'/motions/' + listed.motion_id">看表决</RouterLink><button v-else class="link" @click="voted = listed">用它表决</button>
-            <RouterLink :to="`/lifts/plans/${listed.id}`">改方案</RouterLink><button class="link" @click="dropped = listed">撤回</button>
+            <RouterLink v-if="listed.id !== first.listed.id" :to="{ query: { plan: listed.id } }" :aria-label="'办理此方案：' + listed.title">办理此方案</RouterLink>
+            <RouterLink v-if="listed.motion_id" :to="'/motions/' + listed.motion_id">查看表决</RouterLink><button v-else class="link" @click="voted = listed">关联表决</button>
+            <RouterLink :to="`/lifts/plans/${listed.id}`">修改方案</RouterLink><button class="link" @click="dropped = listed">撤回</button>
           </p>
         </section>
       </div>
-      <p class="hint">每户出资，单位：元。填满的已签协议，{{ first.state.signed }} 户；还没签 {{ first.state.paying - first.state.signed }} 户。总价 {{ yuan(first.listed.cost_fen) }} 元，补贴 {{ yuan(first.listed.subsidy_fen) }} 元，各户共出 {{ yuan(first.listed.to_share_fen) }} 元。</p>
-      <LiftSteps :id="first.listed.id" />
-      <HearingList :id="first.listed.id" :homes="first.state.homes" />
+      <p class="hint">每户出资，单位：元。已签协议（深色）{{ first.state.signed }} 户，未签 {{ first.state.paying - first.state.signed }} 户。总价 {{ yuan(first.listed.cost_fen) }} 元，补贴 {{ yuan(first.listed.subsidy_fen) }} 元，各户共出 {{ yuan(first.listed.to_share_fen) }} 元。</p>
+      <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" />
+      <LiftSteps :id="first.listed.id" :key="'steps' + first.listed.id" :steps="page.data.value!.steps" @changed="page.refresh" />
+      <HearingList :id="first.listed.id" :key="'hearings' + first.listed.id" :homes="first.state.homes" :hearings="page.data.value!.hearings" @changed="page.refresh" />
       <SignatureForm v-if="signing" :plan-id="first.listed.id" :state="first.state" @close="signing = false" @stored="page.refresh" />
       <LiftVote v-if="voted" :plan="voted" @close="voted = undefined" @named="page.refresh" />
       <DeedDialog v-if="dropped" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，各户会看到" :run="withdraw" @close="dropped = undefined"><p>{{ dropped.unit }}，{{ dropped.title }}。签过的字不再有效。</p></DeedDialog>
     </template>
+    <LiftIntents :unit="unit" />
   </LoadState>
 </template>
 
 <style scoped>
-.variants { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(340px, 1fr); gap: 16px; overflow-x: auto; padding: 2px; }
+.variants { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(420px, 1fr); gap: 16px; overflow-x: auto; padding: 2px; }
 .card + .variants { margin-top: 16px; }
 .variants .card { margin: 0; }
 .chosen { outline: 2px solid var(--brand); }

@@ -3,6 +3,7 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import { dayAndTime, yuan } from '../words'
+import { listChanges } from './changes'
 
 // A change that somebody proposed to a variant already signed, voted on or paid
 // for: another person makes it the next version, or drops it.
@@ -20,18 +21,16 @@ const touched = (r: Schema['LiftRevisionBody']) =>
 
 <template>
   <section v-if="plan.revision" class="card">
-    <h2>有人提出修改，等另一个人复核 <small>{{ dayAndTime(plan.revision.proposed_at) }}</small></h2>
+    <h2>方案修改待复核 <small>{{ dayAndTime(plan.revision.proposed_at) }}</small></h2>
     <table class="t tight">
       <thead><tr><td /><th>现在</th><th>改成</th></tr></thead>
       <tbody>
-        <tr><td>名称</td><td>{{ plan.title }}</td><td>{{ plan.revision.title }}</td></tr>
-        <tr><td>总价（元）</td><td>{{ yuan(plan.cost_fen) }}</td><td>{{ yuan(plan.revision.cost_fen) }}</td></tr>
-        <tr><td>补贴（元）</td><td>{{ yuan(plan.subsidy_fen) }}</td><td>{{ plan.revision.subsidy?.amount_fen === undefined ? '和现在一样算' : yuan(plan.revision.subsidy.amount_fen) }}</td></tr>
+        <tr v-for="c in listChanges(plan, plan.revision, plan.shares)" :key="c.name"><td>{{ c.name }}</td><td>{{ c.before || '无' }}</td><td>{{ c.after || '无' }}</td></tr>
         <tr><td>原因</td><td /><td>{{ plan.revision.reason }}</td></tr>
       </tbody>
     </table>
     <p v-if="touched(plan.revision)" class="told">{{ touched(plan.revision) }}。</p>
     <ActionNote :refused="decide.refused.value" />
-    <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">不改了</button><button class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核无误，改</button></p>
+    <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">放弃修改</button><button class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核通过</button></p>
   </section>
 </template>

@@ -21,8 +21,8 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog :title="plan.title + '由哪一次表决决定'" deed="就是它" :run="store" @close="$emit('close')">
-    <p v-if="motions.data.value?.length === 0" class="w">这个单元还没有加装电梯的表决。<RouterLink to="/motions/new">新建表决</RouterLink>，事项选“加装电梯”，再回到这里。</p>
+  <FormDialog :title="plan.title + '由哪一次表决决定'" deed="确定" :run="store" @close="$emit('close')">
+    <p v-if="motions.data.value?.length === 0" class="w">本单元暂无加装电梯的表决。<RouterLink to="/motions/new">新建表决</RouterLink>，事项选“加装电梯”，再回到这里。</p>
     <label v-else class="w">表决<select v-model="motion" required><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option></select></label>
   </FormDialog>
 </template>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
-import { CODES, dayAndTime } from '../words'
+import { CODES, fullDayAndTime } from '../words'
 import { daysAhead, movePlace, setMatter, type Draft } from './draft'
 import ScopeFields from './ScopeFields.vue'
 import { MATTERS, matterOf } from './subjects'
@@ -36,20 +36,20 @@ const COUNTING_DAYS = 3
   <section class="card">
     <div class="form">
       <ScopeFields v-model="draft.scope" v-model:estate="estate" @placed="moved" />
-      <label class="w">表决什么
+      <label class="w">表决事项
         <select v-model="matter"><option v-for="(m, name) in MATTERS" :key="name" :value="name">{{ m.words }}</option></select>
       </label>
       <p class="hint w rule">{{ MATTERS[matter]!.rule }} <span v-if="matter !== 'willingness'" class="soft">《民法典》第二百七十八条</span></p>
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
-      <label class="w">问业主的话<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>
-      <label class="w">做什么、花多少钱、什么时候（可以不写）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
+      <label class="w">表决问题<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>
+      <label class="w">摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
       <DateTimeField v-model="draft.opens_at" label="开始" :error="error('opens_at')" />
       <DateTimeField v-model="draft.closes_at" label="截止" :error="error('closes_at')" />
       <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>
       <div><span class="label">投票期间公布</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" label="投票期间公布" /></div>
-      <label class="w">票箱放在哪里<input v-model="draft.ballot_box" maxlength="200" placeholder="印在公告和表决票上；不填就是召集人的办公室" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
+      <label class="w">票箱地点<input v-model="draft.ballot_box" maxlength="200" placeholder="印在公告和表决票上；默认为召集人办公室" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
     </div>
-    <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入纸质票，{{ dayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>
+    <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入纸质票，{{ fullDayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>
   </section>
 </template>
 

@@ -19,7 +19,7 @@ async function extend() {
 
 <template>
   <FormDialog title="延长投票时间" deed="延长" :run="extend" @close="$emit('close')">
+    <label class="w">延长原因（向业主公布）<input v-model="reason" required maxlength="200" /></label>
     <DateTimeField v-model="until" class="w" label="新的截止时间" />
-    <label class="w">延长的原因，业主会看到<input v-model="reason" required maxlength="200" /></label>
   </FormDialog>
 </template>

@@ -8,6 +8,7 @@ import LoadState from '../parts/LoadState.vue'
 import DoorPanel from './DoorPanel.vue'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
+defineEmits<{ changed: [] }>()
 const building = ref((useRoute().query.building as string) ?? '')
 const picked = ref<Schema['DoorsHome']>()
 watch(building, () => (picked.value = undefined))
@@ -21,7 +22,7 @@ const plan = useQuery(() => {
 <template>
   <section class="card">
     <h2>
-      门牌 <small>点一户，可登记走访、送达</small>
+      门牌 <small>选择门牌，可登记走访、送达，补打或撤回纸质票</small>
       <span class="pills">
         <button
           v-for="name in plan.data.value?.buildings" :key="name" :class="{ on: plan.data.value?.building === name }"
@@ -34,8 +35,8 @@ const plan = useQuery(() => {
     <LoadState :data="plan.data.value" :failed="plan.failed.value" @again="plan.refresh">
       <div class="side">
         <div class="plan"><DoorPlan v-model="picked" :building="plan.data.value!.building" :units="plan.data.value?.units ?? []" /></div>
-        <DoorPanel v-if="picked" :key="picked.property_id" :motion="motion" :home="picked" @noted="plan.refresh" />
-        <p v-else class="who soft">点左边一户，看它的情况。</p>
+        <DoorPanel v-if="picked" :key="picked.property_id" :motion="motion" :home="picked" @noted="plan.refresh(), $emit('changed')" />
+        <p v-else class="who soft">选择左侧门牌查看详情。</p>
       </div>
     </LoadState>
   </section>

@@ -4,13 +4,14 @@ import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
+import { hasQuestions } from '../assemblies/questions'
 import ActionNote from '../parts/ActionNote.vue'
-import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { area, count, dayAndTime } from '../words'
-import { daysAhead, draftOf, newDraft, wordingOf, type Draft } from './draft'
+import { draftOf, lawfulStart, newDraft, postpone, wordingOf, type Draft } from './draft'
+import DraftDeeds from './DraftDeeds.vue'
 import DraftForm from './DraftForm.vue'
+import MotionFiles from './MotionFiles.vue'
 import PhonePreview from './PhonePreview.vue'
 import PublishChecks from './PublishChecks.vue'
 import RollCheck from './RollCheck.vue'
@@ -20,6 +21,8 @@ const route = useRoute()
 const router = useRouter()
 
 const id = ref('')
+const fileIds = ref<string[]>([])
+const files = ref<InstanceType<typeof MotionFiles>>()
 let known = '' // the draft that the form already holds
 let ownWording = false // it came with a longer wording, as that of a scheme
 const estate = ref((route.query.estate as string) ?? '')
@@ -33,8 +36,10 @@ const stored = useQuery(async () => {
   }
   if (!props.id || props.id === known) return null
   const motion = await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
+  if (hasQuestions(motion) || motion.assembly_id) return void (await router.replace(`/assemblies/${motion.assembly_id ?? motion.id}/draft`))
   id.value = known = motion.id
   estate.value = motion.estate_id
+  fileIds.value = motion.file_ids ?? []
   Object.assign(draft, draftOf(motion))
   ownWording = motion.text !== wordingOf(motion)
   return motion
@@ -58,34 +63,16 @@ const { save, changed, saveSoon } = useDraft(draft, () => complete.value, async 
   await askPreflight()
 })
 
-const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value)
+const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
-
-async function publish() {
-  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: id.value } } }))
-  await router.push('/motions/' + id.value)
-}
-
-async function discard() {
-  changed.value = false // else it would be stored once more while one leaves
-  await want(api.DELETE('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } } }))
-  await router.push('/motions')
-}
-
-const lawfulStart = daysAhead(16, '09:00')
-function postpone() {
-  const length = new Date(draft.closes_at).getTime() - new Date(draft.opens_at).getTime()
-  draft.opens_at = lawfulStart
-  draft.closes_at = daysAhead(Math.round(length / 86_400_000), '18:00', lawfulStart)
-}
 </script>
 
 <template>
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这份草稿" @again="stored.refresh">
     <PageHead :title="draft.title || '新建表决'">
-      <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 存好了</span></template>
-      <button v-if="id" @click="asks = 'discard'">删掉草稿</button>
-      <button :disabled="!complete || save.busy.value" @click="save.run()">存草稿</button>
+      <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
+      <button v-if="id" @click="asks = 'discard'">删除草稿</button>
+      <button :disabled="!complete || save.busy.value" @click="save.run()">保存草稿</button>
       <button :disabled="!id || changed" @click="asks = 'check'">请业主核对名册</button>
       <button class="go" :disabled="!ready" @click="asks = 'publish'">发布</button>
     </PageHead>
@@ -94,16 +81,12 @@ function postpone() {
       <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
       <PhonePreview :question="draft.question ?? ''" :summary="draft.summary" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">
-        <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart" :by-owner="draft.kind !== 'willingness'" @postpone="postpone" />
+        <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="draft.kind !== 'willingness'" @postpone="postpone(draft)" />
+        <MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" />
         <RollCheck v-if="id" :id="id" :asking="asks === 'check'" :asked="askPreflight" @close="asks = ''" />
       </div>
     </div>
-    <DeedDialog v-if="asks === 'publish'" title="发布这次表决？" deed="发布" stay="再看看" :run="publish" @close="asks = ''">
-      <p>{{ draft.title }}，{{ count(preflight!.roll.heads) }} 户，{{ area(preflight!.roll.area_m2) }} ㎡。发布后不能再改问题和名册，业主会收到通知。</p>
-      <p>{{ dayAndTime(draft.opens_at) }} 开始，{{ dayAndTime(draft.closes_at) }} 截止。</p>
-      <p v-for="w in preflight!.warnings?.filter((w) => w.code === 'roll_check_running')" :key="w.code" class="told">{{ w.message }}</p>
-    </DeedDialog>
-    <DeedDialog v-if="asks === 'discard'" title="删掉这份草稿？" deed="删掉" stay="留着" :run="discard" @close="asks = ''"><p>{{ draft.title }}。还没有发布，业主没有看到过。</p></DeedDialog>
+    <DraftDeeds :id="id" v-model="asks" :draft="draft" :preflight="preflight" @discarding="changed = false" />
   </LoadState>
 </template>
 

@@ -7,7 +7,7 @@ import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
-import { area, CODES, count, day, daysLeft } from '../words'
+import { area, CODES, count, daysLeft, fullDay } from '../words'
 
 type Motion = Schema['StaffMotionBody']
 type Status = Motion['status']
@@ -32,10 +32,11 @@ function choose(value: string) {
 }
 
 function whenWords(m: Motion): string {
-  if (m.status === 'scheduled') return day(m.opens_at) + '开始'
-  if (m.status === 'open') return `${day(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
-  if (m.status === 'counting') return day(m.count_until) + '封存'
-  return m.sealed_at ? day(m.sealed_at) + '封存' : ''
+  if (m.hold) return '暂缓封存，待街道处理'
+  if (m.status === 'scheduled') return fullDay(m.opens_at) + '开始'
+  if (m.status === 'open') return `${fullDay(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
+  if (m.status === 'counting') return fullDay(m.count_until) + '封存'
+  return m.sealed_at ? fullDay(m.sealed_at) + '封存' : ''
 }
 
 const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` : `/motions/${m.id}`)
@@ -43,6 +44,7 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
 
 <template>
   <PageHead title="表决">
+    <RouterLink v-if="mayWrite" class="button" to="/assemblies/new">新建业主大会</RouterLink>
     <RouterLink v-if="mayWrite" class="button go" to="/motions/new">新建表决</RouterLink>
   </PageHead>
   <section class="card flat">
@@ -54,7 +56,7 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
     <div class="inside">
       <LoadState :data="motions.data.value" :failed="motions.failed.value" @again="motions.refresh">
         <div v-if="!motions.data.value?.total" class="empty">
-          <p>{{ status ? '没有这样的表决。' : '还没有表决。' }}</p>
+          <p>{{ status ? '没有符合条件的表决。' : '暂无表决。' }}</p>
           <template v-if="!status && mayWrite">
             <p class="soft">先导入名册，再发起意愿征询或者业主表决。</p>
             <p><RouterLink class="button go" to="/motions/new">新建表决</RouterLink> <RouterLink class="button" to="/estates/import">导入名册</RouterLink></p>
@@ -64,7 +66,7 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
           <thead><tr><th>标题</th><th>范围</th><th>状态</th><th>日期</th><th class="n">名册（户）</th><th class="n">面积（㎡）</th></tr></thead>
           <tbody>
             <tr v-for="m in motions.data.value.items" :key="m.id">
-              <td><RouterLink :to="linkOf(m)">{{ m.title }}</RouterLink></td>
+              <td><RouterLink :to="linkOf(m)">{{ m.title }}</RouterLink> <span v-if="m.motions?.length" class="soft">{{ m.motions.length }} 项议题</span></td>
               <td class="soft">{{ m.scope.label }}</td>
               <td><span class="tag" :class="{ done: m.status === 'open', wait: m.status === 'counting', none: m.status !== 'open' && m.status !== 'counting' }">{{ CODES.motion_status[m.status] }}</span></td>
               <td class="when">{{ whenWords(m) }}</td>

@@ -1,28 +1,30 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { api, want } from '../api/client'
+import { useRouter } from 'vue-router'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
+import AssemblyResult from '../assemblies/AssemblyResult.vue'
+import { hasQuestions } from '../assemblies/questions'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
-import { day, daysLeft } from '../words'
+import { daysLeft, fullDay } from '../words'
 import MotionActions from './MotionActions.vue'
 import MotionChanges from './MotionChanges.vue'
+import MotionHold from './MotionHold.vue'
 import MotionProgress from './MotionProgress.vue'
 import MotionResult from './MotionResult.vue'
 import RollCorrections from './RollCorrections.vue'
-import { loadTally } from './tally'
+import { loadCounted } from './tally'
 
 const props = defineProps<{ id: string }>()
+const router = useRouter()
 
 const page = useQuery(async () => {
-  const path = { id: props.id }
-  const [motion, tally] = await Promise.all([
-    want(api.GET('/api/v1/staff/motions/{id}', { params: { path } })),
-    loadTally(props.id),
-  ])
-  return { motion, tally }
+  const counted = await loadCounted(props.id)
+  const { assembly_id } = counted.motion
+  return assembly_id ? void (await router.replace('/motions/' + assembly_id)) : counted // a question is shown in its assembly
 })
 
 const motion = computed(() => page.data.value?.motion)
@@ -34,10 +36,10 @@ const steps = computed(() => {
   if (!m) return []
   const left = daysLeft(m.closes_at)
   return [
-    '草稿', day(m.published_at ?? m.opens_at) + ' 公布',
-    m.status === 'open' ? `投票中 · ${left > 0 ? `还有 ${left} 天` : '今天截止'}` : day(m.opens_at) + ' 开始投票',
-    m.closed_early ? '提前结束' : day(m.closes_at) + ' 计票',
-    m.sealed_at ? day(m.sealed_at) + ' 已封存' : day(m.count_until) + ' 封存',
+    '草稿', fullDay(m.published_at ?? m.opens_at) + ' 公布',
+    m.status === 'open' ? `投票中 · ${left > 0 ? `还有 ${left} 天` : '今天截止'}` : fullDay(m.opens_at) + ' 开始投票',
+    m.closed_early ? '提前结束' : fullDay(m.closes_at) + ' 计票',
+    m.sealed_at ? fullDay(m.sealed_at) + ' 已封存' : fullDay(m.count_until) + ' 封存',
   ]
 })
 const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
@@ -51,9 +53,13 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
         <MotionActions :motion="motion" @changed="page.refresh" />
       </PageHead>
       <p v-if="motion.status === 'cancelled'" class="told">这次表决已经取消，没有结果。</p>
+      <MotionHold v-else-if="motion.hold" :motion="motion" :hold="motion.hold" :tally="page.data.value.tally" @changed="page.refresh" />
       <StepBar v-else :steps="steps" :now="now" />
-      <MotionResult v-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />
-      <MotionProgress v-else-if="motion.status !== 'cancelled'" :motion="motion" :tally="page.data.value.tally" />
+      <AssemblyResult v-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
+      <MotionResult v-else-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />
+      <MotionProgress v-else-if="motion.status !== 'cancelled'" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh">
+        <AssemblyAgenda v-if="hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
+      </MotionProgress>
       <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
       <MotionChanges :motion="motion" @changed="page.refresh" />
     </template>

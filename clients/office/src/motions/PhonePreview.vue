@@ -2,25 +2,28 @@
 import { day } from '../words'
 
 // How the question will stand on a resident's phone.
-defineProps<{ question: string; summary?: string; closesAt: string; items?: { code: string; label: string }[] | null; home?: string }>()
+type Choice = { code: string; label: string }
+defineProps<{ question: string; summary?: string; closesAt: string; items?: Choice[] | null; options?: Choice[]; seats?: number; home?: string }>()
 </script>
 
 <template>
   <figure>
     <div class="phone" aria-hidden="true">
       <div class="bar"><span>‹ 返回</span><b>投票</b></div>
-      <div class="page">
+      <div class="page" tabindex="-1">
         <p class="home">{{ home ?? '1栋1单元101　80.00 平方米' }}</p>
-        <p class="ask">{{ question || '这里是问业主的话' }}</p>
+        <p class="ask">{{ question || '此处显示表决问题' }}</p>
         <p v-if="summary" class="summary">{{ summary }}</p>
         <p v-for="item in items" :key="item.code" class="choice"><i class="box" />{{ item.label }}</p>
-        <p class="choice"><i />同意</p>
-        <p class="choice"><i />不同意</p>
+        <p v-if="seats" class="summary">最多选 {{ seats }} 人，可以少选</p>
+        <p v-for="option in options" :key="option.code" class="choice"><i :class="{ box: seats }" />{{ option.label }}</p>
+        <p v-if="!options" class="choice"><i />同意</p>
+        <p class="choice"><i />{{ options ? '都不同意' : '不同意' }}</p>
         <p class="choice"><i /><span>弃权<small>算参加了投票，不算同意</small></span></p>
       </div>
       <div class="foot"><p>{{ day(closesAt) }}截止，截止前可以改</p><p class="do">先选一个</p></div>
     </div>
-    <figcaption class="hint">业主手机上的样子</figcaption>
+    <figcaption class="hint">手机预览</figcaption>
   </figure>
 </template>
 

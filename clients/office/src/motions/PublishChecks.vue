@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Schema } from '../api/client'
-import { area, count, day } from '../words'
+import { area, count, fullDay } from '../words'
+import type { Preflight } from './draft'
 
-const props = defineProps<{ estate: string; back: string; preflight?: Schema['StaffPreflightBody']; lawfulStart: string; byOwner: boolean }>()
+const props = defineProps<{ estate: string; back: string; preflight?: Preflight; lawfulStart: string; byOwner: boolean }>()
 defineEmits<{ postpone: [] }>()
 
 const missingHomes = computed(() => `/homes?estate=${props.estate}&incomplete=any&back=${props.back}`)
@@ -13,24 +13,24 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
 <template>
   <section class="card">
     <h2>发布前核对</h2>
-    <p v-if="!preflight" class="hint">选好小区，写好问题，这里会列出还差什么。</p>
+    <p v-if="!preflight" class="hint">选择小区并填写表决问题后，此处列出待办事项。</p>
     <ul v-else class="checks">
-      <li v-for="m in preflight.missing" :key="m.code">
-        <span class="tag late">先办</span><span>{{ m.message }}</span>
+      <li v-for="m in preflight.missing" :key="m.message">
+        <span class="tag late">必办</span><span>{{ m.message }}</span>
         <RouterLink v-if="m.code === 'area_unknown'" :to="missingHomes">去补</RouterLink>
         <RouterLink v-else-if="m.code === 'roll_empty'" to="/estates/import">导入名册</RouterLink>
       </li>
-      <li v-for="w in preflight.warnings" :key="w.code">
+      <li v-for="w in preflight.warnings" :key="w.message">
         <span class="tag wait">提醒</span><span>{{ w.message }}</span>
-        <button v-if="w.code === 'notice_short'" class="link" @click="$emit('postpone')">改到{{ day(lawfulStart) }}</button>
+        <button v-if="w.code === 'notice_short'" class="link" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>
         <RouterLink v-else-if="w.code === 'roll_incomplete'" :to="missingHomes">查看</RouterLink>
       </li>
       <li>
-        <span class="tag done">已备</span>
-        <span>业主名册 {{ count(preflight.roll.heads) }} 户<small>{{ area(preflight.roll.area_m2) }} ㎡，发布时固定</small><small v-if="byOwner">同一业主的几套房算一户，所以户数可能比套数少</small></span>
-        <RouterLink :to="allHomes">看名册</RouterLink>
+        <span class="tag done">正常</span>
+        <span>业主名册 {{ count(preflight.roll.heads) }} 户<small>{{ area(preflight.roll.area_m2) }} ㎡，发布时固定</small><small v-if="byOwner">同一业主的多套房屋计为一户</small></span>
+        <RouterLink :to="allHomes">查看名册</RouterLink>
       </li>
     </ul>
-    <p class="hint">发布后不能再改问题和名册，只能延长截止时间或取消。</p>
+    <p class="hint">发布后不能修改表决内容和名册，只能延长截止时间或取消。</p>
   </section>
 </template>

@@ -6,7 +6,7 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
-import { day } from '../words'
+import { fullDay } from '../words'
 import { daysAhead } from './draft'
 import RollReport from './RollReport.vue'
 
@@ -25,17 +25,17 @@ const ask = useAction(async () => {
 </script>
 
 <template>
-  <p v-if="ask.done.value" class="told ok" role="status">已经请业主核对，到{{ day(until) }}为止。他们提出的意见会列在这里。</p>
+  <p v-if="ask.done.value" class="told ok" role="status">已经请业主核对，{{ fullDay(until) }}截止。业主的意见将列在此处。</p>
   <section v-if="reports.data.value?.total" class="card">
     <h2>业主对名册的意见 <small>{{ reports.data.value.total }} 条</small></h2>
     <RollReport v-for="r in reports.data.value.items" :key="r.id" :motion-id="id" :report="r" @answered="reports.refresh" />
   </section>
   <ModalDialog v-if="asking" title="请业主核对名册" @close="$emit('close')">
     <form @submit.prevent="ask.run">
-      <p>已经绑定房屋的业主会收到通知，在手机上看自己的姓名、面积和门牌，不对的可以提出来。</p>
-      <DateTimeField v-model="until" class="until" label="核对到什么时候" />
+      <p>已绑定房屋的业主将收到通知，可在手机上核对姓名、面积和门牌并提出意见。</p>
+      <DateTimeField v-model="until" class="until" label="核对截止时间" />
       <ActionNote :refused="ask.refused.value" />
-      <p class="ends"><button type="button" @click="$emit('close')">返回</button> <button class="go" :disabled="ask.busy.value">请业主核对</button></p>
+      <p class="ends"><button type="button" @click="$emit('close')">返回</button> <button class="go" autofocus :disabled="ask.busy.value">请业主核对</button></p>
     </form>
   </ModalDialog>
 </template>

@@ -49,7 +49,7 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
 
 <template>
   <section v-if="open || corrections.data.value?.total" class="card">
-    <h2>名册更正 <small>名册发布时固定；登记有错的，一个人提出，另一个人复核后更正{{ applied ? `。已经更正 ${applied} 次` : '' }}</small><button v-if="open" class="link propose" @click="writing = true">提出更正</button></h2>
+    <h2>名册更正 <small>名册发布时固定；登记有误的，由一人提出、另一人复核后更正{{ applied ? `。已经更正 ${applied} 次` : '' }}</small><button v-if="open" class="link propose" @click="writing = true">提出更正</button></h2>
     <div v-for="c in proposed" :key="c.id" class="told">
       <p v-for="h in c.changes" :key="h.property_id"><b>{{ h.label }}</b>　{{ h.owners_before_masked || '没有' }}，{{ size(h.area_before_m2) }} → {{ h.owners_after_masked || '没有' }}，{{ size(h.area_after_m2) }}</p>
       <p class="soft">{{ day(c.proposed_at) }}提出：{{ c.reason }} <FileLinks :paths="c.file_ids.map((file) => `/api/v1/staff/motions/${id}/roll-corrections/${c.id}/files/${file}`)" /></p>
@@ -57,9 +57,9 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
     </div>
     <ActionNote :refused="apply.refused.value" />
     <FormDialog v-if="writing" title="提出名册更正" deed="提出" :run="propose" @close="writing = false">
-      <p class="hint w">先在房屋的页面里改正，名册再照它更正。</p>
+      <p class="hint w">请先在房屋页面更正登记信息，再提出名册更正。</p>
       <HomeField v-model="form.home" :estate-id="estateId" />
-      <label class="w">为什么更正，业主会看到<input v-model="form.reason" required maxlength="500" placeholder="例如：不动产权证登记的面积不同" /></label>
+      <label class="w">更正原因（向业主公布）<input v-model="form.reason" required maxlength="500" placeholder="例如：不动产权证登记的面积不同" /></label>
       <FileField v-model="files" class="w" label="证明材料（照片或者 PDF）" />
     </FormDialog>
     <DeedDialog v-if="refused" title="不更正名册？" deed="不更正" stay="返回" reason="原因" :run="refuse" @close="refused = undefined" />

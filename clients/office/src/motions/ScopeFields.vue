@@ -37,9 +37,9 @@ watch(place, (name) => emit('placed', name), { immediate: true })
 
 <template>
   <div class="w">
-    <span class="label">{{ question ?? '谁来表决' }}</span>
+    <span class="label">{{ question ?? '表决范围' }}</span>
     <div class="row">
-      <ChoiceBar v-model="type" :choices="CODES.scope as Record<Draft['scope']['type'], string>" :label="question ?? '谁来表决'" />
+      <ChoiceBar v-model="type" :choices="CODES.scope as Record<Draft['scope']['type'], string>" :label="question ?? '表决范围'" />
       <select v-model="estate" class="in" aria-label="小区">
         <option value="" disabled>选择小区</option>
         <option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option>

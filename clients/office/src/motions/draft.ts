@@ -4,6 +4,13 @@ import { MATTERS, matterOf } from './subjects'
 
 export type Draft = Schema['StaffDraftBody']
 
+/** What publishing would meet. */
+export interface Preflight {
+  roll: Schema['StaffPreflightBody']['roll']
+  missing: { code: string; message: string }[]
+  warnings: { code: string; message: string }[]
+}
+
 /** Some days ahead at an hour, in Chinese time. */
 export function daysAhead(days: number, hour: string, from: string | Date = new Date()): string {
   const date = new Date(new Date(from).getTime() + days * 86_400_000)
@@ -54,4 +61,14 @@ export function draftOf(m: Schema['StaffMotionBody']): Draft {
       : { subject: m.subject as Draft['subject'] }),
     ...(m.demand_proof && { demand_proof: m.demand_proof as Draft['demand_proof'] }),
   }
+}
+
+/** The first start that leaves the owners their notice. */
+export const lawfulStart = () => daysAhead(NOTICE_DAYS, '09:00')
+
+/** Moves a vote to that start, as long as it was. */
+export function postpone(draft: Pick<Draft, 'opens_at' | 'closes_at'>) {
+  const length = new Date(draft.closes_at).getTime() - new Date(draft.opens_at).getTime()
+  draft.opens_at = lawfulStart()
+  draft.closes_at = daysAhead(Math.round(length / 86_400_000), '18:00', draft.opens_at)
 }

@@ -12,9 +12,9 @@ export interface Matter {
 }
 
 // Law: Civil Code art. 278. The server refuses a subject with another majority.
-const ORDINARY = '三分之二以上业主参与，参与的业主过半数同意，才算通过。人数和面积都要达到。'
-const SPECIAL = '三分之二以上业主参与，参与的业主四分之三以上同意，才算通过。人数和面积都要达到。'
-const SURVEY = '一户一票，不是业主大会的表决。三分之二以上住户参与，参与的三分之二以上同意，就可以往下办。'
+const ORDINARY = '三分之二以上业主参与，参与的业主过半数同意，方为通过。人数和面积均须达到。'
+const SPECIAL = '三分之二以上业主参与，参与的业主四分之三以上同意，方为通过。人数和面积均须达到。'
+const SURVEY = '一户一票，不是业主大会的表决。三分之二以上住户参与，参与的三分之二以上同意，即可进入下一步。'
 
 const vote = (words: string, kind: Draft['kind'], subject: Draft['subject'], question: (place: string) => string): Matter => ({
   words, kind, subject, rule: kind === 'special' ? SPECIAL : ORDINARY, title: (place) => place + words + '表决', question,
@@ -31,6 +31,7 @@ export const MATTERS: Record<string, Matter> = {
   fund_use: vote('使用维修资金', 'ordinary', 'fund_use', (place) => `您是否同意使用${place}的维修资金？`),
   fund_raise: vote('筹集维修资金', 'special', 'fund_raise', (place) => `您是否同意${place}筹集维修资金？`),
   hire_manager: vote('选聘物业服务企业', 'ordinary', 'hire_manager', (place) => `您是否同意${place}选聘物业服务企业？`),
+  dismiss_manager: vote('解聘物业服务企业', 'ordinary', 'dismiss_manager', (place) => `您是否同意解聘${place}现有的物业服务企业？`),
   committee: vote('业主委员会', 'ordinary', 'committee', (place) => `您是否同意${place}业主委员会的候选人？`),
   rules: vote('管理规约', 'ordinary', 'rules', (place) => `您是否同意${place}的管理规约？`),
   common_parts_business: vote('利用共有部分经营', 'special', 'common_parts_business', (place) => `您是否同意利用${place}的共有部分经营？`),

@@ -1,6 +1,17 @@
 import { api, want, type Schema } from '../api/client'
 
 export type Count = Schema['Count']
-export type Tally = Schema['Tally']
+export type Tally = Schema['Tally'] & { motions?: Schema['Tally'][] } // those of an assembly
 
-export const loadTally = (id: string) => want(api.GET('/api/v1/staff/motions/{id}/tally', { params: { path: { id } } }))
+/** Loads a motion with its count; an assembly with the count of each question. */
+export async function loadCounted(id: string) {
+  const params = { path: { id } }
+  const loadMotion = () => want(api.GET('/api/v1/staff/motions/{id}', { params }))
+  const [first, own] = await Promise.all([loadMotion(), want(api.GET('/api/v1/staff/motions/{id}/tally', { params }))])
+  const tally: Tally = first.method === 'assembly' ? await want(api.GET('/api/v1/staff/assemblies/{id}/tally', { params })) : own
+  const motion = first.status === tally.status ? first : await loadMotion() // reading the tally may have put it on hold
+  return { motion, tally }
+}
+
+/** The count of each question of an assembly; a single motion has its own. */
+export const talliesOf = (tally: Tally): Tally[] => tally.motions ?? [tally]

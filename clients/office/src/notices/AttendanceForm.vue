@@ -5,12 +5,14 @@ import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
+import FileLinks from '../parts/FileLinks.vue'
 
 // Who signed in on paper; who used the code stands there already.
 const props = defineProps<{ meeting: Schema['MeetingBody'] }>()
 defineEmits<{ close: [] }>()
 const params = { path: { id: props.meeting.id } }
 const came = useQuery(() => want(api.GET('/api/v1/staff/meetings/{id}/attendance', { params: { ...params, query: { page_size: 200 } } })))
+const whole = useQuery(() => want(api.GET('/api/v1/staff/meetings/{id}', { params })))
 const names = ref('')
 const files = ref<File[]>([])
 async function store() {
@@ -21,7 +23,7 @@ async function store() {
 
 <template>
   <FormDialog :title="meeting.title + '签到'" deed="登记" :run="store" @close="$emit('close')">
-    <p class="w">已经签到 {{ came.data.value?.total ?? 0 }} 人<span class="soft">　{{ came.data.value?.items.map((a) => a.name).join('、') }}</span></p>
+    <p class="w">已经签到 {{ came.data.value?.total ?? 0 }} 人<span class="soft">　{{ came.data.value?.items.map((a) => a.name).join('、') }}</span> <FileLinks :paths="(whole.data.value?.file_ids ?? []).map((file) => `/api/v1/staff/meetings/${meeting.id}/files/${file}`)" words="查看已上传的材料" /></p>
     <label class="w">在纸上签到的姓名，用顿号隔开<textarea v-model="names" rows="3" required /></label>
     <FileField v-model="files" class="w" label="签到表（照片或者 PDF）" />
   </FormDialog>

@@ -16,7 +16,7 @@ import MinutesForm from './MinutesForm.vue'
 // Meetings of residents: called by a notice, signed in to by a code or on paper.
 type Meeting = Schema['MeetingBody']
 const meetings = useQuery(() => want(api.GET('/api/v1/staff/meetings', { params: { query: { page_size: 200 } } })))
-const STATUS = { called: ['通知了', 'wait'], under_way: ['正在开', 'done'], over: ['开过了', 'none'], cancelled: ['取消了', 'none'] } as const
+const STATUS = { called: ['通知了', 'wait'], under_way: ['进行中', 'done'], over: ['已结束', 'none'], cancelled: ['已取消', 'none'] } as const
 const asked = ref<'' | 'new' | 'attendance' | 'minutes' | 'cancel'>('')
 const chosen = ref<Meeting>()
 function ask(what: typeof asked.value, meeting: Meeting) {
@@ -34,9 +34,9 @@ const card = useAction((m: Meeting) => saveFile(api.GET('/api/v1/staff/codes/{ty
   <PageHead title="居民会议"><template #crumb><RouterLink to="/notices">公告公示</RouterLink></template><button class="go" @click="asked = 'new'">通知开会</button></PageHead>
   <section class="card">
     <LoadState :data="meetings.data.value" :failed="meetings.failed.value" @again="meetings.refresh">
-      <p v-if="!meetings.data.value?.total">还没有会议。</p>
+      <p v-if="!meetings.data.value?.total">暂无会议。</p>
       <table v-else class="t">
-        <thead><tr><th>会议</th><th>给谁开</th><th>时间和地点</th><th>状态</th><td /></tr></thead>
+        <thead><tr><th>会议</th><th>参会范围</th><th>时间和地点</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="m in meetings.data.value.items" :key="m.id">
             <td><RouterLink :to="'/notices/' + m.notice_id">{{ m.title }}</RouterLink></td><td class="soft">{{ m.audience.label }}</td><td>{{ dayAndTime(m.from) }}<br /><small class="soft">{{ m.place }}</small></td><td><span class="tag" :class="STATUS[m.status][1]">{{ STATUS[m.status][0] }}</span></td>

@@ -17,7 +17,7 @@ async function store() {
 
 <template>
   <FormDialog :title="meeting.title + '纪要'" deed="给居民看" :run="store" @close="$emit('close')">
-    <label class="w">议了什么、怎么定的<textarea v-model="text" rows="8" required /></label>
+    <label class="w">议题及决定<textarea v-model="text" rows="8" required /></label>
     <FileField v-model="files" class="w" label="会场照片" accept="image/jpeg,image/png" />
   </FormDialog>
 </template>

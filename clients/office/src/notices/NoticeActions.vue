@@ -32,14 +32,14 @@ async function withdraw(reason: string) {
 <template>
   <ActionNote :refused="print.refused.value ?? statement.refused.value ?? review.refused.value" />
   <button v-if="may('withdraw')" @click="asked = 'withdraw'">撤回</button>
-  <button v-if="may('revise')" @click="asked = 'revise'">改正文</button>
+  <button v-if="may('revise')" @click="asked = 'revise'">修改正文</button>
   <button v-if="notice.kind === 'publicity' && isPublic" :disabled="statement.busy.value" @click="statement.run">打印公示情况</button>
   <button v-if="notice.status === 'published'" @click="asked = 'remind'">发到群里</button>
-  <button v-if="may('review')" class="go" :disabled="review.busy.value" @click="review.run">审核过了，可以发布</button>
+  <button v-if="may('review')" class="go" :disabled="review.busy.value" @click="review.run">审核通过，可以发布</button>
   <button v-if="isPublic" :class="{ go: !may('review') }" :disabled="print.busy.value" @click="print.run">打印张贴</button>
-  <RemindDialog v-if="asked === 'remind'" :id="notice.id" of="notices" title="告诉还没看到的住户" @close="asked = ''" />
+  <RemindDialog v-if="asked === 'remind'" :id="notice.id" of="notices" title="提醒未读住户" @close="asked = ''" />
   <ReviseDialog v-if="asked === 'revise'" :notice="notice" @close="asked = ''" @revised="$emit('changed')" />
   <DeedDialog v-if="asked === 'withdraw'" title="撤回这份公告？" deed="撤回" stay="不撤回" reason="撤回的原因，居民会看到" :run="withdraw" @close="asked = ''">
-    <p>{{ notice.title }}，已有 {{ count(notice.households_read) }} 户读过。撤回后要重新写、重新公示。</p>
+    <p>{{ notice.title }}，已有 {{ count(notice.households_read) }} 套房屋的住户读过。撤回后要重新写、重新公示。</p>
   </DeedDialog>
 </template>

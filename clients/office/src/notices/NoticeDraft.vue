@@ -13,6 +13,8 @@ import { hasPeriod, type NoticeDraft } from './kinds'
 import NoticeForm from './NoticeForm.vue'
 import NoticePoster from './NoticePoster.vue'
 import { resultNotice } from './resultNotice'
+import TextWarnings from './TextWarnings.vue'
+import NoticeFiles from './NoticeFiles.vue'
 
 const props = defineProps<{ id?: string }>()
 const route = useRoute()
@@ -34,6 +36,7 @@ const stored = useQuery(async () => {
   }
   return { own, mayReview, terms: terms.items ?? [] }
 })
+const uploading = ref(false)
 const today = dateOf()
 const end = useQuery(async () => {
   const days = draft.publicity_days
@@ -45,9 +48,11 @@ const body = computed(() => {
   const { publicity_days, subject, from, until, ...rest } = draft
   return { ...rest, ...(draft.kind === 'publicity' && { publicity_days, subject }), ...(hasPeriod(draft.kind) && { from, until }) }
 })
-const { save, changed } = useDraft(draft, () => !!draft.title.trim() && !!draft.body.trim(), async () => {
+const saves = ref(0)
+const { save, changed, stored: isStored } = useDraft(draft, () => !!draft.title.trim() && !!draft.body.trim(), async () => {
   if (id.value) await want(api.PUT('/api/v1/staff/notices/{id}', { params: { path: { id: id.value } }, body: body.value }))
   else id.value = (await want(api.POST('/api/v1/staff/notices', { body: body.value }))).id
+  saves.value++
 })
 const review = useAction(() => want(api.POST('/api/v1/staff/notices/{id}/review', { params: { path: { id: id.value! } } })))
 const discard = useAction(async () => {
@@ -56,8 +61,7 @@ const discard = useAction(async () => {
   await router.push('/notices')
 })
 const publish = useAction(async () => {
-  if (changed.value || !id.value) await save.run()
-  if (save.refused.value) return
+  if (!(await isStored())) return
   await want(api.POST('/api/v1/staff/notices/{id}/publish', { params: { path: { id: id.value! } }, body: {} }))
   await router.push('/notices/' + id.value)
 })
@@ -67,16 +71,19 @@ const refused = computed(() => save.refused.value ?? publish.refused.value ?? re
 <template>
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这份公告" @again="stored.refresh">
     <PageHead :title="draft.title || '写公告公示'">
-      <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 存好了</span></template>
-      <button v-if="id" :disabled="discard.busy.value" @click="discard.run">删掉草稿</button>
-      <button :disabled="save.busy.value || !draft.title || !draft.body" @click="save.run()">存草稿</button>
-      <button v-if="stored.data.value!.mayReview" :disabled="review.busy.value" @click="review.run">我是同事，审核过了</button>
-      <button class="go" :disabled="publish.busy.value || !draft.title || !draft.body" @click="publish.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
+      <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
+      <button v-if="id" :disabled="discard.busy.value" @click="discard.run">删除草稿</button>
+      <button :disabled="save.busy.value || !draft.title || !draft.body" @click="save.run()">保存草稿</button>
+      <button v-if="stored.data.value!.mayReview" :disabled="review.busy.value" @click="review.run">审核通过</button>
+      <button class="go" :disabled="publish.busy.value || uploading || !draft.title || !draft.body" @click="publish.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
     </PageHead>
     <ActionNote class="note" :refused="refused" :done="review.done.value" />
+    <TextWarnings :title="draft.title" :body="draft.body" />
     <div class="cols">
-      <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :end="end.data.value?.date" :refused="refused" />
-      <NoticePoster :title="draft.title" :body="draft.body" :begins="today" :ends="end.data.value?.date" :provisional="end.data.value?.provisional" :office="stored.data.value!.own.name" />
+      <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :end="end.data.value?.date" :refused="refused">
+        <NoticeFiles v-model="draft.file_ids" :notice-id="id" @uploading="uploading = $event" />
+      </NoticeForm>
+      <NoticePoster :id="id" :saves="saves" :outdated="changed" />
     </div>
   </LoadState>
 </template>

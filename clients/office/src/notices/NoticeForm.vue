@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { api, want, type Schema } from '../api/client'
-import { useQuery } from '../api/query'
+import type { Schema } from '../api/client'
 import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
@@ -9,11 +8,11 @@ import { naturalDays } from '../parts/days'
 import DayStrip from '../parts/DayStrip.vue'
 import { day } from '../words'
 import { hasPeriod, KINDS, type Kind, type NoticeDraft } from './kinds'
+import AudienceFields from './AudienceFields.vue'
 
 const props = defineProps<{ own: { code: string; name: string; type: string }; terms: Schema['NoticesTerm'][]; today: string; end?: string; refused?: Refusal }>()
 const draft = defineModel<NoticeDraft>({ required: true })
 
-const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
 const term = computed(() => props.terms.find((t) => t.subject === draft.value.subject))
 watch(term, (t) => t && (draft.value.publicity_days = Math.max(t.least_days, draft.value.publicity_days ?? 0)))
 watch(() => draft.value.kind, (kind) => {
@@ -21,11 +20,6 @@ watch(() => draft.value.kind, (kind) => {
 })
 
 const kind = computed({ get: () => draft.value.kind as Kind, set: (k) => (draft.value.kind = k) })
-const audience = computed({
-  get: () => draft.value.audience.id,
-  set: (id) => (draft.value.audience = id === props.own.code ? { type: props.own.type as 'street', id } : { type: 'estate', id }),
-})
-const isPart = computed(() => ['building', 'unit'].includes(draft.value.audience.type))
 const error = (field: string) => props.refused?.fieldError(field)
 </script>
 
@@ -33,19 +27,14 @@ const error = (field: string) => props.refused?.fieldError(field)
   <section class="card">
     <div class="form">
       <div class="w"><ChoiceBar v-model="kind" :choices="KINDS" label="种类" /></div>
-      <label v-if="kind === 'publicity'">公示什么<select v-model="draft.subject"><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
-      <label>给谁看
-        <select v-model="audience">
-          <option :value="own.code">{{ own.name }}全部居民</option>
-          <option v-if="isPart" :value="draft.audience.id">{{ draft.audience.label }}</option>
-          <option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}，{{ e.properties }} 套</option>
-        </select>
-      </label>
+      <label v-if="kind === 'publicity'">公示事项<select v-model="draft.subject"><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
+      <AudienceFields v-model="draft.audience" :own="own" />
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
       <label class="w">正文<textarea v-model="draft.body" rows="9" /><span v-if="error('body')" class="late">{{ error('body') }}</span></label>
+      <slot />
       <template v-if="hasPeriod(kind) && draft.from && draft.until">
-        <DateTimeField v-model="draft.from" label="从什么时候" :error="error('from')" />
-        <DateTimeField v-model="draft.until" label="到什么时候" :error="error('until')" />
+        <DateTimeField v-model="draft.from" label="开始时间" :error="error('from')" />
+        <DateTimeField v-model="draft.until" label="结束时间" :error="error('until')" />
       </template>
     </div>
     <template v-if="kind === 'publicity'">

@@ -3,6 +3,7 @@ import { ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
@@ -10,6 +11,7 @@ import { CODES, day } from '../words'
 import { KINDS, type Kind } from './kinds'
 
 const SIZE = 50
+const tendsMessages = session.member!.rights.includes('messages.tend')
 const route = useRoute()
 const router = useRouter()
 const kind = ref<Kind | ''>((route.query.kind as Kind) ?? '')
@@ -26,9 +28,9 @@ watch(kind, () => {
 </script>
 
 <template>
-  <PageHead title="公告公示"><RouterLink class="button" to="/meetings">居民会议</RouterLink><RouterLink class="button go" to="/notices/new">写公示</RouterLink></PageHead>
+  <PageHead title="公告公示"><RouterLink v-if="tendsMessages" class="button" to="/messages">未送达的消息</RouterLink><RouterLink class="button" to="/meetings">居民会议</RouterLink><RouterLink class="button go" to="/notices/new">写公示</RouterLink></PageHead>
   <section v-if="objections.data.value?.total" class="card">
-    <h2>等您答复的异议 <small>{{ objections.data.value.total }} 件</small></h2>
+    <h2>待答复的异议 <small>{{ objections.data.value.total }} 件</small></h2>
     <ul class="queue">
       <li v-for="o in objections.data.value.items" :key="o.id">
         <span>{{ o.title }}　<span class="soft">{{ o.label }}</span></span>
@@ -43,10 +45,10 @@ watch(kind, () => {
     </div>
     <div class="inside">
       <LoadState :data="notices.data.value" :failed="notices.failed.value" @again="notices.refresh">
-        <div v-if="!notices.data.value?.total" class="empty"><p>还没有这样的公告。</p></div>
+        <div v-if="!notices.data.value?.total" class="empty"><p>暂无符合条件的公告。</p></div>
         <template v-else>
           <table class="t">
-            <thead><tr><th>标题</th><th>给谁看</th><th>种类</th><th>状态</th><th>日期</th></tr></thead>
+            <thead><tr><th>标题</th><th>发布范围</th><th>种类</th><th>状态</th><th>日期</th></tr></thead>
             <tbody>
               <tr v-for="n in notices.data.value.items" :key="n.id">
                 <td><RouterLink :to="n.status === 'draft' ? `/notices/${n.id}/draft` : '/notices/' + n.id">{{ n.title }}</RouterLink></td>

@@ -9,9 +9,11 @@ import { CODES, day } from '../words'
 import { KINDS } from './kinds'
 import NoticeActions from './NoticeActions.vue'
 import NoticeReach from './NoticeReach.vue'
+import NoticeText from './NoticeText.vue'
 import ObjectionCase from './ObjectionCase.vue'
 import PostingList from './PostingList.vue'
 import SuggestionList from './SuggestionList.vue'
+import ObjectionEntry from './ObjectionEntry.vue'
 
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
@@ -25,14 +27,16 @@ const n = computed(() => notice.data.value)
     <template v-if="n">
       <PageHead :title="n.title">
         <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / {{ KINDS[n.kind] }} · {{ n.audience.label }}</template>
+        <ObjectionEntry v-if="n.kind === 'publicity' && ['published', 'ended'].includes(n.status)" :id="id" @stored="objections.refresh" />
         <NoticeActions :notice="n" @changed="notice.refresh" />
       </PageHead>
       <p v-if="n.status === 'withdrawn'" class="told">已经撤回：{{ n.withdrawn_reason }}</p>
-      <p v-if="n.revision" class="told">有人改了正文，等另一位同事审核后发布：{{ n.revision.reason }}</p>
+      <p v-if="n.revision" class="told">正文已修改，待另一位同事审核后发布：{{ n.revision.reason }}</p>
+      <p v-for="w in n.warnings?.filter((w) => w.code === 'glyph_missing')" :key="w.code" class="told">{{ w.message }}</p>
       <div class="two">
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>
-          <p v-for="(line, i) in n.body.split(/\n+/)" :key="i">{{ line.replace(/^#+\s*/, '') }}</p>
+          <NoticeText :html="n.html" />
           <FileLinks :paths="(n.file_ids ?? []).map((file) => `/api/v1/staff/notices/${id}/files/${file}`)" words="附件" />
         </section>
         <NoticeReach :notice="n" />

@@ -10,14 +10,14 @@ defineProps<{ notice: Schema['StaffOfficeNotice'] }>()
 
 <template>
   <section class="card">
-    <h2>多少户知道了 <small>{{ count(notice.households) }} 户</small></h2>
+    <h2>知晓情况 <small>{{ count(notice.households) }} 套房屋</small></h2>
     <table class="t tight">
       <tbody>
         <tr v-for="[words, value] in [['读过', notice.households_read], ['确认收到', notice.households_confirmed], ['当面告知', notice.households_told_in_person]] as const" :key="words">
-          <td>{{ words }}</td><td class="gb"><BarLine :whole="notice.households" :parts="[{ value }]" /></td><td class="n">{{ count(value) }} 户</td>
+          <td>{{ words }}</td><td class="gb"><BarLine :whole="notice.households" :parts="[{ value }]" /></td><td class="n">{{ count(value) }} 套</td>
         </tr>
       </tbody>
     </table>
-    <p v-for="p in notice.postings" :key="p.id" class="hint">{{ day(p.posted_on) }}贴在{{ p.place }} <FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/notices/${notice.id}/files/${file}`)" words="看照片" /></p>
+    <p v-for="p in notice.postings" :key="p.id" class="hint">{{ day(p.posted_on) }}贴在{{ p.place }} <FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/notices/${notice.id}/files/${file}`)" words="查看照片" /></p>
   </section>
 </template>

@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import { CODES, day } from '../words'
+import FileLinks from '../parts/FileLinks.vue'
 
 const props = defineProps<{ noticeId: string; objection: Schema['ObjectionBody'] }>()
 const emit = defineEmits<{ answered: [] }>()
@@ -22,12 +23,12 @@ const isOpen = !['settled', 'withdrawn', 'unsettled'].includes(props.objection.s
 <template>
   <div class="objection">
     <p><b>{{ objection.label }} {{ objection.from }}</b> <span class="tag wait">{{ CODES.objection_status[objection.status] }}</span> <span class="soft">{{ day(objection.at) }}提出，{{ day(objection.due_on) }}前答复</span></p>
-    <p>{{ objection.text }}</p>
+    <p>{{ objection.text }} <FileLinks :paths="objection.file_ids.map((file) => `/api/v1/staff/notices/${noticeId}/files/${file}`)" words="查看材料" /></p>
     <p v-for="step in objection.steps" :key="step.at" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}：{{ step.words }}</p>
     <form v-if="isOpen" @submit.prevent="answer.run">
-      <select v-model="form.status" class="in" aria-label="办到哪一步"><option v-for="status in STEPS" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
-      <input v-model="form.words" class="in" required maxlength="1000" aria-label="答复居民的话" placeholder="答复居民的话" />
-      <button :disabled="answer.busy.value">记下</button>
+      <select v-model="form.status" class="in" aria-label="办理状态"><option v-for="status in STEPS" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
+      <input v-model="form.words" class="in" required maxlength="1000" aria-label="答复内容" placeholder="答复内容" />
+      <button :disabled="answer.busy.value">保存</button>
     </form>
     <ActionNote :refused="answer.refused.value" />
   </div>

@@ -39,17 +39,17 @@ const list = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/remind
     <table v-if="left.length" class="t tight">
       <tbody>
         <tr v-for="u in left" :key="u.estate + u.building + u.unit">
-          <td>{{ u.estate }}{{ u.building }}{{ u.unit }}</td><td>{{ u.households }} 户里 {{ u.missing }} 户还不知道</td>
-          <td class="n"><button class="link" :disabled="tell.busy.value" :aria-label="u.building + u.unit + '当面都告诉了'" @click="tell.run(u)">当面都告诉了</button></td>
+          <td>{{ u.estate }}{{ u.building }}{{ u.unit }}</td><td>{{ u.households }} 套中 {{ u.missing }} 套未告知</td>
+          <td class="n"><button class="link" :disabled="tell.busy.value" :aria-label="u.building + u.unit + '均已当面告知'" @click="tell.run(u)">均已当面告知</button></td>
         </tr>
       </tbody>
     </table>
     <ActionNote :refused="tell.refused.value ?? list.refused.value" />
-    <p class="ends"><button v-if="left.length" :disabled="list.busy.value" @click="list.run">下载还不知道的名单</button><button @click="posting = true">登记张贴</button></p>
+    <p class="ends"><button v-if="left.length" :disabled="list.busy.value" @click="list.run">下载未读名单</button><button @click="posting = true">登记张贴</button></p>
     <FormDialog v-if="posting" title="登记张贴" deed="登记" :run="post" @close="posting = false">
-      <label>贴在哪里<input v-model="form.place" required maxlength="100" placeholder="例如：1栋单元门口" /></label>
-      <label>哪天贴的<input v-model="form.posted_on" type="date" required /></label>
-      <FileField v-model="files" class="w" label="贴好的照片" accept="image/jpeg,image/png" required />
+      <label>张贴地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋单元门口" /></label>
+      <label>张贴日期<input v-model="form.posted_on" type="date" required /></label>
+      <FileField v-model="files" class="w" label="张贴照片" accept="image/jpeg,image/png" required />
     </FormDialog>
   </section>
 </template>

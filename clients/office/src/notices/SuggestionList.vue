@@ -35,8 +35,8 @@ async function store() {
     </table>
     <FormDialog v-if="chosen" title="答复建议" deed="答复" :run="store" @close="chosen = undefined">
       <p class="w">{{ chosen.text }}</p>
-      <label>采纳不采纳<select v-model="status"><option value="adopted">采纳</option><option value="not_adopted">不采纳</option></select></label>
-      <label class="w">答复居民的话<textarea v-model="answer" rows="2" required maxlength="1000" /></label>
+      <label>是否采纳<select v-model="status"><option value="adopted">采纳</option><option value="not_adopted">不采纳</option></select></label>
+      <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="1000" /></label>
     </FormDialog>
   </section>
 </template>

@@ -12,20 +12,27 @@ const period = periods()[0]!.code
 
 const table = useQuery(() => want(api.GET('/api/v1/staff/assessments/{period}', { params: { path: { period } } })))
 const units = computed(() => [...(table.data.value?.units ?? [])].sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)).slice(0, 4))
+const own = computed(() => table.data.value?.units?.find((u) => u.unit.name?.startsWith(props.unit)))
+const measured = computed(() => (own.value?.indicators ?? []).filter((i) => !i.evidence.no_data))
 const weakest = computed(() => {
-  const own = table.data.value?.units?.find((u) => u.unit.name?.startsWith(props.unit))
-  return [...(own?.indicators ?? [])].sort((a, b) => b.weight - (b.score ?? b.weight) - (a.weight - (a.score ?? a.weight)))[0]
+  return [...(own.value?.indicators ?? [])].sort((a, b) => b.weight - (b.score ?? b.weight) - (a.weight - (a.score ?? a.weight)))[0]
 })
 </script>
 
 <template>
   <section class="card">
-    <h2>本季度考核 <small>{{ table.data.value?.frozen ? '已确定' : '暂定，季度末后确定' }}</small> <RouterLink to="/assessments">看怎么算的</RouterLink></h2>
+    <h2>本季度考核 <small>{{ table.data.value?.frozen ? '已确定' : '暂定，季度末后确定' }}</small> <RouterLink to="/assessments">{{ table.data.value?.ranks_hidden ? '查看各项指标' : '查看计分明细' }}</RouterLink></h2>
     <LoadState :data="table.data.value" :failed="table.failed.value" thing="本季度的考核" @again="table.refresh">
-      <table class="t tight">
+      <table v-if="table.data.value!.ranks_hidden" class="t tight">
+        <tbody>
+          <tr v-for="i in measured" :key="i.code"><td>{{ i.label }}</td><td class="n">{{ i.value?.toFixed(2) }}%</td></tr>
+          <tr v-if="!measured.length"><td class="soft">{{ unit }}本季度暂无数据。</td></tr>
+        </tbody>
+      </table>
+      <table v-else class="t tight">
         <tbody><tr v-for="u in units" :key="u.unit.code"><td>{{ u.unit.name }}</td><td class="n">{{ u.reached_percent == null ? '无数据' : `得分率 ${u.reached_percent.toFixed(2)}%` }}</td><td class="n">{{ u.rank ? `第 ${u.rank} 名` : '不排名' }}</td></tr></tbody>
       </table>
-      <p v-if="weakest" class="hint">{{ unit }}失分最多：{{ weakest.label }}，得 {{ weakest.score }} / {{ weakest.weight }} 分</p>
+      <p v-if="weakest && !table.data.value!.ranks_hidden" class="hint">{{ unit }}失分最多：{{ weakest.label }}，得 {{ weakest.score }} / {{ weakest.weight }} 分</p>
     </LoadState>
   </section>
 </template>

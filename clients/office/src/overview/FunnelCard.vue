@@ -16,7 +16,7 @@ const linesOf = (s: Stage) => [
 
 <template>
   <section class="card">
-    <h2>居民同意走到哪一步</h2>
+    <h2>居民同意进展</h2>
     <div class="both">
       <div v-for="[title, stage, link] in [['正在进行', open, 'open'], ['已出结果', sealed, 'closed']] as const" :key="title">
         <p><RouterLink :to="'/motions?status=' + link">{{ title }}</RouterLink> <span class="soft">{{ stage.motions }} 项<template v-if="link === 'closed'">，通过 {{ stage.passed }} 项</template></span></p>
@@ -24,12 +24,13 @@ const linesOf = (s: Stage) => [
           <tbody>
             <tr v-for="line in linesOf(stage)" :key="line.words">
               <td>{{ line.words }}</td><td class="gb"><BarLine :whole="stage.roll.heads" :parts="[{ value: line.count?.heads ?? 0, look: line.look }]" /></td>
-              <td class="n">{{ line.count ? count(line.count.heads) + ' 户' : '封存后公布' }}</td>
+              <td class="n">{{ line.count ? count(line.count.heads) + ' 户次' : '封存后公布' }}</td>
             </tr>
           </tbody>
         </table>
       </div>
     </div>
+    <p class="hint">户指表决名册上的一个表决人，业主表决中同一业主的多套房屋计一户；多项表决合计为户次。</p>
   </section>
 </template>
 

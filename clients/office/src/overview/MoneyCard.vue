@@ -6,7 +6,15 @@ import { count, yuan } from '../words'
 
 const props = defineProps<{ overview: Schema['StaffOverviewBody'] }>()
 const renovation = computed(() => props.overview.renovation)
-const money = computed(() => props.overview.money)
+const OTHERS: Record<string, string> = { original_unit: '单位和社会认缴', social_capital: '单位和社会认缴', pipeline_company: '单位和社会认缴', fiscal: '财政资金' }
+const funding = computed(() =>
+  ['居民认缴', '单位和社会认缴', '财政资金']
+    .map((words) => {
+      const sources = props.overview.money.sources.filter((s) => (OTHERS[s.source] ?? '居民认缴') === words)
+      return { words, pledged: sources.reduce((sum, s) => sum + s.pledged_fen, 0), received: sources.reduce((sum, s) => sum + s.received_fen - s.refunded_fen, 0) }
+    })
+    .filter((row, i) => i === 0 || row.pledged || row.received),
+)
 const survey = computed(() => props.overview.satisfaction?.find((s) => !s.hidden))
 const overall = computed(() => survey.value?.questions?.find((q) => q.satisfaction_rate !== undefined))
 </script>
@@ -18,11 +26,11 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.satisfacti
       <tbody>
         <tr>
           <td>完成改造</td><td class="gb"><BarLine :whole="renovation.households" :parts="[{ value: renovation.done_households }]" /></td>
-          <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 户</td>
+          <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 套</td>
         </tr>
-        <tr>
-          <td>居民认缴</td><td class="gb"><BarLine :whole="money.pledged_fen" :parts="[{ value: money.paid_fen }]" /></td>
-          <td class="n">到账 {{ yuan(money.paid_fen) }} / {{ yuan(money.pledged_fen) }} 元</td>
+        <tr v-for="row in funding" :key="row.words">
+          <td>{{ row.words }}</td><td class="gb"><BarLine :whole="row.pledged" :parts="[{ value: row.received }]" /></td>
+          <td class="n">到账 {{ yuan(row.received) }} / {{ yuan(row.pledged) }} 元</td>
         </tr>
         <tr v-if="overall">
           <td>居民满意</td><td class="gb"><BarLine :whole="100" :parts="[{ value: overall.satisfaction_rate! }]" /></td>
@@ -30,6 +38,6 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.satisfacti
         </tr>
       </tbody>
     </table>
-    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已经完成。满意包括“满意”和“非常满意”。</p>
+    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已经完成。到账已扣除退还。满意包括“满意”和“非常满意”。</p>
   </section>
 </template>

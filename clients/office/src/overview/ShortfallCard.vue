@@ -12,13 +12,13 @@ const running = computed(() => props.motions.filter((m) => m.status === 'open').
 function missingWords(m: Schema['StaffFunnelBody']): string {
   const missing = m.missing_for_quorum
   if (missing.heads) return `还差 ${count(missing.heads)} 户`
-  return missing.area_m2 ? `还差 ${area(missing.area_m2)} ㎡` : '够了'
+  return missing.area_m2 ? `还差 ${area(missing.area_m2)} ㎡` : '已达到'
 }
 </script>
 
 <template>
   <section class="card">
-    <h2>离够数还差多少 <small>参与要过三分之二</small></h2>
+    <h2>距法定参与比例的差额 <small>参与须达到三分之二</small></h2>
     <p v-if="!running.length" class="soft">现在没有正在投票的表决。</p>
     <table v-else class="t tight">
       <tbody>

@@ -30,8 +30,8 @@ onUnmounted(() => stop())
 
 <template>
   <section class="card">
-    <h2>每天参与的户数 <small>近 {{ DAYS }} 天，最多一天 {{ most }} 户</small></h2>
-    <div ref="chart" class="chart" role="img" :aria-label="`近 ${DAYS} 天每天参与的户数，最多一天 ${most} 户`" />
+    <h2>每天参与的户次 <small>近 {{ DAYS }} 天，最多一天 {{ most }} 户次</small></h2>
+    <div ref="chart" class="chart" role="img" :aria-label="`近 ${DAYS} 天每天参与的户次，最多一天 ${most} 户次`" />
   </section>
 </template>
 

@@ -12,7 +12,7 @@ export function drawBars(element: HTMLElement, days: string[], values: number[])
   chart.setOption({
     animation: false,
     grid: { left: 0, right: 0, top: 8, bottom: 22 },
-    tooltip: { trigger: 'axis', formatter: ([bar]: { name: string; value: number }[]) => `${bar!.name}　${bar!.value} 户` },
+    tooltip: { trigger: 'axis', formatter: ([bar]: { name: string; value: number }[]) => `${bar!.name}　${bar!.value} 户次` },
     xAxis: { type: 'category', data: days, axisTick: { show: false }, axisLabel: { color: look.getPropertyValue('--ink-2'), interval: days.length - 2, showMinLabel: true, showMaxLabel: true, alignMinLabel: 'left', alignMaxLabel: 'right' } },
     yAxis: { type: 'value', show: false },
     series: [{ type: 'bar', data: values, itemStyle: { color: look.getPropertyValue('--brand') }, barCategoryGap: '15%' }],

@@ -19,9 +19,9 @@ const settle = useAction(async (stands: 'paper' | 'phone') => {
 <template>
   <form class="row" @submit.prevent>
     <span><b>{{ voter.properties?.map((p) => p.label).join('、') }}</b>　{{ voter.owners_masked }}</span>
-    <input v-model="witnesses" class="in" :aria-label="voter.properties?.[0]?.label + '在场的两个人'" placeholder="在场的两个人，用顿号隔开" />
-    <button :disabled="!witnesses || settle.busy.value" @click="settle.run('phone')">业主说手机的算</button>
-    <button :disabled="!witnesses || settle.busy.value" @click="settle.run('paper')">业主说纸上的算</button>
+    <input v-model="witnesses" class="in" :aria-label="voter.properties?.[0]?.label + '见证人'" placeholder="两名见证人，用顿号隔开" />
+    <button :disabled="!witnesses || settle.busy.value" @click="settle.run('phone')">业主确认以手机票为准</button>
+    <button :disabled="!witnesses || settle.busy.value" @click="settle.run('paper')">业主确认以纸质票为准</button>
     <ActionNote class="all" :refused="settle.refused.value" />
   </form>
 </template>

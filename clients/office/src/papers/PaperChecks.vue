@@ -1,64 +1,122 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { CHOICES, type Entry } from './choices'
+import { differenceInWords, entryOf, isComplete, newMarks, questionsOn, type Asked, type Marks } from './marks'
+import PaperAnswers from './PaperAnswers.vue'
+import QuestionMarks from './QuestionMarks.vue'
+import RetractDialog from './RetractDialog.vue'
 import ScanView from './ScanView.vue'
-import { CODES } from '../words'
+import { CODES, fullDay } from '../words'
 
 // The second person reads the paper without seeing what the first one entered.
 const props = defineProps<{ id: string }>()
 const path = { id: props.id }
-const papers = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/papers', { params: { path, query: { page_size: 200 } } })))
+const motion = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}', { params: { path } })))
+const PAGE = 200
+const papers = useQuery(async () => {
+  const { items: readings } = await want(api.GET('/api/v1/staff/motions/{id}/readings', { params: { path } }))
+  const noted = readings.filter((r) => r.read_by.id === session.member!.id).map((r) => r.voter_id)
+  const others: Schema['WaitingPaper'][] = []
+  for (let page = 1; ; page++) { // one's own entries may fill whole pages
+    const { items, total } = await want(api.GET('/api/v1/staff/motions/{id}/papers', { params: { path, query: { page, page_size: PAGE } } }))
+    others.push(...items.filter((p) => !p.own))
+    const fresh = others.filter((p) => !noted.includes(p.voter_id))
+    if (page * PAGE >= total || fresh.length >= PAGE / 2) return { total, fresh, noted: others.filter((p) => noted.includes(p.voter_id)) }
+  }
+})
 const skipped = ref(0)
-const paper = computed(() => papers.data.value?.items?.[skipped.value])
-const read = ref<Entry['choice']>()
+const rereading = ref(false)
+const queue = computed(() => papers.data.value?.[rereading.value ? 'noted' : 'fresh'] ?? [])
+const paper = computed(() => queue.value[skipped.value])
+// Only a voter's paper has the questionnaire; it is the same for all.
+const anyVoter = ref('')
+watch(paper, (shown) => (anyVoter.value ||= shown?.voter_id ?? ''))
+const asked = useQuery(async (): Promise<Asked | undefined> => {
+  const m = motion.data.value
+  if (!m?.survey_id) return m && { ...m, motion_id: m.id }
+  const params = { path: { ...path, voter_id: anyVoter.value } }
+  return anyVoter.value ? want(api.GET('/api/v1/staff/motions/{id}/voters/{voter_id}/paper', { params })) : undefined
+})
+const line = asked.data
+const marks = ref<Marks>()
+const compared = ref(false)
+const retracting = ref(false)
 const list = ref<{ focus: () => void }>()
-const wordsOf = (choice: string) => CHOICES.find(([value]) => value === choice)?.[1]
+const params = computed(() => ({ path: { ...path, voter_id: paper.value!.voter_id } }))
+const label = computed(() => paper.value?.properties.map((p) => p.label).join('、') ?? '')
 
 const confirm = useAction(async () => {
-  const voter_id = paper.value!.voter_id
-  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params: { path: { ...path, voter_id } } }))
+  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params: params.value }))
   await papers.refresh()
 })
-const differs = computed(() => read.value && paper.value && read.value !== paper.value.choice)
+const reading = computed(() => {
+  const { choice, items, options, marks: ticked, answers, sensitive_consents } = entryOf(line.value!, marks.value!)
+  return { choice, items: items ?? [], options: options ?? undefined, marks: ticked ?? undefined, answers, sensitive_consents: sensitive_consents ?? undefined }
+})
+const record = useAction(async () => {
+  await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}/reading', { params: params.value, body: reading.value }))
+  if (rereading.value) skipped.value++
+  await papers.refresh()
+})
+const entered = computed(() => differenceInWords(paper.value!, reading.value, line.value!)) // where it differs
+const choiceOnly = computed(() => !line.value!.items.length && !line.value!.survey && !marks.value!.ticks.length)
+const complete = computed(() => marks.value!.choice === 'invalid' || isComplete(marks.value!))
 
-function choose(choice?: Entry['choice']) {
-  read.value = choice
-  if (choice === paper.value?.choice) void confirm.run()
+function compare() {
+  if (!complete.value) return
+  compared.value = true
+  if (!entered.value) void confirm.run()
 }
-watch(paper, async () => {
-  read.value = undefined
+function choose(choice?: Entry['choice']) {
+  marks.value!.choice = choice
+  if (choiceOnly.value) compare()
+}
+watch(marks, () => (compared.value = false), { deep: true, flush: 'sync' })
+watch([line, () => paper.value && paper.value.voter_id + paper.value.entered_at], async () => {
+  marks.value = line.value && newMarks(line.value)
   await nextTick()
   list.value?.focus()
 })
 </script>
 
 <template>
-  <PageHead title="核对纸质票" lead="照着纸面再选一次。和第一个人录的一样，就算核对好了。">
+  <PageHead title="核对纸质票" lead="请对照票面再次选择；与录入内容一致的，即通过核对。">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
   </PageHead>
-  <LoadState :data="papers.data.value" :failed="papers.failed.value" @again="papers.refresh">
-    <section v-if="!paper" class="card"><div class="empty"><p>{{ papers.data.value?.total ? '剩下的是您跳过的。' : '没有等您核对的纸质票。自己录入的，请另一位同事核对。' }}</p>
-      <p v-if="papers.data.value?.total"><button @click="skipped = 0">从头再看</button></p></div></section>
-    <div v-else class="cols">
+  <LoadState :data="paper ? marks : papers.data.value" :failed="papers.failed.value ?? motion.failed.value ?? asked.failed.value" @again="papers.refresh(), motion.refresh()">
+    <ActionNote class="note" :refused="confirm.refused.value ?? record.refused.value" :done="(confirm.done.value || record.done.value) && !(paper && compared && entered)">{{ record.done.value ? '已登记不一致，录入人会在今日待办中看到。' : '核对成功。' }}</ActionNote>
+    <section v-if="!paper" class="card"><div class="empty"><p>{{ queue.length ? '其余均为已跳过的票。' : '没有待您核对的纸质票。自己录入的，请另一位同事核对。' }}</p>
+      <p v-if="queue.length || rereading"><button @click="(skipped = 0), (rereading = false)">重新查看</button></p>
+      <p v-if="papers.data.value?.noted.length">{{ papers.data.value.noted.length }} 张已登记不一致，待录入人更正。<button @click="(skipped = 0), (rereading = true)">再次核对</button></p></div></section>
+    <div v-else-if="marks && line" class="cols" :class="{ wide: marks.ticks.length }">
       <ScanView :key="paper.voter_id" :motion-id="id" :voter-id="paper.voter_id" :scans="paper.scan_file_ids ?? []" />
       <section class="card">
-        <p class="soft">还有 {{ papers.data.value!.total }} 张</p>
-        <p><b class="home">{{ paper.properties?.map((p) => p.label).join('、') }}</b><br /><span class="soft">签名日期 {{ paper.signed_on }}<template v-if="paper.relation !== 'owner'">，签名的是{{ CODES.relation[paper.relation] }}</template></span></p>
-        <ChoiceKeys ref="list" :model-value="read" :choices="CHOICES" label="纸上选的是" @update:model-value="choose" />
-        <div v-if="differs" class="told" role="alert">
-          第一个人录的是“{{ wordsOf(paper.choice) }}”。请再看一眼纸面。
-          <p><button :disabled="confirm.busy.value" @click="confirm.run">是我看错了，照“{{ wordsOf(paper.choice) }}”核对</button></p>
-          <p>纸上确实不同，请第一个人在“录入纸质票”里更正。</p>
+        <p class="soft">尚有 {{ papers.data.value!.total }} 张</p>
+        <p><b class="home">{{ label }}</b><br /><span class="soft">签名日期 {{ fullDay(paper.signed_on) }}<template v-if="paper.relation !== 'owner'">，签名人为{{ CODES.relation[paper.relation] }}</template></span></p>
+        <QuestionMarks v-if="marks.ticks.length" ref="list" v-model="marks" :questions="questionsOn(line)" @enter="compare" />
+        <template v-else>
+          <ChoiceKeys ref="list" :model-value="marks.choice" :choices="CHOICES" label="纸上选的是" @update:model-value="choose" />
+          <PaperAnswers v-if="marks.choice !== 'invalid'" v-model="marks" :line="line" />
+        </template>
+        <div v-if="compared && entered" class="told" role="alert">
+          录入内容为“{{ entered }}”。请再次核对票面。
+          <p><button :disabled="confirm.busy.value" @click="confirm.run">录入无误，核对通过</button></p>
+          <p><button :disabled="record.busy.value" @click="record.run">纸上确为“{{ differenceInWords(reading, paper, line) }}”，通知录入人</button></p>
         </div>
-        <ActionNote :refused="confirm.refused.value" :done="confirm.done.value">核对好了。</ActionNote>
-        <p class="ends"><button @click="skipped++">先放一边</button></p>
+        <p class="ends">
+          <button @click="retracting = true">录错撤回</button>
+          <button @click="skipped++">跳过</button>
+          <button v-if="!choiceOnly" class="go" :disabled="!complete || confirm.busy.value" @click="compare">核对</button>
+        </p>
+        <RetractDialog v-if="retracting" :motion-id="id" :voter-id="paper.voter_id" :label="label" @close="retracting = false" @retracted="papers.refresh" />
       </section>
     </div>
   </LoadState>
@@ -66,7 +124,10 @@ watch(paper, async () => {
 
 <style scoped>
 .cols { grid-template-columns: minmax(0, 1fr) 400px; }
+.wide { grid-template-columns: minmax(0, 1fr) 560px; }
 .home { font-size: 16px; }
 .told { margin-top: 12px; }
-
+.told button { white-space: normal; text-align: left; }
+.told p { margin-top: 8px; }
+.note { margin: 0 0 12px; }
 </style>

@@ -14,7 +14,9 @@ const query = { status: 'conflict' as const, page_size: 200 }
 const conflicts = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/voters', { params: { path, query } })))
 const disputes = useQuery(async () => {
   const all = await want(api.GET('/api/v1/staff/motions/{id}/disputes', { params: { path } }))
-  return (all.items ?? []).filter((d) => d.status === 'open')
+  const open = (all.items ?? []).filter((d) => d.status === 'open')
+  const motion = open.length ? await want(api.GET('/api/v1/staff/motions/{id}', { params: { path } })) : undefined
+  return open.map((dispute) => ({ dispute, asked: { ...motion!, motion_id: props.id } }))
 })
 const isSettled = ref(false)
 async function settled() {
@@ -24,22 +26,22 @@ async function settled() {
 </script>
 
 <template>
-  <PageHead title="等业主说清楚的票">
+  <PageHead title="待确认的表决票">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
   </PageHead>
   <section class="card">
-    <h2>纸质票和手机票不同 <small>业主可以在手机上确认，也可以当着两个人的面说明；说清以前，手机票算数</small></h2>
+    <h2>纸质票与手机票不一致 <small>业主可在手机上确认，或在两名见证人面前确认；确认前以手机票为准</small></h2>
     <LoadState :data="conflicts.data.value" :failed="conflicts.failed.value" @again="conflicts.refresh">
-      <p v-if="!conflicts.data.value?.total" class="soft">没有。</p>
+      <p v-if="!conflicts.data.value?.total" class="soft">暂无。</p>
       <ConflictCase v-for="voter in conflicts.data.value?.items" :key="voter.voter_id" :motion-id="id" :voter="voter" @settled="conflicts.refresh" />
     </LoadState>
   </section>
   <section class="card">
-    <h2>共有人意见不一 <small>照共有人签字的书面意见登记</small></h2>
+    <h2>共有人意见不一 <small>按共有人签字的书面意见登记</small></h2>
     <LoadState :data="disputes.data.value" :failed="disputes.failed.value" @again="disputes.refresh">
-      <p v-if="!disputes.data.value?.length" class="soft">没有。</p>
-      <DisputeCase v-for="d in disputes.data.value" :key="d.id" :motion-id="id" :dispute="d" @settled="settled" />
+      <p v-if="!disputes.data.value?.length" class="soft">暂无。</p>
+      <DisputeCase v-for="d in disputes.data.value" :key="d.dispute.id" v-bind="d" @settled="settled" />
     </LoadState>
-    <ActionNote :done="isSettled">登记好了，等另一位同事核对这张票。</ActionNote>
+    <ActionNote :done="isSettled">登记成功，待另一位同事核对这张票。</ActionNote>
   </section>
 </template>

@@ -1,34 +1,42 @@
 <script lang="ts">
 export interface Entered {
-  code: string
+  code: string // empty for one that was found by its door
+  voterId: string
   label: string
   standing: 'counted' | 'unconfirmed' | 'conflict' | 'invalid'
+  warnings: string[] // of a proxy paper
 }
 </script>
 
 <script setup lang="ts">
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../api/action'
-import { api, want, type Schema } from '../api/client'
+import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import { area, dateOf } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, INVALID, isWholeCode, type Entry } from './choices'
-import type { Picture } from './pictures'
+import { entryOf, isComplete, newMarks, questionsOn, type Line, type Marks } from './marks'
+import PaperAnswers from './PaperAnswers.vue'
+import { storePicture, type Picture } from './pictures'
+import QuestionMarks from './QuestionMarks.vue'
 
 // One paper: its code, what was ticked for each question on it, who signed when.
 const props = defineProps<{
+  motionId?: string // whose papers are being entered
+  survey?: boolean // a tenant or a relative may sign
   picture?: Picture
   receipts?: { id: string; words: string }[] // lines of the receipt log
   late?: boolean // after the close a paper counts by its line alone
 }>()
-const emit = defineEmits<{ entered: [paper: Entered]; aside: [] }>()
+const emit = defineEmits<{ entered: [paper: Entered, withPicture: boolean]; aside: [] }>()
 
 const code = ref('')
-const sheet = shallowRef<Schema['StaffPrintedBody']>()
-const entries = ref<Partial<Entry>[]>([])
+const sheet = shallowRef<{ code: string; lines: Line[] }>() // without a code where it was found by its door
+const entries = ref<Marks[]>([])
+const correcting = ref(false) // an earlier entry, to which the picture on the screen does not belong
 const reason = ref('')
-const signer = ref<'paper' | 'proxy'>('paper')
+const signer = ref<'paper' | 'proxy' | 'tenant' | 'family'>('paper')
 const agent = ref('')
 const grantedUntil = ref('')
 const receipt = ref('') // stays from paper to paper
@@ -37,12 +45,19 @@ const codeField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
 
 const home = computed(() => sheet.value?.lines?.[0])
-const again = computed(() => !!sheet.value?.lines?.some((l) => l.unconfirmed || l.conflict || ['paper', 'proxy'].includes(l.participation)))
-const STANDS = { none: '还没有投过票', online: '已经在手机上投过票', paper: '已经录入过，改动要写原因', proxy: '代理人已经投过票' }
+const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
+const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
+const ENTERED: Record<string, string> = {
+  unconfirmed: '已录入，待第二人核对，尚未计入；更正须填写原因', conflict: '已录入，与手机票不一致，待业主确认', invalid: '已按无效票录入，更正须填写原因',
+}
 
-const find = useAction(async () => {
-  const found = await want(api.GET('/api/v1/staff/sheets/{code}', { params: { path: { code: bareCode(code.value) } } }))
-  entries.value = (found.lines ?? []).map((line) => ({ motion_id: line.motion_id }))
+const find = useAction(async (voter_id?: string) => {
+  const typed = bareCode(code.value)
+  const found = voter_id
+    ? { code: '', lines: [await want(api.GET('/api/v1/staff/motions/{id}/voters/{voter_id}/paper', { params: { path: { id: props.motionId!, voter_id } } }))] }
+    : await want(api.GET('/api/v1/staff/sheets/{code}', { params: { path: { code: typed } } }))
+  if (typed !== bareCode(code.value)) return
+  entries.value = found.lines.map(newMarks)
   sheet.value = found
   await nextTick()
   choiceLists.value[0]?.focus()
@@ -54,22 +69,31 @@ watch(code, () => {
 
 /** After a choice the next question has the focus; after the last one Enter saves. */
 function choose(i: number, choice: Entry['choice']) {
-  entries.value[i] = { ...entries.value[i], choice, invalid_reason: undefined }
+  entries.value[i] = { ...entries.value[i]!, choice, invalid_reason: undefined }
   if (choice !== 'invalid') choiceLists.value[i + 1]?.focus()
 }
-const complete = computed(() => entries.value.length > 0 && entries.value.every((e) => e.choice && (e.choice !== 'invalid' || e.invalid_reason)))
+const complete = computed(() => entries.value.length > 0 && entries.value.every(isComplete))
 
 const save = useAction(async () => {
-  const scan = await props.picture?.store()
+  const { code: printed, lines } = sheet.value!
+  const picture = correcting.value ? undefined : props.picture
   const body = {
-    channel: signer.value, entries: entries.value as Entry[], signed_on: signedOn.value,
+    channel: signer.value === 'proxy' ? ('proxy' as const) : ('paper' as const), signed_on: signedOn.value,
+    ...((signer.value === 'tenant' || signer.value === 'family') && { relation: signer.value }),
     ...(signer.value === 'proxy' && { proxy: { agent: agent.value.trim(), matter: home.value!.title, scope: '代为投票', until: grantedUntil.value } }),
     ...(props.receipts && receipt.value && { receipt_id: receipt.value }),
-    ...(scan && { scan_file_ids: [scan] }), ...(reason.value.trim() && { reason: reason.value.trim() }),
+    ...(picture && { scan_file_ids: await storePicture(picture) }), ...(reason.value.trim() && { reason: reason.value.trim() }),
   }
-  const stored = await want(api.POST('/api/v1/staff/sheets/{code}', { params: { path: { code: bareCode(code.value) } }, body }))
-  emit('entered', { code: code.value, label: home.value?.properties?.[0]?.label ?? '', standing: stored.entries![0]!.standing })
-  clear()
+  const marks = lines.map((line, i) => entryOf(line, entries.value[i]!))
+  const { motion_id: id, voter_id, properties, method } = lines.find((line) => line.motion_id === props.motionId) ?? lines[0]!
+  const params = { path: { id, voter_id } }
+  const { standing, warnings } = printed
+    ? (await want(api.POST('/api/v1/staff/sheets/{code}', { params: { path: { code: printed } }, body: { ...body, entries: marks.map((m, i) => ({ ...m, motion_id: lines[i]!.motion_id })) } }))).entries[0]!
+    : method === 'assembly'
+      ? await want(api.PUT('/api/v1/staff/assemblies/{id}/ballots/{voter_id}', { params, body: { ...body, answers: marks[0]!.marks ?? [], invalid_reason: marks[0]!.invalid_reason } }))
+      : await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params, body: { ...body, ...marks[0]! } }))
+  emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, warnings: warnings?.map((w) => w.message) ?? [] }, !!picture)
+  void clear()
 })
 
 function submit() {
@@ -77,56 +101,76 @@ function submit() {
   else if (complete.value) void save.run()
 }
 
-/** Makes room for the next paper; the code of its picture is filled in once it is read. */
+/** Makes room for the next paper, with the code of its picture. */
 async function clear() {
+  await reset()
+  correcting.value = false
+  codeField.value?.focus()
+  code.value = props.picture?.code ?? ''
+}
+async function reset() {
   code.value = reason.value = agent.value = ''
   signer.value = 'paper'
   entries.value = []
+  sheet.value = undefined
+  await nextTick() // the next picture is there, and the code's watcher has run
+}
+async function openVoter(voterId: string) {
+  await reset()
+  await find.run(voterId)
+}
+async function correct(voterId: string, printed = '') {
+  correcting.value = true
+  if (!printed) return openVoter(voterId)
+  await reset()
+  code.value = printed
+}
+defineExpose({ clear, openVoter, correct })
+onMounted(() => {
   codeField.value?.focus()
-  const picture = props.picture
-  const read = await picture?.code
-  if (read && picture === props.picture && !code.value) code.value = read
-}
-function open(stored: string) {
-  code.value = stored
-}
-defineExpose({ clear, open })
-onMounted(clear)
+  code.value = props.picture?.code ?? ''
+})
 </script>
 
 <template>
   <form class="card" @submit.prevent="submit">
     <label>纸上的编号<input ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" /></label>
     <p v-if="find.refused.value" class="late" role="alert">
-      {{ find.refused.value.status === 404 ? '没有这个编号，请对照纸面再输一次。' : find.refused.value.message }}
+      {{ find.refused.value.status === 404 ? '没有这个编号，请对照纸面重新输入，或者按门牌查找。' : find.refused.value.message }}
     </p>
     <template v-if="sheet && home">
       <p class="home">
         <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
-        <span class="soft">{{ area(home.area_m2) }} ㎡，{{ STANDS[home.participation] }}</span>
+        <span class="soft">{{ area(home.area_m2) }} ㎡，{{ ENTERED[home.paper_state ?? ''] ?? STANDS[home.participation] }}</span>
       </p>
+      <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一次表决：{{ home.title }}</p>
+      <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
       <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
         <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
-        <ChoiceKeys ref="choiceLists" :model-value="entries[i]?.choice" :choices="CHOICES" :label="line.title" @keydown.enter.prevent="submit" @update:model-value="(c) => choose(i, c!)" />
-        <ChoiceKeys v-if="entries[i]?.choice === 'invalid'" v-model="entries[i]!.invalid_reason" :choices="INVALID" label="为什么无效" takes-focus @keydown.enter.prevent="submit" />
+        <QuestionMarks v-if="entries[i]?.ticks.length" ref="choiceLists" v-model="entries[i]" :questions="questionsOn(line)" @enter="submit" />
+        <template v-else>
+          <ChoiceKeys ref="choiceLists" :model-value="entries[i]?.choice" :choices="CHOICES" :label="line.title" @keydown.enter.prevent="submit" @update:model-value="(c) => choose(i, c!)" />
+          <ChoiceKeys v-if="entries[i]?.choice === 'invalid'" v-model="entries[i]!.invalid_reason" :choices="INVALID" label="无效原因" takes-focus @keydown.enter.prevent="submit" />
+          <PaperAnswers v-if="entries[i] && entries[i].choice !== 'invalid'" v-model="entries[i]" :line="line" />
+        </template>
       </fieldset>
       <div class="form">
         <label>签名日期<input v-model="signedOn" type="date" required /></label>
-        <label>谁签的<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option></select></label>
+        <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="survey"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
         <template v-if="signer === 'proxy'">
           <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
           <label>授权书的期限<input v-model="grantedUntil" type="date" required /></label>
         </template>
-        <label v-if="late || receipts?.length" class="w">{{ late ? '投票已经截止，' : '' }}这张票是哪一次收来的
-          <select v-model="receipt"><option value="">说不清{{ late ? '，先不计入' : '' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ r.words }}</option></select>
+        <label v-if="late || receipts?.length" class="w">{{ late ? '投票已经截止，' : '' }}对应的收票登记
+          <select v-model="receipt"><option value="">无法确定{{ late ? '，暂不计入' : '' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ r.words }}</option></select>
         </label>
         <label v-if="again" class="w">更正的原因<input v-model="reason" required maxlength="200" /></label>
       </div>
     </template>
     <ActionNote :refused="save.refused.value" />
     <p class="ends">
-      <button class="go" :disabled="!complete || save.busy.value">存好，下一张　回车</button>
-      <button type="button" @click="$emit('aside')">先放一边</button>
+      <button class="go" :disabled="!complete || save.busy.value">保存，下一张　回车</button>
+      <button type="button" @click="$emit('aside')">跳过</button>
     </p>
   </form>
 </template>
@@ -135,7 +179,8 @@ onMounted(clear)
 .code { font-size: 20px; letter-spacing: 1px; padding: 7px 12px; text-transform: uppercase; }
 .home { margin-top: 10px; }
 .home b { font-size: 16px; }
-fieldset { border: 0; margin: 0; padding: 0; }
+fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
+.told { margin-top: 8px; }
 legend { padding: 10px 0 0; font-weight: 600; }
 .form { margin-top: 12px; }
 

@@ -16,21 +16,22 @@ defineExpose({ enlarge, turn })
 <template>
   <section class="card flat">
     <div class="tabs">
-      <span class="on">{{ total ? `第 ${at + 1} 张，共 ${total} 张` : '没有照片也可以录' }}</span>
+      <span class="on">{{ picture ? `第 ${at + 1} 张，共 ${total} 张（本张 ${picture.pages.length} 页）` : total ? `${total} 张已全部处理` : '未选择照片' }}</span>
       <template v-if="picture">
         <button @click="enlarge(0.5)">放大 <span class="key-cap">+</span></button>
         <button @click="enlarge(-0.5)">缩小 <span class="key-cap">−</span></button>
-        <button @click="turn">转一下 <span class="key-cap">R</span></button>
+        <button @click="turn">旋转 <span class="key-cap">R</span></button>
       </template>
-      <button class="choose" @click="$emit('choose')">{{ total ? '换照片' : '选择照片' }}</button>
+      <button class="choose" @click="$emit('choose')">{{ total ? '更换文件' : '选择照片或 PDF' }}</button>
     </div>
     <div class="frame" tabindex="0" role="region" aria-label="纸质票">
-      <iframe v-if="picture?.isPdf" :src="picture.url" title="扫描的表决票" />
-      <img v-else-if="picture" :src="picture.url" alt="纸质票照片" :style="{ transform: `rotate(${turns * 90}deg)`, width: zoom * 100 + '%' }" />
+      <template v-if="picture">
+        <img v-for="(page, i) in picture.pages" :key="page.url" :src="page.url" :alt="`纸质票照片，第 ${i + 1} 页`" :style="{ transform: `rotate(${turns * 90}deg)`, width: zoom * 100 + '%' }" />
+      </template>
       <div v-else class="empty">
-        <p>把拍好的表决票一次选进来，编号会自己认出来。</p>
-        <p class="soft">没有照片，就照着纸上的编号输入，或者用扫码枪扫。</p>
-        <p><button @click="$emit('choose')">选择照片</button></p>
+        <p>可一次选择多张照片或扫描仪生成的多页 PDF，系统自动分页并按编号归并。</p>
+        <p class="soft">没有照片的，可输入票面编号或使用扫码枪。</p>
+        <p><button @click="$emit('choose')">选择照片或 PDF</button></p>
       </div>
     </div>
   </section>
@@ -41,7 +42,7 @@ defineExpose({ enlarge, turn })
 .choose { margin-left: auto; }
 .frame { height: 600px; overflow: auto; }
 img { display: block; }
-iframe { width: 100%; height: 100%; border: 0; }
+img + img { border-top: 4px solid var(--line); }
 .empty { padding: 0 20px; min-height: 100%; justify-items: center; text-align: center; }
 @media (max-width: 960px) { .frame { height: 50vh; } }
 </style>

@@ -32,16 +32,16 @@ async function strike(reason: string) {
 </script>
 
 <template>
-  <PageHead title="收票登记" lead="纸质票收到多少、谁收的，当天登记。截止后录入的票，要靠它证明是按时交回的。">
+  <PageHead title="收票登记" lead="请于收票当天登记张数和经手人。截止后录入的票，凭此证明系按时交回。">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
     <RouterLink class="button" :to="`/motions/${id}/papers`">录入纸质票</RouterLink>
   </PageHead>
   <div class="cols">
     <section class="card">
       <LoadState :data="log.data.value" :failed="log.failed.value" @again="log.refresh">
-        <div v-if="!log.data.value?.total" class="empty"><p>还没有登记过。</p></div>
+        <div v-if="!log.data.value?.total" class="empty"><p>暂无登记。</p></div>
         <table v-else class="t">
-          <thead><tr><th>收到</th><th>方式</th><th>地点</th><th>谁收的</th><th class="n">张数</th><td /></tr></thead>
+          <thead><tr><th>收到</th><th>方式</th><th>地点</th><th>经手人</th><th class="n">张数</th><td /></tr></thead>
           <tbody>
             <tr v-for="r in log.data.value.items" :key="r.id" :class="{ struck: r.struck }">
               <td>{{ dayAndTime(r.received_at) }}</td><td>{{ CODES.receipt_way[r.way] }}</td><td>{{ r.place }}</td><td>{{ r.collectors?.join('、') }}</td><td class="n">{{ r.sheets }}</td>
@@ -52,19 +52,19 @@ async function strike(reason: string) {
       </LoadState>
     </section>
     <form class="card" @submit.prevent="note.run">
-      <h2>登记一次</h2>
+      <h2>新增登记</h2>
       <div class="form">
         <label>方式<select v-model="form.way"><option v-for="(words, way) in CODES.receipt_way" :key="way" :value="way">{{ words }}</option></select></label>
         <label>张数<input v-model.number="form.sheets" type="number" min="1" required /></label>
         <label class="w">地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋" /></label>
         <DateTimeField v-model="form.received_at" class="w" label="收到的时间" />
-        <label class="w">谁收的<input v-model="form.collectors" required placeholder="两个人的姓名，用顿号隔开" /></label>
+        <label class="w">经手人<input v-model="form.collectors" required placeholder="两个人的姓名，用顿号隔开" /></label>
       </div>
-      <ActionNote :refused="note.refused.value" :done="note.done.value">登记好了。</ActionNote>
+      <ActionNote :refused="note.refused.value" :done="note.done.value">登记成功。</ActionNote>
       <p class="ends"><button class="go" :disabled="note.busy.value">登记</button></p>
     </form>
   </div>
-  <DeedDialog v-if="struck" title="把这次登记作废？" deed="作废" stay="不作废" reason="作废的原因" :run="strike" @close="struck = undefined">
+  <DeedDialog v-if="struck" title="作废这条登记？" deed="作废" stay="不作废" reason="作废的原因" :run="strike" @close="struck = undefined">
     <p>{{ dayAndTime(struck.received_at) }}，{{ struck.sheets }} 张。作废的一行仍会列出，不再计入张数。</p>
   </DeedDialog>
 </template>

@@ -10,5 +10,5 @@ defineProps<{ refused?: Refusal; done?: boolean }>()
     {{ refused.message }}
     <template v-for="field in refused.problem.errors ?? []" :key="field.location"><br />{{ field.message }}</template>
   </p>
-  <p v-else-if="done" class="told ok" role="status"><slot>存好了。</slot></p>
+  <p v-else-if="done" class="told ok" role="status"><slot>保存成功。</slot></p>
 </template>

@@ -9,7 +9,7 @@ const open = useAction(openFile)
 
 <template>
   <span v-if="paths.length">
-    <button v-for="(path, i) in paths" :key="path" type="button" class="link" :disabled="open.busy.value" @click="open.run(path)">{{ words ?? '看材料' }}{{ paths.length > 1 ? ` ${i + 1}` : '' }}</button>
+    <button v-for="(path, i) in paths" :key="path" type="button" class="link" :disabled="open.busy.value" @click="open.run(path)">{{ words ?? '查看材料' }}{{ paths.length > 1 ? ` ${i + 1}` : '' }}</button>
     <span v-if="open.refused.value" class="late" role="alert">{{ open.refused.value.message }}</span>
   </span>
 </template>

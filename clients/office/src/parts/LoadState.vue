@@ -19,11 +19,11 @@ onScopeDispose(() => clearTimeout(timer))
     <p class="soft">请核对编号，或者问一问街道。</p>
   </div>
   <div v-else-if="failed" class="empty" role="alert">
-    <p>{{ failed.status ? failed.message : '没有连上，数字没有更新。' }}</p>
+    <p>{{ failed.status ? failed.message : '网络连接失败，数据未更新。' }}</p>
     <p class="soft">您填写的内容还在，不会丢。</p>
     <p><button @click="$emit('again')">再试一次</button></p>
   </div>
-  <div v-else-if="data === undefined" class="empty wait" role="status" aria-label="正在取">
+  <div v-else-if="data === undefined" class="empty wait" role="status" aria-label="正在加载">
     <template v-if="slow"><i style="width: 62%" /><i style="width: 84%" /><i style="width: 71%" /><i style="width: 40%" /></template>
   </div>
   <slot v-if="data !== undefined" />

@@ -24,6 +24,7 @@ function cancel(event: Event) {
 <style scoped>
 dialog {
   width: min(560px, calc(100vw - 40px)); padding: 20px 24px; border: 1px solid var(--line); border-radius: 8px;
+  white-space: normal; text-align: left; font-weight: 400; /* also when it is opened from a table's cell */
   color: var(--ink); box-shadow: 0 8px 30px rgba(28, 38, 48, .16);
 }
 dialog::backdrop { background: rgba(243, 245, 244, .8); }

@@ -45,7 +45,7 @@ const failed = new Refusal(0, 'not_reached', '')
     <section class="card"><h2>期限</h2><DayStrip :days="naturalDays('2026-12-19', '2026-12-28')" /></section>
     <section class="card"><h2>占比</h2><BarLine class="bar" :whole="100" :parts="[{ value: 40 }, { value: 20, look: 'half' }]" :line="66.67" line-words="三分之二" /></section>
     <section class="card"><h2>选一个</h2><ChoiceBar v-model="choice" :choices="{ one: '整个小区', two: '一栋楼' }" label="例子" /></section>
-    <section class="card"><h2>正在取</h2><LoadState :data="undefined" /></section>
+    <section class="card"><h2>正在加载</h2><LoadState :data="undefined" /></section>
     <section class="card"><h2>没连上</h2><LoadState :data="undefined" :failed="failed" /></section>
     <section class="card"><h2>不归您</h2><LoadState :data="undefined" :failed="new Refusal(404, '', '')" thing="这件投诉" /></section>
     <section class="card"><h2>办完以后</h2><ActionNote :refused="new Refusal(409, '', '别的同事刚刚已经派单，您的操作没有生效。')" /><ActionNote done /></section>

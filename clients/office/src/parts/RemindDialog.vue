@@ -21,19 +21,19 @@ const kit = useQuery(async () => {
   return { text: words.text, doors: doors.total }
 })
 const copy = useAction(() => navigator.clipboard.writeText(kit.data.value!.text))
-const list = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/reminders.xlsx`, { params, parseAs: 'blob' }), '还没参加的名单.xlsx'))
+const list = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/reminders.xlsx`, { params, parseAs: 'blob' }), '未参加名单.xlsx'))
 const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/poster.pdf`, { params, parseAs: 'blob' }), '海报.pdf'))
 </script>
 
 <template>
   <ModalDialog :title="title" @close="$emit('close')">
     <LoadState :data="kit.data.value" :failed="kit.failed.value" @again="kit.refresh">
-      <p>还有 {{ count(kit.data.value!.doors) }} 户没有参加。把下面的话发到楼栋群里：</p>
+      <p>还有 {{ count(kit.data.value!.doors) }} {{ of === 'notices' ? '套房屋的住户未读' : '户没有参加' }}。把下面的话发到楼栋群里：</p>
       <label>发到群里的话<textarea rows="7" readonly :value="kit.data.value!.text" /></label>
-      <ActionNote :refused="copy.refused.value ?? list.refused.value ?? poster.refused.value" :done="copy.done.value">复制好了，到群里粘贴。</ActionNote>
+      <ActionNote :refused="copy.refused.value ?? list.refused.value ?? poster.refused.value" :done="copy.done.value">已复制，请粘贴到群里。</ActionNote>
     </LoadState>
     <p class="ends">
-      <button @click="$emit('close')">关上</button>
+      <button @click="$emit('close')">关闭</button>
       <button :disabled="poster.busy.value" @click="poster.run">打印海报</button>
       <button :disabled="list.busy.value" @click="list.run">下载名单</button>
       <button class="go" :disabled="!kit.data.value" @click="copy.run">复制</button>

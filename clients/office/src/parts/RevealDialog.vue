@@ -27,10 +27,10 @@ onScopeDispose(() => clearTimeout(timer))
         <tbody><tr v-for="(row, i) in rows" :key="i"><td v-for="(cell, j) in row" :key="j">{{ cell || '没有留' }}</td></tr></tbody>
       </table>
       <p class="hint">两分钟后自己收起。</p>
-      <p class="ends"><button @click="$emit('close')">看好了</button></p>
+      <p class="ends"><button @click="$emit('close')">关闭</button></p>
     </template>
     <form v-else @submit.prevent="show.run">
-      <label>用来做什么<input v-model="reason" required maxlength="200" placeholder="例如：电话联系，约上门时间" /></label>
+      <label>支出用途<input v-model="reason" required maxlength="200" placeholder="例如：电话联系，约上门时间" /></label>
       <p class="hint">会留下记录。</p>
       <ActionNote :refused="show.refused.value" />
       <p class="ends"><button type="button" @click="$emit('close')">返回</button> <button class="go" :disabled="show.busy.value">查看</button></p>

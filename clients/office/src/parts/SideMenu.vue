@@ -8,6 +8,7 @@ import type { StaffMember } from '../api/session'
 import { isWithin, menuOf } from '../menu'
 import { preloadPages } from '../router'
 import { logOut } from '../session/reopen'
+import { useStatus } from '../system/status'
 import { CODES } from '../words'
 import SearchBox from './SearchBox.vue'
 
@@ -23,7 +24,9 @@ if (may('areas.read')) api.GET('/api/v1/staff/areas').then(({ data }) => (area.v
 const todo = useQuery(async () => (may('todo.read') ? want(api.GET('/api/v1/staff/todo')) : undefined))
 const minute = window.setInterval(todo.refresh, 60_000)
 onScopeDispose(() => clearInterval(minute))
+const status = useStatus(may('system.manage'))
 const counts = computed<Record<string, { count?: number; late?: boolean }>>(() => ({
+  '/system': { count: status.data.value?.checks.filter((check) => check.level === 'warning').length },
   '/today': { count: todo.data.value?.total },
   '/complaints': { count: todo.data.value?.items.find((item) => item.code === 'cases_overdue')?.count, late: true },
 }))
@@ -49,6 +52,7 @@ onScopeDispose(() => clearTimeout(later))
     <footer>
       <RouterLink to="/account">{{ member.name || member.username }}</RouterLink>
       <small>{{ CODES.role[member.role] }} · <button @click="leaving.run">退出</button></small>
+      <small><a href="/manual/" target="_blank" rel="noopener">使用手册</a></small>
     </footer>
   </aside>
 </template>
@@ -56,5 +60,6 @@ onScopeDispose(() => clearTimeout(later))
 <style scoped>
 .nav { position: sticky; top: 0; height: 100vh; overflow: auto; }
 footer a { padding: 0; }
+footer small { display: block; }
 footer button { border: 0; background: none; padding: 0; color: inherit; font-size: inherit; }
 </style>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { count } from '../words'
+import { count, yuan } from '../words'
 
 // A stairwell as a chart: what each home pays, left and right of the shaft, on
 // one scale for all variants; filled where the home has signed.
 interface Home { property_id: string; label: string; floor: number; share_fen: number; signed?: boolean }
 const props = defineProps<{ homes: Home[]; most: number; plain?: boolean }>()
-const WIDEST = 100 // pixels
+const WIDEST = 80 // pixels
 
 const floors = computed(() => {
   const byFloor = new Map<number, Home[]>()
@@ -27,7 +27,7 @@ const width = (home: Home) => ({ width: (WIDEST * home.share_fen) / (props.most 
         <b v-if="s === 1">{{ f.floor }}</b>
         <div :class="{ left: s === 0 }">
           <span v-for="home in side" :key="home.property_id" :class="{ on: home.signed && !plain, plain }" :title="home.label">
-            <template v-if="home.share_fen"><i :style="width(home)" />{{ count(Math.round(home.share_fen / 100)) }}</template><template v-else>不出</template>
+            <template v-if="home.share_fen"><i :style="width(home)" />{{ home.share_fen % 100 ? yuan(home.share_fen) : count(home.share_fen / 100) }}</template><template v-else>不出</template>
           </span>
         </div>
       </template>
@@ -38,7 +38,7 @@ const width = (home: Home) => ({ width: (WIDEST * home.share_fen) / (props.most 
 <style scoped>
 .well { display: grid; grid-template-columns: 1fr 30px 1fr; row-gap: 4px; }
 b { text-align: center; font-weight: 400; color: var(--ink-2); font-size: 12px; line-height: 28px; border: solid var(--ink-3); border-width: 0 1px; margin-bottom: -4px; }
-div > div { display: flex; gap: 6px; min-height: 28px; font-size: 13px; color: var(--ink-2); }
+div > div { display: flex; flex-wrap: wrap; gap: 2px 6px; min-height: 28px; font-size: 13px; color: var(--ink-2); }
 .left { flex-direction: row-reverse; }
 span { display: flex; align-items: center; gap: 6px; padding: 0 4px; }
 .left span { flex-direction: row-reverse; }

@@ -6,8 +6,8 @@ import { CODES, dateOf } from '../words'
 
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
-const accepted = (props.project.dates as Record<string, { actual?: string }>).accepted?.actual
-const form = reactive({ on: accepted ?? dateOf(), result: props.project.result ?? ('qualified' as const), opinion: props.project.opinion ?? '', reported_on: '', handed_over_on: '', receiver: props.project.receiver ?? '' })
+const { accepted, handed_over } = props.project.dates as Record<string, { actual?: string } | undefined>
+const form = reactive({ on: accepted?.actual ?? dateOf(), result: props.project.result ?? ('qualified' as const), opinion: props.project.opinion ?? '', reported_on: props.project.reported_on ?? '', handed_over_on: handed_over?.actual ?? '', receiver: props.project.receiver ?? '' })
 
 async function store() {
   const body = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== '')) as typeof form
@@ -17,12 +17,12 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="验收和移交" deed="存好" :run="store" @close="$emit('close')">
+  <FormDialog title="验收和移交" deed="保存" :run="store" @close="$emit('close')">
     <label>验收日期<input v-model="form.on" type="date" required /></label>
     <label>结论<select v-model="form.result"><option v-for="(words, result) in CODES.acceptance_result" :key="result" :value="result">{{ words }}</option></select></label>
     <label class="w">验收意见<textarea v-model="form.opinion" rows="2" maxlength="2000" /></label>
-    <label>哪天报县政府办公室<input v-model="form.reported_on" type="date" /></label>
-    <label>哪天移交街道<input v-model="form.handed_over_on" type="date" /></label>
+    <label>报县政府办公室日期<input v-model="form.reported_on" type="date" /></label>
+    <label>移交街道日期<input v-model="form.handed_over_on" type="date" /></label>
     <label class="w">接收人<input v-model="form.receiver" maxlength="100" /></label>
   </FormDialog>
 </template>

@@ -1,32 +1,47 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
-import { api, want, type Schema } from '../api/client'
-import FileField from '../parts/FileField.vue'
-import FormDialog from '../parts/FormDialog.vue'
+import { api, want } from '../api/client'
+import ImportDialog from '../parts/ImportDialog.vue'
+import { formOf } from '../parts/tables'
 
-// A ledger that was kept in Excel until now: looked through first, then stored.
-const emit = defineEmits<{ close: []; stored: [] }>()
-const files = ref<File[]>([])
-const checked = shallowRef<Schema['ProjectsImportResult']>()
-
-async function send(dry_run: boolean) {
-  const body = new FormData()
-  body.append('file', files.value[0]!)
-  return want(api.POST('/api/v1/staff/project-imports', { params: { query: { dry_run } }, body: body as never }))
-}
-const check = async () => (checked.value = await send(true))
-async function store() {
-  await send(false)
-  emit('stored')
-}
+// A ledger that is kept in Excel: previewed first, then stored.
+defineEmits<{ close: []; stored: [] }>()
+const send = (file: File, dry_run: boolean) =>
+  want(api.POST('/api/v1/staff/project-imports', { params: { query: { dry_run } }, body: formOf(file) }))
 </script>
 
 <template>
-  <FormDialog v-if="!checked" title="导入项目台账" deed="先核对" stays :run="check" @close="$emit('close')">
-    <FileField v-model="files" class="w" label="原来的台账（.xlsx）" accept=".xlsx" required />
-  </FormDialog>
-  <FormDialog v-else title="导入项目台账" deed="存入" :run="store" @close="$emit('close')">
-    <p class="w">{{ checked.rows }} 行：{{ checked.created }} 个新项目，{{ checked.changed }} 个有改动，{{ checked.unchanged }} 个没有变。</p>
-    <p v-for="e in checked.errors" :key="e.sheet + e.row + e.column" class="w late">第 {{ e.row }} 行 {{ e.heading }}：{{ e.message }}，这一行不存。</p>
-  </FormDialog>
+  <ImportDialog
+    v-slot="{ report }"
+    title="导入项目台账"
+    label="原来的台账"
+    row-name="项目编号"
+    :send="send"
+    :deed="() => '存入'"
+    @close="$emit('close')"
+    @stored="$emit('stored')"
+  >
+    <p>
+      {{ report.rows }} 行：{{ report.created }} 个新项目，{{ report.changed }} 个有改动，{{ report.unchanged }} 个没有变。
+      空白的单元格不会清除已有内容。
+    </p>
+    <table v-if="report.items.length" class="t tight">
+      <thead>
+        <tr><th>项目</th><th>存入的内容</th></tr>
+      </thead>
+      <tbody>
+        <tr v-for="project in report.items" :key="project.number">
+          <td>{{ project.number }} {{ project.estate }}<span v-if="project.created" class="tag done">新增</span></td>
+          <td>
+            <span v-for="change in project.changes" :key="change.heading" class="change">
+              <span class="soft">{{ change.heading }}</span> {{ change.before && `${change.before} → ` }}{{ change.after }}
+            </span>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </ImportDialog>
 </template>
+
+<style scoped>
+.change { display: inline-block; margin-right: 16px; }
+</style>

@@ -12,7 +12,7 @@ defineExpose({ refresh: papers.refresh })
 <template>
   <section class="card">
     <h2>材料 <small>{{ papers.data.value?.total }} 份</small></h2>
-    <p v-if="!papers.data.value?.total" class="soft">还没有上传材料。</p>
+    <p v-if="!papers.data.value?.total" class="soft">尚未上传材料。</p>
     <table v-else class="t tight">
       <tbody><tr v-for="p in papers.data.value.items" :key="p.id"><td>{{ day(p.on) }}</td><td>{{ p.title }}</td><td class="n"><FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/projects/${id}/papers/${p.id}/files/${file}`)" words="打开" /></td></tr></tbody>
     </table>

@@ -22,7 +22,7 @@ async function store() {
 
 <template>
   <FormDialog title="上传材料" deed="上传" :run="store" @close="$emit('close')">
-    <label>什么材料<select v-model="form.kind"><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
+    <label>材料类型<select v-model="form.kind"><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
     <label>日期<input v-model="form.on" type="date" required /></label>
     <label class="w">名称<input v-model="form.title" maxlength="100" :placeholder="KINDS[form.kind]" /></label>
     <FileField v-model="files" class="w" label="文件（照片或者 PDF）" required />

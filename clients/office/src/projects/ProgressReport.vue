@@ -22,8 +22,8 @@ async function store() {
   <FormDialog title="上传进度" deed="上传" :run="store" @close="$emit('close')">
     <label>工程做到（%）<input v-model.number="form.works" type="number" min="0" max="100" step="0.01" required /></label>
     <label>付款付到（%）<input v-model.number="form.paid" type="number" min="0" max="100" step="0.01" required /></label>
-    <label>哪一天<input v-model="form.on" type="date" required /></label>
+    <label>日期<input v-model="form.on" type="date" required /></label>
     <FileField v-model="files" label="现场照片" accept="image/*" />
-    <label class="w">今天做了什么<textarea v-model="form.text" rows="2" maxlength="1000" /></label>
+    <label class="w">进展说明<textarea v-model="form.text" rows="2" maxlength="1000" /></label>
   </FormDialog>
 </template>

@@ -27,9 +27,9 @@ const begin = useAction(async (estate_id: string) => {
   <ActionNote :refused="begin.refused.value" />
   <section class="card">
     <LoadState :data="estates.data.value" :failed="estates.failed.value" @again="estates.refresh">
-      <p v-if="!estates.data.value?.total">还没有小区。</p>
+      <p v-if="!estates.data.value?.total">暂无小区。</p>
       <table v-else class="t">
-        <thead><tr><th>小区</th><th class="n">建成年份</th><th class="n">户数</th><th class="n">一年投诉</th><th>条件</th><th>还差什么</th><td /></tr></thead>
+        <thead><tr><th>小区</th><th class="n">建成年份</th><th class="n">房屋（套）</th><th class="n">一年投诉</th><th>条件</th><th>待补事项</th><td /></tr></thead>
         <tbody>
           <tr v-for="e in estates.data.value.items" :key="e.estate_id">
             <td><RouterLink v-if="mayKeep" :to="'/estates/' + e.estate_id">{{ e.estate }}</RouterLink><template v-else>{{ e.estate }}</template></td><td class="n">{{ e.built_year }}</td><td class="n">{{ count(e.homes) }}</td><td class="n">{{ e.cases }}</td>

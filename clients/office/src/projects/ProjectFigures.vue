@@ -1,18 +1,19 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
-import { day } from '../words'
+import ReportHistory from './ReportHistory.vue'
 
 // How far works and payments have come, and whose money it is.
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
+const showsHistory = ref(false)
 const money = computed(() => props.project.money_groups.filter((g) => g.planned_fen || g.received_fen))
 const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
 </script>
 
 <template>
   <section class="card">
-    <h2>进度 <small v-if="project.reported_on">{{ day(project.reported_on) }}报</small></h2>
+    <h2>进度</h2>
     <table class="t tight">
       <tbody>
         <tr v-for="[words, value] in [['工程', project.works_done_bp], ['付款', project.paid_bp]] as const" :key="words">
@@ -20,6 +21,8 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
         </tr>
       </tbody>
     </table>
+    <p class="ends"><button @click="showsHistory = true">进度记录</button><slot /></p>
+    <ReportHistory v-if="showsHistory" :id="project.id" @close="showsHistory = false" />
   </section>
   <section class="card">
     <h2>资金 <small>{{ tenThousands(project.total_fen) }} 万元</small></h2>

@@ -31,13 +31,13 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
   <LedgerImport v-if="importing" @close="importing = false" @stored="projects.refresh" />
   <section class="card">
     <LoadState :data="projects.data.value" :failed="projects.failed.value" @again="projects.refresh">
-      <div v-if="!projects.data.value?.total" class="empty"><p>还没有改造项目。</p></div>
+      <div v-if="!projects.data.value?.total" class="empty"><p>暂无改造项目。</p></div>
       <template v-else>
         <table class="t">
-          <thead><tr><th>项目</th><th>走到哪一步</th><th>工程进度</th><td /><th class="n">要整改</th><th class="n">户数</th></tr></thead>
+          <thead><tr><th>项目</th><th>办理进度</th><th>工程进度</th><td /><th class="n">待整改</th><th class="n">户数</th></tr></thead>
           <tbody>
             <tr v-for="p in projects.data.value.items" :key="p.id">
-              <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink></td><td>{{ CODES.project_step[p.step] ?? '都完成了' }}</td>
+              <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink></td><td>{{ CODES.project_step[p.step] ?? '全部完成' }}</td>
               <td class="gb"><BarLine :whole="10000" :parts="[{ value: p.works_done_bp }]" /></td><td class="n">{{ p.works_done_bp / 100 }}%</td>
               <td class="n" :class="{ late: p.late_problems }">{{ p.open_problems || '' }}</td><td class="n">{{ count(p.households) }}</td>
             </tr>

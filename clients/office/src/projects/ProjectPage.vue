@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
@@ -19,13 +20,15 @@ import ProjectProblems from './ProjectProblems.vue'
 import ProjectTerms from './ProjectTerms.vue'
 import StepGates from './StepGates.vue'
 import WorkDays from './WorkDays.vue'
+import DeedButton from '../parts/DeedButton.vue'
+import MilestoneForm from './MilestoneForm.vue'
 
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 const project = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}', { params })))
 const p = computed(() => project.data.value)
 const open = computed(() => p.value?.steps?.find((s) => s.status === 'open'))
-const asked = ref<'' | 'pass' | Form>('')
+const asked = ref<'' | 'pass' | 'milestones' | Form>('')
 const papers = ref<InstanceType<typeof PaperList>>()
 type Deed = NonNullable<NonNullable<typeof p.value>['allowed']>[number]
 const may = (deed: Deed) => !!p.value?.allowed?.includes(deed)
@@ -39,6 +42,11 @@ const finish = useAction(() => complete())
 const print = useAction((what: 'acceptance-report' | 'handover-record') =>
   saveFile(api.GET(`/api/v1/staff/projects/{id}/${what}.pdf`, { params, parseAs: 'blob' }), p.value!.name + (what === 'acceptance-report' ? '验收报告.pdf' : '移交记录.pdf')),
 )
+const router = useRouter()
+async function withdraw(reason: string) {
+  await want(api.POST('/api/v1/staff/projects/{id}/withdraw', { params, body: { reason } }))
+  await router.push('/projects')
+}
 const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 </script>
 
@@ -47,7 +55,8 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
     <template v-if="p">
       <PageHead :title="p.name" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${area(p.area_m2)} ㎡`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
-        <button v-if="may('edit')" @click="asked = 'terms'">改台账</button>
+        <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
+        <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
         <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
         <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
         <button v-if="may('add_paper')" @click="asked = 'paper'">上传材料</button>
@@ -58,16 +67,17 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
       <ActionNote :refused="finish.refused.value ?? print.refused.value" />
       <StepGates :steps="p.steps ?? []" :may-keep="may('edit')" @ask="asked = $event" />
       <div class="cols">
-        <ProjectFigures :project="p" />
+        <ProjectFigures :project="p"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-report="may('report')" @changed="project.refresh" />
         <WorkDays :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
         <PaperList :id="id" ref="papers" />
       </div>
       <ProjectTerms v-if="asked === 'terms'" :project="p" @close="asked = ''" @stored="project.refresh" />
+      <MilestoneForm v-if="asked === 'milestones'" :project="p" @close="asked = ''" @stored="project.refresh" />
       <AcceptanceForm v-if="asked === 'acceptance'" :project="p" @close="asked = ''" @stored="project.refresh" />
       <ProgressReport v-if="asked === 'report'" :project="p" @close="asked = ''" @stored="project.refresh" />
       <PaperUpload v-if="asked === 'paper'" :id="id" @close="asked = ''" @stored="stored" />
-      <DeedDialog v-if="asked === 'pass'" title="材料没有齐，先行通过？" deed="先行通过" stay="等材料齐" reason="先行的理由，会一直留在这一步上" :run="complete" @close="asked = ''">
+      <DeedDialog v-if="asked === 'pass'" title="材料没有齐，先行通过？" deed="先行通过" stay="待材料齐全" reason="先行的理由，会一直留在这一步上" :run="complete" @close="asked = ''">
         <p>“{{ open!.name }}”还差 {{ open!.missing.length }} 项：{{ open!.missing.map((m) => m.message).join('；') }}。</p>
       </DeedDialog>
     </template>

@@ -32,18 +32,18 @@ const close = useAction(async (problem_id: string) => {
 
 <template>
   <section class="card">
-    <h2>要整改 <small>{{ open.length }} 个</small></h2>
+    <h2>待整改 <small>{{ open.length }} 个</small></h2>
     <div v-for="p in open" :key="p.id" class="problem">
       {{ p.text }}<br /><span class="soft">{{ p.owner }}，{{ day(p.due_on) }}前</span>
-      <button v-if="mayReport" class="link" :disabled="close.busy.value" @click="close.run(p.id)">整改好了</button>
+      <button v-if="mayReport" class="link" :disabled="close.busy.value" @click="close.run(p.id)">整改完成</button>
     </div>
     <form v-if="writing" @submit.prevent="add.run">
-      <label>什么问题<input v-model="form.text" required maxlength="500" /></label>
-      <label>谁来整改<input v-model="form.owner" required maxlength="100" /></label>
-      <label>哪天以前<input v-model="form.due_on" type="date" required /></label>
-      <p class="ends"><button type="button" @click="writing = false">返回</button><button class="go" :disabled="add.busy.value">记下</button></p>
+      <label>问题描述<input v-model="form.text" required maxlength="500" /></label>
+      <label>整改单位<input v-model="form.owner" required maxlength="100" /></label>
+      <label>完成期限<input v-model="form.due_on" type="date" required /></label>
+      <p class="ends"><button type="button" @click="writing = false">返回</button><button class="go" :disabled="add.busy.value">保存</button></p>
     </form>
-    <p v-else-if="mayReport" class="more"><button @click="writing = true">记一个问题</button></p>
+    <p v-else-if="mayReport" class="more"><button @click="writing = true">登记问题</button></p>
     <ActionNote :refused="add.refused.value ?? close.refused.value" />
   </section>
 </template>

@@ -18,6 +18,7 @@ function termsOf(p: Schema['StaffProjectBody']): Terms {
 const form = reactive({
   total_fen: props.project.total_fen, responsible_unit: props.project.responsible_unit ?? '', responsible_person: props.project.responsible_person ?? '',
   contractor: props.project.contractor ?? '', designer: props.project.designer ?? '', supervisor: props.project.supervisor ?? '',
+  contractor_telephone: props.project.contractor_telephone ?? '',
 })
 const MONEY = CODES.invested_source
 const money = reactive<Record<string, number>>(Object.fromEntries(Object.keys(MONEY).map((source) => [source, (props.project.money_fen as Record<string, number>)[source] ?? 0])))
@@ -43,11 +44,12 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="项目台账" deed="存好" :run="store" @close="$emit('close')">
+  <FormDialog title="项目台账" deed="保存" :run="store" @close="$emit('close')">
     <label>责任单位<input v-model="form.responsible_unit" maxlength="100" /></label>
     <label>责任人<input v-model="form.responsible_person" maxlength="50" /></label>
     <label>设计单位<input v-model="form.designer" maxlength="100" /></label>
     <label>施工单位<input v-model="form.contractor" maxlength="100" /></label>
+    <label>施工现场电话（向居民公开）<input v-model.trim="form.contractor_telephone" type="tel" maxlength="40" /></label>
     <label>监理单位<input v-model="form.supervisor" maxlength="100" /></label>
     <YuanField v-model="form.total_fen" label="总投资" />
     <details class="w">

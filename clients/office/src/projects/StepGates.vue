@@ -9,8 +9,8 @@ defineEmits<{ ask: [form: Form] }>()
 const LOOKS = { done: 'done', open: 'now', waiting: '' }
 
 function stateWords(s: Schema['StaffStepBody']): string {
-  if (s.status === 'waiting') return '等上一步'
-  if (s.status === 'open') return '正在办'
+  if (s.status === 'waiting') return '待上一步完成'
+  if (s.status === 'open') return '办理中'
   return (s.done_at ? day(s.done_at) : '') + (s.pass_reason ? ' 县里同意先行' : ' 完成')
 }
 </script>

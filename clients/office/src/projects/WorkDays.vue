@@ -18,18 +18,27 @@ async function store() {
   await want(api.POST('/api/v1/staff/projects/{id}/days', { params, body: { ...rest, ...(building_id && { building_id }) } }))
   await days.refresh()
 }
+const cancelling = ref<{ id: string; on: string; place: string; text: string }>()
+async function cancel() {
+  await want(api.DELETE('/api/v1/staff/projects/{id}/days/{day_id}', { params: { path: { id: props.id, day_id: cancelling.value!.id } } }))
+  await days.refresh()
+}
 </script>
 
 <template>
   <section class="card">
-    <h2>这几天施工 <small>居民在手机上看得到</small></h2>
-    <p v-if="!days.data.value?.total" class="soft">还没有写。</p>
-    <p v-for="d in days.data.value?.items" :key="d.id"><b>{{ day(d.on) }}</b>　{{ d.place }} {{ d.text }}</p>
+    <h2>这几天施工 <small>填写、修改或取消后，相关住户会收到消息</small></h2>
+    <p v-if="!days.data.value?.total" class="soft">暂无施工安排。</p>
+    <p v-for="d in days.data.value?.items" :key="d.id"><b>{{ day(d.on) }}</b>　{{ d.place }} {{ d.text }} <button v-if="mayReport" @click="cancelling = d">取消施工</button></p>
     <p v-if="mayReport" class="more"><button @click="writing = true">写一天的安排</button></p>
     <FormDialog v-if="writing" title="告诉居民哪天施工" deed="告诉居民" :run="store" @close="writing = false">
-      <label>哪一天<input v-model="form.on" type="date" required /></label>
+      <label>日期<input v-model="form.on" type="date" required /></label>
       <label>哪一栋<select v-model="form.building_id"><option value="">整个小区</option><option v-for="b in buildings.data.value" :key="b.id" :value="b.id">{{ b.building }}</option></select></label>
       <label class="w">做什么，居民要注意什么<textarea v-model="form.text" rows="2" required maxlength="500" placeholder="例如：更换入户水管，9 点至 12 点停水" /></label>
+      <p class="w soft">同一天、同一栋再次填写，即修改原有安排。</p>
+    </FormDialog>
+    <FormDialog v-if="cancelling" title="取消施工" deed="确定取消并通知居民" :run="cancel" @close="cancelling = undefined">
+      <p class="w">{{ day(cancelling.on) }}　{{ cancelling.place }} {{ cancelling.text }}</p>
     </FormDialog>
   </section>
 </template>

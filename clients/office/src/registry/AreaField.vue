@@ -42,15 +42,15 @@ async function retype() {
 </script>
 
 <template>
-  <span v-if="stored !== undefined" class="met-w" role="status">{{ area(stored) }} ㎡，存好了</span>
+  <span v-if="stored !== undefined" class="met-w" role="status">{{ area(stored) }} ㎡，已保存</span>
   <form v-else @submit.prevent="submit">
     <input ref="field" v-model="typed" class="in" data-area inputmode="decimal" required pattern="[0-9.,，㎡\s]+" :aria-label="home.label + '的面积，平方米'" placeholder="面积" />
-    <button :disabled="save.busy.value">存好</button>
+    <button :disabled="save.busy.value">保存</button>
     <span v-if="save.refused.value" class="late" role="alert">{{ save.refused.value.fieldError('area_m2') ?? save.refused.value.message }}</span>
   </form>
   <ModalDialog v-if="doubted" :title="`真是 ${area(typedArea)} ㎡ 吗？`" @close="retype">
     <p>{{ home.label }}超过了 {{ USUAL_MOST }} ㎡，是不是漏了小数点？表决按这个面积计票。</p>
-    <p class="ends"><button autofocus @click="retype">回去改</button><button @click="confirm">没有错，存好</button></p>
+    <p class="ends"><button autofocus @click="retype">返回修改</button><button @click="confirm">确认无误，保存</button></p>
   </ModalDialog>
 </template>
 

@@ -18,7 +18,7 @@ const accept = useAction(async () => {
 })
 const refuse = useAction(async () => {
   await want(api.POST('/api/v1/staff/bindings/{id}/reject', { params, body: { reason: reason.value.trim() } }))
-  settled.value = '没有通过，原因已经告诉居民。'
+  settled.value = '未通过，已将原因告知居民。'
 })
 </script>
 

@@ -26,7 +26,7 @@ const cases = useQuery(() => {
   <WrongTries />
   <section class="card">
     <LoadState :data="cases.data.value" :failed="cases.failed.value" @again="cases.refresh">
-      <div v-if="!cases.data.value?.total" class="empty"><p>没有等您核对的居民。</p></div>
+      <div v-if="!cases.data.value?.total" class="empty"><p>没有待核对的居民。</p></div>
       <template v-else>
         <ul class="cases"><BindingCase v-for="c in cases.data.value.items" :key="c.id" :case="c" /></ul>
         <PageTurner v-model="page" :total="cases.data.value.total" :size="SIZE" unit="位" />

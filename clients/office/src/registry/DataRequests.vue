@@ -32,7 +32,7 @@ async function store() {
     <LoadState :data="requests.data.value" :failed="requests.failed.value" @again="requests.refresh">
       <p v-if="!requests.data.value?.total">没有居民申请更正。</p>
       <table v-else class="t">
-        <thead><tr><th>房屋</th><th>哪里不对</th><th>日期</th><th>状态</th><td /></tr></thead>
+        <thead><tr><th>房屋</th><th>异议内容</th><th>日期</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="r in requests.data.value.items" :key="r.id">
             <td><RouterLink :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink></td><td>{{ r.words }} <FileLinks :paths="r.file_ids.map((file) => `/api/v1/staff/data-requests/${r.id}/files/${file}`)" /><br v-if="r.answer" /><small class="soft">{{ r.answer }}</small></td>
@@ -44,7 +44,7 @@ async function store() {
   </section>
   <FormDialog v-if="chosen" :title="'答复 ' + chosen.label" deed="答复" :run="store" @close="chosen = undefined">
     <p class="w">{{ chosen.words }}</p>
-    <label>结果<select v-model="outcome"><option value="done">已改正</option><option value="refused">没有改</option></select></label>
-    <label class="w">答复居民的话<textarea v-model="answer" rows="2" required maxlength="1000" /></label>
+    <label>结果<select v-model="outcome"><option value="done">已改正</option><option value="refused">未更正</option></select></label>
+    <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="1000" /></label>
   </FormDialog>
 </template>

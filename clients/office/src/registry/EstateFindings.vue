@@ -43,13 +43,13 @@ async function store() {
       <table class="t tight">
         <tbody>
           <tr v-for="c in estate.data.value!.conditions" :key="c.aspect">
-            <td class="what">{{ c.name }}<br /><small class="soft">{{ c.words || c.why }}</small> <FileLinks :paths="(c.file_ids ?? []).map((file) => `/api/v1/staff/estates/${id}/findings/${c.aspect}/files/${file}`)" words="看照片" /></td>
-            <td class="n">{{ c.answer === 'yes' ? '是' : c.answer === 'no' ? '不是' : '还没有排查' }}</td><td class="n"><button v-if="isAsked(c)" class="link" :aria-label="'填写：' + c.name" @click="open(c)">填写</button></td>
+            <td class="what">{{ c.name }}<br /><small class="soft">{{ c.words || c.why }}</small> <FileLinks :paths="(c.file_ids ?? []).map((file) => `/api/v1/staff/estates/${id}/findings/${c.aspect}/files/${file}`)" words="查看照片" /></td>
+            <td class="n">{{ c.answer === 'yes' ? '是' : c.answer === 'no' ? '不是' : '未排查' }}</td><td class="n"><button v-if="isAsked(c)" class="link" :aria-label="'填写：' + c.name" @click="open(c)">填写</button></td>
           </tr>
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.name" deed="存好" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" :title="chosen.name" deed="保存" :run="store" @close="chosen = undefined">
       <label>现场看到的<select v-model="answer"><option value="yes">是</option><option value="no">不是</option><option value="unknown">还不清楚</option></select></label>
       <label class="w">具体情况<textarea v-model="words" rows="2" maxlength="1000" placeholder="例如：屋面漏水，3栋最重" /></label>
       <FileField v-model="files" class="w" label="照片" />

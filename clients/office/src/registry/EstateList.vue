@@ -32,12 +32,12 @@ const practises = computed(() => estates.data.value?.items.some((e) => e.name ==
     <RouterLink class="button" to="/bindings">核对身份{{ bindings.data.value?.total ? ` ${bindings.data.value.total}` : '' }}</RouterLink>
     <RouterLink class="button go" to="/estates/import">导入名册</RouterLink>
   </PageHead>
-  <p v-if="stored" class="told ok stored" role="status">存好了 {{ count(stored) }} 套。有待补的，点“待补”的数字补上；要征求业主意见，点“发起表决”。</p>
+  <p v-if="stored" class="told ok stored" role="status">已保存 {{ count(stored) }} 套。有待补的，点“待补”的数字补上；要征求业主意见，点“发起表决”。</p>
   <p v-if="votes" class="told stored" role="status">正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。</p>
   <section class="card">
     <LoadState :data="estates.data.value" :failed="estates.failed.value" @again="estates.refresh">
       <div v-if="!estates.data.value?.total" class="empty">
-        <p>还没有小区。</p>
+        <p>暂无小区。</p>
         <p class="soft">把社区平时用的产权人表格导入，小区、楼栋和单元就都有了。</p>
         <p><RouterLink class="button go" to="/estates/import">导入名册</RouterLink></p>
       </div>
@@ -50,7 +50,7 @@ const practises = computed(() => estates.data.value?.items.some((e) => e.name ==
               <td class="n"><RouterLink :to="'/homes?estate=' + e.id" :aria-label="`${count(e.properties)} 套，看${e.name}的房屋`">{{ count(e.properties) }}</RouterLink></td><td class="n">{{ area(e.area_m2) }}</td>
               <td class="n"><RouterLink v-if="e.incomplete" :to="`/homes?estate=${e.id}&incomplete=any`" :aria-label="`${e.name}待补 ${e.incomplete} 套`">{{ count(e.incomplete) }}</RouterLink></td>
               <td class="n">
-                <button v-if="e.name === PRACTICE" class="link throw" :disabled="throwAway.busy.value" @click="throwAway.run">扔掉</button>
+                <button v-if="e.name === PRACTICE" class="link throw" :disabled="throwAway.busy.value" @click="throwAway.run">删除</button>
                 <RouterLink :to="'/motions/new?estate=' + e.id">发起表决</RouterLink>
               </td>
             </tr>
@@ -61,7 +61,7 @@ const practises = computed(() => estates.data.value?.items.some((e) => e.name ==
       </template>
     </LoadState>
   </section>
-  <p v-if="estates.data.value?.total && !practises" class="practice"><PracticeButton @made="estates.refresh" /><span class="soft">新同事可以拿它练手，里面的人都是编的，练完整个扔掉。</span></p>
+  <p v-if="estates.data.value?.total && !practises" class="practice"><PracticeButton @made="estates.refresh" /><span class="soft">新同事可以拿它练手，里面的人员均为虚构，练完整个删除。</span></p>
 </template>
 
 <style scoped>

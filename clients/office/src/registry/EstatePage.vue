@@ -11,6 +11,7 @@ import PageHead from '../parts/PageHead.vue'
 import { area, count } from '../words'
 import EstateFindings from './EstateFindings.vue'
 import EstateManagement from './EstateManagement.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
 
 // An estate as a whole: what was found of it, and who looks after it.
 const props = defineProps<{ id: string }>()
@@ -34,12 +35,13 @@ async function store() {
 <template>
   <LoadState :data="e" :failed="estate.failed.value" thing="这个小区" @again="estate.refresh">
     <template v-if="e">
-      <PageHead :title="e.name" :lead="[e.community, e.built_year ? e.built_year + ' 年建成' : '不知道哪年建成', `${count(e.properties)} 套 ${area(e.area_m2)} ㎡`].filter(Boolean).join(' · ')">
+      <PageHead :title="e.name" :lead="[e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 套 ${area(e.area_m2)} ㎡`].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
-        <button @click="change">改年份</button>
+        <button @click="change">修改年份</button>
         <button :disabled="consent.busy.value" @click="consent.run">打印居民同意情况</button>
+        <DownloadButton :name="e.name + '居民同意情况.xlsx'" :load="() => api.GET('/api/v1/staff/estates/{id}/consent.xlsx', { params, parseAs: 'blob' })">下载同意情况</DownloadButton>
         <RouterLink class="button" :to="'/exports?kind=estate_file&of=' + id">一小区一档</RouterLink>
-        <RouterLink class="button" :to="'/homes?estate=' + id">看房屋</RouterLink>
+        <RouterLink class="button" :to="'/homes?estate=' + id">查看房屋</RouterLink>
         <RouterLink class="button go" :to="'/motions/new?estate=' + id">发起表决</RouterLink>
       </PageHead>
       <ActionNote :refused="consent.refused.value" />
@@ -47,10 +49,10 @@ async function store() {
         <EstateFindings :id="id" />
         <EstateManagement :id="id" />
       </div>
-      <FormDialog v-if="changing" :title="e.name" deed="存好" :run="store" @close="changing = false">
+      <FormDialog v-if="changing" :title="e.name" deed="保存" :run="store" @close="changing = false">
         <label>建成年份<input v-model.number="form.built_year" type="number" min="1900" max="2100" required /></label>
         <label>改造验收日期<input v-model="form.accepted_on" type="date" /></label>
-        <label class="w">照什么改的<input v-model="form.reason" required maxlength="200" placeholder="例如：房屋档案" /></label>
+        <label class="w">修改依据<input v-model="form.reason" required maxlength="200" placeholder="例如：房屋档案" /></label>
       </FormDialog>
     </template>
   </LoadState>

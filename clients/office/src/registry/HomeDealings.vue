@@ -8,9 +8,9 @@ import { CODES, day, yuan } from '../words'
 const props = defineProps<{ page: Schema['StaffHomePage'] }>()
 
 function voteWords(m: Schema['StaffHomeMotion']): string {
-  if (m.conflict) return '纸质票和手机票不同，等业主确认'
-  if (m.unconfirmed) return '纸质票等第二人核对，还没有计入'
-  return { none: '还没有投票', online: '手机投票，已计入', paper: '纸质票，已计入', proxy: '代理人投票，已计入' }[m.participation]
+  if (m.conflict) return '纸质票和手机票不同，待业主确认'
+  if (m.unconfirmed) return '纸质票待第二人核对，尚未计入'
+  return { none: '尚未投票', online: '手机投票，已计入', paper: '纸质票，已计入', proxy: '代理人投票，已计入' }[m.participation]
 }
 
 // Who reported something without leaving a contact is not to be found by their door.
@@ -24,8 +24,8 @@ async function reveal(reason: string) {
 <template>
   <div class="cols">
     <section class="card">
-      <h2>谁在手机上绑定了</h2>
-      <p v-if="!page.bindings?.length" class="soft">还没有人绑定。</p>
+      <h2>绑定人员</h2>
+      <p v-if="!page.bindings?.length" class="soft">暂无绑定。</p>
       <table v-else class="t tight">
         <tbody>
           <tr v-for="b in page.bindings" :key="b.id">
@@ -37,7 +37,7 @@ async function reveal(reason: string) {
     </section>
     <section class="card">
       <h2>表决</h2>
-      <p v-if="!page.motions?.length" class="soft">这一户还没有遇到表决。</p>
+      <p v-if="!page.motions?.length" class="soft">本户暂无表决。</p>
       <table v-else class="t tight">
         <tbody><tr v-for="m in page.motions" :key="m.id"><td><RouterLink :to="'/motions/' + m.id">{{ m.title }}</RouterLink></td><td class="n" :class="{ late: m.conflict }">{{ voteWords(m) }}</td></tr></tbody>
       </table>
@@ -45,21 +45,21 @@ async function reveal(reason: string) {
     <section class="card">
       <h2>投诉 <small>没有留联系方式的不列出</small></h2>
       <button class="link" @click="revealing = true">查看这一户反映过的所有事</button>
-      <RevealDialog v-if="revealing" :title="page.home.label + ' 反映过的事'" :headings="['编号', '什么事', '哪天']" :reveal="reveal" @close="revealing = false" />
+      <RevealDialog v-if="revealing" :title="page.home.label + ' 反映过的事'" :headings="['编号', '事项', '日期']" :reveal="reveal" @close="revealing = false" />
       <table v-if="page.cases?.length" class="t tight">
         <tbody><tr v-for="c in page.cases" :key="c.id"><td><RouterLink :to="'/complaints/' + c.id">{{ c.gist || c.category_label }}</RouterLink></td><td>{{ day(c.filed_at) }}</td><td class="n">{{ CODES.complaint_status[c.status] }}</td></tr></tbody>
       </table>
     </section>
-    <section v-if="page.pledges?.length || page.raised?.length" class="card">
+    <section v-if="page.pledges?.length" class="card">
       <h2>出资</h2>
       <table class="t tight">
         <thead><tr><th>用途</th><th class="n">认缴（元）</th><th class="n">到账（元）</th></tr></thead>
         <tbody>
-          <tr v-for="p in page.pledges" :key="p.id"><td>{{ CODES.purpose[p.purpose.type] }} <span class="soft">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td></tr>
-          <tr v-for="r in page.raised" :key="r.id"><td>维修资金</td><td /><td class="n">{{ yuan(r.amount_fen) }}</td></tr>
+          <tr v-for="p in page.pledges" :key="p.id"><td><RouterLink :to="`/funds/${p.purpose.type}/${p.purpose.id}`">{{ CODES.purpose[p.purpose.type] }}</RouterLink> <span class="soft">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td></tr>
         </tbody>
       </table>
     </section>
+    <slot />
   </div>
 </template>
 

@@ -14,10 +14,14 @@ const homes = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/search', { params: { query: { q, kind: 'home', estate_id: estateId, page_size: 200 } } }))
   return items
 })
-watch(homes.data, (found) => (home.value = found?.[0]?.id ?? ''))
+// Of several homes none is chosen for the clerk, unless just one has the door as typed.
+watch(homes.data, (found = []) => {
+  const likely = found.length > 1 ? found.filter((h) => h.label === words.value.trim()) : found
+  home.value = likely.length === 1 ? likely[0]!.id : ''
+})
 </script>
 
 <template>
   <label>门牌<input v-model.lazy="words" required placeholder="例如：1栋1单元101" /></label>
-  <label>哪一户<select v-model="home" required><option v-if="!homes.data.value?.length" value="" disabled>先写门牌</option><option v-for="h in homes.data.value" :key="h.id" :value="h.id">{{ h.detail }} {{ h.label }}</option></select></label>
+  <label>哪一户<select v-model="home" required><option v-if="!home" value="" disabled>{{ homes.data.value?.length ? '请选择' : words ? '未找到这套房屋' : '先写门牌' }}</option><option v-for="h in homes.data.value" :key="h.id" :value="h.id">{{ h.detail }} {{ h.label }}</option></select></label>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
@@ -8,6 +8,7 @@ import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { area, CODES } from '../words'
 import AreaField from './AreaField.vue'
+import HomeNew from './HomeNew.vue'
 
 const SIZE = 50
 const route = useRoute()
@@ -32,16 +33,19 @@ const title = computed(() => {
   const name = estate.value ? (homes.data.value?.items?.[0]?.estate ?? '') : ''
   return name + (onlyIncomplete.value ? '待补的房屋' : '房屋')
 })
+const adding = ref(false)
 const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 </script>
 
 <template>
-  <PageHead :title="title" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车存好，到下一户。' : undefined">
+  <PageHead :title="title" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车保存，到下一户。' : undefined">
     <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
+    <button v-if="estate" @click="adding = true">新增房屋</button>
     <RouterLink v-if="estate && !back" class="button" :to="'/exports?kind=roster&of=' + estate">导出名册</RouterLink>
     <RouterLink v-if="back" class="button go" :to="`/motions/${back}/draft`">回到表决</RouterLink>
     <RouterLink v-else-if="estate" class="button go" :to="'/motions/new?estate=' + estate">发起表决</RouterLink>
   </PageHead>
+  <HomeNew v-if="adding" :estate-id="estate" :building="building" @close="adding = false" />
   <section class="card flat">
     <div v-if="!onlyIncomplete && (buildings.data.value?.length ?? 0) > 1" class="tabs">
       <button :class="{ on: !building }" :aria-pressed="!building" @click="change({ building: '' })">全部</button>
@@ -49,10 +53,10 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
     </div>
     <div class="inside">
       <LoadState :data="homes.data.value" :failed="homes.failed.value" @again="homes.refresh">
-        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : '还没有房屋。' }}</p></div>
+        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : '暂无房屋。' }}</p></div>
         <template v-else>
           <table class="t tight">
-            <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">要补什么</th><td v-else /></tr></thead>
+            <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
             <tbody>
               <tr v-for="home in homes.data.value.items" :key="home.id">
                 <td v-if="!estate" class="soft">{{ home.estate }}</td>

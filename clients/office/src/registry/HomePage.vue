@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
@@ -8,6 +9,9 @@ import RevealDialog from '../parts/RevealDialog.vue'
 import { area, CODES, dayAndTime } from '../words'
 import HomeCorrection from './HomeCorrection.vue'
 import HomeDealings from './HomeDealings.vue'
+import HomeFund from '../funds/HomeFund.vue'
+import DeedButton from '../parts/DeedButton.vue'
+import HomeTransfer from './HomeTransfer.vue'
 
 // All that is known of a home, for whoever stands at the counter or calls.
 const props = defineProps<{ id: string }>()
@@ -15,12 +19,17 @@ const params = computed(() => ({ path: { id: props.id } }))
 const page = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/page', { params: params.value })))
 const history = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/history', { params: params.value })))
 const home = computed(() => page.data.value?.home)
-const asks = ref<'' | 'correct' | 'reveal'>('')
+const asks = ref<'' | 'correct' | 'transfer' | 'reveal'>('')
 const staying = ref('') // votes under way that go on with the owners of before
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/properties/{id}/reveal', { params: params.value, body: { reason } }))
   return (whole.owners ?? []).map((o) => [o.name, o.phone, o.document])
+}
+const router = useRouter()
+async function remove(reason: string) {
+  await want(api.POST('/api/v1/staff/properties/{id}/remove', { params: params.value, body: { reason } }))
+  await router.push('/homes?estate=' + home.value!.estate_id)
 }
 function stored(votes: string[]) {
   asks.value = ''
@@ -35,7 +44,9 @@ function stored(votes: string[]) {
     <template v-if="home">
       <PageHead :title="home.label">
         <template #crumb><RouterLink to="/estates">小区与名册</RouterLink> / <RouterLink :to="'/homes?estate=' + home.estate_id">{{ home.estate }}</RouterLink></template>
+        <DeedButton v-if="home.added_by_hand" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
         <button @click="asks = 'reveal'">查看联系方式</button>
+        <button @click="asks = 'transfer'">登记过户</button>
         <button class="go" @click="asks = 'correct'">{{ home.incomplete ? '补全' : '更正' }}</button>
       </PageHead>
       <p v-if="staying" class="told" role="status">正在进行的表决（{{ staying }}）照旧，由名册公布时的产权人参加。</p>
@@ -59,19 +70,21 @@ function stored(votes: string[]) {
           <dl>
             <dt>面积</dt><dd>{{ home.area_m2 === null ? '不明' : area(home.area_m2) + ' ㎡' }} <small class="soft">{{ CODES.area_source[home.area_source] }}</small></dd>
             <dt>楼层</dt><dd>{{ home.floor ?? '不明' }}</dd>
-            <dt>用途</dt><dd>{{ CODES.use[home.use] ?? '没有填写' }}</dd>
-            <dt>不动产权证</dt><dd>{{ home.certificate_masked || '没有填写' }}</dd>
+            <dt>用途</dt><dd>{{ CODES.use[home.use] ?? '未填写' }}</dd>
+            <dt>产权性质</dt><dd>{{ CODES.tenure[home.tenure] ?? '未填写' }}</dd>
+            <dt>不动产权证</dt><dd>{{ home.certificate_masked || '未填写' }}</dd>
           </dl>
         </section>
       </div>
-      <HomeDealings :page="page.data.value!" />
+      <HomeDealings :page="page.data.value!"><HomeFund :id="id" :raised="page.data.value!.raised" @changed="page.refresh" /></HomeDealings>
       <section v-if="history.data.value?.total" class="card">
-        <h2>改过什么</h2>
+        <h2>修改记录</h2>
         <ul class="story">
-          <li v-for="change in history.data.value.items" :key="change.id"><time>{{ dayAndTime(change.at) }}</time><span>{{ change.reason || '导入名册' }}<small>{{ change.staff?.name }}</small></span></li>
+          <li v-for="change in history.data.value.items" :key="change.id"><time>{{ dayAndTime(change.at) }}</time><span>{{ change.reason || '导入名册' }}<small>{{ change.staff?.name }}　{{ change.fields.map((field) => CODES.home_field[field]).join('、') }}</small></span></li>
         </ul>
       </section>
       <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="stored" />
+      <HomeTransfer v-if="asks === 'transfer'" :home="home" @close="asks = ''" @stored="stored" />
       <RevealDialog v-if="asks === 'reveal'" :title="home.label + ' 的联系方式'" :headings="['姓名', '电话', '证件号码']" :reveal="reveal" @close="asks = ''" />
     </template>
   </LoadState>

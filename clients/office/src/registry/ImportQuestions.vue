@@ -21,16 +21,29 @@ const COLUMNS = {
 }
 const namesNoEstate = computed(() => !!answers.value.estate || props.report.errors?.some((e) => e.code === 'estate_unknown'))
 const unknown = computed(() => props.report.warnings?.filter((w) => w.code === 'column_unknown' && w.probably) ?? [])
+const areas = computed(() => props.report.errors?.filter((e) => e.code === 'area_unchosen') ?? [])
+const areaSheets = computed(() => [...new Set(areas.value.map((e) => e.sheet))])
+function chooseArea(sheet: string, column: string) {
+  for (const other of areas.value) if (other.sheet === sheet) delete answers.value.columns[`${sheet}!${other.column}`]
+  answers.value.columns[`${sheet}!${column}`] = 'area'
+}
 const estates = useQuery(async () => (namesNoEstate.value ? want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })) : undefined))
 </script>
 
 <template>
-  <form v-if="namesNoEstate || unknown.length" class="card" @submit.prevent="$emit('answered')">
+  <form v-if="namesNoEstate || unknown.length || areas.length" class="card" @submit.prevent="$emit('answered')">
     <h2>请您说明</h2>
     <div class="form">
       <label v-if="namesNoEstate">这份名册是哪个小区的
         <input v-model="answers.estate" list="estates" required maxlength="100" placeholder="选择，或者写新小区的名字" />
         <datalist id="estates"><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.name" /></datalist>
+      </label>
+      <label v-for="sheet in areaSheets" :key="sheet" class="w">{{ areaSheets.length > 1 ? `“${sheet}”` : '' }}按哪一列计算表决面积
+        <select required @change="chooseArea(sheet, ($event.target as HTMLSelectElement).value)">
+          <option value="">请选择</option>
+          <option v-for="e in areas.filter((e) => e.sheet === sheet)" :key="e.column" :value="e.column">{{ e.column }} 列：{{ e.heading }}</option>
+        </select>
+        <span class="hint">登记簿中的“专有建筑面积”通常不含分摊面积。同一小区应按同一口径计算。</span>
       </label>
       <label v-for="w in unknown" :key="w.column">“{{ w.heading }}”这一列是
         <select :value="answers.columns[w.column] ?? ''" @change="answers.columns[w.column] = ($event.target as HTMLSelectElement).value">

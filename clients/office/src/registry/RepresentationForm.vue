@@ -23,7 +23,7 @@ async function store() {
 <template>
   <FormDialog title="登记监护人、代表人" deed="登记" :run="store" @close="$emit('close')">
     <HomeField v-model="form.property_id" />
-    <label class="w">凭什么投票<select v-model="form.basis"><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
+    <label class="w">代表依据<select v-model="form.basis"><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
     <label>姓名<input v-model="form.name" required maxlength="50" /></label>
     <label>电话，填了就可以在手机上投票<input v-model="form.phone" inputmode="tel" /></label>
     <label class="w">说明<input v-model="form.words" required maxlength="500" placeholder="例如：业主的儿子，法院指定监护人" /></label>

@@ -34,7 +34,7 @@ const act = (kind: 'representations' | 'grants', id: string) => ({
     <LoadState :data="representations.data.value" :failed="representations.failed.value" @again="representations.refresh">
       <p v-if="!representations.data.value?.total" class="soft">没有登记过。</p>
       <table v-else class="t">
-        <thead><tr><th>房屋</th><th>谁</th><th>凭什么</th><th>状态</th><td /></tr></thead>
+        <thead><tr><th>房屋</th><th>谁</th><th>依据</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="r in representations.data.value.items" :key="r.id">
             <td><RouterLink :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink></td><td>{{ r.name }}</td><td>{{ CODES.basis[r.basis] }}<br /><small class="soft">{{ r.words }}</small></td>
@@ -50,7 +50,7 @@ const act = (kind: 'representations' | 'grants', id: string) => ({
     <LoadState :data="grants.data.value" :failed="grants.failed.value" @again="grants.refresh">
       <p v-if="!grants.data.value?.total" class="soft">没有登记过。</p>
       <table v-else class="t">
-        <thead><tr><th>房屋</th><th>业主</th><th>代理人</th><th>到什么时候</th><th>状态</th><td /></tr></thead>
+        <thead><tr><th>房屋</th><th>业主</th><th>代理人</th><th>结束时间</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="g in grants.data.value.items" :key="g.id">
             <td>{{ g.properties.map((p) => p.label).join('、') }}</td><td>{{ g.principal }}</td><td>{{ g.agent }}</td><td>{{ day(g.until) }}</td>

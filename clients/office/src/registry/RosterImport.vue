@@ -7,6 +7,7 @@ import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
+import { formOf, TABLE_FILES } from '../parts/tables'
 import ImportFindings from './ImportFindings.vue'
 import ImportFigures from './ImportFigures.vue'
 import ImportQuestions, { type Answers } from './ImportQuestions.vue'
@@ -21,12 +22,6 @@ const workbook = shallowRef<Workbook>()
 const chooser = ref<HTMLInputElement>()
 const answers = reactive<Answers>({ estate: '', columns: {} }) // what the list does not say itself
 
-function formOf(chosen: File) {
-  const body = new FormData()
-  body.append('file', chosen)
-  return body as never
-}
-
 const check = useAction(async () => {
   const columns = Object.keys(answers.columns).length > 0 && JSON.stringify(answers.columns)
   const query = { dry_run: true, ...(answers.estate && { estate: answers.estate }), ...(columns && { columns }) }
@@ -38,8 +33,9 @@ async function choose(chosen?: File) {
   file.value = chosen
   report.value = undefined
   Object.assign(answers, { estate: '', columns: {} })
-  workbook.value = await readWorkbook(chosen)
+  workbook.value = undefined
   await check.run()
+  if (!check.refused.value) workbook.value = await readWorkbook(chosen) // only what is within the limits
 }
 function chosen(event: Event) {
   const input = event.target as HTMLInputElement
@@ -61,7 +57,7 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
   <PageHead :title="file?.name ?? '导入名册'">
     <template #crumb><RouterLink to="/estates">小区与名册</RouterLink> / 导入名册</template>
     <button v-if="file" @click="chooser?.click()">换一份文件</button>
-    <input ref="chooser" type="file" accept=".xlsx,.xls,.csv" hidden @change="chosen" />
+    <input ref="chooser" type="file" :accept="TABLE_FILES" hidden @change="chosen" />
   </PageHead>
   <StepBar :steps="['选择文件', checkWords, '存入名册']" :now="report ? 1 : 0" />
   <section v-if="!report" class="card">

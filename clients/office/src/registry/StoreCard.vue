@@ -12,6 +12,7 @@ const emit = defineEmits<{ stored: [homes: number, votes: string[]] }>()
 const reason = ref('')
 const homes = computed(() => props.report.valid + props.report.incomplete)
 const placeless = computed(() => !!props.report.errors?.some((e) => e.code === 'estate_unknown'))
+const unchosen = computed(() => !!props.report.errors?.some((e) => e.code === 'area_unchosen'))
 const replaces = computed(() => store.refused.value?.code === 'roster_replaces_estate' || !!props.report.errors?.some((e) => e.code === 'roster_replaces_estate'))
 
 const store = useAction(async () => {
@@ -24,6 +25,7 @@ const store = useAction(async () => {
 <template>
   <section class="card">
     <p v-if="placeless">先在左边说明这份名册是哪个小区的。</p>
+    <p v-else-if="unchosen">先在左边选择按哪一列计算面积。</p>
     <p v-else-if="report.incomplete">待补的 {{ count(report.incomplete) }} 套也算在表决总数里。业主表决发布前，要把面积补齐。</p>
     <p v-else-if="homes">每一套都完整，可以存入。</p>
     <p v-else>没有读到可以存入的房屋。</p>
@@ -33,7 +35,7 @@ const store = useAction(async () => {
         <ul v-for="e in report.estates" :key="e.name" class="hint"><li v-for="change in e.largest_changes" :key="change">{{ change }}</li></ul>
         <label>确实要换，写明原因<input v-model="reason" required maxlength="500" placeholder="例如：按不动产登记重新核对过" /></label>
       </template>
-      <button class="go" :disabled="store.busy.value || !homes || placeless">
+      <button class="go" :disabled="store.busy.value || !homes || placeless || unchosen">
         {{ store.busy.value ? '正在存入…' : `存入 ${count(homes)} 套${report.incomplete ? '，待补的以后补' : ''}` }}
       </button>
       <slot />

@@ -30,7 +30,7 @@ async function followUp(reason: string) {
       </tbody>
     </table>
   </section>
-  <DeedDialog v-if="chosen" title="已经联系过业主？" deed="记下" stay="还没有" reason="业主怎么说" :run="followUp" @close="chosen = undefined">
+  <DeedDialog v-if="chosen" title="已经联系过业主？" deed="保存" stay="返回" reason="业主反馈" :run="followUp" @close="chosen = undefined">
     <p>{{ chosen.estate }} {{ chosen.label }} 从这里消失；又有人试错 10 次会再出现。试错次数多的房屋，新的绑定申请仍由社区当面核实。</p>
   </DeedDialog>
 </template>

@@ -1,7 +1,7 @@
-import type { Schema } from '../api/client'
+import type { Finding } from '../parts/tables'
 import type { Rows } from './workbook'
 
-export type Finding = Schema['WorkbookFinding']
+export type { Finding }
 
 /** A column that is worth seeing beside a finding, and how its cells are masked. */
 export interface Column {

@@ -34,16 +34,16 @@ const valueOf = (event: Event) => (event.target as HTMLInputElement).value
 
 <template>
   <section class="card">
-    <h2>改什么 <small>已选 {{ entries.length }} 项</small></h2>
+    <h2>改造内容 <small>已选 {{ entries.length }} 项</small></h2>
     <LoadState :data="catalogue.data.value" :failed="catalogue.failed.value" @again="catalogue.refresh">
       <ChoiceBar :model-value="open" :choices="classes" label="类别" @update:model-value="chosen = $event" />
       <table class="t tight">
-        <thead><tr><th>内容</th><th>居民怎么说</th><th>做不做</th><th class="n">数量</th><th class="n">概算（元）</th></tr></thead>
+        <thead><tr><th>内容</th><th>居民意见</th><th>安排</th><th class="n">数量</th><th class="n">概算（元）</th></tr></thead>
         <tbody>
           <tr v-for="c in contents" :key="c.code">
             <td class="name"><label><input type="checkbox" :checked="!!entryOf(c)" @change="toggle(c)" />{{ c.name }}</label></td><td class="soft">{{ wishOf(c) }}</td>
             <template v-if="entryOf(c)">
-              <td><select class="in" :aria-label="c.name + '做不做'" :value="entryOf(c)!.state" @change="set(c, { state: valueOf($event) as Entry['state'] })"><option v-for="(words, state) in STATES" :key="state" :value="state">{{ words }}</option></select></td>
+              <td><select class="in" :aria-label="c.name + '安排'" :value="entryOf(c)!.state" @change="set(c, { state: valueOf($event) as Entry['state'] })"><option v-for="(words, state) in STATES" :key="state" :value="state">{{ words }}</option></select></td>
               <td class="n"><input class="in short" inputmode="decimal" :aria-label="c.name + '的数量'" :value="(entryOf(c)!.quantity_hundredths ?? 0) / 100 || ''" @change="set(c, { quantity_hundredths: toFen(valueOf($event)) })" /> {{ c.unit }}</td>
               <td class="n"><input class="in" inputmode="decimal" :aria-label="c.name + '的概算，元'" :value="entryOf(c)!.estimate_fen ? yuan(entryOf(c)!.estimate_fen!) : ''" @change="set(c, { estimate_fen: toFen(valueOf($event)) })" /></td>
             </template>

@@ -9,6 +9,7 @@ import { daysAhead } from '../motions/draft'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import type { Scheme } from './scheme'
+import SchemeVote from './SchemeVote.vue'
 
 // The way of a scheme: shown to residents, publicised, voted on.
 const props = defineProps<{ scheme: Scheme }>()
@@ -16,6 +17,7 @@ const emit = defineEmits<{ changed: [] }>()
 const router = useRouter()
 const params = { path: { id: props.scheme.id } }
 const mayWrite = session.member!.rights.includes('schemes.write')
+const naming = ref(false)
 const withdrawing = ref(false)
 const NOTICE_DAYS = 16 // 物业管理条例 art. 14: 15 whole days before an owners' vote
 const VOTING_DAYS = 15
@@ -46,13 +48,15 @@ async function withdraw(reason: string) {
   <button :disabled="print.busy.value" @click="print.run">打印</button>
   <template v-if="mayWrite && scheme.status === 'open'">
     <button v-if="scheme.verdict !== 'passed'" @click="withdrawing = true">撤回</button>
-    <RouterLink class="button" :to="`/schemes/${scheme.id}/draft`">改方案</RouterLink>
+    <RouterLink class="button" :to="`/schemes/${scheme.id}/draft`">修改方案</RouterLink>
     <button v-if="!scheme.published_at" class="go" :disabled="publish.busy.value || !scheme.contents.length" @click="publish.run">给居民看</button>
     <template v-else>
       <button :class="{ go: scheme.motion_id }" :disabled="publicise.busy.value" @click="publicise.run">写公示</button>
+      <button v-if="!scheme.motion_id" @click="naming = true">关联已有表决</button>
       <button v-if="!scheme.motion_id" class="go" :disabled="vote.busy.value" @click="vote.run">请业主表决</button>
     </template>
   </template>
+  <SchemeVote v-if="naming" :id="scheme.id" @close="naming = false" @named="$emit('changed')" />
   <DeedDialog v-if="withdrawing" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，居民会看到" :run="withdraw" @close="withdrawing = false">
     <p>{{ scheme.title }}。撤回后不能恢复，要重新写。</p>
   </DeedDialog>

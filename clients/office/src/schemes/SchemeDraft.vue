@@ -51,7 +51,7 @@ const placed = (name: string) => {
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这个方案" @again="stored.refresh">
     <PageHead :title="draft.title || '新建方案'">
       <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ id ? '修改' : '新建' }}</template>
-      <button class="go" :disabled="save.busy.value || !draft.title.trim() || !scope.id || (wasShown && !reason.trim())" @click="save.run">存好</button>
+      <button class="go" :disabled="save.busy.value || !draft.title.trim() || !scope.id || (wasShown && !reason.trim())" @click="save.run">保存</button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <div class="cols">
@@ -59,14 +59,14 @@ const placed = (name: string) => {
       <div class="stack">
         <section class="card">
           <div class="form">
-            <ScopeFields v-if="!id" v-model="scope" v-model:estate="estate" question="改哪里" @placed="placed" />
+            <ScopeFields v-if="!id" v-model="scope" v-model:estate="estate" question="改造对象" @placed="placed" />
             <label v-if="wasShown" class="w">居民已经看过上一版，写明为什么改<input v-model="reason" maxlength="500" /></label>
             <label class="w">标题<input v-model="draft.title" maxlength="100" /></label>
             <label class="w">改造范围<input v-model="draft.coverage" maxlength="500" placeholder="例如：1栋屋面和楼梯间" /></label>
             <label class="w">重点<input v-model="draft.focus" maxlength="500" placeholder="例如：屋面防水" /></label>
             <label>开工<input v-model="draft.starts_on" type="date" /></label>
             <label>完工<input v-model="draft.ends_on" type="date" /></label>
-            <label class="w">怎么推进<textarea v-model="draft.measures" rows="2" maxlength="2000" /></label>
+            <label class="w">推进措施<textarea v-model="draft.measures" rows="2" maxlength="2000" /></label>
             <FileField v-model="drawings" class="w" label="图纸（图片或者 PDF）" />
           </div>
         </section>

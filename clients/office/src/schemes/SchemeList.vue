@@ -17,11 +17,12 @@ const mayWrite = session.member!.rights.includes('schemes.write')
 
 <template>
   <PageHead title="改造方案" lead="先听居民想改什么，再写方案、公示、请业主表决。">
+    <RouterLink v-if="session.member!.rights.includes('schemes.catalogue')" class="button" to="/schemes/catalogue">改造内容目录</RouterLink>
     <RouterLink v-if="mayWrite" class="button go" to="/schemes/new">新建方案</RouterLink>
   </PageHead>
   <section class="card">
     <LoadState :data="schemes.data.value" :failed="schemes.failed.value" @again="schemes.refresh">
-      <div v-if="!schemes.data.value?.total" class="empty"><p>还没有改造方案。</p></div>
+      <div v-if="!schemes.data.value?.total" class="empty"><p>暂无改造方案。</p></div>
       <template v-else>
         <table class="t">
           <thead><tr><th>方案</th><th>范围</th><th>状态</th><th class="n">概算（元）</th><th class="n">已落实资金（元）</th></tr></thead>

@@ -13,22 +13,22 @@ import { SOURCES, STATES, LOOKS } from './scheme'
 const props = defineProps<{ id: string }>()
 const scheme = useQuery(() => want(api.GET('/api/v1/staff/schemes/{id}', { params: { path: { id: props.id } } })))
 const s = computed(() => scheme.data.value)
-const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s.value?.focus], ['怎么推进', s.value?.measures]] as const).filter(([, text]) => text))
+const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s.value?.focus], ['推进措施', s.value?.measures]] as const).filter(([, text]) => text))
 </script>
 
 <template>
   <LoadState :data="s" :failed="scheme.failed.value" thing="这个方案" @again="scheme.refresh">
     <template v-if="s">
       <PageHead :title="s.title">
-        <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ s.scope.label }} · 第 {{ s.version }} 版{{ s.published_at ? `，${day(s.published_at)}给居民看` : '，还没有给居民看' }}</template>
+        <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ s.scope.label }} · 第 {{ s.version }} 版{{ s.published_at ? `，${day(s.published_at)}给居民看` : '，未公布' }}</template>
         <SchemeActions :scheme="s" @changed="scheme.refresh" />
       </PageHead>
       <p v-if="s.status === 'withdrawn'" class="told">这个方案已经撤回。</p>
       <p v-for="w in s.warnings" :key="w.code" class="told">{{ w.message }}</p>
       <div class="cols">
         <section class="card">
-          <h2>改什么 <small>概算 {{ yuan(s.estimate_fen) }} 元</small></h2>
-          <p v-if="!s.contents.length" class="soft">还没有写改造内容。</p>
+          <h2>改造内容 <small>概算 {{ yuan(s.estimate_fen) }} 元</small></h2>
+          <p v-if="!s.contents.length" class="soft">尚未填写改造内容。</p>
           <table v-else class="t tight">
             <thead><tr><th>内容</th><th>类别</th><th class="n">数量</th><th class="n">概算（元）</th></tr></thead>
             <tbody>
@@ -42,11 +42,11 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
         <div class="stack">
           <section class="card">
             <h2>表决 <small class="tag" :class="LOOKS[s.verdict]">{{ CODES.verdict[s.verdict] }}</small></h2>
-            <p v-if="s.motion_id"><RouterLink :to="'/motions/' + s.motion_id">看这次表决</RouterLink></p>
+            <p v-if="s.motion_id"><RouterLink :to="'/motions/' + s.motion_id">查看本次表决</RouterLink></p>
             <p v-else class="soft">公示以后，请业主表决。</p>
           </section>
           <section class="card">
-            <h2>钱从哪里来 <small v-if="s.gap_fen" class="late">还差 {{ yuan(s.gap_fen) }} 元</small></h2>
+            <h2>资金来源 <small v-if="s.gap_fen" class="late">还差 {{ yuan(s.gap_fen) }} 元</small></h2>
             <table class="t tight">
               <tbody>
                 <tr v-for="(f, i) in s.funds" :key="i"><td>{{ SOURCES[f.source] }} <small class="soft">{{ f.ground && CODES.fiscal_ground[f.ground] }}</small></td><td class="n">{{ yuan(f.amount_fen) }}</td></tr>
@@ -55,7 +55,7 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
             </table>
           </section>
           <section v-if="words.length || s.starts_on || s.drawings.length" class="card">
-            <h2>怎么改</h2>
+            <h2>实施安排</h2>
             <p v-for="[label, text] in words" :key="label"><span class="soft">{{ label }}</span>　{{ text }}</p>
             <p v-if="s.starts_on"><span class="soft">工期</span>　{{ day(s.starts_on) }}至{{ s.ends_on && day(s.ends_on) }}</p>
             <p v-for="d in s.drawings" :key="d.file_id"><FileLinks :paths="[`/api/v1/staff/schemes/${id}/files/${d.file_id}`]" :words="d.title" /></p>

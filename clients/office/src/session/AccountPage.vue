@@ -6,9 +6,9 @@ import SecondFactor from './SecondFactor.vue'
 </script>
 
 <template>
-  <PageHead title="我的账号" />
+  <PageHead title="我的账号"><RouterLink class="button" to="/inbox">我的消息</RouterLink></PageHead>
   <div class="cols">
-    <PasswordForm><h2>换密码</h2></PasswordForm>
+    <PasswordForm><h2>修改密码</h2></PasswordForm>
     <div class="stack"><SecondFactor /><OtherSessions /></div>
   </div>
 </template>

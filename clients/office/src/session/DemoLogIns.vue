@@ -31,6 +31,6 @@ void ask()
 </template>
 
 <style scoped>
-.card { width: 380px; }
+.card { width: min(380px, 100vw - 52px); }
 p { display: flex; flex-wrap: wrap; gap: 8px; }
 </style>

@@ -1,4 +1,7 @@
 <script setup lang="ts">
+import SetupHint from '../system/SetupHint.vue'
+import { site } from '../system/site'
+import SponsorLine from '../system/SponsorLine.vue'
 import DemoLogIns from './DemoLogIns.vue'
 import LogInForm from './LogInForm.vue'
 </script>
@@ -7,12 +10,16 @@ import LogInForm from './LogInForm.vue'
   <div class="log-in">
     <header><b>共缔</b><span>老旧小区改造</span></header>
     <main>
+      <SetupHint />
       <LogInForm>
-        <p class="hint">忘记密码，请找街道管理员重设。<br />连续输错 10 次，要等 15 分钟。</p>
+        <p class="hint">忘记密码，请找系统管理员重设。<br />连续输错 10 次，要等 15 分钟。</p>
       </LogInForm>
       <DemoLogIns />
     </main>
-    <footer>业主和居民请在微信里打开“共缔”小程序。</footer>
+    <footer>
+      <p v-if="site?.mini_program || site?.official_account">业主和居民请用微信扫描单元门或公告上的码。</p>
+      <SponsorLine />
+    </footer>
   </div>
 </template>
 
@@ -24,6 +31,6 @@ header {
   background: var(--brand-deep); color: #dcebe9;
 }
 header b { font-size: 20px; letter-spacing: 2px; color: #fff; }
-footer { color: var(--ink-2); font-size: 13px; padding: 18px; }
+footer { color: var(--ink-2); font-size: 13px; padding: 18px; text-align: center; }
 .hint { margin: 0; }
 </style>

@@ -39,7 +39,7 @@ async function submit() {
 </template>
 
 <style scoped>
-form { width: 380px; padding: 26px 32px 24px; display: grid; gap: 14px; }
+form { width: min(380px, 100vw - 52px); padding: 26px 32px 24px; display: grid; gap: 14px; }
 input { padding: 9px 12px; font-size: 16px; }
 .go { border: 0; padding: 10px; font-size: 16px; }
 </style>

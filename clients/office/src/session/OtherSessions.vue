@@ -16,13 +16,13 @@ const end = useAction(async (id: string) => {
 
 <template>
   <section class="card">
-    <h2>在哪里登录着</h2>
+    <h2>登录设备</h2>
     <LoadState :data="sessions.data.value" :failed="sessions.failed.value" @again="sessions.refresh">
       <table class="t tight">
         <tbody>
           <tr v-for="s in sessions.data.value!.items" :key="s.id">
             <td class="device">{{ deviceWords(s.device) }}</td><td class="soft">{{ dayAndTime(s.seen_at) }}用过</td>
-            <td class="n"><span v-if="s.current">就是这里</span><button v-else class="link" :disabled="end.busy.value" @click="end.run(s.id)">退出那里</button></td>
+            <td class="n"><span v-if="s.current">当前设备</span><button v-else class="link" :disabled="end.busy.value" @click="end.run(s.id)">退出该设备</button></td>
           </tr>
         </tbody>
       </table>

@@ -24,8 +24,8 @@ const change = useAction(async () => {
     <p v-if="change.refused.value" class="late" role="alert">
       {{ change.refused.value.fieldError('new_password') ?? change.refused.value.message }}
     </p>
-    <p v-if="change.done.value" class="told ok" role="status">密码换好了。</p>
-    <button class="go" :disabled="change.busy.value">换密码</button>
+    <p v-if="change.done.value" class="told ok" role="status">密码修改成功。</p>
+    <button class="go" :disabled="change.busy.value">修改密码</button>
   </form>
 </template>
 

@@ -34,7 +34,7 @@ const drop = useAction(async () => {
     <div v-if="recovery">
       <p>启用了。把下面的备用口令抄下来收好，手机丢了时每个可以用一次：</p>
       <p class="codes">{{ recovery.join('　') }}</p>
-      <button @click="recovery = undefined">抄好了</button>
+      <button @click="recovery = undefined">已抄录</button>
     </div>
     <form v-else-if="session.member?.totp" @submit.prevent="drop.run">
       <label>密码<input v-model="password" type="password" autocomplete="current-password" required /></label>
@@ -49,6 +49,7 @@ const drop = useAction(async () => {
       <img :src="picture" width="180" height="180" alt="给手机上的口令软件扫的二维码" />
       <div>
         <p>用手机上的口令软件扫一扫，或者输入：<br /><b>{{ offered.secret.replace(/(.{4})/g, '$1 ') }}</b></p>
+        <p><a :href="offered.uri">口令软件就在这部手机上：直接添加</a></p>
         <label>软件上的六位数字<input v-model="code" inputmode="numeric" autocomplete="one-time-code" required /></label>
         <button class="go" :disabled="confirm.busy.value">启用</button>
       </div>

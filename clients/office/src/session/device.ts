@@ -4,5 +4,5 @@ const BROWSERS: [RegExp, string][] = [[/MicroMessenger/, '微信'], [/Edg\//, 'E
 /** What a browser says of itself, as a person would say it: Windows 电脑，Chrome. */
 export function deviceWords(agent: string): string {
   const find = (list: [RegExp, string][]) => list.find(([sign]) => sign.test(agent))?.[1]
-  return [find(SYSTEMS), find(BROWSERS)].filter(Boolean).join('，') || agent.slice(0, 40) || '不知道的设备'
+  return [find(SYSTEMS), find(BROWSERS)].filter(Boolean).join('，') || agent.slice(0, 40) || '未知设备'
 }

@@ -29,12 +29,12 @@ async function store() {
         <tbody>
           <tr v-for="area in areas.data.value" :key="area.code">
             <td :style="{ paddingLeft: area.depth * 20 + 'px' }">{{ area.name }}</td><td>{{ area.telephone || '没有填写' }}</td>
-            <td class="n"><button v-if="mayEdit && area.type !== 'county'" class="link" :aria-label="'改' + area.name + '的电话'" @click="open(area)">改</button></td>
+            <td class="n"><button v-if="mayEdit && area.type !== 'county'" class="link" :aria-label="'修改' + area.name + '的电话'" @click="open(area)">修改</button></td>
           </tr>
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.name + '的电话'" deed="存好" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" :title="chosen.name + '的电话'" deed="保存" :run="store" @close="chosen = undefined">
       <label class="w">电话<input v-model="telephone" inputmode="tel" maxlength="40" /></label>
     </FormDialog>
   </section>

@@ -29,14 +29,14 @@ const remove = useAction(async (id: string) => {
     <h2>不能当代理人的 <small>他们不能替业主投票</small></h2>
     <p v-if="!barred.data.value?.total" class="soft">名单是空的。</p>
     <table class="t tight">
-      <tbody><tr v-for="b in barred.data.value?.items" :key="b.id"><td>{{ b.name }}</td><td>{{ b.phone_masked }}</td><td class="soft">{{ WHY[b.why] }}</td><td class="n"><button class="link" :disabled="remove.busy.value" :aria-label="'去掉' + b.name" @click="remove.run(b.id)">去掉</button></td></tr></tbody>
+      <tbody><tr v-for="b in barred.data.value?.items" :key="b.id"><td>{{ b.name }}</td><td>{{ b.phone_masked }}</td><td class="soft">{{ WHY[b.why] }}</td><td class="n"><button class="link" :disabled="remove.busy.value" :aria-label="'删除' + b.name" @click="remove.run(b.id)">删除</button></td></tr></tbody>
     </table>
     <ActionNote :refused="remove.refused.value" />
     <p class="ends"><button @click="writing = true">增加</button></p>
     <FormDialog v-if="writing" title="不能当代理人的" deed="增加" :run="store" @close="writing = false">
       <label>姓名<input v-model="form.name" required maxlength="50" /></label>
       <label>电话<input v-model="form.phone" required inputmode="tel" /></label>
-      <label class="w">为什么<select v-model="form.why"><option v-for="(words, why) in WHY" :key="why" :value="why">{{ words }}</option></select></label>
+      <label class="w">原因<select v-model="form.why"><option v-for="(words, why) in WHY" :key="why" :value="why">{{ words }}</option></select></label>
     </FormDialog>
   </section>
 </template>

@@ -2,21 +2,34 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
+import DeedButton from '../parts/DeedButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 
+const props = defineProps<{ editsShared: boolean }>()
+const emit = defineEmits<{ changed: [] }>()
+const seesContacts = session.member!.rights.includes('complaints.read')
+// The office of a street is the street's own; the other departments are the county's.
+const mayEdit = (code: string) => (code === 'street' ? session.member!.area.length > 6 : props.editsShared)
 const departments = useQuery(() => want(api.GET('/api/v1/staff/departments')))
 const asked = ref<'' | 'new' | 'change'>('')
 const form = reactive({ code: '', name: '', clause: '', contact_name: '', contact_phone: '' })
 
 function open(of?: Partial<typeof form>) {
-  Object.assign(form, { code: '', name: '', clause: '', contact_name: '', contact_phone: '' }, of)
+  Object.assign(form, { code: 'dept_' + Date.now().toString(36), name: '', clause: '', contact_name: '', contact_phone: '' }, of)
   asked.value = of ? 'change' : 'new'
 }
 async function store() {
   const { code, ...body } = form
   await want(api.PUT('/api/v1/staff/departments/{code}', { params: { path: { code } }, body }))
   await departments.refresh()
+  emit('changed')
+}
+async function retire(code: string) {
+  await want(api.DELETE('/api/v1/staff/departments/{code}', { params: { path: { code } } }))
+  await departments.refresh()
+  emit('changed')
 }
 </script>
 
@@ -28,24 +41,32 @@ async function store() {
         <thead><tr><th>部门</th><th>联系人</th><th>职责</th><td /></tr></thead>
         <tbody>
           <tr v-for="d in departments.data.value!.items" :key="d.code">
-            <td>{{ d.name }}<br /><small class="soft">{{ d.code }}</small></td><td class="who-to-call">{{ [d.contact_name, d.contact_phone].filter(Boolean).join(' ') || '没有填写' }}</td><td class="soft"><span class="clause" :title="d.clause">{{ d.clause }}</span></td>
-            <td class="n"><button class="link" :aria-label="'改' + d.name" @click="open({ code: d.code, name: d.name, clause: d.clause, contact_name: d.contact_name ?? '', contact_phone: d.contact_phone ?? '' })">改</button></td>
+            <td>{{ d.name }}</td><td class="who-to-call">{{ [d.contact_name, d.contact_phone].filter(Boolean).join(' ') || (seesContacts ? '没有填写' : '不向管理员显示') }}</td><td class="soft"><span class="clause" :title="d.clause">{{ d.clause }}</span></td>
+            <td class="n deeds">
+              <button v-if="mayEdit(d.code)" class="link" :aria-label="'修改' + d.name" @click="open({ code: d.code, name: d.name, clause: d.clause, contact_name: d.contact_name ?? '', contact_phone: d.contact_phone ?? '' })">修改</button>
+              <DeedButton v-if="editsShared && d.code !== 'street'" class="link" words="停用" :title="`停用${d.name}？`" :aria-label="'停用' + d.name" :run="() => retire(d.code)">
+                停用后不能再向它派单，它主办的事项改由街道办理。已办结的诉求和已确定的考核保留原名称。
+              </DeedButton>
+            </td>
           </tr>
         </tbody>
       </table>
     </LoadState>
-    <p class="ends"><button @click="open()">增加部门</button></p>
-    <FormDialog v-if="asked" :title="asked === 'new' ? '增加部门' : form.name" deed="存好" :run="store" @close="asked = ''">
+    <p v-if="editsShared" class="ends"><button @click="open()">增加部门</button></p>
+    <p v-else class="hint">部门各街道共用，由县级管理员增加、修改和停用。</p>
+    <FormDialog v-if="asked" :title="asked === 'new' ? '增加部门' : form.name" deed="保存" :run="store" @close="asked = ''">
       <label>名称<input v-model="form.name" required maxlength="100" /></label>
-      <label>部门编码<input v-model="form.code" required maxlength="40" pattern="[a-z0-9_]+" :readonly="asked === 'change'" title="小写字母、数字" /></label>
       <label>联系人<input v-model="form.contact_name" maxlength="50" /></label>
       <label>电话<input v-model="form.contact_phone" inputmode="tel" maxlength="40" /></label>
+      <p v-if="!seesContacts" class="hint w">联系人和电话都不填的，保留原有内容。</p>
       <label class="w">职责，照文件写<textarea v-model="form.clause" rows="4" maxlength="1000" /></label>
     </FormDialog>
   </section>
 </template>
 
 <style scoped>
+.deeds { white-space: nowrap; }
+.deeds > :deep(.link + .link) { margin-left: 14px; }
 .who-to-call { white-space: nowrap; }
 .clause { display: -webkit-box; -webkit-line-clamp: 2; -webkit-box-orient: vertical; overflow: hidden; }
 </style>

@@ -34,15 +34,15 @@ async function store() {
         <tbody>
           <tr v-for="n in numbers.data.value" :key="n.danger + n.label">
             <td>{{ dangers[n.danger] }}</td><td>{{ n.label }}</td><td><span :class="{ 'tag wait': !n.number }">{{ n.number || '没有填写' }}</span></td>
-            <td class="n"><button class="link" :aria-label="`改${dangers[n.danger]}时的${n.label}电话`" @click="open(n)">改</button></td>
+            <td class="n"><button class="link" :aria-label="`修改${dangers[n.danger]}时的${n.label}电话`" @click="open(n)">修改</button></td>
           </tr>
         </tbody>
       </table>
     </LoadState>
     <p class="ends"><button @click="open()">增加电话</button></p>
-    <FormDialog v-if="asked" title="应急电话" deed="存好" :run="store" @close="asked = ''">
-      <label class="w">什么险情<select v-model="form.danger" :disabled="asked === 'change'"><option v-for="(words, danger) in dangers" :key="danger" :value="danger">{{ words }}</option></select></label>
-      <label>打给谁<input v-model="form.label" required maxlength="100" placeholder="例如：燃气公司" :readonly="asked === 'change'" /></label>
+    <FormDialog v-if="asked" title="应急电话" deed="保存" :run="store" @close="asked = ''">
+      <label class="w">险情类型<select v-model="form.danger" :disabled="asked === 'change'"><option v-for="(words, danger) in dangers" :key="danger" :value="danger">{{ words }}</option></select></label>
+      <label>联系单位<input v-model="form.label" required maxlength="100" placeholder="例如：燃气公司" :readonly="asked === 'change'" /></label>
       <label>电话<input v-model="form.number" required inputmode="tel" maxlength="20" /></label>
     </FormDialog>
   </section>

@@ -28,10 +28,11 @@ async function show(stored: number) {
     <h2>节假日 <small>工作日按它计算</small></h2>
     <ChoiceBar v-model="year" :choices="years" label="哪一年" />
     <LoadState :data="holidays.data.value" :failed="holidays.failed.value" @again="holidays.refresh">
-      <p v-if="!holidays.data.value!.published" class="told">{{ year }} 年的放假通知还没有导入，这里只有法定节假日，调休以通知为准。</p>
+      <p v-if="!holidays.data.value!.published" class="told">{{ year }} 年的放假通知尚未导入，这里只有法定节假日，调休以通知为准。</p>
       <HolidayTable :days="holidays.data.value!.items" />
     </LoadState>
     <p v-if="mayEdit" class="ends"><button @click="pasting = true">导入放假通知</button></p>
+    <p v-else class="hint">节假日各街道共用，由县级管理员导入。</p>
     <HolidayNotice v-if="pasting" @close="pasting = false" @stored="show" />
   </section>
 </template>

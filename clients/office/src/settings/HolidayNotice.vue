@@ -11,6 +11,14 @@ const text = ref('')
 const read = ref<Schema['StaffHolidayChangeBody']>()
 watch(text, () => (read.value = undefined))
 
+/** Puts a saved notice into the field: UTF-8, or the GB 18030 of Windows' Notepad. */
+async function readFile(event: Event) {
+  const bytes = await (event.target as HTMLInputElement).files?.[0]?.arrayBuffer()
+  if (!bytes) return
+  const utf8 = new TextDecoder().decode(bytes)
+  text.value = utf8.includes('\ufffd') ? new TextDecoder('gb18030').decode(bytes) : utf8
+}
+
 async function send() {
   const body = { text: text.value }
   const dry_run = !read.value
@@ -21,12 +29,13 @@ async function send() {
 </script>
 
 <template>
-  <FormDialog title="导入放假通知" :deed="read ? '没有错，存好' : '看看读到了什么'" stays :run="send" @close="$emit('close')">
+  <FormDialog title="导入放假通知" :deed="read ? '确认无误，保存' : '预览'" stays :run="send" @close="$emit('close')">
     <label class="w">国务院办公厅的通知，从标题复制到末尾<textarea v-model="text" rows="6" required maxlength="20000" /></label>
+    <label class="w">或选择保存的通知文件（.txt 或 .json）<input type="file" accept=".txt,.json" @change="readFile" /></label>
     <div v-if="read" class="w" role="status">
       <p><b>{{ read.year }} 年的安排，请和通知对一对</b></p>
       <HolidayTable :days="read.days" />
-      <p class="hint">和现在的日历比：增加 {{ read.added.length }} 天，更正 {{ read.changed.length }} 天，去掉 {{ read.removed.length }} 天。存好后工作日马上按它计算。</p>
+      <p class="hint">和现在的日历比：增加 {{ read.added.length }} 天，更正 {{ read.changed.length }} 天，去掉 {{ read.removed.length }} 天。保存后工作日马上按它计算。</p>
     </div>
   </FormDialog>
 </template>

@@ -5,7 +5,7 @@ import type { Schema } from '../api/client'
 // Each holiday with its days off and the weekend days that are worked for it.
 const props = defineProps<{ days: Schema['StaffHolidayBody'][] }>()
 const day = (date: string) => `${Number(date.slice(5, 7))}月${Number(date.slice(8))}日`
-const spanOf = (days: string[]) => (days.length > 1 ? `${day(days[0]!)}至${day(days[days.length - 1]!)}` : days.map(day).join(''))
+const spanOf = (days: string[]) => (days.length > 1 ? `${day(days[0]!)}至${day(days[days.length - 1]!)}` : days.map((one) => day(one)).join(''))
 const spans = computed(() => {
   const byName = new Map<string, { off: string[]; worked: string[] }>()
   for (const h of props.days) {

@@ -30,12 +30,12 @@ async function store() {
         <tbody>
           <tr v-for="t in terms.data.value!.items" :key="t.subject">
             <td>{{ t.words }}</td><td class="n">至少 {{ t.least_days }} 天</td><td class="soft">{{ t.citation }}</td>
-            <td class="n"><button v-if="mayEdit" class="link" :aria-label="'改' + t.words + '的公示期限'" @click="open(t)">改</button></td>
+            <td class="n"><button v-if="mayEdit" class="link" :aria-label="'修改' + t.words + '的公示期限'" @click="open(t)">修改</button></td>
           </tr>
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.words + '的公示期限'" deed="存好" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" :title="chosen.words + '的公示期限'" deed="保存" :run="store" @close="chosen = undefined">
       <label class="w">至少公示几天<input v-model.number="least_days" type="number" :min="chosen.lawful_days" max="366" required /></label>
       <p class="hint w">对以后写的公示有效，已经发布的不变。</p>
     </FormDialog>

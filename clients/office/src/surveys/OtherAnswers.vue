@@ -1,13 +1,28 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
+import { session } from '../api/session'
 import BarLine from '../parts/BarLine.vue'
 import { count } from '../words'
+import { choicesOf, type Question } from './answers'
+import TextAnswers from './TextAnswers.vue'
 
-const props = defineProps<{ question: Schema['FigureBody'] }>()
-const rows = computed(() =>
-  Object.entries(props.question.counts as Record<string, number>).map(([code, value]) => ({ words: (props.question.labels as Record<string, string>)[code] ?? code, value })).sort((a, b) => b.value - a.value),
-)
+// The figures of one question. A scale keeps its own order; several choices are sorted by how often they were named.
+const props = defineProps<{ surveyId: string; question: Schema['FigureBody']; asked: Question }>()
+const rows = computed(() => {
+  const { counts, ranking, type } = props.question
+  if (ranking) {
+    return ranking.map((r) => ({ words: r.label, value: r.points, figure: `${count(r.points)} 分，${r.first} 户排第一` }))
+  }
+  const chosen = choicesOf(props.asked).map(({ value: code, words }) => {
+    const value = Number(counts[String(code)] ?? 0)
+    return { words, value, figure: count(value) + ' 户' }
+  })
+  return type === 'multiple' ? chosen.sort((a, b) => b.value - a.value) : chosen
+})
+const whole = computed(() => props.question.valid * (props.question.ranking?.length ?? 1))
+const mayRead = session.member!.rights.includes('surveys.export')
+const reading = ref(false)
 </script>
 
 <template>
@@ -15,11 +30,23 @@ const rows = computed(() =>
     <h2>{{ question.label }} <small>{{ count(question.valid) }} 户作答</small></h2>
     <p v-if="question.mean !== undefined">平均 {{ question.mean }}，中位数 {{ question.median }}</p>
     <table v-if="rows.length" class="t tight">
-      <tbody><tr v-for="r in rows" :key="r.words"><td>{{ r.words }}</td><td class="gb"><BarLine :whole="question.valid" :parts="[{ value: r.value }]" /></td><td class="n">{{ count(r.value) }} 户</td></tr></tbody>
+      <tbody>
+        <tr v-for="(row, i) in rows" :key="i">
+          <td>{{ row.words }}</td>
+          <td class="gb"><BarLine :whole="whole" :parts="[{ value: row.value }]" /></td>
+          <td class="n">{{ row.figure }}</td>
+        </tr>
+      </tbody>
     </table>
+    <template v-if="question.type === 'text' && question.valid && mayRead">
+      <TextAnswers v-if="reading" :id="surveyId" :question="question.code" />
+      <p v-else><button @click="reading = true">查看文字答案</button></p>
+    </template>
   </section>
 </template>
 
 <style scoped>
-.t td:first-child { min-width: 220px; }
+.t td:first-child {
+  min-width: 220px;
+}
 </style>

@@ -10,6 +10,7 @@ import PageTurner from '../parts/PageTurner.vue'
 import { CODES } from '../words'
 import { askedOf, type Answers } from './answers'
 import QuestionField from './QuestionField.vue'
+import ResponseDialog from './ResponseDialog.vue'
 
 // Questionnaires that were filled in on paper, entered door by door.
 type Door = Schema['SurveysDoor']
@@ -17,10 +18,12 @@ const props = defineProps<{ id: string }>()
 const path = { id: props.id }
 const SIZE = 50
 const page = ref(1)
+const showsAll = ref(false)
+const viewed = ref<Door>()
 const survey = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}', { params: { path } })))
-const doors = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query: { open: true, page: page.value, page_size: SIZE } } })))
+const doors = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query: { open: !showsAll.value, page: page.value, page_size: SIZE } } })))
 const chosen = ref<Door>()
-const door = computed(() => chosen.value ?? doors.data.value?.items[0])
+const door = computed(() => chosen.value ?? doors.data.value?.items.find((d) => !d.answered))
 
 const answers = reactive<Answers>({})
 const relation = ref<'owner' | 'tenant' | 'family'>('owner')
@@ -42,24 +45,26 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   <LoadState :data="survey.data.value" :failed="survey.failed.value" thing="这份问卷" @again="survey.refresh">
     <PageHead title="录入纸质问卷">
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / <RouterLink :to="'/surveys/' + id">{{ survey.data.value!.title }}</RouterLink></template>
+      <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
+    <ResponseDialog v-if="viewed" :id="id" :door="viewed" :questions="survey.data.value!.questions" @close="viewed = undefined" />
     <div class="beside">
       <section class="card flat">
         <LoadState :data="doors.data.value" :failed="doors.failed.value" @again="doors.refresh">
           <ul class="pick-list">
-            <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d === door }"><button class="link" :aria-pressed="d === door" @click="chosen = d">{{ d.label }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small></li>
+            <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d === door }"><button class="link" :aria-pressed="d === door" @click="chosen = d">{{ d.label }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small><button v-if="d.answered" class="link" :aria-label="'查看答卷：' + d.label" @click="viewed = d">查看答卷</button></li>
           </ul>
-          <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" unit="户还没有答" /></div>
+          <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll ? '户' : '户未作答'" /></div>
         </LoadState>
       </section>
       <form v-if="door" class="card" @submit.prevent="store.run('answered')">
         <h2>{{ door.label }}</h2>
-        <label class="who-answered">谁填的<select v-model="relation"><option value="owner">产权人</option><option value="family">家里人</option><option value="tenant">租户</option></select></label>
+        <label class="who-answered">填写人<select v-model="relation"><option value="owner">产权人</option><option value="family">家里人</option><option value="tenant">租户</option></select></label>
         <QuestionField v-for="q in asked" :key="door.property_id + q.code" v-model="answers[q.code]" :question="q" />
         <ActionNote :refused="store.refused.value" :done="store.done.value" />
-        <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="store.run(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">存好，下一户</button></p>
+        <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="store.run(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">保存，下一户</button></p>
       </form>
-      <section v-else class="card"><p>每一户都录好了。</p></section>
+      <section v-else class="card"><p>{{ showsAll ? '本页住户均已作答。' : '全部录入完成。' }}</p></section>
     </div>
   </LoadState>
 </template>

@@ -18,10 +18,10 @@ const mayWrite = session.member!.rights.includes('surveys.write')
   <PageHead title="问卷"><RouterLink v-if="mayWrite" class="button go" to="/surveys/new">发起问卷</RouterLink></PageHead>
   <section class="card">
     <LoadState :data="surveys.data.value" :failed="surveys.failed.value" @again="surveys.refresh">
-      <div v-if="!surveys.data.value?.total" class="empty"><p>还没有问卷。</p></div>
+      <div v-if="!surveys.data.value?.total" class="empty"><p>暂无问卷。</p></div>
       <template v-else>
         <table class="t">
-          <thead><tr><th>标题</th><th>问谁</th><th>状态</th><th>时间</th></tr></thead>
+          <thead><tr><th>标题</th><th>调查范围</th><th>状态</th><th>时间</th></tr></thead>
           <tbody>
             <tr v-for="s in surveys.data.value.items" :key="s.id">
               <td><RouterLink :to="'/surveys/' + s.id">{{ s.title }}</RouterLink></td><td class="soft">{{ s.audience.label }}</td>

@@ -10,6 +10,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import { fullDayAndTime, startWords } from '../words'
 
 // A questionnaire begins from a ready one; who wants other questions edits it
 // as a table and uploads that.
@@ -62,12 +63,13 @@ const publish = useAction(async () => {
     <div class="cols">
       <section class="card">
         <div class="form">
-          <label class="w">问什么<select v-model="form.template" @change="choose"><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>
+          <label class="w">问卷内容<select v-model="form.template" @change="choose"><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>
           <label class="w">标题<input v-model="form.title" maxlength="100" /></label>
-          <label class="w">问谁<select v-model="form.estate"><option value="">{{ given.data.value!.own.name }}全部住户</option><option v-for="e in given.data.value!.estates" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
+          <label class="w">调查范围<select v-model="form.estate"><option value="">{{ given.data.value!.own.name }}全部住户</option><option v-for="e in given.data.value!.estates" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
           <DateTimeField v-model="form.opens_at" label="开始" />
           <DateTimeField v-model="form.closes_at" label="截止" />
         </div>
+        <p class="hint">发布后{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
       </section>
       <section class="card">
         <h2>要问的 <small>{{ questions.length }} 题</small></h2>

@@ -14,6 +14,10 @@ import RemindDialog from '../parts/RemindDialog.vue'
 import { count, day } from '../words'
 import OtherAnswers from './OtherAnswers.vue'
 import { GRADES, gradesOf } from './grades'
+import DeedButton from '../parts/DeedButton.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
+import SurveyWishes from './SurveyWishes.vue'
+import { session } from '../api/session'
 
 const props = defineProps<{ id: string }>()
 const router = useRouter()
@@ -40,13 +44,22 @@ const again = useAction(async () => {
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: draft.id } } }))
   await router.push('/surveys/' + draft.id)
 })
+const mayExport = session.member!.rights.includes('surveys.export')
+const publish = useAction(async () => {
+  await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params }))
+  await page.refresh()
+})
+async function discard() {
+  await want(api.DELETE('/api/v1/staff/surveys/{id}', { params }))
+  await router.push('/surveys')
+}
 const reminding = ref(false)
 const ending = ref(false)
 async function end() {
   await want(api.POST('/api/v1/staff/surveys/{id}/close', { params }))
   await page.refresh()
 }
-const refused = computed(() => table.refused.value ?? report.refused.value ?? show.refused.value ?? again.refused.value)
+const refused = computed(() => table.refused.value ?? report.refused.value ?? show.refused.value ?? again.refused.value ?? publish.refused.value)
 </script>
 
 <template>
@@ -59,13 +72,17 @@ const refused = computed(() => table.refused.value ?? report.refused.value ?? sh
         <button :disabled="show.busy.value" @click="show.run">{{ survey.results_open ? '停止公开' : '公开结果' }}</button>
         <template v-if="survey.status === 'open'">
           <button @click="ending = true">提前结束</button>
-          <button @click="reminding = true">提醒没填的</button>
+          <button @click="reminding = true">提醒未填写住户</button>
           <RouterLink class="button go" :to="`/surveys/${id}/doors`">录入纸质问卷</RouterLink>
+        </template>
+        <template v-if="survey.status === 'draft'">
+          <DeedButton words="删除草稿" title="删除这份草稿？" :run="discard">{{ survey.title }}</DeedButton>
+          <button class="go" :disabled="publish.busy.value" @click="publish.run">发布</button>
         </template>
         <button v-if="survey.status === 'closed'" class="go" :disabled="again.busy.value" @click="again.run">再发起一轮</button>
       </PageHead>
       <ActionNote class="note" :refused="refused" />
-      <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒还没填的住户" @close="reminding = false" />
+      <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" @close="reminding = false" />
       <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"><p>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后不能再填。</p></DeedDialog>
       <div class="cols">
         <div class="stack">
@@ -83,14 +100,19 @@ const refused = computed(() => table.refused.value ?? report.refused.value ?? sh
             </table>
             <p class="hint">满意率只算“满意”和“非常满意”{{ survey.fairly_counts ? '，“基本满意”也算' : '，“基本满意”不算' }}，“不了解”不进分母。得分按 100、80、60、40、20 分平均。</p>
           </section>
-          <OtherAnswers v-for="q in others" :key="q.code" :question="q" />
+          <OtherAnswers v-for="q in others" :key="q.code" :survey-id="id" :question="q" :asked="survey.questions.find(({ code }) => code === q.code)!" />
         </div>
         <div class="stack">
           <section class="card">
-            <h2>多少户作答</h2>
+            <h2>作答户数</h2>
             <p class="rate"><b>{{ results.response_rate.toFixed(2) }}%</b> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
             <BarLine :whole="results.base" :parts="[{ value: results.responses }]" />
+            <p v-if="mayExport" class="ends">
+              <DownloadButton :name="survey.title + '题目.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.xlsx', { params, parseAs: 'blob' })">下载题目表格</DownloadButton>
+              <DownloadButton v-if="results.responses" :name="survey.title + '编码数据.csv'" :load="() => api.GET('/api/v1/staff/surveys/{id}/answers.csv', { params, parseAs: 'blob' })">下载编码数据</DownloadButton>
+            </p>
           </section>
+          <SurveyWishes v-if="survey.questions.some((q) => q.wish)" :id="id" />
           <section v-if="rated.length && results.slices?.length" class="card">
             <h2>各小区满意率</h2>
             <table class="t tight">

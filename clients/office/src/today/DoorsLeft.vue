@@ -24,7 +24,7 @@ const print = useAction((place: Schema['ReportingWaiting']) => {
 
 <template>
   <section class="card">
-    <h2>待入户 <small>{{ count(item.count) }} 户还没有参与，点楼栋看门牌</small></h2>
+    <h2>待入户 <small>{{ count(item.count) }} 户尚未参与，选择楼栋可查看门牌</small></h2>
     <div class="cols">
       <div v-for="[id, places] in motions" :key="id">
         <p><b>{{ places[0]!.estate }}</b> <span class="soft">{{ places[0]!.title }}</span></p>

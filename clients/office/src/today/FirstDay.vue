@@ -3,17 +3,17 @@ import PracticeButton from '../registry/PracticeButton.vue'
 
 // An office without a list yet is led to its first vote.
 const STEPS = [
-  ['导入名册', '社区平时用的产权人表格就行，先核对给您看，再存入。'],
-  ['补齐面积', '缺的面积照不动产权证填上，一户一行。'],
-  ['写表决', '选小区、选事项，问题和日期已经替您写好，右边看得到业主手机上的样子。'],
-  ['请业主核对名册', '业主在手机上看自己的姓名和面积，不对的会告诉您。'],
-  ['发布', '业主收到通知，开始投票。您看着门牌，知道还要去哪几户。'],
+  ['导入名册', '可直接使用社区现有的产权人表格，预览核对后保存。'],
+  ['补齐面积', '按不动产权证补填缺失的面积，每套房屋一行。'],
+  ['起草表决', '选择小区和事项，系统自动填写问题和日期，并提供手机预览。'],
+  ['请业主核对名册', '业主在手机上核对姓名和面积，有误的可提出意见。'],
+  ['发布', '业主收到通知后投票，门牌图显示尚未参与的房屋。'],
 ] as const
 </script>
 
 <template>
   <section class="card">
-    <h2>从名册到第一次表决 <small>一刻钟，不用看说明书</small></h2>
+    <h2>从名册到第一次表决 <small>约需 15 分钟</small></h2>
     <ol>
       <li v-for="[step, words] in STEPS" :key="step"><b>{{ step }}</b><br /><span class="soft">{{ words }}</span></li>
     </ol>
@@ -21,7 +21,7 @@ const STEPS = [
       <RouterLink class="button go" to="/estates/import">导入名册</RouterLink>
       <PracticeButton />
     </p>
-    <p class="hint">练习小区里的人都是编的，练完可以整个扔掉。</p>
+    <p class="hint">练习小区里的人员均为虚构，练习结束后可整体删除。</p>
   </section>
 </template>
 

@@ -10,7 +10,7 @@ import { CODES, timeOf } from '../words'
 import DeadlineList from './DeadlineList.vue'
 import DoorsLeft from './DoorsLeft.vue'
 import FirstDay from './FirstDay.vue'
-import { linkOf } from './links'
+import { linkOf, splitTasks } from './links'
 
 type Item = Schema['ReportingJob']
 const router = useRouter()
@@ -21,7 +21,7 @@ const minute = window.setInterval(todo.refresh, 60_000)
 onScopeDispose(() => clearInterval(minute))
 
 const rows = computed(() => {
-  const items = (todo.data.value?.items ?? []).filter((item) => item.code !== 'doors' && item.count > 0)
+  const items = (todo.data.value?.items ?? []).filter((item) => item.code !== 'doors' && item.count > 0).flatMap(splitTasks)
   return items.sort((a, b) => Number(b.overdue > 0) - Number(a.overdue > 0))
 })
 const doors = computed(() => todo.data.value?.items?.find((item) => item.code === 'doors'))
@@ -33,7 +33,7 @@ function placeWords(item: Item): string {
   if (estates.length > 1) return `${estates[0]}等 ${estates.length} 个小区`
   return [estates[0], item.places?.filter((p) => p.building).map((p) => `${p.building} ${p.count}`).join('、')].filter(Boolean).join(' ')
 }
-const today = new Intl.DateTimeFormat('zh-CN', { month: 'long', day: 'numeric', weekday: 'long', timeZone: 'Asia/Shanghai' }).format()
+const today = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long', day: 'numeric', weekday: 'long', timeZone: 'Asia/Shanghai' }).format()
 
 const printPage = () => window.print()
 
@@ -47,22 +47,22 @@ onScopeDispose(() => removeEventListener('keydown', key))
 </script>
 
 <template>
-  <PageHead title="今日待办" :crumb="today"><button @click="printPage">打印今天的清单</button></PageHead>
+  <PageHead title="今日待办" :crumb="today"><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button></PageHead>
   <FirstDay v-if="estates.data.value?.total === 0" />
   <LoadState v-else :data="todo.data.value" :failed="todo.failed.value" @again="todo.refresh">
     <div v-if="danger" class="now-do">
       <b>{{ CODES.danger[danger.danger!] }}</b>
-      <span>{{ danger.estate }} {{ danger.building }}，{{ timeOf(danger.filed_at) }} 报来，须在 {{ timeOf(danger.due_at) }} 前到场处理。</span>
+      <span>{{ danger.estate }} {{ danger.building }}，{{ timeOf(danger.filed_at) }} 上报，须在 {{ timeOf(danger.due_at) }} 前到场处理。</span>
       <RouterLink class="button" :to="'/complaints/' + danger.id">马上处理</RouterLink>
     </div>
     <div class="cols">
       <div class="stack">
         <section class="card">
-          <h2>等您处理</h2>
-          <p v-if="!rows.length" class="soft">今天没有等您处理的事。</p>
+          <h2>待处理</h2>
+          <p v-if="!rows.length" class="soft">今天没有待处理事项。</p>
           <table v-else class="t">
             <tbody>
-              <tr v-for="item in rows" :key="item.code">
+              <tr v-for="item in rows" :key="item.code + placeWords(item)">
                 <td class="n"><b :class="{ late: item.overdue }">{{ item.count }}</b></td><td>{{ item.label }}</td><td class="soft">{{ placeWords(item) }}</td>
                 <td><span v-if="item.overdue" class="late">{{ item.overdue }} 件超期</span></td>
                 <td class="n"><RouterLink v-if="linkOf(item)" :to="linkOf(item)!" :aria-label="'去办理：' + item.label">去办理</RouterLink></td>

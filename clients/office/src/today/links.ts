@@ -1,4 +1,14 @@
 import type { Schema } from '../api/client'
+import { fullDay } from '../words'
+
+/** A row for each task about a committee or a manager, because each is done on its own estate's page. */
+export function splitTasks(item: Schema['ReportingJob']): Schema['ReportingJob'][] {
+  if (!['foundings', 'committee_members', 'committee_terms', 'managers'].includes(item.code)) return [item]
+  return item.places.map((place) => {
+    const words = `${place.estate}：${place.title}${place.due_on ? '，期限 ' + fullDay(place.due_on) : ''}`
+    return { ...item, count: 1, overdue: place.overdue, places: [{ ...place, estate: words }] }
+  })
+}
 
 /** The page on which something that waits is done; none while the console has none. */
 export function linkOf(item: Schema['ReportingJob']): string | undefined {
@@ -19,10 +29,14 @@ export function linkOf(item: Schema['ReportingJob']): string | undefined {
     case 'lift_revisions':
     case 'lift_papers':
       return '/lifts'
+    case 'holds':
     case 'roll_corrections':
+    case 'evidence_requests':
       return motion && `/motions/${motion}`
     case 'papers':
       return motion && `/motions/${motion}/checks`
+    case 'paper_readings':
+      return motion && `/motions/${motion}/papers`
     case 'conflicts':
     case 'disputes':
       return motion && `/motions/${motion}/conflicts`
@@ -31,6 +45,12 @@ export function linkOf(item: Schema['ReportingJob']): string | undefined {
     case 'objections':
     case 'revisions':
       return '/notices'
+    case 'foundings':
+    case 'committee_members':
+    case 'committee_terms':
+      return `/estates/${item.places[0]?.estate_id}/committee`
+    case 'managers':
+      return `/estates/${item.places[0]?.estate_id}`
     case 'content_checks':
       return '/content-checks'
     case 'cases':

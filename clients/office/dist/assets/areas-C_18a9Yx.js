@@ -1,1 +1,0 @@
-import{p as n,a as r}from"./index-B2Nxa6Fd.js";async function l(){const t=(a,s)=>[{...a,depth:s},...a.children.flatMap(f=>t(f,s+1))];return(await n(r.GET("/api/v1/staff/areas"))).flatMap(a=>t(a,0))}export{l};

@@ -1,1 +1,0 @@
-import{Q as e}from"./index-B2Nxa6Fd.js";const i=[["agree","同意"],["oppose","反对"],["abstain","弃权"],["invalid","无效"]],s=["spoiled","unsigned","not_owner","no_authority","late","forged"],p=s.map(o=>[o,e.invalid_reason[o]]),r=e.paper_state,a=12,t=o=>o.toUpperCase().replace(/[^0-9A-Z]/g,""),c=o=>t(o).length>=a;export{i as C,p as I,r as S,t as b,c as i};

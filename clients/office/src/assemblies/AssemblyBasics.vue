@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import ScopeFields from '../motions/ScopeFields.vue'
+import DateTimeField from '../parts/DateTimeField.vue'
+import DeedDialog from '../parts/DeedDialog.vue'
+import { CODES } from '../words'
+import { fromTemplate, movePlace, type AssemblyDraft } from './draft'
+import { TEMPLATES, type TemplateName } from './templates'
+
+// What all questions share. A draft that was opened again has no template.
+const props = defineProps<{ template?: TemplateName }>()
+const emit = defineEmits<{ placed: []; replaced: [] }>()
+const draft = defineModel<AssemblyDraft>({ required: true })
+const estate = defineModel<string>('estate', { required: true })
+const place = defineModel<string>('place', { required: true })
+
+let placedIn = estate.value
+function moved(name: string) {
+  if (!name) return
+  movePlace(draft.value, place.value, name)
+  place.value = name
+  if (placedIn && estate.value !== placedIn) {
+    Object.assign(draft.value, { convener: '', ballot_box: '' }) // those of the other community
+  }
+  placedIn = estate.value
+  emit('placed')
+}
+
+const applied = ref(props.template)
+const chosen = ref(props.template)
+const confirming = ref(false)
+async function apply() {
+  applied.value = chosen.value
+  emit('replaced')
+  Object.assign(draft.value, fromTemplate(chosen.value!, place.value))
+}
+function choose() {
+  confirming.value = draft.value.motions.some((q) => q.text || q.options.length)
+  if (!confirming.value) void apply()
+}
+function close() {
+  confirming.value = false
+  chosen.value = applied.value
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2>基本信息</h2>
+    <div class="form">
+      <label v-if="template" class="w"
+        >模板
+        <select v-model="chosen" @change="choose">
+          <option v-for="(t, name) in TEMPLATES" :key="name" :value="name">{{ t.words }}</option>
+        </select>
+      </label>
+      <ScopeFields v-model="draft.scope" v-model:estate="estate" @placed="moved" />
+      <label class="w">名称<input v-model="draft.title" maxlength="100" /></label>
+      <DateTimeField v-model="draft.opens_at" class="w" label="开始时间" />
+      <DateTimeField v-model="draft.closes_at" class="w" label="截止时间" />
+    </div>
+    <details>
+      <summary>召集人、票箱和计票方式</summary>
+      <div class="form">
+        <label class="w"
+          >召集人<input v-model="draft.convener" maxlength="100" placeholder="默认为社区居民委员会"
+        /></label>
+        <label class="w"
+          >票箱地点<input v-model="draft.ballot_box" maxlength="200" placeholder="默认为召集人办公室"
+        /></label>
+        <label
+          >纸质票<select v-model="draft.paper_check">
+            <option v-for="(words, code) in CODES.paper_check" :key="code" :value="code">{{ words }}</option>
+          </select></label
+        >
+        <label
+          >投票期间公布<select v-model="draft.live_tally">
+            <option v-for="(words, code) in CODES.live_tally" :key="code" :value="code">{{ words }}</option>
+          </select></label
+        >
+      </div>
+    </details>
+    <DeedDialog v-if="confirming" title="更换模板？" deed="更换" stay="不更换" :run="apply" @close="close">
+      <p>现有议题及其候选人、选项和全文将被替换。</p>
+    </DeedDialog>
+  </section>
+</template>
+
+<style scoped>
+.form {
+  gap: 8px 12px;
+}
+summary {
+  margin: 10px 0 4px;
+  color: var(--brand);
+  font-size: 13px;
+  cursor: pointer;
+}
+</style>

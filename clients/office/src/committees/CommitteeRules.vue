@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import { useQuery } from '../api/query'
+import FormButton from '../parts/FormButton.vue'
+import LoadState from '../parts/LoadState.vue'
+
+// The periods and sizes by which the street founds committees.
+type Rules = Schema['Rules']
+defineProps<{ mayEdit: boolean }>()
+const FIELDS: [keyof Rules, string, string][] = [
+  ['prepare_days', '收到申请后成立筹备组', '日'],
+  ['meeting_days', '筹备组成立后召开业主大会', '日'],
+  ['post_days', '会前公示', '日'],
+  ['officers_days', '选出委员后推选主任', '日'],
+  ['filing_days', '选出委员后备案', '日'],
+  ['renewal_months', '任期届满前换届', '个月'],
+  ['least_members', '委员最少', '人'],
+  ['most_members', '委员最多', '人'],
+  ['term_years', '任期最长', '年'],
+]
+const rules = useQuery(() => want(api.GET('/api/v1/staff/committee-rules')))
+const form = ref<Rules>()
+
+async function store() {
+  await want(api.PUT('/api/v1/staff/committee-rules', { body: form.value! }))
+  await rules.refresh()
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2>业委会的期限和人数 <small>自然日；请按本地物业管理条例核对</small></h2>
+    <LoadState :data="rules.data.value" :failed="rules.failed.value" @again="rules.refresh">
+      <ul class="rules">
+        <li v-for="[name, words, unit] in FIELDS" :key="name">{{ words }}：{{ rules.data.value![name] }} {{ unit }}</li>
+      </ul>
+      <p v-if="mayEdit" class="ends">
+        <FormButton words="调整期限和人数" :run="store" @open="form = { ...rules.data.value! }">
+          <label v-for="[name, words, unit] in FIELDS" :key="name">
+            {{ words }}（{{ unit }}）<input v-model.number="form![name]" type="number" min="1" required />
+          </label>
+          <p class="hint w">对本街道尚未办完的步骤立即生效。</p>
+        </FormButton>
+      </p>
+    </LoadState>
+  </section>
+</template>
+
+<style scoped>
+.rules {
+  display: grid;
+  grid-template-columns: repeat(3, 1fr);
+  gap: 6px 16px;
+  margin-bottom: 0;
+  padding: 0;
+  list-style: none;
+}
+</style>

@@ -1,0 +1,102 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import FormDialog from '../parts/FormDialog.vue'
+import HomeField from '../registry/HomeField.vue'
+import { CODES, dateOf, fullDay } from '../words'
+
+// The members of a body, and what happens to them during its term.
+type Member = Schema['MemberView']
+type Change = keyof typeof CHANGES
+const props = defineProps<{ estateId: string; body: Schema['BodyView'] }>()
+const emit = defineEmits<{ changed: [] }>()
+const CHANGES = { moveUp: '递补', office: '改职务', home: '选房屋', leave: '离任' }
+const asked = ref<{ change: Change; member: Member }>()
+const form = reactive({ office: 'member' as Member['office'], property_id: '', left_on: '', reason: '' })
+
+function listChanges(member: Member): Change[] {
+  if (props.body.ended_on || member.left_on) return []
+  const first: Change[] = member.office !== 'alternate' ? ['office'] : member.may_move_up ? ['moveUp'] : []
+  return member.sold || !member.home ? [...first, 'home', 'leave'] : [...first, 'leave']
+}
+function open(change: Change, member: Member) {
+  Object.assign(form, { office: member.office, property_id: '', left_on: dateOf(), reason: '' })
+  asked.value = { change, member }
+}
+async function store() {
+  const { change, member } = asked.value!
+  const { office, property_id, left_on, reason } = form
+  const changed = {
+    moveUp: { office: 'member' as const },
+    office: { office },
+    home: { property_id },
+    leave: { left_on },
+  }
+  const params = { path: { id: props.estateId, body_id: props.body.id, member_id: member.id } }
+  const body = { ...changed[change], reason }
+  await want(api.PATCH('/api/v1/staff/estates/{id}/bodies/{body_id}/members/{member_id}', { params, body }))
+  emit('changed')
+}
+</script>
+
+<template>
+  <table class="t tight">
+    <thead>
+      <tr>
+        <th>姓名</th>
+        <th>职务</th>
+        <th>房屋</th>
+        <th>任职</th>
+        <th class="n">办理</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="m in body.people" :key="m.id" :class="{ soft: m.left_on }">
+        <td>{{ m.name }}</td>
+        <td>{{ CODES.member_office[m.office] }}</td>
+        <td>{{ m.home || '未登记' }} <span v-if="m.sold && !body.ended_on" class="tag late">已不是产权人</span></td>
+        <td>{{ m.left_on ? fullDay(m.left_on) + '离任' : fullDay(m.since_on) + '起' }}</td>
+        <td class="n">
+          <button
+            v-for="change in listChanges(m)"
+            :key="change"
+            class="link"
+            :aria-label="`${CHANGES[change]}：${m.name}`"
+            @click="open(change, m)"
+          >
+            {{ CHANGES[change] }}
+          </button>
+        </td>
+      </tr>
+    </tbody>
+  </table>
+  <FormDialog
+    v-if="asked"
+    :title="`${CHANGES[asked.change]}：${asked.member.name}`"
+    deed="保存"
+    :run="store"
+    @close="asked = undefined"
+  >
+    <label v-if="asked.change === 'office'">
+      新职务
+      <select v-model="form.office">
+        <option v-for="office in ['director', 'deputy', 'member']" :key="office" :value="office">
+          {{ CODES.member_office[office] }}
+        </option>
+      </select>
+    </label>
+    <HomeField v-if="asked.change === 'home'" v-model="form.property_id" :estate-id="estateId" />
+    <label v-if="asked.change === 'leave'">
+      离任日期<input v-model="form.left_on" type="date" required :max="dateOf()" />
+    </label>
+    <label class="w">依据<input v-model="form.reason" required maxlength="500" /></label>
+    <p v-if="asked.change === 'office' && form.office === 'director'" class="hint w">原主任同时改为委员。</p>
+    <p v-if="asked.change === 'leave'" class="hint w">离任登记后不能撤销。</p>
+  </FormDialog>
+</template>
+
+<style scoped>
+.link + .link {
+  margin-left: 12px;
+}
+</style>

@@ -1,0 +1,18 @@
+/** Names typed into one field for each role, such as 主任 or 业主代表. */
+export type NamesByRole = Record<string, string>
+
+/** Splits the fields into people, in the order of the roles. */
+export function listNames<Role extends string>(typed: NamesByRole, roles: Record<string, string>) {
+  return Object.keys(roles).flatMap((role) =>
+    (typed[role] ?? '')
+      .split(/[、,，;；]/)
+      .map((name) => ({ name: name.trim(), role: role as Role }))
+      .filter((person) => person.name),
+  )
+}
+
+/** The last day of a term of whole years from its first day. */
+export function termEnd(first: string, years: number): string {
+  const [year, month, day] = first.split('-').map(Number) as [number, number, number]
+  return first ? new Date(Date.UTC(year + years, month - 1, day - 1)).toISOString().slice(0, 10) : ''
+}

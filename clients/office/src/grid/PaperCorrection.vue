@@ -1,0 +1,22 @@
+<script setup lang="ts">
+import { onMounted, ref } from 'vue'
+import PaperForm from '../papers/PaperForm.vue'
+import ModalDialog from '../parts/ModalDialog.vue'
+
+// Enters once more a paper that the second checker reads differently.
+const props = defineProps<{ motionId: string; voterId: string }>()
+const emit = defineEmits<{ close: []; entered: [] }>()
+const form = ref<InstanceType<typeof PaperForm>>()
+onMounted(() => form.value?.correct(props.voterId))
+
+function entered() {
+  emit('entered')
+  emit('close')
+}
+</script>
+
+<template>
+  <ModalDialog title="更正纸质票" @close="$emit('close')">
+    <PaperForm ref="form" :motion-id="motionId" @entered="entered" @aside="$emit('close')" />
+  </ModalDialog>
+</template>

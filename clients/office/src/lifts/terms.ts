@@ -1,0 +1,79 @@
+import type { Schema } from '../api/client'
+
+export type Plan = Schema['LiftPlanBody']
+export type Share = Schema['LiftShareBody']
+export type Sharing = Schema['LiftSharingBody']
+export type Household = Schema['LiftHouseholdBody']
+export type Terms = Pick<
+  Plan,
+  | 'title'
+  | 'cost_fen'
+  | 'cost_items'
+  | 'compensation_fen'
+  | 'subsidy'
+  | 'other_fen'
+  | 'sharing'
+  | 'households'
+  | 'running'
+  | 'works'
+>
+
+export const WORKS = {
+  place: '电梯位置',
+  size: '规格和停靠站',
+  drawings: '图纸编号和日期',
+  supplier: '供应商',
+} as const
+export const usesCoefficients = ({ mode }: Sharing) => mode === 'coefficient' || mode === 'coefficient_area'
+export const usesFloors = (sharing: Sharing) => usesCoefficients(sharing) || sharing.mode === 'percent_by_floor'
+export const copyOf = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
+export const sumOf = (amounts: (number | undefined)[]) => amounts.reduce<number>((sum, fen) => sum + (fen ?? 0), 0)
+
+/** The fields of the draft page, from a stored variant or empty. */
+export function formOf(stored?: Plan) {
+  const plan = stored && copyOf(stored)
+  const households = plan?.households ?? []
+  return {
+    title: plan?.title ?? '',
+    cost_fen: plan?.cost_fen ?? 0,
+    cost_items: plan?.cost_items ?? [],
+    other_fen: plan?.other_fen ?? 0,
+    subsidy: plan?.subsidy ?? ({ mode: 'fixed', amount_fen: 0 } as Schema['LiftSubsidyBody']),
+    sharing: plan?.sharing ?? ({ mode: 'equal' } as Sharing),
+    households,
+    /** Compensation that the stored variant gives to no particular home. */
+    unassigned_fen: (plan?.compensation_fen ?? 0) - sumOf(households.map((h) => h.compensation_fen)),
+    yearly_fen: plan?.running?.yearly_fen ?? 0,
+    yearlySharing: plan?.running?.sharing,
+    works: plan?.works ?? ({} as Schema['LiftWorksBody']),
+  }
+}
+export type Form = ReturnType<typeof formOf>
+
+/** What the form says, as the server takes it. Fields that the form hides are left out. */
+export function termsOf(form: Form): Terms {
+  const { mode, amount_fen = 0, percent_bp = 0, cap_fen, least_floors } = form.subsidy
+  const weighsHomes = [form.sharing, form.yearlySharing].some((sharing) => sharing && usesCoefficients(sharing))
+  const households = form.households.map((h) => ({
+    ...h,
+    fixed_fen: form.sharing.mode === 'fixed' ? h.fixed_fen : undefined,
+    coefficient: weighsHomes || h.coefficient === 0 ? h.coefficient : undefined,
+  }))
+  return {
+    title: form.title.trim(),
+    cost_fen: form.cost_items.length ? sumOf(form.cost_items.map((item) => item.amount_fen)) : form.cost_fen,
+    cost_items: form.cost_items.map((item) => ({ ...item })),
+    other_fen: form.other_fen,
+    subsidy: {
+      mode,
+      ...(mode === 'fixed' && { amount_fen }),
+      ...(mode === 'percent' && { percent_bp, cap_fen }),
+      ...(mode !== 'none' && { least_floors }),
+    },
+    sharing: copyOf(form.sharing),
+    households,
+    compensation_fen: sumOf(households.map((h) => h.compensation_fen)) || form.unassigned_fen,
+    running: form.yearly_fen ? { yearly_fen: form.yearly_fen, sharing: form.yearlySharing } : undefined,
+    works: { ...form.works },
+  }
+}

@@ -1,0 +1,15 @@
+import { CODES } from '../words'
+
+const PAGES: Record<string, string> = {
+  motion: '/motions/',
+  notice: '/notices/',
+  survey: '/surveys/',
+  complaint: '/complaints/',
+  scheme: '/schemes/',
+  project: '/projects/',
+}
+const WORDS: Record<string, string> = { binding: '身份核实', pledge: '出资', lift_plan: '加装电梯', grant: '委托' }
+
+/** The page of what a message is about, where it has one. */
+export const pageOf = ({ type, id }: { type: string; id: string }) => PAGES[type] && PAGES[type] + id
+export const wordsOf = ({ type }: { type: string }) => CODES.thing[type] ?? WORDS[type] ?? '其他事项'

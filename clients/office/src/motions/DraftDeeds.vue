@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { useRouter } from 'vue-router'
+import { api, want } from '../api/client'
+import DeedDialog from '../parts/DeedDialog.vue'
+import { area, count, fullDayAndTime, startWords } from '../words'
+import type { Draft, Preflight } from './draft'
+
+// The confirmations before a draft is published or deleted.
+const props = defineProps<{
+  id: string
+  draft: Pick<Draft, 'title' | 'opens_at' | 'closes_at'>
+  preflight?: Preflight
+}>()
+const emit = defineEmits<{ discarding: [] }>()
+const asks = defineModel<string>({ required: true })
+const router = useRouter()
+const REPEATED = [
+  'notice_short',
+  'roll_check_running',
+  'no_second_checker',
+  'glyph_missing',
+  'committee_size',
+  'text_missing',
+]
+
+async function publish() {
+  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id } } }))
+  await router.push('/motions/' + props.id)
+}
+
+async function discard() {
+  emit('discarding') // else it would be stored once more while one leaves
+  await want(api.DELETE('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
+  await router.push('/motions')
+}
+</script>
+
+<template>
+  <DeedDialog
+    v-if="asks === 'publish'"
+    title="发布这次表决？"
+    deed="发布"
+    stay="返回检查"
+    :run="publish"
+    @close="asks = ''"
+  >
+    <p>
+      {{ draft.title }}，{{ count(preflight!.roll.heads) }} 户，{{ area(preflight!.roll.area_m2) }}
+      ㎡。发布后不能修改表决内容和名册，业主会收到通知。
+    </p>
+    <p>
+      <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。
+    </p>
+    <p v-for="w in preflight!.warnings.filter((w) => REPEATED.includes(w.code))" :key="w.message" class="told">
+      {{ w.message }}
+    </p>
+  </DeedDialog>
+  <DeedDialog
+    v-if="asks === 'discard'"
+    title="删除这份草稿？"
+    deed="删除"
+    stay="保留"
+    :run="discard"
+    @close="asks = ''"
+  >
+    <p>{{ draft.title }}。草稿尚未发布，删除后不能恢复。</p>
+  </DeedDialog>
+</template>

@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useAction } from '../api/action'
+import { api, want } from '../api/client'
+import ActionNote from '../parts/ActionNote.vue'
+import DateTimeField from '../parts/DateTimeField.vue'
+import SealDialog from './SealDialog.vue'
+import { daysAhead } from './draft'
+import { fullInstant, hasPassed, type Motion } from './hold'
+import type { Tally } from './tally'
+
+// The three ways to end a hold. There is no form, so that Enter decides nothing.
+const props = defineProps<{ motion: Motion; tally: Tally; voided: number }>()
+const emit = defineEmits<{ decided: []; refused: [] }>()
+const params = { path: { id: props.motion.id } }
+
+const until = ref(daysAhead(5, '18:00', hasPassed(props.motion.closes_at) ? new Date() : props.motion.closes_at))
+const reasons = ref({ extend: '', seal: '', resume: '' })
+const sealing = ref(false)
+
+const sealsAt = computed(() => {
+  const counting = Date.parse(props.motion.count_until) - Date.parse(props.motion.closes_at)
+  return fullInstant(new Date(Date.parse(until.value) + counting))
+})
+// Invalid and voided ballots can make it undetermined, so the verdict is not foretold.
+const shortOf = computed(() => {
+  const short = props.tally.shortfall
+  const measures = [short?.quorum_heads && '人数', short?.quorum_area_m2 && '面积'].filter(Boolean)
+  return measures.length ? `参与${measures.join('和')}未达到规定比例，按现有票数不能通过。` : ''
+})
+
+const extend = useAction(async () => {
+  const body = { closes_at: until.value, reason: reasons.value.extend.trim() }
+  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params, body }))
+  emit('decided')
+})
+const resume = useAction(async () => {
+  await want(api.POST('/api/v1/staff/motions/{id}/resume', { params, body: { reason: reasons.value.resume.trim() } }))
+  emit('decided')
+})
+</script>
+
+<template>
+  <div class="cols decisions">
+    <section v-if="!hasPassed(motion.count_until)" class="card">
+      <h2>按原定时间继续</h2>
+      <p>截止时间不变，{{ fullInstant(motion.count_until) }} 自动封存。系统通知全体业主。</p>
+      <label class="reason">
+        继续理由（必填，向业主公布）
+        <textarea v-model="reasons.resume" rows="2" maxlength="500" placeholder="请说明不需要延长的依据" />
+      </label>
+      <ActionNote :refused="resume.refused.value" />
+      <p class="ends">
+        <button :disabled="resume.busy.value || !reasons.resume.trim()" @click="resume.run">按原定时间继续</button>
+      </p>
+    </section>
+    <section class="card">
+      <h2>延长表决</h2>
+      <p>现有 {{ tally.participating.heads }} 户的投票继续有效，系统通知全体业主核对并补投。</p>
+      <DateTimeField v-model="until" class="until" label="新的截止时间" />
+      <p class="hint">{{ sealsAt }} 自动封存</p>
+      <label class="reason">
+        延长理由（必填，向业主公布）
+        <textarea v-model="reasons.extend" rows="2" maxlength="500" placeholder="请说明延长的原因" />
+      </label>
+      <ActionNote :refused="extend.refused.value" />
+      <p class="ends">
+        <button class="go" :disabled="extend.busy.value || !reasons.extend.trim()" @click="extend.run">延长表决</button>
+      </p>
+    </section>
+    <section v-if="motion.allowed.includes('close')" class="card">
+      <h2>按现有票数封存</h2>
+      <p>仅按现有 {{ tally.participating.heads }} 户的投票计票，缺失的投票不再补录。</p>
+      <p v-if="shortOf" class="late consequence">{{ shortOf }}</p>
+      <p v-if="voided" class="late consequence">作废的票足以改变结论的，结果为待定。</p>
+      <p class="hint">封存后不可撤销，也不能再延长。</p>
+      <label class="reason">
+        封存理由（必填，向业主公布）
+        <textarea v-model="reasons.seal" rows="2" maxlength="500" placeholder="请说明不延长表决的依据" />
+      </label>
+      <p class="ends">
+        <button class="bad" :disabled="!reasons.seal.trim()" @click="sealing = true">按现有票数封存</button>
+      </p>
+    </section>
+  </div>
+  <SealDialog
+    v-if="sealing"
+    :motion="motion"
+    :reason="reasons.seal.trim()"
+    @close="sealing = false"
+    @sealed="emit('decided')"
+    @refused="emit('refused')"
+  />
+</template>
+
+<style scoped>
+.decisions {
+  grid-template-columns: repeat(auto-fit, minmax(300px, 1fr));
+  align-items: stretch;
+}
+.card {
+  display: flex;
+  flex-direction: column;
+}
+.until,
+.consequence {
+  margin-top: 10px;
+}
+.hint {
+  margin: 4px 0 10px;
+}
+.reason {
+  margin-top: auto;
+}
+.ends {
+  justify-content: flex-end;
+  margin-top: 12px;
+}
+</style>

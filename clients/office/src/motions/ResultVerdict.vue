@@ -1,0 +1,114 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import ConsentMeter from '../parts/ConsentMeter.vue'
+import { CODES, count } from '../words'
+import type { Tally } from './tally'
+
+// The verdict of one question, and the comparisons that it rests on.
+const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string }>()
+const { headsOnly } = props
+const hasOptions = !!props.tally.options?.length
+const who = headsOnly ? '居民' : '业主'
+
+const short = computed(() => props.tally.shortfall!)
+const quorumMissing = computed(() => ({ heads: short.value.quorum_heads, area_m2: short.value.quorum_area_m2 }))
+const approvalMissing = computed(() => ({
+  heads: short.value.approval_heads ?? 0,
+  area_m2: short.value.approval_area_m2 ?? 0,
+}))
+
+const why = computed(() => {
+  if (hasOptions && props.tally.outcome !== 'undetermined') return ''
+  const measures = headsOnly ? '参与和同意，两项' : '参与和同意，人数和面积，四项'
+  if (props.tally.outcome === 'passed') return measures + '都达到比例。'
+  if (props.tally.outcome === 'undetermined') {
+    if (props.tally.voided?.heads)
+      return `${props.tally.voided.heads} 户的票作废后没有重新投票，连同有争议的票，可能改变结果。`
+    const papers = props.tally.readings?.disputable.heads ?? 0
+    return `${papers} 户的票填写不清或者共有人意见不一，是否计入参与将改变结果。`
+  }
+  return props.tally.quorum_met ? `参与的${who}已达到比例，同意的未达到。` : `参与的${who}未达到比例。`
+})
+</script>
+
+<template>
+  <div class="verdict">
+    <h2 :class="tally.outcome">{{ verdict ?? CODES.verdict[tally.outcome!] }}</h2>
+    <span>{{ why }}</span>
+  </div>
+  <p v-if="tally.records_altered" class="told late">
+    数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果，分项统计不予显示。
+  </p>
+  <h3>参与情况</h3>
+  <ConsentMeter
+    :part="tally.participating"
+    :whole="tally.roll"
+    :ratio="tally.rule.quorum"
+    :missing="quorumMissing"
+    :heads-only="headsOnly"
+  />
+  <h3 v-if="!hasOptions">
+    {{ tally.rule.agree_base === 'roll' ? '全体' : '参与' }}{{ who }}的同意情况
+    <small v-if="tally.rule.approval_strict">须过半数</small>
+  </h3>
+  <ConsentMeter
+    v-if="!hasOptions"
+    :part="tally.agree!"
+    :whole="tally.rule.agree_base === 'roll' ? tally.roll : tally.participating"
+    :ratio="tally.rule.approval"
+    :missing="approvalMissing"
+    :heads-only="headsOnly"
+  />
+  <p v-if="verdict" class="hint">
+    {{ hasOptions ? '都不同意' : '反对' }} {{ count(tally.oppose!.heads) }} 户，弃权
+    {{ count(tally.abstain!.heads) }} 户，无效 {{ count(tally.invalid!.heads) }} 户。
+  </p>
+  <details class="hint">
+    <summary>
+      未参与的 {{ count(tally.roll.heads - tally.participating.heads) }} 户不计为同意，也不计为反对。<span class="law"
+        >查看条文</span
+      >
+    </summary>
+    {{ tally.rule.citation }}
+  </details>
+</template>
+
+<style scoped>
+.verdict {
+  display: flex;
+  align-items: baseline;
+  gap: 14px;
+  font-size: 16px;
+}
+.verdict h2 {
+  flex: none;
+  max-width: 100%;
+  font-size: 30px;
+  line-height: 1.3;
+}
+.passed {
+  color: var(--brand);
+}
+.undetermined {
+  color: var(--wait);
+}
+h3 {
+  font-size: 14px;
+  margin-top: 16px;
+}
+summary {
+  list-style: none;
+  cursor: pointer;
+}
+.law {
+  color: var(--brand);
+}
+h3 small {
+  color: var(--ink-2);
+  font-size: 14px;
+  font-weight: 400;
+}
+.meter {
+  grid-template-columns: auto 1fr 250px;
+}
+</style>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import { useQuery } from '../api/query'
+
+// Who gets a notice: the whole area, an estate, one building or one stairwell.
+type Audience = Schema['AudienceBody']
+const props = defineProps<{ own: { code: string; name: string; type: string } }>()
+const audience = defineModel<Audience>({ required: true })
+
+// A stored draft names its building or stairwell, and not the estate of it.
+const storedPart = ['building', 'unit'].includes(audience.value.type) ? { ...audience.value } : undefined
+const wider = ref(audience.value.id)
+const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
+const isEstate = computed(() => wider.value !== props.own.code && wider.value !== storedPart?.id)
+const isChoosing = ref(false)
+const parts = useQuery(async () => {
+  if (!isChoosing.value || !isEstate.value) return []
+  const params = { path: { id: wider.value }, query: { page_size: 200 } }
+  const [buildings, units] = await Promise.all([
+    want(api.GET('/api/v1/staff/estates/{id}/buildings', { params })),
+    want(api.GET('/api/v1/staff/estates/{id}/units', { params })),
+  ])
+  return buildings.items.flatMap((b) => [
+    { type: 'building' as const, id: b.id, words: `${b.building}，${b.homes} 套` },
+    ...units.items
+      .filter((u) => u.building === b.building && u.unit)
+      .map((u) => ({ type: 'unit' as const, id: u.id, words: `${u.building}${u.unit}，${u.homes} 套` })),
+  ])
+})
+
+function chooseWider() {
+  isChoosing.value = true
+  const type = isEstate.value ? 'estate' : (props.own.type as Audience['type'])
+  audience.value = wider.value === storedPart?.id ? storedPart : { type, id: wider.value }
+}
+const part = computed({
+  get: () => audience.value.id,
+  set: (id) => (audience.value = { type: parts.data.value?.find((p) => p.id === id)?.type ?? 'estate', id }),
+})
+</script>
+
+<template>
+  <label>
+    发布范围
+    <select v-model="wider" @change="chooseWider">
+      <option :value="own.code">{{ own.name }}全部居民</option>
+      <option v-if="storedPart" :value="storedPart.id">{{ storedPart.label }}</option>
+      <option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">
+        {{ e.name }}，{{ e.properties }} 套
+      </option>
+    </select>
+  </label>
+  <label v-if="isEstate">
+    楼栋或单元
+    <select v-model="part" @pointerenter="isChoosing = true" @focus="isChoosing = true">
+      <option :value="wider">整个小区</option>
+      <option v-for="p in parts.loading.value ? [] : parts.data.value" :key="p.id" :value="p.id">{{ p.words }}</option>
+    </select>
+  </label>
+</template>

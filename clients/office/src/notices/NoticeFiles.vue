@@ -1,0 +1,62 @@
+<script setup lang="ts">
+import { reactive, watch } from 'vue'
+import { useAction } from '../api/action'
+import { uploadFile } from '../api/files'
+import ActionNote from '../parts/ActionNote.vue'
+import FileLinks from '../parts/FileLinks.vue'
+
+// The attachments of a notice. Each is uploaded when it is chosen.
+defineProps<{ noticeId?: string }>()
+const emit = defineEmits<{ uploading: [busy: boolean] }>()
+const ids = defineModel<string[] | null | undefined>({ required: true })
+const names = reactive<Record<string, string>>({}) // of those chosen here; the server stores no names
+
+const upload = useAction(async (event: Event) => {
+  const input = event.target as HTMLInputElement
+  const files = Array.from(input.files ?? [])
+  input.value = ''
+  for (const file of files) {
+    const id = await uploadFile(file)
+    names[id] = file.name
+    ids.value = [...(ids.value ?? []), id]
+  }
+})
+watch(upload.busy, (busy) => emit('uploading', busy))
+</script>
+
+<template>
+  <div class="w">
+    <label>
+      附件（照片或者 PDF，居民可以查看）
+      <input
+        type="file"
+        multiple
+        accept="image/jpeg,image/png,application/pdf"
+        :disabled="upload.busy.value"
+        @change="upload.run"
+      />
+    </label>
+    <p v-for="(id, i) in ids" :key="id" class="attachment">
+      <span v-if="names[id]" class="cut">{{ names[id] }}</span>
+      <FileLinks v-else :paths="[`/api/v1/staff/notices/${noticeId}/files/${id}`]" :words="`附件 ${i + 1}`" />
+      <button
+        type="button"
+        class="link"
+        :aria-label="`移除附件 ${i + 1}`"
+        @click="ids = ids!.filter((other) => other !== id)"
+      >
+        移除
+      </button>
+    </p>
+    <p v-if="upload.busy.value" class="hint" role="status">正在上传…</p>
+    <ActionNote :refused="upload.refused.value" />
+  </div>
+</template>
+
+<style scoped>
+.attachment {
+  display: flex;
+  gap: 12px;
+  margin-top: 6px;
+}
+</style>

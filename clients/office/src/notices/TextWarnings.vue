@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { onScopeDispose, ref, watch } from 'vue'
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+
+// What of a notice will not reach its reader as it was meant, checked while it is typed.
+const props = defineProps<{ title: string; body: string }>()
+const PAUSE = 300 // milliseconds after the last key
+
+const text = ref({ ...props })
+let timer = 0
+watch(props, () => {
+  clearTimeout(timer)
+  timer = window.setTimeout(() => (text.value = { ...props }), PAUSE)
+})
+onScopeDispose(() => clearTimeout(timer))
+
+const found = useQuery(async () => {
+  const body = text.value
+  return body.title || body.body ? (await want(api.POST('/api/v1/staff/notice-checks', { body }))).warnings : []
+})
+</script>
+
+<template>
+  <div v-if="found.data.value?.length" class="warnings" role="status">
+    <p v-for="warning in found.data.value" :key="warning.code" class="told">{{ warning.message }}</p>
+  </div>
+</template>
+
+<style scoped>
+.warnings {
+  margin-bottom: 14px;
+}
+</style>

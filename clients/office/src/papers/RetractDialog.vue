@@ -1,0 +1,27 @@
+<script setup lang="ts">
+import { api, want } from '../api/client'
+import DeedDialog from '../parts/DeedDialog.vue'
+
+// Takes back a paper that was entered for the wrong voter.
+const props = defineProps<{ motionId: string; voterId: string; label: string }>()
+const emit = defineEmits<{ close: []; retracted: [] }>()
+
+async function retract(reason: string) {
+  const params = { path: { id: props.motionId, voter_id: props.voterId } }
+  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/retraction', { params, body: { reason } }))
+  emit('retracted')
+}
+</script>
+
+<template>
+  <DeedDialog
+    title="撤回录错户的纸质票？"
+    deed="撤回"
+    stay="不撤回"
+    reason="撤回原因"
+    :run="retract"
+    @close="$emit('close')"
+  >
+    <p>{{ label }}的这张纸质票不再计入，该户此前的票恢复有效，业主会收到通知。撤回后请按正确的门牌重新录入。</p>
+  </DeedDialog>
+</template>

@@ -1,0 +1,22 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import FormDialog from './FormDialog.vue'
+
+// A button with the form that it opens; `open` is the moment to fill the form.
+defineOptions({ inheritAttrs: false })
+defineProps<{ words: string; title?: string; deed?: string; run: () => Promise<unknown> }>()
+const emit = defineEmits<{ open: [] }>()
+const isOpen = ref(false)
+
+function open() {
+  emit('open')
+  isOpen.value = true
+}
+</script>
+
+<template>
+  <button type="button" v-bind="$attrs" @click="open">{{ words }}</button>
+  <FormDialog v-if="isOpen" :title="title ?? words" :deed="deed ?? '保存'" :run="run" @close="isOpen = false">
+    <slot />
+  </FormDialog>
+</template>

@@ -1,0 +1,62 @@
+import { getDocument, PDFWorker, type PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import PdfWorker from 'pdfjs-dist/legacy/build/pdf.worker.mjs?worker'
+
+/** One page of a PDF as a picture. */
+export interface PdfPage {
+  picture: Blob
+  number: number // from 1
+  total: number
+  blank: boolean
+}
+
+const INK_SAMPLE = 600 // pixels of the longer side at which a page is searched for ink
+const LEAST_INK = 20 // dark pixels there; a tick or a signature has more
+
+/** Renders a PDF page by page as JPEGs whose longer side has so many pixels. The library is large: import it late. */
+export async function* renderPages(file: Blob, side: number): AsyncGenerator<PdfPage> {
+  const port = new PdfWorker()
+  const failed = new Promise<never>((_, reject) => port.addEventListener('error', reject))
+  const data = await file.arrayBuffer()
+  const task = getDocument({ data, worker: PDFWorker.fromPort({ port }), isEvalSupported: false, stopAtErrors: true })
+  try {
+    const pdf = await Promise.race([task.promise, failed])
+    for (let number = 1; number <= pdf.numPages; number++) {
+      const page = await pdf.getPage(number)
+      const canvas = await drawPage(page, side)
+      page.cleanup()
+      yield { picture: await toJpeg(canvas), number, total: pdf.numPages, blank: isBlank(canvas) }
+    }
+  } finally {
+    void task.destroy().finally(() => port.terminate())
+  }
+}
+
+function newCanvas(width: number, height: number): HTMLCanvasElement {
+  return Object.assign(document.createElement('canvas'), { width: Math.ceil(width), height: Math.ceil(height) })
+}
+
+async function drawPage(page: PDFPageProxy, side: number): Promise<HTMLCanvasElement> {
+  const { width, height } = page.getViewport({ scale: 1 })
+  const viewport = page.getViewport({ scale: side / Math.max(width, height) })
+  const canvas = newCanvas(viewport.width, viewport.height)
+  // For display it would wait for animation frames, which a tab in the background does not get.
+  await page.render({ canvasContext: canvas.getContext('2d')!, viewport, intent: 'print' }).promise
+  return canvas
+}
+
+function toJpeg(canvas: HTMLCanvasElement): Promise<Blob> {
+  return new Promise((resolve, reject) =>
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('no picture of the page'))), 'image/jpeg', 0.85),
+  )
+}
+
+function isBlank(page: HTMLCanvasElement): boolean {
+  const scale = INK_SAMPLE / Math.max(page.width, page.height)
+  const small = newCanvas(Math.floor(page.width * scale) || 1, Math.floor(page.height * scale) || 1)
+  const context = small.getContext('2d')!
+  context.drawImage(page, 0, 0, small.width, small.height)
+  const { data } = context.getImageData(0, 0, small.width, small.height)
+  let ink = 0
+  for (let green = 1; green < data.length; green += 4) if (data[green]! < 190) ink++
+  return ink < LEAST_INK
+}

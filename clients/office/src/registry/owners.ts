@@ -1,0 +1,42 @@
+import type { Schema } from '../api/client'
+
+type Correction = Schema['RegistryOwnerCorrection']
+
+/** One owner in a form. What is stored is only known masked, so an empty field leaves it as it is. */
+export interface OwnerRow {
+  id: string
+  masked: string
+  name: string
+  document: string
+  document_kind: string
+  phone: string
+  share: string
+  removed: boolean
+}
+
+export const blankOwner = (): OwnerRow => ({
+  id: '',
+  masked: '',
+  name: '',
+  document: '',
+  document_kind: '',
+  phone: '',
+  share: '',
+  removed: false,
+})
+
+export const rowsOf = (home: Schema['StaffSheetBody']): OwnerRow[] =>
+  home.owners.map((o) => ({ ...blankOwner(), id: o.id, masked: o.name_masked, share: o.share }))
+
+/** The owners as the server takes them. An emptied share is removed. */
+export const ownersOf = (rows: OwnerRow[]): Correction[] =>
+  rows
+    .filter((row) => !row.removed)
+    .map((row) => ({
+      id: row.id || undefined,
+      name: row.name.trim() || undefined,
+      document: row.document.trim() || undefined,
+      document_kind: (row.document_kind || undefined) as Correction['document_kind'],
+      phone: row.phone.trim() || undefined,
+      share: row.share.trim(),
+    }))

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import FormButton from '../parts/FormButton.vue'
+
+// What the county sets for all its streets.
+const props = defineProps<{ county: Schema['StaffCountyBody']; mayEdit: boolean }>()
+const emit = defineEmits<{ saved: [] }>()
+const form = reactive({ policy_title: '', policy_number: '', built_until: 0, hide_ranks: false })
+
+function fill() {
+  const { policy_title, policy_number, built_until, hide_ranks } = props.county
+  Object.assign(form, { policy_title, policy_number, built_until, hide_ranks })
+}
+async function store() {
+  await want(api.PUT('/api/v1/staff/county', { body: form }))
+  emit('saved')
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2>
+      县级设置 <small>{{ county.name }}各街道共用{{ mayEdit ? '' : '，由县级管理员修改' }}</small>
+    </h2>
+    <table class="t tight">
+      <tbody>
+        <tr>
+          <td class="soft">政策依据</td>
+          <td>《{{ county.policy_title }}》{{ county.policy_number && `（${county.policy_number}）` }}</td>
+        </tr>
+        <tr>
+          <td class="soft">改造范围</td>
+          <td>{{ county.built_until }} 年底前建成的小区</td>
+        </tr>
+        <tr>
+          <td class="soft">考核</td>
+          <td>{{ county.hide_ranks ? '只显示各项指标，隐藏名次和分数' : '显示名次和分数' }}</td>
+        </tr>
+      </tbody>
+    </table>
+    <p v-if="mayEdit" class="ends">
+      <FormButton words="修改县级设置" :run="store" @open="fill">
+        <label class="w">政策文件名称<input v-model="form.policy_title" required maxlength="100" /></label>
+        <label>发文字号（可不填）<input v-model="form.policy_number" maxlength="50" /></label>
+        <label>
+          建成年份计至（含当年）
+          <input v-model.number="form.built_until" type="number" min="1949" max="2100" required />
+        </label>
+        <p class="ticks w">
+          <label><input v-model="form.hide_ranks" type="checkbox" /> 隐藏考核的名次和分数</label>
+        </p>
+        <p class="hint w">政策依据印在此后的验收报告、考核通报和意愿调查上；已公布的表决和已封存的结果不变。</p>
+      </FormButton>
+    </p>
+  </section>
+</template>

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import { useQuery } from '../api/query'
+import FileLinks from '../parts/FileLinks.vue'
+import LoadState from '../parts/LoadState.vue'
+import ModalDialog from '../parts/ModalDialog.vue'
+import { choicesOf, type Answers, type Question } from './answers'
+
+// What one home answered, to compare with its paper. The server logs the look.
+const props = defineProps<{ id: string; door: Schema['SurveysDoor']; questions: Question[] }>()
+defineEmits<{ close: [] }>()
+const { property_id } = props.door
+const response = useQuery(() =>
+  want(
+    api.GET('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { id: props.id, property_id } } }),
+  ),
+)
+const scans = computed(() =>
+  (response.data.value?.scan_file_ids ?? []).map(
+    (file) => `/api/v1/staff/surveys/${props.id}/responses/${property_id}/scans/${file}`,
+  ),
+)
+function answerTo(q: Question) {
+  const given = (response.data.value?.answers as Answers | undefined)?.[q.code]
+  if (given === undefined) return '未填写'
+  const wordsOf = (value: unknown) =>
+    choicesOf(q).find((choice) => choice.value === value)?.words ??
+    (value === 'unknown' && q.type !== 'text' ? '不了解' : String(value))
+  return [given].flat().map(wordsOf).join('、')
+}
+</script>
+
+<template>
+  <ModalDialog :title="door.label + ' 的答卷'" @close="$emit('close')">
+    <LoadState :data="response.data.value" :failed="response.failed.value" @again="response.refresh">
+      <p v-if="response.data.value!.anonymous">匿名问卷不保存各户的答案。</p>
+      <table v-else class="t tight">
+        <tbody>
+          <tr v-for="q in questions" :key="q.code">
+            <td>{{ q.label }}</td>
+            <td>{{ answerTo(q) }}</td>
+          </tr>
+        </tbody>
+      </table>
+      <FileLinks :paths="scans" words="查看扫描件" />
+    </LoadState>
+    <p class="hint">查看会留下记录。</p>
+    <p class="ends"><button @click="$emit('close')">关闭</button></p>
+  </ModalDialog>
+</template>

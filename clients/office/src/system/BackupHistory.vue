@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import type { Schema } from '../api/client'
+import { CODES, dateOf, timeOf } from '../words'
+import { formatBytes } from './backup'
+
+defineProps<{ backups: Schema['StaffBackupsBody'] }>()
+const TAGS: Record<string, string> = { verified: 'done', failed: 'late' }
+</script>
+
+<template>
+  <section class="card">
+    <h2>
+      备份记录 <small>保留 7 份日备份、4 份周备份、12 份月备份。目录：{{ backups.folder }}</small>
+    </h2>
+    <p v-if="!backups.items.length" class="soft">暂无备份。</p>
+    <table v-else class="t">
+      <thead>
+        <tr>
+          <th>时间</th>
+          <th>方式</th>
+          <th>结果</th>
+          <th>文件</th>
+          <th class="n">大小</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="backup in backups.items" :key="backup.number">
+          <td class="when">{{ dateOf(backup.started_at) }} {{ timeOf(backup.started_at) }}</td>
+          <td>{{ CODES.backup_kind[backup.kind] }}</td>
+          <td>
+            <span class="tag" :class="TAGS[backup.state] ?? 'note'">{{ CODES.backup_state[backup.state] }}</span>
+            {{ backup.problem }}
+          </td>
+          <td>{{ backup.path.split('/').at(-1) }}</td>
+          <td class="n">{{ backup.size ? formatBytes(backup.size) : '' }}</td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>

@@ -1,0 +1,120 @@
+<script setup lang="ts">
+import { computed, onScopeDispose, ref } from 'vue'
+import { useAction } from '../api/action'
+import { api, want } from '../api/client'
+import { session } from '../api/session'
+import ActionNote from '../parts/ActionNote.vue'
+import LoadState from '../parts/LoadState.vue'
+import PageHead from '../parts/PageHead.vue'
+import HolidayNotice from '../settings/HolidayNotice.vue'
+import { CODES, dateOf, timeOf } from '../words'
+import BackupDialog from './BackupDialog.vue'
+import BackupHistory from './BackupHistory.vue'
+import SiteDialog from './SiteDialog.vue'
+import { statusVersion, useBackups, useStatus } from './status'
+import WechatDialog from './WechatDialog.vue'
+
+const may = (right: string) => !!session.member?.rights.includes(right)
+const { data: status, failed } = useStatus()
+const { data: backups } = useBackups()
+const refresh = () => void statusVersion.value++
+const dialog = ref<'backup' | 'wechat' | 'holidays' | 'site'>()
+const TAGS = { ok: 'done', unset: 'none', warning: 'wait' }
+
+const checkedAt = computed(
+  () => status.value && `${dateOf(status.value.checked_at)} ${timeOf(status.value.checked_at)}`,
+)
+const warnings = computed(() => status.value?.checks.filter((check) => check.level === 'warning').length)
+const mayBackUp = computed(() => may('system.manage') && !!backups.value?.folder)
+const underWay = computed(() => ['requested', 'running'].includes(backups.value?.items[0]?.state ?? ''))
+const awaitsFirst = computed(() => backups.value?.has_passphrase && !backups.value.items.length)
+const timer = window.setInterval(() => (underWay.value || awaitsFirst.value) && refresh(), 2000)
+onScopeDispose(() => clearInterval(timer))
+
+const requesting = useAction(async () => {
+  await want(api.POST('/api/v1/staff/system/backups'))
+  refresh()
+})
+
+function closeAndRefresh() {
+  dialog.value = undefined
+  refresh()
+}
+</script>
+
+<template>
+  <PageHead :crumb="checkedAt && `检测时间：${checkedAt}`" title="系统状态">
+    <button @click="refresh">重新检测</button>
+    <button v-if="mayBackUp" class="go" :disabled="requesting.busy.value || underWay" @click="requesting.run()">
+      {{ underWay ? '正在备份' : '立即备份' }}
+    </button>
+  </PageHead>
+  <ActionNote :refused="requesting.refused.value" />
+  <section class="card">
+    <h2>
+      运行情况 <small v-if="status">{{ warnings ? `${warnings} 项警告` : '没有警告' }}</small>
+    </h2>
+    <LoadState :data="status" :failed="failed" @again="refresh">
+      <table v-if="status" class="t">
+        <thead>
+          <tr>
+            <th>项目</th>
+            <th>状态</th>
+            <th>详情</th>
+            <th class="n">操作</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="check in status.checks" :key="check.item" :class="check.level">
+            <td>
+              <strong>{{ CODES.system_check[check.item] }}</strong>
+            </td>
+            <td>
+              <span class="tag" :class="TAGS[check.level]">{{ CODES.check_level[check.level] }}</span>
+            </td>
+            <td>
+              <p>{{ check.summary }}</p>
+              <small class="soft">{{ check.detail }}</small>
+            </td>
+            <td class="n">
+              <button v-if="check.item === 'backup' && mayBackUp" class="link" @click="dialog = 'backup'">
+                {{ backups?.has_passphrase ? '备份设置' : '设置备份口令' }}
+              </button>
+              <template v-else-if="check.item === 'wechat' && may('system.manage')">
+                <small v-if="status.wechat_fixed && status.form.fixed.includes('web_appid')" class="soft"
+                  >由配置文件指定</small
+                >
+                <button v-else class="link" @click="dialog = 'wechat'">配置</button>
+              </template>
+              <button v-else-if="check.item === 'site' && may('system.manage')" class="link" @click="dialog = 'site'">
+                填写
+              </button>
+              <RouterLink v-else-if="check.item === 'messages' && may('messages.tend')" to="/messages">查看</RouterLink>
+              <RouterLink v-else-if="check.item === 'areas' && may('areas.manage')" to="/areas">查看</RouterLink>
+              <button v-else-if="check.item === 'holidays'" class="link" @click="dialog = 'holidays'">导入</button>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </LoadState>
+  </section>
+  <BackupHistory v-if="backups?.folder" :backups="backups" />
+  <BackupDialog v-if="dialog === 'backup' && backups" :backups="backups" @close="dialog = undefined" @saved="refresh" />
+  <WechatDialog v-if="dialog === 'wechat' && status" :status="status" @close="dialog = undefined" @saved="refresh" />
+  <SiteDialog v-if="dialog === 'site' && status" :known="status.form" @close="dialog = undefined" @saved="refresh" />
+  <HolidayNotice v-if="dialog === 'holidays'" @close="dialog = undefined" @stored="closeAndRefresh" />
+</template>
+
+<style scoped>
+tr.warning {
+  background: var(--wait-soft);
+}
+tr.warning .tag {
+  background: var(--wait);
+  color: #fff;
+}
+tr.warning p {
+  color: var(--wait);
+  font-weight: 600;
+}
+</style>

@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import ChoiceBar from '../parts/ChoiceBar.vue'
+import FormDialog from '../parts/FormDialog.vue'
+import OfficialAccountFields from './OfficialAccountFields.vue'
+import { officialFormOf, WAYS, type Way } from './wechat'
+import WechatFields from './WechatFields.vue'
+
+const props = defineProps<{ status: Schema['StaffSystemStatusBody'] }>()
+const emit = defineEmits<{ close: []; saved: [] }>()
+const way = ref<Way>(props.status.appid && !props.status.wechat_fixed ? 'mini' : 'official')
+const official = ref(officialFormOf(props.status.form))
+const mini = ref({ appid: props.status.appid, secret: '', token: '', aes_key: '', public_url: props.status.public_url })
+const isMini = computed(() => way.value === 'mini')
+const fixed = computed(() => (isMini.value ? props.status.wechat_fixed : props.status.form.fixed.includes('web_appid')))
+
+async function save() {
+  if (fixed.value) return
+  await (isMini.value
+    ? want(api.PUT('/api/v1/staff/system/wechat', { body: mini.value }))
+    : want(api.PUT('/api/v1/staff/system/official-account', { body: official.value })))
+  emit('saved')
+}
+</script>
+
+<template>
+  <FormDialog title="微信接入" :deed="fixed ? '关闭' : '测试连接并保存'" :run="save" @close="$emit('close')">
+    <div class="w"><ChoiceBar v-model="way" :choices="WAYS" label="接入方式" /></div>
+    <p v-if="fixed" class="w">{{ WAYS[way] }}由服务器配置文件指定。</p>
+    <template v-else>
+      <WechatFields v-if="isMini" v-model="mini" />
+      <OfficialAccountFields v-else v-model="official" :fixed="status.form.fixed" />
+      <p v-if="isMini ? status.appid : status.form.web_appid" class="w hint">
+        已保存的密钥和令牌不再显示，保存时以本次填写的内容为准。
+      </p>
+      <p v-else-if="isMini && status.form.web_appid" class="w hint">
+        保存后，新打印的是小程序码，小程序发布后才能打开；已张贴的二维码继续有效。
+      </p>
+    </template>
+  </FormDialog>
+</template>
