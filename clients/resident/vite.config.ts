@@ -30,12 +30,23 @@ function speechPlugin(): Plugin {
   }
 }
 
+// sm-crypto seeds a random generator as it loads, and throws in WeChat, which has no crypto.getRandomValues.
+// The phone only verifies, which takes no random numbers.
+function noRandomNumbers(): Plugin {
+  const refusing = "module.exports = { SecureRandom: class { nextBytes() { throw new Error('verifying only') } } }"
+  return {
+    name: 'no-random-numbers',
+    enforce: 'pre',
+    load: (id) => (id.endsWith('/sm-crypto/src/sm2/rng.js') && !id.startsWith('\0') ? refusing : undefined),
+  }
+}
+
 // GONGDI_API: where `npm run dev` finds a running `gongdi demo`.
 const api = process.env.GONGDI_API ?? 'http://127.0.0.1:8080'
 
 export default defineConfig({
   base: '/phone/',
-  plugins: [((uni as any).default ?? uni)(), nothingOutside(), speechPlugin()],
+  plugins: [((uni as any).default ?? uni)(), nothingOutside(), speechPlugin(), noRandomNumbers()],
   // What phones of some years ago read: WeChat's own tools change the rest, if at all.
   build: { sourcemap: false, target: 'es2018' },
   server: { host: '127.0.0.1', proxy: { '/api': api, '/_standin': process.env.GONGDI_STANDIN ?? api } },

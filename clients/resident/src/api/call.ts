@@ -1,4 +1,6 @@
 // The one caller of the API: typed by its description, logged in silently.
+import type { Failure } from '../platform/failure'
+import { isOffline } from '../platform/line'
 import { loginCode } from '../platform/login'
 import { request, upload, type Answer, type Sent } from '../platform/request'
 import { readStored, removeStored, writeStored } from '../platform/store'
@@ -71,20 +73,27 @@ export async function send(verb: Verb, url: string, body?: object, key?: string)
     if (key) header['Idempotency-Key'] = key
     return reach(() => request({ method: verb.toUpperCase() as Sent['method'], url, body, header }))
   }
-  return judge(await ask().then((a) => (a.status === 401 && !open ? (logOutHere(), ask()) : a)))
+  const answer = await ask().then((a) => (a.status === 401 && !open ? (logOutHere(), ask()) : a))
+  // A phone code is good once and for minutes: when WeChat does not redeem it, sending it again is no help.
+  if (body && 'phone_code' in body && (answer.body as Problem | undefined)?.code === 'wechat_unavailable')
+    throw new Refused(answer.status, 'wechat_unavailable', '微信手机号现在用不了')
+  return judge(answer)
 }
 
 /** sendFile uploads one picture or recording, to be named in another call. */
 export async function sendFile(path: string): Promise<Schema['Uploaded']> {
-  const header = { Authorization: 'Bearer ' + (await token()) }
-  return judge(await reach(() => upload('/api/v1/files', path, header))) as Schema['Uploaded']
+  const ask = async () => {
+    const header = { Authorization: 'Bearer ' + (await token()) }
+    return reach(() => upload('/api/v1/files', path, header))
+  }
+  return judge(await ask().then((a) => (a.status === 401 ? (logOutHere(), ask()) : a))) as Schema['Uploaded']
 }
 
-async function reach(ask: () => Promise<Answer>): Promise<Answer> {
+async function reach<T>(ask: () => Promise<T>): Promise<T> {
   try {
     return await ask()
-  } catch {
-    throw new Unanswered(true)
+  } catch (failure) {
+    throw new Unanswered(await isOffline(failure as Failure))
   }
 }
 
@@ -107,9 +116,7 @@ function token(): Promise<string> {
 }
 
 async function logIn(): Promise<string> {
-  const code = await loginCode().catch(() => {
-    throw new Unanswered(true)
-  })
+  const code = await reach(loginCode)
   const answer = await reach(() =>
     request({ method: 'POST', url: '/api/v1/auth/wechat', body: { code }, header: {} }),
   )

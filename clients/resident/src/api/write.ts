@@ -3,7 +3,8 @@
 // The server takes the same key once, so one tap is one ballot.
 import { ref } from 'vue'
 import { readStored, removeStored, storedNames, writeStored } from '../platform/store'
-import { fillPath, Refused, send, type Ask, type Good, type Op, type Parts, type Verb, type With } from './call'
+import { storeReceipt } from '../receipts/stored'
+import { fillPath, Refused, send, Unanswered, type Ask, type Good, type Op, type Parts, type Verb, type With } from './call'
 
 /** Waiting is a write that the server has not answered yet. */
 export interface Waiting {
@@ -21,6 +22,8 @@ const folder = 'write.'
 export const waiting = ref<Waiting[]>([])
 /** answered is when the server last took a write, in milliseconds: what was asked before is old. */
 export const answered = ref(0)
+/** noNetwork is true when the last write that nobody answered failed for want of a network. */
+export const noNetwork = ref(false)
 /** answers are what the server said to what was written since the start, by name. */
 export const answers = new Map<string, unknown>()
 const underWay = new Map<string, Promise<unknown>>()
@@ -65,19 +68,37 @@ export function sendAgain(w: Waiting): Promise<unknown> {
   const sent = send(w.verb, w.url, w.body, w.key)
     .then(
       (answer) => {
+        storeReceipt(answer, w.body)
         answers.set(w.name, answer)
         forget(w)
         answered.value = Date.now()
+        pause = firstPause
         return answer
       },
       (e) => {
         if (e instanceof Refused) forget(w)
+        else retryLater()
+        if (e instanceof Unanswered) noNetwork.value = e.network
         throw e
       },
     )
     .finally(() => underWay.delete(w.key))
   underWay.set(w.key, sent)
   return sent
+}
+
+const firstPause = 10_000 // milliseconds
+const longestPause = 120_000
+let pause = firstPause
+let retry: ReturnType<typeof setTimeout> | undefined
+
+/** retryLater sends what waits again, after longer and longer pauses: a slow server fires no network event. */
+function retryLater(): void {
+  clearTimeout(retry)
+  retry = setTimeout(() => {
+    pause = Math.min(2 * pause, longestPause)
+    sendAllAgain()
+  }, pause)
 }
 
 /** Lost is what was sent again by itself and refused, such as a ballot after the close: the person must hear of it. */

@@ -8,7 +8,7 @@ defineEmits<{ again: [] }>()
 defineOptions({ options: { virtualHost: true } })
 const why = computed(() => (props.noNetwork ? '手机没有网' : '社区的系统没有回应'))
 const safe = computed(() =>
-  props.noNetwork ? `${props.words}已经记在手机里。有网的时候打开这里，会自动交。` : `不是您按错了。${props.words}已经记在手机里，过几分钟再试。`,
+  props.noNetwork ? `${props.words}已经记在手机里。有网的时候打开这里，会自动交。` : `不是您按错了。${props.words}已经记在手机里，这一页开着，会自动再交。`,
 )
 </script>
 <template>

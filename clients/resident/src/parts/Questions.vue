@@ -13,11 +13,12 @@ const props = defineProps<{
   who: string
   questions: Question[]
   begun?: { answers: Answers; ticked: string[] }
-  until: string
+  until?: string
+  amend?: { head: string; hint: string } // begins with all answers, of which some are to be changed
   running?: boolean
   refused?: string
 }>()
-const emit = defineEmits<{ keep: [Answers, string[]]; finish: [Answers, string[]] }>()
+const emit = defineEmits<{ keep: [Answers, string[]]; finish: [Answers, string[]]; back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
 const shortList = 7 // options in sight before 还有…样
@@ -26,7 +27,8 @@ const ticked = ref<string[]>([...(props.begun?.ticked ?? [])])
 const asked = computed(() => askedOf(props.questions, answers.value))
 const firstOpen = asked.value.findIndex((q) => isEmpty(answers.value[q.code]))
 const at = ref(props.begun ? Math.max(firstOpen, 0) : 0)
-const checks = ref(false)
+const checks = ref(!!props.amend)
+const head = computed(() => props.amend?.head ?? '都对吗？对就交上去')
 const all = ref(false)
 const q = computed(() => asked.value[Math.min(at.value, asked.value.length - 1)])
 const answer = computed(() => answers.value[q.value.code])
@@ -34,7 +36,7 @@ const options = computed(() => optionsOf(q.value))
 const seen = computed(() => (all.value || options.value.length <= shortList + 1 ? options.value : options.value.slice(0, shortList)))
 const tick = computed(() => ticked.value.includes(q.value.code))
 const missing = computed(() => lacks(q.value, answer.value, tick.value))
-const last = computed(() => at.value >= asked.value.length - 1)
+const last = computed(() => !!props.amend || at.value >= asked.value.length - 1)
 const hint = computed(() => {
   if (!takesSeveral(q.value)) return ''
   if (q.value.type === 'ranking') return '先点的排前面，再点一下取消'
@@ -79,8 +81,8 @@ function edit(i: number) {
 }
 </script>
 <template>
-  <Screen v-if="checks" :title="title" :who="who" :aloud="['都对吗？对就交上去', ...asked.flatMap((x) => [x.label, sayAnswer(x, answers[x.code])])]">
-    <view class="ask">都对吗？对就交上去</view>
+  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, ...asked.flatMap((x) => [x.label, sayAnswer(x, answers[x.code])])]" :inner="!!amend" @back="emit('back')">
+    <view class="ask">{{ head }}</view>
     <view class="paper list">
       <button v-for="(x, i) in asked" :key="x.code" class="row" @click="edit(i)">
         <view>
@@ -92,11 +94,11 @@ function edit(i: number) {
     <view class="lead">哪一条不对，点它就能改。</view>
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>
-      <view v-else class="say">{{ until }}截止，截止前可以改</view>
+      <view v-else class="say">{{ amend ? amend.hint : `${until}截止，截止前可以改` }}</view>
       <button :class="['do', running ? 'off' : '']" data-eventsync="true" @click="running || emit('finish', ...given())">{{ running ? '正在交' : '交上去' }}</button>
     </template>
   </Screen>
-  <Screen v-else :title="title" :who="`第${at + 1}题，共${asked.length}题`" :aloud="[q.label, hint, ...seen.map((o) => o.label)]" after>
+  <Screen v-else :title="title" :who="`第${at + 1}题，共${asked.length}题`" :aloud="[q.label, hint, ...seen.map((o) => o.label)]" :step="at" :after="!!missing && !q.sensitive" :inner="!!amend || at > 0" @back="amend ? (checks = true) : at--">
     <view class="way"><view v-for="(x, i) in asked" :key="x.code" :class="['mark', i <= at ? 'on' : '']" /></view>
     <view class="ask">{{ phrases(q.label) }}</view>
     <view v-if="hint" class="lead">{{ hint }}</view>
@@ -120,7 +122,7 @@ function edit(i: number) {
     </view>
     <ChoiceButton v-if="q.sensitive" label="同意用它来安排改造" note="这题涉及家里情况，不答也行" many :on="tick" @choose="turn" />
     <template #foot>
-      <view class="say soft">填到一半也会存着，下次接着填</view>
+      <view v-if="!amend" class="say soft">填到一半也会存着，下次接着填</view>
       <button :class="['do', missing ? 'off' : '']" @click="goOn">{{ missing || (last ? '下一步：核对' : '下一题') }}</button>
       <button v-if="q.sensitive" class="do calm" @click="skip">这题不答</button>
     </template>

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 // One screen: bar, who speaks, what it says, and a foot with its button.
-import { computed } from 'vue'
-import { barTop, large, switchSize } from '../platform/screen'
+import { computed, onMounted, watch } from 'vue'
+import { barTop, large, scrollToTop, switchSize } from '../platform/screen'
 import { goBack } from '../platform/navigate'
 import { canSpeak, readAloud, speaking } from '../platform/speech'
+import { noteTap, shielded, shieldFromSecondTap } from '../platform/taps'
 
 const props = defineProps<{
   title: string
@@ -12,18 +13,29 @@ const props = defineProps<{
   whose?: boolean // who it is for stands out: one's home, or somebody else's
   aloud?: string[] // in the order of sight; without it the screen offers 大字
   strip?: string
-  after?: boolean // on a small phone the foot comes after the answers, not over them
+  after?: boolean // nothing is chosen yet: on a small phone the foot comes after the answers, not over them
+  step?: string | number // another value is another screen, such as the next question
+  inner?: boolean // 返回 leads to the page's previous step
 }>()
+const emit = defineEmits<{ back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 const top = barTop()
 const speaks = computed(() => canSpeak && !!props.aloud)
 const tool = () => (speaks.value ? readAloud(props.aloud!) : switchSize())
+function begin() {
+  shieldFromSecondTap()
+  scrollToTop()
+}
+onMounted(begin)
+watch(() => props.step, begin)
+watch(() => props.after, shieldFromSecondTap) // the foot may come up under the finger
+const back = () => (props.inner ? emit('back') : goBack())
 </script>
 <template>
-  <view :class="['phone', large ? 'large' : '']">
+  <view :class="['phone', large ? 'large' : '']" @touchend="noteTap" @mouseup="noteTap">
     <view class="bar" :style="{ paddingTop: top + 'px' }">
       <view class="title">{{ title }}</view>
-      <button v-if="!first" class="back" @click="goBack">‹ 返回</button>
+      <button v-if="!first" class="back" @click="back">‹ 返回</button>
     </view>
     <view v-if="strip" class="strip">{{ strip }}</view>
     <view class="page">
@@ -36,5 +48,6 @@ const tool = () => (speaks.value ? readAloud(props.aloud!) : switchSize())
       <slot />
     </view>
     <view v-if="$slots.foot" :class="['foot', after ? 'after' : '']"><slot name="foot" /></view>
+    <view v-if="shielded" class="shield" @touchend.stop="() => {}" @mouseup.stop="() => {}" />
   </view>
 </template>

@@ -1,16 +1,24 @@
 <script setup lang="ts">
 // The button behind which WeChat gives one's phone number, as a code that only the server can read.
+// WeChat verifies the number at that moment: a number alone proves an owner, and may have changed hands.
 import { ref } from 'vue'
 // #ifdef H5
-import { standInPhone } from './login'
+import { inWechatBrowser, standInPhone } from './login'
 import { readStored, writeStored } from './store'
 // #endif
 
 defineProps<{ calm?: boolean; off?: boolean; label: string }>()
-const emit = defineEmits<{ code: [string] }>()
+const emit = defineEmits<{ code: [string]; failed: [why: string] }>()
 defineOptions({ options: { virtualHost: true } })
 // #ifdef MP-WEIXIN
-const given = (e: { detail: { code?: string } }) => e.detail.code && emit('code', e.detail.code)
+const quotaSpent = 1400001
+function given({ detail }: { detail: { code?: string; errMsg?: string; errno?: number } }) {
+  if (detail.code) emit('code', detail.code)
+  else if (detail.errno !== quotaSpent && /deny|cancel/.test(detail.errMsg ?? '')) emit('failed', '您没有允许用手机号')
+  else if (/privacy/.test(detail.errMsg ?? '') && detail.errno !== 112) emit('failed', '还没有同意微信的隐私提示')
+  else emit('failed', '微信手机号现在用不了')
+}
+const outdated = !uni.canIUse('requirePrivacyAuthorize') // before base library 2.32.3 the button does nothing
 // #endif
 // #ifdef H5
 const asks = ref(false)
@@ -18,7 +26,14 @@ const number = ref(readStored<string>('phone') ?? '')
 async function allow() {
   asks.value = false
   writeStored('phone', number.value)
-  emit('code', await standInPhone(number.value))
+  await standInPhone(number.value).then(
+    (code) => emit('code', code),
+    () => emit('failed', '微信手机号现在用不了'),
+  )
+}
+function deny() {
+  asks.value = false
+  emit('failed', '您没有允许用手机号')
 }
 // #endif
 </script>
@@ -26,20 +41,22 @@ async function allow() {
   <!-- #ifdef MP-WEIXIN -->
   <button
     :class="['do', calm ? 'calm' : '', off ? 'off' : '']"
-    :open-type="off ? '' : 'getPhoneNumber|agreePrivacyAuthorization'"
-    @getphonenumber="given"
+    :open-type="off ? '' : 'getRealtimePhoneNumber|agreePrivacyAuthorization'"
+    :phone-number-no-quota-toast="false"
+    @getrealtimephonenumber="given"
+    @click="outdated && emit('failed', '微信的版本太旧')"
   >
     {{ label }}
   </button>
   <!-- #endif -->
   <!-- #ifdef H5 -->
-  <button :class="['do', calm ? 'calm' : '', off ? 'off' : '']" @click="asks = !off">{{ label }}</button>
+  <button v-if="!inWechatBrowser" :class="['do', calm ? 'calm' : '', off ? 'off' : '']" @click="asks = !off">{{ label }}</button>
   <view v-if="asks" class="panel">
     <view class="paper">
       <view class="strong">微信（演示）：共缔申请获取您的手机号</view>
       <input v-model="number" class="input" type="number" placeholder-class="hint" placeholder="演示用的手机号" />
       <view class="pair">
-        <button class="do calm" @click="asks = false">拒绝</button>
+        <button class="do calm" @click="deny">拒绝</button>
         <button class="do" @click="allow">允许</button>
       </view>
     </view>

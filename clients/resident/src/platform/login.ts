@@ -1,5 +1,30 @@
-// Who holds the phone. In the mini-program WeChat says so; in a browser the stand-in does.
+// Who holds the phone. WeChat says so, in the mini-program or through the official account; in a demo the stand-in does.
 import { readStored, wipeStored, writeStored } from './store'
+
+let throughOfficialAccount = false
+// #ifdef H5
+throughOfficialAccount = !!document.querySelector('meta[name="gongdi-login"][content="oauth"]')
+const storesToken = takeHandedToken()
+
+/** takeHandedToken moves the token of a fresh log-in from its cookie into the storage; false if it cannot be stored. */
+function takeHandedToken(): boolean {
+  const token = /(?:^|; )__Host-gongdi-token=([\w-]+)/.exec(document.cookie)?.[1]
+  if (!token) return true
+  document.cookie = '__Host-gongdi-token=; Path=/; Max-Age=0; Secure'
+  writeStored('token', token)
+  return readStored('token') === token
+}
+
+/** leaveForLogIn sends the browser to WeChat, which leads back to this page. It never resolves. */
+function leaveForLogIn(): Promise<string> {
+  if (!storesToken || !navigator.onLine) return Promise.reject(new Error('no log-in'))
+  location.replace('/oauth/start?to=' + encodeURIComponent(location.hash.slice(1)))
+  return new Promise(() => undefined)
+}
+// #endif
+
+/** inWechatBrowser: a web page in WeChat gets no phone number, sends no reminders and saves no files. */
+export const inWechatBrowser = throughOfficialAccount
 
 /** loginCode gets the code that the server changes for a token; nobody sees it. */
 export function loginCode(): Promise<string> {
@@ -7,7 +32,7 @@ export function loginCode(): Promise<string> {
   return new Promise((done, fail) => uni.login({ provider: 'weixin', success: (r) => done(r.code), fail }))
   // #endif
   // #ifdef H5
-  return askStandIn('codes', { openid: standInPerson() })
+  return inWechatBrowser ? leaveForLogIn() : askStandIn('codes', { openid: standInPerson() })
   // #endif
 }
 
@@ -40,6 +65,7 @@ function askStandIn(what: string, data: object): Promise<string> {
 // #ifdef H5
 /** demoResident is the WeChat user whom a demo has ready; nobody elsewhere, and nobody for that user itself. */
 export function demoResident(): Promise<string | undefined> {
+  if (inWechatBrowser) return Promise.resolve(undefined)
   return new Promise((done) =>
     uni.request({
       url: '/_demo/logins',

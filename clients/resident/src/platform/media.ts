@@ -1,19 +1,30 @@
 // Pictures, recordings, telephone and documents of the phone.
+import { explainFailure, isCancelled, offerStep, showFailure, type Failure } from './failure'
 
 /** takePictures opens the camera or the album, and gives the chosen pictures' places on the phone. */
 export function takePictures(most: number): Promise<string[]> {
-  return new Promise((done) =>
-    uni.chooseImage({
+  return new Promise((done) => {
+    const fail = (failure: Failure) => (explainFailure(failure, '相机', '不拍照片也能交。'), done([]))
+    // #ifdef MP-WEIXIN
+    uni.chooseMedia({
       count: most,
+      mediaType: ['image'],
       sizeType: ['compressed'],
       sourceType: ['camera', 'album'],
-      success: (r) => done([r.tempFilePaths].flat()),
-      fail: () => done([]), // nothing was chosen
-    }),
-  )
+      success: (r) => done(r.tempFiles.map((f) => f.tempFilePath)),
+      fail,
+    })
+    // #endif
+    // #ifdef H5
+    uni.chooseImage({ count: most, sizeType: ['compressed'], success: (r) => done([r.tempFilePaths].flat()), fail })
+    // #endif
+  })
 }
 
-export const dial = (number: string): void => void uni.makePhoneCall({ phoneNumber: number, fail: () => undefined })
+export function dial(number: string): void {
+  const fail = (failure: Failure) => isCancelled(failure) || showFailure('电话没有拨出去', `请用手机直接拨 ${number}`)
+  uni.makePhoneCall({ phoneNumber: number, fail })
+}
 
 /** openDocument shows a PDF or picture whose address needs no log-in. */
 export function openDocument(url: string): void {
@@ -21,13 +32,29 @@ export function openDocument(url: string): void {
   window.open(url, '_blank')
   // #endif
   // #ifdef MP-WEIXIN
-  const server = import.meta.env.VITE_GONGDI_URL as string
+  const server = (import.meta.env.VITE_GONGDI_URL as string | undefined) ?? ''
   uni.downloadFile({
     url: server + url,
-    success: (r) => uni.openDocument({ filePath: r.tempFilePath, fail: () => uni.previewImage({ urls: [r.tempFilePath] }) }),
+    // WeChat calls it a success whatever the server answers.
+    success: (r) => (r.statusCode === 200 ? showFile(r.tempFilePath) : showFailure('文件没有下载下来', askAgain)),
+    fail: () => offerStep('文件没有下载下来', '可能是网不好。', '再试一次', () => openDocument(url)),
   })
   // #endif
 }
+
+// #ifdef MP-WEIXIN
+const askAgain = '请再点一次。还不行，可以到社区看纸质的。'
+
+/** showFile opens what the office uploads or prints: a picture, or else a PDF. The file may have no ending. */
+function showFile(filePath: string): void {
+  const fail = () => showFailure('文件打不开', askAgain)
+  uni.getImageInfo({
+    src: filePath,
+    success: () => uni.previewImage({ urls: [filePath], fail }),
+    fail: () => uni.openDocument({ filePath, fileType: 'pdf', showMenu: true, fail }),
+  })
+}
+// #endif
 
 const longest = 60_000 // milliseconds of one recording
 
@@ -40,13 +67,15 @@ export interface Recorder {
 export async function record(): Promise<Recorder> {
   // #ifdef MP-WEIXIN
   const manager = uni.getRecorderManager()
-  const spoken = new Promise<string>((done) => manager.onStop((r: { tempFilePath: string }) => done(r.tempFilePath)))
-  await new Promise<void>((done, fail) => {
-    manager.onStart(() => done())
-    manager.onError(fail)
+  return new Promise((started, notStarted) => {
+    const spoken = new Promise<string>((done, fail) => {
+      manager.onStop((r: { tempFilePath: string }) => done(r.tempFilePath))
+      manager.onError((failure: Failure) => (notStarted(failure), fail(failure)))
+    })
+    spoken.catch(() => undefined) // whoever stops the recording is told
+    manager.onStart(() => started({ stop: () => (manager.stop(), spoken) }))
     manager.start({ format: 'mp3', duration: longest })
   })
-  return { stop: () => (manager.stop(), spoken) }
   // #endif
   // #ifdef H5
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true })

@@ -1,4 +1,7 @@
 // The ways from page to page. A mini-program keeps at most ten pages; we keep few.
+import { showFailure, type Failure } from './failure'
+import { shieldFromSecondTap } from './taps'
+
 type Parts = Record<string, string | undefined>
 
 export function address(page: string, parts: Parts = {}): string {
@@ -8,14 +11,30 @@ export function address(page: string, parts: Parts = {}): string {
   return '/pages/' + page + (query.length ? '?' + query.join('&') : '')
 }
 
-export const go = (page: string, parts?: Parts) => void uni.navigateTo({ url: address(page, parts) })
+const mostPages = 10
+/** fail is silent only when the same page is being opened already. */
+const fail = (failure: Failure) =>
+  /locked/.test(failure.errMsg ?? '') || showFailure('这一页没有打开', '请再点一次。还不行，就关掉重新打开。')
+
+export function go(page: string, parts?: Parts): void {
+  if (getCurrentPages().length >= mostPages) return replaceBy(page, parts)
+  shieldFromSecondTap()
+  uni.navigateTo({ url: address(page, parts), fail })
+}
 
 /** replaceBy leaves the present page for good: back does not lead to it. */
-export const replaceBy = (page: string, parts?: Parts) => void uni.redirectTo({ url: address(page, parts) })
+export function replaceBy(page: string, parts?: Parts): void {
+  shieldFromSecondTap()
+  uni.redirectTo({ url: address(page, parts), fail })
+}
 
-export const goHome = () => void uni.reLaunch({ url: address('home/index') })
+export function goHome(): void {
+  shieldFromSecondTap()
+  uni.reLaunch({ url: address('home/index'), fail })
+}
 
 export function goBack(): void {
-  if (getCurrentPages().length > 1) uni.navigateBack()
+  shieldFromSecondTap()
+  if (getCurrentPages().length > 1) uni.navigateBack({ fail })
   else goHome()
 }

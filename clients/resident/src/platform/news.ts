@@ -1,42 +1,96 @@
-// Messages on the phone: WeChat asks for each, and only in the tap that hands something in.
-import { call } from '../api/call'
+// Subscribe messages: WeChat delivers one for each consent, and asks for consent only inside a tap.
+import { call, type Schema } from '../api/call'
+import { offerSettings, showFailure } from './failure'
+import { inWechatBrowser } from './login'
 // #ifdef H5
 import { standInPerson } from './login'
 // #endif
+import occasions from './occasions.json'
+import { readStored, writeStored } from './store'
 
-const most = 3 // templates that WeChat asks for at a time
-let templates: Record<string, string> | undefined // by the kind of news
+/** Occasion is a tap that asks for consent; occasions.json lists its kinds of message, the most important first. */
+export type Occasion = keyof typeof occasions
+type Template = Schema['MessagesConsent']
+type Results = Record<string, string>
 
-/** readNews is what one may be told of, and how often yet; it finds the templates on the way. */
+const most = 3 // templates in one panel
+const switchedOff = 20004 // WeChat's errCode: the resident has turned all messages off
+const timesAsked = new Map<string, number>() // by template, since the start
+let learned = false
+let failureShown = false
+
+const knownTemplates = () => readStored<Template[]>('templates') ?? []
+
+/** readNews returns the kinds of message with the consents that are left, and stores their templates. */
 export async function readNews() {
   const answer = await call('get', '/api/v1/me/subscriptions', {})
-  templates = Object.fromEntries(answer.items.map((i) => [i.kind, i.template_id]))
+  if (inWechatBrowser) answer.items = [] // only the mini-program can ask for them
+  writeStored('templates', answer.items)
+  learned = true
   return answer
 }
 
-/** learnNews finds the templates before the tap, for after it there is no time to ask. */
+/** learnNews loads the templates before the tap, in which there is no time. Without a line the stored ones serve. */
 export async function learnNews(): Promise<void> {
-  if (!templates) await readNews().catch(() => undefined)
+  if (!learned || !knownTemplates().length) await readNews().catch(() => undefined)
 }
 
 /**
- * askForNews opens WeChat's panel, which it does only in the tap itself: whatever is
- * pressed carries data-eventsync, without which taps are handled a moment later. The work goes on at the same moment, whatever is answered.
+ * askForNews opens WeChat's panel and resolves when it is closed, with whether there was one. Call it first in
+ * the handler of an element with data-eventsync: other taps are handled a moment too late for WeChat.
  */
-export async function askForNews(kinds: string[]): Promise<void> {
-  const ids = [...new Set(kinds.map((k) => templates?.[k] ?? ''))].filter(Boolean).slice(0, most)
-  if (!ids.length) return
-  const tap = Date.now().toString(36) + Math.random().toString(36).slice(2, 8)
-  const results = await ask(ids).catch(() => undefined)
-  if (results) await call('post', '/api/v1/me/subscriptions', { body: { results, tap } }).catch(() => undefined)
+export function askForNews(occasion: Occasion): Promise<boolean> {
+  const all = knownTemplates()
+  const ofKind = (kind: string) => all.find((t) => t.kind === kind) // as the server does: its own, else that of *
+  return askFor(occasions[occasion].flatMap((kind) => ofKind(kind) ?? ofKind('*') ?? []), false)
 }
 
-function ask(ids: string[]): Promise<Record<string, string>> {
+/** askForMoreNews asks for the next three of all templates, and resolves when the server knows the answer. */
+export function askForMoreNews(): Promise<boolean> {
+  failureShown = false
+  const times = (t: Template) => timesAsked.get(t.template_id) ?? 0
+  return askFor(knownTemplates().sort((a, b) => times(a) - times(b) || a.allowed - b.allowed), true)
+}
+
+/** pickTemplates prefers those without a consent. One panel may not mix long-term and one-time templates. */
+function pickTemplates(wanted: Template[], inOrder: boolean): string[] {
+  const open = wanted.filter((t) => !(t.long_term && t.allowed))
+  const sorted = inOrder ? open : [...open.filter((t) => !t.allowed), ...open.filter((t) => t.allowed)]
+  const alike = sorted.filter((t) => t.long_term === sorted[0].long_term)
+  return [...new Set(alike.map((t) => t.template_id))].slice(0, most)
+}
+
+async function askFor(wanted: Template[], onRequest: boolean): Promise<boolean> {
+  const ids = pickTemplates(wanted, onRequest)
+  if (!ids.length) return false
+  for (const id of ids) timesAsked.set(id, (timesAsked.get(id) ?? 0) + 1)
+  const results = await openPanel(ids).catch(explainNoPanel)
+  if (!results) return true
+  const tap = Date.now().toString(36) + Math.random().toString(36).slice(2, 8)
+  // WeChat reports the same answer to the server, so a lost request loses no consent.
+  const reported = call('post', '/api/v1/me/subscriptions', { body: { results, tap } }).then(
+    (answer) => writeStored('templates', answer.items),
+    () => undefined,
+  )
+  if (onRequest) await reported
+  return true
+}
+
+/** explainNoPanel speaks once a visit: the resident came to do something else. */
+function explainNoPanel(failure: { errCode?: number }): undefined {
+  if (failureShown) return
+  failureShown = true
+  const inbox = '社区的消息，在首页的“消息”里都能看到。'
+  if (failure.errCode === switchedOff) offerSettings('微信提醒关着', '到设置里打开，才收得到提醒。' + inbox)
+  else showFailure('微信提醒没有开通', '以后可以在“我家”里点“微信提醒”。' + inbox)
+}
+
+function openPanel(ids: string[]): Promise<Results> {
   // #ifdef MP-WEIXIN
   return new Promise((done, fail) =>
     uni.requestSubscribeMessage({
       tmplIds: ids,
-      success: (r) => done(Object.fromEntries(ids.map((id) => [id, (r as unknown as Record<string, string>)[id]]))),
+      success: (r) => done(Object.fromEntries(ids.map((id) => [id, resultOf((r as unknown as Results)[id])]))),
       fail,
     }),
   )
@@ -58,3 +112,8 @@ function ask(ids: string[]): Promise<Record<string, string>> {
   )
   // #endif
 }
+
+// #ifdef MP-WEIXIN
+/** resultOf reduces WeChat's answers, such as acceptWithAudio and filter, to the three that the server takes. */
+const resultOf = (answer = ''): string => (answer.startsWith('accept') ? 'accept' : answer === 'ban' ? 'ban' : 'reject')
+// #endif

@@ -14,7 +14,7 @@ export interface Answer {
 const server = (import.meta.env.VITE_GONGDI_URL as string | undefined) ?? ''
 const patience = 20_000 // milliseconds
 
-/** request answers with whatever the server says, and throws when it says nothing. */
+/** request answers with whatever the server says, and throws WeChat's failure when it says nothing. */
 export function request(sent: Sent): Promise<Answer> {
   return new Promise((done, fail) =>
     uni.request({
@@ -24,7 +24,7 @@ export function request(sent: Sent): Promise<Answer> {
       header: sent.header,
       timeout: patience,
       success: (r) => done({ status: r.statusCode, body: r.data }),
-      fail: () => fail(new Error('no answer')),
+      fail,
     }),
   )
 }
@@ -39,7 +39,7 @@ export function upload(url: string, path: string, header: Record<string, string>
       header,
       timeout: 3 * patience,
       success: (r) => done({ status: r.statusCode, body: parse(r.data) }),
-      fail: () => fail(new Error('no answer')),
+      fail,
     }),
   )
 }

@@ -1,7 +1,9 @@
 // #ifdef MP-WEIXIN
+import { isCancelled, showFailure, type Failure } from './failure'
+
 declare const wx: {
   env: { USER_DATA_PATH: string }
-  shareFileMessage: (o: { filePath: string; fileName: string; complete: () => void }) => void
+  shareFileMessage: (o: { filePath: string; fileName: string; fail: (f: Failure) => void; complete: () => void }) => void
 }
 // #endif
 
@@ -17,8 +19,14 @@ export function saveText(name: string, text: string): void {
   // #ifdef MP-WEIXIN
   const path = `${wx.env.USER_DATA_PATH}/${name}`
   const files = uni.getFileSystemManager()
-  const remove = () => files.unlink({ filePath: path })
-  files.writeFileSync(path, text, 'utf8') // at once: WeChat sends a file only in the tap itself
-  wx.shareFileMessage({ filePath: path, fileName: name, complete: remove })
+  const remove = () => files.unlink({ filePath: path, fail: () => undefined }) // the next copy overwrites it
+  const fail = (failure: Failure) =>
+    isCancelled(failure) || showFailure('没有存上', '请看看手机还有没有空间，再点一次。也可以请社区打印一份。')
+  try {
+    files.writeFileSync(path, text, 'utf8') // at once: WeChat sends a file only in the tap itself
+  } catch {
+    return void fail({})
+  }
+  wx.shareFileMessage({ filePath: path, fileName: name, fail, complete: remove })
   // #endif
 }

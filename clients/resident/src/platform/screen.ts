@@ -31,3 +31,5 @@ export function barTop(): number {
   return 0
   // #endif
 }
+
+export const scrollToTop = (): void => void uni.pageScrollTo({ scrollTop: 0, duration: 0, fail: () => undefined }) // only a comfort

@@ -1,5 +1,9 @@
 // Reading aloud, in the order in which a screen is seen.
 import { ref } from 'vue'
+import { showFailure } from './failure'
+// #ifdef H5
+import { inWechatBrowser } from './login'
+// #endif
 import { readStored, writeStored } from './store'
 
 export const speaking = ref(false)
@@ -13,10 +17,18 @@ declare const requirePlugin: (name: string) => Speech
 // WeChat's plugin 微信同声传译 is there only where the office has added it: see docs/miniprogram.md.
 const plugin = import.meta.env.VITE_SPEECH ? requirePlugin('WechatSI') : undefined
 possible = !!plugin
+declare const wx: { setInnerAudioOption: (o: { obeyMuteSwitch: boolean }) => void }
 const player = plugin && uni.createInnerAudioContext()
+let played: (heard: boolean) => void = () => undefined
+if (player) {
+  wx.setInnerAudioOption({ obeyMuteSwitch: false }) // or an iPhone that is set to silent reads without a sound
+  player.onEnded(() => played(true))
+  player.onStop(() => played(true))
+  player.onError(() => played(false))
+}
 // #endif
 // #ifdef H5
-possible = 'speechSynthesis' in window
+possible = 'speechSynthesis' in window && !inWechatBrowser
 // #endif
 export const canSpeak = possible
 
@@ -29,7 +41,7 @@ export async function readAloud(words: string[]): Promise<void> {
   if (speaking.value) return void (speaking.value = false)
   // Only a voice of the device itself: others are asked of an outside host.
   const voice = speech.getVoices().find((v) => v.localService && v.lang.startsWith('zh'))
-  if (!voice) return void uni.showToast({ title: '这个浏览器不会朗读', icon: 'none' })
+  if (!voice) return void showFailure('这个浏览器不会朗读', '可以请家里人念，或者在微信里打开。')
   const sentence = new SpeechSynthesisUtterance(said.join('。'))
   Object.assign(sentence, { voice, lang: 'zh-CN', rate: 0.85, onend: () => (speaking.value = false) })
   speaking.value = true
@@ -40,9 +52,11 @@ export async function readAloud(words: string[]): Promise<void> {
   if (speaking.value) return void (speaking.value = false)
   if (!(await agreed())) return
   speaking.value = true
-  for (const sentence of said) {
+  for (const sentence of said.flatMap((words) => words.match(piece) ?? [])) {
     if (!speaking.value) return
-    await play(sentence)
+    if (await play(sentence)) continue
+    showFailure('没有读出来', '可能是网不好，请再点一次“朗读”。')
+    break
   }
   speaking.value = false
   // #endif
@@ -60,22 +74,21 @@ async function agreed(): Promise<boolean> {
   return yes
 }
 
-const longest = 300 // characters that the plugin takes at once
+const piece = /[^]{1,300}/g // what the plugin takes at once
 
-function play(sentence: string): Promise<void> {
+function play(sentence: string): Promise<boolean> {
   return new Promise((done) =>
     plugin!.textToSpeech({
       lang: 'zh_CN',
       tts: true,
-      content: sentence.slice(0, longest),
+      content: sentence,
       success: (r) => {
+        if (!speaking.value) return done(true)
+        played = done
         player!.src = r.filename
-        player!.onEnded(() => done())
-        player!.onStop(() => done())
-        player!.onError(() => done())
         player!.play()
       },
-      fail: () => done(),
+      fail: () => done(false),
     }),
   )
 }

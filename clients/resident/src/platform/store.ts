@@ -1,4 +1,6 @@
 // What stays on the phone. Everything here is wiped at log-out.
+import { showFailure } from './failure'
+
 const prefix = 'gongdi.'
 
 export function readStored<T>(name: string): T | undefined {
@@ -11,8 +13,21 @@ export function readStored<T>(name: string): T | undefined {
   }
 }
 
+/** writeStored makes room when WeChat's 10 MB are full, by dropping what pages showed last. */
 export function writeStored(name: string, value: unknown): void {
-  uni.setStorageSync(prefix + name, JSON.stringify(value))
+  if (tryWrite(name, value)) return
+  for (const seen of storedNames('seen.')) removeStored(seen)
+  if (!tryWrite(name, value) && !name.startsWith('seen.'))
+    showFailure('手机存不下了', '请清理一下手机的空间。没有网的时候，填的内容可能留不住。')
+}
+
+function tryWrite(name: string, value: unknown): boolean {
+  try {
+    uni.setStorageSync(prefix + name, JSON.stringify(value))
+    return true
+  } catch {
+    return false
+  }
 }
 
 export function removeStored(name: string): void {

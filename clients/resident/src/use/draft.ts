@@ -1,5 +1,6 @@
 // A form that was begun: kept on the phone, and with the office, so that another phone can go on.
 import { call } from '../api/call'
+import type { Mark } from '../ballot/marks'
 import { readStored, removeStored, writeStored } from '../platform/store'
 import type { Answers } from '../words/form'
 
@@ -11,6 +12,8 @@ export interface Draft {
 /** Of a ballot with several questions only this phone knows until it is cast. */
 export const readBallotDraft = (ballot: string): Draft | undefined => readStored<Draft>('draft.' + ballot)
 export const keepBallotDraft = (ballot: string, draft: Draft): void => writeStored('draft.' + ballot, draft)
+export const readMarks = (ballot: string): Mark[] | undefined => readStored<Mark[]>('draft.' + ballot)
+export const keepMarks = (ballot: string, marks: Mark[]): void => writeStored('draft.' + ballot, marks)
 export const forgetBallotDraft = (ballot: string): void => removeStored('draft.' + ballot)
 
 /** readDraft finds what was filled in so far; of an anonymous survey only this phone knows. */

@@ -1,6 +1,7 @@
 // Pictures that go up while somebody speaks or types.
 import { computed, ref } from 'vue'
 import { call, Refused, sendFile, Unanswered } from '../api/call'
+import { showFailure } from '../platform/failure'
 import { openDocument, takePictures } from '../platform/media'
 
 export interface Picture {
@@ -17,6 +18,7 @@ export async function sendUp(p: Picture): Promise<void> {
   } catch (e) {
     if (!(e instanceof Refused || e instanceof Unanswered)) throw e
     p.failed = true
+    if (e instanceof Refused) showFailure('没有传上去', e.message)
   }
 }
 
@@ -38,6 +40,11 @@ export function usePictures(most: number) {
 
 /** openPaper shows a document of the API, such as an agreement. */
 export async function openPaper(path: string): Promise<void> {
-  const { items } = await call('post', '/api/v1/file-links', { body: { paths: [path] } })
-  openDocument(items[0].url)
+  try {
+    const { items } = await call('post', '/api/v1/file-links', { body: { paths: [path] } })
+    openDocument(items[0].url)
+  } catch (e) {
+    if (!(e instanceof Refused || e instanceof Unanswered)) throw e
+    showFailure('文件没有下载下来', `${e.message}。请过一会儿再点一次。`)
+  }
 }

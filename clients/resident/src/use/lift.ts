@@ -1,20 +1,37 @@
-// A lift's variant and what one's home pays under it: the same for its three screens.
-import { onLoad } from '@dcloudio/uni-app'
+// A lift's variant, what one's home pays under it, and one's pledges: the same for all its screens.
 import { computed, ref } from 'vue'
 import { call } from '../api/call'
+import { onPageLoad, type PageParams } from '../platform/params'
 import { useQuery } from './query'
 
-export function useLift() {
+/** useShare reads the page's `id` as a variant, and its `home` as one of several homes in the stairwell. */
+export function useShare() {
   const id = ref('')
-  const plan = useQuery(() => 'lift.' + id.value, () => call('get', '/api/v1/lift-plans/{id}', { path: { id: id.value } }))
-  const mine = useQuery(() => 'share.' + id.value, () =>
-    call('get', '/api/v1/lift-plans/{id}/my-share', { path: { id: id.value } }),
+  const home = ref<string>()
+  const { data, failed, show } = useQuery(() => `share.${id.value}.${home.value ?? ''}`, () =>
+    call('get', '/api/v1/lift-plans/{id}/my-share', { path: { id: id.value }, query: { property_id: home.value } }),
   )
-  onLoad((q) => {
-    id.value = q?.id ?? ''
+  function readParams(q: PageParams) {
+    id.value = q.id ?? ''
+    home.value = q.home
+  }
+  return { id, params: computed(() => ({ id: id.value, home: home.value })), mine: data, failed, show, readParams }
+}
+
+export function useLift() {
+  const share = useShare()
+  const { id, params, mine } = share
+  const plan = useQuery(() => 'lift.' + id.value, () => call('get', '/api/v1/lift-plans/{id}', { path: { id: id.value } }))
+  onPageLoad((q) => {
+    share.readParams(q)
     show()
   })
-  const show = () => Promise.all([plan.show(), mine.show()])
-  const failed = computed(() => plan.failed.value ?? mine.failed.value)
-  return { id, plan: plan.data, mine: mine.data, failed, show }
+  const show = () => Promise.all([plan.show(), share.show()])
+  const failed = computed(() => plan.failed.value ?? share.failed.value)
+  return { id, params, plan: plan.data, mine, failed, show }
+}
+
+export function usePledges() {
+  const query = useQuery(() => 'pledges', () => call('get', '/api/v1/pledges', { query: { page_size: 200 } }))
+  return { ...query, all: computed(() => query.data.value?.items ?? []) }
 }

@@ -1,5 +1,6 @@
 // A report while it is made: over several screens, until it is handed in.
 import { reactive, ref, watch } from 'vue'
+import { explainFailure, type Failure } from '../platform/failure'
 import { record, type Recorder } from '../platform/media'
 import { readStored, removeStored, writeStored } from '../platform/store'
 import { sendUp, usePictures, type Picture } from './files'
@@ -14,18 +15,22 @@ export const voice = ref<Picture>()
 export const recording = ref(false)
 export const voiceTrouble = ref('')
 let recorder: Recorder | undefined
+let starting = false
 
 /** speak begins a recording with the first tap and ends it with the second; then it goes up. */
 export async function speak(): Promise<void> {
+  if (starting) return
   voiceTrouble.value = ''
   try {
     if (!recorder) {
-      recorder = await record()
+      starting = true
+      recorder = await record().finally(() => (starting = false))
       recording.value = true
       return
     }
     voice.value = { path: await recorder.stop() }
-  } catch {
+  } catch (failure) {
+    explainFailure(failure as Failure, '麦克风', '打字也行。')
     voiceTrouble.value = '手机不让录音，打字也行'
   }
   recorder = undefined

@@ -1,7 +1,7 @@
 // One thing that a page hands in, from the tap to the answer, whatever the line does.
 import { computed, onUnmounted, ref, watch } from 'vue'
 import { Refused, Unanswered, type Ask, type Op, type Verb, type With } from '../api/call'
-import { answers, findWaiting, sendAgain, write } from '../api/write'
+import { answers, findWaiting, lost, noNetwork, sendAgain, write } from '../api/write'
 
 const slowAfter = 10_000 // milliseconds
 
@@ -15,7 +15,6 @@ export function useWrite<Answer = unknown>(name: () => string, done: (answer: An
   const running = ref(false)
   const slow = ref(false)
   const refused = ref('')
-  const noNetwork = ref(true)
   const waits = computed(() => findWaiting(name()))
   const held = computed(() => (running.value ? undefined : waits.value))
 
@@ -28,8 +27,7 @@ export function useWrite<Answer = unknown>(name: () => string, done: (answer: An
       await work()
     } catch (e) {
       if (e instanceof Refused) refused.value = e.message
-      else if (e instanceof Unanswered) noNetwork.value = e.network
-      else throw e
+      else if (!(e instanceof Unanswered)) throw e
     } finally {
       clearTimeout(timer)
       running.value = slow.value = false
@@ -50,5 +48,7 @@ export function useWrite<Answer = unknown>(name: () => string, done: (answer: An
     if (before && !now && answers.has(before.name)) done(answers.get(before.name) as Answer)
   })
   onUnmounted(stop)
+  // What went up by itself and was refused is explained on the page that is open, too.
+  onUnmounted(watch(() => lost.value.find((l) => l.name === name())?.why, (why) => why && (refused.value = why)))
   return { running, slow, refused, noNetwork, held, submit, again }
 }

@@ -1,6 +1,6 @@
 // Reports in plain words: how far they are, and what to do in danger.
 import type { Schema } from '../api/call'
-import { endDay } from './dates'
+import { dated, endDay } from './dates'
 
 export type Case = Schema['OpenedCase']
 
@@ -46,6 +46,16 @@ export function eventsOf(c: Case): Event[] {
       return words ? { at: s.at, words, ...(speaks.includes(s.step) ? { by: s.department || c.department.name, said: [s.detail, s.text].filter(Boolean).join('。') } : {}) } : []
     })
     .reverse()
+}
+
+/** picturesOf are the office's pictures, the newest first, then one's own; a recording is none. */
+export function picturesOf(c: Case): { path: string; caption: string }[] {
+  const own = c.files.filter((f) => !f.media_type.startsWith('audio/')).map((f) => [f.id, '您拍的'])
+  const ofSteps = c.steps.filter((s) => s.step !== 'file').reverse().flatMap((s) =>
+    s.file_ids.map((id) => [id, `${s.by === 'resident' ? '您' : s.department || c.department.name}${dated(s.at)}发的`]),
+  )
+  return [...ofSteps, ...own.filter(([id]) => !ofSteps.some(([other]) => other === id))]
+    .map(([id, caption]) => ({ path: `/api/v1/complaints/${c.id}/files/${id}`, caption }))
 }
 
 /** ownRatingOf is what somebody said of the answer to a neighbour's case, which stands in no step. */

@@ -74,3 +74,15 @@ export function until(at: string, now = Date.now()): string {
   const rest = left(at, now)
   return rest.startsWith('还有') ? `${endDay(at)}截止，${rest}` : rest
 }
+
+/** dated is 12月29日, and 2025年12月29日 in any other year than this one. */
+export function dated(at: string | number, now = Date.now()): string {
+  const year = there(at).getUTCFullYear()
+  return (year === there(now).getUTCFullYear() ? '' : `${year}年`) + day(at)
+}
+
+/** dayOfWeek is 12月29日（星期二）. */
+export const dayOfWeek = (at: string | number): string => `${dated(at)}（星期${week[there(at).getUTCDay()]}）`
+
+/** daysAhead is 0 for today, 1 for tomorrow and negative for the past. */
+export const daysAhead = (at: string | number, now = Date.now()): number => dayNumber(at) - dayNumber(now)

@@ -7,7 +7,9 @@ export interface Floor {
   doors: Door[]
 }
 
-const byNumber = (a: string, b: string) => a.localeCompare(b, 'zh-CN', { numeric: true })
+// 2栋 comes before 10栋 also where WeChat has no Intl, and localeCompare ignores its options.
+const padded = (label: string) => label.replace(/\d+/g, (n) => n.padStart(8, '0'))
+const byNumber = (a: string, b: string) => padded(a).localeCompare(padded(b), 'zh-CN')
 
 /** stairsOf are the stairwells with dwellings, under their buildings. */
 export function stairsOf(units: { building: string; unit: string; homes: number }[]): { building: string; units: string[] }[] {

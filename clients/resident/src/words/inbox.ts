@@ -1,5 +1,6 @@
 // Messages as rows: one for each thing, with its newest message.
 import type { Schema } from '../api/call'
+import { inWechatBrowser } from '../platform/login'
 
 export type Message = Schema['MessageBody']
 export interface Row {
@@ -11,9 +12,9 @@ export interface Row {
 
 const pages: Record<string, string> = {
   motion: 'motion/detail', notice: 'notice/detail', survey: 'survey/fill', complaint: 'report/case', lift_plan: 'lift/share', pledge: 'lift/pay',
-  binding: 'me/index', grant: 'help/ask',
+  work_day: 'home/index', unit: 'lift/wish', binding: 'me/index', grant: inWechatBrowser ? 'home/index' : 'help/ask',
 }
-const pagesOfKind: Record<string, string> = { ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll' }
+const pagesOfKind: Record<string, string> = { ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
 
 /** rowsOf shows messages by their first lines; the server keeps one for each thing. */
 export function rowsOf(messages: Message[]): Row[] {

@@ -23,4 +23,5 @@ export function linesOf(plan: Plan, mine: string): Line[] {
   })
 }
 
-export const homesIn = (plan: Plan): number => plan.shares.filter((s) => s.joins).length
+/** homesIn counts the homes that pay; the server judges conditions and signatures by them. */
+export const homesIn = (plan: Plan): number => plan.shares.filter((s) => s.share_fen > 0).length

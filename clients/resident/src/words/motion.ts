@@ -3,6 +3,7 @@ import type { Schema } from '../api/call'
 import { area } from './amounts'
 import { day, endDay, endMoment } from './dates'
 import type { Answers, Question } from './form'
+import { sayHold } from './hold'
 
 export type Motion = Schema['ResidentMotionBody']
 export type PublicMotion = Schema['PublicMotionBody']
@@ -53,10 +54,12 @@ export function stateOf(m: Motion | PublicMotion): { head: string; line: string 
     case 'cancelled':
       return { head: '这次投票取消了', line: m.cancelled?.reason ?? '' }
     case 'counting':
+      if (m.hold) return { head: '投票截止了，结果要晚些出来', line: closed + sayHold(m.hold, false) }
       return { head: '投票已经截止了', line: `${closed}正在数票，最晚${endDay(m.count_until)}有结果。` }
   }
-  const outcomes = { passed: '投票通过了', not_passed: '投票没有通过', undetermined: '投票的结果还定不下来' }
-  return { head: m.outcome ? outcomes[m.outcome] : '投票已经截止了', line: closed }
+  const outcomes: Record<string, string> = { passed: '投票通过了', not_passed: '投票没有通过', undetermined: '投票的结果还定不下来' }
+  const yesOrNo = (m.method ?? 'yes_no') === 'yes_no'
+  return { head: m.outcome ? (yesOrNo && outcomes[m.outcome]) || '投票的结果出来了' : '投票已经截止了', line: closed }
 }
 
 const choiceCode = '.choice'

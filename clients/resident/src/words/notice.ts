@@ -1,6 +1,7 @@
 // A notice in short, and how an objection stands.
 import type { Schema } from '../api/call'
 import { period } from './dates'
+import { paragraphsOf } from './markdown'
 import { plain } from './plain'
 
 export type Notice = Schema['ResidentShownNotice']
@@ -14,13 +15,33 @@ const plainer: Record<string, string> = {
 }
 const longest = 60 // characters of a fact that is read at a glance
 
-/** factsOf are the lines of a notice that say one thing each, such as 地点：社区党群服务中心二楼. */
-export function factsOf({ body, from, until }: Pick<Notice, 'body' | 'from' | 'until'>): Fact[] {
-  return body.split('\n').flatMap((line) => {
-    const [, name, value] = /^[-*\s]*([^：\s]{2,6})：(.+)$/.exec(line) ?? []
-    if (name === '时间' && from) return { name: plainer[name], value: period(from, until) }
-    return plainer[name] && value.length <= longest ? [{ name: plainer[name], value: plain(value) }] : []
-  })
+/** Section is a run of facts, such as 地点：社区党群服务中心二楼, or else one paragraph. */
+export interface Section {
+  facts: Fact[]
+  words: string
+  head: boolean
+}
+
+/** sectionsOf is the whole text of a notice in its order: no line is left out. */
+export function sectionsOf(notice: Pick<Notice, 'body' | 'from' | 'until'>): Section[] {
+  const sections: Section[] = []
+  for (const { words, head } of paragraphsOf(notice.body)) {
+    const fact = head ? undefined : factOf(words, notice)
+    const last = sections[sections.length - 1]
+    if (!fact) sections.push({ facts: [], words, head })
+    else if (last?.facts.length) last.facts.push(fact)
+    else sections.push({ facts: [fact], words: '', head })
+  }
+  return sections
+}
+
+const meetingTime = /^\d{4}年\d+月\d+日 [\d:]+ 至 [\d年月日: ]+$/ // as the server writes it
+
+function factOf(line: string, { from, until }: Pick<Notice, 'from' | 'until'>): Fact | undefined {
+  const [, name, value] = /^[-*·•\s]*([^：\s]{2,6})：(.+)$/.exec(line) ?? []
+  if (!plainer[name] || value.length > longest) return undefined
+  if (name !== '时间') return { name: plainer[name], value: plain(value) }
+  return { name: plainer[name], value: from && meetingTime.test(value) ? period(from, until) : value }
 }
 
 const stands: Record<string, string> = {

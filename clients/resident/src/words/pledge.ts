@@ -1,22 +1,27 @@
 // What a home has promised to pay, and how it pays.
 import type { Schema } from '../api/call'
 import { yuan } from './amounts'
-import { day } from './dates'
+import { dated } from './dates'
 
 export type Pledge = Schema['PledgeBody']
 
-/** pledgeFor finds the one that stands, by its own id or by what it is for; else the last whose money went back. */
-export function pledgeFor(pledges: Pledge[], id: string): Pledge | undefined {
-  const found = pledges.filter((p) => (p.id === id || p.purpose.id === id) && !['withdrawn', 'lapsed'].includes(p.status))
-  return found.find((p) => p.status !== 'refunded') ?? found.slice(-1)[0]
+export const isEnded = (p: Pledge): boolean => ['withdrawn', 'lapsed', 'refunded'].includes(p.status)
+
+/** pledgeFor finds a home's pledge to a lift that stands; else the last whose money went back, or has to. */
+export function pledgeFor(pledges: Pledge[], plan: string, home?: string): Pledge | undefined {
+  const found = pledges.filter((p) => p.purpose.id === plan && p.contributor.property_id === home)
+  return found.find((p) => !isEnded(p)) ?? found.filter((p) => p.received_fen).slice(-1)[0]
 }
 
 /** paid is what came in and did not go back. */
-const paid = (p: Pledge) => p.received_fen - p.refunded_fen
+export const paid = (p: Pledge): number => p.received_fen - p.refunded_fen
+
+export const stillToPay = (p: Pledge): number => (isEnded(p) ? 0 : p.to_come_fen)
 
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.status === 'refunded') return `${yuan(p.refunded_fen)}退给您了`
+  if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (paid(p) ? `，${yuan(paid(p))}要退给您` : '，不用出了')
   if (paid(p) >= p.amount_fen) return `${yuan(p.amount_fen)}收到了`
   if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
   return signed ? `签好了，您家出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
@@ -25,9 +30,11 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
 /** factsOfPayment are to whom, into which account and by when one pays, and what came. */
 export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
   if (p.status === 'refunded') return [{ name: '已经退还', value: yuan(p.refunded_fen) }]
+  if (isEnded(p)) return []
   const came = { name: '已经收到', value: yuan(paid(p)) }
   if (paid(p) >= p.amount_fen) return [came]
-  const due = { name: '什么时候交', value: p.due_on ? day(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时会通知您' }
+  if (p.sources.every((s) => s.source === 'in_kind')) return [{ name: '怎么出', value: '出工、出物，请找社区商量' }, came]
+  const due = { name: '什么时候交', value: p.due_on ? dated(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时会通知您' }
   const remark = { name: '转账时写上', value: p.remit_code }
   if (!p.pay_to) return p.due_on ? [due, remark, came] : [due, came]
   return [

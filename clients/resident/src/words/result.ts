@@ -5,6 +5,14 @@ interface Measure {
   heads: number
   area_m2: number
 }
+export interface OptionCount extends Measure {
+  code: string
+  label: string
+  standing: 'elected' | 'alternate' | 'tied' | 'not_elected'
+  rank: number
+  withdrawn?: boolean
+  by_lot?: boolean
+}
 /** Tally is what the page needs of GET /motions/{id}/tally; before the seal most of it is null. */
 export interface Tally {
   status: string
@@ -14,7 +22,10 @@ export interface Tally {
   agree: Measure | null
   oppose: Measure | null
   abstain: Measure | null
-  outcome: 'passed' | 'not_passed' | 'undetermined' | null
+  outcome: 'passed' | 'partly_passed' | 'partly_elected' | 'not_passed' | 'undetermined' | null
+  options?: OptionCount[] | null
+  open_seats?: number | null
+  motions?: Tally[] | null // of an assembly's questions, in their order
   quorum_met: boolean
   approved: boolean | null
   shortfall: Record<'quorum_heads' | 'quorum_area_m2' | 'approval_heads' | 'approval_area_m2', number> | null
@@ -41,7 +52,8 @@ export const stampOf = (t: Tally): string =>
 
 /** stagesOf are the two questions of the law: did enough take part, did enough of those agree. */
 export function stagesOf(t: Tally): Stage[] {
-  if (!t.agree || !t.shortfall) return []
+  if (!t.shortfall) return []
+  const agree = t.agree ?? { heads: 0, area_m2: 0 }
   const households = t.rule.code === 'willingness'
   const who = households ? '户' : '位'
   const measures = households ? '户数要' : '人数、面积都要'
@@ -63,13 +75,13 @@ export function stagesOf(t: Tally): Stage[] {
       title: (t.rule.agree_base === 'roll' ? '所有住户里' : '投票的人里') + '，同意的' + (t.approved ? (t.rule.approval_strict ? '过半了' : '够了') : '不够'),
       rule: t.rule.approval,
       bars: [
-        bar(t.agree.heads, base.heads, t.shortfall.approval_heads, who, '同意'),
-        bar(t.agree.area_m2, base.area_m2, t.shortfall.approval_area_m2, '平方米', '同意'),
+        bar(agree.heads, base.heads, t.shortfall.approval_heads, who, '同意'),
+        bar(agree.area_m2, base.area_m2, t.shortfall.approval_area_m2, '平方米', '同意'),
       ],
       good,
     },
   ]
-  return stages.slice(0, t.quorum_met ? 2 : 1).map((s) => ({
+  return stages.slice(0, t.quorum_met && t.agree && !t.options?.length ? 2 : 1).map((s) => ({
     title: s.title,
     note: `${measures}过黑线（${fraction(s.rule)}）`,
     bars: s.bars.slice(0, households ? 1 : 2).map((b) => ({

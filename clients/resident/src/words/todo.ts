@@ -1,6 +1,8 @@
 // What waits for somebody, in the words of the home screen, and where it is done.
 import type { Schema } from '../api/call'
-import { endDay, until } from './dates'
+import { yuan } from './amounts'
+import { dated, daysAhead, endDay, until } from './dates'
+import { isOn, sayWhen } from './works'
 
 export type Todo = Schema['ResidentTaskBody']
 export interface Said {
@@ -25,3 +27,67 @@ const says: Record<string, (t: Todo) => Said> = {
 const sayOther = (t: Todo): Said => ({ head: t.title, line: '看看消息里怎么说', button: '看消息', page: 'inbox/index' })
 
 export const sayTodo = (t: Todo): Said => (says[t.do] ?? sayOther)(t)
+
+type Overview = Schema['ResidentHomeBody']
+type Home = Overview['homes'][number]
+
+/** Way is a row or a card of the home screen, and the page to which it leads. */
+export interface Way extends Said {
+  key: string
+  params: Record<string, string>
+}
+
+export const wayOf = (t: Todo): Way => ({ ...sayTodo(t), key: t.do + t.id, params: { id: t.id } })
+
+/** planOf is the variant that the owners vote on; until then the first. */
+const planOf = (h: Home) => h.lift_plans.filter((p) => p.voted).slice(-1)[0] ?? h.lift_plans.slice(0, 1)[0]
+
+/** listLiftWays leads, for each stairwell, to its lift's progress or, without a plan, to saying that one wants one. */
+export function listLiftWays(homes: Home[]): Way[] {
+  const stairwells = homes.filter((h, i) => h.unit_id && homes.findIndex((o) => o.unit_id === h.unit_id) === i)
+  return stairwells.map((h) => {
+    const [plan, where] = [planOf(h), stairwells.length > 1 ? `${h.building}${h.unit}，` : '']
+    const way = { key: h.unit_id, button: '', params: { id: plan?.id ?? h.unit_id } }
+    return plan
+      ? { ...way, head: '我们单元的电梯', line: where + '办到哪一步了', page: 'lift/steps' }
+      : { ...way, head: '想装电梯吗？', line: where + '说说您家的想法', page: 'lift/wish' }
+  })
+}
+
+function listLiftTasks(h: Home): Way[] {
+  const plan = planOf(h)
+  if (!plan) return []
+  const way = (id: string, page: string) => ({ key: page + id + h.id, page, params: { id, home: h.property_id } })
+  return [
+    ...h.lift_plans.filter((p) => p.asks_consent && (p === plan || !plan.voted))
+      .map((p) => ({ ...way(p.id, 'lift/consent'), head: '电梯要占用您家的地方', line: `${p.title}，等您回话`, button: '去回话' })),
+    { ...way(plan.id, 'lift/share'), head: '加装电梯，您家出多少', line: `${h.label}，${plan.title}`, button: '' },
+  ]
+}
+
+function paymentWay(p: Overview['payments'][number]): Way {
+  const due = daysAhead(p.due_on) < 0 ? `${dated(p.due_on)}已经到期` : `${dated(p.due_on)}前交`
+  const head = `${p.purpose.type === 'lift' ? '装电梯' : '小区改造'}，还要交${yuan(p.to_come_fen)}`
+  return { key: p.pledge_id, head, line: `${p.label}，${due}`, button: '看怎么交钱', page: 'lift/pay', params: { id: p.pledge_id } }
+}
+
+/**
+ * listWaiting is all that waits, the most pressing first: today's outage until it ends, what is urgent, votes,
+ * payments, then what ends first. What has no button only informs. An answer stored by an older program lacks lists.
+ */
+export function listWaiting({ homes, disruptions = [], payments = [], scrutinies = [] }: Overview, todos: Todo[]): Way[] {
+  const outages = disruptions.filter((d) => d.kind === 'outage' && isOn(d, 0))
+  const tasks = todos.filter((t) => !outages.some((d) => d.notice_id === t.id))
+  const pressing = tasks.filter((t) => t.urgent || t.do === 'vote' || t.do === 'help_vote')
+  return [
+    ...outages.map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), button: '看通知', page: 'notice/detail', params: { id: d.notice_id } })),
+    ...pressing.map(wayOf),
+    ...payments.map(paymentWay),
+    ...scrutinies.filter((s) => s.papers).map((s) => ({
+      key: 'papers' + s.motion_id, head: `${s.papers}张纸质票等您核对`, line: `您是监票人，${endDay(s.count_until)}前核对`,
+      button: '去核对', page: 'scrutiny/papers', params: { id: s.motion_id },
+    })),
+    ...tasks.filter((t) => !pressing.includes(t)).map(wayOf),
+    ...homes.flatMap(listLiftTasks),
+  ]
+}

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 // Finding one's home, second step: the door.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
+import { askForNews, learnNews } from '../../platform/news'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { floorsOf, type Door } from '../../words/homes'
 
@@ -20,13 +21,21 @@ const { data, failed, show } = useQuery(
 )
 const floors = computed(() => floorsOf(data.value?.items ?? []))
 
-onLoad((q) => {
-  place.value = { estate: q?.estate ?? '', building: q?.building ?? '', unit: q?.unit ?? '' }
-  motion.value = q?.motion
+onPageLoad((q) => {
+  place.value = { estate: q.estate ?? '', building: q.building ?? '', unit: q.unit ?? '' }
+  motion.value = q.motion
   show()
+  learnNews()
 })
-const choose = (d: Door) =>
-  go('bind/name', { home: d.id, label: d.building + d.unit + d.room, motion: motion.value })
+let asking = false
+/** choose asks for messages here: the next tap opens WeChat's panel for the phone number, and cannot open two. */
+async function choose(d: Door) {
+  if (asking) return
+  asking = true
+  const panel = await askForNews('binding')
+  asking = false
+  go('bind/name', { home: d.id, label: d.building + d.unit + d.room, motion: motion.value, asked: panel ? '1' : '' })
+}
 </script>
 <template>
   <Opening v-if="!data" title="找到您家" :failed="failed" @again="show" />
@@ -35,7 +44,7 @@ const choose = (d: Door) =>
     <view v-for="f in floors" :key="f.floor" class="stairs">
       <view>{{ f.floor }}</view>
       <view class="tiles">
-        <button v-for="d in f.doors" :key="d.id" class="tile" @click="choose(d)">{{ d.room }}</button>
+        <button v-for="d in f.doors" :key="d.id" class="tile" data-eventsync="true" @click="choose(d)">{{ d.room }}</button>
       </view>
     </view>
   </Screen>

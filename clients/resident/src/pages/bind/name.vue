@@ -1,14 +1,16 @@
 <script setup lang="ts">
 // Finding one's home, third step: whose it is. By WeChat's phone number one types nothing.
-import { onLoad } from '@dcloudio/uni-app'
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { call, type Schema } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import { inWechatBrowser } from '../../platform/login'
 import ChoiceButton from '../../parts/Choice.vue'
 import PhoneButton from '../../platform/PhoneButton.vue'
 import { go, goHome, replaceBy } from '../../platform/navigate'
+import { askForNews, learnNews } from '../../platform/news'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { phrases } from '../../words/plain'
@@ -22,20 +24,38 @@ const relations: { relation: Relation; label: string; note: string }[] = [
 const home = ref({ id: '', label: '' })
 const motion = ref<string>()
 const relation = ref<Relation>('owner')
-const asks = ref<'phone' | 'words' | 'relation' | 'pending'>('phone')
+const asks = ref<'phone' | 'words' | 'relation' | 'pending'>(inWechatBrowser ? 'words' : 'phone')
 const name = ref('')
 const because = ref<Schema['ResidentTieBody']['pending_because']>()
 const last6 = ref('')
-const privacy = useQuery(() => 'privacy', () => call('get', '/api/v1/public/privacy', {}))
+const noPhone = ref('')
+let asked = false // for messages
+const privacy = useQuery(() => 'privacy.' + home.value.id, () => call('get', '/api/v1/public/privacy', { query: { property_id: home.value.id } }))
 const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['ResidentTieBody']>(() => 'binding.' + home.value.id, matched)
 const question = computed(() => `您是${home.value.label}的${relation.value === 'owner' ? '房主' : relation.value === 'tenant' ? '租客' : '家里人'}吗？`)
 const filled = computed(() => name.value.trim() && (relation.value !== 'owner' || /^[0-9]{5}[0-9Xx]$/.test(last6.value)))
 
-onLoad((q) => {
-  home.value = { id: q?.home ?? '', label: q?.label ?? '' }
-  motion.value = q?.motion
+onPageLoad((q) => {
+  home.value = { id: q.home ?? '', label: q.label ?? '' }
+  motion.value = q.motion
+  asked = !!q.asked
   privacy.show()
+  learnNews()
 })
+
+function matchTyped() {
+  if (!filled.value || running.value) return
+  if (!asked) askForNews('binding')
+  asked = true
+  noPhone.value = ''
+  match(last6.value ? { id_last6: last6.value } : {})
+}
+/** typeInstead asks for name and six digits when WeChat gives no phone number. */
+function typeInstead(why: string) {
+  noPhone.value = why + '，请填姓名和号码'
+  asks.value = 'words'
+}
+watch(refused, (why) => why && (asks.value = 'words'))
 
 function match(how: { phone_code?: string; id_last6?: string }) {
   const body = {
@@ -50,12 +70,12 @@ function match(how: { phone_code?: string; id_last6?: string }) {
 function matched(tie: Schema['ResidentTieBody']) {
   because.value = tie.pending_because ?? 'community'
   if (tie.status !== 'verified') asks.value = 'pending'
-  else if (motion.value) replaceBy('motion/detail', { id: motion.value })
+  else if (motion.value) replaceBy('motion/detail', { id: motion.value, introduced: '1' })
   else goHome()
 }
 function become(r: Relation) {
   relation.value = r
-  asks.value = r === 'owner' ? 'phone' : 'words'
+  asks.value = r === 'owner' && !inWechatBrowser ? 'phone' : 'words'
 }
 </script>
 <template>
@@ -86,7 +106,7 @@ function become(r: Relation) {
     <view class="ask">您是这家的什么人？</view>
     <ChoiceButton v-for="r in relations" :key="r.relation" :label="r.label" :note="r.note" @choose="become(r.relation)" />
   </Screen>
-  <Screen v-else title="找到您家" who="第3步，共3步" :aloud="[question, '只用来核对您是房主']">
+  <Screen v-else title="找到您家" who="第3步，共3步" :step="asks" :aloud="[question, '只用来核对您是房主']">
     <view class="ask">{{ phrases(question) }}</view>
     <template v-if="asks === 'words'">
       <view class="field">
@@ -99,11 +119,11 @@ function become(r: Relation) {
       </view>
     </template>
     <view class="lead">{{ relation === 'owner' ? '只用来核对您是房主，核对完就删掉。' : '社区核实以后，会告诉您。' }}</view>
-    <button class="more" @click="go('text/privacy')">看《个人信息保护告知》 ›</button>
+    <button class="more" @click="go('text/privacy', { home: home.id })">看《个人信息保护告知》 ›</button>
     <button class="more" @click="asks = 'relation'">{{ relation === 'owner' ? '我是家人或租客 ›' : '我是房主 ›' }}</button>
     <template #foot>
-      <view v-if="refused" class="say now">{{ refused }}</view>
-      <button v-if="asks === 'words'" :class="['do', filled && !running ? '' : 'off']" @click="filled && match(last6 ? { id_last6: last6 } : {})">
+      <view v-if="noPhone || refused" class="say now">{{ noPhone || refused }}</view>
+      <button v-if="asks === 'words'" :class="['do', filled && !running ? '' : 'off']" data-eventsync="true" @click="matchTyped">
         {{ running ? '正在核对' : '同意告知，核对' }}
       </button>
       <PhoneButton
@@ -111,7 +131,8 @@ function become(r: Relation) {
         :calm="asks === 'words'"
         :off="running"
         :label="asks === 'words' ? '不填号码，用微信手机号' : '同意告知，用微信手机号'"
-        @code="(c: string) => match({ phone_code: c })"
+        @code="(c: string) => ((noPhone = ''), match({ phone_code: c }))"
+        @failed="typeInstead"
       />
       <button v-if="asks === 'phone'" class="do calm" @click="asks = 'words'">我来填姓名和号码</button>
     </template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 // Finding one's home, first step: the stairwell.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { stairsOf } from '../../words/homes'
 
@@ -20,9 +20,9 @@ const stairs = computed(() => stairsOf(units.data.value?.items ?? []))
 const list = computed(() => (estate.value ? units : estates))
 const name = ref('')
 
-onLoad((q) => {
-  motion.value = q?.motion
-  if (q?.estate) choose(q.estate, q.name ?? '')
+onPageLoad((q) => {
+  motion.value = q.motion
+  if (q.estate) choose(q.estate, q.name ?? '')
   else estates.show()
 })
 function choose(id: string, called: string) {

@@ -1,34 +1,46 @@
 <script setup lang="ts">
 // Where a scanned code leads: what is asked there, and until when.
-import { onLoad, onShareAppMessage } from '@dcloudio/uni-app'
+import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, Refused, Unanswered, type Schema } from '../../api/call'
+import AgendaList from '../../ballot/AgendaList.vue'
+import { hasOptions, isAssembly, sayAssembly, sayRule } from '../../ballot/marks'
+import HoldNote from '../../parts/HoldNote.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import SponsorLine from '../../parts/SponsorLine.vue'
 import { address, go, goHome, replaceBy } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
+import { shareCard } from '../../platform/share'
 import { keepSeen, readSeen, useQuery } from '../../use/query'
 import { endDayOfWeek, left } from '../../words/dates'
-import { stateOf, type Motion } from '../../words/motion'
+import { isToCast, stateOf, type Motion } from '../../words/motion'
 import { phrases, plain, shortTitle } from '../../words/plain'
 
 const scene = ref('')
 const known = ref(false) // whether one may vote already is known
 const neighbour = ref(false) // one lives there, and others vote
+const stranger = ref(false) // to the place of a notice or survey
 const waits = readSeen<Schema['ResidentHomeBody']>('home')?.homes.some((h) => h.status === 'pending')
 const { data: place, failed, show } = useQuery(
   () => 'code.' + scene.value,
   () => call('get', '/api/v1/public/codes/{scene}', { path: { scene: scene.value } }),
 )
-const vote = computed(() => place.value?.motions.find((m) => place.value!.type !== 'motion' || m.id === place.value!.id))
+const vote = computed(() => {
+  const { type = '', id, motions = [] } = place.value ?? {}
+  return ['notice', 'survey', 'meeting'].includes(type) ? undefined : motions.find((m) => type !== 'motion' || m.id === id)
+})
 const asked = computed(() => vote.value?.id ?? (place.value?.type === 'motion' ? place.value.id : ''))
 const motion = useQuery(
   () => 'public.' + asked.value,
   () => call('get', '/api/v1/public/motions/{id}', { path: { id: asked.value } }),
 )
+const assembly = computed(() => (motion.data.value && isAssembly(motion.data.value) ? motion.data.value : undefined))
+const headline = computed(() => (assembly.value ? sayAssembly(assembly.value) : (vote.value?.question ?? '')))
 const state = computed(() => motion.data.value && stateOf(motion.data.value))
 
-onLoad((q) => {
-  scene.value = decodeURIComponent(q?.scene ?? '')
+onPageLoad((q) => {
+  scene.value = q.scene ?? ''
   open()
 })
 
@@ -36,13 +48,25 @@ async function open() {
   await show()
   if (!place.value) return
   const { type, id } = place.value
-  if (type === 'survey') return replaceBy('survey/fill', { id })
-  if (type === 'notice') return replaceBy('notice/detail', { id })
+  if (type === 'survey') return openIfInvited('survey/fill', 'survey', call('get', '/api/v1/surveys/{id}', { path: { id } }))
+  if (type === 'notice') return openIfInvited('notice/detail', 'notice', call('get', '/api/v1/notices/{id}', { path: { id } }))
   if (type === 'meeting') return replaceBy('meeting/sign', { scene: scene.value })
   if (!asked.value) return goHome()
   if (await openOwn(asked.value)) return
   known.value = true
   await motion.show()
+}
+
+/** openIfInvited opens a notice or survey, unless it is only for those who have found their home there. */
+async function openIfInvited(page: string, kind: string, load: Promise<unknown>) {
+  const { id } = place.value!
+  try {
+    keepSeen(`${kind}.${id}`, await load)
+  } catch (e) {
+    if (e instanceof Refused) return void (stranger.value = true)
+    if (!(e instanceof Unanswered)) throw e
+  }
+  replaceBy(page, { id })
 }
 
 /** openOwn leads whoever may vote straight to the question. */
@@ -58,16 +82,19 @@ async function openOwn(id: string): Promise<boolean> {
   }
   const seen = readSeen<Motion>(name)
   if (!seen?.my_ballots.length && !seen?.why_not) return false
-  replaceBy('motion/detail', { id })
+  // A stairwell's code may stand for several votes: the home screen shows which of them still waits.
+  const several = place.value!.type !== 'motion' && place.value!.motions.length > 1
+  if (several && !seen.my_ballots.some(isToCast)) goHome()
+  else replaceBy('motion/detail', { id })
   return true
 }
 
 /** find leads to one's home; a stairwell's code spares the first step. */
 function find() {
   const { estate_id: estate, estate: name, building, unit } = place.value!.at
-  go(unit ? 'bind/door' : 'bind/stair', { estate, name, building, unit, motion: vote.value!.id })
+  go(unit ? 'bind/door' : 'bind/stair', { estate, name, building, unit, motion: stranger.value ? undefined : vote.value!.id })
 }
-onShareAppMessage(() => ({ title: vote.value?.question ?? '', path: address('door/index', { scene: scene.value }) }))
+onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene: scene.value })))
 </script>
 <template>
   <Screen
@@ -75,21 +102,34 @@ onShareAppMessage(() => ({ title: vote.value?.question ?? '', path: address('doo
     title="共缔"
     first
     :who="(motion.data.value?.convener ?? place.community) + '，请业主投票'"
-    :aloud="[vote.question, motion.data.value?.summary ?? '', '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
+    :aloud="[headline, motion.data.value?.summary ?? '', '不用手机也能投', endDayOfWeek(vote.closes_at) + '截止', neighbour ? '' : '去投票']"
   >
-    <view class="ask">{{ phrases(vote.question) }}</view>
+    <view class="ask">{{ phrases(headline) }}</view>
+    <HoldNote :hold="motion.data.value?.hold" open />
     <view v-if="motion.data.value?.summary" class="lead plain">{{ plain(motion.data.value.summary) }}</view>
-    <button class="more" @click="go('text/index', { motion: vote.id })">看方案全文 ›</button>
+    <AgendaList v-if="assembly" :vote="assembly" />
+    <view v-if="motion.data.value && hasOptions(motion.data.value)" class="lead plain">{{ sayRule(motion.data.value) }}</view>
+    <button class="more" @click="go('text/index', { motion: vote.id })">看{{ assembly ? '通知' : '方案' }}全文 ›</button>
     <view class="paper">
       <view class="strong">不用手机也能投</view>
       <view class="small">到社区领一张纸质票，填好签名交回，一样算数。</view>
       <view v-if="place.at.telephone" class="small">社区电话 {{ place.at.telephone }}</view>
     </view>
+    <SponsorLine :site="place.site" />
     <template #foot>
       <view class="say"><text class="strong">{{ endDayOfWeek(vote.closes_at) }}截止</text>，{{ left(vote.closes_at) }}</view>
       <view v-if="waits && !neighbour" class="say">社区正在核实您家，核实了会告诉您</view>
       <view v-if="neighbour" class="say">这次由房主投票，您家的房主可以扫同一个码</view>
       <button :class="['do', neighbour ? 'calm' : '', known ? '' : 'off']" @click="known && find()">{{ neighbour ? '我也是房主' : '去投票' }}</button>
+    </template>
+  </Screen>
+  <Screen v-else-if="place && stranger" title="共缔" first :who="place.community || ' '" :aloud="[place.label, '找到您家']">
+    <view class="ask">{{ phrases(place.label) }}</view>
+    <view class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见、收到提醒' }}。</view>
+    <button v-if="place.type === 'notice'" class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
+    <template #foot>
+      <view v-if="waits" class="say">社区正在核实您家，核实了会告诉您</view>
+      <button class="do" @click="find">找到您家</button>
     </template>
   </Screen>
   <Screen v-else-if="motion.data.value && state" title="共缔" first :who="shortTitle(motion.data.value.title)" :aloud="[state.head, state.line]">

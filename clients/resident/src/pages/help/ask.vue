@@ -1,12 +1,14 @@
 <script setup lang="ts">
 // Let a child vote for one, this once.
-import { onLoad, onShareAppMessage } from '@dcloudio/uni-app'
+import { onShareAppMessage } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { address, goHome } from '../../platform/navigate'
 import ShareButton from '../../platform/ShareButton.vue'
+import { onPageLoad, type PageParams } from '../../platform/params'
+import { shareCard } from '../../platform/share'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { endDay } from '../../words/dates'
@@ -14,18 +16,23 @@ import { homesOf, isToCast, type Ballot } from '../../words/motion'
 import { shortTitle } from '../../words/plain'
 
 const sent = ref(false)
-const isOwnToCast = (b: Ballot) => b.as === 'owner' && isToCast(b)
-const motions = useQuery(() => 'open', () => call('get', '/api/v1/motions', { query: { status: 'open' } }))
+const isOwnToCast = (b: Ballot) => b.as === 'owner' && isToCast(b) && b.voter_id === (named.value.voter ?? b.voter_id)
+const named = ref<PageParams>({}) // the vote and the voter from whose ballot one came
+const motions = useQuery(() => 'open', () => call('get', '/api/v1/motions', { query: { status: 'open', page_size: 200 } }))
 const grants = useQuery(() => 'grants', () => call('get', '/api/v1/me/grants', {}))
-const motion = computed(() => motions.data.value?.items.find((m) => m.my_ballots.some(isOwnToCast)))
+const motion = computed(() => motions.data.value?.items.find((m) => m.id === (named.value.motion ?? m.id) && m.my_ballots.some(isOwnToCast)))
 const ballot = computed(() => motion.value?.my_ballots.find(isOwnToCast))
+const isForBallot = (g: { properties: { id: string }[] }) => g.properties.some((p) => ballot.value?.properties.some((own) => own.id === p.id))
 const grant = computed(() =>
-  grants.data.value?.items.find((g) => g.as === 'principal' && g.motion_id === motion.value?.id && ['offered', 'pending', 'active'].includes(g.status)),
+  grants.data.value?.items.find((g) => g.as === 'principal' && g.motion_id === motion.value?.id && isForBallot(g) && ['offered', 'pending', 'active'].includes(g.status)),
 )
 const link = computed(() => address('help/child', { token: grant.value?.token }))
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'grant.' + motion.value?.id, () => undefined)
 
-onLoad(open)
+onPageLoad((params) => {
+  named.value = params
+  open()
+})
 async function open() {
   await Promise.all([motions.show(), grants.show()])
   if (motion.value && !grant.value) offer()
@@ -36,7 +43,7 @@ const offer = () =>
     body: { voter_id: ballot.value!.voter_id, motion_id: motion.value!.id, until: motion.value!.closes_at },
   })
 const takeBack = () => submit('收回', 'help/ask', 'delete', '/api/v1/me/grants/{id}', { path: { id: grant.value!.id } })
-onShareAppMessage(() => ({ title: '请帮我投票：' + (motion.value?.question ?? ''), path: link.value }))
+onShareAppMessage(() => shareCard('请帮我投票：' + (motion.value?.question ?? ''), link.value))
 </script>
 <template>
   <Screen v-if="motion && ballot" title="请人帮忙" :who="homesOf(ballot)" :aloud="['请孩子帮您投票', '点下面的按钮，在微信里选您的孩子，发过去就行。']">

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 // A card from one's family: help them vote.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, Refused } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -8,18 +7,20 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goHome, replaceBy } from '../../platform/navigate'
 import PhoneButton from '../../platform/PhoneButton.vue'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { endDay } from '../../words/dates'
 import { phrases } from '../../words/plain'
 
 const token = ref('')
+const noPhone = ref('')
 const { data: grant, failed, show } = useQuery(() => 'grant.' + token.value, () =>
   call('get', '/api/v1/grants/{token}', { path: { token: token.value } }),
 )
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'accept.' + token.value, goOn)
-onLoad((q) => {
-  token.value = q?.token ?? ''
+onPageLoad((q) => {
+  token.value = q.token ?? ''
   open()
 })
 /** open leads whoever has accepted before straight on. */
@@ -47,8 +48,9 @@ const accept = (phone_code: string) =>
     <view class="lead">社区要知道是谁帮忙投的。</view>
     <button class="more" @click="go('text/privacy')">看《个人信息保护告知》 ›</button>
     <template #foot>
-      <view v-if="refused" class="say now">{{ refused }}</view>
-      <PhoneButton :off="running" label="同意告知，用微信手机号继续" @code="accept" />
+      <view v-if="noPhone" class="say now">{{ noPhone }}。可以再点一次，或者请家里人自己投、到社区领纸质票</view>
+      <view v-else-if="refused" class="say now">{{ refused }}</view>
+      <PhoneButton :off="running" label="同意告知，用微信手机号继续" @code="(c: string) => ((noPhone = ''), accept(c))" @failed="(why: string) => (noPhone = why)" />
     </template>
   </Screen>
   <Screen v-else-if="failed instanceof Refused" title="帮家人投票" who=" ">

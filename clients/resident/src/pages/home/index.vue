@@ -2,17 +2,20 @@
 // What waits for me: the most urgent on top, with the only button.
 import { onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call, Unanswered } from '../../api/call'
+import { call } from '../../api/call'
 import { forgetLost, lost, waiting } from '../../api/write'
+import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import SponsorLine from '../../parts/SponsorLine.vue'
 import { go } from '../../platform/navigate'
 import { readStored, removeStored } from '../../platform/store'
 import TryOut from '../../platform/TryOut.vue'
 import { useQuery } from '../../use/query'
-import { moment } from '../../words/dates'
 import { phrases } from '../../words/plain'
-import { sayTodo, type Todo } from '../../words/todo'
+import { sayStale } from '../../words/stale'
+import { listLiftWays, listWaiting, wayOf, type Way } from '../../words/todo'
+import { isOn, listHappenings, sayRenewal } from '../../words/works'
 
 const { data: home, at, failed, show } = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
 const loggedOut = ref(false) // nothing is asked until somebody wants in again
@@ -28,21 +31,31 @@ function enter() {
 
 // A roll that one has found right waits no longer.
 const tasks = computed(() => home.value?.waiting.filter((t) => t.do !== 'check' || !readStored('checked.' + t.id)) ?? [])
-// What is urgent, then a vote, then what ends first.
-const first = computed(() => tasks.value.find((t) => t.urgent) ?? tasks.value.find((t) => t.do === 'vote' || t.do === 'help_vote') ?? tasks.value[0])
-const rest = computed(() => tasks.value.filter((t) => t !== first.value))
+const ways = computed(() => (home.value ? listWaiting(home.value, tasks.value) : []))
+const first = computed(() => ways.value.find((w) => w.button))
+const rest = computed(() => ways.value.filter((w) => w !== first.value))
+const renewals = computed(() => home.value?.renewals ?? [])
+const workDays = computed(() =>
+  ['今天', '明天'].flatMap((name, ahead) => {
+    // Today's outage stands above already, and one that goes on tomorrow says so itself.
+    const disruptions = (home.value?.disruptions ?? []).filter((d) => !isOn(d, 0) || (!ahead && d.kind !== 'outage'))
+    const happenings = [
+      ...listHappenings(disruptions, [], ahead).map((h) => ({ ...h, page: 'notice/detail', id: h.notice })),
+      ...renewals.value.flatMap((r) => listHappenings([], r.days, ahead).map((h) => ({ ...h, page: 'renewal/index', id: r.estate_id }))),
+    ]
+    return happenings.length ? [{ name, happenings }] : []
+  }),
+)
+const liftWays = computed(() => listLiftWays(home.value?.homes.filter((h) => h.status === 'verified') ?? []))
+const estateOf = (id: string) => (renewals.value.length > 1 ? home.value?.homes.find((h) => h.estate_id === id)?.estate + '，' : '')
 const verified = computed(() => home.value?.homes.some((h) => h.status === 'verified'))
 const telephone = computed(() => home.value?.homes.find((h) => h.telephone)?.telephone)
-const lifts = computed(() => home.value?.homes.flatMap((h) => h.lift_plans.slice(0, 1)) ?? [])
 const place = computed(() => home.value?.homes.map((h) => `${h.estate} ${h.label}`).join('、') || '共缔')
 const title = computed(() => ['共缔', home.value?.homes[0]?.community].filter(Boolean).join(' · '))
-const strip = computed(() => {
-  if (waiting.value.length) return `${waiting.value.length}件事还没有交上去，有网时会自动交`
-  if (!failed.value || !home.value) return ''
-  const why = failed.value instanceof Unanswered && failed.value.network ? '没有网' : '社区的系统没有回应'
-  return `${why}，这是${moment(at.value)}的内容`
-})
-const open = (t: Todo) => go(sayTodo(t).page, { id: t.id })
+const strip = computed(() =>
+  waiting.value.length ? `${waiting.value.length}件事还没有交上去，有网时会自动交` : sayStale(failed.value, at.value),
+)
+const open = (w: Way) => go(w.page, w.params)
 </script>
 <template>
   <Screen v-if="loggedOut" title="共缔" first who=" ">
@@ -57,9 +70,9 @@ const open = (t: Todo) => go(sayTodo(t).page, { id: t.id })
       <button class="do calm" @click="forgetLost(l)">知道了</button>
     </view>
     <view v-if="first" class="paper first">
-      <view class="sub">{{ phrases(sayTodo(first).head) }}</view>
-      <view class="lead due">{{ sayTodo(first).line }}</view>
-      <button class="do" @click="open(first)">{{ sayTodo(first).button }}</button>
+      <view class="sub">{{ phrases(first.head) }}</view>
+      <view class="lead due">{{ first.line }}</view>
+      <button class="do" @click="open(first)">{{ first.button }}</button>
     </view>
     <view v-else-if="verified" class="paper first"><view class="sub">今天没有要办的事</view></view>
     <view v-else-if="home.homes.some((h) => h.status === 'pending')" class="paper first">
@@ -71,34 +84,34 @@ const open = (t: Todo) => go(sayTodo(t).page, { id: t.id })
       <view class="lead due">找到了就能投票、看公告、反映问题</view>
       <button class="do" @click="go('bind/stair')">找到您家</button>
     </view>
-    <template v-if="rest.length + lifts.length">
-      <view class="part">{{ first ? '还有' : '' }}{{ rest.length + lifts.length }}件事</view>
+    <view v-for="d in workDays" :key="d.name">
+      <view class="part">{{ d.name }}的施工安排</view>
       <view class="paper list first">
-        <button v-for="t in rest" :key="t.do + t.id" class="row" @click="open(t)">
-          <view>
-            <view class="strong">{{ sayTodo(t).head }}</view>
-            <view class="small">{{ sayTodo(t).line }}</view>
-          </view>
-        </button>
-        <button v-for="l in lifts" :key="l.id" class="row" @click="go('lift/share', { id: l.id })">
-          <view>
-            <view class="strong">加装电梯，您家出多少</view>
-            <view class="small">{{ l.title }}</view>
-          </view>
-        </button>
+        <ListRow v-for="h in d.happenings" :key="h.key" :head="h.head" :line="h.line" @open="go(h.page, { id: h.id })" />
+      </view>
+    </view>
+    <template v-if="rest.length">
+      <view class="part">{{ first ? '还有' : '' }}{{ rest.length }}件事</view>
+      <view class="paper list first">
+        <ListRow v-for="w in rest" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
       </view>
     </template>
     <template v-if="home.running.length">
       <view class="part">您已经办过的</view>
       <view class="paper list first">
-        <button v-for="t in home.running" :key="t.do + t.id" class="row" @click="open(t)">
-          <view>
-            <view class="strong">{{ sayTodo(t).head }}</view>
-            <view class="small">{{ sayTodo(t).line }}</view>
-          </view>
-        </button>
+        <ListRow v-for="w in home.running.map(wayOf)" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
       </view>
     </template>
+    <view v-if="renewals.length + liftWays.length" class="paper list">
+      <ListRow
+        v-for="r in renewals"
+        :key="r.estate_id"
+        head="小区改造"
+        :line="estateOf(r.estate_id) + sayRenewal(r.works_done_bp)"
+        @open="go('renewal/index', { id: r.estate_id })"
+      />
+      <ListRow v-for="w in liftWays" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+    </view>
     <view class="tiles places">
       <button class="tile place" @click="go('report/say')">反映问题<text class="small">说话、拍照</text></button>
       <button class="tile place" @click="go('report/list')">
@@ -109,7 +122,9 @@ const open = (t: Todo) => go(sayTodo(t).page, { id: t.id })
       </button>
       <button class="tile place" @click="go('me/index')">我家<text class="small">房子、资料</text></button>
     </view>
+    <button v-if="verified" class="more" @click="go('archive/index')">往期：公告、会议、投票 ›</button>
     <TryOut />
+    <SponsorLine :site="home.site" />
   </Screen>
   <Opening v-else :title="title" first :failed="failed" @again="show" />
 </template>

@@ -1,55 +1,82 @@
 <script setup lang="ts">
 // What one's home has promised: to whom, into which account and by when one pays, and that it came.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goHome } from '../../platform/navigate'
-import { useQuery } from '../../use/query'
+import { onPageLoad } from '../../platform/params'
+import { openPaper } from '../../use/files'
+import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
-import { factsOfPayment, headOfPledge, pledgeFor } from '../../words/pledge'
+import { whyNothingToPay } from '../../words/liftsteps'
+import { factsOfPayment, headOfPledge, isEnded, paid, pledgeFor } from '../../words/pledge'
+import { sayStale } from '../../words/stale'
 
 const id = ref('') // of the lift's variant, or of the pledge
-const { data, failed, show } = useQuery(() => 'pledges', () => call('get', '/api/v1/pledges', { query: { page_size: 50 } }))
-const pledge = computed(() => pledgeFor(data.value?.items ?? [], id.value))
-const plan = computed(() => (pledge.value?.purpose.type === 'estate' ? '' : (pledge.value?.purpose.id ?? id.value)))
-const share = useQuery(() => 'share.' + plan.value, () => call('get', '/api/v1/lift-plans/{id}/my-share', { path: { id: plan.value } }))
-const signed = computed(() => !!share.data.value?.agreement?.accept)
-const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : '您家还没有说愿不愿意'))
+const home = ref<string>()
+const { all, data, at, failed, show } = usePledges()
+const { id: plan, params, mine, failed: shareFailed, show: showShare, readParams } = useShare()
+const named = computed(() => all.value.find((p) => p.id === id.value))
+const pledge = computed(() => named.value ?? pledgeFor(all.value, id.value, mine.value?.property_id))
+const stands = computed(() => !!pledge.value && !isEnded(pledge.value))
+const signed = computed(() => !!mine.value?.agreement?.accept)
+const free = computed(() => (mine.value ? whyNothingToPay(mine.value) : ''))
+const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || '您家还没有说愿不愿意'))
 const facts = computed(() => (pledge.value ? factsOfPayment(pledge.value) : []))
-const advice = computed(() =>
-  signed.value ? '只转到社区公布的账户，不要转给个人。' : '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。',
-)
-const who = computed(() => pledge.value?.contributor.label ?? share.data.value?.label ?? ' ')
+const advice = computed(() => {
+  if (!stands.value) return pledge.value?.refund_due_fen ? '请找社区办退钱。' : ''
+  if (signed.value || pledge.value?.pay_to) return '只转到社区公布的账户，不要转给个人。'
+  return plan.value ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '这只是个打算，交钱以前可以收回。'
+})
+const who = computed(() => pledge.value?.contributor.label ?? mine.value?.label ?? ' ')
+const isOwner = computed(() => mine.value?.relation === 'owner')
+// A signature binds the pledge; towards the estate's works, money that came in does.
+const mayWithdraw = computed(() => stands.value && (plan.value ? !signed.value || !mine.value?.share_fen : !paid(pledge.value!)))
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
+  home.value = q.home
   open()
 })
 async function open() {
   await show()
-  if (plan.value) await share.show()
+  if (!data.value || named.value?.purpose.type === 'estate') return
+  readParams({ id: named.value?.purpose.id ?? id.value, home: named.value?.contributor.property_id ?? home.value })
+  await showShare()
 }
 </script>
 <template>
-  <Screen v-if="data" title="交钱" :who="who" :aloud="[head, ...facts.flatMap((f) => [f.name, f.value]), pledge ? advice : '']">
+  <Screen
+    v-if="data && (named || mine)"
+    title="交钱"
+    :who="who"
+    :aloud="[head, ...facts.flatMap((f) => [f.name, f.value]), advice]"
+    :strip="sayStale(failed, at)"
+  >
     <view class="ask">{{ head }}</view>
-    <view v-if="pledge" class="paper">
+    <view v-if="facts.length" class="paper">
       <view class="facts first">
         <template v-for="f in facts" :key="f.name"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
       </view>
     </view>
-    <view v-if="pledge" class="lead">{{ advice }}</view>
-    <view v-if="plan && share.data.value && !signed" class="paper list">
-      <button class="row" @click="go(pledge ? 'lift/sign' : 'lift/share', { id: plan })">
-        <view>
-          <view class="strong">{{ pledge ? '费用怎么分，签个字' : `看看您家出多少：${yuan(share.data.value.share_fen)}` }}</view>
-          <view class="small">{{ pledge ? '大家都签了才生效' : '再说愿不愿意' }}</view>
-        </view>
-      </button>
+    <view v-if="advice" class="lead">{{ advice }}</view>
+    <view v-if="mine || stands" class="paper list">
+      <template v-if="mine && !signed && !free">
+        <ListRow v-if="!stands" :head="`看看您家出多少：${yuan(mine.share_fen)}`" line="再说愿不愿意" @open="go('lift/share', params)" />
+        <ListRow v-else-if="isOwner" head="费用怎么分，签个字" line="大家都签了才生效" @open="go('lift/sign', params)" />
+      </template>
+      <ListRow
+        v-if="pledge && (stands || paid(pledge))"
+        head="看出资证明"
+        line="答应了多少，到账了多少"
+        @open="openPaper(`/api/v1/pledges/${pledge.id}/certificate.pdf`)"
+      />
+      <ListRow v-if="mine" head="电梯办到哪一步了" @open="go('lift/steps', params)" />
+      <ListRow v-if="signed && isOwner && !mine?.agreement_formed" head="收回签字" line="大家签齐以前可以收回" @open="go('lift/unsign', params)" />
+      <ListRow v-if="pledge && mayWithdraw" head="不想出了，收回" @open="go('lift/withdraw', { id: pledge.id })" />
     </view>
     <template #foot><button class="do" @click="goHome">好了</button></template>
   </Screen>
-  <Opening v-else title="交钱" :failed="failed" @again="open" />
+  <Opening v-else title="交钱" :failed="failed ?? shareFailed" @again="open" />
 </template>

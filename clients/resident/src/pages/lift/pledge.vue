@@ -2,14 +2,16 @@
 // Whether one's home is willing to pay its share, and on what condition.
 import { computed, ref, watch } from 'vue'
 import ChoiceButton from '../../parts/Choice.vue'
+import MessageScreen from '../../parts/MessageScreen.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome, replaceBy } from '../../platform/navigate'
+import { replaceBy } from '../../platform/navigate'
 import { useLift } from '../../use/lift'
 import { useWrite } from '../../use/write'
-import { yuan } from '../../words/amounts'
+import { parseYuan, yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
+import { whyNothingToPay } from '../../words/liftsteps'
 
 type Will = 'yes' | 'if' | 'no'
 const wills: { will: Will; label: string }[] = [
@@ -17,7 +19,7 @@ const wills: { will: Will; label: string }[] = [
   { will: 'if', label: '有条件地愿意' },
   { will: 'no', label: '不愿意' },
 ]
-const { id, plan, mine, failed, show } = useLift()
+const { id, params, plan, mine, failed, show } = useLift()
 const will = ref<Will>()
 const homes = ref(0)
 const most = ref('')
@@ -25,16 +27,29 @@ const fund = ref(false) // paid from the housing fund
 const all = computed(() => (plan.value ? homesIn(plan.value) : 0))
 const label = computed(() => wills.find((w) => w.will === will.value)?.label)
 const fundPays = computed(() => !!mine.value && mine.value.housing_fund_at_most_fen >= mine.value.share_fen)
+const limit = computed(() => parseYuan(most.value))
+const mistake = computed(() => {
+  if (!setsConditions.value || !most.value.trim() || !mine.value) return ''
+  if (!limit.value) return '最多出多少，请填一个数，或者不填'
+  return limit.value < mine.value.share_fen ? `这个方案要您家出${yuan(mine.value.share_fen)}，比您填的多` : ''
+})
 const declined = ref(false)
+const setsConditions = ref(false) // the second step of 有条件地愿意
+const button = computed(() => {
+  if (running.value) return '正在交'
+  if (will.value === 'if' && !setsConditions.value) return '下一步：说条件'
+  return label.value ? `提交：${label.value}` : '先选一个'
+})
 const { running, refused, noNetwork, held, submit, again } = useWrite<object>(
-  () => 'pledge.' + id.value,
-  (answer) => ('unit_id' in answer ? (declined.value = true) : replaceBy('lift/pay', { id: id.value })),
+  () => `pledge.${id.value}.${mine.value?.property_id}`,
+  (answer) => ('unit_id' in answer ? (declined.value = true) : replaceBy('lift/pay', params.value)),
 )
 watch(all, (n) => (homes.value = n))
 const step = (by: number) => (homes.value = Math.min(Math.max(homes.value + by, 2), all.value))
 
 function handIn() {
-  if (!will.value || !plan.value || !mine.value || running.value) return
+  if (!will.value || !plan.value || !mine.value || running.value || mistake.value) return
+  if (will.value === 'if' && !setsConditions.value) return void (setsConditions.value = true)
   const home = mine.value.property_id
   const words = `您选的“${label.value}”`
   if (will.value === 'no')
@@ -42,8 +57,7 @@ function handIn() {
       path: { unit_id: plan.value.unit_id, property_id: home },
       body: { stance: 'neutral', will_pay: 'no' },
     })
-  const limit = Math.round(Number(most.value) * 100)
-  const condition = { min_homes: homes.value, ...(limit > 0 ? { max_fen: limit } : {}) }
+  const condition = { min_homes: homes.value, max_fen: limit.value }
   return submit(words, 'lift/pledge', 'put', '/api/v1/lift-plans/{id}/pledges/{property_id}', {
     path: { id: id.value, property_id: home },
     body: {
@@ -56,16 +70,24 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="加装电梯" :who="mine?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
-  <Screen v-else-if="declined" title="加装电梯" :who="mine?.label ?? ' '" :aloud="['记下了，您家不愿意出', '改了主意，随时可以再来说。']">
-    <view class="ask">记下了，您家不愿意出</view>
-    <view class="lead plain">改了主意，随时可以再来说。</view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
-  </Screen>
-  <Screen v-else-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[`您家愿意出${yuan(mine.share_fen)}吗？`, ...wills.map((w) => w.label)]" after>
-    <view class="ask">您家愿意出&#8203;{{ yuan(mine.share_fen) }}吗？</view>
-    <ChoiceButton v-for="w in wills" :key="w.will" :label="w.label" :on="will === w.will" @choose="will = w.will" />
-    <view v-if="will === 'if'" class="paper conditions">
-      <view>至少几户一起出，您才出？</view>
+  <MessageScreen v-else-if="declined" title="加装电梯" :who="mine?.label ?? ' '" head="记下了，您家不愿意出" line="改了主意，随时可以再来说。" />
+  <MessageScreen v-else-if="mine && whyNothingToPay(mine)" title="加装电梯" :who="mine.label" :head="whyNothingToPay(mine)" />
+  <Screen
+    v-else-if="plan && mine"
+    title="加装电梯"
+    :who="mine.label"
+    :aloud="setsConditions ? ['至少几户一起出，您才出？', '您家最多出多少元？'] : [`您家愿意出${yuan(mine.share_fen)}吗？`, ...wills.map((w) => w.label)]"
+    :after="!will"
+    :step="String(setsConditions)"
+    :inner="setsConditions"
+    @back="setsConditions = false"
+  >
+    <view v-if="!setsConditions">
+      <view class="ask">您家愿意出&#8203;{{ yuan(mine.share_fen) }}吗？</view>
+      <ChoiceButton v-for="w in wills" :key="w.will" :label="w.label" :on="will === w.will" @choose="will = w.will" />
+    </view>
+    <view v-else class="conditions">
+      <view class="ask">至少几户一起出，您才出？</view>
       <view class="stepper">
         <button class="do" @click="step(-1)">−</button>
         <view class="figure">{{ homes }}<view class="small">户，共{{ all }}户</view></view>
@@ -74,16 +96,15 @@ function handIn() {
       <view>您家最多出多少元？</view>
       <input v-model="most" class="input" type="digit" placeholder-class="hint" placeholder="可以不填" />
     </view>
-    <ChoiceButton v-if="fundPays && will && will !== 'no'" label="用公积金出" note="不打勾就是自己出" many :on="fund" @choose="fund = !fund" />
+    <ChoiceButton v-if="fundPays && (will === 'yes' || setsConditions)" label="用公积金出" note="不打勾就是自己出" many :on="fund" @choose="fund = !fund" />
     <template #foot>
-      <view :class="['say', refused ? 'now' : '']">{{ refused || (will === 'if' ? '不用交钱。条件没满足，自动作废' : '现在不用交钱') }}</view>
-      <button :class="['do', will && !running ? '' : 'off']" @click="handIn">{{ running ? '正在交' : label ? `提交：${label}` : '先选一个' }}</button>
+      <view :class="['say', mistake || refused ? 'now' : '']">{{ mistake || refused || (will === 'if' ? '不用交钱。条件没满足，自动作废' : '现在不用交钱') }}</view>
+      <button :class="['do', will && !running && !mistake ? '' : 'off']" @click="handIn">{{ button }}</button>
     </template>
   </Screen>
   <Opening v-else title="加装电梯" :failed="failed" @again="show" />
 </template>
 <style>
-.paper.conditions { margin-top: 8px; }
 .conditions .stepper { margin: 12px 0; }
 .phone .conditions .input { margin-top: 8px; }
 </style>

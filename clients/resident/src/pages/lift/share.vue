@@ -1,34 +1,41 @@
 <script setup lang="ts">
 // What one's home pays for a lift, and why.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, replaceBy } from '../../platform/navigate'
-import { useLift } from '../../use/lift'
-import { useQuery } from '../../use/query'
+import { onPageLoad } from '../../platform/params'
+import { useLift, usePledges } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { linesOf } from '../../words/lift'
+import { whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
-import { pledgeFor } from '../../words/pledge'
+import { isEnded, pledgeFor } from '../../words/pledge'
 
-const { id, plan, mine, failed, show } = useLift()
+const { id, params, plan, mine, failed, show } = useLift()
 const exact = ref(false)
-const pledges = useQuery(() => 'pledges', () => call('get', '/api/v1/pledges', { query: { page_size: 50 } }))
-const pledge = computed(() => pledgeFor(pledges.data.value?.items ?? [], id.value))
-onLoad(pledges.show)
+const pledges = usePledges()
+const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?.property_id))
+onPageLoad(pledges.show)
 const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, mine.value.property_id) : []))
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
-const head = computed(() => `${plan.value!.unit}装电梯，您家出${yuan(mine.value!.share_fen)}`)
+const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(mine.value!.share_fen)}`)
+const next = computed(() => {
+  if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
+  if (whyNothingToPay(mine.value!)) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
+  return { say: '现在只问愿不愿意，不用交钱', button: '下一步', page: 'lift/pledge' }
+})
 </script>
 <template>
-  <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, ...lines.map((l) => l.name + yuan(l.fen)), '现在只问愿不愿意，不用交钱']">
+  <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
     <view class="ask">{{ phrases(head) }}</view>
     <view class="paper">
       <view class="sub">怎么算的</view>
       <view class="facts sums">
         <view class="name">电梯和施工</view><view class="value">{{ yuan(plan.cost_fen) }}</view>
+        <template v-if="plan.compensation_fen"><view class="name">加上补偿</view><view class="value">{{ yuan(plan.compensation_fen) }}</view></template>
+        <template v-if="plan.other_fen"><view class="name">减去别处来的钱</view><view class="value">{{ yuan(plan.other_fen) }}</view></template>
         <template v-if="plan.subsidy_fen"><view class="name">减去政府补贴</view><view class="value">{{ yuan(plan.subsidy_fen) }}</view></template>
         <view class="name">{{ plan.shares.filter((s) => s.share_fen > 0).length }}户一起出</view><view class="value">{{ yuan(plan.to_share_fen) }}</view>
       </view>
@@ -39,11 +46,14 @@ const head = computed(() => `${plan.value!.unit}装电梯，您家出${yuan(mine
           <view :class="['sum', l.mine ? 'mine' : '']">{{ yuan(l.fen) }}</view>
         </template>
       </view>
-      <view v-if="exact" class="quote text">{{ mine.reason }}{{ '\n' }}您家出{{ yuan(mine.share_fen, true) }}</view>
-      <button class="more" @click="exact = !exact">{{ exact ? '收起算式' : '看算式，精确到分 ›' }}</button>
+      <view v-if="exact" class="quote text">{{ mine.reason }}{{ '\n' }}您家出{{ yuan(mine.share_fen) }}</view>
+      <button class="more" @click="exact = !exact">{{ exact ? '收起算式' : '看算式 ›' }}</button>
     </view>
     <view class="paper list">
-      <button v-for="v in others" :key="v.plan_id" class="row" @click="replaceBy('lift/share', { id: v.plan_id })">
+      <ListRow v-if="mine.occupied && !mine.ended" head="电梯要占用您家的地方" :line="mine.consent ? '看您的回话' : '要房主同意'" @open="go('lift/consent', params)" />
+      <ListRow v-if="mine.compensation_fen" :head="`给您家补偿${yuan(mine.compensation_fen)}`" still />
+      <ListRow v-for="h in mine.other_homes" :key="h.id" :head="`换成${h.label}`" @open="replaceBy('lift/share', { id, home: h.id })" />
+      <button v-for="v in others" :key="v.plan_id" class="row" @click="replaceBy('lift/share', { ...params, id: v.plan_id })">
         <view>
           <view class="strong">换一个算法：{{ v.title.replace('：', '，') }}</view>
           <view class="small">您家{{ yuan(v.share_fen) }}</view>
@@ -63,8 +73,8 @@ const head = computed(() => `${plan.value!.unit}装电梯，您家出${yuan(mine
       </view>
     </view>
     <template #foot>
-      <view class="say">{{ pledge ? `您家已经答应出${yuan(pledge.amount_fen)}` : '现在只问愿不愿意，不用交钱' }}</view>
-      <button class="do" @click="go(pledge ? 'lift/pay' : 'lift/pledge', { id })">{{ pledge ? '看怎么交钱' : '下一步' }}</button>
+      <view v-if="next.say" class="say">{{ next.say }}</view>
+      <button class="do" @click="go(next.page, params)">{{ next.button }}</button>
     </template>
   </Screen>
   <Opening v-else title="加装电梯" :failed="failed" @again="show" />

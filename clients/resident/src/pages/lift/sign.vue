@@ -2,23 +2,30 @@
 // Signing how the cost of a lift is shared.
 import { computed, ref } from 'vue'
 import ChoiceButton from '../../parts/Choice.vue'
+import MessageScreen from '../../parts/MessageScreen.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome, replaceBy } from '../../platform/navigate'
+import { go, goHome, replaceBy } from '../../platform/navigate'
 import { openPaper } from '../../use/files'
 import { useLift } from '../../use/lift'
 import { useWrite } from '../../use/write'
 import { yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
+import { whyNothingToPay } from '../../words/liftsteps'
 
-const { id, plan, mine, failed, show } = useLift()
+const { id, params, plan, mine, failed, show } = useLift()
 const signs = ref<boolean>()
 const homes = computed(() => (plan.value ? homesIn(plan.value) : 0))
 const { running, refused, noNetwork, held, submit, again } = useWrite(
-  () => 'agreement.' + id.value,
-  () => replaceBy('lift/pay', { id: id.value }),
+  () => `agreement.${id.value}.${mine.value?.property_id}`,
+  () => replaceBy('lift/pay', params.value),
 )
+const obstacle = computed(() => {
+  if (!mine.value || running.value) return ''
+  if (mine.value.agreement?.accept) return '您家已经签了字'
+  return whyNothingToPay(mine.value) || (mine.value.relation === 'owner' ? '' : '这个字要房主来签')
+})
 function handIn() {
   if (signs.value === undefined || !mine.value || running.value) return
   if (!signs.value) return goHome()
@@ -30,17 +37,20 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="签字" :who="mine?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
-  <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(mine.share_fen)}`]" after>
+  <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle">
+    <button v-if="mine.agreement?.accept && !mine.agreement_formed && mine.relation === 'owner'" class="more" @click="go('lift/unsign', params)">收回签字 ›</button>
+  </MessageScreen>
+  <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(mine.share_fen)}`]" :after="signs === undefined">
     <view class="ask">费用这样分，您签字吗？</view>
-    <view class="paper brief">
+    <button class="more" @click="openPaper(`/api/v1/lift-plans/${id}/agreement.pdf`)">看协议全文 ›</button>
+    <ChoiceButton :label="`我签字，出${yuan(mine.share_fen)}`" :note="`${homes}户没签齐以前，可以收回`" :on="signs === true" @choose="signs = true" />
+    <ChoiceButton label="先不签" :on="signs === false" @choose="signs = false" />
+    <view class="paper">
       <view class="facts first">
         <view class="name">您家出</view><view class="value">{{ yuan(mine.share_fen) }}</view>
         <view class="name">以后每年</view><view class="value">{{ yuan(mine.yearly_fen) }}，电费和维护</view>
       </view>
     </view>
-    <button class="more" @click="openPaper(`/api/v1/lift-plans/${id}/agreement.pdf`)">看协议全文 ›</button>
-    <ChoiceButton :label="`我签字，出${yuan(mine.share_fen)}`" :note="`${homes}户没签齐以前，可以收回`" :on="signs === true" @choose="signs = true" />
-    <ChoiceButton label="先不签" :on="signs === false" @choose="signs = false" />
     <template #foot>
       <view :class="['say', refused ? 'now' : '']">{{ refused || `${homes}户都签了才生效。方案改了要重新签` }}</view>
       <button :class="['do', signs !== undefined && !running ? '' : 'off']" @click="handIn">

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 // Something about one's home is wrong in the list: ask the community to correct it.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goBack } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 
@@ -15,7 +15,7 @@ const done = ref(false)
 const me = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
 const home = computed(() => me.data.value?.bindings.find((b) => b.status === 'verified'))
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'correction', () => (done.value = true))
-onLoad(me.show)
+onPageLoad(me.show)
 function handIn() {
   if (!words.value.trim() || !home.value || running.value) return
   submit('您说的', 'me/correct', 'post', '/api/v1/me/corrections', { body: { property_id: home.value.property_id, words: words.value } })

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 // What is kept about oneself, and a copy of it.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, Refused, Unanswered, type Schema } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import { inWechatBrowser } from '../../platform/login'
 import { saveText } from '../../platform/save'
+import { onPageLoad } from '../../platform/params'
 import { listsOf } from '../../words/owndata'
 
 // Not kept on the phone: it is everything at once.
@@ -21,7 +22,7 @@ async function load() {
     failed.value = e
   }
 }
-onLoad(load)
+onPageLoad(load)
 </script>
 <template>
   <Opening v-if="!copy" title="我的资料" :failed="failed" @again="load" />
@@ -40,7 +41,8 @@ onLoad(load)
       </template>
     </view>
     <template #foot>
-      <button class="do" data-eventsync="true" @click="saveText('我的资料.json', JSON.stringify(copy, null, 2))">存一份</button>
+      <view v-if="inWechatBrowser" class="say">要留一份，可以截图</view>
+      <button v-else class="do" data-eventsync="true" @click="saveText('我的资料.json', JSON.stringify(copy, null, 2))">存一份</button>
     </template>
   </Screen>
 </template>

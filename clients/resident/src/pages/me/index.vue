@@ -5,8 +5,9 @@ import { computed } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import { inWechatBrowser } from '../../platform/login'
 import { go } from '../../platform/navigate'
-import { askForNews, readNews } from '../../platform/news'
+import { askForMoreNews, readNews } from '../../platform/news'
 import TryOut from '../../platform/TryOut.vue'
 import { useQuery } from '../../use/query'
 
@@ -14,16 +15,16 @@ const { data: me, failed, show } = useQuery(() => 'me', () => call('get', '/api/
 const news = useQuery(() => 'news', readNews)
 const reminders = computed(() => {
   const items = news.data.value?.items ?? []
-  if (items.some((i) => i.long_term)) return '会一直提醒您'
+  if (items.length && items.every((i) => i.long_term && i.allowed)) return '会一直提醒您'
   const left = new Map(items.map((i) => [i.template_id, i.allowed]))
   return `还能收到${[...left.values()].reduce((a, b) => a + b, 0)}条，点一下再加`
 })
 onShow(() => Promise.all([show(), news.show()]))
-const addReminders = () => askForNews(['motion_opened', 'motion_result', 'notice']).then(news.refresh)
+const addReminders = () => askForMoreNews().then(news.refresh)
 const relations = { owner: '房主', tenant: '租客', family: '家里人' }
 const states = { verified: '已核对', pending: '等社区核实', rejected: '没有对上', ended: '已经搬走' }
 const rows = [
-  { page: 'me/data', head: '看看存了我哪些资料', line: '可以存一份' },
+  { page: 'me/data', head: '看看存了我哪些资料', line: inWechatBrowser ? '' : '可以存一份' },
   { page: 'me/correct', head: '有错，请社区改', line: '' },
   { page: 'me/phones', head: '哪几部手机登录着', line: '不认识的可以退出' },
   { page: 'me/leave', head: '不用了，退出或注销', line: '投过的票仍然算数' },
@@ -38,10 +39,12 @@ const rows = [
           <view class="strong">{{ b.estate }} {{ b.label }}</view>
           <view class="small">{{ relations[b.relation] }}，{{ states[b.status] }}</view>
           <view v-if="b.telephone" class="small">社区电话 {{ b.telephone }}</view>
+          <button v-if="b.status === 'verified'" class="more" @click="go('renewal/committee', { id: b.estate_id })">业委会和物业 ›</button>
+          <button v-if="b.status !== 'ended'" class="more" @click="go('me/move', { id: b.id })">搬走了，或者加错了 ›</button>
         </view>
       </view>
       <button class="row" @click="go('bind/stair')"><view class="strong">{{ me.bindings.length ? '再加一套房子' : '找到您家' }}</view></button>
-      <button class="row" @click="go('help/ask')"><view class="strong">请孩子帮我投票</view></button>
+      <button v-if="!inWechatBrowser" class="row" @click="go('help/ask')"><view class="strong">请孩子帮我投票</view></button>
     </view>
     <view class="part">我的资料</view>
     <view class="paper list first">
@@ -52,7 +55,7 @@ const rows = [
         </view>
       </button>
     </view>
-    <view v-if="news.data.value" class="paper list">
+    <view v-if="news.data.value?.items.length" class="paper list">
       <button class="row" data-eventsync="true" @click="addReminders">
         <view data-eventsync="true">
           <view class="strong" data-eventsync="true">微信提醒</view>

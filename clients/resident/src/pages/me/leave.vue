@@ -7,17 +7,19 @@ import ChoiceButton from '../../parts/Choice.vue'
 import Screen from '../../parts/Screen.vue'
 import { goHome } from '../../platform/navigate'
 import { wipeStored, writeStored } from '../../platform/store'
+import { hasReceipts } from '../../receipts/stored'
 import { clearReport } from '../../use/report'
 
 type How = 'out' | 'away'
 const ways: { how: How; label: string; note: string }[] = [
   { how: 'out', label: '退出这部手机', note: '手机里不留您的资料，下次打开还能用' },
-  { how: 'away', label: '注销，不再用了', note: '您的资料会删掉。投过的票、签过的字仍然算数' },
+  { how: 'away', label: '注销，不再用了', note: '手机号和消息马上删掉。票、签字、异议、出资记录一直留着，仍然算数。报修、建议、问卷到期才删' },
 ]
 const how = ref<How>()
 const trouble = ref('')
 const running = ref(false)
-const warning = computed(() => trouble.value || (waiting.value.length ? `还有${waiting.value.length}件事没有交上去，现在退出就不交了` : ''))
+const receiptNote = hasReceipts() ? '投票的回执也会删掉，要留请先保存' : ''
+const warning = computed(() => trouble.value || (waiting.value.length ? `还有${waiting.value.length}件事没有交上去，现在退出就不交了` : receiptNote))
 async function leave() {
   if (!how.value || running.value) return
   running.value = true
@@ -41,7 +43,7 @@ function forgetAll() {
 }
 </script>
 <template>
-  <Screen title="退出" who="退出或注销" :aloud="['您想怎么办？', ...ways.flatMap((w) => [w.label, w.note])]" after>
+  <Screen title="退出" who="退出或注销" :aloud="['您想怎么办？', ...ways.flatMap((w) => [w.label, w.note])]" :after="!how">
     <view class="ask">您想怎么办？</view>
     <ChoiceButton v-for="w in ways" :key="w.how" :label="w.label" :note="w.note" :on="how === w.how" @choose="how = w.how" />
     <template #foot>

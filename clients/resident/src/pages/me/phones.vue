@@ -1,10 +1,10 @@
 <script setup lang="ts">
 // Where one is logged in, and out with what one does not know.
-import { onLoad } from '@dcloudio/uni-app'
 import { ref } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { moment } from '../../words/dates'
@@ -13,7 +13,7 @@ import { deviceName } from '../../words/device'
 const { data, failed, show } = useQuery(() => 'phones', () => call('get', '/api/v1/me/sessions', {}))
 const ended = ref('')
 const { refused, held, submit } = useWrite(() => 'logout.' + ended.value, () => undefined)
-onLoad(show)
+onPageLoad(show)
 function end(id: string) {
   ended.value = id
   submit('退出那部手机', 'me/phones', 'delete', '/api/v1/me/sessions/{id}', { path: { id } })

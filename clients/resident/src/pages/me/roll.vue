@@ -1,6 +1,5 @@
 <script setup lang="ts">
 // Before a vote: whether the roll has one's homes right.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, type Schema } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -8,6 +7,7 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { goHome } from '../../platform/navigate'
 import { writeStored } from '../../platform/store'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { area } from '../../words/amounts'
@@ -23,8 +23,8 @@ const entries = computed(() => data.value?.items.filter((e) => e.motion_id === i
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'roll.' + id.value, () => (wrong.value = undefined))
 const answers = { open: '您说不对，社区正在查', mended: '社区改好了', kept: '社区查过，没有改' }
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
   show()
 })
 const factsOf = (e: Entry) => [

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 // The code that hangs in the room of a meeting: one came.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import type { Schema } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Screen from '../../parts/Screen.vue'
 import { goHome } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useWrite } from '../../use/write'
 
 const meeting = ref<Schema['ResidentShownMeeting']>()
 const code = ref('')
 const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['ResidentShownMeeting']>(() => 'meeting.' + code.value, (m) => (meeting.value = m))
 const head = computed(() => (running.value ? '正在签到' : refused.value || '签到了'))
-onLoad((q) => {
-  code.value = (q?.scene ?? '').replace(/^s:/, '')
+onPageLoad((q) => {
+  code.value = (q.scene ?? '').replace(/^s:/, '')
   submit('签到', 'meeting/sign', 'post', '/api/v1/meetings/sign-in', { body: { code: code.value } })
 })
 </script>

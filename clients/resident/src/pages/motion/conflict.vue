@@ -1,13 +1,14 @@
 <script setup lang="ts">
 // One's paper and one's ballot on the phone differ: which one stands.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import { isYesOrNo, listMarkLines, listMarks } from '../../ballot/marks'
 import ChoiceButton from '../../parts/Choice.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { goHome, replaceBy } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, endDay } from '../../words/dates'
@@ -25,15 +26,23 @@ const { running, refused, noNetwork, held, submit, again } = useWrite(
 )
 const options = computed(() => {
   const paper = ballot.value?.paper
+  const said = (choice?: string) => (motion.value && isYesOrNo(motion.value) ? '，' + choiceWord(choice) : '')
   return [
-    { stands: 'phone' as const, label: '手机上投的', note: `${day(ballot.value?.cast_at ?? 0)}，${choiceWord(ballot.value?.choice)}` },
-    { stands: 'paper' as const, label: '纸上写的', note: paper ? `${day(paper.signed_on)}，${choiceWord(paper.choice)}` : '社区收到的那张' },
+    { stands: 'phone' as const, label: '手机上投的', note: day(ballot.value?.cast_at ?? 0) + said(ballot.value?.choice) },
+    { stands: 'paper' as const, label: '纸上写的', note: paper ? day(paper.signed_on) + said(paper.choice) : '社区收到的那张' },
   ]
+})
+const differences = computed(() => {
+  const [vote, own] = [motion.value, ballot.value]
+  if (!vote || !own?.paper || isYesOrNo(vote)) return []
+  const [phone, paper] = [own, own.paper].map((marked) => listMarkLines(vote, listMarks(vote, marked)))
+  const all = phone.map((line, i) => ({ name: line.name.replace(/，选了\d+人$/, ''), phone: line.value, paper: paper[i].value }))
+  return all.filter((line) => line.phone !== line.paper)
 })
 const chosen = computed(() => options.value.find((o) => o.stands === stands.value)?.label)
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
   show()
 })
 function handIn() {
@@ -51,10 +60,15 @@ function handIn() {
     title="投票"
     :who="homesOf(ballot)"
     :aloud="['您家投了两次，选的不一样，以哪次为准？', ...options.flatMap((o) => [o.label, o.note])]"
-    after
+    :after="!chosen"
   >
     <view class="ask">您家投了两次，选的不一样，以哪次为准？</view>
     <ChoiceButton v-for="o in options" :key="o.stands" :label="o.label" :note="o.note" :on="stands === o.stands" @choose="stands = o.stands" />
+    <view v-for="d in differences" :key="d.name" class="paper">
+      <view class="small">{{ d.name }}</view>
+      <view>手机上：<text class="strong">{{ d.phone }}</text></view>
+      <view>纸上：<text class="strong">{{ d.paper }}</text></view>
+    </view>
     <view class="lead">不选，就以手机上的为准。</view>
     <template #foot>
       <view :class="['say', refused ? 'now' : '']">{{ refused || `${endDay(motion.count_until)}前都可以选` }}</view>

@@ -1,17 +1,24 @@
 <script setup lang="ts">
 // One's ballot: the question, and after it the receipt.
-import { onLoad, onShareAppMessage, onShow } from '@dcloudio/uni-app'
+import { onShareAppMessage, onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, Refused } from '../../api/call'
+import BallotSteps from '../../ballot/BallotSteps.vue'
+import MarkList from '../../ballot/MarkList.vue'
+import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
 import ChoiceButton from '../../parts/Choice.vue'
+import HoldNote from '../../parts/HoldNote.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Questions from '../../parts/Questions.vue'
 import Screen from '../../parts/Screen.vue'
+import { inWechatBrowser } from '../../platform/login'
 import { askForNews, learnNews } from '../../platform/news'
 import { address, go, goHome, replaceBy } from '../../platform/navigate'
 import ShareButton from '../../platform/ShareButton.vue'
-import { forgetBallotDraft, keepBallotDraft, readBallotDraft } from '../../use/draft'
+import { onPageLoad } from '../../platform/params'
+import { shareCard } from '../../platform/share'
+import { forgetBallotDraft, keepBallotDraft, keepMarks, readBallotDraft, readMarks } from '../../use/draft'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { area, receiptNumber } from '../../words/amounts'
@@ -27,6 +34,7 @@ const voter = ref<string>()
 const chosen = ref<Choice>()
 const changing = ref(false)
 const shared = ref(false)
+const introduced = ref(false) // a newcomer has read the questions at the door
 
 const { data: motion, failed, refresh, show } = useQuery(
   () => 'motion.' + id.value,
@@ -46,22 +54,26 @@ const shows = computed(() => {
   if (ballot.value.disputed) return 'dispute'
   if (ballot.value.owner_has_answered) return 'answered'
   if (ballot.value.choice && !changing.value) return 'done'
+  if (!isYesOrNo(motion.value)) return 'steps'
   return form.value.length ? 'form' : 'question'
 })
 const words = computed(() => choices.flatMap((c) => [c.label, c.note ?? '']).filter(Boolean))
+const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，之前可以改`)
 const button = computed(() =>
   running.value ? `正在交：${choiceWord(chosen.value)}` : chosen.value ? `${helps.value ? '替家里人提交' : '提交'}：${choiceWord(chosen.value)}` : '先选一个',
 )
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
-  voter.value = q?.home
+onPageLoad((q) => {
+  id.value = q.id ?? ''
+  voter.value = q.home
+  introduced.value = !!q.introduced
 })
 onShow(open)
 async function open() {
   await show()
   if (failed.value instanceof Refused) return replaceBy('door/index', { scene: 'm:' + id.value }) // who has sold
   if (!motion.value) return
+  if (motion.value.assembly_id) return replaceBy('motion/detail', { id: motion.value.assembly_id })
   voter.value = ballot.value?.voter_id
   if (motion.value.status !== 'open') replaceBy('motion/result', { id: id.value })
   else if (ballot.value?.conflict && ballot.value.as === 'owner') replaceBy('motion/conflict', { id: id.value })
@@ -75,15 +87,33 @@ function choose(choice: Choice) {
 }
 
 function handIn(body: ReturnType<typeof ballotOf>) {
-  askForNews(['motion_result', 'motion_opened'])
+  if (running.value) return
+  askForNews('ballot')
   submit(`您选的“${choiceWord(body.choice)}”`, 'motion/detail', 'put', '/api/v1/motions/{id}/ballots/{voter_id}', {
     path: { id: id.value, voter_id: ballot.value!.voter_id },
     body,
   })
 }
 
+function handInMarks(marks: Mark[]) {
+  const vote = motion.value!
+  const path = { id: id.value, voter_id: ballot.value!.voter_id }
+  const answers = marks.map((m) => ({ motion_id: m.motion_id, choice: m.choice as Choice, options: m.options ?? undefined }))
+  askForNews('ballot')
+  if (isAssembly(vote))
+    return submit(`您选好的${marks.length}题`, 'motion/detail', 'put', '/api/v1/assemblies/{id}/ballots/{voter_id}', { path, body: { answers } })
+  const body = { choice: answers[0].choice, options: answers[0].options }
+  return submit(`您选的“${sayMark(vote, marks[0])}”`, 'motion/detail', 'put', '/api/v1/motions/{id}/ballots/{voter_id}', { path, body })
+}
+
+function keepBegun(marks: Mark[]) {
+  keepMarks(name(), marks)
+  learnNews()
+}
+
+const headline = computed(() => motion.value && (isAssembly(motion.value) ? sayAssembly(motion.value) : motion.value.question))
 const link = computed(() => address('door/index', { scene: 'm:' + id.value }))
-onShareAppMessage(() => ({ title: motion.value?.question ?? '', path: link.value }))
+onShareAppMessage(() => shareCard(headline.value ?? '', link.value))
 
 function keep(answers: Answers, ticked: string[]) {
   keepBallotDraft(name(), { answers, ticked })
@@ -97,6 +127,8 @@ async function counted() {
 }
 
 function change() {
+  forgetBallotDraft(name())
+  learnNews()
   chosen.value = ballot.value?.choice as Choice
   changing.value = true
 }
@@ -112,28 +144,47 @@ function goOn() {
     title="投票"
     :who="helps ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[motion.question, motion.summary, ...words, button]"
-    after
+    :aloud="[motion.question, plain(motion.summary), slow || refused ? '' : deadline, ...words, button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
-    <view v-if="helps || motion.summary" class="lead brief">{{ helps ? '先问问家里人的意思，再替他们选。' : plain(motion.summary) }}</view>
-    <button class="more" @click="go('text/index', { motion: id })">看方案全文 ›</button>
-    <ChoiceButton
-      v-for="c in choices"
-      :key="c.choice"
-      :label="c.label"
-      :note="c.note"
-      :on="chosen === c.choice"
-      @choose="choose(c.choice)"
-    />
-    <button v-if="!helps" class="more" @click="go('help/ask')">请孩子帮我投 ›</button>
+    <HoldNote :hold="motion.hold" open />
+    <view v-if="motion.summary" class="lead plain">{{ plain(motion.summary) }}</view>
+    <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人会收到通知，也可以自己改。</view>
+    <view class="links">
+      <button class="more" @click="go('text/index', { motion: id })">看方案全文 ›</button>
+      <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
+    </view>
+    <button v-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>
-      <view v-else class="say soft">{{ helps ? '家里人会收到通知，也可以自己改' : `${endDay(motion.closes_at)}截止，截止前可以改` }}</view>
+      <view v-else class="say">{{ deadline }}</view>
+      <view class="answers">
+        <ChoiceButton
+          v-for="c in choices"
+          :key="c.choice"
+          :label="c.label"
+          :note="c.note"
+          :on="chosen === c.choice"
+          @choose="choose(c.choice)"
+        />
+      </view>
       <button :class="['do', chosen && !running ? '' : 'off']" data-eventsync="true" @click="chosen && handIn({ choice: chosen })">{{ button }}</button>
     </template>
   </Screen>
+  <BallotSteps
+    v-else-if="motion && ballot && shows === 'steps'"
+    :motion="motion"
+    :ballot="ballot"
+    :who="helps ? who : who + '　' + area(ballot.area_m2)"
+    :begun="readMarks(name()) ?? listMarks(motion, ballot)"
+    :introduced="introduced"
+    :running="running"
+    :slow="slow"
+    :refused="refused"
+    @keep="keepBegun"
+    @finish="handInMarks"
+  />
   <Questions
     v-else-if="motion && ballot && shows === 'form'"
     title="意愿征询"
@@ -173,15 +224,19 @@ function goOn() {
   <Screen v-else-if="motion && ballot && shows === 'done'" title="投票" first>
     <view class="ask huge good">{{ others ? '您家的票投好了' : '投好了' }}</view>
     <view class="counted">{{ phrases(countedOf(motion, ballot)) }}</view>
+    <MarkList v-if="!isYesOrNo(motion)" :vote="motion" :ballot="ballot" />
     <view class="paper">
       <view class="facts first">
-        <view class="name">{{ helps ? '您选的' : '您家选的' }}</view><view class="value">{{ choiceWord(ballot.choice) }}</view>
+        <template v-if="isYesOrNo(motion)">
+          <view class="name">{{ helps ? '您选的' : '您家选的' }}</view><view class="value">{{ choiceWord(ballot.choice) }}</view>
+        </template>
         <view class="name">谁投的</view><view class="value">{{ casterOf(ballot) }}</view>
         <view class="name">房子</view><view class="value">{{ homesOf(ballot) }}</view>
         <view class="name">时间</view><view class="value">{{ moment(ballot.cast_at!) }}</view>
-        <view class="name">回执号</view><view class="value">{{ receiptNumber(ballot.receipt?.ref ?? '') }}</view>
+        <view class="name">回执号</view><view class="value">{{ receiptNumber(ballot.receipt?.digest ?? '') }}</view>
       </view>
     </view>
+    <HoldNote :hold="motion.hold" open />
     <view class="paper list">
       <button class="row" @click="change">
         <view>
@@ -205,5 +260,6 @@ function goOn() {
   <Opening v-else title="投票" :failed="failed" @again="open" />
 </template>
 <style>
+.links { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 8px; }
 .counted { margin: 8px 0 26px; font-size: var(--say); line-height: 1.4; }
 </style>

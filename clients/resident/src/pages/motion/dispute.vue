@@ -1,12 +1,14 @@
 <script setup lang="ts">
 // A co-owner does not agree with the ballot that stands.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import MarkList from '../../ballot/MarkList.vue'
+import { isYesOrNo } from '../../ballot/marks'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { goBack } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { endDay } from '../../words/dates'
@@ -19,11 +21,13 @@ const { data: motion, failed, show } = useQuery(() => 'motion.' + place.value.id
 )
 const ballot = computed(() => motion.value?.my_ballots.find((b) => b.voter_id === place.value.voter_id))
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'dispute.' + place.value.voter_id, () => undefined)
-onLoad(async (q) => {
-  place.value = { id: q?.id ?? '', voter_id: q?.voter ?? '' }
+onPageLoad(async (q) => {
+  place.value = { id: q.id ?? '', voter_id: q.voter ?? '' }
   await show()
   place.value.voter_id ||= motion.value?.my_ballots.find((b) => b.disputed)?.voter_id ?? ''
 })
+const plain = computed(() => !motion.value || isYesOrNo(motion.value))
+const head = computed(() => `您家现在投的${plain.value ? `是“${choiceWord(ballot.value?.choice)}”` : '票在下面'}，您为什么不同意？`)
 const object = () =>
   reason.value.trim() &&
   submit('您的不同意见', 'motion/dispute', 'post', '/api/v1/motions/{id}/ballots/{voter_id}/dispute', {
@@ -46,10 +50,11 @@ const withdraw = () =>
     <template #foot><button class="do" @click="goBack">知道了</button></template>
   </Screen>
   <Opening v-else-if="!motion" title="投票" :failed="failed" @again="show" />
-  <Screen v-else title="投票" :who="ballot ? homesOf(ballot) : ' '" :aloud="['您家现在投的是', choiceWord(ballot?.choice), '您为什么不同意？']">
-    <view class="ask">您家现在投的是“{{ choiceWord(ballot?.choice) }}”，您为什么不同意？</view>
+  <Screen v-else title="投票" :who="ballot ? homesOf(ballot) : ' '" :aloud="[head]">
+    <view class="ask">{{ head }}</view>
     <view class="field"><textarea v-model="reason" class="input words" :maxlength="500" /></view>
     <view class="lead">家里其他房主会知道。商量好以前，您家这一票先不算。</view>
+    <MarkList v-if="motion && ballot && !plain" :vote="motion" :ballot="ballot" />
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>
       <button :class="['do', reason.trim() && !running ? '' : 'off']" @click="object">{{ running ? '正在交' : '提出不同意见' }}</button>

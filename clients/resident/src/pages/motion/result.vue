@@ -1,54 +1,112 @@
 <script setup lang="ts">
 // After the close: that it is being counted, or what it came to, with one's own ballot.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import { findMark, hasOptions, isAssembly, isElection, listMarks, listQuestions, sayMark } from '../../ballot/marks'
+import StandingList from '../../ballot/StandingList.vue'
+import { listStandings, sayMajority, sayOutcome, sayReason, sayStamp } from '../../ballot/standings'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome } from '../../platform/navigate'
+import { go, goBack, goHome, replaceBy } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
+import ReceiptRows from '../../receipts/ReceiptRows.vue'
 import { useQuery } from '../../use/query'
 import { receiptNumber } from '../../words/amounts'
 import { moment } from '../../words/dates'
-import { casterOf, choiceWord, countedOf, endOfVote, homesOf, stateOf } from '../../words/motion'
-import { reasonOf, restOf, stagesOf, stampOf, type Tally } from '../../words/result'
+import { casterOf, countedOf, endOfVote, homesOf, stateOf, type Ballot } from '../../words/motion'
+import { restOf, stagesOf, type Tally } from '../../words/result'
 import { phrases, shortTitle } from '../../words/plain'
 
 const id = ref('')
+const questionId = ref<string>() // one of an assembly's questions, in detail
 const motion = useQuery(() => 'motion.' + id.value, () => call('get', '/api/v1/motions/{id}', { path: { id: id.value } }))
 const count = useQuery(
   () => 'tally.' + id.value,
-  async () => (await call('get', '/api/v1/motions/{id}/tally', { path: { id: id.value } })) as unknown as Tally,
+  async () => {
+    const several = motion.data.value?.method === 'assembly'
+    return (await call('get', several ? '/api/v1/assemblies/{id}/tally' : '/api/v1/motions/{id}/tally', { path: { id: id.value } })) as unknown as Tally
+  },
 )
 const m = motion.data
-const tally = computed(() => (count.data.value?.outcome ? count.data.value : undefined))
-const stages = computed(() => (tally.value ? stagesOf(tally.value) : []))
+// Each question with its count; none before the seal.
+const results = computed(() => {
+  const [vote, whole] = [m.value, count.data.value]
+  if (!vote || !whole?.outcome) return []
+  const tallies = isAssembly(vote) ? (whole.motions ?? []) : [whole]
+  return listQuestions(vote).flatMap((question, i) => (tallies[i] ? [{ question, tally: tallies[i] }] : []))
+})
+const shown = computed(() => {
+  const one = results.value.find((r) => r.question.id === (questionId.value ?? id.value))
+  if (!one) return undefined
+  const { question: q, tally: t } = one
+  const [stamp, reason] = [sayStamp(q, t), sayReason(q, t)]
+  const majority = hasOptions(q) ? sayMajority(q, t) : ''
+  return { ...one, stamp, reason, majority, standings: listStandings(q, t), stages: stagesOf(t), rest: restOf(t) }
+})
+const rows = computed(() =>
+  results.value.map((r, i) => ({
+    id: r.question.id, name: `第${i + 1}题　${shortTitle(r.question.title)}`, outcome: sayOutcome(r.question, r.tally), reason: sayReason(r.question, r.tally),
+  })),
+)
+const aloud = computed(() => {
+  const one = shown.value
+  if (!one) return [m.value?.title ?? '', ...rows.value.flatMap((r) => [r.name, r.outcome, r.reason])]
+  const names = one.standings.flatMap((group) => group.rows.map((r) => r.name + r.word))
+  return [shortTitle(one.question.title), one.stamp, one.reason, ...names, ...one.stages.map((s) => s.title)]
+})
+function sayOwn(b: Ballot): string {
+  if (!b.choice || !m.value) return '您家这次没有投'
+  const q = shown.value?.question
+  return q ? `您家投的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家投了票'
+}
 const mine = computed(() => m.value?.my_ballots ?? [])
 const state = computed(() => stateOf(m.value!))
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
+  questionId.value = q.question
   open()
 })
-const open = () => Promise.all([motion.show(), count.show()])
+async function open() {
+  await motion.show()
+  if (m.value?.assembly_id) replaceBy('motion/result', { id: m.value.assembly_id, question: id.value })
+  else if (m.value) await count.show()
+}
 </script>
 <template>
   <Screen
-    v-if="m && tally"
-    title="投票结果"
+    v-if="m && results.length"
+    :title="shown && isElection(shown.question) ? '选举结果' : '投票结果'"
     :who="endOfVote(m) + '，票已经数完'"
-    :aloud="[shortTitle(m.title), stampOf(tally), reasonOf(tally), ...stages.map((s) => s.title)]"
+    :aloud="aloud"
   >
-    <view class="ask">{{ phrases(shortTitle(m.title)) }}</view>
-    <view :class="['stamp', tally.outcome === 'passed' ? '' : 'not']">{{ stampOf(tally) }}</view>
-    <view v-if="reasonOf(tally)" class="lead plain">{{ reasonOf(tally) }}</view>
+    <view v-if="shown">
+      <view class="ask">{{ phrases(shortTitle(shown.question.title)) }}</view>
+      <view :class="['stamp', shown.tally.outcome === 'passed' ? '' : 'not']">{{ shown.stamp }}</view>
+      <view v-if="shown.reason" class="lead plain">{{ shown.reason }}</view>
+      <StandingList :groups="shown.standings" />
+    </view>
+    <view v-else>
+      <view class="ask">{{ phrases(m.title) }}</view>
+      <view class="paper list">
+        <button v-for="r in rows" :key="r.id" class="row" @click="go('motion/result', { id, question: r.id })">
+          <view>
+            <view class="small">{{ r.name }}</view>
+            <view class="strong">{{ r.outcome }}</view>
+            <view v-if="r.reason" class="small">{{ r.reason }}</view>
+          </view>
+        </button>
+      </view>
+    </view>
     <view v-for="b in mine" :key="b.voter_id" class="paper">
-      <view class="strong">{{ b.choice ? `您家投的是“${choiceWord(b.choice)}”` : '您家这次没有投' }}</view>
+      <view class="strong">{{ sayOwn(b) }}</view>
       <view v-if="b.cast_at" class="small">{{ casterOf(b) }}，{{ moment(b.cast_at) }}</view>
       <view v-if="b.receipt" class="small">{{ countedOf(m, b) }}</view>
-      <view v-if="b.receipt" class="small">回执号 {{ receiptNumber(b.receipt.ref) }}</view>
+      <view v-if="b.receipt" class="small">回执号 {{ receiptNumber(b.receipt.digest) }}</view>
       <view v-if="mine.length > 1" class="small">{{ homesOf(b) }}</view>
     </view>
-    <view v-for="s in stages" :key="s.title" class="paper">
+    <ReceiptRows :motion="m" />
+    <view v-for="(s, i) in shown?.stages ?? []" :key="s.title" class="paper">
       <view class="sub">{{ s.title }}</view>
       <view class="small">{{ s.note }}</view>
       <view v-for="b in s.bars" :key="b.words" :class="['count', b.short ? 'short' : '']">
@@ -58,17 +116,18 @@ const open = () => Promise.all([motion.show(), count.show()])
           <view class="needed" :style="{ left: b.needed + '%' }" />
         </view>
       </view>
-      <view v-if="s === stages[1] && restOf(tally)" class="small rest">{{ restOf(tally) }}</view>
+      <view v-if="i === 1 && shown?.rest" class="small rest">{{ shown?.rest }}</view>
+      <view v-if="shown?.majority" class="small rest">{{ shown?.majority }}</view>
     </view>
-    <template #foot><button class="do" @click="goHome">知道了</button></template>
+    <template #foot><button class="do" @click="questionId ? goBack() : goHome()">知道了</button></template>
   </Screen>
-  <Screen v-else-if="m" title="投票" :who="shortTitle(m.title)" :aloud="[state.head, state.line]">
+  <Screen v-else-if="m && (m.status !== 'closed' || count.data.value)" title="投票" :who="shortTitle(m.title)" :aloud="[state.head, state.line]">
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>
     <view v-if="m.status === 'counting'" class="lead plain">{{ mine.some((b) => b.choice) ? '您家的票已计入。' : '您家这次没有投。' }}</view>
     <template #foot><button class="do" @click="goHome">好了</button></template>
   </Screen>
-  <Opening v-else title="投票结果" :failed="motion.failed.value" @again="open" />
+  <Opening v-else title="投票结果" :failed="motion.failed.value ?? count.failed.value" @again="open" />
 </template>
 <style>
 .rest { margin-top: 14px; }

@@ -1,15 +1,17 @@
 <script setup lang="ts">
 // A notice: know it, or say what is wrong with it; afterwards, how one's objection stands.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import MarkdownText from '../../parts/MarkdownText.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goHome } from '../../platform/navigate'
+import { askForNews, learnNews } from '../../platform/news'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, left, near } from '../../words/dates'
-import { factsOf, objectionWord, suggestionWord } from '../../words/notice'
+import { objectionWord, sectionsOf, suggestionWord } from '../../words/notice'
 
 const id = ref('')
 const { data: notice, failed, show } = useQuery(() => 'notice.' + id.value, () =>
@@ -19,21 +21,28 @@ const mine = computed(() => notice.value?.my_objections.filter((o) => o.status !
 const said = computed(() => mine.value?.steps.filter((s) => s.words).sort(newestFirst)[0])
 const newestFirst = (a: { at: string }, b: { at: string }) => b.at.localeCompare(a.at)
 const advised = computed(() => notice.value?.suggestions.filter((s) => s.mine) ?? [])
-const facts = computed(() => (notice.value ? factsOf(notice.value) : []))
+const sections = computed(() => (notice.value ? sectionsOf(notice.value) : []))
+const facts = computed(() => sections.value.flatMap((s) => s.facts))
 const publicity = computed(() => notice.value?.kind === 'publicity' && notice.value.status === 'published')
 const head = computed(() => notice.value!.title.replace(/^.*公示：/, '') + (publicity.value ? '，您有意见吗？' : ''))
 const who = computed(() => (publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
 const read = useWrite(() => 'read.' + id.value, () => undefined)
 const back = useWrite(() => 'withdraw.' + mine.value?.id, () => undefined)
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
   show()
+  learnNews()
 })
+let knows = false
 /** know tells the office that the household knows; what fails goes up by itself later. */
-function know() {
+async function know() {
+  if (knows) return
+  knows = true
+  const panel = askForNews('notice')
   const path = { id: id.value }
   read.submit('知道了', 'notice/detail', 'post', publicity.value ? '/api/v1/notices/{id}/confirm' : '/api/v1/notices/{id}/read', { path })
+  await panel
   goHome()
 }
 const withdraw = () =>
@@ -63,7 +72,7 @@ const withdraw = () =>
     </view>
     <template #foot><button class="do calm" @click="go('notice/object', { id })">再提一条意见</button></template>
   </Screen>
-  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...facts.flatMap((f) => [f.name, f.value])]">
+  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sections.flatMap((s) => [...s.facts.flatMap((f) => [f.name, f.value]), s.words])]">
     <view class="ask">{{ head }}</view>
     <view v-for="s in advised" :key="s.id" class="paper">
       <view class="strong">您的建议，{{ suggestionWord(s.status) }}</view>
@@ -73,17 +82,19 @@ const withdraw = () =>
         <view class="quote">{{ s.answer }}</view>
       </template>
     </view>
-    <view v-if="facts.length" class="facts">
-      <template v-for="f in facts" :key="f.name"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
+    <view v-for="(s, i) in sections" :key="i">
+      <view v-if="s.facts.length" class="facts">
+        <template v-for="(f, j) in s.facts" :key="j"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
+      </view>
+      <view v-else :class="['lead', 'plain', 'text', s.head ? 'strong' : '']">{{ s.words }}</view>
     </view>
-    <view v-else class="lead plain text">{{ notice.body }}</view>
     <button class="more" @click="go('text/index', { notice: id })">看{{ publicity ? '公示' : '公告' }}全文 ›</button>
     <template #foot>
       <view v-if="publicity" class="pair">
-        <button class="do calm" @click="know">知道了</button>
+        <button class="do calm" data-eventsync="true" @click="know">知道了</button>
         <button class="do calm" @click="go('notice/object', { id })">我有意见</button>
       </view>
-      <button v-else class="do" @click="know">知道了</button>
+      <button v-else class="do" data-eventsync="true" @click="know">知道了</button>
     </template>
   </Screen>
   <Opening v-else title="公告" :failed="failed" @again="show" />

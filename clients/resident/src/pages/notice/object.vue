@@ -1,12 +1,13 @@
 <script setup lang="ts">
 // What somebody does not agree with. Owners object; tenants and family suggest.
-import { onLoad } from '@dcloudio/uni-app'
 import { ref } from 'vue'
 import { call } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Pictures from '../../parts/Pictures.vue'
 import Screen from '../../parts/Screen.vue'
 import { replaceBy } from '../../platform/navigate'
+import { askForNews, learnNews } from '../../platform/news'
+import { onPageLoad } from '../../platform/params'
 import { usePictures } from '../../use/files'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -18,12 +19,14 @@ const me = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
 const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'objection.' + id.value, () =>
   replaceBy('notice/detail', { id: id.value }),
 )
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
   me.show()
+  learnNews()
 })
 function handIn() {
   if (!text.value.trim() || running.value || pending.value) return
+  askForNews('objection')
   const path = { id: id.value }
   const words = '您的意见'
   if (me.data.value?.bindings.some((b) => b.relation === 'owner' && b.status === 'verified'))
@@ -41,7 +44,7 @@ function handIn() {
     <view class="lead">社区要查看、答复，每一步都会告诉您。邻居看不到是谁提的。</view>
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>
-      <button :class="['do', text.trim() && !running && !pending ? '' : 'off']" @click="handIn">
+      <button :class="['do', text.trim() && !running && !pending ? '' : 'off']" data-eventsync="true" @click="handIn">
         {{ running ? '正在交' : pending ? '照片正在传' : failed ? '没传上的不要了，交给社区' : '交给社区' }}
       </button>
     </template>

@@ -1,15 +1,16 @@
 <script setup lang="ts">
 // A report, one's own or a neighbour's that one has joined: where it is; once answered, whether it is done.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import ChoiceButton from '../../parts/Choice.vue'
+import FileGallery from '../../parts/FileGallery.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { goBack, goHome } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
-import { dueOf, eventsOf, headOf, ownRatingOf, type Case } from '../../words/complaint'
+import { dueOf, eventsOf, headOf, ownRatingOf, picturesOf, type Case } from '../../words/complaint'
 import { moment } from '../../words/dates'
 
 type Verdict = 'good' | 'fair' | 'bad'
@@ -28,6 +29,7 @@ const { data, failed, show } = useQuery(
 )
 const events = computed(() => (data.value ? eventsOf(data.value) : []))
 const said = computed(() => events.value.find((e) => e.said))
+const pictures = computed(() => (data.value ? picturesOf(data.value) : []))
 const title = computed(() => (data.value?.joined ? '我也遇到的' : '我反映的'))
 const what = computed(() => (data.value?.joined ? `${data.value.place}，${data.value.category_label}` : ''))
 const rating = computed(() => (data.value ? ownRatingOf(data.value) : ''))
@@ -37,9 +39,9 @@ const number = computed(() => data.value?.number.replace(/(\d{3})(?=\d)/g, '$1 '
 const { running, refused, held, submit, again } = useWrite(() => 'rating.' + id.value, () => undefined)
 const ready = computed(() => verdict.value && (verdict.value !== 'bad' || why.value.trim()) && !running.value)
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
-  fresh.value = !!q?.fresh
+onPageLoad((q) => {
+  id.value = q.id ?? ''
+  fresh.value = !!q.fresh
   show()
 })
 const leave = () => (fresh.value ? goHome() : goBack())
@@ -59,7 +61,7 @@ function handIn() {
     :title="title"
     :who="'编号 ' + number"
     :aloud="[`${data.category_label}，办好了吗？`, said?.said ?? '', ...verdicts.map((v) => v.label)]"
-    after
+    :after="!label"
   >
     <view class="ask">{{ data.category_label }}，办好了吗？</view>
     <view class="answers-first">
@@ -72,6 +74,7 @@ function handIn() {
       </view>
     </view>
     <view v-if="verdict === 'bad'" class="field"><textarea v-model="why" class="input words" :maxlength="500" placeholder-class="hint" placeholder="哪里没好" /></view>
+    <FileGallery :files="pictures" />
     <template #foot>
       <view v-if="held || refused" class="say now">{{ refused || '还没有交上去，有网时会自动交' }}</view>
       <button v-if="held" class="do" @click="again">再试一次</button>
@@ -87,6 +90,7 @@ function handIn() {
       <view class="quote">{{ said.said }}</view>
     </view>
     <view v-if="rating" class="lead plain">{{ rating }}</view>
+    <FileGallery :files="pictures" />
     <view class="part">一步一步</view>
     <view class="past">
       <view v-for="(e, i) in events" :key="i" class="event">

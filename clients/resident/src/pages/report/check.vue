@@ -1,7 +1,6 @@
 <script setup lang="ts">
 // The report once more before it goes up, beside what neighbours have reported already.
 // Where there is danger, one leaves and calls first.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, type Schema } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -10,6 +9,7 @@ import Screen from '../../parts/Screen.vue'
 import { dial } from '../../platform/media'
 import { replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
+import { onPageLoad } from '../../platform/params'
 import { sendUp } from '../../use/files'
 import { useQuery } from '../../use/query'
 import { clearReport, mostPictures, photos, recording, report, speak, voice, voiceTrouble } from '../../use/report'
@@ -42,7 +42,7 @@ const button = computed(() => {
   return failed.value && ready.value ? '没传上的不要了，交上去' : '交上去'
 })
 
-onLoad(async () => {
+onPageLoad(async () => {
   learnNews()
   await home.show()
   if (at.value && !report.place) report.place = at.value.building + at.value.unit
@@ -68,11 +68,11 @@ const placeOf = (c: Schema['ComplaintsNearbyCase']) => `${near(c.filed_at)}，${
 /** judge asks whom the words concern, and whether there is danger. */
 async function judge() {
   if (!report.text.trim()) return
-  guess.value = await call('post', '/api/v1/complaint-suggestions', { body: { text: report.text } }).catch(() => undefined)
+  guess.value = await call('post', '/api/v1/complaint-suggestions', { body: { text: report.text, estate_id: at.value?.estate_id } }).catch(() => undefined)
 }
 async function handIn() {
   if (!ready.value) return
-  askForNews(['complaint', '*'])
+  askForNews('complaint')
   await judge()
   if (danger.value) return
   const body = {

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 // A survey, filled in for one's home or for oneself.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -8,6 +7,8 @@ import Opening from '../../parts/Opening.vue'
 import Questions from '../../parts/Questions.vue'
 import Screen from '../../parts/Screen.vue'
 import { goHome } from '../../platform/navigate'
+import { askForNews, learnNews } from '../../platform/news'
+import { onPageLoad } from '../../platform/params'
 import { keepDraft, readDraft, type Draft } from '../../use/draft'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -26,18 +27,20 @@ const write = useWrite(() => 'survey.' + id.value, () => (again.value = false))
 const { running, refused, noNetwork, held } = write
 const open = computed(() => survey.value?.status === 'open')
 
-onLoad((q) => {
-  id.value = q?.id ?? ''
+onPageLoad((q) => {
+  id.value = q.id ?? ''
   start()
 })
 async function start() {
   await show()
   if (survey.value) draft.value = await readDraft(id.value, survey.value.anonymous)
   ready.value = true
+  learnNews()
 }
 const keep = (answers: Answers, ticked: string[]) =>
   keepDraft(id.value, survey.value!.anonymous, { answers, ticked }, home.value?.property_id)
 function finish(answers: Answers, ticked: string[]) {
+  askForNews('survey')
   const body = { answers, property_id: home.value?.property_id, sensitive_consents: ticked }
   write.submit('您填的', 'survey/fill', 'put', '/api/v1/surveys/{id}/response', { path: { id: id.value }, body })
 }

@@ -1,17 +1,21 @@
 <script setup lang="ts">
 // What is kept of residents, and why.
-import { onLoad } from '@dcloudio/uni-app'
 import { computed } from 'vue'
 import { call } from '../../api/call'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { goBack } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
-import { paragraphsOf } from '../../words/plain'
+import { paragraphsOf } from '../../words/markdown'
 
-const { data, failed, show } = useQuery(() => 'privacy', () => call('get', '/api/v1/public/privacy', {}))
-const paragraphs = computed(() => paragraphsOf(data.value?.text ?? ''))
-onLoad(show)
+let home: string | undefined // each street has its own
+const { data, failed, show } = useQuery(() => 'privacy.' + home, () => call('get', '/api/v1/public/privacy', { query: { property_id: home } }))
+const paragraphs = computed(() => paragraphsOf((data.value?.text ?? '').replace(/\*\*/g, '')))
+onPageLoad((q) => {
+  home = q.home
+  show()
+})
 </script>
 <template>
   <Opening v-if="!data" title="告知" :failed="failed" @again="show" />

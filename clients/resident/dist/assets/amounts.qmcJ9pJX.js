@@ -1,1 +1,0 @@
-function a(a,t=!1){const r=t?Math.trunc(a/100):Math.round(a/100);return`${a<0?"−":""}${String(Math.abs(r)).replace(/\B(?=(\d{3})+$)/g,",")}${t&&a%100?"."+String(Math.abs(a%100)).padStart(2,"0"):""}元`}const t=a=>`${a}平方米`,r=a=>a.replace(/\W/g,"").slice(0,8).toUpperCase().replace(/(.{4})(?=.)/,"$1 ");export{t as a,r,a as y};

@@ -1,1 +1,0 @@
-import{Z as a,_ as s,$ as o,a0 as r,a1 as t,a2 as c,a3 as e}from"./index-BqHCaOUz.js";const i=(o,r=0)=>(r,t=s())=>{!e&&a(o,r,t)},m=i(o,3),n=i(r,2),p=i(t,2),x=i(c,2);export{n as a,x as b,p as c,m as o};

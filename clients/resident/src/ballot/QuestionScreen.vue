@@ -1,0 +1,132 @@
+<script setup lang="ts">
+// One question of a ballot: yes or no, one of several options, or an election.
+import { computed, ref, watch } from 'vue'
+import ChoiceButton from '../parts/Choice.vue'
+import HoldNote from '../parts/HoldNote.vue'
+import Screen from '../parts/Screen.vue'
+import { go } from '../platform/navigate'
+import { isSecondTap } from '../platform/taps'
+import { choices, type Motion } from '../words/motion'
+import { phrases, plain } from '../words/plain'
+import { hasOptions, isElection, nameOption, sayOption, sayRule, tickOption } from './marks'
+import type { Mark, Option, Question } from './marks'
+
+const props = defineProps<{
+  title: string
+  who: string
+  voteId: string
+  question: Question
+  mark?: Mark
+  index: number
+  count: number
+  next: string // 下一题 or 下一步
+  inner: boolean
+  hold?: Motion['hold']
+}>()
+const emit = defineEmits<{ answer: [Mark | undefined]; next: []; back: [] }>()
+defineOptions({ options: { virtualHost: true } })
+
+const tooMany = ref('') // the option whose tick was refused, until the next tap
+const elects = computed(() => isElection(props.question))
+const listed = computed(() => hasOptions(props.question))
+const ticked = computed(() => props.mark?.options ?? [])
+const answers = computed(() =>
+  listed.value ? [{ choice: 'oppose', label: '都不同意', note: '' }, ...choices.slice(-1)] : choices,
+)
+const options = computed(() =>
+  (props.question.options ?? []).map((option) => ({
+    ...option,
+    name: nameOption(props.question, option),
+    note: option.code === tooMany.value ? `满${props.question.seats}人了，没勾上` : sayOption(option),
+  })),
+)
+const status = computed(() => {
+  if (!elects.value) return [sayRule(props.question), '最下面还有“都不同意”']
+  if (tooMany.value) return [`已选${ticked.value.length}人，不能再多了`, '要换人，先点掉一个勾']
+  return [`已选${ticked.value.length}人，最多${props.question.seats}人`, '少选也算数，名单能往下滑']
+})
+const button = computed(() => {
+  if (!props.mark) return '先选一个'
+  return `${elects.value && ticked.value.length ? `选这${ticked.value.length}人` : '选好了'}，${props.next}`
+})
+const aloud = computed(() => [
+  props.question.question,
+  plain(props.question.summary),
+  ...options.value.flatMap((option) => [option.name, option.note]),
+  ...answers.value.map((answer) => answer.label),
+  button.value,
+])
+watch(
+  () => props.question.id,
+  () => (tooMany.value = ''),
+)
+
+function choose(choice: string) {
+  tooMany.value = ''
+  emit('answer', { motion_id: props.question.id, choice })
+}
+
+function tick({ code }: Option) {
+  if (elects.value && isSecondTap(props.question.id + code)) return // it would take the tick away again
+  const codes = tickOption(props.question, ticked.value, code)
+  tooMany.value = codes ? '' : code
+  if (!codes) return
+  emit('answer', codes.length ? { motion_id: props.question.id, choice: 'agree', options: codes } : undefined)
+}
+
+const showDetails = ({ code }: Option) => go('motion/option', { id: props.voteId, question: props.question.id, code })
+const showText = () => go('text/index', { motion: props.voteId, question: props.question.id })
+</script>
+<template>
+  <Screen :title="title" :who="who" :aloud="aloud" :step="question.id" :inner="inner" @back="emit('back')">
+    <view v-if="count > 1" class="way short">
+      <view v-for="n in count" :key="n" :class="['mark', n <= index + 1 ? 'on' : '']" />
+    </view>
+    <view class="ask">{{ phrases(question.question) }}</view>
+    <HoldNote :hold="hold" open />
+    <view v-if="question.summary" class="lead plain text">{{ plain(question.summary) }}</view>
+    <view v-if="listed">
+      <view v-for="option in options" :key="option.code" :class="['option', option.code === tooMany ? 'refused' : '']">
+        <view class="option-choice">
+          <ChoiceButton
+            :label="option.name"
+            :note="option.note"
+            :many="elects"
+            :on="ticked.includes(option.code)"
+            @choose="tick(option)"
+          />
+        </view>
+        <button v-if="option.detail" class="option-details" @click="showDetails(option)">
+          {{ elects ? '介绍' : '详情' }}
+        </button>
+      </view>
+      <ChoiceButton
+        v-for="answer in answers"
+        :key="answer.choice"
+        :label="answer.label"
+        :note="answer.note"
+        :on="mark?.choice === answer.choice"
+        @choose="choose(answer.choice)"
+      />
+    </view>
+    <button class="more" @click="showText">看这一题的全文 ›</button>
+    <slot />
+    <template #foot>
+      <view v-if="listed" :class="['ticks', tooMany ? 'full' : '']" aria-live="polite">
+        <view class="strong">{{ status[0] }}</view>
+        <view>{{ status[1] }}</view>
+      </view>
+      <view v-else class="answers">
+        <ChoiceButton
+          v-for="answer in answers"
+          :key="answer.choice"
+          :label="answer.label"
+          :note="answer.note"
+          :on="mark?.choice === answer.choice"
+          @choose="choose(answer.choice)"
+        />
+      </view>
+      <button :class="['do', mark ? '' : 'off']" @click="mark && emit('next')">{{ button }}</button>
+    </template>
+  </Screen>
+</template>

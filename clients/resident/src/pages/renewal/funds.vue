@@ -1,0 +1,55 @@
+<script setup lang="ts">
+// The money of an estate's renewal, and what one's own home gives towards it.
+import { computed } from 'vue'
+import { call } from '../../api/call'
+import FundsReport from '../../parts/FundsReport.vue'
+import ListRow from '../../parts/ListRow.vue'
+import Opening from '../../parts/Opening.vue'
+import { go } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
+import { useHousehold } from '../../use/household'
+import { usePledges } from '../../use/lift'
+import { useQuery } from '../../use/query'
+import { dated } from '../../words/dates'
+import { sourceWords } from '../../words/funds'
+import { headOfPledge, isEnded } from '../../words/pledge'
+import { sayStale } from '../../words/stale'
+
+const { id, home, readParams, show: showHome } = useHousehold('estate_id')
+const { data, at, failed, show } = useQuery(
+  () => 'funds.' + id.value,
+  () => call('get', '/api/v1/estates/{id}/funds', { path: { id: id.value } }),
+)
+const pledges = usePledges()
+const mine = computed(() =>
+  pledges.all.value.filter((p) => p.purpose.id === id.value && (!isEnded(p) || p.refund_due_fen)),
+)
+const open = () => Promise.all([show(), showHome(), pledges.show()])
+
+onPageLoad((params) => {
+  readParams(params)
+  open()
+})
+</script>
+<template>
+  <FundsReport
+    v-if="data"
+    title="改造的钱"
+    :who="`${home?.estate ?? '小区改造'}，算到${dated(at)}`"
+    :funds="data"
+    :strip="sayStale(failed, at)"
+    :telephone="home?.telephone"
+  >
+    <view class="paper list">
+      <ListRow
+        v-for="pledge in mine"
+        :key="pledge.id"
+        :head="headOfPledge(pledge, false)"
+        :line="[pledge.contributor.label, ...pledge.sources.map((s) => sourceWords[s.source])].join('，')"
+        @open="go('lift/pay', { id: pledge.id })"
+      />
+      <ListRow head="我家也想出一份" line="自愿，现在不用交钱" @open="go('renewal/pledge', { id })" />
+    </view>
+  </FundsReport>
+  <Opening v-else title="改造的钱" :failed="failed" @again="open" />
+</template>

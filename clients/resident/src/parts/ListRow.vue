@@ -1,0 +1,20 @@
+<script setup lang="ts">
+// One row of a list; it leads on unless it is `still`.
+defineProps<{ head: string; line?: string; still?: boolean }>()
+defineEmits<{ open: [] }>()
+defineOptions({ options: { virtualHost: true } })
+</script>
+<template>
+  <view v-if="still" class="row still">
+    <view>
+      <view class="strong">{{ head }}</view>
+      <view v-if="line" class="small">{{ line }}</view>
+    </view>
+  </view>
+  <button v-else class="row" @click="$emit('open')">
+    <view>
+      <view class="strong">{{ head }}</view>
+      <view v-if="line" class="small">{{ line }}</view>
+    </view>
+  </button>
+</template>

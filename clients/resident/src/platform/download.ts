@@ -1,0 +1,34 @@
+// Saving a file that the server makes, in two steps: WeChat hands a file on only within a tap.
+
+// #ifdef MP-WEIXIN
+import { isCancelled, showFailure, type Failure } from './failure'
+
+declare const wx: { shareFileMessage: (o: { filePath: string; fileName: string; fail: (f: Failure) => void }) => void }
+// #endif
+
+/** download fetches an address that needs no log-in; it gives the file's place on the phone, or none if it failed. */
+export function download(address: string): Promise<string | undefined> {
+  let url = address
+  // #ifdef MP-WEIXIN
+  url = ((import.meta.env.VITE_GONGDI_URL as string | undefined) ?? '') + address
+  // #endif
+  return new Promise((done) =>
+    uni.downloadFile({
+      url,
+      success: (answer) => done(answer.statusCode === 200 ? answer.tempFilePath : undefined),
+      fail: () => done(undefined),
+    }),
+  )
+}
+
+/** saveDownload is a download in a browser; in WeChat, a file to send to oneself. */
+export function saveDownload(path: string, name: string): void {
+  // #ifdef H5
+  Object.assign(document.createElement('a'), { href: path, download: name }).click()
+  // #endif
+  // #ifdef MP-WEIXIN
+  const fail = (failure: Failure) =>
+    isCancelled(failure) || showFailure('没有存上', '请再点一次。也可以到街道去拷一份。')
+  wx.shareFileMessage({ filePath: path, fileName: name, fail })
+  // #endif
+}

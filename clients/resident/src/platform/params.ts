@@ -1,0 +1,25 @@
+// The only reader of page parameters. WeChat passes them as they stand in the address; a browser decodes them.
+import { onLoad } from '@dcloudio/uni-app'
+
+export type PageParams = Record<string, string | undefined>
+
+/** onPageLoad is `onLoad` with decoded parameters on both targets. Pages use it instead of `onLoad`. */
+export function onPageLoad(handle: (params: PageParams) => unknown): void {
+  onLoad((raw) => {
+    const params: PageParams = { ...raw }
+    // #ifdef MP-WEIXIN
+    for (const name of Object.keys(params)) params[name] = decode(params[name] ?? '')
+    // #endif
+    handle(params)
+  })
+}
+
+// #ifdef MP-WEIXIN
+function decode(value: string): string {
+  try {
+    return decodeURIComponent(value)
+  } catch {
+    return value // typed by hand with a bare %, as in the page path of a trial version
+  }
+}
+// #endif

@@ -1,0 +1,68 @@
+// Work and outages at one's stairwell, day by day, and how far the renewal is.
+import type { Schema } from '../api/call'
+import { clock, dated, daysAhead, moment } from './dates'
+
+export type Disruption = Schema['ResidentDisruptionBody']
+export type WorkDay = Schema['DayBody']
+type Project = Schema['ResidentWorksProjectBody']
+export interface Happening {
+  key: string
+  head: string
+  line: string
+  notice?: string
+}
+
+/** percent is 32.5% of 3250 hundredths. */
+export const percent = (hundredths: number): string => `${hundredths / 100}%`
+
+/** isOn reports whether a disruption that has not ended touches the day so many days ahead. */
+export function isOn(d: Disruption, ahead: number): boolean {
+  const last = d.until ? new Date(d.until).getTime() - 1 : new Date(d.from).getTime()
+  return daysAhead(d.from) <= ahead && ahead <= daysAhead(last) && (!d.until || last >= Date.now())
+}
+
+/** sayWhen is 今天上午9:00到下午5:00，2栋1单元. */
+export function sayWhen(d: Disruption): string {
+  const until = d.until && (daysAhead(d.until) === daysAhead(d.from) ? clock(d.until) : moment(d.until))
+  return [moment(d.from) + (until ? `到${until}` : '开始'), d.audience.label].filter(Boolean).join('，')
+}
+
+/** listHappenings lists the outages, then the work, of the day so many days ahead. */
+export function listHappenings(disruptions: Disruption[], days: WorkDay[], ahead: number): Happening[] {
+  return [
+    ...disruptions
+      .filter((d) => isOn(d, ahead))
+      .map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), notice: d.notice_id })),
+    ...days
+      .filter((d) => daysAhead(d.on) === ahead)
+      .map((d) => ({ key: d.id, head: d.text, line: d.place || '整个小区' })),
+  ]
+}
+
+/** sayRenewal is the line under 小区改造 on the home screen. */
+export function sayRenewal(done: number | undefined): string {
+  if (done === undefined) return '看方案、图纸'
+  return done ? `做完了${percent(done)}` : '看方案、安排'
+}
+
+export function sayProgress(project: Project): string {
+  if (project.works_done_bp) return `整个小区做完了${percent(project.works_done_bp)}`
+  return project.dates.started?.actual ? '已经开工了' : '还没有开工'
+}
+
+/** sayMilestones gives the next planned day, or the last one that came, and the warranty. */
+export function sayMilestones({ dates, warranty }: Project): string[] {
+  const { started, finished, accepted } = dates
+  if (warranty && accepted?.actual) {
+    return [
+      `${dated(accepted.actual)}验收合格`,
+      `防水保修到${dated(warranty.waterproofing_until)}`,
+      `管线、设备保修到${dated(warranty.equipment_until)}`,
+    ]
+  }
+  if (finished?.actual) return [`${dated(finished.actual)}完工`]
+  return [
+    started?.planned && !started.actual ? `计划${dated(started.planned)}开工` : '',
+    finished?.planned ? `计划${dated(finished.planned)}完工` : '',
+  ].filter(Boolean)
+}

@@ -1,0 +1,118 @@
+// The object `wx`, as strict as WeChat's documentation. What WeChat would refuse or do badly is noted as a fault.
+const device = {
+  platform: 'android',
+  SDKVersion: '2.32.3',
+  language: 'zh_CN',
+  windowWidth: 360,
+  windowHeight: 640,
+  statusBarHeight: 24,
+  fontSizeScaleFactor: 1,
+  safeArea: {},
+}
+const deviceCalls =
+  'getSystemInfoSync getWindowInfo getDeviceInfo getAppBaseInfo getSystemSetting getAppAuthorizeSetting'
+const ignoredCalls = `onAppShow onAppHide onThemeChange onError onUnhandledRejection onPageNotFound onWindowResize
+  onKeyboardHeightChange createSelectorQuery setInnerAudioOption`
+const onlyInTap = ['requestSubscribeMessage', 'shareFileMessage', 'openSetting']
+
+/** rules say, by call, what is wrong with its options. */
+const rules = {
+  chooseImage: () => 'is retired: use chooseMedia',
+  openDocument: (o) => !(o.fileType && o.showMenu) && 'needs fileType and showMenu',
+  showModal: (o) => [o.confirmText, o.cancelText].some((t) => t?.length > 4) && 'has a button of over four characters',
+  requestSubscribeMessage: ({ tmplIds }, { longTerm = [] }) =>
+    (tmplIds.length > 3 && 'asks for more than three templates') ||
+    (new Set(tmplIds.map((id) => longTerm.includes(id))).size > 1 && 'mixes long-term and one-time templates'),
+}
+
+function wrongInRequest(o) {
+  if (!/^(https:\/\/[\w.-]+)?\/api\/v1\//.test(o.url)) return 'of ' + o.url // without a host: built for no server yet
+  if (!['GET', 'POST', 'PUT', 'DELETE', undefined].includes(o.method)) return 'by ' + o.method
+  return Object.keys(o.header ?? {}).some((k) => /^(referer|user-agent)$/i.test(k)) && "sets a header that is WeChat's"
+}
+for (const name of ['request', 'uploadFile', 'downloadFile']) rules[name] = wrongInRequest
+
+function makeRecorder(chosen) {
+  const on = {}
+  const failure = () => chosen.fails?.record
+  return {
+    onStart: (f) => (on.start = f),
+    onStop: (f) => (on.stop = f),
+    onError: (f) => (on.error = f),
+    start: () => setTimeout(() => (failure() ? on.error(failure()) : on.start())),
+    stop: () => setTimeout(() => on.stop({ tempFilePath: 'wxfile://voice.mp3' })),
+  }
+}
+
+/**
+ * makeWx returns `wx` for one phone. `answer` stands for the server: nothing, or {errMsg}, is a failure.
+ * `chosen.fails` makes calls fail, by name. `state` is shared with the pages: {tapped, online, modals, listeners}.
+ */
+exports.makeWx = ({ answer, chosen, faults, calls, stored, state, router }) => {
+  /** api makes a call that answers later; `work` returns its result, or throws its failure. */
+  const api =
+    (name, work = () => ({})) =>
+    (o = {}) => {
+      calls.push({ name, ...o })
+      const outsideTap = onlyInTap.includes(name) && !state.tapped
+      const wrong = (outsideTap && 'outside of a tap') || rules[name]?.(o, chosen) || (!o.fail && 'would fail silently')
+      if (wrong) faults.push(`${name} ${wrong}`)
+      const failure = outsideTap
+        ? { errMsg: name + ':fail can only be invoked by user TAP gesture.' }
+        : chosen.fails?.[name]
+      const end = (way) => (result) => setTimeout(() => (o[way]?.(result), o.complete?.(result)))
+      const outcome = failure ? Promise.reject(failure) : Promise.resolve().then(() => work(o))
+      outcome.then(end('success'), (e) => (e.errMsg ? end('fail')(e) : faults.push(`${name}: ${e.stack}`)))
+    }
+  const send = (name) =>
+    api(name, async (o) => {
+      const result = state.online ? await answer(name, o) : undefined
+      return result?.statusCode ? result : Promise.reject(result ?? { errMsg: name + ':fail' })
+    })
+  async function subscribe({ tmplIds }) {
+    const results = Object.fromEntries(tmplIds.map((id) => [id, chosen.consent ?? 'accept']))
+    await chosen.subscribe?.(results)
+    return { errMsg: 'requestSubscribeMessage:ok', ...results }
+  }
+  const isPicture = ({ src }) =>
+    /\.(jpg|png)$/.test(src) ? {} : Promise.reject({ errMsg: 'getImageInfo:fail invalid' })
+  const recorder = makeRecorder(chosen)
+  const nothing = () => undefined
+
+  // A plain object: uni-app copies its members with for-in.
+  const wx = {
+    env: { USER_DATA_PATH: 'wxfile://usr' },
+    getStorageSync: (key) => stored.get(key) ?? '',
+    setStorageSync: (key, value) => void stored.set(key, value),
+    removeStorageSync: (key) => void stored.delete(key),
+    getStorageInfoSync: () => ({ keys: [...stored.keys()] }),
+    login: api('login', async () => ({ code: (await chosen.login?.()) ?? 'code' })),
+    requestSubscribeMessage: api('requestSubscribeMessage', subscribe),
+    chooseMedia: api('chooseMedia', () => ({ tempFiles: [{ tempFilePath: 'wxfile://a.jpg' }] })),
+    getImageInfo: api('getImageInfo', isPicture),
+    getNetworkType: api('getNetworkType', () => ({ networkType: state.online ? '4g' : 'none' })),
+    showModal: (o) => {
+      const wrong = rules.showModal(o)
+      if (wrong) faults.push('showModal ' + wrong)
+      state.modals.push(o)
+    },
+    getFileSystemManager: () => ({ writeFileSync: nothing, unlink: api('unlink') }),
+    getRecorderManager: () => recorder,
+    createInnerAudioContext: () => ({ play() {}, stop() {}, onEnded() {}, onStop() {}, onError() {} }),
+    onNetworkStatusChange: (f) => void state.listeners.add(f),
+    offNetworkStatusChange: (f) => void state.listeners.delete(f),
+    canIUse: () => true,
+    nextTick: (f) => setTimeout(f),
+    getLaunchOptionsSync: () => ({}),
+    getEnterOptionsSync: () => ({}),
+    getAccountInfoSync: () => ({ miniProgram: {} }),
+  }
+  for (const name of ['request', 'uploadFile', 'downloadFile']) wx[name] = send(name)
+  for (const name of Object.keys(router)) wx[name] = api(name, router[name])
+  const plain =
+    'chooseImage makePhoneCall openDocument openSetting pageScrollTo previewImage setClipboardData shareFileMessage'
+  for (const name of plain.split(' ')) wx[name] = api(name)
+  for (const name of deviceCalls.split(' ')) wx[name] = () => device
+  for (const name of ignoredCalls.split(/\s+/)) wx[name] = nothing
+  return wx
+}
