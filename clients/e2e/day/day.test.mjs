@@ -10,9 +10,9 @@ const at = deskOf('community', 'department')
 /** Takes every case's next step, the green one, until none waits. */
 async function workOffCases(role) {
   const { page } = await at(role, '/complaints')
-  const none = page.getByText('没有等您办理的投诉')
+  const none = page.getByText('没有待办理的投诉')
   const next = page.locator('main .acts .go').filter({ hasText: /签收|答复居民|登记回访/ })
-  while (await none.or(next).first().textContent().then((words) => !words.includes('没有等您'))) {
+  while (await none.or(next).first().textContent().then((words) => !words.includes('没有待办理'))) {
     await next.click()
     const form = page.locator('form.step')
     const words = form.locator('textarea')
@@ -26,7 +26,7 @@ async function workOffCases(role) {
 test('a department answers its cases', async () => {
   await workOffCases('department')
   const { page } = await at('department', '/today')
-  await page.getByText('今天没有等您处理的事').waitFor()
+  await page.getByText('今天没有待处理事项').waitFor()
 })
 
 test('a community checks papers, hears the owners, reads what others will see, and calls back', async () => {
@@ -43,29 +43,29 @@ test('a community checks papers, hears the owners, reads what others will see, a
     while (await none.or(next).first().waitFor().then(() => next.count())) await deed()
   }
 
-  const paper = page.getByText(/^还有 \d+ 张$/)
-  await until(await open('纸质票待复核', '没有等您核对的纸质票'), paper, async () => {
+  const paper = page.getByText(/^尚有 \d+ 张$/)
+  await until(await open('纸质票待复核', '没有待您核对的纸质票'), paper, async () => {
     const [left, id] = [await paper.textContent(), page.url().split('/').at(-2)]
     const { items: [{ choice }] } = await call(token, 'GET', `/motions/${id}/papers`)
     await page.getByRole('radio', { name: { agree: '同意', oppose: '反对', abstain: '弃权', invalid: '无效' }[choice] }).click()
     await page.waitForFunction((words) => !document.body.innerText.includes(words), left)
   })
 
-  const owners = page.getByPlaceholder('在场的两个人')
-  await until(await open('纸质与手机不一致待确认', '没有。'), owners.first(), async () => {
+  const owners = page.getByPlaceholder('见证人')
+  await until(await open('纸质与手机不一致待确认', '暂无。'), owners.first(), async () => {
     const left = await owners.count()
     await owners.first().fill('刘一、陈二')
-    await page.getByRole('button', { name: '业主说手机的算' }).first().click()
+    await page.getByRole('button', { name: '业主确认以手机票为准' }).first().click()
     await page.waitForFunction((before) => document.querySelectorAll('form.row').length < before, left)
   })
 
   const text = page.getByRole('button', { name: '通过', exact: true })
-  await until(await open('住户内容待审核', '没有等审核的留言'), text.first(), async () => {
+  await until(await open('住户内容待审核', '没有待审核的留言'), text.first(), async () => {
     const left = await text.count()
     await text.first().click()
     await page.waitForFunction((before) => document.querySelectorAll('form.row').length < before, left)
   })
 
   await page.goto(BASE + '/office/#/today')
-  await page.getByText('今天没有等您处理的事').waitFor()
+  await page.getByText('今天没有待处理事项').waitFor()
 })

@@ -11,6 +11,7 @@ export function deskOf(...roles) {
       people[role].page.setDefaultTimeout(15_000)
       await people[role].page.goto(`${BASE}/office/?demo=${role}`)
       await people[role].page.locator('.nav').waitFor()
+      await people[role].page.waitForURL(/#\/\w/) // else the redirect to the first page may replace the next address
     }
   })
   after(() => Promise.all(Object.values(people).map(({ browser }) => browser.close())))

@@ -17,6 +17,6 @@ test('a practice estate is made with one click and thrown away with another', as
   await page.getByRole('button', { name: '先用练习小区试一试' }).click()
   const row = page.getByRole('row', { name: /练习小区/ })
   await row.getByRole('link', { name: '发起表决' }).waitFor()
-  await row.getByRole('button', { name: '扔掉' }).click()
+  await row.getByRole('button', { name: '删除' }).click()
   await row.waitFor({ state: 'detached' })
 })

@@ -74,17 +74,17 @@ const written = (dialog) => dialog.locator('input:not([type=file]), select, text
 
 const PROBLEM = { contentType: 'application/problem+json' }
 const REFUSALS = {
-  没有连上: (route) => route.abort('internetdisconnected'),
+  网络连接失败: (route) => route.abort('internetdisconnected'),
   别人刚刚改过: (route) => route.fulfill({ ...PROBLEM, status: 409, json: { status: 409, detail: '别人刚刚改过' } }),
-  请过一会儿再试: (route) => route.fulfill({ ...PROBLEM, status: 429, json: { status: 429, detail: '请过一会儿再试' } }),
+  请稍后重试: (route) => route.fulfill({ ...PROBLEM, status: 429, json: { status: 429, detail: '请稍后重试' } }),
 }
 const sessionIsOver = (route) => route.fulfill({ ...PROBLEM, status: 401, json: { status: 401 } })
 
-/** The next write meets an answer of ours in place of the server's. */
+/** The next write meets an answer of ours in place of the server's; checks made while typing are not writes. */
 async function answerOnce(page, answer) {
   let met = false
   const meet = async (route) => {
-    if (met || route.request().method() === 'GET' || /\/(files|session)$/.test(route.request().url())) return route.fallback()
+    if (met || route.request().method() === 'GET' || /\/(files|session|notice-checks|preview)$/.test(route.request().url())) return route.fallback()
     met = true
     await answer(route)
     return page.unroute('**/api/v1/staff/**', meet)
@@ -106,42 +106,42 @@ async function refuseAll(page, form, send) {
 // Who, where, which button opens it, what is written, which button sends it, and what then stands on the page.
 const FORMS = [
   ['street', '/motions/:vote', '延长投票时间', {}, '延长'],
-  ['street', '/homes/:home', '更正', { '面积（㎡）': '88.88' }, '存好', '88.88 ㎡'],
+  ['street', '/homes/:home', '更正', { '面积（㎡）': '88.88' }, '保存', '88.88 ㎡'],
   ['street', '/homes/:home', '查看联系方式', {}, '查看', '两分钟后自己收起。'],
-  ['street', '/estates/:estate', '改年份', {}, '存好'],
-  ['street', '/estates/:estate', '登记业委会、自治小组', { 几个人: '5', 名称: '测试自治小组' }, '登记', '测试自治小组'],
-  ['street', '/estates/:estate', '登记管理方式', { 居民一年共交: '24,000' }, '登记', '居民自己管理，'],
-  ['street', '/projects/:project', '改台账', { 监理单位: '测试监理公司' }, '存好'],
+  ['street', '/estates/:estate', '修改年份', {}, '保存'],
+  ['street', '/estates/:estate', '登记业委会、自治小组', { 人数: '5', 名称: '测试自治小组' }, '登记', '测试自治小组'],
+  ['street', '/estates/:estate', '登记管理方式', { 居民一年共交: '24,000' }, '登记', '居民自治管理，'],
+  ['street', '/projects/:project', '修改台账', { 监理单位: '测试监理公司' }, '保存'],
   ['street', '/projects/:project', '上传材料', { 名称: '测试材料' }, '上传', '测试材料'],
   ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', '付款付到（%）': '30' }, '上传', '42.00%'],
   ['street', '/projects/:project', '写一天的安排', { '做什么，居民要注意什么': '测试停水' }, '告诉居民', '测试停水'],
   ['county', '/projects/:project', '先行通过', {}, '先行通过', WORDS],
-  ['street', '/projects/:project', /^填写：还没有验收日期/, { 接收人: '测试接收人' }, '存好'],
+  ['street', '/projects/:project', /^填写：尚无验收日期/, { 接收人: '测试接收人' }, '保存'],
   ['street', '/schemes/:scheme', '撤回', {}, '撤回'],
   ['street', '/funds/lift/:lift', '登记支出', { '金额': '12.50', 发票或者流水号: '测试-支出' }, '登记'],
   ['street', '/funds/lift/:lift', /^冲销 /, {}, '冲销'],
-  ['street', '/lifts/:stairwell', '登记签字', {}, '登记', '签字等另一个人核对'],
-  ['street', '/lifts/:stairwell', '登记意见', { 说了什么: '测试意见' }, '登记', '测试意见'],
-  ['street', '/lifts/:stairwell', '登记：方案评估', { 说明: '测试说明' }, '存好'],
-  ['street', '/lifts/:stairwell', '用它表决', {}, '就是它', '看表决'],
+  ['street', '/lifts/:stairwell', '登记签字', {}, '登记', '签字待复核'],
+  ['street', '/lifts/:stairwell', '登记意见', { 意见及答复: '测试意见' }, '登记', '测试意见'],
+  ['street', '/lifts/:stairwell', '登记：方案评估', { 说明: '测试说明' }, '保存'],
+  ['street', '/lifts/:stairwell', '关联表决', {}, '确定', '查看表决'],
   ['street', '/lifts/:stairwell', '撤回', {}, '撤回'],
   ['street', '/notices/:notice', '登记张贴', {}, '登记'],
-  ['street', '/notices/:notice', '改正文', { 标题: '动员会改期' }, '改好，重新发布', '动员会改期'],
+  ['street', '/notices/:notice', '修改正文', { 标题: '动员会改期' }, '保存并重新发布', '动员会改期'],
   ['street', '/notices/:notice', '撤回', {}, '撤回', '已撤回'],
   ['street', '/meetings', '写纪要', {}, '给居民看'],
   ['street', '/meetings', '登记签到', { '在纸上签到的姓名': '测试甲、测试乙' }, '登记'],
-  ['street', '/meetings', '取消', {}, '取消会议', '取消了'],
+  ['street', '/meetings', '取消', {}, '取消会议', '已取消'],
   ['street', '/representations', '登记委托书', { 哪一次表决: '关于临江花园改造方案的表决', 门牌: '1栋1单元301', 代理人电话: '19900000007' }, '登记', WORDS],
   ['community', '/representations', '不通过', {}, '不通过'],
   ['street', '/complaints', '登记一次调解', { 结果: 'agreed', 协议内容: '测试协议' }, '登记', '测试协议'],
-  ['street', '/assessments', '加分、减分', { 分数: '-1', 理由: '测试减分' }, '记下', '测试减分'],
-  ['street', '/assessments/visits', /^整改好了：/, { 怎么办的: '测试整改' }, '记下', '测试整改'],
-  ['street', '/settings', '改业主表决事项的公示期限', { 至少公示几天: '20' }, '存好', '至少 20 天'],
-  ['street', '/settings', /^改燃气.*燃气抢修电话$/, { 电话: '0857-7200002' }, '存好', '0857-7200002'],
+  ['street', '/assessments', '加分、减分', { 分数: '-1', 理由: '测试减分' }, '保存', '测试减分'],
+  ['street', '/assessments/visits', /^整改完成：/, { 办理情况: '测试整改' }, '保存', '测试整改'],
+  ['street', '/settings', '修改业主表决事项的公示期限', { 至少公示几天: '20' }, '保存', '至少 20 天'],
+  ['street', '/settings', /^修改燃气.*燃气抢修电话$/, { 电话: '0857-7200002' }, '保存', '0857-7200002'],
   ['street', '/settings', '增加', { 姓名: '测试物业', 电话: '19900000009' }, '增加', '测试物业'],
-  ['street', '/settings', '增加部门', { 名称: '测试新部门', 部门编码: 'test_new' }, '存好', '测试新部门'],
-  ['street', '/settings', '改长效管理', { 几个工作日办结: '7' }, '存好'],
-  ['street', '/grid-members', '分配楼栋', { '1栋': true }, '存好', '1栋'],
+  ['street', '/settings', '增加部门', { 名称: '测试新部门' }, '保存', '测试新部门'],
+  ['street', '/settings', '修改长效管理', { 几个工作日办结: '7' }, '保存'],
+  ['street', '/grid-members', '分配楼栋', { '1栋': true }, '保存', '1栋'],
   ['street', '/surveys/:survey', '提前结束', {}, '结束', '再发起一轮'],
   ['admin', '/accounts', '新建账号', { 用户名: 'test-other', 第一次登录的密码: 'Gong-Di-2027' }, '新建', 'test-other'],
   ['admin', '/accounts', '重设密码：test-other', { 新密码: 'Gong-Di-2028' }, '重设'],
@@ -190,20 +190,20 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
 
 // Forms that are a page, or stand in one: who, where, the button before them, what is written, which button sends it.
 const PAGES = [
-  ['street', '/complaints/new', '', { 什么事: WORDS }, '登记'],
+  ['street', '/complaints/new', '', { 事项: WORDS }, '登记'],
   ['street', '/complaints', /^(受理|答复居民|派单|签收)/, {}, /^(受理|答复居民|派单|签收)$/],
-  ['street', '/motions/new?estate=:estate', '', { 标题: '测试表决' }, '存草稿'],
-  ['street', '/motions/:vote/receipts', '', { 地点: WORDS, 谁收的: '刘一、陈二' }, '登记'],
-  ['street', '/motions/:vote/conflicts', '', { 在场的两个人: '刘一、陈二' }, '业主说手机的算'],
-  ['street', '/notices/new', '', { 标题: '测试公告', 正文: WORDS }, '存草稿'],
+  ['street', '/motions/new?estate=:estate', '', { 标题: '测试表决' }, '保存草稿'],
+  ['street', '/motions/:vote/receipts', '', { 地点: WORDS, 经手人: '刘一、陈二' }, '登记'],
+  ['street', '/motions/:vote/conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
+  ['street', '/notices/new', '', { 标题: '测试公告', 正文: WORDS }, '保存草稿'],
   ['street', '/surveys/new', '', { 标题: '测试问卷' }, '发布'],
-  ['street', '/surveys/:survey/doors', '', {}, '存好，下一户'],
-  ['street', '/schemes/:scheme/draft', '', { 标题: '测试方案' }, '存好'],
-  ['street', '/lifts/plans/:lift', '', { 方案名称: '测试方案', 为什么改: WORDS }, '存好'],
-  ['street', '/projects/:project', '记一个问题', { 什么问题: WORDS }, '记下'],
+  ['street', '/surveys/:survey/doors', '', {}, '保存，下一户'],
+  ['street', '/schemes/:scheme/draft', '', { 标题: '测试方案' }, '保存'],
+  ['street', '/lifts/plans/:lift', '', { 方案名称: '测试方案', 修改原因: WORDS }, '保存'],
+  ['street', '/projects/:project', '登记问题', { 问题描述: WORDS }, '保存'],
   ['street', '/exports', '', {}, '导出'],
-  ['street', '/homes?incomplete=any', '', { 面积: '88' }, '存好'],
-  ['street', '/account', '', { 现在的密码: 'Gong-Di-2026', 新密码: 'Gong-Di-2027' }, '换密码'],
+  ['street', '/homes?incomplete=any', '', { 面积: '88' }, '保存'],
+  ['street', '/account', '', { 现在的密码: 'Gong-Di-2026', 新密码: 'Gong-Di-2027' }, '修改密码'],
 ]
 
 for (const [role, path, opener, values, deed] of PAGES) {
@@ -247,12 +247,12 @@ test('the ledger of projects that was taken out comes in again, with nothing cha
 test('what is wrong on a site is noted, and closed when it is mended', async () => {
   const { page } = people.street
   await page.goto(`${BASE}/office/#/projects/${ids.project}`)
-  await page.getByRole('button', { name: '记一个问题' }).click()
-  await page.getByLabel('什么问题').fill('测试问题')
-  await page.getByLabel('谁来整改').fill('施工单位')
-  await page.getByLabel('哪天以前').fill(LATER)
-  await page.getByRole('button', { name: '记下' }).click()
+  await page.getByRole('button', { name: '登记问题' }).click()
+  await page.getByLabel('问题描述').fill('测试问题')
+  await page.getByLabel('整改单位').fill('施工单位')
+  await page.getByLabel('完成期限').fill(LATER)
+  await page.getByRole('button', { name: '保存' }).click()
   const problem = page.locator('section div').filter({ hasText: /^测试问题/ })
-  await problem.getByRole('button', { name: '整改好了' }).click()
+  await problem.getByRole('button', { name: '整改完成' }).click()
   await problem.waitFor({ state: 'detached' })
 })

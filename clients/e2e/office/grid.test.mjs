@@ -10,7 +10,7 @@ const kept = () => page.evaluate(() => JSON.stringify({ ...localStorage }))
 before(async () => {
   ({ browser, page } = await open({ width: 390, height: 844 }, { hasTouch: true }))
   await page.goto(BASE + '/office/?demo=grid')
-  await page.getByText('点一户，记下这次上门').waitFor()
+  await page.getByText('选择门牌，登记走访').waitFor()
   const isKept = () => page.evaluate(async () => !!navigator.serviceWorker.controller && !!(await caches.match('/office/', { ignoreVary: true })))
   for (let i = 0; i < 300 && !(await isKept()); i++) await page.waitForTimeout(50)
   assert.ok(await isKept(), 'the page is kept')
@@ -64,7 +64,7 @@ test('nothing stays after log-out, a visit that was not sent neither', async () 
   await page.getByText('等信号，已记下 1 户').waitFor()
   await page.getByRole('button', { name: '退出' }).tap()
   const reloaded = page.waitForEvent('framenavigated') // without a signal to the browser's page of errors
-  await page.getByRole('button', { name: '丢掉并退出' }).tap()
+  await page.getByRole('button', { name: '放弃并退出' }).tap()
   await reloaded
   await page.context().setOffline(false)
   await page.goto(BASE + '/office/').catch(() => page.goto(BASE + '/office/')) // that page may just load itself anew

@@ -45,10 +45,10 @@ test('papers are entered with few keys, the code read from the picture', async (
   await page.setInputFiles('input[type=file]', pictures)
 
   for (let entered = 1; entered <= PAPERS; entered++) {
-    await page.getByText('还没有投过票').waitFor()
+    await page.getByText('尚未投票').waitFor()
     await press(String(1 + (entered % 3)))
     await press('Enter')
-    await page.getByText(`刚录入的 ${entered} 张`).waitFor()
+    await page.getByText(`本次已录入 ${entered} 张`).waitFor()
   }
   console.log(`keys for ${PAPERS} papers: ${keys}`)
   assert.ok(keys <= MOST_KEYS * PAPERS)
@@ -64,11 +64,11 @@ test('another member of staff reads the same papers once more, and only then the
   const right = { agree: '同意', oppose: '反对', abstain: '弃权' }[first.choice]
   const wrong = right === '同意' ? '反对' : '同意'
   await second.page.goto(`${BASE}/office/?demo=community#/motions/${motion.id}/checks`)
-  await second.page.getByText(`还有 ${total} 张`).waitFor()
+  await second.page.getByText(`尚有 ${total} 张`).waitFor()
   await second.page.getByRole('radio', { name: wrong }).click()
-  await second.page.getByText(`第一个人录的是“${right}”`).waitFor()
+  await second.page.getByText(`录入内容为“${right}”`).waitFor()
   await second.page.getByRole('radio', { name: right }).click()
-  await second.page.getByRole('status').getByText('核对好了').waitFor()
+  await second.page.getByRole('status').getByText('核对成功').waitFor()
   assert.equal((await waiting()).total, total - 1)
 })
 

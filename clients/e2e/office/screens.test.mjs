@@ -15,7 +15,7 @@ const pictures = new URL('../pictures/', import.meta.url).pathname
 const DESK = { width: 1366, height: 768 }
 const ZOOMED = { width: 683, height: 384 } // the same window at 200 %
 // Screens of several cards ask once for each card; all others four times at most.
-const mostCalls = { '/settings': 7, '/notices/new': 6, '/funds': 5, '/motions/:id/draft': 5 }
+const mostCalls = { '/settings': 9, '/notices/new': 6, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 5 }
 const behind = { street: [], community: [], county: [], department: [], admin: [], auditor: [] }
 
 before(async () => {
@@ -27,12 +27,16 @@ before(async () => {
   )
   const lift = (await call(token, 'GET', '/lift-plans')).items[0]
   const draft = await call(token, 'POST', `/motions/${closed}/copy`)
+  const assemblies = await Promise.all(['open', 'closed'].map(async (status) => (await call(token, 'GET', '/assemblies?status=' + status)).items.at(-1).id)) // the demo's own
+  const agenda = await call(token, 'POST', `/motions/${assemblies[1]}/copy`)
   behind.street = [
+    '/assemblies/new', `/assemblies/${agenda.id}/draft`, ...assemblies.map((id) => '/motions/' + id), `/motions/${assemblies[0]}/checks`,
     `/motions/${open}`, `/motions/${closed}`, `/motions/${draft.id}/draft`, `/motions/${open}/papers`, `/motions/${open}/checks`, `/motions/${open}/conflicts`, `/motions/${open}/receipts`,
     `/notices/new?motion=${closed}`, `/notices/${notice}`, '/meetings', '/content-checks', '/complaints/new', '/complaints/statistics', '/surveys/new', `/surveys/${survey}`, `/surveys/${survey}/doors`,
-    '/lifts/new', `/lifts/${lift.unit_id}`, `/lifts/plans/${lift.id}`, '/estates/import', `/estates/${estate}`, `/homes?estate=${estate}`, '/homes?incomplete=any', `/homes/${home}`,
+    '/lifts/new', `/lifts/${lift.unit_id}`, `/lifts/plans/${lift.id}`, '/estates/import', `/estates/${estate}`, `/estates/${estate}/committee`, `/homes?estate=${estate}`, '/homes?incomplete=any', `/homes/${home}`,
     '/bindings', '/representations', '/data-requests', '/grid-members', `/schemes/${scheme}`, `/schemes/${scheme}/draft`, '/projects/candidates', `/projects/${project}`,
     `/funds/lift/${lift.id}`, '/funds/bank-list', '/assessments/meetings', '/assessments/visits', '/account', '/parts',
+    '/lifts/presets', `/funds/lift/${lift.id}/balances`, '/messages', '/inbox', '/complaints/alerts', '/schemes/catalogue', '/assessments/weights',
     ...(await makeLongest(token)),
   ]
 })

@@ -54,9 +54,9 @@ test('each row of a bank’s list finds its pledge, and is booked by another per
     [day, amount, '', '代付人', home.label + '加装电梯', '测试-流水1'],
     [day, '1.00', '', '路人', '房租', '测试-流水2'],
   ]))
-  await click('读出来')
+  await click('读取')
   await click('登记 1 笔到账')
-  await page.getByText('登记好了').waitFor()
+  await page.getByText('登记成功').waitFor()
   const { items } = await call(second, 'GET', '/receipts')
   assert.equal(items.find((v) => v.reference === '测试-流水1').amount_fen, home.share_fen)
 })
@@ -72,9 +72,9 @@ test('co-owners who differ sign a paper, and the office enters it', async () => 
 
   const { page } = await at('street', `/motions/${vote.id}/conflicts`)
   const dispute = page.locator('form').filter({ hasText: '我们还没有商量' })
-  await dispute.getByLabel('共有人商量好的选择').selectOption({ label: '反对' })
-  await dispute.getByRole('button', { name: '照书面意见登记' }).click()
-  await page.getByText('等另一位同事核对这张票').waitFor()
+  await dispute.getByLabel('共有人协商结果').selectOption({ label: '反对' })
+  await dispute.getByRole('button', { name: '按书面意见登记' }).click()
+  await page.getByText('待另一位同事核对这张票').waitFor()
   await call(second, 'POST', `/motions/${vote.id}/ballots/${owner.voter.voter_id}/confirm`, {})
   const { my_ballots: [ballot] } = await ask('GET', '/motions/' + vote.id, undefined, coOwner)
   assert.equal(ballot.choice, 'oppose')
@@ -83,17 +83,18 @@ test('co-owners who differ sign a paper, and the office enters it', async () => 
 test('a lift plan for which homes have paid changes only when a second person agrees', async () => {
   const receipt = await call(token, 'POST', `/pledges/${(await pledge(homes[2])).id}/receipts`, { amount_fen: 100, received_on: day, reference: '测试-定金' })
   await call(second, 'POST', `/receipts/${receipt.id}/check`)
-  for (const [deed, title] of [['不改了', '方案一：改错了'], ['复核无误，改', '方案一：多修一个雨棚']]) {
+  for (const [deed, title] of [['放弃修改', '方案一：改错了'], ['复核通过', '方案一：多修一个雨棚']]) {
     const street = await at('street', '/lifts/plans/' + plan.id)
     await street.page.getByLabel('方案名称').fill(title)
-    await street.page.getByLabel('为什么改').fill('业主要求')
-    await street.click('存好')
-    await street.page.getByText('等另一个人复核').waitFor()
+    await street.page.getByLabel('总价').fill('460000') // a title alone is corrected at once
+    await street.page.getByLabel('修改原因').fill('业主要求')
+    await street.click('保存')
+    await street.page.getByText('方案修改待复核').waitFor()
     const community = await at('community', '/lifts/' + plan.unit_id)
     await community.page.getByRole('cell', { name: title }).waitFor()
     await community.click(deed)
-    await community.page.getByText('等另一个人复核').waitFor({ state: 'detached' })
-    assert.equal(await community.page.getByRole('heading', { name: title }).count(), deed === '不改了' ? 0 : 1)
+    await community.page.getByText('方案修改待复核').waitFor({ state: 'detached' })
+    assert.equal(await community.page.getByRole('heading', { name: title }).count(), deed === '放弃修改' ? 0 : 1)
   }
 })
 
@@ -123,11 +124,11 @@ test('a complaint is refused, joined to another, given back, followed up and fil
 
   const street = await steps('street', first.id)
   await street('受理', '已经受理')
-  await street('派单', '请去看看', { 由谁办理: { label: '县水务局' } })
+  await street('派单', '请去看看', { 承办单位: { label: '县水务局' } })
   const department = await steps('department', first.id)
   await department('退回', '路灯归县住建局管')
   const back = await steps('street', first.id)
-  await back('派单', '请街道的电工去修', { 由谁办理: { label: '鼓场街道办事处' } })
+  await back('派单', '请街道的电工去修', { 承办单位: { label: '鼓场街道办事处' } })
   await back('签收', '明天去')
   await back('答复居民', '灯换好了')
   await (await steps('community', first.id))('登记回访', '说亮了', { 回访结果: 'resolved' })

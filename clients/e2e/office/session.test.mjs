@@ -15,24 +15,24 @@ before(async () => {
   await page.goto(BASE + '/office/?demo=street')
   await page.getByRole('link', { name: '投诉' }).click()
   await page.getByRole('link', { name: '代居民登记' }).click()
-  await page.getByLabel('什么事').fill('2栋楼道灯坏了')
+  await page.getByLabel('事项').fill('2栋楼道灯坏了')
 })
 after(() => browser?.close())
 
 test('without a connection the words stay, and the same button sends them later', async () => {
   await page.context().setOffline(true)
   await page.getByRole('button', { name: '登记', exact: true }).click()
-  await page.getByText('没有连上').waitFor()
+  await page.getByText('网络连接失败').waitFor()
   await page.context().setOffline(false)
-  assert.equal(await page.getByLabel('什么事').inputValue(), '2栋楼道灯坏了')
+  assert.equal(await page.getByLabel('事项').inputValue(), '2栋楼道灯坏了')
 })
 
 test('after a refusal the words stay, beside what the server says', async () => {
-  for (const [status, detail] of [[409, '别人刚刚改过'], [429, '请过一会儿再试']]) {
+  for (const [status, detail] of [[409, '别人刚刚改过'], [429, '请稍后重试']]) {
     await page.route('**/staff/complaints', (route) => route.fulfill({ status, contentType: 'application/problem+json', json: { status, detail } }), { times: 1 })
     await page.getByRole('button', { name: '登记', exact: true }).click()
     await page.getByRole('alert').getByText(detail).waitFor()
-    assert.equal(await page.getByLabel('什么事').inputValue(), '2栋楼道灯坏了')
+    assert.equal(await page.getByLabel('事项').inputValue(), '2栋楼道灯坏了')
   }
 })
 

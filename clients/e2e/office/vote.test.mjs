@@ -37,21 +37,21 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
     await fill(page.getByPlaceholder('面积').first(), size)
     await page.keyboard.press('Enter')
     steps++
-    await page.getByText(`${size} ㎡，存好了`).waitFor()
+    await page.getByText(`${size} ㎡，已保存`).waitFor()
   }
   await click('link', '回到表决')
-  await fill(page.getByLabel('票箱放在哪里'), '家属院门卫室')
+  await fill(page.getByLabel('票箱地点'), '家属院门卫室')
   await click('button', '请业主核对名册')
   await click('button', '请业主核对')
   await page.getByText('已经请业主核对').waitFor()
-  await page.getByText('同一业主的几套房算一户').waitFor()
+  await page.getByText('同一业主的多套房屋计为一户').waitFor()
   await click('button', '发布')
   await page.getByRole('dialog').getByText(/\d+月\d+日.*开始，.*截止/).waitFor()
   steps++
   await page.getByRole('dialog').getByRole('button', { name: '发布' }).click()
 
   await page.getByRole('heading', { name: '粮食局家属院改造方案表决' }).waitFor()
-  await page.getByText('参与情况').waitFor()
+  await page.getByRole('heading', { name: '参与情况' }).waitFor()
   const published = await call(await logIn('street'), 'GET', '/motions/' + page.url().split('/').pop())
   assert.equal(published.ballot_box, '家属院门卫室')
   console.log(`clicks and fields: ${steps}`)

@@ -2,6 +2,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { assemblyWrites } from './assembly-writes.mjs'
+import { newVote, seal } from './receipts.mjs'
+import { renewalWrites } from './renewal-writes.mjs'
 import {
   answeredCase, ask, bind, freeVoter, likeCase, login, makePerson, meetingNow, neighbour, newNumber, openMotion, openSurvey, ownerBound,
   paperDiffers, phone, rollUnderCheck,
@@ -24,7 +27,7 @@ for (const [moment, cut] of Object.entries(cuts))
       await p.page.route('**/ballots/**', cut)
       await p.tap('提交：同意')
       await p.tap('拒绝')
-      await p.sees(/还没有交上去/)
+      await p.sees(/还没有交上去，\s*社区的系统没有回应/) // the phone's own network is up
       assert.equal(await p.page.getByText('投好了', { exact: true }).locator('visible=true').count(), 0)
       await p.page.unroute('**/ballots/**')
       if (reopened) await p.page.reload()
@@ -89,11 +92,11 @@ const writes = {
   }),
   'POST /notices/{id}/confirm': async (r) => ({
     ...r.other, page: 'notice/detail?id=' + (await theNotice(r)).id, kept: 'notices_read', is: (n) => n.confirmed_at,
-    act: (p) => p.tap('知道了'), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
+    act: async (p) => (await p.tap('知道了'), p.tap('拒绝')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
   }),
   'POST /notices/{id}/read': async (r) => ({
     ...(await aTenant(r)), page: 'notice/detail?id=' + (await theNotice(r, 'meeting')).id, kept: 'notices_read',
-    act: (p) => p.tap('知道了'), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
+    act: async (p) => (await p.tap('知道了'), p.tap('拒绝')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
   }),
   'POST /complaints': async (r) => ({
     ...r.owner, page: 'report/check', kept: 'complaints',
@@ -177,6 +180,17 @@ const writes = {
       act: (p) => p.tap('不认识，退出'), held: /还没有退出/, again: '不认识，退出', counts: (p) => p.button('不认识，退出').waitFor({ state: 'detached' }),
     }
   },
+  'PUT /motions/{id}/evidence-request': async () => {
+    const motion = await newVote()
+    const owner = await ownerBound(motion)
+    await seal(motion)
+    return {
+      ...owner, page: 'motion/evidence?id=' + motion, kept: 'evidence_requests',
+      act: async (p) => (await p.type('想再数一遍'), await p.tap('交给街道'), p.tap('拒绝')), counts: '交给街道了',
+    }
+  },
+  ...renewalWrites,
+  ...assemblyWrites,
 }
 
 // What else the phone sends: the ballot and leaving have tests of their own, a picture goes up again at a tap,
@@ -193,7 +207,7 @@ test('every write of the phone is known here', () => {
       [...paths.matchAll(/'\/api\/v1([^']+)'/g)].map(([, path]) => verb.toUpperCase() + ' ' + path),
     ),
   )
-  assert.deepEqual([...new Set(found)].sort(), [...Object.keys(writes), ...others].sort())
+  assert.deepEqual([...new Set(found)].sort(), [...new Set(Object.keys(writes).map((name) => name.split(' ', 2).join(' '))), ...others].sort())
 })
 
 /** cutThrice cuts one write before it leaves the phone, after the server took it, and while the server restarts. */
@@ -232,6 +246,7 @@ test('every other write is taken once, whenever the line is cut', async (t) => {
         await (typeof w.again === 'function' ? w.again(p) : p.tap(w.again ?? '再试一次'))
       }
       await (typeof w.counts === 'function' ? w.counts(p) : p.sees(w.counts))
+      if (w.times) return assert.equal(await w.times(), 1)
       const token = w.token ?? (await p.page.evaluate(() => JSON.parse(localStorage.getItem('gongdi.token'))))
       const { kept } = await ask('GET', '/me/data', undefined, token)
       const all = kept[w.kept].filter(w.is ?? (() => true))

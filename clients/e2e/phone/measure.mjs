@@ -43,10 +43,32 @@ export const measure = ({ large }) => {
 /** hiddenAnswers are the answers that a small phone does not show at first, or only behind the button. */
 export const hiddenAnswers = () => {
   const foot = [...document.querySelectorAll('.foot')].find((e) => e.offsetParent)
+  const answers = [...document.querySelectorAll('.choice:not(.many)')].filter((e) => e.offsetParent)
+  // Once one is chosen the button comes first; a list of options scrolls, and says so.
+  const shown = (selector) => [...document.querySelectorAll(selector)].some((e) => e.offsetParent)
+  if (shown('.page .choice.on, .option')) return []
   const end = foot && getComputedStyle(foot).position === 'sticky' ? foot.getBoundingClientRect().top : innerHeight
-  return [...document.querySelectorAll('.choice:not(.many)')]
-    .filter((e) => e.offsetParent && e.getBoundingClientRect().bottom > end + 1)
+  return answers
+    .filter((e) => e.getBoundingClientRect().bottom > (foot?.contains(e) ? innerHeight : end) + 1)
     .map((e) => e.textContent.trim())
+}
+
+/** hiddenButtons are the buttons of the foot that can be pressed only after scrolling, whichever answer is chosen. */
+export const hiddenButtons = async ({ choosing }) => {
+  const shown = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.offsetParent)
+  const faults = new Set()
+  for (const answer of [undefined, ...(choosing ? shown('.choice:not(.on)').slice(0, 3) : [])]) {
+    const isLarge = shown('.phone.large').length > 0
+    answer?.click()
+    await new Promise((done) => setTimeout(done))
+    for (const screen of shown('.phone')) screen.classList.toggle('large', isLarge)
+    scrollTo(0, 0)
+    for (const button of shown('.foot .do:not(.off)'))
+      if (button.getBoundingClientRect().bottom > innerHeight + 1) faults.add('below the edge: ' + button.textContent.trim())
+    for (const foot of shown('.foot:not(.after)'))
+      if (foot.offsetHeight > innerHeight / 2) faults.add(`the foot takes ${foot.offsetHeight} px`)
+  }
+  return [...faults]
 }
 
 /** misread are the sentences that are read aloud out of the order of sight, or are not on the screen at all. */

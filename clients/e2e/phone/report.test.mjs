@@ -55,7 +55,7 @@ test('somebody takes a picture; cut off, it says so and goes up again', async (t
   assert.equal(files.length, 1)
   const console = await openedAt(p, id)
   // The console saves what residents send; it never opens it.
-  const [link] = await Promise.all([console.waitForResponse('**/file-links'), console.getByRole('button', { name: '看照片', exact: true }).click()])
+  const [link] = await Promise.all([console.waitForResponse('**/file-links'), console.getByRole('button', { name: '查看照片', exact: true }).click()])
   const saved = await fetch(new URL((await link.json()).items[0].url, BASE))
   assert.equal(saved.headers.get('Content-Type'), 'image/png')
 })

@@ -1,4 +1,5 @@
 // Every screen with something on it: who holds the phone, where it is, and what is done there.
+import { newAssembly } from './assemblies.mjs'
 import {
   answeredCase, ask, castByChild, colleague, formMotion, likeCase, makePerson, neighbour, office, openMotion, ownerBound, paperDiffers, rollUnderCheck,
   sampleOwner,
@@ -6,8 +7,15 @@ import {
 
 const agree = /^\s*同意/
 const write = '**/ballots/**'
-const noLine = (where) => (p) => p.page.route(where, (r) => r.abort('internetdisconnected'))
+const noLine = (where) => (p) => Promise.all([p.network(false), p.page.route(where, (r) => r.abort('internetdisconnected'))])
 const brokenServer = (where) => (p) => p.page.route(where, (r) => r.fulfill({ status: 502, body: '' }))
+const held = (id, reason, status) => async (p) => {
+  const hold = { reason, from: new Date(Date.now() - 7_200_000), until: new Date() }
+  await p.page.route('**/v1/motions/' + id, async (r) => r.fulfill({ json: { ...(await (await r.fetch()).json()), hold, status } }))
+  await p.page.evaluate((name) => localStorage.removeItem(name), 'gongdi.seen.motion.' + id)
+  await p.go('motion/detail?id=' + id)
+  await p.sees('街道定了怎么办，才出结果')
+}
 const noAnswer = (where) => async (p) => {
   await p.page.clock.install()
   await p.page.route(where, () => undefined)
@@ -72,13 +80,16 @@ export async function allScreens() {
   const failed = await formMotion()
   await ask('POST', `/staff/motions/${failed.id}/close`, { reason: '没有人投票' }, staff)
   const asked = 'motion/detail?id=' + form.id
+  const summary = '更换供水管网和排水管网，屋面重做防水，楼道粉刷。'.repeat(8)
+  const { id: long, owner: ownerThere } = await newAssembly({ kind: 'ordinary', title: '粉刷楼道', text: summary, summary })
+  const reader = await ownerThere()
 
   return {
     [makePerson()]: [
       ['01-door', door], ['01-not-open-yet', 'door/index?scene=m:' + soon.id], ['02a-stair', door, '去投票'], ['02b-door', door, '去投票', '1单元'],
-      ['02c-phone', door, '去投票', '1单元', '201'], ['02c-name', door, '去投票', '1单元', '201', '我来填'],
-      ['02c-relation', door, '去投票', '1单元', '201', '我是家人或租客'],
-      ['02d-not-matched', door, '去投票', '1单元', '201', '我来填', typed('张某某', '123456'), '同意告知，核对'],
+      ['02c-phone', door, '去投票', '1单元', '201', '拒绝'], ['02c-name', door, '去投票', '1单元', '201', '拒绝', '我来填'],
+      ['02c-relation', door, '去投票', '1单元', '201', '拒绝', '我是家人或租客'],
+      ['02d-not-matched', door, '去投票', '1单元', '201', '拒绝', '我来填', typed('张某某', '123456'), '同意告知，核对'],
       ['03-home-waiting', 'home/index'], ['12b-child-sees', 'help/child?token=' + grant.token], ['privacy', 'text/privacy'],
     ],
     [makePerson()]: [['03-home-new', 'home/index'], ['02a-estate', 'bind/stair'], ['10-no-cases', 'report/list'], ['13-no-messages', 'inbox/index']],
@@ -101,6 +112,10 @@ export async function allScreens() {
       ['04e-form-check', asked, '这题不答'],
       ['06b-not-passed', 'motion/result?id=' + failed.id],
     ],
+    [reader.openid]: [
+      ['04g-long-summary', 'motion/detail?id=' + long], ['04h-held', 'home/index', held(long, 'restored', 'open')],
+      ['04h-held-counting', 'home/index', held(long, 'outage', 'counting')],
+    ],
     [twice.openid]: [['04f-two-ballots', 'motion/conflict?id=' + motion.id]],
     [resident.openid]: [
       ['03-home-sample', 'home/index'], ['07c-my-objection', 'notice/detail?id=' + notice.id],
@@ -108,7 +123,8 @@ export async function allScreens() {
     ],
     [payer.openid]: [
       ['06a-passed', 'motion/result?id=' + passed.id], ['08a-share', 'lift/share?id=' + plan.id],
-      ['08b-pledge', 'lift/pledge?id=' + plan.id, '有条件地愿意'], ['08c-sign', 'lift/sign?id=' + plan.id, '我签字'], ['08d-nothing-pledged', 'lift/pay?id=' + plan.id],
+      ['08b-pledge', 'lift/pledge?id=' + plan.id], ['08b-conditions', 'lift/pledge?id=' + plan.id, '有条件地愿意', '下一步'],
+      ['08c-sign', 'lift/sign?id=' + plan.id], ['08c-signing', 'lift/sign?id=' + plan.id, '我签字'], ['08d-nothing-pledged', 'lift/pay?id=' + plan.id],
     ],
     [signer.openid]: [['08d-pay', 'lift/pay?id=' + plan.id]],
     [cut.openid]: [

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict'
 import { mkdirSync } from 'node:fs'
 import { test } from 'node:test'
 import { tooManyCalls } from '../calls.mjs'
-import { hiddenAnswers, measure, misread } from './measure.mjs'
+import { assemblyScreens } from './assembly-screens.mjs'
+import { hiddenAnswers, hiddenButtons, measure, misread } from './measure.mjs'
+import { renewalScreens } from './renewal-screens.mjs'
 import { allScreens } from './screens.mjs'
 import { phone } from './world.mjs'
 
@@ -13,21 +15,25 @@ const [small, usual] = [{ width: 360, height: 640 }, { width: 390, height: 844 }
 const sizes = [
   { name: 'usual', size: usual, large: false },
   { name: 'large', size: usual, large: true },
-  { name: 'small-large', size: small, large: true },
   { name: 'small', size: small, large: false },
+  { name: 'small-large', size: small, large: true }, // last, because its test chooses answers
 ]
-const only = process.env.SCREENS // the beginning of a name, while one works on a screen
+const only = process.env.SCREENS // the beginnings of names, such as 08|17, while one works on a screen
 
-for (const [openid, list] of Object.entries(await allScreens()))
+/** filling are the calls that fill a screen: not its pictures, and not what it reads again after a write. */
+const filling = (calls) =>
+  calls.filter((c, i) => !c.includes('key=') && calls.slice(calls.indexOf(c), i).every((o) => o.startsWith('GET')))
+
+for (const [openid, list] of Object.entries({ ...(await allScreens()), ...(await renewalScreens()), ...(await assemblyScreens()) }))
   test(`can be read, pressed and heard: ${list.map(([name]) => name).join(', ')}`, async (t) => {
     const p = await phone(t, openid, { voice: true })
     const faults = []
-    for (const [screen, route, ...steps] of list.filter(([name]) => name.startsWith(only ?? ''))) {
+    for (const [screen, route, ...steps] of list.filter(([name]) => new RegExp(`^(${only ?? ''})`).test(name))) {
       await p.page.setViewportSize(usual)
       const before = p.seen.calls.length
       await p.go(route)
       await p.settled()
-      faults.push(...tooManyCalls(p.seen.calls.slice(before)).map((f) => `${screen}: ${f}`))
+      faults.push(...tooManyCalls(filling(p.seen.calls.slice(before))).map((f) => `${screen}: ${f}`))
       for (const step of steps) {
         await (typeof step === 'function' ? step(p) : p.tap(step))
         if (screen !== '16b-slow') await p.settled()
@@ -39,8 +45,10 @@ for (const [openid, list] of Object.entries(await allScreens()))
         await p.page.evaluate((on) => document.querySelectorAll('.phone').forEach((e) => e.classList.toggle('large', on)), large)
         const found = await p.page.evaluate(measure, { large })
         if (size === small || large) found.push(...(await p.page.evaluate(hiddenAnswers)).map((a) => 'hidden: ' + a))
+        const style = size === usual ? '.foot { position: static !important }' : ''
+        await p.page.screenshot({ path: `${pictures}${screen}-${name}.png`, fullPage: size === usual, style })
+        found.push(...(await p.page.evaluate(hiddenButtons, { choosing: size === small && large })))
         faults.push(...found.map((f) => `${screen}, ${name}: ${f}`))
-        await p.page.screenshot({ path: `${pictures}${screen}-${name}.png`, fullPage: size === usual, style: '.foot { position: static !important }' })
       }
     }
     faults.push(...p.seen.errors.filter((e) => !e.startsWith('error: Failed to load resource')), ...p.seen.outside)

@@ -67,12 +67,14 @@ test('a page that is opened without a line says so, and opens by itself when the
   const line = await p.page.context().newCDPSession(p.page)
   await line.send('Network.enable')
   for (const page of pages) {
+    await p.network(false)
     await p.page.evaluate(() => Object.keys(localStorage).forEach((k) => k === 'gongdi.person' || localStorage.removeItem(k)))
     await line.send('Network.setBlockedURLs', { urls: ['*/api/*'] })
     await p.go(page)
     await p.sees('手机没有网')
     assert.ok(await p.button('再试一次').isVisible(), page)
     await line.send('Network.setBlockedURLs', { urls: [] })
+    await p.network(true)
     if (page === 'me/data') await p.tap('再试一次') // everything at once comes only when it is asked for
     else await p.page.evaluate(() => navigator.connection.dispatchEvent(new Event('change')))
     await p.page.getByText('手机没有网').waitFor({ state: 'detached' })

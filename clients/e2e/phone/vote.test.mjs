@@ -1,7 +1,7 @@
 // From the scan to a counted ballot, and how many taps that takes.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ask, BASE, login, makePerson, openMotion, ownerBound, phone, sampleOwner, voterWithPhone } from './world.mjs'
+import { ask, BASE, formMotion, login, makePerson, office, openMotion, ownerBound, phone, sampleOwner, voterWithPhone } from './world.mjs'
 
 const ballotOf = async (motion, token) => (await ask('GET', '/motions/' + motion, undefined, token)).my_ballots[0]
 
@@ -17,7 +17,7 @@ test('somebody bound votes in three taps, and the ballot counts', async (t) => {
   assert.ok(p.taps <= 3, `${p.taps} taps`)
   const ballot = await ballotOf(motion.id, owner.token)
   assert.equal(ballot.choice, 'agree')
-  await p.sees(ballot.receipt.ref.slice(0, 4).toUpperCase())
+  await p.sees(ballot.receipt.number)
   assert.deepEqual(p.seen.outside, [])
   assert.deepEqual(p.seen.errors, [])
 })
@@ -33,7 +33,9 @@ test('a newcomer votes by phone number in seven taps and types nothing', async (
   await p.tap('去投票')
   await p.page.locator('.part:visible', { hasText: building }).locator('+ .tiles').locator('uni-button', { hasText: unit }).tap()
   p.taps++
+  await p.settled()
   await p.tap(room)
+  await p.button('允许').tap() // WeChat's panel for messages
   await p.tap('用微信手机号')
   await p.tap('允许')
   await p.tap(/^\s*同意/)
@@ -69,4 +71,57 @@ test('a visitor votes as the sample owner: the door turns green, and the vote wa
   await p.page.locator('.part:has-text("您已经办过的") + .list').getByText('已经投好了').waitFor()
   const { waiting } = await ask('GET', '/me/home', undefined, token)
   assert.deepEqual(await p.page.getByText(/\d件事$/).allInnerTexts(), waiting.length > 1 ? [`还有${waiting.length - 1}件事`] : [])
+})
+
+const small = { width: 360, height: 640 }
+/** inSight reports whether a finger would hit the first line of something, without scrolling. */
+const inSight = (locator) =>
+  locator.evaluate((e) => {
+    const { left, top, width, height } = e.getBoundingClientRect()
+    const y = e.matches('uni-button') ? top + height - 2 : top + 20
+    return e.contains(document.elementFromPoint(left + width / 2, y))
+  })
+
+for (const large of [false, true])
+  test(`a small phone shows summary, deadline, answers and button at once${large ? ', in large type' : ''}`, async (t) => {
+    const motion = await openMotion()
+    const p = await phone(t, (await ownerBound(motion.id)).openid, { size: small })
+    await p.context.addInitScript((on) => localStorage.setItem('gongdi.large', on), large)
+    await p.go('door/index?scene=m:' + motion.id)
+    await p.choose('不同意')
+    const parts = [p.page.getByText(/万元/).first(), p.page.getByText(/截止/).first(), p.button('弃权'), p.button('提交：不同意')]
+    for (const part of parts) assert.ok(await inSight(part), await part.innerText())
+  })
+
+test('the second half of a double tap chooses nothing', async (t) => {
+  const motion = await openMotion()
+  const p = await phone(t, (await ownerBound(motion.id)).openid)
+  await p.go('motion/detail?id=' + motion.id)
+  const answer = await p.button(/^\s*同意/).boundingBox()
+  await p.go('home/index')
+  await p.settled()
+  await p.page.clock.install()
+  await p.page.clock.pauseAt(Date.now() + 1000) // the two taps are 0.3 s apart however slow this machine is
+  await p.tap('去投票')
+  await p.page.clock.runFor(300)
+  await p.sees('先选一个')
+  await p.page.touchscreen.tap(answer.x + 50, answer.y + 20)
+  await p.page.clock.runFor(1000)
+  await p.sees('先选一个')
+  await p.page.touchscreen.tap(answer.x + 50, answer.y + 20)
+  await p.sees('提交：同意')
+})
+
+test('the next question begins at the top', async (t) => {
+  const motion = await formMotion()
+  const p = await phone(t, (await ownerBound(motion.id)).openid, { size: small })
+  await p.go('motion/detail?id=' + motion.id)
+  await p.tap(/^\s*同意/)
+  await p.tap('下一题')
+  await p.tap('消防设施')
+  assert.ok((await p.page.evaluate(() => scrollY)) > 0)
+  await p.tap('下一题')
+  await p.sees('60岁以上')
+  await p.page.waitForFunction(() => scrollY === 0)
+  await ask('POST', `/staff/motions/${motion.id}/close`, { reason: '试完了' }, await office())
 })

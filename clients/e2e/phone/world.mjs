@@ -1,6 +1,5 @@
 // People and homes of the demo, as the journeys of the phone need them.
 import { after } from 'node:test'
-import { launch, open } from '../browser.mjs'
 
 export const BASE = process.env.BASE
 export const api = BASE + '/api/v1'
@@ -43,7 +42,7 @@ export const makePerson = () => `journey-${Date.now().toString(36)}-${++people}`
 /** openMotion is the vote of all owners that runs in the demo. */
 export async function openMotion(kind = 'ordinary') {
   const { items } = await ask('GET', '/staff/motions?page_size=200', undefined, await office())
-  return items.find((m) => m.status === 'open' && m.kind === kind)
+  return items.find((m) => m.status === 'open' && m.kind === kind && m.method === 'yes_no' && m.scope.type === 'estate')
 }
 
 let sample
@@ -101,11 +100,11 @@ export async function ownerBound(motion) {
 const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
 
 /** formMotion publishes a survey of wishes that asks more than its choice. */
-export async function formMotion() {
+export async function formMotion(terms = {}) {
   const { scope } = await openMotion('willingness')
   const time = { opens_at: inDays(-0.01), closes_at: inDays(5) }
   const draft = { scope: { type: 'estate', id: scope.id }, kind: 'willingness', title: '石岭小区改造意愿', text: '是否愿意改造石岭小区？' }
-  const motion = await ask('POST', '/staff/motions', { ...draft, ...time, count_until: inDays(7) }, await office())
+  const motion = await ask('POST', '/staff/motions', { ...draft, ...time, count_until: inDays(7), ...terms }, await office())
   const options = ['供水管网', '排水管网、化粪池', '屋面修缮', '公共照明', '停车位', '加装电梯', '消防设施', '小区道路', '充电设施'].map((label, i) => ({ code: 'w' + i, label }))
   const questions = [
     { code: 'works', type: 'ranking', label: '最想改哪几样？', most: 3, required: true, options },
@@ -188,8 +187,8 @@ export async function neighbour() {
   return { openid, token: await bind(openid, home.property_id), plan, home }
 }
 
-const running = launch()
-after(async () => (await running).close())
+let running // the browser, which the journeys on WeChat's simulator do without
+after(async () => (await running)?.close())
 
 /** giveVoice lets a browser without a Chinese voice note what it would say. */
 const giveVoice = () => {
@@ -201,6 +200,8 @@ const giveVoice = () => {
 
 /** phone opens the pages as somebody's phone does; `taps` counts what a finger does. */
 export async function phone(t, openid, { number, voice, size = { width: 390, height: 844 }, ...more } = {}) {
+  const { launch, open } = await import('../browser.mjs')
+  running ??= launch()
   const { context, page, seen } = await open(size, { hasTouch: true, ...more }, running)
   t.after(() => context.close())
   await context.addInitScript(
@@ -211,6 +212,7 @@ export async function phone(t, openid, { number, voice, size = { width: 390, hei
     },
     [openid, number],
   )
+  await context.addInitScript(() => Object.defineProperty(navigator, 'onLine', { get: () => !sessionStorage.offline }))
   if (voice) await context.addInitScript(giveVoice)
   page.setDefaultTimeout(15_000)
   const asked = new Set() // calls without an answer yet
@@ -220,6 +222,8 @@ export async function phone(t, openid, { number, voice, size = { width: 390, hei
   const p = { context, page, seen, taps: 0 }
   let opened = 0
   p.go = (route) => page.goto(`${BASE}/phone/?${++opened}#/pages/${route}`, { waitUntil: 'commit' })
+  /** network sets what the phone believes of its network; requests are cut apart from it, so that pages still load. */
+  p.network = (up) => page.evaluate((offline) => (sessionStorage.offline = offline), up ? '' : 'yes')
   /** settled waits until the page has asked for all it shows. */
   p.settled = async () => {
     do {
@@ -232,7 +236,13 @@ export async function phone(t, openid, { number, voice, size = { width: 390, hei
     } while (asked.size)
   }
   p.button = (words) => page.locator('uni-button:visible, .uni-modal__btn:visible').filter({ hasText: words }).first()
+  /** closePanel declines messages if WeChat's panel is open; that is no tap of ours. */
+  p.closePanel = async () => {
+    const decline = page.locator('.uni-modal__btn:visible', { hasText: '拒绝' })
+    if (await decline.count()) await decline.tap({ timeout: 1000 }).catch(() => undefined) // it may be closing already
+  }
   p.tap = async (words) => {
+    if (!/允许|拒绝/.test(words)) await p.closePanel()
     await p.button(words).tap()
     p.taps++
   }

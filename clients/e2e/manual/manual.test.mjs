@@ -1,0 +1,64 @@
+// The Chinese manual, and its pictures from a fresh demo. GONGDI_MANUAL=1 replaces those in docs/zh/pictures.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { test } from 'node:test'
+import { BASE, open } from '../browser.mjs'
+import { call, logIn } from '../office/staff.mjs'
+
+const folder = process.env.GONGDI_MANUAL ? '../../../docs/zh/pictures/' : '../pictures/manual/'
+
+async function openConsole(t) {
+  const desk = await open({ width: 1366, height: 768 })
+  t.after(() => desk.browser.close())
+  await desk.page.goto(`${BASE}/office/?demo=street`)
+  await desk.page.waitForURL(/#\/today/)
+  return desk
+}
+
+test('each screen that the manual shows opens without an error', async (t) => {
+  const token = await logIn('street')
+  const list = async (path) => (await call(token, 'GET', path)).items
+  const running = (await list('/motions?status=open')).find((motion) => motion.kind !== 'willingness')
+  const sealed = (await list('/motions?status=closed')).find((motion) => motion.kind !== 'willingness')
+  const [lift] = await list('/lift-plans')
+  const [notice] = await list('/notices')
+  const { page, seen } = await openConsole(t)
+  const shoot = async (name, address) => {
+    await page.goto(`${BASE}/office/#${address}`)
+    await page.reload()
+    await page.locator('main h1').waitFor()
+    await seen.settled()
+    await page.screenshot({ path: new URL(`${folder}${name}.png`, import.meta.url).pathname })
+  }
+  await shoot('today', '/today')
+  await shoot('roster', '/estates/import')
+  await shoot('vote', `/motions/${running.id}`)
+  await shoot('papers', `/motions/${running.id}/papers`)
+  await shoot('result', `/motions/${sealed.id}`)
+  await shoot('notices', `/notices/${notice.id}`)
+  await shoot('complaints', '/complaints')
+  await shoot('lift', `/lifts/${lift.unit_id}`)
+  await shoot('funds', `/funds/lift/${lift.id}`)
+  await shoot('overview', '/overview')
+  await shoot('draft', `/motions/${(await call(token, 'POST', `/motions/${running.id}/copy`)).id}/draft`)
+  assert.deepEqual(seen.errors, [])
+})
+
+test('the console leads to the manual, whose pictures load and whose leaflet is one page', async (t) => {
+  const { page, context } = await openConsole(t)
+  const [manual] = await Promise.all([
+    context.waitForEvent('page'),
+    page.getByRole('link', { name: '使用手册' }).click(),
+  ])
+  await manual.getByRole('link', { name: '使用手册' }).click()
+  await manual.getByRole('heading', { name: '导入业主名册' }).waitFor()
+  await manual.waitForLoadState()
+  const widths = await manual.locator('img').evaluateAll((images) => images.map((image) => image.naturalWidth))
+  assert.deepEqual([...new Set(widths)], [1366])
+  await manual.goto(`${BASE}/manual/zh/leaflet.md`)
+  const leaflet = await manual.pdf({
+    preferCSSPageSize: true,
+    path: new URL('../pictures/leaflet.pdf', import.meta.url).pathname,
+  })
+  assert.match(execFileSync('pdfinfo', ['-'], { input: leaflet, encoding: 'utf8' }), /Pages:\s+1\n/)
+})

@@ -1,0 +1,97 @@
+// The preview of the four imports: every error and warning is in view before anything is stored.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+
+const at = deskOf('street')
+const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
+const csv = (...lines) => ({ name: '测试.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) })
+const finding = (page, cell, words) =>
+  page
+    .getByRole('region', { name: '错误和提醒' })
+    .getByRole('row', { name: new RegExp(`^${cell} .*${words}`) })
+    .waitFor()
+
+async function choose(input, file) {
+  const accepted = (await input.getAttribute('accept')).split(',')
+  for (const kind of ['.xlsx', '.xls', '.csv', '.et']) assert.ok(accepted.includes(kind), kind)
+  await input.setInputFiles(file)
+}
+
+test('a reversed credit is shown and not offered', async () => {
+  const { page, click } = await at('street', '/funds/bank-list')
+  await choose(
+    page.getByLabel(/^银行流水/),
+    csv(
+      '交易日期,收入金额,对方户名,流水号',
+      `${today},700,测试甲,`,
+      `${today},-700,测试甲,`,
+      `${today},12.34,测试乙,2.02605E+16`,
+    ),
+  )
+  await click('读取')
+  await finding(page, 'B2', '已被第 3 行冲正')
+  await finding(page, 'D4', '末尾几位已经丢失')
+  await page.getByText('可登记 1 笔，共 12.34 元').waitFor()
+})
+
+test('tickets show their warnings and who is kept secret, and are filed only afterwards', async () => {
+  const { page, dialog, click, send } = await at('street', '/complaints')
+  const token = await logIn('street')
+  const filed = async () => (await call(token, 'GET', '/complaints?q=CS-PREVIEW-1')).total
+  await click('导入 12345 工单')
+  await choose(
+    dialog.getByLabel(/12345 中心发来的表格/),
+    csv(
+      '工单编号,诉求内容,是否保密,工单状态',
+      'CS-PREVIEW-1,楼道灯不亮,再说,',
+      'CS-PREVIEW-2,门坏了,否,已办结',
+      'CS-PREVIEW-3,,,',
+    ),
+  )
+  await click('先核对')
+  await finding(page, 'B4', '没有填写')
+  await finding(page, 'C2', '已按保密处理')
+  await finding(page, 'D3', '已办结')
+  await dialog.getByRole('row', { name: /^CS-PREVIEW-1 .*对部门保密/ }).waitFor()
+  assert.equal(await filed(), 0)
+  await send('登记 1 件')
+  assert.equal(await filed(), 1)
+})
+
+test('a ledger shows what will change, in yuan', async () => {
+  const { page, dialog, click } = await at('street', '/projects')
+  const [project] = (await call(await logIn('street'), 'GET', '/projects')).items
+  await click('导入台账')
+  await choose(
+    dialog.getByLabel(/原来的台账/),
+    csv(
+      '项目编号,小区,计划投资(万元),天气',
+      `${project.number},${project.estate},9876.5,晴`,
+      `测试-2,${project.estate},"28,5",`,
+    ),
+  )
+  await click('先核对')
+  await finding(page, 'C3', '逗号')
+  await finding(page, 'D1', '未录入')
+  await dialog.getByText(/→ 98,765,000\.00/).waitFor()
+})
+
+test('an owners’ list asks which area counts, and names former owners and other files', async () => {
+  const { page, click } = await at('street', '/estates/import')
+  const input = page.locator('input[type=file]')
+  await choose(input, { name: '名册.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') })
+  await page.getByText('这是 PDF 文件').waitFor()
+  await choose(
+    input,
+    csv('小区,房号,建筑面积,专有建筑面积,权利人,权属状态', '测试苑,101,90,75,赵甲,历史', '测试苑,101,90,75,钱乙,现势'),
+  )
+  await finding(page, 'F1', '历史或已注销')
+  const store = page.getByRole('button', { name: '存入 1 套' })
+  assert.ok(await store.isDisabled())
+  await page.getByLabel('按哪一列计算表决面积').selectOption('C')
+  await click('照这样再核对')
+  await page.getByText('每一套都完整').waitFor()
+  assert.ok(await store.isEnabled())
+})

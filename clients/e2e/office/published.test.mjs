@@ -1,0 +1,128 @@
+// What a screen shows is what is stored, published and printed.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { before, test } from 'node:test'
+import { BASE, open } from '../browser.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+
+const at = deskOf('street')
+const YEAR = new Date().getFullYear() + 1 // of the browser's 26 December, so that the server finds every date ahead
+const NEXT = YEAR + 1
+let token, scope
+before(async () => {
+  token = await logIn('street')
+  scope = { type: 'estate', id: (await call(token, 'GET', '/estates')).items.find((e) => e.name === '临江花园').id }
+})
+
+async function onTheTwentySixth(t, address) {
+  const { browser, page } = await open({ width: 1366, height: 768 })
+  t.after(() => browser.close())
+  await page.clock.install({ time: new Date(`${YEAR}-12-26T10:00:00+08:00`) })
+  await page.goto(`${BASE}/office/?demo=street#${address}`)
+  return page
+}
+
+async function retype(field, from, to) {
+  await field.fill((await field.inputValue()).replace(from, to))
+  await field.press('Tab')
+}
+
+test('on 26 December a start moved from 11 to 18 January stays in the next year', async (t) => {
+  const page = await onTheTwentySixth(t, '/motions/new?estate=' + scope.id)
+  const start = page.getByLabel('开始', { exact: true })
+  assert.equal(await start.inputValue(), `${NEXT}年1月11日 09:00`)
+  await retype(start, '11日', '18日')
+  await start.fill('1月19日 09:00') // without its year it is not taken
+  await start.press('Tab')
+  await page.getByLabel('票箱地点').fill('门卫室')
+  await page.getByRole('button', { name: '发布', exact: true }).click()
+  await page.getByRole('dialog').getByText(`${NEXT}年1月18日 09:00 开始，${NEXT}年1月26日 18:00 截止`).waitFor()
+  await page.getByRole('dialog').getByRole('button', { name: '发布' }).click()
+  await page.getByRole('heading', { name: '参与情况' }).waitFor()
+  const path = '/motions/' + page.url().split('/').pop()
+  const { status, opens_at } = await call(token, 'GET', path)
+  assert.deepEqual([status, opens_at], ['scheduled', `${NEXT}-01-18T09:00:00+08:00`])
+
+  await page.getByRole('button', { name: '延长投票时间' }).click()
+  const dialog = page.getByRole('dialog', { name: '延长投票时间' })
+  await dialog.getByLabel('新的截止时间').click()
+  await dialog.locator('td.available').getByText('28', { exact: true }).click() // the calendar lies above the dialog
+  await dialog.getByRole('button', { name: '确定' }).click()
+  await dialog.getByLabel('延长原因').fill('春节')
+  const shown = await dialog.getByLabel('新的截止时间').inputValue()
+  await dialog.getByRole('button', { name: '延长', exact: true }).click()
+  await dialog.waitFor({ state: 'detached' })
+  const [, month] = shown.match(new RegExp(`^${NEXT}年(\\d)月28日 18:00$`))
+  assert.equal((await call(token, 'GET', path)).closes_at, `${NEXT}-0${month}-28T18:00:00+08:00`)
+  await call(token, 'POST', path + '/cancel', { reason: '演练' })
+})
+
+test('on 26 December the end of a survey keeps its year', async (t) => {
+  const page = await onTheTwentySixth(t, '/surveys/new')
+  await retype(page.getByLabel('截止', { exact: true }), /\d+日/, '20日')
+  await page.getByText(new RegExp(`，${NEXT}年1月20日 \\d\\d:\\d\\d 截止`)).waitFor()
+})
+
+test('a notice is previewed, published and printed as it was typed', async () => {
+  const body = `每户补贴3*2*100元，涉及1~3栋、5~8栋\n3. 屋面\n4. 管网 <b>\n联系人𠮷某\n${'W'.repeat(300)}`
+  const { page, click } = await at('street', '/notices/new')
+  await page.getByLabel('标题').fill('补贴公示')
+  await page.getByLabel('正文').fill(body)
+  await page.getByText('𠮷（U+20BB7）').waitFor()
+  await page.getByRole('img', { name: '打印预览，第 1 页' }).waitFor()
+  await click('发布公示')
+  await page.getByRole('button', { name: '打印张贴' }).waitFor()
+  assert.equal(await page.locator('.text').innerText(), body)
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
+  await page.getByText('将打印为〓').waitFor()
+  const [file] = await Promise.all([page.waitForEvent('download'), click('打印张贴')])
+  const printed = execFileSync('pdftotext', ['-raw', await file.path(), '-'])
+    .toString()
+    .replace(/\s/g, '')
+  assert.ok(printed.includes(body.replace('𠮷', '〓').replace(/\s/g, '')), printed)
+})
+
+test('the notice of a result has its result and whole dates', async () => {
+  const time = { opens_at: new Date().toISOString(), closes_at: new Date(Date.now() + 3_600_000).toISOString() }
+  const { id } = await call(token, 'POST', '/motions', {
+    scope,
+    kind: 'ordinary',
+    title: '当天',
+    text: '方案',
+    ...time,
+  })
+  await call(token, 'POST', `/motions/${id}/publish`)
+  await call(token, 'POST', `/motions/${id}/close`, { reason: '演练' })
+  const { page, click } = await at('street', '/notices/new?motion=' + id)
+  await click('发布公示')
+  await page.getByRole('button', { name: '打印张贴' }).waitFor()
+  const poster = await call(token, 'GET', `/notices/${page.url().split('/').pop()}/poster.pdf`)
+  const printed = execFileSync('pdftotext', ['-raw', '-', '-'], { input: Buffer.from(poster) }).toString()
+  assert.match(printed.replace(/\s/g, ''), /表决时间：\d{4}年\d+月\d+日[\d:]+至\d{4}年.*结果：未通过/)
+})
+
+test('the ranking shows the rate that orders it, and the overview keeps the treasury apart', async () => {
+  const ranking = await at('street', '/assessments')
+  await ranking.page.getByText('按得分率排名').waitFor()
+  const rates = (await ranking.page.getByRole('cell', { name: /^得分率/ }).allInnerTexts()).map((s) =>
+    parseFloat(s.slice(3)),
+  )
+  assert.ok(rates.length > 1)
+  assert.deepEqual(
+    rates,
+    rates.toSorted((a, b) => b - a),
+  )
+
+  const row = async (name) => (await at('street', '/overview')).page.getByRole('row', { name }).innerText()
+  const residents = await row(/^居民认缴/)
+  const pledge = {
+    purpose: scope,
+    contributor: { type: 'treasury', name: '县财政局' },
+    source: 'fiscal',
+    amount_fen: 100,
+  }
+  await call(token, 'POST', '/pledges', pledge)
+  assert.match(await row(/^财政资金/), /到账/)
+  assert.equal(await row(/^居民认缴/), residents)
+})

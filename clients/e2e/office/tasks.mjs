@@ -1,0 +1,102 @@
+// What the tests of single tasks share: an estate of their own, files, and a look at the screen.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { BASE } from '../browser.mjs'
+import { ask, bind, makePerson } from '../phone/world.mjs'
+import { call } from './staff.mjs'
+
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const { unzipSync } = createRequire(new URL('../../office/', import.meta.url))('fflate')
+const pictures = new URL('../pictures/', import.meta.url).pathname
+
+export const PICTURE = {
+  name: '材料.png',
+  mimeType: 'image/png',
+  buffer: Buffer.from(
+    'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=',
+    'base64',
+  ),
+}
+export const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
+export const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
+
+/** Imports an estate of two stairwells with three floors of two homes each. */
+export async function makeEstate(token, prefix) {
+  const name = `${prefix}${Date.now() % 1_000_000}小区`
+  const rows = ['1单元', '2单元'].flatMap((unit) =>
+    [101, 102, 201, 202, 301, 302].map((room) =>
+      [name, '临江社区', '1栋', unit, Math.floor(room / 100), room, '住宅', 80, '测试甲、测试乙', 1995].join(),
+    ),
+  )
+  const body = new FormData()
+  const heading = '小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人,建成年份'
+  body.append('file', new Blob([[heading, ...rows].join('\n')]), '名册.csv')
+  const headers = { Authorization: 'Bearer ' + token }
+  const answer = await fetch(BASE + '/api/v1/staff/roster-imports', { method: 'POST', headers, body })
+  assert.equal(answer.status, 201, await answer.clone().text())
+  const [{ id }] = (await answer.json()).estates
+  const { items: units } = await call(token, 'GET', `/estates/${id}/units`)
+  const { items: homes } = await call(token, 'GET', '/properties?estate_id=' + id)
+  return { id, name, units, homes }
+}
+
+/** Has the owners of a stairwell pass a motion. */
+export async function passMotion(token, unit, homes, kind, subject) {
+  const time = { opens_at: inDays(-0.01), closes_at: inDays(1) }
+  const draft = { scope: { type: 'unit', id: unit.id }, kind, subject, title: '维修资金', text: '是否同意？', ...time }
+  const { id } = await call(token, 'POST', '/motions', draft)
+  for (const home of homes) home.owner ??= await bind(makePerson(), home.id)
+  await call(token, 'POST', `/motions/${id}/publish`)
+  for (const { owner } of homes) {
+    const [{ voter_id }] = (await ask('GET', '/motions/' + id, undefined, owner)).my_ballots
+    await ask('PUT', `/motions/${id}/ballots/${voter_id}`, { choice: 'agree' }, owner)
+  }
+  await call(token, 'POST', `/motions/${id}/close`, { reason: '全部投完' })
+}
+
+/** Presses a button and returns the text of the PDF, workbook or table that it saves. */
+export async function download(page, name) {
+  const button = page.getByRole('button', { name, exact: true })
+  const [file] = await Promise.all([page.waitForEvent('download'), button.click()])
+  const path = await file.path()
+  if (file.suggestedFilename().endsWith('.pdf')) return execFileSync('pdftotext', ['-layout', path, '-']).toString()
+  if (!file.suggestedFilename().endsWith('.xlsx')) return readFileSync(path, 'utf8')
+  return Buffer.concat(Object.values(unzipSync(readFileSync(path)))).toString()
+}
+
+/** Presses a link to a stored file and checks that a picture opens. */
+export async function openPicture(page, button) {
+  const [tab] = await Promise.all([page.context().waitForEvent('page'), button.click()])
+  await tab.waitForFunction(() => globalThis.document.images[0]?.naturalWidth > 0)
+  await tab.close()
+}
+
+/** Fills fields by their labels; the value of a list is the text of its option, or a part of it. */
+export async function fill(form, values) {
+  for (const [label, value] of Object.entries(values)) {
+    const field = form.getByLabel(label).last()
+    const type = await field.evaluate((element) => element.type)
+    if (type === 'file') await field.setInputFiles(value)
+    else if (type === 'checkbox') await field.setChecked(value)
+    else if (type !== 'select-one') await field.fill(value)
+    else {
+      const option = field.locator('option', { hasText: value }).first()
+      await field.selectOption({ index: await option.evaluate((element) => element.index) })
+    }
+  }
+}
+
+/** Leaves a picture of a screen in the middle of a task, which must pass axe and fit the window. */
+export async function inspect(page, name) {
+  mkdirSync(pictures, { recursive: true })
+  await page.screenshot({ path: `${pictures}task-${name}.png`, fullPage: !(await page.getByRole('dialog').count()) })
+  await page.evaluate(axe)
+  const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }))
+  assert.deepEqual(
+    violations.map((v) => `${v.id}: ${v.nodes.map((node) => node.target).join(' | ')}`),
+    [],
+  )
+  assert.ok(await page.evaluate(() => globalThis.document.documentElement.scrollWidth <= globalThis.innerWidth))
+}

@@ -1,0 +1,98 @@
+// The screens of the renewal, for the test that measures every screen.
+import * as made from './renewal-world.mjs'
+import { ask } from './world.mjs'
+
+const typed = (words) => (p) => p.page.locator('input:visible').fill(words)
+
+/** revisedScheme is a resident of a stairwell whose scheme has a second published version. */
+async function revisedScheme() {
+  const { estate, homes } = await made.stairwell('石岭小区', 0)
+  const resident = await made.residentOf(homes[0].id, 'tenant')
+  const scheme = await made.schemeOf(estate.id, resident.token)
+  if (scheme.version === 1) await made.asClerk('POST', `/schemes/${scheme.id}/publish`)
+  return { ...resident, estate, scheme }
+}
+
+async function publicSurvey() {
+  const { items } = await made.asClerk('GET', '/surveys?page_size=200')
+  const { id } = items.findLast((survey) => survey.status === 'closed' && !survey.motion_id)
+  await made.asClerk('POST', `/surveys/${id}/results-page`, { open: true })
+  return id
+}
+
+/** renewalScreens are [name, page, steps…] by who holds the phone. */
+export async function renewalScreens() {
+  const place = await made.stairwell('纺织厂宿舍', 1)
+  const plan = await made.liftPlan(place)
+  const [ground, payer, signer] = [
+    await made.residentOf(place.homes[0].id),
+    await made.payerOf(plan, 0),
+    await made.payerOf(plan, 1),
+  ]
+  const pledge = await made.pledge(plan, payer)
+  const purpose = { type: 'lift', id: plan.id }
+  await made.asClerk('POST', `/pledges/${pledge.id}/confirm`, { due_on: made.dayAhead(5) })
+  await made.receive(pledge.id, 1_234_567)
+  await made.spend(purpose, '地质勘察和管线探测费', 300_025)
+  const ledger = await made.asClerk('POST', '/ledger/publish', { purpose })
+  await made.sign(plan, signer)
+  await made.announceOutage(place.unit)
+  const report = await made.caseWithPictures(signer.token)
+
+  const checker = await made.scrutineer()
+  const [binding] = (await ask('GET', '/me', undefined, checker.token)).bindings
+  const scheme = await made.schemeOf(binding.estate_id, checker.token)
+  const [meeting] = (await ask('GET', '/meetings', undefined, checker.token)).items
+  const reader = await revisedScheme()
+  const [estate, lift, wish] = ['?id=' + place.estate.id, '?id=' + plan.id, 'lift/wish?id=' + binding.unit_id]
+
+  return {
+    [payer.openid]: [
+      ['18a-home-outage', 'home/index'],
+      ['18b-renewal', 'renewal/index' + estate],
+      ['18c-no-scheme', 'renewal/schemes' + estate],
+      ['18l-no-committee', 'renewal/committee' + estate],
+      ['18d-money', 'renewal/funds' + estate],
+      ['18d-lift-money', 'lift/funds' + lift],
+      ['18d-ledger', 'notice/detail?id=' + ledger.notice_id],
+      ['18d-ledger-text', 'text/index?notice=' + ledger.notice_id],
+      ['18e-lift-steps', 'lift/steps' + lift],
+      ['18e-all-steps', 'lift/steps' + lift, '看全部'],
+      ['18g-share', 'lift/share' + lift],
+      ['18g-pay', 'lift/pay?id=' + pledge.id],
+      ['18g-withdraw', 'lift/withdraw?id=' + pledge.id],
+      ['18h-pledge-form', 'renewal/pledge' + estate],
+      ['18h-pledge-sum', 'renewal/pledge' + estate, '自己出钱', '下一步', typed('200.505')],
+    ],
+    [ground.openid]: [
+      ['18g-share-of-nothing', 'lift/share' + lift],
+      ['18g-consent', 'lift/consent' + lift],
+      ['18g-consented', 'lift/consent' + lift, /^\s*同意占用/, '提交'],
+    ],
+    [signer.openid]: [
+      ['18g-unsign', 'lift/unsign' + lift],
+      ['18i-case-pictures', 'report/case?id=' + report],
+    ],
+    [checker.openid]: [
+      ['18d-money-of-the-demo', 'renewal/funds?id=' + binding.estate_id, (p) => p.sees('38,650.50元')],
+      ['18c-scheme', 'renewal/scheme?id=' + scheme.id],
+      ['18c-suggestions', 'renewal/suggestions?id=' + scheme.id],
+      ['18c-suggest', 'renewal/suggestions?id=' + scheme.id, '我提一条建议'],
+      ['18f-past', 'archive/index'],
+      ['18f-notices', 'archive/list?section=notices'],
+      ['18f-meeting', 'archive/meeting?id=' + meeting.id],
+      ['18g-wish', wish],
+      ['18g-wish-pay', wish, /^\s*想装/, '下一步'],
+      ['18g-wished', wish, /^\s*想装/, '下一步', '还没想好', '提交'],
+      ['18g-invite', wish, '请邻居也说说'],
+      ['18j-papers', 'scrutiny/papers?id=' + checker.motion.id],
+      ['18k-move', 'me/move?id=' + binding.id],
+    ],
+    [reader.openid]: [
+      ['18c-schemes', 'renewal/schemes?id=' + reader.estate.id],
+      ['18l-committee', 'renewal/committee?id=' + reader.estate.id],
+      ['18f-survey', 'archive/survey?id=' + (await publicSurvey())],
+      ['18c-changes', 'renewal/scheme?id=' + reader.scheme.id, '有什么不同'],
+    ],
+  }
+}

@@ -1,0 +1,130 @@
+// The writes of the renewal's pages, for the test that cuts the line at each moment of each write.
+import * as made from './renewal-world.mjs'
+import { ask, openMotion, ownerBound } from './world.mjs'
+
+const taps =
+  (...buttons) =>
+  async (p) => {
+    for (const button of buttons) await p.tap(button)
+  }
+
+let lift
+async function ownLift() {
+  if (lift) return lift
+  const place = await made.stairwell('纺织厂宿舍', 2)
+  return (lift = { ...place, plan: await made.liftPlan(place) })
+}
+
+async function newcomer(nth) {
+  const { estate, unit, homes } = await made.stairwell('东门新村', 0)
+  return { ...(await made.residentOf(homes[nth].id)), estate, unit }
+}
+
+/** renewalWrites are named by their route; words after the route tell two pages with the same route apart. */
+export const renewalWrites = {
+  'PUT /lift-plans/{id}/consent/{property_id}': async () => {
+    const { plan, homes } = await ownLift()
+    return {
+      ...(await made.residentOf(homes[0].id)),
+      page: 'lift/consent?id=' + plan.id,
+      act: taps(/^\s*同意占用/, '提交：同意占用'),
+      counts: '记下了，您家同意占用',
+      kept: 'lift_signatures',
+    }
+  },
+  'PUT /lift-plans/{id}/agreement/{property_id} taken back': async () => {
+    const { plan } = await ownLift()
+    const payer = await made.payerOf(plan, 0)
+    await made.sign(plan, payer)
+    return {
+      ...payer,
+      page: 'lift/unsign?id=' + plan.id,
+      act: taps('收回签字', '确定'),
+      counts: '签字收回了',
+      kept: 'lift_signatures',
+      is: (signature) => !signature.accept,
+    }
+  },
+  'POST /pledges/{id}/withdraw': async () => {
+    const { plan } = await ownLift()
+    const payer = await made.payerOf(plan, 1)
+    return {
+      ...payer,
+      page: 'lift/withdraw?id=' + (await made.pledge(plan, payer)).id,
+      act: taps('收回，不出了', '确定'),
+      counts: '收回了，不用出了',
+      kept: 'pledges',
+    }
+  },
+  'POST /pledges': async () => {
+    const giver = await newcomer(0)
+    async function act(p) {
+      await taps('自己出钱', '下一步')(p)
+      await p.page.locator('input:visible').fill('200.5')
+      await p.tap('提交：愿意出200.50元')
+    }
+    return {
+      ...giver,
+      page: 'renewal/pledge?id=' + giver.estate.id,
+      act,
+      counts: '记下了，您家愿意出200.50元',
+      kept: 'pledges',
+    }
+  },
+  'PUT /units/{unit_id}/lift-intents/{property_id} as a wish': async () => {
+    const wisher = await newcomer(1)
+    return {
+      ...wisher,
+      page: 'lift/wish?id=' + wisher.unit.id,
+      act: taps(/^\s*想装/, '下一步', '还没想好', '提交'),
+      counts: '记下了，您家想装',
+      kept: 'lift_intents',
+    }
+  },
+  'POST /units/{unit_id}/lift-campaigns': async () => {
+    const starter = await newcomer(2)
+    const intent = `/units/${starter.unit.id}/lift-intents/${starter.home}`
+    await ask('PUT', intent, { stance: 'want', will_pay: 'yes' }, starter.token)
+    return {
+      ...starter,
+      page: 'lift/wish?id=' + starter.unit.id,
+      act: taps('请邻居也说说', '问问邻居', '确定'),
+      counts: '已经在问邻居了',
+      kept: 'lift_campaigns',
+    }
+  },
+  'POST /notices/{id}/suggestions on a scheme': async () => {
+    const owner = await ownerBound((await openMotion()).id)
+    const [{ estate_id }] = (await ask('GET', '/me', undefined, owner.token)).bindings
+    async function act(p) {
+      await p.tap('我提一条建议')
+      await p.type('门口多装一盏灯')
+      await p.tap('交给社区')
+    }
+    const page = 'renewal/suggestions?id=' + (await made.schemeOf(estate_id, owner.token)).id
+    return { ...owner, page, act, counts: '您的建议，社区收到了', kept: 'suggestions' }
+  },
+  'POST /motions/{id}/confirmations': async () => {
+    const checker = await made.scrutineer()
+    const before = (await checker.papers()).length
+    return {
+      ...checker,
+      page: 'scrutiny/papers?id=' + checker.motion.id,
+      act: taps(/^\s*一样/, '提交：一样'),
+      counts: before > 1 ? `还有${before - 1}张` : '您确认了1张',
+      times: async () => before - (await checker.papers()).length,
+    }
+  },
+  'DELETE /me/bindings/{id}': async () => {
+    const mover = await newcomer(3)
+    const [binding] = (await ask('GET', '/me', undefined, mover.token)).bindings
+    return {
+      ...mover,
+      page: 'me/move?id=' + binding.id,
+      act: taps('去掉', '确定'),
+      counts: '这套房子去掉了',
+      kept: 'bindings',
+      is: (b) => b.status === 'ended',
+    }
+  },
+}
