@@ -1,8 +1,8 @@
 # Two replicas on MariaDB and Redis, behind a proxy that ends TLS. Put the
 # settings into .env (see .env.example), the certificate into ./tls/cert.pem and
-# ./tls/key.pem, and make the data key once:
+# ./tls/key.pem; the log then shows the link to the setup:
 #   mkdir -p data && sudo chown 65532:65532 data
-#   docker compose run --rm --no-deps api create-key
+#   docker compose up -d && docker compose logs -f api
 services:
   proxy:
     image: nginx:1.28-alpine
@@ -21,7 +21,10 @@ services:
       GONGDI_METRICS_LISTEN: 0.0.0.0:9465
       GONGDI_METRICS_UNPUBLISHED: "true"
       GONGDI_TRUSTED_PROXIES: 172.30.0.10
-    volumes: ["./data:/data"]
+    # Settings may name either path. Mount another disk too, such as /mnt/backup/gongdi:/backup, for the backups.
+    volumes: ["./data:/var/lib/gongdi", "./data:/data"]
+    tmpfs: ["/tmp:mode=1777"]
+    stop_grace_period: 40s # requests under way get 30 s
     deploy: { replicas: 2 }
     expose: ["8080", "9465"]
     read_only: true
