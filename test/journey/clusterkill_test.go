@@ -47,7 +47,8 @@ func TestOnAClusterNothingAcknowledgedIsLostWhenANodeDies(t *testing.T) {
 	apitest.Check(t, db.Read(t.Context()).Raw("SELECT DATABASE()").Scan(&name).Error)
 	server := &victim{t: t, binary: buildServer(t), database: "mysql:" + strings.Replace(proxy, "/", "/"+name, 1),
 		keyFile: s.KeyFile, settings: []string{"GONGDI_FILES=file:" + s.FilesFolder}, mayWait: true}
-	platform, url := server.useSlowPlatform(300 * time.Millisecond)
+	const owners = 8
+	platform, url := server.useSlowPlatform(300*time.Millisecond, owners, rounds)
 	server.start()
 	defer server.kill()
 
@@ -55,7 +56,7 @@ func TestOnAClusterNothingAcknowledgedIsLostWhenANodeDies(t *testing.T) {
 		token, voter string
 		last         int // the last acknowledged version
 	}
-	phones := make([]phone, 8)
+	phones := make([]phone, owners)
 	for i, v := range s.voters(motion)[:len(phones)] {
 		voter, home := homeOf(v)
 		phones[i] = phone{token: s.bind(fmt.Sprint("p-", i), home, "tenant"), voter: voter}

@@ -31,10 +31,7 @@ func TestNoMessageIsLostWhenTheProcessDies(t *testing.T) {
 			s.bind(fmt.Sprint("p-", i), home, "tenant")
 		}
 		server := &victim{t: t, binary: binary, database: address, keyFile: s.KeyFile}
-		platform, url := server.useSlowPlatform(40 * time.Millisecond)
-		for i := range phones {
-			platform.Grant(fmt.Sprint("p-", i), "standin-notice", kills*kills) // some are sent twice
-		}
+		platform, url := server.useSlowPlatform(40*time.Millisecond, phones, kills)
 		for range kills {
 			s.publicity("临江花园", nil)
 			server.start()
@@ -53,8 +50,12 @@ func TestNoMessageIsLostWhenTheProcessDies(t *testing.T) {
 }
 
 // useSlowPlatform has the server send its messages to a stand-in that takes so long for each.
-func (v *victim) useSlowPlatform(delay time.Duration) (platform *standin.Platform, url string) {
+// The phones have allowed one notice a kill, and its repetitions.
+func (v *victim) useSlowPlatform(delay time.Duration, phones, kills int) (platform *standin.Platform, url string) {
 	platform = standin.New(standin.Config{AppID: "wx-test", Secret: "secret"})
+	for i := range phones {
+		platform.Grant(fmt.Sprint("p-", i), "standin-notice", kills*kills)
+	}
 	apitest.Check(v.t, platform.Fail(standin.Fault{
 		Path: "/cgi-bin/message/subscribe/send", DelayMS: int(delay.Milliseconds()), Times: 1000}))
 	web := httptest.NewServer(platform)
