@@ -10,22 +10,35 @@ import (
 	"gorm.io/gorm"
 )
 
-// rowsPerInsert keeps a statement well below the size of a server's packet.
-const rowsPerInsert = 500
+const (
+	// rowsPerInsert keeps a statement well below the size of a server's packet.
+	rowsPerInsert = 500
+	// rowsPerPrepared share what SQLite spends on opening a statement's cursors and checks.
+	rowsPerPrepared = 10
+)
 
 // InsertRows adds rows to "table (column, …)" in the way that each engine is quickest: a
-// server gets many in one statement, SQLite one prepared statement many times.
+// server gets many in one statement, SQLite one prepared statement many times. After an
+// error some of the rows may be in the transaction.
 func InsertRows(tx *gorm.DB, into string, rows [][]any) error {
 	if len(rows) == 0 {
 		return nil
 	}
 	values := listPlaceholders(len(rows[0]))
-	statement := "INSERT INTO " + into + " VALUES " + values
+	target := func(n int) string { return " INTO " + into + " VALUES " + values + strings.Repeat(","+values, n-1) }
 	if isSQLite(tx) {
-		return execEach(tx, statement, rows)
+		var groups [][]any
+		for ; len(rows) >= rowsPerPrepared; rows = rows[rowsPerPrepared:] {
+			groups = append(groups, slices.Concat(rows[:rowsPerPrepared]...))
+		}
+		// OR FAIL: otherwise each statement first copies the pages it changes, to be able to undo itself.
+		if err := execEach(tx, "INSERT OR FAIL"+target(rowsPerPrepared), groups); err != nil {
+			return err
+		}
+		return execEach(tx, "INSERT"+target(1), rows)
 	}
 	for some := range slices.Chunk(rows, rowsPerInsert) {
-		if err := execPlain(tx, statement+strings.Repeat(","+values, len(some)-1), some...); err != nil {
+		if err := execPlain(tx, "INSERT"+target(len(some)), some...); err != nil {
 			return err
 		}
 	}
@@ -146,6 +159,9 @@ func execPlain(tx *gorm.DB, statement string, args ...[]any) error {
 }
 
 func execEach(tx *gorm.DB, statement string, rows [][]any) error {
+	if len(rows) == 0 {
+		return nil
+	}
 	ctx := tx.Statement.Context
 	prepared, err := tx.Statement.ConnPool.PrepareContext(ctx, statement)
 	if err != nil {
