@@ -39,6 +39,9 @@ func (c Cell) Typed() (text string, ok bool) {
 		return monthDay(int(day.Month()), day.Day())
 	case Text:
 		text := strings.TrimSpace(c.Text)
+		if !strings.ContainsAny(text, "-/月") { // every date has one
+			return c.Text, true
+		}
 		if m := monthAndDay.FindStringSubmatch(text); m != nil {
 			return monthDay(countOf([]byte(m[1])), countOf([]byte(m[2])))
 		}

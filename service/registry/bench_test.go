@@ -42,7 +42,7 @@ func streetList(t testing.TB, homes int, surname rune) []byte {
 
 // BenchmarkImportOfAStreet imports 20,000 homes into an empty registry, then
 // the same list again, then, without -short, one that gives every home other
-// owners. The first is to take 2 s and 64 MiB more heap at most, with GOGC as it comes.
+// owners. The first is to take twice the bare parse and 64 MiB more heap at most, with GOGC as it comes.
 func BenchmarkImportOfAStreet(b *testing.B) {
 	lists := [2][]byte{streetList(b, 20_000, '赵'), streetList(b, 20_000, '孙')}
 	b.Run("sqlite", func(b *testing.B) { benchmarkImport(b, lists, dbtest.SQLite) })

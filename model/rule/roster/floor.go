@@ -16,6 +16,9 @@ var (
 // begins. False when the text does not say a number: 顶层, 架空层, 吊一层 depend
 // on the slope. A floor is never read out of a room number.
 func Floor(text string) (int, bool) {
+	if n, err := strconv.ParseUint(text, 10, 8); err == nil && len(text) <= 2 {
+		return int(n), true
+	}
 	s := plainNumber(withoutBrackets(strings.ToUpper(foldText(text))))
 	s = numeralRun.ReplaceAllStringFunc(s, readNumeral)
 	if m := saidFloor.FindStringSubmatch(s); m != nil {

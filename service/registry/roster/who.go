@@ -220,5 +220,5 @@ var (
 // that is about something else, as 个人, leaves the person an owner.
 func namesOwner(said string) bool {
 	said = rule.Compact(said)
-	return kindOfOwner.MatchString(said) || ownsHome.MatchString(said) && !ownsNothing.MatchString(said)
+	return said == "" || kindOfOwner.MatchString(said) || ownsHome.MatchString(said) && !ownsNothing.MatchString(said)
 }
