@@ -395,7 +395,6 @@ func (t *bookSheet) finishSheet() {
 // writeFile writes the file and gives back what the book held.
 func (b *book) writeFile(w io.Writer) error {
 	if b.err == nil {
-		b.file.SetActiveSheet(0)
 		_, b.err = b.file.WriteTo(w)
 	}
 	b.keepError(b.file.Close())
