@@ -5,6 +5,7 @@ package dbtest
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -127,8 +128,29 @@ func openDatabase(t testing.TB, address string) *store.DB {
 	return db
 }
 
-// template is migrated once a process; every test starts from a copy.
+// template is a migrated database; every test starts from a copy. The packages of
+// one `go test` share it through the folder that the command builds in and removes.
 var template = sync.OnceValues(func() ([]byte, error) {
+	work := filepath.Dir(filepath.Dir(os.Args[0]))
+	if !strings.HasPrefix(filepath.Base(work), "go-build") {
+		return migrateTemplate()
+	}
+	shared := filepath.Join(work, "template.db")
+	if content, err := os.ReadFile(shared); !errors.Is(err, os.ErrNotExist) {
+		return content, err
+	}
+	content, err := migrateTemplate()
+	if err != nil {
+		return nil, err
+	}
+	own := shared + strconv.Itoa(os.Getpid())
+	if err := os.WriteFile(own, content, 0o600); err != nil {
+		return nil, err
+	}
+	return content, os.Rename(own, shared)
+})
+
+func migrateTemplate() ([]byte, error) {
 	dir, err := os.MkdirTemp("", "gongdi-template")
 	if err != nil {
 		return nil, err
@@ -147,7 +169,7 @@ var template = sync.OnceValues(func() ([]byte, error) {
 		return nil, err
 	}
 	return os.ReadFile(path)
-})
+}
 
 func sqliteCopy(t testing.TB) string {
 	t.Helper()
