@@ -52,26 +52,29 @@ func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
 	var best *huma.Operation
 	parts := strings.Split(path, "/")
 	for template, item := range doc.Paths {
+		if !matchesTemplate(template, parts) {
+			continue
+		}
 		operation := map[string]*huma.Operation{
 			http.MethodGet: item.Get, http.MethodPost: item.Post, http.MethodPut: item.Put, http.MethodPatch: item.Patch,
 			http.MethodDelete: item.Delete,
 		}[method]
-		if operation != nil && matchesTemplate(strings.Split(template, "/"), parts) &&
-			(best == nil || strings.Count(template, "{") < strings.Count(best.Path, "{")) {
+		if operation != nil && (best == nil || strings.Count(template, "{") < strings.Count(best.Path, "{")) {
 			best = operation
 		}
 	}
 	return best
 }
 
-func matchesTemplate(template, parts []string) bool {
-	if len(template) != len(parts) {
+func matchesTemplate(template string, parts []string) bool {
+	if strings.Count(template, "/")+1 != len(parts) {
 		return false
 	}
-	for i, t := range template {
-		if t != parts[i] && !strings.HasPrefix(t, "{") {
+	for t := range strings.SplitSeq(template, "/") {
+		if t != parts[0] && !strings.HasPrefix(t, "{") {
 			return false
 		}
+		parts = parts[1:]
 	}
 	return true
 }
