@@ -17,6 +17,7 @@ import (
 // TestEveryActionHasItsWord looks for what the code writes into the audit log: the
 // field Verb of an entry, and what is given to a function for its parameter verb.
 func TestEveryActionHasItsWord(t *testing.T) {
+	t.Chdir(root)
 	files := token.NewFileSet()
 	parsed := map[string]*ast.File{}
 	parse := func(path string, _ fs.DirEntry, err error) error {

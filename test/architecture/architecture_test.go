@@ -109,6 +109,7 @@ func layerOf(pkg string) int {
 }
 
 func TestImportsPointDownOnly(t *testing.T) {
+	t.Chdir(root)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}}`,
 		"./...").Output()
 	if err != nil {
@@ -237,6 +238,7 @@ var exceptedWriters = []string{"internal/demo", "service/identity", "service/cou
 type named struct{ reads, writes map[string]token.Position }
 
 func TestEachTableHasOneOwner(t *testing.T) {
+	t.Chdir(root)
 	ownerOf := map[string]string{}
 	for pkg, tables := range owners {
 		for table := range strings.FieldsSeq(tables) {
@@ -508,6 +510,7 @@ var (
 // A view of a service that goes out as it is serves staff or everybody else, never both: a
 // field that is added for the office cannot reach a resident.
 func TestNoViewServesStaffAndResidents(t *testing.T) {
+	t.Chdir(root)
 	var api struct {
 		Paths      map[string]json.RawMessage
 		Components struct{ Schemas map[string]json.RawMessage }

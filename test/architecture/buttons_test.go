@@ -24,6 +24,7 @@ var (
 // TestRoutesWithoutAButtonAreListed holds the list in docs/console.md against the routes: every staff
 // route is either requested by the console or listed, never both, and only for programs or operators.
 func TestRoutesWithoutAButtonAreListed(t *testing.T) {
+	t.Chdir(root)
 	routes, requests, listed := staffRoutes(t), consoleRequests(t), routesWithoutButton(t)
 	for _, route := range routes {
 		hasButton := slices.ContainsFunc(requests, func(r consoleRequest) bool { return r.reaches(route) })
@@ -42,6 +43,7 @@ func TestRoutesWithoutAButtonAreListed(t *testing.T) {
 }
 
 func TestAnInterpolatedAddressReachesOnlyWhatItsFolderNames(t *testing.T) {
+	t.Chdir(root)
 	step := newConsoleRequest("POST", "/complaints/{id}/${props.step}", "const STEPS = { accept: 1, 'call-back': 2 }")
 	file := newConsoleRequest("", "/notices/${id}/files/${file}", "")
 	for _, c := range []struct {

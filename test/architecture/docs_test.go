@@ -55,6 +55,7 @@ func hasHeading(text, id string) bool {
 }
 
 func TestEveryLinkInTheDocsLeadsSomewhere(t *testing.T) {
+	t.Chdir(root)
 	docs, links := readDocs(t), 0
 	for page, text := range docs {
 		for _, m := range docLink.FindAllStringSubmatch(text, -1) {
@@ -95,6 +96,7 @@ func expandBraces(path string) (paths []string) {
 }
 
 func TestEveryPathInTheDocsExists(t *testing.T) {
+	t.Chdir(root)
 	paths := 0
 	for page, text := range readDocs(t) {
 		for _, m := range docPath.FindAllStringSubmatch(text, -1) {
@@ -112,6 +114,7 @@ func TestEveryPathInTheDocsExists(t *testing.T) {
 }
 
 func TestTheFirstPagesAreShort(t *testing.T) {
+	t.Chdir(root)
 	docs := readDocs(t)
 	for page, most := range map[string]int{"README.md": 5000, "README.zh-CN.md": 5000, "CHANGELOG.md": 8000} {
 		if size := len(docs[page]); size == 0 || size > most {

@@ -25,6 +25,7 @@ var riddles = map[string]string{
 }
 
 func TestNamesArePlain(t *testing.T) {
+	t.Chdir(root)
 	files := token.NewFileSet()
 	err := filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() && (entry.Name() == "node_modules" || entry.Name() == ".git") {

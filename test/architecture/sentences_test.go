@@ -31,6 +31,7 @@ var (
 // TestSentencesForPeopleHoldNoCodes finds the program's own words, such as
 // passed or accept, in Chinese sentences. SQL, forms of days and patterns are none.
 func TestSentencesForPeopleHoldNoCodes(t *testing.T) {
+	t.Chdir(root)
 	read := 0
 	for _, folder := range spoken {
 		err := filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {

@@ -11,6 +11,7 @@ import (
 var colloquial = regexp.MustCompile(`存好|还没有|删掉|扔掉|就是它|办成|够数|有人不信|要过三分之二|验收结论不是合格`)
 
 func TestTheOfficeUsesOfficeWords(t *testing.T) {
+	t.Chdir(root)
 	for _, pattern := range []string{"clients/office/src/*/*", "clients/office/src/*.*", "clients/words.json",
 		"service/document/*.go", "service/reporting/*.go", "model/rule/project/*.go"} {
 		paths, err := filepath.Glob(pattern)
