@@ -16,13 +16,17 @@ const ownReport = async ({ token }) => {
   return ask('GET', '/staff/complaints/' + id, undefined, await office())
 }
 
-test('somebody speaks, and the office hears it', async (t) => {
+test('somebody taps twice and speaks, and the office hears it', async (t) => {
   const owner = await ownerBound((await openMotion()).id)
   const p = await phone(t, owner.openid)
   await p.go('report/say')
-  await p.tap('按一下，说话')
-  await p.tap('正在听，说完按一下')
+  const tapTwice = (words) => p.button(words).dblclick({ delay: 40 })
+  await tapTwice('按一下，说话')
+  await p.sees('正在听')
+  await p.page.waitForTimeout(1000) // speaks
+  await tapTwice('正在听，说完按一下')
   await p.sees('录音已经传上去了')
+  await p.sees('重新说') // the second tap began no other recording
   await p.tap('交上去')
   await p.tap('拒绝')
   await p.sees('一步一步')

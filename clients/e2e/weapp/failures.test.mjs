@@ -55,6 +55,7 @@ test('somebody speaks, takes a picture and hands in', async (t) => {
   const p = weapp(t, owner.openid)
   p.go('report/say')
   await p.tap('按一下，说话')
+  await new Promise((spoken) => setTimeout(spoken, 1000))
   await p.tap('正在听，说完按一下')
   await p.sees('录音已经传上去了')
   await p.tap('拍张照片')

@@ -3,6 +3,7 @@ import { reactive, ref, watch } from 'vue'
 import { explainFailure, type Failure } from '../platform/failure'
 import { record, type Recorder } from '../platform/media'
 import { readStored, removeStored, writeStored } from '../platform/store'
+import { isSecondTap } from '../platform/taps'
 import { sendUp, usePictures, type Picture } from './files'
 
 export const mostPictures = 6
@@ -17,16 +18,19 @@ export const voiceTrouble = ref('')
 let recorder: Recorder | undefined
 let starting = false
 
-/** speak begins a recording with the first tap and ends it with the second; then it goes up. */
-export async function speak(): Promise<void> {
-  if (starting) return
+/**
+ * speak begins a recording, or ends it and sends it up. It reports whether there is then one to hand in.
+ * A double tap counts once: it would make an empty recording.
+ */
+export async function speak(): Promise<boolean> {
+  if (starting || isSecondTap('speak')) return false
   voiceTrouble.value = ''
   try {
     if (!recorder) {
       starting = true
       recorder = await record().finally(() => (starting = false))
       recording.value = true
-      return
+      return false
     }
     voice.value = { path: await recorder.stop() }
   } catch (failure) {
@@ -36,6 +40,7 @@ export async function speak(): Promise<void> {
   recorder = undefined
   recording.value = false
   if (voice.value && !voice.value.id) await sendUp(voice.value)
+  return !!voice.value && !recording.value
 }
 
 export function clearReport(): void {

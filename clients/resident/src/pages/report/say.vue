@@ -3,12 +3,11 @@
 import { computed } from 'vue'
 import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
-import { photos, recording, speak, voice, voiceTrouble } from '../../use/report'
+import { photos, recording, speak, voiceTrouble } from '../../use/report'
 
 const words = computed(() => (recording.value ? '正在听，说完按一下' : '按一下，说话'))
 async function say() {
-  await speak()
-  if (voice.value && !recording.value) go('report/check')
+  if (await speak()) go('report/check')
 }
 async function photograph() {
   await photos.take()
