@@ -119,6 +119,7 @@ func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T,
 }
 
 type reminderBody struct {
+	Estate   string `json:"estate,omitempty" doc:"of notices and surveys, which may go to several estates"`
 	Building string `json:"building"`
 	Unit     string `json:"unit"`
 	Homes    string `json:"homes"`

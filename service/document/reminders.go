@@ -3,17 +3,20 @@ package document
 import "io"
 
 // Reminder is a door that is still to be reminded of something. Names are
-// masked; it never says what anybody answered.
-type Reminder struct{ Building, Unit, Homes, Who string }
+// masked; it never says what anybody answered. A vote's has no Estate: it has only one.
+type Reminder struct{ Estate, Building, Unit, Homes, Who string }
 
 // WriteReminders writes the doors to remind as .xlsx, in walking order, with room
 // to tick them off: for whoever looks after a building (楼栋长).
 func WriteReminders(w io.Writer, rows []Reminder, from Provenance) error {
 	b := newBook(from)
-	t := b.newSheet("待提醒名单", field{"楼栋", 12}, field{"单元", 12}, field{"房屋", 40}, field{"产权人", 24}, field{"已提醒", 10},
-		field{"备注", 30})
+	fields := []field{{"楼栋", 12}, {"单元", 12}, {"房屋", 40}, {"产权人", 24}, {"已提醒", 10}, {"备注", 30}}
+	if len(rows) > 0 && rows[0].Estate != "" {
+		fields = append(fields, field{"小区", 24}) // last, so that the other columns keep their places
+	}
+	t := b.newSheet("待提醒名单", fields...)
 	for _, r := range rows {
-		t.addRow(r.Building, r.Unit, r.Homes, r.Who, "", "")
+		t.addRow([]any{r.Building, r.Unit, r.Homes, r.Who, "", "", r.Estate}[:len(fields)]...)
 	}
 	t.finishSheet()
 	return b.writeFile(w)

@@ -89,7 +89,7 @@ func (s *Service) ToRemind(ctx context.Context, caller model.Caller, n *model.No
 	}
 	rows := make([]document.Reminder, 0, len(homes))
 	for _, h := range homes {
-		rows = append(rows, document.Reminder{Building: h.Building, Unit: h.Unit, Homes: h.Label})
+		rows = append(rows, document.Reminder{Estate: h.Estate, Building: h.Building, Unit: h.Unit, Homes: h.Label})
 	}
 	return rows, total, nil
 }

@@ -77,6 +77,7 @@ func (s *Service) ReadersCount(ctx context.Context, n *model.Notice) (count int6
 
 // UnitReach is how many households of a unit have still to be told.
 type UnitReach struct {
+	UnitID   string `json:"unit_id"`
 	Estate   string `json:"estate"`
 	Building string `json:"building"`
 	Unit     string `json:"unit"`
@@ -86,7 +87,7 @@ type UnitReach struct {
 
 const (
 	joinedBlocks = "JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id "
-	reachByUnit  = `SELECT e.name AS estate, b.label AS building, u.label AS unit, COUNT(*) AS homes,
+	reachByUnit  = `SELECT u.id AS unit_id, e.name AS estate, b.label AS building, u.label AS unit, COUNT(*) AS homes,
 SUM(CASE WHEN r.read_at IS NULL AND r.told_at IS NULL THEN 1 ELSE 0 END) AS missing `
 	unitsInOrder = ` GROUP BY u.id, e.name, b.label, u.label, b.sort_key, u.sort_key
 ORDER BY e.name, b.sort_key, u.sort_key, u.id`
@@ -110,6 +111,7 @@ func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model
 type Reader struct {
 	PropertyID  string     `json:"property_id"`
 	Label       string     `json:"label"`
+	Estate      string     `json:"estate"`
 	Building    string     `json:"building"`
 	Unit        string     `json:"unit"`
 	ReadAt      *time.Time `json:"read_at,omitempty"`
@@ -119,8 +121,9 @@ type Reader struct {
 
 // Readers narrows the list of households.
 type Readers struct {
-	Missing        bool // only those who have still to be told
-	Building, Unit string
+	Missing        bool   // only those who have still to be told
+	Building, Unit string // labels, which recur in other estates
+	UnitID         string
 	Offset, Limit  int
 }
 
@@ -130,14 +133,15 @@ func (s *Service) ReadersOf(ctx context.Context, caller model.Caller, n *model.N
 	q Readers) ([]Reader, int64, error) {
 	from := registry.HomesJoined + joinedBlocks + readJoined + "WHERE " + registry.InAudience[n.AudienceType] + dwellings +
 		registry.LookedAfter +
-		" AND (? = '' OR b.label = ?) AND (? = '' OR u.label = ?)"
+		" AND (? = '' OR b.label = ?) AND (? = '' OR u.label = ?) AND (? = '' OR u.id = ?)"
 	if q.Missing {
 		from += " AND r.read_at IS NULL AND r.told_at IS NULL"
 	}
 	args := append([]any{n.ID, n.Version, n.AudienceID}, registry.ValuesOfLookedAfter(caller)...)
-	args = append(args, q.Building, q.Building, q.Unit, q.Unit)
+	args = append(args, q.Building, q.Building, q.Unit, q.Unit, q.UnitID, q.UnitID)
 	return store.Page[Reader](s.DB.Read(ctx), store.List{
 		Of: "the readers of notice " + n.ID, From: from, Order: "e.name, p.sort_key, p.id", Args: args,
-		Columns: "p.id AS property_id, p.label, b.label AS building, u.label AS unit, r.read_at, r.confirmed_at, r.told_at",
+		Columns: "p.id AS property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, " +
+			"r.read_at, r.confirmed_at, r.told_at",
 	}, q.Offset, q.Limit)
 }

@@ -40,7 +40,7 @@ func (s *Service) ToRemind(ctx context.Context, caller model.Caller, v *model.Su
 	doors, total, err := s.Doors(ctx, caller, v, q)
 	rows := make([]document.Reminder, 0, len(doors))
 	for _, d := range doors {
-		rows = append(rows, document.Reminder{Building: d.Building, Unit: d.Unit, Homes: d.Label})
+		rows = append(rows, document.Reminder{Estate: d.Estate, Building: d.Building, Unit: d.Unit, Homes: d.Label})
 	}
 	return rows, total, err
 }

@@ -165,6 +165,7 @@ func newNotification(v *model.Survey) messages.Notification {
 type Door struct {
 	PropertyID string            `json:"property_id"`
 	Label      string            `json:"label"`
+	Estate     string            `json:"estate"`
 	Building   string            `json:"building"`
 	Unit       string            `json:"unit"`
 	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
@@ -178,8 +179,8 @@ LEFT JOIN survey_responses r ON r.survey_id = h.survey_id AND r.party_id = h.pro
 LEFT JOIN survey_participants a ON a.survey_id = h.survey_id AND a.party_id = h.property_id WHERE h.survey_id = ?`
 	doorsOpen = ` AND (? = '' OR (r.id IS NULL AND a.party_id IS NULL AND h.visit <> 'refused'))
 AND (? = '' OR b.label = ?) AND (? = '' OR u.label = ?)`
-	doorColumns = `h.property_id, p.label, COALESCE(b.label, '') AS building, COALESCE(u.label, '') AS unit, h.visit,
-(r.id IS NOT NULL OR a.party_id IS NOT NULL) AS answered`
+	doorColumns = `h.property_id, p.label, e.name AS estate, COALESCE(b.label, '') AS building,
+COALESCE(u.label, '') AS unit, h.visit, (r.id IS NOT NULL OR a.party_id IS NOT NULL) AS answered`
 )
 
 // DoorsAsked narrows the homes of a survey: with Open to those that are still

@@ -75,6 +75,42 @@ func TestWordIsSpreadThroughTheChatGroup(t *testing.T) {
 	})
 }
 
+// TestDoorsOfOneLabelAreToldApartByTheirEstates reads the lists of a notice and a survey for a whole street.
+func TestDoorsOfOneLabelAreToldApartByTheirEstates(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		everybody := map[string]any{"audience": map[string]any{"type": "street", "id": apitest.Street}}
+		notice := office + "/" + s.publicity("临江花园", everybody)
+		unit := s.Get(s.clerk, notice+"/readers/units").Want(200)
+		homes := unit.Number("items", 0, "households")
+		byLabel := s.Get(s.clerk, notice+"/readers?building="+unit.Text("items", 0, "building")+
+			"&unit="+unit.Text("items", 0, "unit")).Want(200)
+		byID := s.Get(s.clerk, notice+"/readers?unit_id="+unit.Text("items", 0, "unit_id")).Want(200)
+		if byID.Number("total") != homes || byLabel.Number("total") <= homes {
+			t.Errorf("a unit of %v homes has %v by its id, %v by its labels", homes, byID.Number("total"),
+				byLabel.Number("total"))
+		}
+		for _, path := range []string{notice, "/api/v1/staff/surveys/" + s.survey("临江花园", everybody)} {
+			book, err := excelize.OpenReader(bytes.NewReader(s.Get(s.clerk, path+"/reminders.xlsx").Want(200).Raw))
+			apitest.Check(t, err)
+			rows, err := book.GetRows("待提醒名单")
+			apitest.Check(t, err)
+			seen := map[string]bool{}
+			for _, row := range rows {
+				door := strings.Join(row, " ")
+				if seen[door] {
+					t.Fatalf("%s: two doors read %q", path, door)
+				}
+				seen[door] = true
+			}
+			first := s.Get(s.clerk, path+"/reminders").Want(200).Text("items", 0, "estate")
+			if s.estates[first] == "" || rows[0][6] != "小区" || rows[1][6] != first {
+				t.Errorf("%s: the first door is in %q, the workbook begins %v", path, first, rows[:2])
+			}
+		}
+	})
+}
+
 // oneBuildingOf gives the grid a building, and wants the lists to hold no other.
 func (s *street) oneBuildingOf(things ...string) {
 	s.T.Helper()

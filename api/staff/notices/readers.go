@@ -27,9 +27,11 @@ func (h *handlers) listReaders(ctx context.Context, notice *model.Notice, in *st
 	Missing  bool   `query:"missing" doc:"only those who have still to be told"`
 	Building string `query:"building" maxLength:"64"`
 	Unit     string `query:"unit" maxLength:"64"`
+	UnitID   string `query:"unit_id" maxLength:"64" doc:"one unit; building and unit match those labels in every estate"`
 }) (*api.Body[api.List[notices.Reader]], error) {
 	return api.AnswerPage(h.Notices.ReadersOf(ctx, api.Caller(ctx), notice, notices.Readers{
-		Missing: in.Missing, Building: in.Building, Unit: in.Unit, Offset: in.Offset(), Limit: in.PageSize,
+		Missing: in.Missing, Building: in.Building, Unit: in.Unit, UnitID: in.UnitID,
+		Offset: in.Offset(), Limit: in.PageSize,
 	}))
 }
 
