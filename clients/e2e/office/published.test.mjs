@@ -83,6 +83,33 @@ test('a notice is previewed, published and printed as it was typed', async () =>
   assert.ok(printed.includes(body.replace('𠮷', '〓').replace(/\s/g, '')), printed)
 })
 
+test('a street’s notice is recorded as told in one staircase, not in its namesakes in other estates', async () => {
+  const { page, click } = await at('street', '/notices/new')
+  await page.getByLabel('标题').fill('楼道清理公示')
+  await page.getByLabel('正文').fill('请搬走楼道里的杂物。')
+  await click('发布公示')
+  const told = page.getByRole('button', { name: /登记当面告知$/ }).first()
+  await told.waitFor()
+  assert.ok((await page.getByRole('button', { name: /1栋1单元登记当面告知$/ }).count()) > 1)
+  const staircase = await told.getAttribute('aria-label')
+  const missing = (await told.locator('xpath=ancestor::tr').innerText()).match(/(\d+) 套未告知/)[1]
+  await told.click()
+  await page.getByRole('button', { name: staircase, exact: true }).waitFor({ state: 'detached' })
+  const notice = await call(token, 'GET', '/notices/' + page.url().split('/').pop())
+  assert.equal(notice.households_told_in_person, Number(missing))
+})
+
+test('the papers of a street’s survey are entered under the names of their estates', async () => {
+  const { page, click } = await at('street', '/surveys/new')
+  await page.getByLabel('标题').fill('全街道问卷')
+  await click('发布')
+  await page.waitForURL(/surveys\/(?!new)/)
+  const id = page.url().split('/').pop()
+  const [first] = (await call(token, 'GET', `/surveys/${id}/doors`)).items
+  await at('street', `/surveys/${id}/doors`)
+  await page.getByRole('heading', { name: first.estate + first.label, exact: true }).waitFor()
+})
+
 test('the notice of a result has its result and whole dates', async () => {
   const time = { opens_at: new Date().toISOString(), closes_at: new Date(Date.now() + 3_600_000).toISOString() }
   const { id } = await call(token, 'POST', '/motions', {

@@ -30,6 +30,5 @@ onUnmounted(() => picture.value && releasePictures([picture.value]))
 </template>
 
 <style scoped>
-label { position: relative; text-align: center; padding: 16px; font-size: 20px; }
-input { position: absolute; inset: 0; opacity: 0; }
+.button { padding: 16px; font-size: 20px; }
 </style>

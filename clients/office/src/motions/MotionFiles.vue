@@ -36,8 +36,8 @@ defineExpose({ busy: change.busy })
         <button class="link" :aria-label="`删除附件 ${i + 1}`" @click="remove(file)">删除</button>
       </li>
     </ul>
-    <label
-      >添加附件（图片或 PDF）
+    <label class="button">
+      {{ change.busy.value ? '正在保存附件…' : '添加附件（图片或 PDF）' }}
       <input
         type="file"
         multiple
@@ -49,3 +49,9 @@ defineExpose({ busy: change.busy })
     <ActionNote :refused="change.refused.value" />
   </section>
 </template>
+
+<style scoped>
+.button {
+  margin-top: 10px;
+}
+</style>

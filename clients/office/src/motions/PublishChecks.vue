@@ -22,7 +22,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
       </li>
       <li v-for="w in preflight.warnings" :key="w.message">
         <span class="tag wait">提醒</span><span>{{ w.message }}</span>
-        <button v-if="w.code === 'notice_short'" class="link" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>
+        <button v-if="w.code === 'notice_short'" class="link below" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>
         <RouterLink v-else-if="w.code === 'roll_incomplete'" :to="missingHomes">查看</RouterLink>
       </li>
       <li>
@@ -34,3 +34,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
     <p class="hint">发布后不能修改表决内容和名册，只能延长截止时间或取消。</p>
   </section>
 </template>
+
+<style scoped>
+.below { grid-column: 2; justify-self: start; }
+</style>

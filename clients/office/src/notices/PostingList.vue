@@ -24,7 +24,7 @@ async function post() {
   emit('changed')
 }
 const tell = useAction(async (u: Schema['NoticesUnitReach']) => {
-  const query = { missing: true, building: u.building, unit: u.unit, page_size: 200 }
+  const query = { missing: true, unit_id: u.unit_id, page_size: 200 }
   const { items } = await want(api.GET('/api/v1/staff/notices/{id}/readers', { params: { ...params, query } }))
   await want(api.POST('/api/v1/staff/notices/{id}/readers', { params, body: { property_ids: items.map((h) => h.property_id) } }))
   await units.refresh()
@@ -38,9 +38,9 @@ const list = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/remind
     <h2>张贴和告知 <small>{{ left.length ? `还有 ${left.length} 个单元没有都知道` : '每个单元都知道了' }}</small></h2>
     <table v-if="left.length" class="t tight">
       <tbody>
-        <tr v-for="u in left" :key="u.estate + u.building + u.unit">
+        <tr v-for="u in left" :key="u.unit_id">
           <td>{{ u.estate }}{{ u.building }}{{ u.unit }}</td><td>{{ u.households }} 套中 {{ u.missing }} 套未告知</td>
-          <td class="n"><button class="link" :disabled="tell.busy.value" :aria-label="u.building + u.unit + '均已当面告知'" @click="tell.run(u)">均已当面告知</button></td>
+          <td class="n"><button class="link" :disabled="tell.busy.value" :aria-label="u.estate + u.building + u.unit + '登记当面告知'" @click="tell.run(u)">登记当面告知</button></td>
         </tr>
       </tbody>
     </table>

@@ -22,6 +22,8 @@ const showsAll = ref(false)
 const viewed = ref<Door>()
 const survey = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}', { params: { path } })))
 const doors = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query: { open: !showsAll.value, page: page.value, page_size: SIZE } } })))
+// Every estate has a 1栋1单元101.
+const nameOf = (d: Door) => (['street', 'community'].includes(survey.data.value!.audience.type) ? d.estate : '') + d.label
 const chosen = ref<Door>()
 const door = computed(() => chosen.value ?? doors.data.value?.items.find((d) => !d.answered))
 
@@ -47,18 +49,18 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / <RouterLink :to="'/surveys/' + id">{{ survey.data.value!.title }}</RouterLink></template>
       <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
-    <ResponseDialog v-if="viewed" :id="id" :door="viewed" :questions="survey.data.value!.questions" @close="viewed = undefined" />
+    <ResponseDialog v-if="viewed" :id="id" :door="{ ...viewed, label: nameOf(viewed) }" :questions="survey.data.value!.questions" @close="viewed = undefined" />
     <div class="beside">
       <section class="card flat">
         <LoadState :data="doors.data.value" :failed="doors.failed.value" @again="doors.refresh">
           <ul class="pick-list">
-            <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d === door }"><button class="link" :aria-pressed="d === door" @click="chosen = d">{{ d.label }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small><button v-if="d.answered" class="link" :aria-label="'查看答卷：' + d.label" @click="viewed = d">查看答卷</button></li>
+            <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d === door }"><button class="link" :aria-pressed="d === door" @click="chosen = d">{{ nameOf(d) }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small><button v-if="d.answered" class="link" :aria-label="'查看答卷：' + nameOf(d)" @click="viewed = d">查看答卷</button></li>
           </ul>
           <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll ? '户' : '户未作答'" /></div>
         </LoadState>
       </section>
       <form v-if="door" class="card" @submit.prevent="store.run('answered')">
-        <h2>{{ door.label }}</h2>
+        <h2>{{ nameOf(door) }}</h2>
         <label class="who-answered">填写人<select v-model="relation"><option value="owner">产权人</option><option value="family">家里人</option><option value="tenant">租户</option></select></label>
         <QuestionField v-for="q in asked" :key="door.property_id + q.code" v-model="answers[q.code]" :question="q" />
         <ActionNote :refused="store.refused.value" :done="store.done.value" />

@@ -85,6 +85,4 @@ const publish = useAction(async () => {
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr; }
 li { padding: 2px 0; }
-.button { position: relative; color: var(--ink); font-size: 14px; }
-.button input { position: absolute; inset: 0; margin: 0; opacity: 0; cursor: pointer; }
 </style>
