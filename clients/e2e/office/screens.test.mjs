@@ -103,6 +103,10 @@ for (const role of Object.keys(behind)) {
         if (over > 0) faults.push(`${address}: ${over} px wider than the window, ${size}`)
         if (size === 'zoomed') await page.screenshot({ path: `${pictures}${name}-zoomed.png` })
       }
+      if (address.startsWith('/notices/new?')) { // it comes filled in and saves itself, which changes its buttons
+        await page.getByText('已保存').waitFor()
+        await seen.settled()
+      }
       for (const fault of await walkByKeyboard(page)) faults.push(`${address}: ${fault}`)
     }
     assert.deepEqual([...faults, ...seen.errors, ...seen.outside], [])

@@ -6,11 +6,13 @@ const SAVE_AFTER = 2000 // milliseconds after the last key
 /**
  * Saves a draft that is complete enough by itself: a moment after its last
  * change, at once by Ctrl+S, and when one leaves. `changed` says whether
- * something is not stored yet.
+ * something is not stored yet. `opened` says that the draft was just filled from
+ * what is stored: looking at it must not write it, which would void its review.
  */
 export function useDraft(draft: object, isComplete: () => boolean, store: () => Promise<unknown>) {
   const changed = ref(false)
   let timer = 0
+  let asOpened = '' // until the first change
   const save = useAction(async () => {
     clearTimeout(timer)
     changed.value = false // what is typed meanwhile is a change again
@@ -23,12 +25,23 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
   })
   function saveSoon(after = SAVE_AFTER) {
     clearTimeout(timer)
-    if (isComplete()) timer = window.setTimeout(() => (save.busy.value ? saveSoon() : void save.run()), after)
+    if (!isComplete()) return
+    timer = window.setTimeout(() => {
+      if (save.busy.value) saveSoon()
+      else if (changed.value) void save.run()
+    }, after)
   }
   watch(draft, () => {
+    if (asOpened === JSON.stringify(draft)) return
+    asOpened = ''
     changed.value = true
     saveSoon()
   })
+
+  function opened() {
+    asOpened = JSON.stringify(draft)
+    changed.value = false
+  }
 
   /** Waits until what is on the screen is stored; false when that was refused. */
   async function stored(): Promise<boolean> {
@@ -48,5 +61,5 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
     clearTimeout(timer)
     if (changed.value && isComplete()) void save.run()
   })
-  return { save, changed, saveSoon, stored }
+  return { save, changed, saveSoon, opened, stored }
 }

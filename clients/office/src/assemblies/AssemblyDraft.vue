@@ -45,7 +45,7 @@ const loaded = useQuery(async () => {
   if (!props.id || props.id === known) return null
   const motion = await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
   if (motion.status !== 'draft') return void (await router.replace('/motions/' + motion.id))
-  stored.id = known = motion.id
+  stored.id = motion.id
   stored.single = motion.method !== 'assembly'
   for (const q of questionsOf(motion)) {
     stored.questions[q.id] = q.id
@@ -53,6 +53,9 @@ const loaded = useQuery(async () => {
   }
   estate.value = motion.estate_id
   Object.assign(draft, draftOf(motion))
+  opened()
+  await check()
+  known = motion.id
   return motion
 })
 
@@ -72,6 +75,7 @@ const {
   save,
   changed,
   saveSoon,
+  opened,
   stored: isStored,
 } = useDraft(
   draft,

@@ -36,12 +36,16 @@ const stored = useQuery(async () => {
   }
   if (!props.id || props.id === known) return null
   const motion = await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
+  if (motion.status !== 'draft') return void (await router.replace('/motions/' + motion.id))
   if (hasQuestions(motion) || motion.assembly_id) return void (await router.replace(`/assemblies/${motion.assembly_id ?? motion.id}/draft`))
-  id.value = known = motion.id
+  id.value = motion.id
   estate.value = motion.estate_id
   fileIds.value = motion.file_ids ?? []
   Object.assign(draft, draftOf(motion))
   ownWording = motion.text !== wordingOf(motion)
+  opened()
+  await askPreflight()
+  known = motion.id
   return motion
 })
 
@@ -53,7 +57,7 @@ async function askPreflight() {
   preflight.value = await want(api.GET('/api/v1/staff/motions/{id}/preflight', { params: { path: { id: id.value } } }))
 }
 
-const { save, changed, saveSoon } = useDraft(draft, () => complete.value, async () => {
+const { save, changed, saveSoon, opened } = useDraft(draft, () => complete.value, async () => {
   const body = { ...draft, text: ownWording ? draft.text : wordingOf(draft) }
   if (id.value) await want(api.PUT('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } }, body }))
   else {

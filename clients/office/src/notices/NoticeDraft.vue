@@ -33,6 +33,7 @@ const stored = useQuery(async () => {
     mayReview = notice.allowed.includes('review')
     const { kind, subject, about, audience, title, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
     Object.assign(draft, { kind, subject, about, audience, title, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours })
+    opened()
   }
   return { own, mayReview, terms: terms.items ?? [] }
 })
@@ -49,7 +50,7 @@ const body = computed(() => {
   return { ...rest, ...(draft.kind === 'publicity' && { publicity_days, subject }), ...(hasPeriod(draft.kind) && { from, until }) }
 })
 const saves = ref(0)
-const { save, changed, stored: isStored } = useDraft(draft, () => !!draft.title.trim() && !!draft.body.trim(), async () => {
+const { save, changed, opened, stored: isStored } = useDraft(draft, () => !!draft.title.trim() && !!draft.body.trim(), async () => {
   if (id.value) await want(api.PUT('/api/v1/staff/notices/{id}', { params: { path: { id: id.value } }, body: body.value }))
   else id.value = (await want(api.POST('/api/v1/staff/notices', { body: body.value }))).id
   saves.value++
