@@ -45,20 +45,37 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 type Reach struct{ Homes, Read, Confirmed, Told int64 }
 
 const (
-	readJoined = "LEFT JOIN notice_reads r ON r.notice_id = ? AND r.property_id = p.id AND r.version = ? "
+	readJoined = "LEFT JOIN notice_reads r ON r.notice_id = ? AND r.property_id = p.id AND r.version = ?"
+	notTold    = "r.read_at IS NULL AND r.told_at IS NULL"
 	reachOf    = `SELECT COUNT(*) AS homes, COUNT(r.read_at) AS read_homes, COUNT(r.confirmed_at) AS confirmed_homes,
-COUNT(r.told_at) AS told_homes `
-	dwellings = " AND p.property_use NOT IN ('parking', 'storage')"
+COUNT(r.told_at) AS told_homes FROM estates e CROSS JOIN `
+	readerColumns = `p.id AS property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit,
+r.read_at, r.confirmed_at, r.told_at`
 )
+
+// audienceOf is the households of a notice p, with what they know of it r if that is asked for.
+func audienceOf(caller model.Caller, n *model.Notice, withReads bool) registry.DoorList {
+	l := registry.DoorList{
+		Of: "the readers of notice " + n.ID, Caller: caller, AreaCode: n.AreaCode, Tables: "properties p", Alias: "p",
+		Where:   registry.InAudience[n.AudienceType] + " AND p.property_use NOT IN ('parking', 'storage')",
+		Columns: readerColumns, Joins: readJoined, JoinArgs: []any{n.ID, n.Version},
+	}
+	if withReads {
+		l.Tables, l.Args = l.Tables+" "+readJoined, slices.Clone(l.JoinArgs)
+	}
+	l.Args = append(l.Args, n.AudienceID)
+	return l
+}
 
 // ReachOf counts who has read, confirmed, and been told, among those whom the
 // caller looks after.
 func (s *Service) ReachOf(ctx context.Context, caller model.Caller, n *model.Notice) (Reach, error) {
 	var r Reach
-	query := reachOf + registry.HomesJoined + readJoined + "WHERE " + registry.InAudience[n.AudienceType] + dwellings +
-		registry.LookedAfter
-	err := s.DB.Read(ctx).Raw(query, append([]any{n.ID, n.Version, n.AudienceID},
-		registry.ValuesOfLookedAfter(caller)...)...).Row().Scan(&r.Homes, &r.Read, &r.Confirmed, &r.Told)
+	l := audienceOf(caller, n, true)
+	estates, ofEstates := l.WhereEstates()
+	homes, args := l.WhereHomes(registry.DoorFilter{})
+	err := s.DB.Read(ctx).Raw(reachOf+l.Tables+" WHERE p.estate_id = e.id AND "+homes+" AND "+estates,
+		append(args, ofEstates...)...).Row().Scan(&r.Homes, &r.Read, &r.Confirmed, &r.Told)
 	if err != nil {
 		return r, fmt.Errorf("count the readers of notice %s: %w", n.ID, err)
 	}
@@ -85,23 +102,22 @@ type UnitReach struct {
 	Missing  int64  `json:"missing" doc:"neither read nor told in person"`
 }
 
-const (
-	joinedBlocks = "JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id "
-	reachByUnit  = `SELECT u.id AS unit_id, e.name AS estate, b.label AS building, u.label AS unit, COUNT(*) AS homes,
-SUM(CASE WHEN r.read_at IS NULL AND r.told_at IS NULL THEN 1 ELSE 0 END) AS missing `
-	unitsInOrder = ` GROUP BY u.id, e.name, b.label, u.label, b.sort_key, u.sort_key
-ORDER BY e.name, b.sort_key, u.sort_key, u.id`
-)
+// Homes are grouped before names are joined: a short key sorts faster.
+const reachByUnit = `SELECT u.id AS unit_id, e.name AS estate, b.label AS building, u.label AS unit, x.homes, x.missing
+FROM (SELECT p.unit_id, COUNT(*) AS homes, SUM(` + notTold + `) AS missing FROM estates e CROSS JOIN units u
+CROSS JOIN %s WHERE u.estate_id = e.id AND p.unit_id = u.id AND %s AND %s GROUP BY p.unit_id) x
+JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id
+ORDER BY e.name, e.id, b.sort_key, u.sort_key, u.id`
 
 // ReachByUnit counts, unit by unit, who of those whom the caller looks after
 // has still to be told.
 func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model.Notice) ([]UnitReach, error) {
 	var rows []UnitReach
-	query := reachByUnit + registry.HomesJoined + joinedBlocks + readJoined + "WHERE " +
-		registry.InAudience[n.AudienceType] +
-		dwellings + registry.LookedAfter + unitsInOrder
-	if err := s.DB.Read(ctx).Raw(query, append([]any{n.ID, n.Version, n.AudienceID},
-		registry.ValuesOfLookedAfter(caller)...)...).Scan(&rows).Error; err != nil {
+	l := audienceOf(caller, n, true)
+	estates, ofEstates := l.WhereEstates()
+	homes, args := l.WhereHomes(registry.DoorFilter{})
+	if err := s.DB.Read(ctx).Raw(fmt.Sprintf(reachByUnit, l.Tables, homes, estates),
+		append(args, ofEstates...)...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("count the readers of notice %s by unit: %w", n.ID, err)
 	}
 	return rows, nil
@@ -131,17 +147,11 @@ type Readers struct {
 // after, in walking order.
 func (s *Service) ReadersOf(ctx context.Context, caller model.Caller, n *model.Notice,
 	q Readers) ([]Reader, int64, error) {
-	from := registry.HomesJoined + joinedBlocks + readJoined + "WHERE " + registry.InAudience[n.AudienceType] + dwellings +
-		registry.LookedAfter +
-		" AND (? = '' OR b.label = ?) AND (? = '' OR u.label = ?) AND (? = '' OR u.id = ?)"
+	l := audienceOf(caller, n, q.Missing)
 	if q.Missing {
-		from += " AND r.read_at IS NULL AND r.told_at IS NULL"
+		l.Where += " AND " + notTold
 	}
-	args := append([]any{n.ID, n.Version, n.AudienceID}, registry.ValuesOfLookedAfter(caller)...)
-	args = append(args, q.Building, q.Building, q.Unit, q.Unit, q.UnitID, q.UnitID)
-	return store.Page[Reader](s.DB.Read(ctx), store.List{
-		Of: "the readers of notice " + n.ID, From: from, Order: "e.name, p.sort_key, p.id", Args: args,
-		Columns: "p.id AS property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, " +
-			"r.read_at, r.confirmed_at, r.told_at",
-	}, q.Offset, q.Limit)
+	return registry.PageOfDoors[Reader](s.DB.Read(ctx), l, registry.DoorFilter{
+		Building: q.Building, Unit: q.Unit, UnitID: q.UnitID, Page: registry.Page{Offset: q.Offset, Limit: q.Limit},
+	})
 }

@@ -41,9 +41,13 @@ e.name AS estate`
 
 // buildFrom returns the FROM and WHERE clauses for the homes of some estates, which are given as a placeholder or
 // as a column. A building or unit is looked up first, so that only its own homes are read.
-func (h Homes) buildFrom(estates string, ofEstates ...any) (string, []any) {
+func (h Homes) buildFrom(db *store.DB, estates string, ofEstates ...any) (string, []any) {
 	buildings, units := rule.BuildingSpellings(h.Building), rule.UnitSpellings(h.Unit)
-	from, args := "FROM properties p WHERE p.estate_id IN ("+estates+")", slices.Clone(ofEstates)
+	rooms, index := rule.RoomSpellings(h.Room), ""
+	if len(rooms) > 0 {
+		index = db.ForceIndex("properties_place")
+	}
+	from, args := "FROM properties p"+index+" WHERE p.estate_id IN ("+estates+")", slices.Clone(ofEstates)
 	if len(buildings)+len(units) > 0 {
 		from = `FROM buildings b CROSS JOIN units u ON u.building_id = b.id CROSS JOIN properties p
 ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE b.estate_id IN (` + estates + ")"
@@ -55,7 +59,6 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 	}
 	narrow(len(buildings) > 0, "b.label IN ?", buildings)
 	narrow(len(units) > 0, "u.label IN ?", units)
-	rooms := rule.RoomSpellings(h.Room)
 	narrow(len(rooms) > 0, "p.room IN ?", rooms)
 	narrow(h.Incomplete == Any, "p.incomplete <> ''")
 	narrow(h.Incomplete != Any && h.Incomplete != "", "p.incomplete = ?", h.Incomplete)
@@ -87,39 +90,26 @@ func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]
 func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereEstates string,
 	ofEstates ...any) (homes []Property, total int64, _ error) {
 	db := s.DB.Read(ctx)
-	var counts []struct {
-		EstateID string
-		Homes    int64
-	}
-	from, args := h.buildFrom("e.id")
-	err := db.Raw("SELECT e.id AS estate_id, (SELECT COUNT(*) "+from+") AS homes FROM estates e WHERE "+whereEstates+
-		" ORDER BY 1", append(args, ofEstates...)...).Scan(&counts).Error
+	from, args := h.buildFrom(s.DB, "e.id")
+	page, err := findEstatePage(db, h.Page, "SELECT e.id AS estate_id, (SELECT COUNT(*) "+from+
+		") AS homes FROM estates e WHERE "+whereEstates+" ORDER BY 1", append(args, ofEstates...)...)
 	if err != nil {
 		return nil, 0, fmt.Errorf("count homes: %w", err)
 	}
-	var onPage, ids []string
-	skip := int64(h.Offset)
-	for _, c := range counts {
-		if total+c.Homes <= int64(h.Offset) {
-			skip -= c.Homes
-		} else if c.Homes > 0 && total < int64(h.Offset+h.Limit) {
-			onPage = append(onPage, c.EstateID)
-		}
-		total += c.Homes
+	if len(page.estateIDs) == 0 {
+		return nil, page.total, nil
 	}
-	if len(onPage) == 0 {
-		return nil, total, nil
-	}
-	from, args = h.buildFrom("?", onPage)
+	var ids []string
+	from, args = h.buildFrom(s.DB, "?", page.estateIDs)
 	err = db.Raw("SELECT p.id "+from+" ORDER BY "+walkingOrder+" LIMIT ? OFFSET ?",
-		append(args, h.Limit, skip)...).Scan(&ids).Error
+		append(args, h.Limit, page.skip)...).Scan(&ids).Error
 	if err == nil {
 		err = db.Raw("SELECT "+columns+" "+propertiesFrom+"p.id IN ? ORDER BY "+walkingOrder, ids).Scan(&homes).Error
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("list homes: %w", err)
 	}
-	return homes, total, nil
+	return homes, page.total, nil
 }
 
 // Listed is a home of an estate with its owners masked, as a list shows it.

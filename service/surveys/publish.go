@@ -22,7 +22,7 @@ CASE WHEN COALESCE(p.floor_physical, p.floor) IS NULL THEN 'unknown' WHEN COALES
 THEN '1'
 WHEN COALESCE(p.floor_physical, p.floor) <= 3 THEN '2-3' WHEN COALESCE(p.floor_physical, p.floor) <= 5 THEN '4-5'
 ELSE '6+' END, '', '', NULL
-FROM properties p JOIN estates e ON e.id = p.estate_id WHERE `
+FROM estates e CROSS JOIN properties p ON p.estate_id = e.id WHERE `
 
 // homesAsked are the homes that a survey goes to: of households the dwellings, of
 // persons all but parking spaces and storage rooms.
@@ -159,48 +159,4 @@ func newNotification(v *model.Survey) messages.Notification {
 			"closes": messages.FormatInstant(v.ClosesAt)},
 		Until: v.ClosesAt,
 	}
-}
-
-// Door is a home on the way from door to door.
-type Door struct {
-	PropertyID string            `json:"property_id"`
-	Label      string            `json:"label"`
-	Estate     string            `json:"estate"`
-	Building   string            `json:"building"`
-	Unit       string            `json:"unit"`
-	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
-	Answered   bool              `json:"answered"`
-}
-
-const (
-	doorsFrom = `FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id
-LEFT JOIN buildings b ON b.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id
-LEFT JOIN survey_responses r ON r.survey_id = h.survey_id AND r.party_id = h.property_id
-LEFT JOIN survey_participants a ON a.survey_id = h.survey_id AND a.party_id = h.property_id WHERE h.survey_id = ?`
-	doorsOpen = ` AND (? = '' OR (r.id IS NULL AND a.party_id IS NULL AND h.visit <> 'refused'))
-AND (? = '' OR b.label = ?) AND (? = '' OR u.label = ?)`
-	doorColumns = `h.property_id, p.label, e.name AS estate, COALESCE(b.label, '') AS building,
-COALESCE(u.label, '') AS unit, h.visit, (r.id IS NOT NULL OR a.party_id IS NOT NULL) AS answered`
-)
-
-// DoorsAsked narrows the homes of a survey: with Open to those that are still
-// to be asked, and to a building or a unit by its label.
-type DoorsAsked struct {
-	Open           bool
-	Building, Unit string
-	Offset, Limit  int
-}
-
-// Doors lists the homes that a member of staff looks after in walking order:
-// building, unit, from the top floor as rooms are numbered. With Open only those
-// that are still to be asked.
-func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
-	q DoorsAsked) ([]Door, int64, error) {
-	only := map[bool]string{true: "open", false: ""}[q.Open]
-	args := append(append([]any{v.ID}, registry.ValuesOfLookedAfter(caller)...), only, q.Building, q.Building, q.Unit,
-		q.Unit)
-	return store.Page[Door](s.DB.Read(ctx), store.List{
-		Of: "the doors of survey " + v.ID, Columns: doorColumns, From: doorsFrom + registry.LookedAfter + doorsOpen,
-		Order: "e.name, p.sort_key, p.id", Args: args,
-	}, q.Offset, q.Limit)
 }

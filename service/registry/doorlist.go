@@ -1,0 +1,118 @@
+package registry
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// estatePage is where a page lies in a list that runs estate by estate.
+type estatePage struct {
+	estateIDs []string
+	skip      int64 // homes of the first of them that come before the page
+	total     int64
+}
+
+// findEstatePage takes a query that gives estate_id and homes, in the order of the list.
+func findEstatePage(db *gorm.DB, p Page, query string, args ...any) (estatePage, error) {
+	var counts []struct {
+		EstateID string
+		Homes    int64
+	}
+	err := db.Raw(query, args...).Scan(&counts).Error
+	found := estatePage{skip: int64(p.Offset)}
+	for _, c := range counts {
+		if found.total+c.Homes <= int64(p.Offset) {
+			found.skip -= c.Homes
+		} else if c.Homes > 0 && found.total < int64(p.Offset+p.Limit) {
+			found.estateIDs = append(found.estateIDs, c.EstateID)
+		}
+		found.total += c.Homes
+	}
+	return found, err
+}
+
+// DoorFilter narrows a list of doors; empty fields do not.
+type DoorFilter struct {
+	Building, Unit string // labels, which recur in other estates
+	UnitID         string
+	Page
+}
+
+// DoorList is the homes of a notice or survey that a member of staff looks after.
+type DoorList struct {
+	Of       string // what it lists, as an error names it
+	Caller   model.Caller
+	AreaCode string // of the notice or survey
+
+	// Tables have one row a home. Alias names the one with its estate_id, building_id and unit_id;
+	// unless that is properties p, JoinHomes joins them.
+	Tables, Alias, JoinHomes string
+	Where                    string // may name the estate e
+	Args                     []any  // of Tables and Where
+
+	// Columns are read for the homes of a page alone, of p, e, b, u and what Joins adds.
+	Columns, Joins string
+	JoinArgs       []any
+}
+
+// doorOrder is the walking order through several estates.
+const doorOrder = " ORDER BY e.name, e.id, p.sort_key, p.id"
+
+// WhereEstates is the condition on estates e in which the list can have homes.
+func (l DoorList) WhereEstates() (string, []any) {
+	area := cmp.Or(model.StreetOf(l.AreaCode), l.AreaCode)
+	if !l.Caller.Covers(area) {
+		area = l.Caller.AreaCode
+	}
+	return store.WhereArea("e.area_code", area)
+}
+
+// WhereHomes is Where with what the caller and a filter leave of it.
+func (l DoorList) WhereHomes(f DoorFilter) (string, []any) {
+	where, args := l.Where, slices.Clone(l.Args)
+	narrow := func(value, term string) {
+		if value != "" {
+			where, args = where+" AND "+l.Alias+"."+term, append(args, value)
+		}
+	}
+	if l.Caller.Role == model.RoleGrid {
+		narrow(l.Caller.ID, "building_id IN (SELECT building_id FROM staff_buildings WHERE staff_id = ?)")
+	}
+	narrow(f.Building, "building_id IN (SELECT id FROM buildings WHERE estate_id = e.id AND label = ?)")
+	narrow(f.Unit, "unit_id IN (SELECT id FROM units WHERE estate_id = e.id AND label = ?)")
+	narrow(f.UnitID, "unit_id = ?")
+	return where, args
+}
+
+// PageOfDoors counts a list estate by estate, and sorts only the homes of the estates that the page lies in.
+func PageOfDoors[T any](db *gorm.DB, l DoorList, f DoorFilter) (rows []T, total int64, _ error) {
+	estates, ofEstates := l.WhereEstates()
+	where, args := l.WhereHomes(f)
+	where = " WHERE " + l.Alias + ".estate_id = e.id AND " + where
+	page, err := findEstatePage(db, f.Page, "SELECT e.id AS estate_id, (SELECT COUNT(*) FROM "+l.Tables+where+
+		") AS homes FROM estates e WHERE "+estates+" ORDER BY e.name, e.id", slices.Concat(args, ofEstates)...)
+	if err != nil {
+		return nil, 0, fmt.Errorf("count %s: %w", l.Of, err)
+	}
+	if len(page.estateIDs) == 0 {
+		return nil, page.total, nil
+	}
+	var ids []string
+	err = db.Raw("SELECT p.id FROM estates e CROSS JOIN "+l.Tables+" "+l.JoinHomes+where+" AND e.id IN ?"+doorOrder+
+		" LIMIT ? OFFSET ?", append(args, page.estateIDs, f.Limit, page.skip)...).Scan(&ids).Error
+	if err == nil {
+		err = db.Raw("SELECT "+l.Columns+" "+HomesJoined+"JOIN buildings b ON b.id = p.building_id "+
+			"JOIN units u ON u.id = p.unit_id "+l.Joins+" WHERE p.id IN ?"+doorOrder,
+			append(slices.Clone(l.JoinArgs), ids)...).Scan(&rows).Error
+	}
+	if err != nil {
+		return nil, 0, fmt.Errorf("list %s: %w", l.Of, err)
+	}
+	return rows, page.total, nil
+}

@@ -1,0 +1,59 @@
+package surveys
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// Door is a home on the way from door to door.
+type Door struct {
+	PropertyID string            `json:"property_id"`
+	Label      string            `json:"label"`
+	Estate     string            `json:"estate"`
+	Building   string            `json:"building"`
+	Unit       string            `json:"unit"`
+	Visit      model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit"`
+	Answered   bool              `json:"answered"`
+}
+
+const doorColumns = `h.property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit, h.visit,
+r.party_id IS NOT NULL AS answered`
+
+// joinAnswer joins to the homes h of a survey who answered for them, r.
+func joinAnswer(v *model.Survey) string {
+	table := "survey_responses"
+	if v.Anonymous {
+		table = "survey_participants"
+	}
+	return " LEFT JOIN " + table + " r ON r.survey_id = h.survey_id AND r.party_id = h.property_id"
+}
+
+// DoorsAsked narrows the homes of a survey: with Open to those that are still
+// to be asked, and to a building or a unit by its label.
+type DoorsAsked struct {
+	Open           bool
+	Building, Unit string
+	Offset, Limit  int
+}
+
+// Doors lists the homes that a member of staff looks after in walking order:
+// building, unit, from the top floor as rooms are numbered. With Open only those
+// that are still to be asked.
+func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
+	q DoorsAsked) ([]Door, int64, error) {
+	l := registry.DoorList{
+		Of: "the doors of survey " + v.ID, Caller: caller, AreaCode: v.AreaCode,
+		Tables: "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
+		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
+		Columns: doorColumns, JoinArgs: []any{v.ID},
+		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),
+	}
+	if q.Open {
+		l.Tables, l.Where = l.Tables+joinAnswer(v), l.Where+" AND r.party_id IS NULL AND h.visit <> 'refused'"
+	}
+	return registry.PageOfDoors[Door](s.DB.Read(ctx), l, registry.DoorFilter{
+		Building: q.Building, Unit: q.Unit, Page: registry.Page{Offset: q.Offset, Limit: q.Limit},
+	})
+}
