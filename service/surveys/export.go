@@ -198,7 +198,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 		return nil, coded, err
 	}
 	if !r.Hidden {
-		err = s.eachWhole(ctx, v, func(one reply) {
+		err = s.eachWhole(ctx, v, "", func(one reply) {
 			coded.Rows = append(coded.Rows, codedRow(v, questions, names, one))
 			progress(int64(len(coded.Rows)), max(int64(len(coded.Rows)), r.Counted))
 		})
@@ -208,9 +208,9 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 	}))
 }
 
-// eachWhole reads every response with its words.
-func (s *Service) eachWhole(ctx context.Context, v *model.Survey, fn func(reply)) error {
-	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, fn)
+// eachWhole is eachResponse with the words of each.
+func (s *Service) eachWhole(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
+	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, and, fn)
 }
 
 // homeWords are the columns that say whose answers a row has, in the office's words.
@@ -242,9 +242,18 @@ JOIN estates e ON e.id = h.estate_id WHERE h.survey_id = @id UNION SELECT DISTIN
 JOIN units u ON u.id = h.unit_id WHERE h.survey_id = @id`
 
 func (s *Service) placeNames(ctx context.Context, surveyID string) (map[string]string, error) {
-	var rows []struct{ ID, Label string }
-	if err := s.DB.Read(ctx).Raw(partNames, map[string]any{"id": surveyID}).Scan(&rows).Error; err != nil {
+	names, err := readNames(s.DB.Read(ctx), partNames, map[string]any{"id": surveyID})
+	if err != nil {
 		return nil, fmt.Errorf("name the parts of survey %s: %w", surveyID, err)
+	}
+	return names, nil
+}
+
+// readNames takes a query that gives id and label.
+func readNames(db *gorm.DB, query string, args ...any) (map[string]string, error) {
+	var rows []struct{ ID, Label string }
+	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
+		return nil, err
 	}
 	names := make(map[string]string, len(rows))
 	for _, row := range rows {
@@ -278,42 +287,4 @@ func codedRow(v *model.Survey, questions []opinion.Question, names map[string]st
 		}
 	}
 	return row
-}
-
-// TextAnswer is an answer in words.
-type TextAnswer struct {
-	Question string `json:"question"`
-	Building string `json:"building,omitempty" doc:"not of an anonymous survey"`
-	Text     string `json:"text"`
-}
-
-// Texts finds answers in words that hold a text; residents never see them.
-func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string) ([]TextAnswer, error) {
-	questions, err := Questions(v)
-	if err != nil {
-		return nil, err
-	}
-	names, err := s.placeNames(ctx, v.ID)
-	if err != nil {
-		return nil, err
-	}
-	r, err := s.Results(ctx, v, Unsliced)
-	if err != nil || r.Hidden {
-		return nil, err
-	}
-	out := []TextAnswer{}
-	err = s.eachWhole(ctx, v, func(one reply) {
-		for _, q := range questions {
-			value, given := one.answers[q.Code]
-			if q.Type != opinion.Text || !given || question != "" && q.Code != question || !strings.Contains(value.Text, holds) {
-				continue
-			}
-			said := TextAnswer{Question: q.Code, Text: value.Text}
-			if !v.Anonymous {
-				said.Building = cmp.Or(names[one.sliceKey(ByBuilding)], "")
-			}
-			out = append(out, said)
-		}
-	})
-	return out, err
 }

@@ -174,7 +174,7 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	}
 	if k.whole == nil || slices.ContainsFunc(k.entries, func(c changes.Change) bool { return c.Delta == "" }) {
 		k.whole, k.recounted = nil, true
-		return s.eachResponse(db, k.survey, k.questions, func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
+		return s.eachResponse(db, k.survey, k.questions, "", func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
 	}
 	for _, c := range k.entries {
 		if err := s.countDelta(k, c.Delta); err != nil {

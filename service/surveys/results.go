@@ -186,15 +186,15 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 	return nil
 }
 
-// eachResponse reads every response that counts.
-func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question,
+// eachResponse reads every response that counts; a further condition may narrow those that are not anonymous.
+func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
 	fn func(reply)) (err error) {
 	if v.Anonymous {
 		return s.eachSheet(db, v.ID, true, v.StatusAt(s.Now()) == model.SurveyClosed, fn)
 	}
 	open := slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Sensitive })
 	rows, err := db.Raw(`SELECT id, estate_id, building_id, unit_id, floor_group, relation, channel, answers, sealed
-FROM survey_responses WHERE survey_id = ?`, v.ID).Rows()
+FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	if err != nil {
 		return fmt.Errorf("read the responses of survey %s: %w", v.ID, err)
 	}

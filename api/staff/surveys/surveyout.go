@@ -8,6 +8,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/document"
+	"gongdi/service/registry"
 	"gongdi/service/surveys"
 )
 
@@ -98,10 +99,6 @@ func (h *handlers) surveyTexts(ctx context.Context, survey *model.Survey, in *st
 	Question string `query:"question" maxLength:"32"`
 	Holds    string `query:"q" maxLength:"100"`
 }) (*api.Body[api.List[surveys.TextAnswer]], error) {
-	said, err := h.Surveys.Texts(ctx, survey, in.Question, in.Holds)
-	if err != nil {
-		return nil, err
-	}
-	page := said[min(in.Offset(), len(said)):min(in.Offset()+in.PageSize, len(said))]
-	return api.Answer(api.ListOf(page, int64(len(said)), func(s surveys.TextAnswer) surveys.TextAnswer { return s })), nil
+	return api.AnswerPage(h.Surveys.Texts(ctx, survey, in.Question, in.Holds,
+		registry.Page{Offset: in.Offset(), Limit: in.PageSize}))
 }

@@ -35,8 +35,10 @@ type caseRow struct {
 const (
 	caseColumns = `b.id, b.property_id, p.label, b.estate_id, e.name AS estate, b.relation, b.status, b.proof, b.reason,
 b.created_at, b.decided_at, b.name, b.phone`
-	casesFrom = `FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id
-WHERE e.area_code LIKE ? AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
+	casesByID = `FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id
+WHERE b.id`
+	casesFrom = `FROM bindings b WHERE b.estate_id IN (SELECT id FROM estates WHERE area_code LIKE ?)
+AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
 )
 
 // Cases asks for bindings; empty fields do not narrow it.
@@ -60,7 +62,8 @@ func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]
 		from, args = from+" AND b.property_id = ?", append(args, c.PropertyID)
 	}
 	rows, total, err := store.Page[caseRow](s.DB.Read(ctx), store.List{Of: "bindings", Columns: caseColumns, From: from,
-		Order: "b.created_at, b.id", Args: args}, c.Offset, c.Limit)
+		Order: "b.created_at, b.id", Reversed: "b.created_at DESC, b.id DESC", ByID: casesByID, Args: args},
+		c.Offset, c.Limit)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -1,0 +1,73 @@
+package surveys
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/service/registry"
+)
+
+// TextAnswer is an answer in words.
+type TextAnswer struct {
+	Question string `json:"question"`
+	Building string `json:"building,omitempty" doc:"not of an anonymous survey"`
+	Text     string `json:"text"`
+
+	buildingID string
+}
+
+// Texts finds answers in words that hold a text; residents never see them. Words are
+// stored encrypted, so every response that has some is opened.
+func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string,
+	p registry.Page) ([]TextAnswer, int64, error) {
+	questions, err := Questions(v)
+	if err != nil {
+		return nil, 0, err
+	}
+	if v.Anonymous {
+		r, err := s.WholeResults(ctx, []*model.Survey{v})
+		if err != nil || r[0].Hidden {
+			return nil, 0, err
+		}
+	}
+	var found []TextAnswer
+	err = s.eachWhole(ctx, v, " AND sealed <> ''", func(one reply) {
+		for _, q := range questions {
+			value, given := one.answers[q.Code]
+			if q.Type != opinion.Text || !given || question != "" && q.Code != question || !strings.Contains(value.Text, holds) {
+				continue
+			}
+			said := TextAnswer{Question: q.Code, Text: value.Text}
+			if !v.Anonymous {
+				said.buildingID = one.sliceKey(ByBuilding)
+			}
+			found = append(found, said)
+		}
+	})
+	if err != nil {
+		return nil, 0, err
+	}
+	page := found[min(p.Offset, len(found)):min(p.Offset+p.Limit, len(found))]
+	return page, int64(len(found)), s.nameBuildings(ctx, page)
+}
+
+const buildingNames = `SELECT b.id, CONCAT(e.name, b.label) AS label FROM buildings b
+JOIN estates e ON e.id = b.estate_id WHERE b.id IN ?`
+
+func (s *Service) nameBuildings(ctx context.Context, answers []TextAnswer) error {
+	ids := make([]string, len(answers))
+	for i, a := range answers {
+		ids[i] = a.buildingID
+	}
+	names, err := readNames(s.DB.Read(ctx), buildingNames, ids)
+	if err != nil {
+		return fmt.Errorf("name the buildings of answers: %w", err)
+	}
+	for i, a := range answers {
+		answers[i].Building = names[a.buildingID]
+	}
+	return nil
+}
