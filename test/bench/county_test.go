@@ -2,12 +2,9 @@ package bench
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"net/url"
 	"os"
 	"strconv"
 	"strings"
@@ -17,7 +14,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/api"
 	"gongdi/api/apitest"
 	"gongdi/internal/demo/county"
 	"gongdi/internal/store"
@@ -95,55 +91,6 @@ func repeatJob(b *testing.B, interval time.Duration, job func() error) (stop fun
 		}
 	}()
 	return func() { <-stopped }
-}
-
-// filters are measured beside the whole of a list.
-var filters = map[string][]string{
-	"staff/complaints": {"list=mine", "list=overdue", "status=archived", "department=water", "kind=help", "from=2020-01-01",
-		"q=" + url.QueryEscape("小区0001"), "q=" + url.QueryEscape("水务"), "q=" + url.QueryEscape("小区"),
-		"kind=complaint&q=" + url.QueryEscape("1栋")},
-	"staff/properties": {"incomplete=any", "room=101", "building=1&unit=1"},
-	"staff/projects":   {"step=evaluation"},
-	"staff/motions":    {"status=closed"},
-	"staff/search":     {"q=1-2-301", "kind=home&q=1-2-301", "q=" + url.QueryEscape("小区0001")},
-}
-
-// measureLists reads the first, the middle and the last page of each list that has several
-// or has filters, as the county, a street and a resident.
-func (t *town) measureLists(b *testing.B) {
-	for who, reader := range map[string]string{"county": t.Staff(model.RoleCounty, "520523"),
-		"street": t.Staff(model.RoleStreet, "520523002"), "resident": t.tokens[0]} {
-		for _, r := range t.API.Routes() {
-			if r.Method != http.MethodGet || (r.Audience == api.Staff) == (who == "resident") ||
-				strings.ContainsAny(r.Path, "{.") {
-				continue
-			}
-			name := strings.TrimPrefix(r.Path, "/api/v1/")
-			for _, filter := range append([]string{""}, filters[name]...) {
-				var list struct{ Total *int }
-				if json.Unmarshal(t.Get(reader, r.Path+"?"+filter).Raw, &list) != nil || list.Total == nil ||
-					*list.Total < 50 && filter == "" && who != "resident" {
-					continue
-				}
-				b.Run(who+"/"+name+"?"+filter, func(b *testing.B) {
-					b.ReportMetric(float64(*list.Total), "rows")
-					for at, page := range map[string]int{"first": 1, "middle": *list.Total/100 + 1, "last": max(*list.Total/50, 1)} {
-						b.ReportMetric(t.medianMilliseconds(b, reader, fmt.Sprint(r.Path, "?page=", page, "&", filter)), at+"-ms")
-					}
-				})
-			}
-		}
-	}
-}
-
-func (t *town) medianMilliseconds(b *testing.B, token, path string) float64 {
-	took := make([]float64, rounds)
-	for i := range took {
-		began := time.Now()
-		apitest.Check(b, t.send(http.MethodGet, token, path, "", http.StatusOK))
-		took[i] = time.Since(began).Seconds() * 1000
-	}
-	return median(took)
 }
 
 // measureBallots casts in this county and in one that has a single estate.
