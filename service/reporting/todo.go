@@ -282,6 +282,7 @@ func (j Job) sumPlaces() Job {
 // A motion's doors, building by building: those to visit while it is open, and
 // papers to check and conflicts to settle until it is sealed. Of the grid only
 // its own buildings. Voters are grouped before titles and names are joined: a short key sorts faster.
+// The outer joins keep MariaDB from beginning with all estates of the county.
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
 CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
@@ -289,10 +290,10 @@ SUM(v.unconfirmed > 0) AS papers, SUM(v.open_conflict > 0) AS conflicts FROM rol
 WHERE v.motion_id IN (SELECT id FROM motions
 WHERE area_code BETWEEN @area AND @areaEnd AND +stage = 'published' AND opens_at <= @now
 AND (count_until > @now OR id IN ` + motion.Held + `))
-GROUP BY v.motion_id, v.building) d JOIN motions m ON m.id = d.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND @areaEnd
-AND (@grid = '' OR EXISTS (SELECT 1 FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
-WHERE g.staff_id = @grid AND b.estate_id = m.estate_id AND b.label = d.building))
+GROUP BY v.motion_id, v.building) d LEFT JOIN motions m ON m.id = d.motion_id
+LEFT JOIN estates e ON e.id = m.estate_id
+WHERE @grid = '' OR EXISTS (SELECT 1 FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
+WHERE g.staff_id = @grid AND b.estate_id = m.estate_id AND b.label = d.building)
 ORDER BY e.name, m.id, d.position`
 
 func (s *Service) doorJobs(ctx context.Context, caller model.Caller) ([]Job, error) {
