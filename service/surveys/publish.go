@@ -22,7 +22,7 @@ CASE WHEN COALESCE(p.floor_physical, p.floor) IS NULL THEN 'unknown' WHEN COALES
 THEN '1'
 WHEN COALESCE(p.floor_physical, p.floor) <= 3 THEN '2-3' WHEN COALESCE(p.floor_physical, p.floor) <= 5 THEN '4-5'
 ELSE '6+' END, '', '', NULL
-FROM estates e CROSS JOIN properties p ON p.estate_id = e.id WHERE `
+FROM properties p JOIN estates e ON e.id = p.estate_id WHERE `
 
 // homesAsked are the homes that a survey goes to: of households the dwellings, of
 // persons all but parking spaces and storage rooms.
@@ -44,7 +44,10 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		case !now.Before(v.ClosesAt):
 			return ErrOver
 		}
-		taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType], v.ID, v.AudienceID)
+		// With the area named, neither engine reads the homes of the whole county.
+		inArea, codes := store.WhereArea("e.area_code", v.AreaCode)
+		taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType]+" AND "+inArea,
+			append([]any{v.ID, v.AudienceID}, codes...)...)
 		if taken.Error != nil {
 			return fmt.Errorf("take the homes of survey %s: %w", v.ID, taken.Error)
 		}
