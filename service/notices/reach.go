@@ -105,16 +105,24 @@ type UnitReach struct {
 // Homes are grouped before names are joined: a short key sorts faster.
 const reachByUnit = `SELECT u.id AS unit_id, e.name AS estate, b.label AS building, u.label AS unit, x.homes, x.missing
 FROM (SELECT p.unit_id, COUNT(*) AS homes, SUM(` + notTold + `) AS missing FROM estates e CROSS JOIN units u
-CROSS JOIN %s WHERE u.estate_id = e.id AND p.estate_id = e.id AND p.building_id = u.building_id AND p.unit_id = u.id
-AND %s AND %s GROUP BY p.unit_id) x
+CROSS JOIN %s WHERE u.estate_id = e.id AND p.unit_id = u.id AND %s AND %s GROUP BY p.unit_id) x
 JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id
 ORDER BY e.name, e.id, b.sort_key, u.sort_key, u.id`
+
+// unitsInAudience narrows units u to an audience below a community, before their homes are read.
+var unitsInAudience = map[model.AudienceType]string{
+	model.ToEstate: " AND u.estate_id = ?", model.ToBuilding: " AND u.building_id = ?", model.ToUnit: " AND u.id = ?",
+}
 
 // ReachByUnit counts, unit by unit, who of those whom the caller looks after
 // has still to be told.
 func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model.Notice) ([]UnitReach, error) {
 	var rows []UnitReach
 	l := audienceOf(caller, n, true)
+	l.Alias = "u"
+	if units, narrow := unitsInAudience[n.AudienceType]; narrow {
+		l.Where, l.Args = l.Where+units, append(l.Args, n.AudienceID)
+	}
 	estates, ofEstates := l.WhereEstates()
 	homes, args := l.WhereHomes(registry.DoorFilter{})
 	if err := s.DB.Read(ctx).Raw(fmt.Sprintf(reachByUnit, l.Tables, homes, estates),

@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -66,7 +65,7 @@ const doorOrder = " ORDER BY e.name, e.id, p.sort_key, p.id"
 
 // WhereEstates is the condition on estates e in which the list can have homes.
 func (l DoorList) WhereEstates() (string, []any) {
-	area := cmp.Or(model.StreetOf(l.AreaCode), l.AreaCode)
+	area := l.AreaCode
 	if !l.Caller.Covers(area) {
 		area = l.Caller.AreaCode
 	}
