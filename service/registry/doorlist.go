@@ -47,7 +47,7 @@ type DoorFilter struct {
 type DoorList struct {
 	Of       string // what it lists, as an error names it
 	Caller   model.Caller
-	AreaCode string // of the notice or survey
+	AreaCode string // in which all its homes lie
 
 	// Tables have one row a home. Alias names the one with its estate_id, building_id and unit_id;
 	// unless that is properties p, JoinHomes joins them.

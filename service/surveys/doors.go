@@ -44,8 +44,9 @@ type DoorsAsked struct {
 func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
 	q DoorsAsked) ([]Door, int64, error) {
 	l := registry.DoorList{
-		Of: "the doors of survey " + v.ID, Caller: caller, AreaCode: v.AreaCode,
-		Tables: "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
+		Of: "the doors of survey " + v.ID, Caller: caller,
+		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
+		Tables:   "survey_homes h" + s.DB.ForceIndex("survey_homes_listed"), Alias: "h",
 		JoinHomes: "CROSS JOIN properties p ON p.id = h.property_id", Where: "h.survey_id = ?", Args: []any{v.ID},
 		Columns: doorColumns, JoinArgs: []any{v.ID},
 		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),

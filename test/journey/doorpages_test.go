@@ -112,3 +112,18 @@ func TestAnswersInWordsAreListedWithTheirBuildings(t *testing.T) {
 		s.wantPages(s.clerk, survey+"/texts?q=漏水", "building", []string{"临江花园" + doors.Text("items", last, "building")})
 	})
 }
+
+func TestTheDoorsOfAQuestionnaireFollowItsVoteToAnotherCommunity(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		elsewhere := s.column(`SELECT name FROM estates WHERE area_code <> (SELECT area_code FROM estates WHERE id = ?)
+ORDER BY name`, s.estates["临江花园"])[0]
+		motion := s.Post(s.clerk, "/api/v1/staff/motions", s.motionFor("临江花园", nil)).Want(201).Text("id")
+		survey := s.Post(s.clerk, "/api/v1/staff/surveys",
+			s.surveyFor("临江花园", map[string]any{"motion_id": motion, "questions": wished})).Want(201).Text("id")
+		s.Put(s.clerk, "/api/v1/staff/motions/"+motion, s.motionFor(elsewhere, nil)).Want(200)
+		s.Post(s.clerk, "/api/v1/staff/motions/"+motion+"/publish", nil).Want(200)
+		s.wantPages(s.clerk, "/api/v1/staff/surveys/"+survey+"/doors?", "property_id", s.column(`SELECT p.id
+FROM roll_properties r JOIN properties p ON p.id = r.property_id WHERE r.motion_id = ? ORDER BY p.sort_key, p.id`, motion))
+	})
+}
