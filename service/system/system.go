@@ -36,6 +36,9 @@ type Host struct {
 	Reload func(ctx context.Context)
 	// AccessLog is nil where it is switched off.
 	AccessLog *accesslog.Log
+	// Certificate returns when the TLS certificate in use expires, and why changed files were not loaded.
+	// It is nil without TLS.
+	Certificate func() (notAfter time.Time, reloadErr error)
 }
 
 // Service is the installation as a whole.
