@@ -16,6 +16,8 @@ services:
     env_file: .env
     environment:
       GONGDI_LISTEN: 0.0.0.0:8080
+      GONGDI_TLS_CERT: "" # the proxy ends TLS
+      GONGDI_TLS_KEY: ""
       GONGDI_DATABASE: mysql:gongdi:${MARIADB_PASSWORD:?set it in .env}@tcp(db:3306)/gongdi
       GONGDI_REDIS: redis://cache:6379/0
       GONGDI_METRICS_LISTEN: 0.0.0.0:9465

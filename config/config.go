@@ -41,6 +41,18 @@ type Settings struct {
 	TrustedProxies     []string `env:"GONGDI_TRUSTED_PROXIES"`
 	LogLevel           string   `env:"GONGDI_LOG_LEVEL" envDefault:"info"`
 
+	// With TLSCert and TLSKey, two PEM files, Listen speaks HTTPS.
+	TLSCert string `env:"GONGDI_TLS_CERT"`
+	TLSKey  string `env:"GONGDI_TLS_KEY"`
+
+	// BackupCopy is the second place for backups, written like Files; see BackupCopyKeys.
+	BackupCopy          string `env:"GONGDI_BACKUP_COPY"`
+	BackupCopyAccessKey string `env:"GONGDI_BACKUP_COPY_ACCESS_KEY" secret:"true"`
+	BackupCopySecretKey string `env:"GONGDI_BACKUP_COPY_SECRET_KEY" secret:"true"`
+
+	AlarmWebhook string `env:"GONGDI_ALARM_WEBHOOK" secret:"true"` // of a group robot; it contains the robot's key
+	AlarmSecret  string `env:"GONGDI_ALARM_SECRET" secret:"true"`  // DingTalk's signing secret (加签)
+
 	Wechat Wechat `envPrefix:"GONGDI_WECHAT_"`
 	Web    Web    `envPrefix:"GONGDI_WEB_"`
 	Site   Site   `envPrefix:"GONGDI_"`
@@ -225,6 +237,7 @@ func (s *Settings) checkSettings() error {
 		county, _, _ := strings.Cut(s.County, " ")
 		refuse(!strings.HasPrefix(code, county), "GONGDI_AREA must lie in GONGDI_COUNTY")
 	}
+	s.checkUnattended(refuse)
 	if s.Env == Production {
 		s.checkProduction(refuse)
 	}
@@ -241,7 +254,7 @@ func (s Settings) Warnings() (warnings []string) {
 		warnings = append(warnings, "GONGDI_METRICS_LISTEN can be reached from outside; where its port is not "+
 			"published set GONGDI_METRICS_UNPUBLISHED=true")
 	}
-	if len(s.StaffNetworks) > 0 && len(s.TrustedProxies) == 0 {
+	if len(s.StaffNetworks) > 0 && len(s.TrustedProxies) == 0 && !s.ServesTLS() {
 		warnings = append(warnings, "GONGDI_STAFF_NETWORKS without GONGDI_TRUSTED_PROXIES: behind a proxy every "+
 			"request is judged by the proxy's own address")
 	}

@@ -1,0 +1,46 @@
+package config
+
+import (
+	"net"
+	"net/url"
+	"strings"
+)
+
+// ServesTLS reports whether the server itself speaks HTTPS.
+func (s Settings) ServesTLS() bool { return s.TLSCert != "" }
+
+// BackupCopyKeys returns the credentials of the second copy's bucket: its own, or else those of the files' bucket.
+func (s Settings) BackupCopyKeys() (access, secret string) {
+	if s.BackupCopyAccessKey != "" {
+		return s.BackupCopyAccessKey, s.BackupCopySecretKey
+	}
+	return s.FilesAccessKey, s.FilesSecretKey
+}
+
+// checkUnattended validates TLS, the second copy and the group robot. No message quotes a value.
+func (s *Settings) checkUnattended(refuse func(bad bool, text string)) {
+	refuse((s.TLSCert == "") != (s.TLSKey == ""), "GONGDI_TLS_CERT and GONGDI_TLS_KEY belong together")
+	refuse(s.BackupCopy != "" && !isStorage(s.BackupCopy),
+		"GONGDI_BACKUP_COPY must be file:FOLDER or s3://BUCKET/PREFIX?endpoint=https://HOST&region=REGION")
+	refuse((s.BackupCopyAccessKey == "") != (s.BackupCopySecretKey == ""),
+		"GONGDI_BACKUP_COPY_ACCESS_KEY and GONGDI_BACKUP_COPY_SECRET_KEY belong together")
+	if s.AlarmWebhook == "" {
+		return
+	}
+	u, err := url.Parse(s.AlarmWebhook)
+	valid := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != ""
+	refuse(!valid, "GONGDI_ALARM_WEBHOOK must be the group robot's address, https://HOST/…")
+	refuse(valid && s.Env == Production && u.Scheme == "http" && !isLoopback(u.Hostname()),
+		"GONGDI_ALARM_WEBHOOK must begin with https:// in production: it contains the robot's key")
+}
+
+// isStorage reports whether an address names a folder or a bucket. Opening it checks the rest.
+func isStorage(address string) bool {
+	if folder, ok := strings.CutPrefix(address, "file:"); ok {
+		return folder != ""
+	}
+	u, err := url.Parse(address)
+	return err == nil && u.Scheme == "s3" && u.Host != ""
+}
+
+func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
