@@ -251,6 +251,7 @@ func (e *smallEstate) addCommunity() string {
 const rankedTicks = "ABCDE ABCDE ABCDE ABCDE ABCDE ABCDF ABCDF ABCDF ABCEF ABCEF ABDEF ABEFG"
 
 func TestMembersChangeAndATermEnds(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		e.hold(rankedTicks, e.election("ABCDEFG", 5, 2))
@@ -308,6 +309,7 @@ func TestMembersChangeAndATermEnds(t *testing.T) {
 }
 
 func TestOnlyOneCommitteeStands(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		enter := func() apitest.Answer {
@@ -360,6 +362,7 @@ func TestOnlyOneCommitteeStands(t *testing.T) {
 }
 
 func TestTheManagerOnRecordIsTheOneThatWon(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		hire := func(company string) apitest.Answer {
@@ -413,6 +416,7 @@ func TestTheManagerOnRecordIsTheOneThatWon(t *testing.T) {
 }
 
 func TestOnlyTheSchemeAndTheLiftThatWonHavePassed(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		scheme := e.scheme(smallName, nil).Text("id")

@@ -33,6 +33,7 @@ func readCode(t *testing.T, content []byte) string {
 
 // TestACodeLeadsFromTheDoorIntoTheMiniProgram reads the codes back.
 func TestACodeLeadsFromTheDoorIntoTheMiniProgram(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	estate, motion := s.estates["临江花园"], s.put("临江花园", nil)
@@ -90,6 +91,7 @@ func TestACodeLeadsFromTheDoorIntoTheMiniProgram(t *testing.T) {
 }
 
 func TestNothingIsPrintedWithADeadCode(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -112,6 +114,7 @@ func TestNothingIsPrintedWithADeadCode(t *testing.T) {
 }
 
 func TestThePrintedCodeOfAMeetingLeadsToItsSignIn(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		meeting := s.Post(s.clerk, "/api/v1/staff/meetings", map[string]any{

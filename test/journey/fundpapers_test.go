@@ -46,6 +46,7 @@ func column(t *testing.T, rows [][]string, head string) (sum, printed int) {
 // TestPapersSayWhatTheScreenSays compares what leaves with what is shown, and
 // looks for who may have it.
 func TestPapersSayWhatTheScreenSays(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		id := m.pledge(4, map[string]any{"sources": []any{source("cash", 500000),
@@ -116,6 +117,7 @@ func TestPapersSayWhatTheScreenSays(t *testing.T) {
 // TestACertificateNamesNobodyElse gives the office owners' full names, an owner
 // their own, and a tenant none.
 func TestACertificateNamesNobodyElse(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		m := moneyOf(s, "供电局家属院")

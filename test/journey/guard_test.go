@@ -33,6 +33,7 @@ func beginUpload(t *testing.T, h *apitest.App, token string) (answer string) {
 
 // TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers begins many and finishes none.
 func TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	attacker, other := h.Resident("attacker"), h.Resident("other")
 	taken := 0
@@ -59,6 +60,7 @@ func TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers(t *testing.T) {
 
 // TestAMadeUpSessionCountsForItsAddress sends a new header each time.
 func TestAMadeUpSessionCountsForItsAddress(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(5))
 	known := h.Resident("known")
 	refused := 0
@@ -76,6 +78,7 @@ func TestAMadeUpSessionCountsForItsAddress(t *testing.T) {
 
 // TestWhatAResidentSentIsOnlySaved asks for it as the office does.
 func TestWhatAResidentSentIsOnlySaved(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	resident := h.Resident("somebody")
 	id := h.Upload(resident, "/api/v1/files", "a.png", photo(t)).Want(201).Text("id")
@@ -88,6 +91,7 @@ func TestWhatAResidentSentIsOnlySaved(t *testing.T) {
 // TestTheProxyLetsEveryLargeRequestThrough holds the delivered configuration
 // against the routes.
 func TestTheProxyLetsEveryLargeRequestThrough(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	proxy, err := os.ReadFile("../../deploy/nginx.conf")
 	apitest.Check(t, err)
 	rule := regexp.MustCompile(`location ~ (\S+) \{`).FindSubmatch(proxy)

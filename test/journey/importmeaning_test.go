@@ -58,6 +58,7 @@ func smallStreet(t *testing.T, h *apitest.App) (clerk string) {
 }
 
 func TestACallersSecrecyIsKept(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	for heading, want := range map[string]string{
@@ -76,6 +77,7 @@ func TestACallersSecrecyIsKept(t *testing.T) {
 }
 
 func TestAKnownNumberWithOtherWordsIsFiled(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		clerk := smallStreet(t, h)
 		first := h.Upload(clerk, imports, "a.csv", textTable("编号,诉求内容|1,灯不亮|2,门坏了|3,井盖松了")).Want(201)
@@ -93,6 +95,7 @@ func TestAKnownNumberWithOtherWordsIsFiled(t *testing.T) {
 }
 
 func TestWhatATicketSaysOfItselfStands(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	day := h.Now().In(quantity.Shanghai).AddDate(0, 0, -3).Format(time.DateOnly)
@@ -104,6 +107,7 @@ func TestWhatATicketSaysOfItselfStands(t *testing.T) {
 }
 
 func TestALedgerMeansWhatItSays(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	const load = "/api/v1/staff/project-imports"
@@ -133,6 +137,7 @@ func TestALedgerMeansWhatItSays(t *testing.T) {
 }
 
 func TestNoPaymentIsLostOrOfferedTwice(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		clerk := h.Staff(model.RoleStreet, apitest.Street)
 		send := func(table string) apitest.Answer {
@@ -154,6 +159,7 @@ func TestNoPaymentIsLostOrOfferedTwice(t *testing.T) {
 }
 
 func TestOwnersListsKeepFlatsSharesAndAreasApart(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	const load = "/api/v1/staff/roster-imports?accept_valid=true"

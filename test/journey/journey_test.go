@@ -258,6 +258,7 @@ func TestWhatIsAcknowledgedAtTheCloseIsCounted(t *testing.T) {
 }
 
 func FuzzCast(f *testing.F) {
+	skipUnlessLongOrNamed(f)
 	for _, body := range []string{`{"choice":"agree"}`, `{"choice":"invalid"}`, `{`, `null`, `[]`,
 		`{"choice":"agree","items":["x"]}`, "{\"choice\":\"agree\",\"comment\":\"\\u0000😀\"}"} {
 		f.Add([]byte(body))

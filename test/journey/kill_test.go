@@ -257,6 +257,7 @@ func (v *victim) submit(ctx context.Context, token, path, body string) (int, boo
 // TestNobodyIsFoundInTheDatabaseFile searches the file and its log for what
 // the list says about people.
 func TestNobodyIsFoundInTheDatabaseFile(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		path, embedded := strings.CutPrefix(address, "sqlite:")
 		if !embedded {

@@ -2,22 +2,16 @@ package journey
 
 import (
 	"flag"
-	"log"
-	"os"
 	"testing"
+
+	"gongdi/internal/store/dbtest"
 )
 
-// mainJourneys go from a list to a result and a committee, and run always.
-const mainJourneys = "^Test(FromAListInExcelToACheckedResult|AVoteThatEndedEarlySaysWhen|OneBallotAVoterHoweverManyTap|" +
-	"WhatIsAcknowledgedAtTheCloseIsCounted|ACommitteeIsFoundedAndFiled)$"
-
-// TestMain runs the other journeys with GONGDI_TEST_LONG, or where -run names them.
-func TestMain(m *testing.M) {
-	flag.Parse()
-	if run := flag.Lookup("test.run").Value; run.String() == "" && os.Getenv("GONGDI_TEST_LONG") == "" {
-		if err := run.Set(mainJourneys); err != nil {
-			log.Fatal(err)
-		}
+// skipUnlessLongOrNamed skips a journey unless GONGDI_TEST_LONG is set or -run or -fuzz selects it. The main
+// journeys, from an owners' list to a result and a committee, do not call it.
+func skipUnlessLongOrNamed(t testing.TB) {
+	t.Helper()
+	if flag.Lookup("test.run").Value.String() == "" && flag.Lookup("test.fuzz").Value.String() == "" {
+		dbtest.SkipUnlessLong(t)
 	}
-	m.Run()
 }

@@ -11,6 +11,7 @@ import (
 
 // TestAMeetingIsCalledSignedInToAndWrittenUp goes from the call to the minutes.
 func TestAMeetingIsCalledSignedInToAndWrittenUp(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.homesIn("临江花园")
@@ -113,6 +114,7 @@ func TestAMeetingIsCalledSignedInToAndWrittenUp(t *testing.T) {
 
 // TestAMeetingThatIsCalledOffTellsThoseWhoWereCalled withdraws the notice, too.
 func TestAMeetingThatIsCalledOffTellsThoseWhoWereCalled(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		owner := s.bind("owner", s.homesIn("临江花园")[0]["property_id"].(string), "owner")

@@ -331,6 +331,7 @@ func (s *street) someMoney(r *rand.Rand, round int) {
 // TestTheFirstPageSaysNothingOfChoices asks for it as each role, before the
 // seal and after.
 func TestTheFirstPageSaysNothingOfChoices(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"live_tally": "full"})
@@ -388,6 +389,7 @@ func TestTheFirstPageSaysNothingOfChoices(t *testing.T) {
 // TestTheCountySeesItsStreetsInOneAnswer holds each street's row against its own
 // overview, and an estate's against what is open in it now.
 func TestTheCountySeesItsStreetsInOneAnswer(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		apitest.Check(t, store.Tx(t.Context(), h.DB, func(tx *gorm.DB) error {
@@ -466,6 +468,7 @@ func (s *street) daysAreKeptOnce(h *apitest.App) {
 // TestTheOverviewFollowsTheVoteOfALiftPlan has pledges lapse with a vote and stand again with the
 // next one, also when its draft is deleted.
 func TestTheOverviewFollowsTheVoteOfALiftPlan(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		pledged := func() float64 {

@@ -27,6 +27,7 @@ func warnsOf(answer apitest.Answer, code string) bool {
 }
 
 func TestANoticeIsPrintedAsItsPreviewShowed(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		draft := s.Post(s.clerk, office, s.noticeFor("临江花园", map[string]any{"body": "每户3*2*100元，联系人𠮷某"})).Want(201)
@@ -46,6 +47,7 @@ func TestANoticeIsPrintedAsItsPreviewShowed(t *testing.T) {
 }
 
 func TestPapersAreWarnedOfBeforePublishingPrintingAndSealing(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		s.owned(fmt.Sprint(s.dwellingsIn("临江花园")[0]["property_id"]), map[string]any{"name": "𠮷某某"})
@@ -82,6 +84,7 @@ func TestPapersAreWarnedOfBeforePublishingPrintingAndSealing(t *testing.T) {
 }
 
 func TestADifferentReadingReachesWhoEnteredThePaper(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.put("临江花园", map[string]any{"paper_check": "double"})
@@ -119,6 +122,7 @@ func TestADifferentReadingReachesWhoEnteredThePaper(t *testing.T) {
 }
 
 func TestAttachmentsOfAMotionAreFixedByPublishing(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.Post(s.clerk, "/api/v1/staff/motions", s.motionFor("临江花园", nil)).Want(201).Text("id")
@@ -157,6 +161,7 @@ func TestTheDaysSheetPrintsEveryCase(t *testing.T) {
 }
 
 func TestTheSecondCheckComparesTheQuestionnaire(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id, _ := s.form("临江花园", fields{"paper_check": "double"})

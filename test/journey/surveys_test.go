@@ -54,6 +54,7 @@ func answersOf(home string, answers map[string]any) map[string]any {
 }
 
 func TestASurveyFromItsDraftToItsFigures(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -179,6 +180,7 @@ func TestASurveyFromItsDraftToItsFigures(t *testing.T) {
 }
 
 func TestOfTwoPhonesAtOnceAHouseholdHasOneAnswer(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		home := s.dwellingsIn("临江花园")[0]["property_id"].(string)
@@ -214,6 +216,7 @@ FROM survey_answers WHERE survey_id = ?)`, id, id); n != 1 {
 }
 
 func TestBadQuestionnairesGetTheirProblems(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for name, c := range map[string]struct {
@@ -270,6 +273,7 @@ func (s *street) anonymously(id string, homes []map[string]any, n int) (resident
 // TestWhoAnsweredWhatCannotBeJoined looks at all that is stored after an
 // anonymous survey, with the key to what is sealed, and joins it in every way.
 func TestWhoAnsweredWhatCannotBeJoined(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -413,6 +417,7 @@ func correlation(values []float64) float64 {
 }
 
 func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -470,6 +475,7 @@ func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
 
 // TestFiguresAreThoseOfTheCodedData counts what is exported once more.
 func TestFiguresAreThoseOfTheCodedData(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -545,6 +551,7 @@ func (s *street) dwellingsIn(estate string) []map[string]any {
 
 // TestHouseholdsAreDwellings asks in an estate that has shops too.
 func TestHouseholdsAreDwellings(t *testing.T) {
+	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.homesIn("临江花园")
