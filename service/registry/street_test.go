@@ -18,17 +18,17 @@ type expectation struct {
 	Heads                   map[string]int   `json:"headcount_by_estate"`
 }
 
-// The list that the office gave, where it is at hand, is stored to the last
+// A street's list of 1,163 rows, with invented owners, is stored to the last
 // square metre and head.
-func TestTheOfficesOwnListIsStoredExactly(t *testing.T) {
-	dir := filepath.Join("..", "..", "..", "shared", "data")
+func TestAStreetsListIsStoredExactly(t *testing.T) {
+	dir := filepath.Join("roster", "testdata", "street")
 	list, err := os.ReadFile(filepath.Join(dir, "roster.xlsx"))
 	if err != nil {
-		t.Skip("the office's list is not here")
+		t.Fatal(err)
 	}
 	told, err := os.ReadFile(filepath.Join(dir, "roster.expect.json"))
 	if err != nil {
-		t.Skip("what must be found in it is not here")
+		t.Fatal(err)
 	}
 	var want expectation
 	if err := json.Unmarshal(told, &want); err != nil {

@@ -28,18 +28,18 @@ type expectedFinding struct {
 	Kind  Code
 }
 
-// The list that the office gave, where it is at hand, is read to the last
+// A street's list of 1,163 rows, with invented owners, is read to the last
 // square metre.
-func TestTheOfficesOwnListIsReadExactly(t *testing.T) {
-	dir := filepath.Join("..", "..", "..", "..", "shared", "data")
+func TestAStreetsListIsReadExactly(t *testing.T) {
+	dir := filepath.Join("testdata", "street")
 	list, err := os.ReadFile(filepath.Join(dir, "roster.xlsx"))
 	if err != nil {
-		t.Skip("the office's list is not here")
+		t.Fatal(err)
 	}
 	var want expectation
 	told, err := os.ReadFile(filepath.Join(dir, "roster.expect.json"))
 	if err != nil {
-		t.Skip("what must be found in it is not here")
+		t.Fatal(err)
 	}
 	if err := json.Unmarshal(told, &want); err != nil {
 		t.Fatal(err)
