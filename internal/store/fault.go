@@ -33,7 +33,7 @@ func commitFault(err error) error {
 	var refused *mysqldriver.MySQLError
 	switch {
 	case err == nil, errors.As(err, &refused), errors.Is(err, driver.ErrBadConn), errors.Is(err, sql.ErrTxDone),
-		errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
+		errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded), errors.Is(err, errTxEnded):
 		return err
 	}
 	return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)

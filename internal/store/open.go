@@ -22,7 +22,7 @@ import (
 	"gorm.io/driver/mysql"
 	"gorm.io/gorm"
 	"gorm.io/gorm/logger"
-	_ "modernc.org/sqlite" // registers "sqlite", no cgo
+	sqlite "modernc.org/sqlite" // no cgo
 )
 
 // ErrAddress says that GONGDI_DATABASE names no engine that is served.
@@ -109,10 +109,11 @@ func sqlitePool(ctx context.Context, path string, connections int, query url.Val
 	query.Set("_time_format", "sqlite")
 	query.Set("_texttotime", "1")
 	query.Set("_timezone", "UTC")
-	pool, err := sql.Open("sqlite", "file:"+path+"?"+query.Encode())
+	connector, err := sqlite.NewConnector("file:" + path + "?" + query.Encode())
 	if err != nil {
 		return nil, fmt.Errorf("open sqlite: %w", err)
 	}
+	pool := sql.OpenDB(guardedConnector{connector})
 	pool.SetMaxOpenConns(connections)
 	pool.SetMaxIdleConns(connections)
 	return openPool(ctx, pool, sqliteDialect{pool: pool})
@@ -146,7 +147,7 @@ func openMySQL(ctx context.Context, dsn string) (*DB, error) {
 }
 
 func mysqlPool(connector driver.Connector, connections int) *sql.DB {
-	pool := sql.OpenDB(readCommitted{connector})
+	pool := sql.OpenDB(guardedConnector{readCommitted{connector}})
 	pool.SetMaxOpenConns(connections)
 	pool.SetMaxIdleConns(connections)
 	pool.SetConnMaxLifetime(30 * time.Minute)

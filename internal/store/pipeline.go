@@ -68,6 +68,9 @@ func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error
 	}
 	committed := false
 	defer func() { releaseConn(ctx, conn, committed) }() // also when fn panics
+	if err := setGuard(conn, txGuard{inTx: true, pipelined: true}); err != nil {
+		return err
+	}
 	p := &pipeline{conn: conn, statements: []string{"BEGIN"}}
 	tx := d.write.WithContext(ctx)
 	tx.Statement.ConnPool = p
@@ -79,10 +82,19 @@ func (d *DB) runPipelined(ctx context.Context, fn func(tx *gorm.DB) error) error
 	return translateError(tx, commitFault(err))
 }
 
+// setGuard tells a connection's guard of a transaction that database/sql does not know of.
+// It fails only for a connection that is closed.
+func setGuard(conn *sql.Conn, state txGuard) error {
+	return conn.Raw(func(c any) error {
+		c.(*guardedConn).txGuard = state
+		return nil
+	})
+}
+
 // releaseConn rolls back before it returns a connection, whose next BEGIN would commit unfinished work.
 func releaseConn(ctx context.Context, conn *sql.Conn, committed bool) {
 	defer conn.Close()
-	if committed {
+	if closed := setGuard(conn, txGuard{}) != nil; closed || committed {
 		return
 	}
 	if _, err := conn.ExecContext(ctx, "ROLLBACK"); err != nil {

@@ -48,7 +48,7 @@ func (sqliteDialect) Explain(statement string, vars ...any) string {
 // Translate names SQLite's constraint errors as gorm does.
 func (sqliteDialect) Translate(err error) error {
 	var e *sqlite.Error
-	if !errors.As(err, &e) {
+	if !errors.As(err, &e) || errors.Is(err, errTxEnded) {
 		return err
 	}
 	switch e.Code() {

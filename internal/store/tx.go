@@ -20,6 +20,7 @@ const attempts = 8
 
 // Tx runs fn in one transaction. After a deadlock, a lock timeout or a connection
 // that was lost before the commit fn runs again, so it touches nothing outside tx.
+// After an error that ends the transaction, later statements and the commit fail unsent.
 func Tx(ctx context.Context, db *DB, fn func(tx *gorm.DB) error) error {
 	_, err := runWithRetry(ctx, db, func(tx *gorm.DB) (struct{}, error) { return struct{}{}, fn(tx) })
 	return err
@@ -140,11 +141,9 @@ func isRetryable(err error) bool {
 	if errors.Is(err, driver.ErrBadConn) || errors.Is(err, mysqldriver.ErrInvalidConn) || errors.Is(err, sql.ErrTxDone) {
 		return true // lost before the commit was sent
 	}
-	var m *mysqldriver.MySQLError
-	if errors.As(err, &m) {
-		switch m.Number {
-		case mysqlLockTimeout, mysqlDeadlock, tidbWriteConflict, tidbRetryable, recordChanged, outsidePrimary,
-			commitRefused:
+	for _, number := range []uint16{mysqlLockTimeout, mysqlDeadlock, tidbWriteConflict, tidbRetryable, recordChanged,
+		outsidePrimary, commitRefused} {
+		if errors.Is(err, &mysqldriver.MySQLError{Number: number}) { // errors.As finds only the first of joined errors
 			return true
 		}
 	}

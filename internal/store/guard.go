@@ -1,0 +1,76 @@
+package store
+
+import (
+	"context"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"io"
+
+	mysqldriver "github.com/go-sql-driver/mysql"
+	sqlite "modernc.org/sqlite"
+)
+
+// errTxEnded is the error of a statement or commit that was not sent. It comes with the error that
+// ended the transaction, which decides whether the transaction is run again.
+var errTxEnded = errors.New("not sent, because the transaction has ended")
+
+// txGuard is the state of one connection's transaction. A database that rolls a transaction back on
+// its own returns to autocommit, where each later statement would commit alone; the guard refuses those.
+// It needs no lock: database/sql serializes the calls to a connection, its statements and its rows.
+type txGuard struct {
+	inTx       bool
+	pipelined  bool  // any error ends it, because the rest of the packet is dropped
+	rolledBack bool  // as reported by SQLite
+	ended      error // what statements fail with until the rollback
+}
+
+// noteError records whether err has ended the transaction, and returns it.
+func (g *txGuard) noteError(err error) error {
+	//nolint:errorlint // database/sql compares these two signals by identity
+	if err == nil || err == io.EOF || err == driver.ErrSkip || !g.inTx || g.ended != nil {
+		return err
+	}
+	if g.pipelined || g.rolledBack || mayEndTransaction(err) {
+		g.ended = fmt.Errorf("%w: %w", errTxEnded, err)
+	}
+	return err
+}
+
+// Server error numbers of bad data that have no SQLSTATE class of their own.
+const (
+	mysqlNoDefault     = 1364
+	mysqlWrongValue    = 1366
+	mysqlCheckViolated = 3819
+)
+
+// mayEndTransaction reports whether a server may have rolled back more than the statement. An error
+// packet does not say so, and for a lock timeout it depends on the server's settings. So every error
+// counts that is not known to concern the statement alone.
+func mayEndTransaction(err error) bool {
+	e, refused := errors.AsType[*mysqldriver.MySQLError](err)
+	if !refused {
+		return errors.Is(err, mysqldriver.ErrInvalidConn) || errors.Is(err, driver.ErrBadConn)
+	}
+	switch string(e.SQLState[:2]) {
+	case "01", "21", "22", "23", "42", "45": // truncation, cardinality, data, constraint, syntax or access, SIGNAL
+		return false
+	}
+	return e.Number != mysqlNoDefault && e.Number != mysqlWrongValue && e.Number != mysqlCheckViolated
+}
+
+// guardedConnector puts a txGuard on every connection.
+type guardedConnector struct{ driver.Connector }
+
+func (c guardedConnector) Connect(ctx context.Context) (driver.Conn, error) {
+	conn, err := c.Connector.Connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	guarded := &guardedConn{driverConn: conn.(driverConn)}
+	guarded.checker, _ = conn.(driver.NamedValueChecker)
+	if hooks, ok := conn.(sqlite.HookRegisterer); ok {
+		hooks.RegisterRollbackHook(func() { guarded.rolledBack = true }) // not called for ROLLBACK TO
+	}
+	return guarded, nil
+}
