@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"crypto/tls"
 	"net"
 	"net/http"
 	"net/netip"
@@ -130,6 +131,9 @@ func (c *connection) Close() error {
 
 // noteState is the server's word on what a connection does.
 func (l *connections) noteState(conn net.Conn, state http.ConnState) {
+	if secured, ok := conn.(*tls.Conn); ok {
+		conn = secured.NetConn()
+	}
 	c, ours := conn.(*connection)
 	if !ours {
 		return

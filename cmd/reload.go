@@ -60,7 +60,7 @@ func (h *app) awaitReload(ctx context.Context, web *webServer) {
 			reloaded = err == nil
 		}
 		if reloaded {
-			web.setHandler(h.API.Handler())
+			web.setServices(h)
 		} else if err != nil && ctx.Err() == nil {
 			slog.WarnContext(ctx, "the stored settings were not applied", "error", err)
 		}

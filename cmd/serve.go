@@ -14,10 +14,8 @@ import (
 	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"gongdi/api/server"
 	"gongdi/config"
 	"gongdi/internal/capacity"
-	"gongdi/internal/store"
 )
 
 type serveCommand struct {
@@ -27,7 +25,8 @@ type serveCommand struct {
 // Help shows an example.
 func (serveCommand) Help() string {
 	return "Example:\n  GONGDI_LISTEN=127.0.0.1:8080 gongdi serve\n\nOn a database without accounts it " +
-		"prints a link to the setup. SIGTERM finishes the requests under way and exits 0."
+		"prints a link to the setup. With GONGDI_TLS_CERT and GONGDI_TLS_KEY it speaks HTTPS. It waits for a " +
+		"database server that cannot be reached yet. SIGTERM finishes the requests under way and exits 0."
 }
 
 // Run serves until the context ends.
@@ -41,6 +40,21 @@ func (c serveCommand) Run(s *environment) error {
 		return fmt.Errorf("listen: %w", err)
 	}
 	web := newWebServer(listener, settings)
+	if settings.ServesTLS() {
+		pair, err := openCertificate(settings.TLSCert, settings.TLSKey, s.now)
+		if err == nil {
+			err = web.enableTLS(pair)
+		}
+		if err != nil {
+			return errors.Join(err, web.closeEarly())
+		}
+		watching, stop := context.WithCancel(s)
+		defer stop()
+		go pair.watchFiles(watching)
+	}
+	if err := web.awaitDatabase(s, settings); err != nil || s.Err() != nil {
+		return errors.Join(err, web.closeEarly())
+	}
 	if c.NoMigrate {
 		if err := web.awaitSchema(s, settings); err != nil || s.Err() != nil {
 			return errors.Join(err, web.closeEarly())
@@ -59,7 +73,7 @@ func (c serveCommand) Run(s *environment) error {
 		return errors.Join(err, web.closeEarly(), h.closeAll())
 	}
 	capacity.SetMinHeap()
-	slog.InfoContext(s, "serving", "address", listener.Addr().String())
+	slog.InfoContext(s, "serving", "address", listener.Addr().String(), "tls", settings.ServesTLS())
 	return errors.Join(web.serveApp(s, h, settings), h.closeAll())
 }
 
@@ -84,6 +98,8 @@ type webServer struct {
 	listener net.Listener
 	handler  atomic.Pointer[http.Handler]
 	failed   chan error // of this server and that of the metrics
+
+	certificate *certificate // nil without TLS
 }
 
 func newWebServer(listener net.Listener, settings config.Settings) *webServer {
@@ -103,34 +119,20 @@ func (web *webServer) setHandler(handler http.Handler) {
 	}
 }
 
+// setServices hands requests to the application's current services, before their jobs start.
+func (web *webServer) setServices(h *app) {
+	if web.certificate != nil {
+		h.System.Certificate = web.certificate.reloadFiles
+	}
+	web.setHandler(h.API.Handler())
+}
+
 // closeEarly ends a server that has not come to serve the application.
 func (web *webServer) closeEarly() error {
 	if web.handler.Load() == nil {
 		return web.listener.Close()
 	}
 	return web.Close()
-}
-
-// awaitSchema answers, alive and never ready, until somebody has migrated the database or ctx ends.
-func (web *webServer) awaitSchema(ctx context.Context, settings config.Settings) error {
-	db, err := store.Open(ctx, settings.Database)
-	if err != nil {
-		return err
-	}
-	for first := true; ctx.Err() == nil; first = false {
-		if schema, err := store.ReadSchema(ctx, db); err == nil && schema.Version >= schema.Known {
-			break
-		}
-		if first {
-			slog.WarnContext(ctx, "the database's schema is older than this program: run gongdi migrate")
-			web.setHandler(server.NotReady())
-		}
-		select {
-		case <-time.After(time.Second):
-		case <-ctx.Done():
-		}
-	}
-	return db.Close()
 }
 
 // serveApp answers until ctx ends, then lets the requests under way finish.
@@ -149,7 +151,7 @@ func (web *webServer) serveApp(ctx context.Context, h *app, settings config.Sett
 	}
 	working, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var background sync.WaitGroup
-	web.setHandler(h.API.Handler())
+	web.setServices(h)
 	background.Go(func() { h.runServices(working, web) })
 	metrics, err := serveMetrics(ctx, settings.MetricsListen, web.failed, &background)
 	if err == nil {

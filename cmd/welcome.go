@@ -5,6 +5,8 @@ import (
 	"log/slog"
 	"net"
 	"strings"
+
+	"gongdi/config"
 )
 
 // announceStart prints the setup link of a database without accounts, and warns an office without backups.
@@ -16,7 +18,7 @@ func (h *app) announceStart(s *environment, listening net.Addr) error {
 	if code != "" {
 		p := &printer{to: s.out}
 		p.printLine("首次启动。请在浏览器中打开下面的链接，完成系统初始化（仅可使用一次）：")
-		p.printLine("  %s/office/#/setup?code=%s", siteAddress(h.effective.PublicURL, listening), code)
+		p.printLine("  %s/office/#/setup?code=%s", siteAddress(h.effective, listening), code)
 		p.printLine("从其他电脑访问时，把链接中的地址换成这台服务器的地址。要从备份恢复，请勿初始化。")
 		return p.err
 	}
@@ -28,10 +30,14 @@ func (h *app) announceStart(s *environment, listening net.Addr) error {
 	return err
 }
 
-func siteAddress(public string, listening net.Addr) string {
+func siteAddress(settings config.Settings, listening net.Addr) string {
 	local := listening.String()
 	if host, port, err := net.SplitHostPort(local); err == nil && net.ParseIP(host).IsUnspecified() {
 		local = net.JoinHostPort("127.0.0.1", port)
 	}
-	return cmp.Or(strings.TrimSuffix(public, "/"), "http://"+local)
+	scheme := "http://"
+	if settings.ServesTLS() {
+		scheme = "https://"
+	}
+	return cmp.Or(strings.TrimSuffix(settings.PublicURL, "/"), scheme+local)
 }

@@ -258,6 +258,9 @@ func (s Settings) Warnings() (warnings []string) {
 		warnings = append(warnings, "GONGDI_STAFF_NETWORKS without GONGDI_TRUSTED_PROXIES: behind a proxy every "+
 			"request is judged by the proxy's own address")
 	}
+	if s.ServesTLS() && strings.HasPrefix(s.PublicURL, "http:") {
+		warnings = append(warnings, "GONGDI_PUBLIC_URL begins with http://, but this server speaks only HTTPS")
+	}
 	return warnings
 }
 

@@ -1,0 +1,98 @@
+package cmd
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// certificate is the server's TLS key pair. It follows two files by their content, so it does not
+// matter how they are replaced. A bad pair never displaces the one in use.
+type certificate struct {
+	certFile, keyFile string
+	now               func() time.Time
+	inUse             atomic.Pointer[tls.Certificate]
+
+	mu      sync.Mutex // one reload at a time
+	content []byte     // of the files that inUse came from
+	logged  string     // the last reload's error, so that it is logged once
+}
+
+// openCertificate loads the first pair. An expired one is accepted with an error in the log:
+// seals, backups and alarms must go on until somebody renews it.
+func openCertificate(certFile, keyFile string, now func() time.Time) (*certificate, error) {
+	c := &certificate{certFile: certFile, keyFile: keyFile, now: now}
+	if err := c.loadFiles(); err != nil {
+		return nil, err
+	}
+	if err := c.checkValidity(c.inUse.Load()); err != nil {
+		slog.Error("browsers will refuse the TLS certificate", "error", err)
+	}
+	return c, nil
+}
+
+// watchFiles reloads until ctx ends.
+func (c *certificate) watchFiles(ctx context.Context) {
+	for sleepFor(ctx, reloadEvery) {
+		_, _ = c.reloadFiles() // it logs its error
+	}
+}
+
+// reloadFiles loads the files if they have changed. It returns when the certificate in use
+// expires, and why the files were not loaded.
+func (c *certificate) reloadFiles() (notAfter time.Time, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if err = c.loadFiles(); err == nil {
+		c.logged = ""
+	} else if c.logged != err.Error() {
+		c.logged = err.Error()
+		slog.Warn("the TLS files were not loaded; the previous certificate stays in use", "error", err)
+	}
+	return c.inUse.Load().Leaf.NotAfter, err
+}
+
+func (c *certificate) loadFiles() error {
+	chain, err := os.ReadFile(c.certFile)
+	if err != nil {
+		return fmt.Errorf("GONGDI_TLS_CERT: %w", err)
+	}
+	key, err := os.ReadFile(c.keyFile)
+	if err != nil {
+		return fmt.Errorf("GONGDI_TLS_KEY: %w", err)
+	}
+	old, content := c.inUse.Load(), slices.Concat(chain, key)
+	if old != nil && bytes.Equal(content, c.content) {
+		return nil
+	}
+	pair, err := tls.X509KeyPair(chain, key)
+	if err != nil {
+		return fmt.Errorf("GONGDI_TLS_CERT and GONGDI_TLS_KEY are not a PEM certificate and its key: %w", err)
+	}
+	if bytes.Count(chain, []byte("-----BEGIN CERTIFICATE")) != len(pair.Certificate) {
+		return errors.New("GONGDI_TLS_CERT: a certificate of the chain is truncated")
+	}
+	if err := c.checkValidity(&pair); err != nil && old != nil && c.checkValidity(old) == nil {
+		return err
+	}
+	c.inUse.Store(&pair)
+	c.content = content
+	slog.Info("TLS certificate loaded", "names", pair.Leaf.DNSNames, "not_after", pair.Leaf.NotAfter)
+	return nil
+}
+
+func (c *certificate) checkValidity(pair *tls.Certificate) error {
+	if now, leaf := c.now(), pair.Leaf; now.Before(leaf.NotBefore) || now.After(leaf.NotAfter) {
+		return fmt.Errorf("GONGDI_TLS_CERT is valid only from %s to %s",
+			leaf.NotBefore.Format(time.RFC3339), leaf.NotAfter.Format(time.RFC3339))
+	}
+	return nil
+}
