@@ -11,7 +11,10 @@ contents:
   - { src: "${STAGE}/gongdi", dst: /usr/bin/gongdi, expand: true }
   - { src: "${STAGE}/gongdi.service", dst: /usr/lib/systemd/system/gongdi.service, expand: true }
   - { src: .env.example, dst: /etc/gongdi/gongdi.env, type: config|noreplace, file_info: { mode: 0640, group: gongdi } }
-  - { src: "${STAGE}/doc", dst: /usr/share/doc/gongdi, type: tree, expand: true }
+  - { dst: /etc/gongdi/tls, type: dir, file_info: { mode: 0750, group: gongdi } }
+  - { src: "${STAGE}/doc/docs", dst: /usr/share/doc/gongdi/docs, type: tree, expand: true }
+  - { src: "${STAGE}/doc/*.{md,txt}", dst: /usr/share/doc/gongdi/, expand: true }
+  - { src: deploy/nginx-site.conf, dst: /usr/share/doc/gongdi/nginx.conf, file_info: { mode: 0644 } }
 scripts:
   preinstall: deploy/package/preinstall
   postinstall: deploy/package/postinstall
