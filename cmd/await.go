@@ -20,10 +20,7 @@ func (web *webServer) awaitDatabase(ctx context.Context, settings config.Setting
 	}
 	for attempt := 0; ctx.Err() == nil; attempt++ {
 		err := probeDatabase(ctx, settings.Database)
-		if ctx.Err() != nil {
-			break
-		}
-		if store.FaultOf(err) != store.ErrAbsent {
+		if ctx.Err() == nil && store.FaultOf(err) != store.ErrAbsent {
 			return err
 		}
 		if attempt%60 == 0 {
