@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"compress/gzip"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -26,12 +27,17 @@ import (
 func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
 	t.Helper()
 	backups, err := filepath.Glob("testdata/releases/*/backup.age")
-	if err != nil || len(backups) < 2 {
+	if err != nil || len(backups) < 3 {
 		t.Fatalf("fixtures of %d releases: %v", len(backups), err)
 	}
 	for _, path := range backups {
 		t.Run(filepath.Base(filepath.Dir(path)), func(t *testing.T) { test(t, filepath.Dir(path)) })
 	}
+}
+
+// isEarlyRelease reports whether a release had neither nightly backups nor a county administrator.
+func isEarlyRelease(folder string) bool {
+	return slices.Contains([]string{"00c3fcf", "c8b6ff9"}, filepath.Base(folder))
 }
 
 func readFixture(t *testing.T, folder, name string) []byte {
@@ -151,7 +157,8 @@ func openTestApp(t *testing.T, now func() time.Time) *app {
 type recording struct {
 	At           time.Time
 	Tokens       map[string]string
-	Plan, Sealed string // a lift with a refunded pledge; a sealed vote
+	Plan, Sealed string            // a lift with a refunded pledge; a sealed vote
+	Uploads      map[string]string // SHA-256 by path
 	Answers      []struct {
 		Who, Path string
 		Body      any
@@ -161,44 +168,70 @@ type recording struct {
 func TestReleasedBackupsRestoreWithTheSameAnswers(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	eachRelease(t, func(t *testing.T, folder string) {
-		var recorded recording
-		apitest.Check(t, json.Unmarshal(readFixture(t, folder, "answers.json.gz"), &recorded))
-		for engine, address := range dbtest.EmptyAddresses(t) {
-			t.Run(engine, func(t *testing.T) {
-				data, command := install(t, "development")
-				t.Setenv("GONGDI_DATABASE", address)
-				t.Setenv("GONGDI_RATE_LIMIT", "0")
-				if code, said := command("a passphrase of tests", "restore", filepath.Join(folder, "backup.age")); code != 0 {
-					t.Fatalf("restore: %s", said)
-				}
-				h := openTestApp(t, func() time.Time { return recorded.At })
-				web := httptest.NewServer(h.API.Handler())
-				defer web.Close()
-				client := &apitest.App{Server: h.Server, T: t, URL: web.URL}
-				for _, a := range recorded.Answers {
-					got := client.Get(recorded.Tokens[a.Who], a.Path).Want(http.StatusOK)
-					if a.Path == "/api/v1/inbox" {
-						dropHeldVotes(a.Body.(map[string]any), got.Body)
-					}
-					for _, difference := range compareAnswers("", a.Body, got.Body) {
-						if line := filepath.Base(folder) + " " + a.Path + " " + difference; !isIntended(line) {
-							t.Error(line)
-						}
-					}
-				}
-				checkReleasedRequests(t, client, recorded)
-				checkStreetIsAdded(t, client)
-				again := filepath.Join(data, "evidence.zip")
-				bundle := client.Get(recorded.Tokens["street"], "/api/v1/staff/motions/"+recorded.Sealed+"/evidence.zip")
-				apitest.Check(t, os.WriteFile(again, bundle.Want(http.StatusOK).Raw, 0o600))
-				for _, path := range []string{filepath.Join(folder, "evidence.zip"), again} {
-					if code, said := command("", "verify", path); code != 0 {
-						t.Errorf("verify %s: %s", path, said)
-					}
-				}
-			})
-		}
+		checkReleasedBackup(t, folder, "backup.age", "a passphrase of tests")
 	})
+}
+
+func TestReleasedNightlyBackupsRestoreWithTheirPassphraseAlone(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
+	eachRelease(t, func(t *testing.T, folder string) {
+		if isEarlyRelease(folder) {
+			t.Skip("this release made no nightly backups")
+		}
+		checkReleasedBackup(t, folder, "nightly.age", "a passphrase of nights")
+	})
+}
+
+// checkReleasedBackup restores one file into an empty installation on each engine and compares it with the recording.
+func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
+	t.Helper()
+	var recorded recording
+	apitest.Check(t, json.Unmarshal(readFixture(t, folder, "answers.json.gz"), &recorded))
+	for engine, address := range dbtest.EmptyAddresses(t) {
+		t.Run(engine, func(t *testing.T) {
+			data, command := install(t, "development")
+			t.Setenv("GONGDI_DATABASE", address)
+			t.Setenv("GONGDI_RATE_LIMIT", "0")
+			alone := filepath.Join(t.TempDir(), name)
+			apitest.Check(t, os.WriteFile(alone, readFixture(t, folder, name), 0o600))
+			if code, said := command(passphrase, "restore", alone); code != 0 {
+				t.Fatalf("restore: %s", said)
+			}
+			h := openTestApp(t, func() time.Time { return recorded.At })
+			web := httptest.NewServer(h.API.Handler())
+			defer web.Close()
+			client := &apitest.App{Server: h.Server, T: t, URL: web.URL}
+			for _, a := range recorded.Answers {
+				got := client.Get(recorded.Tokens[a.Who], a.Path).Want(http.StatusOK)
+				if a.Path == "/api/v1/inbox" {
+					dropHeldVotes(a.Body.(map[string]any), got.Body)
+				}
+				for _, difference := range compareAnswers("", a.Body, got.Body) {
+					if line := filepath.Base(folder) + " " + a.Path + " " + difference; !isIntended(line) {
+						t.Error(line)
+					}
+				}
+			}
+			for path, want := range recorded.Uploads {
+				content := client.Get(recorded.Tokens["street"], path).Want(http.StatusOK).Raw
+				if got := fmt.Sprintf("%x", sha256.Sum256(content)); got != want {
+					t.Errorf("%s has SHA-256 %s, and had %s", path, got, want)
+				}
+			}
+			checkReleasedRequests(t, client, recorded)
+			if isEarlyRelease(folder) {
+				checkStreetIsAdded(t, client)
+			}
+			again := filepath.Join(data, "evidence.zip")
+			bundle := client.Get(recorded.Tokens["street"], "/api/v1/staff/motions/"+recorded.Sealed+"/evidence.zip")
+			apitest.Check(t, os.WriteFile(again, bundle.Want(http.StatusOK).Raw, 0o600))
+			for _, path := range []string{filepath.Join(folder, "evidence.zip"), again} {
+				if code, said := command("", "verify", path); code != 0 {
+					t.Errorf("verify %s: %s", path, said)
+				}
+			}
+		})
+	}
 }
 
 // dropHeldVotes removes from both inboxes the votes that the restore put on hold: that message is now their newest.
@@ -256,14 +289,15 @@ func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
 
 // intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
 var intendedDifferences = map[string]string{
-	`^c8b6ff9 .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
-	`\.as_of `:                            "the time of the request",
-	`\.receipt\.signature `:               "SM2 signatures are randomised",
-	`\.steps\.missing`:                    "what a project's step needs is advice, not data",
-	`^00c3fcf .*\.out_fen `:               "refunds and reversals were counted as spending",
-	`^00c3fcf .*\.lapses_when `:           "the same causes in another order",
-	`^00c3fcf .*\.rule\.citation `:        "the quotation was completed",
-	`^00c3fcf .*\.shortfall .*was <nil>`:  "the missing participation shows while choices are hidden",
+	`/motions.*\.hold is .*reason:restored.*was <nil>`: "a restore puts open votes on hold",
+	`^(c8b6ff9|64ffd6d) .*/motions.*\.allowed has `:    "the street may decide on a restored vote's hold",
+	`\.as_of `:                           "the time of the request",
+	`\.receipt\.signature `:              "SM2 signatures are randomised",
+	`\.steps\.missing`:                   "what a project's step needs is advice, not data",
+	`^00c3fcf .*\.out_fen `:              "refunds and reversals were counted as spending",
+	`^00c3fcf .*\.lapses_when `:          "the same causes in another order",
+	`^00c3fcf .*\.rule\.citation `:       "the quotation was completed",
+	`^00c3fcf .*\.shortfall .*was <nil>`: "the missing participation shows while choices are hidden",
 	`^00c3fcf .*/complaints.* \.(items\.due_at|due_at|promise|steps has)`: "a deadline fell on New Year's Day",
 	`^00c3fcf .*/complaints/.* \.steps\.department `:                      "a step names who took it",
 	`^00c3fcf /api/v1/inbox \.(items has|total|unread)`:                   "the inbox shows the newest message of each thing",

@@ -3,8 +3,11 @@
 //   node cmd/testdata/releases/record.mjs COMMIT PROGRAM
 //
 // PROGRAM is that commit, built. The folder COMMIT gets its API description, commands and settings,
-// a backup of its demo with a few awkward cases added, and its answers about that data.
+// two backups of its demo with a few awkward cases added (backup.age by the command, nightly.age by the server),
+// and its answers about that data. Needs sqlite3.
 import { execFileSync, spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -97,6 +100,50 @@ async function addRefundedPledge() {
   return plan.id
 }
 
+// A notice with two attachments; returns the SHA-256 of what each of their paths serves.
+async function addUploads() {
+  const ids = []
+  for (const path of ['clients/e2e/office/testdata/hard-code.png', 'clients/resident/src/static/share-card.png']) {
+    const form = new FormData()
+    form.append('file', new Blob([show(path)]), 'picture.png')
+    ids.push((await call('street', 'POST', `${staff}/files`, form)).id)
+  }
+  const notice = await call('street', 'POST', `${staff}/notices`, {
+    kind: 'announcement', title: '附图', body: '见附件', audience: { type: 'street', id: '520523001' }, file_ids: ids,
+  })
+  const sums = {}
+  for (const path of ids.map((id) => `${staff}/notices/${notice.id}/files/${id}`)) {
+    const response = await send('street', 'GET', path)
+    if (!response.ok) throw new Error(`GET ${path}: ${await response.text()}`)
+    sums[path] = createHash('sha256').update(Buffer.from(await response.arrayBuffer())).digest('hex')
+  }
+  return sums
+}
+
+// The demo makes no backups, so a server is started on its data. Setting the passphrase makes a manual backup;
+// once that is dated a year back, the night's is due.
+async function saveNightlyBackup(env, folder) {
+  base = 'http://127.0.0.1:24380'
+  const server = spawn(program, ['serve'], { env: { ...env, GONGDI_LISTEN: new URL(base).host }, stdio: 'inherit' })
+  const ended = once(server, 'exit')
+  try {
+    await sleep(10_000)
+    const settings = { folder, passphrase: 'a passphrase of nights' }
+    const response = await send('admin', 'PUT', `${staff}/system/backup-settings`, settings)
+    if (!response.ok) throw new Error(await response.text())
+    await sleep(20_000)
+    const backdate = 'UPDATE backups SET started_at = (substr(started_at, 1, 4) - 1) || substr(started_at, 5)'
+    execFileSync('sqlite3', ['-cmd', '.timeout 5000', env.GONGDI_DATABASE.replace('sqlite:', ''), backdate])
+    await sleep(20_000)
+    const [last] = (await call('admin', 'GET', `${staff}/system/backups`)).items
+    if (last.kind !== 'nightly' || last.state !== 'verified') throw new Error(`last backup: ${JSON.stringify(last)}`)
+    save('nightly.age', readFileSync(last.path))
+  } finally {
+    server.kill()
+    await ended
+  }
+}
+
 // Lists, and for the first few of their items each page below them.
 const lists = {
   estates: ['/buildings', '/units'], properties: [''], motions: ['', '/tally', '/voters?page_size=10'],
@@ -129,12 +176,13 @@ async function record(welcome, data) {
   }
   const password = 'Gong-Di-2026'
   run(['staff', 'create', '--username', 'checker', '--role', 'street', '--area', '520523001'], { env, input: password })
-  for (const [who, username] of [['street', 'demo-street'], ['checker', 'checker']]) {
+  for (const [who, username] of [['street', 'demo-street'], ['checker', 'checker'], ['admin', 'demo-admin']]) {
     tokens[who] = (await call('', 'POST', `${staff}/session`, { username, password })).token
   }
   for (const openid of ['payer', 'demo-resident-017']) await logInResident(/stand-in +(\S+)/.exec(welcome)[1], openid)
   const queries = await addLabels()
   const plan = await addRefundedPledge()
+  const uploads = await addUploads()
   const purpose = `purpose_type=lift&purpose_id=${plan}`
   queries.push(['street', `${staff}/pledges?${purpose}`], ['street', `${staff}/ledger?${purpose}`])
   await sleep(30_000) // the demo adds its past year in the background
@@ -149,7 +197,8 @@ async function record(welcome, data) {
   const sealed = (await call('street', 'GET', `${staff}/motions?status=closed`)).items.at(-1).id
   const bundle = await send('street', 'GET', `${staff}/motions/${sealed}/evidence.zip`)
   save('evidence.zip', Buffer.from(await bundle.arrayBuffer()))
-  save('answers.json.gz', gzipSync(JSON.stringify({ at: new Date(), tokens, plan, sealed, answers })))
+  save('answers.json.gz', gzipSync(JSON.stringify({ at: new Date(), tokens, plan, sealed, uploads, answers })))
+  await saveNightlyBackup(env, join(data, 'backups'))
 }
 
 rmSync(out, { recursive: true, force: true })
