@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -36,57 +37,121 @@ var filters = map[string][]string{
 	"staff/search":               {"q=1-2-301", "kind=home&q=1-2-301", "q=" + url.QueryEscape("小区0001")},
 }
 
+// requiredQueries are what a list cannot be read without.
+var requiredQueries = map[string]string{
+	"staff/calendar/holidays": "year={year}",
+	"staff/pledges":           "purpose_type=estate&purpose_id={estate}",
+	"staff/maintenance-funds": "purpose_type=estate&purpose_id={estate}",
+}
+
+// unmeasured are skipped, by "LIST?FILTER" or "READER/LIST?FILTER", with the reason. Any other error fails.
+var unmeasured = map[string]string{
+	"staff/search?": "a search needs words",
+	"county/staff/search?kind=home&q=1-2-301": "the county may not search for homes",
+	"staff/bank-lists/{id}?":                  "the generated county has no bank lists",
+	"motions/{id}/papers?":                    "the resident is no scrutineer",
+	"lift-plans/{id}/steps?":                  "the resident's unit has no lift plan",
+	"schemes/{id}/versions?":                  "the resident's estate has no scheme",
+	"schemes/{id}/suggestions?":               "the resident's estate has no scheme",
+}
+
 // measureLists reads the first, the middle and the last page of every list: as the county, the large
 // street, the street with the largest estate and vote, and a resident.
 func (t *town) measureLists(b *testing.B) {
 	street := t.Staff(model.RoleStreet, largeStreet)
 	t.addressWholeStreet(b, street)
-	for who, reader := range map[string]string{"county": t.Staff(model.RoleCounty, "520523"), "street": street,
-		"large-estate": t.clerk, "resident": t.tokens[0]} {
+	var pledged, unit string
+	db := t.DB.Read(b.Context())
+	apitest.Check(b, db.Raw("SELECT estate_id FROM pledges WHERE area_code LIKE ? LIMIT 1", largeStreet+"%").Row().Scan(&pledged))
+	apitest.Check(b, db.Raw("SELECT unit_id FROM properties WHERE estate_id = ? AND room = '0'", t.estate).Row().Scan(&unit))
+	year, month := t.Now().Format("2006"), t.Now().Format("2006-01")
+	fill := func(estate string) *strings.Replacer {
+		return strings.NewReplacer("{estate}", estate, "{unit_id}", unit, "{year}", year, "{period}", month,
+			"{number}", "0123ABCD", "/v1/estates/{id}/schemes", "/v1/estates/"+estate+"/schemes")
+	}
+	for _, who := range []reader{
+		{"county", t.Staff(model.RoleCounty, "520523"), model.RoleCounty, fill(pledged)},
+		{"street", street, model.RoleStreet, fill(pledged)},
+		{"large-estate", t.clerk, model.RoleStreet, fill(t.estate)},
+		{"resident", t.tokens[0], "", fill(t.estate)},
+	} {
 		for _, r := range t.API.Routes() {
-			if r.Method != http.MethodGet || (r.Audience == api.Staff) == (who == "resident") ||
-				strings.Contains(r.Path, ".") {
+			if !who.mayUse(r) || !t.isList(r) {
 				continue
 			}
-			name, path := strings.TrimPrefix(r.Path, "/api/v1/"), t.fillPath(reader, r.Path)
+			name := strings.TrimPrefix(r.Path, "/api/v1/")
 			for _, filter := range append([]string{""}, filters[name]...) {
-				total := t.readList(reader, path+"?"+filter).Total
-				if total == nil {
-					continue
-				}
-				b.Run(who+"/"+name+"?"+filter, func(b *testing.B) {
-					b.ReportMetric(float64(*total), "rows")
-					for at, page := range map[string]int{"first": 1, "middle": *total/100 + 1, "last": max(*total/50, 1)} {
-						b.ReportMetric(t.medianMilliseconds(b, reader, fmt.Sprint(path, "?page=", page, "&", filter)), at+"-ms")
+				query := name + "?" + filter
+				b.Run(who.name+"/"+query, func(b *testing.B) {
+					if why := cmp.Or(unmeasured[query], unmeasured[who.name+"/"+query]); why != "" {
+						b.Skip(why)
 					}
+					t.measureList(b, who.token, t.fillPath(b, who, r.Path)+"&"+filter)
 				})
 			}
 		}
 	}
 }
 
+type reader struct {
+	name, token string
+	role        model.Role // empty for a resident
+	parameters  *strings.Replacer
+}
+
+func (who reader) mayUse(r api.Route) bool {
+	if r.Audience != api.Staff {
+		return who.role == ""
+	}
+	return who.role != "" && (r.Right == "" || who.role.May(r.Right))
+}
+
+// isList reports whether the API's description gives a route's answer items and a total.
+func (t *town) isList(r api.Route) bool {
+	if r.Method != http.MethodGet {
+		return false
+	}
+	described := t.API.Description()
+	answer := described.Paths[r.Path].Get.Responses["200"]
+	if answer == nil || answer.Content["application/json"] == nil {
+		return false
+	}
+	schema := described.Components.Schemas.SchemaFromRef(answer.Content["application/json"].Schema.Ref)
+	return schema != nil && schema.Properties["total"] != nil && schema.Properties["items"] != nil
+}
+
+func (t *town) measureList(b *testing.B, token, path string) {
+	total := t.readList(b, token, path).Total
+	b.ReportMetric(float64(total), "rows")
+	for at, page := range map[string]int{"first": 1, "middle": total/100 + 1, "last": max(total/50, 1)} {
+		b.ReportMetric(t.medianMilliseconds(b, token, fmt.Sprint(path, "&page=", page)), at+"-ms")
+	}
+}
+
 type list struct {
-	Total *int
+	Total int
 	Items []struct{ ID string }
 }
 
-// readList gives no total where the answer is not a list.
-func (t *town) readList(reader, path string) (l list) {
-	if json.Unmarshal(t.Get(reader, path).Raw, &l) != nil {
-		return list{}
+func (t *town) readList(b *testing.B, token, path string) (l list) {
+	answer := t.Get(token, path)
+	if answer.Status != http.StatusOK {
+		b.Fatalf("%s: %d %s", path, answer.Status, answer.Raw)
 	}
+	apitest.Check(b, json.Unmarshal(answer.Raw, &l))
 	return l
 }
 
-// fillPath puts the first entry of the list above a path in the place of {id}.
-func (t *town) fillPath(reader, path string) string {
+// fillPath adds a list's required query and fills in its parameters; {id} is the first entry of the list above it.
+func (t *town) fillPath(b *testing.B, who reader, path string) string {
+	path = who.parameters.Replace(path + "?" + requiredQueries[strings.TrimPrefix(path, "/api/v1/")])
 	above, below, found := strings.Cut(path, "/{id}")
 	if !found {
 		return path
 	}
-	items := t.readList(reader, above).Items
+	items := t.readList(b, who.token, t.fillPath(b, who, above)).Items
 	if len(items) == 0 {
-		return path
+		b.Skipf("%s is empty", above)
 	}
 	return above + "/" + items[0].ID + below
 }
