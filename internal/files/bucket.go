@@ -10,7 +10,6 @@ import (
 	"log/slog"
 	"math"
 	"net"
-	"net/http"
 	"net/url"
 	"path"
 	"slices"
@@ -130,15 +129,10 @@ func (b *bucket) Close() error {
 // Free is without bound: a bucket grows.
 func (*bucket) Free() (uint64, error) { return math.MaxUint64, nil }
 
-func (b *bucket) objectKey(id string) string {
-	_, name := pathOf(id)
-	return path.Join(b.prefix, name)
-}
-
 func (b *bucket) Get(ctx context.Context, id string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
 	defer cancel()
-	object, err := b.client.GetObject(ctx, b.name, b.objectKey(id), minio.GetObjectOptions{})
+	object, err := b.client.GetObject(ctx, b.name, path.Join(b.prefix, PathOf(id)), minio.GetObjectOptions{})
 	if err != nil {
 		return nil, b.translateError("read", id, err)
 	}
@@ -152,25 +146,10 @@ func (b *bucket) Get(ctx context.Context, id string) ([]byte, error) {
 func (b *bucket) Put(ctx context.Context, id string, content []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
 	defer cancel()
-	_, err := b.client.PutObject(ctx, b.name, b.objectKey(id), bytes.NewReader(content), int64(len(content)),
-		minio.PutObjectOptions{
-			ContentType: "application/octet-stream", DisableMultipart: true, SendContentMd5: true,
-		})
-	if err != nil {
-		return b.translateError("write", id, err)
-	}
-	return nil
+	return b.putObject(ctx, PathOf(id), bytes.NewReader(content), int64(len(content)), false)
 }
 
-func (b *bucket) Remove(ctx context.Context, id string) error {
-	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
-	defer cancel()
-	err := b.client.RemoveObject(ctx, b.name, b.objectKey(id), minio.RemoveObjectOptions{})
-	if err != nil && minio.ToErrorResponse(err).StatusCode != http.StatusNotFound {
-		return b.translateError("remove", id, err)
-	}
-	return nil
-}
+func (b *bucket) Remove(ctx context.Context, id string) error { return b.RemoveObject(ctx, PathOf(id)) }
 
 // translateError tells what is not there from a bucket that is of no help.
 func (b *bucket) translateError(what, id string, err error) error {

@@ -288,6 +288,15 @@ func (s *Service) Find(ctx context.Context, id string) (*model.File, error) {
 // discarded marks what is to be removed: nothing can be made to own it any more.
 const discarded = "(discarded)"
 
+// IsWanted reports whether an upload has its row and is not being removed.
+func IsWanted(db *gorm.DB, id string) (is bool, _ error) {
+	err := db.Raw("SELECT COUNT(*) > 0 FROM files WHERE id = ? AND about_type <> ?", id, discarded).Scan(&is).Error
+	if err != nil {
+		return false, fmt.Errorf("find upload %s: %w", id, err)
+	}
+	return is, nil
+}
+
 // Discard gives up the files of a thing, in the transaction that removes it.
 func Discard(tx *gorm.DB, about model.About) error {
 	if err := tx.Exec("UPDATE files SET about_type = ? WHERE about_type = ? AND about_id = ?", discarded, about.Type,

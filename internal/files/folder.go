@@ -1,17 +1,20 @@
 package files
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path"
-	"slices"
+	"path/filepath"
 	"strings"
 	"sync"
 	"time"
 
+	"gongdi/internal/durable"
 	"gongdi/internal/store"
 )
 
@@ -47,37 +50,58 @@ func (f *Folder) Path() string { return f.root.Name() }
 // Free is the free space of the disk.
 func (f *Folder) Free() (uint64, error) { return store.Free(f.root.Name()) }
 
-func pathOf(id string) (folder, name string) {
-	folder = id
-	if len(id) > 2 {
-		folder = id[len(id)-2:] // the end is chance, the beginning the time
-	}
-	return folder, path.Join(folder, id)
+// PathOf returns where an upload lies in its folder or bucket.
+func PathOf(id string) string {
+	return path.Join(id[max(len(id)-2, 0):], id) // the end is chance, the beginning the time
 }
 
+// HalfSuffix ends the name of a file while it is written.
+const HalfSuffix = ".half"
+
 // Put writes a file whole or not at all: it is on the disk when Put returns.
-func (f *Folder) Put(_ context.Context, id string, content []byte) error {
-	folder, name := pathOf(id)
-	if err := f.root.Remove(name + ".half"); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("write file %s: %w", id, err)
-	}
-	if err := f.root.Mkdir(folder, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("make a folder of files: %w", err)
-	}
+func (f *Folder) Put(ctx context.Context, id string, content []byte) error {
+	return f.WriteObject(context.WithoutCancel(ctx), PathOf(id), bytes.NewReader(content), int64(len(content)))
+}
+
+// WriteObject implements Objects.
+func (f *Folder) WriteObject(ctx context.Context, name string, content io.Reader, size int64) error {
 	f.writing.Lock()
 	defer f.writing.Unlock()
-	half := name + ".half"
+	half := name + HalfSuffix
+	if err := f.root.Remove(half); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("write file %s: %w", name, err)
+	}
+	if err := f.makeFolder(path.Dir(name)); err != nil {
+		return fmt.Errorf("make a folder of files: %w", err)
+	}
 	file, err := f.root.OpenFile(half, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if err != nil {
-		return fmt.Errorf("write file %s: %w", id, err)
+		return fmt.Errorf("write file %s: %w", name, err)
 	}
-	if err = errors.Join(writeGently(file, content), file.Close()); err == nil {
+	if err = errors.Join(writeGently(ctx, file, content, size), file.Close()); err == nil {
 		err = f.root.Rename(half, name)
 	}
 	if err != nil {
-		return fmt.Errorf("write file %s: %w", id, errors.Join(err, f.root.Remove(half)))
+		return fmt.Errorf("write file %s: %w", name, errors.Join(err, f.root.Remove(half)))
 	}
-	return nil
+	return f.syncParent(name)
+}
+
+func (f *Folder) makeFolder(name string) error {
+	if _, err := f.root.Stat(name); !errors.Is(err, fs.ErrNotExist) || name == "." {
+		return err
+	}
+	if err := f.makeFolder(path.Dir(name)); err != nil {
+		return err
+	}
+	if err := f.root.Mkdir(name, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return f.syncParent(name)
+}
+
+func (f *Folder) syncParent(name string) error {
+	return durable.SyncFolder(filepath.Join(f.Path(), path.Dir(name)))
 }
 
 // syncEvery is how much is written before the disk is waited for. A ballot's
@@ -85,16 +109,16 @@ func (f *Folder) Put(_ context.Context, id string, content []byte) error {
 const syncEvery = 1 << 20
 
 // writeGently leaves the disk to others half of the time, however slow it is.
-func writeGently(file *os.File, content []byte) error {
-	for piece := range slices.Chunk(content, syncEvery) {
+func writeGently(ctx context.Context, file *os.File, content io.Reader, size int64) error {
+	for ; size > 0; size -= syncEvery {
 		begun := time.Now()
-		if _, err := file.Write(piece); err != nil {
+		if _, err := io.CopyN(file, content, min(size, syncEvery)); err != nil {
 			return err
 		}
-		if err := file.Sync(); err != nil {
+		if err := errors.Join(file.Sync(), ctx.Err()); err != nil {
 			return err
 		}
-		if len(piece) == syncEvery {
+		if size >= syncEvery {
 			time.Sleep(time.Since(begun))
 		}
 	}
@@ -103,8 +127,7 @@ func writeGently(file *os.File, content []byte) error {
 
 // Get reads a file as it lies there.
 func (f *Folder) Get(_ context.Context, id string) ([]byte, error) {
-	_, name := pathOf(id)
-	content, err := f.root.ReadFile(name)
+	content, err := f.root.ReadFile(PathOf(id))
 	if err != nil {
 		return nil, fmt.Errorf("read file %s: %w", id, err)
 	}
@@ -112,12 +135,4 @@ func (f *Folder) Get(_ context.Context, id string) ([]byte, error) {
 }
 
 // Remove removes a file, and the half of one that a stop has left.
-func (f *Folder) Remove(_ context.Context, id string) error {
-	_, name := pathOf(id)
-	for _, one := range []string{name, name + ".half"} {
-		if err := f.root.Remove(one); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("remove file %s: %w", id, err)
-		}
-	}
-	return nil
-}
+func (f *Folder) Remove(ctx context.Context, id string) error { return f.RemoveObject(ctx, PathOf(id)) }

@@ -11,6 +11,7 @@ var ErrAddress = errors.New("files address must be file:FOLDER or s3://BUCKET/PR
 
 // Storage keeps uploads by their ids, sealed: a folder, or a bucket.
 type Storage interface {
+	Objects
 	// Get is a file as it lies there, sealed; fs.ErrNotExist when it is not there.
 	Get(ctx context.Context, id string) ([]byte, error)
 	// Put keeps a file whole or not at all, in the place of one with its id. It

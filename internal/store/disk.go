@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"gongdi/internal/durable"
 )
 
 // Disk is a file system, with its sizes in bytes.
@@ -13,6 +15,9 @@ type Disk struct {
 	Device      string // equal for paths on one file system
 	Free, Total uint64
 }
+
+// IsNearlyFull reports whether more than 85% are used.
+func (d Disk) IsNearlyFull() bool { return d.Free < d.Total/100*15 }
 
 // Free is how many bytes can still be written to the disk that holds a path.
 func Free(path string) (uint64, error) {
@@ -47,5 +52,5 @@ func (d *DB) CopyTo(ctx context.Context, path string) error {
 	if err = errors.Join(err, draft.Sync(), draft.Close()); err != nil {
 		return fmt.Errorf("copy the database: %w", err)
 	}
-	return os.Rename(draft.Name(), path)
+	return durable.Rename(draft.Name(), path)
 }

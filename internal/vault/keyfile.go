@@ -16,6 +16,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gongdi/internal/durable"
 )
 
 // indexName is the line of the key file that holds the look-up key; it stays
@@ -38,6 +40,17 @@ func Open(path string, create bool) (*Vault, error) {
 	if err != nil {
 		return nil, err
 	}
+	return v, nil
+}
+
+// Parse returns a vault for the content of a key file that is not on the disk.
+func Parse(content []byte) (*Vault, error) {
+	keys, err := parseRing(bytes.NewReader(content))
+	if err != nil {
+		return nil, err
+	}
+	v := &Vault{}
+	v.keys.Store(keys)
 	return v, nil
 }
 
@@ -84,6 +97,9 @@ func readFile(path string) (content []byte, info fs.FileInfo, err error) {
 func (v *Vault) cipherFor(name string) (cipher.AEAD, error) {
 	if gcm, ok := v.keys.Load().sealing[name]; ok {
 		return gcm, nil
+	}
+	if v.path == "" {
+		return nil, ErrForeign
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -209,7 +225,10 @@ func writeFileWhole(path string, content []byte, put func(draft, path string) er
 	if err = errors.Join(err, draft.Chmod(0o600), draft.Sync(), draft.Close()); err != nil {
 		return err
 	}
-	return put(draft.Name(), path)
+	if err := put(draft.Name(), path); err != nil {
+		return err
+	}
+	return durable.SyncFolder(filepath.Dir(path))
 }
 
 func splitLines(content []byte) []string {

@@ -45,6 +45,8 @@ func (s *Shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		writeRefusal(w, http.StatusNotFound, "NoSuchBucket")
 	case r.URL.Query().Has("location"):
 		_, _ = io.WriteString(w, `<LocationConstraint xmlns="http://s3.amazonaws.com/doc/2006-03-01/"></LocationConstraint>`)
+	case key == "" && r.Method == http.MethodGet:
+		s.listObjects(w, r.URL.Query())
 	case key == "":
 		w.WriteHeader(http.StatusOK)
 	case r.Method == http.MethodPut:
