@@ -12,7 +12,22 @@ type Backup struct {
 	Path      string
 	Size      int64  // bytes
 	Problem   string // the code of why it failed
+	Damaged   string // the first of the files and texts that Problem is about
+	Displaced int    // older backups that were removed early, for room
+	CopyPlace string // a digest of the second place's address
+	CopyState CopyState
+	CopyAfter *time.Time // until then no replica takes the copy up
 }
+
+// CopyState is how far a backup's second copy has come; empty before it begins.
+type CopyState string
+
+// The states of a copy.
+const (
+	CopyRunning CopyState = "running"
+	CopyDone    CopyState = "done"
+	CopyFailed  CopyState = "failed"
+)
 
 // BackupKind says what caused a backup.
 type BackupKind string

@@ -202,6 +202,9 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 	if err != nil {
 		return fmt.Errorf("database pool: %w", err)
 	}
+	if _, err := pool.ExecContext(ctx, createRestore); err != nil {
+		return fmt.Errorf("create table %s: %w", restoreTable, err)
+	}
 	l := &Loading{}
 	if l.tx, err = pool.BeginTx(ctx, nil); err != nil {
 		return fmt.Errorf("begin to restore: %w", err)

@@ -13,7 +13,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"slices"
 	"time"
@@ -25,7 +24,10 @@ import (
 	"gongdi/internal/vault"
 )
 
-const format = "gongdi-backup/1"
+const (
+	format       = "gongdi-backup/1" // self-contained
+	pooledFormat = "gongdi-backup/2" // its uploads are in the pool
+)
 
 // Start is the first thing in a backup.
 type Start struct {
@@ -46,6 +48,7 @@ type Summary struct {
 	Tables  map[string]Table `json:"tables"`
 	Files   int              `json:"files"`
 	Missing []string         `json:"missing_files,omitempty"` // named in the database, not in the folder
+	Damaged []string         `json:"damaged_files,omitempty"` // in the folder, and unreadable
 }
 
 // Source is what is backed up.
@@ -67,16 +70,21 @@ func Create(ctx context.Context, from Source, passphrase string, to io.Writer) (
 	if err != nil {
 		return Summary{}, err
 	}
-	return write(ctx, from, lock, to)
+	return write(ctx, from, lock, nil, to)
 }
 
-func write(ctx context.Context, from Source, lock Lock, to io.Writer) (Summary, error) {
+func write(ctx context.Context, from Source, lock Lock, pool *poolWriter, to io.Writer) (Summary, error) {
+	start := Start{Format: format}
+	if pool != nil {
+		start.Format = pooledFormat
+		lock.recipients = append([]age.Recipient{headerNote{Type: poolStanza}}, lock.recipients...)
+	}
 	sealed, err := age.Encrypt(to, lock.recipients...)
 	if err != nil {
 		return Summary{}, fmt.Errorf("seal the backup: %w", err)
 	}
 	zipped := gzip.NewWriter(sealed)
-	b := &bundle{tar: tar.NewWriter(zipped), sum: Summary{Tables: map[string]Table{}}}
+	b := &bundle{tar: tar.NewWriter(zipped), pool: pool, sum: Summary{Start: start, Tables: map[string]Table{}}}
 	if err := b.writeBundle(ctx, from); err != nil {
 		return Summary{}, err
 	}
@@ -87,6 +95,7 @@ type bundle struct {
 	tar     *tar.Writer
 	sum     Summary
 	uploads []string
+	pool    *poolWriter // nil for a self-contained backup
 }
 
 func (b *bundle) addFile(name string, content []byte) error {
@@ -112,6 +121,7 @@ func (b *bundle) addJSON(name string, value any) error {
 const (
 	startName   = "start.json"
 	keyName     = "data.key"
+	poolName    = "pool.json"
 	summaryName = "summary.json"
 	tablePrefix = "tables/"
 	filePrefix  = "files/"
@@ -126,17 +136,22 @@ func (b *bundle) writeBundle(ctx context.Context, from Source) error {
 		func(s *store.Snapshot) error { return b.addDatabase(ctx, s, keys) }); err != nil {
 		return err
 	}
-	if err := b.addUploads(ctx, from.Files); err != nil {
+	if err := b.addUploads(ctx, from); err != nil {
 		return err
 	}
 	if err := b.lateKeys(from.KeyFile, keys); err != nil {
 		return err
 	}
+	if b.pool != nil {
+		if err := b.addJSON(poolName, b.pool.poolEntry); err != nil {
+			return err
+		}
+	}
 	return b.addJSON(summaryName, b.sum)
 }
 
 func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte) error {
-	b.sum.Start = Start{Format: format, At: s.At.UTC().Truncate(time.Millisecond), Version: s.Version}
+	b.sum.At, b.sum.Version = s.At.UTC().Truncate(time.Millisecond), s.Version
 	if err := errors.Join(b.addJSON(startName, b.sum.Start), b.addFile(keyName, keys)); err != nil {
 		return err
 	}
@@ -148,25 +163,6 @@ func (b *bundle) addDatabase(ctx context.Context, s *store.Snapshot, keys []byte
 		if err := b.addTable(ctx, s, table); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-// addUploads may be read after the database: what a file holds never changes.
-func (b *bundle) addUploads(ctx context.Context, folder files.Storage) error {
-	for _, id := range b.uploads {
-		content, err := folder.Get(ctx, id)
-		if errors.Is(err, fs.ErrNotExist) {
-			b.sum.Missing = append(b.sum.Missing, id)
-			continue
-		}
-		if err = errors.Join(err, ctx.Err()); err == nil {
-			err = b.addFile(filePrefix+id, content)
-		}
-		if err != nil {
-			return err
-		}
-		b.sum.Files++
 	}
 	return nil
 }

@@ -1,16 +1,14 @@
 package backup
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
-	"gongdi/internal/files"
-	"gongdi/internal/store"
-	"gongdi/internal/vault"
+	"gongdi/internal/durable"
 )
 
 // ErrExists says that a backup's name is taken.
@@ -25,82 +23,71 @@ const (
 // Written is a backup in a file.
 type Written struct {
 	Summary
-	Path      string
-	Size      int64
-	Verified  bool
-	Decrypted int // texts and files that the verification opened
+	Path         string
+	Size         int64
+	Verified     bool
+	Decrypted    int      // texts and files that the verification opened
+	DamagedTexts []string // in the database: they do not decrypt
+	// Uploads that were unreadable, and are whole in the backup.
+	Repaired, Unrepaired []string
+	Displaced            int // older backups that were removed early, for room
 }
 
-// WriteFile writes a backup and, if verify is set, restores it into a temporary place. Only
-// then does it get its name. It returns ErrNoRoom rather than fill the disk.
+// Lost names the uploads and texts of which the backup has no good copy.
+func (w Written) Lost() []string { return slices.Concat(w.Missing, w.Damaged, w.DamagedTexts) }
+
+// WriteFile writes a self-contained backup and, if verify is set, restores it into a temporary
+// place. Only then does it get its name. It returns ErrNoRoom rather than fill the disk.
 func WriteFile(ctx context.Context, from Source, lock Lock, path string, verify bool) (Written, error) {
-	if _, err := os.Lstat(path); err == nil {
+	_, uploads, err := from.Sizes(ctx)
+	if err != nil {
+		return Written{}, err
+	}
+	return fileJob{lock: lock, path: path, verify: verify, least: uploads}.writeFile(ctx, from)
+}
+
+// fileJob is a backup to be written into a file.
+type fileJob struct {
+	lock         Lock
+	path         string
+	verify       bool
+	least        uint64              // bytes of uploads to write
+	pool         *poolWriter         // nil for a self-contained backup
+	beforeNaming func(Written) error // optional
+}
+
+func (j fileJob) writeFile(ctx context.Context, from Source) (Written, error) {
+	if _, err := os.Lstat(j.path); err == nil {
 		return Written{}, ErrExists
 	}
-	draft, err := os.CreateTemp(filepath.Dir(path), draftPrefix)
+	draft, err := os.CreateTemp(filepath.Dir(j.path), draftPrefix)
 	if err != nil {
-		return Written{}, fmt.Errorf("%w: %w", ErrFolder, err)
+		return Written{}, folderError(err)
 	}
 	defer os.Remove(draft.Name()) // gone already when all went well
-	w := Written{Path: path, Verified: verify}
-	err = from.withRoom(ctx, filepath.Dir(path), func(ctx context.Context) (err error) {
-		w.Summary, err = write(ctx, from, lock, draft)
-		if err = errors.Join(err, draft.Sync()); err != nil || !verify {
+	w := Written{Path: j.path, Verified: j.verify}
+	err = from.withRoom(ctx, filepath.Dir(j.path), j.least, func(ctx context.Context) (err error) {
+		w.Summary, err = write(ctx, from, j.lock, j.pool, draft)
+		if err = errors.Join(err, draft.Sync()); err != nil || !j.verify {
 			return err
 		}
-		if w.Decrypted, err = rehearseRestore(ctx, draft.Name(), lock); err != nil {
+		if err := rehearseRestore(ctx, draft.Name(), j.lock, &w); err != nil {
 			return fmt.Errorf("the backup cannot be restored: %w", err)
 		}
 		return nil
 	})
 	info, statErr := draft.Stat()
-	if err = errors.Join(err, statErr, draft.Close()); err != nil {
+	if err = errors.Join(err, statErr, draft.Close()); err == nil && j.beforeNaming != nil {
+		err = j.beforeNaming(w)
+	}
+	if err != nil {
 		return Written{}, err
 	}
-	w.Size = info.Size()
-	if err := os.Rename(draft.Name(), path); err != nil {
+	if w.Size = info.Size(); j.pool != nil {
+		w.Repaired, w.Unrepaired = j.pool.repaired, j.pool.unrepaired
+	}
+	if err := durable.Rename(draft.Name(), j.path); err != nil {
 		return Written{}, fmt.Errorf("name the backup: %w", err)
 	}
 	return w, nil
-}
-
-// rehearseRestore restores a backup into a place beside it that is thrown away, and decrypts
-// everything there with the backup's own key.
-func rehearseRestore(ctx context.Context, path string, lock Lock) (decrypted int, err error) {
-	place, err := os.MkdirTemp(filepath.Dir(path), rehearsalPrefix)
-	if err != nil {
-		return 0, fmt.Errorf("make a place to restore into: %w", err)
-	}
-	defer os.RemoveAll(place)
-	// The backups' disk may be shared with others: the plain key stays off it where there is a temporary folder.
-	keyPlace, err := os.MkdirTemp("", rehearsalPrefix)
-	if err != nil {
-		keyPlace = place
-	}
-	defer os.RemoveAll(keyPlace)
-	to := Target{KeyFile: filepath.Join(keyPlace, "data.key")}
-	if to.DB, err = store.Open(ctx, "sqlite:"+filepath.Join(place, "gongdi.db")); err != nil {
-		return 0, err
-	}
-	defer func() { err = errors.Join(err, to.DB.Close()) }()
-	if to.Files, err = files.Open(ctx, "file:"+filepath.Join(place, "files"), files.Keys{}); err != nil {
-		return 0, err
-	}
-	defer func() { err = errors.Join(err, to.Files.Close()) }()
-	file, err := os.Open(path)
-	if err != nil {
-		return 0, err
-	}
-	defer file.Close()
-	if err := to.DB.DisableSync(ctx); err != nil {
-		return 0, err
-	}
-	if _, err := restoreWith(ctx, bufio.NewReaderSize(file, 1<<20), lock.verifier, to); err != nil {
-		return 0, err
-	}
-	keys, err := vault.Open(to.KeyFile, false)
-	if err != nil {
-		return 0, err
-	}
-	return Readable(ctx, to.DB, to.Files, keys)
 }

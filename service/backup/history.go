@@ -4,39 +4,76 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
-	"time"
+	"strings"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
 	"gongdi/service/county"
 )
 
-// overdueAfter is the age of the last verified backup from which people are warned.
-const overdueAfter = 26 * time.Hour
-
 // Problems of an attempt that are no refusal's code.
 const (
 	interrupted = "backup_interrupted"
 	otherCause  = "backup_failed"
-	incomplete  = "backup_files_missing" // of a verified backup
+	// Of a verified backup:
+	incomplete = "backup_files_missing"
+	repaired   = "backup_files_repaired"
+	unrepaired = "backup_files_damaged"
 )
 
 var problemWords = map[string]string{
 	ErrFolder.Code: ErrFolder.Detail, ErrNoRoom.Code: ErrNoRoom.Detail, interrupted: "备份期间服务停止",
-	otherCause: "备份或校验出错，原因见服务器日志", incomplete: "部分上传文件在存储中已丢失，未包含在备份内",
+	otherCause: "备份或校验出错，原因见服务器日志", incomplete: "部分文件或记录已丢失或损坏，其余数据已备份",
+	repaired:   "部分上传文件丢失或损坏，已从备份自动修复，请检查数据磁盘",
+	unrepaired: "部分上传文件丢失或损坏，备份内完好，但未能写回，请检查数据磁盘",
 }
 
 // DescribeProblem says in Chinese what was wrong with an attempt; empty when nothing was.
-func DescribeProblem(b model.Backup) string { return problemWords[b.Problem] }
+func DescribeProblem(b model.Backup) string {
+	if b.Damaged == "" {
+		return problemWords[b.Problem]
+	}
+	return problemWords[b.Problem] + "：" + b.Damaged
+}
+
+// namedAtMost keeps a status line readable; the log names all.
+const namedAtMost = 5
+
+// describeDamage returns a backup's gravest finding, and names what it is about.
+func describeDamage(w Written) (problem, names string) {
+	ids := slices.Concat(w.Missing, w.Damaged)
+	switch {
+	case len(w.Lost()) > 0:
+		problem = incomplete
+	case len(w.Unrepaired) > 0:
+		problem, ids = unrepaired, w.Unrepaired
+	case len(w.Repaired) > 0:
+		problem, ids = repaired, w.Repaired
+	}
+	var all []string
+	for _, id := range ids {
+		all = append(all, files.PathOf(id))
+	}
+	all = append(all, w.DamagedTexts...)
+	if names = strings.Join(all[:min(len(all), namedAtMost)], "、"); len(all) > namedAtMost {
+		names += fmt.Sprintf(" 等 %d 项，全部名称见服务器日志", len(all))
+	}
+	return problem, names
+}
+
+// lastAutomatic selects the backups that the server wrote into its folder.
+const lastAutomatic = "state = 'verified' AND kind <> 'command'"
 
 // readLast returns the newest row that meets a condition; a zero one where there is none.
-func readLast(db *gorm.DB, where string) (row model.Backup, _ error) {
-	err := db.Raw("SELECT * FROM backups WHERE " + where + " ORDER BY number DESC LIMIT 1").Scan(&row).Error
+func readLast(db *gorm.DB, where string, args ...any) (row model.Backup, _ error) {
+	err := db.Raw("SELECT * FROM backups WHERE "+where+" ORDER BY number DESC LIMIT 1", args...).Scan(&row).Error
 	if err != nil {
 		return row, fmt.Errorf("read the last backup: %w", err)
 	}
@@ -70,8 +107,8 @@ func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w W
 	}
 	entry := auditEntry(console, "back_up", row)
 	entry.Code = row.Problem
-	if len(w.Missing) > 0 {
-		row.Problem = incomplete
+	if row.Displaced = w.Displaced; failure == nil {
+		row.Problem, row.Damaged = describeDamage(w)
 	}
 	if err := tx.Save(&row).Error; err != nil {
 		return fmt.Errorf("note how backup %d ended: %w", row.Number, err)
@@ -105,58 +142,4 @@ func (s *Service) Record(ctx context.Context, kind model.BackupKind, w Written) 
 		}
 		return s.finish(ctx, tx, row, w, nil)
 	})
-}
-
-// Status is where backups stand.
-type Status struct {
-	Folder        string // empty when backups are switched off
-	HasPassphrase bool
-	Verified      model.Backup   // the last one; zero when there is none
-	Recent        []model.Backup // the newest first
-	// Warning says in Chinese why the office is without a recent backup; empty when it has one.
-	Warning string
-}
-
-// ReadStatus returns where backups stand.
-func (s *Service) ReadStatus(ctx context.Context) (st Status, _ error) {
-	folder, stored, err := s.readSettings(ctx)
-	if err != nil {
-		return st, err
-	}
-	st.Folder, st.HasPassphrase = folder, stored[publicSetting] != ""
-	if st.Verified, err = readLast(s.DB.Read(ctx), "state = 'verified'"); err != nil {
-		return st, err
-	}
-	err = s.DB.Read(ctx).Raw("SELECT * FROM backups ORDER BY number DESC LIMIT 30").Scan(&st.Recent).Error
-	if err != nil {
-		return st, fmt.Errorf("list backups: %w", err)
-	}
-	for i := range st.Recent {
-		if b := &st.Recent[i]; b.State == model.BackupRunning && !s.isUnderWay(*b) {
-			b.State, b.Problem = model.BackupFailed, interrupted
-		}
-	}
-	st.Warning = s.describeGap(st)
-	return st, nil
-}
-
-func (s *Service) describeGap(st Status) string {
-	age := s.Now().Sub(st.Verified.StartedAt)
-	gap := "尚无校验通过的备份"
-	switch {
-	case st.Folder == "", age <= overdueAfter:
-		return ""
-	case !st.HasPassphrase:
-		return ErrNoPassphrase.Detail
-	case len(st.Recent) == 0 || st.Recent[0].Number == 1 && s.isUnderWay(st.Recent[0]):
-		return "" // the first one is being made
-	case st.Verified.Number > 0 && age < 48*time.Hour:
-		gap = fmt.Sprintf("已 %d 小时未完成备份", age/time.Hour)
-	case st.Verified.Number > 0:
-		gap = fmt.Sprintf("已 %d 天未完成备份", age/(24*time.Hour))
-	}
-	if st.Recent[0].State == model.BackupFailed {
-		gap += "：" + DescribeProblem(st.Recent[0])
-	}
-	return gap
 }

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
 	"filippo.io/age"
+	"golang.org/x/text/unicode/norm"
 )
 
 // PassphraseLeast is the length of the shortest passphrase, in characters.
@@ -23,6 +25,9 @@ const (
 
 // keyStanza is the type of the age header's stanza that carries the wrapped private key.
 const keyStanza = "gongdi-key"
+
+// poolStanza marks a backup whose uploads are in the pool.
+const poolStanza = "gongdi-pool"
 
 // Lock says who can open a backup.
 type Lock struct {
@@ -51,17 +56,12 @@ func NewKey(passphrase string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	var wrapped bytes.Buffer
-	w, err := age.Encrypt(&wrapped, lock.recipients...)
+	wrapped, err := encryptText(private.String(), lock.recipients...)
 	if err != nil {
 		return nil, fmt.Errorf("wrap the backup key: %w", err)
 	}
-	_, err = io.WriteString(w, private.String())
-	if err = errors.Join(err, w.Close()); err != nil {
-		return nil, fmt.Errorf("wrap the backup key: %w", err)
-	}
 	return map[string]string{
-		publicSetting: private.Recipient().String(), privateSetting: base64.StdEncoding.EncodeToString(wrapped.Bytes()),
+		publicSetting: private.Recipient().String(), privateSetting: base64.StdEncoding.EncodeToString(wrapped),
 	}, nil
 }
 
@@ -76,28 +76,55 @@ func storedLock(stored map[string]string) (Lock, error) {
 	if err = errors.Join(publicErr, wrappedErr, err); err != nil {
 		return Lock{}, fmt.Errorf("read the backup key: %w", err)
 	}
-	return Lock{recipients: []age.Recipient{wrappedKey(wrapped), public, throwaway.Recipient()}, verifier: throwaway}, nil
+	key := headerNote{Type: keyStanza, Body: wrapped}
+	return Lock{recipients: []age.Recipient{key, public, throwaway.Recipient()}, verifier: throwaway}, nil
 }
 
-// wrappedKey puts the wrapped private key into a backup's header.
-type wrappedKey []byte
+func encryptText(text string, to ...age.Recipient) ([]byte, error) {
+	var encrypted bytes.Buffer
+	w, err := age.Encrypt(&encrypted, to...)
+	if err != nil {
+		return nil, err
+	}
+	_, err = io.WriteString(w, text)
+	err = errors.Join(err, w.Close())
+	return encrypted.Bytes(), err
+}
+
+// headerNote puts a stanza into a backup's header.
+type headerNote age.Stanza
 
 // Wrap returns the stanza; it does not carry the file key.
-func (k wrappedKey) Wrap([]byte) ([]*age.Stanza, error) {
-	return []*age.Stanza{{Type: keyStanza, Body: k}}, nil
+func (n headerNote) Wrap([]byte) ([]*age.Stanza, error) {
+	return []*age.Stanza{(*age.Stanza)(&n)}, nil
 }
 
 // passphraseIdentity opens a backup that is encrypted with the passphrase, or to a key that it wraps.
 type passphraseIdentity string
 
-// Unwrap returns the file key. A passphrase from a recovery sheet may be typed in lower case.
+// Unwrap returns the file key. A passphrase from a recovery sheet may be typed in lower case,
+// in full-width characters, and without its dashes.
 func (p passphraseIdentity) Unwrap(stanzas []*age.Stanza) (fileKey []byte, err error) {
-	for _, passphrase := range slices.Compact([]string{string(p), strings.ToUpper(strings.TrimSpace(string(p)))}) {
+	upper := strings.ToUpper(strings.TrimSpace(string(p)))
+	for _, passphrase := range slices.Compact([]string{string(p), upper, formatAsGenerated(upper)}) {
 		if fileKey, err = unwrapWith(passphrase, stanzas); err == nil {
 			break
 		}
 	}
 	return fileKey, err
+}
+
+var (
+	separators = regexp.MustCompile(`[\s\p{Z}\p{Pd}\p{Cf}]`)
+	generated  = regexp.MustCompile(`^` + strings.Repeat(`([A-Z0-9]{4})`, 6) + `$`)
+)
+
+// formatAsGenerated writes 24 letters and digits as the console does, in six groups. It leaves other texts alone.
+func formatAsGenerated(typed string) string {
+	if groups := generated.FindStringSubmatch(separators.ReplaceAllString(norm.NFKC.String(typed), "")); groups != nil {
+		return strings.Join(groups[1:], "-")
+	}
+	return typed
 }
 
 func unwrapWith(passphrase string, stanzas []*age.Stanza) ([]byte, error) {

@@ -1,21 +1,18 @@
 package backup
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"gongdi/internal/files"
 	"gongdi/model/quantity"
-)
-
-// The names of automatic backups, as layouts of Beijing time. No file of another name is ever removed.
-const (
-	nightlyName = "gongdi-2006-01-02-150405.age"
-	upgradeName = "gongdi-before-upgrade-2006-01-02-150405.age"
 )
 
 // upgradeKept is how long what was saved before an upgrade stays.
@@ -53,23 +50,126 @@ func selectExpired(times []time.Time) []time.Time {
 	return expired
 }
 
-// prune removes the automatic backups that have expired.
-func prune(folder string, now time.Time) error {
-	entries, err := os.ReadDir(folder)
+// selectRemovable returns the backups that may go, the newest first: neither the newest one, nor
+// one from the future, nor the last with a good copy of something that the newest has lost.
+func (p *place) selectRemovable(now time.Time) []Stored {
+	past := slices.DeleteFunc(slices.Clone(p.backups), func(b Stored) bool { return b.At.After(now) })
+	if len(past) == 0 {
+		return nil
+	}
+	// A file that has lost its uploads since it was verified does not count as the newest.
+	newest := max(slices.IndexFunc(past, p.hasBlobsOf), 0)
+	pinned := map[string]bool{past[0].Name: true, past[newest].Name: true}
+	pinLastCopy := func(item string, madeAt time.Time) {
+		for _, b := range past[1:] {
+			// A backup is named a little before its instant.
+			if _, lost := b.Lost[item]; !lost && b.At.Add(time.Hour).After(madeAt) {
+				if pinned[b.Name] = true; !b.doubtful {
+					return
+				}
+			}
+		}
+	}
+	for item, madeAt := range past[0].Lost {
+		pinLastCopy(item, madeAt)
+	}
+	if past[0].doubtful {
+		pinLastCopy("", time.Time{})
+	}
+	return slices.DeleteFunc(past, func(b Stored) bool { return pinned[b.Name] })
+}
+
+func (p *place) hasBlobsOf(b Stored) bool {
+	return !slices.ContainsFunc(b.Blobs, func(one blob) bool { return p.objects[one.name()] != one.Size })
+}
+
+// planRemoval returns what goes with some backups, their files first, and its size in bytes. That
+// includes all in the pool that neither another backup nor wanted names.
+func (p *place) planRemoval(going []Stored, wanted []blob) (names []string, size uint64) {
+	for _, b := range going {
+		names = append(names, b.Name)
+	}
+	needed, isKnown := map[string]bool{}, true
+	for _, b := range append([]Stored{{index: index{Blobs: wanted}}}, p.backups...) {
+		if slices.Contains(names, b.Name) {
+			continue
+		}
+		needed[indexName(b.Name)], isKnown = true, isKnown && !b.indexLost
+		for _, one := range b.Blobs {
+			needed[one.name()] = true
+		}
+	}
+	for name := range p.objects {
+		whole, isHalf := strings.CutSuffix(name, files.HalfSuffix)
+		if isKnown && strings.HasPrefix(name, PoolFolder+"/") && !needed[name] ||
+			isHalf && len(findBackups(map[string]int64{whole: 0})) > 0 {
+			names = append(names, name)
+		}
+	}
+	for _, name := range names {
+		size += uint64(p.objects[name])
+	}
+	return names, size
+}
+
+// removeObjects stops at the first error, so that no backup stays without its blobs.
+func (p *place) removeObjects(ctx context.Context, names []string) error {
+	for _, name := range names {
+		if err := p.RemoveObject(ctx, name); err != nil {
+			return err
+		}
+		delete(p.objects, name)
+		p.backups = slices.DeleteFunc(p.backups, func(b Stored) bool { return b.Name == name })
+	}
+	return nil
+}
+
+// prune removes the automatic backups that have expired, and the blobs that no other names.
+func (s *Service) prune(ctx context.Context, storage files.Storage) error {
+	p, err := s.readPlace(ctx, storage)
+	if err != nil {
+		return err
+	}
 	var times []time.Time
-	for _, entry := range entries {
-		if t, bad := time.ParseInLocation(nightlyName, entry.Name(), quantity.Shanghai); bad == nil && !t.After(now) {
-			times = append(times, t)
-		}
-		if t, bad := time.ParseInLocation(upgradeName, entry.Name(), quantity.Shanghai); bad == nil &&
-			now.Sub(t) > upgradeKept {
-			err = errors.Join(err, os.Remove(filepath.Join(folder, entry.Name())))
+	for _, b := range p.backups {
+		if !b.beforeUpgrade && !b.At.After(s.Now()) {
+			times = append(times, b.At)
 		}
 	}
-	for _, t := range selectExpired(times) {
-		err = errors.Join(err, os.Remove(filepath.Join(folder, t.Format(nightlyName))))
+	expired := selectExpired(times)
+	names, _ := p.planRemoval(slices.DeleteFunc(p.selectRemovable(s.Now()), func(b Stored) bool {
+		if b.beforeUpgrade {
+			return s.Now().Sub(b.At) <= upgradeKept
+		}
+		return !slices.Contains(expired, b.At)
+	}), nil)
+	return p.removeObjects(ctx, names)
+}
+
+func (s *Service) pruneFolder(ctx context.Context, path string) error {
+	folder, err := files.OpenFolder("file:" + path)
+	if err != nil {
+		return err
 	}
-	return err
+	return errors.Join(s.prune(ctx, folder), folder.Close())
+}
+
+// makeRoom removes the fewest of the oldest backups that leave room for so many bytes, and none if
+// that would not be enough. The wanted blobs stay.
+func (s *Service) makeRoom(ctx context.Context, p *place, need uint64, wanted []blob) (removed int, fits bool,
+	_ error) {
+	disk, err := s.MeasureFolder(p.folder)
+	if need += disk.reserve(); err != nil || disk.Free >= need {
+		return 0, err == nil, err
+	}
+	removable := p.selectRemovable(s.Now())
+	for n := range len(removable) + 1 {
+		if names, size := p.planRemoval(removable[len(removable)-n:], wanted); disk.Free+size >= need {
+			slog.WarnContext(ctx, "the oldest backups are removed to make room", "folder", p.folder, "backups", names[:n])
+			return n, true, p.removeObjects(ctx, names)
+		}
+	}
+	return 0, false, nil
 }
 
 // removeLeftovers removes what killed backups left; a day later none of them can be running.

@@ -33,8 +33,11 @@ var (
 // data key file goes. A key file with the backup's keys may be there already.
 type Target struct {
 	DB      *store.DB
-	Files   files.Storage
+	Files   files.Storage // nil only counts the uploads
 	KeyFile string
+	// OpenPool opens the folder or bucket in which the backup lies; an incremental one needs it.
+	OpenPool     func() (files.Storage, error)
+	AllowMissing bool // restore although the pool lacks uploads
 }
 
 // mostWork is the slowest passphrase that is tried.
@@ -61,6 +64,7 @@ func restoreWith(ctx context.Context, from io.Reader, identity age.Identity, to 
 		return Summary{}, err
 	}
 	err = store.Load(ctx, to.DB, r.start.Version, func(l *store.Loading) error { return r.restoreAll(ctx, l) })
+	r.sum.Files, r.sum.Missing = r.sum.Files-len(r.lost), append(r.sum.Missing, r.lost...)
 	return r.sum, err
 }
 
@@ -73,19 +77,20 @@ type restoreRun struct {
 	tallies map[string]*rowsDigest
 	keys    []byte
 	files   int
+	lost    []string // uploads that the pool lacks
 }
 
 // readHeader reads what comes first: the format, and the keys, which must fit.
 func (r *restoreRun) readHeader() error {
 	name, content, err := r.nextEntry()
-	if err != nil || name != startName || json.Unmarshal(content, &r.start) != nil || r.start.Format != format {
+	if err != nil || name != startName || json.Unmarshal(content, &r.start) != nil {
 		return errors.Join(ErrTorn, err)
 	}
 	newest, err := store.Newest()
 	if err != nil {
 		return err
 	}
-	if r.start.Version > newest {
+	if r.start.Version > newest || r.start.Format != format && r.start.Format != pooledFormat {
 		return ErrNewer
 	}
 	name, content, err = r.nextEntry()
@@ -96,8 +101,8 @@ func (r *restoreRun) readHeader() error {
 	return vault.Fits(r.to.KeyFile, content)
 }
 
-// maxEntryBytes is the largest entry of a backup: an encrypted upload, with room to spare.
-const maxEntryBytes = 64 << 20
+// maxEntryBytes is the largest entry of a backup: an encrypted export, with room to spare.
+const maxEntryBytes = 2 * files.LargestMade
 
 func (r *restoreRun) nextEntry() (string, []byte, error) {
 	header, err := r.tar.Next()
@@ -122,6 +127,9 @@ func (r *restoreRun) restoreAll(ctx context.Context, l *store.Loading) error {
 		}
 	}
 	if err := r.compareWithSummary(); err != nil {
+		return err
+	}
+	if err := l.MarkRestored(ctx, r.start.At); err != nil {
 		return err
 	}
 	return vault.Place(r.to.KeyFile, r.keys)
@@ -154,11 +162,14 @@ func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loading, name st
 		r.files++
 		return r.restoreFile(ctx, id, content)
 	}
+	if name == poolName {
+		return r.restorePool(ctx, content)
+	}
 	if name == keyName {
 		r.keys = content
 		return vault.Fits(r.to.KeyFile, content)
 	}
-	if name != summaryName || json.Unmarshal(content, &r.sum) != nil || r.sum.Format != format {
+	if name != summaryName || json.Unmarshal(content, &r.sum) != nil || r.sum.Format != r.start.Format {
 		return ErrTorn
 	}
 	return nil
@@ -167,6 +178,9 @@ func (r *restoreRun) restoreEntry(ctx context.Context, l *store.Loading, name st
 // restoreFile is put where there is none: one that is there may be another office's,
 // or sealed with a later key.
 func (r *restoreRun) restoreFile(ctx context.Context, id string, content []byte) error {
+	if r.to.Files == nil {
+		return nil
+	}
 	there, err := r.to.Files.Get(ctx, id)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"syscall"
 	"time"
 
 	"gongdi/internal/fault"
@@ -27,9 +28,9 @@ var readDisk = store.ReadDisk
 
 // Folder is a place for backups.
 type Folder struct {
-	Path   string
-	Free   uint64 // bytes
-	Shared bool   // it is on the disk of the database or of the uploads
+	Path string
+	store.Disk
+	Shared bool // it is on the disk of the database or of the uploads
 }
 
 // reserve is what a backup leaves free: on the data's disk, as much as uploads need to go on.
@@ -38,6 +39,21 @@ func (f Folder) reserve() uint64 {
 		return files.Reserve
 	}
 	return ownDiskReserve
+}
+
+// workingRoom estimates the bytes that writing and verifying the backup of a database take.
+func workingRoom(database uint64) uint64 { return 2*database + 1<<20 }
+
+func isDiskFull(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || store.FaultOf(err) == store.ErrFull
+}
+
+// folderError classifies a failure to create something in a folder.
+func folderError(err error) error {
+	if isDiskFull(err) {
+		return fmt.Errorf("%w: %w", ErrNoRoom, err)
+	}
+	return fmt.Errorf("%w: %w", ErrFolder, err)
 }
 
 // DataFolders returns the folders of the database and the uploads, where they are on this machine.
@@ -57,7 +73,7 @@ func (s Source) MeasureFolder(path string) (Folder, error) {
 	if err != nil {
 		return Folder{}, fmt.Errorf("%w: %w", ErrFolder, err)
 	}
-	f := Folder{Path: path, Free: disk.Free}
+	f := Folder{Path: path, Disk: disk}
 	for _, data := range s.DataFolders() {
 		other, err := readDisk(data)
 		if err != nil {
@@ -96,12 +112,8 @@ func (s Source) Sizes(ctx context.Context) (database, uploads uint64, err error)
 
 // withRoom runs work that writes into a folder, and ends it with ErrNoRoom when the disk's
 // reserve is reached. What cannot fit, because uploads do not compress, is not begun.
-func (s Source) withRoom(ctx context.Context, path string, work func(context.Context) error) error {
+func (s Source) withRoom(ctx context.Context, path string, uploads uint64, work func(context.Context) error) error {
 	folder, err := s.MeasureFolder(path)
-	if err != nil {
-		return err
-	}
-	_, uploads, err := s.Sizes(ctx)
 	if err != nil {
 		return err
 	}
@@ -118,7 +130,7 @@ func (s Source) withRoom(ctx context.Context, path string, work func(context.Con
 			cancel(noRoom)
 		}
 	})
-	if err = work(ctx); err != nil && errors.Is(context.Cause(ctx), ErrNoRoom) {
+	if err = work(ctx); err != nil && (errors.Is(context.Cause(ctx), ErrNoRoom) || isDiskFull(err)) {
 		return noRoom
 	}
 	return err

@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"path/filepath"
 	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -40,6 +40,9 @@ type Service struct {
 	// Folder is where backups go unless another is stored; empty switches them off.
 	Folder      string
 	FolderFixed bool // by the environment, which prevails over a stored one
+	// Copy is the address of the second place, written like that of the uploads; empty for none.
+	Copy     string
+	CopyKeys files.Keys
 }
 
 // console is who makes a backup that nobody asked for in the browser.
@@ -77,13 +80,18 @@ func (s *Service) Request(ctx context.Context, caller model.Caller) error {
 	})
 }
 
-// RunDue makes the backup that was requested, or the night's if it is still missing. Of
-// several replicas one does.
+// RunDue makes the backup that was requested, or the night's if it is still missing, and then
+// its second copy. Of several replicas one does.
 func (s *Service) RunDue(ctx context.Context) error {
 	folder, stored, err := s.readSettings(ctx)
 	if err != nil || folder == "" || stored[publicSetting] == "" {
 		return err
 	}
+	failure := s.backUpDue(ctx, folder, stored)
+	return errors.Join(failure, s.copyDue(ctx, folder))
+}
+
+func (s *Service) backUpDue(ctx context.Context, folder string, stored map[string]string) error {
 	row, err := s.claimDue(ctx)
 	if err != nil || row == nil {
 		return err
@@ -91,30 +99,19 @@ func (s *Service) RunDue(ctx context.Context) error {
 	beating, stop := context.WithCancel(ctx)
 	go repeat(beating, heartbeat, func() { s.renew(beating, row.Number) })
 	written, failure := s.writeInto(ctx, folder, stored, nightlyName)
+	var pruneErr error
+	if failure == nil { // while the claim keeps other replicas from adding to the pool
+		pruneErr = s.pruneFolder(ctx, folder)
+	}
 	stop()
 	noting, cancel := audit.WithoutCancel(ctx)
 	defer cancel()
 	err = store.Tx(noting, s.DB, func(tx *gorm.DB) error { return s.finish(noting, tx, *row, written, failure) })
 	if failure != nil || err != nil {
-		return errors.Join(failure, err)
+		return errors.Join(failure, pruneErr, err)
 	}
 	slog.InfoContext(ctx, "backup verified", "path", written.Path, "bytes", written.Size)
-	return errors.Join(prune(folder, s.Now()), s.removeOldCopy())
-}
-
-func (s *Service) writeInto(ctx context.Context, folder string, stored map[string]string,
-	layout string) (Written, error) {
-	lock, err := storedLock(stored)
-	if err != nil {
-		return Written{}, err
-	}
-	if _, err := s.CheckFolder(folder); err != nil {
-		return Written{}, err
-	}
-	if err := removeLeftovers(folder, s.Now()); err != nil {
-		slog.WarnContext(ctx, "remove what killed backups left", "error", err)
-	}
-	return WriteFile(ctx, s.Source, lock, filepath.Join(folder, s.Now().In(quantity.Shanghai).Format(layout)), true)
+	return errors.Join(pruneErr, s.removeOldCopy())
 }
 
 // claimDue returns the row of the backup that this replica is to make; nil for none.

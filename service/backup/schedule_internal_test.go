@@ -24,7 +24,7 @@ import (
 	"gongdi/service/settings"
 )
 
-func mustSucceed(t *testing.T, err error) {
+func mustSucceed(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
@@ -32,7 +32,7 @@ func mustSucceed(t *testing.T, err error) {
 }
 
 // newScheduled returns a service with a passphrase, whose clock follows now.
-func newScheduled(t *testing.T, db *store.DB, now *time.Time) *Service {
+func newScheduled(t testing.TB, db *store.DB, now *time.Time) *Service {
 	t.Helper()
 	before := WorkFactor
 	WorkFactor = 4
@@ -74,7 +74,8 @@ func TestOneReplicaBacksUpEachNightAndAGapIsAWarning(t *testing.T) {
 			}
 		}
 		look(24*time.Hour-time.Second, nil, 1, "")
-		mustSucceed(t, errors.Join(os.RemoveAll(s.Folder), os.WriteFile(s.Folder, nil, 0o600)))
+		s.Folder += "-blocked"
+		mustSucceed(t, os.WriteFile(s.Folder, nil, 0o600))
 		look(time.Second, ErrFolder, 2, "")
 		look(time.Minute, nil, 2, "")
 		look(2*time.Hour-time.Minute, ErrFolder, 3, "")
@@ -103,7 +104,7 @@ func TestABackupLeavesTheDatabaseItsRoom(t *testing.T) {
 		t.Errorf("it left %v, %v", left, err)
 	}
 	free.Store(2 * files.Reserve)
-	err := s.withRoom(t.Context(), s.Folder, func(ctx context.Context) error {
+	err := s.withRoom(t.Context(), s.Folder, 0, func(ctx context.Context) error {
 		free.Store(files.Reserve - 1)
 		<-ctx.Done()
 		return ctx.Err()
@@ -117,9 +118,11 @@ func TestSevenDaysFourWeeksAndTwelveMonthsAreKept(t *testing.T) {
 	folder := t.TempDir()
 	mustSucceed(t, os.WriteFile(filepath.Join(folder, "gongdi-2020-01-01.age"), nil, 0o600)) // somebody's own
 	last := time.Date(2027, 3, 17, 2, 0, 0, 0, quantity.Shanghai)                            // a Wednesday
-	for night := last.AddDate(0, 0, -500); !night.After(last); night = night.AddDate(0, 0, 1) {
+	night := last.AddDate(0, 0, -500)
+	s := newScheduled(t, dbtest.SQLite(t), &night)
+	for ; !night.After(last); night = night.AddDate(0, 0, 1) {
 		mustSucceed(t, os.WriteFile(filepath.Join(folder, night.Format(nightlyName)), nil, 0o600))
-		mustSucceed(t, prune(folder, night))
+		mustSucceed(t, s.pruneFolder(t.Context(), folder))
 	}
 	entries, err := os.ReadDir(folder)
 	mustSucceed(t, err)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"strings"
 
 	"gorm.io/gorm"
@@ -124,44 +125,26 @@ func Reseal(ctx context.Context, db *store.DB, folder files.Storage, keys *vault
 			return done, fmt.Errorf("seal %s.%s anew: %w", c.table, c.name, err)
 		}
 	}
-	err := eachFile(ctx, db, folder, func(id string, content []byte) error {
-		if vault.Sealed(string(content)) == keys.Current() {
-			return nil
-		}
-		plain, err := keys.Reveal(fileContent, string(content))
-		if err != nil {
-			return err
-		}
-		done++
-		return folder.Put(ctx, id, []byte(keys.Seal(fileContent, plain)))
-	})
-	return done, err
-}
-
-// Readable opens every sealed text and file, and says how many there are: the
-// proof that a key file is the one that belongs to them.
-func Readable(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
-	opened := 0
-	for _, c := range Columns {
-		err := c.eachSealedText(ctx, db, "", func(found []sealedText) error {
-			for _, s := range found {
-				if _, err := keys.Reveal(c.Field, s.text); err != nil {
-					return err
-				}
+	ids, err := listUploads(ctx, db)
+	if err != nil {
+		return done, err
+	}
+	for _, id := range ids {
+		stored, plain, err := readUpload(ctx, folder, keys, id)
+		switch {
+		case errors.Is(err, fs.ErrNotExist): // swept, or missing: a backup names it
+		case errors.Is(err, vault.ErrTorn), errors.Is(err, vault.ErrForeign): // no key of the file opens it
+			slog.WarnContext(ctx, "a damaged upload is left as it is", "error", err)
+		case err != nil:
+			return done, err
+		case vault.Sealed(string(stored)) != keys.Current():
+			if err := folder.Put(ctx, id, []byte(keys.Seal(fileContent, plain))); err != nil {
+				return done, err
 			}
-			opened += len(found)
-			return nil
-		})
-		if err != nil {
-			return opened, fmt.Errorf("open %s.%s: %w", c.table, c.name, err)
+			done++
 		}
 	}
-	err := eachFile(ctx, db, folder, func(_ string, content []byte) error {
-		opened++
-		_, err := keys.Reveal(fileContent, string(content))
-		return err
-	})
-	return opened, err
+	return done, nil
 }
 
 const batch = 200
@@ -242,24 +225,9 @@ func (c Column) writeSealedTexts(ctx context.Context, db *store.DB, keys *vault.
 	})
 }
 
-// eachFile reads the uploads that are in the folder, one after the other.
-func eachFile(ctx context.Context, db *store.DB, folder files.Storage,
-	work func(id string, content []byte) error) error {
-	var ids []string
+func listUploads(ctx context.Context, db *store.DB) (ids []string, _ error) {
 	if err := db.Read(ctx).Raw("SELECT id FROM files ORDER BY id").Scan(&ids).Error; err != nil {
-		return fmt.Errorf("list files: %w", err)
+		return nil, fmt.Errorf("list files: %w", err)
 	}
-	for _, id := range ids {
-		content, err := folder.Get(ctx, id)
-		if errors.Is(err, fs.ErrNotExist) {
-			continue // swept, or missing: a backup names it
-		}
-		if err = errors.Join(err, ctx.Err()); err == nil {
-			err = work(id, content)
-		}
-		if err != nil {
-			return fmt.Errorf("file %s: %w", id, err)
-		}
-	}
-	return nil
+	return ids, nil
 }

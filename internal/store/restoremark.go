@@ -1,0 +1,46 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+)
+
+// The mark must commit with rows of any schema version. So its table is bookkeeping of
+// migrations, like goose's own, and is in no backup.
+const (
+	restoreTable  = "goose_restore"
+	createRestore = "CREATE TABLE IF NOT EXISTS " + restoreTable + " (backed_up_ms BIGINT NOT NULL PRIMARY KEY)"
+)
+
+// MarkRestored records, with the loaded rows, that the consequences of a restore are still to be drawn.
+func (l *Loading) MarkRestored(ctx context.Context, backedUpAt time.Time) error {
+	_, err := l.tx.ExecContext(ctx, "REPLACE INTO "+restoreTable+" VALUES (?)", backedUpAt.UnixMilli())
+	if err != nil {
+		return fmt.Errorf("mark the restore: %w", err)
+	}
+	return nil
+}
+
+// ReadRestoreMark returns the instant that MarkRestored stored; zero when there is no mark.
+func ReadRestoreMark(ctx context.Context, db *DB) (time.Time, error) {
+	if exists, err := db.HasTable(ctx, restoreTable); err != nil || !exists {
+		return time.Time{}, err
+	}
+	var marks []int64
+	if err := db.Read(ctx).Raw("SELECT backed_up_ms FROM " + restoreTable).Scan(&marks).Error; err != nil {
+		return time.Time{}, fmt.Errorf("look for an unfinished restore: %w", err)
+	}
+	if len(marks) == 0 {
+		return time.Time{}, nil
+	}
+	return time.UnixMilli(marks[0]).UTC(), nil
+}
+
+// ClearRestoreMark removes the mark, and reports whether it was still there.
+func ClearRestoreMark(tx *gorm.DB) (bool, error) {
+	cleared := tx.Exec("DELETE FROM " + restoreTable)
+	return cleared.RowsAffected > 0, cleared.Error
+}

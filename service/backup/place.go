@@ -1,0 +1,157 @@
+package backup
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"path"
+	"slices"
+	"time"
+
+	"gongdi/internal/files"
+	"gongdi/model/quantity"
+)
+
+// The names of automatic backups, as layouts of Beijing time. Outside PoolFolder no file of
+// another name is ever removed.
+const (
+	nightlyName = "gongdi-2006-01-02-150405.age"
+	upgradeName = "gongdi-before-upgrade-2006-01-02-150405.age"
+)
+
+// index tells the server, which cannot open a backup, what pruning must know. A restore does not
+// need it, and a complete, self-contained backup has none.
+type index struct {
+	Blobs []blob `json:"uploads,omitempty"`
+	// Lost holds what the backup has no good copy of, each with when it was made, if that is known.
+	Lost map[string]time.Time `json:"lost,omitempty"`
+}
+
+func indexName(backup string) string { return path.Join(PoolFolder, "index", backup+".json.gz") }
+
+func writeIndex(ctx context.Context, to files.Objects, backup string, x index) error {
+	var content bytes.Buffer
+	zipped := gzip.NewWriter(&content)
+	if err := errors.Join(json.NewEncoder(zipped).Encode(x), zipped.Close()); err != nil {
+		return err
+	}
+	return to.WriteObject(ctx, indexName(backup), bytes.NewReader(content.Bytes()), int64(content.Len()))
+}
+
+func readIndex(ctx context.Context, from files.Objects, backup string) (x index, _ error) {
+	content, err := files.ReadObject(ctx, from, indexName(backup))
+	if err != nil {
+		return x, err
+	}
+	unzipped, err := gzip.NewReader(bytes.NewReader(content))
+	if err != nil {
+		return x, err
+	}
+	if content, err = io.ReadAll(unzipped); err != nil { // to the end, for the checksum
+		return x, err
+	}
+	err = json.Unmarshal(content, &x)
+	return x, err
+}
+
+// Stored is an automatic backup in a folder or a bucket.
+type Stored struct {
+	Name string
+	At   time.Time
+	Size int64
+	index
+	beforeUpgrade bool
+	indexLost     bool // it may need any blob
+	doubtful      bool // it may lack uploads that its index does not name
+}
+
+// List returns the automatic backups in a folder or a bucket, the newest first.
+func List(ctx context.Context, in files.Objects) ([]Stored, error) {
+	objects, err := in.ListObjects(ctx, ".", false)
+	return findBackups(objects), err
+}
+
+func findBackups(objects map[string]int64) (found []Stored) {
+	for name, size := range objects {
+		for _, layout := range []string{nightlyName, upgradeName} {
+			if at, err := time.ParseInLocation(layout, name, quantity.Shanghai); err == nil {
+				found = append(found, Stored{Name: name, At: at, Size: size, beforeUpgrade: layout == upgradeName})
+			}
+		}
+	}
+	slices.SortFunc(found, func(a, b Stored) int { return b.At.Compare(a.At) })
+	return found
+}
+
+// loadIndex reads a backup's index, or finds out whether it should have one.
+func (b *Stored) loadIndex(ctx context.Context, from files.Objects) (err error) {
+	if b.index, err = readIndex(ctx, from, b.Name); err == nil || errors.Is(err, files.ErrUnavailable) {
+		return err
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		var pooled bool
+		if pooled, err = isPooled(ctx, from, b.Name); err == nil && !pooled {
+			return nil
+		}
+	}
+	slog.WarnContext(ctx, "a backup's index is lost: no upload leaves the pool while that backup is kept",
+		"backup", b.Name, "error", err)
+	b.indexLost, b.doubtful = true, true
+	return ctx.Err()
+}
+
+// isPooled reports whether a backup's header begins with poolStanza.
+func isPooled(ctx context.Context, from files.Objects, name string) (bool, error) {
+	file, err := from.OpenObject(ctx, name)
+	if err != nil {
+		return false, err
+	}
+	head, err := io.ReadAll(io.LimitReader(file, 64))
+	return bytes.Contains(head, []byte("-> "+poolStanza)), errors.Join(err, file.Close())
+}
+
+// place is the backup folder or the second copy, as it was when it was read.
+type place struct {
+	files.Storage
+	folder  string           // empty for a bucket
+	objects map[string]int64 // sizes, at the top and in the pool
+	backups []Stored         // the newest first
+}
+
+func (s *Service) readPlace(ctx context.Context, storage files.Storage) (_ *place, err error) {
+	p := &place{Storage: storage}
+	if folder, is := storage.(*files.Folder); is {
+		p.folder = folder.Path()
+	}
+	if p.objects, err = storage.ListObjects(ctx, PoolFolder, true); err != nil {
+		return nil, err
+	}
+	top, err := storage.ListObjects(ctx, ".", false)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(p.objects, top)
+	// Release 0.1.0 wrote no index: only its row says that a backup is incomplete.
+	var flagged []string
+	err = s.DB.Read(ctx).Raw("SELECT path FROM backups WHERE problem = ?", incomplete).Scan(&flagged).Error
+	if err != nil {
+		return nil, fmt.Errorf("list incomplete backups: %w", err)
+	}
+	for _, b := range findBackups(top) {
+		if err := b.loadIndex(ctx, storage); err != nil {
+			return nil, err
+		}
+		if len(b.Lost) == 0 && slices.ContainsFunc(flagged, func(f string) bool { return path.Base(f) == b.Name }) {
+			b.doubtful = true
+		}
+		p.backups = append(p.backups, b)
+	}
+	return p, nil
+}

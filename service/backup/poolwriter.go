@@ -1,0 +1,140 @@
+package backup
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"gongdi/internal/files"
+	"gongdi/internal/vault"
+)
+
+// poolWriter brings the pool up to date for one backup.
+type poolWriter struct {
+	poolEntry
+	place     *place
+	current   string          // the tag of the key of new blobs
+	previous  map[string]blob // of the last backup, by id
+	poolBytes int64
+	// Uploads that were unreadable while their blob was whole.
+	repaired, unrepaired []string
+}
+
+// newPoolWriter returns nil where backups are self-contained.
+func (s *Service) newPoolWriter(ctx context.Context, p *place, stored map[string]string) (_ *poolWriter, err error) {
+	if !isIncremental(stored) {
+		return nil, nil
+	}
+	w := &poolWriter{place: p, previous: map[string]blob{}}
+	if len(p.backups) > 0 {
+		w.poolBytes = sumSizes(p.backups[0].Blobs)
+		for _, b := range p.backups[0].Blobs {
+			w.previous[b.ID] = b
+		}
+	}
+	w.Keys, w.current, err = s.ensurePoolKey(ctx, stored)
+	return w, err
+}
+
+// findBlob returns an upload's blob. Its size is zero if it has yet to be written.
+func (w *poolWriter) findBlob(id string) blob {
+	// One that was lost is written under its old name, which mends the older backups too.
+	if b := w.previous[id]; w.Keys[b.Key] != "" {
+		return blob{ID: id, Key: b.Key, Size: w.place.objects[b.name()]}
+	}
+	for _, tag := range slices.Sorted(maps.Keys(w.Keys)) {
+		b := blob{ID: id, Key: tag}
+		if b.Size = w.place.objects[b.name()]; b.Size > 0 {
+			return b
+		}
+	}
+	return blob{ID: id, Key: w.current}
+}
+
+// readStamp returns a blob's stamp; empty when a file is missing. Uploads in a bucket add nothing to it.
+func (w *poolWriter) readStamp(from Source, b blob) (stamp string) {
+	paths := []string{filepath.Join(w.place.folder, b.name())}
+	if folder, is := from.Files.(*files.Folder); is {
+		paths = append(paths, filepath.Join(folder.Path(), files.PathOf(b.ID)))
+	}
+	for _, path := range paths {
+		info, err := os.Stat(path)
+		if err != nil {
+			return ""
+		}
+		stamp += fmt.Sprintf("%x@%x;", info.Size(), info.ModTime().UnixNano())
+	}
+	return stamp
+}
+
+// addUpload makes sure that the pool has an upload; errUnreadable when no good copy is left.
+func (w *poolWriter) addUpload(ctx context.Context, from Source, keys *vault.Vault, id string) error {
+	b := w.findBlob(id)
+	b.Stamp = w.readStamp(from, b)
+	if b.Stamp == "" || b != w.previous[id] || b.isDueForCheck(w.poolBytes, from.Now()) {
+		if err := w.reconcile(ctx, from, keys, &b); err != nil {
+			return err
+		}
+	}
+	w.Blobs = append(w.Blobs, b)
+	return nil
+}
+
+// reconcile reads an upload and its blob, and writes whichever is lost from the other.
+func (w *poolWriter) reconcile(ctx context.Context, from Source, keys *vault.Vault, b *blob) error {
+	_, live, liveErr := readUpload(ctx, from.Files, keys, b.ID)
+	pooled, poolErr := w.Keys.readBlob(ctx, w.place, *b)
+	switch {
+	case liveErr == nil && poolErr != nil:
+		if b.Size > 0 {
+			slog.WarnContext(ctx, "an upload is written to the backup again", "error", poolErr)
+		}
+		return w.writeBlob(ctx, from, b, live)
+	case errors.Is(liveErr, errUnreadable) && poolErr == nil:
+		b.Stamp = "" // the next backup looks again
+		return w.repairUpload(ctx, from, b.ID, []byte(keys.Seal(fileContent, pooled)))
+	}
+	return liveErr
+}
+
+func (w *poolWriter) writeBlob(ctx context.Context, from Source, b *blob, plain string) error {
+	content, err := w.Keys.encryptBlob(*b, plain)
+	if err != nil {
+		return err
+	}
+	b.Size = int64(len(content))
+	if err := w.place.WriteObject(ctx, b.name(), bytes.NewReader(content), b.Size); err != nil {
+		return err
+	}
+	w.place.objects[b.name()], b.Stamp = b.Size, w.readStamp(from, *b)
+	_, err = w.Keys.readBlob(ctx, w.place, *b)
+	return err
+}
+
+// repairUpload puts an upload back, unless it was erased. The backup goes on if that fails.
+func (w *poolWriter) repairUpload(ctx context.Context, from Source, id string, content []byte) error {
+	if wanted, err := files.IsWanted(from.DB.Read(ctx), id); err != nil || !wanted {
+		return err
+	}
+	free, err := from.Files.Free()
+	if err == nil && free < files.Reserve {
+		err = files.ErrNoRoom
+	}
+	if err == nil {
+		err = from.Files.Put(ctx, id, content)
+	}
+	if err == nil {
+		slog.WarnContext(ctx, "an unreadable upload was repaired from the backup", "file", id)
+		w.repaired = append(w.repaired, id)
+	} else {
+		slog.ErrorContext(ctx, "an unreadable upload was not repaired from the backup", "file", id, "error", err)
+		w.unrepaired = append(w.unrepaired, id)
+	}
+	return nil
+}

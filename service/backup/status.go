@@ -1,0 +1,222 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"gongdi/internal/files"
+	"gongdi/model"
+)
+
+// overdueAfter is the age of the last verified backup from which people are warned.
+const overdueAfter = 26 * time.Hour
+
+// Status is where backups stand.
+type Status struct {
+	Folder        string // empty when backups are switched off
+	HasPassphrase bool
+	Incremental   bool
+	Verified      model.Backup   // the last one; zero when there is none
+	Recent        []model.Backup // the newest first
+	// Warning says in Chinese why the office is without a recent backup; empty when it has one.
+	Warning string
+}
+
+// ReadStatus returns where backups stand.
+func (s *Service) ReadStatus(ctx context.Context) (st Status, _ error) {
+	folder, stored, err := s.readSettings(ctx)
+	if err != nil {
+		return st, err
+	}
+	st.Folder, st.HasPassphrase, st.Incremental = folder, stored[publicSetting] != "", isIncremental(stored)
+	if st.Verified, err = readLast(s.DB.Read(ctx), "state = 'verified'"); err != nil {
+		return st, err
+	}
+	err = s.DB.Read(ctx).Raw("SELECT * FROM backups ORDER BY number DESC LIMIT 30").Scan(&st.Recent).Error
+	if err != nil {
+		return st, fmt.Errorf("list backups: %w", err)
+	}
+	for i := range st.Recent {
+		if b := &st.Recent[i]; b.State == model.BackupRunning && !s.isUnderWay(*b) {
+			b.State, b.Problem = model.BackupFailed, interrupted
+		}
+	}
+	if st.Warning = s.describeGap(st); st.Warning != "" {
+		return st, nil
+	}
+	gone, err := s.areFilesGone(ctx, st)
+	if gone {
+		st.Warning = "最近一次备份的文件已丢失或不完整，需要重新备份"
+	}
+	return st, err
+}
+
+func (s *Service) describeGap(st Status) string {
+	age := s.Now().Sub(st.Verified.StartedAt)
+	gap := "尚无校验通过的备份"
+	switch {
+	case st.Folder == "", age <= overdueAfter:
+		return ""
+	case !st.HasPassphrase:
+		return ErrNoPassphrase.Detail
+	case len(st.Recent) == 0 || st.Recent[0].Number == 1 && s.isUnderWay(st.Recent[0]):
+		return "" // the first one is being made
+	case st.Verified.Number > 0 && age < 48*time.Hour:
+		gap = fmt.Sprintf("已 %d 小时未完成备份", age/time.Hour)
+	case st.Verified.Number > 0:
+		gap = fmt.Sprintf("已 %d 天未完成备份", age/(24*time.Hour))
+	}
+	if st.Recent[0].State == model.BackupFailed {
+		gap += "：" + DescribeProblem(st.Recent[0])
+	}
+	return gap
+}
+
+// areFilesGone reports whether the last verified backup is no longer whole on the disk. The
+// command's file may have been taken elsewhere; then the last automatic one decides, if there is one.
+func (s *Service) areFilesGone(ctx context.Context, st Status) (bool, error) {
+	if st.Folder == "" || st.Verified.Number == 0 {
+		return false, nil
+	}
+	gone := checkFiles(ctx, st.Verified)
+	if gone != nil && st.Verified.Kind == model.BackupCommand {
+		automatic, err := readLast(s.DB.Read(ctx), lastAutomatic)
+		if err != nil || automatic.Number == 0 {
+			return false, err
+		}
+		gone = checkFiles(ctx, automatic)
+	}
+	if gone != nil {
+		slog.DebugContext(ctx, "the last backup is not whole", "error", gone)
+	}
+	return gone != nil, ctx.Err()
+}
+
+func checkFiles(ctx context.Context, row model.Backup) error {
+	info, err := os.Stat(row.Path)
+	if err == nil && info.Size() != row.Size {
+		err = ErrTorn
+	}
+	if err != nil || row.Kind == model.BackupCommand {
+		return err
+	}
+	folder, err := files.OpenFolder("file:" + filepath.Dir(row.Path))
+	if err != nil {
+		return err
+	}
+	return errors.Join(checkBlobs(ctx, folder, info.Name()), folder.Close())
+}
+
+// checkBlobs fails unless all blobs of a backup are there, with their sizes.
+func checkBlobs(ctx context.Context, in files.Objects, name string) error {
+	if pooled, err := isPooled(ctx, in, name); err != nil || !pooled {
+		return err
+	}
+	x, err := readIndex(ctx, in, name)
+	if err != nil {
+		return err
+	}
+	var p place
+	if p.objects, err = in.ListObjects(ctx, PoolFolder, true); err == nil && !p.hasBlobsOf(Stored{index: x}) {
+		return ErrPoolIncomplete
+	}
+	return err
+}
+
+// lossIsNews is how long the same loss is an alarm. Nothing may be able to mend it.
+const lossIsNews = 7 * 24 * time.Hour
+
+// IsDamageNew reports whether a backup has a finding that was not known a week before it.
+func (s *Service) IsDamageNew(ctx context.Context, b model.Backup) (bool, error) {
+	if b.Problem != incomplete {
+		return b.Problem != "", nil
+	}
+	earlier, err := readLast(s.DB.Read(ctx), "state = 'verified' AND started_at <= ?", b.StartedAt.Add(-lossIsNews).UTC())
+	return earlier.Problem != incomplete || earlier.Damaged != b.Damaged, err
+}
+
+// DescribeFailure says in Chinese why the last attempt that ended failed; empty if it did not. One that
+// a stop interrupted is repeated within minutes, and does not count.
+func (st Status) DescribeFailure() string {
+	i := slices.IndexFunc(st.Recent, func(b model.Backup) bool {
+		hasEnded := b.State == model.BackupVerified || b.State == model.BackupFailed && b.Problem != interrupted
+		return hasEnded && b.Kind != model.BackupCommand
+	})
+	if i < 0 || st.Recent[i].State != model.BackupFailed {
+		return ""
+	}
+	return DescribeProblem(st.Recent[i])
+}
+
+// IsRoomLow reports whether a folder's disk is nearly full, or has no room for two more backups.
+func (s *Service) IsRoomLow(ctx context.Context, f Folder, incremental bool) (bool, error) {
+	database, uploads, err := s.Sizes(ctx)
+	if incremental {
+		uploads = 0
+	}
+	return f.IsNearlyFull() || f.Free < f.reserve()+2*(workingRoom(database)+uploads), err
+}
+
+// CopyStatus is what the second place holds.
+type CopyStatus struct {
+	Newest time.Time // of its newest backup; zero when it has none
+	Count  int
+	Folder Folder // zero for a bucket
+	// Warning says in Chinese why it is not up to date; empty when it is.
+	Warning string
+}
+
+// ReadCopyStatus lists the second place. A bucket's blobs are listed only when a backup is copied.
+func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
+	last, err := readLast(s.DB.Read(ctx), "copy_place = ? AND copy_state <> ?", shortDigest(s.Copy), model.CopyRunning)
+	if err != nil {
+		return st, err
+	}
+	found, err := s.listCopies(ctx, &st)
+	if st.Count = len(found); st.Count > 0 {
+		st.Newest = found[0].At
+	}
+	isThere := slices.ContainsFunc(found, func(b Stored) bool {
+		return b.Name == filepath.Base(last.Path) && b.Size == last.Size || b.At.After(last.AliveAt)
+	})
+	switch {
+	case err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, ErrPoolIncomplete):
+		slog.WarnContext(ctx, "GONGDI_BACKUP_COPY cannot be read", "error", err)
+		st.Warning = "无法访问备份副本的存放位置，请检查网络、挂载和访问密钥"
+	case last.CopyState == model.CopyFailed:
+		st.Warning = "最近一次复制备份副本失败，每小时重试，请检查存放位置的空间和权限"
+	case last.CopyState == model.CopyDone && (err != nil || !isThere):
+		st.Warning = "备份副本的文件已丢失或不完整，请检查存放位置后点击“立即备份”"
+	case st.Count > 0 && s.Now().Sub(st.Newest) > 2*overdueAfter: // a slow line may take most of a day
+		st.Warning = "备份副本已超过两天未更新"
+	}
+	return st, nil
+}
+
+func (s *Service) listCopies(ctx context.Context, st *CopyStatus) (_ []Stored, err error) {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	path, isFolder := strings.CutPrefix(s.Copy, "file:")
+	if isFolder { // first, because opening would create it
+		if st.Folder, err = s.MeasureFolder(path); err != nil {
+			return nil, err
+		}
+	}
+	second, err := files.Open(ctx, s.Copy, s.CopyKeys)
+	if err != nil {
+		return nil, err
+	}
+	found, err := List(ctx, second)
+	if err == nil && isFolder && len(found) > 0 {
+		err = checkBlobs(ctx, second, found[0].Name)
+	}
+	return found, errors.Join(err, second.Close())
+}
