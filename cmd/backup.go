@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"os"
 	"strings"
 	"time"
 
@@ -61,6 +60,9 @@ func (c backupCommand) Run(s *environment) (err error) {
 		slog.WarnContext(s, "the backup is whole, but is not in the audit log", "error", err)
 	}
 	p := printSummary(s.out, "备份完成，所含时点：", written.Summary)
+	for _, name := range written.DamagedTexts {
+		p.printLine("加密记录 %s 已损坏，无法打开", name)
+	}
 	if written.Verified {
 		p.printLine("已试恢复，逐表核对无误，%d 处加密内容都能用其中的密钥打开", written.Decrypted)
 	}
@@ -88,21 +90,6 @@ func newBackups(settings config.Settings, db *store.DB, folder files.Storage, ke
 	}
 }
 
-func restoreBackup(ctx context.Context, path, passphrase string, to config.Settings) (backup.Summary, error) {
-	from, err := os.Open(path)
-	if err != nil {
-		return backup.Summary{}, fmt.Errorf("read the backup: %w", err)
-	}
-	defer from.Close()
-	db, folder, err := openStores(ctx, to)
-	if err != nil {
-		return backup.Summary{}, err
-	}
-	sum, err := backup.Restore(ctx, bufio.NewReaderSize(from, 1<<20), passphrase,
-		backup.Target{DB: db, Files: folder, KeyFile: to.DataKeyFile})
-	return sum, errors.Join(err, folder.Close(), db.Close())
-}
-
 func openStores(ctx context.Context, settings config.Settings) (*store.DB, files.Storage, error) {
 	db, err := openDatabase(ctx, settings)
 	if err != nil {
@@ -115,37 +102,6 @@ func openStores(ctx context.Context, settings config.Settings) (*store.DB, files
 	return db, folder, nil
 }
 
-type restoreCommand struct {
-	From string `arg:"" help:"Backup to restore." type:"existingfile"`
-}
-
-// Help shows an example.
-func (restoreCommand) Help() string {
-	return "Restores into the database, the folder and the key file that the settings name. The database must be new; a " +
-		"backup of one engine restores into the other. The passphrase comes on standard input.\n\nExample:\n  " +
-		"GONGDI_DATABASE=sqlite:new/gongdi.db gongdi restore gongdi-2026-11-24.age < passphrase.txt"
-}
-
-// Run restores a backup.
-func (c restoreCommand) Run(s *environment) error {
-	settings, passphrase, err := s.settingsAndPassphrase(config.ReadWithoutKey)
-	if err != nil {
-		return err
-	}
-	if err := refuseUnderServer(s, settings); err != nil {
-		return err
-	}
-	sum, err := restoreBackup(s, c.From, passphrase, settings)
-	if errors.Is(err, store.ErrNotEmpty) || errors.Is(err, vault.ErrOther) {
-		return fmt.Errorf("%w\nif a server was started here already, stop it and move its database, %s and its "+
-			"uploads away", err, settings.DataKeyFile)
-	}
-	if err != nil {
-		return err
-	}
-	return holdRestoredVotes(s, settings, sum.At, printSummary(s.out, "恢复完成，逐表核对无误，数据的时点：", sum))
-}
-
 func printSummary(out io.Writer, what string, sum backup.Summary) *printer {
 	var rows int64
 	for _, t := range sum.Tables {
@@ -156,6 +112,9 @@ func printSummary(out io.Writer, what string, sum backup.Summary) *printer {
 	p.printLine("此前已确认的记录都在其中。数据 %d 行、%d 张表，文件 %d 个", rows, len(sum.Tables), sum.Files)
 	for _, id := range sum.Missing {
 		p.printLine("文件 %s 在数据库中有记载，但不在文件夹里", id)
+	}
+	for _, id := range sum.Damaged {
+		p.printLine("文件 %s 已损坏，不在这份备份里；较早的备份里可能有完好的一份", id)
 	}
 	return p
 }

@@ -57,8 +57,8 @@ func upgradeVotesIfKeyed(s *environment, settings config.Settings, db *store.DB)
 	return err
 }
 
-// holdRestoredVotes records a restore in the audit log, puts every unsealed vote on hold and lists them.
-func holdRestoredVotes(s *environment, settings config.Settings, backedUpAt time.Time, out *printer) (err error) {
+// holdRestoredVotes finishes a restore and lists the votes that are on hold.
+func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (err error) {
 	keys, err := vault.Open(settings.DataKeyFile, false)
 	if err != nil {
 		return err
@@ -72,30 +72,46 @@ func holdRestoredVotes(s *environment, settings config.Settings, backedUpAt time
 	if err != nil {
 		return err
 	}
-	held, err := votes.HoldRestored(s, backedUpAt)
+	held, err := finishRestore(s, votes, settings)
 	if err != nil {
-		return fmt.Errorf("the votes are not on hold; empty the database and restore again: %w", err)
+		return fmt.Errorf("the data is restored; the next start puts its votes on hold: %w", err)
 	}
-	county, _, err := config.Division(settings.County, 6)
-	if err != nil {
-		return err
-	}
-	// A county that was named in the browser is in the database only.
-	if err := db.Read(s).Raw("SELECT COALESCE(MIN(code), ?) FROM areas", county).Scan(&county).Error; err != nil {
-		return fmt.Errorf("read the county: %w", err)
-	}
-	reason := fmt.Sprintf("从 %s 的备份恢复，%d 项表决暂缓封存", shanghaiMinute(backedUpAt), len(held))
-	err = store.Tx(s, db, func(tx *gorm.DB) error {
-		return votes.Audit.Record(s, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
-			Verb: "restore", ObjectType: "backup", AreaCode: county, Reason: reason})
-	})
 	if len(held) > 0 {
 		out.printLine("以下 %d 项表决暂缓封存，备份之后的投票可能缺失；请街道在后台选择继续、延长或封存：", len(held))
 	}
 	for _, m := range held {
 		out.printLine("  %s  %s（%s），%s 截止", m.ID, m.Title, m.ScopeLabel, shanghaiMinute(m.ClosesAt))
 	}
-	return errors.Join(err, out.err)
+	return out.err
+}
+
+// finishRestore puts every unsealed vote on hold and writes the audit line, if a restore has left its mark.
+// The mark commits with the restored rows and nothing serves before this has run, so no kill loses a hold.
+func finishRestore(ctx context.Context, votes *voting.Service, settings config.Settings) ([]*model.Motion, error) {
+	backedUpAt, err := store.ReadRestoreMark(ctx, votes.DB)
+	if err != nil || backedUpAt.IsZero() {
+		return nil, err
+	}
+	held, err := votes.HoldRestored(ctx, backedUpAt)
+	if err != nil {
+		return nil, err
+	}
+	county, _, err := config.Division(settings.County, 6)
+	if err != nil {
+		return nil, err
+	}
+	// A county that was named in the browser is in the database only.
+	if err := votes.DB.Read(ctx).Raw("SELECT COALESCE(MIN(code), ?) FROM areas", county).Scan(&county).Error; err != nil {
+		return nil, fmt.Errorf("read the county: %w", err)
+	}
+	reason := fmt.Sprintf("从 %s 的备份恢复，%d 项表决暂缓封存", shanghaiMinute(backedUpAt), len(held))
+	return held, store.Tx(ctx, votes.DB, func(tx *gorm.DB) error {
+		if isFirst, err := store.ClearRestoreMark(tx); err != nil || !isFirst {
+			return err
+		}
+		return votes.Audit.Record(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
+			Verb: "restore", ObjectType: "backup", AreaCode: county, Reason: reason})
+	})
 }
 
 func shanghaiMinute(t time.Time) string { return t.In(quantity.Shanghai).Format("2006-01-02 15:04") }

@@ -65,11 +65,11 @@ func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*m
 	})
 }
 
-// hadHold reports whether a hold adds nothing: replicas find the same outage, and a vote
+// hadHold reports whether a hold adds nothing: replicas find the same outage or restore, and a vote
 // that is on hold needs no second one for what its seal would find anyway.
 func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
-	if hold.Reason != model.HoldOutage {
-		return hold.Reason == model.HoldEvidenceBroken && m.HoldReason != "", nil
+	if hold.Reason == model.HoldEvidenceBroken {
+		return m.HoldReason != "", nil
 	}
 	history, err := motion.ReadHistory(tx, m.ID)
 	for _, e := range history.Events {
@@ -225,4 +225,18 @@ func (s *Service) HoldRestored(ctx context.Context, backedUpAt time.Time) ([]*mo
 		held = append(held, m)
 	}
 	return held, s.storeHeartbeat(ctx, hold.Until) // the time since the backup is no outage besides
+}
+
+// CountHolds returns how many votes are on hold, by reason.
+func CountHolds(db *gorm.DB) (map[model.HoldReason]int, error) {
+	var reasons []model.HoldReason
+	err := db.Raw("SELECT hold_reason FROM motions WHERE hold_reason > '' AND stage = 'published'").Scan(&reasons).Error
+	if err != nil {
+		return nil, fmt.Errorf("count the votes on hold: %w", err)
+	}
+	counts := map[model.HoldReason]int{}
+	for _, reason := range reasons {
+		counts[reason]++
+	}
+	return counts, nil
 }
