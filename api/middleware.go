@@ -32,6 +32,9 @@ var (
 	refusedForNow = promauto.NewCounterVec(prometheus.CounterOpts{
 		Name: "gongdi_refused_for_now_total", Help: "Answers 429 and 503 by their code: busy, rate_limited, storage_low, …",
 	}, []string{"code"})
+	alarms = promauto.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gongdi_alarm", Help: "1 while the cause of an alarm lasts, else 0.",
+	}, []string{"cause"})
 	freeStorage = promauto.NewGauge(prometheus.GaugeOpts{
 		Name: "gongdi_storage_free_bytes", Help: "Room left on the disk that is the fullest of those written to.",
 	})
@@ -39,6 +42,15 @@ var (
 
 // NoteFreeStorage shows in the metrics how many bytes can still be written.
 func NoteFreeStorage(free uint64) { freeStorage.Set(float64(free)) }
+
+// NoteAlarm shows in the metrics whether the cause of an alarm lasts.
+func NoteAlarm(cause string, active bool) {
+	var value float64
+	if active {
+		value = 1
+	}
+	alarms.WithLabelValues(cause).Set(value)
+}
 
 // traceRequest names the request, logs its route and outcome, and counts it. It never
 // logs a path's words, a query, a header or a body.

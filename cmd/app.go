@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -80,11 +81,28 @@ func (h *app) open(ctx context.Context, migrate bool) (err error) {
 	if err != nil {
 		return fmt.Errorf("GONGDI_FILES: %w", err)
 	}
+	return h.startServices(ctx)
+}
+
+// startServices makes the services, and completes a database that is new or was just restored.
+func (h *app) startServices(ctx context.Context) error {
+	wasInUse, err := backup.IsInUse(ctx, h.db)
+	if err != nil {
+		return err
+	}
 	effective, err := h.readEffective(ctx)
 	if err != nil {
 		return err
 	}
 	if err := h.newServices(ctx, effective); err != nil {
+		return err
+	}
+	if !wasInUse {
+		if err := h.System.Backups.StartIncremental(ctx); err != nil {
+			return err
+		}
+	}
+	if _, err := finishRestore(ctx, h.Voting, effective); err != nil {
 		return err
 	}
 	if err := h.seedAreas(ctx, effective); err != nil {
@@ -134,6 +152,7 @@ func (h *app) newServices(ctx context.Context, effective config.Settings) error 
 	}
 	made.AddSystem(o, system.Host{StartedAt: h.startedAt, CheckWechat: checkWechat, Reload: h.requestReload,
 		AccessLog: h.accessLog})
+	made.System.WechatRefusal = func() int64 { return cmp.Or(platform.LastRefusal(), official.LastRefusal()) }
 	h.Server, h.effective = made, effective
 	return nil
 }

@@ -31,10 +31,11 @@ const (
 	ReadAudit      Right = "audit.read"
 	UploadFiles    Right = "files.upload"
 	ManageAccounts Right = "accounts.manage"
-	ManageAreas    Right = "areas.manage"  // add and rename streets and communities
-	ManageCounty   Right = "county.manage" // policy, eligible years, ranks
-	ReadSystem     Right = "system.read"   // status and backups
-	ManageSystem   Right = "system.manage" // backups and WeChat
+	ManageAreas    Right = "areas.manage"        // add and rename streets and communities
+	ManageCounty   Right = "county.manage"       // policy, eligible years, ranks
+	ReadSystem     Right = "system.read"         // status and backups
+	ManageSystem   Right = "system.manage"       // backups and WeChat
+	ReadBackupGap  Right = "backup_warning.read" // that there is no recent backup, and no more
 	ReadCalendar   Right = "calendar.read"
 	TendMessages   Right = "messages.tend"
 	WriteNotices   Right = "notices.write"
@@ -124,6 +125,7 @@ var rights = map[Right][]Role{
 	ManageAreas:    {RoleAdmin},
 	ManageCounty:   {RoleAdmin},
 	ReadSystem:     {RoleAdmin, RoleStreet},
+	ReadBackupGap:  {RoleAdmin, RoleStreet},
 	ManageSystem:   {RoleAdmin},
 	ReadCalendar:   Roles,
 	EditCalendar:   {RoleStreet, RoleAdmin},

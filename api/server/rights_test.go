@@ -133,6 +133,8 @@ var who = map[string]string{
 	"POST /api/v1/public/setup/check":                                                 "anyone",
 	"GET /api/v1/staff/system/status":                                                 "street admin",
 	"GET /api/v1/staff/system/backups":                                                "street admin",
+	"GET /api/v1/staff/system/backup-warning":                                         "street admin",
+	"POST /api/v1/staff/system/robot-test":                                            "admin",
 	"POST /api/v1/staff/system/backups":                                               "admin",
 	"POST /api/v1/staff/system/backup-folder":                                         "admin",
 	"PUT /api/v1/staff/system/backup-settings":                                        "admin",

@@ -341,6 +341,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	defer beside.Wait()
 	beside.Go(func() { s.Messages.Work(ctx) })
 	beside.Go(func() { s.Jobs.Work(ctx) })
+	beside.Go(func() { s.watchSystem(ctx) })
 	beside.Go(func() { s.checkpointAudit(ctx) })
 	beside.Go(func() { // whoever changes the key waits twice this long
 		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})

@@ -5,6 +5,9 @@ import (
 	"runtime/debug"
 	"time"
 
+	"gongdi/api"
+	"gongdi/internal/files"
+	"gongdi/internal/robot"
 	"gongdi/model"
 	"gongdi/service/backup"
 	"gongdi/service/settings"
@@ -34,15 +37,17 @@ func Build() string {
 // It is called before the first request.
 func (s *Server) AddSystem(o Options, host system.Host) {
 	s.API.SetAccessLog(host.AccessLog)
+	access, secret := o.Settings.BackupCopyKeys()
 	s.System = &system.Service{
 		Host: host, DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Messages: s.Messages,
 		Calendar: s.Calendar, Settings: o.Settings, Version: Build(), Now: o.Now,
 		StaffNetworks: o.Settings.StaffNetworks, TrustsProxy: len(o.Settings.TrustedProxies) > 0,
-		County: s.County,
+		County: s.County, Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret},
 		Backups: &backup.Service{
 			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now},
 			Vault:  o.Vault, Audit: s.Audit, Folder: o.Settings.BackupFolder(),
 			FolderFixed: o.Settings.IsFixed(settings.BackupFolder),
+			Copy:        o.Settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
 		},
 	}
 }
@@ -50,6 +55,18 @@ func (s *Server) AddSystem(o Options, host system.Host) {
 // RunBackups makes the backups that fall due, until ctx ends. Every replica may do it.
 func (s *Server) RunBackups(ctx context.Context) {
 	runEvery(ctx, 3*time.Second, jobsByName{"back up": s.System.Backups.RunDue})
+}
+
+// watchSystem raises alarms and shows their causes in the metrics, until ctx ends.
+func (s *Server) watchSystem(ctx context.Context) {
+	watch := s.System.NewWatch()
+	runEvery(ctx, 30*time.Second, jobsByName{"raise alarms": func(ctx context.Context) error {
+		active, err := watch.RaiseAlarms(ctx)
+		for _, cause := range system.Causes {
+			api.NoteAlarm(string(cause), active[cause] != "")
+		}
+		return err
+	}})
 }
 
 func systemWords() map[string]WordList {
@@ -69,7 +86,8 @@ func systemWords() map[string]WordList {
 			{"version", "软件版本"}, {"backup", "数据备份"}, {"storage", "存储空间"}, {"wechat", "微信连接"},
 			{"templates", "消息模板"}, {"messages", "未送达消息"}, {"holidays", "节假日安排"},
 			{"site", "主办单位"}, {"networks", "办公网络"}, {"access_log", "访问日志"},
-			{"areas", "辖区设置"},
+			{"areas", "辖区设置"}, {"backup_copy", "备份副本"}, {"certificate", "HTTPS 证书"}, {"holds", "表决封存"},
+			{"alarms", "告警通知"},
 		}),
 	}
 }

@@ -54,6 +54,7 @@ func (c *Client) callWithRetry(ctx context.Context, api, token string, call send
 	for tries := 0; ; tries++ {
 		err := scrubError(api, call(ctx))
 		if codeOf(err) != busy || tries == retries {
+			c.noteOutcome(api, err)
 			return err
 		}
 		if cut := waitPause(ctx, pause); cut != nil {

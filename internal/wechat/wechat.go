@@ -7,6 +7,7 @@ package wechat
 import (
 	"context"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/silenceper/wechat/v2/miniprogram/auth"
@@ -41,14 +42,15 @@ type Session struct {
 // Client calls the platform for one mini-program or official account. It may be used by many
 // goroutines; make one with New.
 type Client struct {
-	route   *route
-	auth    *auth.Auth
-	oauth   *oauth.Oauth
-	tokens  *tokens
-	ready   bool
-	timeout time.Duration
-	pause   time.Duration
-	log     *slog.Logger
+	route    *route
+	auth     *auth.Auth
+	oauth    *oauth.Oauth
+	tokens   *tokens
+	ready    bool
+	timeout  time.Duration
+	pause    time.Duration
+	log      *slog.Logger
+	refusals sync.Map // accountRefusal by endpoint
 }
 
 // Login turns the code of wx.login into the person it stands for. A code works

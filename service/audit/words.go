@@ -3,8 +3,9 @@ package audit
 // Subjects are what the log speaks of: the first part of an action, up to its dot.
 var Subjects = map[string]string{
 	"county": "县级设置", "routing": "派单设置",
-	"system":   "系统",
-	"accounts": "账号", "areas": "辖区", "assessments": "考核", "audit": "操作记录", "bindings": "核对身份", "calendar": "节假日",
+	"system":         "系统",
+	"backup_warning": "备份提醒",
+	"accounts":       "账号", "areas": "辖区", "assessments": "考核", "audit": "操作记录", "bindings": "核对身份", "calendar": "节假日",
 	"candidates": "改造条件", "complaints": "投诉", "content": "审核留言", "decisions": "议定事项", "departments": "部门",
 	"doors": "走访", "dossier": "一小区一档", "estates": "摸底排查", "evidence": "核验材料", "exports": "导出", "files": "文件",
 	"funds": "出资", "grid": "网格员", "lifts": "加装电梯", "management": "小区管理", "messages": "消息", "motions": "表决",
@@ -21,6 +22,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"accept": "登记验收", "add": "新增", "announce": "公布进度", "answer_objection": "答复异议", "answer_report": "答复名册异议",
 	"answer_request": "答复申请", "apply": "存入", "approve_representation": "认可代表", "assign": "分配", "bar": "禁止代理",
 	"back_up": "备份", "request_backup": "请求备份", "set_backup_folder": "设置备份目录",
+	"set_backup_mode": "设置备份方式", "test_robot": "测试群机器人",
 	"set_site":              "设置主办单位和备案号",
 	"set_backup_passphrase": "设置备份口令", "set_wechat": "设置微信接入", "initialize": "初始化",
 	"amend_body": "补录自治组织资料", "change_member": "变更组织成员", "seat_newcomers": "登记补选结果",

@@ -10,21 +10,19 @@ import (
 	"gongdi/model"
 )
 
-// deskAccounts are the accounts that may log in and act for departments in an
-// area, the street for what is its own; each with the resident whose WeChat it
-// is linked to.
-const deskAccounts = `SELECT a.id AS staff_id, COALESCE((SELECT MIN(w.resident_id) FROM staff_wechat l
+// activeAccounts may log in; each comes with the resident whose WeChat it is linked to.
+const activeAccounts = `SELECT a.id AS staff_id, COALESCE((SELECT MIN(w.resident_id) FROM staff_wechat l
 JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
 WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
-FROM staff a WHERE a.disabled_at IS NULL AND SUBSTR(@area, 1, LENGTH(a.area_code)) = a.area_code
+FROM staff a WHERE a.disabled_at IS NULL AND `
+
+// deskAccounts act for departments in an area, the street for what is its own.
+const deskAccounts = activeAccounts + `SUBSTR(@area, 1, LENGTH(a.area_code)) = a.area_code
 AND (a.role = 'department' AND a.department IN @departments OR a.role = 'street' AND @street IN @departments)
 ORDER BY a.id`
 
 // communityAccounts are those of one community.
-const communityAccounts = `SELECT a.id AS staff_id, COALESCE((SELECT MIN(w.resident_id) FROM staff_wechat l
-JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
-WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
-FROM staff a WHERE a.disabled_at IS NULL AND a.role = 'community' AND a.area_code = @area ORDER BY a.id`
+const communityAccounts = activeAccounts + `a.role = 'community' AND a.area_code = @area ORDER BY a.id`
 
 // NotifyDesks puts a notification into the inbox of every account of some departments that
 // reaches an area, the street's by its own code, inside the transaction of the
@@ -41,6 +39,17 @@ func NotifyDesks(tx *gorm.DB, departments []string, area string, notification No
 // NotifyCommunity puts a notification into the inbox of every account of a community.
 func NotifyCommunity(tx *gorm.DB, area string, notification Notification, at time.Time) error {
 	return notifyAccounts(tx, communityAccounts, map[string]any{"area": area}, notification, at)
+}
+
+// administrators look after the installation. Of several streets those are the county's, if it has any.
+const administrators = activeAccounts + `a.role = @role AND (LENGTH(a.area_code) = 6
+OR NOT EXISTS (SELECT 1 FROM areas WHERE LENGTH(parent) = 6 AND added_later = 1)
+OR NOT EXISTS (SELECT 1 FROM staff c WHERE c.role = @role AND c.disabled_at IS NULL AND LENGTH(c.area_code) = 6))
+ORDER BY a.id`
+
+// NotifyAdministrators puts a notification into the inbox of those who look after the installation.
+func NotifyAdministrators(tx *gorm.DB, notification Notification, at time.Time) error {
+	return notifyAccounts(tx, administrators, map[string]any{"role": model.RoleAdmin}, notification, at)
 }
 
 func notifyAccounts(tx *gorm.DB, query string, args map[string]any, notification Notification, at time.Time) error {

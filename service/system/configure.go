@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -26,8 +27,9 @@ var ErrWechatRefused = fault.New(fault.Invalid, "wechat_check_failed",
 
 // BackupChoice is where backups go and what opens them.
 type BackupChoice struct {
-	Folder     string `json:"folder" minLength:"1" maxLength:"500"`
-	Passphrase string `json:"passphrase,omitempty" maxLength:"200" doc:"at least 12 characters; never stored"`
+	Folder      string `json:"folder" minLength:"1" maxLength:"500"`
+	Passphrase  string `json:"passphrase,omitempty" maxLength:"200" doc:"at least 12 characters; never stored"`
+	Incremental *bool  `json:"incremental,omitempty" doc:"store each upload once, beside the nightly files; unchanged unless given"`
 }
 
 // WechatChoice is the mini-program's registration.
@@ -73,6 +75,9 @@ func (s *Service) backupSettings(ctx context.Context, at string, c BackupChoice,
 			return nil, err
 		}
 	}
+	if c.Incremental != nil {
+		values[backup.IncrementalSetting] = strconv.FormatBool(*c.Incremental)
+	}
 	if !s.Backups.FolderFixed {
 		values[settings.BackupFolder] = folder.Path
 	}
@@ -91,6 +96,9 @@ func (s *Service) SetBackups(ctx context.Context, caller model.Caller, c BackupC
 		return err
 	}
 	verb := "set_backup_folder"
+	if c.Incremental != nil && *c.Incremental != status.Incremental {
+		verb = "set_backup_mode"
+	}
 	if c.Passphrase != "" {
 		verb = "set_backup_passphrase"
 	}

@@ -163,7 +163,7 @@ func (s *Service) checkNetworks(context.Context) (Check, error) {
 	switch {
 	case len(s.StaffNetworks) == 0:
 		return Check{Level: model.CheckUnset, Summary: "工作人员可从任何网络登录", Detail: askInstaller}, nil
-	case !s.TrustsProxy:
+	case !s.TrustsProxy && s.Certificate == nil:
 		return Check{Level: model.CheckWarning, Summary: "未指定可信代理：经反向代理的访问，都按代理的地址判断", Detail: askInstaller}, nil
 	}
 	return Check{Level: model.CheckOK, Summary: "仅限 " + strings.Join(s.StaffNetworks, "、"),

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"time"
 
@@ -12,8 +13,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/backup"
 	"gongdi/service/settings"
+	"gongdi/service/voting"
 )
 
 // Check is one line of the status page, in Chinese.
@@ -22,27 +23,51 @@ type Check struct {
 	Level   model.CheckLevel `json:"level" enum:"@check_level"`
 	Summary string           `json:"summary"`
 	Detail  string           `json:"detail"`
+
+	alarms map[Cause]string // they leave the system, so they hold nothing that a person wrote
 }
 
-// fullPercent is the share of a disk above which it is a warning.
-const fullPercent = 85
+func (c *Check) addWarning(text string) {
+	if c.Level == model.CheckWarning {
+		text = c.Summary + "；" + text
+	}
+	c.Level, c.Summary = model.CheckWarning, text
+}
+
+// addAlarm adds a warning for which the administrator is called.
+func (c *Check) addAlarm(cause Cause, text string) {
+	if c.alarms == nil {
+		c.alarms = map[Cause]string{}
+	}
+	c.alarms[cause] = text
+	c.addWarning(text)
+}
 
 // ReadStatus checks what an administrator has to look after. A check that fails is a warning.
-func (s *Service) ReadStatus(ctx context.Context) []Check {
-	var checks []Check
+func (s *Service) ReadStatus(ctx context.Context) []Check { return s.runChecks(ctx, false) }
+
+func (s *Service) runChecks(ctx context.Context, onlyAlarms bool) (checks []Check) {
 	for _, c := range []struct {
-		item  string
-		check func(context.Context) (Check, error)
+		item     string
+		check    func(context.Context) (Check, error)
+		mayAlarm bool
 	}{
-		{"version", s.checkVersion}, {"backup", s.checkBackup}, {"storage", s.checkStorage}, {"wechat", s.checkWechat},
-		{"templates", s.checkTemplates}, {"messages", s.checkMessages}, {"holidays", s.checkHolidays},
-		{"site", s.checkSite}, {"networks", s.checkNetworks}, {"access_log", s.checkAccessLog},
-		{"areas", s.checkAreas},
+		{"version", s.checkVersion, false}, {"backup", s.checkBackup, true}, {"storage", s.checkStorage, true},
+		{"wechat", s.checkWechat, true}, {"templates", s.checkTemplates, false}, {"messages", s.checkMessages, false},
+		{"holidays", s.checkHolidays, false}, {"site", s.checkSite, false}, {"networks", s.checkNetworks, false},
+		{"access_log", s.checkAccessLog, false}, {"areas", s.checkAreas, false}, {"backup_copy", s.checkCopy, true},
+		{"certificate", s.checkCertificate, true}, {"holds", s.checkHolds, true}, {"alarms", s.checkRobot, false},
 	} {
+		if onlyAlarms && !c.mayAlarm {
+			continue
+		}
 		result, err := c.check(ctx)
-		if err != nil {
+		if err != nil && ctx.Err() == nil {
 			slog.ErrorContext(ctx, "a check of the status failed", "item", c.item, "error", err)
-			result = Check{Level: model.CheckWarning, Summary: "无法检测，原因见服务器日志"}
+		}
+		if err != nil {
+			result = Check{Level: model.CheckWarning, Summary: "无法检测，原因见服务器日志",
+				alarms: map[Cause]string{CheckFailed: "系统自检无法完成，数据库或磁盘可能出现故障，原因见服务器日志"}}
 		}
 		result.Item = c.item
 		checks = append(checks, result)
@@ -72,37 +97,6 @@ func (s *Service) checkVersion(context.Context) (Check, error) {
 	return c, nil
 }
 
-func (s *Service) checkBackup(ctx context.Context) (Check, error) {
-	st, err := s.Backups.ReadStatus(ctx)
-	if err != nil || st.Folder == "" {
-		return Check{Level: model.CheckUnset, Summary: backup.ErrSwitchedOff.Detail}, err
-	}
-	c := Check{Level: model.CheckWarning, Summary: st.Warning, Detail: "尚无校验通过的备份"}
-	if st.Verified.Number > 0 {
-		c.Detail = fmt.Sprintf("最近一次校验通过：%s，%s", formatInstant(st.Verified.StartedAt),
-			formatBytes(uint64(st.Verified.Size))) //nolint:gosec // a file's size
-	}
-	if st.Warning != "" {
-		return c, nil
-	}
-	if !st.HasPassphrase {
-		c.Summary = backup.ErrNoPassphrase.Detail
-		return c, nil
-	}
-	folder, err := s.Backups.MeasureFolder(st.Folder)
-	switch {
-	case errors.Is(err, backup.ErrFolder):
-		c.Summary, err = backup.ErrFolder.Detail, nil
-	case len(st.Recent) > 0 && st.Recent[0].Problem != "":
-		c.Summary = "最近一次备份：" + backup.DescribeProblem(st.Recent[0])
-	case folder.Shared:
-		c.Summary = "备份与数据在同一磁盘，磁盘损坏时会一起丢失，请改用另一块磁盘"
-	default:
-		c.Level, c.Summary = model.CheckOK, "每日 02:00 自动备份，备份磁盘剩余 "+formatBytes(folder.Free)
-	}
-	return c, err
-}
-
 func (s *Service) checkStorage(ctx context.Context) (Check, error) {
 	database, uploads, err := s.Backups.Sizes(ctx)
 	if err != nil {
@@ -117,8 +111,8 @@ func (s *Service) checkStorage(ctx context.Context) (Check, error) {
 		}
 		used := disk.Total - disk.Free
 		c.Summary = fmt.Sprintf("已用 %s，共 %s", formatBytes(used), formatBytes(disk.Total))
-		if used > disk.Total/100*fullPercent || disk.Free < files.Reserve {
-			c.Level, c.Summary = model.CheckWarning, "磁盘将满："+c.Summary
+		if disk.IsNearlyFull() || disk.Free < files.Reserve {
+			c.addAlarm(DataDisk, "数据磁盘将满："+c.Summary)
 			break
 		}
 	}
@@ -130,6 +124,11 @@ func (s *Service) checkWechat(ctx context.Context) (Check, error) {
 	defer cancel()
 	var names, ids []string
 	var problem string
+	if s.WechatRefusal != nil {
+		if code := s.WechatRefusal(); code != 0 {
+			problem = fmt.Sprintf("微信拒绝了本系统的请求（错误码 %d），请在微信后台核对密钥、IP 白名单、接口权限和额度", code)
+		}
+	}
 	for _, account := range []struct{ name, id, secret, refused string }{
 		{"公众号", settings.WebAppID, settings.WebSecret, errOfficialRefused.Detail},
 		{"小程序", settings.WechatAppID, settings.WechatSecret, ErrWechatRefused.Detail},
@@ -151,7 +150,9 @@ func (s *Service) checkWechat(ctx context.Context) (Check, error) {
 	case len(names) == 0:
 		return Check{Level: model.CheckUnset, Summary: "未接入公众号或小程序", Detail: "居民不能通过手机投票，也不会收到微信消息"}, nil
 	case problem != "":
-		return Check{Level: model.CheckWarning, Summary: problem, Detail: strings.Join(ids, "，")}, nil
+		c := Check{Detail: strings.Join(ids, "，")}
+		c.addAlarm(WechatRefusal, problem)
+		return c, nil
 	}
 	return Check{Level: model.CheckOK, Summary: strings.Join(names, "、") + "已连接", Detail: strings.Join(ids, "，")}, nil
 }
@@ -206,4 +207,38 @@ func (s *Service) checkAreas(ctx context.Context) (Check, error) {
 			Detail: "修改配置文件不会增加街道或更名，请在“辖区”页面办理，并请安装人员将配置改为一致"}
 	}
 	return c, errors.Join(err, compareErr)
+}
+
+// certificateNotice is how long before its end a certificate is an alarm.
+const certificateNotice = 21 * 24 * time.Hour
+
+func (s *Service) checkCertificate(context.Context) (Check, error) {
+	if s.Certificate == nil {
+		return Check{Level: model.CheckUnset, Summary: "本系统未直接提供 HTTPS", Detail: "反向代理上的证书不在检测之内"}, nil
+	}
+	end, refused := s.Certificate()
+	c := Check{Level: model.CheckOK, Summary: "有效期至 " + formatInstant(end), Detail: "替换证书文件后自动生效，无须重启"}
+	if left := end.Sub(s.Now()); left < 0 {
+		c.addAlarm(CertificateExpiry, "HTTPS 证书已于 "+formatInstant(end)+" 到期，居民无法访问，请立即更换")
+	} else if left <= certificateNotice {
+		c.addAlarm(CertificateExpiry, "HTTPS 证书将于 "+formatInstant(end)+" 到期，请及时更换")
+	}
+	if refused != nil {
+		c.addAlarm(CertificateRefused, "新的证书文件无法使用，仍在使用原证书，请在重启服务前更正，原因见服务器日志")
+	}
+	return c, nil
+}
+
+func (s *Service) checkHolds(ctx context.Context) (Check, error) {
+	counts, err := voting.CountHolds(s.DB.Read(ctx))
+	var parts []string
+	for reason, n := range counts {
+		parts = append(parts, fmt.Sprintf("%s %d 项", voting.HoldWords[reason], n))
+	}
+	slices.Sort(parts)
+	c := Check{Level: model.CheckOK, Summary: "没有暂缓封存的表决"}
+	if len(parts) > 0 {
+		c.addAlarm(VoteHeld, "有表决暂缓封存（"+strings.Join(parts, "，")+"），请通知街道在“今日待办”中处理")
+	}
+	return c, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/internal/accesslog"
 	"gongdi/internal/fault"
+	"gongdi/internal/robot"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/service/audit"
@@ -32,6 +33,8 @@ type Host struct {
 	StartedAt time.Time
 	// CheckWechat tries an AppID and a secret with WeChat.
 	CheckWechat func(ctx context.Context, appID, secret string) error
+	// WechatRefusal returns the errcode with which WeChat has lately refused the account; zero for none.
+	WechatRefusal func() int64
 	// Reload puts the stored settings into effect.
 	Reload func(ctx context.Context)
 	// AccessLog is nil where it is switched off.
@@ -58,6 +61,7 @@ type Service struct {
 
 	StaffNetworks []string
 	TrustsProxy   bool
+	Robot         robot.Robot // its webhook is empty where there is none
 }
 
 func (s *Service) reload(ctx context.Context) {

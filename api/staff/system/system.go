@@ -31,6 +31,10 @@ func Register(a *api.API, s *api.Services) {
 		model.ManageSystem)), h.requestBackup)
 	api.Handle(a, staff.PostRoute("/system/backup-folder", tag, "try a folder for backups", model.ManageSystem),
 		h.checkFolder)
+	api.Handle(a, staff.GetRoute("/system/backup-warning", tag, "why there is no recent backup", model.ReadBackupGap),
+		h.showBackupWarning)
+	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/robot-test", tag,
+		"send a test message to the group robot", model.ManageSystem)), h.testRobot)
 	api.Handle(a, put("/system/backup-settings", "set the backups' folder and passphrase"), h.setBackups)
 	api.Handle(a, put("/system/wechat", "set the mini-program's registration"), h.setWechat)
 	api.Handle(a, put("/system/official-account", "set the official account"), h.setOfficialAccount)
@@ -70,6 +74,7 @@ type backupsBody struct {
 	Folder        string `json:"folder" doc:"empty where backups are switched off"`
 	FolderFixed   bool   `json:"folder_fixed" doc:"the environment sets it"`
 	HasPassphrase bool   `json:"has_passphrase"`
+	Incremental   bool   `json:"incremental" doc:"each upload is stored once, beside the nightly files"`
 	Office        string `json:"office" doc:"for the recovery sheet"`
 }
 
@@ -85,8 +90,21 @@ func (h *handlers) listBackups(ctx context.Context, _ *struct{}) (*api.Body[back
 				Size: b.Size, Problem: backup.DescribeProblem(b)}
 		}),
 		Warning: st.Warning, Folder: st.Folder, FolderFixed: h.System.Backups.FolderFixed,
-		HasPassphrase: st.HasPassphrase, Office: division.Operator(),
+		HasPassphrase: st.HasPassphrase, Office: division.Operator(), Incremental: st.Incremental,
 	}), err
+}
+
+type backupWarningBody struct {
+	Warning string `json:"warning" doc:"empty while there is a verified backup of the last 26 hours"`
+}
+
+func (h *handlers) showBackupWarning(ctx context.Context, _ *struct{}) (*api.Body[backupWarningBody], error) {
+	st, err := h.System.Backups.ReadStatus(ctx)
+	return api.Answer(backupWarningBody{Warning: st.Warning}), err
+}
+
+func (h *handlers) testRobot(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.System.TestRobot(ctx, api.Caller(ctx))
 }
 
 func (h *handlers) requestBackup(ctx context.Context, _ *struct{}) (*api.Nothing, error) {

@@ -1,0 +1,106 @@
+package system
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/audit"
+)
+
+// ErrNoRobot refuses a test where no robot is set.
+var ErrNoRobot = fault.New(fault.Conflict, "robot_unset", "未配置群机器人，"+askInstaller)
+
+// robotRetry outlasts the ten minutes for which DingTalk blocks a robot that sent too much.
+const robotRetry = 11 * time.Minute
+
+// formatForRobot always has 共缔 in it, which serves as DingTalk's keyword.
+func formatForRobot(office string, a alarm) string {
+	return fmt.Sprintf("【共缔】%s\n%s\n%s，详见工作台“系统状态”。", office, a.Text, formatInstant(a.RaisedAt))
+}
+
+// sendPending gives the robot the alarms of the last day that it has not accepted yet.
+func (w *Watch) sendPending(ctx context.Context) error {
+	if w.Robot.Webhook == "" {
+		return nil
+	}
+	var pending []alarm
+	now := store.Millisecond(w.Now())
+	err := w.DB.Read(ctx).Raw("SELECT * FROM alarms WHERE robot_after <= ? AND raised_at > ? ORDER BY raised_at, cause",
+		now, now.Add(-alarmEvery)).Scan(&pending).Error
+	for _, a := range pending {
+		err = errors.Join(err, w.sendAlarm(ctx, a, now))
+	}
+	return err
+}
+
+func (w *Watch) sendAlarm(ctx context.Context, a alarm, now time.Time) error {
+	var won bool
+	err := store.Tx(ctx, w.DB, func(tx *gorm.DB) error {
+		taken := tx.Exec("UPDATE alarms SET robot_after = ? WHERE cause = ? AND robot_after <= ?", now.Add(robotRetry),
+			a.Cause, now)
+		won = taken.RowsAffected == 1
+		return taken.Error
+	})
+	if err != nil || !won {
+		return err
+	}
+	failure := w.Robot.Send(context.WithoutCancel(ctx), formatForRobot(w.office, a)) // a stop sends nothing twice
+	noting, cancel := audit.WithoutCancel(ctx)
+	defer cancel()
+	return errors.Join(failure, store.Tx(noting, w.DB, func(tx *gorm.DB) error {
+		if failure != nil {
+			return tx.Exec("UPDATE alarms SET robot_problem = ? WHERE cause = ?", failure.Error(), a.Cause).Error
+		}
+		if err := tx.Exec("UPDATE alarms SET robot_after = NULL WHERE cause = ?", a.Cause).Error; err != nil {
+			return err
+		}
+		return clearRobotProblem(tx)
+	}))
+}
+
+func clearRobotProblem(tx *gorm.DB) error {
+	return tx.Exec("UPDATE alarms SET robot_problem = '' WHERE robot_problem <> ''").Error
+}
+
+// TestRobot sends the group a test message, and says why that fails.
+func (s *Service) TestRobot(ctx context.Context, caller model.Caller) error {
+	if s.Robot.Webhook == "" {
+		return ErrNoRobot
+	}
+	division, _, err := s.County.Show(ctx)
+	if err != nil {
+		return err
+	}
+	test := alarm{Text: "这是一条测试消息，系统告警将发送到本群", RaisedAt: s.Now()}
+	if err := s.Robot.Send(ctx, formatForRobot(division.Operator(), test)); err != nil {
+		return fault.New(fault.Conflict, "robot_failed", err.Error())
+	}
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := clearRobotProblem(tx); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageSystem, Verb: "test_robot"})
+	})
+}
+
+func (s *Service) checkRobot(ctx context.Context) (Check, error) {
+	if s.Robot.Webhook == "" {
+		return Check{Level: model.CheckUnset, Summary: "未配置群机器人，告警只进入管理员的“我的消息”", Detail: askInstaller}, nil
+	}
+	c := Check{Level: model.CheckOK, Summary: "告警发送到管理员的“我的消息”和群机器人", Detail: "同一原因每天提醒一次"}
+	var failed alarm
+	err := s.DB.Read(ctx).Raw(
+		"SELECT * FROM alarms WHERE robot_problem <> '' ORDER BY raised_at DESC LIMIT 1").Scan(&failed).Error
+	if failed.RobotProblem != "" {
+		c.addWarning(failed.RobotProblem)
+		c.Detail = formatInstant(failed.RaisedAt) + " 的告警未能发送到群"
+	}
+	return c, err
+}
