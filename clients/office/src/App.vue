@@ -41,7 +41,7 @@ onErrorCaptured((error) => {
       <main id="content">
         <p v-if="broken" class="told" role="alert">页面部分内容显示失败，请刷新。</p>
         <p v-if="unanswered.size" class="told" role="status">部分内容加载失败，正在重试。您填写的内容还在。</p>
-        <BackupWarning v-if="session.member.rights.includes('system.read')" :may-manage="session.member.rights.includes('system.manage')" />
+        <BackupWarning v-if="session.member.rights.includes('backup_warning.read')" :may-manage="session.member.rights.includes('system.manage')" />
         <RouterView :key="String($route.meta.stays ?? $route.path)" />
         <SponsorLine />
       </main>

@@ -1,3 +1,4 @@
+import { session } from '../api/session'
 import { CODES } from '../words'
 
 const PAGES: Record<string, string> = {
@@ -8,8 +9,19 @@ const PAGES: Record<string, string> = {
   scheme: '/schemes/',
   project: '/projects/',
 }
-const WORDS: Record<string, string> = { binding: '身份核实', pledge: '出资', lift_plan: '加装电梯', grant: '委托' }
+const WORDS: Record<string, string> = {
+  binding: '身份核实',
+  pledge: '出资',
+  lift_plan: '加装电梯',
+  grant: '委托',
+  system: '系统状态',
+}
 
 /** The page of what a message is about, where it has one. */
-export const pageOf = ({ type, id }: { type: string; id: string }) => PAGES[type] && PAGES[type] + id
+export const pageOf = ({ type, id }: { type: string; id: string }) =>
+  type === 'system'
+    ? session.member?.rights.includes('system.read')
+      ? '/system'
+      : ''
+    : PAGES[type] && PAGES[type] + id
 export const wordsOf = ({ type }: { type: string }) => CODES.thing[type] ?? WORDS[type] ?? '其他事项'

@@ -12,6 +12,10 @@ const TAGS: Record<string, string> = { verified: 'done', failed: 'late' }
     <h2>
       备份记录 <small>保留 7 份日备份、4 份周备份、12 份月备份。目录：{{ backups.folder }}</small>
     </h2>
+    <p v-if="backups.incremental" class="soft">
+      增量备份：上传文件在备份目录中另存一份，不计入下列大小。拷贝备份时须拷贝整个目录。
+    </p>
+    <p v-else class="soft">完整备份：每个文件都包含全部上传文件。可在“备份设置”中改为增量备份，以节省磁盘。</p>
     <p v-if="!backups.items.length" class="soft">暂无备份。</p>
     <table v-else class="t">
       <thead>
@@ -26,12 +30,12 @@ const TAGS: Record<string, string> = { verified: 'done', failed: 'late' }
       <tbody>
         <tr v-for="backup in backups.items" :key="backup.number">
           <td class="when">{{ dateOf(backup.started_at) }} {{ timeOf(backup.started_at) }}</td>
-          <td>{{ CODES.backup_kind[backup.kind] }}</td>
+          <td class="when">{{ CODES.backup_kind[backup.kind] }}</td>
           <td>
             <span class="tag" :class="TAGS[backup.state] ?? 'note'">{{ CODES.backup_state[backup.state] }}</span>
             {{ backup.problem }}
           </td>
-          <td>{{ backup.path.split('/').at(-1) }}</td>
+          <td class="when">{{ backup.path.split('/').at(-1) }}</td>
           <td class="n">{{ backup.size ? formatBytes(backup.size) : '' }}</td>
         </tr>
       </tbody>

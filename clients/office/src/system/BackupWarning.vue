@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { useBackups } from './status'
+import { useBackupWarning } from './status'
 
 // Stands above every page of the administrator and the street while there is no recent backup.
 defineProps<{ mayManage: boolean }>()
-const { data } = useBackups()
+const { data } = useBackupWarning()
 </script>
 
 <template>

@@ -10,12 +10,12 @@ const [year, month, day] = dateOf().split('-').map(Number)
     <h2>共缔数据恢复单</h2>
     <p>使用单位：{{ office }}</p>
     <p>备份目录：{{ folder }}</p>
-    <p>备份口令（含横线）：</p>
+    <p>备份口令（横线可不输入）：</p>
     <p class="passphrase">{{ passphrase }}</p>
     <h3>恢复步骤</h3>
     <ol>
       <li>在新服务器上安装共缔，先不要启动服务。</li>
-      <li>从备份目录取得最近一次的备份文件。</li>
+      <li>取得整个备份目录或其副本（含子目录），找到其中最近一次的备份文件。</li>
       <li>
         执行以下命令，输入上述口令并回车：
         <code>sudo -u gongdi gongdi restore 备份文件 --config /etc/gongdi/gongdi.env</code>

@@ -11,12 +11,13 @@ import { CODES, dateOf, timeOf } from '../words'
 import BackupDialog from './BackupDialog.vue'
 import BackupHistory from './BackupHistory.vue'
 import SiteDialog from './SiteDialog.vue'
-import { statusVersion, useBackups, useStatus } from './status'
+import { statusVersion, useBackups, useStatus, useUnread } from './status'
 import WechatDialog from './WechatDialog.vue'
 
 const may = (right: string) => !!session.member?.rights.includes(right)
 const { data: status, failed } = useStatus()
 const { data: backups } = useBackups()
+const { data: unread } = useUnread()
 const refresh = () => void statusVersion.value++
 const dialog = ref<'backup' | 'wechat' | 'holidays' | 'site'>()
 const TAGS = { ok: 'done', unset: 'none', warning: 'wait' }
@@ -24,6 +25,9 @@ const TAGS = { ok: 'done', unset: 'none', warning: 'wait' }
 const checkedAt = computed(
   () => status.value && `${dateOf(status.value.checked_at)} ${timeOf(status.value.checked_at)}`,
 )
+// The API adds new checks at its end; the copy belongs below the backup.
+const rank = ({ item }: { item: string }) => ['backup_copy', 'backup', 'version'].indexOf(item)
+const checks = computed(() => [...(status.value?.checks ?? [])].sort((a, b) => rank(b) - rank(a)))
 const warnings = computed(() => status.value?.checks.filter((check) => check.level === 'warning').length)
 const mayBackUp = computed(() => may('system.manage') && !!backups.value?.folder)
 const underWay = computed(() => ['requested', 'running'].includes(backups.value?.items[0]?.state ?? ''))
@@ -36,6 +40,11 @@ const requesting = useAction(async () => {
   refresh()
 })
 
+const testing = useAction(async () => {
+  await want(api.POST('/api/v1/staff/system/robot-test'))
+  refresh()
+})
+
 function closeAndRefresh() {
   dialog.value = undefined
   refresh()
@@ -44,6 +53,7 @@ function closeAndRefresh() {
 
 <template>
   <PageHead :crumb="checkedAt && `检测时间：${checkedAt}`" title="系统状态">
+    <RouterLink class="button" to="/inbox">我的消息{{ unread ? `（${unread} 条未读）` : '' }}</RouterLink>
     <button @click="refresh">重新检测</button>
     <button v-if="mayBackUp" class="go" :disabled="requesting.busy.value || underWay" @click="requesting.run()">
       {{ underWay ? '正在备份' : '立即备份' }}
@@ -65,7 +75,7 @@ function closeAndRefresh() {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="check in status.checks" :key="check.item" :class="check.level">
+          <tr v-for="check in checks" :key="check.item" :class="check.level">
             <td>
               <strong>{{ CODES.system_check[check.item] }}</strong>
             </td>
@@ -75,6 +85,9 @@ function closeAndRefresh() {
             <td>
               <p>{{ check.summary }}</p>
               <small class="soft">{{ check.detail }}</small>
+              <ActionNote v-if="check.item === 'alarms'" :refused="testing.refused.value" :done="testing.done.value"
+                >测试消息已发送，请到群里查看。</ActionNote
+              >
             </td>
             <td class="n">
               <button v-if="check.item === 'backup' && mayBackUp" class="link" @click="dialog = 'backup'">
@@ -92,6 +105,14 @@ function closeAndRefresh() {
               <RouterLink v-else-if="check.item === 'messages' && may('messages.tend')" to="/messages">查看</RouterLink>
               <RouterLink v-else-if="check.item === 'areas' && may('areas.manage')" to="/areas">查看</RouterLink>
               <button v-else-if="check.item === 'holidays'" class="link" @click="dialog = 'holidays'">导入</button>
+              <button
+                v-else-if="check.item === 'alarms' && check.level !== 'unset' && may('system.manage')"
+                class="link"
+                :disabled="testing.busy.value"
+                @click="testing.run()"
+              >
+                发送测试消息
+              </button>
             </td>
           </tr>
         </tbody>
@@ -106,6 +127,9 @@ function closeAndRefresh() {
 </template>
 
 <style scoped>
+td strong {
+  white-space: nowrap;
+}
 tr.warning {
   background: var(--wait-soft);
 }

@@ -20,6 +20,13 @@ function useStatusQuery<T>(load: () => Promise<T>) {
 
 export const useBackups = () => useStatusQuery(() => want(api.GET('/api/v1/staff/system/backups')))
 
+export const useBackupWarning = () => useStatusQuery(() => want(api.GET('/api/v1/staff/system/backup-warning')))
+
+export const useUnread = () =>
+  useStatusQuery(
+    async () => (await want(api.GET('/api/v1/staff/inbox', { params: { query: { page_size: 1 } } }))).unread,
+  )
+
 /** The system's status; nothing for whoever is not to look after it. */
 export const useStatus = (wanted = true) =>
   useStatusQuery(async () => (wanted ? want(api.GET('/api/v1/staff/system/status')) : undefined))

@@ -1,1 +1,0 @@
-import{R as t}from"./index-ZdihfkQQ.js";const s={motion:"/motions/",notice:"/notices/",survey:"/surveys/",complaint:"/complaints/",scheme:"/schemes/",project:"/projects/"},c={binding:"身份核实",pledge:"出资",lift_plan:"加装电梯",grant:"委托"},i=({type:o,id:n})=>s[o]&&s[o]+n,r=({type:o})=>t.thing[o]??c[o]??"其他事项";export{i as p,r as w};
