@@ -159,4 +159,11 @@ func TestTheRobotIsToldWithoutADatabase(t *testing.T) {
 	if sent := w.Drain(); len(sent) != 1 || !strings.Contains(sent[0], "自检无法完成") {
 		t.Errorf("%q", sent)
 	}
+	start := system.NewStartAlarm(w.System.Robot, w.now)
+	for i, minutes := range []time.Duration{4, 5, 24*60 + 4, 24*60 + 5} {
+		start.RaiseIfDue(t.Context(), w.now.Add(minutes*time.Minute))
+		if sent := w.Drain(); len(sent) != i%2 {
+			t.Errorf("after waiting %d minutes to start: %q", minutes, sent)
+		}
+	}
 }

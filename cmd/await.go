@@ -9,7 +9,9 @@ import (
 
 	"gongdi/api/server"
 	"gongdi/config"
+	"gongdi/internal/robot"
 	"gongdi/internal/store"
+	"gongdi/service/system"
 )
 
 // awaitDatabase answers, alive and never ready, until the database server can be reached or ctx ends.
@@ -18,6 +20,7 @@ func (web *webServer) awaitDatabase(ctx context.Context, settings config.Setting
 	if !strings.HasPrefix(settings.Database, "mysql:") {
 		return nil
 	}
+	alarm := system.NewStartAlarm(robot.Robot{Webhook: settings.AlarmWebhook, Secret: settings.AlarmSecret}, time.Now())
 	for attempt := 0; ctx.Err() == nil; attempt++ {
 		err := probeDatabase(ctx, settings.Database)
 		if ctx.Err() == nil && store.FaultOf(err) != store.ErrAbsent {
@@ -27,6 +30,7 @@ func (web *webServer) awaitDatabase(ctx context.Context, settings config.Setting
 			slog.WarnContext(ctx, "waiting for the database server", "error", err)
 			web.setHandler(server.NotReady())
 		}
+		alarm.RaiseIfDue(ctx, time.Now())
 		sleepFor(ctx, time.Second)
 	}
 	return nil

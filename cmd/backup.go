@@ -210,8 +210,8 @@ func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 
 // resealAll waits, and then seals anew until nothing is left to.
 func (r *rotation) resealAll(ctx context.Context, after time.Duration) error {
-	if err := sleepContext(ctx, after); err != nil {
-		return err
+	if !sleepFor(ctx, after) {
+		return ctx.Err()
 	}
 	for again := 1; again > 0; {
 		var err error
@@ -221,13 +221,4 @@ func (r *rotation) resealAll(ctx context.Context, after time.Duration) error {
 		r.out.printLine("用密钥 %s 重新封存 %d 处", r.keys.Current(), again)
 	}
 	return nil
-}
-
-func sleepContext(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
-	}
 }

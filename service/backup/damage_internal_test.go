@@ -118,6 +118,9 @@ func TestTheStatusLooksAtTheFilesAndTheCopyOutlivesThem(t *testing.T) {
 		s.night()
 		s.must(os.RemoveAll(s.Folder))
 		wantWarnings("all are deleted", true, false)
+		if !IsRemoved(first) {
+			t.Error("the history still offers a deleted file")
+		}
 		s.erase(id)
 		s.must(os.Remove(filepath.Join(second, indexName(filepath.Base(first.Path)))))
 		s.night()
@@ -148,7 +151,7 @@ func TestAFailedCopyIsRepeatedAfterAnHour(t *testing.T) {
 		for copies := range 2 {
 			s.clock = s.clock.Add(30 * time.Minute)
 			s.must(s.RunDue(t.Context()))
-			if st, err := s.ReadCopyStatus(t.Context()); err != nil || st.Count != copies || (st.Warning == "") != (copies == 1) {
+			if st, err := s.ReadCopyStatus(t.Context()); err != nil || len(st.Backups) != copies || (st.Warning == "") != (copies == 1) {
 				t.Errorf("%+v, %v", st, err)
 			}
 		}

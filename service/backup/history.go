@@ -40,7 +40,7 @@ func DescribeProblem(b model.Backup) string {
 	if b.Damaged == "" {
 		return problemWords[b.Problem]
 	}
-	return problemWords[b.Problem] + "：" + b.Damaged
+	return problemWords[b.Problem] + "。出问题的是：" + b.Damaged
 }
 
 // namedAtMost keeps a status line readable; the log names all.

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"golang.org/x/sync/singleflight"
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
@@ -43,6 +44,8 @@ type Service struct {
 	// Copy is the address of the second place, written like that of the uploads; empty for none.
 	Copy     string
 	CopyKeys files.Keys
+
+	listing singleflight.Group // of the second place
 }
 
 // console is who makes a backup that nobody asked for in the browser.

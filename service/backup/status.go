@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"gongdi/internal/files"
@@ -100,6 +99,15 @@ func (s *Service) areFilesGone(ctx context.Context, st Status) (bool, error) {
 	return gone != nil, ctx.Err()
 }
 
+// IsRemoved reports whether an automatic backup's file is no longer in its folder.
+func IsRemoved(b model.Backup) bool {
+	if b.Path == "" || b.Kind == model.BackupCommand {
+		return false
+	}
+	_, err := os.Stat(b.Path)
+	return errors.Is(err, fs.ErrNotExist)
+}
+
 func checkFiles(ctx context.Context, row model.Backup) error {
 	info, err := os.Stat(row.Path)
 	if err == nil && info.Size() != row.Size {
@@ -163,60 +171,4 @@ func (s *Service) IsRoomLow(ctx context.Context, f Folder, incremental bool) (bo
 		uploads = 0
 	}
 	return f.IsNearlyFull() || f.Free < f.reserve()+2*(workingRoom(database)+uploads), err
-}
-
-// CopyStatus is what the second place holds.
-type CopyStatus struct {
-	Newest time.Time // of its newest backup; zero when it has none
-	Count  int
-	Folder Folder // zero for a bucket
-	// Warning says in Chinese why it is not up to date; empty when it is.
-	Warning string
-}
-
-// ReadCopyStatus lists the second place. A bucket's blobs are listed only when a backup is copied.
-func (s *Service) ReadCopyStatus(ctx context.Context) (st CopyStatus, _ error) {
-	last, err := readLast(s.DB.Read(ctx), "copy_place = ? AND copy_state <> ?", shortDigest(s.Copy), model.CopyRunning)
-	if err != nil {
-		return st, err
-	}
-	found, err := s.listCopies(ctx, &st)
-	if st.Count = len(found); st.Count > 0 {
-		st.Newest = found[0].At
-	}
-	isThere := slices.ContainsFunc(found, func(b Stored) bool {
-		return b.Name == filepath.Base(last.Path) && b.Size == last.Size || b.At.After(last.AliveAt)
-	})
-	switch {
-	case err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, ErrPoolIncomplete):
-		slog.WarnContext(ctx, "GONGDI_BACKUP_COPY cannot be read", "error", err)
-		st.Warning = "无法访问备份副本的存放位置，请检查网络、挂载和访问密钥"
-	case last.CopyState == model.CopyFailed:
-		st.Warning = "最近一次复制备份副本失败，每小时重试，请检查存放位置的空间和权限"
-	case last.CopyState == model.CopyDone && (err != nil || !isThere):
-		st.Warning = "备份副本的文件已丢失或不完整，请检查存放位置后点击“立即备份”"
-	case st.Count > 0 && s.Now().Sub(st.Newest) > 2*overdueAfter: // a slow line may take most of a day
-		st.Warning = "备份副本已超过两天未更新"
-	}
-	return st, nil
-}
-
-func (s *Service) listCopies(ctx context.Context, st *CopyStatus) (_ []Stored, err error) {
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-	defer cancel()
-	path, isFolder := strings.CutPrefix(s.Copy, "file:")
-	if isFolder { // first, because opening would create it
-		if st.Folder, err = s.MeasureFolder(path); err != nil {
-			return nil, err
-		}
-	}
-	second, err := files.Open(ctx, s.Copy, s.CopyKeys)
-	if err != nil {
-		return nil, err
-	}
-	found, err := List(ctx, second)
-	if err == nil && isFolder && len(found) > 0 {
-		err = checkBlobs(ctx, second, found[0].Name)
-	}
-	return found, errors.Join(err, second.Close())
 }

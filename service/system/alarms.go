@@ -113,6 +113,8 @@ func (w *Watch) raiseAlarm(ctx context.Context, a alarm) error {
 }
 
 func (s *Service) storeAlarm(ctx context.Context, a alarm) error {
+	ctx, cancel := context.WithTimeout(ctx, 20*time.Second) // on a full disk MySQL waits instead of failing
+	defer cancel()
 	var last alarm
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM alarms WHERE cause = ?", a.Cause).Scan(&last).Error; err != nil {
 		return fmt.Errorf("read the last alarm: %w", err)

@@ -32,6 +32,8 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	isNew, err := s.Backups.IsDamageNew(ctx, st.Verified)
 	if damage := "备份时发现" + backup.DescribeProblem(st.Verified); isNew {
 		c.addAlarm(BackupDamage, damage)
+		// The names stay on the status page: that of a row may hold a person's id.
+		c.alarms[BackupDamage] = "备份时发现" + backup.DescribeProblem(model.Backup{Problem: st.Verified.Problem})
 	} else if st.Verified.Problem != "" {
 		c.addWarning(damage)
 	}
@@ -73,9 +75,10 @@ func (s *Service) checkCopy(ctx context.Context) (Check, error) {
 	}
 	st, err := s.Backups.ReadCopyStatus(ctx)
 	c := Check{Level: model.CheckWarning, Summary: "尚无副本，将在备份完成后复制"}
-	if st.Count > 0 {
-		c = Check{Level: model.CheckOK, Summary: fmt.Sprintf("每次备份后自动复制，现有 %d 份", st.Count),
-			Detail: fmt.Sprintf("最新副本：%s（%s）", formatInstant(st.Newest), formatAge(s.Now().Sub(st.Newest)))}
+	if len(st.Backups) > 0 {
+		newest := st.Backups[0].At
+		c = Check{Level: model.CheckOK, Summary: fmt.Sprintf("每次备份后自动复制，现有 %d 份", len(st.Backups)),
+			Detail: fmt.Sprintf("最新副本：%s（%s）", formatInstant(newest), formatAge(s.Now().Sub(newest)))}
 	}
 	if st.Warning != "" {
 		c.addAlarm(BackupCopy, st.Warning)

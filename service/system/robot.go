@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/robot"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/audit"
@@ -67,6 +69,29 @@ func (w *Watch) sendAlarm(ctx context.Context, a alarm, now time.Time) error {
 
 func clearRobotProblem(tx *gorm.DB) error {
 	return tx.Exec("UPDATE alarms SET robot_problem = '' WHERE robot_problem <> ''").Error
+}
+
+// StartAlarm tells the robot of a server that cannot start, because its database does not answer.
+type StartAlarm struct {
+	robot robot.Robot
+	due   time.Time
+}
+
+// NewStartAlarm leaves the database five minutes to come up.
+func NewStartAlarm(to robot.Robot, now time.Time) *StartAlarm {
+	return &StartAlarm{robot: to, due: now.Add(5 * time.Minute)}
+}
+
+// RaiseIfDue is called while the server waits. It sends once a day.
+func (a *StartAlarm) RaiseIfDue(ctx context.Context, now time.Time) {
+	if a.robot.Webhook == "" || now.Before(a.due) {
+		return
+	}
+	a.due = now.Add(alarmEvery)
+	if err := a.robot.Send(ctx, "【共缔】无法连接数据库，服务未能启动，居民无法访问\n"+formatInstant(now)); err != nil {
+		slog.ErrorContext(ctx, "the group robot was not told of the missing database", "error", err)
+		a.due = now.Add(robotRetry)
+	}
 }
 
 // TestRobot sends the group a test message, and says why that fails.

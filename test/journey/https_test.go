@@ -3,6 +3,7 @@ package journey
 import (
 	"bytes"
 	"errors"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -86,7 +87,8 @@ func TestTheMainJobRunsOverHTTPS(t *testing.T) {
 	startProgram(t, folder, env, binary, "serve").wantExit(1, "GONGDI_TLS_KEY")
 
 	old.WriteFiles(t, folder)
-	server, h := startOffice(t, binary, "https://"+address, env...)
+	metrics := findFreeAddress(t)
+	server, h := startOffice(t, binary, "https://"+address, append(env, "GONGDI_METRICS_LISTEN="+metrics)...)
 	server.awaitOutput(h.URL + "/office/#/setup?code=")
 	server.awaitStatus("http://"+address, 400)
 
@@ -95,6 +97,12 @@ func TestTheMainJobRunsOverHTTPS(t *testing.T) {
 	trustPair(t, old)
 	runMainJob(t, h)
 	wantCompressedScript(t, h, "HTTP/1.1")
+	scraped, err := http.Get("http://" + metrics + "/metrics")
+	apitest.Check(t, err)
+	defer scraped.Body.Close()
+	if text, err := io.ReadAll(scraped.Body); !bytes.Contains(text, []byte(`gongdi_alarm{cause="certificate_expiry"} 1`)) {
+		t.Errorf("a certificate with ten days left is no alarm: %v", err)
+	}
 
 	next.WriteFiles(t, folder)
 	trustPair(t, next)

@@ -66,6 +66,7 @@ type backupBody struct {
 	Path      string            `json:"path"`
 	Size      int64             `json:"size" doc:"bytes"`
 	Problem   string            `json:"problem" doc:"in words; empty when there is none"`
+	Removed   bool              `json:"removed" doc:"the file is no longer in the folder"`
 }
 
 type backupsBody struct {
@@ -87,7 +88,7 @@ func (h *handlers) listBackups(ctx context.Context, _ *struct{}) (*api.Body[back
 	return api.Answer(backupsBody{
 		List: api.AllOf(st.Recent, func(b model.Backup) backupBody {
 			return backupBody{Number: b.Number, Kind: b.Kind, State: b.State, StartedAt: b.StartedAt, Path: b.Path,
-				Size: b.Size, Problem: backup.DescribeProblem(b)}
+				Size: b.Size, Problem: backup.DescribeProblem(b), Removed: backup.IsRemoved(b)}
 		}),
 		Warning: st.Warning, Folder: st.Folder, FolderFixed: h.System.Backups.FolderFixed,
 		HasPassphrase: st.HasPassphrase, Office: division.Operator(), Incremental: st.Incremental,

@@ -145,6 +145,11 @@ test('the status page shows the first backup, and takes a holiday notice as a fi
   await click('更换备份口令')
   await shoot('passphrase')
   await click('返回')
+  await page.getByText('增量备份：').waitFor()
+  await click('备份设置')
+  await page.getByRole('dialog').getByText('完整备份', { exact: true }).click()
+  await click('保存')
+  await page.getByText('完整备份：').waitFor()
   await click('退出')
 })
 

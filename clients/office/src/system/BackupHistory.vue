@@ -35,7 +35,9 @@ const TAGS: Record<string, string> = { verified: 'done', failed: 'late' }
             <span class="tag" :class="TAGS[backup.state] ?? 'note'">{{ CODES.backup_state[backup.state] }}</span>
             {{ backup.problem }}
           </td>
-          <td class="when">{{ backup.path.split('/').at(-1) }}</td>
+          <td class="when" :class="{ soft: backup.removed }">
+            {{ backup.removed ? '已删除' : backup.path.split('/').at(-1) }}
+          </td>
           <td class="n">{{ backup.size ? formatBytes(backup.size) : '' }}</td>
         </tr>
       </tbody>

@@ -15,7 +15,7 @@ const [year, month, day] = dateOf().split('-').map(Number)
     <h3>恢复步骤</h3>
     <ol>
       <li>在新服务器上安装共缔，先不要启动服务。</li>
-      <li>取得整个备份目录或其副本（含子目录），找到其中最近一次的备份文件。</li>
+      <li>取得整个备份目录或其副本（含子目录），找到最新的备份文件。</li>
       <li>
         执行以下命令，输入上述口令并回车：
         <code>sudo -u gongdi gongdi restore 备份文件 --config /etc/gongdi/gongdi.env</code>
