@@ -23,7 +23,7 @@ import (
 	"gongdi/service/settings"
 )
 
-// PoolFolder, beside the nightly files, holds each upload once, as a blob: an age file of its id
+// PoolFolder lies beside the nightly files and holds each upload once, as a blob: an age file of its id
 // and its content. A blob does not depend on the data key or the passphrase, so it outlives both.
 const PoolFolder = "gongdi-uploads"
 
