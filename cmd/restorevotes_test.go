@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,10 +18,11 @@ import (
 	"gongdi/service/evidence"
 )
 
-// The backups of the releases were made in the middle of votes whose ballots have no MACs.
+// The backups of the releases were made in the middle of votes; in the first two, ballots have no MACs.
 func TestVotesOfARestoredBackupWaitForTheStreet(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	eachRelease(t, func(t *testing.T, folder string) {
+		lacksMACs := slices.Contains([]string{"00c3fcf", "c8b6ff9"}, filepath.Base(folder))
 		for engine, address := range dbtest.EmptyAddresses(t) {
 			t.Run(engine, func(t *testing.T) {
 				data, command := install(t, "development")
@@ -34,17 +36,20 @@ func TestVotesOfARestoredBackupWaitForTheStreet(t *testing.T) {
 				apitest.Check(t, h.Voting.SealDue(t.Context()))
 				var held model.Motion
 				apitest.Check(t, h.db.Read(t.Context()).Raw(`SELECT * FROM motions WHERE stage = 'published'
-AND roll_digest <> '' ORDER BY upgraded_ballots DESC LIMIT 1`).Scan(&held).Error)
+AND roll_digest <> '' ORDER BY upgraded_ballots DESC, closes_at LIMIT 1`).Scan(&held).Error)
 				var lines int
 				apitest.Check(t, h.db.Read(t.Context()).Raw(
 					"SELECT COUNT(*) FROM audit_log WHERE action LIKE '%.restore'").Scan(&lines).Error)
-				if held.UpgradedBallots == 0 || !strings.Contains(said, held.ID+"  "+held.Title) || lines != 1 {
+				if (held.UpgradedBallots > 0) != lacksMACs || !strings.Contains(said, held.ID+"  "+held.Title) || lines != 1 {
 					t.Fatalf("%d ballots upgraded, %d audit lines; said %s", held.UpgradedBallots, lines, said)
 				}
 				bundle := filepath.Join(data, "evidence.zip")
 				apitest.Check(t, os.WriteFile(bundle, sealHeldVote(t, h, held.ID), 0o600))
 				code, said := command("", "verify", "--json", bundle)
-				for _, want := range []string{`"status": "sound"`, `"hold_restored"`, `"authenticated_at_upgrade"`} {
+				if strings.Contains(said, `"authenticated_at_upgrade"`) != lacksMACs {
+					t.Errorf("ballots had no MACs: %t; said %s", lacksMACs, said)
+				}
+				for _, want := range []string{`"status": "sound"`, `"hold_restored"`} {
 					if code != 0 || !strings.Contains(said, want) {
 						t.Errorf("exit %d without %s: %s", code, want, said)
 					}
