@@ -158,6 +158,7 @@ func TestAnAccountMadeByTheCommandEndsTheSetup(t *testing.T) {
 	h.Post("", "/api/v1/public/setup/check", map[string]any{"code": code}).Code(409, "setup_done")
 	admin := h.Post("", "/api/v1/staff/session", map[string]any{"username": "boss", "password": apitest.Password})
 	h.Post(admin.Text("token"), "/api/v1/staff/system/backups", nil).Code(409, "backup_passphrase_unset")
+	h.Post(admin.Text("token"), "/api/v1/staff/system/robot-test", nil).Code(409, "robot_unset")
 	list := h.Get(admin.Text("token"), "/api/v1/staff/system/backups")
 	if !strings.Contains(list.Text("warning"), "备份口令") {
 		t.Errorf("an office without a passphrase is not warned: %s", list.Raw)
