@@ -13,7 +13,7 @@ const sources = (folder, name) =>
     .join('\n')
 const found = (text, pattern) => [...text.matchAll(pattern)].map((m) => m[1])
 const occasions = JSON.parse(readFileSync(root + 'clients/resident/src/platform/occasions.json'))
-const forStaff = /^(case_|assessment_|supervision_|joint_|office_)/
+const forStaff = /^(case_|assessment_|supervision_|joint_|office_|system_)/
 
 test('every kind that the server sends to residents has a tap that asks for it', () => {
   const services = sources('service', /\.go$/)
