@@ -65,15 +65,6 @@ func (d *DB) ForceIndex(name string) string {
 	return " FORCE INDEX (" + name + ")"
 }
 
-// WhereArea is the condition that a column holds the code of an area or of a part of it.
-// Unlike LIKE it lets SQLite use an index, which it then prefers to most others.
-func WhereArea(column, code string) (condition string, args []any) {
-	return column + " BETWEEN ? AND ?", []any{code, AreaEnd(code)}
-}
-
-// AreaEnd sorts after the codes of all parts of an area, and before the next area's.
-func AreaEnd(code string) string { return code + "~" }
-
 // One reads the row that a query finds, or not found; of says what it is, as an
 // error names it.
 func One[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {

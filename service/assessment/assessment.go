@@ -19,6 +19,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/complaints"
 	"gongdi/service/county"
@@ -239,12 +240,12 @@ type namedUnit struct {
 }
 
 const communitiesIn = `SELECT 'community' AS unit_kind, code AS unit_code, name FROM areas
-WHERE type = 'community' AND code LIKE ? ORDER BY code`
+WHERE type = 'community' AND code BETWEEN ? ORDER BY code`
 
 func (s *Service) listUnits(db *gorm.DB, p assess.Period, area string) ([]namedUnit, error) {
 	var units []namedUnit
 	directory, err := county.ReadDirectory(db)
-	if err = errors.Join(err, db.Raw(communitiesIn, area+"%").Scan(&units).Error); err != nil {
+	if err = errors.Join(err, db.Raw(communitiesIn, access.Area(area)).Scan(&units).Error); err != nil {
 		return nil, fmt.Errorf("find who is assessed: %w", err)
 	}
 	for _, d := range directory.ListOn(area, min(p.Until, s.today())) {
@@ -253,7 +254,7 @@ func (s *Service) listUnits(db *gorm.DB, p assess.Period, area string) ([]namedU
 	return units, nil
 }
 
-const communityThere = "SELECT COUNT(*) > 0 FROM areas WHERE type = 'community' AND code = ? AND code LIKE ?"
+const communityThere = "SELECT COUNT(*) > 0 FROM areas WHERE type = 'community' AND code = ? AND code BETWEEN ?"
 
 // requireUnitInArea refuses a unit that is not in a table's area.
 func (s *Service) requireUnitInArea(db *gorm.DB, area string, unit model.Assessed, at string) error {
@@ -264,7 +265,7 @@ func (s *Service) requireUnitInArea(db *gorm.DB, area string, unit model.Assesse
 			return err
 		}
 		there = directory.Has(unit.UnitCode)
-	} else if err := db.Raw(communityThere, unit.UnitCode, area+"%").Scan(&there).Error; err != nil {
+	} else if err := db.Raw(communityThere, unit.UnitCode, access.Area(area)).Scan(&there).Error; err != nil {
 		return fmt.Errorf("find a unit: %w", err)
 	}
 	if !there {

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/assess"
 	"gongdi/model/rule/opinion"
+	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/surveys"
 )
@@ -75,7 +76,7 @@ func (s *Service) countCases(ctx context.Context, f facts, p assess.Period, area
 func (s *Service) periodBounds(p assess.Period, area string) map[string]any {
 	return map[string]any{
 		"from": p.From.Start().UTC(), "until": p.Until.AddDays(1).Start().UTC(), "now": s.Now(),
-		"first": p.From, "last": p.Until, "today": s.today(), "area": area + "%", "of": area,
+		"first": p.From, "last": p.Until, "today": s.today(), "area": access.Area(area), "of": area,
 	}
 }
 
@@ -92,7 +93,7 @@ SUM(CASE WHEN EXISTS (SELECT 1 FROM complaint_steps r WHERE r.complaint_id = giv
 AND r.department_code = given.department_code AND r.at >= @from AND r.at < @until) THEN 0 ELSE 1 END) AS num
 FROM (SELECT DISTINCT s.department_code, s.complaint_id FROM complaint_steps s
 JOIN complaints c ON c.id = s.complaint_id
-WHERE s.step = 'assign' AND s.at >= @from AND s.at < @until AND c.area_code LIKE @area) given
+WHERE s.step = 'assign' AND s.at >= @from AND s.at < @until AND c.area_code BETWEEN @area) given
 GROUP BY given.department_code`
 
 func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area string) error {
@@ -116,7 +117,7 @@ OR EXISTS (SELECT 1 FROM door_visits w WHERE w.motion_id = v.motion_id AND w.vot
 ELSE 0 END) AS reached
 FROM motions m JOIN roll_voters v ON v.motion_id = m.id
 WHERE m.stage IN ('published', 'sealed') AND m.closes_at >= @from AND m.closes_at < @until AND m.closes_at <= @now
-AND m.area_code LIKE @area
+AND m.area_code BETWEEN @area
 GROUP BY m.area_code, m.id ORDER BY m.id`
 
 func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string) error {
@@ -133,7 +134,7 @@ func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string)
 
 // surveysOver are those of a community's homes whose answers ended in the
 // period.
-const surveysOver = `SELECT * FROM surveys WHERE stage = 'published' AND area_code LIKE @area
+const surveysOver = `SELECT * FROM surveys WHERE stage = 'published' AND area_code BETWEEN @area
 AND COALESCE(closed_at, closes_at) >= @from
 AND COALESCE(closed_at, closes_at) < @until AND COALESCE(closed_at, closes_at) <= @now ORDER BY id`
 
@@ -181,7 +182,7 @@ const plannedMilestones = `SELECT p.id, p.area_code AS unit, p.party, COUNT(*) A
 SUM(CASE WHEN d.actual <> '' AND d.actual <= d.planned THEN 1 ELSE 0 END) AS num
 FROM project_dates d JOIN projects p ON p.id = d.project_id WHERE d.planned >= @first AND d.planned <= @last
 AND (d.actual <> '' OR d.planned < @today)
-AND p.area_code LIKE @area GROUP BY p.id, p.area_code, p.party ORDER BY p.id`
+AND p.area_code BETWEEN @area GROUP BY p.id, p.area_code, p.party ORDER BY p.id`
 
 func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area string) error {
 	var rows []struct {
@@ -207,7 +208,7 @@ const (
 	promisedByUnit = `SELECT x.unit_code AS unit, COUNT(*) AS den,
 SUM(CASE WHEN x.done_on <> '' AND x.done_on <= x.due_on THEN 1 ELSE 0 END) AS num FROM `
 	dueIn = ` x WHERE x.due_on >= @first AND x.due_on <= @last AND (x.done_on <> '' OR x.due_on < @today)
-AND (x.area_code LIKE @area OR SUBSTR(@of, 1, LENGTH(x.area_code)) = x.area_code) GROUP BY x.unit_code`
+AND (x.area_code BETWEEN @area OR SUBSTR(@of, 1, LENGTH(x.area_code)) = x.area_code) GROUP BY x.unit_code`
 	dueDecisions = promisedByUnit + "joint_decisions" + dueIn
 	faultsToMend = promisedByUnit + "supervision_visits" + dueIn
 )

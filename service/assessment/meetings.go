@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/county"
 	"gongdi/service/messages"
 )
@@ -65,7 +66,7 @@ func (s *Service) Meet(ctx context.Context, caller model.Caller, m Meeting) (str
 	})
 }
 
-const caseOfArea = "SELECT COALESCE((SELECT id FROM complaints WHERE (id = ? OR number = ?) AND area_code LIKE ?), '')"
+const caseOfArea = "SELECT COALESCE((SELECT id FROM complaints WHERE (id = ? OR number = ?) AND area_code BETWEEN ?), '')"
 
 // recordDecision keeps one decision: its owner, its day, and the case that it is about.
 func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.JointMeeting, number int, d Decision,
@@ -79,7 +80,7 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 	row := d.JointDecision
 	if row.ComplaintID != "" {
 		var id string
-		if err := tx.Raw(caseOfArea, row.ComplaintID, row.ComplaintID, m.AreaCode+"%").Scan(&id).Error; err != nil {
+		if err := tx.Raw(caseOfArea, row.ComplaintID, row.ComplaintID, access.Area(m.AreaCode)).Scan(&id).Error; err != nil {
 			return fmt.Errorf("find the case of a decision: %w", err)
 		}
 		if id == "" {
@@ -122,13 +123,13 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, m *Meeting, d
 	})
 }
 
-const meetingsIn = "FROM joint_meetings m WHERE m.area_code LIKE ?"
+const meetingsIn = "FROM joint_meetings m WHERE m.area_code BETWEEN ?"
 
 // Meetings lists joint meetings, the latest first, without their decisions.
 func (s *Service) Meetings(ctx context.Context, caller model.Caller, offset, limit int) ([]Meeting, int64, error) {
 	rows, total, err := store.Page[model.JointMeeting](s.DB.Read(ctx), store.List{
 		Of: "joint meetings", Columns: "m.*", From: meetingsIn, Order: "m.held_on DESC, m.id DESC",
-		Args: []any{tableArea(caller) + "%"},
+		Args: []any{access.Area(tableArea(caller))},
 	}, offset, limit)
 	if err != nil {
 		return nil, 0, err
@@ -161,7 +162,7 @@ func (s *Service) openMeeting(row model.JointMeeting) (Meeting, error) {
 func (s *Service) MeetingOf(ctx context.Context, caller model.Caller, id string) (*Meeting, error) {
 	db, area := s.DB.Read(ctx), tableArea(caller)
 	var rows []model.JointMeeting
-	if err := db.Raw("SELECT m.* "+meetingsIn+" AND m.id = ?", area+"%", id).Scan(&rows).Error; err != nil {
+	if err := db.Raw("SELECT m.* "+meetingsIn+" AND m.id = ?", access.Area(area), id).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find meeting %s: %w", id, err)
 	}
 	if len(rows) == 0 {

@@ -16,6 +16,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
+	"gongdi/service/access"
 	"gongdi/service/county"
 	"gongdi/service/messages"
 )
@@ -106,15 +107,15 @@ x.unit_code) AS unit_name`
 // county noted of it; a unit what is its own.
 func (s *Service) visibleTo(caller model.Caller, n Filter) (conditions string, args []any) {
 	area := tableArea(caller)
-	parts := []string{"(x.area_code LIKE ? OR SUBSTR(?, 1, LENGTH(x.area_code)) = x.area_code)"}
-	args = []any{area + "%", area}
+	parts := []string{"(x.area_code BETWEEN ? OR SUBSTR(?, 1, LENGTH(x.area_code)) = x.area_code)"}
+	args = []any{access.Area(area), area}
 	add := func(part string, values ...any) {
 		parts, args = append(parts, part), append(args, values...)
 	}
 	if unit, all := ownUnit(caller); !all {
 		add("x.unit_kind = ? AND x.unit_code = ?", unit.UnitKind, unit.UnitCode)
 	} else if caller.Role == model.RoleStreet {
-		add("(x.unit_kind = 'department' OR x.unit_code LIKE ?)", area+"%")
+		add("(x.unit_kind = 'department' OR x.unit_code BETWEEN ?)", access.Area(area))
 	}
 	if n.id != "" {
 		add("x.id = ?", n.id)

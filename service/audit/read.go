@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 // Filter narrows what an auditor reads; an empty field narrows nothing.
@@ -60,7 +61,7 @@ func (f Filter) applyTo(query *gorm.DB, auditor model.Caller) *gorm.DB {
 	if auditor.Kind != model.StaffSession || auditor.AreaCode == "" {
 		return query.Where("1 = 0")
 	}
-	query = query.Where("area_code LIKE ?", auditor.AreaCode+"%")
+	query = query.Where("area_code BETWEEN ?", access.Area(auditor.AreaCode))
 	for column, value := range map[string]string{
 		"actor_id": f.ActorID, "object_type": f.ObjectType, "object_id": f.ObjectID, "outcome": string(f.Outcome),
 	} {

@@ -12,6 +12,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
+	"gongdi/service/access"
 	"gongdi/service/calendar"
 )
 
@@ -139,7 +140,7 @@ type AlertedCase struct {
 // of its own cases, the rest of the office of their area's.
 func (s *Service) Alerts(ctx context.Context, caller model.Caller, kind model.AlertKind, offset,
 	limit int) ([]AlertedCase, int64, error) {
-	inArea, args := store.WhereArea("a.area_code", caller.AreaCode)
+	inArea, args := access.WhereArea("a.area_code", caller.AreaCode)
 	from := "FROM complaint_alerts a WHERE " + inArea + " AND (? = '' OR a.kind = ?)"
 	args = append(args, kind, kind)
 	if caller.Role == model.RoleDepartment {

@@ -6,10 +6,10 @@ import (
 	"time"
 	"unicode"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
+	"gongdi/service/access"
 	"gongdi/service/registry"
 )
 
@@ -80,7 +80,7 @@ const isOverdue = "(c.status IN ? AND c.due_at < ?)"
 // newQuery selects the cases of the caller's area that a filter keeps, by the given index unless another is better.
 func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQuery {
 	q := &caseQuery{index: index}
-	inArea, codes := store.WhereArea("c.area_code", caller.AreaCode)
+	inArea, codes := access.WhereArea("c.area_code", caller.AreaCode)
 	q.where(inArea, codes...)
 	for _, equal := range [][2]string{
 		{"c.status", string(f.Status)}, {"c.department_code", f.Department}, {"c.category_code", f.Category},
@@ -169,8 +169,8 @@ func (q *caseQuery) matchWords(caller model.Caller, query string) {
 			"UNION SELECT id FROM complaints WHERE ticket = ?) keyed)", query, query)
 		return
 	}
-	_, codes := store.WhereArea("", cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
+	street := access.Area(cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
 	q.where(`(c.building = ? OR INSTR(c.department_name, ?) > 0
-OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND ? AND INSTR(name, ?) > 0)
-OR c.id IN (SELECT id FROM complaints WHERE ticket = ?))`, query, query, codes[0], codes[1], query, query)
+OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(name, ?) > 0)
+OR c.id IN (SELECT id FROM complaints WHERE ticket = ?))`, query, query, street, query, query)
 }

@@ -18,6 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/registry"
 )
 
@@ -319,17 +320,17 @@ func (s *Service) ownedBy(db *gorm.DB, rows []BankRow) (map[string][]string, err
 }
 
 const (
-	pledgesIn = `SELECT p.* FROM pledges p WHERE p.area_code LIKE ? AND p.stage <> 'withdrawn'
+	pledgesIn = `SELECT p.* FROM pledges p WHERE p.area_code BETWEEN ? AND p.stage <> 'withdrawn'
 ORDER BY p.created_at, p.id`
 	waitingInAll = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
-WHERE area_code LIKE ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
+WHERE area_code BETWEEN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
 )
 
 // openIn finds the pledges of an area for which money may still come in; what
 // waits for its check counts as come.
 func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 	var rows []model.Pledge
-	if err := db.Raw(pledgesIn, area+"%").Scan(&rows).Error; err != nil {
+	if err := db.Raw(pledgesIn, access.Area(area)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the pledges of area %s: %w", area, err)
 	}
 	all, err := s.standAll(db, rows, map[string]*planState{})
@@ -337,7 +338,7 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		return nil, err
 	}
 	var held []model.PledgePart
-	if err := db.Raw(waitingInAll, area+"%").Scan(&held).Error; err != nil {
+	if err := db.Raw(waitingInAll, access.Area(area)).Scan(&held).Error; err != nil {
 		return nil, fmt.Errorf("add up what waits in area %s: %w", area, err)
 	}
 	waits := map[string]quantity.Fen{}
@@ -345,7 +346,7 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		waits[h.PledgeID+string(h.Source)] = h.Amount
 	}
 	var estates []struct{ ID, Name string }
-	if err := db.Raw("SELECT id, name FROM estates WHERE area_code LIKE ?", area+"%").Scan(&estates).Error; err != nil {
+	if err := db.Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?", access.Area(area)).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("list the estates of area %s: %w", area, err)
 	}
 	called := map[string]string{}

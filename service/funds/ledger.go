@@ -7,9 +7,9 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 )
 
 // LedgerEntry is a voucher as the ledger lists it (收支台账).
@@ -40,7 +40,7 @@ type Filter struct {
 
 // applyTo narrows a query over ledger lines l that ends with a condition.
 func (f Filter) applyTo(query string) (string, []any) {
-	inArea, args := store.WhereArea("l.area_code", f.Area)
+	inArea, args := access.WhereArea("l.area_code", f.Area)
 	query += " AND " + inArea
 	if f.EstateID != "" {
 		query, args = query+" AND l.estate_id = ?", append(args, f.EstateID)

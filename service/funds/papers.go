@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/identity"
@@ -261,13 +262,13 @@ func entryOf(r *LedgerEntry) document.LedgerEntry {
 	return e
 }
 
-const purposesOfArea = `SELECT p.id, CONCAT(p.unit_label, '加装电梯') AS label FROM lift_plans p WHERE p.area_code LIKE ?
-UNION ALL SELECT e.id, CONCAT(e.name, '改造') AS label FROM estates e WHERE e.area_code LIKE ?`
+const purposesOfArea = `SELECT p.id, CONCAT(p.unit_label, '加装电梯') AS label FROM lift_plans p WHERE p.area_code BETWEEN ?
+UNION ALL SELECT e.id, CONCAT(e.name, '改造') AS label FROM estates e WHERE e.area_code BETWEEN ?`
 
 // purposesIn names an area and all purposes in it.
 func purposesIn(db *gorm.DB, area string) (name string, labels map[string]string, err error) {
 	var rows []struct{ ID, Label string }
-	if err := db.Raw(purposesOfArea, area+"%", area+"%").Scan(&rows).Error; err != nil {
+	if err := db.Raw(purposesOfArea, access.Area(area), access.Area(area)).Scan(&rows).Error; err != nil {
 		return "", nil, fmt.Errorf("name the purposes of area %s: %w", area, err)
 	}
 	labels = map[string]string{}

@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/identity"
 )
 
@@ -26,7 +27,7 @@ AND stage <> 'withdrawn' ORDER BY id`
 	accountsWaiting = `SELECT c.*,
 CASE WHEN c.purpose_type = 'lift' THEN CONCAT(l.unit_label, '加装电梯') ELSE CONCAT(e.name, '改造') END AS label
 FROM pay_account_changes c JOIN estates e ON e.id = c.estate_id LEFT JOIN lift_plans l ON l.id = c.purpose_id
-WHERE c.area_code LIKE ? AND (? = '' OR c.purpose_id = ?) ORDER BY c.entered_at, c.id`
+WHERE c.area_code BETWEEN ? AND (? = '' OR c.purpose_id = ?) ORDER BY c.entered_at, c.id`
 	forgetAccount = "DELETE FROM pay_account_changes WHERE purpose_type = ? AND purpose_id = ?"
 )
 
@@ -71,7 +72,7 @@ type WaitingAccount struct {
 func (s *Service) WaitingAccounts(ctx context.Context, caller model.Caller,
 	purposeID string) ([]WaitingAccount, error) {
 	var rows []WaitingAccount
-	err := s.DB.Read(ctx).Raw(accountsWaiting, caller.AreaCode+"%", purposeID, purposeID).Scan(&rows).Error
+	err := s.DB.Read(ctx).Raw(accountsWaiting, access.Area(caller.AreaCode), purposeID, purposeID).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the accounts that wait for a check: %w", err)
 	}

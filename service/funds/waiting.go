@@ -7,6 +7,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 // WaitingVoucher is a voucher with all that its second reader compares with the paper.
@@ -23,7 +24,7 @@ const (
 	waitingColumns = `v.*, p.contributor, p.label, p.name,
 CASE WHEN l.id IS NULL THEN CONCAT(e.name, '改造') ELSE CONCAT(l.unit_label, '加装电梯') END AS purpose_label`
 	waitingFrom = `FROM vouchers v JOIN estates e ON e.id = v.estate_id LEFT JOIN pledges p ON p.id = v.pledge_id
-LEFT JOIN lift_plans l ON l.id = v.purpose_id WHERE v.area_code LIKE ? AND v.stage = 'entered'`
+LEFT JOIN lift_plans l ON l.id = v.purpose_id WHERE v.area_code BETWEEN ? AND v.stage = 'entered'`
 )
 
 // Waiting lists the vouchers that wait for their check, the oldest first; with
@@ -33,7 +34,7 @@ func (s *Service) Waiting(ctx context.Context, caller model.Caller, purposeID st
 	db := s.DB.Read(ctx)
 	list := store.List{
 		Of: "vouchers", Columns: waitingColumns, From: waitingFrom, Order: "v.entered_at, v.id",
-		Args: []any{caller.AreaCode + "%"},
+		Args: []any{access.Area(caller.AreaCode)},
 	}
 	if purposeID != "" {
 		list.From, list.Args = list.From+" AND v.purpose_id = ?", append(list.Args, purposeID)
@@ -74,7 +75,7 @@ func (s *Service) WaitingRaises(ctx context.Context, caller model.Caller, limit 
 	return store.Page[WaitingRaise](s.DB.Read(ctx), store.List{
 		Of: "raised money", Columns: "r.*, e.name AS estate, p.label",
 		From: `FROM fund_raises r JOIN estates e ON e.id = r.estate_id JOIN properties p ON p.id = r.property_id
-WHERE r.stage = 'entered' AND r.area_code LIKE ?`,
-		Order: "r.entered_at, r.id", Args: []any{caller.AreaCode + "%"},
+WHERE r.stage = 'entered' AND r.area_code BETWEEN ?`,
+		Order: "r.entered_at, r.id", Args: []any{access.Area(caller.AreaCode)},
 	}, 0, limit)
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/county"
 )
 
@@ -25,7 +26,7 @@ func (s *Service) Areas(ctx context.Context, caller model.Caller) ([]Division, e
 		return nil, nil
 	}
 	var areas []model.Area
-	err := s.DB.Read(ctx).Where("code LIKE ?", caller.AreaCode+"%").Order("code").Find(&areas).Error
+	err := s.DB.Read(ctx).Where("code BETWEEN ?", access.Area(caller.AreaCode)).Order("code").Find(&areas).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the areas: %w", err)
 	}

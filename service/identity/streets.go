@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/county"
@@ -141,7 +142,7 @@ func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name st
 func saveAreaName(tx *gorm.DB, area model.Area, former string) error {
 	var within []string // their figures name the street's office
 	err := errors.Join(tx.Exec("UPDATE areas SET name = ? WHERE code = ?", area.Name, area.Code).Error,
-		tx.Raw("SELECT code FROM areas WHERE code LIKE ?", area.Code+"%").Scan(&within).Error)
+		tx.Raw("SELECT code FROM areas WHERE code BETWEEN ?", access.Area(area.Code)).Scan(&within).Error)
 	switch {
 	case err != nil:
 		return fmt.Errorf("rename area %s: %w", area.Code, err)

@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -173,13 +174,13 @@ const campaignColumns = `c.*, CONCAT(e.name, b.label, u.label) AS unit_label,
 
 const campaignsOfArea = `FROM lift_campaigns c JOIN units u ON u.id = c.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = c.estate_id
-WHERE c.area_code LIKE ?`
+WHERE c.area_code BETWEEN ?`
 
 // Campaigns lists the stairwells of the caller's area that ask for a lift, the
 // newest first.
 func (s *Service) Campaigns(ctx context.Context, caller model.Caller, offset, limit int) ([]Campaign, int64, error) {
 	return store.Page[Campaign](s.DB.Read(ctx), store.List{
 		Of: "campaigns", Columns: campaignColumns, From: campaignsOfArea, Order: "c.started_at DESC, c.id DESC",
-		Args: []any{caller.AreaCode + "%"},
+		Args: []any{access.Area(caller.AreaCode)},
 	}, offset, limit)
 }

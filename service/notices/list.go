@@ -6,6 +6,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 // Listing narrows a list of notices.
@@ -17,8 +18,8 @@ type Listing struct {
 // ForStaff lists the notices of the caller's area and those of the whole
 // street that reach it, the newest first.
 func (s *Service) ForStaff(ctx context.Context, caller model.Caller, l Listing) ([]model.Notice, int64, error) {
-	const from = "FROM notices WHERE (area_code LIKE ? OR area_code = ? AND stage <> 'draft') AND (? = '' OR kind = ?)"
-	return s.listNotices(ctx, from, []any{caller.AreaCode + "%", model.StreetOf(caller.AreaCode), l.Kind, l.Kind},
+	const from = "FROM notices WHERE (area_code BETWEEN ? OR area_code = ? AND stage <> 'draft') AND (? = '' OR kind = ?)"
+	return s.listNotices(ctx, from, []any{access.Area(caller.AreaCode), model.StreetOf(caller.AreaCode), l.Kind, l.Kind},
 		"created_at DESC", l)
 }
 

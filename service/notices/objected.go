@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 )
 
 // Objected is an objection with its dated steps, readable.
@@ -94,7 +95,7 @@ type OpenObjection struct {
 
 const objectionsOpen = `FROM objections o JOIN notices n ON n.id = o.notice_id
 LEFT JOIN properties p ON p.id = o.property_id
-WHERE n.area_code LIKE ? AND o.status NOT IN ('settled', 'withdrawn', 'unsettled')`
+WHERE n.area_code BETWEEN ? AND o.status NOT IN ('settled', 'withdrawn', 'unsettled')`
 
 // OpenObjections lists what the caller's area has still to settle, the most
 // urgent first.
@@ -103,7 +104,7 @@ func (s *Service) OpenObjections(ctx context.Context, caller model.Caller, offse
 	rows, total, err := store.Page[OpenObjection](s.DB.Read(ctx), store.List{
 		Of: "open objections", Columns: "o.*, n.title, COALESCE(p.label, '') AS label", From: objectionsOpen,
 		Order: "o.due_on, o.at, o.id",
-		Args:  []any{caller.AreaCode + "%"},
+		Args:  []any{access.Area(caller.AreaCode)},
 	}, offset, limit)
 	today := quantity.DateOf(s.Now())
 	for i := range rows {

@@ -24,9 +24,8 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 		}
 		var there []string
 		query := "SELECT p.id " + registry.HomesJoined + "WHERE p.id IN ? AND " + registry.InAudience[n.AudienceType] +
-			registry.LookedAfter
-		if err := tx.Raw(query, append([]any{propertyIDs, n.AudienceID},
-			registry.ValuesOfLookedAfter(caller)...)...).Scan(&there).Error; err != nil {
+			" AND ?"
+		if err := tx.Raw(query, propertyIDs, n.AudienceID, registry.LookedAfter(caller)).Scan(&there).Error; err != nil {
 			return fmt.Errorf("find homes: %w", err)
 		}
 		for i, id := range propertyIDs {

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
@@ -61,7 +62,7 @@ type OpenRequest struct {
 }
 
 const requestsFrom = `FROM data_requests r JOIN properties p ON p.id = r.property_id
-WHERE r.area_code LIKE ? AND (? = '' OR r.status = ?)`
+WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 
 // Requests lists those of the caller's area, the oldest first.
 func (s *Service) Requests(ctx context.Context, caller model.Caller, status model.DataRequestStatus, offset,
@@ -69,7 +70,7 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[OpenRequest](db, store.List{
 		Of: "requests", Columns: "r.*, p.label", From: requestsFrom, Order: "r.at, r.id",
-		Args: []any{caller.AreaCode + "%", status, status},
+		Args: []any{access.Area(caller.AreaCode), status, status},
 	}, offset, limit)
 	if err != nil {
 		return nil, 0, err

@@ -17,6 +17,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/county"
 	"gongdi/service/registry"
 )
@@ -103,7 +104,7 @@ type site struct {
 }
 
 const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community
-FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code LIKE ?`
+FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ?`
 
 // saidIn reads what residents of a file's projects said, if it has such columns.
 func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledgerSheet) (map[string]*Consents, error) {
@@ -118,8 +119,8 @@ func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledger
 	}
 	var estates []string
 	if len(numbers) > 0 {
-		err := s.DB.Read(ctx).Raw("SELECT DISTINCT estate_id FROM projects WHERE area_code LIKE ? AND number IN ?",
-			caller.AreaCode+"%", numbers).Scan(&estates).Error
+		err := s.DB.Read(ctx).Raw("SELECT DISTINCT estate_id FROM projects WHERE area_code BETWEEN ? AND number IN ?",
+			access.Area(caller.AreaCode), numbers).Scan(&estates).Error
 		if err != nil {
 			return nil, fmt.Errorf("find the estates of a ledger: %w", err)
 		}
@@ -134,7 +135,7 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 		parties: map[string]string{}, seen: map[string]bool{},
 		out: &ImportResult{Rows: len(sheet.rows), Errors: slices.Clone(sheet.faults), Warnings: slices.Clone(sheet.odd)},
 	}
-	views, err := s.loadProjects(tx, "p.area_code LIKE ?", caller.AreaCode+"%")
+	views, err := s.loadProjects(tx, "p.area_code BETWEEN ?", access.Area(caller.AreaCode))
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +145,7 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 	}
 	var places []site
 	directory, err := county.ReadDirectory(tx)
-	err = errors.Join(err, tx.Raw(sites, caller.AreaCode+"%").Scan(&places).Error)
+	err = errors.Join(err, tx.Raw(sites, access.Area(caller.AreaCode)).Scan(&places).Error)
 	if err != nil {
 		return nil, fmt.Errorf("read what a ledger names: %w", err)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 )
 
 // Heading is one of the national releases' figures of works (住建月报).
@@ -41,17 +42,17 @@ const (
 	startsIn = `SELECT COUNT(*) AS started, COALESCE(SUM(CASE WHEN d.actual >= @first THEN 1 ELSE 0 END),
 0) AS started_in_month
 FROM projects p JOIN project_dates d ON d.project_id = p.id
-WHERE p.area_code LIKE @area AND d.milestone = @milestone AND d.actual <> '' AND d.actual <= @last`
-	paidIn  = "SELECT p.total, p.paid FROM projects p WHERE p.area_code LIKE @area AND p.total > 0 AND p.paid > 0"
+WHERE p.area_code BETWEEN @area AND d.milestone = @milestone AND d.actual <> '' AND d.actual <= @last`
+	paidIn  = "SELECT p.total, p.paid FROM projects p WHERE p.area_code BETWEEN @area AND p.total > 0 AND p.paid > 0"
 	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done FROM project_works w JOIN projects p ON p.id = w.project_id
-WHERE p.area_code LIKE @area AND w.done > 0 GROUP BY w.item, w.unit`
+WHERE p.area_code BETWEEN @area AND w.done > 0 GROUP BY w.item, w.unit`
 )
 
 // StatisticsOf counts the starts of an area until a day, those since the first
 // of its month apart, and adds up the works done under each heading.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
 	out := Statistics{Done: make([]int64, len(Headings))}
-	db, values := s.DB.Read(ctx), map[string]any{"area": areaCode + "%", "first": first, "last": last,
+	db, values := s.DB.Read(ctx), map[string]any{"area": access.Area(areaCode), "first": first, "last": last,
 		"milestone": model.Started}
 	var starts struct{ Started, StartedInMonth int64 }
 	if err := db.Raw(startsIn, values).Scan(&starts).Error; err != nil {

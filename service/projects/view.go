@@ -15,6 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/service/access"
 	"gongdi/service/county"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
@@ -103,7 +104,7 @@ FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 
 // List lists the ledger of a member of staff: of their area, a department's own.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
-	where, args := "p.area_code LIKE ?", []any{caller.AreaCode + "%"}
+	where, args := "p.area_code BETWEEN ?", []any{access.Area(caller.AreaCode)}
 	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
 	if caller.Role == model.RoleDepartment {
 		if caller.Department == "" {

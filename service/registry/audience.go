@@ -6,10 +6,12 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 // Audience is whom something of the office is for: a street, a community, an
@@ -53,26 +55,17 @@ const HomesJoined = "FROM properties p JOIN estates e ON e.id = p.estate_id "
 
 // InAudience narrows homes p of estates e to an audience; it takes the audience's id.
 var InAudience = map[model.AudienceType]string{
-	model.ToStreet:    "e.area_code LIKE CONCAT(?, '%')",
+	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent))",
 	model.ToCommunity: "e.area_code = ?",
 	model.ToEstate:    "p.estate_id = ?",
 	model.ToBuilding:  "p.building_id = ?",
 	model.ToUnit:      "p.unit_id = ?",
 }
 
-// LookedAfter narrows homes p of estates e to those that a member of staff looks
-// after: their area's, and of the grid its buildings'. It takes
-// what ValuesOfLookedAfter gives.
-const LookedAfter = ` AND e.area_code LIKE ? AND (? = '' OR p.building_id IN (SELECT building_id FROM staff_buildings
-WHERE staff_id = ?))`
-
-// ValuesOfLookedAfter are what LookedAfter takes.
-func ValuesOfLookedAfter(caller model.Caller) []any {
-	grid := ""
-	if caller.Role == model.RoleGrid {
-		grid = caller.ID
-	}
-	return []any{caller.AreaCode + "%", grid, grid}
+// LookedAfter is the condition on homes p of estates e that a member of staff looks after them.
+func LookedAfter(caller model.Caller) clause.Expr {
+	return gorm.Expr("(e.area_code BETWEEN ?) AND ?", access.Area(caller.AreaCode),
+		access.GridBuilding(caller, "p.building_id"))
 }
 
 // CheckArea refuses, with not found, a thing outside the caller's area.

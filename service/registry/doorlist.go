@@ -6,8 +6,8 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 // estatePage is where a page lies in a list that runs estate by estate.
@@ -69,7 +69,7 @@ func (l DoorList) WhereEstates() (string, []any) {
 	if !l.Caller.Covers(area) {
 		area = l.Caller.AreaCode
 	}
-	return store.WhereArea("e.area_code", area)
+	return access.WhereArea("e.area_code", area)
 }
 
 // WhereHomes is Where with what the caller and a filter leave of it.
@@ -81,7 +81,7 @@ func (l DoorList) WhereHomes(f DoorFilter) (string, []any) {
 		}
 	}
 	if l.Caller.Role == model.RoleGrid {
-		narrow(l.Caller.ID, "building_id IN (SELECT building_id FROM staff_buildings WHERE staff_id = ?)")
+		where, args = where+" AND ?", append(args, access.GridBuilding(l.Caller, "building_id"))
 	}
 	narrow(f.Building, "building_id IN (SELECT id FROM buildings WHERE estate_id = e.id AND label = ?)")
 	narrow(f.Unit, "unit_id IN (SELECT id FROM units WHERE estate_id = e.id AND label = ?)")

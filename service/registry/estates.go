@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 )
 
 // EstateName is an estate as a resident looks for it.
@@ -58,7 +59,7 @@ func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, 
 
 // EstatesOf lists the estates in the caller's area.
 func (s *Service) EstatesOf(ctx context.Context, caller model.Caller, q string, p Page) ([]Estate, int64, error) {
-	where, args := filterByName("e.area_code LIKE ?", []any{caller.AreaCode + "%"}, q)
+	where, args := filterByName("e.area_code BETWEEN ?", []any{access.Area(caller.AreaCode)}, q)
 	db := s.DB.Read(ctx)
 	estates, total, err := store.Page[Estate](db, store.List{
 		Of: "estates", Columns: listedEstateColumns, From: "FROM estates e WHERE " + where, Args: args,

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 )
 
@@ -22,7 +23,7 @@ type Found struct {
 // Each look-up has an index of its own: an OR over them would read the table.
 const (
 	foundOwners = `SELECT o.property_id, p.label, e.id AS estate_id, e.name AS estate, o.name_masked FROM owners o
-JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id WHERE %s AND e.area_code LIKE ?
+JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id WHERE %s AND e.area_code BETWEEN ?
 ORDER BY e.name, p.sort_key, o.id LIMIT ?`
 )
 
@@ -35,7 +36,7 @@ func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string,
 	for _, by := range s.lookUpsOf(q) {
 		var rows []Found
 		if err := s.DB.Read(ctx).Raw(fmt.Sprintf(foundOwners, by.where),
-			append(by.digests, caller.AreaCode+"%", limit)...).Scan(&rows).Error; err != nil {
+			append(by.digests, access.Area(caller.AreaCode), limit)...).Scan(&rows).Error; err != nil {
 			return nil, fmt.Errorf("find owners by %s: %w", by.where, err)
 		}
 		for _, f := range rows {

@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 )
 
 // Property is a home with the words for where it is.
@@ -78,7 +79,7 @@ func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error)
 
 // HomesOf lists the homes in the caller's area, in walking order.
 func (s *Service) HomesOf(ctx context.Context, caller model.Caller, h Homes) ([]Property, int64, error) {
-	inArea, args := store.WhereArea("area_code", caller.AreaCode)
+	inArea, args := access.WhereArea("area_code", caller.AreaCode)
 	if h.EstateID != "" {
 		inArea, args = inArea+" AND id = ?", append(args, h.EstateID)
 	}
@@ -172,8 +173,8 @@ func (s *Service) Home(ctx context.Context, caller model.Caller, id string) (She
 
 func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (Sheet, error) {
 	var p Property
-	query := "SELECT " + propertyColumns + " " + propertiesFrom + "p.id = ? AND e.area_code LIKE ?"
-	err := db.Raw(query, id, caller.AreaCode+"%").Take(&p).Error
+	query := "SELECT " + propertyColumns + " " + propertiesFrom + "p.id = ? AND e.area_code BETWEEN ?"
+	err := db.Raw(query, id, access.Area(caller.AreaCode)).Take(&p).Error
 	if err != nil {
 		return Sheet{}, fmt.Errorf("read home %s: %w", id, store.NotFound(err))
 	}

@@ -16,6 +16,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/identity"
@@ -129,7 +130,7 @@ type AuditActor struct {
 func (t *AuditTrail) ListActors(ctx context.Context, auditor model.Caller) ([]AuditActor, error) {
 	var actors []AuditActor
 	err := t.DB.Read(ctx).Raw(`SELECT s.id, s.username FROM staff s WHERE EXISTS (SELECT 1 FROM audit_log a
-WHERE a.actor_id = s.id AND a.area_code LIKE ?) ORDER BY s.username`, auditor.AreaCode+"%").Scan(&actors).Error
+WHERE a.actor_id = s.id AND a.area_code BETWEEN ?) ORDER BY s.username`, access.Area(auditor.AreaCode)).Scan(&actors).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the audit log's accounts: %w", err)
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/committees"
 	"gongdi/service/projects"
 )
@@ -24,15 +24,15 @@ var committeeWork = []Job{
 
 // estatesToCheck are those in which a committee or a manager may need the office: their signed results are
 // read one by one, so the others are left out here. A vote is brought up for a year after its seal.
-const estatesToCheck = `SELECT e.* FROM estates e WHERE e.area_code BETWEEN @area AND @areaEnd AND e.id IN (
+const estatesToCheck = `SELECT e.* FROM estates e WHERE e.area_code BETWEEN @area AND e.id IN (
 SELECT estate_id FROM (SELECT estate_id FROM foundings WHERE stage = 'open'
 UNION SELECT estate_id FROM resident_bodies WHERE kind = 'committee' AND ended_on = ''
 GROUP BY estate_id HAVING COUNT(*) > 1 OR MAX(term_ends_on) BETWEEN '0' AND @ending
 UNION SELECT x.estate_id FROM body_members x JOIN resident_bodies b ON b.id = x.body_id
 LEFT JOIN owners o ON o.id = x.owner_id
-WHERE b.area_code BETWEEN @area AND @areaEnd AND b.ended_on = '' AND (x.left_on <> '' OR x.owner_id <> ''
+WHERE b.area_code BETWEEN @area AND b.ended_on = '' AND (x.left_on <> '' OR x.owner_id <> ''
 AND o.id IS NULL)
-UNION SELECT estate_id FROM motions WHERE area_code BETWEEN @area AND @areaEnd AND +stage = 'sealed'
+UNION SELECT estate_id FROM motions WHERE area_code BETWEEN @area AND +stage = 'sealed'
 AND sealed_at > @since
 AND scope_type = 'estate' AND (subject IN @subjects OR method = 'assembly')) x) ORDER BY e.name, e.id`
 
@@ -43,7 +43,7 @@ func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *
 	}
 	var estates []model.Estate
 	err := s.DB.Read(ctx).Raw(estatesToCheck, map[string]any{
-		"area": caller.AreaCode, "areaEnd": store.AreaEnd(caller.AreaCode), "since": s.Now().AddDate(-1, 0, 0),
+		"area": access.Area(caller.AreaCode), "since": s.Now().AddDate(-1, 0, 0),
 		"ending":   quantity.DateOf(s.Now().AddDate(0, 16, 0)), // beyond the longest notice that can be set
 		"subjects": append([]model.Subject{"committee"}, projects.ManagementSubjects...),
 	}).Scan(&estates).Error

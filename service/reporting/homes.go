@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 )
 
 // homesByWord takes the ids of estates; its conditions follow.
@@ -21,7 +21,7 @@ const estatesAtOnce = 32
 
 // searchHomes finds a word in the estate's name with the door behind it, ordered by the estates' names.
 func (s *Service) searchHomes(ctx context.Context, caller model.Caller, q Query) (hits []Hit, _ error) {
-	where, args := store.WhereArea("area_code", caller.AreaCode)
+	where, args := access.WhereArea("area_code", caller.AreaCode)
 	if q.EstateID != "" {
 		where, args = where+" AND id = ?", append(args, q.EstateID)
 	}
@@ -49,10 +49,7 @@ func (s *Service) searchHomesOf(ctx context.Context, caller model.Caller, estate
 		ids[i] = e.ID
 	}
 	query, args := fmt.Sprintf(homesByWord, s.DB.ForceIndex("properties_listed")), []any{ids}
-	if caller.Role == model.RoleGrid {
-		query += " AND p.building_id IN (SELECT building_id FROM staff_buildings WHERE staff_id = ?)"
-		args = append(args, caller.ID)
-	}
+	query, args = query+" AND ?", append(args, access.GridBuilding(caller, "p.building_id"))
 	// Labels stored under an older normalisation are found as they are typed.
 	var matches []string
 	for _, word := range slices.Compact([]string{normalizeAddress(q.Words), expandDoor(q.Words)}) {

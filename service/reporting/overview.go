@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/access"
 	"gongdi/service/county"
 )
 
@@ -142,9 +143,9 @@ func (s *Service) sumStreets(ctx context.Context, area model.Area, all figuresBy
 	if area.Type != model.County {
 		return nil, nil
 	}
-	const query = "SELECT * FROM areas WHERE type = 'street' AND code LIKE ? ORDER BY code"
+	const query = "SELECT * FROM areas WHERE type = 'street' AND code BETWEEN ? ORDER BY code"
 	var areas []model.Area
-	if err := s.DB.Read(ctx).Raw(query, area.Code+"%").Scan(&areas).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(query, access.Area(area.Code)).Scan(&areas).Error; err != nil {
 		return nil, fmt.Errorf("list the streets of %s: %w", area.Code, err)
 	}
 	streets := make([]Street, 0, len(areas))

@@ -14,6 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
 	"gongdi/service/projects"
@@ -115,7 +116,7 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 		byArea[f.Area] = r
 	}
 	var areas []model.Area
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM areas WHERE code LIKE ?", area+"%").Scan(&areas).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw("SELECT * FROM areas WHERE code BETWEEN ?", access.Area(area)).Scan(&areas).Error; err != nil {
 		return nil, fmt.Errorf("name the parts of area %s: %w", area, err)
 	}
 	names := map[string]string{}

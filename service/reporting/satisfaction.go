@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
+	"gongdi/service/access"
 	"gongdi/service/surveys"
 )
 
@@ -22,13 +23,13 @@ type Satisfaction struct {
 // roundsShown is how many rounds a page shows, the latest first.
 const roundsShown = 6
 
-const satisfactionSurveys = `SELECT * FROM surveys WHERE area_code LIKE ? AND stage = 'published'
+const satisfactionSurveys = `SELECT * FROM surveys WHERE area_code BETWEEN ? AND stage = 'published'
 AND questions LIKE '%"satisfaction"%'
 ORDER BY created_at DESC, id DESC LIMIT ?`
 
 func (s *Service) listSatisfaction(ctx context.Context, area string) ([]Satisfaction, error) {
 	var rows []*model.Survey
-	if err := s.DB.Read(ctx).Raw(satisfactionSurveys, area+"%", roundsShown).Scan(&rows).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(satisfactionSurveys, access.Area(area), roundsShown).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the surveys of area %s: %w", area, err)
 	}
 	all, err := s.Surveys.WholeResults(ctx, rows)

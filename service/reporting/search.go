@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/complaints"
 )
 
@@ -41,13 +41,13 @@ var rights = map[string]model.Right{
 // withoutSpaces is a text without its spaces, as what is looked for is.
 const withoutSpaces = "REPLACE(REPLACE(%s, ' ', ''), '　', '')"
 
-// Each takes the area (as store.WhereArea gives it) and the word; that of projects also twice a department.
+// Each takes the area and the word; that of projects also twice a department.
 var (
 	schemesByWord = `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
-JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND ? AND INSTR(` +
+JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND INSTR(` +
 		fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + ", ?) > 0 ORDER BY s.created_at DESC, s.id DESC"
 	projectsByWord = `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p%s
-WHERE p.area_code BETWEEN ? AND ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
+WHERE p.area_code BETWEEN ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
 		", ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number"
 )
 
@@ -104,8 +104,7 @@ func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) 
 	case "case":
 		return s.searchCases(ctx, caller, q)
 	}
-	_, args := store.WhereArea("", caller.AreaCode)
-	query, args := schemesByWord, append(args, q.Words)
+	query, args := schemesByWord, []any{access.Area(caller.AreaCode), q.Words}
 	if q.Kind == "project" {
 		party := ""
 		if caller.Role == model.RoleDepartment {
@@ -136,34 +135,25 @@ func expandDoor(q string) string { return shortDoor.ReplaceAllString(q, "${1}栋
 // normalizeAddress gives a text as the addresses of homes are kept.
 func normalizeAddress(q string) string { return rule.WithoutZeros(expandDoor(normalizeName(q))) }
 
-// whereOwnEstate narrows a column of estate ids, for a member of the grid, to where they have a building.
-func whereOwnEstate(caller model.Caller, column string) (string, []any) {
-	if caller.Role != model.RoleGrid {
-		return "", nil
-	}
-	return " AND " + column + ` IN (SELECT b.estate_id FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
-WHERE g.staff_id = ?)`, []any{caller.ID}
-}
-
 func (s *Service) searchEstates(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
-	inArea, args := store.WhereArea("e.area_code", caller.AreaCode)
-	own, grid := whereOwnEstate(caller, "e.id")
+	inArea, args := access.WhereArea("e.area_code", caller.AreaCode)
+	grid := access.GridEstate(caller, "e.id")
 	return s.readHits(ctx, q, `SELECT 'estate' AS kind, e.id, e.name AS label, e.id AS estate_id,
 COALESCE((SELECT a.name FROM areas a WHERE a.code = e.area_code), '') AS detail FROM estates e WHERE `+
-		inArea+own+" AND INSTR(e.name, ?) > 0 ORDER BY e.name, e.id",
-		append(append(args, grid...), normalizeName(q.Words))...)
+		inArea+" AND ? AND INSTR(e.name, ?) > 0 ORDER BY e.name, e.id",
+		append(args, grid, normalizeName(q.Words))...)
 }
 
 // searchMotions finds a word in the titles of the motions that the caller may open, the newest first.
 func (s *Service) searchMotions(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
-	where, args := store.WhereArea("area_code", caller.AreaCode)
+	where, args := access.WhereArea("area_code", caller.AreaCode)
 	if !caller.Role.May(model.DraftMotions) {
 		where += " AND stage <> 'draft'"
 	}
-	own, grid := whereOwnEstate(caller, "estate_id")
+	grid := access.GridEstate(caller, "estate_id")
 	return s.readHits(ctx, q, "SELECT 'motion' AS kind, id, title AS label, scope_label AS detail, estate_id FROM motions"+
-		s.DB.ForceIndex("motions_of_area")+" WHERE "+where+own+" AND INSTR("+fmt.Sprintf(withoutSpaces, "title")+
-		", ?) > 0 ORDER BY id DESC", append(append(args, grid...), q.Words)...) // ids grow with time
+		s.DB.ForceIndex("motions_of_area")+" WHERE "+where+" AND ? AND INSTR("+fmt.Sprintf(withoutSpaces, "title")+
+		", ?) > 0 ORDER BY id DESC", append(args, grid, q.Words)...) // ids grow with time
 }
 
 func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 )
 
 // Deadline is something that begins, ends or is due in the next days (近期期限).
@@ -34,26 +34,25 @@ type deadlineQuery struct {
 
 const (
 	motionsSoon = `SELECT m.id, m.title, m.scope_label AS estate, m.%[1]s AS at FROM motions m
-WHERE m.area_code BETWEEN @area AND @areaEnd AND +m.stage = 'published' AND m.%[1]s > @now AND m.%[1]s <= @until
-AND (@grid = '' OR m.estate_id IN (SELECT b.estate_id FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
-WHERE g.staff_id = @grid))`
+WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.%[1]s > @now AND m.%[1]s <= @until
+AND @grid`
 	noticesSoon = `SELECT n.id, n.title, n.audience_label AS estate, n.ends_on AS day FROM notices n
-WHERE n.area_code BETWEEN @area AND @areaEnd AND n.stage = 'published' AND n.kind = 'publicity' AND n.ends_on >= @today
+WHERE n.area_code BETWEEN @area AND n.stage = 'published' AND n.kind = 'publicity' AND n.ends_on >= @today
 AND n.ends_on <= @last`
 	objectionsSoon = `SELECT DISTINCT n.id, n.title, n.audience_label AS estate, o.due_on AS day FROM objections o
 JOIN notices n ON n.id = o.notice_id
-WHERE n.area_code BETWEEN @area AND @areaEnd AND o.status NOT IN ('settled', 'withdrawn', 'unsettled')
+WHERE n.area_code BETWEEN @area AND o.status NOT IN ('settled', 'withdrawn', 'unsettled')
 AND o.due_on >= @today
 AND o.due_on <= @last`
 	meetingsSoon = `SELECT m.id, m.title, m.audience_label AS estate, m.starts_at AS at FROM meetings m
-WHERE m.area_code BETWEEN @area AND @areaEnd AND m.cancelled_at IS NULL AND m.starts_at > @now
+WHERE m.area_code BETWEEN @area AND m.cancelled_at IS NULL AND m.starts_at > @now
 AND m.starts_at <= @until`
 	surveysSoon = `SELECT s.id, s.title, s.audience_label AS estate, s.closes_at AS at FROM surveys s
-WHERE s.area_code BETWEEN @area AND @areaEnd AND s.stage = 'published' AND s.closed_at IS NULL AND s.closes_at > @now
+WHERE s.area_code BETWEEN @area AND s.stage = 'published' AND s.closed_at IS NULL AND s.closes_at > @now
 AND s.closes_at <= @until`
 	problemsSoon = `SELECT p.id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x
 JOIN projects p ON p.id = x.project_id
-WHERE p.area_code BETWEEN @area AND @areaEnd AND x.closed_at IS NULL AND x.due_on >= @today AND x.due_on <= @last
+WHERE p.area_code BETWEEN @area AND x.closed_at IS NULL AND x.due_on >= @today AND x.due_on <= @last
 AND (@party = '' OR p.party = @party)`
 )
 
@@ -73,12 +72,9 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 	now := s.Now()
 	today := quantity.DateOf(now)
 	values := map[string]any{
-		"area": caller.AreaCode, "areaEnd": store.AreaEnd(caller.AreaCode),
-		"now": now, "until": now.AddDate(0, 0, soonDays), "today": today, "last": today.AddDays(soonDays),
-		"grid": "", "party": caller.Department,
-	}
-	if caller.Role == model.RoleGrid {
-		values["grid"] = caller.ID
+		"area": access.Area(caller.AreaCode),
+		"now":  now, "until": now.AddDate(0, 0, soonDays), "today": today, "last": today.AddDays(soonDays),
+		"grid": access.GridEstate(caller, "m.estate_id"), "party": caller.Department,
 	}
 	var out []Deadline
 	for _, d := range deadlines {

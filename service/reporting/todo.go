@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/registry/binding"
 	"gongdi/service/safety"
@@ -58,7 +58,7 @@ type workKind struct {
 const (
 	atHome = `FROM %s x CROSS JOIN properties p ON p.id = x.property_id JOIN buildings b ON b.id = p.building_id
 JOIN estates e ON e.id = p.estate_id
-WHERE e.area_code BETWEEN @area AND @areaEnd AND %s GROUP BY e.id, e.name, b.label, b.sort_key
+WHERE e.area_code BETWEEN @area AND %s GROUP BY e.id, e.name, b.label, b.sort_key
 ORDER BY e.name, e.id, b.sort_key`
 	homes = "SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue "
 
@@ -68,66 +68,66 @@ SUM(CASE WHEN x.due_on < @today THEN 1 ELSE 0 END) AS overdue
 FROM objections x JOIN notices n ON n.id = x.notice_id LEFT JOIN properties p ON p.id = x.property_id
 LEFT JOIN buildings b ON b.id = p.building_id
 LEFT JOIN estates e ON e.id = p.estate_id
-WHERE n.area_code BETWEEN @area AND @areaEnd AND x.due_on <= @today
+WHERE n.area_code BETWEEN @area AND x.due_on <= @today
 AND x.status NOT IN ('settled', 'withdrawn', 'unsettled')
 GROUP BY e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key`
 	disputesOpen = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, v.building,
 COUNT(*) AS count, 0 AS overdue
 FROM disputes x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
 JOIN roll_voters v ON v.motion_id = x.motion_id AND v.id = x.voter_id
-WHERE m.area_code BETWEEN @area AND @areaEnd AND +m.stage = 'published' AND x.status = 'open'
+WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND x.status = 'open'
 GROUP BY m.id, m.title, e.id, e.name, v.building ORDER BY e.name, m.id, v.building`
 	readingsOpen = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(DISTINCT x.voter_id) AS count, 0 AS overdue
 FROM paper_readings x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
 JOIN roll_voters v ON v.motion_id = x.motion_id AND v.id = x.voter_id AND v.unconfirmed = x.version
-WHERE x.entered_by = @staff AND m.area_code BETWEEN @area AND @areaEnd AND +m.stage = 'published'
+WHERE x.entered_by = @staff AND m.area_code BETWEEN @area AND +m.stage = 'published'
 GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 	rollReports = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
 FROM roll_reports x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND @areaEnd AND +m.stage IN ('draft', 'published') AND x.status = 'open'
+WHERE m.area_code BETWEEN @area AND +m.stage IN ('draft', 'published') AND x.status = 'open'
 GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 	corrections = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
 FROM roll_corrections x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND @areaEnd AND +m.stage = 'published' AND x.status = 'proposed'
+WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND x.status = 'proposed'
 GROUP BY m.id, m.title, e.id, e.name
 ORDER BY e.name, m.id`
 	evidenceRequests = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
 FROM evidence_requests x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND @areaEnd AND x.status = 'open' GROUP BY m.id, m.title, e.id, e.name
+WHERE m.area_code BETWEEN @area AND x.status = 'open' GROUP BY m.id, m.title, e.id, e.name
 ORDER BY e.name, m.id`
 	votesOnHold = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue
 FROM motions m JOIN estates e ON e.id = m.estate_id
-WHERE m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area AND @areaEnd ORDER BY m.closes_at, m.id`
+WHERE m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area AND @areaEnd AND x.source = 'paper' AND x.status = 'pending' GROUP BY e.id, e.name
+WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' GROUP BY e.id, e.name
 ORDER BY e.name, e.id`
 	vouchersEntered = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
-FROM (SELECT estate_id FROM vouchers WHERE area_code BETWEEN @area AND @areaEnd AND stage = 'entered'
-UNION ALL SELECT estate_id FROM fund_raises WHERE area_code BETWEEN @area AND @areaEnd AND stage = 'entered') x
+FROM (SELECT estate_id FROM vouchers WHERE area_code BETWEEN @area AND stage = 'entered'
+UNION ALL SELECT estate_id FROM fund_raises WHERE area_code BETWEEN @area AND stage = 'entered') x
 JOIN estates e ON e.id = x.estate_id GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	accountsNamed = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM pay_account_changes x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area AND @areaEnd GROUP BY e.id, e.name ORDER BY e.name, e.id`
+WHERE x.area_code BETWEEN @area GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	liftsAsked = `SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue
 FROM lift_campaigns x JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = x.estate_id
-WHERE e.area_code BETWEEN @area AND @areaEnd AND NOT EXISTS (SELECT 1 FROM lift_plans l
+WHERE e.area_code BETWEEN @area AND NOT EXISTS (SELECT 1 FROM lift_plans l
 WHERE l.unit_id = x.unit_id AND l.stage = 'open')
 GROUP BY e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key`
 	liftsRevised = `SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue
 FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id = l.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
-WHERE x.area_code BETWEEN @area AND @areaEnd AND l.stage = 'open' GROUP BY e.id, e.name, b.label, b.sort_key
+WHERE x.area_code BETWEEN @area AND l.stage = 'open' GROUP BY e.id, e.name, b.label, b.sort_key
 ORDER BY e.name, e.id, b.sort_key`
 	revisionsWaiting = `SELECT '' AS estate_id, n.audience_label AS estate, '' AS building, COUNT(*) AS count,
 0 AS overdue FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
-WHERE n.area_code BETWEEN @area AND @areaEnd AND n.stage = 'published' GROUP BY n.audience_label
+WHERE n.area_code BETWEEN @area AND n.stage = 'published' GROUP BY n.audience_label
 ORDER BY n.audience_label`
 )
 
@@ -237,7 +237,7 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller) (_ []Job, t
 	if err != nil {
 		return nil, 0, err
 	}
-	values := map[string]any{"area": caller.AreaCode, "areaEnd": store.AreaEnd(caller.AreaCode),
+	values := map[string]any{"area": access.Area(caller.AreaCode),
 		"today": quantity.DateOf(s.Now()), "staff": caller.ID, "now": s.Now()}
 	for _, c := range workKinds {
 		if !caller.Role.May(c.right) {
@@ -288,28 +288,24 @@ CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.confl
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
 SUM(v.unconfirmed > 0) AS papers, SUM(v.open_conflict > 0) AS conflicts FROM roll_voters v
 WHERE v.motion_id IN (SELECT id FROM motions
-WHERE area_code BETWEEN @area AND @areaEnd AND +stage = 'published' AND opens_at <= @now
+WHERE area_code BETWEEN @area AND +stage = 'published' AND opens_at <= @now
 AND (count_until > @now OR id IN ` + motion.Held + `))
 GROUP BY v.motion_id, v.building) d LEFT JOIN motions m ON m.id = d.motion_id
 LEFT JOIN estates e ON e.id = m.estate_id
-WHERE @grid = '' OR EXISTS (SELECT 1 FROM staff_buildings g JOIN buildings b ON b.id = g.building_id
-WHERE g.staff_id = @grid AND b.estate_id = m.estate_id AND b.label = d.building)
+LEFT JOIN buildings b ON b.estate_id = m.estate_id AND b.label = d.building WHERE @grid
 ORDER BY e.name, m.id, d.position`
 
 func (s *Service) doorJobs(ctx context.Context, caller model.Caller) ([]Job, error) {
 	if !caller.Role.May(model.ReadVoters) {
 		return nil, nil
 	}
-	grid := ""
-	if caller.Role == model.RoleGrid {
-		grid = caller.ID
-	}
+	grid := access.GridBuilding(caller, "b.id")
 	var rows []struct {
 		Waiting
 		Doors, Papers, Conflicts int64
 	}
-	err := s.DB.Read(ctx).Raw(doorsWaiting, map[string]any{"area": caller.AreaCode,
-		"areaEnd": store.AreaEnd(caller.AreaCode), "now": s.Now(), "grid": grid}).Scan(&rows).Error
+	err := s.DB.Read(ctx).Raw(doorsWaiting, map[string]any{"area": access.Area(caller.AreaCode),
+		"now": s.Now(), "grid": grid}).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("count the doors that wait: %w", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/messages"
 )
@@ -30,14 +31,14 @@ type OpenCheck struct {
 }
 
 const (
-	checksOf  = "FROM safety_checks WHERE area_code LIKE ? AND state = ?"
-	checksFor = `FROM safety_checks WHERE area_code LIKE ? AND (state IN ('review', 'risky') OR state = 'pending'
+	checksOf  = "FROM safety_checks WHERE area_code BETWEEN ? AND state = ?"
+	checksFor = `FROM safety_checks WHERE area_code BETWEEN ? AND (state IN ('review', 'risky') OR state = 'pending'
 AND cause = ?)`
 )
 
 // Checks lists those of the caller's area, the oldest first.
 func (s *Service) Checks(ctx context.Context, caller model.Caller, l Listing) ([]OpenCheck, int64, error) {
-	from, args := checksOf, []any{caller.AreaCode + "%", any(l.State)}
+	from, args := checksOf, []any{access.Area(caller.AreaCode), any(l.State)}
 	if l.State == "" {
 		from, args[1] = checksFor, model.CauseDown
 	}

@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/notices"
 	"gongdi/service/registry"
@@ -120,7 +121,7 @@ const (
 v.ends_on AS v_ends_on, v.estimate AS v_estimate,
 v.funds AS v_funds, v.motion_id AS v_motion_id, v.published_at AS v_published_at`
 	inArea = `FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version
-WHERE s.area_code LIKE ? AND (? = '' OR s.estate_id = ?)`
+WHERE s.area_code BETWEEN ? AND (? = '' OR s.estate_id = ?)`
 	shownInEstate = `FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.published
 WHERE s.estate_id = ? AND s.published > 0`
 )
@@ -129,7 +130,7 @@ WHERE s.estate_id = ? AND s.published > 0`
 // first.
 func (s *Service) ListOfEstate(ctx context.Context, caller model.Caller, estateID string, offset,
 	limit int) ([]ListedScheme, int64, error) {
-	return s.listSchemes(ctx, inArea, []any{caller.AreaCode + "%", estateID, estateID}, offset, limit)
+	return s.listSchemes(ctx, inArea, []any{access.Area(caller.AreaCode), estateID, estateID}, offset, limit)
 }
 
 // ShownIn lists the published schemes of an estate, the oldest first.

@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/access"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -45,7 +46,7 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 			return ErrOver
 		}
 		// With the area named, neither engine reads the homes of the whole county.
-		inArea, codes := store.WhereArea("e.area_code", v.AreaCode)
+		inArea, codes := access.WhereArea("e.area_code", v.AreaCode)
 		taken := tx.Exec(takeHomes+homesAsked[v.Unit]+registry.InAudience[v.AudienceType]+" AND "+inArea,
 			append([]any{v.ID, v.AudienceID}, codes...)...)
 		if taken.Error != nil {

@@ -80,14 +80,14 @@ func (s *Service) homeOf(tx *gorm.DB, v *model.Survey, caller model.Caller, prop
 
 const doorHome = `SELECT h.* FROM survey_homes h JOIN properties p ON p.id = h.property_id
 JOIN estates e ON e.id = p.estate_id
-WHERE h.survey_id = ? AND h.property_id = ?` + registry.LookedAfter
+WHERE h.survey_id = ? AND h.property_id = ? AND ?`
 
 // HasDoor refuses, with not found, a home that is not in the survey or that
 // the caller does not look after.
 func (s *Service) HasDoor(ctx context.Context, caller model.Caller, v *model.Survey,
 	propertyID string) (*model.SurveyHome, error) {
 	return store.One[model.SurveyHome](s.DB.Read(ctx), "a door of survey "+v.ID, doorHome,
-		append([]any{v.ID, propertyID}, registry.ValuesOfLookedAfter(caller)...)...)
+		v.ID, propertyID, registry.LookedAfter(caller))
 }
 
 const noteVisit = `UPDATE survey_homes SET visit = ?, visited_by = ?, visited_at = ?

@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/registry"
 )
@@ -114,8 +115,8 @@ func refuseFindings(findings []opinion.InvalidField) error {
 // reach it, the newest first.
 func (s *Service) List(ctx context.Context, caller model.Caller, offset, limit int) ([]model.Survey, int64, error) {
 	return store.Page[model.Survey](s.DB.Read(ctx), store.List{
-		Of: "surveys", Columns: "*", From: "FROM surveys WHERE area_code LIKE ? OR area_code = ? AND stage <> 'draft'",
+		Of: "surveys", Columns: "*", From: "FROM surveys WHERE area_code BETWEEN ? OR area_code = ? AND stage <> 'draft'",
 		Order: "created_at DESC, id DESC", ByID: "FROM surveys WHERE id",
-		Args: []any{caller.AreaCode + "%", model.StreetOf(caller.AreaCode)},
+		Args: []any{access.Area(caller.AreaCode), model.StreetOf(caller.AreaCode)},
 	}, offset, limit)
 }

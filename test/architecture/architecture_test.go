@@ -32,7 +32,7 @@ var layers = [][]string{
 	{"model", "model/migration"},
 	{"internal/fault", "internal/durable", "internal/robot"},
 	{"internal/workbook", "internal/capacity", "internal/cache", "internal/accesslog"},
-	{"internal/store", "internal/vault", "internal/wechat", "service/document", "service/registry/roster"},
+	{"internal/store", "internal/vault", "internal/wechat", "service/document", "service/registry/roster", "service/access"},
 	{"service/audit", "service/settings", "service/changes", "service/evidence", "internal/files"},
 	{"service/county"},
 	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
@@ -207,8 +207,6 @@ var readByAll = map[string]string{
 	"buildings":   "lists are in the order of buildings, and name them",
 	"units":       "lists are in the order of stairwells, and name them",
 	"properties":  "lists name the home that a row is about",
-
-	"staff_buildings": "lists are narrowed to what a member of the grid looks after",
 }
 
 // exceptions are tables that a package, or one below it, names although another
@@ -216,6 +214,7 @@ var readByAll = map[string]string{
 var exceptions = []struct{ pkg, tables, reason string }{
 	{"internal/demo", "areas buildings estates properties staff survey_homes survey_responses units",
 		"a thousand homes of the demo, and a county to measure with, are written at once"},
+	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},
 	{"service/county", "bindings departments", "a resident's street is that of their homes; a new county has its own names"},

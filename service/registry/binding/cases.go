@@ -7,6 +7,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/registry"
 )
 
@@ -37,7 +38,7 @@ const (
 b.created_at, b.decided_at, b.name, b.phone`
 	casesByID = `FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id
 WHERE b.id`
-	casesFrom = `FROM bindings b WHERE b.estate_id IN (SELECT id FROM estates WHERE area_code LIKE ?)
+	casesFrom = `FROM bindings b WHERE b.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ?)
 AND (b.status <> 'verified' OR ` + registry.ActiveBinding + ")"
 )
 
@@ -51,7 +52,7 @@ type Cases struct {
 
 // CasesOf lists the bindings in the caller's area, the oldest first.
 func (s *Service) CasesOf(ctx context.Context, caller model.Caller, c Cases) ([]Case, int64, error) {
-	from, args := casesFrom, []any{caller.AreaCode + "%", s.Now()}
+	from, args := casesFrom, []any{access.Area(caller.AreaCode), s.Now()}
 	if c.Status != "" {
 		from, args = from+" AND b.status = ?", append(args, c.Status)
 	}

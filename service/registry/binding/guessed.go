@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/registry"
 )
@@ -38,14 +39,14 @@ GROUP BY property_id HAVING COUNT(*) >= 10`
 const guessedHomes = `SELECT p.id AS property_id, p.label, e.id AS estate_id, e.name AS estate, COUNT(*) AS tries,
 COUNT(DISTINCT t.resident_id) AS people
 FROM binding_tries t JOIN properties p ON p.id = t.property_id JOIN estates e ON e.id = p.estate_id
-WHERE t.looked_at IS NULL AND e.area_code LIKE ? GROUP BY p.id, p.label, e.id, e.name HAVING COUNT(*) >= 10
+WHERE t.looked_at IS NULL AND e.area_code BETWEEN ? GROUP BY p.id, p.label, e.id, e.name HAVING COUNT(*) >= 10
 ORDER BY tries DESC, p.id LIMIT 200`
 
 // GuessedHomesOf lists the homes of the caller's area that are guessed at, the
 // most tries first. That their owners' telephones were read is logged.
 func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]GuessedHome, error) {
 	var homes []GuessedHome
-	if err := s.DB.Read(ctx).Raw(guessedHomes, caller.AreaCode+"%").Scan(&homes).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(guessedHomes, access.Area(caller.AreaCode)).Scan(&homes).Error; err != nil {
 		return nil, fmt.Errorf("list the homes that are guessed at: %w", err)
 	}
 	if len(homes) == 0 {

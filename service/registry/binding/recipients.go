@@ -6,6 +6,7 @@ import (
 
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/registry"
 )
 
@@ -21,13 +22,13 @@ type Recipient struct {
 // The last row of a resident counts: a verified binding, else the newest.
 const recipientsIn = `SELECT b.resident_id, b.name, b.property_id, e.name AS estate, p.label FROM bindings b
 JOIN estates e ON e.id = b.estate_id JOIN properties p ON p.id = b.property_id
-WHERE b.resident_id IN ? AND e.area_code LIKE ? ORDER BY b.status = 'verified', b.id`
+WHERE b.resident_id IN ? AND e.area_code BETWEEN ? ORDER BY b.status = 'verified', b.id`
 
 // FindRecipients names residents by a home in the caller's area. Those who have none are left out.
 func (s *Service) FindRecipients(ctx context.Context, caller model.Caller,
 	residentIDs []string) (map[string]*Recipient, error) {
 	var rows []Recipient
-	if err := s.DB.Read(ctx).Raw(recipientsIn, residentIDs, caller.AreaCode+"%").Scan(&rows).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(recipientsIn, residentIDs, access.Area(caller.AreaCode)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the homes of residents: %w", err)
 	}
 	found := make(map[string]*Recipient, len(rows))

@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/county"
 )
 
@@ -37,13 +38,13 @@ type division struct {
 }
 
 const (
-	communitiesOf = "SELECT * FROM areas WHERE parent = ? AND type = 'community' AND code LIKE ? ORDER BY code"
-	estatesIn     = "SELECT * FROM estates WHERE area_code LIKE ? ORDER BY id"
+	communitiesOf = "SELECT * FROM areas WHERE parent = ? AND type = 'community' AND code BETWEEN ? ORDER BY code"
+	estatesIn     = "SELECT * FROM estates WHERE area_code BETWEEN ? ORDER BY id"
 )
 
 func divisionOf(db *gorm.DB, caller model.Caller) (*division, error) {
 	d := &division{caller: caller, street: model.StreetOf(caller.AreaCode)}
-	if err := db.Raw(communitiesOf, d.street, caller.AreaCode+"%").Scan(&d.communities).Error; err != nil {
+	if err := db.Raw(communitiesOf, d.street, access.Area(caller.AreaCode)).Scan(&d.communities).Error; err != nil {
 		return nil, fmt.Errorf("read the communities of %s: %w", d.street, err)
 	}
 	streets, err := county.ReadDivision(db)
@@ -55,7 +56,7 @@ func divisionOf(db *gorm.DB, caller model.Caller) (*division, error) {
 		return nil, err
 	}
 	var estates []model.Estate
-	if err := db.Raw(estatesIn, caller.AreaCode+"%").Scan(&estates).Error; err != nil {
+	if err := db.Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("read the estates of %s: %w", caller.AreaCode, err)
 	}
 	for _, e := range estates {

@@ -16,6 +16,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 // ErrRosterApplied says that a dry run has become an import.
@@ -78,12 +79,12 @@ func (s *Service) saveDryRun(
 	return report, nil
 }
 
-const dryRunOf = "SELECT * FROM roster_dry_runs WHERE id = ? AND area_code LIKE ? AND expires_at > ?"
+const dryRunOf = "SELECT * FROM roster_dry_runs WHERE id = ? AND area_code BETWEEN ? AND expires_at > ?"
 
 // dryRun finds a dry run of the caller's area that can still be applied.
 func (s *Service) dryRun(ctx context.Context, caller model.Caller, id string) (model.RosterDryRun, error) {
 	var row model.RosterDryRun
-	err := s.DB.Read(ctx).Raw(dryRunOf, id, caller.AreaCode+"%", s.Now()).Take(&row).Error
+	err := s.DB.Read(ctx).Raw(dryRunOf, id, access.Area(caller.AreaCode), s.Now()).Take(&row).Error
 	if err != nil {
 		return row, fmt.Errorf("read dry run %s: %w", id, store.NotFound(err))
 	}

@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/registry"
 )
 
@@ -22,12 +23,12 @@ type Import struct {
 	RevertedAt *time.Time
 }
 
-const importsFrom = "FROM roster_imports WHERE area_code LIKE ?"
+const importsFrom = "FROM roster_imports WHERE area_code BETWEEN ?"
 
 // ImportsOf lists the imports of the caller's area, the latest first.
 func (s *Service) ImportsOf(ctx context.Context, caller model.Caller, p registry.Page) ([]Import, int64, error) {
 	rows, total, err := store.Page[model.RosterImport](s.DB.Read(ctx), store.List{
-		Of: "imports", Columns: "*", From: importsFrom, Order: "at DESC, id DESC", Args: []any{caller.AreaCode + "%"},
+		Of: "imports", Columns: "*", From: importsFrom, Order: "at DESC, id DESC", Args: []any{access.Area(caller.AreaCode)},
 	}, p.Offset, p.Limit)
 	if err != nil {
 		return nil, 0, err
@@ -47,7 +48,7 @@ func (s *Service) ImportsOf(ctx context.Context, caller model.Caller, p registry
 // can still be applied.
 func (s *Service) ImportOf(ctx context.Context, caller model.Caller, id string) (Import, error) {
 	var row model.RosterImport
-	err := s.DB.Read(ctx).Raw("SELECT * "+importsFrom+" AND id = ?", caller.AreaCode+"%", id).Take(&row).Error
+	err := s.DB.Read(ctx).Raw("SELECT * "+importsFrom+" AND id = ?", access.Area(caller.AreaCode), id).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		d, err := s.dryRun(ctx, caller, id)
 		if err != nil {

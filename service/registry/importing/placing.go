@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/registry/roster"
 )
 
@@ -21,7 +22,7 @@ var chinese = regexp.MustCompile(`\p{Han}`)
 // character, so that anything else is an id.
 func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportOptions) error {
 	var estates []model.Estate
-	if err := s.DB.Read(ctx).Raw(estatesIn, caller.AreaCode+"%").Scan(&estates).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {
 		return fmt.Errorf("read the estates of %s: %w", caller.AreaCode, err)
 	}
 	given, name := strings.TrimSpace(o.Estate), rule.PlaceName(o.Estate)

@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/messages"
@@ -46,7 +47,7 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 			return err
 		}
 		var row model.RosterImport
-		err := tx.Raw("SELECT * "+importsFrom+" AND id = ?", caller.AreaCode+"%", id).Take(&row).Error
+		err := tx.Raw("SELECT * "+importsFrom+" AND id = ?", access.Area(caller.AreaCode), id).Take(&row).Error
 		if err != nil {
 			return fmt.Errorf("read import %s: %w", id, store.NotFound(err))
 		}
@@ -302,7 +303,7 @@ WHERE estate_id IN ?)`
 WHERE estate_id IN ?)`
 	emptyEstates = `SELECT id FROM estates WHERE id IN @estates AND created_at = @at AND id NOT IN (SELECT estate_id
 FROM properties WHERE estate_id IN @estates)`
-	emptyAreas = `DELETE FROM areas WHERE type = 'community' AND created_at = ? AND code LIKE ?
+	emptyAreas = `DELETE FROM areas WHERE type = 'community' AND created_at = ? AND code BETWEEN ?
 AND code NOT IN (SELECT area_code FROM estates) AND code NOT IN (SELECT area_code FROM staff)`
 )
 
@@ -344,5 +345,5 @@ func (r *reversal) removePlaces() error {
 			return err
 		}
 	}
-	return drop(emptyAreas, r.row.At, r.row.AreaCode+"%")
+	return drop(emptyAreas, r.row.At, access.Area(r.row.AreaCode))
 }

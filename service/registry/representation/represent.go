@@ -15,6 +15,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
@@ -288,7 +289,7 @@ type Representations struct {
 }
 
 const representationsOf = `FROM representations r JOIN properties p ON p.id = r.property_id
-WHERE r.area_code LIKE ? AND (? = '' OR r.status = ?)`
+WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 
 // RepresentationsOf lists those of the caller's area, the oldest first.
 func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
@@ -296,7 +297,7 @@ func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
 	db := s.DB.Read(ctx)
 	ids, total, err := store.Page[string](db, store.List{
 		Of: "representations", Columns: "r.id", From: representationsOf, Order: "r.entered_at, r.id",
-		Args: []any{caller.AreaCode + "%", q.Status, q.Status},
+		Args: []any{access.Area(caller.AreaCode), q.Status, q.Status},
 	}, q.Offset, q.Limit)
 	if err != nil {
 		return nil, 0, err

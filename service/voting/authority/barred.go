@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
@@ -91,7 +92,7 @@ func (s *Service) BarAgent(ctx context.Context, caller model.Caller, name, phone
 }
 
 const (
-	grantsHeld   = "SELECT * FROM grants WHERE agent_id IN ? AND status = 'active' AND area_code LIKE ? ORDER BY id"
+	grantsHeld   = "SELECT * FROM grants WHERE agent_id IN ? AND status = 'active' AND area_code BETWEEN ? ORDER BY id"
 	revokeGrants = `UPDATE grants SET status = 'revoked', ended_at = ?, reason = '代理人不得担任代理'
 WHERE id IN ? AND status = 'active'`
 )
@@ -102,7 +103,7 @@ func (s *Service) revokeBarred(tx *gorm.DB, b model.BarredAgent) error {
 		return err
 	}
 	var held []model.Grant
-	if err := tx.Raw(grantsHeld, agents, b.AreaCode+"%").Scan(&held).Error; err != nil {
+	if err := tx.Raw(grantsHeld, agents, access.Area(b.AreaCode)).Scan(&held).Error; err != nil {
 		return fmt.Errorf("find the grants of a barred agent: %w", err)
 	}
 	if len(held) == 0 {
@@ -157,8 +158,7 @@ func (s *Service) HasBarred(ctx context.Context, caller model.Caller, id string)
 func (s *Service) BarredBy(ctx context.Context, caller model.Caller) ([]BarredAgent, error) {
 	db := s.DB.Read(ctx)
 	var ids []string
-	if err := db.Raw("SELECT id FROM barred_agents WHERE area_code LIKE ? ORDER BY named_at, id", caller.AreaCode+
-		"%").Scan(&ids).Error; err != nil {
+	if err := db.Raw("SELECT id FROM barred_agents WHERE area_code BETWEEN ? ORDER BY named_at, id", access.Area(caller.AreaCode)).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("list who is barred: %w", err)
 	}
 	out := make([]BarredAgent, 0, len(ids))

@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
@@ -171,14 +172,14 @@ type PaperGranted struct {
 	Pictures         []string
 }
 
-const paperGrants = "FROM grants WHERE source = 'paper' AND area_code LIKE ? AND (? = '' OR status = ?)"
+const paperGrants = "FROM grants WHERE source = 'paper' AND area_code BETWEEN ? AND (? = '' OR status = ?)"
 
 // PaperGrants lists powers of attorney of the caller's area, the oldest first.
 func (s *Service) PaperGrants(ctx context.Context, caller model.Caller, p GrantPage) ([]PaperGranted, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[model.Grant](db, store.List{
 		Of: "grants on paper", Columns: "*", From: paperGrants, Order: "created_at, id",
-		Args: []any{caller.AreaCode + "%", p.Status, p.Status},
+		Args: []any{access.Area(caller.AreaCode), p.Status, p.Status},
 	}, p.Offset, p.Limit)
 	if err != nil {
 		return nil, 0, err

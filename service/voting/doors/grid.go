@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 )
 
@@ -46,19 +47,19 @@ type GridBuilding struct {
 }
 
 const (
-	gridMembers = `SELECT id, username FROM staff WHERE role = 'grid' AND disabled_at IS NULL AND area_code LIKE ?
+	gridMembers = `SELECT id, username FROM staff WHERE role = 'grid' AND disabled_at IS NULL AND area_code BETWEEN ?
 ORDER BY username`
 	membersBlocks = `SELECT b.id, b.label, e.name AS estate FROM staff_buildings s JOIN buildings b ON b.id = s.building_id
 JOIN estates e ON e.id = b.estate_id WHERE s.staff_id = ? ORDER BY e.name, b.sort_key`
 	blocksWithin = `SELECT b.id FROM buildings b JOIN estates e ON e.id = b.estate_id
-WHERE b.id IN ? AND e.area_code LIKE ? AND e.area_code LIKE ?`
+WHERE b.id IN ? AND e.area_code BETWEEN ? AND e.area_code BETWEEN ?`
 )
 
 // ListGridMembers lists the members of the grid in the caller's area.
 func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]GridMember, error) {
 	db := s.DB.Read(ctx)
 	var members []GridMember
-	if err := db.Raw(gridMembers, caller.AreaCode+"%").Scan(&members).Error; err != nil {
+	if err := db.Raw(gridMembers, access.Area(caller.AreaCode)).Scan(&members).Error; err != nil {
 		return nil, fmt.Errorf("list the grid: %w", err)
 	}
 	for i := range members {
@@ -73,8 +74,8 @@ func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]G
 // caller's area.
 func (s *Service) InGrid(ctx context.Context, caller model.Caller, staffID string) (*model.Staff, error) {
 	var rows []model.Staff
-	err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND role = 'grid' AND area_code LIKE ?", staffID,
-		caller.AreaCode+"%").Scan(&rows).Error
+	err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND role = 'grid' AND area_code BETWEEN ?", staffID,
+		access.Area(caller.AreaCode)).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("find a member of the grid: %w", err)
 	}
@@ -90,8 +91,7 @@ func (s *Service) AssignBuildings(ctx context.Context, caller model.Caller, memb
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var known []string
 		if len(buildingIDs) > 0 {
-			if err := tx.Raw(blocksWithin, buildingIDs, caller.AreaCode+"%", member.AreaCode+
-				"%").Scan(&known).Error; err != nil {
+			if err := tx.Raw(blocksWithin, buildingIDs, access.Area(caller.AreaCode), access.Area(member.AreaCode)).Scan(&known).Error; err != nil {
 				return fmt.Errorf("find buildings: %w", err)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/access"
 )
 
 const openAtPlace = `SELECT * FROM motions WHERE estate_id = ? AND scope_id IN ? AND stage = 'published'
@@ -30,9 +31,6 @@ type Page struct {
 	Offset, Limit int
 }
 
-const motionsInGrid = ` AND estate_id IN (SELECT b.estate_id FROM staff_buildings s
-JOIN buildings b ON b.id = s.building_id WHERE s.staff_id = ?)`
-
 // ForStaff lists the motions of the caller's area, newest first; drafts only to
 // who may write them.
 func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]model.Motion, int64, error) {
@@ -40,14 +38,12 @@ func (s *Base) ForStaff(ctx context.Context, caller model.Caller, p Page) ([]mod
 	if model.StreetOf(caller.AreaCode) == "" { // a county's are all: they are walked in the list's order
 		index = "motions_listed"
 	}
-	inArea, own := store.WhereArea("area_code", caller.AreaCode)
+	inArea, own := access.WhereArea("area_code", caller.AreaCode)
 	from := "FROM motions" + s.DB.ForceIndex(index) + " WHERE " + inArea
 	if !caller.Role.May(model.DraftMotions) {
 		from += " AND stage <> 'draft'"
 	}
-	if caller.Role == model.RoleGrid {
-		from, own = from+motionsInGrid, append(own, caller.ID)
-	}
+	from, own = from+" AND ?", append(own, access.GridEstate(caller, "estate_id"))
 	if p.Assemblies {
 		from += " AND method = 'assembly'"
 	}

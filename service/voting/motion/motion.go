@@ -17,6 +17,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/evidence"
@@ -187,8 +188,7 @@ func (s *Base) Published(ctx context.Context, id string) (*model.Motion, error) 
 	return m, err
 }
 
-const gridBuildings = `SELECT b.label FROM staff_buildings s JOIN buildings b ON b.id = s.building_id
-WHERE s.staff_id = ? AND b.estate_id = ? ORDER BY b.sort_key`
+const gridBuildings = "SELECT label FROM buildings WHERE ? AND estate_id = ? ORDER BY sort_key"
 
 // GridBuildings is the buildings of a motion's estate that a member of the grid looks
 // after; nil for whoever is not bound to buildings.
@@ -197,7 +197,8 @@ func (s *Base) GridBuildings(ctx context.Context, caller model.Caller, m *model.
 		return nil, nil
 	}
 	labels := []string{}
-	if err := s.DB.Read(ctx).Raw(gridBuildings, caller.ID, m.EstateID).Scan(&labels).Error; err != nil {
+	own := access.GridBuilding(caller, "id")
+	if err := s.DB.Read(ctx).Raw(gridBuildings, own, m.EstateID).Scan(&labels).Error; err != nil {
 		return nil, fmt.Errorf("find the buildings of a grid: %w", err)
 	}
 	return labels, nil
