@@ -10,6 +10,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
+	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/jobs"
@@ -41,6 +42,7 @@ type Services struct {
 	Complaints      *complaints.Service
 	County          *county.Service
 	Desk            *wechat.PushReceiver
+	Endings         *endings.Service
 	Files           *files.Service
 	Funds           *funds.Service
 	Identity        *identity.Service

@@ -43,6 +43,11 @@ const (
 	EditCalendar   Right = "calendar.edit" // a year's holidays
 	CheckContent   Right = "content.check" // what residents wrote for others to see
 
+	HandleEndings  Right = "endings.handle" // each kind also needs its own right
+	ReviewEndings  Right = "endings.review" // settle what an ending leaves open
+	AnnulDecisions Right = "motions.annul"
+	MoveEstates    Right = "registry.move"
+
 	ReadComplaints  Right = "complaints.read"    // a department: its own
 	FileComplaints  Right = "complaints.file"    // for those who call or walk in
 	ConductCases    Right = "complaints.conduct" // accept, assign, decide, merge, supervise
@@ -133,6 +138,11 @@ var rights = map[Right][]Role{
 	CheckContent:   {RoleStreet, RoleCommunity},
 	WriteNotices:   {RoleStreet, RoleCommunity},
 	ReadNotices:    {RoleStreet, RoleCommunity, RoleGrid},
+
+	HandleEndings:  {RoleStreet, RoleCommunity, RoleAdmin},
+	ReviewEndings:  {RoleStreet},
+	AnnulDecisions: {RoleStreet},
+	MoveEstates:    {RoleStreet},
 
 	ReadComplaints:  {RoleStreet, RoleCommunity, RoleDepartment},
 	FileComplaints:  {RoleStreet, RoleCommunity},

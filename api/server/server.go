@@ -32,6 +32,8 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
+	"gongdi/service/endings"
+	"gongdi/service/events"
 	"gongdi/service/evidence"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
@@ -102,6 +104,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if s.Messages, err = newMessageService(o); err != nil {
 		return nil, err
 	}
+	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {
@@ -110,6 +113,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.addCases(o)
 	s.addRenewal(o, key)
 	s.addReporting(o)
+	s.addEvents()
 	if err := errors.Join(s.Voting.Upgrade(ctx), s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
 		return nil, err
 	}
@@ -166,6 +170,7 @@ func (s *Server) addRegister(o Options) {
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Files: s.Files, Clock: o.Now,
 		BuiltUntil: o.Settings.BuiltUntil,
 		Voted:      roll.HasHomeSince,
+		Endings:    s.Endings,
 	}
 	s.Imports, s.Bindings = &importing.Service{Service: s.Registry}, &binding.Service{Service: s.Registry}
 	s.Representations = &representation.Service{Service: s.Bindings}
@@ -179,7 +184,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 		Terms: motion.Terms{NoticeDays: o.Settings.NoticeDays, CountingDays: o.Settings.CountingDays,
 			VersionsADay: o.Settings.VersionsADay,
 			Principals:   o.Settings.Principals},
-		Surveys: s.Surveys, Files: s.Files,
+		Surveys: s.Surveys, Files: s.Files, Endings: s.Endings,
 		Versions: map[model.RefType]motion.FindVersion{
 			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
 		},
@@ -259,6 +264,15 @@ func (s *Server) addReporting(o Options) {
 	s.AuditTrail = &reporting.AuditTrail{DB: o.DB, Log: s.Audit, Identity: s.Identity, Verbs: auditVerbs()}
 	s.Privacy = &privacy.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
+}
+
+// addEvents lists what can end, now that the services with its consequences exist.
+func (s *Server) addEvents() {
+	s.Endings.Events = (&events.Services{
+		Bindings: s.Bindings, Committees: s.Committees, Complaints: s.Complaints, Endings: s.Endings, Funds: s.Funds,
+		Identity: s.Identity, Lifts: s.Lifts, Notices: s.Notices, Projects: s.Projects, Registry: s.Registry,
+		Reporting: s.Reporting, Representations: s.Representations, Schemes: s.Schemes, Surveys: s.Surveys, Voting: s.Voting,
+	}).List()
 }
 
 // newMessageService reads which kinds of notification the mini-program's account has a template

@@ -20,6 +20,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/endings"
 	"gongdi/service/evidence"
 	"gongdi/service/funds"
 	"gongdi/service/jobs"
@@ -123,6 +124,11 @@ func homeWords() map[string]WordList {
 		"binding_status": listOf([]word[model.BindingStatus]{
 			{model.BindingPending, "待核实"}, {model.BindingVerified, "已核实"}, {model.BindingRejected, "未通过"},
 			{model.BindingEnded, "已结束"},
+		}),
+		"ending_action": sortWords(endings.Actions),
+		"ending_status": listOf([]word[model.EndingStatus]{
+			{model.EndingProposed, "待复核"}, {model.EndingEffective, "已生效"}, {model.EndingDeclined, "未生效"},
+			{model.EndingReverted, "已撤回"},
 		}),
 		"basis": sortWords(voting.BasisWords),
 		"document_kind": listOf([]word[roster.DocumentKind]{

@@ -66,7 +66,8 @@ func (s *Service) Meet(ctx context.Context, caller model.Caller, m Meeting) (str
 	})
 }
 
-const caseOfArea = "SELECT COALESCE((SELECT id FROM complaints WHERE (id = ? OR number = ?) AND area_code BETWEEN ?), '')"
+const caseOfArea = `SELECT COALESCE((SELECT id FROM complaints WHERE (id = ? OR number = ?)
+AND +area_code BETWEEN ?), '')`
 
 // recordDecision keeps one decision: its owner, its day, and the case that it is about.
 func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.JointMeeting, number int, d Decision,

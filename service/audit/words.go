@@ -12,7 +12,7 @@ var Subjects = map[string]string{
 	"notices": "公告公示", "overview": "总览", "own_account": "登录和密码", "paper": "纸质票", "papers": "打印表决票",
 	"person": "查看个人信息", "projects": "项目", "registry": "小区和房屋", "reports": "报表", "result": "结果文件",
 	"roster": "名册导入", "schemes": "改造方案", "search": "查找", "surveys": "问卷", "tally": "计票", "todo": "待办清单",
-	"voters": "表决名单",
+	"voters": "表决名单", "endings": "变更登记",
 }
 
 // Verbs are what was done: the last part of an action, after the subject where it
@@ -63,6 +63,8 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"request":  "提出申请", "grant_request": "同意申请", "refuse_request": "不同意申请",
 	"answer": "答复",
 	"upload": "上传", "verified": "核实通过", "visit": "走访", "weigh": "设置权重", "withdraw": "撤回",
+	"annul": "登记撤销", "move": "调整所属社区", "propose": "提交复核", "record": "登记", "decline": "不予通过",
+	"propose_revert": "申请撤回", "endings.revert": "撤回", "endings.confirm": "复核通过", "complete_task": "办结后续事项",
 	"held": "暂缓封存", "resumed": "继续表决", "voided": "作废表决票",
 	"withdrawn": "登记退出", "record_lot": "登记抽签结果",
 	"withdraw results": "停止公开结果", "write": "起草", "xlsx": "下载", "zip": "下载",

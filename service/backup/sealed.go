@@ -27,6 +27,7 @@ type Column struct {
 var Columns = []Column{
 	{"signing_keys", []string{"name"}, "private_key", "signing_key.private"},
 	{"settings", []string{"name"}, "content", "setting.value"},
+	{"endings", []string{"id"}, "content", "ending.content"},
 	{"staff", []string{"id"}, "name", "staff.name"},
 	{"staff", []string{"id"}, "totp_secret", "staff.totp"},
 	{"staff", []string{"id"}, "totp_offered", "staff.totp"},

@@ -271,7 +271,8 @@ func ticketRows(ctx context.Context, src io.ReaderAt, size int64) ([]row, error)
 func (s *Service) estatesAndCategories(ctx context.Context,
 	caller model.Caller) (estates estateNames, categories map[string]string, err error) {
 	var known []struct{ ID, Name string }
-	if err := s.DB.Read(ctx).Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?", access.Area(caller.AreaCode)).Scan(&known).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?",
+		access.Area(caller.AreaCode)).Scan(&known).Error; err != nil {
 		return nil, nil, fmt.Errorf("read the estates: %w", err)
 	}
 	routed, err := s.Categories(ctx, caller, "")

@@ -346,7 +346,8 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		waits[h.PledgeID+string(h.Source)] = h.Amount
 	}
 	var estates []struct{ ID, Name string }
-	if err := db.Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?", access.Area(area)).Scan(&estates).Error; err != nil {
+	if err := db.Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?",
+		access.Area(area)).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("list the estates of area %s: %w", area, err)
 	}
 	called := map[string]string{}

@@ -80,9 +80,7 @@ func (l DoorList) WhereHomes(f DoorFilter) (string, []any) {
 			where, args = where+" AND "+l.Alias+"."+term, append(args, value)
 		}
 	}
-	if l.Caller.Role == model.RoleGrid {
-		where, args = where+" AND ?", append(args, access.GridBuilding(l.Caller, "building_id"))
-	}
+	where, args = where+" AND ?", append(args, access.GridBuilding(l.Caller, l.Alias+".building_id"))
 	narrow(f.Building, "building_id IN (SELECT id FROM buildings WHERE estate_id = e.id AND label = ?)")
 	narrow(f.Unit, "unit_id IN (SELECT id FROM units WHERE estate_id = e.id AND label = ?)")
 	narrow(f.UnitID, "unit_id = ?")

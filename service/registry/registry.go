@@ -17,6 +17,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
+	"gongdi/service/endings"
 	"gongdi/service/identity"
 )
 
@@ -27,6 +28,7 @@ type Service struct {
 	Audit    *audit.Log
 	Identity *identity.Service
 	Files    *files.Service
+	Endings  *endings.Service
 	store.Clock
 	// Voted reports whether one of the homes is on the roll of a vote that was
 	// published at an instant or later.

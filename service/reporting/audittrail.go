@@ -130,7 +130,8 @@ type AuditActor struct {
 func (t *AuditTrail) ListActors(ctx context.Context, auditor model.Caller) ([]AuditActor, error) {
 	var actors []AuditActor
 	err := t.DB.Read(ctx).Raw(`SELECT s.id, s.username FROM staff s WHERE EXISTS (SELECT 1 FROM audit_log a
-WHERE a.actor_id = s.id AND a.area_code BETWEEN ?) ORDER BY s.username`, access.Area(auditor.AreaCode)).Scan(&actors).Error
+WHERE a.actor_id = s.id AND a.area_code BETWEEN ?) ORDER BY s.username`,
+		access.Area(auditor.AreaCode)).Scan(&actors).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the audit log's accounts: %w", err)
 	}

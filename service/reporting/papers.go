@@ -116,7 +116,8 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 		byArea[f.Area] = r
 	}
 	var areas []model.Area
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM areas WHERE code BETWEEN ?", access.Area(area)).Scan(&areas).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw("SELECT * FROM areas WHERE code BETWEEN ?",
+		access.Area(area)).Scan(&areas).Error; err != nil {
 		return nil, fmt.Errorf("name the parts of area %s: %w", area, err)
 	}
 	names := map[string]string{}

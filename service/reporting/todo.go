@@ -129,10 +129,18 @@ ORDER BY e.name, e.id, b.sort_key`
 0 AS overdue FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' GROUP BY n.audience_label
 ORDER BY n.audience_label`
+	endingsWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM endings x
+JOIN estates e ON e.id = x.estate_id WHERE x.area_code BETWEEN @area AND x.requested_by > ''
+GROUP BY e.id, e.name ORDER BY e.name, e.id`
+	endingTasks = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM ending_tasks t
+JOIN endings x ON x.id = t.ending_id JOIN estates e ON e.id = x.estate_id
+WHERE x.area_code BETWEEN @area AND t.done_at IS NULL GROUP BY e.id, e.name ORDER BY e.name, e.id`
 )
 
 var workKinds = []workKind{
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
+	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},
+	{"ending_tasks", "变更后续事项待处理", "/endings?open=true", model.ReviewEndings, endingTasks},
 	{"bindings", "住户身份待核实", "/bindings?status=pending", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "bindings", "x.status = 'pending'")},
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +

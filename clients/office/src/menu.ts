@@ -18,7 +18,7 @@ const GROUPS: Entry[][] = [
     { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
   ],
   [
-    { path: '/estates', words: '小区与名册', right: 'registry.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members'] },
+    { path: '/estates', words: '小区与名册', right: 'registry.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
     { path: '/schemes', words: '改造方案', right: 'schemes.read' },
     { path: '/projects', words: '改造项目', right: 'projects.read' },
     { path: '/funds', words: '资金台账', right: 'funds.read' },

@@ -158,7 +158,8 @@ func (s *Service) HasBarred(ctx context.Context, caller model.Caller, id string)
 func (s *Service) BarredBy(ctx context.Context, caller model.Caller) ([]BarredAgent, error) {
 	db := s.DB.Read(ctx)
 	var ids []string
-	if err := db.Raw("SELECT id FROM barred_agents WHERE area_code BETWEEN ? ORDER BY named_at, id", access.Area(caller.AreaCode)).Scan(&ids).Error; err != nil {
+	if err := db.Raw("SELECT id FROM barred_agents WHERE area_code BETWEEN ? ORDER BY named_at, id",
+		access.Area(caller.AreaCode)).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("list who is barred: %w", err)
 	}
 	out := make([]BarredAgent, 0, len(ids))

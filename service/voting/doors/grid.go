@@ -91,7 +91,8 @@ func (s *Service) AssignBuildings(ctx context.Context, caller model.Caller, memb
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var known []string
 		if len(buildingIDs) > 0 {
-			if err := tx.Raw(blocksWithin, buildingIDs, access.Area(caller.AreaCode), access.Area(member.AreaCode)).Scan(&known).Error; err != nil {
+			if err := tx.Raw(blocksWithin, buildingIDs, access.Area(caller.AreaCode),
+				access.Area(member.AreaCode)).Scan(&known).Error; err != nil {
 				return fmt.Errorf("find buildings: %w", err)
 			}
 		}

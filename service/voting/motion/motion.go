@@ -20,6 +20,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
+	"gongdi/service/endings"
 	"gongdi/service/evidence"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/count"
@@ -27,10 +28,11 @@ import (
 
 // Base holds what voting depends on.
 type Base struct {
-	DB    *store.DB
-	Vault *vault.Vault
-	Audit *audit.Log
-	Key   *evidence.Key
+	DB      *store.DB
+	Vault   *vault.Vault
+	Audit   *audit.Log
+	Key     *evidence.Key
+	Endings *endings.Service
 	store.Clock
 	Terms   Terms
 	Files   *files.Service   // for the attachments of a copy

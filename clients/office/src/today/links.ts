@@ -20,6 +20,9 @@ export function linkOf(item: Schema['ReportingJob']): string | undefined {
     case 'representations':
     case 'grants':
       return '/representations'
+    case 'endings':
+    case 'ending_tasks':
+      return '/endings'
     case 'data_requests':
       return '/data-requests'
     case 'vouchers':

@@ -1,0 +1,110 @@
+package staff
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+)
+
+// EndingPath is embedded by the input of a route that records an ending.
+type EndingPath struct {
+	ID     string `path:"id"`
+	DryRun bool   `query:"dry_run" doc:"show the consequences and store nothing"`
+}
+
+// EndingFields is, or is embedded by, the body of such a route.
+type EndingFields struct {
+	Reason  string        `json:"reason" minLength:"1" maxLength:"500"`
+	On      quantity.Date `json:"on,omitempty" format:"date" doc:"the day it happened; today if left out"`
+	FileIDs []string      `json:"file_ids,omitempty" maxItems:"20"`
+}
+
+// ToRequest returns the request for an ending; input may be nil.
+func (f EndingFields) ToRequest(kind, subjectID, cause string, input any) endings.Request {
+	return endings.Request{Kind: kind, SubjectID: subjectID, Cause: cause, On: f.On, Reason: f.Reason,
+		FileIDs: f.FileIDs, Input: input}
+}
+
+// Confirmation is a second person's request.
+type Confirmation struct {
+	EndingPath
+	Body *struct {
+		Reason string `json:"reason,omitempty" maxLength:"500"`
+	}
+}
+
+// Reason returns the optional reason.
+func (c *Confirmation) Reason() string {
+	if c.Body == nil {
+		return ""
+	}
+	return c.Body.Reason
+}
+
+// ConfirmEnding returns the handler that confirms the ending proposed for the subject in the path.
+func (h *Handlers) ConfirmEnding(kind string) func(context.Context, *Confirmation) (*api.Body[EndingBody], error) {
+	return func(ctx context.Context, in *Confirmation) (*api.Body[EndingBody], error) {
+		return AnswerWithEnding(h.Endings.ConfirmSubject(ctx, api.Caller(ctx), kind, in.ID, in.Reason(), in.DryRun))
+	}
+}
+
+// EndingBody is an ending with its history.
+type EndingBody struct {
+	ID           string             `json:"id"`
+	Kind         string             `json:"kind"`
+	Title        string             `json:"title"`
+	SubjectID    string             `json:"subject_id"`
+	Label        string             `json:"label"`
+	PageType     string             `json:"page_type" doc:"property, estate, motion, project or staff"`
+	PageID       string             `json:"page_id"`
+	Cause        string             `json:"cause"`
+	CauseWords   string             `json:"cause_words"`
+	On           quantity.Date      `json:"on" format:"date"`
+	Status       model.EndingStatus `json:"status" enum:"@ending_status"`
+	NeedsSecond  bool               `json:"needs_second" doc:"it, or its reversal, waits for a second person"`
+	Consequences []string           `json:"consequences" doc:"of this request"`
+	Steps        []endingStep       `json:"steps"`
+	Allowed      []string           `json:"allowed" doc:"of confirm, decline, revert"`
+	FileIDs      []string           `json:"file_ids,omitempty" doc:"in lists"`
+	Tasks        []endingTask       `json:"tasks,omitempty" doc:"in lists: what the street has yet to settle"`
+}
+
+type endingStep struct {
+	Action       string         `json:"action" enum:"@ending_action"`
+	By           *api.StaffName `json:"by,omitempty"`
+	At           time.Time      `json:"at"`
+	Reason       string         `json:"reason"`
+	Consequences []string       `json:"consequences"`
+}
+
+type endingTask struct {
+	ID   string `json:"id"`
+	Text string `json:"text"`
+	Link string `json:"link" doc:"a path in the console"`
+}
+
+// NewEndingBody shapes an ending for the API.
+func NewEndingBody(v endings.View) EndingBody {
+	body := EndingBody{ID: v.ID, Kind: v.Kind, Title: v.Title, SubjectID: v.SubjectID, Label: v.Label,
+		PageType: v.PageType, PageID: v.PageID, Cause: v.Cause, CauseWords: v.CauseWords, On: v.HappenedOn,
+		Status: v.Status, NeedsSecond: v.NeedsSecond, Consequences: v.Consequences, Allowed: v.Allowed, FileIDs: v.FileIDs}
+	for _, s := range v.Steps {
+		body.Steps = append(body.Steps, endingStep{s.Action, api.StaffOf(s.StaffID), s.At, s.Reason, s.Consequences})
+	}
+	for _, t := range v.Tasks {
+		body.Tasks = append(body.Tasks, endingTask{t.ID, t.Text, t.Link})
+	}
+	return body
+}
+
+// AnswerWithEnding answers with an ending or passes its error on.
+func AnswerWithEnding(v *endings.View, err error) (*api.Body[EndingBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(NewEndingBody(*v)), nil
+}

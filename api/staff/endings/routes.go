@@ -1,0 +1,90 @@
+// Package endings serves the routes that all endings share: history, confirmation, reversal and tasks.
+package endings
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/endings"
+)
+
+type handlers struct{ staff.Handlers }
+
+type answer = api.Body[staff.EndingBody]
+
+// Register declares the routes of this package.
+func Register(a *api.API, s *api.Services) {
+	const tag, right = "变更登记", model.HandleEndings
+	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	api.Handle(a, staff.GetRoute("/endings", tag, "list endings and corrections", right), h.list)
+	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/confirm", tag,
+		"confirm an ending or its reversal as the second person", right)), h.confirm)
+	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/decline", tag,
+		"decline or cancel what waits for a second person", right)), h.decline)
+	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/revert", tag, "take an ending back", right)), h.revert)
+	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/tasks/{task_id}/complete", tag,
+		"record how a task was settled", model.ReviewEndings)), h.completeTask)
+	api.Handle(a, h.onEnding(staff.GetRoute("/endings/{id}/files/{file_id}", tag, "a paper of an ending", right)),
+		h.showPaper)
+}
+
+func (h *handlers) onEnding(r api.Route) api.Route {
+	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		return h.Endings.CheckVisible(ctx, caller, param("id"))
+	}
+	return r
+}
+
+func (h *handlers) list(ctx context.Context, in *struct {
+	api.Page
+	Of   []string `query:"of" maxItems:"20" doc:"ids of homes, estates, motions, projects or accounts"`
+	Open bool     `query:"open" doc:"only what waits for a second person or has open tasks"`
+}) (*api.Body[api.List[staff.EndingBody]], error) {
+	views, total, err := h.Endings.List(ctx, api.Caller(ctx),
+		endings.Filter{PageIDs: in.Of, Open: in.Open, Offset: in.Offset(), Limit: in.PageSize})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(views, total, staff.NewEndingBody)), nil
+}
+
+func (h *handlers) confirm(ctx context.Context, in *staff.Confirmation) (*answer, error) {
+	return staff.AnswerWithEnding(h.Endings.Confirm(ctx, api.Caller(ctx), in.ID, in.Reason(), in.DryRun))
+}
+
+func (h *handlers) decline(ctx context.Context, in *staff.ReasonBody) (*answer, error) {
+	return staff.AnswerWithEnding(h.Endings.Decline(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+}
+
+type endingReason struct {
+	Reason string `json:"reason" minLength:"1" maxLength:"500"`
+}
+
+func (h *handlers) revert(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body endingReason
+}) (*answer, error) {
+	return staff.AnswerWithEnding(h.Endings.Revert(ctx, api.Caller(ctx), in.ID, in.Body.Reason, in.DryRun))
+}
+
+func (h *handlers) completeTask(ctx context.Context, in *struct {
+	ID     string `path:"id"`
+	TaskID string `path:"task_id"`
+	Body   endingReason
+}) (*answer, error) {
+	return staff.AnswerWithEnding(h.Endings.CompleteTask(ctx, api.Caller(ctx), in.ID, in.TaskID, in.Body.Reason))
+}
+
+func (h *handlers) showPaper(ctx context.Context, in *struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	f, content, err := in.Show(ctx, h.Files, endings.Papers(in.ID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

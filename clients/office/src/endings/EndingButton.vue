@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed, reactive, ref, shallowRef } from 'vue'
+import { uploadFiles } from '../api/files'
+import FileField from '../parts/FileField.vue'
+import FormDialog from '../parts/FormDialog.vue'
+import { dateOf } from '../words'
+import ConsequenceList from './ConsequenceList.vue'
+import { endingsVersion, type EndingFields, type Preview } from './endings'
+
+// A button with a form in two steps: 查看影响 shows the consequences, then the clerk confirms them.
+// The slot holds the event's own fields; `open` is the moment to fill them.
+defineOptions({ inheritAttrs: false })
+const props = defineProps<{
+  words: string
+  title?: string
+  day?: string // the label of the day; without it none is asked
+  papers?: string // likewise for papers
+  reasonOptional?: boolean
+  send: (fields: EndingFields, dryRun: boolean) => Promise<Preview>
+}>()
+const emit = defineEmits<{ open: []; done: [] }>()
+
+const DOUBLE_CLICK_MS = 400
+const isOpen = ref(false)
+const form = reactive({ reason: '', on: '', files: [] as File[] })
+const preview = shallowRef<Preview>()
+const deed = computed(() => (!preview.value ? '查看影响' : preview.value.needs_second ? '提交复核' : '确认'))
+let edits = 0
+
+function open(): void {
+  Object.assign(form, { reason: '', on: '', files: [] })
+  dropPreview()
+  emit('open')
+  isOpen.value = true
+}
+
+function dropPreview(): void {
+  edits++
+  preview.value = undefined
+}
+
+async function submit(): Promise<void> {
+  const fields: EndingFields = { reason: form.reason.trim(), on: form.on || undefined }
+  if (!preview.value) {
+    const before = edits
+    // The pause keeps a double click from confirming what nobody has read.
+    const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS))
+    const [answer] = await Promise.all([props.send(fields, true), pause])
+    if (before === edits) preview.value = answer
+    return
+  }
+  if (form.files.length) fields.file_ids = await uploadFiles(form.files)
+  await props.send(fields, false)
+  isOpen.value = false
+  endingsVersion.value++
+  emit('done')
+}
+</script>
+
+<template>
+  <button type="button" v-bind="$attrs" @click="open">{{ words }}</button>
+  <FormDialog v-if="isOpen" :title="title ?? words" :deed="deed" stays :run="submit" @close="isOpen = false">
+    <div class="form w" @input="dropPreview">
+      <slot />
+      <label v-if="day">{{ day }}<input v-model="form.on" type="date" :max="dateOf()" required /></label>
+      <label class="w">
+        {{ reasonOptional ? '复核意见（可不填）' : '理由' }}
+        <input v-model="form.reason" :required="!reasonOptional" maxlength="400" />
+      </label>
+      <FileField v-if="papers" v-model="form.files" class="w" :label="papers" />
+    </div>
+    <ConsequenceList v-if="preview" :preview="preview" />
+  </FormDialog>
+</template>

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import { session } from '../api/session'
+import LoadState from '../parts/LoadState.vue'
+import PageTurner from '../parts/PageTurner.vue'
+import EndingCard from './EndingCard.vue'
+import { endingsVersion, type Ending } from './endings'
+
+// The history of endings: of some subjects, or of the whole area. Without any, it shows `empty` or nothing.
+// The slot adds buttons to an ending.
+const props = defineProps<{ of?: string | string[]; open?: boolean; empty?: string }>()
+defineEmits<{ changed: [] }>()
+
+const PAGE_SIZE = 20
+const page = ref(1)
+const { data, failed, refresh } = useQuery(async (): Promise<{ items: Ending[]; total: number }> => {
+  if (!session.member?.rights.includes('endings.handle')) return { items: [], total: 0 }
+  const query = { of: props.of ? [String(props.of)] : undefined, open: props.open, page: page.value, page_size: PAGE_SIZE }
+  return want(api.GET('/api/v1/staff/endings', { params: { query } }))
+})
+watch(endingsVersion, refresh)
+watch(data, (list) => {
+  if (!list?.items.length) page.value = 1
+})
+</script>
+
+<template>
+  <section v-if="empty || failed || data?.total" class="card">
+    <h2>{{ open ? '待办' : '变更登记' }}</h2>
+    <LoadState :data="data" :failed="failed" @again="refresh">
+      <p v-if="!data?.total">{{ empty }}</p>
+      <EndingCard v-for="ending in data?.items" :key="ending.id" :ending="ending" :linked="!of" @changed="$emit('changed')">
+        <slot :ending="ending" />
+      </EndingCard>
+      <PageTurner v-if="data && data.total > PAGE_SIZE" v-model="page" :total="data.total" :size="PAGE_SIZE" />
+    </LoadState>
+  </section>
+</template>

@@ -1,0 +1,193 @@
+package endings
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// What is refused of a stored ending.
+var (
+	ErrOwnEnding     = fault.New(fault.Forbidden, "own_ending", "不能复核自己提交的变更，请由另一名工作人员复核")
+	ErrNotWaiting    = fault.New(fault.Conflict, "ending_not_waiting", "没有待办的事项，可能已经有人办理，请刷新后查看")
+	ErrNotRevertible = fault.New(fault.Conflict, "ending_not_revertible", "这项变更尚未生效、已经撤回，或者只能重新登记来更正")
+)
+
+func findProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
+	row, err := store.One[model.Ending](db, "a proposed ending",
+		"SELECT * FROM endings WHERE subject_id = ? AND kind = ? AND status = 'proposed'", subjectID, kind)
+	if errors.Is(err, fault.ErrNotFound) {
+		return nil, ErrNotWaiting
+	}
+	return row, err
+}
+
+// change holds an ending that the caller may decide on, and runs fn in its transaction.
+func (s *Service) change(ctx context.Context, caller model.Caller, id string, dryRun bool,
+	fn func(*Run) (*View, error)) (*View, error) {
+	return s.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (*View, error) {
+		r, err := s.hold(ctx, tx, caller, id)
+		switch {
+		case err != nil:
+			return nil, err
+		case !r.isVisible():
+			return nil, fault.ErrNotFound
+		case !caller.May(r.event.Right):
+			return nil, fault.ErrForbidden
+		}
+		return fn(r)
+	})
+}
+
+func (s *Service) hold(ctx context.Context, tx *gorm.DB, caller model.Caller, id string) (*Run, error) {
+	if err := s.DB.HoldRows(tx, "endings", "id = ?", id); err != nil {
+		return nil, err
+	}
+	return s.Open(ctx, tx, caller, id)
+}
+
+// ConfirmSubject is Confirm for the ending of a kind that was proposed for a subject.
+func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind, subjectID, reason string,
+	dryRun bool) (*View, error) {
+	row, err := findProposal(s.DB.Read(ctx), kind, subjectID)
+	if err != nil {
+		return nil, err
+	}
+	return s.Confirm(ctx, caller, row.ID, reason, dryRun)
+}
+
+// Confirm is the second person's yes to an ending or to its reversal. The request is validated again.
+func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool) (*View, error) {
+	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) {
+		switch r.RequestedBy {
+		case "":
+			return nil, ErrNotWaiting
+		case caller.ID:
+			return nil, ErrOwnEnding
+		}
+		prepare, run := r.event.PrepareRevert, r.revert
+		if r.Status == model.EndingProposed {
+			prepare, run, r.ConfirmedBy = r.event.Prepare, r.apply, caller.ID
+		}
+		for _, step := range r.content.Steps {
+			if step.Action == "propose_revert" {
+				r.Reason = step.Reason
+			}
+		}
+		if err := prepare(r); err != nil {
+			return nil, err
+		}
+		r.NeedsSecond = false
+		if err := run(); err != nil {
+			return nil, err
+		}
+		return s.saveStep(r, "confirm", reason)
+	})
+}
+
+// Decline drops what waits for a second person. The one who asked for it may do so too.
+func (s *Service) Decline(ctx context.Context, caller model.Caller, id, reason string) (*View, error) {
+	reason, err := checkReason(reason)
+	if err != nil {
+		return nil, err
+	}
+	return s.change(ctx, caller, id, false, func(r *Run) (*View, error) {
+		action := "decline"
+		switch r.RequestedBy {
+		case "":
+			return nil, ErrNotWaiting
+		case caller.ID:
+			action = "cancel"
+		}
+		if r.RequestedBy = ""; r.Status == model.EndingProposed {
+			r.Status = model.EndingDeclined
+		}
+		return s.saveStep(r, action, reason)
+	})
+}
+
+// Revert takes back an ending that was made by mistake, or asks a second person to.
+func (s *Service) Revert(ctx context.Context, caller model.Caller, id, reason string, dryRun bool) (*View, error) {
+	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) { return s.requestRevert(r, reason) })
+}
+
+// RevertIn is Revert in the transaction of a caller who has been authorized.
+func (s *Service) RevertIn(ctx context.Context, tx *gorm.DB, caller model.Caller, id, reason string) (*View, error) {
+	r, err := s.hold(ctx, tx, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	return s.requestRevert(r, reason)
+}
+
+func (s *Service) requestRevert(r *Run, reason string) (_ *View, err error) {
+	switch r.Reason, err = checkReason(reason); {
+	case err != nil:
+		return nil, err
+	case !r.isRevertible():
+		return nil, ErrNotRevertible
+	case r.RequestedBy != "":
+		return nil, ErrWaiting
+	}
+	if err := r.event.PrepareRevert(r); err != nil {
+		return nil, err
+	}
+	if r.NeedsSecond = r.NeedsSecond || r.ConfirmedBy != ""; r.mustWait() {
+		r.RequestedBy = r.Caller.ID
+		return s.saveStep(r, "propose_revert", r.Reason)
+	}
+	if err := r.revert(); err != nil {
+		return nil, err
+	}
+	return s.saveStep(r, "revert", r.Reason)
+}
+
+func (r *Run) isRevertible() bool {
+	return r.Status == model.EndingEffective && r.event.PrepareRevert != nil
+}
+
+func (r *Run) revert() error {
+	if err := CloseTasks(r, r.ID); err != nil {
+		return err
+	}
+	return r.runConsequences(model.EndingReverted)
+}
+
+const closeTasks = "UPDATE ending_tasks SET done_at = ? WHERE ending_id = ? AND done_at IS NULL"
+
+// CloseTasks closes the open tasks of an ending, because a run has settled them.
+func CloseTasks(r *Run, endingID string) error {
+	if err := r.Tx.Exec(closeTasks, r.Now, endingID).Error; err != nil {
+		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)
+	}
+	return nil
+}
+
+// CompleteTask records how the street has settled a task.
+func (s *Service) CompleteTask(ctx context.Context, caller model.Caller, id, taskID, reason string) (*View, error) {
+	reason, err := checkReason(reason)
+	if err != nil {
+		return nil, err
+	}
+	return s.change(ctx, caller, id, false, func(r *Run) (*View, error) {
+		task, err := store.One[model.EndingTask](r.Tx, "task "+taskID,
+			"SELECT * FROM ending_tasks WHERE ending_id = ? AND id = ?", id, taskID)
+		if err != nil {
+			return nil, err
+		}
+		if task.DoneAt != nil {
+			return nil, ErrNotWaiting
+		}
+		if err := r.Tx.Exec(closeTasks+" AND id = ?", r.Now, id, taskID).Error; err != nil {
+			return nil, fmt.Errorf("complete task %s: %w", taskID, err)
+		}
+		r.Describe("%s", task.Text)
+		return s.saveStep(r, "complete_task", reason)
+	})
+}
