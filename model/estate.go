@@ -14,6 +14,7 @@ type Estate struct {
 	BuiltYear  *int
 	AcceptedOn quantity.Date // 竣工验收日, from which warranty runs; none until then
 	CreatedAt  time.Time
+	RetiredAt  *time.Time // its homes are retired with it
 }
 
 // Building is a block of an estate (楼栋). Its label is normalised, "1栋".
@@ -61,6 +62,39 @@ type Property struct {
 	Version       int
 	CreatedAt     time.Time
 	UpdatedAt     time.Time
+	RetiredAt     *time.Time // 注销: from then on it is in no new roll, audience or figure
+}
+
+// FormerLabel is what a place was called before it was renumbered, renamed or moved.
+type FormerLabel struct {
+	ID                   string `gorm:"primaryKey"`
+	PlaceType            PlaceType
+	PlaceID              string
+	EstateID             string
+	AreaCode             string // of an estate: where it lay
+	Building, Unit, Room string
+	Label                string // an estate's name, else the three parts joined
+	EndingID             string
+	At                   time.Time
+}
+
+// PlaceType is a level of the registry.
+type PlaceType string
+
+// The levels.
+const (
+	PlaceEstate   PlaceType = "estate"
+	PlaceBuilding PlaceType = "building"
+	PlaceUnit     PlaceType = "unit"
+	PlaceHome     PlaceType = "home"
+)
+
+// RollOmission is a retired home that a vote names as left out of its roll.
+type RollOmission struct {
+	MotionID   string `gorm:"primaryKey"`
+	PropertyID string `gorm:"primaryKey"`
+	Position   int
+	Label      string
 }
 
 // Use is what a property is for (房屋用途).

@@ -1,0 +1,68 @@
+package registry
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/access"
+)
+
+// AddFormerLabels records what places were called until an ending.
+func AddFormerLabels(tx *gorm.DB, endingID string, at time.Time, labels ...model.FormerLabel) error {
+	for i := range labels {
+		labels[i].ID, labels[i].EndingID, labels[i].At = store.NewID(), endingID, at
+	}
+	if err := store.InsertAll(tx, labels); err != nil {
+		return fmt.Errorf("store former labels: %w", err)
+	}
+	return nil
+}
+
+// DropFormerLabels deletes the labels of an ending that is reverted.
+func DropFormerLabels(tx *gorm.DB, endingID string) error {
+	if err := tx.Exec("DELETE FROM former_labels WHERE ending_id = ?", endingID).Error; err != nil {
+		return fmt.Errorf("delete former labels: %w", err)
+	}
+	return nil
+}
+
+// FormerLabelsIn lists the former labels of an estate's buildings, stairwells and homes, the newest first.
+// Another place may have one of them now.
+func FormerLabelsIn(db *gorm.DB, estateID string) ([]model.FormerLabel, error) {
+	return readFormerLabels(db, "place_type IN ('building', 'unit', 'home') AND estate_id = ?", estateID)
+}
+
+// FormerEstateNames lists the names that estates had in an area, the newest first.
+// Another estate may have one of them now.
+func FormerEstateNames(db *gorm.DB, areaCode string) ([]model.FormerLabel, error) {
+	return readFormerLabels(db, "place_type = 'estate' AND area_code BETWEEN ?", access.Area(areaCode))
+}
+
+func readFormerLabels(db *gorm.DB, where string, arg any) (labels []model.FormerLabel, _ error) {
+	err := db.Raw("SELECT * FROM former_labels WHERE "+where+" ORDER BY at DESC, id DESC", arg).Scan(&labels).Error
+	if err != nil {
+		return nil, fmt.Errorf("read former labels: %w", err)
+	}
+	return labels, nil
+}
+
+// EstateAliases stands for a table of estate_id and label: former names that no estate of that community has now.
+const EstateAliases = `(SELECT f.estate_id, f.label FROM former_labels f WHERE f.place_type = 'estate' AND NOT EXISTS (
+SELECT 1 FROM estates o WHERE o.area_code = f.area_code AND o.name = f.label AND o.retired_at IS NULL))`
+
+// EstateNamed is the condition that the name of an estate e, or an alias of it, holds a text.
+func EstateNamed(text string) clause.Expr {
+	return gorm.Expr("(INSTR(e.name, ?) > 0 OR e.id IN (SELECT n.estate_id FROM "+EstateAliases+
+		" n WHERE INSTR(n.label, ?) > 0))", text, text)
+}
+
+// AddressIsFree is the condition that no home has the address of a former label f now.
+const AddressIsFree = `NOT EXISTS (SELECT 1 FROM buildings fb JOIN units fu ON fu.building_id = fb.id
+JOIN properties fp ON fp.estate_id = fb.estate_id AND fp.building_id = fb.id AND fp.unit_id = fu.id
+WHERE fb.estate_id = f.estate_id AND fb.label = f.building AND fu.label = f.unit AND fp.room = f.room
+AND fp.retired_at IS NULL)`

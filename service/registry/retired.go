@@ -1,0 +1,41 @@
+package registry
+
+import (
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// What is refused of a retired place.
+var (
+	ErrPropertyRetired = fault.New(fault.Conflict, "property_retired", "这套房屋已经注销；注销有误的，须由社区先撤回注销")
+	ErrEstateRetired   = fault.New(fault.Conflict, "estate_retired", "这个小区已经注销；注销有误的，须先撤回注销")
+)
+
+// Living is the condition on properties p that they are not retired, alone or with their estate.
+const Living = "p.retired_at IS NULL"
+
+// CheckLiving refuses a retired home, and keeps any other from being retired until the transaction ends.
+func CheckLiving(db *store.DB, tx *gorm.DB, propertyID string) error {
+	p, err := store.HoldOne[model.Property](db, tx, "home", "properties", propertyID)
+	if err == nil && p.RetiredAt != nil {
+		return ErrPropertyRetired
+	}
+	return err
+}
+
+// HomesAt is a subquery for the ids of the homes at a place: a home, stairwell, building or the estate itself.
+func HomesAt(estateID, placeID string) clause.Expr {
+	return gorm.Expr("(SELECT id FROM properties WHERE estate_id = ? AND ? IN (id, unit_id, building_id, estate_id))",
+		estateID, placeID)
+}
+
+// Difference is a home that a frozen roll or lift plan has otherwise than the registry.
+type Difference struct {
+	PropertyID string `json:"property_id"`
+	Label      string `json:"label" doc:"as it was frozen"`
+	Message    string `json:"message"`
+}
