@@ -43,7 +43,7 @@ func ParseHold(detail string) (Hold, bool) {
 const (
 	EventHeld    MotionEventKind = "held"
 	EventResumed MotionEventKind = "resumed"
-	EventVoided  MotionEventKind = "voided" // ballots that failed authentication
+	EventVoided  MotionEventKind = "voided" // ballots that failed authentication or were cast without a right
 )
 
 // Hold returns the hold that a motion is on, or nil.

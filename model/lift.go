@@ -19,6 +19,7 @@ type LiftIntent struct {
 	WillPay    WillPay
 	MaxFen     *quantity.Fen // at most so much; nil when not said
 	Concerns   []Concern     `gorm:"serializer:json"`
+	EndingID   string        // by which its author lost the home; it no longer counts
 	At         time.Time
 }
 
@@ -204,6 +205,7 @@ type LiftSignature struct {
 	Receipt     string // the office's signature under the receipt
 	SignedOn    quantity.Date
 	EnteredBy   string // of a paper
+	EndingID    string // that struck it
 	ConfirmedBy string // another
 	ConfirmedAt *time.Time
 	At          time.Time

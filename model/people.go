@@ -43,6 +43,7 @@ type Binding struct {
 
 	RepresentationID string     // why somebody who is no owner is bound as one
 	UntilAt          *time.Time // when that ends
+	EndingID         string     // where the office ended it
 }
 
 // BindingTry is a wrong try at the owners of a home.
@@ -74,7 +75,7 @@ const (
 type BindingStatus string
 
 // The states of a binding: pending is for the community to decide; ended is by
-// moving out, or because the home has another owner.
+// moving out, by the office, or by the owner's death.
 const (
 	BindingPending  BindingStatus = "pending"
 	BindingVerified BindingStatus = "verified"

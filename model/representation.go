@@ -1,6 +1,10 @@
 package model
 
-import "time"
+import (
+	"time"
+
+	"gongdi/model/quantity"
+)
 
 // Representation is why somebody who is not the registered owner votes in an
 // owner's place, not as their agent: entered with its papers by one member of
@@ -15,8 +19,9 @@ type Representation struct {
 	PropertyID string
 	OwnerID    string // who is represented; empty for all owners of the home
 	Basis      Basis
-	Name       string // sealed
-	Phone      string // sealed
+	DiedOn     quantity.Date // of the owner whom an heir follows; may be empty
+	Name       string        // sealed
+	Phone      string        // sealed
 	PhoneIndex string
 	Words      string // what the basis is and which papers show it; sealed
 	Status     RepresentationStatus
