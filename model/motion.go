@@ -52,6 +52,10 @@ type Motion struct {
 	CancelledAt  *time.Time
 	CancelReason string
 
+	Ends DecisionEnds `gorm:"column:decision_ends;serializer:json"`
+	// OtherMatter marks a willingness vote that neither supersedes another one nor counts for a project.
+	OtherMatter bool
+
 	DemandProof Proof      // the least proof of identity for casting on a phone; empty for any
 	CheckUntil  *time.Time // the end of the check week, while it is a draft (名册核对期)
 	Silence     *Silence   `gorm:"serializer:json"` // the estate's own rule on silence (从多数)

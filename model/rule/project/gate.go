@@ -47,6 +47,8 @@ const (
 	Pending   Outcome = "pending"
 	Passed    Outcome = "passed"
 	NotPassed Outcome = "not_passed"
+	Annulled  Outcome = "annulled"
+	Replaced  Outcome = "replaced"
 )
 
 // Facts are what the gates of one project are judged by.
@@ -138,6 +140,8 @@ func (f Facts) checkSurvey(g *gaps) {
 	case f.Willing == Passed || f.Willing == NoVote && reached:
 	case f.Willing == NotPassed:
 		g.addUnless(false, "willingness", "改造意愿调查没有通过")
+	case f.Willing == Annulled:
+		g.addUnless(false, "willingness", "改造意愿调查的结果已撤销")
 	case f.Willing == Pending:
 		g.addUnless(false, "willingness", "改造意愿调查尚无结果")
 	case f.Asked > 0:
@@ -148,7 +152,8 @@ func (f Facts) checkSurvey(g *gaps) {
 }
 
 //nolint:gosec // words of a finding
-var schemeWords = map[Outcome]string{NoVote: "改造方案尚未交业主表决", Pending: "改造方案的表决尚无结果", NotPassed: "改造方案的表决没有通过"}
+var schemeWords = map[Outcome]string{NoVote: "改造方案尚未交业主表决", Pending: "改造方案的表决尚无结果", NotPassed: "改造方案的表决没有通过",
+	Annulled: "改造方案的表决已撤销", Replaced: "改造方案的表决已被新的决定取代"}
 
 // checkDesign: 「先设计、拉清单、做预算、分责任、抓实施」.
 func (f Facts) checkDesign(g *gaps) {

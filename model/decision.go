@@ -1,0 +1,117 @@
+package model
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// DecisionEnds is what has ended the decisions of a sealed vote. It is stored as JSON in the vote's row, outside
+// its MAC and its signed result.
+type DecisionEnds struct {
+	Annulments   []Annulment   `json:"annulments,omitempty"`
+	Replacements []Replacement `json:"replacements,omitempty"`
+}
+
+// Annulment is the signed, public record that a motion, a whole assembly or one of its questions was annulled (撤销).
+//
+// Law: Civil Code art. 280 para. 2 for a court; 物业管理条例 art. 19 para. 2 for the housing bureau and the street,
+// 「应当责令限期改正或者撤销其决定，并通告全体业主」.
+type Annulment struct {
+	Format     string        `json:"format"`
+	MotionID   string        `json:"motion_id"`
+	Result     string        `json:"result_sm3"`
+	By         string        `json:"by"` // a key of Annullers
+	Document   string        `json:"document"`
+	On         quantity.Date `json:"on"`
+	RecordedAt time.Time     `json:"recorded_at"`
+	Signature  string        `json:"signature"`
+}
+
+// Annullers names who can annul a decision.
+var Annullers = map[string]string{"court": "人民法院", "government": "政府主管机关"}
+
+// Describe says who annulled, when, and by which document.
+func (a *Annulment) Describe() string {
+	return fmt.Sprintf("%s于%s撤销，文书：%s", Annullers[a.By], a.On.Words(), a.Document)
+}
+
+// Replacement records that a later vote, which named a decision on its ballot, has passed.
+type Replacement struct {
+	MotionID string        `json:"motion_id"`
+	ByID     string        `json:"by_id"`
+	ByTitle  string        `json:"by_title"`
+	On       quantity.Date `json:"on"`
+	EndingID string        `json:"ending_id"`
+}
+
+// Ended says why a decision no longer stands; it is empty while it does.
+type Ended string
+
+// The causes. Only an assembly can be partly ended.
+const (
+	Annulled    Ended = "annulled"
+	Replaced    Ended = "replaced"
+	PartlyEnded Ended = "partly_ended"
+)
+
+// EndedWords are the causes in the office's words.
+var EndedWords = map[Ended]string{Annulled: "已撤销", Replaced: "已被取代", PartlyEnded: "有议题已撤销或被取代"}
+
+// Words returns the cause in the office's words.
+func (e Ended) Words() string { return EndedWords[e] }
+
+// Annulment returns the annulment of the motion, or of the assembly that it is a question of; nil for none.
+func (m *Motion) Annulment() *Annulment {
+	for _, a := range m.Ends.Annulments {
+		if a.MotionID == m.ID || a.MotionID == m.AssemblyID {
+			return &a
+		}
+	}
+	return nil
+}
+
+// Replacement returns the first replacement of the motion; nil for none.
+func (m *Motion) Replacement() *Replacement {
+	for _, r := range m.Ends.Replacements {
+		if r.MotionID == m.ID {
+			return &r
+		}
+	}
+	return nil
+}
+
+// Ended returns why the motion's decision no longer stands.
+func (m *Motion) Ended() Ended {
+	switch {
+	case m.Annulment() != nil:
+		return Annulled
+	case m.Replacement() != nil:
+		return Replaced
+	case m.IsAssembly() && len(m.Ends.Annulments)+len(m.Ends.Replacements) > 0:
+		return PartlyEnded
+	}
+	return ""
+}
+
+// EndedText is what screens and papers say before the result: one line, or one for each ended question.
+// It is empty while the decision stands.
+func (m *Motion) EndedText() string {
+	var lines []string
+	switch m.Ended() {
+	case Annulled:
+		return "已撤销：" + m.Annulment().Describe() + "。"
+	case Replaced:
+		r := m.Replacement()
+		return fmt.Sprintf("已被取代：业主于%s表决通过了“%s”。", r.On.Words(), r.ByTitle)
+	case PartlyEnded:
+		for _, q := range m.Motions() {
+			if q.Ended() != "" {
+				lines = append(lines, "议题“"+q.Title+"”"+q.EndedText())
+			}
+		}
+	}
+	return strings.Join(lines, "\n")
+}
