@@ -15,9 +15,12 @@ const (
 	SourcePapers RecordSource = "papers" // typed by the office
 )
 
-// StandsOn reports whether a body has not been ended and is within its term.
+// HasEndedBy reports whether the day from which a body is no more has come.
+func (b *ResidentBody) HasEndedBy(day quantity.Date) bool { return b.EndedOn != "" && b.EndedOn <= day }
+
+// StandsOn reports whether a body has not ended and is within its term.
 func (b *ResidentBody) StandsOn(day quantity.Date) bool {
-	return b.EndedOn == "" && (b.TermEndsOn == "" || b.TermEndsOn >= day)
+	return !b.HasEndedBy(day) && (b.TermEndsOn == "" || b.TermEndsOn >= day)
 }
 
 // BodyMember is a member or an alternate of a residents' body.
@@ -35,6 +38,7 @@ type BodyMember struct {
 	OptionCode  string
 	SinceOn     quantity.Date
 	LeftOn      quantity.Date
+	InError     bool // never was a member; LeftOn is the day of the correction
 }
 
 // MemberOffice is a member's office (职务).

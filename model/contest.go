@@ -1,6 +1,9 @@
 package model
 
-import "gongdi/model/rule/vote"
+import (
+	"gongdi/model/rule/committee"
+	"gongdi/model/rule/vote"
+)
 
 // Contest is the options of a motion and the terms on which they win. It is stored as JSON, and a
 // motion's MAC covers that text: a new member must be left out where it is zero.
@@ -11,6 +14,11 @@ type Contest struct {
 	Order      vote.Order    `json:"order,omitempty"`
 	Tie        vote.TieBreak `json:"tie,omitempty"`
 	FollowsID  string        `json:"follows_id,omitempty"` // the motion whose run-off this is
+
+	// Purpose is what an election is for. The result does not sign it.
+	Purpose committee.Purpose `json:"purpose,omitempty"`
+	// PurposeGuessed says that none was stated at publication, so the office may correct it.
+	PurposeGuessed bool `json:"purpose_guessed,omitempty"`
 }
 
 // Terms returns the terms as the rule takes them.

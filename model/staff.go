@@ -18,10 +18,27 @@ type Staff struct {
 	// UnconfirmedBy is the administrator who made or reset it, until another
 	// one confirms that; empty when it may be used.
 	UnconfirmedBy string
+	FormerAreas   []FormerArea `gorm:"serializer:json"` // the oldest first
 
 	TOTPSecret  string `gorm:"column:totp_secret"`  // sealed; empty when the account has no second factor
 	TOTPOffered string `gorm:"column:totp_offered"` // sealed; to be confirmed by a code
 	TOTPStep    int64  `gorm:"column:totp_step"`    // the last that was used
+}
+
+// FormerArea is where an account worked until it was moved.
+type FormerArea struct {
+	Code  string    `json:"code"`
+	Until time.Time `json:"until"`
+}
+
+// AreaAt returns the code of the area in which an account worked at an instant.
+func (s Staff) AreaAt(at time.Time) string {
+	for _, former := range s.FormerAreas {
+		if at.Before(former.Until) {
+			return former.Code
+		}
+	}
+	return s.AreaCode
 }
 
 // TableName keeps the office's word.

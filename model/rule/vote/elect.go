@@ -221,12 +221,13 @@ func (s Seating) AfterLot(terms Seats, drawn []string) (Seating, bool) {
 // where none can follow.
 //
 // Without a winner it is between the first two, with all who tie for second place. In an election it is
-// among the tied, or else among all who have no seat. An undetermined question is put again whole.
+// among the tied, or else among all who have no seat. A question that is undetermined, or that missed its
+// quorum, is put again whole.
 func (s Seating) RunOff(method Method, terms Seats) ([]string, Seats) {
 	standing := slices.DeleteFunc(slices.Clone(s.Places), func(p Place) bool { return p.Withdrawn })
 	tied := s.With(Tied)
 	switch {
-	case s.Outcome == Undetermined:
+	case s.Outcome == Undetermined, !s.QuorumMet:
 	case s.OpenSeats == 0:
 		return nil, terms
 	case method == ChooseOne:

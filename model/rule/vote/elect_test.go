@@ -109,6 +109,8 @@ func TestWorkedExamplesOfOptions(t *testing.T) {
 			map[string][]int{"A": {1, 2, 3, 4, 5}, "B": {6, 9, 11, 12}}), "not_passed // 1", "AB"},
 		"all who tie for second place are in the run-off": {example("ABCD", oneSeat,
 			map[string][]int{"A": {9, 10, 11, 12}, "B": {1, 2}, "C": {3, 4}, "D": {5}}), "not_passed // 1", "ABC"},
+		"a missed quorum eliminates no option": {example("ABC", oneSeat,
+			map[string][]int{"A": {1, 2}, "B": {3}}), "not_passed // 1", "ABC"},
 		"exactly half is no majority": {example("AB", oneSeat,
 			map[string][]int{"A": {1, 2, 9, 11, 12}, abstaining: {3, 4, 5, 6, 7}}), "not_passed // 1", "AB"},
 		"two thirds do not win a special question": {special, "not_passed // 1", "AB"},

@@ -1,0 +1,63 @@
+package committee
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Purpose is what an election is for.
+type Purpose string
+
+// The purposes.
+const (
+	NewCommittee Purpose = "new_committee" // the first one, or 换届
+	ByElection   Purpose = "by_election"
+	OtherBody    Purpose = "other_body" // such as the 监事会
+)
+
+// PurposeWords are the office's words.
+var PurposeWords = map[Purpose]string{
+	NewCommittee: "首届或换届选举", ByElection: "补选委员", OtherBody: "选举监事会等其他组织",
+}
+
+// Circumstances are what is known of an election that states no purpose.
+type Circumstances struct {
+	Title           string
+	Seats           int
+	Pending         Slate // elected before, and not formed into a committee yet
+	Size, Vacancies int   // of the standing committee; zero without one
+}
+
+var (
+	namesOtherBody  = regexp.MustCompile(`监事|监督|监委`)
+	namesMembers    = regexp.MustCompile(`(业主委员会|业委会)(委员|成员)`)
+	namesByElection = regexp.MustCompile(`补选|增补|增选`)
+)
+
+// GuessPurpose guesses from the title, and then from the number of seats.
+//
+// Choice: an election for every seat elects a new committee, even if all members have left.
+func (r Rules) GuessPurpose(c Circumstances) Purpose {
+	switch {
+	case namesOtherBody.MatchString(c.Title) && !namesMembers.MatchString(c.Title):
+		return OtherBody
+	case c.Pending.IsContinuedBy(Round{Seats: c.Seats}, r), namesByElection.MatchString(c.Title):
+		return ByElection
+	case c.Size == 0, strings.Contains(c.Title, "换届"):
+		return NewCommittee
+	case c.Seats < r.LeastMembers, c.Seats < c.Size && c.Seats <= c.Vacancies:
+		return ByElection
+	}
+	return NewCommittee
+}
+
+// FillVacancies gives empty seats to the winners of one election, who are in rank order.
+//
+// Choice: of winners with equal votes, either all get a seat or none does.
+func FillVacancies(winners []Candidate, vacancies int) (seated, unseated []Candidate) {
+	n := min(len(winners), max(0, vacancies))
+	for n > 0 && n < len(winners) && winners[n-1].Heads == winners[n].Heads && winners[n-1].Area == winners[n].Area {
+		n--
+	}
+	return winners[:n:n], winners[n:]
+}
