@@ -36,12 +36,12 @@ const (
 AND audience_type = 'estate' AND audience_id = ? AND ends_on <> ''
 ORDER BY ends_on DESC LIMIT 1`
 	objectedTo = `SELECT COUNT(*) FROM objections o JOIN notices n ON n.id = o.notice_id
-WHERE n.kind = 'publicity' AND n.stage = 'published' AND n.subject = ? AND n.audience_type = 'estate'
+WHERE n.kind = 'publicity' AND n.subject = ? AND n.audience_type = 'estate'
 AND n.audience_id = ? AND o.status NOT IN ('settled', 'withdrawn')`
 )
 
 // PublicityOf is how far a subject was shown to a whole estate, and how many
-// written objections to it stand.
+// written objections to it stand, those to withdrawn notices included.
 func PublicityOf(tx *gorm.DB, estateID, subject string) (Publicity, error) {
 	var days []quantity.Date
 	if err := tx.Raw(lastShown, subject, estateID).Scan(&days).Error; err != nil {

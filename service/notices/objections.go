@@ -113,16 +113,21 @@ func (s *Service) HasObjection(ctx context.Context, noticeID, residentID, id str
 	return nil
 }
 
+const objectionsToMatter = `SELECT COUNT(DISTINCT o.id) FROM notices about
+JOIN notices n ON n.audience_type = about.audience_type AND n.audience_id = about.audience_id
+JOIN objections o ON o.notice_id = n.id
+WHERE about.about_type = ? AND about.about_id = ? AND (? = 0 OR about.about_version = ?)
+AND o.status NOT IN ('settled', 'withdrawn')
+AND (n.id = about.id OR n.stage = 'withdrawn' AND n.subject = about.subject AND o.status <> 'unsettled')`
+
 // CountOpenObjections counts the written objections that stand against a version of a
 // thing that notices are about; against any version where none is named. One
 // that could not be settled still stands; one that was settled or taken back
-// does not.
+// does not. An unanswered objection to a withdrawn notice with the same subject and
+// audience counts too, so that posting anew does not get around it.
 func CountOpenObjections(tx *gorm.DB, about model.Matter) (int, error) {
 	var n int
-	err := tx.Raw(`SELECT COUNT(*) FROM objections o JOIN notices n ON n.id = o.notice_id
-WHERE n.about_type = ? AND n.about_id = ? AND (? = 0 OR n.about_version = ?) AND o.status NOT IN ('settled',
-'withdrawn')`,
-		about.Type, about.ID, about.Version, about.Version).Scan(&n).Error
+	err := tx.Raw(objectionsToMatter, about.Type, about.ID, about.Version, about.Version).Scan(&n).Error
 	if err != nil {
 		return 0, fmt.Errorf("count the objections to %s %s: %w", about.Type, about.ID, err)
 	}
