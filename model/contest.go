@@ -19,6 +19,10 @@ type Contest struct {
 	Purpose committee.Purpose `json:"purpose,omitempty"`
 	// PurposeGuessed says that none was stated at publication, so the office may correct it.
 	PurposeGuessed bool `json:"purpose_guessed,omitempty"`
+
+	// The decision that ends if this motion passes, and the sentence that says so on the ballot.
+	ReplacesID   string `json:"replaces_id,omitempty"`
+	ReplacesText string `json:"replaces_text,omitempty"`
 }
 
 // Terms returns the terms as the rule takes them.

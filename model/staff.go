@@ -61,6 +61,12 @@ const (
 // Roles lists every role.
 var Roles = []Role{RoleStreet, RoleCommunity, RoleGrid, RoleDepartment, RoleCounty, RoleAuditor, RoleAdmin}
 
+// RoleWords are the office's words.
+var RoleWords = map[Role]string{
+	RoleStreet: "街道", RoleCommunity: "社区", RoleGrid: "网格员", RoleDepartment: "部门", RoleCounty: "县级",
+	RoleAuditor: "审计", RoleAdmin: "系统管理员",
+}
+
 // Caller is whoever a request comes from, as far as rights go. The zero value
 // is nobody.
 type Caller struct {

@@ -1,0 +1,30 @@
+package committees
+
+import (
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+)
+
+const bodiesElectedBy = `SELECT name FROM resident_bodies WHERE estate_id = @estate
+AND (ended_on = '' OR ended_on > @today) AND (motion_id = @motion
+OR id IN (SELECT body_id FROM body_members WHERE estate_id = @estate AND motion_id = @motion AND left_on = ''))
+ORDER BY id`
+
+// ReviewElection leaves the street a task for each body that has members from an annulled election.
+func ReviewElection(r *endings.Run, m *model.Motion) error {
+	var names []string
+	args := map[string]any{"estate": m.EstateID, "motion": m.ID, "today": quantity.DateOf(r.Now)}
+	if err := r.Tx.Raw(bodiesElectedBy, args).Scan(&names).Error; err != nil {
+		return fmt.Errorf("find the bodies that motion %s elected: %w", m.ID, err)
+	}
+	for _, name := range names {
+		err := r.AddTask("“"+name+"”有成员由这次选举产生，请决定是否终止其任职、重新选举", "/estates/"+m.EstateID+"/committee")
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
