@@ -57,6 +57,8 @@ type Project struct {
 	Opinion           string        // of the acceptance
 	ReportedOn        quantity.Date // to 县政府办公室
 	Receiver          string        // who took it over for the street
+	StoppedOn         quantity.Date // 终止; empty while it runs
+	StopID            string        // the ending that stopped it
 	CreatedBy         string
 	CreatedAt         time.Time
 	UpdatedAt         time.Time
