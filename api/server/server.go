@@ -104,7 +104,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if s.Messages, err = newMessageService(o); err != nil {
 		return nil, err
 	}
-	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
+	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, OtherThan: identity.OtherThan}
 	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {

@@ -55,13 +55,13 @@ func (h *Handlers) ConfirmEnding(kind string) func(context.Context, *Confirmatio
 // EndingBody is an ending with its history.
 type EndingBody struct {
 	ID           string             `json:"id"`
-	Kind         string             `json:"kind"`
+	Kind         string             `json:"kind" doc:"such as binding_end or death; more may be added"`
 	Title        string             `json:"title"`
 	SubjectID    string             `json:"subject_id"`
 	Label        string             `json:"label"`
 	PageType     string             `json:"page_type" doc:"property, estate, motion, project or staff"`
 	PageID       string             `json:"page_id"`
-	Cause        string             `json:"cause"`
+	Cause        string             `json:"cause" doc:"depends on the kind; may be empty"`
 	CauseWords   string             `json:"cause_words"`
 	On           quantity.Date      `json:"on" format:"date"`
 	Status       model.EndingStatus `json:"status" enum:"@ending_status"`

@@ -65,11 +65,11 @@ func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind,
 // Confirm is the second person's yes to an ending or to its reversal. The request is validated again.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool) (*View, error) {
 	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) {
-		switch r.RequestedBy {
-		case "":
+		if r.RequestedBy == "" {
 			return nil, ErrNotWaiting
-		case caller.ID:
-			return nil, ErrOwnEnding
+		}
+		if err := s.OtherThan(r.Tx, caller, r.RequestedBy, ErrOwnEnding); err != nil {
+			return nil, err
 		}
 		prepare, run := r.event.PrepareRevert, r.revert
 		if r.Status == model.EndingProposed {

@@ -32,6 +32,8 @@ type Service struct {
 	Audit *audit.Log
 	store.Clock
 	Events []Event
+	// OtherThan returns refusal if the caller is the person behind a staff account.
+	OtherThan func(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error
 }
 
 // Request asks for an ending.
@@ -117,10 +119,8 @@ func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 		r.NeedsSecond, r.ConfirmedBy = false, caller.ID
 		r.content.Steps = []Step{{Action: "propose", StaffID: q.ProposedBy, At: r.Now, Reason: r.Reason}}
 	}
-	if r.NeedsSecond {
-		if _, err := findProposal(tx, q.Kind, q.SubjectID); !errors.Is(err, ErrNotWaiting) {
-			return nil, cmp.Or[error](err, ErrWaiting)
-		}
+	if err := s.supersedeProposal(r, q); err != nil {
+		return nil, err
 	}
 	if err := tx.Create(&r.Ending).Error; err != nil {
 		return nil, fmt.Errorf("store an ending: %w", err)
@@ -136,6 +136,27 @@ func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 		return nil, err
 	}
 	return s.saveStep(r, "record", r.Reason)
+}
+
+// supersedeProposal closes a waiting request for the same ending if this one takes effect now, and else refuses.
+func (s *Service) supersedeProposal(r *Run, q Request) error {
+	waiting, err := findProposal(r.Tx, q.Kind, q.SubjectID)
+	if errors.Is(err, ErrNotWaiting) {
+		return nil
+	}
+	if err != nil || r.NeedsSecond {
+		return cmp.Or[error](err, ErrWaiting)
+	}
+	earlier, err := s.hold(r.Ctx, r.Tx, r.Caller, waiting.ID)
+	if err != nil {
+		return err
+	}
+	if q.On == "" && q.ProposedBy != "" {
+		r.HappenedOn = earlier.HappenedOn
+	}
+	earlier.Status, earlier.RequestedBy = model.EndingDeclined, ""
+	_, err = s.saveStep(earlier, "cancel", "同一事项已另行登记")
+	return err
 }
 
 func (s *Service) newRun(ctx context.Context, tx *gorm.DB, caller model.Caller, q Request) (*Run, error) {

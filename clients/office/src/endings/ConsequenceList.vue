@@ -15,6 +15,16 @@ defineProps<{ preview: Preview }>()
 </template>
 
 <style scoped>
-.consequences { padding: 10px 14px; border: 1px solid; border-radius: 6px; text-align: left; white-space: normal; }
-ul { margin: 6px 0 0; padding-left: 1.4em; list-style: disc; }
+.consequences {
+  padding: 10px 14px;
+  border: 1px solid;
+  border-radius: 6px;
+  text-align: left;
+  white-space: normal;
+}
+ul {
+  margin: 6px 0 0;
+  padding-left: 1.4em;
+  list-style: disc;
+}
 </style>

@@ -14,7 +14,9 @@ const emit = defineEmits<{ changed: [] }>()
 const path = computed(() => ({ id: props.ending.id }))
 const isReverting = computed(() => props.ending.needs_second && props.ending.status === 'effective')
 const name = computed(() => `${isReverting.value ? '撤回' : ''}${props.ending.title}：${props.ending.label}`)
-const papers = computed(() => props.ending.file_ids?.map((file) => `/api/v1/staff/endings/${props.ending.id}/files/${file}`))
+const papers = computed(() =>
+  props.ending.file_ids?.map((file) => `/api/v1/staff/endings/${props.ending.id}/files/${file}`),
+)
 
 function confirm({ reason }: EndingFields, dry_run: boolean): Promise<Ending> {
   const params = { path: path.value, query: { dry_run } }
@@ -61,20 +63,63 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
     <div v-for="task in ending.tasks" :key="task.id" class="heading">
       <span class="tag wait">待街道处理</span>
       <RouterLink :to="task.link || pageOf(ending)">{{ task.text }}</RouterLink>
-      <DeedButton v-if="session.member?.rights.includes('endings.review')" words="办结" title="办结后续事项" reason="处理结果" :run="(reason) => completeTask(task.id, reason)">{{ task.text }}</DeedButton>
+      <DeedButton
+        v-if="session.member?.rights.includes('endings.review')"
+        words="办结"
+        title="办结后续事项"
+        reason="处理结果"
+        :run="(reason) => completeTask(task.id, reason)"
+        >{{ task.text }}</DeedButton
+      >
     </div>
     <div class="heading">
-      <EndingButton v-if="ending.allowed.includes('confirm')" words="复核" :title="name" reason-optional :send="confirm" @done="emit('changed')" />
-      <DeedButton v-if="ending.allowed.includes('decline')" :words="ending.allowed.includes('confirm') ? '不予通过' : '取消申请'" :title="name" reason="理由" :run="decline">这项申请不生效，记录保留。</DeedButton>
-      <EndingButton v-if="ending.allowed.includes('revert')" words="撤回" :title="'撤回' + name" :send="revert" @done="emit('changed')" />
+      <EndingButton
+        v-if="ending.allowed.includes('confirm')"
+        words="复核"
+        :title="name"
+        reason-optional
+        :send="confirm"
+        @done="emit('changed')"
+      />
+      <DeedButton
+        v-if="ending.allowed.includes('decline')"
+        :words="ending.allowed.includes('confirm') ? '不予通过' : '取消申请'"
+        :title="name"
+        reason="理由"
+        :run="decline"
+        >这项申请不生效，记录保留。</DeedButton
+      >
+      <EndingButton
+        v-if="ending.allowed.includes('revert')"
+        words="撤回"
+        :title="'撤回' + name"
+        :send="revert"
+        @done="emit('changed')"
+      />
       <slot />
     </div>
   </article>
 </template>
 
 <style scoped>
-.ending { display: grid; gap: 6px; padding: 12px 0; overflow-wrap: anywhere; }
-.ending + .ending { border-top: 1px solid var(--line); }
-.heading { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 12px; }
-ul { margin: 0; padding-left: 1.4em; list-style: disc; }
+.ending {
+  display: grid;
+  gap: 6px;
+  padding: 12px 0;
+  overflow-wrap: anywhere;
+}
+.ending + .ending {
+  border-top: 1px solid var(--line);
+}
+.heading {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px 12px;
+}
+ul {
+  margin: 0;
+  padding-left: 1.4em;
+  list-style: disc;
+}
 </style>

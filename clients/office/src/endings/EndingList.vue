@@ -17,7 +17,12 @@ const PAGE_SIZE = 20
 const page = ref(1)
 const { data, failed, refresh } = useQuery(async (): Promise<{ items: Ending[]; total: number }> => {
   if (!session.member?.rights.includes('endings.handle')) return { items: [], total: 0 }
-  const query = { of: props.of ? [String(props.of)] : undefined, open: props.open, page: page.value, page_size: PAGE_SIZE }
+  const query = {
+    of: props.of ? [String(props.of)] : undefined,
+    open: props.open,
+    page: page.value,
+    page_size: PAGE_SIZE,
+  }
   return want(api.GET('/api/v1/staff/endings', { params: { query } }))
 })
 watch(endingsVersion, refresh)
@@ -31,7 +36,13 @@ watch(data, (list) => {
     <h2>{{ open ? '待办' : '变更登记' }}</h2>
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p v-if="!data?.total">{{ empty }}</p>
-      <EndingCard v-for="ending in data?.items" :key="ending.id" :ending="ending" :linked="!of" @changed="$emit('changed')">
+      <EndingCard
+        v-for="ending in data?.items"
+        :key="ending.id"
+        :ending="ending"
+        :linked="!of"
+        @changed="$emit('changed')"
+      >
         <slot :ending="ending" />
       </EndingCard>
       <PageTurner v-if="data && data.total > PAGE_SIZE" v-model="page" :total="data.total" :size="PAGE_SIZE" />
