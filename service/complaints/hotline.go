@@ -23,6 +23,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/calendar"
 	"gongdi/service/document"
+	"gongdi/service/registry"
 )
 
 // What is refused of a file of the 12345 centre as a whole.
@@ -271,7 +272,7 @@ func ticketRows(ctx context.Context, src io.ReaderAt, size int64) ([]row, error)
 func (s *Service) estatesAndCategories(ctx context.Context,
 	caller model.Caller) (estates estateNames, categories map[string]string, err error) {
 	var known []struct{ ID, Name string }
-	if err := s.DB.Read(ctx).Raw("SELECT id, name FROM estates WHERE area_code BETWEEN ?",
+	if err := s.DB.Read(ctx).Raw("SELECT id, name FROM "+registry.EstatesByName+" e WHERE area_code BETWEEN ?",
 		access.Area(caller.AreaCode)).Scan(&known).Error; err != nil {
 		return nil, nil, fmt.Errorf("read the estates: %w", err)
 	}

@@ -1,5 +1,138 @@
 package events
 
-import "gongdi/service/endings"
+import (
+	"slices"
+	"strings"
 
-func (s *Services) placeEvents() []endings.Event { return nil }
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/complaints"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/lifts"
+	"gongdi/service/registry/places"
+	"gongdi/service/reporting"
+	"gongdi/service/voting/roll"
+)
+
+// The events of places.
+const (
+	RetireHome       = "retire_home"
+	RetireEstate     = "retire_estate"
+	RenumberHome     = "renumber_home"
+	RenumberUnit     = "renumber_unit"
+	RenumberBuilding = "renumber_building"
+)
+
+// ErrEstateHasHistory refuses to retire, as a duplicate, an estate that has work of its own.
+var ErrEstateHasHistory = fault.New(fault.Conflict, "estate_has_history",
+	"这个小区已有表决、方案、项目或业主组织，不能按重复登记注销。请注销没有记录的那一个；两个小区都有记录的，不能合并或拆分")
+
+const causeDemolished = "demolished"
+
+// Tables that name a home by its id, by what retiring it means for them.
+const (
+	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
+		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions`
+	homeVotes = "grant_properties representations roll_reports survey_homes survey_responses survey_forms"
+	homeMoney = "vouchers fund_raises maintenance_balances lift_signatures"
+)
+
+func (s *Services) placeEvents() []endings.Event {
+	p := places.Service{DB: s.Registry.DB}
+	return []endings.Event{
+		s.newHomeRetirement(p), s.newEstateRetirement(p), s.newHomeRenumbering(p),
+		s.newRenumbering(p, RenumberUnit, "更改单元号", model.PlaceUnit),
+		s.newRenumbering(p, RenumberBuilding, "更改楼栋号", model.PlaceBuilding, complaints.FollowBuildingLabel()),
+	}
+}
+
+func checkInOrder(checks ...func(*endings.Run) error) func(*endings.Run) error {
+	return func(r *endings.Run) error {
+		for _, check := range checks {
+			if err := check(r); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func (s *Services) newHomeRetirement(p places.Service) endings.Event {
+	return endings.Event{
+		Kind: RetireHome, Title: "注销房屋", Right: model.EditRegistry, Columns: "property_id",
+		Causes:        map[string]string{"duplicate": "重复登记", causeDemolished: "已拆除", "joined": "并入其他房屋"},
+		Prepare:       checkInOrder(p.PrepareHomeRetirement, s.Funds.CheckNoMoney, lifts.CheckNothingSigned),
+		PrepareRevert: p.PrepareHomeRestoration,
+		Consequences: []endings.Consequence{
+			places.RetireHomes(), roll.DescribeRetirement(), lifts.DescribeOutdatedPlans(), s.Funds.WithdrawPledgesOfPlace(),
+		},
+		Unaffected: map[string]string{
+			"history stays": homeHistory,
+			"published votes and surveys keep their homes": homeVotes,
+			"refused while money or an agreement stands":   homeMoney,
+			"only those of living homes are read":          "lift_intents",
+		},
+	}
+}
+
+func (s *Services) newEstateRetirement(p places.Service) endings.Event {
+	e := s.newHomeRetirement(p)
+	e.Kind, e.Title, e.Columns = RetireEstate, "注销小区", "estate_id property_id"
+	delete(e.Causes, "joined")
+	e.Prepare = checkInOrder(p.PrepareEstateRetirement, s.Funds.CheckNoMoney, lifts.CheckNothingSigned, refuseMerger)
+	e.PrepareRevert = p.PrepareEstateRestoration
+	e.Consequences = append(e.Consequences, places.RetireEstate(),
+		endings.Consequence{Tables: "projects schemes resident_bodies", Apply: reportRemainingWork})
+	e.Unaffected["the estate's history stays, and its cases are still answered"] = `buildings units former_labels endings
+		complaints estate_findings estate_managements foundings grants sheets ledger_lines pay_account_changes project_days`
+	return e
+}
+
+func refuseMerger(r *endings.Run) error {
+	history, err := reporting.ListEstateHistory(r.Tx, r.EstateID)
+	if len(history) > 0 && r.Cause != causeDemolished {
+		return ErrEstateHasHistory.Carrying("history", history)
+	}
+	return err
+}
+
+func reportRemainingWork(r *endings.Run) error {
+	history, err := reporting.ListEstateHistory(r.Tx, r.EstateID)
+	if len(history) == 0 {
+		return err
+	}
+	return r.AddTask("核对"+r.Label+"的"+strings.Join(history, "、")+"，尚未结束的须另行终止", "/estates/"+r.EstateID)
+}
+
+func (s *Services) newRenumbering(p places.Service, kind, title string, level model.PlaceType,
+	more ...endings.Consequence) endings.Event {
+	return endings.Event{
+		Kind: kind, Title: title, Right: model.EditRegistry, Columns: "property_id unit_id building",
+		Prepare:       func(r *endings.Run) error { return p.PrepareRenumbering(r, level) },
+		PrepareRevert: func(r *endings.Run) error { return p.PrepareRenumberingRevert(r, level) },
+		Consequences: slices.Concat([]endings.Consequence{
+			s.Voting.Roll.FreezeLabels(), places.Renumber(), roll.DescribeRenumbering(), funds.FollowHomeLabels(),
+		}, more),
+		Unaffected: map[string]string{
+			"the place keeps its id": strings.Join([]string{homeHistory, homeVotes, homeMoney,
+				"lift_intents lift_plans staff_buildings project_days"}, " "),
+			"a digest covers the label":         "lift_shares",
+			"a count of buildings, not a label": "projects",
+			"a case names no stairwell or room": "complaints",
+		},
+	}
+}
+
+// A home that leaves its stairwell, which is when two people are needed, must not leave a signed agreement behind.
+func (s *Services) newHomeRenumbering(p places.Service) endings.Event {
+	e := s.newRenumbering(p, RenumberHome, "更改门牌", model.PlaceHome, lifts.DescribeOutdatedPlans())
+	checkMove := func(r *endings.Run) error {
+		if r.NeedsSecond || r.ConfirmedBy != "" {
+			return lifts.CheckNothingSigned(r)
+		}
+		return nil
+	}
+	e.Prepare, e.PrepareRevert = checkInOrder(e.Prepare, checkMove), checkInOrder(e.PrepareRevert, checkMove)
+	return e
+}

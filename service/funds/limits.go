@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/registry"
 	"gongdi/service/voting"
 )
 
@@ -168,6 +169,9 @@ func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, proper
 	}
 	b.PropertyID, b.UpdatedBy, b.UpdatedAt = propertyID, caller.ID, s.Now()
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := registry.CheckLiving(s.DB, tx, propertyID); err != nil {
+			return err
+		}
 		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&b).Error; err != nil {
 			return fmt.Errorf("record the maintenance fund of home %s: %w", propertyID, err)
 		}
@@ -205,7 +209,8 @@ func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int
 	}
 	return store.Page[HomeBalance](s.DB.Read(ctx), store.List{
 		Of: "maintenance funds", Columns: "p.id AS property_id, p.label, b.balance, b.as_of",
-		From:  "FROM properties p LEFT JOIN maintenance_balances b ON b.property_id = p.id WHERE " + where,
+		From: "FROM properties p LEFT JOIN maintenance_balances b ON b.property_id = p.id WHERE " + where +
+			" AND " + registry.Living,
 		Order: "p.sort_key, p.id", Args: []any{id},
 	}, offset, limit)
 }

@@ -120,7 +120,7 @@ const homesOfUnit = `SELECT p.id, b.label AS building, u.label AS unit, p.room, 
 p.floor) AS floor,
 p.area, p.property_use, p.tenure
 FROM properties p JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.building_id WHERE p.unit_id = ?
-ORDER BY p.sort_key, p.id`
+AND ` + registry.Living + ` ORDER BY p.sort_key, p.id`
 
 func homesOf(tx *gorm.DB, unitID string) ([]home, error) {
 	var rows []home

@@ -104,7 +104,8 @@ type site struct {
 }
 
 const sites = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community
-FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ?`
+FROM ` + registry.EstatesByName + ` e
+LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.area_code BETWEEN ?`
 
 // saidIn reads what residents of a file's projects said, if it has such columns.
 func (s *Service) saidIn(ctx context.Context, caller model.Caller, sheet *ledgerSheet) (map[string]*Consents, error) {

@@ -24,11 +24,11 @@ var audiences = map[model.AudienceType]string{
 WHERE code = ? AND type = 'street'`,
 	model.ToCommunity: `SELECT code AS id, code AS area_code, name AS label, '' AS around FROM areas
 WHERE code = ? AND type = 'community'`,
-	model.ToEstate: "SELECT id, area_code, name AS label, '' AS around FROM estates WHERE id = ?",
+	model.ToEstate: "SELECT id, area_code, name AS label, '' AS around FROM estates WHERE id = ? AND retired_at IS NULL",
 	model.ToBuilding: `SELECT b.id, e.area_code, CONCAT(e.name, b.label) AS label, e.id AS around FROM buildings b
-JOIN estates e ON e.id = b.estate_id WHERE b.id = ?`,
+JOIN estates e ON e.id = b.estate_id WHERE b.id = ? AND e.retired_at IS NULL`,
 	model.ToUnit: `SELECT u.id, e.area_code, CONCAT(e.name, b.label, u.label) AS label, b.id AS around FROM units u
-JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id WHERE u.id = ?`,
+JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id WHERE u.id = ? AND e.retired_at IS NULL`,
 }
 
 // FindAudience is the place that a member of staff names as an audience, inside their
@@ -53,13 +53,13 @@ func FindAudience(ctx context.Context, db *store.DB, caller model.Caller, kind m
 // HomesJoined are homes p with their estates e.
 const HomesJoined = "FROM properties p JOIN estates e ON e.id = p.estate_id "
 
-// InAudience narrows homes p of estates e to an audience; it takes the audience's id.
+// InAudience narrows homes p of estates e to the living ones of an audience; it takes the audience's id.
 var InAudience = map[model.AudienceType]string{
-	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent))",
-	model.ToCommunity: "e.area_code = ?",
-	model.ToEstate:    "p.estate_id = ?",
-	model.ToBuilding:  "p.building_id = ?",
-	model.ToUnit:      "p.unit_id = ?",
+	model.ToStreet:    "e.area_code IN (SELECT code FROM areas WHERE ? IN (code, parent)) AND " + Living,
+	model.ToCommunity: "e.area_code = ? AND " + Living,
+	model.ToEstate:    "p.estate_id = ? AND " + Living,
+	model.ToBuilding:  "p.building_id = ? AND " + Living,
+	model.ToUnit:      "p.unit_id = ? AND " + Living,
 }
 
 // LookedAfter is the condition on homes p of estates e that a member of staff looks after them.

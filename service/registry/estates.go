@@ -32,7 +32,7 @@ type Estate struct {
 
 const (
 	estatesNamed        = "FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE "
-	listedEstateColumns = "e.id, e.area_code, e.name, e.built_year, e.accepted_on, e.created_at, " +
+	listedEstateColumns = "e.id, e.area_code, e.name, e.built_year, e.accepted_on, e.created_at, e.retired_at, " +
 		"COALESCE(a.name, '') AS community"
 )
 
@@ -44,13 +44,13 @@ func filterByName(where string, args []any, q string) (string, []any) {
 	if folded := rule.PlaceName(q); folded != "" {
 		q = folded
 	}
-	return where + " AND INSTR(e.name, ?) > 0", append(args, q)
+	return where + " AND ?", append(args, EstateNamed(q))
 }
 
 // Estates lists the estates of the street by name, for whoever looks for
 // their home.
 func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, int64, error) {
-	where, args := filterByName("1 = 1", nil, q)
+	where, args := filterByName("e.retired_at IS NULL", nil, q)
 	return store.Page[EstateName](s.DB.Read(ctx), store.List{
 		Of: "estates", Columns: "e.id, e.name, COALESCE(a.name, '') AS community", From: "FROM estates e WHERE " + where,
 		Order: "e.name, e.id", Reversed: "e.name DESC, e.id DESC", Args: args, ByID: estatesNamed + "e.id",
@@ -59,7 +59,25 @@ func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, 
 
 // EstatesOf lists the estates in the caller's area.
 func (s *Service) EstatesOf(ctx context.Context, caller model.Caller, q string, p Page) ([]Estate, int64, error) {
-	where, args := filterByName("e.area_code BETWEEN ?", []any{access.Area(caller.AreaCode)}, q)
+	return s.FindEstates(ctx, caller, EstateFilter{Name: q}, p)
+}
+
+// EstateFilter narrows the office's list of estates.
+type EstateFilter struct {
+	ID      string // this one, retired or not
+	Name    string
+	Retired bool // the retired ones instead of the others
+}
+
+// FindEstates lists some of the estates in the caller's area.
+func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f EstateFilter, p Page) ([]Estate, int64,
+	error) {
+	where, args := filterByName("e.area_code BETWEEN ?", []any{access.Area(caller.AreaCode)}, f.Name)
+	if f.ID != "" {
+		where, args = where+" AND e.id = ?", append(args, f.ID)
+	} else {
+		where, args = where+" AND (e.retired_at IS NOT NULL) = ?", append(args, f.Retired)
+	}
 	db := s.DB.Read(ctx)
 	estates, total, err := store.Page[Estate](db, store.List{
 		Of: "estates", Columns: listedEstateColumns, From: "FROM estates e WHERE " + where, Args: args,
@@ -98,16 +116,22 @@ type Unit struct {
 }
 
 const (
+	// A building or stairwell without a living home is not listed or counted.
+	livingUnit     = "EXISTS (SELECT 1 FROM properties p WHERE p.unit_id = u.id AND " + Living + ")"
+	livingBuilding = "EXISTS (SELECT 1 FROM units u WHERE u.building_id = b.id AND " + livingUnit + ")"
+
 	buildingColumns = `b.id, b.label AS building,
-(SELECT COUNT(*) FROM units u WHERE u.building_id = b.id AND u.label <> '') AS units,
-(SELECT COUNT(*) FROM properties p WHERE p.estate_id = b.estate_id AND p.building_id = b.id) AS homes`
-	buildingsFrom = "FROM buildings b WHERE b.estate_id = ?"
+(SELECT COUNT(*) FROM units u WHERE u.building_id = b.id AND u.label <> '' AND ` + livingUnit + `) AS units,
+(SELECT COUNT(*) FROM units u JOIN properties p ON p.unit_id = u.id
+WHERE u.building_id = b.id AND ` + Living + `) AS homes`
+	buildingsFrom = "FROM buildings b WHERE b.estate_id = ? AND " + livingBuilding
 
 	unitColumns = `u.id, u.building_id, b.label AS building, u.label AS unit,
 (SELECT CASE WHEN MAX(p.floor) > 0 THEN MAX(p.floor) ELSE COUNT(DISTINCT p.floor) END FROM properties p
-WHERE p.unit_id = u.id) AS floors,
-(SELECT COUNT(*) FROM properties p WHERE p.unit_id = u.id) AS homes`
-	unitsFrom = "FROM units u JOIN buildings b ON b.id = u.building_id WHERE u.estate_id = ? AND u.label <> ''"
+WHERE p.unit_id = u.id AND ` + Living + `) AS floors,
+(SELECT COUNT(*) FROM properties p WHERE p.unit_id = u.id AND ` + Living + `) AS homes`
+	unitsFrom = "FROM units u JOIN buildings b ON b.id = u.building_id WHERE u.estate_id = ? AND u.label <> '' AND " +
+		livingUnit
 )
 
 // Buildings lists the blocks of an estate in their order.
@@ -137,7 +161,7 @@ type homeSums struct {
 const sumsOfHomes = `SELECT p.estate_id, COUNT(*) AS homes, COALESCE(SUM(p.area), 0) AS area,
 SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
-FROM properties p WHERE p.estate_id IN ? GROUP BY p.estate_id`
+FROM properties p WHERE p.estate_id IN ? AND ` + Living + ` GROUP BY p.estate_id`
 
 // sumHomes adds up the homes of some estates, by their ids, in one pass over an index.
 func sumHomes(db *gorm.DB, estateIDs []string) (map[string]homeSums, error) {
@@ -169,8 +193,10 @@ type EstateSize struct {
 	Area             quantity.Area // of the homes whose area is known
 }
 
-const placesOfEstates = `SELECT e.id, (SELECT COUNT(*) FROM buildings b WHERE b.estate_id = e.id) AS buildings,
-(SELECT COUNT(*) FROM units u WHERE u.estate_id = e.id AND u.label <> '') AS units FROM estates e WHERE e.id IN ?`
+const placesOfEstates = `SELECT e.id,
+(SELECT COUNT(*) FROM buildings b WHERE b.estate_id = e.id AND ` + livingBuilding + `) AS buildings,
+(SELECT COUNT(*) FROM units u WHERE u.estate_id = e.id AND u.label <> '' AND ` + livingUnit + `) AS units
+FROM estates e WHERE e.id IN ?`
 
 // ReadSizes gives the sizes of some estates, by their ids.
 func ReadSizes(db *gorm.DB, estateIDs []string) (map[string]EstateSize, error) {

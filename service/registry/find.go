@@ -24,7 +24,7 @@ type Found struct {
 const (
 	foundOwners = `SELECT o.property_id, p.label, e.id AS estate_id, e.name AS estate, o.name_masked FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id WHERE %s AND e.area_code BETWEEN ?
-ORDER BY e.name, p.sort_key, o.id LIMIT ?`
+AND ` + Living + ` ORDER BY e.name, p.sort_key, o.id LIMIT ?`
 )
 
 // FindPeople finds owners in the caller's area by the whole name, the whole or

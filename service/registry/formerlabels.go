@@ -55,6 +55,13 @@ func readFormerLabels(db *gorm.DB, where string, arg any) (labels []model.Former
 const EstateAliases = `(SELECT f.estate_id, f.label FROM former_labels f WHERE f.place_type = 'estate' AND NOT EXISTS (
 SELECT 1 FROM estates o WHERE o.area_code = f.area_code AND o.name = f.label AND o.retired_at IS NULL))`
 
+// EstatesByName stands for the table of living estates in an import, with one more row for each former name
+// that no estate of the street has now.
+const EstatesByName = `(SELECT id, name, area_code, built_year FROM estates WHERE retired_at IS NULL
+UNION SELECT x.id, f.label, x.area_code, x.built_year FROM former_labels f JOIN estates x ON x.id = f.estate_id
+WHERE f.place_type = 'estate' AND x.retired_at IS NULL AND NOT EXISTS (SELECT 1 FROM estates o
+WHERE o.name = f.label AND o.retired_at IS NULL AND SUBSTR(o.area_code, 1, 9) = SUBSTR(x.area_code, 1, 9)))`
+
 // EstateNamed is the condition that the name of an estate e, or an alias of it, holds a text.
 func EstateNamed(text string) clause.Expr {
 	return gorm.Expr("(INSTR(e.name, ?) > 0 OR e.id IN (SELECT n.estate_id FROM "+EstateAliases+

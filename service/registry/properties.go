@@ -25,6 +25,7 @@ type Homes struct {
 	Building, Unit string // in any spelling
 	Room           string
 	Incomplete     string // a finding's code, or Any
+	Retired        bool   // the retired homes instead of the others
 	Page
 }
 
@@ -58,6 +59,8 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 			from, args = from+" AND "+term, append(args, values...)
 		}
 	}
+	narrow(h.Retired, "p.retired_at IS NOT NULL")
+	narrow(!h.Retired, Living)
 	narrow(len(buildings) > 0, "b.label IN ?", buildings)
 	narrow(len(units) > 0, "u.label IN ?", units)
 	narrow(len(rooms) > 0, "p.room IN ?", rooms)

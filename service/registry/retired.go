@@ -32,10 +32,3 @@ func HomesAt(estateID, placeID string) clause.Expr {
 	return gorm.Expr("(SELECT id FROM properties WHERE estate_id = ? AND ? IN (id, unit_id, building_id, estate_id))",
 		estateID, placeID)
 }
-
-// Difference is a home that a frozen roll or lift plan has otherwise than the registry.
-type Difference struct {
-	PropertyID string `json:"property_id"`
-	Label      string `json:"label" doc:"as it was frozen"`
-	Message    string `json:"message"`
-}

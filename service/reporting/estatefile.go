@@ -141,8 +141,8 @@ var stageWords = map[string]string{string(model.NoticePublished): "已发布", s
 var (
 	homesList = list{"01-房屋概况", "房屋概况", `SELECT b.label, COUNT(*), COALESCE(SUM(p.area), 0),
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END)
-FROM properties p JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = @estate GROUP BY b.label, b.sort_key
-ORDER BY b.sort_key`,
+FROM properties p JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = @estate AND p.retired_at IS NULL
+GROUP BY b.label, b.sort_key ORDER BY b.sort_key`,
 		[]listColumn{{"楼栋", nil}, {"套数", countOf}, {"面积（㎡）", areaOf}, {"待补全", countOf}}}
 	noticesList = list{"04-公告公示", "公告公示", `SELECT n.title, n.kind, n.audience_label, n.begins_on, n.ends_on, n.version,
 n.stage FROM notices n

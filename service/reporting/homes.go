@@ -7,14 +7,20 @@ import (
 	"slices"
 	"strings"
 
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
+	"gongdi/service/registry"
 )
 
-// homesByWord takes the ids of estates; its conditions follow.
+// homesByWord finds the homes of some estates by their present or a former label.
 const homesByWord = `SELECT 'home' AS kind, p.id, p.label, e.name AS detail, e.id AS estate_id FROM estates e
-CROSS JOIN properties p%s ON p.estate_id = e.id WHERE e.id IN ?`
+CROSS JOIN properties p%s ON p.estate_id = e.id WHERE e.id IN ? AND ` + registry.Living + ` AND ?
+AND (? OR p.id IN (SELECT f.place_id FROM former_labels f WHERE f.place_type = 'home' AND f.estate_id IN ? AND ?
+AND ` + registry.AddressIsFree + `)) ORDER BY e.name, e.id, p.sort_key, p.id`
 
 // estatesAtOnce is how many estates one query searches, so that a full page ends the search early.
 const estatesAtOnce = 32
@@ -48,20 +54,32 @@ func (s *Service) searchHomesOf(ctx context.Context, caller model.Caller, estate
 	for i, e := range estates {
 		ids[i] = e.ID
 	}
-	query, args := fmt.Sprintf(homesByWord, s.DB.ForceIndex("properties_listed")), []any{ids}
-	query, args = query+" AND ?", append(args, access.GridBuilding(caller, "p.building_id"))
+	var names []Estate
+	err := s.DB.Read(ctx).Raw("SELECT n.estate_id AS id, n.label AS name FROM "+registry.EstateAliases+
+		" n WHERE n.estate_id IN ?", ids).Scan(&names).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the former names of estates: %w", err)
+	}
+	names = append(names, estates...)
+	return s.readHits(ctx, q, fmt.Sprintf(homesByWord, s.DB.ForceIndex("properties_listed")), ids,
+		access.GridBuilding(caller, "p.building_id"), matchAddress("p", names, q.Words), ids,
+		matchAddress("f", names, q.Words))
+}
+
+// matchAddress is the condition that words are found in the address of a row with an estate_id and a label.
+func matchAddress(table string, estates []Estate, words string) clause.Expr {
 	// Labels stored under an older normalisation are found as they are typed.
 	var matches []string
-	for _, word := range slices.Compact([]string{normalizeAddress(q.Words), expandDoor(q.Words)}) {
-		matches, args = append(matches, "INSTR(p.label, ?) > 0"), append(args, word)
+	var args []any
+	for _, word := range slices.Compact([]string{normalizeAddress(words), expandDoor(words)}) {
+		matches, args = append(matches, "INSTR("+table+".label, ?) > 0"), append(args, word)
 		byRest := groupByRest(estates, word)
 		for _, rest := range slices.Sorted(maps.Keys(byRest)) {
-			matches = append(matches, "e.id IN ? AND SUBSTR(p.label, 1, ?) = ?")
+			matches = append(matches, table+".estate_id IN ? AND SUBSTR("+table+".label, 1, ?) = ?")
 			args = append(args, byRest[rest], len([]rune(rest)), rest)
 		}
 	}
-	query += " AND (" + strings.Join(matches, " OR ") + ") ORDER BY e.name, e.id, p.sort_key, p.id"
-	return s.readHits(ctx, q, query, args...)
+	return gorm.Expr("("+strings.Join(matches, " OR ")+")", args...)
 }
 
 // groupByRest finds the estates whose name holds a word or ends with its beginning. It groups their ids by

@@ -300,7 +300,7 @@ WHERE area_code BETWEEN @area AND +stage = 'published' AND opens_at <= @now
 AND (count_until > @now OR id IN ` + motion.Held + `))
 GROUP BY v.motion_id, v.building) d LEFT JOIN motions m ON m.id = d.motion_id
 LEFT JOIN estates e ON e.id = m.estate_id
-LEFT JOIN buildings b ON b.estate_id = m.estate_id AND b.label = d.building WHERE @grid
+LEFT JOIN buildings b ON b.estate_id = m.estate_id AND ` + motion.RollLabelOf + ` = d.building WHERE @grid
 ORDER BY e.name, m.id, d.position`
 
 func (s *Service) doorJobs(ctx context.Context, caller model.Caller) ([]Job, error) {

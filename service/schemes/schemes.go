@@ -59,7 +59,7 @@ func (s *Service) findPlace(tx *gorm.DB, caller model.Caller, kind model.ScopeTy
 		return nil, fault.InvalidField("body.scope.type", "范围应为小区、楼栋或单元")
 	}
 	var p Scope
-	err := tx.Raw(query, id).Take(&p).Error
+	err := tx.Raw(query+" AND retired_at IS NULL", id).Take(&p).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && !caller.Covers(p.AreaCode) {
 		return nil, fault.InvalidField("body.scope.id", "没有找到这个范围，或者不在您的辖区之内")
 	}

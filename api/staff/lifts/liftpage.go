@@ -7,6 +7,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/lifts"
+	"gongdi/service/registry"
 )
 
 // registerLiftPage declares a whole screen in one response, put together from the
@@ -24,6 +25,8 @@ type liftPageBody struct {
 	Variants  api.List[OfficeLiftBody]   `json:"variants" doc:"all that lie before the stairwell"`
 	Signed    []api.LiftStateBody        `json:"variant_agreements" doc:"who has signed each of the variants, in their order"`
 	Scans     map[string][]string        `json:"scans" doc:"file ids of the papers on all variants, by signature id"`
+
+	Changes map[string][]registry.Difference `json:"registry_changes" doc:"homes that have changed since a variant was computed, by its id"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -53,7 +56,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	}
 	body := liftPageBody{
 		Plan: plan.Body, Agreement: agreement.Body, Steps: steps.Body, Hearings: hearings.Body,
-		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))},
+		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.Difference{},
 	}
 	var states []*lifts.State
 	for i := range variants { // a handful
@@ -62,6 +65,9 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 			return nil, err
 		}
 		states = append(states, state)
+		if body.Changes[variants[i].Plan.ID], err = h.Lifts.CompareWithRegistry(ctx, &variants[i]); err != nil {
+			return nil, err
+		}
 		variant, err := h.officeLift(ctx, &variants[i])
 		if err != nil {
 			return nil, err

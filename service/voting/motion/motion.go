@@ -190,7 +190,9 @@ func (s *Base) Published(ctx context.Context, id string) (*model.Motion, error) 
 	return m, err
 }
 
-const gridBuildings = "SELECT label FROM buildings WHERE ? AND estate_id = ? ORDER BY sort_key"
+const gridBuildings = "SELECT label FROM (SELECT b.sort_key, " + RollLabelOf + ` AS label
+FROM buildings b LEFT JOIN motions m ON m.id = ? WHERE ? AND b.estate_id = ?) x
+WHERE label IS NOT NULL ORDER BY sort_key`
 
 // GridBuildings is the buildings of a motion's estate that a member of the grid looks
 // after; nil for whoever is not bound to buildings.
@@ -199,8 +201,8 @@ func (s *Base) GridBuildings(ctx context.Context, caller model.Caller, m *model.
 		return nil, nil
 	}
 	labels := []string{}
-	own := access.GridBuilding(caller, "id")
-	if err := s.DB.Read(ctx).Raw(gridBuildings, own, m.EstateID).Scan(&labels).Error; err != nil {
+	own := access.GridBuilding(caller, "b.id")
+	if err := s.DB.Read(ctx).Raw(gridBuildings, m.ID, own, m.EstateID).Scan(&labels).Error; err != nil {
 		return nil, fmt.Errorf("find the buildings of a grid: %w", err)
 	}
 	return labels, nil

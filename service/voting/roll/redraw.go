@@ -29,6 +29,9 @@ func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *r
 		d.standing[p.PropertyID] = p
 	}
 	for _, p := range fresh.Properties {
+		if was, on := d.standing[p.PropertyID]; on { // a renumbered home keeps its published address
+			p.Label, p.Building, p.Unit = was.Label, was.Building, was.Unit
+		}
 		d.fresh[p.PropertyID] = p
 		d.mates[p.VoterID] = append(d.mates[p.VoterID], p.PropertyID)
 	}

@@ -17,6 +17,7 @@ import (
 	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
+	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 )
 
@@ -28,6 +29,7 @@ type Roll struct {
 	Voters     []model.RollVoter
 	owners     map[string][]model.Owner // by home
 	shared     []sharedNumber
+	omitted    []model.RollOmission
 	Properties []model.RollProperty
 	Digest     string
 	Area       quantity.Area
@@ -41,9 +43,12 @@ type rollHome struct {
 	Place    int // on the walk, from 1
 }
 
-const rollHomes = `SELECT p.*, b.label AS building, u.label AS unit
+// A home that a correction adds stands under the labels that the roll was published with.
+const rollHomes = `SELECT p.*, COALESCE(lb.label, b.label) AS building, COALESCE(lu.label, u.label) AS unit
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
-WHERE %s = ? ORDER BY p.sort_key, p.id`
+LEFT JOIN roll_labels lb ON lb.motion_id = ? AND lb.place_id = b.id
+LEFT JOIN roll_labels lu ON lu.motion_id = ? AND lu.place_id = u.id
+WHERE %s = ? AND ` + registry.Living + ` ORDER BY p.sort_key, p.id`
 
 const rollOwners = `SELECT o.id, o.property_id, o.position, o.name_masked, o.name_index, o.phone_index, o.document_index
 FROM owners o JOIN properties p ON p.id = o.property_id WHERE %s = ? ORDER BY o.property_id, o.position`
@@ -58,7 +63,8 @@ var scopeColumn = map[model.ScopeType]string{
 // which homes, and the fingerprint of it all.
 func Draw(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
 	var homes []rollHome
-	if err := tx.Raw(fmt.Sprintf(rollHomes, scopeColumn[m.ScopeType]), m.ScopeID).Scan(&homes).Error; err != nil {
+	err := tx.Raw(fmt.Sprintf(rollHomes, scopeColumn[m.ScopeType]), m.ID, m.ID, m.ScopeID).Scan(&homes).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the homes of motion %s: %w", m.ID, err)
 	}
 	homes = slices.DeleteFunc(homes, func(h rollHome) bool { return !m.Takes(h.Use) })
@@ -74,7 +80,8 @@ func Draw(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
 	}
 	r := composeRoll(m, homes, owners)
 	r.shared = shared
-	return r, nil
+	r.omitted, err = findOmissions(tx, m)
+	return r, err
 }
 
 func ownersByHome(tx *gorm.DB, m *model.Motion) (map[string][]model.Owner, error) {
@@ -191,6 +198,9 @@ func (r *Roll) Insert(tx *gorm.DB) error {
 	}
 	if err := tx.CreateInBatches(r.Properties, batch).Error; err != nil {
 		return fmt.Errorf("freeze the roll's properties: %w", err)
+	}
+	if err := store.InsertAll(tx, r.omitted); err != nil {
+		return fmt.Errorf("freeze the roll's retired homes: %w", err)
 	}
 	return nil
 }

@@ -1,0 +1,96 @@
+package registry
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/events"
+	"gongdi/service/registry"
+	"gongdi/service/registry/places"
+)
+
+func (h *handlers) registerPlaces(a *api.API) {
+	post := func(path, summary string) api.Route {
+		return staff.PostRoute(path, "房屋档案", summary, model.EditRegistry)
+	}
+	api.Handle(a, h.onHome(post("/properties/{id}/retire", "propose to retire a home")), h.retireHome)
+	api.Handle(a, h.onHome(post("/properties/{id}/retire/confirm", "a second person retires the home")),
+		h.ConfirmEnding(events.RetireHome))
+	api.Handle(a, h.OnEstate(post("/estates/{id}/retire", "propose to retire an estate with its homes")), h.retireEstate)
+	api.Handle(a, h.OnEstate(post("/estates/{id}/retire/confirm", "a second person retires the estate")),
+		h.ConfirmEnding(events.RetireEstate))
+	api.Handle(a, h.onHome(post("/properties/{id}/renumber",
+		"change a home's address; another building or stairwell needs a second person")), h.renumberHome)
+	api.Handle(a, h.onPlace(model.PlaceBuilding, post("/buildings/{id}/renumber", "change a building's label")),
+		h.renumberPlace(events.RenumberBuilding))
+	api.Handle(a, h.onPlace(model.PlaceUnit, post("/units/{id}/renumber", "change a stairwell's label")),
+		h.renumberPlace(events.RenumberUnit))
+}
+
+// onPlace puts a route under a building or stairwell of the caller's area.
+func (h *handlers) onPlace(level model.PlaceType, r api.Route) api.Route {
+	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		p, err := h.Registry.PlaceOf(ctx, string(level), param("id"))
+		if err != nil {
+			return err
+		}
+		return registry.CheckArea(caller, p.AreaCode)
+	}
+	return r
+}
+
+type placeAnswer = api.Body[staff.EndingBody]
+
+func (h *handlers) changePlace(ctx context.Context, q endings.Request, dryRun bool) (*placeAnswer, error) {
+	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), q, dryRun))
+}
+
+func (h *handlers) retireHome(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		Cause string `json:"cause,omitempty" enum:"duplicate,demolished,joined"`
+	}
+}) (*placeAnswer, error) {
+	return h.changePlace(ctx, in.Body.ToRequest(events.RetireHome, in.ID, in.Body.Cause, nil), in.DryRun)
+}
+
+func (h *handlers) retireEstate(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		Cause string `json:"cause,omitempty" enum:"duplicate,demolished" doc:"only a demolished estate may have a history"`
+	}
+}) (*placeAnswer, error) {
+	return h.changePlace(ctx, in.Body.ToRequest(events.RetireEstate, in.ID, in.Body.Cause, nil), in.DryRun)
+}
+
+func (h *handlers) renumberHome(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		Room     string  `json:"room" minLength:"1" maxLength:"60"`
+		Unit     *string `json:"unit,omitempty" maxLength:"60" doc:"stays if left out; empty for no stairwell"`
+		Building *string `json:"building,omitempty" maxLength:"60" doc:"stays if left out"`
+	}
+}) (*placeAnswer, error) {
+	to := places.Renumbering{Label: in.Body.Room, Unit: in.Body.Unit, Building: in.Body.Building}
+	return h.changePlace(ctx, in.Body.ToRequest(events.RenumberHome, in.ID, "", to), in.DryRun)
+}
+
+type placeRenumbering struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		Label string `json:"label" minLength:"1" maxLength:"60"`
+	}
+}
+
+func (h *handlers) renumberPlace(kind string) func(context.Context, *placeRenumbering) (*placeAnswer, error) {
+	return func(ctx context.Context, in *placeRenumbering) (*placeAnswer, error) {
+		return h.changePlace(ctx, in.Body.ToRequest(kind, in.ID, "", places.Renumbering{Label: in.Body.Label}), in.DryRun)
+	}
+}

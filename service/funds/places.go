@@ -1,0 +1,121 @@
+package funds
+
+import (
+	"fmt"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// ErrMoneyStands refuses to retire a place whose money would be left without it.
+var ErrMoneyStands = fault.New(fault.Conflict, "money_stands",
+	"名下还有未退还的到账款、待复核的凭证或维修资金余额，请先退还、复核或更正")
+
+// The subject is a home or an estate. Of an estate, the money of other contributors counts too.
+const (
+	ofSubject     = "estate_id = @estate AND @subject IN (property_id, estate_id)"
+	standingMoney = `SELECT EXISTS (SELECT 1 FROM ledger_lines WHERE account = 'assets'
+AND pledge_id IN (SELECT id FROM pledges WHERE ` + ofSubject + `) GROUP BY pledge_id HAVING SUM(debit) <> SUM(credit))
+OR EXISTS (SELECT 1 FROM vouchers WHERE stage = 'entered' AND ` + ofSubject + `)
+OR EXISTS (SELECT 1 FROM fund_raises WHERE stage = 'entered' AND ` + ofSubject + `)
+OR EXISTS (SELECT 1 FROM maintenance_balances WHERE balance <> 0 AND property_id IN @homes )`
+)
+
+func subjectArgs(r *endings.Run) map[string]any {
+	return map[string]any{"estate": r.EstateID, "subject": r.SubjectID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
+}
+
+// holdPledgesOfPlace holds the ledgers in which the subject has pledged, and returns its pledges.
+func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ error) {
+	err := r.Tx.Raw("SELECT * FROM pledges WHERE "+ofSubject+" ORDER BY purpose_id", subjectArgs(r)).Scan(&pledges).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the pledges of %s: %w", r.SubjectID, err)
+	}
+	for i, p := range pledges {
+		if i > 0 && p.PurposeID == pledges[i-1].PurposeID {
+			continue
+		}
+		if err := s.lockLedger(r.Tx, model.Purpose{Type: p.PurposeType, ID: p.PurposeID}); err != nil {
+			return nil, err
+		}
+	}
+	return pledges, nil
+}
+
+// CheckNoMoney refuses an ending while its subject has money standing.
+func (s *Service) CheckNoMoney(r *endings.Run) error {
+	if _, err := s.holdPledgesOfPlace(r); err != nil {
+		return err
+	}
+	var stands bool
+	if err := r.Tx.Raw(standingMoney, subjectArgs(r)).Scan(&stands).Error; err != nil {
+		return fmt.Errorf("look for the money of %s: %w", r.SubjectID, err)
+	}
+	if stands {
+		return ErrMoneyStands
+	}
+	return nil
+}
+
+const withdrawnPledgesKey = "withdrawn_pledges"
+
+// WithdrawPledgesOfPlace withdraws the unpaid pledges of a retired home or estate.
+func (s *Service) WithdrawPledgesOfPlace() endings.Consequence {
+	return endings.Consequence{Tables: "pledges", Apply: s.withdrawPledgesOfPlace, Revert: s.restorePledgesOfPlace}
+}
+
+func (s *Service) withdrawPledgesOfPlace(r *endings.Run) error {
+	pledges, err := s.holdPledgesOfPlace(r)
+	if err != nil {
+		return err
+	}
+	before, after := map[string]model.PledgeStage{}, map[string]model.PledgeStage{}
+	for _, p := range pledges {
+		if p.Stage != model.PledgeWithdrawn {
+			before[p.ID], after[p.ID] = p.Stage, model.PledgeWithdrawn
+		}
+	}
+	if err := r.Save(withdrawnPledgesKey, before); err != nil {
+		return err
+	}
+	return setPledgeStages(r, after, "撤回 %d 笔尚未到账的认缴")
+}
+
+func (s *Service) restorePledgesOfPlace(r *endings.Run) error {
+	if _, err := s.holdPledgesOfPlace(r); err != nil {
+		return err
+	}
+	var before map[string]model.PledgeStage
+	if err := r.Load(withdrawnPledgesKey, &before); err != nil {
+		return err
+	}
+	return setPledgeStages(r, before, "恢复 %d 笔认缴")
+}
+
+func setPledgeStages(r *endings.Run, stages map[string]model.PledgeStage, format string) error {
+	for id, stage := range stages {
+		if err := r.Tx.Exec("UPDATE pledges SET stage = ?, updated_at = ? WHERE id = ?", stage, r.Now, id).Error; err != nil {
+			return fmt.Errorf("change pledge %s: %w", id, err)
+		}
+	}
+	if len(stages) > 0 {
+		r.Describe(format, len(stages))
+	}
+	return nil
+}
+
+const relabelPledges = `UPDATE pledges SET label = (SELECT p.label FROM properties p WHERE p.id = pledges.property_id)
+WHERE estate_id = @estate AND property_id IN @homes`
+
+// FollowHomeLabels gives pledges the present labels of their homes, by which bank lists are matched.
+func FollowHomeLabels() endings.Consequence {
+	follow := func(r *endings.Run) error {
+		if err := r.Tx.Exec(relabelPledges, subjectArgs(r)).Error; err != nil {
+			return fmt.Errorf("renumber the pledges of %s: %w", r.SubjectID, err)
+		}
+		return nil
+	}
+	return endings.Consequence{Tables: "pledges", Apply: follow, Revert: follow}
+}

@@ -1,0 +1,121 @@
+package lifts
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/share"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// ErrAgreementStands refuses to take a home out of a stairwell whose lift it has signed for.
+var ErrAgreementStands = fault.New(fault.Conflict, "agreement_stands",
+	"房屋还有已签署或待复核的加装电梯协议，请先修改或撤回那个方案")
+
+const openPlansOfPlace = `SELECT * FROM lift_plans l WHERE l.estate_id = @estate AND l.stage = 'open'
+AND (l.unit_id IN (SELECT unit_id FROM properties WHERE id IN @homes ) OR EXISTS (SELECT 1 FROM lift_shares s
+WHERE s.plan_id = l.id AND s.version = l.version AND s.property_id IN @homes )) ORDER BY l.id`
+
+// readPlansOfPlace returns the open plans that concern the subject of an ending, a home or an estate.
+func readPlansOfPlace(r *endings.Run) ([]*Plan, error) {
+	var rows []model.LiftPlan
+	args := map[string]any{"estate": r.EstateID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
+	err := r.Tx.Raw(openPlansOfPlace, args).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the lift plans of %s: %w", r.SubjectID, err)
+	}
+	plans := make([]*Plan, len(rows))
+	for i := range rows {
+		if plans[i], err = readVersion(r.Tx, &rows[i], 0); err != nil {
+			return nil, err
+		}
+	}
+	return plans, nil
+}
+
+func isOfSubject(r *endings.Run, propertyID string) bool {
+	return r.SubjectID == r.EstateID || r.SubjectID == propertyID
+}
+
+// CheckNothingSigned refuses an ending while a home of its subject has signed a cost agreement.
+func CheckNothingSigned(r *endings.Run) error {
+	plans, err := readPlansOfPlace(r)
+	if err != nil {
+		return err
+	}
+	for _, p := range plans {
+		state, err := readSignatures(r.Tx, p)
+		if err != nil {
+			return err
+		}
+		for _, h := range state.Homes {
+			if isOfSubject(r, h.Share.PropertyID) && (h.Signed() || h.Paper != nil) {
+				return ErrAgreementStands.Carrying("plan_id", p.Plan.ID)
+			}
+		}
+	}
+	return nil
+}
+
+// DescribeOutdatedPlans names the open plans whose shares no longer fit the subject. It runs after the change.
+func DescribeOutdatedPlans() endings.Consequence {
+	describe := func(r *endings.Run) error {
+		plans, err := readPlansOfPlace(r)
+		if err != nil {
+			return err
+		}
+		for _, p := range plans {
+			differences, err := compareWithRegistry(r.Tx, p)
+			if err != nil {
+				return err
+			}
+			for _, d := range differences {
+				if isOfSubject(r, d.PropertyID) {
+					r.Describe("%s的电梯方案“%s”不会自动重新分摊，须修改或撤回", p.Plan.UnitLabel, p.As.Title)
+					break
+				}
+			}
+		}
+		return nil
+	}
+	return endings.Consequence{Tables: "lift_plans lift_shares", Apply: describe, Revert: describe}
+}
+
+// CompareWithRegistry lists the homes for which a plan's shares rest on what the registry no longer says.
+func (s *Service) CompareWithRegistry(ctx context.Context, p *Plan) ([]registry.Difference, error) {
+	return compareWithRegistry(s.DB.Read(ctx), p)
+}
+
+func compareWithRegistry(db *gorm.DB, p *Plan) ([]registry.Difference, error) {
+	homes, err := homesOf(db, p.Plan.UnitID)
+	if err != nil {
+		return nil, err
+	}
+	found := []registry.Difference{}
+	add := func(id, label, message string) {
+		found = append(found, registry.Difference{PropertyID: id, Label: label, Message: message})
+	}
+	t := p.As.Terms
+	byArea := usesArea(t.Sharing) || t.Running.Yearly > 0 && usesArea(t.Running.Sharing)
+	for _, s := range p.Shares {
+		switch h := byID(homes, s.PropertyID); {
+		case h == nil:
+			add(s.PropertyID, s.Label, "已注销或不在本单元，方案中仍有这一户")
+		case byArea && s.Weight+int64(s.Yearly) > 0 && !registry.EqualValues(s.Area, h.Area):
+			add(s.PropertyID, s.Label, registry.DescribeAreaChange(s.Area, h.Area)+"，方案仍按原面积分摊")
+		}
+	}
+	for _, h := range homes {
+		if p.Share(h.ID) == nil && !h.Use.Accessory() {
+			add(h.ID, h.Label, "现属本单元，方案中没有这一户")
+		}
+	}
+	return found, nil
+}
+
+func usesArea(s share.Sharing) bool { return s.Mode == share.Area || s.Mode == share.CoefficientArea }

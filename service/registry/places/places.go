@@ -1,0 +1,74 @@
+// Package places retires homes and estates, and renumbers homes, stairwells and buildings. A place keeps its id.
+// Package events adds what follows for votes, lifts and money.
+package places
+
+import (
+	"fmt"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// Service changes places.
+type Service struct{ DB *store.DB }
+
+var tables = map[model.PlaceType]string{
+	model.PlaceHome: "properties", model.PlaceUnit: "units", model.PlaceBuilding: "buildings",
+}
+
+// holdEstate holds the street, as an import does, then the estate and the homes of the ending's subject.
+func (s Service) holdEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
+	id := "?"
+	if level != model.PlaceEstate {
+		id = "(SELECT estate_id FROM " + tables[level] + " WHERE id = ?)"
+	}
+	e, err := store.One[model.Estate](r.Tx, "the estate of "+r.SubjectID, "SELECT * FROM estates WHERE id = "+id,
+		r.SubjectID)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.DB.HoldRows(r.Tx, "areas", "code = ?", model.StreetOf(e.AreaCode)); err != nil {
+		return nil, err
+	}
+	if e, err = store.HoldOne[model.Estate](s.DB, r.Tx, "estate", "estates", e.ID); err != nil {
+		return nil, err
+	}
+	return e, s.DB.HoldRows(r.Tx, "properties", "estate_id = ? AND ? IN (id, unit_id, building_id, estate_id)",
+		e.ID, r.SubjectID)
+}
+
+func (s Service) holdLivingEstate(r *endings.Run, level model.PlaceType) (*model.Estate, error) {
+	e, err := s.holdEstate(r, level)
+	if err == nil && e.RetiredAt != nil {
+		return nil, registry.ErrEstateRetired
+	}
+	return e, err
+}
+
+const boundToHomes = `SELECT b.id, b.resident_id, CONCAT(e.name, p.label) AS label FROM bindings b
+JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
+WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + ") AND " + registry.Living
+
+// notifyResidents tells whoever is bound to a living home of the subject, or has asked to be.
+// The format takes the home's address.
+func notifyResidents(r *endings.Run, format string) error {
+	var bound []struct{ ID, ResidentID, Label string }
+	if err := r.Tx.Raw(boundToHomes, registry.HomesAt(r.EstateID, r.SubjectID), r.Now).Scan(&bound).Error; err != nil {
+		return fmt.Errorf("find the residents of %s: %w", r.SubjectID, err)
+	}
+	var all []model.InboxMessage
+	residents := map[string]bool{}
+	for _, b := range bound {
+		n := messages.Notification{Kind: "home_changed", AboutType: "binding", AboutID: b.ID,
+			Text: fmt.Sprintf(format, b.Label), PushText: "您家房子的登记有变化，请看一看"}
+		all, residents[b.ResidentID] = append(all, n.For([]string{b.ResidentID}, r.Now)...), true
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	r.Describe("通知 %d 位居民", len(residents))
+	return messages.SendAll(r.Tx, all)
+}

@@ -1,0 +1,248 @@
+package places
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// What is refused of a renumbering and its reversal.
+var (
+	ErrLabelTaken = fault.New(fault.Conflict, "label_taken",
+		"这个编号已在使用。重复登记的，请先注销多出的房屋；两处互换的，请先把一处改成临时编号")
+	ErrRenumberedSince = fault.New(fault.Conflict, "renumbered_since", "此后编号又有变动，请先撤回后面的变更，或者直接改成正确的编号")
+)
+
+// Renumbering is the input of the three events.
+type Renumbering struct {
+	Label string `json:"label"` // of a home, its room
+	// Building and Unit move a home; nil leaves it where it is.
+	Building *string `json:"building,omitempty"`
+	Unit     *string `json:"unit,omitempty"`
+}
+
+// move is one change of position, stored for the reversal.
+type move struct {
+	ID   string   `json:"id"`
+	From position `json:"from"`
+	To   position `json:"to"`
+}
+
+const (
+	movesKey   = "moves"
+	labelLimit = 64
+)
+
+// PrepareRenumbering validates a new label. Moving a home to another stairwell changes the denominators of both,
+// and so takes two people.
+func (s Service) PrepareRenumbering(r *endings.Run, level model.PlaceType) error {
+	e, err := s.holdLivingEstate(r, level)
+	if err != nil {
+		return err
+	}
+	l, moves, err := planRenumbering(r, e.ID)
+	if err != nil {
+		return err
+	}
+	page := model.Object{Type: "estate", ID: e.ID, AreaCode: e.AreaCode}
+	if level == model.PlaceHome {
+		page.Type, page.ID = "property", r.SubjectID
+	}
+	n, own := l.byID[r.SubjectID], moves[len(moves)-1]
+	r.Locate(page, e.ID, e.Name+joinAddress(*n.stored)+"改为"+joinAddress(l.addressOf(n)))
+	r.NeedsSecond = own.From.ParentID != own.To.ParentID
+	return nil
+}
+
+// PrepareRenumberingRevert refuses a reversal whose label is no longer free, or was changed again.
+func (s Service) PrepareRenumberingRevert(r *endings.Run, level model.PlaceType) error {
+	if _, err := s.holdLivingEstate(r, level); err != nil {
+		return err
+	}
+	_, _, err := planReversal(r)
+	return err
+}
+
+// planRenumbering returns the layout as it is to be. The subject's own move is the last.
+func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
+	var in Renumbering
+	if err := r.ReadInput(&in); err != nil {
+		return nil, nil, err
+	}
+	l, err := readLayout(r.Tx, estateID)
+	if err != nil {
+		return nil, nil, err
+	}
+	n := l.byID[r.SubjectID]
+	if n == nil {
+		return nil, nil, fault.ErrNotFound
+	}
+	to, field := position{n.Position.ParentID, rule.Clean(normalizers[n.Level](in.Label), labelLimit)}, "body.label"
+	if n.Level == model.PlaceHome {
+		field = "body.room"
+		if to, err = l.locateHome(n, in); err != nil {
+			return nil, nil, err
+		}
+	}
+	switch {
+	case to.Label == "":
+		return nil, nil, fault.InvalidField(field, "请填写新的编号")
+	case to == n.Position:
+		return nil, nil, fault.InvalidField(field, "与现在的编号相同")
+	}
+	moves, err := l.moveTo(n, to)
+	return l, moves, err
+}
+
+// locateHome reads a new address as an import would, and adds its building and stairwell if they are new.
+func (l *layout) locateHome(n *node, in Renumbering) (position, error) {
+	building, unit := *cmp.Or(in.Building, &n.stored.Building), *cmp.Or(in.Unit, &n.stored.Unit)
+	address := rule.Place(building, unit, in.Label)
+	to := position{n.Position.ParentID, rule.Clean(address.Room, labelLimit)}
+	switch {
+	case !n.Living:
+		return to, registry.ErrPropertyRetired
+	case rule.AreSeveral(address.Room):
+		return to, fault.InvalidField("body.room", "只能填写一个房号")
+	case building == n.stored.Building && unit == n.stored.Unit:
+		return to, nil
+	case address.Building == "":
+		return to, fault.InvalidField("body.building", "请填写楼栋")
+	}
+	b := l.findOrAdd(model.PlaceBuilding, position{"", rule.Clean(address.Building, labelLimit)})
+	to.ParentID = l.findOrAdd(model.PlaceUnit, position{b.ID, rule.Clean(address.Unit, labelLimit)}).ID
+	return to, nil
+}
+
+// moveTo gives a place a position. A retired duplicate that holds it makes way.
+func (l *layout) moveTo(n *node, to position) (moves []move, _ error) {
+	for _, holder := range l.findAll(to) {
+		if holder == n {
+			continue
+		}
+		if holder.Living {
+			return nil, ErrLabelTaken.Carrying("id", holder.ID)
+		}
+		stem := store.FitColumn(holder.Position.Label, labelLimit-8)
+		aside := position{to.ParentID, stem + "(旧)"}
+		for i := 2; l.hasExactly(aside); i++ {
+			aside.Label = fmt.Sprintf("%s(旧%d)", stem, i)
+		}
+		moves = append(moves, move{holder.ID, holder.Position, aside})
+		l.setPosition(holder, aside)
+	}
+	moves = append(moves, move{n.ID, n.Position, to})
+	l.setPosition(n, to)
+	return moves, nil
+}
+
+func (l *layout) hasExactly(at position) bool {
+	return slices.ContainsFunc(l.nodes, func(n *node) bool { return n.Position == at })
+}
+
+func planReversal(r *endings.Run) (*layout, []move, error) {
+	var done []move
+	if err := r.Load(movesKey, &done); err != nil {
+		return nil, nil, err
+	}
+	l, err := readLayout(r.Tx, r.EstateID)
+	if err != nil {
+		return nil, nil, err
+	}
+	n, own := l.byID[r.SubjectID], done[len(done)-1]
+	if n == nil || n.Position != own.To || own.From.ParentID != "" && l.byID[own.From.ParentID] == nil {
+		return nil, nil, ErrRenumberedSince
+	}
+	moves, err := l.moveTo(n, own.From)
+	for _, m := range done[:len(done)-1] {
+		if holder := l.byID[m.ID]; holder != nil && holder.Position == m.To && !l.hasExactly(m.From) {
+			l.setPosition(holder, m.From)
+			moves = append(moves, move{m.ID, m.To, m.From})
+		}
+	}
+	return l, moves, err
+}
+
+// Renumber changes the labels of the subject and of all that lies in it, and tells the residents.
+func Renumber() endings.Consequence {
+	return endings.Consequence{Tables: "buildings units properties former_labels bindings", Apply: applyRenumbering,
+		Revert: revertRenumbering}
+}
+
+func applyRenumbering(r *endings.Run) error {
+	l, moves, err := planRenumbering(r, r.EstateID)
+	if err != nil {
+		return err
+	}
+	former, err := l.save(r.Tx)
+	if err != nil {
+		return err
+	}
+	former = slices.DeleteFunc(former, func(f model.FormerLabel) bool { return !l.liesIn(f.PlaceID, r.SubjectID) })
+	if err := registry.AddFormerLabels(r.Tx, r.ID, r.Now, former...); err != nil {
+		return err
+	}
+	if err := r.Save(movesKey, moves); err != nil {
+		return err
+	}
+	l.describeMoves(r, moves)
+	r.Describe("产权人、绑定和已张贴的二维码不变；搜索和导入名册时，原编号仍能找到")
+	return notifyResidents(r, "您家的门牌改为%s\n不用重新绑定，投过的票和签过的字照样有效。")
+}
+
+func revertRenumbering(r *endings.Run) error {
+	l, moves, err := planReversal(r)
+	if err != nil {
+		return err
+	}
+	if _, err := l.save(r.Tx); err != nil {
+		return err
+	}
+	if err := registry.DropFormerLabels(r.Tx, r.ID); err != nil {
+		return err
+	}
+	l.describeMoves(r, moves)
+	return notifyResidents(r, "您家的门牌改回%s\n之前的更改撤回了，不用重新绑定。")
+}
+
+func (l *layout) liesIn(id, placeID string) bool {
+	n := l.byID[id]
+	return n != nil && (id == placeID || l.liesIn(n.Position.ParentID, placeID))
+}
+
+func (l *layout) describeMoves(r *endings.Run, moves []move) {
+	for _, m := range moves {
+		n := l.byID[m.ID]
+		change := fmt.Sprintf("“%s”改为“%s”", joinAddress(*n.stored), joinAddress(l.addressOf(n)))
+		switch {
+		case !n.Living:
+			r.Describe("已不再使用的%s", change)
+		case n.Level != model.PlaceHome:
+			r.Describe("%s，其中各户的门牌随之更改", change)
+		case l.parentOf(n).stored == nil:
+			r.Describe("%s；名册中原来没有这个单元，随之新增", change)
+		default:
+			r.Describe("%s；登记的楼层不变", change)
+		}
+	}
+}
+
+// ReadLabelChange returns the subject's own label before and after the step that is running.
+func ReadLabelChange(r *endings.Run) (before, after string, _ error) {
+	var moves []move
+	if err := r.Load(movesKey, &moves); err != nil {
+		return "", "", err
+	}
+	own := moves[len(moves)-1]
+	if r.Status == model.EndingReverted {
+		return own.To.Label, own.From.Label, nil
+	}
+	return own.From.Label, own.To.Label, nil
+}

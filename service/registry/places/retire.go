@@ -1,0 +1,122 @@
+package places
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// PrepareHomeRetirement validates the retirement of a home, which lowers a denominator and so takes two people.
+func (s Service) PrepareHomeRetirement(r *endings.Run) error {
+	e, err := s.holdLivingEstate(r, model.PlaceHome)
+	if err != nil {
+		return err
+	}
+	p, err := store.One[model.Property](r.Tx, "home "+r.SubjectID, registry.PropertyByID, r.SubjectID)
+	if err != nil {
+		return err
+	}
+	if p.RetiredAt != nil {
+		return registry.ErrPropertyRetired
+	}
+	r.NeedsSecond = true
+	r.Locate(model.Object{Type: "property", ID: p.ID, AreaCode: e.AreaCode}, e.ID, e.Name+p.Label)
+	return nil
+}
+
+// PrepareHomeRestoration refuses to restore a home of a retired estate.
+func (s Service) PrepareHomeRestoration(r *endings.Run) error {
+	_, err := s.holdLivingEstate(r, model.PlaceHome)
+	return err
+}
+
+// PrepareEstateRetirement validates the retirement of an estate.
+func (s Service) PrepareEstateRetirement(r *endings.Run) error {
+	e, err := s.holdLivingEstate(r, model.PlaceEstate)
+	if err != nil {
+		return err
+	}
+	r.NeedsSecond = true
+	r.Locate(model.Object{Type: "estate", ID: e.ID, AreaCode: e.AreaCode}, e.ID, e.Name)
+	return nil
+}
+
+// PrepareEstateRestoration holds a retired estate.
+func (s Service) PrepareEstateRestoration(r *endings.Run) error {
+	_, err := s.holdEstate(r, model.PlaceEstate)
+	return err
+}
+
+// RetireEstate marks the estate itself.
+func RetireEstate() endings.Consequence {
+	return endings.Consequence{
+		Tables: "estates",
+		Apply: func(r *endings.Run) error {
+			r.Describe("小区不再列入名单和统计，居民不能再选择；原有记录在“已注销的小区”中查阅")
+			return setRetiredAt(r, "estates", []string{r.SubjectID}, &r.Now)
+		},
+		Revert: func(r *endings.Run) error {
+			r.Describe("小区重新列入名单和统计")
+			return setRetiredAt(r, "estates", []string{r.SubjectID}, nil)
+		},
+	}
+}
+
+// RetireHomes marks the subject's homes and tells their residents. Bindings stay, for the votes that are running.
+func RetireHomes() endings.Consequence {
+	return endings.Consequence{Tables: "properties bindings", Apply: retireHomes, Revert: restoreHomes}
+}
+
+const retiredKey = "retired_homes"
+
+func retireHomes(r *endings.Run) error {
+	var homes []struct {
+		ID   string
+		Area quantity.Area
+	}
+	err := r.Tx.Raw("SELECT p.id, COALESCE(p.area, 0) AS area FROM properties p WHERE p.id IN ? AND "+registry.Living,
+		registry.HomesAt(r.EstateID, r.SubjectID)).Scan(&homes).Error
+	if err != nil {
+		return fmt.Errorf("read the homes of %s: %w", r.SubjectID, err)
+	}
+	var ids []string
+	var area quantity.Area
+	for _, h := range homes {
+		ids, area = append(ids, h.ID), area+h.Area
+	}
+	r.Describe("%d 套房屋（%s ㎡）不再列入此后的表决名册、公告、问卷、电梯方案和统计，也不能再绑定", len(ids), area)
+	if err := notifyResidents(r, "%s已从名册中注销\n以后的表决和通知不再包括它。您还住在这里的话，请绑定正确的门牌，或者问社区。"); err != nil {
+		return err
+	}
+	if err := r.Save(retiredKey, ids); err != nil {
+		return err
+	}
+	return setRetiredAt(r, "properties", ids, &r.Now)
+}
+
+func restoreHomes(r *endings.Run) error {
+	var ids []string
+	if err := r.Load(retiredKey, &ids); err != nil {
+		return err
+	}
+	if err := setRetiredAt(r, "properties", ids, nil); err != nil {
+		return err
+	}
+	r.Describe("%d 套房屋重新列入此后的表决名册、公告、问卷、电梯方案和统计", len(ids))
+	return notifyResidents(r, "%s已恢复到名册中\n之前的注销撤回了，您不用重新绑定。")
+}
+
+func setRetiredAt(r *endings.Run, table string, ids []string, at *time.Time) error {
+	for some := range slices.Chunk(ids, 500) {
+		if err := r.Tx.Exec("UPDATE "+table+" SET retired_at = ? WHERE id IN ?", at, some).Error; err != nil {
+			return fmt.Errorf("retire or restore %s: %w", table, err)
+		}
+	}
+	return nil
+}

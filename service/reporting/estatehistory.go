@@ -1,0 +1,21 @@
+package reporting
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+)
+
+const estateHistory = `SELECT '表决' FROM motions WHERE estate_id = @id AND stage IN ('published', 'sealed')
+UNION SELECT '改造方案' FROM schemes WHERE estate_id = @id AND stage = 'open'
+UNION SELECT '电梯方案' FROM lift_plans WHERE estate_id = @id AND stage = 'open'
+UNION SELECT '改造项目' FROM projects WHERE estate_id = @id
+UNION SELECT '业主组织' FROM resident_bodies WHERE estate_id = @id ORDER BY 1`
+
+// ListEstateHistory returns, in the office's words, the kinds of work that an estate has of its own.
+func ListEstateHistory(db *gorm.DB, estateID string) (kinds []string, _ error) {
+	if err := db.Raw(estateHistory, map[string]any{"id": estateID}).Scan(&kinds).Error; err != nil {
+		return nil, fmt.Errorf("read the history of estate %s: %w", estateID, err)
+	}
+	return kinds, nil
+}

@@ -1,0 +1,52 @@
+package roll
+
+import (
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// A retired home is named until a result of the same scope has named it. A willingness vote does not do that for
+// an owners' vote.
+const retiredHomes = `SELECT p.id, p.label, p.property_use FROM properties p
+WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NOT NULL AND NOT EXISTS (
+SELECT 1 FROM motions m JOIN roll_omissions o ON o.motion_id = m.id
+WHERE m.estate_id = p.estate_id AND o.property_id = p.id AND m.scope_id = ? AND m.stage = 'sealed'
+AND m.published_at >= p.retired_at AND (m.kind <> 'willingness' OR m.kind = ?)) ORDER BY p.sort_key, p.id`
+
+func findOmissions(tx *gorm.DB, m *model.Motion) (omitted []model.RollOmission, _ error) {
+	var homes []model.Property
+	err := tx.Raw(fmt.Sprintf(retiredHomes, scopeColumn[m.ScopeType]), m.EstateID, m.ScopeID, m.ScopeID, m.Kind).
+		Scan(&homes).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the retired homes of motion %s: %w", m.ID, err)
+	}
+	for i, p := range homes {
+		if m.Takes(p.Use) {
+			omitted = append(omitted, model.RollOmission{MotionID: m.ID, PropertyID: p.ID, Position: i + 1, Label: p.Label})
+		}
+	}
+	return omitted, nil
+}
+
+// WarnOfRetiredHomes names the homes that the roll leaves out because they were retired.
+func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
+	if len(r.omitted) == 0 {
+		return nil
+	}
+	labels := make([]string, len(r.omitted))
+	for i, o := range r.omitted {
+		labels[i] = o.Label
+	}
+	return []motion.Remark{motion.NewRemark("homes_retired", "%d 套房屋已经注销，不计入名册，结果公告中将写明：%s",
+		len(labels), strings.Join(labels, "、"))}
+}
+
+// OmittedLabels selects the retired homes that a motion names, except those that a correction has added since.
+// It takes the motion's id.
+const OmittedLabels = `SELECT o.label FROM roll_omissions o WHERE o.motion_id = ? AND NOT EXISTS (
+SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = o.property_id) ORDER BY o.position`

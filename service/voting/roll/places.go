@@ -1,0 +1,120 @@
+package roll
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+const freezeLabels = `INSERT INTO roll_labels (motion_id, place_id, label)
+SELECT m.id, x.id, x.label FROM motions m CROSS JOIN (SELECT id, label FROM buildings WHERE estate_id = @estate
+UNION ALL SELECT id, label FROM units WHERE estate_id = @estate) x
+WHERE m.estate_id = @estate AND m.stage <> 'draft'
+AND NOT EXISTS (SELECT 1 FROM roll_labels l WHERE l.motion_id = m.id)`
+
+// FreezeLabels records which building and stairwell each label of a published roll means, because grid workers
+// reach their doors by label. It must run before a label changes.
+func (s *Service) FreezeLabels() endings.Consequence {
+	freeze := func(r *endings.Run) error {
+		if err := s.DB.HoldRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
+			return err
+		}
+		if err := r.Tx.Exec(freezeLabels, map[string]any{"estate": r.EstateID}).Error; err != nil {
+			return fmt.Errorf("freeze the labels of the rolls of estate %s: %w", r.EstateID, err)
+		}
+		return nil
+	}
+	return endings.Consequence{Tables: "roll_labels", Apply: freeze, Revert: freeze}
+}
+
+const (
+	runningVotes = "SELECT m.title FROM motions m WHERE m.estate_id = @estate AND m.stage = 'published' AND "
+	hasHomes     = "EXISTS (SELECT 1 FROM roll_properties h WHERE h.motion_id = m.id AND h.property_id IN @homes )"
+	lacksHomes   = "NOT " + hasHomes + ` AND EXISTS (SELECT 1 FROM properties p WHERE p.id IN @homes
+AND m.scope_id IN (p.estate_id, p.building_id, p.unit_id))`
+)
+
+func describeRunningVotes(condition, format string) func(*endings.Run) error {
+	return func(r *endings.Run) error {
+		var titles []string
+		args := map[string]any{"estate": r.EstateID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
+		if err := r.Tx.Raw(runningVotes+condition+" ORDER BY m.id", args).Scan(&titles).Error; err != nil {
+			return fmt.Errorf("list the running votes of %s: %w", r.SubjectID, err)
+		}
+		for _, title := range titles {
+			r.Describe(format, title)
+		}
+		return nil
+	}
+}
+
+// DescribeRetirement says which running votes keep a retired home, or lack a restored one.
+func DescribeRetirement() endings.Consequence {
+	return endings.Consequence{
+		Tables: "motions roll_properties",
+		Apply:  describeRunningVotes(hasHomes, "正在进行的表决“%s”名册不变，业主仍可投票；要从中去掉，须在表决页面提出名册更正"),
+		Revert: describeRunningVotes(lacksHomes, "正在进行的表决“%s”名册不变；要补入，须在表决页面提出名册更正"),
+	}
+}
+
+// DescribeRenumbering says which running votes keep the labels that they were published with.
+func DescribeRenumbering() endings.Consequence {
+	describe := describeRunningVotes(hasHomes, "正在进行的表决“%s”照常，其名册、上门名单和纸质票沿用发布时的门牌")
+	return endings.Consequence{Tables: "roll_properties roll_voters", Apply: describe, Revert: describe}
+}
+
+// RegistryChanges is how a published roll and the registry differ.
+type RegistryChanges struct {
+	Omitted    []string              `json:"retired_homes" doc:"retired before publication, and named in the result"`
+	ToCorrect  []registry.Difference `json:"to_correct" doc:"until the seal: what only a roll correction brings in"`
+	Renumbered []registry.Difference `json:"renumbered" doc:"until the seal: homes that have another label now"`
+}
+
+const changedHomes = `SELECT h.property_id, h.label, p.label AS label_now, h.area, p.area AS area_now,
+CASE WHEN p.retired_at IS NOT NULL THEN 'retired' WHEN %s <> @scope THEN 'moved'
+WHEN COALESCE(p.area, 0) <> COALESCE(h.area, 0) THEN 'area' ELSE 'label' END AS kind, h.position
+FROM roll_properties h JOIN properties p ON p.id = h.property_id WHERE h.motion_id = @id
+AND (p.retired_at IS NOT NULL OR COALESCE(p.area, 0) <> COALESCE(h.area, 0) OR p.label <> h.label)
+UNION ALL SELECT p.id, p.label, p.label, NULL, NULL, 'restored', 0 FROM roll_omissions o
+JOIN properties p ON p.id = o.property_id WHERE o.motion_id = @id AND ` + registry.Living + ` AND NOT EXISTS (
+SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = p.id) ORDER BY 7, 1`
+
+// CompareWithRegistry tells what has changed in the registry, however it was entered.
+func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*RegistryChanges, error) {
+	db, c := s.DB.Read(ctx), &RegistryChanges{}
+	if err := db.Raw(OmittedLabels, m.ID).Scan(&c.Omitted).Error; err != nil {
+		return nil, fmt.Errorf("list the retired homes of motion %s: %w", m.ID, err)
+	}
+	if m.Stage != model.StagePublished {
+		return c, nil
+	}
+	var rows []struct {
+		PropertyID, Label, LabelNow, Kind string
+		Area, AreaNow                     *quantity.Area
+	}
+	query := fmt.Sprintf(changedHomes, scopeColumn[m.ScopeType])
+	if err := db.Raw(query, map[string]any{"id": m.ID, "scope": m.ScopeID}).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("compare the roll of motion %s with the registry: %w", m.ID, err)
+	}
+	for _, row := range rows {
+		list, message := &c.ToCorrect, "现为"+row.LabelNow
+		switch row.Kind {
+		case "retired":
+			message = "已注销，本次表决仍计入"
+		case "restored":
+			message = "注销已撤回，本次表决尚未计入"
+		case "moved":
+			message += "，已不在表决范围内，本次表决仍计入"
+		case "area":
+			message = registry.DescribeAreaChange(row.Area, row.AreaNow) + "，本次表决仍按原面积"
+		default:
+			list = &c.Renumbered
+		}
+		*list = append(*list, registry.Difference{PropertyID: row.PropertyID, Label: row.Label, Message: message})
+	}
+	return c, nil
+}
