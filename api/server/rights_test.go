@@ -27,6 +27,8 @@ var who = map[string]string{
 	"POST /api/v1/staff/endings/{id}/revert":                                          "street community admin",
 	"GET /api/v1/staff/endings/{id}/files/{file_id}":                                  "street community admin",
 	"POST /api/v1/staff/endings/{id}/tasks/{task_id}/complete":                        "street",
+	"PATCH /api/v1/staff/accounts/{id}":                                               "admin",
+	"PUT /api/v1/staff/estates/{id}/elections/{motion_id}/purpose":                    "street community",
 	"GET /api/v1/me/home":                                                             "resident",
 	"POST /api/v1/inbox/read":                                                         "resident",
 	"GET /api/v1/estates/{id}/units":                                                  "resident",

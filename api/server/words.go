@@ -125,6 +125,9 @@ func homeWords() map[string]WordList {
 			{model.BindingPending, "待核实"}, {model.BindingVerified, "已核实"}, {model.BindingRejected, "未通过"},
 			{model.BindingEnded, "已结束"},
 		}),
+		"decision_ended": sortWords(model.EndedWords),
+		"election_purpose": sortWords(committee.PurposeWords, committee.NewCommittee, committee.ByElection,
+			committee.OtherBody),
 		"ending_action": sortWords(endings.Actions),
 		"ending_status": listOf([]word[model.EndingStatus]{
 			{model.EndingProposed, "待复核"}, {model.EndingEffective, "已生效"}, {model.EndingDeclined, "未生效"},
@@ -235,6 +238,7 @@ func votingWords() map[string]WordList {
 		"verdict": listOf([]word[voting.Verdict]{
 			{voting.VerdictNone, "未表决"}, {voting.VerdictPending, "正在表决"}, {voting.VerdictPassed, "通过"},
 			{voting.VerdictNotPassed, "未通过"}, {voting.VerdictUndetermined, "暂不能认定"},
+			{"annulled", "已撤销"}, {"replaced", "已被取代"},
 		}),
 		"visit": sortWords(reporting.VisitWords, model.NobodyHome, model.MetOwner),
 	}
@@ -523,11 +527,7 @@ func officeWords() map[string]WordList {
 		}),
 		"indicator":     indicatorWords(),
 		"message_state": listOf([]word[string]{{"dead", "未送达"}, {"unknown", "送达情况未知"}}),
-		"role": listOf([]word[model.Role]{
-			{model.RoleStreet, "街道"}, {model.RoleCommunity, "社区"}, {model.RoleGrid, "网格员"},
-			{model.RoleDepartment, "部门"}, {model.RoleCounty, "县级"}, {model.RoleAuditor, "审计"},
-			{model.RoleAdmin, "系统管理员"},
-		}),
+		"role":          sortWords(model.RoleWords, model.Roles...),
 		"task": listOf([]word[string]{
 			{"vote", "投票"}, {"help_vote", "替家里人投票"}, {"settle_conflict", "确认哪张算"},
 			{"settle_dispute", "商量好一个意见"}, {"read", "看一看"}, {"answer", "填写"}, {"rate", "评价"}, {"check", "核对"},

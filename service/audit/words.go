@@ -65,7 +65,8 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"upload": "上传", "verified": "核实通过", "visit": "走访", "weigh": "设置权重", "withdraw": "撤回",
 	"annul": "登记撤销", "move": "调整所属社区", "propose": "提交复核", "record": "登记", "decline": "不予通过",
 	"propose_revert": "申请撤回", "endings.revert": "撤回", "endings.confirm": "复核通过", "complete_task": "办结后续事项",
-	"held": "暂缓封存", "resumed": "继续表决", "voided": "作废表决票",
+	"correct_purpose": "更正选举用途",
+	"held":            "暂缓封存", "resumed": "继续表决", "voided": "作废表决票",
 	"withdrawn": "登记退出", "record_lot": "登记抽签结果",
 	"withdraw results": "停止公开结果", "write": "起草", "xlsx": "下载", "zip": "下载",
 }

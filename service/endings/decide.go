@@ -153,17 +153,17 @@ func (r *Run) isRevertible() bool {
 }
 
 func (r *Run) revert() error {
-	if err := CloseTasks(r, r.ID); err != nil {
-		return err
+	if err := r.Tx.Exec(closeTasks, r.Now, r.ID).Error; err != nil {
+		return fmt.Errorf("close the tasks of ending %s: %w", r.ID, err)
 	}
 	return r.runConsequences(model.EndingReverted)
 }
 
 const closeTasks = "UPDATE ending_tasks SET done_at = ? WHERE ending_id = ? AND done_at IS NULL"
 
-// CloseTasks closes the open tasks of an ending, because a run has settled them.
-func CloseTasks(r *Run, endingID string) error {
-	if err := r.Tx.Exec(closeTasks, r.Now, endingID).Error; err != nil {
+// CloseTasksAt closes the open tasks of an ending that lead to one page, because a run has settled them.
+func CloseTasksAt(r *Run, endingID, link string) error {
+	if err := r.Tx.Exec(closeTasks+" AND link = ?", r.Now, endingID, link).Error; err != nil {
 		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)
 	}
 	return nil

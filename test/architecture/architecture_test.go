@@ -182,7 +182,7 @@ var owners = map[string]string{
 	"service/projects": `estate_findings estate_managements project_dates project_days project_money project_papers
 		project_problems project_reports project_steps project_works projects`,
 	"service/committees": "body_members foundings resident_bodies",
-	"service/registry": `areas binding_tries bindings buildings estates former_owners owners properties
+	"service/registry": `deaths former_labels areas binding_tries bindings buildings estates former_owners owners properties
 		property_changes representations roster_dry_runs roster_import_homes roster_imports units`,
 	"service/reporting": "figure_versions figures overview_days",
 	"service/safety":    "platform_events safety_checks",
@@ -193,7 +193,7 @@ var owners = map[string]string{
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events
 		motion_reminders motions paper_receipts results roll_corrections roll_properties roll_reports roll_voters
 		evidence_requests paper_readings scrutineers sheet_ballots sheets staff_buildings struck_voters
-		voided_ballots heartbeats assembly_motions motion_lots`,
+		voided_ballots heartbeats assembly_motions motion_lots roll_labels roll_omissions`,
 }
 
 // readsAll are the packages that read the whole by trade. They join whatever
