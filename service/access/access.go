@@ -13,9 +13,10 @@ import (
 // SQLite prefers an index on that column to most others; write +area_code where it should not.
 func Area(code string) clause.Expr { return gorm.Expr("? AND ?", code, code+"~") }
 
-// WhereArea returns the whole condition on a column, for a query that is built in parts.
+// WhereArea returns the whole condition on a column, with plain arguments that store.Query takes too.
 func WhereArea(column, code string) (condition string, args []any) {
-	return column + " BETWEEN ?", []any{Area(code)}
+	codes := Area(code)
+	return column + " BETWEEN " + codes.SQL, codes.Vars
 }
 
 // GridBuilding is the condition that a grid worker looks after the building whose id is in a column.
