@@ -36,6 +36,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/properties/{id}/renumber":                                     "street community",
 	"POST /api/v1/staff/buildings/{id}/renumber":                                      "street community",
 	"POST /api/v1/staff/units/{id}/renumber":                                          "street community",
+	"POST /api/v1/staff/projects/{id}/stop":                                           "street community",
 	"GET /api/v1/me/home":                                                             "resident",
 	"POST /api/v1/inbox/read":                                                         "resident",
 	"GET /api/v1/estates/{id}/units":                                                  "resident",

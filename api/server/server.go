@@ -380,6 +380,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"keep the day":    s.Reporting.KeepDay,
 		"sweep uploads":   s.Files.RemoveUnused,
 		"forget dry runs": s.Imports.ForgetDryRuns,
+		"finish moves":    func(ctx context.Context) error { return s.Registry.FinishMoves(ctx, events.RowsOfEstate) },
 		"expire exports":  s.Jobs.Expire,
 		"forget events":   s.Safety.DeleteOldEvents,
 		"measure storage": func(context.Context) error { _, err := s.freeStorage(); return err },
