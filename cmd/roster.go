@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -17,16 +18,17 @@ import (
 )
 
 type rosterImportCommand struct {
-	File        string `arg:"" help:"The list: .xlsx, .xls or .csv." type:"existingfile"`
-	DryRun      bool   `help:"Report only; store nothing."`
-	AcceptValid bool   `help:"Store the sound rows, and the faulty ones that name a home as incomplete."`
-	Area        string `help:"Code of the street; without it that of GONGDI_AREA, or the first one."`
-	Estate      string `help:"Id or name of the estate of a list that names none."`
-	Building    string `help:"Building of a list that names none."`
-	Columns     string `help:"What columns are, by their letters, as JSON."`
-	Replace     bool   `help:"Store a list that changes the owners of most homes of an estate, or nearly doubles them; needs --reason."`
-	Reason      string `help:"Why it replaces them; it goes into the audit log."`
-	JSON        bool   `help:"Print the report as JSON."`
+	File        string   `arg:"" help:"The list: .xlsx, .xls or .csv." type:"existingfile"`
+	DryRun      bool     `help:"Report only; store nothing."`
+	AcceptValid bool     `help:"Store the sound rows, and the faulty ones that name a home as incomplete."`
+	Area        string   `help:"Code of the street; without it that of GONGDI_AREA, or the first one."`
+	Estate      string   `help:"Id or name of the estate of a list that names none."`
+	Building    string   `help:"Building of a list that names none."`
+	Columns     string   `help:"What columns are, by their letters, as JSON."`
+	Replace     bool     `help:"Store a list that changes the owners of most homes of an estate, or nearly doubles them; needs --reason."`
+	Reason      string   `help:"Why it replaces them; it goes into the audit log."`
+	Overrule    []string `help:"Ids of the homes whose lines also replace what was set by hand; the report prints them."`
+	JSON        bool     `help:"Print the report as JSON."`
 }
 
 // Help shows an example.
@@ -70,6 +72,7 @@ func (c rosterImportCommand) Run(s *environment) error {
 	report, err := h.Imports.ImportRoster(s, street, file, info.Size(), importing.ImportOptions{
 		DryRun: c.DryRun, AcceptValid: c.AcceptValid, FileName: filepath.Base(c.File),
 		Estate: c.Estate, Building: c.Building, Columns: columns, Replace: c.Replace, Reason: c.Reason,
+		Overrule: c.Overrule,
 	})
 	refused := slices.ContainsFunc(importing.Reported, func(r *fault.Error) bool { return errors.Is(err, r) })
 	if err != nil && !refused {
@@ -104,6 +107,11 @@ func (c rosterImportCommand) printReport(s *environment, r importing.Report) err
 		for _, sentence := range e.Largest {
 			out.printLine("  %s", sentence)
 		}
+		for _, h := range e.Homes {
+			if c.DryRun || h.Kind == importing.HomeKept {
+				out.printLine("    %s", describeHome(h))
+			}
+		}
 	}
 	done := "未写入"
 	if r.Applied {
@@ -112,6 +120,33 @@ func (c rosterImportCommand) printReport(s *environment, r importing.Report) err
 	out.printLine("共 %d 行，无误 %d 行，待补全 %d 行，错误 %d 处，提示 %d 处；%s",
 		r.Rows, r.Valid, r.Incomplete, len(r.Errors), len(r.Warnings), done)
 	return out.err
+}
+
+var homeChangeWords = map[string]string{
+	importing.HomeCreated: "新增", importing.HomeUpdated: "变更", importing.HomeMissing: "名册中没有",
+	importing.HomeKept: "保留手工登记",
+}
+
+// describeHome is what a list means for a home, as a line.
+func describeHome(h importing.HomeChange) string {
+	words := []string{homeChangeWords[h.Kind] + " " + h.Label}
+	for _, d := range h.Differences {
+		stored, listed := cmp.Or(d.Stored, "（空）"), cmp.Or(d.Listed, "（空）")
+		switch {
+		case d.Codes != "" || d.Stored+d.Listed == "":
+			words = append(words, d.Name)
+		case h.Kind == importing.HomeCreated:
+			words = append(words, d.Name+" "+listed)
+		case h.Kind == importing.HomeKept:
+			words = append(words, d.Name+" "+stored+"，表格里是 "+listed)
+		default:
+			words = append(words, d.Name+" "+stored+" → "+listed)
+		}
+	}
+	if h.Kind == importing.HomeKept {
+		words = append(words, "要以表格为准，加 --overrule "+h.PropertyID)
+	}
+	return strings.Join(append(words, h.Consequences...), "；")
 }
 
 // describeFinding is a finding as a line: where, which home, what stands there, what is wrong.

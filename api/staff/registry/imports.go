@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"strings"
 	"time"
 
 	"gongdi/api"
@@ -28,6 +29,7 @@ type reportBody struct {
 	Warnings   []workbook.Finding        `json:"warnings"`
 	Estates    []importing.EstateFigures `json:"estates"`
 	Changes    importing.Changes         `json:"changes"`
+	Duplicates []importing.Duplicate     `json:"duplicates,omitempty" doc:"each is among the warnings too"`
 	Applied    bool                      `json:"applied"`
 	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
 	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"until when a dry run can be applied by its id"`
@@ -43,6 +45,7 @@ type importBody struct {
 	Rows       int               `json:"rows"`
 	Valid      int               `json:"valid"`
 	Incomplete int               `json:"incomplete"`
+	Estates    []string          `json:"estates" doc:"their names at the time"`
 	Errors     int               `json:"errors"`
 	Changes    importing.Changes `json:"changes"`
 	RevertedAt *time.Time        `json:"reverted_at,omitempty"`
@@ -88,6 +91,7 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 	Columns     string `query:"columns" maxLength:"2000" doc:"what columns are, by their letters, as JSON: {\"I\":\"area\"}"`
 	Replace     bool   `query:"replace" doc:"store a list that changes the owners of most homes, or nearly doubles them"`
 	Reason      string `query:"reason" maxLength:"500" doc:"why it replaces them"`
+	Overrule    string `query:"overrule" maxLength:"6000" doc:"ids, by comma, of the homes whose lines also replace what was set by hand"`
 }) (*importAnswer, error) {
 	content, size, name, err := in.Content()
 	if err != nil {
@@ -100,6 +104,7 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 	report, err := h.Imports.ImportRoster(ctx, api.Caller(ctx), content, size, importing.ImportOptions{
 		DryRun: in.DryRun, Keep: true, AcceptValid: in.AcceptValid, FileName: name,
 		Estate: in.Estate, Building: in.Building, Columns: columns, Replace: in.Replace, Reason: in.Reason,
+		Overrule: strings.Split(in.Overrule, ","),
 	})
 	if err != nil {
 		return nil, withReport(err, report)
@@ -134,14 +139,16 @@ func withReport(err error, report importing.Report) error {
 func (h *handlers) applyRoster(ctx context.Context, in *struct {
 	ID   string `path:"id"`
 	Body *struct {
-		AcceptValid bool   `json:"accept_valid,omitempty" doc:"store faulty rows that name a home as incomplete"`
-		Replace     bool   `json:"replace,omitempty" doc:"store a list that changes the owners of most homes, or nearly doubles them"`
-		Reason      string `json:"reason,omitempty" maxLength:"500" doc:"why it replaces them"`
+		AcceptValid bool     `json:"accept_valid,omitempty" doc:"store faulty rows that name a home as incomplete"`
+		Replace     bool     `json:"replace,omitempty" doc:"store a list that changes the owners of most homes, or nearly doubles them"`
+		Reason      string   `json:"reason,omitempty" maxLength:"500" doc:"why it replaces them"`
+		Overrule    []string `json:"overrule,omitempty" maxItems:"2000" doc:"ids of the homes whose lines also replace what was set by hand, beside those of the dry run"`
 	}
 }) (*api.Body[reportBody], error) {
 	var o importing.ImportOptions
 	if in.Body != nil {
 		o.AcceptValid, o.Replace, o.Reason = in.Body.AcceptValid, in.Body.Replace, in.Body.Reason
+		o.Overrule = in.Body.Overrule
 	}
 	report, err := h.Imports.ApplyDryRun(ctx, api.Caller(ctx), in.ID, o)
 	if err != nil {
@@ -188,9 +195,13 @@ func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*ap
 		return nil, err
 	}
 	return api.Answer(api.ListOf(imports, total, func(i importing.Import) importBody {
+		var names []string
+		for _, e := range i.Estates {
+			names = append(names, e.Name)
+		}
 		return importBody{
 			ID: i.ID, StaffID: i.StaffID, Staff: api.StaffName{ID: i.StaffID}, At: i.At, Rows: i.Rows, Valid: i.Valid,
-			Incomplete: i.Incomplete, Errors: len(i.Errors), Changes: i.Changes, RevertedAt: i.RevertedAt,
+			Incomplete: i.Incomplete, Errors: len(i.Errors), Changes: i.Changes, RevertedAt: i.RevertedAt, Estates: names,
 		}
 	})), nil
 }
@@ -210,6 +221,6 @@ func importOf(i importing.Import) reportBody {
 func reportOf(r importing.Report) reportBody {
 	return reportBody{
 		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
-		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt,
+		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt, Duplicates: r.Duplicates,
 	}
 }

@@ -19,7 +19,7 @@ import (
 var (
 	ErrPropertyExists = fault.New(fault.Conflict, "property_exists", "这个小区已有这套房屋，请在它的页面上更正")
 	ErrPropertyInUse  = fault.New(fault.Conflict, "property_in_use",
-		"只能删除手工新增、且没有绑定、表决或其他业务记录的房屋；导入的房屋请撤回那次导入")
+		"只能删除手工新增、且没有绑定、表决或其他业务记录的房屋；导入的房屋请撤销那次导入，或者注销房屋")
 )
 
 // NewHome is a home that the imported list left out. Area and owners may be
@@ -103,11 +103,21 @@ func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (m
 	if err := s.holdStreet(tx, area); err != nil {
 		return p, err
 	}
+	estate, err := store.One[model.Estate](tx, "estate "+estateID, "SELECT * FROM estates WHERE id = ?", estateID)
+	if err != nil {
+		return p, err
+	}
+	if estate.RetiredAt != nil {
+		return p, registry.ErrEstateRetired
+	}
 	stock, err := stockOf(tx, estateID)
 	if err != nil {
 		return p, err
 	}
 	if known := stock.homes[rule.Key(place.Building, place.Unit, place.Room)]; known != nil {
+		if known.Retired {
+			return p, registry.ErrPropertyRetired.Carrying("id", known.ID)
+		}
 		return p, ErrPropertyExists.Carrying("id", known.ID)
 	}
 	if p.BuildingID = stock.buildings[place.Building]; p.BuildingID == "" {
@@ -153,22 +163,11 @@ func (s *Service) RemoveHome(ctx context.Context, caller model.Caller, id, reaso
 		if err != nil {
 			return err
 		}
-		table, err := s.DB.Referring(tx, "property_id", "@id", map[string]any{"id": id}, "owners", "property_changes")
-		if err != nil {
-			return err
-		}
-		if p.ImportID != "" || table != "" {
+		if p.ImportID != "" {
 			return ErrPropertyInUse
 		}
-		estate := []string{p.EstateID}
-		if err := errors.Join(
-			tx.Exec("DELETE FROM owners WHERE property_id = ?", id).Error,
-			tx.Exec("DELETE FROM property_changes WHERE property_id = ?", id).Error,
-			tx.Exec("DELETE FROM properties WHERE id = ?", id).Error,
-			tx.Exec(dropUnits, estate, estate).Error, tx.Exec(dropBuildings, estate, estate).Error,
-			changes.Record(tx, changes.Estate, p.EstateID),
-		); err != nil {
-			return fmt.Errorf("remove home %s: %w", id, err)
+		if _, err := (removal{s, tx, ErrPropertyInUse}).deleteHomes("id", id, "owners", "property_changes"); err != nil {
+			return err
 		}
 		return s.AuditHome(ctx, tx, caller, p, "drop", p.Label+"："+reason)
 	})

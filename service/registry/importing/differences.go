@@ -96,8 +96,11 @@ func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 		spoken[l.place.Building] = true
 	}
 	for _, h := range st.homes {
+		if h.Retired {
+			continue
+		}
 		if !h.said {
-			d.sentences[missingHomes].addHome(0, h.Building+h.Unit+h.Room)
+			d.sentences[missingHomes].addHome(0, h.label())
 		}
 		if h.Use.Accessory() {
 			continue
@@ -105,12 +108,12 @@ func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 		if len(h.numbers) > 0 {
 			d.owned++
 		}
-		if spoken[h.Building] {
+		if h.said || spoken[h.Building] {
 			d.standing++
 		}
 	}
 	for _, l := range fresh {
-		d.sentences[newHomes].addHome(0, l.place.Building+l.place.Unit+l.place.Room)
+		d.sentences[newHomes].addHome(0, labelOf(l.place))
 		if st.buildings[l.place.Building] != "" && !l.home.Use.Accessory() {
 			d.added++
 		}

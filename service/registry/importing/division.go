@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/access"
 	"gongdi/service/county"
+	"gongdi/service/registry"
 )
 
 // listedEstate is an estate of a list, with the lines that belong to it.
@@ -22,6 +23,9 @@ type listedEstate struct {
 	lines     []*line
 	seen      map[string]bool // homes, by key
 	years     map[int]int     // how many lines say so
+
+	byFormerName *line   // the first line that uses one of them
+	added        []*line // the lines of new homes
 }
 
 // division is the part of the tree of areas that a list may speak of.
@@ -32,19 +36,22 @@ type division struct {
 	others      []model.Area      // the other streets
 	formerNames map[string]string // the code of each renamed community
 	fresh       []model.Area      // of the communities, those not stored yet
-	sites       []*listedEstate   // all estates in the caller's area
+	sites       []*listedEstate   // all estates of the street
 	used        []*listedEstate   // those in the list, in its order
 	placedIn    string            // id of the estate that the caller names; it goes before every name
+
+	former []model.FormerLabel         // of estates, the latest first
+	found  map[[2]string]*listedEstate // by the community and the name that lines give
 }
 
 const (
-	communitiesOf = "SELECT * FROM areas WHERE parent = ? AND type = 'community' AND code BETWEEN ? ORDER BY code"
+	communitiesOf = "SELECT * FROM areas WHERE parent = ? AND type = 'community' ORDER BY code"
 	estatesIn     = "SELECT * FROM estates WHERE area_code BETWEEN ? ORDER BY id"
 )
 
 func divisionOf(db *gorm.DB, caller model.Caller) (*division, error) {
-	d := &division{caller: caller, street: model.StreetOf(caller.AreaCode)}
-	if err := db.Raw(communitiesOf, d.street, access.Area(caller.AreaCode)).Scan(&d.communities).Error; err != nil {
+	d := &division{caller: caller, street: model.StreetOf(caller.AreaCode), found: map[[2]string]*listedEstate{}}
+	if err := db.Raw(communitiesOf, d.street).Scan(&d.communities).Error; err != nil {
 		return nil, fmt.Errorf("read the communities of %s: %w", d.street, err)
 	}
 	streets, err := county.ReadDivision(db)
@@ -56,13 +63,14 @@ func divisionOf(db *gorm.DB, caller model.Caller) (*division, error) {
 		return nil, err
 	}
 	var estates []model.Estate
-	if err := db.Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {
+	if err := db.Raw(estatesIn, access.Area(d.street)).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("read the estates of %s: %w", caller.AreaCode, err)
 	}
 	for _, e := range estates {
 		d.sites = append(d.sites, &listedEstate{estate: e, community: d.nameOf(e.AreaCode)})
 	}
-	return d, nil
+	d.former, err = registry.FormerEstateNames(db, d.street)
+	return d, err
 }
 
 func (d *division) nameOf(code string) string {
@@ -135,9 +143,8 @@ func (d *division) addCommunity(name string) (string, error) {
 	return "", ErrAreaFull
 }
 
-// findSite finds the estate of a line. One that a list names without its community
-// is the only one of that name in the street; one stored without its community
-// is the same when a later list names it.
+// findSite finds the estate of a line, or adds one. An estate outside the caller's area is returned only if it was
+// moved out of that area.
 func (d *division) findSite(l *line) (*listedEstate, error) {
 	placed := func(s *listedEstate) bool { return s.estate.ID == d.placedIn && s.estate.Name == l.estate }
 	if at := slices.IndexFunc(d.sites, placed); at >= 0 {
@@ -147,25 +154,14 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 	if err != nil {
 		return nil, err
 	}
-	var named []*listedEstate
-	for _, s := range d.sites {
-		if s.estate.Name != l.estate {
-			continue
-		}
-		if s.estate.AreaCode == code {
-			return s, nil
-		}
-		named = append(named, s)
+	s := d.findStored(l, code)
+	if !d.caller.Covers(code) && (s == nil || !d.caller.Covers(s.estate.AreaCode)) {
+		return nil, ErrOutsideArea
 	}
-	if l.community == "" && len(named) == 1 {
-		return named[0], nil
+	if s != nil {
+		return s, nil
 	}
-	for _, s := range named {
-		if s.estate.AreaCode == d.street {
-			return s, nil
-		}
-	}
-	s := &listedEstate{
+	s = &listedEstate{
 		estate:    model.Estate{ID: store.NewID(), AreaCode: code, Name: l.estate},
 		community: d.nameOf(code), fresh: true,
 	}
@@ -173,12 +169,75 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 	return s, nil
 }
 
-// assignLine gives a line to its estate; false when the list has had the home before.
-func (d *division) assignLine(l *line) (bool, error) {
-	s, err := d.findSite(l)
-	if err != nil {
-		return false, err
+// findStored prefers a present name to a former one. An estate that a list names without its community is the only
+// living one of that name; one stored without its community is the same when a later list names it.
+func (d *division) findStored(l *line, code string) *listedEstate {
+	var named []*listedEstate
+	for _, s := range d.sites {
+		if s.estate.Name == l.estate && s.estate.AreaCode == code {
+			return s
+		}
+		if s.estate.Name == l.estate && d.caller.Covers(s.estate.AreaCode) {
+			named = append(named, s)
+		}
 	}
+	living := slices.DeleteFunc(slices.Clone(named), func(s *listedEstate) bool { return s.estate.RetiredAt != nil })
+	switch {
+	case l.community != "":
+	case len(living) == 1:
+		return living[0]
+	case len(living) == 0 && len(named) > 0:
+		return named[0]
+	}
+	if s := d.findFormer(l.estate, code, len(named) == 0 && d.caller.AreaCode == d.street); s != nil {
+		s.byFormerName = l
+		return s
+	}
+	for _, s := range named {
+		if s.estate.AreaCode == d.street {
+			return s
+		}
+	}
+	return nil
+}
+
+// findFormer finds the estate that has had a name and a community, though perhaps not at the same time. With
+// streetWide, it is enough that the list or the estate has no community, if only one estate has had the name.
+func (d *division) findFormer(name, code string, streetWide bool) *listedEstate {
+	hadName, hadArea := map[string]bool{}, map[string]bool{}
+	for _, f := range d.former {
+		hadName[f.PlaceID] = hadName[f.PlaceID] || f.Label == name
+		hadArea[f.PlaceID] = hadArea[f.PlaceID] || f.AreaCode == code
+	}
+	var loose []*listedEstate
+	for _, f := range d.former {
+		at := slices.IndexFunc(d.sites, func(s *listedEstate) bool { return s.estate.ID == f.PlaceID })
+		if at < 0 || !hadName[f.PlaceID] && d.sites[at].estate.Name != name {
+			continue
+		}
+		s := d.sites[at]
+		if hadArea[f.PlaceID] || s.estate.AreaCode == code {
+			return s
+		}
+		if (code == d.street || s.estate.AreaCode == d.street) && !slices.Contains(loose, s) {
+			loose = append(loose, s)
+		}
+	}
+	if streetWide && len(loose) == 1 {
+		return loose[0]
+	}
+	return nil
+}
+
+// assignLine gives a line to its estate; false when the list has had the home before.
+func (d *division) assignLine(l *line) (_ bool, err error) {
+	named := [2]string{l.community, l.estate}
+	if d.found[named] == nil {
+		if d.found[named], err = d.findSite(l); err != nil {
+			return false, err
+		}
+	}
+	s := d.found[named]
 	if s.seen == nil {
 		s.seen, s.years = map[string]bool{}, map[int]int{}
 		d.used = append(d.used, s)

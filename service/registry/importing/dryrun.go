@@ -33,6 +33,7 @@ type savedOptions struct {
 	Estate   string            `json:"estate"`
 	Building string            `json:"building"`
 	Columns  map[string]string `json:"columns,omitempty"`
+	Overrule []string          `json:"overrule,omitempty"`
 }
 
 func fileOfDryRun(id string) model.About { return model.About{Type: "roster_dry_run", ID: id} }
@@ -55,7 +56,7 @@ func (s *Service) saveDryRun(
 		estate = o.placedIn
 	}
 	options, err := json.Marshal(savedOptions{FileName: o.FileName, Estate: estate, Building: o.Building,
-		Columns: o.Columns})
+		Columns: o.Columns, Overrule: o.Overrule})
 	if err != nil {
 		return Report{}, fmt.Errorf("write the options of a dry run: %w", err)
 	}
@@ -126,6 +127,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 		return Report{}, err
 	}
 	o.FileName, o.Estate, o.Building, o.Columns, o.dryRun = then.FileName, then.Estate, then.Building, then.Columns, id
+	o.Overrule = append(then.Overrule, o.Overrule...)
 	caller.AreaCode = row.AreaCode
 	return s.ImportRoster(ctx, caller, bytes.NewReader(content), int64(len(content)), o)
 }

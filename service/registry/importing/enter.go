@@ -19,6 +19,7 @@ type siteEntry struct {
 	count   count
 	changes Changes
 	told    differences
+	homes   []HomeChange
 	found   []model.RosterImportHome
 }
 
@@ -33,29 +34,19 @@ func (e *entry) enterSite(site *listedEstate) error {
 	if err := s.setBuiltYear(); err != nil {
 		return err
 	}
-	s.placeAmongStored()
-	var fresh, differing []*line
-	for _, l := range site.lines {
-		h := st.homes[l.homeKey()]
-		switch {
-		case h == nil:
-			fresh = append(fresh, l)
-			continue
-		case h.ListDigest == l.digest:
-			s.changes.Unchanged++
-			s.count.addStocked(h)
-			s.found = append(s.found, model.RosterImportHome{ImportID: s.id, PropertyID: h.ID})
-		default:
-			differing = append(differing, l)
-		}
-		h.said = true
+	if err := s.placeAmongStored(); err != nil {
+		return err
 	}
-	for _, h := range st.homes {
-		if !h.said {
-			s.changes.Missing++
-			s.count.addStocked(h)
-		}
+	if l := site.byFormerName; l != nil {
+		s.warn(l, "former_label", fmt.Sprintf("%s现为%s，按现在的小区核对", l.community+l.estate, site.community+site.estate.Name))
 	}
+	known, fresh, err := s.matchLines()
+	if err != nil {
+		return err
+	}
+	site.added = fresh
+	differing := s.countUnchanged(known)
+	s.reportMissing()
 	s.told.compareStock(st, site.lines, fresh)
 	if err := s.enterPlaces(fresh); err != nil {
 		return err
@@ -72,7 +63,7 @@ func (e *entry) enterSite(site *listedEstate) error {
 		return fmt.Errorf("note what the import found: %w", err)
 	}
 	figures := s.count.toFigures(site, e.isStoring())
-	figures.Changes, figures.Largest = s.changes, s.told.largestChanges()
+	figures.Changes, figures.Largest, figures.Homes = s.changes, s.told.largestChanges(), s.homes
 	if finding := s.told.whyStrange(site.estate.Name); finding != nil {
 		e.strange = append(e.strange, *finding)
 	}
@@ -83,6 +74,22 @@ func (e *entry) enterSite(site *listedEstate) error {
 		return nil
 	}
 	return changes.Record(e.tx, changes.Estate, site.estate.ID)
+}
+
+// countUnchanged counts the homes that are as the same line left them, and returns the others.
+func (s *siteEntry) countUnchanged(known []match) (differing []match) {
+	for _, m := range known {
+		h := m.stored
+		s.matched[h.ID], s.matched[h.UnitID], s.matched[h.BuildingID] = true, true, true
+		if h.ListDigest != m.digest || h.Edited {
+			differing = append(differing, m)
+			continue
+		}
+		s.changes.Unchanged++
+		s.count.addStocked(h)
+		s.found = append(s.found, model.RosterImportHome{ImportID: s.id, PropertyID: h.ID})
+	}
+	return differing
 }
 
 const dateEstate = "UPDATE estates SET built_year = ? WHERE id = ? AND built_year IS NULL"
@@ -141,6 +148,10 @@ type homeRows struct {
 // createHomes adds new homes with their owners.
 func (s *siteEntry) createHomes(lines []*line) (err error) {
 	s.changes.Created += len(lines)
+	for _, l := range lines {
+		s.listHome(HomeCreated, "", labelOf(l.place), registry.HomeState{},
+			registry.HomeState{Area: l.home.Area, Owners: l.home.Owners})
+	}
 	ready := make(chan homeRows, 2)
 	go func() {
 		defer close(ready)

@@ -16,7 +16,9 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
 	"gongdi/model"
+	"gongdi/service/access"
 	"gongdi/service/audit"
+	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
 )
 
@@ -33,6 +35,8 @@ type ImportOptions struct {
 
 	Replace bool   // store a list that looks like that of another estate
 	Reason  string // why; without one such a list is refused
+
+	Overrule []string // ids of the homes whose lines also replace what was set by hand
 
 	placedIn string   // id of the estate that Estate names, when it is stored
 	stored   []string // names of the estates of the caller's area
@@ -64,6 +68,9 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 	if err != nil {
 		return Report{}, fmt.Errorf("read a list: %w", err)
 	}
+	if p.digest, err = digestOf(src, size); err != nil {
+		return Report{}, err
+	}
 	if o.DryRun || len(p.report.Errors) > 0 && !o.AcceptValid {
 		report, err := s.runDryRun(ctx, caller, p, o)
 		if err != nil || !o.DryRun || !o.Keep {
@@ -71,12 +78,8 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 		}
 		return s.saveDryRun(ctx, caller, src, size, o, report)
 	}
-	sum, err := digestOf(src, size)
-	if err != nil {
-		return Report{}, err
-	}
 	for attempt := 0; ; attempt++ {
-		report, err := s.storeList(ctx, caller, p, sum, o)
+		report, err := s.storeList(ctx, caller, p, o)
 		if !errors.Is(err, gorm.ErrDuplicatedKey) || attempt == importAttempts {
 			return report, err
 		}
@@ -111,8 +114,7 @@ func (s *Service) holdStreet(tx *gorm.DB, areaCode string) error {
 }
 
 // storeList imports in one transaction.
-func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, sum string,
-	o ImportOptions) (Report, error) {
+func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, o ImportOptions) (Report, error) {
 	var report Report
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := s.holdStreet(tx, caller.AreaCode); err != nil {
@@ -133,7 +135,7 @@ func (s *Service) storeList(ctx context.Context, caller model.Caller, p *paper, 
 			report = e.unstoredReport()
 			return err
 		}
-		err := e.insertImport(sum)
+		err := e.insertImport()
 		report = e.report
 		return err
 	})
@@ -153,10 +155,15 @@ type entry struct {
 	report  Report
 	strange []workbook.Finding // estates whose list this does not seem to be
 	fresh   []int              // of the report's estates, those not stored before
+
+	firstImport *time.Time      // of the same file, if it was imported before
+	listed      map[string]int  // how many homes of each kind of HomeChange there are so far
+	matched     map[string]bool // ids of the stored homes that the list has, and of their stairwells and buildings
 }
 
 func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Caller, p *paper, o ImportOptions) *entry {
-	return &entry{Service: s, ctx: ctx, tx: tx, caller: caller, paper: p, ImportOptions: o, at: s.Now(), report: p.report}
+	return &entry{Service: s, ctx: ctx, tx: tx, caller: caller, paper: p, ImportOptions: o, at: s.Now(), report: p.report,
+		listed: map[string]int{}, matched: map[string]bool{}}
 }
 
 func (e *entry) isStoring() bool { return e.id != "" }
@@ -168,6 +175,9 @@ func (e *entry) runImport() error {
 		return err
 	}
 	d.placedIn = e.placedIn
+	if err := e.findFirstImport(d.street); err != nil {
+		return err
+	}
 	e.report.Errors = append([]workbook.Finding{}, e.paper.report.Errors...)
 	e.report.Warnings, e.report.Estates = slices.Clip(e.report.Warnings), []EstateFigures{}
 	for _, l := range e.paper.lines {
@@ -182,15 +192,46 @@ func (e *entry) runImport() error {
 	if err := e.enterAreas(d); err != nil {
 		return err
 	}
-	for i, site := range d.used {
+	for _, site := range d.used {
+		if e.skipSite(site) {
+			continue
+		}
 		if site.fresh {
-			e.fresh = append(e.fresh, i)
+			e.fresh = append(e.fresh, len(e.report.Estates))
 		}
 		if err := e.enterSite(site); err != nil {
 			return fmt.Errorf("import estate %s: %w", site.estate.ID, err)
 		}
 	}
+	return e.reportDuplicates(d)
+}
+
+func (e *entry) findFirstImport(street string) error {
+	var earlier []model.RosterImport
+	if err := e.tx.Raw("SELECT at "+importsFrom+" AND file_digest = ? ORDER BY at LIMIT 1", access.Area(street),
+		e.paper.digest).Scan(&earlier).Error; err != nil {
+		return fmt.Errorf("look for an earlier import of the file: %w", err)
+	}
+	if len(earlier) > 0 {
+		e.firstImport = &earlier[0].At
+	}
 	return nil
+}
+
+// skipSite leaves out, with a warning, an estate that is retired or was moved out of the caller's area.
+func (e *entry) skipSite(site *listedEstate) bool {
+	first, rows := site.lines[0], len(site.lines)
+	switch {
+	case !e.caller.Covers(site.estate.AreaCode):
+		e.warn(first, "estate_moved", fmt.Sprintf("%s已划归%s，它的 %d 行不导入，请交给该社区", first.estate, site.community, rows))
+	case site.estate.RetiredAt != nil:
+		e.warn(first, registry.ErrEstateRetired.Code,
+			fmt.Sprintf("%s已经注销，它的 %d 行不导入；注销有误的，请在小区页面撤回", first.estate, rows))
+	default:
+		return false
+	}
+	e.report.Changes.Skipped += rows
+	return true
 }
 
 // whyRefused says why a list that was run is not stored, nil when it is, and
@@ -264,6 +305,7 @@ const findingsKept = 2000
 // toJSON is a report as it is kept.
 func (r Report) toJSON() (string, error) {
 	r.Errors, r.Warnings = r.Errors[:min(len(r.Errors), findingsKept)], r.Warnings[:min(len(r.Warnings), findingsKept)]
+	r.Duplicates = r.Duplicates[:min(len(r.Duplicates), findingsKept)]
 	text, err := json.Marshal(r)
 	if err != nil {
 		return "", fmt.Errorf("write the report of an import: %w", err)
@@ -272,14 +314,14 @@ func (r Report) toJSON() (string, error) {
 }
 
 // insertImport stores the report of an import, and the line in the audit log.
-func (e *entry) insertImport(sum string) error {
+func (e *entry) insertImport() error {
 	e.report.ID, e.report.Applied = e.id, true
 	text, err := e.report.toJSON()
 	if err != nil {
 		return err
 	}
 	err = e.tx.Create(&model.RosterImport{
-		ID: e.id, StaffID: e.caller.ID, AreaCode: e.caller.AreaCode, FileDigest: sum, RowCount: e.report.Rows,
+		ID: e.id, StaffID: e.caller.ID, AreaCode: e.caller.AreaCode, FileDigest: e.paper.digest, RowCount: e.report.Rows,
 		ValidCount: e.report.Valid, IncompleteCount: e.report.Incomplete, Report: text, At: e.at, Traced: true,
 	}).Error
 	if err != nil {

@@ -36,6 +36,7 @@ type line struct {
 type paper struct {
 	lines  []*line
 	report Report
+	digest string // of the file
 }
 
 // Columns of the registry that a list could overflow.

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
+	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
 )
 
@@ -25,6 +26,13 @@ func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportO
 	if err := s.DB.Read(ctx).Raw(estatesIn, access.Area(caller.AreaCode)).Scan(&estates).Error; err != nil {
 		return fmt.Errorf("read the estates of %s: %w", caller.AreaCode, err)
 	}
+	former, err := registry.FormerEstateNames(s.DB.Read(ctx), model.StreetOf(caller.AreaCode))
+	if err != nil {
+		return err
+	}
+	for _, f := range former {
+		o.stored = append(o.stored, f.Label)
+	}
 	given, name := strings.TrimSpace(o.Estate), rule.PlaceName(o.Estate)
 	o.Estate, o.Reason = name, strings.TrimSpace(o.Reason)
 	var named []model.Estate
@@ -33,7 +41,7 @@ func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportO
 		if e.ID == given {
 			o.Estate, o.placedIn = e.Name, e.ID
 		}
-		if e.Name == name {
+		if e.Name == name && e.RetiredAt == nil {
 			named = append(named, e)
 		}
 	}

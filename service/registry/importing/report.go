@@ -35,6 +35,7 @@ type Report struct {
 	Warnings   []workbook.Finding `json:"warnings"`
 	Estates    []EstateFigures    `json:"estates"`
 	Changes    Changes            `json:"changes"`
+	Duplicates []Duplicate        `json:"duplicates,omitempty"`
 	Applied    bool               `json:"applied"`
 	ExpiresAt  *time.Time         `json:"expires_at,omitempty"` // of a dry run: until when it can be applied
 	Dated      []string           `json:"dated,omitempty"`      // stored estates whose year of completion the list was first to say
@@ -53,6 +54,7 @@ type EstateFigures struct {
 	Incomplete int           `json:"incomplete"`
 	Changes    Changes       `json:"changes"`
 	Largest    []string      `json:"largest_changes" doc:"three at most, as sentences, people masked"`
+	Homes      []HomeChange  `json:"homes,omitempty" doc:"a report names at most 2,000 new, changed and missing homes each"`
 }
 
 // Changes says what an import did to the registry. Missing homes are stored
@@ -62,6 +64,8 @@ type Changes struct {
 	Updated     int `json:"updated"`
 	Unchanged   int `json:"unchanged"`
 	Missing     int `json:"missing" doc:"stored and not in the list; they are kept"`
+	Kept        int `json:"kept" doc:"of the updated and unchanged homes, those in which a value set by hand stays"`
+	Skipped     int `json:"skipped" doc:"rows of retired places, of estates that moved away, or repeated under a former label"`
 	Buildings   int `json:"buildings" doc:"new ones, as the three below"`
 	Units       int `json:"units"`
 	Estates     int `json:"estates"`
@@ -73,6 +77,8 @@ func (c *Changes) addChanges(more Changes) {
 	c.Updated += more.Updated
 	c.Unchanged += more.Unchanged
 	c.Missing += more.Missing
+	c.Kept += more.Kept
+	c.Skipped += more.Skipped
 	c.Buildings += more.Buildings
 	c.Units += more.Units
 	c.Estates += more.Estates

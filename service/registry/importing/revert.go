@@ -3,7 +3,6 @@ package importing
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -21,9 +20,9 @@ import (
 
 // What taking an import back refuses.
 var (
-	ErrImportReverted = fault.New(fault.Conflict, "import_reverted", "这次导入已经撤回")
-	ErrImportFollowed = fault.New(fault.Conflict, "import_followed", "之后又导入过同样的房屋，请先撤回后来的导入")
-	ErrImportBuiltOn  = fault.New(fault.Conflict, "import_built_on", "已经有表决、更正或者其他业务以这次导入为依据，不能整体撤回；有误的房屋请逐户更正")
+	ErrImportReverted = fault.New(fault.Conflict, "import_reverted", "这次导入已经撤销")
+	ErrImportFollowed = fault.New(fault.Conflict, "import_followed", "之后又导入过同样的房屋，请先撤销后来的导入")
+	ErrImportBuiltOn  = fault.New(fault.Conflict, "import_built_on", "已经有表决、更正或者其他业务以这次导入为依据，不能整体撤销；有误的房屋请逐户更正")
 )
 
 // reversal takes one import back, in one transaction.
@@ -62,7 +61,7 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 }
 
 func (r *reversal) runReversal() error {
-	for _, step := range []func() error{r.checkReversible, r.restoreHomes, r.restoreYears, r.removeHomes, r.removePlaces} {
+	for _, step := range []func() error{r.checkReversible, r.restoreHomes, r.restoreYears, r.notifyBound, r.removePlaces} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -83,11 +82,12 @@ const (
 (SELECT id FROM roster_imports WHERE at >= @at AND id <> @id AND reverted_at IS NULL) AND ` + homesTouched
 	countLaterCorrections = `SELECT COUNT(*) FROM property_changes WHERE at >= @at AND import_id <> @id
 AND import_id NOT IN (SELECT id FROM roster_imports WHERE reverted_at IS NOT NULL) AND ` + homesTouched
+	countLaterDeaths = `SELECT COUNT(*) FROM deaths d JOIN owners o ON o.id = d.owner_id
+JOIN endings n ON n.id = d.ending_id WHERE n.effective_at >= @at AND ` + homesTouched
 	homesChanged = "SELECT property_id FROM roster_import_homes WHERE import_id = @id AND changed = 1"
+	areasTouched = `SELECT area_code FROM estates WHERE id IN (SELECT estate_id FROM properties WHERE first_import = @id
+UNION SELECT estate_id FROM properties WHERE id IN (` + homesChanged + "))"
 )
-
-// ofHomes are the registry's own tables, which go or change with a home.
-var ofHomes = []string{"owners", "bindings", "property_changes", "roster_import_homes"}
 
 // checkReversible refuses an import that something rests on already.
 func (r *reversal) checkReversible() error {
@@ -98,6 +98,13 @@ func (r *reversal) checkReversible() error {
 		return ErrImportBuiltOn
 	}
 	named := map[string]any{"id": r.id, "at": r.row.At}
+	var areas []string
+	if err := r.tx.Raw(areasTouched, named).Scan(&areas).Error; err != nil {
+		return fmt.Errorf("find the estates of import %s: %w", r.id, err)
+	}
+	if slices.ContainsFunc(areas, func(code string) bool { return !r.caller.Covers(code) }) {
+		return fault.New(fault.Forbidden, ErrOutsideArea.Code, "这次导入涉及的小区已划归其他社区，请联系街道办理")
+	}
 	if later, err := r.countRows(countLaterImports, named); err != nil {
 		return err
 	} else if later > 0 {
@@ -115,11 +122,11 @@ func (r *reversal) checkReversible() error {
 	if err != nil {
 		return err
 	}
-	table, err := r.DB.Referring(r.tx, "property_id", homesBrought, named, ofHomes...)
+	deaths, err := r.countRows(countLaterDeaths, named)
 	if err != nil {
 		return err
 	}
-	if corrections > 0 || voted || table != "" {
+	if corrections+deaths > 0 || voted {
 		return ErrImportBuiltOn
 	}
 	return nil
@@ -195,13 +202,9 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 	if err != nil {
 		return nil, err
 	}
-	text, err := r.Vault.Reveal(registry.PastStateField, before)
-	if err != nil {
-		return nil, fmt.Errorf("read the history of home %s: %w", p.ID, err)
-	}
 	v := &registry.Revision{Property: p, Owners: owners, Before: now}
-	if err := json.Unmarshal([]byte(text), &v.After); err != nil {
-		return nil, fmt.Errorf("read the history of home %s: %w", p.ID, err)
+	if err := r.decryptState(before, &v.After); err != nil {
+		return nil, err
 	}
 	if !registry.EqualValues(v.Before.Floor, v.After.Floor) {
 		if v.Property.SortKey, err = r.OrderOf(r.tx, &p, v.After.Floor); err != nil {
@@ -273,8 +276,8 @@ WHERE p.first_import = ? AND b.status IN ('pending', 'verified') ORDER BY b.id`
 	textGone = "名册要重做，请过几天再绑定您的房子\n%s。"
 )
 
-// removeHomes removes what the import brought, and tells who was bound to it.
-func (r *reversal) removeHomes() error {
+// notifyBound tells those who are bound to a home that the import brought.
+func (r *reversal) notifyBound() error {
 	var ties []struct{ ID, ResidentID, Label string }
 	if err := r.tx.Raw(tiesToBrought, r.id).Scan(&ties).Error; err != nil {
 		return fmt.Errorf("find bindings to the homes of import %s: %w", r.id, err)
@@ -285,65 +288,44 @@ func (r *reversal) removeHomes() error {
 			return err
 		}
 	}
-	for _, table := range ofHomes {
-		if err := r.tx.Exec("DELETE FROM "+table+" WHERE property_id IN ("+homesBrought+")",
-			map[string]any{"id": r.id}).Error; err != nil {
-			return fmt.Errorf("remove %s of import %s: %w", table, r.id, err)
-		}
-	}
 	return nil
 }
 
-const (
-	estatesOfHomes = "SELECT DISTINCT estate_id FROM properties WHERE first_import = ?"
-	dropHomes      = "DELETE FROM properties WHERE first_import = ?"
-	dropUnits      = `DELETE FROM units WHERE estate_id IN ? AND id NOT IN (SELECT unit_id FROM properties
-WHERE estate_id IN ?)`
-	dropBuildings = `DELETE FROM buildings WHERE estate_id IN ? AND id NOT IN (SELECT building_id FROM properties
-WHERE estate_id IN ?)`
-	emptyEstates = `SELECT id FROM estates WHERE id IN @estates AND created_at = @at AND id NOT IN (SELECT estate_id
-FROM properties WHERE estate_id IN @estates)`
-	emptyAreas = `DELETE FROM areas WHERE type = 'community' AND created_at = ? AND code BETWEEN ?
-AND code NOT IN (SELECT area_code FROM estates) AND code NOT IN (SELECT area_code FROM staff)`
-)
-
-// removePlaces removes the homes themselves and what is empty without them. An
-// estate or a community that the import made stays while anything else is in it.
+// removePlaces removes the homes that the import brought and what is empty without them. An estate that the import
+// made stays while other homes are in it.
 func (r *reversal) removePlaces() error {
-	var estates []string
-	if err := r.tx.Raw(estatesOfHomes, r.id).Scan(&estates).Error; err != nil {
+	remove := removal{r.Service, r.tx, ErrImportBuiltOn}
+	estates, err := remove.deleteHomes("first_import", r.id, ofHomes...)
+	if err != nil || len(estates) == 0 {
+		return err
+	}
+	var made []string
+	if err := r.tx.Raw("SELECT id FROM estates WHERE id IN ? AND created_at = ?", estates,
+		r.row.At).Scan(&made).Error; err != nil {
 		return fmt.Errorf("find the estates of import %s: %w", r.id, err)
 	}
-	if len(estates) == 0 {
-		return nil
-	}
-	drop := func(query string, args ...any) error {
-		if err := r.tx.Exec(query, args...).Error; err != nil {
-			return fmt.Errorf("remove what import %s brought: %w", r.id, err)
-		}
-		return nil
-	}
-	err := errors.Join(drop(dropHomes, r.id), drop(dropUnits, estates, estates), drop(dropBuildings, estates, estates),
-		changes.Record(r.tx, changes.Estate, estates...))
-	if err != nil {
+	if err := remove.deleteEmpty("estates", "estate_id", "buildings", made); err != nil {
 		return err
 	}
-	named := map[string]any{"estates": estates, "at": r.row.At}
-	table, err := r.DB.Referring(r.tx, "estate_id", emptyEstates, named)
-	if err != nil {
-		return err
+	return r.removeCommunities()
+}
+
+// removeCommunities removes those that the import made, except where an estate, an account or any work lies in one.
+func (r *reversal) removeCommunities() error {
+	var made []string
+	if err := r.tx.Raw("SELECT code FROM areas WHERE type = 'community' AND created_at = ? AND code BETWEEN ?",
+		r.row.At, access.Area(r.row.AreaCode)).Scan(&made).Error; err != nil {
+		return fmt.Errorf("find the communities of import %s: %w", r.id, err)
 	}
-	if table != "" {
-		return ErrImportBuiltOn
-	}
-	var empty []string
-	if err := r.tx.Raw(emptyEstates, named).Scan(&empty).Error; err != nil {
-		return fmt.Errorf("find empty estates: %w", err)
-	}
-	if len(empty) > 0 {
-		if err := drop("DELETE FROM estates WHERE id IN ?", empty); err != nil {
-			return err
+	for _, code := range made {
+		table, err := r.DB.Referring(r.tx, "area_code", "@code", map[string]any{"code": code},
+			"audit_log", "endings", "overview_days")
+		if err == nil && table == "" {
+			err = r.tx.Exec("DELETE FROM areas WHERE code = ?", code).Error
+		}
+		if err != nil {
+			return fmt.Errorf("remove community %s: %w", code, err)
 		}
 	}
-	return drop(emptyAreas, r.row.At, access.Area(r.row.AreaCode))
+	return nil
 }

@@ -1,7 +1,8 @@
 package importing
 
 import (
-	"gongdi/internal/workbook"
+	"slices"
+
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
@@ -47,9 +48,9 @@ func setAccessoriesApart(lines []*line) {
 }
 
 // placeAmongStored finds where the lines of an estate belong when stored homes are labelled otherwise.
-func (s *siteEntry) placeAmongStored() {
+func (s *siteEntry) placeAmongStored() error {
 	if len(s.stock.homes) == 0 {
-		return
+		return nil
 	}
 	claimed := map[string]bool{}
 	for _, l := range s.site.lines {
@@ -60,24 +61,39 @@ func (s *siteEntry) placeAmongStored() {
 		switch {
 		case stored == nil && l.withoutPhase != "": // stored from a list whose column 期 was not read
 			key := rule.Key(l.withoutPhase, l.place.Unit, l.place.Room)
-			if h := s.stock.homes[key]; h != nil && !claimed[key] && registry.EqualValues(h.Area, l.home.Area) {
+			if h := s.stock.homes[key]; h != nil && !claimed[key] && (h.ListDigest == l.digest ||
+				registry.EqualValues(h.Area, l.home.Area)) {
 				l.place.Building, claimed[key] = l.withoutPhase, true
 			}
 		case stored == nil || registry.EqualValues(stored.Area, l.home.Area): // the same space, whatever its use is called
 		case l.home.Use.Accessory() && l.home.Use != stored.Use:
-			if key := rule.Key(l.place.Building, l.place.Unit, l.apartRoom()); !claimed[key] {
-				l.place.Room, claimed[key] = l.apartRoom(), true
+			if err := s.setApart(l, stored, claimed); err != nil {
+				return err
 			}
 		case stored.Use.Accessory() && !l.home.Use.Accessory():
 			s.warnOfAccessory(l)
 		}
 	}
+	return nil
+}
+
+// setApart renames an accessory space whose number a stored home has, unless it is that home before a correction.
+func (s *siteEntry) setApart(l *line, stored *storedHome, claimed map[string]bool) error {
+	if stored.Edited {
+		past, err := s.readHistories([]string{stored.ID})
+		if err != nil || slices.ContainsFunc(past[stored.ID], func(c pastChange) bool {
+			return c.manual && c.before.Use == l.home.Use && registry.EqualValues(c.before.Area, l.home.Area)
+		}) {
+			return err
+		}
+	}
+	if key := rule.Key(l.place.Building, l.place.Unit, l.apartRoom()); !claimed[key] {
+		l.place.Room, claimed[key] = l.apartRoom(), true
+	}
+	return nil
 }
 
 // warnOfAccessory warns that a flat takes the place of a stored accessory space with its number.
 func (s *siteEntry) warnOfAccessory(l *line) {
-	code := roster.NumberOfAccessory
-	s.report.Warnings = append(s.report.Warnings, workbook.Finding{
-		Sheet: l.sheet, Row: l.number, Code: string(code), Message: code.Message(), Label: l.printed,
-	})
+	s.warn(l, string(roster.NumberOfAccessory), roster.NumberOfAccessory.Message())
 }

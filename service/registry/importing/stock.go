@@ -16,13 +16,18 @@ import (
 // storedEstate is what is stored of an estate, as little as comparing takes.
 type storedEstate struct {
 	homes     map[string]*storedHome // by key
-	buildings map[string]string      // id by label
+	byID      map[string]*storedHome
+	buildings map[string]string // id by label
 	units     map[[2]string]string
 }
 
 // storedHome is a stored home. Said is set when the list has it too.
 type storedHome struct {
 	ID, Building, Unit, Room string
+	BuildingID, UnitID       string
+	SortKey                  string
+	Retired                  bool
+	Edited                   bool // by hand, so that it may differ from its last line
 	ListDigest               string
 	Use                      model.Use `gorm:"column:property_use"`
 	Area                     *quantity.Area
@@ -32,12 +37,20 @@ type storedHome struct {
 	said                     bool
 }
 
+func (h *storedHome) place() rule.Home {
+	return rule.Home{Building: h.Building, Unit: h.Unit, Room: h.Room}
+}
+func (h *storedHome) label() string { return labelOf(h.place()) }
+
 const (
 	stockBuildings = "SELECT id, label FROM buildings WHERE estate_id = ?"
 	stockUnits     = `SELECT u.id, b.label AS building, u.label FROM units u JOIN buildings b ON b.id = u.building_id
 WHERE u.estate_id = ?`
 	stockHomes = `SELECT p.id, b.label AS building, u.label AS unit, p.room, p.list_digest, p.property_use, p.area,
-p.tenure, p.incomplete
+p.tenure, p.incomplete, p.building_id, p.unit_id, p.sort_key, p.retired_at IS NOT NULL AS retired,
+EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id AND (c.import_id = '' OR EXISTS
+(SELECT 1 FROM endings n JOIN deaths d ON d.ending_id = n.id WHERE n.page_id = p.id) OR EXISTS
+(SELECT 1 FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id = p.id))) AS edited
 FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id WHERE p.estate_id = ?`
 	stockNumbers = `SELECT o.property_id, o.document_index FROM owners o JOIN properties p ON p.id = o.property_id
 WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
@@ -77,13 +90,15 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 	if err := tx.Raw(stockHomes, estateID).Scan(&homes).Error; err != nil {
 		return fmt.Errorf("read homes: %w", err)
 	}
-	byID := make(map[string]*storedHome, len(homes))
+	st.byID = make(map[string]*storedHome, len(homes))
 	slices.SortFunc(homes, func(a, b storedHome) int { return strings.Compare(a.ID, b.ID) })
 	for i := range homes {
 		h := &homes[i]
-		byID[h.ID] = h
+		st.byID[h.ID] = h
 		key := rule.Key(h.Building, h.Unit, h.Room)
-		if st.homes[key] != nil { // stored twice, as 101 and 0101: lists speak of the first
+		if first := st.homes[key]; first != nil && first.Retired {
+			st.homes[key+"/"+first.ID] = first
+		} else if first != nil { // stored twice, as 101 and 0101: lists speak of the first living one
 			key += "/" + h.ID
 		}
 		st.homes[key] = h
@@ -93,7 +108,7 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 		return fmt.Errorf("read owners: %w", err)
 	}
 	for _, n := range numbers {
-		if h := byID[n.PropertyID]; h != nil {
+		if h := st.byID[n.PropertyID]; h != nil {
 			h.numbers = append(h.numbers, n.DocumentIndex)
 		}
 	}

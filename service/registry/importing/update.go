@@ -2,24 +2,29 @@ package importing
 
 import (
 	"fmt"
+	"slices"
 
 	"gongdi/model"
 	"gongdi/service/registry"
 )
 
 // updateHomes changes homes that are stored otherwise than the list has them.
-func (s *siteEntry) updateHomes(lines []*line) error {
+func (s *siteEntry) updateHomes(lines []match) error {
 	ids := make([]string, 0, len(lines))
 	for _, l := range lines {
-		ids = append(ids, s.stock.homes[l.homeKey()].ID)
+		ids = append(ids, l.stored.ID)
 	}
 	homes, owners, err := s.lockHomes(ids)
 	if err != nil {
 		return err
 	}
+	past, err := s.readEdits(ids)
+	if err != nil {
+		return err
+	}
 	revisions, failures := make([]*registry.Revision, len(lines)), make([]error, len(lines))
 	registry.RunParallel(len(lines), func(i int) {
-		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]])
+		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]], past[ids[i]])
 	})
 	for _, err := range failures {
 		if err != nil {
@@ -39,6 +44,10 @@ func (s *siteEntry) updateHomes(lines []*line) error {
 		} else {
 			s.changes.Updated++
 			s.told.noteChange(r)
+			s.listHome(HomeUpdated, was.ID, was.Label, r.Before, r.After)
+		}
+		if len(past[was.ID]) > 0 {
+			s.reportKept(lines[i].line, r)
 		}
 	}
 	if !s.isStoring() {
@@ -58,21 +67,31 @@ func (s *siteEntry) updateHomes(lines []*line) error {
 
 // compareLine merges a line into its home. A line that only says in other words
 // what is stored leaves it as it is.
-func (s *siteEntry) compareLine(l *line, p model.Property, owners []model.Owner) (*registry.Revision, error) {
+func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
+	past history) (*registry.Revision, error) {
 	before, err := s.OpenHome(p, owners)
 	if err != nil {
 		return nil, err
 	}
-	r := &registry.Revision{Property: p, Owners: owners, Before: before, After: mergeHome(before, l.home)}
-	r.Property.ListDigest, r.Property.LabelPrinted = l.digest, l.printed
+	r := &registry.Revision{Property: p, Owners: owners, Before: before, After: before}
+	reason := "导入名册"
+	switch {
+	case len(past) > 0 && slices.Contains(s.Overrule, p.ID):
+		r.After, reason = mergeHome(before, l.home), "导入名册，经办人选择以表格为准，覆盖手工登记的内容"
+	case p.ListDigest != l.digest:
+		r.After = mergeHome(before, past.dropOutdated(before, l.home))
+	}
+	if r.Property.ListDigest = l.digest; s.stock.homes[l.homeKey()] == l.stored { // not a former label
+		r.Property.LabelPrinted = l.printed
+	}
 	if len(registry.ChangedFields(r.Before, r.After)) == 0 {
 		return r, nil
 	}
-	r.Property.ImportID, r.Property.SortKey = s.id, registry.HomeSortKey(l.place, r.After.Floor)
+	r.Property.ImportID, r.Property.SortKey = s.id, registry.HomeSortKey(l.stored.place(), r.After.Floor)
 	if err := s.ReviseHome(r); err != nil {
 		return nil, err
 	}
-	r.Entry.ImportID, r.Entry.StaffID, r.Entry.Reason = s.id, s.caller.ID, "导入名册"
+	r.Entry.ImportID, r.Entry.StaffID, r.Entry.Reason = s.id, s.caller.ID, reason
 	return r, nil
 }
 

@@ -1,0 +1,256 @@
+package importing
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
+)
+
+// Duplicate says that new homes of a list have the owners and areas of stored ones.
+type Duplicate struct {
+	Homes   int       `json:"homes"`
+	Message string    `json:"message"`
+	Offer   *Renaming `json:"offer,omitempty" doc:"after which the list would find the stored place"`
+}
+
+// Renaming is the name, community or number that a list gives to a stored place.
+type Renaming struct {
+	PlaceType string `json:"place_type" enum:"estate,building,unit,property"`
+	PlaceID   string `json:"place_id"`
+	From      string `json:"from" doc:"the place as it is stored, in words"`
+	To        string `json:"to" doc:"the place as it is listed, in words"`
+	Name      string `json:"name,omitempty" doc:"of an estate, if it changes"`
+	AreaCode  string `json:"area_code,omitempty" doc:"of an estate's community, if it changes"`
+	Building  string `json:"building,omitempty"`
+	Unit      string `json:"unit,omitempty"`
+	Room      string `json:"room,omitempty"`
+}
+
+// holding is a new or a stored home as duplicates are found: where it is, how large, and whose.
+type holding struct {
+	site      *listedEstate
+	place     rule.Home
+	area      quantity.Area
+	names     []string // HMACs
+	line      *line    // of a new home
+	ids       [3]string
+	developer bool
+	retired   bool
+	paired    bool
+}
+
+// The positions in holding.ids.
+const (
+	ofBuilding = iota
+	ofUnit
+	ofHome
+)
+
+func (h *holding) fingerprint() string {
+	slices.Sort(h.names)
+	return h.area.String() + strings.Join(h.names, " ")
+}
+
+// duplicateLevel is one way in which a place can appear under another label.
+type duplicateLevel struct {
+	placeType string
+	same      func(*holding) string // what both homes have in common, beside owners and area
+	label     func(*holding) string // of the place, within its estate
+	id        func(*holding) string // of the stored place
+}
+
+// duplicateLevels are tried in this order; each new home is reported once.
+var duplicateLevels = []duplicateLevel{
+	{"building", func(h *holding) string { return h.site.estate.ID + h.place.Unit + "/" + h.place.Room },
+		func(h *holding) string { return h.place.Building }, func(h *holding) string { return h.ids[ofBuilding] }},
+	{"unit", func(h *holding) string { return h.site.estate.ID + h.place.Building + "/" + h.place.Room },
+		func(h *holding) string { return h.place.Building + h.place.Unit }, func(h *holding) string { return h.ids[ofUnit] }},
+	{"property", func(h *holding) string { return h.site.estate.ID }, homeLabel, homeID},
+	{"estate", func(h *holding) string { return h.place.Room },
+		func(*holding) string { return "" }, func(h *holding) string { return h.site.estate.ID }},
+	{"property", func(*holding) string { return "" }, homeLabel, homeID},
+}
+
+func homeLabel(h *holding) string { return labelOf(h.place) }
+func homeID(h *holding) string    { return h.ids[ofHome] }
+
+// reportDuplicates warns of new homes whose owners and area the street has stored at an address that the list lacks.
+func (e *entry) reportDuplicates(d *division) error {
+	stored, err := e.readHoldings(d)
+	if err != nil || len(stored) == 0 {
+		return err
+	}
+	var added []*holding
+	for _, site := range d.used {
+		for _, l := range site.added {
+			h := &holding{site: site, place: l.place, area: areaOf(l.home), line: l}
+			for _, p := range l.home.Owners {
+				h.names = append(h.names, e.NameIndex(p.Name))
+			}
+			added = append(added, h)
+		}
+	}
+	known := map[string][]*holding{}
+	for _, h := range stored {
+		known[h.fingerprint()] = append(known[h.fingerprint()], h)
+	}
+	var alike []*holding
+	added = slices.DeleteFunc(added, func(h *holding) bool {
+		key := h.fingerprint()
+		same, ok := known[key]
+		if ok {
+			alike, known[key] = append(alike, same...), nil
+		}
+		return !ok
+	})
+	for _, level := range duplicateLevels {
+		if len(added) > 0 {
+			e.reportLevel(d, level, added, alike)
+		}
+		added = slices.DeleteFunc(added, func(h *holding) bool { return h.paired })
+	}
+	return nil
+}
+
+const holdingsIn = `SELECT p.estate_id, p.building_id, p.unit_id, p.id, b.label, u.label, p.room, p.area, p.tenure,
+o.name_index, p.retired_at IS NOT NULL FROM estates e JOIN properties p ON p.estate_id = e.id
+JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id JOIN owners o ON o.property_id = p.id
+WHERE e.area_code BETWEEN ? AND p.first_import <> ? AND p.area IS NOT NULL`
+
+// areasQueried bounds the areas by which the query is narrowed.
+const areasQueried = 2000
+
+// readHoldings reads the street's homes that the list does not have and that could equal one of its new ones.
+func (e *entry) readHoldings(d *division) (holdings []*holding, _ error) {
+	sites, areas := map[string]*listedEstate{}, map[int64]bool{}
+	for _, site := range d.sites {
+		if !site.fresh {
+			sites[site.estate.ID] = site
+		}
+		for _, l := range site.added {
+			areas[int64(areaOf(l.home))] = true
+		}
+	}
+	if len(sites) == 0 || len(areas) == 0 {
+		return nil, nil
+	}
+	query, args := holdingsIn, []any{access.Area(d.street), firstNonEmpty(e.id, "-")}
+	if len(areas) <= areasQueried {
+		query, args = query+" AND p.area IN ?", append(args, slices.Collect(maps.Keys(areas)))
+	}
+	rows, err := e.tx.Raw(query+" ORDER BY p.retired_at, p.id", args...).Rows()
+	if err != nil {
+		return nil, fmt.Errorf("look for duplicate homes: %w", err)
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var estateID, name string
+		var tenure model.Tenure
+		h := &holding{}
+		if err := rows.Scan(&estateID, &h.ids[ofBuilding], &h.ids[ofUnit], &h.ids[ofHome], &h.place.Building,
+			&h.place.Unit, &h.place.Room, &h.area, &tenure, &name, &h.retired); err != nil {
+			return nil, fmt.Errorf("look for duplicate homes: %w", err)
+		}
+		if h.site, h.developer = sites[estateID], tenure.Developer(); h.site == nil || e.matched[homeID(h)] {
+			continue
+		}
+		if len(holdings) == 0 || holdings[len(holdings)-1].ids != h.ids {
+			holdings = append(holdings, h)
+		}
+		h = holdings[len(holdings)-1]
+		h.names = append(h.names, name)
+	}
+	return holdings, rows.Err()
+}
+
+// isCandidate leaves out a building or stairwell that the list also has under its stored label. A single home is left
+// out if it is a developer's, who has many alike, or another community's, whose owners the caller may not learn.
+func (e *entry) isCandidate(level duplicateLevel, h *holding) bool {
+	return !h.paired && !e.matched[level.id(h)] &&
+		(level.placeType != "property" || !h.developer && e.caller.Covers(h.site.estate.AreaCode))
+}
+
+// reportLevel reports each listed place of which more than half of the homes equal those of one stored place.
+func (e *entry) reportLevel(d *division, level duplicateLevel, added, stored []*holding) {
+	listedPlace := func(h *holding) string { return h.site.estate.ID + level.label(h) }
+	sizes, candidates := map[string]int{}, map[string][]*holding{}
+	for _, site := range d.used {
+		for _, l := range site.lines {
+			sizes[listedPlace(&holding{site: site, place: l.place})]++
+		}
+	}
+	for _, h := range stored {
+		if key := h.fingerprint() + level.same(h); e.isCandidate(level, h) {
+			candidates[key] = append(candidates[key], h)
+		}
+	}
+	var order []string
+	groups := map[string][][2]*holding{}
+	for _, h := range added {
+		key := h.fingerprint() + level.same(h)
+		if len(candidates[key]) == 0 || listedPlace(candidates[key][0]) == listedPlace(h) {
+			continue
+		}
+		twin := candidates[key][0]
+		group := listedPlace(h) + level.id(twin)
+		if groups[group] == nil {
+			order = append(order, group)
+		}
+		groups[group], candidates[key] = append(groups[group], [2]*holding{h, twin}), candidates[key][1:]
+	}
+	for _, group := range order {
+		pairs := groups[group]
+		if 2*len(pairs) <= sizes[listedPlace(pairs[0][0])] {
+			continue
+		}
+		for _, pair := range pairs {
+			pair[0].paired, pair[1].paired = true, true
+		}
+		found := d.describeDuplicate(level, pairs[0][0], pairs[0][1], len(pairs))
+		e.report.Duplicates = append(e.report.Duplicates, found)
+		e.warn(pairs[0][0].line, "probably_duplicate", found.Message)
+	}
+}
+
+func (d *division) describeDuplicate(level duplicateLevel, listed, stored *holding, homes int) Duplicate {
+	offer := &Renaming{PlaceType: level.placeType, PlaceID: level.id(stored),
+		From: stored.site.estate.Name + level.label(stored), To: listed.site.estate.Name + level.label(listed)}
+	from, to := stored.site.estate, listed.site.estate
+	moves := from.AreaCode != to.AreaCode && to.AreaCode != d.street
+	if moves {
+		offer.From, offer.To = stored.site.community+offer.From, listed.site.community+offer.To
+	}
+	found, advice := Duplicate{Homes: homes}, ""
+	switch {
+	case !d.caller.Covers(from.AreaCode):
+		offer.From, advice = "本社区以外的一个小区", "；小区改归本社区的，请联系街道划转"
+	case stored.retired:
+		offer.From = "已注销的" + offer.From
+	case from.ID == to.ID:
+		found.Offer = offer
+		offer.Building, offer.Unit, offer.Room = listed.place.Building, listed.place.Unit, listed.place.Room
+	case level.placeType != "estate" || !listed.site.fresh || stored.site.lines != nil || !moves && from.Name == to.Name:
+		advice = "；请核对表格里的社区和小区名称"
+	case slices.ContainsFunc(d.fresh, func(a model.Area) bool { return a.Code == to.AreaCode }):
+		advice = "；系统里还没有" + listed.site.community + "，请先让管理员在“辖区”里增加这个社区或者给原社区改名，再重新核对"
+	default:
+		if found.Offer = offer; moves {
+			offer.AreaCode = to.AreaCode
+		}
+		if from.Name != to.Name {
+			offer.Name = to.Name
+		}
+	}
+	subject := offer.To
+	if level.placeType != "property" {
+		subject += fmt.Sprintf("有 %d 套房屋", homes)
+	}
+	found.Message = fmt.Sprintf("%s的产权人和面积与%s相同，存入后可能重复%s", subject, offer.From, advice)
+	return found
+}

@@ -1,0 +1,267 @@
+package importing
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// What a clerk set by hand is not overwritten by a cell that repeats an older value. The home's history says which
+// values those are, so that corrections stored by earlier releases count too.
+
+// pastChange is a decrypted entry of a home's history.
+type pastChange struct {
+	before, after registry.HomeState
+	manual        bool
+	death         bool // it stands for a recorded death, which changes no value
+	afterFile     bool // made after this very file was first imported
+}
+
+// history is the changes of one home, the oldest first.
+type history []pastChange
+
+const changesOfHomes = "SELECT * FROM property_changes WHERE property_id IN ? ORDER BY property_id, version"
+
+// readHistories returns the histories by home.
+func (e *entry) readHistories(ids []string) (map[string]history, error) {
+	var rows []model.PropertyChange
+	if err := e.tx.Raw(changesOfHomes, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the history of homes: %w", err)
+	}
+	histories := map[string]history{}
+	for _, row := range rows {
+		c := pastChange{manual: row.ImportID == "", afterFile: e.firstImport != nil && !row.At.Before(*e.firstImport)}
+		if err := e.decryptState(row.BeforeState, &c.before); err != nil {
+			return nil, err
+		}
+		if err := e.decryptState(row.AfterState, &c.after); err != nil {
+			return nil, err
+		}
+		histories[row.PropertyID] = append(histories[row.PropertyID], c)
+	}
+	return histories, nil
+}
+
+// findBereaved returns the homes of which a present or former owner is recorded as dead.
+func (e *entry) findBereaved(past map[string]history) (map[string]bool, error) {
+	homeOf, bereaved := map[string]string{}, map[string]bool{}
+	for id, h := range past {
+		for _, c := range h {
+			for _, p := range slices.Concat(c.before.Owners, c.after.Owners) {
+				homeOf[p.ID] = id
+			}
+		}
+	}
+	for some := range slices.Chunk(slices.Collect(maps.Keys(homeOf)), registry.BatchSize) {
+		var dead []string
+		if err := e.tx.Raw("SELECT owner_id FROM deaths WHERE owner_id IN ?", some).Scan(&dead).Error; err != nil {
+			return nil, fmt.Errorf("look for deaths: %w", err)
+		}
+		for _, id := range dead {
+			bereaved[homeOf[id]] = true
+		}
+	}
+	return bereaved, nil
+}
+
+// readEdits returns the histories of the homes in which a clerk has changed something or recorded a death.
+func (e *entry) readEdits(ids []string) (map[string]history, error) {
+	past, err := e.readHistories(ids)
+	if err != nil {
+		return nil, err
+	}
+	bereaved, err := e.findBereaved(past)
+	for id, h := range past {
+		if now := h[len(h)-1].after; bereaved[id] {
+			past[id] = append(h, pastChange{before: now, after: now, death: true, afterFile: e.firstImport != nil})
+		} else if !slices.ContainsFunc(h, func(c pastChange) bool { return c.manual }) {
+			delete(past, id)
+		}
+	}
+	return past, err
+}
+
+func (s *Service) decryptState(encrypted string, into *registry.HomeState) error {
+	text, err := s.Vault.Reveal(registry.PastStateField, encrypted)
+	if err == nil {
+		err = json.Unmarshal([]byte(text), into)
+	}
+	if err != nil {
+		return fmt.Errorf("decrypt the history of a home: %w", err)
+	}
+	return nil
+}
+
+// sameValue reports whether two states of a home agree in one value.
+type sameValue func(a, b registry.HomeState) bool
+
+// untilEdit returns the history up to the last manual change of a value; empty if there was none.
+func (h history) untilEdit(same sameValue) history {
+	for i, c := range slices.Backward(h) {
+		if c.manual && !same(c.before, c.after) {
+			return h[:i+1]
+		}
+	}
+	return nil
+}
+
+// supersedes reports whether the last change came after what a cell says. A state that agrees with the cell is
+// told by agrees.
+func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
+	if len(h) == 0 || agrees(h[len(h)-1].after) {
+		return false
+	}
+	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.before) })
+}
+
+// dropOutdated returns what a line says, with the stored values in place of those that a clerk has replaced.
+func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeState {
+	if len(h) == 0 {
+		return said
+	}
+	outdated := func(same sameValue) bool {
+		return h.untilEdit(same).supersedes(func(s registry.HomeState) bool { return same(s, said) })
+	}
+	sameArea := func(a, b registry.HomeState) bool { return registry.EqualValues(a.Area, b.Area) }
+	sameSource := func(a, b registry.HomeState) bool { return a.AreaSource == b.AreaSource }
+	sameMeasure := func(a, b registry.HomeState) bool { return sameArea(a, b) && sameSource(a, b) }
+	if h.untilEdit(sameMeasure).supersedes(func(s registry.HomeState) bool { return sameArea(s, said) }) ||
+		sameArea(stored, said) && outdated(sameSource) {
+		said.Area, said.AreaSource = stored.Area, stored.AreaSource
+	}
+	if outdated(func(a, b registry.HomeState) bool { return registry.EqualValues(a.Floor, b.Floor) }) {
+		said.Floor, said.FloorPrinted = stored.Floor, stored.FloorPrinted
+	}
+	if outdated(func(a, b registry.HomeState) bool { return a.Use == b.Use }) {
+		said.Use = stored.Use
+	}
+	if outdated(func(a, b registry.HomeState) bool { return a.Certificate == b.Certificate }) {
+		said.Certificate = stored.Certificate
+	}
+	if outdated(func(a, b registry.HomeState) bool { return a.Tenure == b.Tenure }) {
+		said.Tenure = stored.Tenure
+	}
+	listed := said.Owners
+	said.Owners = h.dropOutdatedDetails(stored.Owners, listed)
+	if !samePeople(mergeOwners(stored, said), stored.Owners) && h.namesFormerOwners(listed, said.Owners) {
+		said.Owners = withPhonesOf(stored.Owners, said.Owners)
+		said.Certificate, said.Tenure = stored.Certificate, stored.Tenure // the line's are the former owners'
+	}
+	return said
+}
+
+// namesFormerOwners reports whether a line gives the owners of before a clerk last changed anything about them, or
+// names one who had left by then. Corrected are the listed owners under their present names.
+func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
+	if !h[len(h)-1].death {
+		h = h.untilEdit(func(a, b registry.HomeState) bool { return slices.Equal(a.Owners, b.Owners) })
+	}
+	if len(h) == 0 || samePeople(corrected, h[len(h)-1].after.Owners) {
+		return false
+	}
+	var others []registry.Person
+	for i, known := range matchPeople(corrected, h[len(h)-1].after.Owners) {
+		if known == nil {
+			others = append(others, listed[i])
+		}
+	}
+	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool {
+		return samePeople(listed, c.before.Owners) || samePeople(corrected, c.before.Owners) ||
+			sharePerson(others, c.before.Owners)
+	})
+}
+
+// dropOutdatedDetails does for each owner's name, document, phone and share what dropOutdated does for the home.
+func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registry.Person {
+	owners, oldShares := slices.Clone(listed), false
+	for i, now := range h.identifyOwners(stored, listed) {
+		if now == nil {
+			continue
+		}
+		o := &owners[i]
+		outdated := func(value func(registry.Person) string) bool { return h.isOutdatedDetail(now.ID, listed[i], value) }
+		if outdated(func(p registry.Person) string { return registry.NameKey(p.Name) }) {
+			o.Name = now.Name
+		}
+		if outdated(func(p registry.Person) string { return p.Document }) ||
+			o.Document == now.Document && outdated(func(p registry.Person) string { return string(p.DocumentKind) }) {
+			o.Document, o.DocumentKind, o.Sound, o.Kind = now.Document, now.DocumentKind, now.Sound, now.Kind
+		}
+		if outdated(func(p registry.Person) string { return p.Phone }) {
+			o.Phone = now.Phone
+		}
+		oldShares = oldShares || outdated(shareOf)
+	}
+	if oldShares && samePeople(owners, stored) { // shares add up, so all of them stay
+		for i := range owners {
+			owners[i].ShareNum, owners[i].ShareDen = 0, 0
+		}
+	}
+	return owners
+}
+
+// isOutdatedDetail compares with every earlier owner: a seller's phone beside the buyer's name is outdated too.
+func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value func(registry.Person) string) bool {
+	h = h.untilEdit(func(a, b registry.HomeState) bool {
+		was, is := findOwner(a.Owners, ownerID), findOwner(b.Owners, ownerID)
+		return is == nil || was != nil && value(*was) == value(*is)
+	})
+	agrees := func(p registry.Person) bool { return value(p) == value(listed) }
+	if len(h) == 0 || agrees(*findOwner(h[len(h)-1].after.Owners, ownerID)) {
+		return false
+	}
+	return h[len(h)-1].afterFile ||
+		slices.ContainsFunc(h, func(c pastChange) bool { return slices.ContainsFunc(c.before.Owners, agrees) })
+}
+
+// identifyOwners returns for each listed owner the stored one, also where either name or document was corrected.
+func (h history) identifyOwners(stored, listed []registry.Person) []*registry.Person {
+	found := matchPeople(listed, stored)
+	for _, c := range slices.Backward(h) {
+		for i, then := range matchPeople(listed, c.before.Owners) {
+			if then == nil || found[i] != nil {
+				continue
+			}
+			now := findOwner(stored, then.ID)
+			if now != nil && !slices.Contains(found, now) && (now.Name == then.Name || now.Document == then.Document) {
+				found[i] = now
+			}
+		}
+	}
+	return found
+}
+
+// withPhonesOf returns the stored owners with the phones that a line gives for them.
+func withPhonesOf(stored, listed []registry.Person) []registry.Person {
+	owners := slices.Clone(stored)
+	for i, o := range matchPeople(listed, owners) {
+		if o != nil {
+			o.Phone = firstNonEmpty(listed[i].Phone, o.Phone)
+		}
+	}
+	return owners
+}
+
+func findOwner(owners []registry.Person, id string) *registry.Person {
+	if at := slices.IndexFunc(owners, func(p registry.Person) bool { return p.ID == id }); at >= 0 {
+		return &owners[at]
+	}
+	return nil
+}
+
+// matchPeople is registry.MatchPeople without changing its argument.
+func matchPeople(listed, stored []registry.Person) []*registry.Person {
+	return registry.MatchPeople(slices.Clone(listed), stored)
+}
+
+func samePeople(a, b []registry.Person) bool {
+	return len(a) == len(b) && !slices.Contains(matchPeople(a, b), nil)
+}
+
+func sharePerson(a, b []registry.Person) bool {
+	return slices.ContainsFunc(matchPeople(a, b), func(p *registry.Person) bool { return p != nil })
+}

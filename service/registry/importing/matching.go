@@ -1,0 +1,198 @@
+package importing
+
+import (
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+)
+
+// match is a line with the stored home that it speaks of.
+type match struct {
+	*line
+	stored *storedHome
+}
+
+// formerPlaces are the former labels within an estate, by rule.Key.
+type formerPlaces struct {
+	homes  map[string][]*storedHome // the latest holder first
+	blocks map[string]rule.Home     // the present labels of buildings and stairwells
+}
+
+func buildingKey(p rule.Home) string { return rule.Building(p.Building) }
+func unitKey(p rule.Home) string     { return rule.Key(p.Building, p.Unit, "") }
+
+// readFormerPlaces leaves out a building or stairwell whose former label another one has now, and one that the list
+// calls by its present label: the former one is then a new place.
+func (s *siteEntry) readFormerPlaces() (formerPlaces, error) {
+	former := formerPlaces{homes: map[string][]*storedHome{}, blocks: map[string]rule.Home{}}
+	labels, err := registry.FormerLabelsIn(s.tx, s.site.estate.ID)
+	if err != nil || len(labels) == 0 {
+		return former, err
+	}
+	taken, listed, present := map[string]bool{}, map[string]bool{}, map[string]rule.Home{}
+	for _, h := range s.stock.homes {
+		p := h.place()
+		taken[buildingKey(p)], taken[unitKey(p)], present[h.BuildingID], present[h.UnitID] = true, true, p, p
+	}
+	for _, l := range s.site.lines {
+		listed[buildingKey(l.place)], listed[unitKey(l.place)] = true, true
+	}
+	for _, f := range labels {
+		if h := s.stock.byID[f.PlaceID]; h != nil {
+			key := rule.Key(f.Building, f.Unit, f.Room)
+			former.homes[key] = append(former.homes[key], h)
+			continue
+		}
+		keyOf := unitKey
+		if f.PlaceType == model.PlaceBuilding {
+			keyOf = buildingKey
+		}
+		key := keyOf(rule.Home{Building: f.Building, Unit: f.Unit})
+		if now, ok := present[f.PlaceID]; ok && !taken[key] && !listed[keyOf(now)] {
+			former.blocks[key], taken[key] = now, true
+		}
+	}
+	return former, nil
+}
+
+// relabel returns an address with the present labels of its building and stairwell.
+func (f formerPlaces) relabel(p rule.Home) rule.Home {
+	if len(f.blocks) == 0 {
+		return p
+	}
+	if now, ok := f.blocks[unitKey(p)]; ok {
+		p.Building, p.Unit = now.Building, now.Unit
+	} else if now, ok := f.blocks[buildingKey(p)]; ok {
+		p.Building = now.Building
+	}
+	return p
+}
+
+// findHolders returns the homes that have or had a line's address, the present one first.
+func (s *siteEntry) findHolders(l *line, former formerPlaces) (holders []*storedHome) {
+	for _, p := range slices.Compact([]rule.Home{l.place, former.relabel(l.place)}) {
+		key := rule.Key(p.Building, p.Unit, p.Room)
+		for _, h := range append([]*storedHome{s.stock.homes[key]}, former.homes[key]...) {
+			if h != nil && !slices.Contains(holders, h) {
+				holders = append(holders, h)
+			}
+		}
+	}
+	return holders
+}
+
+// matchLines sorts the estate's lines into those of stored homes and those of new ones. It leaves out, with a
+// warning, the line of a retired home and a second line for one home.
+func (s *siteEntry) matchLines() (known []match, fresh []*line, _ error) {
+	if len(s.stock.homes) == 0 {
+		return nil, s.site.lines, nil
+	}
+	former, err := s.readFormerPlaces()
+	if err != nil {
+		return nil, nil, err
+	}
+	var relabelled []match // they come after the lines that use a present label
+	added := map[string]bool{}
+	for _, l := range s.site.lines {
+		h, err := s.chooseHolder(l, s.findHolders(l, former))
+		switch {
+		case err != nil:
+			return nil, nil, err
+		case h == nil:
+			l = l.movedTo(former.relabel(l.place))
+			if added[l.homeKey()] {
+				s.skipRepeated(l, labelOf(l.place))
+				continue
+			}
+			fresh, added[l.homeKey()] = append(fresh, l), true
+		case h.Retired:
+			s.changes.Skipped++
+			s.warn(l, registry.ErrPropertyRetired.Code, h.label()+"已经注销，这一行不导入；注销有误的，请在房屋页面撤回")
+		case len(former.homes)+len(former.blocks) == 0 || h == s.stock.homes[l.homeKey()]:
+			known, h.said = append(known, match{l, h}), true
+		default:
+			relabelled = append(relabelled, match{l, h})
+		}
+	}
+	for _, m := range relabelled {
+		if !m.stored.said {
+			s.warn(m.line, "former_label", fmt.Sprintf("这套房屋已改为%s，按改后的房屋核对", m.stored.label()))
+			known, m.stored.said = append(known, m), true
+			continue
+		}
+		likeness, err := s.measureLikeness(m.line, m.stored)
+		if err != nil {
+			return nil, nil, err
+		}
+		if likeness > 0 || s.stock.homes[m.homeKey()] != nil || added[m.homeKey()] {
+			s.skipRepeated(m.line, m.stored.label())
+		} else { // another home has come to bear the label
+			fresh = append(fresh, m.line)
+		}
+	}
+	return known, fresh, nil
+}
+
+func (s *siteEntry) skipRepeated(l *line, label string) {
+	s.changes.Skipped++
+	s.warn(l, "former_label_repeated", "这是"+label+"原来的编号，表格里另有它的一行，这一行不导入")
+}
+
+// movedTo returns the line under another address. The line itself stays, because the import may run again.
+func (l *line) movedTo(p rule.Home) *line {
+	if p == l.place {
+		return l
+	}
+	moved := *l
+	moved.place, moved.printed = p, labelOf(p)
+	return &moved
+}
+
+// chooseHolder takes the home that has the label now, unless the line's owners show that it means an earlier holder:
+// a list from before two homes exchanged their numbers must not exchange their owners.
+func (s *siteEntry) chooseHolder(l *line, holders []*storedHome) (chosen *storedHome, _ error) {
+	if len(holders) == 1 {
+		return holders[0], nil
+	}
+	best := -1
+	for _, h := range holders {
+		likeness, err := s.measureLikeness(l, h)
+		if err != nil {
+			return nil, err
+		}
+		if likeness > best {
+			chosen, best = h, likeness
+		}
+	}
+	return chosen, nil
+}
+
+// measureLikeness is 0 if none of a line's owners ever owned a home, 2 if one did while it had the line's area, and
+// otherwise 1.
+func (s *siteEntry) measureLikeness(l *line, h *storedHome) (likeness int, _ error) {
+	homes, owners, err := s.lockHomes([]string{h.ID})
+	if err != nil {
+		return 0, err
+	}
+	now, err := s.OpenHome(homes[h.ID], owners[h.ID])
+	if err != nil {
+		return 0, err
+	}
+	past, err := s.readHistories([]string{h.ID})
+	if err != nil {
+		return 0, err
+	}
+	for _, c := range append(past[h.ID], pastChange{before: now}) {
+		if sharePerson(l.home.Owners, c.before.Owners) {
+			if likeness = 1; registry.EqualValues(l.home.Area, c.before.Area) {
+				return 2, nil
+			}
+		}
+	}
+	return likeness, nil
+}
+
+func labelOf(p rule.Home) string { return p.Building + p.Unit + p.Room }

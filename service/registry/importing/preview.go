@@ -1,0 +1,156 @@
+package importing
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gongdi/internal/workbook"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+)
+
+// HomeChange is what a list means for one home. A home can be both updated and kept, in different values.
+type HomeChange struct {
+	Kind         string       `json:"kind" enum:"created,updated,missing,kept" doc:"kept: a value set by hand stays, unless overruled"`
+	PropertyID   string       `json:"property_id,omitempty" doc:"of a home that was stored before"`
+	Label        string       `json:"label"`
+	Differences  []Difference `json:"differences,omitempty"`
+	Consequences []string     `json:"consequences,omitempty" doc:"of a change of owners, as sentences"`
+}
+
+// The kinds of HomeChange.
+const (
+	HomeCreated = "created"
+	HomeUpdated = "updated"
+	HomeMissing = "missing"
+	HomeKept    = "kept"
+)
+
+// Difference is a value that a list has otherwise than the registry. Personal data is masked.
+type Difference struct {
+	Name   string `json:"name" doc:"of the value, in Chinese"`
+	Stored string `json:"stored"`
+	Listed string `json:"listed"`
+	Codes  string `json:"codes,omitempty" enum:"area_source,use,tenure" doc:"the field whose codes the values are"`
+}
+
+// homesListed bounds the new, the changed and the missing homes that a report names; it counts them all.
+const homesListed = 2000
+
+// listHome adds a home to the report. Kept ones are all named, because each can be overruled.
+func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.HomeState) {
+	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
+		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
+			Differences: compareStates(stored, listed)})
+	}
+}
+
+func (e *entry) warn(l *line, code, message string) {
+	e.report.Warnings = append(e.report.Warnings, workbook.Finding{
+		Sheet: l.sheet, Row: l.number, Code: code, Message: message, Label: l.printed,
+	})
+}
+
+// reportKept warns of the values of a line that were not taken, if there are any.
+func (s *siteEntry) reportKept(l *line, r *registry.Revision) {
+	listed := mergeHome(r.Before, l.home)
+	var names []string
+	for _, d := range compareStates(r.After, listed) {
+		names = append(names, d.Name)
+	}
+	if len(names) == 0 {
+		return
+	}
+	s.changes.Kept++
+	s.listHome(HomeKept, r.Property.ID, r.Property.Label, r.After, listed)
+	s.warn(l, "manual_value_kept", strings.Join(names, "、")+"已经手工登记过，表格里是此前的内容，不予覆盖")
+}
+
+// compareStates lists the values in which two states of a home differ.
+func compareStates(stored, listed registry.HomeState) []Difference {
+	found := compareOwners(stored.Owners, listed.Owners)
+	for _, d := range []Difference{
+		{"面积", areaText(stored), areaText(listed), ""},
+		{"面积来源", string(stored.AreaSource), string(listed.AreaSource), "area_source"},
+		{"楼层", floorText(stored), floorText(listed), ""},
+		{"用途", string(stored.Use), string(listed.Use), "use"},
+		{"产权性质", string(stored.Tenure), string(listed.Tenure), "tenure"},
+	} {
+		if d.Stored != d.Listed {
+			found = append(found, d)
+		}
+	}
+	if stored.Certificate != listed.Certificate {
+		found = append(found, Difference{Name: "产权证号",
+			Stored: rule.MaskCertificate(stored.Certificate), Listed: rule.MaskCertificate(listed.Certificate)})
+	}
+	if stored.Note != listed.Note {
+		found = append(found, Difference{Name: "备注"}) // free text cannot be masked
+	}
+	return found
+}
+
+func compareOwners(stored, listed []registry.Person) (found []Difference) {
+	if len(stored) == 0 && len(listed) > 0 {
+		return []Difference{{Name: "产权人", Listed: namesOf(listed)}}
+	}
+	if !samePeople(listed, stored) {
+		found = append(found, Difference{Name: "产权人", Stored: namesOf(stored), Listed: namesOf(listed)})
+	}
+	for i, was := range matchPeople(listed, stored) {
+		if was == nil {
+			continue
+		}
+		is := listed[i]
+		add := func(differs bool, name, before, after string) {
+			if differs {
+				found = append(found, Difference{Name: was.MaskedName() + "的" + name, Stored: before, Listed: after})
+			}
+		}
+		add(was.Name != is.Name, "姓名", was.MaskedName(), is.MaskedName())
+		add(was.Document != is.Document, "证件号码", rule.MaskDocument(was.Document), rule.MaskDocument(is.Document))
+		add(was.Phone != is.Phone, "电话", rule.MaskPhone(was.Phone), rule.MaskPhone(is.Phone))
+		add(shareOf(*was) != shareOf(is), "份额", shareOf(*was), shareOf(is))
+	}
+	return found
+}
+
+func shareOf(p registry.Person) string {
+	if p.ShareDen == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d/%d", p.ShareNum, p.ShareDen)
+}
+
+func areaText(h registry.HomeState) string {
+	if h.Area == nil {
+		return ""
+	}
+	return h.Area.String() + " ㎡"
+}
+
+func floorText(h registry.HomeState) string {
+	if h.Floor == nil {
+		return h.FloorPrinted
+	}
+	return strconv.Itoa(*h.Floor)
+}
+
+// reportMissing counts and names the living homes that the list does not have.
+func (s *siteEntry) reportMissing() {
+	var missing []*storedHome
+	for _, h := range s.stock.homes {
+		if !h.said && !h.Retired {
+			missing = append(missing, h)
+		}
+	}
+	slices.SortFunc(missing, func(a, b *storedHome) int { return cmp.Compare(a.SortKey, b.SortKey) })
+	for _, h := range missing {
+		s.changes.Missing++
+		s.count.addStocked(h)
+		s.listHome(HomeMissing, h.ID, h.label(), registry.HomeState{}, registry.HomeState{})
+	}
+}

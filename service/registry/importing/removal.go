@@ -1,0 +1,118 @@
+package importing
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/service/changes"
+	"gongdi/service/registry"
+)
+
+// ofHomes are the registry's own tables, which go or change with a home.
+var ofHomes = []string{"owners", "bindings", "property_changes", "roster_import_homes"}
+
+// tableWords name, for the clerk, the work that most often keeps a place from being removed.
+var tableWords = map[string]string{
+	"notices": "通知公示", "meetings": "会议", "motions": "表决", "roll_properties": "表决", "surveys": "问卷",
+	"survey_homes": "问卷", "schemes": "改造方案", "projects": "项目", "complaints": "诉求", "lift_plans": "加装电梯方案",
+	"staff_buildings": "网格员分工", "endings": "变更登记",
+}
+
+// removal deletes homes and the places that are empty without them.
+type removal struct {
+	*Service
+	tx      *gorm.DB
+	refusal *fault.Error // while something refers to them
+}
+
+func (r removal) refuse(table string) error {
+	if words := tableWords[table]; words != "" {
+		return fault.New(fault.Conflict, r.refusal.Code, "已有"+words+"用到这些房屋或者所在的楼栋、小区，不能撤销；有误的请更正或者注销")
+	}
+	return r.refusal
+}
+
+const standingEndings = `SELECT id FROM endings WHERE (page_id IN @ids OR subject_id IN @ids)
+AND status IN ('proposed', 'effective') LIMIT 1`
+
+// deletePlaces deletes rows of a table of places, unless something refers to them by one of some columns.
+func (r removal) deletePlaces(table string, ids []string, columns ...string) error {
+	const atOnce = 20 * registry.BatchSize
+	for some := range slices.Chunk(ids, atOnce) {
+		named := map[string]any{"ids": some}
+		for _, column := range columns {
+			referring, err := r.DB.Referring(r.tx, column, "SELECT id FROM "+table+" WHERE id IN @ids", named,
+				"endings", "former_labels")
+			if err != nil {
+				return err
+			}
+			if referring != "" {
+				return r.refuse(referring)
+			}
+		}
+		var standing []string
+		if err := r.tx.Raw(standingEndings, named).Scan(&standing).Error; err != nil {
+			return fmt.Errorf("look for endings of %s: %w", table, err)
+		}
+		if len(standing) > 0 {
+			return r.refuse("endings")
+		}
+		for _, rows := range []string{"former_labels WHERE place_id", table + " WHERE id"} {
+			if err := r.tx.Exec("DELETE FROM "+rows+" IN ?", some).Error; err != nil {
+				return fmt.Errorf("remove %s: %w", table, err)
+			}
+		}
+	}
+	return nil
+}
+
+// deleteEmpty deletes those of some places that no row of the table inner lies in.
+func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
+	slices.Sort(ids)
+	for some := range slices.Chunk(slices.Compact(ids), registry.BatchSize) {
+		var empty []string
+		if err := r.tx.Raw("SELECT id FROM "+table+" WHERE id IN ? AND id NOT IN (SELECT "+column+" FROM "+inner+
+			" WHERE "+column+" IN ?)", some, some).Scan(&empty).Error; err != nil {
+			return fmt.Errorf("find empty %s: %w", table, err)
+		}
+		if err := r.deletePlaces(table, empty, column, "scope_id", "audience_id"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deleteHomes deletes the homes with a value in a column, their rows in some tables, and the stairwells and buildings
+// that are empty then. It returns their estates.
+func (r removal) deleteHomes(column, value string, with ...string) (estates []string, _ error) {
+	from := " FROM properties WHERE " + column + " = ?"
+	var rows []struct{ ID, UnitID, BuildingID, EstateID string }
+	if err := r.tx.Raw("SELECT id, unit_id, building_id, estate_id"+from, value).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the homes to remove: %w", err)
+	}
+	for _, table := range with {
+		if err := r.tx.Exec("DELETE FROM "+table+" WHERE property_id IN (SELECT id"+from+")", value).Error; err != nil {
+			return nil, fmt.Errorf("remove %s: %w", table, err)
+		}
+	}
+	var homes, units, buildings []string
+	for _, h := range rows {
+		homes, units, buildings = append(homes, h.ID), append(units, h.UnitID), append(buildings, h.BuildingID)
+		if !slices.Contains(estates, h.EstateID) {
+			estates = append(estates, h.EstateID)
+		}
+	}
+	if err := r.deletePlaces("properties", homes, "property_id"); err != nil {
+		return nil, err
+	}
+	if err := r.deleteEmpty("units", "unit_id", "properties", units); err != nil {
+		return nil, err
+	}
+	if err := r.deleteEmpty("buildings", "building_id", "units", buildings); err != nil {
+		return nil, err
+	}
+	return estates, changes.Record(r.tx, changes.Estate, estates...)
+}
