@@ -9,6 +9,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
 )
 
 // ContestTerms say how a motion is decided.
@@ -19,6 +20,9 @@ type ContestTerms struct {
 	Order      vote.Order    `json:"order,omitempty" enum:"@election_order"`
 	Tie        vote.TieBreak `json:"tie,omitempty" enum:"@election_tie"`
 	FollowsID  string        `json:"follows_id,omitempty" doc:"the motion whose run-off this is"`
+
+	Replaces string `json:"replaces,omitempty" doc:"the decision that ends if this motion passes"`
+	DecisionEnd
 }
 
 // Contest is a motion's terms and options as everybody may read them.
@@ -40,7 +44,7 @@ type MotionOption struct {
 func TermsOf(m *model.Motion) ContestTerms {
 	c := m.Contest
 	return ContestTerms{Method: cmp.Or(m.Method, vote.YesNo), Seats: c.Seats, Alternates: c.Alternates, Order: c.Order,
-		Tie: c.Tie, FollowsID: c.FollowsID}
+		Tie: c.Tie, FollowsID: c.FollowsID, Replaces: c.ReplacesID, DecisionEnd: endOf(m)}
 }
 
 func contestOf(m *model.Motion) Contest {
@@ -91,6 +95,7 @@ func AgendaOf(m *model.Motion) Agenda {
 	a := Agenda{Contest: contestOf(m), AssemblyID: m.AssemblyID, AssemblyTitle: m.AssemblyTitle}
 	if m.IsAssembly() {
 		for _, q := range m.Motions() {
+			q.Summary = motion.WithReplaces(q.Summary, q.Contest)
 			a.Motions = append(a.Motions, AssemblyQuestion{QuestionText: TextOf(q), Contest: contestOf(q)})
 		}
 	}

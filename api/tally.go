@@ -48,6 +48,8 @@ type Tally struct {
 	OpenSeats *int           `json:"open_seats" nullable:"true" doc:"of an election"`
 	NextStep  count.NextStep `json:"next_step,omitempty" enum:"@next_step" doc:"what a sealed motion with open seats offers"`
 	Lot       *DrawnLot      `json:"lot,omitempty" doc:"standings, open seats and outcome include it"`
+
+	DecisionEnd
 }
 
 // Cancelled is when and why a motion was cancelled.
@@ -195,7 +197,7 @@ func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
 		MotionID: motionID, Status: t.Status, AsOf: Time(t.AsOf), Rule: RuleOf(t.Rule),
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
-		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered,
+		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),
 	}
 	short := t.Result.Shortfall
 	if !t.Open {

@@ -9,10 +9,11 @@ import (
 )
 
 type verifyCommand struct {
-	Bundle  string `arg:"" help:"The evidence, a .zip." type:"existingfile"`
-	Key     string `help:"The office's public key (PEM), from somewhere else than the bundle." type:"existingfile" placeholder:"FILE"`
-	Receipt string `help:"A receipt to look up in the bundle, as JSON." type:"existingfile" placeholder:"FILE"`
-	JSON    bool   `help:"Print one JSON object with stable codes instead of sentences."`
+	Bundle    string `arg:"" help:"The evidence, a .zip." type:"existingfile"`
+	Key       string `help:"The office's public key (PEM), from somewhere else than the bundle." type:"existingfile" placeholder:"FILE"`
+	Receipt   string `help:"A receipt to look up in the bundle, as JSON." type:"existingfile" placeholder:"FILE"`
+	Annulment string `help:"A record of annulment to check against the result, as JSON." type:"existingfile" placeholder:"FILE"`
+	JSON      bool   `help:"Print one JSON object with stable codes instead of sentences."`
 }
 
 // Help shows an example.
@@ -32,7 +33,7 @@ func (c verifyCommand) Run(s *environment) error {
 	case err != nil:
 		return explainRefusal(err)
 	default:
-		err = errors.Join(printReport(s, v.report), printReceipt(s, v))
+		err = errors.Join(printAnnulment(s, v), printReport(s, v.report), printReceipt(s, v))
 	}
 	if err == nil && !v.sound() {
 		return errSaid
@@ -42,13 +43,14 @@ func (c verifyCommand) Run(s *environment) error {
 
 // verification is what checking a bundle, and perhaps a receipt, came to.
 type verification struct {
-	report  evidence.Report
-	receipt *evidence.ReceiptReport
-	number  string // of the receipt
+	report    evidence.Report
+	receipt   *evidence.ReceiptReport
+	number    string // of the receipt
+	annulment *evidence.AnnulmentReport
 }
 
 func (v *verification) sound() bool {
-	return v != nil && v.report.Sound() &&
+	return v != nil && v.report.Sound() && (v.annulment == nil || v.annulment.Signed) &&
 		(v.receipt == nil || v.receipt.Presence == evidence.Present && v.receipt.Signed == nil)
 }
 
@@ -71,6 +73,15 @@ func (c verifyCommand) verifyFiles() (*verification, error) {
 		return nil, err
 	}
 	v := &verification{report: bundle.Verify(trusted)}
+	if c.Annulment != "" {
+		text, err := os.ReadFile(c.Annulment)
+		if err != nil {
+			return nil, fmt.Errorf("read the annulment: %w", err)
+		}
+		if v.annulment, err = bundle.CheckAnnulment(text, trusted); err != nil {
+			return nil, err
+		}
+	}
 	if c.Receipt == "" {
 		return v, nil
 	}
@@ -95,6 +106,25 @@ func (c verifyCommand) readTrustedKey() (*evidence.PublicKey, error) {
 		return nil, fmt.Errorf("read the key: %w", err)
 	}
 	return evidence.ParsePublicKey(string(text))
+}
+
+func printAnnulment(s *environment, v *verification) error {
+	out := &printer{to: s.out}
+	switch a := v.annulment; {
+	case a == nil:
+	case !a.Signed:
+		out.printLine("撤销记录：无法读取、签名不符，或者不属于这次表决")
+	default:
+		title := v.report.Sealed.Motion.Title
+		for _, q := range v.report.Sealed.Motion.Questions {
+			if q.ID == a.Record.MotionID {
+				title = q.Title
+			}
+		}
+		out.printLine("撤销记录：签名有效。“%s”由%s", title, a.Record.Describe())
+		out.printLine("这项登记此后是否撤回，请查看表决的公开页面。以下核对原计票结果。")
+	}
+	return out.err
 }
 
 func printReceipt(s *environment, v *verification) error {

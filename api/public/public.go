@@ -117,8 +117,9 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body := motionBody{
-		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
-		At: *at, Kind: m.Kind, Subject: m.Subject,
+		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
+		Summary: motion.WithReplaces(m.Summary, m.Contest),
+		At:      *at, Kind: m.Kind, Subject: m.Subject,
 		Scope: scopeBody{Type: m.ScopeType, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
 		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,

@@ -24,6 +24,7 @@ type managerBody struct {
 	Services    []string             `json:"services"`
 	BeginsOn    quantity.Date        `json:"begins_on" format:"date"`
 	EndsOn      quantity.Date        `json:"ends_on,omitempty" format:"date"`
+	VoteEnded   model.Ended          `json:"vote_ended,omitempty" enum:"@decision_ended"`
 	DismissedOn quantity.Date        `json:"dismissed_on,omitempty" format:"date"`
 }
 
@@ -59,7 +60,8 @@ func (h *handlers) showManagement(ctx context.Context, in *struct {
 	var b managementBody
 	if m := k.Management; m != nil {
 		b.Manager = api.Some(managerBody{Mode: m.Mode, Company: m.Company, Source: m.Source, FeeMonthly: m.FeeMonthly,
-			FeeArea: m.FeeArea, Services: m.Services, BeginsOn: m.BeginsOn, EndsOn: m.EndsOn, DismissedOn: k.DismissedOn})
+			FeeArea: m.FeeArea, Services: m.Services, BeginsOn: m.BeginsOn, EndsOn: m.EndsOn, DismissedOn: k.DismissedOn,
+			VoteEnded: k.VoteEnded})
 	}
 	if k.IsPending() {
 		b.Elected = k.Chosen.Company

@@ -41,6 +41,7 @@ type motionBody struct {
 	WhyNot      string              `json:"why_not,omitempty" doc:"why an owner has no say in it; of a motion by itself, not in lists"`
 	Roll        rollBody            `json:"roll"`
 	MyBallots   []ballotBody        `json:"my_ballots"`
+	Superseded  *api.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 	Outcome     vote.Outcome        `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed; in lists only with outcomes=true"`
 
 	Scheme *schemes.VotedVersion `json:"scheme,omitempty" doc:"that is decided; of a motion by itself, not in lists"`
@@ -220,6 +221,11 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	if err := h.addOutcome(ctx, &body); err != nil {
 		return nil, err
 	}
+	later, err := h.Voting.FindSuperseding(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	body.Superseded = api.SealedMotionOf(later)
 	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m.ID); err != nil {
 		return nil, err
 	}
@@ -297,8 +303,9 @@ func (h *handlers) requestEvidence(ctx context.Context, in *struct {
 
 func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ballot.OwnVoter) motionBody {
 	body := motionBody{
-		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
-		Kind: m.Kind, Subject: m.Subject,
+		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
+		Summary: motion.WithReplaces(m.Summary, m.Contest),
+		Kind:    m.Kind, Subject: m.Subject,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), Rule: api.RuleOf(m.Rule()),
 		PublishedAt: m.PublishedAt, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,

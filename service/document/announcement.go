@@ -64,6 +64,10 @@ func newSheetOf(r *Result, vote, survey string) (*announcement, error) {
 		return nil, err
 	}
 	s.drawTitle(about, what)
+	if r.Ended != "" {
+		s.drawVerdict(r.Ended)
+		s.drawParagraph(r.EndedText + "该决定不再作为办理依据，其原有内容列出备查。")
+	}
 	return &announcement{s, r}, nil
 }
 

@@ -31,6 +31,7 @@ type PaperMotion struct {
 	Title, Text string
 	Summary     string // above the text
 	Question    string // before the boxes, as on the phone
+	Replaces    string // the sentence on the decision that it would end
 	Items       []string
 	Closes      time.Time
 	Form        *PaperForm // nil for none
@@ -251,6 +252,9 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			s.drawParagraph(text)
 		}
 		ticking := bodyLead * 5
+		if m.Replaces != "" {
+			ticking += s.sizedHeight(bodySize, m.Replaces)
+		}
 		if i == len(p.Motions)-1 && m.Form == nil { // the last choice and the name to it share a page
 			ticking += s.sizedHeight(bodySize, "☐ "+strings.Join(m.Items, "　　☐ ")) + signing
 		}
@@ -261,6 +265,9 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 		s.skipHeight(6)
 		if m.Question != "" {
 			s.drawPlain(m.Question)
+		}
+		if m.Replaces != "" {
+			s.drawPlain(m.Replaces)
 		}
 		s.writeInSize(largeSize, "☐ 同意　　☐ 反对　　☐ 弃权　（只选一项，打√）")
 		if len(m.Items) > 0 {

@@ -19,6 +19,7 @@ type LiftPaper struct {
 	Version                            int
 	Digest                             string
 	WrittenAt                          time.Time
+	VoteEnded                          string
 	Withdrawn                          bool
 	Items                              []LiftItem
 	Cost, Compensation, Subsidy, Other quantity.Fen
@@ -122,6 +123,8 @@ func (p LiftPaper) newPage(name string) (*sheet, error) {
 	s.drawTitle(p.Unit, name)
 	if p.Withdrawn {
 		s.drawVerdict("本方案已经撤回，本协议不得签署")
+	} else if p.VoteEnded != "" {
+		s.drawVerdict(p.VoteEnded + "，不得签署")
 	}
 	return s, nil
 }

@@ -107,6 +107,8 @@ type Result struct {
 	Citation string // the rule's source, in Chinese
 	Period   Period
 
+	Ended, EndedText string // why the decision no longer stands: in a word, and in sentences
+
 	Draft bool // a notice that is only a preview
 
 	Selection *Selection // nil for yes or no

@@ -17,6 +17,7 @@ type Scheme struct {
 	Version                   int
 	WrittenAt                 time.Time
 	PublishedAt               *time.Time
+	VoteEnded                 string
 	Withdrawn, Approved       bool
 	Coverage, Focus, Measures string
 	StartsOn, EndsOn          quantity.Date
@@ -101,6 +102,8 @@ func (p Scheme) statusText() string {
 	switch {
 	case p.Withdrawn:
 		return "本方案已经撤回"
+	case p.VoteEnded != "":
+		return p.VoteEnded
 	case p.Approved:
 		return "业主表决已通过本版方案"
 	case p.PublishedAt == nil:

@@ -122,8 +122,16 @@ func (c *Selection) seatsText() string {
 	return text
 }
 
-// outcomeText is the verdict of a motion, with its winner or its seats.
+// outcomeText is the verdict of a motion, after what has ended it.
 func (r *Result) outcomeText() string {
+	if r.Ended != "" {
+		return r.Ended + "（原为" + r.signedOutcomeText() + "）"
+	}
+	return r.signedOutcomeText()
+}
+
+// signedOutcomeText is the verdict as it was counted, with its winner or its seats.
+func (r *Result) signedOutcomeText() string {
 	c := r.Selection
 	if c == nil || r.Outcome == Undetermined {
 		return r.Outcome.outcomeText()

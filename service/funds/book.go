@@ -63,6 +63,9 @@ func (s *Service) insertLedgerLines(tx *gorm.DB, v *model.Voucher) error {
 // nothing is given out that is not there, and the maintenance fund's account
 // of a home is drawn, or filled again, by what is booked.
 func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookingSide) error {
+	if err := s.checkFundDecision(tx, v); err != nil {
+		return err
+	}
 	drawn := quantity.Fen(0) // what comes in
 	for _, one := range what {
 		if one.account == model.Assets {

@@ -48,7 +48,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 		return "", nil, err
 	}
 	state := &planState{read}
-	if state.Plan.Plan.Stage == model.LiftWithdrawn || state.Verdict == voting.VerdictNotPassed {
+	if state.Plan.Plan.Stage == model.LiftWithdrawn || state.Verdict == voting.VerdictNotPassed || state.Verdict.HasEnded() {
 		return "", nil, nil
 	}
 	signed := []string{}

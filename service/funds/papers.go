@@ -42,7 +42,7 @@ var StatusWords = map[Status]string{
 var (
 	// LapseWords are why a pledge lapses in the office's words.
 	LapseWords = map[Lapse]string{
-		LapseMotion: "表决未通过", LapseChanged: "方案已变更", LapseWithdrawn: "方案已撤回", LapseShare: "分摊额超过所附上限",
+		LapseMotion: "表决未通过或已失效", LapseChanged: "方案已变更", LapseWithdrawn: "方案已撤回", LapseShare: "分摊额超过所附上限",
 		LapseHomes: "出资户数少于所附条件",
 	}
 	// ContributorWords are the kinds of contributor in the office's words.
@@ -227,9 +227,16 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 	if list.From, err = s.newProvenance(db, caller); err != nil {
 		return list, err
 	}
+	endedVotes, err := describeEndedVotes(db, rows)
+	if err != nil {
+		return list, err
+	}
 	for i := range rows {
 		r := &rows[i]
 		e := entryOf(r)
+		if ended := endedVotes[r.MotionID]; ended != "" {
+			e.Ground = ended
+		}
 		e.Purpose, e.EnteredBy, e.CheckedBy = labels[r.PurposeID], names[r.EnteredBy], names[r.CheckedBy]
 		list.Entries = append(list.Entries, e)
 	}

@@ -128,6 +128,8 @@ func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string
 		add := s.addToBalance
 		if r.Reverses != "" {
 			add = s.takeBack
+		} else if _, err := s.raiseMotion(tx, r.PropertyID, r.MotionID); err != nil {
+			return nil, err
 		}
 		if err := add(tx, caller, r); err != nil {
 			return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/identity"
 	"gongdi/service/voting"
@@ -68,8 +69,14 @@ func refuseDecided(verdict voting.Verdict) error {
 	return nil
 }
 
+// ErrMotionEnded refuses what would rest on an annulled or replaced vote.
+var ErrMotionEnded = fault.New(fault.Conflict, "motion_not_passed", "对这一版方案的表决已撤销或被取代，不能再签署或者认缴")
+
 // refuseFailed keeps homes from signing what the owners have voted down.
 func refuseFailed(verdict voting.Verdict) error {
+	if verdict.HasEnded() {
+		return ErrMotionEnded
+	}
 	if verdict == voting.VerdictNotPassed {
 		return ErrMotionFailed
 	}

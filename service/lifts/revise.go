@@ -175,7 +175,8 @@ func (s *Service) countTouched(tx *gorm.DB, p *Plan) (t Impact, err error) {
 		if err != nil {
 			return t, err
 		}
-		if t.Verdict = voting.VerdictOf(stage, outcome); stage != model.StageDraft && t.Verdict != voting.VerdictNotPassed {
+		t.Verdict = voting.VerdictOf(stage, outcome)
+		if stage != model.StageDraft && refuseFailed(t.Verdict) == nil {
 			t.MotionID = p.As.MotionID
 		}
 	}

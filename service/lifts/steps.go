@@ -114,7 +114,7 @@ func (w *gateFacts) unmetGates(rule model.StepRule, papers []model.File) []Unmet
 
 var notPassedTexts = map[voting.Verdict]string{ //nolint:gosec // words of the office, no secrets
 	voting.VerdictNone: "尚未对现行版本发起业主表决", voting.VerdictPending: "业主表决尚无结果", voting.VerdictNotPassed: "业主表决没有通过现行版本",
-	voting.VerdictUndetermined: "业主表决结果待定",
+	voting.VerdictUndetermined: "业主表决结果待定", voting.VerdictAnnulled: "业主表决已撤销", voting.VerdictReplaced: "业主表决已被取代",
 }
 
 // whyUnmet says why a gate is not met; empty when it is.

@@ -28,6 +28,11 @@ type Chosen struct {
 
 // applyVotes finds what the owners have chosen, and whether they have dismissed the company on record.
 func (k *Management) applyVotes(votes []voting.Decided) {
+	for _, d := range votes {
+		if k.Management != nil && k.Management.MotionID == d.Motion.ID {
+			k.VoteEnded = d.Motion.Ended()
+		}
+	}
 	votes = slices.DeleteFunc(votes, func(d voting.Decided) bool { return d.OutcomeFor(nil) != vote.Passed })
 	slices.SortStableFunc(votes, func(a, b voting.Decided) int {
 		if a.Motion.VoteID() != b.Motion.VoteID() {
@@ -129,6 +134,8 @@ func (k *Management) Task() string {
 		return "业主表决选定的管理方式尚未登记"
 	case k.DismissedOn != "":
 		return "物业公司已于" + k.DismissedOn.Words() + "经业主表决解聘，须重新确定管理方式"
+	case k.VoteEnded != "":
+		return "登记所依据的业主表决" + k.VoteEnded.Words() + "，须重新确定管理方式"
 	}
 	return ""
 }

@@ -36,6 +36,7 @@ type Management struct {
 	Management  *model.EstateManagement
 	DismissedOn quantity.Date // the seal of the vote that dismissed the company on record
 	DismissalID string
+	VoteEnded   model.Ended // of the vote that the record cites
 	Chosen      *Chosen
 	Files       []string
 	Bodies      []Body

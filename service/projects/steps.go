@@ -133,6 +133,10 @@ func newOutcome(v voting.VoteState) project.Outcome {
 		return project.NoVote
 	case v.Outcome == vote.Passed:
 		return project.Passed
+	case v.Outcome == voting.OutcomeAnnulled:
+		return project.Annulled
+	case v.Outcome == voting.OutcomeReplaced:
+		return project.Replaced
 	case v.Stage == model.StageSealed:
 		return project.NotPassed
 	}

@@ -107,7 +107,7 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 			Funnel: Funnel{
 				MotionID: m.ID, Title: m.Title, EstateID: m.EstateID, Estate: motions[i].Estate, ScopeLabel: m.ScopeLabel,
 				Kind: m.Kind, ClosesAt: m.ClosesAt, Roll: vote.Count{Heads: m.RollHeads, Area: m.RollArea},
-				Reached: c.reached, Part: c.part,
+				Reached: c.reached, Part: c.part, Ended: m.Ended(),
 			},
 			Stage: m.Stage, OpensAt: m.OpensAt, CountUntil: m.CountUntil, Turnout: sortDays(c.days), Hold: m.HoldReason,
 			Question: questionKey(m),
@@ -122,6 +122,9 @@ func (s *Service) computeMotions(ctx context.Context, ids []string, byID map[str
 
 // questionKey is equal for motions of which the later takes the earlier's place.
 func questionKey(m *model.Motion) string {
+	if m.OtherMatter {
+		return m.ID
+	}
 	return fmt.Sprintf("%s/%s/%s", m.ScopeID, m.Kind, m.Subject)
 }
 

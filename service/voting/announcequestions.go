@@ -12,6 +12,7 @@ import (
 	"gongdi/service/evidence"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/doors"
+	"gongdi/service/voting/motion"
 )
 
 // addWording sets what one motion or question asks, and by which rule.
@@ -20,9 +21,13 @@ func addWording(r *document.Result, m *model.Motion) {
 	r.Kind, r.Title, r.Text, r.Citation = document.Kind(m.Kind), m.Title, m.Text, rule.Citation
 	r.Quorum, r.Approval = newRequirement(rule.Quorum, 0, 0), newRequirement(rule.Approval, 0, 0)
 	r.AgreeOfRoll, r.Selection, r.Subject = rule.Base == vote.Roll, doors.SelectionOf(m), ""
+	r.Ended, r.EndedText = m.Ended().Words(), m.EndedText()
+	if m.Stage == model.StageDraft {
+		r.Text = motion.WithReplaces(r.Text, m.Contest)
+	}
 	if !m.IsAssembly() && m.Question != m.Title && !strings.Contains(m.Text, m.Question) &&
 		(m.AssemblyID != "" || m.HasOptions()) {
-		r.Text = m.Question + "\n" + m.Text
+		r.Text = m.Question + "\n" + r.Text
 	}
 	// Which item a special motion is of, "other" does not say.
 	if m.OwnersVote() && (m.Kind == model.Ordinary || m.Subject != "other") {

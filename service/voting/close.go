@@ -45,6 +45,9 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 		if err := s.sealMotion(tx, m, proof); err != nil {
 			return err
 		}
+		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
+			return err
+		}
 		return s.UpdateQuestionnaire(tx, m)
 	})
 	return m, s.holdIfBroken(ctx, id, err)
@@ -127,6 +130,9 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 			return err
 		}
 		if err := s.sealMotion(tx, m, proof); err != nil {
+			return err
+		}
+		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
 			return err
 		}
 		return s.warnStreetOfProxies(tx, m)

@@ -97,7 +97,7 @@ func (d Decision) Adopted() *count.Option {
 // OutcomeFor returns the outcome for what hangs on a motion. A motion with options has passed only for the
 // option that won: for a ref, the winner must name it; for nil, any adopted option will do.
 func (d Decision) OutcomeFor(ref *model.OptionRef) vote.Outcome {
-	if len(d.Options) == 0 || d.Outcome == "" || d.Outcome == vote.Undetermined {
+	if len(d.Options) == 0 || d.Outcome == "" || d.Outcome == vote.Undetermined || d.HasEnded() {
 		return d.Outcome
 	}
 	won := d.Adopted()

@@ -13,12 +13,19 @@ import (
 	"gongdi/service/voting/count"
 )
 
+// The outcomes of a Decision that no longer stands. No signed result has them.
+const (
+	OutcomeAnnulled = vote.Outcome(model.Annulled)
+	OutcomeReplaced = vote.Outcome(model.Replaced)
+)
+
 // Decision is what a motion, or one question of an assembly, decided: as it was signed, after
 // withdrawals and lots. Its Outcome is empty before the seal.
 type Decision struct {
 	Outcome          vote.Outcome
 	Method           vote.Method
 	Totals           vote.Totals
+	QuorumMet        bool
 	Seats, OpenSeats int
 	FollowsID        string
 	SealedAt         time.Time
@@ -26,7 +33,8 @@ type Decision struct {
 }
 
 // DecisionOf returns what a motion decided. A result that was changed, or that is of another kind, subject,
-// place or options than the stored motion says, is undetermined.
+// place or options than the stored motion says, is undetermined. One that has ended keeps its count, but elects
+// and adopts nothing.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {
 	d := Decision{Method: m.Method, Seats: m.Contest.Seats, FollowsID: m.Contest.FollowsID}
 	if m.Stage != model.StageSealed {
@@ -44,14 +52,28 @@ func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, erro
 	if !sameMatter || r.Motion.ScopeLabel != m.ScopeLabel || !r.Motion.Asked(m) {
 		return d, nil
 	}
+	if a := m.Annulment(); a != nil && !key.Public().HasSignedAnnulment(*a, r.seal.Text) {
+		return d, nil
+	}
 	t := r.signedTally().Find(m.ID)
 	d.Outcome, d.Totals, d.OpenSeats, d.Options = t.Result.Outcome, t.Totals, t.OpenSeats, t.Options
-	d.SealedAt = r.Motion.SealedAt
+	d.SealedAt, d.QuorumMet = r.Motion.SealedAt, t.Result.QuorumMet
 	for i := range d.Options {
 		d.Options[i].Option = m.Contest.Options[i] // with the candidate's home, which was signed by its digest
 	}
+	if ended := m.Ended(); ended == model.Annulled || ended == model.Replaced {
+		d.Outcome = vote.Outcome(ended)
+		for i := range d.Options {
+			d.Options[i].Standing, d.Options[i].ByLot = "", false
+		}
+	}
 	slices.SortStableFunc(d.Options, func(a, b count.Option) int { return a.Rank - b.Rank })
 	return d, nil
+}
+
+// HasEnded reports whether the decision was annulled or replaced.
+func (d Decision) HasEnded() bool {
+	return d.Outcome == OutcomeAnnulled || d.Outcome == OutcomeReplaced
 }
 
 // Elected returns the elected by rank; nobody where the outcome is undetermined.

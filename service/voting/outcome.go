@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -38,17 +39,25 @@ func stateOf(tx *gorm.DB, key *evidence.Key, m *model.Motion, ref *model.OptionR
 }
 
 // LatestVote finds the latest vote of a whole estate, of any of the kinds and on
-// the subject if one is named, that passed; where none has, the latest one.
+// the subject if one is named, that passed; where none has, the latest one. A willingness
+// vote gives way to the one that counts for its subject.
 func LatestVote(tx *gorm.DB, key *evidence.Key, estateID string, subject model.Subject,
 	kinds ...model.MotionKind) (VoteState, error) {
 	motions, err := readQuestions(tx, func(m *model.Motion) bool {
-		return slices.Contains(kinds, m.Kind) && (subject == "" || m.Subject == subject)
+		return slices.Contains(kinds, m.Kind) && (subject == "" || m.Subject == subject) && !m.OtherMatter
 	}, votesOfEstate, estateID, kinds, subject, subject)
 	if err != nil {
 		return VoteState{}, err
 	}
 	var latest VoteState
 	for i, m := range motions {
+		if m.Stage == model.StageSealed {
+			counting, err := countingWish(tx, key, m)
+			if err != nil {
+				return VoteState{}, err
+			}
+			m = cmp.Or(counting, m)
+		}
 		stood, err := stateOf(tx, key, m, nil)
 		if err != nil {
 			return VoteState{}, err
@@ -73,7 +82,20 @@ const (
 	VerdictPassed       Verdict = "passed"
 	VerdictNotPassed    Verdict = "not_passed" // failed, or cancelled
 	VerdictUndetermined Verdict = "undetermined"
+	VerdictAnnulled     Verdict = "annulled"
+	VerdictReplaced     Verdict = "replaced"
 )
+
+// HasEnded reports whether the decision was annulled or replaced.
+func (v Verdict) HasEnded() bool { return v == VerdictAnnulled || v == VerdictReplaced }
+
+// EndedText says so on a paper; it is empty for any other verdict.
+func (v Verdict) EndedText() string {
+	if !v.HasEnded() {
+		return ""
+	}
+	return "对本版方案的业主表决" + model.Ended(v).Words()
+}
 
 // VerdictOf is the verdict of a motion that is at a stage and, when sealed, has
 // an outcome.
@@ -85,6 +107,8 @@ func VerdictOf(stage model.Stage, outcome vote.Outcome) Verdict {
 		return VerdictPending
 	case outcome == vote.Passed:
 		return VerdictPassed
+	case outcome == OutcomeAnnulled, outcome == OutcomeReplaced:
+		return Verdict(outcome)
 	case outcome == vote.Undetermined:
 		return VerdictUndetermined
 	}

@@ -77,6 +77,7 @@ func (s *Service) publishRoll(ctx context.Context, tx *gorm.DB, caller model.Cal
 	if m.OpensAt.Before(now) {
 		m.OpensAt = now
 	}
+	freezeReplaces(m)
 	m.Stage, m.PublishedAt, m.UpdatedAt = model.StagePublished, &now, now
 	m.RollDigest, m.RollHeads, m.RollArea, m.RollIncomplete = r.Digest, int64(len(r.Voters)), r.Area, len(r.Incomplete)
 	if err := errors.Join(citePolicy(tx, m), r.Insert(tx)); err != nil {
@@ -115,6 +116,9 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	}
 	f.Missing = append(f.Missing, missing...)
 	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofPapers, ofContests)
+	if err := s.checkEarlierVotes(tx, m, &f); err != nil {
+		return f, err
+	}
 	if m.CheckUntil != nil && m.CheckUntil.After(now) {
 		f.Warnings = append(f.Warnings, motion.NewRemark("roll_check_running",
 			"名册核对到%s才结束；现在发布，名册随即固定，之后的意见只能按名册更正办理", messages.FormatInstant(*m.CheckUntil)))

@@ -44,7 +44,7 @@ func (s *Service) newQuestion(db *gorm.DB, assembly *model.Motion, d Draft) (mod
 		return model.Question{}, err
 	}
 	m := &model.Motion{EstateID: assembly.EstateID, ScopeLabel: assembly.ScopeLabel, Kind: d.Kind, Title: d.Title,
-		Subject: cmp.Or(d.Subject, "other")}
+		ScopeID: assembly.ScopeID, Subject: cmp.Or(d.Subject, "other")}
 	err := s.fillContest(db, m, d)
 	return model.Question{ID: d.ID, Kind: m.Kind, Subject: m.Subject, Title: d.Title, Text: d.Text, Summary: d.Summary,
 		Question: cmp.Or(d.Question, questionOf(m)), Method: m.Method, Contest: m.Contest}, err
@@ -53,7 +53,10 @@ func (s *Service) newQuestion(db *gorm.DB, assembly *model.Motion, d Draft) (mod
 // fillContest sets a draft's method, options and seats on a motion that has its place.
 func (s *Service) fillContest(db *gorm.DB, m *model.Motion, d Draft) error {
 	m.Method, m.Contest = cmp.Or(d.Method, vote.YesNo), d.Contest
-	return s.Assembly.FillContest(db, m, len(d.Items) > 0, d.Unfinished)
+	if err := s.Assembly.FillContest(db, m, len(d.Items) > 0, d.Unfinished); err != nil {
+		return err
+	}
+	return s.fillReplaces(db, m, d.Replaces)
 }
 
 // optionQuestions ask a subject with options in one plain sentence.

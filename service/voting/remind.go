@@ -183,6 +183,9 @@ func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
 		return n, err
 	}
 	words := outcomeWords[t.Result.Outcome]
+	if m.Ended() == model.Annulled {
+		words = m.Ended().Words()
+	}
 	n.Fields["result"] = words
 	n.PushText = "投票有结果了，" + words
 	if t.Result.Outcome == vote.Undetermined {

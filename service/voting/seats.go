@@ -114,7 +114,7 @@ func (s *Service) signLot(tx *gorm.DB, of *model.Motion, drawn count.Lot) (strin
 		return "", err
 	}
 	t, now := r.signedTally().Find(of.ID), s.Now()
-	if t == nil || t.Next != count.DrawLot {
+	if t == nil || t.Next != count.DrawLot || of.Annulment() != nil {
 		return "", ErrNoLot
 	}
 	if drawn.DrawnOn < quantity.DateOf(r.Motion.SealedAt) || drawn.DrawnOn > quantity.DateOf(now) {
@@ -209,11 +209,14 @@ func (s *Service) planRunOff(db *gorm.DB, of *model.Motion) (Draft, error) {
 		return Draft{}, ErrResultBroken
 	}
 	t := r.signedTally().Find(of.ID)
-	if t.Next != count.HoldRunOff {
+	if t.Next != count.HoldRunOff || of.Annulment() != nil {
 		return Draft{}, ErrNoRunOff
 	}
 	codes, terms := t.Seating().RunOff(of.Method, of.Contest.Terms())
-	d := DraftOf(of)
+	d, err := s.redraft(db, of, false)
+	if err != nil {
+		return Draft{}, err
+	}
 	d.Contest.Options = slices.DeleteFunc(d.Contest.Options,
 		func(o model.Option) bool { return !slices.Contains(codes, o.Code) })
 	d.Contest.Seats, d.Contest.Alternates, d.Contest.FollowsID = terms.Seats, terms.Alternates, of.ID

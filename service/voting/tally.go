@@ -34,6 +34,9 @@ func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	if m, err = s.SealIfOver(ctx, m); err != nil {
 		return nil, err
 	}
+	if err := s.checkAnnulments(s.DB.Read(ctx), m); err != nil {
+		return nil, err
+	}
 	var t *count.Tally
 	if m.Stage == model.StageSealed {
 		t, err = s.SealedTally(ctx, m)
@@ -43,6 +46,7 @@ func (s *Service) Tally(ctx context.Context, id string) (*count.Tally, error) {
 	if err != nil {
 		return nil, err
 	}
+	t = markEnded(t, m)
 	s.Tallies.Put(id, t, ticket, m.OpensAt, m.ClosesAt, m.CountUntil) // the status changes then
 	return t, nil
 }

@@ -56,7 +56,7 @@ type consentsBody struct {
 
 type consentBody struct {
 	MotionID      string       `json:"motion_id"`
-	Outcome       vote.Outcome `json:"outcome" enum:"pending,passed,not_passed,undetermined"`
+	Outcome       vote.Outcome `json:"outcome" enum:"pending,passed,not_passed,undetermined,annulled,replaced"`
 	Heads         int64        `json:"heads,omitempty" doc:"on the roll; these are of a sealed vote"`
 	Participating int64        `json:"participating_heads,omitempty"`
 	Agree         int64        `json:"agree_heads,omitempty"`

@@ -86,6 +86,7 @@ type funnelBody struct {
 	Reached  api.Count            `json:"reached"`
 	Part     api.Count            `json:"participating"`
 	Agree    api.Maybe[api.Count] `json:"agree" doc:"null before the seal"`
+	Ended    model.Ended          `json:"ended,omitempty" enum:"@decision_ended"`
 	Outcome  *string              `json:"outcome" nullable:"true" enum:"@outcome" doc:"null before the seal"`
 	Quorum   api.Count            `json:"missing_for_quorum"`
 	ToPass   api.Maybe[api.Count] `json:"missing_to_pass" doc:"null before the seal"`
@@ -199,7 +200,7 @@ func funnelOf(f *reporting.Funnel) funnelBody {
 		MotionID: f.MotionID, Title: f.Title, Scope: f.ScopeLabel, Kind: f.Kind, EstateID: f.EstateID,
 		Estate: f.Estate, Status: f.Status, ClosesAt: f.ClosesAt,
 		Roll: api.CountOf(f.Roll), Reached: api.CountOf(f.Reached), Part: api.CountOf(f.Part), Agree: maybeCount(f.Agree),
-		Quorum: api.CountOf(f.Quorum), ToPass: maybeCount(f.ToPass),
+		Quorum: api.CountOf(f.Quorum), ToPass: maybeCount(f.ToPass), Ended: f.Ended,
 	}
 	if f.Outcome != "" {
 		b.Outcome = &f.Outcome

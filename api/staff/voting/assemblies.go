@@ -87,6 +87,7 @@ type questionDraftBody struct {
 	Text     string           `json:"text" minLength:"1" maxLength:"5000"`
 	Question string           `json:"question,omitempty" maxLength:"100"`
 	Summary  string           `json:"summary,omitempty" maxLength:"300"`
+	Replaces string           `json:"replaces,omitempty" maxLength:"64" doc:"a passed decision of the same scope, which ends if this one passes"`
 	ContestDraft
 }
 
@@ -99,7 +100,8 @@ func (b *assemblyDraftBody) toDraft() voting.Draft {
 	}
 	for _, q := range b.Motions {
 		d.Motions = append(d.Motions, voting.Draft{ID: q.ID, Kind: q.Kind, Subject: q.Subject, Title: q.Title,
-			Text: q.Text, Question: q.Question, Summary: q.Summary, Method: q.Method, Contest: q.toContest()})
+			Text: q.Text, Question: q.Question, Summary: q.Summary, Method: q.Method, Contest: q.toContest(),
+			Replaces: q.Replaces})
 	}
 	return d
 }

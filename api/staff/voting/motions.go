@@ -51,6 +51,8 @@ type MotionBody struct {
 	Files       []string            `json:"file_ids,omitempty" doc:"attachments; of a motion by itself, not in lists"`
 	Silence     *silenceBody        `json:"silence_rule,omitempty"`
 	Waiting     *officeWorkBody     `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
+	OtherMatter bool                `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
+	Superseded  *api.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
@@ -111,6 +113,8 @@ type draftBody struct {
 	Quorum      []int64          `json:"quorum,omitempty" minItems:"2" maxItems:"2" doc:"[numerator, denominator]; willingness only"`
 	Approval    []int64          `json:"approval,omitempty" minItems:"2" maxItems:"2" doc:"[numerator, denominator]; willingness only"`
 	AgreeBase   vote.Base        `json:"agree_base,omitempty" enum:"@agree_base" doc:"willingness only"`
+	Replaces    string           `json:"replaces,omitempty" maxLength:"64" doc:"a passed decision of the same scope, which ends if this one passes"`
+	OtherMatter bool             `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
 
 	ContestDraft
 	Unfinished bool `json:"unfinished,omitempty" doc:"store it though options are still too few"`
@@ -153,6 +157,7 @@ func (h *handlers) registerMotions(a *api.API) {
 		h.closeMotion)
 	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
 		h.cancelMotion)
+	h.registerDecisions(a)
 }
 
 func (h *handlers) writeMotion(ctx context.Context, in *struct{ Body draftBody }) (*api.Body[MotionBody], error) {
@@ -192,6 +197,11 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 			return nil, err
 		}
 	}
+	later, err := h.Voting.FindSuperseding(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	body.Superseded = api.SealedMotionOf(later)
 	work, err := h.Voting.Doors.OfficeWorkOn(ctx, m)
 	if err != nil {
 		return nil, err
@@ -318,7 +328,7 @@ func (b *draftBody) toDraft() voting.Draft {
 		Question: b.Question, Summary: b.Summary,
 		OpensAt: b.OpensAt, ClosesAt: b.ClosesAt, CountUntil: b.CountUntil,
 		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck,
-		DemandProof: b.DemandProof,
+		DemandProof: b.DemandProof, Replaces: b.Replaces, OtherMatter: b.OtherMatter,
 		IncludeUses: b.IncludeUses, Quorum: newFraction(b.Quorum), Approval: newFraction(b.Approval),
 		AgreeBase: b.AgreeBase, Method: b.Method, Contest: b.toContest(), Unfinished: b.Unfinished,
 	}
@@ -341,7 +351,7 @@ func NewMotionBody(ctx context.Context, s *api.Services, m *model.Motion) Motion
 		ID: m.ID, Status: m.StatusAt(s.Voting.Now()), Estate: m.EstateID,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel},
 		Kind:  m.Kind, Subject: m.Subject, Convener: m.Convener, BallotBox: m.BallotBox, Title: m.Title,
-		Text:     m.Text,
+		Text: m.Text, OtherMatter: m.OtherMatter,
 		Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
 		IncludeUses: append([]model.Use{}, m.IncludeUses...), Rule: api.RuleOf(m.Rule()),
 		LiveTally: m.LiveTally, PaperCheck: m.PaperCheck, DemandProof: m.DemandProof,

@@ -49,6 +49,8 @@ type Tally struct {
 	Papers *evidence.Papers `json:",omitempty"`
 	// Altered says that the stored ballots differ from the signed result, which is then given without breakdowns.
 	Altered bool `json:",omitempty"`
+	// Ended is the motion, if a decision of it was annulled or replaced.
+	Ended *model.Motion `json:"-"`
 	// Why and when the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`

@@ -207,7 +207,8 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 		out.Title, motions = first.Title, first.Motions()
 	}
 	for _, m := range motions {
-		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary, Text: m.Text,
+		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary,
+			Text: motion.DraftedText(m), Replaces: m.Contest.ReplacesText,
 			Question: m.Question, Closes: m.ClosesAt, Selection: SelectionOf(m)}
 		for _, item := range m.Items {
 			question.Items = append(question.Items, item.Label)

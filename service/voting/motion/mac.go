@@ -67,6 +67,9 @@ func MAC(v *vault.Vault, m *model.Motion, h History) string {
 	if !m.IsPlain() {
 		parts = append(parts, []any{"method", m.Method, m.Contest, m.Questions})
 	}
+	if m.Contest.ReplacesID != "" || m.OtherMatter {
+		parts = append(parts, []any{"earlier", m.Contest.ReplacesID, m.Contest.ReplacesText, m.OtherMatter})
+	}
 	if s := m.Silence; s != nil {
 		parts = append(parts, []any{"silence", s.Rule, s.Clause, s.Quote, string(s.AdoptedOn)})
 	}

@@ -211,8 +211,32 @@ type Reported struct {
 	Files []string
 }
 
-const reportsOfMotion = `SELECT r.*, p.label FROM roll_reports r JOIN properties p ON p.id = r.property_id
-WHERE r.motion_id = ? ORDER BY r.at, r.id`
+const (
+	// A draft that has moved to another estate does not show what the former one's owners reported.
+	fromReports = ` FROM roll_reports r JOIN properties p ON p.id = r.property_id
+JOIN motions m ON m.id = r.motion_id AND m.estate_id = p.estate_id WHERE r.motion_id = ?`
+	reportsOfMotion = "SELECT r.*, p.label" + fromReports + " ORDER BY r.at, r.id"
+)
+
+// CloseReports answers the open reports on a draft that moves to another estate.
+func (s *Service) CloseReports(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
+	const answer = "这次投票不在您的小区办了，名册没有改动。如果还有不对，请联系社区。"
+	var open []model.RollReport
+	if err := tx.Where("motion_id = ? AND status = 'open'", m.ID).Find(&open).Error; err != nil {
+		return fmt.Errorf("list the open reports on motion %s: %w", m.ID, err)
+	}
+	for _, r := range open {
+		if err := tx.Exec(answerReport, model.ReportKept, answer, caller.ID, s.Now(), r.ID).Error; err != nil {
+			return fmt.Errorf("answer report %s: %w", r.ID, err)
+		}
+		n := messages.Notification{Kind: "roll_report", AboutType: "motion", AboutID: m.ID,
+			Text: "您说名册不对，有答复了：" + m.Title + "\n" + answer, PushText: "您说名册不对，有答复了"}
+		if err := messages.Send(tx, []string{r.ResidentID}, n, s.Now()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 // ReportsOn lists what owners reported on a motion's roll, the oldest first.
 func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, error) {
@@ -246,8 +270,7 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]Reported, e
 // HasReport refuses, with not found, a report that is not on a motion.
 func (s *Service) HasReport(ctx context.Context, motionID, id string) error {
 	var n int64
-	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM roll_reports WHERE id = ? AND motion_id = ?", id,
-		motionID).Scan(&n).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*)"+fromReports+" AND r.id = ?", motionID, id).Scan(&n).Error; err != nil {
 		return fmt.Errorf("find report %s: %w", id, err)
 	}
 	if n == 0 {

@@ -1,0 +1,59 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+// registerDecisions declares how a sealed decision is annulled, replaced or asked again.
+func (h *handlers) registerDecisions(a *api.API) {
+	const tag = "结果与证据"
+	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul", tag,
+		"record that a motion, an assembly or one of its questions was annulled", model.AnnulDecisions)), h.annulMotion)
+	api.Handle(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul/confirm", tag,
+		"confirm an annulment as the second person", model.AnnulDecisions)), h.ConfirmEnding(voting.KindAnnulled))
+	again := h.onQuestion(staff.PostRoute("/motions/{id}/ask-again", tag,
+		"draft a sealed motion anew, to replace it if it stands", model.DraftMotions))
+	again.Status = http.StatusCreated
+	api.HandleOn(a, again, h.askAgain)
+	api.Handle(a, staff.GetRoute("/replaceable-motions", tag, "standing decisions that a vote of one scope may replace",
+		model.DraftMotions), h.listReplaceable)
+}
+
+type annulBody struct {
+	staff.EndingFields
+	By       string `json:"by" enum:"court,government"`
+	Document string `json:"document" minLength:"1" maxLength:"200" doc:"its name and number; public, unlike the reason"`
+}
+
+func (h *handlers) annulMotion(ctx context.Context, m *model.Motion, in *struct {
+	staff.EndingPath
+	Body annulBody
+}) (*api.Body[staff.EndingBody], error) {
+	request := in.Body.ToRequest(voting.KindAnnulled, m.ID, in.Body.By, nil)
+	return staff.AnswerWithEnding(h.Voting.Annul(ctx, api.Caller(ctx), m, request, in.Body.Document, in.DryRun))
+}
+
+func (h *handlers) askAgain(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+	return h.answerWithMotion(ctx)(h.Voting.AskAgain(ctx, api.Caller(ctx), m))
+}
+
+func (h *handlers) listReplaceable(ctx context.Context, in *struct {
+	api.Page
+	EstateID string `query:"estate_id" maxLength:"64"`
+	ScopeID  string `query:"scope_id" maxLength:"64" doc:"the estate, or one of its buildings or stairwells"`
+}) (*api.Body[api.List[api.SealedMotion]], error) {
+	all, err := h.Voting.ListReplaceable(ctx, api.Caller(ctx), in.ScopeID, in.EstateID)
+	if err != nil {
+		return nil, err
+	}
+	page := all[min(in.Offset(), len(all)):min(in.Offset()+in.PageSize, len(all))]
+	return api.Answer(api.ListOf(page, int64(len(all)), func(d voting.Decided) api.SealedMotion {
+		return *api.SealedMotionOf(d.Motion)
+	})), nil
+}

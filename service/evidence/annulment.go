@@ -1,0 +1,53 @@
+package evidence
+
+import (
+	"cmp"
+	"encoding/json"
+
+	"gongdi/model"
+)
+
+const annulmentFormat = "gongdi-annulment/1"
+
+// SignAnnulment signs an annulment for the signed text of a result, which stays as it is.
+func (k *Key) SignAnnulment(a model.Annulment, result string) (_ model.Annulment, err error) {
+	a.Format, a.Result, a.RecordedAt = annulmentFormat, digestOf([]byte(result)), toMillisecond(a.RecordedAt)
+	a.Signature, err = k.Sign(annulmentText(a))
+	return a, err
+}
+
+// HasSignedAnnulment reports whether the office signed the annulment for this text of a result.
+func (p *PublicKey) HasSignedAnnulment(a model.Annulment, result string) bool {
+	return a.Format == annulmentFormat && a.Result == digestOf([]byte(result)) && p.Signed(annulmentText(a), a.Signature)
+}
+
+func annulmentText(a model.Annulment) []byte {
+	r := newRecord(annulmentFormat)
+	r.addField("motion_id", a.MotionID)
+	r.addField("result", a.Result)
+	r.addField("by", a.By)
+	r.addField("document", a.Document)
+	r.addField("on", string(a.On))
+	r.addInstant("recorded_at", a.RecordedAt)
+	return r
+}
+
+// AnnulmentReport is a checked annulment. It has the record only if that is signed.
+type AnnulmentReport struct {
+	Signed bool             `json:"signed"`
+	Record *model.Annulment `json:"record,omitempty"`
+}
+
+// CheckAnnulment checks a record in JSON against the bundle's result, with the trusted key or else the bundle's own.
+// It refuses the record of a later release with ErrNewerFormat.
+func (b *Bundle) CheckAnnulment(text []byte, trusted *PublicKey) (*AnnulmentReport, error) {
+	if needsNewerProgram(text, annulmentFormat) {
+		return nil, ErrNewerFormat
+	}
+	var a model.Annulment
+	key := cmp.Or(trusted, b.key)
+	if key != nil && json.Unmarshal(text, &a) == nil && key.HasSignedAnnulment(a, string(b.resultText)) {
+		return &AnnulmentReport{Signed: true, Record: &a}, nil
+	}
+	return &AnnulmentReport{}, nil
+}

@@ -1,0 +1,86 @@
+package funds
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/voting/motion"
+)
+
+const (
+	drawnOnMotion = `SELECT COUNT(*) AS entries, COALESCE(SUM(amount), 0) AS fen FROM vouchers
+WHERE estate_id = ? AND motion_id = ? AND kind = 'receipt' AND stage IN ?`
+	raisedOnMotion = `SELECT COUNT(*) AS entries, COALESCE(SUM(amount), 0) AS fen FROM fund_raises
+WHERE estate_id = ? AND motion_id = ? AND reverses = '' AND stage IN ?`
+)
+
+// ReviewDecision leaves the street a task for maintenance funds that were drawn or raised on an ended vote.
+func ReviewDecision(r *endings.Run, m *model.Motion) error {
+	query, verb := drawnOnMotion, "动用"
+	if m.Subject == "fund_raise" {
+		query, verb = raisedOnMotion, "续筹"
+	}
+	var sum struct {
+		Entries int
+		Fen     quantity.Fen
+	}
+	stages := []model.VoucherStage{model.VoucherEntered, model.VoucherBooked}
+	if err := r.Tx.Raw(query, m.EstateID, m.ID, stages).Scan(&sum).Error; err != nil {
+		return fmt.Errorf("add up the money that rests on motion %s: %w", m.ID, err)
+	}
+	if sum.Entries == 0 {
+		return nil
+	}
+	return r.AddTask(fmt.Sprintf("已依据“%s”%s维修资金 %d 笔，共 %s 元（含待复核），请决定退回还是重新表决",
+		m.Title, verb, sum.Entries, sum.Fen), "/funds")
+}
+
+// drawnByUnit finds one home of each stairwell whose maintenance fund was drawn for a purpose and not given back.
+// No vote has a smaller scope.
+const drawnByUnit = `SELECT MIN(v.property_id) FROM vouchers v JOIN properties p ON p.id = v.property_id
+WHERE v.purpose_type = ? AND v.purpose_id = ? AND v.source = ? AND v.stage = ? AND v.kind IN ('receipt', 'refund')
+GROUP BY p.building_id, p.unit_id HAVING SUM(CASE WHEN v.kind = 'receipt' THEN v.amount ELSE -v.amount END) > 0`
+
+// checkFundDecision refuses to draw or spend maintenance funds without a vote that still stands.
+// Refunds and reversals need none.
+func (s *Service) checkFundDecision(tx *gorm.DB, v *model.Voucher) error {
+	switch {
+	case v.Source != model.MaintenanceFund, v.Kind == model.Refund, v.Kind == model.Reversal:
+		return nil
+	case v.Kind == model.Receipt:
+		return s.checkLawful(tx, v)
+	}
+	var homes []string
+	if err := tx.Raw(drawnByUnit, v.PurposeType, v.PurposeID, v.Source, model.VoucherBooked).Scan(&homes).Error; err != nil {
+		return fmt.Errorf("find whose maintenance funds %s %s holds: %w", v.PurposeType, v.PurposeID, err)
+	}
+	for _, home := range homes {
+		drawn := &model.Voucher{PropertyID: home, PurposeType: v.PurposeType, PurposeID: v.PurposeID}
+		if _, err := s.fundMotion(tx, drawn); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// describeEndedVotes says of each ended vote that ledger entries cite what became of it.
+func describeEndedVotes(db *gorm.DB, rows []LedgerEntry) (map[string]string, error) {
+	words := map[string]string{"": ""}
+	for i := range rows {
+		if _, known := words[rows[i].MotionID]; known {
+			continue
+		}
+		m, err := motion.Read(db, rows[i].MotionID)
+		if err != nil {
+			return nil, err
+		}
+		if words[m.ID] = ""; m.Ended() != "" {
+			words[m.ID] = "业主表决" + m.Ended().Words()
+		}
+	}
+	return words, nil
+}

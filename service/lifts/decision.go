@@ -1,0 +1,86 @@
+package lifts
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/changes"
+	"gongdi/service/endings"
+	"gongdi/service/voting/motion"
+)
+
+type votedPlan struct{ ID, EstateID, BuildingID, UnitID, UnitLabel, Title string }
+
+const plansOfMotion = `SELECT p.id, p.estate_id, u.building_id, p.unit_id, p.unit_label, v.title FROM lift_plans p
+JOIN lift_plan_versions v ON v.plan_id = p.id AND v.version = p.version JOIN units u ON u.id = p.unit_id
+WHERE v.motion_id = ? AND p.stage = ? ORDER BY p.id`
+
+// listVotedPlans returns the open variants whose present version a motion decides.
+func listVotedPlans(tx *gorm.DB, motionID string) (plans []votedPlan, _ error) {
+	if err := tx.Raw(plansOfMotion, motionID, model.LiftOpen).Scan(&plans).Error; err != nil {
+		return nil, fmt.Errorf("find the lift plans of motion %s: %w", motionID, err)
+	}
+	return plans, nil
+}
+
+// ReviewDecision leaves the street a task for each variant whose vote has ended.
+func ReviewDecision(r *endings.Run, m *model.Motion) error {
+	plans, err := listVotedPlans(r.Tx, m.ID)
+	if err != nil {
+		return err
+	}
+	for _, p := range plans {
+		text := fmt.Sprintf("%s“%s”的协议和认缴随表决失效，请决定重新表决还是撤回方案，并处理已收款项和工程", p.UnitLabel, p.Title)
+		if err := r.AddTask(text, "/lifts/"+p.UnitID+"?plan="+p.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// RecountPledges has the overview count anew the pledges that lapse and revive with a decision.
+func RecountPledges() endings.Consequence {
+	recount := func(r *endings.Run) error {
+		m, err := motion.Read(r.Tx, r.SubjectID)
+		if err != nil {
+			return err
+		}
+		for _, q := range m.Motions() {
+			plans, err := listVotedPlans(r.Tx, q.ID)
+			if err != nil {
+				return err
+			}
+			for _, p := range plans {
+				if err := changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+					return err
+				}
+			}
+		}
+		return nil
+	}
+	return endings.Consequence{Tables: "lift_plan_versions", Apply: recount, Revert: recount}
+}
+
+// Unlink implements voting.Unlink.
+func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
+	plans, err := listVotedPlans(tx, m.ID)
+	if err != nil {
+		return false, err
+	}
+	for _, p := range plans {
+		if m.Kind == model.Special && m.Subject == "lift" && m.Asks(p.EstateID, p.BuildingID, p.UnitID) {
+			continue
+		}
+		err := tx.Exec("UPDATE lift_plan_versions SET motion_id = '' WHERE plan_id = ? AND motion_id = ?", p.ID, m.ID).Error
+		if err != nil {
+			return false, fmt.Errorf("release lift plan %s: %w", p.ID, err)
+		}
+		if err := changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+			return false, err
+		}
+		released = true
+	}
+	return released, nil
+}

@@ -1,0 +1,39 @@
+package projects
+
+import (
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/rule/project"
+	"gongdi/service/endings"
+)
+
+const projectsPastStep = `SELECT p.id, p.name FROM projects p JOIN project_steps s ON s.project_id = p.id
+WHERE p.estate_id = ? AND s.step = ? AND s.done_at >= ? ORDER BY p.id`
+
+// ReviewDecision leaves the street a task for the management, or for each completed step, that rests on an ended vote.
+func ReviewDecision(r *endings.Run, m *model.Motion) error {
+	step := project.Design
+	switch {
+	case m.ScopeType != model.ScopeEstate || m.OtherMatter:
+		return nil
+	case !m.OwnersVote():
+		step = project.Survey
+	case slices.Contains(ManagementSubjects, m.Subject):
+		return r.AddTask("“"+m.Title+"”涉及小区的管理方式，请核查物业服务合同和登记的内容", "/estates/"+m.EstateID)
+	case m.Subject != schemeSubject:
+		return nil
+	}
+	var rows []struct{ ID, Name string }
+	if err := r.Tx.Raw(projectsPastStep, m.EstateID, step, m.SealedAt).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("find the projects that rest on motion %s: %w", m.ID, err)
+	}
+	for _, p := range rows {
+		text := fmt.Sprintf("项目“%s”已完成“%s”，请决定继续、重新表决还是终止", p.Name, project.StepNames[step])
+		if err := r.AddTask(text, "/projects/"+p.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,57 @@
+package schemes
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/endings"
+)
+
+const schemesOfMotion = `SELECT * FROM schemes WHERE stage = 'open'
+AND id IN (SELECT scheme_id FROM scheme_versions WHERE motion_id = ?) ORDER BY id`
+
+func listVotedSchemes(tx *gorm.DB, motionID string) (rows []model.Scheme, _ error) {
+	if err := tx.Raw(schemesOfMotion, motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the schemes of motion %s: %w", motionID, err)
+	}
+	return rows, nil
+}
+
+// ReviewDecision leaves the street a task for each scheme whose vote has ended.
+func ReviewDecision(r *endings.Run, m *model.Motion) error {
+	rows, err := listVotedSchemes(r.Tx, m.ID)
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		if err := r.AddTask(row.ScopeLabel+"的改造方案曾由这次表决通过，请确认是否需要重新表决", "/schemes/"+row.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Unlink implements voting.Unlink.
+func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
+	rows, err := listVotedSchemes(tx, m.ID)
+	if err != nil {
+		return false, err
+	}
+	for _, row := range rows {
+		fits, err := isDecidedBy(tx, m, &row)
+		if err != nil {
+			return false, err
+		}
+		if fits {
+			continue
+		}
+		err = tx.Exec("UPDATE scheme_versions SET motion_id = '' WHERE scheme_id = ? AND motion_id = ?", row.ID, m.ID).Error
+		if err != nil {
+			return false, fmt.Errorf("release scheme %s: %w", row.ID, err)
+		}
+		released = true
+	}
+	return released, nil
+}

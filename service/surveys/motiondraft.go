@@ -1,0 +1,42 @@
+package surveys
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+const followDraft = `UPDATE surveys SET area_code = ?, audience_type = ?, audience_id = ?, audience_label = ?,
+opens_at = ?, closes_at = ? WHERE motion_id = ?`
+
+// FollowDraft gives the questionnaire of a draft motion, if it has one, the motion's community, scope and period.
+func (s *Service) FollowDraft(tx *gorm.DB, m *model.Motion) error {
+	err := tx.Exec(followDraft, m.AreaCode, m.ScopeType, m.ScopeID, m.ScopeLabel, m.OpensAt, m.ClosesAt, m.ID).Error
+	if err != nil {
+		return fmt.Errorf("move the questionnaire of motion %s: %w", m.ID, err)
+	}
+	return nil
+}
+
+// CopyToMotion gives a draft motion the questions that an earlier motion carried, if any.
+func (s *Service) CopyToMotion(ctx context.Context, tx *gorm.DB, caller model.Caller, fromID string,
+	m *model.Motion) error {
+	from, err := OfMotion(tx, fromID)
+	if from == nil || err != nil {
+		return err
+	}
+	v := &model.Survey{
+		ID: store.NewID(), MotionID: m.ID, FollowsID: from.ID, Version: from.Version + 1, Stage: model.SurveyDraft,
+		Title: from.Title, Intro: from.Intro, Unit: from.Unit, FairlyCounts: from.FairlyCounts, Questions: from.Questions,
+		AreaCode: m.AreaCode, AudienceType: from.AudienceType, AudienceID: m.ScopeID, AudienceLabel: m.ScopeLabel,
+		OpensAt: m.OpensAt, ClosesAt: m.ClosesAt, CreatedBy: caller.ID, CreatedAt: m.CreatedAt, UpdatedAt: m.CreatedAt,
+	}
+	if err := tx.Create(v).Error; err != nil {
+		return fmt.Errorf("copy survey %s: %w", from.ID, err)
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.WriteSurveys, v, "copy", "")
+}

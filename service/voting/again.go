@@ -1,0 +1,120 @@
+package voting
+
+import (
+	"context"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/evidence"
+)
+
+// ErrAskOnPlan refuses to ask again apart from the scheme or lift plan, whose version the new vote must be tied to.
+var ErrAskOnPlan = fault.New(fault.Conflict, "ask_on_plan", "这次表决针对改造方案或加装电梯方案，请在方案页面重新发起表决")
+
+const sealedOfScope = `SELECT * FROM motions WHERE estate_id = ? AND scope_id = ? AND stage = 'sealed'
+ORDER BY sealed_at DESC, id DESC`
+
+// countingWish returns the willingness vote that counts for a motion's scope and subject: the latest sealed one that
+// reached its quorum and is not annulled. It returns nil for none, for an owners' vote and for another matter.
+func countingWish(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Motion, error) {
+	if of.OwnersVote() || of.OtherMatter {
+		return nil, nil
+	}
+	motions, err := readQuestions(tx, func(m *model.Motion) bool {
+		return !m.OwnersVote() && !m.OtherMatter && m.Subject == of.Subject
+	}, sealedOfScope, of.EstateID, of.ScopeID)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range motions {
+		d, err := DecisionOf(tx, key, m)
+		if err != nil {
+			return nil, err
+		}
+		broken := d.SealedAt.IsZero() // damaging a later no must not bring back an earlier yes
+		if broken || d.QuorumMet && d.Outcome != OutcomeAnnulled {
+			return m, nil
+		}
+	}
+	return nil, nil
+}
+
+// FindSuperseding returns the later willingness vote that counts in the place of a sealed one; nil for none.
+func (s *Service) FindSuperseding(ctx context.Context, m *model.Motion) (*model.Motion, error) {
+	if m.SealedAt == nil {
+		return nil, nil
+	}
+	later, err := countingWish(s.DB.Read(ctx), s.Key, m)
+	if later == nil || !later.SealedAt.After(*m.SealedAt) {
+		return nil, err
+	}
+	return later, nil
+}
+
+// AskAgain drafts a sealed motion, assembly or question anew, with new dates, its attachments and its questionnaire.
+// Each question replaces its predecessor if that decision stands.
+func (s *Service) AskAgain(ctx context.Context, caller model.Caller, of *model.Motion) (*model.Motion, error) {
+	if err := s.sealFirst(ctx, of); err != nil {
+		return nil, err
+	}
+	for _, q := range of.Motions() {
+		if q.VersionDigest != "" {
+			return nil, ErrAskOnPlan
+		}
+	}
+	d, err := s.redraft(s.DB.Read(ctx), of, true)
+	if err != nil {
+		return nil, err
+	}
+	days := 1
+	if of.OwnersVote() {
+		days = s.Terms.NoticeDays + 2 // so that it can be checked and published in time
+	}
+	d.OpensAt = quantity.DateOf(s.Now()).Start().AddDate(0, 0, days).Add(9 * time.Hour)
+	length := max(of.ClosesAt.Sub(of.OpensAt).Round(24*time.Hour), 24*time.Hour)
+	d.ClosesAt, d.CountUntil = d.OpensAt.Add(length+9*time.Hour), nil
+	draft, err := s.newDraft(ctx, caller, d)
+	if err != nil {
+		return nil, err
+	}
+	attachments, err := s.duplicateAttachments(ctx, caller, of)
+	if err != nil {
+		return nil, err
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Motion, error) {
+		m, err := s.insertDraft(ctx, tx, caller, *draft, attachments...)
+		if err != nil {
+			return nil, err
+		}
+		return m, s.Surveys.CopyToMotion(ctx, tx, caller, of.ID, m)
+	})
+}
+
+// redraft is DraftOf that names only decisions which can still be replaced; with itself, the motion's own first.
+func (s *Service) redraft(db *gorm.DB, of *model.Motion, itself bool) (Draft, error) {
+	d := DraftOf(of)
+	for i, q := range of.Motions() {
+		question, candidates := &d, []string{q.Contest.ReplacesID}
+		if of.IsAssembly() {
+			question = &d.Motions[i]
+		}
+		if question.Replaces = ""; itself {
+			candidates = append(candidates, q.ID)
+		}
+		for _, id := range candidates {
+			old, _, err := s.findReplaced(db, q, id)
+			if err != nil {
+				return d, err
+			}
+			if old != nil {
+				question.Replaces = id
+			}
+		}
+	}
+	return d, nil
+}

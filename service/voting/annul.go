@@ -1,0 +1,78 @@
+package voting
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+)
+
+// ErrAnnulled refuses to annul a decision twice.
+var ErrAnnulled = fault.New(fault.Conflict, "motion_annulled", "这项决定已经登记为撤销")
+
+type annulmentInput struct {
+	Document string `json:"document"`
+}
+
+// Annul proposes the annulment of a sealed motion, assembly or question. The request's cause is who annulled it.
+func (s *Service) Annul(ctx context.Context, caller model.Caller, m *model.Motion, q endings.Request, document string,
+	dryRun bool) (*endings.View, error) {
+	if document = strings.Join(strings.Fields(document), " "); document == "" {
+		return nil, fault.InvalidField("body.document", "请填写文书名称和文号")
+	}
+	if err := s.sealFirst(ctx, m); err != nil {
+		return nil, err
+	}
+	q.Input = annulmentInput{document}
+	return s.Endings.Submit(ctx, caller, q, dryRun)
+}
+
+// PrepareAnnulment validates an annulment, which always needs a second person.
+func (s *Service) PrepareAnnulment(r *endings.Run) error {
+	m, err := s.holdDecision(r)
+	switch {
+	case err != nil:
+		return err
+	case m.Annulment() != nil:
+		return ErrAnnulled
+	case m.SealedAt == nil || r.HappenedOn < quantity.DateOf(*m.SealedAt):
+		return fault.InvalidField("body.on", "撤销日期不能早于结果封存之日")
+	}
+	r.NeedsSecond = true
+	return nil
+}
+
+// StoreAnnulment signs the record and stores it beside the result.
+func (s *Service) StoreAnnulment() endings.Consequence {
+	return endings.Consequence{Tables: "motions", Apply: s.addAnnulment, Revert: func(r *endings.Run) error {
+		return s.changeEnds(r, func(e *model.DecisionEnds) {
+			e.Annulments = slices.DeleteFunc(e.Annulments, func(a model.Annulment) bool { return a.MotionID == r.SubjectID })
+		})
+	}}
+}
+
+func (s *Service) addAnnulment(r *endings.Run) error {
+	var input annulmentInput
+	if err := r.ReadInput(&input); err != nil {
+		return err
+	}
+	result, err := readResult(r.Tx, s.Key, r.PageID)
+	if err != nil {
+		return err
+	}
+	record, err := s.Key.SignAnnulment(model.Annulment{MotionID: r.SubjectID, By: r.Cause, Document: input.Document,
+		On: r.HappenedOn, RecordedAt: r.Now}, result.seal.Text)
+	if err != nil {
+		return err
+	}
+	r.Describe("向居民公开：%s", record.Describe())
+	err = s.changeEnds(r, func(e *model.DecisionEnds) { e.Annulments = append(e.Annulments, record) })
+	if err != nil {
+		return err
+	}
+	return r.AddTask("请重新打印、公示结果公告，通告全体业主，并核查线下依据这项决定办理的事项", "/motions/"+r.PageID)
+}

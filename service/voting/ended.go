@@ -1,0 +1,180 @@
+package voting
+
+import (
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/endings"
+	"gongdi/service/messages"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+// The kinds of ending of a decision. Only the first is recorded by hand.
+const (
+	KindAnnulled = "decision_annulled"
+	KindReplaced = "decision_replaced"
+	KindRestored = "decision_restored" // the vote that replaced it was annulled
+)
+
+// HoldDecision locks the vote that an ending is about, and locates the ending on its page.
+func (s *Service) HoldDecision(r *endings.Run) error {
+	_, err := s.holdDecision(r)
+	return err
+}
+
+func (s *Service) holdDecision(r *endings.Run) (*model.Motion, error) {
+	m, err := s.lockQuestion(r.Tx, r.SubjectID)
+	if err != nil {
+		return nil, err
+	}
+	r.Locate(model.Object{Type: "motion", ID: m.VoteID(), AreaCode: m.AreaCode}, m.EstateID, m.Title)
+	return m, nil
+}
+
+// lockQuestion is LockMotion that also finds a question, and then locks its assembly.
+func (s *Service) lockQuestion(tx *gorm.DB, id string) (*model.Motion, error) {
+	m, err := motion.Read(tx, id)
+	if err != nil {
+		return nil, err
+	}
+	whole, err := s.LockMotion(tx, m.VoteID())
+	if err != nil {
+		return nil, err
+	}
+	if question := whole.FindMotion(id); question != nil {
+		return question, nil
+	}
+	return whole, nil
+}
+
+const adoptedKey = "adopted"
+
+// changeEnds changes what has ended the decisions of a run's vote, and tells the residents how the subject
+// stands now.
+func (s *Service) changeEnds(r *endings.Run, change func(*model.DecisionEnds)) error {
+	m, err := s.lockQuestion(r.Tx, r.SubjectID)
+	if err != nil {
+		return err
+	}
+	if err := s.saveAdopted(r, m); err != nil {
+		return err
+	}
+	whole, err := s.LockMotion(r.Tx, m.VoteID())
+	if err != nil {
+		return err
+	}
+	change(&whole.Ends)
+	if err := motion.Save(r.Tx, whole); err != nil {
+		return err
+	}
+	s.Tallies.Drop(whole.ID)
+	before := m.Ended()
+	if m.Ends = whole.Ends; m.Ended() == before {
+		r.Describe("这项决定另有登记，仍显示为“%s”", before.Words())
+		return nil
+	}
+	return s.announceStanding(r, whole, m)
+}
+
+// saveAdopted notes the questions that something may have been done on, before they end.
+func (s *Service) saveAdopted(r *endings.Run, m *model.Motion) error {
+	var ids []string
+	for _, q := range m.Motions() {
+		d, err := DecisionOf(r.Tx, s.Key, q)
+		if err != nil {
+			return err
+		}
+		if d.Outcome != vote.NotPassed && d.Outcome != OutcomeAnnulled {
+			ids = append(ids, q.ID)
+		}
+	}
+	return r.Save(adoptedKey, ids)
+}
+
+// ReviewAdopted returns the consequence that has a package look for what was done on each ended decision.
+func ReviewAdopted(tables string, review func(*endings.Run, *model.Motion) error) endings.Consequence {
+	return endings.Consequence{Tables: tables, Apply: func(r *endings.Run) error {
+		var ids []string
+		if err := r.Load(adoptedKey, &ids); err != nil {
+			return err
+		}
+		for _, id := range ids {
+			m, err := motion.Read(r.Tx, id)
+			if err != nil {
+				return err
+			}
+			if err := review(r, m); err != nil {
+				return err
+			}
+		}
+		return nil
+	}}
+}
+
+// announceStanding tells those who are told of a result: the voters, and whoever has bought a home since.
+func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error {
+	push, detail := "投票结果恢复有效了", "以原来公布的结果为准。"
+	switch m.Ended() {
+	case model.Annulled:
+		push, detail = "投票结果被撤销了", m.Annulment().Describe()+"。这个结果不再算数。"
+	case model.Replaced:
+		push, detail = "原来的决定被取代了", m.EndedText()
+	case model.PartlyEnded:
+		push, detail = "投票结果部分恢复有效了", m.EndedText()
+	}
+	if ended := m.Ended(); ended == model.Annulled || ended == model.Replaced {
+		r.Describe("页面和新打印的材料先标明“%s”，不再作为办理和用款的依据；封存的计票结果不变", ended.Words())
+	} else {
+		r.Describe("这项决定恢复效力。%s", m.EndedText())
+	}
+	n := messages.Notification{Kind: "decision_ended", AboutType: "motion", AboutID: whole.ID, PushText: push,
+		Text: push + "：" + m.Title + "\n" + detail, Fields: map[string]string{"title": m.Title, "estate": m.ScopeLabel}}
+	for last, told := "", 0; ; {
+		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, toldAtOnce)
+		if err != nil {
+			return err
+		}
+		if err := messages.Send(r.Tx, residents, n, r.Now); err != nil {
+			return err
+		}
+		if told += len(residents); len(residents) < toldAtOnce {
+			r.Describe("通知已绑定房屋的居民 %d 人", told)
+			return nil
+		}
+		last = residents[len(residents)-1]
+	}
+}
+
+// checkAnnulments refuses, with ErrResultBroken, a stored annulment that the office has not signed.
+func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
+	if len(m.Ends.Annulments) == 0 {
+		return nil
+	}
+	r, err := readResult(db, s.Key, m.VoteID())
+	if err != nil {
+		return err
+	}
+	for _, a := range m.Ends.Annulments {
+		if !s.Key.Public().HasSignedAnnulment(a, r.seal.Text) {
+			return ErrResultBroken
+		}
+	}
+	return nil
+}
+
+// markEnded returns a tally that says what has ended its decisions. The signed tally is shared, so it is copied.
+func markEnded(signed *count.Tally, m *model.Motion) *count.Tally {
+	if m == nil || m.Ended() == "" {
+		return signed
+	}
+	t := *signed
+	t.Ended, t.Next, t.Motions = m, "", slices.Clone(t.Motions)
+	for i, q := range t.Motions {
+		t.Motions[i] = markEnded(q, m.FindMotion(q.MotionID))
+	}
+	return &t
+}

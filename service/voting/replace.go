@@ -1,0 +1,196 @@
+package voting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/endings"
+	"gongdi/service/identity"
+	"gongdi/service/voting/motion"
+)
+
+// findReplaced returns the decision that a draft names, or why the draft cannot replace it.
+func (s *Service) findReplaced(db *gorm.DB, m *model.Motion, id string) (old *model.Motion, whyNot string, _ error) {
+	old, err := motion.Read(db, id)
+	switch {
+	case errors.Is(err, fault.ErrNotFound), err == nil && old.ScopeID != m.ScopeID:
+		return nil, "只能取代同一范围的业主作出的决定", nil
+	case err != nil:
+		return nil, "", err
+	case !m.OwnersVote() || !old.OwnersVote():
+		return nil, "只有业主表决可以取代业主的决定；意愿调查以最近一次为准", nil
+	case old.IsAssembly():
+		return nil, "请指明取代业主大会的哪一项议题", nil
+	case m.Method == vote.Election || old.Method == vote.Election:
+		return nil, "选举不适用取代，请按换届或补选办理", nil
+	case old.Kind == model.Special && m.Kind != model.Special:
+		return nil, "原决定须四分之三同意，取代它的表决不能低于这一比例", nil
+	case old.Ended() != "":
+		return nil, "要取代的决定" + old.Ended().Words(), nil
+	}
+	d, err := DecisionOf(db, s.Key, old)
+	if err != nil || d.OutcomeFor(nil) != vote.Passed {
+		return nil, "只能取代已经通过的决定", err
+	}
+	return old, "", nil
+}
+
+// fillReplaces validates the decision that a draft is to replace, and words the sentence for its ballot.
+func (s *Service) fillReplaces(db *gorm.DB, m *model.Motion, id string) error {
+	if m.Contest.ReplacesID, m.Contest.ReplacesText = id, ""; id == "" {
+		return nil
+	}
+	old, whyNot, err := s.findReplaced(db, m, id)
+	if err != nil {
+		return err
+	}
+	if whyNot != "" {
+		return fault.InvalidField("body.replaces", whyNot)
+	}
+	m.Contest.ReplacesText = fmt.Sprintf("这一项如果通过，就取代%s的决定“%s”；如果不通过，原决定不变。",
+		quantity.DateOf(*old.SealedAt).Words(), old.Title)
+	return nil
+}
+
+// checkEarlierVotes adds to a preflight what a draft would do to earlier results.
+func (s *Service) checkEarlierVotes(tx *gorm.DB, m *model.Motion, f *Preflight) error {
+	for _, q := range m.Motions() {
+		if q.Contest.ReplacesID == "" {
+			continue
+		}
+		_, whyNot, err := s.findReplaced(tx, q, q.Contest.ReplacesID)
+		if err != nil {
+			return err
+		}
+		if whyNot != "" {
+			f.Missing = append(f.Missing, motion.Remark{Code: "replaces_ended", Message: whyNot})
+		}
+	}
+	earlier, err := countingWish(tx, s.Key, m)
+	if earlier != nil {
+		f.Warnings = append(f.Warnings, motion.NewRemark("supersedes_willingness",
+			"参与达到比例后，以这次调查为准，%s的“%s”不再作为依据。如问的是另一件事，请勾选“另一事项”",
+			quantity.DateOf(*earlier.SealedAt).Words(), earlier.Title))
+	}
+	return err
+}
+
+// freezeReplaces appends the ballot's sentence to the text at publication, so that the result signs it.
+func freezeReplaces(m *model.Motion) {
+	m.Text = motion.WithReplaces(m.Text, m.Contest)
+	for i, q := range m.Questions {
+		m.Questions[i].Text = motion.WithReplaces(q.Text, q.Contest)
+	}
+}
+
+// ListReplaceable returns the standing decisions of exactly one scope that a vote could replace, the newest first.
+func (s *Service) ListReplaceable(ctx context.Context, caller model.Caller, scopeID,
+	estateID string) ([]Decided, error) {
+	db := s.DB.Read(ctx)
+	motions, err := readQuestions(db, func(m *model.Motion) bool {
+		return caller.Covers(m.AreaCode) && m.OwnersVote() && m.Method != vote.Election
+	}, sealedOfScope, estateID, scopeID)
+	if err != nil {
+		return nil, err
+	}
+	all, err := decideAll(db, s.Key, motions)
+	return slices.DeleteFunc(all, func(d Decided) bool { return d.OutcomeFor(nil) != vote.Passed }), err
+}
+
+// settleReplaced ends the decisions that a sealed vote has replaced, and restores them if it is annulled.
+// It returns what it has recorded.
+func (s *Service) settleReplaced(ctx context.Context, tx *gorm.DB, m *model.Motion) ([]*endings.View, error) {
+	var recorded []*endings.View
+	for _, q := range m.Motions() {
+		if q.Contest.ReplacesID == "" {
+			continue
+		}
+		request, err := s.planReplacement(tx, q)
+		if err != nil {
+			return nil, err
+		}
+		if request.Kind == "" {
+			continue
+		}
+		view, err := s.Endings.Record(ctx, tx, identity.Console, request)
+		if err != nil {
+			return nil, err
+		}
+		recorded = append(recorded, view)
+	}
+	return recorded, nil
+}
+
+// planReplacement returns the ending that the decision which q names is due; one without a kind for none.
+func (s *Service) planReplacement(tx *gorm.DB, q *model.Motion) (request endings.Request, _ error) {
+	d, err := DecisionOf(tx, s.Key, q)
+	if err != nil {
+		return request, err
+	}
+	old, err := s.lockQuestion(tx, q.Contest.ReplacesID)
+	if err != nil {
+		return request, err
+	}
+	passed := d.OutcomeFor(nil) == vote.Passed || d.Outcome == OutcomeReplaced
+	at := slices.IndexFunc(old.Ends.Replacements, func(r model.Replacement) bool { return r.ByID == q.ID })
+	switch request.SubjectID = old.ID; {
+	case passed && at < 0:
+		request.Kind, request.Reason = KindReplaced, "业主表决通过了“"+q.Title+"”"
+		request.Input = model.Replacement{MotionID: old.ID, ByID: q.ID, ByTitle: q.Title, On: quantity.DateOf(d.SealedAt)}
+	case d.Outcome == OutcomeAnnulled && at >= 0:
+		request.Kind, request.Reason, request.Input = KindRestored, "取代它的“"+q.Title+"”已撤销", old.Ends.Replacements[at]
+	}
+	return request, nil
+}
+
+// SettleReplaced restores what an annulled vote had replaced, and ends it again if the annulment is reverted.
+func (s *Service) SettleReplaced() endings.Consequence {
+	settle := func(r *endings.Run) error {
+		m, err := motion.Read(r.Tx, r.SubjectID)
+		if err != nil {
+			return err
+		}
+		recorded, err := s.settleReplaced(r.Ctx, r.Tx, m)
+		for _, v := range recorded {
+			r.Describe("原决定“%s”：%s", v.Label, v.Consequences[0])
+		}
+		return err
+	}
+	return endings.Consequence{Tables: "motions", Apply: settle, Revert: settle}
+}
+
+// AddReplacement ends the replaced decision.
+func (s *Service) AddReplacement() endings.Consequence {
+	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
+		var record model.Replacement
+		if err := r.ReadInput(&record); err != nil {
+			return err
+		}
+		record.EndingID = r.ID
+		return s.changeEnds(r, func(e *model.DecisionEnds) { e.Replacements = append(e.Replacements, record) })
+	}}
+}
+
+// RemoveReplacement restores a replaced decision, and closes the tasks that its replacement left.
+func (s *Service) RemoveReplacement() endings.Consequence {
+	return endings.Consequence{Tables: "motions", Apply: func(r *endings.Run) error {
+		var record model.Replacement
+		if err := r.ReadInput(&record); err != nil {
+			return err
+		}
+		if err := endings.CloseTasks(r, record.EndingID); err != nil {
+			return err
+		}
+		return s.changeEnds(r, func(e *model.DecisionEnds) {
+			e.Replacements = slices.DeleteFunc(e.Replacements, func(other model.Replacement) bool { return other == record })
+		})
+	}}
+}
