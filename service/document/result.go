@@ -128,6 +128,7 @@ type Result struct {
 	InvalidReasons             []InvalidReason
 
 	Incomplete  []string // homes on the roll whose owner or area is incomplete
+	Retired     []string // homes that were retired before the roll was drawn
 	Conflicts   []string // homes whose paper differs from the phone, unconfirmed
 	Unconfirmed []string // homes whose paper nobody confirmed; not counted
 	Unlogged    []string // homes whose paper was typed after the close, without its line of the receipt log
@@ -145,8 +146,9 @@ type Result struct {
 	Silence string   // the reading under the estate's own rule on silence; empty without one
 
 	Holds                  []Hold
-	VoidedMissing          *Figure // who has not voted since their ballot was voided; nil where none was
-	AuthenticatedAtUpgrade int64   // ballot versions that got their MAC at the upgrade
+	Voidings               []Decision // of ballots that were cast without a right
+	VoidedMissing          *Figure    // who has not voted since their ballot was voided; nil where none was
+	AuthenticatedAtUpgrade int64      // ballot versions that got their MAC at the upgrade
 
 	// Altered says that the stored rows differ from the signed result, so that only signed figures are printed.
 	Altered bool

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/identity"
+	"gongdi/service/registry"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -34,6 +35,9 @@ type RaiseEntry struct {
 func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID string,
 	e RaiseEntry) (*model.FundRaise, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.FundRaise, error) {
+		if err := registry.CheckLiving(s.DB, tx, propertyID); err != nil {
+			return nil, err
+		}
 		r := s.newRaise(caller, propertyID, e.Entry)
 		err := tx.Raw("SELECT e.id, e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?",
 			propertyID).Row().Scan(&r.EstateID, &r.AreaCode)

@@ -278,8 +278,11 @@ type estateFigures struct {
 func (s *Service) computeEstate(ctx context.Context, id string) (*figures, error) {
 	db, e := s.DB.Read(ctx), &estateFigures{}
 	var row model.Estate
-	if err := db.Raw("SELECT area_code, name FROM estates WHERE id = ?", id).Scan(&row).Error; err != nil {
+	if err := db.Raw("SELECT area_code, name, retired_at FROM estates WHERE id = ?", id).Scan(&row).Error; err != nil {
 		return nil, fmt.Errorf("read estate %s: %w", id, err)
+	}
+	if row.RetiredAt != nil {
+		return &figures{}, nil
 	}
 	criteria, err := s.Projects.Criteria(db) // before it is judged, so that a change meanwhile shows
 	if err != nil {

@@ -138,7 +138,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 }
 
 func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) []motion.Remark {
-	var out []motion.Remark
+	out := r.WarnOfRetiredHomes()
 	if m.OwnersVote() && m.OpensAt.Before(now.AddDate(0, 0, s.Terms.NoticeDays)) {
 		out = append(out, motion.NewRemark("notice_short", "发布至开始不足 %d 日（《物业管理条例》第十四条），结果可能被质疑", s.Terms.NoticeDays))
 	}

@@ -94,7 +94,7 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 		e.wantDecisionEnded(id, "annulled")
 		e.Post(e.clerk, path+"/annul", e.judgment()).Code(409, "motion_annulled")
 		wantInAnswer(t, e.Get(e.clerk, project), "改造方案的表决已撤销")
-		wantInAnswer(t, e.Get(owner, "/api/v1/me/inbox"), "投票结果被撤销了")
+		wantInAnswer(t, e.Get(owner, "/api/v1/inbox"), "投票结果被撤销了")
 		public := e.Get("", "/api/v1/public/motions/"+id).Want(200)
 		if public.Text("outcome") != "passed" || bytes.Contains(public.Raw, []byte("测试甲")) {
 			t.Errorf("%s", public.Raw)
@@ -116,7 +116,7 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 
 		e.revertAnnulment(ending)
 		e.wantDecisionEnded(id, nil)
-		wantInAnswer(t, e.Get(owner, "/api/v1/me/inbox"), "投票结果恢复有效了")
+		wantInAnswer(t, e.Get(owner, "/api/v1/inbox"), "投票结果恢复有效了")
 		if got := e.Get(e.clerk, project); got.Text("consents", "scheme", "outcome") != "passed" {
 			t.Errorf("%s", got.Raw)
 		}
@@ -286,12 +286,12 @@ func TestDecisionDraftMovesWithItsQuestionnaire(t *testing.T) {
 		survey := "/api/v1/staff/surveys/" + e.Post(former, "/api/v1/staff/surveys",
 			e.surveyFor(smallName, fields{"motion_id": id, "questions": wished})).Want(201).Text("id")
 		e.Post(former, path+"/roll-check", fields{"until": e.Now().Add(time.Hour)}).Want(200)
-		e.Post(owner, "/api/v1/motions/"+id+"/roll-reports", fields{"property_id": e.homes[0], "text": "面积不对"}).Want(201)
+		e.Post(owner, "/api/v1/motions/"+id+"/roll-reports", fields{"property_id": e.homes[0], "words": "面积不对"}).Want(201)
 
 		e.Put(e.clerk, path, e.motionFor("别处小区", nil)).Want(200)
 		e.Get(former, survey).Want(404)
 		wantInAnswer(t, e.Get(present, survey).Want(200), "别处小区")
-		wantInAnswer(t, e.Get(owner, "/api/v1/me/inbox"), "不在您的小区办了")
+		wantInAnswer(t, e.Get(owner, "/api/v1/inbox"), "不在您的小区办了")
 		if got := e.Get(present, path+"/roll-reports").Want(200); len(got.Items("items")) > 0 {
 			t.Errorf("%s", got.Raw)
 		}

@@ -34,7 +34,7 @@ const (
 )
 
 const ownersInScope = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
-JOIN properties p ON p.id = b.property_id WHERE b.relation = 'owner' AND %s = ?`
+JOIN properties p ON p.id = b.property_id WHERE b.relation = 'owner' AND %s = ? AND ` + registry.Living
 
 // OpenCheck lets bound owners see, until an instant, how a draft's roll will
 // have them, and report what is wrong (名册核对). They are told.
