@@ -210,6 +210,7 @@ type myShareBody struct {
 	Consent    *api.LiftSignatureBody `json:"consent,omitempty" doc:"what the home has declared on being occupied"`
 	Formed     bool                   `json:"agreement_formed" doc:"all who pay have signed; no signature can be taken back"`
 	Ended      bool                   `json:"ended" doc:"the plan is withdrawn, or the owners voted it down"`
+	VoteEnded  bool                   `json:"vote_ended,omitempty" doc:"its vote was annulled or replaced"`
 	OtherHomes []api.Home             `json:"other_homes" doc:"the caller's in the same stairwell"`
 	Telephone  string                 `json:"telephone" doc:"of the community; empty when it has given none"`
 }
@@ -249,6 +250,7 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 		return nil, err
 	}
 	body.Relation, body.Formed, body.Ended = tie.Relation, state.Formed(), state.RefuseEnded() != nil
+	body.VoteEnded = state.Verdict.HasEnded()
 	if own := state.Home(tie.PropertyID); own != nil {
 		body.Occupied = own.Share.Occupied
 		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
