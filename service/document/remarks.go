@@ -15,6 +15,7 @@ type annotatedHomes struct {
 func (r *Result) toExplain() []annotatedHomes {
 	all := []annotatedHomes{
 		{"名册中信息不完整的房屋", "，均计入名册", r.Incomplete},
+		{"发布前经两人核实注销的房屋", "，不计入名册", r.Retired},
 		{"纸质与线上意见不一致、未经本人确认的", "，以线上意见计票", r.Conflicts},
 		{"纸质意见截止时未经复核的", "，该份意见不计票", r.Unconfirmed},
 		{"纸质意见在截止后录入、没有截止前的收票登记的", "，该份意见不计票", r.Unlogged},

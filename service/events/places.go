@@ -113,7 +113,7 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 		PrepareRevert: func(r *endings.Run) error { return p.PrepareRenumberingRevert(r, level) },
 		Consequences: slices.Concat([]endings.Consequence{
 			s.Voting.Roll.FreezeLabels(), places.Renumber(), roll.DescribeRenumbering(), funds.FollowHomeLabels(),
-		}, more),
+		}, s.labelConsequences(), more),
 		Unaffected: map[string]string{
 			"the place keeps its id": strings.Join([]string{homeHistory, homeVotes, homeMoney,
 				"lift_intents lift_plans staff_buildings project_days"}, " "),

@@ -91,7 +91,10 @@ func planRenumbering(r *endings.Run, estateID string) (*layout, []move, error) {
 			return nil, nil, err
 		}
 	}
+	whole := rule.Place("", "", in.Label+"101")
 	switch {
+	case n.Level == model.PlaceUnit && whole.Building != "", n.Level == model.PlaceBuilding && whole.Unit != "":
+		return nil, nil, fault.InvalidField(field, "楼栋只写楼栋号，如 5栋；单元只写单元号，如 3单元")
 	case to.Label == "":
 		return nil, nil, fault.InvalidField(field, "请填写新的编号")
 	case to == n.Position:
