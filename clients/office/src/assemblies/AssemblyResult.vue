@@ -64,7 +64,9 @@ const detailed = ref<(typeof rows.value)[number]>()
               <td class="n">{{ area(row.tally.participating.area_m2) }}</td>
               <td class="n">{{ row.agree ? count(row.agree.heads) : '—' }}</td>
               <td class="n">{{ row.agree ? area(row.agree.area_m2) : '—' }}</td>
-              <td class="verdict" :class="row.tally.outcome">{{ verdictOf(row.question, row.tally) }}</td>
+              <td class="verdict" :class="row.tally.ended ?? row.tally.outcome">
+                {{ verdictOf(row.question, row.tally) }}
+              </td>
               <td class="n">
                 <button class="link" :aria-label="'明细：' + row.title" @click="detailed = row">明细</button>
               </td>
@@ -82,7 +84,7 @@ const detailed = ref<(typeof rows.value)[number]>()
       />
     </div>
     <div class="stack">
-      <NextSteps :motion="motion" :rows="rows" />
+      <NextSteps :motion="motion" :rows="rows.filter((row) => !row.tally.ended)" />
       <ResultFiles :motion="motion" />
     </div>
   </div>

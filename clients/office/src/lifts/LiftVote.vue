@@ -10,7 +10,7 @@ const emit = defineEmits<{ close: []; named: [] }>()
 const motion = ref('')
 const motions = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/motions', { params: { query: { page_size: 200 } } }))
-  const lifts = items.filter((m) => m.subject === 'lift' && m.scope.id === props.plan.unit_id && m.status !== 'cancelled')
+  const lifts = items.filter((m) => m.subject === 'lift' && m.scope.id === props.plan.unit_id && m.status !== 'cancelled' && !m.ended)
   motion.value = lifts[0]?.id ?? ''
   return lifts
 })

@@ -5,6 +5,7 @@ import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import { CODES, fullDayAndTime } from '../words'
 import { daysAhead, movePlace, setMatter, type Draft } from './draft'
+import ReplacesField from './ReplacesField.vue'
 import ScopeFields from './ScopeFields.vue'
 import { MATTERS, matterOf } from './subjects'
 
@@ -43,6 +44,8 @@ const COUNTING_DAYS = 3
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
       <label class="w">表决问题<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>
       <label class="w">摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
+      <label v-if="draft.kind === 'willingness'" class="w other"><input v-model="draft.other_matter" type="checkbox" /> 另一事项：不取代此前的意愿调查，也不作为改造项目的依据</label>
+      <ReplacesField v-else v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
       <DateTimeField v-model="draft.opens_at" label="开始" :error="error('opens_at')" />
       <DateTimeField v-model="draft.closes_at" label="截止" :error="error('closes_at')" />
       <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>
@@ -54,6 +57,8 @@ const COUNTING_DAYS = 3
 </template>
 
 <style scoped>
+.form label.other { display: block; }
+.form .other input { width: auto; height: auto; min-height: 0; }
 .rule { color: var(--ink); }
 .label { font-size: 13px; color: var(--ink-2); }
 </style>

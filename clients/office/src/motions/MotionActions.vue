@@ -7,6 +7,7 @@ import { saveFile } from '../api/files'
 import PrintDialog from '../papers/PrintDialog.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
+import DecisionActions from './DecisionActions.vue'
 import SealDialog from './SealDialog.vue'
 
 // What is done with a vote day by day, the deed of its present step in green.
@@ -36,6 +37,7 @@ const copy = useAction(async () => {
   <button v-if="may('close') && counting && !motion.hold" class="go" @click="asked = 'seal'">封存结果</button>
   <button v-if="may('copy') && ['closed', 'cancelled'].includes(motion.status)" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
   <template v-if="motion.status === 'closed'">
+    <DecisionActions :motion="motion" />
     <template v-if="may('export_result')">
       <button :disabled="printResult.busy.value" @click="printResult.run">打印结果公告</button>
       <RouterLink class="button go" :to="'/notices/new?motion=' + motion.id">公示结果</RouterLink>

@@ -68,7 +68,7 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
             <tr v-for="m in motions.data.value.items" :key="m.id">
               <td><RouterLink :to="linkOf(m)">{{ m.title }}</RouterLink> <span v-if="m.motions?.length" class="soft">{{ m.motions.length }} 项议题</span></td>
               <td class="soft">{{ m.scope.label }}</td>
-              <td><span class="tag" :class="{ done: m.status === 'open', wait: m.status === 'counting', none: m.status !== 'open' && m.status !== 'counting' }">{{ CODES.motion_status[m.status] }}</span></td>
+              <td><span v-if="m.ended" class="tag wait">{{ CODES.decision_ended[m.ended] }}</span><span v-else class="tag" :class="{ done: m.status === 'open', wait: m.status === 'counting', none: m.status !== 'open' && m.status !== 'counting' }">{{ CODES.motion_status[m.status] }}</span></td>
               <td class="when">{{ whenWords(m) }}</td>
               <td class="n">{{ m.roll ? count(m.roll.heads) : '' }}</td>
               <td class="n">{{ m.roll ? area(m.roll.area_m2) : '' }}</td>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import { CODES, count } from '../words'
-import type { Tally } from './tally'
+import { markEnded, type Tally } from './tally'
 
 // The verdict of one question, and the comparisons that it rests on.
 const props = defineProps<{ tally: Tally; headsOnly?: boolean; verdict?: string }>()
@@ -33,7 +33,7 @@ const why = computed(() => {
 
 <template>
   <div class="verdict">
-    <h2 :class="tally.outcome">{{ verdict ?? CODES.verdict[tally.outcome!] }}</h2>
+    <h2 :class="tally.ended ?? tally.outcome">{{ verdict ?? markEnded(tally, CODES.verdict[tally.outcome!]!) }}</h2>
     <span>{{ why }}</span>
   </div>
   <p v-if="tally.records_altered" class="told late">

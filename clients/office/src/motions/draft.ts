@@ -37,6 +37,7 @@ export function setMatter(draft: Draft, name: string, place: string) {
   Object.assign(draft, {
     kind: matter.kind, subject: matter.subject, title: matter.title(place), question: matter.question(place),
     opens_at, closes_at: daysAhead(VOTING_DAYS, '18:00', opens_at), paper_check: survey ? 'single' : 'double',
+    ...(survey ? { replaces: undefined } : { other_matter: undefined }),
   })
 }
 
@@ -56,9 +57,10 @@ export function draftOf(m: Schema['StaffMotionBody']): Draft {
     scope: { type: m.scope.type, id: m.scope.id }, kind: m.kind as Draft['kind'], title: m.title, text: m.text, question: m.question, summary: m.summary, convener: m.convener, ballot_box: m.ballot_box,
     opens_at: m.opens_at, closes_at: m.closes_at, live_tally: m.live_tally as Draft['live_tally'],
     paper_check: m.paper_check as Draft['paper_check'], items: m.items, include_uses: m.include_uses,
+    subject: m.subject as Draft['subject'],
     ...(m.kind === 'willingness'
-      ? { quorum: m.rule.quorum, approval: m.rule.approval, agree_base: m.rule.agree_base as Draft['agree_base'] }
-      : { subject: m.subject as Draft['subject'] }),
+      ? { quorum: m.rule.quorum, approval: m.rule.approval, agree_base: m.rule.agree_base as Draft['agree_base'], other_matter: m.other_matter }
+      : { replaces: m.replaces }),
     ...(m.demand_proof && { demand_proof: m.demand_proof as Draft['demand_proof'] }),
   }
 }

@@ -37,7 +37,8 @@ export const MATTERS: Record<string, Matter> = {
   common_parts_business: vote('利用共有部分经营', 'special', 'common_parts_business', (place) => `您是否同意利用${place}的共有部分经营？`),
   alteration: vote('改建、重建', 'special', 'alteration', (place) => `您是否同意${place}改建？`),
   other: vote('其他重大事项', 'ordinary', 'other', (place) => `您是否同意${place}……？`),
+  other_special: { ...vote('其他重大事项', 'special', 'other', (place) => `您是否同意${place}……？`), words: '其他重大事项（须四分之三同意）' },
 }
 
 export const matterOf = (draft: { kind: string; subject?: string }): string =>
-  draft.kind === 'willingness' ? 'willingness' : draft.subject || 'other'
+  draft.kind === 'willingness' ? 'willingness' : draft.kind === 'special' && draft.subject === 'other' ? 'other_special' : draft.subject || 'other'

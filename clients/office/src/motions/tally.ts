@@ -1,4 +1,5 @@
 import { api, want, type Schema } from '../api/client'
+import { CODES } from '../words'
 
 export type Count = Schema['Count']
 export type Tally = Schema['Tally'] & { motions?: Schema['Tally'][] } // those of an assembly
@@ -12,6 +13,10 @@ export async function loadCounted(id: string) {
   const motion = first.status === tally.status ? first : await loadMotion() // reading the tally may have put it on hold
   return { motion, tally }
 }
+
+/** A verdict after what has ended the decision: 已撤销（原为通过）. */
+export const markEnded = (tally: Tally, verdict: string): string =>
+  tally.ended ? `${CODES.decision_ended[tally.ended]}（原为${verdict}）` : verdict
 
 /** The count of each question of an assembly; a single motion has its own. */
 export const talliesOf = (tally: Tally): Tally[] => tally.motions ?? [tally]

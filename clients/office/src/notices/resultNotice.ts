@@ -2,7 +2,7 @@ import type { Schema } from '../api/client'
 import { questionsOf } from '../assemblies/draft'
 import { hasQuestions, numbered } from '../assemblies/questions'
 import { ranked, standingInWords, verdictOf } from '../assemblies/result'
-import { loadCounted, talliesOf, type Count, type Tally } from '../motions/tally'
+import { loadCounted, markEnded, talliesOf, type Count, type Tally } from '../motions/tally'
 import { area, CODES, count, fullDay, fullDayAndTime } from '../words'
 import type { NoticeDraft } from './kinds'
 
@@ -11,7 +11,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   const { motion, tally } = await loadCounted(id)
   return {
     kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
-    title: motion.title + '结果公示', body: wordsOf(motion, tally),
+    title: motion.title + (motion.annulled ? '撤销通告' : '结果公示'), body: [motion.ended_text, wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
 }
 
@@ -35,6 +35,6 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
   return [
     `表决事项：${m.text}`, period,
     [['名册', t.roll], ['参与', t.participating], ['同意', t.agree], ['反对', t.oppose], ['弃权', t.abstain], ['无效', t.invalid]].map(([name, c]) => `${name}：${measure(c as Count)}`).join('\n'),
-    `# 结果：${CODES.verdict[t.outcome!]}`, digest,
+    `# 结果：${markEnded(t, CODES.verdict[t.outcome!]!)}`, digest,
   ].join('\n\n')
 }

@@ -8,6 +8,9 @@ defineProps<{ steps: Schema['StaffStepBody'][]; mayKeep: boolean }>()
 defineEmits<{ ask: [form: Form] }>()
 const LOOKS = { done: 'done', open: 'now', waiting: '' }
 
+const lostConsent = (s: Schema['StaffStepBody']) =>
+  s.status === 'done' && s.missing.some(({ code }) => ['willingness', 'scheme'].includes(code) && !s.lacked?.some((gap) => gap.code === code))
+
 function stateWords(s: Schema['StaffStepBody']): string {
   if (s.status === 'waiting') return '待上一步完成'
   if (s.status === 'open') return '办理中'
@@ -20,7 +23,8 @@ function stateWords(s: Schema['StaffStepBody']): string {
     <li v-for="(s, i) in steps" :key="s.step" class="gate" :class="LOOKS[s.status]">
       <header><b>{{ i + 1 }} {{ s.name }}</b>{{ stateWords(s) }}</header>
       <p v-if="s.pass_reason">“{{ s.pass_reason }}”</p>
-      <p v-if="s.missing.length" class="soft">{{ s.status === 'done' ? '至今还欠' : s.status === 'open' ? `还差 ${s.missing.length} 项才能完成` : '要备齐' }}</p>
+      <p v-if="lostConsent(s)" class="late">完成时依据的结果已不再有效，请核查</p>
+      <p v-else-if="s.missing.length" class="soft">{{ s.status === 'done' ? '至今还欠' : s.status === 'open' ? `还差 ${s.missing.length} 项才能完成` : '要备齐' }}</p>
       <ul>
         <li v-for="m in s.missing.filter((m) => m.code !== 'step_before')" :key="m.code">
           <span>{{ m.message }}</span>

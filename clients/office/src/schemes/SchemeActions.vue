@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
@@ -41,6 +41,7 @@ async function withdraw(reason: string) {
   await want(api.POST('/api/v1/staff/schemes/{id}/withdraw', { params, body: { reason } }))
   emit('changed')
 }
+const needsVote = computed(() => !props.scheme.motion_id || ['not_passed', 'annulled', 'replaced'].includes(props.scheme.verdict))
 </script>
 
 <template>
@@ -51,9 +52,9 @@ async function withdraw(reason: string) {
     <RouterLink class="button" :to="`/schemes/${scheme.id}/draft`">修改方案</RouterLink>
     <button v-if="!scheme.published_at" class="go" :disabled="publish.busy.value || !scheme.contents.length" @click="publish.run">给居民看</button>
     <template v-else>
-      <button :class="{ go: scheme.motion_id }" :disabled="publicise.busy.value" @click="publicise.run">写公示</button>
-      <button v-if="!scheme.motion_id" @click="naming = true">关联已有表决</button>
-      <button v-if="!scheme.motion_id" class="go" :disabled="vote.busy.value" @click="vote.run">请业主表决</button>
+      <button :class="{ go: !needsVote }" :disabled="publicise.busy.value" @click="publicise.run">写公示</button>
+      <button v-if="needsVote" @click="naming = true">关联已有表决</button>
+      <button v-if="needsVote" class="go" :disabled="vote.busy.value" @click="vote.run">请业主表决</button>
     </template>
   </template>
   <SchemeVote v-if="naming" :id="scheme.id" @close="naming = false" @named="$emit('changed')" />

@@ -7,7 +7,7 @@ export type Fund = Schema['SchemeFundBody']
 export type Content = Schema['StaffSchemeContentBody']
 
 /** How the tag of a vote looks. */
-export const LOOKS: Record<Scheme['verdict'], string> = { none: 'none', pending: 'wait', passed: 'done', not_passed: 'none', undetermined: 'wait' }
+export const LOOKS: Record<Scheme['verdict'], string> = { none: 'none', pending: 'wait', passed: 'done', not_passed: 'none', undetermined: 'wait', annulled: 'wait', replaced: 'wait' }
 export const STATES = CODES.scheme_state as Record<NonNullable<Entry['state']>, string>
 export const SOURCES = CODES.source as Record<Fund['source'], string>
 

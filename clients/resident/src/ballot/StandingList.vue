@@ -7,7 +7,7 @@ defineOptions({ options: { virtualHost: true } })
 </script>
 <template>
   <view>
-    <view v-for="group in groups" :key="group.heading">
+    <view v-for="(group, i) in groups" :key="i">
       <view v-if="group.heading" class="part">{{ group.heading }}</view>
       <view :class="['paper', 'list', group.heading ? 'first' : '']">
         <view v-for="row in group.rows" :key="row.name" class="row still candidate">

@@ -50,7 +50,11 @@ export function sayStep(step: Step): string {
 }
 
 export const sayEnded = (mine: Share): string =>
-  mine.status === 'withdrawn' ? '这个方案撤回了' : '这个方案投票没有通过'
+  mine.status === 'withdrawn'
+    ? '这个方案撤回了'
+    : mine.vote_ended
+      ? '这个方案的投票已撤销或被取代'
+      : '这个方案投票没有通过'
 
 /** whyNothingToPay says why a home is not asked for money; empty when it is. */
 export function whyNothingToPay(mine: Share): string {

@@ -4,6 +4,7 @@ import { area } from './amounts'
 import { day, endDay, endMoment } from './dates'
 import type { Answers, Question } from './form'
 import { sayHold } from './hold'
+import { endedWords } from './result'
 
 export type Motion = Schema['ResidentMotionBody']
 export type PublicMotion = Schema['PublicMotionBody']
@@ -57,6 +58,7 @@ export function stateOf(m: Motion | PublicMotion): { head: string; line: string 
       if (m.hold) return { head: '投票截止了，结果要晚些出来', line: closed + sayHold(m.hold, false) }
       return { head: '投票已经截止了', line: `${closed}正在数票，最晚${endDay(m.count_until)}有结果。` }
   }
+  if (m.ended) return { head: (m.ended === 'partly_ended' ? '' : '投票结果') + endedWords[m.ended], line: m.ended_text! }
   const outcomes: Record<string, string> = { passed: '投票通过了', not_passed: '投票没有通过', undetermined: '投票的结果还定不下来' }
   const yesOrNo = (m.method ?? 'yes_no') === 'yes_no'
   return { head: m.outcome ? (yesOrNo && outcomes[m.outcome]) || '投票的结果出来了' : '投票已经截止了', line: closed }

@@ -23,6 +23,9 @@ export interface Tally {
   oppose: Measure | null
   abstain: Measure | null
   outcome: 'passed' | 'partly_passed' | 'partly_elected' | 'not_passed' | 'undetermined' | null
+  ended?: keyof typeof endedWords
+  ended_text?: string
+  replaced_by?: string
   options?: OptionCount[] | null
   open_seats?: number | null
   motions?: Tally[] | null // of an assembly's questions, in their order
@@ -46,6 +49,8 @@ export interface Stage {
 
 const fractions: Record<string, string> = { '1/2': '一半', '2/3': '三分之二', '3/4': '四分之三', '3/5': '五分之三', '1/1': '全部' }
 const fraction = (r: number[]): string => fractions[r.join('/')] ?? `${r[1]}分之${r[0]}`
+
+export const endedWords = { annulled: '已撤销', replaced: '已被取代', partly_ended: '有的结果不算数了' }
 
 export const stampOf = (t: Tally): string =>
   t.outcome === 'passed' ? '通过' : t.outcome === 'not_passed' ? '未通过' : '还定不下来'

@@ -17,6 +17,8 @@ const verdicts: Record<Scheme['verdict'], string> = {
   passed: '业主投票已通过',
   not_passed: '业主投票没有通过',
   undetermined: '投票结果还定不下来',
+  annulled: '投票结果已撤销',
+  replaced: '已被新的决定取代',
 }
 
 export const sayStanding = (s: Pick<Scheme, 'version' | 'status' | 'verdict'>): string =>

@@ -3,6 +3,7 @@ import { call, type Schema } from '../../api/call'
 import { isYesOrNo } from '../../ballot/marks'
 import { dated } from '../../words/dates'
 import { shortTitle } from '../../words/plain'
+import { endedWords } from '../../words/result'
 
 export const sections = { notices: '公告', meetings: '会议', motions: '投票', surveys: '问卷' }
 export type Section = keyof typeof sections
@@ -48,7 +49,7 @@ function meetingRow(m: Schema['MeetingBody']): PastRow {
 
 function motionRow(m: Schema['ResidentMotionBody']): PastRow {
   const outcome = m.outcome && (isYesOrNo(m) ? outcomes[m.outcome] : '结果出来了')
-  const line = `${dated(m.opens_at)}开始，${outcome ?? motionStates[m.status]}`
+  const line = `${dated(m.opens_at)}开始，${m.ended ? endedWords[m.ended] : (outcome ?? motionStates[m.status])}`
   const page = m.status === 'open' ? 'motion/detail' : 'motion/result'
   return { head: shortTitle(m.title), line, page, params: { id: m.id } }
 }

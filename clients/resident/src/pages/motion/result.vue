@@ -59,6 +59,7 @@ function sayOwn(b: Ballot): string {
   const q = shown.value?.question
   return q ? `您家投的是“${sayMark(q, findMark(listMarks(m.value, b), q))}”` : '您家投了票'
 }
+const later = computed(() => m.value?.superseded_by?.id ?? shown.value?.tally.replaced_by)
 const mine = computed(() => m.value?.my_ballots ?? [])
 const state = computed(() => stateOf(m.value!))
 
@@ -82,8 +83,10 @@ async function open() {
   >
     <view v-if="shown">
       <view class="ask">{{ phrases(shortTitle(shown.question.title)) }}</view>
-      <view :class="['stamp', shown.tally.outcome === 'passed' ? '' : 'not']">{{ shown.stamp }}</view>
+      <view :class="['stamp', shown.tally.outcome === 'passed' && !shown.tally.ended ? '' : 'not']">{{ shown.stamp }}</view>
       <view v-if="shown.reason" class="lead plain">{{ shown.reason }}</view>
+      <button v-if="later" class="more" @click="go('motion/result', { id: later })">后来又投过，以新的为准 ›</button>
+      <view v-if="shown.tally.ended" class="small">下面是当时数的票，留着备查。</view>
       <StandingList :groups="shown.standings" />
     </view>
     <view v-else>
