@@ -213,7 +213,26 @@ WHERE complaint_id = ?`, c.ID).Error,
 	if err != nil {
 		return fmt.Errorf("take case %s up again: %w", c.ID, err)
 	}
-	return nil
+	return d.dropRetiredHandlers()
+}
+
+// dropRetiredHandlers takes a case from departments that were retired. The street takes the place of its lead.
+func (d *runningStep) dropRetiredHandlers() error {
+	c := d.c
+	var helpers []string
+	if err := d.tx.Raw(helpersOf, c.ID, false).Scan(&helpers).Error; err != nil {
+		return fmt.Errorf("read who helps with case %s: %w", c.ID, err)
+	}
+	isRetired := func(code string) bool { return !d.r.directory.IsActive(code) }
+	if isRetired(c.DepartmentCode) {
+		street := d.r.departments[model.StreetDepartment]
+		d.step.Detail = c.DepartmentName + "不再承办，改由" + street.Name + "办理。" + d.step.Detail
+		c.DepartmentCode, c.DepartmentName, c.Clause = street.Code, street.Name, street.Clause
+		d.step.DepartmentCode, d.step.DepartmentName = street.Code, street.Name
+	} else if !slices.ContainsFunc(helpers, isRetired) {
+		return nil
+	}
+	return d.insertHandlers(slices.DeleteFunc(helpers, isRetired))
 }
 
 // takeHelperStep takes a step in the part of a department that helps: it takes and

@@ -95,11 +95,8 @@ func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code stri
 		if account.DisabledAt != nil || account.PasswordHash != c.account.PasswordHash {
 			return ErrCredentialsInvalid
 		}
-		if err := s.refuseLocked(tx, c.subject); err != nil {
+		if err := s.checkUsable(tx, c, account); err != nil {
 			return err
-		}
-		if s.SecondAdmin && account.UnconfirmedBy != "" {
-			return ErrUnconfirmed
 		}
 		if account.TOTPSecret != "" {
 			if code == "" {
@@ -114,6 +111,17 @@ func (s *Service) letIn(ctx context.Context, c claim, pass NewSession, code stri
 		}
 		return s.Audit.Record(ctx, tx, ownEntry(callerOf(account, pass.Session.ID), "enter"))
 	})
+}
+
+// checkUsable refuses an account that is locked, unconfirmed, or of a retired department.
+func (s *Service) checkUsable(tx *gorm.DB, c claim, account model.Staff) error {
+	if err := s.refuseLocked(tx, c.subject); err != nil {
+		return err
+	}
+	if s.SecondAdmin && account.UnconfirmedBy != "" {
+		return ErrUnconfirmed
+	}
+	return checkDepartment(tx, account.Department, ErrDepartmentRetired)
 }
 
 // recordRefusal keeps a refusal because of the lock in the audit log and gives the

@@ -14,18 +14,12 @@ import (
 	"gongdi/service/document"
 )
 
-const makerOf = `SELECT s.name, s.username, COALESCE(a.name, '') AS area, COALESCE(a.type, '') AS area_type
-FROM staff s LEFT JOIN areas a ON a.code = s.area_code WHERE s.id = ?`
-
 // Maker is when and by whom a paper is made, as it is printed on it: an
-// account's area, and the name of its person; 系统 where no account makes it.
+// account's area at that time, and the name of its person; 系统 where no account makes it.
 func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (document.Provenance, error) {
 	from := document.Provenance{At: at, By: "系统"}
-	var rows []struct {
-		Name, Username, Area string
-		AreaType             model.AreaType
-	}
-	if err := db.Raw(makerOf, staffID).Scan(&rows).Error; err != nil {
+	var rows []model.Staff
+	if err := db.Raw("SELECT * FROM staff WHERE id = ?", staffID).Scan(&rows).Error; err != nil {
 		return from, fmt.Errorf("find who makes a paper: %w", err)
 	}
 	if len(rows) == 0 {
@@ -35,8 +29,11 @@ func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (document.
 	if err != nil {
 		return from, fmt.Errorf("read who makes a paper: %w", err)
 	}
-	from.By = rows[0].Area + "　" + cmp.Or(name, rows[0].Username)
-	from.Unit = (&model.Area{Name: rows[0].Area, Type: rows[0].AreaType}).Office()
+	var area model.Area
+	if err := db.Raw("SELECT * FROM areas WHERE code = ?", rows[0].AreaAt(at)).Scan(&area).Error; err != nil {
+		return from, fmt.Errorf("find the office that makes a paper: %w", err)
+	}
+	from.By, from.Unit = area.Name+"　"+cmp.Or(name, rows[0].Username), area.Office()
 	return from, nil
 }
 

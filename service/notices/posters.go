@@ -61,7 +61,7 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.Doo
 // issuerOf is the office of whoever wrote a notice, or that of its audience where no account did.
 func (s *Service) issuerOf(ctx context.Context, n *model.Notice) (string, error) {
 	db := s.DB.Read(ctx)
-	from, err := identity.Maker(db, s.Vault, n.CreatedBy, s.Now())
+	from, err := identity.Maker(db, s.Vault, n.CreatedBy, n.CreatedAt)
 	if err != nil || from.Unit != "" {
 		return from.Unit, err
 	}

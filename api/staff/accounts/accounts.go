@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/endings"
 	"gongdi/service/identity"
 )
 
@@ -30,6 +31,8 @@ func (h *handlers) registerAccounts(a *api.API) {
 	api.Handle(a, create, h.createAccount)
 	api.Handle(a, staff.GetRoute("/accounts", tag, "accounts of one's area", model.ManageAccounts), h.listAccounts)
 	api.HandleOn(a, h.onAccount(staff.GetRoute("/accounts/{id}", tag, "an account", model.ManageAccounts)), h.showAccount)
+	api.Handle(a, h.onAccount(staff.NewRoute(http.MethodPatch, "/accounts/{id}", tag,
+		"change an account's name, role or area; it is logged out", model.ManageAccounts)), h.editAccount)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/disable", tag, "end an account", model.ManageAccounts)),
 		h.disableAccount)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/restore", tag, "let a disabled account in again",
@@ -83,6 +86,32 @@ func (h *handlers) listAccounts(ctx context.Context, in *struct{ api.Page }) (*a
 func (h *handlers) showAccount(ctx context.Context, account identity.Account,
 	_ *accountPath) (*api.Body[identity.Account], error) {
 	return api.Answer(account), nil
+}
+
+// editedAccount is an account as it is stored after the request, so unchanged after a dry run.
+type editedAccount struct {
+	identity.Account
+	Ending staff.EndingBody `json:"ending"`
+}
+
+func (h *handlers) editAccount(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		identity.AccountEdit
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Body[editedAccount], error) {
+	defer h.Identity.ForgetCachedSessions()
+	ending, err := h.Endings.Submit(ctx, api.Caller(ctx), endings.Request{Kind: identity.AccountEdited,
+		SubjectID: in.ID, Reason: in.Body.Reason, Input: in.Body.AccountEdit}, in.DryRun)
+	if err != nil {
+		return nil, err
+	}
+	account, err := h.Identity.Account(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(editedAccount{account, staff.NewEndingBody(*ending)}), nil
 }
 
 func (h *handlers) disableAccount(ctx context.Context, in *staff.ReasonBody) (*api.Body[identity.Account], error) {

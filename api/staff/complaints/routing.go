@@ -113,6 +113,7 @@ func (h *handlers) setDepartment(ctx context.Context, in *struct {
 func (h *handlers) retireDepartment(ctx context.Context, in *struct {
 	Code string `path:"code"`
 }) (*api.Nothing, error) {
+	defer h.Identity.ForgetCachedSessions() // the department's accounts can no longer act
 	return nil, h.Complaints.RetireDepartment(ctx, api.Caller(ctx), in.Code)
 }
 
