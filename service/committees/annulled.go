@@ -3,9 +3,12 @@ package committees
 import (
 	"fmt"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/endings"
+	"gongdi/service/voting/motion"
 )
 
 const bodiesElectedBy = `SELECT name FROM resident_bodies WHERE estate_id = @estate
@@ -26,5 +29,29 @@ func ReviewElection(r *endings.Run, m *model.Motion) error {
 			return err
 		}
 	}
+	return nil
+}
+
+// readAnnulments marks the members whose election was annulled, and notes the bodies that rest on one.
+func (r *records) readAnnulments(tx *gorm.DB) error {
+	elections := map[string]*model.Annulment{}
+	for i := range r.bodies {
+		elections[r.bodies[i].MotionID] = nil
+	}
+	for i := range r.members {
+		elections[r.members[i].MotionID] = nil
+	}
+	delete(elections, "")
+	for id := range elections {
+		m, err := motion.Read(tx, id)
+		if err != nil {
+			return err
+		}
+		elections[id] = m.Annulment()
+	}
+	for i := range r.members {
+		r.members[i].annulled = elections[r.members[i].MotionID] != nil
+	}
+	r.annulments = elections
 	return nil
 }

@@ -122,13 +122,13 @@ func (s *Service) recordFiling(tx *gorm.DB, r *records, b *model.ResidentBody) e
 
 func (r *records) findOpenBody(id string) (*model.ResidentBody, error) {
 	b, err := r.findBody(id)
-	if err == nil && b.EndedOn != "" {
+	if err == nil && b.HasEndedBy(r.today) {
 		return nil, ErrBodyEnded
 	}
 	return b, err
 }
 
-// EndBody records the day from which a body is no more.
+// EndBody records the day from which a body is no more. Until that day it stands, and the day can be changed.
 func (s *Service) EndBody(ctx context.Context, caller model.Caller, e *model.Estate, id string, on quantity.Date,
 	reason string) error {
 	return s.change(ctx, caller, e, "end_body", reason, func(tx *gorm.DB, r *records) error {

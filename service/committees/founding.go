@@ -154,7 +154,8 @@ func (r *records) findMeeting(f *model.Founding) (found *voting.Decided) {
 		if len(r.next.Rounds) > 0 && e.Motion.ID == r.next.Rounds[0].MotionID {
 			return e
 		}
-		if e.Motion.Contest.Seats >= r.rules.LeastMembers && r.bodyElectedBy(e.Motion.ID) == "" &&
+		if e.Motion.Contest.Purpose == committee.NewCommittee && !r.isRunOffOf(e, r.own) &&
+			r.bodyElectedBy(e.Motion.ID) == "" && e.Motion.Annulment() == nil &&
 			(e.Motion.Stage != model.StageSealed || e.SealedAt.After(f.OpenedAt)) {
 			found = e
 		}
@@ -244,7 +245,7 @@ func (s *Service) Form(ctx context.Context, caller model.Caller, e *model.Estate
 func (s *Service) endPredecessors(tx *gorm.DB, r *records, m FirstMeeting) error {
 	for i := range r.bodies {
 		b := &r.bodies[i]
-		if b.Kind != model.Committee || b.EndedOn != "" {
+		if b.Kind != model.Committee || b.HasEndedBy(r.today) {
 			continue
 		}
 		if b.StandsOn(m.On) && !m.Replace {

@@ -19,7 +19,7 @@ import (
 // What is refused of members.
 var (
 	ErrMemberLeft  = fault.New(fault.Conflict, "member_left", "这位成员已经离任")
-	ErrNoVacancy   = fault.New(fault.Conflict, "no_vacancy", "委员没有缺额，不能递补")
+	ErrNoVacancy   = fault.New(fault.Conflict, "no_vacancy", "委员没有缺额，不能递补或增补；有委员离任的，请先登记离任")
 	ErrNotNext     = fault.New(fault.Conflict, "alternate_not_next", "候补委员须按得票顺序递补")
 	ErrNoNewcomers = fault.New(fault.Conflict, "no_newcomers", "没有待登记的补选结果")
 )
@@ -96,7 +96,7 @@ func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, proper
 		return err
 	}
 	home, found := homes[propertyID]
-	if !found {
+	if !found || home.Retired {
 		return fault.InvalidField(at, "本小区没有这套房屋")
 	}
 	m.PropertyID, m.OwnerID = propertyID, ""
@@ -112,10 +112,12 @@ func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, proper
 	return nil
 }
 
-// home is a member's home with its present owners.
+// home is a member's home with its present owners. A retired one has none.
 type home struct {
 	ID, Label, Building string
+	Retired             bool
 	owners              []model.Owner
+	dead                []string // ids of owners
 }
 
 func readHomes(tx *gorm.DB, estateID string, ids []string) (map[string]home, error) {
@@ -123,15 +125,24 @@ func readHomes(tx *gorm.DB, estateID string, ids []string) (map[string]home, err
 		return map[string]home{}, nil
 	}
 	var rows []home
-	err := tx.Raw(`SELECT p.id, p.label, b.label AS building FROM properties p JOIN buildings b ON b.id = p.building_id
+	err := tx.Raw(`SELECT p.id, p.label, b.label AS building, p.retired_at IS NOT NULL AS retired
+FROM properties p JOIN buildings b ON b.id = p.building_id
 WHERE p.estate_id = ? AND p.id IN ?`, estateID, ids).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the members' homes: %w", err)
 	}
+	var dead []string
+	err = tx.Raw("SELECT o.id FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id IN ?", ids).
+		Scan(&dead).Error
+	if err != nil {
+		return nil, fmt.Errorf("find the members who have died: %w", err)
+	}
 	owners, err := registry.ReadOwners(tx, ids)
 	homes := make(map[string]home, len(rows))
 	for _, h := range rows {
-		h.owners = owners[h.ID]
+		if !h.Retired {
+			h.owners, h.dead = owners[h.ID], dead
+		}
 		homes[h.ID] = h
 	}
 	return homes, err
@@ -189,6 +200,8 @@ func (s *Service) changeOffice(tx *gorm.DB, r *records, b *model.ResidentBody, m
 	case to == model.OfficeAlternate:
 		return fault.InvalidField("body.office", "委员不能改为候补委员；不再任职的请登记离任")
 	case m.hasSeat():
+	case m.annulled:
+		return ErrNotNext.At("body.office", "选出这位候补委员的选举已撤销，不能递补")
 	case r.countVacancies(b) == 0:
 		return ErrNoVacancy
 	case !isNextAlternate(listed, m):
@@ -209,20 +222,25 @@ func (s *Service) changeOffice(tx *gorm.DB, r *records, b *model.ResidentBody, m
 }
 
 func isNextAlternate(listed []*member, m *member) bool {
-	waits := func(m *member) bool { return m.LeftOn == "" && m.Office == model.OfficeAlternate }
+	waits := func(m *member) bool { return m.LeftOn == "" && m.Office == model.OfficeAlternate && !m.annulled }
 	return waits(m) && !slices.ContainsFunc(listed, func(o *member) bool { return waits(o) && o.Position < m.Position })
 }
 
-// SeatNewcomers adds to the standing committee whom a by-election or a lot has chosen.
+// SeatNewcomers adds to the standing committee whom a by-election or a lot has chosen, as far as seats are empty.
 func (s *Service) SeatNewcomers(ctx context.Context, caller model.Caller, e *model.Estate) error {
 	return s.change(ctx, caller, e, "seat_newcomers", "", func(tx *gorm.DB, r *records) error {
-		members, alternates := r.listNewcomers()
-		if len(members)+len(alternates) == 0 {
+		n := r.listNewcomers()
+		switch {
+		case len(n.members)+len(n.alternates) > 0:
+		case len(n.unseated) > 0:
+			return ErrNoVacancy
+		default:
 			return ErrNoNewcomers
 		}
 		b := r.standingCommittee()
 		listed := r.membersOf(b.ID)
-		rows := newElectedMembers(b, nextPosition(listed), members, alternates)
+		rows := newElectedMembers(b, nextPosition(listed), n.members, n.alternates)
+		startAfterPredecessors(rows[:len(n.members)], listed, r.countVacancies(b))
 		if err := s.orderAlternates(tx, r.own, listed, rows); err != nil {
 			return err
 		}
@@ -238,6 +256,20 @@ func (s *Service) SeatNewcomers(ctx context.Context, caller model.Caller, e *mod
 		}
 		return nil
 	})
+}
+
+// startAfterPredecessors keeps a new member's office from beginning before the seat fell vacant.
+func startAfterPredecessors(added, listed []*member, vacancies int) {
+	days := make([]quantity.Date, vacancies) // a seat that was never filled has none
+	for _, m := range listed {
+		if m.Office != model.OfficeAlternate {
+			days = append(days, m.LeftOn)
+		}
+	}
+	slices.Sort(days)
+	for i, m := range added {
+		m.SinceOn = max(m.SinceOn, days[len(days)-vacancies+i])
+	}
 }
 
 // orderAlternates numbers old and new alternates as the elections rank them: who lost a tie comes first.

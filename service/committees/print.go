@@ -113,6 +113,9 @@ func (s *Service) newFiling(tx *gorm.DB, r *records, f *model.Founding,
 		Estate: r.estate.Name, Committee: b.Name, Office: street.Office(), County: countyName, SetUpOn: b.SetUpOn,
 		TermEndsOn: b.TermEndsOn, DueOn: f.ElectedOn.AddDays(r.rules.FilingDays), PrintedOn: r.today, Place: f.Place,
 	}
+	if a := r.annulments[b.MotionID]; a != nil {
+		filing.Remarks = append(filing.Remarks, "本届委员的选举已撤销："+a.Describe()+"。")
+	}
 	done := r.progressOf(f).Done
 	for _, step := range committee.Steps {
 		filing.Steps = append(filing.Steps, document.NamedText{Name: committee.StepNames[step], Text: done[step].Words()})
@@ -243,6 +246,8 @@ func newQuestion(d *voting.Decided) document.FilingQuestion {
 
 func describeOutcome(d *voting.Decided) string {
 	switch {
+	case d.Motion.Ended() != "":
+		return d.Motion.Ended().Words()
 	case d.Outcome == vote.Undetermined:
 	case d.Method == vote.Election:
 		return fmt.Sprintf("应选 %d 名，当选 %d 名", d.Seats, len(d.Elected()))

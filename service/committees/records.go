@@ -3,7 +3,6 @@ package committees
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
@@ -11,10 +10,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
-	"gongdi/model/rule/vote"
 	"gongdi/service/county"
 	"gongdi/service/voting"
-	"gongdi/service/voting/count"
 )
 
 // records are all that is stored of an estate's bodies and foundings, with what its elections have chosen.
@@ -24,17 +21,22 @@ type records struct {
 	rules     committee.Rules
 	bodies    []model.ResidentBody // the newest first
 	members   []member
+	misplaced []member         // entered in error
 	foundings []model.Founding // the newest first
 	elections []voting.Decided // published or sealed, the oldest first
 
 	next committee.Slate // elected, and not formed into a committee yet
 	own  committee.Slate // the elections of the standing committee, by-elections among them
+
+	guesses    map[string]committee.Purpose // of sealed elections that have none stored
+	annulments map[string]*model.Annulment  // by the elections that bodies and members rest on
 }
 
 // member is a row with its name decrypted.
 type member struct {
 	model.BodyMember
-	name string
+	name     string
+	annulled bool // the election
 }
 
 func (m *member) asCandidate() committee.Candidate {
@@ -83,12 +85,16 @@ func (s *Service) readMembers(tx *gorm.DB, e *model.Estate) (r *records, err err
 	err = tx.Raw("SELECT * FROM body_members WHERE estate_id = ? ORDER BY position, id", e.ID).Scan(&rows).Error
 	for _, row := range rows {
 		name, errName := s.Vault.Reveal(nameField, row.Name)
-		r.members, err = append(r.members, member{row, name}), errors.Join(err, errName)
+		if err = errors.Join(err, errName); row.InError {
+			r.misplaced = append(r.misplaced, member{BodyMember: row, name: name})
+		} else {
+			r.members = append(r.members, member{BodyMember: row, name: name})
+		}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("list the members of estate %s: %w", e.ID, err)
 	}
-	return r, nil
+	return r, r.readAnnulments(tx)
 }
 
 // findFirst returns the first element that matches; nil for none.
@@ -151,7 +157,7 @@ func (r *records) countVacancies(b *model.ResidentBody) int {
 
 // countSeats is the size that a body is meant to have: its election may have left seats open.
 func (r *records) countSeats(b *model.ResidentBody) int {
-	if e := findFirst(r.elections, func(e *voting.Decided) bool { return e.Motion.ID == b.MotionID }); e != nil {
+	if e := r.findElection(b.MotionID); e != nil {
 		return max(b.Members, e.Seats)
 	}
 	return b.Members
@@ -163,102 +169,4 @@ func (r *records) bodyElectedBy(motionID string) string {
 		return m.BodyID
 	}
 	return ""
-}
-
-// sortElections decides for each sealed election whether it belongs to the standing committee, elects the
-// next one, or is history.
-func (r *records) sortElections() {
-	standing, lastUsed := r.standingCommittee(), -1
-	for i := range r.elections {
-		if r.bodyElectedBy(r.elections[i].Motion.ID) != "" {
-			lastUsed = i
-		}
-	}
-	for i := range r.elections {
-		e := &r.elections[i]
-		round := newRound(e)
-		switch {
-		case len(round.Elected)+len(round.Tied) == 0:
-		case standing != nil && r.bodyElectedBy(round.MotionID) == standing.ID:
-			r.own = r.own.Add(round)
-		case i <= lastUsed || r.isHistory(e):
-		case r.next.IsContinuedBy(round, r.rules):
-			r.next = r.next.Add(round)
-		case standing != nil && (round.Seats < r.rules.LeastMembers || round.Seats <= r.countVacancies(standing)):
-			r.own = r.own.Add(round)
-		default:
-			r.next = committee.Slate{}.Add(round)
-		}
-	}
-}
-
-// isHistory reports whether an election was sealed before a committee was entered from papers in its place, or
-// before the office abandoned its founding.
-func (r *records) isHistory(e *voting.Decided) bool {
-	if e.Motion.Stage != model.StageSealed {
-		return false
-	}
-	b := r.latestCommittee()
-	if b != nil && b.Source == model.SourcePapers && quantity.DateOf(e.SealedAt) <= b.SetUpOn &&
-		(e.SealedAt.Before(b.EnteredAt) || quantity.DateOf(e.SealedAt) < b.SetUpOn) {
-		return true
-	}
-	return slices.ContainsFunc(r.foundings, func(f model.Founding) bool {
-		return f.Stage == model.FoundingAbandoned && f.BodyID == "" && !f.ClosedAt.Before(e.SealedAt)
-	})
-}
-
-// newRound reads a sealed election. Any other motion, and one whose outcome is undetermined, chooses nobody.
-func newRound(e *voting.Decided) committee.Round {
-	round := committee.Round{MotionID: e.Motion.ID, SealedOn: quantity.DateOf(e.SealedAt), Seats: e.Seats,
-		TakesAlternates: e.Motion.Contest.Alternates > 0}
-	if e.Method != vote.Election || e.Outcome == vote.Undetermined {
-		return round
-	}
-	list := func(standing vote.OptionStanding) (out []committee.Candidate) {
-		for _, o := range e.Options {
-			if o.Standing == standing {
-				out = append(out, newCandidate(round, o))
-			}
-		}
-		return out
-	}
-	round.Elected, round.Tied, round.Alternates = list(vote.Elected), list(vote.Tied), list(vote.Alternate)
-	return round
-}
-
-func newCandidate(round committee.Round, o count.Option) committee.Candidate {
-	return committee.Candidate{MotionID: round.MotionID, Code: o.Code, Name: o.Label, OwnerID: o.OwnerID,
-		PropertyID: o.PropertyID, Heads: o.Count.Heads, Area: o.Count.Area, SealedOn: round.SealedOn}
-}
-
-// listNewcomers returns whom by-elections or a lot have chosen for the standing committee, and who is not
-// listed so yet.
-func (r *records) listNewcomers() (members, alternates []committee.Candidate) {
-	standing := r.standingCommittee()
-	if standing == nil {
-		return nil, nil
-	}
-	listed := r.membersOf(standing.ID)
-	for _, round := range r.own.Rounds {
-		for _, c := range round.Elected {
-			if !isListed(listed, c, (*member).hasSeat) && !slices.ContainsFunc(members, c.IsSamePerson) {
-				members = append(members, c)
-			}
-		}
-	}
-	for _, c := range r.own.Alternates {
-		if !isListed(listed, c, func(*member) bool { return true }) {
-			alternates = append(alternates, c)
-		}
-	}
-	return members, alternates
-}
-
-// isListed reports whether a candidate has a row that matches, or has had one and left since that election.
-func isListed(listed []*member, c committee.Candidate, matches func(*member) bool) bool {
-	return slices.ContainsFunc(listed, func(m *member) bool {
-		left := m.LeftOn != "" && (m.MotionID == c.MotionID || m.LeftOn > c.SealedOn)
-		return c.IsSamePerson(m.asCandidate()) && (left || m.LeftOn == "" && matches(m))
-	})
 }

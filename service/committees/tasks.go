@@ -2,6 +2,7 @@ package committees
 
 import (
 	"fmt"
+	"slices"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -31,9 +32,19 @@ func (p *CommitteePage) listTasks(today quantity.Date) []CommitteeTask {
 	if len(p.Newcomers) > 0 {
 		tasks = append(tasks, CommitteeTask{Code: TaskMembers, Text: "补选结果待登记"})
 	}
+	if p.Elected == nil || p.Elected.Lacking > 0 { // else the successor is elected, and only has to be formed
+		tasks = append(tasks, p.listBodyTasks(today)...)
+	}
+	for i := range tasks {
+		tasks[i].Overdue = tasks[i].DueOn != "" && tasks[i].DueOn < today
+	}
+	return tasks
+}
+
+func (p *CommitteePage) listBodyTasks(today quantity.Date) (tasks []CommitteeTask) {
 	standing := 0
 	for i := range p.Bodies {
-		if b := &p.Bodies[i]; b.Kind == model.Committee && b.EndedOn == "" {
+		if b := &p.Bodies[i]; b.Kind == model.Committee && !b.Ended {
 			if b.Stands {
 				standing++
 				tasks = append(tasks, b.listMemberTasks(p.Rules)...)
@@ -47,15 +58,16 @@ func (p *CommitteePage) listTasks(today quantity.Date) []CommitteeTask {
 		tasks = append(tasks, CommitteeTask{Code: TaskTerm,
 			Text: fmt.Sprintf("同时登记有 %d 个业主委员会，请核实并登记终止", standing)})
 	}
-	for i := range tasks {
-		tasks[i].Overdue = tasks[i].DueOn != "" && tasks[i].DueOn < today
-	}
 	return tasks
 }
 
 // listFoundingTasks returns the next step of an open founding, with the nearest deadline that is certain.
 func (p *CommitteePage) listFoundingTasks() []CommitteeTask {
 	f := p.Founding
+	if p.Elected != nil && p.Elected.Lacking == 0 {
+		officers := f.Steps[slices.Index(committee.Steps, committee.Officers)]
+		return []CommitteeTask{{Code: TaskFounding, Text: "新一届业委会待成立：" + officers.Name, DueOn: officers.DueOn}}
+	}
 	if f == nil || !f.Open || f.Next == "" {
 		return nil
 	}
@@ -88,6 +100,9 @@ func (b *BodyView) listMemberTasks(rules committee.Rules) (tasks []CommitteeTask
 			director, directorLeft = director || m.LeftOn == "", directorLeft || m.LeftOn != ""
 		}
 	}
+	if slices.ContainsFunc(b.People, func(m MemberView) bool { return m.Died }) {
+		add("有成员已登记去世，请登记离任")
+	}
 	if sold > 0 {
 		add(fmt.Sprintf("%d 名成员已不是所登记房屋的产权人，请核实资格", sold))
 	}
@@ -95,6 +110,8 @@ func (b *BodyView) listMemberTasks(rules committee.Rules) (tasks []CommitteeTask
 		add("主任空缺，须重新推选")
 	}
 	switch {
+	case seated > b.Seats:
+		add(fmt.Sprintf("在任委员 %d 名，多于名额 %d 名，请核对选举用途或登记离任", seated, b.Seats))
 	case movesUp:
 		add("委员有缺额，候补委员待递补")
 	case b.Vacancies > 0 && max(seated, b.Members-b.Vacancies) < rules.LeastMembers:

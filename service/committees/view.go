@@ -20,8 +20,23 @@ type CommitteePage struct {
 	Founding  *FoundingView   `json:"founding,omitempty" doc:"the one under way, or that of the standing committee"`
 	Elected   *ElectedView    `json:"elected,omitempty" doc:"whom elections have chosen for a committee not formed yet"`
 	Newcomers []ElectedPerson `json:"newcomers" doc:"chosen for the standing committee, and not listed yet"`
+	Unseated  []ElectedPerson `json:"unseated" doc:"winners of a by-election for whom no seat is empty"`
+	Elections []ElectionView  `json:"elections" doc:"the sealed ones, the newest first"`
 	Bodies    []BodyView      `json:"bodies" doc:"the newest first"`
 	Tasks     []CommitteeTask `json:"tasks"`
+}
+
+// ElectionView is a sealed election with what it was for.
+type ElectionView struct {
+	ID         string            `json:"id"`
+	VoteID     string            `json:"vote_id"`
+	Title      string            `json:"title"`
+	SealedOn   quantity.Date     `json:"sealed_on" format:"date"`
+	Seats      int               `json:"seats"`
+	Purpose    committee.Purpose `json:"purpose" enum:"@election_purpose"`
+	Annulled   bool              `json:"annulled"`
+	MayCorrect bool              `json:"may_correct" doc:"the purpose was guessed, and no committee was formed on it"`
+	Seated     []string          `json:"seated" doc:"the names that a correction marks as entered in error"`
 }
 
 // FoundingView is a founding with its steps.
@@ -70,6 +85,9 @@ type BodyView struct {
 	Name       string             `json:"name"`
 	Source     model.RecordSource `json:"source" enum:"@record_source"`
 	Stands     bool               `json:"stands" doc:"not ended, and within its term"`
+	Annulment  string             `json:"annulment,omitempty" doc:"who annulled its election, and when"`
+	Ended      bool               `json:"ended" doc:"ended_on has come"`
+	Seats      int                `json:"seats"`
 	Members    int                `json:"members" doc:"at its founding"`
 	Vacancies  int                `json:"vacancies"`
 	SetUpOn    quantity.Date      `json:"set_up_on" format:"date"`
@@ -91,6 +109,9 @@ type MemberView struct {
 	SinceOn   quantity.Date      `json:"since_on" format:"date"`
 	LeftOn    quantity.Date      `json:"left_on,omitempty" format:"date"`
 	Sold      bool               `json:"sold" doc:"no longer among the owners of that home"`
+	Died      bool               `json:"died" doc:"and is not recorded as left yet"`
+	Annulled  bool               `json:"annulled" doc:"the election that chose them"`
+	InError   bool               `json:"in_error" doc:"never was a member; left_on is the day of the correction"`
 	MayMoveUp bool               `json:"may_move_up" doc:"the next alternate, while a seat is empty"`
 }
 
@@ -114,9 +135,9 @@ func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage
 	if err != nil {
 		return nil, err
 	}
-	page := &CommitteePage{Estate: e.Name, Rules: r.rules, Bodies: r.viewBodies(homes)}
-	members, alternates := r.listNewcomers()
-	page.Newcomers = viewElected(homes, members, alternates)
+	page := &CommitteePage{Estate: e.Name, Rules: r.rules, Bodies: r.viewBodies(homes), Elections: r.viewElections()}
+	n := r.listNewcomers()
+	page.Newcomers, page.Unseated = viewElected(homes, n.members, n.alternates), viewElected(homes, n.unseated, nil)
 	if len(r.next.Rounds) > 0 {
 		page.Elected = &ElectedView{Seats: r.next.Rounds[0].Seats, OpenSeats: r.next.OpenSeats(),
 			Lacking: max(0, r.rules.LeastMembers-len(r.next.Members)),
@@ -136,7 +157,7 @@ func (s *Service) ReadPage(ctx context.Context, e *model.Estate) (*CommitteePage
 	return page, nil
 }
 
-// ListPublicBodies returns the bodies that residents are shown: those that were not ended.
+// ListPublicBodies returns the bodies that residents are shown: those that have not ended.
 func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]BodyView, error) {
 	tx := s.DB.Read(ctx)
 	r, err := s.readMembers(tx, &model.Estate{ID: estateID})
@@ -147,7 +168,7 @@ func (s *Service) ListPublicBodies(ctx context.Context, estateID string) ([]Body
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(r.viewBodies(homes), func(b BodyView) bool { return b.EndedOn != "" }), nil
+	return slices.DeleteFunc(r.viewBodies(homes), func(b BodyView) bool { return b.Ended }), nil
 }
 
 // ListFileIDs returns the ids of a thing's papers.
@@ -159,8 +180,8 @@ func ListFileIDs(tx *gorm.DB, about model.About) ([]string, error) {
 // readHomes reads the homes of members and of the elected.
 func (r *records) readHomes(tx *gorm.DB) (map[string]home, error) {
 	var ids []string
-	for i := range r.members {
-		ids = append(ids, r.members[i].PropertyID)
+	for _, m := range slices.Concat(r.members, r.misplaced) {
+		ids = append(ids, m.PropertyID)
 	}
 	for _, c := range slices.Concat(r.next.Members, r.next.Alternates, r.own.Members, r.own.Alternates) {
 		ids = append(ids, c.PropertyID)
@@ -176,6 +197,24 @@ func viewElected(homes map[string]home, members, alternates []committee.Candidat
 	return people
 }
 
+func (r *records) viewElections() (views []ElectionView) {
+	for _, e := range slices.Backward(r.elections) {
+		m := e.Motion
+		if m.SealedAt == nil || m.Contest.Purpose == "" {
+			continue
+		}
+		v := ElectionView{ID: m.ID, VoteID: m.VoteID(), Title: m.Title, SealedOn: quantity.DateOf(*m.SealedAt),
+			Seats: e.Seats, Purpose: m.Contest.Purpose, MayCorrect: r.mayCorrectPurpose(&e), Annulled: m.Annulment() != nil}
+		for i := range r.members {
+			if r.members[i].MotionID == m.ID {
+				v.Seated = append(v.Seated, r.members[i].name)
+			}
+		}
+		views = append(views, v)
+	}
+	return views
+}
+
 func (r *records) viewBodies(homes map[string]home) (views []BodyView) {
 	for i := range r.bodies {
 		views = append(views, r.viewBody(&r.bodies[i], homes))
@@ -187,15 +226,24 @@ func (r *records) viewBody(b *model.ResidentBody, homes map[string]home) BodyVie
 	v := BodyView{
 		ID: b.ID, Kind: b.Kind, Name: b.Name, Source: b.Source, Stands: b.StandsOn(r.today), Members: b.Members,
 		Vacancies: r.countVacancies(b), SetUpOn: b.SetUpOn, TermEndsOn: b.TermEndsOn, RecordedOn: b.RecordedOn,
-		EndedOn: b.EndedOn, VoteID: r.voteIDOf(b.MotionID),
+		EndedOn: b.EndedOn, Ended: b.HasEndedBy(r.today), Seats: r.countSeats(b), VoteID: r.voteIDOf(b.MotionID),
+	}
+	if a := r.annulments[b.MotionID]; a != nil {
+		v.Annulment = a.Describe()
 	}
 	listed := r.membersOf(b.ID)
+	for i := range r.misplaced {
+		if r.misplaced[i].BodyID == b.ID {
+			listed = append(listed, &r.misplaced[i])
+		}
+	}
 	for _, m := range listed {
 		home := homes[m.PropertyID]
 		owns := slices.ContainsFunc(home.owners, func(o model.Owner) bool { return o.ID == m.OwnerID })
 		v.People = append(v.People, MemberView{
 			ID: m.ID, Name: m.name, Office: m.Office, Home: home.Label, Building: home.Building, SinceOn: m.SinceOn,
-			LeftOn: m.LeftOn, Sold: m.LeftOn == "" && m.OwnerID != "" && !owns,
+			LeftOn: m.LeftOn, InError: m.InError, Sold: m.LeftOn == "" && m.OwnerID != "" && !owns,
+			Died: m.LeftOn == "" && slices.Contains(home.dead, m.OwnerID), Annulled: m.annulled,
 			MayMoveUp: v.Stands && v.Vacancies > 0 && isNextAlternate(listed, m),
 		})
 	}
@@ -211,10 +259,8 @@ func (r *records) viewBody(b *model.ResidentBody, homes map[string]home) BodyVie
 
 // voteIDOf returns the assembly that holds an election, or the election itself.
 func (r *records) voteIDOf(motionID string) string {
-	for i := range r.elections {
-		if m := r.elections[i].Motion; m.ID == motionID {
-			return m.VoteID()
-		}
+	if e := r.findElection(motionID); e != nil {
+		return e.Motion.VoteID()
 	}
 	return motionID
 }

@@ -26,12 +26,13 @@ var committeeWork = []Job{
 // read one by one, so the others are left out here. A vote is brought up for a year after its seal.
 const estatesToCheck = `SELECT e.* FROM estates e WHERE e.area_code BETWEEN @area AND e.id IN (
 SELECT estate_id FROM (SELECT estate_id FROM foundings WHERE stage = 'open'
-UNION SELECT estate_id FROM resident_bodies WHERE kind = 'committee' AND ended_on = ''
+UNION SELECT estate_id FROM resident_bodies WHERE kind = 'committee' AND (ended_on = '' OR ended_on > @today)
 GROUP BY estate_id HAVING COUNT(*) > 1 OR MAX(term_ends_on) BETWEEN '0' AND @ending
 UNION SELECT x.estate_id FROM body_members x JOIN resident_bodies b ON b.id = x.body_id
-LEFT JOIN owners o ON o.id = x.owner_id
-WHERE b.area_code BETWEEN @area AND b.ended_on = '' AND (x.left_on <> '' OR x.owner_id <> ''
-AND o.id IS NULL)
+LEFT JOIN owners o ON o.id = x.owner_id LEFT JOIN properties p ON p.id = x.property_id
+WHERE b.area_code BETWEEN @area AND (b.ended_on = '' OR b.ended_on > @today)
+AND (x.left_on <> '' OR x.first_office = '' OR x.owner_id <> '' AND o.id IS NULL
+OR x.owner_id IN (SELECT owner_id FROM deaths) OR p.retired_at IS NOT NULL)
 UNION SELECT estate_id FROM motions WHERE area_code BETWEEN @area AND +stage = 'sealed'
 AND sealed_at > @since
 AND scope_type = 'estate' AND (subject IN @subjects OR method = 'assembly')) x) ORDER BY e.name, e.id`
@@ -43,7 +44,7 @@ func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *
 	}
 	var estates []model.Estate
 	err := s.DB.Read(ctx).Raw(estatesToCheck, map[string]any{
-		"area": access.Area(caller.AreaCode), "since": s.Now().AddDate(-1, 0, 0),
+		"area": access.Area(caller.AreaCode), "since": s.Now().AddDate(-1, 0, 0), "today": quantity.DateOf(s.Now()),
 		"ending":   quantity.DateOf(s.Now().AddDate(0, 16, 0)), // beyond the longest notice that can be set
 		"subjects": append([]model.Subject{"committee"}, projects.ManagementSubjects...),
 	}).Scan(&estates).Error

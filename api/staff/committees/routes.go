@@ -28,6 +28,8 @@ func Register(a *api.API, s *api.Services) {
 	api.HandleOn(a, form, h.formCommittee)
 	api.HandleOn(a, h.onEstate(http.MethodPost, "/committee/newcomers",
 		"add to the committee whom a by-election or a lot has chosen"), h.seatNewcomers)
+	api.HandleOn(a, h.onEstate(http.MethodPut, "/elections/{motion_id}/purpose",
+		"correct the guessed purpose of a sealed election"), h.correctPurpose)
 	api.HandleOn(a, h.onEstate(http.MethodPut, "/founding/steps/{step}",
 		"record the application, the preparatory group or the posting; the first opens the file"), h.recordStep)
 	api.HandleOn(a, h.onEstate(http.MethodPost, "/founding/abandon", "close a founding without a committee"),
@@ -47,11 +49,14 @@ func Register(a *api.API, s *api.Services) {
 		"set the periods and sizes of the caller's street", model.SetCommitteeRules)), h.setRules)
 }
 
-// onEstate declares a route below an estate of the caller's area, and below the body that its path names.
+// onEstate declares a route below an estate of the caller's area, and below the body or election in its path.
 func (h *handlers) onEstate(method, path, name string) api.RouteOn[*model.Estate] {
 	r := staff.NewRoute(method, "/estates/{id}"+path, tag, name, model.SettleKeeping)
 	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Estate, error) {
 		e, err := h.Projects.EstateOf(ctx, caller, param("id"))
+		if err == nil && param("motion_id") != "" {
+			err = h.Committees.HasElection(ctx, e.ID, param("motion_id"))
+		}
 		if err != nil || param("body_id") == "" {
 			return e, err
 		}
@@ -97,6 +102,14 @@ func (h *handlers) formCommittee(ctx context.Context, e *model.Estate, in *struc
 
 func (h *handlers) seatNewcomers(ctx context.Context, e *model.Estate, _ *EstatePath) (*page, error) {
 	return h.answerWithPage(ctx, e, h.Committees.SeatNewcomers(ctx, api.Caller(ctx), e))
+}
+
+func (h *handlers) correctPurpose(ctx context.Context, e *model.Estate, in *struct {
+	EstatePath
+	MotionID string `path:"motion_id"`
+	Body     committees.PurposeCorrection
+}) (*page, error) {
+	return h.answerWithPage(ctx, e, h.Committees.CorrectPurpose(ctx, api.Caller(ctx), e, in.MotionID, in.Body))
 }
 
 func (h *handlers) recordStep(ctx context.Context, e *model.Estate, in *struct {

@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/count"
 )
@@ -38,6 +39,8 @@ type ContestDraft struct {
 	Alternates int           `json:"alternates,omitempty" minimum:"0" maximum:"30"`
 	Order      vote.Order    `json:"order,omitempty" enum:"@election_order"`
 	Tie        vote.TieBreak `json:"tie,omitempty" enum:"@election_tie"`
+
+	Purpose committee.Purpose `json:"purpose,omitempty" enum:"@election_purpose" doc:"of an election, whose subject it sets; guessed at the seal if left out"`
 }
 
 type optionBody struct {
@@ -61,7 +64,7 @@ type optionRefBody struct {
 }
 
 func (b ContestDraft) toContest() model.Contest {
-	c := model.Contest{Seats: b.Seats, Alternates: b.Alternates, Order: b.Order, Tie: b.Tie}
+	c := model.Contest{Seats: b.Seats, Alternates: b.Alternates, Order: b.Order, Tie: b.Tie, Purpose: b.Purpose}
 	for _, o := range b.Options {
 		option := model.Option{Code: o.Code, Label: o.Label, Detail: o.Detail, OwnerID: o.OwnerID,
 			PropertyID: o.PropertyID, Consented: o.Consented}
@@ -76,11 +79,12 @@ func (b ContestDraft) toContest() model.Contest {
 // ContestBody is a motion's terms and options as the office sees them.
 type ContestBody struct {
 	api.ContestTerms
-	Options []optionBody `json:"options" doc:"in printed order"`
+	Options []optionBody      `json:"options" doc:"in printed order"`
+	Purpose committee.Purpose `json:"purpose,omitempty" enum:"@election_purpose"`
 }
 
 func newContestBody(m *model.Motion) ContestBody {
-	body := ContestBody{ContestTerms: api.TermsOf(m)}
+	body := ContestBody{ContestTerms: api.TermsOf(m), Purpose: m.Contest.Purpose}
 	for _, o := range m.Contest.Options {
 		body.Options = append(body.Options, optionBody{Code: o.Code, Label: o.Label, Detail: o.Detail, OwnerID: o.OwnerID,
 			PropertyID: o.PropertyID, Consented: o.Consented, Ref: (*optionRefBody)(o.Ref), Home: o.Home,

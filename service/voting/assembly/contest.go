@@ -22,11 +22,17 @@ import (
 const mostToChooseFrom = 6
 
 // Service checks options and candidates against an estate's records.
-type Service struct{ *motion.Base }
+type Service struct {
+	*motion.Base
+	Committees Committees // nil where voting runs without them
+}
 
 // FillContest checks and completes a motion's method, options and seats. An unfinished draft may lack options.
 func (s *Service) FillContest(db *gorm.DB, m *model.Motion, hasItems, unfinished bool) error {
 	c := &m.Contest
+	if err := fillPurpose(m); err != nil {
+		return err
+	}
 	if err := checkMethod(m, hasItems); err != nil || !m.HasOptions() {
 		return err
 	}
@@ -177,11 +183,11 @@ func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warn
 		if m.Method != vote.Election {
 			continue
 		}
-		if m.Contest.FollowsID == "" && !rules.IsRegularSize(m.Contest.Seats) {
-			warnings = append(warnings, motion.NewRemark("committee_size",
-				"“%s”应选 %d 名；业主委员会一般由 %d 至 %d 人的单数组成，补选不受此限", m.Title, m.Contest.Seats,
-				rules.LeastMembers, rules.MostMembers))
+		ofSeats, err := s.checkSeats(db, m, rules)
+		if err != nil {
+			return nil, nil, err
 		}
+		warnings = append(warnings, ofSeats...)
 		for i := range m.Contest.Options {
 			found, err := s.candidateWarnings(db, m, &m.Contest.Options[i])
 			if err != nil {

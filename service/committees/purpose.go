@@ -1,0 +1,121 @@
+package committees
+
+import (
+	"context"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/committee"
+	"gongdi/service/voting"
+	"gongdi/service/voting/assembly"
+	"gongdi/service/voting/motion"
+)
+
+// ErrPurposeFixed refuses to correct a purpose that was published, or on which a committee was formed.
+var ErrPurposeFixed = fault.New(fault.Conflict, "purpose_fixed", "只有发布时未注明用途、且未据以成立业主委员会的选举，才能在封存后更正用途")
+
+// GuessPurposes implements assembly.Committees.
+func (s *Service) GuessPurposes(tx *gorm.DB, of *model.Motion) (map[string]committee.Purpose, error) {
+	r, err := s.readRecords(tx, &model.Estate{ID: of.EstateID, AreaCode: of.AreaCode})
+	if err != nil {
+		return nil, err
+	}
+	return r.guesses, nil
+}
+
+// CountOpenSeats implements assembly.Committees.
+func (s *Service) CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error) {
+	r, err := s.readRecords(tx, &model.Estate{ID: of.EstateID, AreaCode: of.AreaCode})
+	if err != nil {
+		return 0, err
+	}
+	if b := r.standingCommittee(); b != nil && r.countPendingSeats() == 0 {
+		return r.countVacancies(b) - len(r.listNewcomers().members), nil
+	}
+	return r.countPendingSeats(), nil
+}
+
+// guessPurpose guesses while r.next holds the earlier elections. What the office has made of an election stands.
+func (r *records) guessPurpose(e *voting.Decided) committee.Purpose {
+	switch followed := r.findElection(e.FollowsID); {
+	case r.hasFounded(e):
+		return committee.NewCommittee
+	case followed != nil && followed.Motion.Contest.Purpose != "":
+		return followed.Motion.Contest.Purpose
+	case r.bodyElectedBy(e.Motion.ID) != "":
+		return committee.ByElection
+	}
+	c := committee.Circumstances{Title: e.Motion.Title, Seats: e.Seats, Pending: r.next}
+	if b := r.standingCommittee(); b != nil {
+		c.Size, c.Vacancies = r.countSeats(b), r.countVacancies(b)
+	}
+	return r.rules.GuessPurpose(c)
+}
+
+func (r *records) mayCorrectPurpose(e *voting.Decided) bool {
+	return e.Motion.Contest.PurposeGuessed && !r.hasFounded(e) && !slices.ContainsFunc(r.members, func(m member) bool {
+		return m.MotionID == e.Motion.ID && m.FirstOffice != "" && m.FirstOffice != model.OfficeAlternate
+	})
+}
+
+// PurposeCorrection says what an election was really for.
+type PurposeCorrection struct {
+	Purpose committee.Purpose `json:"purpose" enum:"@election_purpose"`
+	Reason  string            `json:"reason" minLength:"1" maxLength:"400"`
+}
+
+// CorrectPurpose replaces a guessed purpose. Members whom the election has seated are marked as entered in error.
+func (s *Service) CorrectPurpose(ctx context.Context, caller model.Caller, e *model.Estate, motionID string,
+	c PurposeCorrection) error {
+	reason := "改为" + committee.PurposeWords[c.Purpose] + "（" + motionID + "）：" + c.Reason
+	return s.change(ctx, caller, e, "correct_purpose", reason, func(tx *gorm.DB, r *records) error {
+		election := r.findElection(motionID)
+		switch {
+		case election == nil:
+			return fault.ErrNotFound
+		case !r.mayCorrectPurpose(election):
+			return ErrPurposeFixed
+		case election.Motion.Contest.Purpose == c.Purpose:
+			return nil
+		}
+		for i := range r.members {
+			if m := &r.members[i]; m.MotionID == motionID {
+				m.InError, m.LeftOn = true, r.today
+				if err := s.saveMember(tx, m); err != nil {
+					return err
+				}
+			}
+		}
+		return s.savePurpose(tx, election.Motion, c.Purpose)
+	})
+}
+
+// savePurpose renews the vote's MAC only if it held before: a new one would cover what somebody else wrote.
+func (s *Service) savePurpose(tx *gorm.DB, election *model.Motion, purpose committee.Purpose) error {
+	m, err := store.HoldOne[model.Motion](s.DB, tx, "motion", "motions", election.VoteID())
+	if err != nil {
+		return err
+	}
+	authentic, err := motion.IsAuthentic(tx, s.Vault, m)
+	if err != nil {
+		return err
+	}
+	assembly.SetGuessedPurpose(m, election.ID, purpose)
+	if err := motion.Save(tx, m); err != nil || !authentic {
+		return err
+	}
+	return motion.Authenticate(tx, s.Vault, m.ID)
+}
+
+// HasElection refuses with not found a motion that is not of the estate.
+func (s *Service) HasElection(ctx context.Context, estateID, id string) error {
+	m, err := motion.Read(s.DB.Read(ctx), id)
+	if err == nil && m.EstateID != estateID {
+		return fault.ErrNotFound
+	}
+	return err
+}

@@ -1,0 +1,88 @@
+package assembly
+
+import (
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/committee"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/motion"
+)
+
+// Committees knows the committee of an estate. It lies above voting, whose results it reads.
+type Committees interface {
+	// GuessPurposes returns the purposes of the estate's sealed elections that have none, by their ids.
+	GuessPurposes(tx *gorm.DB, of *model.Motion) (map[string]committee.Purpose, error)
+	// CountOpenSeats returns how many seats a by-election in the motion's estate could fill.
+	CountOpenSeats(tx *gorm.DB, of *model.Motion) (int, error)
+}
+
+// fillPurpose validates a draft's purpose, which decides its subject. A copy does not inherit a guess.
+func fillPurpose(m *model.Motion) error {
+	c := &m.Contest
+	switch {
+	case c.Purpose == "" || c.PurposeGuessed:
+		c.Purpose, c.PurposeGuessed = "", false
+	case m.Method != vote.Election || m.Subject != "committee" && m.Subject != "other":
+		return fault.InvalidField("body.purpose", "只有选举业主委员会或其他组织才填写选举用途")
+	case c.Purpose == committee.OtherBody:
+		m.Subject = "other"
+	default:
+		m.Subject = "committee"
+	}
+	return nil
+}
+
+// LacksPurpose reports whether a vote has an election for the estate's committee without a purpose.
+func LacksPurpose(m *model.Motion) bool {
+	for _, q := range m.Motions() {
+		if q.Method == vote.Election && q.Subject == "committee" && q.ScopeType == model.ScopeEstate &&
+			q.Contest.Purpose == "" {
+			return true
+		}
+	}
+	return false
+}
+
+// StoreGuessedPurposes completes the elections of a locked, sealed vote. The caller renews its MAC.
+func (s *Service) StoreGuessedPurposes(tx *gorm.DB, m *model.Motion) error {
+	if s.Committees == nil || !LacksPurpose(m) {
+		return nil
+	}
+	purposes, err := s.Committees.GuessPurposes(tx, m)
+	if err != nil {
+		return err
+	}
+	for id, purpose := range purposes {
+		SetGuessedPurpose(m, id, purpose)
+	}
+	return motion.Save(tx, m)
+}
+
+// SetGuessedPurpose sets the purpose of a vote, or of one of its questions. It ignores any other id.
+func SetGuessedPurpose(m *model.Motion, id string, purpose committee.Purpose) {
+	if q := QuestionIn(m, id); q != nil {
+		q.Contest.Purpose, q.Contest.PurposeGuessed = purpose, true
+	} else if m.ID == id {
+		m.Contest.Purpose, m.Contest.PurposeGuessed = purpose, true
+	}
+}
+
+// checkSeats warns of an election whose seats do not fit its purpose.
+func (s *Service) checkSeats(db *gorm.DB, m *model.Motion, rules committee.Rules) ([]motion.Remark, error) {
+	switch c := m.Contest; {
+	case c.Purpose == committee.ByElection && s.Committees != nil:
+		open, err := s.Committees.CountOpenSeats(db, m)
+		if err != nil || c.Seats <= open {
+			return nil, err
+		}
+		return []motion.Remark{motion.NewRemark("seats_above_vacancies",
+			"“%s”应选 %d 名，而业主委员会登记的缺额是 %d 名；补选只填补缺额，有委员离任的请先登记", m.Title, c.Seats, open)}, nil
+	case c.Purpose != committee.OtherBody && c.FollowsID == "" && !rules.IsRegularSize(c.Seats):
+		return []motion.Remark{motion.NewRemark("committee_size",
+			"“%s”应选 %d 名；业主委员会一般由 %d 至 %d 人的单数组成，补选不受此限", m.Title, c.Seats,
+			rules.LeastMembers, rules.MostMembers)}, nil
+	}
+	return nil, nil
+}

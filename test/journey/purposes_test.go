@@ -1,0 +1,161 @@
+package journey
+
+import (
+	"maps"
+	"testing"
+
+	"gorm.io/gorm"
+
+	"gongdi/api/apitest"
+	"gongdi/internal/store"
+	"gongdi/service/voting/motion"
+)
+
+// eachCommittee runs a test on an estate whose committee of A to E is formed and filed.
+func eachCommittee(t *testing.T, test func(t *testing.T, e *smallEstate, body string)) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		e.hold("ABCDE", e.election("ABCDE", 5, 0))
+		body := "/bodies/" + e.form(nil).Want(201).Text("bodies", 0, "id")
+		e.patch(body, fields{"recorded_on": e.day(0)}).Want(200)
+		e.waitDays(1)
+		test(t, e, body)
+	})
+}
+
+// vacateSeats records that the first members of the list have left.
+func (e *smallEstate) vacateSeats(body string, n int) {
+	page := e.page()
+	for i := range n {
+		e.patch(body+"/members/"+page.Text("bodies", 0, "people", i, "id"), fields{"left_on": e.day(0), "reason": "离任"}).Want(200)
+	}
+}
+
+// electionOfAll has as many seats as candidates.
+func (e *smallEstate) electionOfAll(codes string, more fields) fields {
+	q := e.election(codes, len(codes), 0)
+	maps.Copy(q, more)
+	return q
+}
+
+func (e *smallEstate) seatNewcomers() apitest.Answer {
+	return e.Post(e.clerk, e.path+"/committee/newcomers", nil)
+}
+
+func (e *smallEstate) correctPurpose(id, purpose string) apitest.Answer {
+	return e.Put(e.clerk, e.path+"/elections/"+id+"/purpose", fields{"purpose": purpose, "reason": "依据会议公告"})
+}
+
+func TestASuccessorCommitteeIsNoByElection(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		e.hold("FGHIJ", e.electionOfAll("FGHIJ", nil))
+		e.vacateSeats(body, 5)
+		says(e.page(), "待成立", "须补选")
+		e.wantTasks("foundings " + e.day(7))
+		e.seatNewcomers().Code(409, "no_newcomers")
+		formed := e.form(fields{"replace": true, "term_ends_on": e.day(1000)}).Want(201)
+		wantMembers(t, formed, "己director 庚deputy 辛member 壬member 癸member")
+		e.correctPurpose(formed.Text("elections", 0, "id"), "by_election").Code(409, "purpose_fixed")
+
+		e.vacateSeats("/bodies/"+formed.Text("bodies", 0, "id"), 5) // this time before the seal
+		e.hold("ABCDE", e.electionOfAll("ABCDE", nil))
+		wantMembers(t, e.form(fields{"replace": true}).Want(201), "甲director 乙deputy 丙member 丁member 戊member")
+	})
+}
+
+func TestAnotherBodyNeverJoinsTheCommittee(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		e.hold("FGH", e.electionOfAll("FGH", fields{"title": "选举监事会"}))
+		e.hold("IJK", e.electionOfAll("IJK", fields{"purpose": "other_body"}))
+		e.vacateSeats(body, 3)
+		e.seatNewcomers().Code(409, "no_newcomers")
+
+		vote := e.hold("FGH", e.electionOfAll("FGH", fields{"title": "选举三人小组"}))
+		id, tally := vote.Text("motions", 0, "id"), staffAPI+"motions/"+vote.Text("id")+"/tally"
+		signed := string(e.Get(e.clerk, tally).Want(200).Raw)
+		e.seatNewcomers().Want(200)
+		corrected := e.correctPurpose(id, "other_body").Want(200)
+		wantMembers(t, corrected, "丁member 戊member")
+		says(corrected, `"in_error":true`)
+		says(e.Get(e.bind("tenant", e.homes[11], "tenant"), "/api/v1/estates/"+e.id+"/management"), "测试丁", "测试己")
+		e.seatNewcomers().Code(409, "no_newcomers")
+		says(e.Get(e.clerk, tally), signed)
+		e.wantStoredGuess(vote.Text("id"), "other_body", true)
+
+		e.correctPurpose(id, "by_election").Want(200)
+		wantMembers(t, e.seatNewcomers().Want(200), "丁member 戊member 己member 庚member 辛member")
+	})
+}
+
+func TestAByElectionFillsOnlyTheCommitteesVacancies(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		q := e.electionOfAll("FG", fields{"purpose": "by_election"})
+		says(e.Get(e.clerk, staffAPI+"motions/"+e.draftAssembly(q).Text("id")+"/preflight"), "seats_above_vacancies", "committee_size")
+		id := e.hold("FG FG G", q).Text("motions", 0, "id")
+		e.seatNewcomers().Code(409, "no_vacancy")
+		e.correctPurpose(id, "new_committee").Code(409, "purpose_fixed")
+		e.waitDays(2)
+		e.vacateSeats(body, 1)
+		page := e.seatNewcomers().Want(200)
+		wantMembers(t, page, "乙deputy 丙member 丁member 戊member 庚member")
+		if page.Text("unseated", 0, "name") != "测试己" || page.Text("bodies", 0, "people", 4, "since_on") != e.day(0) {
+			t.Errorf("%s", page.Raw)
+		}
+		e.seatNewcomers().Code(409, "no_vacancy")
+	})
+}
+
+func TestACommitteeStandsUntilItsEndDate(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		for _, days := range []int{30, 2} {
+			e.Post(e.clerk, e.path+body+"/end", fields{"on": e.day(days), "reason": "集体辞职"}).Want(200)
+		}
+		e.waitDays(1)
+		tenant, public := e.bind("tenant", e.homes[11], "tenant"), "/api/v1/estates/"+e.id+"/management"
+		says(e.Get(tenant, public), `"stands":true`)
+		e.vacateSeats(body, 1)
+		says(e.Get(e.clerk, staffAPI+"todo"), "主任空缺")
+		e.waitDays(1)
+		says(e.Get(tenant, public), `"bodies":[]`)
+		e.wantTasks()
+		e.Post(e.clerk, e.path+body+"/end", fields{"on": e.day(9), "reason": "改期"}).Code(409, "body_ended")
+	})
+}
+
+func (e *smallEstate) wantStoredGuess(voteID, purpose string, authentic bool) {
+	e.T.Helper()
+	db := e.DB.Read(e.T.Context())
+	m, err := motion.Read(db, voteID)
+	apitest.Check(e.T, err)
+	holds, err := motion.IsAuthentic(db, e.Vault, m)
+	apitest.Check(e.T, err)
+	if c := m.Questions[0].Contest; string(c.Purpose) != purpose || !c.PurposeGuessed || holds != authentic {
+		e.T.Errorf("purpose %q, guessed %v, authentic %v", c.Purpose, c.PurposeGuessed, holds)
+	}
+}
+
+func TestTheUpgradeGuessesWhatCommitteeElectionsWereFor(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		first := e.page().Text("elections", 0, "vote_id")
+		e.vacateSeats(body, 1)
+		second := e.hold("F", e.electionOfAll("F", nil)).Text("id")
+		e.wantStoredGuess(second, "by_election", true)
+		e.seatNewcomers().Want(200)
+		apitest.Check(t, store.Tx(t.Context(), e.DB, func(tx *gorm.DB) error {
+			for _, id := range []string{first, second} {
+				m, err := motion.Read(tx, id)
+				apitest.Check(t, err)
+				m.Questions[0].Contest.Purpose, m.Questions[0].Contest.PurposeGuessed, m.MAC = "", false, ""
+				apitest.Check(t, motion.Save(tx, m))
+			}
+			return motion.Authenticate(tx, e.Vault, first)
+		}))
+		apitest.Check(t, e.Voting.BackfillPurposes(t.Context()))
+		e.wantStoredGuess(first, "new_committee", true)
+		e.wantStoredGuess(second, "by_election", false)
+		e.correctPurpose(e.page().Text("elections", 0, "id"), "other_body").Want(200)
+		apitest.Check(t, e.Voting.BackfillPurposes(t.Context()))
+		e.wantStoredGuess(second, "other_body", false)
+	})
+}
