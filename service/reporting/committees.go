@@ -24,7 +24,8 @@ var committeeWork = []Job{
 
 // estatesToCheck are those in which a committee or a manager may need the office: their signed results are
 // read one by one, so the others are left out here. A vote is brought up for a year after its seal.
-const estatesToCheck = `SELECT e.* FROM estates e WHERE e.area_code BETWEEN @area AND e.id IN (
+const estatesToCheck = `SELECT e.* FROM estates e WHERE e.retired_at IS NULL
+AND e.area_code BETWEEN @area AND e.id IN (
 SELECT estate_id FROM (SELECT estate_id FROM foundings WHERE stage = 'open'
 UNION SELECT estate_id FROM resident_bodies WHERE kind = 'committee' AND (ended_on = '' OR ended_on > @today)
 GROUP BY estate_id HAVING COUNT(*) > 1 OR MAX(term_ends_on) BETWEEN '0' AND @ending

@@ -40,7 +40,7 @@ func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
 		admin, token := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleGrid, apitest.Street+"001")
 		worker, other, before := findStaffAccount(h, token), e.addCommunity(), h.Now()
 		building := e.Get(e.clerk, staffHomes+e.homes[0]).Want(200).Text("building_id")
-		e.Put(e.clerk, staffAPI+"grid/"+worker.id+"/buildings", fields{"building_ids": []string{building}}).Want(204)
+		e.Put(e.clerk, staffAPI+"grid-members/"+worker.id+"/buildings", fields{"building_ids": []string{building}}).Want(204)
 		for _, wrong := range []fields{{}, {"area": "520523"}, {"area": apitest.Street + "099"}, {"department": "power_supply"},
 			{"role": "department", "department": "none"}} {
 			worker.edit(admin, "", wrong).Code(422, "invalid_request")
@@ -51,7 +51,7 @@ func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
 		h.Wait(time.Second)
 		renamed := worker.edit(admin, "", fields{"name": "测试新名"}).Want(200)
 		h.Get(token, staffAPI+"todo").Code(401, "token_invalid")
-		says(h.Get(e.clerk, staffAPI+"grid"), building)
+		says(h.Get(e.clerk, staffAPI+"grid-members"), building)
 		moved := worker.edit(admin, "", fields{"role": "community", "area": other}).Want(200)
 		token = worker.logIn().Want(200).Text("token")
 		says(h.Get(token, staffAPI+"estates"), "别处小区", smallName)
@@ -65,9 +65,9 @@ func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
 		revert(renamed).Code(409, "account_edited_since")
 		revert(moved).Want(200)
 		h.Get(token, staffAPI+"todo").Code(401, "token_invalid")
-		says(h.Get(e.clerk, staffAPI+"grid"), building)
+		says(h.Get(e.clerk, staffAPI+"grid-members"), building)
 		worker.edit(admin, "", fields{"area": other}).Want(200)
-		says(h.Get(e.clerk, staffAPI+"grid"), worker.id, building)
+		says(h.Get(e.clerk, staffAPI+"grid-members"), worker.id, building)
 	})
 }
 

@@ -29,14 +29,14 @@ func TestAnObjectionOutlivesItsWithdrawnNotice(t *testing.T) {
 		// Nor does it help to post it as a stored scheme.
 		scheme := e.scheme(smallName, nil).Text("id")
 		e.Post(e.clerk, schemeOffice+"/"+scheme+"/publish", nil).Want(200)
-		again := e.Post(e.clerk, schemeOffice+"/"+scheme+"/publicity", fields{}).Want(201).Text("id")
+		again := e.Post(e.clerk, schemeOffice+"/"+scheme+"/notice", fields{}).Want(201).Text("id")
 		e.Post(e.clerk, staffAPI+"notices/"+again+"/publish", nil).Want(200)
 		e.hold("A", chooseOne("scheme", fields{"label": "改造", "ref": fields{"type": "scheme", "id": scheme}}, fields{"label": "不改"}))
 		wantHeld(true)
 
 		says(e.Get(e.clerk, staffAPI+"objections"), objection)
 		for _, status := range []string{"accepted", "settled"} {
-			e.Post(e.clerk, staffAPI+notice+"/objections/"+objection+"/steps", fields{"status": status, "words": "保留绿化"}).Want(204)
+			e.Post(e.clerk, staffAPI+notice+"/objections/"+objection+"/steps", fields{"status": status, "words": "保留绿化"}).Want(200)
 		}
 		says(e.Get(owner, "/api/v1/"+notice), "保留绿化")
 		wantHeld(false)

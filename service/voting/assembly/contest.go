@@ -112,7 +112,8 @@ func (s *Service) fillOption(db *gorm.DB, m *model.Motion, o *model.Option, earl
 type listedOwner struct{ ID, PropertyID, NameIndex, Home, Building string }
 
 const listedOwners = `SELECT o.id, o.property_id, o.name_index, p.label AS home, b.label AS building FROM owners o
-JOIN properties p ON p.id = o.property_id JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND `
+JOIN properties p ON p.id = o.property_id JOIN buildings b ON b.id = p.building_id
+WHERE p.estate_id = ? AND p.retired_at IS NULL AND `
 
 // findOwners returns a candidate's own line of the estate's list, or without an owner's id all of their home.
 func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedOwner, _ error) {
