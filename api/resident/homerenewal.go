@@ -15,6 +15,7 @@ import (
 type renewalBody struct {
 	EstateID  string        `json:"estate_id"`
 	WorksDone *int          `json:"works_done_bp,omitempty" doc:"hundredths of a percent; absent without a project"`
+	StoppedOn quantity.Date `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
 	Days      []api.DayBody `json:"days" doc:"today's and tomorrow's work at one's stairwells and in the whole estate"`
 }
 
@@ -57,12 +58,13 @@ func (h *handlers) addRenewals(ctx context.Context, caller model.Caller, body *h
 		return err
 	}
 	for _, id := range estates {
-		if done, hasProject := progress[id]; hasProject {
+		if p, hasProject := progress[id]; hasProject {
 			days, err := h.nearDays(ctx, caller, id)
 			if err != nil {
 				return err
 			}
-			body.Renewals = append(body.Renewals, renewalBody{EstateID: id, WorksDone: &done, Days: days})
+			body.Renewals = append(body.Renewals,
+				renewalBody{EstateID: id, WorksDone: &p.WorksDone, StoppedOn: p.StoppedOn, Days: days})
 		} else if slices.Contains(planned, id) {
 			body.Renewals = append(body.Renewals, renewalBody{EstateID: id})
 		}

@@ -39,6 +39,7 @@ type worksProjectBody struct {
 	Name       string                       `json:"name"`
 	Step       project.Step                 `json:"step" enum:"@project_step," doc:"the step that it is at; empty when all are completed"`
 	StepName   string                       `json:"step_name"`
+	StoppedOn  quantity.Date                `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
 	Works      []api.WorkBody               `json:"works"`
 	Dates      map[string]api.MilestoneBody `json:"dates"`
 	WorksDone  int                          `json:"works_done_bp"`
@@ -72,7 +73,7 @@ func (h *handlers) showWorks(ctx context.Context, in *struct {
 
 func worksProject(v *projects.View) worksProjectBody {
 	return worksProjectBody{
-		Number: v.Number, Name: v.Name, Step: v.CurrentStep(), StepName: project.StepNames[v.CurrentStep()],
+		Number: v.Number, Name: v.Name, Step: v.CurrentStep(), StepName: v.StatusWords(), StoppedOn: v.StoppedOn,
 		Works: api.Works(v.Works), Dates: api.Dates(v.Dates), WorksDone: v.WorksDone,
 		Total: v.Total, Party: v.PartyName, Contractor: v.Contractor, Supervisor: v.Supervisor,
 		Warranty: api.Warranty(v), Telephone: v.ContractorPhone,

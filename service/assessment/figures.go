@@ -177,11 +177,11 @@ func countSatisfied(q opinion.Figure, fairly bool) int64 {
 
 // plannedMilestones are the milestones of projects whose planned day lies in the period
 // and is past, or that came already: of the community where the estate lies, and
-// of whoever carries the project out.
+// of whoever carries the project out. What was not yet overdue when a project was stopped is not missed.
 const plannedMilestones = `SELECT p.id, p.area_code AS unit, p.party, COUNT(*) AS den,
 SUM(CASE WHEN d.actual <> '' AND d.actual <= d.planned THEN 1 ELSE 0 END) AS num
 FROM project_dates d JOIN projects p ON p.id = d.project_id WHERE d.planned >= @first AND d.planned <= @last
-AND (d.actual <> '' OR d.planned < @today)
+AND (d.actual <> '' OR d.planned < @today AND (p.stopped_on = '' OR d.planned < p.stopped_on))
 AND p.area_code BETWEEN @area GROUP BY p.id, p.area_code, p.party ORDER BY p.id`
 
 func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area string) error {

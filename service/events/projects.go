@@ -1,5 +1,20 @@
 package events
 
-import "gongdi/service/endings"
+import (
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/projects"
+)
 
-func (s *Services) projectEvents() []endings.Event { return nil }
+func (s *Services) projectEvents() []endings.Event {
+	return []endings.Event{{
+		Kind: projects.Stopped, Title: "终止项目", Causes: projects.StopCauses, Right: model.KeepProjects,
+		Prepare: s.Projects.PrepareStop, PrepareRevert: s.Projects.PrepareResume,
+		Consequences: s.Projects.StopConsequences(),
+		Columns:      "project_id",
+		Unaffected: map[string]string{
+			"the project's history":                    "project_money project_papers project_reports project_steps project_works",
+			"the assessment reads the day of the stop": "project_dates",
+		},
+	}}
+}

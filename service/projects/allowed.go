@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -14,19 +15,23 @@ import (
 // complete and pass are of the step that it is at.
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, stages []Stage) ([]string, error) {
 	free := func() error { return nil }
+	running := func() error { return refuseStopped(&v.Project) }
 	accepted := func() error { return refuseUnaccepted(v) }
 	steps := []identity.Step{
-		{Name: "edit", Right: model.KeepProjects, Refuse: free},
-		{Name: "withdraw", Right: model.KeepProjects, Refuse: func() error { return refuseHistory(s.DB.Read(ctx), v.ID) }},
-		{Name: "set_dates", Right: model.ReportProjects, Refuse: free},
-		{Name: "report", Right: model.ReportProjects, Refuse: free},
+		{Name: "edit", Right: model.KeepProjects, Refuse: running},
+		{Name: "withdraw", Right: model.KeepProjects, Refuse: func() error {
+			return cmp.Or(running(), refuseHistory(s.DB.Read(ctx), v.ID))
+		}},
+		{Name: "stop", Right: model.KeepProjects, Refuse: v.checkStoppable},
+		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
+		{Name: "report", Right: model.ReportProjects, Refuse: running},
 		{Name: "add_paper", Right: model.KeepProjects, Refuse: free},
-		{Name: "accept", Right: model.KeepProjects, Refuse: free},
+		{Name: "accept", Right: model.KeepProjects, Refuse: running},
 		{Name: "print_acceptance", Right: model.ReadProjects, Refuse: accepted},
 		{Name: "print_handover", Right: model.ReadProjects, Refuse: accepted},
 	}
 	for _, stage := range stages {
-		if stage.Step != v.CurrentStep() {
+		if stage.Step != v.CurrentStep() || v.StoppedOn != "" {
 			continue
 		}
 		steps = append(steps, identity.Step{Name: "complete", Right: model.CompleteSteps,

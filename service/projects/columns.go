@@ -109,7 +109,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 }}, {"居民意见", consentColumns}, {"验收和问题", []column{
 	{"验收结论", nil, 10, func(v *View) any { return resultWords[v.Result] }, nil},
 	{"未销号问题", nil, 10, func(v *View) any { return int64(v.OpenProblems) }, nil},
-	{"当前步骤", nil, 14, func(v *View) any { return project.StepNames[v.CurrentStep()] }, nil},
+	{"当前步骤", nil, 14, func(v *View) any { return v.StatusWords() }, nil},
 	{"县级放行", nil, 30, func(v *View) any { return passedGates(v) }, nil},
 }}})
 
@@ -198,7 +198,9 @@ func answeredCount(e *surveys.EndedSurvey) any {
 	return e.Answered
 }
 
-var outcomeWords = map[project.Outcome]string{project.Pending: "进行中", project.Passed: "通过", project.NotPassed: "未通过"}
+var outcomeWords = map[project.Outcome]string{
+	project.Annulled: "已撤销", project.Replaced: "已被取代",
+	project.Pending: "进行中", project.Passed: "通过", project.NotPassed: "未通过"}
 
 func voteColumns(name, unit string, of func(*Consents) voting.VoteState) []column {
 	one := func(head string, show func(voting.VoteState) any) column {

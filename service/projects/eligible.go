@@ -48,7 +48,7 @@ type Evidence struct {
 const (
 	candidates = `SELECT e.id, e.name, e.area_code, e.built_year, COALESCE(a.name, '') AS community,
 ` + complaints.SupportingCases + ` AS cases,
-COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id), '') AS project
+COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id AND r.stopped_on = ''), '') AS project
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
 )

@@ -22,7 +22,7 @@ import (
 
 // What is refused of the ledger's entries.
 var (
-	ErrHasHistory    = fault.New(fault.Conflict, "project_has_history", "这个项目已有进度、问题、资料、施工安排、验收或者已完成的步骤，不能撤销")
+	ErrHasHistory    = fault.New(fault.Conflict, "project_has_history", "这个项目已有进度、问题、资料、施工安排、验收或者已完成的步骤，不能撤销；不再实施的，请终止项目")
 	ErrProjectExists = fault.New(fault.Conflict, "project_exists", "项目编号已经使用，或者这个小区在同一批次已有项目")
 )
 
@@ -189,9 +189,13 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 	})
 }
 
-// lockProject keeps others from a project while it is changed.
+// lockProject keeps others from a project while it is changed. A stopped one is refused.
 func (s *Service) lockProject(tx *gorm.DB, id string) (*model.Project, error) {
-	return store.HoldOne[model.Project](s.DB, tx, "project", "projects", id)
+	p, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id)
+	if err != nil {
+		return nil, err
+	}
+	return p, refuseStopped(p)
 }
 
 const projectByID = "SELECT * FROM projects WHERE id = ?"

@@ -117,6 +117,9 @@ func (s *Service) HasPaper(ctx context.Context, projectID, id string) error {
 func (s *Service) Raise(ctx context.Context, caller model.Caller, p *model.Project,
 	q model.ProjectProblem) (*model.ProjectProblem, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectProblem, error) {
+		if _, err := s.lockProject(tx, p.ID); err != nil {
+			return nil, err
+		}
 		q.ID, q.ProjectID, q.OpenedBy, q.OpenedAt = store.NewID(), p.ID, caller.ID, s.Now()
 		if err := tx.Create(&q).Error; err != nil {
 			return nil, fmt.Errorf("note a problem of project %s: %w", p.ID, err)
@@ -231,9 +234,11 @@ type Day struct {
 const (
 	daysOf = `SELECT d.*, CONCAT(COALESCE(b.label, ''), COALESCE(u.label, '')) AS place FROM project_days d
 LEFT JOIN buildings b ON b.id = d.building_id LEFT JOIN units u ON u.id = d.unit_id
+JOIN projects p ON p.id = d.project_id AND p.stopped_on = ''
 WHERE d.project_id = ? AND d.on_date >= ? ORDER BY d.on_date, b.sort_key, u.sort_key, d.id LIMIT 1000`
 	daysNear = `SELECT d.*, CONCAT(COALESCE(b.label, ''), COALESCE(u.label, '')) AS place FROM project_days d
 LEFT JOIN buildings b ON b.id = d.building_id LEFT JOIN units u ON u.id = d.unit_id
+JOIN projects p ON p.id = d.project_id AND p.stopped_on = ''
 WHERE d.estate_id = ? AND d.on_date >= ? AND (d.building_id = ''
 OR EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b JOIN properties h ON h.id = b.property_id
 WHERE b.resident_id = ?
@@ -255,7 +260,10 @@ type Site struct {
 	Reports []Reported
 }
 
-const latestOf = "SELECT id FROM projects WHERE estate_id = ? ORDER BY batch_year DESC, id DESC LIMIT 1"
+// shownFirst puts a project that is under way before the stopped and the accepted ones.
+const shownFirst = " ORDER BY (stopped_on <> '' OR result = 'qualified'), batch_year DESC, id DESC"
+
+const latestOf = "SELECT id FROM projects WHERE estate_id = ?" + shownFirst + " LIMIT 1"
 
 // SiteOf shows a resident the works of an estate.
 func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID string) (*Site, error) {

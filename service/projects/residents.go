@@ -2,20 +2,21 @@ package projects
 
 import (
 	"context"
+	"slices"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
-// WorksDoneIn returns the progress of each estate's latest project, in hundredths
-// of a percent. An estate without a project has no entry.
-func (s *Service) WorksDoneIn(ctx context.Context, estateIDs []string) (map[string]int, error) {
+// WorksDoneIn returns of each estate's latest project the progress and the day of
+// its stop. An estate without a project has no entry.
+func (s *Service) WorksDoneIn(ctx context.Context, estateIDs []string) (map[string]*model.Project, error) {
 	var rows []model.Project
-	err := s.DB.Read(ctx).Raw("SELECT estate_id, works_done FROM projects WHERE estate_id IN ? ORDER BY batch_year, id",
+	err := s.DB.Read(ctx).Raw("SELECT estate_id, works_done, stopped_on FROM projects WHERE estate_id IN ?"+shownFirst,
 		estateIDs).Scan(&rows).Error
-	done := make(map[string]int, len(rows))
-	for i := range rows {
-		done[rows[i].EstateID] = rows[i].WorksDone
+	done := make(map[string]*model.Project, len(rows))
+	for i := range slices.Backward(rows) {
+		done[rows[i].EstateID] = &rows[i]
 	}
 	return done, wrapError(err, "read the progress of estates")
 }

@@ -34,6 +34,7 @@ const metres = "米"
 // Statistics are what the ledger of an area says up to a day.
 type Statistics struct {
 	Started, StartedInMonth int64
+	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: what is paid of the projects' totals, as the ledger stands
 	Done                    []int64      // by heading, in hundredths of its unit, as the ledger stands
 }
@@ -43,6 +44,8 @@ const (
 0) AS started_in_month
 FROM projects p JOIN project_dates d ON d.project_id = p.id
 WHERE p.area_code BETWEEN @area AND d.milestone = @milestone AND d.actual <> '' AND d.actual <= @last`
+	stopsIn = `SELECT COUNT(*), COALESCE(SUM(CASE WHEN stopped_on >= @first THEN 1 ELSE 0 END), 0) FROM projects
+WHERE area_code BETWEEN @area AND stopped_on <> '' AND stopped_on <= @last`
 	paidIn  = "SELECT p.total, p.paid FROM projects p WHERE p.area_code BETWEEN @area AND p.total > 0 AND p.paid > 0"
 	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done FROM project_works w JOIN projects p ON p.id = w.project_id
 WHERE p.area_code BETWEEN @area AND w.done > 0 GROUP BY w.item, w.unit`
@@ -59,6 +62,9 @@ func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last
 		return out, fmt.Errorf("count the starts of area %s: %w", areaCode, err)
 	}
 	out.Started, out.StartedInMonth = starts.Started, starts.StartedInMonth
+	if err := db.Raw(stopsIn, values).Row().Scan(&out.Stopped, &out.StoppedInMonth); err != nil {
+		return out, fmt.Errorf("count the stopped projects of area %s: %w", areaCode, err)
+	}
 	var paid []struct {
 		Total quantity.Fen
 		Paid  int64 // hundredths of a percent

@@ -98,7 +98,7 @@ FROM areas a
 WHERE a.code = e.area_code AND a.type = 'community'), '') AS community,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL) AS open_problems,
 (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id AND q.closed_at IS NULL
-AND q.due_on < ?) AS late_problems
+AND q.due_on < ? AND p.stopped_on = '') AS late_problems
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 )
 
@@ -117,6 +117,9 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offse
 	}
 	if f.EstateID != "" {
 		narrow("p.estate_id = ?", f.EstateID)
+	}
+	if f.Step != "" {
+		narrow("p.stopped_on = ''")
 	}
 	db := s.DB.Read(ctx)
 	var all []*listedProject // a county has a few thousand: one pass counts them and finds the page

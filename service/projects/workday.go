@@ -28,8 +28,7 @@ const (
 )
 
 const (
-	holdProject = "SELECT id FROM projects WHERE id = ?"
-	sameDay     = `SELECT * FROM project_days WHERE project_id = ? AND on_date = ? AND building_id = ?
+	sameDay = `SELECT * FROM project_days WHERE project_id = ? AND on_date = ? AND building_id = ?
 AND unit_id = ?`
 	comingDay = "SELECT * FROM project_days WHERE id = ? AND project_id = ? AND on_date >= ?"
 	deleteDay = "DELETE FROM project_days WHERE id = ?"
@@ -78,9 +77,8 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, p *model.Pr
 
 // findSameDay locks the project, validates the place of d, and returns what d replaces.
 func (s *Service) findSameDay(tx *gorm.DB, d *model.ProjectDay) ([]model.ProjectDay, error) {
-	var held string
-	if err := tx.Raw(s.DB.Locked(holdProject), d.ProjectID).Scan(&held).Error; err != nil {
-		return nil, fmt.Errorf("lock project %s: %w", d.ProjectID, err)
+	if _, err := s.lockProject(tx, d.ProjectID); err != nil {
+		return nil, err
 	}
 	if err := placeDay(tx, d.EstateID, d); err != nil {
 		return nil, err

@@ -27,34 +27,39 @@ const setDates = "UPDATE estates SET built_year = ?, accepted_on = ? WHERE id = 
 
 // DateEstate sets when an estate was built and when its renovation was accepted.
 func (s *Service) DateEstate(ctx context.Context, caller model.Caller, id string, d Dates) (*model.Estate, error) {
-	reason, err := CheckReason(d.Reason)
-	if err != nil {
-		return nil, err
-	}
-	if err := d.checkDates(s.Now()); err != nil {
-		return nil, err
-	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Estate, error) {
-		var e model.Estate
-		if err := tx.Raw(s.DB.Locked("SELECT * FROM estates WHERE id = ?"), id).Take(&e).Error; err != nil {
-			return nil, fmt.Errorf("read estate %s: %w", id, err)
-		}
-		if d.BuiltYear != nil {
-			e.BuiltYear = d.BuiltYear
-		}
-		if d.AcceptedOn != nil {
-			e.AcceptedOn = *d.AcceptedOn
-		}
-		if err := tx.Exec(setDates, e.BuiltYear, e.AcceptedOn, id).Error; err != nil {
-			return nil, fmt.Errorf("date estate %s: %w", id, err)
-		}
-		if err := changes.Record(tx, changes.Estate, id); err != nil {
+		e, err := store.HoldOne[model.Estate](s.DB, tx, "estate", "estates", id)
+		if err != nil {
 			return nil, err
 		}
-		return &e, s.Audit.Record(ctx, tx, audit.Entry{
-			Actor: caller, Right: model.EditRegistry, Verb: "date", ObjectType: "estate", ObjectID: id, AreaCode: e.AreaCode,
-			Reason: reason,
-		})
+		return e, s.setEstateDates(ctx, tx, caller, e, d)
+	})
+}
+
+func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.Caller, e *model.Estate,
+	d Dates) error {
+	reason, err := CheckReason(d.Reason)
+	if err != nil {
+		return err
+	}
+	if err := d.checkDates(s.Now()); err != nil {
+		return err
+	}
+	if d.BuiltYear != nil {
+		e.BuiltYear = d.BuiltYear
+	}
+	if d.AcceptedOn != nil {
+		e.AcceptedOn = *d.AcceptedOn
+	}
+	if err := tx.Exec(setDates, e.BuiltYear, e.AcceptedOn, e.ID).Error; err != nil {
+		return fmt.Errorf("date estate %s: %w", e.ID, err)
+	}
+	if err := changes.Record(tx, changes.Estate, e.ID); err != nil {
+		return err
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{
+		Actor: caller, Right: model.EditRegistry, Verb: "date", ObjectType: "estate", ObjectID: e.ID, AreaCode: e.AreaCode,
+		Reason: reason,
 	})
 }
 

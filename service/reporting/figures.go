@@ -73,6 +73,7 @@ func (s *Service) findFigures(db *gorm.DB, area string, kinds []changes.Kind) (s
 			bySubject[f.subject] = f
 		}
 	}
+	area = cmp.Or(model.StreetOf(area), area) // a subject may have moved here from another community
 	for _, f := range bySubject {
 		if (f.Area == "" || f.liesIn(area)) && slices.Contains(kinds, f.subject.Kind) {
 			stale = append(stale, f)

@@ -187,6 +187,10 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 			ifRecent(quantity.Amount{Hundredths: ledger.Done[i], Unit: h.Unit})})
 	}
 	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度；投资和工程量为截至数据日的累计数，台账不按月登记，本月数和早于上月的累计数以“—”表示。"
+	if ledger.Stopped > 0 {
+		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
+		index.Note += "终止项目在终止前的开工、投资和工程量仍然计入。"
+	}
 	return s.writeReport(ctx, caller, "monthly", area.Code, area.Code,
 		document.Report{Title: month.monthText() + "老旧小区改造统计月报", Scope: area.Name,
 			Parts: []document.ReportPart{stock, index, money}}, form, w)
@@ -247,7 +251,7 @@ var (
 	MotionKindWords = map[model.MotionKind]string{model.Special: "业主表决（四分之三）", model.Ordinary: "业主表决（过半数）",
 		model.Willingness: "意愿调查"}
 	// MotionStatusWords are the statuses of a motion in the office's words.
-	MotionStatusWords = map[model.Status]string{model.StatusDraft: "草稿", model.StatusCancelled: "已撤销",
+	MotionStatusWords = map[model.Status]string{model.StatusDraft: "草稿", model.StatusCancelled: "已取消",
 		model.StatusScheduled: "未开始", model.StatusOpen: "进行中", model.StatusCounting: "计票中", model.StatusClosed: "已结束"}
 	// OutcomeWords are the outcomes of a motion in the office's words.
 	OutcomeWords = map[string]string{string(vote.Passed): "通过", string(vote.NotPassed): "未通过",

@@ -46,7 +46,8 @@ var (
 	schemesByWord = `SELECT 'scheme' AS kind, s.id, v.title AS label, s.scope_label AS detail, s.estate_id FROM schemes s
 JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.area_code BETWEEN ? AND INSTR(` +
 		fmt.Sprintf(withoutSpaces, "CONCAT(v.title, s.scope_label)") + ", ?) > 0 ORDER BY s.created_at DESC, s.id DESC"
-	projectsByWord = `SELECT 'project' AS kind, p.id, p.name AS label, p.number AS detail, p.estate_id FROM projects p%s
+	projectsByWord = `SELECT 'project' AS kind, p.id, p.name AS label, p.estate_id,
+CONCAT(p.number, CASE WHEN p.stopped_on = '' THEN '' ELSE ' 已终止' END) AS detail FROM projects p%s
 WHERE p.area_code BETWEEN ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
 		", ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number"
 )

@@ -51,7 +51,7 @@ AND m.starts_at <= @until`
 WHERE s.area_code BETWEEN @area AND s.stage = 'published' AND s.closed_at IS NULL AND s.closes_at > @now
 AND s.closes_at <= @until`
 	problemsSoon = `SELECT p.id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x
-JOIN projects p ON p.id = x.project_id
+JOIN projects p ON p.id = x.project_id AND p.stopped_on = ''
 WHERE p.area_code BETWEEN @area AND x.closed_at IS NULL AND x.due_on >= @today AND x.due_on <= @last
 AND (@party = '' OR p.party = @party)`
 )

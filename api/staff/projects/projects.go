@@ -33,6 +33,8 @@ func (h *handlers) registerProjects(a *api.API) {
 		"take out a project that was made by mistake and has no history", model.KeepProjects))
 	withdraw.Status = http.StatusNoContent
 	api.HandleOn(a, withdraw, h.withdrawProject)
+	api.Handle(a, h.onProject(staff.PostRoute("/projects/{id}/stop", projectTag,
+		"stop a project that has begun; its history stays", model.KeepProjects)), h.stopProject)
 	complete := api.On(staff.PostRoute("/projects/{id}/steps/{step}/complete", projectTag,
 		"complete a step; what it lacks is refused by name, unless the county lets it pass", model.CompleteSteps),
 		h.projectStep)
@@ -215,11 +217,12 @@ type projectBody struct {
 	OpenProblems  int                          `json:"open_problems"`
 	LateProblems  int                          `json:"late_problems"`
 	Step          string                       `json:"step" enum:"@project_step," doc:"the step that it is at; empty when all are completed"`
+	StoppedOn     quantity.Date                `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
 	Passed        []passedBody                 `json:"passed_by_county" doc:"steps that the county let pass, why, and what they lacked"`
 	UpdatedAt     time.Time                    `json:"updated_at"`
 	Steps         []stepBody                   `json:"steps,omitempty" doc:"of one project only"`
 	Consents      *consentsBody                `json:"consents,omitempty" doc:"of one project only"`
-	Allowed       []string                     `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
+	Allowed       []string                     `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,stop" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
 }
 
 type moneyGroupBody struct {
@@ -255,7 +258,7 @@ func projectOf(v projects.View) projectBody {
 		Opinion: v.Opinion, ReportedOn: v.ReportedOn,
 		Receiver: v.Receiver, Warranty: api.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
 		Step: string(v.CurrentStep()), SharedWith: v.SharedWith,
-		UpdatedAt: v.UpdatedAt,
+		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn,
 	}
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund
@@ -350,6 +353,17 @@ func (h *handlers) withdrawProject(ctx context.Context, p *model.Project, in *st
 	}
 }) (*struct{}, error) {
 	return nil, h.Projects.Withdraw(ctx, api.Caller(ctx), p, in.Body.Reason)
+}
+
+func (h *handlers) stopProject(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		Cause string `json:"cause,omitempty" enum:"residents,funds,planning,contract,annulled" doc:"told to residents"`
+	}
+}) (*api.Body[staff.EndingBody], error) {
+	request := in.Body.ToRequest(projects.Stopped, in.ID, in.Body.Cause, nil)
+	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), request, in.DryRun))
 }
 
 // LedgerFilter narrows the project ledger.

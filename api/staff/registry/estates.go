@@ -34,7 +34,7 @@ func (h *handlers) registerEstates(a *api.API) {
 	const tag = "房屋档案"
 	api.Handle(a, staff.GetRoute("/estates", tag, "estates of one's area", model.ReadRegistry), h.listEstates)
 	api.Handle(a, h.OnEstate(staff.NewRoute(http.MethodPatch, "/estates/{id}", tag,
-		"set when an estate was built, and when its renovation was accepted", model.EditRegistry)), h.dateEstate)
+		"rename an estate, move it to another community, or set its dates", model.EditRegistry)), h.changeEstate)
 	api.Handle(a, h.OnEstate(staff.GetRoute("/estates/{id}/buildings", tag, "the buildings of an estate",
 		model.ReadRegistry)),
 		h.listBuildings)
@@ -43,12 +43,14 @@ func (h *handlers) registerEstates(a *api.API) {
 		h.listUnits)
 }
 
-func (h *handlers) dateEstate(ctx context.Context, in *struct {
-	ID   string `path:"id"`
+func (h *handlers) changeEstate(ctx context.Context, in *struct {
+	staff.EndingPath
 	Body struct {
 		BuiltYear  *int    `json:"built_year,omitempty"`
 		AcceptedOn *string `json:"accepted_on,omitempty" maxLength:"10" doc:"a day, or empty to take it back"`
-		Reason     string  `json:"reason" minLength:"1" maxLength:"500"`
+		Name       *string `json:"name,omitempty" maxLength:"60"`
+		AreaCode   *string `json:"area_code,omitempty" maxLength:"12" doc:"another community of its street; by the street only"`
+		staff.EndingFields
 	}
 }) (*api.Body[estateDatesBody], error) {
 	d := registry.Dates{BuiltYear: in.Body.BuiltYear, Reason: in.Body.Reason}
@@ -56,17 +58,26 @@ func (h *handlers) dateEstate(ctx context.Context, in *struct {
 		day := quantity.Date(*in.Body.AcceptedOn)
 		d.AcceptedOn = &day
 	}
-	e, err := h.Registry.DateEstate(ctx, api.Caller(ctx), in.ID, d)
+	e, ending, err := h.Registry.ChangeEstate(ctx, h.Endings, api.Caller(ctx), in.ID, registry.EstateChange{
+		Dates: d, Name: in.Body.Name, AreaCode: in.Body.AreaCode, Request: in.Body.ToRequest("", in.ID, "", nil),
+	}, in.DryRun)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(estateDatesBody{ID: e.ID, BuiltYear: e.BuiltYear, AcceptedOn: e.AcceptedOn}), nil
+	body := estateDatesBody{ID: e.ID, BuiltYear: e.BuiltYear, AcceptedOn: e.AcceptedOn, Name: e.Name, AreaCode: e.AreaCode}
+	if ending != nil {
+		body.Ending = new(staff.NewEndingBody(*ending))
+	}
+	return api.Answer(body), nil
 }
 
 type estateDatesBody struct {
-	ID         string        `json:"id"`
-	BuiltYear  *int          `json:"built_year" nullable:"true"`
-	AcceptedOn quantity.Date `json:"accepted_on"`
+	ID         string            `json:"id"`
+	BuiltYear  *int              `json:"built_year" nullable:"true"`
+	AcceptedOn quantity.Date     `json:"accepted_on"`
+	Name       string            `json:"name"`
+	AreaCode   string            `json:"area_code"`
+	Ending     *staff.EndingBody `json:"ending,omitempty" doc:"where the name or the community changed"`
 }
 
 func toPage(p api.Page) registry.Page { return registry.Page{Offset: p.Offset(), Limit: p.PageSize} }

@@ -1,0 +1,17 @@
+package funds
+
+import (
+	"gongdi/service/changes"
+	"gongdi/service/registry"
+)
+
+const purposeSubject = "CONCAT(purpose_type, ':', purpose_id)"
+
+// RowsOfEstate move with an estate.
+var RowsOfEstate = []registry.EstateRows{
+	{Table: "pledges", Words: "认缴", Figures: changes.Purpose, Subject: purposeSubject},
+	{Table: "vouchers", Words: "收支凭证"},
+	{Table: "ledger_lines", Figures: changes.Purpose, Subject: purposeSubject},
+	{Table: "fund_raises"},
+	{Table: "pay_account_changes"},
+}

@@ -1,0 +1,37 @@
+package jobs
+
+import (
+	"fmt"
+
+	"gongdi/internal/files"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// RevokeExports discards the former community's exports, any of which may hold the estate.
+// One that still waits is authorized when it runs.
+var RevokeExports = registry.FollowEstate("jobs", func(r *endings.Run, m registry.Relocation) error {
+	if model.Within(m.To.AreaCode, m.From.AreaCode) {
+		return nil
+	}
+	var ids []string
+	err := r.Tx.Raw("SELECT id FROM jobs WHERE area_code = ? AND stage IN ('running', 'done')",
+		m.From.AreaCode).Scan(&ids).Error
+	if err != nil {
+		return fmt.Errorf("find the exports of community %s: %w", m.From.AreaCode, err)
+	}
+	for _, id := range ids {
+		err := r.Tx.Exec("UPDATE jobs SET stage = 'expired', file_id = '', lease_until = NULL WHERE id = ?", id).Error
+		if err != nil {
+			return fmt.Errorf("revoke export %s: %w", id, err)
+		}
+		if err := files.Discard(r.Tx, aboutJob(id)); err != nil {
+			return err
+		}
+	}
+	if len(ids) > 0 {
+		r.Describe("原社区的 %d 份导出文件不能再下载，需要的请重新导出", len(ids))
+	}
+	return nil
+})

@@ -1,0 +1,51 @@
+package notices
+
+import (
+	"fmt"
+
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+const toEstate = "audience_id IN " + registry.PlacesOfEstate
+
+// remarksOfEstate are the objections and suggestions to an estate's notices, and its residents' to the street's.
+const remarksOfEstate = `SELECT o.id FROM objections o JOIN notices n ON n.id = o.notice_id WHERE ` + toEstate + `
+OR audience_id = @street AND o.resident_id <> ''
+AND o.property_id IN (SELECT id FROM properties WHERE estate_id = @estate)
+UNION ALL SELECT g.id FROM suggestions g JOIN notices n ON n.id = g.notice_id WHERE ` + toEstate + `
+OR audience_id = @street AND g.resident_id IN ` + registry.ResidentsOfEstate
+
+// RowsOfEstate move with an estate.
+var RowsOfEstate = []registry.EstateRows{
+	{Table: "notices", Words: "公告", Where: toEstate},
+	{Table: "meetings", Words: "会议", Where: toEstate},
+	// This package chose their area when it submitted them.
+	{Table: "safety_checks", Where: "about_id IN (SELECT id FROM (" + remarksOfEstate + ") remarks)"},
+}
+
+// RefreshLabels lets drafts follow a renamed place.
+var RefreshLabels = registry.RefreshLabels("notices", "audience_label", "audience_id", "stage = 'draft'")
+
+const unfinishedInCommunity = `SELECT id, title FROM notices n WHERE audience_type = 'community' AND area_code = @area
+AND (stage = 'published' AND (ends_on >= @today OR COALESCE(happens_until, happens_from) > @now)
+OR EXISTS (SELECT 1 FROM objections o JOIN properties p ON p.id = o.property_id WHERE o.notice_id = n.id
+AND p.estate_id = @estate AND o.status NOT IN ('settled', 'withdrawn', 'unsettled'))) ORDER BY id`
+
+// LeaveCommunityNotices points out the former community's notices that still concern the estate's residents,
+// who now read those of the new one.
+var LeaveCommunityNotices = registry.FollowEstate("notices", func(r *endings.Run, m registry.Relocation) error {
+	var open []struct{ ID, Title string }
+	args := map[string]any{"area": m.From.AreaCode, "estate": r.EstateID, "now": r.Now, "today": quantity.DateOf(r.Now)}
+	if err := r.Tx.Raw(unfinishedInCommunity, args).Scan(&open).Error; err != nil {
+		return fmt.Errorf("find the open notices of community %s: %w", m.From.AreaCode, err)
+	}
+	for _, n := range open {
+		text := "全社区公告《" + n.Title + "》仍归原社区，本小区居民不再看到；请视需要另行发布，已提的异议请当面答复"
+		if err := r.AddTask(text, "/notices/"+n.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+})

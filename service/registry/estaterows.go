@@ -1,0 +1,110 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/access"
+	"gongdi/service/changes"
+	"gongdi/service/endings"
+)
+
+// PlacesOfEstate selects the ids of the estate @estate, its buildings and its stairwells.
+const PlacesOfEstate = `(SELECT id FROM (SELECT id FROM estates WHERE id = @estate
+UNION ALL SELECT id FROM buildings WHERE estate_id = @estate
+UNION ALL SELECT id FROM units WHERE estate_id = @estate) places)`
+
+// ResidentsOfEstate selects who is verified for a home of the estate @estate. It gives no right: see ActiveBindings.
+const ResidentsOfEstate = "(SELECT resident_id FROM bindings WHERE estate_id = @estate AND status = 'verified')"
+
+// EstateRows are the rows of a table whose area_code is a copy of their estate's.
+// The package that owns the table declares them; package events moves them.
+type EstateRows struct {
+	Table string
+	Where string // with @estate and @street; by estate_id if empty
+	Words string // what the preview counts them as; it leaves them out if empty
+	// Figures is the kind of stored figures that are computed from them, and Subject the SQL for their ids.
+	Figures changes.Kind
+	Subject string
+}
+
+// Move gives the rows their estate's area, and returns how many had another.
+func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string) (int64, error) {
+	// The range of the street lets tables without an index on the estate use the one on the area.
+	where := " WHERE area_code BETWEEN @areas AND (" + cmp.Or(e.Where, "estate_id = @estate") + ")"
+	street := model.StreetOf(areaCode)
+	args := map[string]any{"estate": estateID, "area": areaCode, "street": street, "areas": access.Area(street)}
+	if e.Figures != "" {
+		var ids []string
+		if err := tx.Raw("SELECT DISTINCT "+e.Subject+" FROM "+e.Table+where, args).Scan(&ids).Error; err != nil {
+			return 0, fmt.Errorf("find the figures of %s: %w", e.Table, err)
+		}
+		if len(ids) > 0 && e.Subject == "area_code" {
+			ids = append(ids, areaCode)
+		}
+		if err := changes.Record(tx, e.Figures, ids...); err != nil {
+			return 0, err
+		}
+	}
+	done := tx.Exec("UPDATE "+e.Table+" SET area_code = @area"+where+" AND area_code <> @area", args)
+	if done.Error != nil {
+		return 0, fmt.Errorf("move the %s of estate %s: %w", e.Table, estateID, done.Error)
+	}
+	return done.RowsAffected, nil
+}
+
+// RowsOfEstate are the registry's own rows that move with an estate.
+var RowsOfEstate = []EstateRows{{Table: "representations"}}
+
+const refreshLabels = `UPDATE %[1]s SET %[2]s = SUBSTR(COALESCE(
+(SELECT e.name FROM estates e WHERE e.id = %[1]s.%[3]s),
+(SELECT CONCAT(e.name, b.label) FROM buildings b JOIN estates e ON e.id = b.estate_id WHERE b.id = %[1]s.%[3]s),
+(SELECT CONCAT(e.name, b.label, u.label) FROM units u JOIN buildings b ON b.id = u.building_id
+JOIN estates e ON e.id = u.estate_id WHERE u.id = %[1]s.%[3]s)), 1, 200) WHERE %[4]s AND %[3]s IN ` + PlacesOfEstate
+
+// RefreshLabels is the consequence that copies the present names of an estate's places into the column label,
+// in the rows that name one in the column place and meet a condition.
+func RefreshLabels(table, label, place, where string) endings.Consequence {
+	statement := fmt.Sprintf(refreshLabels, table, label, place, where)
+	refresh := func(r *endings.Run) error {
+		if err := r.Tx.Exec(statement, map[string]any{"estate": r.EstateID}).Error; err != nil {
+			return fmt.Errorf("refresh the labels of %s: %w", table, err)
+		}
+		return nil
+	}
+	return endings.Consequence{Tables: table, Apply: refresh, Revert: refresh}
+}
+
+// FinishMoves moves the rows of each relocated estate once more, a minute later: a request that read the estate's
+// area before the move and wrote after it has left its row in the former community.
+func (s *Service) FinishMoves(ctx context.Context, all []EstateRows) error {
+	due := s.Now().Add(-time.Minute)
+	var ids []string
+	if err := s.DB.Read(ctx).Raw("SELECT id FROM estates WHERE moving_since <= ?", due).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("find the estates that have moved: %w", err)
+	}
+	for _, id := range ids {
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+			e, err := store.HoldOne[model.Estate](s.DB, tx, "estate", "estates", id)
+			if err != nil {
+				return err
+			}
+			for _, rows := range all {
+				if _, err := rows.Move(tx, id, e.AreaCode); err != nil {
+					return err
+				}
+			}
+			return tx.Exec("UPDATE estates SET moving_since = NULL WHERE id = ? AND moving_since <= ?", id, due).Error
+		})
+		if err != nil {
+			return fmt.Errorf("finish the move of estate %s: %w", id, err)
+		}
+	}
+	return nil
+}

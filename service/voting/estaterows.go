@@ -1,0 +1,50 @@
+package voting
+
+import (
+	"fmt"
+
+	"gongdi/service/changes"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// RowsOfEstate move with an estate. No MAC, digest or signature covers their area, so none is renewed.
+var RowsOfEstate = []registry.EstateRows{
+	{Table: "motions", Words: "表决", Figures: changes.Motion, Subject: "id"},
+	{Table: "grants", Words: "委托"},
+	{Table: "sheets"},
+}
+
+// RefreshLabels lets drafts follow a renamed place. A published motion's label is under its MAC.
+var RefreshLabels = registry.RefreshLabels("motions", "scope_label", "scope_id",
+	"estate_id = @estate AND stage = 'draft'")
+
+const changeConvener = `UPDATE motions SET convener = @to, updated_at = @now,
+ballot_box = CASE WHEN ballot_box = CONCAT(@from, '办公室') THEN CONCAT(@to, '办公室') ELSE ballot_box END
+WHERE estate_id = @estate AND stage = 'draft' AND convener = @from`
+
+// ChangeConvener passes the drafts that the former community was to convene to the new one.
+var ChangeConvener = registry.FollowEstate("motions", func(r *endings.Run, m registry.Relocation) error {
+	from, to, err := m.ReadAreas(r.Tx)
+	if err != nil {
+		return err
+	}
+	args := map[string]any{"estate": r.EstateID, "from": from.Office(), "to": to.Office(), "now": r.Now}
+	drafts := r.Tx.Exec(changeConvener, args)
+	if drafts.Error != nil {
+		return fmt.Errorf("change the convener of drafts: %w", drafts.Error)
+	}
+	if drafts.RowsAffected > 0 {
+		r.Describe("%d 份表决草稿的召集人改为%s", drafts.RowsAffected, to.Office())
+	}
+	var titles []string
+	err = r.Tx.Raw("SELECT title FROM motions WHERE estate_id = @estate AND stage = 'published' ORDER BY id",
+		args).Scan(&titles).Error
+	if err != nil {
+		return fmt.Errorf("find the running votes of estate %s: %w", r.EstateID, err)
+	}
+	for _, title := range titles {
+		r.Describe("表决《%s》照常进行，已公告的召集人和票箱地点不变，纸质票请移交%s", title, to.Name)
+	}
+	return nil
+})
