@@ -7,12 +7,14 @@ const PAGES: Record<string, string> = {
   survey: '/surveys/',
   complaint: '/complaints/',
   scheme: '/schemes/',
+  estate: '/estates/',
   project: '/projects/',
 }
 const WORDS: Record<string, string> = {
   binding: '身份核实',
   pledge: '出资',
   lift_plan: '加装电梯',
+  former_estate: '小区',
   grant: '委托',
   system: '系统状态',
 }

@@ -37,7 +37,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
           <thead><tr><th>项目</th><th>办理进度</th><th>工程进度</th><td /><th class="n">待整改</th><th class="n">户数</th></tr></thead>
           <tbody>
             <tr v-for="p in projects.data.value.items" :key="p.id">
-              <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink></td><td>{{ CODES.project_step[p.step] ?? '全部完成' }}</td>
+              <td><RouterLink :to="'/projects/' + p.id">{{ p.name }}</RouterLink></td><td>{{ p.stopped_on ? '已终止' : (CODES.project_step[p.step] ?? '全部完成') }}</td>
               <td class="gb"><BarLine :whole="10000" :parts="[{ value: p.works_done_bp }]" /></td><td class="n">{{ p.works_done_bp / 100 }}%</td>
               <td class="n" :class="{ late: p.late_problems }">{{ p.open_problems || '' }}</td><td class="n">{{ count(p.households) }}</td>
             </tr>

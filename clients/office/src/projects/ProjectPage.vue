@@ -5,11 +5,13 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
+import EndingList from '../endings/EndingList.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { area, count } from '../words'
+import { area, count, fullDay } from '../words'
 import AcceptanceForm from './AcceptanceForm.vue'
 import type { Form } from './needs'
 import PaperList from './PaperList.vue'
@@ -17,6 +19,7 @@ import PaperUpload from './PaperUpload.vue'
 import ProgressReport from './ProgressReport.vue'
 import ProjectFigures from './ProjectFigures.vue'
 import ProjectProblems from './ProjectProblems.vue'
+import ProjectStop from './ProjectStop.vue'
 import ProjectTerms from './ProjectTerms.vue'
 import StepGates from './StepGates.vue'
 import WorkDays from './WorkDays.vue'
@@ -27,7 +30,8 @@ const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 const project = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}', { params })))
 const p = computed(() => project.data.value)
-const open = computed(() => p.value?.steps?.find((s) => s.status === 'open'))
+const steps = computed(() => p.value?.steps?.filter((s) => !p.value?.stopped_on || s.status === 'done') ?? [])
+const open = computed(() => steps.value.find((s) => s.status === 'open'))
 const asked = ref<'' | 'pass' | 'milestones' | Form>('')
 const papers = ref<InstanceType<typeof PaperList>>()
 type Deed = NonNullable<NonNullable<typeof p.value>['allowed']>[number]
@@ -56,6 +60,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
       <PageHead :title="p.name" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${area(p.area_m2)} ㎡`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
         <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
+        <ProjectStop v-if="may('stop')" :id="id" @done="project.refresh" />
         <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
         <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
         <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
@@ -65,13 +70,15 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <button v-if="open && (may('complete') || open.missing.length)" class="go" :disabled="!may('complete') || open.missing.length > 0 || finish.busy.value" @click="finish.run">完成“{{ open.name }}”</button>
       </PageHead>
       <ActionNote :refused="finish.refused.value ?? print.refused.value" />
-      <StepGates :steps="p.steps ?? []" :may-keep="may('edit')" @ask="asked = $event" />
+      <p v-if="p.stopped_on" class="stopped" role="status"><b>本项目已于{{ fullDay(p.stopped_on) }}终止。</b>已有记录保留，仍可上传材料、销号遗留问题。</p>
+      <StepGates v-if="steps.length" :steps="steps" :may-keep="may('edit')" @ask="asked = $event" />
       <div class="cols">
         <ProjectFigures :project="p"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
-        <ProjectProblems :id="id" :may-report="may('report')" @changed="project.refresh" />
-        <WorkDays :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
+        <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
+        <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
         <PaperList :id="id" ref="papers" />
       </div>
+      <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
       <ProjectTerms v-if="asked === 'terms'" :project="p" @close="asked = ''" @stored="project.refresh" />
       <MilestoneForm v-if="asked === 'milestones'" :project="p" @close="asked = ''" @stored="project.refresh" />
       <AcceptanceForm v-if="asked === 'acceptance'" :project="p" @close="asked = ''" @stored="project.refresh" />
@@ -87,4 +94,6 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr 1fr; align-items: stretch; }
 .card { margin: 0 !important; }
+.stopped { margin-bottom: 16px; padding: 12px 16px; border: 1px solid; border-radius: var(--radius); background: var(--surface); }
+.history { margin-top: 16px; }
 </style>

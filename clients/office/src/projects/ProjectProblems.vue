@@ -6,7 +6,7 @@ import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import { day } from '../words'
 
-const props = defineProps<{ id: string; mayReport: boolean }>()
+const props = defineProps<{ id: string; mayReport: boolean; mayClose: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.id } }
 const problems = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}/problems', { params })))
@@ -35,7 +35,7 @@ const close = useAction(async (problem_id: string) => {
     <h2>待整改 <small>{{ open.length }} 个</small></h2>
     <div v-for="p in open" :key="p.id" class="problem">
       {{ p.text }}<br /><span class="soft">{{ p.owner }}，{{ day(p.due_on) }}前</span>
-      <button v-if="mayReport" class="link" :disabled="close.busy.value" @click="close.run(p.id)">整改完成</button>
+      <button v-if="mayClose" class="link" :disabled="close.busy.value" @click="close.run(p.id)">整改完成</button>
     </div>
     <form v-if="writing" @submit.prevent="add.run">
       <label>问题描述<input v-model="form.text" required maxlength="500" /></label>

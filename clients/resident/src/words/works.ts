@@ -1,6 +1,6 @@
 // Work and outages at one's stairwell, day by day, and how far the renewal is.
 import type { Schema } from '../api/call'
-import { clock, dated, daysAhead, moment } from './dates'
+import { clock, dated, day, daysAhead, moment } from './dates'
 
 export type Disruption = Schema['ResidentDisruptionBody']
 export type WorkDay = Schema['DayBody']
@@ -40,18 +40,21 @@ export function listHappenings(disruptions: Disruption[], days: WorkDay[], ahead
 }
 
 /** sayRenewal is the line under 小区改造 on the home screen. */
-export function sayRenewal(done: number | undefined): string {
+export function sayRenewal(done: number | undefined, stoppedOn?: string): string {
+  if (stoppedOn) return '改造停止了'
   if (done === undefined) return '看方案、图纸'
   return done ? `做完了${percent(done)}` : '看方案、安排'
 }
 
 export function sayProgress(project: Project): string {
+  if (project.stopped_on) return `停止时做完了${percent(project.works_done_bp)}`
   if (project.works_done_bp) return `整个小区做完了${percent(project.works_done_bp)}`
   return project.dates.started?.actual ? '已经开工了' : '还没有开工'
 }
 
 /** sayMilestones gives the next planned day, or the last one that came, and the warranty. */
-export function sayMilestones({ dates, warranty }: Project): string[] {
+export function sayMilestones({ dates, warranty, stopped_on }: Project): string[] {
+  if (stopped_on) return [`${stopped_on.slice(0, 4)}年${day(stopped_on)}起不再施工，有疑问请问社区`]
   const { started, finished, accepted } = dates
   if (warranty && accepted?.actual) {
     return [

@@ -107,7 +107,7 @@ const open = (w: Way) => go(w.page, w.params)
         v-for="r in renewals"
         :key="r.estate_id"
         head="小区改造"
-        :line="estateOf(r.estate_id) + sayRenewal(r.works_done_bp)"
+        :line="estateOf(r.estate_id) + sayRenewal(r.works_done_bp, r.stopped_on)"
         @open="go('renewal/index', { id: r.estate_id })"
       />
       <ListRow v-for="w in liftWays" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />

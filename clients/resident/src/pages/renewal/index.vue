@@ -18,7 +18,6 @@ import { sayStale } from '../../words/stale'
 import { listLiftWays } from '../../words/todo'
 import { listHappenings, percent, sayMilestones, sayProgress } from '../../words/works'
 
-const head = '您家这里，今明两天的安排'
 const dayLong = 86_400_000
 const { id, home, otherHomes, overview, readParams, failed: homeFailed, show: showHome } = useHousehold('estate_id')
 const { data, at, failed, show } = useQuery(
@@ -31,16 +30,19 @@ const schemes = useQuery(
 )
 const allReports = ref(false)
 const project = computed(() => data.value?.project)
+const isStopped = computed(() => !!project.value?.stopped_on)
+const head = computed(() => (isStopped.value ? '小区的改造项目停止了' : '您家这里，今明两天的安排'))
 const homes = computed(() => (home.value ? [home.value, ...otherHomes.value] : []))
 const days = computed(() => {
   const places = homes.value.flatMap((h) => [h.estate_id, h.building_id, h.unit_id])
   const disruptions = (overview.value?.disruptions ?? []).filter(
     ({ audience }) => places.includes(audience.id) || !['estate', 'building', 'unit'].includes(audience.type),
   )
-  return ['今天', '明天'].map((name, ahead) => ({
+  const both = ['今天', '明天'].map((name, ahead) => ({
     name: `${name} ${dayOfWeek(Date.now() + ahead * dayLong)}`,
     happenings: listHappenings(disruptions, data.value?.days ?? [], ahead),
   }))
+  return both.filter((day) => !isStopped.value || day.happenings.length)
 })
 const laterDays = computed(() => data.value?.days.filter((d) => daysAhead(d.on) > 1) ?? [])
 const reports = computed(() =>
@@ -53,7 +55,7 @@ const reports = computed(() =>
   })),
 )
 const aloud = computed(() => [
-  head,
+  head.value,
   ...days.value.flatMap((d) => [d.name, ...(d.happenings.length ? d.happenings.map((h) => h.head) : ['没有施工安排'])]),
   project.value ? sayProgress(project.value) : '',
 ])

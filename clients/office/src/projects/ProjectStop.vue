@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { api, want } from '../api/client'
+import EndingButton from '../endings/EndingButton.vue'
+import type { Ending, EndingFields } from '../endings/endings'
+
+const props = defineProps<{ id: string }>()
+defineEmits<{ done: [] }>()
+
+const CAUSES = {
+  residents: '居民不同意继续改造',
+  funds: '资金没有落实',
+  planning: '规划调整或者纳入征收',
+  contract: '施工合同解除',
+  annulled: '业主的决定被撤销',
+}
+const cause = ref<keyof typeof CAUSES | ''>('')
+
+function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {
+  const params = { path: { id: props.id }, query: { dry_run } }
+  const body = { ...fields, cause: cause.value || undefined }
+  return want(api.POST('/api/v1/staff/projects/{id}/stop', { params, body }))
+}
+</script>
+
+<template>
+  <EndingButton
+    words="终止项目"
+    day="终止日期"
+    papers="依据材料（可不传）"
+    :send="send"
+    @open="cause = ''"
+    @done="$emit('done')"
+  >
+    <label>
+      事由（告知居民）
+      <select v-model="cause">
+        <option v-for="(words, code) in CAUSES" :key="code" :value="code">{{ words }}</option>
+        <option value="">其他</option>
+      </select>
+    </label>
+  </EndingButton>
+</template>
