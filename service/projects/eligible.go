@@ -159,7 +159,8 @@ func (s *Service) readCandidate(tx *gorm.DB, estateID string) (*Candidate, error
 		return nil, fault.ErrNotFound
 	}
 	c := &rows[0]
-	if err := tx.Raw("SELECT COUNT(*) FROM properties WHERE estate_id = ?", estateID).Scan(&c.Homes).Error; err != nil {
+	if err := tx.Raw("SELECT COUNT(*) FROM properties WHERE estate_id = ? AND retired_at IS NULL",
+		estateID).Scan(&c.Homes).Error; err != nil {
 		return nil, fmt.Errorf("count the homes of estate %s: %w", estateID, err)
 	}
 	for i := range c.Points {

@@ -18,6 +18,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/registry"
 )
 
 // What is refused of the ledger's entries.
@@ -58,6 +59,9 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	}
 	if err != nil {
 		return err
+	}
+	if of.RetiredAt != nil {
+		return registry.ErrEstateRetired
 	}
 	if err := s.checkEntry(tx, e); err != nil {
 		return err

@@ -104,7 +104,7 @@ FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 
 // List lists the ledger of a member of staff: of their area, a department's own.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
-	where, args := "p.area_code BETWEEN ?", []any{access.Area(caller.AreaCode)}
+	where, args := access.WhereArea("p.area_code", caller.AreaCode)
 	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
 	if caller.Role == model.RoleDepartment {
 		if caller.Department == "" {

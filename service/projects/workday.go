@@ -35,7 +35,7 @@ AND unit_id = ?`
 	dayPlace  = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) FROM estates e
 LEFT JOIN buildings b ON b.id = ? LEFT JOIN units u ON u.id = ? WHERE e.id = ?`
 	dayResidents = `SELECT DISTINCT b.resident_id FROM ` + registry.ActiveBindings + ` b
-JOIN properties p ON p.id = b.property_id
+JOIN properties p ON p.id = b.property_id AND ` + registry.Living + `
 WHERE p.estate_id = ? AND ? IN ('', p.building_id) AND ? IN ('', p.unit_id) ORDER BY b.resident_id`
 )
 

@@ -13,6 +13,7 @@ import (
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/complaints"
+	"gongdi/service/registry"
 )
 
 // ErrShort asks for more of a word.
@@ -141,8 +142,8 @@ func (s *Service) searchEstates(ctx context.Context, caller model.Caller, q Quer
 	grid := access.GridEstate(caller, "e.id")
 	return s.readHits(ctx, q, `SELECT 'estate' AS kind, e.id, e.name AS label, e.id AS estate_id,
 COALESCE((SELECT a.name FROM areas a WHERE a.code = e.area_code), '') AS detail FROM estates e WHERE `+
-		inArea+" AND ? AND INSTR(e.name, ?) > 0 ORDER BY e.name, e.id",
-		append(args, grid, normalizeName(q.Words))...)
+		inArea+" AND ? AND ? AND e.retired_at IS NULL ORDER BY e.name, e.id",
+		append(args, grid, registry.EstateNamed(normalizeName(q.Words)))...)
 }
 
 // searchMotions finds a word in the titles of the motions that the caller may open, the newest first.

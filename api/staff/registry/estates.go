@@ -23,6 +23,7 @@ type estateBody struct {
 	Incomplete int64         `json:"incomplete"`
 	Area       quantity.Area `json:"area_m2" doc:"of the homes whose area is known"`
 	CreatedAt  time.Time     `json:"created_at"`
+	RetiredAt  *time.Time    `json:"retired_at,omitempty"`
 }
 
 type estatePath struct {
@@ -84,9 +85,12 @@ func toPage(p api.Page) registry.Page { return registry.Page{Offset: p.Offset(),
 
 func (h *handlers) listEstates(ctx context.Context, in *struct {
 	api.Page
-	Q string `query:"q" maxLength:"60" doc:"a part of the name"`
+	Q       string `query:"q" maxLength:"60" doc:"a part of the name, or of a former one"`
+	ID      string `query:"id" maxLength:"64" doc:"only this one, retired or not"`
+	Retired bool   `query:"retired" doc:"the retired estates instead of the others"`
 }) (*api.Body[api.List[estateBody]], error) {
-	estates, total, err := h.Registry.EstatesOf(ctx, api.Caller(ctx), in.Q, toPage(in.Page))
+	estates, total, err := h.Registry.FindEstates(ctx, api.Caller(ctx),
+		registry.EstateFilter{ID: in.ID, Name: in.Q, Retired: in.Retired}, toPage(in.Page))
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +98,7 @@ func (h *handlers) listEstates(ctx context.Context, in *struct {
 		return estateBody{
 			ID: e.ID, Name: e.Name, AreaCode: e.AreaCode, Community: e.Community, BuiltYear: e.BuiltYear,
 			AcceptedOn: e.AcceptedOn,
-			Properties: e.Homes, Incomplete: e.Incomplete, Area: e.Area, CreatedAt: e.CreatedAt,
+			Properties: e.Homes, Incomplete: e.Incomplete, Area: e.Area, CreatedAt: e.CreatedAt, RetiredAt: e.RetiredAt,
 		}
 	})), nil
 }
