@@ -114,7 +114,7 @@ func (s *Service) newFiling(tx *gorm.DB, r *records, f *model.Founding,
 		TermEndsOn: b.TermEndsOn, DueOn: f.ElectedOn.AddDays(r.rules.FilingDays), PrintedOn: r.today, Place: f.Place,
 	}
 	if a := r.annulments[b.MotionID]; a != nil {
-		filing.Remarks = append(filing.Remarks, "本届委员的选举已撤销："+a.Describe()+"。")
+		filing.Annulment = a.Describe()
 	}
 	done := r.progressOf(f).Done
 	for _, step := range committee.Steps {

@@ -20,6 +20,7 @@ type Filing struct {
 	Place, Minutes                    string // of the committee's first meeting
 	FirstMembers                      []FilingMember
 	Members                           []FilingMember // today's, alternates among them
+	Annulment                         string         // of the election, if any
 	Remarks                           []string
 }
 
@@ -114,6 +115,9 @@ func (s *sheet) endFiling(f *Filing, note, issuer string, signers ...string) {
 }
 
 func (s *sheet) drawFilingForm(f *Filing) {
+	if f.Annulment != "" {
+		s.drawPlain("本届委员的选举已撤销：" + f.Annulment + "。")
+	}
 	s.drawPlain(f.County + "物业管理行政主管部门、" + f.Office + "：")
 	s.drawParagraph(f.Committee + "已经业主大会选举产生，根据《物业管理条例》第十六条，现申请备案。")
 	facts := []fact{{"任期", dayText(f.SetUpOn) + "至" + dayText(f.TermEndsOn)}}
