@@ -235,6 +235,7 @@ func votingWords() map[string]WordList {
 		"settlement": listOf([]word[model.Settlement]{
 			{model.ByAgreement, "协商一致"}, {model.ByShares, "由占份额三分之二以上的共有人决定"},
 		}),
+		"annulled_by": sortWords(model.Annullers),
 		"verdict": listOf([]word[voting.Verdict]{
 			{voting.VerdictNone, "未表决"}, {voting.VerdictPending, "正在表决"}, {voting.VerdictPassed, "通过"},
 			{voting.VerdictNotPassed, "未通过"}, {voting.VerdictUndetermined, "暂不能认定"},

@@ -153,17 +153,20 @@ func (r *Run) isRevertible() bool {
 }
 
 func (r *Run) revert() error {
-	if err := r.Tx.Exec(closeTasks, r.Now, r.ID).Error; err != nil {
-		return fmt.Errorf("close the tasks of ending %s: %w", r.ID, err)
+	if err := CloseTasks(r, r.ID); err != nil {
+		return err
 	}
 	return r.runConsequences(model.EndingReverted)
 }
 
 const closeTasks = "UPDATE ending_tasks SET done_at = ? WHERE ending_id = ? AND done_at IS NULL"
 
+// CloseTasks closes all open tasks of an ending.
+func CloseTasks(r *Run, endingID string) error { return CloseTasksAt(r, endingID, "") }
+
 // CloseTasksAt closes the open tasks of an ending that lead to one page, because a run has settled them.
 func CloseTasksAt(r *Run, endingID, link string) error {
-	if err := r.Tx.Exec(closeTasks+" AND link = ?", r.Now, endingID, link).Error; err != nil {
+	if err := r.Tx.Exec(closeTasks+" AND ? IN ('', link)", r.Now, endingID, link).Error; err != nil {
 		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)
 	}
 	return nil
