@@ -26,6 +26,7 @@ type meBody struct {
 	Nickname    string    `json:"nickname"`
 	PhoneMasked string    `json:"phone_masked" doc:"empty when no phone is known"`
 	Bindings    []TieBody `json:"bindings"`
+	Ended       []TieBody `json:"ended_bindings,omitempty" doc:"ended by the office in the last 60 days"`
 	Sessions    int       `json:"sessions" doc:"on how many phones one is logged in"`
 }
 
@@ -103,7 +104,11 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 	for _, t := range ties {
 		body.Bindings = append(body.Bindings, newBindingBody(t))
 	}
-	return api.Answer(body), nil
+	ended, err := h.Bindings.EndedBindingsOf(ctx, id)
+	for _, t := range ended {
+		body.Ended = append(body.Ended, newBindingBody(t))
+	}
+	return api.Answer(body), err
 }
 
 func newPersonBody(r model.Resident) personBody { return personBody{ID: r.ID, Nickname: r.Nickname} }

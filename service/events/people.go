@@ -1,5 +1,147 @@
 package events
 
-import "gongdi/service/endings"
+import (
+	"errors"
+	"maps"
 
-func (s *Services) peopleEvents() []endings.Event { return nil }
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/lifts"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/voting"
+)
+
+// ErrNothingToStrike refuses a strike where nothing in doubt still stands.
+var ErrNothingToStrike = fault.New(fault.Conflict, "nothing_to_strike",
+	"没有可以作废的表决票或签署：可能本户已经重新投票，或者表决已经结束")
+
+func (s *Services) peopleEvents() []endings.Event {
+	return []endings.Event{s.bindingEndEvent(), s.deathEvent(), s.saleEvent(), s.strikeEvent()}
+}
+
+const peopleColumns = "property_id owner_id binding_id"
+
+// unaffectedByPeople adds an event's own reasons to those that hold whoever leaves a home.
+func unaffectedByPeople(more map[string]string) map[string]string {
+	all := map[string]string{
+		"it belongs to the home, whoever owns it": `lift_shares survey_homes vouchers maintenance_balances fund_raises
+			roster_import_homes`,
+		"it records what happened": "binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings",
+		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
+			survey_forms`,
+		"the committee's page derives who has sold or died": "body_members",
+		"its owner is the account that uploaded it":         "files",
+	}
+	maps.Copy(all, more)
+	return all
+}
+
+func (s *Services) bindingEndEvent() endings.Event {
+	duringVote := func(prepare func(*endings.Run) error) func(*endings.Run) error {
+		return func(r *endings.Run) error {
+			if err := prepare(r); err != nil {
+				return err
+			}
+			return registry.WithDeparture(voting.RequireSecondDuringVote)(r)
+		}
+	}
+	return endings.Event{
+		Kind: registry.KindBindingEnd, Title: "解除绑定", Right: model.DecideBindings,
+		Causes: map[string]string{
+			binding.CauseNotThePerson: "账号不是本人的", "phone_changed": "手机丢失或换号", "moved_out": "已搬离", "other": "其他",
+		},
+		Prepare: duringVote(s.Bindings.PrepareEnd), PrepareRevert: duringVote(s.Bindings.PrepareEndRevert),
+		Consequences: []endings.Consequence{
+			s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(), lifts.HideIntents,
+			registry.NotifyOwners("社区解除了另一个人和您家房子的绑定，您的不受影响\n%s。有疑问请联系社区。",
+				"社区恢复了另一个人和您家房子的绑定\n%s。有疑问请联系社区。"),
+			binding.PointOutRemaining, voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, funds.KeepPledges,
+		},
+		Columns: peopleColumns,
+		Unaffected: unaffectedByPeople(map[string]string{
+			"the owners stay who they are": "owners deaths property_changes roll_properties",
+		}),
+	}
+}
+
+func (s *Services) deathEvent() endings.Event {
+	return endings.Event{
+		Kind: registry.KindDeath, Title: "登记去世", Right: model.EditRegistry,
+		Prepare: s.Registry.PrepareDeath, PrepareRevert: registry.WithDeparture(s.Registry.PrepareDeathRevert),
+		Consequences: []endings.Consequence{
+			registry.MarkDeceased, s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(),
+			lifts.HideIntents,
+			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
+				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
+			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, funds.KeepPledges,
+		},
+		Columns: peopleColumns,
+		Unaffected: unaffectedByPeople(map[string]string{
+			"the owner stays on list and rolls until the heirs are registered": "owners property_changes roll_properties",
+		}),
+	}
+}
+
+func (s *Services) saleEvent() endings.Event {
+	return endings.Event{
+		Kind: registry.KindSale, Title: "产权人变更", Right: model.EditRegistry,
+		Causes: map[string]string{
+			registry.CauseSale: "买卖", registry.CauseInheritance: "继承", registry.CauseGift: "赠与",
+			registry.CauseCorrection: "更正", registry.CauseImport: "导入名册",
+		},
+		Prepare: s.Registry.PrepareSale, PrepareRevert: registry.WithDeparture(s.Registry.PrepareSaleRevert),
+		Consequences: []endings.Consequence{
+			s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
+			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
+				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
+			voting.KeepRolls, lifts.KeepSignatures, funds.KeepPledges,
+		},
+		Columns: peopleColumns,
+		Unaffected: unaffectedByPeople(map[string]string{
+			"a grant counts only in votes whose roll has its principal": "grant_properties",
+			"it holds again if the sale is taken back":                  "deaths",
+		}),
+	}
+}
+
+func (s *Services) strikeEvent() endings.Event {
+	return endings.Event{
+		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,
+		Prepare: s.prepareStrike, PrepareRevert: s.holdHomeOfStrike,
+		Consequences: []endings.Consequence{s.Voting.VoidDoubtedBallots(), s.Lifts.StrikeSignatures()},
+		Columns:      "binding_id",
+	}
+}
+
+func (s *Services) holdHomeOfStrike(r *endings.Run) error { return s.Registry.HoldHome(r.Tx, r.PageID) }
+
+// prepareStrike takes over the departure of its subject, which is an ended binding or a death.
+func (s *Services) prepareStrike(r *endings.Run) error {
+	cause, err := s.Endings.Open(r.Ctx, r.Tx, r.Caller, r.SubjectID)
+	if err != nil {
+		return err
+	}
+	r.Locate(cause.AuditObject(), cause.EstateID, cause.Label)
+	if err := s.holdHomeOfStrike(r); err != nil {
+		return err
+	}
+	// Read again: it may have been taken back while this waited for the home.
+	if cause, err = s.Endings.Open(r.Ctx, r.Tx, r.Caller, r.SubjectID); err != nil {
+		return err
+	}
+	r.NeedsSecond = true
+	return registry.WithDeparture(func(cause *endings.Run, d *registry.Departure) error {
+		if cause.Status != model.EndingEffective || d.Doubt == "" {
+			return ErrNothingToStrike
+		}
+		ballots, errBallots := voting.HasVoidable(cause, d)
+		signatures, err := lifts.HasDoubted(cause, d)
+		if err = errors.Join(errBallots, err); err == nil && !ballots && !signatures {
+			return ErrNothingToStrike
+		}
+		return errors.Join(err, d.SaveTo(r))
+	})(cause)
+}

@@ -48,7 +48,7 @@ var messages = map[Presence]string{
 	Present:   "证据包里有这张票，内容与回执一致",
 	Absent:    "证据包里没有这张票",
 	Altered:   "证据包里这张票的内容与回执不一致",
-	Voided:    "这张票未通过校验，已被街道作废，理由见封存结果",
+	Voided:    "这张票已被街道作废，理由见封存结果",
 	Elsewhere: "这份回执属于另一个事项",
 }
 

@@ -113,6 +113,11 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 	if row.Label, err = labelOf(tx, p, d.PropertyID); err != nil {
 		return nil, err
 	}
+	if d.PropertyID != "" {
+		if err := registry.CheckLiving(s.DB, tx, d.PropertyID); err != nil {
+			return nil, err
+		}
+	}
 	if !state.joinsLift(d.PropertyID) {
 		return nil, lifts.ErrNotJoined
 	}
@@ -201,7 +206,8 @@ func labelOf(tx *gorm.DB, p *Purpose, propertyID string) (string, error) {
 	}
 	query, args := "SELECT label FROM properties WHERE id = ? AND estate_id = ?", []any{propertyID, p.EstateID}
 	if p.Type == model.ForLift {
-		query, args = "SELECT label FROM lift_shares WHERE property_id = ? AND plan_id = ? AND version = ?",
+		query, args = `SELECT p.label FROM lift_shares s JOIN properties p ON p.id = s.property_id
+WHERE s.property_id = ? AND s.plan_id = ? AND s.version = ?`,
 			[]any{propertyID, p.ID, p.Version}
 	}
 	var labels []string
@@ -231,17 +237,8 @@ func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) 
 
 // OwnPledge is a pledge that a resident made, or one for a home that they own.
 func (s *Service) OwnPledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
-	p, err := readPledge(s.DB.Read(ctx), pledgeByID, id)
-	if err != nil || p.ResidentID == caller.ID {
-		return p, err
-	}
-	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), caller.ID, s.Now())
-	if err == nil && !slices.ContainsFunc(homes, func(h registry.BoundHome) bool {
-		return h.PropertyID == p.PropertyID && h.Relation == model.RelationOwner
-	}) {
-		return nil, fault.ErrNotFound
-	}
-	return p, err
+	return store.One[model.Pledge](s.DB.Read(ctx), "pledge "+id, "SELECT * FROM pledges p WHERE p.id = ? AND "+ownPledge,
+		append([]any{id}, s.valuesOfOwnPledge(caller)...)...)
 }
 
 // Withdraw takes a pledge back, which is free until the home has signed the

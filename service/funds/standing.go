@@ -307,7 +307,8 @@ const (
 	pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
 	// ownPledge is the condition on pledges that a resident made, or that are for a
 	// home of theirs; it takes what valuesOfOwnPledge gives.
-	ownPledge = `p.id IN (SELECT id FROM (SELECT id FROM pledges WHERE resident_id = ? UNION SELECT o.id FROM ` +
+	ownPledge = `p.id IN (SELECT id FROM (SELECT id FROM pledges o WHERE resident_id = ? AND NOT ` +
+		registry.EndedByOffice + " UNION SELECT o.id FROM " +
 		registry.ActiveBindings + ` b JOIN pledges o ON o.property_id = b.property_id
 WHERE b.resident_id = ? AND b.relation = 'owner') own)`
 )

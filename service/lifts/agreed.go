@@ -62,7 +62,8 @@ func (s *State) InForce() bool {
 		!slices.ContainsFunc(s.Homes, func(h HomeState) bool { return !h.Consents() })
 }
 
-const signaturesOfVersion = "SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? ORDER BY at, id"
+const signaturesOfVersion = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''
+ORDER BY at, id`
 
 func readSignatures(tx *gorm.DB, p *Plan) (*State, error) {
 	var rows []model.LiftSignature

@@ -39,7 +39,7 @@ func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *regi
 		case err != nil && !errors.Is(err, gorm.ErrRecordNotFound):
 			return fmt.Errorf("read the intent of home %s: %w", t.PropertyID, err)
 		case err == nil && before.Relation == model.RelationOwner && t.Relation != model.RelationOwner &&
-			before.ResidentID != caller.ID:
+			before.EndingID == "" && before.ResidentID != caller.ID:
 			return ErrOwnerHasSpoken
 		}
 		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&in).Error; err != nil {
@@ -81,10 +81,13 @@ type Said struct {
 }
 
 const (
-	dwellingsOfUnit = "SELECT COUNT(*) FROM properties WHERE unit_id = ? AND property_use NOT IN ('parking', 'storage')"
-	intentsOfUnit   = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor FROM lift_intents i
-JOIN properties p ON p.id = i.property_id
-WHERE i.unit_id = ? ORDER BY p.sort_key, p.id`
+	dwellingsOfUnit = `SELECT COUNT(*) FROM properties p WHERE unit_id = ? AND property_use NOT IN ('parking', 'storage')
+AND ` + registry.Living
+	// livingIntents leaves out homes that were retired or have left the stairwell.
+	livingIntents = "lift_intents i JOIN properties p ON p.id = i.property_id AND p.unit_id = i.unit_id AND " +
+		registry.Living
+	intentsOfUnit = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor FROM ` + livingIntents + `
+WHERE i.unit_id = ? AND i.ending_id = '' ORDER BY p.sort_key, p.id`
 )
 
 // IntentsOf counts what the homes of a stairwell have said.
@@ -167,14 +170,14 @@ type Campaign struct {
 
 const campaignColumns = `c.*, CONCAT(e.name, b.label, u.label) AS unit_label,
 (SELECT COUNT(*) FROM properties p WHERE p.unit_id = c.unit_id AND p.property_use NOT IN ('parking',
-'storage')) AS homes,
-(SELECT COUNT(*) FROM lift_intents i WHERE i.unit_id = c.unit_id) AS answers,
-(SELECT COUNT(*) FROM lift_intents i WHERE i.unit_id = c.unit_id AND i.stance = 'want') AS want,
+'storage') AND ` + registry.Living + `) AS homes,
+(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = '') AS answers,
+(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = '' AND i.stance = 'want') AS want,
 (SELECT COUNT(*) FROM lift_plans l WHERE l.unit_id = c.unit_id AND l.stage = 'open') AS plans`
 
 const campaignsOfArea = `FROM lift_campaigns c JOIN units u ON u.id = c.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = c.estate_id
-WHERE c.area_code BETWEEN ?`
+WHERE e.retired_at IS NULL AND c.area_code BETWEEN ?`
 
 // Campaigns lists the stairwells of the caller's area that ask for a lift, the
 // newest first.

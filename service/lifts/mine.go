@@ -181,7 +181,7 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 const consentsAsked = `SELECT s.plan_id, s.property_id FROM lift_plans p
 JOIN lift_shares s ON s.plan_id = p.id AND s.version = p.version WHERE p.id IN ? AND s.occupied = ?
 AND NOT EXISTS (SELECT 1 FROM lift_signatures g WHERE g.plan_id = p.id AND g.version = p.version
-AND g.property_id = s.property_id AND g.kind = ?)`
+AND g.property_id = s.property_id AND g.kind = ? AND g.ending_id = '')`
 
 // ConsentsAsked returns, by plan, the homes whose own part it occupies and that have not answered yet.
 func (s *Service) ConsentsAsked(ctx context.Context, plans []PlanTitle) (map[string][]string, error) {

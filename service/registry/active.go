@@ -47,9 +47,10 @@ const homesOfResident = `SELECT p.id AS property_id, p.unit_id, p.building_id, p
 p.tenure,
 b.relation, b.proof, b.owner_id, b.name
 FROM ` + ActiveBindings + ` b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = p.estate_id
-WHERE b.resident_id = ? ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END, b.id`
+WHERE b.resident_id = ? AND ` + Living + `
+ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END, b.id`
 
-// HomesBoundTo lists the homes that a resident is bound to, in the order of the
+// HomesBoundTo lists the living homes that a resident is bound to, in the order of the
 // register; one to which they are bound twice comes twice, as an owner first.
 func HomesBoundTo(db *gorm.DB, residentID string, now time.Time) ([]BoundHome, error) {
 	var homes []BoundHome
@@ -123,14 +124,22 @@ const (
 	presentTies = `SELECT b.property_id, b.resident_id, b.relation, b.proof, b.owner_id, b.representation_id,
 COALESCE(b.decided_at, b.created_at) AS since, 0 AS former FROM bindings b WHERE `
 	formerTies = `SELECT b.property_id, b.resident_id, 'owner' AS relation, b.proof, b.owner_id, '' AS representation_id,
-b.lost_at AS since, 1 AS former FROM former_owners b WHERE b.resident_id <> ''`
+b.lost_at AS since, 1 AS former FROM former_owners b WHERE b.resident_id <> '' AND b.ending_id = ''`
 )
 
 // SoldBefore is the condition on a tie t of Ties that its home had lost one of
-// some owners, given as a column of ids, when the tie came about.
+// some owners, given as a column of ids, when the tie came about. An inheritance is no sale.
 func SoldBefore(owners string) string {
 	return `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = t.property_id AND f.lost_at <= t.since
-AND INSTR(` + owners + ", f.owner_id) > 0)"
+AND f.heir_ids = '' AND ` + OwnerOrHeir("f", owners) + ")"
+}
+
+// OwnerOrHeir is the condition that the owner_id of a row, given by its alias, is in a column of ids or has
+// inherited the row's home from one of them.
+func OwnerOrHeir(row, owners string) string {
+	return fmt.Sprintf(`(INSTR(%[2]s, %[1]s.owner_id) > 0 OR EXISTS (SELECT 1 FROM former_owners h
+WHERE h.property_id = %[1]s.property_id AND INSTR(%[2]s, h.owner_id) > 0 AND INSTR(h.heir_ids, %[1]s.owner_id) > 0))`,
+		row, owners)
 }
 
 // LostOwner is the condition that a home has lost an owner who is in one column of ids and not in another.

@@ -14,6 +14,7 @@ import (
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
+	"gongdi/service/endings"
 )
 
 // ErrPropertyChanged says that somebody else changed the home after it was read.
@@ -48,31 +49,66 @@ type OwnerCorrection struct {
 // keeps. A home that lacks nothing any more is no longer incomplete; rolls that
 // are frozen stay as they are.
 func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c Correction) (Sheet, error) {
-	reason, err := CheckReason(c.Reason)
-	if err != nil {
-		return Sheet{}, err
-	}
-	if err := c.checkCorrection(); err != nil {
-		return Sheet{}, err
-	}
-	if err := s.HasProperty(ctx, caller, id); err != nil {
-		return Sheet{}, err
-	}
-	_, err = store.Do(ctx, s.DB, func(tx *gorm.DB) (int, error) { // what is kept of a repeatable request names nobody
-		r, err := s.correctHome(tx, id, c)
-		if err != nil || len(ChangedFields(r.Before, r.After)) == 0 {
-			return 0, err
-		}
-		r.Entry.StaffID, r.Entry.Reason = caller.ID, reason
-		if err := s.saveRevision(tx, r); err != nil {
-			return 0, err
-		}
-		return r.Property.Version, s.AuditHome(ctx, tx, caller, &r.Property, "correct", reason)
-	})
-	if err != nil {
+	if _, err := s.runCorrection(ctx, caller, id, c, false); err != nil {
 		return Sheet{}, err
 	}
 	return s.Home(ctx, caller, id)
+}
+
+// PreviewCorrection returns the consequences of a correction and stores nothing.
+func (s *Service) PreviewCorrection(ctx context.Context, caller model.Caller, id string,
+	c Correction) ([]string, error) {
+	return s.runCorrection(ctx, caller, id, c, true)
+}
+
+func (s *Service) runCorrection(ctx context.Context, caller model.Caller, id string, c Correction,
+	dryRun bool) ([]string, error) {
+	reason, err := CheckReason(c.Reason)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.checkCorrection(); err != nil {
+		return nil, err
+	}
+	if err := s.HasProperty(ctx, caller, id); err != nil {
+		return nil, err
+	}
+	return s.changeHome(ctx, caller, dryRun, func(tx *gorm.DB) (*Revision, error) {
+		r, err := s.correctHome(tx, id, c)
+		if err == nil {
+			r.Entry.Reason = reason
+		}
+		return r, err
+	})
+}
+
+// changeHome stores a clerk's revision of one home and returns its consequences.
+func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bool,
+	revise func(*gorm.DB) (*Revision, error)) (sentences []string, err error) {
+	_, err = s.Endings.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (*endings.View, error) {
+		r, err := revise(tx)
+		if err != nil || len(ChangedFields(r.Before, r.After)) == 0 {
+			return nil, err
+		}
+		r.Entry.StaffID = caller.ID
+		ofSale, err := s.ChangeOwners(ctx, tx, caller, []*Revision{r})
+		if err != nil {
+			return nil, err
+		}
+		ofPhones, err := s.describeOldPhones(tx, r)
+		if err != nil {
+			return nil, err
+		}
+		sentences = slices.Concat(ofSale, ofPhones)
+		if err := saveRevision(tx, r); err != nil {
+			return nil, err
+		}
+		if r.transfer != nil {
+			return nil, s.AuditHome(ctx, tx, caller, &r.Property, "transfer", r.transfer.Reason)
+		}
+		return nil, s.AuditHome(ctx, tx, caller, &r.Property, "correct", r.Entry.Reason)
+	})
+	return sentences, err
 }
 
 // AuditHome writes the audit entry for a change to a home.
@@ -128,6 +164,9 @@ func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision,
 	err := tx.Raw(s.DB.Locked(PropertyByID), id).Take(&p).Error
 	if err != nil {
 		return nil, fmt.Errorf("hold home %s: %w", id, store.NotFound(err))
+	}
+	if p.RetiredAt != nil {
+		return nil, ErrPropertyRetired
 	}
 	if version != nil && *version != p.Version {
 		return nil, ErrPropertyChanged
@@ -201,17 +240,10 @@ func (s *Service) OrderOf(tx *gorm.DB, p *model.Property, floor *int) (string, e
 	return HomeSortKey(rule.Home{Building: labels.Building, Unit: labels.Unit, Room: p.Room}, floor), nil
 }
 
-// saveRevision stores a correction.
-func (s *Service) saveRevision(tx *gorm.DB, r *Revision) error {
+// saveRevision stores a revised home and its history, without the owners.
+func saveRevision(tx *gorm.DB, r *Revision) error {
 	if err := tx.Select("*").Where("id = ?", r.Property.ID).Updates(&r.Property).Error; err != nil {
 		return fmt.Errorf("change home %s: %w", r.Property.ID, err)
-	}
-	if _, err := s.RemoveOwners(tx, []LostOwners{{Property: r.Property,
-		Owners: RemovedOwners(r.Before, r.After)}}); err != nil {
-		return err
-	}
-	if err := s.SaveOwners(tx, r); err != nil {
-		return err
 	}
 	if err := tx.Create(&r.Entry).Error; err != nil {
 		return fmt.Errorf("keep the history of home %s: %w", r.Property.ID, err)

@@ -2,8 +2,6 @@ package registry
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"strings"
 	"time"
 
@@ -61,13 +59,9 @@ func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]C
 }
 
 func (s *Service) readState(sealed string) (State, error) {
-	text, err := s.Vault.Reveal(PastStateField, sealed)
+	h, err := s.decryptState(sealed)
 	if err != nil {
-		return State{}, fmt.Errorf("read a home's history: %w", err)
-	}
-	var h HomeState
-	if err := json.Unmarshal([]byte(text), &h); err != nil {
-		return State{}, fmt.Errorf("read a home's history: %w", err)
+		return State{}, err
 	}
 	return State{
 		Area: h.Area, AreaSource: h.AreaSource, Floor: h.Floor, Use: h.Use, Incomplete: h.Incomplete,

@@ -13,6 +13,9 @@ const (
 	MessageRejected  = "binding_rejected"
 	messageReopened  = "binding_reopened" // the owners changed
 	MessageGone      = "binding_gone"     // the home is no longer on a list
+
+	messageUnbound       = "binding_ended" // by the office
+	messageOwnersChanged = "home_changed"  // to the owners who stay
 )
 
 // pushTexts are what the phone shows of them: no home, no reason.
@@ -23,6 +26,9 @@ var pushTexts = map[string]string{
 	MessageRejected:  "您的房子没有核实通过，请改一改",
 	messageReopened:  "您的房子要重新核实",
 	MessageGone:      "名册要重做，请过几天再绑定",
+
+	messageUnbound:       "您的房子解除绑定了，请看一看",
+	messageOwnersChanged: "您家的登记有变动，请看一看",
 }
 
 // NewNotification returns a message about a binding.

@@ -20,6 +20,7 @@ import (
 	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/audit"
+	"gongdi/service/endings"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
@@ -95,6 +96,11 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	log := &audit.Log{DB: db, Vault: v, Now: now}
 	people := &identity.Service{DB: db, Vault: v, Audit: log, Platform: &phones{used: map[string]bool{}}, Clock: now}
 	o.Service = &registry.Service{DB: db, Vault: v, Audit: log, Identity: people, Clock: now, Voted: roll.HasHomeSince}
+	o.Endings = &endings.Service{DB: db, Vault: v, Audit: log, Clock: now, Events: []endings.Event{{
+		Kind: registry.KindSale, Causes: map[string]string{registry.CauseCorrection: "更正", registry.CauseImport: "导入名册"},
+		Prepare: o.PrepareSale, PrepareRevert: registry.WithDeparture(o.PrepareSaleRevert),
+		Consequences: []endings.Consequence{o.ReplaceOwners(), o.EndBindings()}, // the registry's part of a sale
+	}}}
 	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}
 	o.must(store.Tx(o.ctx, db, createIn(&[]model.Area{
 		{Code: countyCode, Name: "测试县", Type: model.County, CreatedAt: start},

@@ -19,18 +19,6 @@ type LostOwners struct {
 	Owners   []string
 }
 
-// Whoever is on the roll of a vote keeps the say there that they had.
-const (
-	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
-	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
-SELECT o.id, COALESCE(b.resident_id, ''), o.property_id, o.name, COALESCE(MAX(b.proof), ''), ? FROM owners o
-LEFT JOIN bindings b ON b.property_id = o.property_id AND b.owner_id IN (o.id, '') AND ` + ActiveBinding +
-		` AND b.relation = 'owner' AND b.representation_id = ''
-WHERE o.id IN ? AND EXISTS (SELECT 1 FROM roll_properties p
-WHERE p.property_id = o.property_id AND INSTR(p.owner_ids, o.id) > 0)
-GROUP BY o.id, b.resident_id, o.property_id, o.name`
-)
-
 const (
 	namesNow    = "SELECT id, property_id, name FROM owners WHERE property_id IN ? ORDER BY property_id, position"
 	namesBefore = `SELECT DISTINCT owner_id AS id, property_id, name FROM former_owners
@@ -62,11 +50,8 @@ func ForgetFormerNames(tx *gorm.DB, motionID string) error {
 }
 
 const (
-	dropOwners = "DELETE FROM owners WHERE id IN ?"
 	tiesToGone = `SELECT * FROM bindings WHERE property_id IN ? AND status = 'verified' AND relation = 'owner'
 AND (owner_id IN ? OR owner_id = '')`
-	reopenTies = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
-until_at = NULL, decided_by = '', decided_at = NULL WHERE id IN ?`
 	representationsOfResident = `SELECT id, property_id FROM representations
 WHERE property_id IN ? AND (owner_id = '' OR owner_id IN ?) AND status = 'active' ORDER BY id`
 	endTheirs   = "UPDATE representations SET status = 'ended', ended_at = ?, reason = '产权人有变动' WHERE id IN ?"
@@ -167,4 +152,9 @@ func (t ReopenedTies) ToJSON() (string, error) {
 		return "", fmt.Errorf("write down what ended with former owners: %w", err)
 	}
 	return string(text), nil
+}
+
+// SaveOwners stores the owners of revised homes.
+func (s *Service) SaveOwners(tx *gorm.DB, revisions ...*Revision) error {
+	return s.saveOwners(tx, revisions)
 }

@@ -17,6 +17,8 @@ type Revision struct {
 	Owners        []model.Owner
 	Before, After HomeState
 	Entry         model.PropertyChange
+
+	transfer *Transfer // where it was entered as one
 }
 
 // ReviseHome closes a change: the columns, the owners' rows and the history.
@@ -32,8 +34,8 @@ func (s *Service) ReviseHome(r *Revision) (err error) {
 	return err
 }
 
-// SaveOwners stores the owners of revised homes, save those who stay as they are.
-func (s *Service) SaveOwners(tx *gorm.DB, revisions ...*Revision) error {
+// saveOwners stores the owners of revised homes, save those who stay as they are.
+func (s *Service) saveOwners(tx *gorm.DB, revisions []*Revision) error {
 	var added, changed []model.Owner
 	for _, r := range revisions {
 		for i, o := range r.Owners {

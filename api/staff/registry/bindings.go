@@ -31,6 +31,7 @@ type caseBody struct {
 	Name        string             `json:"name" doc:"as the resident wrote it, to compare with the document shown"`
 	PhoneMasked string             `json:"phone_masked"`
 	Owners      []binding.Likeness `json:"owners" doc:"the home's owners in the roster, and what of the request matches them"`
+	EndedBefore bool               `json:"ended_before" doc:"the office has ended a binding of this account to this home"`
 }
 
 func (h *handlers) registerBindings(a *api.API) {
@@ -52,6 +53,7 @@ func (h *handlers) registerBindings(a *api.API) {
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/reject", tag,
 		"refuse, with the reason that the resident is told",
 		model.DecideBindings)), h.rejectBinding)
+	h.registerDepartures(a)
 }
 
 // onCase puts a route under a binding to a home of the caller's area.
@@ -116,5 +118,6 @@ func newBindingBody(b binding.Bound) TieBody {
 }
 
 func caseOf(c binding.Case) caseBody {
-	return caseBody{TieBody: newBindingBody(c.Bound), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners}
+	return caseBody{TieBody: newBindingBody(c.Bound), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
+		EndedBefore: c.EndedBefore}
 }

@@ -58,27 +58,46 @@ type transferBody struct {
 	Owners      []registry.OwnerCorrection `json:"owners" minItems:"1" maxItems:"200" doc:"all; who stays is named by id"`
 	On          quantity.Date              `json:"transferred_on" format:"date"`
 	Certificate string                     `json:"certificate,omitempty" maxLength:"100" doc:"the new one"`
+	Cause       string                     `json:"cause,omitempty" enum:"sale,inheritance,gift" doc:"left out, it is an inheritance if all who go are recorded as dead"`
+	FileIDs     []string                   `json:"file_ids,omitempty" maxItems:"20"`
 	Version     *int                       `json:"version,omitempty" doc:"the one that was read"`
 	Reason      string                     `json:"reason" minLength:"1" maxLength:"400"`
 }
 
 func (h *handlers) transferHome(ctx context.Context, in *struct {
-	HomePath
+	staff.EndingPath
 	Body transferBody
 }) (*api.Body[sheetBody], error) {
 	b := &in.Body
-	body, err := answerWithSheet(h.Registry.TransferHome(ctx, api.Caller(ctx), in.ID, registry.Transfer{
+	consequences, err := h.Registry.TransferHome(ctx, api.Caller(ctx), in.ID, registry.Transfer{
 		Owners: b.Owners, On: b.On, Certificate: b.Certificate, Reason: b.Reason, Version: b.Version,
-	}))
+		Cause: b.Cause, FileIDs: b.FileIDs,
+	}, in.DryRun)
 	if err != nil {
 		return nil, err
 	}
-	return h.withStayingVotes(ctx, body)
+	return h.answerWithNewOwners(ctx, in.ID, consequences)
 }
 
-// withStayingVotes adds the votes under way that still belong to the former owners.
-func (h *handlers) withStayingVotes(ctx context.Context, body *api.Body[sheetBody]) (*api.Body[sheetBody], error) {
-	votes, err := h.Voting.Roll.StayingWith(ctx, body.Body.ID)
+// answerWithNewOwners answers with a home, the votes under way that still belong to its former owners, and
+// the bindings that rest on a former phone number.
+func (h *handlers) answerWithNewOwners(ctx context.Context, id string,
+	consequences []string) (*api.Body[sheetBody], error) {
+	body, err := answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), id))
+	if err != nil {
+		return nil, err
+	}
+	body.Body.Consequences = consequences
+	bound, err := h.listBoundTo(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range bound {
+		if b.OnOldPhone {
+			body.Body.OnOldPhone = append(body.Body.OnOldPhone, boundOf(b))
+		}
+	}
+	votes, err := h.Voting.Roll.StayingWith(ctx, id)
 	for _, m := range votes {
 		body.Body.Votes = append(body.Body.Votes, stayingVote{ID: m.ID, Title: m.Title})
 	}

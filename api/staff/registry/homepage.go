@@ -8,6 +8,7 @@ import (
 	"gongdi/api/staff"
 	stafffunds "gongdi/api/staff/funds"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/complaints"
 	"gongdi/service/funds"
@@ -19,12 +20,14 @@ import (
 // homePage is all that is known of a home, for whoever stands at the counter or
 // calls. People are masked; votes say who took part, never what was chosen.
 type homePage struct {
-	Home     sheetBody              `json:"home"`
-	Bindings []boundBody            `json:"bindings" doc:"who is tied to it on the phone"`
-	Motions  []homeMotion           `json:"motions" doc:"the newest ten"`
-	Cases    []api.CaseBody         `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
-	Pledges  []api.PledgeBody       `json:"pledges"`
-	Raised   []stafffunds.RaiseBody `json:"raised" doc:"into its maintenance fund"`
+	Home     sheetBody                `json:"home"`
+	Bindings []boundBody              `json:"bindings" doc:"who is tied to it on the phone"`
+	Past     []pastBinding            `json:"past_bindings" doc:"over, but not ended by the office, which can still do so"`
+	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death by owner id"`
+	Motions  []homeMotion             `json:"motions" doc:"the newest ten"`
+	Cases    []api.CaseBody           `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
+	Pledges  []api.PledgeBody         `json:"pledges"`
+	Raised   []stafffunds.RaiseBody   `json:"raised" doc:"into its maintenance fund"`
 }
 
 type boundBody struct {
@@ -35,6 +38,25 @@ type boundBody struct {
 	NameMasked  string              `json:"name_masked" doc:"empty where a telephone alone was shown"`
 	PhoneMasked string              `json:"phone_masked"`
 	CreatedAt   time.Time           `json:"created_at"`
+	Endable     bool                `json:"endable"`
+	Former      bool                `json:"former_owner" doc:"keeps a seller's say in votes from before the sale"`
+	OnOldPhone  bool                `json:"on_old_phone" doc:"verified by a number that the list no longer has"`
+}
+
+type pastBinding struct {
+	ID          string `json:"id"`
+	NameMasked  string `json:"name_masked"`
+	PhoneMasked string `json:"phone_masked"`
+	Former      bool   `json:"former_owner"`
+}
+
+// mostBound is how many bindings of a home are read, past ones included.
+const mostBound = 1000
+
+func (h *handlers) listBoundTo(ctx context.Context, propertyID string) ([]binding.Case, error) {
+	cases, _, err := h.Bindings.CasesOf(ctx, api.Caller(ctx),
+		binding.Cases{PropertyID: propertyID, Page: registry.Page{Limit: mostBound}})
+	return cases, err
 }
 
 type homeMotion struct {
@@ -58,13 +80,18 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 		return nil, err
 	}
 	body := homePage{Home: home.Body}
-	ties, _, err := h.Bindings.CasesOf(ctx, caller, binding.Cases{PropertyID: in.ID, Page: registry.Page{Limit: 50}})
+	if body.Deaths, err = h.Registry.DeathsOf(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	ties, err := h.listBoundTo(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	for _, t := range ties {
-		if t.Status != model.BindingEnded {
-			body.Bindings = append(body.Bindings, boundOf(t))
+		if b := boundOf(t); t.Status != model.BindingEnded {
+			body.Bindings = append(body.Bindings, b)
+		} else if t.Endable {
+			body.Past = append(body.Past, pastBinding{b.ID, b.NameMasked, b.PhoneMasked, b.Former})
 		}
 	}
 	motions, err := h.Voting.Roll.OfHome(ctx, in.ID, recentOfHome)
@@ -114,5 +141,6 @@ func boundOf(c binding.Case) boundBody {
 	return boundBody{
 		ID: c.ID, Relation: c.Relation, Status: c.Status, Proof: c.Proof,
 		NameMasked: roster.MaskName(roster.Person, c.Name), PhoneMasked: c.PhoneMasked, CreatedAt: c.CreatedAt,
+		Endable: c.Endable, Former: c.Former, OnOldPhone: c.OnOldPhone,
 	}
 }

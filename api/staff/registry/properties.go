@@ -29,6 +29,7 @@ type HomeBody struct {
 	Incomplete string           `json:"incomplete" enum:"@incomplete," doc:"the finding that is still to be mended; empty for a sound home"`
 	Version    int              `json:"version"`
 	UpdatedAt  time.Time        `json:"updated_at"`
+	RetiredAt  *time.Time       `json:"retired_at,omitempty"`
 }
 
 // sheetBody is a home with its owners, masked.
@@ -40,6 +41,8 @@ type sheetBody struct {
 	Owners            []registry.Owner `json:"owners"`
 	AddedByHand       bool             `json:"added_by_hand" doc:"no imported list has written it"`
 	Votes             []stayingVote    `json:"votes_unchanged,omitempty" doc:"after a change of owners: votes under way that still belong to whoever owned the home when the roll was published"`
+	Consequences      []string         `json:"consequences,omitempty" doc:"of a dry run, which answers with the home unchanged, and of a transfer"`
+	OnOldPhone        []boundBody      `json:"bindings_on_old_phone,omitempty" doc:"after a change of owners: verified by a number that the list no longer has; they can be ended"`
 }
 
 type stayingVote struct {
@@ -88,10 +91,11 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	Unit       string `query:"unit" maxLength:"64"`
 	Room       string `query:"room" maxLength:"64"`
 	Incomplete string `query:"incomplete" enum:"any,@incomplete"`
+	Retired    bool   `query:"retired" doc:"the retired homes instead of the others"`
 }) (*api.Body[api.List[HomeBody]], error) {
 	homes, total, err := h.Registry.HomesOf(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
-		Page: toPage(in.Page),
+		Retired: in.Retired, Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err
@@ -116,18 +120,26 @@ type correctionBody struct {
 }
 
 func (h *handlers) correctHome(ctx context.Context, in *struct {
-	HomePath
+	staff.EndingPath
 	Body correctionBody
 }) (*api.Body[sheetBody], error) {
 	b := &in.Body
-	body, err := answerWithSheet(h.Registry.Correct(ctx, api.Caller(ctx), in.ID, registry.Correction{
+	c := registry.Correction{
 		Area: (*quantity.Area)(b.Area), AreaSource: b.AreaSource, Owners: b.Owners, Floor: b.Floor, Use: b.Use,
 		Certificate: b.Certificate, Tenure: b.Tenure, Reason: b.Reason, Version: b.Version,
-	}))
+	}
+	if in.DryRun {
+		consequences, err := h.Registry.PreviewCorrection(ctx, api.Caller(ctx), in.ID, c)
+		if err != nil {
+			return nil, err
+		}
+		return h.answerWithNewOwners(ctx, in.ID, consequences)
+	}
+	body, err := answerWithSheet(h.Registry.Correct(ctx, api.Caller(ctx), in.ID, c))
 	if err != nil || in.Body.Owners == nil {
 		return body, err
 	}
-	return h.withStayingVotes(ctx, body)
+	return h.answerWithNewOwners(ctx, in.ID, nil)
 }
 
 type changeBody struct {
@@ -171,7 +183,7 @@ func homeOf(p registry.Property) HomeBody {
 		ID: p.ID, EstateID: p.EstateID, Estate: p.Estate, Label: p.Label, Building: p.Building, Unit: p.Unit, Room: p.Room,
 		Floor: p.Floor, Use: p.Use, Area: p.Area, AreaSource: p.AreaSource,
 		Tenure:     p.Tenure,
-		Incomplete: p.Incomplete, Version: p.Version, UpdatedAt: p.UpdatedAt,
+		Incomplete: p.Incomplete, Version: p.Version, UpdatedAt: p.UpdatedAt, RetiredAt: p.RetiredAt,
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/registry/representation"
 	"gongdi/service/voting/authority"
 )
@@ -58,6 +59,8 @@ type representationBody struct {
 	PropertyID  string                     `json:"property_id"`
 	Label       string                     `json:"label"`
 	OwnerID     string                     `json:"owner_id,omitempty"`
+	OwnerMasked string                     `json:"owner_masked,omitempty"`
+	DiedOn      quantity.Date              `json:"died_on,omitempty" format:"date"`
 	Basis       model.Basis                `json:"basis" enum:"@basis"`
 	Name        string                     `json:"name"`
 	PhoneMasked string                     `json:"phone_masked"`
@@ -73,7 +76,7 @@ func representationOf(r representation.Representative) representationBody {
 	return representationBody{
 		ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, OwnerID: r.OwnerID, Basis: r.Basis, Name: r.FullName,
 		PhoneMasked: r.PhoneMasked, Words: r.Explained, Status: r.Status, OnPhone: r.ResidentID != "",
-		Until: r.UntilAt, Files: r.Papers, Reason: r.Reason,
+		Until: r.UntilAt, Files: r.Papers, Reason: r.Reason, OwnerMasked: r.OwnerMasked, DiedOn: r.DiedOn,
 	}
 }
 
@@ -86,20 +89,21 @@ func answerWithRepresentation(r representation.Representative, err error) (*api.
 
 func (h *handlers) enterRepresentation(ctx context.Context, in *struct {
 	Body struct {
-		PropertyID string      `json:"property_id" minLength:"1" maxLength:"64"`
-		OwnerID    string      `json:"owner_id,omitempty" maxLength:"64" doc:"who is represented; all owners of the home when left out"`
-		Basis      model.Basis `json:"basis" enum:"@basis"`
-		Name       string      `json:"name" minLength:"1" maxLength:"100"`
-		Phone      string      `json:"phone,omitempty" maxLength:"20" doc:"of who votes on a phone"`
-		Words      string      `json:"words" minLength:"1" maxLength:"500" doc:"the basis, and which papers show it"`
-		Until      *time.Time  `json:"until,omitempty"`
-		Files      []string    `json:"file_ids" minItems:"1" maxItems:"9"`
+		PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
+		OwnerID    string        `json:"owner_id,omitempty" maxLength:"64" doc:"who is represented; all owners of the home when left out"`
+		Basis      model.Basis   `json:"basis" enum:"@basis"`
+		Name       string        `json:"name" minLength:"1" maxLength:"100"`
+		Phone      string        `json:"phone,omitempty" maxLength:"20" doc:"of who votes on a phone"`
+		Words      string        `json:"words" minLength:"1" maxLength:"500" doc:"the basis, and which papers show it"`
+		Until      *time.Time    `json:"until,omitempty"`
+		DiedOn     quantity.Date `json:"died_on,omitempty" format:"date" doc:"for an heir: approval records the death of the named or only owner, on this day or else its own"`
+		Files      []string      `json:"file_ids" minItems:"1" maxItems:"9"`
 	}
 }) (*api.Body[representationBody], error) {
 	b := in.Body
 	return answerWithRepresentation(h.Representations.Represent(ctx, api.Caller(ctx), representation.NewRepresentation{
 		PropertyID: b.PropertyID, OwnerID: b.OwnerID, Basis: b.Basis, Name: b.Name, Phone: b.Phone,
-		Words: b.Words, Until: b.Until, Papers: b.Files,
+		Words: b.Words, Until: b.Until, Papers: b.Files, DiedOn: b.DiedOn,
 	}))
 }
 

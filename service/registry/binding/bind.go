@@ -122,6 +122,9 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 	if err != nil {
 		return Bound{}, err
 	}
+	if p.RetiredAt != nil {
+		return Bound{}, registry.ErrPropertyRetired
+	}
 	if err := s.notifyOwners(ctx, tx, c); err != nil {
 		return Bound{}, err
 	}
@@ -182,6 +185,9 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 	if err := s.refuseSpent(tx, c.residentID); err != nil {
 		return nil, "", err
 	}
+	if waits, err := s.needsClerk(tx, c, false); err != nil || waits {
+		return b, ForCommunity, err
+	}
 	if because, err := s.matchingEnded(tx, c); err != nil || because != "" {
 		return b, because, err
 	}
@@ -192,6 +198,11 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 	if proof == model.ProofNone {
 		return b, NothingMatched, s.insertTry(tx, c.residentID, c.PropertyID)
 	}
+	if proof == model.ProofRosterPhone {
+		if waits, err := s.needsClerk(tx, c, true); err != nil || waits {
+			return b, ForCommunity, err
+		}
+	}
 	b.Proof, b.Status, b.DecidedAt = proof, model.BindingVerified, &now
 	if c.Relation == model.RelationOwner {
 		b.OwnerID = owner
@@ -199,15 +210,15 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 	return b, "", nil
 }
 
-// matchOwner compares a claim with each owner of the home; the stronger proof goes first.
+// matchOwner compares a claim with each living owner of the home; the stronger proof goes first.
 func (s *Service) matchOwner(tx *gorm.DB, c claim) (ownerID string, proof model.Proof, err error) {
-	owners, err := registry.ReadOwners(tx, []string{c.PropertyID})
+	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
 	if err != nil {
 		return "", model.ProofNone, err
 	}
 	name, number, phone := s.NameIndex(c.Name), s.Vault.Index(registry.OwnerTailField, c.IDLast6),
 		s.Vault.Index(registry.OwnerPhoneField, c.phone)
-	for _, o := range owners[c.PropertyID] {
+	for _, o := range owners {
 		switch {
 		case c.Name == "" && phone != "" && o.PhoneIndex == phone:
 			return o.ID, model.ProofRosterPhone, nil

@@ -38,13 +38,14 @@ const (
 	ForCommunity   PendingBecause = "community"
 )
 
-const boundFrom = `SELECT b.id, b.property_id, p.label, b.relation, b.status, b.proof, b.reason, b.created_at,
+const boundFrom = `SELECT b.id, b.property_id, b.relation, b.status, b.proof, b.reason, b.created_at,
+CONCAT(p.label, CASE WHEN p.retired_at IS NULL THEN '' ELSE '（已注销）' END) AS label,
 b.decided_at, ` + registry.EstateColumns + `,
 COALESCE(g.id, '') AS building_id, COALESCE(g.label, '') AS building, COALESCE(u.id, '') AS unit_id,
 COALESCE(u.label, '') AS unit
 FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id` +
 	registry.AreasOfEstate + `
-LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id WHERE `
+LEFT JOIN buildings g ON g.id = p.building_id LEFT JOIN units u ON u.id = p.unit_id AND p.retired_at IS NULL WHERE `
 
 func (s *Service) readBinding(tx *gorm.DB, id string) (Bound, error) {
 	var b Bound
@@ -59,7 +60,7 @@ func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]Bound, e
 	var rows []Bound
 	err := s.DB.Read(ctx).Raw(boundFrom+"b.resident_id = ? AND (b.status IN ('pending', 'rejected') OR "+
 		registry.ActiveBinding+
-		") ORDER BY b.created_at, b.id", residentID, s.Now()).Scan(&rows).Error
+		") ORDER BY p.retired_at, b.created_at, b.id", residentID, s.Now()).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("list a resident's bindings: %w", err)
 	}

@@ -19,6 +19,15 @@ type Case struct {
 	Name        string
 	PhoneMasked string
 	Owners      []Likeness
+	Standing
+	OnOldPhone bool // it was verified by a number that the list no longer has for that owner
+}
+
+// Standing is what endings have done, and can do, to the account of a binding at its home.
+type Standing struct {
+	Endable     bool
+	Former      bool // it has a seller's say in earlier votes
+	EndedBefore bool // by the office
 }
 
 // Likeness is how a request compares with one owner of the home.
@@ -30,12 +39,15 @@ type Likeness struct {
 
 type caseRow struct {
 	Bound
-	Name, Phone string
+	Standing
+	Name, Phone, OwnerID string
 }
 
 const (
 	caseColumns = `b.id, b.property_id, p.label, b.estate_id, e.name AS estate, b.relation, b.status, b.proof, b.reason,
-b.created_at, b.decided_at, b.name, b.phone`
+b.created_at, b.decided_at, b.name, b.phone, b.owner_id, ` + isEndable + " AS endable, " + hasFormerSay + ` AS former,
+EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = b.resident_id AND x.property_id = b.property_id
+AND x.ending_id <> '') AS ended_before`
 	casesByID = `FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id
 WHERE b.id`
 	casesFrom = `FROM bindings b WHERE b.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ?)
@@ -104,9 +116,13 @@ func (s *Service) compareWithOwners(r caseRow, owners []model.Owner) (Case, erro
 	if err != nil {
 		return Case{}, fmt.Errorf("read binding %s: %w", r.ID, err)
 	}
-	c := Case{Bound: r.Bound, Name: name, PhoneMasked: rule.MaskPhone(phone)}
+	c := Case{Bound: r.Bound, Name: name, PhoneMasked: rule.MaskPhone(phone), Standing: r.Standing,
+		OnOldPhone: r.Status == model.BindingVerified && r.Proof == model.ProofRosterPhone}
 	nameIndex, phoneIndex := s.NameIndex(name), s.Vault.Index(registry.OwnerPhoneField, phone)
 	for _, o := range owners {
+		if o.PhoneIndex == phoneIndex && (r.OwnerID == "" || r.OwnerID == o.ID) {
+			c.OnOldPhone = false
+		}
 		c.Owners = append(c.Owners, Likeness{
 			NameMasked: o.NameMasked, Name: o.NameIndex == nameIndex, Phone: phone != "" && o.PhoneIndex == phoneIndex,
 		})

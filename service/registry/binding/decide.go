@@ -35,9 +35,15 @@ func (s *Service) HasCase(ctx context.Context, caller model.Caller, id string) e
 func (s *Service) Verify(ctx context.Context, caller model.Caller, id string) (Bound, error) {
 	return s.decideBinding(ctx, caller, id, func(tx *gorm.DB, b *model.Binding,
 		p *model.Property) (messages.Notification, error) {
+		if p.RetiredAt != nil {
+			return messages.Notification{}, registry.ErrPropertyRetired
+		}
 		b.Status, b.Proof = model.BindingVerified, model.ProofInPerson
 		if b.Relation == model.RelationOwner {
 			owner, err := s.findNamesake(tx, b)
+			if err == nil {
+				err = refuseDeceased(tx, p.ID, owner)
+			}
 			if err != nil {
 				return messages.Notification{}, err
 			}

@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/audit"
@@ -45,6 +46,7 @@ type NewRepresentation struct {
 	Name, Phone         string // a phone only for who votes on one
 	Words               string
 	Until               *time.Time
+	DiedOn              quantity.Date // for an heir; may be empty
 	Papers              []string
 }
 
@@ -52,6 +54,7 @@ type NewRepresentation struct {
 type Representative struct {
 	model.Representation
 	Label       string
+	OwnerMasked string // who is represented; empty for all owners
 	FullName    string
 	PhoneMasked string
 	Explained   string
@@ -72,6 +75,8 @@ func (s *Service) Represent(ctx context.Context, caller model.Caller, n NewRepre
 	switch {
 	case rule.IsBlank(n.Name):
 		return Representative{}, fault.InvalidField("body.name", "请填写代表人姓名")
+	case n.DiedOn != "" && (n.Basis != model.BasisHeir || n.DiedOn > quantity.DateOf(s.Now()) || n.DiedOn < "1949"):
+		return Representative{}, fault.InvalidField("body.died_on", "请核对去世日期：只在登记继承人时填写，不能晚于今天")
 	case n.Until != nil && !n.Until.After(s.Now()):
 		return Representative{}, fault.InvalidField("body.until", "期限应在现在之后")
 	}
@@ -95,6 +100,9 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 	if err := tx.Raw(registry.PropertyByID, n.PropertyID).Take(&p).Error; err != nil {
 		return "", fmt.Errorf("read home %s: %w", n.PropertyID, err)
 	}
+	if p.RetiredAt != nil {
+		return "", registry.ErrPropertyRetired
+	}
 	owners, err := registry.ReadOwners(tx, []string{n.PropertyID})
 	if err != nil {
 		return "", err
@@ -111,7 +119,7 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 		ID: store.NewID(), EstateID: p.EstateID, AreaCode: area, PropertyID: p.ID, OwnerID: n.OwnerID, Basis: n.Basis,
 		Name: s.Vault.Seal(representativeName, n.Name), Phone: s.Vault.Seal(representativePhone, n.Phone),
 		PhoneIndex: s.Vault.Index(residentPhone, n.Phone), Words: s.Vault.Seal(representationWords, n.Words),
-		Status: model.RepresentationPending, EnteredBy: caller.ID, EnteredAt: s.Now(),
+		Status: model.RepresentationPending, EnteredBy: caller.ID, EnteredAt: s.Now(), DiedOn: n.DiedOn,
 	}
 	if n.Until != nil {
 		until := n.Until.UTC().Truncate(time.Millisecond)
@@ -161,6 +169,9 @@ func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller,
 		if !approve {
 			r.Status = model.RepresentationRefused
 			return "refuse_representation", nil
+		}
+		if err := s.followDeath(ctx, tx, caller, r); err != nil {
+			return "", err
 		}
 		r.Status = model.RepresentationActive
 		return "approve_representation", s.bindRepresentative(tx, r)
@@ -316,13 +327,15 @@ func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
 func (s *Service) readRepresentative(db *gorm.DB, id string) (Representative, error) {
 	var row struct {
 		model.Representation
-		Label string
+		Label, OwnerMasked string
 	}
-	if err := db.Raw("SELECT r.*, p.label FROM representations r JOIN properties p ON p.id = r.property_id WHERE r.id = ?",
+	if err := db.Raw(`SELECT r.*, p.label, COALESCE(o.name_masked, '') AS owner_masked FROM representations r
+JOIN properties p ON p.id = r.property_id LEFT JOIN owners o ON o.id = r.owner_id WHERE r.id = ?`,
 		id).Take(&row).Error; err != nil {
 		return Representative{}, fmt.Errorf("read representation %s: %w", id, err)
 	}
-	out := Representative{Representation: row.Representation, Label: row.Label, Papers: []string{}}
+	out := Representative{Representation: row.Representation, Label: row.Label, OwnerMasked: row.OwnerMasked,
+		Papers: []string{}}
 	name, errName := s.Vault.Reveal(representativeName, row.Name)
 	phone, errPhone := s.Vault.Reveal(representativePhone, row.Phone)
 	words, errWords := s.Vault.Reveal(representationWords, row.Words)

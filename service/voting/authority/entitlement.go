@@ -146,11 +146,11 @@ func (s *Service) readTies(db *gorm.DB, voterID string) ([]voterBinding, error) 
 const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WHERE voter_id = ?)"
 
 // ownerThen is the condition on a tie t under which somebody is an owner whom
-// home p of a roll had when it was published. An owner unknown then is today's;
+// home p of a roll had when it was published, or their heir. An owner unknown then is today's;
 // a binding without owner_id means whoever owned the home when it was made.
 var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' OR t.owner_id = '' AND NOT " +
 	registry.SoldBefore("p.owner_ids") + `)
-OR t.owner_id <> '' AND INSTR(p.owner_ids, t.owner_id) > 0))`
+OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
 
 // givesSay reports whether a tie gives a say: an owner's always, unless they
 // bought after the roll was frozen; a tenant's or relative's only in a survey.

@@ -1,0 +1,65 @@
+package registry
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// registerDepartures declares ending a binding, a death, and striking what was done without a right.
+func (h *handlers) registerDepartures(a *api.API) {
+	const tag = "绑定审核"
+	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end", tag,
+		"end all that ties an account to a home; an owner's during an owners' vote waits for a second person",
+		model.DecideBindings)), h.endBinding)
+	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end/confirm", tag, "confirm it as the second person",
+		model.DecideBindings)), h.ConfirmEnding(registry.KindBindingEnd))
+	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/deaths", "房屋档案",
+		"record an owner's death; it waits for a second person", model.EditRegistry)), h.recordDeath)
+	strike := staff.PostRoute("/endings/{id}/strike", tag,
+		"void the ballots and strike the signatures that an ending has put in doubt; it waits for a second person",
+		model.ReviewEndings)
+	strike.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
+		return h.Endings.CheckVisible(ctx, caller, param("id"))
+	}
+	api.Handle(a, strike, h.strikeDoubted)
+}
+
+func (h *handlers) endBinding(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		Cause string `json:"cause,omitempty" enum:"not_the_person,phone_changed,moved_out,other" doc:"not_the_person lists the account's ballots and signatures for the street"`
+	}
+}) (*api.Body[staff.EndingBody], error) {
+	q := in.Body.ToRequest(registry.KindBindingEnd, in.ID, in.Body.Cause, nil)
+	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), q, in.DryRun))
+}
+
+func (h *handlers) recordDeath(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body struct {
+		OwnerID string        `json:"owner_id" minLength:"1" maxLength:"64"`
+		On      quantity.Date `json:"on" format:"date" doc:"the day of death"`
+		Reason  string        `json:"reason" minLength:"1" maxLength:"500"`
+		FileIDs []string      `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}) (*api.Body[staff.EndingBody], error) {
+	b := &in.Body
+	q := endings.Request{Kind: registry.KindDeath, SubjectID: b.OwnerID, On: b.On, Reason: b.Reason, FileIDs: b.FileIDs,
+		Input: registry.Death{PropertyID: in.ID}}
+	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), q, in.DryRun))
+}
+
+func (h *handlers) strikeDoubted(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body staff.EndingFields
+}) (*api.Body[staff.EndingBody], error) {
+	q := in.Body.ToRequest(registry.KindStrike, in.ID, "", nil)
+	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), q, in.DryRun))
+}

@@ -1,0 +1,190 @@
+package lifts
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/changes"
+	"gongdi/service/endings"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+const (
+	intentsAtHomes = "unit_id IN (SELECT unit_id FROM properties WHERE id IN ?) AND property_id IN ?"
+	hideIntents    = "UPDATE lift_intents SET ending_id = ? WHERE ending_id = '' AND " + intentsAtHomes +
+		" AND (? OR resident_id IN ?) AND NOT EXISTS (SELECT 1 FROM " + registry.ActiveBindings +
+		" b WHERE b.property_id = lift_intents.property_id AND b.resident_id = lift_intents.resident_id)"
+)
+
+// HideIntents takes what the departed said of a lift out of the counts and out of the next household's sight.
+// It runs after their bindings have ended.
+var HideIntents = endings.Consequence{
+	Tables: "lift_intents",
+	Apply:  registry.WithDeparture(hideUnbound),
+	Revert: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		var own []string
+		err := r.Tx.Raw("SELECT property_id FROM lift_intents WHERE ending_id = ? AND "+intentsAtHomes, r.ID, d.Homes,
+			d.Homes).Scan(&own).Error
+		if err == nil {
+			err = hideUnbound(r, d) // of a buyer who never was one
+		}
+		if err != nil || len(own) == 0 {
+			return err
+		}
+		r.Describe("恢复 %d 份电梯意愿", len(own))
+		return r.Tx.Exec("UPDATE lift_intents SET ending_id = '' WHERE "+intentsAtHomes, own, own).Error
+	}),
+}
+
+func hideUnbound(r *endings.Run, d *registry.Departure) error {
+	done := r.Tx.Exec(hideIntents, r.ID, d.Homes, d.Homes, r.Kind == registry.KindSale, d.Accounts, r.Now)
+	if done.RowsAffected > 0 {
+		r.Describe("%d 份电梯意愿不再计入，其他住户看不到，本户可以重新填写", done.RowsAffected)
+	}
+	return done.Error
+}
+
+// titledSignature is a signature with the title of the version that it is on.
+type titledSignature struct {
+	model.LiftSignature
+	Title string
+}
+
+func findSignatures(r *endings.Run, d *registry.Departure, where string, args ...any) ([]titledSignature, error) {
+	var rows []titledSignature
+	err := r.Tx.Raw(`SELECT s.*, v.title FROM lift_plans p CROSS JOIN lift_signatures s ON s.plan_id = p.id
+JOIN lift_plan_versions v ON v.plan_id = s.plan_id AND v.version = s.version
+WHERE p.estate_id = ? AND s.property_id IN ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.id",
+		append([]any{r.EstateID, d.Homes}, args...)...).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("find the signatures of homes: %w", err)
+	}
+	return rows, nil
+}
+
+func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }
+
+// KeepSignatures names the agreements that a sale does not change.
+var KeepSignatures = endings.Consequence{
+	Tables: "lift_signatures",
+	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		rows, err := findSignatures(r, d, "s.ending_id = '' AND s.version = p.version AND p.stage = 'open'")
+		for _, row := range slices.CompactFunc(rows, isSamePlan) {
+			r.Describe("电梯方案“%s”上已有的签署不变，请告知新产权人", row.Title)
+		}
+		return err
+	}),
+}
+
+func findDoubted(r *endings.Run, d *registry.Departure) ([]titledSignature, error) {
+	rows, err := findSignatures(r, d, "s.ending_id = '' AND s.resident_id IN ?", d.Accounts)
+	return slices.DeleteFunc(rows, func(s titledSignature) bool { return !d.IsDoubted(s.At) }), err
+}
+
+// HasDoubted reports whether an ending has left a signature in doubt.
+func HasDoubted(r *endings.Run, d *registry.Departure) (bool, error) {
+	rows, err := findDoubted(r, d)
+	return len(rows) > 0, err
+}
+
+func linkToPlan(id string) string { return "/lifts/plans/" + id }
+
+// ListDoubtedSignatures puts before the street the signatures that a departure casts doubt on.
+var ListDoubtedSignatures = endings.Consequence{
+	Tables: "lift_signatures",
+	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		rows, err := findDoubted(r, d)
+		for _, row := range slices.CompactFunc(rows, isSamePlan) {
+			text := fmt.Sprintf("电梯方案“%s”上本户的签署存疑（%s）；作废之前仍然有效", row.Title, d.Doubt)
+			err = errors.Join(err, r.AddTask(text, linkToPlan(row.PlanID)))
+		}
+		return err
+	}),
+}
+
+// StrikeSignatures takes them out of effect; rows and receipts stay. The home's pledge follows what stands then.
+func (s *Service) StrikeSignatures() endings.Consequence {
+	return endings.Consequence{
+		Tables: "lift_signatures pledges",
+		Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+			rows, err := findDoubted(r, d)
+			if err != nil {
+				return err
+			}
+			return s.markSignatures(r, rows, r.ID, "作废")
+		}),
+		Revert: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+			rows, err := findSignatures(r, d, "s.ending_id = ?", r.ID)
+			if err != nil {
+				return err
+			}
+			return s.markSignatures(r, rows, "", "恢复")
+		}),
+	}
+}
+
+// markSignatures takes the rows in the order of plans and homes.
+func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingID, verb string) error {
+	var ids []string
+	for i, row := range rows {
+		ids = append(ids, row.ID)
+		if i+1 < len(rows) && isSamePlan(row, rows[i+1]) && row.PropertyID == rows[i+1].PropertyID {
+			continue
+		}
+		r.Describe("%s本户在电梯方案“%s”上的 %d 次签署", verb, row.Title, len(ids))
+		plan, err := store.HoldOne[model.LiftPlan](s.DB, r.Tx, "lift plan", "lift_plans", row.PlanID)
+		if err != nil {
+			return err
+		}
+		if err := s.markOfHome(r, plan, row.PropertyID, ids, endingID); err != nil {
+			return err
+		}
+		owners, err := registry.OwnersOf(r.Tx, []string{row.PropertyID}, r.Now)
+		for _, o := range owners {
+			err = errors.Join(err, messages.Send(r.Tx, []string{o.ResidentID}, messages.Notification{
+				Kind: "lift", AboutType: "lift_plan", AboutID: plan.ID, PushText: "您家的电梯签字有变动，请看一看",
+				Text: "街道" + verb + "了您家在电梯方案上的签字，请看一看\n" + row.Title + "。有疑问请联系社区。",
+			}, r.Now))
+		}
+		err = errors.Join(err, endings.CloseTasksAt(r, r.SubjectID, linkToPlan(plan.ID)),
+			changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: plan.ID}))
+		if ids = nil; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, ids []string, endingID string) error {
+	before, err := s.StateIn(r.Tx, plan.ID, 0)
+	if err != nil {
+		return err
+	}
+	if err := r.Tx.Exec("UPDATE lift_signatures SET ending_id = ? WHERE id IN ?", endingID, ids).Error; err != nil {
+		return fmt.Errorf("mark signatures on lift plan %s: %w", plan.ID, err)
+	}
+	after, err := s.StateIn(r.Tx, plan.ID, 0)
+	if err != nil || plan.Stage != model.LiftOpen {
+		return err
+	}
+	if before.Formed() && !after.Formed() || before.InForce() && !after.InForce() {
+		if err := r.AddTask("电梯方案“"+after.Plan.As.Title+"”缺少本户的签署，请产权人补签，或者修改方案", linkToPlan(plan.ID)); err != nil {
+			return err
+		}
+	}
+	own := after.Home(home)
+	if own == nil || own.Signed() == before.Home(home).Signed() || own.Share.Fen == 0 {
+		return nil
+	}
+	if own.Signed() {
+		r.Describe("本户 %s 元的认缴随之恢复", own.Share.Fen)
+	} else {
+		r.Describe("本户 %s 元的认缴随之撤回，已到账的款项应当退还", own.Share.Fen)
+	}
+	return s.Pledges.FollowSignature(r.Tx, after.Plan, cmp.Or(own.Agreement, &model.LiftSignature{PropertyID: home}))
+}

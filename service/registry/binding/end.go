@@ -1,0 +1,151 @@
+package binding
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// ErrBindingEnded refuses to end a binding that the office has ended, or that never gave a right.
+var ErrBindingEnded = fault.New(fault.Conflict, "binding_ended", "这项绑定已经解除，或者从未生效")
+
+// CauseNotThePerson says that the account never was the person's, so that what it did may be struck.
+const CauseNotThePerson = "not_the_person"
+
+const (
+	// hasFormerSay is the condition on bindings b that the account has a seller's say in the home's earlier votes.
+	hasFormerSay = `EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = b.property_id
+AND f.resident_id = b.resident_id AND f.ending_id = '')`
+	// isEndable includes an account that has moved out by itself: that must not shield what it did.
+	isEndable = "b.ending_id = '' AND (b.status IN ('pending', 'verified') OR b.proof <> '' OR " + hasFormerSay + ")"
+
+	livingOwnersKey = "living_owners"
+)
+
+// PrepareEnd ends all that ties the binding's account to the home.
+func (s *Service) PrepareEnd(r *endings.Run) error {
+	b, home, err := s.holdCase(r.Tx, r.SubjectID)
+	if err != nil {
+		return err
+	}
+	var rows []struct {
+		model.Binding
+		Former bool
+	}
+	err = r.Tx.Raw("SELECT b.*, "+hasFormerSay+" AS former FROM bindings b WHERE b.resident_id = ? AND b.property_id = ? "+
+		"AND "+isEndable+" ORDER BY b.id", b.ResidentID, b.PropertyID).Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("find bindings to home %s: %w", home.ID, err)
+	}
+	d, endable := &registry.Departure{Homes: []string{home.ID}}, false
+	for _, row := range rows {
+		d.AddBinding(&row.Binding, true)
+		endable = endable || row.ID == b.ID
+		d.AsOwner = d.AsOwner || row.Former || row.ActiveAt(r.Now) && row.Relation == model.RelationOwner
+		if row.Status == model.BindingVerified && row.RepresentationID != "" {
+			d.Representations = append(d.Representations, row.RepresentationID)
+		}
+	}
+	if !endable {
+		return ErrBindingEnded
+	}
+	if r.Cause == CauseNotThePerson {
+		d.Doubt, d.DoubtUntil = "提交的账号不是本人的", r.Now
+	}
+	who, errName := s.NameBinding(b)
+	owners, errOwners := listLivingOwners(r.Tx, home.ID)
+	return errors.Join(errName, errOwners, s.LocateAtHome(r, home, who), r.Save(livingOwnersKey, owners), d.SaveTo(r))
+}
+
+func listLivingOwners(tx *gorm.DB, propertyID string) (ids []string, _ error) {
+	owners, err := registry.ReadLivingOwners(tx, propertyID)
+	for _, o := range owners {
+		ids = append(ids, o.ID)
+	}
+	return ids, err
+}
+
+// PrepareEndRevert refuses once an owner has sold or died, because the binding might have ended with that.
+func (s *Service) PrepareEndRevert(r *endings.Run) error {
+	if _, err := s.holdHome(r.Tx, r.PageID); err != nil {
+		return err
+	}
+	var before []string
+	now, err := listLivingOwners(r.Tx, r.PageID)
+	if err := errors.Join(err, r.Load(livingOwnersKey, &before)); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(before, func(id string) bool { return !slices.Contains(now, id) }) {
+		return registry.RefuseRevert("产权人此后有变动，不能撤回；请居民重新申请绑定")
+	}
+	return registry.RefuseStruck(r)
+}
+
+// PointOutRemaining tells the clerk what an ended binding leaves as it is.
+var PointOutRemaining = endings.Consequence{
+	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		if d.Doubt == "" {
+			r.Describe("此前投的票、签的字仍然有效")
+		}
+		homes, err := registry.HomesBoundTo(r.Tx, d.Accounts[0], r.Now)
+		for _, h := range homes {
+			if h.EstateID == r.EstateID {
+				r.Describe("该账号还绑定着%s，如需解除须另行办理；两套房屋合为一票的，解除前仍能投这一票", h.Label)
+			}
+		}
+		return err
+	}),
+}
+
+// needsClerk reports whether the office has ended a binding of this account to the home, or, where a claim shows
+// a phone alone, one made with that phone: a new account must not get round it.
+func (s *Service) needsClerk(tx *gorm.DB, c claim, byPhone bool) (bool, error) {
+	var ended []model.Binding
+	err := tx.Raw("SELECT * FROM bindings WHERE property_id = ? AND ending_id <> ''", c.PropertyID).Scan(&ended).Error
+	if err != nil {
+		return false, fmt.Errorf("find the ended bindings of home %s: %w", c.PropertyID, err)
+	}
+	for _, b := range ended {
+		phone, err := s.Vault.Reveal(registry.BoundPhoneField, b.Phone)
+		if err != nil || b.ResidentID == c.residentID || byPhone && (phone == c.phone || isErased(&b)) {
+			return true, err
+		}
+	}
+	return false, nil
+}
+
+// isErased reports whether a binding rested on a phone that is no longer known.
+func isErased(b *model.Binding) bool { return b.Proof == model.ProofRosterPhone && b.Phone == "" }
+
+// refuseDeceased refuses to bind somebody as an owner who has died, or as no owner by name where all have.
+func refuseDeceased(tx *gorm.DB, propertyID, ownerID string) error {
+	dead, errDead := registry.ReadDeaths(tx, []string{propertyID})
+	living, err := registry.ReadLivingOwners(tx, propertyID)
+	if err = errors.Join(errDead, err); dead[ownerID] != "" || len(dead) > 0 && len(living) == 0 {
+		return cmp.Or[error](err, registry.ErrOwnerDeceased)
+	}
+	return err
+}
+
+// endedShownDays is how long a resident's phone shows a binding that the office has ended.
+const endedShownDays = 60
+
+// EndedBindingsOf lists the homes that a resident has lately lost through the office and not asked for again.
+func (s *Service) EndedBindingsOf(ctx context.Context, residentID string) (rows []Bound, err error) {
+	err = s.DB.Read(ctx).Raw(boundFrom+`b.resident_id = ? AND b.ending_id <> '' AND b.decided_at > ? AND NOT EXISTS (
+SELECT 1 FROM bindings n WHERE n.resident_id = b.resident_id AND n.property_id = b.property_id AND n.id > b.id)
+ORDER BY b.id`, residentID, s.Now().AddDate(0, 0, -endedShownDays)).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list a resident's ended bindings: %w", err)
+	}
+	return rows, nil
+}

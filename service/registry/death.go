@@ -1,0 +1,207 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/access"
+	"gongdi/service/endings"
+)
+
+// ErrOwnerDeceased refuses to act as an owner whose death is recorded, or to record it again.
+var ErrOwnerDeceased = fault.New(fault.Conflict, "owner_deceased", "这位产权人已登记去世；继承人请登记代表资格或办理过户")
+
+// Death is the input of a death, whose subject is the owner.
+type Death struct {
+	PropertyID string `json:"property_id"`
+}
+
+// ReadDeaths returns, by owner id, the day of death of those owners of some homes who have died.
+func ReadDeaths(db *gorm.DB, propertyIDs []string) (map[string]quantity.Date, error) {
+	var rows []struct {
+		OwnerID string
+		DiedOn  quantity.Date
+	}
+	err := db.Raw("SELECT d.* FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id IN ?",
+		propertyIDs).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the deaths of owners: %w", err)
+	}
+	days := make(map[string]quantity.Date, len(rows))
+	for _, row := range rows {
+		days[row.OwnerID] = row.DiedOn
+	}
+	return days, nil
+}
+
+// DeathsOf is ReadDeaths for one home.
+func (s *Service) DeathsOf(ctx context.Context, propertyID string) (map[string]quantity.Date, error) {
+	return ReadDeaths(s.DB.Read(ctx), []string{propertyID})
+}
+
+const isAlive = "NOT EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id)"
+
+// ReadLivingOwners lists the owners of some homes whose death is not recorded.
+func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []model.Owner, err error) {
+	err = db.Raw("SELECT o.* FROM owners o WHERE o.property_id IN ? AND "+isAlive+" ORDER BY o.property_id, o.position",
+		propertyIDs).Scan(&owners).Error
+	if err != nil {
+		return nil, fmt.Errorf("read living owners: %w", err)
+	}
+	return owners, nil
+}
+
+// ownedHome is a home with one of its owners.
+type ownedHome struct{ OwnerID, PropertyID, EstateID, Label string }
+
+// findOtherHomes lists the other homes in the street that a death's subject owns under the same document.
+func findOtherHomes(r *endings.Run) (homes []ownedHome, err error) {
+	err = r.Tx.Raw(`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners one
+JOIN owners o ON o.document_end_index = one.document_end_index AND o.document_index = one.document_index
+JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id
+WHERE one.id = ? AND one.document_index <> '' AND o.id <> one.id AND +e.area_code BETWEEN ? AND `+Living+" AND "+
+		isAlive+" ORDER BY p.sort_key, p.id", r.SubjectID, access.Area(model.StreetOf(r.AreaCode))).Scan(&homes).Error
+	if err != nil {
+		return nil, fmt.Errorf("find the other homes of owner %s: %w", r.SubjectID, err)
+	}
+	return homes, nil
+}
+
+// PrepareDeath covers all of the person's homes in the estate, because they are one voter.
+func (s *Service) PrepareDeath(r *endings.Run) error {
+	var in Death
+	if err := r.ReadInput(&in); err != nil {
+		return err
+	}
+	home, err := s.lockRevision(r.Tx, in.PropertyID, nil)
+	if err != nil {
+		return err
+	}
+	at := slices.IndexFunc(home.Owners, func(o model.Owner) bool { return o.ID == r.SubjectID })
+	switch dead, err := ReadDeaths(r.Tx, []string{in.PropertyID}); {
+	case err != nil:
+		return err
+	case at < 0:
+		return fault.InvalidField("body.owner_id", "没有找到这位产权人")
+	case home.Owners[at].Kind == model.OwnerOrganisation:
+		return fault.InvalidField("body.owner_id", "单位不能登记去世，请办理过户")
+	case dead[r.SubjectID] != "":
+		return ErrOwnerDeceased
+	}
+	r.NeedsSecond = true
+	if err := s.LocateAtHome(r, &home.Property, home.Owners[at].NameMasked); err != nil {
+		return err
+	}
+	others, err := findOtherHomes(r)
+	if err != nil {
+		return err
+	}
+	d := &Departure{Homes: []string{in.PropertyID}, Owners: []string{r.SubjectID},
+		Doubt: "提交时产权人已经去世", DoubtFrom: r.HappenedOn.AddDays(1).Start(), DoubtUntil: r.Now}
+	for _, other := range others {
+		if other.EstateID == r.EstateID {
+			d.Homes, d.Owners = append(d.Homes, other.PropertyID), append(d.Owners, other.OwnerID)
+		}
+	}
+	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+		return err
+	}
+	for _, id := range d.Homes {
+		if err := d.addTiesOfDeceased(r.Tx, id); err != nil {
+			return err
+		}
+	}
+	return d.SaveTo(r)
+}
+
+// addTiesOfDeceased adds the bindings and guardians of the deceased at one home. An owner's binding that names
+// no owner may be a survivor's, if there is one: it is verified again.
+func (d *Departure) addTiesOfDeceased(tx *gorm.DB, home string) error {
+	living, err := ReadLivingOwners(tx, home)
+	if err != nil {
+		return err
+	}
+	gone := slices.Clone(d.Owners)
+	if !slices.ContainsFunc(living, func(o model.Owner) bool { return !slices.Contains(d.Owners, o.ID) }) {
+		gone = append(gone, "")
+	}
+	var guardians []string
+	err = tx.Raw(`SELECT id FROM representations WHERE property_id = ? AND status = 'active' AND basis = 'guardian'
+AND owner_id IN ?`, home, gone).Scan(&guardians).Error
+	if err != nil {
+		return fmt.Errorf("find the guardians at home %s: %w", home, err)
+	}
+	d.Representations = append(d.Representations, guardians...)
+	bound, err := readBindings(tx, `b.property_id = ? AND b.relation = 'owner' AND b.proof <> ''
+AND (b.representation_id = '' OR b.representation_id IN ?)`, home, guardians)
+	for _, b := range bound {
+		named := slices.Contains(d.Owners, b.OwnerID)
+		switch {
+		case b.Status == model.BindingVerified && (named || b.OwnerID == ""):
+			d.AddBinding(&b.Binding, slices.Contains(gone, b.OwnerID))
+			if named && b.RepresentationID == "" {
+				d.OwnAccounts = append(d.OwnAccounts, b.ResidentID)
+			}
+		case named && !slices.ContainsFunc(bound, func(other labelledBinding) bool {
+			return other.ResidentID == b.ResidentID && other.Status == model.BindingVerified
+		}): // it has ended already, but may have cast since the death
+			d.Accounts = append(d.Accounts, b.ResidentID)
+		}
+	}
+	return err
+}
+
+// PrepareDeathRevert refuses once somebody has taken the owner's place.
+func (s *Service) PrepareDeathRevert(r *endings.Run, d *Departure) error {
+	if err := s.DB.HoldRows(r.Tx, "properties", "id IN ?", d.Homes); err != nil {
+		return err
+	}
+	var n struct{ Present, Heirs int }
+	err := r.Tx.Raw(`SELECT (SELECT COUNT(*) FROM owners WHERE id IN ?) AS present, (SELECT COUNT(*) FROM representations
+WHERE property_id IN ? AND owner_id IN ? AND basis = 'heir' AND status = 'active') AS heirs`, d.Owners, d.Homes,
+		d.Owners).Scan(&n).Error
+	switch {
+	case err != nil:
+		return fmt.Errorf("find who followed owner %s: %w", r.SubjectID, err)
+	case n.Present < len(d.Owners):
+		return RefuseRevert("房屋此后已经过户，请先撤回过户")
+	case n.Heirs > 0:
+		return RefuseRevert("已有继承人代为投票，请先在“谁替业主投票”中结束其代表资格")
+	}
+	return RefuseStruck(r)
+}
+
+// MarkDeceased records the death on the owner's rows, which stay until the heirs are registered.
+var MarkDeceased = endings.Consequence{
+	Tables: "deaths",
+	Apply:  WithDeparture(markDeceased),
+	Revert: WithDeparture(func(r *endings.Run, d *Departure) error {
+		r.Describe("取消去世登记，本人可以绑定和投票")
+		return r.Tx.Exec("DELETE FROM deaths WHERE owner_id IN ?", d.Owners).Error
+	}),
+}
+
+func markDeceased(r *endings.Run, d *Departure) error {
+	r.Describe("登记为%s去世，任何人不能再以其身份绑定", r.HappenedOn.Words())
+	r.Describe("房屋留在各表决名册上，由共有人或继承人投票；继承人须登记代表资格或办理过户")
+	others, err := findOtherHomes(r)
+	for _, other := range others {
+		if other.EstateID == r.EstateID {
+			r.Describe("同一证件名下的%s一并登记", other.Label)
+		} else {
+			err = cmp.Or(err, r.AddTask("同一证件名下在其他小区另有房屋，请一并登记去世", "/homes/"+other.PropertyID))
+		}
+	}
+	for _, id := range d.Owners {
+		err = cmp.Or(err, r.Tx.Exec("INSERT INTO deaths (owner_id, ending_id, died_on) VALUES (?, ?, ?)", id, r.ID,
+			r.HappenedOn).Error)
+	}
+	return err
+}

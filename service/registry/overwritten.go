@@ -1,0 +1,143 @@
+package registry
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+)
+
+func (h HomeState) findOwner(id string) (Person, bool) {
+	at := slices.IndexFunc(h.Owners, func(p Person) bool { return p.ID == id })
+	if at < 0 {
+		return Person{}, false
+	}
+	return h.Owners[at], true
+}
+
+func (s *Service) decryptState(sealed string) (h HomeState, _ error) {
+	text, err := s.Vault.Reveal(PastStateField, sealed)
+	if err == nil {
+		err = json.Unmarshal([]byte(text), &h)
+	}
+	if err != nil {
+		return h, fmt.Errorf("read a home's history: %w", err)
+	}
+	return h, nil
+}
+
+// differsInBoth reports whether neither name nor document is that of an earlier entry.
+func (p Person) differsInBoth(was Person) bool {
+	now, then := NameKey(p.Name), NameKey(was.Name)
+	return now != then && !IsMaskOf(now, then) && !IsMaskOf(then, now) &&
+		p.Document != was.Document && !p.sameDocument(was)
+}
+
+// separateNewOwners treats an owner as another person where both name and document were overwritten: in this edit,
+// or since a binding was verified against them.
+func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
+	var homes []string
+	edited := map[string][]Person{} // by owner: the entries to compare with
+	for _, r := range revisions {
+		for _, was := range r.Before.Owners {
+			if now, stays := r.After.findOwner(was.ID); stays && (now.Name != was.Name || now.Document != was.Document) {
+				homes, edited[was.ID] = append(homes, r.Property.ID), nil
+				if was.Sound { // else it is being completed
+					edited[was.ID] = []Person{was}
+				}
+			}
+		}
+	}
+	if len(homes) == 0 {
+		return nil
+	}
+	if err := s.addVerifiedEntries(tx, revisions, homes, edited); err != nil {
+		return err
+	}
+	for _, r := range revisions {
+		if err := s.renewOwners(r, edited); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addVerifiedEntries adds, from the homes' history, what each edited owner was when a binding was verified.
+func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes []string,
+	edited map[string][]Person) error {
+	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND b.status = 'verified'", homes)
+	if err != nil {
+		return err
+	}
+	for _, b := range bound {
+		var next string
+		err := tx.Raw(`SELECT before_state FROM property_changes WHERE property_id = ? AND (at > ? OR at = ? AND id > ?)
+ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&next).Error
+		state := revisions[slices.IndexFunc(revisions, func(r *Revision) bool { return r.Property.ID == b.PropertyID })].Before
+		if err == nil && next != "" {
+			state, err = s.decryptState(next)
+		}
+		if err != nil {
+			return fmt.Errorf("read what binding %s was verified against: %w", b.ID, err)
+		}
+		for _, was := range state.Owners {
+			if entries, ok := edited[was.ID]; ok && (b.OwnerID == was.ID || b.OwnerID == "" && was.Sound) {
+				edited[was.ID] = append(entries, was)
+			}
+		}
+	}
+	return nil
+}
+
+// renewOwners gives a new id to the owners who differ from an earlier entry. The former owner's phone does not
+// pass on, because it would bind them again.
+func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
+	renewed := false
+	for i, now := range r.After.Owners {
+		for _, was := range earlier[now.ID] {
+			if !now.differsInBoth(was) {
+				continue
+			}
+			if r.After.Owners[i].ID, renewed = "", true; now.Phone == was.Phone {
+				r.After.Owners[i].Phone = ""
+			}
+		}
+	}
+	if !renewed {
+		return nil
+	}
+	entry := r.Entry
+	r.Property.Version-- // the same change, closed again
+	err := s.ReviseHome(r)
+	entry.AfterState = r.Entry.AfterState
+	r.Entry = entry
+	return err
+}
+
+// describeOldPhones names the bindings that were verified by a number which a revision takes off the list.
+func (s *Service) describeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
+	bound, err := readBindings(tx, "b.property_id = ? AND b.status = 'verified' AND b.proof = ?", r.Property.ID,
+		model.ProofRosterPhone)
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range bound {
+		phone, err := s.Vault.Reveal(BoundPhoneField, b.Phone)
+		if err != nil {
+			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
+		}
+		has := func(p Person) bool { return p.Phone == phone && (b.OwnerID == "" || b.OwnerID == p.ID) }
+		if !slices.ContainsFunc(r.Before.Owners, has) || slices.ContainsFunc(r.After.Owners, has) {
+			continue
+		}
+		who, err := s.NameBinding(&b.Binding)
+		if err != nil {
+			return nil, err
+		}
+		sentences = append(sentences, who+" 是凭原电话号码绑定的，绑定仍然有效；如果不是本人，请随后解除绑定")
+	}
+	return sentences, nil
+}

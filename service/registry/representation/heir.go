@@ -1,0 +1,51 @@
+package representation
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// followDeath records the death that an approved heir implies, and refuses a guardian for somebody who has died.
+// An heir who names none of several owners does not say who died.
+func (s *Service) followDeath(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.Representation) error {
+	if err := registry.CheckLiving(s.DB, tx, r.PropertyID); err != nil {
+		return err
+	}
+	byHome, errOwners := registry.ReadOwners(tx, []string{r.PropertyID})
+	dead, err := registry.ReadDeaths(tx, []string{r.PropertyID})
+	if err := errors.Join(errOwners, err); err != nil {
+		return err
+	}
+	owners := byHome[r.PropertyID]
+	if r.Basis == model.BasisGuardian && len(dead) > 0 && (dead[r.OwnerID] != "" || len(dead) == len(owners)) {
+		return registry.ErrOwnerDeceased
+	}
+	if r.Basis != model.BasisHeir {
+		return nil
+	}
+	if len(owners) == 1 {
+		r.OwnerID = cmp.Or(r.OwnerID, owners[0].ID)
+	}
+	if dead[r.OwnerID] != "" || !slices.ContainsFunc(owners, func(o model.Owner) bool {
+		return o.ID == r.OwnerID && o.Kind != model.OwnerOrganisation
+	}) {
+		return nil
+	}
+	reason := "继承人的代表资格审核通过"
+	if r.DiedOn == "" {
+		reason += "，登记时未填写去世日期"
+	}
+	_, err = s.Endings.Record(ctx, tx, caller, endings.Request{
+		Kind: registry.KindDeath, SubjectID: r.OwnerID, On: r.DiedOn, Reason: reason, ProposedBy: r.EnteredBy,
+		Input: registry.Death{PropertyID: r.PropertyID},
+	})
+	return err
+}

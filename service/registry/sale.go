@@ -1,0 +1,218 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+)
+
+// The causes of a change of owners.
+const (
+	CauseSale        = "sale"
+	CauseInheritance = "inheritance"
+	CauseGift        = "gift"
+	CauseCorrection  = "correction"
+	CauseImport      = "import"
+)
+
+// SaleSummary says what follows from a change of owners, for a preview that does not run the consequences.
+const SaleSummary = "原产权人的绑定须重新核实，产权人全部变更的，其家属的也须重新核实；已发布的表决仍由原产权人参加；" +
+	"其电梯意愿不再计入，新产权人看不到；已签的协议和认缴不变"
+
+// homeSale is the change of one home's owners. A sale's input is a list of them, all of one estate.
+type homeSale struct {
+	PropertyID string   `json:"property_id"`
+	ChangeID   string   `json:"change_id"` // its line in the home's history
+	Sellers    []string `json:"sellers"`
+	Buyers     []string `json:"buyers"`
+	Whole      bool     `json:"whole"` // no owner stays
+}
+
+func newHomeSale(r *Revision) homeSale {
+	sellers := RemovedOwners(r.Before, r.After)
+	return homeSale{PropertyID: r.Property.ID, ChangeID: r.Entry.ID, Sellers: sellers,
+		Buyers: RemovedOwners(r.After, r.Before), Whole: len(sellers) == len(r.Before.Owners)}
+}
+
+// ChangeOwners stores the owners of up to BatchSize held and revised homes of one estate. Where owners are replaced
+// it records one sale and returns its consequences. It may rewrite a revision's Entry, so store that afterwards.
+func (s *Service) ChangeOwners(ctx context.Context, tx *gorm.DB, caller model.Caller,
+	revisions []*Revision) ([]string, error) {
+	if err := s.separateNewOwners(tx, revisions); err != nil {
+		return nil, err
+	}
+	var sales []homeSale
+	q := endings.Request{Kind: KindSale, Cause: CauseCorrection}
+	for _, r := range revisions {
+		sale := newHomeSale(r)
+		if len(sale.Sellers) == 0 && r.transfer == nil {
+			continue
+		}
+		sales, q.SubjectID, q.Reason = append(sales, sale), cmp.Or(r.Entry.ImportID, r.Property.ID), r.Entry.Reason
+		if t := r.transfer; t != nil {
+			q.Cause, q.On, q.Reason, q.FileIDs = t.Cause, t.On, t.Reason, t.FileIDs
+		} else if r.Entry.ImportID != "" {
+			q.Cause = CauseImport
+		}
+	}
+	if err := s.saveOwners(tx, revisions); err != nil || len(sales) == 0 {
+		return nil, err
+	}
+	q.Input = sales
+	view, err := s.Endings.Record(ctx, tx, caller, q)
+	if err != nil {
+		return nil, err
+	}
+	return view.Consequences, nil
+}
+
+// PrepareSale finds who was bound through the sellers. The caller of ChangeOwners holds the homes.
+func (s *Service) PrepareSale(r *endings.Run) error {
+	var sales []homeSale
+	if err := r.ReadInput(&sales); err != nil {
+		return err
+	}
+	var first model.Property
+	if err := r.Tx.Raw(PropertyByID, sales[0].PropertyID).Take(&first).Error; err != nil {
+		return fmt.Errorf("read home %s: %w", sales[0].PropertyID, err)
+	}
+	if err := s.LocateAtHome(r, &first, ""); err != nil {
+		return err
+	}
+	if len(sales) > 1 {
+		r.Locate(model.Object{Type: "estate", ID: r.EstateID, AreaCode: r.AreaCode}, r.EstateID,
+			fmt.Sprintf("%s等 %d 套", r.Label, len(sales)))
+	}
+	d, err := findTiesOfSellers(r.Tx, sales)
+	if err != nil {
+		return err
+	}
+	return d.SaveTo(r)
+}
+
+// findTiesOfSellers finds who was bound as a seller or as no owner by name, and the family where no owner stays.
+// A tenant's binding stays.
+//
+// Law: Civil Code art. 725, a lease outlasts a change of ownership.
+func findTiesOfSellers(tx *gorm.DB, sales []homeSale) (*Departure, error) {
+	d := &Departure{}
+	var sold, whole []string
+	for _, sale := range sales {
+		d.Homes, d.Owners = append(d.Homes, sale.PropertyID), append(d.Owners, sale.Sellers...)
+		if len(sale.Sellers) > 0 {
+			sold = append(sold, sale.PropertyID)
+		}
+		if sale.Whole {
+			whole = append(whole, sale.PropertyID)
+		}
+	}
+	err := tx.Raw(`SELECT id FROM representations WHERE property_id IN ? AND (owner_id = '' OR owner_id IN ?)
+AND status = 'active' ORDER BY id`, sold, d.Owners).Scan(&d.Representations).Error
+	if err != nil {
+		return nil, fmt.Errorf("find representations of former owners: %w", err)
+	}
+	bound, err := readBindings(tx, "b.property_id IN ? AND b.status = 'verified'", d.Homes)
+	for _, b := range bound {
+		isSeller := slices.Contains(d.Owners, b.OwnerID) || b.OwnerID == "" && slices.Contains(sold, b.PropertyID)
+		if b.Relation == model.RelationOwner && isSeller ||
+			b.Relation == model.RelationFamily && slices.Contains(whole, b.PropertyID) {
+			d.AddBinding(&b.Binding, false)
+		}
+	}
+	return d, err
+}
+
+// Whoever is on the roll of a vote, or an heir of somebody who is, keeps the say there that they had.
+const (
+	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
+	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
+SELECT o.id, COALESCE(b.resident_id, ''), o.property_id, o.name, COALESCE(MAX(b.proof), ''), ? FROM owners o
+LEFT JOIN bindings b ON b.property_id = o.property_id AND b.owner_id IN (o.id, '') AND ` + ActiveBinding + `
+AND b.relation = 'owner' AND (b.representation_id = '' OR b.until_at IS NULL AND EXISTS (
+  SELECT 1 FROM representations r WHERE r.id = b.representation_id AND r.basis = 'heir'))
+WHERE o.id IN ? AND (
+  EXISTS (SELECT 1 FROM roll_properties p WHERE p.property_id = o.property_id AND INSTR(p.owner_ids, o.id) > 0)
+  OR EXISTS (SELECT 1 FROM former_owners h WHERE h.property_id = o.property_id AND INSTR(h.heir_ids, o.id) > 0))
+GROUP BY o.id, b.resident_id, o.property_id, o.name`
+	addHeirs = `UPDATE former_owners SET heir_ids = CONCAT(heir_ids, ?)
+WHERE property_id = ? AND (owner_id = ? OR INSTR(heir_ids, ?) > 0)`
+	dropOwners = "DELETE FROM owners WHERE id IN ?"
+)
+
+// ReplaceOwners removes the sellers from the list. It runs while they are still bound.
+func (s *Service) ReplaceOwners() endings.Consequence {
+	return endings.Consequence{Tables: "owners former_owners property_changes", Apply: WithDeparture(removeSellers),
+		Revert: s.restoreSellers}
+}
+
+func removeSellers(r *endings.Run, d *Departure) error {
+	var sales []homeSale
+	dead, err := ReadDeaths(r.Tx, d.Homes)
+	if err := errors.Join(err, r.ReadInput(&sales)); err != nil {
+		return err
+	}
+	if err := describeSales(r, sales); err != nil {
+		return err
+	}
+	for some := range slices.Chunk(d.Owners, BatchSize) {
+		err := errors.Join(r.Tx.Exec(forgetFormer, some).Error, r.Tx.Exec(insertFormerOwners, r.Now, r.Now, some).Error,
+			r.Tx.Exec(dropOwners, some).Error)
+		if err != nil {
+			return fmt.Errorf("remove owners: %w", err)
+		}
+	}
+	inherited := false
+	for _, sale := range sales {
+		for _, id := range sale.listTestators(r.Cause, dead) {
+			if err := r.Tx.Exec(addHeirs, strings.Join(sale.Buyers, ",")+",", sale.PropertyID, id, id).Error; err != nil {
+				return fmt.Errorf("note the heirs of owner %s: %w", id, err)
+			}
+			inherited = true
+		}
+	}
+	if inherited {
+		r.Describe("接替已故产权人的新产权人按继承人对待，绑定后可以参加正在进行的表决")
+	} else if r.Cause == CauseInheritance && len(dead) == 0 {
+		r.Describe("原产权人没有登记去世，继承人不能参加正在进行的表决；如需参加，应先登记去世再过户")
+	}
+	return nil
+}
+
+// listTestators returns the dead sellers whose heirs the buyers are. Where the cause does not say,
+// it is an inheritance if no seller is alive.
+func (sale *homeSale) listTestators(cause string, dead map[string]quantity.Date) []string {
+	ids := slices.DeleteFunc(slices.Clone(sale.Sellers), func(id string) bool { return dead[id] == "" })
+	if len(sale.Buyers) == 0 || cause == CauseSale || cause == CauseGift ||
+		cause != CauseInheritance && len(ids) < len(sale.Sellers) {
+		return nil
+	}
+	return ids
+}
+
+func describeSales(r *endings.Run, sales []homeSale) error {
+	if len(sales) > 1 {
+		r.Describe("%d 套房屋的产权人变更", len(sales))
+		return nil
+	}
+	sale := sales[0]
+	owners, err := ReadOwners(r.Tx, []string{sale.PropertyID})
+	describe := func(ids []string, words string) {
+		for _, o := range owners[sale.PropertyID] {
+			if slices.Contains(ids, o.ID) {
+				r.Describe("%s %s", o.NameMasked, words)
+			}
+		}
+	}
+	describe(sale.Sellers, "不再是产权人")
+	describe(sale.Buyers, "成为产权人")
+	return err
+}

@@ -1,0 +1,135 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+)
+
+type importRevertInContext struct{}
+
+// RevertSales takes back the consequences of an import's sales, after RestoreOwners has run for all its homes.
+func (s *Service) RevertSales(ctx context.Context, tx *gorm.DB, caller model.Caller, importID, reason string) error {
+	var ids []string
+	err := tx.Raw("SELECT id FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ? ORDER BY id", importID,
+		KindSale).Scan(&ids).Error
+	if err != nil {
+		return fmt.Errorf("find the sales of import %s: %w", importID, err)
+	}
+	ctx = context.WithValue(ctx, importRevertInContext{}, true)
+	for _, id := range ids {
+		if _, err := s.Endings.RevertIn(ctx, tx, caller, id, reason); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// RestoreOwners stores the owners of held homes whose change is taken back. Those who go never were owners:
+// they keep no say, and who was bound through them is verified again.
+func (s *Service) RestoreOwners(tx *gorm.DB, revisions []*Revision) error {
+	var sales []homeSale
+	var returning []string
+	for _, r := range revisions {
+		sale := newHomeSale(r)
+		if returning = append(returning, sale.Buyers...); len(sale.Sellers) > 0 {
+			sales = append(sales, sale)
+		}
+	}
+	d, err := findTiesOfSellers(tx, sales)
+	if err != nil {
+		return err
+	}
+	if _, err := s.reopenBindings(tx, d, KindSale); err != nil {
+		return err
+	}
+	if err := errors.Join(tx.Exec(forgetFormer, returning).Error, tx.Exec(dropOwners, d.Owners).Error); err != nil {
+		return fmt.Errorf("restore owners: %w", err)
+	}
+	return s.saveOwners(tx, revisions)
+}
+
+// PrepareSaleRevert refuses once the owners have changed again, or a roll has been drawn from the new ones.
+func (s *Service) PrepareSaleRevert(r *endings.Run, d *Departure) error {
+	if r.Ctx.Value(importRevertInContext{}) != nil {
+		return nil
+	}
+	if r.Cause == CauseImport {
+		return RefuseRevert("这项变更来自导入名册，请撤销那次导入，或者逐户登记过户")
+	}
+	if _, err := s.planSaleRevert(r); err != nil {
+		return err
+	}
+	if voted, err := s.Voted(r.Tx, d.Homes, *r.EffectiveAt); err != nil || voted {
+		return cmp.Or(err, RefuseRevert("此后发布的表决已按新产权人编制名册，不能撤回；请重新登记过户，并更正表决名册"))
+	}
+	return nil
+}
+
+// planSaleRevert holds the home and undoes the change of owners in memory. Later corrections stay.
+func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
+	var sales []homeSale
+	if err := r.ReadInput(&sales); err != nil {
+		return nil, err
+	}
+	v, err := s.lockRevision(r.Tx, sales[0].PropertyID, nil)
+	if err != nil {
+		return nil, err
+	}
+	var change model.PropertyChange
+	if err := r.Tx.Take(&change, "id = ?", sales[0].ChangeID).Error; err != nil {
+		return nil, fmt.Errorf("read the history of home %s: %w", v.Property.ID, err)
+	}
+	before, errBefore := s.decryptState(change.BeforeState)
+	after, errAfter := s.decryptState(change.AfterState)
+	dead, errDead := ReadDeaths(r.Tx, []string{v.Property.ID})
+	if err := errors.Join(errBefore, errAfter, errDead); err != nil {
+		return nil, err
+	}
+	if len(RemovedOwners(after, v.Before))+len(RemovedOwners(v.Before, after)) > 0 ||
+		slices.ContainsFunc(sales[0].Buyers, func(id string) bool { return dead[id] != "" }) {
+		return nil, RefuseRevert("产权人此后又有变动，请先撤回后来的变更，或者重新登记过户")
+	}
+	v.After.Owners = before.Owners
+	for i, was := range before.Owners {
+		if now, stayed := v.Before.findOwner(was.ID); stayed {
+			now.ShareNum, now.ShareDen = was.ShareNum, was.ShareDen
+			v.After.Owners[i] = now
+		}
+	}
+	if v.After.Certificate == after.Certificate {
+		v.After.Certificate = before.Certificate
+	}
+	if v.After.Tenure == after.Tenure {
+		v.After.Tenure = before.Tenure
+	}
+	v.After.AssessCompleteness(before.Incomplete)
+	return v, nil
+}
+
+func (s *Service) restoreSellers(r *endings.Run) error {
+	r.Describe("产权人恢复为变更之前的；新产权人及其家属已绑定的，须重新核实")
+	if r.Cause == CauseImport { // it restores its homes itself
+		return nil
+	}
+	v, err := s.planSaleRevert(r)
+	if err != nil {
+		return err
+	}
+	if err := s.ReviseHome(v); err != nil {
+		return err
+	}
+	v.Entry.StaffID, v.Entry.Reason = r.Caller.ID, store.FitColumn("撤回产权人变更："+r.Reason, 500)
+	if err := s.RestoreOwners(r.Tx, []*Revision{v}); err != nil {
+		return err
+	}
+	return saveRevision(r.Tx, v)
+}

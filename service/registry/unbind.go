@@ -1,0 +1,272 @@
+package registry
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/endings"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+)
+
+// labelledBinding is a binding with the label of its home.
+type labelledBinding struct {
+	model.Binding
+	Label string
+}
+
+func readBindings(tx *gorm.DB, where string, args ...any) (rows []labelledBinding, err error) {
+	err = tx.Raw("SELECT b.*, p.label FROM bindings b JOIN properties p ON p.id = b.property_id WHERE "+where+
+		" ORDER BY b.id", args...).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read bindings: %w", err)
+	}
+	return rows, nil
+}
+
+func (b *labelledBinding) newMessage(kind, format string) messages.Notification {
+	return NewNotification(kind, b.ID, fmt.Sprintf(format, b.Label))
+}
+
+// NameBinding names a bound person for a clerk, masked.
+func (s *Service) NameBinding(b *model.Binding) (string, error) {
+	name, errName := s.Vault.Reveal(BoundNameField, b.Name)
+	phone, errPhone := s.Vault.Reveal(BoundPhoneField, b.Phone)
+	if err := errors.Join(errName, errPhone); err != nil {
+		return "", fmt.Errorf("read binding %s: %w", b.ID, err)
+	}
+	return cmp.Or(strings.TrimSpace(rule.MaskName(rule.Person, name)+" "+rule.MaskPhone(phone)), "未留姓名者"), nil
+}
+
+const (
+	endByOffice = "UPDATE bindings SET status = 'ended', ending_id = ?, decided_by = ?, decided_at = ? WHERE id = ?"
+	reopenTies  = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
+until_at = NULL, decided_by = '', decided_at = NULL WHERE id IN ?`
+	endRepresentations = "UPDATE representations SET status = 'ended', ended_at = ?, reason = ? WHERE id IN ?"
+	bindAgain          = `UPDATE bindings SET status = ?, owner_id = ?, proof = ?, representation_id = ?, until_at = ?,
+decided_by = ?, decided_at = ?, ending_id = '' WHERE id = ?`
+	representAgain = `UPDATE representations SET status = 'active', ended_at = NULL, reason = ''
+WHERE id IN ? AND status = 'ended'`
+	endRequests = `UPDATE bindings SET status = 'ended', decided_at = ?
+WHERE resident_id = ? AND property_id = ? AND status = 'pending' AND id > ?`
+
+	textReopened = "名册上您房子的产权人变了，请等社区重新核实\n%s。"
+	textUnbound  = "社区解除了您和这套房子的绑定，有疑问请联系社区\n%s。这个微信不能再替这套房子投票、签字。"
+	textRebound  = "社区改回来了，您的房子不用重新核实\n%s。"
+)
+
+var whyRepresentationEnded = map[string]string{KindBindingEnd: "绑定已解除", KindDeath: "产权人去世", KindSale: "产权人有变动"}
+
+// EndBindings ends the bindings and representations of a departure, or has them verified again, and tells the accounts.
+func (s *Service) EndBindings() endings.Consequence {
+	return endings.Consequence{
+		Tables: "bindings representations",
+		Apply:  WithDeparture(s.endBindings),
+		Revert: WithDeparture(func(r *endings.Run, d *Departure) error {
+			n, err := s.restoreBindings(r.Tx, d, r.ID)
+			if n > 0 {
+				r.Describe("恢复 %d 个绑定，并通知本人", n)
+			}
+			if len(d.Representations) > 0 {
+				r.Describe("恢复 %d 项代表资格", len(d.Representations))
+			}
+			return err
+		}),
+	}
+}
+
+func (s *Service) endBindings(r *endings.Run, d *Departure) error {
+	reopened, err := s.reopenBindings(r.Tx, d, r.Kind)
+	if err != nil {
+		return err
+	}
+	if len(reopened) > 0 {
+		who, err := s.nameBindings(reopened)
+		if err != nil {
+			return err
+		}
+		r.Describe("%s 的绑定须重新核实，并通知本人", who)
+	}
+	ended, err := readBindings(r.Tx, "b.id IN ?", d.listBindings(true))
+	if err != nil {
+		return err
+	}
+	told := map[string]bool{}
+	for _, b := range ended {
+		who, err := s.NameBinding(&b.Binding)
+		err = errors.Join(err, r.Tx.Exec(endByOffice, r.ID, r.Caller.ID, r.Now, b.ID).Error,
+			messages.Decided(r.Tx, "binding", b.ID))
+		if key := b.ResidentID + b.PropertyID; err == nil && !told[key] {
+			told[key] = true
+			r.Describe("解除 %s 与%s的绑定，并通知该账号：不能再为本户查看、投票或签署，再次申请须经社区核实", who, b.Label)
+			err = messages.Send(r.Tx, []string{b.ResidentID}, b.newMessage(messageUnbound, textUnbound), r.Now)
+		}
+		if err != nil {
+			return fmt.Errorf("end binding %s: %w", b.ID, err)
+		}
+	}
+	if len(d.Representations) > 0 {
+		r.Describe("结束 %d 项代表资格", len(d.Representations))
+	}
+	return nil
+}
+
+// mostNamed is how many people a sentence names.
+const mostNamed = 5
+
+func (s *Service) nameBindings(all []labelledBinding) (_ string, err error) {
+	names := make([]string, min(len(all), mostNamed))
+	for i := range names {
+		if names[i], err = s.NameBinding(&all[i].Binding); err != nil {
+			return "", err
+		}
+	}
+	if len(all) > mostNamed {
+		return fmt.Sprintf("%s 等 %d 人", strings.Join(names, "、"), len(all)), nil
+	}
+	return strings.Join(names, "、"), nil
+}
+
+func (d *Departure) listBindings(ends bool) (ids []string) {
+	for _, b := range d.Bindings {
+		if b.Ends == ends {
+			ids = append(ids, b.ID)
+		}
+	}
+	return ids
+}
+
+// reopenBindings ends a departure's representations and sends the bindings that do not end back for verification.
+func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labelledBinding, error) {
+	if err := tx.Exec(endRepresentations, s.Now(), whyRepresentationEnded[kind], d.Representations).Error; err != nil {
+		return nil, fmt.Errorf("end representations: %w", err)
+	}
+	ids := d.listBindings(false)
+	rows, err := readBindings(tx, "b.id IN ?", ids)
+	if err != nil {
+		return nil, err
+	}
+	if err := tx.Exec(reopenTies, ids).Error; err != nil {
+		return nil, fmt.Errorf("reopen bindings: %w", err)
+	}
+	var told []model.InboxMessage
+	for _, b := range rows {
+		told = append(told, b.newMessage(messageReopened, textReopened).For([]string{b.ResidentID}, s.Now())...)
+	}
+	return rows, messages.SendAll(tx, told)
+}
+
+// RestoreReopened restores what an import ended before there were endings; reopened is the JSON that it stored.
+func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
+	if reopened == "" {
+		return nil
+	}
+	var d Departure
+	if err := json.Unmarshal([]byte(reopened), &d); err != nil {
+		return fmt.Errorf("read what an import reopened: %w", err)
+	}
+	_, err := s.restoreBindings(tx, &d, "")
+	return err
+}
+
+// restoreBindings returns how many bindings are verified or pending again.
+func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n int, _ error) {
+	if err := tx.Exec(representAgain, d.Representations).Error; err != nil {
+		return 0, fmt.Errorf("restore representations: %w", err)
+	}
+	for _, past := range d.Bindings {
+		restored, err := s.restoreBinding(tx, past, endingID)
+		if err != nil {
+			return 0, fmt.Errorf("restore binding %s: %w", past.ID, err)
+		}
+		if restored {
+			n++
+		}
+	}
+	return n, nil
+}
+
+// restoreBinding leaves what has been decided since about the same account and home.
+func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string) (bool, error) {
+	all, err := readBindings(tx, "b.resident_id = ?", past.ResidentID)
+	at := slices.IndexFunc(all, func(b labelledBinding) bool { return b.ID == past.ID })
+	if err != nil || at < 0 || !past.Ends && all[at].Status != model.BindingPending {
+		return false, err
+	}
+	b, status := all[at], cmp.Or(past.Status, model.BindingVerified)
+	left, err := identity.HasLeft(tx, b.ResidentID)
+	if err != nil {
+		return false, err
+	}
+	if left || past.Ends && slices.ContainsFunc(all[at+1:], func(later labelledBinding) bool {
+		return later.PropertyID == b.PropertyID &&
+			(later.Status == model.BindingVerified || later.EndingID != "" && later.EndingID != endingID)
+	}) {
+		status = model.BindingEnded
+		past.DecidedAt = b.DecidedAt
+	}
+	err = tx.Exec(bindAgain, status, past.OwnerID, past.Proof, past.RepresentationID, past.UntilAt, past.DecidedBy,
+		past.DecidedAt, b.ID).Error
+	if err != nil || status != model.BindingVerified && status != model.BindingPending {
+		return false, err
+	}
+	told := b.newMessage(MessageVerified, textRebound)
+	if status == model.BindingPending {
+		told = b.newMessage(messageReopened, "社区改回来了，您的房子还在等社区核实\n%s。")
+	}
+	return true, errors.Join(tx.Exec(endRequests, s.Now(), b.ResidentID, b.PropertyID, b.ID).Error,
+		messages.Send(tx, []string{b.ResidentID}, told, s.Now()))
+}
+
+// EndFormerSay ends the say that a departure's accounts have kept in the votes of homes that they sold.
+var EndFormerSay = endings.Consequence{
+	Tables: "former_owners",
+	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {
+		done := r.Tx.Exec(`UPDATE former_owners SET ending_id = ? WHERE ending_id = '' AND resident_id IN ?
+AND (property_id IN ? OR resident_id IN ? AND property_id IN ?)`, r.ID, d.Accounts, d.Homes, d.OwnAccounts,
+			HomesAt(r.EstateID, r.EstateID))
+		if done.RowsAffected > 0 {
+			r.Describe("该账号不能再以原产权人的身份参加过户前发布的表决")
+		}
+		return done.Error
+	}),
+	Revert: WithDeparture(func(r *endings.Run, d *Departure) error {
+		done := r.Tx.Exec("UPDATE former_owners SET ending_id = '' WHERE resident_id IN ? AND ending_id = ?", d.Accounts,
+			r.ID)
+		if done.RowsAffected > 0 {
+			r.Describe("该账号可以继续以原产权人的身份参加过户前发布的表决")
+		}
+		return done.Error
+	}),
+}
+
+// NotifyOwners tells the other owners of a departure's homes. Both texts take the home's label.
+func NotifyOwners(applied, reverted string) endings.Consequence {
+	notify := func(text string) func(*endings.Run) error {
+		return WithDeparture(func(r *endings.Run, d *Departure) error {
+			owners, err := readBindings(r.Tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, d.Homes, r.Now)
+			if err != nil {
+				return err
+			}
+			var told []model.InboxMessage
+			for _, b := range owners {
+				if !slices.ContainsFunc(d.Bindings, func(past PastBinding) bool { return past.ID == b.ID }) {
+					told = append(told, b.newMessage(messageOwnersChanged, text).For([]string{b.ResidentID}, r.Now)...)
+				}
+			}
+			if len(told) > 0 {
+				r.Describe("通知其他 %d 位已绑定的产权人", len(told))
+			}
+			return messages.SendAll(r.Tx, told)
+		})
+	}
+	return endings.Consequence{Apply: notify(applied), Revert: notify(reverted)}
+}

@@ -1,0 +1,114 @@
+package authority
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// EndedGrant is a grant as it was before an ending.
+type EndedGrant struct {
+	ID      string            `json:"id"`
+	Status  model.GrantStatus `json:"status"`
+	OnPaper bool              `json:"on_paper"`
+}
+
+const endedGrantsKey = "grants"
+
+// ReadEndedGrants lists the grants that an ending has ended.
+func ReadEndedGrants(r *endings.Run) (grants []EndedGrant, err error) {
+	err = r.Load(endedGrantsKey, &grants)
+	return grants, err
+}
+
+// EndGrants ends the grants for the homes that a departure's accounts gave or hold, and those of the deceased.
+//
+// Law: Civil Code art. 173, an agency ends with the death of the agent or the principal.
+func (s *Service) EndGrants() endings.Consequence {
+	return endings.Consequence{Tables: "grants grant_properties", Apply: registry.WithDeparture(s.endGrants),
+		Revert: s.restoreGrants}
+}
+
+const grantsAtDeparture = `SELECT * FROM grants WHERE status IN ('offered', 'pending', 'active') AND until_at > ?
+AND id IN (SELECT id FROM (SELECT grant_id AS id FROM grant_properties WHERE property_id IN ?
+UNION SELECT id FROM grants WHERE agent_id IN ? AND estate_id = ?) concerned) ORDER BY id`
+
+func (s *Service) endGrants(r *endings.Run, d *registry.Departure) error {
+	var grants []model.Grant
+	err := r.Tx.Raw(s.DB.Locked(grantsAtDeparture), r.Now, d.Homes, d.OwnAccounts, r.EstateID).Scan(&grants).Error
+	if err != nil {
+		return fmt.Errorf("find the grants of homes: %w", err)
+	}
+	var ended []EndedGrant
+	for _, g := range grants {
+		ends := slices.Contains(d.Accounts, g.PrincipalID) || slices.Contains(d.Accounts, g.AgentID)
+		if !ends && g.PrincipalID == "" && r.Kind == registry.KindDeath {
+			if ends, err = s.isOfNoSurvivor(r, d, &g); err != nil {
+				return err
+			}
+		}
+		if !ends {
+			continue
+		}
+		ended = append(ended, EndedGrant{ID: g.ID, Status: g.Status, OnPaper: g.PrincipalID == ""})
+		g.Status, g.EndedAt = model.GrantRevoked, &r.Now
+		if err := saveAndNotify(r, &g, "grant_ended", "代投票的委托结束了"); err != nil {
+			return err
+		}
+	}
+	if len(ended) > 0 {
+		r.Describe("结束 %d 项投票委托，并通知双方", len(ended))
+	}
+	return r.Save(endedGrantsKey, ended)
+}
+
+// isOfNoSurvivor reports whether a power of attorney was signed by none of the living owners.
+func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model.Grant) (bool, error) {
+	name, errName := s.Vault.Reveal(grantName, g.PrincipalName)
+	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)
+	index := registry.NameIndex(s.Vault, name)
+	return !slices.ContainsFunc(living, func(o model.Owner) bool { return o.NameIndex == index }), errors.Join(errName, err)
+}
+
+func saveAndNotify(r *endings.Run, g *model.Grant, kind, text string) error {
+	parties := slices.DeleteFunc([]string{g.PrincipalID, g.AgentID}, func(id string) bool { return id == "" })
+	return errors.Join(saveGrant(r.Tx, g), messages.Send(r.Tx, parties, messages.Notification{
+		Kind: kind, AboutType: "grant", AboutID: g.ID, Text: text + "，有疑问请联系社区", PushText: text,
+	}, r.Now))
+}
+
+func (s *Service) restoreGrants(r *endings.Run) error {
+	ended, err := ReadEndedGrants(r)
+	if err != nil {
+		return err
+	}
+	for _, past := range ended {
+		g, err := readGrant(r.Tx, s.DB.Locked(grantByID), past.ID)
+		if err != nil {
+			return err
+		}
+		left, err := identity.HasLeft(r.Tx, g.AgentID)
+		if err == nil && past.Status == model.GrantActive {
+			err = s.fewPrincipals(r.Tx, g.AgentID, g, r.Now)
+		}
+		if errors.Is(err, ErrTooManyPrincipals) || err == nil && (left || !r.Now.Before(g.UntilAt)) {
+			r.Describe("一项投票委托不恢复：已经到期，或者代理人不能再接受")
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		g.Status, g.EndedAt = past.Status, nil
+		r.Describe("恢复一项投票委托，并通知双方")
+		if err := saveAndNotify(r, g, "grant_approved", "代投票的委托恢复了"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
