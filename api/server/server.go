@@ -117,6 +117,9 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if err := errors.Join(s.Voting.Upgrade(ctx), s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
 		return nil, err
 	}
+	if err := s.Voting.BackfillPurposes(ctx); err != nil {
+		return nil, err
+	}
 	if err := s.Notices.ImportTerms(ctx, o.Settings.PublicityDays); err != nil {
 		return nil, fmt.Errorf("GONGDI_PUBLICITY_DAYS: %w", err)
 	}
@@ -235,6 +238,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
 	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now}
+	s.Voting.Assembly.Committees = s.Committees
 	s.Projects = &projects.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Surveys: s.Surveys, Clock: o.Now, BuiltUntil: o.Settings.BuiltUntil,
 		StrongCases: o.Settings.StrongCases, Key: key,
