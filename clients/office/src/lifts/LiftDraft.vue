@@ -59,6 +59,11 @@ const compute = (terms: Omit<Terms, 'title'>) =>
   want(api.POST('/api/v1/staff/lift-plans/preview', { body: { ...terms, title: '测算', unit_id: unit.value } }))
 const stairwell = useQuery(async () => (unit.value ? compute({ cost_fen: 100, sharing: EQUAL }) : undefined))
 const floors = computed(() => stairwell.data.value?.shares.map((home) => home.floor).filter(Boolean) ?? [])
+// A stored variant may have terms for a home that has been retired or moved since.
+watch(stairwell.data, (now) => {
+  const ids = now?.shares.map((home) => home.property_id)
+  if (ids) form.value.households = form.value.households.filter((h) => ids.includes(h.property_id))
+})
 watch(unit, () => props.id || (form.value.households = []))
 
 const terms = computed(() => termsOf(form.value))

@@ -36,7 +36,7 @@ const page = useQuery(async () => {
     const i = whole.variants.items.findIndex((v) => v.id === listed.id)
     return i < 0 ? [] : [{ listed, plan: whole.variants.items[i]!, state: whole.variant_agreements[i]! }]
   })
-  return { id, variants, steps: whole.steps.items, hearings: whole.hearings.items, scans: whole.scans as Scans }
+  return { id, variants, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, scans: whole.scans as Scans }
 })
 const variants = computed(() => page.data.value?.variants ?? [])
 const first = computed(() => variants.value.find((v) => v.listed.id === page.data.value?.id))
@@ -75,11 +75,15 @@ async function withdraw(reason: string) {
       <LiftRevision v-for="{ plan } in variants" :key="plan.id" :plan="plan" @decided="page.refresh" />
       <div class="variants">
         <section v-for="{ listed, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
-          <h2>{{ listed.title }} <small v-if="listed.motion_id" class="tag done">{{ CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
+          <h2>{{ listed.title }} <small v-if="listed.motion_id" class="tag" :class="CODES.decision_ended[state.verdict] ? 'wait' : 'done'">{{ CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
+          <div v-if="page.data.value!.changes[listed.id]?.length" class="told outdated">
+            <p v-for="d in page.data.value!.changes[listed.id]" :key="d.property_id"><b>{{ d.label }}</b>　{{ d.message }}。</p>
+            <p>要按现在的名册分摊，请点“修改方案”保存新的一版。</p>
+          </div>
           <StairwellShares :homes="state.homes" :most="most" :plain="!listed.motion_id" />
           <p class="deeds">
             <RouterLink v-if="listed.id !== first.listed.id" :to="{ query: { plan: listed.id } }" :aria-label="'办理此方案：' + listed.title">办理此方案</RouterLink>
-            <RouterLink v-if="listed.motion_id" :to="'/motions/' + listed.motion_id">查看表决</RouterLink><button v-else class="link" @click="voted = listed">关联表决</button>
+            <RouterLink v-if="listed.motion_id" :to="'/motions/' + listed.motion_id">查看表决</RouterLink> <button v-if="['none', 'not_passed', 'annulled', 'replaced'].includes(state.verdict)" class="link" @click="voted = listed">关联表决</button>
             <RouterLink :to="`/lifts/plans/${listed.id}`">修改方案</RouterLink><button class="link" @click="dropped = listed">撤回</button>
           </p>
         </section>
@@ -100,6 +104,7 @@ async function withdraw(reason: string) {
 .variants { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(420px, 1fr); gap: 16px; overflow-x: auto; padding: 2px; }
 .card + .variants { margin-top: 16px; }
 .variants .card { margin: 0; }
+.outdated { margin-bottom: 12px; }
 .chosen { outline: 2px solid var(--brand); }
 .deeds { display: flex; gap: 16px; margin-top: 14px; }
 .hint { margin-bottom: 16px; }

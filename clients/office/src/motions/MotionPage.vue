@@ -6,10 +6,12 @@ import { session } from '../api/session'
 import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
 import AssemblyResult from '../assemblies/AssemblyResult.vue'
 import { hasQuestions } from '../assemblies/questions'
+import EndingList from '../endings/EndingList.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
 import { daysLeft, fullDay } from '../words'
+import DecisionState from './DecisionState.vue'
 import MotionActions from './MotionActions.vue'
 import MotionChanges from './MotionChanges.vue'
 import MotionHold from './MotionHold.vue'
@@ -52,6 +54,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
         <template #crumb><RouterLink to="/motions">表决</RouterLink> / {{ motion.scope.label }}</template>
         <MotionActions :motion="motion" @changed="page.refresh" />
       </PageHead>
+      <DecisionState :motion="motion" />
       <p v-if="motion.status === 'cancelled'" class="told">这次表决已经取消，没有结果。</p>
       <MotionHold v-else-if="motion.hold" :motion="motion" :hold="motion.hold" :tally="page.data.value.tally" @changed="page.refresh" />
       <StepBar v-else :steps="steps" :now="now" />
@@ -60,8 +63,13 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <MotionProgress v-else-if="motion.status !== 'cancelled'" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh">
         <AssemblyAgenda v-if="hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       </MotionProgress>
-      <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
+      <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
+      <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
       <MotionChanges :motion="motion" @changed="page.refresh" />
     </template>
   </LoadState>
 </template>
+
+<style scoped>
+.endings { margin-top: 16px; }
+</style>

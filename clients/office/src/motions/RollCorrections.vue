@@ -15,7 +15,7 @@ import { area, day } from '../words'
 // A published roll follows a mended registry only through a correction that one
 // person proposes and another applies.
 type Correction = Schema['StaffRollCorrectionBody']
-const props = defineProps<{ id: string; estateId: string; open: boolean; there: number }>()
+const props = defineProps<{ id: string; estateId: string; open: boolean; there: number; changes?: Schema['RollRegistryChanges'] }>()
 const emit = defineEmits<{ applied: [] }>()
 const path = { id: props.id }
 const made = ref(false)
@@ -28,7 +28,14 @@ const writing = ref(false)
 const refused = ref<Correction>()
 const form = reactive({ home: '', reason: '' })
 const files = ref<File[]>([])
+const toCorrect = computed(() => props.changes?.to_correct.filter((d) => !proposed.value.some((c) => c.changes.some((h) => h.property_id === d.property_id))))
+const chosen = ref<Schema['RegistryDifference']>()
 
+function write(difference?: Schema['RegistryDifference']) {
+  chosen.value = difference
+  form.home = difference?.property_id ?? ''
+  writing.value = true
+}
 async function propose() {
   const body = { property_ids: [form.home], reason: form.reason, file_ids: await uploadFiles(files.value) }
   await want(api.POST('/api/v1/staff/motions/{id}/roll-corrections', { params: { path }, body }))
@@ -48,8 +55,17 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
 </script>
 
 <template>
+  <section v-if="changes?.retired_homes.length" class="card">
+    <h2>已注销的房屋 <small>发布前经两人核实注销，不计入名册</small></h2>
+    <p>{{ changes.retired_homes.join('、') }}</p>
+  </section>
   <section v-if="open || corrections.data.value?.total" class="card">
-    <h2>名册更正 <small>名册发布时固定；登记有误的，由一人提出、另一人复核后更正{{ applied ? `。已经更正 ${applied} 次` : '' }}</small><button v-if="open" class="link propose" @click="writing = true">提出更正</button></h2>
+    <h2>名册更正 <small>名册发布时固定；登记有误的，由一人提出、另一人复核后更正{{ applied ? `。已经更正 ${applied} 次` : '' }}</small><button v-if="open" class="link propose" @click="write()">提出更正</button></h2>
+    <p v-for="d in toCorrect" :key="d.property_id" class="told"><b>{{ d.label }}</b>　{{ d.message }}。<button v-if="open" class="link" :aria-label="'更正这一户：' + d.label" @click="write(d)">更正这一户</button></p>
+    <details v-if="changes?.renumbered.length">
+      <summary>{{ changes.renumbered.length }} 套房屋改了门牌，本次表决沿用原门牌，无须更正</summary>
+      <p v-for="d in changes.renumbered" :key="d.property_id">{{ d.label }}　{{ d.message }}</p>
+    </details>
     <div v-for="c in proposed" :key="c.id" class="told">
       <p v-for="h in c.changes" :key="h.property_id"><b>{{ h.label }}</b>　{{ h.owners_before_masked || '没有' }}，{{ size(h.area_before_m2) }} → {{ h.owners_after_masked || '没有' }}，{{ size(h.area_after_m2) }}</p>
       <p class="soft">{{ day(c.proposed_at) }}提出：{{ c.reason }} <FileLinks :paths="c.file_ids.map((file) => `/api/v1/staff/motions/${id}/roll-corrections/${c.id}/files/${file}`)" /></p>
@@ -57,8 +73,9 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
     </div>
     <ActionNote :refused="apply.refused.value" />
     <FormDialog v-if="writing" title="提出名册更正" deed="提出" :run="propose" @close="writing = false">
-      <p class="hint w">请先在房屋页面更正登记信息，再提出名册更正。</p>
-      <HomeField v-model="form.home" :estate-id="estateId" />
+      <p v-if="chosen" class="w"><b>{{ chosen.label }}</b>　{{ chosen.message }}。</p>
+      <p v-else class="hint w">请先在房屋页面更正登记信息，再提出名册更正。</p>
+      <HomeField v-if="!chosen" v-model="form.home" :estate-id="estateId" />
       <label class="w">更正原因（向业主公布）<input v-model="form.reason" required maxlength="500" placeholder="例如：不动产权证登记的面积不同" /></label>
       <FileField v-model="files" class="w" label="证明材料（照片或者 PDF）" />
     </FormDialog>
@@ -67,5 +84,6 @@ const size = (m2: number | null) => (m2 === null ? '没有' : area(m2) + ' ㎡')
 </template>
 
 <style scoped>
+.told { margin-bottom: 8px; }
 .propose { margin-left: auto; font-size: 13px; font-weight: 400; }
 </style>

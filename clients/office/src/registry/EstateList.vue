@@ -11,6 +11,7 @@ import PageTurner from '../parts/PageTurner.vue'
 import { area, count } from '../words'
 import { PRACTICE, throwPracticeAway } from './practice'
 import PracticeButton from './PracticeButton.vue'
+import RetiredEstates from './RetiredEstates.vue'
 
 const SIZE = 50
 const stored = Number(useRoute().query.stored) || 0 // homes of the list that has just come in
@@ -61,6 +62,7 @@ const practises = computed(() => estates.data.value?.items.some((e) => e.name ==
       </template>
     </LoadState>
   </section>
+  <RetiredEstates />
   <p v-if="estates.data.value?.total && !practises" class="practice"><PracticeButton @made="estates.refresh" /><span class="soft">新同事可以拿它练手，里面的人员均为虚构，练完整个删除。</span></p>
 </template>
 

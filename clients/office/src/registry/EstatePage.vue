@@ -8,7 +8,10 @@ import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { area, count } from '../words'
+import EndingList from '../endings/EndingList.vue'
+import EstatePlaces from './EstatePlaces.vue'
+import EstateRelocation from './EstateRelocation.vue'
+import { area, count, fullDay } from '../words'
 import EstateFindings from './EstateFindings.vue'
 import EstateManagement from './EstateManagement.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
@@ -16,7 +19,7 @@ import DownloadButton from '../parts/DownloadButton.vue'
 // An estate as a whole: what was found of it, and who looks after it.
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
-const estate = useQuery(async () => (await want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } }))).items.find((e) => e.id === props.id))
+const estate = useQuery(async () => (await want(api.GET('/api/v1/staff/estates', { params: { query: { id: props.id } } }))).items[0])
 const e = computed(() => estate.data.value)
 const consent = useAction(() => saveFile(api.GET('/api/v1/staff/estates/{id}/consent.pdf', { params, parseAs: 'blob' }), e.value!.name + '居民同意情况.pdf'))
 
@@ -37,18 +40,24 @@ async function store() {
     <template v-if="e">
       <PageHead :title="e.name" :lead="[e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 套 ${area(e.area_m2)} ㎡`].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
-        <button @click="change">修改年份</button>
+        <button v-if="!e.retired_at" @click="change">修改年份</button>
         <button :disabled="consent.busy.value" @click="consent.run">打印居民同意情况</button>
         <DownloadButton :name="e.name + '居民同意情况.xlsx'" :load="() => api.GET('/api/v1/staff/estates/{id}/consent.xlsx', { params, parseAs: 'blob' })">下载同意情况</DownloadButton>
         <RouterLink class="button" :to="'/exports?kind=estate_file&of=' + id">一小区一档</RouterLink>
-        <RouterLink class="button" :to="'/homes?estate=' + id">查看房屋</RouterLink>
-        <RouterLink class="button go" :to="'/motions/new?estate=' + id">发起表决</RouterLink>
+        <RouterLink class="button" :to="'/homes?estate=' + id + (e.retired_at ? '&retired=1' : '')">查看房屋</RouterLink>
+        <RouterLink v-if="!e.retired_at" class="button go" :to="'/motions/new?estate=' + id">发起表决</RouterLink>
       </PageHead>
       <ActionNote :refused="consent.refused.value" />
-      <div class="cols">
+      <p v-if="e.retired_at" class="told changes" role="status">这个小区已于{{ fullDay(e.retired_at) }}注销，不再列入名单和统计。注销有误的，在下方“变更登记”中撤回。</p>
+      <div v-else class="changes">
+        <EstateRelocation :estate="e" @done="estate.refresh" />
+        <EstatePlaces :id="id" :name="e.name" />
+      </div>
+      <div v-if="!e.retired_at" class="cols">
         <EstateFindings :id="id" />
         <EstateManagement :id="id" />
       </div>
+      <EndingList :of="id" @changed="estate.refresh" />
       <FormDialog v-if="changing" :title="e.name" deed="保存" :run="store" @close="changing = false">
         <label>建成年份<input v-model.number="form.built_year" type="number" min="1900" max="2100" required /></label>
         <label>改造验收日期<input v-model="form.accepted_on" type="date" /></label>
@@ -59,5 +68,6 @@ async function store() {
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1.4fr) minmax(0, 1fr); }
+.cols { grid-template-columns: minmax(0, 1.4fr) minmax(0, 1fr); margin-bottom: 16px; }
+.changes { display: flex; flex-wrap: wrap; gap: 8px; margin-bottom: 16px; }
 </style>

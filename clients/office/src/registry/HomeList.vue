@@ -20,18 +20,19 @@ const estate = computed(() => text('estate'))
 const building = computed(() => text('building'))
 const back = computed(() => text('back')) // the draft that sent one here
 const onlyIncomplete = computed(() => text('incomplete') === 'any')
+const retired = computed(() => !!text('retired'))
 
 const buildings = useQuery(async () => (estate.value ? (await want(api.GET('/api/v1/staff/estates/{id}/buildings', { params: { path: { id: estate.value }, query: { page_size: 200 } } }))).items : []))
 const homes = useQuery(() => {
   const query = {
-    page: page.value, page_size: SIZE,
+    page: page.value, page_size: SIZE, retired: retired.value || undefined,
     ...(estate.value && { estate_id: estate.value }), ...(building.value && { building: building.value }), ...(onlyIncomplete.value && { incomplete: 'any' as const }),
   }
   return want(api.GET('/api/v1/staff/properties', { params: { query } }))
 })
 const title = computed(() => {
   const name = estate.value ? (homes.data.value?.items?.[0]?.estate ?? '') : ''
-  return name + (onlyIncomplete.value ? '待补的房屋' : '房屋')
+  return name + (retired.value ? '已注销的房屋' : onlyIncomplete.value ? '待补的房屋' : '房屋')
 })
 const adding = ref(false)
 const lacksArea = (incomplete: string) => incomplete.startsWith('area')
@@ -40,10 +41,11 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 <template>
   <PageHead :title="title" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车保存，到下一户。' : undefined">
     <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
-    <button v-if="estate" @click="adding = true">新增房屋</button>
+    <button v-if="!onlyIncomplete" @click="change({ retired: retired ? '' : 1, building: '' })">{{ retired ? '在册的房屋' : '已注销的房屋' }}</button>
+    <button v-if="estate && !retired" @click="adding = true">新增房屋</button>
     <RouterLink v-if="estate && !back" class="button" :to="'/exports?kind=roster&of=' + estate">导出名册</RouterLink>
     <RouterLink v-if="back" class="button go" :to="`/motions/${back}/draft`">回到表决</RouterLink>
-    <RouterLink v-else-if="estate" class="button go" :to="'/motions/new?estate=' + estate">发起表决</RouterLink>
+    <RouterLink v-else-if="estate && !retired" class="button go" :to="'/motions/new?estate=' + estate">发起表决</RouterLink>
   </PageHead>
   <HomeNew v-if="adding" :estate-id="estate" :building="building" @close="adding = false" />
   <section class="card flat">
@@ -64,7 +66,8 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
                 <td class="soft">{{ CODES.use[home.use] }}</td>
                 <td class="n">{{ home.area_m2 === null ? '' : area(home.area_m2) }}</td>
                 <td>
-                  <AreaField v-if="lacksArea(home.incomplete)" :home="home" />
+                  <span v-if="retired" class="tag none">已注销</span>
+                  <AreaField v-else-if="lacksArea(home.incomplete)" :home="home" />
                   <RouterLink v-else-if="home.incomplete" :to="'/homes/' + home.id">{{ CODES.incomplete[home.incomplete] ?? '信息不全' }}</RouterLink>
                 </td>
               </tr>

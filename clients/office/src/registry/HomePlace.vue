@@ -28,13 +28,26 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
 </script>
 
 <template>
-  <EndingButton words="更改门牌" :title="'更改门牌：' + home.label" papers="证明材料（可不传）" :send="renumber" @open="fillAddress" @done="$emit('changed')">
+  <EndingButton
+    words="更改门牌"
+    :title="'更改门牌：' + home.label"
+    papers="证明材料（可不传）"
+    :send="renumber"
+    @open="fillAddress"
+    @done="$emit('changed')"
+  >
     <p class="hint w">只改这一户。整栋或整个单元换号，请到小区页面办理。</p>
     <label>楼栋<input v-model="address.building" maxlength="60" /></label>
     <label>单元<input v-model="address.unit" maxlength="60" /></label>
     <label>房号<input v-model="address.room" required maxlength="60" /></label>
   </EndingButton>
-  <EndingButton words="注销房屋" :title="'注销房屋：' + home.label" papers="证明材料（可不传）" :send="retire" @done="$emit('changed')">
+  <EndingButton
+    words="注销房屋"
+    :title="'注销房屋：' + home.label"
+    papers="证明材料（可不传）"
+    :send="retire"
+    @done="$emit('changed')"
+  >
     <label>
       事由
       <select v-model="cause">
