@@ -20,7 +20,7 @@ type Annulment struct {
 	Format     string        `json:"format"`
 	MotionID   string        `json:"motion_id" doc:"the motion, question or whole assembly"`
 	Result     string        `json:"result_sm3"`
-	By         string        `json:"by" enum:"court,government"`
+	By         string        `json:"by" enum:"@annulled_by"`
 	Document   string        `json:"document"`
 	On         quantity.Date `json:"on" format:"date"`
 	RecordedAt time.Time     `json:"recorded_at"`

@@ -36,6 +36,8 @@ type committeeBody struct {
 	SetUpOn    quantity.Date         `json:"set_up_on" format:"date"`
 	TermEndsOn quantity.Date         `json:"term_ends_on,omitempty" format:"date"`
 	RecordedOn quantity.Date         `json:"recorded_on,omitempty" format:"date" doc:"备案"`
+	EndedOn    quantity.Date         `json:"ended_on,omitempty" format:"date" doc:"a day ahead, until which it stands"`
+	Annulment  string                `json:"annulment,omitempty" doc:"who annulled its election, and when"`
 	People     []committeeMemberBody `json:"people" doc:"who has not left, by office"`
 }
 
@@ -44,6 +46,7 @@ type committeeMemberBody struct {
 	Name     string             `json:"name"`
 	Office   model.MemberOffice `json:"office" enum:"@member_office"`
 	Building string             `json:"building"`
+	Annulled bool               `json:"annulled,omitempty" doc:"the election that chose them"`
 }
 
 func (h *handlers) showManagement(ctx context.Context, in *struct {
@@ -74,10 +77,10 @@ func (h *handlers) showManagement(ctx context.Context, in *struct {
 
 func newCommitteeBody(v *committees.BodyView) committeeBody {
 	b := committeeBody{Kind: v.Kind, Name: v.Name, Source: v.Source, Stands: v.Stands, SetUpOn: v.SetUpOn,
-		TermEndsOn: v.TermEndsOn, RecordedOn: v.RecordedOn}
+		TermEndsOn: v.TermEndsOn, RecordedOn: v.RecordedOn, EndedOn: v.EndedOn, Annulment: v.Annulment}
 	for _, m := range v.People {
 		if m.LeftOn == "" {
-			b.People = append(b.People, committeeMemberBody{m.Name, m.Office, m.Building})
+			b.People = append(b.People, committeeMemberBody{m.Name, m.Office, m.Building, m.Annulled})
 		}
 	}
 	return b

@@ -55,7 +55,8 @@ func (s *Service) checkFundDecision(tx *gorm.DB, v *model.Voucher) error {
 		return s.checkLawful(tx, v)
 	}
 	var homes []string
-	if err := tx.Raw(drawnByUnit, v.PurposeType, v.PurposeID, v.Source, model.VoucherBooked).Scan(&homes).Error; err != nil {
+	err := tx.Raw(drawnByUnit, v.PurposeType, v.PurposeID, v.Source, model.VoucherBooked).Scan(&homes).Error
+	if err != nil {
 		return fmt.Errorf("find whose maintenance funds %s %s holds: %w", v.PurposeType, v.PurposeID, err)
 	}
 	for _, home := range homes {

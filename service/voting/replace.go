@@ -186,6 +186,9 @@ func (s *Service) RemoveReplacement() endings.Consequence {
 		if err := r.ReadInput(&record); err != nil {
 			return err
 		}
+		if err := endings.CloseTasks(r, record.EndingID); err != nil {
+			return err
+		}
 		return s.changeEnds(r, func(e *model.DecisionEnds) {
 			e.Replacements = slices.DeleteFunc(e.Replacements, func(other model.Replacement) bool { return other == record })
 		})

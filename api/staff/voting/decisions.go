@@ -27,7 +27,7 @@ func (h *handlers) registerDecisions(a *api.API) {
 
 type annulBody struct {
 	staff.EndingFields
-	By       string `json:"by" enum:"court,government"`
+	By       string `json:"by" enum:"@annulled_by"`
 	Document string `json:"document" minLength:"1" maxLength:"200" doc:"its name and number; public, unlike the reason"`
 }
 

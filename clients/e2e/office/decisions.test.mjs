@@ -1,6 +1,5 @@
 // A decision is put to the vote again, replaced, annulled, and the annulment taken back.
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
 import { before, test } from 'node:test'
 import { bind, colleague, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
@@ -68,8 +67,9 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
   await inspect(page, 'replaces-draft')
 
   const next = await publish(question('改建花园', { replaces: old.id }))
-  const input = Buffer.from(await call(token, 'GET', `/motions/${next.id}/papers.pdf`))
-  assert.match(execFileSync('pdftotext', ['-', '-'], { input }).toString(), /如果通过，就取代/)
+  await at('street', '/motions/' + next.id)
+  await click('打印表决票')
+  assert.match(await download(page, /^生成/), /如果通过，就取代/)
   const p = await phone(t, openid)
   await p.go('motion/detail?id=' + next.id)
   await p.sees('的决定“建车棚”')

@@ -196,10 +196,10 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 	first := motions[0]
 	out := document.Papers{Convener: first.Convener, BallotBox: first.BallotBox, ByPhone: s.Code != nil,
 		Privacy: privacyLine}
-	if err := tx.Raw("SELECT name FROM estates WHERE id = ?", first.EstateID).Scan(&out.Estate).Error; err != nil {
-		return out, fmt.Errorf("read an estate's name: %w", err)
-	}
 	var err error
+	if out.Estate, err = registry.EstateNameAt(tx, first.EstateID, first.PublishedAt); err != nil {
+		return out, err
+	}
 	if out.Telephone, err = identity.Telephone(tx, first.AreaCode); err != nil {
 		return out, err
 	}
