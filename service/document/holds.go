@@ -22,10 +22,18 @@ type Hold struct {
 	Decisions   []Decision
 }
 
-// A Decision is what the street did about a hold.
+// A Decision is what the street did about a hold or a ballot.
 type Decision struct {
 	At               time.Time
 	What, Reason, By string
+}
+
+func (d Decision) toFact() fact {
+	text := fmt.Sprintf("%s决定%s。理由：%s", instantText(d.At), d.What, d.Reason)
+	if d.By != "" {
+		text += "（经办人：" + d.By + "）"
+	}
+	return fact{"街道处理", text}
 }
 
 func (h Hold) causeText() string {
@@ -45,12 +53,11 @@ func (r *Result) incidentFacts() (facts []fact) {
 	for _, h := range r.Holds {
 		facts = append(facts, fact{"暂缓封存", h.causeText()})
 		for _, d := range h.Decisions {
-			text := fmt.Sprintf("%s决定%s。理由：%s", instantText(d.At), d.What, d.Reason)
-			if d.By != "" {
-				text += "（经办人：" + d.By + "）"
-			}
-			facts = append(facts, fact{"街道处理", text})
+			facts = append(facts, d.toFact())
 		}
+	}
+	for _, d := range r.Voidings {
+		facts = append(facts, d.toFact())
 	}
 	if f := r.VoidedMissing; f != nil {
 		facts = append(facts, fact{"作废的票", fmt.Sprintf("作废后没有重新投票的有%d户，不计入参与。", f.Heads)})

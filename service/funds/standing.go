@@ -155,7 +155,7 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 		return LapseWithdrawn
 	case p.PropertyID != "" && p.PlanVersion != state.Plan.As.Version: // others have no share that changes
 		return LapseChanged
-	case state.Verdict == voting.VerdictNotPassed:
+	case state.Verdict == voting.VerdictNotPassed, state.Verdict.HasEnded():
 		return LapseMotion
 	case p.Most != nil && state.shareOf(p.PropertyID) > *p.Most:
 		return LapseShare

@@ -38,11 +38,17 @@ func (s *Service) addIncidents(db *gorm.DB, sealed evidence.Sealed, r *document.
 				document.Hold{Cause: document.HoldCause(hold.Reason), From: hold.From, Until: hold.Until})
 			continue
 		}
-		if !held || decision.What == "" {
+		unentitled := kind == model.EventVoided && e.Detail == unentitledDetail
+		if !held && !unentitled || decision.What == "" {
 			continue
 		}
 		if decision.By, err = s.decidedBy(db, history.Events, kind, e.At); err != nil {
 			return err
+		}
+		if unentitled {
+			decision.What = "作废1户无权提交的表决票，已经两名工作人员核实"
+			r.Voidings = append(r.Voidings, decision)
+			continue
 		}
 		last := &r.Holds[len(r.Holds)-1]
 		last.Decisions, held = append(last.Decisions, decision), kind == model.EventVoided
@@ -76,5 +82,5 @@ func undeterminedReason(t *count.Tally) string {
 	if t.Rule.Decide(without).Outcome == vote.Undetermined {
 		return "有产权人交来的表决票因填写有误等原因未计入参与表决。若将其计为参与而未同意，结论即有不同；法律对此没有明文，故结果待定。"
 	}
-	return fmt.Sprintf("有%d户的表决票因记录未通过校验被作废，且没有重新投票。其选择足以改变结论，故结果待定。", t.Totals.Voided.Heads)
+	return fmt.Sprintf("有%d户的表决票被作废，且没有重新投票。其选择足以改变结论，故结果待定。", t.Totals.Voided.Heads)
 }

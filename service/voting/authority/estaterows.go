@@ -1,0 +1,74 @@
+package authority
+
+import (
+	"fmt"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+// Only a community's list is copied: the street's applies in all of them.
+const barredOnlyBefore = `SELECT * FROM barred_agents WHERE area_code = ? AND LENGTH(area_code) > 9
+AND phone_index NOT IN (SELECT phone_index FROM barred_agents WHERE area_code = ?) ORDER BY id`
+
+// CarryBars keeps barred whoever was barred from being an agent in a moved estate, by copying the former
+// community's list to the new one. It runs after the estate's grants have moved.
+func (s *Service) CarryBars() endings.Consequence {
+	return registry.FollowEstate("barred_agents grants", func(r *endings.Run, m registry.Relocation) error {
+		change := copyBars
+		if r.Status == model.EndingReverted {
+			change = dropCopiedBars
+		}
+		if err := change(r, m); err != nil {
+			return err
+		}
+		var bars []model.BarredAgent
+		if err := r.Tx.Raw("SELECT * FROM barred_agents WHERE area_code = ?", m.To.AreaCode).Scan(&bars).Error; err != nil {
+			return fmt.Errorf("read who is barred in %s: %w", m.To.AreaCode, err)
+		}
+		for _, b := range bars {
+			if err := s.revokeBarred(r.Tx, b); err != nil {
+				return err
+			}
+		}
+		if len(bars) > 0 {
+			r.Describe("新社区不得担任代理人的人员如持有委托，委托终止并通知业主，撤回时不恢复；已投的票有效")
+		}
+		return nil
+	})
+}
+
+func copyBars(r *endings.Run, m registry.Relocation) error {
+	var bars []model.BarredAgent
+	if err := r.Tx.Raw(barredOnlyBefore, m.From.AreaCode, m.To.AreaCode).Scan(&bars).Error; err != nil {
+		return fmt.Errorf("read who is barred in %s: %w", m.From.AreaCode, err)
+	}
+	var ids []string
+	for _, b := range bars {
+		b.ID, b.AreaCode = store.NewID(), m.To.AreaCode
+		if err := r.Tx.Create(&b).Error; err != nil {
+			return fmt.Errorf("bar an agent in %s: %w", b.AreaCode, err)
+		}
+		ids = append(ids, b.ID)
+	}
+	if len(ids) > 0 {
+		r.Describe("原社区登记的 %d 名不得担任代理人的人员，同时列入新社区的名单", len(ids))
+	}
+	return r.Save("bars", ids)
+}
+
+// dropCopiedBars keeps the copies while another estate that was moved there may depend on them.
+func dropCopiedBars(r *endings.Run, m registry.Relocation) error {
+	var ids []string
+	if err := r.Load("bars", &ids); err != nil {
+		return err
+	}
+	err := r.Tx.Exec("DELETE FROM barred_agents WHERE id IN ? AND NOT EXISTS (SELECT 1 FROM "+endings.Effective+
+		" x WHERE x.kind = ? AND x.area_code = ? AND x.id > ?)", ids, registry.EstateMoved, m.From.AreaCode, r.ID).Error
+	if err != nil {
+		return fmt.Errorf("drop the copied bars: %w", err)
+	}
+	return nil
+}
