@@ -18,48 +18,50 @@ import (
 // MotionBody is a motion as the office sees it. It is exported, as are the
 // others that are embedded, because the description leaves out what is not.
 type MotionBody struct {
-	ID          string                `json:"id"`
-	Status      model.Status          `json:"status" enum:"@motion_status"`
-	Scope       scopeBody             `json:"scope"`
-	Estate      string                `json:"estate_id"`
-	Kind        model.MotionKind      `json:"kind" enum:"@motion_kind"`
-	Subject     model.Subject         `json:"subject" enum:"@motion_subject"`
-	Convener    string                `json:"convener"`
-	BallotBox   string                `json:"ballot_box" doc:"where papers are put, as notices and ballots name it"`
-	Title       string                `json:"title"`
-	Text        string                `json:"text"`
-	Question    string                `json:"question" doc:"in one sentence, as on the phone and on paper; fixed at publication"`
-	Summary     string                `json:"summary"`
-	Version     string                `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
-	Items       []itemBody            `json:"items"`
-	IncludeUses []model.Use           `json:"include_uses" enum:"@use"`
-	Rule        api.Rule              `json:"rule"`
-	LiveTally   model.LiveTally       `json:"live_tally" enum:"@live_tally"`
-	PaperCheck  model.PaperCheck      `json:"paper_check" enum:"@paper_check"`
-	DemandProof model.Proof           `json:"demand_proof" enum:"roster_phone,document,in_person,"`
-	OpensAt     time.Time             `json:"opens_at"`
-	ClosesAt    time.Time             `json:"closes_at"`
-	CountUntil  time.Time             `json:"count_until"`
-	PublishedAt *time.Time            `json:"published_at"`
-	SealedAt    *time.Time            `json:"sealed_at"`
-	Hold        api.Maybe[api.Hold]   `json:"hold" doc:"why it is not sealed until the street decides"`
-	ClosedEarly bool                  `json:"closed_early"`
-	Cancelled   *api.Cancelled        `json:"cancelled,omitempty"`
-	Roll        api.Maybe[rollBody]   `json:"roll"`
-	CreatedAt   time.Time             `json:"created_at"`
-	Allowed     []string              `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"what the caller may do with it now"`
-	SurveyID    string                `json:"survey_id,omitempty" doc:"the questionnaire on the same form; of a motion by itself, not in lists"`
-	Files       []string              `json:"file_ids,omitempty" doc:"attachments; of a motion by itself, not in lists"`
-	Silence     *silenceBody          `json:"silence_rule,omitempty"`
-	Registry    *roll.RegistryChanges `json:"registry_changes,omitempty" doc:"for who reads the registry; not in lists"`
-	Waiting     *officeWorkBody       `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
-	OtherMatter bool                  `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
-	Superseded  *api.SealedMotion     `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
+	ID          string              `json:"id"`
+	Status      model.Status        `json:"status" enum:"@motion_status"`
+	Scope       scopeBody           `json:"scope"`
+	Estate      string              `json:"estate_id"`
+	Kind        model.MotionKind    `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject       `json:"subject" enum:"@motion_subject"`
+	Convener    string              `json:"convener"`
+	BallotBox   string              `json:"ballot_box" doc:"where papers are put, as notices and ballots name it"`
+	Title       string              `json:"title"`
+	Text        string              `json:"text"`
+	Question    string              `json:"question" doc:"in one sentence, as on the phone and on paper; fixed at publication"`
+	Summary     string              `json:"summary"`
+	Version     string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Items       []itemBody          `json:"items"`
+	IncludeUses []model.Use         `json:"include_uses" enum:"@use"`
+	Rule        api.Rule            `json:"rule"`
+	LiveTally   model.LiveTally     `json:"live_tally" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck    `json:"paper_check" enum:"@paper_check"`
+	DemandProof model.Proof         `json:"demand_proof" enum:"roster_phone,document,in_person,"`
+	OpensAt     time.Time           `json:"opens_at"`
+	ClosesAt    time.Time           `json:"closes_at"`
+	CountUntil  time.Time           `json:"count_until"`
+	PublishedAt *time.Time          `json:"published_at"`
+	SealedAt    *time.Time          `json:"sealed_at"`
+	Hold        api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	ClosedEarly bool                `json:"closed_early"`
+	Cancelled   *api.Cancelled      `json:"cancelled,omitempty"`
+	Roll        api.Maybe[rollBody] `json:"roll"`
+	CreatedAt   time.Time           `json:"created_at"`
+	Allowed     []string            `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"what the caller may do with it now"`
+	SurveyID    string              `json:"survey_id,omitempty" doc:"the questionnaire on the same form; of a motion by itself, not in lists"`
+	Files       []string            `json:"file_ids,omitempty" doc:"attachments; of a motion by itself, not in lists"`
+	Silence     *silenceBody        `json:"silence_rule,omitempty"`
+	Registry    *rollChangesBody    `json:"registry_changes,omitempty" doc:"for who reads the registry; not in lists"`
+	Waiting     *officeWorkBody     `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
+	OtherMatter bool                `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
+	Superseded  *api.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
 	AssemblyID string         `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
 }
+
+type rollChangesBody roll.RegistryChanges
 
 type silenceBody struct {
 	Rule      string        `json:"rule"`
@@ -210,9 +212,11 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	}
 	body.Waiting = (*officeWorkBody)(&work)
 	if api.Caller(ctx).May(model.ReadRegistry) {
-		if body.Registry, err = h.Voting.Roll.CompareWithRegistry(ctx, m); err != nil {
+		changes, err := h.Voting.Roll.CompareWithRegistry(ctx, m)
+		if err != nil {
 			return nil, err
 		}
+		body.Registry = (*rollChangesBody)(changes)
 	}
 	return api.Answer(body), nil
 }
