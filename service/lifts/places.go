@@ -87,18 +87,18 @@ func DescribeOutdatedPlans() endings.Consequence {
 }
 
 // CompareWithRegistry lists the homes for which a plan's shares rest on what the registry no longer says.
-func (s *Service) CompareWithRegistry(ctx context.Context, p *Plan) ([]registry.Difference, error) {
+func (s *Service) CompareWithRegistry(ctx context.Context, p *Plan) ([]registry.OutdatedHome, error) {
 	return compareWithRegistry(s.DB.Read(ctx), p)
 }
 
-func compareWithRegistry(db *gorm.DB, p *Plan) ([]registry.Difference, error) {
+func compareWithRegistry(db *gorm.DB, p *Plan) ([]registry.OutdatedHome, error) {
 	homes, err := homesOf(db, p.Plan.UnitID)
 	if err != nil {
 		return nil, err
 	}
-	found := []registry.Difference{}
+	found := []registry.OutdatedHome{}
 	add := func(id, label, message string) {
-		found = append(found, registry.Difference{PropertyID: id, Label: label, Message: message})
+		found = append(found, registry.OutdatedHome{PropertyID: id, Label: label, Message: message})
 	}
 	t := p.As.Terms
 	byArea := usesArea(t.Sharing) || t.Running.Yearly > 0 && usesArea(t.Running.Sharing)

@@ -57,11 +57,6 @@ func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, 
 	}, p.Offset, p.Limit)
 }
 
-// EstatesOf lists the estates in the caller's area.
-func (s *Service) EstatesOf(ctx context.Context, caller model.Caller, q string, p Page) ([]Estate, int64, error) {
-	return s.FindEstates(ctx, caller, EstateFilter{Name: q}, p)
-}
-
 // EstateFilter narrows the office's list of estates.
 type EstateFilter struct {
 	ID      string // this one, retired or not

@@ -71,17 +71,17 @@ func TestTheOfficeSeesItsOwnArea(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		id := o.block()
 		clerk := clerkOf(firstCode)
-		estates, total, err := o.EstatesOf(o.ctx, clerk, "", all)
+		estates, total, err := o.FindEstates(o.ctx, clerk, registry.EstateFilter{}, all)
 		o.must(err)
 		e := estates[0]
 		if total != 1 || e.ID != id || e.Community != "新城社区" || e.Homes != 5 || e.Incomplete != 1 || e.Area != 4*8050 ||
 			*e.BuiltYear != 1996 {
 			t.Errorf("%+v", estates)
 		}
-		if _, total, err := o.EstatesOf(o.ctx, street, "", all); err != nil || total != 2 {
+		if _, total, err := o.FindEstates(o.ctx, street, registry.EstateFilter{}, all); err != nil || total != 2 {
 			t.Errorf("the street sees %d (%v)", total, err)
 		}
-		if _, total, err := o.EstatesOf(o.ctx, street, "北苑", all); err != nil || total != 1 {
+		if _, total, err := o.FindEstates(o.ctx, street, registry.EstateFilter{Name: "北苑"}, all); err != nil || total != 1 {
 			t.Errorf("the street finds %d (%v)", total, err)
 		}
 		buildings, total, err := o.Buildings(o.ctx, id, all)

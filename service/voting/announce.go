@@ -16,6 +16,7 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/evidence"
 	"gongdi/service/identity"
+	"gongdi/service/registry"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
@@ -167,8 +168,9 @@ func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Mot
 	for _, item := range m.Items {
 		r.Items = append(r.Items, document.Item{Label: item.Label})
 	}
-	if err := db.Raw("SELECT name FROM estates WHERE id = ?", m.EstateID).Scan(&r.Estate).Error; err != nil {
-		return r, fmt.Errorf("read the estate of motion %s: %w", m.ID, err)
+	var err error
+	if r.Estate, err = registry.EstateNameAt(db, m.EstateID, m.PublishedAt); err != nil {
+		return r, err
 	}
 	var errPhone, errCode error
 	r.Telephone, errPhone = identity.Telephone(db, m.AreaCode)
@@ -179,7 +181,6 @@ func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Mot
 	if err := errors.Join(errPhone, errCode, errEvents); err != nil {
 		return r, err
 	}
-	var err error
 	r.Period, err = periodOf(m, evidence.MotionOf(m, history.Events, m.CountUntil).Events)
 	return r, err
 }

@@ -26,7 +26,7 @@ type liftPageBody struct {
 	Signed    []api.LiftStateBody        `json:"variant_agreements" doc:"who has signed each of the variants, in their order"`
 	Scans     map[string][]string        `json:"scans" doc:"file ids of the papers on all variants, by signature id"`
 
-	Changes map[string][]registry.Difference `json:"registry_changes" doc:"homes that have changed since a variant was computed, by its id"`
+	Changes map[string][]registry.OutdatedHome `json:"registry_changes" doc:"homes that have changed since a variant was computed, by its id"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -56,7 +56,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	}
 	body := liftPageBody{
 		Plan: plan.Body, Agreement: agreement.Body, Steps: steps.Body, Hearings: hearings.Body,
-		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.Difference{},
+		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
 	var states []*lifts.State
 	for i := range variants { // a handful

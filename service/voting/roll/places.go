@@ -69,9 +69,9 @@ func DescribeRenumbering() endings.Consequence {
 
 // RegistryChanges is how a published roll and the registry differ.
 type RegistryChanges struct {
-	Omitted    []string              `json:"retired_homes" doc:"retired before publication, and named in the result"`
-	ToCorrect  []registry.Difference `json:"to_correct" doc:"until the seal: what only a roll correction brings in"`
-	Renumbered []registry.Difference `json:"renumbered" doc:"until the seal: homes that have another label now"`
+	Omitted    []string                `json:"retired_homes" doc:"retired before publication, and named in the result"`
+	ToCorrect  []registry.OutdatedHome `json:"to_correct" doc:"until the seal: what only a roll correction brings in"`
+	Renumbered []registry.OutdatedHome `json:"renumbered" doc:"until the seal: homes that have another label now"`
 }
 
 const changedHomes = `SELECT h.property_id, h.label, p.label AS label_now, h.area, p.area AS area_now,
@@ -114,7 +114,7 @@ func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*Re
 		default:
 			list = &c.Renumbered
 		}
-		*list = append(*list, registry.Difference{PropertyID: row.PropertyID, Label: row.Label, Message: message})
+		*list = append(*list, registry.OutdatedHome{PropertyID: row.PropertyID, Label: row.Label, Message: message})
 	}
 	return c, nil
 }

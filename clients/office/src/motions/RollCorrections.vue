@@ -15,7 +15,7 @@ import { area, day } from '../words'
 // A published roll follows a mended registry only through a correction that one
 // person proposes and another applies.
 type Correction = Schema['StaffRollCorrectionBody']
-const props = defineProps<{ id: string; estateId: string; open: boolean; there: number; changes?: Schema['RollRegistryChanges'] }>()
+const props = defineProps<{ id: string; estateId: string; open: boolean; there: number; changes?: Schema['StaffRollChangesBody'] }>()
 const emit = defineEmits<{ applied: [] }>()
 const path = { id: props.id }
 const made = ref(false)
@@ -29,9 +29,9 @@ const refused = ref<Correction>()
 const form = reactive({ home: '', reason: '' })
 const files = ref<File[]>([])
 const toCorrect = computed(() => props.changes?.to_correct.filter((d) => !proposed.value.some((c) => c.changes.some((h) => h.property_id === d.property_id))))
-const chosen = ref<Schema['RegistryDifference']>()
+const chosen = ref<Schema['RegistryOutdatedHome']>()
 
-function write(difference?: Schema['RegistryDifference']) {
+function write(difference?: Schema['RegistryOutdatedHome']) {
   chosen.value = difference
   form.home = difference?.property_id ?? ''
   writing.value = true

@@ -2,8 +2,8 @@ package registry
 
 import "gongdi/model/quantity"
 
-// Difference is a home that has changed in the registry since a roll or lift plan was frozen.
-type Difference struct {
+// OutdatedHome is a home that has changed in the registry since a roll or lift plan was frozen.
+type OutdatedHome struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label" doc:"as it was frozen"`
 	Message    string `json:"message"`
