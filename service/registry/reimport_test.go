@@ -25,7 +25,7 @@ func TestAListDoesNotUndoWhatWasSetByHand(t *testing.T) {
 		sell := func(name, document string) func() {
 			return func() {
 				_, err := o.TransferHome(o.ctx, street, id, registry.Transfer{
-					Owners: owners{{Name: name, Document: &document}}, On: "2026-09-01", Reason: "买卖"})
+					Owners: owners{{Name: name, Document: &document}}, On: "2026-09-01", Reason: "买卖"}, false)
 				o.must(err)
 			}
 		}

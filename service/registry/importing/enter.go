@@ -7,6 +7,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/changes"
 	"gongdi/service/registry"
 )
@@ -20,6 +21,7 @@ type siteEntry struct {
 	changes Changes
 	told    differences
 	homes   []HomeChange
+	dead    map[string]quantity.Date // the dead owners of the batch that is being compared
 	found   []model.RosterImportHome
 }
 

@@ -44,8 +44,20 @@ const homesListed = 2000
 func (s *siteEntry) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
-			Differences: compareStates(stored, listed)})
+			Differences: compareStates(stored, listed), Consequences: s.describeSale(stored, listed)})
 	}
+}
+
+// describeSale says what follows if a home loses owners.
+func (s *siteEntry) describeSale(stored, listed registry.HomeState) []string {
+	sellers := registry.RemovedOwners(stored, listed)
+	switch {
+	case len(sellers) == 0:
+		return nil
+	case slices.ContainsFunc(sellers, func(id string) bool { return s.dead[id] == "" }):
+		return []string{registry.SaleSummary}
+	}
+	return []string{"原产权人已登记去世：新产权人按继承人对待，绑定后可以参加正在进行的表决；原有的代表资格结束，相关绑定须重新核实"}
 }
 
 func (e *entry) warn(l *line, code, message string) {

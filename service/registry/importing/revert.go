@@ -2,7 +2,6 @@ package importing
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -32,7 +31,7 @@ type reversal struct {
 	reason string
 }
 
-// RevertImport takes an import back as a whole (撤回导入): the homes that it
+// RevertImport takes an import back as a whole (撤销导入): the homes that it
 // brought go, with what was bound to them and the places that are empty then;
 // those that it changed are as before, and so are their owners' bindings. It
 // refuses with ErrImportFollowed and ErrImportBuiltOn once something rests on it.
@@ -151,7 +150,7 @@ func (r *reversal) restoreHomes() error {
 			return err
 		}
 	}
-	return nil
+	return r.RevertSales(r.ctx, r.tx, r.caller, r.id, r.reason)
 }
 
 func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
@@ -185,11 +184,14 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 	if err := changes.Record(r.tx, changes.Estate, estates...); err != nil {
 		return err
 	}
-	if _, err := r.saveRevisions(revisions); err != nil {
+	if err := r.RestoreOwners(r.tx, revisions); err != nil {
+		return err
+	}
+	if err := r.saveRevisions(revisions); err != nil {
 		return err
 	}
 	for _, c := range changed {
-		if err := r.restoreBindings(homes[c.PropertyID].Label, c.Reopened); err != nil {
+		if err := r.RestoreReopened(r.tx, c.Reopened); err != nil {
 			return err
 		}
 	}
@@ -214,48 +216,8 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 	if err := r.ReviseHome(v); err != nil {
 		return nil, err
 	}
-	v.Entry.ImportID, v.Entry.StaffID, v.Entry.Reason = r.id, r.caller.ID, "撤回导入："+r.reason
+	v.Entry.ImportID, v.Entry.StaffID, v.Entry.Reason = r.id, r.caller.ID, store.FitColumn("撤销导入："+r.reason, 500)
 	return v, nil
-}
-
-const (
-	bindAgain = `UPDATE bindings SET status = 'verified', owner_id = ?, proof = ?, representation_id = ?, until_at = ?,
-decided_by = ?, decided_at = ?
-WHERE id = ? AND status = 'pending'`
-	representAgain = `UPDATE representations SET status = 'active', ended_at = NULL, reason = ''
-WHERE id IN ? AND status = 'ended'`
-	textRebound = "名册改回来了，您的房子不用重新核实\n%s。"
-)
-
-// restoreBindings verifies again whom the import made pending, unless somebody has
-// decided on them meanwhile.
-func (r *reversal) restoreBindings(label, reopened string) error {
-	if reopened == "" {
-		return nil
-	}
-	var were registry.ReopenedTies
-	if err := json.Unmarshal([]byte(reopened), &were); err != nil {
-		return fmt.Errorf("read what import %s reopened: %w", r.id, err)
-	}
-	if len(were.Representations) > 0 {
-		if err := r.tx.Exec(representAgain, were.Representations).Error; err != nil {
-			return fmt.Errorf("renew representations: %w", err)
-		}
-	}
-	for _, b := range were.Bindings {
-		done := r.tx.Exec(bindAgain, b.OwnerID, b.Proof, b.RepresentationID, b.UntilAt, b.DecidedBy, b.DecidedAt, b.ID)
-		if done.Error != nil {
-			return fmt.Errorf("renew binding %s: %w", b.ID, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			continue
-		}
-		if err := messages.Send(r.tx, []string{b.ResidentID}, registry.NewNotification(registry.MessageVerified, b.ID,
-			fmt.Sprintf(textRebound, label)), r.at); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // restoreYears forgets the years of completion that the list was first to say.

@@ -31,7 +31,9 @@ func (s *siteEntry) updateHomes(lines []match) error {
 			return err
 		}
 	}
-	first := len(s.found)
+	if s.dead, err = registry.ReadDeaths(s.tx, ids); err != nil {
+		return err
+	}
 	for i, r := range revisions {
 		was := homes[ids[i]]
 		s.found = append(s.found, model.RosterImportHome{
@@ -53,16 +55,10 @@ func (s *siteEntry) updateHomes(lines []match) error {
 	if !s.isStoring() {
 		return nil
 	}
-	ended, err := s.saveRevisions(revisions)
-	if err != nil {
+	if _, err := s.ChangeOwners(s.ctx, s.tx, s.caller, revisions); err != nil {
 		return err
 	}
-	for i := range s.found[first:] {
-		if s.found[first+i].Reopened, err = ended[s.found[first+i].PropertyID].ToJSON(); err != nil {
-			return err
-		}
-	}
-	return nil
+	return s.saveRevisions(revisions)
 }
 
 // compareLine merges a line into its home. A line that only says in other words
@@ -95,32 +91,20 @@ func (s *siteEntry) compareLine(l match, p model.Property, owners []model.Owner,
 	return r, nil
 }
 
-// saveRevisions stores what changed in a batch of homes, and gives what ended with
-// former owners, by home.
-func (e *entry) saveRevisions(revisions []*registry.Revision) (map[string]registry.ReopenedTies, error) {
+// saveRevisions stores a batch of homes and their history, after their owners.
+func (e *entry) saveRevisions(revisions []*registry.Revision) error {
 	var homes []model.Property
 	var past []model.PropertyChange
-	var lost []registry.LostOwners
 	for _, r := range revisions {
-		homes = append(homes, r.Property)
-		if r.Entry.ID == "" {
-			continue
+		if homes = append(homes, r.Property); r.Entry.ID != "" {
+			past = append(past, r.Entry)
 		}
-		past = append(past, r.Entry)
-		lost = append(lost, registry.LostOwners{Property: r.Property, Owners: registry.RemovedOwners(r.Before, r.After)})
 	}
 	if err := registry.UpdateRows(e.tx, homes); err != nil {
-		return nil, fmt.Errorf("change homes: %w", err)
-	}
-	ended, err := e.RemoveOwners(e.tx, lost)
-	if err != nil {
-		return nil, err
-	}
-	if err := e.SaveOwners(e.tx, revisions...); err != nil {
-		return nil, err
+		return fmt.Errorf("change homes: %w", err)
 	}
 	if err := insertRows(e, past); err != nil {
-		return nil, fmt.Errorf("keep the history of homes: %w", err)
+		return fmt.Errorf("keep the history of homes: %w", err)
 	}
-	return ended, nil
+	return nil
 }
