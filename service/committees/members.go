@@ -108,6 +108,9 @@ func (s *Service) linkHome(tx *gorm.DB, b *model.ResidentBody, m *member, proper
 	if owner == nil {
 		return fault.InvalidField(at, "委员须是业主，名册上"+home.Label+"的产权人中没有这个姓名")
 	}
+	if home.deaths[owner.ID] != "" {
+		return fault.InvalidField(at, "这位业主已登记去世")
+	}
 	m.OwnerID = owner.ID
 	return nil
 }
@@ -117,7 +120,7 @@ type home struct {
 	ID, Label, Building string
 	Retired             bool
 	owners              []model.Owner
-	dead                []string // ids of owners
+	deaths              map[string]quantity.Date // by owner
 }
 
 func readHomes(tx *gorm.DB, estateID string, ids []string) (map[string]home, error) {
@@ -131,17 +134,15 @@ WHERE p.estate_id = ? AND p.id IN ?`, estateID, ids).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the members' homes: %w", err)
 	}
-	var dead []string
-	err = tx.Raw("SELECT o.id FROM owners o JOIN deaths d ON d.owner_id = o.id WHERE o.property_id IN ?", ids).
-		Scan(&dead).Error
+	deaths, err := registry.ReadDeaths(tx, ids)
 	if err != nil {
-		return nil, fmt.Errorf("find the members who have died: %w", err)
+		return nil, err
 	}
 	owners, err := registry.ReadOwners(tx, ids)
 	homes := make(map[string]home, len(rows))
 	for _, h := range rows {
 		if !h.Retired {
-			h.owners, h.dead = owners[h.ID], dead
+			h.owners, h.deaths = owners[h.ID], deaths
 		}
 		homes[h.ID] = h
 	}

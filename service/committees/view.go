@@ -243,7 +243,7 @@ func (r *records) viewBody(b *model.ResidentBody, homes map[string]home) BodyVie
 		v.People = append(v.People, MemberView{
 			ID: m.ID, Name: m.name, Office: m.Office, Home: home.Label, Building: home.Building, SinceOn: m.SinceOn,
 			LeftOn: m.LeftOn, InError: m.InError, Sold: m.LeftOn == "" && m.OwnerID != "" && !owns,
-			Died: m.LeftOn == "" && slices.Contains(home.dead, m.OwnerID), Annulled: m.annulled,
+			Died: m.LeftOn == "" && home.deaths[m.OwnerID] != "", Annulled: m.annulled,
 			MayMoveUp: v.Stands && v.Vacancies > 0 && isNextAlternate(listed, m),
 		})
 	}

@@ -39,8 +39,9 @@ func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
 		e := openSmallEstate(h)
 		admin, token := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleGrid, apitest.Street+"001")
 		worker, other, before := findStaffAccount(h, token), e.addCommunity(), h.Now()
-		building := e.Get(e.clerk, staffHomes+e.homes[0]).Want(200).Text("building_id")
-		e.Put(e.clerk, staffAPI+"grid-members/"+worker.id+"/buildings", fields{"building_ids": []string{building}}).Want(204)
+		var building string
+		apitest.Check(t, h.DB.Read(t.Context()).Raw("SELECT id FROM buildings WHERE estate_id = ?", e.id).Scan(&building).Error)
+		e.Put(e.clerk, staffAPI+"grid-members/"+worker.id+"/buildings", fields{"building_ids": []string{building}}).Want(200)
 		for _, wrong := range []fields{{}, {"area": "520523"}, {"area": apitest.Street + "099"}, {"department": "power_supply"},
 			{"role": "department", "department": "none"}} {
 			worker.edit(admin, "", wrong).Code(422, "invalid_request")

@@ -2,12 +2,16 @@ package journey
 
 import (
 	"maps"
+	"strings"
 	"testing"
+	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/document/papertest"
 	"gongdi/service/voting/motion"
 )
 
@@ -157,5 +161,66 @@ func TestTheUpgradeGuessesWhatCommitteeElectionsWereFor(t *testing.T) {
 		e.correctPurpose(e.page().Text("elections", 0, "id"), "other_body").Want(200)
 		apitest.Check(t, e.Voting.BackfillPurposes(t.Context()))
 		e.wantStoredGuess(second, "other_body", false)
+	})
+}
+
+func TestACommitteeMemberWhoDiedIsPointedOut(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		home := staffHomes + e.homes[0]
+		death := e.Post(e.clerk, home+"/deaths", fields{"owner_id": e.Get(e.clerk, home).Text("owners", 0, "id"),
+			"on": e.day(0), "reason": "死亡证明"}).Text("id")
+		e.wantTasks()
+		e.Post(e.Staff(model.RoleStreet, apitest.Street), staffAPI+"endings/"+death+"/confirm", nil).Want(200)
+		says(e.Get(e.clerk, staffAPI+"todo"), "已登记去世")
+		draft := e.draftAssembly(e.electionOfAll("A", nil)).Text("id")
+		says(e.Post(e.clerk, staffAPI+"assemblies/"+draft+"/publish", nil).Want(409), "已登记去世")
+		e.vacateSeats(body, 1)
+		says(e.page(), "须补选", "已登记去世")
+	})
+}
+
+func TestAnAnnulledElectionSeatsNobodyOnTheCommittee(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		annul := func(vote apitest.Answer) {
+			path := staffAPI + "motions/" + vote.Text("motions", 0, "id") + "/annul"
+			e.Post(e.clerk, path, fields{"by": "court", "document": "民初1号", "on": e.day(0), "reason": "程序违法"}).Want(200)
+			e.Post(e.Staff(model.RoleStreet, apitest.Street), path+"/confirm", nil).Want(200)
+		}
+		e.vacateSeats(body, 1)
+		annul(e.hold("F", e.electionOfAll("F", nil)))
+		e.seatNewcomers().Code(409, "no_newcomers")
+		annul(e.hold("FGHIJ", e.electionOfAll("FGHIJ", nil)))
+		says(e.page(), "须补选", "待成立")
+
+		vote := e.hold(rankedTicks, e.election("ABCDEFG", 5, 2))
+		formed := e.form(fields{"replace": true}).Want(201)
+		body = "/bodies/" + formed.Text("bodies", 0, "id")
+		annul(vote)
+		e.vacateSeats(body, 1)
+		e.patch(body+"/members/"+formed.Text("bodies", 0, "people", 5, "id"), fields{"office": "member", "reason": "递补"}).Code(409, "alternate_not_next")
+		says(e.Get(e.bind("tenant", e.homes[11], "tenant"), "/api/v1/estates/"+e.id+"/management"), "民初1号")
+		pdf := e.Get(e.clerk, e.path+body+"/filing.pdf").Want(200).Raw
+		papertest.CheckPDF(t, "filing-annulled.pdf", pdf)
+		if text := strings.Join(papertest.Paragraphs(t, pdf), ""); !strings.Contains(text, "选举已撤销") {
+			t.Errorf("the filing papers say %s", text)
+		}
+	})
+}
+
+func TestARunOffCompletesTheCommitteeThatItFollows(t *testing.T) {
+	eachCommittee(t, func(t *testing.T, e *smallEstate, _ string) {
+		tied := e.hold(tiedTicks, e.electionOfAll("ABCDEFG", fields{"seats": 5, "purpose": "new_committee"}))
+		id := e.Post(e.clerk, staffAPI+"motions/"+tied.Text("motions", 0, "id")+"/run-off", nil).Want(201).Text("id")
+		path := staffAPI + "motions/" + id
+		opens, err := time.Parse(time.RFC3339, e.Post(e.clerk, path+"/publish", nil).Want(200).Text("opens_at"))
+		apitest.Check(t, err)
+		e.Wait(opens.Sub(e.Now()) + time.Minute)
+		e.waitDays(0)
+		for _, v := range e.voters(id) {
+			voter, _ := homeOf(v)
+			e.Put(e.clerk, path+"/ballots/"+voter, fields{"channel": "paper", "signed_on": e.day(0), "choice": "agree", "options": []string{"F"}}).Want(200)
+		}
+		e.Post(e.clerk, path+"/close", fields{"reason": "全部收回"}).Want(200)
+		wantMembers(t, e.form(fields{"replace": true}).Want(201), "甲director 乙deputy 丙member 丁member 己member")
 	})
 }

@@ -196,8 +196,27 @@ func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warn
 			}
 			warnings = append(warnings, found...)
 		}
+		dead, err := listDeadCandidates(db, m)
+		if err != nil {
+			return nil, nil, err
+		}
+		missing = append(missing, dead...)
 	}
 	return missing, warnings, nil
+}
+
+func listDeadCandidates(db *gorm.DB, m *model.Motion) (out []motion.Remark, _ error) {
+	var homes []string
+	for _, o := range m.Contest.Options {
+		homes = append(homes, o.PropertyID)
+	}
+	deaths, err := registry.ReadDeaths(db, homes)
+	for _, o := range m.Contest.Options {
+		if deaths[o.OwnerID] != "" {
+			out = append(out, motion.NewRemark("candidate_died", "候选人%s已登记去世，请从名单中删除", o.Label))
+		}
+	}
+	return out, err
 }
 
 func (s *Service) candidateWarnings(db *gorm.DB, m *model.Motion, o *model.Option) (out []motion.Remark, _ error) {
