@@ -1,7 +1,6 @@
 package funds
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -25,10 +24,12 @@ var KeepPledges = endings.Consequence{
 		}
 		for _, p := range rows {
 			if slices.Contains(d.Accounts, p.ResidentID) && d.IsDoubted(p.UpdatedAt) {
-				err = errors.Join(err, r.AddTask("本户的一笔认缴可能不是本人所为，请核实，必要时撤回或退款",
-					fmt.Sprintf("/funds/%s/%s", p.PurposeType, p.PurposeID)))
+				link := fmt.Sprintf("/funds/%s/%s", p.PurposeType, p.PurposeID)
+				if err := r.AddTask("本户的一笔认缴可能不是本人所为，请核实，必要时撤回或退款", link); err != nil {
+					return err
+				}
 			}
 		}
-		return err
+		return nil
 	}),
 }

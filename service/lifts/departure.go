@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -101,7 +100,9 @@ var ListDoubtedSignatures = endings.Consequence{
 		rows, err := findDoubted(r, d)
 		for _, row := range slices.CompactFunc(rows, isSamePlan) {
 			text := fmt.Sprintf("电梯方案“%s”上本户的签署存疑（%s）；作废之前仍然有效", row.Title, d.Doubt)
-			err = errors.Join(err, r.AddTask(text, linkToPlan(row.PlanID)))
+			if err := r.AddTask(text, linkToPlan(row.PlanID)); err != nil {
+				return err
+			}
 		}
 		return err
 	}),
@@ -144,20 +145,33 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 		if err := s.markOfHome(r, plan, row.PropertyID, ids, endingID); err != nil {
 			return err
 		}
-		owners, err := registry.OwnersOf(r.Tx, []string{row.PropertyID}, r.Now)
-		for _, o := range owners {
-			err = errors.Join(err, messages.Send(r.Tx, []string{o.ResidentID}, messages.Notification{
-				Kind: "lift", AboutType: "lift_plan", AboutID: plan.ID, PushText: "您家的电梯签字有变动，请看一看",
-				Text: "街道" + verb + "了您家在电梯方案上的签字，请看一看\n" + row.Title + "。有疑问请联系社区。",
-			}, r.Now))
-		}
-		err = errors.Join(err, endings.CloseTasksAt(r, r.SubjectID, linkToPlan(plan.ID)),
-			changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: plan.ID}))
-		if ids = nil; err != nil {
+		if err := notifyOfMark(r, &row, verb); err != nil {
 			return err
 		}
+		if err := endings.CloseTasksAt(r, r.SubjectID, linkToPlan(plan.ID)); err != nil {
+			return err
+		}
+		if err := changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: plan.ID}); err != nil {
+			return err
+		}
+		ids = nil
 	}
 	return nil
+}
+
+func notifyOfMark(r *endings.Run, s *titledSignature, verb string) error {
+	owners, err := registry.OwnersOf(r.Tx, []string{s.PropertyID}, r.Now)
+	if err != nil {
+		return err
+	}
+	var residents []string
+	for _, o := range owners {
+		residents = append(residents, o.ResidentID)
+	}
+	return messages.Send(r.Tx, residents, messages.Notification{
+		Kind: "lift", AboutType: "lift_plan", AboutID: s.PlanID, PushText: "您家的电梯签字有变动，请看一看",
+		Text: "街道" + verb + "了您家在电梯方案上的签字，请看一看\n" + s.Title + "。有疑问请联系社区。",
+	}, r.Now)
 }
 
 func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, ids []string, endingID string) error {

@@ -95,7 +95,7 @@ func (s *Service) changeHome(ctx context.Context, caller model.Caller, dryRun bo
 		if err != nil {
 			return nil, err
 		}
-		ofPhones, err := s.describeOldPhones(tx, r)
+		ofPhones, err := s.DescribeOldPhones(tx, r)
 		if err != nil {
 			return nil, err
 		}

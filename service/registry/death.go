@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -192,16 +191,21 @@ func markDeceased(r *endings.Run, d *Departure) error {
 	r.Describe("登记为%s去世，任何人不能再以其身份绑定", r.HappenedOn.Words())
 	r.Describe("房屋留在各表决名册上，由共有人或继承人投票；继承人须登记代表资格或办理过户")
 	others, err := findOtherHomes(r)
+	if err != nil {
+		return err
+	}
 	for _, other := range others {
 		if other.EstateID == r.EstateID {
 			r.Describe("同一证件名下的%s一并登记", other.Label)
-		} else {
-			err = cmp.Or(err, r.AddTask("同一证件名下在其他小区另有房屋，请一并登记去世", "/homes/"+other.PropertyID))
+		} else if err := r.AddTask("同一证件名下在其他小区另有房屋，请一并登记去世", "/homes/"+other.PropertyID); err != nil {
+			return err
 		}
 	}
+	const insert = "INSERT INTO deaths (owner_id, ending_id, died_on) VALUES (?, ?, ?)"
 	for _, id := range d.Owners {
-		err = cmp.Or(err, r.Tx.Exec("INSERT INTO deaths (owner_id, ending_id, died_on) VALUES (?, ?, ?)", id, r.ID,
-			r.HappenedOn).Error)
+		if err := r.Tx.Exec(insert, id, r.ID, r.HappenedOn).Error; err != nil {
+			return fmt.Errorf("record the death of owner %s: %w", id, err)
+		}
 	}
-	return err
+	return nil
 }

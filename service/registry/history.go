@@ -59,7 +59,7 @@ func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]C
 }
 
 func (s *Service) readState(sealed string) (State, error) {
-	h, err := s.decryptState(sealed)
+	h, err := s.DecryptState(sealed)
 	if err != nil {
 		return State{}, err
 	}

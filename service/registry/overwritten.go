@@ -18,7 +18,8 @@ func (h HomeState) findOwner(id string) (Person, bool) {
 	return h.Owners[at], true
 }
 
-func (s *Service) decryptState(sealed string) (h HomeState, _ error) {
+// DecryptState reads a state of a home's history.
+func (s *Service) DecryptState(sealed string) (h HomeState, _ error) {
 	text, err := s.Vault.Reveal(PastStateField, sealed)
 	if err == nil {
 		err = json.Unmarshal([]byte(text), &h)
@@ -76,9 +77,10 @@ func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes [
 		var next string
 		err := tx.Raw(`SELECT before_state FROM property_changes WHERE property_id = ? AND (at > ? OR at = ? AND id > ?)
 ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&next).Error
-		state := revisions[slices.IndexFunc(revisions, func(r *Revision) bool { return r.Property.ID == b.PropertyID })].Before
+		at := slices.IndexFunc(revisions, func(r *Revision) bool { return r.Property.ID == b.PropertyID })
+		state := revisions[at].Before
 		if err == nil && next != "" {
-			state, err = s.decryptState(next)
+			state, err = s.DecryptState(next)
 		}
 		if err != nil {
 			return fmt.Errorf("read what binding %s was verified against: %w", b.ID, err)
@@ -117,8 +119,8 @@ func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 	return err
 }
 
-// describeOldPhones names the bindings that were verified by a number which a revision takes off the list.
-func (s *Service) describeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
+// DescribeOldPhones names the bindings that were verified by a number which a revision takes off the list.
+func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
 	bound, err := readBindings(tx, "b.property_id = ? AND b.status = 'verified' AND b.proof = ?", r.Property.ID,
 		model.ProofRosterPhone)
 	if err != nil {

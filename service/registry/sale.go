@@ -164,9 +164,13 @@ func removeSellers(r *endings.Run, d *Departure) error {
 		return err
 	}
 	for some := range slices.Chunk(d.Owners, BatchSize) {
-		err := errors.Join(r.Tx.Exec(forgetFormer, some).Error, r.Tx.Exec(insertFormerOwners, r.Now, r.Now, some).Error,
-			r.Tx.Exec(dropOwners, some).Error)
-		if err != nil {
+		if err := r.Tx.Exec(forgetFormer, some).Error; err != nil {
+			return fmt.Errorf("forget former owners: %w", err)
+		}
+		if err := r.Tx.Exec(insertFormerOwners, r.Now, r.Now, some).Error; err != nil {
+			return fmt.Errorf("store former owners: %w", err)
+		}
+		if err := r.Tx.Exec(dropOwners, some).Error; err != nil {
 			return fmt.Errorf("remove owners: %w", err)
 		}
 	}

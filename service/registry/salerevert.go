@@ -51,8 +51,11 @@ func (s *Service) RestoreOwners(tx *gorm.DB, revisions []*Revision) error {
 	if _, err := s.reopenBindings(tx, d, KindSale); err != nil {
 		return err
 	}
-	if err := errors.Join(tx.Exec(forgetFormer, returning).Error, tx.Exec(dropOwners, d.Owners).Error); err != nil {
-		return fmt.Errorf("restore owners: %w", err)
+	if err := tx.Exec(forgetFormer, returning).Error; err != nil {
+		return fmt.Errorf("forget former owners: %w", err)
+	}
+	if err := tx.Exec(dropOwners, d.Owners).Error; err != nil {
+		return fmt.Errorf("remove owners: %w", err)
 	}
 	return s.saveOwners(tx, revisions)
 }
@@ -88,8 +91,8 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	if err := r.Tx.Take(&change, "id = ?", sales[0].ChangeID).Error; err != nil {
 		return nil, fmt.Errorf("read the history of home %s: %w", v.Property.ID, err)
 	}
-	before, errBefore := s.decryptState(change.BeforeState)
-	after, errAfter := s.decryptState(change.AfterState)
+	before, errBefore := s.DecryptState(change.BeforeState)
+	after, errAfter := s.DecryptState(change.AfterState)
 	dead, errDead := ReadDeaths(r.Tx, []string{v.Property.ID})
 	if err := errors.Join(errBefore, errAfter, errDead); err != nil {
 		return nil, err

@@ -95,26 +95,38 @@ func (s *Service) endBindings(r *endings.Run, d *Departure) error {
 		}
 		r.Describe("%s 的绑定须重新核实，并通知本人", who)
 	}
-	ended, err := readBindings(r.Tx, "b.id IN ?", d.listBindings(true))
+	if len(d.Representations) > 0 {
+		r.Describe("结束 %d 项代表资格", len(d.Representations))
+	}
+	return s.closeBindings(r, d.listBindings(true))
+}
+
+// closeBindings ends bindings, and tells each account once for a home.
+func (s *Service) closeBindings(r *endings.Run, ids []string) error {
+	ended, err := readBindings(r.Tx, "b.id IN ?", ids)
 	if err != nil {
 		return err
 	}
 	told := map[string]bool{}
 	for _, b := range ended {
-		who, err := s.NameBinding(&b.Binding)
-		err = errors.Join(err, r.Tx.Exec(endByOffice, r.ID, r.Caller.ID, r.Now, b.ID).Error,
-			messages.Decided(r.Tx, "binding", b.ID))
-		if key := b.ResidentID + b.PropertyID; err == nil && !told[key] {
-			told[key] = true
-			r.Describe("解除 %s 与%s的绑定，并通知该账号：不能再为本户查看、投票或签署，再次申请须经社区核实", who, b.Label)
-			err = messages.Send(r.Tx, []string{b.ResidentID}, b.newMessage(messageUnbound, textUnbound), r.Now)
-		}
-		if err != nil {
+		if err := r.Tx.Exec(endByOffice, r.ID, r.Caller.ID, r.Now, b.ID).Error; err != nil {
 			return fmt.Errorf("end binding %s: %w", b.ID, err)
 		}
-	}
-	if len(d.Representations) > 0 {
-		r.Describe("结束 %d 项代表资格", len(d.Representations))
+		if err := messages.Decided(r.Tx, "binding", b.ID); err != nil {
+			return err
+		}
+		if told[b.ResidentID+b.PropertyID] {
+			continue
+		}
+		told[b.ResidentID+b.PropertyID] = true
+		who, err := s.NameBinding(&b.Binding)
+		if err != nil {
+			return err
+		}
+		r.Describe("解除 %s 与%s的绑定，并通知该账号：不能再为本户查看、投票或签署，再次申请须经社区核实", who, b.Label)
+		if err := messages.Send(r.Tx, []string{b.ResidentID}, b.newMessage(messageUnbound, textUnbound), r.Now); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -222,8 +234,10 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	if status == model.BindingPending {
 		told = b.newMessage(messageReopened, "社区改回来了，您的房子还在等社区核实\n%s。")
 	}
-	return true, errors.Join(tx.Exec(endRequests, s.Now(), b.ResidentID, b.PropertyID, b.ID).Error,
-		messages.Send(tx, []string{b.ResidentID}, told, s.Now()))
+	if err := tx.Exec(endRequests, s.Now(), b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
+		return false, err
+	}
+	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
 }
 
 // EndFormerSay ends the say that a departure's accounts have kept in the votes of homes that they sold.

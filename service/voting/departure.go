@@ -1,7 +1,6 @@
 package voting
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -115,10 +114,15 @@ CROSS JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.ve
 JOIN motions m ON m.id = b.motion_id WHERE p.property_id IN ? AND m.stage <> 'cancelled' AND b.signed_on > ?
 AND b.resident_id = '' AND b.representation_id = '' AND b.choice <> 'invalid' ORDER BY m.id`, d.Homes,
 		r.HappenedOn).Scan(&votes).Error
-	for _, m := range votes {
-		err = errors.Join(err, r.AddTask("表决“"+m.Title+"”中本户的纸质票签于产权人去世之后，请核查签名人", "/motions/"+m.ID))
+	if err != nil {
+		return fmt.Errorf("find papers signed after a death: %w", err)
 	}
-	return err
+	for _, m := range votes {
+		if err := r.AddTask("表决“"+m.Title+"”中本户的纸质票签于产权人去世之后，请核查签名人", "/motions/"+m.ID); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // HasVoidable reports whether an ending has left a ballot in doubt that can still be voided.
@@ -193,6 +197,14 @@ func (s *Service) voidStanding(r *endings.Run, m *model.Motion, b *model.Ballot,
 	}
 	s.Tallies.Drop(m.ID)
 	event := model.MotionEvent{Kind: model.EventVoided, Reason: reason, Detail: unentitledDetail}
-	return errors.Join(s.notifyOfVoiding(r.Tx, m, voided), motion.Save(r.Tx, m),
-		s.RecordEvent(r.Ctx, r.Tx, r.Caller, m, event), endings.CloseTasksAt(r, r.SubjectID, "/motions/"+m.ID))
+	if err := s.RecordEvent(r.Ctx, r.Tx, r.Caller, m, event); err != nil {
+		return err
+	}
+	if err := motion.Save(r.Tx, m); err != nil {
+		return err
+	}
+	if err := s.notifyOfVoiding(r.Tx, m, voided); err != nil {
+		return err
+	}
+	return endings.CloseTasksAt(r, r.SubjectID, "/motions/"+m.ID)
 }

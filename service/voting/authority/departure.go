@@ -73,14 +73,18 @@ func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model
 	name, errName := s.Vault.Reveal(grantName, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)
 	index := registry.NameIndex(s.Vault, name)
-	return !slices.ContainsFunc(living, func(o model.Owner) bool { return o.NameIndex == index }), errors.Join(errName, err)
+	signed := func(o model.Owner) bool { return o.NameIndex == index }
+	return !slices.ContainsFunc(living, signed), errors.Join(errName, err)
 }
 
 func saveAndNotify(r *endings.Run, g *model.Grant, kind, text string) error {
 	parties := slices.DeleteFunc([]string{g.PrincipalID, g.AgentID}, func(id string) bool { return id == "" })
-	return errors.Join(saveGrant(r.Tx, g), messages.Send(r.Tx, parties, messages.Notification{
+	if err := saveGrant(r.Tx, g); err != nil {
+		return err
+	}
+	return messages.Send(r.Tx, parties, messages.Notification{
 		Kind: kind, AboutType: "grant", AboutID: g.ID, Text: text + "，有疑问请联系社区", PushText: text,
-	}, r.Now))
+	}, r.Now)
 }
 
 func (s *Service) restoreGrants(r *endings.Run) error {
