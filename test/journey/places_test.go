@@ -1,0 +1,310 @@
+package journey
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+// placesFixture is an estate of two buildings with four homes each, and a second clerk.
+type placesFixture struct {
+	*street
+	second, estate string
+}
+
+const placesEstate = "门牌小区"
+
+func eachWithPlaces(t *testing.T, test func(*testing.T, *placesFixture)) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		f := &placesFixture{street: &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)},
+			second: h.Staff(model.RoleStreet, apitest.Street)}
+		f.estate = f.importList("1栋", "5011").Text("estates", 0, "id")
+		f.estates = map[string]string{placesEstate: f.estate}
+		test(t, f)
+	})
+}
+
+// importList imports the estate with a label for its first building and for that one's top room.
+func (f *placesFixture) importList(building, top string) apitest.Answer {
+	f.T.Helper()
+	list := "小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人,建成年份\n"
+	for i, room := range []string{"201", "301", "401", top, "201", "301", "401", "501"} {
+		list += fmt.Sprintf("%s,临江社区,%s,1单元,%s,%s,住宅,%d,测试%c,1995\n", placesEstate,
+			[]string{building, "2栋"}[i/4], room[:1], room, 80+i, []rune("甲乙丙丁戊己庚辛")[i])
+	}
+	return f.Upload(f.clerk, "/api/v1/staff/roster-imports", "list.csv", []byte(list)).Want(201)
+}
+
+func (f *placesFixture) get(path string) apitest.Answer {
+	f.T.Helper()
+	return f.Get(f.clerk, "/api/v1/staff"+path).Want(200)
+}
+
+// post sends a reason and pairs of a field and its value.
+func (f *placesFixture) post(path string, fields ...string) apitest.Answer {
+	f.T.Helper()
+	body := map[string]any{"reason": "现场核对"}
+	for i := 0; i < len(fields); i += 2 {
+		body[fields[i]] = fields[i+1]
+	}
+	return f.Post(f.clerk, "/api/v1/staff"+path, body)
+}
+
+func (f *placesFixture) confirm(path string) apitest.Answer {
+	f.T.Helper()
+	return f.Post(f.second, "/api/v1/staff"+path+"/confirm", nil)
+}
+
+func (f *placesFixture) retire(place string, fields ...string) (ending string) {
+	f.T.Helper()
+	f.post(place+"/retire", fields...).Want(200)
+	return "/endings/" + f.confirm(place+"/retire").Want(200).Text("id")
+}
+
+func (f *placesFixture) renumber(place string, fields ...string) (ending string) {
+	f.T.Helper()
+	return "/endings/" + f.post(place+"/renumber", fields...).Want(200).Text("id")
+}
+
+func (f *placesFixture) revert(ending string) {
+	f.T.Helper()
+	if f.post(ending+"/revert").Want(200).Text("status") != "reverted" {
+		f.confirm(ending).Want(200)
+	}
+}
+
+// find returns the ids of the homes that the search finds, joined.
+func (f *placesFixture) find(words string) (ids string) {
+	f.T.Helper()
+	found := f.get("/search?kind=home&q=" + url.QueryEscape(words))
+	for i := range found.Items("items") {
+		ids += found.Text("items", i, "id")
+	}
+	return ids
+}
+
+func (f *placesFixture) building(i int) string {
+	return f.get("/estates/"+f.estate+"/buildings").Text("items", i, "id")
+}
+
+func (f *placesFixture) expect(what string, got, want any) {
+	f.T.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		f.T.Errorf("%s: %v, want %v", what, got, want)
+	}
+}
+
+func (f *placesFixture) expectText(a apitest.Answer, text string) {
+	f.T.Helper()
+	if !strings.Contains(string(a.Raw), text) {
+		f.T.Errorf("no %q in %s", text, a.Raw)
+	}
+}
+
+func (f *placesFixture) correctRoll(motion, home string) {
+	f.T.Helper()
+	path := staffMotion(motion) + "/roll-corrections"
+	id := f.Post(f.clerk, path, map[string]any{"property_ids": []string{home}, "reason": "登记有误",
+		"file_ids": []string{f.paperPicture(f.T.(*testing.T))}}).Want(201).Text("id")
+	f.Post(f.second, path+"/"+id+"/apply", nil).Want(200)
+}
+
+func TestPlacesKeepTheirIDsUnderNewLabels(t *testing.T) {
+	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
+		id, building := f.find("1-1-5011"), "/buildings/"+f.building(0)
+		home, unit := "/properties/"+id, f.stairwell(placesEstate).unit
+		owner := f.bind("owner", id, "owner")
+		f.post(home+"/renumber", "room", "0401").Code(409, "label_taken")
+		f.post(building+"/renumber", "label", "二号楼").Code(409, "label_taken")
+		f.post("/units/"+unit+"/renumber", "label", "5栋3单元").Code(422, "invalid_request")
+		for _, room := range []string{" ", "5011", "501、502"} {
+			f.post(home+"/renumber", "room", room).Code(422, "invalid_request")
+		}
+		f.expectText(f.post(home+"/renumber?dry_run=true", "room", "501"), "通知 1 位居民")
+		room := f.renumber(home, "room", "501")
+		block := f.renumber(building, "label", "五号楼")
+		f.expectText(f.Get(owner, "/api/v1/inbox"), "5栋1单元501")
+		for _, list := range [][2]string{{"5栋", "501"}, {"1栋", "5011"}, {"1栋", "501"}} {
+			f.expect(fmt.Sprint("homes added by ", list), f.importList(list[0], list[1]).Number("changes", "created"), 0)
+			f.expect(fmt.Sprint("search for ", list), f.find(placesEstate+list[0]+"1单元"+list[1]), id)
+		}
+		f.expect("voters", len(f.voters(f.put(placesEstate, nil))), 8)
+		f.expect("last on the walk", f.get("/properties").Text("items", 7, "id"), id)
+
+		stairs := f.renumber("/units/"+unit, "label", "3")
+		f.expectText(f.Get("", "/api/v1/public/codes/u:"+unit).Want(200), "5栋3单元")
+		neighbour := f.find("2-1-301")
+		taken := f.renumber("/buildings/"+f.building(0), "label", "1")
+		f.expect("a label that another home has now", f.find("1-1-301"), neighbour)
+		f.post(block+"/revert").Code(409, "label_taken")
+		moved := f.renumber(home, "room", "601", "building", "9")
+		f.expect("before the second person", f.get(home).Text("label"), "5栋3单元501")
+		f.confirm(moved).Want(200)
+		f.expect("moved", f.get(home).Text("label"), "9栋3单元601")
+		f.post(room+"/revert").Code(409, "renumbered_since")
+		for _, ending := range []string{moved, taken, room, block, stairs} {
+			f.revert(ending)
+		}
+		f.expect("all taken back", f.get(home).Text("label"), "1栋1单元5011")
+		f.expect("buildings", f.get("/estates/"+f.estate+"/buildings").Number("total"), 2)
+		f.expect("a mistaken label", f.find("5栋"), "")
+	})
+}
+
+func TestPlacesTakeTheLabelOfARetiredDuplicate(t *testing.T) {
+	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
+		id := f.find("1-1-5011")
+		add := func(building string) string {
+			return "/properties/" + f.post("/estates/"+f.estate+"/properties", "building", building, "unit", "1",
+				"room", "501").Want(201).Text("id")
+		}
+		twin, far := add("1"), add("5")
+		f.retire(twin)
+		f.retire(far)
+		room := f.renumber("/properties/"+id, "room", "501")
+		block := f.renumber("/buildings/"+f.building(0), "label", "5")
+		f.expect("the duplicate", f.get(far).Text("label"), "5栋(旧)1单元501")
+		f.expect("added", f.importList("5栋", "501").Number("changes", "created"), 0)
+		f.expect("found", f.find("5-1-501"), id)
+		f.expect("voters", len(f.voters(f.put(placesEstate, nil))), 8)
+		f.revert(block)
+		f.revert(room)
+		f.expect("taken back", f.get(twin).Text("label")+f.get(far).Text("label"), "1栋1单元5015栋1单元501")
+	})
+}
+
+func TestPlacesStayWithTheirGridWorkerDuringAVote(t *testing.T) {
+	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
+		first, other, home := f.building(0), f.building(1), f.find("1-1-201")
+		grid := f.Staff(model.RoleGrid, apitest.Street+"001")
+		f.Put(f.clerk, "/api/v1/staff/grid-members/"+f.get("/grid-members").Text("items", 0, "id")+"/buildings",
+			map[string]any{"building_ids": []string{first}}).Want(200)
+		motion := f.put(placesEstate, nil)
+		for _, swap := range [][2]string{{first, "9"}, {other, "1"}, {first, "2"}} {
+			f.renumber("/buildings/"+swap[0], "label", swap[1])
+		}
+		f.Do("PATCH", f.clerk, staffHomes+home, map[string]any{"area_m2": 99, "reason": "产权证"}).Want(200)
+		f.expectText(f.get("/motions/"+motion), "更正为 99")
+		f.correctRoll(motion, home)
+		f.expect("left to correct", len(f.get("/motions/"+motion).Items("registry_changes", "to_correct")), 0)
+		f.expectText(f.Get(grid, "/api/v1/staff/todo"), `"building":"1栋"`)
+		for id, label := range map[string]string{motion: "1栋", f.put(placesEstate, nil): "2栋"} {
+			doors := f.Get(grid, staffMotion(id)+"/voters").Want(200)
+			voter, property := homeOf(doors.At("items", 0))
+			f.expect("doors", []any{doors.Number("total"), doors.Text("items", 0, "building"), property}, []any{4, label, home})
+			f.Post(grid, staffMotion(id)+"/voters/"+voter+"/visits", map[string]any{"result": "nobody_home"}).Want(201)
+		}
+		f.post("/motions/" + motion + "/close").Want(200)
+	})
+}
+
+func TestPlacesRetiredLeaveLaterWork(t *testing.T) {
+	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
+		id := f.find("1-1-5011")
+		home, owner, running := "/properties/"+id, f.bind("owner", id, "owner"), f.put(placesEstate, nil)
+		f.expectText(f.post(home+"/retire?dry_run=true"), "业主仍可投票")
+		f.post(home + "/retire").Want(200)
+		f.post(home+"/retire/confirm").Code(403, "own_ending")
+		f.expect("before the second person", f.find("5011"), id)
+		ending := "/endings/" + f.confirm(home+"/retire").Want(200).Text("id")
+		f.post(home+"/retire").Code(409, "property_retired")
+		f.post(home+"/renumber", "room", "501").Code(409, "property_retired")
+		f.importList("1栋", "5011")
+
+		f.expect("search", f.find("5011"), "")
+		f.expect("homes", f.get("/estates").Number("items", 0, "properties"), 7)
+		f.expect("to bind", f.Get(owner, "/api/v1/estates/"+f.estate+"/properties").Number("total"), 7)
+		f.expect("retired", f.get("/properties?retired=true").Text("items", 0, "id"), id)
+		f.expect("survey", f.get("/surveys/"+f.survey(placesEstate, nil)+"/doors").Number("total"), 7)
+		f.Get(owner, "/api/v1/notices/"+f.publicity(placesEstate, nil)).Want(404)
+		f.expect("shares", len(f.Post(f.clerk, lifts, f.stairwell(placesEstate).variant(nil)).Want(201).Items("shares")), 3)
+		f.expectText(f.Get(owner, "/api/v1/me/home").Want(200), "已注销")
+		f.expectText(f.Get(owner, "/api/v1/inbox"), "已从名册中注销")
+
+		voter := f.Get(owner, "/api/v1/motions/"+running).Text("my_ballots", 0, "voter_id")
+		f.Put(owner, "/api/v1/motions/"+running+"/ballots/"+voter, map[string]any{"choice": "agree"}).Want(200)
+		f.expectText(f.get("/motions/"+running), "已注销，本次表决仍计入")
+		f.correctRoll(running, id)
+		f.expect("corrected roll", len(f.voters(running)), 7)
+
+		next := f.put(placesEstate, nil)
+		f.expect("next roll", len(f.voters(next)), 7)
+		f.expectText(f.get("/motions/"+next+"/preflight"), "1栋1单元5011")
+		f.post("/motions/" + next + "/close").Want(200)
+		later := f.get("/motions/" + f.put(placesEstate, nil))
+		f.expect("named again", len(later.Items("registry_changes", "retired_homes")), 0)
+		f.revert(ending)
+		f.expect("restored", len(f.voters(f.put(placesEstate, nil))), 8)
+		f.expect("the result names it", strings.Contains(printedWords(t, f.get("/motions/"+next+"/result.pdf")), "5011"), true)
+	})
+}
+
+func TestPlacesWithMoneyOrAnAgreementStay(t *testing.T) {
+	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
+		m := moneyOf(f.street, placesEstate)
+		home := func(i int) string { return "/properties/" + m.home(i) }
+		paid, unpaid := m.pledge(0, nil).Want(200).Text("id"), m.pledge(1, nil).Want(200).Text("id")
+		f.post(home(0) + "/retire").Want(200)
+		m.receive(paid, 100, "A")
+		f.confirm(home(0)+"/retire").Code(409, "money_stands")
+		f.post("/estates/"+f.estate+"/retire", "cause", "demolished").Code(409, "money_stands")
+		f.Put(m.owners[2], "/api/v1/lift-plans/"+m.plan+"/agreement/"+m.home(2),
+			map[string]any{"agreement_version": 1, "accept": true}).Want(200)
+		f.post(home(2)+"/retire").Code(409, "agreement_stands")
+		f.post(home(2)+"/renumber", "room", "401", "unit", "2").Code(409, "agreement_stands")
+
+		page, before := "/lift-plans/"+m.plan+"/page", m.status(unpaid)
+		ending := f.retire(home(1))
+		f.expect("the unpaid pledge", m.status(unpaid), "withdrawn")
+		f.expectText(f.get(page), "方案中仍有这一户")
+		f.revert(ending)
+		f.expect("the restored pledge", m.status(unpaid), before)
+
+		byArea := f.Post(f.clerk, lifts, m.variant(map[string]any{"sharing": map[string]any{"mode": "area"}})).Want(201)
+		f.Do("PATCH", f.clerk, staffHomes+m.home(3), map[string]any{"area_m2": 99, "reason": "产权证"}).Want(200)
+		f.expect("by floor", len(f.get(page).Items("registry_changes", m.plan)), 0)
+		f.expect("by area", f.get(page).Text("registry_changes", byArea.Text("id"), 0, "property_id"), m.home(3))
+
+		f.renumber("/buildings/"+f.building(0), "label", "5")
+		f.expectText(f.get("/pledges/"+paid), "5栋1单元201")
+		plan := f.get("/lift-plans/" + byArea.Text("id"))
+		f.expect("the plan's stairwell", plan.Text("unit"), placesEstate+"5栋1单元")
+		f.expect("signed shares", plan.At("shares"), byArea.At("shares"))
+	})
+}
+
+func TestPlacesRetireWithTheirEstate(t *testing.T) {
+	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
+		estate, resident := "/estates/"+f.estate, f.Resident("resident")
+		expectListed := func(estates, homes int) {
+			t.Helper()
+			f.expect("estates", f.get("/estates").Number("total"), estates)
+			f.expect("retired estates", f.get("/estates?retired=true").Number("total"), 1-estates)
+			f.expect("candidates", f.get("/project-candidates").Number("total"), estates)
+			f.expect("found", len(f.get("/search?kind=estate&q="+placesEstate).Items("items")), estates)
+			f.expect("to choose", f.Get(resident, "/api/v1/estates").Number("total"), estates)
+			f.expect("homes", f.get("/properties").Number("total"), homes)
+		}
+		earlier := f.retire("/properties/" + f.find("5011"))
+		expectListed(1, 7)
+		ending := f.retire(estate)
+		expectListed(0, 0)
+		f.expectText(f.get("/estates?id="+f.estate), "retired_at")
+		f.post(estate+"/retire").Code(409, "estate_retired")
+		f.post(earlier+"/revert").Code(409, "estate_retired")
+		f.Post(f.clerk, "/api/v1/staff/notices", f.noticeFor(placesEstate, nil)).Code(422, "invalid_request")
+		f.revert(ending)
+		expectListed(1, 7)
+
+		motion := f.put(placesEstate, nil)
+		f.post(estate+"/retire").Code(409, "estate_has_history")
+		f.retire(estate, "cause", "demolished")
+		f.expectText(f.get("/endings?open=true"), "尚未结束的须另行终止")
+		f.expect("the running vote", len(f.voters(motion)), 7)
+	})
+}
