@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongdi/model"
+	"gongdi/service/committees"
 	"gongdi/service/complaints"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
@@ -24,7 +25,7 @@ import (
 // RowsOfEstate are all rows that move with an estate.
 var RowsOfEstate = slices.Concat(voting.RowsOfEstate, notices.RowsOfEstate, surveys.RowsOfEstate,
 	complaints.RowsOfEstate, schemes.RowsOfEstate, lifts.RowsOfEstate, projects.RowsOfEstate, funds.RowsOfEstate,
-	registry.RowsOfEstate, privacy.RowsOfEstate)
+	committees.RowsOfEstate, registry.RowsOfEstate, privacy.RowsOfEstate)
 
 func (s *Services) estateEvents() []endings.Event {
 	return []endings.Event{{
@@ -47,6 +48,7 @@ func (s *Services) estateEvents() []endings.Event {
 			}),
 			moveRows(RowsOfEstate),
 			voting.ChangeConvener,
+			s.Voting.Authority.CarryBars(),
 			registry.HandOverImports,
 			jobs.RevokeExports,
 			doors.ReleaseGrid,

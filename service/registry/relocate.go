@@ -252,7 +252,8 @@ func NotifyEstate(r *endings.Run, n messages.Notification) error {
 
 // EstateNameAt returns what an estate was called at an instant; with nil, what it is called now.
 func EstateNameAt(db *gorm.DB, id string, at *time.Time) (name string, err error) {
-	const query = `SELECT COALESCE((SELECT f.label FROM former_labels f WHERE f.estate_id = e.id AND f.place_id = e.id
+	const query = `SELECT COALESCE((SELECT f.label FROM former_labels f
+WHERE f.place_type = 'estate' AND f.estate_id = e.id
 AND f.at > ? ORDER BY f.at, f.id LIMIT 1), e.name) FROM estates e WHERE e.id = ?`
 	if err := db.Raw(query, at, id).Scan(&name).Error; err != nil {
 		return "", fmt.Errorf("read the name of estate %s: %w", id, err)

@@ -279,7 +279,7 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 			agreed, agreedRate = f.Agree.Heads, document.Share{Part: f.Agree.Heads, Base: f.Part.Heads}
 			agreedArea, areaRate = f.Agree.Area, document.Share{Part: int64(f.Agree.Area), Base: int64(f.Part.Area)}
 		}
-		result := OutcomeWords[f.Outcome]
+		result := cmp.Or(f.Ended.Words(), OutcomeWords[f.Outcome])
 		if result == "" {
 			result = "—"
 		}
