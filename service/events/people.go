@@ -29,7 +29,8 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
 		"it belongs to the home, whoever owns it": `lift_shares survey_homes vouchers maintenance_balances fund_raises
 			roster_import_homes`,
-		"it records what happened": "binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings",
+		"it records what happened": `binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings
+			roll_omissions`,
 		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
 			survey_forms`,
 		"the committee's page derives who has sold or died": "body_members",

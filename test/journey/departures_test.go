@@ -1,0 +1,383 @@
+package journey
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+	"gongdi/service/document/papertest"
+	"gongdi/service/evidence"
+)
+
+// households is a stairwell whose first home is 甲's, the second 乙's and 丙's, and the last two 丁's.
+type households struct {
+	*stairwell
+	second string
+}
+
+// inventedPerson is a name whose document and phone follow from its place in inventedPeople.
+type inventedPerson string
+
+const inventedPeople = "甲乙丙丁戊己"
+
+func (p inventedPerson) name() string { return "测试" + string(p) }
+
+func (p inventedPerson) phone() string {
+	return fmt.Sprintf("199000007%02d", strings.Index(inventedPeople, string(p)))
+}
+
+func (p inventedPerson) document() string {
+	number, sum := "522424195001019"+p.phone()[9:], 0
+	for _, digit := range number {
+		sum = (sum + int(digit-'0')) * 2 % 11
+	}
+	return number + string("10X98765432"[sum])
+}
+
+func (p inventedPerson) asOwner() []any {
+	return []any{map[string]any{"name": p.name(), "document": p.document()}}
+}
+
+func householdList(first inventedPerson) []byte {
+	list := "小区名称,楼栋,单元,房号,楼层,专有部分面积,产权人,身份证号,联系电话\n"
+	for i, p := range []inventedPerson{first, "乙", "丁", "丁"} {
+		list += fmt.Sprintf("变迁里,1栋,1单元,%d01,%[1]d,80,%s,%s,%s\n", i+2, p.name(), p.document(), p.phone())
+	}
+	return []byte(list)
+}
+
+func eachHouseholds(t *testing.T, test func(t *testing.T, w *households)) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
+		done := s.Upload(s.clerk, importsPath, "list.csv", householdList("甲")).Want(201)
+		s.estates = map[string]string{"变迁里": done.Text("estates", 0, "id")}
+		w := &households{stairwell: s.stairwell("变迁里"), second: h.Staff(model.RoleStreet, apitest.Street)}
+		w.correct(1, "", append(inventedPerson("乙").asOwner(), inventedPerson("丙").asOwner()...)...)
+		test(t, w)
+	})
+}
+
+func (w *households) page(home int) apitest.Answer {
+	return w.Get(w.clerk, staffHomes+w.home(home)+"/page").Want(200)
+}
+
+func (w *households) owner(home int) string { return w.page(home).Text("home", "owners", 0, "id") }
+
+func (w *households) correct(home int, query string, owners ...any) apitest.Answer {
+	w.T.Helper()
+	return w.Do("PATCH", w.clerk, staffHomes+w.home(home)+query, map[string]any{"owners": owners, "reason": "核对证件"}).Want(200)
+}
+
+func (w *households) transfer(home int, query string, to inventedPerson) apitest.Answer {
+	w.T.Helper()
+	return w.Post(w.clerk, staffHomes+w.home(home)+"/transfer"+query,
+		map[string]any{"owners": to.asOwner(), "transferred_on": w.day(0), "reason": "新证"}).Want(200)
+}
+
+// claim asks for a home as an owner, by "phone" alone or by "document", and wants a status.
+func (w *households) claim(account string, home int, p inventedPerson, by, want string) (token, binding string) {
+	w.T.Helper()
+	token = w.Resident(account)
+	body := map[string]any{"property_id": w.home(home), "relation": "owner",
+		"privacy_version": w.Get("", "/api/v1/public/privacy").Text("version")}
+	if by == "phone" {
+		body["phone_code"] = w.Wechat.PhoneCode(account, p.phone())
+	} else {
+		body["name"], body["id_last6"] = p.name(), p.document()[12:]
+	}
+	got := w.Post(token, "/api/v1/me/bindings", body).Want(201)
+	if got.Text("status") != want {
+		w.T.Fatalf("%s is not %s: %s", account, want, got.Raw)
+	}
+	return token, "/api/v1/staff/bindings/" + got.Text("id")
+}
+
+func (w *households) openVote() string {
+	return w.put("变迁里", map[string]any{"kind": "ordinary", "subject": "scheme"})
+}
+
+func (w *households) cast(token, motion string, home int, choice string) apitest.Answer {
+	voter, _ := homeOf(w.voters(motion)[home])
+	return w.Put(token, "/api/v1/motions/"+motion+"/ballots/"+voter, map[string]any{"choice": choice})
+}
+
+func (w *households) grant(principal, motion string, home int) (agent string) {
+	voter, _ := homeOf(w.voters(motion)[home])
+	offer := w.Post(principal, "/api/v1/me/grants", map[string]any{"voter_id": voter, "until": w.Now().Add(time.Hour)}).Want(201)
+	agent = w.Resident("agent")
+	w.Post(agent, "/api/v1/grants/"+offer.Text("token")+"/accept",
+		map[string]any{"phone_code": w.Wechat.PhoneCode("agent", "19900000790")}).Want(200)
+	return agent
+}
+
+func (w *households) act(token, ending, verb string) apitest.Answer {
+	return w.Post(token, "/api/v1/staff/endings/"+ending+"/"+verb, map[string]any{"reason": "已核实"})
+}
+
+// actTogether asks for something that needs two people, and confirms it.
+func (w *households) actTogether(ending, verb string) apitest.Answer {
+	w.T.Helper()
+	return w.act(w.second, w.act(w.clerk, ending, verb).Want(200).Text("id"), "confirm").Want(200)
+}
+
+func (w *households) endings(home int) apitest.Answer {
+	return w.Get(w.clerk, "/api/v1/staff/endings?of="+w.home(home)).Want(200)
+}
+
+func (w *households) reportDeath(home, daysAgo int) apitest.Answer {
+	return w.Post(w.clerk, staffHomes+w.home(home)+"/deaths",
+		map[string]any{"owner_id": w.owner(home), "on": w.day(-daysAgo), "reason": "死亡证明"})
+}
+
+func (w *households) says(a apitest.Answer, parts ...string) {
+	w.T.Helper()
+	for _, part := range parts {
+		if !bytes.Contains(a.Raw, []byte(part)) {
+			w.T.Errorf("no %q in %s", part, a.Raw)
+		}
+	}
+}
+
+func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion, plan := w.openVote(), w.Post(w.clerk, lifts, w.variant(nil)).Want(201).Text("id")
+		owner, _ := w.claim("owner", 0, "甲", "document", "verified")
+		stranger, binding := w.claim("stranger", 0, "甲", "phone", "verified")
+		sign := func(token string) apitest.Answer {
+			return w.Put(token, "/api/v1/lift-plans/"+plan+"/agreement/"+w.home(0), map[string]any{"agreement_version": 1, "accept": true})
+		}
+		w.cast(owner, motion, 0, "oppose").Want(200)
+		w.cast(stranger, motion, 0, "agree").Want(200)
+		sign(stranger).Want(200)
+		agent, pledge := w.grant(stranger, motion, 0), w.page(0).Text("pledges", 0, "id")
+
+		newPhone := map[string]any{"id": w.owner(0), "phone": "19900000799"}
+		w.says(w.correct(0, "?dry_run=true", newPhone), "凭原电话号码绑定")
+		why := map[string]any{"reason": "号码已易主", "cause": "not_the_person"}
+		w.says(w.Post(w.clerk, binding+"/end?dry_run=true", why).Want(200), "投票委托", "本户的票存疑", "签署存疑")
+		ending := w.Post(w.clerk, binding+"/end", why).Want(200).Text("id")
+		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
+		w.Post(w.clerk, binding+"/end/confirm", nil).Want(403)
+		w.cast(stranger, motion, 0, "agree").Want(200)
+		w.Post(w.second, binding+"/end/confirm", nil).Want(200)
+		w.Post(w.clerk, binding+"/end", why).Code(409, "binding_ended")
+
+		w.cast(stranger, motion, 0, "oppose").Want(403)
+		w.cast(agent, motion, 0, "oppose").Want(403)
+		sign(stranger).Want(404)
+		w.Get(stranger, "/api/v1/motions/"+motion).Want(404)
+		w.Post(stranger, "/api/v1/pledges/"+pledge+"/withdraw", nil).Want(404)
+		w.says(w.Get(stranger, "/api/v1/me"), `"bindings":[]`, "ended_bindings")
+		w.says(w.Get(stranger, "/api/v1/inbox"), "binding_ended")
+		w.says(w.Get(owner, "/api/v1/inbox"), "解除了另一个人")
+		w.claim("stranger", 0, "甲", "document", "pending")
+		w.claim("same phone", 0, "甲", "phone", "pending")
+		w.says(w.Get(w.clerk, "/api/v1/staff/bindings?status=pending"), `"ended_before":true`)
+		w.says(w.page(0), `"participation":"online"`)
+
+		strike := w.actTogether(ending, "strike").Text("id")
+		w.says(w.page(0), `"participation":"none"`, `"status":"withdrawn"`)
+		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
+		w.cast(owner, motion, 0, "oppose").Want(200)
+
+		w.act(w.clerk, ending, "revert").Code(409, "ending_built_on")
+		w.says(w.actTogether(strike, "revert"), "认缴随之恢复")
+		w.actTogether(ending, "revert")
+		w.cast(stranger, motion, 0, "agree").Want(200)
+		w.says(w.Get(agent, "/api/v1/me/grants"), `"status":"active"`)
+		w.Post(stranger, "/api/v1/pledges/"+pledge+"/withdraw", nil).Code(409, "agreement_signed")
+		if old := w.correct(0, "", newPhone); len(old.Items("bindings_on_old_phone")) != 1 ||
+			!strings.HasSuffix(binding, old.Text("bindings_on_old_phone", 0, "id")) {
+			t.Errorf("on the old phone: %s", old.Raw)
+		}
+	})
+}
+
+func TestDepartureLeavesAVerdictUndeterminedAndASealedOneAlone(t *testing.T) {
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		sealed, running := w.openVote(), w.openVote()
+		stranger, binding := w.claim("stranger", 0, "甲", "phone", "verified")
+		neighbour, _ := w.claim("neighbour", 2, "丁", "document", "verified")
+		for _, motion := range []string{sealed, running} {
+			w.cast(stranger, motion, 0, "agree").Want(200)
+			w.cast(neighbour, motion, 2, "agree").Want(200)
+		}
+		const motions = "/api/v1/staff/motions/"
+		w.Post(w.clerk, motions+sealed+"/close", map[string]any{"reason": "都投了"}).Want(200)
+		w.Do("DELETE", stranger, strings.Replace(binding, "staff", "me", 1), nil).Want(204) // moving out shields nothing
+		ended := w.Post(w.clerk, "/api/v1/staff/bindings/"+w.page(0).Text("past_bindings", 0, "id")+"/end",
+			map[string]any{"reason": "冒用", "cause": "not_the_person"}).Want(200)
+		w.actTogether(ended.Text("id"), "strike")
+		if all := w.endings(0); len(all.Items("items", 1, "tasks")) != 1 || all.Text("items", 1, "tasks", 0, "link") != "/motions/"+sealed {
+			t.Errorf("only the sealed vote is left to the street: %s", all.Raw)
+		}
+		w.Post(w.clerk, motions+running+"/close", map[string]any{"reason": "都投了"}).Want(200)
+		w.says(w.Get(w.clerk, motions+sealed+"/tally"), `"outcome":"passed"`)
+		w.says(w.Get(w.clerk, motions+running+"/tally"), `"outcome":"undetermined"`)
+		bundle := w.Get(w.clerk, motions+running+"/evidence.zip").Want(200).Raw
+		if report, err := evidence.Verify(bytes.NewReader(bundle), int64(len(bundle)), nil); err != nil || len(report.Findings) > 0 {
+			t.Errorf("%+v, %v", report, err)
+		}
+		printed := ""
+		for _, page := range papertest.Pages(t, w.Get(w.clerk, motions+running+"/result.pdf").Want(200).Raw) {
+			for _, text := range page {
+				printed += text.Text
+			}
+		}
+		if !strings.Contains(printed, "作废1户无权提交的表决票") || strings.Contains(printed, "未通过校验") {
+			t.Error(printed)
+		}
+	})
+}
+
+func TestDepartureOfAnOwnerWhoseHeirIsApproved(t *testing.T) {
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		dead, _ := w.claim("dead", 0, "甲", "document", "verified")
+		agent := w.grant(dead, motion, 0)
+		voter, _ := homeOf(w.voters(motion)[0])
+		paperAgent := w.verifiedPhone("paper agent", "19900000792", w.home(1))
+		paper := w.Post(w.clerk, "/api/v1/staff/grants", map[string]any{"voter_id": voter, "principal": "测试甲", "agent": "某某",
+			"agent_phone": "19900000792", "scope": "代为表决", "until": w.Now().Add(time.Hour), "file_ids": []string{w.paperPicture(t)}}).Want(201)
+		w.Post(w.second, "/api/v1/staff/grants/"+paper.Text("id")+"/approve", nil).Want(200)
+		w.cast(paperAgent, motion, 0, "oppose").Want(200)
+
+		heir := w.verifiedPhone("heir", "19900000791", w.home(0))
+		entered := w.Post(w.clerk, "/api/v1/staff/representations", map[string]any{"property_id": w.home(0), "basis": "heir",
+			"name": "测试戊", "phone": "19900000791", "words": "公证书", "died_on": w.day(-3), "file_ids": []string{w.paperPicture(t)}}).Want(201)
+		w.Post(w.second, "/api/v1/staff/representations/"+entered.Text("id")+"/approve", nil).Want(200)
+		death := w.endings(0).Text("items", 0, "id")
+		w.says(w.actTogether(death, "strike"), "作废本户在表决")
+		w.cast(heir, motion, 0, "agree").Want(200)
+		for _, token := range []string{dead, agent, paperAgent} {
+			w.cast(token, motion, 0, "oppose").Want(403)
+		}
+		_, request := w.claim("with the papers", 0, "甲", "document", "pending")
+		w.Post(w.clerk, request+"/verify", nil).Code(409, "owner_deceased")
+		w.reportDeath(0, 1).Code(409, "owner_deceased")
+		w.says(w.act(w.clerk, death, "revert").Code(409, "ending_built_on"), "继承人")
+		w.cast(heir, w.openVote(), 0, "agree").Want(200)
+
+		w.transfer(0, "", "戊")
+		w.cast(heir, motion, 0, "oppose").Want(200)
+		w.cast(dead, motion, 0, "agree").Want(403)
+	})
+}
+
+func TestDepartureByDeathLeavesTheVoteToCoOwnersAndRegisteredHeirs(t *testing.T) {
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		dead, _ := w.claim("乙", 1, "乙", "document", "verified")
+		widow, _ := w.claim("丙", 1, "丙", "document", "verified")
+		w.reportDeath(1, -1).Want(422)
+		death := w.reportDeath(1, 0).Want(200).Text("id")
+		w.cast(dead, motion, 1, "agree").Want(200)
+		w.act(w.second, death, "confirm").Want(200)
+		w.act(w.clerk, death, "strike").Code(409, "nothing_to_strike") // cast on the day itself
+		w.cast(dead, motion, 1, "oppose").Want(403)
+		w.cast(widow, motion, 1, "oppose").Want(200)
+		w.actTogether(death, "revert")
+		w.cast(dead, motion, 1, "agree").Want(200)
+
+		ofTwo, _ := w.claim("丁", 3, "丁", "document", "verified")
+		voter, _ := homeOf(w.voters(motion)[2])
+		w.Put(w.clerk, "/api/v1/staff/motions/"+motion+"/ballots/"+voter,
+			map[string]any{"channel": "paper", "choice": "agree", "signed_on": w.day(0)}).Want(200)
+		w.Post(w.second, "/api/v1/staff/motions/"+motion+"/ballots/"+voter+"/confirm", map[string]any{"choice": "agree"}).Want(200)
+		w.says(w.act(w.second, w.reportDeath(2, 2).Want(200).Text("id"), "confirm").Want(200), "501一并登记", "纸质票签于")
+		w.cast(ofTwo, motion, 2, "agree").Want(403)
+
+		w.act(w.second, w.reportDeath(0, 2).Want(200).Text("id"), "confirm").Want(200)
+		w.transfer(0, "", "戊")
+		heir, _ := w.claim("戊", 0, "戊", "document", "verified")
+		w.cast(heir, motion, 0, "agree").Want(200)
+		w.transfer(0, "", "己")
+		buyer, _ := w.claim("己", 0, "己", "document", "verified")
+		w.cast(buyer, motion, 0, "oppose").Want(403)
+		w.cast(heir, motion, 0, "oppose").Want(200)
+	})
+}
+
+func TestDepartureBySaleIsTheSameHoweverItIsEntered(t *testing.T) {
+	const buying inventedPerson = "戊"
+	for way, sell := range map[string]func(w *households){
+		"transfer": func(w *households) {
+			w.says(w.transfer(0, "?dry_run=true", buying), "须重新核实", "电梯意愿", "名册不变")
+			w.transfer(0, "", buying)
+		},
+		"new owner": func(w *households) { w.correct(0, "", buying.asOwner()...) },
+		"one edit": func(w *households) {
+			w.correct(0, "", map[string]any{"id": w.owner(0), "name": buying.name(), "document": buying.document()})
+		},
+		"two edits": func(w *households) {
+			w.correct(0, "", map[string]any{"id": w.owner(0), "name": buying.name()})
+			w.says(w.endings(0), `"total":0`)
+			w.correct(0, "", map[string]any{"id": w.owner(0), "document": buying.document()})
+		},
+		"import": func(w *households) { w.Upload(w.clerk, importsPath, "list.csv", householdList(buying)).Want(201) },
+	} {
+		t.Run(way, func(t *testing.T) {
+			eachHouseholds(t, func(t *testing.T, w *households) {
+				motion, intents := w.openVote(), "/api/v1/units/"+w.unit+"/lift-intents"
+				seller, _ := w.claim("seller", 0, "甲", "document", "verified")
+				family, tenant := w.bind("family", w.home(0), "family"), w.bind("tenant", w.home(0), "tenant")
+				w.Put(seller, intents+"/"+w.home(0), map[string]any{"stance": "against", "will_pay": "no"}).Want(200)
+				wantStatus := func(status string, tokens ...string) {
+					t.Helper()
+					for _, token := range tokens {
+						w.says(w.Get(token, "/api/v1/me"), `"status":"`+status)
+					}
+				}
+				sell(w)
+				buyer, _ := w.claim("buyer", 0, buying, "document", "verified")
+				w.claim("seller's phone", 0, "甲", "phone", "pending")
+				wantStatus("pending", seller, family)
+				wantStatus("verified", tenant)
+				w.cast(seller, motion, 0, "agree").Want(200)
+				w.cast(buyer, motion, 0, "oppose").Want(403)
+				w.says(w.Get(buyer, intents), `"mine":[]`)
+
+				sale := w.endings(0)
+				if taken := w.act(w.clerk, sale.Text("items", 0, "id"), "revert"); way != "import" {
+					taken.Want(200)
+				} else {
+					taken.Code(409, "ending_built_on")
+					w.Post(w.clerk, importsPath+"/"+sale.Text("items", 0, "subject_id")+"/revert", map[string]any{"reason": "表错了"}).Want(200)
+				}
+				wantStatus("verified", seller, family, tenant)
+				wantStatus("pending", buyer)
+				w.says(w.Get(seller, intents), "against")
+				w.cast(seller, w.openVote(), 0, "agree").Want(200)
+			})
+		})
+	}
+}
+
+func TestDepartureEndsASellersRemainingSay(t *testing.T) {
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		seller, binding := w.claim("seller", 0, "甲", "phone", "verified")
+		w.bind("tenant", w.home(0), "tenant")
+		why := map[string]any{"reason": "本人来电"}
+		ofTenant := w.Post(w.clerk, "/api/v1/staff/bindings/"+w.page(0).Text("bindings", 1, "id")+"/end", why).Want(200)
+		w.says(ofTenant, `"status":"effective"`)
+		w.transfer(0, "", "戊")
+		sale := w.endings(0).Text("items", 0, "id")
+		w.act(w.clerk, ofTenant.Text("id"), "revert").Code(409, "ending_built_on")
+		w.Post(w.clerk, binding+"/reject", why).Want(200)
+		ending := w.Post(w.clerk, binding+"/end", why).Want(200).Text("id")
+		w.cast(seller, motion, 0, "agree").Want(200)
+		w.act(w.second, ending, "confirm").Want(200)
+		w.cast(seller, motion, 0, "oppose").Want(403)
+		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
+		w.actTogether(ending, "revert")
+		w.cast(seller, motion, 0, "oppose").Want(200)
+		w.openVote()
+		w.act(w.clerk, sale, "revert").Code(409, "ending_built_on")
+	})
+}
