@@ -27,6 +27,7 @@ const refuse = useAction(async () => {
     <div>
       <b>{{ props.case.name }}</b> <span class="tag none">{{ CODES.relation[props.case.relation] }}</span>
       <p class="soft">{{ props.case.estate }} {{ props.case.label }} · {{ props.case.phone_masked || '没有留电话' }} · {{ day(props.case.created_at) }}</p>
+      <p v-if="props.case.ended_before" class="late">该账号与本户的绑定曾被解除，请先<RouterLink :to="'/homes/' + props.case.property_id">查看原因</RouterLink></p>
     </div>
     <div>
       <p v-for="owner in props.case.owners" :key="owner.name_masked">

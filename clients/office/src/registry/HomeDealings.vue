@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import RevealDialog from '../parts/RevealDialog.vue'
 import { CODES, day, yuan } from '../words'
+import HomeBindings from './HomeBindings.vue'
 
 // Who of a home is bound, whether its votes count, its cases and its money.
 const props = defineProps<{ page: Schema['StaffHomePage'] }>()
@@ -23,18 +24,7 @@ async function reveal(reason: string) {
 
 <template>
   <div class="cols">
-    <section class="card">
-      <h2>绑定人员</h2>
-      <p v-if="!page.bindings?.length" class="soft">暂无绑定。</p>
-      <table v-else class="t tight">
-        <tbody>
-          <tr v-for="b in page.bindings" :key="b.id">
-            <td>{{ b.name_masked }}</td><td>{{ CODES.relation[b.relation] }}</td><td>{{ b.phone_masked }}</td>
-            <td class="n"><RouterLink v-if="b.status === 'pending'" :to="'/bindings?estate=' + page.home.estate_id">去核对</RouterLink><template v-else>{{ CODES.binding_status[b.status] }}</template></td>
-          </tr>
-        </tbody>
-      </table>
-    </section>
+    <HomeBindings :page="page" />
     <section class="card">
       <h2>表决</h2>
       <p v-if="!page.motions?.length" class="soft">本户暂无表决。</p>

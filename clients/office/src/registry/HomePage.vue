@@ -1,17 +1,21 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import EndingList from '../endings/EndingList.vue'
+import { endingsVersion } from '../endings/endings'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import RevealDialog from '../parts/RevealDialog.vue'
-import { area, CODES, dayAndTime } from '../words'
+import { area, CODES, fullDay, fullDayAndTime } from '../words'
 import HomeCorrection from './HomeCorrection.vue'
 import HomeDealings from './HomeDealings.vue'
 import HomeFund from '../funds/HomeFund.vue'
 import DeedButton from '../parts/DeedButton.vue'
+import HomePlace from './HomePlace.vue'
 import HomeTransfer from './HomeTransfer.vue'
+import OwnerDeath from './OwnerDeath.vue'
 
 // All that is known of a home, for whoever stands at the counter or calls.
 const props = defineProps<{ id: string }>()
@@ -19,6 +23,7 @@ const params = computed(() => ({ path: { id: props.id } }))
 const page = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/page', { params: params.value })))
 const history = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/history', { params: params.value })))
 const home = computed(() => page.data.value?.home)
+const deaths = computed(() => page.data.value?.deaths ?? {})
 const asks = ref<'' | 'correct' | 'transfer' | 'reveal'>('')
 const staying = ref('') // votes under way that go on with the owners of before
 
@@ -31,12 +36,11 @@ async function remove(reason: string) {
   await want(api.POST('/api/v1/staff/properties/{id}/remove', { params: params.value, body: { reason } }))
   await router.push('/homes?estate=' + home.value!.estate_id)
 }
-function stored(votes: string[]) {
+function stored(sheet: Schema['StaffSheetBody']) {
   asks.value = ''
-  staying.value = votes.join('、')
-  void page.refresh()
-  void history.refresh()
+  staying.value = sheet.votes_unchanged?.map((vote) => vote.title).join('、') ?? ''
 }
+watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
 </script>
 
 <template>
@@ -44,26 +48,30 @@ function stored(votes: string[]) {
     <template v-if="home">
       <PageHead :title="home.label">
         <template #crumb><RouterLink to="/estates">小区与名册</RouterLink> / <RouterLink :to="'/homes?estate=' + home.estate_id">{{ home.estate }}</RouterLink></template>
-        <DeedButton v-if="home.added_by_hand" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
+        <DeedButton v-if="home.added_by_hand && !home.retired_at" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
         <button @click="asks = 'reveal'">查看联系方式</button>
-        <button @click="asks = 'transfer'">登记过户</button>
-        <button class="go" @click="asks = 'correct'">{{ home.incomplete ? '补全' : '更正' }}</button>
+        <HomePlace v-if="!home.retired_at" :home="home" />
+        <button v-if="!home.retired_at" @click="asks = 'transfer'">登记过户</button>
+        <button v-if="!home.retired_at" class="go" @click="asks = 'correct'">{{ home.incomplete ? '补全' : '更正' }}</button>
       </PageHead>
-      <p v-if="staying" class="told" role="status">正在进行的表决（{{ staying }}）照旧，由名册公布时的产权人参加。</p>
+      <p v-if="home.retired_at" class="told" role="status">这套房屋已于{{ fullDay(home.retired_at) }}注销。注销有误的，在下方“变更登记”中撤回；随小区注销的，到<RouterLink :to="'/estates/' + home.estate_id">小区页面</RouterLink>撤回。</p>
+      <p v-if="staying" class="told" role="status">正在进行的表决（{{ staying }}）照旧，由名册公布时的产权人或其继承人参加。</p>
       <div class="two">
         <section class="card">
           <h2>产权人 <small v-if="home.incomplete" class="late">{{ CODES.incomplete[home.incomplete] ?? '信息不全' }}</small></h2>
           <p v-if="!home.owners?.length">名册里没有产权人。</p>
           <table v-else class="t tight">
-            <thead><tr><th>姓名</th><th>证件号码</th><th>电话</th><th>份额</th></tr></thead>
+            <thead><tr><th>姓名</th><th>证件号码</th><th>电话</th><th>份额</th><td /></tr></thead>
             <tbody>
               <tr v-for="o in home.owners" :key="o.id">
                 <td>{{ o.name_masked }} <span v-if="o.kind === 'organisation'" class="tag none">单位</span></td>
                 <td>{{ o.document_masked }} <small v-if="o.document_kind && o.document_kind !== 'id_card'" class="soft">{{ CODES.document_kind[o.document_kind] }}</small> <span v-if="o.document_masked && !o.document_sound" class="tag late">号码不对</span></td>
                 <td>{{ o.phone_masked }}</td><td>{{ o.share }}</td>
+                <td><span v-if="deaths[o.id]" class="tag none">{{ fullDay(deaths[o.id]!) }}去世</span><OwnerDeath v-else-if="o.kind !== 'organisation' && !home.retired_at" :home-id="id" :owner="o" /></td>
               </tr>
             </tbody>
           </table>
+          <p v-if="Object.keys(deaths).length" class="hint">继承人已办理不动产登记的，请登记过户；尚未办理的，请<RouterLink to="/representations">登记为继承人</RouterLink>。</p>
         </section>
         <section class="card">
           <h2>房屋</h2>
@@ -77,14 +85,15 @@ function stored(votes: string[]) {
         </section>
       </div>
       <HomeDealings :page="page.data.value!"><HomeFund :id="id" :raised="page.data.value!.raised" @changed="page.refresh" /></HomeDealings>
+      <EndingList :of="id" />
       <section v-if="history.data.value?.total" class="card">
         <h2>修改记录</h2>
         <ul class="story">
-          <li v-for="change in history.data.value.items" :key="change.id"><time>{{ dayAndTime(change.at) }}</time><span>{{ change.reason || '导入名册' }}<small>{{ change.staff?.name }}　{{ change.fields.map((field) => CODES.home_field[field]).join('、') }}</small></span></li>
+          <li v-for="change in history.data.value.items" :key="change.id"><time>{{ fullDayAndTime(change.at) }}</time><span>{{ change.reason || '导入名册' }}<small>{{ change.staff?.name }}　{{ change.fields.map((field) => CODES.home_field[field]).join('、') }}</small></span></li>
         </ul>
       </section>
       <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="stored" />
-      <HomeTransfer v-if="asks === 'transfer'" :home="home" @close="asks = ''" @stored="stored" />
+      <HomeTransfer v-if="asks === 'transfer'" :home="home" :has-death="Object.keys(deaths).length > 0" @close="asks = ''" @stored="stored" />
       <RevealDialog v-if="asks === 'reveal'" :title="home.label + ' 的联系方式'" :headings="['姓名', '电话', '证件号码']" :reveal="reveal" @close="asks = ''" />
     </template>
   </LoadState>
@@ -94,5 +103,5 @@ function stored(votes: string[]) {
 dl { display: grid; grid-template-columns: auto 1fr; gap: 6px 16px; margin-bottom: 0; }
 dt { color: var(--ink-2); }
 dd { margin: 0; }
-.story li { grid-template-columns: 130px 1fr; }
+.story li { grid-template-columns: 180px 1fr; }
 </style>

@@ -1,36 +1,61 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import { uploadFiles } from '../api/files'
+import ConsequenceList from '../endings/ConsequenceList.vue'
+import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
 import OwnerFields from './OwnerFields.vue'
 import { blankOwner, ownersOf, rowsOf } from './owners'
+import { usePreviewed } from './previewed'
 
 // A sale, an inheritance or a gift: the former owners go unless they are kept.
-const props = defineProps<{ home: Schema['StaffSheetBody'] }>()
-const emit = defineEmits<{ close: []; stored: [votes: string[]] }>()
+const props = defineProps<{ home: Schema['StaffSheetBody']; hasDeath: boolean }>()
+const emit = defineEmits<{ close: []; stored: [home: Schema['StaffSheetBody']] }>()
 const owners = ref([...rowsOf(props.home).map((row) => ({ ...row, share: '', removed: true })), blankOwner()])
-const form = reactive({ transferred_on: dateOf(), certificate: '', reason: '' })
+const CAUSES = { sale: '买卖', inheritance: '继承', gift: '赠与' }
+const files = ref<File[]>([])
+const form = reactive({
+  cause: (props.hasDeath ? 'inheritance' : 'sale') as keyof typeof CAUSES,
+  transferred_on: dateOf(),
+  certificate: '',
+  reason: '',
+})
 
-async function store() {
-  const params = { path: { id: props.home.id } }
-  const body = { ...form, owners: ownersOf(owners.value), version: props.home.version }
-  const done = await want(api.POST('/api/v1/staff/properties/{id}/transfer', { params, body }))
-  emit('stored', done.votes_unchanged?.map((vote) => vote.title) ?? [])
+async function send(dry_run: boolean): Promise<Schema['StaffSheetBody']> {
+  const params = { path: { id: props.home.id }, query: { dry_run } }
+  const file_ids = dry_run ? [] : await uploadFiles(files.value)
+  const body = { ...form, file_ids, owners: ownersOf(owners.value), version: props.home.version }
+  return want(api.POST('/api/v1/staff/properties/{id}/transfer', { params, body }))
 }
+const { preview, submit } = usePreviewed(
+  () => [form, owners.value],
+  send,
+  (home) => emit('stored', home),
+)
 </script>
 
 <template>
-  <FormDialog :title="'登记过户 ' + home.label" deed="登记过户" :run="store" @close="$emit('close')">
+  <FormDialog
+    :title="'登记过户 ' + home.label"
+    :deed="preview ? '登记过户' : '查看影响'"
+    stays
+    :run="submit"
+    @close="$emit('close')"
+  >
     <OwnerFields v-model="owners" />
+    <label
+      >过户方式<select v-model="form.cause">
+        <option v-for="(words, code) in CAUSES" :key="code" :value="code">{{ words }}</option>
+      </select></label
+    >
     <label>过户日期<input v-model="form.transferred_on" type="date" :max="dateOf()" required /></label>
     <label>新不动产权证号<input v-model="form.certificate" maxlength="100" /></label>
-    <label class="w">
-      过户依据<input v-model="form.reason" required maxlength="200" placeholder="例如：买卖，已核对新的不动产权证" />
+    <label>
+      过户依据<input v-model="form.reason" required maxlength="200" placeholder="例如：已核对新的不动产权证" />
     </label>
-    <p class="hint w">
-      原产权人在手机上的绑定须重新核实；产权人全部变更的，其家属的绑定也须重新核实。已发布的表决不受影响。
-      原产权人已签的电梯方案和已认缴的出资不随过户改变，请与新产权人核对。
-    </p>
+    <FileField v-model="files" class="w" label="证明材料（可不传）" />
+    <ConsequenceList v-if="preview" :preview="preview" />
   </FormDialog>
 </template>

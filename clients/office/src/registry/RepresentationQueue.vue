@@ -4,7 +4,7 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { CODES, day } from '../words'
+import { CODES, day, fullDay } from '../words'
 import DecisionButtons from './DecisionButtons.vue'
 import GrantForm from './GrantForm.vue'
 import RepresentationForm from './RepresentationForm.vue'
@@ -37,7 +37,7 @@ const act = (kind: 'representations' | 'grants', id: string) => ({
         <thead><tr><th>房屋</th><th>谁</th><th>依据</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="r in representations.data.value.items" :key="r.id">
-            <td><RouterLink :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink></td><td>{{ r.name }}</td><td>{{ CODES.basis[r.basis] }}<br /><small class="soft">{{ r.words }}</small></td>
+            <td><RouterLink :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink></td><td>{{ r.name }}</td><td>{{ CODES.basis[r.basis] }}<br /><small class="soft">{{ r.words }}</small><p v-if="r.basis === 'heir' && r.status === 'pending'" class="hint">通过即确认产权人{{ r.owner_masked }}已{{ r.died_on && '于' + fullDay(r.died_on) }}去世，其绑定和委托随之结束。</p></td>
             <td><span class="tag" :class="r.status === 'pending' ? 'wait' : r.status === 'active' ? 'done' : 'none'">{{ CODES.representation_status[r.status] }}</span></td>
             <td class="n"><DecisionButtons :files="r.file_ids.map((file) => `/api/v1/staff/representations/${r.id}/files/${file}`)" :status="r.status" :name="r.name" v-bind="act('representations', r.id)" @decided="representations.refresh" /></td>
           </tr>

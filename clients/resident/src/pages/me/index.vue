@@ -43,6 +43,13 @@ const rows = [
           <button v-if="b.status !== 'ended'" class="more" @click="go('me/move', { id: b.id })">搬走了，或者加错了 ›</button>
         </view>
       </view>
+      <view v-for="b in me.ended_bindings" :key="b.id" class="row still">
+        <view>
+          <view class="strong">{{ b.estate }} {{ b.label }}</view>
+          <view class="small">社区解除了绑定，不能再替这套房子投票、签字。弄错了，请联系社区。</view>
+          <view v-if="b.telephone" class="small">社区电话 {{ b.telephone }}</view>
+        </view>
+      </view>
       <button class="row" @click="go('bind/stair')"><view class="strong">{{ me.bindings.length ? '再加一套房子' : '找到您家' }}</view></button>
       <button v-if="!inWechatBrowser" class="row" @click="go('help/ask')"><view class="strong">请孩子帮我投票</view></button>
     </view>
