@@ -1,0 +1,94 @@
+package simulation
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"mime/multipart"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+)
+
+// object is a JSON object.
+type object map[string]any
+
+func (o object) text(key string) string { text, _ := o[key].(string); return text }
+
+func (o object) list(key string) (items []object) {
+	values, _ := o[key].([]any)
+	for _, value := range values {
+		items = append(items, value.(map[string]any))
+	}
+	return items
+}
+
+type answer struct {
+	object
+	request string
+	status  int
+	raw     []byte
+}
+
+func (a answer) isOK() bool     { return a.status < 300 }
+func (a answer) String() string { return fmt.Sprintf("%s: %d %.1500s", a.request, a.status, a.raw) }
+
+// request sends "METHOD /path" below /api/v1. No request may answer 5xx.
+func (w *world) request(token, request, mediaType string, body []byte) answer {
+	method, path, _ := strings.Cut(request, " ")
+	r := httptest.NewRequest(method, "/api/v1"+path, bytes.NewReader(body))
+	r.Header.Set("Authorization", "Bearer "+token)
+	r.Header.Set("Content-Type", mediaType)
+	recorder := httptest.NewRecorder()
+	w.handler.ServeHTTP(recorder, r)
+	a := answer{request: request, status: recorder.Code, raw: recorder.Body.Bytes()}
+	if strings.Contains(recorder.Header().Get("Content-Type"), "json") {
+		w.check(json.Unmarshal(a.raw, &a.object))
+	}
+	w.require(a.status < 500, "%s", a)
+	if mediaType != "application/json" {
+body = nil
+}
+if method != http.MethodGet {
+		w.t.Logf("%s %.300s: %d %s", request, body, a.status, a.text("code")+a.text("id"))
+	}
+	return a
+}
+
+func (w *world) try(token, request string, body object) answer {
+	var text []byte
+	if body != nil {
+		var err error
+		text, err = json.Marshal(body)
+		w.check(err)
+	}
+	return w.request(token, request, "application/json", text)
+}
+
+// must is try for a request that has to succeed.
+func (w *world) must(token, request string, body object) answer {
+	a := w.try(token, request, body)
+	w.require(a.isOK(), "%s", a)
+	return a
+}
+
+func (w *world) get(token, path string) answer { return w.must(token, "GET "+path, nil) }
+
+func (w *world) upload(token, path, name string, content []byte) answer {
+	var body bytes.Buffer
+	form := multipart.NewWriter(&body)
+	part, err := form.CreateFormFile("file", name)
+	w.check(err)
+	_, err = part.Write(content)
+	w.check(err)
+	w.check(form.Close())
+	return w.request(token, "POST "+path, form.FormDataContentType(), body.Bytes())
+}
+
+func (w *world) check(err error) { w.require(err == nil, "%v", err) }
+
+func (w *world) require(holds bool, format string, args ...any) {
+	if !holds {
+		w.t.Fatalf(format, args...)
+	}
+}

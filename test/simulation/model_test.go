@@ -1,0 +1,155 @@
+package simulation
+
+import (
+	"slices"
+	"time"
+)
+
+// This file is the model: what is true, and what follows from it. It imports nothing of the program.
+
+type person struct {
+	name, document, phone string
+	dead                  bool
+	follows               []*person // the dead owners from whom they have the home
+}
+
+type estate struct {
+	id, name  string
+	community int // 0 or 1
+	retired   bool
+	stairs    []*stairwell
+	votes     []*vote // in the order of publication
+	project   string
+	lists     [][]byte // owners' lists of earlier days
+	work      []string // paths that only its community may open
+}
+
+// stairwell is the only one of its building.
+type stairwell struct {
+	estate             *estate
+	buildingID, unitID string
+	building, unit     string
+	plan               string
+}
+
+type home struct {
+	*stairwell
+	id, room string
+	area     int // m²
+	owners   []*person
+	retired  bool
+	onPlan   bool
+}
+
+func (h *home) label() string  { return h.building + h.unit + h.room }
+func (h *home) isLiving() bool { return !h.retired && !h.estate.retired }
+
+// account is a resident with one tie to one home.
+type account struct {
+	token, binding string
+	home           *home
+	role           string   // owner, tenant, heir or agent
+	person         *person  // whom an owner is bound as, or an heir follows
+	principal      *account // of an agent
+	vote           *vote    // for which an agent holds a grant
+	ended          bool
+}
+
+// isVerified outlasts the retirement of a home, which stays on the rolls of running votes.
+func (a *account) isVerified() bool {
+	return a.role != "agent" && a.isValid() && (a.role == "tenant" || slices.Contains(a.home.owners, a.person))
+}
+
+// isBound reports whether the account may read for its home.
+func (a *account) isBound() bool { return a.isVerified() && a.home.isLiving() }
+
+func (a *account) isValid() bool { return !a.ended && (a.role != "owner" || !a.person.dead) }
+func (a *account) maySign() bool { return a.isBound() && a.role != "tenant" }
+
+// mayCast: a running vote belongs to the owners on its roll, whoever owns the home now.
+func (a *account) mayCast(v *vote) bool {
+	line := v.roll[a.home]
+	switch {
+	case line == nil || !a.isValid():
+		return false
+	case a.role == "agent":
+		return a.vote == v && a.principal.mayCast(v)
+	case a.role == "tenant":
+		return v.kind == "willingness"
+	}
+	return line.belongsTo(a.person)
+}
+
+type rollLine struct {
+	voter  string
+	area   int
+	owners []*person
+	choice string
+	castBy *account // nil for paper
+}
+
+func (l *rollLine) belongsTo(p *person) bool {
+	return slices.Contains(l.owners, p) || slices.ContainsFunc(p.follows, l.belongsTo)
+}
+
+type vote struct {
+	id, kind     string
+	estate       *estate
+	closesAt     time.Time
+	roll         map[*home]*rollLine
+	otherMatter  bool
+	replaces     *vote
+	sealed       int // its place among the seals; 0 while it runs
+	annulled     bool
+	hasVoided    bool
+	undetermined bool // the voided ballots could turn the verdict
+	bundle       []byte
+}
+
+// count sums heads and area of the ballots with some choices; "" is no ballot.
+func (v *vote) count(choices ...string) (heads, area int) {
+	for _, line := range v.roll {
+		if slices.Contains(choices, line.choice) {
+			heads, area = heads+1, area+line.area
+		}
+	}
+	return heads, area
+}
+
+func (v *vote) hasQuorum() bool {
+	heads, area := v.count("agree", "oppose")
+	allHeads, allArea := v.count("agree", "oppose", "")
+	return 3*heads >= 2*allHeads && (v.kind == "willingness" || 3*area >= 2*allArea)
+}
+
+func (v *vote) hasPassed() bool {
+	if v.sealed == 0 || v.undetermined || !v.hasQuorum() {
+		return false
+	}
+	yes, yesArea := v.count("agree")
+	no, noArea := v.count("oppose")
+	if v.kind == "willingness" {
+		return yes >= 2*no
+	}
+	return yes > no && yesArea > noArea
+}
+
+// stands reports whether a decision may open a gate.
+func (v *vote) stands() bool {
+	return v.hasPassed() && !v.annulled && !v.otherMatter && !slices.ContainsFunc(v.estate.votes, func(later *vote) bool {
+		if later.annulled || later.otherMatter || later.kind != v.kind || later.sealed <= v.sealed {
+			return false
+		}
+		return v.kind == "willingness" && later.hasQuorum() || later.replaces == v && later.hasPassed()
+	})
+}
+
+func (e *estate) hasDecided(kind string) bool {
+	return slices.ContainsFunc(e.votes, func(v *vote) bool { return v.kind == kind && v.stands() })
+}
+
+type objection struct {
+	estate              *estate
+	notice, id          string
+	answered, withdrawn bool // the latter of its notice
+}

@@ -1,0 +1,190 @@
+package simulation
+
+import (
+	"bytes"
+	"fmt"
+	"image"
+	"image/png"
+	"slices"
+
+	"gongdi/api/apitest"
+)
+
+func isAlive(p *person) bool { return !p.dead }
+
+func (w *world) newAccount(h *home, role string, p *person) (_ *account, openID string) {
+	openID = fmt.Sprint("resident-", w.next())
+	a := &account{token: w.app.Resident(openID), home: h, role: role, person: p}
+	w.accounts = append(w.accounts, a)
+	return a, openID
+}
+
+func (w *world) requestBinding(a *account, body object) answer {
+	body["property_id"], body["privacy_version"] = a.home.id, w.get("", "/public/privacy").text("version")
+	return w.must(a.token, "POST /me/bindings", body)
+}
+
+func (w *world) claim(a *account) answer {
+	return w.requestBinding(a, object{"relation": "owner", "name": a.person.name, "id_last6": a.person.document[12:]})
+}
+
+func (w *world) bind() bool {
+	h := w.pickHome()
+	if w.draw(5) == 0 {
+		a, _ := w.newAccount(h, "tenant", nil)
+		a.binding = w.requestBinding(a, object{"relation": "tenant", "name": "租户"}).text("id")
+		return w.must(w.clerk(h.estate), "POST /staff/bindings/"+a.binding+"/verify", nil).isOK()
+	}
+	a, _ := w.newAccount(h, "owner", h.owners[w.draw(len(h.owners))])
+	bound := w.claim(a)
+	a.binding, a.ended = bound.text("id"), a.person.dead
+	w.require((bound.text("status") == "verified") == !a.ended, "binding as %+v: %s", a.person, bound)
+	return !a.ended
+}
+
+func (w *world) pickAccount(fits func(*account) bool) *account {
+	a := pick(w, w.accounts, fits)
+	if a != nil {
+		w.focus = a.home
+	}
+	return a
+}
+
+func (w *world) runningVotesOf(a *account) []*vote {
+	return filter(w.votes, func(v *vote) bool { return v.sealed == 0 && a.mayCast(v) })
+}
+
+func (w *world) grant() bool {
+	a := w.pickAccount(func(a *account) bool { return a.role == "owner" && a.isBound() && len(w.runningVotesOf(a)) > 0 })
+	if a == nil {
+		return false
+	}
+	v := w.runningVotesOf(a)[0]
+	token := w.must(a.token, "POST /me/grants",
+		object{"voter_id": v.roll[a.home].voter, "motion_id": v.id, "until": v.closesAt}).text("token")
+	agent, openID := w.newAccount(a.home, "agent", nil)
+	agent.principal, agent.vote = a, v
+	return w.must(agent.token, "POST /grants/"+token+"/accept",
+		object{"phone_code": w.app.Wechat.PhoneCode(openID, w.newPerson().phone)}).isOK()
+}
+
+func (w *world) planLift(s *stairwell) {
+	s.plan = w.must(w.clerk(s.estate), "POST /staff/lift-plans",
+		object{"unit_id": s.unitID, "title": "方案一", "cost_fen": 450_000_00, "sharing": object{"mode": "area"}}).text("id")
+	s.estate.work = append(s.estate.work, "/staff/lift-plans/"+s.plan)
+	for _, h := range w.homes {
+		h.onPlan = h.onPlan || h.stairwell == s
+	}
+}
+
+func (w *world) trySigning(a *account, version int) answer {
+	return w.try(a.token, "PUT /lift-plans/"+a.home.plan+"/agreement/"+a.home.id,
+		object{"accept": true, "agreement_version": version})
+}
+
+func (w *world) sign() bool {
+	a := w.pickAccount(func(a *account) bool { return a.maySign() && a.home.onPlan })
+	if a == nil {
+		return false
+	}
+	signed := w.trySigning(a, 1)
+	w.require(signed.isOK(), "%s", signed)
+	return true
+}
+
+func (w *world) endBinding() bool {
+	a := w.pickAccount(func(a *account) bool { return a.isBound() && a.role != "heir" })
+	if a == nil {
+		return false
+	}
+	w.record(w.clerk(a.home.estate), "POST /staff/bindings/"+a.binding+"/end", object{}, change(&a.ended, true))
+	if a.role == "owner" && w.draw(2) == 0 {
+		again := w.claim(a)
+		w.require(again.text("status") == "pending", "bound again without a clerk: %s", again)
+	}
+	return true
+}
+
+// strike finds that a ballot was a stranger's, ends his binding and voids what he and his agents cast.
+func (w *world) strike() bool {
+	a := w.pickAccount(func(a *account) bool { return a.role == "owner" && a.isBound() && len(w.runningVotesOf(a)) > 0 })
+	if a == nil || !w.castFor(a, w.runningVotesOf(a)[0]) {
+		return false
+	}
+	ended := w.record(w.clerk(a.home.estate), "POST /staff/bindings/"+a.binding+"/end", object{"cause": "not_the_person"}, nil)
+	w.record(w.street, "POST /staff/endings/"+ended.id+"/strike", object{}, nil)
+	for _, v := range w.runningVotesOf(a) {
+		if line := v.roll[a.home]; line.castBy == a || line.castBy != nil && line.castBy.principal == a {
+			line.choice, line.castBy, v.hasVoided = "", nil, true
+		}
+	}
+	a.ended = true
+	return true
+}
+
+func (w *world) ownerID(h *home, p *person) string {
+	return w.get(w.street, "/staff/properties/"+h.id).list("owners")[slices.Index(h.owners, p)].text("id")
+}
+
+func (w *world) recordDeath() bool {
+	h := w.pickHome()
+	p := pick(w, h.owners, isAlive)
+	return p != nil && w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
+		object{"owner_id": w.ownerID(h, p), "on": w.today()}, change(&p.dead, true)) != nil
+}
+
+func (w *world) approveHeir() bool {
+	h, heir := w.pickHome(), w.newPerson()
+	a, openID := w.newAccount(h, "heir", h.owners[0])
+	w.requestBinding(a, object{"relation": "family", "name": heir.name, "phone_code": w.app.Wechat.PhoneCode(openID, heir.phone)})
+	var paper bytes.Buffer
+	w.check(png.Encode(&paper, image.NewGray(image.Rect(0, 0, 8, 8))))
+	clerk := w.clerk(h.estate)
+	id := w.must(clerk, "POST /staff/representations", object{
+		"property_id": h.id, "owner_id": w.ownerID(h, a.person), "basis": "heir", "name": heir.name, "phone": heir.phone,
+		"words": "继承公证", "file_ids": []string{w.upload(clerk, "/staff/files", "paper.png", paper.Bytes()).text("id")},
+	}).text("id")
+	a.person.dead = true
+	return w.must(w.second, "POST /staff/representations/"+id+"/approve", nil).isOK()
+}
+
+// sell gives a home of the model a new owner. The program takes whoever follows dead owners for the heir.
+func (w *world) sell() (_ *home, owners []object, undo func()) {
+	h, buyer := w.pickHome(), w.newPerson()
+	if !slices.ContainsFunc(h.owners, isAlive) {
+buyer.follows = h.owners
+}
+	return h, []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}},
+		change(&h.owners, []*person{buyer})
+}
+
+func (w *world) sellByForm() bool {
+	h, owners, undo := w.sell()
+	return w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/transfer",
+		object{"owners": owners, "transferred_on": w.today()}, undo) != nil
+}
+
+func (w *world) sellByPatch() bool {
+	h, owners, undo := w.sell()
+	return w.record(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, object{"owners": owners}, undo) != nil
+}
+
+// sellByImport enters a sale by a new list. A list may overwrite what a list brought, so the older ones are dropped.
+func (w *world) sellByImport() bool {
+	h, _, _ := w.sell()
+	h.estate.lists = nil
+	w.importList(h.estate)
+	return true
+}
+
+// changeStaff moves a clerk to the other community.
+func (w *world) changeStaff() bool {
+	e := w.pickHome().estate
+	token := w.app.Staff("community", w.communities[e.community])
+	me := w.get(token, "/staff/session")
+	w.must(w.admin, "PATCH /staff/accounts/"+me.text("id"), object{"area": w.communities[1-e.community], "reason": "调岗"})
+	w.require(w.try(token, "GET /staff/session", nil).status == 401, "a changed account kept its session")
+	w.clerks[1-e.community] = w.must("", "POST /staff/session",
+		object{"username": me.text("username"), "password": apitest.Password}).text("token")
+	return true
+}

@@ -1,0 +1,145 @@
+package simulation
+
+import (
+	"fmt"
+	"strings"
+)
+
+func (w *world) newHome(s *stairwell, room string) *home {
+	h := &home{stairwell: s, room: room, area: 50 + w.draw(50), owners: []*person{w.newPerson()}}
+	w.homes = append(w.homes, h)
+	return h
+}
+
+func (w *world) importEstate(community, buildings int) *estate {
+	e := &estate{name: w.newPerson().name + "小区", community: community}
+	for b := range buildings {
+		s := &stairwell{estate: e, building: fmt.Sprint(b+1, "栋"), unit: "1单元"}
+		e.stairs = append(e.stairs, s)
+		w.newHome(s, "101")
+		shared := w.newHome(s, "201")
+		shared.owners = append(shared.owners, w.newPerson())
+	}
+	e.id = w.importList(e).list("estates")[0].text("id")
+	for i, s := range e.stairs {
+		s.buildingID = w.get(w.street, "/staff/estates/"+e.id+"/buildings").list("items")[i].text("id")
+		s.unitID = w.get(w.street, "/staff/estates/"+e.id+"/units").list("items")[i].text("id")
+	}
+	stored := w.get(w.street, "/staff/properties?estate_id="+e.id).list("items")
+	for i, h := range w.livingHomes(e) {
+		h.id = stored[i].text("id")
+	}
+	return e
+}
+
+// saveList writes the owners' list of an estate as it is today.
+func (w *world) saveList(e *estate) []byte {
+	list := []byte("社区,小区,楼栋,单元,房号,建筑面积,产权人,身份证号,联系电话\n")
+	for _, h := range w.livingHomes(e) {
+		var names, documents, phones []string
+		for _, p := range h.owners {
+			names, documents, phones = append(names, p.name), append(documents, p.document), append(phones, p.phone)
+		}
+		list = fmt.Appendf(list, "%s,%s,%s,%s,%s,%d,%s,%s,%s\n", communityNames[e.community], e.name, h.building, h.unit,
+			h.room, h.area, strings.Join(names, "、"), strings.Join(documents, "、"), strings.Join(phones, "、"))
+	}
+	e.lists = append(e.lists, list)
+	return list
+}
+
+func (w *world) importList(e *estate) answer {
+	a := w.upload(w.street, "/staff/roster-imports", "list.csv", w.saveList(e))
+	w.require(a.isOK(), "%s", a)
+	return a
+}
+
+// importOldList changes nothing in the model, whoever imports it, and whether or not it is refused.
+func (w *world) importOldList() bool {
+	e := w.homes[w.draw(len(w.homes))].estate
+	list, token := e.lists[w.draw(len(e.lists))], []string{w.street, w.clerks[0], w.clerks[1]}[w.draw(3)]
+	w.t.Logf("%s", list)
+	imported := w.upload(token, "/staff/roster-imports?accept_valid=true", "list.csv", list)
+	for _, h := range w.livingHomes(e) {
+		w.checkOwners(h)
+	}
+	if !e.retired {
+		w.saveList(e)
+	}
+	return imported.isOK()
+}
+
+func (w *world) correctHome() bool {
+	h, body := w.pickHome(), object{"reason": "核对产权证"}
+	if w.draw(2) == 0 {
+		h.area++
+		body["area_m2"] = h.area
+	} else {
+		h.owners[0].phone = w.newPerson().phone
+		var owners []object
+		for _, p := range h.owners {
+			owners = append(owners, object{"id": w.ownerID(h, p), "phone": p.phone})
+		}
+		body["owners"] = owners
+	}
+	return w.must(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, body).isOK()
+}
+
+func (w *world) newRoom() string { n := w.next(); return fmt.Sprintf("%d%02d", 3+n/20, 1+n%20) }
+
+func (w *world) addHome() bool {
+	h := w.newHome(w.pickHome().stairwell, w.newRoom())
+	p := h.owners[0]
+	h.id = w.must(w.clerk(h.estate), "POST /staff/estates/"+h.estate.id+"/properties", object{
+		"building": h.building, "unit": h.unit, "room": h.room, "area_m2": h.area, "reason": "名册漏登",
+		"owners": []object{{"name": p.name, "document": p.document, "phone": p.phone}},
+	}).text("id")
+	return true
+}
+
+func (w *world) retireHome() bool {
+	h := w.pickHome()
+	if len(w.livingHomes(h.estate)) <= 3 {
+		return false
+	}
+	h.retired = w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/retire", object{},
+		func() { h.retired = false }, "agreement_stands", "money_stands") != nil
+	return h.retired
+}
+
+func (w *world) relabel(request, key string, field *string, label string) bool {
+	return w.record(w.clerk(w.focus.estate), request, object{key: label}, change(field, label)) != nil
+}
+
+func (w *world) renumberHome() bool {
+	h := w.pickHome()
+	return w.relabel("POST /staff/properties/"+h.id+"/renumber", "room", &h.room, w.newRoom())
+}
+
+func (w *world) renumberBuilding() bool {
+	h := w.pickHome()
+	return w.relabel("POST /staff/buildings/"+h.buildingID+"/renumber", "label", &h.building, fmt.Sprint(w.next(), "栋"))
+}
+
+func (w *world) renumberStairwell() bool {
+	h := w.pickHome()
+	return w.relabel("POST /staff/units/"+h.unitID+"/renumber", "label", &h.unit, fmt.Sprint(w.next(), "单元"))
+}
+
+func (w *world) renameEstate() bool {
+	e := w.pickHome().estate
+	return w.relabel("PATCH /staff/estates/"+e.id, "name", &e.name, w.newPerson().name+"花园")
+}
+
+func (w *world) moveEstate() bool {
+	e := w.pickHome().estate
+	to := 1 - e.community
+	return w.record(w.street, "PATCH /staff/estates/"+e.id, object{"area_code": w.communities[to]},
+		change(&e.community, to)) != nil
+}
+
+// retireEstate imports an estate in error and retires it.
+func (w *world) retireEstate() bool {
+	e := w.importEstate(w.draw(2), 1)
+	e.retired = true
+	return w.record(w.street, "POST /staff/estates/"+e.id+"/retire", object{}, nil) != nil
+}

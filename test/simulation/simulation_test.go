@@ -1,0 +1,130 @@
+package simulation
+
+import (
+	"flag"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
+)
+
+const (
+	day      = 24 * time.Hour
+	twoYears = 731 * day
+)
+
+// actions report whether their event happened. Ordinary work has more weight, so that events find work under way.
+var actions = map[string]struct {
+	weight int
+	run    func(*world) bool
+}{
+	"bind":               {3, (*world).bind},
+	"grant":              {2, (*world).grant},
+	"sign":               {1, (*world).sign},
+	"end a binding":      {1, (*world).endBinding},
+	"strike":             {1, (*world).strike},
+	"death":              {1, (*world).recordDeath},
+	"heir":               {1, (*world).approveHeir},
+	"sale by form":       {1, (*world).sellByForm},
+	"sale by PATCH":      {1, (*world).sellByPatch},
+	"sale by import":     {1, (*world).sellByImport},
+	"correct a home":     {1, (*world).correctHome},
+	"change an account":  {1, (*world).changeStaff},
+	"add a home":         {1, (*world).addHome},
+	"retire a home":      {1, (*world).retireHome},
+	"renumber a home":    {1, (*world).renumberHome},
+	"renumber building":  {1, (*world).renumberBuilding},
+	"renumber stairwell": {1, (*world).renumberStairwell},
+	"rename an estate":   {1, (*world).renameEstate},
+	"move an estate":     {1, (*world).moveEstate},
+	"retire an estate":   {1, (*world).retireEstate},
+	"import an old list": {2, (*world).importOldList},
+	"publish a vote":     {3, (*world).publishVote},
+	"replace":            {1, (*world).replaceDecision},
+	"cast":               {3, (*world).cast},
+	"seal":               {2, (*world).sealEarly},
+	"annul":              {1, (*world).annul},
+	"object":             {1, (*world).object},
+	"withdraw a notice":  {1, (*world).withdrawNotice},
+	"answer":             {1, (*world).answerObjection},
+	"other work":         {1, (*world).startWork},
+	"stop a project":     {1, (*world).stopProject},
+	"take back":          {3, (*world).takeBack},
+}
+
+func TestMain(m *testing.M) {
+	runs := 1
+	if os.Getenv("GONGDI_TEST_LONG") != "" {
+		runs = 3
+	}
+	// Defaults that the command line overrides.
+	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": strconv.Itoa(runs), "rapid.nofailfile": "true"} {
+		if err := flag.Set(name, value); err != nil {
+			panic(err)
+		}
+	}
+	m.Run()
+}
+
+func TestTwoYears(t *testing.T) {
+	t.Run("sqlite", func(t *testing.T) { simulate(t, dbtest.SQLiteAddress) })
+	if os.Getenv("GONGDI_TEST_MYSQL") != "" {
+		t.Run("mysql", func(t *testing.T) { simulate(t, dbtest.ServerAddress) })
+	}
+}
+
+// runScoped releases a server and its database after each run rather than after the test.
+type runScoped struct {
+	testing.TB
+	run *rapid.T
+}
+
+func (r runScoped) Cleanup(f func()) { r.run.Cleanup(f) }
+
+func simulate(t *testing.T, newDatabase func(testing.TB) string) {
+	steps, happened := 0, map[string]int{}
+	var deck []string
+	for _, name := range slices.Sorted(maps.Keys(actions)) {
+		deck = append(deck, slices.Repeat([]string{name}, actions[name].weight)...)
+	}
+	rapid.Check(t, func(run *rapid.T) {
+		tb := runScoped{t, run}
+		db, err := store.Open(t.Context(), newDatabase(tb))
+		if err != nil {
+			run.Fatal(err)
+		}
+		w := newWorld(run, tb, db)
+		run.Cleanup(func() { w.check(db.Close()) })
+		var left []string // dealing from a deck gives every action its turn, even in a single run
+		step := func(*rapid.T) {
+			if len(left) == 0 {
+				left = slices.Clone(deck)
+			}
+			i := w.draw(len(left))
+			name := left[i]
+			left = slices.Delete(left, i, i+1)
+			w.advanceClock()
+			run.Logf("== %s", name)
+			if steps++; actions[name].run(w) {
+				happened[name]++
+			}
+		}
+		for w.elapsed < twoYears {
+			run.Repeat(map[string]func(*rapid.T){"step": step, "": func(*rapid.T) { w.checkAfterStep() }})
+		}
+		w.checkEverything()
+	})
+	t.Logf("%d steps: %v", steps, happened)
+	for name := range actions {
+		if happened[name] == 0 {
+			t.Errorf("%q never succeeded", name)
+		}
+	}
+}
