@@ -59,10 +59,13 @@ var actions = map[string]struct {
 	"take back":          {3, (*world).takeBack},
 }
 
+// longPause is the longest time between two steps. The short run has fewer steps in its two years.
+var longPause = 25 * day
+
 func TestMain(m *testing.M) {
 	runs := 1
 	if os.Getenv("GONGDI_TEST_LONG") != "" {
-		runs = 3
+		runs, longPause = 3, 11*day
 	}
 	// Defaults that the command line overrides.
 	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": strconv.Itoa(runs), "rapid.nofailfile": "true"} {

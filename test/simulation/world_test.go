@@ -101,7 +101,7 @@ func (w *world) today() string          { return w.app.Now().In(china).Format(ti
 func (w *world) next() int              { w.serial++; return w.serial }
 
 func (w *world) advanceClock() {
-	d := []time.Duration{0, day, 11 * day}[w.draw(3)] + time.Minute
+	d := []time.Duration{0, day, longPause}[w.draw(3)] + time.Minute
 	w.app.Wait(d)
 	w.elapsed += d
 	for _, v := range w.votes {
