@@ -4,6 +4,7 @@ import { api, want } from '../api/client'
 import { session } from '../api/session'
 import DeedButton from '../parts/DeedButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
+import StrikeButton from '../registry/StrikeButton.vue'
 import { CODES, fullDay, fullDayAndTime } from '../words'
 import EndingButton from './EndingButton.vue'
 import { endingsVersion, pageOf, type Ending, type EndingFields } from './endings'
@@ -96,7 +97,7 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
         :send="revert"
         @done="emit('changed')"
       />
-      <slot />
+      <StrikeButton :ending="ending" />
     </div>
   </article>
 </template>

@@ -9,7 +9,6 @@ import EndingCard from './EndingCard.vue'
 import { endingsVersion, type Ending } from './endings'
 
 // The history of endings: of some subjects, or of the whole area. Without any, it shows `empty` or nothing.
-// The slot adds buttons to an ending.
 const props = defineProps<{ of?: string | string[]; open?: boolean; empty?: string }>()
 defineEmits<{ changed: [] }>()
 
@@ -42,9 +41,7 @@ watch(data, (list) => {
         :ending="ending"
         :linked="!of"
         @changed="$emit('changed')"
-      >
-        <slot :ending="ending" />
-      </EndingCard>
+      />
       <PageTurner v-if="data && data.total > PAGE_SIZE" v-model="page" :total="data.total" :size="PAGE_SIZE" />
     </LoadState>
   </section>
