@@ -39,7 +39,7 @@ func (s *Services) estateEvents() []endings.Event {
 		Columns:    "scope_label audience_label unit_label",
 		Unaffected: map[string]string{"it was announced under the name of its day": "meetings"},
 	}, {
-		Kind: registry.EstateMoved, Title: "调整所属社区", Right: model.ReviewEndings, ReadRight: model.EditRegistry,
+		Kind: registry.EstateMoved, Title: "调整所属社区", Right: model.MoveEstates, ReadRight: model.EditRegistry,
 		Prepare: s.Registry.PrepareRelocation, PrepareRevert: s.Registry.PrepareRelocation,
 		Consequences: append([]endings.Consequence{
 			registry.RelocateEstate,

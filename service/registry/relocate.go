@@ -140,7 +140,7 @@ func (s *Service) PrepareRelocation(r *endings.Run) error {
 }
 
 func checkDestination(r *endings.Run, code string) error {
-	if !r.Caller.May(model.ReviewEndings) {
+	if !r.Caller.May(model.MoveEstates) {
 		return ErrMoveByStreet
 	}
 	if street := model.StreetOf(code); street != "" && street != model.StreetOf(r.AreaCode) {
@@ -197,9 +197,6 @@ var RelocateEstate = FollowEstate("estates former_labels", func(r *endings.Run, 
 			return err
 		}
 		r.Describe("小区由%s划归%s，其他社区不能再查看和办理；已定稿的考核和操作日志不变", from.Name, to.Name)
-	}
-	if r.Status == model.EndingReverted {
-		return DropFormerLabels(r.Tx, r.ID)
 	}
 	return AddFormerLabels(r.Tx, r.ID, r.Now, model.FormerLabel{PlaceType: model.PlaceEstate, PlaceID: r.EstateID,
 		EstateID: r.EstateID, AreaCode: m.From.AreaCode, Label: m.From.Name})

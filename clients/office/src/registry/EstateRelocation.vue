@@ -10,7 +10,7 @@ import CommunityField from './CommunityField.vue'
 const props = defineProps<{ estate: Schema['StaffEstateBody'] }>()
 defineEmits<{ done: [] }>()
 
-const mayMove = computed(() => session.member?.rights.includes('endings.review'))
+const mayMove = computed(() => session.member?.rights.includes('registry.move'))
 const form = reactive({ name: '', area_code: '' })
 
 function fill(): void {
