@@ -43,6 +43,29 @@ async function holdAssembly(token, estate) {
   await call(token, 'POST', `/assemblies/${id}/close`, { reason: '全部收回' })
 }
 
+/** Seals an election for one seat that does not say what it is for. */
+async function electUnnamedBody(token, estate) {
+  const { id } = await call(token, 'POST', '/motions', {
+    scope: { type: 'estate', id: estate.id },
+    kind: 'ordinary',
+    subject: 'committee',
+    title: '选举联络员',
+    text: '请选举。',
+    method: 'election',
+    seats: 1,
+    options: [{ code: 'A', label: '测试庚' }],
+    paper_check: 'single',
+    opens_at: inDays(-0.0001),
+    closes_at: inDays(1),
+  })
+  await call(token, 'POST', `/motions/${id}/publish`)
+  const paper = { channel: 'paper', signed_on: today, choice: 'agree', options: ['A'] }
+  for (const { voter_id } of (await call(token, 'GET', `/motions/${id}/voters`)).items) {
+    await call(token, 'PUT', `/motions/${id}/ballots/${voter_id}`, paper)
+  }
+  await call(token, 'POST', `/motions/${id}/close`, { reason: '全部收回' })
+}
+
 test('a committee is founded and filed, and what follows reaches the day’s work', async () => {
   const token = await logIn('street')
   const estate = await makeEstate(token, '筹建')
@@ -97,4 +120,24 @@ test('a committee is founded and filed, and what follows reaches the day’s wor
   await send('登记')
   await page.getByText('业主选聘物业公司：乙物业').waitFor()
   await inspect(page, 'committee-estate')
+
+  await electUnnamedBody(token, estate)
+  await page.getByRole('link', { name: '业委会筹建和名单' }).click()
+  await page.getByRole('heading', { name: '当选但没有缺额可补' }).waitFor()
+  await inspect(page, 'committee-unseated')
+  await click('离任：测试丁')
+  await fill(dialog, { 依据: '辞职' })
+  await send('保存')
+  await click('登记补选结果')
+  await page.getByRole('row', { name: /^测试庚 委员/ }).waitFor()
+  await click('更正用途：选举联络员')
+  await fill(dialog, { 选举用途: '选举监事会等其他组织', 依据: '会议公告' })
+  await dialog.getByText('测试庚将标为“误登记”').waitFor()
+  await inspect(page, 'committee-purpose')
+  await send('保存')
+  await page.getByRole('row', { name: /^测试庚.*误登记/ }).waitFor()
+  await inspect(page, 'committee-corrected')
+  await page.getByRole('link', { name: '起草补选' }).click()
+  assert.equal(await page.getByLabel('选举用途').inputValue(), 'by_election')
+  await inspect(page, 'committee-draft')
 })

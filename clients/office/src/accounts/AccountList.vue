@@ -5,12 +5,14 @@ import { loadAreas } from '../api/areas'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import EndingList from '../endings/EndingList.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { CODES, day } from '../words'
+import AccountEdit from './AccountEdit.vue'
 import AccountForm from './AccountForm.vue'
 import PasswordReset from './PasswordReset.vue'
 
@@ -47,18 +49,20 @@ async function act(step: 'disable' | 'restore' | 'reset-totp', reason: string) {
   <section class="card">
     <LoadState :data="accounts.data.value" :failed="accounts.failed.value" @again="accounts.refresh">
       <table class="t">
-        <thead><tr><th>姓名</th><th>用户名</th><th>岗位</th><th>辖区</th><th>状态</th><td /></tr></thead>
+        <thead><tr><th>姓名</th><th>用户名</th><th>岗位</th><th>辖区</th><th>状态</th><td colspan="2" /></tr></thead>
         <tbody>
           <tr v-for="a in accounts.data.value!.items" :key="a.id">
             <td>{{ a.name }}</td><td>{{ a.username }}</td><td>{{ CODES.role[a.role] }}</td><td class="soft">{{ areaName(a.area) }}</td>
             <td>
               <span v-if="a.disabled_at" class="tag none">{{ day(a.disabled_at) }}停用</span>
+              <span v-else-if="a.department_retired" class="tag none">部门已停用，不能登录</span>
               <span v-else-if="a.awaits_confirmation" class="tag wait">待其他管理员确认</span>
               <span v-else-if="a.locked_until" class="tag late">输错密码，锁定中</span>
               <span v-else-if="a.must_change_password" class="tag wait">未修改初始密码</span>
               <span v-else class="tag done">在用</span>
               <small v-if="a.wechat_linked_at" class="soft"> {{ day(a.wechat_linked_at) }}起可用微信登录</small>
             </td>
+            <td><AccountEdit :account="a" @done="accounts.refresh" /></td>
             <td class="n deeds">
               <button v-if="a.disabled_at" class="link" :aria-label="'恢复：' + a.username" @click="ask('restore', a)">恢复</button>
               <template v-else-if="a.id !== session.member!.id">
@@ -75,6 +79,7 @@ async function act(step: 'disable' | 'restore' | 'reset-totp', reason: string) {
       <PageTurner v-model="page" :total="accounts.data.value!.total" :size="SIZE" unit="个账号" />
     </LoadState>
   </section>
+  <EndingList @changed="accounts.refresh" />
   <AccountForm v-if="asked === 'new'" @close="asked = ''" @made="done" />
   <PasswordReset v-if="asked === 'password'" :account="chosen!" @close="asked = ''" @done="done" />
   <DeedDialog v-if="asked === 'disable'" title="停用这个账号？" deed="停用" stay="不停用" reason="停用的原因" :run="(r) => act('disable', r)" @close="asked = ''">

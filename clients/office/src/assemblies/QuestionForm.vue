@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import ReplacesField from '../motions/ReplacesField.vue'
 import { CODES } from '../words'
 import CandidateList from './CandidateList.vue'
 import type { AssemblyDraft, DraftQuestion } from './draft'
@@ -19,6 +20,12 @@ const MOST_TEXT = 5000
         >表决问题（印在表决票上）<input v-model="question.question" maxlength="100"
       /></label>
       <div v-if="question.method === 'election'" class="w seats">
+        <label
+          >选举用途<select v-model="question.purpose">
+            <option v-if="!question.purpose" :value="undefined">未注明</option>
+            <option v-for="(words, code) in CODES.election_purpose" :key="code" :value="code">{{ words }}</option>
+          </select></label
+        >
         <label>应选名额<input v-model.number="question.seats" type="number" min="1" max="30" /></label>
         <label
           >候补名额<input v-model.number="question.alternates" type="number" min="0" :max="question.seats"
@@ -42,6 +49,13 @@ const MOST_TEXT = 5000
         :subject="question.subject"
         :estate="estate"
         :scope="scope"
+      />
+      <ReplacesField
+        v-if="question.method !== 'election'"
+        v-model="question.replaces"
+        :estate="estate"
+        :scope="scope.id"
+        :kind="question.kind"
       />
       <label class="w"
         >{{ question.subject === 'rules' ? '草案全文' : '说明（选填）'
@@ -73,6 +87,9 @@ h2 .link {
   display: grid;
   grid-template-columns: 64px 64px 3fr 2fr;
   gap: 10px;
+}
+.seats > :first-child {
+  grid-column: 1 / -1;
 }
 textarea {
   resize: vertical;

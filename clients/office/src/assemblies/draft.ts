@@ -19,17 +19,17 @@ export type AssemblyDraft = Omit<Body, 'motions'> & { motions: DraftQuestion[] }
 export const newCode = () => 'o' + crypto.getRandomValues(new Uint32Array(1))[0]!.toString(36)
 
 export function newQuestion(name: TopicName, place: string): DraftQuestion {
-  const { words, subject, method, special, seats, options = [], question }: Topic = TOPICS[name]
+  const { words, subject, method, special, seats, purpose, options = [], question }: Topic = TOPICS[name]
   return {
     key: newCode(),
     kind: special ? 'special' : 'ordinary',
     subject,
     method,
-    title: subject === 'other' ? '其他事项' : words,
+    title: subject === 'other' && !purpose ? '其他事项' : words,
     question: question(place),
     text: '',
     options: options.map((option) => ({ ...option })),
-    ...(seats && { seats, alternates: seats > 1 ? 2 : 0, order: 'heads_then_area', tie: 'revote' }),
+    ...(seats && { seats, purpose, alternates: seats > 1 ? 2 : 0, order: 'heads_then_area', tie: 'revote' }),
   }
 }
 
@@ -88,6 +88,8 @@ export function draftOf(m: Motion): AssemblyDraft {
         title: q.title,
         question,
         summary: q.summary,
+        purpose: q.purpose,
+        replaces: q.replaces,
         text: q.text === question ? '' : q.text,
         options: (q.options ?? []).map((option) => ({ ...option })),
         ...(q.method === 'election' && { seats: q.seats, alternates: q.alternates ?? 0, order: q.order, tie: q.tie }),
@@ -121,6 +123,8 @@ function questionBody(q: DraftQuestion) {
     alternates,
     order,
     tie,
+    replaces: q.replaces,
+    purpose: q.purpose,
     text: q.text.trim() || question,
     ...(hasOptions(q) && { options: q.options.map(optionBody) }),
   }

@@ -8,6 +8,7 @@ export interface Topic {
   question: (place: string) => string
   special?: boolean // three quarters must agree: Civil Code art. 278, items 6 to 8
   seats?: number
+  purpose?: DraftQuestion['purpose']
   options?: DraftQuestion['options']
 }
 
@@ -25,6 +26,7 @@ export const TOPICS = {
     subject: 'committee',
     method: 'election',
     seats: 5,
+    purpose: 'new_committee',
     question: () => '选举业主委员会委员',
   },
   by_election: {
@@ -32,7 +34,16 @@ export const TOPICS = {
     subject: 'committee',
     method: 'election',
     seats: 1,
+    purpose: 'by_election',
     question: () => '补选业主委员会委员',
+  },
+  supervisors: {
+    words: '选举监事会',
+    subject: 'other',
+    method: 'election',
+    seats: 3,
+    purpose: 'other_body',
+    question: () => '选举监事会成员',
   },
   company: {
     words: '选聘物业服务企业',
@@ -108,6 +119,7 @@ export const TEMPLATES = {
   first: { words: '首次业主大会', title: '首次业主大会', topics: ['procedure', 'covenant', 'company', 'election'] },
   company: { words: '选聘物业服务企业', title: '选聘物业业主大会', topics: ['company'] },
   scheme: { words: '选择改造方案', title: '改造方案业主大会', topics: ['scheme'] },
+  renewal: { words: '换届选举', title: '换届业主大会', topics: ['election'] },
   by_election: { words: '补选委员', title: '补选委员业主大会', topics: ['by_election'] },
 } satisfies Record<string, Template>
 

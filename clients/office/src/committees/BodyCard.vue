@@ -17,7 +17,7 @@ const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.estateId, body_id: props.body.id } }
 const state = computed(() => {
   const { ended_on, stands } = props.body
-  return ended_on ? fullDay(ended_on) + '终止' : stands ? '在任' : '任期已届满'
+  return ended_on ? (stands ? '在任，将于' : '') + fullDay(ended_on) + '终止' : stands ? '在任' : '任期已届满'
 })
 const papers = computed(() =>
   props.body.file_ids.map((file) => `/api/v1/staff/estates/${props.estateId}/bodies/${props.body.id}/files/${file}`),
@@ -54,6 +54,7 @@ const printFiling = () => api.GET('/api/v1/staff/estates/{id}/bodies/{body_id}/f
       <small>{{ CODES.record_source[body.source] }}</small>
       <RouterLink v-if="body.vote_id" :to="'/motions/' + body.vote_id">查看表决结果</RouterLink>
     </h2>
+    <p v-if="body.annulment" class="told">选举已撤销：{{ body.annulment }}。</p>
     <p class="soft">
       {{ fullDay(body.set_up_on) }}成立，{{ body.members }} 人；{{
         body.term_ends_on ? '任期至' + fullDay(body.term_ends_on) : '任期未登记'
@@ -64,7 +65,7 @@ const printFiling = () => api.GET('/api/v1/staff/estates/{id}/bodies/{body_id}/f
     </p>
     <MemberTable v-if="body.people.length" :estate-id="estateId" :body="body" @changed="$emit('changed')" />
     <p v-else class="hint">成员姓名尚未登记。</p>
-    <p v-if="!body.ended_on" class="ends">
+    <p v-if="!body.ended" class="ends">
       <FormButton words="补录资料" :run="store" @open="open(body.recorded_on)">
         <label>任期届满日<input v-model="form.term_ends_on" type="date" /></label>
         <label v-if="body.recorded_on">备案日期<input v-model="form.recorded_on" type="date" required /></label>

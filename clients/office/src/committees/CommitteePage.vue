@@ -9,6 +9,7 @@ import PageHead from '../parts/PageHead.vue'
 import { fullDay } from '../words'
 import BodyCard from './BodyCard.vue'
 import ElectedTable from './ElectedTable.vue'
+import ElectionList from './ElectionList.vue'
 import FirstMeeting from './FirstMeeting.vue'
 import FoundingSteps from './FoundingSteps.vue'
 
@@ -34,7 +35,7 @@ const seat = useAction(async () => {
           <RouterLink :to="'/estates/' + id">{{ page.estate }}</RouterLink>
         </template>
         <RouterLink v-if="standing" class="button" :to="draftLink('by_election')">起草补选</RouterLink>
-        <RouterLink class="button" :to="draftLink('first')">
+        <RouterLink class="button" :to="draftLink(standing ? 'renewal' : 'first')">
           {{ standing ? '起草换届选举' : '起草业主大会' }}
         </RouterLink>
       </PageHead>
@@ -70,11 +71,24 @@ const seat = useAction(async () => {
               <button class="go" :disabled="seat.busy.value" @click="seat.run">登记补选结果</button>
             </p>
           </section>
+          <section v-if="page.unseated.length" class="card">
+            <h2>当选但没有缺额可补</h2>
+            <ElectedTable :people="page.unseated" />
+            <p class="hint">
+              补选按得票顺序填补缺额；得票相同而缺额不够的，须再次补选。有委员离任的，请先登记离任（名单中没有的先补录）。
+            </p>
+          </section>
           <BodyCard v-for="body in page.bodies" :key="body.id" :estate-id="id" :body="body" @changed="query.refresh" />
           <section v-if="!page.bodies.length && !page.elected" class="card">
             <h2>尚未成立</h2>
             <p class="soft">选举结果封存后，当选的委员会列在这里。以前成立的业委会，请在小区页面依据纸质材料登记。</p>
           </section>
+          <ElectionList
+            v-if="page.elections.length"
+            :estate-id="id"
+            :elections="page.elections"
+            @changed="query.refresh"
+          />
         </div>
         <FoundingSteps :id="id" :page="page" @changed="query.refresh" />
       </div>

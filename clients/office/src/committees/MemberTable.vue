@@ -15,7 +15,8 @@ const asked = ref<{ change: Change; member: Member }>()
 const form = reactive({ office: 'member' as Member['office'], property_id: '', left_on: '', reason: '' })
 
 function listChanges(member: Member): Change[] {
-  if (props.body.ended_on || member.left_on) return []
+  if (props.body.ended || member.left_on) return []
+  if (member.died) return ['leave']
   const first: Change[] = member.office !== 'alternate' ? ['office'] : member.may_move_up ? ['moveUp'] : []
   return member.sold || !member.home ? [...first, 'home', 'leave'] : [...first, 'leave']
 }
@@ -52,10 +53,15 @@ async function store() {
     </thead>
     <tbody>
       <tr v-for="m in body.people" :key="m.id" :class="{ soft: m.left_on }">
-        <td>{{ m.name }}</td>
+        <td>
+          {{ m.name }} <span v-if="m.died && !body.ended" class="tag late">已去世</span>
+          <span v-if="m.annulled" class="tag late">选举已撤销</span>
+        </td>
         <td>{{ CODES.member_office[m.office] }}</td>
-        <td>{{ m.home || '未登记' }} <span v-if="m.sold && !body.ended_on" class="tag late">已不是产权人</span></td>
-        <td>{{ m.left_on ? fullDay(m.left_on) + '离任' : fullDay(m.since_on) + '起' }}</td>
+        <td>{{ m.home || '未登记' }} <span v-if="m.sold && !body.ended" class="tag late">已不是产权人</span></td>
+        <td>
+          {{ m.left_on ? fullDay(m.left_on) + (m.in_error ? '更正为误登记' : '离任') : fullDay(m.since_on) + '起' }}
+        </td>
         <td class="n">
           <button
             v-for="change in listChanges(m)"

@@ -44,6 +44,7 @@ const n = computed(() => notice.data.value)
       <PostingList v-if="n.allowed.includes('post')" :notice="n" @changed="notice.refresh" />
       <section v-if="objections.data.value?.total" class="card">
         <h2>异议 <small>{{ objections.data.value.total }} 件</small></h2>
+        <p v-if="n.status === 'withdrawn'" class="hint">公示撤回后，已收到的异议仍须处理完；重新公示不能代替答复。</p>
         <ObjectionCase v-for="o in objections.data.value.items" :key="o.id" :notice-id="id" :objection="o" @answered="objections.refresh" />
       </section>
       <SuggestionList :id="id" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { computed, reactive, watchEffect } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
@@ -17,7 +17,10 @@ const answer = useAction(async () => {
   form.words = ''
   emit('answered')
 })
-const isOpen = !['settled', 'withdrawn', 'unsettled'].includes(props.objection.status)
+const isOpen = computed(() => !['settled', 'withdrawn'].includes(props.objection.status))
+// One that could not be settled still holds its gate, and people may agree later.
+const steps = computed(() => (props.objection.status === 'unsettled' ? ['settled'] : STEPS))
+watchEffect(() => props.objection.status === 'unsettled' && (form.status = 'settled'))
 </script>
 
 <template>
@@ -26,7 +29,7 @@ const isOpen = !['settled', 'withdrawn', 'unsettled'].includes(props.objection.s
     <p>{{ objection.text }} <FileLinks :paths="objection.file_ids.map((file) => `/api/v1/staff/notices/${noticeId}/files/${file}`)" words="查看材料" /></p>
     <p v-for="step in objection.steps" :key="step.at" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}：{{ step.words }}</p>
     <form v-if="isOpen" @submit.prevent="answer.run">
-      <select v-model="form.status" class="in" aria-label="办理状态"><option v-for="status in STEPS" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
+      <select v-model="form.status" class="in" aria-label="办理状态"><option v-for="status in steps" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
       <input v-model="form.words" class="in" required maxlength="1000" aria-label="答复内容" placeholder="答复内容" />
       <button :disabled="answer.busy.value">保存</button>
     </form>

@@ -61,8 +61,8 @@ async function addBody() {
       <p v-else class="soft">尚未确定。</p>
       <p v-if="kept.data.value!.task" class="bad">{{ kept.data.value!.task }}。</p>
       <p v-if="chosen" class="soft">业主表决选定：<RouterLink :to="'/motions/' + chosen.vote_id">{{ chosen.company ?? MODES[chosen.mode] }}</RouterLink>（{{ fullDay(chosen.sealed_at) }}封存）</p>
-      <div v-for="b in kept.data.value!.bodies" :key="b.id">{{ b.name }}，{{ b.members }} 人，{{ fullDay(b.set_up_on) }}成立{{ b.ended_on ? '，已经解散' : b.term_ends_on && b.term_ends_on < dateOf() ? '，任期已届满' : '' }} <span class="tag none">{{ CODES.record_source[b.source] }}</span> <FileLinks :paths="b.file_ids.map((file) => `/api/v1/staff/estates/${id}/bodies/${b.id}/files/${file}`)" />
-        <FormButton v-if="!b.ended_on" class="link" words="登记终止" :title="'登记终止：' + b.name" :aria-label="'登记终止：' + b.name" :run="() => endBody(b.id)">
+      <div v-for="b in kept.data.value!.bodies" :key="b.id">{{ b.name }}，{{ b.members }} 人，{{ fullDay(b.set_up_on) }}成立{{ b.ended_on ? (b.ended_on > dateOf() ? `，将于${fullDay(b.ended_on)}终止` : '，已经解散') : b.term_ends_on && b.term_ends_on < dateOf() ? '，任期已届满' : '' }} <span class="tag none">{{ CODES.record_source[b.source] }}</span> <FileLinks :paths="b.file_ids.map((file) => `/api/v1/staff/estates/${id}/bodies/${b.id}/files/${file}`)" />
+        <FormButton v-if="!b.ended_on || b.ended_on > dateOf()" class="link" words="登记终止" :title="'登记终止：' + b.name" :aria-label="'登记终止：' + b.name" :run="() => endBody(b.id)">
           <label>终止日期<input v-model="ending.on" type="date" required /></label>
           <label class="w">终止原因<input v-model="ending.reason" required maxlength="500" /></label>
         </FormButton>

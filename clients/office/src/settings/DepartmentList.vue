@@ -45,7 +45,7 @@ async function retire(code: string) {
             <td class="n deeds">
               <button v-if="mayEdit(d.code)" class="link" :aria-label="'修改' + d.name" @click="open({ code: d.code, name: d.name, clause: d.clause, contact_name: d.contact_name ?? '', contact_phone: d.contact_phone ?? '' })">修改</button>
               <DeedButton v-if="editsShared && d.code !== 'street'" class="link" words="停用" :title="`停用${d.name}？`" :aria-label="'停用' + d.name" :run="() => retire(d.code)">
-                停用后不能再向它派单，它主办的事项改由街道办理。已办结的诉求和已确定的考核保留原名称。
+                停用后不能再向它派单，它的账号不能再登录，它主办的事项和要求重办的诉求改由街道办理。已办结的诉求和已确定的考核保留原名称。
               </DeedButton>
             </td>
           </tr>

@@ -25,7 +25,7 @@ const sections = computed(() => (notice.value ? sectionsOf(notice.value) : []))
 const facts = computed(() => sections.value.flatMap((s) => s.facts))
 const publicity = computed(() => notice.value?.kind === 'publicity' && notice.value.status === 'published')
 const head = computed(() => notice.value!.title.replace(/^.*公示：/, '') + (publicity.value ? '，您有意见吗？' : ''))
-const who = computed(() => (publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
+const who = computed(() => (notice.value?.status === 'withdrawn' ? '这份通知已经撤回' : publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
 const read = useWrite(() => 'read.' + id.value, () => undefined)
 const back = useWrite(() => 'withdraw.' + mine.value?.id, () => undefined)
 
@@ -70,7 +70,10 @@ const withdraw = () =>
       </view>
       <button class="more" @click="go('text/index', { notice: id })">看公示全文 ›</button>
     </view>
-    <template #foot><button class="do calm" @click="go('notice/object', { id })">再提一条意见</button></template>
+    <template #foot>
+      <button v-if="publicity" class="do calm" @click="go('notice/object', { id })">再提一条意见</button>
+      <button v-else class="do calm" @click="goHome()">知道了</button>
+    </template>
   </Screen>
   <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sections.flatMap((s) => [...s.facts.flatMap((f) => [f.name, f.value]), s.words])]">
     <view class="ask">{{ head }}</view>

@@ -29,6 +29,11 @@ const manager = computed(() => {
   if (!m) return { head: '还没有登记物业', lines: [] }
   const name = m.mode === 'company' ? m.company! : '居民自己管'
   if (m.dismissed_on) return { head: '原来的物业已经解聘', lines: [`${dated(m.dismissed_on)}，业主投票解聘了${name}`] }
+  if (m.vote_ended)
+    return {
+      head: m.vote_ended === 'annulled' ? '原来的投票已撤销' : '原来的投票已被取代',
+      lines: [`原来定的是${name}，要重新确定`],
+    }
   if (m.ends_on && daysAhead(m.ends_on) < 0) return { head: name, lines: [`${dated(m.ends_on)}已经到期`] }
   const lines = [
     `${dated(m.begins_on)}起${m.ends_on ? `，到${dated(m.ends_on)}` : ''}`,
@@ -43,6 +48,8 @@ const bodies = computed(() =>
   (data.value?.bodies ?? []).map((b) => ({
     name: b.name,
     lines: [
+      b.annulment ? `选举已撤销：${b.annulment}` : '',
+      b.ended_on ? `${dated(b.ended_on)}起不再任职` : '',
       b.term_ends_on
         ? b.stands
           ? `任期到${dated(b.term_ends_on)}`
@@ -51,7 +58,10 @@ const bodies = computed(() =>
       `${dated(b.set_up_on)}成立，${b.source === 'vote' ? '业主投票选的' : fromPapers}`,
       b.people.length ? '' : '名单还没有登记，可以问社区',
     ].filter(Boolean),
-    people: b.people.map((p) => ({ name: p.name, line: [offices[p.office], p.building].filter(Boolean).join('，') })),
+    people: b.people.map((p) => ({
+      name: p.name,
+      line: [p.annulled && '选举已撤销', offices[p.office], p.building].filter(Boolean).join('，'),
+    })),
   })),
 )
 const elected = computed(() => data.value?.elected_company && `业主已经投票选了${data.value.elected_company}`)
