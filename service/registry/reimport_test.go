@@ -7,6 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
 )
 
@@ -93,6 +94,22 @@ func TestAListDoesNotUndoWhatWasSetByHand(t *testing.T) {
 					t.Errorf("%s: %s, %+v", c.name, got, report.Changes)
 				}
 			}
+		}
+	})
+}
+
+func TestThePreviewNamesWhoIsBoundByAPhoneThatTheListReplaces(t *testing.T) {
+	each(t, func(t *testing.T, o *office) {
+		listed := home("101").owned("李某某", li)
+		listed.phones = phoneOfLi
+		o.enter(listed)
+		_, err := o.request(o.resident(), binding.BindRequest{PropertyID: o.door("1栋1单元101"), Name: "李某某",
+			PhoneCode: phoneOfLi, Relation: model.RelationOwner})
+		o.must(err)
+		listed.phones = phoneOfZhou
+		shown := fmt.Sprint(o.later(importing.ImportOptions{DryRun: true}, listed).Estates[0].Homes)
+		if !strings.Contains(shown, "凭原电话号码绑定") || strings.Contains(shown, "1990000") || strings.Contains(shown, "李某某") {
+			t.Error(shown)
 		}
 	})
 }

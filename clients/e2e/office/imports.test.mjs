@@ -92,6 +92,6 @@ test('an owners’ list asks which area counts, and names former owners and othe
   assert.ok(await store.isDisabled())
   await page.getByLabel('按哪一列计算表决面积').selectOption('C')
   await click('照这样再核对')
-  await page.getByText('每一套都完整').waitFor()
+  await page.getByText('新增 1 套，变更 0 套').waitFor()
   assert.ok(await store.isEnabled())
 })

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -55,30 +54,12 @@ func (s *Service) ImportOf(ctx context.Context, caller model.Caller, id string) 
 		if err != nil {
 			return Import{}, err
 		}
-		row = model.RosterImport{ID: d.ID, StaffID: d.StaffID, Report: d.Report, At: d.At}
-	} else if err != nil {
+		return importOf(model.RosterImport{ID: d.ID, StaffID: d.StaffID, Report: d.Report, At: d.At})
+	}
+	if err != nil {
 		return Import{}, fmt.Errorf("read import %s: %w", id, err)
 	}
-	i, err := importOf(row)
-	if err != nil {
-		return Import{}, err
-	}
-	return i, s.hideMovedEstates(ctx, caller, i.Estates)
-}
-
-// hideMovedEstates drops what a stored report says about the homes of estates that have left the caller's area.
-func (s *Service) hideMovedEstates(ctx context.Context, caller model.Caller, estates []EstateFigures) error {
-	var outside []string
-	if err := s.DB.Read(ctx).Raw("SELECT id FROM estates WHERE area_code BETWEEN ? AND area_code NOT BETWEEN ?",
-		access.Area(model.StreetOf(caller.AreaCode)), access.Area(caller.AreaCode)).Scan(&outside).Error; err != nil {
-		return fmt.Errorf("find the estates outside %s: %w", caller.AreaCode, err)
-	}
-	for i := range estates {
-		if slices.Contains(outside, estates[i].ID) {
-			estates[i].Homes, estates[i].Largest = nil, nil
-		}
-	}
-	return nil
+	return importOf(row)
 }
 
 func importOf(row model.RosterImport) (Import, error) {

@@ -1,7 +1,6 @@
 package importing
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -35,10 +34,11 @@ func (e *entry) readHistories(ids []string) (map[string]history, error) {
 	histories := map[string]history{}
 	for _, row := range rows {
 		c := pastChange{manual: row.ImportID == "", afterFile: e.firstImport != nil && !row.At.Before(*e.firstImport)}
-		if err := e.decryptState(row.BeforeState, &c.before); err != nil {
+		var err error
+		if c.before, err = e.DecryptState(row.BeforeState); err != nil {
 			return nil, err
 		}
-		if err := e.decryptState(row.AfterState, &c.after); err != nil {
+		if c.after, err = e.DecryptState(row.AfterState); err != nil {
 			return nil, err
 		}
 		histories[row.PropertyID] = append(histories[row.PropertyID], c)
@@ -83,17 +83,6 @@ func (e *entry) readEdits(ids []string) (map[string]history, error) {
 		}
 	}
 	return past, err
-}
-
-func (s *Service) decryptState(encrypted string, into *registry.HomeState) error {
-	text, err := s.Vault.Reveal(registry.PastStateField, encrypted)
-	if err == nil {
-		err = json.Unmarshal([]byte(text), into)
-	}
-	if err != nil {
-		return fmt.Errorf("decrypt the history of a home: %w", err)
-	}
-	return nil
 }
 
 // sameValue reports whether two states of a home agree in one value.

@@ -66,6 +66,23 @@ func (e *entry) warn(l *line, code, message string) {
 	})
 }
 
+// reportUpdated counts and names a changed home, with the bindings that rest on a phone number that it loses.
+func (s *siteEntry) reportUpdated(r *registry.Revision) error {
+	s.changes.Updated++
+	s.told.noteChange(r)
+	s.listHome(HomeUpdated, r.Property.ID, r.Property.Label, r.Before, r.After)
+	if s.listed[HomeUpdated] > homesListed || !slices.ContainsFunc(r.Before.Owners, func(was registry.Person) bool {
+		now := findOwner(r.After.Owners, was.ID)
+		return now != nil && was.Phone != "" && now.Phone != was.Phone
+	}) {
+		return nil
+	}
+	sentences, err := s.DescribeOldPhones(s.tx, r)
+	home := &s.homes[len(s.homes)-1]
+	home.Consequences = append(home.Consequences, sentences...)
+	return err
+}
+
 // reportKept warns of the values of a line that were not taken, if there are any.
 func (s *siteEntry) reportKept(l *line, r *registry.Revision) {
 	listed := mergeHome(r.Before, l.home)

@@ -84,8 +84,6 @@ AND import_id NOT IN (SELECT id FROM roster_imports WHERE reverted_at IS NOT NUL
 	countLaterDeaths = `SELECT COUNT(*) FROM deaths d JOIN owners o ON o.id = d.owner_id
 JOIN endings n ON n.id = d.ending_id WHERE n.effective_at >= @at AND ` + homesTouched
 	homesChanged = "SELECT property_id FROM roster_import_homes WHERE import_id = @id AND changed = 1"
-	areasTouched = `SELECT area_code FROM estates WHERE id IN (SELECT estate_id FROM properties WHERE first_import = @id
-UNION SELECT estate_id FROM properties WHERE id IN (` + homesChanged + "))"
 )
 
 // checkReversible refuses an import that something rests on already.
@@ -97,13 +95,6 @@ func (r *reversal) checkReversible() error {
 		return ErrImportBuiltOn
 	}
 	named := map[string]any{"id": r.id, "at": r.row.At}
-	var areas []string
-	if err := r.tx.Raw(areasTouched, named).Scan(&areas).Error; err != nil {
-		return fmt.Errorf("find the estates of import %s: %w", r.id, err)
-	}
-	if slices.ContainsFunc(areas, func(code string) bool { return !r.caller.Covers(code) }) {
-		return fault.New(fault.Forbidden, ErrOutsideArea.Code, "这次导入涉及的小区已划归其他社区，请联系街道办理")
-	}
 	if later, err := r.countRows(countLaterImports, named); err != nil {
 		return err
 	} else if later > 0 {
@@ -205,7 +196,7 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 		return nil, err
 	}
 	v := &registry.Revision{Property: p, Owners: owners, Before: now}
-	if err := r.decryptState(before, &v.After); err != nil {
+	if v.After, err = r.DecryptState(before); err != nil {
 		return nil, err
 	}
 	if !registry.EqualValues(v.Before.Floor, v.After.Floor) {

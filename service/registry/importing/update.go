@@ -43,10 +43,8 @@ func (s *siteEntry) updateHomes(lines []match) error {
 		s.count.addRow(&r.Property, r.Owners)
 		if r.Entry.ID == "" {
 			s.changes.Unchanged++
-		} else {
-			s.changes.Updated++
-			s.told.noteChange(r)
-			s.listHome(HomeUpdated, was.ID, was.Label, r.Before, r.After)
+		} else if err := s.reportUpdated(r); err != nil {
+			return err
 		}
 		if len(past[was.ID]) > 0 {
 			s.reportKept(lines[i].line, r)

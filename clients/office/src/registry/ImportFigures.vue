@@ -5,6 +5,7 @@ import { count } from '../words'
 
 const props = defineProps<{ report: Schema['StaffReportBody'] }>()
 const leftOut = computed(() => props.report.rows - props.report.valid - props.report.incomplete)
+const total = (of: 'properties' | 'incomplete') => props.report.estates.reduce((sum, e) => sum + e[of], 0)
 const width = (part: number) => ({ width: (100 * part) / (props.report.rows || 1) + '%' })
 </script>
 
@@ -21,7 +22,7 @@ const width = (part: number) => ({ width: (100 * part) / (props.report.rows || 1
         <thead><tr><th>小区</th><th class="n">房屋（套）</th><th class="n">待补</th></tr></thead>
         <tbody>
           <tr v-for="e in report.estates" :key="e.name"><td>{{ e.name }}</td><td class="n">{{ count(e.properties + e.incomplete) }}</td><td class="n">{{ count(e.incomplete) }}</td></tr>
-          <tr class="sum"><td>合计</td><td class="n">{{ count(report.valid + report.incomplete) }}</td><td class="n">{{ count(report.incomplete) }}</td></tr>
+          <tr class="sum"><td>合计</td><td class="n">{{ count(total('properties') + total('incomplete')) }}</td><td class="n">{{ count(total('incomplete')) }}</td></tr>
         </tbody>
       </table>
     </div>

@@ -17,7 +17,9 @@ const sheets = computed(() => {
 })
 const open = ref(sheets.value[0]?.[0] ?? '')
 const errors = computed(() => sheets.value.find(([name]) => name === open.value)?.[1] ?? [])
-const warnings = computed(() => (props.report.warnings ?? []).filter((w) => w.sheet === open.value))
+const SHOWN_APART = ['probably_duplicate', 'manual_value_kept']
+const allWarnings = computed(() => props.report.warnings.filter((w) => !SHOWN_APART.includes(w.code)))
+const warnings = computed(() => allWarnings.value.filter((w) => w.sheet === open.value))
 const focused = ref<Finding | undefined>(errors.value[0])
 const rows = computed(() => {
   const read = errors.value.length ? props.workbook?.get(open.value)?.() : undefined
@@ -49,7 +51,7 @@ onUnmounted(() => removeEventListener('keydown', key))
 </script>
 
 <template>
-  <ImportPreview class="card" :sheet="open" :errors="atCells" :warnings="report.warnings ?? []" row-name="房屋" error-word="要改" @update:sheet="turnTo">
+  <ImportPreview v-if="atCells.length || allWarnings.length || !report.warnings.length" class="card" :sheet="open" :errors="atCells" :warnings="allWarnings" row-name="房屋" error-word="要改" @update:sheet="turnTo">
     <template v-if="rows">
       <div class="cells" tabindex="0" role="region" aria-label="要改的行"><RosterSheet v-model="focused" :rows="rows" :errors="errors" :warnings="warnings" /></div>
       <p v-if="focused" aria-live="polite">

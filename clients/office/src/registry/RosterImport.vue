@@ -8,8 +8,11 @@ import ActionNote from '../parts/ActionNote.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
 import { formOf, TABLE_FILES } from '../parts/tables'
+import ImportDuplicates from './ImportDuplicates.vue'
 import ImportFindings from './ImportFindings.vue'
 import ImportFigures from './ImportFigures.vue'
+import ImportHistory from './ImportHistory.vue'
+import ImportHomes from './ImportHomes.vue'
 import ImportQuestions, { type Answers } from './ImportQuestions.vue'
 import StoreCard from './StoreCard.vue'
 import { readWorkbook, type Workbook } from './workbook'
@@ -21,6 +24,7 @@ const report = shallowRef<Schema['StaffReportBody']>()
 const workbook = shallowRef<Workbook>()
 const chooser = ref<HTMLInputElement>()
 const answers = reactive<Answers>({ estate: '', columns: {} }) // what the list does not say itself
+const overruled = ref<string[]>([]) // the homes whose lines replace what was set by hand
 
 const check = useAction(async () => {
   const columns = Object.keys(answers.columns).length > 0 && JSON.stringify(answers.columns)
@@ -34,6 +38,7 @@ async function choose(chosen?: File) {
   report.value = undefined
   Object.assign(answers, { estate: '', columns: {} })
   workbook.value = undefined
+  overruled.value = []
   await check.run()
   if (!check.refused.value) workbook.value = await readWorkbook(chosen) // only what is within the limits
 }
@@ -74,15 +79,21 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
       <ActionNote :refused="check.refused.value ?? template.refused.value" />
     </div>
   </section>
+  <ImportHistory v-if="!report" class="history" />
   <div v-else class="cols">
     <div class="stack">
       <ImportQuestions v-model="answers" :report="report" :busy="check.busy.value" @answered="check.run" />
       <ActionNote :refused="check.refused.value" />
+      <ImportDuplicates v-if="report.duplicates?.length" :duplicates="report.duplicates" @renamed="check.run" />
       <ImportFindings :key="report.id" :report="report" :workbook="workbook" />
+      <section v-if="report.estates.length" class="card">
+        <h2>与现有名册相比</h2>
+        <ImportHomes :key="report.id" v-model="overruled" :report="report" />
+      </section>
     </div>
     <div class="stack">
       <ImportFigures :report="report" />
-      <StoreCard :key="report.id" :report="report" @stored="stored">
+      <StoreCard :key="report.id" :report="report" :overruled="overruled" @stored="stored">
         <button v-if="report.errors?.length" :disabled="mark.busy.value" @click="mark.run">下载标好的名册，改完再来</button>
         <ActionNote :refused="mark.refused.value" />
       </StoreCard>
@@ -93,5 +104,6 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
 <style scoped>
 .cols { grid-template-columns: minmax(0, 1fr) 348px; }
 .stack { min-width: 0; grid-template-columns: minmax(0, 1fr); }
+.history { margin-top: 16px; }
 .empty { min-height: 260px; justify-items: center; text-align: center; }
 </style>

@@ -1,0 +1,110 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import type { Schema } from '../api/client'
+import PageTurner from '../parts/PageTurner.vue'
+import { CODES, count } from '../words'
+
+// The homes that a list adds, changes and lacks. With a model, the clerk can let the list replace manual entries.
+type Report = Schema['StaffReportBody']
+type Home = NonNullable<Report['estates'][number]['homes']>[number]
+type Difference = NonNullable<Home['differences']>[number]
+
+const props = defineProps<{ report: Report }>()
+const overruled = defineModel<string[]>()
+
+const PAGE_SIZE = 10
+const WORDS = { created: '新增', updated: '变更', missing: '表格里没有', kept: '保留手工登记' }
+const BY_URGENCY = ['kept', 'updated', 'created', 'missing'] as const
+const open = ref(BY_URGENCY.find((kind) => props.report.changes[kind]) ?? 'created')
+const page = ref(1)
+watch(open, () => (page.value = 1))
+
+const homes = computed(() =>
+  props.report.estates.flatMap(({ name, homes }) =>
+    (homes ?? []).filter((home) => home.kind === open.value).map((home) => ({ ...home, label: name + home.label })),
+  ),
+)
+const shown = computed(() => homes.value.slice((page.value - 1) * PAGE_SIZE, page.value * PAGE_SIZE))
+const unlisted = computed(() => props.report.changes[open.value] - homes.value.length)
+const canOverrule = computed(() => open.value === 'kept' && !!overruled.value)
+const takesEffect = (home: Home): boolean => home.kind !== 'kept' || !!overruled.value?.includes(home.property_id!)
+
+function describe({ name, stored, listed, codes }: Difference): string {
+  if (!stored && !listed) return name
+  const [was, is] = [stored, listed].map((value) => (codes ? CODES[codes][value] : value) || '（空）')
+  if (open.value === 'created') return `${name}：${is}`
+  return open.value === 'kept' ? `${name}：现为 ${was}，表格里是 ${is}` : `${name}：${was} → ${is}`
+}
+</script>
+
+<template>
+  <div class="homes" role="region" aria-label="房屋的变化">
+    <div class="tabs">
+      <button
+        v-for="(words, kind) in WORDS"
+        :key="kind"
+        type="button"
+        :class="{ on: kind === open }"
+        :aria-pressed="kind === open"
+        @click="open = kind"
+      >
+        {{ words }} {{ count(report.changes[kind]) }}
+      </button>
+    </div>
+    <p v-if="!report.changes[open]" class="soft">没有这样的房屋。</p>
+    <p v-else-if="open === 'missing'" class="soft">这些房屋仍然保留。已经拆除或者重复录入的，请到房屋页面注销。</p>
+    <p v-else-if="canOverrule" class="told">
+      这些房屋手工登记过，表格里还是此前的内容，不予覆盖。确实是表格对的，请逐户勾选。
+    </p>
+    <table v-if="homes.length" class="t tight">
+      <thead>
+        <tr>
+          <th>房屋</th>
+          <th v-if="open !== 'missing'">内容</th>
+          <th v-if="canOverrule">处理</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="home in shown" :key="home.property_id ?? home.label">
+          <td>
+            <RouterLink v-if="home.property_id" :to="`/homes/${home.property_id}`" target="_blank">{{
+              home.label
+            }}</RouterLink>
+            <template v-else>{{ home.label }}</template>
+          </td>
+          <td v-if="open !== 'missing'" class="details">
+            {{ home.differences?.map(describe).join('；') || (open === 'updated' ? '其他信息' : '') }}
+            <p v-if="home.consequences && takesEffect(home)" class="hint">{{ home.consequences.join('；') }}</p>
+          </td>
+          <td v-if="canOverrule">
+            <label><input v-model="overruled" type="checkbox" :value="home.property_id" />以表格为准</label>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <PageTurner v-if="homes.length > PAGE_SIZE" v-model="page" :total="homes.length" :size="PAGE_SIZE" unit="套" />
+    <p v-if="unlisted > 0" class="soft">有 {{ count(unlisted) }} 套没有逐户列出。</p>
+  </div>
+</template>
+
+<style scoped>
+.homes {
+  display: grid;
+  gap: 8px;
+}
+.tabs {
+  padding: 0 0 8px;
+}
+.t td {
+  white-space: nowrap;
+}
+.t td.details {
+  width: 70%;
+  white-space: normal;
+}
+label {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+}
+</style>
