@@ -23,14 +23,6 @@ func AddFormerLabels(tx *gorm.DB, endingID string, at time.Time, labels ...model
 	return nil
 }
 
-// DropFormerLabels deletes the labels of an ending that is reverted.
-func DropFormerLabels(tx *gorm.DB, endingID string) error {
-	if err := tx.Exec("DELETE FROM former_labels WHERE ending_id = ?", endingID).Error; err != nil {
-		return fmt.Errorf("delete former labels: %w", err)
-	}
-	return nil
-}
-
 // FormerLabelsIn lists the former labels of an estate's buildings, stairwells and homes, the newest first.
 // Another place may have one of them now.
 func FormerLabelsIn(db *gorm.DB, estateID string) ([]model.FormerLabel, error) {

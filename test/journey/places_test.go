@@ -152,7 +152,8 @@ func TestPlacesKeepTheirIDsUnderNewLabels(t *testing.T) {
 		}
 		f.expect("all taken back", f.get(home).Text("label"), "1栋1单元5011")
 		f.expect("buildings", f.get("/estates/"+f.estate+"/buildings").Number("total"), 2)
-		f.expect("a mistaken label", f.find("5栋"), "")
+		f.expect("a label that was taken back", f.find("9-3-601"), id)
+		f.expect("added by a list of that time", f.importList("5栋", "501").Number("changes", "created"), 0)
 	})
 }
 

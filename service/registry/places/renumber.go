@@ -184,12 +184,7 @@ func applyRenumbering(r *endings.Run) error {
 	if err != nil {
 		return err
 	}
-	former, err := l.save(r.Tx)
-	if err != nil {
-		return err
-	}
-	former = slices.DeleteFunc(former, func(f model.FormerLabel) bool { return !l.liesIn(f.PlaceID, r.SubjectID) })
-	if err := registry.AddFormerLabels(r.Tx, r.ID, r.Now, former...); err != nil {
+	if err := l.saveWithFormerLabels(r); err != nil {
 		return err
 	}
 	if err := r.Save(movesKey, moves); err != nil {
@@ -205,14 +200,21 @@ func revertRenumbering(r *endings.Run) error {
 	if err != nil {
 		return err
 	}
-	if _, err := l.save(r.Tx); err != nil {
-		return err
-	}
-	if err := registry.DropFormerLabels(r.Tx, r.ID); err != nil {
+	if err := l.saveWithFormerLabels(r); err != nil {
 		return err
 	}
 	l.describeMoves(r, moves)
 	return notifyResidents(r, "您家的门牌改回%s\n之前的更改撤回了，不用重新绑定。")
+}
+
+// saveWithFormerLabels keeps the labels that the subject leaves, in a reversal too: a list may have them by then.
+func (l *layout) saveWithFormerLabels(r *endings.Run) error {
+	former, err := l.save(r.Tx)
+	if err != nil {
+		return err
+	}
+	former = slices.DeleteFunc(former, func(f model.FormerLabel) bool { return !l.liesIn(f.PlaceID, r.SubjectID) })
+	return registry.AddFormerLabels(r.Tx, r.ID, r.Now, former...)
 }
 
 func (l *layout) liesIn(id, placeID string) bool {

@@ -30,6 +30,9 @@ const { data, failed, refresh } = useQuery(async () => {
 </template>
 
 <style scoped>
+a {
+  text-decoration: underline;
+}
 p {
   margin-top: 8px;
 }
