@@ -47,9 +47,9 @@ func (w *world) request(token, request, mediaType string, body []byte) answer {
 	}
 	w.require(a.status < 500, "%s", a)
 	if mediaType != "application/json" {
-body = nil
-}
-if method != http.MethodGet {
+		body = nil
+	}
+	if method != http.MethodGet {
 		w.t.Logf("%s %.300s: %d %s", request, body, a.status, a.text("code")+a.text("id"))
 	}
 	return a

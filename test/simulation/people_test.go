@@ -152,8 +152,8 @@ func (w *world) approveHeir() bool {
 func (w *world) sell() (_ *home, owners []object, undo func()) {
 	h, buyer := w.pickHome(), w.newPerson()
 	if !slices.ContainsFunc(h.owners, isAlive) {
-buyer.follows = h.owners
-}
+		buyer.follows = h.owners
+	}
 	return h, []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}},
 		change(&h.owners, []*person{buyer})
 }

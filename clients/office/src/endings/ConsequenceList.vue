@@ -1,11 +1,15 @@
 <script setup lang="ts">
+import { onMounted, ref } from 'vue'
 import type { Preview } from './endings'
 
 defineProps<{ preview: Preview }>()
+
+const box = ref<HTMLElement>()
+onMounted(() => box.value?.scrollIntoView({ block: 'center' }))
 </script>
 
 <template>
-  <div class="consequences w" role="status">
+  <div ref="box" class="consequences w" role="status">
     <b>{{ preview.needs_second ? '须由另一名工作人员复核，通过后：' : '确认后：' }}</b>
     <ul>
       <li v-for="(sentence, i) in preview.consequences" :key="i">{{ sentence }}</li>
