@@ -33,7 +33,7 @@ func (c verifyCommand) Run(s *environment) error {
 	case err != nil:
 		return explainRefusal(err)
 	default:
-		err = errors.Join(printAnnulment(s, v), printReport(s, v.report), printReceipt(s, v))
+		err = errors.Join(printReport(s, v.report), printReceipt(s, v), printAnnulment(s, v))
 	}
 	if err == nil && !v.sound() {
 		return errSaid
@@ -122,7 +122,7 @@ func printAnnulment(s *environment, v *verification) error {
 			}
 		}
 		out.printLine("撤销记录：签名有效。“%s”由%s", title, a.Record.Describe())
-		out.printLine("这项登记此后是否撤回，请查看表决的公开页面。以下核对原计票结果。")
+		out.printLine("这项登记此后是否撤回，请查看表决的公开页面")
 	}
 	return out.err
 }

@@ -118,8 +118,12 @@ func (h *handlers) showNotice(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	title, err := h.Voting.MarkNoticeTitle(ctx, n)
+	if err != nil {
+		return nil, err
+	}
 	return api.Answer(noticeBody{
-		ID: n.ID, Kind: n.Kind, Title: n.Title, HTML: n.HTML, Audience: n.AudienceLabel,
+		ID: n.ID, Kind: n.Kind, Title: title, HTML: n.HTML, Audience: n.AudienceLabel,
 		Published: n.PublishedAt,
 		BeginsOn:  n.BeginsOn, EndsOn: n.EndsOn, At: *at,
 	}), nil

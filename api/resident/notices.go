@@ -69,6 +69,9 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 		return nil, err
 	}
 	body.Versions = api.Versions(versions)
+	if body.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
+		return nil, err
+	}
 	if body.Households, err = h.Notices.ReadersCount(ctx, n); err != nil {
 		return nil, err
 	}

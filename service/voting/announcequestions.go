@@ -54,6 +54,12 @@ func addCounts(r *document.Result, m *model.Motion, t *count.Tally, events []evi
 	addQuestions(r, m)
 	addTally(r, m, t)
 	addVotes(r, t, events)
+	for _, a := range m.Ends.Annulments { // no paper is dated before what it reports
+		r.Signed = max(r.Signed, a.On)
+	}
+	for _, replacement := range m.Ends.Replacements {
+		r.Signed = max(r.Signed, replacement.On)
+	}
 	for i, q := range t.Motions {
 		addTally(&r.Questions[i], m, q)
 		addVotes(&r.Questions[i], q, events)

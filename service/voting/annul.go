@@ -49,6 +49,9 @@ func (s *Service) PrepareAnnulment(r *endings.Run) error {
 // StoreAnnulment signs the record and stores it beside the result.
 func (s *Service) StoreAnnulment() endings.Consequence {
 	return endings.Consequence{Tables: "motions", Apply: s.addAnnulment, Revert: func(r *endings.Run) error {
+		if err := r.AddTask("已经张贴、公示撤销通告的，请撤下并告知业主", "/motions/"+r.PageID); err != nil {
+			return err
+		}
 		return s.changeEnds(r, func(e *model.DecisionEnds) {
 			e.Annulments = slices.DeleteFunc(e.Annulments, func(a model.Annulment) bool { return a.MotionID == r.SubjectID })
 		})

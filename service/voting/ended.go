@@ -1,10 +1,13 @@
 package voting
 
 import (
+	"context"
+	"errors"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/endings"
@@ -147,6 +150,22 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 		}
 		last = residents[len(residents)-1]
 	}
+}
+
+// MarkNoticeTitle returns the title of a notice as residents read it: after a mark, if it is about a vote whose
+// decision has ended. The published text stays as it is.
+func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string, error) {
+	if n.AboutType != "motion" {
+		return n.Title, nil
+	}
+	m, err := motion.Read(s.DB.Read(ctx), n.AboutID)
+	switch {
+	case errors.Is(err, fault.ErrNotFound), err == nil && m.Ended() == "":
+		return n.Title, nil
+	case err != nil:
+		return "", err
+	}
+	return "【表决" + m.Ended().Words() + "】" + n.Title, nil
 }
 
 // checkAnnulments refuses, with ErrResultBroken, a stored annulment that the office has not signed.

@@ -78,6 +78,7 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(fields{"estate_id": e.id})).Want(201).Text("id")
 		id := e.decide("agree", 12, yesNo("scheme", "改造方案"))
 		path := decisionPath + id
+		notice := e.publicity(smallName, fields{"subject": "result", "about": fields{"type": "motion", "id": id}})
 		bundle := e.Get(e.clerk, path+"/evidence.zip").Want(200).Raw
 
 		e.Post(e.clerk, decisionPath+e.put(smallName, nil)+"/annul", e.judgment()).Code(409, "motion_not_closed")
@@ -95,6 +96,8 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 		e.Post(e.clerk, path+"/annul", e.judgment()).Code(409, "motion_annulled")
 		wantInAnswer(t, e.Get(e.clerk, project), "改造方案的表决已撤销")
 		wantInAnswer(t, e.Get(owner, "/api/v1/inbox"), "投票结果被撤销了")
+		wantInAnswer(t, e.Get(owner, "/api/v1/notices/"+notice), "【表决已撤销】")
+		wantInAnswer(t, e.Get("", "/api/v1/public/notices/"+notice), "【表决已撤销】")
 		public := e.Get("", "/api/v1/public/motions/"+id).Want(200)
 		if public.Text("outcome") != "passed" || bytes.Contains(public.Raw, []byte("测试甲")) {
 			t.Errorf("%s", public.Raw)

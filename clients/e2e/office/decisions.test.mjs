@@ -48,7 +48,8 @@ async function annul(id, questionTitle) {
   await click('查看影响')
   await dialog.getByText('通知已绑定房屋的居民 1 人').waitFor()
   await inspect(page, 'annul-form')
-  await send('提交复核')
+  await click('提交复核')
+  await send('知道了')
   return confirm(id)
 }
 

@@ -6,6 +6,7 @@ import { session } from '../api/session'
 import EndingButton from '../endings/EndingButton.vue'
 import type { Ending, EndingFields } from '../endings/endings'
 import FormDialog from '../parts/FormDialog.vue'
+import ModalDialog from '../parts/ModalDialog.vue'
 
 // Annulling a sealed vote, and asking it again; of an assembly, also one question.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
@@ -13,6 +14,7 @@ const router = useRouter()
 const { rights } = session.member!
 const form = reactive({ id: '', by: 'court' as 'court' | 'government', document: '' })
 const isAsking = ref(false)
+const isProposed = ref(false)
 const isSurvey = computed(() => props.motion.kind === 'willingness')
 const again = computed(() => (isSurvey.value ? '重新征询' : '重新表决'))
 
@@ -44,6 +46,7 @@ async function askAgain(): Promise<void> {
     papers="文书的照片或扫描件"
     :send="annul"
     @open="reset"
+    @done="isProposed = true"
   >
     <label v-if="motion.motions" class="w">
       撤销的议题
@@ -76,4 +79,8 @@ async function askAgain(): Promise<void> {
     <p v-if="!isSurvey" class="w hint">原决定仍然有效的，新的表决通过后才被取代；未通过的，原决定不变。</p>
     <p v-else-if="!motion.other_matter" class="w hint">新的调查参与达到比例后，无论是否通过，均以新的结果为准。</p>
   </FormDialog>
+  <ModalDialog v-if="isProposed" title="已提交复核" @close="isProposed = false"
+    ><p>撤销尚未生效。请街道另一名工作人员在本页下方的“变更登记”中复核。</p>
+    <p class="ends"><button @click="isProposed = false">知道了</button></p></ModalDialog
+  >
 </template>

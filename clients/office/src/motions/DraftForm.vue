@@ -9,7 +9,7 @@ import ReplacesField from './ReplacesField.vue'
 import ScopeFields from './ScopeFields.vue'
 import { MATTERS, matterOf } from './subjects'
 
-const props = defineProps<{ refused?: Refusal }>()
+const props = defineProps<{ refused?: Refusal; ownWording?: boolean }>()
 const emit = defineEmits<{ placed: [] }>()
 const draft = defineModel<Draft>({ required: true })
 const estate = defineModel<string>('estate', { required: true })
@@ -46,6 +46,7 @@ const COUNTING_DAYS = 3
       <label class="w">摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
       <label v-if="draft.kind === 'willingness'" class="w other"><input v-model="draft.other_matter" type="checkbox" /> 另一事项：不取代此前的意愿调查，也不作为改造项目的依据</label>
       <ReplacesField v-else v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
+      <label v-if="ownWording && draft.replaces" class="w">全文<textarea v-model="draft.text" rows="4" maxlength="5000" /></label>
       <DateTimeField v-model="draft.opens_at" label="开始" :error="error('opens_at')" />
       <DateTimeField v-model="draft.closes_at" label="截止" :error="error('closes_at')" />
       <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>
@@ -58,7 +59,7 @@ const COUNTING_DAYS = 3
 
 <style scoped>
 .form label.other { display: block; }
-.form .other input { width: auto; height: auto; min-height: 0; }
+.form .other input { display: inline; margin: 0; vertical-align: middle; width: auto; height: auto; min-height: 0; }
 .rule { color: var(--ink); }
 .label { font-size: 13px; color: var(--ink-2); }
 </style>

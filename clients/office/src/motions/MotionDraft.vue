@@ -82,7 +82,7 @@ const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <div class="cols">
-      <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
+      <DraftForm v-model="draft" v-model:estate="estate" :own-wording="ownWording" :refused="save.refused.value" @placed="saveSoon(0)" />
       <PhonePreview :question="draft.question ?? ''" :summary="draft.summary" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="draft.kind !== 'willingness'" @postpone="postpone(draft)" />
