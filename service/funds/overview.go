@@ -8,7 +8,6 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/voting"
 )
 
 // What a pledge adds to a purpose when it stands. Whoever was given everything
@@ -48,7 +47,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 		return "", nil, err
 	}
 	state := &planState{read}
-	if state.Plan.Plan.Stage == model.LiftWithdrawn || state.Verdict == voting.VerdictNotPassed || state.Verdict.HasEnded() {
+	if state.RefuseEnded() != nil {
 		return "", nil, nil
 	}
 	signed := []string{}
