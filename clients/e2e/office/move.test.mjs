@@ -1,6 +1,6 @@
 // An estate is renamed and moved, its project is stopped, and both are taken back.
 import { test } from 'node:test'
-import { bind, makePerson } from '../phone/world.mjs'
+import { bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, today } from './tasks.mjs'
@@ -17,10 +17,11 @@ async function record({ page, dialog, click, send }, button, values, consequence
   await send('确认')
 }
 
-test('the street moves an estate, stops its project, and takes both back', async () => {
+test('the street moves an estate, stops its project, and takes both back', async (t) => {
   const token = await logIn('street')
   const estate = await makeEstate(token, '划转')
-  await bind(makePerson(), estate.homes[0].id)
+  const openid = makePerson()
+  await bind(openid, estate.homes[0].id)
   const { id } = await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: 2021 })
   await call(token, 'POST', `/projects/${id}/problems`, { text: '沟未回填', owner: '施工队', due_on: today })
   await call(token, 'POST', `/projects/${id}/days`, { on: today, text: '楼道粉刷' })
@@ -37,6 +38,11 @@ test('the street moves an estate, stops its project, and takes both back', async
   await desk.page.getByText('本项目已于').waitFor()
   await desk.page.getByText('楼道粉刷').waitFor({ state: 'detached' })
   await inspect(desk.page, 'stopped')
+  const resident = await phone(t, openid)
+  await resident.go('inbox/index')
+  await resident.page.getByText('现在归临江社区管').waitFor()
+  await resident.tap('小区的改造项目停止了')
+  await resident.page.getByText('起不再施工').waitFor()
   await record(desk, '撤回', {}, '项目恢复办理', 'stop-back')
   await desk.page.getByText('楼道粉刷').waitFor()
 })

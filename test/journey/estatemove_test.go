@@ -1,0 +1,180 @@
+package journey
+
+import (
+	"bytes"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+	"gongdi/service/events"
+	"gongdi/service/evidence"
+)
+
+const formerCommunity, nextCommunity = apitest.Street + "001", apitest.Street + "002"
+
+func (s *street) relocate(token, estate string, body object) apitest.Answer {
+	s.T.Helper()
+	body["reason"] = "区划调整"
+	return s.Do(http.MethodPatch, token, staffAPI+"estates/"+estate, body)
+}
+
+func (s *street) takeBackChange(ending string) apitest.Answer {
+	s.T.Helper()
+	return s.Post(s.clerk, staffAPI+"endings/"+ending+"/revert", object{"reason": "登记有误"})
+}
+
+func TestAMovedEstateTakesItsWorkAlong(t *testing.T) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		estate, motion := s.estates["临江花园"], s.put("临江花园", nil)
+		voter, home := homeOf(s.voters(motion)[0])
+		ids := s.things(motion, voter, home)
+		former, next := s.Staff(model.RoleCommunity, formerCommunity), s.Staff(model.RoleCommunity, nextCommunity)
+		belongsTo := func(own, other string) {
+			t.Helper()
+			for kind := range strings.FieldsSeq("assemblies surveys lift-plans complaints meetings notices motions properties receipts schemes projects") {
+				s.Get(own, staffAPI+kind+"/"+ids[kind]).Want(200)
+				s.Get(other, staffAPI+kind+"/"+ids[kind]).Want(404)
+			}
+			for kind := range strings.FieldsSeq("content-checks data-requests representations grants bindings") {
+				list := staffAPI + kind + map[string]string{"content-checks": "?state=pending"}[kind]
+				says(s.Get(own, list).Want(200), ids[kind])
+				says(s.Get(other, list).Want(200), "items", ids[kind])
+			}
+			for table := range strings.FieldsSeq("pledges vouchers ledger_lines fund_raises pay_account_changes endings") {
+				if s.count("SELECT COUNT(*) FROM "+table+" x JOIN estates e ON e.id = x.estate_id WHERE e.area_code <> x.area_code") > 0 {
+					t.Errorf("%s were left behind", table)
+				}
+			}
+			s.holds("a move", s.Reporting)
+		}
+		s.Post(former, staffAPI+"receipts/"+ids["receipts"]+"/check", nil).Want(200)
+		building := s.Get(s.clerk, staffAPI+"estates/"+estate+"/buildings").Text("items", 0, "id")
+		s.Put(s.clerk, staffAPI+"grid-members/"+ids["grid-members"]+"/buildings", object{"building_ids": []string{building}})
+		s.Post(former, staffAPI+"barred-agents", object{"name": "物业某", "phone": "19900000032", "why": "staff"}).Want(201)
+		export, _ := s.taken(former, object{"kind": "voters", "id": motion})
+		wide := object{"audience": object{"type": "community", "id": formerCommunity}, "title": "社区的事"}
+		wideNotice := s.publicity("", wide)
+		s.survey("", wide)
+
+		preview := s.relocate(s.clerk, estate+"?dry_run=true", object{"area_code": nextCommunity}).Want(200)
+		for _, words := range []string{"表决 2 项", "公告《社区的事》", "问卷《社区的事》", "网格员", "导出文件"} {
+			says(preview, words)
+		}
+		belongsTo(former, next)
+		ending := s.relocate(s.clerk, estate, object{"area_code": nextCommunity}).Want(200).Text("ending", "id")
+		says(s.relocate(s.clerk, estate, object{"area_code": nextCommunity}).Want(200), nextCommunity, "ending")
+		belongsTo(next, former)
+		s.Get(former, staffAPI+"notices/"+wideNotice).Want(200)
+		s.Get(former, exportOffice+"/"+export.Text("id")+"/file").Code(409, "export_expired")
+		says(s.Get(s.clerk, staffAPI+"grid-members"), "items", building)
+		says(s.Get(next, staffAPI+"barred-agents"), "物业某")
+		says(s.Get(next, staffAPI+"assemblies/"+ids["assemblies"]), "居民委员会", "临江社区")
+		says(s.Get(former, staffAPI+"inbox"), "划归")
+		says(s.Get(next, staffAPI+"inbox"), "划归")
+		says(s.Get(s.Resident("asker"), "/api/v1/inbox"), "临江花园现在归")
+		s.Post(next, staffAPI+"endings/"+ending+"/revert", object{"reason": "不接收"}).Want(403)
+
+		// A request that was under way during the move wrote the former area.
+		s.exec("UPDATE notices SET area_code = ? WHERE id = ?", formerCommunity, ids["notices"])
+		s.Wait(time.Minute)
+		apitest.Check(t, s.Registry.FinishMoves(t.Context(), events.RowsOfEstate))
+		belongsTo(next, former)
+
+		s.takeBackChange(ending).Want(200)
+		belongsTo(former, next)
+		says(s.Get(s.clerk, staffAPI+"grid-members"), building)
+		says(s.Get(next, staffAPI+"barred-agents"), "items", "物业某")
+		says(s.Get(s.Resident("asker"), "/api/v1/inbox"), "现在归临江社区管")
+	})
+}
+
+func TestAMovedEstateKeepsWhatWasSigned(t *testing.T) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		estate, why := s.estates["临江花园"], object{"reason": "核对"}
+		sealed, running, tampered := s.put("临江花园", nil), s.put("临江花园", nil), s.put("临江花园", nil)
+		_, home := homeOf(s.voters(sealed)[0])
+		owner := s.bind("owner", home, "owner")
+		cast := func(motion, choice string) {
+			voter, _ := homeOf(s.voters(motion)[0])
+			s.Put(owner, "/api/v1/motions/"+motion+"/ballots/"+voter, object{"choice": choice}).Want(200)
+		}
+		cast(sealed, "agree")
+		cast(running, "oppose")
+		s.Post(s.clerk, staffAPI+"motions/"+sealed+"/close", why).Want(200)
+		s.exec("UPDATE motions SET title = '改过的' WHERE id = ?", tampered)
+		bundle := func(motion string) []byte {
+			return s.Get(s.clerk, staffAPI+"motions/"+motion+"/evidence.zip").Want(200).Raw
+		}
+		before := bundle(sealed)
+		_, scene, _ := strings.Cut(readCode(t, s.Get(s.clerk, staffAPI+"codes/motion/"+running).Want(200).Raw), "scene=")
+		draft := s.Post(s.clerk, staffAPI+"notices", s.noticeFor("", object{
+			"audience": object{"type": "unit", "id": s.stairwell("临江花园").unit}})).Want(201).Text("id")
+		s.holds("before", s.Reporting)
+
+		s.relocate(s.clerk, estate, object{"name": "望江苑"}).Want(200)
+		says(s.Get(s.clerk, staffAPI+"overview"), `"estate":"望江苑"`, `"estate":"临江花园"`)
+		s.relocate(s.clerk, estate, object{"area_code": nextCommunity}).Want(200)
+		if !bytes.Equal(before, bundle(sealed)) {
+			t.Error("the bundle has changed")
+		}
+		if rows := strings.Join(sheetRows(t, s.Get(s.clerk, staffAPI+"motions/"+sealed+"/result.xlsx").Raw), ""); strings.Contains(rows, "望江苑") {
+			t.Errorf("the result has the new name: %.200s", rows)
+		}
+		says(s.Get("", "/api/v1/public/codes/"+scene).Want(200), running)
+		says(s.Get(s.clerk, staffAPI+"notices/"+draft), "望江苑1栋1单元")
+		cast(running, "agree")
+		s.Post(s.clerk, staffAPI+"motions/"+running+"/close", why).Want(200)
+		after := bundle(running)
+		report, err := evidence.Verify(bytes.NewReader(after), int64(len(after)), nil)
+		apitest.Check(t, err)
+		if !report.Sound() || report.Tally.Agree.Heads != 1 {
+			t.Errorf("%+v", report)
+		}
+		s.Post(s.clerk, staffAPI+"motions/"+tampered+"/close", why).Code(409, "evidence_broken")
+	})
+}
+
+func TestAMovedEstateIsNotMergedAndStaysInItsStreet(t *testing.T) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		former := s.Staff(model.RoleCommunity, formerCommunity)
+		list := s.Upload(former, importsPath, "list.xlsx", listIn(t, "临江社区")).Want(201)
+		estate, imported := list.Text("estates", 0, "id"), importsPath+"/"+list.Text("id")
+		dry := s.Upload(former, importsPath+"?dry_run=true", "list.xlsx", listIn(t, "临江社区")).Want(200).Text("id")
+		s.relocate(former, estate, object{"area_code": nextCommunity}).Code(403, "move_by_street")
+		s.relocate(s.clerk, estate, object{"area_code": "520523002001"}).Code(422, "estate_other_street")
+		for _, body := range []object{{"area_code": apitest.Street}, {"area_code": apitest.Street + "099"}, {"area_code": ""}, {"name": " "}} {
+			s.relocate(s.clerk, estate, body).Code(422, "invalid_request")
+		}
+		s.relocate(former, estate, object{"name": " 临江花园", "built_year": 1980}).Code(409, "estate_name_taken")
+		renamed := s.relocate(former, estate, object{"name": "石岭小区", "area_code": formerCommunity}).Want(200)
+		says(renamed, `"built_year":2003`)
+		s.relocate(s.clerk, s.estates["石岭小区"], object{"area_code": nextCommunity}).Want(200)
+		s.relocate(s.clerk, estate, object{"area_code": nextCommunity}).Code(409, "estate_name_taken")
+		moved := s.relocate(s.clerk, estate, object{"area_code": nextCommunity, "name": "石岭二区"}).Want(200)
+		if again := s.Upload(s.clerk, importsPath+"?dry_run=true", "list.xlsx", listIn(t, "临江社区")); again.Text("estates", 0, "id") != estate {
+			t.Errorf("the former name and community do not find it: %s", again.Raw)
+		}
+		s.Post(former, imported+"/revert", object{"reason": "导错了"}).Want(404)
+		s.Post(former, importsPath+"/"+dry+"/apply", object{}).Want(404)
+
+		s.takeBackChange(renamed.Text("ending", "id")).Code(409, "estate_changed_since")
+		s.takeBackChange(moved.Text("ending", "id")).Want(200)
+		s.takeBackChange(renamed.Text("ending", "id")).Want(200)
+		says(s.Get(former, staffAPI+"estates"), "临江里")
+		s.Get(former, imported).Want(200)
+		says(s.Upload(s.clerk, importsPath+"?dry_run=true", "list.csv", []byte("小区,楼栋,房号,面积,产权人\n石岭二区,1栋,101,80.5,测试甲\n")), estate)
+
+		s.exec("UPDATE estates SET retired_at = created_at WHERE id = ?", estate)
+		s.relocate(s.clerk, estate, object{"name": "别名"}).Code(409, "estate_retired")
+		says(s.relocate(s.clerk, s.estates["临江花园"], object{"name": "临江里"}).Want(200), "已注销的同名小区")
+	})
+}
