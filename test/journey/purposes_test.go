@@ -70,6 +70,8 @@ func TestASuccessorCommitteeIsNoByElection(t *testing.T) {
 
 func TestAnotherBodyNeverJoinsTheCommittee(t *testing.T) {
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
+		mislabelled := e.draftAssembly(e.electionOfAll("FGH", fields{"title": "选举监事会", "purpose": "by_election"}))
+		says(e.Get(e.clerk, staffAPI+"motions/"+mislabelled.Text("id")+"/preflight"), "purpose_differs")
 		e.hold("FGH", e.electionOfAll("FGH", fields{"title": "选举监事会"}))
 		e.hold("IJK", e.electionOfAll("IJK", fields{"purpose": "other_body"}))
 		e.vacateSeats(body, 3)

@@ -10,6 +10,7 @@ test('an account is edited after a preview, and the edit is taken back', async (
   const username = 'moved-' + Date.now()
   await click('新建账号')
   await fill(dialog, { 姓名: '测试调岗', 用户名: username, 岗位: '网格员', 第一次登录的密码: 'Diao-Gang-2026' })
+  await fill(dialog, { 辖区: '临江社区' })
   await send('新建')
   await click('修改：' + username)
   await fill(dialog, { 岗位: '社区', 理由: '调到社区工作' })

@@ -34,6 +34,21 @@ var (
 	namesByElection = regexp.MustCompile(`补选|增补|增选`)
 )
 
+// Contradicts reports whether a title speaks of another purpose than the stated one.
+func (p Purpose) Contradicts(title string) bool {
+	switch {
+	case p == "":
+		return false
+	case namesOtherBody.MatchString(title) && !namesMembers.MatchString(title):
+		return p != OtherBody
+	case p == OtherBody:
+		return namesMembers.MatchString(title)
+	case namesByElection.MatchString(title):
+		return p != ByElection
+	}
+	return p == ByElection && strings.Contains(title, "换届")
+}
+
 // GuessPurpose guesses from the title, and then from the number of seats.
 //
 // Choice: an election for every seat elects a new committee, even if all members have left.

@@ -184,11 +184,11 @@ func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warn
 		if m.Method != vote.Election {
 			continue
 		}
-		ofSeats, err := s.checkSeats(db, m, rules)
+		ofPurpose, err := s.checkPurpose(db, m, rules)
 		if err != nil {
 			return nil, nil, err
 		}
-		warnings = append(warnings, ofSeats...)
+		warnings = append(warnings, ofPurpose...)
 		for i := range m.Contest.Options {
 			found, err := s.candidateWarnings(db, m, &m.Contest.Options[i])
 			if err != nil {

@@ -69,9 +69,12 @@ func SetGuessedPurpose(m *model.Motion, id string, purpose committee.Purpose) {
 	}
 }
 
-// checkSeats warns of an election whose seats do not fit its purpose.
-func (s *Service) checkSeats(db *gorm.DB, m *model.Motion, rules committee.Rules) ([]motion.Remark, error) {
+// checkPurpose warns of an election whose title or seats do not fit its purpose.
+func (s *Service) checkPurpose(db *gorm.DB, m *model.Motion, rules committee.Rules) ([]motion.Remark, error) {
 	switch c := m.Contest; {
+	case c.Purpose.Contradicts(m.Title):
+		return []motion.Remark{motion.NewRemark("purpose_differs", "“%s”的选举用途是“%s”，与名称不符；用途发布后不能更改，请核对",
+			m.Title, committee.PurposeWords[c.Purpose])}, nil
 	case c.Purpose == committee.ByElection && s.Committees != nil:
 		open, err := s.Committees.CountOpenSeats(db, m)
 		if err != nil || c.Seats <= open {

@@ -50,7 +50,7 @@ const bodies = computed(() =>
     lines: [
       b.annulment ? `选举已撤销：${b.annulment}` : '',
       b.ended_on ? `${dated(b.ended_on)}起不再任职` : '',
-      b.term_ends_on
+      b.term_ends_on && !b.ended_on
         ? b.stands
           ? `任期到${dated(b.term_ends_on)}`
           : `${dated(b.term_ends_on)}已经到期，要重新选`
