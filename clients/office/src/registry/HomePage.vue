@@ -100,6 +100,7 @@ watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
 </template>
 
 <style scoped>
+.told a { text-decoration: underline; }
 dl { display: grid; grid-template-columns: auto 1fr; gap: 6px 16px; margin-bottom: 0; }
 dt { color: var(--ink-2); }
 dd { margin: 0; }
