@@ -130,14 +130,14 @@ func (s *Service) StrikeSignatures() endings.Consequence {
 }
 
 // markSignatures takes the rows in the order of plans and homes.
-func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingID, verb string) error {
+func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingID, deed string) error {
 	var ids []string
 	for i, row := range rows {
 		ids = append(ids, row.ID)
 		if i+1 < len(rows) && isSamePlan(row, rows[i+1]) && row.PropertyID == rows[i+1].PropertyID {
 			continue
 		}
-		r.Describe("%s本户在电梯方案“%s”上的 %d 次签署", verb, row.Title, len(ids))
+		r.Describe("%s本户在电梯方案“%s”上的 %d 次签署", deed, row.Title, len(ids))
 		plan, err := store.HoldOne[model.LiftPlan](s.DB, r.Tx, "lift plan", "lift_plans", row.PlanID)
 		if err != nil {
 			return err
@@ -145,7 +145,7 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 		if err := s.markOfHome(r, plan, row.PropertyID, ids, endingID); err != nil {
 			return err
 		}
-		if err := notifyOfMark(r, &row, verb); err != nil {
+		if err := notifyOfMark(r, &row, deed); err != nil {
 			return err
 		}
 		if err := endings.CloseTasksAt(r, r.SubjectID, linkToPlan(plan.ID)); err != nil {
@@ -159,7 +159,7 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 	return nil
 }
 
-func notifyOfMark(r *endings.Run, s *titledSignature, verb string) error {
+func notifyOfMark(r *endings.Run, s *titledSignature, deed string) error {
 	owners, err := registry.OwnersOf(r.Tx, []string{s.PropertyID}, r.Now)
 	if err != nil {
 		return err
@@ -170,7 +170,7 @@ func notifyOfMark(r *endings.Run, s *titledSignature, verb string) error {
 	}
 	return messages.Send(r.Tx, residents, messages.Notification{
 		Kind: "lift", AboutType: "lift_plan", AboutID: s.PlanID, PushText: "您家的电梯签字有变动，请看一看",
-		Text: "街道" + verb + "了您家在电梯方案上的签字，请看一看\n" + s.Title + "。有疑问请联系社区。",
+		Text: "街道" + deed + "了您家在电梯方案上的签字，请看一看\n" + s.Title + "。有疑问请联系社区。",
 	}, r.Now)
 }
 

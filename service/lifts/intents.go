@@ -76,8 +76,9 @@ type Intents struct {
 // Said is what one home said.
 type Said struct {
 	model.LiftIntent
-	Label string
-	Floor *int
+	Label       string
+	Floor       *int
+	AuthorBound bool // else the household of today must not read it
 }
 
 const (
@@ -86,7 +87,9 @@ AND ` + registry.Living
 	// livingIntents leaves out homes that were retired or have left the stairwell.
 	livingIntents = "lift_intents i JOIN properties p ON p.id = i.property_id AND p.unit_id = i.unit_id AND " +
 		registry.Living
-	intentsOfUnit = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor FROM ` + livingIntents + `
+	intentsOfUnit = `SELECT i.*, p.label, COALESCE(p.floor_physical, p.floor) AS floor,
+EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b WHERE b.property_id = i.property_id
+AND b.resident_id = i.resident_id) AS author_bound FROM ` + livingIntents + `
 WHERE i.unit_id = ? AND i.ending_id = '' ORDER BY p.sort_key, p.id`
 )
 
@@ -95,7 +98,7 @@ func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error
 	db := s.DB.Read(ctx)
 	in := &Intents{Stances: map[model.Stance]int{}, WillPay: map[model.WillPay]int{}, Concerns: map[model.Concern]int{}}
 	err := errors.Join(db.Raw(dwellingsOfUnit, unitID).Scan(&in.Homes).Error,
-		db.Raw(intentsOfUnit, unitID).Scan(&in.Said).Error)
+		db.Raw(intentsOfUnit, s.Now(), unitID).Scan(&in.Said).Error)
 	if err != nil {
 		return nil, fmt.Errorf("read the intents of unit %s: %w", unitID, err)
 	}

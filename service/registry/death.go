@@ -95,9 +95,10 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 		return ErrOwnerDeceased
 	}
 	r.NeedsSecond = true
-	if err := s.LocateAtHome(r, &home.Property, home.Owners[at].NameMasked); err != nil {
+	if err := s.LocateAtHome(r, &home.Property); err != nil {
 		return err
 	}
+	r.Describe("去世的产权人：%s", home.Owners[at].NameMasked)
 	others, err := findOtherHomes(r)
 	if err != nil {
 		return err

@@ -89,17 +89,13 @@ func WithDeparture(fn func(*endings.Run, *Departure) error) func(*endings.Run) e
 	}
 }
 
-// LocateAtHome puts an ending into the history of a home; who is masked, and may be empty.
-func (s *Service) LocateAtHome(r *endings.Run, p *model.Property, who string) error {
+// LocateAtHome puts an ending into the history of a home.
+func (s *Service) LocateAtHome(r *endings.Run, p *model.Property) error {
 	var estate model.Estate
 	if err := r.Tx.Take(&estate, "id = ?", p.EstateID).Error; err != nil {
 		return fmt.Errorf("read the estate of home %s: %w", p.ID, err)
 	}
-	label := estate.Name + p.Label
-	if who != "" {
-		label += "（" + who + "）"
-	}
-	r.Locate(model.Object{Type: "property", ID: p.ID, AreaCode: estate.AreaCode}, p.EstateID, label)
+	r.Locate(model.Object{Type: "property", ID: p.ID, AreaCode: estate.AreaCode}, p.EstateID, estate.Name+p.Label)
 	return nil
 }
 
@@ -116,10 +112,9 @@ func RefuseStruck(r *endings.Run) error {
 
 // EndedByOffice is the condition on a row o, with resident_id and property_id, that the office has ended that
 // resident's binding to that home and verified none since.
-const EndedByOffice = "(" + bindingOfRow + "x.ending_id <> '') AND NOT " + bindingOfRow + "x.status = 'verified'))"
-
-const bindingOfRow = `EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = o.resident_id
-AND x.property_id = o.property_id AND `
+const EndedByOffice = `EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = o.resident_id
+AND x.property_id = o.property_id AND x.ending_id <> '' AND NOT EXISTS (SELECT 1 FROM bindings n
+WHERE n.resident_id = x.resident_id AND n.property_id = x.property_id AND n.id > x.id AND n.proof <> ''))`
 
 // HoldHome keeps others from a home's owners and bindings until the transaction ends.
 func (s *Service) HoldHome(tx *gorm.DB, id string) error {

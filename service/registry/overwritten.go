@@ -69,7 +69,7 @@ func (s *Service) separateNewOwners(tx *gorm.DB, revisions []*Revision) error {
 // addVerifiedEntries adds, from the homes' history, what each edited owner was when a binding was verified.
 func (s *Service) addVerifiedEntries(tx *gorm.DB, revisions []*Revision, homes []string,
 	edited map[string][]Person) error {
-	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND b.status = 'verified'", homes)
+	bound, err := readBindings(tx, "b.property_id IN ? AND b.relation = 'owner' AND "+ActiveBinding, homes, s.Now())
 	if err != nil {
 		return err
 	}
@@ -121,8 +121,8 @@ func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 
 // DescribeOldPhones names the bindings that were verified by a number which a revision takes off the list.
 func (s *Service) DescribeOldPhones(tx *gorm.DB, r *Revision) (sentences []string, _ error) {
-	bound, err := readBindings(tx, "b.property_id = ? AND b.status = 'verified' AND b.proof = ?", r.Property.ID,
-		model.ProofRosterPhone)
+	bound, err := readBindings(tx, "b.property_id = ? AND b.proof = ? AND "+ActiveBinding, r.Property.ID,
+		model.ProofRosterPhone, s.Now())
 	if err != nil {
 		return nil, err
 	}

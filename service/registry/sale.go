@@ -85,14 +85,14 @@ func (s *Service) PrepareSale(r *endings.Run) error {
 	if err := r.Tx.Raw(PropertyByID, sales[0].PropertyID).Take(&first).Error; err != nil {
 		return fmt.Errorf("read home %s: %w", sales[0].PropertyID, err)
 	}
-	if err := s.LocateAtHome(r, &first, ""); err != nil {
+	if err := s.LocateAtHome(r, &first); err != nil {
 		return err
 	}
 	if len(sales) > 1 {
 		r.Locate(model.Object{Type: "estate", ID: r.EstateID, AreaCode: r.AreaCode}, r.EstateID,
 			fmt.Sprintf("%s等 %d 套", r.Label, len(sales)))
 	}
-	d, err := findTiesOfSellers(r.Tx, sales)
+	d, err := s.findTiesOfSellers(r.Tx, sales)
 	if err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (s *Service) PrepareSale(r *endings.Run) error {
 // A tenant's binding stays.
 //
 // Law: Civil Code art. 725, a lease outlasts a change of ownership.
-func findTiesOfSellers(tx *gorm.DB, sales []homeSale) (*Departure, error) {
+func (s *Service) findTiesOfSellers(tx *gorm.DB, sales []homeSale) (*Departure, error) {
 	d := &Departure{}
 	var sold, whole []string
 	for _, sale := range sales {
@@ -120,7 +120,7 @@ AND status = 'active' ORDER BY id`, sold, d.Owners).Scan(&d.Representations).Err
 	if err != nil {
 		return nil, fmt.Errorf("find representations of former owners: %w", err)
 	}
-	bound, err := readBindings(tx, "b.property_id IN ? AND b.status = 'verified'", d.Homes)
+	bound, err := readBindings(tx, "b.property_id IN ? AND "+ActiveBinding, d.Homes, s.Now())
 	for _, b := range bound {
 		isSeller := slices.Contains(d.Owners, b.OwnerID) || b.OwnerID == "" && slices.Contains(sold, b.PropertyID)
 		if b.Relation == model.RelationOwner && isSeller ||

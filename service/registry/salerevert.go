@@ -44,7 +44,7 @@ func (s *Service) RestoreOwners(tx *gorm.DB, revisions []*Revision) error {
 			sales = append(sales, sale)
 		}
 	}
-	d, err := findTiesOfSellers(tx, sales)
+	d, err := s.findTiesOfSellers(tx, sales)
 	if err != nil {
 		return err
 	}

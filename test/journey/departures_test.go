@@ -381,3 +381,14 @@ func TestDepartureEndsASellersRemainingSay(t *testing.T) {
 		w.act(w.clerk, sale, "revert").Code(409, "ending_built_on")
 	})
 }
+
+// A sale from before there were endings left the same rows: an intent whose author is no longer bound.
+func TestDepartureWithoutAnEndingHidesTheIntentToo(t *testing.T) {
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		intents := "/api/v1/units/" + w.unit + "/lift-intents"
+		author, binding := w.claim("author", 0, "甲", "document", "verified")
+		w.Put(author, intents+"/"+w.home(0), map[string]any{"stance": "against", "will_pay": "no"}).Want(200)
+		w.Do("DELETE", author, strings.Replace(binding, "staff", "me", 1), nil).Want(204)
+		w.says(w.Get(w.bind("next", w.home(0), "owner"), intents), `"mine":[]`)
+	})
+}

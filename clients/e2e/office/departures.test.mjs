@@ -88,8 +88,8 @@ test('a death is recorded by two people, or by approving the heir', async () => 
 
   await page.getByRole('link', { name: '登记为继承人' }).click()
   await click('登记监护人、代表人')
+  await dialog.getByRole('textbox', { name: '门牌' }).fill(label)
   await fill(dialog, {
-    门牌: label,
     姓名: '测试戊',
     哪一户: estate.name,
     代表依据: '继承人',

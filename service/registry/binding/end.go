@@ -62,8 +62,9 @@ func (s *Service) PrepareEnd(r *endings.Run) error {
 		d.Doubt, d.DoubtUntil = "提交的账号不是本人的", r.Now
 	}
 	who, errName := s.NameBinding(b)
+	r.Describe("涉及的账号：%s", who)
 	owners, errOwners := listLivingOwners(r.Tx, home.ID)
-	return errors.Join(errName, errOwners, s.LocateAtHome(r, home, who), r.Save(livingOwnersKey, owners), d.SaveTo(r))
+	return errors.Join(errName, errOwners, s.LocateAtHome(r, home), r.Save(livingOwnersKey, owners), d.SaveTo(r))
 }
 
 func listLivingOwners(tx *gorm.DB, propertyID string) (ids []string, _ error) {

@@ -56,5 +56,6 @@ li { display: grid; grid-template-columns: 1fr 1fr auto; gap: 4px 20px; align-it
 li:first-child { border-top: 0; }
 form { display: flex; gap: 8px; }
 .in { width: 220px; margin: 0; }
+.late a { text-decoration: underline; }
 .told { grid-column: 1 / -1; }
 </style>

@@ -84,7 +84,7 @@ watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
           </dl>
         </section>
       </div>
-      <HomeDealings :page="page.data.value!"><HomeFund :id="id" :raised="page.data.value!.raised" @changed="page.refresh" /></HomeDealings>
+      <HomeDealings :page="page.data.value!"><HomeFund v-if="!home.retired_at" :id="id" :raised="page.data.value!.raised" @changed="page.refresh" /></HomeDealings>
       <EndingList :of="id" />
       <section v-if="history.data.value?.total" class="card">
         <h2>修改记录</h2>
@@ -100,7 +100,7 @@ watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
 </template>
 
 <style scoped>
-.told a { text-decoration: underline; }
+.told a, .hint a { text-decoration: underline; }
 dl { display: grid; grid-template-columns: auto 1fr; gap: 6px 16px; margin-bottom: 0; }
 dt { color: var(--ink-2); }
 dd { margin: 0; }
