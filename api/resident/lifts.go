@@ -96,7 +96,7 @@ func (h *handlers) unitIntents(ctx context.Context, unitID string,
 	}
 	for _, said := range in.Said {
 		for _, t := range ties {
-			if t.PropertyID == said.PropertyID {
+			if t.PropertyID == said.PropertyID && said.AuthorBound {
 				body.Mine = append(body.Mine, api.LiftIntent(said))
 			}
 		}

@@ -42,7 +42,8 @@ func (s *Services) newDecisionEvent(kind, title string, consequences ...endings.
 		Columns: "motion_id vote_id assembly_id",
 		Unaffected: map[string]string{
 			"the signed count and its evidence stay": `results motion_lots motion_events assembly_motions roll_voters
-				roll_properties roll_corrections struck_voters ballots voided_ballots paper_receipts scrutineers`,
+				roll_properties roll_corrections struck_voters ballots voided_ballots paper_receipts scrutineers
+				roll_labels roll_omissions`,
 			"it ended with the seal": `sheet_ballots paper_readings disputes grants roll_reports door_visits deliveries
 				motion_reminders surveys`,
 			"owners may still check the count": "evidence_requests",
