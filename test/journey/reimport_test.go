@@ -94,6 +94,8 @@ func TestReimportKeepsASaleUnlessOverruled(t *testing.T) {
 		d.wantReport(d.send(d.clerk, "", ",80,", ",88,"), "updated=1 kept=1 manual_value_kept")
 		wantText(t, "owner", d.owner("101"), "吴*")
 
+		d.wantReport(d.send(d.clerk, "dry_run=true", ",101,", ",111,"), "created=1 missing=1 probably_duplicate")
+
 		preview := d.send(d.clerk, "dry_run=true", ",80,", ",88,").Want(200)
 		wantText(t, "kept", fmt.Sprint(preview.At("estates", 0, "homes", 0, "differences")), "[map[listed:赵* name:产权人 stored:吴*]]")
 		if len(preview.Items("estates", 0, "homes", 0, "consequences")) == 0 {
@@ -216,7 +218,7 @@ func TestAnImportStaysWhileANoticeOrMeetingNamesItsPlaces(t *testing.T) {
 				}
 			}
 			d.Post(d.clerk, "/api/v1/staff/notices", (&street{App: d.App}).noticeFor("", map[string]any{"audience": audience})).Want(201)
-			refused("通知")
+			refused("公告")
 			d.Post(d.clerk, "/api/v1/staff/meetings", map[string]any{"kind": "mobilisation", "title": "动员会", "place": "院内",
 				"from": d.Now().Add(time.Hour), "until": d.Now().Add(2 * time.Hour), "audience": audience}).Want(201)
 			refused("会议")

@@ -41,7 +41,9 @@ test('a later list keeps a sale, renumbers instead of adding, and is taken back'
   await rename('改原楼栋号')
   await rename('改原房号')
   await click('表格里没有 1')
-  await see('重导家园1栋103')
+  const [tab] = await Promise.all([page.waitForEvent('popup'), page.getByText('重导家园1栋103').click()])
+  await tab.getByText('冯*').first().waitFor()
+  await tab.close()
   await click('保留手工登记 1')
   await page.getByLabel('以表格为准').check()
   await see('新增 0 套，变更 2 套')
@@ -50,6 +52,7 @@ test('a later list keeps a sale, renumbers instead of adding, and is taken back'
   assert.equal((await homes()).length, 6)
 
   await at('street', '/estates/import')
+  await page.getByRole('row', { name: /\d 演示账号 重导家园 0 2/ }).waitFor()
   await click('明细')
   await see('产权人：吴* → 赵*')
   await send('返回')

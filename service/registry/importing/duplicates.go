@@ -10,6 +10,7 @@ import (
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
+	"gongdi/service/registry"
 )
 
 // Duplicate says that new homes of a list have the owners and areas of stored ones.
@@ -83,16 +84,14 @@ func homeID(h *holding) string    { return h.ids[ofHome] }
 // reportDuplicates warns of new homes whose owners and area the street has stored at an address that the list lacks.
 func (e *entry) reportDuplicates(d *division) error {
 	stored, err := e.readHoldings(d)
-	if err != nil || len(stored) == 0 {
+	if stored = append(stored, e.pastHoldings...); err != nil || len(stored) == 0 {
 		return err
 	}
 	var added []*holding
 	for _, site := range d.used {
 		for _, l := range site.added {
-			h := &holding{site: site, place: l.place, area: areaOf(l.home), line: l}
-			for _, p := range l.home.Owners {
-				h.names = append(h.names, e.NameIndex(p.Name))
-			}
+			h := e.newHolding(site, l.place, l.home)
+			h.line = l
 			added = append(added, h)
 		}
 	}
@@ -116,6 +115,46 @@ func (e *entry) reportDuplicates(d *division) error {
 		added = slices.DeleteFunc(added, func(h *holding) bool { return h.paired })
 	}
 	return nil
+}
+
+func (e *entry) newHolding(site *listedEstate, place rule.Home, state registry.HomeState) *holding {
+	h := &holding{site: site, place: place, area: areaOf(state), developer: state.Tenure.Developer()}
+	for _, p := range state.Owners {
+		h.names = append(h.names, e.NameIndex(p.Name))
+	}
+	return h
+}
+
+// collectPastHoldings lets a home be recognised in a list that has its new number but still its seller.
+func (s *siteEntry) collectPastHoldings() error {
+	var ids []string
+	for id, h := range s.stock.byID {
+		if len(s.site.added) > 0 && h.Edited && !h.said && !h.Retired {
+			ids = append(ids, id)
+		}
+	}
+	slices.Sort(ids)
+	for some := range slices.Chunk(ids, registry.BatchSize) {
+		past, err := s.readHistories(some)
+		if err != nil {
+			return err
+		}
+		for _, id := range some {
+			s.addPastHoldings(s.stock.byID[id], past[id])
+		}
+	}
+	return nil
+}
+
+func (s *siteEntry) addPastHoldings(stored *storedHome, past history) {
+	seen := map[string]bool{}
+	for _, c := range slices.Backward(past) {
+		seen[s.newHolding(s.site, stored.place(), c.after).fingerprint()] = true
+		if h := s.newHolding(s.site, stored.place(), c.before); h.area > 0 && h.names != nil && !seen[h.fingerprint()] {
+			h.ids = [3]string{stored.BuildingID, stored.UnitID, stored.ID}
+			s.pastHoldings = append(s.pastHoldings, h)
+		}
+	}
 }
 
 const holdingsIn = `SELECT p.estate_id, p.building_id, p.unit_id, p.id, b.label, u.label, p.room, p.area, p.tenure,

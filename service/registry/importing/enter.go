@@ -49,6 +49,9 @@ func (e *entry) enterSite(site *listedEstate) error {
 	site.added = fresh
 	differing := s.countUnchanged(known)
 	s.reportMissing()
+	if err := s.collectPastHoldings(); err != nil {
+		return err
+	}
 	s.told.compareStock(st, site.lines, fresh)
 	if err := s.enterPlaces(fresh); err != nil {
 		return err

@@ -156,9 +156,10 @@ type entry struct {
 	strange []workbook.Finding // estates whose list this does not seem to be
 	fresh   []int              // of the report's estates, those not stored before
 
-	firstImport *time.Time      // of the same file, if it was imported before
-	listed      map[string]int  // how many homes of each kind of HomeChange there are so far
-	matched     map[string]bool // ids of the stored homes that the list has, and of their stairwells and buildings
+	firstImport  *time.Time      // of the same file, if it was imported before
+	listed       map[string]int  // how many homes of each kind of HomeChange there are so far
+	matched      map[string]bool // ids of the stored homes that the list has, and of their stairwells and buildings
+	pastHoldings []*holding      // what missing homes were before a clerk changed them
 }
 
 func (s *Service) newImport(ctx context.Context, tx *gorm.DB, caller model.Caller, p *paper, o ImportOptions) *entry {

@@ -16,8 +16,8 @@ var ofHomes = []string{"owners", "bindings", "property_changes", "roster_import_
 
 // tableWords name, for the clerk, the work that most often keeps a place from being removed.
 var tableWords = map[string]string{
-	"notices": "通知公示", "meetings": "会议", "motions": "表决", "roll_properties": "表决", "surveys": "问卷",
-	"survey_homes": "问卷", "schemes": "改造方案", "projects": "项目", "complaints": "诉求", "lift_plans": "加装电梯方案",
+	"notices": "公告公示", "meetings": "会议", "motions": "表决", "roll_properties": "表决", "surveys": "问卷",
+	"survey_homes": "问卷", "schemes": "改造方案", "projects": "项目", "complaints": "投诉", "lift_plans": "加装电梯方案",
 	"staff_buildings": "网格员分工", "endings": "变更登记",
 }
 

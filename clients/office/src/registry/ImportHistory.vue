@@ -51,7 +51,7 @@ async function revert(id: string, reason: string): Promise<void> {
           <tbody>
             <tr v-for="item in imports.data.value.items" :key="item.id">
               <td>{{ fullDayAndTime(item.at) }}</td>
-              <td>{{ item.staff || '命令行' }}</td>
+              <td>{{ item.staff.name || '命令行' }}</td>
               <td>{{ nameEstates(item.estates) }}</td>
               <td class="n">{{ count(item.changes.created) }}</td>
               <td class="n">{{ count(item.changes.updated) }}</td>
@@ -73,7 +73,7 @@ async function revert(id: string, reason: string): Promise<void> {
                   <template v-if="item.changes.updated"
                     >变更的 {{ count(item.changes.updated) }} 套恢复为导入前的内容，原产权人的绑定一并恢复。</template
                   >
-                  已有表决、通知、会议或者更正用到这些房屋的，不能撤销。
+                  已有表决、公告、会议或者更正用到这些房屋的，不能撤销。
                 </DeedButton>
               </td>
             </tr>

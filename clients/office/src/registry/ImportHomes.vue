@@ -67,7 +67,7 @@ function describe({ name, stored, listed, codes }: Difference): string {
       <tbody>
         <tr v-for="home in shown" :key="home.property_id ?? home.label">
           <td>
-            <RouterLink v-if="home.property_id" :to="`/homes/${home.property_id}`" target="_blank">{{
+            <RouterLink v-if="home.property_id" :to="`/homes/${home.property_id}`" target="_blank" rel="opener">{{
               home.label
             }}</RouterLink>
             <template v-else>{{ home.label }}</template>

@@ -63,4 +63,5 @@ const store = useAction(async () => {
 <style scoped>
 form { margin-top: 12px; display: grid; gap: 8px; }
 .confirm { display: flex; align-items: center; gap: 8px; }
+.confirm input { width: auto; }
 </style>
