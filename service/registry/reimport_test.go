@@ -62,6 +62,7 @@ func TestAListDoesNotUndoWhatWasSetByHand(t *testing.T) {
 			{"a new area is taken", []func(){area("85")}, newArea, "9000 李某某1", 0},
 			{"a list may take back what only a list changed", []func(){list(newArea)}, newPhone, "8050 李某某9", 0},
 			{"a phone stays", []func(){handPhone}, newArea, "9000 李某某2", 1},
+			{"an invalid phone replaces no valid one", nil, func(r *row) { r.phones = "19,900,000,009" }, "8050 李某某1", 0},
 			{"a new phone is taken", []func(){handPhone}, newPhone, "8050 李某某9", 0},
 			{"a removed phone stays removed", []func(){correctOwner(registry.OwnerCorrection{Phone: ptr("")})}, newArea, "9000 李某某", 1},
 			{"a corrected owner is not replaced by an earlier one", []func(){list(toZhou), handPhone}, newArea, "9000 周某某2", 1},
@@ -94,6 +95,21 @@ func TestAListDoesNotUndoWhatWasSetByHand(t *testing.T) {
 					t.Errorf("%s: %s, %+v", c.name, got, report.Changes)
 				}
 			}
+		}
+	})
+}
+
+func TestTakingAnImportBackKeepsACorrectedYear(t *testing.T) {
+	each(t, func(t *testing.T, o *office) {
+		undated := home("101").owned("李某某", li)
+		undated.year = ""
+		o.enter(undated)
+		dated := o.later(importing.ImportOptions{}, home("101").owned("李某某", li))
+		_, err := o.DateEstate(o.ctx, street, dated.Estates[0].ID, registry.Dates{BuiltYear: ptr(1988), Reason: "查档"})
+		o.must(err)
+		o.must(o.revert(dated.ID))
+		if o.number("SELECT COUNT(*) FROM estates WHERE built_year = 1988") != 1 {
+			t.Error("the corrected year is gone")
 		}
 	})
 }

@@ -277,7 +277,7 @@ func (d *division) describeDuplicate(level duplicateLevel, listed, stored *holdi
 	case level.placeType != "estate" || !listed.site.fresh || stored.site.lines != nil || !moves && from.Name == to.Name:
 		advice = "；请核对表格里的社区和小区名称"
 	case slices.ContainsFunc(d.fresh, func(a model.Area) bool { return a.Code == to.AreaCode }):
-		advice = "；系统里还没有" + listed.site.community + "，请先让管理员在“辖区”里增加这个社区或者给原社区改名，再重新核对"
+		advice = "；系统里尚无" + listed.site.community + "，请先让管理员在“辖区”里增加这个社区或者给原社区改名，再重新核对"
 	default:
 		if found.Offer = offer; moves {
 			offer.AreaCode = to.AreaCode

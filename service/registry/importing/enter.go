@@ -106,6 +106,7 @@ func (s *siteEntry) setBuiltYear() error {
 		return nil
 	}
 	s.report.Dated = append(s.report.Dated, s.site.estate.ID)
+	s.report.DatedYears = append(s.report.DatedYears, *year)
 	return s.tx.Exec(dateEstate, *year, s.site.estate.ID).Error
 }
 

@@ -229,7 +229,7 @@ func withPhonesOf(stored, listed []registry.Person) []registry.Person {
 	owners := slices.Clone(stored)
 	for i, o := range matchPeople(listed, owners) {
 		if o != nil {
-			o.Phone = firstNonEmpty(listed[i].Phone, o.Phone)
+			o.Phone = mergePhone(listed[i].Phone, o.Phone)
 		}
 	}
 	return owners

@@ -3,6 +3,7 @@ package importing
 import (
 	"slices"
 
+	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 )
 
@@ -36,6 +37,16 @@ func firstNonEmpty[T ~string](a, b T) T {
 	return a
 }
 
+// mergePhone takes the listed number, unless it is missing, or invalid beside a valid stored one.
+func mergePhone(listed, stored string) string {
+	if _, valid := rule.CleanPhone(listed); !valid {
+		if _, valid := rule.CleanPhone(stored); valid {
+			return stored
+		}
+	}
+	return firstNonEmpty(listed, stored)
+}
+
 func mergeOwners(before, said registry.HomeState) []registry.Person {
 	unsound := slices.ContainsFunc(said.Owners, func(p registry.Person) bool { return p.Document != "" && !p.Sound })
 	if len(said.Owners) == 0 || unsound && before.Incomplete == "" {
@@ -63,7 +74,7 @@ func mergeOwners(before, said registry.HomeState) []registry.Person {
 		if registry.IsMaskOf(registry.NameKey(o.Name), registry.NameKey(was.Name)) {
 			o.Name = was.Name
 		}
-		o.Phone = firstNonEmpty(o.Phone, was.Phone)
+		o.Phone = mergePhone(o.Phone, was.Phone)
 		o.ShareNum, o.ShareDen = was.ShareNum, was.ShareDen
 	}
 	if others || said.Owners[0].ShareDen > 0 { // the shares were those of other people together, or the list gives them

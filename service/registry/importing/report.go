@@ -37,8 +37,9 @@ type Report struct {
 	Changes    Changes            `json:"changes"`
 	Duplicates []Duplicate        `json:"duplicates,omitempty"`
 	Applied    bool               `json:"applied"`
-	ExpiresAt  *time.Time         `json:"expires_at,omitempty"` // of a dry run: until when it can be applied
-	Dated      []string           `json:"dated,omitempty"`      // stored estates whose year of completion the list was first to say
+	ExpiresAt  *time.Time         `json:"expires_at,omitempty"`  // of a dry run: until when it can be applied
+	Dated      []string           `json:"dated,omitempty"`       // stored estates whose year of completion the list was first to say
+	DatedYears []int              `json:"dated_years,omitempty"` // those years; earlier releases did not store them
 }
 
 // EstateFigures are those of one estate in the list as it is stored

@@ -211,14 +211,20 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 	return v, nil
 }
 
-// restoreYears forgets the years of completion that the list was first to say.
+// restoreYears forgets the years of completion that the list was first to say, except those corrected since.
 func (r *reversal) restoreYears() error {
 	i, err := importOf(r.row)
 	if err != nil || len(i.Dated) == 0 {
 		return err
 	}
-	if err := r.tx.Exec("UPDATE estates SET built_year = NULL WHERE id IN ?", i.Dated).Error; err != nil {
-		return fmt.Errorf("forget years of completion: %w", err)
+	for n, id := range i.Dated {
+		statement, args := "UPDATE estates SET built_year = NULL WHERE id = ?", []any{id}
+		if n < len(i.DatedYears) {
+			statement, args = statement+" AND built_year = ?", append(args, i.DatedYears[n])
+		}
+		if err := r.tx.Exec(statement, args...).Error; err != nil {
+			return fmt.Errorf("forget years of completion: %w", err)
+		}
 	}
 	return changes.Record(r.tx, changes.Estate, i.Dated...)
 }

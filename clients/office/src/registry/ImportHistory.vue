@@ -35,7 +35,7 @@ async function revert(id: string, reason: string): Promise<void> {
   <section class="card" aria-label="导入记录">
     <h2>导入记录</h2>
     <LoadState :data="imports.data.value" :failed="imports.failed.value" @again="imports.refresh">
-      <p v-if="!imports.data.value?.total" class="soft">还没有导入过名册。</p>
+      <p v-if="!imports.data.value?.total" class="soft">暂无导入记录。</p>
       <template v-else>
         <table class="t">
           <thead>
