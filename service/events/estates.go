@@ -81,7 +81,7 @@ func moveRows(all []registry.EstateRows) endings.Consequence {
 	return registry.FollowEstate(strings.Join(tables, " "), func(r *endings.Run, m registry.Relocation) error {
 		var counts []string
 		for _, rows := range all {
-			n, err := rows.Move(r.Tx, r.EstateID, m.To.AreaCode)
+			n, err := rows.Move(r.Tx, r.EstateID, m.To.AreaCode, r.Now)
 			if err != nil {
 				return err
 			}

@@ -13,8 +13,8 @@ func (s *Services) projectEvents() []endings.Event {
 		Consequences: s.Projects.StopConsequences(),
 		Columns:      "project_id",
 		Unaffected: map[string]string{
-			"the project's history":                    "project_money project_papers project_reports project_steps project_works",
-			"the assessment reads the day of the stop": "project_dates",
+			"the project's history":          "project_money project_papers project_reports project_steps project_works",
+			"read up to the day of the stop": "project_dates",
 		},
 	}}
 }

@@ -15,7 +15,8 @@ const remarksOfEstate = `SELECT o.id FROM objections o JOIN notices n ON n.id = 
 OR audience_id = @street AND o.resident_id <> ''
 AND o.property_id IN (SELECT id FROM properties WHERE estate_id = @estate)
 UNION ALL SELECT g.id FROM suggestions g JOIN notices n ON n.id = g.notice_id WHERE ` + toEstate + `
-OR audience_id = @street AND g.resident_id IN ` + registry.ResidentsOfEstate
+OR audience_id = @street AND g.resident_id IN
+(SELECT b.resident_id FROM ` + registry.ActiveBindingsNow + " b WHERE b.estate_id = @estate)"
 
 // RowsOfEstate move with an estate.
 var RowsOfEstate = []registry.EstateRows{

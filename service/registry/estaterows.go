@@ -20,14 +20,11 @@ const PlacesOfEstate = `(SELECT id FROM (SELECT id FROM estates WHERE id = @esta
 UNION ALL SELECT id FROM buildings WHERE estate_id = @estate
 UNION ALL SELECT id FROM units WHERE estate_id = @estate) places)`
 
-// ResidentsOfEstate selects who is verified for a home of the estate @estate. It gives no right: see ActiveBindings.
-const ResidentsOfEstate = "(SELECT resident_id FROM bindings WHERE estate_id = @estate AND status = 'verified')"
-
 // EstateRows are the rows of a table whose area_code is a copy of their estate's.
 // The package that owns the table declares them; package events moves them.
 type EstateRows struct {
 	Table string
-	Where string // with @estate and @street; by estate_id if empty
+	Where string // with @estate, @street and @now; by estate_id if empty
 	Words string // what the preview counts them as; it leaves them out if empty
 	// Figures is the kind of stored figures that are computed from them, and Subject the SQL for their ids.
 	Figures changes.Kind
@@ -35,11 +32,12 @@ type EstateRows struct {
 }
 
 // Move gives the rows their estate's area, and returns how many had another.
-func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string) (int64, error) {
+func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string, now time.Time) (int64, error) {
 	// The range of the street lets tables without an index on the estate use the one on the area.
 	where := " WHERE area_code BETWEEN @areas AND (" + cmp.Or(e.Where, "estate_id = @estate") + ")"
 	street := model.StreetOf(areaCode)
-	args := map[string]any{"estate": estateID, "area": areaCode, "street": street, "areas": access.Area(street)}
+	args := map[string]any{"estate": estateID, "area": areaCode, "street": street, "areas": access.Area(street),
+		"now": now}
 	if e.Figures != "" {
 		var ids []string
 		if err := tx.Raw("SELECT DISTINCT "+e.Subject+" FROM "+e.Table+where, args).Scan(&ids).Error; err != nil {
@@ -96,7 +94,7 @@ func (s *Service) FinishMoves(ctx context.Context, all []EstateRows) error {
 				return err
 			}
 			for _, rows := range all {
-				if _, err := rows.Move(tx, id, e.AreaCode); err != nil {
+				if _, err := rows.Move(tx, id, e.AreaCode, s.Now()); err != nil {
 					return err
 				}
 			}
