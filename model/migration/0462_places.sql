@@ -20,7 +20,6 @@ CREATE TABLE former_labels (
   at DATETIME(3) NOT NULL
 );
 CREATE INDEX former_labels_of_estate ON former_labels (place_type, estate_id);
-CREATE INDEX former_labels_of_ending ON former_labels (ending_id);
 
 -- What a published roll calls the buildings and stairwells of its estate, stored when one of them is renumbered.
 CREATE TABLE roll_labels (

@@ -20,9 +20,9 @@ WHERE estate_id = ? AND motion_id = ? AND reverses = '' AND stage IN ?`
 
 // ReviewDecision leaves the street a task for maintenance funds that were drawn or raised on an ended vote.
 func ReviewDecision(r *endings.Run, m *model.Motion) error {
-	query, verb := drawnOnMotion, "动用"
+	query, words := drawnOnMotion, "动用"
 	if m.Subject == "fund_raise" {
-		query, verb = raisedOnMotion, "续筹"
+		query, words = raisedOnMotion, "续筹"
 	}
 	var sum struct {
 		Entries int
@@ -36,7 +36,7 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 		return nil
 	}
 	return r.AddTask(fmt.Sprintf("已依据“%s”%s维修资金 %d 笔，共 %s 元（含待复核），请决定退回还是重新表决",
-		m.Title, verb, sum.Entries, sum.Fen), "/funds")
+		m.Title, words, sum.Entries, sum.Fen), "/funds")
 }
 
 // drawnByUnit finds one home of each stairwell whose maintenance fund was drawn for a purpose and not given back.

@@ -111,11 +111,11 @@ func (s *Service) notifyOfComingDays(r *endings.Run) error {
 	if err != nil || len(days) == 0 {
 		return wrapError(err, "list the days of project "+r.SubjectID)
 	}
-	change, verb := dayCancelled, "取消"
+	change, words := dayCancelled, "取消"
 	if r.Status == model.EndingReverted {
-		change, verb = dayEntered, "恢复"
+		change, words = dayEntered, "恢复"
 	}
-	r.Describe("%s今天起的 %d 项施工安排", verb, len(days))
+	r.Describe("%s今天起的 %d 项施工安排", words, len(days))
 	for i := range days {
 		if err := s.notifyOfDay(r.Tx, &days[i], change); err != nil {
 			return err

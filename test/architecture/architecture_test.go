@@ -225,8 +225,8 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/identity", "areas", "the county and its street are there before any estate, for accounts belong to them"},
 	{"service/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
 		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
-	{"service/registry", "motions roll_properties",
-		"an import is taken back only while no vote builds on it"},
+	{"service/registry", "endings motions roll_properties",
+		"an import is taken back only while no vote builds on it, and undoes no death"},
 	{"service/voting", "owners property_changes representations roster_import_homes staff surveys",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires"},
 }
