@@ -21,7 +21,8 @@ type ContestTerms struct {
 	Tie        vote.TieBreak `json:"tie,omitempty" enum:"@election_tie"`
 	FollowsID  string        `json:"follows_id,omitempty" doc:"the motion whose run-off this is"`
 
-	Replaces string `json:"replaces,omitempty" doc:"the decision that ends if this motion passes"`
+	Replaces     string `json:"replaces,omitempty" doc:"the decision that ends if this motion passes"`
+	ReplacesText string `json:"replaces_text,omitempty" doc:"how the ballot says so"`
 	DecisionEnd
 }
 
@@ -44,7 +45,7 @@ type MotionOption struct {
 func TermsOf(m *model.Motion) ContestTerms {
 	c := m.Contest
 	return ContestTerms{Method: cmp.Or(m.Method, vote.YesNo), Seats: c.Seats, Alternates: c.Alternates, Order: c.Order,
-		Tie: c.Tie, FollowsID: c.FollowsID, Replaces: c.ReplacesID, DecisionEnd: endOf(m)}
+		Tie: c.Tie, FollowsID: c.FollowsID, Replaces: c.ReplacesID, ReplacesText: c.ReplacesText, DecisionEnd: endOf(m)}
 }
 
 func contestOf(m *model.Motion) Contest {

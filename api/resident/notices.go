@@ -47,6 +47,9 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	if err := h.Voting.MarkNoticeTitles(ctx, rows); err != nil {
+		return nil, err
+	}
 	return api.Answer(api.ListOf(rows, total,
 		func(n model.Notice) api.NoticeBody { return api.Notice(&n, h.Notices.Now()) })), nil
 }

@@ -20,7 +20,6 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
-	"gongdi/service/endings"
 	"gongdi/service/evidence"
 	"gongdi/service/funds"
 	"gongdi/service/jobs"
@@ -108,7 +107,7 @@ func Words() map[string]WordList {
 	all := map[string]WordList{}
 	for _, part := range []func() map[string]WordList{homeWords, votingWords, contestWords, noticeWords,
 		caseWords, moneyWords,
-		worksWords, systemWords, officeWords} {
+		worksWords, systemWords, officeWords, endingWords} {
 		maps.Copy(all, part())
 	}
 	return all
@@ -124,14 +123,6 @@ func homeWords() map[string]WordList {
 		"binding_status": listOf([]word[model.BindingStatus]{
 			{model.BindingPending, "待核实"}, {model.BindingVerified, "已核实"}, {model.BindingRejected, "未通过"},
 			{model.BindingEnded, "已结束"},
-		}),
-		"decision_ended": sortWords(model.EndedWords),
-		"election_purpose": sortWords(committee.PurposeWords, committee.NewCommittee, committee.ByElection,
-			committee.OtherBody),
-		"ending_action": sortWords(endings.Actions),
-		"ending_status": listOf([]word[model.EndingStatus]{
-			{model.EndingProposed, "待复核"}, {model.EndingEffective, "已生效"}, {model.EndingDeclined, "未生效"},
-			{model.EndingReverted, "已撤回"},
 		}),
 		"basis": sortWords(voting.BasisWords),
 		"document_kind": listOf([]word[roster.DocumentKind]{
@@ -236,6 +227,8 @@ func votingWords() map[string]WordList {
 			{model.ByAgreement, "协商一致"}, {model.ByShares, "由占份额三分之二以上的共有人决定"},
 		}),
 		"annulled_by": sortWords(model.Annullers),
+		"election_purpose": sortWords(committee.PurposeWords, committee.NewCommittee, committee.ByElection,
+			committee.OtherBody),
 		"verdict": listOf([]word[voting.Verdict]{
 			{voting.VerdictNone, "未表决"}, {voting.VerdictPending, "正在表决"}, {voting.VerdictPassed, "通过"},
 			{voting.VerdictNotPassed, "未通过"}, {voting.VerdictUndetermined, "暂不能认定"},
@@ -491,6 +484,7 @@ func officeWords() map[string]WordList {
 			{"drop_revision", "放弃修改"}, {"enter_signature", "登记签字"}, {"confirm_signature", "复核签字"},
 			{"set_dates", "填写日期"}, {"report", "报进度"}, {"add_paper", "上传材料"}, {"accept", "登记验收"},
 			{"print_acceptance", "打印验收表"}, {"print_handover", "打印移交表"}, {"complete", "完成这一步"}, {"pass", "先行通过"},
+			{"stop", "终止项目"},
 		}),
 		"audit_subject": sortWords(audit.Subjects),
 		"audit_verb":    sortWords(auditVerbs()),

@@ -44,7 +44,13 @@ func (h *Handlers) RegisterSpreads(a *api.API) {
 	})
 	registerSpread(h, a, spread[*model.Notice]{
 		path: "/notices/{id}", tag: NoticesTag, right: model.ReadNotices, under: h.OnNotice,
-		doorText: h.Notices.DoorText,
+		doorText: func(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
+			text, err := h.Notices.DoorText(ctx, n)
+			if err == nil {
+				text.Title, err = h.Voting.MarkNoticeTitle(ctx, n)
+			}
+			return text, err
+		},
 		toRemind: func(ctx context.Context, n *model.Notice, of doorsOf) ([]document.Reminder, int64, error) {
 			return h.Notices.ToRemind(ctx, api.Caller(ctx), n,
 				notices.Readers{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})

@@ -18,6 +18,17 @@ import (
 var ErrNothingToStrike = fault.New(fault.Conflict, "nothing_to_strike",
 	"没有可以作废的表决票或签署：可能本户已经重新投票，或者表决已经结束")
 
+// The causes of an ended binding and of a change of owners, in the office's words.
+var (
+	BindingCauses = map[string]string{
+		binding.CauseNotThePerson: "账号不是本人的", "phone_changed": "手机丢失或换号", "moved_out": "已搬离", "other": "其他",
+	}
+	SaleCauses = map[string]string{
+		registry.CauseSale: "买卖", registry.CauseInheritance: "继承", registry.CauseGift: "赠与",
+		registry.CauseCorrection: "更正", registry.CauseImport: "导入名册",
+	}
+)
+
 func (s *Services) peopleEvents() []endings.Event {
 	return []endings.Event{s.bindingEndEvent(), s.deathEvent(), s.saleEvent(), s.strikeEvent()}
 }
@@ -51,9 +62,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 	}
 	return endings.Event{
 		Kind: registry.KindBindingEnd, Title: "解除绑定", Right: model.DecideBindings,
-		Causes: map[string]string{
-			binding.CauseNotThePerson: "账号不是本人的", "phone_changed": "手机丢失或换号", "moved_out": "已搬离", "other": "其他",
-		},
+		Causes:  BindingCauses,
 		Prepare: duringVote(s.Bindings.PrepareEnd), PrepareRevert: duringVote(s.Bindings.PrepareEndRevert),
 		Consequences: []endings.Consequence{
 			s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(), lifts.HideIntents,
@@ -89,10 +98,7 @@ func (s *Services) deathEvent() endings.Event {
 func (s *Services) saleEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindSale, Title: "产权人变更", Right: model.EditRegistry,
-		Causes: map[string]string{
-			registry.CauseSale: "买卖", registry.CauseInheritance: "继承", registry.CauseGift: "赠与",
-			registry.CauseCorrection: "更正", registry.CauseImport: "导入名册",
-		},
+		Causes:  SaleCauses,
 		Prepare: s.Registry.PrepareSale, PrepareRevert: registry.WithDeparture(s.Registry.PrepareSaleRevert),
 		Consequences: []endings.Consequence{
 			s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,

@@ -30,6 +30,9 @@ var ErrEstateHasHistory = fault.New(fault.Conflict, "estate_has_history",
 
 const causeDemolished = "demolished"
 
+// RetireCauses say why a place is retired, in the office's words.
+var RetireCauses = map[string]string{"duplicate": "重复登记", causeDemolished: "已拆除", "joined": "并入其他房屋"}
+
 // Tables that name a home by its id, by what retiring it means for them.
 const (
 	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
@@ -61,7 +64,7 @@ func checkInOrder(checks ...func(*endings.Run) error) func(*endings.Run) error {
 func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 	return endings.Event{
 		Kind: RetireHome, Title: "注销房屋", Right: model.EditRegistry, Columns: "property_id",
-		Causes:        map[string]string{"duplicate": "重复登记", causeDemolished: "已拆除", "joined": "并入其他房屋"},
+		Causes:        RetireCauses,
 		Prepare:       checkInOrder(p.PrepareHomeRetirement, s.Funds.CheckNoMoney, lifts.CheckNothingSigned),
 		PrepareRevert: p.PrepareHomeRestoration,
 		Consequences: []endings.Consequence{
@@ -79,7 +82,6 @@ func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 func (s *Services) newEstateRetirement(p places.Service) endings.Event {
 	e := s.newHomeRetirement(p)
 	e.Kind, e.Title, e.Columns = RetireEstate, "注销小区", "estate_id property_id"
-	delete(e.Causes, "joined")
 	e.Prepare = checkInOrder(p.PrepareEstateRetirement, s.Funds.CheckNoMoney, lifts.CheckNothingSigned, refuseMerger)
 	e.PrepareRevert = p.PrepareEstateRestoration
 	e.Consequences = append(e.Consequences, places.RetireEstate(),

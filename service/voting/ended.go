@@ -168,6 +168,16 @@ func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string,
 	return "【表决" + m.Ended().Words() + "】" + n.Title, nil
 }
 
+// MarkNoticeTitles applies MarkNoticeTitle to a page of notices.
+func (s *Service) MarkNoticeTitles(ctx context.Context, notices []model.Notice) (err error) {
+	for i := range notices {
+		if notices[i].Title, err = s.MarkNoticeTitle(ctx, &notices[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // checkAnnulments refuses, with ErrResultBroken, a stored annulment that the office has not signed.
 func (s *Service) checkAnnulments(db *gorm.DB, m *model.Motion) error {
 	if len(m.Ends.Annulments) == 0 {

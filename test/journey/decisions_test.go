@@ -97,6 +97,9 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 		wantInAnswer(t, e.Get(e.clerk, project), "改造方案的表决已撤销")
 		wantInAnswer(t, e.Get(owner, "/api/v1/inbox"), "投票结果被撤销了")
 		wantInAnswer(t, e.Get(owner, "/api/v1/notices/"+notice), "【表决已撤销】")
+		wantInAnswer(t, e.Get(owner, "/api/v1/notices"), "【表决已撤销】")
+		wantInAnswer(t, e.Get(e.clerk, "/api/v1/staff/notices"), "【表决已撤销】")
+		wantInAnswer(t, e.Get(e.clerk, "/api/v1/staff/notices/"+notice), "【表决已撤销】")
 		wantInAnswer(t, e.Get("", "/api/v1/public/notices/"+notice), "【表决已撤销】")
 		public := e.Get("", "/api/v1/public/motions/"+id).Want(200)
 		if public.Text("outcome") != "passed" || bytes.Contains(public.Raw, []byte("测试甲")) {

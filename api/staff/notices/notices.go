@@ -108,12 +108,17 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	if err := h.Voting.MarkNoticeTitles(ctx, rows); err != nil {
+		return nil, err
+	}
 	return api.Answer(api.ListOf(rows, total,
 		func(n model.Notice) api.NoticeBody { return api.Notice(&n, h.Notices.Now()) })), nil
 }
 
 type officeNotice struct {
 	api.NoticeBody
+	MarkedTitle string `json:"marked_title" doc:"as residents read it: marked if its vote has been annulled or replaced"`
+
 	Homes      int64 `json:"households"`
 	Read       int64 `json:"households_read"`
 	Confirmed  int64 `json:"households_confirmed"`
@@ -154,6 +159,9 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 		NoticeBody: api.Notice(n, h.Notices.Now()), Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed,
 		InPerson: reach.Told,
 		Told:     progress.Told, AllTold: progress.Done, Reviewed: n.ReviewedBy != "", Objections: objections,
+	}
+	if body.MarkedTitle, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
+		return nil, err
 	}
 	if body.Allowed, err = h.Notices.Allowed(ctx, api.Caller(ctx), n); err != nil {
 		return nil, err

@@ -68,7 +68,7 @@ async function withdraw(reason: string) {
         <RouterLink class="button" :to="'/funds/lift/' + first.listed.id">查看收支</RouterLink>
         <button :disabled="shares.busy.value" @click="shares.run">打印各户分摊表</button>
         <button :disabled="agreement.busy.value" @click="agreement.run">打印协议</button>
-        <button class="go" @click="signing = true">登记签字</button>
+        <button v-if="!CODES.decision_ended[first.state.verdict]" class="go" @click="signing = true">登记签字</button>
       </PageHead>
       <SignatureChecks v-for="{ listed, state } in variants" :key="listed.id" :plan-id="listed.id" :title="listed.title" :state="state" :scans="page.data.value!.scans" @confirmed="page.refresh" />
       <VoucherChecks :purpose-id="first.listed.id" />

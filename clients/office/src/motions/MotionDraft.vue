@@ -69,6 +69,12 @@ const { save, changed, saveSoon, opened } = useDraft(draft, () => complete.value
 
 const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
+
+// The server words the sentence about a replaced decision, once the draft is saved.
+const replacing = useQuery(async () => {
+  if (!draft.replaces || !id.value || changed.value) return ''
+  return (await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } } }))).replaces_text
+})
 </script>
 
 <template>
@@ -83,7 +89,7 @@ const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
     <ActionNote class="note" :refused="save.refused.value" />
     <div class="cols">
       <DraftForm v-model="draft" v-model:estate="estate" :own-wording="ownWording" :refused="save.refused.value" @placed="saveSoon(0)" />
-      <PhonePreview :question="draft.question ?? ''" :summary="draft.summary" :closes-at="draft.closes_at" :items="draft.items" />
+      <PhonePreview :question="draft.question ?? ''" :summary="[draft.summary, replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="draft.kind !== 'willingness'" @postpone="postpone(draft)" />
         <MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" />

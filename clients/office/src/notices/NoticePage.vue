@@ -25,7 +25,7 @@ const n = computed(() => notice.data.value)
 <template>
   <LoadState :data="n" :failed="notice.failed.value" thing="这份公告" @again="notice.refresh">
     <template v-if="n">
-      <PageHead :title="n.title">
+      <PageHead :title="n.marked_title">
         <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / {{ KINDS[n.kind] }} · {{ n.audience.label }}</template>
         <ObjectionEntry v-if="n.kind === 'publicity' && ['published', 'ended'].includes(n.status)" :id="id" @stored="objections.refresh" />
         <NoticeActions :notice="n" @changed="notice.refresh" />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import codes from '../../../words.json'
 import { api, want } from '../api/client'
 import EndingButton from '../endings/EndingButton.vue'
 import type { Ending, EndingFields } from '../endings/endings'
@@ -7,13 +8,7 @@ import type { Ending, EndingFields } from '../endings/endings'
 const props = defineProps<{ id: string }>()
 defineEmits<{ done: [] }>()
 
-const CAUSES = {
-  residents: '居民不同意继续改造',
-  funds: '资金没有落实',
-  planning: '规划调整或者纳入征收',
-  contract: '施工合同解除',
-  annulled: '业主的决定被撤销',
-}
+const CAUSES = codes.stop_cause
 const cause = ref<keyof typeof CAUSES | ''>('')
 
 function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {

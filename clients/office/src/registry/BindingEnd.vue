@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import codes from '../../../words.json'
 import { api, want } from '../api/client'
 import EndingButton from '../endings/EndingButton.vue'
 import type { Ending, EndingFields } from '../endings/endings'
 
 const props = defineProps<{ binding: { id: string; name_masked: string; phone_masked: string } }>()
-const CAUSES = { not_the_person: '账号不是本人的', phone_changed: '手机丢失或换号', moved_out: '已搬离', other: '其他' }
+const CAUSES = codes.binding_cause
 const cause = ref<keyof typeof CAUSES | ''>('')
 
 function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {

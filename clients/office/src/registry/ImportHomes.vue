@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import type { Schema } from '../api/client'
 import PageTurner from '../parts/PageTurner.vue'
+import codes from '../../../words.json'
 import { CODES, count } from '../words'
 
 // The homes that a list adds, changes and lacks. With a model, the clerk can let the list replace manual entries.
@@ -13,7 +14,7 @@ const props = defineProps<{ report: Report }>()
 const overruled = defineModel<string[]>()
 
 const PAGE_SIZE = 10
-const WORDS = { created: '新增', updated: '变更', missing: '表格里没有', kept: '保留手工登记' }
+const WORDS = codes.home_change
 const BY_URGENCY = ['kept', 'updated', 'created', 'missing'] as const
 const open = ref(BY_URGENCY.find((kind) => props.report.changes[kind]) ?? 'created')
 const page = ref(1)

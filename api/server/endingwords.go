@@ -1,0 +1,28 @@
+package server
+
+import (
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/events"
+	"gongdi/service/projects"
+)
+
+// endingWords are of what ends or is corrected.
+func endingWords() map[string]WordList {
+	return map[string]WordList{
+		"binding_cause":  sortWords(events.BindingCauses, "not_the_person", "phone_changed"),
+		"decision_ended": sortWords(model.EndedWords),
+		"ending_action":  sortWords(endings.Actions),
+		"ending_status": listOf([]word[model.EndingStatus]{
+			{model.EndingProposed, "待复核"}, {model.EndingEffective, "已生效"}, {model.EndingDeclined, "未生效"},
+			{model.EndingReverted, "已撤回"},
+		}),
+		"home_change": listOf([]word[string]{
+			{"created", "新增"}, {"updated", "变更"}, {"missing", "表格里没有"}, {"kept", "保留手工登记"},
+		}),
+		"place_type":   listOf([]word[string]{{"estate", "小区"}, {"building", "楼栋"}, {"unit", "单元"}, {"property", "房屋"}}),
+		"retire_cause": sortWords(events.RetireCauses),
+		"sale_cause":   sortWords(events.SaleCauses),
+		"stop_cause":   sortWords(projects.StopCauses, "residents", "funds", "planning", "contract"),
+	}
+}
