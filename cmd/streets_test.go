@@ -65,6 +65,7 @@ func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 		tokens[l.Role] = c.logIn(ofStaff+"session", "username", l.Username, "password", l.Password)
 	}
 	c.exportEstate(tokens[model.RoleStreet])
+	c.recordEnding(tokens[model.RoleStreet])
 	clear(c.found)
 
 	c.checkNoDefaultCounty(tokens)
@@ -116,6 +117,12 @@ func (c *crawler) exportEstate(token string) {
 	estate := street.list(ofStaff + "estates?q=临江花园")[0]
 	street.read(http.MethodPost, ofStaff+"exports", map[string]string{"kind": "estate_file", "id": estate}, &job)
 	apitest.Check(c, c.app.Jobs.WorkOff(c.Context(), store.NewID()))
+}
+
+func (c *crawler) recordEnding(token string) {
+	street := &clerk{T: c.T, api: c.app.API.Handler(), token: token}
+	home := street.list(ofStaff + "properties")[0]
+	street.read(http.MethodPost, ofStaff+"properties/"+home+"/renumber", map[string]string{"room": "199", "reason": "更正"}, new(any))
 }
 
 // instants differ between two readings.

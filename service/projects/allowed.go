@@ -22,7 +22,6 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 		{Name: "withdraw", Right: model.KeepProjects, Refuse: func() error {
 			return cmp.Or(running(), refuseHistory(s.DB.Read(ctx), v.ID))
 		}},
-		{Name: "stop", Right: model.KeepProjects, Refuse: v.checkStoppable},
 		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
 		{Name: "report", Right: model.ReportProjects, Refuse: running},
 		{Name: "add_paper", Right: model.KeepProjects, Refuse: free},

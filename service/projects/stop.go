@@ -169,3 +169,8 @@ func notifyOfStop(r *endings.Run) error {
 	}
 	return messages.NotifyCommunity(r.Tx, p.AreaCode, n, r.Now)
 }
+
+// MayStop reports whether the caller can stop the project now.
+func (v *View) MayStop(caller model.Caller) bool {
+	return caller.May(model.KeepProjects) && v.checkStoppable() == nil
+}

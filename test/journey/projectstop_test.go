@@ -41,6 +41,7 @@ func TestAStoppedProjectKeepsItsHistoryAndEndsItsReminders(t *testing.T) {
 				}
 			}
 		}
+		says(s.Get(s.clerk, path), `"may_stop":true`)
 		s.Post(s.clerk, path+"/stop", object{"reason": "太早", "on": first.AddDays(-1)}).Code(422, "invalid_request")
 		says(s.Post(s.clerk, path+"/stop?dry_run=true", why).Want(200), "2 个问题未销号")
 		isRunning(true)

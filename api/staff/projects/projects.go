@@ -222,7 +222,8 @@ type projectBody struct {
 	UpdatedAt     time.Time                    `json:"updated_at"`
 	Steps         []stepBody                   `json:"steps,omitempty" doc:"of one project only"`
 	Consents      *consentsBody                `json:"consents,omitempty" doc:"of one project only"`
-	Allowed       []string                     `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,stop" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
+	Allowed       []string                     `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
+	MayStop       bool                         `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
 }
 
 type moneyGroupBody struct {
@@ -313,7 +314,7 @@ func (h *handlers) answerWithProject(ctx context.Context, v *projects.View, err 
 	for _, stage := range stages {
 		b.Steps = append(b.Steps, stepOf(stage, b.Step))
 	}
-	b.Consents = consentsOf(c)
+	b.Consents, b.MayStop = consentsOf(c), v.MayStop(api.Caller(ctx))
 	if b.Allowed, err = h.Projects.Allowed(ctx, api.Caller(ctx), v, stages); err != nil {
 		return nil, err
 	}

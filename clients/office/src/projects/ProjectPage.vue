@@ -60,7 +60,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
       <PageHead :title="p.name" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${area(p.area_m2)} ㎡`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
         <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
-        <ProjectStop v-if="may('stop')" :id="id" @done="project.refresh" />
+        <ProjectStop v-if="p.may_stop" :id="id" @done="project.refresh" />
         <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
         <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
         <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
