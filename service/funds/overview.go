@@ -48,7 +48,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 	}
 	state := &planState{read}
 	if state.RefuseEnded() != nil {
-		return "", nil, nil
+		return "", nil, nil //nolint:nilerr // no pledge stands on a plan that has ended
 	}
 	signed := []string{}
 	for i := range state.Homes {

@@ -175,7 +175,8 @@ const campaignColumns = `c.*, CONCAT(e.name, b.label, u.label) AS unit_label,
 (SELECT COUNT(*) FROM properties p WHERE p.unit_id = c.unit_id AND p.property_use NOT IN ('parking',
 'storage') AND ` + registry.Living + `) AS homes,
 (SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = '') AS answers,
-(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = '' AND i.stance = 'want') AS want,
+(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND i.ending_id = ''
+AND i.stance = 'want') AS want,
 (SELECT COUNT(*) FROM lift_plans l WHERE l.unit_id = c.unit_id AND l.stage = 'open') AS plans`
 
 const campaignsOfArea = `FROM lift_campaigns c JOIN units u ON u.id = c.unit_id

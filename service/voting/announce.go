@@ -292,7 +292,8 @@ AND b.word = 'retract' AND b.standing = 'counted')` + byPosition
 func (s *Service) addHomes(db *gorm.DB, m *model.Motion, r *document.Result) error {
 	for query, into := range map[string]*[]string{incompleteOf: &r.Incomplete, homesInConflict: &r.Conflicts,
 		roll.OmittedLabels: &r.Retired,
-		waitingOf:          &r.Unconfirmed, unloggedOf: &r.Unlogged, homesInDispute: &r.Contested, retractedOf: &r.Retracted} {
+		waitingOf:          &r.Unconfirmed, unloggedOf: &r.Unlogged, homesInDispute: &r.Contested,
+		retractedOf: &r.Retracted} {
 		if err := db.Raw(query, m.ID).Scan(into).Error; err != nil {
 			return fmt.Errorf("list the homes to explain of motion %s: %w", m.ID, err)
 		}

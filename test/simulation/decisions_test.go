@@ -36,7 +36,7 @@ func (w *world) replaceDecision() bool {
 // publish opens a vote, checks its roll, and enters the papers of most homes.
 func (w *world) publish(v *vote) {
 	e, now := v.estate, w.app.Now()
-	v.closesAt = now.Add(80*day - 2*time.Hour)
+	v.closesAt = now.Add(8*longPause - 2*time.Hour)
 	body := object{"scope": object{"type": "estate", "id": e.id}, "kind": v.kind, "title": "改造", "text": "是否同意？",
 		"opens_at": now, "closes_at": v.closesAt, "count_until": v.closesAt.Add(time.Hour), "paper_check": "single",
 		"other_matter": v.otherMatter}

@@ -22,16 +22,22 @@ func (w *world) checkAfterStep() {
 			w.checkRights(a)
 		}
 	}
+	if w.checks%*stride != 0 {
+		return
+	}
+	turn := w.checks / *stride
 	w.checkGates(e)
-	w.checkAccess(e, e.work[w.checks%len(e.work)])
+	w.checkAccess(e, e.work[turn%len(e.work)])
 	if sealed := filter(e.votes, func(v *vote) bool { return !isRunning(v) }); len(sealed) > 0 {
-		w.checkBundle(sealed[w.checks%len(sealed)])
+		w.checkBundle(sealed[turn%len(sealed)])
 	}
 	w.checkAuditLog()
 	w.checkOverview()
 }
 
 func (w *world) checkEverything() {
+	w.checkAuditLog()
+	w.checkOverview()
 	for _, a := range w.accounts {
 		w.checkRights(a)
 	}

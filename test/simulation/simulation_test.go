@@ -62,10 +62,12 @@ var actions = map[string]struct {
 // longPause is the longest time between two steps. The short run has fewer steps in its two years.
 var longPause = 25 * day
 
+var stride = flag.Int("stride", 1, "check gates, access, bundles, audit log and overview after every so many steps")
+
 func TestMain(m *testing.M) {
 	runs := 1
 	if os.Getenv("GONGDI_TEST_LONG") != "" {
-		runs, longPause = 3, 11*day
+		runs, longPause = 2, 11*day
 	}
 	// Defaults that the command line overrides.
 	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": strconv.Itoa(runs), "rapid.nofailfile": "true"} {
@@ -106,6 +108,7 @@ func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 		w := newWorld(run, tb, db)
 		run.Cleanup(func() { w.check(db.Close()) })
 		var left []string // dealing from a deck gives every action its turn, even in a single run
+		seen := map[string]bool{}
 		step := func(*rapid.T) {
 			if len(left) == 0 {
 				left = slices.Clone(deck)
@@ -117,9 +120,11 @@ func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 			run.Logf("== %s", name)
 			if steps++; actions[name].run(w) {
 				happened[name]++
+				seen[name] = true
 			}
 		}
-		for w.elapsed < twoYears {
+		// A run goes on for a while if an event has not had its chance.
+		for w.elapsed < twoYears || len(seen) < len(actions) && w.elapsed < 2*twoYears {
 			run.Repeat(map[string]func(*rapid.T){"step": step, "": func(*rapid.T) { w.checkAfterStep() }})
 		}
 		w.checkEverything()
