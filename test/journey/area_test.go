@@ -136,7 +136,11 @@ func (s *street) things(motion, voter, home string) map[string]string {
 		"scope": map[string]any{"type": "estate", "id": s.estates["临江花园"]}, "title": "业主大会",
 		"motions":  []any{map[string]any{"kind": "ordinary", "title": "管理规约", "text": "是否同意？"}},
 		"opens_at": s.Now().Add(time.Hour), "closes_at": s.Now().Add(2 * time.Hour)}).Want(http.StatusCreated).Text("id")
+	ending := s.Post(s.clerk, "/api/v1/staff/properties/"+w.home(1)+"/retire", map[string]any{"reason": "重复"}).Want(http.StatusOK)
+	buildings := s.Get(s.clerk, "/api/v1/staff/estates/"+s.estates["临江花园"]+"/buildings").Want(http.StatusOK)
 	return map[string]string{
+		"endings":            ending.Text("id"),
+		"buildings":          buildings.Text("items", 0, "id"),
 		"assemblies":         assembly,
 		"fund-raises":        s.raised(home),
 		"ledger":             account,
