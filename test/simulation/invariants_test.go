@@ -14,18 +14,18 @@ import (
 // checkAfterStep checks every invariant: on the home that the step was about, and on the rest in rotation.
 func (w *world) checkAfterStep() {
 	w.checks++
-	e := w.focus.estate
-	w.checkRegistry()
-	w.checkOwners(w.focus)
-	for i, a := range w.accounts {
-		if a.home == w.focus || i == w.checks%len(w.accounts) {
-			w.checkRights(a)
-		}
-	}
 	if w.checks%*stride != 0 {
 		return
 	}
 	turn := w.checks / *stride
+	e := w.focus.estate
+	w.checkRegistry()
+	w.checkOwners(w.focus)
+	for i, a := range w.accounts {
+		if a.home == w.focus || i == turn%len(w.accounts) {
+			w.checkRights(a)
+		}
+	}
 	w.checkGates(e)
 	w.checkAccess(e, e.work[turn%len(e.work)])
 	if sealed := filter(e.votes, func(v *vote) bool { return !isRunning(v) }); len(sealed) > 0 {

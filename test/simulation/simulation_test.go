@@ -62,7 +62,7 @@ var actions = map[string]struct {
 // longPause is the longest time between two steps. The short run has fewer steps in its two years.
 var longPause = 25 * day
 
-var stride = flag.Int("stride", 1, "check gates, access, bundles, audit log and overview after every so many steps")
+var stride = flag.Int("stride", 1, "check the invariants after every so many steps")
 
 func TestMain(m *testing.M) {
 	runs := 1

@@ -123,4 +123,7 @@ ul {
   padding-left: 1.4em;
   list-style: disc;
 }
+a {
+  text-decoration: underline;
+}
 </style>

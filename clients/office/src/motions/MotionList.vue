@@ -83,4 +83,5 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
 
 <style scoped>
 .inside { padding: 12px 20px 16px; }
+td:first-child > a { text-decoration: underline; }
 </style>

@@ -28,6 +28,7 @@ const practises = computed(() => estates.data.value?.items.some((e) => e.name ==
 
 <template>
   <PageHead title="小区与名册">
+    <RouterLink class="button" to="/endings">变更登记</RouterLink>
     <RouterLink class="button" to="/grid-members">网格员和楼栋</RouterLink>
     <RouterLink class="button" to="/representations">谁替业主投票</RouterLink>
     <RouterLink class="button" to="/bindings">核对身份{{ bindings.data.value?.total ? ` ${bindings.data.value.total}` : '' }}</RouterLink>
