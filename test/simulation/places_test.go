@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"bytes"
 	"fmt"
 	"strings"
 )
@@ -34,13 +35,13 @@ func (w *world) importEstate(community, buildings int) *estate {
 
 // saveList writes the owners' list of an estate as it is today.
 func (w *world) saveList(e *estate) []byte {
-	list := []byte("社区,小区,楼栋,单元,房号,建筑面积,产权人,身份证号,联系电话\n")
+	list := []byte("社区,小区,楼栋,单元,房号,建筑面积,产权人,身份证号,联系电话,备注\n")
 	for _, h := range w.livingHomes(e) {
 		var names, documents, phones []string
 		for _, p := range h.owners {
 			names, documents, phones = append(names, p.name), append(documents, p.document), append(phones, p.phone)
 		}
-		list = fmt.Appendf(list, "%s,%s,%s,%s,%s,%d,%s,%s,%s\n", communityNames[e.community], e.name, h.building, h.unit,
+		list = fmt.Appendf(list, "%s,%s,%s,%s,%s,%d,%s,%s,%s,\n", communityNames[e.community], e.name, h.building, h.unit,
 			h.room, h.area, strings.Join(names, "、"), strings.Join(documents, "、"), strings.Join(phones, "、"))
 	}
 	e.lists = append(e.lists, list)
@@ -57,6 +58,9 @@ func (w *world) importList(e *estate) answer {
 func (w *world) importOldList() bool {
 	e := w.homes[w.draw(len(w.homes))].estate
 	list, token := e.lists[w.draw(len(e.lists))], []string{w.street, w.clerks[0], w.clerks[1]}[w.draw(3)]
+	if w.draw(4) > 0 { // with a new note, so that no line is known to be unchanged
+		list = bytes.ReplaceAll(list, []byte(",\n"), fmt.Appendf(nil, ",第%d次核对\n", w.next()))
+	}
 	w.t.Logf("%s", list)
 	imported := w.upload(token, "/staff/roster-imports?accept_valid=true", "list.csv", list)
 	for _, h := range w.livingHomes(e) {
