@@ -154,8 +154,9 @@ func (w *world) sell() (_ *home, owners []object, undo func()) {
 	if !slices.ContainsFunc(h.owners, isAlive) {
 		buyer.follows = h.owners
 	}
+	restore := change(&h.owners, []*person{buyer})
 	return h, []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}},
-		change(&h.owners, []*person{buyer})
+		func() { restore(); buyer.follows = nil }
 }
 
 func (w *world) sellByForm() bool {
