@@ -274,9 +274,8 @@ func (s *Server) addReporting(o Options) {
 // addEvents lists what can end, now that the services with its consequences exist.
 func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
-		Bindings: s.Bindings, Committees: s.Committees, Complaints: s.Complaints, Endings: s.Endings, Funds: s.Funds,
-		Identity: s.Identity, Lifts: s.Lifts, Notices: s.Notices, Projects: s.Projects, Registry: s.Registry,
-		Reporting: s.Reporting, Representations: s.Representations, Schemes: s.Schemes, Surveys: s.Surveys, Voting: s.Voting,
+		Bindings: s.Bindings, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
+		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting,
 	}).List()
 }
 

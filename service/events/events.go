@@ -5,40 +5,26 @@ package events
 import (
 	"slices"
 
-	"gongdi/service/committees"
-	"gongdi/service/complaints"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
-	"gongdi/service/notices"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
-	"gongdi/service/registry/representation"
-	"gongdi/service/reporting"
-	"gongdi/service/schemes"
-	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
 
 // Services own the tables that events change.
 type Services struct {
-	Bindings        *binding.Service
-	Committees      *committees.Service
-	Complaints      *complaints.Service
-	Endings         *endings.Service
-	Funds           *funds.Service
-	Identity        *identity.Service
-	Lifts           *lifts.Service
-	Notices         *notices.Service
-	Projects        *projects.Service
-	Registry        *registry.Service
-	Reporting       *reporting.Service
-	Representations *representation.Service
-	Schemes         *schemes.Service
-	Surveys         *surveys.Service
-	Voting          *voting.Service
+	Bindings *binding.Service
+	Endings  *endings.Service
+	Funds    *funds.Service
+	Identity *identity.Service
+	Lifts    *lifts.Service
+	Projects *projects.Service
+	Registry *registry.Service
+	Voting   *voting.Service
 }
 
 // List returns every event.
