@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -142,6 +143,7 @@ type LiftTerms struct {
 	Households []LiftHousehold
 	Running    LiftRunning
 	Works      LiftWorks `json:",omitzero"`
+	Clauses    []string  `json:",omitempty"` // that the office adds to the agreement
 }
 
 // LiftWorks is what is built, in words.
@@ -189,7 +191,7 @@ type LiftShare struct {
 
 // LiftSignature is one declaration of one home on one version: that it signs
 // the cost agreement, or consents to its own part being occupied, or takes that
-// back. Rows are only added; the latest that stands counts.
+// back. A row that stands is never removed; the latest counts.
 type LiftSignature struct {
 	ID          string `gorm:"primaryKey"`
 	PlanID      string
@@ -205,6 +207,7 @@ type LiftSignature struct {
 	Receipt     string // the office's signature under the receipt
 	SignedOn    quantity.Date
 	EnteredBy   string // of a paper
+	SheetID     string // shared by the homes on one paper; empty for a paper entered for one home
 	EndingID    string // that struck it
 	ConfirmedBy string // another
 	ConfirmedAt *time.Time
@@ -214,6 +217,9 @@ type LiftSignature struct {
 // Stands reports whether a declaration counts: one on the phone at once, a
 // paper when another person has compared it.
 func (s *LiftSignature) Stands() bool { return s.Channel == LiftByPhone || s.ConfirmedBy != "" }
+
+// Sheet identifies the paper that a declaration is on.
+func (s *LiftSignature) Sheet() string { return cmp.Or(s.SheetID, s.ID) }
 
 // The channels of a declaration.
 const (

@@ -116,4 +116,5 @@ func weightWords(mode share.Mode, weight, whole int64) string {
 var ModeWords = map[share.Mode]string{
 	share.Coefficient: "按楼层系数", share.CoefficientArea: "按楼层系数乘以专有部分面积", share.PercentByFloor: "按各层比例，层内参加的各户均摊",
 	share.Area: "按专有部分面积", share.Equal: "参加的各户均摊", share.Fixed: "按逐户约定的金额",
+	share.FloorThenArea: "各层按楼层系数，层内按面积",
 }

@@ -91,12 +91,13 @@ func (p plan) divide(t *rapid.T) []Share {
 // whole, as a ratio.
 func (p plan) quotas() map[string]*big.Rat {
 	weight := map[string]*big.Rat{}
-	on := map[int]int64{}
+	on, area := map[int]int64{}, map[int]int64{}
 	for _, h := range p.homes {
 		if h.Out || h.Coefficient != nil && *h.Coefficient == 0 {
 			continue
 		}
 		on[*h.Floor]++
+		area[*h.Floor] += int64(h.Area)
 	}
 	sum := new(big.Rat)
 	for _, h := range p.homes {
@@ -111,6 +112,8 @@ func (p plan) quotas() map[string]*big.Rat {
 				w.SetInt64(c)
 			case CoefficientArea:
 				w.Mul(big.NewRat(c, 1), big.NewRat(int64(h.Area), 1))
+			case FloorThenArea:
+				w.SetFrac64(p.by.Coefficients[*h.Floor]*int64(h.Area), area[*h.Floor])
 			case PercentByFloor:
 				w.SetFrac64(p.by.Percents[*h.Floor], on[*h.Floor])
 			case Area:

@@ -21,6 +21,7 @@ type Mode string
 const (
 	Coefficient     Mode = "coefficient"      // 楼层系数
 	CoefficientArea Mode = "coefficient_area" // 楼层系数 × 专有部分面积
+	FloorThenArea   Mode = "floor_then_area"  // 各层按系数，层内按面积
 	PercentByFloor  Mode = "percent_by_floor" // 各层占总额的比例，层内均摊
 	Area            Mode = "area"             // 专有部分面积
 	Equal           Mode = "equal"            // 均摊
@@ -28,7 +29,7 @@ const (
 )
 
 // Modes are all of them.
-var Modes = []Mode{Coefficient, CoefficientArea, PercentByFloor, Area, Equal, Fixed}
+var Modes = []Mode{Coefficient, CoefficientArea, PercentByFloor, Area, Equal, Fixed, FloorThenArea}
 
 // Sharing is how a cost is divided.
 type Sharing struct {
@@ -54,7 +55,8 @@ type Home struct {
 func (h *Home) paysShare() bool { return !h.Out && (h.Coefficient == nil || *h.Coefficient != 0) }
 
 // Share is what one home pays. Weight is in hundredths, times 0.01 m² where the
-// area counts; shares are to the amount as weights are to their sum.
+// area counts; shares are to the amount as weights are to their sum. Under
+// FloorThenArea it is the part of the whole, rounded down to twelve decimals.
 type Share struct {
 	Home   Home
 	Weight int64
@@ -72,6 +74,9 @@ func Divide(amount quantity.Fen, by Sharing, homes []Home) ([]Share, error) {
 	}
 	sorted := slices.Clone(homes)
 	slices.SortStableFunc(sorted, Before)
+	if by.Mode == FloorThenArea {
+		return by.divideByFloorThenArea(amount, sorted)
+	}
 	weights, err := by.weighHomes(amount, sorted)
 	if err != nil {
 		return nil, err

@@ -24,6 +24,7 @@ func (s Sharing) weighHomes(amount quantity.Fen, homes []Home) ([]int64, error) 
 		return weighEach(homes, func(*Home) (int64, error) { return 100, nil })
 	case Fixed:
 		return fixedShares(amount, homes)
+	case FloorThenArea: // has no whole weights
 	}
 	return nil, ErrModeUnknown
 }

@@ -1,0 +1,73 @@
+package share
+
+import (
+	"math/big"
+	"slices"
+
+	"gongdi/model/quantity"
+)
+
+// wholeWeight is what the weights of FloorThenArea come to before they are rounded down.
+const wholeWeight = 1_000_000_000_000
+
+// divideByFloorThenArea is Divide for FloorThenArea. It apportions by exact fractions, whose
+// common denominator does not fit into the weights of Apportion.
+func (s Sharing) divideByFloorThenArea(amount quantity.Fen, homes []Home) ([]Share, error) {
+	fractions, err := s.fractionsByFloorThenArea(homes)
+	if err != nil {
+		return nil, err
+	}
+	shares, remainders, left := make([]Share, len(homes)), make([]*big.Rat, len(homes)), amount
+	var payers []int
+	for i, fraction := range fractions {
+		shares[i].Home = homes[i]
+		if fraction == nil {
+			continue
+		}
+		fen, remainder := takeFraction(int64(amount), fraction)
+		shares[i].Weight, _ = takeFraction(wholeWeight, fraction)
+		shares[i].Fen, remainders[i], payers = quantity.Fen(fen), remainder, append(payers, i)
+		left -= shares[i].Fen
+	}
+	if len(payers) == 0 && amount > 0 {
+		return nil, ErrNobodyPays
+	}
+	slices.SortStableFunc(payers, func(a, b int) int { return remainders[b].Cmp(remainders[a]) })
+	for _, i := range payers[:left] {
+		shares[i].Fen++
+	}
+	return shares, nil
+}
+
+// fractionsByFloorThenArea returns each home's part of the whole, or nil where it pays nothing.
+//
+// Choice: a floor on which nobody pays has no weight, like a home that does not join under Coefficient.
+func (s Sharing) fractionsByFloorThenArea(homes []Home) ([]*big.Rat, error) {
+	areaOf, floors := map[int]int64{}, new(big.Rat)
+	weights, err := weighEach(homes, func(h *Home) (int64, error) {
+		weight, err := s.byFloor(&Home{ID: h.ID, Floor: h.Floor, Area: h.Area}) // without a coefficient of its own
+		if weight > 0 {
+			areaOf[*h.Floor] += int64(h.Area)
+		}
+		return weight, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	for floor := range areaOf {
+		floors.Add(floors, big.NewRat(s.Coefficients[floor], 1))
+	}
+	fractions := make([]*big.Rat, len(homes))
+	for i, weight := range weights {
+		if weight > 0 {
+			fractions[i] = new(big.Rat).Quo(big.NewRat(weight, areaOf[*homes[i].Floor]), floors)
+		}
+	}
+	return fractions, nil
+}
+
+func takeFraction(of int64, fraction *big.Rat) (whole int64, remainder *big.Rat) {
+	exact := new(big.Rat).Mul(big.NewRat(of, 1), fraction)
+	whole = new(big.Int).Quo(exact.Num(), exact.Denom()).Int64()
+	return whole, exact.Sub(exact, big.NewRat(whole, 1))
+}
