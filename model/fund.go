@@ -45,6 +45,9 @@ type Pledge struct {
 	CreatedBy   string // a member of staff; empty on the phone
 	CreatedAt   time.Time
 	UpdatedAt   time.Time
+
+	CollectionID string       // the collection that it answers; empty for any other pledge
+	Promised     quantity.Fen // to that collection; 0 where the home has only paid
 }
 
 // PledgePart is what a pledge takes from one source.

@@ -102,6 +102,7 @@ var Columns = []Column{
 	{"foundings", []string{"id"}, "minutes", "founding.minutes"},
 	{"pledges", []string{"id"}, "name", "pledge.name"},
 	{"vouchers", []string{"id"}, "payee", "voucher.payee"},
+	{"collection_homes", []string{"id"}, "reason", "collection_home.reason"},
 	{"jobs", []string{"id"}, "params", "job.params"},
 	{"projects", []string{"id"}, "responsible_person", "project.person"},
 	{"bank_movements", []string{"id"}, "payer", "bank_movement.payer"},

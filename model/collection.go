@@ -1,0 +1,68 @@
+package model
+
+import (
+	"time"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
+)
+
+// Collection (筹资) asks the homes of an estate, building or stairwell for money. What they pledge and pay is in
+// the estate's ledger.
+type Collection struct {
+	ID              string `gorm:"primaryKey"`
+	EstateID        string
+	AreaCode        string
+	ScopeType       ScopeType
+	ScopeID         string
+	Title           string
+	Basis           collect.Basis
+	Amount          quantity.Fen // per home, per m² or in total
+	WithAccessories bool         // parking and storage are asked too
+	DueOn           quantity.Date
+	Target          int // hundredths of a percent; 0 for none
+	Stage           CollectionStage
+	EndReason       string
+	CreatedBy       string
+	CreatedAt       time.Time
+	PublishedAt     *time.Time
+	EndedAt         *time.Time
+}
+
+// AuditObject implements Audited.
+func (c *Collection) AuditObject() Object { return Object{"collection", c.ID, c.AreaCode} }
+
+// Purpose names the ledger that holds the collection's money.
+func (c *Collection) Purpose() Purpose { return Purpose{ForEstate, c.EstateID} }
+
+// CollectionStage is how far a collection is.
+type CollectionStage string
+
+// The stages.
+const (
+	CollectionDraft     CollectionStage = "draft"
+	CollectionOpen      CollectionStage = "open"
+	CollectionClosed    CollectionStage = "closed"
+	CollectionCancelled CollectionStage = "cancelled"
+)
+
+// CollectionHome is what a collection asks of one home. A draft has rows for its exemptions only.
+type CollectionHome struct {
+	// ID becomes the id of the home's pledge, so that the remittance code is known before there is one.
+	ID           string `gorm:"primaryKey"`
+	CollectionID string
+	PropertyID   string
+	Area         *quantity.Area // at publication
+	Standard     quantity.Fen   // by the basis, at publication
+	Asked        quantity.Fen
+	Reason       string // of an exemption or a correction, encrypted
+}
+
+// CollectionOutlay is the part of a voucher that is taken from a collection's money: an expense, or a refund of
+// what was left at the end. It counts while its voucher is entered or booked.
+type CollectionOutlay struct {
+	CollectionID string `gorm:"primaryKey"`
+	VoucherID    string `gorm:"primaryKey"`
+	Source       Source `gorm:"primaryKey"`
+	Amount       quantity.Fen
+}

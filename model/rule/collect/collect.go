@@ -1,0 +1,102 @@
+// Package collect computes what a collection (筹资) asks of each home, and the share that is paid (出资率).
+package collect
+
+import (
+	"errors"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/share"
+)
+
+// Basis says what a collection's amount stands for.
+type Basis string
+
+// The bases.
+const (
+	PerHome     Basis = "per_home"
+	PerM2       Basis = "per_m2"
+	TotalByArea Basis = "total_by_area"
+)
+
+// Whole is 100 % in hundredths of a percent.
+const Whole = 10_000
+
+// Why nothing can be asked.
+var (
+	ErrAreaUnknown = errors.New("the area of a home is unknown")
+	ErrTooLarge    = errors.New("the amounts add up to more than can be booked")
+)
+
+// Ask returns the amount of each home. An unknown area is 0. Exempt homes are passed like any other, and set to
+// nothing afterwards, so that nobody pays more for them.
+//
+// Choice: a price per m² is rounded half up; a total is shared by largest remainder.
+func Ask(basis Basis, amount quantity.Fen, areas []quantity.Area) ([]quantity.Fen, error) {
+	const oneM2 = 100
+	weights := make([]int64, len(areas))
+	for i, area := range areas {
+		if basis == PerHome {
+			area = oneM2
+		}
+		if area <= 0 {
+			return nil, ErrAreaUnknown
+		}
+		weights[i] = int64(area)
+	}
+	if basis == TotalByArea && len(areas) > 0 {
+		return share.Apportion(amount, weights)
+	}
+	asked, room := make([]quantity.Fen, len(areas)), quantity.MaxFen
+	for i, weight := range weights {
+		if amount > room*oneM2/quantity.Fen(weight) {
+			return nil, ErrTooLarge
+		}
+		asked[i] = (amount*quantity.Fen(weight) + oneM2/2) / oneM2
+		room -= asked[i]
+	}
+	return asked, nil
+}
+
+// Progress is how much of what was asked has been paid.
+type Progress struct {
+	Asked, Received, Counted quantity.Fen
+	HomesAsked, HomesPaid    int
+}
+
+// Add counts one home. What it paid above its amount counts for no other home.
+func (p *Progress) Add(asked, received quantity.Fen) {
+	p.Asked, p.Received, p.Counted = p.Asked+asked, p.Received+received, p.Counted+min(asked, received)
+	if asked > 0 {
+		p.HomesAsked++
+		if received >= asked {
+			p.HomesPaid++
+		}
+	}
+}
+
+// Share is the share paid by yuan, in hundredths of a percent. It is rounded down, so that it never shows a
+// target as reached that is not.
+func (p Progress) Share() int {
+	if p.Asked == 0 {
+		return 0
+	}
+	return int(p.Counted * Whole / p.Asked)
+}
+
+// Meets reports whether the share by yuan reaches a target. Without a target, everything must be paid.
+func (p Progress) Meets(target int) bool {
+	if target == 0 {
+		target = Whole
+	}
+	return p.Share() >= target
+}
+
+// PublicTenths is the share paid as residents see it: in whole tenths, at most nine, and only of ten homes or more.
+//
+// Choice: the exact share and the sum received would give the sum asked, and with it the area of an exempt home.
+func (p Progress) PublicTenths(homesInScope int) (tenths int, shown bool) {
+	if homesInScope < 10 {
+		return 0, false
+	}
+	return min(p.Share()*10/Whole, 9), true
+}

@@ -1,0 +1,64 @@
+package collect
+
+import (
+	"errors"
+	"slices"
+	"testing"
+
+	"gongdi/model/quantity"
+)
+
+func TestAsk(t *testing.T) {
+	type areas = []quantity.Area
+	type fen = []quantity.Fen
+	for _, c := range []struct {
+		name   string
+		basis  Basis
+		amount quantity.Fen
+		areas  areas
+		want   fen
+		err    error
+	}{
+		{"20 yuan per m²", PerM2, 2000, areas{6000, 7855, 9000}, fen{120000, 157100, 180000}, nil},
+		{"half a fen is rounded up, less is not", PerM2, 1, areas{150, 149}, fen{2, 1}, nil},
+		{"an amount per home needs no area", PerHome, 80000, areas{0, 9000}, fen{80000, 80000}, nil},
+		{"a total is shared to the last fen", TotalByArea, 100, areas{50, 50, 50}, fen{34, 33, 33}, nil},
+		{"a price per m² needs every area", PerM2, 2000, areas{6000, 0}, nil, ErrAreaUnknown},
+		{"a total needs every area", TotalByArea, 2000, areas{6000, 0}, nil, ErrAreaUnknown},
+		{"a product does not overflow", PerM2, quantity.MaxFen, areas{1e9}, nil, ErrTooLarge},
+		{"the sum is limited too", PerHome, quantity.MaxFen, areas{1, 1}, nil, ErrTooLarge},
+	} {
+		if got, err := Ask(c.basis, c.amount, c.areas); !slices.Equal(got, c.want) || !errors.Is(err, c.err) {
+			t.Errorf("%s: got %v, %v", c.name, got, err)
+		}
+	}
+}
+
+func TestOverpaymentCountsForNoOtherHome(t *testing.T) {
+	var p Progress
+	for _, home := range [][2]quantity.Fen{{120000, 150000}, {157100, 0}, {180000, 180000}, {0, 0}} {
+		p.Add(home[0], home[1])
+	}
+	if p != (Progress{457100, 330000, 300000, 3, 2}) || p.Share() != 6563 || p.Meets(7000) {
+		t.Errorf("got %+v, share %d", p, p.Share())
+	}
+}
+
+func TestATargetIsMetWhenItIsReached(t *testing.T) {
+	if !(Progress{Asked: 1e6, Counted: 7e5}).Meets(7000) || (Progress{Asked: 1e6, Counted: 7e5 - 1}).Meets(7000) {
+		t.Error("the edge is not at 70 %")
+	}
+	if (Progress{Asked: 100, Counted: 99}).Meets(0) || (Progress{}).Meets(0) {
+		t.Error("without a target, less than everything was enough")
+	}
+}
+
+func TestResidentsCannotTellThatAllIsPaid(t *testing.T) {
+	all := Progress{Asked: 100, Counted: 100}
+	if tenths, shown := all.PublicTenths(10); tenths != 9 || !shown {
+		t.Errorf("ten homes: %d, %v", tenths, shown)
+	}
+	if _, shown := all.PublicTenths(9); shown {
+		t.Error("shown of nine homes")
+	}
+}
