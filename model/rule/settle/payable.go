@@ -1,0 +1,65 @@
+package settle
+
+import (
+	"gongdi/model/quantity"
+	"gongdi/model/rule/share"
+)
+
+// Claim is a right to a refund: what is still open, and what was already refunded on it.
+type Claim struct{ Open, Refunded quantity.Fen }
+
+// Payable returns what can be refunded now on each claim. If too little is available, all reach
+// the same fraction of their whole claim, so the order of refunds changes nobody's total.
+// Whoever has already received more than that gets nothing.
+func Payable(claims []Claim, available quantity.Fen) ([]quantity.Fen, error) {
+	quotas := make([]quota, len(claims))
+	amount := max(available, 0)
+	for i, c := range claims {
+		if c.Open >= 0 {
+			quotas[i] = quota{weight: c.Open + c.Refunded, least: c.Refunded, most: c.Open + c.Refunded}
+			amount += c.Refunded
+		}
+	}
+	parts, err := apportionWithin(amount, quotas)
+	for i := range parts {
+		parts[i] -= quotas[i].least
+	}
+	return parts, err
+}
+
+// quota is a weight, and the bounds of the part that follows from it.
+type quota struct{ weight, least, most quantity.Fen }
+
+// apportionWithin divides by largest remainder. A part outside its bounds is fixed at the bound,
+// and the others share the rest. The parts add up to the amount if the bounds allow it.
+func apportionWithin(amount quantity.Fen, quotas []quota) ([]quantity.Fen, error) {
+	parts, weights, free := make([]quantity.Fen, len(quotas)), make([]int64, len(quotas)), len(quotas)
+	fix := func(i int, part quantity.Fen) {
+		parts[i], weights[i], amount, free = part, 0, amount-part, free-1
+	}
+	for i, q := range quotas {
+		if weights[i] = int64(q.weight); q.weight <= 0 {
+			fix(i, q.least)
+		}
+	}
+	for free > 0 {
+		unbounded, err := share.Apportion(max(amount, 0), weights)
+		if err != nil {
+			return nil, err
+		}
+		excess := quantity.Fen(0)
+		for i, q := range quotas {
+			if weights[i] > 0 {
+				parts[i] = max(min(unbounded[i], q.most), q.least)
+				excess += unbounded[i] - parts[i]
+			}
+		}
+		// Only the bounds on the side that is exceeded more are certain to hold in the end.
+		for i, part := range parts {
+			if weights[i] > 0 && (excess == 0 || part != unbounded[i] && (part < unbounded[i]) == (excess > 0)) {
+				fix(i, part)
+			}
+		}
+	}
+	return parts, nil
+}
