@@ -41,6 +41,8 @@ type Pledge struct {
 	DueOn       quantity.Date
 	Ground      FiscalGround
 	Stage       PledgeStage
+	Lapse       string // why it has lapsed; empty until that is stored
+	LapsedBy    string // the ending that made it lapse, or else its plan
 	RemindedOn  quantity.Date
 	CreatedBy   string // a member of staff; empty on the phone
 	CreatedAt   time.Time

@@ -112,6 +112,18 @@ type LiftPlanVersion struct {
 	SignedTitle string     // the title that is signed, when Title was corrected since
 	ItemNames   []string   `gorm:"serializer:json"` // of Terms.Items, corrected since; nil for none
 	CorrectedAt *time.Time // the last time
+
+	CameIntoForce *bool       // at any time; nil where an older program wrote the version
+	VotedVersion  int         // the earlier version that the motion was on; 0 for this one
+	Joining       LiftJoining `gorm:"serializer:json"`
+}
+
+// LiftJoining is what a version that only lets homes join (后加入) takes over. It is zero for any other version.
+type LiftJoining struct {
+	Keeps      []int    // the versions that it continues, the oldest first
+	SignedFrom int      // the oldest version whose signatures count; its own where the price needs consent
+	Joiners    []string // the homes that joined since the oldest
+	Judgment   string   // the court's document that sets the price in place of consent
 }
 
 // Items are the lines of the cost by their present names.
@@ -131,6 +143,7 @@ type LiftRevision struct {
 	Title      string
 	Terms      LiftTerms `gorm:"serializer:json"`
 	Reason     string
+	Judgment   string
 	ProposedBy string
 	ProposedAt time.Time
 }
@@ -209,6 +222,7 @@ type LiftSignature struct {
 	EnteredBy   string // of a paper
 	SheetID     string // shared by the homes on one paper; empty for a paper entered for one home
 	EndingID    string // that struck it
+	LapsedBy    string // as Pledge.LapsedBy; it no longer counts
 	ConfirmedBy string // another
 	ConfirmedAt *time.Time
 	At          time.Time

@@ -58,8 +58,12 @@ func (s *State) Formed() bool {
 // passed this version, all who pay have signed, and whoever's own part is
 // occupied consents.
 func (s *State) InForce() bool {
-	return s.Verdict == voting.VerdictPassed && s.Plan.Plan.Stage == model.LiftOpen && s.Formed() &&
-		!slices.ContainsFunc(s.Homes, func(h HomeState) bool { return !h.Consents() })
+	return s.Verdict == voting.VerdictPassed && s.Plan.Plan.Stage == model.LiftOpen && s.isSigned()
+}
+
+// isSigned reports whether no signature and no consent is missing.
+func (s *State) isSigned() bool {
+	return s.Formed() && !slices.ContainsFunc(s.Homes, func(h HomeState) bool { return !h.Consents() })
 }
 
 const signaturesOfVersion = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''
@@ -70,6 +74,11 @@ func readSignatures(tx *gorm.DB, p *Plan) (*State, error) {
 	if err := tx.Raw(signaturesOfVersion, p.Plan.ID, p.As.Version).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the signatures on lift plan %s: %w", p.Plan.ID, err)
 	}
+	return newState(p, rows), nil
+}
+
+// newState takes the declarations in the order in which they were made.
+func newState(p *Plan, rows []model.LiftSignature) *State {
 	out := &State{Plan: p, Homes: make([]HomeState, len(p.Shares))}
 	at := map[string]*HomeState{}
 	for i, share := range p.Shares {
@@ -90,7 +99,7 @@ func readSignatures(tx *gorm.DB, p *Plan) (*State, error) {
 			h.Consent = row
 		}
 	}
-	return out, nil
+	return out
 }
 
 // StateOf is how far the agreement on a variant's present version has come.

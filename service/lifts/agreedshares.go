@@ -1,0 +1,96 @@
+package lifts
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+// Agreed is a version that came into force.
+type Agreed struct {
+	Version int
+	Shares  []model.LiftShare
+	Joiners []string // the homes that joined later, up to this version
+}
+
+// AgreedShares returns the latest version of a plan that ever came into force, whatever has ended it since;
+// nil if none did. The state is that of the present version.
+func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
+	p := state.Plan
+	var until *time.Time
+	if p.Plan.Stage == model.LiftWithdrawn {
+		until = &p.Plan.UpdatedAt
+	}
+	for came := state.InForce(); !came; {
+		var err error
+		if came, err = s.cameIntoForce(tx, p, until); err != nil {
+			return nil, err
+		}
+		if came {
+			break
+		}
+		if p.As.Version == 1 {
+			return nil, nil
+		}
+		until = &p.As.CreatedAt
+		if p, err = readVersion(tx, &p.Plan, p.As.Version-1); err != nil {
+			return nil, err
+		}
+	}
+	return &Agreed{Version: p.As.Version, Shares: p.Shares, Joiners: p.As.Joining.Joiners}, nil
+}
+
+const signaturesEverMade = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''
+AND (channel = 'phone' OR confirmed_by <> '') ORDER BY at, id`
+
+// cameIntoForce reports whether a version was ever in force. Where that is not stored, it replays the signatures.
+// until is when the version was revised or withdrawn; nil if it was not.
+func (s *Service) cameIntoForce(tx *gorm.DB, p *Plan, until *time.Time) (bool, error) {
+	if p.As.CameIntoForce != nil {
+		return *p.As.CameIntoForce, nil
+	}
+	passed, err := s.passedAt(tx, p)
+	if err != nil || passed.IsZero() || until != nil && passed.After(*until) {
+		return false, err
+	}
+	var rows []model.LiftSignature
+	if err := tx.Raw(signaturesEverMade, p.Plan.ID, p.As.Version).Scan(&rows).Error; err != nil {
+		return false, fmt.Errorf("read the signatures on lift plan %s: %w", p.Plan.ID, err)
+	}
+	for i := range rows {
+		rows[i].LapsedBy = ""
+		if (i+1 == len(rows) || rows[i+1].At.After(passed)) && newState(p, rows[:i+1]).isSigned() {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// passedAt returns when the vote on a version passed, even if it was annulled or replaced later; zero if it did not.
+func (s *Service) passedAt(tx *gorm.DB, p *Plan) (at time.Time, _ error) {
+	if p.As.MotionID == "" {
+		return at, nil
+	}
+	m, err := motion.Read(tx, p.As.MotionID)
+	if errors.Is(err, fault.ErrNotFound) {
+		return at, nil
+	}
+	if err != nil {
+		return at, err
+	}
+	asSealed := *m
+	asSealed.Ends = model.DecisionEnds{}
+	d, err := voting.DecisionOf(tx, s.Key, &asSealed)
+	if d.OutcomeFor(p.asOption()) == vote.Passed {
+		at = d.SealedAt
+	}
+	return at, err
+}
