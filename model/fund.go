@@ -31,11 +31,14 @@ type Pledge struct {
 	AreaCode    string
 	PlanVersion int // of the variant; 0 of an estate's works
 	Contributor Contributor
-	PropertyID  string        // of a household
-	Label       string        // of its home
-	Name        string        // of another contributor, sealed
-	ResidentID  string        // who pledged on the phone
-	AsOwner     bool          // and was an owner then, so that it is the home's word
+	PropertyID  string // of a household
+	Label       string // of its home
+	Name        string // of another contributor, sealed
+	ResidentID  string // who pledged on the phone
+	AsOwner     bool   // and was an owner then, so that it is the home's word
+	Payer       Payer  // who promised it
+	KeptBy      Payer  // sellers who still owe it and get its refunds
+	Gift        bool
 	Most        *quantity.Fen // only if the own share is at most so much
 	LeastHomes  *int          // only if at least so many homes pay
 	DueOn       quantity.Date
@@ -145,6 +148,7 @@ type Voucher struct {
 	Reference   string        // of the bank's slip or the invoice
 	Note        string
 	Payee       string // sealed
+	Payer       Payer  // of a household: who paid, or who got the refund
 	MotionID    string // that allows it
 	Ground      FiscalGround
 	Reverses    string // the voucher that a correction undoes
