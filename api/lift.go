@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"gongdi/internal/fault"
@@ -26,6 +27,7 @@ type LiftTermsBody struct {
 	Households   []LiftHouseholdBody `json:"households,omitempty" maxItems:"2000" doc:"what holds for single homes; others join as their floor does, parking spaces and storage rooms do not"`
 	Running      *LiftRunningBody    `json:"running,omitempty" doc:"what the lift costs each year"`
 	Works        *LiftWorksBody      `json:"works,omitempty" doc:"what is built; a change of it is a new version"`
+	Clauses      []string            `json:"clauses,omitempty" maxItems:"20" doc:"added to the agreement and signed with it; 500 characters each"`
 }
 
 // LiftWorksBody is what is built.
@@ -97,6 +99,9 @@ func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 			Compensation: h.Compensation, Occupied: h.Occupied,
 		})
 	}
+	if t.Clauses, err = readClauses(b.Clauses); err != nil {
+		return t, err
+	}
 	if b.Works != nil {
 		t.Works = model.LiftWorks(*b.Works)
 	}
@@ -108,6 +113,17 @@ func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 		t.Running.Sharing, err = b.Running.Sharing.Sharing("body.running.sharing")
 	}
 	return t, err
+}
+
+func readClauses(typed []string) (clauses []string, _ error) {
+	for i, clause := range typed {
+		clause = strings.TrimSpace(strings.ReplaceAll(clause, "\r\n", "\n"))
+		if clause == "" || len([]rune(clause)) > 500 {
+			return nil, fault.InvalidField("body.clauses["+strconv.Itoa(i)+"]", "每条补充条款应为 1 到 500 个字")
+		}
+		clauses = append(clauses, clause)
+	}
+	return clauses, nil
 }
 
 func (b *LiftSubsidyBody) toSubsidy() (share.Subsidy, error) {
@@ -183,6 +199,8 @@ type LiftPlanBody struct {
 	Digest     string          `json:"digest,omitempty" doc:"SHA-256 of what is signed"`
 	CreatedAt  time.Time       `json:"created_at"`
 
+	Warnings []lifts.TermWarning `json:"warnings" doc:"homes' terms that do not apply; of the revision, where one is shown"`
+
 	SignedTitle string            `json:"signed_title,omitempty" doc:"the title in what is signed, when it was corrected since"`
 	CorrectedAt *time.Time        `json:"corrected_at,omitempty" doc:"when a title or a name was corrected, which leaves what is signed as it is"`
 	Revision    *LiftRevisionBody `json:"revision,omitempty" doc:"for the office: a new version that waits for another person, since this one is signed, voted on or paid for"`
@@ -220,7 +238,7 @@ type LiftShareBody struct {
 	Floor        int            `json:"floor" doc:"above the entrance; 0 when the registry does not know it, which a sharing by floor refuses"`
 	Area         *quantity.Area `json:"area_m2" nullable:"true"`
 	Joins        bool           `json:"joins"`
-	Weight       int64          `json:"weight" doc:"hundredths, times 0.01 m² where the area counts; shares are as weights"`
+	Weight       int64          `json:"weight" doc:"hundredths, times 0.01 m² where the area counts; under floor_then_area, parts of 10¹²; shares are as weights"`
 	Fen          quantity.Fen   `json:"share_fen"`
 	Yearly       quantity.Fen   `json:"yearly_fen"`
 	Compensation quantity.Fen   `json:"compensation_fen"`
@@ -234,7 +252,7 @@ func LiftPlan(p *lifts.Plan) LiftPlanBody {
 		LiftTermsBody: liftTerms(&p.As), SubsidyFen: p.As.Subsidy, ToShare: p.As.ToShare,
 		Shares:   make([]LiftShareBody, 0, len(p.Shares)),
 		MotionID: p.As.MotionID, Reason: p.As.Reason, Digest: p.As.Digest, CreatedAt: p.As.CreatedAt,
-		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt,
+		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt, Warnings: p.WarnOfTerms(&p.As.Terms),
 	}
 	for _, s := range p.Shares {
 		b.Shares = append(b.Shares, LiftShare(s))
@@ -259,7 +277,7 @@ func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
 	t := v.Terms
 	b := LiftTermsBody{
 		Title: v.Title, Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Other: t.Bill.Other,
-		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing),
+		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing), Clauses: t.Clauses,
 	}
 	if t.Works != (model.LiftWorks{}) {
 		works := LiftWorksBody(t.Works)

@@ -1,6 +1,7 @@
 package resident
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"time"
@@ -86,6 +87,8 @@ type ballotBody struct {
 	Dispute  *openDispute `json:"dispute,omitempty" doc:"to the co-owners, while it is open"`
 	Sealed   bool         `json:"in_result,omitempty" doc:"it was counted in the sealed result"`
 	api.Marked
+
+	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"that are voted on; of a motion by itself, not in lists"`
 }
 
 type openDispute struct {
@@ -234,7 +237,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 			return nil, err
 		}
 	}
-	if err := h.addQuestionnaire(ctx, m.ID, &body); err != nil {
+	if err := cmp.Or(h.addQuestionnaire(ctx, m.ID, &body), h.addLifts(ctx, m, body.MyBallots)); err != nil {
 		return nil, err
 	}
 	return api.Answer(body), nil

@@ -187,7 +187,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 		Terms: motion.Terms{NoticeDays: o.Settings.NoticeDays, CountingDays: o.Settings.CountingDays,
 			VersionsADay: o.Settings.VersionsADay,
 			Principals:   o.Settings.Principals},
-		Surveys: s.Surveys, Files: s.Files, Endings: s.Endings,
+		Surveys: s.Surveys, Files: s.Files, Endings: s.Endings, Lifts: lifts.FindVoted,
 		Versions: map[model.RefType]motion.FindVersion{
 			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
 		},

@@ -47,7 +47,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"owners": "查看产权人", "paper": "上传材料", "pass": "准予显示", "pass_": "先行通过", "pdf": "下载", "people": "查找产权人",
 	"plan": "编制方案", "post": "登记张贴", "presets": "分摊办法", "print": "打印", "propose_correction": "提出名册更正",
 	"propose_revision": "提出修改", "publish": "发布", "published": "发布", "raise": "登记问题", "read": "查看",
-	"read_differently": "登记复核不一致", "set_attachments": "设置附件",
+	"read_differently": "登记复核不一致", "set_attachments": "设置附件", "return_sheet": "退回签字",
 	"read response": "查看答卷", "receive": "收票", "record_balance": "登记余额", "refuse_correction": "不更正名册",
 	"refuse_representation": "不认可代表", "refused": "不予显示", "reject": "不予入账", "rejected": "不予通过", "remind": "提醒",
 	"report": "报进度", "reset_password": "重设密码", "reset_totp": "重设动态口令", "restore": "恢复", "retract": "收回",

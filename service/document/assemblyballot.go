@@ -54,7 +54,7 @@ func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 			heading = chineseNumeral(int64(i+1)) + "、" + heading
 		}
 		rows := slices.Concat(b.textRows(heading+m.tickLimit(), 13), b.textRows(m.Summary, bodySize),
-			b.textRows(m.Replaces, bodySize), b.boxRows(m))
+			b.textRows(v.Notes[i], bodySize), b.textRows(m.Replaces, bodySize), b.boxRows(m))
 		height := heightOf(rows)
 		if height > freshPage { // it is divided anyway, but does not begin without a box
 			height = 4 * tickRow

@@ -45,6 +45,7 @@ type PaperVoter struct {
 	Homes          []PaperHome
 	Owners         []string
 	Area           quantity.Area
+	Notes          map[int]string // what holds for this voter, by the index of the motion
 }
 
 // PaperHome is one of the homes that a voter stands for; nil where its area is
@@ -252,8 +253,9 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			s.drawParagraph(text)
 		}
 		ticking := bodyLead * 5
-		if m.Replaces != "" {
-			ticking += s.sizedHeight(bodySize, m.Replaces)
+		note := strings.TrimSpace(v.Notes[i] + "\n" + m.Replaces)
+		if note != "" {
+			ticking += s.sizedHeight(bodySize, note)
 		}
 		if i == len(p.Motions)-1 && m.Form == nil { // the last choice and the name to it share a page
 			ticking += s.sizedHeight(bodySize, "☐ "+strings.Join(m.Items, "　　☐ ")) + signing
@@ -266,8 +268,8 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 		if m.Question != "" {
 			s.drawPlain(m.Question)
 		}
-		if m.Replaces != "" {
-			s.drawPlain(m.Replaces)
+		if note != "" {
+			s.drawPlain(note)
 		}
 		s.writeInSize(largeSize, "☐ 同意　　☐ 反对　　☐ 弃权　（只选一项，打√）")
 		if len(m.Items) > 0 {

@@ -25,6 +25,8 @@ type LiftPaper struct {
 	Cost, Compensation, Subsidy, Other quantity.Fen
 	ToShare, Yearly                    quantity.Fen
 	Sharing                            string
+	FloorParts                         string   // what each floor bears, where that is computed first
+	Clauses                            []string // added by the office
 	Homes                              []LiftHome
 }
 
@@ -63,10 +65,16 @@ func LiftAgreement(w io.Writer, p LiftPaper) error {
 	s.drawFacts(textWidth, p.variantFacts()...)
 	s.drawTable(p.costTable())
 	s.drawHeading("分摊办法和各户出资")
-	s.drawParagraph(p.Sharing + "分摊。楼层为入口以上的自然楼层。各户出资如下：")
+	s.drawParagraph(p.Sharing + "分摊。楼层为入口以上的自然楼层。" + p.FloorParts + "各户出资如下：")
 	s.drawTable(p.shareTable())
 	s.drawHeading("约定")
 	for i, words := range p.agreementClauses() {
+		s.drawParagraph(fmt.Sprintf("%d. %s", i+1, words))
+	}
+	if len(p.Clauses) > 0 {
+		s.drawHeading("补充条款")
+	}
+	for i, words := range p.Clauses {
 		s.drawParagraph(fmt.Sprintf("%d. %s", i+1, words))
 	}
 	s.needHeight(bodyLead * 12) // nobody signs under nothing
@@ -188,6 +196,9 @@ func LiftShares(w io.Writer, p LiftPaper, from Provenance) error {
 	s.drawHeading("概算")
 	s.drawTable(p.costTable())
 	s.drawHeading("各户出资")
+	if p.FloorParts != "" {
+		s.drawParagraph(p.FloorParts)
+	}
 	s.tableAndEnd(p.shareTable(), ending{
 		words:   []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。", lapseWords, p.fingerprint(), from.toSentence()},
 		offices: []string{"制表", "复核"},
@@ -272,7 +283,11 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 	}
 	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
 		fact{"分摊总额", p.ToShare.String() + " 元"})
-	s.drawParagraph("本户已阅读第 " + fmt.Sprint(p.Version) + " 版《加装电梯费用分摊协议》，同意按下列金额出资。" + lapseWords)
+	read := fmt.Sprintf("本户已阅读第 %d 版《加装电梯费用分摊协议》", p.Version)
+	if len(p.Clauses) > 0 {
+		read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
+	}
+	s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
 	t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
 		{"日期", 2.6, centred}}}
 	for _, h := range p.Homes {

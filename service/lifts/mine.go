@@ -109,6 +109,8 @@ func explainShare(p *Plan, m *OwnShare) string {
 	}
 	floor := *m.Share.Floor
 	switch t.Sharing.Mode {
+	case share.FloorThenArea:
+		return explainFloorThenArea(p, m.Share, floor)
 	case share.PercentByFloor:
 		return fmt.Sprintf("入口以上第 %d 层，本层承担 %s%%，层内参加的各户均摊，应分摊总额 %s 元", floor, hundredthsText(t.Sharing.Percents[floor]),
 			p.As.ToShare)
@@ -130,7 +132,7 @@ func hundredthsText(n int64) string {
 // weighsNothing reports whether a division asks nothing of a floor.
 func weighsNothing(by share.Sharing, floor int) bool {
 	coefficient, set := by.Coefficients[floor]
-	return (by.Mode == share.Coefficient || by.Mode == share.CoefficientArea) && set && coefficient == 0
+	return (takesOwnCoefficient(by) || by.Mode == share.FloorThenArea) && set && coefficient == 0
 }
 
 // ifMoreJoin divides anew with more and more of those who do not join, those
@@ -149,15 +151,7 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 			apart = append(apart, i)
 		}
 	}
-	weight := func(i int) int64 {
-		alone := all[i]
-		alone.Out = false
-		shares, err := share.Divide(0, t.Sharing, []share.Home{alone})
-		if err != nil {
-			return 0 // one that cannot be weighed is met again below
-		}
-		return shares[0].Weight
-	}
+	weight := func(i int) int64 { return weighJoiner(p, all, i, own) }
 	apart = slices.DeleteFunc(apart, func(i int) bool { // would pay nothing, and so change nothing
 		return all[i].Coefficient != nil && *all[i].Coefficient == 0 || all[i].Floor != nil &&
 			weighsNothing(t.Sharing, *all[i].Floor) && all[i].Coefficient == nil
@@ -176,6 +170,26 @@ func ifMoreJoin(p *Plan, homes []home, own model.LiftShare) []MoreJoin {
 		}
 	}
 	return out
+}
+
+// weighJoiner orders the homes that do not join by how much each would lighten a share. One that cannot
+// be weighed gets 0, and is met again in the division.
+func weighJoiner(p *Plan, all []share.Home, joiner int, own model.LiftShare) int64 {
+	by, homes := p.As.Terms.Sharing, slices.Clone(all)
+	homes[joiner].Out = false
+	if by.Mode != share.FloorThenArea { // there a weight depends on the neighbours
+		homes = homes[joiner : joiner+1]
+	}
+	shares, err := share.Divide(0, by, homes)
+	if err != nil {
+		return 0
+	}
+	for _, s := range shares {
+		if s.Home.ID == own.PropertyID {
+			return own.Weight - s.Weight
+		}
+	}
+	return shares[0].Weight
 }
 
 const consentsAsked = `SELECT s.plan_id, s.property_id FROM lift_plans p

@@ -118,4 +118,6 @@ func compareWithRegistry(db *gorm.DB, p *Plan) ([]registry.OutdatedHome, error) 
 	return found, nil
 }
 
-func usesArea(s share.Sharing) bool { return s.Mode == share.Area || s.Mode == share.CoefficientArea }
+func usesArea(s share.Sharing) bool {
+	return s.Mode == share.Area || s.Mode == share.CoefficientArea || s.Mode == share.FloorThenArea
+}

@@ -64,7 +64,7 @@ func newLiftPaper(state *State) document.LiftPaper {
 		Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Subsidy: as.Subsidy, Other: t.Bill.Other,
 		ToShare: as.ToShare,
 		Yearly:  t.Running.Yearly,
-		Sharing: ModeWords[t.Sharing.Mode],
+		Sharing: ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
 	}
 	if as.SignedTitle != "" && as.SignedTitle != as.Title {
 		p.SignedTitle, p.CorrectedOn = as.SignedTitle, quantity.DateOf(*as.CorrectedAt)
@@ -99,7 +99,7 @@ func weightWords(mode share.Mode, weight, whole int64) string {
 	switch mode {
 	case share.CoefficientArea:
 		return fmt.Sprintf("%d.%04d", weight/10_000, weight%10_000)
-	case share.PercentByFloor:
+	case share.PercentByFloor, share.FloorThenArea:
 		if whole == 0 {
 			return "0.00%"
 		}

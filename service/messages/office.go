@@ -41,6 +41,11 @@ func NotifyCommunity(tx *gorm.DB, area string, notification Notification, at tim
 	return notifyAccounts(tx, communityAccounts, map[string]any{"area": area}, notification, at)
 }
 
+// NotifyAccount puts a notification into the inbox of one member of staff.
+func NotifyAccount(tx *gorm.DB, staffID string, notification Notification, at time.Time) error {
+	return notifyAccounts(tx, activeAccounts+"a.id = @id", map[string]any{"id": staffID}, notification, at)
+}
+
 // administrators look after the installation. Of several streets those are the county's, if it has any.
 const administrators = activeAccounts + `a.role = @role AND (LENGTH(a.area_code) = 6
 OR NOT EXISTS (SELECT 1 FROM areas WHERE LENGTH(parent) = 6 AND added_later = 1)

@@ -95,10 +95,13 @@ var scans = map[string]struct{ folder, says, query string }{
 FROM motions m JOIN ballots b ON b.motion_id = m.id JOIN files f ON f.about_type = 'ballot' AND f.about_id = b.id
 OR f.about_type = 'sheet' AND f.about_id = b.sheet_id
 WHERE m.estate_id = ? AND m.stage = 'sealed' ORDER BY m.sealed_at, f.created_at, f.id`},
-	"lifts": {"05-加装电梯/签名", "加装电梯纸质签名扫描件", `SELECT f.*, p.label FROM lift_plans l
+	"lifts": {"05-加装电梯/签名", "加装电梯纸质签名扫描件", `SELECT f.*,
+CASE WHEN x.sheet_id = '' THEN p.label ELSE CONCAT(l.unit_label, '签字表') END AS label FROM lift_plans l
 JOIN lift_signatures x ON x.plan_id = l.id
-JOIN files f ON f.about_type = 'lift_signature' AND f.about_id = x.id JOIN properties p ON p.id = x.property_id
-WHERE l.estate_id = ? ORDER BY f.created_at, f.id`},
+JOIN files f ON f.about_type = 'lift_signature' AND f.about_id = COALESCE(NULLIF(x.sheet_id, ''), x.id)
+JOIN properties p ON p.id = x.property_id WHERE l.estate_id = ? AND (x.sheet_id = ''
+OR x.id = (SELECT MIN(y.id) FROM lift_signatures y WHERE y.plan_id = l.id AND y.sheet_id = x.sheet_id))
+ORDER BY f.created_at, f.id`},
 	"money": {"06-资金台账/凭证", "收支凭证扫描件", `SELECT f.*, CONCAT(v.on_date, ' ', v.reference) AS label FROM vouchers v
 JOIN files f ON f.about_type = 'voucher' AND f.about_id = v.id WHERE v.estate_id = ? ORDER BY f.created_at, f.id`},
 }

@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ type Preflight struct {
 	Heads      int64
 	Area       quantity.Area
 	Incomplete int
+	Lifts      []motion.BallotLift
 }
 
 // CheckDraft tells what publishing would meet, and changes nothing.
@@ -116,7 +118,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	}
 	f.Missing = append(f.Missing, missing...)
 	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofPapers, ofContests)
-	if err := s.checkEarlierVotes(tx, m, &f); err != nil {
+	if err := cmp.Or(s.checkEarlierVotes(tx, m, &f), s.checkMatters(tx, m, &f)); err != nil {
 		return f, err
 	}
 	if m.CheckUntil != nil && m.CheckUntil.After(now) {

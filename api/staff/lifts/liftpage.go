@@ -27,6 +27,9 @@ type liftPageBody struct {
 	Scans     map[string][]string        `json:"scans" doc:"file ids of the papers on all variants, by signature id"`
 
 	Changes map[string][]registry.OutdatedHome `json:"registry_changes" doc:"homes that have changed since a variant was computed, by its id"`
+
+	Sheets []liftSheetBody   `json:"waiting_sheets" doc:"signed papers that wait for their check"`
+	Votes  map[string]string `json:"vote_statuses" doc:"the status of a variant's vote, by the variant's id"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -38,7 +41,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	if err != nil {
 		return nil, err
 	}
-	agreement, err := h.agreementState(ctx, p, in)
+	own, err := h.Lifts.StateOf(ctx, p, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -55,11 +58,11 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		return nil, err
 	}
 	body := liftPageBody{
-		Plan: plan.Body, Agreement: agreement.Body, Steps: steps.Body, Hearings: hearings.Body,
+		Plan: plan.Body, Agreement: api.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
-	var states []*lifts.State
-	for i := range variants { // a handful
+	states := []*lifts.State{own} // it is not among the variants once it is withdrawn
+	for i := range variants {     // a handful
 		state, err := h.Lifts.StateOf(ctx, &variants[i].Plan, 0)
 		if err != nil {
 			return nil, err
@@ -75,8 +78,25 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		body.Variants.Items, body.Signed = append(body.Variants.Items, variant.Body),
 			append(body.Signed, api.LiftState(state))
 	}
-	if body.Scans, err = h.Lifts.ScansOf(ctx, states); err != nil {
+	if err := h.addPapersAndVotes(ctx, &body, states); err != nil {
 		return nil, err
 	}
 	return api.Answer(body), nil
+}
+
+func (h *handlers) addPapersAndVotes(ctx context.Context, body *liftPageBody, states []*lifts.State) error {
+	plans, ids := make([]lifts.Plan, len(states)), make([]string, len(states))
+	for i, state := range states {
+		plans[i], ids[i] = *state.Plan, state.Plan.Plan.ID
+	}
+	sheets, err := h.Lifts.ListWaitingSheets(ctx, api.Caller(ctx), ids)
+	if err != nil {
+		return err
+	}
+	body.Sheets = api.AllOf(sheets, newLiftSheetBody).Items
+	if body.Scans, err = h.Lifts.ScansOf(ctx, states); err != nil {
+		return err
+	}
+	body.Votes, err = h.Lifts.ListVoteStatuses(ctx, plans)
+	return err
 }

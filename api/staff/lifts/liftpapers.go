@@ -123,13 +123,14 @@ func liftSignature(row *model.LiftSignature, err error) (*api.Body[api.LiftSigna
 
 func (h *handlers) liftScan(ctx context.Context, in *struct {
 	ID          string `path:"id"`
-	SignatureID string `path:"signature_id"`
+	SignatureID string `path:"signature_id" doc:"or the id of its sheet"`
 	FileID      string `path:"file_id"`
 }) (*api.File, error) {
-	if err := h.Lifts.HasSignature(ctx, in.ID, in.SignatureID); err != nil {
+	sheet, err := h.Lifts.FindSheet(ctx, in.ID, in.SignatureID)
+	if err != nil {
 		return nil, err
 	}
-	f, content, err := h.Files.Content(ctx, lifts.FilesOf(in.SignatureID), in.FileID)
+	f, content, err := h.Files.Content(ctx, lifts.FilesOf(sheet), in.FileID)
 	if err != nil {
 		return nil, err
 	}

@@ -44,11 +44,14 @@ func (h *handlers) registerLifts(a *api.API) {
 	api.Handle(a, staff.GetRoute("/lift-campaigns", tag, "stairwells that ask for a lift, the newest first",
 		model.ReadLifts),
 		h.listCampaigns)
-	intents := api.On(staff.GetRoute("/units/{unit_id}/lift-intents", tag, "what the homes of a stairwell say of a lift",
-		model.ReadLifts), func(ctx context.Context, caller model.Caller, param api.Params) (*lifts.Unit, error) {
+	unit := func(ctx context.Context, caller model.Caller, param api.Params) (*lifts.Unit, error) {
 		return h.Lifts.UnitOf(ctx, caller, param("unit_id"))
-	})
-	api.HandleOn(a, intents, h.listIntents)
+	}
+	api.HandleOn(a, api.On(staff.GetRoute("/units/{unit_id}/lift-intents", tag,
+		"what the homes of a stairwell say of a lift", model.ReadLifts), unit), h.listIntents)
+	api.HandleOn(a, api.On(staff.GetRoute("/units/{unit_id}/missing-floors", tag,
+		"homes without a floor, each with a proposal from its room number", model.ReadLifts), unit), h.listMissingFloors)
+	h.registerSheets(a)
 	h.liftPapers(a)
 	h.liftSteps(a)
 	h.registerPresets(a)
@@ -160,6 +163,9 @@ func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[Off
 	}
 	body := OfficeLiftBody{api.LiftPlan(p), allowed}
 	body.Revision = api.LiftRevision(proposed, touches)
+	if proposed != nil {
+		body.Warnings = p.WarnOfTerms(&proposed.Terms)
+	}
 	return api.Answer(body), nil
 }
 

@@ -245,6 +245,8 @@ type preflightBody struct {
 	Roll     rollBody        `json:"roll"`
 	Missing  []motion.Remark `json:"missing"`
 	Warnings []motion.Remark `json:"warnings"`
+
+	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"that the ballots will name"`
 }
 
 func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
@@ -255,7 +257,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 	}
 	return api.Answer(preflightBody{
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
-		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings),
+		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
 	}), nil
 }
 

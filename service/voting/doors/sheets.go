@@ -169,6 +169,10 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 	if err != nil {
 		return out, err
 	}
+	notes, err := s.readLiftNotes(tx, motions...)
+	if err != nil {
+		return out, err
+	}
 	for _, v := range voters {
 		if len(v.on) != len(motions) {
 			return out, ErrSameScope.At("body.motion_ids", "这几个事项的名册不同，请分别打印")
@@ -177,7 +181,8 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 		if err != nil {
 			return out, err
 		}
-		printed := document.PaperVoter{Code: string(code), Building: v.row.Building, Unit: v.row.Unit, Area: v.row.Area}
+		printed := document.PaperVoter{Code: string(code), Building: v.row.Building, Unit: v.row.Unit, Area: v.row.Area,
+			Notes: notes.forHomes(v.homes)}
 		for _, h := range v.homes {
 			printed.Homes = append(printed.Homes, document.PaperHome{Label: h.Label, Area: h.Area})
 			for _, name := range names[h.PropertyID] {

@@ -43,6 +43,7 @@ type Base struct {
 
 	// Versions find what an option may stand for, in the services that keep it.
 	Versions map[model.RefType]FindVersion
+	Lifts    FindLifts
 
 	Tallies cache.Cache[string, *count.Tally]
 	// questionnaires are what published motions carry, by motion, or nil: what is

@@ -1,0 +1,24 @@
+package resident
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// addLifts adds to each ballot the lift plans that are voted on, with the share of its homes.
+func (h *handlers) addLifts(ctx context.Context, m *model.Motion, ballots []ballotBody) error {
+	lifts, err := h.Voting.ListLifts(h.Voting.DB.Read(ctx), m)
+	if len(lifts) == 0 {
+		return err
+	}
+	for i := range ballots {
+		homes := map[string]bool{}
+		for _, home := range ballots[i].Properties {
+			homes[home.ID] = true
+		}
+		ballots[i].Lifts = motion.LiftsOnBallot(lifts, homes)
+	}
+	return nil
+}

@@ -1,0 +1,89 @@
+package lifts
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/lifts"
+)
+
+func (h *handlers) registerSheets(a *api.API) {
+	const tag, path = "加装电梯", "/lift-plans/{id}/sheets"
+	enter := staff.PostRoute(path, tag, "enter one signed paper for all its homes", model.SignLifts)
+	enter.Status = http.StatusCreated
+	api.Handle(a, h.onLift(enter), h.enterSheet)
+	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/confirm", tag, "confirm a paper that another entered",
+		model.SignLifts)), h.confirmSheet)
+	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/return", tag, "send a wrong entry back before its check",
+		model.SignLifts)), h.returnSheet)
+}
+
+// LiftSheetPath names a signed paper of a variant.
+type LiftSheetPath struct {
+	LiftPath
+	SheetID string `path:"sheet_id" doc:"of a paper entered for one home, its signature's id"`
+}
+
+type liftSheetHome struct {
+	PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
+	Label      string        `json:"label,omitempty" maxLength:"200" doc:"in answers"`
+	SignedOn   quantity.Date `json:"signed_on" format:"date"`
+}
+
+// LiftSheetEntry is what a clerk enters of a signed paper.
+type LiftSheetEntry struct {
+	Kind    model.LiftPaper `json:"kind" enum:"@lift_paper"`
+	Version int             `json:"agreement_version" minimum:"1" maximum:"100000"`
+	Accept  bool            `json:"accept" doc:"false takes earlier signatures back"`
+	Homes   []liftSheetHome `json:"homes" minItems:"1" maxItems:"200" nullable:"false"`
+	Scans   []string        `json:"scan_file_ids" minItems:"1" maxItems:"20" nullable:"false"`
+}
+
+type liftSheetBody struct {
+	ID     string `json:"id"`
+	PlanID string `json:"plan_id"`
+	LiftSheetEntry
+	MayCheck bool `json:"may_check" doc:"another person than the caller entered it"`
+}
+
+func newLiftSheetBody(s lifts.Sheet) liftSheetBody {
+	first := s.Lines[0]
+	entry := LiftSheetEntry{Kind: first.Kind, Version: first.Version, Accept: first.Accept, Scans: s.Scans}
+	for _, line := range s.Lines {
+		entry.Homes = append(entry.Homes, liftSheetHome{line.PropertyID, line.Label, line.SignedOn})
+	}
+	return liftSheetBody{ID: s.ID, PlanID: first.PlanID, LiftSheetEntry: entry, MayCheck: s.MayCheck}
+}
+
+func (h *handlers) enterSheet(ctx context.Context, in *struct {
+	LiftPath
+	Body LiftSheetEntry
+}) (*api.Body[liftSheetBody], error) {
+	homes := make([]lifts.Declaration, len(in.Body.Homes))
+	for i, home := range in.Body.Homes {
+		homes[i] = lifts.Declaration{PropertyID: home.PropertyID, SignedOn: home.SignedOn, Version: in.Body.Version,
+			Kind: in.Body.Kind, Accept: in.Body.Accept}
+	}
+	id, err := h.Lifts.EnterSheet(ctx, api.Caller(ctx), in.ID, homes, in.Body.Scans)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(liftSheetBody{ID: id, PlanID: in.ID, LiftSheetEntry: in.Body}), nil
+}
+
+func (h *handlers) confirmSheet(ctx context.Context, in *LiftSheetPath) (*api.Nothing, error) {
+	return nil, h.Lifts.ConfirmSheet(ctx, api.Caller(ctx), in.ID, in.SheetID)
+}
+
+func (h *handlers) returnSheet(ctx context.Context, in *struct {
+	LiftSheetPath
+	Body struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Lifts.ReturnSheet(ctx, api.Caller(ctx), in.ID, in.SheetID, in.Body.Reason)
+}

@@ -1,0 +1,90 @@
+package lifts
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// FindVoted implements motion.FindLifts.
+func FindVoted(db *gorm.DB, q *model.Motion) ([]motion.VotedLift, error) {
+	lifts, err := findVotedVersions(db, q)
+	if err != nil {
+		return nil, err
+	}
+	for i := range lifts { // a handful
+		l := &lifts[i]
+		plan, err := readPlan(db, l.Version.PlanID)
+		if err != nil {
+			return nil, err
+		}
+		voted, err := readVersion(db, plan, l.Version.Version)
+		if err != nil {
+			return nil, err
+		}
+		present, err := readVersionRow(db, plan.ID, plan.Version)
+		if err != nil {
+			return nil, err
+		}
+		decides := present.MotionID == q.ID
+		if l.Option != "" && q.Stage == model.StageDraft { // publishing links it
+			decides = plan.Version == voted.As.Version
+		}
+		l.MotionID, l.Version, l.Shares, l.Outdated = q.ID, voted.As, voted.Shares, !decides || plan.Stage != model.LiftOpen
+	}
+	return lifts, nil
+}
+
+// versionsOfMotion puts first, for each plan, the version whose digest the motion holds. A motion holds only one
+// digest, so of its other plans the latest version before its publication comes first.
+const versionsOfMotion = `SELECT v.plan_id, v.version FROM lift_plans p JOIN lift_plan_versions v ON v.plan_id = p.id
+WHERE p.estate_id = @estate AND (v.motion_id = @motion OR v.digest = @digest)
+ORDER BY p.created_at, p.id, v.digest = @digest DESC, v.created_at <= @published DESC, v.version DESC`
+
+// findVotedVersions sets only the option, the plan's id and the version's number.
+func findVotedVersions(db *gorm.DB, q *model.Motion) (lifts []motion.VotedLift, _ error) {
+	if q.HasOptions() {
+		for _, o := range q.Contest.Options {
+			if o.Ref != nil && o.Ref.Type == model.RefLiftPlan {
+				version := model.LiftPlanVersion{PlanID: o.Ref.ID, Version: o.Ref.Version}
+				lifts = append(lifts, motion.VotedLift{Option: o.Code, Version: version})
+			}
+		}
+		return lifts, nil
+	}
+	var rows []model.LiftPlanVersion
+	args := map[string]any{"estate": q.EstateID, "motion": q.ID, "digest": q.VersionDigest, "published": q.PublishedAt}
+	if err := db.Raw(versionsOfMotion, args).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the lift plans of motion %s: %w", q.ID, err)
+	}
+	for _, v := range slices.CompactFunc(rows, func(a, b model.LiftPlanVersion) bool { return a.PlanID == b.PlanID }) {
+		lifts = append(lifts, motion.VotedLift{Version: v})
+	}
+	return lifts, nil
+}
+
+// ListVoteStatuses returns the status of each variant's vote by the variant's id. A deleted draft is left out.
+func (s *Service) ListVoteStatuses(ctx context.Context, plans []Plan) (map[string]string, error) {
+	statuses := map[string]string{}
+	for i := range plans {
+		if plans[i].As.MotionID == "" {
+			continue
+		}
+		m, err := motion.Read(s.DB.Read(ctx), plans[i].As.MotionID)
+		if errors.Is(err, fault.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		statuses[plans[i].Plan.ID] = string(m.StatusAt(s.Now()))
+	}
+	return statuses, nil
+}

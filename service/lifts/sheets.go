@@ -1,0 +1,225 @@
+package lifts
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+)
+
+// ErrPaperWaiting refuses to enter a home again before its earlier paper is checked or sent back.
+var ErrPaperWaiting = fault.New(fault.Conflict, "paper_waiting", "有的住户已经登记过签字，正在等待复核")
+
+// SheetLine is one home's signature on a sheet.
+type SheetLine struct {
+	model.LiftSignature
+	Label string
+}
+
+// Sheet is a signed paper that waits for its check.
+type Sheet struct {
+	ID       string
+	Lines    []SheetLine
+	Scans    []string
+	MayCheck bool // the caller did not enter it
+}
+
+const waitingLines = `SELECT g.*, s.label FROM lift_signatures g
+JOIN lift_shares s ON s.plan_id = g.plan_id AND s.version = g.version AND s.property_id = g.property_id
+WHERE g.plan_id IN ? AND g.channel = 'paper' AND g.confirmed_by = '' AND g.ending_id = '' ORDER BY s.position, g.id`
+
+func readWaitingLines(tx *gorm.DB, planIDs ...string) (lines []SheetLine, _ error) {
+	if err := tx.Raw(waitingLines, planIDs).Scan(&lines).Error; err != nil {
+		return nil, fmt.Errorf("read the unchecked papers of lift plans %v: %w", planIDs, err)
+	}
+	return lines, nil
+}
+
+// ListWaitingSheets returns the unchecked papers of some variants.
+func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, planIDs []string) ([]Sheet, error) {
+	db := s.DB.Read(ctx)
+	lines, err := readWaitingLines(db, planIDs...)
+	if err != nil {
+		return nil, err
+	}
+	var ids []string
+	bySheet := map[string][]SheetLine{}
+	for _, line := range lines {
+		if bySheet[line.Sheet()] == nil {
+			ids = append(ids, line.Sheet())
+		}
+		bySheet[line.Sheet()] = append(bySheet[line.Sheet()], line)
+	}
+	scans, err := files.IDsOf(db, FilesOf("").Type, ids)
+	if err != nil {
+		return nil, err
+	}
+	sheets := make([]Sheet, 0, len(ids))
+	for _, id := range ids {
+		err := identity.OtherThan(db, caller, bySheet[id][0].EnteredBy, ErrOwnSignature)
+		if _, refused := errors.AsType[*fault.Error](err); err != nil && !refused {
+			return nil, err
+		}
+		sheets = append(sheets, Sheet{ID: id, Lines: bySheet[id], Scans: scans[id], MayCheck: err == nil})
+	}
+	return sheets, nil
+}
+
+// EnterSheet records what several homes declared on one paper, all or none, and returns the sheet's id.
+func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, planID string, homes []Declaration,
+	scans []string) (string, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
+		held, err := s.lockPlan(tx, planID)
+		if err != nil {
+			return "", err
+		}
+		if err := checkSheet(tx, held, homes); err != nil {
+			return "", err
+		}
+		id := store.NewID()
+		for i, d := range homes {
+			if _, _, err := s.enterPaper(tx, caller, planID, d, id); err != nil {
+				return "", locateOnSheet(err, i)
+			}
+		}
+		if err := files.Attach(tx, caller, FilesOf(id), scans, "body.scan_file_ids"); err != nil {
+			return "", err
+		}
+		return id, s.Audit.RecordOn(ctx, tx, caller, model.SignLifts, held, "enter", "")
+	})
+}
+
+func checkSheet(tx *gorm.DB, p *model.LiftPlan, homes []Declaration) error {
+	waiting, err := readWaitingLines(tx, p.ID)
+	if err != nil {
+		return err
+	}
+	for i, d := range homes {
+		at := fmt.Sprintf("body.homes[%d].property_id", i)
+		if slices.ContainsFunc(homes[:i], func(other Declaration) bool { return other.PropertyID == d.PropertyID }) {
+			return fault.InvalidField(at, "房屋重复")
+		}
+		for _, line := range waiting {
+			if line.PropertyID == d.PropertyID && line.Kind == d.Kind && line.Version == d.Version {
+				return ErrPaperWaiting.At(at, line.Label)
+			}
+		}
+	}
+	return nil
+}
+
+// locateOnSheet says which of a sheet's homes a refusal is about.
+func locateOnSheet(err error, index int) error {
+	at := fmt.Sprintf("body.homes[%d]", index)
+	refusal, refused := errors.AsType[*fault.Error](err)
+	switch {
+	case errors.Is(err, fault.ErrNotFound):
+		return fault.InvalidField(at+".property_id", "这套房屋不在方案之内")
+	case errors.Is(err, ErrNotJoined), errors.Is(err, ErrNotOccupied):
+		return refusal.At(at+".property_id", fmt.Sprintf("所列第 %d 户", index+1))
+	case refused && len(refusal.Fields) == 1 && refusal.Fields[0].Location == "body.signed_on":
+		return fault.InvalidField(at+".signed_on", refusal.Fields[0].Message)
+	}
+	return err
+}
+
+// readSheet returns the lines of a sheet that are still unchecked.
+func readSheet(tx *gorm.DB, planID, sheetID string) ([]SheetLine, error) {
+	if _, err := findSheet(tx, planID, sheetID); err != nil {
+		return nil, err
+	}
+	lines, err := readWaitingLines(tx, planID)
+	lines = slices.DeleteFunc(lines, func(line SheetLine) bool { return line.Sheet() != sheetID })
+	if err == nil && len(lines) == 0 {
+		return nil, ErrNothingSigned
+	}
+	return lines, err
+}
+
+// FindSheet returns the id of a variant's sheet, given that id or the id of a signature on it.
+func (s *Service) FindSheet(ctx context.Context, planID, id string) (string, error) {
+	return findSheet(s.DB.Read(ctx), planID, id)
+}
+
+func findSheet(tx *gorm.DB, planID, id string) (string, error) {
+	row, err := store.One[model.LiftSignature](tx, "a paper on lift plan "+planID,
+		"SELECT * FROM lift_signatures WHERE plan_id = ? AND (id = ? OR sheet_id = ?) LIMIT 1", planID, id, id)
+	if err != nil {
+		return "", err
+	}
+	return row.Sheet(), nil
+}
+
+// ConfirmSheet is the second person's check of all homes on a sheet.
+func (s *Service) ConfirmSheet(ctx context.Context, caller model.Caller, planID, sheetID string) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		held, err := s.lockPlan(tx, planID)
+		if err != nil {
+			return err
+		}
+		lines, err := readSheet(tx, planID, sheetID)
+		if err != nil {
+			return err
+		}
+		for i := range lines {
+			if err := s.confirmPaper(tx, caller, held, &lines[i].LiftSignature); err != nil {
+				return err
+			}
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.SignLifts, held, "confirm", "")
+	})
+}
+
+// ReturnSheet removes an unchecked entry and tells who made it. The audit log keeps the homes and the reason.
+func (s *Service) ReturnSheet(ctx context.Context, caller model.Caller, planID, sheetID, reason string) error {
+	if reason = strings.TrimSpace(reason); reason == "" {
+		return fault.InvalidField("body.reason", "请填写退回的原因")
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		held, err := store.HoldOne[model.LiftPlan](s.DB, tx, "lift plan", "lift_plans", planID)
+		if err != nil {
+			return err
+		}
+		lines, err := readSheet(tx, planID, sheetID)
+		if err != nil {
+			return err
+		}
+		var ids, labels []string
+		for _, line := range lines {
+			ids, labels = append(ids, line.ID), append(labels, line.Label)
+		}
+		if err := tx.Exec("DELETE FROM lift_signatures WHERE id IN ?", ids).Error; err != nil {
+			return fmt.Errorf("send back a paper on lift plan %s: %w", planID, err)
+		}
+		if _, err = findSheet(tx, planID, sheetID); errors.Is(err, fault.ErrNotFound) { // no home was confirmed singly
+			err = files.Discard(tx, FilesOf(sheetID))
+		}
+		if err != nil {
+			return err
+		}
+		note := reason + "（" + strings.Join(labels, "、") + "）"
+		if author := lines[0].EnteredBy; author != caller.ID {
+			if err := messages.NotifyAccount(tx, author, describeReturn(held, note), s.Now()); err != nil {
+				return err
+			}
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.SignLifts, held, "return_sheet", note)
+	})
+}
+
+func describeReturn(p *model.LiftPlan, note string) messages.Notification {
+	return messages.Notification{
+		Kind: "office_lift_sheet", AboutType: "lift_unit", AboutID: p.UnitID, PushText: "您登记的电梯签字被退回",
+		Text: store.FitColumn("您登记的"+p.UnitLabel+"加装电梯签字被退回，请重新登记："+note, 400),
+	}
+}

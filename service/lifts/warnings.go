@@ -1,0 +1,47 @@
+package lifts
+
+import (
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/rule/share"
+)
+
+// TermWarning names a home's own term that changes nothing.
+type TermWarning struct {
+	Code       string `json:"code" doc:"fixed_ignored, coefficient_ignored"`
+	Message    string `json:"message"`
+	PropertyID string `json:"property_id"`
+}
+
+// WarnOfTerms lists the homes' terms that do not apply under the way of sharing. The terms of a home that
+// does not join are judged like the others, since they set its price for joining later.
+func (p *Plan) WarnOfTerms(t *model.LiftTerms) []TermWarning {
+	warnings := []TermWarning{}
+	because := "分摊方式是“" + ModeWords[t.Sharing.Mode] + "”"
+	for _, own := range t.Households {
+		label := "新增的一户"
+		if s := p.Share(own.PropertyID); s != nil {
+			label = s.Label
+		}
+		warn := func(code, format string, values ...any) {
+			warnings = append(warnings, TermWarning{code, label + fmt.Sprintf(format, values...), own.PropertyID})
+		}
+		exempt := own.Coefficient != nil && *own.Coefficient == 0
+		switch {
+		case own.Fixed > 0 && t.Sharing.Mode != share.Fixed:
+			warn("fixed_ignored", "的约定金额 %s 元不起作用：%s", own.Fixed, because)
+		case own.Fixed > 0 && exempt && !own.Out:
+			warn("fixed_ignored", "的约定金额 %s 元不起作用：这一户免出资", own.Fixed)
+		}
+		applies := takesOwnCoefficient(t.Sharing) || t.Running.Yearly > 0 && takesOwnCoefficient(t.Running.Sharing)
+		if own.Coefficient != nil && !exempt && !applies {
+			warn("coefficient_ignored", "的单独系数 %s 不起作用：%s", hundredthsText(*own.Coefficient), because)
+		}
+	}
+	return warnings
+}
+
+func takesOwnCoefficient(s share.Sharing) bool {
+	return s.Mode == share.Coefficient || s.Mode == share.CoefficientArea
+}

@@ -1,0 +1,58 @@
+package doors
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// liftNotes words what papers say of the lift plans that are voted on.
+type liftNotes struct {
+	questions []*model.Motion // as printed
+	lifts     []motion.VotedLift
+}
+
+func (s *Service) readLiftNotes(tx *gorm.DB, motions ...*model.Motion) (n liftNotes, _ error) {
+	for _, m := range motions {
+		lifts, err := s.ListLifts(tx, m)
+		if err != nil {
+			return n, err
+		}
+		n.questions, n.lifts = append(n.questions, m.Motions()...), append(n.lifts, lifts...)
+	}
+	return n, nil
+}
+
+// forHomes returns a voter's notes by the index of their question. A specimen has no homes.
+func (n liftNotes) forHomes(homes []model.RollProperty) map[int]string {
+	if len(n.lifts) == 0 {
+		return nil
+	}
+	own, notes := map[string]bool{}, map[int]string{}
+	for _, h := range homes {
+		own[h.PropertyID] = true
+	}
+	for _, l := range motion.LiftsOnBallot(n.lifts, own) {
+		i := slices.IndexFunc(n.questions, func(q *model.Motion) bool { return q.ID == l.MotionID })
+		if l.Option != "" {
+			isOption := func(o model.Option) bool { return o.Code == l.Option }
+			notes[i] += fmt.Sprintf("第 %d 项", slices.IndexFunc(n.questions[i].Contest.Options, isOption)+1)
+		}
+		share := l.DescribeShare()
+		if len(homes) == 0 {
+			share = "本户出资＿＿＿＿元（逐户印出）。"
+		}
+		if l.Outdated {
+			share += "方案此后有变动，请向社区询问。"
+		}
+		notes[i] += l.DescribePlan() + "\n" + share + "\n"
+	}
+	for i := range notes {
+		notes[i] += "投票不等于承诺出资，出资须另签协议。"
+	}
+	return notes
+}

@@ -1,0 +1,64 @@
+package voting
+
+import (
+	"regexp"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// specialMatters are words for what needs three quarters.
+//
+// Law: Civil Code art. 278 para. 1 (6) to (8).
+var specialMatters = []struct {
+	name  string
+	words *regexp.Regexp
+}{
+	{"加装电梯", regexp.MustCompile(`(加装|增设|加建|新装|安装|新增|增加)[\p{Han}\d]{0,4}电梯|电梯(加装|增设)|装电梯`)},
+	{"筹集维修资金", regexp.MustCompile(`(筹集|续筹|补建|续交)\p{Han}{0,12}维修[资基]金|维修[资基]金的?(筹集|续筹|补建|续交)`)},
+	{"改建、重建", regexp.MustCompile(`改建|重建|翻建|扩建`)},
+	{"改变共有部分的用途或者用于经营", regexp.MustCompile(`改变\p{Han}{0,10}用途|(绿地|绿化带|架空层)改[为成作]|` +
+		`利用[\p{Han}、]{0,20}(经营|广告)|` + commonParts + `\p{Han}{0,4}(出租|经营)|出租\p{Han}{0,4}` + commonParts)},
+}
+
+const commonParts = `(共有部分|共用部位|公共区域|公共场地|外墙|屋顶|楼顶|架空层)`
+
+// lookalikes contain such words and mean something else, such as a lift's upkeep or its fittings.
+var lookalikes = regexp.MustCompile(`已经?(加装|增设|安装)|(加装|增设|安装)的电梯|[修整]改建议|不改变|经营(收益|收入)|筹集的|` +
+	`电梯后?的?(日常|年度)?(维保|维护|维修|保养|年检|运行|使用|管理|电费|保险|监控|摄像|门禁|刷卡|空调|阻车)`)
+
+// findSpecialMatter returns the first such matter that a text names; empty for none.
+func findSpecialMatter(text string) string {
+	text = lookalikes.ReplaceAllString(text, "，")
+	for _, matter := range specialMatters {
+		if matter.words.MatchString(text) {
+			return matter.name
+		}
+	}
+	return ""
+}
+
+// checkMatters warns of a majority that is too low for a question's words, and of lift plans that have changed.
+func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error {
+	for _, q := range m.Motions() {
+		if q.Kind != model.Ordinary {
+			continue
+		}
+		if matter := findSpecialMatter(strings.Join([]string{q.Title, q.Question, q.Summary, q.Text}, "\n")); matter != "" {
+			f.Warnings = append(f.Warnings, motion.NewRemark("majority_too_low",
+				"“%s”按过半数表决，但写到了%s。决定这类事项须参与者的人数和面积均达到四分之三（《民法典》第二百七十八条），请核对表决事项", q.Title, matter))
+		}
+	}
+	lifts, err := s.ListLifts(tx, m)
+	f.Lifts = motion.LiftsOnBallot(lifts, nil)
+	for _, l := range f.Lifts {
+		if l.Outdated {
+			f.Warnings = append(f.Warnings, motion.NewRemark("lift_outdated",
+				"电梯方案“%s”已经修改、撤回或者另有表决，这次表决不能决定现行方案。请到方案页面重新发起", l.Title))
+		}
+	}
+	return err
+}

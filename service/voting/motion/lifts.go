@@ -1,0 +1,91 @@
+package motion
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// VotedLift is the version of a lift plan that a question, or one of its options, is about.
+type VotedLift struct {
+	MotionID string
+	Option   string // its code; empty for yes or no
+	Version  model.LiftPlanVersion
+	Shares   []model.LiftShare
+	Outdated bool // the plan was changed, withdrawn or linked to another vote since
+}
+
+// FindLifts returns the lift plans of one question.
+type FindLifts func(db *gorm.DB, question *model.Motion) ([]VotedLift, error)
+
+// ListLifts returns the lift plans of all of a vote's questions.
+func (s *Base) ListLifts(db *gorm.DB, m *model.Motion) (all []VotedLift, _ error) {
+	for _, q := range m.Motions() {
+		if q.Subject != "lift" || s.Lifts == nil {
+			continue
+		}
+		found, err := s.Lifts(db, q)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
+
+// BallotLift is what one voter's ballot says of a lift plan.
+type BallotLift struct {
+	MotionID string       `json:"motion_id" doc:"the motion, or the question of an assembly"`
+	Option   string       `json:"option,omitempty" doc:"the code of the option that names the plan"`
+	PlanID   string       `json:"plan_id"`
+	Title    string       `json:"title"`
+	Version  int          `json:"version" doc:"that is voted on"`
+	Outdated bool         `json:"outdated" doc:"the plan was changed, withdrawn or linked to another vote since"`
+	Cost     quantity.Fen `json:"cost_fen"`
+	ToShare  quantity.Fen `json:"to_share_fen"`
+	Share    quantity.Fen `json:"share_fen" doc:"of the voter's homes together"`
+	Homes    int          `json:"homes" doc:"how many of the voter's homes the plan lists"`
+}
+
+// LiftsOnBallot returns the plans with the share of some homes. Where one question decides on the lifts
+// of several stairwells, a voter who lives in one of them is shown only that.
+func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift) {
+	all, concerned := make([]BallotLift, len(lifts)), map[string]bool{}
+	for i, l := range lifts {
+		v := &l.Version
+		all[i] = BallotLift{MotionID: l.MotionID, Option: l.Option, PlanID: v.PlanID, Title: v.Title,
+			Version: v.Version, Outdated: l.Outdated, Cost: v.Terms.Bill.Cost, ToShare: v.ToShare}
+		for _, s := range l.Shares {
+			if homes[s.PropertyID] {
+				all[i].Share += s.Fen
+				all[i].Homes++
+				concerned[l.MotionID] = true
+			}
+		}
+	}
+	for _, l := range all {
+		if l.Homes > 0 || l.Option != "" || !concerned[l.MotionID] {
+			shown = append(shown, l)
+		}
+	}
+	return shown
+}
+
+// DescribePlan names the plan and its cost, as a paper does.
+func (l BallotLift) DescribePlan() string {
+	return fmt.Sprintf("“%s”（第 %d 版）：总价 %s 元，各户共出 %s 元。", l.Title, l.Version, l.Cost, l.ToShare)
+}
+
+// DescribeShare names the voter's share, as a paper does.
+func (l BallotLift) DescribeShare() string {
+	switch {
+	case l.Share == 0:
+		return "本户不出资。"
+	case l.Homes > 1:
+		return fmt.Sprintf("本户 %d 套房屋共出资 %s 元。", l.Homes, l.Share)
+	}
+	return fmt.Sprintf("本户出资 %s 元。", l.Share)
+}
