@@ -73,6 +73,10 @@ type PledgeBody struct {
 	RemitCode   string             `json:"remit_code" doc:"what whoever pays writes in the transfer, so that the bank's list leads back to this pledge"`
 	Words       string             `json:"notice" doc:"what is printed on every pledge"`
 	CreatedAt   time.Time          `json:"created_at"`
+
+	Gift  bool              `json:"gift,omitempty" doc:"a person's own, which does not go with the home"`
+	Payer *funds.PayerNames `json:"payer,omitempty" doc:"for the office: who of a home owes it and gets its refunds"`
+	Own   *funds.OwnView    `json:"own,omitempty" doc:"in a resident's list"`
 }
 
 // AccountBody is into which account households pay.
@@ -116,6 +120,7 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		ToCome: st.StillToCome(), RefundDue: st.RefundDue,
 		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words, CreatedAt: p.CreatedAt,
+		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
 	}
 	for _, part := range p.Parts {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount,

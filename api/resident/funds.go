@@ -25,8 +25,8 @@ func (h *handlers) registerFunds(a *api.API) {
 	withdraw := api.On(newRoute(http.MethodPost, "/pledges/{id}/withdraw", tag,
 		"take a pledge back, free until the agreement is signed"), api.ByID(h.Funds.OwnPledge))
 	api.HandleOn(a, withdraw, h.withdrawPledge)
-	certificate := getRoute("/pledges/{id}/certificate.pdf", tag, "what one's home has pledged and paid for a purpose, A4")
-	api.HandleOn(a, api.On(certificate, api.ByID(h.Funds.OwnPledge)), h.ownCertificate)
+	certificate := getRoute("/pledges/{id}/certificate.pdf", tag, "what one has pledged and paid for a purpose, A4")
+	api.HandleOn(a, api.On(certificate, api.ByID(h.Funds.VisiblePledge)), h.ownCertificate)
 	for _, of := range []struct {
 		path string
 		kind model.PurposeType

@@ -280,7 +280,7 @@ func LedgerBook(w io.Writer, l LedgerList) error {
 // Certificate says what one contributor has pledged and paid (出资证明).
 type Certificate struct {
 	Number          string
-	Owners          []string // or the name of another contributor
+	Owners          []string // who paid; none where only the home is known
 	Home            string   // empty for one without a home
 	Purpose, Scheme string
 	Lift            bool          // a lift's pledges hang on its agreement and its vote
@@ -288,6 +288,7 @@ type Certificate struct {
 	Parts           []CertifiedPart
 	Vouchers        []CertifiedVoucher
 	RefundDue       quantity.Fen // of pledges that are withdrawn or have lapsed
+	PaidByOthers    quantity.Fen // for the same home, such as by former owners
 	Issuer          string       // 社区居民委员会, 街道办事处
 	On              quantity.Date
 	From            Provenance
@@ -324,13 +325,31 @@ func WriteCertificates(w io.Writer, all []Certificate) error {
 	return s.writeFile(w)
 }
 
+func (s *sheet) drawCertified(c *Certificate, sum CertifiedPart) {
+	if sum.Back > sum.In {
+		s.drawParagraph(fmt.Sprintf("兹证明上述出资人为“%s”交款 %s 元，领取本户退款 %s 元。", c.Purpose, sum.In, sum.Back))
+	} else {
+		s.drawParagraph(fmt.Sprintf("兹证明上述出资人为“%s”认缴 %s 元，已到账 %s 元（已扣除退还）。", c.Purpose, sum.Pledged, sum.In-sum.Back))
+	}
+	if c.PaidByOthers > 0 {
+		s.drawParagraph("本户另有记在其他交款人名下的款项，不在本证明之内。")
+	}
+	if c.RefundDue > 0 {
+		s.drawParagraph("尚有 " + c.RefundDue.String() + " 元应予退还。")
+	}
+}
+
 func (s *sheet) drawCertificate(c *Certificate) {
 	s.drawTitle("出资证明")
 	share := ""
 	if c.Share != nil {
 		share = c.Share.String() + " 元（扣除补贴和其他资金后）"
 	}
-	s.drawFacts(textWidth, fact{"编号", c.Number}, fact{"出资人", joinLabels(c.Owners)}, fact{"房屋", c.Home},
+	payer := joinLabels(c.Owners)
+	if len(c.Owners) == 0 {
+		payer = "本户（交款人未登记）"
+	}
+	s.drawFacts(textWidth, fact{"编号", c.Number}, fact{"出资人", payer}, fact{"房屋", c.Home},
 		fact{"项目", c.Purpose}, fact{"方案", c.Scheme}, fact{"本户分摊额", share})
 	s.skipHeight(6)
 	sum, fund := CertifiedPart{}, false
@@ -356,10 +375,7 @@ func (s *sheet) drawCertificate(c *Certificate) {
 		}
 		s.drawTable(t)
 	}
-	s.drawParagraph(fmt.Sprintf("兹证明上述出资人为“%s”认缴 %s 元，已到账 %s 元（已扣除退还）。", c.Purpose, sum.Pledged, sum.In-sum.Back))
-	if c.RefundDue > 0 {
-		s.drawParagraph("其中 " + c.RefundDue.String() + " 元的认缴已撤回或失效，应予退还。")
-	}
+	s.drawCertified(c, sum)
 	if c.Share != nil {
 		words := "住房公积金的提取额以本户扣除补贴后的分摊额 " + c.Share.String() + " 元为限，限产权人，由住房公积金管理中心审定。"
 		if !fund {

@@ -30,5 +30,5 @@ type Services struct {
 // List returns every event.
 func (s *Services) List() []endings.Event {
 	return slices.Concat(s.peopleEvents(), s.accountEvents(), s.placeEvents(), s.estateEvents(), s.decisionEvents(),
-		s.projectEvents())
+		s.projectEvents(), s.payerEvents())
 }

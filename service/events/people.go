@@ -38,10 +38,10 @@ const peopleColumns = "property_id owner_id binding_id"
 // unaffectedByPeople adds an event's own reasons to those that hold whoever leaves a home.
 func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
-		"it belongs to the home, whoever owns it": `lift_shares survey_homes vouchers maintenance_balances fund_raises
+		"it belongs to the home, whoever owns it": `lift_shares survey_homes maintenance_balances fund_raises
 			roster_import_homes`,
 		"it records what happened": `binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings
-			roll_omissions`,
+			roll_omissions vouchers seller_accounts`,
 		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
 			survey_forms`,
 		"the committee's page derives who has sold or died": "body_members",
@@ -101,10 +101,10 @@ func (s *Services) saleEvent() endings.Event {
 		Causes:  SaleCauses,
 		Prepare: s.Registry.PrepareSale, PrepareRevert: registry.WithDeparture(s.Registry.PrepareSaleRevert),
 		Consequences: []endings.Consequence{
-			s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
+			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
-			voting.KeepRolls, lifts.KeepSignatures, funds.KeepPledges,
+			voting.KeepRolls, lifts.KeepSignatures, s.Funds.PassOnShares(),
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{

@@ -1,9 +1,9 @@
 package funds
 
 import (
-	"cmp"
 	"context"
 	"fmt"
+	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -26,56 +26,25 @@ const mostCertificates = 3_000
 const (
 	pledgesOfHome = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.property_id = ?"
 	pledgesOfOne  = "FROM pledges p WHERE p.id = ?"
-	visiblePart   = " AND " + ownPledge
 )
 
-// Certificate certifies what the contributor of a pledge has pledged and paid
-// for its purpose: a household with all its pledges, with its owners' full
-// names. That it left is logged.
+// Certificate certifies, to each payer of a pledge, all that they have pledged and paid for its home and purpose,
+// with full names. That it left is logged.
 func (s *Service) Certificate(ctx context.Context, caller model.Caller,
 	of *model.Pledge) ([]document.Certificate, error) {
-	out, err := s.certifyPledge(ctx, caller, of, "", func(o owner) string { return o.Name })
+	out, err := s.OwnCertificate(ctx, caller, of)
 	if err != nil {
 		return nil, err
 	}
 	return out, s.recordExport(ctx, caller, model.PrintPapers, aboutPledge(of.ID), of.AreaCode)
 }
 
-// OwnCertificate certifies to a resident what they see of their home's pledges.
-// Of the owners only they themselves are named in full.
+// OwnCertificate is Certificate without the log. A resident gets only their own, with co-payers masked.
 func (s *Service) OwnCertificate(ctx context.Context, caller model.Caller,
 	of *model.Pledge) ([]document.Certificate, error) {
-	homes, err := registry.HomesBoundTo(s.DB.Read(ctx), caller.ID, s.Now())
-	if err != nil {
-		return nil, err
-	}
-	oneself := map[string]bool{} // by the owner's row that matched, and by name where the office looked
-	for _, h := range homes {
-		if h.PropertyID != of.PropertyID || h.Relation != model.RelationOwner {
-			continue
-		}
-		name, err := s.Vault.Reveal("binding.name", h.Name)
-		if err != nil {
-			return nil, fmt.Errorf("read who asks for a certificate of pledge %s: %w", of.ID, err)
-		}
-		oneself[h.OwnerID], oneself[name] = true, true
-	}
-	return s.certifyPledge(ctx, caller, of, visiblePart, func(o owner) string {
-		if oneself[o.ID] || oneself[o.Name] {
-			return o.Name
-		}
-		return o.NameMasked
-	})
-}
-
-func (s *Service) certifyPledge(ctx context.Context, caller model.Caller, of *model.Pledge, visible string,
-	name func(owner) string) ([]document.Certificate, error) {
 	from, args := pledgesOfOne, []any{of.ID}
 	if of.PropertyID != "" {
 		from, args = pledgesOfHome, []any{of.PurposeType, of.PurposeID, of.PropertyID}
-	}
-	if visible != "" {
-		from, args = from+visible, append(args, s.valuesOfOwnPledge(caller)...)
 	}
 	rows, _, err := s.listPledges(ctx, from, args, 0, MostPrinted)
 	if err != nil {
@@ -85,7 +54,7 @@ func (s *Service) certifyPledge(ctx context.Context, caller model.Caller, of *mo
 	if err != nil {
 		return nil, err
 	}
-	return s.makeCertificates(ctx, caller, p, rows, name)
+	return s.makeCertificates(ctx, caller, p, rows, of.ID)
 }
 
 // CertificatesFor certifies everybody who pledged to a purpose; that they left
@@ -99,7 +68,7 @@ func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.makeCertificates(ctx, caller, p, rows, func(o owner) string { return o.Name })
+	out, err := s.makeCertificates(ctx, caller, p, rows, "")
 	if err == nil {
 		err = checkRowCount(int64(len(out)), mostCertificates)
 	}
@@ -110,15 +79,15 @@ func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 		ID: p.ID}, p.AreaCode)
 }
 
-// makeCertificates makes one of each contributor, in the order of their first pledge.
+// makeCertificates makes one for each payer, in the order of their first pledge; with an id, for its payers alone.
 func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *Purpose, rows []Pledged,
-	name func(owner) string) ([]document.Certificate, error) {
+	pledgeID string) ([]document.Certificate, error) {
 	db := s.DB.Read(ctx)
 	whole, state, err := s.certificateFrame(db, caller, p)
 	if err != nil {
 		return nil, err
 	}
-	owners, err := s.ownersTo(db, p.Purpose)
+	homes, err := s.readHouseholds(db, pledgeRows(rows))
 	if err != nil {
 		return nil, err
 	}
@@ -126,28 +95,23 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 	if err != nil {
 		return nil, err
 	}
-	groups, order := map[string][]*Pledged{}, []string{}
-	for i := range rows {
-		key := cmp.Or(rows[i].PropertyID, rows[i].ID)
-		if groups[key] == nil {
-			order = append(order, key)
-		}
-		groups[key] = append(groups[key], &rows[i])
-	}
 	var out []document.Certificate
-	for _, key := range order {
-		c, first := whole, groups[key][0]
-		c.Number = certificateNumber(&first.Pledge)
-		if c.Home = first.Label; first.PropertyID == "" {
-			c.Owners = []string{contributorName(first.Contributor, first.Called)}
-		} else if state != nil {
+	for _, group := range groupContributions(caller, rows, homes, moved) {
+		if pledgeID != "" && !slices.ContainsFunc(group, func(c *contribution) bool { return c.pledge.ID == pledgeID }) {
+			continue
+		}
+		c, first := whole, group[0].pledge
+		h := homes[first.PropertyID]
+		c.Number, c.Home = certificateNumber(group[0], h), first.Label
+		c.Owners = []string{contributorName(first.Contributor, first.Called)}
+		if h != nil {
+			c.Owners = h.listNames(group[0].payer, func(m *registry.Member) bool { return h.mayReadName(caller, m) })
+		}
+		if h != nil && state != nil && slices.ContainsFunc(group, func(c *contribution) bool { return !c.pledge.IsGift() }) {
 			share := state.shareOf(first.PropertyID)
 			c.Share = &share
 		}
-		for _, o := range owners[first.PropertyID] {
-			c.Owners = append(c.Owners, name(o))
-		}
-		if sumContributions(&c, groups[key], moved) {
+		if sumContributions(&c, group) {
 			out = append(out, c)
 		}
 	}
@@ -178,45 +142,25 @@ func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 	return c, state, err
 }
 
-// certificateNumber stays the same however often a certificate is printed.
-func certificateNumber(first *model.Pledge) string {
-	return "CZ" + strings.ReplaceAll(string(quantity.DateOf(first.CreatedAt)), "-", "") + "-" +
-		strings.ToUpper(first.ID[max(len(first.ID)-6, 0):])
+// mayReadName lets the office read every name, and a resident their own.
+func (h *household) mayReadName(caller model.Caller, m *registry.Member) bool {
+	if caller.Kind == model.StaffSession {
+		return true
+	}
+	own := slices.DeleteFunc(slices.Clone(h.sellers), func(a model.SellerAccount) bool { return a.ResidentID != caller.ID })
+	return h.AccountOf(caller.ID).OwnerID == m.ID || h.Member(caller.ID).Name == m.Name ||
+		len(own) == 1 && own[0].OwnerID == m.ID
 }
 
-// sumContributions adds up what one contributor has pledged and paid; nothing of
-// either is not certified.
-func sumContributions(c *document.Certificate, of []*Pledged, moved map[string][]model.Voucher) bool {
-	parts := map[model.Source]*document.CertifiedPart{}
-	part := func(source model.Source) *document.CertifiedPart {
-		if parts[source] == nil {
-			parts[source] = &document.CertifiedPart{Source: model.Sources[source], HousingFund: source == model.HousingFund}
-		}
-		return parts[source]
+// certificateNumber stays the same however often a certificate is printed. Later payers of a pledge get a suffix.
+func certificateNumber(c *contribution, h *household) string {
+	p := &c.pledge.Pledge
+	number := "CZ" + strings.ReplaceAll(string(quantity.DateOf(p.CreatedAt)), "-", "") + "-" +
+		strings.ToUpper(p.ID[max(len(p.ID)-6, 0):])
+	if h == nil || h.isPersonal(p) && c.holds || !h.isPersonal(p) && c.payer == h.firstOwnersOf(p) {
+		return number
 	}
-	for _, p := range of {
-		c.RefundDue += p.Standing.RefundDue
-		for _, pledged := range p.Parts {
-			if !p.Standing.isOver() {
-				part(pledged.Source).Pledged += pledged.Amount
-			}
-		}
-		for _, v := range moved[p.ID] {
-			if v.Kind == model.Receipt {
-				part(v.Source).In += v.Amount
-			} else {
-				part(v.Source).Back += v.Amount
-			}
-			c.Vouchers = append(c.Vouchers, document.CertifiedVoucher{On: v.OnDate, Kind: VoucherWords[v.Kind],
-				Source: model.Sources[v.Source], Reference: v.Reference, Fen: v.Amount})
-		}
-	}
-	for _, source := range model.SourceOrder {
-		if parts[source] != nil {
-			c.Parts = append(c.Parts, *parts[source])
-		}
-	}
-	return len(parts) > 0
+	return fmt.Sprintf("%s-%04X", number, crc32.ChecksumIEEE([]byte(c.payer))>>16)
 }
 
 // What a reversal took back was never paid, so that neither is printed.

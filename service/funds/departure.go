@@ -1,7 +1,6 @@
 package funds
 
 import (
-	"fmt"
 	"slices"
 
 	"gongdi/model"
@@ -13,19 +12,19 @@ import (
 var KeepPledges = endings.Consequence{
 	Tables: "pledges",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-		var rows []model.Pledge
-		err := r.Tx.Raw("SELECT * FROM pledges WHERE property_id IN ? AND stage <> 'withdrawn' ORDER BY id",
-			d.Homes).Scan(&rows).Error
+		rows, err := findPledges(r.Tx, "property_id IN ? AND stage <> 'withdrawn'", d.Homes)
 		if err != nil {
-			return fmt.Errorf("find the pledges of homes: %w", err)
+			return err
 		}
 		if len(rows) > 0 {
 			r.Describe("已有的 %d 笔认缴和已到账的款项不变", len(rows))
 		}
+		if r.Kind == registry.KindDeath && slices.ContainsFunc(rows, func(p model.Pledge) bool { return p.IsGift() }) {
+			r.Describe("去世者个人自愿认缴而未交的款项，不向家人催缴")
+		}
 		for _, p := range rows {
 			if slices.Contains(d.Accounts, p.ResidentID) && d.IsDoubted(p.UpdatedAt) {
-				link := fmt.Sprintf("/funds/%s/%s", p.PurposeType, p.PurposeID)
-				if err := r.AddTask("本户的一笔认缴可能不是本人所为，请核实，必要时撤回或退款", link); err != nil {
+				if err := r.AddTask("本户的一笔认缴可能不是本人所为，请核实，必要时撤回或退款", linkToLedger(&p)); err != nil {
 					return err
 				}
 			}

@@ -15,7 +15,7 @@ import (
 // their pledge, and what came in is that much.
 const (
 	standingPledges = `WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.stage <> 'withdrawn'
-AND (p.id NOT IN (` + refundedPledges + `) OR p.property_id IN ? AND NOT ` + hasSuccessor + `)`
+AND (p.id NOT IN (` + refundedPledges + `) OR p.gift = 0 AND p.property_id IN ? AND NOT ` + hasSuccessor + `)`
 
 	sumOfPledges = `SELECT COUNT(*) AS pledges, COALESCE(SUM((SELECT SUM(t.amount) FROM pledge_parts t
 WHERE t.pledge_id = p.id)), 0) AS pledged FROM pledges p `

@@ -107,17 +107,13 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 		return list, err
 	}
 	db := s.DB.Read(ctx)
-	owners, err := s.ownersTo(db, p.Purpose)
-	if err != nil {
-		return list, err
-	}
 	came, err := totalsOf(db, Filter{Purpose: p.Purpose}, BySource)
 	if err != nil {
 		return list, err
 	}
 	pledged := map[model.Source]quantity.Fen{}
 	for i := range rows {
-		list.Lines = append(list.Lines, linesOf(i+1, &rows[i], owners[rows[i].PropertyID])...)
+		list.Lines = append(list.Lines, linesOf(i+1, &rows[i])...)
 		for _, part := range rows[i].Parts {
 			if !rows[i].Standing.isOver() {
 				pledged[part.Source] += part.Amount
@@ -132,18 +128,15 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 		p.AreaCode)
 }
 
-func linesOf(number int, p *Pledged, owners []owner) []document.PledgeLine {
-	who, masked := p.Label, []string{}
-	if p.Contributor != model.Household {
-		who = contributorName(p.Contributor, p.Called)
-	}
-	for _, o := range owners {
-		masked = append(masked, o.NameMasked)
+func linesOf(number int, p *Pledged) []document.PledgeLine {
+	who, masked := contributorName(p.Contributor, p.Called), ""
+	if p.Holder != nil {
+		who, masked = p.Label, p.Holder.Names
 	}
 	lines := make([]document.PledgeLine, 0, len(p.Parts))
 	for _, part := range p.Parts {
 		lines = append(lines, document.PledgeLine{
-			Number: number, Contributor: who, Owners: strings.Join(masked, "、"), Source: model.Sources[part.Source],
+			Number: number, Contributor: who, Owners: masked, Source: model.Sources[part.Source],
 			Status: StatusWords[p.Standing.Status], Notes: notesOn(p),
 			Pledged: part.Amount, Received: p.Standing.BySource[part.Source], Counts: !p.Standing.isOver(),
 			On: quantity.DateOf(p.CreatedAt),
@@ -162,6 +155,9 @@ func contributorName(kind model.Contributor, name string) string {
 
 func notesOn(p *Pledged) string {
 	var notes []string
+	if p.Holder != nil && p.Holder.Note != "" {
+		notes = append(notes, p.Holder.Note)
+	}
 	if p.Standing.Because != "" {
 		notes = append(notes, LapseWords[p.Standing.Because])
 	}
@@ -286,29 +282,4 @@ func purposesIn(db *gorm.DB, area string) (name string, labels map[string]string
 		return "", nil, fmt.Errorf("name area %s: %w", area, err)
 	}
 	return name, labels, nil
-}
-
-// owner is an owner of a home that pledged.
-type owner struct{ PropertyID, ID, Name, NameMasked string }
-
-const ownersWhoPledged = `SELECT o.property_id, o.id, o.name, o.name_masked FROM owners o
-WHERE o.property_id IN (SELECT p.property_id FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?)
-ORDER BY o.property_id, o.position`
-
-// ownersTo are the owners of the homes that pledged to a purpose, by home, their
-// full names readable.
-func (s *Service) ownersTo(db *gorm.DB, of model.Purpose) (map[string][]owner, error) {
-	var rows []owner
-	if err := db.Raw(ownersWhoPledged, of.Type, of.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read who pledged to %s %s: %w", of.Type, of.ID, err)
-	}
-	out := map[string][]owner{}
-	for _, r := range rows {
-		var err error
-		if r.Name, err = s.Vault.Reveal("owner.name", r.Name); err != nil {
-			return nil, fmt.Errorf("read owner %s: %w", r.ID, err)
-		}
-		out[r.PropertyID] = append(out[r.PropertyID], r)
-	}
-	return out, nil
 }

@@ -1,33 +1,261 @@
 package funds
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/registry"
 )
 
-// residentsToTell returns, by pledge, the accounts of those who owe it and get its refunds.
-func (s *Service) residentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
-	out := map[string][]string{}
-	for some := range slices.Chunk(pledges, atOnce) {
-		var homes []string
-		for _, p := range some {
-			homes = append(homes, p.PropertyID)
+// household says who of a home's people promised, owes and paid.
+type household struct {
+	*registry.Household
+	sellers []model.SellerAccount
+}
+
+// readHouseholds reads the homes of some pledges, by their ids. Other contributors have none.
+func (s *Service) readHouseholds(tx *gorm.DB, pledges []model.Pledge) (map[string]*household, error) {
+	var homes []string
+	for i := range pledges {
+		if id := pledges[i].PropertyID; id != "" {
+			homes = append(homes, id)
 		}
-		bound, err := registry.OwnersOf(tx, homes, s.Now())
+	}
+	slices.Sort(homes)
+	out := map[string]*household{}
+	for some := range slices.Chunk(slices.Compact(homes), atOnce) {
+		read, err := registry.ReadHouseholds(tx, s.Vault, some, s.Now())
 		if err != nil {
 			return nil, err
 		}
-		for _, p := range some {
-			for _, o := range bound {
-				if o.PropertyID == p.PropertyID {
-					out[p.ID] = append(out[p.ID], o.ResidentID)
-				}
-			}
+		for id, h := range read {
+			out[id] = &household{Household: h}
+		}
+		var sellers []model.SellerAccount
+		if err := tx.Raw("SELECT * FROM seller_accounts WHERE property_id IN ?", some).Scan(&sellers).Error; err != nil {
+			return nil, fmt.Errorf("read the accounts of sellers: %w", err)
+		}
+		for _, a := range sellers {
+			out[a.PropertyID].sellers = append(out[a.PropertyID].sellers, a)
 		}
 	}
 	return out, nil
+}
+
+func (s *Service) readHousehold(tx *gorm.DB, propertyID string) (*household, error) {
+	all, err := s.readHouseholds(tx, []model.Pledge{{PropertyID: propertyID}})
+	return all[propertyID], err
+}
+
+func pledgeRows(all []Pledged) []model.Pledge {
+	rows := make([]model.Pledge, len(all))
+	for i := range all {
+		rows[i] = all[i].Pledge
+	}
+	return rows
+}
+
+func (h *household) owners() model.Payer { return model.NewPayer(h.Owners()...) }
+
+// isPersonal reports whether a pledge stays with who made it: a gift, or what a tenant or relative promised a lift.
+func (h *household) isPersonal(p *model.Pledge) bool {
+	if p.IsGift() || p.AsOwner || p.PurposeType != model.ForLift {
+		return p.IsGift()
+	}
+	if p.Payer != "" {
+		return p.Payer.Has(p.ResidentID)
+	}
+	a := h.AccountOf(p.ResidentID)
+	return a != nil && a.Relation != model.RelationOwner
+}
+
+// promiserOf is who made a pledge. For a row without a payer it is the author, or the owners of its day.
+func (h *household) promiserOf(p *model.Pledge) model.Payer {
+	switch a := h.AccountOf(p.ResidentID); {
+	case p.Payer != "":
+		return p.Payer
+	case a != nil && h.isPersonal(p):
+		return model.NewPayer(a.MemberID())
+	case a != nil && a.Active:
+		return h.owners()
+	}
+	return h.firstOwnersOf(p)
+}
+
+func (h *household) firstOwnersOf(p *model.Pledge) model.Payer {
+	return model.NewPayer(h.OwnersOn(quantity.DateOf(p.CreatedAt), p.CreatedAt, p.ID)...)
+}
+
+// holderOf is who owes the rest of a pledge and gets its refunds.
+func (h *household) holderOf(p *model.Pledge) model.Payer {
+	if h.isPersonal(p) {
+		return h.promiserOf(p)
+	}
+	return cmp.Or(p.KeptBy, h.owners())
+}
+
+// payerOf is who paid a voucher or got it back. For a row without a payer it is the giver, or the owners of its day.
+func (h *household) payerOf(p *model.Pledge, v *model.Voucher) model.Payer {
+	cameLater := p.ResidentID != "" && !slices.ContainsFunc(h.Accounts, func(a registry.Account) bool {
+		return a.ResidentID == p.ResidentID && !a.CreatedAt.After(v.EnteredAt)
+	})
+	switch {
+	case v.Payer != "":
+		return v.Payer
+	case h.isPersonal(p) && !cameLater:
+		return h.promiserOf(p)
+	}
+	return model.NewPayer(h.OwnersOn(v.OnDate, v.EnteredAt, v.ID)...)
+}
+
+// isAccountOf reports whether a resident is, or represents, one of the people who have to do with a pledge.
+func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Pledge) bool {
+	a := h.AccountOf(residentID)
+	switch {
+	case a == nil || a.Barred:
+		return false
+	case who.Has(residentID), who.Has(a.OwnerID) && a.Relation == model.RelationOwner && a.Active:
+		return true
+	case p.ResidentID != "" && h.isPersonal(p):
+		return p.ResidentID == residentID && who.Overlaps(h.promiserOf(p))
+	}
+	gone := model.NewPayer(slices.DeleteFunc(who.IDs(), h.owners().Has)...)
+	if gone == model.UnknownPayer { // an owner who matches no row of the roster speaks for them all
+		return who.Overlaps(h.owners()) && a.OwnerID == "" && h.isOwner(residentID)
+	}
+	return gone.Has(a.MemberID()) && a.Proof != model.ProofNone ||
+		p.ResidentID == residentID && gone.Overlaps(h.promiserOf(p)) ||
+		slices.ContainsFunc(h.sellers, func(s model.SellerAccount) bool {
+			return s.ResidentID == residentID && gone.Has(s.OwnerID)
+		})
+}
+
+func (h *household) isOwner(residentID string) bool {
+	a := h.AccountOf(residentID)
+	return a != nil && a.Active && a.Relation == model.RelationOwner
+}
+
+// isHolder reports whether a resident owes the rest of a pledge and gets its refunds.
+func (h *household) isHolder(residentID string, p *model.Pledge) bool {
+	if !h.isPersonal(p) && p.KeptBy == "" {
+		return h.isOwner(residentID)
+	}
+	// The office entered a gift of a home that has never had an owner on the roster.
+	if p.ResidentID == "" && !slices.ContainsFunc(h.Members, func(m registry.Member) bool { return m.IsOwner }) &&
+		h.promiserOf(p) == model.UnknownPayer {
+		return h.isOwner(residentID)
+	}
+	return h.isAccountOf(residentID, h.holderOf(p), p)
+}
+
+func (h *household) listHolders(p *model.Pledge) (residents []string) {
+	for _, a := range h.Accounts {
+		if !slices.Contains(residents, a.ResidentID) && h.isHolder(a.ResidentID, p) {
+			residents = append(residents, a.ResidentID)
+		}
+	}
+	return residents
+}
+
+// isAgreed reports whether the holder of a pledge may be reminded of it. Nobody inherits a gift, and a buyer takes
+// over a signed share but no mere intention.
+func (h *household) isAgreed(p *Pledged) bool {
+	promiser := h.promiserOf(&p.Pledge)
+	if h.isPersonal(&p.Pledge) {
+		return promiser == model.UnknownPayer || slices.ContainsFunc(promiser.IDs(), func(id string) bool {
+			return h.Member(id) == nil || h.Member(id).DiedOn == ""
+		})
+	}
+	holder := h.holderOf(&p.Pledge)
+	return p.signed || promiser == holder || promiser.Overlaps(holder) || h.isOwner(p.ResidentID)
+}
+
+// residentsToTell returns, by pledge, the accounts of those who owe it and get its refunds.
+func (s *Service) residentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
+	homes, err := s.readHouseholds(tx, pledges)
+	out := map[string][]string{}
+	for i := range pledges {
+		if h := homes[pledges[i].PropertyID]; h != nil {
+			out[pledges[i].ID] = h.listHolders(&pledges[i])
+		}
+	}
+	return out, err
+}
+
+// residentsToRemind is residentsToTell without those who never agreed to pay.
+func (s *Service) residentsToRemind(tx *gorm.DB, pledges []Pledged) (map[string][]string, error) {
+	homes, err := s.readHouseholds(tx, pledgeRows(pledges))
+	out := map[string][]string{}
+	for i := range pledges {
+		if p, h := &pledges[i], homes[pledges[i].PropertyID]; h != nil && h.isAgreed(p) {
+			out[p.ID] = h.listHolders(&p.Pledge)
+		}
+	}
+	return out, err
+}
+
+// newPromiser is who makes a pledge now.
+func (h *household) newPromiser(p *model.Pledge) model.Payer {
+	if a := h.AccountOf(p.ResidentID); a != nil && h.isPersonal(p) {
+		return model.NewPayer(a.MemberID())
+	}
+	return model.NewPayer(h.LivingOn(quantity.DateOf(p.UpdatedAt), h.Owners())...)
+}
+
+// setPledgePayer names who makes a pledge that is being stored. What seller and buyer agreed holds for one version.
+func (s *Service) setPledgePayer(tx *gorm.DB, p *model.Pledge) error {
+	if p.PropertyID == "" || p.IsGift() && p.Payer != "" {
+		return nil
+	}
+	h, err := s.readHousehold(tx, p.PropertyID)
+	if err != nil {
+		return err
+	}
+	p.Payer = h.newPromiser(p)
+	err = tx.Raw("SELECT kept_by FROM pledges WHERE id = ? AND plan_version = ?", p.ID, p.PlanVersion).Scan(&p.KeptBy).Error
+	if err != nil {
+		return fmt.Errorf("read who keeps pledge %s: %w", p.ID, err)
+	}
+	if h.isOwner(p.ResidentID) && !h.isHolder(p.ResidentID, p) { // a buyer's word binds no seller
+		p.KeptBy = ""
+	}
+	return nil
+}
+
+// setVoucherPayer names who pays a household's voucher, or gets it back. A reversal copies that from its voucher.
+func (s *Service) setVoucherPayer(tx *gorm.DB, v *model.Voucher) error {
+	if v.PledgeID == "" || v.PropertyID == "" || v.Kind == model.Reversal {
+		return nil
+	}
+	p, err := readPledge(tx, pledgeByID, v.PledgeID)
+	if err != nil {
+		return err
+	}
+	h, err := s.readHousehold(tx, p.PropertyID)
+	if err != nil {
+		return err
+	}
+	if v.Payer = h.payerOf(p, v); p.KeptBy != "" {
+		v.Payer = p.KeptBy
+	}
+	return nil
+}
+
+// listNames names people in the roster's order: in full where reveal says so, else masked. reveal may be nil.
+func (h *household) listNames(who model.Payer, reveal func(*registry.Member) bool) (names []string) {
+	for i := range h.Members {
+		switch m := &h.Members[i]; {
+		case !who.Has(m.ID) || m.Name == "":
+		case reveal != nil && reveal(m):
+			names = append(names, m.Name)
+		default:
+			names = append(names, m.Masked)
+		}
+	}
+	return names
 }

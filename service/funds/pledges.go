@@ -37,6 +37,7 @@ type Draft struct {
 	LeastHomes  *int
 	DueOn       quantity.Date
 	Ground      model.FiscalGround
+	Giver       model.Payer // of a gift that the office enters; all owners if empty
 }
 
 // Pledged is a pledge with where it stands.
@@ -46,6 +47,9 @@ type Pledged struct {
 	Standing PledgeState
 	Called   string // of a contributor without a home, readable
 	PayTo    model.PayAccount
+	Holder   *PayerNames // for the office: who owes it and gets its refunds
+	Own      *OwnView    // for a resident
+	signed   bool        // it is a share that the home has signed
 }
 
 // author is who pledges: a resident, or a member of staff for somebody.
@@ -130,7 +134,7 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 	if err := s.checkSourceLimits(tx, out, state, by.relation); err != nil {
 		return nil, err
 	}
-	if err := writePledge(tx, out, before); err != nil {
+	if err := s.writePledge(tx, out, before); err != nil {
 		return nil, err
 	}
 	got, err := sumsOf(tx, []string{out.ID})
@@ -145,7 +149,7 @@ func (s *Service) newPledge(p *Purpose, d Draft, by author) model.Pledge {
 	now := s.Now()
 	row := model.Pledge{
 		ID: store.NewID(), PurposeType: p.Type, PurposeID: p.ID, EstateID: p.EstateID, AreaCode: p.AreaCode,
-		PlanVersion: p.Version,
+		PlanVersion: p.Version, Payer: d.Giver,
 		Contributor: d.Contributor, PropertyID: d.PropertyID, ResidentID: by.resident, Most: d.Most, LeastHomes: d.LeastHomes,
 		DueOn: d.DueOn, Ground: d.Ground, AsOwner: by.resident != "" && by.relation == model.RelationOwner,
 		Stage: model.PledgeMade, CreatedBy: by.staff, CreatedAt: now, UpdatedAt: now,
@@ -170,7 +174,10 @@ func joinParts(parts []model.PledgePart) []model.PledgePart {
 	return out
 }
 
-func writePledge(tx *gorm.DB, p *Pledged, before bool) error {
+func (s *Service) writePledge(tx *gorm.DB, p *Pledged, before bool) error {
+	if err := s.setPledgePayer(tx, &p.Pledge); err != nil {
+		return err
+	}
 	for i := range p.Parts {
 		p.Parts[i].PledgeID = p.ID
 	}
@@ -235,12 +242,6 @@ func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) 
 	return p, err
 }
 
-// OwnPledge is a pledge that a resident made, or one for a home that they own.
-func (s *Service) OwnPledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
-	return store.One[model.Pledge](s.DB.Read(ctx), "pledge "+id, "SELECT * FROM pledges p WHERE p.id = ? AND "+ownPledge,
-		append([]any{id}, s.valuesOfOwnPledge(caller)...)...)
-}
-
 // Withdraw takes a pledge back, which is free until the home has signed the
 // cost agreement. What has come in is then to be given back.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Pledge) (*Pledged, error) {
@@ -248,7 +249,7 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.P
 		switch {
 		case p.Standing.isOver():
 			return ErrPledgeOver
-		case state.owesShare(p.PropertyID):
+		case state.binds(&p.Pledge):
 			return ErrSigned
 		case p.PurposeType == model.ForEstate && p.Standing.Received > p.Standing.Refunded:
 			return ErrMoneyCameIn

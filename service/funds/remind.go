@@ -3,7 +3,6 @@ package funds
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
@@ -11,7 +10,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/messages"
-	"gongdi/service/registry"
 )
 
 const (
@@ -23,7 +21,7 @@ AND p.reminded_on <> ? ORDER BY p.id`
 // dueSoon is how many days ahead a household is reminded.
 const dueSoon = 7
 
-// Remind tells the owners of homes whose pledge is due within a week, or was,
+// Remind tells those whose pledge is due within a week, or was,
 // and has not all come in; each pledge once a day. It answers how many pledges
 // somebody was told of.
 func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (int, error) {
@@ -49,31 +47,21 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 	})
 }
 
-// notifyWhoOwes tells the owners of homes from whom money is still to come: first why
+// notifyWhoOwes tells those from whom money is still to come: first why
 // they are told now, then by when.
 func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (int, error) {
-	owners := map[string][]string{}
-	for some := range slices.Chunk(all, atOnce) {
-		var homes []string
-		for _, one := range some {
-			homes = append(homes, one.PropertyID)
-		}
-		bound, err := registry.OwnersOf(tx, homes, s.Now())
-		if err != nil {
-			return 0, err
-		}
-		for _, o := range bound {
-			owners[o.PropertyID] = append(owners[o.PropertyID], o.ResidentID)
-		}
+	debtors, err := s.residentsToRemind(tx, all)
+	if err != nil {
+		return 0, err
 	}
 	told := 0
 	for _, one := range all {
-		if one.Standing.isOver() || one.Standing.Status == StatusReceived || len(owners[one.PropertyID]) == 0 {
+		if one.Standing.isOver() || one.Standing.Status == StatusReceived || len(debtors[one.ID]) == 0 {
 			continue
 		}
 		notification := messages.Notification{Kind: "pledge_due", AboutType: "pledge", AboutID: one.ID,
 			Text: fmt.Sprintf("%s，请在%s以前存好\n%s。手机上不收钱，谁在手机上向您要都别给。", why, one.DueOn.Words(), p.Label), PushText: why}
-		if err := messages.Send(tx, owners[one.PropertyID], notification, s.Now()); err != nil {
+		if err := messages.Send(tx, debtors[one.ID], notification, s.Now()); err != nil {
 			return 0, err
 		}
 		if err := tx.Exec("UPDATE pledges SET reminded_on = ? WHERE id = ?", quantity.DateOf(s.Now()),

@@ -86,7 +86,7 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 }
 
 // replacePledge makes room for a home's new pledge, so that nothing is promised twice:
-// a home has one to a lift, and one to works from each source. One in whose place
+// a home has one share in a lift, and a giver one gift from each source. One in whose place
 // the new one comes gives it its id, and with that its money. An owner's own word
 // is replaced by owners alone.
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
@@ -94,7 +94,7 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 	if row.PropertyID == "" {
 		return false, nil
 	}
-	all, err := s.earlierOf(tx, model.Purpose{Type: row.PurposeType, ID: row.PurposeID}, row.PropertyID)
+	all, err := s.findReplaceable(tx, row, parts, state)
 	if err != nil {
 		return false, err
 	}
@@ -102,14 +102,14 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 	stays := func(p model.PledgePart) bool { return !lift && amountFrom(parts, p.Source) == 0 }
 	if !lift {
 		all = slices.DeleteFunc(all, func(old earlierPledge) bool {
-			return old.Stage == model.PledgeWithdrawn || !sameGiver(&old, by) ||
+			return old.Stage == model.PledgeWithdrawn ||
 				!slices.ContainsFunc(old.Parts, func(p model.PledgePart) bool { return !stays(p) })
 		})
 	}
 	for i := range all {
 		switch old := &all[i]; {
 		case old.Stage == model.PledgeWithdrawn || old.PlanVersion != row.PlanVersion:
-		case state.owesShare(row.PropertyID):
+		case state.binds(row):
 			return false, ErrSigned
 		case !old.Refunded && old.ByOwner && (by.staff != "" || by.relation != model.RelationOwner):
 			return false, ErrOwnerHasPledged
@@ -149,15 +149,6 @@ func goingOn(all []earlierPledge, stays func(model.PledgePart) bool) int {
 		}
 	}
 	return at
-}
-
-// sameGiver reports whether two pledges to an estate's works speak for the same:
-// the owners and the office for the home, a tenant for himself.
-func sameGiver(old *earlierPledge, by author) bool {
-	if by.staff != "" || by.relation == model.RelationOwner {
-		return old.ResidentID == "" || old.AsOwner || old.ByOwner
-	}
-	return old.ResidentID == by.resident
 }
 
 func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
@@ -231,7 +222,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	if err := s.lockLedger(tx, purpose.Purpose); err != nil {
 		return err
 	}
-	all, err := s.earlierOf(tx, purpose.Purpose, signed.PropertyID)
+	all, err := s.findSharePledges(tx, purpose.Purpose, signed)
 	if err != nil {
 		return err
 	}
@@ -260,7 +251,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 		out.ID, out.CreatedAt, out.DueOn = old.ID, old.CreatedAt, old.DueOn
 	}
 	out.Parts = old.spreadShare(own.Fen)
-	return writePledge(tx, out, before >= 0)
+	return s.writePledge(tx, out, before >= 0)
 }
 
 // spreadShare divides a share by source: first what is paid, then what was pledged

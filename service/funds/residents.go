@@ -29,22 +29,15 @@ func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	return uses, nil
 }
 
-const duePledgesOfResident = "SELECT p.* FROM pledges p WHERE " + ownPledge +
-	" AND p.stage <> 'withdrawn' AND p.due_on <> '' ORDER BY p.due_on, p.id"
+const withDueDate = " AND p.stage <> 'withdrawn' AND p.due_on <> '' ORDER BY p.due_on, p.id"
 
 // PaymentsDue lists a resident's pledges that have a due date and for which money is
 // still to come, the earliest first. Goods and labour are no payment.
 func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) ([]Pledged, error) {
-	db := s.DB.Read(ctx)
-	var rows []model.Pledge
-	if err := db.Raw(duePledgesOfResident, s.valuesOfOwnPledge(caller)...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find due payments: %w", err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	all, err := s.standAll(db, rows, map[string]*planState{})
-	return slices.DeleteFunc(all, func(p Pledged) bool { return p.Standing.isOver() || p.MoneyToCome() == 0 }), err
+	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, withDueDate)
+	return slices.DeleteFunc(all, func(p Pledged) bool {
+		return !p.Own.isDebtor || p.Standing.isOver() || p.MoneyToCome() == 0
+	}), err
 }
 
 // MoneyToCome is what is still to be paid, without the goods and labour that are still to be given.

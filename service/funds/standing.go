@@ -11,7 +11,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
-	"gongdi/service/registry"
 	"gongdi/service/voting"
 )
 
@@ -183,7 +182,7 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 	for _, part := range parts {
 		st.Pledged += part.Amount
 	}
-	left, because, signed := got.in-got.back, lapseOf(p, state), state.owesShare(p.PropertyID)
+	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
 	switch {
 	case got.in > 0 && left == 0 && (st.Ended || !signed):
@@ -288,7 +287,7 @@ func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*
 			}
 		}
 		p := Pledged{Pledge: *r, Parts: parts[r.ID], Standing: standingOf(r, parts[r.ID], states[r.PurposeID], got[r.ID]),
-			PayTo: accounts[r.PurposeID]}
+			PayTo: accounts[r.PurposeID], signed: states[r.PurposeID].binds(r)}
 		if p.Called, err = s.Vault.Reveal(pledgeName, r.Name); err != nil {
 			return nil, fmt.Errorf("read who made pledge %s: %w", r.ID, err)
 		}
@@ -299,34 +298,18 @@ func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*
 
 // ReadStanding is a pledge with where it stands.
 func (s *Service) ReadStanding(ctx context.Context, p *model.Pledge) (*Pledged, error) {
-	out, _, err := s.readPledgeState(s.DB.Read(ctx), p)
-	return out, err
+	out, _, err := s.listPledges(ctx, pledgesOfOne, []any{p.ID}, 0, 1)
+	if err != nil {
+		return nil, err
+	}
+	return &out[0], nil
 }
 
-const (
-	pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
-	// ownPledge is the condition on pledges that a resident made, or that are for a
-	// home of theirs; it takes what valuesOfOwnPledge gives.
-	ownPledge = `p.id IN (SELECT id FROM (SELECT id FROM pledges o WHERE resident_id = ? AND NOT ` +
-		registry.EndedByOffice + " UNION SELECT o.id FROM " +
-		registry.ActiveBindings + ` b JOIN pledges o ON o.property_id = b.property_id
-WHERE b.resident_id = ? AND b.relation = 'owner') own)`
-)
+const pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
 
 // PledgesTo lists what is pledged to a purpose, in the order in which it came.
 func (s *Service) PledgesTo(ctx context.Context, of model.Purpose, offset, limit int) ([]Pledged, int64, error) {
 	return s.listPledges(ctx, pledgesTo, []any{of.Type, of.ID}, offset, limit)
-}
-
-// PledgesOfResident lists what a resident has pledged, and what is pledged for
-// the homes that they own.
-func (s *Service) PledgesOfResident(ctx context.Context, caller model.Caller, offset,
-	limit int) ([]Pledged, int64, error) {
-	return s.listPledges(ctx, "FROM pledges p WHERE "+ownPledge, s.valuesOfOwnPledge(caller), offset, limit)
-}
-
-func (s *Service) valuesOfOwnPledge(caller model.Caller) []any {
-	return []any{caller.ID, s.Now(), caller.ID}
 }
 
 // PledgesOfHome lists what is pledged for a home, in the order in which it came.
@@ -343,7 +326,10 @@ func (s *Service) listPledges(ctx context.Context, from string, args []any, offs
 		return nil, 0, err
 	}
 	out, err := s.standAll(db, rows, map[string]*planState{})
-	return out, total, err
+	if err != nil {
+		return nil, 0, err
+	}
+	return out, total, s.nameHolders(db, out)
 }
 
 // Words are printed on every pledge.

@@ -13,6 +13,7 @@ import (
 const hasSuccessor = `(p.purpose_type = 'lift' AND p.property_id <> '' AND EXISTS (SELECT 1 FROM pledges o
 WHERE o.purpose_type = p.purpose_type AND o.purpose_id = p.purpose_id AND o.property_id = p.property_id
 AND o.plan_version = p.plan_version AND o.id <> p.id AND o.stage <> 'withdrawn'
+AND o.gift = p.gift AND (p.gift = 0 OR p.payer IN ('', o.payer))
 AND (o.created_at > p.created_at OR o.created_at = p.created_at AND o.id > p.id OR NOT EXISTS (
   SELECT 1 FROM ledger_lines m WHERE m.pledge_id = o.id AND m.account = 'assets' GROUP BY m.pledge_id
   HAVING SUM(CASE WHEN m.kind = 'receipt' THEN m.debit - m.credit ELSE 0 END) > 0 AND SUM(m.debit) = SUM(m.credit)))))`

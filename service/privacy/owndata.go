@@ -145,6 +145,8 @@ JOIN properties p ON p.id = s.property_id WHERE s.resident_id = @id ORDER BY s.a
 	{"pledges", `SELECT p.label AS home, p.purpose_type, p.plan_version, t.source, t.amount, p.stage, p.created_at
 FROM pledges p
 JOIN pledge_parts t ON t.pledge_id = p.id WHERE p.resident_id = @id ORDER BY p.created_at, t.source`, nil},
+	{"sold_homes", `SELECT DISTINCT p.label AS home FROM seller_accounts a JOIN properties p ON p.id = a.property_id
+WHERE a.resident_id = @id ORDER BY 1`, nil},
 	{"survey_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at
 FROM survey_responses r JOIN surveys s ON s.id = r.survey_id WHERE r.resident_id = @id ORDER BY r.answered_at`,
 		map[string]vault.Field{"words": "survey_response.sealed"}},

@@ -25,7 +25,7 @@ var records = []string{
 	"ballots", "scrutineers", "former_owners", // who cast, who watched, who was entitled
 	"lift_signatures",
 	"objections", "disputes", "roll_reports",
-	"pledges",
+	"pledges", "seller_accounts",
 	"audit_log",
 }
 
@@ -65,6 +65,11 @@ func hasNoRecords(resident string) string {
 	}
 	return condition
 }
+
+// isNoPayer is the condition that no certificate takes its name from a binding.
+const isNoPayer = ` AND NOT EXISTS (SELECT 1 FROM pledges g LEFT JOIN vouchers v ON v.pledge_id = g.id
+WHERE g.property_id = bindings.property_id
+AND (INSTR(g.payer, bindings.resident_id) > 0 OR INSTR(v.payer, bindings.resident_id) > 0))`
 
 // expired is erased about once an hour, in this order; @before is the end of what must be kept.
 // Names and phones of ties that are over go, unless a record rests on them. The files of erased
@@ -106,7 +111,7 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 	{identity.EraseAcceptances, "resident_id IN (SELECT id FROM residents WHERE left_at < @before) AND " +
 		hasNoRecords("privacy_acceptances.resident_id")},
 	{registry.EraseBindingContact, `status IN ('ended', 'rejected') AND decided_at < @before
-AND (name <> '' OR phone <> '') AND ` + hasNoRecords("bindings.resident_id")},
+AND (name <> '' OR phone <> '') AND ` + hasNoRecords("bindings.resident_id") + isNoPayer},
 	{authority.EraseGrantNames, `COALESCE(ended_at, until_at) < @before
 AND (agent_name <> '' OR principal_name <> '') AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{registry.EraseRepresentative,

@@ -26,7 +26,7 @@ const (
 
 // SaleSummary says what follows from a change of owners, for a preview that does not run the consequences.
 const SaleSummary = "原产权人的绑定须重新核实，产权人全部变更的，其家属的也须重新核实；已发布的表决仍由原产权人参加；" +
-	"其电梯意愿不再计入，新产权人看不到；已签的协议和认缴不变"
+	"其电梯意愿不再计入，新产权人看不到；已签的协议不变，电梯分摊款随房屋转移，个人自愿的出资仍归本人"
 
 // homeSale is the change of one home's owners. A sale's input is a list of them, all of one estate.
 type homeSale struct {

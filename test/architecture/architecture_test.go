@@ -169,7 +169,7 @@ var owners = map[string]string{
 	"internal/files":   "files",
 	"service/funds": `bank_lists bank_movements bank_rows fund_raises ledger_lines ledgers maintenance_balances
 		collections collection_homes collection_outlays
-		pay_account_changes pledge_parts pledges vouchers`,
+		pay_account_changes pledge_parts pledges seller_accounts vouchers`,
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
 	"service/jobs": "jobs",

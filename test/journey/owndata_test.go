@@ -149,7 +149,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 		"meeting_attendees": "meetings",
 		"complaints":        "complaints", "complaint_joins": "complaints_joined",
 		"lift_intents": "lift_intents", "lift_campaigns": "lift_campaigns", "lift_signatures": "lift_signatures",
-		"pledges":       "pledges",
+		"pledges": "pledges", "seller_accounts": "sold_homes",
 		"former_owners": "former_homes", "binding_tries": "wrong_tries", "survey_responses": "survey_responses",
 		"begun_responses": "survey_drafts", "evidence_requests": "evidence_requests",
 	}

@@ -49,6 +49,7 @@ func (h *handlers) registerFunds(a *api.API) {
 	h.registerLedger(a)
 	h.registerPayAccounts(a)
 	h.fundPapers(a)
+	h.registerPayers(a)
 }
 
 func (h *handlers) onPledge(r api.Route) api.RouteOn[*model.Pledge] {
@@ -61,6 +62,7 @@ type pledgeRequest struct {
 	api.SourceBody
 	DueOn  quantity.Date      `json:"due_on,omitempty" format:"date"`
 	Ground model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground" doc:"why the policy lets the treasury pay"`
+	Giver  string             `json:"giver_id,omitempty" maxLength:"64" doc:"of a gift: one of the home's payers"`
 }
 
 func (b *pledgeRequest) toDraft() (funds.Draft, error) {
@@ -77,7 +79,7 @@ func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 	case !household && d.Name == "":
 		d.Name = funds.ContributorWords[d.Contributor]
 	case household:
-		d.Name = "" // whose home it is, the register knows
+		d.Name, d.Giver = "", model.Payer(b.Giver) // whose home it is, the register knows
 	}
 	return d, nil
 }

@@ -69,6 +69,7 @@ type voucherBody struct {
 	CheckedAt *time.Time         `json:"checked_at,omitempty"`
 	Enterer   api.StaffName      `json:"entered_staff"`
 	Checker   *api.StaffName     `json:"checked_staff,omitempty"`
+	Payer     *funds.PayerNames  `json:"payer,omitempty" doc:"in lists: who of a home paid, or was paid back"`
 	Details   *voucherDetails    `json:"details,omitempty" doc:"in the list of those that wait for their check"`
 }
 
@@ -164,7 +165,9 @@ func (h *handlers) listVouchers(ctx context.Context, in *PledgePath) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, voucherOf)), nil
+	list := api.AllOf(rows, voucherOf)
+	err = h.addPayers(ctx, list.Items, rows)
+	return api.Answer(list), err
 }
 
 func (h *handlers) registerLedger(a *api.API) {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/model"
 	"gongdi/service/funds"
 )
 
@@ -36,6 +37,13 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body := waitingBody{List: api.ListOf(rows, total, waitingVoucherOf)}
+	vouchers := make([]model.Voucher, len(rows))
+	for i := range rows {
+		vouchers[i] = rows[i].Voucher
+	}
+	if err := h.addPayers(ctx, body.Items, vouchers); err != nil {
+		return nil, err
+	}
 	if in.PurposeID != "" {
 		return api.Answer(body), nil
 	}

@@ -1,0 +1,50 @@
+package funds
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerPayers(a *api.API) {
+	api.Handle(a, api.On(staff.GetRoute("/properties/{id}/payers", fundsTag,
+		"the people of a home who can be named as payers", model.ReadFunds), api.ByID(h.Funds.HomeArea)), h.listPayers)
+	api.Handle(a, h.onPledge(staff.PostRoute("/pledges/{id}/payer", fundsTag,
+		"record that sellers keep a share, or correct who made a gift; a second person confirms", model.KeepFunds)),
+		h.changePayer(funds.KindPledgePayer))
+	api.Handle(a, h.onVoucher(staff.PostRoute("/receipts/{id}/payer", fundsTag,
+		"correct who paid or was paid back; a second person confirms", model.KeepFunds)),
+		h.changePayer(funds.KindVoucherPayer))
+}
+
+func (h *handlers) listPayers(ctx context.Context, in *PledgePath) (*api.Body[api.List[funds.PossiblePayer]], error) {
+	people, err := h.Funds.ListPossiblePayers(ctx, in.ID)
+	return api.Answer(api.AllOf(people, func(p funds.PossiblePayer) funds.PossiblePayer { return p })), err
+}
+
+type payerRequest struct {
+	staff.EndingPath
+	Body struct {
+		staff.EndingFields
+		IDs []string `json:"payer_ids" maxItems:"50" doc:"none: a share goes with the home, a voucher names no person"`
+	}
+}
+
+func (h *handlers) changePayer(kind string) func(context.Context, *payerRequest) (*api.Body[staff.EndingBody], error) {
+	return func(ctx context.Context, in *payerRequest) (*api.Body[staff.EndingBody], error) {
+		request := in.Body.ToRequest(kind, in.ID, "", in.Body.IDs)
+		return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), request, in.DryRun))
+	}
+}
+
+// addPayers names the payers in the bodies of vouchers.
+func (h *handlers) addPayers(ctx context.Context, bodies []voucherBody, vouchers []model.Voucher) error {
+	names, err := h.Funds.NamePayers(ctx, vouchers)
+	for i := range bodies {
+		bodies[i].Payer = names[bodies[i].ID]
+	}
+	return err
+}

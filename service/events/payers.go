@@ -1,0 +1,21 @@
+package events
+
+import (
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+)
+
+// payerEvents are corrected by recording another one.
+func (s *Services) payerEvents() []endings.Event {
+	return []endings.Event{{
+		Kind: funds.KindPledgePayer, Title: "变更出资人", Right: model.KeepFunds, Prepare: s.Funds.PreparePayerChange,
+		Consequences: []endings.Consequence{{Tables: "pledges vouchers", Apply: s.Funds.ChangePledgePayer}},
+		Columns:      "kept_by",
+	}, {
+		Kind: funds.KindVoucherPayer, Title: "更正交款人", Right: model.KeepFunds, Prepare: s.Funds.PreparePayerChange,
+		Consequences: []endings.Consequence{{Tables: "vouchers", Apply: s.Funds.ChangeVoucherPayer}},
+		Columns:      "payer",
+		Unaffected:   map[string]string{"who owes stays the same": "pledges", "it is the bank's word": "bank_movements"},
+	}}
+}

@@ -1,0 +1,139 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/registry"
+)
+
+// OwnView is how a pledge concerns the resident who reads it.
+type OwnView struct {
+	PaymentsOnly bool         `json:"payments_only,omitempty" doc:"it has passed on: the figures are one's own payments"`
+	SellerPays   bool         `json:"seller_pays,omitempty" doc:"a former owner owes the rest and gets the refunds"`
+	Away         bool         `json:"away,omitempty" doc:"one is no longer bound to the home"`
+	PaidByOthers quantity.Fen `json:"paid_by_others_fen,omitempty" doc:"of what came in, such as by former owners"`
+	isDebtor     bool
+}
+
+func (v *OwnView) mayChange() bool { return !v.PaymentsOnly && !v.SellerPays }
+
+const pledgesNearResident = "SELECT p.* FROM pledges p WHERE p.property_id IN (" + registry.HomesEverBound + ")"
+
+// listOwn returns pledges as a resident may see them. rest continues the query's condition, and may order it.
+func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]Pledged, error) {
+	var rows []model.Pledge
+	if err := db.Raw(pledgesNearResident+rest, append([]any{residentID}, args...)...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find a resident's pledges: %w", err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	homes, err := s.readHouseholds(db, rows)
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.standAll(db, rows, map[string]*planState{})
+	if err != nil {
+		return nil, err
+	}
+	moved, err := movedFor(db, all)
+	var out []Pledged
+	for _, p := range all {
+		if seen := homes[p.PropertyID].showTo(residentID, &p, moved[p.ID]); seen != nil {
+			out = append(out, *seen)
+		}
+	}
+	return out, err
+}
+
+// showTo cuts a pledge down to what a resident may see; nil if that is nothing.
+func (h *household) showTo(residentID string, p *Pledged, moved []model.Voucher) *Pledged {
+	own := ownPayments(p, slices.DeleteFunc(moved, func(v model.Voucher) bool {
+		return !h.isAccountOf(residentID, h.payerOf(&p.Pledge, &v), &p.Pledge)
+	}))
+	view := &OwnView{Away: !h.AccountOf(residentID).Active, PaidByOthers: p.Standing.Received - own.Standing.Received}
+	switch st, isOfHome := p.Standing, !p.IsGift() && h.isOwner(residentID); {
+	case h.isHolder(residentID, &p.Pledge):
+		view.isDebtor = h.isAgreed(p)
+	case isOfHome && p.KeptBy != "":
+		view.SellerPays, p = true, bareCopy(p)
+		p.Standing = PledgeState{Status: st.Status, Pledged: st.Pledged, Received: st.Received, Refunded: st.Refunded,
+			BySource: st.BySource, Ended: true}
+	case isOfHome:
+	case own.Standing.Received+own.Standing.Refunded > 0:
+		view.PaymentsOnly, view.PaidByOthers, p = true, 0, own
+	default:
+		return nil
+	}
+	if p.ResidentID != residentID && !h.promiserOf(&p.Pledge).Overlaps(h.owners()) {
+		p.Most, p.LeastHomes = nil, nil // a seller's conditions are private
+	}
+	p.Own = view
+	return p
+}
+
+// bareCopy is a pledge without its state, and without when and where it is to be paid.
+func bareCopy(p *Pledged) *Pledged {
+	out := &Pledged{Pledge: p.Pledge, Parts: p.Parts}
+	out.DueOn, out.Most, out.LeastHomes = "", nil, nil
+	return out
+}
+
+// ownPayments is a pledge as if it consisted of some of its vouchers alone.
+func ownPayments(p *Pledged, vouchers []model.Voucher) *Pledged {
+	st := PledgeState{Status: StatusReceived, BySource: map[model.Source]quantity.Fen{}, Ended: true}
+	var parts []model.PledgePart
+	for _, v := range vouchers {
+		if v.Kind == model.Receipt {
+			st.Received += v.Amount
+			st.BySource[v.Source] += v.Amount
+			parts = append(parts, model.PledgePart{PledgeID: p.ID, Source: v.Source, Amount: v.Amount})
+		} else {
+			st.Refunded += v.Amount
+			st.BySource[v.Source] -= v.Amount
+		}
+	}
+	if st.Pledged = st.Received; st.Refunded >= st.Received {
+		st.Status = StatusRefunded
+	}
+	out := bareCopy(p)
+	out.Parts, out.Standing = joinParts(parts), st
+	return out
+}
+
+// PledgesOfResident lists a resident's gifts, the shares of their homes, and what they paid for homes since sold.
+func (s *Service) PledgesOfResident(ctx context.Context, caller model.Caller, offset,
+	limit int) ([]Pledged, int64, error) {
+	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, " ORDER BY p.created_at, p.id")
+	page := all[min(offset, len(all)):]
+	return page[:min(limit, len(page))], int64(len(all)), err
+}
+
+// VisiblePledge is a pledge of which a resident sees anything.
+func (s *Service) VisiblePledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
+	return s.findOwn(ctx, caller, id, func(*OwnView) bool { return true })
+}
+
+// OwnPledge is a pledge on which a resident may act.
+func (s *Service) OwnPledge(ctx context.Context, caller model.Caller, id string) (*model.Pledge, error) {
+	return s.findOwn(ctx, caller, id, (*OwnView).mayChange)
+}
+
+func (s *Service) findOwn(ctx context.Context, caller model.Caller, id string,
+	accepts func(*OwnView) bool) (*model.Pledge, error) {
+	found, err := s.listOwn(s.DB.Read(ctx), caller.ID, " AND p.id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 || !accepts(found[0].Own) {
+		return nil, fault.ErrNotFound
+	}
+	return readPledge(s.DB.Read(ctx), pledgeByID, id)
+}

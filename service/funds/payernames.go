@@ -1,0 +1,111 @@
+package funds
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+)
+
+// PayerNames names people of a home for the office.
+type PayerNames struct {
+	IDs   []string `json:"ids" doc:"empty where only the home is known"`
+	Names string   `json:"names" doc:"masked"`
+	Note  string   `json:"note,omitempty" doc:"how they stand to the home or to the pledge"`
+}
+
+func (h *household) newNames(who model.Payer) *PayerNames {
+	return &PayerNames{IDs: who.IDs(), Names: strings.Join(h.listNames(who, nil), "、")}
+}
+
+// nameHolders says of households' pledges who owes them and gets their refunds.
+func (s *Service) nameHolders(db *gorm.DB, all []Pledged) error {
+	homes, err := s.readHouseholds(db, pledgeRows(all))
+	for i := range all {
+		p, h := &all[i], homes[all[i].PropertyID]
+		if h == nil {
+			continue
+		}
+		holder, promiser := h.holderOf(&p.Pledge), h.promiserOf(&p.Pledge)
+		switch p.Holder = h.newNames(holder); {
+		case p.KeptBy != "":
+			p.Holder.Note = "原产权人，按约定继续承担"
+		case !h.isAgreed(p) && h.isPersonal(&p.Pledge):
+			p.Holder.Note = "已去世，不催缴"
+		case !h.isAgreed(p):
+			p.Holder.Note = "过户前的认缴，不催缴"
+		case promiser != model.UnknownPayer && !promiser.Overlaps(holder):
+			p.Holder.Note = "过户后承接"
+		case holder != model.UnknownPayer && !holder.Overlaps(h.owners()) && !h.isOwner(p.ResidentID):
+			p.Holder.Note = "不是现产权人"
+		}
+	}
+	return err
+}
+
+// NamePayers says who paid households' vouchers or got them back, by voucher.
+func (s *Service) NamePayers(ctx context.Context, vouchers []model.Voucher) (map[string]*PayerNames, error) {
+	db := s.DB.Read(ctx)
+	ids := make([]string, len(vouchers))
+	for i := range vouchers {
+		ids[i] = vouchers[i].PledgeID
+	}
+	pledges, err := findPledges(db, "id IN ? AND property_id <> ''", ids)
+	if err != nil {
+		return nil, err
+	}
+	homes, err := s.readHouseholds(db, pledges)
+	if err != nil {
+		return nil, err
+	}
+	out := map[string]*PayerNames{}
+	for _, v := range vouchers {
+		at := slices.IndexFunc(pledges, func(p model.Pledge) bool { return p.ID == v.PledgeID })
+		if at >= 0 && v.Kind != model.Reversal {
+			h := homes[pledges[at].PropertyID]
+			out[v.ID] = h.newNames(h.payerOf(&pledges[at], &v))
+		}
+	}
+	return out, nil
+}
+
+// PossiblePayer is somebody whom the office can name as a payer.
+type PossiblePayer struct {
+	ID     string `json:"id"`
+	Name   string `json:"name" doc:"masked"`
+	Owner  bool   `json:"owner" doc:"else a bound resident who is not on the roster"`
+	Former bool   `json:"former"`
+}
+
+// ListPossiblePayers lists a home's owners and verified residents, present and former.
+func (s *Service) ListPossiblePayers(ctx context.Context, propertyID string) ([]PossiblePayer, error) {
+	h, err := s.readHousehold(s.DB.Read(ctx), propertyID)
+	if err != nil {
+		return nil, err
+	}
+	return h.listPeople(), nil
+}
+
+func (h *household) listPeople() (people []PossiblePayer) {
+	for _, m := range h.Members {
+		if m.IsOwner {
+			people = append(people, PossiblePayer{ID: m.ID, Name: m.Masked, Owner: true, Former: !h.owners().Has(m.ID)})
+		} else if a := h.AccountOf(m.ID); a.MemberID() == m.ID && a.Proof != model.ProofNone && m.Name != "" {
+			people = append(people, PossiblePayer{ID: m.ID, Name: m.Masked, Former: !a.Active})
+		}
+	}
+	return people
+}
+
+func (h *household) checkPeople(ids []string, at string) error {
+	for _, id := range ids {
+		if !slices.ContainsFunc(h.listPeople(), func(p PossiblePayer) bool { return p.ID == id }) {
+			return fault.InvalidField(at, "请从本户现在或以前的产权人、住户中选择")
+		}
+	}
+	return nil
+}

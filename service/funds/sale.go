@@ -1,0 +1,102 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+const insertSellerAccounts = `INSERT INTO seller_accounts (property_id, owner_id, resident_id)
+SELECT DISTINCT o.property_id, o.id, b.resident_id FROM owners o JOIN ` + registry.ActiveBindings + ` b
+ON b.property_id = o.property_id AND b.owner_id IN (o.id, '') AND b.relation = 'owner' AND b.representation_id = ''
+WHERE o.id IN ? AND EXISTS (SELECT 1 FROM pledges p WHERE p.property_id = o.property_id)
+AND NOT EXISTS (SELECT 1 FROM seller_accounts a WHERE a.property_id = o.property_id AND a.owner_id = o.id
+AND a.resident_id = b.resident_id)`
+
+// RememberSellers lets sellers go on seeing what they paid. It runs while they are still owners and bound.
+var RememberSellers = endings.Consequence{
+	Tables: "seller_accounts",
+	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		return r.Tx.Exec(insertSellerAccounts, r.Now, d.Owners).Error
+	}),
+	Revert: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		return r.Tx.Exec("DELETE FROM seller_accounts WHERE property_id IN ? AND owner_id IN ?", d.Homes, d.Owners).Error
+	}),
+}
+
+func findPledges(tx *gorm.DB, where string, args ...any) (rows []model.Pledge, _ error) {
+	if err := tx.Raw("SELECT * FROM pledges WHERE "+where+" ORDER BY id", args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find pledges: %w", err)
+	}
+	return rows, nil
+}
+
+// PassOnShares says what a sale means for the homes' money, and puts payers in doubt before the street.
+// It runs after the owners have changed.
+func (s *Service) PassOnShares() endings.Consequence {
+	return endings.Consequence{Tables: "pledges vouchers", Apply: registry.WithDeparture(s.passOnShares),
+		Revert: registry.WithDeparture(returnShares)}
+}
+
+func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
+	rows, err := findPledges(r.Tx, "property_id IN ?", d.Homes)
+	if err != nil || len(rows) == 0 || len(d.Owners) == 0 {
+		return err
+	}
+	all, err := s.standAll(r.Tx, rows, map[string]*planState{})
+	if err != nil {
+		return err
+	}
+	r.Describe("已到账的款项仍记在交款人名下，原产权人只能看到自己交的部分")
+	if slices.ContainsFunc(all, func(p Pledged) bool { return p.IsGift() && !p.Standing.isOver() }) {
+		r.Describe("个人自愿的出资仍归认缴人，不向新产权人催缴，新产权人也看不到")
+	}
+	for _, p := range all {
+		if p.signed && p.KeptBy == "" && (!p.Standing.isOver() || p.Standing.Received > p.Standing.Refunded) {
+			r.Describe("%s的电梯分摊款随房屋转移：未交的 %s 元和今后的退款归新产权人；双方另有约定的，请在认缴清单的“凭证”里登记",
+				p.Label, p.MoneyToCome())
+		}
+	}
+	return doubtPayers(r, d, "过户日之后已有款项记在原产权人名下", "v.on_date > ?", r.HappenedOn)
+}
+
+// returnShares ends what sellers agreed with a buyer who never was one.
+func returnShares(r *endings.Run, d *registry.Departure) error {
+	kept, err := findPledges(r.Tx, "property_id IN ? AND kept_by <> ''", d.Homes)
+	if err != nil {
+		return err
+	}
+	for _, p := range kept {
+		if !slices.ContainsFunc(d.Owners, p.KeptBy.Has) {
+			continue
+		}
+		r.Describe("%s由原产权人继续承担出资的约定随之取消", p.Label)
+		if err := r.Tx.Exec("UPDATE pledges SET kept_by = '' WHERE id = ?", p.ID).Error; err != nil {
+			return fmt.Errorf("return pledge %s: %w", p.ID, err)
+		}
+	}
+	return doubtPayers(r, d, "变更期间的款项仍记在当时的产权人名下", `v.entered_at >= ? AND NOT EXISTS (SELECT 1 FROM owners o
+WHERE o.property_id = v.property_id AND INSTR(v.payer, o.id) > 0)`, r.EffectiveAt)
+}
+
+// doubtPayers adds a task for each share that has a standing voucher v under a condition.
+func doubtPayers(r *endings.Run, d *registry.Departure, why, condition string, arg any) error {
+	rows, err := findPledges(r.Tx, `property_id IN ? AND gift = 0 AND EXISTS (SELECT 1 FROM vouchers v
+WHERE v.pledge_id = pledges.id AND v.stage IN ('entered', 'booked') AND v.kind <> 'reversal' AND `+condition+")",
+		d.Homes, arg)
+	for _, p := range rows {
+		if err := r.AddTask(p.Label+why+"，请核对凭证，必要时更正交款人", linkToLedger(&p)); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func linkToLedger(p *model.Pledge) string {
+	return fmt.Sprintf("/funds/%s/%s", p.PurposeType, p.PurposeID)
+}

@@ -1,0 +1,222 @@
+package registry
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/endings"
+)
+
+// Household is who has owned a home and who has been bound to it, from its first day in the registry.
+type Household struct {
+	Members  []Member
+	Accounts []Account   // the oldest binding first
+	periods  []ownership // the present one first
+}
+
+// Member is an owner, present or former, under the last name on record; or a bound resident who matches no owner.
+type Member struct {
+	ID, Name, Masked string
+	IsOwner          bool // now or earlier
+	DiedOn           quantity.Date
+}
+
+// Account is a resident's binding to the home, in any status.
+type Account struct {
+	model.Binding
+	Active bool
+	// Barred is set once the account is closed, or the office has unbound it for another cause than moving out.
+	Barred bool
+}
+
+// MemberID is the owner that the binding matched, or else the resident. A representative is not the owner.
+func (a *Account) MemberID() string {
+	if a.Relation != model.RelationOwner || a.RepresentationID != "" {
+		return a.ResidentID
+	}
+	return cmp.Or(a.OwnerID, a.ResidentID)
+}
+
+// ownership is a time with the same owners. The first has no change and no day.
+type ownership struct {
+	owners []string
+	change model.PropertyChange
+	from   quantity.Date
+}
+
+// HomesEverBound selects the homes to which a resident has or had a binding. It gives no right.
+const HomesEverBound = "SELECT property_id FROM bindings WHERE resident_id = ?"
+
+const (
+	changesOfOwners = `SELECT * FROM property_changes WHERE property_id IN ? AND INSTR(fields, 'owners') > 0
+ORDER BY property_id, version DESC`
+	accountsOfHomes = `SELECT o.*, r.left_at IS NOT NULL OR ` + EndedByOffice + ` AND EXISTS (SELECT 1 FROM bindings m
+JOIN ` + endings.Effective + ` e ON e.id = m.ending_id WHERE m.resident_id = o.resident_id
+AND m.property_id = o.property_id AND e.cause <> 'moved_out') AS barred
+FROM bindings o LEFT JOIN residents r ON r.id = o.resident_id WHERE o.property_id IN ? ORDER BY o.id`
+)
+
+// ReadHouseholds reads up to BatchSize homes, by their ids.
+func ReadHouseholds(tx *gorm.DB, v *vault.Vault, homes []string, now time.Time) (map[string]*Household, error) {
+	var history []model.PropertyChange
+	var accounts []Account
+	owners, errOwners := ReadOwners(tx, homes)
+	dead, errDead := ReadDeaths(tx, homes)
+	if err := errors.Join(errOwners, errDead, tx.Raw(changesOfOwners, homes).Scan(&history).Error,
+		tx.Raw(accountsOfHomes, homes).Scan(&accounts).Error); err != nil {
+		return nil, fmt.Errorf("read the people of homes: %w", err)
+	}
+	changes := map[string][]model.PropertyChange{}
+	for _, c := range history {
+		changes[c.PropertyID] = append(changes[c.PropertyID], c)
+	}
+	out := make(map[string]*Household, len(homes))
+	for _, id := range homes {
+		h := &Household{}
+		if err := errors.Join(h.addOwners(v, owners[id], dead), h.addHistory(v, changes[id])); err != nil {
+			return nil, fmt.Errorf("read the owners of home %s: %w", id, err)
+		}
+		out[id] = h
+	}
+	for _, a := range accounts {
+		a.Active = a.ActiveAt(now)
+		if err := out[a.PropertyID].addAccount(v, a); err != nil {
+			return nil, fmt.Errorf("read binding %s: %w", a.ID, err)
+		}
+	}
+	return out, nil
+}
+
+func (h *Household) addOwners(v *vault.Vault, owners []model.Owner, dead map[string]quantity.Date) error {
+	h.periods = []ownership{{}}
+	for _, o := range owners {
+		name, err := v.Reveal(ownerName, o.Name)
+		if err != nil {
+			return err
+		}
+		h.Members = append(h.Members, Member{ID: o.ID, Name: name, Masked: o.NameMasked, IsOwner: true, DiedOn: dead[o.ID]})
+		h.periods[0].owners = append(h.periods[0].owners, o.ID)
+	}
+	return nil
+}
+
+// addHistory walks back through the changes of owners, the latest first.
+func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) error {
+	s := Service{Vault: v}
+	overwritten := map[string]string{} // early releases let a buyer be typed over the seller, under the same id
+	for _, c := range changes {
+		before, errBefore := s.DecryptState(c.BeforeState)
+		after, errAfter := s.DecryptState(c.AfterState)
+		if err := errors.Join(errBefore, errAfter); err != nil {
+			return err
+		}
+		var ids []string
+		for _, was := range before.Owners {
+			if now, stays := after.findOwner(was.ID); stays && was.Sound && now.differsInBoth(was) {
+				overwritten[was.ID] = fmt.Sprintf("%s-%d", was.ID, c.Version)
+			}
+			id := cmp.Or(overwritten[was.ID], was.ID)
+			if ids = append(ids, id); h.Member(id) == nil {
+				h.Members = append(h.Members, Member{ID: id, Name: was.Name, Masked: was.MaskedName(), IsOwner: true})
+			}
+		}
+		h.addPeriodBefore(c, ids)
+	}
+	return nil
+}
+
+// addPeriodBefore notes who owned the home before a change. A seller returns under the same id only when the sale
+// is taken back, and then the time between was theirs too.
+func (h *Household) addPeriodBefore(c model.PropertyChange, ids []string) {
+	last := &h.periods[len(h.periods)-1]
+	same := slices.IndexFunc(h.periods, func(p ownership) bool {
+		return model.NewPayer(p.owners...) == model.NewPayer(ids...)
+	})
+	switch {
+	case model.NewPayer(last.owners...) == model.NewPayer(ids...):
+	case same >= 0 && slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(last.owners, id) }):
+		h.periods = append(h.periods[:same], ownership{owners: ids})
+	default:
+		last.change, last.from = c, dayOfChange(&c)
+		h.periods = append(h.periods, ownership{owners: ids})
+	}
+}
+
+// dayOfChange is the day that TransferHome wrote into the reason, or else the day of the entry.
+func dayOfChange(c *model.PropertyChange) quantity.Date {
+	head, _, _ := strings.Cut(c.Reason, "：")
+	if day, err := time.Parse("过户（2006年1月2日）", head); err == nil {
+		return quantity.Date(day.Format(time.DateOnly))
+	}
+	return quantity.DateOf(c.At)
+}
+
+func (h *Household) addAccount(v *vault.Vault, a Account) error {
+	h.Accounts = append(h.Accounts, a)
+	name, err := v.Reveal(BoundNameField, a.Name)
+	m := Member{ID: a.ResidentID, Name: name, Masked: rule.MaskName(rule.Person, name)}
+	if known := h.Member(m.ID); known == nil {
+		h.Members = append(h.Members, m)
+	} else if a.Proof != model.ProofNone && name != "" {
+		*known = m
+	}
+	return err
+}
+
+// Member finds a person; nil if the home has never had them.
+func (h *Household) Member(id string) *Member {
+	if at := slices.IndexFunc(h.Members, func(m Member) bool { return m.ID == id }); at >= 0 {
+		return &h.Members[at]
+	}
+	return nil
+}
+
+// AccountOf is a resident's latest verified binding, an active owner's before others. A sale takes the proof from
+// a binding, so the first one stands in where none has a proof. It is nil for a stranger.
+func (h *Household) AccountOf(residentID string) (found *Account) {
+	for i := range h.Accounts {
+		switch a := &h.Accounts[i]; {
+		case a.ResidentID != residentID:
+		case a.Active && a.Relation == model.RelationOwner:
+			return a
+		case found == nil || a.Active || a.Proof != model.ProofNone && !found.Active:
+			found = a
+		}
+	}
+	return found
+}
+
+// Owners are those on the roster now, the dead included.
+func (h *Household) Owners() []string { return h.periods[0].owners }
+
+// OwnersOn are the living owners on a day, for a row that was entered at an instant under an id. On the day of a
+// sale the order of entry decides. A sale that was entered after the row but dated before its day leaves it unknown.
+func (h *Household) OwnersOn(day quantity.Date, entered time.Time, id string) []string {
+	for _, p := range h.periods {
+		switch later := cmp.Or(p.change.At.Compare(entered), cmp.Compare(p.change.ID, id)) > 0; {
+		case later && p.from < day:
+			return nil
+		case !later && p.from <= day:
+			return h.LivingOn(day, p.owners)
+		}
+	}
+	return nil
+}
+
+// LivingOn leaves out those who had died before a day.
+func (h *Household) LivingOn(day quantity.Date, ids []string) []string {
+	return slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
+		m := h.Member(id)
+		return m != nil && m.DiedOn != "" && m.DiedOn < day
+	})
+}
