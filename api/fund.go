@@ -62,8 +62,8 @@ type PledgeBody struct {
 	Amount      quantity.Fen       `json:"amount_fen"`
 	Received    quantity.Fen       `json:"received_fen"`
 	Refunded    quantity.Fen       `json:"refunded_fen"`
-	ToCome      quantity.Fen       `json:"to_come_fen" doc:"how much may still come in; 0 of a pledge that has ended"`
-	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"on request: of a pledge that is withdrawn or has lapsed, or above what is pledged"`
+	ToCome      quantity.Fen       `json:"to_come_fen" doc:"how much may still come in; 0 of a pledge that has ended, unless a settlement asks for more"`
+	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"payable now: of a pledge that has ended, above what is pledged, or by a settlement"`
 	OnlyIf      *OnlyIfBody        `json:"only_if,omitempty"`
 	LapsesWhen  []string           `json:"lapses_when" enum:"@lapse"`
 	Because     funds.Lapse        `json:"lapsed_because,omitempty" enum:"@lapse"`
@@ -73,6 +73,9 @@ type PledgeBody struct {
 	RemitCode   string             `json:"remit_code" doc:"what whoever pays writes in the transfer, so that the bank's list leads back to this pledge"`
 	Words       string             `json:"notice" doc:"what is printed on every pledge"`
 	CreatedAt   time.Time          `json:"created_at"`
+
+	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"of a lift: refund_due_fen, and what the account cannot pay yet"`
+	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the home's balance; amount_fen then follows its part"`
 
 	Gift  bool              `json:"gift,omitempty" doc:"a person's own, which does not go with the home"`
 	Payer *funds.PayerNames `json:"payer,omitempty" doc:"for the office: who of a home owes it and gets its refunds"`
@@ -104,9 +107,10 @@ type ContributorBody struct {
 
 // PartBody is what a pledge takes from one source, and what came in of it.
 type PartBody struct {
-	Source   model.Source `json:"source" enum:"@source"`
-	Amount   quantity.Fen `json:"amount_fen"`
-	Received quantity.Fen `json:"received_fen" doc:"less what went back"`
+	Source    model.Source `json:"source" enum:"@source"`
+	Amount    quantity.Fen `json:"amount_fen"`
+	Received  quantity.Fen `json:"received_fen" doc:"less what went back"`
+	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"of a lift: what goes back to this source now"`
 }
 
 // Pledge shows a pledge.
@@ -118,13 +122,14 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.Called},
 		Amount:      st.Pledged, Received: st.Received, Refunded: st.Refunded,
 		ToCome: st.StillToCome(), RefundDue: st.RefundDue,
+		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Settled),
 		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words, CreatedAt: p.CreatedAt,
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
 	}
 	for _, part := range p.Parts {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount,
-			Received: st.BySource[part.Source]})
+			Received: st.BySource[part.Source], RefundDue: st.Refund.BySource[part.Source]})
 	}
 	for _, l := range st.LapsesIf {
 		b.LapsesWhen = append(b.LapsesWhen, string(l))

@@ -25,6 +25,8 @@ func (h *handlers) registerFunds(a *api.API) {
 	withdraw := api.On(newRoute(http.MethodPost, "/pledges/{id}/withdraw", tag,
 		"take a pledge back, free until the agreement is signed"), api.ByID(h.Funds.OwnPledge))
 	api.HandleOn(a, withdraw, h.withdrawPledge)
+	api.HandleOn(a, api.On(newRoute(http.MethodPost, "/pledges/{id}/top-up", tag,
+		"accept a settled part above the signed share"), api.ByID(h.Funds.OwnPledge)), h.acceptTopUp)
 	certificate := getRoute("/pledges/{id}/certificate.pdf", tag, "what one has pledged and paid for a purpose, A4")
 	api.HandleOn(a, api.On(certificate, api.ByID(h.Funds.VisiblePledge)), h.ownCertificate)
 	for _, of := range []struct {
@@ -86,6 +88,14 @@ func (h *handlers) myPledges(ctx context.Context, in *struct{ api.Page }) (*api.
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
 	_ *LiftPath) (*api.Body[api.PledgeBody], error) {
 	return api.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+}
+
+func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
+	LiftPath
+	Body api.TopUpBody
+}) (*api.Nothing, error) {
+	return nil, h.Funds.AcceptTopUp(ctx, api.Caller(ctx), pledge,
+		funds.Acceptance{SettlementID: in.Body.SettlementID, Part: in.Body.Part})
 }
 
 func (h *handlers) ownCertificate(ctx context.Context, pledge *model.Pledge, in *LiftPath) (*api.File, error) {

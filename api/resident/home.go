@@ -31,6 +31,7 @@ type homeBody struct {
 
 	Renewals    []renewalBody        `json:"renewals" doc:"of one's estates that have a project or a published scheme"`
 	Disruptions []disruptionBody     `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
+	Balances    []openBalanceBody    `json:"balances,omitempty" doc:"open balances of settled lifts that are no payment due"`
 	Payments    []paymentBody        `json:"payments" doc:"what one has still to pay, the earliest first"`
 	Scrutinies  []authority.Scrutiny `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
 	Site        system.Site          `json:"site"`

@@ -38,6 +38,12 @@ type paymentBody struct {
 	DueOn    quantity.Date   `json:"due_on" format:"date"`
 }
 
+type openBalanceBody struct {
+	PledgeID string       `json:"pledge_id"`
+	Label    string       `json:"label" doc:"of the home"`
+	Balance  quantity.Fen `json:"balance_fen" doc:"below 0 a refund"`
+}
+
 // addRenewals adds the renewal of each estate in which the caller has a verified home.
 func (h *handlers) addRenewals(ctx context.Context, caller model.Caller, body *homeBody) error {
 	var estates []string
@@ -99,7 +105,11 @@ func (h *handlers) addDisruptions(ctx context.Context, caller model.Caller, body
 }
 
 func (h *handlers) addPayments(ctx context.Context, caller model.Caller, body *homeBody) error {
-	due, err := h.Funds.PaymentsDue(ctx, caller)
+	due, balances, err := h.Funds.PaymentsDue(ctx, caller)
+	for i := range balances {
+		p := &balances[i]
+		body.Balances = append(body.Balances, openBalanceBody{p.ID, p.Label, p.Standing.Settled.Balance()})
+	}
 	for i := range due {
 		body.Payments = append(body.Payments, newPaymentBody(&due[i]))
 	}

@@ -381,6 +381,9 @@ func moneyWords() map[string]WordList {
 		"purpose":       listOf([]word[model.PurposeType]{{model.ForLift, "加装电梯"}, {model.ForEstate, "小区改造"}}),
 		"source":        sortWords(model.Sources),
 		"voucher":       sortWords(funds.VoucherWords),
+		"settlement_status": listOf([]word[model.SettlementStage]{
+			{model.SettlementProposed, "待复核"}, {model.SettlementConfirmed, "已生效"}, {model.SettlementReplaced, "已失效"},
+		}),
 		"voucher_status": listOf([]word[model.VoucherStage]{
 			{model.VoucherEntered, "待复核"}, {model.VoucherBooked, "已入账"}, {model.VoucherRejected, "未通过"},
 			{model.VoucherReversed, "已冲销"},

@@ -27,6 +27,8 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"set_backup_passphrase": "设置备份口令", "set_wechat": "设置微信接入", "initialize": "初始化",
 	"amend_body": "补录自治组织资料", "change_member": "变更组织成员", "seat_newcomers": "登记补选结果",
 	"record_founding": "登记筹建步骤", "abandon_founding": "终止筹建", "form_committee": "成立业委会",
+	"propose_settlement": "提交结算", "confirm_settlement": "复核结算", "drop_settlement": "退回结算",
+	"enter_top_up": "登记同意补缴", "revoke_top_up": "撤销同意补缴", "request_withdrawal": "申请撤回", "drop_withdrawal": "取消撤回申请",
 	"book": "入账", "call": "发会议通知",
 	"call_back": "回访", "cancel": "取消", "cancel_export": "取消导出", "cancelled": "取消", "cases": "查看反映过的事",
 	"catalogue": "改造内容目录",

@@ -257,7 +257,7 @@ func (s *Service) sourceFor(tx *gorm.DB, c *choiceWithRow, m *model.BankMovement
 	}
 	open := openPledge{Pledged: p, left: map[model.Source]quantity.Fen{}}
 	for _, part := range p.Parts {
-		open.left[part.Source] = part.Amount - p.Standing.BySource[part.Source]
+		open.left[part.Source] = p.roomFor(part.Source)
 	}
 	return open.sourceFor(m.Amount), nil
 }

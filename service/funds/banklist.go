@@ -363,10 +363,13 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		p := &openPledge{Pledged: &all[i], left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", all[i].Label),
 			estate: called[all[i].EstateID]}
 		for _, part := range p.Parts {
-			p.left[part.Source] = max(part.Amount-p.Standing.BySource[part.Source]-waits[p.ID+string(part.Source)], 0)
+			p.left[part.Source] = max(p.roomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
 			p.whole += p.left[part.Source]
 		}
-		if p.whole > 0 && !p.Standing.Ended {
+		if p.Standing.Settled != nil {
+			p.whole = min(p.whole, p.Standing.StillToCome())
+		}
+		if p.whole > 0 && (!p.Standing.Ended || p.Standing.Settled != nil) {
 			out.addPledge(p)
 		}
 	}

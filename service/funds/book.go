@@ -27,7 +27,7 @@ func sidesOf(kind model.VoucherKind, amount quantity.Fen) []bookingSide {
 		return []bookingSide{{model.Funds, amount, 0}, {model.Assets, 0, amount}}
 	case model.Expense:
 		return []bookingSide{{model.Spent, amount, 0}, {model.Assets, 0, amount}}
-	case model.Reversal:
+	case model.Reversal, model.Transfer:
 	}
 	return nil
 }
@@ -45,6 +45,11 @@ func (s *Service) insertLedgerLines(tx *gorm.DB, v *model.Voucher) error {
 	if err := s.checkStillAllowed(tx, v, what); err != nil {
 		return err
 	}
+	return s.insertSides(tx, v, what, kind, on)
+}
+
+func (s *Service) insertSides(tx *gorm.DB, v *model.Voucher, what []bookingSide, kind model.VoucherKind,
+	on quantity.Date) error {
 	lines := make([]model.LedgerLine, 0, len(what))
 	for i, one := range what {
 		lines = append(lines, model.LedgerLine{

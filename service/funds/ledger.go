@@ -100,7 +100,7 @@ func (b *LedgerEntry) Total() Total {
 		t.In = b.In - b.Out
 	case model.Refund:
 		t.Refunded = b.Out - b.In
-	case model.Expense, model.Reversal:
+	case model.Expense, model.Reversal, model.Transfer:
 		t.Out = b.Out - b.In
 	}
 	return t

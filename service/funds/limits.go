@@ -21,7 +21,7 @@ var (
 	ErrOwnersOnly     = fault.New(fault.Forbidden, "owners_only", "只有产权人可以用住房公积金、维修资金出资")
 	ErrFundLiftOnly   = fault.New(fault.Conflict, "housing_fund_lift_only", "住房公积金用于对拥有产权的既有住宅加装电梯")
 	ErrAboveShare     = fault.New(fault.Conflict, "above_own_share", "住房公积金出资不能超过本户扣除补贴后的分摊额")
-	ErrAboveSubsidy   = fault.New(fault.Conflict, "above_subsidy", "财政资金不能超过这一版方案列入的补贴和其他资金")
+	ErrAboveSubsidy   = fault.New(fault.Conflict, "above_subsidy", "财政资金不能超过这一版方案列入的补贴和其他资金；追加的补贴以实际费用为限")
 	ErrAboveBalance   = fault.New(fault.Conflict, "above_maintenance_balance", "维修资金出资不能超过本户账面余额")
 	ErrNoFundMotion   = fault.New(fault.Conflict, "fund_motion_needed", "使用维修资金须先经有关业主表决通过（一般事项：使用维修资金）")
 	ErrFiscalGround   = fault.New(fault.Conflict, "fiscal_ground_needed", "财政资金须写明政策依据：公共基础设施、无产权单位管理、无力承担、无维修资金")
@@ -86,8 +86,8 @@ func pledgedFrom(tx *gorm.DB, source model.Source, p *Pledged, where string, arg
 	return sum, nil
 }
 
-// withinSubsidy refuses more of the treasury than a variant counts on: a second
-// grant would be no home's to pay.
+// withinSubsidy refuses more of the treasury than a variant counts on, or than
+// the lift has cost so far: a late subsidy repays what the homes advanced.
 func (s *Service) withinSubsidy(tx *gorm.DB, p *Pledged, part model.PledgePart, state *planState) error {
 	if state == nil {
 		return nil
@@ -96,7 +96,12 @@ func (s *Service) withinSubsidy(tx *gorm.DB, p *Pledged, part model.PledgePart, 
 	if err != nil {
 		return err
 	}
-	left := state.Plan.As.Subsidy + state.Plan.As.Terms.Bill.Other - promised[model.Fiscal].Pledged
+	a, err := s.readAccountIn(tx, state)
+	if err != nil {
+		return err
+	}
+	planned := state.Plan.As.Subsidy + state.Plan.As.Terms.Bill.Other
+	left := max(planned, sumFen(a.spent)+a.unpaidBills()) - promised[model.Fiscal].Pledged
 	if part.Amount > left {
 		return ErrAboveSubsidy.Carrying("at_most_fen", int64(max(left, 0)))
 	}

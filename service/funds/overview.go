@@ -62,6 +62,15 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 
 func (s *Service) standingSum(db *gorm.DB, of model.Purpose) (*Overview, error) {
 	var o Overview
+	if a, err := s.readSettledAccount(db, of); err != nil {
+		return nil, err
+	} else if a != nil {
+		sums, pledges := a.sumPromised()
+		for _, sum := range sums {
+			o.Pledged, o.Pledges = o.Pledged+sum.Pledged, pledges
+		}
+		return &o, nil
+	}
 	where, args, err := s.standingCondition(db, of)
 	if err != nil || where == "" {
 		return &o, err
@@ -82,6 +91,12 @@ func (s *Service) PledgedTo(ctx context.Context, of model.Purpose) (map[model.So
 }
 
 func (s *Service) promisedTo(db *gorm.DB, of model.Purpose) (map[model.Source]Promised, error) {
+	if a, err := s.readSettledAccount(db, of); err != nil {
+		return nil, err
+	} else if a != nil {
+		sums, _ := a.sumPromised()
+		return sums, nil
+	}
 	where, args, err := s.standingCondition(db, of)
 	if err != nil || where == "" {
 		return nil, err

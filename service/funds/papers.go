@@ -52,7 +52,7 @@ var (
 	}
 	// VoucherWords are the kinds of voucher in the office's words.
 	VoucherWords = map[model.VoucherKind]string{model.Receipt: "到账", model.Refund: "退还", model.Expense: "支出",
-		model.Reversal: "冲销"}
+		model.Reversal: "冲销", model.Transfer: "划转"}
 	// GroundWords are the grounds for money of the treasury in the office's words.
 	GroundWords = map[model.FiscalGround]string{
 		model.GroundInfrastructure: "公共基础设施", model.GroundNoOwnerUnit: "无产权单位管理", model.GroundUnable: "居民或原产权单位无力承担",
@@ -164,6 +164,9 @@ func notesOn(p *Pledged) string {
 	if p.Standing.RefundDue > 0 {
 		notes = append(notes, "应退 "+p.Standing.RefundDue.String()+" 元")
 	}
+	if p.Standing.Settled != nil && p.Standing.StillToCome() > 0 {
+		notes = append(notes, "结算应补 "+p.Standing.StillToCome().String()+" 元")
+	}
 	if p.Most != nil {
 		notes = append(notes, "分摊额至多 "+p.Most.String()+" 元")
 	}
@@ -247,7 +250,7 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 func entryOf(r *LedgerEntry) document.LedgerEntry {
 	adds := r.Total()
 	e := document.LedgerEntry{
-		On: r.OnDate, Kind: VoucherWords[r.Kind], Source: model.Sources[r.Source], Who: r.Label, Note: r.Note,
+		On: r.OnDate, Kind: VoucherWords[r.ShownKind()], Source: model.Sources[r.Source], Who: r.Label, Note: r.Note,
 		Reference: r.Reference, In: adds.In, Refunded: adds.Refunded, Out: adds.Out, Ground: GroundWords[r.Ground],
 	}
 	switch {

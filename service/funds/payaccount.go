@@ -154,6 +154,9 @@ func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 }
 
 func (s *Service) refuseEnded(tx *gorm.DB, of model.Purpose) error {
+	if settled, err := isSettled(tx, of); settled || err != nil { // its balances are still paid
+		return err
+	}
 	state, err := s.stateOf(tx, &model.Pledge{PurposeType: of.Type, PurposeID: of.ID})
 	if err != nil {
 		return err

@@ -56,7 +56,7 @@ func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why stri
 	}
 	told := 0
 	for _, one := range all {
-		if one.Standing.isOver() || one.Standing.Status == StatusReceived || len(debtors[one.ID]) == 0 {
+		if one.Standing.Owed() == 0 || len(debtors[one.ID]) == 0 {
 			continue
 		}
 		notification := messages.Notification{Kind: "pledge_due", AboutType: "pledge", AboutID: one.ID,

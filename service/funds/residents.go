@@ -3,7 +3,6 @@ package funds
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -29,19 +28,37 @@ func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	return uses, nil
 }
 
-const withDueDate = " AND p.stage <> 'withdrawn' AND p.due_on <> '' ORDER BY p.due_on, p.id"
+const dueOrSettled = ` AND (p.stage <> 'withdrawn' AND p.due_on <> ''
+OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORDER BY p.due_on, p.id`
 
-// PaymentsDue lists a resident's pledges that have a due date and for which money is
-// still to come, the earliest first. Goods and labour are no payment.
-func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) ([]Pledged, error) {
-	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, withDueDate)
-	return slices.DeleteFunc(all, func(p Pledged) bool {
-		return !p.Own.isDebtor || p.Standing.isOver() || p.MoneyToCome() == 0
-	}), err
+// PaymentsDue lists a resident's pledges that have a due date and for which money is still to come, the
+// earliest first; goods and labour are no payment. It also returns the others with an open settled balance.
+func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) (due, balances []Pledged, _ error) {
+	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, dueOrSettled)
+	for _, p := range all {
+		switch {
+		case p.Own.isDebtor && p.DueOn != "" && p.MoneyToCome() > 0:
+			due = append(due, p)
+		case p.Standing.Settled != nil && p.Standing.Settled.Balance() != 0:
+			balances = append(balances, p)
+		}
+	}
+	return due, balances, err
+}
+
+// Owed is what has been agreed to and has not come in. Nobody is reminded of more.
+func (s PledgeState) Owed() quantity.Fen {
+	switch {
+	case s.Settled != nil:
+		return s.Settled.Owed()
+	case s.isOver():
+		return 0
+	}
+	return s.StillToCome()
 }
 
 // MoneyToCome is what is still to be paid, without the goods and labour that are still to be given.
 func (p *Pledged) MoneyToCome() quantity.Fen {
 	inKind := max(amountFrom(p.Parts, model.InKind)-p.Standing.BySource[model.InKind], 0)
-	return max(p.Standing.StillToCome()-inKind, 0)
+	return max(p.Standing.Owed()-inKind, 0)
 }

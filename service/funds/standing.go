@@ -52,6 +52,11 @@ type PledgeState struct {
 	LapsesIf  []Lapse
 	Because   Lapse // of one that has lapsed
 	Ended     bool  // withdrawn, lapsed or superseded: no money may come in for it any more
+
+	Refund      LiftRefund
+	Settlement  *Settlement  // in effect, if this pledge takes a home's balance; even after it has ended
+	Settled     *SettledLine // the home's line in it
+	signedParts []model.PledgePart
 }
 
 // isOver reports whether nothing is promised by a pledge now. One that was refunded
@@ -60,6 +65,9 @@ func (s PledgeState) isOver() bool { return s.Ended || s.Status == StatusRefunde
 
 // StillToCome is how much money may still come in.
 func (s PledgeState) StillToCome() quantity.Fen {
+	if s.Settled != nil {
+		return max(s.Settled.Balance(), 0)
+	}
 	if s.Ended {
 		return 0
 	}
@@ -262,6 +270,15 @@ func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*Pledged, *plan
 
 // standAll says where pledges stand, asking each variant once.
 func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
+	all, err := s.standEach(tx, rows, states)
+	if err != nil {
+		return nil, err
+	}
+	return all, s.applyLiftAccounts(tx, all, states)
+}
+
+// standEach says where each pledge stands by itself, whatever else is in its ledger.
+func (s *Service) standEach(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
 	ids := make([]string, 0, len(rows))
 	for _, r := range rows {
 		ids = append(ids, r.ID)

@@ -23,7 +23,7 @@ import (
 // records are never erased automatically: ballots, signatures, objections and money.
 var records = []string{
 	"ballots", "scrutineers", "former_owners", // who cast, who watched, who was entitled
-	"lift_signatures",
+	"lift_signatures", "top_ups",
 	"objections", "disputes", "roll_reports",
 	"pledges", "seller_accounts",
 	"audit_log",
@@ -60,7 +60,8 @@ const (
 // hasNoRecords is the condition that a resident has not cast, signed, objected or pledged.
 func hasNoRecords(resident string) string {
 	condition := "1 = 1"
-	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges"} {
+	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges",
+		"top_ups"} {
 		condition += " AND " + resident + " NOT IN (SELECT resident_id FROM " + table + ")"
 	}
 	return condition

@@ -169,12 +169,12 @@ var owners = map[string]string{
 	"internal/files":   "files",
 	"service/funds": `bank_lists bank_movements bank_rows fund_raises ledger_lines ledgers maintenance_balances
 		collections collection_homes collection_outlays
-		pay_account_changes pledge_parts pledges seller_accounts vouchers`,
+		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts vouchers`,
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
 	"service/jobs": "jobs",
 	"service/lifts": `lift_campaigns lift_hearings lift_intents lift_plan_versions lift_plans lift_presets
-		lift_revisions lift_shares lift_signatures lift_steps`,
+		lift_revisions lift_shares lift_signatures lift_steps lift_withdrawals`,
 	"service/doorcode": "door_codes",
 	"service/messages": "consent_entries resident_tidings template_consents",
 	"service/notices": `broadcasts meeting_attendees meetings notice_postings notice_reads notice_revisions

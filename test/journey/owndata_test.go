@@ -148,7 +148,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 		"consent_entries": "message_consent_entries", "objections": "objections", "suggestions": "suggestions",
 		"meeting_attendees": "meetings",
 		"complaints":        "complaints", "complaint_joins": "complaints_joined",
-		"lift_intents": "lift_intents", "lift_campaigns": "lift_campaigns", "lift_signatures": "lift_signatures",
+		"top_ups": "top_ups", "lift_intents": "lift_intents", "lift_campaigns": "lift_campaigns", "lift_signatures": "lift_signatures",
 		"pledges": "pledges", "seller_accounts": "sold_homes",
 		"former_owners": "former_homes", "binding_tries": "wrong_tries", "survey_responses": "survey_responses",
 		"begun_responses": "survey_drafts", "evidence_requests": "evidence_requests",

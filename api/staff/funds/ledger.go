@@ -75,7 +75,7 @@ type voucherBody struct {
 
 func voucherOf(v model.Voucher) voucherBody {
 	return voucherBody{
-		ID: v.ID, Status: v.Stage, Kind: v.Kind, Source: v.Source, Amount: v.Amount,
+		ID: v.ID, Status: v.Stage, Kind: v.ShownKind(), Source: v.Source, Amount: v.Amount,
 		OnDate: v.OnDate, Reference: v.Reference,
 		Note: v.Note, PledgeID: v.PledgeID, MotionID: v.MotionID, Ground: v.Ground, Reverses: v.Reverses,
 		EnteredBy: v.EnteredBy, EnteredAt: v.EnteredAt,
@@ -223,7 +223,7 @@ type ledgerItem struct {
 
 func ledgerItemOf(b funds.LedgerEntry) ledgerItem {
 	return ledgerItem{
-		ID: b.ID, At: b.At, OnDate: b.OnDate, Kind: b.Kind, Source: b.Source,
+		ID: b.ID, At: b.At, OnDate: b.OnDate, Kind: b.ShownKind(), Source: b.Source,
 		In: b.In, Out: b.Out, Reference: b.Reference,
 		Note: b.Note, Payee: b.Payee, PledgeID: b.PledgeID, Contributor: b.Contrib, Name: b.CalledBy,
 		PropertyID: b.PropertyID, Label: b.Label, MotionID: b.MotionID,

@@ -1,0 +1,252 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/settle"
+	"gongdi/service/lifts"
+)
+
+type fenBySource = map[model.Source]quantity.Fen
+
+// liftAccount is a lift's whole ledger, by who paid.
+type liftAccount struct {
+	state    *planState
+	agreed   *lifts.Agreed // nil if no agreement ever came into force
+	pledges  []Pledged
+	parties  []*party
+	spent    map[string]quantity.Fen // money, by source
+	held     fenBySource             // money
+	bookings int
+	waiting  int         // vouchers that are not checked yet
+	current  *Settlement // the settlement in effect, with today's payments; nil for none
+}
+
+// party is a home, by its id, or a giver, by the id of the pledge.
+type party struct {
+	settle.Party
+	label    string
+	pledge   *Pledged // on which it pays
+	holdings []holding
+	excess   quantity.Fen // paid beyond what its standing pledges promise
+	claim    quantity.Fen // to a refund; below 0 if it has paid too little
+	payable  quantity.Fen // of the claim, now
+	capped   bool         // no other refund is allowed
+}
+
+// holding is the money that one pledge has paid from one source, less refunds.
+type holding struct {
+	pledge *Pledged
+	source model.Source
+	fen    quantity.Fen
+}
+
+func liftOf(planID string) model.Purpose { return model.Purpose{Type: model.ForLift, ID: planID} }
+
+func sumFen[K comparable](of map[K]quantity.Fen) (sum quantity.Fen) {
+	for _, fen := range of {
+		sum += fen
+	}
+	return sum
+}
+
+func (s *Service) readLiftAccount(tx *gorm.DB, planID string) (*liftAccount, error) {
+	state, err := s.stateOf(tx, &model.Pledge{PurposeType: model.ForLift, PurposeID: planID})
+	if err != nil {
+		return nil, err
+	}
+	return s.readAccountIn(tx, state)
+}
+
+func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (a *liftAccount, err error) {
+	a = &liftAccount{state: state, spent: map[string]quantity.Fen{}, held: fenBySource{}}
+	if a.agreed, err = s.Lifts.AgreedShares(tx, state.State); err != nil {
+		return nil, err
+	}
+	var rows []model.Pledge
+	err = tx.Raw("SELECT p.* "+pledgesTo+" ORDER BY p.created_at, p.id", model.ForLift, a.planID()).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the pledges to lift plan %s: %w", a.planID(), err)
+	}
+	if a.pledges, err = s.standEach(tx, rows, map[string]*planState{a.planID(): state}); err != nil {
+		return nil, err
+	}
+	if err := a.readBookings(tx, a.groupPledges()); err != nil {
+		return nil, err
+	}
+	if err := a.readSettlement(tx); err != nil {
+		return nil, err
+	}
+	return a, a.computeRefunds()
+}
+
+func (a *liftAccount) planID() string { return a.state.Plan.Plan.ID }
+
+func (a *liftAccount) isGivenUp() bool { return a.state.Plan.Plan.Stage == model.LiftWithdrawn }
+
+func (a *liftAccount) findParty(id string) *party {
+	if i := slices.IndexFunc(a.parties, func(p *party) bool { return p.ID == id }); i >= 0 {
+		return a.parties[i]
+	}
+	return nil
+}
+
+func (a *liftAccount) findPledge(id string) *Pledged {
+	if i := slices.IndexFunc(a.pledges, func(p Pledged) bool { return p.ID == id }); i >= 0 {
+		return &a.pledges[i]
+	}
+	return nil
+}
+
+func (a *liftAccount) addParty(p settle.Party, label string) *party {
+	p.Received = map[string]quantity.Fen{}
+	a.parties = append(a.parties, &party{Party: p, label: label})
+	return a.parties[len(a.parties)-1]
+}
+
+// addGiver names no home and no person, because the settlement is posted in the stairwell.
+func (a *liftAccount) addGiver(p *Pledged) *party {
+	giver := a.addParty(settle.Party{ID: p.ID, Outside: true, Recalled: p.Standing.Ended}, ContributorWords[p.Contributor])
+	if giver.pledge = p; p.Contributor == model.Household {
+		giver.label = "住户捐资"
+	}
+	return giver
+}
+
+// groupPledges makes the parties, those with a signed share first, and returns them by pledge.
+func (a *liftAccount) groupPledges() map[string]*party {
+	if a.agreed != nil {
+		for _, own := range a.agreed.Shares {
+			if own.Fen > 0 {
+				a.addParty(settle.Party{ID: own.PropertyID, Share: own.Fen}, own.Label)
+			}
+		}
+	}
+	byPledge := map[string]*party{}
+	for i := range a.pledges {
+		p := &a.pledges[i]
+		payer := a.findParty(p.PropertyID)
+		switch {
+		case p.PropertyID == "" || p.IsGift():
+			payer = a.addGiver(p)
+		case payer == nil:
+			payer = a.addParty(settle.Party{ID: p.PropertyID}, p.Label)
+		}
+		if !payer.Outside && (payer.pledge == nil || rankPledge(p) >= rankPledge(payer.pledge)) {
+			payer.pledge, payer.label = p, p.Label
+		}
+		a.addPayments(payer, p)
+		byPledge[p.ID] = payer
+	}
+	return byPledge
+}
+
+// rankPledge is highest for the one of a home's pledges that takes its further payments.
+func rankPledge(p *Pledged) int {
+	switch {
+	case !p.Standing.Ended:
+		return 3
+	case p.Standing.Received > p.Standing.Refunded:
+		return 2
+	case p.Stage != model.PledgeWithdrawn:
+		return 1
+	}
+	return 0
+}
+
+func (a *liftAccount) addPayments(payer *party, p *Pledged) {
+	if !p.Standing.Ended {
+		payer.excess -= p.Standing.Pledged
+	}
+	for _, source := range model.SourceOrder {
+		fen := p.Standing.BySource[source]
+		if gift := fen - amountFrom(p.Parts, source); source == model.Donation && payer.Share > 0 && gift > 0 {
+			giver := a.addGiver(p)
+			giver.addHolding(holding{p, source, gift})
+			giver.Received[string(source)] = gift
+			payer.Received[string(source)] -= gift
+			fen -= gift
+		}
+		payer.addHolding(holding{p, source, fen})
+	}
+}
+
+func (p *party) addHolding(h holding) {
+	p.Paid, p.excess = p.Paid+h.fen, p.excess+h.fen
+	if h.source == model.InKind {
+		p.InKind += h.fen
+	} else if h.fen > 0 {
+		p.holdings = append(p.holdings, h)
+	}
+}
+
+const vouchersOfLift = `SELECT pledge_id, kind, source, amount, stage FROM vouchers
+WHERE purpose_type = 'lift' AND purpose_id = ? AND stage <> 'rejected' ORDER BY checked_at, id`
+
+func (a *liftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) error {
+	var vouchers []model.Voucher
+	if err := tx.Raw(vouchersOfLift, a.planID()).Scan(&vouchers).Error; err != nil {
+		return fmt.Errorf("read the vouchers of lift plan %s: %w", a.planID(), err)
+	}
+	for i := range vouchers {
+		switch v, payer := &vouchers[i], byPledge[vouchers[i].PledgeID]; {
+		case v.Stage == model.VoucherEntered:
+			a.waiting++
+		case v.Stage != model.VoucherBooked || v.Source == model.InKind || payer == nil:
+		case v.Kind == model.Receipt: // a refund that was paid in again was made on no claim
+			payer.Received[string(v.Source)] += v.Amount
+			payer.Refunded = max(payer.Refunded-v.Amount, 0)
+		case v.Kind == model.Refund:
+			payer.Refunded += v.Amount
+		}
+	}
+	a.bookings = len(vouchers) - a.waiting
+	totals, err := totalsOf(tx, Filter{Purpose: liftOf(a.planID())}, BySource)
+	for _, t := range totals {
+		if source := model.Source(t.Key); source != model.InKind {
+			a.spent[t.Key], a.held[source] = t.Out, t.Balance()
+		}
+	}
+	return err
+}
+
+// toBasis is the account as the rule takes it; the parties keep their order.
+func (a *liftAccount) toBasis(unpaid quantity.Fen) settle.Account {
+	basis := settle.Account{Spent: a.spent, Unpaid: unpaid, InForce: a.agreed != nil}
+	for _, p := range a.parties {
+		basis.Parties = append(basis.Parties, p.Party)
+	}
+	return basis
+}
+
+// applyLiftAccounts corrects where pledges stand by their lift's settlement and by what its account can refund.
+func (s *Service) applyLiftAccounts(tx *gorm.DB, all []Pledged, states map[string]*planState) error {
+	for planID, state := range states {
+		if state == nil {
+			continue
+		}
+		settled, err := isSettled(tx, liftOf(planID))
+		if err != nil {
+			return err
+		}
+		hasClaim := func(p Pledged) bool { return p.PurposeID == planID && p.Standing.RefundDue > 0 }
+		if !settled && !slices.ContainsFunc(all, hasClaim) {
+			continue
+		}
+		a, err := s.readAccountIn(tx, state)
+		if err != nil {
+			return err
+		}
+		for i := range all {
+			if p := a.findPledge(all[i].ID); p != nil {
+				all[i].Parts, all[i].Standing = p.Parts, p.Standing
+			}
+		}
+	}
+	return nil
+}

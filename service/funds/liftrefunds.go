@@ -1,0 +1,191 @@
+package funds
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/settle"
+)
+
+// ErrAboveRefundDue refuses a refund that would be paid with the money of other homes.
+var ErrAboveRefundDue = fault.New(fault.Conflict, "above_refund_due", "退还的金额超过现在可退的金额：已花费的、待付的和其他出资人的钱不能退")
+
+// LiftRefund is what a lift's account owes on a pledge.
+type LiftRefund struct {
+	Claim    quantity.Fen // with what the account cannot pay yet
+	BySource fenBySource  // what can be paid now
+	capped   bool
+}
+
+// computeRefunds sets what each pledge can be refunded now. Givers come first:
+// what was not spent of their money never stands in for a home that has not paid.
+func (a *liftAccount) computeRefunds() (err error) {
+	available := sumFen(a.held) - a.unpaidBills()
+	if a.current == nil {
+		if available, err = a.claimWithoutSettlement(); err != nil {
+			return err
+		}
+	}
+	if available, err = a.payClaims(true, available); err != nil {
+		return err
+	}
+	if a.isJoinedOnly() {
+		available = min(available, a.sumJoinersMoney())
+	}
+	if _, err = a.payClaims(false, available); err != nil {
+		return err
+	}
+	for i := range a.pledges {
+		a.pledges[i].Standing.RefundDue, a.pledges[i].Standing.Refund = 0, LiftRefund{BySource: fenBySource{}}
+	}
+	for _, p := range a.parties {
+		p.spreadClaim()
+	}
+	if a.current != nil {
+		for i := range a.current.Homes {
+			if p := a.findParty(a.current.Homes[i].ID); p != nil {
+				a.current.Homes[i].RefundDue = p.payable
+			}
+		}
+	}
+	return nil
+}
+
+// claimWithoutSettlement sets the claims of an unsettled lift, and returns the money available for them.
+// Once the plan has ended, they are what a settlement without open bills would give.
+func (a *liftAccount) claimWithoutSettlement() (quantity.Fen, error) {
+	basis := a.toBasis(0)
+	for i := range basis.Parties {
+		basis.Parties[i].Recalled = true
+	}
+	result, err := settle.Settle(basis)
+	if err != nil {
+		return 0, err
+	}
+	available, hasEnded := sumFen(a.held), a.state.refuseEnded() != nil
+	for i, p := range a.parties {
+		unspent := p.Paid - result.Parts[i]
+		p.claim = min(p.excess, p.Money())
+		switch {
+		case p.Outside:
+			p.claim, p.capped = min(p.claim, unspent), p.Recalled
+			available -= max(unspent-max(p.claim, 0), 0)
+		case hasEnded:
+			p.claim, p.capped = min(p.claim, unspent), true
+		default:
+			p.capped = a.isJoinedOnly() && (p.claim > 0 || p.claim == 0 && p.Refunded > 0)
+		}
+	}
+	return available, nil
+}
+
+// isJoinedOnly reports whether the homes' claims come from a later joining, and from no settlement or lapse.
+func (a *liftAccount) isJoinedOnly() bool {
+	return a.current == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
+		!slices.ContainsFunc(a.parties, func(p *party) bool {
+			return p.Share > 0 && p.pledge != nil && p.pledge.Standing.Ended
+		})
+}
+
+// sumJoinersMoney is what the newcomers have paid, as far as it has not gone to the others yet.
+func (a *liftAccount) sumJoinersMoney() (sum quantity.Fen) {
+	for _, p := range a.parties {
+		switch {
+		case p.Outside:
+		case slices.Contains(a.agreed.Joiners, p.ID):
+			sum += p.Money()
+		case p.Share > 0 && p.claim >= 0:
+			sum -= p.Refunded
+		}
+	}
+	open := quantity.Fen(0) // when all have paid, the rest is the others' whatever went back before
+	for _, p := range a.parties {
+		if !p.Outside {
+			open += p.claim
+		}
+	}
+	return max(sum, open)
+}
+
+// payClaims shares what is available among the givers or among the homes, and returns the rest.
+func (a *liftAccount) payClaims(outside bool, available quantity.Fen) (quantity.Fen, error) {
+	claims := make([]settle.Claim, len(a.parties))
+	for i, p := range a.parties {
+		if p.Outside == outside {
+			claims[i] = settle.Claim{Open: min(p.claim, p.Money()), Refunded: p.Refunded}
+		}
+	}
+	payable, err := settle.Payable(claims, available)
+	for i, fen := range payable {
+		a.parties[i].payable += fen
+		available -= fen
+	}
+	return available, err
+}
+
+// refundOrder returns fund money first, so that none of it is turned into cash.
+func refundOrder(h holding) int {
+	return -slices.Index([]model.Source{model.HousingFund, model.MaintenanceFund}, h.source)
+}
+
+func (p *party) spreadClaim() {
+	slices.SortStableFunc(p.holdings, func(a, b holding) int {
+		return cmp.Or(cmp.Compare(rankPledge(a.pledge), rankPledge(b.pledge)), cmp.Compare(refundOrder(a), refundOrder(b)))
+	})
+	claim, payable := max(p.claim, 0), p.payable
+	for _, h := range p.holdings {
+		st := &h.pledge.Standing
+		st.Refund.capped = st.Refund.capped || p.capped || p.payable < p.claim
+		st.Refund.Claim += min(claim, h.fen)
+		st.Refund.BySource[h.source] += min(payable, h.fen)
+		st.RefundDue += min(payable, h.fen)
+		claim, payable = max(claim-h.fen, 0), max(payable-h.fen, 0)
+	}
+}
+
+const refundsEntered = `SELECT COALESCE(SUM(amount), 0) FROM vouchers
+WHERE pledge_id = ? AND stage = 'entered' AND kind = 'refund' AND source <> 'in_kind'`
+
+// checkLiftRefund validates a refund that is being entered; those that wait for their check count as made.
+func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
+	var entered quantity.Fen
+	if err := tx.Raw(refundsEntered, v.PledgeID).Scan(&entered).Error; err != nil {
+		return fmt.Errorf("add up the refunds entered for pledge %s: %w", v.PledgeID, err)
+	}
+	a, err := s.readLiftAccount(tx, v.PurposeID)
+	if err != nil {
+		return err
+	}
+	if isDue, err := a.checkRefund(v, entered); isDue || err != nil {
+		return err
+	}
+	return checkBalance(tx, v)
+}
+
+// checkRefund reports whether a refund is due. Another is allowed only outside any claim,
+// as when money went to the wrong account; the pledge then still stands.
+func (a *liftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
+	st := a.findPledge(v.PledgeID).Standing
+	most := max(st.RefundDue-entered, 0)
+	switch {
+	case v.Amount > st.BySource[v.Source]:
+		return false, ErrAboveReceived.Carrying("at_most_fen", int64(max(st.BySource[v.Source], 0)))
+	case v.Source == model.InKind && a.current != nil:
+		refusal := ErrAboveRefundDue.Carrying("at_most_fen", int64(0))
+		refusal.Detail = "投工、捐物已计入结算的费用，不能退还"
+		return false, refusal
+	case v.Source == model.InKind:
+		return false, nil
+	case v.Amount <= most || !st.Refund.capped:
+		return v.Amount <= most, nil
+	case v.Amount > sumFen(a.held):
+		return false, ErrAboveAssets.Carrying("at_most_fen", int64(most))
+	}
+	return false, ErrAboveRefundDue.Carrying("at_most_fen", int64(most))
+}

@@ -1,0 +1,41 @@
+package funds
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/identity"
+)
+
+// SettlementPaper is a settlement as it was computed (结算表), with doors and no names; printing is logged.
+func (s *Service) SettlementPaper(ctx context.Context, caller model.Caller,
+	row *model.LiftSettlement) (*document.Settlement, error) {
+	db := s.DB.Read(ctx)
+	a, err := s.readLiftAccount(db, row.PlanID)
+	if err != nil {
+		return nil, err
+	}
+	names, err := s.staffNames(db)
+	if err != nil {
+		return nil, err
+	}
+	plan, lines := &a.state.Plan.Plan, a.describe(*row)
+	paper := &document.Settlement{
+		Unit: plan.UnitLabel, Number: row.Number, Reason: row.Reason, Result: row.Result, Unpaid: row.Basis.Unpaid,
+		Version: row.PlanVersion, ComputedAt: row.ComputedAt, ConfirmedAt: row.ConfirmedAt,
+		ComputedBy: names[row.ComputedBy], ConfirmedBy: names[row.ConfirmedBy],
+		InEffect: a.current != nil && a.current.ID == row.ID,
+	}
+	for i := range lines.Homes {
+		h := &lines.Homes[i]
+		paper.Homes = append(paper.Homes, document.SettledHome{Label: h.Label, Share: h.Share, Part: h.Part, Paid: h.Paid})
+	}
+	for i := range lines.Givers {
+		paper.Returned -= lines.Givers[i].Balance()
+	}
+	if paper.Issuer, err = identity.OfficeOf(db, plan.AreaCode); err != nil {
+		return nil, err
+	}
+	return paper, s.recordExport(ctx, caller, model.ReadFunds, model.About{Type: "lift_plan", ID: plan.ID}, plan.AreaCode)
+}

@@ -1,0 +1,295 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/settle"
+	"gongdi/service/identity"
+	"gongdi/service/messages"
+)
+
+// What is refused of settlements.
+var (
+	ErrNothingToSettle = fault.New(fault.Conflict, "nothing_to_settle", "这个方案没有入账的收支，也没有按协议待付的款项，不需要结算")
+	ErrOwnSettlement   = fault.New(fault.Forbidden, "own_settlement", "不能复核自己提交的结算，请另一位同事复核")
+	ErrLedgerChanged   = fault.New(fault.Conflict, "ledger_changed", "这份结算提交以后，台账、方案或者结算有变动，请重新结算")
+	ErrSettled         = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
+)
+
+func (a *liftAccount) settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
+	if a.bookings == 0 && (unpaid == 0 || a.agreed == nil) {
+		return row, ErrNothingToSettle
+	}
+	row = model.LiftSettlement{
+		PlanID: a.planID(), Stage: model.SettlementProposed, GivenUp: a.isGivenUp(), Bookings: a.bookings,
+		Basis: a.toBasis(unpaid),
+	}
+	if a.agreed != nil {
+		row.PlanVersion = a.agreed.Version
+	}
+	row.Result, err = settle.Settle(row.Basis)
+	return row, err
+}
+
+// hasChangedSince reports whether a proposed settlement is out of date.
+func (a *liftAccount) hasChangedSince(then *model.LiftSettlement) (bool, error) {
+	now, err := a.settle(then.Basis.Unpaid)
+	isZero := func(f quantity.Fen) bool { return f == 0 } // a new pledge alone changes nothing
+	return now.Bookings != then.Bookings || now.GivenUp != then.GivenUp || now.PlanVersion != then.PlanVersion ||
+		!slices.Equal(slices.DeleteFunc(now.Result.Parts, isZero),
+			slices.DeleteFunc(slices.Clone(then.Result.Parts), isZero)), err
+}
+
+// PreviewSettlement computes a settlement and stores nothing.
+func (s *Service) PreviewSettlement(ctx context.Context, planID string, unpaid quantity.Fen) (*Settlement, error) {
+	a, err := s.readLiftAccount(s.DB.Read(ctx), planID)
+	if err != nil {
+		return nil, err
+	}
+	row, err := a.settle(unpaid)
+	if err != nil {
+		return nil, err
+	}
+	row.ComputedAt = s.Now()
+	return a.describe(row), nil
+}
+
+func (s *Service) lockLiftAccount(tx *gorm.DB, planID string) (*liftAccount, error) {
+	if err := s.lockLedger(tx, liftOf(planID)); err != nil {
+		return nil, err
+	}
+	return s.readLiftAccount(tx, planID)
+}
+
+// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
+func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error) {
+	if err := s.lockLedger(tx, liftOf(planID)); err != nil {
+		return 0, err
+	}
+	return s.ReceivedFor(tx, planID)
+}
+
+func moveSettlements(tx *gorm.DB, planID string, from, to model.SettlementStage) error {
+	err := tx.Exec("UPDATE lift_settlements SET stage = ? WHERE plan_id = ? AND stage = ?", to, planID, from).Error
+	if err != nil {
+		return fmt.Errorf("end the %s settlement of lift plan %s: %w", from, planID, err)
+	}
+	return nil
+}
+
+// ProposeSettlement stores a settlement for a second person, in place of one that waits.
+func (s *Service) ProposeSettlement(ctx context.Context, caller model.Caller, planID, reason string,
+	unpaid quantity.Fen) (*Settlement, error) {
+	if reason = strings.TrimSpace(reason); reason == "" {
+		return nil, fault.InvalidField("body.reason", "请写明结算事由")
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Settlement, error) {
+		a, err := s.lockLiftAccount(tx, planID)
+		if err != nil {
+			return nil, err
+		}
+		row, err := a.settle(unpaid)
+		if err != nil {
+			return nil, err
+		}
+		if err := moveSettlements(tx, planID, model.SettlementProposed, model.SettlementDropped); err != nil {
+			return nil, err
+		}
+		row.ID, row.Reason, row.ComputedBy, row.ComputedAt = store.NewID(), reason, caller.ID, s.Now()
+		if err := tx.Create(&row).Error; err != nil {
+			return nil, fmt.Errorf("store a settlement of lift plan %s: %w", planID, err)
+		}
+		return a.describe(row),
+			s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, &a.state.Plan.Plan, "propose_settlement", reason)
+	})
+}
+
+func readSettlementRow(tx *gorm.DB, planID, id string) (*model.LiftSettlement, error) {
+	return store.One[model.LiftSettlement](tx, "settlement "+id,
+		"SELECT * FROM lift_settlements WHERE id = ? AND plan_id = ?", id, planID)
+}
+
+// FindSettlement returns a settlement of a plan in the caller's area.
+func (s *Service) FindSettlement(ctx context.Context, caller model.Caller,
+	planID, id string) (*model.LiftSettlement, error) {
+	if _, err := s.Lifts.PlanOf(ctx, caller, planID); err != nil {
+		return nil, err
+	}
+	return readSettlementRow(s.DB.Read(ctx), planID, id)
+}
+
+func (s *Service) lockProposal(tx *gorm.DB, of *model.LiftSettlement) (*liftAccount, error) {
+	a, err := s.lockLiftAccount(tx, of.PlanID)
+	if err != nil {
+		return nil, err
+	}
+	switch row, err := readSettlementRow(tx, of.PlanID, of.ID); {
+	case err != nil:
+		return nil, err
+	case row.Stage == model.SettlementConfirmed:
+		return nil, ErrSettled
+	case row.Stage != model.SettlementProposed:
+		return nil, ErrLedgerChanged
+	}
+	return a, nil
+}
+
+// DropSettlement discards a settlement that waits for its second person.
+func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *model.LiftSettlement) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		a, err := s.lockProposal(tx, of)
+		if err != nil {
+			return err
+		}
+		if err := moveSettlements(tx, of.PlanID, model.SettlementProposed, model.SettlementDropped); err != nil {
+			return err
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, &a.state.Plan.Plan, "drop_settlement", "")
+	})
+}
+
+// ConfirmSettlement puts another person's settlement into effect, in place of the one before.
+// It books the transfers that its refunds need, and tells each home its balance.
+func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of *model.LiftSettlement,
+	reason string) (*Settlement, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Settlement, error) {
+		a, err := s.lockProposal(tx, of)
+		if err != nil {
+			return nil, err
+		}
+		if err := identity.OtherThan(tx, caller, of.ComputedBy, ErrOwnSettlement); err != nil {
+			return nil, err
+		}
+		if err := s.replaceSettlement(tx, a, of, caller.ID); err != nil {
+			return nil, err
+		}
+		if a, err = s.readAccountIn(tx, a.state); err != nil {
+			return nil, err
+		}
+		plan := &a.state.Plan.Plan
+		err = s.transferFor(tx, a, a.sumRefundsDue(), &model.Voucher{
+			PurposeID: plan.ID, EstateID: plan.EstateID, AreaCode: plan.AreaCode, EnteredBy: of.ComputedBy,
+			CheckedBy: caller.ID, Reference: fmt.Sprintf("第%d次结算", a.current.Number),
+		})
+		if err != nil {
+			return nil, err
+		}
+		for i := range a.current.Homes {
+			line := &a.current.Homes[i]
+			if err := s.notifyOfBalance(tx, a, line, "电梯的账算好了，"+describeBalance(line)); err != nil {
+				return nil, err
+			}
+		}
+		return a.current, s.Audit.RecordOn(ctx, tx, caller, model.CheckFunds, plan, "confirm_settlement", reason)
+	})
+}
+
+func (s *Service) replaceSettlement(tx *gorm.DB, a *liftAccount, row *model.LiftSettlement, staffID string) error {
+	switch changed, err := a.hasChangedSince(row); {
+	case err != nil:
+		return err
+	case changed:
+		return ErrLedgerChanged
+	}
+	var last int
+	if err := tx.Raw("SELECT number "+confirmedSettlement, row.PlanID).Scan(&last).Error; err != nil {
+		return fmt.Errorf("number settlement %s: %w", row.ID, err)
+	}
+	if err := moveSettlements(tx, row.PlanID, model.SettlementConfirmed, model.SettlementReplaced); err != nil {
+		return err
+	}
+	err := tx.Exec("UPDATE lift_settlements SET stage = ?, number = ?, confirmed_by = ?, confirmed_at = ? WHERE id = ?",
+		model.SettlementConfirmed, last+1, staffID, s.Now(), row.ID).Error
+	if err != nil {
+		return fmt.Errorf("confirm settlement %s: %w", row.ID, err)
+	}
+	return carryTopUps(tx, a, a.describe(*row))
+}
+
+func describeBalance(line *SettledLine) string {
+	switch balance := line.Balance(); {
+	case balance < 0:
+		return fmt.Sprintf("您家应退%s元", -balance)
+	case line.Requested() > 0:
+		return fmt.Sprintf("想请您家再补%s元，请看看同不同意", balance)
+	case balance > 0:
+		return fmt.Sprintf("您家应补%s元", balance)
+	}
+	return "您家不用补，也没有要退的"
+}
+
+func (s *Service) notifyOfBalance(tx *gorm.DB, a *liftAccount, line *SettledLine, text string) error {
+	p := a.findPledge(line.PledgeID)
+	if p == nil {
+		return nil
+	}
+	residents, err := s.residentsToTell(tx, []model.Pledge{p.Pledge})
+	if err != nil {
+		return err
+	}
+	return messages.Send(tx, residents[p.ID], messages.Notification{
+		Kind: "lift", AboutType: "pledge", AboutID: p.ID, PushText: "电梯的账有新消息，请看一看",
+		Text: text + "\n" + p.Label + "。手机上不收钱，也不会问您的银行密码。",
+	}, s.Now())
+}
+
+// Settlements is all that the office needs to settle a lift.
+type Settlements struct {
+	All      []*Settlement // the newest first, without those that were dropped
+	Current  *Settlement   // the one in effect, with today's payments; nil for none
+	Held     quantity.Fen  // money in the account
+	Unpaid   quantity.Fen  // proposed for the next
+	Bookings int
+	Waiting  int // vouchers that are not checked yet, and so in no settlement
+}
+
+// ListSettlements returns the settlements of a lift.
+func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settlements, error) {
+	db := s.DB.Read(ctx)
+	a, err := s.readLiftAccount(db, planID)
+	if err != nil {
+		return nil, err
+	}
+	var rows []model.LiftSettlement
+	err = db.Raw("SELECT * FROM lift_settlements WHERE plan_id = ? AND stage <> ? ORDER BY number > 0, number DESC",
+		planID, model.SettlementDropped).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the settlements of lift plan %s: %w", planID, err)
+	}
+	out := &Settlements{Current: a.current, Held: sumFen(a.held), Unpaid: a.proposeUnpaid(), Bookings: a.bookings,
+		Waiting: a.waiting}
+	for _, row := range rows {
+		if row.Stage == model.SettlementProposed {
+			if row.Outdated, err = a.hasChangedSince(&row); err != nil {
+				return nil, err
+			}
+		}
+		if row.Stage == model.SettlementConfirmed && a.current == nil {
+			row.Stage = model.SettlementReplaced
+		}
+		out.All = append(out.All, a.describe(row))
+	}
+	return out, nil
+}
+
+// proposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
+func (a *liftAccount) proposeUnpaid() quantity.Fen {
+	if a.current != nil || a.isGivenUp() {
+		return a.unpaidBills()
+	}
+	bill := a.state.Plan.As.Terms.Bill
+	unpaid := bill.Cost + bill.Compensation - sumFen(a.spent)
+	for _, p := range a.parties {
+		unpaid -= p.InKind
+	}
+	return max(unpaid, 0)
+}

@@ -1,0 +1,99 @@
+package funds
+
+import (
+	"fmt"
+	"maps"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// prepareLiftBooking validates a lift's voucher again before it is booked, and moves money to its source if
+// it needs that: for a refund that is due, and for the reversal of a receipt whose money was transferred.
+func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
+	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
+		return nil
+	}
+	a, err := s.readLiftAccount(tx, v.PurposeID)
+	if err != nil {
+		return err
+	}
+	paper := *v
+	paper.CheckedBy = checkedBy
+	if v.Kind == model.Refund {
+		if isDue, err := a.checkRefund(v, 0); !isDue {
+			return err
+		}
+		return s.transferFor(tx, a, fenBySource{v.Source: v.Amount}, &paper)
+	}
+	first, err := voucherOf(tx, voucherByID, v.Reverses)
+	if err != nil || first.Kind != model.Receipt {
+		return err
+	}
+	var transferred quantity.Fen
+	if err := tx.Raw(transferredOut, v.PurposeID, v.Source).Scan(&transferred).Error; err != nil {
+		return fmt.Errorf("add up the transfers of lift plan %s: %w", v.PurposeID, err)
+	}
+	return s.transferFor(tx, a, fenBySource{v.Source: min(v.Amount, a.held[v.Source]+transferred)}, &paper)
+}
+
+const transferredOut = `SELECT COALESCE(SUM(l.credit - l.debit), 0) FROM ledger_lines l
+JOIN vouchers v ON v.id = l.voucher_id WHERE l.purpose_type = 'lift' AND l.purpose_id = ? AND l.account = 'assets'
+AND l.source = ? AND v.kind = 'reversal' AND v.reverses = ''`
+
+func (a *liftAccount) sumRefundsDue() fenBySource {
+	due := fenBySource{}
+	for i := range a.pledges {
+		for source, fen := range a.pledges[i].Standing.Refund.BySource {
+			due[source] += fen
+		}
+	}
+	return due
+}
+
+// transferFor books transfers until each source holds what is needed of it, first from money that no refund needs.
+// They take place, reference and both names from paper.
+func (s *Service) transferFor(tx *gorm.DB, a *liftAccount, needed fenBySource, paper *model.Voucher) error {
+	due := a.sumRefundsDue()
+	maps.Copy(due, needed)
+	for _, kept := range []fenBySource{due, needed} {
+		for _, to := range model.SourceOrder {
+			for _, from := range model.SourceOrder {
+				fen := min(needed[to]-a.held[to], a.held[from]-kept[from])
+				if fen <= 0 || from == to {
+					continue
+				}
+				if err := s.bookTransfer(tx, paper, from, to, fen); err != nil {
+					return err
+				}
+				a.held[from], a.held[to] = a.held[from]-fen, a.held[to]+fen
+			}
+		}
+	}
+	return nil
+}
+
+// bookTransfer has one source take over spending that another has advanced (归垫).
+func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model.Source, fen quantity.Fen) error {
+	now, sides := s.Now(), reverseSides(sidesOf(model.Expense, fen))
+	for _, source := range []model.Source{to, from} {
+		id := store.NewID()
+		v := &model.Voucher{
+			ID: id, Slot: id, PurposeType: model.ForLift, PurposeID: paper.PurposeID, EstateID: paper.EstateID,
+			AreaCode: paper.AreaCode, Kind: model.Reversal, Source: source, Amount: fen, OnDate: quantity.DateOf(now),
+			Reference: paper.Reference, Note: model.Sources[from] + "划转至" + model.Sources[to], Stage: model.VoucherBooked,
+			EnteredBy: paper.EnteredBy, EnteredAt: now, CheckedBy: paper.CheckedBy, CheckedAt: &now,
+		}
+		if err := tx.Create(v).Error; err != nil {
+			return fmt.Errorf("store a transfer of lift plan %s: %w", v.PurposeID, err)
+		}
+		if err := s.insertSides(tx, v, sides, model.Expense, v.OnDate); err != nil {
+			return err
+		}
+		sides = reverseSides(sides)
+	}
+	return nil
+}
