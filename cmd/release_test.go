@@ -21,6 +21,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/config"
 	"gongdi/internal/store/dbtest"
+	"gongdi/model/quantity"
 )
 
 // eachRelease runs a test on the fixtures of each released commit; testdata/releases/record.mjs makes them.
@@ -270,6 +271,7 @@ func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
 	if pledges.Text("items", 0, "status") != "refunded" || pledges.Text("items", 1, "status") != "received" {
 		t.Errorf("refunded, pledged again and paid: %s", pledges.Raw)
 	}
+	checkReleasedPayer(t, h, recorded, pledges.Text("items", 1, "id"))
 	estate := h.Get(clerk, staff+"/estates").Text("items", 0, "id")
 	h.Put(clerk, staff+"/estates/"+estate+"/findings", `{"findings":null}`).Want(http.StatusOK)
 	grid := h.Post("", staff+"/session", map[string]any{"username": "demo-grid", "password": "Gong-Di-2026"})
@@ -284,6 +286,20 @@ func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
 		h.Post(clerk, staff+"/pledges/"+labour.Want(http.StatusCreated).Text("id")+"/receipts", map[string]any{
 			"source": source, "amount_fen": 100, "received_on": recorded.At.Format(time.DateOnly), "reference": "R" + source,
 		}).Want(http.StatusCreated)
+	}
+}
+
+// checkReleasedPayer sells a home whose payment was stored without a payer: the payment stays the seller's.
+func checkReleasedPayer(t *testing.T, h *apitest.App, recorded recording, pledgeID string) {
+	t.Helper()
+	clerk, pledge := recorded.Tokens["street"], "/api/v1/staff/pledges/"+pledgeID
+	before := h.Get(clerk, pledge).Want(http.StatusOK)
+	h.Post(clerk, "/api/v1/staff/properties/"+before.Text("contributor", "property_id")+"/transfer", map[string]any{
+		"owners": []any{map[string]any{"name": "测试买方"}}, "transferred_on": quantity.DateOf(recorded.At), "reason": "买卖",
+	}).Want(http.StatusOK)
+	seller, paid := before.Text("payer", "names"), h.Get(clerk, pledge+"/receipts")
+	if seller == "" || paid.Text("items", 0, "payer", "names") != seller || h.Get(clerk, pledge).Text("payer", "names") == seller {
+		t.Errorf("%q paid, and sold the share: %s", seller, paid.Raw)
 	}
 }
 

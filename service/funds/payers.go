@@ -122,7 +122,11 @@ func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Ple
 	case who.Has(residentID), who.Has(a.OwnerID) && a.Relation == model.RelationOwner && a.Active:
 		return true
 	case p.ResidentID != "" && h.isPersonal(p):
-		return p.ResidentID == residentID && who.Overlaps(h.promiserOf(p))
+		return p.ResidentID == residentID && who.Overlaps(h.promiserOf(p)) ||
+			slices.ContainsFunc(h.sellers, func(s model.SellerAccount) bool { // the giver's other phone
+				return s.ResidentID == residentID && who.Has(s.OwnerID) &&
+					slices.Contains(h.listNames(who, func(*registry.Member) bool { return true }), h.Member(residentID).Name)
+			})
 	}
 	gone := model.NewPayer(slices.DeleteFunc(who.IDs(), h.owners().Has)...)
 	if gone == model.UnknownPayer { // an owner who matches no row of the roster speaks for them all

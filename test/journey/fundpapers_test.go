@@ -114,8 +114,7 @@ func TestPapersSayWhatTheScreenSays(t *testing.T) {
 	})
 }
 
-// TestACertificateNamesNobodyElse gives the office owners' full names, an owner
-// their own, and a tenant none.
+// TestACertificateNamesNobodyElse gives the office one for each giver, and a giver only their own.
 func TestACertificateNamesNobodyElse(t *testing.T) {
 	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
@@ -143,15 +142,15 @@ func TestACertificateNamesNobodyElse(t *testing.T) {
 
 		office, err := m.Funds.Certificate(t.Context(), m.caller(), owned)
 		apitest.Check(t, err)
-		if len(office) != 1 || len(office[0].Parts) != 1 || office[0].Parts[0].Pledged != 1300 ||
-			office[0].Parts[0].In != 200 || len(office[0].Vouchers) != 1 || office[0].Share != nil {
+		if len(office) != 1 || len(office[0].Parts) != 1 || office[0].Parts[0].Pledged != 1000 ||
+			office[0].Parts[0].In != 0 || len(office[0].Vouchers) != 0 || office[0].Share != nil {
 			t.Errorf("%+v", office)
 		}
 		names := office[0].Owners
 		own, err := m.Funds.OwnCertificate(t.Context(), model.Caller{Kind: model.ResidentSession, ID: owned.ResidentID},
 			owned)
 		apitest.Check(t, err)
-		if own[0].Owners[0] != names[0] || own[0].Parts[0].Pledged != 1300 {
+		if own[0].Owners[0] != names[0] || own[0].Parts[0].Pledged != 1000 {
 			t.Errorf("the owner reads %+v", own)
 		}
 		lodger, err := m.Funds.OwnCertificate(t.Context(), model.Caller{Kind: model.ResidentSession, ID: rented.ResidentID},
@@ -162,7 +161,7 @@ func TestACertificateNamesNobodyElse(t *testing.T) {
 		}
 		all, err := m.Funds.CertificatesFor(t.Context(), m.caller(), m.purpose(home))
 		apitest.Check(t, err)
-		if len(all) != 1 || all[0].Number != office[0].Number {
+		if len(all) != 2 || all[1].Parts[0].In != 200 || all[0].Number != office[0].Number {
 			t.Errorf("%+v", all)
 		}
 	})

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref, watchEffect } from 'vue'
+import { computed, reactive, ref, watch, watchEffect } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import FormDialog from '../parts/FormDialog.vue'
@@ -7,6 +7,7 @@ import HundredthsInput from '../parts/HundredthsInput.vue'
 import YuanField from '../parts/YuanField.vue'
 import HomeField from '../registry/HomeField.vue'
 import { CODES, dateOf, day, yuan } from '../words'
+import { describePerson, listPeople } from './payers'
 import { recordBalance, SOURCES, type Ground, type Purpose, type Source } from './purpose'
 
 // A pledge that somebody handed in at the office.
@@ -36,6 +37,14 @@ const fund = useQuery(async () => {
   if (form.source !== 'maintenance_fund' || !home.value) return undefined
   return want(api.GET('/api/v1/staff/properties/{id}/maintenance-fund', { params: { path: { id: home.value } } }))
 })
+const isGift = computed(
+  () =>
+    type.value === 'household' &&
+    (props.purpose.type === 'lift' ? form.source === 'donation' : form.source !== 'maintenance_fund'),
+)
+const people = useQuery(async () => (isGift.value && home.value ? listPeople(home.value) : []))
+const giver = ref('')
+watch([home, isGift], () => (giver.value = ''))
 const lacksBalance = computed(() => fund.data.value?.balance_fen === null)
 const balance = reactive({ fen: undefined as number | undefined, as_of: dateOf() })
 
@@ -50,6 +59,7 @@ async function store() {
     due_on: form.due_on || undefined,
     ground: type.value === 'treasury' ? ground.value : undefined,
     contributor: { type: type.value, ...who },
+    giver_id: giver.value || undefined,
     purpose: props.purpose,
   }
   await want(api.POST('/api/v1/staff/pledges', { body }))
@@ -81,6 +91,13 @@ async function store() {
       出资方式
       <select v-model="form.source">
         <option v-for="source in sources" :key="source" :value="source">{{ SOURCES[source] }}</option>
+      </select>
+    </label>
+    <label v-if="(people.data.value?.length ?? 0) > 1">
+      记在谁名下
+      <select v-model="giver">
+        <option value="">全体现产权人</option>
+        <option v-for="p in people.data.value" :key="p.id" :value="p.id">{{ describePerson(p) }}</option>
       </select>
     </label>
     <label v-if="type === 'treasury'">

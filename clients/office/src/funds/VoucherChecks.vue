@@ -22,7 +22,7 @@ const rows = computed(() => [
     ...v,
     of: 'receipts' as const,
     what: `${CODES.voucher[v.kind]}，${CODES.source[v.source]}`,
-    who: v.details!.contributor ? nameOf(v.details!.contributor) : v.details!.payee,
+    who: v.details!.contributor ? `${nameOf(v.details!.contributor)} ${v.payer?.names ?? ''}`.trim() : v.details!.payee,
     purpose: v.details!.purpose_label,
     link: `/funds/${v.details!.purpose.type}/${v.details!.purpose.id}`,
     files: filesOf(v, v.details!.file_ids),

@@ -6,6 +6,7 @@ import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import YuanField from '../parts/YuanField.vue'
 import { dateOf } from '../words'
+import { describePayer } from './payers'
 import { SOURCES, whoPledged, type Pledge } from './purpose'
 
 // Money of a pledge that came in or went back, entered from its paper.
@@ -28,6 +29,7 @@ async function store() {
 
 <template>
   <FormDialog :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :run="store" @close="$emit('close')">
+    <p v-if="isRefund && pledge.payer" class="told w">应退给：{{ describePayer(pledge.payer) }}</p>
     <YuanField v-model="form.amount_fen" label="金额" required />
     <label>日期<input v-model="form.received_on" type="date" required /></label>
     <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="64" /></label>

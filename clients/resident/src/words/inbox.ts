@@ -14,7 +14,7 @@ const pages: Record<string, string> = {
   motion: 'motion/detail', notice: 'notice/detail', survey: 'survey/fill', complaint: 'report/case', lift_plan: 'lift/share', pledge: 'lift/pay',
   estate: 'me/index', works: 'renewal/index', work_day: 'home/index', unit: 'lift/wish', binding: 'me/index', grant: inWechatBrowser ? 'home/index' : 'help/ask',
 }
-const pagesOfKind: Record<string, string> = { ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
+const pagesOfKind: Record<string, string> = { payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
 
 /** rowsOf shows messages by their first lines; the server keeps one for each thing. */
 export function rowsOf(messages: Message[]): Row[] {

@@ -9,7 +9,8 @@ export const isEnded = (p: Pledge): boolean => ['withdrawn', 'lapsed', 'refunded
 
 /** pledgeFor finds a home's pledge to a lift that stands; else the last whose money went back, or has to. */
 export function pledgeFor(pledges: Pledge[], plan: string, home?: string): Pledge | undefined {
-  const found = pledges.filter((p) => p.purpose.id === plan && p.contributor.property_id === home)
+  const ofHome = pledges.filter((p) => p.purpose.id === plan && p.contributor.property_id === home)
+  const found = ofHome.some((p) => !p.gift) ? ofHome.filter((p) => !p.gift) : ofHome
   return found.find((p) => !isEnded(p)) ?? found.filter((p) => p.received_fen).slice(-1)[0]
 }
 
@@ -20,15 +21,31 @@ export const stillToPay = (p: Pledge): number => (isEnded(p) ? 0 : p.to_come_fen
 
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
+  if (p.own?.payments_only && p.received_fen) return `您交过${yuan(p.received_fen)}`
+  if (p.own?.seller_pays) return '这笔钱由原房主出，您不用交'
   if (p.status === 'refunded') return `${yuan(p.refunded_fen)}退给您了`
   if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (paid(p) ? `，${yuan(paid(p))}要退给您` : '，不用出了')
   if (paid(p) >= p.amount_fen) return `${yuan(p.amount_fen)}收到了`
   if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
-  return signed ? `签好了，您家出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
+  return signed && !p.gift ? `签好了，您家出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
 }
+
+/** isPassedOn says that somebody else owes the rest of a pledge and gets its refunds. */
+export const isPassedOn = (p: Pledge): boolean => !!(p.own?.payments_only || p.own?.seller_pays)
+
+/** sayWhosePledge explains a pledge that has changed hands; empty for any other. */
+export function sayWhosePledge({ own }: Pledge): string {
+  if (own?.payments_only) return '这里只有您自己交的钱。以后补钱、退钱都归现在的房主；另有约定的，请告诉社区。'
+  if (own?.seller_pays) return '社区登记了你们的约定：补钱、退钱都归原房主。'
+  return own?.paid_by_others_fen ? `收到的钱里，有${yuan(own.paid_by_others_fen)}是别人为这套房子交的。` : ''
+}
+
+/** hasCertificate is false where one has nothing to pay and has paid nothing oneself. */
+export const hasCertificate = (p: Pledge): boolean => p.received_fen > (p.own?.paid_by_others_fen ?? 0) || !!stillToPay(p)
 
 /** factsOfPayment are to whom, into which account and by when one pays, and what came. */
 export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
+  if (p.own?.seller_pays) return []
   if (p.status === 'refunded') return [{ name: '已经退还', value: yuan(p.refunded_fen) }]
   if (isEnded(p)) return []
   const came = { name: '已经收到', value: yuan(paid(p)) }

@@ -10,7 +10,7 @@ import { openPaper } from '../../use/files'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { whyNothingToPay } from '../../words/liftsteps'
-import { factsOfPayment, headOfPledge, isEnded, paid, pledgeFor } from '../../words/pledge'
+import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayWhosePledge } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const id = ref('') // of the lift's variant, or of the pledge
@@ -19,20 +19,22 @@ const { all, data, at, failed, show } = usePledges()
 const { id: plan, params, mine, failed: shareFailed, show: showShare, readParams } = useShare()
 const named = computed(() => all.value.find((p) => p.id === id.value))
 const pledge = computed(() => named.value ?? pledgeFor(all.value, id.value, mine.value?.property_id))
-const stands = computed(() => !!pledge.value && !isEnded(pledge.value))
+const stands = computed(() => !!pledge.value && !isEnded(pledge.value) && !isPassedOn(pledge.value))
+const whose = computed(() => (pledge.value ? sayWhosePledge(pledge.value) : ''))
+const certified = computed(() => !!pledge.value && hasCertificate(pledge.value))
 const signed = computed(() => !!mine.value?.agreement?.accept)
 const free = computed(() => (mine.value ? whyNothingToPay(mine.value) : ''))
 const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || '您家还没有说愿不愿意'))
 const facts = computed(() => (pledge.value ? factsOfPayment(pledge.value) : []))
 const advice = computed(() => {
   if (!stands.value) return pledge.value?.refund_due_fen ? '请找社区办退钱。' : ''
-  if (signed.value || pledge.value?.pay_to) return '只转到社区公布的账户，不要转给个人。'
+  if (signed.value || pledge.value?.pay_to || pledge.value?.own?.away) return '只转到社区公布的账户，不要转给个人。'
   return plan.value ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '这只是个打算，交钱以前可以收回。'
 })
 const who = computed(() => pledge.value?.contributor.label ?? mine.value?.label ?? ' ')
 const isOwner = computed(() => mine.value?.relation === 'owner')
 // A signature binds the pledge; towards the estate's works, money that came in does.
-const mayWithdraw = computed(() => stands.value && (plan.value ? !signed.value || !mine.value?.share_fen : !paid(pledge.value!)))
+const mayWithdraw = computed(() => stands.value && (plan.value ? !signed.value || !!pledge.value?.gift : !paid(pledge.value!) && (pledge.value!.gift || !pledge.value!.own?.away)))
 
 onPageLoad((q) => {
   id.value = q.id ?? ''
@@ -41,7 +43,7 @@ onPageLoad((q) => {
 })
 async function open() {
   await show()
-  if (!data.value || named.value?.purpose.type === 'estate') return
+  if (!data.value || named.value?.own?.away || named.value?.purpose.type === 'estate') return
   readParams({ id: named.value?.purpose.id ?? id.value, home: named.value?.contributor.property_id ?? home.value })
   await showShare()
 }
@@ -51,7 +53,7 @@ async function open() {
     v-if="data && (named || mine)"
     title="交钱"
     :who="who"
-    :aloud="[head, ...facts.flatMap((f) => [f.name, f.value]), advice]"
+    :aloud="[head, ...facts.flatMap((f) => [f.name, f.value]), whose, advice]"
     :strip="sayStale(failed, at)"
   >
     <view class="ask">{{ head }}</view>
@@ -60,14 +62,15 @@ async function open() {
         <template v-for="f in facts" :key="f.name"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
       </view>
     </view>
+    <view v-if="whose" class="lead">{{ whose }}</view>
     <view v-if="advice" class="lead">{{ advice }}</view>
-    <view v-if="mine || stands" class="paper list">
+    <view v-if="mine || stands || certified" class="paper list">
       <template v-if="mine && !signed && !free">
         <ListRow v-if="!stands" :head="`看看您家出多少：${yuan(mine.share_fen)}`" line="再说愿不愿意" @open="go('lift/share', params)" />
         <ListRow v-else-if="isOwner" head="费用怎么分，签个字" line="大家都签了才生效" @open="go('lift/sign', params)" />
       </template>
       <ListRow
-        v-if="pledge && (stands || paid(pledge))"
+        v-if="pledge && certified"
         head="看出资证明"
         line="答应了多少，到账了多少"
         @open="openPaper(`/api/v1/pledges/${pledge.id}/certificate.pdf`)"

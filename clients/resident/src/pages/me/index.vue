@@ -24,6 +24,7 @@ const addReminders = () => askForMoreNews().then(news.refresh)
 const relations = { owner: '房主', tenant: '租客', family: '家里人' }
 const states = { verified: '已核对', pending: '等社区核实', rejected: '没有对上', ended: '已经搬走' }
 const rows = [
+  { page: 'me/money', head: '我出的钱', line: '' },
   { page: 'me/data', head: '看看存了我哪些资料', line: inWechatBrowser ? '' : '可以存一份' },
   { page: 'me/correct', head: '有错，请社区改', line: '' },
   { page: 'me/phones', head: '哪几部手机登录着', line: '不认识的可以退出' },
