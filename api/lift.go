@@ -217,6 +217,23 @@ type LiftRevisionBody struct {
 	MotionID   string         `json:"touches_motion_id,omitempty" doc:"the vote on the present version, which does not decide the new one"`
 	Verdict    voting.Verdict `json:"touches_verdict" enum:"@verdict"`
 	Received   quantity.Fen   `json:"touches_received_fen" doc:"came in; held for its home, and due back on request until the home has signed the new version"`
+
+	Joining  *LiftJoiningBody `json:"joining,omitempty" doc:"it only lets homes join, or cancels that: vote, publicity and payments stay"`
+	Outdated bool             `json:"outdated,omitempty" doc:"it was proposed as a joining and can no longer be confirmed"`
+}
+
+// LiftJoiningBody is what a proposed joining comes to.
+type LiftJoiningBody struct {
+	NeedsConsent bool            `json:"needs_consent" doc:"the price does not follow from the signed version: all who pay must sign"`
+	Judgment     string          `json:"judgment,omitempty" doc:"that sets the price in place of their consent"`
+	Shares       []LiftShareBody `json:"shares"`
+}
+
+func liftJoining(p *lifts.Plan) *LiftJoiningBody {
+	if p == nil {
+		return nil
+	}
+	return &LiftJoiningBody{NeedsConsent: p.NeedsConsent(), Judgment: p.As.Joining.Judgment, Shares: LiftPlan(p).Shares}
 }
 
 // LiftRevision shows a proposed version; nil for none.
@@ -228,6 +245,7 @@ func LiftRevision(r *model.LiftRevision, on lifts.Impact) *LiftRevisionBody {
 		LiftTermsBody: liftTerms(&model.LiftPlanVersion{Title: r.Title, Terms: r.Terms}), Reason: r.Reason,
 		ProposedBy: r.ProposedBy, Proposer: StaffName{ID: r.ProposedBy}, ProposedAt: r.ProposedAt,
 		Signatures: on.Signatures, MotionID: on.MotionID, Verdict: on.Verdict, Received: on.Received,
+		Joining: liftJoining(on.Joining), Outdated: on.Outdated,
 	}
 }
 

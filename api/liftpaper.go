@@ -52,10 +52,15 @@ type LiftStateBody struct {
 	Version int            `json:"version"`
 	Verdict voting.Verdict `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
 	Formed  bool           `json:"formed" doc:"all who pay have signed"`
-	InForce bool           `json:"in_force" doc:"and the vote has passed it, and whoever's own part is occupied consents"`
+	InForce bool           `json:"in_force" doc:"and the vote has passed it, and whoever's own part is occupied consents; while homes are joining, that of the earlier version"`
 	Paying  int            `json:"paying"`
 	Signed  int            `json:"signed" doc:"of those who pay"`
 	Waiting int            `json:"waiting" doc:"papers that are still to be compared"`
+
+	InForceVersion int    `json:"in_force_version,omitempty"`
+	Joining        bool   `json:"joining,omitempty" doc:"homes are joining later, and that can still be cancelled"`
+	OtherInForce   string `json:"other_in_force,omitempty" doc:"the id of the variant that keeps this one out of force"`
+	Note           string `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
 
 	Homes []LiftHomeStateBody `json:"homes"`
 }
@@ -68,13 +73,20 @@ type LiftHomeStateBody struct {
 	Agreement *LiftSignatureBody `json:"agreement,omitempty"`
 	Consent   *LiftSignatureBody `json:"consent,omitempty"`
 	Paper     *LiftSignatureBody `json:"paper,omitempty" doc:"still to be compared"`
+	Lapsed    *LiftSignatureBody `json:"lapsed,omitempty" doc:"the latest declaration on the agreement that a lapse has ended"`
 }
 
 // LiftState shows how far an agreement has come.
 func LiftState(s *lifts.State) LiftStateBody {
 	b := LiftStateBody{
-		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), InForce: s.InForce(), Waiting: s.Waiting,
-		Homes: make([]LiftHomeStateBody, 0, len(s.Homes)),
+		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), Waiting: s.Waiting,
+		Homes: make([]LiftHomeStateBody, 0, len(s.Homes)), Joining: s.CanCancelJoining(), Note: s.Note(),
+	}
+	if binding := s.Binding(); binding != nil {
+		b.InForce, b.InForceVersion = true, binding.Plan.As.Version
+	}
+	if s.Rival != nil {
+		b.OtherInForce = s.Rival.Plan.ID
 	}
 	for i := range s.Homes {
 		h := &s.Homes[i]
@@ -87,6 +99,7 @@ func LiftState(s *lifts.State) LiftStateBody {
 		b.Homes = append(b.Homes, LiftHomeStateBody{
 			LiftShareBody: LiftShare(h.Share), Signed: h.Signed(), Consents: h.Consents(),
 			Agreement: signatureOf(h.Agreement), Consent: signatureOf(h.Consent), Paper: signatureOf(h.Paper),
+			Lapsed: signatureOf(h.Lapsed),
 		})
 	}
 	return b

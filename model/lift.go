@@ -138,14 +138,15 @@ func (v *LiftPlanVersion) Items() []CostItem {
 // LiftRevision is a new version of a variant whose present one is signed, voted
 // on or paid for, until another person has decided on it.
 type LiftRevision struct {
-	PlanID     string `gorm:"primaryKey"`
-	AreaCode   string
-	Title      string
-	Terms      LiftTerms `gorm:"serializer:json"`
-	Reason     string
-	Judgment   string
-	ProposedBy string
-	ProposedAt time.Time
+	PlanID      string `gorm:"primaryKey"`
+	AreaCode    string
+	Title       string
+	Terms       LiftTerms `gorm:"serializer:json"`
+	Reason      string
+	Judgment    string
+	OnlyJoining bool // it was proposed as keeping the vote, and is refused once it no longer would
+	ProposedBy  string
+	ProposedAt  time.Time
 }
 
 // LiftTerms is all that a variant says beside what follows from it.

@@ -209,10 +209,14 @@ type myShareBody struct {
 	Occupied   bool                   `json:"occupied" doc:"the home's own part is occupied, which needs its consent"`
 	Consent    *api.LiftSignatureBody `json:"consent,omitempty" doc:"what the home has declared on being occupied"`
 	Formed     bool                   `json:"agreement_formed" doc:"all who pay have signed; no signature can be taken back"`
-	Ended      bool                   `json:"ended" doc:"the plan is withdrawn, or the owners voted it down"`
+	Ended      bool                   `json:"ended" doc:"the plan is withdrawn, the owners voted it down, or another is in force"`
 	VoteEnded  bool                   `json:"vote_ended,omitempty" doc:"its vote was annulled or replaced"`
 	OtherHomes []api.Home             `json:"other_homes" doc:"the caller's in the same stairwell"`
 	Telephone  string                 `json:"telephone" doc:"of the community; empty when it has given none"`
+
+	OtherInForce string        `json:"other_in_force,omitempty" doc:"the id of the variant that keeps this one out of force"`
+	Note         string        `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
+	SettledPart  *quantity.Fen `json:"settled_part_fen,omitempty" doc:"of a version that lets homes join after a settlement: what the share bears of the settled burden"`
 }
 
 func newVariantBody(m lifts.OwnShare) VariantBody {
@@ -249,8 +253,14 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	if err := h.couldCover(ctx, tie, &body); err != nil {
 		return nil, err
 	}
-	body.Relation, body.Formed, body.Ended = tie.Relation, state.Formed(), state.RefuseEnded() != nil
-	body.VoteEnded = state.Verdict.HasEnded()
+	body.Relation, body.Formed, body.Ended = tie.Relation, state.IsFinalFor(tie.PropertyID), state.RefuseEnded() != nil
+	body.VoteEnded, body.Note = state.Verdict.HasEnded(), state.NoteFor(tie.PropertyID)
+	if state.Rival != nil {
+		body.OtherInForce = state.Rival.Plan.ID
+	}
+	if body.SettledPart, err = h.Lifts.SettledPart(ctx, state.Plan, tie.PropertyID); err != nil {
+		return nil, err
+	}
 	if own := state.Home(tie.PropertyID); own != nil {
 		body.Occupied = own.Share.Occupied
 		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)

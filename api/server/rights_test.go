@@ -338,6 +338,8 @@ var who = map[string]string{
 	"POST /api/v1/staff/lift-plans/{id}/revision/confirm":                             "street community",
 	"DELETE /api/v1/staff/lift-plans/{id}/revision":                                   "street community",
 	"PUT /api/v1/staff/lift-plans/{id}/motion":                                        "street community",
+	"POST /api/v1/staff/lift-plans/{id}/buy-in":                                       "street community",
+	"DELETE /api/v1/staff/lift-plans/{id}/buy-in":                                     "street community",
 	"GET /api/v1/staff/lift-plans/{id}/buy-in":                                        "street community",
 	"POST /api/v1/staff/lift-plans/{id}/hearings":                                     "street community",
 	"GET /api/v1/staff/lift-plans/{id}/hearings":                                      "street community",

@@ -6,6 +6,7 @@ ALTER TABLE lift_plan_versions ADD COLUMN came_into_force INT;
 ALTER TABLE lift_plan_versions ADD COLUMN voted_version INT NOT NULL DEFAULT 0;
 ALTER TABLE lift_plan_versions ADD COLUMN joining TEXT;
 ALTER TABLE lift_revisions ADD COLUMN judgment VARCHAR(200) NOT NULL DEFAULT '';
+ALTER TABLE lift_revisions ADD COLUMN only_joining INT NOT NULL DEFAULT 0;
 
 -- Of a stairwell's variants only one is owed: their figures are computed again.
 INSERT INTO figure_changes (kind, subject_id, id, delta)

@@ -20,6 +20,7 @@ type LiftPaper struct {
 	Digest                             string
 	WrittenAt                          time.Time
 	VoteEnded                          string
+	Joining                            string // what a version that only lets homes join keeps
 	Withdrawn                          bool
 	Items                              []LiftItem
 	Cost, Compensation, Subsidy, Other quantity.Fen
@@ -46,6 +47,7 @@ type LiftHome struct {
 	Fen, Yearly, Compensation quantity.Fen
 	Occupied, Organisation    bool
 	SignedOn                  quantity.Date // empty until it is signed
+	SignedVersion             int           // an earlier one whose signature is kept; else 0
 	OnPhone                   bool
 }
 
@@ -80,6 +82,9 @@ func LiftAgreement(w io.Writer, p LiftPaper) error {
 	s.needHeight(bodyLead * 12) // nobody signs under nothing
 	s.drawHeading("签署和生效")
 	s.drawParagraph(lapseWords)
+	if p.Joining != "" {
+		s.drawParagraph(p.Joining)
+	}
 	s.drawParagraph("本协议只约束签署本版的住户；方案有修改的，须重新签署。单位产权的房屋由产权单位书面签署并盖章。各户签署见签字表。")
 	s.end(ending{words: []string{p.fingerprint()}, offices: []string{"受委托的建设单位（实施主体）", "见证（居民委员会）"}})
 	return s.writeFile(w)
@@ -293,6 +298,8 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 	for _, h := range p.Homes {
 		sign, on := "\n", ""
 		switch {
+		case h.SignedVersion > 0:
+			sign, on = fmt.Sprintf("已签署第 %d 版，继续有效", h.SignedVersion), dayText(h.SignedOn)
 		case h.SignedOn != "" && h.OnPhone:
 			sign, on = "已在手机上签署", dayText(h.SignedOn)
 		case h.SignedOn != "":

@@ -31,7 +31,7 @@ HAVING SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) > 0 
 
 	// whereNotLapsed is the condition under which a pledge to one variant has not lapsed.
 	whereNotLapsed = ` AND (p.plan_version = ? OR p.property_id = '') AND (p.least_homes IS NULL OR p.least_homes <= ?)
-AND (p.most IS NULL OR p.most >= COALESCE(
+AND p.lapse = '' AND (p.most IS NULL OR p.most >= COALESCE(
 (SELECT s.fen FROM lift_shares s WHERE s.plan_id = p.purpose_id AND s.version = p.plan_version
 AND s.property_id = p.property_id), 0))`
 )

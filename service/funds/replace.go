@@ -92,7 +92,7 @@ func amountFrom(parts []model.PledgePart, source model.Source) (sum quantity.Fen
 func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart, state *planState,
 	by author) (before bool, err error) {
 	if row.PropertyID == "" {
-		return false, nil
+		return s.resumeLapsed(tx, row, parts)
 	}
 	all, err := s.findReplaceable(tx, row, parts, state)
 	if err != nil {
@@ -111,7 +111,7 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 		case old.Stage == model.PledgeWithdrawn || old.PlanVersion != row.PlanVersion:
 		case state.binds(row):
 			return false, ErrSigned
-		case !old.Refunded && old.ByOwner && (by.staff != "" || by.relation != model.RelationOwner):
+		case old.Lapse == "" && !old.Refunded && old.ByOwner && (by.staff != "" || by.relation != model.RelationOwner):
 			return false, ErrOwnerHasPledged
 		}
 	}
@@ -158,7 +158,7 @@ func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
 	return sum
 }
 
-// checkRaised refuses a new pledge that is not above the money of this one.
+// checkRaised refuses a new pledge that is not above the money of this one. After a lapse it may equal it.
 func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 	pledged := quantity.Fen(0)
 	for _, p := range parts {
@@ -169,7 +169,7 @@ func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
 			return ErrMoneyCameIn
 		}
 	}
-	if came := old.sumPaid(); came > 0 && came >= pledged {
+	if came := old.sumPaid(); came > 0 && came >= pledged && old.Lapse == "" {
 		return ErrMoneyCameIn
 	}
 	return nil

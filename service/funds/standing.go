@@ -39,6 +39,7 @@ const (
 	LapseWithdrawn Lapse = "plan_withdrawn"
 	LapseShare     Lapse = "share_above_max" // the own share is above what was said
 	LapseHomes     Lapse = "too_few_homes"   // fewer homes pay than was asked for
+	LapseVariant   Lapse = "other_variant_in_force"
 )
 
 // PledgeState is where a pledge stands, with what has come in and gone back.
@@ -80,11 +81,7 @@ type planState struct{ *lifts.State }
 // owesShare reports whether a home has signed that it pays its share. What a home
 // without a share gives is its own.
 func (s *planState) owesShare(propertyID string) bool {
-	if s == nil {
-		return false
-	}
-	h := s.Home(propertyID)
-	return h != nil && h.Signed() && h.Share.Fen > 0
+	return s != nil && s.Owes(propertyID)
 }
 
 // refuseEnded refuses what is for a lift that is withdrawn or voted down.
@@ -151,19 +148,22 @@ func lapsesIf(p *model.Pledge) []Lapse {
 	return out
 }
 
-// lapseOf says why a pledge has lapsed; empty for one that has not. Shares and
-// who pays are frozen with a version, so that a condition holds or fails with
-// the version that the pledge is on, and a later version ends it anyway.
+// lapseOf says why a pledge has lapsed; empty for one that has not. StoreLapses stores the
+// answer before the plan can change it.
 func lapseOf(p *model.Pledge, state *planState) Lapse {
 	switch {
 	case state == nil:
 		return ""
+	case p.Lapse != "":
+		return Lapse(p.Lapse)
 	case state.Plan.Plan.Stage == model.LiftWithdrawn:
 		return LapseWithdrawn
 	case p.PropertyID != "" && p.PlanVersion != state.Plan.As.Version: // others have no share that changes
 		return LapseChanged
 	case state.Verdict == voting.VerdictNotPassed, state.Verdict.HasEnded():
 		return LapseMotion
+	case state.Rival != nil:
+		return LapseVariant
 	case p.Most != nil && state.shareOf(p.PropertyID) > *p.Most:
 		return LapseShare
 	case p.LeastHomes != nil && state.countPaying() < *p.LeastHomes:

@@ -22,6 +22,8 @@ type State struct {
 	Verdict voting.Verdict
 	Homes   []HomeState // in their order
 	Waiting int         // papers that a second person is still to compare
+	Earlier *State      // the version that all have signed, while this one lets homes join and lacks signatures
+	Rival   *Plan       // another variant of the stairwell that is in force
 }
 
 // HomeState is where one home stands.
@@ -30,7 +32,11 @@ type HomeState struct {
 	Agreement *model.LiftSignature // the latest that stands; nil for none
 	Consent   *model.LiftSignature
 	Paper     *model.LiftSignature // one that is not compared yet
+	Lapsed    *model.LiftSignature // the latest on the agreement that a lapse has ended
 }
+
+// HasLapsed reports whether the home's signature has lapsed, and it has not declared itself since.
+func (h *HomeState) HasLapsed() bool { return h.Agreement == nil && h.Lapsed != nil && h.Lapsed.Accept }
 
 // Signed reports whether the home has signed the cost agreement.
 func (h *HomeState) Signed() bool { return h.Agreement != nil && h.Agreement.Accept }
@@ -55,9 +61,11 @@ func (s *State) Formed() bool {
 }
 
 // InForce reports whether the agreement binds those who signed it: the vote
-// passed this version, all who pay have signed, and whoever's own part is
-// occupied consents.
-func (s *State) InForce() bool {
+// passed this version, all who pay have signed, whoever's own part is
+// occupied consents, and no other variant is in force.
+func (s *State) InForce() bool { return s.isComplete() && s.Rival == nil }
+
+func (s *State) isComplete() bool {
 	return s.Verdict == voting.VerdictPassed && s.Plan.Plan.Stage == model.LiftOpen && s.isSigned()
 }
 
@@ -66,12 +74,12 @@ func (s *State) isSigned() bool {
 	return s.Formed() && !slices.ContainsFunc(s.Homes, func(h HomeState) bool { return !h.Consents() })
 }
 
-const signaturesOfVersion = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''
+const signaturesOfVersion = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version >= ? AND ending_id = ''
 ORDER BY at, id`
 
 func readSignatures(tx *gorm.DB, p *Plan) (*State, error) {
 	var rows []model.LiftSignature
-	if err := tx.Raw(signaturesOfVersion, p.Plan.ID, p.As.Version).Scan(&rows).Error; err != nil {
+	if err := tx.Raw(signaturesOfVersion, p.Plan.ID, p.lineage()[0]).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the signatures on lift plan %s: %w", p.Plan.ID, err)
 	}
 	return newState(p, rows), nil
@@ -89,7 +97,9 @@ func newState(p *Plan, rows []model.LiftSignature) *State {
 		row := &rows[i]
 		h, there := at[row.PropertyID]
 		switch {
-		case !there:
+		case !there, !p.counts(row), row.LapsedBy != "" && !row.Stands():
+		case row.LapsedBy != "":
+			h.Lapsed = row
 		case !row.Stands():
 			h.Paper = row
 			out.Waiting++
@@ -114,6 +124,15 @@ func (s *Service) StateIn(tx *gorm.DB, planID string, number int) (*State, error
 	if err != nil {
 		return nil, err
 	}
+	state, err := s.readState(tx, p, number)
+	if err != nil {
+		return nil, err
+	}
+	return state, s.findRival(tx, state)
+}
+
+// readState is StateIn without regard to the stairwell's other variants.
+func (s *Service) readState(tx *gorm.DB, p *model.LiftPlan, number int) (*State, error) {
 	as, err := readVersion(tx, p, number)
 	if err != nil {
 		return nil, err
@@ -122,8 +141,18 @@ func (s *Service) StateIn(tx *gorm.DB, planID string, number int) (*State, error
 	if err != nil {
 		return nil, err
 	}
-	out.Verdict, err = s.verdictOn(tx, as)
-	return out, err
+	if out.Verdict, err = s.verdictOn(tx, as); err != nil {
+		return nil, err
+	}
+	return out, findEarlier(tx, out)
+}
+
+// lockState is lockPlan with the state of the present version.
+func (s *Service) lockState(tx *gorm.DB, planID string) (*State, error) {
+	if _, err := s.lockPlan(tx, planID); err != nil {
+		return nil, err
+	}
+	return s.StateIn(tx, planID, 0)
 }
 
 // Home is where one home stands; nil when the version does not know it.
@@ -156,6 +185,9 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, m
 			return err
 		}
 		if err := voting.BindVersion(s.DB, tx, s.Vault, motionID, p.As.Digest); err != nil {
+			return err
+		}
+		if err := s.reconcile(tx, held.UnitID, ""); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, held, "tie_motion", "")
@@ -196,8 +228,8 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 	if err := refuseDecided(verdict); err != nil {
 		return nil, err
 	}
-	err = tx.Exec("UPDATE lift_plan_versions SET motion_id = ? WHERE plan_id = ? AND version = ?", m.ID, held.ID,
-		held.Version).Error
+	err = tx.Exec("UPDATE lift_plan_versions SET motion_id = ?, voted_version = 0 WHERE plan_id = ? AND version = ?",
+		m.ID, held.ID, held.Version).Error
 	if err != nil {
 		return nil, fmt.Errorf("tie motion %s to lift plan %s: %w", m.ID, held.ID, err)
 	}

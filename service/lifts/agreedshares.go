@@ -29,12 +29,12 @@ func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	if p.Plan.Stage == model.LiftWithdrawn {
 		until = &p.Plan.UpdatedAt
 	}
-	for came := state.InForce(); !came; {
-		var err error
-		if came, err = s.cameIntoForce(tx, p, until); err != nil {
+	for !state.InForce() {
+		came, err := s.cameIntoForce(tx, p, until)
+		if err != nil {
 			return nil, err
 		}
-		if came {
+		if came && (p != state.Plan || !state.lostTie()) {
 			break
 		}
 		if p.As.Version == 1 {

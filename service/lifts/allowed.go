@@ -19,14 +19,11 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, p *model.Lif
 		return []string{}, nil
 	}
 	db := s.DB.Read(ctx)
-	present, err := readVersion(db, p, 0)
+	state, err := s.StateIn(db, p.ID, 0)
 	if err != nil {
 		return nil, err
 	}
-	verdict, err := s.verdictOn(db, present)
-	if err != nil {
-		return nil, err
-	}
+	verdict := state.Verdict
 	free := func() error { return refuseWithdrawn(p) }
 	return identity.Allowed(caller,
 		identity.Step{Name: "edit", Right: model.PlanLifts, Refuse: free},
@@ -42,15 +39,18 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, p *model.Lif
 			_, err := readRevision(db, p.ID)
 			return err
 		}},
-		identity.Step{Name: "enter_signature", Right: model.SignLifts, Refuse: func() error { return refuseFailed(verdict) }},
+		identity.Step{Name: "enter_signature", Right: model.SignLifts, Refuse: state.RefuseEnded},
 		identity.Step{Name: "confirm_signature", Right: model.SignLifts,
-			Refuse: func() error { return refuseOwnPapers(db, caller, p) }},
+			Refuse: func() error { return refuseOwnPapers(db, caller, state.Plan) }},
 	)
 }
 
-// RefuseEnded refuses what would go towards a variant that is withdrawn, or that the
-// owners have voted down.
+// RefuseEnded refuses what would go towards a variant that is withdrawn, that the
+// owners have voted down, or beside which another is in force.
 func (s *State) RefuseEnded() error {
+	if s.Rival != nil && refuseFailed(s.Verdict) == nil {
+		return ErrOtherInForce
+	}
 	return errors.Join(refuseWithdrawn(&s.Plan.Plan), refuseFailed(s.Verdict))
 }
 
@@ -93,14 +93,14 @@ func revisionByAnother(tx *gorm.DB, caller model.Caller, planID string) (*model.
 }
 
 const whoEntered = `SELECT DISTINCT entered_by FROM lift_signatures
-WHERE plan_id = ? AND version = ? AND channel = 'paper' AND confirmed_by = ''`
+WHERE plan_id = ? AND version IN ? AND channel = 'paper' AND confirmed_by = '' AND lapsed_by = ''`
 
 // refuseOwnPapers refuses unless another than the caller entered a paper that
 // is still to be compared.
-func refuseOwnPapers(tx *gorm.DB, caller model.Caller, p *model.LiftPlan) error {
+func refuseOwnPapers(tx *gorm.DB, caller model.Caller, p *Plan) error {
 	var staff []string
-	if err := tx.Raw(whoEntered, p.ID, p.Version).Scan(&staff).Error; err != nil {
-		return fmt.Errorf("find what is to be compared on lift plan %s: %w", p.ID, err)
+	if err := tx.Raw(whoEntered, p.Plan.ID, p.lineage()).Scan(&staff).Error; err != nil {
+		return fmt.Errorf("find what is to be compared on lift plan %s: %w", p.Plan.ID, err)
 	}
 	refusal := error(ErrNothingSigned)
 	for _, id := range staff { // a handful of colleagues

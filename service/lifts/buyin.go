@@ -1,62 +1,183 @@
 package lifts
 
 import (
+	"cmp"
 	"context"
+	"math/big"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/share"
 )
 
-// ErrJoinsAlready says that a home need not buy in.
-var ErrJoinsAlready = fault.New(fault.Conflict, "joins_already", "这套房屋已经参加，不需要再加入")
+// What is refused of joining later.
+var (
+	ErrJoinsAlready = fault.New(fault.Conflict, "joins_already", "这套房屋已经参加，不需要再加入")
+	ErrPriceUnknown = fault.New(fault.Invalid, "price_unknown",
+		"方案按约定金额分摊，没有约定这套房屋后加入的价格；请填写各户商定或者法院判定的金额")
+	ErrNotJoining = fault.New(fault.Conflict, "not_joining",
+		"现在不能按后加入办理或取消：协议已经签齐、表决已经失效，或者其他住户的出资会增加。请刷新后核对，必要时修改方案")
+	errPriceTooHigh = fault.InvalidField("body.price_fen", "后加入的金额应低于各户分摊的总额")
+)
 
-// Joined is what a later joining changes for one home.
-type Joined struct {
-	Share model.LiftShare
-	share.Move
+// Newcomers are homes that want to join later.
+type Newcomers struct {
+	PropertyIDs []string
+	Price       quantity.Fen // for each; 0 for what follows from the present version
+	Judgment    string       // that sets the price
 }
 
-// BuyIn says what homes that join later would pay, as if they had from the
-// start, and what each of the others is given back.
-func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, propertyIDs []string) ([]Joined, error) {
-	as, err := s.Read(ctx, p, 0)
+// Joined is what a later joining changes for one home: what it pays, or what it is given back.
+type Joined struct {
+	Share      model.LiftShare
+	Pays, Back quantity.Fen
+}
+
+// BuyIn says what homes that join later would pay, as if they had from the start, and what each of the others is
+// given back. After a settlement it shares the settled burden.
+func (s *Service) BuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers) ([]Joined, error) {
+	db := s.DB.Read(ctx)
+	present, err := readVersion(db, p, 0)
 	if err != nil {
 		return nil, err
 	}
-	homes, paid := make([]share.Home, 0, len(as.Shares)), map[string]quantity.Fen{}
-	late := map[string]bool{}
-	for _, id := range propertyIDs {
-		own := as.Share(id)
-		switch {
-		case own == nil:
-			return nil, fault.InvalidField("query.property_ids", "这套房屋不在方案之内")
-		case own.Joins:
-			return nil, ErrJoinsAlready
-		}
-		late[id] = true
-	}
-	for _, own := range as.Shares { // as they were when the version was made
-		terms := as.As.Terms.Of(own.PropertyID)
-		h := share.Home{ID: own.PropertyID, Room: own.Label, Floor: own.Floor, Out: !own.Joins && !late[own.PropertyID],
-			Coefficient: terms.Coefficient, Fixed: terms.Fixed}
-		if own.Area != nil {
-			h.Area = *own.Area
-		}
-		homes, paid[own.PropertyID] = append(homes, h), own.Fen
-	}
-	shares, err := share.Divide(as.As.ToShare, as.As.Terms.Sharing, homes)
+	next, burden, err := s.admit(db, present, n, "query")
 	if err != nil {
-		return nil, explainRefusal(err, "query", nil)
+		return nil, err
 	}
-	moves, err := share.BuyIn(paid, shares)
+	before, err := apportionBy(burden, present.Shares)
 	if err != nil {
-		return nil, explainRefusal(err, "query", nil)
+		return nil, err
 	}
-	out := make([]Joined, 0, len(moves))
-	for _, m := range moves {
-		out = append(out, Joined{Share: *as.Share(m.HomeID), Move: m})
+	after, err := apportionBy(burden, next.Shares)
+	out := make([]Joined, 0, len(next.Shares))
+	for _, own := range next.Shares {
+		more := after[own.PropertyID] - before[own.PropertyID]
+		out = append(out, Joined{Share: own, Pays: max(more, 0), Back: max(-more, 0)})
 	}
-	return out, nil
+	return out, err
+}
+
+// admit returns the present version's terms and shares with the newcomers, and what all homes bear together.
+func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Plan, quantity.Fen, error) {
+	ids := slices.Compact(slices.Sorted(slices.Values(n.PropertyIDs)))
+	for _, id := range ids {
+		if own := present.Share(id); own == nil {
+			return nil, 0, fault.InvalidField(at+".property_ids", "这套房屋不在方案之内")
+		} else if own.Joins {
+			return nil, 0, ErrJoinsAlready
+		}
+	}
+	settled, err := s.settledBurden(tx, present.Plan.ID)
+	if err != nil {
+		return nil, 0, err
+	}
+	burden := *cmp.Or(settled, &present.As.ToShare)
+	if n.Price > 0 {
+		if n.Price >= burden {
+			return nil, 0, errPriceTooHigh
+		}
+		n.Price = shareForPrice(n.Price, present.As.ToShare, burden)
+	}
+	next := *present
+	if next.As.Terms, err = joiningTerms(present, ids, n.Price); err != nil {
+		return nil, 0, err
+	}
+	homes, err := homesOf(tx, present.Plan.UnitID)
+	if err != nil {
+		return nil, 0, err
+	}
+	t := &next.As.Terms
+	t.Households = slices.DeleteFunc(t.Households, func(h model.LiftHousehold) bool {
+		return h.Out && byID(homes, h.PropertyID) == nil // retired since
+	})
+	for _, h := range homes {
+		if present.Share(h.ID) == nil { // registered since
+			householdIn(t, h.ID).Out = true
+		}
+	}
+	next.Shares, err = divideAsSigned(present, t, homes)
+	return &next, burden, err
+}
+
+// shareForPrice returns the share of toShare that bears price of a burden, rounded half up.
+func shareForPrice(price, toShare, burden quantity.Fen) quantity.Fen {
+	n := new(big.Int).Mul(big.NewInt(int64(price)), big.NewInt(int64(toShare)))
+	n.Add(n, big.NewInt(int64(burden/2)))
+	return max(quantity.Fen(n.Quo(n, big.NewInt(int64(burden))).Int64()), 1)
+}
+
+// Join proposes the revision that lets homes join at the price that BuyIn quotes.
+func (s *Service) Join(ctx context.Context, caller model.Caller, id string, n Newcomers) (*Plan, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
+		state, err := s.lockState(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		if err := state.RefuseEnded(); err != nil {
+			return nil, err
+		}
+		next, _, err := s.admit(tx, state.Plan, n, "body")
+		if err != nil {
+			return nil, err
+		}
+		return s.revise(ctx, tx, caller, &state.Plan.Plan, Draft{Title: next.As.Title, Terms: next.As.Terms,
+			Reason: "住户后加入", Judgment: strings.TrimSpace(n.Judgment), OnlyJoining: true})
+	})
+}
+
+// CanCancelJoining reports whether there is a version to return to without the homes that are joining.
+func (s *State) CanCancelJoining() bool {
+	return len(s.bases()) > 1 && len(s.Plan.As.Joining.Joiners) > 0
+}
+
+// CancelJoining proposes the return to the terms before the joinings that are not fully signed.
+func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id string) (*Plan, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Plan, error) {
+		state, err := s.lockState(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		if !state.CanCancelJoining() {
+			return nil, ErrNotJoining
+		}
+		base, err := readVersion(tx, &state.Plan.Plan, slices.Min(state.bases()))
+		if err != nil {
+			return nil, err
+		}
+		next, _, err := s.admit(tx, base, Newcomers{}, "body")
+		if err != nil {
+			return nil, err
+		}
+		return s.revise(ctx, tx, caller, &state.Plan.Plan, Draft{Title: state.Plan.As.Title, Terms: next.As.Terms,
+			Reason: "取消后加入", OnlyJoining: true})
+	})
+}
+
+// SettledPart returns what a home bears of the settled burden under a joining version; nil for any other version,
+// and before a settlement.
+func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (*quantity.Fen, error) {
+	if !p.IsJoining() || p.As.ToShare == 0 {
+		return nil, nil
+	}
+	burden, err := s.settledBurden(s.DB.Read(ctx), p.Plan.ID)
+	if err != nil || burden == nil {
+		return nil, err
+	}
+	parts, err := apportionBy(*burden, p.Shares)
+	return new(parts[propertyID]), err
+}
+
+func (s *Service) settledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
+	if settles, ok := s.Pledges.(interface {
+		SettledBurden(*gorm.DB, string) (*quantity.Fen, error)
+	}); ok {
+		return settles.SettledBurden(tx, planID)
+	}
+	return nil, nil
 }

@@ -8,7 +8,6 @@ import (
 	"gongdi/model"
 	"gongdi/service/changes"
 	"gongdi/service/endings"
-	"gongdi/service/voting/motion"
 )
 
 type votedPlan struct{ ID, EstateID, BuildingID, UnitID, UnitLabel, Title string }
@@ -38,29 +37,6 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 		}
 	}
 	return nil
-}
-
-// RecountPledges has the overview count anew the pledges that lapse and revive with a decision.
-func RecountPledges() endings.Consequence {
-	recount := func(r *endings.Run) error {
-		m, err := motion.Read(r.Tx, r.SubjectID)
-		if err != nil {
-			return err
-		}
-		for _, q := range m.Motions() {
-			plans, err := listVotedPlans(r.Tx, q.ID)
-			if err != nil {
-				return err
-			}
-			for _, p := range plans {
-				if err := changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
-					return err
-				}
-			}
-		}
-		return nil
-	}
-	return endings.Consequence{Tables: "lift_plan_versions", Apply: recount, Revert: recount}
 }
 
 // Unlink implements voting.Unlink.

@@ -1,11 +1,9 @@
 package lifts
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/changes"
 	"gongdi/service/endings"
@@ -72,7 +70,7 @@ func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }
 var KeepSignatures = endings.Consequence{
 	Tables: "lift_signatures",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-		rows, err := findSignatures(r, d, "s.ending_id = '' AND s.version = p.version AND p.stage = 'open'")
+		rows, err := findSignatures(r, d, "s.ending_id = '' AND s.lapsed_by = '' AND p.stage = 'open' AND "+keptSince("s"))
 		for _, row := range slices.CompactFunc(rows, isSamePlan) {
 			r.Describe("电梯方案“%s”上已有的签署不变，请告知新产权人", row.Title)
 		}
@@ -138,7 +136,7 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 			continue
 		}
 		r.Describe("%s本户在电梯方案“%s”上的 %d 次签署", deed, row.Title, len(ids))
-		plan, err := store.HoldOne[model.LiftPlan](s.DB, r.Tx, "lift plan", "lift_plans", row.PlanID)
+		plan, err := s.lockAnyPlan(r.Tx, row.PlanID)
 		if err != nil {
 			return err
 		}
@@ -186,19 +184,24 @@ func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, 
 	if err != nil || plan.Stage != model.LiftOpen {
 		return err
 	}
-	if before.Formed() && !after.Formed() || before.InForce() && !after.InForce() {
+	if before.Formed() && !after.Formed() || before.Binding() != nil && after.Binding() == nil {
 		if err := r.AddTask("电梯方案“"+after.Plan.As.Title+"”缺少本户的签署，请产权人补签，或者修改方案", linkToPlan(plan.ID)); err != nil {
 			return err
 		}
 	}
 	own := after.Home(home)
-	if own == nil || own.Signed() == before.Home(home).Signed() || own.Share.Fen == 0 {
-		return nil
+	if after.Owes(home) == before.Owes(home) {
+		return s.reconcile(r.Tx, plan.UnitID, "")
 	}
-	if own.Signed() {
+	if after.Owes(home) {
 		r.Describe("本户 %s 元的认缴随之恢复", own.Share.Fen)
 	} else {
 		r.Describe("本户 %s 元的认缴随之撤回，已到账的款项应当退还", own.Share.Fen)
 	}
-	return s.Pledges.FollowSignature(r.Tx, after.Plan, cmp.Or(own.Agreement, &model.LiftSignature{PropertyID: home}))
+	if after.PaysEarlier(home) {
+		if err := s.Pledges.FollowSignature(r.Tx, after.Earlier.Plan, after.Earlier.Home(home).Agreement); err != nil {
+			return err
+		}
+	}
+	return s.followDeclaration(r.Tx, plan, &model.LiftSignature{PropertyID: home, Kind: model.LiftAgreement})
 }

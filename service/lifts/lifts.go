@@ -37,6 +37,16 @@ type Pledges interface {
 	FollowSignature(tx *gorm.DB, p *Plan, signed *model.LiftSignature) error
 	// ReceivedFor is what came in for a variant, less what went back.
 	ReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
+	// EverReceivedFor is ReceivedFor before refunds.
+	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
+	// StoreLapses makes the lapses that follow from a state final, and counts the new ones.
+	StoreLapses(tx *gorm.DB, state *State, by string) (int, error)
+	// RestoreLapsed undoes an ending's lapses, except after a refund. It returns the homes that stay lapsed.
+	RestoreLapsed(tx *gorm.DB, p *Plan, e *model.Ending) ([]string, error)
+	// CarryOver moves the standing pledges of some homes to a new version.
+	CarryOver(tx *gorm.DB, p *Plan, homes []string) error
+	// FollowShares sets the homes' standing pledges to their shares, and reports whether one changed.
+	FollowShares(tx *gorm.DB, p *Plan) (bool, error)
 }
 
 // What is refused of lifts.

@@ -192,9 +192,9 @@ func weighJoiner(p *Plan, all []share.Home, joiner int, own model.LiftShare) int
 	return shares[0].Weight
 }
 
-const consentsAsked = `SELECT s.plan_id, s.property_id FROM lift_plans p
+var consentsAsked = `SELECT s.plan_id, s.property_id FROM lift_plans p
 JOIN lift_shares s ON s.plan_id = p.id AND s.version = p.version WHERE p.id IN ? AND s.occupied = ?
-AND NOT EXISTS (SELECT 1 FROM lift_signatures g WHERE g.plan_id = p.id AND g.version = p.version
+AND NOT EXISTS (SELECT 1 FROM lift_signatures g WHERE g.plan_id = p.id AND ` + keptSince("g") + `
 AND g.property_id = s.property_id AND g.kind = ? AND g.ending_id = '')`
 
 // ConsentsAsked returns, by plan, the homes whose own part it occupies and that have not answered yet.

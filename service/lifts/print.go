@@ -66,6 +66,9 @@ func newLiftPaper(state *State) document.LiftPaper {
 		Yearly:  t.Running.Yearly,
 		Sharing: ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
 	}
+	if p.Joining = state.joiningText(); state.Rival != nil {
+		p.VoteEnded = "本单元已有另一个方案生效"
+	}
 	if as.SignedTitle != "" && as.SignedTitle != as.Title {
 		p.SignedTitle, p.CorrectedOn = as.SignedTitle, quantity.DateOf(*as.CorrectedAt)
 	}
@@ -87,6 +90,9 @@ func newLiftPaper(state *State) document.LiftPaper {
 		}
 		if h.Signed() {
 			home.SignedOn, home.OnPhone = h.Agreement.SignedOn, h.Agreement.Channel == model.LiftByPhone
+		}
+		if h.Signed() && h.Agreement.Version != as.Version {
+			home.SignedVersion = h.Agreement.Version
 		}
 		p.Homes = append(p.Homes, home)
 	}

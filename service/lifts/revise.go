@@ -39,31 +39,39 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 		if err != nil {
 			return nil, err
 		}
-		present, err := readVersion(tx, held, held.Version)
-		if err != nil {
-			return nil, err
-		}
-		same := substanceOf(d.Terms) == substanceOf(present.As.Terms)
-		if same && (d.Title != present.As.Title || !slices.Equal(namesOf(d.Terms.Items), namesOf(present.As.Items()))) {
-			return present, s.correctWording(ctx, tx, caller, present, d)
-		}
-		d.UnitID = held.UnitID
-		next, err := s.composePlan(tx, caller, d)
-		if err != nil {
-			return nil, err
-		}
-		if same && slices.EqualFunc(next.Shares, present.Shares, sameShare) {
-			return present, nil
-		}
-		on, err := s.countTouched(tx, present)
-		if err != nil {
-			return nil, err
-		}
-		if on.Any() {
-			return present, s.proposeVersion(ctx, tx, caller, held, d)
-		}
-		return s.replaceVersion(ctx, tx, caller, held, next)
+		return s.revise(ctx, tx, caller, held, d)
 	})
+}
+
+func (s *Service) revise(ctx context.Context, tx *gorm.DB, caller model.Caller, held *model.LiftPlan,
+	d Draft) (*Plan, error) {
+	present, err := readVersion(tx, held, held.Version)
+	if err != nil {
+		return nil, err
+	}
+	same := substanceOf(d.Terms) == substanceOf(present.As.Terms)
+	if same && (d.Title != present.As.Title || !slices.Equal(namesOf(d.Terms.Items), namesOf(present.As.Items()))) {
+		return present, s.correctWording(ctx, tx, caller, present, d)
+	}
+	next, err := s.composeNext(tx, caller, held, d)
+	if err != nil {
+		return nil, err
+	}
+	if d.OnlyJoining && !next.IsJoining() {
+		return nil, ErrNotJoining
+	}
+	d.OnlyJoining = next.IsJoining()
+	if same && slices.EqualFunc(next.Shares, present.Shares, sameShare) {
+		return present, nil
+	}
+	on, err := s.countTouched(tx, present)
+	if err != nil {
+		return nil, err
+	}
+	if on.Any() || present.NeedsConsent() {
+		return present, s.proposeVersion(ctx, tx, caller, held, d)
+	}
+	return s.replaceVersion(ctx, tx, caller, held, next)
 }
 
 // substanceOf is what terms say of money and works, without the names of costs,
@@ -123,9 +131,16 @@ func (s *Service) correctWording(ctx context.Context, tx *gorm.DB, caller model.
 }
 
 // replaceVersion makes a variant's next version. What was signed before was signed on
-// another one, and no longer counts.
+// another one, and no longer counts unless homes only join.
 func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.Caller, held *model.LiftPlan,
 	p *Plan) (*Plan, error) {
+	before, err := s.readState(tx, held, 0)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := s.Pledges.StoreLapses(tx, before, held.ID); err != nil {
+		return nil, err
+	}
 	held.Version, held.UpdatedAt = held.Version+1, p.Plan.UpdatedAt
 	p.Plan, p.As.Version = *held, held.Version
 	if err := tx.Exec("UPDATE lift_plans SET version = ?, updated_at = ? WHERE id = ?", held.Version, held.UpdatedAt,
@@ -141,8 +156,7 @@ func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.
 	if err := s.saveVersion(tx, p); err != nil {
 		return nil, err
 	}
-	text := "装电梯的方案改了，签过的请重新签\n交过的钱为您留着，重新签以前可以要求退回。方案：" + p.As.Title
-	if err := s.notifyUnit(tx, p, text); err != nil {
+	if err := s.followVersion(tx, before, p); err != nil {
 		return nil, err
 	}
 	return p, s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, held, "revise", p.As.Reason)
@@ -154,6 +168,8 @@ type Impact struct {
 	MotionID   string
 	Verdict    voting.Verdict
 	Received   quantity.Fen // came in, less what went back
+	Joining    *Plan        // the new version, if it only lets homes join
+	Outdated   bool         // it was proposed as a joining, and no longer is one
 }
 
 // Any reports whether somebody relies on the present version.
@@ -188,7 +204,7 @@ func (s *Service) proposeVersion(ctx context.Context, tx *gorm.DB, caller model.
 	d Draft) error {
 	row := model.LiftRevision{
 		PlanID: held.ID, AreaCode: held.AreaCode, Title: d.Title, Terms: d.Terms, Reason: d.Reason, ProposedBy: caller.ID,
-		ProposedAt: s.Now(),
+		ProposedAt: s.Now(), Judgment: d.Judgment, OnlyJoining: d.OnlyJoining,
 	}
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("propose a new version of lift plan %s: %w", held.ID, err)
@@ -216,7 +232,8 @@ func (s *Service) dropRevision(tx *gorm.DB, planID string) error {
 
 // RevisionOf is what is proposed for a variant, and what it would undo; nil for
 // nothing.
-func (s *Service) RevisionOf(ctx context.Context, p *model.LiftPlan) (*model.LiftRevision, Impact, error) {
+func (s *Service) RevisionOf(ctx context.Context, caller model.Caller,
+	p *model.LiftPlan) (*model.LiftRevision, Impact, error) {
 	db := s.DB.Read(ctx)
 	row, err := readRevision(db, p.ID)
 	if errors.Is(err, ErrNoRevision) {
@@ -230,7 +247,48 @@ func (s *Service) RevisionOf(ctx context.Context, p *model.LiftPlan) (*model.Lif
 		return nil, Impact{}, err
 	}
 	touches, err := s.countTouched(db, present)
+	if err != nil {
+		return nil, Impact{}, err
+	}
+	next, err := s.composeProposed(db, caller, p, row)
+	if _, refused := errors.AsType[*fault.Error](err); refused { // confirming it gives the reason
+		touches.Outdated = row.OnlyJoining
+		return row, touches, nil
+	}
+	if err == nil && next.IsJoining() {
+		touches, err = impactOfJoining(db, present, next, touches.Verdict)
+	}
 	return row, touches, err
+}
+
+// impactOfJoining counts the homes that have signed, and would have to sign the joining version too.
+func impactOfJoining(tx *gorm.DB, present, next *Plan, verdict voting.Verdict) (Impact, error) {
+	t := Impact{Verdict: verdict, Joining: next}
+	before, err := readSignatures(tx, present)
+	if err != nil {
+		return t, err
+	}
+	next.Plan = present.Plan
+	after, err := readSignatures(tx, next)
+	if err != nil {
+		return t, err
+	}
+	for _, h := range after.Homes {
+		if h.Share.Fen > 0 && !h.Signed() && before.Owes(h.Share.PropertyID) {
+			t.Signatures++
+		}
+	}
+	return t, nil
+}
+
+func (s *Service) composeProposed(tx *gorm.DB, caller model.Caller, p *model.LiftPlan,
+	row *model.LiftRevision) (*Plan, error) {
+	next, err := s.composeNext(tx, caller, p, Draft{Title: row.Title, Terms: row.Terms, Reason: row.Reason,
+		Judgment: row.Judgment})
+	if err == nil && row.OnlyJoining && !next.IsJoining() {
+		return nil, ErrNotJoining
+	}
+	return next, err
 }
 
 // ConfirmRevision makes what another person proposed the variant's next version. seen is
@@ -248,8 +306,7 @@ func (s *Service) ConfirmRevision(ctx context.Context, caller model.Caller, id s
 		if !seen.IsZero() && !seen.Equal(row.ProposedAt) {
 			return nil, ErrOtherRevision
 		}
-		next, err := s.composePlan(tx, caller, Draft{UnitID: held.UnitID, Title: row.Title, Terms: row.Terms,
-			Reason: row.Reason})
+		next, err := s.composeProposed(tx, caller, held, row)
 		if err != nil {
 			return nil, err
 		}

@@ -36,7 +36,8 @@ type Sheet struct {
 
 const waitingLines = `SELECT g.*, s.label FROM lift_signatures g
 JOIN lift_shares s ON s.plan_id = g.plan_id AND s.version = g.version AND s.property_id = g.property_id
-WHERE g.plan_id IN ? AND g.channel = 'paper' AND g.confirmed_by = '' AND g.ending_id = '' ORDER BY s.position, g.id`
+WHERE g.plan_id IN ? AND g.channel = 'paper' AND g.confirmed_by = '' AND g.ending_id = '' AND g.lapsed_by = ''
+ORDER BY s.position, g.id`
 
 func readWaitingLines(tx *gorm.DB, planIDs ...string) (lines []SheetLine, _ error) {
 	if err := tx.Raw(waitingLines, planIDs).Scan(&lines).Error; err != nil {

@@ -59,7 +59,7 @@ func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	if w.state, err = s.StateIn(tx, p.ID, 0); err != nil {
 		return nil, err
 	}
-	if w.ends, err = notices.LastDay(tx, model.Matter{Type: "lift_plan", ID: p.ID, Version: p.Version}); err != nil {
+	if w.ends, err = lastDayOfPublicity(tx, w.state.Plan); err != nil {
 		return nil, err
 	}
 	if !s.ObjectionsPass {
@@ -84,6 +84,14 @@ func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 		out = append(out, StepProgress{StepRule: rule, Row: w.rows[rule.Code], Files: own, Unmet: w.unmetGates(rule, own)})
 	}
 	return out, nil
+}
+
+// lastDayOfPublicity returns when the publicity of a version ends, or that of one which it keeps; empty for none.
+func lastDayOfPublicity(tx *gorm.DB, p *Plan) (day quantity.Date, err error) {
+	for version := p.As.Version; version >= p.lineage()[0] && day == "" && err == nil; version-- {
+		day, err = notices.LastDay(tx, model.Matter{Type: "lift_plan", ID: p.Plan.ID, Version: version})
+	}
+	return day, err
 }
 
 // gateFacts is what the gates of one variant are judged by.
@@ -145,6 +153,12 @@ func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 }
 
 func (w *gateFacts) unsignedText() string {
+	if w.state.Rival != nil {
+		return "本单元的“" + w.state.Rival.As.Title + "”已经生效"
+	}
+	if w.state.Earlier != nil && w.state.Earlier.isSigned() {
+		return ""
+	}
 	missing, silent := 0, 0
 	for i := range w.state.Homes {
 		h := &w.state.Homes[i]

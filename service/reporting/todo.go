@@ -160,7 +160,7 @@ var workKinds = []workKind{
 	{"lift_campaigns", "业主发起加装电梯，待编制方案", "/lift-campaigns", model.PlanLifts, liftsAsked},
 	{"lift_revisions", "加装电梯方案修改待复核", "/lift-plans", model.PlanLifts, liftsRevised},
 	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, homes +
-		fmt.Sprintf(atHome, "lift_signatures", "x.channel = 'paper' AND x.confirmed_at IS NULL")},
+		fmt.Sprintf(atHome, "lift_signatures", "x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''")},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }

@@ -78,8 +78,10 @@ func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason st
 		now := s.Now()
 		m.Stage, m.CancelledAt, m.CancelReason, m.UpdatedAt = model.StageCancelled, &now, reason, now
 		m.SetHold(nil)
-		if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m),
-			registry.ForgetFormerNames(tx, m.ID)); err != nil {
+		if err := s.saveOutcome(tx, m); err != nil {
+			return err
+		}
+		if err := errors.Join(s.UpdateQuestionnaire(tx, m), registry.ForgetFormerNames(tx, m.ID)); err != nil {
 			return err
 		}
 		return s.RecordEvent(ctx, tx, caller, m, model.MotionEvent{Kind: model.EventCancelled, Reason: reason})

@@ -94,7 +94,10 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 		n := newReminder(m, model.RemindResult)
 		n.PushText, n.Fields["result"] = "抽签有结果了", "已抽签"
 		n.Text = n.PushText + "：" + of.Title
-		return errors.Join(motion.Save(tx, m), s.notifyVoters(tx, m, n), // saved, so that the overview counts anew
+		if err := s.saveOutcome(tx, m); err != nil { // also so that the overview counts anew
+			return err
+		}
+		return errors.Join(s.notifyVoters(tx, m, n),
 			s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "record_lot", of.Title))
 	})
 	return err

@@ -24,8 +24,8 @@ func (h *handlers) registerLifts(a *api.API) {
 		model.ReadLifts)),
 		h.showLift)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}", tag,
-		"correct a variant's words, or replace it by a new version, which needs new signatures; one that is signed, voted "+
-			"on or paid for waits for another person", model.PlanLifts)), h.reviseLift)
+		"correct a variant's words, or replace it by a new version, which needs new signatures unless homes only join; "+
+			"one that is signed, voted on or paid for waits for another person", model.PlanLifts)), h.reviseLift)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/revision/confirm", tag,
 		"make what another proposed the next version", model.PlanLifts)), h.confirmLiftRevision)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/revision", tag, "drop what is proposed",
@@ -34,8 +34,7 @@ func (h *handlers) registerLifts(a *api.API) {
 		h.withdrawLift)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/motion", tag,
 		"name the owners' vote on this version", model.PlanLifts)), h.tieLift)
-	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/buy-in", tag,
-		"what homes that join later pay, and the others get back", model.ReadLifts)), h.buyIn)
+	h.registerJoining(a)
 	hear := staff.PostRoute("/lift-plans/{id}/hearings", tag, "note that an affected neighbour was heard", model.PlanLifts)
 	hear.Status = http.StatusCreated
 	api.Handle(a, h.onLift(hear), h.hearLift)
@@ -153,7 +152,7 @@ type OfficeLiftBody struct {
 
 // officeLift shows a variant with what is proposed for it, and what may be done.
 func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[OfficeLiftBody], error) {
-	proposed, touches, err := h.Lifts.RevisionOf(ctx, &p.Plan)
+	proposed, touches, err := h.Lifts.RevisionOf(ctx, api.Caller(ctx), &p.Plan)
 	if err != nil {
 		return nil, err
 	}
@@ -221,26 +220,6 @@ func (h *handlers) tieLift(ctx context.Context, in *struct {
 	}
 }) (*api.Nothing, error) {
 	return nil, h.Lifts.LinkMotion(ctx, api.Caller(ctx), in.ID, in.Body.MotionID)
-}
-
-type buyInBody struct {
-	PropertyID string       `json:"property_id"`
-	Label      string       `json:"label"`
-	Pays       quantity.Fen `json:"pays_fen"`
-	Back       quantity.Fen `json:"back_fen"`
-}
-
-func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
-	LiftPath
-	PropertyIDs []string `query:"property_ids" maxItems:"200" doc:"homes that do not join yet"`
-}) (*api.Body[api.List[buyInBody]], error) {
-	moves, err := h.Lifts.BuyIn(ctx, plan, in.PropertyIDs)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(moves, func(j lifts.Joined) buyInBody {
-		return buyInBody{PropertyID: j.Share.PropertyID, Label: j.Share.Label, Pays: j.Pays, Back: j.Back}
-	})), nil
 }
 
 type hearingBody struct {

@@ -1,0 +1,68 @@
+package lifts
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/lifts"
+)
+
+func (h *handlers) registerJoining(a *api.API) {
+	const tag, path = "加装电梯", "/lift-plans/{id}/buy-in"
+	api.HandleOn(a, h.onLift(staff.GetRoute(path, tag, "what homes that join later pay, and the others get back",
+		model.ReadLifts)), h.buyIn)
+	api.Handle(a, h.onLift(staff.PostRoute(path, tag, "propose the revision that lets homes join", model.PlanLifts)),
+		h.join)
+	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, path, tag,
+		"propose the revision that cancels a joining which is not fully signed", model.PlanLifts)), h.cancelJoining)
+}
+
+type buyInBody struct {
+	PropertyID string       `json:"property_id"`
+	Label      string       `json:"label"`
+	Pays       quantity.Fen `json:"pays_fen"`
+	Back       quantity.Fen `json:"back_fen"`
+}
+
+func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
+	LiftPath
+	PropertyIDs []string `query:"property_ids" maxItems:"200" doc:"homes that do not join yet"`
+	Price       int64    `query:"price_fen" minimum:"0" maximum:"1000000000000" doc:"for each, in place of the price that follows from the plan"`
+}) (*api.Body[api.List[buyInBody]], error) {
+	moves, err := h.Lifts.BuyIn(ctx, plan, lifts.Newcomers{PropertyIDs: in.PropertyIDs, Price: quantity.Fen(in.Price)})
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(moves, func(j lifts.Joined) buyInBody {
+		return buyInBody{PropertyID: j.Share.PropertyID, Label: j.Share.Label, Pays: j.Pays, Back: j.Back}
+	})), nil
+}
+
+type joinLiftRequest struct {
+	PropertyIDs []string     `json:"property_ids" minItems:"1" maxItems:"200"`
+	Price       quantity.Fen `json:"price_fen,omitempty" minimum:"1" maximum:"1000000000000" doc:"for each, in place of the price that follows from the plan; the paying homes must sign it"`
+	Judgment    string       `json:"judgment,omitempty" maxLength:"100" doc:"court and case number of a judgment that sets the price in place of their consent; printed on the agreement"`
+}
+
+func (h *handlers) join(ctx context.Context, in *struct {
+	LiftPath
+	Body joinLiftRequest
+}) (*api.Body[OfficeLiftBody], error) {
+	p, err := h.Lifts.Join(ctx, api.Caller(ctx), in.ID, lifts.Newcomers(in.Body))
+	if err != nil {
+		return nil, err
+	}
+	return h.officeLift(ctx, p)
+}
+
+func (h *handlers) cancelJoining(ctx context.Context, in *LiftPath) (*api.Body[OfficeLiftBody], error) {
+	p, err := h.Lifts.CancelJoining(ctx, api.Caller(ctx), in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return h.officeLift(ctx, p)
+}

@@ -1,0 +1,162 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/lifts"
+)
+
+const pledgesOfPlan = "purpose_type = 'lift' AND purpose_id = ? AND stage <> 'withdrawn'"
+
+func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
+	return s.lockLedger(tx, model.Purpose{Type: model.ForLift, ID: p.Plan.ID})
+}
+
+// StoreLapses implements lifts.Pledges.
+func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapsed int, _ error) {
+	if err := s.lockPlanLedger(tx, state.Plan); err != nil {
+		return 0, err
+	}
+	var rows []model.Pledge
+	err := tx.Raw("SELECT * FROM pledges WHERE lapse = '' AND "+pledgesOfPlan, state.Plan.Plan.ID).Scan(&rows).Error
+	if err != nil {
+		return 0, fmt.Errorf("list the pledges to lift plan %s: %w", state.Plan.Plan.ID, err)
+	}
+	for i := range rows { // those of one stairwell
+		cause := lapseOf(&rows[i], &planState{State: state})
+		if cause == "" {
+			continue
+		}
+		if err := tx.Exec("UPDATE pledges SET lapse = ?, lapsed_by = ? WHERE id = ?", cause, by, rows[i].ID).Error; err != nil {
+			return 0, fmt.Errorf("store the lapse of pledge %s: %w", rows[i].ID, err)
+		}
+		lapsed++
+	}
+	return lapsed, nil
+}
+
+const restorePledges = "UPDATE pledges SET lapse = '', lapsed_by = '' WHERE " + pledgesOfPlan + ` AND lapsed_by = ?
+AND NOT EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = pledges.id AND v.kind = 'refund'
+AND v.stage IN ('entered', 'booked') AND v.entered_at >= ?)`
+
+// RestoreLapsed implements lifts.Pledges.
+func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (stayOut []string, _ error) {
+	if err := s.lockPlanLedger(tx, p); err != nil {
+		return nil, err
+	}
+	if err := tx.Exec(restorePledges, p.Plan.ID, e.ID, e.EffectiveAt).Error; err != nil {
+		return nil, fmt.Errorf("restore the pledges to lift plan %s: %w", p.Plan.ID, err)
+	}
+	var rows []model.Pledge
+	err := tx.Raw("SELECT * FROM pledges WHERE lapse <> '' AND property_id <> '' AND "+pledgesOfPlan,
+		p.Plan.ID).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the lapsed pledges to lift plan %s: %w", p.Plan.ID, err)
+	}
+	for i := range rows {
+		if !rows[i].IsGift() {
+			stayOut = append(stayOut, rows[i].PropertyID)
+		}
+	}
+	return stayOut, nil
+}
+
+// resumeLapsed gives the new pledge of a contributor without a home the id, and so the money, of their lapsed one.
+func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.PledgePart) (resumed bool, _ error) {
+	if row.PurposeType != model.ForLift {
+		return false, nil
+	}
+	all, err := s.earlierOf(tx, model.Purpose{Type: row.PurposeType, ID: row.PurposeID}, "")
+	if err != nil {
+		return false, err
+	}
+	name, err := s.Vault.Reveal(pledgeName, row.Name)
+	if err != nil {
+		return false, fmt.Errorf("read who makes a pledge: %w", err)
+	}
+	for i := range all {
+		old := &all[i]
+		if old.Lapse == "" || old.Contributor != row.Contributor || old.sumPaid() == 0 || old.checkRaised(parts) != nil {
+			continue
+		}
+		oldName, err := s.Vault.Reveal(pledgeName, old.Name)
+		if err != nil {
+			return false, fmt.Errorf("read who made pledge %s: %w", old.ID, err)
+		}
+		if oldName == name {
+			row.ID, row.CreatedAt = old.ID, old.CreatedAt
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// CarryOver implements lifts.Pledges.
+func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
+	if err := s.lockPlanLedger(tx, p); err != nil {
+		return err
+	}
+	err := tx.Exec("UPDATE pledges SET plan_version = ? WHERE lapse = '' AND property_id IN ? AND "+pledgesOfPlan,
+		p.As.Version, homes, p.Plan.ID).Error
+	if err != nil {
+		return fmt.Errorf("carry over the pledges to lift plan %s: %w", p.Plan.ID, err)
+	}
+	return nil
+}
+
+// FollowShares implements lifts.Pledges.
+func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ error) {
+	if err := s.lockPlanLedger(tx, p); err != nil {
+		return false, err
+	}
+	for _, own := range p.Shares {
+		all, err := s.earlierOf(tx, model.Purpose{Type: model.ForLift, ID: p.Plan.ID}, own.PropertyID)
+		if err != nil {
+			return false, err
+		}
+		for _, old := range slices.DeleteFunc(all, func(old earlierPledge) bool {
+			return old.IsGift() || old.Lapse != "" || old.Stage == model.PledgeWithdrawn
+		}) {
+			lowered, err := old.setShare(tx, own.Fen)
+			if err != nil {
+				return false, err
+			}
+			changed = changed || lowered
+		}
+	}
+	return changed, nil
+}
+
+// setShare changes a pledge's amount, and keeps its payer and its due day.
+func (old *earlierPledge) setShare(tx *gorm.DB, share quantity.Fen) (changed bool, _ error) {
+	var pledged quantity.Fen
+	for _, part := range old.Parts {
+		pledged += part.Amount
+	}
+	if pledged == share {
+		return false, nil
+	}
+	if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", old.ID).Error; err != nil {
+		return false, fmt.Errorf("change pledge %s: %w", old.ID, err)
+	}
+	for _, part := range old.spreadShare(share) {
+		part.PledgeID = old.ID
+		if err := tx.Create(&part).Error; err != nil {
+			return false, fmt.Errorf("change pledge %s: %w", old.ID, err)
+		}
+	}
+	return true, nil
+}
+
+// EverReceivedFor implements lifts.Pledges.
+func (s *Service) EverReceivedFor(tx *gorm.DB, planID string) (received quantity.Fen, _ error) {
+	if err := tx.Raw(receivedForPlan+" AND kind = 'receipt'", planID).Scan(&received).Error; err != nil {
+		return 0, fmt.Errorf("add up the receipts of lift plan %s: %w", planID, err)
+	}
+	return received, nil
+}

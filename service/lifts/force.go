@@ -1,0 +1,147 @@
+package lifts
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// ErrOtherInForce refuses signatures and pledges on a variant while another one of its stairwell is in force.
+var ErrOtherInForce = fault.New(fault.Conflict, "other_variant_in_force",
+	"本单元已有另一个方案生效，这个方案不能签署或者认缴；如要改用这个方案，须先由社区撤回已生效的方案")
+
+// Binding returns the version that is in force: this one, or the earlier one while homes are joining; nil for none.
+func (s *State) Binding() *State {
+	switch {
+	case s.InForce():
+		return s
+	case s.Rival == nil && s.Earlier != nil && s.Earlier.InForce():
+		return s.Earlier
+	}
+	return nil
+}
+
+const otherVotedPlans = `SELECT p.* FROM lift_plans p
+JOIN lift_plan_versions v ON v.plan_id = p.id AND v.version = p.version
+WHERE p.unit_id = ? AND p.id <> ? AND p.stage = 'open' AND v.motion_id <> ''`
+
+// findRival sets State.Rival.
+func (s *Service) findRival(tx *gorm.DB, state *State) error {
+	p := &state.Plan.Plan
+	if p.Stage != model.LiftOpen {
+		return nil
+	}
+	others, err := s.readStates(tx, otherVotedPlans, p.UnitID, p.ID)
+	if err != nil {
+		return err
+	}
+	return s.markRivals(tx, append(others, state))
+}
+
+// readStates returns the present versions of the plans that a query finds, each as if it were the only variant.
+func (s *Service) readStates(tx *gorm.DB, query string, args ...any) ([]*State, error) {
+	var plans []model.LiftPlan
+	if err := tx.Raw(query, args...).Scan(&plans).Error; err != nil {
+		return nil, fmt.Errorf("list the variants of a stairwell: %w", err)
+	}
+	states := make([]*State, 0, len(plans))
+	for i := range plans { // a handful
+		state, err := s.readState(tx, &plans[i], 0)
+		if err != nil {
+			return nil, err
+		}
+		states = append(states, state)
+	}
+	return states, nil
+}
+
+// markRivals leaves one of a stairwell's variants in force, and makes it the rival of the others.
+func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
+	var first *State
+	for _, state := range states {
+		if state.Binding() == nil {
+			continue
+		}
+		if first == nil {
+			first = state
+			continue
+		}
+		var err error
+		if first, err = s.breakTie(tx, first, state); err != nil {
+			return err
+		}
+	}
+	for _, state := range states {
+		if first != nil && state != first {
+			state.Rival = first.Plan
+		}
+	}
+	return nil
+}
+
+// breakTie chooses between two complete variants, which one vote on both or an older program can leave.
+//
+// Choice: the one that more was paid into, since that is the one being built; then the one that was complete first.
+func (s *Service) breakTie(tx *gorm.DB, a, b *State) (*State, error) {
+	var paid [2]quantity.Fen
+	var complete [2]time.Time
+	for i, state := range []*State{a, b} {
+		var err error
+		if paid[i], err = s.Pledges.EverReceivedFor(tx, state.Plan.Plan.ID); err != nil {
+			return nil, err
+		}
+		if complete[i], err = s.completedAt(tx, state); err != nil {
+			return nil, err
+		}
+	}
+	if cmp.Or(cmp.Compare(paid[1], paid[0]), complete[0].Compare(complete[1]),
+		cmp.Compare(a.Plan.Plan.ID, b.Plan.Plan.ID)) < 0 {
+		return a, nil
+	}
+	return b, nil
+}
+
+// completedAt returns when the last of a variant's vote, signatures and consents came.
+func (s *Service) completedAt(tx *gorm.DB, state *State) (time.Time, error) {
+	passed, err := s.passedAt(tx, state.Plan)
+	times := []time.Time{passed}
+	for _, h := range state.Binding().Homes {
+		for _, row := range []*model.LiftSignature{h.Agreement, h.Consent} {
+			if row != nil {
+				times = append(times, *cmp.Or(row.ConfirmedAt, &row.At))
+			}
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare), err
+}
+
+// storeForce records that a version has come into force. Of an older program's version it records either answer,
+// because a change to the plan can take away what that follows from.
+func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
+	came := state.Binding() != nil
+	p := cmp.Or(state.Binding(), state).Plan
+	if stored := p.As.CameIntoForce; stored != nil && (*stored || !came) {
+		return nil
+	}
+	if !came && !state.lostTie() {
+		if came, err = s.cameIntoForce(tx, p, nil); err != nil {
+			return err
+		}
+	}
+	err = tx.Exec("UPDATE lift_plan_versions SET came_into_force = ? WHERE plan_id = ? AND version = ?", came,
+		p.Plan.ID, p.As.Version).Error
+	if err != nil {
+		return fmt.Errorf("store whether lift plan %s came into force: %w", p.Plan.ID, err)
+	}
+	return nil
+}
+
+// lostTie reports whether only its rival keeps a variant from being in force.
+func (s *State) lostTie() bool { return s.Rival != nil && s.isComplete() }

@@ -1,0 +1,188 @@
+package lifts
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/share"
+)
+
+// asJoining returns next as a version that continues base; nil unless it only lets homes join and raises nobody
+// else's share. homes are those of the registry.
+func asJoining(base, next *Plan, homes []home, judgment string) *Plan {
+	if worksOf(base.As.Terms) != worksOf(next.As.Terms) {
+		return nil
+	}
+	out := *next
+	var err error
+	if out.Shares, err = divideAsSigned(base, &next.As.Terms, homes); err != nil || takesAway(base, &out) {
+		return nil
+	}
+	newcomers, follows := newcomersOf(base, &out), priceFollows(base, &out)
+	if len(newcomers) == 0 && (!follows || base.As.Version == base.Plan.Version) {
+		return nil // without newcomers, only the return to an earlier version continues it
+	}
+	out.As.Joining = model.LiftJoining{
+		Keeps: base.lineage(), SignedFrom: cmp.Or(base.As.Joining.SignedFrom, base.As.Version),
+		Joiners: slices.Concat(base.As.Joining.Joiners, newcomers), Judgment: judgment,
+	}
+	if !follows && judgment == "" {
+		out.As.Joining.SignedFrom = out.As.Version
+	}
+	return &out
+}
+
+// worksOf is substanceOf without who pays what.
+func worksOf(t model.LiftTerms) string {
+	t.Sharing, t.Running.Sharing, t.Households = share.Sharing{}, share.Sharing{}, nil
+	return substanceOf(t)
+}
+
+// divideAsSigned divides by new terms, with the floors and areas that base was computed from.
+func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftShare, error) {
+	homes = slices.Clone(homes)
+	for i := range homes {
+		if was := base.Share(homes[i].ID); was != nil {
+			homes[i].Floor, homes[i].Area = cmp.Or(was.Floor, homes[i].Floor), cmp.Or(was.Area, homes[i].Area)
+		}
+	}
+	r, err := computeShares(t, homes)
+	if err != nil {
+		return nil, err
+	}
+	evenOut(base, t, r.Shares)
+	return r.Shares, nil
+}
+
+// evenOut spares the homes of base the fen by which dividing anew can round them up; see share.BuyIn.
+func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
+	amounts := []func(*model.LiftShare) *quantity.Fen{func(s *model.LiftShare) *quantity.Fen { return &s.Yearly }}
+	if t.Sharing.Mode != share.Fixed {
+		amounts = append(amounts, func(s *model.LiftShare) *quantity.Fen { return &s.Fen })
+	}
+	for _, amount := range amounts {
+		before, after := map[string]quantity.Fen{}, make([]share.Share, len(shares))
+		for i := range base.Shares {
+			before[base.Shares[i].PropertyID] = *amount(&base.Shares[i])
+		}
+		for i := range shares {
+			after[i] = share.Share{Home: share.Home{ID: shares[i].PropertyID}, Fen: *amount(&shares[i])}
+		}
+		moves, err := share.BuyIn(before, after)
+		if err != nil {
+			continue // a share rises by more than rounding, and stays so
+		}
+		for i, m := range moves {
+			*amount(&shares[i]) = before[m.HomeID] + m.Pays - m.Back
+		}
+	}
+}
+
+// takesAway reports whether next leaves a home of base out, asks more of it, or changes who is compensated or occupied.
+func takesAway(base, next *Plan) bool {
+	for _, s := range slices.Concat(base.Shares, next.Shares) {
+		was, is := base.shareOrNone(s.PropertyID), next.shareOrNone(s.PropertyID)
+		if was.Compensation != is.Compensation || was.Occupied != is.Occupied ||
+			was.Joins && (!is.Joins || is.Fen > was.Fen || is.Yearly > was.Yearly) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *Plan) shareOrNone(propertyID string) *model.LiftShare {
+	return cmp.Or(p.Share(propertyID), &model.LiftShare{})
+}
+
+func newcomersOf(base, next *Plan) (ids []string) {
+	for _, s := range next.Shares {
+		if s.Joins && !base.shareOrNone(s.PropertyID).Joins {
+			ids = append(ids, s.PropertyID)
+		}
+	}
+	return ids
+}
+
+// priceFollows reports whether what the newcomers pay, and who gets it, follows from the terms of base.
+func priceFollows(base, next *Plan) bool {
+	was, is := base.As.Terms, next.As.Terms
+	for _, s := range next.Shares {
+		if !reflect.DeepEqual(was.Of(s.PropertyID).Coefficient, is.Of(s.PropertyID).Coefficient) {
+			return false
+		}
+	}
+	was.Households, is.Households = nil, nil
+	return substanceOf(was) == substanceOf(is) && (was.Sharing.Mode != share.Fixed || sumsFollow(base, next))
+}
+
+// sumsFollow is priceFollows for fixed sums. Those who paid before may round their parts either way.
+func sumsFollow(base, next *Plan) bool {
+	want, err := joiningTerms(base, newcomersOf(base, next), 0)
+	return err == nil && !slices.ContainsFunc(next.Shares, func(s model.LiftShare) bool {
+		off := next.As.Terms.Of(s.PropertyID).Fixed - want.Of(s.PropertyID).Fixed
+		return off != 0 && (max(off, -off) > 1 || !base.shareOrNone(s.PropertyID).Joins)
+	})
+}
+
+// joiningTerms returns the terms of base with more homes taking part. A price above 0 is each newcomer's share in
+// place of the one that follows from base, and turns all shares into fixed sums.
+func joiningTerms(base *Plan, newcomers []string, price quantity.Fen) (model.LiftTerms, error) {
+	t := base.As.Terms
+	t.Items, t.Households = base.As.Items(), slices.Clone(t.Households)
+	for _, id := range newcomers {
+		householdIn(&t, id).Out = false
+	}
+	if price == 0 && t.Sharing.Mode != share.Fixed {
+		return t, nil
+	}
+	if t.Running.Yearly > 0 && t.Running.Sharing.Mode == "" {
+		t.Running.Sharing = t.Sharing
+	}
+	if t.Sharing.Mode != share.Fixed {
+		t.Sharing = share.Sharing{Mode: share.Fixed}
+	}
+	var total quantity.Fen
+	for _, id := range newcomers {
+		own := householdIn(&t, id)
+		if own.Fixed = cmp.Or(price, own.Fixed); own.Fixed == 0 {
+			return t, ErrPriceUnknown
+		}
+		total += own.Fixed
+	}
+	if total > 0 && total >= base.As.ToShare {
+		return t, errPriceTooHigh
+	}
+	back, err := apportionBy(total, base.Shares)
+	for _, s := range base.Shares {
+		if s.Joins {
+			householdIn(&t, s.PropertyID).Fixed = s.Fen - back[s.PropertyID]
+		}
+	}
+	return t, err
+}
+
+// householdIn returns a home's own terms for changing, and adds them if it has none.
+func householdIn(t *model.LiftTerms, id string) *model.LiftHousehold {
+	at := slices.IndexFunc(t.Households, func(h model.LiftHousehold) bool { return h.PropertyID == id })
+	if at < 0 {
+		at, t.Households = len(t.Households), append(t.Households, model.LiftHousehold{PropertyID: id})
+	}
+	return &t.Households[at]
+}
+
+// apportionBy divides an amount in proportion to shares, by property id.
+func apportionBy(amount quantity.Fen, shares []model.LiftShare) (map[string]quantity.Fen, error) {
+	weights := make([]int64, len(shares))
+	for i, s := range shares {
+		weights[i] = int64(s.Fen)
+	}
+	parts, err := share.Apportion(amount, weights)
+	out := map[string]quantity.Fen{}
+	for i, part := range parts {
+		out[shares[i].PropertyID] = part
+	}
+	return out, explainRefusal(err, "body", nil)
+}

@@ -1,0 +1,153 @@
+package lifts
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/changes"
+	"gongdi/service/endings"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+// reconcile locks a stairwell's variants, and stores which one is in force and what has lapsed. It runs after every
+// change to a vote or a signature, and before it too, because older programs stored neither.
+// annulmentID names the annulment that is being recorded or reverted, if any.
+func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
+	if err := s.DB.HoldRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
+		return err
+	}
+	states, err := s.readStates(tx, openPlansOfUnit, unitID)
+	if err != nil {
+		return err
+	}
+	if err := s.markRivals(tx, states); err != nil {
+		return err
+	}
+	for _, state := range states {
+		if err := s.storeForce(tx, state); err != nil {
+			return err
+		}
+		by := state.Plan.Plan.ID
+		if annulmentID != "" && state.Verdict == voting.VerdictAnnulled {
+			by = annulmentID
+		}
+		if state.RefuseEnded() != nil {
+			if err := s.storeLapse(tx, state, by); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+const lapseSignatures = `UPDATE lift_signatures SET lapsed_by = ?
+WHERE plan_id = ? AND version IN ? AND kind = 'agreement' AND lapsed_by = ''`
+
+// storeLapse ends the pledges and the signatures on a variant, and tells its stairwell.
+func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
+	p := state.Plan
+	pledges, err := s.Pledges.StoreLapses(tx, state, by)
+	if err != nil {
+		return err
+	}
+	signatures := tx.Exec(lapseSignatures, by, p.Plan.ID, p.lineage())
+	if signatures.Error != nil {
+		return fmt.Errorf("end the signatures on lift plan %s: %w", p.Plan.ID, signatures.Error)
+	}
+	if pledges == 0 && signatures.RowsAffected == 0 {
+		return nil
+	}
+	why := "表决没有通过，或者已经取消"
+	if state.Verdict.HasEnded() {
+		why = state.Verdict.EndedText()
+	} else if state.Rival != nil {
+		why = "本单元按“" + state.Rival.As.Title + "”办"
+	}
+	return s.notifyUnit(tx, p, "电梯方案“"+p.As.Title+"”上签的字、答应的钱都不算了\n"+why+"。为它交过钱的，请找社区办退款。")
+}
+
+// eachVotedPlan calls fn with the open variants that a vote, or a question of it, decides.
+func eachVotedPlan(tx *gorm.DB, m *model.Motion, fn func(votedPlan) error) error {
+	for _, q := range m.Motions() {
+		if q.Subject != "lift" {
+			continue
+		}
+		plans, err := listVotedPlans(tx, q.ID)
+		if err != nil {
+			return err
+		}
+		for _, p := range plans {
+			if err := fn(p); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// FollowOutcome implements voting.Follower.
+func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
+	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcile(tx, p.UnitID, "") })
+}
+
+// FollowEnding stores the lapses that follow from an ending of a decision. It runs before the ending's own
+// consequences and after them.
+func (s *Service) FollowEnding() endings.Consequence {
+	follow := forVotedPlans(func(r *endings.Run, p votedPlan) error {
+		if err := changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+			return err
+		}
+		return s.reconcile(r.Tx, p.UnitID, r.ID)
+	})
+	return endings.Consequence{Tables: "lift_plan_versions", Apply: follow, Revert: follow}
+}
+
+func forVotedPlans(fn func(*endings.Run, votedPlan) error) func(*endings.Run) error {
+	return func(r *endings.Run) error {
+		m, err := motion.Read(r.Tx, r.SubjectID)
+		if err != nil {
+			return err
+		}
+		return eachVotedPlan(r.Tx, m, func(p votedPlan) error { return fn(r, p) })
+	}
+}
+
+// RestoreLapsed undoes the lapses of an annulment that was recorded by mistake.
+//
+// Choice: a home that has been refunded since stays out until it signs again, so that no refund becomes a debt.
+func (s *Service) RestoreLapsed() endings.Consequence {
+	return endings.Consequence{Tables: "lift_plan_versions", Revert: forVotedPlans(s.restoreLapsed)}
+}
+
+func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
+	state, err := s.StateIn(r.Tx, p.ID, 0)
+	if err != nil {
+		return err
+	}
+	if ended := state.RefuseEnded() != nil; ended {
+		r.Describe("电梯方案“%s”的签署和认缴不恢复：表决仍无效，或者另一个方案已经生效", p.Title)
+		return nil
+	}
+	stayOut, err := s.Pledges.RestoreLapsed(r.Tx, state.Plan, &r.Ending)
+	if err != nil {
+		return err
+	}
+	err = r.Tx.Exec("UPDATE lift_signatures SET lapsed_by = '' WHERE plan_id = ? AND lapsed_by = ? AND property_id NOT IN ?",
+		p.ID, r.ID, slices.Concat(stayOut, []string{""})).Error // NOT IN an empty list matches nothing
+	if err != nil {
+		return fmt.Errorf("restore the signatures on lift plan %s: %w", p.ID, err)
+	}
+	r.Describe("电梯方案“%s”上因这次撤销而失效的签署和认缴恢复；其间办过退款的不恢复", p.Title)
+	if len(stayOut) > 0 {
+		r.Describe("%d 户须重新签署或认缴", len(stayOut))
+	}
+	if err := s.notifyUnit(r.Tx, state.Plan, "装电梯的表决仍然有效，请看看您家的签字\n"+
+		"先前的撤销登记错了。这期间退过钱的，要重新签字才算参加。方案："+p.Title); err != nil {
+		return err
+	}
+	return s.reconcile(r.Tx, p.UnitID, "")
+}

@@ -1,0 +1,32 @@
+package voting
+
+import (
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+)
+
+// Follower stores what follows from a vote's outcome as it is stored now. It is called before and after a seal,
+// a cancellation or a lot is saved.
+type Follower func(tx *gorm.DB, m *model.Motion) error
+
+func (s *Service) followOutcome(tx *gorm.DB, m *model.Motion) error {
+	for _, follow := range s.Followers {
+		if err := follow(tx, m); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// saveOutcome saves a motion whose outcome has changed.
+func (s *Service) saveOutcome(tx *gorm.DB, m *model.Motion) error {
+	if err := s.followOutcome(tx, m); err != nil {
+		return err
+	}
+	if err := motion.Save(tx, m); err != nil {
+		return err
+	}
+	return s.followOutcome(tx, m)
+}
