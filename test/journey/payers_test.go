@@ -78,7 +78,7 @@ func (w *soldHome) wantCertificate(token, pledge, words string) {
 	if token == w.clerk {
 		path = pledges + "/"
 	}
-	text := strings.Join(papertest.Paragraphs(w.T, w.Get(token, path+pledge+"/certificate.pdf").Want(200).Raw), "")
+	text := strings.Join(papertest.Paragraphs(w.T.(*testing.T), w.Get(token, path+pledge+"/certificate.pdf").Want(200).Raw), "")
 	for word := range strings.FieldsSeq(words) {
 		if word, absent := strings.CutPrefix(word, "-"); strings.Contains(text, word) == absent {
 			w.T.Errorf("%s (absent: %t) in %s", word, absent, text)
