@@ -28,7 +28,7 @@ function set(home: Share, change: Partial<Household>) {
         <th>房屋</th>
         <th>参加</th>
         <th v-if="usesCoefficients(sharing)">单独系数（留空按楼层）</th>
-        <th v-else-if="sharing.mode === 'fixed'">约定金额（元）</th>
+        <th v-else-if="sharing.mode === 'fixed'">约定金额（元；不参加的填后加入的价格）</th>
         <th v-else>免出资</th>
         <th>获得补偿（元）</th>
         <th>占用专有部分</th>
@@ -60,7 +60,6 @@ function set(home: Share, change: Partial<Household>) {
             v-else-if="sharing.mode === 'fixed'"
             key="fixed"
             :model-value="termsFor(home).fixed_fen"
-            :disabled="!termsFor(home).joins"
             :aria-label="home.label + ' 约定金额'"
             @update:model-value="set(home, { fixed_fen: $event, coefficient: undefined })"
           />

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -10,10 +10,12 @@ import PageHead from '../parts/PageHead.vue'
 import StairwellShares from '../parts/StairwellShares.vue'
 import YuanField from '../parts/YuanField.vue'
 import { CODES, yuan } from '../words'
+import ClauseFields from './ClauseFields.vue'
 import CostFields from './CostFields.vue'
 import FloorTable from './FloorTable.vue'
 import HouseholdTable from './HouseholdTable.vue'
-import { copyOf, formOf, sumOf, termsOf, usesFloors, WORKS, type Sharing, type Terms } from './terms'
+import MissingFloors from './MissingFloors.vue'
+import { copyOf, formOf, sumOf, termsOf, usesFloors, weighsFloors, WORKS, type Sharing, type Terms } from './terms'
 import UnitChoice from './UnitChoice.vue'
 
 // A variant of who pays what: a new one, or another version of one that a
@@ -41,7 +43,7 @@ const mode = computed({
   get: () => form.value.sharing.mode,
   set: (chosen) => {
     const { coefficients } = form.value.sharing
-    form.value.sharing = { mode: chosen, ...(chosen.startsWith('coefficient') && { coefficients }) }
+    form.value.sharing = { mode: chosen, ...(weighsFloors({ mode: chosen }) && { coefficients }) }
   },
 })
 const preset = ref<Sharing>()
@@ -80,6 +82,12 @@ const toShare = useQuery(async () => {
 })
 const agreed = computed(() => sumOf(form.value.households.map((h) => (h.joins ? h.fixed_fen : 0))))
 
+const lacksFloors = computed(() => stairwell.data.value?.shares.some((home) => !home.floor))
+function clearTerm({ code, property_id }: Schema['LiftPlanBody']['warnings'][number]) {
+  const own = form.value.households.find((h) => h.property_id === property_id)
+  if (own) own[code === 'fixed_ignored' ? 'fixed_fen' : 'coefficient'] = undefined
+}
+
 /** Residents see a variant once it is saved, so Enter in a field does not save. */
 const stayInField = (event: KeyboardEvent) => event.target instanceof HTMLInputElement && event.preventDefault()
 const store = useAction(async () => {
@@ -103,6 +111,10 @@ const store = useAction(async () => {
         <button class="go" :disabled="store.busy.value || !result">保存</button>
       </PageHead>
       <ActionNote class="note" :refused="store.refused.value ?? stairwell.failed.value" />
+      <MissingFloors v-if="lacksFloors" :unit="unit" @stored="stairwell.refresh" />
+      <p v-for="w in result?.warnings" :key="w.message" class="told note">
+        {{ w.message }}。<button type="button" class="link" @click="clearTerm(w)">清除这项约定</button>
+      </p>
       <div class="cols">
         <section class="card">
           <div class="form">
@@ -176,6 +188,7 @@ const store = useAction(async () => {
           :sharing="form.sharing"
         />
       </section>
+      <ClauseFields v-model="form.clauses" />
     </form>
   </LoadState>
 </template>

@@ -6,7 +6,7 @@ import { api, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import { day, yuan } from '../words'
+import { CODES, fullDay, yuan } from '../words'
 import BuyInDialog from './BuyInDialog.vue'
 import { describeWorks, draftPublicity } from './publicity'
 import { scanPaths, type HomeState, type Scans, type Signature } from './signatures'
@@ -14,16 +14,18 @@ import type { Plan } from './terms'
 
 // Where each home stands on one variant, and the papers that go with it.
 const props = defineProps<{ id: string; plan: Plan; state: Schema['LiftStateBody']; scans: Scans }>()
+defineEmits<{ sign: [] }>()
 const router = useRouter()
 const options = { params: { path: { id: props.id } }, parseAs: 'blob' } as const
 const outside = computed(() => props.state.homes.filter((home) => !home.joins))
+const isOpen = computed(() => props.plan.status === 'open')
 const buyingIn = ref(false)
 const publicise = useAction(async () => router.push(`/notices/${await draftPublicity(props.id, props.plan)}/draft`))
 
 function standing(home: HomeState, kind: Signature['kind']) {
   if (home.paper?.kind === kind) return '待复核'
   const signature = home[kind]
-  if (signature) return day(signature.signed_on) + (signature.accept ? '已签' : '已撤回')
+  if (signature) return fullDay(signature.signed_on) + (signature.accept ? '已签' : '已撤回')
   if (kind === 'consent') return home.occupied ? '未签' : ''
   if (!home.joins) return '不参加'
   return home.share_fen ? '未签' : '不出资'
@@ -35,6 +37,7 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
   <section class="card">
     <h2>各户签署情况</h2>
     <p class="soft">{{ [`${plan.title}，第 ${plan.version} 版`, ...describeWorks(plan)].join('；') }}</p>
+    <p v-for="(clause, i) in plan.clauses" :key="i">补充条款 {{ i + 1 }}：{{ clause }}</p>
     <table class="t tight">
       <thead>
         <tr>
@@ -61,7 +64,17 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
       </tbody>
     </table>
     <p class="ends">
-      <button v-if="outside.length" @click="buyingIn = true">后加入测算</button>
+      <button v-if="isOpen && outside.length" @click="buyingIn = true">后加入测算</button>
+      <DownloadButton
+        :name="plan.unit + '协议.pdf'"
+        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/agreement.pdf', options)"
+        >打印协议</DownloadButton
+      >
+      <DownloadButton
+        :name="plan.unit + '分摊表.pdf'"
+        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/shares.pdf', options)"
+        >打印各户分摊表</DownloadButton
+      >
       <DownloadButton
         :name="plan.unit + '分摊表.xlsx'"
         :load="() => api.GET('/api/v1/staff/lift-plans/{id}/shares.xlsx', options)"
@@ -81,7 +94,13 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
       >
         打印签字表
       </DownloadButton>
-      <button :disabled="publicise.busy.value" @click="publicise.run">起草方案公示</button>
+      <button v-if="isOpen" :disabled="publicise.busy.value" @click="publicise.run">起草方案公示</button>
+      <button
+        v-if="isOpen && state.verdict !== 'not_passed' && !CODES.decision_ended[state.verdict]"
+        @click="$emit('sign')"
+      >
+        登记签字
+      </button>
     </p>
     <ActionNote :refused="publicise.refused.value" />
     <BuyInDialog v-if="buyingIn" :plan-id="id" :outside="outside" @close="buyingIn = false" />

@@ -1,11 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
-import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
-import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
-import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -15,6 +12,7 @@ import HearingList from './HearingList.vue'
 import LiftRevision from './LiftRevision.vue'
 import LiftSteps from './LiftSteps.vue'
 import LiftVote from './LiftVote.vue'
+import NextStep from './NextStep.vue'
 import SignatureChecks from './SignatureChecks.vue'
 import SignatureForm from './SignatureForm.vue'
 import VoucherChecks from '../funds/VoucherChecks.vue'
@@ -29,14 +27,18 @@ const page = useQuery(async () => {
   const asked = route.query.plan
   const { items } = await want(api.GET('/api/v1/staff/lift-plans', { params: { query: { unit_id: props.unit } } }))
   const open = items.filter((p) => p.status === 'open').sort((a, b) => Number(!!b.motion_id) - Number(!!a.motion_id))
-  const { id } = open.find((p) => p.id === asked) ?? open[0] ?? {}
-  if (!id) return null
+  const withdrawn = items.filter((p) => p.status !== 'open').reverse()
+  const chosen = items.find((p) => p.id === asked) ?? open[0] ?? withdrawn[0]
+  if (!chosen) return null
+  const { id } = chosen
   const whole = await want(api.GET('/api/v1/staff/lift-plans/{id}/page', { params: { path: { id } } }))
   const variants = open.flatMap((listed) => {
     const i = whole.variants.items.findIndex((v) => v.id === listed.id)
     return i < 0 ? [] : [{ listed, plan: whole.variants.items[i]!, state: whole.variant_agreements[i]! }]
   })
-  return { id, variants, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, scans: whole.scans as Scans }
+  if (withdrawn.includes(chosen)) variants.unshift({ listed: chosen, plan: whole.plan, state: whole.agreement })
+  const votes = whole.vote_statuses as Record<string, string>
+  return { id, variants, votes, withdrawn: withdrawn.filter((p) => p !== chosen), sheets: whole.waiting_sheets, changes: whole.registry_changes, steps: whole.steps.items, hearings: whole.hearings.items, scans: whole.scans as Scans }
 })
 const variants = computed(() => page.data.value?.variants ?? [])
 const first = computed(() => variants.value.find((v) => v.listed.id === page.data.value?.id))
@@ -45,9 +47,14 @@ const signing = ref(false)
 const voted = ref<Schema['StaffLiftListBody']>()
 const dropped = ref<Schema['StaffLiftListBody']>()
 
-const params = computed(() => ({ path: { id: first.value!.listed.id } }))
-const shares = useAction(() => saveFile(api.GET('/api/v1/staff/lift-plans/{id}/shares.pdf', { params: params.value, parseAs: 'blob' }), first.value!.listed.unit + '分摊表.pdf'))
-const agreement = useAction(() => saveFile(api.GET('/api/v1/staff/lift-plans/{id}/agreement.pdf', { params: params.value, parseAs: 'blob' }), first.value!.listed.unit + '协议.pdf'))
+const sheetsOf = (id: string) => page.data.value!.sheets.filter((sheet) => sheet.plan_id === id)
+const progress = computed(() => {
+  const { id, steps, votes } = page.data.value!
+  const { plan, state } = first.value!
+  return { plan, state, steps, voteStatus: votes[id], waitingSheets: sheetsOf(id).filter((s) => s.agreement_version === plan.version).length }
+})
+const voteOf = (id: string) => page.data.value!.votes[id]
+const UNDECIDED: Record<string, string> = { draft: '表决待发布', scheduled: '表决未开始', cancelled: '表决已取消' }
 async function withdraw(reason: string) {
   await want(api.POST('/api/v1/staff/lift-plans/{id}/withdraw', { params: { path: { id: dropped.value!.id } }, body: { reason } }))
   await page.refresh()
@@ -63,35 +70,37 @@ async function withdraw(reason: string) {
     <template v-else>
       <PageHead :title="first.listed.unit + '加装电梯'">
         <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink></template>
-        <ActionNote :refused="shares.refused.value ?? agreement.refused.value" />
         <RouterLink class="button" :to="'/lifts/new?unit=' + unit">新增方案</RouterLink>
         <RouterLink class="button" :to="'/funds/lift/' + first.listed.id">查看收支</RouterLink>
-        <button :disabled="shares.busy.value" @click="shares.run">打印各户分摊表</button>
-        <button :disabled="agreement.busy.value" @click="agreement.run">打印协议</button>
-        <button v-if="!CODES.decision_ended[first.state.verdict]" class="go" @click="signing = true">登记签字</button>
       </PageHead>
-      <SignatureChecks v-for="{ listed, state } in variants" :key="listed.id" :plan-id="listed.id" :title="listed.title" :state="state" :scans="page.data.value!.scans" @confirmed="page.refresh" />
+      <NextStep v-if="first.plan.status === 'open'" :id="first.listed.id" :progress="progress" @sign="signing = true" @changed="page.refresh" />
+      <section v-else class="card"><h2>“{{ first.plan.title }}”已撤回</h2><p>收过款的，请结算并退款。仍要加装电梯的，请点“新增方案”。</p></section>
+      <template v-for="{ listed, plan } in variants" :key="listed.id">
+        <SignatureChecks v-for="sheet in sheetsOf(listed.id)" :key="sheet.id" :plan="plan" :sheet="sheet" @decided="page.refresh" />
+      </template>
       <VoucherChecks :purpose-id="first.listed.id" />
       <LiftRevision v-for="{ plan } in variants" :key="plan.id" :plan="plan" @decided="page.refresh" />
       <div class="variants">
-        <section v-for="{ listed, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
-          <h2>{{ listed.title }} <small v-if="listed.motion_id" class="tag" :class="CODES.decision_ended[state.verdict] ? 'wait' : 'done'">{{ CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
+        <section v-for="{ listed, plan, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
+          <h2>{{ listed.title }} <small v-if="voteOf(listed.id)" class="tag" :class="state.verdict === 'passed' ? 'done' : 'wait'">{{ UNDECIDED[voteOf(listed.id)!] ?? CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
           <div v-if="page.data.value!.changes[listed.id]?.length" class="told outdated">
             <p v-for="d in page.data.value!.changes[listed.id]" :key="d.property_id"><b>{{ d.label }}</b>　{{ d.message }}。</p>
             <p>要按现在的名册分摊，请点“修改方案”保存新的一版。</p>
           </div>
+          <p v-for="w in plan.warnings" :key="w.message" class="told outdated">{{ plan.revision ? '待复核的修改中，' : '' }}{{ w.message }}。</p>
           <StairwellShares :homes="state.homes" :most="most" :plain="!listed.motion_id" />
-          <p class="deeds">
+          <p v-if="plan.status === 'open'" class="deeds">
             <RouterLink v-if="listed.id !== first.listed.id" :to="{ query: { plan: listed.id } }" :aria-label="'办理此方案：' + listed.title">办理此方案</RouterLink>
-            <RouterLink v-if="listed.motion_id" :to="'/motions/' + listed.motion_id">查看表决</RouterLink> <button v-if="['none', 'not_passed', 'annulled', 'replaced'].includes(state.verdict)" class="link" @click="voted = listed">关联表决</button>
+            <RouterLink v-if="voteOf(listed.id)" :to="'/motions/' + listed.motion_id">查看表决</RouterLink> <button v-if="!voteOf(listed.id) || ['not_passed', 'annulled', 'replaced'].includes(state.verdict)" class="link" @click="voted = listed">关联表决</button>
             <RouterLink :to="`/lifts/plans/${listed.id}`">修改方案</RouterLink><button class="link" @click="dropped = listed">撤回</button>
           </p>
         </section>
       </div>
       <p class="hint">每户出资，单位：元。已签协议（深色）{{ first.state.signed }} 户，未签 {{ first.state.paying - first.state.signed }} 户。总价 {{ yuan(first.listed.cost_fen) }} 元，补贴 {{ yuan(first.listed.subsidy_fen) }} 元，各户共出 {{ yuan(first.listed.to_share_fen) }} 元。</p>
-      <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" />
-      <LiftSteps :id="first.listed.id" :key="'steps' + first.listed.id" :steps="page.data.value!.steps" @changed="page.refresh" />
-      <HearingList :id="first.listed.id" :key="'hearings' + first.listed.id" :homes="first.state.homes" :hearings="page.data.value!.hearings" @changed="page.refresh" />
+      <p v-if="page.data.value!.withdrawn.length" class="hint deeds">已撤回的方案：<RouterLink v-for="p in page.data.value!.withdrawn" :key="p.id" :to="{ query: { plan: p.id } }">{{ p.title }}</RouterLink></p>
+      <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" @sign="signing = true" />
+      <LiftSteps v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'steps' + first.listed.id" :steps="page.data.value!.steps" @changed="page.refresh" />
+      <HearingList v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'hearings' + first.listed.id" :homes="first.state.homes" :hearings="page.data.value!.hearings" @changed="page.refresh" />
       <SignatureForm v-if="signing" :plan-id="first.listed.id" :state="first.state" @close="signing = false" @stored="page.refresh" />
       <LiftVote v-if="voted" :plan="voted" @close="voted = undefined" @named="page.refresh" />
       <DeedDialog v-if="dropped" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，各户会看到" :run="withdraw" @close="dropped = undefined"><p>{{ dropped.unit }}，{{ dropped.title }}。签过的字不再有效。</p></DeedDialog>
@@ -106,6 +115,6 @@ async function withdraw(reason: string) {
 .variants .card { margin: 0; }
 .outdated { margin-bottom: 12px; }
 .chosen { outline: 2px solid var(--brand); }
-.deeds { display: flex; gap: 16px; margin-top: 14px; }
+.deeds { display: flex; flex-wrap: wrap; gap: 0 16px; margin-top: 14px; }
 .hint { margin-bottom: 16px; }
 </style>

@@ -1,12 +1,15 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import FormDialog from '../parts/FormDialog.vue'
+import { draftVote } from './vote'
 
 // Names the owners' vote that decides on a variant.
 const props = defineProps<{ plan: Schema['StaffLiftListBody'] }>()
 const emit = defineEmits<{ close: []; named: [] }>()
+const router = useRouter()
 const motion = ref('')
 const motions = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/motions', { params: { query: { page_size: 200 } } }))
@@ -15,14 +18,15 @@ const motions = useQuery(async () => {
   return lifts
 })
 async function store() {
+  if (!motion.value) return router.push(await draftVote(props.plan.id))
   await want(api.PUT('/api/v1/staff/lift-plans/{id}/motion', { params: { path: { id: props.plan.id } }, body: { motion_id: motion.value } }))
   emit('named')
 }
 </script>
 
 <template>
-  <FormDialog :title="plan.title + '由哪一次表决决定'" deed="确定" :run="store" @close="$emit('close')">
-    <p v-if="motions.data.value?.length === 0" class="w">本单元暂无加装电梯的表决。<RouterLink to="/motions/new">新建表决</RouterLink>，事项选“加装电梯”，再回到这里。</p>
-    <label v-else class="w">表决<select v-model="motion" required><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option></select></label>
+  <FormDialog :title="plan.title + '由哪一次表决决定'" :deed="motion ? '确定' : '新建表决'" :run="store" @close="$emit('close')">
+    <label class="w">表决<select v-model="motion"><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option><option value="">按这个方案新建表决</option></select></label>
+    <p v-if="motion" class="hint w">请先核对那次表决的全文，写的应是这一版方案。</p>
   </FormDialog>
 </template>

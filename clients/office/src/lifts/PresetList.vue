@@ -12,7 +12,7 @@ import { copyOf, type Sharing } from './terms'
 
 // The street's tables of coefficients, from which a variant may begin.
 type Preset = Schema['StaffPresetBody']
-const MODES = ['coefficient', 'coefficient_area', 'percent_by_floor'] as const
+const MODES = ['coefficient', 'coefficient_area', 'floor_then_area', 'percent_by_floor'] as const
 const presets = useQuery(() => want(api.GET('/api/v1/staff/lift-presets')))
 const editing = ref<{ id?: string }>()
 const form = reactive({ name: '', source: '', sharing: { mode: 'coefficient' } as Sharing })

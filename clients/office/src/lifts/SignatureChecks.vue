@@ -1,46 +1,51 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
+import DeedButton from '../parts/DeedButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import { day, yuan } from '../words'
-import { PAPERS, scanPaths, type Scans, type Signature } from './signatures'
+import { fullDay, yuan } from '../words'
+import { PAPERS, scanPath } from './signatures'
+import type { Plan } from './terms'
 
-// Papers that one person has entered and another compares with their scans.
-const props = defineProps<{ planId: string; title: string; state: Schema['LiftStateBody']; scans: Scans }>()
-const emit = defineEmits<{ confirmed: [] }>()
-const waiting = computed(() => props.state.homes.flatMap((home) => (home.paper ? [{ home, paper: home.paper }] : [])))
-const confirm = useAction(async ({ kind, property_id }: Signature) => {
-  const params = { path: { id: props.planId, property_id } }
-  await want(api.POST(`/api/v1/staff/lift-plans/{id}/${kind}/{property_id}/confirm`, { params }))
-  emit('confirmed')
+// A sheet that one person has entered and another compares with its scan.
+const props = defineProps<{ plan: Plan; sheet: Schema['StaffLiftSheetBody'] }>()
+const emit = defineEmits<{ decided: [] }>()
+const params = { path: { id: props.sheet.plan_id, sheet_id: props.sheet.id } }
+const isPresent = () => props.plan.status === 'open' && props.sheet.agreement_version === props.plan.version
+const shareOf = (id: string) => props.plan.shares.find((share) => share.property_id === id)!.share_fen
+const confirm = useAction(async () => {
+  await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets/{sheet_id}/confirm', { params }))
+  emit('decided')
 })
+async function sendBack(reason: string) {
+  await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets/{sheet_id}/return', { params, body: { reason } }))
+  emit('decided')
+}
 </script>
 
 <template>
-  <section v-if="waiting.length" class="card">
-    <h2>签字待复核 <small>{{ title }}，{{ waiting.length }} 户，请对照原件核对签名和日期</small></h2>
-    <table class="t tight">
-      <tbody>
-        <tr v-for="{ home, paper } in waiting" :key="paper.id">
-          <td>{{ home.label }}</td>
-          <td>{{ PAPERS[paper.kind] }}{{ paper.kind === 'agreement' ? `，${yuan(home.share_fen)} 元` : '' }}</td>
-          <td>{{ paper.accept ? '同意' : '撤回签署' }}，{{ day(paper.signed_on) }}签</td>
-          <td><FileLinks :paths="scanPaths(planId, scans, paper)" words="查看扫描件" /></td>
-          <td class="n">
-            <button
-              class="go"
-              :disabled="confirm.busy.value"
-              :aria-label="home.label + '核对无误'"
-              @click="confirm.run(paper)"
-            >
-              核对无误
-            </button>
-          </td>
-        </tr>
-      </tbody>
-    </table>
+  <section class="card">
+    <h2>签字待复核 <small>{{ plan.title }}第 {{ sheet.agreement_version }} 版，{{ PAPERS[sheet.kind] }}，{{ sheet.homes.length }} 户</small></h2>
+    <ul>
+      <li v-for="home in sheet.homes" :key="home.property_id">
+        <b>{{ home.label }}</b> {{ fullDay(home.signed_on) }}{{ sheet.accept ? '同意' : '撤回签署' }}{{ sheet.kind === 'agreement' && isPresent() ? `，${yuan(shareOf(home.property_id))} 元` : '' }}
+      </li>
+    </ul>
     <ActionNote :refused="confirm.refused.value" />
+    <div class="ends">
+      <span v-if="!isPresent()" class="soft">方案已经修改或撤回，这份签字不再适用，请退回。</span>
+      <span v-else class="soft">{{ sheet.may_check ? '请对照原件核对每户的签名和日期。' : '须由另一位同事复核。' }}</span>
+      <FileLinks :paths="sheet.scan_file_ids.map((file) => scanPath(sheet.plan_id, sheet.id, file))" words="查看扫描件" />
+      <DeedButton words="退回" title="退回这次登记？" reason="哪里有误" :run="sendBack">
+        这 {{ sheet.homes.length }} 户的登记和扫描件将被删除，须重新登记。{{ sheet.may_check ? '登记人会收到消息。' : '' }}
+      </DeedButton>
+      <button v-if="sheet.may_check && isPresent()" class="go" :disabled="confirm.busy.value" @click="confirm.run">核对无误</button>
+    </div>
   </section>
 </template>
+
+<style scoped>
+ul { columns: 2; margin-bottom: 0; padding: 0; list-style: none; line-height: 1.9; }
+.ends { align-items: center; }
+</style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref, watchEffect } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import FileField from '../parts/FileField.vue'
@@ -7,10 +7,10 @@ import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, yuan } from '../words'
 import { PAPERS, type HomeState, type Signature } from './signatures'
 
-// A home signed on paper, or took its signature back; another person confirms the entry.
+// One paper on which homes signed, or took their signatures back; another person confirms the entry.
 const props = defineProps<{ planId: string; state: Schema['LiftStateBody'] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
-const form = reactive({ kind: 'agreement' as Signature['kind'], accept: true, property_id: '', signed_on: dateOf() })
+const form = reactive({ kind: 'agreement' as Signature['kind'], accept: true, signed_on: dateOf() })
 const files = ref<File[]>([])
 
 function isOpen(home: HomeState) {
@@ -19,17 +19,21 @@ function isOpen(home: HomeState) {
   return home.joins && home.share_fen > 0 && home.signed !== form.accept
 }
 const homes = computed(() => props.state.homes.filter(isOpen))
-watchEffect(() => (form.property_id = homes.value[0]?.property_id ?? ''))
+const ticked = ref<string[]>([])
+const ownDates = reactive<Record<string, string>>({})
+watch(() => form.kind + form.accept, () => (ticked.value = []))
+const dateFor = (id: string) => ownDates[id] || form.signed_on
 
 async function store() {
-  const params = { path: { id: props.planId, property_id: form.property_id } }
+  const params = { path: { id: props.planId } }
   const body = {
     accept: form.accept,
     agreement_version: props.state.version,
-    signed_on: form.signed_on,
+    kind: form.kind,
+    homes: ticked.value.map((id) => ({ property_id: id, signed_on: dateFor(id) })),
     scan_file_ids: await uploadFiles(files.value),
   }
-  await want(api.POST(`/api/v1/staff/lift-plans/{id}/${form.kind}/{property_id}`, { params, body }))
+  await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets', { params, body }))
   emit('stored')
 }
 </script>
@@ -49,16 +53,28 @@ async function store() {
         <option :value="false">撤回此前的签署</option>
       </select>
     </label>
-    <label>
-      房屋
-      <select v-model="form.property_id" required>
-        <option v-for="h in homes" :key="h.property_id" :value="h.property_id">
-          {{ h.label }}{{ form.kind === 'agreement' ? `，${yuan(h.share_fen)} 元` : '' }}
-        </option>
-      </select>
-    </label>
     <label>签字日期<input v-model="form.signed_on" type="date" required /></label>
-    <FileField v-model="files" class="w" label="已签字的材料（照片或者 PDF）" required />
-    <p class="hint w">{{ homes.length ? '另一位同事复核后生效。' : '没有需要登记这份材料的住户。' }}</p>
+    <FileField v-model="files" label="已签字的材料（照片或者 PDF）" required />
+    <p v-if="!homes.length" class="hint w">没有需要登记这份材料的住户。</p>
+    <p v-else class="w">
+      勾选在这份材料上签字的住户，已选 {{ ticked.length }} 户。另一位同事复核后生效。
+      <button type="button" class="link" @click="ticked = homes.map((h) => h.property_id)">全选</button>
+    </p>
+    <div class="w signers">
+      <div v-for="{ property_id: id, label, share_fen } in homes" :key="id">
+        <label>
+          <input v-model="ticked" type="checkbox" :value="id" :required="!ticked.length" />
+          {{ label }}{{ form.kind === 'agreement' ? `，${yuan(share_fen)} 元` : '' }}
+        </label>
+        <input v-if="ticked.includes(id)" type="date" :value="dateFor(id)" :aria-label="label + ' 签于'" @input="ownDates[id] = ($event.target as HTMLInputElement).value" />
+      </div>
+    </div>
   </FormDialog>
 </template>
+
+<style scoped>
+.signers { max-height: 32vh; overflow-y: auto; }
+.signers > div { display: flex; align-items: center; justify-content: space-between; min-height: 32px; }
+.signers label { display: flex; align-items: center; gap: 8px; color: var(--ink); font-size: 14px; }
+.signers input { width: auto; height: auto; min-height: 0; margin: 0; padding: 2px 8px; }
+</style>

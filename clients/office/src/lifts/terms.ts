@@ -16,6 +16,7 @@ export type Terms = Pick<
   | 'households'
   | 'running'
   | 'works'
+  | 'clauses'
 >
 
 export const WORKS = {
@@ -25,7 +26,8 @@ export const WORKS = {
   supplier: '供应商',
 } as const
 export const usesCoefficients = ({ mode }: Sharing) => mode === 'coefficient' || mode === 'coefficient_area'
-export const usesFloors = (sharing: Sharing) => usesCoefficients(sharing) || sharing.mode === 'percent_by_floor'
+export const weighsFloors = (sharing: Sharing) => usesCoefficients(sharing) || sharing.mode === 'floor_then_area'
+export const usesFloors = (sharing: Sharing) => weighsFloors(sharing) || sharing.mode === 'percent_by_floor'
 export const copyOf = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 export const sumOf = (amounts: (number | undefined)[]) => amounts.reduce<number>((sum, fen) => sum + (fen ?? 0), 0)
 
@@ -45,20 +47,16 @@ export function formOf(stored?: Plan) {
     unassigned_fen: (plan?.compensation_fen ?? 0) - sumOf(households.map((h) => h.compensation_fen)),
     yearly_fen: plan?.running?.yearly_fen ?? 0,
     yearlySharing: plan?.running?.sharing,
+    clauses: plan?.clauses ?? [],
     works: plan?.works ?? ({} as Schema['LiftWorksBody']),
   }
 }
 export type Form = ReturnType<typeof formOf>
 
-/** What the form says, as the server takes it. Fields that the form hides are left out. */
+/** What the form says, as the server takes it. */
 export function termsOf(form: Form): Terms {
   const { mode, amount_fen = 0, percent_bp = 0, cap_fen, least_floors } = form.subsidy
-  const weighsHomes = [form.sharing, form.yearlySharing].some((sharing) => sharing && usesCoefficients(sharing))
-  const households = form.households.map((h) => ({
-    ...h,
-    fixed_fen: form.sharing.mode === 'fixed' ? h.fixed_fen : undefined,
-    coefficient: weighsHomes || h.coefficient === 0 ? h.coefficient : undefined,
-  }))
+  const households = copyOf(form.households)
   return {
     title: form.title.trim(),
     cost_fen: form.cost_items.length ? sumOf(form.cost_items.map((item) => item.amount_fen)) : form.cost_fen,
@@ -75,5 +73,6 @@ export function termsOf(form: Form): Terms {
     compensation_fen: sumOf(households.map((h) => h.compensation_fen)) || form.unassigned_fen,
     running: form.yearly_fen ? { yearly_fen: form.yearly_fen, sharing: form.yearlySharing } : undefined,
     works: { ...form.works },
+    clauses: form.clauses.filter((clause) => clause.trim()),
   }
 }

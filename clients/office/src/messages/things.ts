@@ -9,11 +9,13 @@ const PAGES: Record<string, string> = {
   scheme: '/schemes/',
   estate: '/estates/',
   project: '/projects/',
+  lift_unit: '/lifts/',
 }
 const WORDS: Record<string, string> = {
   binding: '身份核实',
   pledge: '出资',
   lift_plan: '加装电梯',
+  lift_unit: '加装电梯',
   former_estate: '小区',
   grant: '委托',
   system: '系统状态',

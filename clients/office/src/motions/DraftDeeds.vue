@@ -21,6 +21,8 @@ const REPEATED = [
   'glyph_missing',
   'committee_size',
   'text_missing',
+  'majority_too_low',
+  'lift_outdated',
 ]
 
 async function publish() {

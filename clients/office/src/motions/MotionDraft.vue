@@ -8,6 +8,7 @@ import { hasQuestions } from '../assemblies/questions'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import { yuan } from '../words'
 import { draftOf, lawfulStart, newDraft, postpone, wordingOf, type Draft } from './draft'
 import DraftDeeds from './DraftDeeds.vue'
 import DraftForm from './DraftForm.vue'
@@ -70,6 +71,8 @@ const { save, changed, saveSoon, opened } = useDraft(draft, () => complete.value
 const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
 
+const lifts = computed(() => (preflight.value?.lift_plans ?? []).map((l) => `您家出（各户金额）元。${l.title}（第${l.version}版），总价${yuan(l.cost_fen)}元`))
+
 // The server words the sentence about a replaced decision, once the draft is saved.
 const replacing = useQuery(async () => {
   if (!draft.replaces || !id.value || changed.value) return ''
@@ -89,7 +92,7 @@ const replacing = useQuery(async () => {
     <ActionNote class="note" :refused="save.refused.value" />
     <div class="cols">
       <DraftForm v-model="draft" v-model:estate="estate" :own-wording="ownWording" :refused="save.refused.value" @placed="saveSoon(0)" />
-      <PhonePreview :question="draft.question ?? ''" :summary="[draft.summary, replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
+      <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, draft.summary, replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="draft.kind !== 'willingness'" @postpone="postpone(draft)" />
         <MotionFiles v-if="id" :id="id" ref="files" v-model="fileIds" />

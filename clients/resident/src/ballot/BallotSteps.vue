@@ -117,6 +117,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     :vote-id="motion.id"
     :question="question"
     :mark="findMark(marks, question)"
+    :lifts="ballot.lift_plans ?? []"
     :index="step"
     :count="review"
     :hold="firstStep === AGENDA ? null : motion.hold"

@@ -8,6 +8,8 @@ import { go } from '../platform/navigate'
 import { isSecondTap } from '../platform/taps'
 import { choices, type Motion } from '../words/motion'
 import { phrases, plain } from '../words/plain'
+import LiftCost from './LiftCost.vue'
+import { sayLifts, type BallotLift } from './lifts'
 import { hasOptions, isElection, nameOption, sayOption, sayRule, tickOption } from './marks'
 import type { Mark, Option, Question } from './marks'
 
@@ -17,6 +19,7 @@ const props = defineProps<{
   voteId: string
   question: Question
   mark?: Mark
+  lifts: BallotLift[] // of the whole ballot
   index: number
   count: number
   next: string // 下一题 or 下一步
@@ -33,11 +36,13 @@ const ticked = computed(() => props.mark?.options ?? [])
 const answers = computed(() =>
   listed.value ? [{ choice: 'oppose', label: '都不同意', note: '' }, ...choices.slice(-1)] : choices,
 )
+const liftsOf = (option?: string) => props.lifts.filter((l) => l.motion_id === props.question.id && l.option === option)
+const describe = (option: Option) => (!option.withdrawn && sayLifts(liftsOf(option.code))) || sayOption(option)
 const options = computed(() =>
   (props.question.options ?? []).map((option) => ({
     ...option,
     name: nameOption(props.question, option),
-    note: option.code === tooMany.value ? `满${props.question.seats}人了，没勾上` : sayOption(option),
+    note: option.code === tooMany.value ? `满${props.question.seats}人了，没勾上` : describe(option),
   })),
 )
 const status = computed(() => {
@@ -51,6 +56,7 @@ const button = computed(() => {
 })
 const aloud = computed(() => [
   props.question.question,
+  sayLifts(liftsOf()),
   plain(props.question.summary),
   ...options.value.flatMap((option) => [option.name, option.note]),
   ...answers.value.map((answer) => answer.label),
@@ -84,6 +90,7 @@ const showText = () => go('text/index', { motion: props.voteId, question: props.
     </view>
     <view class="ask">{{ phrases(question.question) }}</view>
     <HoldNote :hold="hold" open />
+    <LiftCost v-for="lift in liftsOf()" :key="lift.plan_id" :lift="lift" />
     <view v-if="question.summary" class="lead plain text">{{ plain(question.summary) }}</view>
     <view v-if="listed">
       <view v-for="option in options" :key="option.code" :class="['option', option.code === tooMany ? 'refused' : '']">

@@ -14,6 +14,7 @@ const props = defineProps<{
   questions: Question[]
   begun?: { answers: Answers; ticked: string[] }
   until?: string
+  firstHint?: string // below the first question
   amend?: { head: string; hint: string } // begins with all answers, of which some are to be changed
   running?: boolean
   refused?: string
@@ -38,7 +39,7 @@ const tick = computed(() => ticked.value.includes(q.value.code))
 const missing = computed(() => lacks(q.value, answer.value, tick.value))
 const last = computed(() => !!props.amend || at.value >= asked.value.length - 1)
 const hint = computed(() => {
-  if (!takesSeveral(q.value)) return ''
+  if (!takesSeveral(q.value)) return at.value ? '' : (props.firstHint ?? '')
   if (q.value.type === 'ranking') return '先点的排前面，再点一下取消'
   const has = Array.isArray(answer.value) ? answer.value.length : 0
   return q.value.most ? `最多选${q.value.most}样，已经选了${has}样` : '可以选几样'

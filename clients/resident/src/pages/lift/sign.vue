@@ -31,7 +31,7 @@ function handIn() {
   if (!signs.value) return goHome()
   submit('您的签字', 'lift/sign', 'put', '/api/v1/lift-plans/{id}/agreement/{property_id}', {
     path: { id: id.value, property_id: mine.value.property_id },
-    body: { accept: true, agreement_version: mine.value.version },
+    body: { accept: true, agreement_version: Math.min(mine.value.version, plan.value!.version) }, // never a newer one than is shown
   })
 }
 </script>
@@ -40,8 +40,12 @@ function handIn() {
   <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle">
     <button v-if="mine.agreement?.accept && !mine.agreement_formed && mine.relation === 'owner'" class="more" @click="go('lift/unsign', params)">收回签字 ›</button>
   </MessageScreen>
-  <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(mine.share_fen)}`]" :after="signs === undefined">
+  <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(mine.share_fen)}`, ...(plan.clauses ?? [])]" :after="signs === undefined">
     <view class="ask">费用这样分，您签字吗？</view>
+    <view v-if="plan.clauses?.length" class="paper">
+      <view class="sub">协议里另外写了{{ plan.clauses.length }}条，看完再往下选</view>
+      <view v-for="(clause, i) in plan.clauses" :key="i" class="lead plain text">{{ i + 1 }}. {{ clause }}</view>
+    </view>
     <button class="more" @click="openPaper(`/api/v1/lift-plans/${id}/agreement.pdf`)">看协议全文 ›</button>
     <ChoiceButton :label="`我签字，出${yuan(mine.share_fen)}`" :note="`${homes}户没签齐以前，可以收回`" :on="signs === true" @choose="signs = true" />
     <ChoiceButton label="先不签" :on="signs === false" @choose="signs = false" />

@@ -4,6 +4,8 @@ import { onShareAppMessage, onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call, Refused } from '../../api/call'
 import BallotSteps from '../../ballot/BallotSteps.vue'
+import LiftCost from '../../ballot/LiftCost.vue'
+import { sayLifts } from '../../ballot/lifts'
 import MarkList from '../../ballot/MarkList.vue'
 import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
 import ChoiceButton from '../../parts/Choice.vue'
@@ -144,10 +146,11 @@ function goOn() {
     title="投票"
     :who="helps ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[motion.question, plain(motion.summary), slow || refused ? '' : deadline, ...words, button]"
+    :aloud="[motion.question, sayLifts(ballot.lift_plans), plain(motion.summary), slow || refused ? '' : deadline, ...words, button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
     <HoldNote :hold="motion.hold" open />
+    <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
     <view v-if="motion.summary" class="lead plain">{{ plain(motion.summary) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人会收到通知，也可以自己改。</view>
     <view class="links">
@@ -190,6 +193,7 @@ function goOn() {
     title="意愿征询"
     :who="who"
     :questions="form"
+    :first-hint="sayLifts(ballot.lift_plans)"
     :begun="changing ? { answers: formAnswersOf(ballot), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
     :until="endDay(motion.closes_at)"
     :running="running"

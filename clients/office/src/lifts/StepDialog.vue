@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { api, want } from '../api/client'
+import { uploadFiles } from '../api/files'
+import FileField from '../parts/FileField.vue'
+import FormDialog from '../parts/FormDialog.vue'
+import { dateOf } from '../words'
+import type { Step } from './next'
+
+// The dates and papers of one official step.
+const props = defineProps<{ id: string; step: Step }>()
+const emit = defineEmits<{ close: []; stored: [] }>()
+const form = reactive({
+  begun_on: props.step.begun_on ?? dateOf(),
+  done_on: props.step.done_on ?? '',
+  note: props.step.note ?? '',
+})
+const files = ref<File[]>([])
+async function store() {
+  const { begun_on, done_on, note } = form
+  const file_ids = [...props.step.file_ids, ...(await uploadFiles(files.value))]
+  const body = { ...(begun_on && { begun_on }), ...(done_on && { done_on }), ...(note && { note }), file_ids }
+  const params = { path: { id: props.id, step: props.step.step } }
+  await want(api.PUT('/api/v1/staff/lift-plans/{id}/steps/{step}', { params, body }))
+  emit('stored')
+}
+</script>
+
+<template>
+  <FormDialog :title="step.name" deed="保存" :run="store" @close="$emit('close')">
+    <label>开始办理<input v-model="form.begun_on" type="date" /></label>
+    <label>办结（未办完的留空）<input v-model="form.done_on" type="date" /></label>
+    <label class="w">说明<input v-model="form.note" maxlength="500" /></label>
+    <FileField v-model="files" class="w" label="图纸、批文、材料（照片或者 PDF）" />
+  </FormDialog>
+</template>

@@ -1,0 +1,16 @@
+// What a ballot says of the lift plan that is voted on.
+import type { Schema } from '../api/call'
+import { yuan } from '../words/amounts'
+
+export type BallotLift = Schema['BallotLift']
+
+export function sayLiftShare({ share_fen, homes }: BallotLift): string {
+  if (!share_fen) return '您家不用出钱'
+  return (homes > 1 ? `您家${homes}套房一共出` : '您家出') + yuan(share_fen)
+}
+
+export const sayLiftPlan = (lift: BallotLift): string =>
+  `${lift.title}（第${lift.version}版），总价${yuan(lift.cost_fen)}${lift.outdated ? '。方案后来有变动，请问问社区' : ''}`
+
+export const sayLifts = (lifts?: BallotLift[] | null): string =>
+  (lifts ?? []).map((lift) => `${sayLiftShare(lift)}。${sayLiftPlan(lift)}`).join('。')
