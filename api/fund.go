@@ -74,6 +74,9 @@ type PledgeBody struct {
 	Words       string             `json:"notice" doc:"what is printed on every pledge"`
 	CreatedAt   time.Time          `json:"created_at"`
 
+	CollectionID    string `json:"collection_id,omitempty" doc:"of a pledge to a collection"`
+	CollectionTitle string `json:"collection_title,omitempty"`
+
 	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"of a lift: refund_due_fen, and what the account cannot pay yet"`
 	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the home's balance; amount_fen then follows its part"`
 
@@ -127,6 +130,7 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words, CreatedAt: p.CreatedAt,
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
 	}
+	b.CollectionID, b.CollectionTitle = p.CollectionID, p.CollectionTitle
 	for _, part := range p.Parts {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount,
 			Received: st.BySource[part.Source], RefundDue: st.Refund.BySource[part.Source]})

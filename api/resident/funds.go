@@ -15,6 +15,7 @@ import (
 
 func (h *handlers) registerFunds(a *api.API) {
 	const tag = "资金"
+	h.registerCollections(a, tag)
 	onLift := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/pledges/{property_id}", tag,
 		"pledge for one's home on this version of a variant"), h.tieToPlanHome)
 	api.HandleOn(a, onLift, h.pledgeLift)

@@ -11,6 +11,7 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
+	"gongdi/service/funds"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/system"
@@ -33,6 +34,7 @@ type homeBody struct {
 	Disruptions []disruptionBody     `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
 	Balances    []openBalanceBody    `json:"balances,omitempty" doc:"open balances of settled lifts that are no payment due"`
 	Payments    []paymentBody        `json:"payments" doc:"what one has still to pay, the earliest first"`
+	Collections []funds.OwnAmount    `json:"collections" doc:"what collections ask of the homes that one owns"`
 	Scrutinies  []authority.Scrutiny `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
 	Site        system.Site          `json:"site"`
 }
@@ -97,7 +99,7 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 		return nil, err
 	}
 	for _, add := range []func(context.Context, model.Caller, *homeBody) error{h.addMotions, h.addNotices, h.addSurveys,
-		h.addChecks, h.addCases, h.addRenewals, h.addDisruptions, h.addPayments, h.addScrutinies} {
+		h.addChecks, h.addCases, h.addRenewals, h.addDisruptions, h.addPayments, h.addScrutinies, h.addCollections} {
 		if err := add(ctx, caller, &body); err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/assess"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
@@ -369,6 +370,10 @@ func moneyWords() map[string]WordList {
 		}),
 		"certainty": listOf([]word[funds.Certainty]{
 			{funds.SureHigh, "很可能"}, {funds.SureMedium, "可能"}, {funds.SureLow, "不一定"},
+		}),
+		"collection_status": sortWords(funds.CollectionWords),
+		"collection_basis": listOf([]word[collect.Basis]{
+			{collect.PerM2, "按面积单价"}, {collect.PerHome, "按户定额"}, {collect.TotalByArea, "总额按面积分摊"},
 		}),
 		"contributor":   sortWords(funds.ContributorWords),
 		"fiscal_ground": sortWords(funds.GroundWords),

@@ -67,7 +67,7 @@ func (s *Street) Seed(ctx context.Context) error {
 		s.surveyDone, s.liftVariants, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publishScheme, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
-		s.estateMoney,
+		s.estateMoney, s.runCollection,
 	} {
 		if err := step(ctx); err != nil {
 			return err

@@ -10,7 +10,7 @@ var Actors = map[string]string{"console": "服务器命令", "resident": "居民
 
 // objects name the types of object. A type such as export_roster has the words of its first part.
 var objects = map[string]string{
-	"area": "辖区", "assessment": "考核", "backup": "备份", "bank": "银行流水", "barred_agent": "不得代理人员",
+	"collection": "筹资", "area": "辖区", "assessment": "考核", "backup": "备份", "bank": "银行流水", "barred_agent": "不得代理人员",
 	"binding": "绑定申请", "calendar": "节假日", "category": "投诉类别", "certificates": "出资凭证", "complaint": "投诉",
 	"data_request": "更正请求", "department": "部门", "estate": "小区", "export": "导出文件", "grant": "委托",
 	"joint": "联席会议", "ledger": "资金台账", "lift": "加装电梯", "lift_preset": "分摊办法", "meeting": "会议",

@@ -45,11 +45,12 @@ func (t SourceTotal) balanceLeft() quantity.Fen { return t.In - t.Refunded - t.O
 
 // PledgeList are the pledges to one purpose.
 type PledgeList struct {
-	Purpose string
-	Lift    bool // a lift's pledges hang on its agreement and its vote
-	Lines   []PledgeLine
-	Sources []SourceTotal
-	From    Provenance
+	Purpose     string
+	Lift        bool // a lift's pledges hang on its agreement and its vote
+	Lines       []PledgeLine
+	Collections []string // a sentence on each
+	Sources     []SourceTotal
+	From        Provenance
 }
 
 func sumSources(of []SourceTotal) (t SourceTotal) {
@@ -66,6 +67,9 @@ func WritePledges(w io.Writer, l PledgeList) error {
 		return err
 	}
 	s.drawTitle(l.Purpose, "认缴清单")
+	for _, line := range l.Collections {
+		s.drawPlain(line)
+	}
 	closing := ending{words: []string{pledgeNote, pledgeWords(l.Lift), l.From.toSentence()}}
 	if len(l.Lines) == 0 {
 		s.drawPlain("暂无认缴。")
@@ -108,7 +112,7 @@ func PledgeBook(w io.Writer, l PledgeList) error {
 	t.addRow("", "有效认缴合计", "", "", yuan(sumSources(l.Sources).Pledged), yuan(received), "", "", "", pledgeNote)
 	t.finishSheet()
 	bySource(b, l.Sources, true)
-	writeAboutSheet(b, l.Purpose+"认缴清单", l.From, pledgeWords(l.Lift))
+	writeAboutSheet(b, l.Purpose+"认缴清单", l.From, append([]string{pledgeWords(l.Lift)}, l.Collections...)...)
 	return b.writeFile(w)
 }
 
@@ -192,11 +196,12 @@ func (t *SourceTotal) addEntry(e *LedgerEntry) {
 
 // LedgerList is a ledger in the order in which it was booked.
 type LedgerList struct {
-	Purpose string
-	Several bool // of several purposes
-	Entries []LedgerEntry
-	Sources []SourceTotal
-	From    Provenance
+	Purpose     string
+	Several     bool // of several purposes
+	Entries     []LedgerEntry
+	Collections []string // a sentence on each
+	Sources     []SourceTotal
+	From        Provenance
 }
 
 // WriteLedger writes a ledger: A4.
@@ -206,6 +211,9 @@ func WriteLedger(w io.Writer, l LedgerList) error {
 		return err
 	}
 	s.drawTitle(l.Purpose, "收支台账")
+	for _, line := range l.Collections {
+		s.drawPlain(line)
+	}
 	closing := ending{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", l.From.toSentence()},
 		offices: []string{"制表", "复核"}}
 	if len(l.Entries) == 0 {
@@ -273,7 +281,7 @@ func LedgerBook(w io.Writer, l LedgerList) error {
 		"", "", "", "")
 	t.finishSheet()
 	bySource(b, l.Sources, false)
-	writeAboutSheet(b, l.Purpose+"收支台账", l.From, "按入账先后排列；冲销以负数另记一笔，抵销原凭证。")
+	writeAboutSheet(b, l.Purpose+"收支台账", l.From, append([]string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证。"}, l.Collections...)...)
 	return b.writeFile(w)
 }
 

@@ -38,7 +38,7 @@ const peopleColumns = "property_id owner_id binding_id"
 // unaffectedByPeople adds an event's own reasons to those that hold whoever leaves a home.
 func unaffectedByPeople(more map[string]string) map[string]string {
 	all := map[string]string{
-		"it belongs to the home, whoever owns it": `lift_shares survey_homes maintenance_balances fund_raises
+		"it belongs to the home, whoever owns it": `lift_shares collection_homes survey_homes maintenance_balances fund_raises
 			roster_import_homes`,
 		"it records what happened": `binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings
 			roll_omissions vouchers seller_accounts`,
@@ -86,7 +86,7 @@ func (s *Services) deathEvent() endings.Event {
 			lifts.HideIntents,
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
-			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, funds.KeepPledges,
+			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, s.Funds.HandOverAmounts(), funds.KeepPledges,
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
@@ -104,7 +104,7 @@ func (s *Services) saleEvent() endings.Event {
 			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
-			voting.KeepRolls, lifts.KeepSignatures, s.Funds.PassOnShares(),
+			voting.KeepRolls, lifts.KeepSignatures, s.Funds.HandOverAmounts(), s.Funds.PassOnShares(),
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{

@@ -69,6 +69,7 @@ func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 		PrepareRevert: p.PrepareHomeRestoration,
 		Consequences: []endings.Consequence{
 			places.RetireHomes(), roll.DescribeRetirement(), lifts.DescribeOutdatedPlans(), s.Funds.WithdrawPledgesOfPlace(),
+			funds.DescribeRetiredAmounts(),
 		},
 		Unaffected: map[string]string{
 			"history stays": homeHistory,
@@ -118,7 +119,7 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 		}, s.labelConsequences(), more),
 		Unaffected: map[string]string{
 			"the place keeps its id": strings.Join([]string{homeHistory, homeVotes, homeMoney,
-				"lift_intents lift_plans staff_buildings project_days"}, " "),
+				"collection_homes lift_intents lift_plans staff_buildings project_days"}, " "),
 			"a digest covers the label":         "lift_shares",
 			"a count of buildings, not a label": "projects",
 			"a case names no stairwell or room": "complaints",

@@ -137,6 +137,13 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []BankChoice) (map[stri
 	if err := tx.Raw("SELECT * FROM pledges WHERE id IN ?", ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the pledges of a bank's list: %w", err)
 	}
+	asked, err := findAskedPledges(tx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	for id, of := range asked {
+		rows = append(rows, newHomePledge(&of.Collection, id, of.PropertyID, "").Pledge)
+	}
 	out := map[string]*model.Pledge{}
 	for i := range rows {
 		if caller.Covers(rows[i].AreaCode) {
@@ -248,7 +255,7 @@ func notEntered(tx *gorm.DB, m *model.BankMovement) error {
 
 // sourceFor is the part of a pledge that a row fills when the clerk names none.
 func (s *Service) sourceFor(tx *gorm.DB, c *choiceWithRow, m *model.BankMovement) (model.Source, error) {
-	if c.Source != "" {
+	if c.Source != "" || c.pledge.CollectionID != "" {
 		return c.Source, nil
 	}
 	p, _, err := s.readPledgeState(tx, c.pledge)

@@ -321,7 +321,7 @@ func (s *Service) ownedBy(db *gorm.DB, rows []BankRow) (map[string][]string, err
 
 const (
 	pledgesIn = `SELECT p.* FROM pledges p WHERE p.area_code BETWEEN ? AND p.stage <> 'withdrawn'
-ORDER BY p.created_at, p.id`
+AND p.collection_id = '' ORDER BY p.created_at, p.id`
 	waitingInAll = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
 WHERE area_code BETWEEN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
 )
@@ -373,5 +373,5 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 			out.addPledge(p)
 		}
 	}
-	return out, nil
+	return out, out.addAskedHomes(db, area, called)
 }

@@ -167,7 +167,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason
 		c.points += map[Reason]int{WhyCode: 100, WhyHome: 40, WhyName: 40, WhyEstate: 5, WhyAmount: 30}[r]
 	}
 	has := func(r Reason) bool { return slices.Contains(why, r) }
-	switch fits := amount <= p.whole; {
+	switch fits := amount <= p.whole || p.CollectionID != "" && p.whole > 0 && has(WhyCode); {
 	case !fits:
 		c.points -= 20
 	case has(WhyCode), has(WhyHome) && has(WhyName), (has(WhyHome) || has(WhyName)) && exact:

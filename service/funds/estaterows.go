@@ -12,6 +12,7 @@ var RowsOfEstate = []registry.EstateRows{
 	{Table: "pledges", Words: "认缴", Figures: changes.Purpose, Subject: purposeSubject},
 	{Table: "vouchers", Words: "收支凭证"},
 	{Table: "ledger_lines", Figures: changes.Purpose, Subject: purposeSubject},
+	{Table: "collections", Words: "筹资"},
 	{Table: "fund_raises"},
 	{Table: "pay_account_changes"},
 }

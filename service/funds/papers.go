@@ -121,6 +121,9 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 		}
 	}
 	list.Sources = sourceTotals(pledged, came)
+	if list.Collections, err = s.describeCollections(ctx, p.ID, (*CollectionView).describeProgress); err != nil {
+		return list, err
+	}
 	if list.From, err = s.newProvenance(db, caller); err != nil {
 		return list, err
 	}
@@ -155,6 +158,9 @@ func contributorName(kind model.Contributor, name string) string {
 
 func notesOn(p *Pledged) string {
 	var notes []string
+	if p.CollectionID != "" {
+		notes = append(notes, "筹资："+p.CollectionTitle)
+	}
 	if p.Holder != nil && p.Holder.Note != "" {
 		notes = append(notes, p.Holder.Note)
 	}
@@ -244,6 +250,9 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 		return list, err
 	}
 	list.Sources = sourceTotals(nil, sums)
+	if list.Collections, err = s.describeCollections(ctx, thing.ID, (*CollectionView).describeProgress); err != nil {
+		return list, err
+	}
 	return list, s.recordExport(ctx, caller, model.ReadFunds, thing, area)
 }
 

@@ -19,9 +19,9 @@ const (
 	nameAccount = `UPDATE ledgers SET holder = ?, bank = ?, account_number = ?, due_on = ?
 WHERE purpose_type = ? AND purpose_id = ?`
 	dueFrom = `UPDATE pledges SET due_on = ?, updated_at = ? WHERE purpose_type = ? AND purpose_id = ?
-AND property_id <> '' AND stage <> 'withdrawn'`
+AND property_id <> '' AND stage <> 'withdrawn' AND collection_id = ''`
 	owedTo = `SELECT * FROM pledges WHERE purpose_type = ? AND purpose_id = ? AND property_id <> ''
-AND stage <> 'withdrawn' ORDER BY id`
+AND stage <> 'withdrawn' AND collection_id = '' ORDER BY id`
 
 	accountWaiting  = "SELECT * FROM pay_account_changes WHERE id = ?"
 	accountsWaiting = `SELECT c.*,
@@ -185,6 +185,9 @@ func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (int, er
 	}
 	all, err := s.standAll(tx, rows, map[string]*planState{})
 	if err != nil {
+		return 0, err
+	}
+	if err := s.announceAccount(tx, p); err != nil {
 		return 0, err
 	}
 	return s.notifyWhoOwes(tx, p, all, "认缴的钱可以交了")

@@ -50,6 +50,8 @@ type Pledged struct {
 	Holder   *PayerNames // for the office: who owes it and gets its refunds
 	Own      *OwnView    // for a resident
 	signed   bool        // it is a share that the home has signed
+
+	CollectionTitle string
 }
 
 // author is who pledges: a resident, or a member of staff for somebody.

@@ -50,7 +50,14 @@ func (s *Service) accountOf(ctx context.Context, p *Purpose) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	collections, err := s.describeCollections(ctx, p.ID, (*CollectionView).DescribePublicProgress)
+	if err != nil {
+		return "", err
+	}
 	var b strings.Builder
+	for _, line := range collections {
+		b.WriteString(line + "\n\n")
+	}
 	fmt.Fprintf(&b, "有效认缴 %d 笔，共 %s 元。\n\n| 资金来源 | 收入（元） | 退还（元） | 支出（元） | 结余（元） |\n|---|---|---|---|---|\n", view.Pledges,
 		view.Pledged)
 	for _, t := range view.Sources {

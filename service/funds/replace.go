@@ -26,7 +26,8 @@ const (
 	earlierPledges = `SELECT p.*, CASE WHEN EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b
 WHERE b.resident_id = p.resident_id AND b.property_id = p.property_id AND b.relation = 'owner') THEN 1
 ELSE 0 END AS by_owner
-FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.property_id = ? ORDER BY p.created_at, p.id`
+FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.property_id = ? AND p.collection_id = ''
+ORDER BY p.created_at, p.id`
 	receiptsEntered = `SELECT pledge_id, source, amount FROM vouchers WHERE pledge_id IN ? AND stage = 'entered'
 AND kind = 'receipt'`
 )

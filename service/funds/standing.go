@@ -274,6 +274,9 @@ func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*
 	if err != nil {
 		return nil, err
 	}
+	if err := standCollected(tx, all); err != nil {
+		return nil, err
+	}
 	return all, s.applyLiftAccounts(tx, all, states)
 }
 

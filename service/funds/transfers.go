@@ -82,7 +82,7 @@ func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model
 	for _, source := range []model.Source{to, from} {
 		id := store.NewID()
 		v := &model.Voucher{
-			ID: id, Slot: id, PurposeType: model.ForLift, PurposeID: paper.PurposeID, EstateID: paper.EstateID,
+			ID: id, Slot: id, PurposeType: paper.PurposeType, PurposeID: paper.PurposeID, EstateID: paper.EstateID,
 			AreaCode: paper.AreaCode, Kind: model.Reversal, Source: source, Amount: fen, OnDate: quantity.DateOf(now),
 			Reference: paper.Reference, Note: model.Sources[from] + "划转至" + model.Sources[to], Stage: model.VoucherBooked,
 			EnteredBy: paper.EnteredBy, EnteredAt: now, CheckedBy: paper.CheckedBy, CheckedAt: &now,

@@ -51,6 +51,7 @@ var objectNames = map[string]string{
 	"meeting":        "SELECT id, title AS name FROM meetings",
 	"motion":         "SELECT id, title AS name FROM motions",
 	"notice":         "SELECT id, title AS name FROM notices",
+	"collection":     "SELECT id, title AS name FROM collections",
 	"pledge":         "SELECT id, label AS name FROM pledges",
 	"project":        "SELECT id, name FROM projects",
 	"property":       "SELECT p.id," + homeName + "properties p JOIN estates e ON e.id = p.estate_id",

@@ -9,6 +9,7 @@ import (
 const estateHistory = `SELECT '表决' FROM motions WHERE estate_id = @id AND stage IN ('published', 'sealed')
 UNION SELECT '改造方案' FROM schemes WHERE estate_id = @id AND stage = 'open'
 UNION SELECT '电梯方案' FROM lift_plans WHERE estate_id = @id AND stage = 'open'
+UNION SELECT '筹资' FROM collections WHERE estate_id = @id AND stage = 'open'
 UNION SELECT '改造项目' FROM projects WHERE estate_id = @id
 UNION SELECT '业主组织' FROM resident_bodies WHERE estate_id = @id ORDER BY 1`
 

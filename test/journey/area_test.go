@@ -138,7 +138,10 @@ func (s *street) things(motion, voter, home string) map[string]string {
 		"opens_at": s.Now().Add(time.Hour), "closes_at": s.Now().Add(2 * time.Hour)}).Want(http.StatusCreated).Text("id")
 	ending := s.Post(s.clerk, "/api/v1/staff/properties/"+w.home(1)+"/retire", map[string]any{"reason": "重复"}).Want(http.StatusOK)
 	buildings := s.Get(s.clerk, "/api/v1/staff/estates/"+s.estates["临江花园"]+"/buildings").Want(http.StatusOK)
+	collection := s.Post(s.clerk, collectionsPath, object{"scope": object{"type": "unit", "id": w.unit}, "title": "楼道整修",
+		"basis": "per_home", "amount_fen": 100, "due_on": "2099-01-01"}).Want(http.StatusCreated).Text("id")
 	return map[string]string{
+		"collections":        collection,
 		"endings":            ending.Text("id"),
 		"buildings":          buildings.Text("items", 0, "id"),
 		"assemblies":         assembly,

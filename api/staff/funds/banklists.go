@@ -66,6 +66,7 @@ type bankCandidateBody struct {
 	Purpose     api.PurposeBody     `json:"purpose"`
 	Contributor api.ContributorBody `json:"contributor"`
 	Source      model.Source        `json:"source,omitempty" enum:"@source" doc:"the part that it would fill; none when it is to be said"`
+	Collection  string              `json:"collection_title,omitempty"`
 	Left        quantity.Fen        `json:"left_fen" doc:"still to come in"`
 	Sure        funds.Certainty     `json:"sure" enum:"@certainty"`
 	Reasons     []string            `json:"reasons" enum:"@bank_reason"`
@@ -142,7 +143,7 @@ func bankRowOf(r *funds.BankRow) bankRowBody {
 		p := c.Pledge
 		body := bankCandidateBody{
 			PledgeID: p.ID, Purpose: api.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
-			Left: c.Left, Sure: c.Sure,
+			Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle,
 			Contributor: api.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
 				Name: p.Called},
 		}

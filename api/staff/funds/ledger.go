@@ -131,6 +131,8 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 		Note      string          `json:"note" minLength:"1" maxLength:"200" doc:"what for; it is published"`
 		Payee     string          `json:"payee,omitempty" maxLength:"100"`
 		Files     []string        `json:"file_ids,omitempty" maxItems:"20"`
+
+		CollectionID string `json:"collection_id,omitempty" maxLength:"64" doc:"whose money pays; else the estate's other money, then its running collections"`
 	}
 }) (*api.Body[voucherBody], error) {
 	b := in.Body
@@ -140,7 +142,7 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 	}
 	return answerWithVoucher(h.Funds.Spend(ctx, api.Caller(ctx), p, funds.Entry{
 		Source: api.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
-		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files,
+		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files, CollectionID: b.CollectionID,
 	}))
 }
 
@@ -187,6 +189,8 @@ type ledgerBody struct {
 	Balances map[string]quantity.Fen `json:"balances" doc:"what is left, by source"`
 	Overview *api.OverviewBody       `json:"overview,omitempty" doc:"of one purpose: what is pledged and what came in, side by side"`
 	Purpose  *ledgerPurpose          `json:"purpose,omitempty" doc:"of one purpose: its name and place"`
+
+	Collections []api.CollectionBody `json:"collections,omitempty" doc:"of one estate, drafts included: the 200 newest"`
 }
 
 type ledgerPurpose struct {
@@ -280,6 +284,11 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 		if err != nil {
 			return nil, err
 		}
+		views, _, err := h.Funds.ListCollections(ctx, api.Caller(ctx), p.ID, "", 0, 200)
+		if err != nil {
+			return nil, err
+		}
+		body.Collections = api.AllOf(views, api.NewCollectionBody).Items
 		body.Overview, body.Purpose = &view, &ledgerPurpose{Label: p.Label, EstateID: p.EstateID, UnitID: p.UnitID}
 	}
 	return api.Answer(body), nil

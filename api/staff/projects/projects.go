@@ -186,6 +186,7 @@ type projectBody struct {
 	Area          quantity.Area                `json:"area_m2"`
 	Longitude     *api.Degree                  `json:"longitude,omitempty"`
 	Latitude      *api.Degree                  `json:"latitude,omitempty"`
+	Collections   []api.CollectionBody         `json:"collections,omitempty" doc:"of its estate, when one project is read"`
 	Overrides     []string                     `json:"overrides" doc:"what was set otherwise than the register has it"`
 	Reason        string                       `json:"override_reason,omitempty"`
 	Nature        model.Nature                 `json:"nature,omitempty" enum:"@nature"`
@@ -391,7 +392,13 @@ func (h *handlers) listProjects(ctx context.Context, in *struct {
 
 func (h *handlers) showProject(ctx context.Context, in *ProjectPath) (*api.Body[projectBody], error) {
 	v, err := h.Projects.Read(ctx, in.ID)
-	return h.answerWithProject(ctx, v, err)
+	answer, err := h.answerWithProject(ctx, v, err)
+	if err != nil || !api.Caller(ctx).May(model.ReadOverview) {
+		return answer, err
+	}
+	views, err := h.Funds.ListPublishedCollections(ctx, answer.Body.EstateID)
+	answer.Body.Collections = api.AllOf(views, api.NewCollectionBody).Items
+	return answer, err
 }
 
 type milestoneEntry struct {

@@ -1,0 +1,65 @@
+package resident
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerCollections(a *api.API, tag string) {
+	own := api.ByID(h.Funds.FindOwnCollection)
+	api.HandleOn(a, api.On(getRoute("/collections/{id}", tag, "what a collection asks of one's homes, and its total"),
+		own), h.showCollection)
+	api.HandleOn(a, api.On(newRoute(http.MethodPut, "/collections/{id}/pledges/{property_id}", tag,
+		"pledge what one's home is asked for"), own), h.promiseAmount)
+}
+
+// ownCollectionBody lacks the sum asked and the exact share, from which exemptions could be worked out.
+type ownCollectionBody struct {
+	api.CollectionHead
+	Received quantity.Fen        `json:"received_fen" doc:"from all homes"`
+	Progress string              `json:"progress_words"`
+	Homes    []api.AskedHomeBody `json:"homes" doc:"those that one owns"`
+}
+
+func (h *handlers) showCollection(ctx context.Context, own *funds.OwnCollection,
+	_ *LiftPath) (*api.Body[ownCollectionBody], error) {
+	v, err := h.Funds.ViewCollection(ctx, own.Collection)
+	if err != nil {
+		return nil, err
+	}
+	body := ownCollectionBody{CollectionHead: api.NewCollectionHead(v), Received: v.Progress.Received,
+		Progress: v.DescribePublicProgress()}
+	for i := range v.Homes {
+		if slices.Contains(own.PropertyIDs, v.Homes[i].PropertyID) {
+			if home := &v.Homes[i]; home.SellerKeeps {
+				home.RefundDue, home.Leaving, home.Refunded = 0, 0, 0
+			}
+			body.Homes = append(body.Homes, api.NewAskedHomeBody(&v.Homes[i]))
+		}
+	}
+	return api.Answer(body), nil
+}
+
+func (h *handlers) promiseAmount(ctx context.Context, own *funds.OwnCollection, in *struct {
+	LiftPath
+	PropertyID string `path:"property_id"`
+	Body       struct {
+		Amount quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000" doc:"the amount that was read"`
+	}
+}) (*api.Body[ownCollectionBody], error) {
+	if err := h.Funds.PromiseAmount(ctx, api.Caller(ctx), own.Collection, in.PropertyID, in.Body.Amount); err != nil {
+		return nil, err
+	}
+	return h.showCollection(ctx, own, nil)
+}
+
+func (h *handlers) addCollections(ctx context.Context, caller model.Caller, body *homeBody) (err error) {
+	body.Collections, err = h.Funds.ListOwnAmounts(ctx, caller)
+	return err
+}

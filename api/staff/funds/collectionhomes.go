@@ -1,0 +1,109 @@
+package funds
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/document"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerCollectionHomes(a *api.API) {
+	api.HandleOn(a, h.onCollection(staff.GetRoute, "/homes", "what each home is asked for and has paid"),
+		h.listAskedHomes)
+	api.HandleOn(a, h.onCollection(staff.GetRoute, "/slips.pdf", "a payment slip for each home, A4; logged"),
+		h.writeSlips)
+	api.HandleOn(a, h.onCollection(putRoute, "/homes/{property_id}", "exempt a home, correct its amount, or add it"),
+		h.correctAmount)
+	receive := h.onCollection(staff.PostRoute, "/homes/{property_id}/receipts",
+		"enter a home's payment, with or without a pledge; another person books it")
+	receive.Status = http.StatusCreated
+	api.HandleOn(a, receive, h.receiveForHome)
+}
+
+// AskedHomesQuery narrows the homes of a collection.
+type AskedHomesQuery struct {
+	PledgePath
+	Building   string `query:"building" maxLength:"100" doc:"its label"`
+	PropertyID string `query:"property_id" maxLength:"64"`
+}
+
+func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
+	q *AskedHomesQuery) (*funds.CollectionView, error) {
+	v, err := h.Funds.ViewCollection(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	v.Homes = slices.DeleteFunc(v.Homes, func(home funds.AskedHome) bool {
+		return q.Building != "" && home.Building != q.Building || q.PropertyID != "" && home.PropertyID != q.PropertyID
+	})
+	return v, nil
+}
+
+type collectionHomeBody struct {
+	api.AskedHomeBody
+	Building string           `json:"building"`
+	Unit     string           `json:"unit"`
+	Room     string           `json:"room"`
+	Floor    *int             `json:"floor,omitempty"`
+	Reason   string           `json:"reason,omitempty" doc:"of the exemption or the last correction"`
+	ToSeller bool             `json:"refund_to_seller,omitempty" doc:"as seller and buyer agreed"`
+	Refunds  []api.SourceBody `json:"refunds_due" doc:"refund_due_fen by source"`
+}
+
+func newCollectionHomeBody(h funds.AskedHome) collectionHomeBody {
+	body := collectionHomeBody{AskedHomeBody: api.NewAskedHomeBody(&h), Building: h.Building, Unit: h.Unit,
+		Room: h.Room, Floor: h.Floor, Reason: h.Reason, ToSeller: h.SellerKeeps}
+	for _, part := range h.Refunds {
+		body.Refunds = append(body.Refunds, api.SourceBody{Source: string(part.Source), Amount: part.Amount})
+	}
+	return body
+}
+
+func (h *handlers) listAskedHomes(ctx context.Context, c *model.Collection, in *struct {
+	api.Page
+	AskedHomesQuery
+}) (*api.Body[api.List[collectionHomeBody]], error) {
+	v, err := h.viewHomes(ctx, c, &in.AskedHomesQuery)
+	if err != nil {
+		return nil, err
+	}
+	rest := v.Homes[min(in.Offset(), len(v.Homes)):]
+	return api.Answer(api.ListOf(rest[:min(in.PageSize, len(rest))], int64(len(v.Homes)), newCollectionHomeBody)), nil
+}
+
+func (h *handlers) writeSlips(ctx context.Context, c *model.Collection, in *AskedHomesQuery) (*api.File, error) {
+	v, err := h.viewHomes(ctx, c, in)
+	if err != nil {
+		return nil, err
+	}
+	slips, err := h.Funds.ListSlips(ctx, api.Caller(ctx), v)
+	return answerWithFile(staff.PDFType, "slips-"+c.ID+".pdf", document.WriteSlips, slips, err)
+}
+
+func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *struct {
+	PledgePath
+	PropertyID string `path:"property_id"`
+	Body       struct {
+		Asked  quantity.Fen `json:"asked_fen" minimum:"0" maximum:"10000000000" doc:"0 exempts the home"`
+		Reason string       `json:"reason" minLength:"1" maxLength:"200" doc:"read by the office only"`
+	}
+}) (*collectionAnswer, error) {
+	return answerWithStage(c, c.Stage,
+		h.Funds.CorrectAmount(ctx, api.Caller(ctx), c, in.PropertyID, in.Body.Asked, in.Body.Reason))
+}
+
+// EntryRequest lets a request embed entryRequest: only exported fields are read.
+type EntryRequest = entryRequest
+
+func (h *handlers) receiveForHome(ctx context.Context, c *model.Collection, in *struct {
+	EntryRequest
+	PropertyID string `path:"property_id"`
+}) (*api.Body[voucherBody], error) {
+	return answerWithVoucher(h.Funds.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.toEntry()))
+}

@@ -1,0 +1,153 @@
+package funds
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/collect"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerCollections(a *api.API) {
+	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/collections", fundsTag, "draft a collection (筹资)",
+		model.KeepFunds)), h.createCollection)
+	api.Handle(a, staff.GetRoute("/collections", fundsTag, "collections with their shares paid", model.ReadOverview),
+		h.listCollections)
+	api.HandleOn(a, h.onCollection(staff.GetRoute, "", "a collection; the figures of a draft are a preview"),
+		h.showCollection)
+	api.HandleOn(a, h.onCollection(putRoute, "", "replace a draft"), h.editCollection)
+	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft")
+	discard.Status = http.StatusNoContent
+	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *PledgePath) (*struct{}, error) {
+		return &struct{}{}, h.Funds.DiscardCollection(ctx, api.Caller(ctx), c)
+	})
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish", "freeze the amounts and tell the owners"),
+		func(ctx context.Context, c *model.Collection, _ *PledgePath) (*collectionAnswer, error) {
+			return answerWithStage(c, model.CollectionOpen, h.Funds.PublishCollection(ctx, api.Caller(ctx), c))
+		})
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/close", "close a collection; what is left goes back"),
+		h.endCollection(model.CollectionClosed))
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/cancel", "cancel a collection; what is left goes back"),
+		h.endCollection(model.CollectionCancelled))
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/reopen", "take back the end, before the first refund"),
+		func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
+			return answerWithStage(c, model.CollectionOpen,
+				h.Funds.ReopenCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
+		})
+	h.registerCollectionHomes(a)
+}
+
+func putRoute(path, tag, name string, right model.Right) api.Route {
+	return staff.NewRoute(http.MethodPut, path, tag, name, right)
+}
+
+func (h *handlers) onCollection(newRoute func(path, tag, name string, right model.Right) api.Route,
+	below, name string) api.RouteOn[*model.Collection] {
+	r := newRoute("/collections/{id}"+below, fundsTag, name, model.KeepFunds)
+	if r.Method == http.MethodGet {
+		r.Right = model.ReadFunds
+	}
+	return api.On(r, api.ByID(h.Funds.FindCollection))
+}
+
+type collectionRequest struct {
+	api.CollectionTerms
+	Exemptions []funds.Exemption `json:"exemptions,omitempty" maxItems:"2000"`
+}
+
+func (b *collectionRequest) toCollection() model.Collection {
+	return model.Collection{ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Title: b.Title, Basis: b.Basis,
+		Amount: b.Amount, DueOn: b.DueOn, Target: b.Target, WithAccessories: b.WithAccessories}
+}
+
+type collectionRef struct {
+	ID     string                `json:"id"`
+	Status model.CollectionStage `json:"status" enum:"@collection_status"`
+}
+
+type collectionAnswer = api.Body[collectionRef]
+
+func answerWithStage(c *model.Collection, stage model.CollectionStage, err error) (*collectionAnswer, error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(collectionRef{ID: c.ID, Status: stage}), nil
+}
+
+func (h *handlers) createCollection(ctx context.Context,
+	in *struct{ Body collectionRequest }) (*collectionAnswer, error) {
+	c, err := h.Funds.CreateCollection(ctx, api.Caller(ctx), in.Body.toCollection(), in.Body.Exemptions)
+	return answerWithStage(c, model.CollectionDraft, err)
+}
+
+func (h *handlers) editCollection(ctx context.Context, c *model.Collection, in *struct {
+	PledgePath
+	Body collectionRequest
+}) (*collectionAnswer, error) {
+	return answerWithStage(c, model.CollectionDraft,
+		h.Funds.EditCollection(ctx, api.Caller(ctx), c, in.Body.toCollection(), in.Body.Exemptions))
+}
+
+func (h *handlers) endCollection(stage model.CollectionStage) func(context.Context, *model.Collection,
+	*reasonRequest) (*collectionAnswer, error) {
+	return func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
+		return answerWithStage(c, stage, h.Funds.EndCollection(ctx, api.Caller(ctx), c, stage, in.Body.Reason))
+	}
+}
+
+func (h *handlers) listCollections(ctx context.Context, in *struct {
+	api.Page
+	EstateID string                `query:"estate_id" maxLength:"64"`
+	Status   model.CollectionStage `query:"status" enum:"@collection_status"`
+}) (*api.Body[api.List[api.CollectionBody]], error) {
+	views, total, err := h.Funds.ListCollections(ctx, api.Caller(ctx), in.EstateID, in.Status, in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(views, total, api.NewCollectionBody)), nil
+}
+
+type collectionDetail struct {
+	api.CollectionBody
+	Obstacle   string               `json:"obstacle,omitempty" doc:"what stops a draft from being published"`
+	Exemptions []funds.Exemption    `json:"exemptions"`
+	Buildings  []collectionBuilding `json:"buildings"`
+	Unasked    []api.AskedHomeBody  `json:"unasked" doc:"homes that came into the scope after the publication"`
+}
+
+type collectionBuilding struct {
+	Building string `json:"building"`
+	api.CollectionProgress
+}
+
+func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
+	_ *PledgePath) (*api.Body[collectionDetail], error) {
+	v, err := h.Funds.ViewCollection(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	body := collectionDetail{CollectionBody: api.NewCollectionBody(v), Obstacle: v.Obstacle}
+	progress := map[string]*collect.Progress{}
+	for i := range v.Homes {
+		home := &v.Homes[i]
+		if progress[home.Building] == nil {
+			progress[home.Building] = &collect.Progress{}
+			body.Buildings = append(body.Buildings, collectionBuilding{Building: home.Building})
+		}
+		progress[home.Building].Add(home.Asked, home.Received)
+		if home.IsExempt() {
+			body.Exemptions = append(body.Exemptions, funds.Exemption{PropertyID: home.PropertyID, Reason: home.Reason})
+		}
+	}
+	for i, b := range body.Buildings {
+		body.Buildings[i].CollectionProgress = api.NewCollectionProgress(*progress[b.Building], v.Target)
+	}
+	unasked, err := h.Funds.ListUnaskedHomes(ctx, v)
+	for i := range unasked {
+		body.Unasked = append(body.Unasked, api.NewAskedHomeBody(&unasked[i]))
+	}
+	return api.Answer(body), err
+}

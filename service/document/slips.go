@@ -1,0 +1,64 @@
+package document
+
+import (
+	"io"
+
+	"gongdi/model/quantity"
+)
+
+// Slips are the payment slips of a collection (交款通知单).
+type Slips struct {
+	Title, Scope, Basis   string
+	DueOn                 quantity.Date
+	Holder, Bank, Account string // empty until the office has named an account
+	Homes                 []Slip
+	From                  Provenance
+}
+
+// Slip is what one home is asked for.
+type Slip struct {
+	Home, Code  string
+	Area        *quantity.Area
+	Asked, Paid quantity.Fen
+	Corrected   bool // the amount does not follow from the basis
+}
+
+// WriteSlips writes one page for each home: A4.
+func WriteSlips(w io.Writer, all *Slips) error {
+	const name = "交款通知单"
+	s, err := newSheet(name)
+	if err != nil {
+		return err
+	}
+	for _, home := range all.Homes {
+		s.beginPage()
+		s.beginSection(name + "　" + home.Home)
+		s.drawTitle(all.Scope, name)
+		s.drawSlip(all, home)
+	}
+	return s.writeFile(w)
+}
+
+func (s *sheet) drawSlip(all *Slips, home Slip) {
+	basis, area, paid := all.Basis, "", ""
+	if home.Corrected {
+		basis += "（本户金额另经核定）"
+	}
+	if home.Area != nil {
+		area = home.Area.Grouped() + " 平方米"
+	}
+	if home.Paid > 0 {
+		paid = home.Paid.String() + " 元，还差 " + max(home.Asked-home.Paid, 0).String() + " 元"
+	}
+	s.drawFacts(textWidth, fact{"房屋", home.Home}, fact{"筹资事项", all.Title}, fact{"筹资标准", basis},
+		fact{"建筑面积", area}, fact{"交款期限", dayText(all.DueOn)}, fact{"已交", paid})
+	s.drawVerdict("您家应出 " + home.Asked.String() + " 元　汇款码 " + home.Code)
+	s.drawPlain("到社区交款：请带上本单，并索要收据。")
+	if all.Account != "" {
+		s.drawPlain("银行转账：请在附言里写上汇款码。")
+		s.drawFacts(textWidth, fact{"户名", all.Holder}, fact{"开户行", all.Bank}, fact{"账号", all.Account})
+	}
+	s.drawPlain("只转到社区公布的账户，不要转给个人。")
+	s.endingSealed("本单不是欠款凭据，也不作收据。金额有误或者交款有困难，请联系社区。筹资结束后的余款按各户所交比例退还。",
+		all.From.Unit, dayText(quantity.DateOf(all.From.At)))
+}

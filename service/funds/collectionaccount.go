@@ -1,0 +1,166 @@
+package funds
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/settle"
+)
+
+// HomeMoney is what a home has paid into a collection, and got back.
+type HomeMoney struct {
+	Received  quantity.Fen // booked, less what went back while the collection ran
+	Refunded  quantity.Fen // booked, of what was left at the end
+	Arriving  quantity.Fen // receipts that wait for their check
+	Leaving   quantity.Fen // refunds that wait for their check
+	RefundDue quantity.Fen // can be entered now
+
+	Refunds []model.PledgePart `gorm:"-"` // RefundDue by source
+}
+
+// sourcePayment is a home's money from one source.
+type sourcePayment struct {
+	PledgeID string
+	Source   model.Source
+	Asked    quantity.Fen // of the home
+	Returned quantity.Fen // went back while the collection ran
+	HomeMoney
+}
+
+// held is what was booked and is not on its way back.
+func (p *sourcePayment) held() quantity.Fen { return p.Received - p.Refunded - p.Leaving }
+
+const (
+	isRemainder      = "EXISTS (SELECT 1 FROM collection_outlays o WHERE o.voucher_id = v.id)"
+	paymentsBySource = `SELECT v.pledge_id, v.source, MAX(h.asked) AS asked,
+SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'booked' THEN v.amount ELSE 0 END) AS received,
+SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'entered' THEN v.amount ELSE 0 END) AS arriving,
+SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'entered' THEN v.amount ELSE 0 END) AS leaving,
+SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'booked' AND ` + isRemainder + ` THEN v.amount ELSE 0 END) AS refunded,
+SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'booked' AND NOT ` + isRemainder + ` THEN v.amount ELSE 0 END) AS returned
+FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id WHERE `
+)
+
+func listPayments(tx *gorm.DB, where string, args ...any) (rows []*sourcePayment, _ error) {
+	err := tx.Raw(paymentsBySource+where+" GROUP BY v.pledge_id, v.source ORDER BY 1, 2", args...).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("add up the payments to a collection: %w", err)
+	}
+	for _, p := range rows {
+		p.Received -= p.Returned
+	}
+	return rows, nil
+}
+
+func sumPayments(all []*sourcePayment) (m HomeMoney) {
+	for _, p := range all {
+		m.Received, m.Refunded, m.RefundDue = m.Received+p.Received, m.Refunded+p.Refunded, m.RefundDue+p.RefundDue
+		m.Arriving, m.Leaving = m.Arriving+p.Arriving, m.Leaving+p.Leaving
+		if p.RefundDue > 0 {
+			m.Refunds = append(m.Refunds, model.PledgePart{Source: p.Source, Amount: p.RefundDue})
+		}
+	}
+	return m
+}
+
+// collectionAccount is a collection's part of its estate's ledger.
+type collectionAccount struct {
+	payments []*sourcePayment // of money, not of labour and goods
+	byPledge map[string][]*sourcePayment
+	left     map[model.Source]quantity.Fen // after all that is entered has gone out
+}
+
+func (a *collectionAccount) sumLeft() (sum quantity.Fen) {
+	for _, fen := range a.left {
+		sum += fen
+	}
+	return max(sum, 0)
+}
+
+// readCollectionAccount adds up a collection's vouchers, optionally without one, and computes what is refundable.
+func readCollectionAccount(tx *gorm.DB, c *model.Collection, without string) (*collectionAccount, error) {
+	all, err := listPayments(tx, "h.collection_id = ? AND v.id <> ?", c.ID, without)
+	if err != nil {
+		return nil, err
+	}
+	earmarks, err := listEarmarks(tx, c.EstateID, without, model.VoucherBooked, model.VoucherEntered)
+	if err != nil {
+		return nil, err
+	}
+	a := &collectionAccount{byPledge: map[string][]*sourcePayment{}, left: map[model.Source]quantity.Fen{}}
+	for _, h := range earmarks {
+		if h.CollectionID == c.ID {
+			a.left[h.Source] = h.Amount
+		}
+	}
+	for _, p := range all {
+		a.byPledge[p.PledgeID] = append(a.byPledge[p.PledgeID], p)
+		if p.Source != model.InKind {
+			a.payments = append(a.payments, p)
+		}
+	}
+	if c.EndedAt == nil {
+		return a, a.shareOverpayments()
+	}
+	return a, shareRefunds(a.payments, a.sumLeft(), func(p *sourcePayment) settle.Claim {
+		return settle.Claim{Open: max(p.held(), 0), Refunded: p.Refunded + p.Leaving}
+	})
+}
+
+// shareOverpayments makes refundable what homes paid above their amounts, as far as its source still holds it.
+func (a *collectionAccount) shareOverpayments() error {
+	for _, source := range model.SourceOrder {
+		if a.left[source] <= 0 {
+			continue
+		}
+		err := shareRefunds(a.payments, a.left[source], func(p *sourcePayment) settle.Claim {
+			home := sumPayments(a.byPledge[p.PledgeID])
+			above := min(home.Received-home.Leaving-home.RefundDue-p.Asked, p.held())
+			if p.Source != source || above <= 0 {
+				return settle.Claim{}
+			}
+			return settle.Claim{Open: above, Refunded: p.Returned + p.Leaving}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func shareRefunds(payments []*sourcePayment, available quantity.Fen, claimOf func(*sourcePayment) settle.Claim) error {
+	claims := make([]settle.Claim, len(payments))
+	for i, p := range payments {
+		claims[i] = claimOf(p)
+	}
+	payable, err := settle.Payable(claims, available)
+	for i, fen := range payable {
+		payments[i].RefundDue += fen
+	}
+	return err
+}
+
+// checkRefund refuses more than a home is due. While a running collection has spent nothing, a home may also get
+// back all that it paid.
+func (a *collectionAccount) checkRefund(c *model.Collection, v *model.Voucher) error {
+	var own sourcePayment
+	var held quantity.Fen
+	for _, p := range a.payments {
+		held += p.held()
+		if p.PledgeID == v.PledgeID && p.Source == v.Source {
+			own = *p
+		}
+	}
+	switch {
+	case v.Source == model.InKind:
+		return errLabourRefund
+	case v.Amount > own.held():
+		return ErrAboveReceived.Carrying("at_most_fen", int64(max(own.RefundDue, 0)))
+	case v.Amount > own.RefundDue && (c.EndedAt != nil || a.sumLeft() < held):
+		return ErrAboveRemainder.Carrying("at_most_fen", int64(own.RefundDue))
+	}
+	return nil
+}

@@ -1,0 +1,41 @@
+package funds
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/access"
+)
+
+// addAskedHomes lets a bank list match the homes of an area's running collections, with or without a pledge. A home
+// that has nothing left to pay is found by its code alone.
+func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[string]string) error {
+	var running []*model.Collection
+	err := db.Raw("SELECT * FROM collections WHERE area_code BETWEEN ? AND stage = 'open'",
+		access.Area(area)).Scan(&running).Error
+	if err != nil {
+		return fmt.Errorf("list the collections of area %s: %w", area, err)
+	}
+	for _, c := range running {
+		homes, _, err := listAskedHomes(db, c)
+		if err != nil {
+			return err
+		}
+		for i := range homes {
+			h := &homes[i]
+			p := &openPledge{Pledged: newHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
+				left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", h.Label), estate: estateNames[c.EstateID]}
+			p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
+			if p.whole > 0 {
+				o.addPledge(p)
+			} else {
+				o.byCode[RemitCode(p.ID)] = append(o.byCode[RemitCode(p.ID)], p)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,108 @@
+package funds
+
+import (
+	"errors"
+	"fmt"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+)
+
+const (
+	endedPromisesKey = "ended_promises"
+	askedAtHomes     = `SELECT c.*, h.id AS pledge_id, h.property_id, h.asked FROM collections c
+JOIN collection_homes h ON h.collection_id = c.id WHERE c.estate_id = ? AND c.stage = 'open' AND h.property_id IN ?
+ORDER BY c.id, h.id`
+	promiserOwns = "SELECT COUNT(*) > 0 FROM " + registry.ActiveBindings + ` b JOIN pledges g
+ON g.resident_id = b.resident_id AND g.property_id = b.property_id WHERE g.id = ? AND b.relation = 'owner'`
+)
+
+// HandOverAmounts leaves a collection's amount and payments with a home whose owner sold or died. What that owner
+// promised lapses, since nobody else agreed to it. It runs after their bindings have ended.
+func (s *Service) HandOverAmounts() endings.Consequence {
+	return endings.Consequence{Tables: "collection_homes",
+		Apply: registry.WithDeparture(s.handOverAmounts), Revert: registry.WithDeparture(s.restorePromises)}
+}
+
+// eachAskedHome visits some homes in each running collection, holding the ledger.
+func (s *Service) eachAskedHome(r *endings.Run, homes []string, visit func(*model.Collection, *AskedHome) error) error {
+	var rows []*askedPledge
+	if err := r.Tx.Raw(askedAtHomes, r.EstateID, homes).Scan(&rows).Error; err != nil {
+		return fmt.Errorf("find the collections of homes: %w", err)
+	}
+	for _, row := range rows {
+		c, err := s.holdCollection(r.Tx, &row.Collection)
+		if err != nil {
+			return err
+		}
+		h, err := readAskedHome(r.Tx, c.ID, row.PropertyID)
+		if errors.Is(err, fault.ErrNotFound) || c.EndedAt != nil {
+			continue // retired or ended meanwhile
+		}
+		if err != nil {
+			return err
+		}
+		if err := visit(c, h); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
+	ended := map[string]quantity.Fen{}
+	err := s.eachAskedHome(r, d.Homes, func(c *model.Collection, h *AskedHome) error {
+		if h.IsExempt() {
+			return r.AddTask(fmt.Sprintf("%s在筹资“%s”中免交，请核对是否仍然适用", h.Label, c.Title), "/funds/collections/"+c.ID)
+		}
+		var owns bool
+		if err := r.Tx.Raw(promiserOwns, s.Now(), h.ID).Scan(&owns).Error; err != nil || owns || h.Promised == 0 {
+			return err
+		}
+		ended[h.ID] = h.Promised
+		return s.setPromise(r.Tx, c, h.ID, 0)
+	})
+	if err != nil {
+		return err
+	}
+	if len(ended) > 0 {
+		r.Describe("原产权人对筹资的 %d 笔认缴，未交的部分失效；应出金额和已交款项随房屋", len(ended))
+	}
+	return r.Save(endedPromisesKey, ended)
+}
+
+// restorePromises also ends what a buyer has promised since.
+func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
+	var ended map[string]quantity.Fen
+	if err := r.Load(endedPromisesKey, &ended); err != nil {
+		return err
+	}
+	return s.eachAskedHome(r, d.Homes, func(c *model.Collection, h *AskedHome) error {
+		var owns bool
+		if err := r.Tx.Raw(promiserOwns, s.Now(), h.ID).Scan(&owns).Error; err != nil {
+			return err
+		}
+		if ended[h.ID] == 0 && (owns || h.Promised == 0) {
+			return nil
+		}
+		return s.setPromise(r.Tx, c, h.ID, min(ended[h.ID], h.Asked))
+	})
+}
+
+// DescribeRetiredAmounts says that running collections leave retired homes out.
+func DescribeRetiredAmounts() endings.Consequence {
+	return endings.Consequence{Tables: "collections collection_homes", Apply: func(r *endings.Run) error {
+		var rows []askedPledge
+		err := r.Tx.Raw(askedAtHomes, r.EstateID, registry.HomesAt(r.EstateID, r.SubjectID)).Scan(&rows).Error
+		if err != nil {
+			return fmt.Errorf("find the collections of %s: %w", r.SubjectID, err)
+		}
+		if len(rows) > 0 {
+			r.Describe("不再计入进行中的筹资，其他住户的应出金额不变")
+		}
+		return nil
+	}}
+}

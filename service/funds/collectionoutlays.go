@@ -1,0 +1,180 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/share"
+)
+
+// What is refused of a collection's money.
+var (
+	ErrAboveRemainder = fault.New(fault.Conflict, "above_collection_refund", "超过本户现在可退的金额：筹资的余款按各户所交比例退还")
+	ErrEarmarked      = fault.New(fault.Conflict, "collection_money_short",
+		"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
+	errLabourRefund = fault.InvalidField("body.source", "捐物、投工投劳不能折成钱退还")
+)
+
+// earmark is what an estate's ledger holds of one source for one collection, or for none.
+type earmark struct {
+	CollectionID string
+	Source       model.Source
+	Amount       quantity.Fen
+}
+
+// A voucher counts for the collection of its pledge, or for none. Its outlays move it to where they take the money.
+const (
+	countedVouchers = ` LEFT JOIN pledges p ON p.id = v.pledge_id
+WHERE v.purpose_type = 'estate' AND v.purpose_id = @estate AND v.id <> @without AND v.source <> 'in_kind'
+AND (v.kind = 'receipt' AND v.stage = 'booked' OR v.kind IN ('refund', 'expense') AND v.stage IN @stages )`
+	countedOutlays = ` FROM collections c JOIN collection_outlays o ON o.collection_id = c.id AND c.estate_id = @estate
+JOIN vouchers v ON v.id = o.voucher_id` + countedVouchers
+	earmarksOfEstate = `SELECT collection_id, source, SUM(amount) AS amount FROM (
+SELECT COALESCE(p.collection_id, '') AS collection_id, v.source,
+CASE WHEN v.kind = 'receipt' THEN v.amount ELSE -v.amount END AS amount FROM vouchers v` + countedVouchers + `
+UNION ALL SELECT COALESCE(p.collection_id, ''), v.source, o.amount` + countedOutlays + `
+UNION ALL SELECT o.collection_id, o.source, -o.amount` + countedOutlays + `
+) moved GROUP BY collection_id, source ORDER BY 1, 2`
+)
+
+// listEarmarks divides an estate's money among its collections, after the outgoing vouchers of some stages.
+func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) (rows []earmark, _ error) {
+	args := map[string]any{"estate": estateID, "without": without, "stages": stages}
+	if err := tx.Raw(earmarksOfEstate, args).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("divide the money of estate %s: %w", estateID, err)
+	}
+	return rows, nil
+}
+
+// listPublished returns the collections whose money is in a ledger, the newest first. A lift's ledger has none.
+func listPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
+	err := tx.Raw("SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id",
+		purposeID).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the collections of %s: %w", purposeID, err)
+	}
+	return rows, nil
+}
+
+// chargeCollections stores whose money pays an expense that is being entered. Unless a collection is named, it
+// takes the estate's other money first, then that of the running collections in proportion to what they hold.
+func chargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
+	all, err := listPublished(tx, v.PurposeID)
+	if err != nil {
+		return err
+	}
+	pays := map[string]bool{}
+	for i := range all {
+		pays[all[i].ID] = all[i].ID == named || named == "" && all[i].EndedAt == nil
+	}
+	if named != "" && !pays[named] {
+		return fault.InvalidField("body.collection_id", "这本台账里没有这项筹资")
+	}
+	if len(all) == 0 || v.Source == model.InKind {
+		return nil
+	}
+	earmarks, err := listEarmarks(tx, v.EstateID, "", model.VoucherBooked, model.VoucherEntered)
+	if err != nil {
+		return err
+	}
+	rest := v.Amount
+	var from []earmark
+	for _, h := range earmarks {
+		switch {
+		case h.Source != v.Source || h.Amount <= 0:
+		case h.CollectionID == "" && named == "":
+			rest -= min(rest, h.Amount)
+		case pays[h.CollectionID]:
+			from = append(from, h)
+		}
+	}
+	return insertOutlays(tx, v, rest, from)
+}
+
+// insertOutlays takes a part of a voucher from some earmarks, in proportion to what they hold.
+func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []earmark) error {
+	weights, missing := make([]int64, len(from)), amount
+	for i, h := range from {
+		weights[i], missing = int64(h.Amount), missing-h.Amount
+	}
+	if missing > 0 {
+		return ErrEarmarked.Carrying("at_most_fen", int64(v.Amount-missing))
+	}
+	parts, err := share.Apportion(amount, weights)
+	if err != nil {
+		return err
+	}
+	var rows []model.CollectionOutlay
+	for i, fen := range parts {
+		if fen > 0 {
+			rows = append(rows, model.CollectionOutlay{
+				CollectionID: from[i].CollectionID, VoucherID: v.ID, Source: from[i].Source, Amount: fen,
+			})
+		}
+	}
+	return store.InsertAll(tx, rows)
+}
+
+// chargeRemainder stores that a refund pays out what a collection had left: from its own source, and where that
+// was spent, from what other sources hold beyond their own refunds.
+func (a *collectionAccount) chargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
+	own := max(min(a.left[v.Source], v.Amount), 0)
+	if err := insertOutlays(tx, v, own, []earmark{{c.ID, v.Source, own}}); err != nil {
+		return err
+	}
+	due := map[model.Source]quantity.Fen{}
+	for _, p := range a.payments {
+		due[p.Source] += p.RefundDue
+	}
+	var others []earmark
+	for _, source := range model.SourceOrder {
+		if spare := a.left[source] - due[source]; source != v.Source && spare > 0 {
+			others = append(others, earmark{c.ID, source, spare})
+		}
+	}
+	return insertOutlays(tx, v, v.Amount-own, others)
+}
+
+// checkEarmarks refuses a booking that has overdrawn a collection, or used its money for something else.
+func checkEarmarks(tx *gorm.DB, v *model.Voucher) error {
+	if v.Kind == model.Receipt || v.Stage != model.VoucherBooked {
+		return nil
+	}
+	earmarks, err := listEarmarks(tx, v.EstateID, "", model.VoucherBooked)
+	if slices.ContainsFunc(earmarks, func(h earmark) bool { return h.Amount < 0 }) {
+		return ErrEarmarked
+	}
+	return err
+}
+
+// transferOutlays books the transfers for a refund that takes a collection's money from other sources, or takes
+// them back for its reversal.
+func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
+	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
+		return nil
+	}
+	var outlays []model.CollectionOutlay
+	err := tx.Raw("SELECT * FROM collection_outlays WHERE voucher_id IN (?, ?) AND source <> ? ORDER BY source",
+		v.ID, v.Reverses, v.Source).Scan(&outlays).Error
+	if err != nil {
+		return fmt.Errorf("read the outlays of voucher %s: %w", v.ID, err)
+	}
+	paper := *v
+	paper.CheckedBy = checkedBy
+	for _, o := range outlays {
+		from, to := o.Source, v.Source
+		if v.Kind == model.Reversal {
+			from, to = to, from
+		}
+		if err := s.bookTransfer(tx, &paper, from, to, o.Amount); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,53 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/document"
+)
+
+// CollectionWords are the stages of a collection in the office's words.
+var CollectionWords = map[model.CollectionStage]string{
+	model.CollectionDraft: "草稿", model.CollectionOpen: "筹资中", model.CollectionClosed: "已结束",
+	model.CollectionCancelled: "已取消",
+}
+
+// describeCollections returns a sentence for each published collection of a ledger.
+func (s *Service) describeCollections(ctx context.Context, purposeID string,
+	describe func(*CollectionView) string) (lines []string, _ error) {
+	views, err := s.ListPublishedCollections(ctx, purposeID)
+	for _, v := range views {
+		lines = append(lines, fmt.Sprintf("筹资“%s”（%s，%s）：%s。", v.Title, v.ScopeLabel, CollectionWords[v.Stage],
+			describe(v)))
+	}
+	return lines, err
+}
+
+// ListSlips returns the payment slips of a view's homes, and logs the export. An exempt home gets none.
+func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *CollectionView) (*document.Slips, error) {
+	if v.Stage != model.CollectionOpen {
+		return nil, ErrCollectionNotOpen
+	}
+	from, err := s.newProvenance(s.DB.Read(ctx), caller)
+	if err != nil {
+		return nil, err
+	}
+	slips := &document.Slips{Title: v.Title, Scope: v.ScopeLabel, Basis: v.DescribeBasis(), DueOn: v.DueOn,
+		Holder: v.PayTo.Holder, Bank: v.PayTo.Bank, Account: v.PayTo.AccountNumber, From: from}
+	for i := range v.Homes {
+		if h := &v.Homes[i]; h.Asked > 0 {
+			slips.Homes = append(slips.Homes, document.Slip{Home: h.Label, Code: RemitCode(h.ID), Area: h.Area,
+				Asked: h.Asked, Paid: h.Received + h.Arriving, Corrected: h.Asked != h.Standard})
+		}
+	}
+	if len(slips.Homes) == 0 {
+		return nil, fault.InvalidField("query.building", "所选范围内没有应出资的房屋")
+	}
+	if err := checkRowCount(int64(len(slips.Homes)), MostPrinted); err != nil {
+		return nil, err
+	}
+	return slips, s.recordExport(ctx, caller, model.ReadFunds, model.About{Type: "collection", ID: v.ID}, v.AreaCode)
+}

@@ -1,0 +1,115 @@
+package funds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/registry"
+)
+
+// ErrAmountChanged refuses a promise of an amount that the home is not asked for.
+var ErrAmountChanged = fault.New(fault.Conflict, "collection_amount_changed", "您家应出的金额改过了，请重新打开看一看")
+
+// OwnAmount is what a collection asks of a home that a resident owns.
+type OwnAmount struct {
+	CollectionID string                `json:"collection_id"`
+	EstateID     string                `json:"estate_id"`
+	PropertyID   string                `json:"property_id"`
+	Title        string                `json:"title"`
+	Label        string                `json:"label" doc:"of the home"`
+	Stage        model.CollectionStage `json:"status" enum:"@collection_status"`
+	DueOn        quantity.Date         `json:"due_on" format:"date"`
+	Asked        quantity.Fen          `json:"asked_fen"`
+	Answered     bool                  `json:"answered" doc:"the home has promised or paid something"`
+}
+
+const ownAmounts = `SELECT h.collection_id, c.estate_id, h.property_id, c.title, p.label, c.stage, c.due_on, h.asked,
+EXISTS (SELECT 1 FROM pledges g WHERE g.id = h.id AND g.stage <> 'withdrawn')
+OR EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked' AND v.kind = 'refund') AS answered
+FROM properties p JOIN collections c ON c.estate_id = p.estate_id
+JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
+WHERE p.id IN (SELECT b.property_id FROM ` + registry.ActiveBindings + ` b
+WHERE b.resident_id = ? AND b.relation = 'owner') AND c.stage <> 'draft' AND ` + registry.Living + `
+ORDER BY c.due_on, c.id, p.sort_key`
+
+// ListOwnAmounts lists what published collections ask of the homes that a resident owns.
+func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]OwnAmount, error) {
+	return s.listOwnAmounts(s.DB.Read(ctx), caller)
+}
+
+func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAmount, _ error) {
+	if err := tx.Raw(ownAmounts, s.Now(), caller.ID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list what a resident is asked for: %w", err)
+	}
+	return rows, nil
+}
+
+// OwnCollection is a collection with those of its homes that a resident owns.
+type OwnCollection struct {
+	*model.Collection
+	PropertyIDs []string
+}
+
+// FindOwnCollection returns a published collection in which the caller owns a home.
+func (s *Service) FindOwnCollection(ctx context.Context, caller model.Caller, id string) (*OwnCollection, error) {
+	return s.findOwnCollection(s.DB.Read(ctx), caller, id)
+}
+
+func (s *Service) findOwnCollection(tx *gorm.DB, caller model.Caller, id string) (*OwnCollection, error) {
+	amounts, err := s.listOwnAmounts(tx, caller)
+	if err != nil {
+		return nil, err
+	}
+	own := &OwnCollection{}
+	for i := range amounts {
+		if amounts[i].CollectionID == id {
+			own.PropertyIDs = append(own.PropertyIDs, amounts[i].PropertyID)
+		}
+	}
+	if len(own.PropertyIDs) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	own.Collection, err = readCollection(tx, id)
+	return own, err
+}
+
+// PromiseAmount turns the amount that an owner has read into the home's pledge.
+func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
+	read quantity.Fen) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := s.lockLedger(tx, of.Purpose()); err != nil {
+			return err
+		}
+		own, err := s.findOwnCollection(tx, caller, of.ID)
+		switch {
+		case err != nil:
+			return err
+		case !slices.Contains(own.PropertyIDs, propertyID):
+			return fault.ErrNotFound
+		case own.Stage != model.CollectionOpen:
+			return ErrCollectionNotOpen
+		}
+		h, err := readAskedHome(tx, own.ID, propertyID)
+		switch {
+		case err != nil:
+			return err
+		case h.Asked != read:
+			return ErrAmountChanged
+		case h.Promised == read:
+			return nil
+		}
+		p := newHomePledge(own.Collection, h.ID, propertyID, h.Label)
+		p.Parts = []model.PledgePart{{Source: model.Cash, Amount: read}}
+		if err := s.storeHomePledge(tx, p, author{resident: caller.ID}); err != nil {
+			return err
+		}
+		return s.setPromise(tx, own.Collection, h.ID, read)
+	})
+}

@@ -1,0 +1,249 @@
+package funds
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// What is refused of collections.
+var (
+	ErrCollectionPublished = fault.New(fault.Conflict, "collection_published",
+		"这项筹资已经发布。个别住户有误请逐户更正；标准有误请取消后重新发起")
+	ErrCollectionNotOpen  = fault.New(fault.Conflict, "collection_not_open", "这项筹资尚未发布，或者已经结束")
+	ErrCollectionNotReady = fault.New(fault.Conflict, "collection_not_ready", "这项筹资还不能发布")
+	ErrCollectionWaits    = fault.New(fault.Conflict, "collection_vouchers_wait", "这项筹资还有待复核的凭证，请先复核")
+	ErrCollectionStays    = fault.New(fault.Conflict, "collection_not_reopened", "只有已经结束、且尚未退还余款的筹资可以恢复")
+)
+
+const homeReason vault.Field = "collection_home.reason"
+
+// Exemption frees a home from a collection.
+type Exemption struct {
+	PropertyID string `json:"property_id" minLength:"1" maxLength:"64"`
+	Reason     string `json:"reason" minLength:"1" maxLength:"200" doc:"read by the office only"`
+}
+
+var estateOfScope = map[model.ScopeType]string{
+	model.ScopeEstate:   "?",
+	model.ScopeBuilding: "(SELECT estate_id FROM buildings WHERE id = ?)",
+	model.ScopeUnit:     "(SELECT estate_id FROM units WHERE id = ?)",
+}
+
+const collectionByID = "SELECT * FROM collections WHERE id = ?"
+
+func readCollection(tx *gorm.DB, id string) (*model.Collection, error) {
+	return store.One[model.Collection](tx, "collection "+id, collectionByID, id)
+}
+
+// FindCollection returns a collection in the caller's area.
+func (s *Service) FindCollection(ctx context.Context, caller model.Caller, id string) (*model.Collection, error) {
+	c, err := readCollection(s.DB.Read(ctx), id)
+	if err == nil && !caller.Covers(c.AreaCode) {
+		return nil, fault.ErrNotFound
+	}
+	return c, err
+}
+
+// CreateCollection stores a draft.
+func (s *Service) CreateCollection(ctx context.Context, caller model.Caller, c model.Collection,
+	exempt []Exemption) (*model.Collection, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Collection, error) {
+		c.ID, c.Stage, c.CreatedBy, c.CreatedAt = store.NewID(), model.CollectionDraft, caller.ID, s.Now()
+		if err := s.prepareDraft(tx, caller, &c, exempt); err != nil {
+			return nil, err
+		}
+		if err := tx.Create(&c).Error; err != nil {
+			return nil, fmt.Errorf("create a collection: %w", err)
+		}
+		return &c, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, &c, "create", "")
+	})
+}
+
+// EditCollection replaces a draft and its exemptions.
+func (s *Service) EditCollection(ctx context.Context, caller model.Caller, of *model.Collection, to model.Collection,
+	exempt []Exemption) error {
+	return s.changeCollection(ctx, caller, of, "edit", "", func(tx *gorm.DB, c *model.Collection) error {
+		if err := clearDraft(tx, c); err != nil {
+			return err
+		}
+		to.ID, to.Stage, to.CreatedBy, to.CreatedAt = c.ID, c.Stage, c.CreatedBy, c.CreatedAt
+		if err := s.prepareDraft(tx, caller, &to, exempt); err != nil {
+			return err
+		}
+		return tx.Save(&to).Error
+	})
+}
+
+// DiscardCollection deletes a draft.
+func (s *Service) DiscardCollection(ctx context.Context, caller model.Caller, of *model.Collection) error {
+	return s.changeCollection(ctx, caller, of, "discard", of.Title, func(tx *gorm.DB, c *model.Collection) error {
+		if err := clearDraft(tx, c); err != nil {
+			return err
+		}
+		return tx.Delete(c).Error
+	})
+}
+
+// clearDraft deletes the exemptions of a draft, and refuses any other collection.
+func clearDraft(tx *gorm.DB, c *model.Collection) error {
+	if c.Stage != model.CollectionDraft {
+		return ErrCollectionPublished
+	}
+	return tx.Exec("DELETE FROM collection_homes WHERE collection_id = ?", c.ID).Error
+}
+
+// prepareDraft validates a draft, finds its estate and stores its exemptions.
+func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collection, exempt []Exemption) error {
+	estate, err := store.One[model.Estate](tx, "scope "+c.ScopeID,
+		"SELECT * FROM estates WHERE retired_at IS NULL AND id = "+estateOfScope[c.ScopeType], c.ScopeID)
+	switch c.Title = strings.Join(strings.Fields(c.Title), " "); {
+	case errors.Is(err, fault.ErrNotFound), err == nil && !caller.Covers(estate.AreaCode):
+		return fault.InvalidField("body.scope.id", "没有找到这个范围，或者不在您的辖区之内")
+	case err != nil:
+		return err
+	case c.Title == "":
+		return fault.InvalidField("body.title", "请写明筹资事项")
+	case c.DueOn < quantity.DateOf(s.Now()):
+		return fault.InvalidField("body.due_on", "交款期限不能早于今天")
+	}
+	c.EstateID, c.AreaCode = estate.ID, estate.AreaCode
+	homes, err := listHomesInScope(tx, c)
+	if err != nil {
+		return err
+	}
+	rows := make([]model.CollectionHome, len(exempt))
+	for i, e := range exempt {
+		at := slices.IndexFunc(homes, func(h AskedHome) bool { return h.PropertyID == e.PropertyID })
+		switch field := fmt.Sprintf("body.exemptions[%d].", i); {
+		case at < 0:
+			return fault.InvalidField(field+"property_id", "免交的房屋不在筹资范围内")
+		case homes[at].Reason != "":
+			return fault.InvalidField(field+"property_id", "同一套房屋只能列一次")
+		case strings.TrimSpace(e.Reason) == "":
+			return fault.InvalidField(field+"reason", "请写明免交的原因")
+		}
+		homes[at].ID, homes[at].Reason = store.NewID(), s.Vault.Seal(homeReason, e.Reason)
+		rows[i] = homes[at].CollectionHome
+	}
+	return store.InsertAll(tx, rows)
+}
+
+// PublishCollection freezes what each home is asked for, and tells the owners.
+func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of *model.Collection) error {
+	return s.changeCollection(ctx, caller, of, "publish", "", func(tx *gorm.DB, c *model.Collection) error {
+		homes, obstacle, err := s.previewHomes(tx, c)
+		if err != nil {
+			return err
+		}
+		if err := clearDraft(tx, c); err != nil {
+			return err
+		}
+		if obstacle != "" {
+			refusal := ErrCollectionNotReady.Carrying("obstacle", obstacle)
+			refusal.Detail = obstacle
+			return refusal
+		}
+		rows := make([]model.CollectionHome, len(homes))
+		for i := range homes {
+			rows[i] = homes[i].CollectionHome
+			rows[i].ID = store.NewID()
+		}
+		if err := store.InsertAll(tx, rows); err != nil {
+			return err
+		}
+		now := s.Now()
+		c.Stage, c.PublishedAt = model.CollectionOpen, &now
+		if err := tx.Save(c).Error; err != nil {
+			return err
+		}
+		return s.notifyAsked(tx, c, homes, "小区开始筹资了")
+	})
+}
+
+// EndCollection closes or cancels a collection. Unpaid promises lapse, and what is left becomes refundable.
+func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *model.Collection,
+	stage model.CollectionStage, reason string) error {
+	verb, news := "close", "筹资结束了"
+	if stage == model.CollectionCancelled {
+		verb, news = "cancel", "筹资取消了"
+	}
+	if strings.TrimSpace(reason) == "" {
+		return fault.InvalidField("body.reason", "请写明原因")
+	}
+	return s.changeCollection(ctx, caller, of, verb, reason, func(tx *gorm.DB, c *model.Collection) error {
+		if c.Stage != model.CollectionOpen {
+			return ErrCollectionNotOpen
+		}
+		now := s.Now()
+		c.Stage, c.EndedAt, c.EndReason = stage, &now, reason
+		if err := tx.Save(c).Error; err != nil {
+			return err
+		}
+		homes, _, err := listAskedHomes(tx, c)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(homes, func(h AskedHome) bool { return h.Arriving+h.Leaving > 0 }) {
+			return ErrCollectionWaits
+		}
+		if err := s.endPromises(tx, c, homes); err != nil {
+			return err
+		}
+		if err := s.notifySellers(tx, c, homes); err != nil {
+			return err
+		}
+		return s.notifyAsked(tx, c, homes, news)
+	})
+}
+
+// ReopenCollection takes back a closing or a cancellation. Lapsed promises stay lapsed.
+func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of *model.Collection,
+	reason string) error {
+	return s.changeCollection(ctx, caller, of, "restore", reason, func(tx *gorm.DB, c *model.Collection) error {
+		homes, _, err := listAskedHomes(tx, c)
+		if err != nil {
+			return err
+		}
+		if c.EndedAt == nil || slices.ContainsFunc(homes, func(h AskedHome) bool { return h.Refunded+h.Leaving > 0 }) {
+			return ErrCollectionStays
+		}
+		c.Stage, c.EndedAt, c.EndReason = model.CollectionOpen, nil, ""
+		if err := tx.Save(c).Error; err != nil {
+			return err
+		}
+		return s.notifyAsked(tx, c, homes, "筹资恢复了")
+	})
+}
+
+// holdCollection holds a collection and its ledger, and reads it again.
+func (s *Service) holdCollection(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
+	if err := s.lockLedger(tx, of.Purpose()); err != nil {
+		return nil, err
+	}
+	return store.One[model.Collection](tx, "collection "+of.ID, s.DB.Locked(collectionByID), of.ID)
+}
+
+func (s *Service) changeCollection(ctx context.Context, caller model.Caller, of *model.Collection, verb, note string,
+	change func(*gorm.DB, *model.Collection) error) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		c, err := s.holdCollection(tx, of)
+		if err != nil {
+			return err
+		}
+		if err := change(tx, c); err != nil {
+			return fmt.Errorf("%s collection %s: %w", verb, c.ID, err)
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, c, verb, note)
+	})
+}

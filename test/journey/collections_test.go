@@ -1,0 +1,337 @@
+package journey
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+	"gongdi/service/document/papertest"
+)
+
+const collectionsPath = staffAPI + "collections"
+
+// collecting is an estate of four homes and a parking space, with a collection.
+type collecting struct {
+	*money
+	estateID, id string
+	flats        []string
+	papers       int
+}
+
+func eachCollecting(t *testing.T, test func(t *testing.T, c *collecting)) {
+	skipUnlessLongOrNamed(t)
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
+		rows := [][]any{{"社区", "小区名称", "楼栋", "单元", "房号", "专有部分面积", "用途", "产权人"}}
+		for i, area := range []string{"60", "78.55", "90", "100"} {
+			rows = append(rows, []any{"新城社区", "筹资里", "1栋", "1单元", 101 + i, area, "住宅", "测试" + string([]rune("甲乙丙丁")[i])})
+		}
+		rows = append(rows, []any{"新城社区", "筹资里", "2栋", "1单元", 101, "12", "车位", "测试甲"})
+		c := &collecting{money: &money{stairwell: &stairwell{street: s}, day: fmt.Sprint(today(h)),
+			colleague: h.Staff(model.RoleStreet, apitest.Street)}}
+		c.estateID = h.Upload(s.clerk, importsPath, "list.xlsx", workbook(t, rows...)).Want(201).Text("estates", 0, "id")
+		c.unit = h.Get(s.clerk, staffAPI+"estates/"+c.estateID+"/units").Text("items", 0, "id")
+		homes := h.Get(s.clerk, staffAPI+"properties?estate_id="+c.estateID)
+		for i := range 4 {
+			c.flats = append(c.flats, homes.Text("items", i, "id"))
+			c.owners = append(c.owners, s.bind(fmt.Sprint("asked-", i), c.flats[i], "owner"))
+		}
+		test(t, c)
+		c.sound()
+	})
+}
+
+// terms ask 20 yuan per m², with the last home exempt.
+func (c *collecting) terms(more object) object {
+	body := object{"scope": object{"type": "estate", "id": c.estateID}, "title": "屋面防水", "basis": "per_m2",
+		"amount_fen": 2000, "due_on": c.day, "target_bp": 7000,
+		"exemptions": []object{{"property_id": c.flats[3], "reason": "低保户"}}}
+	maps.Copy(body, more)
+	return body
+}
+
+func (c *collecting) path(below string) string { return collectionsPath + "/" + c.id + below }
+
+func (c *collecting) start(more object) string {
+	c.T.Helper()
+	c.id = c.Post(c.clerk, collectionsPath, c.terms(more)).Want(201).Text("id")
+	c.Post(c.clerk, c.path("/publish"), nil).Want(200)
+	return c.id
+}
+
+func (c *collecting) change(verb string) apitest.Answer {
+	return c.Post(c.clerk, c.path("/"+verb), object{"reason": "会议决定"})
+}
+
+func (c *collecting) newPaper(fen int, source string) object {
+	c.papers++
+	return object{"amount_fen": fen, "received_on": c.day, "reference": fmt.Sprint(c.papers), "source": source}
+}
+
+func (c *collecting) check(entered apitest.Answer) apitest.Answer {
+	c.T.Helper()
+	if entered.Status >= 300 {
+		c.T.Fatalf("not entered: %s", entered.Raw)
+	}
+	return c.Post(c.colleague, staffAPI+"receipts/"+entered.Text("id")+"/check", nil)
+}
+
+func (c *collecting) reverse(booked apitest.Answer) apitest.Answer {
+	return c.check(c.Post(c.clerk, staffAPI+"receipts/"+booked.Text("id")+"/reverse", object{"reason": "记错了"}))
+}
+
+func (c *collecting) pay(i, fen int, source string) apitest.Answer {
+	return c.Post(c.clerk, c.path("/homes/"+c.flats[i]+"/receipts"), c.newPaper(fen, source))
+}
+
+func (c *collecting) ofHome(i int, field string) string {
+	return c.Get(c.clerk, c.path("/homes")).Text("items", i, field)
+}
+
+func (c *collecting) payBack(i, fen int, source string) apitest.Answer {
+	return c.Post(c.clerk, pledges+"/"+c.ofHome(i, "pledge_id")+"/refunds", c.newPaper(fen, source))
+}
+
+func (c *collecting) payBill(fen int, collection string) apitest.Answer {
+	c.papers++
+	return c.Post(c.clerk, staffAPI+"expenses", object{"purpose": object{"type": "estate", "id": c.estateID},
+		"source": "cash", "amount_fen": fen, "paid_on": c.day, "reference": fmt.Sprint(c.papers), "note": "工程款",
+		"collection_id": collection})
+}
+
+func (c *collecting) promise(i, fen int) apitest.Answer {
+	return c.Put(c.owners[i], "/api/v1/collections/"+c.id+"/pledges/"+c.flats[i], object{"amount_fen": fen})
+}
+
+func (c *collecting) wantHomes(field string, want ...int) {
+	c.T.Helper()
+	homes := c.Get(c.clerk, c.path("/homes")).Want(200)
+	var got []int
+	for i := range homes.Items("items") {
+		got = append(got, int(homes.Number("items", i, field)))
+	}
+	if !slices.Equal(got, want) {
+		c.T.Errorf("%s: %v, want %v", field, got, want)
+	}
+}
+
+func (c *collecting) wantReminded(want float64) {
+	c.T.Helper()
+	told := c.Post(c.clerk, staffAPI+"ledger/remind", object{"purpose": object{"type": "estate", "id": c.estateID}})
+	if told.Want(200).Number("reminded") != want {
+		c.T.Errorf("%s, want %v", told.Raw, want)
+	}
+}
+
+func (c *collecting) inLedger(what string) string {
+	return staffAPI + what + "?purpose_type=estate&purpose_id=" + c.estateID
+}
+
+func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.wantHomes("asked_fen", 120000, 157100, 180000, 0)
+		says(c.Get(c.owners[1], "/api/v1/inbox"), "应出1,571.00元")
+		code := c.ofHome(0, "remit_code")
+		slips := papertest.Pages(t, c.Get(c.clerk, c.path("/slips.pdf")).Want(200).Raw)
+		if len(slips) != 3 || !strings.Contains(fmt.Sprint(slips[0]), code) {
+			t.Errorf("slips: %v", slips)
+		}
+		list := c.Upload(c.clerk, bankLists, "bank.xlsx", workbook(t, bankHeads,
+			[]any{c.day, "1,500.00", "", "代付人", "筹资" + code, "20260501000001"},
+			[]any{c.day, "1,571.00", "", "测试乙", "", "20260501000002"})).Want(201)
+		if list.Text("items", 1, "proposed_pledge_id") != c.ofHome(1, "pledge_id") {
+			t.Errorf("name and amount find no home: %s", list.Raw)
+		}
+		entered := c.Post(c.clerk, bankLists+"/"+list.Text("id")+"/book",
+			chosen(2, list.Text("items", 0, "proposed_pledge_id"))).Want(200)
+		c.wantHomes("received_fen", 0, 0, 0, 0)
+		c.Post(c.colleague, staffAPI+"receipts/"+entered.Text("entered", 0, "receipt_id")+"/check", nil).Want(200)
+		c.check(c.pay(2, 180000, "")).Want(200)
+		c.papers--
+		c.pay(2, 180000, "").Code(409, "receipt_known")
+
+		const figures = `"asked_fen":457100,"received_fen":330000,"counted_fen":300000,"share_bp":6563,` +
+			`"homes_asked":3,"homes_paid":2,"target_met":false`
+		project := c.Post(c.clerk, projects, object{"estate_id": c.estateID, "batch_year": 2021}).Want(201).Text("id")
+		for _, path := range []string{c.path(""), collectionsPath, c.inLedger("ledger"), projects + "/" + project} {
+			says(c.Get(c.clerk, path), figures)
+		}
+		for _, paper := range []string{"ledger.pdf", "pledges.pdf"} {
+			if text := fmt.Sprint(papertest.Pages(t, c.Get(c.clerk, c.inLedger(paper)).Raw)); !strings.Contains(text, "4,571.00") {
+				t.Errorf("%s lacks the sum asked: %s", paper, text)
+			}
+		}
+		own := "/api/v1/collections/" + c.id
+		says(c.Get(c.owners[1], own), `"received_fen":330000`, "457100", "低保", "homes_asked", c.flats[3], `"exempt":true`)
+		says(c.Get(c.owners[3], own), `"exempt":true`)
+		c.Get(c.bind("tenant", c.flats[3], "tenant"), own).Want(404)
+		c.Put(c.owners[0], own+"/pledges/"+c.flats[1], object{"amount_fen": 157100}).Want(404)
+
+		says(c.Get(c.owners[0], "/api/v1/pledges"), `"refund_due_fen":30000`)
+		c.check(c.payBack(0, 30000, "")).Want(200)
+		c.wantHomes("received_fen", 120000, 0, 180000, 0)
+	})
+}
+
+func TestACollectionIsDraftedFrozenAndCorrected(t *testing.T) {
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		for _, wrong := range []object{{"title": " "}, {"due_on": "2020-01-01"}, {"scope": object{"type": "unit", "id": c.estateID}},
+			{"exemptions": []object{{"property_id": "none", "reason": "低保户"}}}} {
+			c.Post(c.clerk, collectionsPath, c.terms(wrong)).Want(422)
+		}
+		c.id = c.Post(c.clerk, collectionsPath, c.terms(object{"include_accessories": true})).Want(201).Text("id")
+		c.wantHomes("asked_fen", 120000, 157100, 180000, 0, 24000)
+		c.pay(3, 1, "").Code(409, "collection_not_open")
+		c.Get(c.owners[3], "/api/v1/collections/"+c.id).Want(404)
+		c.Put(c.clerk, c.path(""), c.terms(object{"basis": "total_by_area", "amount_fen": 328550})).Want(200)
+		c.Post(c.clerk, c.path("/publish"), nil).Want(200)
+		c.Post(c.clerk, c.path("/publish"), nil).Code(409, "collection_published")
+		c.Do(http.MethodDelete, c.clerk, c.path(""), nil).Code(409, "collection_published")
+
+		late := c.Post(c.clerk, staffAPI+"estates/"+c.estateID+"/properties",
+			object{"building": "3", "room": "101", "use": "residential", "reason": "名册漏登"}).Want(201).Text("id")
+		c.wantHomes("asked_fen", 60000, 78550, 90000, 0)
+		says(c.Get(c.clerk, c.path("")), late)
+		c.promise(0, 60000).Want(200)
+		c.promise(1, 78550).Want(200)
+		for home, fen := range map[string]int{c.flats[0]: 0, c.flats[1]: 80000, c.flats[3]: 100000, late: 5} {
+			c.Put(c.clerk, c.path("/homes/"+home), object{"asked_fen": fen, "reason": "核实后更正"}).Want(200)
+		}
+		c.wantHomes("asked_fen", 0, 80000, 90000, 100000, 5)
+		c.wantHomes("promised_fen", 0, 78550, 0, 0, 0)
+		c.promise(0, 60000).Code(409, "collection_amount_changed")
+		c.Post(c.clerk, staffHomes+c.flats[2]+"/retire", object{"reason": "重复"}).Want(200)
+		c.Post(c.colleague, staffHomes+c.flats[2]+"/retire/confirm", nil).Want(200)
+		c.wantHomes("asked_fen", 0, 80000, 100000, 5)
+
+		c.id = c.Post(c.clerk, collectionsPath, c.terms(nil)).Want(201).Text("id")
+		says(c.Post(c.clerk, c.path("/publish"), nil).Code(409, "collection_not_ready"), "面积不明")
+		c.Do(http.MethodDelete, c.clerk, c.path(""), nil).Want(204)
+		c.start(object{"basis": "per_home", "exemptions": []object{}})
+	})
+}
+
+func TestACollectionRemindsOnlyOfPromises(t *testing.T) {
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		c.start(nil)
+		c.check(c.pay(0, 100, "")).Want(200)
+		c.reverse(c.check(c.pay(0, 200, ""))).Want(200)
+		waiting := c.pay(0, 300, "")
+		account := c.Put(c.clerk, c.inLedger("ledger/account"), object{"due_on": c.day,
+			"account": object{"holder": "小区共管户", "bank": "某某银行", "number": "6200 0000 0000 0001"}}).Want(200)
+		c.Post(c.colleague, staffAPI+"ledger/accounts/"+account.Text("waiting", "id")+"/confirm", nil).Want(200)
+		says(c.Get(c.owners[0], "/api/v1/inbox"), "收款账户", "pledge_due")
+		c.promise(2, 180000).Want(200)
+		c.check(c.pay(2, 180000, "")).Want(200)
+		c.check(c.payBack(2, 5000, "")).Want(200)
+		c.promise(1, 157100).Want(200)
+		sale := c.Post(c.clerk, staffHomes+c.flats[1]+"/transfer",
+			object{"owners": []object{{"name": "测试买家"}}, "transferred_on": c.day, "reason": "买卖"}).Want(200)
+		says(c.Get(c.bind("buyer", c.flats[1], "owner"), "/api/v1/me/home"), `"asked_fen":157100,"answered":false`)
+		c.wantReminded(0)
+
+		c.takeBackChange(sale.Text("ending", "id")).Want(200)
+		c.wantHomes("promised_fen", 0, 157100, 175000, 0)
+		c.wantReminded(1)
+
+		c.promise(0, 120000).Want(200)
+		c.change("cancel").Code(409, "collection_vouchers_wait")
+		c.check(waiting).Want(200)
+		c.change("cancel").Want(200)
+		c.promise(0, 120000).Code(409, "collection_not_open")
+		c.wantReminded(0)
+		c.change("reopen").Want(200)
+		c.wantReminded(0)
+	})
+}
+
+func TestACollectionReturnsItsRemainderInAnyOrder(t *testing.T) {
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		for _, order := range [][]int{{0, 2}, {2, 0}} {
+			c.start(nil)
+			c.promise(0, 120000).Want(200)
+			c.check(c.pay(0, 120000, "")).Want(200)
+			c.check(c.pay(1, 157100, "in_kind")).Want(200)
+			c.check(c.pay(2, 180000, "")).Want(200)
+			c.check(c.payBill(199999, "")).Want(200)
+			c.payBack(0, 1, "").Code(409, "above_collection_refund")
+			c.change("close").Want(200)
+			says(c.Get(c.owners[2], "/api/v1/inbox"), "可以退回600.01元")
+			c.payBill(1, "").Code(409, "collection_money_short")
+			c.payBack(1, 1, "in_kind").Want(422)
+			due := []int{40000, 0, 60001, 0}
+			for _, i := range order {
+				c.wantHomes("refund_due_fen", due...)
+				c.payBack(i, due[i]+1, "").Code(409, "above_collection_refund")
+				answers, path := make([]apitest.Answer, 4), pledges+"/"+c.ofHome(i, "pledge_id")+"/refunds"
+				var clerks sync.WaitGroup
+				for n := range answers {
+					paper := c.newPaper(due[i], "")
+					clerks.Go(func() { answers[n] = c.Post(c.clerk, path, paper) })
+				}
+				clerks.Wait()
+				if answers = slices.DeleteFunc(answers, func(a apitest.Answer) bool { return a.Status == 409 }); len(answers) != 1 {
+					t.Fatalf("%d refunds were entered at once", len(answers))
+				}
+				c.check(answers[0]).Want(200)
+				due[i] = 0
+			}
+			says(c.Get(c.clerk, c.inLedger("ledger")), `"cash":0`)
+			c.wantHomes("received_fen", 120000, 157100, 180000, 0)
+			c.wantReminded(0)
+			c.change("reopen").Code(409, "collection_not_reopened")
+		}
+	})
+}
+
+func TestACollectionKeepsItsMoneyApart(t *testing.T) {
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		first := c.start(nil)
+		c.promise(0, 120000).Want(200)
+		paid := c.check(c.pay(0, 120000, "")).Want(200)
+		c.start(object{"basis": "per_home", "amount_fen": 80000})
+		c.promise(0, 80000).Want(200)
+		gift := c.Post(c.owners[0], "/api/v1/pledges", object{"estate_id": c.estateID, "property_id": c.flats[0],
+			"sources": []any{source("cash", 500)}}).Want(201).Text("id")
+		says(c.Get(c.clerk, c.inLedger("ledger")), `"pledged_fen":200500`)
+		c.receive(gift, 500, "gift")
+		c.check(c.pay(0, 80000, "")).Want(200)
+		c.payBill(120001, first).Code(409, "collection_money_short")
+		c.check(c.payBill(40000, first)).Want(200)
+		c.reverse(paid).Code(409, "collection_money_short")
+		shared := c.check(c.payBill(2500, "")).Want(200)
+		c.change("cancel").Want(200)
+		c.wantHomes("refund_due_fen", 79000, 0, 0, 0)
+		c.reverse(shared).Want(200)
+		c.wantHomes("refund_due_fen", 80000, 0, 0, 0)
+	})
+}
+
+func TestACollectionRefundsEachSourceTheWayItCame(t *testing.T) {
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		c.start(nil)
+		fund := staffHomes + c.flats[2] + "/maintenance-fund"
+		c.Put(c.clerk, fund, object{"balance_fen": 180000, "as_of": c.day}).Want(200)
+		c.pay(2, 180000, "maintenance_fund").Code(409, "fund_motion_needed")
+		c.pay(2, 180000, "hpf").Code(409, "housing_fund_lift_only")
+		c.fundVote("ordinary", "fund_use", "agree")
+		c.check(c.pay(2, 180000, "maintenance_fund")).Want(200)
+		c.check(c.pay(0, 120000, "")).Want(200)
+		c.check(c.payBill(100000, "")).Want(200)
+		c.change("close").Want(200)
+		c.reverse(c.check(c.payBack(0, 80000, ""))).Want(200)
+		says(c.Get(c.clerk, c.inLedger("ledger")), `{"cash":20000,"maintenance_fund":180000}`)
+		c.wantHomes("refund_due_fen", 80000, 0, 120000, 0)
+		c.check(c.payBack(0, 80000, "")).Want(200)
+		c.check(c.payBack(2, 120000, "")).Want(200)
+		says(c.Get(c.clerk, c.inLedger("ledger")), `{"cash":0,"maintenance_fund":0}`)
+		says(c.Get(c.clerk, fund), `"balance_fen":120000`)
+	})
+}
