@@ -176,7 +176,8 @@ func (h *household) isAgreed(p *Pledged) bool {
 		})
 	}
 	holder := h.holderOf(&p.Pledge)
-	return p.signed || promiser == holder || promiser.Overlaps(holder) || h.isOwner(p.ResidentID)
+	return p.signed || p.Standing.Settled != nil ||
+		promiser == holder || promiser.Overlaps(holder) || h.isOwner(p.ResidentID)
 }
 
 // residentsToTell returns, by pledge, the accounts of those who owe it and get its refunds.

@@ -37,6 +37,10 @@ type Pledges interface {
 	FollowSignature(tx *gorm.DB, p *Plan, signed *model.LiftSignature) error
 	// ReceivedFor is what came in for a variant, less what went back.
 	ReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
+	// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
+	LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
+	// SettledBurden is what the homes bear by the settlement in effect; nil without one.
+	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
 	// EverReceivedFor is ReceivedFor before refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// StoreLapses makes the lapses that follow from a state final, and counts the new ones.

@@ -40,7 +40,8 @@ type Waiting struct {
 	List     string `json:"list,omitempty" doc:"the call that lists what waits here"`
 	Print    string `json:"print,omitempty" doc:"the call that prints what waits in this building"`
 
-	DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
+	LiftPlanID string        `json:"lift_plan_id,omitempty"`
+	DueOn      quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
 }
 
 const api = "/api/v1/staff"
@@ -125,6 +126,15 @@ FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
 WHERE x.area_code BETWEEN @area AND l.stage = 'open' GROUP BY e.id, e.name, b.label, b.sort_key
 ORDER BY e.name, e.id, b.sort_key`
+	liftAccounts = `SELECT l.id AS lift_plan_id, l.unit_label AS title, e.id AS estate_id, e.name AS estate, 1 AS count
+FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE l.area_code BETWEEN @area AND (%s) ORDER BY e.name, l.id`
+	withdrawalWaits = `l.stage = 'open'
+AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.version = l.version)`
+	settlementWaits  = "EXISTS (SELECT 1 FROM lift_settlements s WHERE s.plan_id = l.id AND s.stage = 'proposed')"
+	settlementNeeded = "NOT " + settlementWaits + ` AND COALESCE(
+(SELECT s.outdated = 1 OR s.given_up = 0 AND l.stage = 'withdrawn' FROM lift_settlements s
+WHERE s.plan_id = l.id AND s.stage = 'confirmed'), l.stage = 'withdrawn' AND EXISTS (SELECT 1 FROM vouchers v
+WHERE v.purpose_type = 'lift' AND v.purpose_id = l.id AND v.kind = 'expense' AND v.stage = 'booked'))`
 	revisionsWaiting = `SELECT '' AS estate_id, n.audience_label AS estate, '' AS building, COUNT(*) AS count,
 0 AS overdue FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' GROUP BY n.audience_label
@@ -161,6 +171,9 @@ var workKinds = []workKind{
 	{"lift_revisions", "加装电梯方案修改待复核", "/lift-plans", model.PlanLifts, liftsRevised},
 	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, homes +
 		fmt.Sprintf(atHome, "lift_signatures", "x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''")},
+	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
+	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.KeepFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
+	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }

@@ -30,8 +30,13 @@ func (h *handlers) registerLifts(a *api.API) {
 		"make what another proposed the next version", model.PlanLifts)), h.confirmLiftRevision)
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/revision", tag, "drop what is proposed",
 		model.PlanLifts)), h.dropLiftRevision)
-	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/withdraw", tag, "take a variant back", model.PlanLifts)),
-		h.withdrawLift)
+	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/withdraw", tag,
+		"take a variant back; once money is in, only a second person's request does", model.PlanLifts)), h.withdrawLift)
+	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/withdrawal", tag,
+		"discard a withdrawal that waits for a second person", model.PlanLifts)),
+		func(ctx context.Context, in *LiftPath) (*api.Nothing, error) {
+			return nil, h.Lifts.DropWithdrawal(ctx, api.Caller(ctx), in.ID)
+		})
 	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/motion", tag,
 		"name the owners' vote on this version", model.PlanLifts)), h.tieLift)
 	h.registerJoining(a)

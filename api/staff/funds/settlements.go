@@ -1,0 +1,216 @@
+package funds
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/document"
+	"gongdi/service/funds"
+)
+
+func (h *handlers) registerSettlements(a *api.API) {
+	const all, one = "/lift-plans/{id}/settlements", "/lift-plans/{id}/settlements/{settlement_id}"
+	plan := api.ByID(h.Lifts.PlanOf)
+	settlement := func(ctx context.Context, caller model.Caller, param api.Params) (*model.LiftSettlement, error) {
+		return h.Funds.FindSettlement(ctx, caller, param("id"), param("settlement_id"))
+	}
+	api.HandleOn(a, api.On(staff.GetRoute(all, fundsTag, "a lift's settlements", model.ReadFunds), plan),
+		h.listSettlements)
+	api.Handle(a, api.On(staff.GetRoute("/lift-plans/{id}/settlement-preview", fundsTag,
+		"what a settlement would come to", model.ReadFunds), plan), h.previewSettlement)
+	api.Handle(a, api.On(staff.WithStatusCreated(staff.PostRoute(all, fundsTag,
+		"compute a settlement for a second person to confirm", model.KeepFunds)), plan), h.proposeSettlement)
+	api.HandleOn(a, api.On(staff.PostRoute(one+"/confirm", fundsTag, "put another person's settlement into effect",
+		model.CheckFunds), settlement), h.confirmSettlement)
+	api.HandleOn(a, api.On(staff.NewRoute(http.MethodDelete, one, fundsTag, "discard a settlement that is not confirmed",
+		model.KeepFunds), settlement), h.dropSettlement)
+	api.HandleOn(a, api.On(staff.GetRoute(one+"/sheet.pdf", fundsTag, "a settlement for the stairwell, A4; logged",
+		model.ReadFunds), settlement), h.printSettlement)
+
+	const topUp = "/pledges/{id}/top-up"
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp, fundsTag, "enter a home's signed acceptance of its part",
+		model.KeepFunds)), h.enterTopUp)
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/revoke", fundsTag, "take back a mistaken acceptance",
+		model.KeepFunds)), h.revokeTopUp)
+	api.HandleOn(a, h.onPledge(staff.GetRoute(topUp+"/files/{file_id}", fundsTag, "a scan of an acceptance",
+		model.ReadFunds)), h.showTopUpFile)
+}
+
+// SettlementPath names a settlement of a lift.
+type SettlementPath struct {
+	ID           string `path:"id"`
+	SettlementID string `path:"settlement_id"`
+}
+
+type settlementBody struct {
+	ID     string                `json:"id"`
+	Number int                   `json:"number" doc:"0 until it is confirmed"`
+	Status model.SettlementStage `json:"status" enum:"@settlement_status"`
+	api.BurdenBody
+	Homes      []settledPartyBody `json:"homes"`
+	Givers     []settledPartyBody `json:"givers"`
+	ComputedAt time.Time          `json:"computed_at"`
+	Computer   *api.StaffName     `json:"computed_staff,omitempty"`
+	Confirmer  *api.StaffName     `json:"confirmed_staff,omitempty"`
+}
+
+type settledPartyBody struct {
+	PropertyID string `json:"property_id,omitempty"`
+	PledgeID   string `json:"pledge_id"`
+	Label      string `json:"label"`
+	api.SettledLineBody
+	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"of a home, in the settlement in effect: payable now"`
+	Files     []string     `json:"file_ids,omitempty" doc:"scans of its acceptance"`
+}
+
+func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlementBody {
+	show := func(l funds.SettledLine) settledPartyBody {
+		b := settledPartyBody{PledgeID: l.PledgeID, Label: l.Label, SettledLineBody: api.SettledLine(&l),
+			RefundDue: l.RefundDue}
+		if !l.Outside {
+			b.PropertyID = l.ID
+		}
+		if l.TopUp != nil {
+			b.Files = scans[l.TopUp.PaperID]
+		}
+		return b
+	}
+	return settlementBody{
+		ID: s.ID, Number: s.Number, Status: s.Stage, BurdenBody: api.Burden(s), Homes: api.AllOf(s.Homes, show).Items,
+		Givers: api.AllOf(s.Givers, show).Items, ComputedAt: s.ComputedAt, Computer: api.StaffOf(s.ComputedBy),
+		Confirmer: api.StaffOf(s.ConfirmedBy),
+	}
+}
+
+func answerWithSettlement(s *funds.Settlement, err error) (*api.Body[settlementBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newSettlementBody(s, nil)), nil
+}
+
+type settlementsBody struct {
+	api.List[settlementBody]
+	Current    *settlementBody `json:"current,omitempty" doc:"the one in effect, with today's payments"`
+	Held       quantity.Fen    `json:"held_fen" doc:"money in the account"`
+	Unpaid     quantity.Fen    `json:"unpaid_fen" doc:"proposed for the next settlement"`
+	Bookings   int             `json:"bookings"`
+	Waiting    int             `json:"waiting" doc:"vouchers that are not checked yet, and so in no settlement"`
+	GivenUp    bool            `json:"given_up"`
+	Withdrawal *withdrawalBody `json:"withdrawal,omitempty" doc:"that waits for a second person"`
+}
+
+type withdrawalBody struct {
+	Reason    string        `json:"reason"`
+	At        time.Time     `json:"requested_at"`
+	Requester api.StaffName `json:"requested_staff"`
+}
+
+func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
+	_ *PledgePath) (*api.Body[settlementsBody], error) {
+	found, err := h.Funds.ListSettlements(ctx, plan.ID)
+	if err != nil {
+		return nil, err
+	}
+	body := settlementsBody{
+		List: api.AllOf(found.All, func(s *funds.Settlement) settlementBody { return newSettlementBody(s, nil) }),
+		Held: found.Held, Unpaid: found.Unpaid, Bookings: found.Bookings, Waiting: found.Waiting,
+		GivenUp: plan.Stage == model.LiftWithdrawn,
+	}
+	if found.Current != nil {
+		scans, err := h.Funds.TopUpScans(ctx, found.Current)
+		if err != nil {
+			return nil, err
+		}
+		current := newSettlementBody(found.Current, scans)
+		body.Current = &current
+	}
+	w, err := h.Lifts.FindWithdrawal(ctx, plan)
+	if w != nil {
+		body.Withdrawal = &withdrawalBody{Reason: w.Reason, At: w.RequestedAt, Requester: api.StaffName{ID: w.RequestedBy}}
+	}
+	return api.Answer(body), err
+}
+
+func (h *handlers) previewSettlement(ctx context.Context, in *struct {
+	PledgePath
+	Unpaid int64 `query:"unpaid_fen" minimum:"0" maximum:"1000000000000"`
+}) (*api.Body[settlementBody], error) {
+	return answerWithSettlement(h.Funds.PreviewSettlement(ctx, in.ID, quantity.Fen(in.Unpaid)))
+}
+
+func (h *handlers) proposeSettlement(ctx context.Context, in *struct {
+	PledgePath
+	Body struct {
+		Reason string       `json:"reason" minLength:"1" maxLength:"500" doc:"homes read it"`
+		Unpaid quantity.Fen `json:"unpaid_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"bills still to be paid"`
+	}
+}) (*api.Body[settlementBody], error) {
+	return answerWithSettlement(h.Funds.ProposeSettlement(ctx, api.Caller(ctx), in.ID, in.Body.Reason, in.Body.Unpaid))
+}
+
+func (h *handlers) confirmSettlement(ctx context.Context, row *model.LiftSettlement, in *struct {
+	SettlementPath
+	Body *struct {
+		Reason string `json:"reason,omitempty" maxLength:"500"`
+	}
+}) (*api.Body[settlementBody], error) {
+	reason := ""
+	if in.Body != nil {
+		reason = in.Body.Reason
+	}
+	return answerWithSettlement(h.Funds.ConfirmSettlement(ctx, api.Caller(ctx), row, reason))
+}
+
+func (h *handlers) dropSettlement(ctx context.Context, row *model.LiftSettlement,
+	_ *SettlementPath) (*api.Nothing, error) {
+	return nil, h.Funds.DropSettlement(ctx, api.Caller(ctx), row)
+}
+
+func (h *handlers) printSettlement(ctx context.Context, row *model.LiftSettlement,
+	_ *SettlementPath) (*api.File, error) {
+	paper, err := h.Funds.SettlementPaper(ctx, api.Caller(ctx), row)
+	return answerWithFile(staff.PDFType, "settlement-"+row.ID+".pdf", document.WriteSettlement, paper, err)
+}
+
+func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
+	PledgePath
+	Body struct {
+		api.TopUpBody
+		SignedOn quantity.Date `json:"signed_on" format:"date"`
+		Files    []string      `json:"file_ids" minItems:"1" maxItems:"20"`
+	}
+}) (*api.Nothing, error) {
+	b := in.Body
+	return nil, h.Funds.EnterTopUp(ctx, api.Caller(ctx), pledge,
+		funds.Acceptance{SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
+}
+
+func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *reasonRequest) (*api.Nothing, error) {
+	return nil, h.Funds.RevokeTopUp(ctx, api.Caller(ctx), pledge, in.Body.Reason)
+}
+
+func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *struct {
+	PledgePath
+	FileID string `path:"file_id"`
+}) (*api.File, error) {
+	p, err := h.Funds.ReadStanding(ctx, pledge)
+	if err != nil {
+		return nil, err
+	}
+	line := p.Standing.Settled
+	if line == nil || line.TopUp == nil {
+		return nil, fault.ErrNotFound
+	}
+	f, content, err := h.Files.Content(ctx, funds.TopUpFiles(line.TopUp.PaperID), in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}

@@ -1,0 +1,119 @@
+package lifts
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/changes"
+	"gongdi/service/identity"
+)
+
+// ErrSecondPersonNeeded says that a withdrawal was stored and has not taken effect.
+var ErrSecondPersonNeeded = fault.New(fault.Conflict, "second_person_needed", "这个方案已经收了钱。撤回申请已记下，另一位同事确认后生效")
+
+// Withdraw takes a variant back and tells the stairwell; what was signed on it lapses.
+// Once money is in, the request is only stored until a second person repeats it.
+func (s *Service) Withdraw(ctx context.Context, caller model.Caller, id, reason string) error {
+	waits, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (bool, error) {
+		p, err := s.lockPlan(tx, id)
+		if err != nil {
+			return false, err
+		}
+		received, err := s.Pledges.LockReceived(tx, id)
+		if err != nil {
+			return false, err
+		}
+		next := "签过的字不再有效，不用交钱了。"
+		if received > 0 {
+			next = "交过的钱，扣掉已经花的，按比例退还，请找社区办理。"
+			switch err := checkSecondPerson(tx, caller, p); {
+			case errors.Is(err, ErrSecondPersonNeeded):
+				return true, s.requestWithdrawal(ctx, tx, caller, p, reason)
+			case err != nil:
+				return false, err
+			}
+		}
+		if err := s.withdrawPlan(tx, p, "原因："+reason+"\n"+next); err != nil {
+			return false, err
+		}
+		return false, s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, p, "withdraw", reason)
+	})
+	if err == nil && waits {
+		return ErrSecondPersonNeeded
+	}
+	return err
+}
+
+func (s *Service) withdrawPlan(tx *gorm.DB, p *model.LiftPlan, details string) error {
+	present, err := readVersion(tx, p, 0)
+	if err != nil {
+		return err
+	}
+	err = tx.Exec("UPDATE lift_plans SET stage = 'withdrawn', updated_at = ? WHERE id = ?", s.Now(), p.ID).Error
+	if err != nil {
+		return fmt.Errorf("withdraw lift plan %s: %w", p.ID, err)
+	}
+	if err := changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+		return err
+	}
+	return s.notifyUnit(tx, present, "装电梯的方案撤回了："+present.As.Title+"\n"+details)
+}
+
+func checkSecondPerson(tx *gorm.DB, caller model.Caller, p *model.LiftPlan) error {
+	switch first, err := findWithdrawal(tx, p); {
+	case err != nil:
+		return err
+	case first == nil:
+		return ErrSecondPersonNeeded
+	default:
+		return identity.OtherThan(tx, caller, first.RequestedBy, ErrSecondPersonNeeded)
+	}
+}
+
+func (s *Service) requestWithdrawal(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.LiftPlan,
+	reason string) error {
+	row := model.LiftWithdrawal{PlanID: p.ID, Version: p.Version, Reason: reason, RequestedBy: caller.ID,
+		RequestedAt: s.Now()}
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
+		return fmt.Errorf("store the withdrawal of lift plan %s: %w", p.ID, err)
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, p, "request_withdrawal", reason)
+}
+
+// FindWithdrawal returns the request that waits for a second person, or nil. A new version ends it.
+func (s *Service) FindWithdrawal(ctx context.Context, p *model.LiftPlan) (*model.LiftWithdrawal, error) {
+	return findWithdrawal(s.DB.Read(ctx), p)
+}
+
+func findWithdrawal(tx *gorm.DB, p *model.LiftPlan) (*model.LiftWithdrawal, error) {
+	var rows []model.LiftWithdrawal
+	err := tx.Raw("SELECT * FROM lift_withdrawals WHERE plan_id = ? AND version = ?", p.ID, p.Version).Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the withdrawal of lift plan %s: %w", p.ID, err)
+	}
+	if len(rows) == 0 || p.Stage != model.LiftOpen {
+		return nil, nil
+	}
+	return &rows[0], nil
+}
+
+// DropWithdrawal discards the request; the variant stays.
+func (s *Service) DropWithdrawal(ctx context.Context, caller model.Caller, id string) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		p, err := s.lockPlan(tx, id)
+		if err != nil {
+			return err
+		}
+		if err := tx.Exec("DELETE FROM lift_withdrawals WHERE plan_id = ?", id).Error; err != nil {
+			return fmt.Errorf("drop the withdrawal of lift plan %s: %w", id, err)
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, p, "drop_withdrawal", "")
+	})
+}
