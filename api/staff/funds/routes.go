@@ -12,5 +12,6 @@ type handlers struct{ staff.Handlers }
 func Register(a *api.API, s *api.Services) {
 	h := &handlers{Handlers: staff.Handlers{Services: s}}
 	h.registerFunds(a)
+	h.registerSettlements(a)
 	h.registerCollections(a)
 }
