@@ -14,6 +14,7 @@ type Notice struct {
 	Kind          NoticeKind
 	Subject       string // of a publicity period: which least number of days it has
 	Title         string
+	Reference     string // 文号, such as 鼓街办发〔2026〕12号; may be empty
 	Body          string // as typed: plain text with headings and pipe tables
 	HTML          string `gorm:"column:html"` // of the body, sanitised
 	AudienceType  AudienceType
@@ -144,6 +145,7 @@ func (Posting) TableName() string { return "notice_postings" }
 type NoticeRevision struct {
 	NoticeID   string `gorm:"primaryKey"`
 	Title      string
+	Reference  string
 	Body       string
 	Files      FileList
 	Reason     string
@@ -156,6 +158,7 @@ type NoticeVersion struct {
 	NoticeID    string `gorm:"primaryKey"`
 	Version     int    `gorm:"primaryKey"`
 	Title       string
+	Reference   string
 	Body        string
 	HTML        string `gorm:"column:html"`
 	Files       FileList
