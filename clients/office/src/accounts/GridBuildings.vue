@@ -14,7 +14,7 @@ const estate = ref('')
 
 const estates = useQuery(async () => {
   const all = await want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } }))
-  estate.value ||= all.items.find((e) => e.name === props.member.buildings[0]?.estate)?.id ?? all.items[0]?.id ?? ''
+  estate.value ||= all.items.find((e) => e.name === props.member.buildings[0]?.estate)?.id ?? ''
   return all.items
 })
 const buildings = useQuery(async () => {
@@ -32,7 +32,7 @@ const store = useAction(async () => {
 <template>
   <ModalDialog :title="member.username + ' 的楼栋'" @close="$emit('close')">
     <form @submit.prevent="store.run">
-      <label>小区<select v-model="estate"><option v-for="e in estates.data.value" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
+      <label>小区<select v-model="estate"><option value="" disabled>选择小区</option><option v-for="e in estates.data.value" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
       <LoadState :data="buildings.data.value" :failed="buildings.failed.value" @again="buildings.refresh">
         <p class="buildings"><label v-for="b in buildings.data.value" :key="b.id"><input v-model="chosen" type="checkbox" :value="b.id" /> {{ b.building }}（{{ b.homes }} 套）</label></p>
       </LoadState>

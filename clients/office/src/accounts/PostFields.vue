@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, watch, watchEffect } from 'vue'
+import { computed } from 'vue'
 import { loadAreas } from '../api/areas'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { CODES } from '../words'
+import AudienceSize from '../parts/AudienceSize.vue'
 
 // An account's role, area and department. `held` is what it has now, which can always stay.
 const props = defineProps<{ held?: { role: string; area: string } }>()
@@ -21,20 +22,16 @@ const isHeld = (area: string) => props.held?.role === post.value.role && props.h
 const fitting = computed(() =>
   (areas.data.value ?? []).filter((a) => isHeld(a.code) || (LEVELS[post.value.role]?.includes(a.type) ?? true)),
 )
-watchEffect(() => {
-  if (!areas.data.value || fitting.value.some((a) => a.code === post.value.area)) return
-  const streets = fitting.value.filter((a) => a.type === 'street')
-  post.value.area = streets.length > 1 ? '' : ((streets[0] ?? fitting.value[0])?.code ?? '')
-})
-watch(
-  () => post.value.role,
-  (role) => role === 'county' && (post.value.area = areas.data.value?.[0]?.code ?? ''),
-)
+const chosen = computed(() => fitting.value.find((a) => a.code === post.value.area))
+// An area that was chosen for one role is never carried over to another.
+function resetArea() {
+  post.value.area = props.held?.role === post.value.role ? props.held.area : ''
+}
 </script>
 
 <template>
   <label
-    >岗位<select v-model="post.role">
+    >岗位<select v-model="post.role" @change="resetArea">
       <option v-for="(words, role) in CODES.role" :key="role" :value="role">{{ words }}</option>
     </select></label
   >
@@ -50,4 +47,9 @@ watch(
       <option v-for="d in departments.data.value?.items" :key="d.code" :value="d.code">{{ d.name }}</option>
     </select></label
   >
+  <AudienceSize
+    v-if="chosen && chosen.type !== 'county'"
+    words="管理范围"
+    :audience="{ type: chosen.type as 'street' | 'community', id: chosen.code }"
+  />
 </template>

@@ -12,11 +12,12 @@ import { CODES } from '../words'
 // For somebody who calls or walks in. Which department it is for is found from
 // the words.
 const router = useRouter()
+const NO_ESTATE = 'no-estate'
 const form = reactive({ kind: 'complaint' as const, channel: 'call' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '' })
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
 
 const file = useAction(async () => {
-  const body = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== '')) as typeof form
+  const body = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== '' && value !== NO_ESTATE)) as typeof form
   const filed: Schema['FiledBody'] = await want(api.POST('/api/v1/staff/complaints', { body }))
   await router.push('/complaints/' + filed.id)
 })
@@ -30,7 +31,7 @@ const file = useAction(async () => {
     <div class="form">
       <div class="w"><ChoiceBar v-model="form.channel" :choices="{ call: CODES.complaint_channel.call!, walk_in: CODES.complaint_channel.walk_in! }" label="来源渠道" /></div>
       <label class="w">事项<textarea v-model="form.text" rows="4" required maxlength="2000" placeholder="按居民原话填写，系统自动匹配主办部门。" /></label>
-      <label>小区<select v-model="form.estate_id"><option value="">不在小区里</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
+      <label>小区<select v-model="form.estate_id" required><option value="" disabled>请选择</option><option :value="NO_ESTATE">不在小区里</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
       <label>具体地点<input v-model="form.place" maxlength="100" placeholder="例如：3栋2单元门口" /></label>
       <label>姓名<input v-model="form.name" maxlength="50" /></label>
       <label>电话<input v-model="form.phone" inputmode="tel" /></label>

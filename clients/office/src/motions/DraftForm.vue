@@ -8,8 +8,9 @@ import { daysAhead, movePlace, setMatter, type Draft } from './draft'
 import ReplacesField from './ReplacesField.vue'
 import ScopeFields from './ScopeFields.vue'
 import { MATTERS, matterOf } from './subjects'
+import RatioFields from './RatioFields.vue'
 
-const props = defineProps<{ refused?: Refusal; ownWording?: boolean }>()
+const props = defineProps<{ refused?: Refusal }>()
 const emit = defineEmits<{ placed: [] }>()
 const draft = defineModel<Draft>({ required: true })
 const estate = defineModel<string>('estate', { required: true })
@@ -41,12 +42,13 @@ const COUNTING_DAYS = 3
         <select v-model="matter"><option v-for="(m, name) in MATTERS" :key="name" :value="name">{{ m.words }}</option></select>
       </label>
       <p class="hint w rule">{{ MATTERS[matter]!.rule }} <span v-if="matter !== 'willingness'" class="soft">《民法典》第二百七十八条</span></p>
+      <RatioFields v-if="draft.kind === 'willingness'" v-model="draft" />
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
       <label class="w">表决问题<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>
       <label class="w">摘要（选填：内容、费用、时间）<textarea v-model="draft.summary" rows="2" maxlength="300" /><span v-if="error('summary')" class="late">{{ error('summary') }}</span></label>
+      <label class="w">全文（选填）<textarea v-model="draft.text" rows="3" maxlength="5000" placeholder="不填的，以上面的问题和摘要为全文" /><span v-if="error('text')" class="late">{{ error('text') }}</span></label>
       <label v-if="draft.kind === 'willingness'" class="w other"><input v-model="draft.other_matter" type="checkbox" /> 另一事项：不取代此前的意愿调查，也不作为改造项目的依据</label>
       <ReplacesField v-else v-model="draft.replaces" :estate="estate" :scope="draft.scope.id" :kind="draft.kind" />
-      <label v-if="ownWording && draft.replaces" class="w">全文<textarea v-model="draft.text" rows="4" maxlength="5000" /></label>
       <DateTimeField v-model="draft.opens_at" label="开始" :error="error('opens_at')" />
       <DateTimeField v-model="draft.closes_at" label="截止" :error="error('closes_at')" />
       <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>

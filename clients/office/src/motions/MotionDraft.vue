@@ -25,7 +25,6 @@ const id = ref('')
 const fileIds = ref<string[]>([])
 const files = ref<InstanceType<typeof MotionFiles>>()
 let known = '' // the draft that the form already holds
-let ownWording = false // it came with a longer wording, as that of a scheme
 const estate = ref((route.query.estate as string) ?? '')
 const draft = reactive<Draft>(newDraft())
 if (estate.value) draft.scope.id = estate.value
@@ -43,7 +42,6 @@ const stored = useQuery(async () => {
   estate.value = motion.estate_id
   fileIds.value = motion.file_ids ?? []
   Object.assign(draft, draftOf(motion))
-  ownWording = motion.text !== wordingOf(motion)
   opened()
   await askPreflight()
   known = motion.id
@@ -59,7 +57,7 @@ async function askPreflight() {
 }
 
 const { save, changed, saveSoon, opened } = useDraft(draft, () => complete.value, async () => {
-  const body = { ...draft, text: ownWording ? draft.text : wordingOf(draft) }
+  const body = { ...draft, text: draft.text.trim() ? draft.text : wordingOf(draft) }
   if (id.value) await want(api.PUT('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } }, body }))
   else {
     id.value = known = (await want(api.POST('/api/v1/staff/motions', { body }))).id
@@ -91,7 +89,7 @@ const replacing = useQuery(async () => {
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <div class="cols">
-      <DraftForm v-model="draft" v-model:estate="estate" :own-wording="ownWording" :refused="save.refused.value" @placed="saveSoon(0)" />
+      <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
       <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, draft.summary, replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">
         <PublishChecks :estate="estate" :back="id" :preflight="preflight" :lawful-start="lawfulStart()" :by-owner="draft.kind !== 'willingness'" @postpone="postpone(draft)" />

@@ -29,7 +29,7 @@ const waiting = computed(() => {
 <template>
   <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold }">
     <div v-if="!motion.hold" class="card">
-      <h2>参与情况 <small>{{ headsOnly ? '须达到三分之二' : '人数和面积均须达到三分之二' }}</small></h2>
+      <h2>参与情况 <small>{{ headsOnly ? '须达到' + ratioWords(tally.rule.quorum) : '人数和面积均须达到三分之二' }}</small></h2>
       <ConsentMeter :part="tally.participating" :whole="tally.roll" :ratio="tally.rule.quorum" :missing="missing" :heads-only="headsOnly" />
       <p class="hint">{{ motion.live_tally === 'full' ? '投票期间公布全部票数。' : '封存前仅显示参与情况，不显示各项票数。' }}</p>
     </div>

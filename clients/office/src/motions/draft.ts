@@ -37,7 +37,9 @@ export function setMatter(draft: Draft, name: string, place: string) {
   Object.assign(draft, {
     kind: matter.kind, subject: matter.subject, title: matter.title(place), question: matter.question(place),
     opens_at, closes_at: daysAhead(VOTING_DAYS, '18:00', opens_at), paper_check: survey ? 'single' : 'double',
-    ...(survey ? { replaces: undefined } : { other_matter: undefined }),
+    ...(survey
+      ? { replaces: undefined, agree_base: 'participants' }
+      : { other_matter: undefined, quorum: undefined, approval: undefined, agree_base: undefined }),
   })
 }
 
@@ -54,7 +56,7 @@ export const wordingOf = (d: { question?: string; summary?: string }): string =>
 /** What of a stored motion is written back when it is changed. */
 export function draftOf(m: Schema['StaffMotionBody']): Draft {
   return {
-    scope: { type: m.scope.type, id: m.scope.id }, kind: m.kind as Draft['kind'], title: m.title, text: m.text, question: m.question, summary: m.summary, convener: m.convener, ballot_box: m.ballot_box,
+    scope: { type: m.scope.type, id: m.scope.id }, kind: m.kind as Draft['kind'], title: m.title, text: m.text === wordingOf(m) ? '' : m.text, question: m.question, summary: m.summary, convener: m.convener, ballot_box: m.ballot_box,
     opens_at: m.opens_at, closes_at: m.closes_at, live_tally: m.live_tally as Draft['live_tally'],
     paper_check: m.paper_check as Draft['paper_check'], items: m.items, include_uses: m.include_uses,
     subject: m.subject as Draft['subject'],

@@ -14,7 +14,7 @@ export interface Matter {
 // Law: Civil Code art. 278. The server refuses a subject with another majority.
 const ORDINARY = '三分之二以上业主参与，参与的业主过半数同意，方为通过。人数和面积均须达到。'
 const SPECIAL = '三分之二以上业主参与，参与的业主四分之三以上同意，方为通过。人数和面积均须达到。'
-const SURVEY = '一户一票，不是业主大会的表决。三分之二以上住户参与，参与的三分之二以上同意，即可进入下一步。'
+const SURVEY = '一户一票，不是业主大会的表决。参与和同意均达到下列比例，即可进入下一步。'
 
 const vote = (words: string, kind: Draft['kind'], subject: Draft['subject'], question: (place: string) => string): Matter => ({
   words, kind, subject, rule: kind === 'special' ? SPECIAL : ORDINARY, title: (place) => place + words + '表决', question,

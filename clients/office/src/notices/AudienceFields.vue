@@ -1,18 +1,18 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 
-// Who gets a notice: the whole area, an estate, one building or one stairwell.
+// Who gets a notice or a survey: the whole area, an estate, one building or one stairwell. None is preselected.
 type Audience = Schema['AudienceBody']
-const props = defineProps<{ own: { code: string; name: string; type: string } }>()
+const props = defineProps<{ own: { code: string; name: string; type: string }; label?: string }>()
 const audience = defineModel<Audience>({ required: true })
 
 // A stored draft names its building or stairwell, and not the estate of it.
-const storedPart = ['building', 'unit'].includes(audience.value.type) ? { ...audience.value } : undefined
-const wider = ref(audience.value.id)
+const storedPart = ref<Audience>()
+const wider = ref('')
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
-const isEstate = computed(() => wider.value !== props.own.code && wider.value !== storedPart?.id)
+const isEstate = computed(() => !['', props.own.code, storedPart.value?.id].includes(wider.value))
 const isChoosing = ref(false)
 const parts = useQuery(async () => {
   if (!isChoosing.value || !isEstate.value) return []
@@ -29,26 +29,41 @@ const parts = useQuery(async () => {
   ])
 })
 
+watch(
+  () => audience.value.id,
+  (id) => {
+    if (parts.data.value?.some((p) => p.id === id)) return
+    if (id && id !== props.own.code && audience.value.type !== 'estate') storedPart.value = { ...audience.value }
+    wider.value = id
+  },
+  { immediate: true },
+)
+
 function chooseWider() {
   isChoosing.value = true
   const type = isEstate.value ? 'estate' : (props.own.type as Audience['type'])
-  audience.value = wider.value === storedPart?.id ? storedPart : { type, id: wider.value }
+  audience.value = wider.value === storedPart.value?.id ? storedPart.value : { type, id: wider.value }
 }
 const part = computed({
   get: () => audience.value.id,
-  set: (id) => (audience.value = { type: parts.data.value?.find((p) => p.id === id)?.type ?? 'estate', id }),
+  set: (id) => {
+    const found = parts.data.value?.find((p) => p.id === id)
+    const estate = estates.data.value?.items.find((e) => e.id === wider.value)?.name ?? ''
+    audience.value = found ? { type: found.type, id, label: estate + found.words } : { type: 'estate', id }
+  },
 })
 </script>
 
 <template>
   <label>
-    发布范围
+    {{ label ?? '发布范围' }}
     <select v-model="wider" @change="chooseWider">
-      <option :value="own.code">{{ own.name }}全部居民</option>
+      <option value="" disabled>请选择</option>
       <option v-if="storedPart" :value="storedPart.id">{{ storedPart.label }}</option>
       <option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">
         {{ e.name }}，{{ e.properties }} 套
       </option>
+      <option :value="own.code">{{ own.name }}全部居民</option>
     </select>
   </label>
   <label v-if="isEstate">

@@ -4,6 +4,7 @@ import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
+import AudienceSize from '../parts/AudienceSize.vue'
 
 const props = defineProps<{ meeting: Schema['MeetingBody'] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
@@ -19,5 +20,6 @@ async function store() {
   <FormDialog :title="meeting.title + '纪要'" deed="给居民看" :run="store" @close="$emit('close')">
     <label class="w">议题及决定<textarea v-model="text" rows="8" required /></label>
     <FileField v-model="files" class="w" label="会场照片" accept="image/jpeg,image/png" />
+    <AudienceSize :audience="meeting.audience" />
   </FormDialog>
 </template>

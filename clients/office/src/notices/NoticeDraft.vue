@@ -5,6 +5,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
+import { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -15,24 +16,24 @@ import NoticePoster from './NoticePoster.vue'
 import { resultNotice } from './resultNotice'
 import TextWarnings from './TextWarnings.vue'
 import NoticeFiles from './NoticeFiles.vue'
+import PublishDialog from '../parts/PublishDialog.vue'
 
 const props = defineProps<{ id?: string }>()
 const route = useRoute()
 const router = useRouter()
 const id = ref(props.id)
-const draft = reactive<NoticeDraft>({ kind: 'publicity', subject: 'renovation_scheme', audience: { type: 'street', id: '' }, title: '', body: '', publicity_days: 7 })
+const draft = reactive<NoticeDraft>({ kind: 'publicity', subject: 'renovation_scheme', audience: { type: 'estate', id: '' }, title: '', body: '', publicity_days: 7 })
 
 const stored = useQuery(async () => {
   const [areas, terms] = await Promise.all([want(api.GET('/api/v1/staff/areas')), want(api.GET('/api/v1/staff/publicity-terms'))])
   const own = areas![0]!
-  draft.audience = { type: own.type as 'street' | 'community', id: own.code, label: own.name }
   if (typeof route.query.motion === 'string') Object.assign(draft, await resultNotice(route.query.motion))
   let mayReview = false
   if (props.id) {
     const notice = await want(api.GET('/api/v1/staff/notices/{id}', { params: { path: { id: props.id } } }))
     mayReview = notice.allowed.includes('review')
-    const { kind, subject, about, audience, title, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
-    Object.assign(draft, { kind, subject, about, audience, title, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours })
+    const { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
+    Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours })
     opened()
   }
   return { own, mayReview, terms: terms.items ?? [] }
@@ -50,7 +51,8 @@ const body = computed(() => {
   return { ...rest, ...(draft.kind === 'publicity' && { publicity_days, subject }), ...(hasPeriod(draft.kind) && { from, until }) }
 })
 const saves = ref(0)
-const { save, changed, opened, stored: isStored } = useDraft(draft, () => !!draft.title.trim() && !!draft.body.trim(), async () => {
+const { save, changed, opened, stored: isStored } = useDraft(draft, () => !!draft.audience.id && !!draft.title.trim() && !!draft.body.trim(), async () => {
+  if (!draft.audience.id) throw new Refusal(422, 'invalid', '请先选择发布范围。')
   if (id.value) await want(api.PUT('/api/v1/staff/notices/{id}', { params: { path: { id: id.value } }, body: body.value }))
   else id.value = (await want(api.POST('/api/v1/staff/notices', { body: body.value }))).id
   saves.value++
@@ -61,12 +63,13 @@ const discard = useAction(async () => {
   await want(api.DELETE('/api/v1/staff/notices/{id}', { params: { path: { id: id.value! } } }))
   await router.push('/notices')
 })
-const publish = useAction(async () => {
-  if (!(await isStored())) return
+const confirming = ref(false)
+const check = useAction(async () => (confirming.value = await isStored()))
+async function publish() {
   await want(api.POST('/api/v1/staff/notices/{id}/publish', { params: { path: { id: id.value! } }, body: {} }))
   await router.push('/notices/' + id.value)
-})
-const refused = computed(() => save.refused.value ?? publish.refused.value ?? review.refused.value ?? discard.refused.value)
+}
+const refused = computed(() => save.refused.value ?? review.refused.value ?? discard.refused.value)
 </script>
 
 <template>
@@ -76,7 +79,7 @@ const refused = computed(() => save.refused.value ?? publish.refused.value ?? re
       <button v-if="id" :disabled="discard.busy.value" @click="discard.run">删除草稿</button>
       <button :disabled="save.busy.value || !draft.title || !draft.body" @click="save.run()">保存草稿</button>
       <button v-if="stored.data.value!.mayReview" :disabled="review.busy.value" @click="review.run">审核通过</button>
-      <button class="go" :disabled="publish.busy.value || uploading || !draft.title || !draft.body" @click="publish.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
+      <button class="go" :disabled="check.busy.value || uploading || !draft.title || !draft.body" @click="check.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
     </PageHead>
     <ActionNote class="note" :refused="refused" :done="review.done.value" />
     <TextWarnings :title="draft.title" :body="draft.body" />
@@ -86,6 +89,10 @@ const refused = computed(() => save.refused.value ?? publish.refused.value ?? re
       </NoticeForm>
       <NoticePoster :id="id" :saves="saves" :outdated="changed" />
     </div>
+    <PublishDialog v-if="confirming" :title="draft.title" :audience="draft.audience" :run="publish" @close="confirming = false">
+      <p class="soft">{{ [draft.reference, body.publicity_days && `公示 ${body.publicity_days} 天`, `附件 ${draft.file_ids?.length ?? 0} 份`].filter(Boolean).join('，') }}</p>
+      <p>{{ draft.body }}</p>
+    </PublishDialog>
   </LoadState>
 </template>
 

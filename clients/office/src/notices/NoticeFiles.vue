@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive, watch } from 'vue'
 import { useAction } from '../api/action'
-import { uploadFile } from '../api/files'
+import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import FileLinks from '../parts/FileLinks.vue'
 
@@ -16,7 +16,9 @@ const upload = useAction(async (event: Event) => {
   const files = Array.from(input.files ?? [])
   input.value = ''
   for (const file of files) {
-    const id = await uploadFile(file)
+    const body = new FormData()
+    body.append('file', file)
+    const { id } = await want(api.POST('/api/v1/staff/notice-files', { body: body as never }))
     names[id] = file.name
     ids.value = [...(ids.value ?? []), id]
   }
@@ -27,11 +29,11 @@ watch(upload.busy, (busy) => emit('uploading', busy))
 <template>
   <div class="w">
     <label>
-      附件（照片或者 PDF，居民可以查看）
+      附件（照片、PDF、不含宏的 .docx 或 .xlsx，居民可以查看）
       <input
         type="file"
         multiple
-        accept="image/jpeg,image/png,application/pdf"
+        accept="image/jpeg,image/png,application/pdf,.docx,.xlsx"
         :disabled="upload.busy.value"
         @change="upload.run"
       />

@@ -30,6 +30,7 @@ const error = (field: string) => props.refused?.fieldError(field)
       <label v-if="kind === 'publicity'">公示事项<select v-model="draft.subject"><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
       <AudienceFields v-model="draft.audience" :own="own" />
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
+      <label class="w">文号（选填）<input v-model="draft.reference" maxlength="50" placeholder="例如：×街办发〔2026〕12号" /></label>
       <label class="w">正文<textarea v-model="draft.body" rows="9" /><span v-if="error('body')" class="late">{{ error('body') }}</span></label>
       <slot />
       <template v-if="hasPeriod(kind) && draft.from && draft.until">

@@ -36,6 +36,7 @@ const n = computed(() => notice.data.value)
       <div class="two">
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>
+          <p v-if="n.reference" class="soft">{{ n.reference }}</p>
           <NoticeText :html="n.html" />
           <FileLinks :paths="(n.file_ids ?? []).map((file) => `/api/v1/staff/notices/${id}/files/${file}`)" words="附件" />
         </section>

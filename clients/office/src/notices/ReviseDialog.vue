@@ -5,11 +5,12 @@ import { Refusal } from '../api/refusal'
 import FormDialog from '../parts/FormDialog.vue'
 import TextWarnings from './TextWarnings.vue'
 import NoticeFiles from './NoticeFiles.vue'
+import AudienceSize from '../parts/AudienceSize.vue'
 
 // A published notice is changed by a new version, whose period begins anew.
 const props = defineProps<{ notice: Schema['NoticeBody'] }>()
 const emit = defineEmits<{ close: []; revised: [] }>()
-const form = reactive({ title: props.notice.title, body: props.notice.body, reason: '', file_ids: [...props.notice.file_ids] as string[] | null | undefined })
+const form = reactive({ title: props.notice.title, reference: props.notice.reference ?? '', body: props.notice.body, reason: '', file_ids: [...props.notice.file_ids] as string[] | null | undefined })
 const uploading = ref(false)
 async function store() {
   if (uploading.value) throw new Refusal(409, 'uploading', '附件正在上传，请稍后再保存。')
@@ -20,8 +21,10 @@ async function store() {
 
 <template>
   <FormDialog title="修改公告" deed="保存并重新发布" :run="store" @close="$emit('close')">
+    <AudienceSize :audience="notice.audience" />
     <p v-if="notice.kind === 'publicity'" class="told w">公示期将从今天重新计算。</p>
     <label class="w">标题<input v-model="form.title" required maxlength="100" /></label>
+    <label class="w">文号（选填）<input v-model="form.reference" maxlength="50" placeholder="例如：×街办发〔2026〕12号" /></label>
     <label class="w">正文<textarea v-model="form.body" rows="8" required /></label>
     <NoticeFiles v-model="form.file_ids" :notice-id="notice.id" @uploading="uploading = $event" />
     <TextWarnings class="w" :title="form.title" :body="form.body" />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { area, count } from '../words'
+import { ratioWords } from '../motions/ratios'
 
 // Two measures, each against the line that the law draws. Whether a line is
 // reached is the server's word, never a comparison of rounded numbers.
@@ -12,7 +13,6 @@ const props = defineProps<{
   headsOnly?: boolean
 }>()
 
-const RATIOS: Record<string, string> = { '2/3': '三分之二', '3/4': '四分之三', '1/2': '一半' }
 const line = (100 * props.ratio[0]!) / props.ratio[1]!
 const width = (part: number, whole: number) => (whole ? Math.min(100, (100 * part) / whole) : 0) + '%'
 </script>
@@ -22,7 +22,7 @@ const width = (part: number, whole: number) => (whole ? Math.min(100, (100 * par
     <span>人数</span>
     <div class="bar">
       <i :style="{ width: width(part.heads, whole.heads) }" />
-      <b :style="{ left: line + '%' }" :data-at="RATIOS[ratio.join('/')] ?? ratio.join('/')" />
+      <b :style="{ left: line + '%' }" :data-at="ratioWords(ratio)" />
     </div>
     <span>
       {{ count(part.heads) }} / {{ count(whole.heads) }} 户

@@ -4,6 +4,7 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, day } from '../words'
+import AudienceSize from '../parts/AudienceSize.vue'
 
 // What residents are told of the works of the next days.
 const props = defineProps<{ id: string; estateId: string; mayReport: boolean }>()
@@ -15,7 +16,7 @@ const buildings = useQuery(async () => (writing.value ? (await want(api.GET('/ap
 
 async function store() {
   const { building_id, ...rest } = form
-  await want(api.POST('/api/v1/staff/projects/{id}/days', { params, body: { ...rest, ...(building_id && { building_id }) } }))
+  await want(api.POST('/api/v1/staff/projects/{id}/days', { params, body: { ...rest, ...(building_id !== props.estateId && { building_id }) } }))
   await days.refresh()
 }
 const cancelling = ref<{ id: string; on: string; place: string; text: string }>()
@@ -33,8 +34,9 @@ async function cancel() {
     <p v-if="mayReport" class="more"><button @click="writing = true">写一天的安排</button></p>
     <FormDialog v-if="writing" title="告诉居民哪天施工" deed="告诉居民" :run="store" @close="writing = false">
       <label>日期<input v-model="form.on" type="date" required /></label>
-      <label>哪一栋<select v-model="form.building_id"><option value="">整个小区</option><option v-for="b in buildings.data.value" :key="b.id" :value="b.id">{{ b.building }}</option></select></label>
+      <label>哪一栋<select v-model="form.building_id" required><option value="" disabled>请选择</option><option :value="estateId">整个小区</option><option v-for="b in buildings.data.value" :key="b.id" :value="b.id">{{ b.building }}</option></select></label>
       <label class="w">做什么，居民要注意什么<textarea v-model="form.text" rows="2" required maxlength="500" placeholder="例如：更换入户水管，9 点至 12 点停水" /></label>
+      <AudienceSize v-if="form.building_id" :audience="{ type: form.building_id === estateId ? 'estate' : 'building', id: form.building_id }" />
       <p class="w soft">同一天、同一栋再次填写，即修改原有安排。</p>
     </FormDialog>
     <FormDialog v-if="cancelling" title="取消施工" deed="确定取消并通知居民" :run="cancel" @close="cancelling = undefined">

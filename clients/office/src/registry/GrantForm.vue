@@ -14,7 +14,6 @@ const files = ref<File[]>([])
 
 const motions = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/motions', { params: { query: { status: 'open', page_size: 200 } } }))
-  form.motion_id ||= items[0]?.id ?? ''
   return items
 })
 const voters = useQuery(async () => {
@@ -37,7 +36,7 @@ async function store() {
 
 <template>
   <FormDialog title="登记委托书" deed="登记" :run="store" @close="$emit('close')">
-    <label class="w">哪一次表决<select v-model="form.motion_id" required><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option></select></label>
+    <label class="w">哪一次表决<select v-model="form.motion_id" required><option value="" disabled>请选择</option><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option></select></label>
     <label>门牌<input v-model.lazy="door" required placeholder="例如：1栋1单元101" /></label>
     <label>哪一户<select v-model="form.voter_id" required><option v-if="!voters.data.value?.length" value="" disabled>先写门牌</option><option v-for="v in voters.data.value" :key="v.voter_id" :value="v.voter_id">{{ v.properties[0]?.label }} {{ v.owners_masked }}</option></select></label>
     <label class="w">业主，照委托书写全名<input v-model="form.principal" required maxlength="50" /></label>

@@ -5,24 +5,27 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
+import { Refusal } from '../api/refusal'
 import { daysAhead } from '../motions/draft'
 import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { fullDayAndTime, startWords } from '../words'
+import AudienceFields from '../notices/AudienceFields.vue'
+import PublishDialog from '../parts/PublishDialog.vue'
 
 // A questionnaire begins from a ready one; who wants other questions edits it
 // as a table and uploads that.
 const router = useRouter()
-const form = reactive({ template: '', title: '', estate: '', opens_at: new Date().toISOString(), closes_at: daysAhead(14, '18:00') })
+const form = reactive({ template: '', title: '', audience: { type: 'estate', id: '' } as Schema['AudienceBody'], opens_at: new Date().toISOString(), closes_at: daysAhead(14, '18:00') })
 const given = useQuery(async () => {
-  const [templates, estates, areas] = await Promise.all([
-    want(api.GET('/api/v1/staff/survey-templates')), want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })), want(api.GET('/api/v1/staff/areas')),
+  const [templates, areas] = await Promise.all([
+    want(api.GET('/api/v1/staff/survey-templates')), want(api.GET('/api/v1/staff/areas')),
   ])
   form.template = templates.items[0]?.code ?? ''
   form.title = templates.items[0]?.title ?? ''
-  return { templates: templates.items, estates: estates.items, own: areas[0]! }
+  return { templates: templates.items, own: areas[0]! }
 })
 function choose() {
   form.title = template.value?.title ?? ''
@@ -42,30 +45,33 @@ const read = useAction(async (event: Event) => {
   own.value = (await want(api.POST('/api/v1/staff/questionnaires', { body: body as never }))).questions
 })
 
-const publish = useAction(async () => {
-  const { own: area } = given.data.value!
+const confirming = ref(false)
+const check = useAction(async () => {
+  if (!form.audience.id) throw new Refusal(422, 'invalid', '请先选择调查范围。')
+  confirming.value = true
+})
+async function publish() {
   const { intro, unit } = template.value!
-  const audience = form.estate ? { type: 'estate' as const, id: form.estate } : { type: area.type as 'street' | 'community', id: area.code }
-  const body = { title: form.title, intro, questions: questions.value, unit, audience, opens_at: form.opens_at, closes_at: form.closes_at }
+  const body = { title: form.title, intro, questions: questions.value, unit, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
   const survey = await want(api.POST('/api/v1/staff/surveys', { body: body as never }))
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: survey.id } } }))
   await router.push('/surveys/' + survey.id)
-})
+}
 </script>
 
 <template>
   <LoadState :data="given.data.value" :failed="given.failed.value" @again="given.refresh">
     <PageHead title="发起问卷">
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / 新建</template>
-      <button class="go" :disabled="publish.busy.value || !template" @click="publish.run">发布</button>
+      <button class="go" :disabled="!template" @click="check.run">发布</button>
     </PageHead>
-    <ActionNote :refused="publish.refused.value" />
+    <ActionNote :refused="check.refused.value" />
     <div class="cols">
       <section class="card">
         <div class="form">
           <label class="w">问卷内容<select v-model="form.template" @change="choose"><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>
           <label class="w">标题<input v-model="form.title" maxlength="100" /></label>
-          <label class="w">调查范围<select v-model="form.estate"><option value="">{{ given.data.value!.own.name }}全部住户</option><option v-for="e in given.data.value!.estates" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
+          <div class="w form"><AudienceFields v-model="form.audience" :own="given.data.value!.own" label="调查范围" /></div>
           <DateTimeField v-model="form.opens_at" label="开始" />
           <DateTimeField v-model="form.closes_at" label="截止" />
         </div>
@@ -79,6 +85,10 @@ const publish = useAction(async () => {
         <ActionNote :refused="table.refused.value ?? read.refused.value" :done="read.done.value">换成您的题目了。</ActionNote>
       </section>
     </div>
+    <PublishDialog v-if="confirming" :title="form.title" :audience="form.audience" :run="publish" @close="confirming = false">
+      <p>{{ startWords(form.opens_at) }}，{{ fullDayAndTime(form.closes_at) }} 截止。</p>
+      <ol><li v-for="q in questions" :key="q.code">{{ q.label }}</li></ol>
+    </PublishDialog>
   </LoadState>
 </template>
 

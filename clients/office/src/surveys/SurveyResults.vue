@@ -18,6 +18,7 @@ import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import SurveyWishes from './SurveyWishes.vue'
 import { session } from '../api/session'
+import PublishDialog from '../parts/PublishDialog.vue'
 
 const props = defineProps<{ id: string }>()
 const router = useRouter()
@@ -39,16 +40,17 @@ const show = useAction(async () => {
   await want(api.POST('/api/v1/staff/surveys/{id}/results-page', { params, body: { open: !survey.value!.results_open } }))
   await page.refresh()
 })
-const again = useAction(async () => {
+const confirming = ref(false)
+async function again() {
   const draft = await want(api.POST('/api/v1/staff/surveys/{id}/copy', { params }))
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: draft.id } } }))
   await router.push('/surveys/' + draft.id)
-})
+}
 const mayExport = session.member!.rights.includes('surveys.export')
-const publish = useAction(async () => {
+async function publish() {
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params }))
   await page.refresh()
-})
+}
 async function discard() {
   await want(api.DELETE('/api/v1/staff/surveys/{id}', { params }))
   await router.push('/surveys')
@@ -59,7 +61,7 @@ async function end() {
   await want(api.POST('/api/v1/staff/surveys/{id}/close', { params }))
   await page.refresh()
 }
-const refused = computed(() => table.refused.value ?? report.refused.value ?? show.refused.value ?? again.refused.value ?? publish.refused.value)
+const refused = computed(() => table.refused.value ?? report.refused.value ?? show.refused.value)
 </script>
 
 <template>
@@ -77,11 +79,14 @@ const refused = computed(() => table.refused.value ?? report.refused.value ?? sh
         </template>
         <template v-if="survey.status === 'draft'">
           <DeedButton words="删除草稿" title="删除这份草稿？" :run="discard">{{ survey.title }}</DeedButton>
-          <button class="go" :disabled="publish.busy.value" @click="publish.run">发布</button>
+          <button class="go" @click="confirming = true">发布</button>
         </template>
-        <button v-if="survey.status === 'closed'" class="go" :disabled="again.busy.value" @click="again.run">再发起一轮</button>
+        <button v-if="survey.status === 'closed'" class="go" @click="confirming = true">再发起一轮</button>
       </PageHead>
       <ActionNote class="note" :refused="refused" />
+      <PublishDialog v-if="confirming" :title="survey.title" :audience="survey.audience" :run="survey.status === 'draft' ? publish : again" @close="confirming = false">
+        <ol><li v-for="q in survey.questions" :key="q.code">{{ q.label }}</li></ol>
+      </PublishDialog>
       <RemindDialog v-if="reminding" :id="id" of="surveys" title="提醒未填写的住户" @close="reminding = false" />
       <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"><p>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后不能再填。</p></DeedDialog>
       <div class="cols">
