@@ -177,8 +177,8 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 		}
 		plan := &a.state.Plan.Plan
 		err = s.transferFor(tx, a, a.sumRefundsDue(), &model.Voucher{
-			PurposeID: plan.ID, EstateID: plan.EstateID, AreaCode: plan.AreaCode, EnteredBy: of.ComputedBy,
-			CheckedBy: caller.ID, Reference: fmt.Sprintf("第%d次结算", a.current.Number),
+			PurposeType: model.ForLift, PurposeID: plan.ID, EstateID: plan.EstateID, AreaCode: plan.AreaCode,
+			EnteredBy: of.ComputedBy, CheckedBy: caller.ID, Reference: fmt.Sprintf("第%d次结算", a.current.Number),
 		})
 		if err != nil {
 			return nil, err

@@ -159,7 +159,7 @@ func (l *liftAccount) wantRefundsDue(yuan ...int) {
 func (l *liftAccount) wantDunned(yuan ...int) {
 	l.T.Helper()
 	for i, want := range yuan {
-		home, got := l.Get(l.owners[i], "/api/v1/home").Want(200), 0.0
+		home, got := l.Get(l.owners[i], "/api/v1/me/home").Want(200), 0.0
 		for n := range home.Items("payments") {
 			if home.Text("payments", n, "purpose", "id") == l.plan {
 				got += home.Number("payments", n, "to_come_fen")
