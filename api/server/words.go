@@ -363,6 +363,7 @@ func moneyWords() map[string]WordList {
 		"bank_direction": listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
 		"bank_reason": listOf([]word[funds.Reason]{
 			{funds.WhyCode, "写了汇款码"}, {funds.WhyHome, "写了房号"}, {funds.WhyName, "姓名相同"}, {funds.WhyEstate, "写了小区"},
+			{funds.WhyFormerHome, "写的是旧门牌，请核实"},
 			{funds.WhyAmount, "金额相同"},
 		}),
 		"bank_row": listOf([]word[string]{

@@ -373,5 +373,8 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 			out.addPledge(p)
 		}
 	}
+	if err := out.addFormerDoors(db, area); err != nil {
+		return nil, err
+	}
 	return out, out.addAskedHomes(db, area, called)
 }

@@ -62,6 +62,7 @@ type openPledge struct {
 type openPledges struct {
 	byCode, byDoor, byProperty, byName map[string][]*openPledge
 	byLeft                             map[quantity.Fen][]*openPledge
+	byFormerDoor                       map[string][]formerDoor
 }
 
 func homeLabel(h rule.Home) string { return h.Building + "|" + h.Room }
@@ -134,6 +135,7 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 		say(WhyCode, o.byCode[code])
 	}
 	for _, h := range doorsIn(text) {
+		say(WhyFormerHome, o.findByFormerDoor(h))
 		for _, p := range o.byDoor[homeLabel(h)] {
 			if h.Unit == "" || p.home.Unit == "" || h.Unit == p.home.Unit {
 				say(WhyHome, []*openPledge{p})
@@ -164,7 +166,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason
 	}
 	c := Candidate{Pledge: p.Pledged, Source: p.sourceFor(amount), Left: p.whole, Reasons: why, Sure: SureLow}
 	for _, r := range why {
-		c.points += map[Reason]int{WhyCode: 100, WhyHome: 40, WhyName: 40, WhyEstate: 5, WhyAmount: 30}[r]
+		c.points += map[Reason]int{WhyCode: 100, WhyHome: 40, WhyFormerHome: 40, WhyName: 40, WhyEstate: 5, WhyAmount: 30}[r]
 	}
 	has := func(r Reason) bool { return slices.Contains(why, r) }
 	switch fits := amount <= p.whole || p.CollectionID != "" && p.whole > 0 && has(WhyCode); {
@@ -172,7 +174,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason
 		c.points -= 20
 	case has(WhyCode), has(WhyHome) && has(WhyName), (has(WhyHome) || has(WhyName)) && exact:
 		c.Sure = SureHigh
-	case has(WhyHome), has(WhyName):
+	case has(WhyHome), has(WhyName), has(WhyFormerHome):
 		c.Sure = SureMedium
 	}
 	return c

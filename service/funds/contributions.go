@@ -53,8 +53,9 @@ func splitPledge(p *Pledged, h *household, moved []model.Voucher) []*contributio
 }
 
 // isTakenOver reports whether its payer has neither promised nor paid anything, but only bought the home.
+// A signed share on which nobody has paid is simply the buyer's.
 func (c *contribution) isTakenOver(h *household) bool {
-	if h == nil || len(c.vouchers) > 0 {
+	if h == nil || len(c.vouchers) > 0 || c.pledge.signed && c.pledge.Standing.Received == 0 {
 		return false
 	}
 	promiser := h.promiserOf(&c.pledge.Pledge)

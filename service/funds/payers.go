@@ -123,20 +123,32 @@ func (h *household) isAccountOf(residentID string, who model.Payer, p *model.Ple
 		return true
 	case p.ResidentID != "" && h.isPersonal(p):
 		return p.ResidentID == residentID && who.Overlaps(h.promiserOf(p)) ||
-			slices.ContainsFunc(h.sellers, func(s model.SellerAccount) bool { // the giver's other phone
-				return s.ResidentID == residentID && who.Has(s.OwnerID) &&
-					slices.Contains(h.listNames(who, func(*registry.Member) bool { return true }), h.Member(residentID).Name)
-			})
+			who.Overlaps(h.soldAs(a, p)) && // the giver's other phone
+				slices.Contains(h.listNames(who, func(*registry.Member) bool { return true }), h.Member(residentID).Name)
 	}
 	gone := model.NewPayer(slices.DeleteFunc(who.IDs(), h.owners().Has)...)
 	if gone == model.UnknownPayer { // an owner who matches no row of the roster speaks for them all
 		return who.Overlaps(h.owners()) && a.OwnerID == "" && h.isOwner(residentID)
 	}
-	return gone.Has(a.MemberID()) && a.Proof != model.ProofNone ||
-		p.ResidentID == residentID && gone.Overlaps(h.promiserOf(p)) ||
-		slices.ContainsFunc(h.sellers, func(s model.SellerAccount) bool {
-			return s.ResidentID == residentID && gone.Has(s.OwnerID)
-		})
+	return gone.Overlaps(h.soldAs(a, p))
+}
+
+// soldAs is the owners that an account stood for. Where no sale has noted it, its binding or its pledge tells.
+func (h *household) soldAs(a *registry.Account, p *model.Pledge) model.Payer {
+	var ids []string
+	for _, s := range h.sellers {
+		if s.ResidentID == a.ResidentID {
+			ids = append(ids, s.OwnerID)
+		}
+	}
+	switch hasProof := a.Proof != model.ProofNone; {
+	case len(ids) > 0:
+	case hasProof && a.OwnerID != "":
+		return model.NewPayer(a.MemberID())
+	case p.ResidentID == a.ResidentID && (p.Payer == "" || hasProof):
+		return h.promiserOf(p)
+	}
+	return model.NewPayer(ids...)
 }
 
 func (h *household) isOwner(residentID string) bool {

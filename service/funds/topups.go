@@ -31,6 +31,7 @@ func TopUpFiles(paperID string) model.About { return model.About{Type: "top_up",
 // AcceptTopUp makes what lies above the signed share owed. Only an owner can accept; a repeat changes nothing.
 func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Acceptance) error {
 	switch tie, err := s.TieTo(ctx, caller, of.PropertyID); {
+	case of.KeptBy != "": // only the sellers who keep the share can act on it
 	case err != nil:
 		return err
 	case tie.Relation != model.RelationOwner:

@@ -64,7 +64,7 @@ func (s *Service) eraseBefore(ctx context.Context, e expiry, before time.Time) e
 var ofLeaver = []erasure{
 	{authority.EraseGrantNames, `(principal_id = @id OR agent_id = @id)
 AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
-	{registry.EraseBindingContact, "resident_id = @id AND " + hasNoRecords("@id")},
+	{registry.EraseBindingContact, "resident_id = @id AND " + hasNoRecords("@id") + isNoPayer},
 	{complaints.EraseContact, "resident_id = @id"},
 	{surveys.EraseForm, "id IN (SELECT form_id FROM ballots WHERE resident_id = @id AND form_id <> '')"},
 	{surveys.EraseDraft, "resident_id = @id"},

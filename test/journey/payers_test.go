@@ -88,7 +88,7 @@ func (w *soldHome) wantCertificate(token, pledge, words string) {
 
 func (w *soldHome) namePayer(path string, ids ...string) apitest.Answer {
 	a := w.Post(w.clerk, path+"/payer", map[string]any{"payer_ids": append([]string{}, ids...), "reason": "双方约定"})
-	if a.Text("id") != "" {
+	if a.Body["id"] != nil {
 		w.Post(w.second, "/api/v1/staff/endings/"+a.Text("id")+"/confirm", nil).Want(200)
 	}
 	return a
@@ -235,5 +235,8 @@ func TestTwoPeopleOfAHomeEachGive(t *testing.T) {
 		if w.mine(tenant).Number("total") != 1 || w.mine(second).Number("total") != 3 {
 			t.Errorf("%s", w.mine(second).Raw)
 		}
+		entered := w.mine(tenant).Text("items", 0, "id")
+		w.Do("DELETE", tenant, "/api/v1/me", nil).Want(204)
+		w.wantCertificate(w.clerk, entered, "某人")
 	})
 }
