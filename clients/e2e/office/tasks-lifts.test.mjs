@@ -91,13 +91,13 @@ test('consent to an occupied part is entered, and confirmed from its scan', asyn
   const address = `/lifts/${unit.id}?plan=${plan.id}`
   const street = await at('street', address)
   await street.click('登记签字')
-  await fill(street.dialog, { 材料种类: '占用专有部分', 已签字的材料: PICTURE })
+  await fill(street.dialog, { 材料种类: '占用专有部分', [door(101)]: true, 已签字的材料: PICTURE })
   await inspect(street.page, 'lift-consent')
   await street.send('登记')
   const { page, click } = await at('community', address)
   await openPicture(page, page.getByRole('button', { name: '查看扫描件' }))
   await inspect(page, 'lift-page')
-  await click(door('101核对无误'))
+  await click('核对无误')
   await page.getByText('签字待复核').waitFor({ state: 'detached' })
   const [home] = (await call(token, 'GET', `/lift-plans/${plan.id}/agreement`)).homes
   assert.deepEqual([home.consents, home.consent.status, home.signed], [true, 'signed', false])

@@ -23,11 +23,22 @@ export const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0,
 export const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
 
 /** Imports an estate of two stairwells with three floors of two homes each. */
-export async function makeEstate(token, prefix) {
+export async function makeEstate(token, prefix, { floors = true } = {}) {
   const name = `${prefix}${Date.now() % 1_000_000}小区`
   const rows = ['1单元', '2单元'].flatMap((unit) =>
     [101, 102, 201, 202, 301, 302].map((room) =>
-      [name, '临江社区', '1栋', unit, Math.floor(room / 100), room, '住宅', 80, '测试甲、测试乙', 1995].join(),
+      [
+        name,
+        '临江社区',
+        '1栋',
+        unit,
+        floors ? Math.floor(room / 100) : '',
+        room,
+        '住宅',
+        80,
+        '测试甲、测试乙',
+        1995,
+      ].join(),
     ),
   )
   const body = new FormData()

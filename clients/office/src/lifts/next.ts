@@ -70,6 +70,13 @@ function nextOfSteps({ steps }: Progress): Next {
 
 /** What the office does next for an open variant. */
 export function findNext(progress: Progress): Next {
+  if (progress.state.other_in_force) {
+    return {
+      stage: 0,
+      title: '办理已生效的方案',
+      text: '本单元另一个方案已经生效。请在下方改选那个方案，或者撤回本方案。',
+    }
+  }
   const next = nextOfVote(progress) ?? nextOfAgreement(progress) ?? nextOfPublicity(progress) ?? nextOfSteps(progress)
   if (!progress.plan.revision) return next
   return { stage: next.stage, title: '复核方案修改', text: '请另一位同事在下方复核，或者放弃修改。' }
