@@ -4,6 +4,7 @@ import type { Schema } from '../api/client'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import MotionDoors from './MotionDoors.vue'
 import type { Tally } from './tally'
+import { ratioWords } from './ratios'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody']; tally: Tally }>()
 defineEmits<{ changed: [] }>()
