@@ -49,6 +49,7 @@ type planTitle struct {
 	ID          string `json:"id"`
 	Title       string `json:"title"`
 	Voted       bool   `json:"voted,omitempty" doc:"the present version is or was put to the owners' vote"`
+	Displaced   bool   `json:"displaced,omitempty" doc:"it was put to the vote, but another variant is in force"`
 	AsksConsent bool   `json:"asks_consent,omitempty" doc:"it occupies the home's own part, and no owner has answered"`
 }
 
@@ -161,6 +162,7 @@ func (h *handlers) placedHomes(ctx context.Context, caller model.Caller) ([]plac
 		for _, p := range plans {
 			if p.UnitID == t.UnitID && t.Status == model.BindingVerified {
 				home.LiftPlans = append(home.LiftPlans, planTitle{ID: p.ID, Title: p.Title, Voted: p.MotionID != "",
+					Displaced:   p.HasRival,
 					AsksConsent: t.Relation == model.RelationOwner && slices.Contains(asked[p.ID], t.PropertyID)})
 			}
 		}

@@ -216,6 +216,7 @@ type myShareBody struct {
 
 	OtherInForce string        `json:"other_in_force,omitempty" doc:"the id of the variant that keeps this one out of force"`
 	Note         string        `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
+	SignsLast    bool          `json:"signs_last,omitempty" doc:"only this home has not signed, so its signature is final at once"`
 	SettledPart  *quantity.Fen `json:"settled_part_fen,omitempty" doc:"of a version that lets homes join after a settlement: what the share bears of the settled burden"`
 }
 
@@ -262,7 +263,7 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 		return nil, err
 	}
 	if own := state.Home(tie.PropertyID); own != nil {
-		body.Occupied = own.Share.Occupied
+		body.Occupied, body.SignsLast = own.Share.Occupied, state.SignsLast(tie.PropertyID)
 		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
 	}
 	if err := h.addOtherHomes(ctx, p.UnitID, &body); err != nil {

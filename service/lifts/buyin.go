@@ -73,7 +73,7 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 			return nil, 0, ErrJoinsAlready
 		}
 	}
-	settled, err := s.settledBurden(tx, present.Plan.ID)
+	settled, err := s.Pledges.SettledBurden(tx, present.Plan.ID)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -165,19 +165,10 @@ func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (
 	if !p.IsJoining() || p.As.ToShare == 0 {
 		return nil, nil
 	}
-	burden, err := s.settledBurden(s.DB.Read(ctx), p.Plan.ID)
+	burden, err := s.Pledges.SettledBurden(s.DB.Read(ctx), p.Plan.ID)
 	if err != nil || burden == nil {
 		return nil, err
 	}
 	parts, err := apportionBy(*burden, p.Shares)
 	return new(parts[propertyID]), err
-}
-
-func (s *Service) settledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
-	if settles, ok := s.Pledges.(interface {
-		SettledBurden(*gorm.DB, string) (*quantity.Fen, error)
-	}); ok {
-		return settles.SettledBurden(tx, planID)
-	}
-	return nil, nil
 }

@@ -80,6 +80,13 @@ func (s *State) Owes(propertyID string) bool {
 	return h != nil && h.Signed() && h.Share.Fen > 0 || s.PaysEarlier(propertyID)
 }
 
+// SignsLast reports whether a home's signature is the only one missing.
+func (s *State) SignsLast(propertyID string) bool {
+	return !s.Formed() && !slices.ContainsFunc(s.Homes, func(h HomeState) bool {
+		return h.Share.Fen > 0 && !h.Signed() && h.Share.PropertyID != propertyID
+	})
+}
+
 // bases returns the versions that a revision can continue, the newest first. While homes are joining, these reach
 // back to what all have signed, or else to what was voted on.
 func (s *State) bases() []int {

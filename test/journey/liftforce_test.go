@@ -226,6 +226,7 @@ func TestLiftVariantInForceKeepsOthersOut(t *testing.T) {
 		wantInAnswer(t, byVote.agreement(), "请先撤回已生效的方案", f.plan)
 		f.wantForce(1, 5)
 		f.wantReminded(5)
+		wantInAnswer(t, f.Get(f.owners[0], "/api/v1/me/home"), `"displaced":true`)
 		f.Post(f.clerk, f.path("/withdraw"), fields{"reason": "改用别的"}).Want(204)
 		f.wantAgreed(1, 0)
 		for _, v := range []*fiveHomes{byVote, bySignature, byConsent} {

@@ -139,3 +139,27 @@ func TestLiftJoiningRaisesNobodyByAFen(t *testing.T) {
 		}
 	})
 }
+
+func TestLiftJoiningFollowsTheSettledBurden(t *testing.T) {
+	eachFiveHomes(t, func(t *testing.T, f *fiveHomes) {
+		f.agreeAndPay()
+		id := f.Post(f.clerk, f.path("/settlements"), fields{"reason": "完工", "unpaid_fen": 270_000_00}).Want(201).Text("id")
+		f.Post(f.colleague, f.path("/settlements/"+id+"/confirm"), nil).Want(200)
+		quote := f.path("/buy-in?property_ids=" + f.home(5))
+		wantInAnswer(t, f.Get(f.clerk, quote), `"pays_fen":4500000`, `"back_fen":900000`)
+		wantInAnswer(t, f.Get(f.clerk, quote+"&price_fen=2000000"), `"pays_fen":2000000`)
+		f.admit(fields{}, 5)
+		wantInAnswer(t, f.Get(f.owners[5], "/api/v1/lift-plans/"+f.plan+"/my-share"), `"settled_part_fen":4500000`)
+		f.sign(5)
+		wantInAnswer(t, f.Get(f.clerk, pledges+"/"+f.pledgeID(0)), `"refund_due_fen":600000`)
+		f.pay(45_000_00, 5)
+		wantInAnswer(t, f.Get(f.clerk, pledges+"/"+f.pledgeID(0)), `"refund_due_fen":1500000`)
+		f.admit(fields{}, 6, 7)
+		f.sign(6)
+		f.wantReminded(0)
+		f.sign(7)
+		f.wantReminded(2)
+		f.pay(33_750_00, 6, 7)
+		f.wantReminded(0)
+	})
+}

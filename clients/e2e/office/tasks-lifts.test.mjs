@@ -117,7 +117,7 @@ test('the papers are printed, the drawings opened, and a later joining is comput
   await send('保存')
   await openPicture(page, page.getByRole('button', { name: '查看材料' }))
 
-  await click('后加入测算')
+  await click('住户后加入')
   await fill(dialog, { [door(202)]: true })
   await dialog
     .getByRole('row', { name: door(202) })

@@ -53,7 +53,7 @@ export async function makeEstate(token, prefix, { floors = true } = {}) {
   return { id, name, units, homes }
 }
 
-/** Has the owners of a stairwell pass a motion. */
+/** Has the owners of a stairwell pass a motion, and returns its id. */
 export async function passMotion(token, unit, homes, kind, subject) {
   const time = { opens_at: inDays(-0.01), closes_at: inDays(1) }
   const draft = { scope: { type: 'unit', id: unit.id }, kind, subject, title: '维修资金', text: '是否同意？', ...time }
@@ -65,6 +65,7 @@ export async function passMotion(token, unit, homes, kind, subject) {
     await ask('PUT', `/motions/${id}/ballots/${voter_id}`, { choice: 'agree' }, owner)
   }
   await call(token, 'POST', `/motions/${id}/close`, { reason: '全部投完' })
+  return id
 }
 
 /** Presses a button and returns the text of the PDF, workbook or table that it saves. */

@@ -141,7 +141,7 @@ const store = useAction(async () => {
           </div>
           <p class="hint">
             系数仅供协商参考，由各户自行商定。
-            <template v-if="id">已有签字、表决或交款的，须另一位同事复核后生效，各户须重新签字。</template>
+            <template v-if="id">已有签字、表决或交款的，须另一位同事复核后生效，各户须重新签字；只是让住户按协议后加入的除外。</template>
           </p>
         </section>
         <div class="stack">

@@ -14,7 +14,7 @@ import type { Plan } from './terms'
 
 // Where each home stands on one variant, and the papers that go with it.
 const props = defineProps<{ id: string; plan: Plan; state: Schema['LiftStateBody']; scans: Scans }>()
-defineEmits<{ sign: [] }>()
+defineEmits<{ sign: []; changed: [] }>()
 const router = useRouter()
 const options = { params: { path: { id: props.id } }, parseAs: 'blob' } as const
 const outside = computed(() => props.state.homes.filter((home) => !home.joins))
@@ -28,6 +28,7 @@ function standing(home: HomeState, kind: Signature['kind']) {
   if (signature) return fullDay(signature.signed_on) + (signature.accept ? '已签' : '已撤回')
   if (kind === 'consent') return home.occupied ? '未签' : ''
   if (!home.joins) return '不参加'
+  if (home.lapsed?.accept) return fullDay(home.lapsed.signed_on) + '所签已失效'
   return home.share_fen ? '未签' : '不出资'
 }
 const amount = (fen: number) => (fen ? yuan(fen) : '')
@@ -55,7 +56,7 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
             <RouterLink :to="'/homes/' + home.property_id">{{ home.label }}</RouterLink>
           </td>
           <td v-for="kind in ['agreement', 'consent'] as const" :key="kind">
-            {{ standing(home, kind) }} <FileLinks :paths="scanPaths(id, scans, home[kind])" words="扫描件" />
+            {{ standing(home, kind) }} <FileLinks :paths="scanPaths(id, scans, home[kind] ?? (kind === 'agreement' ? home.lapsed : undefined))" words="扫描件" />
           </td>
           <td class="n">{{ amount(home.share_fen) }}</td>
           <td class="n">{{ amount(home.yearly_fen) }}</td>
@@ -64,7 +65,7 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
       </tbody>
     </table>
     <p class="ends">
-      <button v-if="isOpen && outside.length" @click="buyingIn = true">后加入测算</button>
+      <button v-if="isOpen && outside.length && !state.other_in_force" @click="buyingIn = true">住户后加入</button>
       <DownloadButton
         :name="plan.unit + '协议.pdf'"
         :load="() => api.GET('/api/v1/staff/lift-plans/{id}/agreement.pdf', options)"
@@ -96,13 +97,13 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
       </DownloadButton>
       <button v-if="isOpen" :disabled="publicise.busy.value" @click="publicise.run">起草方案公示</button>
       <button
-        v-if="isOpen && state.verdict !== 'not_passed' && !CODES.decision_ended[state.verdict]"
+        v-if="isOpen && !state.other_in_force && state.verdict !== 'not_passed' && !CODES.decision_ended[state.verdict]"
         @click="$emit('sign')"
       >
         登记签字
       </button>
     </p>
     <ActionNote :refused="publicise.refused.value" />
-    <BuyInDialog v-if="buyingIn" :plan-id="id" :outside="outside" @close="buyingIn = false" />
+    <BuyInDialog v-if="buyingIn" :plan-id="id" :outside="outside" @close="buyingIn = false" @proposed="$emit('changed')" />
   </section>
 </template>

@@ -8,6 +8,7 @@ import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StairwellShares from '../parts/StairwellShares.vue'
 import { CODES, yuan } from '../words'
+import AgreementNote from './AgreementNote.vue'
 import HearingList from './HearingList.vue'
 import LiftRevision from './LiftRevision.vue'
 import LiftSteps from './LiftSteps.vue'
@@ -20,7 +21,7 @@ import LiftHomes from './LiftHomes.vue'
 import LiftIntents from './LiftIntents.vue'
 import type { Scans } from './signatures'
 
-// A stairwell's variants side by side; the one that was voted on leads, unless the address names another.
+// A stairwell's variants side by side; the one in force or voted on leads, unless the address names another.
 const props = defineProps<{ unit: string }>()
 const route = useRoute()
 const page = useQuery(async () => {
@@ -30,8 +31,10 @@ const page = useQuery(async () => {
   const withdrawn = items.filter((p) => p.status !== 'open').reverse()
   const chosen = items.find((p) => p.id === asked) ?? open[0] ?? withdrawn[0]
   if (!chosen) return null
-  const { id } = chosen
-  const whole = await want(api.GET('/api/v1/staff/lift-plans/{id}/page', { params: { path: { id } } }))
+  const read = (id: string) => want(api.GET('/api/v1/staff/lift-plans/{id}/page', { params: { path: { id } } }))
+  let whole = await read(chosen.id)
+  if (!asked && whole.agreement.other_in_force) whole = await read(whole.agreement.other_in_force)
+  const id = whole.plan.id!
   const variants = open.flatMap((listed) => {
     const i = whole.variants.items.findIndex((v) => v.id === listed.id)
     return i < 0 ? [] : [{ listed, plan: whole.variants.items[i]!, state: whole.variant_agreements[i]! }]
@@ -88,6 +91,7 @@ async function withdraw(reason: string) {
             <p>要按现在的名册分摊，请点“修改方案”保存新的一版。</p>
           </div>
           <p v-for="w in plan.warnings" :key="w.message" class="told outdated">{{ plan.revision ? '待复核的修改中，' : '' }}{{ w.message }}。</p>
+          <AgreementNote v-if="plan.status === 'open'" :plan="plan" :state="state" @changed="page.refresh" />
           <StairwellShares :homes="state.homes" :most="most" :plain="!listed.motion_id" />
           <p v-if="plan.status === 'open'" class="deeds">
             <RouterLink v-if="listed.id !== first.listed.id" :to="{ query: { plan: listed.id } }" :aria-label="'办理此方案：' + listed.title">办理此方案</RouterLink>
@@ -98,7 +102,7 @@ async function withdraw(reason: string) {
       </div>
       <p class="hint">每户出资，单位：元。已签协议（深色）{{ first.state.signed }} 户，未签 {{ first.state.paying - first.state.signed }} 户。总价 {{ yuan(first.listed.cost_fen) }} 元，补贴 {{ yuan(first.listed.subsidy_fen) }} 元，各户共出 {{ yuan(first.listed.to_share_fen) }} 元。</p>
       <p v-if="page.data.value!.withdrawn.length" class="hint deeds">已撤回的方案：<RouterLink v-for="p in page.data.value!.withdrawn" :key="p.id" :to="{ query: { plan: p.id } }">{{ p.title }}</RouterLink></p>
-      <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" @sign="signing = true" />
+      <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" @sign="signing = true" @changed="page.refresh" />
       <LiftSteps v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'steps' + first.listed.id" :steps="page.data.value!.steps" @changed="page.refresh" />
       <HearingList v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'hearings' + first.listed.id" :homes="first.state.homes" :hearings="page.data.value!.hearings" @changed="page.refresh" />
       <SignatureForm v-if="signing" :plan-id="first.listed.id" :state="first.state" @close="signing = false" @stored="page.refresh" />

@@ -4,6 +4,7 @@ import { api, want, type Schema } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import { dayAndTime, yuan } from '../words'
 import { listChanges } from './changes'
+import JoiningChanges from './JoiningChanges.vue'
 
 // A change that somebody proposed to a variant already signed, voted on or paid
 // for: another person makes it the next version, or drops it.
@@ -17,6 +18,12 @@ const decide = useAction(async (accept: boolean) => {
 })
 const touched = (r: Schema['LiftRevisionBody']) =>
   [r.touches_signatures && `${r.touches_signatures} 户要重新签字`, r.touches_received_fen && `已经收到 ${yuan(r.touches_received_fen)} 元`, r.touches_motion_id && '表决不再适用于新的一版'].filter(Boolean).join('，')
+function effect(r: Schema['LiftRevisionBody']) {
+  if (r.outdated) return '提出以后情况有变化，已不能按后加入办理，请放弃这项修改'
+  if (!r.joining) return touched(r)
+  if (r.joining.needs_consent) return '表决和公示继续有效。补缴金额不是按协议算出的，全体出资户须签字同意；签齐以前，已成立的协议照旧'
+  return '表决和公示继续有效，' + (touched(r) || '原出资户已签的字不用再签')
+}
 </script>
 
 <template>
@@ -26,11 +33,12 @@ const touched = (r: Schema['LiftRevisionBody']) =>
       <thead><tr><td /><th>现在</th><th>改成</th></tr></thead>
       <tbody>
         <tr v-for="c in listChanges(plan, plan.revision, plan.shares)" :key="c.name"><td>{{ c.name }}</td><td>{{ c.before || '无' }}</td><td>{{ c.after || '无' }}</td></tr>
+        <JoiningChanges v-if="plan.revision.joining" :shares="plan.shares" :joining="plan.revision.joining" />
         <tr><td>原因</td><td /><td>{{ plan.revision.reason }}</td></tr>
       </tbody>
     </table>
-    <p v-if="touched(plan.revision)" class="told">{{ touched(plan.revision) }}。</p>
+    <p v-if="effect(plan.revision)" class="told">{{ effect(plan.revision) }}。</p>
     <ActionNote :refused="decide.refused.value" />
-    <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">放弃修改</button><button class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核通过</button></p>
+    <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">放弃修改</button><button v-if="!plan.revision.outdated" class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核通过</button></p>
   </section>
 </template>

@@ -49,12 +49,25 @@ export function sayStep(step: Step): string {
   return step.begun_on ? `${dated(step.begun_on)}开始，${step.department}在办` : `还没有开始，${step.department}办`
 }
 
-export const sayEnded = (mine: Share): string =>
-  mine.status === 'withdrawn'
-    ? '这个方案撤回了'
-    : mine.vote_ended
-      ? '这个方案的投票已撤销或被取代'
-      : '这个方案投票没有通过'
+export function sayEnded(mine: Share): string {
+  if (mine.status === 'withdrawn') return '这个方案撤回了'
+  if (mine.other_in_force) return '本单元已经定了另一个方案'
+  return mine.vote_ended ? '这个方案的投票已撤销或被取代' : '这个方案投票没有通过'
+}
+
+/** priceOf is what a signature commits a home to. A settlement can lower it; what it adds is asked for separately. */
+export const priceOf = (mine: Share): number => Math.min(mine.share_fen, mine.settled_part_fen ?? mine.share_fen)
+
+/** sayStanding explains a lapse, a joining or another variant, and a price that follows a settlement. */
+export function sayStanding({ note = '', share_fen: share, settled_part_fen: part = share }: Share): string {
+  if (part === share) return note
+  const more = part > share ? '多出的部分，您同意了才用交。' : ''
+  return `${note}协议上写的是${yuan(share)}；电梯已经结算，按实际花的钱算是${yuan(part)}。${more}`
+}
+
+/** mustSignNow is true for an owner who is asked to sign again, or for a joining. */
+export const mustSignNow = (mine: Share): boolean =>
+  !!mine.note && mine.relation === 'owner' && !mine.agreement?.accept && !whyNothingToPay(mine)
 
 /** whyNothingToPay says why a home is not asked for money; empty when it is. */
 export function whyNothingToPay(mine: Share): string {
@@ -78,7 +91,7 @@ export function findDuty(steps: Step[], mine: Share, pledge?: Pledge): Duty | un
   if (isOwner && mine.occupied && !mine.consent) {
     return { line: '电梯要占用您家的地方，等您回话。', button: '去回话', page: 'lift/consent' }
   }
-  const signing = isAt('vote', 'done') || isAt('agreement', 'under_way')
+  const signing = mustSignNow(mine) || isAt('vote', 'done') || isAt('agreement', 'under_way')
   if (isOwner && signing && mine.share_fen && !mine.agreement?.accept) {
     return { line: '费用怎么分，还等您家签字。', button: '去签字', page: 'lift/sign' }
   }

@@ -9,7 +9,7 @@ import { onPageLoad } from '../../platform/params'
 import { useLift, usePledges } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { linesOf } from '../../words/lift'
-import { whyNothingToPay } from '../../words/liftsteps'
+import { mustSignNow, priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
 import { isEnded, pledgeFor } from '../../words/pledge'
 
@@ -20,16 +20,18 @@ const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?
 onPageLoad(pledges.show)
 const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, mine.value.property_id) : []))
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
-const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(mine.value!.share_fen)}`)
+const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(priceOf(mine.value!))}`)
 const next = computed(() => {
+  if (mustSignNow(mine.value!)) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
   if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
   if (whyNothingToPay(mine.value!)) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
   return { say: '现在只问愿不愿意，不用交钱', button: '下一步', page: 'lift/pledge' }
 })
 </script>
 <template>
-  <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
+  <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, sayStanding(mine), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
     <view class="ask">{{ phrases(head) }}</view>
+    <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
     <view class="paper">
       <view class="sub">怎么算的</view>
       <view class="facts sums">
@@ -55,7 +57,7 @@ const next = computed(() => {
       <ListRow v-for="h in mine.other_homes" :key="h.id" :head="`换成${h.label}`" @open="replaceBy('lift/share', { id, home: h.id })" />
       <button v-for="v in others" :key="v.plan_id" class="row" @click="replaceBy('lift/share', { ...params, id: v.plan_id })">
         <view>
-          <view class="strong">换一个算法：{{ v.title.replace('：', '，') }}</view>
+          <view class="strong">{{ v.plan_id === mine.other_in_force ? '定下的方案' : '换一个算法' }}：{{ v.title.replace('：', '，') }}</view>
           <view class="small">您家{{ yuan(v.share_fen) }}</view>
         </view>
       </button>

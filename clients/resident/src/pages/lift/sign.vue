@@ -12,7 +12,7 @@ import { useLift } from '../../use/lift'
 import { useWrite } from '../../use/write'
 import { yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
-import { whyNothingToPay } from '../../words/liftsteps'
+import { priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 
 const { id, params, plan, mine, failed, show } = useLift()
 const signs = ref<boolean>()
@@ -40,21 +40,22 @@ function handIn() {
   <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle">
     <button v-if="mine.agreement?.accept && !mine.agreement_formed && mine.relation === 'owner'" class="more" @click="go('lift/unsign', params)">收回签字 ›</button>
   </MessageScreen>
-  <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(mine.share_fen)}`, ...(plan.clauses ?? [])]" :after="signs === undefined">
+  <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(priceOf(mine))}`, ...(plan.clauses ?? [])]" :after="signs === undefined">
     <view class="ask">费用这样分，您签字吗？</view>
     <view v-if="plan.clauses?.length" class="paper">
       <view class="sub">协议里另外写了{{ plan.clauses.length }}条，看完再往下选</view>
       <view v-for="(clause, i) in plan.clauses" :key="i" class="lead plain text">{{ i + 1 }}. {{ clause }}</view>
     </view>
     <button class="more" @click="openPaper(`/api/v1/lift-plans/${id}/agreement.pdf`)">看协议全文 ›</button>
-    <ChoiceButton :label="`我签字，出${yuan(mine.share_fen)}`" :note="`${homes}户没签齐以前，可以收回`" :on="signs === true" @choose="signs = true" />
+    <ChoiceButton :label="`我签字，出${yuan(priceOf(mine))}`" :note="mine.signs_last ? '只差您家了，签了就不能收回' : `${homes}户没签齐以前，可以收回`" :on="signs === true" @choose="signs = true" />
     <ChoiceButton label="先不签" :on="signs === false" @choose="signs = false" />
     <view class="paper">
       <view class="facts first">
-        <view class="name">您家出</view><view class="value">{{ yuan(mine.share_fen) }}</view>
+        <view class="name">您家出</view><view class="value">{{ yuan(priceOf(mine)) }}</view>
         <view class="name">以后每年</view><view class="value">{{ yuan(mine.yearly_fen) }}，电费和维护</view>
       </view>
     </view>
+    <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
     <template #foot>
       <view :class="['say', refused ? 'now' : '']">{{ refused || `${homes}户都签了才生效。方案改了要重新签` }}</view>
       <button :class="['do', signs !== undefined && !running ? '' : 'off']" @click="handIn">

@@ -1,0 +1,67 @@
+// A neighbour joins a lift whose agreement is in force: proposed, cancelled, proposed again, and signed on the phone.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { ask, bind, makePerson, phone } from '../phone/world.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { download, fill, inspect, makeEstate, passMotion } from './tasks.mjs'
+
+const at = deskOf('street', 'community')
+
+/** Two variants were voted on; five of six homes have signed the first. */
+async function agreeOnLift(newcomer) {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '加入')
+  const [unit] = estate.units
+  const homes = estate.homes.slice(0, 6)
+  homes[5].owner = await bind(newcomer, homes[5].id)
+  const households = [{ property_id: homes[5].id, joins: false }]
+  const terms = { unit_id: unit.id, cost_fen: 30_000_000, sharing: { mode: 'equal' }, households }
+  const plans = []
+  for (const title of ['五户均摊', '另一家报价']) plans.push(await call(token, 'POST', '/lift-plans', { ...terms, title }))
+  const motion_id = await passMotion(token, unit, homes, 'special', 'lift')
+  for (const { id } of plans) await call(token, 'PUT', `/lift-plans/${id}/motion`, { motion_id })
+  for (const { id, owner } of homes.slice(0, 5)) {
+    await ask('PUT', `/lift-plans/${plans[0].id}/agreement/${id}`, { accept: true, agreement_version: 1 }, owner)
+  }
+  return '/lifts/' + unit.id
+}
+
+async function confirm(address) {
+  const { page, click } = await at('community', address)
+  await page.getByText('原出资户已签的字不用再签').waitFor()
+  await inspect(page, 'lift-joining-revision')
+  await click('复核通过')
+  await page.getByRole('heading', { name: '方案修改待复核' }).waitFor({ state: 'detached' })
+}
+
+async function admit(address) {
+  const { page, dialog, click, send } = await at('street', address)
+  await click('住户后加入')
+  await fill(dialog, { '1栋1单元302': true })
+  await dialog.getByText('50,000.00').waitFor()
+  await inspect(page, 'lift-joining')
+  await send('提交')
+  await confirm(address)
+}
+
+test('a neighbour joins later, and nobody else signs again', async (t) => {
+  const newcomer = makePerson()
+  const address = await agreeOnLift(newcomer)
+  await admit(address)
+  const { page, click, send } = await at('street', address)
+  await page.getByText('本方案不能同时生效').waitFor()
+  await inspect(page, 'lift-joining-pending')
+  assert.match(await download(page, '打印协议'), /本版接续第\s*1\s*版/)
+  await click('取消后加入')
+  await send('取消后加入')
+  await confirm(address)
+  await admit(address)
+
+  const p = await phone(t, newcomer)
+  await p.go('home/index')
+  for (const words of ['我们单元的电梯', '去签字', '签了就不能收回', '提交：我签字']) await p.tap(words)
+  await p.sees('电梯办到哪一步了')
+  await page.reload()
+  await page.getByText('已签协议（深色）6 户，未签 0 户').waitFor()
+})
