@@ -43,12 +43,16 @@ func MayRepeat(ctx context.Context) bool {
 // authorize judges the network, the token, the right, and the right on the thing, in that
 // order and before anything of the body is read.
 func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
+	draft := draftKindOf(r)
 	return func(hc huma.Context, next func(huma.Context)) {
 		ctx, caller, err := a.admitCaller(r, hc)
 		ctx = context.WithValue(ctx, callerInContext{}, caller)
 		ctx = context.WithValue(ctx, namedInContext{}, hc.Header("Idempotency-Key") != "")
 		if c := humagin.Unwrap(hc); r.MaxBody > defaultBody {
 			c.Request.Body = &pacedBody{c.Request.Body, ctx.Done(), &a.pace, senderOf(ctx)}
+		}
+		if err == nil && draft != nil {
+			ctx, err = a.beginDraftRequest(ctx, draft, hc)
 		}
 		if err == nil && r.load != nil {
 			var resource any

@@ -32,6 +32,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
+	"gongdi/service/drafts"
 	"gongdi/service/endings"
 	"gongdi/service/events"
 	"gongdi/service/evidence"
@@ -128,7 +129,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 		return nil, err
 	}
 	s.API, err = api.New(api.Options{
-		Sessions: s.Identity, Ledger: s.Audit, Limits: o.Limits,
+		Sessions: s.Identity, Ledger: s.Audit, Limits: o.Limits, Drafts: &drafts.Service{DB: o.DB},
 		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Version: Version,
 		Vault: o.Vault, Now: o.Now,
 	})

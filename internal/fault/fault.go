@@ -20,6 +20,7 @@ const (
 	Forbidden                       // somebody else's to do
 	NotFound                        // not there, or not visible to the caller
 	Conflict                        // the state does not allow it
+	Stale                           // changed since the caller read it
 	TooLarge                        // above a limit of size
 	Invalid                         // readable but wrong
 	TooMany                         // tried too often

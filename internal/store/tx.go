@@ -30,6 +30,13 @@ func Tx(ctx context.Context, db *DB, fn func(tx *gorm.DB) error) error {
 // context carries an idempotency key the outcome commits with it, and the same
 // request again is given the outcome of the first, read back from JSON.
 func Do[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, error)) (T, error) {
+	if c, ok := ctx.Value(conditionalInContext{}).(*Conditional); ok {
+		return runConditional(ctx, db, c, fn)
+	}
+	return runRepeatable(ctx, db, fn)
+}
+
+func runRepeatable[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, error)) (T, error) {
 	key, repeatable := keyOf(ctx)
 	if !repeatable {
 		return runWithRetry(ctx, db, fn)

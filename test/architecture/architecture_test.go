@@ -49,7 +49,7 @@ var layers = [][]string{
 	{"service/voting"},
 	{"service/lifts", "service/schemes", "service/committees"},
 	{"service/funds"},
-	{"service/jobs", "service/projects"},
+	{"service/jobs", "service/projects", "service/drafts"},
 	{"service/reporting"},
 	{"service/assessment"},
 	{"service/backup", "service/privacy"},
@@ -199,7 +199,7 @@ var owners = map[string]string{
 
 // readsAll are the packages that read the whole by trade. They join whatever
 // they like, and write nothing of others.
-var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy"}
+var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy", "service/drafts"}
 
 // readByAll are tables that any package may join for reading.
 var readByAll = map[string]string{

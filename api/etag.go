@@ -1,0 +1,104 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"gongdi/internal/store"
+	"gongdi/service/drafts"
+)
+
+// draftKinds are the drafts by their path below /api/v1/staff.
+var draftKinds = map[string]drafts.Kind{
+	"motions": drafts.Vote, "assemblies": drafts.Vote, "notices": drafts.Notice, "surveys": drafts.Survey,
+	"schemes": drafts.Scheme, "lift-plans": drafts.LiftPlan, "collections": drafts.Collection,
+}
+
+// draftRoutes are the routes below such a path that create, read, save, publish or approve a draft.
+// The service of a write must use store.Do or store.Perform, once.
+var draftRoutes = []string{
+	"POST ", "GET {id}", "GET {id}/page", "PUT {id}", "DELETE {id}", "PUT {id}/files", "PUT {id}/silence-rule",
+	"POST {id}/questionnaire", "POST {id}/publish", "POST {id}/review", "POST {id}/revise", "POST {id}/revision/confirm",
+}
+
+// draftKindOf returns nil for a route that has no ETag.
+func draftKindOf(r Route) drafts.Kind {
+	name, below, _ := strings.Cut(strings.TrimPrefix(r.Path, "/api/v1/staff/"), "/")
+	if !slices.Contains(draftRoutes, r.Method+" "+below) {
+		return nil
+	}
+	return draftKinds[name]
+}
+
+// draftRequest is a request on a draft's route.
+type draftRequest struct {
+	*store.Conditional
+	setHeader func(name, value string)
+}
+
+type draftInContext struct{}
+
+// beginDraftRequest reads the version for a GET, before anything else is loaded, and notes a write's If-Match.
+func (a *API) beginDraftRequest(ctx context.Context, kind drafts.Kind, hc huma.Context) (context.Context, error) {
+	request := draftRequest{a.drafts.Expect(kind, hc.Param("id"), parseIfMatch(hc.Header("If-Match"))), hc.SetHeader}
+	var err error
+	if hc.Method() == http.MethodGet {
+		request.Version, err = a.drafts.ReadVersion(ctx, kind, hc.Param("id"))
+	}
+	return context.WithValue(ctx, draftInContext{}, request), err
+}
+
+// parseIfMatch returns the versions in an If-Match header, or none if any will do.
+// It accepts weak tags, because nginx weakens those of the answers that it compresses.
+func parseIfMatch(header string) []string {
+	if header == "" || header == "*" {
+		return nil
+	}
+	versions := strings.Split(header, ",")
+	for i, tag := range versions {
+		versions[i] = strings.Trim(strings.TrimPrefix(strings.TrimSpace(tag), "W/"), `"`)
+	}
+	return versions
+}
+
+// applyIfMatch returns the context for a handler, whose transaction then checks the draft's version.
+func (c *call) applyIfMatch(ctx context.Context) context.Context {
+	if request, ok := ctx.Value(draftInContext{}).(draftRequest); ok && c.route.Method != http.MethodGet {
+		return store.WithConditional(ctx, request.Conditional)
+	}
+	return ctx
+}
+
+func (c *call) setETag(ctx context.Context) {
+	if request, ok := ctx.Value(draftInContext{}).(draftRequest); ok && c.route.Method != http.MethodDelete {
+		request.setHeader("ETag", `"`+request.Version+`"`)
+	}
+}
+
+// describeIfMatch returns the header parameter of a write on a stored draft.
+func describeIfMatch(r Route) []*huma.Param {
+	if draftKindOf(r) == nil || r.Method == http.MethodGet || !strings.Contains(r.Path, "{id}") {
+		return nil
+	}
+	return []*huma.Param{{
+		Name: "If-Match", In: "header", Schema: &huma.Schema{Type: huma.TypeString},
+		Description: "the ETag of the draft as it was read; 412 draft_changed if it has changed since",
+	}}
+}
+
+func (c *call) describeETag() {
+	if draftKindOf(c.route) == nil || c.route.Method == http.MethodDelete {
+		return
+	}
+	for status, response := range c.operation.Responses {
+		if strings.HasPrefix(status, "2") {
+			response.Headers = map[string]*huma.Param{"ETag": {
+				Description: "the draft's version, for If-Match", Schema: &huma.Schema{Type: huma.TypeString},
+			}}
+		}
+	}
+}

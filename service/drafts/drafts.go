@@ -1,0 +1,137 @@
+// Package drafts refuses to save or publish a draft that has changed since the caller read it.
+// A draft's version is a digest of its rows, so no writer has to remember to raise it.
+package drafts
+
+import (
+	"context"
+	"crypto/sha256"
+	"database/sql"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+)
+
+// ErrChanged refuses a write that was based on an earlier version.
+var ErrChanged = fault.New(fault.Stale, "draft_changed", "您打开之后，这份内容已被修改，本次操作没有生效。请先核对最新内容")
+
+// Service reads and checks the versions of drafts.
+type Service struct{ DB *store.DB }
+
+// ReadVersion returns a draft's version. Call it before reading the draft: a version
+// that is older than what was shown only causes a refusal.
+func (s *Service) ReadVersion(ctx context.Context, kind Kind, id string) (string, error) {
+	db := s.DB.Read(ctx)
+	id, err := kind.resolveID(db, id)
+	if err != nil {
+		return "", err
+	}
+	return kind.digestRows(db, id)
+}
+
+// Expect returns the condition that a draft has one of the versions; with none, any will do.
+// The id is empty for a write that creates the draft.
+func (s *Service) Expect(kind Kind, id string, versions []string) *store.Conditional {
+	if id == "" {
+		return &store.Conditional{Check: func(*gorm.DB) error { return nil }, ReadVersion: kind.digestCreated}
+	}
+	return &store.Conditional{
+		Check: func(tx *gorm.DB) (err error) {
+			if id, err = kind.resolveID(tx, id); err != nil || len(versions) == 0 {
+				return err
+			}
+			return s.checkVersion(tx, kind, id, versions)
+		},
+		ReadVersion: func(tx *gorm.DB, _ any) (string, error) { return kind.digestRows(tx, id) },
+	}
+}
+
+// checkVersion holds the draft first, so that it stays as checked on every node of a cluster.
+func (s *Service) checkVersion(tx *gorm.DB, kind Kind, id string, versions []string) error {
+	for _, p := range kind {
+		if !p.held {
+			continue
+		}
+		if err := s.DB.HoldRows(tx, p.table, p.where, id); err != nil {
+			return err
+		}
+	}
+	present, err := kind.digestRows(tx, id)
+	if err == nil && !slices.Contains(versions, present) {
+		return ErrChanged
+	}
+	return err
+}
+
+// resolveID returns the id of a question's assembly, whose version it shares, and any other id as it is.
+func (k Kind) resolveID(db *gorm.DB, id string) (string, error) {
+	if k[0].table != Vote[0].table {
+		return id, nil
+	}
+	var found []string
+	if err := db.Raw("SELECT assembly_id FROM assembly_motions WHERE id = ?", id).Scan(&found).Error; err != nil {
+		return id, fmt.Errorf("find the assembly of motion %s: %w", id, err)
+	}
+	if len(found) == 0 {
+		return id, nil
+	}
+	return found[0], nil
+}
+
+func (k Kind) digestCreated(tx *gorm.DB, outcome any) (string, error) {
+	id, err := createdID(outcome)
+	if err != nil {
+		return "", err
+	}
+	return k.digestRows(tx, id)
+}
+
+func (k Kind) digestRows(db *gorm.DB, id string) (string, error) {
+	var all []string
+	for _, p := range k {
+		rows, err := p.readRows(db, id)
+		if err != nil {
+			return "", fmt.Errorf("read %s of draft %s: %w", p.table, id, err)
+		}
+		all = append(all, rows...)
+	}
+	slices.Sort(all)
+	sum := sha256.Sum256([]byte(strings.Join(all, "\n")))
+	return hex.EncodeToString(sum[:16]), nil
+}
+
+// readRows returns each row as one line of text.
+func (p part) readRows(db *gorm.DB, id string) ([]string, error) {
+	rows, err := db.Raw("SELECT * FROM "+p.table+" WHERE "+p.where, id).Rows()
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	columns, err := rows.Columns()
+	if err != nil {
+		return nil, err
+	}
+	values, targets := make([]sql.NullString, len(columns)), make([]any, len(columns))
+	for i := range values {
+		targets[i] = &values[i]
+	}
+	var lines []string
+	for rows.Next() {
+		if err := rows.Scan(targets...); err != nil {
+			return nil, err
+		}
+		line := []byte(p.table)
+		for i, name := range columns {
+			if !slices.Contains(bookkeeping, name) && !slices.Contains(p.ignored, name) {
+				line = fmt.Appendf(line, " %q", values[i].String)
+			}
+		}
+		lines = append(lines, string(line))
+	}
+	return lines, rows.Err()
+}

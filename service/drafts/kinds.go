@@ -1,0 +1,75 @@
+package drafts
+
+import (
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/service/lifts"
+	"gongdi/service/schemes"
+)
+
+// Kind says which rows make up a draft. The first part is its own row.
+type Kind []part
+
+// part is some rows of one table. Every column counts, also one that is added later, unless it is ignored.
+type part struct {
+	table, where string   // the placeholder is the draft's id
+	held         bool     // it is written without holding an earlier part
+	ignored      []string // beside bookkeeping
+}
+
+// bookkeeping are columns of any table that say nothing of the content.
+var bookkeeping = []string{"lock_version", "created_at", "created_by", "updated_at"}
+
+// The kinds of draft. A Vote is a motion or an assembly.
+var (
+	Vote = Kind{
+		{table: "motions", where: "id = ?", held: true, ignored: []string{"check_until", "mac"}},
+		{table: "surveys", where: "motion_id = ?", held: true, ignored: surveyDelivery},
+		{table: "files", where: "about_type = 'motion' AND about_id = ?"},
+		{table: "files",
+			where: "about_type = 'motion' AND about_id IN (SELECT id FROM assembly_motions WHERE assembly_id = ?)"},
+	}
+	Notice = Kind{
+		{table: "notices", where: "id = ?", held: true, ignored: []string{"reviewed_by"}},
+		{table: "notice_revisions", where: "notice_id = ?"},
+	}
+	Survey = Kind{{table: "surveys", where: "id = ?", held: true, ignored: surveyDelivery}}
+	Scheme = Kind{
+		{table: "schemes", where: "id = ?", held: true},
+		{table: "scheme_versions", where: "scheme_id = ?", ignored: []string{"motion_id"}},
+		{table: "scheme_lines", where: "scheme_id = ?"},
+		{table: "scheme_funds", where: "scheme_id = ?"},
+	}
+	LiftPlan = Kind{
+		{table: "lift_plans", where: "id = ?", held: true},
+		{table: "lift_plan_versions", where: "plan_id = ?",
+			ignored: []string{"motion_id", "voted_version", "came_into_force"}},
+		{table: "lift_revisions", where: "plan_id = ?"},
+	}
+	Collection = Kind{
+		{table: "collections", where: "id = ?", held: true},
+		{table: "collection_homes", where: "collection_id = ? AND reason <> ''"},
+	}
+)
+
+var surveyDelivery = []string{"reached", "told", "told_at"}
+
+// createdID returns the id of the draft that a transaction has created.
+func createdID(outcome any) (string, error) {
+	switch draft := outcome.(type) {
+	case *model.Motion:
+		return draft.ID, nil
+	case *model.Notice:
+		return draft.ID, nil
+	case *model.Survey:
+		return draft.ID, nil
+	case *model.Collection:
+		return draft.ID, nil
+	case *schemes.Version:
+		return draft.Scheme.ID, nil
+	case *lifts.Plan:
+		return draft.Plan.ID, nil
+	}
+	return "", fmt.Errorf("%T is not a draft", outcome)
+}
