@@ -240,3 +240,15 @@ func TestTwoPeopleOfAHomeEachGive(t *testing.T) {
 		w.wantCertificate(w.clerk, entered, "某人")
 	})
 }
+
+func TestABankListFindsAHomeByItsFormerLabel(t *testing.T) {
+	eachSoldHome(t, func(t *testing.T, w *soldHome) {
+		w.Post(w.clerk, staffHomes+w.home(0)+"/renumber", map[string]any{"room": "209", "reason": "重编"}).Want(200)
+		got := w.Upload(w.clerk, bankLists+"?dry_run=true", "a.xlsx",
+			workbook(t, bankHeads, []any{w.day(0), 20000, "", "代付人", "1栋1单元201电梯款", "20260501000001"})).Want(200)
+		if got.Text("items", 0, "candidates", 0, "pledge_id") != w.share || got.Text("items", 0, "candidates", 0, "sure") != "medium" ||
+			!strings.Contains(string(got.Raw), "former_home") {
+			t.Errorf("%s", got.Raw)
+		}
+	})
+}

@@ -23,6 +23,19 @@ func (o object) list(key string) (items []object) {
 	return items
 }
 
+func (o object) number(key string) int { n, _ := o[key].(float64); return int(n) }
+
+func (o object) child(key string) object { child, _ := o[key].(map[string]any); return child }
+
+// by indexes a list by one member of its items.
+func (o object) by(key, member string) map[string]object {
+	index := map[string]object{}
+	for _, item := range o.list(key) {
+		index[item.text(member)] = item
+	}
+	return index
+}
+
 type answer struct {
 	object
 	request string

@@ -24,8 +24,10 @@ func (w *world) checkAfterStep() {
 	for i, a := range w.accounts {
 		if a.home == w.focus || i == turn%len(w.accounts) {
 			w.checkRights(a)
+			w.checkOwnMoney(a)
 		}
 	}
+	w.checkPot(w.pot)
 	w.checkGates(e)
 	w.checkAccess(e, e.work[turn%len(e.work)])
 	if sealed := filter(e.votes, func(v *vote) bool { return !isRunning(v) }); len(sealed) > 0 {
@@ -40,6 +42,11 @@ func (w *world) checkEverything() {
 	w.checkOverview()
 	for _, a := range w.accounts {
 		w.checkRights(a)
+		w.checkOwnMoney(a)
+	}
+	for _, p := range w.pots {
+		w.checkPot(p)
+		w.checkPapers(p)
 	}
 	for _, h := range w.homes {
 		w.checkOwners(h)
@@ -169,6 +176,7 @@ func (w *world) checkAuditLog() {
 func (w *world) checkOverview() {
 	w.check(w.app.Reporting.CatchUp(w.t.Context()))
 	stored := w.get(w.clerk(w.focus.estate), "/staff/overview")
+	w.checkOverviewMoney(w.focus.estate, stored.child("money"))
 	w.check(w.app.Reporting.Rebuild(w.t.Context()))
 	for key, rebuilt := range w.get(w.clerk(w.focus.estate), "/staff/overview").object {
 		w.require(key == "as_of" || reflect.DeepEqual(stored.object[key], rebuilt),

@@ -10,6 +10,7 @@ import (
 type person struct {
 	name, document, phone string
 	dead                  bool
+	diedOn                string
 	follows               []*person // the dead owners from whom they have the home
 }
 
@@ -53,6 +54,7 @@ type account struct {
 	principal      *account // of an agent
 	vote           *vote    // for which an agent holds a grant
 	ended          bool
+	hasSold        bool // it was bound when its person sold the home
 }
 
 // isVerified outlasts the retirement of a home, which stays on the rolls of running votes.

@@ -129,50 +129,76 @@ func (w *world) ownerID(h *home, p *person) string {
 func (w *world) recordDeath() bool {
 	h := w.pickHome()
 	p := pick(w, h.owners, isAlive)
-	return p != nil && w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
+	if p == nil {
+		return false
+	}
+	p.diedOn = w.today()
+	return w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
 		object{"owner_id": w.ownerID(h, p), "on": w.today()}, change(&p.dead, true)) != nil
+}
+
+func (w *world) uploadPaper(clerk string) (fileIDs []string) {
+	var paper bytes.Buffer
+	w.check(png.Encode(&paper, image.NewGray(image.Rect(0, 0, 8, 8))))
+	return []string{w.upload(clerk, "/staff/files", "paper.png", paper.Bytes()).text("id")}
 }
 
 func (w *world) approveHeir() bool {
 	h, heir := w.pickHome(), w.newPerson()
 	a, openID := w.newAccount(h, "heir", h.owners[0])
 	w.requestBinding(a, object{"relation": "family", "name": heir.name, "phone_code": w.app.Wechat.PhoneCode(openID, heir.phone)})
-	var paper bytes.Buffer
-	w.check(png.Encode(&paper, image.NewGray(image.Rect(0, 0, 8, 8))))
 	clerk := w.clerk(h.estate)
 	id := w.must(clerk, "POST /staff/representations", object{
 		"property_id": h.id, "owner_id": w.ownerID(h, a.person), "basis": "heir", "name": heir.name, "phone": heir.phone,
-		"words": "继承公证", "file_ids": []string{w.upload(clerk, "/staff/files", "paper.png", paper.Bytes()).text("id")},
+		"words": "继承公证", "file_ids": w.uploadPaper(clerk),
 	}).text("id")
-	a.person.dead = true
+	if !a.person.dead {
+		a.person.dead, a.person.diedOn = true, w.today()
+	}
 	return w.must(w.second, "POST /staff/representations/"+id+"/approve", nil).isOK()
 }
 
 // sell gives a home of the model a new owner. The program takes whoever follows dead owners for the heir.
-func (w *world) sell() (_ *home, owners []object, undo func()) {
-	h, buyer := w.pickHome(), w.newPerson()
+func (w *world) sell(h *home) (owners []object, undo func()) {
+	buyer := w.newPerson()
+	sellers := filter(w.accounts, func(a *account) bool { return a.home == h && a.role == "owner" && a.isBound() })
+	for _, a := range sellers {
+		a.hasSold = true
+	}
 	if !slices.ContainsFunc(h.owners, isAlive) {
 		buyer.follows = h.owners
 	}
 	restore := change(&h.owners, []*person{buyer})
-	return h, []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}},
-		func() { restore(); buyer.follows = nil }
+	return []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}}, func() {
+		restore()
+		buyer.follows = nil
+		for _, a := range sellers {
+			a.hasSold = false
+		}
+		for _, s := range filter(w.stakes, func(s *stake) bool { return slices.Equal(s.keptBy, h.owners) }) {
+			s.keptBy = nil
+		}
+	}
 }
 
-func (w *world) sellByForm() bool {
-	h, owners, undo := w.sell()
+func (w *world) sellByForm() bool { return w.transfer(w.pickHome()) }
+
+func (w *world) transfer(h *home) bool {
+	owners, undo := w.sell(h)
 	return w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/transfer",
 		object{"owners": owners, "transferred_on": w.today()}, undo) != nil
 }
 
 func (w *world) sellByPatch() bool {
-	h, owners, undo := w.sell()
+	h := w.pickHome()
+	owners, undo := w.sell(h)
 	return w.record(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, object{"owners": owners}, undo) != nil
 }
 
 // sellByImport enters a sale by a new list. A list may overwrite what a list brought, so the older ones are dropped.
 func (w *world) sellByImport() bool {
-	h, _, _ := w.sell()
+	h := w.pickHome()
+	w.sell(h)
 	h.estate.lists = nil
 	w.importList(h.estate)
 	return true

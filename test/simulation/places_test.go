@@ -3,6 +3,7 @@ package simulation
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -90,8 +91,10 @@ func (w *world) correctHome() bool {
 
 func (w *world) newRoom() string { n := w.next(); return fmt.Sprintf("%d%02d", 3+n/20, 1+n%20) }
 
-func (w *world) addHome() bool {
-	h := w.newHome(w.pickHome().stairwell, w.newRoom())
+func (w *world) addHome() bool { return w.addHomeTo(w.pickHome().stairwell) }
+
+func (w *world) addHomeTo(s *stairwell) bool {
+	h := w.newHome(s, w.newRoom())
 	p := h.owners[0]
 	h.id = w.must(w.clerk(h.estate), "POST /staff/estates/"+h.estate.id+"/properties", object{
 		"building": h.building, "unit": h.unit, "room": h.room, "area_m2": h.area, "reason": "名册漏登",
@@ -102,7 +105,7 @@ func (w *world) addHome() bool {
 
 func (w *world) retireHome() bool {
 	h := w.pickHome()
-	if len(w.livingHomes(h.estate)) <= 3 {
+	if len(w.livingHomes(h.estate)) <= 3 || slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.home == h && s.isShare() }) {
 		return false
 	}
 	h.retired = w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/retire", object{},

@@ -20,11 +20,32 @@ const (
 	twoYears = 731 * day
 )
 
-// actions report whether their event happened. Ordinary work has more weight, so that events find work under way.
-var actions = map[string]struct {
+// action reports whether its event happened.
+type action struct {
 	weight int
 	run    func(*world) bool
-}{
+}
+
+// deck deals actions, which gives each its turn even in a single run.
+type deck struct {
+	actions map[string]action
+	left    []string
+}
+
+func (d *deck) deal(w *world) string {
+	if len(d.left) == 0 {
+		for _, name := range slices.Sorted(maps.Keys(d.actions)) {
+			d.left = append(d.left, slices.Repeat([]string{name}, d.actions[name].weight)...)
+		}
+	}
+	i := w.draw(len(d.left))
+	name := d.left[i]
+	d.left = slices.Delete(d.left, i, i+1)
+	return name
+}
+
+// Ordinary work has more weight, so that events find work under way.
+var actions = map[string]action{
 	"bind":               {3, (*world).bind},
 	"grant":              {2, (*world).grant},
 	"sign":               {1, (*world).sign},
@@ -95,42 +116,35 @@ func (r runScoped) Cleanup(f func()) { r.run.Cleanup(f) }
 
 func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 	steps, happened := 0, map[string]int{}
-	var deck []string
-	for _, name := range slices.Sorted(maps.Keys(actions)) {
-		deck = append(deck, slices.Repeat([]string{name}, actions[name].weight)...)
-	}
+	names := slices.AppendSeq(slices.Collect(maps.Keys(actions)), maps.Keys(moneyActions))
 	rapid.Check(t, func(run *rapid.T) {
-		tb := runScoped{t, run}
-		db, err := store.Open(t.Context(), newDatabase(tb))
+		db, err := store.Open(t.Context(), newDatabase(runScoped{t, run}))
 		if err != nil {
 			run.Fatal(err)
 		}
-		w := newWorld(run, tb, db)
+		w := newWorld(run, t, db)
 		run.Cleanup(func() { w.check(db.Close()) })
-		var left []string // dealing from a deck gives every action its turn, even in a single run
-		seen := map[string]bool{}
+		decks, seen := []*deck{{actions: actions}, {actions: moneyActions}}, map[string]bool{}
 		step := func(*rapid.T) {
-			if len(left) == 0 {
-				left = slices.Clone(deck)
-			}
-			i := w.draw(len(left))
-			name := left[i]
-			left = slices.Delete(left, i, i+1)
+			steps++
 			w.advanceClock()
-			run.Logf("== %s", name)
-			if steps++; actions[name].run(w) {
-				happened[name]++
-				seen[name] = true
+			for _, d := range decks {
+				name := d.deal(w)
+				run.Logf("== %s", name)
+				if d.actions[name].run(w) {
+					happened[name]++
+					seen[name] = true
+				}
 			}
 		}
 		// A run goes on for a while if an event has not had its chance.
-		for w.elapsed < twoYears || len(seen) < len(actions) && w.elapsed < 2*twoYears {
+		for w.elapsed < twoYears || len(seen) < len(names) && w.elapsed < 2*twoYears {
 			run.Repeat(map[string]func(*rapid.T){"step": step, "": func(*rapid.T) { w.checkAfterStep() }})
 		}
 		w.checkEverything()
 	})
 	t.Logf("%d steps: %v", steps, happened)
-	for name := range actions {
+	for _, name := range names {
 		if happened[name] == 0 {
 			t.Errorf("%q never succeeded", name)
 		}

@@ -22,11 +22,13 @@ var (
 // world is a running server beside the model of what it should hold.
 type world struct {
 	t       *rapid.T
+	test    *testing.T
 	app     *apitest.App
 	handler http.Handler
 	elapsed time.Duration
 	serial  int // makes names and labels unique
 	checks  int
+	slips   int
 
 	street, second, auditor, admin string // tokens
 	clerks, communities            [2]string
@@ -38,6 +40,10 @@ type world struct {
 	objections []*objection
 	endings    []*ending // those that can be taken back
 	focus      *home     // what the last step was about
+
+	pots   []*pot
+	stakes []*stake
+	pot    *pot // what the last step with money was about
 }
 
 // ending is a recorded event, with what taking it back does to the model.
@@ -47,11 +53,11 @@ type ending struct {
 	undo func()
 }
 
-func newWorld(t *rapid.T, tb testing.TB, db *store.DB) *world {
-	app := apitest.Open(tb, db, nil)
+func newWorld(t *rapid.T, test *testing.T, db *store.DB) *world {
+	app := apitest.Open(runScoped{test, t}, db, nil)
 	app.Identity.StaffSession, app.Identity.StaffIdle, app.Identity.ResidentSession = 9*twoYears, 9*twoYears, 9*twoYears
 	app.Wait(time.Until(time.Now().Truncate(day).Add(day))) // 08:00 in China, so that a seed replays at any hour
-	w := &world{t: t, app: app, handler: app.API.Handler(),
+	w := &world{t: t, test: test, app: app, handler: app.API.Handler(),
 		street: app.Staff("street", apitest.Street), second: app.Staff("street", apitest.Street),
 		auditor: app.Staff("auditor", apitest.Street), admin: app.Staff("admin", apitest.Street)}
 	for community := range 2 {
@@ -61,6 +67,11 @@ func newWorld(t *rapid.T, tb testing.TB, db *store.DB) *world {
 		w.estates = append(w.estates, e)
 		w.startProject(e)
 		w.planLift(e.stairs[0])
+		w.newPot("estate", e.id, e)
+		w.addHomeTo(e.stairs[1])
+	}
+	for range 2 {
+		w.agreeOnLift()
 	}
 	for range 8 {
 		w.bind()

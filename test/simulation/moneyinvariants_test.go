@@ -1,0 +1,185 @@
+package simulation
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/service/document/papertest"
+)
+
+const targetPercent = 30
+
+// isPartOf reports whether a part is a total's share by weight, rounded up or down to a fen.
+func isPartOf(part, total, weight, weights int) bool {
+	off := part*weights - total*weight
+	return max(off, -off) < max(weights, 1)
+}
+
+func (w *world) readRefundsDue(p *pot) map[*stake]int {
+	pledges, due := w.get(w.street, "/staff/pledges"+p.query()).by("items", "id"), map[*stake]int{}
+	for _, s := range p.stakes {
+		got := pledges[s.pledge]
+		w.require(got.number("received_fen") == s.received() && got.number("refunded_fen") == s.refunded(), "%+v: %v", s, got)
+		w.require(p.kind == "collection" || got.number("to_come_fen") == s.toCome(), "want %d to come of %+v: %v", s.toCome(), s, got)
+		due[s] = got.number("refund_due_fen")
+	}
+	return due
+}
+
+// totals are what came in, went back and was spent.
+func totals(pots []*pot) (sums [3]int) {
+	for _, p := range pots {
+		sums[0] += sumOf(p.stakes, (*stake).received)
+		sums[1] += sumOf(p.stakes, (*stake).refunded)
+		sums[2] += p.spentInAll()
+	}
+	return sums
+}
+
+func (w *world) totalsOfLedger(p *pot) [3]int {
+	return totals(filter(w.pots, func(other *pot) bool { return other.query() == p.query() }))
+}
+
+// checkPot: in less refunds less spending is the balance, never below 0, in the ledger and on the phone.
+func (w *world) checkPot(p *pot) {
+	want, views := w.totalsOfLedger(p), []object{w.get(w.street, "/staff/ledger"+p.query()).child("overview")}
+	if readers := filter(w.accounts, func(a *account) bool { return a.isBound() && a.home.stairwell == p.estate.stairs[1] }); len(readers) > 0 {
+		kind, id := p.ledger()
+		path := map[string]string{"lift": "/lift-plans/", "estate": "/estates/"}[kind]
+		views = append(views, w.get(readers[0].token, path+id+"/funds").object)
+	}
+	for _, view := range views {
+		left, balances := want[0]-want[1]-want[2], view.child("balances")
+		for source := range balances {
+			w.require(balances.number(source) >= 0, "overdrawn: %v", view)
+			left -= balances.number(source)
+		}
+		w.require(left == 0 && want == [3]int{view.number("in_fen"), view.number("refunded_fen"), view.number("out_fen")},
+			"want %v: %v", want, view)
+	}
+	w.checkRefunds(p)
+	if p.kind == "collection" && !p.ended {
+		w.checkSharePaid(p)
+	}
+}
+
+// checkRefunds: what the pot holds after unpaid bills is payable, givers first, and to all homes by the same fraction.
+func (w *world) checkRefunds(p *pot) {
+	due, left := w.readRefundsDue(p), max(p.held()-p.unpaid(), 0)
+	for _, outside := range []bool{true, false} {
+		group := filter(p.stakes, func(s *stake) bool { return s.isOutside() == outside })
+		claims := sumOf(group, (*stake).claim)
+		payable := min(claims, left)
+		left -= payable
+		got := sumOf(group, func(s *stake) int { return due[s] })
+		w.require(got == payable, "%d are payable of %+v, want %d", got, p, payable)
+		for _, s := range group {
+			w.require(due[s] <= s.claim() && (sumOf(group, (*stake).refunded) > 0 || isPartOf(due[s], payable, s.claim(), claims)),
+				"%d of %d are payable to %+v", due[s], payable, s)
+		}
+	}
+}
+
+// checkSharePaid: an overpayment counts for no other home.
+func (w *world) checkSharePaid(p *pot) {
+	homes := filter(p.stakes, func(s *stake) bool { return s.isLiving() && s.amount > 0 })
+	asked := sumOf(homes, (*stake).agreed)
+	counted, got := asked-sumOf(homes, (*stake).toCome), w.get(w.street, "/staff/collections/"+p.id)
+	for key, want := range map[string]int{"asked_fen": asked, "counted_fen": counted, "received_fen": sumOf(homes, (*stake).paid),
+		"homes_asked": len(homes), "homes_paid": len(homes) - len(filter(homes, hasToCome))} {
+		w.require(got.number(key) == want, "want %s %d: %s", key, want, got)
+	}
+	w.require(asked == 0 || got.object["target_met"] == (100*counted >= targetPercent*asked), "%s", got)
+}
+
+func (w *world) checkOverviewMoney(e *estate, money object) {
+	want := totals(filter(w.pots, func(p *pot) bool { return p.estate.community == e.community }))
+	w.require(want == [3]int{money.number("received_fen"), money.number("refunded_fen"), money.number("spent_fen")},
+		"want %v in the overview: %v", want, money)
+}
+
+// checkOwnMoney compares what an account sees and is asked for with the model.
+func (w *world) checkOwnMoney(a *account) {
+	seen, asked := w.get(a.token, "/pledges?page_size=200").by("items", "id"), w.get(a.token, "/me/home").by("payments", "pledge_id")
+	for _, s := range w.stakes {
+		got, ask, want := seen[s.pledge], asked[s.pledge].number("to_come_fen"), 0
+		if s.home != a.home {
+			w.require(got == nil && ask == 0, "%+v reads another home's %v", a, got)
+			continue
+		}
+		isCollected := s.pot.kind == "collection" // its pledge may not exist yet, and its promise may have lapsed
+		payments, isVisible := a.sight(s)
+		own := stake{payments: payments}
+		w.require(((got != nil) == isVisible || got == nil && isCollected) && got.number("received_fen") == own.received() &&
+			got.number("refunded_fen") == own.refunded(), "%+v reads of %+v: %v", a, s, got)
+		w.require(a.holds(s) || got.number("to_come_fen")+got.number("refund_due_fen") == 0, "%+v does not hold %v", a, got)
+		if a.mayBeAsked(s) {
+			want = s.owed()
+		}
+		w.require(ask == want || ask == 0 && isCollected, "%+v is asked for %d of %+v, want %d", a, ask, s, want)
+	}
+}
+
+// remind sends a ledger's reminders, and reads who got them.
+func (w *world) remind() bool {
+	p := w.pickPot(func(p *pot) bool {
+		return slices.ContainsFunc(p.stakes, func(s *stake) bool { return s.paid() < s.amount })
+	})
+	if p == nil {
+		return false
+	}
+	before := map[*account]map[string]object{}
+	for _, a := range filter(w.accounts, func(a *account) bool { return a.home.estate == p.estate }) {
+		before[a] = w.get(a.token, "/inbox?page_size=200").by("items", "id")
+	}
+	sent := w.must(w.street, "POST /staff/ledger/remind", object{"purpose": p.purpose()})
+	for a, known := range before {
+		for _, m := range w.get(a.token, "/inbox?page_size=200").list("items") {
+			w.require(known[m.text("id")] != nil || slices.ContainsFunc(w.stakes, func(s *stake) bool {
+				return s.pledge == m.child("about").text("id") && a.mayBeAsked(s)
+			}), "%+v is reminded: %v", a, m)
+		}
+	}
+	return sent.number("reminded") > 0
+}
+
+// readPaper returns the text of a PDF, without the commas in amounts.
+func (w *world) readPaper(path string) string {
+	var text strings.Builder
+	for _, piece := range slices.Concat(papertest.Pages(w.test, w.get(w.street, path).raw)...) {
+		text.WriteString(strings.ReplaceAll(piece.Text, ",", ""))
+	}
+	return text.String()
+}
+
+func yuan(fen int) string { return fmt.Sprintf("%d.%02d", fen/100, fen%100) }
+
+// checkPapers: the printed ledger has the same totals, and each payment is on the certificate of those who made it.
+func (w *world) checkPapers(p *pot) {
+	sums := w.totalsOfLedger(p)
+	if sums[0] == 0 {
+		return
+	}
+	ledger := w.readPaper("/staff/ledger.pdf" + p.query())
+	w.require(strings.Contains(ledger, yuan(sums[0])+yuan(sums[1])+yuan(sums[2])), "want %v: %s", sums, ledger)
+	certificates := strings.Split(w.readPaper("/staff/certificates.pdf"+p.query()), "出资人：")
+	for _, s := range p.stakes {
+		for _, paid := range s.payments {
+			var names []string
+			for _, by := range paid.by {
+				names = append(names, by.name)
+			}
+			w.require(slices.ContainsFunc(certificates, func(text string) bool {
+				return strings.Contains(text, yuan(max(paid.fen, -paid.fen))+paid.reference) &&
+					(names == nil || strings.HasPrefix(text, strings.Join(names, "、")+"房屋"))
+			}), "no certificate of %v has %+v: %v", names, paid, certificates)
+		}
+	}
+	if p.settlement != "" {
+		sheet := w.readPaper(p.path() + "/settlements/" + p.settlement + "/sheet.pdf")
+		for _, s := range p.shares() {
+			w.require(strings.Contains(sheet, yuan(s.part)), "the part of %+v: %s", s, sheet)
+		}
+	}
+}
