@@ -232,12 +232,12 @@ func TestACollectionRemindsOnlyOfPromises(t *testing.T) {
 		c.check(c.pay(2, 180000, "")).Want(200)
 		c.check(c.payBack(2, 5000, "")).Want(200)
 		c.promise(1, 157100).Want(200)
-		sale := c.Post(c.clerk, staffHomes+c.flats[1]+"/transfer",
+		c.Post(c.clerk, staffHomes+c.flats[1]+"/transfer",
 			object{"owners": []object{{"name": "测试买家"}}, "transferred_on": c.day, "reason": "买卖"}).Want(200)
 		says(c.Get(c.bind("buyer", c.flats[1], "owner"), "/api/v1/me/home"), `"asked_fen":157100,"answered":false`)
 		c.wantReminded(0)
 
-		c.takeBackChange(sale.Text("ending", "id")).Want(200)
+		c.takeBackChange(c.Get(c.clerk, staffAPI+"endings?of="+c.flats[1]).Text("items", 0, "id")).Want(200)
 		c.wantHomes("promised_fen", 0, 157100, 175000, 0)
 		c.wantReminded(1)
 

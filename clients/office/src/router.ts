@@ -56,6 +56,7 @@ export const router = createRouter({
     { path: '/lifts/plans/:id', component: () => import('./lifts/LiftDraft.vue'), props: true },
     { path: '/lifts/:unit', component: () => import('./lifts/LiftPage.vue'), props: true },
     { path: '/funds', component: () => import('./funds/FundsPage.vue') },
+    { path: '/funds/collections/:id', component: () => import('./collections/CollectionPage.vue'), props: true },
     { path: '/funds/bank-list', component: () => import('./funds/BankList.vue') },
     { path: '/funds/:type(lift|estate)/:id', component: () => import('./funds/PurposePage.vue'), props: true },
     { path: '/funds/:type(lift|estate)/:id/balances', component: () => import('./funds/BalanceList.vue'), props: true },

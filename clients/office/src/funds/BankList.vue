@@ -61,7 +61,7 @@ function refusedRows(error: unknown) {
   if (refusal.code !== 'nothing_entered') throw error
   return { entered: [], refused: (refusal.problem as { refused?: Schema['BankOutcome'][] }).refused ?? [] }
 }
-const candidateWords = (c: Row['candidates'][number]) => `${c.contributor.label || c.contributor.name || CODES.contributor[c.contributor.type]}，还差 ${yuan(c.left_fen)} 元`
+const candidateWords = (c: Row['candidates'][number]) => `${c.contributor.label || c.contributor.name || CODES.contributor[c.contributor.type]}${c.collection_title ? `（${c.collection_title}）` : ''}，还差 ${yuan(c.left_fen)} 元`
 </script>
 
 <template>

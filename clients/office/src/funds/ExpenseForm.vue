@@ -2,15 +2,16 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import type { Collection } from '../collections/collection'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import YuanField from '../parts/YuanField.vue'
-import { dateOf } from '../words'
+import { dateOf, yuan } from '../words'
 import { SOURCES, type Purpose, type Source } from './purpose'
 
-const props = defineProps<{ purpose: Purpose }>()
+const props = defineProps<{ purpose: Purpose; collections?: Collection[] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
-const form = reactive({ amount_fen: 0, paid_on: dateOf(), payee: '', reference: '', note: '', source: 'cash' as Source })
+const form = reactive({ amount_fen: 0, paid_on: dateOf(), payee: '', reference: '', note: '', collection_id: '', source: 'cash' as Source })
 const files = ref<File[]>([])
 
 async function store() {
@@ -27,6 +28,12 @@ async function store() {
     <label>资金来源<select v-model="form.source"><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}</option></select></label>
     <label>发票或者流水号<input v-model="form.reference" required maxlength="64" /></label>
     <label>支出用途（向居民公开，勿写姓名、房号）<input v-model="form.note" required maxlength="200" /></label>
+    <label v-if="collections?.length" class="w">从哪笔钱支出
+      <select v-model="form.collection_id">
+        <option value="">先用筹资以外的钱，不足的由进行中的筹资按结余分担</option>
+        <option v-for="c in collections" :key="c.id" :value="c.id">{{ c.title }}（{{ c.scope.label }}），结余 {{ yuan(c.left_fen) }} 元</option>
+      </select>
+    </label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />
     <p class="hint w">另一位同事核对后入账。</p>
   </FormDialog>

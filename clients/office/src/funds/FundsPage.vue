@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import CollectionForm from '../collections/CollectionForm.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { yuan } from '../words'
@@ -20,12 +22,15 @@ const purposes = useQuery(async () => {
     ...estates.items.map((e) => row('estate', e.id, e.name + '改造')),
   ]
 })
+const isDrafting = ref(false)
 </script>
 
 <template>
   <PageHead title="资金台账" lead="每一笔由一个人登记，另一个人核对后入账。">
     <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
+    <button @click="isDrafting = true">发起筹资</button>
   </PageHead>
+  <CollectionForm v-if="isDrafting" @close="isDrafting = false" />
   <AccountChecks />
   <VoucherChecks @checked="purposes.refresh" />
   <section class="card">

@@ -51,8 +51,9 @@ const certificate = useAction((p: Pledge) =>
               <label class="w">政策依据<select v-model="ground" required><option v-for="(words, code) in CODES.fiscal_ground" :key="code" :value="code">{{ words }}</option></select></label>
               <p class="hint w">适用于此后登记的到账；已登记的凭证保留原依据。</p>
             </FormButton>
-            <button v-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
-            <button v-if="p.to_come_fen" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
+            <RouterLink v-if="p.collection_id" :to="'/funds/collections/' + p.collection_id">{{ p.collection_title }}</RouterLink>
+            <button v-else-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
+            <button v-if="p.to_come_fen && !p.collection_id" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
             <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
             <button v-if="!OVER.includes(p.status)" class="link" :aria-label="'撤回认缴：' + whoPledged(p)" @click="withdrawn = p">撤回</button>
             <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>

@@ -5,6 +5,8 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
+import CollectionForm from '../collections/CollectionForm.vue'
+import CollectionsCard from '../collections/CollectionsCard.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -25,7 +27,7 @@ const props = defineProps<{ type: Purpose['type']; id: string }>()
 const router = useRouter()
 const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
 const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
-const asked = ref<'' | 'pledge' | 'expense' | 'account'>('')
+const asked = ref<'' | 'pledge' | 'expense' | 'account' | 'collection'>('')
 
 const SIZE = 200
 const pages = reactive({ ledger: 1, pledges: 1 })
@@ -36,6 +38,7 @@ const name = computed(() => place.value?.label ?? '台账')
 const checks = ref<InstanceType<typeof VoucherChecks>>()
 const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query: query.value } })))
 const sums = computed(() => ledger.data.value?.overview)
+const published = computed(() => ledger.data.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
 const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), checks.value?.refresh()])
 
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
@@ -57,6 +60,7 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
     <button :disabled="publish.busy.value" @click="publish.run">向业主公开</button>
     <button :disabled="remind.busy.value" @click="remindAll">提醒交款</button>
     <button :disabled="!account.data.value" @click="asked = 'account'">收款账户</button>
+    <button v-if="type === 'estate'" @click="asked = 'collection'">发起筹资</button>
     <button @click="asked = 'expense'">登记支出</button>
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
@@ -64,10 +68,12 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
   <ActionNote class="note" :refused="account.failed.value" />
   <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。<RouterLink to="/funds">另一位同事在资金台账里核对</RouterLink>。</p>
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">
+    <CollectionsCard :collections="ledger.data.value!.collections" />
     <section v-if="sums" class="card">
       <table class="t tight">
         <tbody>
-          <tr><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen }]" /></td><td class="n">到账 {{ yuan(sums.in_fen - sums.refunded_fen) }} / {{ yuan(sums.pledged_fen) }} 元</td></tr>
+          <tr v-if="published.length"><td>全部来源</td><td colspan="2" class="n">到账 {{ yuan(sums.in_fen - sums.refunded_fen) }} 元，认缴 {{ yuan(sums.pledged_fen) }} 元（不含未认缴的应出金额）</td></tr>
+          <tr v-else><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen }]" /></td><td class="n">到账 {{ yuan(sums.in_fen - sums.refunded_fen) }} / {{ yuan(sums.pledged_fen) }} 元</td></tr>
           <tr><td>已用</td><td class="gb"><BarLine :whole="sums.in_fen" :parts="[{ value: sums.out_fen }, { value: sums.refunded_fen, look: 'grey' }]" /></td><td class="n">支出 {{ yuan(sums.out_fen) }} 元，退还 {{ yuan(sums.refunded_fen) }} 元</td></tr>
         </tbody>
       </table>
@@ -84,7 +90,8 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
   </LoadState>
   <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
   <AccountForm v-if="asked === 'account'" :purpose="purpose" :named="account.data.value!" @close="asked = ''" @stored="changed" />
-  <ExpenseForm v-if="asked === 'expense'" :purpose="purpose" @close="asked = ''" @stored="changed" />
+  <CollectionForm v-if="asked === 'collection'" :estate-id="id" @close="asked = ''" />
+  <ExpenseForm v-if="asked === 'expense'" :purpose="purpose" :collections="published" @close="asked = ''" @stored="changed" />
 </template>
 
 <style scoped>

@@ -5,6 +5,7 @@ import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
+import AreaCollections from '../collections/AreaCollections.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { dayAndTime } from '../words'
@@ -35,6 +36,7 @@ const print = () => window.print()
         <ShortfallCard :motions="o.motions ?? []" />
         <CasesCard :cases="o.cases ?? []" />
         <MoneyCard :overview="o" />
+        <AreaCollections class="wide" />
         <TurnoutCard :turnout="o.turnout ?? []" :as-of="o.as_of" />
         <StreetsCard v-if="o.area.type === 'county'" :streets="o.streets" />
         <AssessmentCard v-else :unit="o.area.name" />
@@ -45,5 +47,6 @@ const print = () => window.print()
 
 <style scoped>
 .cols { grid-template-columns: 1.15fr 1fr; align-items: stretch; }
+.wide { grid-column: 1 / -1; }
 .card { margin: 0 !important; }
 </style>

@@ -6,6 +6,7 @@ import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import CollectionsCard from '../collections/CollectionsCard.vue'
 import EndingList from '../endings/EndingList.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
@@ -76,6 +77,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <ProjectFigures :project="p"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
         <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
+        <CollectionsCard class="wide" :collections="p.collections" />
         <PaperList :id="id" ref="papers" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
@@ -94,6 +96,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr 1fr; align-items: stretch; }
 .card { margin: 0 !important; }
+.wide { grid-column: span 2; }
 .stopped { margin-bottom: 16px; padding: 12px 16px; border: 1px solid; border-radius: var(--radius); background: var(--surface); }
 .history { margin-top: 16px; }
 </style>

@@ -43,6 +43,12 @@ export function sayWhosePledge({ own }: Pledge): string {
 /** hasCertificate is false where one has nothing to pay and has paid nothing oneself. */
 export const hasCertificate = (p: Pledge): boolean => p.received_fen > (p.own?.paid_by_others_fen ?? 0) || !!stillToPay(p)
 
+export const factsOfAccount = (to: Schema['AccountBody']) => [
+  { name: '交给谁', value: to.holder },
+  { name: '哪家银行', value: to.bank },
+  { name: '账号', value: to.number.replace(/\D/g, '').replace(/(\d{4})(?=\d)/g, '$1 ') },
+]
+
 /** factsOfPayment are to whom, into which account and by when one pays, and what came. */
 export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
   if (p.own?.seller_pays) return []
@@ -56,9 +62,7 @@ export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
   if (!p.pay_to) return p.due_on ? [due, remark, came] : [due, came]
   return [
     due,
-    { name: '交给谁', value: p.pay_to.holder },
-    { name: '哪家银行', value: p.pay_to.bank },
-    { name: '账号', value: p.pay_to.number.replace(/\D/g, '').replace(/(\d{4})(?=\d)/g, '$1 ') },
+    ...factsOfAccount(p.pay_to),
     remark,
     came,
   ]

@@ -71,11 +71,19 @@ function paymentWay(p: Overview['payments'][number]): Way {
   return { key: p.pledge_id, head, line: `${p.label}，${due}`, button: '看怎么交钱', page: 'lift/pay', params: { id: p.pledge_id } }
 }
 
+function collectionWay(c: Overview['collections'][number]): Way {
+  const isDue = !c.answered && daysAhead(c.due_on) >= 0 // an amount asked is no debt: after its day it only informs
+  return {
+    key: c.collection_id + c.property_id, head: c.answered ? '小区筹资，看您家的账' : `小区筹资，您家应出${yuan(c.asked_fen)}`, line: `${c.label}，${c.title}`,
+    button: isDue ? '看怎么出' : '', page: 'renewal/collection', params: { id: c.collection_id, home: c.property_id },
+  }
+}
+
 /**
  * listWaiting is all that waits, the most pressing first: today's outage until it ends, what is urgent, votes,
  * payments, then what ends first. What has no button only informs. An answer stored by an older program lacks lists.
  */
-export function listWaiting({ homes, disruptions = [], payments = [], scrutinies = [] }: Overview, todos: Todo[]): Way[] {
+export function listWaiting({ homes, disruptions = [], payments = [], collections = [], scrutinies = [] }: Overview, todos: Todo[]): Way[] {
   const outages = disruptions.filter((d) => d.kind === 'outage' && isOn(d, 0))
   const tasks = todos.filter((t) => !outages.some((d) => d.notice_id === t.id))
   const pressing = tasks.filter((t) => t.urgent || t.do === 'vote' || t.do === 'help_vote')
@@ -83,6 +91,7 @@ export function listWaiting({ homes, disruptions = [], payments = [], scrutinies
     ...outages.map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), button: '看通知', page: 'notice/detail', params: { id: d.notice_id } })),
     ...pressing.map(wayOf),
     ...payments.map(paymentWay),
+    ...collections.filter((c) => c.status === 'open' && c.asked_fen && !c.answered).map(collectionWay),
     ...scrutinies.filter((s) => s.papers).map((s) => ({
       key: 'papers' + s.motion_id, head: `${s.papers}张纸质票等您核对`, line: `您是监票人，${endDay(s.count_until)}前核对`,
       button: '去核对', page: 'scrutiny/papers', params: { id: s.motion_id },

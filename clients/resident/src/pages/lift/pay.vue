@@ -4,7 +4,7 @@ import { computed, ref } from 'vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { go, goHome } from '../../platform/navigate'
+import { go, goHome, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { openPaper } from '../../use/files'
 import { usePledges, useShare } from '../../use/lift'
@@ -43,6 +43,8 @@ onPageLoad((q) => {
 })
 async function open() {
   await show()
+  const { collection_id, contributor, own } = named.value ?? {}
+  if (collection_id && !own?.away && !own?.payments_only) return replaceBy('renewal/collection', { id: collection_id, home: contributor!.property_id! })
   if (!data.value || named.value?.own?.away || named.value?.purpose.type === 'estate') return
   readParams({ id: named.value?.purpose.id ?? id.value, home: named.value?.contributor.property_id ?? home.value })
   await showShare()

@@ -15,15 +15,16 @@ import { sourceWords } from '../../words/funds'
 import { headOfPledge, isEnded } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
-const { id, home, readParams, show: showHome } = useHousehold('estate_id')
+const { id, home, overview, readParams, show: showHome } = useHousehold('estate_id')
 const { data, at, failed, show } = useQuery(
   () => 'funds.' + id.value,
   () => call('get', '/api/v1/estates/{id}/funds', { path: { id: id.value } }),
 )
 const pledges = usePledges()
 const mine = computed(() =>
-  pledges.all.value.filter((p) => p.purpose.id === id.value && (!isEnded(p) || p.refund_due_fen)),
+  pledges.all.value.filter((p) => p.purpose.id === id.value && !p.collection_id && (!isEnded(p) || p.refund_due_fen)),
 )
+const asked = computed(() => overview.value?.collections?.filter((c) => c.estate_id === id.value))
 const open = () => Promise.all([show(), showHome(), pledges.show()])
 
 onPageLoad((params) => {
@@ -41,6 +42,13 @@ onPageLoad((params) => {
     :telephone="home?.telephone"
   >
     <view class="paper list">
+      <ListRow
+        v-for="c in asked"
+        :key="c.collection_id + c.property_id"
+        :head="'筹资：' + c.title"
+        :line="c.label"
+        @open="go('renewal/collection', { id: c.collection_id, home: c.property_id })"
+      />
       <ListRow
         v-for="pledge in mine"
         :key="pledge.id"

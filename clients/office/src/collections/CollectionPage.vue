@@ -1,0 +1,110 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRouter } from 'vue-router'
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import VoucherChecks from '../funds/VoucherChecks.vue'
+import DeedButton from '../parts/DeedButton.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
+import LoadState from '../parts/LoadState.vue'
+import PageHead from '../parts/PageHead.vue'
+import { CODES, count, fullDay, yuan } from '../words'
+import { loadSlips } from './collection'
+import CollectionForm from './CollectionForm.vue'
+import CollectionHomes from './CollectionHomes.vue'
+import SharePaid from './SharePaid.vue'
+
+const props = defineProps<{ id: string }>()
+const router = useRouter()
+const params = computed(() => ({ path: { id: props.id } }))
+const {
+  data: c,
+  failed,
+  refresh,
+} = useQuery(() => want(api.GET('/api/v1/staff/collections/{id}', { params: params.value })))
+const ledger = computed(() => '/funds/estate/' + c.value?.estate_id)
+const isEditing = ref(false)
+const checks = ref<InstanceType<typeof VoucherChecks>>()
+const changed = () => Promise.all([refresh(), checks.value?.refresh()])
+const ENDS = { cancel: '取消筹资', close: '结束筹资' }
+
+async function publish() {
+  await want(api.POST('/api/v1/staff/collections/{id}/publish', { params: params.value }))
+  await refresh()
+}
+async function discard() {
+  await want(api.DELETE('/api/v1/staff/collections/{id}', { params: params.value }))
+  await router.push(ledger.value)
+}
+async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
+  await want(api.POST(`/api/v1/staff/collections/{id}/${verb}`, { params: params.value, body: { reason } }))
+  await refresh()
+}
+</script>
+
+<template>
+  <LoadState :data="c" :failed="failed" thing="这项筹资" @again="refresh">
+    <template v-if="c">
+      <PageHead
+        :title="c.title"
+        :lead="
+          [CODES.collection_status[c.status], c.scope.label, c.basis_words, fullDay(c.due_on) + '前交'].join(' · ')
+        "
+      >
+        <template #crumb
+          ><RouterLink to="/funds">资金台账</RouterLink> / <RouterLink :to="ledger">小区台账</RouterLink></template
+        >
+        <template v-if="c.status === 'draft'">
+          <DeedButton words="删除草稿" title="删除这份草稿？" :run="discard"
+            >{{ c.title }}。删除后不能恢复。</DeedButton
+          >
+          <button @click="isEditing = true">修改</button>
+          <DeedButton class="go" words="发布" title="发布这项筹资？" :disabled="!!c.obstacle" :run="publish">
+            {{ count(c.homes_asked) }} 户应出 {{ yuan(c.asked_fen) }} 元，免交
+            {{ c.exemptions.length }} 户。各户金额随即固定，已绑定的业主会收到消息。
+          </DeedButton>
+        </template>
+        <template v-else-if="c.status === 'open'">
+          <DeedButton
+            v-for="(words, verb) in ENDS"
+            :key="verb"
+            :words="words"
+            :title="words + '？'"
+            reason="原因（向居民公开）"
+            :run="(reason) => changeStage(verb, reason)"
+          >
+            此后不再收款，未交的认缴失效。余款
+            {{ yuan(c.left_fen) }} 元按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
+            <b v-if="c.refund_due_fen">住户多交的 {{ yuan(c.refund_due_fen) }} 元请先退还，否则也只按比例退。</b>
+          </DeedButton>
+          <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
+          <DownloadButton class="go" :name="c.title + '交款通知单.pdf'" :load="() => loadSlips(id, {})"
+            >打印交款通知单</DownloadButton
+          >
+        </template>
+        <DeedButton
+          v-else
+          words="恢复筹资"
+          title="恢复这项筹资？"
+          reason="原因"
+          :run="(reason) => changeStage('reopen', reason)"
+        >
+          只能在退还余款以前恢复。业主会收到消息；已失效的认缴不恢复。
+        </DeedButton>
+      </PageHead>
+      <section class="card">
+        <p v-if="c.obstacle" class="late" role="alert">还不能发布：{{ c.obstacle }}。</p>
+        <SharePaid v-else :collection="c" />
+        <p v-if="c.status !== 'draft'" class="soft">
+          到账 {{ yuan(c.received_fen) }} 元，结余 {{ yuan(c.left_fen) }} 元。
+        </p>
+        <p v-if="c.ended_at">{{ fullDay(c.ended_at) }}{{ CODES.collection_status[c.status] }}：{{ c.end_reason }}</p>
+        <p v-else-if="c.pay_to" class="soft">交到 {{ c.pay_to.holder }}，{{ c.pay_to.bank }}，{{ c.pay_to.number }}</p>
+        <p v-else>还没有收款账户，居民只能到社区交款。<RouterLink :to="ledger">在小区台账里填写</RouterLink></p>
+      </section>
+      <VoucherChecks v-if="c.status !== 'draft'" ref="checks" :purpose-id="c.estate_id" @checked="refresh" />
+      <CollectionHomes :key="c.id + c.scope.id" :collection="c" @changed="changed" />
+      <CollectionForm v-if="isEditing" :draft="c" @close="isEditing = false" @stored="refresh" />
+    </template>
+  </LoadState>
+</template>
