@@ -64,7 +64,7 @@ func (s *Street) Seed(ctx context.Context) error {
 	s.clock.daysAgo(60)
 	for _, step := range []func(context.Context) error{
 		s.importRoster, s.createStaff, s.foundCommittee,
-		s.surveyDone, s.liftVariants, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
+		s.surveyDone, s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publishScheme, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
 		s.estateMoney, s.runCollection,

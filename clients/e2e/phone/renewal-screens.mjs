@@ -1,5 +1,6 @@
 // The screens of the renewal, for the test that measures every screen.
 import * as made from './renewal-world.mjs'
+import { askedToTopUp } from './settled-lift.mjs'
 import { ask } from './world.mjs'
 
 const typed = (words) => (p) => p.page.locator('input:visible').fill(words)
@@ -39,6 +40,7 @@ export async function renewalScreens() {
   await made.announceOutage(place.unit)
   const report = await made.caseWithPictures(signer.token)
 
+  const asked = await askedToTopUp()
   const checker = await made.scrutineer()
   const [binding] = (await ask('GET', '/me', undefined, checker.token)).bindings
   const scheme = await made.schemeOf(binding.estate_id, checker.token)
@@ -63,6 +65,10 @@ export async function renewalScreens() {
       ['18g-withdraw', 'lift/withdraw?id=' + pledge.id],
       ['18h-pledge-form', 'renewal/pledge' + estate],
       ['18h-pledge-sum', 'renewal/pledge' + estate, '自己出钱', '下一步', typed('200.505')],
+    ],
+    [asked.openid]: [
+      ['18g-settled', 'lift/pay?id=' + asked.pledge],
+      ['18g-top-up', 'lift/topup?id=' + asked.pledge],
     ],
     [ground.openid]: [
       ['18g-share-of-nothing', 'lift/share' + lift],

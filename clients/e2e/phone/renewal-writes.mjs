@@ -1,5 +1,6 @@
 // The writes of the renewal's pages, for the test that cuts the line at each moment of each write.
 import * as made from './renewal-world.mjs'
+import { askedToTopUp } from './settled-lift.mjs'
 import { ask, openMotion, ownerBound } from './world.mjs'
 
 const taps =
@@ -55,6 +56,10 @@ export const renewalWrites = {
       counts: '收回了，不用出了',
       kept: 'pledges',
     }
+  },
+  'POST /pledges/{id}/top-up': async () => {
+    const payer = await askedToTopUp()
+    return { ...payer, page: 'lift/topup?id=' + payer.pledge, act: taps(/^\s*同意/, '确定'), counts: '不要转给个人', kept: 'top_ups' }
   },
   'POST /pledges': async () => {
     const giver = await newcomer(0)

@@ -25,7 +25,7 @@ async function reverse(reason: string) {
         <tr v-for="i in items" :key="i.id">
           <td>{{ day(i.on) }}</td><td>{{ CODES.voucher[i.kind] }} <span class="soft">{{ CODES.source[i.source] }}</span></td><td>{{ i.label || i.name || i.payee }} <span class="soft">{{ i.note }}</span></td><td>{{ i.reference }}</td>
           <td class="n">{{ i.in_fen ? yuan(i.in_fen) : '' }}</td><td class="n">{{ i.out_fen ? yuan(i.out_fen) : '' }}</td>
-          <td class="n"><span v-if="i.reversed" class="soft">已冲销</span><button v-else-if="i.kind !== 'reversal'" class="link" :aria-label="'冲销 ' + i.reference" @click="wrong = i">冲销</button></td>
+          <td class="n"><span v-if="i.reversed" class="soft">已冲销</span><button v-else-if="i.kind !== 'reversal' && i.kind !== 'transfer'" class="link" :aria-label="'冲销 ' + i.reference" @click="wrong = i">冲销</button></td>
         </tr>
       </tbody>
     </table>

@@ -7,6 +7,7 @@ import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import CollectionForm from '../collections/CollectionForm.vue'
 import CollectionsCard from '../collections/CollectionsCard.vue'
+import LiftSettlement from '../lifts/LiftSettlement.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -36,10 +37,11 @@ const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: {
 const place = computed(() => ledger.data.value?.purpose)
 const name = computed(() => place.value?.label ?? '台账')
 const checks = ref<InstanceType<typeof VoucherChecks>>()
+const settlement = ref<InstanceType<typeof LiftSettlement>>()
 const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query: query.value } })))
 const sums = computed(() => ledger.data.value?.overview)
 const published = computed(() => ledger.data.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
-const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), checks.value?.refresh()])
+const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
 
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.pdf'))
@@ -80,6 +82,7 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
       <p v-if="account.data.value?.account" class="soft">交到 {{ account.data.value.account.holder }}，{{ account.data.value.account.bank }}，{{ account.data.value.account.number }}，{{ day(account.data.value.due_on!) }}前</p>
     </section>
     <VoucherChecks ref="checks" :purpose-id="id" @checked="changed" />
+    <LiftSettlement v-if="type === 'lift'" ref="settlement" :key="id" :plan-id="id" :name="name" @changed="changed" />
     <PledgeTable :pledges="pledges.data.value?.items ?? []" :total="pledges.data.value?.total ?? 0" @changed="changed">
       <PageTurner v-if="(pledges.data.value?.total ?? 0) > SIZE" v-model="pages.pledges" :total="pledges.data.value!.total" :size="SIZE" unit="笔" />
       <PledgePapers :purpose="purpose" :name="name" :is-empty="!pledges.data.value?.total" />

@@ -2,6 +2,7 @@
 import type { Schema } from '../api/call'
 import { yuan } from './amounts'
 import { dated } from './dates'
+import { sayBalance } from './settlement'
 
 export type Pledge = Schema['PledgeBody']
 
@@ -11,20 +12,22 @@ export const isEnded = (p: Pledge): boolean => ['withdrawn', 'lapsed', 'refunded
 export function pledgeFor(pledges: Pledge[], plan: string, home?: string): Pledge | undefined {
   const ofHome = pledges.filter((p) => p.purpose.id === plan && p.contributor.property_id === home)
   const found = ofHome.some((p) => !p.gift) ? ofHome.filter((p) => !p.gift) : ofHome
-  return found.find((p) => !isEnded(p)) ?? found.filter((p) => p.received_fen).slice(-1)[0]
+  return found.find((p) => p.settlement) ?? found.find((p) => !isEnded(p)) ?? found.filter((p) => p.received_fen).slice(-1)[0]
 }
 
 /** paid is what came in and did not go back. */
 export const paid = (p: Pledge): number => p.received_fen - p.refunded_fen
 
-export const stillToPay = (p: Pledge): number => (isEnded(p) ? 0 : p.to_come_fen)
+export const stillToPay = (p: Pledge): number => (p.settlement ? p.to_come_fen - p.settlement.requested_fen : isEnded(p) ? 0 : p.to_come_fen)
 
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.own?.payments_only && p.received_fen) return `您交过${yuan(p.received_fen)}`
   if (p.own?.seller_pays) return '这笔钱由原房主出，您不用交'
+  if (p.settlement) return sayBalance(p.settlement.balance_fen)
   if (p.status === 'refunded') return `${yuan(p.refunded_fen)}退给您了`
-  if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (paid(p) ? `，${yuan(paid(p))}要退给您` : '，不用出了')
+  if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (p.refund_due_fen ? `，${yuan(p.refund_due_fen)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
+  if (p.refund_claim_fen) return `您家多交了，应退${yuan(p.refund_claim_fen)}`
   if (paid(p) >= p.amount_fen) return `${yuan(p.amount_fen)}收到了`
   if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
   return signed && !p.gift ? `签好了，您家出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
@@ -52,18 +55,22 @@ export const factsOfAccount = (to: Schema['AccountBody']) => [
 /** factsOfPayment are to whom, into which account and by when one pays, and what came. */
 export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
   if (p.own?.seller_pays) return []
+  if (p.settlement) return stillToPay(p) ? listHowToPay(p) : []
   if (p.status === 'refunded') return [{ name: '已经退还', value: yuan(p.refunded_fen) }]
   if (isEnded(p)) return []
   const came = { name: '已经收到', value: yuan(paid(p)) }
   if (paid(p) >= p.amount_fen) return [came]
   if (p.sources.every((s) => s.source === 'in_kind')) return [{ name: '怎么出', value: '出工、出物，请找社区商量' }, came]
+  return [...listHowToPay(p), came]
+}
+
+function listHowToPay(p: Pledge): { name: string; value: string }[] {
   const due = { name: '什么时候交', value: p.due_on ? dated(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时会通知您' }
   const remark = { name: '转账时写上', value: p.remit_code }
-  if (!p.pay_to) return p.due_on ? [due, remark, came] : [due, came]
+  if (!p.pay_to) return p.due_on ? [due, remark] : [due]
   return [
     due,
     ...factsOfAccount(p.pay_to),
     remark,
-    came,
   ]
 }

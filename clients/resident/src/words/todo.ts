@@ -2,6 +2,7 @@
 import type { Schema } from '../api/call'
 import { yuan } from './amounts'
 import { dated, daysAhead, endDay, until } from './dates'
+import { sayBalance } from './settlement'
 import { isOn, sayWhen } from './works'
 
 export type Todo = Schema['ResidentTaskBody']
@@ -83,7 +84,7 @@ function collectionWay(c: Overview['collections'][number]): Way {
  * listWaiting is all that waits, the most pressing first: today's outage until it ends, what is urgent, votes,
  * payments, then what ends first. What has no button only informs. An answer stored by an older program lacks lists.
  */
-export function listWaiting({ homes, disruptions = [], payments = [], collections = [], scrutinies = [] }: Overview, todos: Todo[]): Way[] {
+export function listWaiting({ homes, disruptions = [], payments = [], balances = [], collections = [], scrutinies = [] }: Overview, todos: Todo[]): Way[] {
   const outages = disruptions.filter((d) => d.kind === 'outage' && isOn(d, 0))
   const tasks = todos.filter((t) => !outages.some((d) => d.notice_id === t.id))
   const pressing = tasks.filter((t) => t.urgent || t.do === 'vote' || t.do === 'help_vote')
@@ -91,6 +92,7 @@ export function listWaiting({ homes, disruptions = [], payments = [], collection
     ...outages.map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), button: '看通知', page: 'notice/detail', params: { id: d.notice_id } })),
     ...pressing.map(wayOf),
     ...payments.map(paymentWay),
+    ...balances.map((b) => ({ key: b.pledge_id, head: sayBalance(b.balance_fen), line: b.label, button: '看怎么算的', page: 'lift/pay', params: { id: b.pledge_id } })),
     ...collections.filter((c) => c.status === 'open' && c.asked_fen && !c.answered).map(collectionWay),
     ...scrutinies.filter((s) => s.papers).map((s) => ({
       key: 'papers' + s.motion_id, head: `${s.papers}张纸质票等您核对`, line: `您是监票人，${endDay(s.count_until)}前核对`,

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import SettledScreen from '../../parts/SettledScreen.vue'
 import { go, goHome, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { openPaper } from '../../use/files'
@@ -11,6 +12,7 @@ import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { whyNothingToPay } from '../../words/liftsteps'
 import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayWhosePledge } from '../../words/pledge'
+import { sayRefund } from '../../words/settlement'
 import { sayStale } from '../../words/stale'
 
 const id = ref('') // of the lift's variant, or of the pledge
@@ -27,6 +29,7 @@ const free = computed(() => (mine.value ? whyNothingToPay(mine.value) : ''))
 const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || '您家还没有说愿不愿意'))
 const facts = computed(() => (pledge.value ? factsOfPayment(pledge.value) : []))
 const advice = computed(() => {
+  if (pledge.value?.refund_claim_fen) return sayRefund(pledge.value.refund_claim_fen, pledge.value.refund_due_fen)
   if (!stands.value) return pledge.value?.refund_due_fen ? '请找社区办退钱。' : ''
   if (signed.value || pledge.value?.pay_to || pledge.value?.own?.away) return '只转到社区公布的账户，不要转给个人。'
   return plan.value ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '这只是个打算，交钱以前可以收回。'
@@ -51,8 +54,9 @@ async function open() {
 }
 </script>
 <template>
+  <SettledScreen v-if="pledge && pledge.settlement" :pledge="pledge" :settlement="pledge.settlement" :strip="sayStale(failed, at)" :telephone="mine?.telephone" />
   <Screen
-    v-if="data && (named || mine)"
+    v-else-if="data && (named || mine)"
     title="交钱"
     :who="who"
     :aloud="[head, ...facts.flatMap((f) => [f.name, f.value]), whose, advice]"

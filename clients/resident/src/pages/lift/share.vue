@@ -11,7 +11,7 @@ import { yuan } from '../../words/amounts'
 import { linesOf } from '../../words/lift'
 import { mustSignNow, priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
-import { isEnded, pledgeFor } from '../../words/pledge'
+import { headOfPledge, isEnded, pledgeFor } from '../../words/pledge'
 
 const { id, params, plan, mine, failed, show } = useLift()
 const exact = ref(false)
@@ -22,6 +22,7 @@ const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, min
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
 const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(priceOf(mine.value!))}`)
 const next = computed(() => {
+  if (pledge.value?.settlement || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, true), button: '看您家的账', page: 'lift/pay' }
   if (mustSignNow(mine.value!)) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
   if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
   if (whyNothingToPay(mine.value!)) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }

@@ -1,0 +1,104 @@
+// A lift's final account, on the console and the phone.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { receive, spend } from '../phone/renewal-world.mjs'
+import { paidLift } from '../phone/settled-lift.mjs'
+import { phone } from '../phone/world.mjs'
+import { deskOf } from './desk.mjs'
+import { download, fill, inspect, PICTURE } from './tasks.mjs'
+
+const at = deskOf('street', 'community')
+const rowOf = (page, room) => page.locator('#settlement').getByRole('row', { name: '1单元' + room })
+
+async function settle(address, button, values, expected) {
+  const { page, click } = await at('street', address)
+  await click(button)
+  await fill(page.locator('#settlement'), values)
+  await rowOf(page, 101).getByText(expected, { exact: true }).waitFor()
+  await inspect(page, 'settlement-preview')
+  await click('提交复核')
+  await page.getByText('另一位同事复核后生效').waitFor()
+  assert.equal(await page.getByRole('button', { name: '确认结算' }).count(), 0)
+  const second = await at('community', '/today')
+  await second.page.getByRole('link', { name: '去办理：加装电梯结算待复核' }).click()
+  await second.click('确认结算')
+  await second.send('确认结算')
+}
+
+async function book(address, ...references) {
+  const { page, click } = await at('community', address)
+  for (const reference of references) {
+    await click('核对无误，入账 ' + reference)
+    await page.getByRole('button', { name: '核对无误，入账 ' + reference }).waitFor({ state: 'detached' })
+  }
+  return page
+}
+
+test('a paid lift goes through a late subsidy to an account of zero', async (t) => {
+  const { plan, purpose, payers } = await paidLift()
+  const [lift, ledger] = ['/lifts/' + plan.unit_id, '/funds/lift/' + plan.id]
+  await settle(lift, '办理结算', { 结算事由: '补贴未到，先垫付' }, '20,000.00')
+
+  const p = await phone(t, payers[0].openid)
+  await p.go('home/index')
+  await p.sees('您家应补20,000元')
+  await p.tap('看怎么算的')
+  await p.sees('您家同意了才算数')
+  for (const words of ['去回话', /^\s*同意/, '确定']) await p.tap(words)
+  await p.sees('不要转给个人')
+
+  const { page, dialog, click, send } = await at('street', ledger)
+  await rowOf(page, 102).getByRole('button', { name: '登记同意' }).click()
+  await fill(dialog, { 签字件: PICTURE })
+  await send('保存')
+  await rowOf(page, 102).getByRole('button', { name: '查看材料' }).waitFor()
+  await inspect(page, 'settlement-requests')
+  await click('登记补缴')
+  await fill(dialog, { 银行流水号: '补缴' })
+  await send('登记')
+  await receive(payers[1].pledge, 3_000_000)
+  await receive(payers[2].pledge, 5_000_000)
+  await book(ledger, '补缴')
+  await spend(purpose, '工程尾款', 10_000_000)
+
+  await click('登记认缴')
+  await fill(dialog, { 出资人: '财政', 金额: '80000', 依据: '公共基础设施' })
+  await send('登记')
+  await page.getByRole('row', { name: '财政' }).getByRole('button', { name: '登记到账' }).click()
+  await fill(dialog, { 银行流水号: '补贴' })
+  await send('登记')
+  await (await book(ledger, '补贴')).getByText('请重新结算').waitFor()
+  await settle(ledger, '重新结算', { 结算事由: '补贴到账', 账单都已付清: true }, '16,000.00')
+  await p.go('home/index')
+  await p.sees('您家应退16,000元')
+  await p.tap('看怎么算的')
+  await p.sees('320,000.00元')
+
+  await at('street', lift)
+  assert.match(await download(page, '打印第 2 次结算表'), /201\s+150,000.00\s+160,000.00\s+200,000.00\s+40,000.00/)
+  for (const room of [101, 102, 201]) {
+    await rowOf(page, room).getByRole('button', { name: '登记退还' }).click()
+    await fill(dialog, { 银行流水号: '退' + room })
+    await send('登记')
+  }
+  const checked = await book(ledger, '退101', '退102', '退201')
+  await checked.getByText('账上结余 0.00 元').waitFor()
+  assert.equal(await checked.getByText('已结清').count(), 3)
+  await inspect(checked, 'settlement-closed')
+  await p.go('lift/pay?id=' + payers[0].pledge)
+  await p.sees('您家结清了')
+})
+
+test('a paid lift is withdrawn by two people', async () => {
+  const lift = '/lifts/' + (await paidLift()).plan.unit_id
+  const first = await at('street', lift)
+  await first.click('撤回')
+  await fill(first.dialog, { 撤回的原因: '管线迁不了' })
+  await first.send('撤回')
+  await first.page.getByRole('heading', { name: '方案撤回待复核' }).waitFor()
+  const { page, click, send } = await at('community', lift)
+  await click('确认撤回')
+  await send('确认撤回')
+  await page.getByText('请先结算，再退款').waitFor()
+  await inspect(page, 'settlement-withdrawn')
+})

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useAction } from '../api/action'
+import { api, want, type Schema } from '../api/client'
+import { uploadFiles } from '../api/files'
+import VoucherForm from '../funds/VoucherForm.vue'
+import ActionNote from '../parts/ActionNote.vue'
+import DeedButton from '../parts/DeedButton.vue'
+import FileField from '../parts/FileField.vue'
+import FileLinks from '../parts/FileLinks.vue'
+import FormButton from '../parts/FormButton.vue'
+import { dateOf, fullDay, yuan } from '../words'
+
+// What the office does about one settled balance: book it, or record that the home accepts it.
+const props = defineProps<{ settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
+const emit = defineEmits<{ changed: [] }>()
+const params = { path: { id: props.party.pledge_id } }
+const pledge = ref<Schema['PledgeBody']>()
+const open = useAction(async () => (pledge.value = await want(api.GET('/api/v1/staff/pledges/{id}', { params }))))
+const signedOn = ref(dateOf())
+const scans = ref<File[]>([])
+
+async function enterAcceptance(): Promise<void> {
+  const body = {
+    settlement_id: props.settlementId,
+    part_fen: props.party.part_fen,
+    signed_on: signedOn.value,
+    file_ids: await uploadFiles(scans.value),
+  }
+  await want(api.POST('/api/v1/staff/pledges/{id}/top-up', { params, body }))
+  emit('changed')
+}
+async function revoke(reason: string): Promise<void> {
+  await want(api.POST('/api/v1/staff/pledges/{id}/top-up/revoke', { params, body: { reason } }))
+  emit('changed')
+}
+</script>
+
+<template>
+  <span v-if="!party.balance_fen" class="tag done">已结清</span>
+  <span v-else-if="-party.balance_fen > (party.refund_due_fen ?? 0)" class="soft">
+    现在可退 {{ yuan(party.refund_due_fen ?? 0) }}
+  </span>
+  <template v-if="party.accepted_on">
+    <span class="soft">{{ fullDay(party.accepted_on) }}同意 </span>
+    <FileLinks :paths="(party.file_ids ?? []).map((id) => `/api/v1/staff/pledges/${party.pledge_id}/top-up/files/${id}`)" />
+    <DeedButton v-if="party.balance_fen > 0" class="link" words="撤销" title="撤销同意补缴的记录？" reason="撤销原因，本户会看到" :run="revoke">
+      {{ party.label }}超过协议分摊额的部分不再算欠款。
+    </DeedButton>
+  </template>
+  <FormButton v-if="party.requested_fen" class="link" words="登记同意" :title="'登记同意补缴 ' + party.label" :run="enterAcceptance">
+    <p class="w">请产权人在结算表的副本上写明“同意共承担 {{ yuan(party.part_fen) }} 元”，并签字。</p>
+    <label>签字日期<input v-model="signedOn" type="date" required /></label>
+    <FileField v-model="scans" class="w" label="签字件（照片或者 PDF）" required />
+  </FormButton>
+  <button v-if="party.balance_fen > 0 || party.refund_due_fen" class="link" :disabled="open.busy.value" @click="open.run">
+    {{ party.balance_fen > 0 ? '登记补缴' : '登记退还' }}
+  </button>
+  <ActionNote :refused="open.refused.value" />
+  <VoucherForm v-if="pledge" :pledge="pledge" :kind="party.balance_fen > 0 ? 'receipts' : 'refunds'" @close="pledge = undefined" @stored="emit('changed')" />
+</template>

@@ -1,0 +1,44 @@
+// A lift's final account, as one home reads it.
+import type { Schema } from '../api/call'
+import { yuan } from './amounts'
+import type { Sum } from './funds'
+
+export type Settlement = Schema['OwnSettlementBody']
+
+export function sayBalance(fen: number): string {
+  if (!fen) return '电梯的账，您家结清了'
+  return `电梯算完账，您家${fen > 0 ? '应补' : '应退'}${yuan(Math.abs(fen))}`
+}
+
+/** sayRefund says how a refund comes, and how much of it the account can pay now. */
+export function sayRefund(claim: number, due: number): string {
+  if (due >= claim) return due ? '请找社区办退钱。钱从哪里来，退回哪里去。' : ''
+  return `账上的钱不够，${due ? `现在能退${yuan(due)}，请找社区办` : '现在退不了'}。各家按同样的比例退。`
+}
+
+/** sayNext is what follows from the balance for the home. */
+export function sayNext(s: Settlement, refundDue: number): string {
+  if (s.balance_fen <= 0) return sayRefund(-s.balance_fen, refundDue)
+  if (s.requested_fen) return `有${yuan(s.requested_fen)}超过了您家答应的数，您家同意了才算数。`
+  return '只转到社区公布的账户，不要转给个人。'
+}
+
+export const listBurden = (s: Settlement): Sum[] =>
+  [
+    { name: '已经花了', fen: s.spent_fen },
+    { name: '加上出工、出物', fen: s.in_kind_fen },
+    { name: '加上还要付的', fen: s.unpaid_fen },
+    { name: '减去补贴、捐款', fen: s.outside_fen },
+    { name: '各家一起出', fen: s.burden_fen, total: true },
+  ].filter((sum) => sum.fen || sum.total)
+
+export const sayShare = (s: Settlement): string =>
+  s.shares_fen
+    ? `按签字时的比例分：一共${yuan(s.shares_fen)}，您家占${yuan(s.share_fen)}。`
+    : '协议没有生效，按各家交的钱分，谁都不用再补。'
+
+export const listOwnPart = (s: Settlement): Sum[] => [
+  { name: '您家该出', fen: s.part_fen },
+  { name: '交过的，不算退回的', fen: s.paid_fen },
+  ...(s.balance_fen ? [{ name: s.balance_fen > 0 ? '应补' : '应退', fen: Math.abs(s.balance_fen), total: true }] : []),
+]

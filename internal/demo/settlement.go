@@ -1,0 +1,123 @@
+package demo
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/share"
+	"gongdi/service/funds"
+	"gongdi/service/lifts"
+	"gongdi/service/voting"
+)
+
+// liftSettled is a lift that cost less than was agreed. It is settled, and half of its homes have their refund.
+func (s *Street) liftSettled(ctx context.Context) error {
+	plan, err := s.agreeOnLift(ctx, "供电局家属院")
+	if err != nil {
+		return err
+	}
+	if err := s.payForLift(ctx, plan); err != nil {
+		return err
+	}
+	s.clock.daysAgo(5)
+	proposed, err := s.Funds.ProposeSettlement(ctx, s.clerk, plan.Plan.ID, "工程款已付清，比概算节省", 0)
+	if err != nil {
+		return err
+	}
+	settled, err := s.Funds.ConfirmSettlement(ctx, s.colleague, &proposed.LiftSettlement, "")
+	if err != nil {
+		return err
+	}
+	for _, home := range settled.Homes[:len(settled.Homes)/2] {
+		pledge, err := s.Funds.PledgeOf(ctx, s.clerk, home.PledgeID)
+		if err != nil {
+			return err
+		}
+		if err := s.bookFor(ctx, s.Funds.Refund, pledge, home.RefundDue); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// agreeOnLift has the last stairwell of an estate vote on a plan and sign it.
+func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, error) {
+	s.clock.daysAgo(38.5)
+	var unit string
+	err := s.DB.Read(ctx).Raw("SELECT unit_id FROM properties WHERE estate_id = ? AND floor = 3 ORDER BY sort_key DESC",
+		s.estates[estate]).Row().Scan(&unit)
+	if err != nil {
+		return nil, err
+	}
+	sharing := share.Sharing{Mode: share.Coefficient,
+		Coefficients: map[int]int64{1: 0, 2: 50, 3: 100, 4: 110, 5: 120, 6: 130, 7: 140}}
+	p, err := s.Lifts.Create(ctx, s.clerk, lifts.Draft{UnitID: unit, Title: "按楼层分摊", Terms: demoTerms(sharing)})
+	if err != nil {
+		return nil, err
+	}
+	now := s.clock.Now()
+	m, err := s.publishMotion(ctx, estate, voting.Draft{
+		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: p.Plan.UnitLabel + "加装电梯",
+		Text: "是否同意在本单元加装电梯一部，方案见公示。", OpensAt: now.AddDate(0, 0, 16), ClosesAt: now.AddDate(0, 0, 18),
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Lifts.LinkMotion(ctx, s.clerk, p.Plan.ID, m.ID); err != nil {
+		return nil, err
+	}
+	s.clock.daysAgo(22)
+	if err := s.castBallots(ctx, m, 5, "a"); err != nil {
+		return nil, err
+	}
+	s.clock.daysAgo(17)
+	for _, own := range p.Shares {
+		if own.Fen == 0 {
+			continue
+		}
+		err := s.signHome(ctx, &p.Plan, lifts.Declaration{PropertyID: own.PropertyID, Version: 1, Kind: model.LiftAgreement,
+			Accept: true, SignedOn: quantity.DateOf(s.clock.Now())})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return p, s.Voting.SealDue(ctx)
+}
+
+func (s *Street) payForLift(ctx context.Context, plan *lifts.Plan) error {
+	s.clock.daysAgo(16)
+	p, err := s.Funds.PurposeOf(ctx, s.clerk, model.Purpose{Type: model.ForLift, ID: plan.Plan.ID}, "")
+	if err != nil {
+		return err
+	}
+	_, err = s.Funds.Enter(ctx, s.clerk, p, funds.Draft{Contributor: model.Treasury, Name: "县财政局",
+		Ground: model.GroundInfrastructure, Parts: []model.PledgePart{{Source: model.Fiscal, Amount: plan.As.Subsidy}}})
+	if err != nil {
+		return err
+	}
+	pledges, _, err := s.Funds.PledgesTo(ctx, p.Purpose, 0, len(plan.Shares)+1)
+	if err != nil {
+		return err
+	}
+	for i := range pledges {
+		if err := s.bookFor(ctx, s.Funds.Receive, &pledges[i].Pledge, pledges[i].Standing.Pledged); err != nil {
+			return err
+		}
+	}
+	s.clock.daysAgo(6)
+	for _, e := range []funds.Entry{
+		{Source: model.Cash, Amount: plan.As.ToShare, Reference: "发票0101", Note: "电梯设备和土建"},
+		{Source: model.Fiscal, Amount: 7_864_000, Reference: "发票0102", Note: "管线迁改和检验"},
+	} {
+		e.OnDate, e.Payee = quantity.DateOf(s.clock.Now()), "施工单位"
+		v, err := s.Funds.Spend(ctx, s.clerk, p, e)
+		if err != nil {
+			return err
+		}
+		if _, err := s.Funds.Check(ctx, s.colleague, v); err != nil {
+			return err
+		}
+	}
+	return nil
+}
