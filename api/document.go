@@ -98,13 +98,18 @@ func spellType(t reflect.Type) string {
 // Description is what Document writes, for whoever holds answers against it.
 func (a *API) Description() *huma.OpenAPI { return a.huma.OpenAPI() }
 
-// Document is the OpenAPI 3.1 description of all routes.
+var (
+	listOfStrings = regexp.MustCompile(`\[(\n *".*",?)+\n *\]`)
+	lineBreak     = regexp.MustCompile(`\n *`)
+)
+
+// Document is the OpenAPI 3.1 description of all routes, indented, with each list of strings on one line.
 func (a *API) Document() ([]byte, error) {
 	text, err := json.MarshalIndent(a.huma.OpenAPI(), "", " ")
 	if err != nil {
 		return nil, fmt.Errorf("describe the routes: %w", err)
 	}
-	return text, nil
+	return listOfStrings.ReplaceAllFunc(text, func(list []byte) []byte { return lineBreak.ReplaceAll(list, nil) }), nil
 }
 
 func (a *API) serveDocument() {

@@ -59,7 +59,13 @@ export const renewalWrites = {
   },
   'POST /pledges/{id}/top-up': async () => {
     const payer = await askedToTopUp()
-    return { ...payer, page: 'lift/topup?id=' + payer.pledge, act: taps(/^\s*同意/, '确定'), counts: '不要转给个人', kept: 'top_ups' }
+    return {
+      ...payer,
+      page: 'lift/topup?id=' + payer.pledge,
+      act: taps(/^\s*同意/, '确定'),
+      counts: '不要转给个人',
+      kept: 'top_ups',
+    }
   },
   'POST /pledges': async () => {
     const giver = await newcomer(0)

@@ -43,19 +43,45 @@ async function revoke(reason: string): Promise<void> {
   </span>
   <template v-if="party.accepted_on">
     <span class="soft">{{ fullDay(party.accepted_on) }}同意 </span>
-    <FileLinks :paths="(party.file_ids ?? []).map((id) => `/api/v1/staff/pledges/${party.pledge_id}/top-up/files/${id}`)" />
-    <DeedButton v-if="party.balance_fen > 0" class="link" words="撤销" title="撤销同意补缴的记录？" reason="撤销原因，本户会看到" :run="revoke">
+    <FileLinks
+      :paths="(party.file_ids ?? []).map((id) => `/api/v1/staff/pledges/${party.pledge_id}/top-up/files/${id}`)"
+    />
+    <DeedButton
+      v-if="party.balance_fen > 0"
+      class="link"
+      words="撤销"
+      title="撤销同意补缴的记录？"
+      reason="撤销原因，本户会看到"
+      :run="revoke"
+    >
       {{ party.label }}超过协议分摊额的部分不再算欠款。
     </DeedButton>
   </template>
-  <FormButton v-if="party.requested_fen" class="link" words="登记同意" :title="'登记同意补缴 ' + party.label" :run="enterAcceptance">
+  <FormButton
+    v-if="party.requested_fen"
+    class="link"
+    words="登记同意"
+    :title="'登记同意补缴 ' + party.label"
+    :run="enterAcceptance"
+  >
     <p class="w">请产权人在结算表的副本上写明“同意共承担 {{ yuan(party.part_fen) }} 元”，并签字。</p>
     <label>签字日期<input v-model="signedOn" type="date" required /></label>
     <FileField v-model="scans" class="w" label="签字件（照片或者 PDF）" required />
   </FormButton>
-  <button v-if="party.balance_fen > 0 || party.refund_due_fen" class="link" :disabled="open.busy.value" @click="open.run">
+  <button
+    v-if="party.balance_fen > 0 || party.refund_due_fen"
+    class="link"
+    :disabled="open.busy.value"
+    @click="open.run"
+  >
     {{ party.balance_fen > 0 ? '登记补缴' : '登记退还' }}
   </button>
   <ActionNote :refused="open.refused.value" />
-  <VoucherForm v-if="pledge" :pledge="pledge" :kind="party.balance_fen > 0 ? 'receipts' : 'refunds'" @close="pledge = undefined" @stored="emit('changed')" />
+  <VoucherForm
+    v-if="pledge"
+    :pledge="pledge"
+    :kind="party.balance_fen > 0 ? 'receipts' : 'refunds'"
+    @close="pledge = undefined"
+    @stored="emit('changed')"
+  />
 </template>

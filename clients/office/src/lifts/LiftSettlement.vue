@@ -15,7 +15,11 @@ import SettlementTable from './SettlementTable.vue'
 const props = defineProps<{ planId: string; name: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.planId } }
-const { data: account, failed, refresh } = useQuery(() => want(api.GET('/api/v1/staff/lift-plans/{id}/settlements', { params })))
+const {
+  data: account,
+  failed,
+  refresh,
+} = useQuery(() => want(api.GET('/api/v1/staff/lift-plans/{id}/settlements', { params })))
 defineExpose({ refresh })
 const proposed = computed(() => account.value?.items.find((s) => s.status === 'proposed'))
 const isComputing = ref(false)
@@ -35,7 +39,9 @@ const confirm = () => send(api.POST(`${ONE}/confirm`, { ...at(proposed.value!.id
 const drop = () => send(api.DELETE(ONE, at(proposed.value!.id)))
 const keep = () => send(api.DELETE('/api/v1/staff/lift-plans/{id}/withdrawal', { params }))
 const withdraw = () =>
-  send(api.POST('/api/v1/staff/lift-plans/{id}/withdraw', { params, body: { reason: account.value!.withdrawal!.reason } }))
+  send(
+    api.POST('/api/v1/staff/lift-plans/{id}/withdraw', { params, body: { reason: account.value!.withdrawal!.reason } }),
+  )
 </script>
 
 <template>
@@ -43,28 +49,54 @@ const withdraw = () =>
   <section v-if="account?.withdrawal" class="card">
     <h2>方案撤回待复核</h2>
     <p class="told">
-      {{ account.withdrawal.requested_staff.name }}于{{ fullDay(account.withdrawal.requested_at) }}申请撤回，另一位同事确认后生效。原因：{{ account.withdrawal.reason }}
+      {{ account.withdrawal.requested_staff.name }}于{{
+        fullDay(account.withdrawal.requested_at)
+      }}申请撤回，另一位同事确认后生效。原因：{{ account.withdrawal.reason }}
     </p>
     <p class="ends">
       <DeedButton words="取消申请" title="取消撤回申请？" :run="keep">方案继续有效。</DeedButton>
-      <DeedButton v-if="!isOwn(account.withdrawal.requested_staff)" class="go" words="确认撤回" title="撤回这个方案？" :run="withdraw">
-        撤回后不能恢复，签过的字不再有效。账上的 {{ yuan(account.held_fen) }} 元按比例退还。已绑定的住户会收到消息，其他住户请另行告知。
+      <DeedButton
+        v-if="!isOwn(account.withdrawal.requested_staff)"
+        class="go"
+        words="确认撤回"
+        title="撤回这个方案？"
+        :run="withdraw"
+      >
+        撤回后不能恢复，签过的字不再有效。账上的
+        {{ yuan(account.held_fen) }} 元按比例退还。已绑定的住户会收到消息，其他住户请另行告知。
       </DeedButton>
     </p>
   </section>
   <section v-if="account && (account.bookings || account.total)" id="settlement" class="card">
-    <h2>结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small></h2>
+    <h2>
+      结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small>
+    </h2>
     <p v-if="account.waiting" class="told">另有 {{ account.waiting }} 张凭证待复核，未计入。</p>
-    <SettlementForm v-if="isComputing" :plan-id="planId" :account="account" @close="isComputing = false" @stored="changed" />
+    <SettlementForm
+      v-if="isComputing"
+      :plan-id="planId"
+      :account="account"
+      @close="isComputing = false"
+      @stored="changed"
+    />
     <template v-else-if="proposed">
       <p v-if="proposed.outdated" class="told">这份结算提交以后台账或方案有变动，不能再复核，请重新结算。</p>
-      <p v-else class="told">{{ proposed.computed_staff?.name }}提交，另一位同事复核后生效。事由：{{ proposed.reason }}</p>
+      <p v-else class="told">
+        {{ proposed.computed_staff?.name }}提交，另一位同事复核后生效。事由：{{ proposed.reason }}
+      </p>
       <SettlementTable :settlement="proposed" />
       <p class="ends">
         <DeedButton words="退回" title="退回这份结算？" :run="drop">各户的账不变。</DeedButton>
         <button @click="isComputing = true">重新结算</button>
-        <DeedButton v-if="!proposed.outdated && !isOwn(proposed.computed_staff)" class="go" words="确认结算" title="确认这份结算？" :run="confirm">
-          各户共担 {{ yuan(proposed.burden_fen) }} 元。已绑定的产权人会收到应补、应退的消息；请打印结算表，贴在单元门口。
+        <DeedButton
+          v-if="!proposed.outdated && !isOwn(proposed.computed_staff)"
+          class="go"
+          words="确认结算"
+          title="确认这份结算？"
+          :run="confirm"
+        >
+          各户共担
+          {{ yuan(proposed.burden_fen) }} 元。已绑定的产权人会收到应补、应退的消息；请打印结算表，贴在单元门口。
         </DeedButton>
       </p>
     </template>
@@ -72,20 +104,34 @@ const withdraw = () =>
       <template v-if="account.current">
         <p v-if="account.current.outdated" class="told">结算以后费用、补贴或者出资的住户有变动，请重新结算。</p>
         <SettlementTable v-slot="{ party }" :settlement="account.current">
-          <BalanceActions :key="party.pledge_id" :settlement-id="account.current.id" :party="party" @changed="changed" />
+          <BalanceActions
+            :key="party.pledge_id"
+            :settlement-id="account.current.id"
+            :party="party"
+            @changed="changed"
+          />
         </SettlementTable>
       </template>
       <p v-else-if="account.given_up" class="told">方案已撤回。有支出或者未付账单的，请先结算，再退款。</p>
       <p v-else class="soft">造价有增减、补贴晚到时在这里多退少补，不必修改方案，表决和签字继续有效。</p>
-      <p class="ends"><button @click="isComputing = true">{{ account.total ? '重新结算' : '办理结算' }}</button></p>
+      <p class="ends">
+        <button @click="isComputing = true">{{ account.total ? '重新结算' : '办理结算' }}</button>
+      </p>
     </template>
     <p v-for="s in account.items" :key="s.id" class="soft">
       {{ s.confirmed_at ? fullDay(s.confirmed_at) + '，' : '' }}{{ CODES.settlement_status[s.status] }}：{{ s.reason }}
-      <DownloadButton class="link" :name="name + '结算表.pdf'" :load="() => api.GET(`${ONE}/sheet.pdf`, { ...at(s.id), parseAs: 'blob' })">{{ s.number ? `打印第 ${s.number} 次结算表` : '打印草稿' }}</DownloadButton>
+      <DownloadButton
+        class="link"
+        :name="name + '结算表.pdf'"
+        :load="() => api.GET(`${ONE}/sheet.pdf`, { ...at(s.id), parseAs: 'blob' })"
+        >{{ s.number ? `打印第 ${s.number} 次结算表` : '打印草稿' }}</DownloadButton
+      >
     </p>
   </section>
 </template>
 
 <style scoped>
-.told { margin-bottom: 12px; }
+.told {
+  margin-bottom: 12px;
+}
 </style>

@@ -51,6 +51,13 @@ const store = useAction(async () => {
 </template>
 
 <style scoped>
-.paid { display: flex; align-items: center; gap: 8px; }
-.paid input { width: auto; margin: 0; }
+.paid {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+}
+.paid input {
+  width: auto;
+  margin: 0;
+}
 </style>

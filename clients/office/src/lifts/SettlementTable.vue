@@ -18,7 +18,9 @@ const positive = (fen: number): string => (fen > 0 ? yuan(fen) : '')
 
 <template>
   <div>
-    <p>{{ formula }} <b>各户共担 {{ yuan(settlement.burden_fen) }} 元</b></p>
+    <p>
+      {{ formula }} <b>各户共担 {{ yuan(settlement.burden_fen) }} 元</b>
+    </p>
     <p v-if="!settlement.shares_fen" class="told">
       协议没有生效，按各户所交的比例分担，任何一户都不用补交。
       <template v-if="settlement.uncovered_fen">另有 {{ yuan(settlement.uncovered_fen) }} 元无人承担。</template>
@@ -37,8 +39,12 @@ const positive = (fen: number): string => (fen > 0 ? yuan(fen) : '')
           <td class="n">{{ positive(party.share_fen) }}</td>
           <td class="n">{{ yuan(party.part_fen) }}</td>
           <td class="n">{{ yuan(party.paid_fen) }}</td>
-          <td class="n"><b>{{ positive(party.balance_fen) }}</b></td>
-          <td class="n"><b>{{ positive(-party.balance_fen) }}</b></td>
+          <td class="n">
+            <b>{{ positive(party.balance_fen) }}</b>
+          </td>
+          <td class="n">
+            <b>{{ positive(-party.balance_fen) }}</b>
+          </td>
           <td v-if="$slots.default" class="n row-actions"><slot :party="party" /></td>
         </tr>
       </tbody>

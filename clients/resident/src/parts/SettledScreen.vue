@@ -52,7 +52,11 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
     </view>
     <view class="paper list">
       <ListRow v-if="!pledge.own?.away" head="钱花到哪里去了" @open="go('lift/funds', { id: pledge.purpose.id })" />
-      <ListRow v-if="hasCertificate(pledge)" head="看出资证明" @open="openPaper(`/api/v1/pledges/${pledge.id}/certificate.pdf`)" />
+      <ListRow
+        v-if="hasCertificate(pledge)"
+        head="看出资证明"
+        @open="openPaper(`/api/v1/pledges/${pledge.id}/certificate.pdf`)"
+      />
       <CallRow v-if="telephone" name="看不明白，问社区" :number="telephone" />
     </view>
     <template #foot>
