@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
 )
@@ -24,6 +26,7 @@ var ErrPaperWaiting = fault.New(fault.Conflict, "paper_waiting", "有的住户�
 type SheetLine struct {
 	model.LiftSignature
 	Label string
+	Fen   quantity.Fen // the share in the signed version
 }
 
 // Sheet is a signed paper that waits for its check.
@@ -32,9 +35,10 @@ type Sheet struct {
 	Lines    []SheetLine
 	Scans    []string
 	MayCheck bool // the caller did not enter it
+	Outdated bool // the variant was changed or withdrawn since
 }
 
-const waitingLines = `SELECT g.*, s.label FROM lift_signatures g
+const waitingLines = `SELECT g.*, s.label, s.fen FROM lift_signatures g
 JOIN lift_shares s ON s.plan_id = g.plan_id AND s.version = g.version AND s.property_id = g.property_id
 WHERE g.plan_id IN ? AND g.channel = 'paper' AND g.confirmed_by = '' AND g.ending_id = '' AND g.lapsed_by = ''
 ORDER BY s.position, g.id`
@@ -47,9 +51,12 @@ func readWaitingLines(tx *gorm.DB, planIDs ...string) (lines []SheetLine, _ erro
 }
 
 // ListWaitingSheets returns the unchecked papers of some variants.
-func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, planIDs []string) ([]Sheet, error) {
-	db := s.DB.Read(ctx)
-	lines, err := readWaitingLines(db, planIDs...)
+func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, plans []Plan) ([]Sheet, error) {
+	db, byID := s.DB.Read(ctx), map[string]*Plan{}
+	for i := range plans {
+		byID[plans[i].Plan.ID] = &plans[i]
+	}
+	lines, err := readWaitingLines(db, slices.Collect(maps.Keys(byID))...)
 	if err != nil {
 		return nil, err
 	}
@@ -67,11 +74,14 @@ func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, pl
 	}
 	sheets := make([]Sheet, 0, len(ids))
 	for _, id := range ids {
-		err := identity.OtherThan(db, caller, bySheet[id][0].EnteredBy, ErrOwnSignature)
+		first := &bySheet[id][0].LiftSignature
+		p := byID[first.PlanID]
+		err := identity.OtherThan(db, caller, first.EnteredBy, ErrOwnSignature)
 		if _, refused := errors.AsType[*fault.Error](err); err != nil && !refused {
 			return nil, err
 		}
-		sheets = append(sheets, Sheet{ID: id, Lines: bySheet[id], Scans: scans[id], MayCheck: err == nil})
+		sheets = append(sheets, Sheet{ID: id, Lines: bySheet[id], Scans: scans[id], MayCheck: err == nil,
+			Outdated: p.Plan.Stage != model.LiftOpen || !p.counts(first)})
 	}
 	return sheets, nil
 }

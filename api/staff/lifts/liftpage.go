@@ -85,11 +85,11 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 }
 
 func (h *handlers) addPapersAndVotes(ctx context.Context, body *liftPageBody, states []*lifts.State) error {
-	plans, ids := make([]lifts.Plan, len(states)), make([]string, len(states))
+	plans := make([]lifts.Plan, len(states))
 	for i, state := range states {
-		plans[i], ids[i] = *state.Plan, state.Plan.Plan.ID
+		plans[i] = *state.Plan
 	}
-	sheets, err := h.Lifts.ListWaitingSheets(ctx, api.Caller(ctx), ids)
+	sheets, err := h.Lifts.ListWaitingSheets(ctx, api.Caller(ctx), plans)
 	if err != nil {
 		return err
 	}

@@ -30,7 +30,8 @@ type LiftSheetPath struct {
 
 type liftSheetHome struct {
 	PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
-	Label      string        `json:"label,omitempty" maxLength:"200" doc:"in answers"`
+	Label      string        `json:"label,omitempty" maxLength:"200" readOnly:"true"`
+	Share      quantity.Fen  `json:"share_fen,omitempty" readOnly:"true"`
 	SignedOn   quantity.Date `json:"signed_on" format:"date"`
 }
 
@@ -48,15 +49,16 @@ type liftSheetBody struct {
 	PlanID string `json:"plan_id"`
 	LiftSheetEntry
 	MayCheck bool `json:"may_check" doc:"another person than the caller entered it"`
+	Outdated bool `json:"outdated" doc:"the variant was changed or withdrawn, so it can only be sent back"`
 }
 
 func newLiftSheetBody(s lifts.Sheet) liftSheetBody {
 	first := s.Lines[0]
 	entry := LiftSheetEntry{Kind: first.Kind, Version: first.Version, Accept: first.Accept, Scans: s.Scans}
 	for _, line := range s.Lines {
-		entry.Homes = append(entry.Homes, liftSheetHome{line.PropertyID, line.Label, line.SignedOn})
+		entry.Homes = append(entry.Homes, liftSheetHome{line.PropertyID, line.Label, line.Fen, line.SignedOn})
 	}
-	return liftSheetBody{ID: s.ID, PlanID: first.PlanID, LiftSheetEntry: entry, MayCheck: s.MayCheck}
+	return liftSheetBody{ID: s.ID, PlanID: first.PlanID, LiftSheetEntry: entry, MayCheck: s.MayCheck, Outdated: s.Outdated}
 }
 
 func (h *handlers) enterSheet(ctx context.Context, in *struct {

@@ -54,7 +54,7 @@ const sheetsOf = (id: string) => page.data.value!.sheets.filter((sheet) => sheet
 const progress = computed(() => {
   const { id, steps, votes } = page.data.value!
   const { plan, state } = first.value!
-  return { plan, state, steps, voteStatus: votes[id], waitingSheets: sheetsOf(id).filter((s) => s.agreement_version === plan.version).length }
+  return { plan, state, steps, voteStatus: votes[id], waitingSheets: sheetsOf(id).filter((s) => !s.outdated).length }
 })
 const voteOf = (id: string) => page.data.value!.votes[id]
 const UNDECIDED: Record<string, string> = { draft: '表决待发布', scheduled: '表决未开始', cancelled: '表决已取消' }
@@ -85,7 +85,7 @@ async function withdraw(reason: string) {
       <LiftRevision v-for="{ plan } in variants" :key="plan.id" :plan="plan" @decided="page.refresh" />
       <div class="variants">
         <section v-for="{ listed, plan, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
-          <h2>{{ listed.title }} <small v-if="voteOf(listed.id)" class="tag" :class="state.verdict === 'passed' ? 'done' : 'wait'">{{ UNDECIDED[voteOf(listed.id)!] ?? CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
+          <h2>{{ listed.title }} <small v-if="plan.status !== 'open'" class="tag none">已撤回</small><small v-else-if="voteOf(listed.id)" class="tag" :class="state.verdict === 'passed' ? 'done' : 'wait'">{{ UNDECIDED[voteOf(listed.id)!] ?? CODES.decision_ended[state.verdict] ?? CODES.outcome[state.verdict] ?? '正在表决' }}</small></h2>
           <div v-if="page.data.value!.changes[listed.id]?.length" class="told outdated">
             <p v-for="d in page.data.value!.changes[listed.id]" :key="d.property_id"><b>{{ d.label }}</b>　{{ d.message }}。</p>
             <p>要按现在的名册分摊，请点“修改方案”保存新的一版。</p>

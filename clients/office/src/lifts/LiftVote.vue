@@ -14,6 +14,7 @@ const motion = ref('')
 const motions = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/motions', { params: { query: { page_size: 200 } } }))
   const lifts = items.filter((m) => m.subject === 'lift' && m.scope.id === props.plan.unit_id && m.status !== 'cancelled' && !m.ended)
+    .filter((m) => m.status !== 'draft' || !m.version_sm3) // such a draft is worded for another version
   motion.value = lifts[0]?.id ?? ''
   return lifts
 })

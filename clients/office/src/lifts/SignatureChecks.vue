@@ -12,8 +12,6 @@ import type { Plan } from './terms'
 const props = defineProps<{ plan: Plan; sheet: Schema['StaffLiftSheetBody'] }>()
 const emit = defineEmits<{ decided: [] }>()
 const params = { path: { id: props.sheet.plan_id, sheet_id: props.sheet.id } }
-const isPresent = () => props.plan.status === 'open' && props.sheet.agreement_version === props.plan.version
-const shareOf = (id: string) => props.plan.shares.find((share) => share.property_id === id)!.share_fen
 const confirm = useAction(async () => {
   await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets/{sheet_id}/confirm', { params }))
   emit('decided')
@@ -29,18 +27,18 @@ async function sendBack(reason: string) {
     <h2>签字待复核 <small>{{ plan.title }}第 {{ sheet.agreement_version }} 版，{{ PAPERS[sheet.kind] }}，{{ sheet.homes.length }} 户</small></h2>
     <ul>
       <li v-for="home in sheet.homes" :key="home.property_id">
-        <b>{{ home.label }}</b> {{ fullDay(home.signed_on) }}{{ sheet.accept ? '同意' : '撤回签署' }}{{ sheet.kind === 'agreement' && isPresent() ? `，${yuan(shareOf(home.property_id))} 元` : '' }}
+        <b>{{ home.label }}</b> {{ fullDay(home.signed_on) }}{{ sheet.accept ? '同意' : '撤回签署' }}{{ sheet.kind === 'agreement' ? `，${yuan(home.share_fen ?? 0)} 元` : '' }}
       </li>
     </ul>
     <ActionNote :refused="confirm.refused.value" />
     <div class="ends">
-      <span v-if="!isPresent()" class="soft">方案已经修改或撤回，这份签字不再适用，请退回。</span>
+      <span v-if="sheet.outdated" class="soft">方案已经修改或撤回，这份签字不再适用，请退回。</span>
       <span v-else class="soft">{{ sheet.may_check ? '请对照原件核对每户的签名和日期。' : '须由另一位同事复核。' }}</span>
       <FileLinks :paths="sheet.scan_file_ids.map((file) => scanPath(sheet.plan_id, sheet.id, file))" words="查看扫描件" />
       <DeedButton words="退回" title="退回这次登记？" reason="哪里有误" :run="sendBack">
         这 {{ sheet.homes.length }} 户的登记和扫描件将被删除，须重新登记。{{ sheet.may_check ? '登记人会收到消息。' : '' }}
       </DeedButton>
-      <button v-if="sheet.may_check && isPresent()" class="go" :disabled="confirm.busy.value" @click="confirm.run">核对无误</button>
+      <button v-if="sheet.may_check && !sheet.outdated" class="go" :disabled="confirm.busy.value" @click="confirm.run">核对无误</button>
     </div>
   </section>
 </template>
