@@ -58,6 +58,9 @@ func Shown(f *model.File, content []byte) *File {
 		how = "attachment"
 	}
 	ending := strings.TrimPrefix(f.MediaType[strings.IndexByte(f.MediaType, '/'):], "/")
+	if extension, isOffice := files.OfficeExtensions[f.MediaType]; isOffice {
+		how, ending = "attachment", extension
+	}
 	return &File{ContentType: f.MediaType, ContentDisposition: how + `; filename="` + f.ID + "." + ending + `"`,
 		Body: content}
 }

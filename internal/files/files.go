@@ -46,10 +46,22 @@ func (s *Service) CheckMayUpload(ctx context.Context, caller model.Caller) error
 // Upload keeps a file that somebody sends; it belongs to nothing yet. It
 // refuses as CheckMayUpload does.
 func (s *Service) Upload(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, error) {
+	return s.storeUpload(ctx, caller, from, cleanContent)
+}
+
+// UploadAttachment is Upload that also accepts Word and Excel files. Only AttachDocuments takes those.
+func (s *Service) UploadAttachment(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, error) {
+	return s.storeUpload(ctx, caller, from, cleanAttachment)
+}
+
+type cleaner func(ctx context.Context, content []byte) (mediaType string, kept []byte, err error)
+
+func (s *Service) storeUpload(ctx context.Context, caller model.Caller, from io.Reader,
+	clean cleaner) (*model.File, error) {
 	if err := s.CheckMayUpload(ctx, caller); err != nil {
 		return nil, err
 	}
-	f, sealed, err := s.readUpload(ctx, caller, from)
+	f, sealed, err := s.readUpload(ctx, caller, from, clean)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +83,8 @@ func (s *Service) Upload(ctx context.Context, caller model.Caller, from io.Reade
 
 // readUpload reads, judges and seals an upload. So many at once, in turn: each
 // takes a core, and several times its size in memory.
-func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.Reader) (*model.File, []byte, error) {
+func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.Reader,
+	clean cleaner) (*model.File, []byte, error) {
 	leave, err := s.Drawing.Enter(ctx, caller.ID)
 	if err != nil {
 		return nil, nil, err
@@ -81,7 +94,7 @@ func (s *Service) readUpload(ctx context.Context, caller model.Caller, from io.R
 	if err != nil {
 		return nil, nil, fmt.Errorf("read an upload: %w", err)
 	}
-	mediaType, kept, err := cleanContent(ctx, sent)
+	mediaType, kept, err := clean(ctx, sent)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -103,6 +116,17 @@ const filesByID = "SELECT * FROM files WHERE id IN ?"
 // It refuses, at a location of the body, what is not there, not theirs, or
 // belongs to another thing.
 func Attach(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
+	return attachUploads(tx, about, ids, location, func(f model.File) bool {
+		return canAttach(f, caller, about) && OfficeExtensions[f.MediaType] == ""
+	})
+}
+
+// AttachDocuments is Attach that also takes Word and Excel files.
+func AttachDocuments(tx *gorm.DB, caller model.Caller, about model.About, ids []string, location string) error {
+	return attachUploads(tx, about, ids, location, func(f model.File) bool { return canAttach(f, caller, about) })
+}
+
+func attachUploads(tx *gorm.DB, about model.About, ids []string, location string, fits func(model.File) bool) error {
 	if len(ids) == 0 {
 		return nil
 	}
@@ -112,7 +136,7 @@ func Attach(tx *gorm.DB, caller model.Caller, about model.About, ids []string, l
 	}
 	for i, id := range ids {
 		at := slices.IndexFunc(rows, func(f model.File) bool { return f.ID == id })
-		if at < 0 || slices.Contains(ids[:i], id) || !canAttach(rows[at], caller, about) {
+		if at < 0 || slices.Contains(ids[:i], id) || !fits(rows[at]) {
 			return fault.InvalidField(fmt.Sprintf("%s[%d]", location, i), "没有找到上传的文件")
 		}
 	}

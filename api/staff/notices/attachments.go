@@ -1,0 +1,37 @@
+package notices
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+)
+
+func (h *handlers) registerAttachments(a *api.API) {
+	upload := staff.WithStatusCreated(staff.PostRoute("/notice-files", staff.NoticesTag,
+		"upload a notice's attachment: as /files, and also .docx and .xlsx without macros", model.WriteNotices))
+	upload.MaxBody = api.LargestUpload
+	upload.Check = func(ctx context.Context, caller model.Caller, _ api.Params) error {
+		return h.Files.CheckMayUpload(ctx, caller)
+	}
+	api.Handle(a, upload, h.uploadAttachment)
+}
+
+type uploadedAttachment struct {
+	ID        string `json:"id"`
+	MediaType string `json:"media_type"`
+	Size      int64  `json:"size" doc:"in bytes"`
+}
+
+func (h *handlers) uploadAttachment(ctx context.Context, in *api.Upload) (*api.Body[uploadedAttachment], error) {
+	content, err := in.Reader()
+	if err != nil {
+		return nil, err
+	}
+	f, err := h.Files.UploadAttachment(ctx, api.Caller(ctx), content)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(uploadedAttachment(api.UploadedOf(f))), nil
+}

@@ -1,0 +1,214 @@
+package files
+
+import (
+	"archive/zip"
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/xml"
+	"errors"
+	"io"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/internal/fault"
+)
+
+// What is refused of a Word or Excel file.
+var (
+	ErrOfficeActive = fault.New(fault.Invalid, "document_active",
+		"文件含有宏、嵌入对象或外部引用，请删除这些内容，或另存为 PDF 后上传")
+	errOfficeType = fault.New(fault.Invalid, ErrUnsupported.Code,
+		"附件应为图片、PDF、.docx 或 .xlsx；.doc、.xls、.wps 和加密的文件请先另存")
+	errOfficeDamaged = fault.New(fault.Invalid, ErrDamaged.Code, "文件已损坏，请用 Word、Excel 或 WPS 重新保存")
+	errOfficeLarge   = fault.New(fault.TooLarge, ErrTooLarge.Code, "文件内容过多，请拆分，或另存为 PDF 后上传")
+)
+
+// The media types of Word and Excel files.
+const (
+	TypeDOCX = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+	TypeXLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+)
+
+// OfficeExtensions maps those media types to their file extensions.
+var OfficeExtensions = map[string]string{TypeDOCX: "docx", TypeXLSX: "xlsx"}
+
+const (
+	mostOfficeParts = 2000
+	mostOfficeBytes = 64 << 20 // of all parts, unpacked
+	longestXMLToken = 4 << 20
+	zipMarker       = "PK\x03\x04"
+)
+
+var (
+	// activeType matches the content type or relationship of code, or of a file inside the file.
+	activeType = regexp.MustCompile(`(?i)macro|vba|activex|oleobject|jde|/(package|control|afchunk|connections)$`)
+	// localTarget is a path on the writer's own PC, such as Word stores for its template.
+	localTarget = regexp.MustCompile(`^((file:///)?[A-Za-z]:[\\/])?[^:\\/%\s][^:]*$`)
+	activeField = regexp.MustCompile(`(?im)^[\s"]*(DDE|DDEAUTO|INCLUDETEXT|LINK)\b`)
+)
+
+// cleanAttachment is cleanContent that also accepts .docx and .xlsx without active content.
+func cleanAttachment(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
+	if len(content) <= Largest && bytes.HasPrefix(content, []byte(zipMarker)) {
+		mediaType, err = checkOffice(content)
+		return mediaType, content, err
+	}
+	if mediaType, kept, err = cleanContent(ctx, content); errors.Is(err, ErrUnsupported) {
+		err = errOfficeType
+	}
+	return mediaType, kept, err
+}
+
+// checkOffice reads every part of an Office Open XML package and returns its media type.
+func checkOffice(content []byte) (string, error) {
+	archive, err := openPackage(content)
+	if err != nil {
+		return "", err
+	}
+	types, err := readContentTypes(archive)
+	if err != nil {
+		return "", err
+	}
+	mediaType := ""
+	for _, part := range archive.File {
+		name := "/" + strings.ToLower(part.Name)
+		partType := cmp.Or(types[name], types[path.Ext(name)])
+		if err := checkPart(part, name, partType); err != nil {
+			return "", err
+		}
+		if whole, isMain := strings.CutSuffix(partType, ".main+xml"); isMain {
+			mediaType = whole
+		}
+	}
+	if OfficeExtensions[mediaType] == "" {
+		return "", errOfficeType
+	}
+	return mediaType, nil
+}
+
+// openPackage bounds the declared sizes; archive/zip fails on a part that exceeds its own.
+func openPackage(content []byte) (*zip.Reader, error) {
+	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, errOfficeDamaged
+	}
+	room, seen := uint64(mostOfficeBytes), map[string]bool{}
+	for i, part := range archive.File {
+		name := strings.ToLower(part.Name)
+		switch {
+		case i >= mostOfficeParts || part.UncompressedSize64 > room:
+			return nil, errOfficeLarge
+		case seen[name]:
+			return nil, errOfficeDamaged
+		}
+		room, seen[name] = room-part.UncompressedSize64, true
+	}
+	return archive, nil
+}
+
+// readContentTypes returns content types by "/part/name" and by ".extension", all in lower case.
+func readContentTypes(archive *zip.Reader) (map[string]string, error) {
+	part, err := archive.Open("[Content_Types].xml")
+	if err != nil {
+		return nil, errOfficeType
+	}
+	defer func() { _ = part.Close() }() // only read
+	var list struct {
+		Entries []struct {
+			PartName    string `xml:",attr"`
+			Extension   string `xml:",attr"`
+			ContentType string `xml:",attr"`
+		} `xml:",any"`
+	}
+	if xml.NewDecoder(io.LimitReader(part, 1<<20)).Decode(&list) != nil {
+		return nil, errOfficeDamaged
+	}
+	types := map[string]string{}
+	for _, e := range list.Entries {
+		types[strings.ToLower(cmp.Or(e.PartName, "."+e.Extension))] = strings.ToLower(e.ContentType)
+	}
+	return types, nil
+}
+
+// activeName matches where Word, Excel and WPS store code and embedded files.
+var activeName = regexp.MustCompile(`/(vbaproject|vbadata|jdedata)\.|/(macrosheets|embeddings|activex)/.`)
+
+func checkPart(part *zip.File, name, partType string) error {
+	if activeType.MatchString(partType) || activeName.MatchString(name) {
+		return ErrOfficeActive
+	}
+	opened, err := part.Open()
+	if err != nil {
+		return errOfficeDamaged
+	}
+	defer func() { _ = opened.Close() }() // only read
+	content := bufio.NewReader(opened)
+	head, err := content.Peek(4)
+	switch {
+	case err != nil && !errors.Is(err, io.EOF):
+		return errOfficeDamaged
+	case string(head) == zipMarker, string(head) == "\xd0\xcf\x11\xe0", bytes.HasPrefix(head, []byte("MZ")):
+		return ErrOfficeActive // an archive, an OLE object or a program
+	case strings.HasSuffix(partType, "+xml") && partType != "image/svg+xml", strings.HasSuffix(name, ".rels"),
+		strings.HasSuffix(name, ".xml") && !strings.HasPrefix(name, "/customxml/"):
+		return checkMarkup(content)
+	}
+	if _, err := io.Copy(io.Discard, content); err != nil {
+		return errOfficeDamaged
+	}
+	return nil
+}
+
+func checkMarkup(content io.Reader) error {
+	limited := &io.LimitedReader{R: content}
+	decoder := xml.NewDecoder(limited)
+	var fields bytes.Buffer // Word's field codes, one a line; a code may be split over several runs
+	inField := false
+	for {
+		limited.N = longestXMLToken
+		token, err := decoder.RawToken()
+		switch {
+		case limited.N == 0:
+			return errOfficeLarge
+		case errors.Is(err, io.EOF) && activeField.Match(fields.Bytes()):
+			return ErrOfficeActive
+		case errors.Is(err, io.EOF):
+			return nil
+		case err != nil:
+			return errOfficeDamaged
+		}
+		if text, ok := token.(xml.CharData); ok && inField {
+			fields.Write(text)
+		}
+		if e, ok := token.(xml.StartElement); ok {
+			if isActiveElement(e) {
+				return ErrOfficeActive
+			}
+			if inField = e.Name.Local == "instrText"; e.Name.Local == "fldChar" {
+				fields.WriteByte('\n')
+			}
+		}
+	}
+}
+
+func isActiveElement(e xml.StartElement) bool {
+	has := func(name string, matches func(string) bool) bool {
+		return slices.ContainsFunc(e.Attr, func(a xml.Attr) bool { return a.Name.Local == name && matches(a.Value) })
+	}
+	switch e.Name.Local {
+	case "macrosheet", "ddeLink", "oleLink", "oleObject", "OLEObject", "altChunk":
+		return true
+	case "fldSimple":
+		return has("instr", activeField.MatchString)
+	case "Relationship":
+		return has("Type", activeType.MatchString) ||
+			has("TargetMode", func(mode string) bool { return mode != "Internal" }) &&
+				has("Type", func(t string) bool { return !strings.HasSuffix(t, "/hyperlink") }) &&
+				has("Target", func(target string) bool { return !localTarget.MatchString(target) })
+	}
+	return false
+}
