@@ -14,6 +14,7 @@ type NoticeBody struct {
 	Kind      model.NoticeKind   `json:"kind" enum:"@notice_kind"`
 	Subject   string             `json:"subject,omitempty" enum:"@publicity_subject" doc:"of a publicity period"`
 	Title     string             `json:"title"`
+	Reference string             `json:"reference,omitempty" doc:"its document number (文号)"`
 	Body      string             `json:"body" doc:"plain text; only '# ' headings and pipe tables are markup"`
 	HTML      string             `json:"html" doc:"of the body, sanitised"`
 	Status    model.NoticeStatus `json:"status" enum:"@notice_status"`
@@ -76,7 +77,7 @@ func Notice(n *model.Notice, now time.Time) NoticeBody {
 		Pinned: n.Pinned, Urgent: n.Urgent, Picture: n.PictureID, Files: n.Files.IDs(), Hears: n.HearsID != "",
 		From: n.HappensFrom, Until: n.HappensUntil, Published: n.PublishedAt,
 		PublicityDays: n.PublicityDays, BeginsOn: n.BeginsOn, EndsOn: n.EndsOn,
-		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason,
+		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason, Reference: n.Reference,
 	}
 	if n.Kind == model.Publicity {
 		body.Subject = n.Subject
@@ -91,6 +92,7 @@ func Notice(n *model.Notice, now time.Time) NoticeBody {
 type VersionBody struct {
 	Version   int           `json:"version"`
 	Title     string        `json:"title"`
+	Reference string        `json:"reference,omitempty"`
 	Body      string        `json:"body"`
 	HTML      string        `json:"html"`
 	Files     []string      `json:"file_ids"`
@@ -106,7 +108,7 @@ func Versions(of []model.NoticeVersion) []VersionBody {
 	for _, v := range of {
 		out = append(out, VersionBody{
 			Version: v.Version, Title: v.Title, Body: v.Body, HTML: v.HTML, Files: v.Files.IDs(), Reason: v.Reason,
-			Published: v.PublishedAt, BeginsOn: v.BeginsOn, EndsOn: v.EndsOn,
+			Published: v.PublishedAt, BeginsOn: v.BeginsOn, EndsOn: v.EndsOn, Reference: v.Reference,
 		})
 	}
 	return out

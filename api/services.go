@@ -8,6 +8,7 @@ import (
 	"gongdi/service/calendar"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/corrections"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
 	"gongdi/service/endings"
@@ -40,6 +41,7 @@ type Services struct {
 	Codes           *doorcode.Service
 	Committees      *committees.Service
 	Complaints      *complaints.Service
+	Corrections     *corrections.Service
 	County          *county.Service
 	Desk            *wechat.PushReceiver
 	Endings         *endings.Service

@@ -99,6 +99,7 @@ type noticeBody struct {
 	ID        string           `json:"id"`
 	Kind      model.NoticeKind `json:"kind" enum:"@notice_kind"`
 	Title     string           `json:"title"`
+	Reference string           `json:"reference,omitempty" doc:"its document number (文号)"`
 	HTML      string           `json:"html" doc:"the text, sanitised"`
 	Audience  string           `json:"audience"`
 	Published *time.Time       `json:"published_at"`
@@ -124,7 +125,7 @@ func (h *handlers) showNotice(ctx context.Context, in *struct {
 	}
 	return api.Answer(noticeBody{
 		ID: n.ID, Kind: n.Kind, Title: title, HTML: n.HTML, Audience: n.AudienceLabel,
-		Published: n.PublishedAt,
-		BeginsOn:  n.BeginsOn, EndsOn: n.EndsOn, At: *at,
+		Published: n.PublishedAt, Reference: n.Reference,
+		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, At: *at,
 	}), nil
 }

@@ -30,6 +30,7 @@ import (
 	"gongdi/service/calendar"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/corrections"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
 	"gongdi/service/drafts"
@@ -106,6 +107,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 		return nil, err
 	}
 	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, OtherThan: identity.OtherThan}
+	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {

@@ -5,6 +5,7 @@ import (
 	"gongdi/api/staff/accounts"
 	"gongdi/api/staff/committees"
 	"gongdi/api/staff/complaints"
+	"gongdi/api/staff/corrections"
 	"gongdi/api/staff/endings"
 	"gongdi/api/staff/funds"
 	"gongdi/api/staff/lifts"
@@ -28,6 +29,7 @@ func registerStaff(a *api.API, s *api.Services) {
 	funds.Register(a, s)
 	projects.Register(a, s)
 	committees.Register(a, s)
+	corrections.Register(a, s)
 	endings.Register(a, s)
 	reports.Register(a, s)
 	accounts.Register(a, s)

@@ -27,6 +27,7 @@ type Column struct {
 var Columns = []Column{
 	{"signing_keys", []string{"name"}, "private_key", "signing_key.private"},
 	{"settings", []string{"name"}, "content", "setting.value"},
+	{"record_corrections", []string{"id"}, "content", "record_correction.content"},
 	{"endings", []string{"id"}, "content", "ending.content"},
 	{"staff", []string{"id"}, "name", "staff.name"},
 	{"staff", []string{"id"}, "totp_secret", "staff.totp"},

@@ -11,6 +11,7 @@ import (
 // NoticeText is what a printed notice says beyond a poster.
 type NoticeText struct {
 	Body        string // see ParseText
+	Reference   string // 文号
 	Attachments int
 	Issuer      string
 	IssuedOn    quantity.Date
@@ -34,6 +35,9 @@ func writeNotice(w io.Writer, p PosterText) error {
 		return fmt.Errorf("make a notice: %w", err)
 	}
 	s.inMiddle(bodySize, bodyLead*1.5, "【"+p.Sort+"】"+p.Where)
+	if n.Reference != "" { // above the title, as in GB/T 9704
+		s.inMiddle(bodySize, bodyLead*1.5, n.Reference)
+	}
 	s.drawTitle(p.Title)
 	for _, b := range ParseText(n.Body) {
 		s.drawBlock(b)

@@ -62,12 +62,19 @@ func (s *Service) changeNotice(ctx context.Context, caller model.Caller, id, ver
 		if err := fn(tx, n); err != nil {
 			return nil, err
 		}
-		n.UpdatedAt = s.Now()
-		if err := tx.Select("*").Where("id = ?", id).UpdateColumns(n).Error; err != nil {
-			return nil, fmt.Errorf("save notice %s: %w", id, err)
+		if err := s.updateNotice(tx, n); err != nil {
+			return nil, err
 		}
 		return n, s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, verb, reason)
 	})
+}
+
+func (s *Service) updateNotice(tx *gorm.DB, n *model.Notice) error {
+	n.UpdatedAt = s.Now()
+	if err := tx.Select("*").Where("id = ?", n.ID).UpdateColumns(n).Error; err != nil {
+		return fmt.Errorf("save notice %s: %w", n.ID, err)
+	}
+	return nil
 }
 
 // FindForStaff is a notice as a member of staff may tend it: in their area.

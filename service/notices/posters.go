@@ -39,7 +39,7 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.Doo
 		return w, err
 	}
 	w.Notice = &document.NoticeText{Body: n.Body, Attachments: len(n.Files.IDs()), Issuer: issuer,
-		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft}
+		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft, Reference: n.Reference}
 	if n.HappensFrom != nil {
 		w.Lines = append(w.Lines, "时间："+messages.FormatInstant(*n.HappensFrom)+untilWords(n))
 	}

@@ -62,7 +62,7 @@ func (s *Service) insertVersion(tx *gorm.DB, n *model.Notice, caller model.Calle
 	}
 	v := model.NoticeVersion{
 		NoticeID: n.ID, Version: n.Version, Title: n.Title, Body: n.Body, HTML: n.HTML, Files: n.Files, Reason: reason,
-		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, PublishedBy: caller.ID, PublishedAt: from,
+		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, PublishedBy: caller.ID, PublishedAt: from, Reference: n.Reference,
 	}
 	if err := tx.Create(&v).Error; err != nil {
 		return fmt.Errorf("keep version %d of notice %s: %w", n.Version, n.ID, err)

@@ -62,6 +62,7 @@ func findRevision(tx *gorm.DB, noticeID string) (*model.NoticeRevision, error) {
 type Revision struct {
 	Title, Body, Reason string
 	Files               []string // all of the new version; nil for those of the present one
+	Reference           *string  // nil for the present one
 }
 
 // Revise changes a published notice materially: a new version, and a
@@ -74,25 +75,33 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 		}
 		r := model.NoticeRevision{
 			NoticeID: n.ID, Title: strings.TrimSpace(d.Title), Body: d.Body, Files: n.Files, Reason: d.Reason,
-			ProposedBy: caller.ID, At: s.Now(),
+			ProposedBy: caller.ID, At: s.Now(), Reference: n.Reference,
+		}
+		if d.Reference != nil {
+			r.Reference = toOneLine(*d.Reference)
 		}
 		if r.Title == "" || strings.TrimSpace(r.Body) == "" {
 			return fault.InvalidField("body.body", "标题和正文没有可以显示的内容")
 		}
 		if d.Files != nil {
-			if err := files.Attach(tx, caller, FilesOf(n.ID), d.Files, "body.file_ids"); err != nil {
+			if err := files.AttachDocuments(tx, caller, FilesOf(n.ID), d.Files, "body.file_ids"); err != nil {
 				return err
 			}
 			r.Files = model.Files(d.Files...)
 		}
-		if !s.demandsReview(n) {
-			return s.reviseNotice(tx, caller, n, r)
-		}
-		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&r).Error; err != nil {
-			return fmt.Errorf("propose a revision of notice %s: %w", n.ID, err)
-		}
-		return nil
+		return s.submitRevision(tx, caller, n, r)
 	})
+}
+
+// submitRevision makes an edit the next version, or stores it for review.
+func (s *Service) submitRevision(tx *gorm.DB, caller model.Caller, n *model.Notice, r model.NoticeRevision) error {
+	if !s.demandsReview(n) {
+		return s.reviseNotice(tx, caller, n, r)
+	}
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&r).Error; err != nil {
+		return fmt.Errorf("propose a revision of notice %s: %w", n.ID, err)
+	}
+	return nil
 }
 
 func (s *Service) checkRevisable(n *model.Notice) error {
@@ -110,7 +119,7 @@ func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice
 	if err := s.checkRevisable(n); err != nil {
 		return err
 	}
-	n.Title, n.Body, n.Files = r.Title, r.Body, r.Files
+	n.Title, n.Body, n.Files, n.Reference = r.Title, r.Body, r.Files, r.Reference
 	from := s.Now()
 	if n.PublishedAt.After(from) {
 		from = *n.PublishedAt

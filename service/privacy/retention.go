@@ -6,6 +6,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/service/complaints"
+	"gongdi/service/corrections"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
@@ -82,6 +83,7 @@ var expired = []expiry{
 
 	{complaints.EraseCase, caseIsOver + ` AND (resident_id <> '' OR words <> '' OR place <> '' OR rating_words <> ''
 OR contact_name <> '' OR contact_phone <> '')`},
+	{corrections.EraseHistory, "record_id" + oldCases},
 	{complaints.EraseStepText, "words <> '' AND complaint_id" + oldCases},
 	{complaints.EraseStepAuthor, "actor_kind = 'resident' AND actor_id <> '' AND complaint_id" + oldCases},
 	{complaints.EraseJoinText, "rating_words <> '' AND complaint_id" + oldCases},
@@ -97,6 +99,7 @@ OR contact_name <> '' OR contact_phone <> '')`},
 	{surveys.UnlinkParticipants, "party_id" + isAResident + " AND " + oldSurveys},
 
 	{notices.EraseAttendee, "at < @before AND (name <> '' OR resident_id <> '')"},
+	{corrections.EraseHistory, "record_id IN (SELECT a.id FROM meeting_attendees a WHERE a.at < @before)"},
 	{notices.UnlinkAttendees, "at < @before AND attendee" + isAResident},
 	{notices.EraseSuggestions, "COALESCE(answered_at, at) < @before"},
 	{safety.EraseChecks, `about_type = 'suggestion' AND made_at < @before

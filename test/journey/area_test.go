@@ -140,7 +140,7 @@ func (s *street) things(motion, voter, home string) map[string]string {
 	buildings := s.Get(s.clerk, "/api/v1/staff/estates/"+s.estates["临江花园"]+"/buildings").Want(http.StatusOK)
 	collection := s.Post(s.clerk, collectionsPath, object{"scope": object{"type": "unit", "id": w.unit}, "title": "楼道整修",
 		"basis": "per_home", "amount_fen": 100, "due_on": "2099-01-01"}).Want(http.StatusCreated).Text("id")
-	return map[string]string{
+	ids := map[string]string{
 		"collections":        collection,
 		"endings":            ending.Text("id"),
 		"buildings":          buildings.Text("items", 0, "id"),
@@ -173,4 +173,6 @@ func (s *street) things(motion, voter, home string) map[string]string {
 		"joint-meetings":     decision.Text("items", 0, "meeting_id"),
 		"projects":           renewal,
 	}
+	s.addTypedRecords(ids)
+	return ids
 }

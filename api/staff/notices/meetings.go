@@ -109,6 +109,7 @@ func (h *handlers) cancelMeeting(ctx context.Context, in *staff.ReasonBody) (*ap
 }
 
 type attendeeBody struct {
+	ID         string    `json:"id"`
 	Name       string    `json:"name"`
 	PropertyID string    `json:"property_id,omitempty"`
 	Label      string    `json:"label,omitempty" doc:"the home"`
@@ -127,7 +128,7 @@ func (h *handlers) listAttendance(ctx context.Context, in *struct {
 	return api.Answer(api.ListOf(rows, total, func(a notices.Attended) attendeeBody {
 		return attendeeBody{
 			Name: a.Who, PropertyID: a.PropertyID, Label: a.Label, Channel: map[bool]string{true: "phone",
-				false: "paper"}[a.NotedBy == ""], At: a.At,
+				false: "paper"}[a.NotedBy == ""], At: a.At, ID: a.ID,
 		}
 	})), nil
 }

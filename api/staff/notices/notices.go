@@ -50,6 +50,7 @@ type noticeDraft struct {
 	Urgent   bool             `json:"urgent,omitempty"`
 	Files    []string         `json:"file_ids,omitempty" maxItems:"20"`
 
+	Reference  string `json:"reference,omitempty" maxLength:"50" doc:"its document number (文号)"`
 	Picture    string `json:"picture_id,omitempty" maxLength:"26" doc:"an upload that is shown large"`
 	Neighbours *bool  `json:"neighbours,omitempty" doc:"of a publicity period in a unit or building: whether the owners of the rest of the building or estate may read it and object; those of a lift may unless this says no"`
 }
@@ -63,7 +64,7 @@ func (d noticeDraft) toDraft() (notices.Draft, error) {
 		Kind: kind, Subject: d.Subject, Title: d.Title, Body: d.Body, AudienceType: d.Audience.Type,
 		AudienceID:    d.Audience.ID,
 		PublicityDays: d.Days, From: d.From, Until: d.Until, Pinned: d.Pinned, Urgent: d.Urgent, Files: d.Files,
-		Picture: d.Picture, Neighbours: d.Neighbours,
+		Picture: d.Picture, Neighbours: d.Neighbours, Reference: d.Reference,
 	}
 	if d.About != nil {
 		draft.AboutType, draft.AboutID, draft.AboutVersion = d.About.Type, d.About.ID, d.About.Version
@@ -136,10 +137,11 @@ type officeNotice struct {
 }
 
 type proposedBody struct {
-	Title  string   `json:"title"`
-	Body   string   `json:"body"`
-	Reason string   `json:"reason"`
-	Files  []string `json:"file_ids"`
+	Title     string   `json:"title"`
+	Body      string   `json:"body"`
+	Reason    string   `json:"reason"`
+	Reference string   `json:"reference,omitempty"`
+	Files     []string `json:"file_ids"`
 }
 
 func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePath) (*api.Body[officeNotice], error) {
@@ -166,7 +168,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 	if body.Allowed, err = h.Notices.Allowed(ctx, api.Caller(ctx), n); err != nil {
 		return nil, err
 	}
-	if body.Warnings, err = api.NoticeWarnings(n.Title, n.Body); err != nil {
+	if body.Warnings, err = api.NoticeWarnings(n.Title+n.Reference, n.Body); err != nil {
 		return nil, err
 	}
 	err = h.withHistory(ctx, n, &body)
@@ -190,7 +192,8 @@ func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeN
 	}
 	r, err := h.Notices.RevisionOf(ctx, n.ID)
 	if r != nil {
-		to.Proposed = &proposedBody{Title: r.Title, Body: r.Body, Reason: r.Reason, Files: r.Files.IDs()}
+		to.Proposed = &proposedBody{Title: r.Title, Body: r.Body, Reason: r.Reason, Files: r.Files.IDs(),
+			Reference: r.Reference}
 	}
 	return err
 }

@@ -48,11 +48,13 @@ func (h *handlers) reviseNotice(ctx context.Context, in *struct {
 		Body   string   `json:"body" minLength:"1" maxLength:"20000"`
 		Reason string   `json:"reason" minLength:"1" maxLength:"500"`
 		Files  []string `json:"file_ids,omitempty" maxItems:"20" doc:"all attachments of the new version; those of the present one when left out"`
+
+		Reference *string `json:"reference,omitempty" maxLength:"50" doc:"the present one when left out"`
 	}
 }) (*api.Body[api.NoticeBody], error) {
 	b := in.Body
 	return h.AnswerWithNotice(h.Notices.Revise(ctx, api.Caller(ctx), in.ID,
-		notices.Revision{Title: b.Title, Body: b.Body, Reason: b.Reason, Files: b.Files}))
+		notices.Revision{Title: b.Title, Body: b.Body, Reason: b.Reason, Files: b.Files, Reference: b.Reference}))
 }
 
 func (h *handlers) withdrawNotice(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.NoticeBody], error) {

@@ -13,6 +13,8 @@ func Register(a *api.API, s *api.Services) {
 	h := &handlers{Handlers: staff.Handlers{Services: s}}
 	h.registerCalendar(a)
 	h.registerNotices(a)
+	h.registerAttachments(a)
+	h.registerAudience(a)
 	h.registerMeetings(a)
 	h.registerMessages(a)
 	h.registerContentChecks(a)

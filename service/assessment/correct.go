@@ -1,0 +1,154 @@
+package assessment
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/assess"
+	"gongdi/service/access"
+	"gongdi/service/corrections"
+	"gongdi/service/county"
+	"gongdi/service/messages"
+)
+
+// readInArea reads a row that the caller's office, or one below it, recorded.
+func readInArea[T any](db *gorm.DB, caller model.Caller, table, id string) (*T, error) {
+	return store.One[T](db, table+" "+id, "SELECT * FROM "+table+" WHERE id = ? AND area_code BETWEEN ?", id,
+		access.Area(tableArea(caller)))
+}
+
+// MeetingRecord opens a joint meeting for correction.
+func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	m, err := readInArea[model.JointMeeting](db, caller, "joint_meetings", id)
+	if err != nil {
+		return nil, err
+	}
+	return &corrections.Record{Row: m, Audited: model.Object{Type: "joint_meeting", ID: id, AreaCode: m.AreaCode},
+		Fields: []corrections.Field{
+			corrections.Text("title", "名称", &m.Title, 100),
+			corrections.PastDay("held_on", "日期", &m.HeldOn, s.Now()),
+			corrections.Text("place", "地点", &m.Place, 200),
+			corrections.Text("present", "参会单位和人员", &m.Present, 5000).Optional().Encrypted(meetingPresent),
+			corrections.Text("minutes", "纪要", &m.Minutes, 5000).Optional().Encrypted(meetingMinutes),
+		},
+		Apply: func(corrections.Correction) error {
+			_, early, err := s.listDecisions(db, "x.meeting_id = ? AND x.due_on < ?", []any{id, m.HeldOn}, 0, 1)
+			if early > 0 {
+				return corrections.Invalid("held_on", "会议日期不能晚于议定事项的完成期限")
+			}
+			return err
+		},
+	}, nil
+}
+
+// DecisionRecord opens a joint meeting's decision for correction.
+func (s *Service) DecisionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	d, err := readInArea[model.JointDecision](db, caller, "joint_decisions", id)
+	if err != nil {
+		return nil, err
+	}
+	m, err := readInArea[model.JointMeeting](db, caller, "joint_meetings", d.MeetingID)
+	if err != nil {
+		return nil, err
+	}
+	r := &corrections.Record{Row: d, Audited: model.Object{Type: "joint_decision", ID: id, AreaCode: d.AreaCode},
+		Fields: []corrections.Field{
+			corrections.Text("text", "议定事项", &d.Words, 2000).Encrypted(decisionWords),
+			corrections.Day("due_on", "完成期限", &d.DueOn),
+		},
+		Apply: func(corrections.Correction) error {
+			if d.DueOn < m.HeldOn {
+				return corrections.Invalid("due_on", "完成期限不能早于会议日期")
+			}
+			return nil
+		},
+	}
+	if d.DoneOn != "" {
+		r.Fields = append(r.Fields, corrections.Text("done_text", "办理情况", &d.DoneWords, 2000).Encrypted(decisionDone),
+			corrections.Reopening(func() { d.DoneOn, d.DoneBy = "", "" }))
+	}
+	return r, s.addUnitField(db, r, &d.Assessed, fmt.Sprintf("联席会议（%s）第%d项", m.HeldOn.Words(), d.Number))
+}
+
+// VisitRecord opens a supervision visit for correction.
+func (s *Service) VisitRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	v, err := readInArea[model.SupervisionVisit](db, caller, "supervision_visits", id)
+	if err != nil {
+		return nil, err
+	}
+	r := &corrections.Record{Row: v, Audited: model.Object{Type: "supervision_visit", ID: id, AreaCode: v.AreaCode},
+		Fields: []corrections.Field{
+			corrections.PastDay("held_on", "日期", &v.HeldOn, s.Now()),
+			corrections.Text("place", "地点", &v.Place, 200),
+			corrections.Text("findings", "发现的问题", &v.Findings, 2000).Encrypted(visitFindings),
+			corrections.Day("due_on", "整改期限", &v.DueOn).Optional(),
+		},
+		Apply: func(corrections.Correction) error {
+			if (v.DueOn != "" || v.DoneOn != "") && v.DueOn < v.HeldOn {
+				return corrections.Invalid("due_on", "请填写不早于督查日期的整改期限")
+			}
+			return nil
+		},
+	}
+	if v.DoneOn != "" {
+		r.Fields = append(r.Fields, corrections.Text("done_text", "整改情况", &v.DoneWords, 2000).Encrypted(visitDone),
+			corrections.Reopening(func() { v.DoneOn, v.DoneBy = "", "" }))
+	}
+	return r, s.addUnitField(db, r, &v.Assessed, "督查（"+v.HeldOn.Words()+"）")
+}
+
+// addUnitField lets the responsible unit be corrected, and notifies it and the former one of each correction.
+func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.Assessed, name string) error {
+	about, before, validate := r.Audited.AuditObject(), *unit, r.Apply
+	choices, err := s.listUnitChoices(db, about.AreaCode, before)
+	if err != nil {
+		return err
+	}
+	chosen := string(unit.UnitKind) + ":" + unit.UnitCode
+	r.Fields = append(r.Fields, corrections.OneOf("unit", "责任单位", &chosen, choices...))
+	r.Note = "责任单位会收到消息。已定稿的考核结果不变。"
+	r.Apply = func(c corrections.Correction) error {
+		if err := validate(c); err != nil {
+			return err
+		}
+		kind, code, _ := strings.Cut(chosen, ":")
+		*unit = model.Assessed{UnitKind: assess.Kind(kind), UnitCode: code}
+		n := messages.Notification{Kind: about.Type, AboutType: about.Type, AboutID: about.ID, PushText: "一项交办事项有更正",
+			Text: name + "更正了" + c.Labels() + "，由贵单位办理，请查看"}
+		if err := notifyUnit(db, *unit, about.AreaCode, n, s.Now()); err != nil || *unit == before {
+			return err
+		}
+		n.Text = name + "已更正，不再由贵单位办理"
+		return notifyUnit(db, before, about.AreaCode, n, s.Now())
+	}
+	return nil
+}
+
+func (s *Service) listUnitChoices(db *gorm.DB, area string, present model.Assessed) ([]corrections.Choice, error) {
+	const communities = `SELECT CONCAT('community:', code) AS value, name AS label FROM areas
+WHERE type = 'community' AND code BETWEEN ? ORDER BY code`
+	var choices []corrections.Choice
+	if err := db.Raw(communities, access.Area(area)).Scan(&choices).Error; err != nil {
+		return nil, fmt.Errorf("list the communities of %s: %w", area, err)
+	}
+	directory, err := county.ReadDirectory(db)
+	if err != nil {
+		return nil, err
+	}
+	var codes []string
+	for _, d := range directory.ListOn(area, s.today()) {
+		codes = append(codes, d.Code)
+	}
+	if present.UnitKind == assess.Department && !slices.Contains(codes, present.UnitCode) {
+		codes = append(codes, present.UnitCode) // retired since
+	}
+	for _, code := range codes {
+		choices = append(choices, corrections.Choice{Value: "department:" + code, Label: directory.NameOf(area, code)})
+	}
+	return choices, nil
+}

@@ -1,0 +1,181 @@
+package complaints
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/complaint"
+	"gongdi/model/rule/roster"
+	"gongdi/service/access"
+	"gongdi/service/corrections"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+const estateChoices = `SELECT id AS value, name AS label FROM estates
+WHERE area_code BETWEEN ? AND (retired_at IS NULL OR id = ?) ORDER BY name, id`
+
+func readCaseInArea(db *gorm.DB, caller model.Caller, id string) (*model.Complaint, error) {
+	c, err := readCase(db, caseByID, id)
+	if err != nil {
+		return nil, err
+	}
+	return c, registry.CheckArea(caller, c.AreaCode)
+}
+
+// CaseRecord opens a case for correction. Of one that a resident filed, only the location can change.
+func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	c, err := readCaseInArea(db, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	var estates []corrections.Choice
+	if err := db.Raw(estateChoices, access.Area(caller.AreaCode), c.EstateID).Scan(&estates).Error; err != nil {
+		return nil, fmt.Errorf("list the estates for case %s: %w", id, err)
+	}
+	estates = append(estates, corrections.Choice{Label: "不在小区里"})
+	before := *c
+	r := &corrections.Record{Row: c, Audited: c,
+		Note: "编号和期限不变。承办单位、相关社区和用手机反映的居民会收到消息。改到其他社区的，由街道更正。",
+		Fields: []corrections.Field{
+			corrections.OneOf("estate_id", "小区", &c.EstateID, estates...).Optional(),
+			corrections.Text("place", "具体地点", &c.Place, 200).Optional().Encrypted(casePlace),
+		},
+		Apply: func(made corrections.Correction) error { return s.applyCorrection(db, caller, &before, c, made) },
+	}
+	if c.FiledBy != "" {
+		r.Fields = append(r.Fields,
+			corrections.Text("text", "事项", &c.Words, wordsMost).Encrypted(caseWords),
+			corrections.Text("name", "姓名", &c.ContactName, 50).Optional().Encrypted(contactName).
+				Masked(func(name string) string { return roster.MaskName(roster.Person, name) }),
+			corrections.Text("phone", "电话", &c.ContactPhone, 40).Optional().Encrypted(contactPhone).
+				Masked(roster.MaskPhone).Checked("号码不正确", roster.CleanPhone))
+	}
+	if c.Status == complaint.Archived || c.Status == complaint.Merged {
+		r.Final = "这件诉求" + StatusWords[c.Status] + "，不能再更正"
+	}
+	return r, nil
+}
+
+func (s *Service) applyCorrection(tx *gorm.DB, caller model.Caller, before, c *model.Complaint,
+	made corrections.Correction) error {
+	c.UpdatedAt = s.Now()
+	text := "更正了" + made.Labels() + "。"
+	for _, change := range made.Changes {
+		switch change.Field {
+		case "place":
+			c.Building = buildingIn(change.After)
+		case "estate_id":
+			text += "小区由“" + change.Before + "”改为“" + change.After + "”。"
+			if err := s.moveCase(tx, caller, c); err != nil {
+				return err
+			}
+		}
+	}
+	for _, state := range []*model.Complaint{before, c} {
+		if err := recordChange(tx, state); err != nil {
+			return err
+		}
+	}
+	if err := s.notifyOfficeOfCorrection(tx, before, c, text); err != nil || !made.Has("estate_id", "place") {
+		return err
+	}
+	residents, err := neighboursOf(tx, before, c.UpdatedAt)
+	if err != nil {
+		return err
+	}
+	if c.ResidentID != "" {
+		residents = append(residents, c.ResidentID)
+	}
+	const headline = "您反映的事，登记的地点改了"
+	return messages.Send(tx, residents, messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID,
+		PushText: headline, Text: headline + "\n编号" + c.Number + "。" + text}, c.UpdatedAt)
+}
+
+// moveCase gives a case the area of its new estate. Until it is assigned, that estate's warranty decides the lead.
+func (s *Service) moveCase(tx *gorm.DB, caller model.Caller, c *model.Complaint) error {
+	estate, err := s.locateCase(tx, caller, c, c.EstateID)
+	if err != nil {
+		return err
+	}
+	err = tx.Exec("UPDATE complaint_alerts SET area_code = ? WHERE complaint_id = ?", c.AreaCode, c.ID).Error
+	if err != nil {
+		return fmt.Errorf("move the alerts of case %s: %w", c.ID, err)
+	}
+	r, err := routingOn(tx, c.AreaCode, quantity.DateOf(c.FiledAt))
+	if err != nil {
+		return err
+	}
+	if category, there := r.findCategory(c.CategoryCode); there && c.AssignedAt == nil {
+		days, closes := c.ResolveDays, c.Closes
+		r.setCategory(c, category, estate)
+		c.ResolveDays, c.Closes = days, closes
+	}
+	return nil
+}
+
+func (s *Service) notifyOfficeOfCorrection(tx *gorm.DB, before, c *model.Complaint, text string) error {
+	n := messages.Notification{Kind: "case_corrected", AboutType: "complaint", AboutID: c.ID,
+		Text: "诉求 " + c.Number + " " + text, PushText: "一件诉求有更正"}
+	to := streetDesk
+	if c.AssignedAt != nil && c.Status != complaint.Returned || c.Danger != model.NoDanger {
+		to |= leadDesk | helperDesk
+	}
+	if err := s.notifyOf(tx, c, to, n, c.UpdatedAt); err != nil {
+		return err
+	}
+	for _, area := range slices.Compact([]string{c.AreaCode, before.AreaCode}) {
+		if err := messages.NotifyCommunity(tx, area, n, c.UpdatedAt); err != nil {
+			return err
+		}
+		n.AboutType = "former_complaint" // the former community can no longer open it
+	}
+	return nil
+}
+
+// MediationRecord opens a mediation for correction. An agreement that was followed up counts as signed:
+// only the follow-up can then change.
+func (s *Service) MediationRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	m, err := store.One[model.Mediation](db, "mediation "+id, "SELECT * FROM mediations WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	c, err := readCaseInArea(db, caller, m.ComplaintID)
+	if err != nil {
+		return nil, err
+	}
+	if m.FollowedAt != nil {
+		kept := fmt.Sprint(m.Kept)
+		return &corrections.Record{Row: m, Audited: c, Note: "协议已经回访，只能更正回访情况。",
+			Fields: []corrections.Field{
+				corrections.OneOf("kept", "协议履行", &kept, []corrections.Choice{
+					{Value: "true", Label: "已履行"}, {Value: "false", Label: "未履行"}}...),
+				corrections.Text("follow_up", "回访情况", &m.FollowUp, wordsMost).Encrypted(mediationFollowUp),
+			},
+			Apply: func(corrections.Correction) error { m.Kept = kept == "true"; return nil },
+		}, nil
+	}
+	return &corrections.Record{Row: m, Audited: c, Note: "协议已经打印的，请重新打印；已经签字的以纸质协议为准，变更约定请另登记一次调解。",
+		Fields: []corrections.Field{
+			corrections.PastDay("held_on", "日期", &m.HeldOn, s.Now()),
+			corrections.Text("place", "地点", &m.Place, 100),
+			corrections.Text("present", "参加人", &m.Present, wordsMost).Encrypted(mediationPresent),
+			corrections.Text("facts", "事情经过", &m.Facts, wordsMost).Encrypted(mediationFacts),
+			corrections.OneOf("outcome", "结果", &m.Outcome, []corrections.Choice{{Value: "agreed", Label: "达成协议"},
+				{Value: "adjourned", Label: "择期再调解"}, {Value: "failed", Label: "调解不成"}}...),
+			corrections.Day("due_on", "履行期限", &m.DueOn).Optional(),
+			corrections.Text("agreement", "协议内容", &m.Agreement, wordsMost).Optional().Encrypted(mediationAgreement),
+		},
+		Apply: func(corrections.Correction) error {
+			if m.Outcome == model.MediationAgreed && m.Agreement == "" {
+				return corrections.Invalid("agreement", "达成协议的，请填写协议内容")
+			}
+			return nil
+		},
+	}, nil
+}

@@ -1,0 +1,200 @@
+package corrections
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/vault"
+	"gongdi/model/quantity"
+)
+
+// Field is one value of a record that can be corrected.
+type Field struct {
+	Name      string   `json:"name"`
+	Label     string   `json:"label"`
+	Input     string   `json:"input" doc:"text, date, instant (RFC 3339) or choice"`
+	Value     string   `json:"value" doc:"masked where it is personal data"`
+	Required  bool     `json:"required"`
+	MaxLength int      `json:"max_length,omitempty"`
+	Choices   []Choice `json:"choices,omitempty"`
+
+	get       func() string
+	set       func(string)
+	normalize func(string) (value, problem string)
+	mask      func(string) string
+	encrypted vault.Field
+}
+
+// Choice is a value that a field may take.
+type Choice struct {
+	Value string `json:"value"`
+	Label string `json:"label"`
+}
+
+// Invalid refuses the new value of a field.
+func Invalid(name, message string) error { return fault.InvalidField("body.values."+name, message) }
+
+func newField[T ~string](name, label, input string, to *T) Field {
+	return Field{Name: name, Label: label, Input: input, Required: true,
+		get: func() string { return string(*to) }, set: func(value string) { *to = T(value) }}
+}
+
+// Text is a field of at most so many characters.
+func Text(name, label string, to *string, most int) Field {
+	f := newField(name, label, "text", to)
+	f.MaxLength = most
+	f.normalize = func(value string) (string, string) {
+		if utf8.RuneCountInString(value) > most {
+			return "", fmt.Sprintf("最多 %d 个字", most)
+		}
+		return value, ""
+	}
+	return f
+}
+
+// Day is a field that holds a date.
+func Day(name, label string, to *quantity.Date) Field {
+	f := newField(name, label, "date", to)
+	f.normalize = func(value string) (string, string) {
+		day, err := quantity.ParseDate(value)
+		if err != nil || day < "1970-01-01" || day > "9998-12-31" {
+			return "", "应为日期，如 2026-09-18"
+		}
+		return string(day), ""
+	}
+	return f
+}
+
+// PastDay is a Day that cannot lie after today.
+func PastDay(name, label string, to *quantity.Date, now time.Time) Field {
+	return Day(name, label, to).Checked("不能在将来", func(day string) (string, bool) {
+		return day, quantity.Date(day) <= quantity.DateOf(now)
+	})
+}
+
+// Instant is a field that holds a date and a time of day.
+func Instant(name, label string, to *time.Time) Field {
+	var parsed time.Time
+	format := func(t time.Time) string { return t.In(quantity.Shanghai).Format(time.RFC3339) }
+	return Field{Name: name, Label: label, Input: "instant", Required: true,
+		get: func() string { return format(*to) },
+		set: func(string) { *to = parsed.UTC().Truncate(time.Second) },
+		normalize: func(value string) (string, string) {
+			var err error
+			if parsed, err = time.Parse(time.RFC3339, value); err != nil || parsed.Year() < 1970 || parsed.Year() > 9998 {
+				return "", "应为日期和时刻"
+			}
+			return format(parsed), ""
+		}}
+}
+
+// OneOf is a field that takes one of some values.
+func OneOf[T ~string](name, label string, to *T, choices ...Choice) Field {
+	f := newField(name, label, "choice", to)
+	f.Choices = choices
+	f.normalize = func(value string) (string, string) {
+		if !slices.ContainsFunc(choices, func(c Choice) bool { return c.Value == value }) {
+			return "", "不在可选范围内"
+		}
+		return value, ""
+	}
+	return f
+}
+
+// Reopening is the field "state" of something that was marked done, perhaps by mistake.
+func Reopening(reopen func()) Field {
+	state := "done"
+	f := OneOf("state", "完成情况", &state, Choice{"done", "已完成"}, Choice{"open", "尚未完成"})
+	f.set = func(string) { reopen() }
+	return f
+}
+
+// Optional lets the field be empty.
+func (f Field) Optional() Field {
+	f.Required = false
+	return f
+}
+
+// Encrypted says that the row holds the value encrypted.
+func (f Field) Encrypted(as vault.Field) Field {
+	f.encrypted = as
+	return f
+}
+
+// Checked adds a validation, which may also normalize the value.
+func (f Field) Checked(message string, check func(string) (string, bool)) Field {
+	first := f.normalize
+	f.normalize = func(typed string) (string, string) {
+		value, problem := first(typed)
+		if problem != "" {
+			return "", problem
+		}
+		if clean, ok := check(value); ok {
+			return clean, ""
+		}
+		return "", message
+	}
+	return f
+}
+
+// Masked hides the value in the form and in the history.
+func (f Field) Masked(mask func(string) string) Field {
+	f.mask = mask
+	return f.Checked("请完整填写，不能带 *", func(value string) (string, bool) {
+		return value, !strings.ContainsAny(value, "*＊")
+	})
+}
+
+func (f Field) readValue(v *vault.Vault) (string, error) {
+	if f.encrypted == "" {
+		return f.get(), nil
+	}
+	value, err := v.Reveal(f.encrypted, f.get())
+	if err != nil {
+		return "", fmt.Errorf("decrypt %s: %w", f.encrypted, err)
+	}
+	return value, nil
+}
+
+func (f Field) setValue(v *vault.Vault, typed string) (before, after string, err error) {
+	if before, err = f.readValue(v); err != nil {
+		return "", "", err
+	}
+	problem := ""
+	if after = strings.TrimSpace(typed); after != "" {
+		after, problem = f.normalize(after)
+	} else if f.Required {
+		problem = "不能为空"
+	}
+	switch {
+	case problem != "":
+		return "", "", Invalid(f.Name, f.Label+problem)
+	case after == before:
+	case f.encrypted != "":
+		f.set(v.Seal(f.encrypted, after))
+	default:
+		f.set(after)
+	}
+	return before, after, nil
+}
+
+func (f Field) maskValue(value string) string {
+	if f.mask == nil {
+		return value
+	}
+	return f.mask(value)
+}
+
+func (f Field) describeValue(value string) string {
+	if i := slices.IndexFunc(f.Choices, func(c Choice) bool { return c.Value == value }); i >= 0 {
+		return f.Choices[i].Label
+	}
+	if f.Input == "instant" {
+		return strings.Replace(value[:len("2006-01-02T15:04")], "T", " ", 1)
+	}
+	return f.maskValue(value)
+}

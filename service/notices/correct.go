@@ -1,0 +1,176 @@
+package notices
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/corrections"
+	"gongdi/service/registry"
+)
+
+func readMeetingInArea(db *gorm.DB, caller model.Caller, id string) (*model.Meeting, error) {
+	m, err := readMeeting(db, meetingByID, id)
+	if err != nil {
+		return nil, err
+	}
+	return m, registry.CheckArea(caller, m.AreaCode)
+}
+
+// MeetingRecord opens a meeting for correction. Until the meeting is over, its notice follows.
+func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	m, err := readMeetingInArea(db, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	before := *m
+	r := &corrections.Record{Row: m, Audited: m,
+		Note: "会议结束前，会议通知随之更正；通知已发布的，居民会收到消息，请重新打印张贴。",
+		Fields: []corrections.Field{
+			corrections.Text("title", "名称", &m.Title, 100),
+			corrections.Text("place", "地点", &m.Place, 100),
+			corrections.Instant("from", "开始", &m.StartsAt),
+			corrections.Instant("until", "结束", &m.EndsAt),
+			corrections.OneOf("kind", "会议类型", &m.Kind,
+				corrections.Choice{Value: string(model.Mobilisation), Label: meetingWords[model.Mobilisation]},
+				corrections.Choice{Value: string(model.Council), Label: meetingWords[model.Council]}),
+		},
+		Apply: func(c corrections.Correction) error {
+			if err := s.checkCorrectedTime(db, &before, m); err != nil || !s.Now().Before(m.EndsAt) {
+				return err
+			}
+			return s.correctCall(db, caller, &before, m, c.Reason)
+		},
+	}
+	if slices.Contains(s.Reviewed, model.CallToMeet) {
+		r.Note += "更正后的通知须经另一位同事审核才会发出。"
+	}
+	if m.CancelledAt != nil {
+		r.Final = "会议已经取消，不能再更正"
+	}
+	return r, nil
+}
+
+func (s *Service) checkCorrectedTime(tx *gorm.DB, before, m *model.Meeting) error {
+	var came int
+	if err := tx.Raw("SELECT COUNT(*) FROM meeting_attendees WHERE meeting_id = ?", m.ID).Scan(&came).Error; err != nil {
+		return fmt.Errorf("count who came to meeting %s: %w", m.ID, err)
+	}
+	switch now := s.Now(); {
+	case !isMeetingPeriod(m.StartsAt, m.EndsAt):
+		return corrections.Invalid("until", "结束应在开始之后、24 小时之内")
+	case now.Before(before.StartsAt) && !now.Before(m.EndsAt):
+		return corrections.Invalid("until", "会议时间已经过去")
+	case (came > 0 || m.MinutesID != "") && now.Before(m.SignInFrom()):
+		return corrections.Invalid("from", "已有签到或纪要的会议不能改期，请另行通知开会")
+	}
+	return nil
+}
+
+// correctCall rewrites the notice that calls a meeting: a draft in place, a published one as a revision.
+func (s *Service) correctCall(tx *gorm.DB, caller model.Caller, before, m *model.Meeting, reason string) error {
+	n, err := readNotice(tx, s.DB.Locked(noticeByID), m.NoticeID)
+	if errors.Is(err, fault.ErrNotFound) || err == nil && n.Stage == model.NoticeWithdrawn {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	r, err := findRevision(tx, n.ID) // an edit that waits for review is not lost
+	if errors.Is(err, ErrNothingToReview) {
+		r = &model.NoticeRevision{NoticeID: n.ID, Title: n.Title, Reference: n.Reference, Body: n.Body, Files: n.Files}
+	} else if err != nil {
+		return err
+	}
+	r.Body, r.Reason, r.ProposedBy, r.At = replaceCallLines(r.Body, before, m), reason, caller.ID, s.Now()
+	if m.Title != before.Title {
+		r.Title = m.Title
+	}
+	n.HappensFrom, n.HappensUntil = &m.StartsAt, &m.EndsAt
+	if n.Stage == model.NoticeDraft {
+		n.Title, n.Body, n.HTML, n.ReviewedBy = r.Title, r.Body, renderHTML(r.Body), ""
+	} else if err := s.submitRevision(tx, caller, n, *r); err != nil {
+		return err
+	}
+	return s.updateNotice(tx, n)
+}
+
+// replaceCallLines updates the lines that callLines wrote. Where the clerk has reworded one, the new line goes on top.
+func replaceCallLines(body string, before, m *model.Meeting) string {
+	const prefix = "更正后的"
+	lines, old := strings.Split(body, "\n"), callLines(before)
+	for i, line := range callLines(m) {
+		at := slices.IndexFunc(lines, func(l string) bool { return strings.TrimPrefix(l, prefix) == old[i] })
+		if at >= 0 {
+			lines[at] = strings.Replace(lines[at], old[i], line, 1)
+		} else if line != old[i] {
+			lines = slices.Insert(lines, 0, prefix+line)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// followCall gives a meeting the audience and the time of its rewritten draft notice.
+func (s *Service) followCall(tx *gorm.DB, n *model.Notice) error {
+	m, err := readMeeting(tx, s.DB.Locked(meetingByID), n.AboutID)
+	if errors.Is(err, fault.ErrNotFound) || err == nil && m.NoticeID != n.ID {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	m.AreaCode, m.AudienceType, m.AudienceID, m.AudienceLabel = n.AreaCode, n.AudienceType, n.AudienceID, n.AudienceLabel
+	if n.HappensUntil != nil && isMeetingPeriod(*n.HappensFrom, *n.HappensUntil) {
+		m.StartsAt, m.EndsAt = *n.HappensFrom, *n.HappensUntil
+	}
+	if err := tx.Select("*").Where("id = ?", m.ID).UpdateColumns(m).Error; err != nil {
+		return fmt.Errorf("save meeting %s: %w", m.ID, err)
+	}
+	return nil
+}
+
+// AttendeeRecord opens a name that was copied from a sign-in sheet.
+func (s *Service) AttendeeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	a, err := store.One[model.Attendee](db, "attendee "+id, "SELECT * FROM meeting_attendees WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	m, err := readMeetingInArea(db, caller, a.MeetingID)
+	if err != nil {
+		return nil, err
+	}
+	r := &corrections.Record{Row: a, Audited: m,
+		Fields: []corrections.Field{corrections.Text("name", "姓名", &a.Name, 50).Encrypted(attendeeName)}}
+	if a.NotedBy == "" {
+		r.Final = "本人用手机签到的，不能更正"
+	}
+	return r, nil
+}
+
+// PostingRecord opens a posting for whoever recorded it, and for those who tend its notice.
+func (s *Service) PostingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	p, err := store.One[model.Posting](db, "posting "+id, "SELECT * FROM notice_postings WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	n, err := readNotice(db, noticeByID, p.NoticeID)
+	if err != nil {
+		return nil, err
+	}
+	r := &corrections.Record{Row: p, Audited: n, Fields: []corrections.Field{
+		corrections.Text("place", "张贴地点", &p.Place, 100),
+		corrections.PastDay("posted_on", "张贴日期", &p.PostedOn, s.Now()).Checked("不能早于发布",
+			func(day string) (string, bool) { return day, quantity.Date(day) >= quantity.DateOf(*n.PublishedAt) }),
+	}}
+	if p.StaffID != caller.ID && (!caller.Role.May(model.WriteNotices) || !caller.Covers(n.AreaCode)) {
+		r.Final = "请由登记人或发布单位更正"
+	}
+	return r, registry.CheckReadable(caller, n.AreaCode, true)
+}
