@@ -100,7 +100,9 @@ test('a meeting is called with the notice that calls it; a questionnaire is sent
   await page.getByRole('heading', { name: '石岭小区动员会', level: 1 }).waitFor()
   await at('street', '/surveys/new')
   await page.getByLabel('标题').fill('测试问卷')
+  await page.getByLabel('调查范围').selectOption('520523001')
   await click('发布')
+  await click('确认发布')
   await page.getByRole('heading', { name: '测试问卷' }).waitFor()
 })
 

@@ -49,6 +49,7 @@ test('a scheme is written from what residents wish, and shown to them', async ()
   await page.getByRole('heading', { name: '东门新村改造方案' }).waitFor()
   await page.getByRole('row', { name: new RegExp(name) }).getByText('30,000.00').waitFor()
   await click('给居民看')
+  await click('确认发布')
   await page.getByRole('button', { name: '请业主表决' }).waitFor()
 })
 

@@ -195,8 +195,8 @@ const PAGES = [
   ['street', '/motions/new?estate=:estate', '', { 标题: '测试表决' }, '保存草稿'],
   ['street', '/motions/:vote/receipts', '', { 地点: WORDS, 经手人: '刘一、陈二' }, '登记'],
   ['street', '/motions/:vote/conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
-  ['street', '/notices/new', '', { 标题: '测试公告', 正文: WORDS }, '保存草稿'],
-  ['street', '/surveys/new', '', { 标题: '测试问卷' }, '发布'],
+  ['street', '/notices/new', '', { 发布范围: '520523001', 标题: '测试公告', 正文: WORDS }, '保存草稿'],
+  ['street', '/surveys/new', '', { 调查范围: '520523001', 标题: '测试问卷' }, '确认发布'],
   ['street', '/surveys/:survey/doors', '', {}, '保存，下一户'],
   ['street', '/schemes/:scheme/draft', '', { 标题: '测试方案' }, '保存'],
   ['street', '/lifts/plans/:lift', '', { 方案名称: '测试方案', 修改原因: WORDS }, '保存'],
@@ -216,6 +216,7 @@ for (const [role, path, opener, values, deed] of PAGES) {
     const form = page.locator('main')
     if (opener) await form.getByRole('button', { name: opener }).first().click()
     await fill(form, values)
+    if (deed === '确认发布') await form.getByRole('button', { name: '发布', exact: true }).click()
     await refuseAll(page, form, form.getByRole('button', { name: deed, exact: true }).first())
   })
 }

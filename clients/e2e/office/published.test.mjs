@@ -68,10 +68,12 @@ test('a notice is previewed, published and printed as it was typed', async () =>
   const body = `每户补贴3*2*100元，涉及1~3栋、5~8栋\n3. 屋面\n4. 管网 <b>\n联系人𠮷某\n${'W'.repeat(300)}`
   const { page, click } = await at('street', '/notices/new')
   await page.getByLabel('标题').fill('补贴公示')
+  await page.getByLabel('发布范围').selectOption('520523001')
   await page.getByLabel('正文').fill(body)
   await page.getByText('𠮷（U+20BB7）').waitFor()
   await page.getByRole('img', { name: '打印预览，第 1 页' }).waitFor()
   await click('发布公示')
+  await click('确认发布')
   await page.getByRole('button', { name: '打印张贴' }).waitFor()
   assert.equal(await page.locator('.text').innerText(), body)
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
@@ -86,8 +88,10 @@ test('a notice is previewed, published and printed as it was typed', async () =>
 test('a street’s notice is recorded as told in one staircase, not in its namesakes in other estates', async () => {
   const { page, click } = await at('street', '/notices/new')
   await page.getByLabel('标题').fill('楼道清理公示')
+  await page.getByLabel('发布范围').selectOption('520523001')
   await page.getByLabel('正文').fill('请搬走楼道里的杂物。')
   await click('发布公示')
+  await click('确认发布')
   const told = page.getByRole('button', { name: /登记当面告知$/ }).first()
   await told.waitFor()
   assert.ok((await page.getByRole('button', { name: /1栋1单元登记当面告知$/ }).count()) > 1)
@@ -102,7 +106,9 @@ test('a street’s notice is recorded as told in one staircase, not in its names
 test('the papers of a street’s survey are entered under the names of their estates', async () => {
   const { page, click } = await at('street', '/surveys/new')
   await page.getByLabel('标题').fill('全街道问卷')
+  await page.getByLabel('调查范围').selectOption('520523001')
   await click('发布')
+  await click('确认发布')
   await page.waitForURL(/surveys\/(?!new)/)
   const id = page.url().split('/').pop()
   const [first] = (await call(token, 'GET', `/surveys/${id}/doors`)).items
@@ -123,6 +129,7 @@ test('the notice of a result has its result and whole dates', async () => {
   await call(token, 'POST', `/motions/${id}/close`, { reason: '演练' })
   const { page, click } = await at('street', '/notices/new?motion=' + id)
   await click('发布公示')
+  await click('确认发布')
   await page.getByRole('button', { name: '打印张贴' }).waitFor()
   const poster = await call(token, 'GET', `/notices/${page.url().split('/').pop()}/poster.pdf`)
   const printed = execFileSync('pdftotext', ['-raw', '-', '-'], { input: Buffer.from(poster) }).toString()

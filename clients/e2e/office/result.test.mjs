@@ -67,5 +67,6 @@ test('the result is sealed early, printed and posted', async () => {
 
   await page.getByRole('link', { name: '公示结果' }).click()
   await page.getByRole('button', { name: '发布公示' }).click()
+  await page.getByRole('button', { name: '确认发布' }).click()
   await page.getByRole('button', { name: '打印张贴' }).waitFor()
 })

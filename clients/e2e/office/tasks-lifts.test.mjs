@@ -130,6 +130,7 @@ test('the publicity is drafted for this version and this stairwell', async () =>
   await click('起草方案公示')
   await page.waitForURL(/notices\/\w+\/draft/)
   await click('发布公示')
+  await click('确认发布')
   await page.waitForURL(/notices\/\w+$/)
   const notice = await call(token, 'GET', '/notices/' + page.url().split('/').at(-1))
   assert.deepEqual([notice.about, notice.audience.id], [{ type: 'lift_plan', id: plan.id, version: 1 }, unit.id])

@@ -28,6 +28,7 @@ test('a notice with an attachment reaches one stairwell and not the next', async
   await click('移除附件 2')
   await inspect(page, 'notice-draft')
   await click('发布')
+  await click('确认发布')
   await page.waitForURL(/notices\/\w{26}$/)
   const id = page.url().split('/').at(-1)
   const { audience, file_ids } = await ask('GET', '/notices/' + id, undefined, inside)
@@ -40,6 +41,7 @@ test('a publicity goes to one building, and an objection on paper is entered', a
   const { page, dialog, click, send } = await at('street', '/notices/new')
   await fill(page, { 发布范围: estate.name, 楼栋或单元: '1栋，', 标题: '屋面方案', 正文: '屋面重做防水。' })
   await click('发布公示')
+  await click('确认发布')
   await click('登记书面异议')
   await fill(dialog, { 异议人: '测试甲', 异议内容: '工期太长', 书面材料: PICTURE })
   await send('登记')
@@ -120,6 +122,7 @@ test('a survey shows its texts, and its scales in their own order', async () => 
   const { id } = await post('/surveys', draft)
   const { page, dialog, click } = await at('street', '/surveys/' + id)
   await click('发布')
+  await click('确认发布')
   await page.getByRole('link', { name: '录入纸质问卷' }).waitFor()
   for (const [i, home] of estate.homes.slice(0, 6).entries()) {
     const answers = { easy: i ? 'x' : 'z', score: i ? 10 : 2, more: i ? '多装路灯' : '<b>坡道</b>太陡' }

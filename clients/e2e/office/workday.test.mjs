@@ -23,7 +23,7 @@ test('a work day is entered and cancelled, and a tenant has one message of it', 
   }
 
   await click('写一天的安排')
-  await fill(dialog, { 做什么: '8点至18点停水' })
+  await fill(dialog, { 哪一栋: '整个小区', 做什么: '8点至18点停水' })
   await send('告诉居民')
   assert.deepEqual(await readInbox(), ['施工：8点至18点停水'])
   await click('取消施工')

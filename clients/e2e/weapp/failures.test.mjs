@@ -81,6 +81,17 @@ test('an error page is not opened as a document', async (t) => {
   await called(p, 'openDocument')
 })
 
+test('Word and Excel files are opened as such', async (t) => {
+  const { openid, plan } = await neighbour()
+  for (const [type, file] of Object.entries({ docx: 'PK word/document.xml', xlsx: 'PK xl/workbook.xml' })) {
+    const p = weapp(t, openid, { file })
+    p.go('lift/sign?id=' + plan.id)
+    await p.tap('看协议全文')
+    await called(p, 'openDocument')
+    assert.equal(p.calls.find((c) => c.name === 'openDocument').fileType, type)
+  }
+})
+
 test('messages that are switched off lead to the settings, and the ballot counts all the same', async (t) => {
   const motion = await openMotion()
   const requestSubscribeMessage = { errMsg: 'requestSubscribeMessage:fail', errCode: 20004 }

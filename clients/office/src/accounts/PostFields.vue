@@ -23,8 +23,9 @@ const fitting = computed(() =>
   (areas.data.value ?? []).filter((a) => isHeld(a.code) || (LEVELS[post.value.role]?.includes(a.type) ?? true)),
 )
 const chosen = computed(() => fitting.value.find((a) => a.code === post.value.area))
-// An area that was chosen for one role is never carried over to another.
+// A whole street or county is never carried over to another role.
 function resetArea() {
+  if (chosen.value?.type === 'community') return
   post.value.area = props.held?.role === post.value.role ? props.held.area : ''
 }
 </script>

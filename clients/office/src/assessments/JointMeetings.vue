@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
@@ -36,7 +37,7 @@ const stored = () => Promise.all([decisions.refresh(), records.value?.refresh()]
             <tr v-for="d in decisions.data.value.items" :key="d.id">
               <td>{{ d.meeting }}<br /><small class="soft">{{ day(d.held_on) }}</small></td><td>{{ d.text }}<br v-if="d.done_text" /><small class="soft">{{ d.done_text }}</small></td><td>{{ d.unit.name }}</td>
               <td :class="{ late: !d.done_on && d.due_on < dateOf() }">{{ day(d.due_on) }}</td>
-              <td class="n"><span v-if="d.done_on" class="tag done">{{ day(d.done_on) }}办结</span><button v-else class="link" :aria-label="'办结：' + d.text" @click="done = d">办结</button></td>
+              <td class="n"><span v-if="d.done_on" class="tag done">{{ day(d.done_on) }}办结</span><button v-else class="link" :aria-label="'办结：' + d.text" @click="done = d">办结</button><CorrectButton v-if="conducts" :id="d.id" of="joint-decisions" :name="d.text" @corrected="decisions.refresh" /></td>
             </tr>
           </tbody>
         </table>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, ref } from 'vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
@@ -85,6 +86,7 @@ async function taken() {
         <p v-else class="acts">
           <button v-for="(step, i) in steps" :key="step" :class="{ go: i === 0 }" @click="taking = step">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
           <button class="link reveal" @click="revealing = true">查看联系方式</button>
+          <CorrectButton v-if="session.member!.rights.includes('complaints.file')" :id="id" of="complaints" :name="c.number" @corrected="taken" />
         </p>
         <h3>办理经过</h3>
         <ul class="story">

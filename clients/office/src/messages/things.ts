@@ -17,6 +17,7 @@ const WORDS: Record<string, string> = {
   lift_plan: '加装电梯',
   lift_unit: '加装电梯',
   former_estate: '小区',
+  former_complaint: '诉求',
   grant: '委托',
   system: '系统状态',
 }

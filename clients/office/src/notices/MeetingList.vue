@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../api/action'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
@@ -47,6 +48,7 @@ const card = useAction((m: Meeting) => saveFile(api.GET('/api/v1/staff/codes/{ty
                 <button v-if="m.status === 'over'" class="link" @click="ask('minutes', m)">写纪要</button>
                 <button v-if="m.status === 'called'" class="link" @click="ask('cancel', m)">取消</button>
               </template>
+              <CorrectButton :id="m.id" of="meetings" :name="m.title" @corrected="meetings.refresh" />
             </td>
           </tr>
         </tbody>

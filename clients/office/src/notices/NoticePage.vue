@@ -40,7 +40,7 @@ const n = computed(() => notice.data.value)
           <NoticeText :html="n.html" />
           <FileLinks :paths="(n.file_ids ?? []).map((file) => `/api/v1/staff/notices/${id}/files/${file}`)" words="附件" />
         </section>
-        <NoticeReach :notice="n" />
+        <NoticeReach :notice="n" @changed="notice.refresh" />
       </div>
       <PostingList v-if="n.allowed.includes('post')" :notice="n" @changed="notice.refresh" />
       <section v-if="objections.data.value?.total" class="card">

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import { count, day } from '../words'
 
 // How many households know of a notice, and where it hangs.
 defineProps<{ notice: Schema['StaffOfficeNotice'] }>()
+defineEmits<{ changed: [] }>()
 </script>
 
 <template>
@@ -18,6 +20,8 @@ defineProps<{ notice: Schema['StaffOfficeNotice'] }>()
         </tr>
       </tbody>
     </table>
-    <p v-for="p in notice.postings" :key="p.id" class="hint">{{ day(p.posted_on) }}贴在{{ p.place }} <FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/notices/${notice.id}/files/${file}`)" words="查看照片" /></p>
+    <p v-for="p in notice.postings" :key="p.id" class="hint">{{ day(p.posted_on) }}贴在{{ p.place }} <FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/notices/${notice.id}/files/${file}`)" words="查看照片" />
+      <CorrectButton :id="p.id" of="notice-postings" :name="p.place" @corrected="$emit('changed')" />
+    </p>
   </section>
 </template>

@@ -78,7 +78,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
         <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
         <CollectionsCard class="wide" :collections="p.collections" />
-        <PaperList :id="id" ref="papers" />
+        <PaperList :id="id" ref="papers" @changed="project.refresh" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
       <ProjectTerms v-if="asked === 'terms'" :project="p" @close="asked = ''" @stored="project.refresh" />

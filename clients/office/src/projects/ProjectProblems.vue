@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
 import { useAction } from '../api/action'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import { day } from '../words'
 
@@ -11,6 +13,8 @@ const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.id } }
 const problems = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}/problems', { params })))
 const open = computed(() => problems.data.value?.items.filter((p) => !p.closed_at) ?? [])
+const closed = computed(() => problems.data.value?.items.filter((p) => p.closed_at) ?? [])
+const mayCorrect = session.member!.rights.includes('projects.keep')
 const writing = ref(false)
 const form = reactive({ text: '', owner: '', due_on: '' })
 
@@ -35,8 +39,13 @@ const close = useAction(async (problem_id: string) => {
     <h2>待整改 <small>{{ open.length }} 个</small></h2>
     <div v-for="p in open" :key="p.id" class="problem">
       {{ p.text }}<br /><span class="soft">{{ p.owner }}，{{ day(p.due_on) }}前</span>
+      <CorrectButton v-if="mayCorrect" :id="p.id" of="project-problems" :name="p.text" @corrected="changed" />
       <button v-if="mayClose" class="link" :disabled="close.busy.value" @click="close.run(p.id)">整改完成</button>
     </div>
+    <details v-if="closed.length">
+      <summary>已整改 {{ closed.length }} 个</summary>
+      <p v-for="p in closed" :key="p.id">{{ p.text }}<CorrectButton v-if="mayCorrect" :id="p.id" of="project-problems" :name="p.text" @corrected="changed" /></p>
+    </details>
     <form v-if="writing" @submit.prevent="add.run">
       <label>问题描述<input v-model="form.text" required maxlength="500" /></label>
       <label>整改单位<input v-model="form.owner" required maxlength="100" /></label>

@@ -26,7 +26,7 @@ export function dial(number: string): void {
   uni.makePhoneCall({ phoneNumber: number, fail })
 }
 
-/** openDocument shows a PDF or picture whose address needs no log-in. */
+/** openDocument shows a document or picture whose address needs no log-in. */
 export function openDocument(url: string): void {
   // #ifdef H5
   window.open(url, '_blank')
@@ -45,14 +45,27 @@ export function openDocument(url: string): void {
 // #ifdef MP-WEIXIN
 const askAgain = '请再点一次。还不行，可以到社区看纸质的。'
 
-/** showFile opens what the office uploads or prints: a picture, or else a PDF. The file may have no ending. */
+/** showFile opens what the office uploads or prints: a picture, or else a document. The file may have no ending. */
 function showFile(filePath: string): void {
   const fail = () => showFailure('文件打不开', askAgain)
+  const open = (fileType: string) => uni.openDocument({ filePath, fileType, showMenu: true, fail })
   uni.getImageInfo({
     src: filePath,
     success: () => uni.previewImage({ urls: [filePath], fail }),
-    fail: () => uni.openDocument({ filePath, fileType: 'pdf', showMenu: true, fail }),
+    fail: () =>
+      uni.getFileSystemManager().readFile({
+        filePath,
+        encoding: 'latin1',
+        success: ({ data }) => open(detectType(data as string)),
+        fail: () => open('pdf'),
+      }),
   })
+}
+
+/** Word and Excel files are zip archives, which name their parts in plain text. */
+function detectType(content: string): string {
+  if (!content.startsWith('PK')) return 'pdf'
+  return content.includes('xl/workbook') ? 'xlsx' : 'docx'
 }
 // #endif
 

@@ -48,7 +48,7 @@ export interface Stage {
 }
 
 const fractions: Record<string, string> = { '1/2': '一半', '2/3': '三分之二', '3/4': '四分之三', '3/5': '五分之三', '1/1': '全部' }
-const fraction = (r: number[]): string => fractions[r.join('/')] ?? `${r[1]}分之${r[0]}`
+const fraction = (r: number[]): string => fractions[r.join('/')] ?? (r[1] === 100 ? `${r[0]}%` : `${r[1]}分之${r[0]}`)
 
 export const endedWords = { annulled: '已撤销', replaced: '已被取代', partly_ended: '有的结果不算数了' }
 

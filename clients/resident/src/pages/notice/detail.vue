@@ -77,6 +77,7 @@ const withdraw = () =>
   </Screen>
   <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sections.flatMap((s) => [...s.facts.flatMap((f) => [f.name, f.value]), s.words])]">
     <view class="ask">{{ head }}</view>
+    <view v-if="notice.reference" class="small">{{ notice.reference }}</view>
     <view v-for="s in advised" :key="s.id" class="paper">
       <view class="strong">您的建议，{{ suggestionWord(s.status) }}</view>
       <view class="quote">{{ s.text }}</view>
@@ -91,7 +92,7 @@ const withdraw = () =>
       </view>
       <view v-else :class="['lead', 'plain', 'text', s.head ? 'strong' : '']">{{ s.words }}</view>
     </view>
-    <button class="more" @click="go('text/index', { notice: id })">看{{ publicity ? '公示' : '公告' }}全文 ›</button>
+    <button class="more" @click="go('text/index', { notice: id })">看{{ publicity ? '公示' : '公告' }}全文{{ notice.file_ids.length ? '和附件' : '' }} ›</button>
     <template #foot>
       <view v-if="publicity" class="pair">
         <button class="do calm" data-eventsync="true" @click="know">知道了</button>

@@ -16,7 +16,7 @@ import { phrases } from '../../words/plain'
 const which = ref<{ motion?: string; question?: string; notice?: string }>({})
 const { data, failed, show } = useQuery(() => 'text.' + Object.values(which.value).join(), read)
 
-async function read(): Promise<{ who: string; title: string; text: string; html?: string; files: string[] }> {
+async function read(): Promise<{ who: string; title: string; reference?: string; text: string; html?: string; files: string[] }> {
   if (which.value.motion) {
     const m = await call('get', '/api/v1/public/motions/{id}', { path: { id: which.value.motion } })
     const part = listQuestions(m).find((q) => q.id === which.value.question) ?? m
@@ -32,10 +32,10 @@ async function read(): Promise<{ who: string; title: string; text: string; html?
   })
   if (!n) {
     const posted = await call('get', '/api/v1/public/notices/{id}', { path: { id } }) // for whoever stands before its sheet
-    return { who: posted.audience, title: posted.title, text: posted.html.replace(/<[^>]*>/g, ''), html: posted.html, files: [] }
+    return { who: posted.audience, title: posted.title, reference: posted.reference, text: posted.html.replace(/<[^>]*>/g, ''), html: posted.html, files: [] }
   }
   const files = n.file_ids.map((file) => `/api/v1/notices/${id}/files/${file}`)
-  return { who: n.audience.label ?? '', title: n.title, text: n.body, html: hasTable(n.body) ? undefined : n.html, files }
+  return { who: n.audience.label ?? '', title: n.title, reference: n.reference, text: n.body, html: hasTable(n.body) ? undefined : n.html, files }
 }
 onPageLoad((q) => {
   which.value = { motion: q.motion, question: q.question, notice: q.notice }
@@ -46,6 +46,7 @@ onPageLoad((q) => {
   <Opening v-if="!data" title="全文" :failed="failed" @again="show" />
   <Screen v-else title="全文" :who="data.who || ' '" :aloud="[data.title, ...paragraphsOf(data.text).map((p) => p.words)]">
     <view class="ask">{{ phrases(data.title) }}</view>
+    <view v-if="data.reference" class="small">{{ data.reference }}</view>
     <rich-text v-if="data.html" class="lead plain words" :nodes="data.html" />
     <MarkdownText v-else :text="data.text" />
     <button v-for="(f, i) in data.files" :key="f" class="more" @click="openPaper(f)">看附件{{ i + 1 }} ›</button>
