@@ -2,6 +2,8 @@
 import { computed, defineAsyncComponent, onErrorCaptured, ref } from 'vue'
 import { unanswered } from './api/query'
 import { session } from './api/session'
+import UnsavedHints from './drafts/UnsavedHints.vue'
+import { pageTurn, staleDraft } from './drafts/versions'
 import { reopenSession } from './session/reopen'
 import LogIn from './session/LogIn.vue'
 import LogInAgain from './session/LogInAgain.vue'
@@ -11,6 +13,7 @@ import BackupWarning from './system/BackupWarning.vue'
 import SponsorLine from './system/SponsorLine.vue'
 
 const GridPage = defineAsyncComponent(() => import('./grid/GridPage.vue')) // on the phone, in the stairwell
+const StaleDialog = defineAsyncComponent(() => import('./drafts/StaleDialog.vue'))
 const GridAccount = defineAsyncComponent(() => import('./session/GridAccount.vue'))
 
 const ready = ref(false)
@@ -42,10 +45,12 @@ onErrorCaptured((error) => {
         <p v-if="broken" class="told" role="alert">页面部分内容显示失败，请刷新。</p>
         <p v-if="unanswered.size" class="told" role="status">部分内容加载失败，正在重试。您填写的内容还在。</p>
         <BackupWarning v-if="session.member.rights.includes('backup_warning.read')" :may-manage="session.member.rights.includes('system.manage')" />
-        <RouterView :key="String($route.meta.stays ?? $route.path)" />
+        <UnsavedHints />
+        <RouterView :key="`${$route.meta.stays ?? $route.path} ${pageTurn}`" />
         <SponsorLine />
       </main>
     </div>
+    <StaleDialog v-if="staleDraft" :draft="staleDraft" />
     <LogInAgain v-if="session.ended && session.member" :member="session.member" />
   </template>
 </template>

@@ -17,7 +17,7 @@ async function make() {
 </script>
 
 <template>
-  <FormDialog title="新建账号" deed="新建" :run="make" @close="$emit('close')">
+  <FormDialog title="新建账号" deed="新建" :keep="form" :keep-for="street" :run="make" @close="$emit('close')">
     <label>姓名<input v-model="form.name" required maxlength="50" /></label>
     <label>用户名<input v-model="form.username" required autocomplete="off" /></label>
     <PostFields :model-value="form" />

@@ -1,11 +1,12 @@
 import createClient from 'openapi-fetch'
+import { sendVersioned } from '../drafts/versions'
 import type { components, paths } from './schema'
 import { Refusal, refusalOf, type Problem } from './refusal'
 import { session, waitForLogIn } from './session'
 
 export type Schema = components['schemas']
 
-export const api = createClient<paths>({ baseUrl: location.origin, fetch: send })
+export const api = createClient<paths>({ baseUrl: location.origin, fetch: (request) => sendVersioned(request, send) })
 
 const LOG_IN = '/api/v1/staff/session'
 
@@ -40,7 +41,7 @@ const unanswered = new Map<string, string>()
 async function nameWrite(request: Request): Promise<string> {
   const isFile = request.headers.get('Content-Type')?.startsWith('multipart/')
   if (request.method === 'GET' || isFile) return ''
-  return [request.method, request.url, await request.clone().text()].join(' ')
+  return [request.method, request.url, request.headers.get('If-Match'), await request.clone().text()].join(' ')
 }
 
 function keyOf(write: string): string {

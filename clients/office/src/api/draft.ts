@@ -1,7 +1,12 @@
-import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { onBeforeUnmount, onMounted, reactive, ref, watch } from 'vue'
+import type { Kept } from '../drafts/useKept'
+import { isStale } from '../drafts/versions'
 import { useAction } from './action'
 
 const SAVE_AFTER = 2000 // milliseconds after the last key
+
+/** The address of a draft that was first saved when its page was left, by that of the page. */
+export const savedOnLeaving = reactive(new Map<string, string>())
 
 /**
  * Saves a draft that is complete enough by itself: a moment after its last
@@ -9,7 +14,7 @@ const SAVE_AFTER = 2000 // milliseconds after the last key
  * something is not stored yet. `opened` says that the draft was just filled from
  * what is stored: looking at it must not write it, which would void its review.
  */
-export function useDraft(draft: object, isComplete: () => boolean, store: () => Promise<unknown>) {
+export function useDraft(draft: object, kept: Kept, isComplete: () => boolean, store: () => Promise<unknown>) {
   const changed = ref(false)
   let timer = 0
   let asOpened = '' // until the first change
@@ -17,7 +22,9 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
     clearTimeout(timer)
     changed.value = false // what is typed meanwhile is a change again
     try {
+      const sent = kept.read()
       await store()
+      kept.saved(changed.value ? sent : undefined)
     } catch (error) {
       changed.value = true
       throw error
@@ -28,7 +35,7 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
     if (!isComplete()) return
     timer = window.setTimeout(() => {
       if (save.busy.value) saveSoon()
-      else if (changed.value) void save.run()
+      else if (changed.value && !isStale(kept.draftId())) void save.run()
     }, after)
   }
   watch(draft, () => {
@@ -41,6 +48,8 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
   function opened() {
     asOpened = JSON.stringify(draft)
     changed.value = false
+    savedOnLeaving.clear()
+    kept.open()
   }
 
   /** Waits until what is on the screen is stored; false when that was refused. */
@@ -56,10 +65,12 @@ export function useDraft(draft: object, isComplete: () => boolean, store: () => 
     if (isComplete()) void save.run()
   }
   onMounted(() => addEventListener('keydown', key))
-  onBeforeUnmount(() => {
+  onBeforeUnmount(async () => {
     removeEventListener('keydown', key)
     clearTimeout(timer)
-    if (changed.value && isComplete()) void save.run()
+    const id = kept.draftId()
+    if (!changed.value || !isComplete() || isStale(id)) return
+    if ((await stored()) && !id) savedOnLeaving.set(`/${kept.kind}/new`, `/${kept.kind}/${kept.draftId()}/draft`)
   })
   return { save, changed, saveSoon, opened, stored }
 }

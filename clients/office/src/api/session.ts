@@ -1,11 +1,12 @@
 import { reactive } from 'vue'
+import { keepOnlyFor } from '../drafts/unsaved'
 import { dropPage } from '../grid/offline'
 import type { components } from './schema'
 
 export type StaffMember = components['schemas']['StaffMemberBody']
 
 // The token lives as long as the tab. Nothing else is kept in the browser, but
-// what grid/kept.ts says.
+// what grid/kept.ts and drafts/unsaved.ts say.
 const KEY = 'gongdi.office.token'
 /** Where a grid worker's doors are kept. In the demo the phone's pages share this storage. */
 export const GRID_DOORS = 'gongdi.grid'
@@ -31,6 +32,7 @@ export function waitForLogIn(): Promise<void> {
 export function enter(token: string, member: StaffMember) {
   const somebodyElse = session.member !== undefined && session.member.id !== member.id
   sessionStorage.setItem(KEY, token)
+  keepOnlyFor(member.id)
   const worker = member.role === 'grid' ? member.id : ''
   if (localStorage.getItem(WORKER) !== worker) for (const key of [WORKER, GRID_DOORS]) localStorage.removeItem(key) // somebody else's
   if (worker) localStorage.setItem(WORKER, worker)
@@ -43,6 +45,7 @@ export function enter(token: string, member: StaffMember) {
 /** Forgets everything: the page is loaded anew, so no list stays in memory. */
 export async function leave() {
   session.token = '' // what is still on its way is not kept any more
+  keepOnlyFor('')
   sessionStorage.clear()
   localStorage.clear()
   await dropPage().catch(console.error) // it holds nothing personal

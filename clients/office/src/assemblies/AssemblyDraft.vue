@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
@@ -10,11 +10,13 @@ import MotionFiles from '../motions/MotionFiles.vue'
 import PhonePreview from '../motions/PhonePreview.vue'
 import PublishChecks from '../motions/PublishChecks.vue'
 import RollCheck from '../motions/RollCheck.vue'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import AssemblyBasics from './AssemblyBasics.vue'
-import { draftOf, newAssembly, questionsOf, storeDraft, type Stored } from './draft'
+import { draftOf, nameQuestions, newAssembly, questionsOf, storeDraft, type AssemblyDraft, type Stored } from './draft'
 import PaperPreview from './PaperPreview.vue'
 import QuestionForm from './QuestionForm.vue'
 import QuestionList from './QuestionList.vue'
@@ -36,6 +38,19 @@ const files = ref<InstanceType<typeof MotionFiles>>()
 const at = ref(0)
 const question = computed(() => draft.motions[at.value]!)
 let known = '' // the draft that the form already holds
+const kept = useKept(
+  'assemblies',
+  { draft, estate },
+  {
+    draftId: () => stored.id,
+    variant: template + estate.value,
+    normalize: (state) => nameQuestions(state.draft as AssemblyDraft, stored),
+  },
+)
+watch(
+  () => kept.turn,
+  () => (at.value = 0),
+)
 
 const loaded = useQuery(async () => {
   if (!props.id && known) {
@@ -79,6 +94,7 @@ const {
   stored: isStored,
 } = useDraft(
   draft,
+  kept,
   () => !unfilled.value,
   async () => {
     await storeDraft(draft, stored)
@@ -87,6 +103,7 @@ const {
     await check()
   },
 )
+if (!props.id) kept.open()
 
 // The API only warns of these; the console publishes nobody's name without their consent.
 const REQUIRED = ['candidate_unlinked', 'consent_missing']
@@ -129,7 +146,8 @@ function remove() {
       </button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
-    <div class="cols">
+    <KeptNote :kept="kept" />
+    <div :key="kept.turn" class="cols">
       <div class="stack">
         <AssemblyBasics
           v-model="draft"

@@ -14,6 +14,7 @@ const sort = () => candidates.value.sort((a, b) => byStrokes.compare(a.label, b.
 async function describe(candidate: DraftOption) {
   candidate.detail = detail.value.trim()
 }
+const typed = { detail }
 </script>
 
 <template>
@@ -44,6 +45,8 @@ async function describe(candidate: DraftOption) {
               words="简介"
               :title="c.label + '的简介'"
               :aria-label="c.label + '的简介'"
+              :keep="typed"
+              :keep-for="c.code"
               :run="() => describe(c)"
               @open="detail = c.detail ?? ''"
             >

@@ -8,7 +8,7 @@ type Body = Schema['StaffAssemblyDraftBody']
 export type DraftOption = NonNullable<Body['motions'][number]['options']>[number] & { home?: string }
 
 /** A question while it is edited. An empty text is stored as the question itself. */
-export type DraftQuestion = Omit<Body['motions'][number], 'id' | 'options'> & {
+export type DraftQuestion = Omit<Body['motions'][number], 'options'> & {
   key: string
   question: string
   options: DraftOption[]
@@ -81,6 +81,7 @@ export function draftOf(m: Motion): AssemblyDraft {
     motions: questionsOf(m).map((q) => {
       const question = q.question || q.title
       return {
+        id: q.id,
         key: q.id,
         kind: q.kind as DraftQuestion['kind'],
         subject: q.subject,
@@ -135,6 +136,14 @@ export interface Stored {
   id: string
   single: boolean
   questions: Record<string, string>
+}
+
+/** Gives each stored question the id and key that it has when the draft is opened again. */
+export function nameQuestions(draft: AssemblyDraft, stored: Stored) {
+  for (const q of draft.motions) {
+    q.id = stored.questions[q.key]
+    q.key = q.id ?? q.key
+  }
 }
 
 /** Stores a draft, also one that still lacks options, and notes the ids. */

@@ -16,10 +16,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/joint-meetings', { body: { ...form, present, decisions: decisions.filter((d) => d.text) } }))
   emit('stored')
 }
+const typed = { form, decisions }
 </script>
 
 <template>
-  <FormDialog title="登记联席会议" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog title="登记联席会议" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <label class="w">会议名称<input v-model="form.title" required maxlength="100" placeholder="例如：第 3 次联席会议" /></label>
     <label>日期<input v-model="form.held_on" type="date" required /></label>
     <label>地点<input v-model="form.place" required maxlength="100" /></label>

@@ -45,6 +45,8 @@ async function addDecision(id: string) {
                 words="补登事项"
                 :title="'补登议定事项：' + m.title"
                 :aria-label="'补登事项：' + m.title"
+                :keep="added"
+                :keep-for="m.id"
                 :run="() => addDecision(m.id)"
               >
                 <label class="w">议定事项<textarea v-model="added.text" rows="2" required maxlength="2000" /></label>

@@ -53,7 +53,7 @@ async function store() {
       </template>
     </LoadState>
   </section>
-  <FormDialog v-if="writing" title="登记督查" deed="登记" :run="store" @close="writing = false">
+  <FormDialog v-if="writing" title="登记督查" deed="登记" :keep="form" :run="store" @close="writing = false">
     <label>日期<input v-model="form.held_on" type="date" required /></label>
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">发现的问题<textarea v-model="form.findings" rows="3" required maxlength="2000" /></label>

@@ -36,6 +36,7 @@ function ask(what: typeof asked.value) {
   words.value = ''
   asked.value = what
 }
+const typed = { words, upheld }
 </script>
 
 <template>
@@ -64,11 +65,11 @@ function ask(what: typeof asked.value) {
       <label>分数，减分写负数<input v-model.number="points" type="number" step="0.01" required /></label>
       <label class="w">理由，被考核的单位会看到<input v-model="words" required maxlength="500" /></label>
     </FormDialog>
-    <FormDialog v-if="asked === 'objection'" title="提出异议" deed="提出" :run="object" @close="asked = ''">
+    <FormDialog v-if="asked === 'objection'" title="提出异议" deed="提出" :keep="typed" :keep-for="period + line.unit.code" :run="object" @close="asked = ''">
       <label class="w">异议内容<textarea v-model="words" rows="3" required maxlength="1000" /></label>
       <p class="hint w">每一期只能提一次。</p>
     </FormDialog>
-    <FormDialog v-if="asked === 'answer'" title="答复异议" deed="答复" :run="answer" @close="asked = ''">
+    <FormDialog v-if="asked === 'answer'" title="答复异议" deed="答复" :keep="typed" :keep-for="period + line.unit.code" :run="answer" @close="asked = ''">
       <label>异议<select v-model="upheld"><option :value="true">成立</option><option :value="false">不成立</option></select></label>
       <label class="w">答复<textarea v-model="words" rows="3" required maxlength="1000" /></label>
     </FormDialog>

@@ -53,7 +53,12 @@ async function store(kind: Kind) {
           </tbody>
         </table>
         <div class="ends">
-          <FormButton :words="`修改${CODES.assessed[kind]}权重`" :run="() => store(kind)" @open="fill(kind)">
+          <FormButton
+            :words="`修改${CODES.assessed[kind]}权重`"
+            :keep="form"
+            :run="() => store(kind)"
+            @open="fill(kind)"
+          >
             <label v-for="w in latestOf(kind)" :key="w.indicator">
               {{ w.label }}
               <input v-model.number="form.weights[w.indicator]" type="number" min="0" max="100" required />

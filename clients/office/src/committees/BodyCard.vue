@@ -44,6 +44,7 @@ async function store() {
   emit('changed')
 }
 const printFiling = () => api.GET('/api/v1/staff/estates/{id}/bodies/{body_id}/filing.pdf', { params, parseAs: 'blob' })
+const typed = { form, names }
 </script>
 
 <template>
@@ -66,7 +67,7 @@ const printFiling = () => api.GET('/api/v1/staff/estates/{id}/bodies/{body_id}/f
     <MemberTable v-if="body.people.length" :estate-id="estateId" :body="body" @changed="$emit('changed')" />
     <p v-else class="hint">成员姓名尚未登记。</p>
     <p v-if="!body.ended" class="ends">
-      <FormButton words="补录资料" :run="store" @open="open(body.recorded_on)">
+      <FormButton words="补录资料" :keep="typed" :keep-for="body.id" :run="store" @open="open(body.recorded_on)">
         <label>任期届满日<input v-model="form.term_ends_on" type="date" /></label>
         <label v-if="body.recorded_on">备案日期<input v-model="form.recorded_on" type="date" required /></label>
         <label v-if="body.term_ends_on && form.term_ends_on !== body.term_ends_on" class="w">

@@ -33,10 +33,18 @@ async function store() {
   await want(api.POST('/api/v1/staff/estates/{id}/committee', { params: { path: { id: props.id } }, body }))
   emit('changed')
 }
+const typed = { form, deputies }
 </script>
 
 <template>
-  <FormButton class="go" words="成立业委会" deed="成立" :disabled="page.elected!.lacking > 0" :run="store">
+  <FormButton
+    class="go"
+    words="成立业委会"
+    deed="成立"
+    :disabled="page.elected!.lacking > 0"
+    :keep="typed"
+    :run="store"
+  >
     <label>名称<input v-model="form.name" required maxlength="100" /></label>
     <label>
       主任

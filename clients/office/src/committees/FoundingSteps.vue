@@ -50,6 +50,7 @@ async function abandon() {
   emit('changed')
 }
 const printPreparers = () => api.GET('/api/v1/staff/estates/{id}/founding/preparers.pdf', { params, parseAs: 'blob' })
+const typed = { on, names }
 </script>
 
 <template>
@@ -99,7 +100,14 @@ const printPreparers = () => api.GET('/api/v1/staff/estates/{id}/founding/prepar
         <p class="hint w">终止后不再提醒各步期限；已经封存的选举不能再用来成立业委会。此操作不能撤销。</p>
       </FormButton>
     </p>
-    <FormDialog v-if="step" :title="CODES.founding_step[step]!" deed="保存" :run="record" @close="step = undefined">
+    <FormDialog
+      v-if="step"
+      :title="CODES.founding_step[step]!"
+      deed="保存"
+      :keep="typed"
+      :run="record"
+      @close="step = undefined"
+    >
       <label>日期<input v-model="on" type="date" required :max="dateOf()" /></label>
       <NameFields v-if="step === 'prepared'" v-model="names" :roles="CODES.preparer_role" :required="['leader']" />
       <p v-if="step === 'posted'" class="hint w">

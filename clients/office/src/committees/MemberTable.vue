@@ -80,6 +80,8 @@ async function store() {
     v-if="asked"
     :title="`${CHANGES[asked.change]}：${asked.member.name}`"
     deed="保存"
+    :keep="form"
+    :keep-for="asked.member.id"
     :run="store"
     @close="asked = undefined"
   >

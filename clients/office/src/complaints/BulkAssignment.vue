@@ -35,7 +35,7 @@ async function assign() {
 </script>
 
 <template>
-  <FormDialog title="批量派单" deed="派单" :run="assign" @close="$emit('close')">
+  <FormDialog title="批量派单" deed="派单" :keep="form" :run="assign" @close="$emit('close')">
     <p v-if="waiting.data.value?.length === 0" class="w">没有已受理、待派单的投诉。</p>
     <div class="w ticks">
       <label v-for="c in cases" :key="c.id" class="w">

@@ -4,6 +4,8 @@ import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -14,11 +16,14 @@ import { CODES } from '../words'
 const router = useRouter()
 const NO_ESTATE = 'no-estate'
 const form = reactive({ kind: 'complaint' as const, channel: 'call' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '' })
+const kept = useKept('complaints', form)
+kept.open()
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
 
 const file = useAction(async () => {
   const body = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== '' && value !== NO_ESTATE)) as typeof form
   const filed: Schema['FiledBody'] = await want(api.POST('/api/v1/staff/complaints', { body }))
+  kept.finish()
   await router.push('/complaints/' + filed.id)
 })
 </script>
@@ -27,6 +32,7 @@ const file = useAction(async () => {
   <PageHead title="代居民登记">
     <template #crumb><RouterLink to="/complaints">投诉</RouterLink> / 新诉求</template>
   </PageHead>
+  <KeptNote :kept="kept" />
   <form class="card" @submit.prevent="file.run">
     <div class="form">
       <div class="w"><ChoiceBar v-model="form.channel" :choices="{ call: CODES.complaint_channel.call!, walk_in: CODES.complaint_channel.walk_in! }" label="来源渠道" /></div>

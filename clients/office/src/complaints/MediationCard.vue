@@ -41,14 +41,14 @@ const print = useAction((m: Mediation) => {
     <div v-if="m.outcome === 'agreed'">
       <span v-if="m.followed_at" :class="{ late: !m.kept }">{{ day(m.followed_at) }}回访，{{ m.kept ? '已履行' : '未履行' }}：{{ m.follow_up }}　</span>
       <span v-else class="soft">{{ m.due_on ? `履行期限${day(m.due_on)}，` : '' }}待回访　</span>
-      <FormButton class="link" words="登记履行情况" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: m.kept ?? true, text: m.follow_up ?? '' })">
+      <FormButton class="link" words="登记履行情况" :keep="followUp" :keep-for="m.id" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: m.kept ?? true, text: m.follow_up ?? '' })">
         <label>协议履行<select v-model="followUp.kept"><option :value="true">已履行</option><option :value="false">未履行</option></select></label>
         <label class="w">回访情况<textarea v-model="followUp.text" rows="3" required maxlength="2000" /></label>
       </FormButton>
     </div>
   </div>
   <ActionNote :refused="print.refused.value" />
-  <FormDialog v-if="writing" title="登记调解" deed="登记" :run="store" @close="writing = false">
+  <FormDialog v-if="writing" title="登记调解" deed="登记" :keep="form" :keep-for="id" :run="store" @close="writing = false">
     <label>日期<input v-model="form.held_on" type="date" required /></label>
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">参加人，用顿号隔开<input v-model="form.present" required /></label>

@@ -3,6 +3,8 @@ import { reactive } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import { CODES } from '../words'
 import { stepWords, type Act, type Case, type Step } from './steps'
@@ -14,12 +16,15 @@ const words = stepWords(props.step)
 const form = reactive<Act>({ text: words.usual ?? '' })
 if (words.needs === 'department') form.department = props.case.department.code
 if (words.needs === 'result') form.result = 'resolved'
+const kept = useKept(`step ${props.case.id} ${props.step}`, form)
+kept.open()
 
 const departments = useQuery(async () => (words.needs === 'department' ? ((await want(api.GET('/api/v1/staff/departments'))).items ?? []) : []))
 
 const take = useAction(async (more: Act = {}) => {
   const params = { path: { id: props.case.id } }
   await want(api.POST(`/api/v1/staff/complaints/{id}/${props.step}`, { params, body: { ...form, ...more } }))
+  kept.finish()
   emit('taken')
 })
 </script>
@@ -38,6 +43,7 @@ const take = useAction(async (more: Act = {}) => {
       <select v-model="form.result"><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
     </label>
     <label>{{ words.label }}<textarea v-model="form.text" rows="3" required maxlength="2000" autofocus /></label>
+    <KeptNote :kept="kept" />
     <ActionNote :refused="take.refused.value" />
     <p class="ends">
       <button type="button" @click="$emit('close')">返回</button>

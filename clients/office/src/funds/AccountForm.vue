@@ -19,7 +19,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="收款账户" deed="提交复核" :run="store" @close="$emit('close')">
+  <FormDialog title="收款账户" deed="提交复核" :keep="form" :run="store" @close="$emit('close')">
     <label class="w">户名<input v-model="form.holder" required minlength="2" maxlength="100" /></label>
     <label>开户行<input v-model="form.bank" required minlength="2" maxlength="100" /></label>
     <label>账号<input v-model="form.number" required inputmode="numeric" maxlength="40" /></label>

@@ -65,10 +65,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/pledges', { body }))
   emit('stored')
 }
+const typed = { form, type, name, ground, balance }
 </script>
 
 <template>
-  <FormDialog title="登记认缴" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog title="登记认缴" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <label class="w">
       出资人
       <select v-model="type">

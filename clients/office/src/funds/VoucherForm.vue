@@ -28,7 +28,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :keep="form" :keep-for="pledge.id" :run="store" @close="$emit('close')">
     <p v-if="isRefund && pledge.payer" class="told w">应退给：{{ describePayer(pledge.payer) }}</p>
     <YuanField v-model="form.amount_fen" label="金额" required />
     <label>日期<input v-model="form.received_on" type="date" required /></label>

@@ -23,7 +23,7 @@ async function store() {
     <h2>意见征询记录 <small>{{ hearings.length }} 次</small><button class="link note" @click="writing = true">登记意见</button></h2>
     <p v-if="!hearings.length" class="soft">低层和受影响的住户，要当面听取意见。</p>
     <p v-for="h in hearings" :key="h.id">{{ day(h.heard_on) }}　{{ h.label || '其他邻居' }}：{{ h.text }}</p>
-    <FormDialog v-if="writing" title="登记意见" deed="登记" :run="store" @close="writing = false">
+    <FormDialog v-if="writing" title="登记意见" deed="登记" :keep="form" :keep-for="id" :run="store" @close="writing = false">
       <label>哪一户<select v-model="form.property_id"><option value="">其他邻居</option><option v-for="h in homes" :key="h.property_id" :value="h.property_id">{{ h.label }}</option></select></label>
       <label>日期<input v-model="form.heard_on" type="date" required /></label>
       <label class="w">意见及答复<textarea v-model="form.text" rows="3" required maxlength="2000" /></label>

@@ -4,6 +4,8 @@ import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -26,6 +28,8 @@ const askedUnit = useRoute().query.unit as string | undefined
 const unit = ref(askedUnit ?? '')
 const form = ref(formOf())
 const reason = ref('')
+const estate = ref('')
+const kept = useKept('lifts', { estate, unit, form, reason }, { draftId: () => props.id, variant: askedUnit })
 const EQUAL: Sharing = { mode: 'equal' }
 
 const given = useQuery(async () => {
@@ -37,6 +41,7 @@ const given = useQuery(async () => {
     unit.value = plan.unit_id
     form.value = formOf(plan)
   }
+  kept.open()
   return { plan, presets: presets.items }
 })
 const mode = computed({
@@ -94,16 +99,18 @@ const store = useAction(async () => {
   if (props.id) {
     const body = { ...terms.value, reason: reason.value.trim() }
     await want(api.PUT('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } }, body }))
+    kept.finish()
     return router.push({ path: '/lifts/' + unit.value, query: { plan: props.id } })
   }
   const plan = await want(api.POST('/api/v1/staff/lift-plans', { body: { ...terms.value, unit_id: unit.value } }))
+  kept.finish()
   return router.push({ path: '/lifts/' + unit.value, query: { plan: plan.id } })
 })
 </script>
 
 <template>
   <LoadState :data="given.data.value" :failed="given.failed.value" thing="这个方案" @again="given.refresh">
-    <form @submit.prevent="store.run()" @keydown.enter="stayInField">
+    <form :key="kept.turn" @submit.prevent="store.run()" @keydown.enter="stayInField">
       <PageHead :title="id ? '修改方案' : '新建加装电梯方案'">
         <template #crumb>
           <RouterLink to="/lifts">加装电梯</RouterLink> / {{ stairwell.data.value?.unit ?? '新建' }}
@@ -111,6 +118,7 @@ const store = useAction(async () => {
         <button class="go" :disabled="store.busy.value || !result">保存</button>
       </PageHead>
       <ActionNote class="note" :refused="store.refused.value ?? stairwell.failed.value" />
+      <KeptNote :kept="kept" />
       <MissingFloors v-if="lacksFloors" :unit="unit" @stored="stairwell.refresh" />
       <p v-for="w in result?.warnings" :key="w.message" class="told note">
         {{ w.message }}。<button type="button" class="link" @click="clearTerm(w)">清除这项约定</button>
@@ -118,7 +126,7 @@ const store = useAction(async () => {
       <div class="cols">
         <section class="card">
           <div class="form">
-            <UnitChoice v-if="!id && !askedUnit" v-model="unit" />
+            <UnitChoice v-if="!id && !askedUnit" v-model="unit" v-model:estate="estate" />
             <label class="w">
               方案名称<input v-model="form.title" required maxlength="100" placeholder="例如：方案一：按楼层系数" />
             </label>

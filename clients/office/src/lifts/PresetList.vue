@@ -41,6 +41,7 @@ const describe = (sharing: Sharing) =>
   Object.entries(tableOf(sharing))
     .map(([floor, value]) => `${floor} 层 ${value / 100}${sharing.mode === 'percent_by_floor' ? '%' : ''}`)
     .join('，')
+const typed = { form, height }
 </script>
 
 <template>
@@ -83,7 +84,15 @@ const describe = (sharing: Sharing) =>
       </table>
     </LoadState>
   </section>
-  <FormDialog v-if="editing" title="常用系数表" deed="保存" :run="store" @close="editing = undefined">
+  <FormDialog
+    v-if="editing"
+    title="常用系数表"
+    deed="保存"
+    :keep="typed"
+    :keep-for="editing.id"
+    :run="store"
+    @close="editing = undefined"
+  >
     <label class="w">名称<input v-model="form.name" required maxlength="100" /></label>
     <label>
       分摊方式

@@ -36,10 +36,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets', { params, body }))
   emit('stored')
 }
+const typed = { form, ticked, ownDates }
 </script>
 
 <template>
-  <FormDialog title="登记签字" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog title="登记签字" deed="登记" :keep="typed" :keep-for="`${planId} ${state.version}`" :run="store" @close="$emit('close')">
     <label>
       材料种类
       <select v-model="form.kind">

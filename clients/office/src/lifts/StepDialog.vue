@@ -27,7 +27,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog :title="step.name" deed="保存" :run="store" @close="$emit('close')">
+  <FormDialog :title="step.name" deed="保存" :keep="form" :keep-for="id" :run="store" @close="$emit('close')">
     <label>开始办理<input v-model="form.begun_on" type="date" /></label>
     <label>办结（未办完的留空）<input v-model="form.done_on" type="date" /></label>
     <label class="w">说明<input v-model="form.note" maxlength="500" /></label>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 
 // A stairwell, found through its estate.
 const unit = defineModel<string>({ required: true })
-const estate = ref('')
+const estate = defineModel<string>('estate', { default: '' })
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
 const units = useQuery(async () => (estate.value ? (await want(api.GET('/api/v1/staff/estates/{id}/units', { params: { path: { id: estate.value }, query: { page_size: 200 } } }))).items : []))
 watch(estate, () => (unit.value = ''))

@@ -4,6 +4,7 @@ import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { area, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
+import FrozenWording from './FrozenWording.vue'
 
 // The confirmations before a draft is published or deleted.
 const props = defineProps<{
@@ -53,6 +54,7 @@ async function discard() {
     <p>
       <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。
     </p>
+    <FrozenWording :id="id" />
     <p v-for="w in preflight!.warnings.filter((w) => REPEATED.includes(w.code))" :key="w.message" class="told">
       {{ w.message }}
     </p>

@@ -2,6 +2,8 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import SealDialog from './SealDialog.vue'
@@ -16,6 +18,8 @@ const params = { path: { id: props.motion.id } }
 
 const until = ref(daysAhead(5, '18:00', hasPassed(props.motion.closes_at) ? new Date() : props.motion.closes_at))
 const reasons = ref({ extend: '', seal: '', resume: '' })
+const kept = useKept(`hold ${props.motion.id} ${props.motion.hold?.from}`, { until, reasons })
+kept.open()
 const sealing = ref(false)
 
 const sealsAt = computed(() => {
@@ -41,6 +45,7 @@ const resume = useAction(async () => {
 </script>
 
 <template>
+  <KeptNote :kept="kept" />
   <div class="cols decisions">
     <section v-if="!hasPassed(motion.count_until)" class="card">
       <h2>按原定时间继续</h2>

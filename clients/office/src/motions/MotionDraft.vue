@@ -5,6 +5,8 @@ import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
 import { hasQuestions } from '../assemblies/questions'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -28,6 +30,7 @@ let known = '' // the draft that the form already holds
 const estate = ref((route.query.estate as string) ?? '')
 const draft = reactive<Draft>(newDraft())
 if (estate.value) draft.scope.id = estate.value
+const kept = useKept('motions', { draft, estate }, { draftId: () => id.value, variant: estate.value })
 
 const stored = useQuery(async () => {
   if (!props.id && known) { // from a draft to 新建表决, which begins with an empty one
@@ -56,7 +59,7 @@ async function askPreflight() {
   preflight.value = await want(api.GET('/api/v1/staff/motions/{id}/preflight', { params: { path: { id: id.value } } }))
 }
 
-const { save, changed, saveSoon, opened } = useDraft(draft, () => complete.value, async () => {
+const { save, changed, saveSoon, opened } = useDraft(draft, kept, () => complete.value, async () => {
   const body = { ...draft, text: draft.text.trim() ? draft.text : wordingOf(draft) }
   if (id.value) await want(api.PUT('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } }, body }))
   else {
@@ -65,6 +68,7 @@ const { save, changed, saveSoon, opened } = useDraft(draft, () => complete.value
   }
   await askPreflight()
 })
+if (!props.id) kept.open()
 
 const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
@@ -88,7 +92,8 @@ const replacing = useQuery(async () => {
       <button class="go" :disabled="!ready" @click="asks = 'publish'">发布</button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
-    <div class="cols">
+    <KeptNote :kept="kept" />
+    <div :key="kept.turn" class="cols">
       <DraftForm v-model="draft" v-model:estate="estate" :refused="save.refused.value" @placed="saveSoon(0)" />
       <PhonePreview :question="draft.question ?? ''" :summary="[...lifts, draft.summary, replacing.data.value].join(' ').trim()" :closes-at="draft.closes_at" :items="draft.items" />
       <div class="stack">

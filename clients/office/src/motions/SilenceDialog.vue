@@ -19,7 +19,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="从多数规则" deed="保存" :run="store" @close="$emit('close')">
+  <FormDialog title="从多数规则" deed="保存" :keep="form" :run="store" @close="$emit('close')">
     <p class="hint w">
       小区规约约定“未参与表决的业主视为同意多数意见”的，在此登记。仅作为参考列在结果旁，不改变表决结果。
     </p>

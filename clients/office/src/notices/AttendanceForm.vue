@@ -19,10 +19,11 @@ async function store() {
   const attendees = names.value.split(/[、,，;；\s]+/).filter(Boolean).map((name) => ({ name }))
   await want(api.POST('/api/v1/staff/meetings/{id}/attendance', { params, body: { attendees, file_ids: await uploadFiles(files.value) } }))
 }
+const typed = { names }
 </script>
 
 <template>
-  <FormDialog :title="meeting.title + '签到'" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog :title="meeting.title + '签到'" deed="登记" :keep="typed" :keep-for="meeting.id" :run="store" @close="$emit('close')">
     <p class="w">已经签到 {{ came.data.value?.total ?? 0 }} 人<span class="soft">　{{ came.data.value?.items.map((a) => a.name).join('、') }}</span> <FileLinks :paths="(whole.data.value?.file_ids ?? []).map((file) => `/api/v1/staff/meetings/${meeting.id}/files/${file}`)" words="查看已上传的材料" /></p>
     <label class="w">在纸上签到的姓名，用顿号隔开<textarea v-model="names" rows="3" required /></label>
     <FileField v-model="files" class="w" label="签到表（照片或者 PDF）" />

@@ -26,7 +26,7 @@ function name() {
 </script>
 
 <template>
-  <FormDialog title="通知开会" deed="下一步，看通知" :run="call" @close="$emit('close')">
+  <FormDialog title="通知开会" deed="下一步，看通知" :keep="form" :run="call" @close="$emit('close')">
     <label>会议类型<select v-model="form.kind" @change="name"><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
     <label>小区<select v-model="form.estate" required @change="name"><option value="" disabled>选择小区</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
     <label>名称<input v-model="form.title" required maxlength="100" /></label>

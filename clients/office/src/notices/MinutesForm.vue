@@ -14,10 +14,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/meetings/{id}/minutes', { params: { path: { id: props.meeting.id } }, body: { text: text.value, file_ids: await uploadFiles(files.value) } }))
   emit('stored')
 }
+const typed = { text }
 </script>
 
 <template>
-  <FormDialog :title="meeting.title + '纪要'" deed="给居民看" :run="store" @close="$emit('close')">
+  <FormDialog :title="meeting.title + '纪要'" deed="给居民看" :keep="typed" :keep-for="meeting.id" :run="store" @close="$emit('close')">
     <label class="w">议题及决定<textarea v-model="text" rows="8" required /></label>
     <FileField v-model="files" class="w" label="会场照片" accept="image/jpeg,image/png" />
     <AudienceSize :audience="meeting.audience" />

@@ -1,11 +1,14 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
+import { pageTurn } from '../drafts/versions'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -23,6 +26,8 @@ const route = useRoute()
 const router = useRouter()
 const id = ref(props.id)
 const draft = reactive<NoticeDraft>({ kind: 'publicity', subject: 'renovation_scheme', audience: { type: 'estate', id: '' }, title: '', body: '', publicity_days: 7 })
+const kept = useKept('notices', { draft }, { draftId: () => id.value, variant: String(route.query.motion) })
+watch(() => props.id, (asked) => asked !== id.value && pageTurn.value++) // another draft, or an empty one
 
 const stored = useQuery(async () => {
   const [areas, terms] = await Promise.all([want(api.GET('/api/v1/staff/areas')), want(api.GET('/api/v1/staff/publicity-terms'))])
@@ -31,11 +36,12 @@ const stored = useQuery(async () => {
   let mayReview = false
   if (props.id) {
     const notice = await want(api.GET('/api/v1/staff/notices/{id}', { params: { path: { id: props.id } } }))
+    if (notice.status !== 'draft') return void (await router.replace('/notices/' + notice.id))
     mayReview = notice.allowed.includes('review')
     const { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
     Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours })
     opened()
-  }
+  } else kept.open()
   return { own, mayReview, terms: terms.items ?? [] }
 })
 const uploading = ref(false)
@@ -51,10 +57,13 @@ const body = computed(() => {
   return { ...rest, ...(draft.kind === 'publicity' && { publicity_days, subject }), ...(hasPeriod(draft.kind) && { from, until }) }
 })
 const saves = ref(0)
-const { save, changed, opened, stored: isStored } = useDraft(draft, () => !!draft.audience.id && !!draft.title.trim() && !!draft.body.trim(), async () => {
+const { save, changed, opened, stored: isStored } = useDraft(draft, kept, () => !!draft.audience.id && !!draft.title.trim() && !!draft.body.trim(), async () => {
   if (!draft.audience.id) throw new Refusal(422, 'invalid', '请先选择发布范围。')
   if (id.value) await want(api.PUT('/api/v1/staff/notices/{id}', { params: { path: { id: id.value } }, body: body.value }))
-  else id.value = (await want(api.POST('/api/v1/staff/notices', { body: body.value }))).id
+  else {
+    id.value = (await want(api.POST('/api/v1/staff/notices', { body: body.value }))).id
+    if (route.path === '/notices/new') await router.replace(`/notices/${id.value}/draft`) // unless one has left
+  }
   saves.value++
 })
 const review = useAction(() => want(api.POST('/api/v1/staff/notices/{id}/review', { params: { path: { id: id.value! } } })))
@@ -83,7 +92,8 @@ const refused = computed(() => save.refused.value ?? review.refused.value ?? dis
     </PageHead>
     <ActionNote class="note" :refused="refused" :done="review.done.value" />
     <TextWarnings :title="draft.title" :body="draft.body" />
-    <div class="cols">
+    <KeptNote :kept="kept" />
+    <div :key="kept.turn" class="cols">
       <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :end="end.data.value?.date" :refused="refused">
         <NoticeFiles v-model="draft.file_ids" :notice-id="id" @uploading="uploading = $event" />
       </NoticeForm>

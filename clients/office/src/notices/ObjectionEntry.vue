@@ -26,7 +26,7 @@ async function store() {
 </script>
 
 <template>
-  <FormButton words="登记书面异议" deed="登记" :run="store" @open="files = []">
+  <FormButton words="登记书面异议" deed="登记" :keep="form" :run="store" @open="files = []">
     <label>异议人<input v-model="form.name" required maxlength="50" /></label>
     <label>收到日期<input v-model="form.on" type="date" :max="dateOf()" required /></label>
     <label class="w">异议内容<textarea v-model="form.text" rows="3" required maxlength="2000" /></label>

@@ -20,7 +20,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="修改公告" deed="保存并重新发布" :run="store" @close="$emit('close')">
+  <FormDialog title="修改公告" deed="保存并重新发布" :keep="form" :run="store" @close="$emit('close')">
     <AudienceSize :audience="notice.audience" />
     <p v-if="notice.kind === 'publicity'" class="told w">公示期将从今天重新计算。</p>
     <label class="w">标题<input v-model="form.title" required maxlength="100" /></label>

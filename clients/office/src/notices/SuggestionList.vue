@@ -20,6 +20,7 @@ async function store() {
   await want(api.POST('/api/v1/staff/notices/{id}/suggestions/{suggestion_id}/answer', { params: { path }, body: { status: status.value, answer: answer.value } }))
   await suggestions.refresh()
 }
+const typed = { status, answer }
 </script>
 
 <template>
@@ -33,7 +34,7 @@ async function store() {
         </tr>
       </tbody>
     </table>
-    <FormDialog v-if="chosen" title="答复建议" deed="答复" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" title="答复建议" deed="答复" :keep="typed" :keep-for="chosen.id" :run="store" @close="chosen = undefined">
       <p class="w">{{ chosen.text }}</p>
       <label>是否采纳<select v-model="status"><option value="adopted">采纳</option><option value="not_adopted">不采纳</option></select></label>
       <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="1000" /></label>

@@ -4,7 +4,14 @@ import FormDialog from './FormDialog.vue'
 
 // A button with the form that it opens; `open` is the moment to fill the form.
 defineOptions({ inheritAttrs: false })
-defineProps<{ words: string; title?: string; deed?: string; run: () => Promise<unknown> }>()
+defineProps<{
+  words: string
+  title?: string
+  deed?: string
+  run: () => Promise<unknown>
+  keep?: object
+  keepFor?: string
+}>()
 const emit = defineEmits<{ open: [] }>()
 const isOpen = ref(false)
 
@@ -16,7 +23,15 @@ function open() {
 
 <template>
   <button type="button" v-bind="$attrs" @click="open">{{ words }}</button>
-  <FormDialog v-if="isOpen" :title="title ?? words" :deed="deed ?? '保存'" :run="run" @close="isOpen = false">
+  <FormDialog
+    v-if="isOpen"
+    :title="title ?? words"
+    :deed="deed ?? '保存'"
+    :run="run"
+    :keep="keep"
+    :keep-for="keepFor"
+    @close="isOpen = false"
+  >
     <slot />
   </FormDialog>
 </template>

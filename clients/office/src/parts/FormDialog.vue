@@ -1,24 +1,49 @@
 <script setup lang="ts">
+import { nextTick, onUnmounted } from 'vue'
+import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from './ActionNote.vue'
 import ModalDialog from './ModalDialog.vue'
 
 // A form over the page. It closes when the server has taken it; until then
 // everything typed stays.
-const props = defineProps<{ title: string; deed: string; stays?: boolean; run: () => Promise<unknown> }>() // stays: another form follows
+const props = defineProps<{
+  title: string
+  deed: string
+  stays?: boolean // another form follows
+  run: () => Promise<unknown>
+  keep?: object // of a long form: its refs and reactive objects, which then outlast closing and reloading
+  keepFor?: string // the row that it is about, where a page has several
+}>()
 const emit = defineEmits<{ close: [] }>()
+
+const dialog = { page: useRoute().path, title: props.title.split(/[ ：]/)[0]! } // the rest may name a person
+const kept = props.keep && useKept([dialog.page, dialog.title, props.keepFor].join(' '), props.keep, { dialog })
+kept?.open()
+let isClosed = false
+onUnmounted(() => (isClosed = true))
+
 const act = useAction(async () => {
   await props.run()
-  if (!props.stays) emit('close')
+  if (props.stays) await nextTick()
+  else emit('close')
+  if (!props.stays || isClosed) kept?.finish()
 })
 </script>
 
 <template>
   <ModalDialog :title="title" @close="$emit('close')">
-    <form class="form" @submit.prevent="act.run()">
+    <form :key="kept?.turn" class="form" @submit.prevent="act.run()">
       <slot />
+      <KeptNote v-if="kept" class="first" :kept="kept" />
       <ActionNote class="w" :refused="act.refused.value" />
       <p class="w ends"><button type="button" @click="$emit('close')">返回</button><button class="go" :disabled="act.busy.value">{{ deed }}</button></p>
     </form>
   </ModalDialog>
 </template>
+
+<style scoped>
+.first { order: -1; } /* shown first, while the focus begins in the first field */
+</style>

@@ -17,7 +17,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="验收和移交" deed="保存" :run="store" @close="$emit('close')">
+  <FormDialog title="验收和移交" deed="保存" :keep="form" :run="store" @close="$emit('close')">
     <label>验收日期<input v-model="form.on" type="date" required /></label>
     <label>结论<select v-model="form.result"><option v-for="(words, result) in CODES.acceptance_result" :key="result" :value="result">{{ words }}</option></select></label>
     <label class="w">验收意见<textarea v-model="form.opinion" rows="2" maxlength="2000" /></label>

@@ -21,7 +21,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="上传材料" deed="上传" :run="store" @close="$emit('close')">
+  <FormDialog title="上传材料" deed="上传" :keep="form" :run="store" @close="$emit('close')">
     <label>材料类型<select v-model="form.kind"><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
     <label>日期<input v-model="form.on" type="date" required /></label>
     <label class="w">名称<input v-model="form.title" maxlength="100" :placeholder="KINDS[form.kind]" /></label>

@@ -19,7 +19,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="上传进度" deed="上传" :run="store" @close="$emit('close')">
+  <FormDialog title="上传进度" deed="上传" :keep="form" :run="store" @close="$emit('close')">
     <label>工程做到（%）<input v-model.number="form.works" type="number" min="0" max="100" step="0.01" required /></label>
     <label>付款付到（%）<input v-model.number="form.paid" type="number" min="0" max="100" step="0.01" required /></label>
     <label>日期<input v-model="form.on" type="date" required /></label>

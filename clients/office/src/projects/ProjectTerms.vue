@@ -41,10 +41,11 @@ async function store() {
   await want(api.PUT('/api/v1/staff/projects/{id}', { params, body }))
   emit('stored')
 }
+const typed = { form, money, dates, works }
 </script>
 
 <template>
-  <FormDialog title="项目台账" deed="保存" :run="store" @close="$emit('close')">
+  <FormDialog title="项目台账" deed="保存" :keep="typed" :run="store" @close="$emit('close')">
     <label>责任单位<input v-model="form.responsible_unit" maxlength="100" /></label>
     <label>责任人<input v-model="form.responsible_person" maxlength="50" /></label>
     <label>设计单位<input v-model="form.designer" maxlength="100" /></label>

@@ -32,7 +32,7 @@ async function cancel() {
     <p v-if="!days.data.value?.total" class="soft">暂无施工安排。</p>
     <p v-for="d in days.data.value?.items" :key="d.id"><b>{{ day(d.on) }}</b>　{{ d.place }} {{ d.text }} <button v-if="mayReport" @click="cancelling = d">取消施工</button></p>
     <p v-if="mayReport" class="more"><button @click="writing = true">写一天的安排</button></p>
-    <FormDialog v-if="writing" title="告诉居民哪天施工" deed="告诉居民" :run="store" @close="writing = false">
+    <FormDialog v-if="writing" title="告诉居民哪天施工" deed="告诉居民" :keep="form" :run="store" @close="writing = false">
       <label>日期<input v-model="form.on" type="date" required /></label>
       <label>哪一栋<select v-model="form.building_id" required><option value="" disabled>请选择</option><option :value="estateId">整个小区</option><option v-for="b in buildings.data.value" :key="b.id" :value="b.id">{{ b.building }}</option></select></label>
       <label class="w">做什么，居民要注意什么<textarea v-model="form.text" rows="2" required maxlength="500" placeholder="例如：更换入户水管，9 点至 12 点停水" /></label>

@@ -24,6 +24,7 @@ async function store() {
   await want(api.POST('/api/v1/staff/data-requests/{id}/answer', { params: { path: { id: chosen.value!.id } }, body: { outcome: outcome.value, answer: answer.value } }))
   await requests.refresh()
 }
+const typed = { outcome, answer }
 </script>
 
 <template>
@@ -42,7 +43,7 @@ async function store() {
       </table>
     </LoadState>
   </section>
-  <FormDialog v-if="chosen" :title="'答复 ' + chosen.label" deed="答复" :run="store" @close="chosen = undefined">
+  <FormDialog v-if="chosen" :title="'答复 ' + chosen.label" deed="答复" :keep="typed" :keep-for="chosen.id" :run="store" @close="chosen = undefined">
     <p class="w">{{ chosen.words }}</p>
     <label>结果<select v-model="outcome"><option value="done">已改正</option><option value="refused">未更正</option></select></label>
     <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="1000" /></label>

@@ -34,6 +34,7 @@ async function store() {
   files.value = []
   await estate.refresh()
 }
+const typed = { answer, words }
 </script>
 
 <template>
@@ -49,7 +50,7 @@ async function store() {
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.name" deed="保存" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" :title="chosen.name" deed="保存" :keep="typed" :run="store" @close="chosen = undefined">
       <label>现场看到的<select v-model="answer"><option value="yes">是</option><option value="no">不是</option><option value="unknown">还不清楚</option></select></label>
       <label class="w">具体情况<textarea v-model="words" rows="2" maxlength="1000" placeholder="例如：屋面漏水，3栋最重" /></label>
       <FileField v-model="files" class="w" label="照片" />

@@ -51,6 +51,7 @@ async function addBody() {
   await want(api.POST('/api/v1/staff/estates/{id}/bodies', { params, body: { ...body, term_ends_on: body.term_ends_on || undefined, people, file_ids: await uploadFiles(files.value) } }))
   await kept.refresh()
 }
+const typed = { body, names }
 </script>
 
 <template>
@@ -69,7 +70,7 @@ async function addBody() {
       </div>
     </LoadState>
     <p class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
-    <FormDialog v-if="asked === 'management'" title="登记管理方式" deed="登记" :run="settle" @close="asked = ''">
+    <FormDialog v-if="asked === 'management'" title="登记管理方式" deed="登记" :keep="{ terms, own, hired }" :run="settle" @close="asked = ''">
       <label>方式<select v-model="terms.mode"><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
       <label>起始日期<input v-model="terms.begins_on" type="date" required /></label>
       <label>到期日（可不填）<input v-model="terms.ends_on" type="date" /></label>
@@ -84,7 +85,7 @@ async function addBody() {
       <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
       <FileField v-model="files" class="w" label="合同、决议（照片或者 PDF）" />
     </FormDialog>
-    <FormDialog v-if="asked === 'body'" title="登记业委会、自治小组" deed="登记" :run="addBody" @close="asked = ''">
+    <FormDialog v-if="asked === 'body'" title="登记业委会、自治小组" deed="登记" :keep="typed" :run="addBody" @close="asked = ''">
       <label>种类<select v-model="body.kind"><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
       <label>人数<input v-model.number="body.members" type="number" min="1" required /></label>
       <label>名称<input v-model="body.name" required maxlength="100" /></label>

@@ -32,10 +32,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/grants', { body: { ...form, scope: '代为投票', until: motion.closes_at, file_ids: await uploadFiles(files.value) } }))
   emit('stored')
 }
+const typed = { form, door }
 </script>
 
 <template>
-  <FormDialog title="登记委托书" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog title="登记委托书" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <label class="w">哪一次表决<select v-model="form.motion_id" required><option value="" disabled>请选择</option><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option></select></label>
     <label>门牌<input v-model.lazy="door" required placeholder="例如：1栋1单元101" /></label>
     <label>哪一户<select v-model="form.voter_id" required><option v-if="!voters.data.value?.length" value="" disabled>先写门牌</option><option v-for="v in voters.data.value" :key="v.voter_id" :value="v.voter_id">{{ v.properties[0]?.label }} {{ v.owners_masked }}</option></select></label>

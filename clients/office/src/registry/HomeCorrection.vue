@@ -28,10 +28,11 @@ async function send(dry_run: boolean): Promise<Schema['StaffSheetBody']> {
   return want(api.PATCH('/api/v1/staff/properties/{id}', { params: { path: { id: props.home.id }, query: { dry_run } }, body }))
 }
 const { preview, submit } = usePreviewed(() => [facts.value, owners.value], send, (home) => emit('stored', home))
+const typed = { facts, owners, reason }
 </script>
 
 <template>
-  <FormDialog :title="'更正 ' + home.label" :deed="preview ? '确认保存' : '保存'" stays :run="submit" @close="$emit('close')">
+  <FormDialog :title="'更正 ' + home.label" :deed="preview ? '确认保存' : '保存'" stays :keep="typed" :run="submit" @close="$emit('close')">
     <FactFields v-model="facts" :stored="stored" />
     <OwnerFields v-model="owners" />
     <label class="w">更正依据<input v-model="reason" required maxlength="200" placeholder="例如：不动产权证" /></label>

@@ -22,10 +22,18 @@ async function store() {
   const home = await want(api.POST('/api/v1/staff/estates/{id}/properties', { params, body }))
   await router.push('/homes/' + home.id)
 }
+const typed = { form, facts, owners }
 </script>
 
 <template>
-  <FormDialog title="新增房屋" deed="保存" :run="store" @close="$emit('close')">
+  <FormDialog
+    title="新增房屋"
+    deed="保存"
+    :keep="typed"
+    :keep-for="estateId + building"
+    :run="store"
+    @close="$emit('close')"
+  >
     <div class="w door-fields">
       <label>楼栋<input v-model="form.building" required maxlength="40" placeholder="例如：3栋" /></label>
       <label>单元<input v-model="form.unit" maxlength="40" placeholder="没有则留空" /></label>

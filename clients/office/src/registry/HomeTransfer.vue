@@ -34,6 +34,7 @@ const { preview, submit } = usePreviewed(
   send,
   (home) => emit('stored', home),
 )
+const typed = { form, owners }
 </script>
 
 <template>
@@ -41,6 +42,7 @@ const { preview, submit } = usePreviewed(
     :title="'登记过户 ' + home.label"
     :deed="preview ? '登记过户' : '查看影响'"
     stays
+    :keep="typed"
     :run="submit"
     @close="$emit('close')"
   >

@@ -29,10 +29,11 @@ async function store() {
   await want(api.POST('/api/v1/staff/representations', { body: { ...rest, owner_id: death.owner_id, ...(asksDay.value && { died_on: death.died_on }), ...(phone && { phone }), file_ids: await uploadFiles(files.value) } }))
   emit('stored')
 }
+const typed = { form, death }
 </script>
 
 <template>
-  <FormDialog title="登记监护人、代表人" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog title="登记监护人、代表人" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <HomeField v-model="form.property_id" />
     <label class="w">代表依据<select v-model="form.basis"><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
     <template v-if="owners.length">

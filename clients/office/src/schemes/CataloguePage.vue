@@ -72,7 +72,15 @@ async function storeContent() {
       <label class="w"><input v-model="editedClass.comes_last" type="checkbox" /> 应在安全问题解决后实施</label>
     </p>
   </FormDialog>
-  <FormDialog v-if="editedContent" title="改造内容" deed="保存" :run="storeContent" @close="editedContent = undefined">
+  <FormDialog
+    v-if="editedContent"
+    title="改造内容"
+    deed="保存"
+    :keep="editedContent"
+    :keep-for="editedContent.code"
+    :run="storeContent"
+    @close="editedContent = undefined"
+  >
     <label>名称<input v-model="editedContent.name" required maxlength="50" /></label>
     <label>计量单位<input v-model="editedContent.unit" required maxlength="10" /></label>
     <label>

@@ -6,6 +6,8 @@ import { api, want } from '../api/client'
 import { uploadFile } from '../api/files'
 import { useQuery } from '../api/query'
 import ScopeFields from '../motions/ScopeFields.vue'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import FileField from '../parts/FileField.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -22,12 +24,15 @@ const scope = ref<{ type: 'estate' | 'building' | 'unit'; id: string }>({ type: 
 const estate = ref('')
 const reason = ref('')
 const drawings = ref<File[]>([])
+const kept = useKept('schemes', { draft, scope, estate, reason }, { draftId: () => props.id })
+if (!props.id) kept.open()
 
 const stored = useQuery(async () => {
   if (!props.id) return null
   const scheme = await want(api.GET('/api/v1/staff/schemes/{id}', { params: { path: { id: props.id } } }))
   Object.assign(draft, draftOf(scheme))
   scope.value = { type: scheme.scope.type, id: scheme.scope.id }
+  kept.open()
   return scheme
 })
 const wasShown = computed(() => !!stored.data.value?.published_at)
@@ -40,6 +45,7 @@ const save = useAction(async () => {
   const scheme = props.id
     ? await want(api.PUT('/api/v1/staff/schemes/{id}', { params: { path: { id: props.id } }, body: { ...body, ...(reason.value.trim() && { reason: reason.value.trim() }) } }))
     : await want(api.POST('/api/v1/staff/schemes', { body: { ...body, scope: scope.value } }))
+  kept.finish()
   await router.push('/schemes/' + scheme.id)
 })
 const placed = (name: string) => {
@@ -54,7 +60,8 @@ const placed = (name: string) => {
       <button class="go" :disabled="save.busy.value || !draft.title.trim() || !scope.id || (wasShown && !reason.trim())" @click="save.run">保存</button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
-    <div class="cols">
+    <KeptNote :kept="kept" />
+    <div :key="kept.turn" class="cols">
       <ContentChoice v-model="draft.contents" :scope="scope" />
       <div class="stack">
         <section class="card">

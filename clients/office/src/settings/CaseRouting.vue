@@ -24,6 +24,7 @@ async function store() {
   await want(api.PUT('/api/v1/staff/complaint-categories/{code}', { params: { path: { code: chosen.value!.code } }, body: { ...form, closes_minutes: hours * 60 + minutes } }))
   await categories.refresh()
 }
+const typed = { form, closes }
 </script>
 
 <template>
@@ -40,7 +41,7 @@ async function store() {
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.label" deed="保存" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" :title="chosen.label" deed="保存" :keep="typed" :keep-for="chosen.code" :run="store" @close="chosen = undefined">
       <label class="w">名称<input v-model="form.label" required maxlength="50" :readonly="!editsShared" /></label>
       <label>主办<select v-model="form.department"><option v-for="d in departments.data.value" :key="d.code" :value="d.code">{{ d.name }}</option></select></label>
       <label>几个工作日办结<input v-model.number="form.resolve_working_days" type="number" min="1" max="60" required /></label>

@@ -40,7 +40,7 @@ async function store() {
       </tbody>
     </table>
     <p v-if="mayEdit" class="ends">
-      <FormButton words="修改县级设置" :run="store" @open="fill">
+      <FormButton words="修改县级设置" :keep="form" :run="store" @open="fill">
         <label class="w">政策文件名称<input v-model="form.policy_title" required maxlength="100" /></label>
         <label>发文字号（可不填）<input v-model="form.policy_number" maxlength="50" /></label>
         <label>

@@ -54,7 +54,7 @@ async function retire(code: string) {
     </LoadState>
     <p v-if="editsShared" class="ends"><button @click="open()">增加部门</button></p>
     <p v-else class="hint">部门各街道共用，由县级管理员增加、修改和停用。</p>
-    <FormDialog v-if="asked" :title="asked === 'new' ? '增加部门' : form.name" deed="保存" :run="store" @close="asked = ''">
+    <FormDialog v-if="asked" :title="asked === 'new' ? '增加部门' : form.name" deed="保存" :keep="form" :keep-for="asked === 'new' ? '' : form.code" :run="store" @close="asked = ''">
       <label>名称<input v-model="form.name" required maxlength="100" /></label>
       <label>联系人<input v-model="form.contact_name" maxlength="50" /></label>
       <label>电话<input v-model="form.contact_phone" inputmode="tel" maxlength="40" /></label>

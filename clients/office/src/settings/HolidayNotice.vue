@@ -26,10 +26,11 @@ async function send() {
   if (!dry_run) emit('stored', answer.year)
   else if (body.text === text.value) read.value = answer
 }
+const typed = { text }
 </script>
 
 <template>
-  <FormDialog title="导入放假通知" :deed="read ? '确认无误，保存' : '预览'" stays :run="send" @close="$emit('close')">
+  <FormDialog title="导入放假通知" :deed="read ? '确认无误，保存' : '预览'" stays :keep="typed" :run="send" @close="$emit('close')">
     <label class="w">国务院办公厅的通知，从标题复制到末尾<textarea v-model="text" rows="6" required maxlength="20000" /></label>
     <label class="w">或选择保存的通知文件（.txt 或 .json）<input type="file" accept=".txt,.json" @change="readFile" /></label>
     <div v-if="read" class="w" role="status">

@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -29,6 +31,9 @@ const door = computed(() => chosen.value ?? doors.data.value?.items.find((d) => 
 
 const answers = reactive<Answers>({})
 const relation = ref<'owner' | 'tenant' | 'family'>('owner')
+watch(answers, () => Object.values(answers).some((a) => a !== undefined) && (chosen.value = door.value)) // they stay with their door
+const kept = useKept('answers ' + props.id, { chosen, answers, relation })
+kept.open()
 const asked = computed(() => askedOf(survey.data.value?.questions ?? [], answers))
 const VISITS = { nobody_home: CODES.survey_visit.nobody_home!, refused: CODES.survey_visit.refused! }
 
@@ -39,6 +44,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { ...path, property_id: door.value!.property_id } }, body }))
   for (const code of Object.keys(answers)) delete answers[code]
   chosen.value = undefined
+  kept.saved()
   await doors.refresh()
 })
 </script>
@@ -50,11 +56,12 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
       <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
     <ResponseDialog v-if="viewed" :id="id" :door="{ ...viewed, label: nameOf(viewed) }" :questions="survey.data.value!.questions" @close="viewed = undefined" />
-    <div class="beside">
+    <KeptNote :kept="kept" />
+    <div :key="kept.turn" class="beside">
       <section class="card flat">
         <LoadState :data="doors.data.value" :failed="doors.failed.value" @again="doors.refresh">
           <ul class="pick-list">
-            <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d === door }"><button class="link" :aria-pressed="d === door" @click="chosen = d">{{ nameOf(d) }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small><button v-if="d.answered" class="link" :aria-label="'查看答卷：' + nameOf(d)" @click="viewed = d">查看答卷</button></li>
+            <li v-for="d in doors.data.value!.items" :key="d.property_id" :class="{ on: d.property_id === door?.property_id }"><button class="link" :aria-pressed="d.property_id === door?.property_id" @click="chosen = d">{{ nameOf(d) }}</button> <small v-if="d.visit && d.visit !== 'answered'">{{ VISITS[d.visit] }}</small><button v-if="d.answered" class="link" :aria-label="'查看答卷：' + nameOf(d)" @click="viewed = d">查看答卷</button></li>
           </ul>
           <div class="inside"><PageTurner v-model="page" :total="doors.data.value!.total" :size="SIZE" :unit="showsAll ? '户' : '户未作答'" /></div>
         </LoadState>

@@ -7,6 +7,8 @@ import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
 import { daysAhead } from '../motions/draft'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -25,6 +27,7 @@ const given = useQuery(async () => {
   ])
   form.template = templates.items[0]?.code ?? ''
   form.title = templates.items[0]?.title ?? ''
+  kept.open()
   return { templates: templates.items, own: areas[0]! }
 })
 function choose() {
@@ -35,6 +38,7 @@ const template = computed(() => given.data.value?.templates.find((t) => t.code =
 
 // Other questions: the table is downloaded, changed in Excel and chosen again.
 const own = ref<Schema['Question'][]>()
+const kept = useKept('surveys', { form, questions: own }, { draftId: () => '' })
 const questions = computed(() => own.value ?? template.value?.questions ?? [])
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const read = useAction(async (event: Event) => {
@@ -55,6 +59,7 @@ async function publish() {
   const body = { title: form.title, intro, questions: questions.value, unit, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
   const survey = await want(api.POST('/api/v1/staff/surveys', { body: body as never }))
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: survey.id } } }))
+  kept.finish()
   await router.push('/surveys/' + survey.id)
 }
 </script>
@@ -66,7 +71,8 @@ async function publish() {
       <button class="go" :disabled="!template" @click="check.run">发布</button>
     </PageHead>
     <ActionNote :refused="check.refused.value" />
-    <div class="cols">
+    <KeptNote :kept="kept" />
+    <div :key="kept.turn" class="cols">
       <section class="card">
         <div class="form">
           <label class="w">问卷内容<select v-model="form.template" @change="choose"><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>

@@ -1,0 +1,63 @@
+/** One changed field. In a path, a member of a list is named by its id. */
+export interface Edit {
+  path: string[]
+  from: unknown
+  to: unknown
+}
+export type Fields = Record<string, unknown>
+
+/** Fields whose parts only make sense together. */
+const WHOLE = ['scope', 'audience', 'unit', 'sharing', 'yearlySharing', 'subsidy', 'owners']
+
+export const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+export const isEmpty = (value: unknown) => (Array.isArray(value) ? !value.length : (value ?? '') === '')
+export const copy = <T>(value: T): T => (value === undefined ? value : (JSON.parse(JSON.stringify(value)) as T))
+const idOf = (item: unknown) => (isFields(item) ? String(item.id ?? item.code ?? item.property_id ?? '') : '')
+const keysOf = (a: object, b: object) => Object.keys({ ...a, ...b })
+
+/** Compares deeply; a missing value equals an empty one. */
+export function isSame(a: unknown, b: unknown): boolean {
+  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => isSame(item, b[i]))
+  if (isFields(a) && isFields(b)) return keysOf(a, b).every((key) => isSame(a[key], b[key]))
+  return a === b || (isEmpty(a) && isEmpty(b))
+}
+
+function haveSameMembers(a: unknown[], b: unknown[]): boolean {
+  const ids = a.map(idOf)
+  return ids.every(Boolean) && new Set(ids).size === ids.length && isSame(ids, b.map(idOf))
+}
+
+export function listEdits(from: unknown, to: unknown, path: string[] = []): Edit[] {
+  if (isSame(from, to)) return []
+  if (path.some((key) => WHOLE.includes(key))) return [{ path, from, to }]
+  if (isFields(from) && isFields(to)) {
+    return keysOf(from, to).flatMap((key) => listEdits(from[key], to[key], [...path, key]))
+  }
+  if (Array.isArray(from) && Array.isArray(to) && haveSameMembers(from, to)) {
+    return from.flatMap((item, i) => listEdits(item, to[i], [...path, idOf(item)]))
+  }
+  return [{ path, from, to }]
+}
+
+export function valueAt(root: unknown, path: string[]): unknown {
+  return path.reduce((value, key) => {
+    if (Array.isArray(value)) return value.find((item) => idOf(item) === key)
+    return isFields(value) ? value[key] : undefined
+  }, root)
+}
+
+/** False when the member of a list that an edit belongs to is gone. */
+export const isApplicable = (state: Fields, edit: Edit) => isFields(valueAt(state, edit.path.slice(0, -1)))
+
+/** Changes a form's state. A list at the top is filled in place, because a `reactive` one cannot be replaced. */
+export function applyEdits(state: Fields, edits: Edit[]) {
+  for (const { path, to } of edits) {
+    const parent = valueAt(state, path.slice(0, -1))
+    const key = path[path.length - 1]!
+    if (!isFields(parent) || isSame(parent[key], to)) continue
+    const present = parent[key]
+    if (parent === state && Array.isArray(present) && Array.isArray(to)) present.splice(0, Infinity, ...copy(to))
+    else parent[key] = copy(to)
+  }
+}

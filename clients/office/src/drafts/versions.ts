@@ -1,0 +1,69 @@
+import { ref, shallowRef } from 'vue'
+import type { Fields } from './edits'
+
+// Each save, publication and review of a draft carries the ETag of what the clerk has on the screen.
+
+const KINDS = 'motions|assemblies|notices|surveys|schemes|lift-plans|collections'
+const DRAFT_PATH = new RegExp(`^/api/v1/staff/(${KINDS})(?:/(\\w+)(?:/(files|publish|review|revise))?)?$`)
+
+type Body = Fields & { id: string; motions?: Body[] }
+export interface SeenDraft {
+  kind: string
+  tag: string
+  body: Body
+  writing?: Promise<unknown>
+}
+type Send = (request: Request) => Promise<Response>
+
+const seen = new Map<string, SeenDraft>() // by its id, and by those of its questions
+
+/** The drafts in open forms. Reading one again does not refill its form, and so does not count as seeing it. */
+export const editedDrafts = new Set<() => string | undefined>()
+/** The draft whose write was just refused. */
+export const staleDraft = shallowRef<SeenDraft>()
+/** Raised to load the page again. */
+export const pageTurn = ref(0)
+
+const refused = new WeakSet<SeenDraft>()
+export const isStale = (id: string) => seen.has(id) && refused.has(seen.get(id)!)
+export const versionOf = (id: string) => seen.get(id)?.tag
+/** The draft as the server stores it under that version. */
+export const seenBody = <T>(id: string) => seen.get(id)?.body as T | undefined
+
+function remember(draft: SeenDraft) {
+  for (const { id } of [draft.body, ...(draft.body.motions ?? [])]) seen.set(id, draft)
+}
+
+/** Sends any request. A GET with `cache: 'reload'` only looks at a draft, and leaves its version as it was seen. */
+export async function sendVersioned(request: Request, send: Send): Promise<Response> {
+  const [, kind, id = '', verb] = DRAFT_PATH.exec(new URL(request.url).pathname) ?? []
+  const draft = seen.get(id)
+  if (draft && request.method !== 'GET') {
+    const next = () => write(draft, request, send, verb === 'files' ? id : '')
+    const answer = Promise.resolve(draft.writing).then(next, next) // one's own writes must not overtake each other
+    draft.writing = answer
+    return answer
+  }
+  const answer = await send(request)
+  const tag = answer.headers.get('ETag')
+  if (!kind || verb || !tag || request.cache === 'reload') return answer
+  const body = (await answer.clone().json()) as Body
+  const isEdited = Array.from(editedDrafts).some((edited) => edited() === body.id)
+  if (!isEdited && !body.assembly_id) remember({ kind, tag, body })
+  return answer
+}
+
+async function write(draft: SeenDraft, request: Request, send: Send, filesOf: string): Promise<Response> {
+  const files: unknown = filesOf && (await request.clone().json())
+  request.headers.set('If-Match', draft.tag)
+  const answer = await send(request)
+  if (answer.status === 412) refused.add((staleDraft.value = draft))
+  const tag = answer.headers.get('ETag')
+  if (!tag) return answer
+  draft.tag = tag
+  refused.delete(draft)
+  if (filesOf) Object.assign(draft.body.motions?.find((q) => q.id === filesOf) ?? draft.body, files)
+  else if (request.method === 'PUT') draft.body = (await answer.clone().json()) as Body
+  if (seen.get(draft.body.id) === draft) remember(draft)
+  return answer
+}
