@@ -21,7 +21,7 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog title="登记支出" deed="登记" :run="store" @close="$emit('close')">
+  <FormDialog title="登记支出" deed="登记" :keep="form" :run="store" @close="$emit('close')">
     <YuanField v-model="form.amount_fen" label="金额" required />
     <label>日期<input v-model="form.paid_on" type="date" required /></label>
     <label>收款方<input v-model="form.payee" required maxlength="100" /></label>
