@@ -5,7 +5,7 @@ import { uploadFiles } from '../api/files'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import YuanField from '../parts/YuanField.vue'
-import { dateOf } from '../words'
+import { dateOf, yuan } from '../words'
 import { describePayer } from './payers'
 import { SOURCES, whoPledged, type Pledge } from './purpose'
 
@@ -13,9 +13,10 @@ import { SOURCES, whoPledged, type Pledge } from './purpose'
 const props = defineProps<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const isRefund = props.kind === 'refunds'
+const refunds = isRefund ? props.pledge.sources.filter((part) => part.refund_due_fen) : []
 const form = reactive({
-  amount_fen: isRefund ? props.pledge.refund_due_fen : props.pledge.to_come_fen,
-  received_on: dateOf(), reference: '', note: '', source: props.pledge.sources[0]?.source ?? 'cash',
+  amount_fen: isRefund ? (refunds[0]?.refund_due_fen ?? props.pledge.refund_due_fen) : props.pledge.to_come_fen,
+  received_on: dateOf(), reference: '', note: '', source: refunds[0]?.source ?? (props.pledge.settlement ? undefined : props.pledge.sources[0]?.source) ?? 'cash',
 })
 const files = ref<File[]>([])
 
@@ -30,6 +31,7 @@ async function store() {
 <template>
   <FormDialog :title="(isRefund ? '登记退还 ' : '登记到账 ') + whoPledged(pledge)" deed="登记" :run="store" @close="$emit('close')">
     <p v-if="isRefund && pledge.payer" class="told w">应退给：{{ describePayer(pledge.payer) }}</p>
+    <p v-if="refunds.some((part) => part.source !== 'cash')" class="hint w">原路退回，每个来源登记一笔：{{ refunds.map((part) => `${SOURCES[part.source]} ${yuan(part.refund_due_fen!)} 元`).join('，') }}。</p>
     <YuanField v-model="form.amount_fen" label="金额" required />
     <label>日期<input v-model="form.received_on" type="date" required /></label>
     <label>银行流水号或者收据号<input v-model="form.reference" required maxlength="64" /></label>

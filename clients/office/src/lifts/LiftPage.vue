@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useRoute } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { asRefusal } from '../api/refusal'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -11,6 +12,7 @@ import { CODES, yuan } from '../words'
 import AgreementNote from './AgreementNote.vue'
 import HearingList from './HearingList.vue'
 import LiftRevision from './LiftRevision.vue'
+import LiftSettlement from './LiftSettlement.vue'
 import LiftSteps from './LiftSteps.vue'
 import LiftVote from './LiftVote.vue'
 import NextStep from './NextStep.vue'
@@ -24,6 +26,7 @@ import type { Scans } from './signatures'
 // A stairwell's variants side by side; the one in force or voted on leads, unless the address names another.
 const props = defineProps<{ unit: string }>()
 const route = useRoute()
+const router = useRouter()
 const page = useQuery(async () => {
   const asked = route.query.plan
   const { items } = await want(api.GET('/api/v1/staff/lift-plans', { params: { query: { unit_id: props.unit } } }))
@@ -58,8 +61,18 @@ const progress = computed(() => {
 })
 const voteOf = (id: string) => page.data.value!.votes[id]
 const UNDECIDED: Record<string, string> = { draft: '表决待发布', scheduled: '表决未开始', cancelled: '表决已取消' }
+const checks = ref<InstanceType<typeof VoucherChecks>>()
+const settlement = ref<InstanceType<typeof LiftSettlement>>()
+const moneyChanged = () => Promise.all([page.refresh(), checks.value?.refresh()])
 async function withdraw(reason: string) {
-  await want(api.POST('/api/v1/staff/lift-plans/{id}/withdraw', { params: { path: { id: dropped.value!.id } }, body: { reason } }))
+  const { id } = dropped.value!
+  try {
+    await want(api.POST('/api/v1/staff/lift-plans/{id}/withdraw', { params: { path: { id } }, body: { reason } }))
+  } catch (error) {
+    if (asRefusal(error).code !== 'second_person_needed') throw error
+    await router.replace({ query: { plan: id } }) // where the request is shown
+  }
+  await settlement.value?.refresh()
   await page.refresh()
 }
 </script>
@@ -81,7 +94,8 @@ async function withdraw(reason: string) {
       <template v-for="{ listed, plan } in variants" :key="listed.id">
         <SignatureChecks v-for="sheet in sheetsOf(listed.id)" :key="sheet.id" :plan="plan" :sheet="sheet" @decided="page.refresh" />
       </template>
-      <VoucherChecks :purpose-id="first.listed.id" />
+      <VoucherChecks ref="checks" :purpose-id="first.listed.id" @checked="settlement?.refresh" />
+      <LiftSettlement ref="settlement" :key="'money' + first.listed.id" :plan-id="first.listed.id" :name="first.listed.unit" @changed="moneyChanged" />
       <LiftRevision v-for="{ plan } in variants" :key="plan.id" :plan="plan" @decided="page.refresh" />
       <div class="variants">
         <section v-for="{ listed, plan, state } in variants" :key="listed.id" class="card" :class="{ chosen: listed.id === first.listed.id }">
@@ -107,7 +121,7 @@ async function withdraw(reason: string) {
       <HearingList v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'hearings' + first.listed.id" :homes="first.state.homes" :hearings="page.data.value!.hearings" @changed="page.refresh" />
       <SignatureForm v-if="signing" :plan-id="first.listed.id" :state="first.state" @close="signing = false" @stored="page.refresh" />
       <LiftVote v-if="voted" :plan="voted" @close="voted = undefined" @named="page.refresh" />
-      <DeedDialog v-if="dropped" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，各户会看到" :run="withdraw" @close="dropped = undefined"><p>{{ dropped.unit }}，{{ dropped.title }}。签过的字不再有效。</p></DeedDialog>
+      <DeedDialog v-if="dropped" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，各户会看到" :run="withdraw" @close="dropped = undefined"><p>{{ dropped.unit }}，{{ dropped.title }}。签过的字不再有效。已经收了钱的，另一位同事确认后才撤回。</p></DeedDialog>
     </template>
     <LiftIntents :unit="unit" />
   </LoadState>
