@@ -27,6 +27,7 @@ type WaitingPaper struct {
 	EnteredAt     time.Time           `json:"entered_at"`
 	Own           bool                `json:"own,omitempty" doc:"the caller entered it, and so cannot check it"`
 	Scans         []string            `json:"scan_file_ids"`
+	LacksCheck    bool                `json:"check_missing" doc:"false where it lacks only its line of the receipt log"`
 	LacksReceipt  bool                `json:"receipt_missing" doc:"typed after the close, it also waits for its line of the receipt log"`
 	Marked
 	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire"`
@@ -64,6 +65,7 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 		SignedOn: p.SignedOn, Relation: p.SignedBy(), ReceivedAt: p.ReceivedAt,
 		EnteredAt:    p.CastAt,
 		Scans:        p.Scans,
+		LacksCheck:   p.LacksCheck,
 		LacksReceipt: p.LacksReceipt, Marked: MarkedOf(p.MotionID, p.Marks), Answers: p.Answers,
 	}
 	for _, h := range p.Properties {
@@ -72,7 +74,7 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 	return out
 }
 
-// Confirmations asks for a batch of second checks.
+// Confirmations names the papers of a batch.
 type Confirmations struct {
 	VoterIDs []string `json:"voter_ids" minItems:"1" maxItems:"200" uniqueItems:"true"`
 }

@@ -62,7 +62,9 @@ func (s *sheet) drawQuestionBallot(p Papers, v *PaperVoter) {
 		if s.y+height > signingTop {
 			b.turnPage()
 		}
+		endBand := s.measureBand(fmt.Sprintf("question:%d", i))
 		b.drawRows(rows, "（接上页）"+heading)
+		endBand()
 		s.y += 4
 		if i < len(p.Motions)-1 {
 			s.setPen(0.5, 0)
@@ -233,6 +235,8 @@ func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
 
 func (b questionBallot) drawSigning() {
 	const head, field, width = 20.0, 42.0, ballotWidth / 3
+	b.y = signingTop
+	defer b.measureBand("signature")()
 	y, k := signingTop+6, textStyle{size: bodySize}
 	for i, name := range []string{"产权人签名（单位盖章）", "代理人或监护人签名", "签名日期"} {
 		x := ballotLeft + width*float64(i)

@@ -265,6 +265,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			s.drawPlain("（接上页）" + m.heading())
 		}
 		s.skipHeight(6)
+		endBand := s.measureBand(fmt.Sprintf("question:%d", i))
 		if m.Question != "" {
 			s.drawPlain(m.Question)
 		}
@@ -276,6 +277,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 			s.drawPlain("希望改造的内容（可多选）：")
 			s.drawChoices(m.boxedItems())
 		}
+		endBand()
 		if m.Form != nil {
 			s.drawForm(*m.Form)
 		}
@@ -284,7 +286,12 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	s.needHeight(signing) // nobody signs under nothing
 	s.writeInSize(adviceSize, instructions)
 	s.skipHeight(4)
+	s.drawPlacesToSign(p)
+}
+
+func (s *sheet) drawPlacesToSign(p Papers) {
 	s.requireHeight(signingHeight)
+	endBand := s.measureBand("signature")
 	places := table{
 		columns: []column{
 			{"产权人签名（单位盖章）", 40, flushLeft}, {"代理人签名（附授权委托书）", 40, flushLeft}, {"监护人签名（未成年人等）", 38, flushLeft}, {"签署日期", 29,
@@ -298,6 +305,7 @@ func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
 	}
 	s.drawTable(places)
 	s.drawNote("经办人：＿＿＿＿＿＿　　见证人：＿＿＿＿＿＿　　收到时间：＿＿＿＿＿＿＿＿")
+	endBand()
 	s.drawNote(p.Privacy)
 }
 

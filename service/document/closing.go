@@ -215,6 +215,7 @@ func (s *sheet) drawCode(text string, x, y, side float64) {
 		return
 	}
 	unit := side / float64(len(rows))
+	s.measureCode(x, y, side, unit)
 	for i, row := range rows {
 		for from := 0; from < len(row); from++ {
 			to := from

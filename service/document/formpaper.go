@@ -46,6 +46,7 @@ func (s *sheet) drawQuestion(all []opinion.Question, i int) {
 	label := fmt.Sprintf("%d. %s%s", i+1, q.Label, questionHint(all, i))
 	s.skipHeight(3)
 	s.needHeight(bodyLead * float64(len(s.newMeasure(bodySize, textWidth, 0).wrapText(s.printableText(label)))+1))
+	defer s.measureBand("answer:" + q.Code)()
 	s.drawPlain(label)
 	if q.Sensitive {
 		s.drawNote("　☐ 同意填写本题（涉及敏感个人信息，自愿填写；不勾选的不录入）")

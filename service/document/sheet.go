@@ -37,6 +37,7 @@ type sheet struct {
 	err     error
 	// continued draws the head of each further page of the present subdocument; nil for none.
 	continued func()
+	layout    *BallotLayout // nil unless a ballot is being measured
 }
 
 // subdocument is a document of its own among several in one file, such as one

@@ -104,6 +104,14 @@ ORDER BY e.name, m.id`
 1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue
 FROM motions m JOIN estates e ON e.id = m.estate_id
 WHERE m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @area ORDER BY m.closes_at, m.id`
+	papersUnlogged = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count
+FROM motions m JOIN estates e ON e.id = m.estate_id CROSS JOIN roll_voters v ON v.motion_id = m.id
+WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND ` + motion.AwaitsReceipt + `
+GROUP BY m.id, m.title, m.count_until, e.id, e.name ORDER BY m.count_until, m.id`
+	papersUnentered = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, 1 AS count
+FROM motions m JOIN estates e ON e.id = m.estate_id
+WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND m.closes_at <= @now
+AND (` + motion.BoxUnopened + ` OR ` + motion.SheetsUnentered + ` > 0) ORDER BY m.count_until, m.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id
 WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' GROUP BY e.id, e.name
@@ -149,6 +157,8 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL GROUP BY e.id, e.name ORDE
 
 var workKinds = []workKind{
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
+	{"papers_unlogged", "纸质票缺少收票登记，尚未计入", "/motions/{id}/entries", model.CheckPaper, papersUnlogged},
+	{"papers_unentered", "投票已截止，纸质票待开箱、录入", "/motions/{id}/receipts", model.CheckPaper, papersUnentered},
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},
 	{"ending_tasks", "变更后续事项待处理", "/endings?open=true", model.ReviewEndings, endingTasks},
 	{"bindings", "住户身份待核实", "/bindings?status=pending", model.DecideBindings, homes +
@@ -307,7 +317,7 @@ func (j Job) sumPlaces() Job {
 const doorsWaiting = `SELECT m.id AS motion_id, m.title, m.estate_id, e.name AS estate, d.building,
 CASE WHEN m.closes_at > @now THEN d.doors ELSE 0 END AS doors, d.papers, d.conflicts
 FROM (SELECT v.motion_id, v.building, MIN(v.position) AS position, SUM(` + doors.ToVisit + `) AS doors,
-SUM(v.unconfirmed > 0) AS papers, SUM(v.open_conflict > 0) AS conflicts FROM roll_voters v
+SUM(` + motion.AwaitsCheck + `) AS papers, SUM(v.open_conflict > 0) AS conflicts FROM roll_voters v
 WHERE v.motion_id IN (SELECT id FROM motions
 WHERE area_code BETWEEN @area AND +stage = 'published' AND opens_at <= @now
 AND (count_until > @now OR id IN ` + motion.Held + `))

@@ -268,21 +268,14 @@ func periodOf(m *model.Motion, events []evidence.Event) (document.Period, error)
 	return p, nil
 }
 
-// lacksReceipt says that the paper that waits was typed after the close, and has
-// no line of the receipt log or lost it.
-const lacksReceipt = `EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id
-AND b.version = v.unconfirmed
-AND (b.unlogged = 1 OR EXISTS (SELECT 1 FROM ballots s WHERE s.motion_id = b.motion_id AND s.voter_id = b.voter_id
-AND s.word = 'strike' AND s.confirms = b.version)))`
-
 const (
 	labelsOf = `SELECT p.label FROM roll_properties p JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id = ? AND `
 	byPosition      = " ORDER BY p.position"
 	incompleteOf    = labelsOf + "p.incomplete <> ''" + byPosition
 	homesInConflict = labelsOf + "v.open_conflict > 0" + byPosition
-	waitingOf       = labelsOf + "v.unconfirmed > 0 AND NOT " + lacksReceipt + byPosition
-	unloggedOf      = labelsOf + "v.unconfirmed > 0 AND " + lacksReceipt + byPosition
+	waitingOf       = labelsOf + "v.unconfirmed > 0 AND NOT " + motion.LacksReceipt + byPosition
+	unloggedOf      = labelsOf + motion.LacksReceipt + byPosition
 	homesInDispute  = labelsOf + "v.invalid_reason = 'disputed'" + byPosition
 	spoiledOf       = labelsOf + "v.invalid_reason = 'spoiled'" + byPosition
 	retractedOf     = labelsOf + `EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id

@@ -135,6 +135,9 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
 			return err
 		}
+		if err := s.reportUncounted(tx, m); err != nil {
+			return err
+		}
 		return s.warnStreetOfProxies(tx, m)
 	})
 	if err = s.holdIfBroken(ctx, id, err); errors.Is(err, motion.ErrEvidenceBroken) {

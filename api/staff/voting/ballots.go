@@ -112,6 +112,7 @@ type standingBody struct {
 	VoterID  string                `json:"voter_id"`
 	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
 	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"on entering a proxy paper"`
+	ballot.PaperWaits
 }
 
 // VoterPath names a voter on a motion's roll.
@@ -135,6 +136,9 @@ func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody)
 	answer, err := answerWithStanding(in.VoterID)(h.Voting.Ballots.EnterPaper(ctx, api.Caller(ctx), p))
 	if err == nil {
 		answer.Body.Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, p)
+	}
+	if err == nil {
+		answer.Body.PaperWaits, err = h.findWaits(ctx, p, answer.Body.Standing)
 	}
 	return answer, err
 }
@@ -162,6 +166,7 @@ type enteredPaper struct {
 	Items         []string            `json:"items,omitempty"`
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`
 	Scans         []string            `json:"scan_file_ids" doc:"for who entered it, and who checks papers"`
+	ballot.PaperWaits
 	api.Marked
 }
 
@@ -172,7 +177,7 @@ func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[ente
 	}
 	return api.Answer(enteredPaper{
 		VoterID: in.VoterID, State: p.State, Channel: p.Channel, SignedOn: p.SignedOn,
-		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(),
+		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(), PaperWaits: p.Waits,
 		EnteredAt: p.CastAt, Staff: api.StaffName{ID: p.StaffID}, Own: p.Own, Choice: p.Choice, Items: p.Items,
 		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: api.MarkedOf(in.ID, p.Marks),
 	}), nil

@@ -76,6 +76,9 @@ type officeWorkBody struct {
 	Conflicts   int64 `json:"conflicts" doc:"papers that differ from the phone"`
 	Disputes    int64 `json:"disputes" doc:"co-owners who differ"`
 	Corrections int64 `json:"roll_corrections" doc:"all, also those that are settled"`
+	Unlogged    int64 `json:"papers_unlogged" doc:"entered after the close, they wait for a line of the receipt log"`
+	Unentered   int64 `json:"papers_unentered" doc:"sheets of the receipt log beyond the papers entered"`
+	BoxUnopened bool  `json:"box_unopened" doc:"papers were printed, and none is logged or entered"`
 }
 
 type scopeBody struct {

@@ -36,7 +36,7 @@ func (h *handlers) registerPapers(a *api.API) {
 	api.Handle(a, h.OnMotion(receive), h.receivePapers)
 	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/strike", tag,
 		"take a slip out of the log's sums; it stays listed, with the reason", model.CheckPaper)), h.strikeReceipt)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the log of papers that came in",
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the log of papers that came in",
 		model.CheckPaper)),
 		h.receivedPapers)
 	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/scrutineers", tag, "the owners named to check papers",
@@ -85,8 +85,13 @@ func (h *handlers) retractPaper(ctx context.Context, in *struct {
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	MotionPath
 	api.Page
+	Unchecked bool `query:"unchecked" doc:"leave out those that lack only their line of the receipt log"`
 }) (*api.Body[api.List[api.WaitingPaper]], error) {
-	papers, total, err := h.Voting.Ballots.ToCheck(ctx, in.ID, in.Offset(), in.PageSize)
+	list := h.Voting.Ballots.ToCheck
+	if in.Unchecked {
+		list = h.Voting.Ballots.ListUnchecked
+	}
+	papers, total, err := list(ctx, in.ID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
@@ -134,6 +139,7 @@ type receiptBody struct {
 	NotedAt    time.Time `json:"noted_at"`
 	// Struck says why the line is a slip that does not count.
 	Struck string `json:"struck,omitempty"`
+	Room   int    `json:"room,omitempty" doc:"in the list: how many more papers entered after the close it can carry"`
 }
 
 func receiptOf(r ballot.LoggedReceipt) receiptBody {
@@ -177,12 +183,19 @@ func (h *handlers) strikeReceipt(ctx context.Context, in *struct {
 	return api.Answer(receiptOf(*line)), nil
 }
 
-func (h *handlers) receivedPapers(ctx context.Context, in *MotionPath) (*api.Body[api.List[receiptBody]], error) {
+func (h *handlers) receivedPapers(ctx context.Context, m *model.Motion,
+	in *MotionPath) (*api.Body[api.List[receiptBody]], error) {
 	rows, err := h.Voting.Ballots.IntakeOf(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, receiptOf)), nil
+	log := api.AllOf(rows, receiptOf)
+	for i := range rows {
+		if log.Items[i].Room, err = h.Voting.Ballots.RoomOn(ctx, m, &rows[i].PaperReceipt); err != nil {
+			return nil, err
+		}
+	}
+	return api.Answer(log), nil
 }
 
 type scrutineerBody struct {

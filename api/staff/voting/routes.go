@@ -22,6 +22,7 @@ func Register(a *api.API, s *api.Services) {
 	h.registerDoors(a)
 	h.registerSheets(a)
 	h.registerPaperwork(a)
+	h.registerCounting(a)
 	h.registerAttachments(a)
 	h.rollChecks(a)
 	h.registerCorrections(a)

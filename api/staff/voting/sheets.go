@@ -116,6 +116,9 @@ type printedLineBody struct {
 
 	PaperState ballot.PaperState  `json:"paper_state,omitempty" enum:"@paper_state" doc:"of the latest paper entered"`
 	Survey     *api.Questionnaire `json:"survey,omitempty" doc:"asked on the same form"`
+	ReceiptID  string             `json:"receipt_id,omitempty" doc:"the line of the receipt log under the latest paper"`
+	ClosesAt   time.Time          `json:"closes_at"`
+	ballot.PaperWaits
 	api.Agenda
 }
 
@@ -138,7 +141,7 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 		MotionID: l.Motion.ID, Title: l.Motion.Title, Status: l.Motion.StatusAt(h.Voting.Now()),
 		VoterID: l.Voter.ID, OwnersMasked: l.Voter.OwnersMasked, Area: l.Voter.Area,
 		Participation: doors.ParticipationOf(&l.Voter), Unconfirmed: l.Voter.Unconfirmed > 0,
-		Conflict: l.Voter.OpenConflict > 0, Agenda: api.AgendaOf(l.Motion),
+		Conflict: l.Voter.OpenConflict > 0, Agenda: api.AgendaOf(l.Motion), ClosesAt: l.Motion.ClosesAt,
 	}
 	for _, i := range l.Motion.Items {
 		line.Items = append(line.Items, itemBody(i))
@@ -148,7 +151,8 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	}
 	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
 	case err == nil:
-		line.PaperState = entered.State
+		line.PaperState, line.PaperWaits = entered.State, entered.Waits
+		line.ReceiptID = cmp.Or(entered.ReceiptID, entered.EarlyReceiptID)
 	case !errors.Is(err, fault.ErrNotFound):
 		return line, err
 	}
@@ -183,6 +187,7 @@ type enteredLineBody struct {
 	VoterID  string                `json:"voter_id"`
 	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
 	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"of a proxy paper"`
+	ballot.PaperWaits
 }
 
 func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct {
@@ -234,6 +239,9 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 	}
 	for i, s := range standings {
 		body.Entries[i].Standing = s
+		if body.Entries[i].PaperWaits, err = h.findWaits(ctx, entries[i], s); err != nil {
+			return nil, err
+		}
 		if body.Entries[i].Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, entries[i]); err != nil {
 			return nil, err
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/model"
+	"gongdi/service/voting/motion"
 )
 
 // Scrutiny is a motion of which a resident is a scrutineer, until its count ends.
@@ -17,7 +18,7 @@ type Scrutiny struct {
 }
 
 const scrutiniesOfResident = `SELECT m.id AS motion_id, m.title, m.count_until,
-(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id AND v.unconfirmed > 0) AS papers
+(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id AND ` + motion.AwaitsCheck + `) AS papers
 FROM scrutineers s JOIN motions m ON m.id = s.motion_id
 WHERE s.resident_id = ? AND s.dismissed_at IS NULL AND m.stage = ? AND (m.count_until > ? OR m.hold_reason <> '')
 ORDER BY m.count_until, m.id`

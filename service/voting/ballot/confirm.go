@@ -164,16 +164,28 @@ type WaitingPaper struct {
 	Properties     []model.RollProperty
 	Scans          []string
 	Answers        opinion.Answers // to the questionnaire
-	LacksReceipt   bool            // typed after the close, it waits for its line of the receipt log
+	LacksCheck     bool
+	LacksReceipt   bool // typed after the close, it waits for its line of the receipt log
 }
 
-// ToCheck lists the entries of a motion that wait for their second check, in
-// walking order.
+// ToCheck lists the entries of a motion that wait for their second check or their line of the
+// receipt log, in walking order.
 func (s *Service) ToCheck(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64, error) {
+	return s.listWaiting(ctx, motionID, "unconfirmed > 0", offset, limit)
+}
+
+// ListUnchecked is ToCheck without the entries that lack only their line of the receipt log.
+func (s *Service) ListUnchecked(ctx context.Context, motionID string, offset, limit int) ([]WaitingPaper, int64,
+	error) {
+	return s.listWaiting(ctx, motionID, motion.AwaitsCheck, offset, limit)
+}
+
+func (s *Service) listWaiting(ctx context.Context, motionID, condition string, offset, limit int) ([]WaitingPaper,
+	int64, error) {
 	db := s.DB.Read(ctx)
 	voters, total, err := store.Page[model.RollVoter](db, store.List{
 		Of: "the papers to check of motion " + motionID, Columns: "*",
-		From: "FROM roll_voters WHERE motion_id = ? AND unconfirmed > 0", Order: "position",
+		From: "FROM roll_voters v WHERE motion_id = ? AND " + condition, Order: "position",
 		Args: []any{motionID},
 	}, offset, limit)
 	if err != nil {
@@ -201,6 +213,7 @@ func (s *Service) ToCheck(ctx context.Context, motionID string, offset, limit in
 		out = append(out, WaitingPaper{
 			Ballot: *b, Scans: scans, LacksReceipt: ledger.Unlogged().Version == v.Unconfirmed, Building: v.Building,
 			Unit: v.Unit, OwnersMasked: v.OwnersMasked, Properties: properties[v.ID], Answers: answers,
+			LacksCheck: waitsOf(b, ledger).CheckMissing,
 		})
 	}
 	return out, total, nil

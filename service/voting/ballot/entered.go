@@ -21,7 +21,7 @@ type PaperState string
 // The states. A paper is replaced when something later stands in its place.
 const (
 	PaperCounted     PaperState = "counted"
-	PaperUnconfirmed PaperState = "unconfirmed" // a second person has yet to look at it
+	PaperUnconfirmed PaperState = "unconfirmed" // see PaperWaits
 	PaperConflict    PaperState = "conflict"    // the owner has yet to choose between it and the phone
 	PaperInvalid     PaperState = "invalid"
 	PaperReplaced    PaperState = "replaced"
@@ -33,6 +33,7 @@ const (
 type EnteredPaper struct {
 	model.Ballot
 	State PaperState
+	Waits PaperWaits
 	Own   bool     // the caller entered it
 	Scans []string // for whoever enters or checks it
 }
@@ -47,10 +48,11 @@ func (s *Service) PaperOf(ctx context.Context, caller model.Caller, motionID, vo
 	}
 	row, versions := file.row, file.versions
 	for _, b := range slices.Backward(versions) {
-		if b.StaffID == "" || b.Confirms != 0 || b.Word != vote.Ballot {
+		if !isPaperEntry(&b) {
 			continue
 		}
-		p := &EnteredPaper{Ballot: b, Own: b.StaffID == caller.ID, State: stateOfPaper(&b, row, versions)}
+		p := &EnteredPaper{Ballot: b, Own: b.StaffID == caller.ID, State: stateOfPaper(&b, row, versions),
+			Waits: waitsOf(&b, replayVersions(versions))}
 		if p.Own || caller.Role.May(model.CheckPaper) && file.showsScans(caller, &b) {
 			if p.Scans, err = scanIDs(db, &b); err != nil {
 				return nil, fmt.Errorf("find the scans of voter %s: %w", voterID, err)
@@ -70,7 +72,7 @@ func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot
 	switch {
 	case retractedVersions(versions)[b.Version]:
 		return PaperRetracted
-	case row.Unconfirmed == b.Version:
+	case row.Unconfirmed == b.Version, replayVersions(versions).Unlogged().Version == b.Version:
 		return PaperUnconfirmed
 	case row.OpenConflict == b.Version:
 		return PaperConflict

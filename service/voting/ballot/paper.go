@@ -121,11 +121,15 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 }
 
 // continueEntry has an entry take over what an earlier entry of the same paper has:
-// its scans, its sheet, and the second person's check.
+// its scans, its sheet, and the second person's check or differing reading.
 func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) error {
 	b.DoubleCheck = unlogged.Double
 	if b.SheetID == "" {
 		b.SheetID = last.SheetID
+	}
+	const moveReadings = "UPDATE paper_readings SET version = ? WHERE motion_id = ? AND voter_id = ? AND version = ?"
+	if err := tx.Exec(moveReadings, b.Version, b.MotionID, b.VoterID, last.Version).Error; err != nil {
+		return fmt.Errorf("move the readings of ballot %s: %w", last.ID, err)
 	}
 	return files.Move(tx, scansOf(last.ID), scansOf(b.ID))
 }

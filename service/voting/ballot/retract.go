@@ -45,16 +45,34 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 				return nil, err
 			}
 		}
-		b := newDecisionOn(paper, row, w.now)
-		b.Word, b.StaffID, b.Proof, b.Reason = vote.Retract, caller.ID, paper.Proof, reason
-		if err := s.appendVersion(tx, versions, &b, row); err != nil {
-			return nil, err
-		}
-		if err := notifyOfRetraction(tx, &b); err != nil {
+		if err := s.retractEntries(tx, caller, w, row, versions, paper, reason); err != nil {
 			return nil, err
 		}
 		return row, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "retract", reason)
 	})
+}
+
+// retractEntries takes back a paper, with the entries that it had before it got its line of the receipt log.
+func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter,
+	versions []model.Ballot, paper *model.Ballot, reason string) (err error) {
+	var b model.Ballot
+	for entry, same := paper, true; same; {
+		b = newDecisionOn(entry, row, m.now)
+		b.Word, b.StaffID, b.Proof, b.Reason = vote.Retract, caller.ID, entry.Proof, reason
+		if err := s.appendVersion(tx, versions, &b, row); err != nil {
+			return err
+		}
+		versions = append(versions, b)
+		ledger := replayVersions(versions)
+		if !ledger.Retractable(ledger.Unlogged().Version) {
+			break
+		}
+		entry = &versions[ledger.Unlogged().Version-1]
+		if same, err = s.samePaper(entry, paper); err != nil {
+			return err
+		}
+	}
+	return notifyOfRetraction(tx, &b)
 }
 
 // retractableVersion is the version that a retraction takes back.

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"gorm.io/gorm"
+
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
@@ -174,19 +176,34 @@ func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.M
 }
 
 // OfficeWork is what a running motion waits for the office to do.
-type OfficeWork struct{ Bindings, Papers, Conflicts, Disputes, Corrections int64 }
+type OfficeWork struct {
+	Bindings, Papers, Conflicts, Disputes, Corrections, Unlogged, Unentered int64
+	BoxUnopened                                                             bool
+}
 
 const officeWork = `SELECT
-(SELECT COUNT(*) FROM roll_voters WHERE motion_id = @motion AND unconfirmed > 0) AS papers,
+(SELECT COUNT(*) FROM roll_voters v WHERE motion_id = @motion AND ` + motion.AwaitsCheck + `) AS papers,
+(SELECT COUNT(*) FROM roll_voters v WHERE motion_id = @motion AND ` + motion.AwaitsReceipt + `) AS unlogged,
+(SELECT ` + motion.SheetsUnentered + ` FROM motions m WHERE m.id = @motion) AS unentered,
+(SELECT ` + motion.BoxUnopened + ` FROM motions m WHERE m.id = @motion) AS box_unopened,
 (SELECT COUNT(*) FROM roll_voters WHERE motion_id = @motion AND open_conflict > 0) AS conflicts,
 (SELECT COUNT(*) FROM disputes WHERE motion_id = @motion AND status = 'open') AS disputes,
 (SELECT COUNT(*) FROM roll_corrections WHERE motion_id = @motion) AS corrections`
 
+// CountOfficeWork is OfficeWorkOn without the bindings.
+func CountOfficeWork(db *gorm.DB, motionID string) (w OfficeWork, _ error) {
+	if err := db.Raw(officeWork, map[string]any{"motion": motionID}).Scan(&w).Error; err != nil {
+		return w, fmt.Errorf("count what motion %s waits for: %w", motionID, err)
+	}
+	w.Unentered = max(0, w.Unentered)
+	return w, nil
+}
+
 // OfficeWorkOn counts what waits for the office, and how many corrections the roll has.
 func (s *Service) OfficeWorkOn(ctx context.Context, m *model.Motion) (w OfficeWork, err error) {
 	db := s.DB.Read(ctx)
-	if err := db.Raw(officeWork, map[string]any{"motion": m.ID}).Scan(&w).Error; err != nil {
-		return w, fmt.Errorf("count what motion %s waits for: %w", m.ID, err)
+	if w, err = CountOfficeWork(db, m.ID); err != nil {
+		return w, err
 	}
 	w.Bindings, err = registry.CountPending(db, m.EstateID)
 	return w, err

@@ -181,19 +181,22 @@ func (s *Service) drawSheets(tx *gorm.DB, caller model.Caller, motions []*model.
 		if err != nil {
 			return out, err
 		}
-		printed := document.PaperVoter{Code: string(code), Building: v.row.Building, Unit: v.row.Unit, Area: v.row.Area,
-			Notes: notes.forHomes(v.homes)}
-		for _, h := range v.homes {
-			printed.Homes = append(printed.Homes, document.PaperHome{Label: h.Label, Area: h.Area})
-			for _, name := range names[h.PropertyID] {
-				if !slices.Contains(printed.Owners, name) {
-					printed.Owners = append(printed.Owners, name)
-				}
-			}
-		}
-		out.Voters = append(out.Voters, printed)
+		out.Voters = append(out.Voters, v.toPrinted(string(code), names, notes.forHomes(v.homes)))
 	}
 	return out, nil
+}
+
+func (v *sheetVoter) toPrinted(code string, names map[string][]string, notes map[int]string) document.PaperVoter {
+	printed := document.PaperVoter{Code: code, Building: v.row.Building, Unit: v.row.Unit, Area: v.row.Area, Notes: notes}
+	for _, h := range v.homes {
+		printed.Homes = append(printed.Homes, document.PaperHome{Label: h.Label, Area: h.Area})
+		for _, name := range names[h.PropertyID] {
+			if !slices.Contains(printed.Owners, name) {
+				printed.Owners = append(printed.Owners, name)
+			}
+		}
+	}
+	return printed
 }
 
 // papersOf returns what all papers of some motions have in common.

@@ -1,0 +1,62 @@
+package voting
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+	"gongdi/service/voting/ballot"
+)
+
+// registerCounting declares the routes for working through a pile of papers.
+func (h *handlers) registerCounting(a *api.API) {
+	const tag = "入户与纸质票"
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/entries", tag,
+		"how each entered paper stands, never what it says", model.CheckPaper)), h.listEntries)
+	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/papers", tag,
+		"attach papers that were entered after the close to this line of the receipt log", model.CheckPaper)),
+		h.attachPapers)
+	api.HandleOn(a, api.On(staff.GetRoute("/sheets/{code}/layout", tag,
+		"where questions and signature stand on a printed paper", model.EnterPaper), h.findSheet), h.showLayout)
+}
+
+func (h *handlers) listEntries(ctx context.Context, in *MotionPath) (*api.Body[api.List[ballot.PaperStatus]], error) {
+	return api.AnswerAll(h.Voting.Ballots.ListEntries(ctx, in.ID))
+}
+
+func (h *handlers) attachPapers(ctx context.Context, in *struct {
+	MotionPath
+	ReceiptID string `path:"receipt_id"`
+	Body      api.Confirmations
+}) (*api.Body[api.List[api.Checked]], error) {
+	results, err := h.Voting.Ballots.AttachPapers(ctx, api.Caller(ctx), in.ID, in.ReceiptID, in.Body.VoterIDs)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.CheckedOf(results)), nil
+}
+
+func (h *handlers) showLayout(ctx context.Context, found foundSheet, _ *struct {
+	Code string `path:"code"`
+}) (*api.Body[document.BallotLayout], error) {
+	layout, err := h.Voting.Doors.MeasureSheet(ctx, found.sheet, found.lines)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(layout), nil
+}
+
+// findWaits returns why a paper that was just entered does not count yet.
+func (h *handlers) findWaits(ctx context.Context, p ballot.Paper, s vote.Standing) (ballot.PaperWaits, error) {
+	if s != vote.Unconfirmed {
+		return ballot.PaperWaits{}, nil
+	}
+	entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), p.MotionID, p.VoterID)
+	if err != nil {
+		return ballot.PaperWaits{}, err
+	}
+	return entered.Waits, nil
+}

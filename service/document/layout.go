@@ -1,0 +1,64 @@
+package document
+
+// BallotLayout says where things stand on one voter's ballot, in points from the top left of an A4 page.
+type BallotLayout struct {
+	Pages []BallotPage `json:"pages"`
+}
+
+// BallotPage is one page of a ballot. Its QR code places it on a scan.
+type BallotPage struct {
+	CodeX    float64      `json:"code_x" doc:"the centre of the QR code"`
+	CodeY    float64      `json:"code_y"`
+	CodeSpan float64      `json:"code_span" doc:"between the centres of two neighbouring finder patterns"`
+	Bands    []BallotBand `json:"bands"`
+}
+
+// BallotBand is a strip across a page.
+type BallotBand struct {
+	Name   string  `json:"name" doc:"signature, question:INDEX from 0, or answer:CODE of the questionnaire"`
+	Top    float64 `json:"top"`
+	Bottom float64 `json:"bottom"`
+}
+
+// MeasureBallot lays out the first voter's ballot as BallotPapers does, and writes no file.
+func MeasureBallot(p Papers) (BallotLayout, error) {
+	s, err := newSheet("")
+	if err != nil {
+		return BallotLayout{}, err
+	}
+	s.layout, p.Specimen = &BallotLayout{}, true
+	s.drawVoter(p, 0)
+	return *s.layout, s.err
+}
+
+func (l *BallotLayout) pageAt(number int) *BallotPage {
+	for len(l.Pages) < number {
+		l.Pages = append(l.Pages, BallotPage{})
+	}
+	return &l.Pages[number-1]
+}
+
+// measureBand begins a band, and returns the function that ends it. It has a part on each page that it touches.
+func (s *sheet) measureBand(name string) (end func()) {
+	first, from := s.pages, s.y
+	return func() {
+		for number := first; s.layout != nil && number <= s.pages; number++ {
+			band, page := BallotBand{Name: name, Top: from, Bottom: bottom}, s.layout.pageAt(number)
+			if number > first {
+				band.Top = page.CodeY + page.CodeSpan
+			}
+			if number == s.pages {
+				band.Bottom = s.y
+			}
+			page.Bands = append(page.Bands, band)
+		}
+	}
+}
+
+func (s *sheet) measureCode(x, y, side, module float64) {
+	const finderModules = 7
+	if s.layout != nil {
+		page := s.layout.pageAt(s.pages)
+		page.CodeX, page.CodeY, page.CodeSpan = x+side/2, y+side/2, side-finderModules*module
+	}
+}

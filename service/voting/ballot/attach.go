@@ -1,0 +1,122 @@
+package ballot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/motion"
+)
+
+// What is refused when papers are attached to a line of the receipt log.
+var (
+	ErrNothingToAttach    = fault.New(fault.Conflict, "nothing_to_attach", "该户没有等待对应收票登记的纸质票")
+	ErrReceiptFull        = fault.New(fault.Conflict, "receipt_full", "这条收票登记的张数已经用完，请重新清点")
+	ErrReceiptUnwitnessed = fault.New(fault.Conflict, "receipt_unwitnessed", "截止后补记的收票登记须有两名经手人，请作废后重新登记")
+)
+
+// AttachPapers names a line of the receipt log for papers that were entered without one, as entering
+// each again with that line would. A paper keeps its clerk, its scans and its second check.
+//
+// It attaches none where the line is struck, lacks its second collector or has too few sheets left,
+// so that the order of the list never decides which papers count. Other refusals are of one paper.
+func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
+	voterIDs []string) ([]BatchResult, error) {
+	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {
+		m, err := s.LockMotion(tx, motionID)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.checkReceipt(tx, m, receiptID); err != nil {
+			return nil, err
+		}
+		out := make([]BatchResult, len(voterIDs))
+		for i, voterID := range voterIDs {
+			out[i].VoterID = voterID
+			out[i].Standing, err = s.attachPaper(ctx, tx, caller, motionID, receiptID, voterID)
+			if err != nil && (errors.Is(err, ErrReceiptFull) || !errors.As(err, &out[i].Refused)) {
+				return nil, err
+			}
+		}
+		return out, nil
+	})
+}
+
+func (s *Service) checkReceipt(tx *gorm.DB, m *model.Motion, receiptID string) error {
+	log, err := s.ReceiptLog(tx, m.ID)
+	if err != nil {
+		return err
+	}
+	for _, line := range log {
+		switch {
+		case line.ID != receiptID:
+		case line.Struck:
+			return ErrReceiptStruck
+		case !line.Rule().Carries(m.ClosesAt, 0):
+			return ErrReceiptUnwitnessed
+		default:
+			return takesPaper(m, s.Now())
+		}
+	}
+	return fault.ErrNotFound
+}
+
+func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Caller, motionID, receiptID,
+	voterID string) (vote.Standing, error) {
+	m, row, err := s.holdForPaper(tx, motionID, voterID)
+	if err != nil {
+		return "", err
+	}
+	versions, ledger, err := ledgerOf(tx, row)
+	if err != nil {
+		return "", err
+	}
+	unlogged := ledger.Unlogged()
+	if unlogged.Version == 0 {
+		return "", ErrNothingToAttach
+	}
+	if err := mayReplace(ledger); err != nil {
+		return "", err
+	}
+	last := &versions[unlogged.Version-1]
+	if last.InvalidReason == model.InvalidLate {
+		return "", ErrPaperLate
+	}
+	b := *last
+	b.ID, b.Version, b.CastAt, b.Area, b.ReceiptID, b.Comment = store.NewID(), row.Version+1, m.now, row.Area, "", ""
+	if err := s.attachToReceipt(tx, m, &b, receiptID); err != nil {
+		return "", err
+	}
+	if b.Unlogged {
+		return "", ErrReceiptFull
+	}
+	if err := continueEntry(tx, &b, last, unlogged); err != nil {
+		return "", err
+	}
+	if err := s.appendVersion(tx, versions, &b, row); err != nil {
+		return "", err
+	}
+	if err := notifyOfPaper(tx, &b, "", m.now); err != nil {
+		return "", err
+	}
+	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")
+}
+
+// RoomOn returns how many more papers entered after the close a line of the receipt log can carry.
+func (s *Service) RoomOn(ctx context.Context, m *model.Motion, r *model.PaperReceipt) (int, error) {
+	line, err := s.receiptLine(r)
+	if err != nil || !line.Rule().Carries(m.ClosesAt, 0) {
+		return 0, err
+	}
+	var voters []string
+	if err := s.DB.Read(ctx).Raw(restingOn, m.ID, r.ID).Scan(&voters).Error; err != nil {
+		return 0, fmt.Errorf("count the papers of receipt %s: %w", r.ID, err)
+	}
+	return max(0, r.Sheets-len(voters)), nil
+}

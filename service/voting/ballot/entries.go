@@ -1,0 +1,111 @@
+package ballot
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+)
+
+// PaperWaits says why a paper in the state "unconfirmed" does not count.
+type PaperWaits struct {
+	CheckMissing   bool `json:"check_missing,omitempty" doc:"a second person has yet to check it"`
+	ReceiptMissing bool `json:"receipt_missing,omitempty" doc:"entered after the close without a line of the receipt log"`
+	Late           bool `json:"late,omitempty" doc:"entered as handed in after the close: it gets no such line"`
+}
+
+func waitsOf(b *model.Ballot, ledger vote.Ledger) PaperWaits {
+	if unlogged := ledger.Unlogged(); unlogged.Version == b.Version {
+		return PaperWaits{CheckMissing: unlogged.Double, ReceiptMissing: true, Late: b.InvalidReason == model.InvalidLate}
+	}
+	return PaperWaits{CheckMissing: ledger.Unconfirmed().Version == b.Version}
+}
+
+func isPaperEntry(b *model.Ballot) bool {
+	return b.StaffID != "" && b.Confirms == 0 && b.Word == vote.Ballot
+}
+
+// PaperStatus is how a voter's latest paper stands, without what it says.
+type PaperStatus struct {
+	VoterID string     `json:"voter_id"`
+	Homes   []string   `json:"homes"`
+	Codes   []string   `json:"codes" doc:"of the printed sheets that were entered and not retracted"`
+	State   PaperState `json:"state" enum:"@paper_state"`
+	PaperWaits
+}
+
+const (
+	withPapers     = "(SELECT voter_id FROM ballots WHERE motion_id = @motion AND staff_id <> '')"
+	votersOfPapers = "SELECT * FROM roll_voters WHERE motion_id = @motion AND id IN " + withPapers + " ORDER BY position"
+	ofTheseVoters  = " WHERE motion_id = @motion AND voter_id IN " + withPapers
+	sheetsEntered  = "SELECT id, code FROM sheets WHERE id IN (SELECT sheet_id FROM ballots WHERE motion_id = @motion)"
+)
+
+// ListEntries returns the status of every voter's latest paper, in walking order.
+func (s *Service) ListEntries(ctx context.Context, motionID string) ([]PaperStatus, error) {
+	var voters []model.RollVoter
+	var ballots []model.Ballot
+	var homes []model.RollProperty
+	var sheets []model.Sheet
+	err := s.DB.ReadAtOnce(ctx, func(db *gorm.DB) error {
+		for query, into := range map[string]any{
+			votersOfPapers: &voters, sheetsEntered: &sheets,
+			"SELECT * FROM ballots" + ofTheseVoters + " ORDER BY voter_id, version":              &ballots,
+			"SELECT voter_id, label FROM roll_properties" + ofTheseVoters + " ORDER BY position": &homes,
+		} {
+			if err := db.Raw(query, map[string]any{"motion": motionID}).Scan(into).Error; err != nil {
+				return fmt.Errorf("list the papers of motion %s: %w", motionID, err)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	versions, labels, codes := map[string][]model.Ballot{}, map[string][]string{}, map[string]string{}
+	for _, b := range ballots {
+		versions[b.VoterID] = append(versions[b.VoterID], b)
+	}
+	for _, h := range homes {
+		labels[h.VoterID] = append(labels[h.VoterID], h.Label)
+	}
+	for _, sheet := range sheets {
+		codes[sheet.ID] = sheet.Code
+	}
+	var out []PaperStatus
+	for _, v := range voters {
+		if status := statusOf(&v, versions[v.ID], codes); status.State != "" {
+			status.Homes = labels[v.ID]
+			out = append(out, status)
+		}
+	}
+	return out, nil
+}
+
+func statusOf(row *model.RollVoter, versions []model.Ballot, codes map[string]string) PaperStatus {
+	status, retracted := PaperStatus{VoterID: row.ID}, retractedVersions(versions)
+	if b := latestPaper(versions); b != nil {
+		status.State, status.PaperWaits = stateOfPaper(b, row, versions), waitsOf(b, replayVersions(versions))
+	}
+	for _, b := range versions {
+		if code := codes[b.SheetID]; code != "" && !retracted[b.Version] && !slices.Contains(status.Codes, code) {
+			status.Codes = append(status.Codes, code)
+		}
+	}
+	return status
+}
+
+// latestPaper returns the latest paper that was not retracted, else the latest of all, else nil.
+func latestPaper(versions []model.Ballot) (latest *model.Ballot) {
+	retracted := retractedVersions(versions)
+	for i := range versions {
+		if b := &versions[i]; isPaperEntry(b) && (latest == nil || !retracted[b.Version] || retracted[latest.Version]) {
+			latest = b
+		}
+	}
+	return latest
+}

@@ -1,0 +1,37 @@
+package doors
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/service/document"
+)
+
+// MeasureSheet returns where questions and signature stand on a printed sheet. A sheet of several
+// motions has no pages here, because their printed order is not stored.
+func (s *Service) MeasureSheet(ctx context.Context, sheet *model.Sheet,
+	lines []SheetLine) (layout document.BallotLayout, _ error) {
+	if len(lines) != 1 {
+		return layout, nil
+	}
+	db, line := s.DB.Read(ctx), lines[0]
+	papers, err := s.papersOf(db, []*model.Motion{line.Motion})
+	if err != nil {
+		return layout, err
+	}
+	names, err := s.ownerNames(db, line.Homes)
+	if err != nil {
+		return layout, err
+	}
+	notes, err := s.readLiftNotes(db, line.Motion)
+	if err != nil {
+		return layout, err
+	}
+	voter := sheetVoter{row: line.Voter, homes: line.Homes}
+	papers.Voters = append(papers.Voters, voter.toPrinted(sheet.Code, names, notes.forHomes(line.Homes)))
+	if layout, err = document.MeasureBallot(papers); err != nil {
+		return layout, fmt.Errorf("measure sheet %s: %w", sheet.ID, err)
+	}
+	return layout, nil
+}

@@ -1,0 +1,32 @@
+package motion
+
+// SQL conditions on the paper that waits for a voter v of roll_voters.
+const (
+	waitingPaper = `v.unconfirmed > 0 AND EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id
+AND b.voter_id = v.id AND b.version = v.unconfirmed AND `
+	decisionOnIt = `SELECT 1 FROM ballots s WHERE s.motion_id = b.motion_id AND s.voter_id = b.voter_id
+AND s.confirms = b.version AND `
+	unlogged = "(b.unlogged = 1 OR EXISTS (" + decisionOnIt + "s.word = 'strike'))"
+
+	// LacksReceipt holds if it was entered after the close, and has no line of the receipt log or lost it.
+	LacksReceipt = "(" + waitingPaper + unlogged + "))"
+	// AwaitsReceipt is LacksReceipt without the papers that were entered as late: those never get a line.
+	AwaitsReceipt = "(" + waitingPaper + unlogged + " AND b.invalid_reason <> 'late'))"
+	// AwaitsCheck holds if a second person has yet to check it.
+	AwaitsCheck = "(" + waitingPaper + "b.double_check = 1 AND NOT EXISTS (" + decisionOnIt +
+		"s.word = '' AND s.relation <> 'owner')))"
+)
+
+// SQL expressions on the papers of a motion m.
+const (
+	receiptsKept  = "FROM paper_receipts r WHERE r.motion_id = m.id AND r.struck_at IS NULL"
+	papersEntered = `FROM ballots b WHERE b.motion_id = m.id AND b.staff_id <> '' AND b.confirms = 0 AND b.word = ''
+AND b.invalid_reason <> 'late' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
+
+	// SheetsUnentered is the sheets of the receipt log less the voters whose paper is entered. It may be negative.
+	SheetsUnentered = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ") - (SELECT COUNT(DISTINCT b.voter_id) " +
+		papersEntered + "))"
+	// BoxUnopened holds if papers were printed, and none is logged or entered.
+	BoxUnopened = "(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id) AND NOT EXISTS (SELECT 1 " +
+		receiptsKept + ") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"
+)

@@ -1,0 +1,106 @@
+package voting
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/voting/doors"
+)
+
+const (
+	// sealNotice is how long before the end of counting the office is warned.
+	sealNotice = 48 * time.Hour
+
+	sealingSoon = `SELECT * FROM motions WHERE stage = 'published' AND count_until > @now AND count_until <= @soon
+AND closes_at <= @now AND hold_reason = ''`
+	uncountedKind = "office_papers_waiting"
+)
+
+// WarnOfUncounted tells the street and the community that a vote will be sealed without some of its
+// papers: once on each of the last two days of counting.
+func (s *Service) WarnOfUncounted(ctx context.Context) error {
+	var motions []model.Motion
+	values := map[string]any{"now": s.Now(), "soon": s.Now().Add(sealNotice)}
+	if err := s.DB.Read(ctx).Raw(sealingSoon, values).Scan(&motions).Error; err != nil {
+		return fmt.Errorf("find the votes that are sealed soon: %w", err)
+	}
+	var failures []error
+	for i := range motions {
+		due, err := s.dueWarning(s.DB.Read(ctx), &motions[i])
+		if err == nil && due != "" {
+			err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.warnBeforeSeal(tx, motions[i].ID) })
+		}
+		failures = append(failures, err)
+	}
+	return errors.Join(failures...)
+}
+
+// dueWarning describes the uncounted papers, unless the office was warned within a day.
+func (s *Service) dueWarning(db *gorm.DB, m *model.Motion) (string, error) {
+	uncounted, err := describeUncounted(db, m)
+	if err != nil || uncounted == "" {
+		return "", err
+	}
+	told, err := messages.OfficeWasTold(db, m.AreaCode, uncountedKind, m.ID, s.Now().Add(-24*time.Hour))
+	if err != nil || told {
+		return "", err
+	}
+	return uncounted, nil
+}
+
+func (s *Service) warnBeforeSeal(tx *gorm.DB, id string) error {
+	m, err := s.LockMotion(tx, id)
+	if err != nil || m.Stage != model.StagePublished {
+		return err
+	}
+	uncounted, err := s.dueWarning(tx, m)
+	if err != nil || uncounted == "" {
+		return err
+	}
+	return s.notifyCounters(tx, m, messages.Notification{Kind: uncountedKind, PushText: "表决即将封存，还有纸质票未计入",
+		Text: "“" + m.Title + "”将于" + messages.FormatInstant(m.CountUntil) + "自动封存：" + uncounted + "。封存后不能再计入，请尽快办理。"})
+}
+
+// reportUncounted tells the office of the papers that the clock's seal has left out.
+func (s *Service) reportUncounted(tx *gorm.DB, m *model.Motion) error {
+	uncounted, err := describeUncounted(tx, m)
+	if err != nil || uncounted == "" {
+		return err
+	}
+	return s.notifyCounters(tx, m, messages.Notification{Kind: "office_papers_left_out", PushText: "已封存的表决有纸质票未计入",
+		Text: "“" + m.Title + "”已到时封存，下列纸质票未计入：" + uncounted + "。请在公告结果前核查，必要时重新表决。"})
+}
+
+func (s *Service) notifyCounters(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
+	n.AboutType, n.AboutID = "motion", m.ID
+	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, m.AreaCode, n, s.Now()); err != nil {
+		return err
+	}
+	return messages.NotifyCommunity(tx, m.AreaCode, n, s.Now())
+}
+
+// describeUncounted says which papers a seal would leave out; empty for none.
+func describeUncounted(db *gorm.DB, m *model.Motion) (string, error) {
+	work, err := doors.CountOfficeWork(db, m.ID)
+	var parts []string
+	for _, part := range []struct {
+		count int64
+		words string
+	}{{work.Unlogged, "%d 张缺少收票登记"}, {work.Papers, "%d 张未经第二人核对"}, {work.Unentered, "%d 张已登记收票但未录入"}} {
+		if part.count > 0 {
+			parts = append(parts, fmt.Sprintf(part.words, part.count))
+		}
+	}
+	if work.BoxUnopened {
+		parts = append(parts, "已印发表决票，但没有收票登记和录入，票箱可能尚未开启")
+	}
+	return strings.Join(parts, "；"), err
+}
