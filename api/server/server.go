@@ -375,6 +375,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	})
 	runEvery(ctx, 10*time.Second, jobsByName{
 		"seal motions":    s.Voting.SealDue,
+		"warn of papers":  s.Voting.WarnOfUncounted,
 		"remind voters":   s.Voting.SendReminders,
 		"end terms":       s.Representations.EndExpired,
 		"cases":           s.Complaints.HandleDue,
