@@ -115,8 +115,8 @@ func (a *liftAccount) applyToGiver(line *SettledLine) {
 	hasClaim := line.Balance() < 0
 	line.Paid = max(min(line.Paid, p.Paid), line.Part)
 	p.claim, p.capped = -line.Balance(), hasClaim || p.Recalled
-	if st := &p.pledge.Standing; (hasClaim || line.Refunded > 0 && a.current.Result.Burden == 0) &&
-		st.Settled == nil && !st.Ended { // its refund creates no debt
+	wasRefunded := line.Refunded > 0 && (a.current.Result.Burden == 0 || a.current.Number > 1)
+	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && st.Settled == nil && !st.Ended { // its refund creates no debt
 		st.Status, st.Pledged = StatusReceived, line.Part
 		lowerParts(p.pledge.Parts, line.Part)
 	}

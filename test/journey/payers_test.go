@@ -252,3 +252,17 @@ func TestABankListFindsAHomeByItsFormerLabel(t *testing.T) {
 		}
 	})
 }
+
+func TestAGiversSettledRefundIsNoDebtAfterALaterSettlement(t *testing.T) {
+	eachLiftAccount(t, func(_ *testing.T, signed func(...int) *liftAccount) {
+		l := signed(threeShares...)
+		l.pay(threeShares...)
+		gift := l.pledge(0, map[string]any{"sources": []any{source("donation", 5_000_00)}}).Want(200).Text("id")
+		l.Post(l.clerk, pledges+"/"+gift+"/confirm", map[string]any{"due_on": l.day}).Want(200)
+		l.receive(gift, 5_000_00, "GIFT")
+		l.settle(3_000)
+		l.check(l.enter(gift, "refunds", "donation", 2_000).Want(201)).Want(200)
+		l.settle(303_000, 0, 0, 0)
+		l.wantReminded(0)
+	})
+}

@@ -90,6 +90,7 @@ func (w *world) settleSomeLift() bool {
 
 // settle: the parts add up to the burden, and follow the shares. Without an agreement in force nobody owes more.
 func (w *world) settle(p *pot, unpaid int) {
+	w.followTransfers(p)
 	got := w.must(w.clerk(p.estate), "POST "+p.path()+"/settlements", object{"reason": "结算", "unpaid_fen": unpaid})
 	p.settlement, p.cost = got.text("id"), p.spentInAll()+unpaid
 	w.must(w.second, "POST "+p.path()+"/settlements/"+p.settlement+"/confirm", nil)
@@ -114,8 +115,23 @@ func (w *world) settle(p *pot, unpaid int) {
 	w.require(sumOf(shares, func(s *stake) int { return s.part }) == burden, "the parts are not %d: %s", burden, got)
 }
 
+// followTransfers takes over from which sources a settled lift's bills count as paid. Their sum must stay.
+func (w *world) followTransfers(p *pot) {
+	if p.settlement == "" {
+		return
+	}
+	before, ledger := p.spentInAll(), w.get(w.street, "/staff/ledger"+p.query()).child("overview")
+	for _, source := range ledger.list("sources") {
+		p.spent[source.text("source")] = source.number("out_fen")
+	}
+	w.require(p.spentInAll() == before, "want %d spent: %v", before, ledger)
+}
+
 func (w *world) acceptTopUp() bool {
 	isAsked := func(s *stake) bool { return s.toCome() > s.owed() }
+	if p := w.pickPot(func(p *pot) bool { return p.inForce && p.hasBookings() && !p.ended }); p != nil && w.draw(3) == 0 {
+		w.settle(p, max(300_000_00-p.spentInAll(), 0))
+	}
 	s, a := w.pickHolder(isAsked)
 	if s != nil {
 		w.must(a.token, "POST /pledges/"+s.pledge+"/top-up", object{"settlement_id": s.pot.settlement, "part_fen": s.part})

@@ -104,10 +104,14 @@ func (w *world) addHomeTo(s *stairwell) bool {
 }
 
 func (w *world) retireHome() bool {
-	h := w.pickHome()
-	if len(w.livingHomes(h.estate)) <= 3 || slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.home == h && s.isShare() }) {
+	h := pick(w, w.homes, func(h *home) bool { // the model keeps every home that has shared in a lift
+		return h.isLiving() && len(w.livingHomes(h.estate)) > 3 &&
+			!slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.home == h && s.isShare() })
+	})
+	if h == nil {
 		return false
 	}
+	w.focus = h
 	h.retired = w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/retire", object{},
 		func() { h.retired = false }, "agreement_stands", "money_stands") != nil
 	return h.retired
