@@ -16,7 +16,7 @@ func (s *Street) runCollection(ctx context.Context) error {
 		return err
 	}
 	c, err := s.Funds.CreateCollection(ctx, s.clerk, model.Collection{
-		ScopeType: model.ScopeUnit, ScopeID: unit, Title: "楼道整修和单元门更换", Basis: collect.PerM2, Amount: 20_00,
+		ScopeType: model.ScopeUnit, ScopeID: unit, Title: "楼道整修和单元门更换", Basis: collect.PerHome, Amount: 800_00,
 		DueOn: quantity.DateOf(s.clock.Now()).AddDays(30), Target: 70_00,
 	}, nil)
 	if err != nil {
