@@ -22,7 +22,7 @@ var (
 	ErrOfficeActive = fault.New(fault.Invalid, "document_active",
 		"文件含有宏、嵌入对象或外部引用，请删除这些内容，或另存为 PDF 后上传")
 	errOfficeType = fault.New(fault.Invalid, ErrUnsupported.Code,
-		"附件应为图片、PDF、.docx 或 .xlsx；.doc、.xls、.wps 和加密的文件请先另存")
+		"附件应为图片、PDF、.docx 或 .xlsx；旧版格式和加密的文件请先另存")
 	errOfficeDamaged = fault.New(fault.Invalid, ErrDamaged.Code, "文件已损坏，请用 Word、Excel 或 WPS 重新保存")
 	errOfficeLarge   = fault.New(fault.TooLarge, ErrTooLarge.Code, "文件内容过多，请拆分，或另存为 PDF 后上传")
 )

@@ -99,7 +99,9 @@ func TestCorrectingACaseMovesItToItsCommunity(t *testing.T) {
 		s := open(t, h)
 		from, to := s.estates["临江花园"], s.estates["石岭小区"]
 		former := s.Staff(model.RoleCommunity, apitest.Street+"001")
-		next := s.Staff(model.RoleCommunity, s.Get(s.clerk, staffRoot+"estates/"+to).Text("area"))
+		var area string
+		apitest.Check(t, h.DB.Read(t.Context()).Raw("SELECT area_code FROM estates WHERE id = ?", to).Scan(&area).Error)
+		next := s.Staff(model.RoleCommunity, area)
 		owner := s.bind("owner", s.homesIn("临江花园")[0]["property_id"].(string), "owner")
 		path := "complaints/" + s.Post(owner, "/api/v1/complaints",
 			object{"text": "台阶开裂", "estate_id": from, "contact": "none"}).Want(201).Text("id")

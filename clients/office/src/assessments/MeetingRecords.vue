@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import FormButton from '../parts/FormButton.vue'
@@ -22,6 +23,10 @@ async function addDecision(id: string) {
   await want(api.POST('/api/v1/staff/joint-meetings/{id}/decisions', { params: { path: { id } }, body: added }))
   added.text = ''
   emit('decided')
+}
+async function corrected() {
+  emit('decided')
+  await meetings.refresh()
 }
 </script>
 
@@ -53,6 +58,7 @@ async function addDecision(id: string) {
                 <UnitField v-model="added.unit" />
                 <label>完成期限<input v-model="added.due_on" type="date" required /></label>
               </FormButton>
+              <CorrectButton :id="m.id" of="joint-meetings" :name="m.title" @corrected="corrected" />
             </td>
           </tr>
         </tbody>

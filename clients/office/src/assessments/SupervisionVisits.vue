@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
@@ -45,7 +46,7 @@ async function store() {
               <td>{{ day(v.held_on) }}</td><td>{{ v.place }}</td>
               <td>{{ v.findings }} <FileLinks :paths="(v.file_ids ?? []).map((file) => `/api/v1/staff/supervision-visits/${v.id}/files/${file}`)" words="查看照片" /><br v-if="v.done_text" /><small class="soft">{{ v.done_text }}</small></td>
               <td>{{ v.unit.name }}</td><td :class="{ late: !v.done_on && v.due_on && v.due_on < dateOf() }">{{ v.due_on && day(v.due_on) }}</td>
-              <td class="n"><span v-if="v.done_on" class="tag done">{{ day(v.done_on) }}整改完成</span><button v-else-if="v.due_on" class="link" :aria-label="'整改完成：' + v.findings" @click="done = v">整改完成</button></td>
+              <td class="n"><span v-if="v.done_on" class="tag done">{{ day(v.done_on) }}整改完成</span><button v-else-if="v.due_on" class="link" :aria-label="'整改完成：' + v.findings" @click="done = v">整改完成</button><CorrectButton v-if="conducts" :id="v.id" of="supervision-visits" :name="v.findings" @corrected="visits.refresh" /></td>
             </tr>
           </tbody>
         </table>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { useAction } from '../api/action'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
@@ -38,10 +39,11 @@ const print = useAction((m: Mediation) => {
 <template>
   <h3>调解 <button class="link" @click="writing = true">登记一次调解</button></h3>
   <div v-for="m in mediations.data.value?.items" :key="m.id">{{ day(m.held_on) }}，{{ m.place }}：{{ CODES.mediation[m.outcome] }}。{{ m.agreement }} <button v-if="m.outcome === 'agreed'" class="link" :disabled="print.busy.value" @click="print.run(m)">打印协议</button>
+    <CorrectButton :id="m.id" of="mediations" :name="day(m.held_on) + '的调解'" @corrected="mediations.refresh" />
     <div v-if="m.outcome === 'agreed'">
       <span v-if="m.followed_at" :class="{ late: !m.kept }">{{ day(m.followed_at) }}回访，{{ m.kept ? '已履行' : '未履行' }}：{{ m.follow_up }}　</span>
       <span v-else class="soft">{{ m.due_on ? `履行期限${day(m.due_on)}，` : '' }}待回访　</span>
-      <FormButton class="link" words="登记履行情况" :keep="followUp" :keep-for="m.id" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: m.kept ?? true, text: m.follow_up ?? '' })">
+      <FormButton v-if="!m.followed_at" class="link" words="登记履行情况" :keep="followUp" :keep-for="m.id" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: true, text: '' })">
         <label>协议履行<select v-model="followUp.kept"><option :value="true">已履行</option><option :value="false">未履行</option></select></label>
         <label class="w">回访情况<textarea v-model="followUp.text" rows="3" required maxlength="2000" /></label>
       </FormButton>

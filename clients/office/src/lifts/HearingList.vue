@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, day } from '../words'
@@ -22,7 +23,7 @@ async function store() {
   <section class="card">
     <h2>意见征询记录 <small>{{ hearings.length }} 次</small><button class="link note" @click="writing = true">登记意见</button></h2>
     <p v-if="!hearings.length" class="soft">低层和受影响的住户，要当面听取意见。</p>
-    <p v-for="h in hearings" :key="h.id">{{ day(h.heard_on) }}　{{ h.label || '其他邻居' }}：{{ h.text }}</p>
+    <p v-for="h in hearings" :key="h.id">{{ day(h.heard_on) }}　{{ h.label || '其他邻居' }}：{{ h.text }}<CorrectButton :id="h.id" of="lift-hearings" :name="h.text" @corrected="$emit('changed')" /></p>
     <FormDialog v-if="writing" title="登记意见" deed="登记" :keep="form" :keep-for="id" :run="store" @close="writing = false">
       <label>哪一户<select v-model="form.property_id"><option value="">其他邻居</option><option v-for="h in homes" :key="h.property_id" :value="h.property_id">{{ h.label }}</option></select></label>
       <label>日期<input v-model="form.heard_on" type="date" required /></label>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
@@ -24,7 +25,9 @@ const typed = { names }
 
 <template>
   <FormDialog :title="meeting.title + '签到'" deed="登记" :keep="typed" :keep-for="meeting.id" :run="store" @close="$emit('close')">
-    <p class="w">已经签到 {{ came.data.value?.total ?? 0 }} 人<span class="soft">　{{ came.data.value?.items.map((a) => a.name).join('、') }}</span> <FileLinks :paths="(whole.data.value?.file_ids ?? []).map((file) => `/api/v1/staff/meetings/${meeting.id}/files/${file}`)" words="查看已上传的材料" /></p>
+    <p class="w">已经签到 {{ came.data.value?.total ?? 0 }} 人
+      <span v-for="a in came.data.value?.items" :key="a.id" class="soft">　{{ a.name }}<CorrectButton v-if="a.channel === 'paper'" :id="a.id" of="meeting-attendees" :name="a.name" @corrected="came.refresh" /></span>
+      <FileLinks :paths="(whole.data.value?.file_ids ?? []).map((file) => `/api/v1/staff/meetings/${meeting.id}/files/${file}`)" words="查看已上传的材料" /></p>
     <label class="w">在纸上签到的姓名，用顿号隔开<textarea v-model="names" rows="3" required /></label>
     <FileField v-model="files" class="w" label="签到表（照片或者 PDF）" />
   </FormDialog>
