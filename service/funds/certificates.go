@@ -108,8 +108,7 @@ func (s *Service) makeCertificates(ctx context.Context, caller model.Caller, p *
 			c.Owners = h.listNames(group[0].payer, func(m *registry.Member) bool { return h.mayReadName(caller, m) })
 		}
 		if h != nil && state != nil && slices.ContainsFunc(group, func(c *contribution) bool { return !c.pledge.IsGift() }) {
-			share := state.shareOf(first.PropertyID)
-			c.Share = &share
+			c.Share = new(certifiedShare(state, group))
 		}
 		if sumContributions(&c, group) {
 			out = append(out, c)
@@ -184,4 +183,14 @@ func movedFor(db *gorm.DB, of []Pledged) (map[string][]model.Voucher, error) {
 		}
 	}
 	return out, nil
+}
+
+// certifiedShare is the home's share or, once it is settled, its part as far as that is agreed or paid.
+func certifiedShare(state *planState, group []*contribution) quantity.Fen {
+	for _, c := range group {
+		if line := c.pledge.Standing.Settled; line != nil {
+			return line.Part - line.Requested()
+		}
+	}
+	return state.shareOf(group[0].pledge.PropertyID)
 }

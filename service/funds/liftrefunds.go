@@ -48,13 +48,18 @@ func (a *liftAccount) computeRefunds() (err error) {
 		p.spreadClaim()
 	}
 	if a.current != nil {
-		for i := range a.current.Homes {
-			if p := a.findParty(a.current.Homes[i].ID); p != nil {
-				a.current.Homes[i].RefundDue = p.payable
-			}
-		}
+		a.notePayable(a.current.Homes)
+		a.notePayable(a.current.Givers)
 	}
 	return nil
+}
+
+func (a *liftAccount) notePayable(lines []SettledLine) {
+	for i := range lines {
+		if p := a.findParty(lines[i].ID); p != nil {
+			lines[i].RefundDue = p.payable
+		}
+	}
 }
 
 // claimWithoutSettlement sets the claims of an unsettled lift, and returns the money available for them.

@@ -54,6 +54,9 @@ func TestASettledSurplusGoesBackAndIsNoDebt(t *testing.T) {
 		if words := printedWords(t, l.Get(l.clerk, one+"/sheet.pdf")); !strings.Contains(words, "10160,000.0054,000.0060,000.006,000.00") {
 			t.Error(words)
 		}
+		if words := printedWords(t, l.Get(l.clerk, pledges+"/"+l.pledges[0]+"/certificate.pdf")); !strings.Contains(words, "分摊额：54,000.00") {
+			t.Error(words)
+		}
 
 		l = signed(sixOf(50_000)...) // refunded before it was settled
 		l.pay(sixOf(50_000)...)
@@ -157,6 +160,9 @@ func TestALiftThatIsGivenUpIsSettledEvenly(t *testing.T) {
 		l.wantRefundsDue(48_000, 72_000, 120_000)
 		l.enter(l.pledges[0], "refunds", "cash", 60_000).Code(409, "above_refund_due")
 		l.settle(0, -48_000, -72_000, -120_000)
+		if all := l.Get(l.clerk, l.at("/settlements")); all.Number("current", "givers", 0, "refund_due_fen") != 4_000_000 {
+			t.Errorf("%s", all.Raw)
+		}
 		l.enter(treasury, "refunds", "fiscal", 40_001).Code(409, "above_refund_due")
 		l.check(l.enter(treasury, "refunds", "fiscal", 40_000).Want(201)).Want(200)
 		l.pay(-48_000, -72_000, -120_000)

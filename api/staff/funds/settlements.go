@@ -65,7 +65,7 @@ type settledPartyBody struct {
 	PledgeID   string `json:"pledge_id"`
 	Label      string `json:"label"`
 	api.SettledLineBody
-	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"of a home, in the settlement in effect: payable now"`
+	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"in the settlement in effect: payable now"`
 	Files     []string     `json:"file_ids,omitempty" doc:"scans of its acceptance"`
 }
 

@@ -38,6 +38,7 @@ function effect(r: Schema['LiftRevisionBody']) {
       </tbody>
     </table>
     <p v-if="effect(plan.revision)" class="told">{{ effect(plan.revision) }}。</p>
+    <p v-if="plan.revision.touches_received_fen && plan.revision.touches_signatures" class="hint">只是实际造价或补贴有出入的，请放弃修改，改用“办理结算”多退少补，表决和签字继续有效。</p>
     <ActionNote :refused="decide.refused.value" />
     <p class="ends"><button :disabled="decide.busy.value" @click="decide.run(false)">放弃修改</button><button v-if="!plan.revision.outdated" class="go" :disabled="decide.busy.value" @click="decide.run(true)">复核通过</button></p>
   </section>
