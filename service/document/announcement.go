@@ -7,14 +7,54 @@ import (
 	"strings"
 )
 
-// ResultPDF writes the announcement of a sealed result (表决结果公告,
-// 意愿调查结果公告): A4, to be posted, the verdict and its reason first, with a
-// place for the seal. The same result always gives the same bytes.
+// ResultPart selects a part of a result's announcement; the zero value is both.
+type ResultPart string
+
+// The parts.
+const (
+	WallOnly  ResultPart = "wall"
+	AnnexOnly ResultPart = "annex"
+)
+
+const resultName, surveyResultName, annexName = "表决结果公告", "意愿调查结果公告", "附件"
+
+// ResultPDF writes the announcement of a sealed result (表决结果公告, 意愿调查结果公告) on A4: the page for
+// the wall, then its annex, numbered apart. The same result always gives the same bytes.
 func ResultPDF(w io.Writer, r Result) error {
-	a, err := newSheetOf(&r, "表决结果公告", "意愿调查结果公告")
+	a, err := newWall(&r)
 	if err != nil {
 		return fmt.Errorf("announce result: %w", err)
 	}
+	about, what := r.paperName(resultName+annexName, surveyResultName+annexName)
+	a.newPage()
+	a.beginSection(about + what)
+	a.drawTop(about, what)
+	a.drawAnnex()
+	return a.writeFile(w)
+}
+
+// WriteResult writes a part of what ResultPDF writes.
+func WriteResult(w io.Writer, r Result, part ResultPart) (err error) {
+	var a *announcement
+	switch part {
+	case WallOnly:
+		a, err = newWall(&r)
+	case AnnexOnly:
+		if a, err = newSheetOf(&r, resultName+annexName, surveyResultName+annexName); err == nil {
+			a.drawAnnex()
+		}
+	default:
+		return ResultPDF(w, r)
+	}
+	if err != nil {
+		return fmt.Errorf("announce result: %w", err)
+	}
+	return a.writeFile(w)
+}
+
+// drawAnnex sets the whole record of a result, which can be read and filed without the wall's page.
+func (a *announcement) drawAnnex() {
+	r := a.r
 	a.drawOpening()
 	if r.isAssembly() {
 		a.drawOutcomes()
@@ -34,7 +74,6 @@ func ResultPDF(w io.Writer, r Result) error {
 	a.drawChecking()
 	a.drawRights()
 	a.drawClosing()
-	return a.writeFile(w)
 }
 
 // An announcement is the sheet of one result.
@@ -46,7 +85,19 @@ type announcement struct {
 // newSheetOf begins a sheet about a motion, under the name that it has in an
 // owners' vote or in a survey.
 func newSheetOf(r *Result, vote, survey string) (*announcement, error) {
-	about, what := "", vote
+	about, what := r.paperName(vote, survey)
+	s, err := newSheet(about + what)
+	if err != nil {
+		return nil, err
+	}
+	a := &announcement{s, r}
+	a.drawTop(about, what)
+	return a, nil
+}
+
+// paperName returns the two parts of a paper's name: its subject and its kind.
+func (r *Result) paperName(vote, survey string) (about, what string) {
+	what = vote
 	if subject := SubjectOf(r.Title); subject != "" {
 		about = "关于" + subject + "的"
 	}
@@ -59,16 +110,16 @@ func newSheetOf(r *Result, vote, survey string) (*announcement, error) {
 	if r.Draft {
 		what += "（草稿）"
 	}
-	s, err := newSheet(about + what)
-	if err != nil {
-		return nil, err
+	return about, what
+}
+
+// drawTop sets the paper's name and, where the decision has ended, says so first.
+func (a *announcement) drawTop(about, what string) {
+	a.drawTitle(about, what)
+	if a.r.Ended != "" {
+		a.drawVerdict(a.r.Ended)
+		a.drawParagraph(a.r.EndedText + "该决定不再作为办理依据，其原有内容列出备查。")
 	}
-	s.drawTitle(about, what)
-	if r.Ended != "" {
-		s.drawVerdict(r.Ended)
-		s.drawParagraph(r.EndedText + "该决定不再作为办理依据，其原有内容列出备查。")
-	}
-	return &announcement{s, r}, nil
 }
 
 func (a *announcement) drawOpening() {

@@ -86,7 +86,7 @@ func TestAnnouncementSays(t *testing.T) {
 
 func TestNothingOfALongAnnouncementIsCut(t *testing.T) {
 	r := extreme()
-	pages := read(t, announce(t, r))
+	pages := read(t, announce(t, r))[1:] // the annex
 	keepsMargins(t, pages)
 	text := body(pages)
 	for name, want := range map[string]string{

@@ -1,0 +1,307 @@
+package document
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A wallLayout is how large and how fully the result for the wall is set. The annex has whatever it leaves out.
+type wallLayout struct {
+	size    float64 // of the figures, in points
+	longest int     // characters of a title or name
+	rows    wallRows
+}
+
+// wallRows says which rows of figures are printed.
+type wallRows int
+
+const (
+	allRows      wallRows = iota
+	decidingRows          // participation, agreement and every option
+	winningRows           // of the options only those elected
+	noOptionRows
+)
+
+// wallLayouts are tried in order. The last fits the longest result that the API accepts.
+var wallLayouts = []wallLayout{
+	{13, 100, allRows}, {12, 100, allRows}, {10.5, 100, allRows}, {10.5, 100, decidingRows}, {9.5, 100, decidingRows},
+	{9.5, 60, winningRows}, {9.5, 40, noOptionRows}, {9, 14, noOptionRows},
+}
+
+// mostOnOnePage is how many questions of an assembly must fit on one page; more may take two.
+const mostOnOnePage = 4
+
+// A wall is the page of a result that is posted: verdict, figures and seal.
+type wall struct {
+	*announcement
+	wallLayout
+}
+
+// newWall sets a result in the first layout that fits.
+func newWall(r *Result) (*announcement, error) {
+	pages := 1
+	if len(r.Questions) > mostOnOnePage {
+		pages = 2
+	}
+	about, what := r.paperName(resultName, surveyResultName)
+	var w wall
+	for _, layout := range wallLayouts {
+		s, err := newSheet(about + what)
+		if err != nil {
+			return nil, err
+		}
+		w = wall{&announcement{s, r}, layout}
+		if w.drawPage(); s.pages <= pages {
+			break
+		}
+	}
+	return w.announcement, nil
+}
+
+func (w wall) drawPage() {
+	r := w.r
+	w.drawName()
+	if r.Ended != "" {
+		w.writeInSize(w.size+2, shorten(r.EndedText, 4*w.longest)+"该决定不再作为办理依据。")
+	}
+	w.writeInSize(w.size, w.openingText())
+	if r.isAssembly() {
+		w.drawQuestions()
+	} else {
+		q := w.shortenOptions(r)
+		w.drawVerdict(q.verdictText())
+		w.writeInSize(w.size, shorten(q.explainOutcome(), 6*w.longest))
+		w.drawColumnHeads()
+		w.drawRows(q)
+		w.writeInSize(w.size-1, "要求："+q.requirementText()+"。")
+	}
+	if notes := r.listPeculiarities(); len(notes) > 0 {
+		w.writeInSize(w.size, "特别说明："+strings.Join(notes, "；")+"。详见附件。")
+	}
+	w.drawFoot()
+	w.noteMissing()
+}
+
+// shorten returns a text as one paragraph of at most so many characters.
+func shorten(text string, most int) string {
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) > most {
+		runes = append(runes[:most-1], '…')
+	}
+	return string(runes)
+}
+
+// shortenOptions returns a copy of a motion whose options have short labels.
+func (w wall) shortenOptions(of *Result) *Result {
+	q := *of
+	if q.Selection != nil {
+		q.Selection = new(*q.Selection)
+		q.Selection.Options = slices.Clone(q.Selection.Options)
+		for i, o := range q.Selection.Options {
+			q.Selection.Options[i].Label = shorten(o.Label, w.longest)
+		}
+	}
+	return &q
+}
+
+func (w wall) drawName() {
+	about, what := w.r.paperName(resultName, surveyResultName)
+	name, size := w.printableText(shorten(about, 2*w.longest)+what), w.size+9
+	if len([]rune(name)) > 40 {
+		size = w.size + 4
+	}
+	m := w.newMeasure(size, textWidth, 0)
+	for _, l := range balanceLines(m, name) {
+		w.drawLine(left+(textWidth-m.textLength(l.text))/2, w.y, size*1.4, l.text, textStyle{size: size})
+		w.y += size * 1.4
+	}
+	w.y += w.size / 2
+}
+
+func (w wall) openingText() string {
+	r := w.r
+	who, what, roll := "业主", "表决", fmt.Sprintf("%d人，专有部分面积%s", r.Roll.Heads, formatArea(r.Roll.Area))
+	if r.isSurvey() {
+		who, what, roll = "居民", "调查", fmt.Sprintf("%d户", r.Roll.Heads)
+	}
+	return fmt.Sprintf("%s全体%s：本次%s于%s开始，结果于%s封存。名册共%s。", shorten(r.Scope, 2*w.longest), who, what,
+		instantText(r.Period.Opens), instantText(r.Period.Sealed), roll)
+}
+
+// requirementText states the rule's two ratios.
+func (r *Result) requirementText() string {
+	if r.isSurvey() {
+		return strings.TrimSuffix(r.ruleText(), "。")
+	}
+	agreeing := "同意"
+	if r.Selection != nil {
+		agreeing = "得票"
+	}
+	return fmt.Sprintf("人数和面积均须参与%s，其中%s%s", r.Quorum.Ratio, agreeing, r.Approval.Ratio)
+}
+
+func (w wall) drawQuestions() {
+	w.drawColumnHeads()
+	w.continued = w.drawColumnHeads
+	for i := range w.r.Questions {
+		q := w.shortenOptions(&w.r.Questions[i])
+		w.needHeight(w.size * 7)
+		w.y += 3
+		w.writeInSize(w.size+2.5,
+			chineseNumeral(int64(i+1))+"、"+shorten(q.Title, w.longest)+"："+shorten(q.outcomeText(), w.longest+8))
+		unnamed := w.rows == noOptionRows && q.Selection != nil && q.Selection.Election
+		if unnamed || q.Outcome == NotPassed || q.Outcome == Undetermined {
+			w.writeInSize(w.size, shorten(q.explainOutcome(), 3*w.longest))
+		}
+		w.drawRows(q)
+	}
+	w.continued = nil
+}
+
+func (w wall) drawColumnHeads() {
+	w.y += 4
+	w.drawShade(left, w.y, textWidth, w.size*leadOfSize, 236)
+	if w.r.isSurvey() {
+		w.drawFigureRow("项目", "户数", "占参与户", "占全体户", "", "结论")
+		return
+	}
+	w.drawFigureRow("项目", "人数", "占比", "面积（㎡）", "占比", "结论")
+}
+
+func (w wall) drawRows(q *Result) {
+	lines := q.countedLines()
+	participating, agree, others := lines[1], lines[2], lines[3:]
+	w.drawCounted(participating, q.requirementVerdict(q.Quorum))
+	switch {
+	case q.Selection == nil:
+		w.drawCounted(agree, q.requirementVerdict(q.Approval))
+	case w.rows == noOptionRows:
+		w.drawCounted(agree, "见附件")
+	default:
+		w.drawOptionRows(q)
+	}
+	if w.rows == allRows {
+		for _, l := range others {
+			w.drawCounted(l, "")
+		}
+	}
+	w.y += 2
+	w.setPen(0.5, 0)
+	w.pdf.Line(left, w.y, right, w.y)
+	w.y += 2
+}
+
+func (r *Result) requirementVerdict(q Requirement) string {
+	if r.Outcome == Undetermined {
+		return ""
+	}
+	return metText(q.HeadsMet && (q.AreaMet || r.isSurvey()))
+}
+
+func (w wall) drawOptionRows(q *Result) {
+	omitted := 0
+	for _, o := range q.Selection.ranked() {
+		if w.rows == winningRows && (o.Standing != Elected || q.Outcome == Undetermined) {
+			omitted++
+			continue
+		}
+		w.drawCounted(countedLine{name: o.name(), figure: o.Votes, base: q.Participating}, q.optionStanding(o))
+	}
+	if omitted > 0 {
+		w.writeInSize(w.size, fmt.Sprintf("另有%d个%s，得票见附件。", omitted, q.Selection.noun()))
+	}
+}
+
+func (w wall) drawCounted(l countedLine, verdict string) {
+	heads, share := numberText(l.figure.Heads), percentText(l.figure.Heads, l.base.Heads)
+	if !w.r.isSurvey() {
+		w.drawFigureRow(l.name, heads, share, l.figure.Area.Grouped(),
+			percentText(int64(l.figure.Area), int64(l.base.Area)), verdict)
+		return
+	}
+	if l.of != "参与" {
+		share = "—"
+	}
+	w.drawFigureRow(l.name, heads, share, percentText(l.figure.Heads, w.r.Roll.Heads), "", verdict)
+}
+
+// drawFigureRow sets a name, and beside its first line five cells flush right.
+func (w wall) drawFigureRow(name string, cells ...string) {
+	const nameWidth = 145
+	ends := [...]float64{185, 247, 330, 390, textWidth}
+	m, lead := w.newMeasure(w.size, nameWidth, 0), w.size*leadOfSize
+	for n, l := range m.wrapText(w.printableText(name)) {
+		w.needHeight(lead)
+		w.drawLine(left, w.y, lead, l.text, textStyle{size: w.size})
+		for i := 0; n == 0 && i < len(cells); i++ {
+			w.drawLine(left+ends[i]-m.textLength(cells[i]), w.y, lead, cells[i], textStyle{size: w.size})
+		}
+		w.y += lead
+	}
+}
+
+// listPeculiarities names what a reader must know of how the result came about. The annex explains each.
+func (r *Result) listPeculiarities() (notes []string) {
+	hasLot := func(q Result) bool { return q.Selection.lotText() != "" }
+	for _, p := range []struct {
+		applies bool
+		words   string
+	}{
+		{r.Period.EarlyReason != "", "提前截止"},
+		{len(r.Period.Extensions) > 0, "曾延期"},
+		{len(r.Holds) > 0, "曾暂缓封存"},
+		{len(r.Voidings) > 0 || r.VoidedMissing != nil, "有票被作废"},
+		{len(r.Corrections) > 0, "名册发布后有更正"},
+		{len(r.Unconfirmed)+len(r.Unlogged) > 0, "有纸质票未计入"},
+		{hasLot(*r) || slices.ContainsFunc(r.Questions, hasLot), "末位票数相同，经抽签确定"},
+		{r.Altered, "数据库记录在封存后被改动，所列数字取自封存时签署的结果"},
+	} {
+		if p.applies {
+			notes = append(notes, p.words)
+		}
+	}
+	return notes
+}
+
+func (w wall) footText() string {
+	text := "参与、无效的占比以名册为基数，其余以参与为基数。业主认为决定侵害其合法权益或者违反法定程序的，" +
+		"可以自知道或者应当知道之日起一年内请求人民法院撤销。"
+	if w.r.isSurvey() {
+		text = "本次调查不是业主共同决定，不替代依法应当进行的表决。"
+	}
+	text += "全文、分项统计和核验方法见附件，可向召集人查阅。"
+	if w.r.Telephone != "" {
+		text += "咨询电话：" + w.r.Telephone + "。"
+	}
+	return text
+}
+
+// drawFoot sets the small print, and under it the code, the lines to sign on and the seal side by side.
+func (w wall) drawFoot() {
+	const codeSide, issuerWidth, printSize = 76.0, 216.0, 7.5
+	prints := strings.Join(w.r.fingerprints(), "\n")
+	w.y += 4
+	w.needHeight(w.sealedHeight(w.footText()) + w.sizedHeight(printSize, prints))
+	w.drawNote(w.footText())
+	w.writeInSize(printSize, prints)
+
+	x, y := float64(left), w.y+bodyLead
+	if draw := w.newPictureSquare(w.r.Code); draw != nil {
+		draw(x, y, codeSide)
+		w.drawCentred(x+codeSide/2, y+codeSide, "微信扫一扫查看", textStyle{size: smallSize})
+		x += codeSide + 12
+	}
+	for _, office := range []string{"计票人：", "监票人："} {
+		y += 38
+		w.drawLine(x, y-bodyLead, bodyLead, office, textStyle{size: bodySize})
+		w.setPen(0.6, 0)
+		w.pdf.Line(x+4*bodySize, y, x+135, y)
+	}
+	var issuer []string
+	name := w.printableText(shorten(w.r.Convener, max(w.longest, 48)))
+	for _, l := range w.newMeasure(bodySize, issuerWidth, 0).wrapText(name) {
+		issuer = append(issuer, l.text)
+	}
+	w.drawSealPlace(strings.Join(issuer, "\n"), dayText(w.r.Signed))
+}
