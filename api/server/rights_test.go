@@ -524,6 +524,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/reports/monthly.xlsx":                                          "street community county",
 	"GET /api/v1/staff/reports/departments.pdf":                                       "street community county",
 	"GET /api/v1/staff/reports/departments.xlsx":                                      "street community county",
+	"GET /api/v1/staff/estates/{id}/page":                                             "street community",
 	"GET /api/v1/staff/estates/{id}/consent.pdf":                                      "street community county",
 	"GET /api/v1/staff/estates/{id}/consent.xlsx":                                     "street community county",
 	"GET /api/v1/staff/overview":                                                      "street community county",

@@ -39,6 +39,7 @@ type Filter struct {
 	Area       string // exactly this area, none below it
 	Kind       model.CaseKind
 	Overdue    *bool
+	Open       bool // only those that are owed an answer
 	Work       Work
 	Query      string // a number, a ticket of the 12345 centre, a block, a part of an estate's or department's name
 	From       quantity.Date
@@ -95,6 +96,10 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 	}
 	if f.Until != "" {
 		q.where("c.filed_at < ?", f.Until.AddDays(1).Start().UTC())
+	}
+	if f.Open {
+		q.index = openIndex
+		q.where("c.status IN ?", openStates())
 	}
 	if f.Named {
 		q.where("c.anonymous = 0")

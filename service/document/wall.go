@@ -18,15 +18,15 @@ type wallRows int
 
 const (
 	allRows      wallRows = iota
-	decidingRows          // participation, agreement and every option
-	winningRows           // of the options only those elected
+	decidingRows          // participation, and the three choices or every option
+	winningRows           // participation, and agreement or those elected
 	noOptionRows
 )
 
 // wallLayouts are tried in order. The last fits the longest result that the API accepts.
 var wallLayouts = []wallLayout{
 	{13, 100, allRows}, {12, 100, allRows}, {10.5, 100, allRows}, {10.5, 100, decidingRows}, {9.5, 100, decidingRows},
-	{9.5, 60, winningRows}, {9.5, 40, noOptionRows}, {9, 14, noOptionRows},
+	{12, 100, winningRows}, {9.5, 60, winningRows}, {9.5, 40, noOptionRows}, {9, 14, noOptionRows},
 }
 
 // mostOnOnePage is how many questions of an assembly must fit on one page; more may take two.
@@ -112,7 +112,11 @@ func (w wall) drawName() {
 		size = w.size + 4
 	}
 	m := w.newMeasure(size, textWidth, 0)
-	for _, l := range balanceLines(m, name) {
+	lines := balanceLines(m, name)
+	if apart := balanceLines(m, strings.TrimSuffix(name, what)+"\n"+what); len(apart) == len(lines) {
+		lines = apart
+	}
+	for _, l := range lines {
 		w.drawLine(left+(textWidth-m.textLength(l.text))/2, w.y, size*1.4, l.text, textStyle{size: size})
 		w.y += size * 1.4
 	}
@@ -181,8 +185,8 @@ func (w wall) drawRows(q *Result) {
 	default:
 		w.drawOptionRows(q)
 	}
-	if w.rows == allRows {
-		for _, l := range others {
+	for _, l := range others {
+		if w.rows == allRows || w.rows == decidingRows && q.Selection == nil && l.of == "参与" {
 			w.drawCounted(l, "")
 		}
 	}

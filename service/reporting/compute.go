@@ -21,6 +21,7 @@ import (
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/voting"
+	"gongdi/service/voting/count"
 )
 
 // computeFigures gives the figures of some subjects, in their order.
@@ -180,20 +181,29 @@ func (s *Service) judgeShortfall(ctx context.Context, m *model.Motion, f *motion
 	}
 	short := t.Result.Shortfall
 	f.SealedAt, f.Outcome, f.Roll = t.AsOf, string(t.Result.Outcome), t.Totals.Roll
-	f.Part, f.Agree = t.Totals.Participating(), new(t.Totals.Agree)
+	f.Part, f.Agree = t.Totals.Participating(), new(leastAgreement(t))
 	f.Quorum = vote.Count{Heads: short.QuorumHeads, Area: short.QuorumArea}
 	for _, q := range slices.Backward(m.Motions()) { // an assembly stands for its first question that is still open
 		if own := t.Find(q.ID); own != nil && own.Result.Outcome != vote.Passed {
 			f.Question = questionKey(q)
 		}
 	}
-	if !m.IsPlain() { // agreement is counted by option or by question
-		f.Agree, f.Missing = nil, distanceToQuorum(short.QuorumHeads, short.QuorumArea, f.Roll)
+	if !m.IsPlain() { // what is missing to pass differs by option or by question
+		f.Missing = distanceToQuorum(short.QuorumHeads, short.QuorumArea, f.Roll)
 		return nil
 	}
 	f.ToPass = &vote.Count{Heads: short.ToPassHeads, Area: short.ToPassArea}
 	f.Missing = distanceToQuorum(short.ToPassHeads, short.ToPassArea, f.Roll)
 	return nil
+}
+
+// leastAgreement is who agreed or chose an option. An assembly takes part once, and so agrees once: as on the
+// question with the fewest heads, which overstates none.
+func leastAgreement(t *count.Tally) vote.Count {
+	return slices.MinFunc(t.Counted(), func(a, b *count.Tally) int {
+		x, y := a.Totals.Agree, b.Totals.Agree
+		return cmp.Or(cmp.Compare(x.Heads, y.Heads), cmp.Compare(x.Area, y.Area))
+	}).Totals.Agree
 }
 
 // distanceToQuorum is the larger of two needs in 0.01 % of the roll, rounded up: for the

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"sync"
+	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -11,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
 )
 
 const (
@@ -56,9 +59,15 @@ func (s *Service) saveDay(ctx context.Context, area string, day quantity.Date) e
 	return s.KeepSums(ctx, area, day, new(sumFigures(all, s.Now())))
 }
 
+// storedDay is the JSON of a day's row.
+type storedDay struct {
+	Sums
+	AllAgreement bool // false in rows of 0.1.0, whose agreement leaves out assemblies and votes with options
+}
+
 // KeepSums keeps the figures of an area for a day that has none yet.
 func (s *Service) KeepSums(ctx context.Context, area string, day quantity.Date, sums *Sums) error {
-	text, err := json.Marshal(sums)
+	text, err := json.Marshal(storedDay{Sums: *sums, AllAgreement: true})
 	if err != nil {
 		return fmt.Errorf("keep the day of area %s: %w", area, err)
 	}
@@ -85,11 +94,31 @@ func (s *Service) Days(ctx context.Context, area string, from, until quantity.Da
 		return nil, fmt.Errorf("read the days of area %s: %w", area, err)
 	}
 	out := make([]DayFigures, len(rows))
+	readPresent := sync.OnceValues(func() ([]*figures, error) { return s.readFigures(ctx, area) })
 	for i, r := range rows {
-		out[i].Day = r.Day
-		if err := json.Unmarshal([]byte(r.Figures), &out[i].Sums); err != nil {
+		var day storedDay
+		if err := json.Unmarshal([]byte(r.Figures), &day); err != nil {
 			return nil, fmt.Errorf("read the day %s of area %s: %w", r.Day, area, err)
 		}
+		if !day.AllAgreement {
+			present, err := readPresent()
+			if err != nil {
+				return nil, err
+			}
+			day.Sealed.addOmittedAgreement(present, r.At)
+		}
+		out[i] = DayFigures{Day: r.Day, Sums: day.Sums}
 	}
 	return out, nil
+}
+
+// addOmittedAgreement adds the assemblies and votes with options that were sealed by an instant: they have no
+// ToPass. An estate may have moved here since, so the sum is capped at those who took part.
+func (s *Stage) addOmittedAgreement(all []*figures, at time.Time) {
+	for _, f := range all {
+		if m := f.Motion; m != nil && m.Agree != nil && m.ToPass == nil && !m.SealedAt.After(at) {
+			s.addStage(Stage{Agree: m.Agree})
+			*s.Agree = vote.Count{Heads: min(s.Agree.Heads, s.Part.Heads), Area: min(s.Agree.Area, s.Part.Area)}
+		}
+	}
 }

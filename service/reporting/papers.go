@@ -163,14 +163,26 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 	}
 	stock.Note = "完成率为应改造户数累计完成率：已完成工程验收和移交的应改造小区户数除以应改造户数，向下保留两位小数。应改造小区为按摸底排查不属于政策排除、也没有不符合条件的小区；" +
 		"尚未排查的按房屋档案的建成年份，年份未登记的计入。图为各社区完工户数及完成率。"
+	index, err := s.monthlyIndex(ctx, area, month, all, present)
+	if err != nil {
+		return err
+	}
 	money := monthlyMoney(sumFigures(present, s.Now()).Money)
+	return s.writeReport(ctx, caller, "monthly", area.Code, area.Code,
+		document.Report{Title: month.monthText() + "老旧小区改造统计月报", Scope: area.Name,
+			Parts: []document.ReportPart{stock, index, money}}, form, w)
+}
+
+// monthlyIndex is the table of the month's and the cumulative figures.
+func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month, all stockRow,
+	present []*figures) (document.ReportPart, error) {
 	index := document.ReportPart{Title: "统计指标", Heads: workHeads("指标", "单位", "本月", "累计")}
 	index.Rows = [][]any{
 		{"完工小区", "个", all.MonthEstates, all.DoneEstates}, {"完工户数", "户", all.MonthDone, all.DoneHouseholds},
 	}
 	ledger, err := s.Projects.StatisticsOf(ctx, area.Code, month.firstDay(), month.lastDay())
 	if err != nil {
-		return err
+		return index, err
 	}
 	// The ledger tells of today. A report is made in its month or the next; a later one leaves it out.
 	recent := s.Now().Before(month.firstDay().Start().AddDate(0, 2, 0))
@@ -191,9 +203,9 @@ func (s *Service) Monthly(ctx context.Context, caller model.Caller, area model.A
 		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
 		index.Note += "终止项目在终止前的开工、投资和工程量仍然计入。"
 	}
-	return s.writeReport(ctx, caller, "monthly", area.Code, area.Code,
-		document.Report{Title: month.monthText() + "老旧小区改造统计月报", Scope: area.Name,
-			Parts: []document.ReportPart{stock, index, money}}, form, w)
+	starts, err := s.countStarts(ctx, area.Code, present, month)
+	index.Rows, index.Note = append(index.Rows, starts...), index.Note+startsNote
+	return index, err
 }
 
 func monthlyMoney(bySource []Money) document.ReportPart {
@@ -290,7 +302,7 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 		people.Bars = append(people.Bars, document.ReportBar{Label: f.Title,
 			Share: document.Share{Part: f.Part.Heads, Base: f.Roll.Heads}})
 	}
-	people.Note = "同意率以参与者为基数；结果封存以前不列同意数。图为参与人数占名册的比例。"
+	people.Note = "同意率以参与者为基数；结果封存以前不列同意数。选择和选举以作出选择的为同意，业主大会按同意人数最少的议题计。图为参与人数占名册的比例。"
 	report.Parts = []document.ReportPart{people, areas}
 	return report, nil
 }

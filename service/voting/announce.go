@@ -23,8 +23,14 @@ import (
 	"gongdi/service/voting/roll"
 )
 
-// Announce writes the result as it is posted (表决结果公告, A4).
+// Announce writes the result as it is posted (表决结果公告, A4), with its annex.
 func (s *Service) Announce(ctx context.Context, caller model.Caller, id string, w io.Writer) error {
+	return s.AnnouncePart(ctx, caller, id, "", w)
+}
+
+// AnnouncePart is Announce for the wall's page or the annex alone.
+func (s *Service) AnnouncePart(ctx context.Context, caller model.Caller, id string, part document.ResultPart,
+	w io.Writer) error {
 	r, err := s.sealedResult(ctx, id)
 	if err != nil {
 		return err
@@ -32,7 +38,7 @@ func (s *Service) Announce(ctx context.Context, caller model.Caller, id string, 
 	if err := s.recordExport(ctx, caller, id, model.ExportResult, "pdf", ""); err != nil {
 		return err
 	}
-	return document.ResultPDF(w, r)
+	return document.WriteResult(w, r, part)
 }
 
 // Workbook writes the result as a workbook, with the roll and who took part.

@@ -34,6 +34,8 @@ type estatePath struct {
 func (h *handlers) registerEstates(a *api.API) {
 	const tag = "房屋档案"
 	api.Handle(a, staff.GetRoute("/estates", tag, "estates of one's area", model.ReadRegistry), h.listEstates)
+	api.Handle(a, h.OnEstate(staff.GetRoute("/estates/{id}/page", tag,
+		"an estate with its votes, lifts, money, notices and open cases", model.ReadRegistry)), h.showEstatePage)
 	api.Handle(a, h.OnEstate(staff.NewRoute(http.MethodPatch, "/estates/{id}", tag,
 		"rename an estate, move it to another community, or set its dates", model.EditRegistry)), h.changeEstate)
 	api.Handle(a, h.OnEstate(staff.GetRoute("/estates/{id}/buildings", tag, "the buildings of an estate",
@@ -83,12 +85,14 @@ type estateDatesBody struct {
 
 func toPage(p api.Page) registry.Page { return registry.Page{Offset: p.Offset(), Limit: p.PageSize} }
 
-func (h *handlers) listEstates(ctx context.Context, in *struct {
+type estatesQuery struct {
 	api.Page
 	Q       string `query:"q" maxLength:"60" doc:"a part of the name, or of a former one"`
 	ID      string `query:"id" maxLength:"64" doc:"only this one, retired or not"`
 	Retired bool   `query:"retired" doc:"the retired estates instead of the others"`
-}) (*api.Body[api.List[estateBody]], error) {
+}
+
+func (h *handlers) listEstates(ctx context.Context, in *estatesQuery) (*api.Body[api.List[estateBody]], error) {
 	estates, total, err := h.Registry.FindEstates(ctx, api.Caller(ctx),
 		registry.EstateFilter{ID: in.ID, Name: in.Q, Retired: in.Retired}, toPage(in.Page))
 	if err != nil {

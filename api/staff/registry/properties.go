@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
 )
 
 // HomeBody is a home as the office lists it.
@@ -30,6 +31,12 @@ type HomeBody struct {
 	Version    int              `json:"version"`
 	UpdatedAt  time.Time        `json:"updated_at"`
 	RetiredAt  *time.Time       `json:"retired_at,omitempty"`
+}
+
+type listedHomeBody struct {
+	HomeBody
+	Owners   []string           `json:"owners_masked"`
+	Bindings []binding.Occupant `json:"bindings" doc:"who is bound to it on the phone, or waits to be"`
 }
 
 // sheetBody is a home with its owners, masked.
@@ -92,15 +99,25 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	Room       string `query:"room" maxLength:"64"`
 	Incomplete string `query:"incomplete" enum:"any,@incomplete"`
 	Retired    bool   `query:"retired" doc:"the retired homes instead of the others"`
-}) (*api.Body[api.List[HomeBody]], error) {
-	homes, total, err := h.Registry.HomesOf(ctx, api.Caller(ctx), registry.Homes{
+}) (*api.Body[api.List[listedHomeBody]], error) {
+	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
 		Retired: in.Retired, Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(homes, total, homeOf)), nil
+	ids := make([]string, len(homes))
+	for i := range homes {
+		ids[i] = homes[i].ID
+	}
+	occupants, err := h.Bindings.ListOccupants(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(homes, total, func(l registry.Listed) listedHomeBody {
+		return listedHomeBody{HomeBody: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID]}
+	})), nil
 }
 
 func (h *handlers) showHome(ctx context.Context, in *HomePath) (*api.Body[sheetBody], error) {

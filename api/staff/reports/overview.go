@@ -70,7 +70,7 @@ type stageBody struct {
 	Roll    api.Count            `json:"roll"`
 	Reached api.Count            `json:"reached"`
 	Part    api.Count            `json:"participating"`
-	Agree   api.Maybe[api.Count] `json:"agree" doc:"null before the seal"`
+	Agree   api.Maybe[api.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
 }
 
 type funnelBody struct {
@@ -85,7 +85,7 @@ type funnelBody struct {
 	Roll     api.Count            `json:"roll"`
 	Reached  api.Count            `json:"reached"`
 	Part     api.Count            `json:"participating"`
-	Agree    api.Maybe[api.Count] `json:"agree" doc:"null before the seal"`
+	Agree    api.Maybe[api.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
 	Ended    model.Ended          `json:"ended,omitempty" enum:"@decision_ended"`
 	Outcome  *string              `json:"outcome" nullable:"true" enum:"@outcome" doc:"null before the seal"`
 	Quorum   api.Count            `json:"missing_for_quorum"`

@@ -56,6 +56,8 @@ type MotionBody struct {
 	OtherMatter bool                `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
 	Superseded  *api.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 
+	Tally *listedTallyBody `json:"tally,omitempty" doc:"in lists, for who may read tallies"`
+
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
 	AssemblyID string         `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
@@ -238,10 +240,8 @@ func (h *handlers) answerWithList(ctx context.Context, page motion.Page) (*api.B
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(motions, total, func(m model.Motion) MotionBody {
-		return NewMotionBody(ctx, h.Services,
-			&m)
-	})), nil
+	bodies, err := NewMotionBodies(ctx, h.Services, motions)
+	return api.Answer(api.List[MotionBody]{Items: bodies, Total: total}), err
 }
 
 type preflightBody struct {

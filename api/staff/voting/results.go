@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/document"
 )
 
 func (h *handlers) registerResults(a *api.API) {
@@ -34,9 +35,12 @@ func (h *handlers) showTally(ctx context.Context, in *struct {
 	return h.tallies.Answer(in.ID, t, in.Known)
 }
 
-func (h *handlers) writeAnnouncement(ctx context.Context, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeAnnouncement(ctx context.Context, in *struct {
+	MotionPath
+	Part document.ResultPart `query:"part" enum:"wall,annex" doc:"the page for the wall, or its annex; both when left out"`
+}) (*api.File, error) {
 	return api.Save("application/pdf", "result-"+in.ID+".pdf", func(w io.Writer) error {
-		return h.Voting.Announce(ctx, api.Caller(ctx), in.ID, w)
+		return h.Voting.AnnouncePart(ctx, api.Caller(ctx), in.ID, in.Part, w)
 	})
 }
 

@@ -1,0 +1,68 @@
+package registry
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	staffvoting "gongdi/api/staff/voting"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/complaints"
+	"gongdi/service/reporting"
+)
+
+// estatePage is an estate with what goes on in it.
+type estatePage struct {
+	Estate      estateBody               `json:"estate"`
+	Motions     []staffvoting.MotionBody `json:"motions" doc:"those under way first, then the newest; at most 200"`
+	Lifts       []reporting.EstateLift   `json:"lifts"`
+	Money       []reporting.EstateLedger `json:"money"`
+	Collections []api.CollectionBody     `json:"collections" doc:"without drafts"`
+	Notices     []estateNotice           `json:"notices" doc:"to the estate or a part of it; the newest 200"`
+	Cases       []api.CaseBody           `json:"cases" doc:"that are open; at most 200"`
+}
+
+type estateNotice struct {
+	ID          string             `json:"id"`
+	Title       string             `json:"title"`
+	Status      model.NoticeStatus `json:"status" enum:"@notice_status"`
+	PublishedAt *time.Time         `json:"published_at,omitempty"`
+}
+
+func (h *handlers) showEstatePage(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Body[estatePage], error) {
+	found, err := h.listEstates(ctx, &estatesQuery{ID: in.ID, Page: api.Page{Page: 1, PageSize: 1}})
+	if err != nil {
+		return nil, err
+	}
+	if len(found.Body.Items) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	estate := found.Body.Items[0]
+	affairs, err := h.Reporting.ReadAffairs(ctx, &reporting.Estate{ID: estate.ID, AreaCode: estate.AreaCode})
+	if err != nil {
+		return nil, err
+	}
+	body, now := estatePage{Estate: estate, Lifts: affairs.Lifts, Money: affairs.Money}, h.Reporting.Now()
+	if body.Motions, err = staffvoting.NewMotionBodies(ctx, h.Services, affairs.Motions); err != nil {
+		return nil, err
+	}
+	for i := range affairs.Notices {
+		n := &affairs.Notices[i]
+		body.Notices = append(body.Notices, estateNotice{n.ID, n.Title, n.StatusAt(now), n.PublishedAt})
+	}
+	collections, err := h.Funds.ListPublishedCollections(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	body.Collections = api.AllOf(collections, api.NewCollectionBody).Items
+	cases, _, err := h.Complaints.List(ctx, api.Caller(ctx),
+		complaints.Filter{EstateID: in.ID, Open: true, Limit: reporting.MostOfEstate})
+	if err != nil {
+		return nil, err
+	}
+	body.Cases = api.AllOf(cases, api.ListedCase(now)).Items
+	return api.Answer(body), nil
+}

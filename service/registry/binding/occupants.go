@@ -1,0 +1,37 @@
+package binding
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/registry"
+)
+
+// Occupant is somebody who is bound to a home or waits to be, masked.
+type Occupant struct {
+	NameMasked string              `json:"name_masked" doc:"empty where a telephone alone was shown"`
+	Relation   model.Relation      `json:"relation" enum:"owner,tenant,family"`
+	Status     model.BindingStatus `json:"status" enum:"pending,verified"`
+}
+
+const occupantsOfHomes = `SELECT b.id, b.property_id, b.name, b.relation, b.status FROM bindings b
+WHERE b.property_id IN ? AND (b.status = 'pending' OR ` + registry.ActiveBinding + `) ORDER BY b.created_at, b.id`
+
+// ListOccupants returns the occupants of some homes by the home's id. The caller has authorized the homes.
+func (s *Service) ListOccupants(ctx context.Context, propertyIDs []string) (map[string][]Occupant, error) {
+	var rows []model.Binding
+	if err := s.DB.Read(ctx).Raw(occupantsOfHomes, propertyIDs, s.Now()).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list who is bound to %d homes: %w", len(propertyIDs), err)
+	}
+	byHome := map[string][]Occupant{}
+	for _, b := range rows {
+		name, err := s.Vault.Reveal(registry.BoundNameField, b.Name)
+		if err != nil {
+			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
+		}
+		byHome[b.PropertyID] = append(byHome[b.PropertyID], Occupant{rule.MaskName(rule.Person, name), b.Relation, b.Status})
+	}
+	return byHome, nil
+}

@@ -1,0 +1,101 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds"
+)
+
+// MostOfEstate is how many votes, notices and cases an estate's page lists.
+const MostOfEstate = 200
+
+// EstateAffairs is what goes on in an estate.
+type EstateAffairs struct {
+	Motions []model.Motion // those under way first, then the newest
+	Notices []model.Notice // to the estate or a part of it, the newest first
+	Lifts   []EstateLift
+	Money   []EstateLedger
+}
+
+// EstateLift is a stairwell that plans a lift, or whose owners have asked for one.
+type EstateLift struct {
+	UnitID string     `json:"unit_id"`
+	Unit   string     `json:"unit"`
+	Plans  int        `json:"plans" doc:"variants that are not withdrawn"`
+	Step   model.Step `json:"step,omitempty" enum:"@lift_step" doc:"the furthest that is done"`
+}
+
+// EstateLedger is the booked money of an estate's renovation or of one of its lifts.
+type EstateLedger struct {
+	Type     model.PurposeType `json:"type" enum:"estate,lift"`
+	ID       string            `json:"id"`
+	Label    string            `json:"label"`
+	Received quantity.Fen      `json:"received_fen" doc:"less refunds"`
+	Spent    quantity.Fen      `json:"spent_fen"`
+	Balance  quantity.Fen      `json:"balance_fen"`
+}
+
+const (
+	motionsOnPage = `SELECT * FROM motions WHERE estate_id = @estate
+ORDER BY stage = 'published' DESC, created_at DESC, id DESC LIMIT @most`
+	noticesOnPage = `SELECT n.* FROM notices n WHERE n.area_code = @area AND ` + toEstate + `
+ORDER BY n.created_at DESC, n.id DESC LIMIT @most`
+	liftsOnPage = `SELECT u.id AS unit_id, CONCAT(b.label, u.label) AS unit, COUNT(l.id) AS plans FROM units u
+JOIN buildings b ON b.id = u.building_id LEFT JOIN lift_plans l ON l.unit_id = u.id AND l.stage = 'open'
+WHERE b.estate_id = @estate AND (l.id IS NOT NULL OR EXISTS (SELECT 1 FROM lift_campaigns c WHERE c.unit_id = u.id))
+GROUP BY u.id, b.sort_key, b.label, u.label ORDER BY b.sort_key, u.label`
+	liftStepsOnPage = `SELECT l.unit_id, x.step FROM lift_plans l JOIN lift_steps x ON x.plan_id = l.id
+WHERE l.area_code = @area AND l.estate_id = @estate AND l.stage = 'open' AND x.done_on <> ''`
+	liftLedgersOnPage = `SELECT 'lift' AS type, l.id, CONCAT(b.label, u.label) AS label FROM lift_plans l
+JOIN units u ON u.id = l.unit_id JOIN buildings b ON b.id = u.building_id
+WHERE b.estate_id = @estate ORDER BY b.sort_key, u.label, l.id`
+)
+
+// ReadAffairs reads an estate's votes, notices, lifts and money.
+func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, error) {
+	var a EstateAffairs
+	var done []EstateLift
+	values := map[string]any{"estate": at.ID, "area": at.AreaCode, "most": MostOfEstate}
+	for query, into := range map[string]any{motionsOnPage: &a.Motions, noticesOnPage: &a.Notices,
+		liftsOnPage: &a.Lifts, liftStepsOnPage: &done, liftLedgersOnPage: &a.Money} {
+		if err := s.DB.Read(ctx).Raw(query, values).Scan(into).Error; err != nil {
+			return nil, fmt.Errorf("read the page of estate %s: %w", at.ID, err)
+		}
+	}
+	for i, lift := range a.Lifts {
+		for _, step := range model.Steps {
+			if slices.Contains(done, EstateLift{UnitID: lift.UnitID, Step: step.Code}) {
+				a.Lifts[i].Step = step.Code
+			}
+		}
+	}
+	var err error
+	if a.Money, err = s.sumLedgers(ctx, at, a.Money); err != nil {
+		return nil, err
+	}
+	return &a, s.Voting.MarkNoticeTitles(ctx, a.Notices)
+}
+
+// sumLedgers returns the estate's ledger and those of its lifts, where something is booked.
+func (s *Service) sumLedgers(ctx context.Context, at *Estate, lifts []EstateLedger) (booked []EstateLedger, _ error) {
+	totals, err := s.Funds.Totals(ctx, funds.Filter{Area: at.AreaCode, EstateID: at.ID}, funds.ByPurpose)
+	if err != nil {
+		return nil, err
+	}
+	ledgers := []EstateLedger{{Type: model.ForEstate, ID: at.ID, Label: "小区改造"}}
+	for _, l := range lifts {
+		l.Label += "电梯"
+		ledgers = append(ledgers, l)
+	}
+	for _, l := range ledgers {
+		if i := slices.IndexFunc(totals, func(t funds.Total) bool { return t.Key == l.ID }); i >= 0 {
+			l.Received, l.Spent, l.Balance = totals[i].In-totals[i].Refunded, totals[i].Out, totals[i].Balance()
+			booked = append(booked, l)
+		}
+	}
+	return booked, nil
+}

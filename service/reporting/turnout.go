@@ -1,0 +1,48 @@
+package reporting
+
+import (
+	"context"
+
+	"gongdi/model"
+	"gongdi/service/changes"
+)
+
+// ReadFunnels returns, by id, the figures of those of some motions that are published or sealed. It reads the
+// stored figures, and computes only those that have changed since.
+func (s *Service) ReadFunnels(ctx context.Context, motions []model.Motion) (map[string]*Funnel, error) {
+	var subjects []changes.Subject
+	for i := range motions {
+		if m := &motions[i]; m.Stage == model.StagePublished || m.Stage == model.StageSealed {
+			subjects = append(subjects, changes.Subject{Kind: changes.Motion, ID: m.ID})
+		}
+	}
+	db := s.DB.Read(ctx)
+	changed, err := changes.List(db, subjects...) // the log first, as in findFigures
+	if err != nil {
+		return nil, err
+	}
+	_, stored, err := s.cache.readStored(db, subjects)
+	if err != nil {
+		return nil, err
+	}
+	var stale []changes.Subject
+	for _, subject := range subjects {
+		if len(changed[subject]) > 0 || stored[subject].Motion == nil {
+			stale = append(stale, subject)
+		}
+	}
+	fresh, err := s.computeFigures(ctx, stale)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range fresh {
+		stored[f.subject] = f
+	}
+	funnels := make(map[string]*Funnel, len(stored))
+	for subject, f := range stored {
+		if f.Motion != nil {
+			funnels[subject.ID] = new(f.Motion.funnelAt(s.Now()))
+		}
+	}
+	return funnels, nil
+}
