@@ -222,7 +222,8 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
   await fill(dialog, { 测试己: true, 见证人: '刘一、陈二' })
   await send('登记')
   await page.getByText('抽签当选').waitFor()
-  const result = (await download(page, '打印结果公告')).replace(/\s/g, '')
+  assert.match(await download(page, '打印结果公告'), /经抽签确定[^]*第1页\/共1页/)
+  const result = (await download(page, '下载公告附件')).replace(/\s/g, '')
   for (const words of ['660.00%420.0058.33%候补', '经抽签，测试己当选（见证人：刘一、陈二）', '原因：迁居外地']) {
     assert.ok(result.includes(words), words)
   }

@@ -20,7 +20,7 @@ const may = (deed: Schema['StaffMotionBody']['allowed'][number]) => props.motion
 const counting = computed(() => props.motion.status === 'counting')
 
 const printResult = useAction(() =>
-  saveFile(api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: params.value, parseAs: 'blob' }), props.motion.title + '结果公告.pdf'),
+  saveFile(api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: { ...params.value, query: { part: 'wall' } }, parseAs: 'blob' }), props.motion.title + '结果公告.pdf'),
 )
 const copy = useAction(async () => {
   const draft = await want(api.POST('/api/v1/staff/motions/{id}/copy', { params: params.value }))

@@ -7,7 +7,8 @@ import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
-import { area, CODES, count, daysLeft, fullDay } from '../words'
+import { CODES } from '../words'
+import MotionTable from './MotionTable.vue'
 
 type Motion = Schema['StaffMotionBody']
 type Status = Motion['status']
@@ -30,16 +31,6 @@ function choose(value: string) {
   status.value = value
   page.value = 1
 }
-
-function whenWords(m: Motion): string {
-  if (m.hold) return '暂缓封存，待街道处理'
-  if (m.status === 'scheduled') return fullDay(m.opens_at) + '开始'
-  if (m.status === 'open') return `${fullDay(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
-  if (m.status === 'counting') return fullDay(m.count_until) + '封存'
-  return m.sealed_at ? fullDay(m.sealed_at) + '封存' : ''
-}
-
-const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` : `/motions/${m.id}`)
 </script>
 
 <template>
@@ -62,19 +53,7 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
             <p><RouterLink class="button go" to="/motions/new">新建表决</RouterLink> <RouterLink class="button" to="/estates/import">导入名册</RouterLink></p>
           </template>
         </div>
-        <table v-else class="t">
-          <thead><tr><th>标题</th><th>范围</th><th>状态</th><th>日期</th><th class="n">名册（户）</th><th class="n">面积（㎡）</th></tr></thead>
-          <tbody>
-            <tr v-for="m in motions.data.value.items" :key="m.id">
-              <td><RouterLink :to="linkOf(m)">{{ m.title }}</RouterLink> <span v-if="m.motions?.length" class="soft">{{ m.motions.length }} 项议题</span></td>
-              <td class="soft">{{ m.scope.label }}</td>
-              <td><span v-if="m.ended" class="tag wait">{{ CODES.decision_ended[m.ended] }}</span><span v-else class="tag" :class="{ done: m.status === 'open', wait: m.status === 'counting', none: m.status !== 'open' && m.status !== 'counting' }">{{ CODES.motion_status[m.status] }}</span></td>
-              <td class="when">{{ whenWords(m) }}</td>
-              <td class="n">{{ m.roll ? count(m.roll.heads) : '' }}</td>
-              <td class="n">{{ m.roll ? area(m.roll.area_m2) : '' }}</td>
-            </tr>
-          </tbody>
-        </table>
+        <MotionTable v-else :motions="motions.data.value.items" />
         <PageTurner v-if="motions.data.value?.total" v-model="page" :total="motions.data.value.total" :size="SIZE" unit="项" />
       </LoadState>
     </div>
@@ -83,5 +62,4 @@ const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` :
 
 <style scoped>
 .inside { padding: 12px 20px 16px; }
-td:first-child > a { text-decoration: underline; }
 </style>

@@ -15,12 +15,12 @@ const path = { id: props.motion.id }
 
 const sm3 = computed(() => (props.motion.roll?.sm3 ?? '').slice(0, 8).replace(/(.{4})/, '$1 '))
 const title = props.motion.title
-const file = useAction((name: 'result.pdf' | 'result.xlsx' | 'evidence.zip') => {
+const file = useAction((name: 'wall' | 'annex' | 'result.xlsx' | 'evidence.zip') => {
   const params = { path }
-  if (name === 'result.pdf')
+  if (name === 'wall' || name === 'annex')
     return saveFile(
-      api.GET('/api/v1/staff/motions/{id}/result.pdf', { params, parseAs: 'blob' }),
-      title + '结果公告.pdf',
+      api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: { path, query: { part: name } }, parseAs: 'blob' }),
+      title + (name === 'wall' ? '结果公告.pdf' : '结果公告附件.pdf'),
     )
   if (name === 'result.xlsx')
     return saveFile(
@@ -33,7 +33,8 @@ const file = useAction((name: 'result.pdf' | 'result.xlsx' | 'evidence.zip') => 
   )
 })
 const FILES = [
-  ['result.pdf', '结果公告', 'A4，盖章后张贴'],
+  ['wall', '结果公告', 'A4，盖章后张贴'],
+  ['annex', '公告附件', '全文、分项统计和说明，盖章后备查'],
   ['result.xlsx', '计票明细', '含各楼栋、单元的选择，不得张贴'],
   ['evidence.zip', '核验材料', '可重新计票；可能凭面积认出住户，不得公开'],
 ] as const

@@ -9,6 +9,13 @@ const props = defineProps<{ motions: Schema['StaffFunnelBody'][] }>()
 const MOST = 9
 const running = computed(() => props.motions.filter((m) => m.status === 'open').sort((a, b) => a.missing_for_quorum.heads - b.missing_for_quorum.heads))
 
+/** Where the quorum lies, in per cent. A willingness vote has its own, which is drawn while it is missed. */
+function lineOf(m: Schema['StaffFunnelBody']): number | undefined {
+  if (m.kind !== 'willingness') return 66.67
+  const missing = m.missing_for_quorum.heads
+  return missing ? (100 * (m.participating.heads + missing)) / m.roll.heads : undefined
+}
+
 function missingWords(m: Schema['StaffFunnelBody']): string {
   const missing = m.missing_for_quorum
   if (missing.heads) return `还差 ${count(missing.heads)} 户`
@@ -18,13 +25,13 @@ function missingWords(m: Schema['StaffFunnelBody']): string {
 
 <template>
   <section class="card">
-    <h2>距法定参与比例的差额 <small>参与须达到三分之二</small></h2>
+    <h2>距法定参与比例的差额 <small>业主表决须三分之二参与，意愿征询按各自的比例</small></h2>
     <p v-if="!running.length" class="soft">现在没有正在投票的表决。</p>
     <table v-else class="t tight">
       <tbody>
         <tr v-for="(m, i) in running.slice(0, MOST)" :key="m.motion_id">
           <td><RouterLink :to="'/motions/' + m.motion_id">{{ m.scope }}</RouterLink></td>
-          <td class="gb"><BarLine :whole="m.roll.heads" :parts="[{ value: m.participating.heads }]" :line="66.67" :line-words="i === 0 ? '三分之二' : undefined" /></td>
+          <td class="gb"><BarLine :whole="m.roll.heads" :parts="[{ value: m.participating.heads }]" :line="lineOf(m)" :line-words="i === 0 && m.kind !== 'willingness' ? '三分之二' : undefined" /></td>
           <td>{{ missingWords(m) }}，{{ day(m.closes_at) }}截止</td>
         </tr>
       </tbody>

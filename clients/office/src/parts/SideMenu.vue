@@ -25,10 +25,11 @@ const todo = useQuery(async () => (may('todo.read') ? want(api.GET('/api/v1/staf
 const minute = window.setInterval(todo.refresh, 60_000)
 onScopeDispose(() => clearInterval(minute))
 const status = useStatus(may('system.manage'))
+const countOf = (code: string) => todo.data.value?.items.find((item) => item.code === code)?.count ?? 0
 const counts = computed<Record<string, { count?: number; late?: boolean }>>(() => ({
   '/system': { count: status.data.value?.checks.filter((check) => check.level === 'warning').length },
-  '/today': { count: todo.data.value?.total },
-  '/complaints': { count: todo.data.value?.items.find((item) => item.code === 'cases_overdue')?.count, late: true },
+  '/today': { count: (todo.data.value?.total ?? 0) - countOf('doors') }, // a door to visit is no task
+  '/complaints': { count: countOf('cases_overdue'), late: true },
 }))
 const leaving = useAction(logOut)
 

@@ -12,15 +12,16 @@ import EndingList from '../endings/EndingList.vue'
 import EstatePlaces from './EstatePlaces.vue'
 import EstateRelocation from './EstateRelocation.vue'
 import { area, count, fullDay } from '../words'
+import EstateAffairs from './EstateAffairs.vue'
 import EstateFindings from './EstateFindings.vue'
 import EstateManagement from './EstateManagement.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 
-// An estate as a whole: what was found of it, and who looks after it.
+// An estate as a whole: what goes on in it, what was found of it, and who looks after it.
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
-const estate = useQuery(async () => (await want(api.GET('/api/v1/staff/estates', { params: { query: { id: props.id } } }))).items[0])
-const e = computed(() => estate.data.value)
+const estate = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/page', { params })))
+const e = computed(() => estate.data.value?.estate)
 const consent = useAction(() => saveFile(api.GET('/api/v1/staff/estates/{id}/consent.pdf', { params, parseAs: 'blob' }), e.value!.name + '居民同意情况.pdf'))
 
 const changing = ref(false)
@@ -49,7 +50,8 @@ async function store() {
       </PageHead>
       <ActionNote :refused="consent.refused.value" />
       <p v-if="e.retired_at" class="told changes" role="status">这个小区已于{{ fullDay(e.retired_at) }}注销，不再列入名单和统计。注销有误的，在下方“变更登记”中撤回。</p>
-      <div v-else class="changes">
+      <EstateAffairs :page="estate.data.value!" />
+      <div v-if="!e.retired_at" class="changes">
         <EstateRelocation :estate="e" @done="estate.refresh" />
         <EstatePlaces :id="id" :name="e.name" />
       </div>

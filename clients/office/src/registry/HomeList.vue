@@ -35,6 +35,7 @@ const title = computed(() => {
   return name + (retired.value ? '已注销的房屋' : onlyIncomplete.value ? '待补的房屋' : '房屋')
 })
 const adding = ref(false)
+const ownerWords = (names: string[]) => names.slice(0, 3).join('、') + (names.length > 3 ? `等 ${names.length} 人` : '')
 const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 </script>
 
@@ -58,11 +59,18 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
         <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : '暂无房屋。' }}</p></div>
         <template v-else>
           <table class="t tight">
-            <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
+            <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>产权人</th><th>手机绑定</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
             <tbody>
               <tr v-for="home in homes.data.value.items" :key="home.id">
                 <td v-if="!estate" class="soft">{{ home.estate }}</td>
                 <td><RouterLink :to="'/homes/' + home.id">{{ home.label }}</RouterLink></td>
+                <td>{{ ownerWords(home.owners_masked) }}</td>
+                <td>
+                  <div v-for="(b, i) in home.bindings" :key="i">
+                    {{ b.name_masked }} <span class="soft">{{ CODES.relation[b.relation] }}</span><span v-if="b.status === 'pending'" class="tag wait">待核实</span>
+                  </div>
+                  <span v-if="!home.bindings.length" class="soft">未绑定</span>
+                </td>
                 <td class="soft">{{ CODES.use[home.use] }}</td>
                 <td class="n">{{ home.area_m2 === null ? '' : area(home.area_m2) }}</td>
                 <td>

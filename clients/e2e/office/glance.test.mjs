@@ -1,0 +1,48 @@
+// Turnout, outcome, owners and the result for the wall, without opening each vote or home.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { download, inspect, makeEstate, passMotion } from './tasks.mjs'
+
+const at = deskOf('street')
+
+test('consent is seen at a glance, and the result is one page', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '一览')
+  await passMotion(token, estate.units[0], estate.homes.slice(0, 4), 'ordinary', 'rules')
+  await call(token, 'POST', '/complaints', {
+    text: '楼道水管漏水',
+    estate_id: estate.id,
+  })
+  const figures = /4 \/ 6 户 · 66\.66%[^]*\s通过\s+同意 100\.00%/
+
+  const { page } = await at('street', '/motions')
+  assert.match(await page.getByRole('row', { name: estate.name }).innerText(), figures)
+
+  await at('street', '/homes?estate=' + estate.id)
+  assert.match(await page.getByRole('row', { name: '1单元101' }).innerText(), /测\*甲、测\*乙[^]*产权人/)
+  assert.match(await page.getByRole('row', { name: '2单元101' }).innerText(), /未绑定/)
+
+  await at('street', '/estates/' + estate.id)
+  const votes = page.getByRole('region', { name: '表决' })
+  assert.match(await votes.innerText(), figures)
+  await page.getByRole('region', { name: '未办结的投诉' }).getByRole('link', { name: '楼道水管漏水' }).waitFor()
+  await inspect(page, 'estate-affairs')
+
+  await votes.getByRole('link').click()
+  assert.match(await download(page, '打印结果公告'), /表决结果：通过[^]*盖章处[^]*第1页\/共1页\s*$/)
+  assert.match(await download(page, '下载公告附件'), /全部投完/)
+
+  const asked = page.waitForResponse('**/staff/todo')
+  await page.reload()
+  const { total, items } = await (await asked).json()
+  const doors = items.find((item) => item.code === 'doors').count
+  assert.equal(
+    await page
+      .getByRole('link', { name: /^今日待办/ })
+      .locator('em')
+      .innerText(),
+    String(total - doors),
+  )
+})

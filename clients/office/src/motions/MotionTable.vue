@@ -1,0 +1,97 @@
+<script setup lang="ts">
+import type { Schema } from '../api/client'
+import { area, CODES, count, daysLeft, fullDay } from '../words'
+
+// Votes with their turnout and outcome.
+type Motion = Schema['StaffMotionBody']
+defineProps<{ motions: Motion[] }>()
+
+/** Rounded down, so that what falls short of a ratio never looks as if it reached it. */
+function share(part: number, whole: number): string {
+  if (!whole) return '—'
+  return (Math.floor((Math.round(part * 100) * 10_000) / Math.round(whole * 100)) / 100).toFixed(2) + '%'
+}
+
+function whenWords(m: Motion): string {
+  if (m.hold) return '暂缓封存，待街道处理'
+  if (m.status === 'scheduled') return fullDay(m.opens_at) + '开始'
+  if (m.status === 'open') return `${fullDay(m.closes_at)}截止，还有 ${daysLeft(m.closes_at)} 天`
+  if (m.status === 'counting') return fullDay(m.count_until) + '封存'
+  return m.sealed_at ? fullDay(m.sealed_at) + '封存' : ''
+}
+
+function outcomeWords({ tally, ended, status }: Motion): string {
+  if (!tally || status === 'scheduled') return ''
+  if (tally.outcome) return (ended ? '原为' : '') + CODES.outcome[tally.outcome]
+  const { heads, area_m2 } = tally.missing_for_quorum
+  if (heads) return `参与还差 ${count(heads)} 户`
+  return area_m2 ? `参与还差 ${area(area_m2)} ㎡` : '参与已达到要求'
+}
+
+function agreementWords({ tally, method }: Motion): string {
+  if (!tally?.agree || !tally.participating.heads) return ''
+  const words = method === 'assembly' ? '各议题最低同意' : method === 'yes_no' ? '同意' : '作出选择'
+  return `${words} ${share(tally.agree.heads, tally.participating.heads)}`
+}
+
+const linkOf = (m: Motion) => (m.status === 'draft' ? `/motions/${m.id}/draft` : `/motions/${m.id}`)
+const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.status === 'open' ? 'done' : 'none')
+</script>
+
+<template>
+  <table class="t tight">
+    <thead>
+      <tr>
+        <th>标题和范围</th>
+        <th>状态</th>
+        <th class="n">参与 / 名册</th>
+        <th>结果</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="m in motions" :key="m.id">
+        <td>
+          <RouterLink :to="linkOf(m)">{{ m.title }}</RouterLink>
+          <small>{{ m.scope.label + (m.motions?.length ? ` · ${m.motions.length} 项议题` : '') }}</small>
+        </td>
+        <td class="when">
+          <span class="tag" :class="lookOf(m)">
+            {{ m.ended ? CODES.decision_ended[m.ended] : CODES.motion_status[m.status] }}
+          </span>
+          <small>{{ whenWords(m) }}</small>
+        </td>
+        <td v-if="m.roll && m.tally" class="n">
+          {{ count(m.tally.participating.heads) }} / {{ count(m.roll.heads) }} 户 ·
+          <b>{{ share(m.tally.participating.heads, m.roll.heads) }}</b>
+          <small v-if="m.kind !== 'willingness'">
+            {{ area(m.tally.participating.area_m2) }} / {{ area(m.roll.area_m2) }} ㎡ ·
+            {{ share(m.tally.participating.area_m2, m.roll.area_m2) }}
+          </small>
+        </td>
+        <td v-else class="n">
+          {{ m.roll ? `名册 ${count(m.roll.heads)} 户` : '' }}
+        </td>
+        <td class="outcome">
+          <span :class="{ decided: m.tally?.outcome && !m.ended }">{{ outcomeWords(m) }}</span>
+          <small>{{ agreementWords(m) }}</small>
+        </td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+a {
+  text-decoration: underline;
+}
+small {
+  display: block;
+  color: var(--ink-2);
+}
+.outcome {
+  white-space: nowrap;
+}
+.decided {
+  font-weight: 700;
+}
+</style>
