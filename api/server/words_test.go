@@ -37,7 +37,7 @@ func TestClientsHaveTheWordsOfThePapers(t *testing.T) {
 // TestEveryCodeHasItsWord holds the enums of the description against the lists of words.
 func TestEveryCodeHasItsWord(t *testing.T) {
 	unseen := []string{"thumb", "true", "false", "any", "console", "housing_fund", "labour", "comfort_before_safety",
-		"left", "right"}
+		"left", "right", "wall", "annex"}
 	lists := server.Words()
 	hasAll := func(codes []any) bool {
 		for _, list := range lists {
