@@ -41,7 +41,7 @@ export interface Way extends Said {
 export const wayOf = (t: Todo): Way => ({ ...sayTodo(t), key: t.do + t.id, params: { id: t.id } })
 
 /** planOf is the variant that the owners vote on; until then the first. */
-const planOf = (h: Home) => h.lift_plans.filter((p) => p.voted).slice(-1)[0] ?? h.lift_plans.slice(0, 1)[0]
+const planOf = (h: Home) => h.lift_plans.filter((p) => p.voted && !p.displaced).slice(-1)[0] ?? h.lift_plans.slice(0, 1)[0]
 
 /** listLiftWays leads, for each stairwell, to its lift's progress or, without a plan, to saying that one wants one. */
 export function listLiftWays(homes: Home[]): Way[] {
