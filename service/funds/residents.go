@@ -51,7 +51,7 @@ func (s PledgeState) Owed() quantity.Fen {
 	switch {
 	case s.Settled != nil:
 		return s.Settled.Owed()
-	case s.isOver():
+	case s.isOver(), s.awaitsOthers:
 		return 0
 	}
 	return s.StillToCome()

@@ -53,6 +53,8 @@ type PledgeState struct {
 	LapsesIf  []Lapse
 	Because   Lapse // of one that has lapsed
 	Ended     bool  // withdrawn, lapsed or superseded: no money may come in for it any more
+	// awaitsOthers: its home joins later, by a version that is not fully signed yet.
+	awaitsOthers bool
 
 	Refund      LiftRefund
 	Settlement  *Settlement  // in effect, if this pledge takes a home's balance; even after it has ended
@@ -191,6 +193,8 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 		st.Pledged += part.Amount
 	}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
+	st.awaitsOthers = state != nil && state.Earlier != nil && !p.IsGift() && state.shareOf(p.PropertyID) > 0 &&
+		!state.PaysEarlier(p.PropertyID)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
 	switch {
 	case got.in > 0 && left == 0 && (st.Ended || !signed):

@@ -38,7 +38,7 @@ func (s *State) NoteFor(propertyID string) string {
 	case h.HasLapsed():
 		return "您家以前签的字已经不算了，愿意参加请重新签。交过没退的钱，签了以后接着算。"
 	case s.Earlier != nil && h.Share.Fen > 0:
-		return "您家是后加入的。您交的钱，退给先前多出了钱的邻居。"
+		return "您家是后加入的，大家签齐以后再交钱。您交的钱，退给先前多出了钱的邻居。"
 	}
 	return ""
 }
