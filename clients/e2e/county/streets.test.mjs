@@ -65,7 +65,7 @@ test('the first street sees no rank and no point, and whom a message missed', as
 })
 
 test('the second street’s clerk finds only that street', async () => {
-  const { browser, page } = await open({ width: 1366, height: 768 })
+  const { browser, page } = await open({ width: 1366, height: 650 })
   after(() => browser.close())
   await page.goto(BASE + '/office/')
   await page.getByLabel('用户名').fill('second-clerk')

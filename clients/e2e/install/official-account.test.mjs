@@ -67,7 +67,7 @@ before(async () => {
   })
   targets['api.weixin.qq.com'] = targets['open.weixin.qq.com'] = standin.origin
   browser = launch()
-  office = (await openBrowser({ width: 1366, height: 768 })).page
+  office = (await openBrowser({ width: 1366, height: 650 })).page
 })
 
 after(async () => {

@@ -63,7 +63,7 @@ before(async () => {
     assert.ok(existsSync(join(unpacked, 'usr/share/doc/gongdi', name)), `${name} is in the package`)
   }
   link = await startUnit(unpacked)
-  ;({ browser, page, seen } = await open({ width: 1366, height: 768 }))
+  ;({ browser, page, seen } = await open({ width: 1366, height: 650 }))
 })
 
 after(async () => {

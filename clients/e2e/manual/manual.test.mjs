@@ -8,7 +8,7 @@ import { call, logIn } from '../office/staff.mjs'
 const folder = process.env.GONGDI_MANUAL ? '../../../docs/zh/pictures/' : '../pictures/manual/'
 
 async function openConsole(t) {
-  const desk = await open({ width: 1366, height: 768 })
+  const desk = await open({ width: 1366, height: 650 })
   t.after(() => desk.browser.close())
   await desk.page.goto(`${BASE}/office/?demo=street`)
   await desk.page.waitForURL(/#\/today/)

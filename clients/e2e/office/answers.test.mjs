@@ -148,7 +148,7 @@ test('a new colleague changes the first password and guards the account with a s
   const admin = await logIn('admin')
   const [{ code: area }] = await call(token, 'GET', '/areas')
   await call(admin, 'POST', '/accounts', { name: '新同事', username: 'test-colleague', role: 'community', area, password: 'Gong-Di-2027' })
-  const { browser, page } = await open({ width: 1366, height: 768 })
+  const { browser, page } = await open({ width: 1366, height: 650 })
   t.after(() => browser.close())
   await page.goto(BASE + '/office/')
   await page.getByLabel('用户名').fill('test-colleague')

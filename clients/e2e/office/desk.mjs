@@ -7,7 +7,7 @@ export function deskOf(...roles) {
   const people = {}
   before(async () => {
     for (const role of roles) {
-      people[role] = await open({ width: 1366, height: 768 })
+      people[role] = await open({ width: 1366, height: 650 })
       people[role].page.setDefaultTimeout(15_000)
       await people[role].page.goto(`${BASE}/office/?demo=${role}`)
       await people[role].page.locator('.nav').waitFor()

@@ -26,7 +26,7 @@ for (const [kind, { make, field, shows }] of Object.entries(drafts)) {
     const token = await logIn('street')
     const { id } = await make(token)
     const path = `/${kind === 'notices' ? kind : 'motions'}/${id}`
-    const { browser, page, seen } = await open({ width: 1366, height: 768 })
+    const { browser, page, seen } = await open({ width: 1366, height: 650 })
     t.after(async () => {
       await browser.close()
       await fetch(BASE + '/api/v1/staff' + path, { method: 'DELETE', headers: { Authorization: 'Bearer ' + token } })

@@ -5,7 +5,7 @@ import { BASE, open } from '../browser.mjs'
 
 let browser, page
 before(async () => {
-  ({ browser, page } = await open({ width: 1366, height: 768 }))
+  ({ browser, page } = await open({ width: 1366, height: 650 }))
   // The demo has estates: the page of the day alone is told that there are none.
   await page.route('**/staff/estates?page_size=1', (route) => route.fulfill({ json: { items: [], total: 0 } }))
   await page.goto(BASE + '/office/?demo=street#/today')

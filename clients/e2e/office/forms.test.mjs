@@ -18,7 +18,7 @@ const ids = {}
 
 before(async () => {
   for (const role of ['street', 'community', 'county', 'admin']) {
-    const opened = (people[role] = await open({ width: 1366, height: 768 }))
+    const opened = (people[role] = await open({ width: 1366, height: 650 }))
     opened.page.setDefaultTimeout(15_000)
     await opened.page.goto(`${BASE}/office/?demo=${role}`)
     await opened.page.locator('.nav').waitFor()

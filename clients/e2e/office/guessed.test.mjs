@@ -7,7 +7,7 @@ test('the community calls the owners of a home that somebody guesses at', async 
   const token = await logIn('community')
   const home = (await call(token, 'GET', '/properties?page_size=50')).items.at(-1)
   for (const person of ['guesser-1', 'guesser-2']) await guess(person, home.id, 6)
-  const { browser, page } = await open({ width: 1366, height: 768 })
+  const { browser, page } = await open({ width: 1366, height: 650 })
   t.after(() => browser.close())
   await page.goto(`${BASE}/office/?demo=community`)
   await page.locator('.nav').waitFor()

@@ -47,7 +47,7 @@ before(async () => {
     assert.equal(server.exitCode, null, 'the server has stopped')
     await sleep(200)
   }
-  desk = await open({ width: 1366, height: 768 })
+  desk = await open({ width: 1366, height: 650 })
   await desk.page.goto(base + '/office/')
   await desk.page.locator('[autocomplete=username]').fill('demo-street')
   await desk.page.locator('[type=password]').fill('Gong-Di-2026')

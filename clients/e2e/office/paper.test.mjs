@@ -16,7 +16,7 @@ const folder = mkdtempSync(join(tmpdir(), 'papers-'))
 let browser, page, motion
 
 before(async () => {
-  ({ browser, page } = await open({ width: 1366, height: 768 }))
+  ({ browser, page } = await open({ width: 1366, height: 650 }))
   const token = await logIn('street')
   const estate = (await call(token, 'GET', '/estates')).items.find((e) => e.name === '临江花园')
   motion = await call(token, 'POST', '/motions', {
@@ -55,7 +55,7 @@ test('papers are entered with few keys, the code read from the picture', async (
 })
 
 test('another member of staff reads the same papers once more, and only then they are checked', async (t) => {
-  const second = await open({ width: 1366, height: 768 })
+  const second = await open({ width: 1366, height: 650 })
   t.after(() => second.browser.close())
   const token = await logIn('community')
   const waiting = () => call(token, 'GET', `/motions/${motion.id}/papers`)

@@ -16,7 +16,7 @@ before(async () => {
 })
 
 async function onTheTwentySixth(t, address) {
-  const { browser, page } = await open({ width: 1366, height: 768 })
+  const { browser, page } = await open({ width: 1366, height: 650 })
   t.after(() => browser.close())
   await page.clock.install({ time: new Date(`${YEAR}-12-26T10:00:00+08:00`) })
   await page.goto(`${BASE}/office/?demo=street#${address}`)

@@ -29,7 +29,7 @@ before(async () => {
   const words = execFileSync('pdftotext', [join(folder, 'papers.pdf'), '-']).toString()
   rmSync(folder, { recursive: true })
   code = words.slice(words.indexOf(home.label)).match(/[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}/)[0]
-  ;({ browser, page } = await open({ width: 1366, height: 768 }))
+  ;({ browser, page } = await open({ width: 1366, height: 650 }))
   await page.goto(`${BASE}/office/?demo=street#/motions/${motion.id}`)
 })
 after(() => browser?.close())

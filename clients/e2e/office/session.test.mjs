@@ -7,7 +7,7 @@ import { BASE, open } from '../browser.mjs'
 const MOST = 250_000 // bytes, compressed, before the first screen
 let browser, page
 before(async () => {
-  ({ browser, page } = await open({ width: 1366, height: 768 }))
+  ({ browser, page } = await open({ width: 1366, height: 650 }))
   await page.goto(BASE + '/office/')
   await page.getByLabel('用户名').waitFor()
   const bytes = await page.evaluate(() => performance.getEntriesByType('resource').reduce((sum, r) => sum + r.encodedBodySize, 0))

@@ -1,7 +1,7 @@
 // Pictures of pages as a role sees them: node office/shot.mjs ROLE FOLDER '#/today' '#/motions' …
 import { open, BASE } from '../browser.mjs'
 const [role, folder, ...pages] = process.argv.slice(2)
-const { browser, page, seen } = await open({ width: 1366, height: 768 })
+const { browser, page, seen } = await open({ width: 1366, height: 650 })
 await page.goto(`${BASE}/office/?demo=${role}`)
 await page.waitForSelector('.nav', { timeout: 60000 })
 for (const [i, address] of pages.entries()) {

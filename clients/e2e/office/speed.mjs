@@ -3,7 +3,7 @@
 import { open, BASE } from '../browser.mjs'
 
 const ROUNDS = 5
-const { browser, page, seen } = await open({ width: 1366, height: 768 })
+const { browser, page, seen } = await open({ width: 1366, height: 650 })
 await page.addInitScript(() => {
   new MutationObserver(() => (globalThis.changedAt = performance.now())).observe(document, { subtree: true, childList: true, characterData: true })
 })

@@ -9,7 +9,7 @@ const ROSTER = new URL('testdata/roster.xlsx', import.meta.url).pathname
 const MOST = 40
 let browser, page, seen
 
-before(async () => ({ browser, page, seen } = await open({ width: 1366, height: 768 })))
+before(async () => ({ browser, page, seen } = await open({ width: 1366, height: 650 })))
 after(() => browser?.close())
 
 test('an Excel list becomes a published vote in 粮食局家属院', async () => {

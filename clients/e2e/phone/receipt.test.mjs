@@ -128,7 +128,7 @@ test('an owner asks for the bundle, the street grants it, and it is saved', asyn
   await p.sees('交给街道了')
 
   const desk = await p.context.newPage()
-  await desk.setViewportSize({ width: 1366, height: 768 })
+  await desk.setViewportSize({ width: 1366, height: 650 })
   await desk.goto(`${BASE}/office/?demo=street#/today`)
   await desk.getByText('核验材料申请待答复').first().waitFor()
   await desk.goto(`${BASE}/office/#/motions/${motion}`)

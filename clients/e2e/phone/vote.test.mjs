@@ -52,7 +52,7 @@ test('a visitor votes as the sample owner: the door turns green, and the vote wa
   const [{ label }] = (await ballotOf(motion.id, token)).properties
   const p = await phone(t, makePerson())
   const desk = await p.context.newPage()
-  await desk.setViewportSize({ width: 1366, height: 768 })
+  await desk.setViewportSize({ width: 1366, height: 650 })
   await desk.goto(`${BASE}/office/?demo=street#/motions/${motion.id}`)
   await desk.getByRole('button', { name: label + '，已送达' }).waitFor()
 
