@@ -9,8 +9,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/identity"
-	"gongdi/service/messages"
-	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 )
 
@@ -48,6 +46,11 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 		if err := s.retractEntries(tx, caller, w, row, versions, paper, reason); err != nil {
 			return nil, err
 		}
+		if hasPhoneBallot(versions) {
+			if err := s.recordRetractionOverPhone(ctx, tx, caller, &w.Motion, row, paper); err != nil {
+				return nil, err
+			}
+		}
 		return row, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "retract", reason)
 	})
 }
@@ -72,7 +75,11 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 			return err
 		}
 	}
-	return notifyOfRetraction(tx, &b)
+	text := "社区录错了一张票，已经撤回，请看您家的票还在不在\n您自己投过的照算；没有投的，请在截止以前投。"
+	if hasPhoneBallot(versions) {
+		text = "社区给您家录过一张纸质票，又撤回了，请看您家的票\n工作人员可能由此知道它和您手机上选的是不是一样。有疑问请告诉街道。"
+	}
+	return notifyOwners(tx, &b, "ballot_retracted", text)
 }
 
 // retractableVersion is the version that a retraction takes back.
@@ -86,17 +93,6 @@ func retractableVersion(ledger vote.Ledger) (int, error) {
 		}
 	}
 	return 0, ErrNothingToRetract
-}
-
-func notifyOfRetraction(tx *gorm.DB, b *model.Ballot) error {
-	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, b.CastAt)
-	if err != nil {
-		return err
-	}
-	return messages.Send(tx, owners, messages.Notification{
-		Kind: "ballot_retracted", AboutType: "motion", AboutID: b.MotionID, PushText: "您家的票有变动，请看一看",
-		Text: "社区录错了一张票，已经撤回，请看您家的票还在不在\n您自己投过的照算；没有投的，请在截止以前投。",
-	}, b.CastAt)
 }
 
 // retractedVersions are the versions that were taken back.

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import ScopeFields from '../motions/ScopeFields.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
+import LiveTallyWarning from '../motions/LiveTallyWarning.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES } from '../words'
 import { fromTemplate, movePlace, type AssemblyDraft } from './draft'
@@ -80,6 +81,7 @@ function close() {
         >
       </div>
     </details>
+    <LiveTallyWarning v-if="draft.live_tally === 'full'" />
     <DeedDialog v-if="confirming" title="更换模板？" deed="更换" stay="不更换" :run="apply" @close="close">
       <p>现有议题及其候选人、选项和全文将被替换。</p>
     </DeedDialog>
