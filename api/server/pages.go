@@ -85,6 +85,9 @@ func serveClient(engine *gin.Engine, at, folder, mark string) error {
 			c.Header("Cache-Control", "no-cache")
 		}
 		c.Header("Content-Security-Policy", pagePolicy)
+		if strings.HasPrefix(name, "assets/pdfWorker-") { // its JPEG 2000 decoder is WebAssembly
+			c.Header("Content-Security-Policy", pagePolicy+"; script-src 'self' 'wasm-unsafe-eval'")
+		}
 		c.Header("X-Frame-Options", "SAMEORIGIN")
 		if err != nil || name == "index.html" {
 			c.Data(http.StatusOK, "text/html; charset=utf-8", index)

@@ -72,3 +72,25 @@ func TestWhereTwoCheckNobodyTakesBackTheirOwnEntry(t *testing.T) {
 		b.ReadBundle()
 	})
 }
+
+func TestAPaperOverAPhoneBallotIsNeverSilent(t *testing.T) {
+	EachRow(t, func(t *testing.T, o *Office) {
+		b := o.Open(o.Build(Flats(3)...), Twice)
+		for at, paper := range map[string]vote.Choice{"1-1-1": vote.Agree, "1-1-2": vote.Oppose} {
+			b.Cast(at, vote.Agree)
+			b.Enter(at, paper)
+			if owner := b.Estate.Of(at); b.Inbox(owner, "ballot_entered")+b.Inbox(owner, "ballot_conflict") != 1 {
+				t.Errorf("the owner was not told of a paper that says %s", paper)
+			}
+			b.Back(Colleague, at, vote.Agree)
+		}
+		b.Enter("1-1-3", vote.Agree)
+		b.Back(Colleague, "1-1-3", "")
+		var lines int
+		o.Must(o.DB.Read(o.Ctx).Raw("SELECT COUNT(*) FROM audit_log WHERE action = ? AND object_id = ?",
+			"paper.check.phone_voter_retracted", b.Motion.ID).Scan(&lines).Error)
+		if lines != 2 {
+			t.Errorf("the auditor sees %d retractions over phone ballots", lines)
+		}
+	})
+}

@@ -75,6 +75,7 @@ const save = useAction(() =>
         事项
         <select v-model="form.subject">
           <option value="">全部</option>
+          <option value="paper.check.phone_voter_retracted">{{ CODES.audit_verb.phone_voter_retracted }}</option>
           <option v-for="(label, code) in CODES.audit_subject" :key="code" :value="code">{{ label }}</option>
         </select>
       </label>
