@@ -115,7 +115,7 @@ test('each long page and dialog comes back after F5 or Esc, until it is discarde
   await field(dialog, '地点').fill('院坝')
   await page.keyboard.press('Escape')
   await page.reload()
-  await page.getByText('还没有提交').waitFor()
+  await page.getByText('尚未提交').waitFor()
   await click('通知开会')
   await holds(dialog, '地点', '院坝')
 })

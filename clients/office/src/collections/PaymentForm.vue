@@ -39,6 +39,8 @@ async function store() {
   <FormDialog
     :title="(isRefund ? '登记退还 ' : '登记交款 ') + home.label"
     deed="登记"
+    :keep="form"
+    :keep-for="home.property_id + isRefund"
     :run="store"
     @close="$emit('close')"
   >

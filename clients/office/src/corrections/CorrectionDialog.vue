@@ -17,6 +17,7 @@ const LONGEST_LINE = 200 // characters; a longer text gets several lines
 const { fields } = props.record
 const typed = reactive(Object.fromEntries(fields.map((field) => [field.name, field.value])))
 const reason = ref('')
+const kept = { typed, reason }
 
 // Only changed fields are sent, so that a colleague's correction of another one stays.
 function save() {
@@ -31,7 +32,7 @@ function save() {
     <CorrectionHistory :history="record.history" />
     <p class="ends"><button @click="$emit('close')">返回</button></p>
   </ModalDialog>
-  <FormDialog v-else :title="title" deed="保存更正" :run="save" :keep="{ typed, reason }" :keep-for="id" @close="$emit('close')">
+  <FormDialog v-else :title="title" deed="保存更正" :run="save" :keep="kept" :keep-for="id" @close="$emit('close')">
     <template v-for="f in fields" :key="f.name">
       <DateTimeField v-if="f.input === 'instant'" v-model="typed[f.name]!" :label="f.label" />
       <label v-else-if="f.choices">

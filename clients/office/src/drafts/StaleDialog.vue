@@ -20,8 +20,11 @@ const {
   const path = `/api/v1/staff/${props.draft.kind as 'notices'}/{id}` as const // all kinds are read alike
   return want(api.GET(path, { params: { path: { id: props.draft.body.id } }, cache: 'reload' }))
 })
-const edits = computed(() =>
-  listEdits(props.draft.body, latest.value).filter(({ path }) => LABELS[path[0]!] && LABELS[path[path.length - 1]!]),
+const edits = computed(
+  () =>
+    listEdits(props.draft.body, latest.value)
+      .filter(({ path }) => LABELS[path[0]!] && LABELS[path[path.length - 1]!])
+      .filter(({ path }) => props.draft.kind !== 'notices' || path[0] !== 'households'), // there it is a count
 )
 const isPublished = computed(() => props.draft.body.status === 'draft' && latest.value?.status !== 'draft')
 const typed = Array.from(unsaved).find(([name]) => name.endsWith(props.draft.body.id))?.[1].edits
@@ -35,7 +38,10 @@ function goOn() {
 
 <template>
   <ModalDialog class="stale" title="这份内容已被修改" @close="close">
-    <p>您打开“{{ draft.body.title }}”之后，同事（或您在另一个窗口）改动了它。您刚才的操作没有生效。</p>
+    <!-- It may open while the clerk types, so the focus is not on a button. -->
+    <p tabindex="0" class="opening">
+      您打开“{{ draft.body.title }}”之后，同事（或您在另一个窗口）改动了它。您刚才的操作没有生效。
+    </p>
     <LoadState :data="latest" :failed="failed" thing="这份草稿" @again="refresh">
       <EditTable v-if="edits.length" :edits="edits" :root="latest" from="您看到的" to="现在的" />
       <p v-else-if="!isPublished">改动的是状态、所附问卷或其他设置，请载入后核对。</p>
@@ -57,5 +63,8 @@ function goOn() {
 <style scoped>
 dialog.stale {
   width: min(860px, calc(100vw - 40px));
+}
+.opening {
+  outline: none;
 }
 </style>

@@ -14,7 +14,7 @@ const closed = computed(() =>
 
 <template>
   <p v-for="[name, form] in closed" :key="name" class="told">
-    “{{ form.dialog!.title }}”还没有提交，再次打开可以接着填写。
+    “{{ form.dialog!.title }}”尚未提交，再次打开可以接着填写。
   </p>
   <p v-if="savedOnLeaving.has(route.path)" class="told">
     您刚才写的已存为草稿。<RouterLink :to="savedOnLeaving.get(route.path)!">接着写</RouterLink>

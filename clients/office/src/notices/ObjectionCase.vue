@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { computed, reactive, watchEffect } from 'vue'
+import { computed, reactive, toRef, watchEffect } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
+import KeptNote from '../drafts/KeptNote.vue'
+import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import { CODES, day } from '../words'
 import FileLinks from '../parts/FileLinks.vue'
@@ -10,11 +12,14 @@ const props = defineProps<{ noticeId: string; objection: Schema['ObjectionBody']
 const emit = defineEmits<{ answered: [] }>()
 const STEPS = ['accepted', 'negotiating', 'mediating', 'settled', 'unsettled'] as const
 const form = reactive({ status: 'accepted' as (typeof STEPS)[number], words: '' })
+const kept = useKept('objection ' + props.objection.id, { words: toRef(form, 'words') })
+kept.open()
 
 const answer = useAction(async () => {
   const path = { id: props.noticeId, objection_id: props.objection.id }
   await want(api.POST('/api/v1/staff/notices/{id}/objections/{objection_id}/steps', { params: { path }, body: form }))
   form.words = ''
+  kept.saved()
   emit('answered')
 })
 const isOpen = computed(() => !['settled', 'withdrawn'].includes(props.objection.status))
@@ -33,6 +38,7 @@ watchEffect(() => props.objection.status === 'unsettled' && (form.status = 'sett
       <input v-model="form.words" class="in" required maxlength="1000" aria-label="答复内容" placeholder="答复内容" />
       <button :disabled="answer.busy.value">保存</button>
     </form>
+    <KeptNote :kept="kept" />
     <ActionNote :refused="answer.refused.value" />
   </div>
 </template>
