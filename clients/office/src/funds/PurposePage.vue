@@ -20,6 +20,7 @@ import PledgeForm from './PledgeForm.vue'
 import PledgeTable from './PledgeTable.vue'
 import type { Purpose } from './purpose'
 import PageTurner from '../parts/PageTurner.vue'
+import PublishDialog from '../parts/PublishDialog.vue'
 import PledgePapers from './PledgePapers.vue'
 import VoucherChecks from './VoucherChecks.vue'
 
@@ -28,7 +29,7 @@ const props = defineProps<{ type: Purpose['type']; id: string }>()
 const router = useRouter()
 const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
 const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
-const asked = ref<'' | 'pledge' | 'expense' | 'account' | 'collection'>('')
+const asked = ref<'' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection'>('')
 
 const SIZE = 200
 const pages = reactive({ ledger: 1, pledges: 1 })
@@ -45,10 +46,10 @@ const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.
 
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.pdf'))
-const publish = useAction(async () => {
+async function publish() {
   const notice = await want(api.POST('/api/v1/staff/ledger/publish', { body: { purpose: purpose.value } }))
   await router.push(notice.published ? '/notices/' + notice.notice_id : `/notices/${notice.notice_id}/draft`)
-})
+}
 const remind = useAction(async () => (await want(api.POST('/api/v1/staff/ledger/remind', { body: { purpose: purpose.value } }))).reminded)
 const reminded = ref(0)
 const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
@@ -59,14 +60,14 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
     <template #crumb><RouterLink to="/funds">资金台账</RouterLink><template v-if="place?.unit_id"> / <RouterLink :to="`/lifts/${place.unit_id}?plan=${id}`">电梯方案</RouterLink></template></template>
     <button :disabled="table.busy.value" @click="table.run">下载表格</button>
     <button :disabled="print.busy.value" @click="print.run">打印</button>
-    <button :disabled="publish.busy.value" @click="publish.run">向业主公开</button>
+    <button :disabled="!place" @click="asked = 'publish'">向业主公开</button>
     <button :disabled="remind.busy.value" @click="remindAll">提醒交款</button>
     <button :disabled="!account.data.value" @click="asked = 'account'">收款账户</button>
     <button v-if="type === 'estate'" @click="asked = 'collection'">发起筹资</button>
     <button @click="asked = 'expense'">登记支出</button>
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
-  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? publish.refused.value ?? remind.refused.value" :done="remind.done.value">{{ reminded ? `提醒了 ${reminded} 户。` : '没有到期未缴的住户。' }}</ActionNote>
+  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? remind.refused.value" :done="remind.done.value">{{ reminded ? `提醒了 ${reminded} 户。` : '没有到期未缴的住户。' }}</ActionNote>
   <ActionNote class="note" :refused="account.failed.value" />
   <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。<RouterLink to="/funds">另一位同事在资金台账里核对</RouterLink>。</p>
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">
@@ -94,6 +95,9 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
   <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
   <AccountForm v-if="asked === 'account'" :purpose="purpose" :named="account.data.value!" @close="asked = ''" @stored="changed" />
   <CollectionForm v-if="asked === 'collection'" :estate-id="id" @close="asked = ''" />
+  <PublishDialog v-if="asked === 'publish' && place" :title="name + '收支公布'" :audience="place.unit_id ? { type: 'unit', id: place.unit_id } : { type: 'estate', id: place.estate_id }" :run="publish" @close="asked = ''">
+    <p>以公告公布本台账的收支，不写住户的门牌。</p>
+  </PublishDialog>
   <ExpenseForm v-if="asked === 'expense'" :purpose="purpose" :collections="published" @close="asked = ''" @stored="changed" />
 </template>
 
