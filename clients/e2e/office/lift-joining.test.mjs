@@ -20,7 +20,7 @@ async function agreeOnLift(newcomer) {
   const plans = []
   for (const title of ['五户均摊', '另一家报价']) plans.push(await call(token, 'POST', '/lift-plans', { ...terms, title }))
   const motion_id = await passMotion(token, unit, homes, 'special', 'lift')
-  for (const { id } of plans) await call(token, 'PUT', `/lift-plans/${id}/motion`, { motion_id })
+  for (const { id } of plans) await ask('PUT', `/staff/lift-plans/${id}/motion`, { motion_id }, token)
   for (const { id, owner } of homes.slice(0, 5)) {
     await ask('PUT', `/lift-plans/${plans[0].id}/agreement/${id}`, { accept: true, agreement_version: 1 }, owner)
   }
