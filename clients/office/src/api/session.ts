@@ -1,12 +1,13 @@
 import { reactive } from 'vue'
 import { keepOnlyFor } from '../drafts/unsaved'
 import { dropPage } from '../grid/offline'
+import { prunePapers } from '../papers/pileStore'
 import type { components } from './schema'
 
 export type StaffMember = components['schemas']['StaffMemberBody']
 
 // The token lives as long as the tab. Nothing else is kept in the browser, but
-// what grid/kept.ts and drafts/unsaved.ts say.
+// what grid/kept.ts, drafts/unsaved.ts and papers/pileStore.ts say.
 const KEY = 'gongdi.office.token'
 /** Where a grid worker's doors are kept. In the demo the phone's pages share this storage. */
 export const GRID_DOORS = 'gongdi.grid'
@@ -36,6 +37,7 @@ export function enter(token: string, member: StaffMember) {
   const worker = member.role === 'grid' ? member.id : ''
   if (localStorage.getItem(WORKER) !== worker) for (const key of [WORKER, GRID_DOORS]) localStorage.removeItem(key) // somebody else's
   if (worker) localStorage.setItem(WORKER, worker)
+  prunePapers(member.id).catch(console.error)
   if (somebodyElse) return location.assign('/office/') // nothing of the one before stays
   Object.assign(session, { token, member, ended: false, unasked: false })
   enteredAgain.forEach((resolve) => resolve())
@@ -48,6 +50,7 @@ export async function leave() {
   keepOnlyFor('')
   sessionStorage.clear()
   localStorage.clear()
+  await prunePapers().catch(console.error)
   await dropPage().catch(console.error) // it holds nothing personal
   location.assign('/office/')
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import UncountedNote from '../papers/UncountedNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import MotionDoors from './MotionDoors.vue'
 import type { Tally } from './tally'
@@ -20,6 +21,8 @@ const waiting = computed(() => {
   const here = '/motions/' + props.motion.id
   return [
     { count: of?.bindings, words: '位居民待核对身份，核对后才能投票', link: '/bindings?estate=' + props.motion.estate_id, act: '去核对' },
+    { count: of?.papers_unentered, words: '张纸质票已登记收票，待录入', link: here + '/papers', act: '去录入' },
+    { count: of?.papers_unlogged, words: '张纸质票待对应收票登记，尚未计入', link: here + '/receipts', act: '去对应' },
     { count: of?.papers, words: '张纸质票待第二人核对', link: here + '/checks', act: '去核对' },
     { count: of?.conflicts, words: '张纸质票与手机票不一致，待业主确认', link: here + '/conflicts', act: '查看' },
     { count: of?.disputes, words: '户共有人意见不一', link: here + '/conflicts', act: '查看' },
@@ -28,6 +31,7 @@ const waiting = computed(() => {
 </script>
 
 <template>
+  <UncountedNote :motion="motion" />
   <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold }">
     <div v-if="!motion.hold" class="card">
       <h2>参与情况 <small>{{ headsOnly ? '须达到' + ratioWords(tally.rule.quorum) : '人数和面积均须达到三分之二' }}</small></h2>

@@ -2,7 +2,8 @@
 import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
-import { CODES, dayAndTime } from '../words'
+import { dayAndTime } from '../words'
+import { describeState } from './choices'
 import PrintDialog from './PrintDialog.vue'
 import RetractDialog from './RetractDialog.vue'
 
@@ -30,8 +31,7 @@ async function retracted() {
 <template>
   <p v-if="paper.failed.value" class="late" role="alert">{{ paper.failed.value.message }}</p>
   <p v-if="paper.data.value" class="state" :class="{ told: paper.data.value.state === 'unconfirmed' }">
-    纸质票{{ CODES.paper_state[paper.data.value.state]
-    }}{{ paper.data.value.state === 'unconfirmed' ? '，尚未计入' : '' }} <br /><small
+    纸质票{{ describeState(paper.data.value.state, paper.data.value) }} <br /><small
       >{{ paper.data.value.staff.name }} {{ dayAndTime(paper.data.value.entered_at) }} 录入</small
     >
   </p>

@@ -13,7 +13,7 @@ const marks = defineModel<Marks>({ required: true })
   <ItemTicks v-model="marks.items" :items="line.items" />
   <div v-if="line.survey" class="answers">
     <template v-for="question in askedOf(line.survey.questions, marks.answers)" :key="question.code">
-      <label v-if="question.sensitive" class="consent">
+      <label v-if="question.sensitive" class="consent" :data-band="'answer:' + question.code">
         <input v-model="marks.consents" type="checkbox" :value="question.code" />纸上已勾选“同意填写本题”：{{
           question.label
         }}
@@ -22,6 +22,7 @@ const marks = defineModel<Marks>({ required: true })
         v-if="!question.sensitive || marks.consents.includes(question.code)"
         v-model="marks.answers[question.code]"
         :question="question"
+        :data-band="'answer:' + question.code"
       />
     </template>
   </div>

@@ -9,6 +9,7 @@ import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { CHOICES, type Entry } from './choices'
+import CountingDesk from './CountingDesk.vue'
 import { differenceInWords, entryOf, isComplete, newMarks, questionsOn, type Asked, type Marks } from './marks'
 import PaperAnswers from './PaperAnswers.vue'
 import QuestionMarks from './QuestionMarks.vue'
@@ -26,7 +27,7 @@ const papers = useQuery(async () => {
   const noted = readings.filter((r) => r.read_by.id === session.member!.id).map((r) => r.voter_id)
   const others: Schema['WaitingPaper'][] = []
   for (let page = 1; ; page++) { // one's own entries may fill whole pages
-    const { items, total } = await want(api.GET('/api/v1/staff/motions/{id}/papers', { params: { path, query: { page, page_size: PAGE } } }))
+    const { items, total } = await want(api.GET('/api/v1/staff/motions/{id}/papers', { params: { path, query: { page, page_size: PAGE, unchecked: true } } }))
     others.push(...items.filter((p) => !p.own))
     const fresh = others.filter((p) => !noted.includes(p.voter_id))
     if (page * PAGE >= total || fresh.length >= PAGE / 2) return { total, fresh, noted: others.filter((p) => noted.includes(p.voter_id)) }
@@ -53,9 +54,16 @@ const list = ref<{ focus: () => void }>()
 const params = computed(() => ({ path: { ...path, voter_id: paper.value!.voter_id } }))
 const label = computed(() => paper.value?.properties.map((p) => p.label).join('、') ?? '')
 
+const OUTCOMES = {
+  counted: '核对成功，已计入。', invalid: '核对成功，按无效票处理。', conflict: '已核对，待业主确认，尚未计入。', unconfirmed: '已核对，但缺少收票登记，尚未计入。',
+}
+const outcome = ref({ words: '', settled: true }) // of the paper before
+const unlogged = computed(() => motion.data.value?.waiting?.papers_unlogged)
 const confirm = useAction(async () => {
-  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params: params.value }))
+  const late = paper.value!.invalid_reason === 'late'
+  const { standing } = await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params: params.value }))
   await papers.refresh()
+  outcome.value = { words: late ? '已核对，逾期交回，不计入。' : OUTCOMES[standing], settled: ['counted', 'invalid'].includes(standing) }
 })
 const reading = computed(() => {
   const { choice, items, options, marks: ticked, answers, sensitive_consents } = entryOf(line.value!, marks.value!)
@@ -65,6 +73,7 @@ const record = useAction(async () => {
   await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}/reading', { params: params.value, body: reading.value }))
   if (rereading.value) skipped.value++
   await papers.refresh()
+  outcome.value = { words: '已登记不一致，录入人会在今日待办中看到。', settled: false }
 })
 const entered = computed(() => differenceInWords(paper.value!, reading.value, line.value!)) // where it differs
 const choiceOnly = computed(() => !line.value!.items.length && !line.value!.survey && !marks.value!.ticks.length)
@@ -90,22 +99,27 @@ watch([line, () => paper.value && paper.value.voter_id + paper.value.entered_at]
 <template>
   <PageHead title="核对纸质票" lead="请对照票面再次选择；与录入内容一致的，即通过核对。">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
+    <p v-if="outcome.words" class="told" :class="{ ok: outcome.settled }" role="status">上一张：{{ outcome.words }}</p>
+    <RouterLink v-if="unlogged" class="button late" :to="`/motions/${id}/receipts`">{{ unlogged }} 张未计入，补办登记</RouterLink>
   </PageHead>
   <LoadState :data="paper ? marks : papers.data.value" :failed="papers.failed.value ?? motion.failed.value ?? asked.failed.value" @again="papers.refresh(), motion.refresh()">
-    <ActionNote class="note" :refused="confirm.refused.value ?? record.refused.value" :done="(confirm.done.value || record.done.value) && !(paper && compared && entered)">{{ record.done.value ? '已登记不一致，录入人会在今日待办中看到。' : '核对成功。' }}</ActionNote>
+    <ActionNote class="note" :refused="confirm.refused.value ?? record.refused.value" />
     <section v-if="!paper" class="card"><div class="empty"><p>{{ queue.length ? '其余均为已跳过的票。' : '没有待您核对的纸质票。自己录入的，请另一位同事核对。' }}</p>
       <p v-if="queue.length || rereading"><button @click="(skipped = 0), (rereading = false)">重新查看</button></p>
       <p v-if="papers.data.value?.noted.length">{{ papers.data.value.noted.length }} 张已登记不一致，待录入人更正。<button @click="(skipped = 0), (rereading = true)">再次核对</button></p></div></section>
-    <div v-else-if="marks && line" class="cols" :class="{ wide: marks.ticks.length }">
-      <ScanView :key="paper.voter_id" :motion-id="id" :voter-id="paper.voter_id" :scans="paper.scan_file_ids ?? []" />
+    <CountingDesk v-else-if="marks && line">
+      <template #paper="{ band }">
+        <ScanView :key="paper.voter_id + paper.entered_at" :motion-id="id" :voter-id="paper.voter_id" :scans="paper.scan_file_ids ?? []" :band="band" />
+      </template>
       <section class="card">
-        <p class="soft">尚有 {{ papers.data.value!.total }} 张</p>
-        <p><b class="home">{{ label }}</b><br /><span class="soft">签名日期 {{ fullDay(paper.signed_on) }}<template v-if="paper.relation !== 'owner'">，签名人为{{ CODES.relation[paper.relation] }}</template></span></p>
-        <QuestionMarks v-if="marks.ticks.length" ref="list" v-model="marks" :questions="questionsOn(line)" @enter="compare" />
-        <template v-else>
-          <ChoiceKeys ref="list" :model-value="marks.choice" :choices="CHOICES" label="纸上选的是" @update:model-value="choose" />
-          <PaperAnswers v-if="marks.choice !== 'invalid'" v-model="marks" :line="line" />
-        </template>
+        <p><span class="soft left">尚有 {{ papers.data.value!.total }} 张</span><b class="home">{{ label }}</b><br /><span class="soft">签名日期 {{ fullDay(paper.signed_on) }}<template v-if="paper.relation !== 'owner'">，签名人为{{ CODES.relation[paper.relation] }}</template></span></p>
+        <div class="asked" data-band="question:0">
+          <QuestionMarks v-if="marks.ticks.length" ref="list" v-model="marks" :questions="questionsOn(line)" @enter="compare" />
+          <template v-else>
+            <ChoiceKeys ref="list" :model-value="marks.choice" :choices="CHOICES" label="纸上选的是" @update:model-value="choose" />
+            <PaperAnswers v-if="marks.choice !== 'invalid'" v-model="marks" :line="line" />
+          </template>
+        </div>
         <div v-if="compared && entered" class="told" role="alert">
           录入内容为“{{ entered }}”。请再次核对票面。
           <p><button :disabled="confirm.busy.value" @click="confirm.run">录入无误，核对通过</button></p>
@@ -118,15 +132,14 @@ watch([line, () => paper.value && paper.value.voter_id + paper.value.entered_at]
         </p>
         <RetractDialog v-if="retracting" :motion-id="id" :voter-id="paper.voter_id" :label="label" @close="retracting = false" @retracted="papers.refresh" />
       </section>
-    </div>
+    </CountingDesk>
   </LoadState>
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1fr) 400px; }
-.wide { grid-template-columns: minmax(0, 1fr) 560px; }
+.left { float: right; }
 .home { font-size: 16px; }
-.told { margin-top: 12px; }
+.card .told { margin-top: 12px; }
 .told button { white-space: normal; text-align: left; }
 .told p { margin-top: 8px; }
 .note { margin: 0 0 12px; }

@@ -4,6 +4,7 @@ export interface Entered {
   voterId: string
   label: string
   standing: 'counted' | 'unconfirmed' | 'conflict' | 'invalid'
+  waits: Waits
   warnings: string[] // of a proxy paper
 }
 </script>
@@ -15,21 +16,23 @@ import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import { area, dateOf } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
-import { bareCode, CHOICES, INVALID, isWholeCode, type Entry } from './choices'
+import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
 import { entryOf, isComplete, newMarks, questionsOn, type Line, type Marks } from './marks'
 import PaperAnswers from './PaperAnswers.vue'
 import { storePicture, type Picture } from './pictures'
 import QuestionMarks from './QuestionMarks.vue'
+import { describeReceipt, type Receipt } from './receipts'
 
 // One paper: its code, what was ticked for each question on it, who signed when.
 const props = defineProps<{
   motionId?: string // whose papers are being entered
   survey?: boolean // a tenant or a relative may sign
   picture?: Picture
-  receipts?: { id: string; words: string }[] // lines of the receipt log
+  receipts?: Receipt[] // lines of the receipt log
   late?: boolean // after the close a paper counts by its line alone
 }>()
-const emit = defineEmits<{ entered: [paper: Entered, withPicture: boolean]; aside: [] }>()
+const emit = defineEmits<{ entered: [paper: Entered, picture?: Picture]; aside: [] }>()
+const pileReceipt = defineModel<string>('receipt', { default: '' }) // stays from paper to paper
 
 const code = ref('')
 const sheet = shallowRef<{ code: string; lines: Line[] }>() // without a code where it was found by its door
@@ -39,32 +42,47 @@ const reason = ref('')
 const signer = ref<'paper' | 'proxy' | 'tenant' | 'family'>('paper')
 const agent = ref('')
 const grantedUntil = ref('')
-const receipt = ref('') // stays from paper to paper
+const ownReceipt = ref<string>() // of an earlier entry, which its correction keeps
+const receipt = computed({
+  get: () => ownReceipt.value ?? pileReceipt.value,
+  set: (id) => ((ownReceipt.value === undefined ? pileReceipt : ownReceipt).value = id),
+})
 const signedOn = ref(dateOf()) // stays from paper to paper
 const codeField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
 
-const home = computed(() => sheet.value?.lines?.[0])
+const home = computed(() => sheet.value?.lines.find((line) => line.motion_id === props.motionId) ?? sheet.value?.lines[0])
+const otherPaper = computed(() => !!sheet.value?.code && !!props.picture?.code && bareCode(sheet.value.code) !== bareCode(props.picture.code))
 const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
 const STANDS = { none: '尚未投票', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
-const ENTERED: Record<string, string> = {
-  unconfirmed: '已录入，待第二人核对，尚未计入；更正须填写原因', conflict: '已录入，与手机票不一致，待业主确认', invalid: '已按无效票录入，更正须填写原因',
-}
+const describeHome = (line: Line) =>
+  ['unconfirmed', 'conflict', 'invalid'].includes(line.paper_state ?? '')
+    ? `已录入，${describeState(line.paper_state!, line)}；更正须填写原因`
+    : STANDS[line.participation]
+// A paper that came late takes no sheet of the log, unless it must displace an entry that has one.
+const cameLate = computed(() => entries.value.every((e) => e.choice === 'invalid' && e.invalid_reason === 'late') && (!again.value || home.value?.receipt_missing))
 
 const find = useAction(async (voter_id?: string) => {
   const typed = bareCode(code.value)
   const found = voter_id
     ? { code: '', lines: [await want(api.GET('/api/v1/staff/motions/{id}/voters/{voter_id}/paper', { params: { path: { id: props.motionId!, voter_id } } }))] }
     : await want(api.GET('/api/v1/staff/sheets/{code}', { params: { path: { code: typed } } }))
-  if (typed !== bareCode(code.value)) return
+  if (typed !== bareCode(code.value)) return true // outdated
   entries.value = found.lines.map(newMarks)
   sheet.value = found
+  const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
+  ownReceipt.value = again.value ? findReceipt(home.value!.receipt_id)?.id : undefined
+  const lastDay = dateOf(findReceipt(receipt.value)?.received_at ?? home.value!.closes_at)
+  if (signedOn.value > lastDay) signedOn.value = lastDay
   await nextTick()
   choiceLists.value[0]?.focus()
 })
+async function findCode() {
+  if (isWholeCode(code.value) && (await find.run())) await findCode()
+}
 watch(code, () => {
   sheet.value = undefined
-  if (isWholeCode(code.value)) void find.run()
+  void findCode()
 })
 
 /** After a choice the next question has the focus; after the last one Enter saves. */
@@ -76,23 +94,23 @@ const complete = computed(() => entries.value.length > 0 && entries.value.every(
 
 const save = useAction(async () => {
   const { code: printed, lines } = sheet.value!
-  const picture = correcting.value ? undefined : props.picture
+  const picture = correcting.value || otherPaper.value ? undefined : props.picture
   const body = {
     channel: signer.value === 'proxy' ? ('proxy' as const) : ('paper' as const), signed_on: signedOn.value,
     ...((signer.value === 'tenant' || signer.value === 'family') && { relation: signer.value }),
     ...(signer.value === 'proxy' && { proxy: { agent: agent.value.trim(), matter: home.value!.title, scope: '代为投票', until: grantedUntil.value } }),
-    ...(props.receipts && receipt.value && { receipt_id: receipt.value }),
+    ...(props.receipts && receipt.value && !cameLate.value && { receipt_id: receipt.value }),
     ...(picture && { scan_file_ids: await storePicture(picture) }), ...(reason.value.trim() && { reason: reason.value.trim() }),
   }
   const marks = lines.map((line, i) => entryOf(line, entries.value[i]!))
   const { motion_id: id, voter_id, properties, method } = lines.find((line) => line.motion_id === props.motionId) ?? lines[0]!
   const params = { path: { id, voter_id } }
-  const { standing, warnings } = printed
-    ? (await want(api.POST('/api/v1/staff/sheets/{code}', { params: { path: { code: printed } }, body: { ...body, entries: marks.map((m, i) => ({ ...m, motion_id: lines[i]!.motion_id })) } }))).entries[0]!
+  const { standing, warnings, ...waits } = printed
+    ? (await want(api.POST('/api/v1/staff/sheets/{code}', { params: { path: { code: printed } }, body: { ...body, entries: marks.map((m, i) => ({ ...m, motion_id: lines[i]!.motion_id })) } }))).entries.find((e) => e.motion_id === id)!
     : method === 'assembly'
       ? await want(api.PUT('/api/v1/staff/assemblies/{id}/ballots/{voter_id}', { params, body: { ...body, answers: marks[0]!.marks ?? [], invalid_reason: marks[0]!.invalid_reason } }))
       : await want(api.PUT('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params, body: { ...body, ...marks[0]! } }))
-  emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, warnings: warnings?.map((w) => w.message) ?? [] }, !!picture)
+  emit('entered', { code: printed, voterId: voter_id, label: properties[0]?.label ?? '', standing, waits, warnings: warnings?.map((w) => w.message) ?? [] }, picture)
   void clear()
 })
 
@@ -134,26 +152,31 @@ onMounted(() => {
 
 <template>
   <form class="card" @submit.prevent="submit">
-    <label>纸上的编号<input ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" /></label>
+    <div class="whose">
+      <label>纸上的编号<input ref="codeField" v-model="code" class="code" autocomplete="off" spellcheck="false" /></label>
+      <p v-if="home" class="home">
+        <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
+        <span class="soft">{{ area(home.area_m2) }} ㎡，{{ describeHome(home) }}</span>
+      </p>
+    </div>
     <p v-if="find.refused.value" class="late" role="alert">
       {{ find.refused.value.status === 404 ? '没有这个编号，请对照纸面重新输入，或者按门牌查找。' : find.refused.value.message }}
     </p>
     <template v-if="sheet && home">
-      <p class="home">
-        <b>{{ home.properties?.map((p) => p.label).join('、') }}</b>　{{ home.owners_masked }}<br />
-        <span class="soft">{{ area(home.area_m2) }} ㎡，{{ ENTERED[home.paper_state ?? ''] ?? STANDS[home.participation] }}</span>
-      </p>
       <p v-if="motionId && !sheet.lines.some((line) => line.motion_id === motionId)" class="told">这张票属于另一次表决：{{ home.title }}</p>
       <p v-if="correcting && picture" class="told">正在更正此前录入的票，左侧照片不会附上。</p>
-      <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
-        <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
-        <QuestionMarks v-if="entries[i]?.ticks.length" ref="choiceLists" v-model="entries[i]" :questions="questionsOn(line)" @enter="submit" />
-        <template v-else>
-          <ChoiceKeys ref="choiceLists" :model-value="entries[i]?.choice" :choices="CHOICES" :label="line.title" @keydown.enter.prevent="submit" @update:model-value="(c) => choose(i, c!)" />
-          <ChoiceKeys v-if="entries[i]?.choice === 'invalid'" v-model="entries[i]!.invalid_reason" :choices="INVALID" label="无效原因" takes-focus @keydown.enter.prevent="submit" />
-          <PaperAnswers v-if="entries[i] && entries[i].choice !== 'invalid'" v-model="entries[i]" :line="line" />
-        </template>
-      </fieldset>
+      <p v-else-if="otherPaper" class="told">编号与照片上的不同，照片不会附上。</p>
+      <div class="asked" data-band="question:0">
+        <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
+          <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
+          <QuestionMarks v-if="entries[i]?.ticks.length" ref="choiceLists" v-model="entries[i]" :questions="questionsOn(line)" @enter="submit" />
+          <template v-else>
+            <ChoiceKeys ref="choiceLists" :model-value="entries[i]?.choice" :choices="CHOICES" :label="line.title" @keydown.enter.prevent="submit" @update:model-value="(c) => choose(i, c!)" />
+            <ChoiceKeys v-if="entries[i]?.choice === 'invalid'" v-model="entries[i]!.invalid_reason" :choices="INVALID" label="无效原因" takes-focus @keydown.enter.prevent="submit" />
+            <PaperAnswers v-if="entries[i] && entries[i].choice !== 'invalid'" v-model="entries[i]" :line="line" />
+          </template>
+        </fieldset>
+      </div>
       <div class="form">
         <label>签名日期<input v-model="signedOn" type="date" required /></label>
         <label>签名人<select v-model="signer"><option value="paper">本人</option><option value="proxy">代理人</option><template v-if="survey"><option value="tenant">承租人</option><option value="family">家庭成员</option></template></select></label>
@@ -161,8 +184,8 @@ onMounted(() => {
           <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
           <label>授权书的期限<input v-model="grantedUntil" type="date" required /></label>
         </template>
-        <label v-if="late || receipts?.length" class="w">{{ late ? '投票已经截止，' : '' }}对应的收票登记
-          <select v-model="receipt"><option value="">无法确定{{ late ? '，暂不计入' : '' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ r.words }}</option></select>
+        <label v-if="(late || receipts?.length) && !cameLate" :class="{ late: late && !receipt }">对应的收票登记
+          <select v-model="receipt"><option value="">{{ late ? '未登记，暂不计入' : '无法确定' }}</option><option v-for="r in receipts" :key="r.id" :value="r.id">{{ describeReceipt(r) }}</option></select>
         </label>
         <label v-if="again" class="w">更正的原因<input v-model="reason" required maxlength="200" /></label>
       </div>
@@ -176,13 +199,15 @@ onMounted(() => {
 </template>
 
 <style scoped>
-.code { font-size: 20px; letter-spacing: 1px; padding: 7px 12px; text-transform: uppercase; }
-.home { margin-top: 10px; }
+.whose { display: flex; flex-wrap: wrap; align-items: flex-end; gap: 4px 14px; }
+.whose label { width: 190px; }
+.code { margin-top: 0; font-size: 16px; padding: 3px 10px; text-transform: uppercase; }
+.home { flex: 1 1 220px; }
 .home b { font-size: 16px; }
 fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .told { margin-top: 8px; }
 legend { padding: 10px 0 0; font-weight: 600; }
-.form { margin-top: 12px; }
-
+.form { grid-template-columns: repeat(auto-fit, minmax(140px, 1fr)); gap: 4px 10px; margin-top: 4px; }
+.ends { margin-top: 8px; }
 .ends .go { flex: 1; }
 </style>

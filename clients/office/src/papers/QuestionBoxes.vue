@@ -9,7 +9,11 @@ const ticks = defineModel<Ticks[]>({ required: true })
 const root = ref<HTMLElement>()
 const firstDigit = ref('') // where a question has more than nine boxes
 
-const focus = (i = 0) => root.value?.querySelectorAll<HTMLElement>('[role=group]')[i]?.focus()
+function focus(i = 0) {
+  const question = root.value?.querySelectorAll<HTMLElement>('[role=group]')[i]
+  question?.focus({ preventScroll: true })
+  question?.scrollIntoView({ block: 'nearest' })
+}
 const digitsOf = (q: Question) => (boxesOf(q).length > 9 ? 2 : 1)
 
 function toggle(i: number, box: number) {
@@ -56,6 +60,7 @@ defineExpose({ focus })
       role="group"
       tabindex="0"
       :aria-label="q.title"
+      :data-band="'question:' + i"
       :class="{ spoiled: whySpoiled(q, ticks[i]!) }"
       @keydown="key(i, $event)"
       @blur="firstDigit = ''"
@@ -99,7 +104,8 @@ defineExpose({ focus })
 <style scoped>
 [role='group'] {
   margin: 0 -8px;
-  padding: 6px 8px 8px;
+  scroll-margin-bottom: 26px; /* clear of 整张无效 */
+  padding: 2px 8px 5px;
   border-radius: var(--radius);
 }
 [role='group']:focus {
@@ -132,7 +138,7 @@ defineExpose({ focus })
   align-items: center;
   gap: 6px;
   min-width: 94px;
-  padding: 4px 8px 4px 6px;
+  padding: 3px 8px 3px 6px;
   border-color: var(--none);
   text-align: left;
   white-space: normal;

@@ -46,8 +46,14 @@ defineExpose({ focus: () => boxes.value?.focus() })
 </template>
 
 <style scoped>
-.marks,
-.whole {
+.marks {
   margin-top: 6px;
+}
+.whole {
+  position: sticky;
+  bottom: -6px;
+  width: max-content;
+  margin: 4px 0 0 auto;
+  background: var(--surface);
 }
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { useAction } from '../api/action'
-import { api, want, type Schema } from '../api/client'
+import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
@@ -9,25 +9,42 @@ import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, dayAndTime } from '../words'
+import AttachDialog from './AttachDialog.vue'
+import BoxDialog from './BoxDialog.vue'
+import EntryList from './EntryList.vue'
+import { awaitsReceipt, receivedBy, type Receipt } from './receipts'
 
-type Receipt = Schema['StaffReceiptBody']
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 
 const log = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/receipts', { params })))
 const form = reactive({ way: 'visit' as Receipt['way'], sheets: 1, place: '', received_at: new Date().toISOString(), collectors: '' })
 const struck = ref<Receipt>()
+const motion = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}', { params })))
+const entries = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/entries', { params })))
+const closedAt = computed(() => (motion.data.value?.status === 'counting' ? motion.data.value.closes_at : ''))
+watch(closedAt, (instant) => instant && (form.received_at = instant))
+const unlogged = computed(() => (motion.data.value?.allowed.includes('check_paper') && entries.data.value?.items.filter(awaitsReceipt).length) || 0)
+const hasRoom = computed(() => log.data.value?.items.some((r) => r.room))
+const asked = ref<'' | 'box' | 'attach'>('')
+const TWO_NAMES = '.*[^、,，\\s][、,，\\s]+[^、,，\\s].*'
+
+async function refresh() {
+  asked.value = ''
+  await Promise.all([log.refresh(), entries.refresh()])
+}
 
 const note = useAction(async () => {
   const collectors = form.collectors.split(/[、,，\s]+/).filter(Boolean)
-  await want(api.POST('/api/v1/staff/motions/{id}/receipts', { params, body: { ...form, collectors } }))
+  const received_at = closedAt.value ? receivedBy(form.received_at, closedAt.value) : form.received_at
+  await want(api.POST('/api/v1/staff/motions/{id}/receipts', { params, body: { ...form, collectors, received_at } }))
   await log.refresh()
 })
 
 async function strike(reason: string) {
   const path = { id: props.id, receipt_id: struck.value!.id }
   await want(api.POST('/api/v1/staff/motions/{id}/receipts/{receipt_id}/strike', { params: { path }, body: { reason } }))
-  await log.refresh()
+  await refresh()
 }
 </script>
 
@@ -35,7 +52,13 @@ async function strike(reason: string) {
   <PageHead title="收票登记" lead="请于收票当天登记张数和经手人。截止后录入的票，凭此证明系按时交回。">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
     <RouterLink class="button" :to="`/motions/${id}/papers`">录入纸质票</RouterLink>
+    <button v-if="closedAt" class="go" @click="asked = 'box'">开箱登记</button>
   </PageHead>
+  <ActionNote :refused="log.failed.value ? undefined : (motion.failed.value ?? entries.failed.value)" />
+  <p v-if="unlogged" class="now-do">
+    <b>{{ unlogged }} 张纸质票尚未计入</b><span>截止后录入的票，须对应一条收票登记。</span>
+    <button class="button" @click="asked = hasRoom ? 'attach' : 'box'">{{ hasRoom ? '对应收票登记' : '补办开箱登记' }}</button>
+  </p>
   <div class="cols">
     <section class="card">
       <LoadState :data="log.data.value" :failed="log.failed.value" @again="log.refresh">
@@ -58,14 +81,17 @@ async function strike(reason: string) {
         <label>张数<input v-model.number="form.sheets" type="number" min="1" required /></label>
         <label class="w">地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋" /></label>
         <DateTimeField v-model="form.received_at" class="w" label="收到的时间" />
-        <label class="w">经手人<input v-model="form.collectors" required placeholder="两个人的姓名，用顿号隔开" /></label>
+        <label class="w">经手人<input v-model="form.collectors" required :pattern="closedAt ? TWO_NAMES : undefined" title="截止后补记的，须有两名经手人" placeholder="两个人的姓名，用顿号隔开" /></label>
       </div>
       <ActionNote :refused="note.refused.value" :done="note.done.value">登记成功。</ActionNote>
       <p class="ends"><button class="go" :disabled="note.busy.value">登记</button></p>
     </form>
   </div>
+  <EntryList v-if="entries.data.value?.total" :papers="entries.data.value.items" />
+  <BoxDialog v-if="asked === 'box'" :motion="motion.data.value!" :papers-wait="unlogged > 0" @close="refresh" />
+  <AttachDialog v-if="asked === 'attach'" :motion="motion.data.value!" @close="refresh" />
   <DeedDialog v-if="struck" title="作废这条登记？" deed="作废" stay="不作废" reason="作废的原因" :run="strike" @close="struck = undefined">
-    <p>{{ dayAndTime(struck.received_at) }}，{{ struck.sheets }} 张。作废的一行仍会列出，不再计入张数。</p>
+    <p>{{ dayAndTime(struck.received_at) }}，{{ struck.sheets }} 张。作废的一行仍会列出，不再计入张数。截止后凭它录入的票暂不计入，须另行对应。</p>
   </DeedDialog>
 </template>
 

@@ -1,44 +1,38 @@
 <script setup lang="ts">
-import { onScopeDispose, ref, shallowRef } from 'vue'
+import { onScopeDispose } from 'vue'
+import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
-import PdfView from '../parts/PdfView.vue'
+import { readPage, releasePages, turnPages, type Page } from './pages'
+import PaperView from './PaperView.vue'
+import { SCAN_SIDE } from './pictures'
 
 // The pictures of a paper as the server keeps them; they need a log-in, so
 // they cannot be the address of an <img>.
-const props = defineProps<{ motionId: string; voterId: string; scans: string[] }>()
-const urls = ref<string[]>([])
-const pdfs = shallowRef<Blob[]>([])
+const props = defineProps<{ motionId: string; voterId: string; scans: string[]; band: string }>()
+const { motionId: id, voterId: voter_id, scans: fileIds } = props // the parent keys it by the entry
 
-const scans = useQuery(async () => {
-  const blobs = await Promise.all(props.scans.map((file_id) => {
-    const path = { id: props.motionId, voter_id: props.voterId, file_id }
-    return want(api.GET('/api/v1/staff/motions/{id}/ballots/{voter_id}/scans/{file_id}', { params: { path }, parseAs: 'blob' }))
-  }))
-  const files = blobs as unknown as Blob[]
-  pdfs.value = files.filter((file) => file.type === 'application/pdf')
-  urls.value = files.filter((file) => !pdfs.value.includes(file)).map((file) => URL.createObjectURL(file))
-  return true
-})
-onScopeDispose(() => urls.value.forEach((url) => URL.revokeObjectURL(url)))
+async function loadPages(file_id: string): Promise<Page[]> {
+  const params = { path: { id, voter_id, file_id } }
+  const file = (await want(api.GET('/api/v1/staff/motions/{id}/ballots/{voter_id}/scans/{file_id}', { params, parseAs: 'blob' }))) as unknown as Blob
+  if (file.type !== 'application/pdf') return [await readPage(file)]
+  const { renderPages } = await import('../parts/pdfPages')
+  const pages: Page[] = []
+  for await (const { picture } of renderPages(file, SCAN_SIDE)) pages.push(await readPage(picture))
+  return pages
+}
+const { data: pages, failed, refresh } = useQuery(async () => (await Promise.all(fileIds.map(loadPages))).flat())
+const turn = useAction(async () => (pages.value = await turnPages(pages.value!)))
+onScopeDispose(() => releasePages(pages.value))
 </script>
 
 <template>
-  <section class="card flat">
-    <div class="frame" tabindex="0" role="region" aria-label="纸质票">
-      <LoadState :data="scans.data.value" :failed="scans.failed.value" @again="scans.refresh">
-        <img v-for="url in urls" :key="url" :src="url" alt="纸质票照片" />
-        <PdfView v-for="(pdf, i) in pdfs" :key="i" :file="pdf" label="扫描的表决票" />
-        <div v-if="!urls.length && !pdfs.length" class="empty"><p>这张票没有照片，请对照原件核对。</p></div>
-      </LoadState>
-    </div>
-  </section>
+  <ActionNote :refused="turn.refused.value" />
+  <PaperView :pages="pages ?? []" :band="band" @turn="turn.run">
+    <LoadState :data="pages" :failed="failed" @again="refresh">
+      <div class="empty"><p>这张票没有照片，请对照原件核对。</p></div>
+    </LoadState>
+  </PaperView>
 </template>
-
-<style scoped>
-.frame { height: 600px; overflow: auto; }
-img { display: block; width: 100%; }
-.empty { min-height: 100%; justify-items: center; }
-@media (max-width: 960px) { .frame { height: 50vh; } }
-</style>

@@ -1,12 +1,5 @@
-import { uploadFile } from '../api/files'
 import { bareCode } from './choices'
-import { readCode } from './readCode'
-
-/** A photographed or scanned page. */
-export interface Page {
-  url: string // of this browser, until it is released
-  store: () => Promise<string> // uploads it once and returns its id; what did not arrive is sent again
-}
+import { readPage, releasePages, type Page } from './pages'
 
 /** The pages of one paper on its way to being entered. */
 export interface Picture {
@@ -28,22 +21,17 @@ export interface PileProgress {
 }
 
 export const MOST_PAGES = 20 // of one paper, as the server takes them
-const SCAN_SIDE = 2000 // pixels: A4 at 170 dpi
-
-function pageOf(picture: Blob): Page {
-  let stored: Promise<string> | undefined
-  const upload = () => uploadFile(picture)
-  return { url: URL.createObjectURL(picture), store: () => (stored = stored ? stored.catch(upload) : upload()) }
-}
+export const SCAN_SIDE = 2000 // pixels: A4 at 170 dpi
 
 /** Makes a paper of one page, with the code that can be read on it. */
-export async function takePicture(picture: Blob): Promise<Picture> {
-  return { code: await readCode(picture), pages: [pageOf(picture)] }
+export async function takePicture(picture: Blob, source = ''): Promise<Picture> {
+  const page = await readPage(picture, source)
+  return { code: page.code, pages: [page] }
 }
 
 /** Adds a page to the paper with its code. One without a code stays by itself: only the clerk can say whose it is. */
-async function sortIn(pictures: Picture[], picture: Blob) {
-  const { code, pages } = await takePicture(picture)
+async function sortIn(pictures: Picture[], picture: Blob, source: string) {
+  const { code, pages } = await takePicture(picture, source)
   const same = code && pictures.find((p) => bareCode(p.code) === bareCode(code) && p.pages.length < MOST_PAGES)
   if (same) same.pages.push(...pages)
   else pictures.push({ code, pages })
@@ -55,8 +43,9 @@ export async function sortPile(files: File[], report: (p: PileProgress) => void,
   for (const [i, file] of files.entries()) {
     if (stopped()) break
     report({ label: `正在识别第 ${i + 1} 个文件，共 ${files.length} 个`, done: i, total: files.length })
+    const source = [file.name, file.size, file.lastModified].join('/')
     if (file.type.startsWith('image/')) {
-      await sortIn(pile.pictures, file)
+      await sortIn(pile.pictures, file, source)
       continue
     }
     try {
@@ -65,7 +54,7 @@ export async function sortPile(files: File[], report: (p: PileProgress) => void,
         if (stopped()) break
         report({ label: `正在识别 ${file.name} 第 ${number} 页，共 ${total} 页`, done: number, total })
         if (blank) pile.blank++
-        else await sortIn(pile.pictures, picture)
+        else await sortIn(pile.pictures, picture, `${source}/${number}`)
       }
     } catch {
       pile.unreadable.push(file.name) // the screen names it
@@ -75,8 +64,12 @@ export async function sortPile(files: File[], report: (p: PileProgress) => void,
 }
 
 export function releasePictures(pictures: Picture[]) {
-  pictures.flatMap((picture) => picture.pages).forEach((page) => URL.revokeObjectURL(page.url))
+  releasePages(pictures.flatMap((picture) => picture.pages))
 }
 
-/** Uploads the pages of a paper and returns their ids. */
-export const storePicture = (picture: Picture) => Promise.all(picture.pages.map((page) => page.store()))
+/** Uploads the pages of a paper in turn, since the server lists them by their arrival, and returns their ids. */
+export async function storePicture(picture: Picture) {
+  const ids: string[] = []
+  for (const page of picture.pages) ids.push(await page.store())
+  return ids
+}

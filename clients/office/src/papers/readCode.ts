@@ -1,18 +1,41 @@
+import type { FinderPoints } from 'qr/decode.js'
+
 // Longest sides in pixels: the first is enough for a code of a tenth of the sheet, and
 // quick on an old computer; the others are for a grainy picture, and one taken from afar.
 const SIDES = [1600, 1000, 3200]
 
+/** Where a code is on the upright picture, in pixels of a picture of this width and height. */
+export interface CodePlace {
+  x: number // its centre
+  y: number
+  span: number // between two neighbouring finder patterns
+  width: number
+  height: number
+}
+
+/** Returns the clockwise quarter turns that set a picture upright, and where its code is then. */
+function placeCode({ tl, tr, bl }: FinderPoints, { width, height }: ImageData) {
+  const turns = (4 - Math.round(Math.atan2(tr.y - tl.y, tr.x - tl.x) / (Math.PI / 2))) % 4
+  const span = Math.hypot(tr.x - bl.x, tr.y - bl.y) / Math.SQRT2
+  let place = { x: (tr.x + bl.x) / 2, y: (tr.y + bl.y) / 2, span, width, height }
+  for (let i = 0; i < turns; i++) place = { x: place.height - place.y, y: place.x, span, width: place.height, height: place.width }
+  return { turns, place }
+}
+
 /** Reads the QR code of a picture; empty when there is none to be read. */
-export async function readCode(picture: Blob): Promise<string> {
+export async function readCode(picture: Blob): Promise<{ code: string; turns?: number; place?: CodePlace }> {
   for (const side of SIDES) {
     try {
       const { default: decodeQR } = await import('qr/decode.js')
-      return decodeQR(await readPixels(picture, side), { effort: Infinity, timeLimit: 1000 })
+      const pixels = await readPixels(picture, side)
+      let found: ReturnType<typeof placeCode> | undefined
+      const code = decodeQR(pixels, { effort: Infinity, timeLimit: 1000, pointsOnDetect: (points) => (found = placeCode(points, pixels)) })
+      return { code, ...found }
     } catch {
       // the next size
     }
   }
-  return '' // the clerk types it
+  return { code: '' } // the clerk types it
 }
 
 async function readPixels(picture: Blob, side: number): Promise<ImageData> {

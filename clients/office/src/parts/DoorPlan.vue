@@ -9,7 +9,7 @@ const props = defineProps<{ building: string; units: Schema['DoorsUnit'][] }>()
 const picked = defineModel<Home>()
 
 const LOOKS: Record<Home['state'], [string, string]> = {
-  took_part: ['part', '已参与'], unconfirmed: ['check', '待核对'], visited: ['met', '去过'],
+  took_part: ['part', '已参与'], unconfirmed: ['check', '已录入，未计入'], visited: ['met', '去过'],
   nobody_home: ['away', '没人在家'], delivered: ['given', '已送达'], none: ['', '未接触'],
 }
 

@@ -43,6 +43,9 @@ export function linkOf(item: Schema['ReportingJob']): string | undefined {
       return motion && `/motions/${motion}`
     case 'papers':
       return motion && `/motions/${motion}/checks`
+    case 'papers_unlogged':
+      return motion && `/motions/${motion}/receipts`
+    case 'papers_unentered':
     case 'paper_readings':
       return motion && `/motions/${motion}/papers`
     case 'conflicts':

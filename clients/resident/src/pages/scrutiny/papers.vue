@@ -47,7 +47,7 @@ const me = useQuery(
 const write = reactive(useWrite(() => 'papers.' + id.value, checked))
 const waiting = computed(() => {
   const handled = [...confirmed.value, ...reported.value, ...skipped.value.map((s) => s.voter)]
-  return data.value?.items.filter((p) => !handled.includes(p.voter_id)) ?? []
+  return data.value?.items.filter((p) => p.check_missing && !handled.includes(p.voter_id)) ?? []
 })
 const paper = computed(() => waiting.value[0] as Schema['WaitingPaper'] | undefined)
 const reading = reactive(useWrite(() => `reading.${id.value}.${paper.value?.voter_id}`, recorded))
