@@ -32,7 +32,7 @@ const copy = useAction(async () => {
   <ActionNote :refused="printResult.refused.value ?? copy.refused.value" />
   <button v-if="may('print_papers')" @click="asked = 'print'">打印表决票</button>
   <button v-if="may('visit') && motion.status === 'open'" @click="asked = 'remind'">提醒未投</button>
-  <RouterLink v-if="motion.hold && may('check_paper')" class="button" :to="`/motions/${motion.id}/receipts`">收票登记</RouterLink>
+  <RouterLink v-if="(counting || motion.hold) && may('check_paper')" class="button" :to="`/motions/${motion.id}/receipts`">收票登记</RouterLink>
   <RouterLink v-if="may('enter_paper')" class="button" :class="{ go: !counting && !motion.hold }" :to="`/motions/${motion.id}/papers`">录入纸质票</RouterLink>
   <button v-if="may('close') && counting && !motion.hold" class="go" @click="asked = 'seal'">封存结果</button>
   <button v-if="may('copy') && ['closed', 'cancelled'].includes(motion.status)" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
