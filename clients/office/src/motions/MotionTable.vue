@@ -30,7 +30,8 @@ function outcomeWords({ tally, ended, status }: Motion): string {
 
 function agreementWords({ tally, method }: Motion): string {
   if (!tally?.agree || !tally.participating.heads) return ''
-  const words = method === 'assembly' ? '各议题最低同意' : method === 'yes_no' ? '同意' : '作出选择'
+  if (method === 'assembly') return `各议题至少 ${count(tally.agree.heads)} 户同意`
+  const words = method === 'yes_no' ? '同意' : '作出选择'
   return `${words} ${share(tally.agree.heads, tally.participating.heads)}`
 }
 
@@ -60,7 +61,7 @@ const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.s
           </span>
           <small>{{ whenWords(m) }}</small>
         </td>
-        <td v-if="m.roll && m.tally" class="n">
+        <td v-if="m.roll && m.tally && m.status !== 'scheduled'" class="n">
           {{ count(m.tally.participating.heads) }} / {{ count(m.roll.heads) }} 户 ·
           <b>{{ share(m.tally.participating.heads, m.roll.heads) }}</b>
           <small v-if="m.kind !== 'willingness'">
