@@ -44,7 +44,11 @@ test("a colleague's text is not published unseen", async () => {
   await dialog.getByRole('button', { name: '发布', exact: true }).click()
   await seeChange(page, /900|9 00/)
   assert.equal((await call(colleague, 'GET', path)).status, 'draft')
+  const picture = { name: 'a.png', mimeType: 'image/png', buffer: await page.screenshot() }
+  await page.locator('input[type=file]').setInputFiles(picture)
+  await field(page, '标题').fill('新车棚') // her own writes do not refuse each other
   await click('发布')
+  await dialog.getByText('附件 1 份').waitFor()
   await dialog.getByText('每户出资900元').waitFor()
   await send('发布')
   assert.equal((await call(colleague, 'GET', path)).status, 'scheduled')

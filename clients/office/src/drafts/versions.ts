@@ -34,6 +34,17 @@ function remember(draft: SeenDraft) {
   for (const { id } of [draft.body, ...(draft.body.motions ?? [])]) seen.set(id, draft)
 }
 
+/** Saving a vote leaves its attachments and questionnaire as they are, and does not answer with them. */
+function replaceBody(draft: SeenDraft, saved: Body) {
+  const before = [draft.body, ...(draft.body.motions ?? [])]
+  draft.body = saved
+  if (draft.kind !== 'motions' && draft.kind !== 'assemblies') return
+  for (const part of [saved, ...(saved.motions ?? [])]) {
+    const known = before.find(({ id }) => id === part.id)
+    Object.assign(part, { file_ids: known?.file_ids, survey_id: known?.survey_id })
+  }
+}
+
 /** Sends any request. A GET with `cache: 'reload'` only looks at a draft, and leaves its version as it was seen. */
 export async function sendVersioned(request: Request, send: Send): Promise<Response> {
   const [, kind, id = '', verb] = DRAFT_PATH.exec(new URL(request.url).pathname) ?? []
@@ -63,7 +74,7 @@ async function write(draft: SeenDraft, request: Request, send: Send, filesOf: st
   draft.tag = tag
   refused.delete(draft)
   if (filesOf) Object.assign(draft.body.motions?.find((q) => q.id === filesOf) ?? draft.body, files)
-  else if (request.method === 'PUT') draft.body = (await answer.clone().json()) as Body
+  else if (request.method === 'PUT') replaceBody(draft, (await answer.clone().json()) as Body)
   if (seen.get(draft.body.id) === draft) remember(draft)
   return answer
 }
