@@ -199,11 +199,23 @@ type LiftPlanBody struct {
 	Digest     string          `json:"digest,omitempty" doc:"SHA-256 of what is signed"`
 	CreatedAt  time.Time       `json:"created_at"`
 
-	Warnings []lifts.TermWarning `json:"warnings" doc:"homes' terms that do not apply; of the revision, where one is shown"`
+	Warnings []LiftWarningBody `json:"warnings" doc:"homes' terms that do not apply; of the revision, where one is shown"`
 
 	SignedTitle string            `json:"signed_title,omitempty" doc:"the title in what is signed, when it was corrected since"`
 	CorrectedAt *time.Time        `json:"corrected_at,omitempty" doc:"when a title or a name was corrected, which leaves what is signed as it is"`
 	Revision    *LiftRevisionBody `json:"revision,omitempty" doc:"for the office: a new version that waits for another person, since this one is signed, voted on or paid for"`
+}
+
+// LiftWarningBody names a home's own term that changes nothing.
+type LiftWarningBody struct {
+	Code       string `json:"code" doc:"fixed_ignored, coefficient_ignored"`
+	Message    string `json:"message"`
+	PropertyID string `json:"property_id"`
+}
+
+// LiftWarnings shows which of a variant's present or proposed terms do not apply.
+func LiftWarnings(p *lifts.Plan, t *model.LiftTerms) []LiftWarningBody {
+	return AllOf(p.WarnOfTerms(t), func(w lifts.TermWarning) LiftWarningBody { return LiftWarningBody(w) }).Items
 }
 
 // LiftRevisionBody is a proposed version, and what it would undo.
@@ -270,7 +282,7 @@ func LiftPlan(p *lifts.Plan) LiftPlanBody {
 		LiftTermsBody: liftTerms(&p.As), SubsidyFen: p.As.Subsidy, ToShare: p.As.ToShare,
 		Shares:   make([]LiftShareBody, 0, len(p.Shares)),
 		MotionID: p.As.MotionID, Reason: p.As.Reason, Digest: p.As.Digest, CreatedAt: p.As.CreatedAt,
-		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt, Warnings: p.WarnOfTerms(&p.As.Terms),
+		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt, Warnings: LiftWarnings(p, &p.As.Terms),
 	}
 	for _, s := range p.Shares {
 		b.Shares = append(b.Shares, LiftShare(s))

@@ -8,11 +8,7 @@ import (
 )
 
 // TermWarning names a home's own term that changes nothing.
-type TermWarning struct {
-	Code       string `json:"code" doc:"fixed_ignored, coefficient_ignored"`
-	Message    string `json:"message"`
-	PropertyID string `json:"property_id"`
-}
+type TermWarning struct{ Code, Message, PropertyID string }
 
 // WarnOfTerms lists the homes' terms that do not apply under the way of sharing. The terms of a home that
 // does not join are judged like the others, since they set its price for joining later.

@@ -168,7 +168,7 @@ func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[Off
 	body := OfficeLiftBody{api.LiftPlan(p), allowed}
 	body.Revision = api.LiftRevision(proposed, touches)
 	if proposed != nil {
-		body.Warnings = p.WarnOfTerms(&proposed.Terms)
+		body.Warnings = api.LiftWarnings(p, &proposed.Terms)
 	}
 	return api.Answer(body), nil
 }
