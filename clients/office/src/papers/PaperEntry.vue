@@ -117,7 +117,7 @@ onUnmounted(() => removeEventListener('keydown', key))
       <ProgressLine v-if="pile.progress" v-bind="pile.progress" />
       <div v-else-if="summary" role="status">
         <p class="soft">{{ summary }}{{ pile.skipped ? `${pile.skipped} 张此前已录入，已略过。` : '' }}</p>
-        <p v-if="pile.sorted?.unreadable.length" class="told late">{{ pile.sorted.unreadable.join('、') }} 未能完整读取：文件已损坏、已加密，或者不是图片和 PDF。请重新扫描。</p>
+        <p v-if="pile.sorted?.unreadable.length" class="told late">{{ pile.sorted.unreadable.join('、') }} 未能完整读取：文件已损坏、已加密，或者浏览器不支持其格式。请重新扫描，存为 JPG 图片。</p>
         <p v-if="pile.unsaved" class="told">浏览器无法暂存这批票。离开后请重新选择文件，已录入的票会按编号略过。</p>
       </div>
       <ActionNote :refused="pile.refused" />

@@ -11,7 +11,7 @@ export interface Picture {
 export interface Pile {
   pictures: Picture[]
   blank: number // pages of a PDF that were left out
-  unreadable: string[] // names of files that are no picture or no sound PDF
+  unreadable: string[] // files that are no picture or no sound PDF, and pages that could not be decoded
 }
 
 export interface PileProgress {
@@ -50,10 +50,11 @@ export async function sortPile(files: File[], report: (p: PileProgress) => void,
     }
     try {
       const { renderPages } = await import('../parts/pdfPages')
-      for await (const { picture, number, total, blank } of renderPages(file, SCAN_SIDE)) {
+      for await (const { picture, number, total, blank, undecoded } of renderPages(file, SCAN_SIDE)) {
         if (stopped()) break
         report({ label: `正在识别 ${file.name} 第 ${number} 页，共 ${total} 页`, done: number, total })
-        if (blank) pile.blank++
+        if (undecoded) pile.unreadable.push(`${file.name} 第 ${number} 页`)
+        else if (blank) pile.blank++
         else await sortIn(pile.pictures, picture, `${source}/${number}`)
       }
     } catch {

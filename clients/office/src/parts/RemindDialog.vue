@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
@@ -20,7 +21,12 @@ const kit = useQuery(async () => {
   ])
   return { text: words.text, doors: doors.total }
 })
-const copy = useAction(() => navigator.clipboard.writeText(kit.data.value!.text))
+const field = ref<HTMLTextAreaElement>()
+const copied = ref<boolean>()
+function copy() {
+  field.value!.select()
+  copied.value = document.execCommand('copy') // navigator.clipboard exists only over HTTPS
+}
 const list = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/reminders.xlsx`, { params, parseAs: 'blob' }), '未参加名单.xlsx'))
 const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/poster.pdf`, { params, parseAs: 'blob' }), '海报.pdf'))
 </script>
@@ -29,14 +35,15 @@ const poster = useAction(() => saveFile(api.GET(`/api/v1/staff/${props.of}/{id}/
   <ModalDialog :title="title" @close="$emit('close')">
     <LoadState :data="kit.data.value" :failed="kit.failed.value" @again="kit.refresh">
       <p>还有 {{ count(kit.data.value!.doors) }} {{ of === 'notices' ? '套房屋的住户未读' : '户没有参加' }}。把下面的话发到楼栋群里：</p>
-      <label>发到群里的话<textarea rows="7" readonly :value="kit.data.value!.text" /></label>
-      <ActionNote :refused="copy.refused.value ?? list.refused.value ?? poster.refused.value" :done="copy.done.value">已复制，请粘贴到群里。</ActionNote>
+      <label>发到群里的话<textarea ref="field" rows="7" readonly :value="kit.data.value!.text" /></label>
+      <ActionNote :refused="list.refused.value ?? poster.refused.value" :done="copied">已复制，请粘贴到群里。</ActionNote>
+      <p v-if="copied === false" class="told" role="alert">浏览器不允许自动复制。文字已选中，请按 Ctrl+C。</p>
     </LoadState>
     <p class="ends">
       <button @click="$emit('close')">关闭</button>
       <button :disabled="poster.busy.value" @click="poster.run">打印海报</button>
       <button :disabled="list.busy.value" @click="list.run">下载名单</button>
-      <button class="go" :disabled="!kit.data.value" @click="copy.run">复制</button>
+      <button class="go" :disabled="!kit.data.value" @click="copy">复制</button>
     </p>
   </ModalDialog>
 </template>

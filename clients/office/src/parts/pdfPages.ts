@@ -1,5 +1,5 @@
 import { getDocument, PDFWorker, type PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
-import PdfWorker from 'pdfjs-dist/legacy/build/pdf.worker.mjs?worker'
+import PdfWorker from './pdfWorker?worker'
 
 /** One page of a PDF as a picture. */
 export interface PdfPage {
@@ -7,6 +7,7 @@ export interface PdfPage {
   number: number // from 1
   total: number
   blank: boolean
+  undecoded: boolean // some or all of it is missing from the picture
 }
 
 const INK_SAMPLE = 600 // pixels of the longer side at which a page is searched for ink
@@ -16,19 +17,31 @@ const LEAST_INK = 20 // dark pixels there; a tick or a signature has more
 export async function* renderPages(file: Blob, side: number): AsyncGenerator<PdfPage> {
   const port = new PdfWorker()
   const failed = new Promise<never>((_, reject) => port.addEventListener('error', reject))
+  let failures = 0
+  port.addEventListener('message', (message) => (failures += Number(reportsFailure(message.data))))
   const data = await file.arrayBuffer()
   const task = getDocument({ data, worker: PDFWorker.fromPort({ port }), isEvalSupported: false, stopAtErrors: true })
   try {
     const pdf = await Promise.race([task.promise, failed])
     for (let number = 1; number <= pdf.numPages; number++) {
       const page = await pdf.getPage(number)
+      const before = failures
       const canvas = await drawPage(page, side)
       page.cleanup()
-      yield { picture: await toJpeg(canvas), number, total: pdf.numPages, blank: isBlank(canvas) }
+      const undecoded = failures > before
+      const blank = !undecoded && isBlank(canvas)
+      yield { picture: await toJpeg(canvas), number, total: pdf.numPages, blank, undecoded }
     }
   } finally {
     void task.destroy().finally(() => port.terminate())
   }
+}
+
+const STREAM_ERROR = 5 // of pdf.js's StreamKind
+
+/** pdf.js renders a page without what it cannot decode, and reports success. Only its worker's messages tell. */
+function reportsFailure({ stream, data }: { stream?: number; data?: unknown }): boolean {
+  return stream === STREAM_ERROR || (Array.isArray(data) && data.at(-2) === 'Image' && data.at(-1) === null)
 }
 
 function newCanvas(width: number, height: number): HTMLCanvasElement {

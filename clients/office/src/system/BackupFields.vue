@@ -27,6 +27,8 @@ function renew() {
   form.value = { ...form.value, passphrase: newPassphrase(), lastFour: '' }
 }
 
+const markBody = (sheet: unknown) => document.body.classList.toggle('with-recovery-sheet', !!sheet)
+
 async function print() {
   await nextTick()
   window.print()
@@ -59,7 +61,7 @@ async function print() {
       <p v-if="isConfirmed(form)" class="hint confirmed" role="status">核对一致</p>
     </div>
     <Teleport to="body">
-      <div class="recovery-print">
+      <div :ref="markBody" class="recovery-print">
         <RecoverySheet :office="office" :folder="form.folder" :passphrase="form.passphrase" />
       </div>
     </Teleport>
@@ -96,10 +98,10 @@ async function print() {
   display: none;
 }
 @media print {
-  body:has(> .recovery-print) {
+  body.with-recovery-sheet {
     background: none;
   }
-  body:has(> .recovery-print) > :not(.recovery-print) {
+  body.with-recovery-sheet > :not(.recovery-print) {
     display: none;
   }
   .recovery-print {
