@@ -99,17 +99,18 @@ func spellType(t reflect.Type) string {
 func (a *API) Description() *huma.OpenAPI { return a.huma.OpenAPI() }
 
 var (
-	listOfStrings = regexp.MustCompile(`\[(\n *".*",?)+\n *\]`)
-	lineBreak     = regexp.MustCompile(`\n *`)
+	shortValue = regexp.MustCompile(`\[(\n *".*",?)+\n *\]|\{\n.*\n *\}`)
+	lineBreak  = regexp.MustCompile(`\n *`)
 )
 
-// Document is the OpenAPI 3.1 description of all routes, indented, with each list of strings on one line.
+// Document is the OpenAPI 3.1 description of all routes. It is indented, except for
+// lists of strings and objects of one member.
 func (a *API) Document() ([]byte, error) {
 	text, err := json.MarshalIndent(a.huma.OpenAPI(), "", " ")
 	if err != nil {
 		return nil, fmt.Errorf("describe the routes: %w", err)
 	}
-	return listOfStrings.ReplaceAllFunc(text, func(list []byte) []byte { return lineBreak.ReplaceAll(list, nil) }), nil
+	return shortValue.ReplaceAllFunc(text, func(value []byte) []byte { return lineBreak.ReplaceAll(value, nil) }), nil
 }
 
 func (a *API) serveDocument() {

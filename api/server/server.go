@@ -249,7 +249,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Schemes = &schemes.Service{DB: o.DB, Audit: s.Audit, Voting: s.Voting, Notices: s.Notices, Surveys: s.Surveys,
 		Clock: o.Now}
 	s.Voting.Unlinks = []voting.Unlink{schemes.Unlink, lifts.Unlink}
-	s.Voting.Followers = []voting.Follower{s.Lifts.FollowOutcome}
+	s.Voting.OutcomeHooks = []voting.OutcomeHook{s.Lifts.FollowOutcome}
 	s.Voting.Links = map[model.RefType]voting.LinkOption{
 		model.RefScheme: s.Schemes.LinkOption, model.RefLiftPlan: s.Lifts.LinkOption,
 	}

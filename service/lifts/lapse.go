@@ -89,7 +89,7 @@ func eachVotedPlan(tx *gorm.DB, m *model.Motion, fn func(votedPlan) error) error
 	return nil
 }
 
-// FollowOutcome implements voting.Follower.
+// FollowOutcome implements voting.OutcomeHook.
 func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 	return eachVotedPlan(tx, m, func(p votedPlan) error { return s.reconcile(tx, p.UnitID, "") })
 }

@@ -7,12 +7,12 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Follower stores what follows from a vote's outcome as it is stored now. It is called before and after a seal,
+// OutcomeHook stores what follows from a vote's outcome as it is stored now. It is called before and after a seal,
 // a cancellation or a lot is saved.
-type Follower func(tx *gorm.DB, m *model.Motion) error
+type OutcomeHook func(tx *gorm.DB, m *model.Motion) error
 
 func (s *Service) followOutcome(tx *gorm.DB, m *model.Motion) error {
-	for _, follow := range s.Followers {
+	for _, follow := range s.OutcomeHooks {
 		if err := follow(tx, m); err != nil {
 			return err
 		}

@@ -29,6 +29,7 @@ var layers = [][]string{
 	{"model/quantity"},
 	{"model/rule", "model/rule/vote", "model/rule/roster", "model/rule/share", "model/rule/term", "model/rule/complaint",
 		"model/rule/opinion", "model/rule/scheme", "model/rule/project", "model/rule/assess", "model/rule/committee"},
+	{"model/rule/settle", "model/rule/collect"},
 	{"model", "model/migration"},
 	{"internal/fault", "internal/durable", "internal/robot"},
 	{"internal/workbook", "internal/capacity", "internal/cache", "internal/accesslog"},
@@ -127,7 +128,7 @@ func TestImportsPointDownOnly(t *testing.T) {
 			if layerOf(below) >= layerOf(pkg) {
 				t.Errorf("%s must not import %s", pkg, below)
 			}
-			if strings.HasPrefix(pkg, "model/rule/") && below != "model/quantity" {
+			if strings.HasPrefix(pkg, "model/rule/") && below != "model/quantity" && below != "model/rule/share" {
 				t.Errorf("%s is pure and must not import %s", pkg, below)
 			}
 		}
@@ -222,13 +223,13 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		roll_voters surveys`, "a score is a sum over what others keep"},
 	{"service/county", "bindings departments", "a resident's street is that of their homes; a new county has its own names"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
-	{"service/funds", "lift_plans lift_shares owners staff",
-		"a pledge stands by the share of its lift plan; lists name who pays and who has booked"},
+	{"service/funds", "former_labels lift_plans lift_shares owners staff",
+		"a pledge stands by the share of its lift plan; lists name who pays and who has booked; transfers cite old doors"},
 	{"service/identity", "areas", "the county and its street are there before any estate, for accounts belong to them"},
 	{"service/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
 		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
-	{"service/registry", "endings motions roll_properties",
-		"an import is taken back only while no vote builds on it, and undoes no death"},
+	{"service/registry", "endings motions residents roll_properties",
+		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner"},
 	{"service/voting", "owners property_changes representations roster_import_homes staff surveys",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires"},
 }

@@ -25,7 +25,6 @@ const proposed = computed(() => account.value?.items.find((s) => s.status === 'p
 const isComputing = ref(false)
 const isOwn = (staff?: { id: string }): boolean => staff?.id === session.member?.id
 
-const ONE = '/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}'
 const at = (id: string) => ({ params: { path: { id: props.planId, settlement_id: id } } })
 async function send(request: Parameters<typeof want>[0]): Promise<void> {
   await want(request)
@@ -35,8 +34,9 @@ async function changed(): Promise<void> {
   await refresh()
   emit('changed')
 }
-const confirm = () => send(api.POST(`${ONE}/confirm`, { ...at(proposed.value!.id), body: {} }))
-const drop = () => send(api.DELETE(ONE, at(proposed.value!.id)))
+const confirm = () => send(api.POST('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}/confirm', { ...at(proposed.value!.id), body: {} }))
+const drop = () => send(api.DELETE('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}', at(proposed.value!.id)))
+const loadSheet = (id: string) => api.GET('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}/sheet.pdf', { ...at(id), parseAs: 'blob' })
 const keep = () => send(api.DELETE('/api/v1/staff/lift-plans/{id}/withdrawal', { params }))
 const withdraw = () =>
   send(
@@ -123,7 +123,7 @@ const withdraw = () =>
       <DownloadButton
         class="link"
         :name="name + '结算表.pdf'"
-        :load="() => api.GET(`${ONE}/sheet.pdf`, { ...at(s.id), parseAs: 'blob' })"
+        :load="() => loadSheet(s.id)"
         >{{ s.number ? `打印第 ${s.number} 次结算表` : '打印草稿' }}</DownloadButton
       >
     </p>
