@@ -134,6 +134,9 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 	for _, code := range codeForm.FindAllString(text+" "+strings.ToUpper(m.Reference), 8) {
 		say(WhyCode, o.byCode[code])
 	}
+	for i := 0; i+8 <= len(text); i++ { // a code may touch a room number
+		say(WhyCode, o.byCode[text[i:i+8]])
+	}
 	for _, h := range doorsIn(text) {
 		say(WhyFormerHome, o.findByFormerDoor(h))
 		for _, p := range o.byDoor[homeLabel(h)] {

@@ -144,7 +144,7 @@ func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
 			t.Errorf("slips: %v", slips)
 		}
 		list := c.Upload(c.clerk, bankLists, "bank.xlsx", workbook(t, bankHeads,
-			[]any{c.day, "1,500.00", "", "代付人", "筹资" + code, "20260501000001"},
+			[]any{c.day, "1,500.00", "", "代付人", "筹资101 " + code, "20260501000001"},
 			[]any{c.day, "1,571.00", "", "测试乙", "", "20260501000002"})).Want(201)
 		if list.Text("items", 1, "proposed_pledge_id") != c.ofHome(1, "pledge_id") {
 			t.Errorf("name and amount find no home: %s", list.Raw)

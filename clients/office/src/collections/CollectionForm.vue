@@ -49,3 +49,10 @@ async function store() {
     <p class="hint w">下一页可以核对各户金额、登记免交。发布以前居民看不到。</p>
   </FormDialog>
 </template>
+
+<style scoped>
+input[type='checkbox'] {
+  display: inline;
+  width: auto;
+}
+</style>

@@ -108,3 +108,9 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
     </template>
   </LoadState>
 </template>
+
+<style scoped>
+.card a {
+  text-decoration: underline;
+}
+</style>

@@ -25,6 +25,9 @@ defineProps<{ collections?: Collection[] }>()
 </template>
 
 <style scoped>
+a {
+  text-decoration: underline;
+}
 .collection + .collection {
   margin-top: 16px;
 }
