@@ -75,8 +75,8 @@ func (s *Service) ListCollections(ctx context.Context, caller model.Caller, esta
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[model.Collection](db, store.List{
 		Of: "collections", Columns: "*", Order: "created_at DESC, id",
-		From: "FROM collections WHERE area_code BETWEEN ? AND ? IN ('', estate_id) AND ? IN ('', stage)",
-		Args: []any{access.Area(caller.AreaCode), estateID, stage},
+		From: "FROM collections WHERE ? IN ('', estate_id) AND ? IN ('', stage) AND area_code BETWEEN ?",
+		Args: []any{estateID, stage, access.Area(caller.AreaCode)},
 	}, offset, limit)
 	if err != nil {
 		return nil, 0, err

@@ -12,7 +12,7 @@ import (
 )
 
 func (h *handlers) registerCollections(a *api.API) {
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/collections", fundsTag, "draft a collection (筹资)",
+	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/collections", fundsTag, "draft a collection",
 		model.KeepFunds)), h.createCollection)
 	api.Handle(a, staff.GetRoute("/collections", fundsTag, "collections with their shares paid", model.ReadOverview),
 		h.listCollections)
