@@ -13,8 +13,8 @@ import (
 	"gongdi/service/registry/binding"
 )
 
-// HomeBody is a home as the office lists it.
-type HomeBody struct {
+// HomeFacts is what every view of a home holds.
+type HomeFacts struct {
 	ID         string           `json:"id"`
 	EstateID   string           `json:"estate_id"`
 	Estate     string           `json:"estate"`
@@ -33,15 +33,16 @@ type HomeBody struct {
 	RetiredAt  *time.Time       `json:"retired_at,omitempty"`
 }
 
-type listedHomeBody struct {
-	HomeBody
+// HomeBody is a home as the office lists it.
+type HomeBody struct {
+	HomeFacts
 	Owners   []string           `json:"owners_masked"`
 	Bindings []binding.Occupant `json:"bindings" doc:"who is bound to it on the phone, or waits to be"`
 }
 
 // sheetBody is a home with its owners, masked.
 type sheetBody struct {
-	HomeBody
+	HomeFacts
 	LabelPrinted      string           `json:"label_printed" doc:"as the list has it"`
 	FloorPrinted      string           `json:"floor_printed"`
 	CertificateMasked string           `json:"certificate_masked"`
@@ -99,7 +100,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	Room       string `query:"room" maxLength:"64"`
 	Incomplete string `query:"incomplete" enum:"any,@incomplete"`
 	Retired    bool   `query:"retired" doc:"the retired homes instead of the others"`
-}) (*api.Body[api.List[listedHomeBody]], error) {
+}) (*api.Body[api.List[HomeBody]], error) {
 	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
 		Retired: in.Retired, Page: toPage(in.Page),
@@ -115,8 +116,8 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(homes, total, func(l registry.Listed) listedHomeBody {
-		return listedHomeBody{HomeBody: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID]}
+	return api.Answer(api.ListOf(homes, total, func(l registry.Listed) HomeBody {
+		return HomeBody{HomeFacts: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID]}
 	})), nil
 }
 
@@ -195,8 +196,8 @@ func (h *handlers) revealPerson(ctx context.Context, in *staff.ReasonBody) (*api
 	return api.Answer(full), err
 }
 
-func homeOf(p registry.Property) HomeBody {
-	return HomeBody{
+func homeOf(p registry.Property) HomeFacts {
+	return HomeFacts{
 		ID: p.ID, EstateID: p.EstateID, Estate: p.Estate, Label: p.Label, Building: p.Building, Unit: p.Unit, Room: p.Room,
 		Floor: p.Floor, Use: p.Use, Area: p.Area, AreaSource: p.AreaSource,
 		Tenure:     p.Tenure,
@@ -209,7 +210,7 @@ func answerWithSheet(s registry.Sheet, err error) (*api.Body[sheetBody], error) 
 		return nil, err
 	}
 	return api.Answer(sheetBody{
-		HomeBody: homeOf(s.Property), LabelPrinted: s.LabelPrinted, FloorPrinted: s.FloorPrinted,
+		HomeFacts: homeOf(s.Property), LabelPrinted: s.LabelPrinted, FloorPrinted: s.FloorPrinted,
 		CertificateMasked: s.CertificateMasked, Owners: s.Owners, AddedByHand: s.ImportID == "",
 	}), nil
 }

@@ -18,7 +18,8 @@ async function agreeOnLift(newcomer) {
   const households = [{ property_id: homes[5].id, joins: false }]
   const terms = { unit_id: unit.id, cost_fen: 30_000_000, sharing: { mode: 'equal' }, households }
   const plans = []
-  for (const title of ['五户均摊', '另一家报价']) plans.push(await call(token, 'POST', '/lift-plans', { ...terms, title }))
+  for (const title of ['五户均摊', '另一家报价'])
+    plans.push(await call(token, 'POST', '/lift-plans', { ...terms, title }))
   const motion_id = await passMotion(token, unit, homes, 'special', 'lift')
   for (const { id } of plans) await ask('PUT', `/staff/lift-plans/${id}/motion`, { motion_id }, token)
   for (const { id, owner } of homes.slice(0, 5)) {

@@ -33,7 +33,13 @@ const typed = { form, estate }
 </script>
 
 <template>
-  <FormDialog :title="draft ? '修改筹资' : '发起筹资'" deed="保存并预览" :keep="typed" :run="store" @close="$emit('close')">
+  <FormDialog
+    :title="draft ? '修改筹资' : '发起筹资'"
+    deed="保存并预览"
+    :keep="typed"
+    :run="store"
+    @close="$emit('close')"
+  >
     <ScopeFields v-model="form.scope" v-model:estate="estate" question="筹资范围" />
     <label class="w">筹资事项<input v-model="form.title" required maxlength="100" /></label>
     <label>

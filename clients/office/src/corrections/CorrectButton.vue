@@ -25,7 +25,13 @@ async function correct(body: Schema['StaffCorrectedValues']) {
     <button type="button" class="link" :aria-label="'更正：' + name" @click="open.run">更正</button>
     <span v-if="open.refused.value" class="late" role="alert">{{ open.refused.value.message }}</span>
     <Teleport v-if="record" to="body">
-      <CorrectionDialog :id="id" :title="'更正：' + name.slice(0, 40)" :record="record" :run="correct" @close="record = undefined" />
+      <CorrectionDialog
+        :id="id"
+        :title="'更正：' + name.slice(0, 40)"
+        :record="record"
+        :run="correct"
+        @close="record = undefined"
+      />
     </Teleport>
   </span>
 </template>

@@ -10,7 +10,9 @@ defineProps<{ history: Schema['StaffCorrectableRecord']['history'] }>()
     <b>更正记录</b>
     <div v-for="(entry, i) in history" :key="i">
       <p class="soft">{{ fullDayAndTime(entry.at) }}，{{ entry.staff?.name }}：{{ entry.reason }}</p>
-      <p v-for="c in entry.changes" :key="c.field">{{ c.label }}：{{ c.before || '（空）' }} → {{ c.after || '（空）' }}</p>
+      <p v-for="c in entry.changes" :key="c.field">
+        {{ c.label }}：{{ c.before || '（空）' }} → {{ c.after || '（空）' }}
+      </p>
     </div>
   </section>
 </template>

@@ -37,9 +37,7 @@ const submitted = ref(false)
         @done="submitted = true"
       />
     </p>
-    <p v-if="submitted" class="told" role="status">
-      已提交，另一名工作人员在本户页面的“变更登记”中复核后生效。
-    </p>
+    <p v-if="submitted" class="told" role="status">已提交，另一名工作人员在本户页面的“变更登记”中复核后生效。</p>
     <LoadState :data="vouchers.data.value" :failed="vouchers.failed.value" @again="vouchers.refresh">
       <p v-if="!vouchers.data.value!.total" class="soft">尚未登记凭证。</p>
       <table v-else class="t tight">

@@ -56,7 +56,11 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
             <RouterLink :to="'/homes/' + home.property_id">{{ home.label }}</RouterLink>
           </td>
           <td v-for="kind in ['agreement', 'consent'] as const" :key="kind">
-            {{ standing(home, kind) }} <FileLinks :paths="scanPaths(id, scans, home[kind] ?? (kind === 'agreement' ? home.lapsed : undefined))" words="扫描件" />
+            {{ standing(home, kind) }}
+            <FileLinks
+              :paths="scanPaths(id, scans, home[kind] ?? (kind === 'agreement' ? home.lapsed : undefined))"
+              words="扫描件"
+            />
           </td>
           <td class="n">{{ amount(home.share_fen) }}</td>
           <td class="n">{{ amount(home.yearly_fen) }}</td>
@@ -104,6 +108,12 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
       </button>
     </p>
     <ActionNote :refused="publicise.refused.value" />
-    <BuyInDialog v-if="buyingIn" :plan-id="id" :outside="outside" @close="buyingIn = false" @proposed="$emit('changed')" />
+    <BuyInDialog
+      v-if="buyingIn"
+      :plan-id="id"
+      :outside="outside"
+      @close="buyingIn = false"
+      @proposed="$emit('changed')"
+    />
   </section>
 </template>

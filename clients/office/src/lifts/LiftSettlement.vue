@@ -34,9 +34,16 @@ async function changed(): Promise<void> {
   await refresh()
   emit('changed')
 }
-const confirm = () => send(api.POST('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}/confirm', { ...at(proposed.value!.id), body: {} }))
+const confirm = () =>
+  send(
+    api.POST('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}/confirm', {
+      ...at(proposed.value!.id),
+      body: {},
+    }),
+  )
 const drop = () => send(api.DELETE('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}', at(proposed.value!.id)))
-const loadSheet = (id: string) => api.GET('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}/sheet.pdf', { ...at(id), parseAs: 'blob' })
+const loadSheet = (id: string) =>
+  api.GET('/api/v1/staff/lift-plans/{id}/settlements/{settlement_id}/sheet.pdf', { ...at(id), parseAs: 'blob' })
 const keep = () => send(api.DELETE('/api/v1/staff/lift-plans/{id}/withdrawal', { params }))
 const withdraw = () =>
   send(
@@ -120,12 +127,9 @@ const withdraw = () =>
     </template>
     <p v-for="s in account.items" :key="s.id" class="soft">
       {{ s.confirmed_at ? fullDay(s.confirmed_at) + '，' : '' }}{{ CODES.settlement_status[s.status] }}：{{ s.reason }}
-      <DownloadButton
-        class="link"
-        :name="name + '结算表.pdf'"
-        :load="() => loadSheet(s.id)"
-        >{{ s.number ? `打印第 ${s.number} 次结算表` : '打印草稿' }}</DownloadButton
-      >
+      <DownloadButton class="link" :name="name + '结算表.pdf'" :load="() => loadSheet(s.id)">{{
+        s.number ? `打印第 ${s.number} 次结算表` : '打印草稿'
+      }}</DownloadButton>
     </p>
   </section>
 </template>

@@ -3,6 +3,7 @@ import { onScopeDispose } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import { readPage, releasePages, turnPages, type Page } from './pages'
@@ -20,7 +21,10 @@ async function loadPages(file_id: string): Promise<Page[]> {
   if (file.type !== 'application/pdf') return [await readPage(file)]
   const { renderPages } = await import('../parts/pdfPages')
   const pages: Page[] = []
-  for await (const { picture } of renderPages(file, SCAN_SIDE)) pages.push(await readPage(picture))
+  for await (const { picture, number, undecoded } of renderPages(file, SCAN_SIDE)) {
+    if (undecoded) throw new Refusal(422, 'undecoded', `扫描件第 ${number} 页无法显示，请对照原件核对。`)
+    pages.push(await readPage(picture))
+  }
   return pages
 }
 const { data: pages, failed, refresh } = useQuery(async () => (await Promise.all(fileIds.map(loadPages))).flat())

@@ -35,7 +35,7 @@ const noticeRow = (n: Page['notices'][number]): Row => ({
 })
 const caseRow = (c: Page['cases'][number]): Row => ({
   link: `/complaints/${c.id}?list=all`,
-  name: c.danger ? CODES.danger[c.danger] : c.gist || c.category_label || c.number,
+  name: (c.danger && CODES.danger[c.danger]) || c.gist || c.category_label || c.number,
   state: `${CODES.complaint_status[c.status]}，${c.overdue ? '已超期' : fullDay(c.due_at) + '到期'}`,
   late: c.overdue || !!c.danger,
 })
