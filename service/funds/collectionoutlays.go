@@ -111,10 +111,10 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 		return err
 	}
 	var rows []model.CollectionOutlay
-	for i, fen := range parts {
-		if fen > 0 {
+	for i, held := range from {
+		if parts[i] > 0 {
 			rows = append(rows, model.CollectionOutlay{
-				CollectionID: from[i].CollectionID, VoucherID: v.ID, Source: from[i].Source, Amount: fen,
+				CollectionID: held.CollectionID, VoucherID: v.ID, Source: held.Source, Amount: parts[i],
 			})
 		}
 	}

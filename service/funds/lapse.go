@@ -32,7 +32,8 @@ func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapse
 		if cause == "" {
 			continue
 		}
-		if err := tx.Exec("UPDATE pledges SET lapse = ?, lapsed_by = ? WHERE id = ?", cause, by, rows[i].ID).Error; err != nil {
+		err := tx.Exec("UPDATE pledges SET lapse = ?, lapsed_by = ? WHERE id = ?", cause, by, rows[i].ID).Error
+		if err != nil {
 			return 0, fmt.Errorf("store the lapse of pledge %s: %w", rows[i].ID, err)
 		}
 		lapsed++

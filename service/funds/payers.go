@@ -234,7 +234,8 @@ func (s *Service) setPledgePayer(tx *gorm.DB, p *model.Pledge) error {
 		return err
 	}
 	p.Payer = h.newPromiser(p)
-	err = tx.Raw("SELECT kept_by FROM pledges WHERE id = ? AND plan_version = ?", p.ID, p.PlanVersion).Scan(&p.KeptBy).Error
+	err = tx.Raw("SELECT kept_by FROM pledges WHERE id = ? AND plan_version = ?",
+		p.ID, p.PlanVersion).Scan(&p.KeptBy).Error
 	if err != nil {
 		return fmt.Errorf("read who keeps pledge %s: %w", p.ID, err)
 	}

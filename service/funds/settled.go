@@ -116,8 +116,8 @@ func (a *liftAccount) applyToGiver(line *SettledLine) {
 	line.Paid = max(min(line.Paid, p.Paid), line.Part)
 	p.claim, p.capped = -line.Balance(), hasClaim || p.Recalled
 	wasRefunded := line.Refunded > 0 && (a.current.Result.Burden == 0 || a.current.Number > 1)
-	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && st.Settled == nil && !st.Ended { // its refund creates no debt
-		st.Status, st.Pledged = StatusReceived, line.Part
+	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && st.Settled == nil && !st.Ended {
+		st.Status, st.Pledged = StatusReceived, line.Part // its refund creates no debt
 		lowerParts(p.pledge.Parts, line.Part)
 	}
 }

@@ -128,15 +128,16 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 	if err != nil {
 		return err
 	}
-	if ended := state.RefuseEnded() != nil; ended {
+	if state.RefuseEnded() != nil {
 		r.Describe("电梯方案“%s”的签署和认缴不恢复：表决仍无效，或者另一个方案已经生效", p.Title)
-		return nil
+		return nil //nolint:nilerr // nothing revives on a plan that has ended
 	}
 	stayOut, err := s.Pledges.RestoreLapsed(r.Tx, state.Plan, &r.Ending)
 	if err != nil {
 		return err
 	}
-	err = r.Tx.Exec("UPDATE lift_signatures SET lapsed_by = '' WHERE plan_id = ? AND lapsed_by = ? AND property_id NOT IN ?",
+	err = r.Tx.Exec(
+		"UPDATE lift_signatures SET lapsed_by = '' WHERE plan_id = ? AND lapsed_by = ? AND property_id NOT IN ?",
 		p.ID, r.ID, slices.Concat(stayOut, []string{""})).Error // NOT IN an empty list matches nothing
 	if err != nil {
 		return fmt.Errorf("restore the signatures on lift plan %s: %w", p.ID, err)

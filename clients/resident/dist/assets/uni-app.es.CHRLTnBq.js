@@ -1,1 +1,0 @@
-import{$ as a,a0 as s,a1 as o,a2 as r,a3 as t,a4 as c,a5 as e}from"./index-Dhz9XJ_n.js";const i=(o,r=0)=>(r,t=s())=>{!e&&a(o,r,t)},m=i(r,3),n=i(o,2),p=i(t,2),x=i(c,2);export{x as a,p as b,n as c,m as o};
