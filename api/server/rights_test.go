@@ -267,6 +267,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/collections/{id}/publish":                                     "street community",
 	"POST /api/v1/staff/collections/{id}/close":                                       "street community",
 	"POST /api/v1/staff/collections/{id}/cancel":                                      "street community",
+	"POST /api/v1/staff/collections/{id}/extend":                                      "street community",
 	"POST /api/v1/staff/collections/{id}/reopen":                                      "street community",
 	"GET /api/v1/staff/collections/{id}/homes":                                        "street community",
 	"GET /api/v1/staff/collections/{id}/slips.pdf":                                    "street community",

@@ -171,6 +171,33 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 	})
 }
 
+// ExtendCollection moves the due date of a running collection and of its pledges, and tells who has yet to pay.
+func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of *model.Collection, due quantity.Date,
+	reason string) error {
+	note := "至" + due.Words() + "：" + reason
+	return s.changeCollection(ctx, caller, of, "extended", note, func(tx *gorm.DB, c *model.Collection) error {
+		if c.Stage != model.CollectionOpen {
+			return ErrCollectionNotOpen
+		}
+		if due <= c.DueOn || due < quantity.DateOf(s.Now()) {
+			return fault.InvalidField("body.due_on", "新的期限应晚于原期限，且不早于今天")
+		}
+		c.DueOn = due
+		if err := tx.Save(c).Error; err != nil {
+			return err
+		}
+		err := tx.Exec("UPDATE pledges SET due_on = ? WHERE collection_id = ? AND due_on <> ''", due, c.ID).Error
+		if err != nil {
+			return err
+		}
+		homes, _, err := listAskedHomes(tx, c)
+		if err != nil {
+			return err
+		}
+		return s.notifyAsked(tx, c, slices.DeleteFunc(homes, func(h AskedHome) bool { return h.Unpaid() == 0 }), "交钱的期限延后了")
+	})
+}
+
 // EndCollection closes or cancels a collection. Unpaid promises lapse, and what is left becomes refundable.
 func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	stage model.CollectionStage, reason string) error {

@@ -40,8 +40,9 @@ type Waiting struct {
 	List     string `json:"list,omitempty" doc:"the call that lists what waits here"`
 	Print    string `json:"print,omitempty" doc:"the call that prints what waits in this building"`
 
-	LiftPlanID string        `json:"lift_plan_id,omitempty"`
-	DueOn      quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
+	CollectionID string        `json:"collection_id,omitempty"`
+	LiftPlanID   string        `json:"lift_plan_id,omitempty"`
+	DueOn        quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
 }
 
 const api = "/api/v1/staff"
@@ -143,6 +144,13 @@ AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.versio
 (SELECT s.outdated = 1 OR s.given_up = 0 AND l.stage = 'withdrawn' FROM lift_settlements s
 WHERE s.plan_id = l.id AND s.stage = 'confirmed'), l.stage = 'withdrawn' AND EXISTS (SELECT 1 FROM vouchers v
 WHERE v.purpose_type = 'lift' AND v.purpose_id = l.id AND v.kind = 'expense' AND v.stage = 'booked'))`
+	remaindersOpen = `SELECT c.id AS collection_id, c.title, e.id AS estate_id, e.name AS estate, 1 AS count
+FROM collections c JOIN estates e ON e.id = c.estate_id WHERE c.area_code BETWEEN @area AND c.ended_at IS NOT NULL
+AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount WHEN 'refund' THEN -v.amount ELSE 0 END)
+  FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id
+  WHERE h.collection_id = c.id AND v.stage = 'booked' AND v.source <> 'in_kind')
+> (SELECT COALESCE(SUM(o.amount), 0) FROM collection_outlays o JOIN vouchers v ON v.id = o.voucher_id
+  WHERE o.collection_id = c.id AND v.stage = 'booked' AND v.kind = 'expense') ORDER BY e.name, c.id`
 	revisionsWaiting = `SELECT '' AS estate_id, n.audience_label AS estate, '' AS building, COUNT(*) AS count,
 0 AS overdue FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' GROUP BY n.audience_label
@@ -184,6 +192,7 @@ var workKinds = []workKind{
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
 	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.KeepFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
+	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, remaindersOpen},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }

@@ -264,6 +264,7 @@ func TestACollectionReturnsItsRemainderInAnyOrder(t *testing.T) {
 			c.payBack(0, 1, "").Code(409, "above_collection_refund")
 			c.change("close").Want(200)
 			says(c.Get(c.owners[2], "/api/v1/inbox"), "可以退回600.01元")
+			says(c.Get(c.clerk, "/api/v1/staff/todo"), c.id)
 			c.payBill(1, "").Code(409, "collection_money_short")
 			c.payBack(1, 1, "in_kind").Want(422)
 			due := []int{40000, 0, 60001, 0}
@@ -287,7 +288,21 @@ func TestACollectionReturnsItsRemainderInAnyOrder(t *testing.T) {
 			c.wantHomes("received_fen", 120000, 157100, 180000, 0)
 			c.wantReminded(0)
 			c.change("reopen").Code(409, "collection_not_reopened")
+			if todo := c.Get(c.clerk, "/api/v1/staff/todo").Want(200); strings.Contains(string(todo.Raw), c.id) {
+				t.Errorf("a refunded collection is still a task: %s", todo.Raw)
+			}
 		}
+	})
+}
+
+func TestACollectionIsExtendedWithItsPledges(t *testing.T) {
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		c.start(object{"due_on": c.day})
+		c.promise(0, 120000).Want(200)
+		c.Post(c.clerk, c.path("/extend"), object{"due_on": c.day, "reason": "春节"}).Want(422)
+		c.Post(c.clerk, c.path("/extend"), object{"due_on": "2090-03-01", "reason": "春节"}).Want(200)
+		c.wantReminded(0)
+		says(c.Get(c.owners[2], "/api/v1/inbox"), "2090年3月1日前交")
 	})
 }
 

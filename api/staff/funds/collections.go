@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
 )
@@ -37,7 +38,20 @@ func (h *handlers) registerCollections(a *api.API) {
 			return answerWithStage(c, model.CollectionOpen,
 				h.Funds.ReopenCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
 		})
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/extend", "move the due date of a running collection"),
+		h.extendCollection)
 	h.registerCollectionHomes(a)
+}
+
+func (h *handlers) extendCollection(ctx context.Context, c *model.Collection, in *struct {
+	PledgePath
+	Body struct {
+		DueOn  quantity.Date `json:"due_on" format:"date"`
+		Reason string        `json:"reason" minLength:"1" maxLength:"200"`
+	}
+}) (*collectionAnswer, error) {
+	return answerWithStage(c, model.CollectionOpen,
+		h.Funds.ExtendCollection(ctx, api.Caller(ctx), c, in.Body.DueOn, in.Body.Reason))
 }
 
 func putRoute(path, tag, name string, right model.Right) api.Route {

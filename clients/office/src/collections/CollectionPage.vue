@@ -6,6 +6,7 @@ import { useQuery } from '../api/query'
 import VoucherChecks from '../funds/VoucherChecks.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
+import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, count, fullDay, yuan } from '../words'
@@ -35,6 +36,11 @@ async function publish() {
 async function discard() {
   await want(api.DELETE('/api/v1/staff/collections/{id}', { params: params.value }))
   await router.push(ledger.value)
+}
+const extension = ref({ due_on: '', reason: '' })
+async function extend() {
+  await want(api.POST('/api/v1/staff/collections/{id}/extend', { params: params.value, body: extension.value }))
+  await refresh()
 }
 async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
   await want(api.POST(`/api/v1/staff/collections/{id}/${verb}`, { params: params.value, body: { reason } }))
@@ -77,6 +83,11 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
             {{ yuan(c.left_fen) }} 元按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
             <b v-if="c.refund_due_fen">住户多交的 {{ yuan(c.refund_due_fen) }} 元请先退还，否则也只按比例退。</b>
           </DeedButton>
+          <FormButton words="延长期限" :run="extend">
+            <label>新的期限<input v-model="extension.due_on" type="date" :min="c.due_on" required /></label>
+            <label class="w">原因<input v-model="extension.reason" maxlength="200" required /></label>
+            <p class="hint w">已绑定、未交齐的业主会收到消息。已发的通知单仍可用于交款。</p>
+          </FormButton>
           <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
           <DownloadButton class="go" :name="c.title + '交款通知单.pdf'" :load="() => loadSlips(id, {})"
             >打印交款通知单</DownloadButton

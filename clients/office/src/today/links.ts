@@ -1,10 +1,10 @@
 import type { Schema } from '../api/client'
 import { fullDay } from '../words'
 
-/** A row for each task about a lift's money, a committee or a manager, because each is done on its own page. */
+/** A row for each task about money, a committee or a manager, because each is done on its own page. */
 export function splitTasks(item: Schema['ReportingJob']): Schema['ReportingJob'][] {
   if (item.places[0]?.lift_plan_id) return item.places.map((place) => ({ ...item, count: 1, places: [{ ...place, estate: place.title }] }))
-  if (!['foundings', 'committee_members', 'committee_terms', 'managers'].includes(item.code)) return [item]
+  if (!['collection_refunds', 'foundings', 'committee_members', 'committee_terms', 'managers'].includes(item.code)) return [item]
   return item.places.map((place) => {
     const words = `${place.estate}：${place.title}${place.due_on ? '，期限 ' + fullDay(place.due_on) : ''}`
     return { ...item, count: 1, overdue: place.overdue, places: [{ ...place, estate: words }] }
@@ -29,6 +29,8 @@ export function linkOf(item: Schema['ReportingJob']): string | undefined {
     case 'vouchers':
     case 'pay_accounts':
       return '/funds'
+    case 'collection_refunds':
+      return '/funds/collections/' + item.places[0]?.collection_id
     case 'lift_withdrawals':
     case 'lifts_unsettled':
     case 'lift_settlements':
