@@ -111,6 +111,12 @@ func (c *clerk) places(path string) (out []string) {
 				out = append(out, strings.NewReplacer("{id}", id, "{body_id}", body.ID).Replace(path))
 			}
 		}
+	case strings.Contains(path, "{settlement_id}"):
+		for _, id := range c.list(ofStaff + kind) {
+			for _, settlement := range c.list(ofStaff + kind + "/" + id + "/settlements") {
+				out = append(out, strings.NewReplacer("{id}", id, "{settlement_id}", settlement).Replace(path))
+			}
+		}
 	case strings.HasSuffix(path, "/preview.pdf"):
 		var draft struct{ ID string }
 		c.read(http.MethodPost, ofStaff+kind, map[string]any{"kind": "announcement", "title": "停水通知",

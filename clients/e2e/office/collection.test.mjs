@@ -50,7 +50,7 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await book()
   await page.getByRole('button', { name: '1栋1单元101，交了部分' }).waitFor()
   await inspect(page, 'collection')
-  await resident.go('home/index')
+  await resident.revisit('home/index')
   await resident.tap('看怎么交钱')
   await resident.sees('不到一成')
 
@@ -63,7 +63,7 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await inspect(page, 'collection-ledger')
   await page.getByRole('link', { name: '屋面防水' }).first().click()
   await submit('取消筹资', { 原因: '改由财政出资' }, '取消筹资')
-  await resident.go('inbox/index')
+  await resident.revisit('inbox/index')
   await resident.tap('筹资取消了')
   await resident.sees('退给您家750元')
   await submit('退还 750.00 元', { 收据号: '退款1' }, '登记')

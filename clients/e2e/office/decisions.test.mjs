@@ -76,7 +76,7 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
   await p.go('motion/detail?id=' + next.id)
   await p.sees('的决定“建车棚”')
   await pass(next)
-  await p.go('motion/result?id=' + old.id)
+  await p.revisit('motion/result?id=' + old.id)
   await p.sees('已被取代')
 
   await annul(next.id)
@@ -85,8 +85,8 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
   assert.match(await download(page, '打印结果公告'), /已撤销[^]*人民法院[^]*全体业主/)
   assert.equal(JSON.parse(await download(page, '下载撤销记录')).motion_id, next.id)
   assert.equal((await call(token, 'GET', '/motions/' + old.id)).ended, undefined)
-  await p.go('inbox/index')
-  await p.tap('投票结果被撤销了')
+  await p.revisit('inbox/index')
+  await p.tap(/投票结果被撤销了|投票有结果了，已撤销/) // the clock may tell the result after the annulment
   await p.sees('原来的结果不算数了')
 
   await click('撤回')

@@ -53,7 +53,7 @@ test('a seller sees their own payment, and keeps the share once the office has r
   const { items } = await call(second, 'GET', '/endings?of=' + home)
   await call(second, 'POST', `/endings/${items[0].id}/confirm`)
 
-  await sellers.go('me/money')
+  await sellers.revisit('me/money')
   await sellers.tap(/还差/)
   await sellers.sees('看出资证明')
   const buyers = await phone(t, buyer)

@@ -222,6 +222,12 @@ export async function phone(t, openid, { number, voice, size = { width: 390, hei
   const p = { context, page, seen, taps: 0 }
   let opened = 0
   p.go = (route) => page.goto(`${BASE}/phone/?${++opened}#/pages/${route}`, { waitUntil: 'commit' })
+  /** revisit opens a page after the office has changed something: the phone reuses an answer for five seconds. */
+  p.revisit = async (route) => {
+    await p.settled()
+    await page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('gongdi.seen.')).forEach((name) => localStorage.removeItem(name)))
+    await p.go(route)
+  }
   /** network sets what the phone believes of its network; requests are cut apart from it, so that pages still load. */
   p.network = (up) => page.evaluate((offline) => (sessionStorage.offline = offline), up ? '' : 'yes')
   /** settled waits until the page has asked for all it shows. */
