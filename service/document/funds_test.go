@@ -94,7 +94,7 @@ func TestACertificateSaysWhatWasPaid(t *testing.T) {
 		t.Fatalf("%d pages", len(pages))
 	}
 	first, second := pageText(pages[0]), pageText(pages[1])
-	for _, want := range []string{"CZ20260901-ABCDEF", "3栋2单元301", "26,923.08", "5,000.00", "回单2", "其中123.00元的认缴已撤回或失效",
+	for _, want := range []string{"CZ20260901-ABCDEF", "3栋2单元301", "26,923.08", "5,000.00", "回单2", "尚有123.00元应予退还",
 		"26,923.08元为限", "盖章处", "第1页/共1页", "认缴是意向"} {
 		if !strings.Contains(strings.ReplaceAll(first, " ", ""), want) {
 			t.Errorf("%q is not certified", want)

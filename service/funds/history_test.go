@@ -329,18 +329,18 @@ func (h *history) agrees() {
 			want.Out += m.fen
 		}
 	}
-	due, pledged, pledges := quantity.Fen(0), quantity.Fen(0), 0
+	excess, pledged, pledges := map[string]quantity.Fen{}, quantity.Fen(0), 0
 	for _, p := range h.ended {
-		due += in[p.id] - back[p.id]
+		excess[p.id] = in[p.id] - back[p.id]
 	}
 	for home, p := range h.promises {
 		left := in[p.id] - back[p.id]
 		switch settled := in[p.id] > 0 && left == 0; {
 		case p.withdrawn || p.version != h.plan.Plan.Version:
-			due += left
+			excess[p.id] = left
 		case settled && !h.signed[home]: // a signature binds, money that went back or not
 		default:
-			due, pledged, pledges = due+max(left-p.sum, 0), pledged+p.sum, pledges+1
+			excess[p.id], pledged, pledges = left-p.sum, pledged+p.sum, pledges+1
 		}
 	}
 	o, err := h.s.OverviewOf(ctx, h.purpose())
@@ -358,15 +358,21 @@ func (h *history) agrees() {
 	}
 	all, _, err := h.s.PledgesTo(ctx, h.purpose(), 0, 1000)
 	h.must(err)
-	standing := map[string]int{}
+	standing, claims, paid := map[string]int{}, map[string]quantity.Fen{}, map[string]quantity.Fen{}
+	due := quantity.Fen(0)
 	for _, p := range all {
-		due -= p.Standing.RefundDue
+		due += p.Standing.RefundDue
+		claims[p.PropertyID] += max(excess[p.ID], 0)
+		paid[p.PropertyID] += in[p.ID] - back[p.ID]
 		if !p.Standing.isOver() {
 			standing[p.PropertyID]++
 		}
 	}
-	if due != 0 {
-		h.Errorf("%s less is due back than is computed", due)
+	for home := range claims {
+		claims[home] = min(claims[home], max(paid[home], 0))
+	}
+	if payable := min(sumFen(claims), want.Balance()); due != payable {
+		h.Errorf("%s is due back, computed %s", due, payable)
 	}
 	for home, n := range standing {
 		if n > 1 {

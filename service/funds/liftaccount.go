@@ -160,8 +160,9 @@ func rankPledge(p *Pledged) int {
 }
 
 func (a *liftAccount) addPayments(payer *party, p *Pledged) {
-	if !p.Standing.Ended {
-		payer.excess -= p.Standing.Pledged
+	earlier := payer.excess
+	if payer.excess = 0; !p.Standing.Ended {
+		payer.excess = -p.Standing.Pledged
 	}
 	for _, source := range model.SourceOrder {
 		fen := p.Standing.BySource[source]
@@ -174,6 +175,10 @@ func (a *liftAccount) addPayments(payer *party, p *Pledged) {
 		}
 		payer.addHolding(holding{p, source, fen})
 	}
+	if earlier > 0 || payer.excess > 0 { // what is open on one pledge is not set off against another's refund
+		earlier, payer.excess = max(earlier, 0), max(payer.excess, 0)
+	}
+	payer.excess += earlier
 }
 
 func (p *party) addHolding(h holding) {

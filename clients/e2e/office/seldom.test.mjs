@@ -94,7 +94,7 @@ test('a lift plan for which homes have paid changes only when a second person ag
     await community.page.getByRole('cell', { name: title }).waitFor()
     await community.click(deed)
     await community.page.getByText('方案修改待复核').waitFor({ state: 'detached' })
-    assert.equal(await community.page.getByRole('heading', { name: title }).count(), deed === '放弃修改' ? 0 : 1)
+    assert.equal(await community.page.locator('.variants').getByRole('heading', { name: title }).count(), deed === '放弃修改' ? 0 : 1)
   }
 })
 

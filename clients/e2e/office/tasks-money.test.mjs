@@ -103,5 +103,5 @@ test('the list of pledges and all certificates are saved', async () => {
   assert.match(await download(page, '下载认缴清单'), /1栋1单元101/)
   assert.match(await download(page, '打印全部出资证明'), /测试甲.*3,000\.00/s)
   await click('查看凭证：1栋1单元101')
-  await dialog.getByRole('row', { name: /维修-1 已入账/ }).waitFor()
+  await dialog.getByRole('row', { name: /维修-1.*已入账/ }).waitFor()
 })

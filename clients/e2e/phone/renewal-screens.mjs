@@ -41,6 +41,7 @@ export async function renewalScreens() {
   const report = await made.caseWithPictures(signer.token)
 
   const asked = await askedToTopUp()
+  const contributor = await made.askedToContribute()
   const checker = await made.scrutineer()
   const [binding] = (await ask('GET', '/me', undefined, checker.token)).bindings
   const scheme = await made.schemeOf(binding.estate_id, checker.token)
@@ -66,7 +67,9 @@ export async function renewalScreens() {
       ['18h-pledge-form', 'renewal/pledge' + estate],
       ['18h-pledge-sum', 'renewal/pledge' + estate, '自己出钱', '下一步', typed('200.505')],
     ],
+    [contributor.openid]: [['18h-collection', contributor.page]],
     [asked.openid]: [
+      ['18k-own-money', 'me/money'],
       ['18g-settled', 'lift/pay?id=' + asked.pledge],
       ['18g-top-up', 'lift/topup?id=' + asked.pledge],
     ],

@@ -1,5 +1,6 @@
 // People, lifts and papers for the pages of the renewal, made through the office's calls.
 import { readFileSync } from 'node:fs'
+import { makeEstate } from '../office/tasks.mjs'
 import { api, ask, bind, freeVoter, makePerson, office, openMotion, ownerBound } from './world.mjs'
 
 export const dayAhead = (days) => new Date(Date.now() + (8 + 24 * days) * 3_600_000).toISOString().slice(0, 10)
@@ -67,6 +68,15 @@ export async function receive(pledgeId, fen) {
 export async function spend(purpose, note, fen) {
   const entry = { purpose, source: 'cash', amount_fen: fen, paid_on: dayAhead(0), reference: makePerson(), note }
   return book(await asClerk('POST', '/expenses', entry))
+}
+
+/** askedToContribute is an owner whom a new collection asks for 800.50 yuan. */
+export async function askedToContribute() {
+  const estate = await makeEstate(await office(), '出资')
+  const terms = { title: '屋面防水', basis: 'per_home', amount_fen: 80_050, due_on: dayAhead(30) }
+  const { id } = await asClerk('POST', '/collections', { scope: { type: 'estate', id: estate.id }, ...terms })
+  await asClerk('POST', `/collections/${id}/publish`)
+  return { ...(await residentOf(estate.homes[0].id)), page: 'renewal/collection?id=' + id }
 }
 
 /** announceOutage publishes an outage in a stairwell that has begun and lasts an hour more. */

@@ -67,6 +67,12 @@ export const renewalWrites = {
       kept: 'top_ups',
     }
   },
+  'PUT /collections/{id}/pledges/{property_id}': async () => ({
+    ...(await made.askedToContribute()),
+    act: taps('愿意出800.50元'),
+    counts: '记下了',
+    kept: 'pledges',
+  }),
   'POST /pledges': async () => {
     const giver = await newcomer(0)
     async function act(p) {
