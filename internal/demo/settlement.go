@@ -68,7 +68,7 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 		return nil, err
 	}
 	s.clock.daysAgo(22)
-	if err := s.castBallots(ctx, m, 5, "a"); err != nil {
+	if err := s.castBallots(ctx, m, 0, "a"); err != nil { // all on paper
 		return nil, err
 	}
 	s.clock.daysAgo(17)

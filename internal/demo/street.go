@@ -386,7 +386,7 @@ func (s *Street) castBallots(ctx context.Context, m *model.Motion, phoneEvery in
 		if choice == "" {
 			choice = vote.Agree
 		}
-		onPhone := mark == 'b' || i%phoneEvery == 0 && choice != vote.Invalid
+		onPhone := mark == 'b' || phoneEvery > 0 && i%phoneEvery == 0 && choice != vote.Invalid
 		if onPhone {
 			if err := s.castOnPhone(ctx, m, door, choice); err != nil {
 				return err

@@ -65,7 +65,7 @@ func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *correct
 			return err
 		}
 		return messages.NotifyDesks(db, []string{p.Party}, p.AreaCode, messages.Notification{
-			Kind: "project_corrected", AboutType: "project", AboutID: id, PushText: "项目记录有更正",
+			Kind: "office_project_corrected", AboutType: "project", AboutID: id, PushText: "项目记录有更正",
 			Text: "项目的一项" + what + "更正了" + c.Labels()}, s.Now())
 	}
 	return registry.CheckArea(caller, p.AreaCode)

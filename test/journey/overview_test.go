@@ -492,8 +492,12 @@ func TestTheOverviewFollowsTheVoteOfALiftPlan(t *testing.T) {
 		}
 		link(next)
 		m.Do(http.MethodDelete, m.clerk, "/api/v1/staff/motions/"+next.Text("id"), nil).Want(204)
+		if got := pledged(); got != 0 {
+			t.Errorf("%v revived with the next vote", got)
+		}
+		m.pledge(5, nil).Want(200)
 		if got := pledged(); got != standing {
-			t.Errorf("%v of %v stand with the next vote", got, standing)
+			t.Errorf("%v of %v stand when pledged again", got, standing)
 		}
 	})
 }

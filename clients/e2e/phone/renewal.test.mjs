@@ -101,6 +101,9 @@ test('a home that pays nothing is not asked to pay, and is asked about its occup
   await p.sees('您家不用出钱')
 })
 
+const liftPledgesOf = async ({ token }) =>
+  (await ask('GET', '/pledges', undefined, token)).items.filter((pledge) => pledge.purpose.id === plan.id)
+
 test('a signature is taken back, and its pledge with it', async (t) => {
   const signer = await made.payerOf(plan, 1)
   await made.sign(plan, signer)
@@ -108,7 +111,7 @@ test('a signature is taken back, and its pledge with it', async (t) => {
   await p.sees('要收回您家的签字吗？')
   await p.follow('收回签字', '确定')
   await p.sees('签字收回了')
-  assert.equal((await ask('GET', '/pledges', undefined, signer.token)).items[0].status, 'withdrawn')
+  assert.equal((await liftPledgesOf(signer))[0].status, 'withdrawn')
 })
 
 test('an owner of two homes in a stairwell pledges for the second', async (t) => {
@@ -116,7 +119,7 @@ test('an owner of two homes in a stairwell pledges for the second', async (t) =>
   await bind(one.openid, other.property_id)
   const p = await atHome(t, one, new RegExp(`您家出多少\\s*${other.label}`), '下一步', /^\s*愿意/, '提交')
   await p.sees('记下了')
-  const { items } = await ask('GET', '/pledges', undefined, one.token)
+  const items = await liftPledgesOf(one)
   assert.deepEqual(
     items.map((pledge) => pledge.contributor.property_id),
     [other.property_id],

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { go, goHome, replaceBy } from '../platform/navigate'
 import { openPaper } from '../use/files'
-import { yuan } from '../words/amounts'
+import { yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
 import { factsOfPayment, hasCertificate, sayWhosePledge, type Pledge } from '../words/pledge'
 import { listBurden, listOwnPart, sayBalance, sayNext, sayShare, type Settlement } from '../words/settlement'
@@ -28,7 +28,7 @@ const aloud = computed(() => [
   head.value,
   next.value,
   ...facts.value.flatMap((fact) => [fact.name, fact.value]),
-  ...parts.value.flatMap((part) => [part.name, part.note, ...part.sums.map((sum) => sum.name + yuan(sum.fen))]),
+  ...parts.value.flatMap((part) => [part.name, part.note, ...part.sums.map((sum) => sum.name + yuanAndFen(sum.fen))]),
 ])
 const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pledge.own?.away)
 </script>
