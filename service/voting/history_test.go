@@ -594,9 +594,12 @@ func (h *history) retract() {
 		if now.disputed {
 			h.took["retract one in conflict"]++
 		}
-		h.seats[i].acts = slices.DeleteFunc(slices.Clone(acts), func(a act) bool {
-			return a.version == acts[last].version && a.version > 0 || a.on == acts[last].version && a.on > 0
-		})
+		// An entry of the same paper from before it had its line goes with it.
+		for gone := &acts[last]; gone != nil && gone.same(acts[last]); gone = comesTo(h.seats[i].acts, h.double).late {
+			h.seats[i].acts = slices.DeleteFunc(slices.Clone(h.seats[i].acts), func(a act) bool {
+				return a.version == gone.version || a.on == gone.version
+			})
+		}
 	}
 }
 
