@@ -96,7 +96,11 @@ exports.makeWx = ({ answer, chosen, faults, calls, stored, state, router }) => {
       if (wrong) faults.push('showModal ' + wrong)
       state.modals.push(o)
     },
-    getFileSystemManager: () => ({ writeFileSync: nothing, unlink: api('unlink'), readFile: api('readFile', () => ({ data: chosen.file ?? '%PDF-' })) }),
+    getFileSystemManager: () => ({
+      writeFileSync: nothing,
+      unlink: api('unlink'),
+      readFile: api('readFile', () => ({ data: chosen.file ?? '%PDF-' })),
+    }),
     getRecorderManager: () => recorder,
     createInnerAudioContext: () => ({ play() {}, stop() {}, onEnded() {}, onStop() {}, onError() {} }),
     onNetworkStatusChange: (f) => void state.listeners.add(f),
