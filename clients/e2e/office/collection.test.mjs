@@ -35,8 +35,8 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await page.getByText('发布后 11 户应出 17,600.00 元').waitFor()
   await inspect(page, 'collection-draft')
   await submit('发布', {}, '发布')
-  await submit('延长期限', { 新的期限: '2090-03-01', 原因: '春节' }, '保存')
-  await page.getByText('2090年3月1日前交').waitFor()
+  await submit('延长期限', { 新的期限: '2099-03-01', 原因: '春节' }, '保存')
+  await page.getByText('2099年3月1日前交').waitFor()
   assert.equal((await download(page, '打印交款通知单')).match(/您家应出\s*1,600.00/g).length, 11)
 
   const resident = await phone(t, openid)
