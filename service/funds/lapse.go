@@ -14,7 +14,7 @@ import (
 const pledgesOfPlan = "purpose_type = 'lift' AND purpose_id = ? AND stage <> 'withdrawn'"
 
 func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
-	return s.lockLedger(tx, model.Purpose{Type: model.ForLift, ID: p.Plan.ID})
+	return s.lockLedger(tx, liftOf(p.Plan.ID))
 }
 
 // StoreLapses implements lifts.Pledges.
@@ -22,8 +22,7 @@ func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapse
 	if err := s.lockPlanLedger(tx, state.Plan); err != nil {
 		return 0, err
 	}
-	var rows []model.Pledge
-	err := tx.Raw("SELECT * FROM pledges WHERE lapse = '' AND "+pledgesOfPlan, state.Plan.Plan.ID).Scan(&rows).Error
+	rows, err := findPledges(tx, "lapse = '' AND "+pledgesOfPlan, state.Plan.Plan.ID)
 	if err != nil {
 		return 0, fmt.Errorf("list the pledges to lift plan %s: %w", state.Plan.Plan.ID, err)
 	}
@@ -53,9 +52,7 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	if err := tx.Exec(restorePledges, p.Plan.ID, e.ID, e.EffectiveAt).Error; err != nil {
 		return nil, fmt.Errorf("restore the pledges to lift plan %s: %w", p.Plan.ID, err)
 	}
-	var rows []model.Pledge
-	err := tx.Raw("SELECT * FROM pledges WHERE lapse <> '' AND property_id <> '' AND "+pledgesOfPlan,
-		p.Plan.ID).Scan(&rows).Error
+	rows, err := findPledges(tx, "lapse <> '' AND property_id <> '' AND "+pledgesOfPlan, p.Plan.ID)
 	if err != nil {
 		return nil, fmt.Errorf("list the lapsed pledges to lift plan %s: %w", p.Plan.ID, err)
 	}
@@ -116,7 +113,7 @@ func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ erro
 		return false, err
 	}
 	for _, own := range p.Shares {
-		all, err := s.earlierOf(tx, model.Purpose{Type: model.ForLift, ID: p.Plan.ID}, own.PropertyID)
+		all, err := s.earlierOf(tx, liftOf(p.Plan.ID), own.PropertyID)
 		if err != nil {
 			return false, err
 		}

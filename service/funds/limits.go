@@ -64,7 +64,7 @@ func (s *Service) checkSourceLimits(tx *gorm.DB, p *Pledged, state *planState, r
 				return err
 			}
 		case model.Fiscal:
-			if err := s.withinSubsidy(tx, p, part, state); err != nil {
+			if err := s.withinSubsidy(tx, part, state); err != nil {
 				return err
 			}
 		default:
@@ -88,18 +88,15 @@ func pledgedFrom(tx *gorm.DB, source model.Source, p *Pledged, where string, arg
 
 // withinSubsidy refuses more of the treasury than a variant counts on, or than
 // the lift has cost so far: a late subsidy repays what the homes advanced.
-func (s *Service) withinSubsidy(tx *gorm.DB, p *Pledged, part model.PledgePart, state *planState) error {
+func (s *Service) withinSubsidy(tx *gorm.DB, part model.PledgePart, state *planState) error {
 	if state == nil {
 		return nil
-	}
-	promised, err := s.promisedTo(tx, model.Purpose{Type: p.PurposeType, ID: p.PurposeID})
-	if err != nil {
-		return err
 	}
 	a, err := s.readAccountIn(tx, state)
 	if err != nil {
 		return err
 	}
+	promised, _ := a.sumPromised()
 	planned := state.Plan.As.Subsidy + state.Plan.As.Terms.Bill.Other
 	left := max(planned, sumFen(a.spent)+a.unpaidBills()) - promised[model.Fiscal].Pledged
 	if part.Amount > left {

@@ -216,7 +216,7 @@ func withdrawPledge(tx *gorm.DB, pledgeID string, at time.Time) error {
 // pledged before; money that is there for the home counts for it. A signature
 // that is taken back takes the pledge with it.
 func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.LiftSignature) error {
-	purpose, err := purposeOf(tx, model.Purpose{Type: model.ForLift, ID: p.Plan.ID})
+	purpose, err := purposeOf(tx, liftOf(p.Plan.ID))
 	if err != nil {
 		return err
 	}
