@@ -200,9 +200,9 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 	case got.in > 0 && left == 0 && (st.Ended || !signed):
 		st.Status = StatusRefunded
 	case p.Stage == model.PledgeWithdrawn:
-		st.Status, st.RefundDue = StatusWithdrawn, left
+		st.Status, st.RefundDue = StatusWithdrawn, max(left, 0)
 	case because != "":
-		st.Status, st.RefundDue, st.Because = StatusLapsed, left, because
+		st.Status, st.RefundDue, st.Because = StatusLapsed, max(left, 0), because
 	case left >= st.Pledged:
 		st.Status, st.RefundDue = StatusReceived, left-st.Pledged
 	case left > 0:
