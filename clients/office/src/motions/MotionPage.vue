@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useRouter } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
@@ -10,6 +10,7 @@ import EndingList from '../endings/EndingList.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
+import ReachTab from '../reach/ReachTab.vue'
 import { daysLeft, fullDay } from '../words'
 import DecisionState from './DecisionState.vue'
 import MotionActions from './MotionActions.vue'
@@ -21,17 +22,20 @@ import RollCorrections from './RollCorrections.vue'
 import { loadCounted } from './tally'
 
 const props = defineProps<{ id: string }>()
+const route = useRoute()
 const router = useRouter()
 
 const page = useQuery(async () => {
   const counted = await loadCounted(props.id)
   const { assembly_id } = counted.motion
-  return assembly_id ? void (await router.replace('/motions/' + assembly_id)) : counted // a question is shown in its assembly
+  return assembly_id ? void (await router.replace({ path: '/motions/' + assembly_id, query: route.query })) : counted // a question is shown in its assembly
 })
 
 const motion = computed(() => page.data.value?.motion)
 
 const readsRoll = session.member!.rights.includes('motions.conduct')
+const hasTabs = computed(() => readsRoll && !!motion.value?.published_at)
+const onReach = computed(() => hasTabs.value && route.query.tab === 'reach')
 const STEPS = ['scheduled', 'open', 'counting', 'closed']
 const steps = computed(() => {
   const m = motion.value
@@ -58,18 +62,29 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <p v-if="motion.status === 'cancelled'" class="told">这次表决已经取消，没有结果。</p>
       <MotionHold v-else-if="motion.hold" :motion="motion" :hold="motion.hold" :tally="page.data.value.tally" @changed="page.refresh" />
       <StepBar v-else :steps="steps" :now="now" />
-      <AssemblyResult v-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
+      <nav v-if="hasTabs" class="tabs" aria-label="本次表决">
+        <RouterLink :to="{ query: {} }" :class="{ on: !onReach }" :aria-current="!onReach">概况</RouterLink>
+        <RouterLink :to="{ query: { tab: 'reach' } }" :class="{ on: onReach }" :aria-current="onReach">
+          通知与送达
+        </RouterLink>
+      </nav>
+      <ReachTab v-if="onReach" :motion="motion" @changed="page.refresh" />
+      <AssemblyResult v-else-if="motion.status === 'closed' && hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       <MotionResult v-else-if="motion.status === 'closed'" :motion="motion" :tally="page.data.value.tally" />
       <MotionProgress v-else-if="motion.status !== 'cancelled'" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh">
         <AssemblyAgenda v-if="hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       </MotionProgress>
-      <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
-      <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
-      <MotionChanges :motion="motion" @changed="page.refresh" />
+      <template v-if="!onReach">
+        <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
+        <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
+        <MotionChanges :motion="motion" @changed="page.refresh" />
+      </template>
     </template>
   </LoadState>
 </template>
 
 <style scoped>
+.tabs { padding: 0 0 10px; border: 0; }
+.steps + .tabs { margin-top: -6px; }
 .endings { margin-top: 16px; }
 </style>

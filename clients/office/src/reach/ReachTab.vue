@@ -1,0 +1,28 @@
+<script setup lang="ts">
+import type { Schema } from '../api/client'
+
+// 通知与送达 of a published vote or assembly: reminders side by side, then service.
+defineProps<{ motion: Schema['StaffMotionBody'] }>()
+defineEmits<{ changed: [] }>()
+</script>
+
+<template>
+  <div class="stack">
+    <div class="reminders"></div>
+  </div>
+</template>
+
+<style scoped>
+.reminders {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(320px, 1fr));
+  gap: 16px;
+}
+.reminders:empty {
+  display: none;
+}
+.reminders > :deep(.card) {
+  min-width: 0;
+  margin: 0;
+}
+</style>
