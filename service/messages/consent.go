@@ -48,10 +48,10 @@ func (s *Service) useConsents(tx *gorm.DB, letters []pushMessage,
 	for _, l := range letters {
 		key := consentKey{l.ResidentID, l.template.ID}
 		n, known := left[key]
-		switch {
-		case l.PushGranted || l.template.LongTerm || !known:
+		switch reserved := s.reservedConsents(l.Kind); {
+		case l.PushGranted || l.template.LongTerm || !known && reserved == 0:
 			// Held since an earlier try, needs none, or unknown.
-		case n == 0:
+		case n <= reserved:
 			without = append(without, l.ID)
 			continue
 		default:
