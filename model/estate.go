@@ -54,6 +54,7 @@ type Property struct {
 	Certificate   string // 不动产权证号, sealed
 	Tenure        Tenure
 	TenurePrinted string
+	Occupancy     Occupancy
 	Incomplete    string // the finding that keeps it incomplete; none when sound
 	Note          string // sealed
 	ImportID      string // the last import that changed it
@@ -169,6 +170,7 @@ type Owner struct {
 	PhoneIndex        string
 	PhoneEndIndex     string // of the last four digits, for staff who look for somebody
 	DocumentEndIndex  string // of the last four characters, likewise
+	Address           string // encrypted; where letters reach them (通讯地址)
 	ShareNum          int64  // 0/0 when shares are not known
 	ShareDen          int64
 }

@@ -38,6 +38,7 @@ var Columns = []Column{
 	{"owners", []string{"id"}, "name", "owner.name"},
 	{"owners", []string{"id"}, "document", "owner.document"},
 	{"owners", []string{"id"}, "phone", "owner.phone"},
+	{"owners", []string{"id"}, "address", "owner.address"},
 	{"evidence_requests", []string{"id"}, "reason", "evidence_request.reason"},
 	{"former_owners", []string{"owner_id", "resident_id"}, "name", "owner.name"},
 	{"properties", []string{"id"}, "certificate", "property.certificate"},

@@ -44,6 +44,7 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 			roll_omissions vouchers seller_accounts`,
 		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
 			survey_forms`,
+		"it is read only for present, living owners":        "wrong_numbers",
 		"the committee's page derives who has sold or died": "body_members",
 		"its owner is the account that uploaded it":         "files",
 	}

@@ -24,6 +24,7 @@ type HomeState struct {
 	Note         string           `json:"note"`
 	Incomplete   string           `json:"incomplete"`
 	Owners       []Person         `json:"owners"`
+	Occupancy    model.Occupancy  `json:"occupancy,omitempty"`
 	MoreOwners   bool             `json:"-"` // of a list that does not name them all: 李四等3人
 }
 
@@ -31,7 +32,7 @@ type HomeState struct {
 func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, error) {
 	h := HomeState{
 		Area: p.Area, AreaSource: p.AreaSource, Floor: p.Floor, FloorPrinted: p.FloorPrinted, Use: p.Use,
-		Tenure: p.Tenure, Incomplete: p.Incomplete,
+		Tenure: p.Tenure, Incomplete: p.Incomplete, Occupancy: p.Occupancy,
 	}
 	var err error
 	if h.Certificate, err = s.Vault.Reveal(certificate, p.Certificate); err != nil {
@@ -53,7 +54,7 @@ func (s *Service) OpenHome(p model.Property, owners []model.Owner) (HomeState, e
 // CloseHome sets a home's columns, and makes the rows of its owners.
 func (s *Service) CloseHome(p *model.Property, h HomeState) []model.Owner {
 	p.Area, p.AreaSource, p.Floor, p.FloorPrinted, p.Use = h.Area, h.AreaSource, h.Floor, h.FloorPrinted, h.Use
-	p.Tenure, p.Incomplete = h.Tenure, h.Incomplete
+	p.Tenure, p.Incomplete, p.Occupancy = h.Tenure, h.Incomplete, h.Occupancy
 	p.Certificate, p.Note = s.Vault.Seal(certificate, h.Certificate), s.Vault.Seal(propertyNote, h.Note)
 	owners := make([]model.Owner, 0, len(h.Owners))
 	for i, owner := range h.Owners {

@@ -24,6 +24,7 @@ type Person struct {
 	Phone        string            `json:"phone,omitempty"`
 	ShareNum     int64             `json:"share_num,omitempty"`
 	ShareDen     int64             `json:"share_den,omitempty"`
+	Address      string            `json:"address,omitempty"`
 }
 
 // NameKey returns the form in which names are compared.
@@ -65,6 +66,7 @@ func (s *Service) sealOwner(p Person, propertyID string, position int) model.Own
 		Document: s.Vault.Seal(ownerNumber, p.Document), DocumentKind: string(p.DocumentKind),
 		Phone:      s.Vault.Seal(OwnerPhoneField, p.Phone),
 		PhoneIndex: s.Vault.Index(OwnerPhoneField, p.Phone), ShareNum: p.ShareNum, ShareDen: p.ShareDen,
+		Address: s.Vault.Seal(ownerAddress, p.Address),
 	}
 	if o.ID == "" {
 		o.ID = store.NewID()
@@ -101,6 +103,9 @@ func (s *Service) openOwner(o model.Owner) (p Person, err error) {
 		return p, err
 	}
 	if p.Document, err = s.Vault.Reveal(ownerNumber, o.Document); err != nil {
+		return p, err
+	}
+	if p.Address, err = s.Vault.Reveal(ownerAddress, o.Address); err != nil {
 		return p, err
 	}
 	p.Phone, err = s.Vault.Reveal(OwnerPhoneField, o.Phone)

@@ -46,6 +46,7 @@ const (
 	ownerNumberEnd  vault.Field = "owner.document_end"
 	OwnerPhoneField vault.Field = "owner.phone"
 	ownerPhoneEnd   vault.Field = "owner.phone_end"
+	ownerAddress    vault.Field = "owner.address"
 	certificate     vault.Field = "property.certificate"
 	propertyNote    vault.Field = "property.note"
 	PastStateField  vault.Field = "property.state"

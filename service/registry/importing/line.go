@@ -167,7 +167,7 @@ func (l *line) takeOwners(row *roster.Row) {
 		}
 	}
 	if len(phones) > 0 {
-		l.addRemark("其他电话", strings.Join(phones, "、"))
+		l.addRemark(registry.SparePhonesRemark, strings.Join(phones, "、"))
 	}
 }
 

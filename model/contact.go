@@ -1,0 +1,30 @@
+package model
+
+import "time"
+
+// Occupancy says who lives in a home (居住情况). It has no bearing on who votes.
+type Occupancy string
+
+// The kinds of occupancy.
+const (
+	OccupancyUnknown Occupancy = ""
+	OccupancyOwner   Occupancy = "owner_occupied" // 自住
+	OccupancyLet     Occupancy = "let"            // 出租
+	OccupancyEmpty   Occupancy = "empty"          // 空置
+)
+
+// IsAbsent reports whether the owners are known to live elsewhere.
+func (o Occupancy) IsAbsent() bool { return o == OccupancyLet || o == OccupancyEmpty }
+
+// WrongNumber says that a number does not reach an owner. It applies while the list has that number for them.
+type WrongNumber struct {
+	OwnerID    string `gorm:"primaryKey"`
+	PhoneIndex string `gorm:"primaryKey"`
+	At         time.Time
+}
+
+// SmsRefusal says that the holder of a number wants no SMS, about any home.
+type SmsRefusal struct {
+	PhoneIndex string `gorm:"primaryKey"`
+	At         time.Time
+}
