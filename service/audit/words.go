@@ -74,4 +74,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"held":            "暂缓封存", "resumed": "继续表决", "voided": "作废表决票",
 	"withdrawn": "登记退出", "record_lot": "登记抽签结果",
 	"withdraw results": "停止公开结果", "write": "起草", "xlsx": "下载", "zip": "下载",
+
+	"set_sms": "设置短信", "test_sms": "发送测试短信", "enable_sms": "启用短信", "disable_sms": "停用短信",
+	"send_sms": "确认发送短信", "pause_sms": "暂停发送短信", "resume_sms": "继续发送短信", "cancel_sms": "取消发送短信",
 }
