@@ -230,6 +230,8 @@ type ComplaintStep struct {
 	Words          string // sealed
 	OpenToResident bool
 	At             time.Time
+
+	CorrectedAt *time.Time
 }
 
 // Steps beside those of the table, which move nothing.

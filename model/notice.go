@@ -225,6 +225,8 @@ type ObjectionStep struct {
 	Words       string // sealed
 	StaffID     string
 	At          time.Time
+
+	CorrectedAt *time.Time
 }
 
 // Suggestion is a proposal on a draft, a drawing, a scheme (意见建议).
@@ -239,6 +241,8 @@ type Suggestion struct {
 	AnsweredBy string
 	AnsweredAt *time.Time
 	At         time.Time
+
+	CorrectedAt *time.Time
 }
 
 // SuggestionStatus is what became of a suggestion.

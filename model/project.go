@@ -248,6 +248,8 @@ type ProjectReport struct {
 	StaffID    string
 	Department string // whose account it was; empty for the office's own
 	MadeAt     time.Time
+
+	CorrectedAt *time.Time
 }
 
 // ProjectProblem is something to be put right (问题清单), until it is closed (销号).

@@ -157,18 +157,13 @@ func canAttach(f model.File, caller model.Caller, about model.About) bool {
 // DetachBut lets go of a thing's files but for some; they are removed unless
 // they are attached again soon.
 func DetachBut(tx *gorm.DB, about model.About, ids []string) error {
-	err := tx.Exec("UPDATE files SET about_type = '', about_id = '' WHERE about_type = ? AND about_id = ? AND id NOT IN ?",
-		about.Type, about.ID, append([]string{""}, ids...)).Error
-	if err != nil {
-		return fmt.Errorf("let go of files of %s %s: %w", about.Type, about.ID, err)
-	}
-	return nil
+	return Move(tx, about, model.About{}, ids...)
 }
 
-// Move has the files of a thing belong to another.
-func Move(tx *gorm.DB, from, to model.About) error {
-	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ?", to.Type, to.ID,
-		from.Type, from.ID).Error
+// Move has the files of a thing belong to another, except those that stay.
+func Move(tx *gorm.DB, from, to model.About, stay ...string) error {
+	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ? AND id NOT IN ?",
+		to.Type, to.ID, from.Type, from.ID, append([]string{""}, stay...)).Error
 	if err != nil {
 		return fmt.Errorf("move the files of %s %s: %w", from.Type, from.ID, err)
 	}
