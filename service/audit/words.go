@@ -70,6 +70,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"upload": "上传", "verified": "核实通过", "visit": "走访", "weigh": "设置权重", "withdraw": "撤回",
 	"annul": "登记撤销", "move": "调整所属社区", "propose": "提交复核", "record": "登记", "decline": "不予通过",
 	"propose_revert": "申请撤回", "endings.revert": "撤回", "endings.confirm": "复核通过", "complete_task": "办结后续事项",
+	"withdraw_delivery": "撤回送达记录", "correct_delivery": "更正挂号单号", "announce_unserved": "公告送达",
 	"correct_purpose": "更正选举用途",
 	"held":            "暂缓封存", "resumed": "继续表决", "voided": "作废表决票",
 	"withdrawn": "登记退出", "record_lot": "登记抽签结果",

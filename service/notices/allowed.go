@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -24,7 +25,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, n *model.Not
 		}}
 	}
 	return identity.Allowed(caller,
-		step("edit", draft),
+		step("edit", func() error { return cmp.Or(draft(), refuseGenerated(n)) }),
 		step("discard", draft),
 		step("review", func() error { return s.refuseReview(s.DB.Read(ctx), caller, n) }),
 		step("publish", func() error { return s.refusePublication(n) }),

@@ -112,7 +112,7 @@ func (s *Service) checkRevisable(n *model.Notice) error {
 		return ErrNotPublished
 	case model.NoticeIsScheduled, model.NoticeIsPublished:
 	}
-	return nil
+	return refuseGenerated(n)
 }
 
 func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice, r model.NoticeRevision) error {

@@ -1,0 +1,101 @@
+package vote
+
+import (
+	"slices"
+	"time"
+)
+
+// ServiceState says whether a voter was given the ballot (送达).
+type ServiceState string
+
+// The states. Each voter is in exactly one.
+const (
+	Served    ServiceState = "served"
+	Announced ServiceState = "announced"
+	Unserved  ServiceState = "unserved"
+)
+
+// ServiceWay is what shows that a voter was served; empty for nothing.
+type ServiceWay string
+
+// The ways. A message, a call and an SMS are reminders, and none of them.
+const (
+	ByTakingPart   ServiceWay = "took_part"
+	ByBallotBack   ServiceWay = "ballot_back" // it came back, but does not count or not yet
+	ByOpening      ServiceWay = "opened"
+	ByHand         ServiceWay = "handed"
+	ByLetterbox    ServiceWay = "posted"
+	ByLetter       ServiceWay = "letter"
+	ByAnnouncement ServiceWay = "announced"
+)
+
+// ServiceWays lists the ways, the strongest first.
+var ServiceWays = []ServiceWay{ByTakingPart, ByBallotBack, ByOpening, ByHand, ByLetterbox, ByLetter, ByAnnouncement}
+
+// State returns the state of a voter whose strongest way this is.
+func (w ServiceWay) State() ServiceState {
+	switch w {
+	case "":
+		return Unserved
+	case ByAnnouncement:
+		return Announced
+	default:
+		return Served
+	}
+}
+
+// Attempt is one try to serve a voter.
+type Attempt struct {
+	Way ServiceWay
+	At  time.Time
+
+	ByOwner   bool // who opened the vote is a verified owner
+	Picture   bool // of the letterbox
+	Numbered  bool // the letter has a tracking number
+	Published bool // the announcement is published and not withdrawn
+	Withdrawn bool // a mistake, or a letter that came back
+}
+
+func (a Attempt) isValid() bool {
+	return !a.Withdrawn && (a.Way == ByOpening && a.ByOwner || a.Way == ByHand || a.Way == ByLetterbox && a.Picture ||
+		a.Way == ByLetter && a.Numbered || a.Way == ByAnnouncement && a.Published)
+}
+
+func (a Attempt) outranks(b Attempt) bool {
+	if a.Way == b.Way {
+		return a.At.Before(b.At)
+	}
+	return slices.Index(ServiceWays, a.Way) < slices.Index(ServiceWays, b.Way)
+}
+
+// Service is how one voter was served.
+type Service struct {
+	Way     ServiceWay
+	Attempt int  // the index of the attempt that shows it; -1 for none
+	Late    bool // unserved, with a valid attempt after voting had closed
+}
+
+// DecideService returns the strongest way in which a voter was served before voting closed. It changes no count.
+//
+// Law: 《业主大会和业主委员会指导规则》 (建房〔2009〕274号) art. 22 para. 2, 「采用书面征求意见形式的，应当将征求意见书
+// 送交每一位业主；无法送达的，应当在物业管理区域内公告」.
+// Choice: the article names no ways; see docs/service.md.
+func DecideService(tookPart, ballotBack bool, attempts []Attempt, closesAt time.Time) Service {
+	switch {
+	case tookPart:
+		return Service{Way: ByTakingPart, Attempt: -1}
+	case ballotBack:
+		return Service{Way: ByBallotBack, Attempt: -1}
+	}
+	s := Service{Attempt: -1}
+	for i, a := range attempts {
+		switch {
+		case !a.isValid():
+		case !a.At.Before(closesAt):
+			s.Late = s.Way == ""
+		case s.Way == "" || a.outranks(attempts[s.Attempt]):
+			s = Service{Way: a.Way, Attempt: i}
+		}
+	}
+	return s
+}

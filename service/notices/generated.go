@@ -1,0 +1,78 @@
+package notices
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// aboutService marks a vote's 未送达公告. Its text lists the voters that it covers, so nobody may edit it.
+const aboutService = "motion_service"
+
+// ErrGenerated refuses to write or edit a 未送达公告 by hand.
+var ErrGenerated = fault.New(fault.Conflict, "notice_generated", "未送达公告按送达记录生成，不能手工编写或修改。如有错误，请撤回后在表决页面重新发布")
+
+func refuseGenerated(n *model.Notice) error {
+	if n.AboutType == aboutService {
+		return ErrGenerated
+	}
+	return nil
+}
+
+// AnnounceUnserved publishes a vote's 未送达公告 to the vote's scope. It stays a draft where announcements need a review.
+func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
+	title, body string) (*model.Notice, error) {
+	n := &model.Notice{
+		ID: store.NewID(), Stage: model.NoticeDraft, CreatedBy: caller.ID, CreatedAt: s.Now(), UpdatedAt: s.Now(),
+		Kind: model.Announcement, Subject: "other", Title: title, Body: body, HTML: renderHTML(body),
+		AreaCode: m.AreaCode, AudienceType: model.AudienceType(m.ScopeType), AudienceID: m.ScopeID,
+		AudienceLabel: m.ScopeLabel, AboutType: aboutService, AboutID: m.ID,
+	}
+	if err := s.saveDraft(ctx, tx, caller, n, Draft{}); err != nil || s.demandsReview(n) {
+		return n, err
+	}
+	if err := s.publishNotice(tx, caller, n, nil); err != nil {
+		return nil, err
+	}
+	if err := s.updateNotice(tx, n); err != nil {
+		return nil, err
+	}
+	return n, s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "publish", "")
+}
+
+// ListOfUnserved returns a vote's 未送达公告 of every stage, the oldest first.
+func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error) {
+	const query = "SELECT * FROM notices WHERE about_type = ? AND about_id = ? ORDER BY created_at, id"
+	if err := db.Raw(query, aboutService, motionID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the announcements of motion %s: %w", motionID, err)
+	}
+	return rows, nil
+}
+
+// EndOfUnserved drops the 未送达公告 of an ended vote that nobody has seen, and withdraws all of a cancelled one.
+func (s *Service) EndOfUnserved(tx *gorm.DB, m *model.Motion) error {
+	rows, err := ListOfUnserved(tx, m.ID)
+	for i := 0; err == nil && i < len(rows); i++ {
+		n, reason := &rows[i], ""
+		switch status := n.StatusAt(s.Now()); {
+		case status == model.NoticeIsDraft:
+			err = tx.Exec("DELETE FROM notices WHERE id = ? AND stage = 'draft'", n.ID).Error
+		case status == model.NoticeIsScheduled:
+			reason = "表决已结束"
+		case status == model.NoticeIsPublished && m.Stage == model.StageCancelled:
+			reason = "表决已取消"
+		}
+		if reason == "" {
+			continue
+		}
+		if err = s.withdrawNotice(tx, n, reason); err == nil {
+			err = s.updateNotice(tx, n)
+		}
+	}
+	return err
+}
