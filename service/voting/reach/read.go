@@ -1,0 +1,122 @@
+package reach
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/registry"
+	"gongdi/service/voting/authority"
+	"gongdi/service/voting/roll"
+)
+
+// Read returns a motion's voters in walking order: those named, or all if none is. A draft's roll is drawn as if it
+// were published now. The caller authorizes, and logs what it shows.
+func Read(db *gorm.DB, v *vault.Vault, m *model.Motion, now time.Time, voterIDs ...string) ([]Voter, error) {
+	rows, homes, err := readRoll(db, v, m, voterIDs)
+	if err != nil {
+		return nil, fmt.Errorf("read the roll of motion %s: %w", m.ID, err)
+	}
+	slices.SortFunc(rows, func(a, b model.RollVoter) int { return a.Position - b.Position })
+	slices.SortFunc(homes, func(a, b model.RollProperty) int { return a.Position - b.Position })
+	voters, byID := make([]Voter, len(rows)), make(map[string]*Voter, len(rows))
+	for i, row := range rows {
+		voters[i].RollVoter, byID[row.ID] = row, &voters[i]
+	}
+	for some := range slices.Chunk(homes, registry.BatchSize) {
+		facts, err := readHomeFacts(db, v, m, some, now)
+		if err != nil {
+			return nil, err
+		}
+		for _, home := range some {
+			if voter := byID[home.VoterID]; voter != nil { // nil if the roll was corrected between the two reads
+				facts.addHome(voter, home)
+			}
+		}
+	}
+	return voters, nil
+}
+
+func readRoll(db *gorm.DB, v *vault.Vault, m *model.Motion,
+	voterIDs []string) (voters []model.RollVoter, homes []model.RollProperty, _ error) {
+	if m.Stage == model.StageDraft {
+		drawn, err := roll.Draw(db, v, m)
+		if err != nil {
+			return nil, nil, err
+		}
+		return drawn.Voters, drawn.Properties, nil
+	}
+	ofVoters, ofHomes := db.Where("motion_id = ?", m.VoteID()), db.Where("motion_id = ?", m.VoteID())
+	if len(voterIDs) > 0 {
+		ofVoters, ofHomes = ofVoters.Where("id IN ?", voterIDs), ofHomes.Where("voter_id IN ?", voterIDs)
+	}
+	if err := ofVoters.Find(&voters).Error; err != nil {
+		return nil, nil, err
+	}
+	err := ofHomes.Find(&homes).Error
+	return voters, homes, err
+}
+
+// homeFacts is what the registry says of some homes, by their ids.
+type homeFacts struct {
+	contacts  map[string]registry.HomeContacts
+	residents map[string][]string
+	buyers    map[string][]string // owners who are neither on the roll nor heirs
+	owners    map[string]int      // how many a home with buyers has, the deceased included
+}
+
+var laterBuyers = `SELECT t.property_id, t.owner_id,
+(SELECT COUNT(*) FROM owners a WHERE a.property_id = t.property_id) AS owners
+FROM (SELECT id AS owner_id, property_id FROM owners WHERE property_id IN ?) t
+CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_id
+WHERE p.owner_ids <> '' AND NOT ` + registry.OwnerOrHeir("t", "p.owner_ids")
+
+func readHomeFacts(db *gorm.DB, v *vault.Vault, m *model.Motion, homes []model.RollProperty,
+	now time.Time) (f homeFacts, err error) {
+	ids := make([]string, len(homes))
+	for i, h := range homes {
+		ids[i] = h.PropertyID
+	}
+	if f.contacts, err = registry.ReadContacts(db, v, ids); err != nil {
+		return f, err
+	}
+	var buyers []struct {
+		PropertyID, OwnerID string
+		Owners              int
+	}
+	if err := db.Raw(laterBuyers, ids, m.VoteID()).Scan(&buyers).Error; err != nil {
+		return f, fmt.Errorf("find who bought after motion %s was published: %w", m.ID, err)
+	}
+	f.buyers, f.owners = map[string][]string{}, map[string]int{}
+	for _, b := range buyers {
+		f.buyers[b.PropertyID], f.owners[b.PropertyID] = append(f.buyers[b.PropertyID], b.OwnerID), b.Owners
+	}
+	f.residents, err = authority.ResidentsByHome(db, m, ids, now)
+	return f, err
+}
+
+func (f homeFacts) addHome(v *Voter, p model.RollProperty) {
+	present, buyers := f.contacts[p.PropertyID], f.buyers[p.PropertyID]
+	home := Home{RollProperty: p, Sold: len(buyers) > 0 && len(buyers) == f.owners[p.PropertyID]}
+	if !home.Sold {
+		home.Occupancy = present.Occupancy
+	}
+	v.Homes, v.Residents = append(v.Homes, home), appendNew(v.Residents, f.residents[p.PropertyID]...)
+	for _, o := range present.Owners {
+		if slices.Contains(buyers, o.ID) {
+			continue
+		}
+		c := Contact{OwnerID: o.ID, PropertyID: p.PropertyID, Name: o.Name, NameMasked: o.NameMasked, Address: o.Address}
+		if len(o.Numbers) == 0 {
+			v.Contacts = append(v.Contacts, c)
+		}
+		for _, n := range o.Numbers {
+			c.Phone, c.WrongNumber, c.NoSMS = n.Phone, n.Wrong, n.NoSMS
+			v.Contacts = append(v.Contacts, c)
+		}
+	}
+}
