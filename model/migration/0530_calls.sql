@@ -17,7 +17,7 @@ CREATE TABLE phone_calls (
   doors VARCHAR(200) NOT NULL,
   phone VARCHAR(200) NOT NULL,
   outcome VARCHAR(16) NOT NULL,
-  no_sms BOOLEAN NOT NULL,
+  no_sms INT NOT NULL,
   at DATETIME(3) NOT NULL
 );
 CREATE INDEX phone_calls_motion ON phone_calls (motion_id, at);
