@@ -1,0 +1,180 @@
+// Package standin plays Tencent Cloud SMS for tests and the demo, as its documentation describes it.
+// It shares no logic with the client or the SDK, so that it notices their mistakes.
+package standin
+
+import (
+	"bytes"
+	"crypto/rand"
+	"encoding/json"
+	"io"
+	"log/slog"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+)
+
+// Account is the only one that the stand-in knows. It can be assigned to an sms.Account.
+var Account = struct{ SecretID, SecretKey, AppID, Region, SignName string }{
+	"AKIDstandin", "standin-secret-key", "1400000000", "ap-guangzhou", "鼓场街道办事处",
+}
+
+// Message is one that the stand-in accepted.
+type Message struct {
+	Number   string    `json:"number"` // 11 digits
+	Text     string    `json:"text"`
+	Parts    int       `json:"parts"`
+	At       time.Time `json:"at"`
+	serialNo string
+	label    string
+}
+
+// Phone is how a number behaves; the zero value receives everything.
+type Phone string
+
+// The behaviours.
+const (
+	Blacklisted  Phone = "blacklisted"
+	OutOfService Phone = "out_of_service" // the receipt says FAIL
+	SwitchedOff  Phone = "switched_off"   // no receipt while it lasts
+)
+
+// Fault spoils the next request that has a valid signature.
+type Fault struct {
+	Process bool   `json:"process"` // the request is carried out all the same
+	Code    string `json:"code"`    // the error to answer; without one the connection is dropped
+	Hang    bool   `json:"hang"`    // until the client gives up
+}
+
+// Provider is the stand-in. It is safe for concurrent use.
+type Provider struct {
+	now func() time.Time
+
+	mu         sync.Mutex
+	templates  map[string]string
+	phones     map[string]Phone
+	balance    int
+	withLabels bool
+	faults     []Fault
+	sent       []Message
+}
+
+// New returns a stand-in with a balance of 100,000 parts and no templates.
+func New(now func() time.Time) *Provider {
+	return &Provider{now: now, templates: map[string]string{}, phones: map[string]Phone{}, balance: 100_000}
+}
+
+func (p *Provider) withLock(f func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	f()
+}
+
+// Approve adds a template, whose variables are {1}, {2}, …; an empty text withdraws it.
+func (p *Provider) Approve(id, text string) { p.withLock(func() { p.templates[id] = text }) }
+
+// SetBalance sets how many parts are left.
+func (p *Provider) SetBalance(parts int) { p.withLock(func() { p.balance = parts }) }
+
+// SetPhone sets how a number behaves.
+func (p *Provider) SetPhone(number string, phone Phone) { p.withLock(func() { p.phones[number] = phone }) }
+
+// EnableLabels makes receipts carry SessionContext, which the provider does only on application.
+func (p *Provider) EnableLabels() { p.withLock(func() { p.withLabels = true }) }
+
+// Fail queues faults, one for each request.
+func (p *Provider) Fail(faults ...Fault) { p.withLock(func() { p.faults = append(p.faults, faults...) }) }
+
+// Sent returns the accepted messages, oldest first.
+func (p *Provider) Sent() (sent []Message) {
+	p.withLock(func() { sent = append([]Message{}, p.sent...) })
+	return sent
+}
+
+type object = map[string]any
+
+func newError(code string) object { return object{"Error": object{"Code": code, "Message": code}} }
+
+// ServeHTTP answers the provider's API. Like the provider it reports errors with status 200.
+func (p *Provider) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<20))
+	if err != nil {
+		writeResponse(w, newError("RequestSizeLimitExceeded"))
+		return
+	}
+	if code := checkSignature(r, body); code != "" {
+		writeResponse(w, newError(code))
+		return
+	}
+	var fault *Fault
+	var response object
+	p.withLock(func() {
+		if len(p.faults) > 0 {
+			fault, p.faults = &p.faults[0], p.faults[1:]
+		}
+		if fault == nil || fault.Process {
+			response = p.runAction(r.Header, body)
+		}
+	})
+	if fault != nil {
+		if fault.Hang {
+			<-r.Context().Done()
+		}
+		if fault.Code == "" {
+			panic(http.ErrAbortHandler)
+		}
+		response = newError(fault.Code)
+	}
+	writeResponse(w, response)
+}
+
+func (p *Provider) runAction(h http.Header, body []byte) object {
+	switch {
+	case h.Get("X-TC-Version") != "2021-01-11":
+		return newError("NoSuchVersion")
+	case !slices.Contains([]string{"ap-beijing", "ap-guangzhou", "ap-nanjing"}, h.Get("X-TC-Region")):
+		return newError("UnsupportedRegion")
+	case h.Get("X-TC-Action") == "SendSms":
+		return p.sendMessages(body)
+	case h.Get("X-TC-Action") == "PullSmsSendStatusByPhoneNumber":
+		return p.listReceipts(body)
+	}
+	return newError("InvalidAction")
+}
+
+// decodeParams decodes parameters by their exact names, and returns an error code or nothing.
+func decodeParams(body []byte, into object, required ...string) string {
+	var given map[string]json.RawMessage
+	if json.Unmarshal(body, &given) != nil {
+		return "FailedOperation.JsonParseFail"
+	}
+	var app string
+	into["SmsSdkAppId"] = &app
+	for name, value := range given {
+		if into[name] == nil {
+			return "UnknownParameter"
+		}
+		if bytes.Equal(value, []byte("null")) || json.Unmarshal(value, into[name]) != nil {
+			return "InvalidParameter"
+		}
+	}
+	if slices.ContainsFunc(required, func(name string) bool { return given[name] == nil }) {
+		return "MissingParameter"
+	}
+	if app != Account.AppID {
+		return "UnauthorizedOperation.SmsSdkAppIdVerifyFail"
+	}
+	return ""
+}
+
+func writeResponse(w http.ResponseWriter, response object) {
+	response["RequestId"] = rand.Text()
+	writeJSON(w, object{"Response": response})
+}
+
+func writeJSON(w http.ResponseWriter, value any) {
+	w.Header().Set("Content-Type", "application/json")
+	if err := json.NewEncoder(w).Encode(value); err != nil {
+		slog.Debug("the SMS stand-in's answer was not read", "error", err)
+	}
+}

@@ -1,0 +1,38 @@
+package sms
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf16"
+)
+
+// The provider's limits, in characters.
+const (
+	MaxVariable = 6
+	MaxLength   = 500 // with the sign name and its brackets
+)
+
+// Render returns the text that a phone shows: 【sign name】 and the template with {1}, {2}, … filled in.
+func Render(signName, template string, params []string) string {
+	var pairs []string
+	for i, value := range params {
+		pairs = append(pairs, "{"+strconv.Itoa(i+1)+"}", value)
+	}
+	return "【" + signName + "】" + strings.NewReplacer(pairs...).Replace(template)
+}
+
+// Parts returns how many messages a rendered text is billed as: one up to 70 characters, else one for each 67.
+// A character beyond U+FFFF takes the room of two.
+func Parts(text string) int {
+	n := len(utf16.Encode([]rune(text)))
+	if n <= 70 {
+		return 1
+	}
+	return (n + 66) / 67
+}
+
+var link = regexp.MustCompile(`(?i)://|[a-z0-9]\.[a-z]{2,}|[0-9]+(\.[0-9]+){3}`)
+
+// HasLink reports whether a text contains a URL, a domain name or an IP address.
+func HasLink(text string) bool { return link.MatchString(text) }

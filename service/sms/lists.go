@@ -1,0 +1,76 @@
+package sms
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+)
+
+// FindRun returns a run with its counts, or fault.ErrNotFound.
+func FindRun(db *gorm.DB, id string) (*Run, error) {
+	runs, err := queryRuns(db, "id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	if len(runs) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	return &runs[0], nil
+}
+
+// ListRuns returns a vote's runs with their counts, newest first.
+func ListRuns(db *gorm.DB, motionID string) ([]Run, error) { return queryRuns(db, "motion_id = ?", motionID) }
+
+// ListStopped returns the stopped runs of all streets with their counts, newest first.
+func ListStopped(db *gorm.DB) ([]Run, error) { return queryRuns(db, "due_at IS NOT NULL AND state = ?", Stopped) }
+
+const countMessages = `SELECT run_id, SUM(state = 'queued') AS queued, SUM(state = 'accepted') AS accepted,
+SUM(state = 'delivered') AS delivered, SUM(state = 'failed') AS failed, SUM(state = 'unknown') AS unknown,
+SUM(state = 'skipped') AS skipped,
+SUM(CASE WHEN state IN ('accepted', 'delivered') OR cause = 'undelivered' THEN parts ELSE 0 END) AS parts
+FROM sms_messages WHERE run_id IN ? GROUP BY run_id`
+
+func queryRuns(db *gorm.DB, where string, args ...any) (runs []Run, _ error) {
+	err := db.Raw("SELECT * FROM sms_runs WHERE "+where+" ORDER BY created_at DESC, id DESC", args...).Scan(&runs).Error
+	if err != nil || len(runs) == 0 {
+		return nil, err
+	}
+	ids, byID := make([]string, len(runs)), map[string]*Run{}
+	for i, run := range runs {
+		ids[i], byID[run.ID] = run.ID, &runs[i]
+	}
+	var rows []struct {
+		RunID string
+		Counts
+	}
+	if err := db.Raw(countMessages, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("count SMS: %w", err)
+	}
+	for _, row := range rows {
+		byID[row.RunID].Counts = row.Counts
+	}
+	return runs, nil
+}
+
+// ListMessages returns the messages of some runs.
+func ListMessages(db *gorm.DB, runIDs ...string) ([]Message, error) {
+	return queryMessages(db, "run_id IN ? ORDER BY id", runIDs)
+}
+
+func queryMessages(db *gorm.DB, where string, args ...any) (found []Message, _ error) {
+	if err := db.Raw("SELECT * FROM sms_messages WHERE "+where, args...).Scan(&found).Error; err != nil {
+		return nil, fmt.Errorf("read SMS: %w", err)
+	}
+	return found, nil
+}
+
+// FindPullFailure returns the code with which the request for an awaited receipt last failed; empty for none.
+func FindPullFailure(db *gorm.DB) (string, error) {
+	found, err := queryMessages(db, "pull_after IS NOT NULL AND cause = ? LIMIT 1", PullFailed)
+	if err != nil || len(found) == 0 {
+		return "", err
+	}
+	return found[0].Code, nil
+}

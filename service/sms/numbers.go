@@ -1,0 +1,49 @@
+package sms
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+)
+
+const (
+	numberField vault.Field = "sms_message.number"
+	// numberRetention is how long numbers are stored after their run expires.
+	numberRetention = 30 * 24 * time.Hour
+)
+
+// HashNumber returns a number's Message.NumberHash.
+func (s *Service) HashNumber(number string) string { return s.Vault.Index(numberField, number) }
+
+// RevealNumber decrypts a message's number; it is empty once erased.
+func (s *Service) RevealNumber(m Message) (string, error) {
+	number, err := s.Vault.Reveal(numberField, m.Number)
+	if err != nil {
+		return "", fmt.Errorf("decrypt the number of SMS %s: %w", m.ID, err)
+	}
+	return number, nil
+}
+
+func (s *Service) newMessage(runID, number string, expiresAt time.Time) Message {
+	eraseAfter := expiresAt.Add(numberRetention)
+	return Message{ID: store.NewID(), RunID: runID, Number: s.Vault.Seal(numberField, number),
+		NumberHash: s.HashNumber(number), State: Queued, SendAfter: s.Now(), EraseAfter: &eraseAfter}
+}
+
+// EraseNumbers erases some numbers that are due, with their hashes and serial numbers. States and counts stay.
+func (s *Service) EraseNumbers(ctx context.Context) error {
+	var ids []string
+	err := s.DB.Read(ctx).Raw("SELECT id FROM sms_messages WHERE erase_after <= ? LIMIT 500", s.Now()).Scan(&ids).Error
+	if err != nil || len(ids) == 0 {
+		return err
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return tx.Exec(`UPDATE sms_messages SET number = '', number_hash = id, serial_no = '', erase_after = NULL
+WHERE id IN ?`, ids).Error
+	})
+}

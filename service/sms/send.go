@@ -1,0 +1,131 @@
+package sms
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	provider "gongdi/internal/sms"
+	"gongdi/internal/store"
+)
+
+// maxFailures stops a run before an outage turns all its messages into unknown ones.
+const maxFailures = 3
+
+// SendDue sends what is due, a batch of each run in turn. A request under way is finished when ctx ends.
+func (s *Service) SendDue(ctx context.Context) (failed error) {
+	for failed == nil {
+		var ids []string
+		err := s.DB.Read(ctx).Raw("SELECT id FROM sms_runs WHERE due_at <= ? ORDER BY due_at", s.Now()).Scan(&ids).Error
+		if err != nil || len(ids) == 0 {
+			return err
+		}
+		for _, id := range ids {
+			if err := s.sendBatch(ctx, id); err != nil {
+				failed = errors.Join(failed, fmt.Errorf("SMS run %s: %w", id, err))
+			}
+		}
+	}
+	return failed
+}
+
+func (s *Service) sendBatch(ctx context.Context, runID string) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*provider.Timeout)
+	defer cancel()
+	var b batch
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
+		b, err = s.claimBatch(tx, runID)
+		return err
+	})
+	if err != nil || len(b.ids) == 0 {
+		return err
+	}
+	statuses := s.Client.Send(ctx, b.account, b.request)
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.recordBatch(tx, runID, b, statuses) })
+}
+
+// recordBatch stores the provider's answer, and returns what it refused to the street's daily limit.
+func (s *Service) recordBatch(tx *gorm.DB, runID string, b batch, statuses []provider.Status) error {
+	run, err := s.holdRun(tx, runID)
+	if err != nil {
+		return err
+	}
+	counts, problem := map[State]int{}, ""
+	for i, status := range statuses {
+		state, cause := classifyCode(status.Code)
+		counts[state]++
+		if state == Queued && cause != NumberLimit || counts[Unknown] == len(statuses) {
+			problem = status.Code
+		}
+		if err := s.recordStatus(tx, b.ids[i], state, cause, status); err != nil {
+			return err
+		}
+	}
+	if err := addSent(tx, run.Street, b.claimedAt, -counts[Queued]-counts[Failed]); err != nil {
+		return err
+	}
+	return s.advanceRun(tx, run, problem)
+}
+
+// advanceRun decides how a run goes on after a request; problem is a code that concerns more than one number.
+// Meanwhile a clerk or another replica may have cancelled, stopped or finished the run.
+func (s *Service) advanceRun(tx *gorm.DB, run *Run, problem string) error {
+	if run.State == Cancelled {
+		return s.cancelRun(tx, run, run.Cause)
+	}
+	queue, err := queryMessages(tx, "run_id = ? AND state = ? LIMIT 1", run.ID, Queued)
+	if err != nil || run.State == Stopped {
+		return err
+	}
+	if problem == "" || len(queue) == 0 {
+		run.State, run.Cause, run.Code, run.Failures = Running, "", "", 0
+		if len(queue) == 0 {
+			run.State = Done
+		}
+		return s.saveRun(tx, run, 0)
+	}
+	_, cause := classifyCode(problem)
+	run.State, run.Cause, run.Code, run.Failures = Running, cause, problem, run.Failures+1
+	if (cause == Unreachable || cause == NoAnswer) && run.Failures < maxFailures {
+		return s.saveRun(tx, run, retryPause)
+	}
+	return s.stopRun(tx, run, cause)
+}
+
+func (s *Service) recordStatus(tx *gorm.DB, id string, state State, cause Cause, status provider.Status) error {
+	now := s.Now()
+	values := map[string]any{"state": state, "cause": cause, "code": status.Code,
+		"serial_no": store.Truncate(status.SerialNo, maxSerial)}
+	switch state {
+	case Accepted:
+		values["code"], values["parts"], values["pull_after"] = "", status.Fee, now.Add(firstPull)
+	case Queued, Failed:
+		values["serial_no"], values["sent_at"], values["pull_after"] = "", nil, nil
+	default: // as it was claimed
+	}
+	if cause == NumberLimit {
+		values["send_after"] = findLimitEnd(status.Code, now)
+	}
+	if err := tx.Table("sms_messages").Where("id = ? AND state = ?", id, Unknown).Updates(values).Error; err != nil {
+		return fmt.Errorf("record the status of SMS %s: %w", id, err)
+	}
+	return nil
+}
+
+// findLimitEnd returns when a number that has reached one of the provider's limits is tried again.
+func findLimitEnd(code string, now time.Time) time.Time {
+	switch {
+	case strings.Contains(code, "Second"):
+		return now.Add(retryPause)
+	case strings.Contains(code, "Daily"):
+		return nextMorning(now)
+	}
+	return now.Add(time.Hour)
+}

@@ -1,0 +1,42 @@
+package system
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/service/sms"
+)
+
+func (s *Service) checkSMS(ctx context.Context) (Check, error) {
+	db := s.DB.Read(ctx)
+	config, on, err := s.SMS.ReadConfig(db)
+	if err != nil || !on {
+		return Check{Level: model.CheckUnset, Summary: "未启用短信", Detail: "业主不会收到表决的短信通知和提醒"}, err
+	}
+	c := Check{Level: model.CheckOK, Summary: "已启用腾讯云短信",
+		Detail: fmt.Sprintf("每个街道每日最多 %d 条；余额请在腾讯云查看", config.DailyLimit)}
+	stopped, err := sms.ListStopped(db)
+	if err != nil {
+		return c, err
+	}
+	waiting := 0
+	var causes []string
+	for _, run := range stopped {
+		if run.Cause != sms.SwitchedOff {
+			waiting += run.Counts.Queued
+			causes = append(causes, sms.CauseWords[run.Cause]+"（"+run.Code+"）")
+		}
+	}
+	if slices.Sort(causes); len(causes) > 0 {
+		c.addAlarm(SMSStopped, fmt.Sprintf("%d 条短信暂停发送：%s。处理后请通知经办人在表决的“通知与送达”中继续或取消",
+			waiting, strings.Join(slices.Compact(causes), "；")))
+	}
+	code, err := sms.FindPullFailure(db)
+	if code != "" {
+		c.addWarning("无法查询短信回执（" + code + "），请检查网络和密钥的权限")
+	}
+	return c, err
+}
