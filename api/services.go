@@ -27,6 +27,7 @@ import (
 	"gongdi/service/reporting"
 	"gongdi/service/safety"
 	"gongdi/service/schemes"
+	"gongdi/service/sms"
 	"gongdi/service/surveys"
 	"gongdi/service/system"
 	"gongdi/service/voting"
@@ -61,6 +62,7 @@ type Services struct {
 	Reporting       *reporting.Service
 	Safety          *safety.Service
 	Schemes         *schemes.Service
+	SMS             *sms.Service
 	Surveys         *surveys.Service
 	System          *system.Service
 	Voting          *voting.Service

@@ -146,6 +146,9 @@ func (h *app) newServices(ctx context.Context, effective config.Settings) error 
 		Settings: effective, DB: h.db, Files: h.files, Vault: h.keys, Platform: platform, Limits: h.limits, Now: h.now,
 		OAuth: official,
 	}
+	if o.SMS, err = newSMSClient(effective); err != nil {
+		return fmt.Errorf("GONGDI_SMS_BASE_URL: %w", err)
+	}
 	made, err := server.New(ctx, o)
 	if err != nil {
 		return err

@@ -14,14 +14,16 @@ import (
 
 	"gongdi/config"
 	"gongdi/internal/demo"
+	smsstandin "gongdi/internal/sms/standin"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model/quantity"
 	"gongdi/service/identity"
 )
 
 type demoCommand struct {
-	Listen    string `help:"Address; a busy port is replaced by a free one." default:"127.0.0.1:8080" env:"GONGDI_LISTEN"`
-	RateLimit int    `help:"Requests a second of one session; 0 for no limit." default:"50" env:"GONGDI_RATE_LIMIT"`
+	Listen     string `help:"Address; a busy port is replaced by a free one." default:"127.0.0.1:8080" env:"GONGDI_LISTEN"`
+	RateLimit  int    `help:"Requests a second of one session; 0 for no limit." default:"50" env:"GONGDI_RATE_LIMIT"`
+	SMSAnyHour bool   `help:"Send SMS to the stand-in at night too." env:"GONGDI_SMS_ANY_HOUR"`
 }
 
 // Help shows an example.
@@ -46,6 +48,7 @@ func (c demoCommand) Run(s *environment) (err error) {
 	defer stop()
 	clock := demo.NewClock(s.now)
 	settings := demoSettings(folder, platformAddress, c.RateLimit)
+	settings.SMSBaseURL, settings.SMSAnyHour = platformAddress, c.SMSAnyHour
 	h, err := openApp(s, settings, true, clock.Now)
 	if err != nil {
 		return err
@@ -97,7 +100,7 @@ func demoSettings(folder, platform string, rateLimit int) config.Settings {
 //nolint:gosec // of a platform that lives as long as the demo
 const demoAESKey = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY"
 
-// playPlatform serves the stand-in for WeChat beside the demo.
+// playPlatform serves the stand-ins for WeChat and SMS beside the demo.
 func playPlatform(s *environment) (*standin.Platform, string, func(), error) {
 	platform := standin.New(standin.Config{AppID: "wx-demo", Secret: "demo", Token: "demo", AESKey: demoAESKey,
 		Now: s.now})
@@ -105,7 +108,7 @@ func playPlatform(s *environment) (*standin.Platform, string, func(), error) {
 	if err != nil {
 		return nil, "", nil, fmt.Errorf("listen: %w", err)
 	}
-	server := &http.Server{Handler: platform, ReadHeaderTimeout: headerTimeout}
+	server := &http.Server{Handler: smsstandin.New(s.now).Mount(platform), ReadHeaderTimeout: headerTimeout}
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -147,6 +150,7 @@ func printWelcome(w io.Writer, street *demo.Street, wechat *standin.Platform, no
 	out.printLine("  API              http://%s", api)
 	out.printLine("  description      http://%s/docs", api)
 	out.printLine("  WeChat stand-in  %s/_standin/", platform)
+	out.printLine("  SMS stand-in     %s/_sms/", platform)
 	out.printLine("")
 	out.printLine("A resident, an owner in 临江花园 who has yet to vote on its scheme (the code serves once, for " +
 		"five minutes):")

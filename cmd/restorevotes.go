@@ -16,6 +16,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/evidence"
 	"gongdi/service/identity"
+	"gongdi/service/sms"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -85,7 +86,7 @@ func holdRestoredVotes(s *environment, settings config.Settings, out *printer) (
 	return out.err
 }
 
-// finishRestore puts every unsealed vote on hold and writes the audit line, if a restore has left its mark.
+// finishRestore holds unsealed votes, ends SMS runs and writes the audit line, if a restore has left its mark.
 // The mark commits with the restored rows and nothing serves before this has run, so no kill loses a hold.
 func finishRestore(ctx context.Context, votes *voting.Service, settings config.Settings) ([]*model.Motion, error) {
 	backedUpAt, err := store.ReadRestoreMark(ctx, votes.DB)
@@ -107,6 +108,9 @@ func finishRestore(ctx context.Context, votes *voting.Service, settings config.S
 	reason := fmt.Sprintf("从 %s 的备份恢复，%d 项表决暂缓封存", shanghaiMinute(backedUpAt), len(held))
 	return held, store.Tx(ctx, votes.DB, func(tx *gorm.DB) error {
 		if isFirst, err := store.ClearRestoreMark(tx); err != nil || !isFirst {
+			return err
+		}
+		if err := (&sms.Service{DB: votes.DB, Clock: votes.Clock}).CancelRestored(tx, backedUpAt); err != nil {
 			return err
 		}
 		return votes.Audit.Record(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,

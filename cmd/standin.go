@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gongdi/config"
+	smsstandin "gongdi/internal/sms/standin"
 	"gongdi/internal/wechat/standin"
 )
 
@@ -22,7 +23,8 @@ type standinCommand struct {
 func (standinCommand) Help() string {
 	return "Example:\n  gongdi wechat-standin --listen 127.0.0.1:8090\n  GONGDI_WECHAT_BASE_URL=http://127.0.0.1:8090 " +
 		"gongdi serve\n\nIt takes appid, secret, token and AES key from GONGDI_WECHAT_*,\n" +
-		"the official account from GONGDI_WEB_*, and its domain from GONGDI_PUBLIC_URL."
+		"the official account from GONGDI_WEB_*, and its domain from GONGDI_PUBLIC_URL.\n" +
+		"The same address plays the SMS provider for GONGDI_SMS_BASE_URL."
 }
 
 var errNotLoopback = errors.New("the stand-in serves on a loopback address only")
@@ -48,7 +50,8 @@ func (c standinCommand) Run(s *environment) error {
 	if office := cmp.Or(c.Push, settings.PublicURL); office != "" {
 		platform.PushOnceThere(strings.TrimSuffix(office, "/") + pushPath)
 	}
-	return serveUntil(s, &http.Server{Handler: platform, ReadHeaderTimeout: headerTimeout}, listener)
+	handler := smsstandin.New(s.now).Mount(platform)
+	return serveUntil(s, &http.Server{Handler: handler, ReadHeaderTimeout: headerTimeout}, listener)
 }
 
 // pushPath is where the office listens for what the platform pushes.

@@ -53,6 +53,9 @@ type Settings struct {
 	AlarmWebhook string `env:"GONGDI_ALARM_WEBHOOK" secret:"true"` // of a group robot; it contains the robot's key
 	AlarmSecret  string `env:"GONGDI_ALARM_SECRET" secret:"true"`  // DingTalk's signing secret (加签)
 
+	SMSBaseURL string `env:"GONGDI_SMS_BASE_URL"` // of a stand-in
+	SMSAnyHour bool   `env:"GONGDI_SMS_ANY_HOUR"` // sends to a stand-in at night too
+
 	Wechat Wechat `envPrefix:"GONGDI_WECHAT_"`
 	Web    Web    `envPrefix:"GONGDI_WEB_"`
 	Site   Site   `envPrefix:"GONGDI_"`
@@ -268,6 +271,8 @@ func (s Settings) Warnings() (warnings []string) {
 func (s *Settings) checkProduction(refuse func(bad bool, text string)) {
 	refuse(s.Wechat.BaseURL != "",
 		"GONGDI_WECHAT_BASE_URL must be empty in production: log-ins would be taken from a stand-in")
+	refuse(s.SMSBaseURL != "" || s.SMSAnyHour,
+		"GONGDI_SMS_BASE_URL and GONGDI_SMS_ANY_HOUR must be empty in production: they are for a stand-in")
 	begun := s.Wechat.AppID+s.Wechat.Secret+s.Wechat.Token+s.Wechat.AESKey+s.Wechat.BaseURL != ""
 	refuse(begun && (s.Wechat.AppID == "" || s.Wechat.Secret == ""),
 		"GONGDI_WECHAT_APPID and GONGDI_WECHAT_SECRET belong together; leave all of GONGDI_WECHAT_ empty until there is a "+

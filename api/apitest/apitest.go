@@ -21,6 +21,8 @@ import (
 	"gongdi/api/server"
 	"gongdi/config"
 	"gongdi/internal/files"
+	"gongdi/internal/sms"
+	smsstandin "gongdi/internal/sms/standin"
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/vault"
@@ -46,6 +48,7 @@ type App struct {
 	T      testing.TB
 	URL    string
 	Wechat *standin.Platform
+	Texts  *smsstandin.Provider
 	// KeyFile opens what is sealed in the server's database.
 	KeyFile     string
 	FilesFolder string
@@ -69,12 +72,13 @@ func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
 	h := &App{T: t}
 	settings := config.Settings{
 		Env: config.Development, Area: Street + " 鼓场街道", County: "520523 金沙县", NoticeDays: 15, CountingDays: 3,
-		BuiltUntil: 2000,
-		Wechat:     config.Wechat{AppID: "wx-test", Secret: "secret", Token: "token", AESKey: AESKey},
+		BuiltUntil: 2000, SMSAnyHour: true,
+		Wechat: config.Wechat{AppID: "wx-test", Secret: "secret", Token: "token", AESKey: AESKey},
 	}
 	h.Wechat = standin.New(standin.Config{AppID: "wx-test", Secret: "secret", Token: "token", AESKey: AESKey, Now: h.Now})
 	t.Cleanup(h.Wechat.Close)
-	platform := httptest.NewServer(h.Wechat)
+	h.Texts = smsstandin.New(h.Now)
+	platform := httptest.NewServer(h.Texts.Mount(h.Wechat))
 	t.Cleanup(platform.Close)
 	client, err := wechat.New(wechat.Config{AppID: "wx-test", Secret: "secret", BaseURL: platform.URL, Now: h.Now})
 	Check(t, err)
@@ -88,6 +92,8 @@ func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
 	options := server.Options{
 		Settings: settings, DB: db, Files: folder, Vault: h.Vault, Platform: client, Limits: limits, Now: h.Now,
 	}
+	options.SMS, err = sms.NewLocal(platform.URL)
+	Check(t, err)
 	h.Server, err = server.New(context.Background(), options)
 	Check(t, err)
 	h.AddSystem(options, system.Host{})

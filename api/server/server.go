@@ -21,6 +21,7 @@ import (
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	provider "gongdi/internal/sms"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/internal/wechat"
@@ -53,6 +54,7 @@ import (
 	"gongdi/service/safety"
 	"gongdi/service/schemes"
 	"gongdi/service/settings"
+	"gongdi/service/sms"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
@@ -71,6 +73,7 @@ type Options struct {
 	OAuth    identity.OAuth // of the official account, where the settings name one
 	Limits   api.Limiter    // nil for none
 	Files    files.Storage
+	SMS      provider.Client
 	Now      func() time.Time
 }
 
@@ -108,6 +111,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	}
 	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, OtherThan: identity.OtherThan}
 	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
+	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour}
 	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {
@@ -363,6 +367,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	defer beside.Wait()
 	beside.Go(func() { s.Messages.Work(ctx) })
 	beside.Go(func() { s.Jobs.Work(ctx) })
+	beside.Go(func() { runEvery(ctx, 2*time.Second, jobsByName{"send SMS": s.SMS.SendDue}) })
 	beside.Go(func() { s.watchSystem(ctx) })
 	beside.Go(func() { s.checkpointAudit(ctx) })
 	beside.Go(func() { // whoever changes the key waits twice this long
@@ -386,6 +391,8 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"forget tries":    s.Bindings.ForgetTries,
 		"key last fours":  s.Registry.KeyEnds,
 		"erase":           s.Privacy.Erase,
+		"SMS receipts":    s.SMS.PullReceipts,
+		"erase SMS":       s.SMS.EraseNumbers,
 		"keep the day":    s.Reporting.KeepDay,
 		"sweep uploads":   s.Files.RemoveUnused,
 		"forget dry runs": s.Imports.ForgetDryRuns,

@@ -11,7 +11,7 @@ let demo
 
 async function start() {
   const [program, ...first] = process.env.GONGDI ? [process.env.GONGDI] : ['go', 'run', '.']
-  demo = spawn(program, [...first, 'demo', '--listen', '127.0.0.1:0'], { cwd: root, detached: true, stdio: ['ignore', 'pipe', 'inherit'] })
+  demo = spawn(program, [...first, 'demo', '--sms-any-hour', '--listen', '127.0.0.1:0'], { cwd: root, detached: true, stdio: ['ignore', 'pipe', 'inherit'] })
   let said = ''
   for await (const part of demo.stdout) {
     said += part

@@ -105,6 +105,7 @@ var Columns = []Column{
 	{"pledges", []string{"id"}, "name", "pledge.name"},
 	{"vouchers", []string{"id"}, "payee", "voucher.payee"},
 	{"collection_homes", []string{"id"}, "reason", "collection_home.reason"},
+	{"sms_messages", []string{"id"}, "number", "sms_message.number"},
 	{"jobs", []string{"id"}, "params", "job.params"},
 	{"projects", []string{"id"}, "responsible_person", "project.person"},
 	{"bank_movements", []string{"id"}, "payer", "bank_movement.payer"},

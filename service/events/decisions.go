@@ -49,7 +49,7 @@ func (s *Services) newDecisionEvent(kind, title string, consequences ...endings.
 				roll_properties roll_corrections struck_voters ballots voided_ballots paper_receipts scrutineers
 				roll_labels roll_omissions`,
 			"it ended with the seal": `sheet_ballots paper_readings disputes grants roll_reports door_visits deliveries
-				motion_reminders surveys`,
+				motion_reminders sms_runs surveys`,
 			"owners may still check the count": "evidence_requests",
 		},
 	}

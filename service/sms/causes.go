@@ -36,7 +36,8 @@ const (
 	NotProduction   Cause = "not_production"
 	ByStaff         Cause = "by_staff"
 	Expired         Cause = "expired"
-	SignChanged     Cause = "sign_changed"
+	SettingsChanged Cause = "settings_changed"
+	Paused          Cause = "paused"
 	Restored        Cause = "restored"
 )
 
@@ -71,7 +72,8 @@ var CauseWords = map[Cause]string{
 	NotProduction:   "服务器未以正式模式运行，不连接腾讯云，请安装人员设置 GONGDI_ENV=production",
 	ByStaff:         "工作人员已取消",
 	Expired:         "已过发送期限",
-	SignChanged:     "短信签名已更改，须重新确认内容",
+	Paused:          "工作人员已暂停",
+	SettingsChanged: "短信签名或模板已更改，须重新确认内容",
 	Restored:        "系统从备份恢复，短信可能已发出，不再自动发送",
 
 	NumberLimit: "该号码已达腾讯云的接收频率上限", Blacklisted: "该号码已退订或在免打扰名单中", BadNumber: "号码无效",

@@ -53,7 +53,7 @@ func (s *Service) claimBatch(tx *gorm.DB, runID string) (b batch, _ error) {
 	case !now.Before(run.ExpiresAt):
 		return b, s.cancelRun(tx, run, Expired)
 	case on && !strings.HasPrefix(run.Text, provider.Render(config.SignName, "", nil)):
-		return b, s.cancelRun(tx, run, SignChanged)
+		return b, s.cancelRun(tx, run, SettingsChanged)
 	case run.State == Stopped:
 	case !on:
 		return b, s.stopRun(tx, run, SwitchedOff)

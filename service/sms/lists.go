@@ -21,10 +21,23 @@ func FindRun(db *gorm.DB, id string) (*Run, error) {
 }
 
 // ListRuns returns a vote's runs with their counts, newest first.
-func ListRuns(db *gorm.DB, motionID string) ([]Run, error) { return queryRuns(db, "motion_id = ?", motionID) }
+func ListRuns(db *gorm.DB, motionID string) ([]Run, error) {
+	return queryRuns(db, "motion_id = ?", motionID)
+}
 
 // ListStopped returns the stopped runs of all streets with their counts, newest first.
-func ListStopped(db *gorm.DB) ([]Run, error) { return queryRuns(db, "due_at IS NOT NULL AND state = ?", Stopped) }
+func ListStopped(db *gorm.DB) ([]Run, error) {
+	return queryRuns(db, "due_at IS NOT NULL AND state = ?", Stopped)
+}
+
+// CountQueued returns how many messages wait in a street's running runs.
+func CountQueued(db *gorm.DB, street string) (queued int, _ error) {
+	runs, err := queryRuns(db, "due_at IS NOT NULL AND state = ? AND street = ?", Running, street)
+	for _, run := range runs {
+		queued += run.Counts.Queued
+	}
+	return queued, err
+}
 
 const countMessages = `SELECT run_id, SUM(state = 'queued') AS queued, SUM(state = 'accepted') AS accepted,
 SUM(state = 'delivered') AS delivered, SUM(state = 'failed') AS failed, SUM(state = 'unknown') AS unknown,

@@ -13,14 +13,14 @@ import (
 	"gongdi/service/messages"
 )
 
-// Refusals of Resume and Cancel.
+// Refusals of Stop, Resume and Cancel.
 var (
 	ErrNotStopped = fault.New(fault.Conflict, "sms_not_stopped", "这批短信不在暂停状态，请刷新后查看")
 	ErrEnded      = fault.New(fault.Conflict, "sms_ended", "这批短信已发完或已取消")
 )
 
 // Enqueue stores a run with one message for each distinct mobile number, and returns the messages' ids by number.
-// It sets the run's id, time and state. The caller authorizes and audits, as for Resume and Cancel.
+// It sets the run's id, time and state. The caller authorizes and audits, as for Stop, Resume and Cancel.
 func (s *Service) Enqueue(tx *gorm.DB, run *Run, numbers []string) (map[string]string, error) {
 	now := s.Now()
 	run.ID, run.CreatedAt, run.State, run.DueAt = store.NewID(), now, Running, &now
@@ -42,6 +42,19 @@ func (s *Service) Enqueue(tx *gorm.DB, run *Run, numbers []string) (map[string]s
 		return nil, fmt.Errorf("store an SMS run: %w", err)
 	}
 	return ids, store.InsertAll(tx, queued)
+}
+
+// Stop pauses a run. One that has stopped already keeps its cause.
+func (s *Service) Stop(tx *gorm.DB, runID string) error {
+	run, err := s.holdRun(tx, runID)
+	if err != nil || run.State == Stopped {
+		return err
+	}
+	if run.State != Running {
+		return ErrEnded
+	}
+	run.State, run.Cause, run.Code = Stopped, Paused, ""
+	return s.saveRun(tx, run, retryPause)
 }
 
 // Resume continues a stopped run with its queued messages.

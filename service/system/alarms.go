@@ -30,12 +30,13 @@ const (
 	CertificateRefused Cause = "certificate_refused"
 	WechatRefusal      Cause = "wechat"
 	VoteHeld           Cause = "vote_held"
+	SMSStopped         Cause = "sms_stopped"
 	CheckFailed        Cause = "check_failed"
 )
 
 // Causes lists all of them.
 var Causes = []Cause{BackupFailed, BackupOld, BackupDamage, BackupDisk, BackupCopy, CopyDisk, DataDisk,
-	CertificateExpiry, CertificateRefused, WechatRefusal, VoteHeld, CheckFailed}
+	CertificateExpiry, CertificateRefused, WechatRefusal, VoteHeld, SMSStopped, CheckFailed}
 
 // mayBeTransient are the causes that are raised only when two looks in a row find them.
 var mayBeTransient = map[Cause]bool{BackupCopy: true, CertificateRefused: true, WechatRefusal: true, CheckFailed: true}

@@ -25,7 +25,7 @@ func (s *Service) checkSMS(ctx context.Context) (Check, error) {
 	waiting := 0
 	var causes []string
 	for _, run := range stopped {
-		if run.Cause != sms.SwitchedOff {
+		if run.Cause != sms.SwitchedOff && run.Cause != sms.Paused {
 			waiting += run.Counts.Queued
 			causes = append(causes, sms.CauseWords[run.Cause]+"（"+run.Code+"）")
 		}

@@ -16,6 +16,7 @@ import (
 	"gongdi/service/county"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
+	"gongdi/service/sms"
 )
 
 // ErrFixed refuses to change what the environment sets.
@@ -53,6 +54,7 @@ type Service struct {
 	Identity *identity.Service
 	Backups  *backup.Service
 	Messages *messages.Service
+	SMS      *sms.Service
 	County   *county.Service
 	Calendar *calendar.Service
 	Settings Settings

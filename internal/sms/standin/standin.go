@@ -59,9 +59,12 @@ type Provider struct {
 	sent       []Message
 }
 
-// New returns a stand-in with a balance of 100,000 parts and no templates.
+// New returns a stand-in with a balance of 100,000 parts and two approved templates.
 func New(now func() time.Time) *Provider {
-	return &Provider{now: now, templates: map[string]string{}, phones: map[string]Phone{}, balance: 100_000}
+	return &Provider{now: now, phones: map[string]Phone{}, balance: 100_000, templates: map[string]string{
+		"1001": "{1}业主：{2}表决{3}年{4}日开始，{5}年{6}日{7}截止，详见小区公告。",
+		"1002": "{1}业主：{2}表决将于{3}年{4}日{5}截止，您尚未参加，可向社区领取表决票。",
+	}}
 }
 
 func (p *Provider) withLock(f func()) {
@@ -77,13 +80,17 @@ func (p *Provider) Approve(id, text string) { p.withLock(func() { p.templates[id
 func (p *Provider) SetBalance(parts int) { p.withLock(func() { p.balance = parts }) }
 
 // SetPhone sets how a number behaves.
-func (p *Provider) SetPhone(number string, phone Phone) { p.withLock(func() { p.phones[number] = phone }) }
+func (p *Provider) SetPhone(number string, phone Phone) {
+	p.withLock(func() { p.phones[number] = phone })
+}
 
 // EnableLabels makes receipts carry SessionContext, which the provider does only on application.
 func (p *Provider) EnableLabels() { p.withLock(func() { p.withLabels = true }) }
 
 // Fail queues faults, one for each request.
-func (p *Provider) Fail(faults ...Fault) { p.withLock(func() { p.faults = append(p.faults, faults...) }) }
+func (p *Provider) Fail(faults ...Fault) {
+	p.withLock(func() { p.faults = append(p.faults, faults...) })
+}
 
 // Sent returns the accepted messages, oldest first.
 func (p *Provider) Sent() (sent []Message) {
