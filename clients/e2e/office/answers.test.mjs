@@ -86,7 +86,7 @@ test('a report goes through all hands', async () => {
   await step('答复居民', '水管换好了')
   await step('写督办意见', '下周再看一次')
   await click('查看联系方式')
-  await page.getByLabel('支出用途').fill('回访')
+  await page.getByLabel('查看用途').fill('回访')
   await page.getByRole('button', { name: '查看', exact: true }).click()
   await page.getByRole('cell', { name: '19900000008' }).waitFor()
 })

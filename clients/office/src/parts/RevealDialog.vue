@@ -30,7 +30,7 @@ onScopeDispose(() => clearTimeout(timer))
       <p class="ends"><button @click="$emit('close')">关闭</button></p>
     </template>
     <form v-else @submit.prevent="show.run">
-      <label>支出用途<input v-model="reason" required maxlength="200" placeholder="例如：电话联系，约上门时间" /></label>
+      <label>查看用途<input v-model="reason" required maxlength="200" placeholder="例如：电话联系，约上门时间" /></label>
       <p class="hint">会留下记录。</p>
       <ActionNote :refused="show.refused.value" />
       <p class="ends"><button type="button" @click="$emit('close')">返回</button> <button class="go" :disabled="show.busy.value">查看</button></p>
