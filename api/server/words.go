@@ -34,6 +34,7 @@ import (
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/count"
 	"gongdi/service/voting/doors"
+	"gongdi/service/voting/reach"
 )
 
 // A Word is a code of the API with the office's word for it.
@@ -234,6 +235,16 @@ func votingWords() map[string]WordList {
 			{voting.VerdictNone, "未表决"}, {voting.VerdictPending, "正在表决"}, {voting.VerdictPassed, "通过"},
 			{voting.VerdictNotPassed, "未通过"}, {voting.VerdictUndetermined, "暂不能认定"},
 			{"annulled", "已撤销"}, {"replaced", "已被取代"},
+		}),
+		"occupancy": listOf([]word[model.Occupancy]{
+			{model.OccupancyOwner, "自住"}, {model.OccupancyLet, "出租"}, {model.OccupancyEmpty, "空置"},
+		}),
+		"reach_channel": listOf([]word[reach.Channel]{
+			{reach.ByWeChat, "已绑定微信"}, {reach.ByTelephone, "可打电话"}, {reach.AtDoor, "只能上门"}, {reach.Unreachable, "联系不上"},
+		}),
+		"call_outcome": listOf([]word[model.CallOutcome]{
+			{model.CallReminded, "已提醒"}, {model.CallNoAnswer, "无人接听"}, {model.CallLater, "稍后再打"},
+			{model.CallWantsPaper, "要纸质票"}, {model.CallDeclined, "不愿参加"}, {model.CallWrongNumber, "号码有误"},
 		}),
 		"visit": sortWords(reporting.VisitWords, model.NobodyHome, model.MetOwner),
 	}

@@ -50,6 +50,7 @@ func (s *Services) newDecisionEvent(kind, title string, consequences ...endings.
 				roll_labels roll_omissions`,
 			"it ended with the seal": `sheet_ballots paper_readings disputes grants roll_reports door_visits deliveries
 				motion_reminders sms_runs surveys`,
+			"calling ended with the vote":      "call_sessions phone_calls",
 			"owners may still check the count": "evidence_requests",
 		},
 	}

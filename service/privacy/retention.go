@@ -16,6 +16,7 @@ import (
 	"gongdi/service/surveys"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/doors"
+	"gongdi/service/voting/reach"
 )
 
 // Every table that holds a resident's id is in one of records, shortLived and expired.
@@ -111,6 +112,8 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 
 	{eraseRequests, "status <> 'open' AND answered_at < @before"},
 	{authority.EraseEvidenceRequests, "COALESCE(answered_at, at) < @before"},
+	{reach.EraseCalls, "at < @before"},
+	{reach.EraseSessions, "ends_at < @before"},
 	{doors.EraseVisitNote, "at < @before AND note <> ''"},
 	{identity.EraseAcceptances, "resident_id IN (SELECT id FROM residents WHERE left_at < @before) AND " +
 		hasNoRecords("privacy_acceptances.resident_id")},

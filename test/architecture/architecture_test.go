@@ -45,7 +45,7 @@ var layers = [][]string{
 	{"service/voting/motion"},
 	{"service/voting/roll", "service/voting/assembly"},
 	{"service/voting/authority"},
-	{"service/voting/ballot"},
+	{"service/voting/ballot", "service/voting/reach"},
 	{"service/voting/doors"},
 	{"service/voting"},
 	{"service/lifts", "service/schemes", "service/committees"},
@@ -195,6 +195,7 @@ var owners = map[string]string{
 	"internal/store":    "idempotency_keys",
 	"service/surveys": `begun_responses survey_answers survey_forms survey_homes survey_participants
 		survey_responses survey_tallies surveys`,
+	"service/voting/reach": "call_sessions phone_calls",
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events
 		motion_reminders motions paper_receipts results roll_corrections roll_properties roll_reports roll_voters
 		evidence_requests paper_readings scrutineers sheet_ballots sheets staff_buildings struck_voters

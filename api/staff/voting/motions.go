@@ -12,6 +12,7 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/reach"
 	"gongdi/service/voting/roll"
 )
 
@@ -246,6 +247,7 @@ func (h *handlers) answerWithList(ctx context.Context, page motion.Page) (*api.B
 
 type preflightBody struct {
 	Roll     rollBody        `json:"roll"`
+	Reach    reach.Summary   `json:"reach"`
 	Missing  []motion.Remark `json:"missing"`
 	Warnings []motion.Remark `json:"warnings"`
 
@@ -258,7 +260,12 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
+	reachable, err := h.Voting.Reach.Summarize(ctx, m)
+	if err != nil {
+		return nil, err
+	}
 	return api.Answer(preflightBody{
+		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
 	}), nil

@@ -20,6 +20,7 @@ func Register(a *api.API, s *api.Services) {
 	h.registerBallots(a)
 	h.registerPapers(a)
 	h.registerDoors(a)
+	h.registerCalls(a)
 	h.registerSheets(a)
 	h.registerPaperwork(a)
 	h.registerCounting(a)

@@ -1,0 +1,145 @@
+package reach
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/audit"
+)
+
+const calledPhone vault.Field = "phone_call.phone"
+
+// CallList is how the call list of a vote stands for one clerk.
+type CallList struct {
+	Counts     CallCounts `json:"counts"`
+	Callable   bool       `json:"callable" doc:"from publication until casting stops"`
+	Purpose    string     `json:"purpose" doc:"of the caller's running session; empty without one"`
+	LastCallID string     `json:"last_call_id" doc:"the caller's latest call with an outcome"`
+	Call       *OpenCall  `json:"call,omitempty" doc:"only where a number was opened"`
+}
+
+// OpenCall is the one number that a clerk sees.
+type OpenCall struct {
+	ID          string            `json:"id"`
+	Name        string            `json:"name"`
+	Phone       string            `json:"phone"`
+	Homes       []HomeRow         `json:"homes"`
+	Area        quantity.Area     `json:"area_m2"`
+	Bound       bool              `json:"bound" doc:"somebody can cast for these homes in WeChat"`
+	NoSMS       bool              `json:"no_sms"`
+	HoldSeconds int               `json:"hold_seconds" doc:"after which a colleague may be given the number"`
+	LastOutcome model.CallOutcome `json:"last_outcome,omitempty" enum:"@call_outcome"`
+	LastAt      time.Time         `json:"last_at,omitzero"`
+}
+
+// ReadCallList counts who is left to call. It shows no number.
+func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *model.Motion) (CallList, error) {
+	db := s.DB.Read(ctx)
+	voters, err := Read(db, s.Vault, m, s.Now())
+	if err != nil {
+		return CallList{}, err
+	}
+	q, err := s.readQueue(db, caller, m, voters)
+	if err != nil {
+		return CallList{}, err
+	}
+	list := CallList{Counts: q.CallCounts, Callable: checkCallable(m, q.now) == nil, LastCallID: q.lastID}
+	session, err := s.findSession(db, caller, m)
+	if errors.Is(err, ErrPurposeNeeded) {
+		return list, nil
+	}
+	if err == nil && list.Callable {
+		list.Purpose = session.Purpose
+	}
+	return list, err
+}
+
+// OpenNextCall shows one number and logs it. It is the same one until it has an outcome or drops off the list.
+// With early, it may be one that is not yet due again.
+func (s *Service) OpenNextCall(ctx context.Context, caller model.Caller, m *model.Motion,
+	early bool) (list CallList, _ error) {
+	voters, err := Read(s.DB.Read(ctx), s.Vault, m, s.Now()) // the long read, which no writer should wait for
+	if err != nil {
+		return list, err
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error { // not Do, which would store the number with the idempotency key
+		session, err := s.lockSession(tx, caller, m)
+		if err != nil {
+			return err
+		}
+		q, err := s.readQueue(tx, caller, m, voters)
+		if err != nil {
+			return err
+		}
+		list = CallList{Counts: q.CallCounts, Callable: true, Purpose: session.Purpose, LastCallID: q.lastID}
+		next, found := q.pickNext(early)
+		if err := dropOpenCall(tx, caller, m); err != nil || !found {
+			return err
+		}
+		if list.Call, err = s.insertCall(tx, session, q, next); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "telephone",
+			ObjectType: "property", ObjectID: next.PropertyID, AreaCode: m.AreaCode, Reason: session.Purpose})
+	})
+	if err != nil {
+		return CallList{}, err
+	}
+	return list, nil
+}
+
+func (s *Service) readQueue(db *gorm.DB, caller model.Caller, m *model.Motion, voters []Voter) (*queue, error) {
+	var calls []model.PhoneCall
+	err := db.Raw("SELECT * FROM phone_calls WHERE motion_id = ? ORDER BY at, id", m.ID).Scan(&calls).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the calls of motion %s: %w", m.ID, err)
+	}
+	for i, c := range calls {
+		if calls[i].Phone, err = s.Vault.Reveal(calledPhone, c.Phone); err != nil {
+			return nil, fmt.Errorf("read call %s: %w", c.ID, err)
+		}
+	}
+	return newQueue(m, voters, calls, caller.ID, s.Now()), nil
+}
+
+func (s *Service) insertCall(tx *gorm.DB, session *model.CallSession, q *queue, e entry) (*OpenCall, error) {
+	person, ownerIDs := q.gatherPerson(e)
+	call := model.PhoneCall{
+		ID: store.NewID(), MotionID: session.MotionID, StaffID: session.StaffID, OwnerIDs: strings.Join(ownerIDs, ","),
+		Doors: store.FitColumn(person.Label(), 200), Phone: s.Vault.Seal(calledPhone, e.Phone), At: q.now,
+	}
+	if q.isOpen(e) {
+		call.ID, call.NoSMS = q.open.ID, q.open.NoSMS
+	}
+	if err := tx.Create(&call).Error; err != nil {
+		return nil, fmt.Errorf("open a call for motion %s: %w", call.MotionID, err)
+	}
+	shown := &OpenCall{
+		ID: call.ID, Name: e.Name, Phone: e.Phone, Homes: person.listHomes(), Area: person.Area, NoSMS: e.NoSMS,
+		Bound: len(person.Residents) > 0, HoldSeconds: int(holdLength / time.Second),
+	}
+	if e.last != nil {
+		shown.LastOutcome, shown.LastAt = e.last.Outcome, e.last.At
+	}
+	return shown, nil
+}
+
+func dropOpenCall(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
+	err := tx.Exec("DELETE FROM phone_calls WHERE motion_id = ? AND staff_id = ? AND outcome = ''", m.ID, caller.ID).Error
+	if err != nil {
+		return fmt.Errorf("release a call of motion %s: %w", m.ID, err)
+	}
+	return nil
+}
+
+// EraseCalls erases calls with their numbers.
+var EraseCalls = store.DeleteRows("phone_calls")

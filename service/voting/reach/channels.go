@@ -1,0 +1,132 @@
+package reach
+
+import (
+	"context"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/motion"
+)
+
+// Service reports who can be reached, and runs the call list.
+type Service struct{ *motion.Base }
+
+// Channel is the easiest way to a voter. Each voter has exactly one.
+type Channel string
+
+// The channels.
+const (
+	ByWeChat    Channel = "wechat"
+	ByTelephone Channel = "telephone"
+	AtDoor      Channel = "door"
+	Unreachable Channel = "none"
+)
+
+func (v *Voter) findChannel(m *model.Motion) Channel {
+	isLet := func(h Home) bool { return h.Occupancy == model.OccupancyLet }
+	switch {
+	case len(v.Residents) > 0:
+		return ByWeChat
+	case len(v.Phones()) > 0:
+		return ByTelephone
+	case !v.Absent(), !m.OwnersVote() && slices.ContainsFunc(v.Homes, isLet): // a tenant may answer a survey
+		return AtDoor
+	default:
+		return Unreachable
+	}
+}
+
+// Summary divides a roll by channel.
+type Summary struct {
+	Channels    []ChannelCount `json:"channels" doc:"the easiest first; together they are the roll"`
+	QuorumHeads int64          `json:"quorum_heads"`
+	QuorumArea  quantity.Area  `json:"quorum_area_m2" doc:"0 where only heads count"`
+	Unsurveyed  int            `json:"occupancy_unknown" doc:"heads at the door of whom nobody knows where they live"`
+	WithAddress int            `json:"with_address" doc:"unreachable heads that have a postal address"`
+}
+
+// ChannelCount is the voters of one channel.
+type ChannelCount struct {
+	Channel      Channel       `json:"channel" enum:"@reach_channel"`
+	Heads        int64         `json:"heads"`
+	Area         quantity.Area `json:"area_m2"`
+	MissingHeads int64         `json:"missing_heads" doc:"for the quorum, if all of this and the easier channels take part"`
+	MissingArea  quantity.Area `json:"missing_area_m2"`
+}
+
+// Summarize counts a motion's voters by channel, against its quorum.
+func (s *Service) Summarize(ctx context.Context, m *model.Motion) (sum Summary, _ error) {
+	voters, err := Read(s.DB.Read(ctx), s.Vault, m, s.Now())
+	if err != nil {
+		return sum, err
+	}
+	var all, reached vote.Count
+	counts := map[Channel]vote.Count{}
+	for _, v := range voters {
+		channel := v.findChannel(m)
+		all, counts[channel] = all.Add(v.weight()), counts[channel].Add(v.weight())
+		livesThere := slices.ContainsFunc(v.Homes, func(h Home) bool { return h.Occupancy == model.OccupancyOwner })
+		if channel == AtDoor && !v.Absent() && !livesThere {
+			sum.Unsurveyed++
+		}
+		if channel == Unreachable && len(v.Addresses()) > 0 {
+			sum.WithAddress++
+		}
+	}
+	sum.QuorumHeads, sum.QuorumArea = findShortfall(m, all, reached)
+	for _, channel := range []Channel{ByWeChat, ByTelephone, AtDoor, Unreachable} {
+		c := ChannelCount{Channel: channel, Heads: counts[channel].Heads, Area: counts[channel].Area}
+		reached = reached.Add(counts[channel])
+		c.MissingHeads, c.MissingArea = findShortfall(m, all, reached)
+		sum.Channels = append(sum.Channels, c)
+	}
+	return sum, nil
+}
+
+// findShortfall returns what the quorum lacks. It is given no choices, so nothing derived from it can betray one.
+func findShortfall(m *model.Motion, all, takingPart vote.Count) (int64, quantity.Area) {
+	short := m.Rule().Attendance(vote.Totals{Roll: all, Abstain: takingPart}).Shortfall
+	return short.QuorumHeads, short.QuorumArea
+}
+
+// VoterRow is a voter without names, numbers or addresses.
+type VoterRow struct {
+	Homes        []HomeRow     `json:"homes"`
+	OwnersMasked string        `json:"owners_masked"`
+	Area         quantity.Area `json:"area_m2"`
+	HasAddress   bool          `json:"has_address"`
+	WrongNumber  bool          `json:"wrong_number" doc:"one of the numbers is marked as wrong"`
+}
+
+// HomeRow is a voter's home.
+type HomeRow struct {
+	PropertyID string          `json:"property_id"`
+	Label      string          `json:"label"`
+	Occupancy  model.Occupancy `json:"occupancy" enum:"@occupancy,"`
+}
+
+func (v *Voter) listHomes() (homes []HomeRow) {
+	for _, h := range v.Homes {
+		homes = append(homes, HomeRow{PropertyID: h.PropertyID, Label: h.Label, Occupancy: h.Occupancy})
+	}
+	return homes
+}
+
+// ListVoters returns a page of one channel's voters in walking order, and their number.
+func (s *Service) ListVoters(ctx context.Context, m *model.Motion, channel Channel,
+	offset, limit int) (rows []VoterRow, total int64, _ error) {
+	voters, err := Read(s.DB.Read(ctx), s.Vault, m, s.Now())
+	if err != nil {
+		return nil, 0, err
+	}
+	voters = slices.DeleteFunc(voters, func(v Voter) bool { return v.findChannel(m) != channel })
+	for _, v := range voters[min(offset, len(voters)):min(offset+limit, len(voters))] {
+		rows = append(rows, VoterRow{
+			Homes: v.listHomes(), OwnersMasked: v.OwnersMasked, Area: v.Area, HasAddress: len(v.Addresses()) > 0,
+			WrongNumber: slices.ContainsFunc(v.Contacts, func(c Contact) bool { return c.WrongNumber }),
+		})
+	}
+	return rows, int64(len(voters)), nil
+}

@@ -1,0 +1,106 @@
+package reach
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// ErrCallRecorded refuses a second, different outcome of one call.
+var ErrCallRecorded = fault.New(fault.Conflict, "call_recorded", "这通电话已经登记了结果，如需修改请先撤回")
+
+// RecordOutcome notes what came of the caller's open call; noSMS, unless nil, sets or lifts that wish. It shows no
+// number, so it is accepted for a call that outlasted the session or the vote.
+func (s *Service) RecordOutcome(ctx context.Context, caller model.Caller, m *model.Motion, callID string,
+	outcome model.CallOutcome, noSMS *bool) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if err := s.lockList(tx, m); err != nil {
+			return err
+		}
+		call, err := s.findOwnCall(tx, caller, m, callID)
+		switch {
+		case err != nil:
+			return err
+		case call.Outcome == outcome && (noSMS == nil || *noSMS == call.NoSMS):
+			return nil
+		case call.Outcome != "":
+			return ErrCallRecorded
+		}
+		verbs := []string{"record_call"}
+		if noSMS != nil {
+			if err := registry.SetNoSMS(tx, s.Vault, call.Phone, *noSMS, s.Now()); err != nil {
+				return err
+			}
+			call.NoSMS, verbs = *noSMS, append(verbs, map[bool]string{true: "stop_sms", false: "allow_sms"}[*noSMS])
+		}
+		return s.saveOutcome(ctx, tx, caller, m, call, outcome, verbs...)
+	})
+}
+
+// UndoOutcome takes back an outcome that the caller recorded, with its mark of a wrong number, and makes that call
+// their open one. A wish for no SMS stays until the next outcome lifts it.
+func (s *Service) UndoOutcome(ctx context.Context, caller model.Caller, m *model.Motion, callID string) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		if _, err := s.lockSession(tx, caller, m); err != nil {
+			return err
+		}
+		call, err := s.findOwnCall(tx, caller, m, callID)
+		if err != nil || call.Outcome == "" {
+			return err
+		}
+		if err := dropOpenCall(tx, caller, m); err != nil {
+			return err
+		}
+		return s.saveOutcome(ctx, tx, caller, m, call, "", "undo_call")
+	})
+}
+
+// findOwnCall returns a call with its number decrypted. A colleague's is not found.
+func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion, id string) (*model.PhoneCall, error) {
+	call, err := store.One[model.PhoneCall](tx, "call "+id,
+		"SELECT * FROM phone_calls WHERE id = ? AND motion_id = ? AND staff_id = ?", id, m.ID, caller.ID)
+	if err != nil {
+		return nil, err
+	}
+	call.Phone, err = s.Vault.Reveal(calledPhone, call.Phone)
+	return call, err
+}
+
+// saveOutcome replaces a call's outcome, lets the mark of a wrong number follow it, and logs the verbs.
+func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
+	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
+	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {
+		for id := range strings.SplitSeq(call.OwnerIDs, ",") {
+			if err := registry.SetWrongNumber(tx, s.Vault, id, call.Phone, wrong, s.Now()); err != nil {
+				return err
+			}
+		}
+		verbs = append(verbs, map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}[wrong])
+	}
+	const update = "UPDATE phone_calls SET outcome = ?, no_sms = ?, at = ? WHERE id = ?"
+	if err := tx.Exec(update, outcome, call.NoSMS, s.Now(), call.ID).Error; err != nil {
+		return fmt.Errorf("save the outcome of call %s: %w", call.ID, err)
+	}
+	for _, verb := range verbs {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.RevealPerson, m, verb, call.Doors); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ListCalls returns a page of a vote's recorded calls without their numbers, the latest first. An outcome narrows it.
+func (s *Service) ListCalls(ctx context.Context, m *model.Motion, outcome model.CallOutcome,
+	offset, limit int) ([]model.PhoneCall, int64, error) {
+	return store.Page[model.PhoneCall](s.DB.Read(ctx), store.List{
+		Of: "calls", Columns: "id, staff_id, doors, outcome, no_sms, at", Order: "at DESC, id DESC",
+		From: "FROM phone_calls WHERE motion_id = ? AND outcome <> '' AND ? IN ('', outcome)", Args: []any{m.ID, outcome},
+	}, offset, limit)
+}

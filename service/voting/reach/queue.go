@@ -1,0 +1,200 @@
+package reach
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+)
+
+const (
+	// holdLength is how long a shown number is withheld from other clerks.
+	holdLength = 15 * time.Minute
+	// retryAfter is when a number comes again that did not answer, or asked to be called later.
+	retryAfter = 2 * time.Hour
+	// remindAfter is how long a voter who was spoken to has to take part before they come again.
+	remindAfter = 3 * 24 * time.Hour
+)
+
+// CallCounts divides the voters who have not taken part.
+type CallCounts struct {
+	Due          int           `json:"due" doc:"heads to call now"`
+	Waiting      int           `json:"waiting" doc:"called, and not yet due again"`
+	Held         int           `json:"held" doc:"on a colleague's screen"`
+	Declined     int           `json:"declined"`
+	NoNumber     int           `json:"no_number"`
+	MissingHeads int64         `json:"missing_heads" doc:"for the quorum"`
+	MissingArea  quantity.Area `json:"missing_area_m2" doc:"while above 0, the largest areas come first"`
+}
+
+// entry is one number of a voter who has not taken part.
+type entry struct {
+	Contact
+	voter *Voter
+	last  *model.PhoneCall // the latest outcome that bears on this number
+	dueAt time.Time
+}
+
+// queue is the call list as one clerk has it at one instant. It is derived from the roll, the registry and the calls.
+type queue struct {
+	CallCounts
+	now        time.Time
+	opensAt    time.Time
+	entries    []entry
+	open       *model.PhoneCall // the clerk's call without an outcome
+	lastID     string           // the clerk's latest call with one
+	calls      []model.PhoneCall
+	byOwner    map[string][]int // indexes into calls
+	heldPhones map[string]bool
+}
+
+// newQueue takes the calls decrypted, the oldest first.
+func newQueue(m *model.Motion, voters []Voter, calls []model.PhoneCall, staffID string, now time.Time) *queue {
+	q := &queue{now: now, opensAt: m.OpensAt, calls: calls, byOwner: map[string][]int{}, heldPhones: map[string]bool{}}
+	for i, c := range calls {
+		switch {
+		case c.Outcome == "" && c.StaffID == staffID:
+			q.open = &calls[i]
+		case c.Outcome == "" && now.Before(c.At.Add(holdLength)):
+			q.heldPhones[c.Phone] = true
+		case c.StaffID == staffID:
+			q.lastID = c.ID
+		}
+		for id := range strings.SplitSeq(c.OwnerIDs, ",") {
+			q.byOwner[id] = append(q.byOwner[id], i)
+		}
+	}
+	var all, tookPart vote.Count
+	for i := range voters {
+		v := &voters[i]
+		if all = all.Add(v.weight()); v.tookPart() {
+			tookPart = tookPart.Add(v.weight())
+		}
+		if v.Pending() {
+			q.addVoter(v)
+		}
+	}
+	q.MissingHeads, q.MissingArea = findShortfall(m, all, tookPart)
+	return q
+}
+
+func (q *queue) addVoter(v *Voter) {
+	var entries []entry
+	for _, c := range v.Phones() {
+		e := entry{Contact: c, voter: v, last: q.findLastCall(v, c.Phone)}
+		e.dueAt = q.findDueTime(e.last)
+		entries = append(entries, e)
+	}
+	switch {
+	case len(entries) == 0:
+		q.NoNumber++
+	case slices.ContainsFunc(entries, func(e entry) bool { return e.last != nil && e.last.Outcome == model.CallDeclined }):
+		q.Declined++
+	case slices.ContainsFunc(entries, func(e entry) bool { return q.heldPhones[e.Phone] }):
+		q.Held++
+	case slices.ContainsFunc(entries, q.isDue):
+		q.Due, q.entries = q.Due+1, append(q.entries, entries...)
+	default:
+		q.Waiting, q.entries = q.Waiting+1, append(q.entries, entries...)
+	}
+}
+
+// findLastCall lets a conversation count for all co-owners, and an unanswered call for its number only. A wrong
+// number is left to its mark in the registry, which can be lifted there.
+func (q *queue) findLastCall(v *Voter, phone string) *model.PhoneCall {
+	last := -1
+	for _, contact := range v.Contacts {
+		for _, i := range q.byOwner[contact.OwnerID] {
+			c := &q.calls[i]
+			if c.Outcome != "" && c.Outcome != model.CallWrongNumber && (c.Outcome != model.CallNoAnswer || c.Phone == phone) {
+				last = max(last, i)
+			}
+		}
+	}
+	if last < 0 {
+		return nil
+	}
+	return &q.calls[last]
+}
+
+func (q *queue) findDueTime(last *model.PhoneCall) time.Time {
+	switch {
+	case last == nil:
+		return time.Time{}
+	case last.Outcome == model.CallNoAnswer, last.Outcome == model.CallLater:
+		return last.At.Add(retryAfter)
+	case last.At.Before(q.opensAt):
+		return q.opensAt.Add(remindAfter)
+	default:
+		return last.At.Add(remindAfter)
+	}
+}
+
+func (q *queue) isDue(e entry) bool { return !e.dueAt.After(q.now) }
+
+// isOpen reports whether an entry is on the clerk's screen already.
+func (q *queue) isOpen(e entry) bool {
+	return q.open != nil && q.open.Phone == e.Phone && strings.Contains(q.open.OwnerIDs, e.OwnerID)
+}
+
+// pickNext returns the entry to call; with early, also one that is not yet due.
+func (q *queue) pickNext(early bool) (_ entry, found bool) {
+	if len(q.entries) == 0 {
+		return entry{}, false
+	}
+	next := slices.MinFunc(q.entries, q.compareEntries) // the first of equals: walking order
+	return next, early || q.isDue(next) || q.isOpen(next)
+}
+
+// compareEntries puts first the open call, then a requested call back, those never called, and the longest ago.
+func (q *queue) compareEntries(a, b entry) int {
+	prefer := func(is func(entry) bool) int {
+		switch {
+		case is(a) == is(b):
+			return 0
+		case is(a):
+			return -1
+		default:
+			return 1
+		}
+	}
+	order := cmp.Or(prefer(q.isOpen), prefer(q.isDue),
+		prefer(func(e entry) bool { return q.isDue(e) && e.wasRung() && e.last.Outcome == model.CallLater }),
+		a.lastAt().Compare(b.lastAt()), prefer(entry.wasRung))
+	if order == 0 && q.MissingArea > 0 {
+		return cmp.Compare(b.voter.Area, a.voter.Area)
+	}
+	return order
+}
+
+// wasRung reports whether the last call went to this number, and not to a co-owner's.
+func (e entry) wasRung() bool { return e.last != nil && e.last.Phone == e.Phone }
+
+func (e entry) lastAt() time.Time {
+	if e.last == nil {
+		return time.Time{}
+	}
+	return e.last.At
+}
+
+// gatherPerson joins the voters that have an entry's name and number: without a document number, one owner of two
+// homes is two voters. It also returns the owners' rows with that number.
+func (q *queue) gatherPerson(of entry) (joined Voter, ownerIDs []string) {
+	for _, e := range q.entries {
+		if e.Phone != of.Phone || e.Name != of.Name {
+			continue
+		}
+		joined.Homes, joined.Area = append(joined.Homes, e.voter.Homes...), joined.Area+e.voter.Area
+		joined.Residents = append(joined.Residents, e.voter.Residents...)
+		for _, c := range e.voter.Contacts {
+			if c.Phone == of.Phone && !c.WrongNumber {
+				ownerIDs = append(ownerIDs, c.OwnerID)
+			}
+		}
+	}
+	return joined, ownerIDs
+}
