@@ -12,6 +12,7 @@ export const router = createRouter({
     { path: '/motions/:id/draft', component: () => import('./motions/MotionDraft.vue'), props: true, meta: { stays: 'draft' } },
     { path: '/motions/:id', component: () => import('./motions/MotionPage.vue'), props: true },
     { path: '/motions/:id/papers', component: () => import('./papers/PaperEntry.vue'), props: true },
+    { path: '/motions/:id/calls', component: () => import('./reach/CallPage.vue'), props: true },
     { path: '/motions/:id/checks', component: () => import('./papers/PaperChecks.vue'), props: true },
     { path: '/motions/:id/conflicts', component: () => import('./papers/PaperConflicts.vue'), props: true },
     { path: '/motions/:id/receipts', component: () => import('./papers/ReceiptLog.vue'), props: true },

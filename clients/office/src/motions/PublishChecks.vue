@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import ReachSummary from '../reach/ReachSummary.vue'
 import { area, count, fullDay } from '../words'
 import type { Preflight } from './draft'
 
@@ -33,6 +34,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
     </ul>
     <p class="hint">发布后不能修改表决内容和名册，只能延长截止时间或取消。</p>
   </section>
+  <ReachSummary v-if="preflight?.roll.heads" :id="back" :reach="preflight.reach" />
 </template>
 
 <style scoped>

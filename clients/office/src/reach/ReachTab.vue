@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
+import CallCard from './CallCard.vue'
 
 // 通知与送达 of a published vote or assembly: reminders side by side, then service.
 defineProps<{ motion: Schema['StaffMotionBody'] }>()
@@ -8,7 +9,9 @@ defineEmits<{ changed: [] }>()
 
 <template>
   <div class="stack">
-    <div class="reminders"></div>
+    <div class="reminders">
+      <CallCard :motion="motion" />
+    </div>
   </div>
 </template>
 
