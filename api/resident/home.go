@@ -17,7 +17,6 @@ import (
 	"gongdi/service/system"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
-	"gongdi/service/voting/motion"
 )
 
 // homeBody is all that the first screen shows, in one answer.
@@ -29,6 +28,9 @@ type homeBody struct {
 	Running     []taskBody   `json:"running" doc:"what runs and one has done one's part of"`
 	Asked       ownCases     `json:"asked" doc:"what one has reported"`
 	Unread      int64        `json:"unread" doc:"messages"`
+
+	Upcoming []upcomingVote `json:"upcoming" doc:"published votes that have not opened, the next first"`
+	Results  []finishedVote `json:"results" doc:"votes sealed or cancelled in the last seven days, the newest first"`
 
 	Renewals    []renewalBody        `json:"renewals" doc:"of one's estates that have a project or a published scheme"`
 	Disruptions []disruptionBody     `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
@@ -171,16 +173,9 @@ func (h *handlers) placedHomes(ctx context.Context, caller model.Caller) ([]plac
 	return out, nil
 }
 
-// addMotions adds what runs, and while the count goes on what is still to be settled.
-func (h *handlers) addMotions(ctx context.Context, caller model.Caller, body *homeBody) error {
-	var motions []model.Motion
-	for _, status := range []model.Status{model.StatusOpen, model.StatusCounting} {
-		some, _, err := h.Voting.Authority.ForResident(ctx, caller, motion.Page{Status: status, Limit: mostTasks})
-		if err != nil {
-			return err
-		}
-		motions = append(motions, some...)
-	}
+// addVoteTasks adds what runs, and while the count goes on what is still to be settled.
+func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motions []model.Motion,
+	body *homeBody) error {
 	mine, err := h.Voting.Ballots.MineIn(ctx, caller, motions)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"time"
@@ -69,6 +70,20 @@ func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, erro
 	}
 	slices.SortStableFunc(d.Options, func(a, b count.Option) int { return a.Rank - b.Rank })
 	return d, nil
+}
+
+// CachedOutcome returns the outcome of DecisionOf, which may be a second old. It is for the first screen, which a
+// whole estate opens at once.
+func (s *Service) CachedOutcome(ctx context.Context, m *model.Motion) (vote.Outcome, error) {
+	outcome, ticket, ok := s.outcomes.Get(m.ID, s.Now())
+	if ok {
+		return outcome, nil
+	}
+	d, err := DecisionOf(s.DB.Read(ctx), s.Key, m)
+	if err == nil {
+		s.outcomes.Put(m.ID, d.Outcome, ticket)
+	}
+	return d.Outcome, err
 }
 
 // HasEnded reports whether the decision was annulled or replaced.

@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/messages"
 	"gongdi/service/voting/motion"
@@ -22,12 +23,14 @@ const (
 	maxReminderDelay = 24 * time.Hour
 	// firstClosingReminder is how long before the close those who have not voted are first reminded.
 	firstClosingReminder = 48 * time.Hour
+	// minNoticeLead is how long before its opening a vote must be published to get a message of its own for that.
+	minNoticeLead = 10 * time.Minute
 	// toldAtOnce is how many residents one transaction tells.
 	toldAtOnce = 500
 
-	// Only those of which something may have fallen due since maxReminderDelay: see dueOf.
-	motionsToTell = `SELECT id, stage, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
-WHERE stage = 'published' AND opens_at <= @now AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
+	// Those that have not opened, and those of which something may have fallen due since maxReminderDelay: see dueOf.
+	motionsToTell = `SELECT id, stage, published_at, opens_at, closes_at, sealed_at, cancelled_at FROM motions%s
+WHERE stage = 'published' AND closes_at > @now AND (opens_at >= @since OR closes_at <= @soon)
 OR stage = 'sealed' AND sealed_at > @since
 OR stage = 'cancelled' AND cancelled_at > @since`
 	openReminders = "SELECT * FROM motion_reminders WHERE done_at IS NULL ORDER BY due_at, motion_id, kind LIMIT 50"
@@ -36,7 +39,7 @@ OR stage = 'cancelled' AND cancelled_at > @since`
 WHERE motion_id = ? AND kind = ? AND due_at = ?`
 )
 
-// SendReminders tells residents, each once whatever replicas do it, that a vote has
+// SendReminders tells residents, each once whatever replicas do it, that a vote is published, that it has
 // opened, that it closes in two days and in four hours if their voter has not
 // taken part, and that there is a result or that it was cancelled.
 func (s *Service) SendReminders(ctx context.Context) error {
@@ -78,6 +81,9 @@ func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 	case model.StageDraft, model.StagePublished:
 	}
 	kind, due := model.RemindOpened, m.OpensAt
+	if now.Before(due) && due.Sub(*m.PublishedAt) >= minNoticeLead {
+		return kind, *m.PublishedAt // see isNotice
+	}
 	for _, r := range []struct {
 		kind   model.ReminderKind
 		before time.Duration
@@ -87,6 +93,16 @@ func dueOf(m *model.Motion, now time.Time) (model.ReminderKind, time.Time) {
 		}
 	}
 	return kind, due
+}
+
+// isNotice reports whether a reminder is the notice of a vote: that of the opening, due at the publication.
+func isNotice(m *model.Motion, r model.MotionReminder) bool {
+	return r.Kind == model.RemindOpened && r.DueAt.Before(m.OpensAt)
+}
+
+// isOvertaken reports whether a later message takes the place of a reminder that is not yet sent.
+func isOvertaken(m *model.Motion, r model.MotionReminder, now time.Time) bool {
+	return m.Stage == model.StageCancelled && r.Kind != model.RemindResult || isNotice(m, r) && !now.Before(m.OpensAt)
 }
 
 // fallDue enters what is to be told now of each motion and is not yet entered.
@@ -106,8 +122,10 @@ func (s *Service) fallDue(ctx context.Context, motions []model.Motion, now time.
 		entered := slices.ContainsFunc(there, func(r model.MotionReminder) bool {
 			return r.MotionID == motions[i].ID && r.Kind == kind && r.DueAt.Equal(due)
 		})
-		if !entered && !due.Before(now.Add(-maxReminderDelay)) {
-			rows = append(rows, model.MotionReminder{MotionID: motions[i].ID, Kind: kind, DueAt: due})
+		r := model.MotionReminder{MotionID: motions[i].ID, Kind: kind, DueAt: due}
+		isUseful := now.Sub(due) <= maxReminderDelay || isNotice(&motions[i], r) // a notice is, until the opening
+		if !entered && !due.After(now) && isUseful {
+			rows = append(rows, r)
 		}
 	}
 	if len(rows) == 0 {
@@ -136,14 +154,14 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 		}
 		var residents []string
 		silent := r.Kind == model.RemindClosing48 || r.Kind == model.RemindClosing4
-		if m.Stage != model.StageCancelled || r.Kind == model.RemindResult {
+		if !isOvertaken(m, r, s.Now()) {
 			residents, err = s.Authority.ResidentsToNotify(tx, m, r.Kind, silent, r.Reached, toldAtOnce)
 			if err != nil {
 				return err
 			}
 		}
 		now := s.Now()
-		notification, err := s.notificationOf(tx, m, r.Kind)
+		notification, err := s.notificationOf(tx, m, r)
 		if err != nil {
 			return err
 		}
@@ -164,15 +182,24 @@ func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminde
 // notificationOf is what is told of a motion; of its end how it ended, never what
 // anybody chose.
 func (s *Service) notificationOf(tx *gorm.DB, m *model.Motion,
-	kind model.ReminderKind) (messages.Notification, error) {
-	n := newReminder(m, kind)
+	r model.MotionReminder) (messages.Notification, error) {
+	n := newReminder(m, r.Kind)
+	if isNotice(m, r) {
+		n.Kind, n.Asks, n.Until = messages.KindVoteNotice, false, m.OpensAt
+		n.PushText = quantity.DateOf(m.OpensAt).Words() + "开始投票"
+		n.Text = n.PushText + "，请先看看：" + m.Title + "\n" + n.Fields["opens"] + "开始。现在可以看全文。"
+		return n, nil
+	}
 	if m.Stage == model.StageCancelled {
 		n.Fields["result"] = "已取消"
 		n.PushText, n.Asks = "投票取消了，不用再投", false
 		n.Text = n.PushText + "：" + m.Title + "\n投过的票不再计算。理由：" + m.CancelReason
+		if m.CancelledAt.Before(m.OpensAt) {
+			n.Text = n.PushText + "：" + m.Title + "\n原定" + n.Fields["opens"] + "开始。理由：" + m.CancelReason
+		}
 		return n, nil
 	}
-	if kind != model.RemindResult || m.Stage != model.StageSealed {
+	if r.Kind != model.RemindResult || m.Stage != model.StageSealed {
 		return n, nil
 	}
 	t, err := readResult(tx, s.Key, m.ID)

@@ -1,0 +1,77 @@
+package resident
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+)
+
+// resultShownFor is how long a sealed or cancelled vote stays on the first screen.
+const resultShownFor = 7 * 24 * time.Hour
+
+// upcomingVote is published and not yet open. It is no task: clients take every motion among those for open.
+type upcomingVote struct {
+	ID       string    `json:"id"`
+	Title    string    `json:"title"`
+	Question string    `json:"question,omitempty"`
+	OpensAt  time.Time `json:"opens_at"`
+}
+
+// finishedVote was sealed or cancelled.
+type finishedVote struct {
+	ID        string       `json:"id"`
+	Title     string       `json:"title"`
+	At        time.Time    `json:"at" doc:"of the seal or the cancellation"`
+	Cancelled bool         `json:"cancelled,omitempty"`
+	Outcome   vote.Outcome `json:"outcome,omitempty" enum:"@outcome" doc:"of a yes-or-no vote whose decision stands"`
+	Ended     model.Ended  `json:"ended,omitempty" enum:"@decision_ended"`
+}
+
+// addMotions adds the votes that are to come, that run, and that have just ended.
+func (h *handlers) addMotions(ctx context.Context, caller model.Caller, body *homeBody) error {
+	now := h.Voting.Now()
+	motions, err := h.Voting.Authority.ListCurrent(ctx, caller, now.Add(-resultShownFor))
+	if err != nil {
+		return err
+	}
+	var running, others []model.Motion
+	for _, m := range motions {
+		if status := m.StatusAt(now); status == model.StatusOpen || status == model.StatusCounting {
+			running = append(running, m)
+		} else {
+			others = append(others, m)
+		}
+	}
+	if others, err = h.Voting.Authority.FilterConcerning(ctx, caller, others); err != nil {
+		return err
+	}
+	for i := range others {
+		if err := h.addVoteCard(ctx, &others[i], now, body); err != nil {
+			return err
+		}
+	}
+	slices.SortStableFunc(body.Upcoming, func(a, b upcomingVote) int { return a.OpensAt.Compare(b.OpensAt) })
+	slices.SortStableFunc(body.Results, func(a, b finishedVote) int { return b.At.Compare(a.At) })
+	return h.addVoteTasks(ctx, caller, running, body)
+}
+
+func (h *handlers) addVoteCard(ctx context.Context, m *model.Motion, now time.Time, body *homeBody) (err error) {
+	if m.StatusAt(now) == model.StatusScheduled {
+		body.Upcoming = append(body.Upcoming, upcomingVote{m.ID, m.Title, m.Question, m.OpensAt})
+		return nil
+	}
+	at := cmp.Or(m.CancelledAt, m.SealedAt) // nil in the moment before the seal
+	if at == nil || len(body.Results) == mostTasks {
+		return nil
+	}
+	card := finishedVote{ID: m.ID, Title: m.Title, At: *at, Cancelled: m.Stage == model.StageCancelled, Ended: m.Ended()}
+	if !card.Cancelled && card.Ended == "" && m.IsPlain() {
+		card.Outcome, err = h.Voting.CachedOutcome(ctx, m)
+	}
+	body.Results = append(body.Results, card)
+	return err
+}

@@ -1,0 +1,47 @@
+package authority
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+var (
+	currentMotions = "SELECT * " + motionsOfResident + ` AND (stage = 'published' OR sealed_at > ? OR cancelled_at > ?)
+ORDER BY stage = 'published' DESC, opens_at > ?, created_at DESC, id DESC LIMIT 100`
+	motionsConcerning = "SELECT DISTINCT m.id FROM " + registry.Ties(ofResident) + ` t
+CROSS JOIN roll_properties p ON p.property_id = t.property_id CROSS JOIN motions m ON m.id = p.motion_id
+WHERE p.motion_id IN ? AND (` + ownerThen + ` OR t.relation <> 'owner' AND m.kind = 'willingness'
+OR t.relation = 'owner' AND t.former = 0 AND m.stage <> 'published')`
+)
+
+// ListCurrent returns the motions of one's own estates that have not ended, or ended after an instant.
+func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAfter time.Time) ([]model.Motion, error) {
+	var motions []model.Motion
+	args := append(s.valuesOfOwnMotions(caller.ID), endedAfter, endedAfter, s.Now())
+	if err := s.DB.Read(ctx).Raw(currentMotions, args...).Scan(&motions).Error; err != nil {
+		return nil, fmt.Errorf("list a resident's current motions: %w", err)
+	}
+	return motions, nil
+}
+
+// FilterConcerning returns those of some motions of which a resident is told, by the rule of ResidentsToNotify.
+func (s *Service) FilterConcerning(ctx context.Context, caller model.Caller,
+	motions []model.Motion) ([]model.Motion, error) {
+	if len(motions) == 0 {
+		return nil, nil
+	}
+	ids := make([]string, 0, len(motions))
+	for i := range motions {
+		ids = append(ids, motions[i].ID)
+	}
+	var own []string
+	if err := s.DB.Read(ctx).Raw(motionsConcerning, caller.ID, s.Now(), caller.ID, ids).Scan(&own).Error; err != nil {
+		return nil, fmt.Errorf("find the motions that concern a resident: %w", err)
+	}
+	return slices.DeleteFunc(motions, func(m model.Motion) bool { return !slices.Contains(own, m.ID) }), nil
+}
