@@ -234,7 +234,8 @@ func (b questionBallot) gridRows(labels []string) (rows []ballotRow) {
 }
 
 func (b questionBallot) drawSigning() {
-	const head, field, width = 20.0, 42.0, ballotWidth / 3
+	const head, field = 20.0, 42.0
+	width := (ballotWidth - b.drawPhoneCodeAtFoot()) / 3
 	b.y = signingTop
 	defer b.measureBand("signature")()
 	y, k := signingTop+6, textStyle{size: bodySize}
@@ -244,7 +245,7 @@ func (b questionBallot) drawSigning() {
 		b.drawFrame(x, y+head, width, field, 0.7)
 		b.drawCentred(x+width/2, y, name, k)
 	}
-	b.drawLine(ballotRight-8*bodySize, y+head, field, "年　　月　　日", k)
+	b.drawLine(ballotLeft+3*width-8*bodySize, y+head, field, "年　　月　　日", k)
 	y += head + field + 6
 	b.drawLine(ballotLeft, y, ballotLead, "收票人：＿＿＿＿＿＿＿＿　　收票时间：＿＿＿＿年＿＿月＿＿日＿＿时", k)
 	b.y = y + ballotLead

@@ -20,6 +20,7 @@ type Papers struct {
 	BallotBox        string // where papers are put; may be empty
 	Telephone        string // whom to ask; may be empty
 	ByPhone          bool   // whether one can vote on the phone too
+	PhoneCode        []byte // the picture that opens the first motion there; may be empty
 	Privacy          string // the line on what is kept, and why
 	Motions          []PaperMotion
 	Voters           []PaperVoter
@@ -235,6 +236,7 @@ func (m PaperMotion) boxedItems() []string {
 }
 
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {
+	s.drawPhoneCode(p)
 	s.drawTitle(p.Estate, p.ballotName())
 	s.drawBesideCode(s.newQRSquare(v.Code), v.Code, func(width float64) {
 		s.drawFacts(width,

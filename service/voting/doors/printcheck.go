@@ -16,11 +16,11 @@ import (
 // PrintCheck is what printing papers would give.
 type PrintCheck struct {
 	Papers   int             `json:"papers"`
-	Warnings []motion.Remark `json:"warnings" doc:"glyph_missing"`
+	Warnings []motion.Remark `json:"warnings" doc:"glyph_missing, phone_code_missing"`
 }
 
 // CheckPrinting counts the papers of one motion that a printing would make and warns of characters
-// that the font lacks. It refuses with ErrNothingToPrint and changes nothing.
+// that the font lacks and of a missing phone code. It refuses with ErrNothingToPrint and stores no sheet.
 func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing) (PrintCheck, error) {
 	db := s.DB.Read(ctx)
 	voters, err := s.sheetVoters(db, []*model.Motion{m}, p)
@@ -28,7 +28,11 @@ func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing
 		return PrintCheck{}, err
 	}
 	warnings, err := s.GlyphWarnings(db, m, homesOfVoters(voters))
-	return PrintCheck{Papers: len(voters), Warnings: warnings}, err
+	if err != nil {
+		return PrintCheck{}, err
+	}
+	ofCode, err := s.warnOfPhoneCode(ctx, m)
+	return PrintCheck{Papers: len(voters), Warnings: append(warnings, ofCode...)}, err
 }
 
 // GlyphWarnings warns of characters that cannot be printed on a motion's papers: in its text, and

@@ -47,11 +47,13 @@ type Printing struct {
 // motions' rolls differ, each motion its own.
 func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Printing) (document.Papers, error) {
 	var papers document.Papers
+	var first *model.Motion
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		motions, err := s.findPrintable(tx, caller, p.MotionIDs)
 		if err != nil {
 			return err
 		}
+		first = motions[0]
 		voters, err := s.sheetVoters(tx, motions, p)
 		if err != nil {
 			return err
@@ -68,6 +70,9 @@ func (s *Service) PreparePapers(ctx context.Context, caller model.Caller, p Prin
 	})
 	if err == nil && len(papers.Voters) == 0 { // a repeated request: its first answer is not stored
 		err = ErrNothingToPrint.At("body", "这次打印已经提交过，请重新打印")
+	}
+	if err == nil {
+		papers.PhoneCode, err = s.phoneCode(ctx, first)
 	}
 	return papers, err
 }

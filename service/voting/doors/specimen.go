@@ -9,18 +9,22 @@ import (
 	"gongdi/service/document"
 )
 
-// Specimen returns a motion's ballot for a made-up voter (样票). It has no code, so it cannot be entered.
+// Specimen returns a motion's ballot for a made-up voter (样票). It has no number, so it cannot be entered.
 func (s *Service) Specimen(ctx context.Context, m *model.Motion) (document.Papers, error) {
 	notes, err := s.readLiftNotes(s.DB.Read(ctx), m)
 	if err != nil {
 		return document.Papers{}, err
 	}
 	papers, err := s.papersOf(s.DB.Read(ctx), []*model.Motion{m})
+	if err != nil {
+		return papers, err
+	}
 	papers.Specimen = true
 	papers.Voters = []document.PaperVoter{{
 		Code: "样票，投票无效", Homes: []document.PaperHome{{Label: "某栋某室"}}, Owners: []string{"某业主"},
 		Area: quantity.Area(8000), Notes: notes.forHomes(nil),
 	}}
+	papers.PhoneCode, err = s.phoneCode(ctx, m)
 	return papers, err
 }
 

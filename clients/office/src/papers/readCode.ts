@@ -22,15 +22,29 @@ function placeCode({ tl, tr, bl }: FinderPoints, { width, height }: ImageData) {
   return { turns, place }
 }
 
-/** Reads the QR code of a picture; empty when there is none to be read. */
+/** Decodes the paper's own code. The one for voting by phone holds an address: it is painted over and passed by. */
+async function findPaperCode(pixels: ImageData) {
+  const { default: decodeQR } = await import('qr/decode.js')
+  for (let tries = 0; tries < 2; tries++) {
+    let points: FinderPoints | undefined
+    const code = decodeQR(pixels, { effort: Infinity, timeLimit: 1000, pointsOnDetect: (found) => (points = found) })
+    if (!code.includes(':')) return { code, ...placeCode(points!, pixels) }
+    paintWhite(pixels, points!.boundingBox)
+  }
+  throw new Error('no code of a paper')
+}
+
+function paintWhite({ data, width }: ImageData, box: FinderPoints['boundingBox']) {
+  const [from, to] = [Math.max(0, Math.floor(box.x)), Math.min(width, Math.ceil(box.x + box.width))]
+  for (let y = Math.max(0, Math.floor(box.y)); y < box.y + box.height; y++)
+    data.fill(255, 4 * (y * width + from), 4 * (y * width + to))
+}
+
+/** Reads the paper's own QR code on a picture; empty when there is none to be read. */
 export async function readCode(picture: Blob): Promise<{ code: string; turns?: number; place?: CodePlace }> {
   for (const side of SIDES) {
     try {
-      const { default: decodeQR } = await import('qr/decode.js')
-      const pixels = await readPixels(picture, side)
-      let found: ReturnType<typeof placeCode> | undefined
-      const code = decodeQR(pixels, { effort: Infinity, timeLimit: 1000, pointsOnDetect: (points) => (found = placeCode(points, pixels)) })
-      return { code, ...found }
+      return await findPaperCode(await readPixels(picture, side))
     } catch {
       // the next size
     }
