@@ -131,5 +131,5 @@ test('whom the roll does not know by number hears so, and that the community loo
   await p.tap('等社区核实')
   await p.sees('社区正在核实您家')
   await p.go('door/index?scene=m:' + motion.id)
-  await p.sees('社区正在核实您家，核实了会告诉您')
+  await p.sees('社区正在核实您家，核实了，在首页的“消息”里看')
 })

@@ -26,7 +26,7 @@ defineOptions({ options: { virtualHost: true } })
 
 const AGENDA = -1
 const REVIEW_PAUSE = 1000 // milliseconds in which the review takes no submission
-const ASK_FAMILY = '先问问家里人的意思，再替他们选。家里人会收到通知，也可以自己改。'
+const ASK_FAMILY = '先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。'
 const questions = computed(() => listQuestions(props.motion))
 const review = questions.value.length // the step after the last question
 const firstStep = isAssembly(props.motion) ? AGENDA : 0

@@ -1,4 +1,5 @@
 // Subscribe messages: WeChat delivers one for each consent, and asks for consent only inside a tap.
+import { shallowRef } from 'vue'
 import { call, type Schema } from '../api/call'
 import { offerSettings, showFailure } from './failure'
 import { inWechatBrowser } from './login'
@@ -21,11 +22,38 @@ let failureShown = false
 
 const knownTemplates = () => readStored<Template[]>('templates') ?? []
 
+/** templateOf picks as the server does: a kind's own template, else that of *. */
+const templateOf = (all: Template[], kind: string) => all.find((t) => t.kind === kind) ?? all.find((t) => t.kind === '*')
+
+const trustedFor = 10 * 60_000 // later another message may have used a consent up
+const latest = shallowRef({ templates: [] as Template[], at: 0 })
+function storeTemplates(templates: Template[]) {
+  writeStored('templates', templates)
+  latest.value = { templates, at: Date.now() }
+}
+
+/**
+ * sayHowTold ends a sentence such as 核实了…. It is the only place that promises a message, and does so only where
+ * the server has just confirmed a consent for that kind. Everybody else hears where to look.
+ */
+export function sayHowTold(kind: string): string {
+  const { templates, at } = latest.value
+  const canCome = Date.now() - at < trustedFor && templateOf(templates, kind)?.allowed
+  return canCome ? '，微信会告诉您' : '，在首页的“消息”里看'
+}
+
+/** sayConsentsLeft is the line under 微信提醒. */
+export function sayConsentsLeft(templates: Template[]): string {
+  if (templates.length && templates.every((t) => t.long_term && t.allowed)) return '会一直提醒您'
+  const left = new Map(templates.map((t) => [t.template_id, t.allowed]))
+  return `还能收到${[...left.values()].reduce((a, b) => a + b, 0)}条，点一下再加`
+}
+
 /** readNews returns the kinds of message with the consents that are left, and stores their templates. */
 export async function readNews() {
   const answer = await call('get', '/api/v1/me/subscriptions', {})
   if (inWechatBrowser) answer.items = [] // only the mini-program can ask for them
-  writeStored('templates', answer.items)
+  storeTemplates(answer.items)
   learned = true
   return answer
 }
@@ -41,8 +69,7 @@ export async function learnNews(): Promise<void> {
  */
 export function askForNews(occasion: Occasion): Promise<boolean> {
   const all = knownTemplates()
-  const ofKind = (kind: string) => all.find((t) => t.kind === kind) // as the server does: its own, else that of *
-  return askFor(occasions[occasion].flatMap((kind) => ofKind(kind) ?? ofKind('*') ?? []), false)
+  return askFor(occasions[occasion].flatMap((kind) => templateOf(all, kind) ?? []), false)
 }
 
 /** askForMoreNews asks for the next three of all templates, and resolves when the server knows the answer. */
@@ -69,7 +96,7 @@ async function askFor(wanted: Template[], onRequest: boolean): Promise<boolean> 
   const tap = Date.now().toString(36) + Math.random().toString(36).slice(2, 8)
   // WeChat reports the same answer to the server, so a lost request loses no consent.
   const reported = call('post', '/api/v1/me/subscriptions', { body: { results, tap } }).then(
-    (answer) => writeStored('templates', answer.items),
+    (answer) => storeTemplates(answer.items),
     () => undefined,
   )
   if (onRequest) await reported

@@ -1,7 +1,7 @@
 // What a motion says to somebody who is to vote on it.
 import type { Schema } from '../api/call'
 import { area } from './amounts'
-import { day, endDay, endMoment } from './dates'
+import { clock, dated, day, endDay, endMoment } from './dates'
 import type { Answers, Question } from './form'
 import { sayHold } from './hold'
 import { endedWords } from './result'
@@ -51,17 +51,23 @@ export function stateOf(m: Motion | PublicMotion): { head: string; line: string 
   const closed = m.ended_early_at ? endOfVote(m) + '。' : `${endMoment(m.closes_at)}截止。`
   switch (m.status) {
     case 'scheduled':
-      return { head: `投票还没有开始，${day(m.opens_at)}开始`, line: `${endDay(m.closes_at)}截止。` }
+      return { head: `投票还没有开始，${dated(m.opens_at)}开始`, line: `${clock(m.opens_at)}起可以投，${endDay(m.closes_at)}截止。` }
     case 'cancelled':
       return { head: '这次投票取消了', line: m.cancelled?.reason ?? '' }
     case 'counting':
       if (m.hold) return { head: '投票截止了，结果要晚些出来', line: closed + sayHold(m.hold, false) }
       return { head: '投票已经截止了', line: `${closed}正在数票，最晚${endDay(m.count_until)}有结果。` }
   }
-  if (m.ended) return { head: (m.ended === 'partly_ended' ? '' : '投票结果') + endedWords[m.ended], line: m.ended_text! }
-  const outcomes: Record<string, string> = { passed: '投票通过了', not_passed: '投票没有通过', undetermined: '投票的结果还定不下来' }
+  if (m.ended) return { head: sayResult(m), line: m.ended_text! }
   const yesOrNo = (m.method ?? 'yes_no') === 'yes_no'
-  return { head: m.outcome ? (yesOrNo && outcomes[m.outcome]) || '投票的结果出来了' : '投票已经截止了', line: closed }
+  return { head: m.outcome ? sayResult(yesOrNo ? m : {}) : '投票已经截止了', line: closed }
+}
+
+/** sayResult is how a sealed vote stands. Pass the outcome only of a vote for yes or no. */
+export function sayResult({ ended, outcome }: Pick<Motion, 'ended' | 'outcome'>): string {
+  if (ended) return (ended === 'partly_ended' ? '' : '投票结果') + endedWords[ended]
+  const outcomes: Record<string, string> = { passed: '投票通过了', not_passed: '投票没有通过', undetermined: '投票的结果还定不下来' }
+  return outcomes[outcome ?? ''] ?? '投票的结果出来了'
 }
 
 const choiceCode = '.choice'

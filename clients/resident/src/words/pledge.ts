@@ -65,7 +65,7 @@ export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
 }
 
 function listHowToPay(p: Pledge): { name: string; value: string }[] {
-  const due = { name: '什么时候交', value: p.due_on ? dated(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时会通知您' }
+  const due = { name: '什么时候交', value: p.due_on ? dated(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时首页能看到' }
   const remark = { name: '转账时写上', value: p.remit_code }
   if (!p.pay_to) return p.due_on ? [due, remark] : [due]
   return [

@@ -1,7 +1,9 @@
 // What waits for somebody, in the words of the home screen, and where it is done.
 import type { Schema } from '../api/call'
 import { yuan } from './amounts'
-import { dated, daysAhead, endDay, until } from './dates'
+import { dated, dayOfWeek, daysAhead, endDay, until } from './dates'
+import { sayResult } from './motion'
+import { shortTitle } from './plain'
 import { sayBalance } from './settlement'
 import { isOn, sayWhen } from './works'
 
@@ -80,11 +82,23 @@ function collectionWay(c: Overview['collections'][number]): Way {
   }
 }
 
+const upcomingWay = (v: Overview['upcoming'][number]): Way => ({
+  key: 'upcoming' + v.id, head: v.question || v.title, line: `${dayOfWeek(v.opens_at)}开始投票`,
+  button: '先看看内容', page: 'motion/detail', params: { id: v.id },
+})
+
+/** listResults leads to the votes that have just ended. */
+export const listResults = ({ results = [] }: Overview): Way[] =>
+  results.map((v) => ({
+    key: v.id, head: shortTitle(v.title), line: v.cancelled ? '这次投票取消了' : sayResult(v),
+    button: '', page: 'motion/result', params: { id: v.id },
+  }))
+
 /**
  * listWaiting is all that waits, the most pressing first: today's outage until it ends, what is urgent, votes,
  * payments, then what ends first. What has no button only informs. An answer stored by an older program lacks lists.
  */
-export function listWaiting({ homes, disruptions = [], payments = [], balances = [], collections = [], scrutinies = [] }: Overview, todos: Todo[]): Way[] {
+export function listWaiting({ homes, disruptions = [], payments = [], balances = [], collections = [], scrutinies = [], upcoming = [] }: Overview, todos: Todo[]): Way[] {
   const outages = disruptions.filter((d) => d.kind === 'outage' && isOn(d, 0))
   const tasks = todos.filter((t) => !outages.some((d) => d.notice_id === t.id))
   const pressing = tasks.filter((t) => t.urgent || t.do === 'vote' || t.do === 'help_vote')
@@ -99,6 +113,7 @@ export function listWaiting({ homes, disruptions = [], payments = [], balances =
       button: '去核对', page: 'scrutiny/papers', params: { id: s.motion_id },
     })),
     ...tasks.filter((t) => !pressing.includes(t)).map(wayOf),
+    ...upcoming.map(upcomingWay),
     ...homes.flatMap(listLiftTasks),
   ]
 }

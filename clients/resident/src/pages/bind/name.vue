@@ -9,7 +9,7 @@ import { inWechatBrowser } from '../../platform/login'
 import ChoiceButton from '../../parts/Choice.vue'
 import PhoneButton from '../../platform/PhoneButton.vue'
 import { go, goHome, replaceBy } from '../../platform/navigate'
-import { askForNews, learnNews } from '../../platform/news'
+import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -81,9 +81,9 @@ function become(r: Relation) {
 <template>
   <NotHandedIn v-if="held" title="找到您家" :who="home.label" :words="held.words" :no-network="noNetwork" @again="again" />
   <Opening v-else-if="!privacy.data.value" title="找到您家" :failed="privacy.failed.value" @again="privacy.show" />
-  <Screen v-else-if="asks === 'pending' && because !== 'no_match'" title="找到您家" :who="home.label" :aloud="['交给社区核实了', '核实了会告诉您。']">
+  <Screen v-else-if="asks === 'pending' && because !== 'no_match'" title="找到您家" :who="home.label" :aloud="['交给社区核实了', '核实了' + sayHowTold('binding_verified') + '。']">
     <view class="ask">交给社区核实了</view>
-    <view class="lead plain">核实了会告诉您。{{ because === 'paused' ? '您今天填错了几次，明天可以再填。' : '' }}</view>
+    <view class="lead plain">核实了{{ sayHowTold('binding_verified') }}。{{ because === 'paused' ? '您今天填错了几次，明天可以再填。' : '' }}</view>
     <view v-if="relation === 'owner'" class="lead">着急投票，可以到社区领纸质票。</view>
     <template #foot><button class="do" @click="goHome">好了</button></template>
   </Screen>
@@ -96,7 +96,7 @@ function become(r: Relation) {
         <view class="name">身份证后6位</view><view class="value">{{ last6.split('').join(' ') }}</view>
       </view>
     </view>
-    <view class="lead">没有填错，就等社区核实，核实了会告诉您。着急投票，可以到社区领纸质票。</view>
+    <view class="lead">没有填错，就等社区核实，核实了{{ sayHowTold('binding_verified') }}。着急投票，可以到社区领纸质票。</view>
     <template #foot>
       <button class="do" @click="asks = 'words'">{{ last6 ? '改一改，再核对' : '填姓名和号码，再核对' }}</button>
       <button class="do calm" @click="goHome">{{ last6 ? '没有填错，等社区核实' : '等社区核实' }}</button>
@@ -118,7 +118,7 @@ function become(r: Relation) {
         <input v-model="last6" class="input digits" type="idcard" :maxlength="6" />
       </view>
     </template>
-    <view class="lead">{{ relation === 'owner' ? '只用来核对您是房主，核对完就删掉。' : '社区核实以后，会告诉您。' }}</view>
+    <view class="lead">{{ relation === 'owner' ? '只用来核对您是房主，核对完就删掉。' : '社区核实以后' + sayHowTold('binding_verified') + '。' }}</view>
     <button class="more" @click="go('text/privacy', { home: home.id })">看《个人信息保护告知》 ›</button>
     <button class="more" @click="asks = 'relation'">{{ relation === 'owner' ? '我是家人或租客 ›' : '我是房主 ›' }}</button>
     <template #foot>

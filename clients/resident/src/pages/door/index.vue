@@ -5,11 +5,13 @@ import { computed, ref } from 'vue'
 import { call, Refused, Unanswered, type Schema } from '../../api/call'
 import AgendaList from '../../ballot/AgendaList.vue'
 import { hasOptions, isAssembly, sayAssembly, sayRule } from '../../ballot/marks'
+import UpcomingVote from '../../ballot/UpcomingVote.vue'
 import HoldNote from '../../parts/HoldNote.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
 import { address, go, goHome, replaceBy } from '../../platform/navigate'
+import { sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
 import { keepSeen, readSeen, useQuery } from '../../use/query'
@@ -92,7 +94,7 @@ async function openOwn(id: string): Promise<boolean> {
 /** find leads to one's home; a stairwell's code spares the first step. */
 function find() {
   const { estate_id: estate, estate: name, building, unit } = place.value!.at
-  go(unit ? 'bind/door' : 'bind/stair', { estate, name, building, unit, motion: stranger.value ? undefined : vote.value!.id })
+  go(unit ? 'bind/door' : 'bind/stair', { estate, name, building, unit, motion: stranger.value ? undefined : asked.value })
 }
 onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene: scene.value })))
 </script>
@@ -118,20 +120,21 @@ onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene:
     <SponsorLine :site="place.site" />
     <template #foot>
       <view class="say"><text class="strong">{{ endDayOfWeek(vote.closes_at) }}截止</text>，{{ left(vote.closes_at) }}</view>
-      <view v-if="waits && !neighbour" class="say">社区正在核实您家，核实了会告诉您</view>
+      <view v-if="waits && !neighbour" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>
       <view v-if="neighbour" class="say">这次由房主投票，您家的房主可以扫同一个码</view>
       <button :class="['do', neighbour ? 'calm' : '', known ? '' : 'off']" @click="known && find()">{{ neighbour ? '我也是房主' : '去投票' }}</button>
     </template>
   </Screen>
   <Screen v-else-if="place && stranger" title="共缔" first :who="place.community || ' '" :aloud="[place.label, '找到您家']">
     <view class="ask">{{ phrases(place.label) }}</view>
-    <view class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见、收到提醒' }}。</view>
+    <view class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见' }}。</view>
     <button v-if="place.type === 'notice'" class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
     <template #foot>
-      <view v-if="waits" class="say">社区正在核实您家，核实了会告诉您</view>
+      <view v-if="waits" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>
       <button class="do" @click="find">找到您家</button>
     </template>
   </Screen>
+  <UpcomingVote v-else-if="motion.data.value?.status === 'scheduled'" :vote="motion.data.value" first :unbound="!neighbour && !waits" @bind="find" />
   <Screen v-else-if="motion.data.value && state" title="共缔" first :who="shortTitle(motion.data.value.title)" :aloud="[state.head, state.line]">
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>

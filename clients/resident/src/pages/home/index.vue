@@ -9,12 +9,13 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
 import { go } from '../../platform/navigate'
+import { sayHowTold } from '../../platform/news'
 import { readStored, removeStored } from '../../platform/store'
 import TryOut from '../../platform/TryOut.vue'
 import { useQuery } from '../../use/query'
 import { phrases } from '../../words/plain'
 import { sayStale } from '../../words/stale'
-import { listLiftWays, listWaiting, wayOf, type Way } from '../../words/todo'
+import { listLiftWays, listResults, listWaiting, wayOf, type Way } from '../../words/todo'
 import { isOn, listHappenings, sayRenewal } from '../../words/works'
 
 const { data: home, at, failed, show } = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
@@ -34,6 +35,7 @@ const tasks = computed(() => home.value?.waiting.filter((t) => t.do !== 'check' 
 const ways = computed(() => (home.value ? listWaiting(home.value, tasks.value) : []))
 const first = computed(() => ways.value.find((w) => w.button))
 const rest = computed(() => ways.value.filter((w) => w !== first.value))
+const results = computed(() => (home.value ? listResults(home.value) : []))
 const renewals = computed(() => home.value?.renewals ?? [])
 const workDays = computed(() =>
   ['今天', '明天'].flatMap((name, ahead) => {
@@ -77,7 +79,7 @@ const open = (w: Way) => go(w.page, w.params)
     <view v-else-if="verified" class="paper first"><view class="sub">今天没有要办的事</view></view>
     <view v-else-if="home.homes.some((h) => h.status === 'pending')" class="paper first">
       <view class="sub">社区正在核实您家</view>
-      <view class="lead">核实了会告诉您。着急投票，可以到社区领纸质票。{{ telephone ? '社区电话 ' + telephone : '' }}</view>
+      <view class="lead">核实了{{ sayHowTold('binding_verified') }}。着急投票，可以到社区领纸质票。{{ telephone ? '社区电话 ' + telephone : '' }}</view>
     </view>
     <view v-else class="paper first">
       <view class="sub">先找到您家</view>
@@ -94,6 +96,12 @@ const open = (w: Way) => go(w.page, w.params)
       <view class="part">{{ first ? '还有' : '' }}{{ rest.length }}件事</view>
       <view class="paper list first">
         <ListRow v-for="w in rest" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+      </view>
+    </template>
+    <template v-if="results.length">
+      <view class="part">刚结束的投票</view>
+      <view class="paper list first">
+        <ListRow v-for="w in results" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
       </view>
     </template>
     <template v-if="home.running.length">

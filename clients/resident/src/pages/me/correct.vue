@@ -6,6 +6,7 @@ import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goBack } from '../../platform/navigate'
+import { sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -23,9 +24,9 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="改资料" :who="home?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
-  <Screen v-else-if="done" title="改资料" :who="home?.label ?? ' '" :aloud="['交给社区了', '改好了会告诉您']">
+  <Screen v-else-if="done" title="改资料" :who="home?.label ?? ' '" :aloud="['交给社区了', '改好了' + sayHowTold('data_request')]">
     <view class="ask good">交给社区了</view>
-    <view class="lead plain">改好了会告诉您。</view>
+    <view class="lead plain">改好了{{ sayHowTold('data_request') }}。</view>
     <template #foot><button class="do" @click="goBack">好了</button></template>
   </Screen>
   <Opening v-else-if="!me.data.value" title="改资料" :failed="me.failed.value" @again="me.show" />

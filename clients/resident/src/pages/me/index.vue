@@ -7,18 +7,13 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { inWechatBrowser } from '../../platform/login'
 import { go } from '../../platform/navigate'
-import { askForMoreNews, readNews } from '../../platform/news'
+import { askForMoreNews, readNews, sayConsentsLeft } from '../../platform/news'
 import TryOut from '../../platform/TryOut.vue'
 import { useQuery } from '../../use/query'
 
 const { data: me, failed, show } = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
 const news = useQuery(() => 'news', readNews)
-const reminders = computed(() => {
-  const items = news.data.value?.items ?? []
-  if (items.length && items.every((i) => i.long_term && i.allowed)) return '会一直提醒您'
-  const left = new Map(items.map((i) => [i.template_id, i.allowed]))
-  return `还能收到${[...left.values()].reduce((a, b) => a + b, 0)}条，点一下再加`
-})
+const reminders = computed(() => sayConsentsLeft(news.data.value?.items ?? []))
 onShow(() => Promise.all([show(), news.show()]))
 const addReminders = () => askForMoreNews().then(news.refresh)
 const relations = { owner: '房主', tenant: '租客', family: '家里人' }

@@ -152,7 +152,7 @@ function goOn() {
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
     <view v-if="motion.summary" class="lead plain">{{ plain(motion.summary) }}</view>
-    <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人会收到通知，也可以自己改。</view>
+    <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
     <view class="links">
       <button class="more" @click="go('text/index', { motion: id })">看方案全文 ›</button>
       <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>

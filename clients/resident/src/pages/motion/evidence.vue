@@ -8,7 +8,7 @@ import Screen from '../../parts/Screen.vue'
 import { inWechatBrowser } from '../../platform/login'
 import { download, saveDownload } from '../../platform/download'
 import { goBack } from '../../platform/navigate'
-import { askForNews, learnNews } from '../../platform/news'
+import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -83,9 +83,9 @@ async function fetchBundle() {
       </button>
     </template>
   </Screen>
-  <Screen v-else-if="status === 'open'" :title="TITLE" who=" " :aloud="['交给街道了', '有答复会告诉您']">
+  <Screen v-else-if="status === 'open'" :title="TITLE" who=" " :aloud="['交给街道了', '有答复' + sayHowTold('evidence_request')]">
     <view class="ask good">交给街道了</view>
-    <view class="lead plain">有答复会告诉您。</view>
+    <view class="lead plain">有答复{{ sayHowTold('evidence_request') }}。</view>
     <template #foot><button class="do" @click="goBack">好了</button></template>
   </Screen>
   <Screen v-else-if="status === 'refused'" :title="TITLE" who=" " :aloud="['街道没有同意', answer]">

@@ -1,10 +1,11 @@
 <script setup lang="ts">
-// After the close: that it is being counted, or what it came to, with one's own ballot.
+// A vote that is not open: that it is to come, that it is being counted, or what it came to, with one's own ballot.
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import { findMark, hasOptions, isAssembly, isElection, listMarks, listQuestions, sayMark } from '../../ballot/marks'
 import StandingList from '../../ballot/StandingList.vue'
 import { listStandings, sayMajority, sayOutcome, sayReason, sayStamp } from '../../ballot/standings'
+import UpcomingVote from '../../ballot/UpcomingVote.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goBack, goHome, replaceBy } from '../../platform/navigate'
@@ -71,7 +72,7 @@ onPageLoad((q) => {
 async function open() {
   await motion.show()
   if (m.value?.assembly_id) replaceBy('motion/result', { id: m.value.assembly_id, question: id.value })
-  else if (m.value) await count.show()
+  else if (m.value && m.value.status !== 'scheduled') await count.show()
 }
 </script>
 <template>
@@ -124,6 +125,7 @@ async function open() {
     </view>
     <template #foot><button class="do" @click="questionId ? goBack() : goHome()">知道了</button></template>
   </Screen>
+  <UpcomingVote v-else-if="m?.status === 'scheduled'" :vote="m" />
   <Screen v-else-if="m && (m.status !== 'closed' || count.data.value)" title="投票" :who="shortTitle(m.title)" :aloud="[state.head, state.line]">
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>

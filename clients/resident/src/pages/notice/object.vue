@@ -6,7 +6,7 @@ import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Pictures from '../../parts/Pictures.vue'
 import Screen from '../../parts/Screen.vue'
 import { replaceBy } from '../../platform/navigate'
-import { askForNews, learnNews } from '../../platform/news'
+import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { usePictures } from '../../use/files'
 import { useQuery } from '../../use/query'
@@ -36,12 +36,12 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="提意见" who="公示" :words="held.words" :no-network="noNetwork" @again="again" />
-  <Screen v-else title="提意见" who="公示" :aloud="['您不同意哪一点？', '社区要查看、答复，每一步都会告诉您。邻居看不到是谁提的。']">
+  <Screen v-else title="提意见" who="公示" :aloud="['您不同意哪一点？', '社区要查看、答复，有了答复' + sayHowTold('objection') + '。邻居看不到是谁提的。']">
     <view class="ask">您不同意哪一点？</view>
     <view class="field"><textarea v-model="text" class="input words" :maxlength="500" /></view>
     <Pictures :pictures="pictures" :most="3" @take="take" @send="send" />
     <button v-if="!pictures.length" class="do calm snap" @click="take">拍张照片</button>
-    <view class="lead">社区要查看、答复，每一步都会告诉您。邻居看不到是谁提的。</view>
+    <view class="lead">社区要查看、答复，有了答复{{ sayHowTold('objection') }}。邻居看不到是谁提的。</view>
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>
       <button :class="['do', text.trim() && !running && !pending ? '' : 'off']" data-eventsync="true" @click="handIn">
