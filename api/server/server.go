@@ -242,7 +242,7 @@ func (s *Server) addCases(o Options) {
 func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		ObjectionsPass: o.Settings.LiftObjectionsPass}
-	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Clock: o.Now}
+	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
 	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now}
 	s.Voting.Assembly.Committees = s.Committees

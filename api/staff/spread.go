@@ -28,12 +28,14 @@ type spread[T any] struct {
 	under     func(api.Route) api.RouteOn[T]
 	doorText  func(context.Context, T) (doorcode.DoorText, error)
 	toRemind  func(ctx context.Context, thing T, of doorsOf) ([]document.Reminder, int64, error)
+	messages  func(context.Context, T, *SpreadPath) (*api.Body[mailingsBody], error)
 }
 
 // RegisterSpreads declares the posters and reminders of votes and notices.
 func (h *Handlers) RegisterSpreads(a *api.API) {
 	registerSpread(h, a, spread[*model.Motion]{
 		path: "/motions/{id}", tag: "表决管理", right: model.ReadVoters, under: h.OnMotion,
+		messages: h.splitMotionMessages,
 		doorText: func(_ context.Context, m *model.Motion) (doorcode.DoorText, error) {
 			return h.Voting.Doors.DoorText(m)
 		},
@@ -44,6 +46,7 @@ func (h *Handlers) RegisterSpreads(a *api.API) {
 	})
 	registerSpread(h, a, spread[*model.Notice]{
 		path: "/notices/{id}", tag: NoticesTag, right: model.ReadNotices, under: h.OnNotice,
+		messages: splitOneMessage(h, h.Notices.ReadMailing),
 		doorText: func(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
 			text, err := h.Notices.DoorText(ctx, n)
 			if err == nil {
@@ -62,6 +65,7 @@ func (h *Handlers) RegisterSpreads(a *api.API) {
 func (h *Handlers) SpreadSurveys(a *api.API) {
 	registerSpread(h, a, spread[*model.Survey]{
 		path: "/surveys/{id}", tag: SurveysTag, right: model.EnterSurveys, under: h.OnSurvey,
+		messages: splitOneMessage(h, h.Surveys.ReadMailing),
 		doorText: func(_ context.Context, v *model.Survey) (doorcode.DoorText, error) { return h.Surveys.DoorText(v) },
 		toRemind: func(ctx context.Context, v *model.Survey, of doorsOf) ([]document.Reminder, int64, error) {
 			return h.Surveys.ToRemind(ctx, api.Caller(ctx), v,
@@ -70,7 +74,7 @@ func (h *Handlers) SpreadSurveys(a *api.API) {
 	})
 }
 
-// registerSpread puts the four calls under a thing.
+// registerSpread puts the endpoints under a thing.
 func registerSpread[T any](h *Handlers, a *api.API, s spread[T]) {
 	api.HandleOn(a, s.under(GetRoute(s.path+"/kit", s.tag,
 		"a ready-made text with its link, for the stairwell's chat group", s.right)), s.makeKit(h.Codes))
@@ -80,6 +84,8 @@ func registerSpread[T any](h *Handlers, a *api.API, s spread[T]) {
 		"doors still to be reminded, in walking order; the grid sees its own buildings", s.right)), s.listReminders)
 	api.HandleOn(a, s.under(GetRoute(s.path+"/reminders.xlsx", s.tag,
 		"doors still to be reminded, as a workbook for who looks after a building", s.right)), s.reminderBook(h.Identity))
+	api.HandleOn(a, s.under(GetRoute(s.path+"/messages", s.tag,
+		"households by how its messages reached them", s.right)), s.messages)
 }
 
 // SpreadPath names what word is spread of.

@@ -111,7 +111,7 @@ func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.A
 	}
 	chosen := string(unit.UnitKind) + ":" + unit.UnitCode
 	r.Fields = append(r.Fields, corrections.OneOf("unit", "责任单位", &chosen, choices...))
-	r.Note = "责任单位会收到消息。已定稿的考核结果不变。"
+	r.Note = "责任单位可在“我的消息”里看到。已定稿的考核结果不变。"
 	r.Apply = func(c corrections.Correction) error {
 		if err := validate(c); err != nil {
 			return err

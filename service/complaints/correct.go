@@ -41,7 +41,7 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	estates = append(estates, corrections.Choice{Label: "不在小区里"})
 	before := *c
 	r := &corrections.Record{Row: c, Audited: c,
-		Note: "编号和期限不变。承办单位、相关社区和用手机反映的居民会收到消息。改到其他社区的，由街道更正。",
+		Note: "编号和期限不变。承办单位、相关社区和用手机反映的居民可在“消息”里看到。改到其他社区的，由街道更正。",
 		Fields: []corrections.Field{
 			corrections.OneOf("estate_id", "小区", &c.EstateID, estates...).Optional(),
 			corrections.Text("place", "具体地点", &c.Place, 200).Optional().Encrypted(casePlace),

@@ -157,7 +157,7 @@ func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id str
 }
 
 // OfMotion returns the code of a motion as a picture, or none when WeChat fails:
-// a result is printed without a code rather than late or with a dead one.
+// a result or ballot is printed without a code rather than late or with a dead one.
 func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error) {
 	c, err := s.drawCode(ctx, m.Title, kinds["motion"].letter+":"+m.ID)
 	if errors.Is(err, ErrNotDrawn) {
@@ -190,10 +190,7 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 	if err != nil {
 		return err
 	}
-	words := []string{"打开微信扫一扫，绑定自己的房屋。", "可以查看公告公示、参加表决和意愿调查、提出意见，随时收到提醒。", "不用手机的，请联系社区，纸质表决同样有效。"}
-	if s.InBrowser { // which sends no reminders
-		words[1] = "可以查看公告公示、参加表决和意愿调查、提出意见。"
-	}
+	words := []string{"打开微信扫一扫，绑定自己的房屋。", "可以查看公告公示、参加表决和意愿调查、提出意见。", "不用手机的，请联系社区，纸质表决同样有效。"}
 	switch kind {
 	case "motion":
 		words = []string{"打开微信扫一扫，查看全文并投票。", "截止以前可以更改，每次提交都有回执。", "不用手机的，请向社区领取表决票，签名后交回。"}

@@ -19,15 +19,17 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/lifts"
+	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
 
 // Service holds what the ledger depends on.
 type Service struct {
-	DB    *store.DB
-	Vault *vault.Vault
-	Audit *audit.Log
-	Lifts *lifts.Service
+	DB       *store.DB
+	Vault    *vault.Vault
+	Audit    *audit.Log
+	Lifts    *lifts.Service
+	Messages *messages.Service
 	store.Clock
 }
 

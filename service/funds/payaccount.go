@@ -117,37 +117,36 @@ func (s *Service) NamePayAccount(ctx context.Context, caller model.Caller, p *Pu
 }
 
 // ConfirmPayAccount is the second person's word on the account that they have read:
-// from now on households pay into it, and their owners are told. It answers how many
-// pledges somebody was told of.
+// from now on households pay into it, and their owners are told.
 func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
-	read *model.PayAccountChange) (int, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (int, error) {
+	read *model.PayAccountChange) (Reminded, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
 		p, err := purposeOf(tx, model.Purpose{Type: read.PurposeType, ID: read.PurposeID})
 		if err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		if err := s.lockLedger(tx, p.Purpose); err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		if err := s.refuseEnded(tx, p.Purpose); err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		if err := identity.OtherThan(tx, caller, read.EnteredBy, ErrOwnPayAccount); err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		if read.DueOn < quantity.DateOf(s.Now()) {
-			return 0, ErrDueDayPast
+			return Reminded{}, ErrDueDayPast
 		}
 		done := tx.Exec(forgetAccount+" AND id = ?", p.Type, p.ID, read.ID)
 		if done.Error != nil {
-			return 0, fmt.Errorf("confirm the account for %s %s: %w", p.Type, p.ID, done.Error)
+			return Reminded{}, fmt.Errorf("confirm the account for %s %s: %w", p.Type, p.ID, done.Error)
 		}
 		if done.RowsAffected == 0 {
-			return 0, ErrAccountChanged
+			return Reminded{}, ErrAccountChanged
 		}
 		told, err := s.payInto(tx, p, read.PayAccount)
 		if err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		return told, s.recordAccount(ctx, tx, caller, "confirm_account", read)
 	})
@@ -172,23 +171,23 @@ func (s *Service) recordAccount(ctx context.Context, tx *gorm.DB, caller model.C
 }
 
 // payInto sets where and by when a purpose's pledges are paid, and tells their owners.
-func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (int, error) {
+func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (Reminded, error) {
 	if err := tx.Exec(nameAccount, to.Holder, to.Bank, to.AccountNumber, to.DueOn, p.Type, p.ID).Error; err != nil {
-		return 0, fmt.Errorf("set the account for %s %s: %w", p.Type, p.ID, err)
+		return Reminded{}, fmt.Errorf("set the account for %s %s: %w", p.Type, p.ID, err)
 	}
 	if err := tx.Exec(dueFrom, to.DueOn, s.Now(), p.Type, p.ID).Error; err != nil {
-		return 0, fmt.Errorf("set when pledges to %s %s are due: %w", p.Type, p.ID, err)
+		return Reminded{}, fmt.Errorf("set when pledges to %s %s are due: %w", p.Type, p.ID, err)
 	}
 	var rows []model.Pledge
 	if err := tx.Raw(owedTo, p.Type, p.ID).Scan(&rows).Error; err != nil {
-		return 0, fmt.Errorf("find who pays to %s %s: %w", p.Type, p.ID, err)
+		return Reminded{}, fmt.Errorf("find who pays to %s %s: %w", p.Type, p.ID, err)
 	}
 	all, err := s.standAll(tx, rows, map[string]*planState{})
 	if err != nil {
-		return 0, err
+		return Reminded{}, err
 	}
 	if err := s.announceAccount(tx, p); err != nil {
-		return 0, err
+		return Reminded{}, err
 	}
 	return s.notifyWhoOwes(tx, p, all, "认缴的钱可以交了")
 }

@@ -3,6 +3,8 @@ package funds
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -21,26 +23,31 @@ AND p.reminded_on <> ? ORDER BY p.id`
 // dueSoon is how many days ahead a household is reminded.
 const dueSoon = 7
 
+// Reminded says who was told to pay.
+type Reminded struct {
+	Pledges int            // that somebody was told of
+	Homes   messages.Split // all that owe, also those where nobody is bound
+}
+
 // Remind tells those whose pledge is due within a week, or was,
-// and has not all come in; each pledge once a day. It answers how many pledges
-// somebody was told of.
-func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (int, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (int, error) {
+// and has not all come in; each pledge once a day.
+func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (Reminded, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
 		if err := s.lockLedger(tx, p.Purpose); err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		today := quantity.DateOf(s.Now())
 		var rows []model.Pledge
 		if err := tx.Raw(duePledges, p.Type, p.ID, today.AddDays(dueSoon), today).Scan(&rows).Error; err != nil {
-			return 0, fmt.Errorf("find what is due to %s %s: %w", p.Type, p.ID, err)
+			return Reminded{}, fmt.Errorf("find what is due to %s %s: %w", p.Type, p.ID, err)
 		}
 		all, err := s.standAll(tx, rows, map[string]*planState{})
 		if err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		told, err := s.notifyWhoOwes(tx, p, all, "认缴的钱快到期了")
 		if err != nil {
-			return 0, err
+			return Reminded{}, err
 		}
 		return told, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds,
 			model.Object{Type: string(p.Type), ID: p.ID, AreaCode: p.AreaCode}, "remind", "")
@@ -49,26 +56,36 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 
 // notifyWhoOwes tells those from whom money is still to come: first why
 // they are told now, then by when.
-func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (int, error) {
+func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (Reminded, error) {
 	debtors, err := s.residentsToRemind(tx, all)
 	if err != nil {
-		return 0, err
+		return Reminded{}, err
 	}
-	told := 0
+	var told Reminded
+	since, homes := s.Now(), map[string]messages.Household{}
 	for _, one := range all {
-		if one.Standing.Owed() == 0 || len(debtors[one.ID]) == 0 {
+		residents, agreed := debtors[one.ID]
+		if one.Standing.Owed() == 0 || !agreed {
+			continue
+		}
+		if len(homes[one.PropertyID].Residents) == 0 { // a home with two pledges counts once
+			homes[one.PropertyID] = messages.Household{AboutID: one.ID, Residents: residents}
+		}
+		if len(residents) == 0 {
 			continue
 		}
 		notification := messages.Notification{Kind: "pledge_due", AboutType: "pledge", AboutID: one.ID,
 			Text: fmt.Sprintf("%s，请在%s以前存好\n%s。手机上不收钱，谁在手机上向您要都别给。", why, one.DueOn.Words(), p.Label), PushText: why}
-		if err := messages.Send(tx, debtors[one.ID], notification, s.Now()); err != nil {
-			return 0, err
+		if err := messages.Send(tx, residents, notification, s.Now()); err != nil {
+			return Reminded{}, err
 		}
 		if err := tx.Exec("UPDATE pledges SET reminded_on = ? WHERE id = ?", quantity.DateOf(s.Now()),
 			one.ID).Error; err != nil {
-			return 0, fmt.Errorf("note a reminder of pledge %s: %w", one.ID, err)
+			return Reminded{}, fmt.Errorf("note a reminder of pledge %s: %w", one.ID, err)
 		}
-		told++
+		told.Pledges++
 	}
-	return told, nil
+	told.Homes, err = s.Messages.SplitMailing(tx,
+		messages.Mailing{Kinds: []string{"pledge_due"}, Since: since, Households: slices.Collect(maps.Values(homes))})
+	return told, err
 }

@@ -59,7 +59,7 @@ func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *correct
 	if err != nil {
 		return err
 	}
-	r.Audited, r.Note = p, "已完成的项目步骤不变。有实施单位账号的，会收到消息。"
+	r.Audited, r.Note = p, "已完成的项目步骤不变。有实施单位账号的，可在“我的消息”里看到。"
 	r.Apply = func(c corrections.Correction) error {
 		if _, err := s.lockProject(db, id); err != nil || p.Party == "" {
 			return err

@@ -242,7 +242,7 @@ func NotifyEstate(r *endings.Run, n messages.Notification) error {
 		return fmt.Errorf("find the residents of estate %s: %w", r.EstateID, err)
 	}
 	if len(residents) > 0 {
-		r.Describe("通知小区已绑定的 %d 位居民", len(residents))
+		r.Describe("在手机的“消息”里通知小区已绑定的 %d 位居民", len(residents))
 	}
 	return messages.Send(r.Tx, residents, n, r.Now)
 }

@@ -277,7 +277,7 @@ func NotifyOwners(applied, reverted string) endings.Consequence {
 				}
 			}
 			if len(told) > 0 {
-				r.Describe("通知其他 %d 位已绑定的产权人", len(told))
+				r.Describe("在手机的“消息”里通知其他 %d 位已绑定的产权人", len(told))
 			}
 			return messages.SendAll(r.Tx, told)
 		})

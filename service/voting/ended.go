@@ -145,7 +145,7 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 			return err
 		}
 		if told += len(residents); len(residents) < toldAtOnce {
-			r.Describe("通知已绑定房屋的居民 %d 人", told)
+			r.Describe("在手机的“消息”里通知已绑定房屋的居民 %d 人", told)
 			return nil
 		}
 		last = residents[len(residents)-1]

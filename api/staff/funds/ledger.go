@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
+	"gongdi/service/messages"
 )
 
 func (h *handlers) registerVouchers(a *api.API) {
@@ -344,7 +345,8 @@ type noticeRef struct {
 }
 
 type remindedBody struct {
-	Reminded int `json:"reminded" doc:"pledges that somebody was told of"`
+	Reminded   int            `json:"reminded" doc:"pledges that somebody was told of"`
+	Households messages.Split `json:"households" doc:"the homes that owe, by how the message reaches them"`
 }
 
 func (h *handlers) remindPledges(ctx context.Context, in *purposeRequest) (*api.Body[remindedBody], error) {
@@ -356,5 +358,5 @@ func (h *handlers) remindPledges(ctx context.Context, in *purposeRequest) (*api.
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(remindedBody{Reminded: n}), nil
+	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), nil
 }

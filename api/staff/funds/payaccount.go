@@ -108,5 +108,5 @@ func (h *handlers) confirmPayAccount(ctx context.Context, change *model.PayAccou
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(remindedBody{Reminded: n}), nil
+	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), nil
 }

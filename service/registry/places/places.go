@@ -69,6 +69,6 @@ func notifyResidents(r *endings.Run, format string) error {
 	if len(all) == 0 {
 		return nil
 	}
-	r.Describe("通知 %d 位居民", len(residents))
+	r.Describe("在手机的“消息”里通知 %d 位居民", len(residents))
 	return messages.SendAll(r.Tx, all)
 }

@@ -76,7 +76,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
     </div>
   </LoadState>
   <DeedDialog v-if="freezing" title="确定这一期的考核？" deed="确定" stay="暂不确定" :reason="table.data.value?.frozen ? '重新确定的原因' : undefined" :run="freeze" @close="freezing = false">
-    <p>{{ units.length }} 个单位，按现在的数字确定，各单位会收到通知。再改要写原因，原来的一版仍然留着。</p>
+    <p>{{ units.length }} 个单位，按现在的数字确定，各单位可在“我的消息”里看到。再改要写原因，原来的一版仍然留着。</p>
   </DeedDialog>
 </template>
 

@@ -37,7 +37,7 @@ async function store() {
     /></label>
     <p class="hint w">
       其他住户的金额不变。<template v-if="!isDraft"
-        >本户已绑定的业主会收到消息；多交的可以退还，已认缴的金额不会调高。</template
+        >本户已绑定的业主可在手机的“消息”里看到；多交的可以退还，已认缴的金额不会调高。</template
       >
     </p>
   </FormDialog>

@@ -67,7 +67,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           <button @click="isEditing = true">修改</button>
           <DeedButton class="go" words="发布" title="发布这项筹资？" :disabled="!!c.obstacle" :run="publish">
             {{ count(c.homes_asked) }} 户应出 {{ yuan(c.asked_fen) }} 元，免交
-            {{ c.exemptions.length }} 户。各户金额随即固定，已绑定的业主会收到消息。
+            {{ c.exemptions.length }} 户。各户金额随即固定，已绑定的业主可在手机的“消息”里看到。
           </DeedButton>
         </template>
         <template v-else-if="c.status === 'open'">
@@ -86,7 +86,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           <FormButton words="延长期限" :run="extend">
             <label>新的期限<input v-model="extension.due_on" type="date" :min="c.due_on" required /></label>
             <label class="w">原因<input v-model="extension.reason" maxlength="200" required /></label>
-            <p class="hint w">已绑定、未交齐的业主会收到消息。已发的通知单仍可用于交款。</p>
+            <p class="hint w">已绑定、未交齐的业主可在手机的“消息”里看到。已发的通知单仍可用于交款。</p>
           </FormButton>
           <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
           <DownloadButton class="go" :name="c.title + '交款通知单.pdf'" :load="() => loadSlips(id, {})"
@@ -100,7 +100,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           reason="原因"
           :run="(reason) => changeStage('reopen', reason)"
         >
-          只能在退还余款以前恢复。业主会收到消息；已失效的认缴不恢复。
+          只能在退还余款以前恢复。已绑定的业主可在手机的“消息”里看到；已失效的认缴不恢复。
         </DeedButton>
       </PageHead>
       <section class="card">

@@ -1,16 +1,19 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import SplitTable from '../messages/SplitTable.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import { day } from '../words'
 
 // Accounts that one person has named for households' money and another compares with the bank's paper.
 const accounts = useQuery(() => want(api.GET('/api/v1/staff/ledger/accounts')))
+const told = ref<Schema['MessagesSplit']>()
 const confirm = useAction(async (id: string) => {
-  const { reminded } = await want(api.POST('/api/v1/staff/ledger/accounts/{id}/confirm', { params: { path: { id } } }))
+  const { households } = await want(api.POST('/api/v1/staff/ledger/accounts/{id}/confirm', { params: { path: { id } } }))
   await accounts.refresh()
-  return reminded
+  told.value = households
 })
 </script>
 
@@ -26,6 +29,7 @@ const confirm = useAction(async (id: string) => {
         </tr>
       </tbody>
     </table>
-    <ActionNote :refused="confirm.refused.value" :done="confirm.done.value">收款账户已复核，已通知认缴住户。</ActionNote>
+    <ActionNote :refused="confirm.refused.value" :done="confirm.done.value">收款账户已复核。</ActionNote>
+    <SplitTable v-if="confirm.done.value" :rows="{ 已认缴未交齐: told }" />
   </section>
 </template>

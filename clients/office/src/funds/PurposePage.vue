@@ -2,12 +2,13 @@
 import { computed, reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import CollectionForm from '../collections/CollectionForm.vue'
 import CollectionsCard from '../collections/CollectionsCard.vue'
 import LiftSettlement from '../lifts/LiftSettlement.vue'
+import SplitTable from '../messages/SplitTable.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -50,9 +51,10 @@ async function publish() {
   const notice = await want(api.POST('/api/v1/staff/ledger/publish', { body: { purpose: purpose.value } }))
   await router.push(notice.published ? '/notices/' + notice.notice_id : `/notices/${notice.notice_id}/draft`)
 }
-const remind = useAction(async () => (await want(api.POST('/api/v1/staff/ledger/remind', { body: { purpose: purpose.value } }))).reminded)
-const reminded = ref(0)
-const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
+const remind = useAction(async () => (await want(api.POST('/api/v1/staff/ledger/remind', { body: { purpose: purpose.value } }))).households)
+const reminded = ref<Schema['MessagesSplit']>()
+const anyDue = computed(() => Object.values(reminded.value ?? {}).some(Boolean))
+const remindAll = async () => (reminded.value = await remind.run())
 </script>
 
 <template>
@@ -67,7 +69,11 @@ const remindAll = async () => (reminded.value = (await remind.run()) ?? 0)
     <button @click="asked = 'expense'">登记支出</button>
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
-  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? remind.refused.value" :done="remind.done.value">{{ reminded ? `提醒了 ${reminded} 户。` : '没有到期未缴的住户。' }}</ActionNote>
+  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? remind.refused.value" :done="reminded && !anyDue">没有到期未缴、今天尚未提醒的住户。</ActionNote>
+  <section v-if="anyDue" class="card note" role="status">
+    <h2>交款提醒 <small>今天已经提醒过的不再发送，也不计入</small></h2>
+    <SplitTable :rows="{ 本次: reminded }" />
+  </section>
   <ActionNote class="note" :refused="account.failed.value" />
   <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。<RouterLink to="/funds">另一位同事在资金台账里核对</RouterLink>。</p>
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">

@@ -70,7 +70,7 @@ const withdraw = () =>
         :run="withdraw"
       >
         撤回后不能恢复，签过的字不再有效。账上的
-        {{ yuan(account.held_fen) }} 元按比例退还。已绑定的住户会收到消息，其他住户请另行告知。
+        {{ yuan(account.held_fen) }} 元按比例退还。已绑定的住户可在手机的“消息”里看到，其他住户请另行告知。
       </DeedButton>
     </p>
   </section>
@@ -103,7 +103,7 @@ const withdraw = () =>
           :run="confirm"
         >
           各户共担
-          {{ yuan(proposed.burden_fen) }} 元。已绑定的产权人会收到应补、应退的消息；请打印结算表，贴在单元门口。
+          {{ yuan(proposed.burden_fen) }} 元。已绑定的产权人可在手机的“消息”里看到应补、应退的金额；请打印结算表，贴在单元门口。
         </DeedButton>
       </p>
     </template>

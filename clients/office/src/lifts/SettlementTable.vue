@@ -50,7 +50,7 @@ const positive = (fen: number): string => (fen > 0 ? yuan(fen) : '')
       </tbody>
     </table>
     <p v-if="parties.some((party) => party.requested_fen)" class="hint">
-      超过协议分摊额的部分可以先交；本户在手机上或者签字同意以后，才算欠款，才会提醒。
+      超过协议分摊额的部分可以先交；本户在手机上或者签字同意以后，才算欠款，才列入“提醒交款”。
     </p>
   </div>
 </template>

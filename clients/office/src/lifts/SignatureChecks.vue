@@ -36,7 +36,7 @@ async function sendBack(reason: string) {
       <span v-else class="soft">{{ sheet.may_check ? '请对照原件核对每户的签名和日期。' : '须由另一位同事复核。' }}</span>
       <FileLinks :paths="sheet.scan_file_ids.map((file) => scanPath(sheet.plan_id, sheet.id, file))" words="查看扫描件" />
       <DeedButton words="退回" title="退回这次登记？" reason="哪里有误" :run="sendBack">
-        这 {{ sheet.homes.length }} 户的登记和扫描件将被删除，须重新登记。{{ sheet.may_check ? '登记人会收到消息。' : '' }}
+        这 {{ sheet.homes.length }} 户的登记和扫描件将被删除，须重新登记。{{ sheet.may_check ? '登记人可在“我的消息”里看到。' : '' }}
       </DeedButton>
       <button v-if="sheet.may_check && !sheet.outdated" class="go" :disabled="confirm.busy.value" @click="confirm.run">核对无误</button>
     </div>

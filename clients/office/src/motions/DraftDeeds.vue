@@ -49,7 +49,7 @@ async function discard() {
   >
     <p>
       {{ draft.title }}，{{ count(preflight!.roll.heads) }} 户，{{ area(preflight!.roll.area_m2) }}
-      ㎡。发布后不能修改表决内容和名册，业主会收到通知。
+      ㎡。发布后不能修改表决内容和名册，已绑定的业主可在手机首页看到，其他业主须另行通知。
     </p>
     <p>
       <b>{{ startWords(draft.opens_at) }}</b>，{{ fullDayAndTime(draft.closes_at) }} 截止。

@@ -51,7 +51,7 @@ async function cancel(reason: string) {
   <ExtendDialog v-if="asked === 'extend'" :motion="motion" @close="asked = ''" @changed="$emit('changed')" />
   <SealDialog v-if="asked === 'seal'" :motion="motion" @close="asked = ''" @sealed="$emit('changed')" @refused="$emit('changed')" />
   <DeedDialog v-if="asked === 'cancel'" title="取消这次表决？" deed="取消表决" stay="不取消" reason="取消原因（向业主公布）" :run="cancel" @close="asked = ''">
-    <p>{{ motion.title }}，名册上 {{ motion.roll?.heads }} 户。取消后不能恢复，不产生表决结果，业主会收到通知。</p>
+    <p>{{ motion.title }}，名册上 {{ motion.roll?.heads }} 户。取消后不能恢复，不产生表决结果，已绑定的业主可在手机首页看到，其他业主须另行通知。</p>
   </DeedDialog>
 </template>
 

@@ -32,7 +32,7 @@ const ask = useAction(async () => {
   </section>
   <ModalDialog v-if="asking" title="请业主核对名册" @close="$emit('close')">
     <form @submit.prevent="ask.run">
-      <p>已绑定房屋的业主将收到通知，可在手机上核对姓名、面积和门牌并提出意见。</p>
+      <p>已绑定房屋的业主可从手机首页进入，核对姓名、面积和门牌并提出意见。</p>
       <DateTimeField v-model="until" class="until" label="核对截止时间" />
       <ActionNote :refused="ask.refused.value" />
       <p class="ends"><button type="button" @click="$emit('close')">返回</button> <button class="go" autofocus :disabled="ask.busy.value">请业主核对</button></p>

@@ -59,7 +59,7 @@ const card = useAction((m: Meeting) => saveFile(api.GET('/api/v1/staff/codes/{ty
   <MeetingForm v-if="asked === 'new'" @close="asked = ''" @called="meetings.refresh" />
   <AttendanceForm v-if="asked === 'attendance'" :meeting="chosen!" @close="asked = ''" />
   <MinutesForm v-if="asked === 'minutes'" :meeting="chosen!" @close="asked = ''" @stored="meetings.refresh" />
-  <DeedDialog v-if="asked === 'cancel'" title="取消这次会议？" deed="取消会议" stay="不取消" reason="取消的原因，居民会看到" :run="cancel" @close="asked = ''"><p>{{ chosen!.title }}，{{ dayAndTime(chosen!.from) }}。居民会收到通知。</p></DeedDialog>
+  <DeedDialog v-if="asked === 'cancel'" title="取消这次会议？" deed="取消会议" stay="不取消" reason="取消的原因，居民会看到" :run="cancel" @close="asked = ''"><p>{{ chosen!.title }}，{{ dayAndTime(chosen!.from) }}。已绑定的居民可在手机的“消息”里看到，其他居民请另行告知。</p></DeedDialog>
 </template>
 
 <style scoped>

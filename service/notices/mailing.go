@@ -1,0 +1,30 @@
+package notices
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+const lastBroadcastSent = `SELECT * FROM broadcasts WHERE notice_id = ? AND done_at IS NOT NULL
+ORDER BY made_at DESC, id DESC LIMIT 1`
+
+// ReadMailing returns a notice's latest message with the homes that it was for; nil until one is sent.
+func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, n *model.Notice) (*messages.Mailing, error) {
+	db := s.DB.Read(ctx)
+	var sent []model.Broadcast
+	if err := db.Raw(lastBroadcastSent, n.ID).Scan(&sent).Error; err != nil {
+		return nil, fmt.Errorf("find the message of notice %s: %w", n.ID, err)
+	}
+	if len(sent) == 0 {
+		return nil, nil
+	}
+	audience := audienceOf(caller, n, false)
+	homes, err := registry.ListAddressees(db, caller, n.ID, gorm.Expr(audience.Where, audience.Args...), s.Now())
+	return &messages.Mailing{Kinds: []string{"notice"}, Since: sent[0].MadeAt, Households: homes}, err
+}

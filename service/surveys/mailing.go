@@ -1,0 +1,21 @@
+package surveys
+
+import (
+	"context"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// ReadMailing returns a survey's invitation with the homes that it was for; nil until it is sent.
+func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, v *model.Survey) (*messages.Mailing, error) {
+	if v.ToldAt == nil {
+		return nil, nil
+	}
+	asked := gorm.Expr("p.id IN (SELECT property_id FROM survey_homes WHERE survey_id = ?)", v.ID)
+	homes, err := registry.ListAddressees(s.DB.Read(ctx), caller, v.ID, asked, s.Now())
+	return &messages.Mailing{Kinds: []string{"survey"}, Since: v.OpensAt, Households: homes}, err
+}
