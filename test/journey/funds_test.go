@@ -277,7 +277,9 @@ func TestSignedPledgesStay(t *testing.T) {
 		m.Post(m.clerk, pledges+"/"+id+"/confirm", map[string]any{}).Code(409, "pledge_confirmed")
 		remind := map[string]any{"purpose": map[string]any{"type": "lift", "id": m.plan}}
 		for _, want := range []float64{1, 0} { // once a day
-			if got := m.Post(m.clerk, "/api/v1/staff/ledger/remind", remind).Want(200); got.Number("reminded") != want {
+			got := m.Post(m.clerk, "/api/v1/staff/ledger/remind", remind).Want(200)
+			wantSplit(got, "households", 0, int(want), int(want))
+			if got.Number("reminded") != want {
 				t.Errorf("%s", got.Raw)
 			}
 		}

@@ -7,6 +7,7 @@ import { assemblyScreens } from './assembly-screens.mjs'
 import { hiddenAnswers, hiddenButtons, measure, misread } from './measure.mjs'
 import { renewalScreens } from './renewal-screens.mjs'
 import { allScreens } from './screens.mjs'
+import { voteNewsScreens } from './vote-news.mjs'
 import { phone } from './world.mjs'
 
 const pictures = new URL('../pictures/', import.meta.url).pathname
@@ -24,7 +25,7 @@ const only = process.env.SCREENS // the beginnings of names, such as 08|17, whil
 const filling = (calls) =>
   calls.filter((c, i) => !c.includes('key=') && calls.slice(calls.indexOf(c), i).every((o) => o.startsWith('GET')))
 
-for (const [openid, list] of Object.entries({ ...(await allScreens()), ...(await renewalScreens()), ...(await assemblyScreens()) }))
+for (const [openid, list] of Object.entries({ ...(await allScreens()), ...(await renewalScreens()), ...(await assemblyScreens()), ...(await voteNewsScreens()) }))
   test(`can be read, pressed and heard: ${list.map(([name]) => name).join(', ')}`, async (t) => {
     const p = await phone(t, openid, { voice: true })
     const faults = []

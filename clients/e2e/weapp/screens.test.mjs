@@ -4,12 +4,14 @@ import { test } from 'node:test'
 import { assemblyScreens } from '../phone/assembly-screens.mjs'
 import { renewalScreens } from '../phone/renewal-screens.mjs'
 import { allScreens } from '../phone/screens.mjs'
+import { voteNewsScreens } from '../phone/vote-news.mjs'
 import { weapp } from './phone.mjs'
 
 for (const [openid, list] of Object.entries({
   ...(await allScreens()),
   ...(await renewalScreens()),
   ...(await assemblyScreens()),
+  ...(await voteNewsScreens()),
 }))
   test(`opens: ${list.map(([name]) => name).join(', ')}`, async (t) => {
     const p = weapp(t, openid)
