@@ -14,10 +14,18 @@ export async function newEstate() {
   const rows = [...'甲乙丙'].map((owner, i) => `${name},临江社区,1栋,1单元,10${i + 1},80,测试${owner}`)
   const body = new FormData()
   body.append('file', new Blob([['小区,社区,楼栋,单元,房号,面积,产权人', ...rows].join('\n')]), '名册.csv')
-  await fetch(api + '/staff/roster-imports', { method: 'POST', body, headers: { Authorization: 'Bearer ' + (await office()) } })
+  await fetch(api + '/staff/roster-imports', {
+    method: 'POST',
+    body,
+    headers: { Authorization: 'Bearer ' + (await office()) },
+  })
   const { estate, homes } = await stairwell(name, 0)
   async function publish(vote, daysAhead) {
-    const frame = { scope: { type: 'estate', id: estate.id }, opens_at: inDays(daysAhead), closes_at: inDays(daysAhead + 5) }
+    const frame = {
+      scope: { type: 'estate', id: estate.id },
+      opens_at: inDays(daysAhead),
+      closes_at: inDays(daysAhead + 5),
+    }
     const { id } = await asClerk('POST', vote.motions ? '/assemblies' : '/motions', { ...frame, ...vote })
     return asClerk('POST', `/motions/${id}/publish`)
   }

@@ -13,7 +13,11 @@ const readQR = createRequire(new URL('../../resident/', import.meta.url))('jsqr'
 /** scanBallot prints a vote's papers, points a camera at a corner of the first, and returns the page that opens. */
 async function scanBallot(id, [x, y]) {
   const headers = { Authorization: 'Bearer ' + (await office()), 'Content-Type': 'application/json' }
-  const pdf = await fetch(api + '/staff/sheets/print', { method: 'POST', headers, body: JSON.stringify({ motion_ids: [id] }) })
+  const pdf = await fetch(api + '/staff/sheets/print', {
+    method: 'POST',
+    headers,
+    body: JSON.stringify({ motion_ids: [id] }),
+  })
   const side = 600
   const frame = `-gray -r 288 -f 2 -x ${4 * x} -y ${4 * y} -W ${side} -H ${side} -singlefile -`
   const picture = execFileSync('pdftoppm', frame.split(' '), { input: Buffer.from(await pdf.arrayBuffer()) })
@@ -24,7 +28,11 @@ async function scanBallot(id, [x, y]) {
 test('a published vote leads from the home screen to its text, and its end is shown there', async (t) => {
   const { publish, owner } = await newEstate()
   const vote = await publish(shed, 17)
-  const day = new Date(vote.opens_at).toLocaleDateString('zh-CN', { month: 'long', day: 'numeric', timeZone: 'Asia/Shanghai' })
+  const day = new Date(vote.opens_at).toLocaleDateString('zh-CN', {
+    month: 'long',
+    day: 'numeric',
+    timeZone: 'Asia/Shanghai',
+  })
   const p = await phone(t, owner.openid)
   await p.go('home/index')
   await p.sees(new RegExp(day + '（星期.）开始投票'))
@@ -62,12 +70,16 @@ test('the code on a ballot paper opens its vote, also before the opening', async
 test('a message is promised only to who has allowed it', async (t) => {
   const { homes } = await newEstate()
   const inbox = '核实了，在首页的“消息”里看'
-  for (const [answer, words] of [['允许', '核实了，微信会告诉您'], ['拒绝', inbox], ['', inbox]]) {
+  for (const [answer, words] of [
+    ['允许', '核实了，微信会告诉您'],
+    ['拒绝', inbox],
+    ['', inbox],
+  ]) {
     const p = await phone(t, makePerson())
     if (!answer) await p.page.route('**/me/subscriptions', (r) => r.fulfill({ json: { items: [], total: 0 } }))
     await p.go(`bind/name?home=${homes[1].id}&label=102`)
     await p.settled()
-    await p.tap('不是房主')
+    await p.tap('我是家人或租客')
     await p.tap('我是租客')
     await p.page.locator('input:visible').first().fill('测试人')
     await p.tap('同意告知')

@@ -10,7 +10,11 @@ const props = defineProps<{ of: 'motions' | 'surveys' | 'notices'; id: string }>
 const { data, failed, refresh } = useQuery(() =>
   want(api.GET(`/api/v1/staff/${props.of}/{id}/messages`, { params: { path: { id: props.id } } })),
 )
-const rows = computed(() => ({ 自动通知: data.value?.all, 其中未投: data.value?.pending, 结束通知: data.value?.result }))
+const rows = computed(() => ({
+  自动通知: data.value?.all,
+  其中未投: data.value?.pending,
+  结束通知: data.value?.result,
+}))
 </script>
 
 <template>

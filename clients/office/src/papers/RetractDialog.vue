@@ -22,6 +22,10 @@ async function retract(reason: string) {
     :run="retract"
     @close="$emit('close')"
   >
-    <p>{{ label }}的这张纸质票不再计入，该户此前的票恢复有效，已绑定的业主可在手机的“消息”里看到。撤回后请按正确的门牌重新录入。</p>
+    <p>
+      {{
+        label
+      }}的这张纸质票不再计入，该户此前的票恢复有效，已绑定的业主可在手机的“消息”里看到。撤回后请按正确的门牌重新录入。
+    </p>
   </DeedDialog>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
+import MessagesCard from './MessagesCard.vue'
 import CallCard from './CallCard.vue'
 
 // 通知与送达 of a published vote or assembly: reminders side by side, then service.
@@ -10,6 +11,7 @@ defineEmits<{ changed: [] }>()
 <template>
   <div class="stack">
     <div class="reminders">
+      <MessagesCard :motion="motion" />
       <CallCard :motion="motion" />
     </div>
   </div>

@@ -83,7 +83,12 @@ async function fetchBundle() {
       </button>
     </template>
   </Screen>
-  <Screen v-else-if="status === 'open'" :title="TITLE" who=" " :aloud="['交给街道了', '有答复' + sayHowTold('evidence_request')]">
+  <Screen
+    v-else-if="status === 'open'"
+    :title="TITLE"
+    who=" "
+    :aloud="['交给街道了', '有答复' + sayHowTold('evidence_request')]"
+  >
     <view class="ask good">交给街道了</view>
     <view class="lead plain">有答复{{ sayHowTold('evidence_request') }}。</view>
     <template #foot><button class="do" @click="goBack">好了</button></template>
