@@ -73,11 +73,18 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 	return call, err
 }
 
+// The registry marks all homes of a person at once, and a developer has hundreds.
+const oneRowPerPerson = "SELECT MIN(id) FROM owners WHERE id IN ? GROUP BY name_index, phone_index"
+
 // saveOutcome replaces a call's outcome, lets the mark of a wrong number follow it, and logs the verbs.
 func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
 	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {
-		for id := range strings.SplitSeq(call.OwnerIDs, ",") {
+		var people []string
+		if err := tx.Raw(oneRowPerPerson, strings.Split(call.OwnerIDs, ",")).Scan(&people).Error; err != nil {
+			return fmt.Errorf("find the owners of call %s: %w", call.ID, err)
+		}
+		for _, id := range people {
 			if err := registry.SetWrongNumber(tx, s.Vault, id, call.Phone, wrong, s.Now()); err != nil {
 				return err
 			}

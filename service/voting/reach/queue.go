@@ -136,9 +136,10 @@ func (q *queue) findDueTime(last *model.PhoneCall) time.Time {
 
 func (q *queue) isDue(e entry) bool { return !e.dueAt.After(q.now) }
 
-// isOpen reports whether an entry is on the clerk's screen already.
+// isOpen reports whether an entry is on the clerk's screen already, and no colleague has called it since.
 func (q *queue) isOpen(e entry) bool {
-	return q.open != nil && q.open.Phone == e.Phone && strings.Contains(q.open.OwnerIDs, e.OwnerID)
+	return q.open != nil && q.open.Phone == e.Phone && strings.Contains(q.open.OwnerIDs, e.OwnerID) &&
+		!e.lastAt().After(q.open.At)
 }
 
 // pickNext returns the entry to call; with early, also one that is not yet due.
