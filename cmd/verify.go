@@ -13,6 +13,7 @@ type verifyCommand struct {
 	Key       string `help:"The office's public key (PEM), from somewhere else than the bundle." type:"existingfile" placeholder:"FILE"`
 	Receipt   string `help:"A receipt to look up in the bundle, as JSON." type:"existingfile" placeholder:"FILE"`
 	Annulment string `help:"A record of annulment to check against the result, as JSON." type:"existingfile" placeholder:"FILE"`
+	Service   string `help:"A record of service (送达记录) to check against the result, as JSON." type:"existingfile" placeholder:"FILE"`
 	JSON      bool   `help:"Print one JSON object with stable codes instead of sentences."`
 }
 
@@ -33,7 +34,7 @@ func (c verifyCommand) Run(s *environment) error {
 	case err != nil:
 		return explainRefusal(err)
 	default:
-		err = errors.Join(printReport(s, v.report), printReceipt(s, v), printAnnulment(s, v))
+		err = errors.Join(printReport(s, v.report), printReceipt(s, v), printAnnulment(s, v), printService(s, v))
 	}
 	if err == nil && !v.sound() {
 		return errSaid
@@ -47,10 +48,12 @@ type verification struct {
 	receipt   *evidence.ReceiptReport
 	number    string // of the receipt
 	annulment *evidence.AnnulmentReport
+	service   *evidence.ServiceReport
 }
 
 func (v *verification) sound() bool {
 	return v != nil && v.report.Sound() && (v.annulment == nil || v.annulment.Signed) &&
+		(v.service == nil || v.service.Signed) &&
 		(v.receipt == nil || v.receipt.Presence == evidence.Present && v.receipt.Signed == nil)
 }
 
@@ -79,6 +82,15 @@ func (c verifyCommand) verifyFiles() (*verification, error) {
 			return nil, fmt.Errorf("read the annulment: %w", err)
 		}
 		if v.annulment, err = bundle.CheckAnnulment(text, trusted); err != nil {
+			return nil, err
+		}
+	}
+	if c.Service != "" {
+		text, err := os.ReadFile(c.Service)
+		if err != nil {
+			return nil, fmt.Errorf("read the record of service: %w", err)
+		}
+		if v.service, err = bundle.CheckService(text, trusted); err != nil {
 			return nil, err
 		}
 	}
@@ -123,6 +135,21 @@ func printAnnulment(s *environment, v *verification) error {
 		}
 		out.printLine("撤销记录：签名有效。“%s”由%s", title, a.Record.Describe())
 		out.printLine("这项登记此后是否撤回，请查看表决的公开页面")
+	}
+	return out.err
+}
+
+func printService(s *environment, v *verification) error {
+	out := &printer{to: s.out}
+	switch {
+	case v.service == nil:
+	case !v.service.Signed:
+		out.printLine("送达记录：无法读取、签名不符，或者不属于这次表决")
+	default:
+		r := v.service.Record
+		out.printLine("送达记录：签名有效。已送达 %d 人 %s ㎡，已公告 %d 人 %s ㎡，未送达 %d 人 %s ㎡", r.Served.Heads, r.Served.Area,
+			r.Announced.Heads, r.Announced.Area, r.Unserved.Heads, r.Unserved.Area)
+		out.printLine("截止后补登 %d 人；送达情况表指纹 %s", r.RecordedLate, r.Table)
 	}
 	return out.err
 }

@@ -27,6 +27,7 @@ type verificationJSON struct {
 	Questions []evidence.QuestionResult `json:"questions,omitempty"` // recounted
 	Lots      []evidence.Lot            `json:"lots,omitempty"`
 	Annulment *evidence.AnnulmentReport `json:"annulment,omitempty"`
+	Service   *evidence.ServiceReport   `json:"service,omitempty"`
 }
 
 type receiptJSON struct {
@@ -70,7 +71,7 @@ func (out *verificationJSON) addVerification(v *verification) {
 	out.Format, out.MotionID, out.Key, out.Pinned = r.Sealed.Format, r.Sealed.Motion.ID, r.Sealed.Key.Fingerprint, r.Pinned
 	out.Outcome, out.Tally, out.Further = r.Result.Outcome, &r.Tally, r.Further
 	out.Findings, out.Remarks = append(out.Findings, r.Findings...), append(out.Remarks, r.Remarks...)
-	out.Questions, out.Lots, out.Annulment = r.Questions, r.Lots, v.annulment
+	out.Questions, out.Lots, out.Annulment, out.Service = r.Questions, r.Lots, v.annulment, v.service
 	if found := v.receipt; found != nil {
 		out.Receipt = &receiptJSON{Presence: found.Presence, Signed: found.Signed == nil, Current: found.Current,
 			Number: v.number}

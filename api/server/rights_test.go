@@ -703,6 +703,16 @@ var who = map[string]string{
 	"GET /api/v1/public/result-key":                                                   "anyone",
 	"GET /api/v1/public/privacy":                                                      "anyone",
 	"GET /api/v1/public/motions/{id}":                                                 "anyone",
+
+	"GET /api/v1/staff/motions/{id}/service":                                                    "street community grid",
+	"GET /api/v1/staff/motions/{id}/service/voters":                                             "street community grid",
+	"GET /api/v1/staff/motions/{id}/service/announcement-preview":                               "street community",
+	"POST /api/v1/staff/motions/{id}/service/announcements":                                     "street community",
+	"GET /api/v1/staff/motions/{id}/service-record.json":                                        "street community",
+	"POST /api/v1/staff/motions/{id}/deliveries":                                                "street community grid",
+	"POST /api/v1/staff/motions/{id}/voters/{voter_id}/deliveries/{delivery_id}/withdraw":       "street community grid",
+	"POST /api/v1/staff/motions/{id}/voters/{voter_id}/deliveries/{delivery_id}/correct":        "street community grid",
+	"GET /api/v1/staff/motions/{id}/voters/{voter_id}/deliveries/{delivery_id}/files/{file_id}": "street community grid",
 }
 
 // TestEveryRouteIsInTheTable fails for a route that nobody has thought about.

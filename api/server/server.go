@@ -221,6 +221,7 @@ func (s *Server) addNotices(o Options) error {
 		AESKey: o.Settings.Wechat.AESKey, Now: o.Now}
 	s.Notices = &notices.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Safety: s.Safety, Clock: o.Now,
 		AnswerDays: o.Settings.ObjectionDays}
+	s.Voting.Notices = s.Notices
 	for _, kind := range o.Settings.NoticeReview {
 		known, there := model.NoticeKinds[kind]
 		if !there {
@@ -381,6 +382,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	runEvery(ctx, 10*time.Second, jobsByName{
 		"seal motions":    s.Voting.SealDue,
 		"warn of papers":  s.Voting.WarnOfUncounted,
+		"warn of service": s.Voting.WarnOfUnserved,
 		"remind voters":   s.Voting.SendReminders,
 		"end terms":       s.Representations.EndExpired,
 		"cases":           s.Complaints.HandleDue,

@@ -184,8 +184,11 @@ func votingWords() map[string]WordList {
 		}),
 		"delivery_way": listOf([]word[model.DeliveryWay]{
 			{model.Opened, "在手机上打开了表决"}, {model.Message, "手机收到了表决通知"}, {model.Handed, "表决票当面交给业主"},
-			{model.Posted, "表决票放入信箱"},
+			{model.Posted, "表决票放入信箱"}, {model.ByLetter, "表决票以挂号信寄出"}, {model.Announced, "列入未送达公告"},
 		}),
+		"delivery_end":  sortWords(doors.DeliveryEndWords),
+		"service_state": sortWords(doors.ServiceStateWords, vote.Served),
+		"service_way":   sortWords(doors.ServiceWayWords, slices.Clone(vote.ServiceWays)...),
 		"dispute_status": listOf([]word[model.DisputeStatus]{
 			{model.DisputeOpen, "未解决"}, {model.DisputeSettled, "已解决"}, {model.DisputeWithdrawn, "已撤回"},
 		}),

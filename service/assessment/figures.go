@@ -16,6 +16,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/complaints"
 	"gongdi/service/surveys"
+	"gongdi/service/voting/count"
 )
 
 // fact is what was counted of one unit, and the calls that show it.
@@ -112,7 +113,7 @@ func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area str
 const turnoutOfMotions = `SELECT m.area_code AS unit, m.id AS id, COUNT(*) AS den,
 SUM(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 ELSE 0 END) AS num,
 SUM(CASE WHEN v.choice <> '' OR EXISTS (SELECT 1 FROM deliveries d
-WHERE d.motion_id = v.motion_id AND d.voter_id = v.id)
+WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND ` + count.Received + `)
 OR EXISTS (SELECT 1 FROM door_visits w WHERE w.motion_id = v.motion_id AND w.voter_id = v.id) THEN 1
 ELSE 0 END) AS reached
 FROM motions m JOIN roll_voters v ON v.motion_id = m.id

@@ -98,6 +98,8 @@ var Columns = []Column{
 	{"joint_decisions", []string{"id"}, "done_words", "joint_decision.done_words"},
 	{"scrutineers", []string{"motion_id", "resident_id"}, "name", "scrutineer.name"},
 	{"phone_calls", []string{"id"}, "phone", "phone_call.phone"},
+	{"deliveries", []string{"id"}, "tracking_number", "delivery.tracking_number"},
+	{"deliveries", []string{"id"}, "withdrawn_reason", "delivery.withdrawn_reason"},
 	{"door_visits", []string{"id"}, "note", "door_visit.note"},
 	{"lift_hearings", []string{"id"}, "words", "lift_hearing.words"},
 	{"body_members", []string{"id"}, "name", "body_member.name"},

@@ -12,6 +12,7 @@ import (
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/voting"
+	"gongdi/service/voting/doors"
 )
 
 // ErrNothingToStrike refuses a strike where nothing in doubt still stands.
@@ -70,6 +71,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 			registry.NotifyOwners("社区解除了另一个人和您家房子的绑定，您的不受影响\n%s。有疑问请联系社区。",
 				"社区恢复了另一个人和您家房子的绑定\n%s。有疑问请联系社区。"),
 			binding.PointOutRemaining, voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, funds.KeepPledges,
+			doors.DoubtOpenings,
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
@@ -88,6 +90,7 @@ func (s *Services) deathEvent() endings.Event {
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
 			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, s.Funds.HandOverAmounts(), funds.KeepPledges,
+			doors.DoubtOpenings,
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{

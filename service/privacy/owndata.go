@@ -81,12 +81,14 @@ AND v.confirms = 0` + ofOwner + " ORDER BY v.cast_at", map[string]vault.Field{"c
 	{"visits", "SELECT DISTINCT m.title AS motion, v.result, v.note, v.at " + ownBallots +
 		"JOIN door_visits v ON v.motion_id = p.motion_id AND v.voter_id = p.voter_id" + ofOwner + " ORDER BY v.at",
 		map[string]vault.Field{"note": "door_visit.note"}},
-	{"deliveries", "SELECT DISTINCT m.title AS motion, d.way, d.at " + ownBallots +
-		"JOIN deliveries d ON d.motion_id = p.motion_id AND d.voter_id = p.voter_id" + ofOwner + " ORDER BY d.at", nil},
 	{"phone_calls", "SELECT DISTINCT m.title AS motion, c.outcome, c.phone, c.at FROM " + registry.ActiveBindingsNow + ` b
 JOIN roll_properties p ON p.property_id = b.property_id JOIN motions m ON m.id = p.motion_id
 JOIN phone_calls c ON c.motion_id = m.id AND INSTR(c.owner_ids, b.owner_id) > 0 AND c.outcome <> ''` + ofOwner +
 		" ORDER BY c.at", map[string]vault.Field{"phone": "phone_call.phone"}},
+	{"deliveries", `SELECT DISTINCT m.title AS motion, d.way, d.at, d.tracking_number AS number, d.withdrawn_at,
+d.withdrawn_reason AS reason ` + ownBallots +
+		"JOIN deliveries d ON d.motion_id = p.motion_id AND d.voter_id = p.voter_id" + ofOwner + " ORDER BY d.at",
+		map[string]vault.Field{"number": "delivery.tracking_number", "reason": "delivery.withdrawn_reason"}},
 	{"notices_read", `SELECT DISTINCT n.title AS notice, p.label AS home, r.version, r.read_at, r.confirmed_at, r.told_at
 FROM ` + registry.ActiveBindingsNow + ` b JOIN notice_reads r ON r.property_id = b.property_id
 JOIN notices n ON n.id = r.notice_id JOIN properties p ON p.id = r.property_id

@@ -114,6 +114,7 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 	{authority.EraseEvidenceRequests, "COALESCE(answered_at, at) < @before"},
 	{reach.EraseCalls, "at < @before"},
 	{reach.EraseSessions, "ends_at < @before"},
+	{doors.EraseDeliveryReason, "withdrawn_at < @before AND withdrawn_reason <> ''"},
 	{doors.EraseVisitNote, "at < @before AND note <> ''"},
 	{identity.EraseAcceptances, "resident_id IN (SELECT id FROM residents WHERE left_at < @before) AND " +
 		hasNoRecords("privacy_acceptances.resident_id")},

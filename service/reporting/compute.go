@@ -81,7 +81,8 @@ const (
 LEFT JOIN ballots b ON ` + tookPart + ` AND b.motion_id = v.motion_id AND b.voter_id = v.id
 AND b.version = v.current_version
 WHERE v.motion_id IN ? AND (` + tookPart + ` OR v.unconfirmed > 0
-OR EXISTS (SELECT 1 FROM deliveries d WHERE d.motion_id = v.motion_id AND d.voter_id = v.id)
+OR EXISTS (SELECT 1 FROM deliveries d WHERE d.motion_id = v.motion_id AND d.voter_id = v.id
+AND ` + count.Received + `)
 OR EXISTS (SELECT 1 FROM door_visits x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id
 AND x.result IN ('met', 'left_form', 'refused')))`
 	countedMotions = `SELECT m.*, (SELECT e.name FROM estates e WHERE e.id = m.estate_id) AS estate FROM motions m

@@ -207,7 +207,7 @@ var (
 // JobWords are all kinds of work in the office's words.
 func JobWords() map[string]string {
 	words := map[string]string{}
-	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork} {
+	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -277,6 +277,11 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller) (_ []Job, t
 	if err != nil {
 		return nil, 0, err
 	}
+	unserved, err := s.findUnservedJob(ctx, caller)
+	if err != nil {
+		return nil, 0, err
+	}
+	jobs = append(jobs, unserved)
 	values := map[string]any{"area": access.Area(caller.AreaCode),
 		"today": quantity.DateOf(s.Now()), "staff": caller.ID, "now": s.Now()}
 	for _, c := range workKinds {

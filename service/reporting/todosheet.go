@@ -167,7 +167,7 @@ func doorWords(of doors.Participation, r doors.Record) string {
 	case len(r.Visits) > 0:
 		v := r.Visits[0]
 		return v.At.In(quantity.Shanghai).Format("1月2日") + VisitWords[v.Result]
-	case len(r.Deliveries) > 0:
+	case r.Delivered:
 		return "已送达"
 	default:
 		return "未送达"

@@ -81,6 +81,9 @@ func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason st
 		if err := s.saveOutcome(tx, m); err != nil {
 			return err
 		}
+		if err := s.Notices.EndOfUnserved(tx, m); err != nil {
+			return err
+		}
 		if err := errors.Join(s.UpdateQuestionnaire(tx, m), registry.ForgetFormerNames(tx, m.ID)); err != nil {
 			return err
 		}

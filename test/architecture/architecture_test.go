@@ -198,7 +198,7 @@ var owners = map[string]string{
 	"service/voting/reach": "call_sessions phone_calls",
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events
 		motion_reminders motions paper_receipts results roll_corrections roll_properties roll_reports roll_voters
-		evidence_requests paper_readings scrutineers sheet_ballots sheets staff_buildings struck_voters
+		evidence_requests paper_readings scrutineers service_records sheet_ballots sheets staff_buildings struck_voters
 		voided_ballots heartbeats assembly_motions motion_lots roll_labels roll_omissions`,
 }
 

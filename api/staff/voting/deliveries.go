@@ -2,11 +2,29 @@ package voting
 
 import (
 	"context"
+	"net/http"
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/voting/doors"
 )
+
+func (h *handlers) registerDeliveries(a *api.API, tag string) {
+	many := staff.PostRoute("/motions/{id}/deliveries", tag, "record many letters or hand-overs, all or none",
+		model.VisitDoors)
+	many.Status = http.StatusCreated
+	api.HandleOn(a, h.OnMotion(many), h.recordDeliveries)
+	const one = "/motions/{id}/voters/{voter_id}/deliveries/{delivery_id}"
+	api.HandleOn(a, h.onVoter(staff.PostRoute(one+"/withdraw", tag, "take back a mistaken delivery or a returned letter",
+		model.VisitDoors)), h.withdrawDelivery)
+	api.HandleOn(a, h.onVoter(staff.PostRoute(one+"/correct", tag, "correct a letter's tracking number",
+		model.VisitDoors)), h.correctTrackingNumber)
+	api.Handle(a, h.onVoter(staff.GetRoute(one+"/files/{file_id}", tag, "a delivery's picture", model.VisitDoors)),
+		h.showDeliveryFile)
+}
 
 type deliveredBody struct {
 	ID     string            `json:"id"`
@@ -14,30 +32,131 @@ type deliveredBody struct {
 	Proven bool              `json:"proven"`
 	At     time.Time         `json:"at"`
 	Staff  *api.StaffName    `json:"staff,omitempty" doc:"who brought it; nobody where the phone itself told"`
+
+	ServedAt       time.Time        `json:"served_at" doc:"the end of the day, if it was recorded on a later one"`
+	OpenedAs       model.Relation   `json:"opened_as,omitempty" enum:"@relation" doc:"only an owner's opening is service"`
+	TrackingNumber string           `json:"tracking_number,omitempty"`
+	NoticeID       string           `json:"notice_id,omitempty" doc:"the announcement"`
+	Files          []string         `json:"file_ids"`
+	Withdrawn      *deliveryEndBody `json:"withdrawn,omitempty"`
 }
 
-func newDeliveredBody(d model.Delivery) deliveredBody {
-	return deliveredBody{ID: d.ID, Way: d.Way, Proven: d.Proven, At: d.At, Staff: api.StaffOf(d.StaffID)}
+type deliveryEndBody struct {
+	At     time.Time         `json:"at"`
+	Cause  model.DeliveryEnd `json:"cause,omitempty" enum:"@delivery_end" doc:"none for a withdrawn announcement"`
+	Reason string            `json:"reason"`
+	Staff  *api.StaffName    `json:"staff,omitempty"`
+}
+
+func newDeliveredBody(d *doors.Delivery) deliveredBody {
+	body := deliveredBody{ID: d.ID, Way: d.Way, Proven: d.Proven, At: d.At, Staff: api.StaffOf(d.StaffID),
+		ServedAt: d.ServedAt(), OpenedAs: d.OpenedAs, TrackingNumber: d.TrackingNumber, NoticeID: d.NoticeID, Files: d.Files}
+	if d.WithdrawnAt != nil {
+		body.Withdrawn = &deliveryEndBody{At: *d.WithdrawnAt, Cause: d.WithdrawnCause, Reason: d.WithdrawnReason,
+			Staff: api.StaffOf(d.WithdrawnBy)}
+	}
+	return body
+}
+
+func answerDelivery(d *doors.Delivery, err error) (*api.Body[deliveredBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(newDeliveredBody(d)), nil
 }
 
 func (h *handlers) recordDelivery(ctx context.Context, m *model.Motion, in *struct {
 	VoterPath
 	Body struct {
-		Way   model.DeliveryWay `json:"way" enum:"handed,posted"`
-		Files []string          `json:"file_ids,omitempty" maxItems:"10" doc:"the signature, or a picture of what was posted"`
+		Way            model.DeliveryWay `json:"way" enum:"handed,posted,letter,announced" doc:"announced needs a published 未送达公告 that lists the voter"`
+		Files          []string          `json:"file_ids,omitempty" maxItems:"10" doc:"the signature, or a picture of what was posted"`
+		TrackingNumber string            `json:"tracking_number,omitempty" maxLength:"64" doc:"of a letter"`
+		ServedOn       quantity.Date     `json:"served_on,omitempty" format:"date" doc:"today when left out"`
 	}
 }) (*api.Body[deliveredBody], error) {
-	d, err := h.Voting.Doors.RecordDelivery(ctx, api.Caller(ctx), m, in.VoterID,
-		in.Body.Way, in.Body.Files)
+	return answerDelivery(h.Voting.Doors.RecordDelivery(ctx, api.Caller(ctx), m, doors.NewDelivery{VoterID: in.VoterID,
+		Way: in.Body.Way, TrackingNumber: in.Body.TrackingNumber, ServedOn: in.Body.ServedOn, Files: in.Body.Files}))
+}
+
+type deliveryItemBody struct {
+	VoterID        string   `json:"voter_id" maxLength:"64"`
+	TrackingNumber string   `json:"tracking_number,omitempty" maxLength:"64"`
+	Files          []string `json:"file_ids,omitempty" maxItems:"10"`
+}
+
+type deliveriesRecordedBody struct {
+	Recorded int `json:"recorded"`
+	Repeated int `json:"repeated" doc:"recorded before"`
+}
+
+func (h *handlers) recordDeliveries(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body struct {
+		Way      model.DeliveryWay  `json:"way" enum:"handed,letter"`
+		ServedOn quantity.Date      `json:"served_on,omitempty" format:"date" doc:"today when left out"`
+		Items    []deliveryItemBody `json:"items" minItems:"1" maxItems:"500"`
+	}
+}) (*api.Body[deliveriesRecordedBody], error) {
+	var all []doors.NewDelivery
+	for _, item := range in.Body.Items {
+		all = append(all, doors.NewDelivery{VoterID: item.VoterID, Way: in.Body.Way, TrackingNumber: item.TrackingNumber,
+			ServedOn: in.Body.ServedOn, Files: item.Files})
+	}
+	added, err := h.Voting.Doors.RecordDeliveries(ctx, api.Caller(ctx), m, all)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(newDeliveredBody(*d)), nil
+	return api.Answer(deliveriesRecordedBody{Recorded: added, Repeated: len(all) - added}), nil
+}
+
+// DeliveryPath names a voter's delivery.
+type DeliveryPath struct {
+	VoterPath
+	DeliveryID string `path:"delivery_id"`
+}
+
+func (h *handlers) withdrawDelivery(ctx context.Context, m *model.Motion, in *struct {
+	DeliveryPath
+	Body struct {
+		Cause  model.DeliveryEnd `json:"cause" enum:"mistake,returned"`
+		Reason string            `json:"reason" minLength:"1" maxLength:"200"`
+	}
+}) (*api.Body[deliveredBody], error) {
+	return answerDelivery(h.Voting.Doors.WithdrawDelivery(ctx, api.Caller(ctx), m,
+		doors.Withdrawal{VoterID: in.VoterID, DeliveryID: in.DeliveryID, Cause: in.Body.Cause, Reason: in.Body.Reason}))
+}
+
+func (h *handlers) correctTrackingNumber(ctx context.Context, m *model.Motion, in *struct {
+	DeliveryPath
+	Body struct {
+		TrackingNumber string `json:"tracking_number" maxLength:"64"`
+		Reason         string `json:"reason" minLength:"1" maxLength:"200"`
+	}
+}) (*api.Body[deliveredBody], error) {
+	return answerDelivery(h.Voting.Doors.CorrectTrackingNumber(ctx, api.Caller(ctx), m,
+		doors.Withdrawal{VoterID: in.VoterID, DeliveryID: in.DeliveryID, Reason: in.Body.Reason}, in.Body.TrackingNumber))
+}
+
+func (h *handlers) showDeliveryFile(ctx context.Context, in *struct {
+	DeliveryPath
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	about, err := h.Voting.Doors.FindDeliveryFiles(ctx, in.ID, in.VoterID, in.DeliveryID)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
 }
 
 type contactsBody struct {
 	Visits     []visitedBody   `json:"visits"`
 	Deliveries []deliveredBody `json:"deliveries"`
+	Withdrawn  []deliveredBody `json:"withdrawn_deliveries"`
 }
 
 func (h *handlers) showContacts(ctx context.Context, in *VoterPath) (*api.Body[contactsBody], error) {
@@ -45,12 +164,20 @@ func (h *handlers) showContacts(ctx context.Context, in *VoterPath) (*api.Body[c
 	if err != nil {
 		return nil, err
 	}
-	body, there := contactsBody{}, reached[in.VoterID]
-	for _, v := range there.Visits {
+	deliveries, err := h.Voting.Doors.ListDeliveries(ctx, in.ID, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	var body contactsBody
+	for _, v := range reached[in.VoterID].Visits {
 		body.Visits = append(body.Visits, newVisitedBody(v))
 	}
-	for _, d := range there.Deliveries {
-		body.Deliveries = append(body.Deliveries, newDeliveredBody(d))
+	for _, d := range deliveries {
+		if d.WithdrawnAt == nil {
+			body.Deliveries = append(body.Deliveries, newDeliveredBody(d))
+		} else {
+			body.Withdrawn = append(body.Withdrawn, newDeliveredBody(d))
+		}
 	}
 	return api.Answer(body), nil
 }

@@ -22,7 +22,7 @@ func (h *handlers) registerDoors(a *api.API) {
 		"take back a visit that one noted by mistake", model.VisitDoors)
 	api.HandleOn(a, h.onVoter(back), h.takeBackVisit)
 	deliver := staff.PostRoute("/motions/{id}/voters/{voter_id}/deliveries", tag,
-		"note that the ballot was handed over or posted", model.VisitDoors)
+		"record how a voter was given the ballot", model.VisitDoors)
 	deliver.Status = http.StatusCreated
 	api.HandleOn(a, h.onVoter(deliver), h.recordDelivery)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/contacts", tag,

@@ -82,6 +82,7 @@ type officeWorkBody struct {
 	Unlogged    int64 `json:"papers_unlogged" doc:"entered after the close, they wait for a line of the receipt log"`
 	Unentered   int64 `json:"papers_unentered" doc:"sheets of the receipt log beyond the papers entered"`
 	BoxUnopened bool  `json:"box_unopened" doc:"papers were printed, and none is logged or entered"`
+	Unserved    int   `json:"unserved" doc:"voters neither served nor announced, from three days before the close"`
 }
 
 type scopeBody struct {
@@ -272,7 +273,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 }
 
 type sealPreflightBody struct {
-	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty"`
+	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved"`
 	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
 }
 
@@ -286,7 +287,12 @@ func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(sealPreflightBody{Warnings: append(found.Matters, unlogged...), Decides: found.Decides}), nil
+	unserved, err := h.Voting.CheckService(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	warnings := append(append(found.Matters, unlogged...), unserved...)
+	return api.Answer(sealPreflightBody{Warnings: warnings, Decides: found.Decides}), nil
 }
 
 type publishedBody struct {

@@ -21,6 +21,7 @@ func Register(a *api.API, s *api.Services) {
 	h.registerPapers(a)
 	h.registerDoors(a)
 	h.registerCalls(a)
+	h.registerService(a)
 	h.registerSheets(a)
 	h.registerPaperwork(a)
 	h.registerCounting(a)

@@ -39,11 +39,15 @@ type SilentReading struct {
 	Passed  bool
 }
 
+// Received is the condition on deliveries d that the ballot is known to have arrived, which neither a letter nor an
+// announcement shows. The reading of silence and the figures of who was reached take no others.
+const Received = "d.way NOT IN ('letter', 'announced') AND d.withdrawn_at IS NULL"
+
 // Given, and able to be shown: opened on the phone, or with a signature or a
 // picture, before the close.
 const silentVoters = `SELECT COUNT(*) AS heads, COALESCE(SUM(v.area), 0) AS area FROM roll_voters v
 WHERE v.motion_id = ? AND v.choice = '' AND EXISTS (SELECT 1 FROM deliveries d
-  WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ?)`
+  WHERE d.motion_id = v.motion_id AND d.voter_id = v.id AND d.proven = ? AND d.at < ? AND ` + Received + ")"
 
 // addSilence adds the reading to each yes/no question: nobody can follow a majority among options.
 func (t *Tally) addSilence(rule model.Silence, silent vote.Count) {

@@ -8,6 +8,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
+	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
 	. "gongdi/service/voting/votingtest"
 )
@@ -33,11 +34,12 @@ func TestTheSilentFollowOnlyBesideTheResult(t *testing.T) {
 			if i == 3 {
 				proof = nil // nothing shows it
 			}
-			_, err := o.Doors.RecordDelivery(o.Ctx, Clerk, m, b.Voters[at], way, proof)
+			_, err := o.Doors.RecordDelivery(o.Ctx, Clerk, m, doors.NewDelivery{VoterID: b.Voters[at], Way: way, Files: proof})
 			o.Must(err)
 		}
 		o.Time.Set(b.Motion.ClosesAt) // too late to be silent about
-		_, err = o.Doors.RecordDelivery(o.Ctx, Clerk, m, b.Voters["1-1-10"], model.Handed, []string{o.Scan(Clerk)})
+		_, err = o.Doors.RecordDelivery(o.Ctx, Clerk, m,
+			doors.NewDelivery{VoterID: b.Voters["1-1-10"], Way: model.Handed, Files: []string{o.Scan(Clerk)}})
 		o.Must(err)
 		sealed := b.Finish()
 		r := sealed.Silence

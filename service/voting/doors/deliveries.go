@@ -3,72 +3,206 @@ package doors
 import (
 	"context"
 	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 
+	"golang.org/x/text/width"
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/changes"
-	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 )
 
-// RecordDelivery notes that a voter was given the ballot, with the picture that shows
-// it: of the signature, or of what was posted at the door.
-func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *model.Motion, voterID string,
-	way model.DeliveryWay, proof []string) (*model.Delivery, error) {
-	if way == model.Posted && len(proof) == 0 {
-		return nil, fault.InvalidField("body.file_ids", "张贴送达须上传照片")
-	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Delivery, error) {
-		if m.Stage != model.StagePublished {
-			return nil, motion.WhyClosed(m)
-		}
-		d := &model.Delivery{ID: store.NewID(), MotionID: m.ID, VoterID: voterID, Way: way, Proven: len(proof) > 0,
-			StaffID: caller.ID, At: s.Now()}
-		if err := files.Attach(tx, caller, model.About{Type: "delivery", ID: d.ID}, proof, "body.file_ids"); err != nil {
+const (
+	trackingNumber vault.Field = "delivery.tracking_number"
+
+	// atDoor is the condition on deliveries d under which the lists of doors say 已送达.
+	atDoor = "d.withdrawn_at IS NULL AND d.way NOT IN ('announced', 'message') AND d.opened_as IN ('', 'owner')"
+)
+
+// NewDelivery is a delivery as staff report it.
+type NewDelivery struct {
+	VoterID        string
+	Way            model.DeliveryWay
+	TrackingNumber string        // of a letter
+	ServedOn       quantity.Date // today if empty
+	Files          []string      // the signature, the letterbox or the post office's receipt
+}
+
+// RecordDelivery records that a voter was given the ballot; a repetition returns the first record. The caller has
+// checked HasDoor. For model.Announced it returns the voter's entry in a published announcement, or ErrNotAnnounced.
+func (s *Service) RecordDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
+	n NewDelivery) (*Delivery, error) {
+	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {
+		if err := s.validateDelivery(m, &n); err != nil {
 			return nil, err
 		}
-		if err := tx.Create(d).Error; err != nil {
-			return nil, fmt.Errorf("note a delivery to voter %s: %w", voterID, err)
+		if n.Way == model.Announced {
+			return s.findAnnounced(tx, m, n.VoterID)
 		}
-		if err := changes.Record(tx, changes.Motion, m.ID); err != nil {
-			return nil, err
+		d, isNew, err := s.insertDelivery(tx, caller, m, n)
+		if err != nil || !isNew {
+			return d, err
 		}
-		return d, s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "deliver", string(way))
+		return d, s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "deliver", string(n.Way))
 	})
 }
 
-const alreadyOpened = "SELECT voter_id FROM deliveries WHERE motion_id = ? AND voter_id IN ? AND way = 'opened'"
-
-// RecordOpened notes, once, that a resident has looked at a motion on the phone: it
-// reached the voters that they may cast for.
-func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ballot.OwnVoter) error {
-	ids := make([]string, 0, len(mine))
-	for _, v := range mine {
-		ids = append(ids, v.Voter.ID)
+// RecordDeliveries records many letters or hand-overs, all or none, and returns how many were new.
+func (s *Service) RecordDeliveries(ctx context.Context, caller model.Caller, m *model.Motion,
+	all []NewDelivery) (int, error) {
+	if err := s.validateBatch(ctx, caller, m, all); err != nil {
+		return 0, err
 	}
-	if len(ids) == 0 || m.Stage != model.StagePublished {
-		return nil
-	}
-	var known []string
-	if err := s.DB.Read(ctx).Raw(alreadyOpened, m.ID, ids).Scan(&known).Error; err != nil {
-		return fmt.Errorf("find what was opened of motion %s: %w", m.ID, err)
-	}
-	if len(known) >= len(ids) {
-		return nil
-	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		for _, v := range mine {
-			// Two phones at once may note it twice: it was opened twice.
-			d := model.Delivery{ID: store.NewID(), MotionID: m.ID, VoterID: v.Voter.ID, Way: model.Opened, Proven: true,
-				At: s.Now()}
-			if err := tx.Create(&d).Error; err != nil {
-				return fmt.Errorf("note that voter %s was reached: %w", v.Voter.ID, err)
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (added int, _ error) {
+		m, err := s.lockForService(tx, m.ID)
+		if err != nil {
+			return 0, err
+		}
+		for i, n := range all {
+			_, isNew, err := s.insertDelivery(tx, caller, m, n)
+			if err != nil {
+				return 0, locateInBatch(err, i)
+			}
+			if isNew {
+				added++
 			}
 		}
-		return changes.Record(tx, changes.Motion, m.ID)
+		if added == 0 {
+			return 0, nil
+		}
+		return added, s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "deliver", fmt.Sprintf("批量登记 %d 人", added))
 	})
 }
+
+func (s *Service) validateBatch(ctx context.Context, caller model.Caller, m *model.Motion, all []NewDelivery) error {
+	table, err := s.ServiceStates(ctx, caller, m)
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		n := &all[i]
+		err := s.validateDelivery(m, n)
+		switch {
+		case err != nil:
+		case !slices.ContainsFunc(table.Voters, func(v *VoterService) bool { return v.VoterID == n.VoterID }):
+			err = fault.InvalidField("body.voter_id", "名册上没有这位业主，或者不在您的网格内")
+		case n.TrackingNumber != "" &&
+			slices.ContainsFunc(all[:i], func(o NewDelivery) bool { return o.TrackingNumber == n.TrackingNumber }):
+			err = fault.InvalidField("body.tracking_number", "挂号单号与前面的重复；确是同一封信的，请单独登记")
+		}
+		if err != nil {
+			return locateInBatch(err, i)
+		}
+	}
+	return nil
+}
+
+func locateInBatch(err error, i int) error {
+	item := fmt.Sprintf("body.items[%d].", i)
+	return motion.Relocate(motion.Relocate(err, "body.", item), item+"served_on", "body.served_on")
+}
+
+// validateDelivery also normalizes the day and the tracking number.
+func (s *Service) validateDelivery(m *model.Motion, n *NewDelivery) (err error) {
+	today := quantity.DateOf(s.Now())
+	if n.ServedOn == today {
+		n.ServedOn = ""
+	}
+	switch {
+	case n.ServedOn != "" && (n.ServedOn > today || n.ServedOn < quantity.DateOf(*m.PublishedAt)):
+		return fault.InvalidField("body.served_on", "送达日期不能早于表决发布之日，也不能晚于今天")
+	case n.Way == model.Posted && len(n.Files) == 0:
+		return fault.InvalidField("body.file_ids", "放入信箱须上传照片")
+	case n.Way == model.Announced && (len(n.Files) > 0 || n.ServedOn != ""):
+		return fault.InvalidField("body.way", "公告送达以公告发布时间为准，张贴照片请在公告页面登记")
+	case n.Way == model.ByLetter:
+		n.TrackingNumber, err = parseTrackingNumber(n.TrackingNumber)
+	case n.TrackingNumber != "":
+		return fault.InvalidField("body.tracking_number", "只有挂号信才填写单号")
+	}
+	return err
+}
+
+var trackingPattern = regexp.MustCompile(`^[A-Z0-9]{6,32}$`)
+
+func parseTrackingNumber(typed string) (string, error) {
+	groups := strings.Fields(strings.ReplaceAll(width.Narrow.String(typed), "-", " "))
+	number := strings.ToUpper(strings.Join(groups, ""))
+	if !trackingPattern.MatchString(number) {
+		return "", fault.InvalidField("body.tracking_number", "请填写挂号单号：6 至 32 位字母或数字")
+	}
+	return number, nil
+}
+
+// MayRecordService reports whether a vote's deliveries can still change.
+func (s *Service) MayRecordService(m *model.Motion) bool {
+	return m.Stage == model.StagePublished && m.StatusAt(s.Now()) != model.StatusClosed
+}
+
+// lockForService keeps the seal and other clerks waiting, and marks the vote's figures as changed.
+func (s *Service) lockForService(tx *gorm.DB, motionID string) (*model.Motion, error) {
+	m, err := s.LockMotion(tx, motionID)
+	switch {
+	case err != nil:
+		return nil, err
+	case m.Stage == model.StageDraft:
+		return nil, motion.ErrNotPublished
+	case !s.MayRecordService(m):
+		return nil, motion.WhyClosed(m)
+	}
+	return m, changes.Record(tx, changes.Motion, m.ID)
+}
+
+func (s *Service) changeDelivery(ctx context.Context, m *model.Motion,
+	change func(*gorm.DB, *model.Motion) (*model.Delivery, error)) (*Delivery, error) {
+	row, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Delivery, error) {
+		m, err := s.lockForService(tx, m.ID)
+		if err != nil {
+			return nil, err
+		}
+		return change(tx, m)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s.revealDelivery(s.DB.Read(ctx), *row)
+}
+
+func (s *Service) insertDelivery(tx *gorm.DB, caller model.Caller, m *model.Motion,
+	n NewDelivery) (_ *model.Delivery, isNew bool, _ error) {
+	d := &model.Delivery{ID: store.NewID(), MotionID: m.ID, VoterID: n.VoterID, Way: n.Way, Proven: len(n.Files) > 0,
+		TrackingNumber: s.Vault.Seal(trackingNumber, n.TrackingNumber), ServedOn: n.ServedOn, StaffID: caller.ID,
+		At: s.Now()}
+	earlier, err := readDeliveries(tx, m.ID, n.VoterID)
+	if err != nil {
+		return nil, false, err
+	}
+	for _, row := range earlier {
+		e, err := s.revealDelivery(tx, row)
+		switch {
+		case err != nil:
+			return nil, false, err
+		case e.Way != n.Way || e.TrackingNumber != n.TrackingNumber:
+		case e.WithdrawnAt == nil && !e.ServedAt().After(d.ServedAt()) &&
+			!slices.ContainsFunc(n.Files, func(id string) bool { return !slices.Contains(e.Files, id) }):
+			return &row, false, nil
+		}
+	}
+	if err := files.Attach(tx, caller, filesOfDelivery(d.ID), n.Files, "body.file_ids"); err != nil {
+		return nil, false, err
+	}
+	if err := tx.Create(d).Error; err != nil {
+		return nil, false, fmt.Errorf("record a delivery to voter %s: %w", n.VoterID, err)
+	}
+	return d, true, nil
+}
+
+func filesOfDelivery(id string) model.About { return model.About{Type: "delivery", ID: id} }

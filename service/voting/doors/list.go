@@ -179,6 +179,7 @@ func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.M
 type OfficeWork struct {
 	Bindings, Papers, Conflicts, Disputes, Corrections, Unlogged, Unentered int64
 	BoxUnopened                                                             bool
+	Unserved                                                                int
 }
 
 const officeWork = `SELECT
@@ -190,7 +191,7 @@ const officeWork = `SELECT
 (SELECT COUNT(*) FROM disputes WHERE motion_id = @motion AND status = 'open') AS disputes,
 (SELECT COUNT(*) FROM roll_corrections WHERE motion_id = @motion) AS corrections`
 
-// CountOfficeWork is OfficeWorkOn without the bindings.
+// CountOfficeWork is OfficeWorkOn without the bindings and the unserved.
 func CountOfficeWork(db *gorm.DB, motionID string) (w OfficeWork, _ error) {
 	if err := db.Raw(officeWork, map[string]any{"motion": motionID}).Scan(&w).Error; err != nil {
 		return w, fmt.Errorf("count what motion %s waits for: %w", motionID, err)
@@ -204,6 +205,13 @@ func (s *Service) OfficeWorkOn(ctx context.Context, m *model.Motion) (w OfficeWo
 	db := s.DB.Read(ctx)
 	if w, err = CountOfficeWork(db, m.ID); err != nil {
 		return w, err
+	}
+	if s.IsServiceDue(m) {
+		unserved, err := s.ListUnserved(db, m)
+		if err != nil {
+			return w, err
+		}
+		w.Unserved = len(unserved)
 	}
 	w.Bindings, err = registry.CountPending(db, m.EstateID)
 	return w, err

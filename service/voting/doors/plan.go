@@ -19,7 +19,7 @@ const (
 	Unconfirmed State = "unconfirmed" // a paper that a second person has yet to confirm
 	Visited     State = "visited"     // somebody was met, or left the form
 	NobodyHome  State = "nobody_home" // at the latest visit
-	Delivered   State = "delivered"   // handed over, posted, or opened on the phone
+	Delivered   State = "delivered"   // handed over, posted, mailed, or opened on the phone
 	Untouched   State = "none"
 )
 
@@ -69,7 +69,8 @@ const (
 	buildingsOfRoll  = "SELECT building FROM roll_properties WHERE motion_id = ? GROUP BY building ORDER BY MIN(position)"
 	doorsOfBuildings = `SELECT h.property_id, h.label, h.voter_id, h.building, h.unit, p.floor, v.choice, v.unconfirmed,
 v.open_conflict,
-(SELECT COUNT(*) FROM deliveries d WHERE d.motion_id = h.motion_id AND d.voter_id = h.voter_id) AS delivered,
+(SELECT COUNT(*) FROM deliveries d WHERE d.motion_id = h.motion_id AND d.voter_id = h.voter_id
+AND ` + atDoor + `) AS delivered,
 COALESCE((SELECT x.result FROM door_visits x WHERE x.motion_id = h.motion_id AND x.voter_id = h.voter_id
 ORDER BY x.at DESC, x.id DESC LIMIT 1), '') AS visit
 FROM roll_properties h JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id

@@ -87,13 +87,13 @@ func (s *Service) TakeBackVisit(ctx context.Context, caller model.Caller, m *mod
 
 // Record is what is known of a voter's door beside the vote.
 type Record struct {
-	Visits     []model.DoorVisit // the latest first, with readable notes
-	Deliveries []model.Delivery
+	Visits    []model.DoorVisit // the latest first, with readable notes
+	Delivered bool
 }
 
 const (
 	visitsOfVoters     = "SELECT * FROM door_visits WHERE motion_id = ? AND voter_id IN ? ORDER BY at DESC, id DESC"
-	deliveriesOfVoters = "SELECT * FROM deliveries WHERE motion_id = ? AND voter_id IN ? ORDER BY at, id"
+	deliveriesOfVoters = "SELECT voter_id FROM deliveries d WHERE motion_id = ? AND voter_id IN ? AND " + atDoor
 )
 
 // ReachedOf reads visits and deliveries of some voters.
@@ -123,7 +123,7 @@ func (s *Service) ReachedOf(ctx context.Context, motionID string, voterIDs []str
 	}
 	for _, d := range deliveries {
 		r := out[d.VoterID]
-		r.Deliveries = append(r.Deliveries, d)
+		r.Delivered = true
 		out[d.VoterID] = r
 	}
 	return out, nil

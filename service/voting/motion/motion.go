@@ -22,6 +22,7 @@ import (
 	"gongdi/service/changes"
 	"gongdi/service/endings"
 	"gongdi/service/evidence"
+	"gongdi/service/notices"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/count"
 )
@@ -36,6 +37,7 @@ type Base struct {
 	store.Clock
 	Terms   Terms
 	Files   *files.Service   // for the attachments of a copy
+	Notices *notices.Service // which publishes the 未送达公告
 	Surveys *surveys.Service // whose questionnaires go with motions
 	// Code draws the code that leads a phone to a motion, as a picture; nil where
 	// there is no mini-program, so that people vote on paper alone.

@@ -18,6 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/audit"
 	"gongdi/service/evidence"
+	"gongdi/service/notices"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
@@ -95,6 +96,7 @@ func NewOffice(t *testing.T, db *store.DB) *Office {
 		Files: &files.Service{DB: db},
 		DB:    db, Vault: v, Audit: log, Key: key, Clock: o.Time.Now,
 		Surveys: &surveys.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now},
+		Notices: &notices.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now},
 		Terms:   motion.Terms{NoticeDays: 15, CountingDays: 3},
 	})
 	o.Insert(&[]model.Area{
@@ -113,6 +115,7 @@ func (o *Office) On(db *store.DB) *Office {
 	r.Store = db
 	log := &audit.Log{DB: db, Vault: o.Vault, Now: o.Now}
 	r.Service = voting.New(&motion.Base{DB: db, Vault: o.Vault, Audit: log, Key: o.Key, Clock: o.Now,
+		Notices: &notices.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now},
 		Surveys: &surveys.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now}, Terms: o.Terms})
 	return &r
 }

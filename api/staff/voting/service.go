@@ -1,0 +1,159 @@
+package voting
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/doors"
+)
+
+// registerService declares the service of ballots (送达).
+func (h *handlers) registerService(a *api.API) {
+	const tag = "入户与纸质票"
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service", tag,
+		"how many voters are served; for the grid, in its buildings", model.ReadVoters)), h.showService)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service/voters", tag, "how each voter was served",
+		model.ReadVoters)), h.listService)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
+		"the 未送达公告 as it would be published", model.ConductMotions)), h.previewAnnouncement)
+	announce := staff.PostRoute("/motions/{id}/service/announcements", tag,
+		"publish the 未送达公告, which announces the voters that it lists", model.ConductMotions)
+	announce.Status, announce.MaxBody = http.StatusCreated, 1<<20
+	api.HandleOn(a, h.OnMotion(announce), h.announceUnserved)
+	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/service-record.json", tag,
+		"the signed record of service, for gongdi verify --service", model.ExportResult)), h.writeServiceRecord)
+	h.registerDeliveries(a, tag)
+}
+
+type serviceBody struct {
+	Served        api.Count            `json:"served"`
+	Announced     api.Count            `json:"announced"`
+	Unserved      api.Count            `json:"unserved"`
+	Ways          []serviceWayBody     `json:"ways" doc:"each voter under the strongest way"`
+	Signed        bool                 `json:"signed" doc:"false until the seal, and for votes sealed by earlier releases"`
+	Warn          bool                 `json:"warn" doc:"some are unserved, from three days before the close until the seal"`
+	MayRecord     bool                 `json:"may_record"`
+	MayAnnounce   bool                 `json:"may_announce"`
+	Announcements []unservedNoticeBody `json:"announcements"`
+}
+
+type serviceWayBody struct {
+	Way vote.ServiceWay `json:"way" enum:"@service_way"`
+	api.Count
+}
+
+type unservedNoticeBody struct {
+	NoticeID    string             `json:"notice_id"`
+	Title       string             `json:"title"`
+	Status      model.NoticeStatus `json:"status" enum:"@notice_status" doc:"only a published one counts"`
+	PublishedAt *time.Time         `json:"published_at,omitempty"`
+	Heads       int64              `json:"heads"`
+}
+
+func (h *handlers) newUnservedNoticeBody(a *doors.Announcement) unservedNoticeBody {
+	return unservedNoticeBody{NoticeID: a.ID, Title: a.Title, Status: a.StatusAt(h.Voting.Now()),
+		PublishedAt: a.PublishedAt, Heads: a.Heads}
+}
+
+func (h *handlers) showService(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[serviceBody], error) {
+	m, err := h.Voting.SealIfOver(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	t, err := h.Voting.Doors.ServiceStates(ctx, api.Caller(ctx), m)
+	if err != nil {
+		return nil, err
+	}
+	announcements, err := h.Voting.Doors.Announcements(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	body := serviceBody{
+		Served: api.CountOf(t.Served), Announced: api.CountOf(t.Announced), Unserved: api.CountOf(t.Unserved),
+		Signed: t.Record != nil, MayRecord: h.Voting.Doors.MayRecordService(m),
+		Warn:        t.Unserved.Heads > 0 && h.Voting.Doors.IsServiceDue(m),
+		MayAnnounce: api.Caller(ctx).May(model.ConductMotions) && h.Voting.Doors.CheckAnnounceable(m) == nil,
+	}
+	for _, way := range vote.ServiceWays {
+		body.Ways = append(body.Ways, serviceWayBody{Way: way, Count: api.CountOf(t.Ways[way])})
+	}
+	for i := range announcements {
+		body.Announcements = append(body.Announcements, h.newUnservedNoticeBody(&announcements[i]))
+	}
+	return api.Answer(body), nil
+}
+
+type voterServiceBody struct {
+	VoterID        string            `json:"voter_id"`
+	Building       string            `json:"building"`
+	Unit           string            `json:"unit"`
+	Area           quantity.Area     `json:"area_m2"`
+	State          vote.ServiceState `json:"state" enum:"@service_state"`
+	Way            vote.ServiceWay   `json:"way,omitempty" enum:"@service_way"`
+	DeliveryID     string            `json:"delivery_id,omitempty"`
+	At             *time.Time        `json:"at,omitempty" doc:"of the delivery; none for a ballot"`
+	RecordedLate   bool              `json:"recorded_late" doc:"served in time, recorded after the close"`
+	Late           bool              `json:"late" doc:"unserved: delivered only after the close"`
+	Returned       bool              `json:"returned" doc:"a letter came back"`
+	OwnersMasked   string            `json:"owners_masked"`
+	Homes          []string          `json:"homes"`
+	TrackingNumber string            `json:"tracking_number,omitempty"`
+}
+
+func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	api.Page
+	State    vote.ServiceState `query:"state" enum:"@service_state"`
+	Building string            `query:"building" maxLength:"64"`
+	Door     string            `query:"q" maxLength:"64" doc:"part of a home's label"`
+}) (*api.Body[api.List[voterServiceBody]], error) {
+	t, err := h.Voting.Doors.ServiceTable(ctx, api.Caller(ctx), m)
+	if err != nil {
+		return nil, err
+	}
+	matches := func(home string) bool { return strings.Contains(home, strings.TrimSpace(in.Door)) }
+	found := slices.DeleteFunc(t.Voters, func(v *doors.VoterService) bool {
+		return in.State != "" && v.State != in.State || in.Building != "" && v.Building != in.Building ||
+			!slices.ContainsFunc(v.Homes, matches)
+	})
+	page := found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))]
+	return api.Answer(api.ListOf(page, int64(len(found)),
+		func(v *doors.VoterService) voterServiceBody { return voterServiceBody(*v) })), nil
+}
+
+func (h *handlers) previewAnnouncement(ctx context.Context, m *model.Motion,
+	_ *MotionPath) (*api.Body[doors.AnnouncementDraft], error) {
+	draft, err := h.Voting.Doors.PreviewAnnouncement(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(*draft), nil
+}
+
+func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body struct {
+		VoterIDs []string `json:"voter_ids,omitempty" minItems:"1" maxItems:"30000" doc:"all unserved when left out; those served meanwhile are left off"`
+	}
+}) (*api.Body[unservedNoticeBody], error) {
+	a, err := h.Voting.Doors.AnnounceUnserved(ctx, api.Caller(ctx), m, in.Body.VoterIDs)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(h.newUnservedNoticeBody(a)), nil
+}
+
+func (h *handlers) writeServiceRecord(ctx context.Context, in *MotionPath) (*api.File, error) {
+	return api.Save("application/json", "service-"+in.ID+".json", func(w io.Writer) error {
+		return h.Voting.WriteServiceRecord(ctx, api.Caller(ctx), in.ID, w)
+	})
+}

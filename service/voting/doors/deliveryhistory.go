@@ -1,0 +1,167 @@
+package doors
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+)
+
+const withdrawalReason vault.Field = "delivery.withdrawn_reason"
+
+// Why a delivery cannot be withdrawn or corrected.
+var (
+	ErrNotYourDelivery   = fault.New(fault.Forbidden, "not_your_delivery", "网格员只能撤回或更正自己登记的送达")
+	ErrDeliveryWithdrawn = fault.New(fault.Conflict, "delivery_withdrawn", "这条送达记录已经撤回或更正，请刷新后查看")
+	ErrDeliveryAnnounced = fault.New(fault.Conflict, "delivery_announced", "公告送达不能单独撤回，请撤回那份未送达公告")
+)
+
+// EraseDeliveryReason erases what was typed when a delivery was withdrawn; its cause stays.
+var EraseDeliveryReason = store.EmptyColumns("deliveries", "withdrawn_reason")
+
+// Delivery is a decrypted delivery with its files.
+type Delivery struct {
+	model.Delivery
+	Files []string
+}
+
+func (s *Service) revealDelivery(db *gorm.DB, row model.Delivery) (*Delivery, error) {
+	d := &Delivery{Delivery: row}
+	var errNumber, errReason error
+	d.TrackingNumber, errNumber = s.Vault.Reveal(trackingNumber, row.TrackingNumber)
+	d.WithdrawnReason, errReason = s.Vault.Reveal(withdrawalReason, row.WithdrawnReason)
+	attached, err := files.List(db, filesOfDelivery(d.ID))
+	if err := errors.Join(errNumber, errReason, err); err != nil {
+		return nil, fmt.Errorf("read delivery %s: %w", d.ID, err)
+	}
+	for _, f := range attached {
+		d.Files = append(d.Files, f.ID)
+	}
+	return d, nil
+}
+
+func readDeliveries(db *gorm.DB, motionID string, voterIDs ...string) (rows []model.Delivery, _ error) {
+	const query = "SELECT * FROM deliveries WHERE motion_id = ? AND voter_id IN ? ORDER BY at, id"
+	if err := db.Raw(query, motionID, voterIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the deliveries of motion %s: %w", motionID, err)
+	}
+	return rows, nil
+}
+
+func findDelivery(db *gorm.DB, motionID, voterID, id string) (*model.Delivery, error) {
+	return store.One[model.Delivery](db, "delivery "+id,
+		"SELECT * FROM deliveries WHERE id = ? AND motion_id = ? AND voter_id = ?", id, motionID, voterID)
+}
+
+// FindDeliveryFiles returns what the pictures of a voter's delivery belong to.
+func (s *Service) FindDeliveryFiles(ctx context.Context, motionID, voterID, id string) (model.About, error) {
+	_, err := findDelivery(s.DB.Read(ctx), motionID, voterID, id)
+	return filesOfDelivery(id), err
+}
+
+// ListDeliveries returns a voter's deliveries, withdrawn ones too. An entry in an announcement begins and ends
+// with its notice.
+func (s *Service) ListDeliveries(ctx context.Context, motionID, voterID string) (all []*Delivery, _ error) {
+	db := s.DB.Read(ctx)
+	rows, err := readDeliveries(db, motionID, voterID)
+	if err != nil {
+		return nil, err
+	}
+	shown, err := s.readShownNotices(db, motionID)
+	if err != nil {
+		return nil, err
+	}
+	for _, row := range rows {
+		d, err := s.revealDelivery(db, row)
+		if err != nil {
+			return nil, err
+		}
+		if n := shown[d.NoticeID]; n != nil {
+			d.At, d.WithdrawnAt, d.WithdrawnReason = *n.PublishedAt, n.WithdrawnAt, n.WithdrawnReason
+		} else if d.Way == model.Announced {
+			continue
+		}
+		all = append(all, d)
+	}
+	return all, nil
+}
+
+// Withdrawal names a delivery and says why it no longer counts.
+type Withdrawal struct {
+	VoterID, DeliveryID string
+	Cause               model.DeliveryEnd
+	Reason              string
+}
+
+// WithdrawDelivery takes back a mistaken delivery or a letter that came back, until the seal. Its row stays.
+func (s *Service) WithdrawDelivery(ctx context.Context, caller model.Caller, m *model.Motion,
+	w Withdrawal) (*Delivery, error) {
+	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {
+		d, err := findDelivery(tx, m.ID, w.VoterID, w.DeliveryID)
+		if err != nil || d.WithdrawnCause == w.Cause && d.WithdrawnBy == caller.ID { // a second tap
+			return d, err
+		}
+		if err := s.markWithdrawn(tx, caller, d, w); err != nil {
+			return nil, err
+		}
+		return d, s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "withdraw_delivery", DeliveryEndWords[w.Cause])
+	})
+}
+
+// CorrectTrackingNumber replaces a letter by one with the right number and the same date and files.
+func (s *Service) CorrectTrackingNumber(ctx context.Context, caller model.Caller, m *model.Motion, w Withdrawal,
+	typed string) (*Delivery, error) {
+	number, err := parseTrackingNumber(typed)
+	if err != nil {
+		return nil, err
+	}
+	w.Cause = model.DeliveryCorrected
+	return s.changeDelivery(ctx, m, func(tx *gorm.DB, m *model.Motion) (*model.Delivery, error) {
+		wrong, err := findDelivery(tx, m.ID, w.VoterID, w.DeliveryID)
+		if err != nil {
+			return nil, err
+		}
+		right := *wrong
+		right.ID, right.TrackingNumber = store.NewID(), s.Vault.Seal(trackingNumber, number)
+		if err := s.markWithdrawn(tx, caller, wrong, w); err != nil {
+			return nil, err
+		}
+		if err := tx.Create(&right).Error; err != nil {
+			return nil, fmt.Errorf("correct delivery %s: %w", wrong.ID, err)
+		}
+		if err := files.Move(tx, filesOfDelivery(wrong.ID), filesOfDelivery(right.ID)); err != nil {
+			return nil, err
+		}
+		return &right, s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "correct_delivery", "")
+	})
+}
+
+func (s *Service) markWithdrawn(tx *gorm.DB, caller model.Caller, d *model.Delivery, w Withdrawal) error {
+	reason := strings.TrimSpace(w.Reason)
+	switch {
+	case caller.Role == model.RoleGrid && d.StaffID != caller.ID:
+		return ErrNotYourDelivery
+	case d.WithdrawnAt != nil:
+		return ErrDeliveryWithdrawn
+	case d.Way == model.Announced:
+		return ErrDeliveryAnnounced
+	case d.Way != model.ByLetter && w.Cause != model.DeliveryMistaken:
+		return fault.InvalidField("path.delivery_id", "这条记录不是挂号信")
+	case reason == "":
+		return fault.InvalidField("body.reason", "请填写理由")
+	}
+	d.WithdrawnAt, d.WithdrawnBy, d.WithdrawnCause = new(s.Now()), caller.ID, w.Cause
+	d.WithdrawnReason = s.Vault.Seal(withdrawalReason, reason)
+	if err := tx.Save(d).Error; err != nil {
+		return fmt.Errorf("withdraw delivery %s: %w", d.ID, err)
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+package doors
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/changes"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+	"gongdi/service/voting/ballot"
+)
+
+const alreadyOpened = `SELECT voter_id, opened_as FROM deliveries WHERE motion_id = ? AND voter_id IN ?
+AND way = 'opened' AND withdrawn_at IS NULL`
+
+// RecordOpened records that a resident has looked at a motion on the phone, once for each voter that they may cast
+// for and each capacity. Only an owner's look is service.
+func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ballot.OwnVoter) error {
+	if len(mine) == 0 || m.Stage != model.StagePublished {
+		return nil
+	}
+	ids := make([]string, 0, len(mine))
+	for _, v := range mine {
+		ids = append(ids, v.Voter.ID)
+	}
+	var known, fresh []model.Delivery
+	if err := s.DB.Read(ctx).Raw(alreadyOpened, m.ID, ids).Scan(&known).Error; err != nil {
+		return fmt.Errorf("find what was opened of motion %s: %w", m.ID, err)
+	}
+	for _, v := range mine {
+		if !slices.Contains(known, model.Delivery{VoterID: v.Voter.ID, OpenedAs: v.Relation}) {
+			fresh = append(fresh, model.Delivery{ID: store.NewID(), MotionID: m.ID, VoterID: v.Voter.ID,
+				Way: model.Opened, OpenedAs: v.Relation, Proven: true, At: s.Now()})
+		}
+	}
+	if len(fresh) == 0 {
+		return nil
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		// Two phones at once may record it twice: it was opened twice.
+		if err := store.InsertAll(tx, fresh); err != nil {
+			return fmt.Errorf("record that motion %s was opened: %w", m.ID, err)
+		}
+		return changes.Record(tx, changes.Motion, m.ID)
+	})
+}
+
+const (
+	openedForHomes = `SELECT DISTINCT d.id, d.at FROM roll_properties p JOIN motions m ON m.id = p.motion_id
+JOIN deliveries d ON d.motion_id = p.motion_id AND d.voter_id = p.voter_id
+WHERE p.property_id IN ? AND m.stage = 'published' AND d.opened_as = 'owner' AND d.withdrawn_at IS NULL`
+	setOpenedAs = `UPDATE deliveries SET opened_as = ? WHERE id IN ?
+AND motion_id IN (SELECT id FROM motions WHERE stage = 'published')`
+)
+
+// DoubtOpenings stops counting as service what an impostor, or a dead owner's phone, may have opened in a running
+// vote. A true owner who opens it again is served.
+var DoubtOpenings = endings.Consequence{
+	Tables: "deliveries",
+	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		if !d.AsOwner && r.Kind != registry.KindDeath || len(d.Accounts) == 0 {
+			return nil
+		}
+		var opened []model.Delivery
+		if err := r.Tx.Raw(openedForHomes, d.Homes).Scan(&opened).Error; err != nil {
+			return fmt.Errorf("find the votes opened for homes: %w", err)
+		}
+		var ids []string
+		for _, o := range opened {
+			if d.IsDoubted(o.At) {
+				ids = append(ids, o.ID)
+			}
+		}
+		if len(ids) == 0 {
+			return nil
+		}
+		r.Describe("正在进行的表决中，本户在手机上打开过表决的记录不再算作送达")
+		if err := r.Save("openings", ids); err != nil {
+			return err
+		}
+		return r.Tx.Exec(setOpenedAs, "", ids).Error
+	}),
+	Revert: func(r *endings.Run) error {
+		var ids []string
+		if err := r.Load("openings", &ids); err != nil || len(ids) == 0 {
+			return err
+		}
+		return r.Tx.Exec(setOpenedAs, model.RelationOwner, ids).Error
+	},
+}

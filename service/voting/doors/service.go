@@ -1,0 +1,254 @@
+package doors
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/evidence"
+	"gongdi/service/voting/motion"
+)
+
+// The office's words for service (送达).
+var (
+	ServiceStateWords = map[vote.ServiceState]string{vote.Served: "已送达", vote.Announced: "已公告", vote.Unserved: "未送达"}
+	ServiceWayWords   = map[vote.ServiceWay]string{
+		vote.ByTakingPart: "已参与表决", vote.ByBallotBack: "已交回表决票（未计入）", vote.ByOpening: "业主在手机上打开",
+		vote.ByHand: "当面送交", vote.ByLetterbox: "放入信箱", vote.ByLetter: "挂号信", vote.ByAnnouncement: "公告",
+	}
+	DeliveryEndWords = map[model.DeliveryEnd]string{
+		model.DeliveryMistaken: "登记有误", model.DeliveryReturned: "信件退回", model.DeliveryCorrected: "单号已更正",
+	}
+)
+
+// VoterService is how one voter was served. Its JSON is what the seal freezes.
+type VoterService struct {
+	VoterID      string            `json:"voter"`
+	Building     string            `json:"building"`
+	Unit         string            `json:"unit"`
+	Area         quantity.Area     `json:"area"`
+	State        vote.ServiceState `json:"state"`
+	Way          vote.ServiceWay   `json:"way,omitempty"`
+	DeliveryID   string            `json:"delivery,omitempty"`
+	At           *time.Time        `json:"at,omitempty"`            // nil for a ballot, whose time is in the bundle
+	RecordedLate bool              `json:"recorded_late,omitempty"` // served in time, recorded after the close
+	Late         bool              `json:"late,omitempty"`          // unserved: delivered only after the close
+	Returned     bool              `json:"returned,omitempty"`      // a letter came back
+
+	// ServiceTable adds these.
+	OwnersMasked   string   `json:"-"`
+	Homes          []string `json:"-"`
+	TrackingNumber string   `json:"-"`
+}
+
+// ServiceSummary counts voters by their service. The three states add up to all of them.
+type ServiceSummary struct {
+	Served, Announced, Unserved vote.Count
+	Ways                        map[vote.ServiceWay]vote.Count
+	RecordedLate                int64
+}
+
+// ServiceTable is the service of a vote's voters in walking order (送达情况表).
+type ServiceTable struct {
+	ServiceSummary
+	Voters []*VoterService
+	Record *evidence.ServiceRecord // nil until the seal, and for votes that an earlier release sealed
+}
+
+func summarizeService(voters []*VoterService) ServiceSummary {
+	states := map[vote.ServiceState]vote.Count{}
+	sum := ServiceSummary{Ways: map[vote.ServiceWay]vote.Count{}}
+	for _, v := range voters {
+		one := vote.Count{Heads: 1, Area: v.Area}
+		states[v.State] = states[v.State].Add(one)
+		if v.Way != "" {
+			sum.Ways[v.Way] = sum.Ways[v.Way].Add(one)
+		}
+		if v.RecordedLate {
+			sum.RecordedLate++
+		}
+	}
+	sum.Served, sum.Announced, sum.Unserved = states[vote.Served], states[vote.Announced], states[vote.Unserved]
+	return sum
+}
+
+// ServiceStates is ServiceTable without homes, names and tracking numbers.
+func (s *Service) ServiceStates(ctx context.Context, caller model.Caller, m *model.Motion) (*ServiceTable, error) {
+	if m.Stage == model.StageDraft {
+		return nil, motion.ErrNotPublished
+	}
+	buildings, err := s.GridBuildings(ctx, caller, m)
+	if err != nil {
+		return nil, err
+	}
+	db, t := s.DB.Read(ctx), &ServiceTable{}
+	if m.Stage == model.StageSealed {
+		t.Record, t.Voters, err = s.readFrozenService(db, m.ID)
+	}
+	if err == nil && t.Record == nil {
+		t.Voters, err = s.decideService(db, m, rollForService)
+	}
+	if buildings != nil {
+		t.Voters = slices.DeleteFunc(t.Voters, func(v *VoterService) bool { return !slices.Contains(buildings, v.Building) })
+	}
+	t.ServiceSummary = summarizeService(t.Voters)
+	return t, err
+}
+
+const (
+	homesForService = `SELECT p.voter_id, p.label, v.owners_masked FROM roll_properties p
+JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id WHERE p.motion_id = ? ORDER BY p.position`
+	lettersOfMotion = "SELECT voter_id, id, tracking_number FROM deliveries WHERE motion_id = ? AND way = 'letter'"
+)
+
+type rollHome struct{ voterID, label, ownersMasked string }
+
+func readRollHomes(db *gorm.DB, motionID string) (homes []*rollHome, _ error) {
+	err := store.RunQueries(db, store.Query{SQL: homesForService, Args: []any{motionID},
+		NextRow: store.AppendTo(&homes, func(h *rollHome) []any { return []any{&h.voterID, &h.label, &h.ownersMasked} })})
+	if err != nil {
+		return nil, fmt.Errorf("read the homes of motion %s: %w", motionID, err)
+	}
+	return homes, nil
+}
+
+func indexVoters(voters []*VoterService) map[string]*VoterService {
+	byID := make(map[string]*VoterService, len(voters))
+	for _, v := range voters {
+		byID[v.VoterID] = v
+	}
+	return byID
+}
+
+// ServiceTable returns the service of all voters that the caller may see, after the seal as it was signed.
+// It refuses with ErrServiceBroken.
+func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *model.Motion) (*ServiceTable, error) {
+	t, err := s.ServiceStates(ctx, caller, m)
+	if err != nil {
+		return nil, err
+	}
+	db, voters := s.DB.Read(ctx), indexVoters(t.Voters)
+	homes, err := readRollHomes(db, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, h := range homes {
+		if v := voters[h.voterID]; v != nil {
+			v.Homes, v.OwnersMasked = append(v.Homes, h.label), h.ownersMasked
+		}
+	}
+	var letters []struct{ VoterID, ID, TrackingNumber string }
+	if err := db.Raw(lettersOfMotion, m.ID).Scan(&letters).Error; err != nil {
+		return nil, fmt.Errorf("read the letters of motion %s: %w", m.ID, err)
+	}
+	for _, d := range letters {
+		if v := voters[d.VoterID]; v != nil && v.DeliveryID == d.ID {
+			if v.TrackingNumber, err = s.Vault.Reveal(trackingNumber, d.TrackingNumber); err != nil {
+				return nil, fmt.Errorf("read delivery %s: %w", d.ID, err)
+			}
+		}
+	}
+	return t, nil
+}
+
+// A spoiled or disputed ballot, and a paper that awaits its check, came from the voter; other invalid ones may not have.
+const (
+	votersForService = `SELECT id, building, unit, area, ` + takesPart + `,
+CASE WHEN invalid_reason IN ('spoiled', 'disputed') THEN 1 WHEN unconfirmed = 0 THEN 0
+ELSE EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id
+AND b.version = v.unconfirmed AND b.invalid_reason IN ('', 'spoiled')) END FROM roll_voters v WHERE motion_id = ?`
+	rollForService   = votersForService + " ORDER BY position"
+	silentForService = votersForService + " AND NOT " + takesPart + " ORDER BY position"
+
+	deliveriesForService = `SELECT d.id, d.voter_id, d.way, d.proven, d.at, d.opened_as, d.tracking_number, d.notice_id,
+d.served_on, d.withdrawn_cause FROM deliveries d JOIN roll_voters v ON v.motion_id = d.motion_id AND v.id = d.voter_id
+WHERE d.motion_id = ? AND NOT v.` + takesPart
+)
+
+// decideService applies the rule to the voters that a query finds.
+func (s *Service) decideService(db *gorm.DB, m *model.Motion, votersQuery string) ([]*VoterService, error) {
+	type voter struct {
+		VoterService
+		tookPart, ballotBack bool
+	}
+	var voters []*voter
+	var deliveries []*model.Delivery
+	err := store.RunQueries(db,
+		store.Query{SQL: deliveriesForService, Args: []any{m.ID}, NextRow: store.AppendTo(&deliveries,
+			func(d *model.Delivery) []any {
+				return []any{&d.ID, &d.VoterID, &d.Way, &d.Proven, &d.At, &d.OpenedAs, &d.TrackingNumber, &d.NoticeID,
+					&d.ServedOn, &d.WithdrawnCause}
+			})},
+		store.Query{SQL: votersQuery, Args: []any{m.ID}, NextRow: store.AppendTo(&voters, func(v *voter) []any {
+			return []any{&v.VoterID, &v.Building, &v.Unit, &v.Area, &v.tookPart, &v.ballotBack}
+		})})
+	if err != nil {
+		return nil, fmt.Errorf("read the service of motion %s: %w", m.ID, err)
+	}
+	shown, err := s.readShownNotices(db, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	byVoter := make(map[string][]*model.Delivery, len(deliveries))
+	for _, d := range deliveries {
+		byVoter[d.VoterID] = append(byVoter[d.VoterID], d)
+	}
+	out := make([]*VoterService, 0, len(voters))
+	for _, v := range voters {
+		var attempts []vote.Attempt
+		for _, d := range byVoter[v.VoterID] {
+			attempts = append(attempts, newAttempt(d, shown[d.NoticeID]))
+			v.Returned = v.Returned || d.WithdrawnCause == model.DeliveryReturned
+		}
+		found := vote.DecideService(v.tookPart, v.ballotBack, attempts, m.ClosesAt)
+		v.State, v.Way, v.Late = found.Way.State(), found.Way, found.Late
+		if found.Attempt >= 0 {
+			d := byVoter[v.VoterID][found.Attempt]
+			v.DeliveryID, v.At, v.RecordedLate = d.ID, &attempts[found.Attempt].At, !d.At.Before(m.ClosesAt)
+		}
+		out = append(out, &v.VoterService)
+	}
+	return out, nil
+}
+
+func newAttempt(d *model.Delivery, announcement *model.Notice) vote.Attempt {
+	a := vote.Attempt{Way: vote.ServiceWay(d.Way), At: d.ServedAt(), ByOwner: d.OpenedAs == model.RelationOwner,
+		Picture: d.Proven, Numbered: d.TrackingNumber != "", Withdrawn: d.WithdrawnCause != ""}
+	if announcement != nil {
+		a.At, a.Published = *announcement.PublishedAt, announcement.Stage == model.NoticePublished
+	}
+	return a
+}
+
+// UnservedNotice is how long before the close the office is warned of the unserved.
+const UnservedNotice = 72 * time.Hour
+
+// IsServiceDue reports whether unserved voters call for a warning now.
+func (s *Service) IsServiceDue(m *model.Motion) bool {
+	return m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice
+}
+
+// ListUnserved returns the voters of a running vote who are neither served nor announced.
+func (s *Service) ListUnserved(db *gorm.DB, m *model.Motion) ([]*VoterService, error) {
+	voters, err := s.decideService(db, m, silentForService)
+	return slices.DeleteFunc(voters, func(v *VoterService) bool { return v.State != vote.Unserved }), err
+}
+
+// ListHomes returns the doors of some voters in walking order, which does not show who owns several.
+func ListHomes(db *gorm.DB, motionID string, voters []*VoterService) (labels []string, _ error) {
+	homes, err := readRollHomes(db, motionID)
+	listed := indexVoters(voters)
+	for _, h := range homes {
+		if listed[h.voterID] != nil {
+			labels = append(labels, h.label)
+		}
+	}
+	return labels, err
+}
