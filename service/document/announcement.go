@@ -66,6 +66,7 @@ func (a *announcement) drawAnnex() {
 		a.drawMotion()
 	}
 	a.drawPeriod()
+	a.drawService()
 	a.drawItems()
 	a.drawParts()
 	a.drawCorrections()

@@ -24,6 +24,7 @@ type Papers struct {
 	Privacy          string // the line on what is kept, and why
 	Motions          []PaperMotion
 	Voters           []PaperVoter
+	Mailing          *Mailing // nil for papers that go to the doors
 }
 
 // PaperMotion is one question on a paper.
@@ -110,7 +111,11 @@ func BallotPapers(w io.Writer, p Papers) error {
 			return err
 		}
 		for i := from; i < to; i++ {
-			s.drawVoter(p, i)
+			if p.Mailing != nil {
+				s.drawLetter(p, i)
+			} else {
+				s.drawVoter(p, i)
+			}
 		}
 		part.Reset()
 		if err := s.writeFile(&part); err != nil {
@@ -132,6 +137,10 @@ func (s *sheet) drawVoter(p Papers, i int) {
 		s.signatureList(p, v.Building, v.Unit)
 		s.noteMissing()
 	}
+	s.drawPaper(p, v)
+}
+
+func (s *sheet) drawPaper(p Papers, v *PaperVoter) {
 	s.beginPage()
 	if p.Title != "" {
 		s.drawQuestionBallot(p, v)

@@ -141,6 +141,8 @@ type Result struct {
 	Intake []PaperReceipt // papers as they came in
 	Papers *PaperCount    // what became of them; nil for results sealed before it was counted
 
+	Service *ServiceCounts // nil for results sealed before service was recorded
+
 	Proofs  []string // how the identity of those taking part was proven, a phrase each
 	Bases   []string // who voted in an owner's place, a phrase each
 	Silence string   // the reading under the estate's own rule on silence; empty without one

@@ -129,8 +129,12 @@ func (w wall) openingText() string {
 	if r.isSurvey() {
 		who, what, roll = "居民", "调查", fmt.Sprintf("%d户", r.Roll.Heads)
 	}
-	return fmt.Sprintf("%s全体%s：本次%s于%s开始，结果于%s封存。名册共%s。", shorten(r.Scope, 2*w.longest), who, what,
+	text := fmt.Sprintf("%s全体%s：本次%s于%s开始，结果于%s封存。名册共%s。", shorten(r.Scope, 2*w.longest), who, what,
 		instantText(r.Period.Opens), instantText(r.Period.Sealed), roll)
+	if r.Service != nil {
+		text += r.Service.summaryText(r.Kind)
+	}
+	return text
 }
 
 // requirementText states the rule's two ratios.

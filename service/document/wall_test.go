@@ -42,6 +42,7 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		"longest-4":  {longest(4), 1, []string{"已被取代（原为当选59名，空缺1名）"}},
 		"longest-12": {longest(12), 2, []string{"十二、"}},
 	} {
+		c.of.Service = &ServiceCounts{Served: figure(17), Announced: figure(3), Unserved: figure(1)}
 		var file bytes.Buffer
 		if err := WriteResult(&file, c.of, WallOnly); err != nil {
 			t.Fatal(err)
@@ -52,7 +53,7 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		if len(pages) != c.pages {
 			t.Errorf("%s takes %d pages", name, len(pages))
 		}
-		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest) {
+		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest, "已送达17", "已公告3", "未送达1") {
 			if !strings.Contains(body(pages), want) {
 				t.Errorf("%s lacks %q", name, want)
 			}

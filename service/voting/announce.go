@@ -121,6 +121,9 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 	if err := s.addIncidents(db, sealed, &r); err != nil {
 		return document.Result{}, err
 	}
+	if r.Service, err = s.readServiceCounts(db, m); err != nil {
+		return document.Result{}, err
+	}
 	if r.Altered = checked.tally.Altered; !r.Altered {
 		r.Supervisors, err = s.Authority.NamesOfScrutineers(ctx, id)
 		err = errors.Join(err, s.addCorrections(db, m, sealed, &r), s.addIntake(ctx, m, &r), s.addHomes(db, m, &r))

@@ -24,6 +24,7 @@ func Register(a *api.API, s *api.Services) {
 	h.registerService(a)
 	h.registerSheets(a)
 	h.registerPaperwork(a)
+	h.registerServicePapers(a)
 	h.registerCounting(a)
 	h.registerAttachments(a)
 	h.rollChecks(a)

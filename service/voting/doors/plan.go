@@ -52,6 +52,7 @@ type Home struct {
 	VoterID    string            `json:"voter_id" doc:"to note a visit for; homes of one owner have the same"`
 	Visit      model.VisitResult `json:"visit,omitempty" enum:"@visit" doc:"what came of the latest visit"`
 	Conflict   bool              `json:"conflict,omitempty" doc:"a paper differs from the phone and waits for the owner"`
+	Delivered  bool              `json:"delivered,omitempty" doc:"also where the state names a visit"`
 }
 
 type doorRow struct {
@@ -149,7 +150,7 @@ func (p *Plan) addDoor(r *doorRow) {
 	}
 	unit.Floors[f].Homes = append(unit.Floors[f].Homes, Home{
 		PropertyID: r.PropertyID, Label: r.Label, VoterID: r.VoterID, State: r.doorState(), Visit: r.Visit,
-		Conflict: r.OpenConflict > 0,
+		Conflict: r.OpenConflict > 0, Delivered: r.Delivered > 0,
 	})
 }
 

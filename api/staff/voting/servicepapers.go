@@ -1,0 +1,52 @@
+package voting
+
+import (
+	"context"
+	"io"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/voting/doors"
+)
+
+// registerServicePapers declares the printed papers of service. The 未送达公告 is printed as a notice.
+func (h *handlers) registerServicePapers(a *api.API) {
+	const tag = "入户与纸质票"
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/mailing", tag,
+		"voters who live elsewhere and are not served; no addresses", model.PrintPapers)), h.listRecipients)
+	api.HandleOn(a, h.OnMotion(staff.PostRoute("/motions/{id}/mailing.pdf", tag,
+		"their papers, each after an address sheet, A4; logged", model.RevealPerson)), h.printLetters)
+	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service.pdf", tag,
+		"送达情况表, A4; provisional until the seal", model.ExportResult)), h.writeServiceList)
+}
+
+func (h *handlers) listRecipients(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	VoterID string `query:"voter_id" maxLength:"64" doc:"this voter instead"`
+}) (*api.Body[api.List[doors.Recipient]], error) {
+	recipients, err := h.Voting.Doors.ListRecipients(ctx, m, in.VoterID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(recipients, func(r doors.Recipient) doors.Recipient { return r })), nil
+}
+
+func (h *handlers) printLetters(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body doors.LetterPrinting
+}) (*api.Stream, error) {
+	papers, err := h.Voting.Doors.PrepareLetters(ctx, api.Caller(ctx), m, in.Body)
+	if err != nil {
+		return nil, err
+	}
+	return api.SaveStream("application/pdf", "letters.pdf",
+		func(w io.Writer) error { return document.BallotPapers(w, papers) }), nil
+}
+
+func (h *handlers) writeServiceList(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
+	return api.Save("application/pdf", "service-"+in.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.WriteServiceList(ctx, api.Caller(ctx), m, w)
+	})
+}

@@ -1,0 +1,89 @@
+package document
+
+import (
+	"fmt"
+	"strings"
+)
+
+// A Mailing turns ballot papers into letters: each paper follows an address sheet.
+type Mailing struct {
+	ReturnTo    string      // address and addressee of the answer
+	To          []Addressee // one for each of the papers' voters
+	Unaddressed []string    // the homes of each absent voter who has no postal address
+}
+
+// Addressee is whom a letter goes to.
+type Addressee struct {
+	Number        int // the voter's place on the roll
+	Name, Address string
+}
+
+// drawLetter sets one address sheet and its paper; before the first, the office's list. Each takes an even number
+// of pages, so that no sheet of a two-sided print belongs to two letters.
+func (s *sheet) drawLetter(p Papers, i int) {
+	if i == 0 {
+		s.drawMailingList(p)
+		s.padToEvenPages()
+	}
+	s.drawAddressSheet(p, i)
+	s.drawPaper(p, &p.Voters[i])
+	s.padToEvenPages()
+}
+
+func (s *sheet) padToEvenPages() {
+	if s.pages%2 == 0 {
+		return
+	}
+	s.newPage()
+	s.copies = append(s.copies, subdocument{first: s.pages, footer: func(int, int) {}})
+	s.inMiddle(smallSize, bodyLead, "（本页空白）")
+}
+
+func (s *sheet) drawMailingList(p Papers) {
+	name := p.ballotName() + "寄送清单"
+	s.beginSection(p.Estate + name)
+	s.drawTitle(p.Estate, name)
+	s.drawPlain(fmt.Sprintf("共%d封。本清单由经办人留存，不要寄出。序号为名册上的顺序。", len(p.Voters)))
+	if homes := p.Mailing.Unaddressed; len(homes) > 0 {
+		s.drawPlain(fmt.Sprintf("另有%d户不在本小区居住，又没有通讯地址，须补录地址、另行送达或者公告：", len(homes)))
+		s.drawListing(homes)
+	}
+	t := table{columns: []column{
+		{"序号", 12, centred}, {"房屋", 36, flushLeft}, {"收件人", 28, flushLeft}, {"编号", 42, centred},
+		{"挂号单号", 56, flushLeft},
+	}}
+	for i, v := range p.Voters {
+		to := p.Mailing.To[i]
+		t.rows = append(t.rows, []string{fmt.Sprint(to.Number), joinLabels(v.homeLabels()), to.Name, v.Code, "\n"})
+	}
+	s.tableAndEnd(t, ending{words: []string{"打印不算送达。交寄后请登记挂号单号，邮局收据随本清单保存。"}, offices: []string{"经办人"}})
+	s.noteMissing()
+}
+
+// drawAddressSheet keeps the top third of its page, which a folded letter shows, for the address.
+func (s *sheet) drawAddressSheet(p Papers, i int) {
+	v, to, name := &p.Voters[i], p.Mailing.To[i], p.ballotName()
+	s.beginPage()
+	s.beginSection(fmt.Sprintf("序号%d　%s", to.Number, joinLabels(v.homeLabels())))
+	s.writeInSize(largeSize, to.Address+"\n"+to.Name+"　收")
+	s.y += bodyLead
+	s.drawNote(fmt.Sprintf("寄件人：%s\n无法投递请退回：%s\n序号%d", p.Convener, p.Mailing.ReturnTo, to.Number))
+	s.y = max(s.y+bodyLead, pageHeight/3)
+	s.setPen(0.4, 150)
+	s.pdf.Line(left, s.y, right, s.y)
+	s.y += bodyLead
+	s.drawTitle("请您填写并交回" + name)
+	s.writeInSize(noticeSize, fmt.Sprintf("现就“%s”征求您的意见，随信寄上%s%s的%s。请您填写、签名，并写明日期。",
+		orElse(p.Title, p.Motions[0].Title), p.Estate, shorten(joinLabels(v.homeLabels()), 80), name))
+	s.y += bodyLead / 2
+	s.drawVerdict("请在" + instantText(p.earliestClose()) + "前寄到或交回")
+	lines := []string{"以收到的时间为准，请留出邮寄时间。", "寄回地址：" + p.Mailing.ReturnTo}
+	if p.BallotBox != "" {
+		lines = append(lines, "也可以投入票箱："+p.BallotBox)
+	}
+	if p.Telephone != "" {
+		lines = append(lines, "咨询电话："+p.Telephone)
+	}
+	s.writeInSize(noticeSize, strings.Join(lines, "\n"))
+	s.noteMissing()
+}

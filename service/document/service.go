@@ -1,0 +1,136 @@
+package document
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// ServiceCounts counts the voters of a roll by whether they were given the ballot (送达).
+type ServiceCounts struct {
+	Served, Announced, Unserved Figure
+	Ways                        []Item // of the served
+	RecordedLate                int64  // served in time, recorded after the close
+	Digest                      string // of the signed table; empty where none is signed
+	Broken                      bool   // the stored record is not the signed one, so that there are no counts
+}
+
+// ServiceList is the service of each voter (送达情况表).
+type ServiceList struct {
+	ServiceCounts
+	Kind         Kind
+	Title, Scope string
+	Period       Period
+	Rows         []ServiceRow
+	From         Provenance
+}
+
+// ServiceRow is one voter's service, in words.
+type ServiceRow struct {
+	Homes, Notes             []string
+	OwnersMasked, State, Way string
+	Area                     quantity.Area
+	At                       *time.Time // nil where a ballot shows the service
+}
+
+const serviceNote = "电话和短信提醒不算送达。送达和公告不改变计票，也不视为参与或者同意。"
+
+func (k Kind) voterUnit() string {
+	if k == Willingness {
+		return "户"
+	}
+	return "人"
+}
+
+func (c *ServiceCounts) summaryText(k Kind) string {
+	if c.Broken {
+		return "送达记录与封存时签署的不符，不予列出。"
+	}
+	return fmt.Sprintf("已送达%[2]d%[1]s，已公告%[3]d%[1]s，未送达%[4]d%[1]s。", k.voterUnit(), c.Served.Heads,
+		c.Announced.Heads, c.Unserved.Heads)
+}
+
+func (s *sheet) drawServiceCounts(c *ServiceCounts, k Kind) {
+	if c.Broken {
+		s.drawPlain(c.summaryText(k))
+		return
+	}
+	unit := k.voterUnit()
+	t := table{columns: []column{{"项目", 1, centred}, {"已送达", 1, centred}, {"已公告", 1, centred}, {"未送达", 1, centred}},
+		rows: [][]string{
+			{unit + "数", numberText(c.Served.Heads), numberText(c.Announced.Heads), numberText(c.Unserved.Heads)},
+		}}
+	if k != Willingness {
+		t.rows = append(t.rows,
+			[]string{"面积（㎡）", c.Served.Area.Grouped(), c.Announced.Area.Grouped(), c.Unserved.Area.Grouped()})
+	}
+	s.drawTable(t)
+	var ways []string
+	for _, w := range c.Ways {
+		ways = append(ways, fmt.Sprintf("%s%d%s", w.Label, w.Heads, unit))
+	}
+	if len(ways) > 0 {
+		s.drawPlain("送达方式：" + strings.Join(ways, "，") + "。")
+	}
+	if c.RecordedLate > 0 {
+		s.drawPlain(fmt.Sprintf("其中%d%s的送达在截止后补登。", c.RecordedLate, unit))
+	}
+	s.drawNote(serviceNote)
+	if c.Digest != "" {
+		s.writeInSize(smallSize-1, "送达记录指纹："+c.Digest)
+	}
+}
+
+func (a *announcement) drawService() {
+	if a.r.Service != nil {
+		a.drawHeading("送达情况")
+		a.drawServiceCounts(a.r.Service, a.r.Kind)
+	}
+}
+
+// describeStanding returns the mark after the list's name, and the sentence that says what the list rests on.
+func (l *ServiceList) describeStanding() (mark, basis string) {
+	switch {
+	case l.Digest != "":
+		return "", "送达状态、方式和日期取自" + instantText(l.Period.Sealed) + "封存时签署的送达记录。"
+	case !l.Period.Sealed.IsZero():
+		return "（未经签署）", "封存时没有签署送达记录，本表按现存的登记整理，仅供参考。"
+	case !l.Period.Cancelled.IsZero():
+		return "（表决已取消）", "表决已于" + instantText(l.Period.Cancelled) + "取消，本表未经签署。"
+	}
+	return "（暂定）", "结果尚未封存，送达情况仍会变动，以封存后的为准。"
+}
+
+// WriteServiceList writes the 送达情况表 on A4. Unless it is the signed one, the foot of every page says so.
+func WriteServiceList(w io.Writer, l ServiceList) error {
+	mark, basis := l.describeStanding()
+	name := "送达情况表" + mark
+	s, err := newSheet(name + "　" + l.Title)
+	if err != nil {
+		return fmt.Errorf("list the service: %w", err)
+	}
+	s.drawTitle(name)
+	s.drawFacts(textWidth, fact{"事项名称", l.Title}, fact{"范围", l.Scope}, fact{"发布时间", instantText(l.Period.Published)},
+		fact{"截止时间", instantText(l.Period.Closes)}, fact{"说明", basis})
+	s.skipHeight(underTable)
+	s.drawServiceCounts(&l.ServiceCounts, l.Kind)
+	s.skipHeight(underTable)
+	t := table{columns: []column{
+		{"序号", 30, centred}, {"房屋", 80, flushLeft}, {"产权人", 56, flushLeft}, {"面积（㎡）", 56, flushRight},
+		{"状态", 38, centred}, {"日期", 82, centred}, {"方式和说明", 109, flushLeft},
+	}}
+	for i, r := range l.Rows {
+		day := ""
+		if r.At != nil {
+			day = dayText(quantity.DateOf(*r.At))
+		}
+		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, r.Area.Grouped(), r.State,
+			day, strings.TrimSpace(r.Way + "\n" + strings.Join(r.Notes, "\n"))})
+	}
+	s.tableAndEnd(t, ending{words: []string{"本表存档备查，不得张贴。" + l.From.toSentence()},
+		offices: []string{"经办人", "复核人"}, from: l.From, sealed: true})
+	return s.writeFile(w)
+}

@@ -1,0 +1,94 @@
+package voting
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+	"gongdi/service/evidence"
+	"gongdi/service/identity"
+	"gongdi/service/voting/doors"
+)
+
+// readServiceCounts returns the signed counts of service; nil for a result that an earlier release sealed.
+func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.ServiceCounts, error) {
+	r, err := s.Doors.ReadServiceRecord(db, cmp.Or(m.AssemblyID, m.ID))
+	if errors.Is(err, doors.ErrServiceBroken) {
+		return &document.ServiceCounts{Broken: true}, nil
+	}
+	if r == nil || err != nil {
+		return nil, err
+	}
+	count := func(c evidence.Count) vote.Count { return vote.Count{Heads: c.Heads, Area: quantity.Area(c.Area)} }
+	sum := doors.ServiceSummary{Served: count(r.Served), Announced: count(r.Announced), Unserved: count(r.Unserved),
+		RecordedLate: r.RecordedLate, Ways: map[vote.ServiceWay]vote.Count{}}
+	for _, w := range r.Ways {
+		sum.Ways[w.Way] = count(w.Count)
+	}
+	return new(newServiceCounts(sum, r)), nil
+}
+
+func newServiceCounts(sum doors.ServiceSummary, signed *evidence.ServiceRecord) document.ServiceCounts {
+	c := document.ServiceCounts{Served: newFigure(sum.Served), Announced: newFigure(sum.Announced),
+		Unserved: newFigure(sum.Unserved), RecordedLate: sum.RecordedLate}
+	for _, way := range vote.ServiceWays {
+		if heads := sum.Ways[way].Heads; heads > 0 && way.State() == vote.Served {
+			c.Ways = append(c.Ways, document.Item{Label: doors.ServiceWayWords[way], Heads: heads})
+		}
+	}
+	if signed != nil {
+		c.Digest = signed.Table
+	}
+	return c
+}
+
+// WriteServiceList writes the 送达情况表: provisional until the seal, and then from the signed record.
+func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *model.Motion, w io.Writer) error {
+	m, err := s.SealIfOver(ctx, m)
+	if err != nil {
+		return err
+	}
+	t, err := s.Doors.ServiceTable(ctx, caller, m)
+	if err != nil {
+		return err
+	}
+	list := document.ServiceList{ServiceCounts: newServiceCounts(t.ServiceSummary, t.Record),
+		Kind: document.Kind(m.Kind), Title: m.Title, Scope: m.ScopeLabel}
+	for _, v := range t.Voters {
+		list.Rows = append(list.Rows, newServiceRow(v))
+	}
+	if list.Period, err = periodOf(m, nil); err != nil {
+		return err
+	}
+	if list.From, err = identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now()); err != nil {
+		return err
+	}
+	if err := s.recordExport(ctx, caller, m.ID, model.ExportResult, "pdf", "送达情况表"); err != nil {
+		return err
+	}
+	return document.WriteServiceList(w, list)
+}
+
+func newServiceRow(v *doors.VoterService) document.ServiceRow {
+	row := document.ServiceRow{Homes: v.Homes, OwnersMasked: v.OwnersMasked, Area: v.Area, At: v.At,
+		State: doors.ServiceStateWords[v.State], Way: doors.ServiceWayWords[v.Way]}
+	for _, note := range []struct {
+		applies bool
+		words   string
+	}{
+		{v.TrackingNumber != "", v.TrackingNumber}, {v.Returned, "曾有信件退回"}, {v.RecordedLate, "截止后补登"},
+		{v.Late, "截止后才送到"},
+	} {
+		if note.applies {
+			row.Notes = append(row.Notes, note.words)
+		}
+	}
+	return row
+}

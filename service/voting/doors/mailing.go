@@ -1,0 +1,170 @@
+package doors
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/audit"
+	"gongdi/service/document"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/reach"
+)
+
+// Recipient is a voter whose ballot goes by post.
+type Recipient struct {
+	VoterID      string `json:"voter_id"`
+	PropertyID   string `json:"property_id" doc:"the first home"`
+	Number       int    `json:"number" doc:"place on the roll, printed on the address sheet"`
+	Label        string `json:"label"`
+	OwnersMasked string `json:"owners_masked"`
+	Letters      int    `json:"letters" doc:"one for each postal address"`
+	Returned     bool   `json:"returned" doc:"a letter came back"`
+	Unprintable  bool   `json:"unprintable" doc:"the font lacks a character of a name or address"`
+
+	addresses []reach.Contact
+}
+
+// livesElsewhere also holds for a voter with a postal address, unless a home is known to be owner-occupied.
+func livesElsewhere(v *reach.Voter) bool {
+	return v.Absent() || len(v.Addresses()) > 0 &&
+		!slices.ContainsFunc(v.Homes, func(h reach.Home) bool { return h.Occupancy == model.OccupancyOwner })
+}
+
+// ListRecipients returns the voters who live elsewhere and are not served, with an address or without.
+// A voterID selects that voter instead, wherever they live.
+func (s *Service) ListRecipients(ctx context.Context, m *model.Motion, voterID string) (all []Recipient, _ error) {
+	if m.Stage == model.StageDraft {
+		return nil, motion.ErrNotPublished
+	}
+	db := s.DB.Read(ctx)
+	voters, err := reach.Read(db, s.Vault, m, s.Now())
+	if err != nil {
+		return nil, err
+	}
+	silent, err := s.decideService(db, m, silentForService)
+	if err != nil {
+		return nil, err
+	}
+	services := indexVoters(silent)
+	for i := range voters {
+		v := &voters[i]
+		service := services[v.ID]
+		due := voterID == "" && service != nil && service.State != vote.Served && livesElsewhere(v)
+		if !due && v.ID != voterID {
+			continue
+		}
+		r, err := newRecipient(v)
+		if err != nil {
+			return nil, err
+		}
+		r.Number, r.Returned = i+1, service != nil && service.Returned
+		all = append(all, r)
+	}
+	return all, nil
+}
+
+func newRecipient(v *reach.Voter) (Recipient, error) {
+	addresses := v.Addresses()
+	var text strings.Builder
+	for _, c := range addresses {
+		text.WriteString(c.Name + c.Address)
+	}
+	missing, err := document.Missing(text.String())
+	return Recipient{VoterID: v.ID, PropertyID: v.Homes[0].PropertyID, Label: v.Label(), OwnersMasked: v.OwnersMasked,
+		Letters: len(addresses), Unprintable: len(missing) > 0, addresses: addresses}, err
+}
+
+// LetterPrinting asks for the letters to those whom ListRecipients returns.
+type LetterPrinting struct {
+	Purpose  string `json:"purpose" minLength:"1" maxLength:"200" doc:"for the audit log"`
+	ReturnTo string `json:"return_to" minLength:"1" maxLength:"120" doc:"address and addressee of the answers"`
+	VoterID  string `json:"voter_id,omitempty" maxLength:"64" doc:"for one voter alone"`
+}
+
+// PrepareLetters is PreparePapers for papers that go by post. It logs each address that it reveals; the caller
+// has model.RevealPerson. Printing is no service.
+func (s *Service) PrepareLetters(ctx context.Context, caller model.Caller, m *model.Motion,
+	p LetterPrinting) (papers document.Papers, _ error) {
+	switch p.Purpose, p.ReturnTo = strings.TrimSpace(p.Purpose), strings.TrimSpace(p.ReturnTo); {
+	case p.Purpose == "":
+		return papers, fault.InvalidField("body.purpose", "请填写使用通讯地址的用途")
+	case p.ReturnTo == "":
+		return papers, fault.InvalidField("body.return_to", "请填写寄回地址和收件人")
+	}
+	recipients, err := s.ListRecipients(ctx, m, p.VoterID)
+	if err != nil {
+		return papers, err
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
+		if papers, err = s.drawLetters(tx, caller, m.ID, recipients); err != nil {
+			return err
+		}
+		return s.auditLetters(ctx, tx, caller, m, recipients, p.Purpose)
+	})
+	if err != nil {
+		return papers, err
+	}
+	if papers.Mailing == nil {
+		return papers, errPrintRepeated
+	}
+	papers.Mailing.ReturnTo = p.ReturnTo
+	papers.PhoneCode, err = s.phoneCode(ctx, m)
+	return papers, err
+}
+
+func (s *Service) drawLetters(tx *gorm.DB, caller model.Caller, motionID string,
+	recipients []Recipient) (document.Papers, error) {
+	motions, err := s.findPrintable(tx, caller, []string{motionID})
+	if err != nil {
+		return document.Papers{}, err
+	}
+	voters, err := s.sheetVoters(tx, motions, Printing{})
+	if err != nil {
+		return document.Papers{}, err
+	}
+	byID := make(map[string]*sheetVoter, len(voters))
+	for _, v := range voters {
+		byID[v.row.ID] = v
+	}
+	var mailing document.Mailing
+	var addressed []*sheetVoter
+	for _, r := range recipients {
+		if byID[r.VoterID] == nil {
+			return document.Papers{}, ErrNothingToPrint.At("body", "名册刚刚更正，请重新打印")
+		}
+		if r.Letters == 0 {
+			mailing.Unaddressed = append(mailing.Unaddressed, r.Label)
+		}
+		for _, c := range r.addresses {
+			addressed = append(addressed, byID[r.VoterID])
+			mailing.To = append(mailing.To, document.Addressee{Number: r.Number, Name: c.Name, Address: c.Address})
+		}
+	}
+	if len(addressed) == 0 {
+		return document.Papers{}, ErrNothingToPrint.At("body", "没有留有通讯地址的待寄业主，请先在房屋页面补录地址")
+	}
+	papers, err := s.drawSheets(tx, caller, motions, addressed)
+	papers.Mailing = &mailing
+	return papers, err
+}
+
+func (s *Service) auditLetters(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
+	recipients []Recipient, purpose string) error {
+	for _, r := range recipients {
+		for _, c := range r.addresses {
+			err := s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "print",
+				ObjectType: "property", ObjectID: c.PropertyID, AreaCode: m.AreaCode, Reason: purpose})
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.PrintPapers, m, "print", purpose)
+}
