@@ -9,13 +9,13 @@ const picked = defineModel<Home>()
 
 const LOOKS = { part: '已参与', met: '去过', away: '没人在家', given: '已送达', over: '不用再去', '': '没去过' }
 type Look = keyof typeof LOOKS
-const VISITS: Record<Result, Look> = { nobody_home: 'away', met: 'met', left_form: 'given', refused: 'over', moved: 'over' }
+const VISITS: Record<Result, Look> = { nobody_home: 'away', met: 'met', left_form: 'met', refused: 'over', moved: 'over' }
 
 function lookOf(home: Home): Look {
   if (home.state === 'took_part' || home.state === 'unconfirmed') return 'part'
   const visit = props.noted.get(home.property_id) ?? home.visit
-  if (visit) return VISITS[visit]
-  return home.state === 'delivered' ? 'given' : ''
+  const look = visit ? VISITS[visit] : ''
+  return home.delivered && look !== 'over' ? 'given' : look
 }
 const room = (home: Home) => home.label.replace(props.unit.building, '').replace(props.unit.unit, '') || home.label
 </script>

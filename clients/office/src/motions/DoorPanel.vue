@@ -2,14 +2,13 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
-import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import DoorPaper from '../papers/DoorPaper.vue'
 import ActionNote from '../parts/ActionNote.vue'
-import FileField from '../parts/FileField.vue'
-import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
+import DeliveryButtons from '../service/DeliveryButtons.vue'
+import DeliveryList from '../service/DeliveryList.vue'
 import { area, CODES, dayAndTime } from '../words'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody']; home: Schema['DoorsHome'] }>()
@@ -23,11 +22,12 @@ const door = useQuery(async () => {
     want(api.GET('/api/v1/staff/motions/{id}/voters/{voter_id}/contacts', { params: { path: path.value } })),
     want(api.GET('/api/v1/staff/properties/{id}/page', { params: { path: { id: props.home.property_id } } })),
   ])
-  const story = [
-    ...(contacts.visits ?? []).map((v) => ({ ownVisit: v.staff.id === session.member!.id ? v.id : '', at: v.at, words: CODES.visit[v.result] + (v.staff?.name ? `（${v.staff.name}）` : '') + (v.note && '，' + v.note) })),
-    ...(contacts.deliveries ?? []).map((d) => ({ ownVisit: '', at: d.at, words: CODES.delivery_way[d.way] })),
-  ]
-  return { home: page.home, vote: page.motions?.find((m) => m.id === props.motion.id), story: story.sort((a, b) => (a.at < b.at ? 1 : -1)) }
+  const story = contacts.visits.map((v) => ({
+    ownVisit: v.staff.id === session.member!.id ? v.id : '',
+    at: v.at,
+    words: CODES.visit[v.result] + (v.staff?.name ? `（${v.staff.name}）` : '') + (v.note && '，' + v.note),
+  }))
+  return { home: page.home, vote: page.motions?.find((m) => m.id === props.motion.id), story, contacts }
 })
 
 const noting = ref(false)
@@ -35,12 +35,6 @@ const note = useAction(async (result: Visit) => {
   await want(api.POST('/api/v1/staff/motions/{id}/voters/{voter_id}/visits', { params: { path: path.value }, body: { result } }))
   await noted()
 })
-const proof = ref<File[]>([])
-async function recordDelivery(way: 'handed' | 'posted', files: File[] = []) {
-  await want(api.POST('/api/v1/staff/motions/{id}/voters/{voter_id}/deliveries', { params: { path: path.value }, body: { way, file_ids: await uploadFiles(files) } }))
-  await noted()
-}
-const deliver = useAction(() => recordDelivery('handed'))
 const takeBack = useAction(async (visit_id: string) => {
   await want(api.DELETE('/api/v1/staff/motions/{id}/voters/{voter_id}/visits/{visit_id}', { params: { path: { ...path.value, visit_id } } }))
   await noted()
@@ -62,18 +56,20 @@ async function noted() {
         <dl>
           <template v-for="line in door.data.value.story" :key="line.at + line.words"><dt>{{ dayAndTime(line.at) }}</dt><dd>{{ line.words }} <button v-if="line.ownVisit && motion.allowed?.includes('visit')" class="link" :disabled="takeBack.busy.value" @click="takeBack.run(line.ownVisit)">撤回走访</button></dd></template>
         </dl>
-        <p v-if="!door.data.value.story.length" class="soft">暂无联系记录。</p>
+        <DeliveryList
+          :motion-id="motion.id" :voter-id="home.voter_id" :contacts="door.data.value.contacts"
+          :editable="motion.allowed.includes('visit')" @changed="noted"
+        />
         <div v-if="noting" class="results">
           <button v-for="(words, result) in CODES.visit" :key="result" :disabled="note.busy.value" @click="note.run(result as Visit)">{{ words }}</button>
-          <button :disabled="deliver.busy.value" @click="deliver.run">表决票当面送达</button>
-          <FormButton words="表决票放入信箱" deed="登记" :run="() => recordDelivery('posted', proof)"><FileField v-model="proof" class="w" label="送达照片" required /></FormButton>
+          <DeliveryButtons :motion-id="motion.id" :voter-id="home.voter_id" :label="home.label" @recorded="noted" />
         </div>
         <p v-else class="acts">
           <button v-if="motion.allowed?.includes('visit')" @click="noting = true">登记走访、送达</button>
           <RouterLink class="button" :to="'/homes/' + home.property_id">查看房屋</RouterLink>
         </p>
         <DoorPaper :motion="motion" :home="home" @changed="noted" />
-        <ActionNote :refused="note.refused.value ?? deliver.refused.value ?? takeBack.refused.value" :done="note.done.value || deliver.done.value">已记录。</ActionNote>
+        <ActionNote :refused="note.refused.value ?? takeBack.refused.value" :done="note.done.value">已记录。</ActionNote>
         <p class="hint">联系电话需说明用途后查看，并留下记录。</p>
       </template>
     </LoadState>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import UncountedNote from '../papers/UncountedNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
+import { linkToUnserved } from '../service/service'
 import MotionDoors from './MotionDoors.vue'
 import type { Tally } from './tally'
 import { ratioWords } from './ratios'
@@ -20,6 +21,7 @@ const waiting = computed(() => {
   const of = props.motion.waiting
   const here = '/motions/' + props.motion.id
   return [
+    { count: of?.unserved, words: '户的表决票未送达，也未公告', link: linkToUnserved(props.motion.id), act: '查看名单' },
     { count: of?.bindings, words: '位居民待核对身份，核对后才能投票', link: '/bindings?estate=' + props.motion.estate_id, act: '去核对' },
     { count: of?.papers_unentered, words: '张纸质票已登记收票，待录入', link: here + '/papers', act: '去录入' },
     { count: of?.papers_unlogged, words: '张纸质票待对应收票登记，尚未计入', link: here + '/receipts', act: '去对应' },

@@ -5,6 +5,7 @@ import { api, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
+import ServiceFiles from '../service/ServiceFiles.vue'
 import EvidenceRequests from './EvidenceRequests.vue'
 
 // The files of a sealed result, and how it is checked.
@@ -55,6 +56,7 @@ const FILES = [
     </ul>
     <ActionNote :refused="file.refused.value" />
   </section>
+  <ServiceFiles v-if="motion.allowed.includes('export_result')" :motion="motion" />
   <EvidenceRequests v-if="session.member!.rights.includes('evidence.answer')" :id="motion.id" />
   <section class="card check">
     <h2>结果核验方式</h2>

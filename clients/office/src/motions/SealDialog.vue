@@ -2,6 +2,7 @@
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DeedDialog from '../parts/DeedDialog.vue'
+import { linkToUnserved } from '../service/service'
 
 // Names what is still open, and whether it could turn the result.
 const props = defineProps<{ motion: Schema['StaffMotionBody']; reason?: string }>()
@@ -24,11 +25,14 @@ async function seal(reason: string) {
 <template>
   <DeedDialog title="封存这次表决的结果？" deed="封存结果" stay="暂不封存" :reason="!reason && motion.status === 'open' ? '提前封存原因（载入结果公告）' : undefined" :run="seal" @close="$emit('close')">
     <p>{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}封存后结果不能更改。</p>
-    <p v-for="w in open.data.value?.warnings" :key="w.code" class="told">{{ w.message }}<br /><small>{{ w.homes.slice(0, FEW).join('、') }}{{ w.homes.length > FEW ? `等 ${w.homes.length} 套` : '' }}</small></p>
+    <p v-for="w in open.data.value?.warnings" :key="w.code" class="told">{{ w.message }}<br /><small>{{ w.homes.slice(0, FEW).join('、') }}{{ w.homes.length > FEW ? `等 ${w.homes.length} 套` : '' }}</small>
+      <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
+    </p>
     <p v-if="open.data.value?.would_decide" class="late">这些票可能改变表决结果，请处理后再封存。</p>
   </DeedDialog>
 </template>
 
 <style scoped>
 .told { margin-top: 8px; }
+.told a { margin-left: 8px; text-decoration: underline; }
 </style>

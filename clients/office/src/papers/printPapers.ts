@@ -1,4 +1,4 @@
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { Refusal } from '../api/refusal'
 
 export interface PrintScope {
@@ -14,7 +14,16 @@ const cut = () => new Refusal(0, 'not_reached', '表决票没有下载完整，�
 /** Downloads the ballot papers of a motion, and reports how many are ready meanwhile. */
 export async function downloadPapers(motionId: string, scope: PrintScope, report: (done: number) => void) {
   const body = { motion_ids: [motionId], ...scope }
-  const stream = await want(api.POST('/api/v1/staff/sheets/print', { body, parseAs: 'stream' }))
+  return readPapers(await want(api.POST('/api/v1/staff/sheets/print', { body, parseAs: 'stream' })), report)
+}
+
+/** Downloads the papers that go by post, each with its address sheet. */
+export async function downloadLetters(id: string, body: Schema['DoorsLetterPrinting'], report: (done: number) => void) {
+  const call = api.POST('/api/v1/staff/motions/{id}/mailing.pdf', { params: { path: { id } }, body, parseAs: 'stream' })
+  return readPapers(await want(call), report)
+}
+
+async function readPapers(stream: Response['body'], report: (done: number) => void) {
   const reader = stream!.getReader()
   const decoder = new TextDecoder('latin1')
   const chunks: BlobPart[] = []

@@ -1,20 +1,21 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
+import ServicePanel from '../service/ServicePanel.vue'
 import MessagesCard from './MessagesCard.vue'
 import CallCard from './CallCard.vue'
 
-// 通知与送达 of a published vote or assembly: reminders side by side, then service.
+// 通知与送达 of a published vote or assembly: its service, and the reminders side by side.
 defineProps<{ motion: Schema['StaffMotionBody'] }>()
 defineEmits<{ changed: [] }>()
 </script>
 
 <template>
-  <div class="stack">
+  <ServicePanel :motion="motion" @changed="$emit('changed')">
     <div class="reminders">
       <MessagesCard :motion="motion" />
       <CallCard :motion="motion" />
     </div>
-  </div>
+  </ServicePanel>
 </template>
 
 <style scoped>

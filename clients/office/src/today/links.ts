@@ -1,10 +1,11 @@
 import type { Schema } from '../api/client'
+import { linkToUnserved } from '../service/service'
 import { fullDay } from '../words'
 
-/** A row for each task about money, a committee or a manager, because each is done on its own page. */
+/** A row for each task about money, a committee, a manager or service, because each is done on its own page. */
 export function splitTasks(item: Schema['ReportingJob']): Schema['ReportingJob'][] {
   if (item.places[0]?.lift_plan_id) return item.places.map((place) => ({ ...item, count: 1, places: [{ ...place, estate: place.title }] }))
-  if (!['collection_refunds', 'foundings', 'committee_members', 'committee_terms', 'managers'].includes(item.code)) return [item]
+  if (!['collection_refunds', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved'].includes(item.code)) return [item]
   return item.places.map((place) => {
     const words = `${place.estate}：${place.title}${place.due_on ? '，期限 ' + fullDay(place.due_on) : ''}`
     return { ...item, count: 1, overdue: place.overdue, places: [{ ...place, estate: words }] }
@@ -43,6 +44,8 @@ export function linkOf(item: Schema['ReportingJob']): string | undefined {
     case 'roll_corrections':
     case 'evidence_requests':
       return motion && `/motions/${motion}`
+    case 'unserved':
+      return motion && linkToUnserved(motion)
     case 'papers':
       return motion && `/motions/${motion}/checks`
     case 'papers_unlogged':
