@@ -59,7 +59,7 @@ func serviceText(s ServiceRecord) []byte {
 	r := newRecord(serviceFormat)
 	addCount := func(name string, c Count) {
 		r.addNumber(name+".heads", c.Heads)
-		r.addNumber(name+".area", int64(c.Area))
+		r.addField(name+".area", c.Area.String())
 	}
 	r.addField("motion_id", s.MotionID)
 	r.addField("result", s.Result)
