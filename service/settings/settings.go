@@ -41,8 +41,13 @@ const (
 
 // Load returns all stored settings, decrypted.
 func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]string, error) {
+	return Read(db.Read(ctx), keys)
+}
+
+// Read is Load within a transaction.
+func Read(db *gorm.DB, keys *vault.Vault) (map[string]string, error) {
 	var rows []struct{ Name, Content string }
-	if err := db.Read(ctx).Raw("SELECT name, content FROM settings").Scan(&rows).Error; err != nil {
+	if err := db.Raw("SELECT name, content FROM settings").Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the stored settings: %w", err)
 	}
 	values := make(map[string]string, len(rows))

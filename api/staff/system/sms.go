@@ -1,0 +1,47 @@
+package system
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/voting/texting"
+)
+
+func (h *handlers) registerSMS(a *api.API) {
+	write := func(method, path, name string) api.Route {
+		return staff.WithStatusNoContent(staff.NewRoute(method, "/system/sms"+path, tag, name, model.ManageSystem))
+	}
+	api.Handle(a, staff.GetRoute("/system/sms", tag, "the SMS settings, without the key", model.ManageSystem), h.showSMS)
+	api.Handle(a, write(http.MethodPut, "", "store the SMS settings; changed ones need a new test"), h.saveSMS)
+	api.Handle(a, write(http.MethodPost, "/test", "send each template to one number"), h.testSMS)
+	api.Handle(a, write(http.MethodPost, "/enable", "switch SMS on after a test"), h.enableSMS)
+	api.Handle(a, write(http.MethodPost, "/disable", "switch SMS off"), h.disableSMS)
+}
+
+func (h *handlers) showSMS(ctx context.Context, _ *struct{}) (*api.Body[texting.Setup], error) {
+	setup, err := h.Texting.ReadSetup(ctx)
+	return api.Answer(setup), err
+}
+
+func (h *handlers) saveSMS(ctx context.Context, in *struct{ Body texting.SettingsWithKey }) (*api.Nothing, error) {
+	return nil, h.Texting.SaveSettings(ctx, api.Caller(ctx), in.Body)
+}
+
+func (h *handlers) testSMS(ctx context.Context, in *struct {
+	Body struct {
+		Phone string `json:"phone" maxLength:"32"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Texting.SendTests(ctx, api.Caller(ctx), in.Body.Phone)
+}
+
+func (h *handlers) enableSMS(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.Texting.Enable(ctx, api.Caller(ctx))
+}
+
+func (h *handlers) disableSMS(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.Texting.Disable(ctx, api.Caller(ctx))
+}

@@ -1,0 +1,113 @@
+package voting
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/sms"
+	"gongdi/service/voting/texting"
+)
+
+func (h *handlers) registerSMS(a *api.API) {
+	route := func(method, path, name string, status int) api.RouteOn[*model.Motion] {
+		r := staff.NewRoute(method, "/motions/{id}/sms"+path, "表决管理", name, model.ConductMotions)
+		r.Status = status
+		return h.OnMotion(r)
+	}
+	api.HandleOn(a, route(http.MethodGet, "", "a vote's SMS runs", http.StatusOK), h.showSMS)
+	api.HandleOn(a, route(http.MethodPost, "/preview", "text, recipients and cost of a run; stores nothing",
+		http.StatusOK), h.previewSMS)
+	api.Handle(a, route(http.MethodPost, "", "confirm a preview", http.StatusCreated), h.confirmSMS)
+	api.HandleOn(a, route(http.MethodGet, "/{run_id}/messages", "a run's messages", http.StatusOK), h.listSMS)
+	step := func(path, name string, change func(context.Context, model.Caller, *model.Motion, string) error) {
+		api.HandleOn(a, route(http.MethodPost, "/{run_id}"+path, name, http.StatusNoContent),
+			func(ctx context.Context, m *model.Motion, in *SMSRunPath) (*api.Nothing, error) {
+				return nil, change(ctx, api.Caller(ctx), m, in.RunID)
+			})
+	}
+	step("/stop", "pause a run", h.Texting.Stop)
+	step("/resume", "continue a stopped run", h.Texting.Resume)
+	step("/cancel", "drop a run's unsent messages", h.Texting.Cancel)
+}
+
+// SMSRunPath names one SMS run of a motion.
+type SMSRunPath struct {
+	MotionPath
+	RunID string `path:"run_id"`
+}
+
+type smsStatusBody struct {
+	Enabled bool           `json:"enabled"`
+	Kinds   []texting.Kind `json:"kinds" enum:"@sms_kind" doc:"what the vote's status allows now"`
+	Runs    []smsRunBody   `json:"runs" doc:"newest first"`
+}
+
+type smsRunBody struct {
+	ID        string        `json:"id"`
+	Kind      string        `json:"kind" enum:"@sms_kind"`
+	Text      string        `json:"text"`
+	State     sms.RunState  `json:"state" enum:"@sms_run_state"`
+	Cause     string        `json:"cause" doc:"in words, why it waits, stopped or was cancelled"`
+	Code      string        `json:"provider_code"`
+	Counts    smsCountsBody `json:"counts"`
+	CreatedAt time.Time     `json:"created_at"`
+	CreatedBy api.StaffName `json:"created_by"`
+}
+
+type smsCountsBody struct {
+	Queued    int `json:"queued"`
+	Accepted  int `json:"accepted" doc:"by the provider, and without a receipt"`
+	Delivered int `json:"delivered"`
+	Failed    int `json:"failed"`
+	Unknown   int `json:"unknown" doc:"perhaps sent"`
+	Skipped   int `json:"skipped" doc:"never sent"`
+	Parts     int `json:"parts" doc:"billed parts of what the provider is known to have accepted"`
+}
+
+func (h *handlers) showSMS(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[smsStatusBody], error) {
+	status, err := h.Texting.ReadStatus(ctx, m)
+	body := smsStatusBody{Enabled: status.Enabled, Kinds: status.Kinds}
+	for _, r := range status.Runs {
+		body.Runs = append(body.Runs, smsRunBody{ID: r.ID, Kind: r.Kind, Text: r.Text, State: r.State,
+			Cause: sms.CauseWords[r.Cause], Code: r.Code, Counts: smsCountsBody(r.Counts), CreatedAt: r.CreatedAt,
+			CreatedBy: api.StaffName{ID: r.CreatedBy}})
+	}
+	return api.Answer(body), err
+}
+
+func (h *handlers) previewSMS(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	Body texting.Draft
+}) (*api.Body[texting.Preview], error) {
+	preview, err := h.Texting.Preview(ctx, m, in.Body)
+	return api.Answer(preview), err
+}
+
+type smsConfirmationBody struct {
+	texting.Draft
+	Digest string `json:"digest" maxLength:"128" doc:"the preview's"`
+}
+
+type smsConfirmedBody struct {
+	ID string `json:"id" doc:"of the run"`
+}
+
+func (h *handlers) confirmSMS(ctx context.Context, in *struct {
+	MotionPath
+	Body smsConfirmationBody
+}) (*api.Body[smsConfirmedBody], error) {
+	id, err := h.Texting.Confirm(ctx, api.Caller(ctx), in.ID, in.Body.Draft, in.Body.Digest)
+	return api.Answer(smsConfirmedBody{ID: id}), err
+}
+
+func (h *handlers) listSMS(ctx context.Context, m *model.Motion, in *struct {
+	SMSRunPath
+	api.Page
+	State sms.State `query:"state" enum:"@sms_state"`
+}) (*api.Body[api.List[texting.Message]], error) {
+	return api.AnswerPage(h.Texting.ListMessages(ctx, m, in.RunID, in.State, in.Offset(), in.PageSize))
+}

@@ -1,0 +1,188 @@
+package texting
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	provider "gongdi/internal/sms"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/sms"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/reach"
+)
+
+var (
+	errOff   = fault.New(fault.Conflict, "sms_off", "短信功能未启用，请联系系统管理员")
+	errStale = fault.New(fault.Conflict, "sms_preview_stale", "预览后内容或接收人已有变化，或已有人发送。本次未发送，请重新核对")
+	// errNotSendable carries the preview's problem.
+	errNotSendable = fault.New(fault.Conflict, "sms_not_sendable", "短信无法发送")
+)
+
+// Draft is what a clerk chooses.
+type Draft struct {
+	Kind   Kind    `json:"kind" enum:"@sms_kind"`
+	Place  *string `json:"place,omitempty" maxLength:"200" doc:"for {小区}; by default the vote's scope"`
+	Matter *string `json:"matter,omitempty" maxLength:"200" doc:"for {事项}; by default the vote's title"`
+}
+
+// Field is a variable that the template uses and the clerk fills in.
+type Field struct {
+	Name    string `json:"name" doc:"place or matter"`
+	Label   string `json:"label"`
+	Value   string `json:"value"`
+	Problem string `json:"problem"`
+}
+
+// Preview is a run before it is confirmed.
+type Preview struct {
+	Fields     []Field     `json:"fields"`
+	Text       string      `json:"text" doc:"as a phone shows it"`
+	Recipients []Recipient `json:"recipients" doc:"one for each number"`
+	LeftOut    []Recipient `json:"left_out" doc:"one for each voter"`
+	Parts      int         `json:"parts" doc:"billed, for all recipients"`
+	Schedule   Schedule    `json:"schedule"`
+	Problem    string      `json:"problem" doc:"why it cannot be confirmed; else empty"`
+	Digest     string      `json:"digest" doc:"of text and recipients, for the confirmation"`
+}
+
+// plan is a preview with what its confirmation stores.
+type plan struct {
+	Preview
+	run      sms.Run
+	votersOf map[string][]string
+}
+
+// listKinds returns what can be sent now.
+func listKinds(m *model.Motion, now time.Time) []Kind {
+	switch m.StatusAt(now) {
+	case model.StatusScheduled:
+		return []Kind{Notice}
+	case model.StatusOpen:
+		return []Kind{Notice, Reminder}
+	default:
+		return nil
+	}
+}
+
+// Preview returns what Confirm would send, and stores nothing.
+func (s *Service) Preview(ctx context.Context, m *model.Motion, d Draft) (Preview, error) {
+	p, err := s.makePlan(s.DB.Read(ctx), m, d)
+	return p.Preview, err
+}
+
+func (s *Service) makePlan(db *gorm.DB, m *model.Motion, d Draft) (p plan, _ error) {
+	now := s.Now()
+	c, err := s.readSettings(db)
+	switch {
+	case err != nil:
+		return p, err
+	case !c.enabled:
+		return p, errOff
+	case !slices.Contains(listKinds(m, now), d.Kind):
+		return p, motion.WhyNotOpen(m)
+	}
+	p.writeText(&c.Settings, m, d)
+	runs, err := sms.ListRuns(db, m.ID)
+	if err != nil {
+		return p, err
+	}
+	sent, err := findSent(db, m, runs, d.Kind, quantity.DateOf(s.sender.NextSendingTime(now)))
+	if err != nil {
+		return p, err
+	}
+	voters, err := reach.Read(db, s.Vault, m, now)
+	if err != nil {
+		return p, err
+	}
+	a := s.selectAudience(voters, sent)
+	p.Recipients, p.LeftOut, p.votersOf = a.recipients, a.leftOut, a.votersOf
+	p.Parts = len(p.Recipients) * provider.Parts(p.Text)
+	if p.Schedule, err = s.estimateSchedule(db, m, len(p.Recipients), c.DailyLimit); err != nil {
+		return p, err
+	}
+	p.Problem = p.findProblem(m)
+	// With the number of runs in it, a digest confirms one run, even if all of its messages fail.
+	p.Digest, err = s.digestOf(m.ID, p.run.TemplateID, p.Text, p.votersOf, len(runs))
+	return p, err
+}
+
+func (p *plan) writeText(c *Settings, m *model.Motion, d Draft) {
+	template := c.templateOf(d.Kind)
+	addField := func(name, label, value string, given *string) string {
+		if given != nil {
+			value = strings.TrimSpace(*given)
+		}
+		if strings.Contains(template.Text, "{"+label+"}") {
+			p.Fields = append(p.Fields, Field{name, label, value, findValueProblem(value, c.VariableLimit)})
+		}
+		return value
+	}
+	text, params := c.render(d.Kind, fieldValues{place: addField("place", "小区", m.ScopeLabel, d.Place),
+		matter: addField("matter", "事项", m.Title, d.Matter), opens: m.OpensAt, closes: m.ClosesAt})
+	p.Text = text
+	p.run = sms.Run{MotionID: m.ID, Street: model.StreetOf(m.AreaCode), Kind: string(d.Kind), TemplateID: template.ID,
+		Params: params, Text: text, Stamp: stampOf(m), ExpiresAt: m.ClosesAt}
+}
+
+func (p *Preview) findProblem(m *model.Motion) string {
+	switch {
+	case m.HoldReason != "":
+		return sms.CauseWords[sms.OnHold]
+	case len(p.Recipients) == 0:
+		return "没有需要发送的号码"
+	case p.Schedule.TooLate == len(p.Recipients):
+		return "受夜间停发或每日上限限制，表决截止前已无法发出"
+	}
+	for _, f := range p.Fields {
+		if f.Problem != "" {
+			return "“" + f.Label + "”" + f.Problem
+		}
+	}
+	return ""
+}
+
+// Confirm queues the run whose preview had this digest, and returns its id. If text or recipients have changed
+// since, or another run was confirmed, it queues nothing.
+func (s *Service) Confirm(ctx context.Context, caller model.Caller, motionID string, d Draft,
+	digest string) (string, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
+		m, err := s.LockMotion(tx, motionID)
+		if err != nil {
+			return "", err
+		}
+		p, err := s.makePlan(tx, m, d)
+		switch {
+		case err != nil:
+			return "", err
+		case p.Digest != digest:
+			return "", errStale
+		case p.Problem != "":
+			return "", errNotSendable.At("body", p.Problem)
+		}
+		p.run.CreatedBy = caller.ID
+		messageIDs, err := s.sender.Enqueue(tx, &p.run, slices.Sorted(maps.Keys(p.votersOf)))
+		if err != nil {
+			return "", err
+		}
+		var links []smsVoter
+		for number, voterIDs := range p.votersOf {
+			for _, id := range voterIDs {
+				links = append(links, smsVoter{RunID: p.run.ID, MessageID: messageIDs[number], VoterID: id})
+			}
+		}
+		if err := store.InsertAll(tx, links); err != nil {
+			return "", err
+		}
+		detail := fmt.Sprintf("%s，%d 个号码，预计计费 %d 条", KindWords[d.Kind], len(p.Recipients), p.Parts)
+		return p.run.ID, s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "send_sms", detail)
+	})
+}

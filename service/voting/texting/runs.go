@@ -1,0 +1,138 @@
+package texting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
+	"gongdi/service/sms"
+)
+
+// Status is a vote's runs, newest first, and what can be sent now.
+type Status struct {
+	Enabled bool
+	Kinds   []Kind
+	Runs    []sms.Run
+}
+
+// ReadStatus returns the state of a vote's SMS.
+func (s *Service) ReadStatus(ctx context.Context, m *model.Motion) (Status, error) {
+	c, err := s.readSettings(s.DB.Read(ctx))
+	if err != nil {
+		return Status{}, err
+	}
+	runs, err := sms.ListRuns(s.DB.Read(ctx), m.ID)
+	return Status{Enabled: c.enabled, Kinds: listKinds(m, s.Now()), Runs: runs}, err
+}
+
+// Message is what became of the SMS to one number.
+type Message struct {
+	Homes  []string   `json:"homes" doc:"without those since struck from the roll"`
+	Phone  string     `json:"phone" doc:"masked; empty once erased"`
+	State  sms.State  `json:"state" enum:"@sms_state"`
+	Cause  string     `json:"cause" doc:"in words"`
+	SentAt *time.Time `json:"sent_at"`
+}
+
+// ListMessages returns a page of a run's messages, of one state unless that is empty.
+func (s *Service) ListMessages(ctx context.Context, m *model.Motion, runID string, state sms.State,
+	offset, limit int) (page []Message, total int64, _ error) {
+	db := s.DB.Read(ctx)
+	if _, err := findRun(db, m, runID); err != nil {
+		return nil, 0, err
+	}
+	all, err := sms.ListMessages(db, runID)
+	if err != nil {
+		return nil, 0, err
+	}
+	all = slices.DeleteFunc(all, func(message sms.Message) bool { return state != "" && message.State != state })
+	some := all[min(offset, len(all)):min(offset+limit, len(all))]
+	votersOf, err := s.readVoters(db, m, some)
+	if err != nil {
+		return nil, 0, err
+	}
+	for _, message := range some {
+		number, err := s.sender.RevealNumber(message)
+		if err != nil {
+			return nil, 0, err
+		}
+		row := Message{Phone: roster.MaskPhone(number), State: message.State, Cause: sms.CauseWords[message.Cause],
+			SentAt: message.SentAt}
+		for _, v := range votersOf[message.ID] {
+			row.Homes = append(row.Homes, v.Label())
+		}
+		page = append(page, row)
+	}
+	return page, int64(len(all)), nil
+}
+
+// Stop pauses a run.
+func (s *Service) Stop(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
+	return s.changeRun(ctx, caller, m, runID, "pause_sms", s.sender.Stop)
+}
+
+// Resume continues a run that a clerk or the provider has stopped.
+func (s *Service) Resume(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
+	return s.changeRun(ctx, caller, m, runID, "resume_sms", func(tx *gorm.DB, id string) error {
+		c, err := s.readSettings(tx)
+		if err != nil {
+			return err
+		}
+		if !c.enabled {
+			return errOff
+		}
+		return s.sender.Resume(tx, id)
+	})
+}
+
+// Cancel ends a run. A new one may go to the numbers that it had not reached.
+func (s *Service) Cancel(ctx context.Context, caller model.Caller, m *model.Motion, runID string) error {
+	return s.changeRun(ctx, caller, m, runID, "cancel_sms", s.sender.Cancel)
+}
+
+func (s *Service) changeRun(ctx context.Context, caller model.Caller, m *model.Motion, runID, verb string,
+	change func(tx *gorm.DB, runID string) error) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		run, err := findRun(tx, m, runID)
+		if err != nil {
+			return err
+		}
+		if err := change(tx, runID); err != nil {
+			return err
+		}
+		detail := quantity.InstantWords(run.CreatedAt) + " 确认的" + KindWords[Kind(run.Kind)]
+		return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, verb, detail)
+	})
+}
+
+func findRun(db *gorm.DB, m *model.Motion, id string) (*sms.Run, error) {
+	run, err := sms.FindRun(db, id)
+	if err == nil && run.MotionID != m.ID {
+		return nil, fault.ErrNotFound
+	}
+	return run, err
+}
+
+const reachedVoters = `SELECT DISTINCT v.voter_id FROM sms_runs r JOIN sms_voters v ON v.run_id = r.id
+JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.state = ?`
+
+// Reached returns the ids of the voters for whom a receipt says that an SMS of this vote was delivered.
+func Reached(db *gorm.DB, motionID string) (map[string]bool, error) {
+	var ids []string
+	if err := db.Raw(reachedVoters, motionID, sms.Delivered).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("find the voters whom an SMS reached: %w", err)
+	}
+	reached := make(map[string]bool, len(ids))
+	for _, id := range ids {
+		reached[id] = true
+	}
+	return reached, nil
+}

@@ -1,0 +1,48 @@
+package texting
+
+import (
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/sms"
+)
+
+// Schedule estimates when a run goes, if what the street has already queued goes first.
+type Schedule struct {
+	Days       []ScheduleDay `json:"days"`
+	TooLate    int           `json:"too_late" doc:"messages that cannot go before the vote closes"`
+	DailyLimit int           `json:"daily_limit"`
+}
+
+// ScheduleDay is one day's share of a run.
+type ScheduleDay struct {
+	From     *time.Time `json:"from" doc:"null for at once"`
+	Messages int        `json:"messages"`
+}
+
+func (s *Service) estimateSchedule(db *gorm.DB, m *model.Motion, messages, limit int) (Schedule, error) {
+	now, street := s.Now(), model.StreetOf(m.AreaCode)
+	at := s.sender.NextSendingTime(now)
+	sent, err := sms.CountSentOn(db, street, at)
+	if err != nil {
+		return Schedule{}, err
+	}
+	queued, err := sms.CountQueued(db, street)
+	if err != nil {
+		return Schedule{}, err
+	}
+	var days []ScheduleDay
+	for ahead := min(sent, limit) + queued; messages > 0 && at.Before(m.ClosesAt); ahead = max(0, ahead-limit) {
+		if day := (ScheduleDay{Messages: min(messages, limit-ahead)}); day.Messages > 0 {
+			if at.After(now) {
+				day.From = new(at)
+			}
+			days, messages = append(days, day), messages-day.Messages
+		}
+		at = s.sender.NextSendingTime(quantity.DateOf(at).AddDays(1).Start())
+	}
+	return Schedule{Days: days, TooLate: messages, DailyLimit: limit}, nil
+}

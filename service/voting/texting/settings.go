@@ -1,0 +1,145 @@
+package texting
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	provider "gongdi/internal/sms"
+	"gongdi/model/quantity"
+	"gongdi/service/settings"
+	"gongdi/service/sms"
+)
+
+// The stored settings. The last two hold a digest of the first, so that they hold for no other values.
+const (
+	valuesSetting  = "sms.values"
+	testedSetting  = "sms.tested"
+	enabledSetting = "sms.enabled"
+)
+
+// Settings serve all streets of an installation. They may be incomplete while the provider reviews the templates.
+type Settings struct {
+	AppID         string   `json:"app_id" maxLength:"20" doc:"SDK AppID"`
+	SignName      string   `json:"sign_name" maxLength:"30" doc:"签名, without brackets"`
+	Notice        Template `json:"notice"`
+	Reminder      Template `json:"reminder"`
+	VariableLimit int      `json:"variable_limit" minimum:"6" maximum:"35" doc:"characters in one variable"`
+	DailyLimit    int      `json:"daily_limit" minimum:"1" maximum:"100000" doc:"messages of each street in a day"`
+}
+
+// SettingsWithKey is stored encrypted and never returned.
+type SettingsWithKey struct {
+	Settings
+	SecretID  string `json:"secret_id,omitempty" maxLength:"128" doc:"unchanged unless given"`
+	SecretKey string `json:"secret_key,omitempty" maxLength:"128" doc:"unchanged unless given"`
+}
+
+type storedSettings struct {
+	SettingsWithKey
+	digest          string
+	tested, enabled bool
+}
+
+func (s *Service) readSettings(db *gorm.DB) (c storedSettings, _ error) {
+	all, err := settings.Read(db, s.Vault)
+	if err != nil {
+		return c, err
+	}
+	c.Settings = Settings{Notice: Template{Text: defaultNotice}, Reminder: Template{Text: defaultReminder},
+		VariableLimit: provider.MaxVariable, DailyLimit: 1000}
+	if err := json.Unmarshal([]byte(cmp.Or(all[valuesSetting], "{}")), &c.SettingsWithKey); err != nil {
+		return c, fmt.Errorf("decode the SMS settings: %w", err)
+	}
+	c.digest, err = s.digestSettings(c.SettingsWithKey)
+	c.tested, c.enabled = all[testedSetting] == c.digest, all[enabledSetting] == c.digest
+	return c, err
+}
+
+// digestSettings covers what a test message proves: everything but the daily limit.
+func (s *Service) digestSettings(c SettingsWithKey) (string, error) {
+	return s.digestOf(c.SecretID, c.SecretKey, c.AppID, c.SignName, c.Notice, c.Reminder, c.VariableLimit)
+}
+
+func (s *Service) readConfig(db *gorm.DB) (_ sms.Config, on bool, _ error) {
+	c, err := s.readSettings(db)
+	return sms.Config{Account: c.account(), DailyLimit: c.DailyLimit}, c.enabled, err
+}
+
+func (c *SettingsWithKey) account() sms.Account {
+	return sms.Account{SecretID: c.SecretID, SecretKey: c.SecretKey, AppID: c.AppID, SignName: c.SignName}
+}
+
+func (c *Settings) templateOf(kind Kind) Template {
+	if kind == Notice {
+		return c.Notice
+	}
+	return c.Reminder
+}
+
+// render returns the text that a phone shows, and its variables.
+func (c *Settings) render(kind Kind, v fieldValues) (text string, params []string) {
+	filed, params := c.templateOf(kind).expand(v)
+	return provider.Render(c.SignName, filed, params), params
+}
+
+// testValues are as long as any can be, so that a test also proves the limit of a variable.
+func (c *Settings) testValues() fieldValues {
+	longest := string([]rune(strings.Repeat("测试", c.VariableLimit))[:c.VariableLimit])
+	day := time.Date(2099, time.December, 31, 18, 0, 0, 0, quantity.Shanghai)
+	return fieldValues{place: longest, matter: longest, opens: day.AddDate(0, 0, -15), closes: day}
+}
+
+// listMissing names what a test still needs.
+func (c *SettingsWithKey) listMissing() (missing []string) {
+	for _, f := range [][2]string{{"密钥", c.SecretKey}, {"应用 ID", c.AppID}, {"短信签名", c.SignName},
+		{"表决通知模板 ID", c.Notice.ID}, {"投票提醒模板 ID", c.Reminder.ID}} {
+		if f[1] == "" {
+			missing = append(missing, f[0])
+		}
+	}
+	return missing
+}
+
+// normalize trims what was typed, and validates it.
+func (c *SettingsWithKey) normalize() error {
+	for _, value := range []*string{&c.SecretID, &c.SecretKey, &c.AppID, &c.SignName, &c.Notice.ID, &c.Notice.Text,
+		&c.Reminder.ID, &c.Reminder.Text} {
+		*value = strings.TrimSpace(*value)
+	}
+	switch problem := findTextProblem(c.SignName); {
+	case (c.SecretID == "") != (c.SecretKey == ""):
+		return fault.InvalidField("body.secret_key", "SecretId 和 SecretKey 须同时填写")
+	case strings.ContainsFunc(c.SecretID+c.SecretKey, func(r rune) bool { return r <= ' ' || r > '~' }):
+		return fault.InvalidField("body.secret_key", "密钥不能包含空格、汉字或全角字符，请重新复制")
+	case hasNonDigit(c.AppID):
+		return fault.InvalidField("body.app_id", "应用 ID 只能是数字")
+	case problem != "":
+		return fault.InvalidField("body.sign_name", "短信签名"+problem)
+	case c.Notice.ID != "" && c.Notice.ID == c.Reminder.ID:
+		return fault.InvalidField("body.reminder.id", "两个模板的 ID 不能相同")
+	}
+	return cmp.Or(c.validateTemplate(Notice), c.validateTemplate(Reminder))
+}
+
+func (c *Settings) validateTemplate(kind Kind) error {
+	t, at, name := c.templateOf(kind), "body."+string(kind), KindWords[kind]
+	longest, _ := c.render(kind, c.testValues())
+	switch problem := t.findProblem(); {
+	case hasNonDigit(t.ID):
+		return fault.InvalidField(at+".id", name+"模板 ID 只能是数字")
+	case problem != "":
+		return fault.InvalidField(at+".text", name+"正文"+problem)
+	case utf8.RuneCountInString(longest) > provider.MaxLength:
+		return fault.InvalidField(at+".text", fmt.Sprintf("%s连同签名和变量不能超过 %d 个字", name, provider.MaxLength))
+	}
+	return nil
+}
+
+func hasNonDigit(text string) bool { return strings.Trim(text, "0123456789") != "" }

@@ -1,0 +1,144 @@
+package texting
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/audit"
+	"gongdi/service/settings"
+	"gongdi/service/sms"
+)
+
+var errUntested = fault.New(fault.Conflict, "sms_untested", "当前设置尚未通过测试，请先发送测试短信")
+
+// Setup is what the administrator sees.
+type Setup struct {
+	Settings Settings `json:"settings"`
+	HasKey   bool     `json:"has_key"`
+	Missing  []string `json:"missing" doc:"in words, what a test still needs"`
+	Filings  []Filing `json:"filings"`
+	Tested   bool     `json:"tested" doc:"the provider accepted both test messages with these settings"`
+	Enabled  bool     `json:"enabled"`
+}
+
+// Filing is a template as the provider must know it.
+type Filing struct {
+	Kind     Kind   `json:"kind" enum:"@sms_kind"`
+	Text     string `json:"text" doc:"with numbered variables"`
+	TestText string `json:"test_text" doc:"what the test message must say"`
+}
+
+// ReadSetup returns the settings without the key.
+func (s *Service) ReadSetup(ctx context.Context) (Setup, error) {
+	c, err := s.readSettings(s.DB.Read(ctx))
+	if err != nil {
+		return Setup{}, err
+	}
+	setup := Setup{Settings: c.Settings, HasKey: c.SecretKey != "", Missing: c.listMissing(), Tested: c.tested,
+		Enabled: c.enabled}
+	for _, kind := range []Kind{Notice, Reminder} {
+		filed, _ := c.templateOf(kind).expand(fieldValues{})
+		text, _ := c.render(kind, c.testValues())
+		setup.Filings = append(setup.Filings, Filing{Kind: kind, Text: filed, TestText: text})
+	}
+	return setup, nil
+}
+
+// SaveSettings stores the settings. Any change but that of the daily limit switches SMS off until a new test.
+func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given SettingsWithKey) error {
+	if err := given.normalize(); err != nil {
+		return err
+	}
+	return s.changeSetup(ctx, caller, "set_sms", func(old storedSettings) (map[string]string, error) {
+		c := given
+		if c.SecretKey == "" {
+			c.SecretID, c.SecretKey = old.SecretID, old.SecretKey
+		}
+		content, err := json.Marshal(c) //nolint:gosec // settings are stored encrypted
+		if err != nil {
+			return nil, fmt.Errorf("encode the SMS settings: %w", err)
+		}
+		values := map[string]string{valuesSetting: string(content)}
+		digest, err := s.digestSettings(c)
+		if digest != old.digest {
+			values[testedSetting], values[enabledSetting] = "", ""
+		}
+		return values, err
+	})
+}
+
+// SendTests sends each template once to a number. The attempt is logged first, and voids an earlier test.
+func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone string) error {
+	c, err := s.readSettings(s.DB.Read(ctx))
+	if err != nil {
+		return err
+	}
+	if missing := c.listMissing(); len(missing) > 0 {
+		return errUntested.At("body", "尚未填写"+strings.Join(missing, "、"))
+	}
+	if phone, _ = roster.CleanPhone(phone); !roster.IsMobile(phone) {
+		return fault.InvalidField("body.phone", "请填写 11 位手机号")
+	}
+	err = s.changeSetup(ctx, caller, "test_sms", func(storedSettings) (map[string]string, error) {
+		return map[string]string{testedSetting: ""}, nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, kind := range []Kind{Notice, Reminder} {
+		_, params := c.render(kind, c.testValues())
+		if err := s.sender.SendTest(ctx, c.account(), phone, c.templateOf(kind).ID, params); err != nil {
+			if refusal, ok := errors.AsType[*fault.Error](err); ok && refusal.Is(sms.ErrTestFailed) {
+				return refusal.At("body", "未通过的是“"+KindWords[kind]+"”")
+			}
+			return err
+		}
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return settings.Save(tx, s.Vault, map[string]string{testedSetting: c.digest})
+	})
+}
+
+// Enable switches SMS on. Only a person can see that the test messages arrived and say what the templates here say.
+func (s *Service) Enable(ctx context.Context, caller model.Caller) error {
+	return s.changeSetup(ctx, caller, "enable_sms", func(c storedSettings) (map[string]string, error) {
+		if !c.tested {
+			return nil, errUntested
+		}
+		return map[string]string{enabledSetting: c.digest}, nil
+	})
+}
+
+// Disable switches SMS off until a new test. Unfinished runs stop.
+func (s *Service) Disable(ctx context.Context, caller model.Caller) error {
+	return s.changeSetup(ctx, caller, "disable_sms", func(storedSettings) (map[string]string, error) {
+		return map[string]string{testedSetting: "", enabledSetting: ""}, nil
+	})
+}
+
+func (s *Service) changeSetup(ctx context.Context, caller model.Caller, verb string,
+	change func(storedSettings) (map[string]string, error)) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		old, err := s.readSettings(tx)
+		if err != nil {
+			return err
+		}
+		values, err := change(old)
+		if err != nil {
+			return err
+		}
+		if err := settings.Save(tx, s.Vault, values); err != nil {
+			return err
+		}
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ManageSystem, Verb: verb})
+	})
+}

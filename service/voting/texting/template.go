@@ -1,0 +1,96 @@
+package texting
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	provider "gongdi/internal/sms"
+	"gongdi/model/quantity"
+)
+
+// Template is a text with named fields, and the id under which the provider has approved it.
+type Template struct {
+	ID   string `json:"id" maxLength:"20"`
+	Text string `json:"text" maxLength:"300" doc:"may contain {小区}, {事项}, {开始日期} and {截止时间}"`
+}
+
+const (
+	defaultNotice   = "{小区}业主：{事项}表决{开始日期}开始，{截止时间}截止，详见小区公告。"
+	defaultReminder = "{小区}业主：{事项}表决将于{截止时间}截止，您尚未参加，可向社区领取表决票。"
+)
+
+var (
+	fieldPattern = regexp.MustCompile(`\{(小区|事项|开始日期|截止时间)\}`)
+	phonePattern = regexp.MustCompile(`\p{Nd}{7}`)
+)
+
+// fieldValues are what a template's fields stand for.
+type fieldValues struct {
+	place, matter string
+	opens, closes time.Time
+}
+
+// expand returns the text as it is filed with the provider, with {1}, {2}, …, and the values of those variables.
+// A date takes several variables, so that it has its year and each stays within six characters.
+func (t Template) expand(v fieldValues) (filed string, params []string) {
+	add := func(value string) string {
+		params = append(params, value)
+		return fmt.Sprintf("{%d}", len(params))
+	}
+	addTime := func(at time.Time, layout string) string { return add(at.In(quantity.Shanghai).Format(layout)) }
+	addDay := func(at time.Time) string { return addTime(at, "2006") + "年" + addTime(at, "1月2") + "日" }
+	filed = fieldPattern.ReplaceAllStringFunc(t.Text, func(field string) string {
+		switch field {
+		case "{小区}":
+			return add(v.place)
+		case "{事项}":
+			return add(v.matter)
+		case "{开始日期}":
+			return addDay(v.opens)
+		default:
+			return addDay(v.closes) + addTime(v.closes, "15:04")
+		}
+	})
+	return filed, params
+}
+
+// findProblem says why the text cannot be filed; it is empty if it can.
+func (t Template) findProblem() string {
+	fixed := fieldPattern.ReplaceAllString(t.Text, "…")
+	switch {
+	case strings.ContainsAny(fixed, "{}｛｝"):
+		return "只能使用 {小区}、{事项}、{开始日期}、{截止时间} 四种变量，括号用半角"
+	case !strings.Contains(t.Text, "{截止时间}"):
+		return "须包含 {截止时间}"
+	}
+	return findTextProblem(fixed)
+}
+
+func findTextProblem(text string) string {
+	switch {
+	case provider.HasLink(text):
+		return "不能包含网址"
+	case strings.ContainsAny(text, "【】{}"):
+		return "不能包含【】或 {}"
+	case strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsGraphic(r) }):
+		return "不能包含换行或不可见字符"
+	}
+	return ""
+}
+
+// findValueProblem says why a clerk's words cannot fill a variable. They are never cut to fit.
+func findValueProblem(value string, limit int) string {
+	switch length := utf8.RuneCountInString(value); {
+	case length == 0:
+		return "不能为空"
+	case length > limit:
+		return fmt.Sprintf("最多 %d 个字，现有 %d 个字，请改用简称", limit, length)
+	case phonePattern.MatchString(value):
+		return "不能包含电话号码"
+	}
+	return findTextProblem(value)
+}
