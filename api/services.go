@@ -31,6 +31,7 @@ import (
 	"gongdi/service/surveys"
 	"gongdi/service/system"
 	"gongdi/service/voting"
+	"gongdi/service/voting/texting"
 )
 
 // Services are all that calls are answered from, each made once by server.New.
@@ -65,5 +66,6 @@ type Services struct {
 	SMS             *sms.Service
 	Surveys         *surveys.Service
 	System          *system.Service
+	Texting         *texting.Service
 	Voting          *voting.Service
 }

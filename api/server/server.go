@@ -59,6 +59,7 @@ import (
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
+	"gongdi/service/voting/texting"
 )
 
 // Version is what this program calls itself.
@@ -199,6 +200,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
 		},
 	})
+	s.Texting = texting.New(s.Voting.Base, s.SMS)
 	s.Codes = &doorcode.Service{DB: o.DB, Public: o.Settings.PublicURL, Platform: o.Platform, Now: o.Now,
 		Telephone: s.Identity.TelephoneOf, Account: o.Settings.Wechat.AppID}
 	s.Codes.InBrowser = o.Settings.Wechat.AppID == "" && o.Settings.Web.AppID != "" && o.Settings.PublicURL != ""

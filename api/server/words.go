@@ -108,7 +108,7 @@ func wordsOfRows[Row any](rows []Row, wordOf func(Row) (code, text string)) Word
 func Words() map[string]WordList {
 	all := map[string]WordList{}
 	for _, part := range []func() map[string]WordList{homeWords, votingWords, contestWords, noticeWords,
-		caseWords, moneyWords,
+		caseWords, moneyWords, smsWords,
 		worksWords, systemWords, officeWords, endingWords} {
 		maps.Copy(all, part())
 	}

@@ -46,6 +46,7 @@ var layers = [][]string{
 	{"service/voting/roll", "service/voting/assembly"},
 	{"service/voting/authority"},
 	{"service/voting/ballot", "service/voting/reach"},
+	{"service/voting/texting"},
 	{"service/voting/doors"},
 	{"service/voting"},
 	{"service/lifts", "service/schemes", "service/committees"},
@@ -195,7 +196,8 @@ var owners = map[string]string{
 	"internal/store":    "idempotency_keys",
 	"service/surveys": `begun_responses survey_answers survey_forms survey_homes survey_participants
 		survey_responses survey_tallies surveys`,
-	"service/voting/reach": "call_sessions phone_calls",
+	"service/voting/reach":   "call_sessions phone_calls",
+	"service/voting/texting": "sms_voters",
 	"service/voting": `ballots barred_agents deliveries disputes door_visits grant_properties grants motion_events
 		motion_reminders motions paper_receipts results roll_corrections roll_properties roll_reports roll_voters
 		evidence_requests paper_readings scrutineers service_records sheet_ballots sheets staff_buildings struck_voters
@@ -233,6 +235,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
 	{"service/registry", "endings motions residents roll_properties",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner"},
+	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
 	{"service/voting", "owners property_changes representations roster_import_homes staff surveys",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires"},
 }

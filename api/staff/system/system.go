@@ -22,6 +22,7 @@ type handlers struct{ staff.Handlers }
 func Register(a *api.API, s *api.Services) {
 	h := &handlers{Handlers: staff.Handlers{Services: s}}
 	h.registerSetup(a)
+	h.registerSMS(a)
 	put := func(path, name string) api.Route {
 		return staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, path, tag, name, model.ManageSystem))
 	}

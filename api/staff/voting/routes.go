@@ -33,5 +33,6 @@ func Register(a *api.API, s *api.Services) {
 	h.registerDisputes(a)
 	h.registerResults(a)
 	h.registerHolds(a)
+	h.registerSMS(a)
 	h.RegisterSpreads(a)
 }
