@@ -16,6 +16,7 @@ func (h *handlers) ownData(a *api.API) {
 	api.Handle(a, ask, h.askCorrection)
 	api.Handle(a, deleteRoute("/me", tag, "leave: nothing is known of one any more, but the votes that one cast stand"),
 		h.leaveForGood)
+	h.registerSMSWish(a, tag)
 }
 
 func (h *handlers) copyOfMine(ctx context.Context, _ *struct{}) (*api.Body[privacy.Copy], error) {

@@ -118,7 +118,7 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 	progress func(done, total int64)) (*Result, error) {
 	heads := []document.Head{{Name: "小区", Width: 24}, {Name: "楼栋", Width: 12}, {Name: "单元", Width: 12},
 		{Name: "房号", Width: 12}, {Name: "用途", Width: 12}, {Name: "面积（㎡）", Width: 14}, {Name: "产权人", Width: 30},
-		{Name: "待补", Width: 20}}
+		{Name: "待补", Width: 20}, {Name: "居住情况", Width: 12}, {Name: "可邮寄", Width: 10}, {Name: "号码有误", Width: 12}}
 	read := func(offset int) ([]registry.Listed, int64, error) {
 		return s.Registry.Listing(ctx, j.Caller, registry.Homes{
 			EstateID: j.Params.ID, Building: j.Params.Options["building"], Unit: j.Params.Options["unit"],
@@ -126,6 +126,7 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 			Page:       registry.Page{Offset: offset, Limit: page},
 		})
 	}
+	yes := map[bool]string{true: "是"}
 	return newWorkbook("roster.xlsx", func(w io.Writer) error {
 		return s.writeList(ctx, j, w, "房屋名册", heads, func(add func(cells ...any)) error {
 			return readAllPages(ctx, progress, read, func(h registry.Listed) {
@@ -136,7 +137,8 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 					}
 					owners += o
 				}
-				add(h.Estate, h.Building, h.Unit, h.Room, UseWords[h.Use], document.Metres(h.Area), owners, h.Incomplete)
+				add(h.Estate, h.Building, h.Unit, h.Room, UseWords[h.Use], document.Metres(h.Area), owners, h.Incomplete,
+					registry.OccupancyWords[h.Occupancy], yes[h.HasAddress], yes[h.WrongNumber])
 			})
 		})
 	})

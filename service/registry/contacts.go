@@ -2,6 +2,7 @@ package registry
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,6 +45,12 @@ func ReadContacts(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[string
 		}
 	}
 	return all, nil
+}
+
+// ListContacts is ReadContacts for the owners of one home.
+func (s *Service) ListContacts(ctx context.Context, propertyID string) ([]OwnerContact, error) {
+	homes, err := ReadContacts(s.DB.Read(ctx), s.Vault, []string{propertyID})
+	return homes[propertyID].Owners, err
 }
 
 func (s *Service) addContacts(db *gorm.DB, ids []string, all map[string]HomeContacts) error {

@@ -191,6 +191,7 @@ func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, 
 	if err := s.ApplyCorrection(&r.After, c); err != nil {
 		return nil, err
 	}
+	r.After.Occupancy = r.Before.OccupancyUnder(r.After.Owners)
 	if c.Floor != nil {
 		if r.Property.SortKey, err = s.OrderOf(tx, &r.Property, c.Floor); err != nil {
 			return nil, err

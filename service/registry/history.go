@@ -30,6 +30,7 @@ type State struct {
 	Use        model.Use        `json:"use" enum:"@use,"`
 	Incomplete string           `json:"incomplete" enum:"@incomplete,"`
 	Owners     []Owner          `json:"owners"`
+	Occupancy  model.Occupancy  `json:"occupancy,omitempty" enum:"@occupancy"`
 }
 
 // HistoryOf lists the changes of a home, the latest first.
@@ -65,6 +66,6 @@ func (s *Service) readState(sealed string) (State, error) {
 	}
 	return State{
 		Area: h.Area, AreaSource: h.AreaSource, Floor: h.Floor, Use: h.Use, Incomplete: h.Incomplete,
-		Owners: maskOwners(h.Owners),
+		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy,
 	}, nil
 }

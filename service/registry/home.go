@@ -117,9 +117,30 @@ func ChangedFields(before, after HomeState) []string {
 	note("certificate", before.Certificate == after.Certificate)
 	note("tenure", before.Tenure == after.Tenure)
 	note("note", before.Note == after.Note)
-	note("owners", slices.Equal(before.Owners, after.Owners))
+	note("owners", EqualOwners(before.Owners, after.Owners))
 	note("incomplete", before.Incomplete == after.Incomplete)
+	note("occupancy", before.Occupancy == after.Occupancy)
+	note("address", !slices.ContainsFunc(after.Owners, func(p Person) bool {
+		was, _ := before.findOwner(p.ID)
+		return was.Address != p.Address
+	}))
 	return fields
+}
+
+// EqualOwners compares owners without their addresses: moving house is no change of owners.
+func EqualOwners(a, b []Person) bool {
+	return slices.EqualFunc(a, b, func(p, q Person) bool {
+		p.Address = q.Address
+		return p == q
+	})
+}
+
+// OccupancyUnder returns the home's occupancy once it has these owners: unknown if all were replaced.
+func (h HomeState) OccupancyUnder(owners []Person) model.Occupancy {
+	if len(h.Owners) > 0 && len(RemovedOwners(h, HomeState{Owners: owners})) == len(h.Owners) {
+		return model.OccupancyUnknown
+	}
+	return h.Occupancy
 }
 
 // EqualValues reports whether two optional values are both absent or equal.

@@ -1,12 +1,14 @@
 package registry
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -69,4 +71,62 @@ func setMark(tx *gorm.DB, row any, on bool) (err error) {
 		return fmt.Errorf("mark a number: %w", err)
 	}
 	return nil
+}
+
+// HasWrongNumber is the condition on owners o that their own number is marked as wrong.
+const HasWrongNumber = "EXISTS (SELECT 1 FROM wrong_numbers w WHERE w.owner_id = o.id " +
+	"AND w.phone_index = o.phone_index)"
+
+// EraseWrongNumbers erases the marks of owners.
+var EraseWrongNumbers = store.DeleteRows("wrong_numbers").By("owner_id")
+
+// NumberMarks are a clerk's marks on one number; what is left out stays.
+type NumberMarks struct {
+	OwnerID  string `json:"owner_id" maxLength:"64"`
+	Position int    `json:"position" minimum:"0" doc:"among the owner's numbers on the home's page, from 0"`
+	Version  int    `json:"version" doc:"of the home as it was read; a change since then is 409"`
+	Wrong    *bool  `json:"wrong,omitempty"`
+	NoSMS    *bool  `json:"no_sms,omitempty"`
+}
+
+// MarkNumber sets or lifts the marks of one of a home's numbers.
+func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyID string, m NumberMarks) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		r, err := s.lockRevision(tx, propertyID, &m.Version)
+		if err != nil {
+			return err
+		}
+		homes, err := ReadContacts(tx, s.Vault, []string{propertyID})
+		if err != nil {
+			return err
+		}
+		owners := homes[propertyID].Owners
+		at := slices.IndexFunc(owners, func(o OwnerContact) bool { return o.ID == m.OwnerID })
+		if at < 0 || m.Position >= len(owners[at].Numbers) {
+			return fault.InvalidField("body.position", "没有找到这个号码，请刷新后再试")
+		}
+		verbs, err := s.applyMarks(tx, m, owners[at].Numbers[m.Position])
+		if err != nil {
+			return err
+		}
+		for _, verb := range verbs {
+			if err := s.AuditHome(ctx, tx, caller, &r.Property, verb, ""); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// applyMarks returns the audit verbs of what it has changed.
+func (s *Service) applyMarks(tx *gorm.DB, m NumberMarks, n Number) (verbs []string, err error) {
+	if m.Wrong != nil && *m.Wrong != n.Wrong {
+		verbs = append(verbs, map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}[*m.Wrong])
+		err = SetWrongNumber(tx, s.Vault, m.OwnerID, n.Phone, *m.Wrong, s.Now())
+	}
+	if err == nil && m.NoSMS != nil && *m.NoSMS != n.NoSMS {
+		verbs = append(verbs, map[bool]string{true: "stop_sms", false: "allow_sms"}[*m.NoSMS])
+		err = SetNoSMS(tx, s.Vault, n.Phone, *m.NoSMS, s.Now())
+	}
+	return verbs, err
 }

@@ -95,10 +95,11 @@ ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&n
 }
 
 // renewOwners gives a new id to the owners who differ from an earlier entry. The former owner's phone does not
-// pass on, because it would bind them again.
+// pass on, because it would bind them again; nor does their address.
 func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 	renewed := false
 	for i, now := range r.After.Owners {
+		stored, _ := r.Before.findOwner(now.ID)
 		for _, was := range earlier[now.ID] {
 			if !now.differsInBoth(was) {
 				continue
@@ -106,15 +107,21 @@ func (s *Service) renewOwners(r *Revision, earlier map[string][]Person) error {
 			if r.After.Owners[i].ID, renewed = "", true; now.Phone == was.Phone {
 				r.After.Owners[i].Phone = ""
 			}
+			if now.Address == stored.Address {
+				r.After.Owners[i].Address = ""
+			}
 		}
 	}
 	if !renewed {
 		return nil
 	}
+	if r.After.Occupancy == r.Before.Occupancy {
+		r.After.Occupancy = r.Before.OccupancyUnder(r.After.Owners)
+	}
 	entry := r.Entry
 	r.Property.Version-- // the same change, closed again
 	err := s.ReviseHome(r)
-	entry.AfterState = r.Entry.AfterState
+	entry.AfterState, entry.Fields = r.Entry.AfterState, r.Entry.Fields
 	r.Entry = entry
 	return err
 }

@@ -92,6 +92,7 @@ func (p *Person) inheritMissing(was *Person, g OwnerCorrection) {
 	if was == nil {
 		return
 	}
+	p.Address = was.Address
 	if g.Document == nil {
 		p.Document, p.DocumentKind, p.Sound, p.Kind = was.Document, was.DocumentKind, was.Sound, was.Kind
 	}

@@ -26,6 +26,9 @@ type Homes struct {
 	Room           string
 	Incomplete     string // a finding's code, or Any
 	Retired        bool   // the retired homes instead of the others
+	Occupancy      model.Occupancy
+	NoAddress      bool // let or empty, and no living owner has an address
+	WrongNumber    bool // of a living owner
 	Page
 }
 
@@ -66,6 +69,10 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 	narrow(len(rooms) > 0, "p.room IN ?", rooms)
 	narrow(h.Incomplete == Any, "p.incomplete <> ''")
 	narrow(h.Incomplete != Any && h.Incomplete != "", "p.incomplete = ?", h.Incomplete)
+	const hasOwner = "EXISTS (SELECT 1 FROM owners o WHERE o.property_id = p.id AND " + isAlive + " AND "
+	narrow(h.Occupancy != "", "p.occupancy = ?", h.Occupancy)
+	narrow(h.NoAddress, "p.occupancy IN ('let', 'empty') AND NOT "+hasOwner+"o.address <> '')")
+	narrow(h.WrongNumber, hasOwner+HasWrongNumber+")")
 	return from, args
 }
 
@@ -119,10 +126,12 @@ func (s *Service) listHomes(ctx context.Context, columns string, h Homes, whereE
 // Listed is a home of an estate with its owners masked, as a list shows it.
 type Listed struct {
 	Property
-	Owners []string
+	Owners                  []string
+	HasAddress, WrongNumber bool // of a living owner
 }
 
-const maskedOwners = "SELECT property_id, name_masked FROM owners WHERE property_id IN ? ORDER BY property_id, position"
+const maskedOwners = "SELECT property_id, name_masked, address <> '' AND " + isAlive + " AS has_address, " +
+	HasWrongNumber + " AND " + isAlive + " AS wrong FROM owners o WHERE property_id IN ? ORDER BY property_id, position"
 
 // Listing lists the homes in the caller's area with their owners masked, in
 // walking order. A page holds at most 500.
@@ -135,17 +144,21 @@ func (s *Service) Listing(ctx context.Context, caller model.Caller, h Homes) ([]
 	for _, p := range rows {
 		ids = append(ids, p.ID)
 	}
-	var owners []struct{ PropertyID, NameMasked string }
+	var owners []struct {
+		PropertyID, NameMasked string
+		HasAddress, Wrong      bool
+	}
 	if err := s.DB.Read(ctx).Raw(maskedOwners, ids).Scan(&owners).Error; err != nil {
 		return nil, 0, fmt.Errorf("list owners: %w", err)
 	}
-	of := map[string][]string{}
-	for _, o := range owners {
-		of[o.PropertyID] = append(of[o.PropertyID], o.NameMasked)
+	out, byID := make([]Listed, len(rows)), map[string]*Listed{}
+	for i, p := range rows {
+		out[i].Property, byID[p.ID] = p, &out[i]
 	}
-	out := make([]Listed, 0, len(rows))
-	for _, p := range rows {
-		out = append(out, Listed{p, of[p.ID]})
+	for _, o := range owners {
+		l := byID[o.PropertyID]
+		l.Owners = append(l.Owners, o.NameMasked)
+		l.HasAddress, l.WrongNumber = l.HasAddress || o.HasAddress, l.WrongNumber || o.Wrong
 	}
 	return out, total, nil
 }

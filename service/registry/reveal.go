@@ -44,6 +44,7 @@ type RevealedOwner struct {
 	DocumentKind rule.DocumentKind `json:"document_kind" enum:"@document_kind,"`
 	Phone        string            `json:"phone"`
 	Share        string            `json:"share"`
+	Address      string            `json:"address,omitempty" doc:"postal"`
 }
 
 // Reveal shows whose one home is in full, for a reason that goes into the
@@ -74,7 +75,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 		for _, o := range h.Owners {
 			out.Owners = append(out.Owners, RevealedOwner{
 				ID: o.ID, Kind: o.Kind, Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind, Phone: o.Phone,
-				Share: o.shareText(),
+				Share: o.shareText(), Address: o.Address,
 			})
 		}
 		area, err := s.AreaOf(tx, p.EstateID)

@@ -114,6 +114,9 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	if v.After.Tenure == after.Tenure {
 		v.After.Tenure = before.Tenure
 	}
+	if v.After.Occupancy == after.Occupancy {
+		v.After.Occupancy = before.Occupancy
+	}
 	v.After.AssessCompleteness(before.Incomplete)
 	return v, nil
 }

@@ -26,7 +26,7 @@ type Transfer struct {
 
 // TransferHome gives a home its new owners. Unlike a correction it never takes
 // a buyer for the seller because of a like name, and nothing of the seller
-// passes on: phone, share, certificate and tenure.
+// passes on: phone, address, share, certificate and tenure.
 func (s *Service) TransferHome(ctx context.Context, caller model.Caller, id string, t Transfer,
 	dryRun bool) (consequences []string, err error) {
 	switch t.Reason, err = CheckReason(t.Reason); {
@@ -72,6 +72,7 @@ func (t *Transfer) applyTo(h *HomeState, today quantity.Date) error {
 	if len(staying) == len(h.Owners) && len(owners) == len(h.Owners) {
 		return fault.InvalidField("body.owners", "产权人没有变化；只改份额或联系方式，请使用“更正”")
 	}
+	h.Occupancy = h.OccupancyUnder(owners)
 	h.Owners, h.Certificate, h.Tenure = owners, rule.Clean(t.Certificate, certificateLimit), model.TenurePrivate
 	if !slices.ContainsFunc(owners, func(p Person) bool { return rule.Kind(p.Kind) != rule.Organisation }) {
 		h.Tenure = model.TenureOrganisation

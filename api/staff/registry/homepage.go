@@ -24,6 +24,7 @@ type homePage struct {
 	Bindings []boundBody              `json:"bindings" doc:"who is tied to it on the phone"`
 	Past     []pastBinding            `json:"past_bindings" doc:"over, but not ended by the office, which can still do so"`
 	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death by owner id"`
+	Contacts []maskedContact          `json:"contacts"`
 	Motions  []homeMotion             `json:"motions" doc:"the newest ten"`
 	Cases    []api.CaseBody           `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
 	Pledges  []api.PledgeBody         `json:"pledges"`
@@ -81,6 +82,9 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 	}
 	body := homePage{Home: home.Body}
 	if body.Deaths, err = h.Registry.DeathsOf(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	if body.Contacts, err = h.listContacts(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	ties, err := h.listBoundTo(ctx, in.ID)

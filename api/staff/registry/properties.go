@@ -28,6 +28,7 @@ type HomeFacts struct {
 	AreaSource model.AreaSource `json:"area_source" enum:"@area_source," doc:"registry, survey, contract, declared; empty when it is not known"`
 	Tenure     model.Tenure     `json:"tenure" enum:"@tenure,"`
 	Incomplete string           `json:"incomplete" enum:"@incomplete," doc:"the finding that is still to be mended; empty for a sound home"`
+	Occupancy  model.Occupancy  `json:"occupancy,omitempty" enum:"@occupancy"`
 	Version    int              `json:"version"`
 	UpdatedAt  time.Time        `json:"updated_at"`
 	RetiredAt  *time.Time       `json:"retired_at,omitempty"`
@@ -36,8 +37,9 @@ type HomeFacts struct {
 // HomeBody is a home as the office lists it.
 type HomeBody struct {
 	HomeFacts
-	Owners   []string           `json:"owners_masked"`
-	Bindings []binding.Occupant `json:"bindings" doc:"who is bound to it on the phone, or waits to be"`
+	Owners      []string           `json:"owners_masked"`
+	Bindings    []binding.Occupant `json:"bindings" doc:"who is bound to it on the phone, or waits to be"`
+	WrongNumber bool               `json:"wrong_number,omitempty" doc:"an owner's number is marked as wrong"`
 }
 
 // sheetBody is a home with its owners, masked.
@@ -94,16 +96,20 @@ func (h *handlers) onHome(r api.Route) api.Route {
 
 func (h *handlers) listHomes(ctx context.Context, in *struct {
 	api.Page
-	EstateID   string `query:"estate_id" maxLength:"64"`
-	Building   string `query:"building" maxLength:"64"`
-	Unit       string `query:"unit" maxLength:"64"`
-	Room       string `query:"room" maxLength:"64"`
-	Incomplete string `query:"incomplete" enum:"any,@incomplete"`
-	Retired    bool   `query:"retired" doc:"the retired homes instead of the others"`
+	EstateID    string          `query:"estate_id" maxLength:"64"`
+	Building    string          `query:"building" maxLength:"64"`
+	Unit        string          `query:"unit" maxLength:"64"`
+	Room        string          `query:"room" maxLength:"64"`
+	Incomplete  string          `query:"incomplete" enum:"any,@incomplete"`
+	Retired     bool            `query:"retired" doc:"the retired homes instead of the others"`
+	Occupancy   model.Occupancy `query:"occupancy" enum:"@occupancy"`
+	NoAddress   bool            `query:"no_address" doc:"only let and empty homes without a postal address"`
+	WrongNumber bool            `query:"wrong_number" doc:"only homes in which an owner's number is marked as wrong"`
 }) (*api.Body[api.List[HomeBody]], error) {
 	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.Homes{
 		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
-		Retired: in.Retired, Page: toPage(in.Page),
+		Retired: in.Retired, Occupancy: in.Occupancy, NoAddress: in.NoAddress, WrongNumber: in.WrongNumber,
+		Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err
@@ -117,7 +123,8 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(homes, total, func(l registry.Listed) HomeBody {
-		return HomeBody{HomeFacts: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID]}
+		return HomeBody{HomeFacts: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID],
+			WrongNumber: l.WrongNumber}
 	})), nil
 }
 
@@ -200,7 +207,7 @@ func homeOf(p registry.Property) HomeFacts {
 	return HomeFacts{
 		ID: p.ID, EstateID: p.EstateID, Estate: p.Estate, Label: p.Label, Building: p.Building, Unit: p.Unit, Room: p.Room,
 		Floor: p.Floor, Use: p.Use, Area: p.Area, AreaSource: p.AreaSource,
-		Tenure:     p.Tenure,
+		Tenure: p.Tenure, Occupancy: p.Occupancy,
 		Incomplete: p.Incomplete, Version: p.Version, UpdatedAt: p.UpdatedAt, RetiredAt: p.RetiredAt,
 	}
 }

@@ -202,12 +202,24 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 		if waits, err := s.needsClerk(tx, c, true); err != nil || waits {
 			return b, ForCommunity, err
 		}
+		if wrong, err := hasWrongNumber(tx, owner); err != nil || wrong {
+			return b, ForCommunity, err
+		}
 	}
 	b.Proof, b.Status, b.DecidedAt = proof, model.BindingVerified, &now
 	if c.Relation == model.RelationOwner {
 		b.OwnerID = owner
 	}
 	return b, "", nil
+}
+
+// hasWrongNumber reports whether an owner's listed number is known to be somebody else's, and so proves nothing.
+func hasWrongNumber(tx *gorm.DB, ownerID string) (wrong bool, _ error) {
+	err := tx.Raw("SELECT "+registry.HasWrongNumber+" FROM owners o WHERE o.id = ?", ownerID).Scan(&wrong).Error
+	if err != nil {
+		return false, fmt.Errorf("read the marks of owner %s: %w", ownerID, err)
+	}
+	return wrong, nil
 }
 
 // matchOwner compares a claim with each living owner of the home; the stronger proof goes first.

@@ -156,7 +156,7 @@ func (s *siteEntry) createHomes(lines []*line) (err error) {
 	s.changes.Created += len(lines)
 	for _, l := range lines {
 		s.listHome(HomeCreated, "", labelOf(l.place), registry.HomeState{},
-			registry.HomeState{Area: l.home.Area, Owners: l.home.Owners})
+			registry.HomeState{Area: l.home.Area, Owners: l.home.Owners, Occupancy: l.home.Occupancy})
 	}
 	ready := make(chan homeRows, 2)
 	go func() {

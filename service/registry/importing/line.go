@@ -128,7 +128,7 @@ func lineOf(row *roster.Row) *line {
 			Area: row.Area, AreaSource: model.AreaSource(row.AreaSource),
 			Floor: row.Floor, FloorPrinted: rule.Clean(row.FloorLabel, floorLimit), Use: model.Use(row.Use),
 			Certificate: row.Certificate, Tenure: model.Tenure(row.Tenure), Note: row.Note,
-			MoreOwners: row.MoreOwners,
+			MoreOwners: row.MoreOwners, Occupancy: row.Occupancy,
 		},
 	}
 	if row.BuiltYear != nil {
@@ -150,7 +150,7 @@ func (l *line) takeOwners(row *roster.Row) {
 		numbered = numbered || o.Document != ""
 		l.home.Owners = append(l.home.Owners, registry.Person{
 			Kind: model.OwnerKind(o.Kind), Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind,
-			Sound: o.DocumentSound,
+			Sound: o.DocumentSound, Address: o.Address,
 			Phone: o.Phone, ShareNum: o.ShareNum, ShareDen: o.ShareDen,
 		})
 	}

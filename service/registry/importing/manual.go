@@ -134,11 +134,15 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 	if outdated(func(a, b registry.HomeState) bool { return a.Tenure == b.Tenure }) {
 		said.Tenure = stored.Tenure
 	}
+	if outdated(func(a, b registry.HomeState) bool { return a.Occupancy == b.Occupancy }) {
+		said.Occupancy = model.OccupancyUnknown // the stored one stays, unless the home is sold
+	}
 	listed := said.Owners
 	said.Owners = h.dropOutdatedDetails(stored.Owners, listed)
 	if !samePeople(mergeOwners(stored, said), stored.Owners) && h.namesFormerOwners(listed, said.Owners) {
 		said.Owners = withPhonesOf(stored.Owners, said.Owners)
 		said.Certificate, said.Tenure = stored.Certificate, stored.Tenure // the line's are the former owners'
+		said.Occupancy = stored.Occupancy
 	}
 	return said
 }
@@ -147,7 +151,7 @@ func (h history) dropOutdated(stored, said registry.HomeState) registry.HomeStat
 // names one who had left by then. Corrected are the listed owners under their present names.
 func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	if !h[len(h)-1].death {
-		h = h.untilEdit(func(a, b registry.HomeState) bool { return slices.Equal(a.Owners, b.Owners) })
+		h = h.untilEdit(func(a, b registry.HomeState) bool { return registry.EqualOwners(a.Owners, b.Owners) })
 	}
 	if len(h) == 0 || samePeople(corrected, h[len(h)-1].after.Owners) {
 		return false
@@ -164,7 +168,7 @@ func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	})
 }
 
-// dropOutdatedDetails does for each owner's name, document, phone and share what dropOutdated does for the home.
+// dropOutdatedDetails does for each owner's details what dropOutdated does for the home.
 func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registry.Person {
 	owners, oldShares := slices.Clone(listed), false
 	for i, now := range h.identifyOwners(stored, listed) {
@@ -182,6 +186,9 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 		}
 		if outdated(func(p registry.Person) string { return p.Phone }) {
 			o.Phone = now.Phone
+		}
+		if outdated(func(p registry.Person) string { return p.Address }) {
+			o.Address = now.Address
 		}
 		oldShares = oldShares || outdated(shareOf)
 	}
@@ -224,12 +231,12 @@ func (h history) identifyOwners(stored, listed []registry.Person) []*registry.Pe
 	return found
 }
 
-// withPhonesOf returns the stored owners with the phones that a line gives for them.
+// withPhonesOf returns the stored owners with the phones and addresses that a line gives for them.
 func withPhonesOf(stored, listed []registry.Person) []registry.Person {
 	owners := slices.Clone(stored)
 	for i, o := range matchPeople(listed, owners) {
 		if o != nil {
-			o.Phone = mergePhone(listed[i].Phone, o.Phone)
+			o.Phone, o.Address = mergePhone(listed[i].Phone, o.Phone), firstNonEmpty(listed[i].Address, o.Address)
 		}
 	}
 	return owners

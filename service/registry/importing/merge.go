@@ -26,6 +26,7 @@ func mergeHome(before, said registry.HomeState) registry.HomeState {
 	after.Tenure = firstNonEmpty(after.Tenure, before.Tenure)
 	after.Note = firstNonEmpty(after.Note, before.Note)
 	after.Owners = mergeOwners(before, said)
+	after.Occupancy = firstNonEmpty(said.Occupancy, before.OccupancyUnder(after.Owners))
 	after.AssessCompleteness(said.Incomplete, before.Incomplete)
 	return after
 }
@@ -74,7 +75,7 @@ func mergeOwners(before, said registry.HomeState) []registry.Person {
 		if registry.IsMaskOf(registry.NameKey(o.Name), registry.NameKey(was.Name)) {
 			o.Name = was.Name
 		}
-		o.Phone = mergePhone(o.Phone, was.Phone)
+		o.Phone, o.Address = mergePhone(o.Phone, was.Phone), firstNonEmpty(o.Address, was.Address)
 		o.ShareNum, o.ShareDen = was.ShareNum, was.ShareDen
 	}
 	if others || said.Owners[0].ShareDen > 0 { // the shares were those of other people together, or the list gives them

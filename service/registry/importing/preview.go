@@ -107,6 +107,7 @@ func compareStates(stored, listed registry.HomeState) []Difference {
 		{"楼层", floorText(stored), floorText(listed), ""},
 		{"用途", string(stored.Use), string(listed.Use), "use"},
 		{"产权性质", string(stored.Tenure), string(listed.Tenure), "tenure"},
+		{"居住情况", registry.OccupancyWords[stored.Occupancy], registry.OccupancyWords[listed.Occupancy], ""},
 	} {
 		if d.Stored != d.Listed {
 			found = append(found, d)
@@ -142,6 +143,7 @@ func compareOwners(stored, listed []registry.Person) (found []Difference) {
 		add(was.Name != is.Name, "姓名", was.MaskedName(), is.MaskedName())
 		add(was.Document != is.Document, "证件号码", rule.MaskDocument(was.Document), rule.MaskDocument(is.Document))
 		add(was.Phone != is.Phone, "电话", rule.MaskPhone(was.Phone), rule.MaskPhone(is.Phone))
+		add(was.Address != is.Address, "通讯地址", registry.MaskAddress(was.Address), registry.MaskAddress(is.Address))
 		add(shareOf(*was) != shareOf(is), "份额", shareOf(*was), shareOf(is))
 	}
 	return found

@@ -54,6 +54,11 @@ const (
 	UseUnclear             Code = "use_unclear" // a name mentions parking spaces or cellars, and no column gives the use
 	ShareUnreadable        Code = "share_unreadable"
 	NumberOfAccessory      Code = "number_of_accessory" // a stored cellar or parking space has the home's number
+	OccupancyUnclear       Code = "occupancy_unclear"   // once for each wording in a sheet
+	OccupancyDiffers       Code = "occupancy_differs"
+	OccupancyOpen          Code = "occupancy_open"  // once a sheet: a no that leaves two kinds
+	OccupancyApart         Code = "occupancy_apart" // in a further sheet without owners and areas
+	AddressUnclear         Code = "address_unclear"
 )
 
 var messages = map[Code]string{
@@ -96,6 +101,11 @@ var messages = map[Code]string{
 	UseUnclear:             "名称中提到车位或储藏室，但没有“用途”一列，已按住宅计入表决；如有车位、储藏室，请加一列“用途”",
 	ShareUnreadable:        "份额无法识别、与产权人对不上或者合计超过全部，没有录入份额，请核对",
 	NumberOfAccessory:      "名册中已有同一房号的车位或储藏室，会被本行覆盖；如果本行是住宅，请填写用途，并把车位或储藏室写在同一份名册中",
+	OccupancyUnclear:       "看不出是自住、出租还是空置，这一格和同样写法的格子没有录入；房屋照常导入",
+	OccupancyDiffers:       "同一套房屋的居住情况前后不一致，没有录入；房屋照常导入",
+	OccupancyOpen:          "只填“否”的行看不出是自住、出租还是空置，居住情况保持原样；请直接填写自住、出租或空置",
+	OccupancyApart:         "这张工作表的居住情况没有录入，请把这一列放到有产权人的工作表中",
+	AddressUnclear:         "不像一个能收到信的完整地址，没有录入；房屋照常导入",
 }
 
 // LeavesOut reports whether a row with this error names no home of its own, so
@@ -108,7 +118,7 @@ var warnings = []Code{
 	AreaFromCharges,
 	OwnerUncertain, OwnersUnnamed, OwnerNameAside, CoOwnerAssumed, EstateInferred, LineUnknown,
 	OthersLeftOut, OwnersTogether, RoomsTogether, FormerLeftOut, NameStruck, UseUnclear, ShareUnreadable,
-	NumberOfAccessory,
+	NumberOfAccessory, OccupancyUnclear, OccupancyDiffers, OccupancyOpen, OccupancyApart, AddressUnclear,
 }
 
 // isError reports whether the code is an error and not a warning.

@@ -44,7 +44,8 @@ var (
 func (t *tableReader) findStates() {
 	t.allFormer = formerSheet.MatchString(rule.Fold(t.grid.name))
 	for _, c := range t.columns {
-		if !slices.Contains([]field{unknown, note, tenure, share, role}, c.field) || otherState.MatchString(c.heading) {
+		if !slices.Contains([]field{unknown, note, tenure, share, role, occupancy}, c.field) ||
+			otherState.MatchString(c.heading) {
 			continue
 		}
 		state := stateColumn{index: c.index}

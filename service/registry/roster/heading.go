@@ -37,6 +37,8 @@ const (
 	tenure
 	builtYear
 	note
+	occupancy // 居住情况
+	postal    // where an owner gets letters: 通讯地址
 	fieldCount
 )
 
@@ -45,7 +47,7 @@ var fieldNames = map[string]field{
 	"estate": estate, "community": community, "building": building, "unit": unit, "floor": floor, "room": room,
 	"address": address, "use": use, "area": area, "area_source": areaSource, "certificate": certificate,
 	"owner": owner, "document": document, "document_kind": documentKind, "phone": phone, "tenure": tenure,
-	"built_year": builtYear, "note": note, "ignore": serial,
+	"built_year": builtYear, "note": note, "occupancy": occupancy, "postal_address": postal, "ignore": serial,
 }
 
 // vocabulary holds the names that offices give to columns, without units,
@@ -191,6 +193,9 @@ func meaningOf(headings []string) meaning {
 			return m
 		}
 	}
+	if m, ok := contactMeaning(group, last, aside); ok {
+		return m
+	}
 	if m, ok := personMeaning(group, last, aside); ok {
 		if otherRight.MatchString(group) {
 			m.who = somebody
@@ -335,6 +340,8 @@ var guesses = []struct {
 	name  string
 	words *regexp.Regexp
 }{
+	{"postal_address", regexp.MustCompile(`(通[讯信]|联[系络]|邮[寄政]|收[件信]|送达).*址|` + residenceWords)},
+	{"occupancy", regexp.MustCompile(`自住|空置`)},
 	{"area", regexp.MustCompile(`面积|平米|平方`)},
 	{"document_kind", regexp.MustCompile(`证件.*(类|种)`)},
 	{"document", regexp.MustCompile(`身份证|证件|信用代码|公民身份`)},

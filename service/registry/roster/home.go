@@ -40,11 +40,12 @@ type tableReader struct {
 // A listedHome is one home of the list with the rows that tell of it.
 type listedHome struct {
 	record
-	table   *tableReader
-	row     Row
-	last    int  // the number of its last row
-	assumed bool // a row without a room counts to it though it has an area
-	differs bool // its rows give different areas
+	table    *tableReader
+	row      Row
+	last     int  // the number of its last row
+	assumed  bool // a row without a room counts to it though it has an area
+	differs  bool // its rows give different areas
+	disputed bool // its rows give different occupancies
 
 	people *listedHome // the home in the sheet that lists its owners
 	joined bool        // counts with the home of another sheet
@@ -237,6 +238,7 @@ func (h *listedHome) addOwners(r record) {
 		}
 	}
 	h.owners, h.shares = append(h.owners, r.owners...), append(h.shares, r.shares...)
+	h.addOccupancy(&r)
 	h.text[certificate] = joinWords(h.text[certificate], r.text[certificate])
 	h.last = r.number
 	if r.fault != "" {

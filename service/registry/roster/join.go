@@ -67,6 +67,9 @@ func (r *reader) readPartial() error {
 	joinByRoom(withAreas, withOwners)
 	for _, h := range slices.Concat(withAreas, withOwners, others) {
 		if h.joined || h.table.tellsNothing() && r.lists(&h.row) {
+			if !h.joined && h.occupancy != "" {
+				h.table.warnOnce(OccupancyApart, h.table.occupancies[0].index)
+			}
 			continue
 		}
 		if err := h.table.judgeHome(h); err != nil {
@@ -154,6 +157,7 @@ func placeIn(homes []*listedHome, name estateName) {
 // takeOver adds what another sheet says of the home.
 func (h *listedHome) takeOver(p *listedHome) {
 	h.owners, h.shares, h.people, p.joined = p.owners, p.shares, p, true
+	h.addOccupancy(&p.record)
 	for f := range h.text {
 		h.text[f] = cmp.Or(h.text[f], p.text[f])
 	}

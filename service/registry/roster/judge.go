@@ -60,6 +60,7 @@ func (t *tableReader) describeHome(h *listedHome) {
 	}
 	row.AreaSource = cmp.Or(rule.AreaSourceOf(h.text[areaSource]), t.source)
 	row.Certificate = rule.Clean(h.text[certificate], certificateLimit)
+	row.Occupancy = h.occupancy
 	row.Tenure = rule.TenureOf(h.text[tenure])
 	row.Note = rule.Clean(h.text[note], noteLimit)
 	t.sourced = t.sourced || row.AreaSource != ""

@@ -11,15 +11,17 @@ import (
 // A layout says which column of a table holds what.
 type layout struct {
 	*table
-	at        [fieldCount]int // the column of a field from 0, or -1; people stand in owners
-	owners    []ownerColumns
-	taken     personRole // whose names are taken for the owners
-	areaKind  areaKind
-	areaKinds int             // how many sorts of a home's area stand side by side
-	shared    int             // the column of shared parts that is added to the inner area, or -1
-	withUnit  bool            // a cell for the building holds the stairwell too
-	source    rule.AreaSource // what the area's heading says of its origin
-	leftOut   []column        // whose headings are not known, or about something else
+	at          [fieldCount]int // the column of a field from 0, or -1; people stand in owners
+	owners      []ownerColumns
+	taken       personRole // whose names are taken for the owners
+	areaKind    areaKind
+	areaKinds   int             // how many sorts of a home's area stand side by side
+	shared      int             // the column of shared parts that is added to the inner area, or -1
+	withUnit    bool            // a cell for the building holds the stairwell too
+	source      rule.AreaSource // what the area's heading says of its origin
+	occupancies []column
+	postal      []postalColumn
+	leftOut     []column // whose headings are not known, or about something else
 }
 
 // ownerColumns are the names of owners with the columns that tell more of the
@@ -45,6 +47,10 @@ func layoutOf(t *table) layout {
 				l.leftOut = append(l.leftOut, c)
 				strange = append(strange, c.index)
 			}
+		case occupancy:
+			l.occupancies, strange = append(l.occupancies, c), append(strange, c.index)
+		case postal:
+			strange = append(strange, c.index)
 		case owner, document, documentKind, phone:
 			persons = append(persons, c)
 		default:
@@ -69,6 +75,7 @@ func layoutOf(t *table) layout {
 			func(word string) bool { return nameOf(word).field == unit })
 	}
 	l.chooseOwners(persons, strange)
+	l.choosePostal()
 	if c := l.placedColumn(area); c != nil {
 		l.areaKind = c.kind
 		if strings.Contains(c.heading, "面积") {

@@ -156,7 +156,8 @@ func (t *tableReader) isSummary(row int, filled []int) bool {
 			continue
 		}
 		folded := rule.Fold(said)
-		words := c == t.at[note] || t.isOwnerColumn(c) // where 张小计 may stand
+		words := c == t.at[note] || t.isOwnerColumn(c) || // where 张小计 may stand
+			slices.ContainsFunc(t.postal, func(p postalColumn) bool { return p.index == c && c != t.at[address] })
 		if totalPattern.MatchString(folded) && len([]rune(folded)) <= 20 && (!words || len([]rune(folded)) == 2) {
 			return true
 		}

@@ -45,6 +45,7 @@ func readOwners(cells []ownerCells, today quantity.Date) owners {
 	for _, g := range groups {
 		o.addGroup(g, today)
 	}
+	giveAddresses(o.list, cells)
 	return o
 }
 

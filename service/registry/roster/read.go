@@ -57,7 +57,8 @@ type Options struct {
 	// Columns say what a column is, by its letters, in every sheet or in one:
 	// {"I": "area", "名册!K": "ignore"}. The words are estate, community, building,
 	// unit, floor, room, address, use, area, area_source, certificate, owner,
-	// document, document_kind, phone, tenure, built_year, note and ignore.
+	// document, document_kind, phone, tenure, built_year, note, occupancy,
+	// postal_address and ignore.
 	Columns map[string]string
 }
 

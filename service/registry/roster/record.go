@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongdi/internal/workbook"
+	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
 
@@ -22,6 +23,7 @@ type record struct {
 	at     field // where the fault is
 	empty  bool  // no cell says which home it is, or only that it is the one above
 
+	occupancy model.Occupancy
 	innerOnly bool // its area lacks the shared parts, which other homes have
 
 	shares          []*big.Rat // of its owners
@@ -34,7 +36,8 @@ type record struct {
 // ownerCells are the cells of a record that tell of the same owners.
 type ownerCells struct {
 	names, documents, kinds, phones string
-	cut                             bool // a document's cell lost its last digits
+	cut                             bool         // a document's cell lost its last digits
+	addressees                      *[]addressee // of the whole line; nil if the table has no addresses
 }
 
 func (c ownerCells) isBlank() bool { return c == ownerCells{} }
@@ -79,6 +82,7 @@ func (t *tableReader) readRecord(row int) record {
 		r.shares = t.readShares(row)
 	}
 	t.dropFormer(&r)
+	t.readContacts(&r)
 	return r
 }
 

@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 )
@@ -15,6 +16,7 @@ type Owner struct {
 	DocumentKind  rule.DocumentKind // empty of an organisation's code
 	DocumentSound bool
 	Phone         string
+	Address       string // postal
 
 	ShareNum, ShareDen int64 // 0/0 where the list gives no shares
 }
@@ -46,6 +48,7 @@ type Row struct {
 	Tenure      rule.Tenure
 	BuiltYear   *int
 	Note        string
+	Occupancy   model.Occupancy
 
 	Key     string   // the home within its estate
 	Finding *Finding // the error, nil for a sound row

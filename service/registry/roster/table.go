@@ -434,7 +434,8 @@ func (t *table) hasColumn(match func(column) bool) bool { return slices.Contains
 func (t *table) listsHomes() bool {
 	fields := map[field]bool{}
 	for _, c := range t.columns {
-		if c.field != unknown && c.field != serial && c.field != note && c.who != somebody && c.kind.isHomes() {
+		if !slices.Contains([]field{unknown, serial, note, occupancy, postal}, c.field) &&
+			c.who != somebody && c.kind.isHomes() {
 			fields[c.field] = true
 		}
 	}

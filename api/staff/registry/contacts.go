@@ -1,0 +1,65 @@
+package registry
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/registry"
+)
+
+// maskedContact says how a living owner can be reached.
+type maskedContact struct {
+	OwnerID string         `json:"owner_id"`
+	Name    string         `json:"name_masked"`
+	Address string         `json:"address_masked"`
+	Numbers []maskedNumber `json:"numbers" doc:"the valid ones; the first owner also has the list's further numbers"`
+}
+
+type maskedNumber struct {
+	Phone  string `json:"phone_masked"`
+	Mobile bool   `json:"mobile"`
+	Wrong  bool   `json:"wrong"`
+	NoSMS  bool   `json:"no_sms"`
+}
+
+func (h *handlers) registerContacts(a *api.API) {
+	route := func(path, summary string) api.Route {
+		r := staff.NewRoute(http.MethodPatch, path, "房屋档案", summary, model.EditRegistry)
+		r.Status = http.StatusNoContent
+		return h.onHome(r)
+	}
+	api.Handle(a, route("/properties/{id}/contacts", "set who lives in a home, and its owners' postal addresses"),
+		h.setContacts)
+	api.Handle(a, route("/properties/{id}/number-marks", "mark a number as wrong or as wanting no SMS, or lift that"),
+		h.markNumber)
+}
+
+func (h *handlers) listContacts(ctx context.Context, propertyID string) (list []maskedContact, _ error) {
+	owners, err := h.Registry.ListContacts(ctx, propertyID)
+	for _, o := range owners {
+		c := maskedContact{OwnerID: o.ID, Name: o.NameMasked, Address: registry.MaskAddress(o.Address)}
+		for _, n := range o.Numbers {
+			c.Numbers = append(c.Numbers, maskedNumber{roster.MaskPhone(n.Phone), n.Mobile, n.Wrong, n.NoSMS})
+		}
+		list = append(list, c)
+	}
+	return list, err
+}
+
+func (h *handlers) setContacts(ctx context.Context, in *struct {
+	HomePath
+	Body registry.ContactChange
+}) (*api.Nothing, error) {
+	return nil, h.Registry.SetContacts(ctx, api.Caller(ctx), in.ID, in.Body)
+}
+
+func (h *handlers) markNumber(ctx context.Context, in *struct {
+	HomePath
+	Body registry.NumberMarks
+}) (*api.Nothing, error) {
+	return nil, h.Registry.MarkNumber(ctx, api.Caller(ctx), in.ID, in.Body)
+}

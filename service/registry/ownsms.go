@@ -1,0 +1,86 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+)
+
+// SMSWish is whether an owner takes SMS.
+type SMSWish struct {
+	Phones []string `json:"phones_masked" doc:"one's mobile numbers in the owners' list"`
+	NoSMS  bool     `json:"no_sms" doc:"for all of them"`
+}
+
+// listOwnNumbers returns the mobile numbers that the list has for a bound owner, never a co-owner's.
+func (s *Service) listOwnNumbers(db *gorm.DB, residentID string) (own []Number, _ error) {
+	bound, err := readBindings(db, "b.resident_id = ? AND b.relation = 'owner' AND "+ActiveBinding, residentID, s.Now())
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range bound {
+		homes, err := ReadContacts(db, s.Vault, []string{b.PropertyID})
+		if err != nil {
+			return nil, err
+		}
+		verified, err := s.Vault.Reveal(BoundPhoneField, b.Phone)
+		if err != nil {
+			return nil, fmt.Errorf("read binding %s: %w", b.ID, err)
+		}
+		for _, n := range homes[b.PropertyID].numbersOf(b.OwnerID, verified) {
+			if n.Mobile && !n.Wrong && !slices.Contains(own, n) {
+				own = append(own, n)
+			}
+		}
+	}
+	return own, nil
+}
+
+// numbersOf returns the numbers of whoever is bound as an owner, who may be unnamed, and has a verified phone or none.
+func (h HomeContacts) numbersOf(ownerID, verified string) (numbers []Number) {
+	for _, o := range h.Owners {
+		sole := len(h.Owners) == 1 && (ownerID == "" || ownerID == o.ID)
+		for i, n := range o.Numbers {
+			if sole || o.ID == ownerID && i == 0 || n.Phone == verified {
+				numbers = append(numbers, n)
+			}
+		}
+	}
+	return numbers
+}
+
+// ReadSMSWish returns a resident's wish.
+func (s *Service) ReadSMSWish(ctx context.Context, residentID string) (SMSWish, error) {
+	own, err := s.listOwnNumbers(s.DB.Read(ctx), residentID)
+	wish := SMSWish{NoSMS: len(own) > 0}
+	for _, n := range own {
+		wish.Phones, wish.NoSMS = append(wish.Phones, rule.MaskPhone(n.Phone)), wish.NoSMS && n.NoSMS
+	}
+	return wish, err
+}
+
+// SetSMSWish stops or allows SMS to all of a bound owner's numbers.
+func (s *Service) SetSMSWish(ctx context.Context, caller model.Caller, refused bool) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		own, err := s.listOwnNumbers(tx, caller.ID)
+		if err != nil {
+			return err
+		}
+		if len(own) == 0 {
+			return fault.InvalidField("body.no_sms", "名册上没有找到您的手机号，请联系社区")
+		}
+		for _, n := range own {
+			if err := SetNoSMS(tx, s.Vault, n.Phone, refused, s.Now()); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

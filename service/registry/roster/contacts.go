@@ -1,0 +1,197 @@
+package roster
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/internal/workbook"
+	rule "gongdi/model/rule/roster"
+)
+
+// Who lives in a home and where its owners get letters. Neither ever makes a row faulty: a doubtful value is
+// left out with a warning.
+
+const residenceWords = `(?:现在?|目前|实际|经常)(?:住址|居住地址?|居地址?|住地址?)|常住地址?|居住地址?`
+
+var (
+	occupancyHeading = regexp.MustCompile(`^(?:房屋|住房|房产|房间)?(?:目前|当前|实际|现)?` +
+		`(?:(?:居住|使用|入住)(?:情况|状态|状况|现状)|居住(?:类型|性质|方式)|(?:出租|租赁)(?:情况|状态))$|` +
+		`^(?:房屋|住房|房间)(?:状态|现状)$|^(?:(?:自住|出租|空置)[/、或]?){2,3}$|^occupancy$`)
+	occupancyQuestion = regexp.MustCompile(`^(?:房屋|业主)?是否(?:业主|本人|已)?(?:自住|出租|空置)$`)
+	postalHeading     = regexp.MustCompile(`(?:(?:通[讯信]|联[系络]|邮[寄政]|收[件信]|送达)[/、或]?)+(?:详细)?[地住]址[1-3]?$|` +
+		`(?:mailing|postal)address$`)
+	residenceHeading = regexp.MustCompile(`(?:` + residenceWords + `|(?:家庭)?住址|地址)$`)
+	livesAtHeading   = regexp.MustCompile(`^(?:` + residenceWords + `)$`)
+)
+
+// contactMeaning reads the headings of occupancy and of addresses that cannot be the home's own.
+func contactMeaning(group, last, aside string) (meaning, bool) {
+	if occupancyHeading.MatchString(last) || occupancyQuestion.MatchString(last) ||
+		occupancyHeading.MatchString(group) && slices.Contains([]string{"自住", "出租", "空置"}, last) {
+		return meaning{field: occupancy}, !accessoryWord.MatchString(group)
+	}
+	m := meaning{field: postal}
+	whose, found := cutEnd(last, postalHeading)
+	if !found {
+		whose, found = cutEnd(last, residenceHeading)
+		if m.rank = 1; !found || wordMeaning(last).field != unknown ||
+			!whoOf(whose).mayBeSeveral() && !livesAtHeading.MatchString(last) {
+			return meaning{}, false
+		}
+	}
+	if !personWord.MatchString(aside) {
+		aside = ""
+	}
+	m.who = cmp.Or(whoOf(whose), whoOf(aside), whoOf(strings.TrimSuffix(group, "联系方式")))
+	return m, true
+}
+
+// A postalColumn holds the address of the owners in one column of names, or of all in its row.
+type postalColumn struct {
+	column
+	names int // -1 for all
+}
+
+// choosePostal finds the owners' addresses. One that may be somebody else's is left out, for the clerk to decide.
+func (l *layout) choosePostal() {
+	var found []column
+	for _, c := range l.columns {
+		if c.field == postal {
+			found = append(found, c)
+		} else if c.field == address && c.rank > 0 && (c.who.mayBeSeveral() || livesAtHeading.MatchString(c.word)) {
+			found = append(found, c)
+			l.leftOut = slices.DeleteFunc(l.leftOut, func(left column) bool { return left.index == c.index })
+			if l.at[address] == c.index && l.at[building] >= 0 && l.at[room] >= 0 && l.placedColumn(room).rank != 1 {
+				l.at[address] = -1 // the home is named without it
+			}
+		}
+	}
+	for _, c := range found {
+		if names := l.findAddressee(c); slices.Contains(l.nameColumns(), names) {
+			l.postal = append(l.postal, postalColumn{c, names})
+		} else if l.at[address] != c.index {
+			l.leaveOut(&c)
+		}
+	}
+	l.sharePostal()
+	slices.SortStableFunc(l.postal, func(a, b postalColumn) int { return a.rank - b.rank })
+}
+
+// sharePostal gives an address under a plain heading to all owners of its row, unless they have a column each.
+func (l *layout) sharePostal() {
+	if slices.ContainsFunc(l.postal, func(c postalColumn) bool { return c.names != l.postal[0].names }) {
+		return
+	}
+	for i, c := range l.postal {
+		if c.who == anyone {
+			l.postal[i].names = -1
+		}
+	}
+}
+
+func (l *layout) nameColumns() (all []int) {
+	for _, o := range l.owners {
+		all = append(all, o.names...)
+	}
+	return all
+}
+
+// findAddressee returns the column of names that an address belongs to: the nearest one before it that fits its
+// heading, else the first. It is -1 if there is none.
+func (l *layout) findAddressee(of column) int {
+	found := -1
+	for _, c := range l.columns {
+		owns := slices.Contains(l.nameColumns(), c.index)
+		fits := c.who == of.who || of.who == anyone && (owns || of.rank >= 0) ||
+			owns && c.who != coHolder && (of.who == holder || of.who == proprietor)
+		if c.field == owner && fits && (found < 0 || c.index < of.index) {
+			found = c.index
+		}
+	}
+	return found
+}
+
+// An addressee is a cell of names with their address, which may be empty.
+type addressee struct{ names, address string }
+
+// readContacts reads a line's occupancy and addresses. A former owner's line has neither.
+func (t *tableReader) readContacts(r *record) {
+	if r.former {
+		return
+	}
+	if namesOwner(r.text[role]) {
+		r.occupancy = t.readOccupancy(r)
+	}
+	if len(t.postal) == 0 || len(r.owners) == 0 {
+		return
+	}
+	byColumn := map[int]string{}
+	for _, c := range t.postal {
+		byColumn[c.names] = cmp.Or(byColumn[c.names], t.readAddress(r, c.index))
+	}
+	var all []addressee
+	for _, names := range t.nameColumns() {
+		c, _, _ := t.cellAt(r.row, names)
+		all = append(all, addressee{cellText(c), cmp.Or(byColumn[names], byColumn[-1])})
+	}
+	r.owners[0].addressees = &all
+}
+
+// The shortest and the longest postal address, in characters.
+const (
+	ShortestAddress = 6
+	LongestAddress  = 200
+)
+
+var (
+	atTheHome  = regexp.MustCompile(`^(?:同(?:房屋|房产|本房)?(?:地址|[坐座]落|房号)|本(?:房屋?|小区|户|址)|自住)$`)
+	longNumber = regexp.MustCompile(`[0-9-]{7,}`)
+	namesDoor  = regexp.MustCompile(`\pL.*[0-9]|[0-9].*\pL|[路街巷村组号栋幢室]|小区|大厦|公司|信箱`)
+)
+
+func (t *tableReader) readAddress(r *record, column int) string {
+	c, _, _ := t.cellAt(r.row, column)
+	text := strings.TrimRight(rule.Clean(cellText(c), LongestAddress+1), ";；")
+	if text == "" || atTheHome.MatchString(text) || c.Strike == workbook.Struck ||
+		column == t.at[address] && t.addressOfHome(r) != "" {
+		return ""
+	}
+	folded := rule.Fold(text)
+	if n := len([]rune(text)); n < ShortestAddress || n > LongestAddress || c.Kind != workbook.Text ||
+		c.Strike == workbook.PartlyStruck || strings.ContainsAny(folded, "*;?@") ||
+		!namesDoor.MatchString(longNumber.ReplaceAllString(folded, "")) {
+		t.warnAtCell(r, AddressUnclear, column)
+		return ""
+	}
+	return text
+}
+
+// warnAtCell does not quote the cell, whose free text cannot be masked.
+func (t *tableReader) warnAtCell(r *record, code Code, column int) {
+	f := t.newFinding(code, r.number, column, "")
+	f.Label = rule.Clean(r.text[building]+r.text[unit]+r.text[room], labelLimit)
+	t.addWarning(f)
+}
+
+// giveAddresses gives each owner the address beside the cell that names them.
+func giveAddresses(list []Owner, cells []ownerCells) {
+	var all []addressee
+	for _, c := range cells {
+		if c.addressees != nil {
+			all = append(all, *c.addressees...)
+		}
+	}
+	for i, o := range list {
+		at := slices.IndexFunc(all, func(a addressee) bool { return slices.Contains(rule.Names(a.names, 0), o.Name) })
+		if at < 0 { // names that only the count of their documents tells apart
+			at = slices.IndexFunc(all, func(a addressee) bool {
+				return strings.Contains(rule.Fold(a.names), rule.Fold(o.Name))
+			})
+		}
+		if at >= 0 {
+			list[i].Address = all[at].address
+		}
+	}
+}

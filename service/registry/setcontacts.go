@@ -1,0 +1,175 @@
+package registry
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	rule "gongdi/model/rule/roster"
+	"gongdi/service/audit"
+	"gongdi/service/registry/roster"
+)
+
+// OccupancyWords are the kinds of occupancy in the office's words.
+var OccupancyWords = map[model.Occupancy]string{
+	model.OccupancyOwner: "自住", model.OccupancyLet: "出租", model.OccupancyEmpty: "空置",
+}
+
+var addressRegion = regexp.MustCompile(`^\p{Han}{2,3}?[省市县]`)
+
+// MaskAddress leaves the province, city or county with which an address begins.
+func MaskAddress(address string) string {
+	if address == "" {
+		return ""
+	}
+	return addressRegion.FindString(address) + "****"
+}
+
+func cleanAddress(text, location string) (string, error) {
+	address := rule.Clean(text, roster.LongestAddress)
+	if address != "" && (len([]rune(address)) < roster.ShortestAddress || strings.Contains(address, "**")) {
+		return "", fault.InvalidField(location, "请填写能收到信的完整地址，写到门牌号")
+	}
+	return address, nil
+}
+
+// ContactChange is what a clerk changes; what is left out stays.
+type ContactChange struct {
+	Occupancy *model.Occupancy `json:"occupancy,omitempty" enum:"@occupancy," doc:"empty for unknown"`
+	Addresses []OwnerAddress   `json:"addresses,omitempty" maxItems:"200"`
+	Version   *int             `json:"version,omitempty" doc:"the one that was read; another's change since then is 409"`
+}
+
+// OwnerAddress is where letters reach an owner.
+type OwnerAddress struct {
+	OwnerID string `json:"owner_id" maxLength:"64"`
+	Address string `json:"address" maxLength:"200" doc:"empty removes it"`
+}
+
+// SetContacts stores a home's occupancy and its owners' addresses.
+func (s *Service) SetContacts(ctx context.Context, caller model.Caller, id string, c ContactChange) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		r, err := s.lockRevision(tx, id, c.Version)
+		if err != nil {
+			return err
+		}
+		if err := c.applyTo(&r.After); err != nil {
+			return err
+		}
+		return s.saveContacts(ctx, tx, caller, model.EditRegistry, r, "登记居住与联系信息")
+	})
+}
+
+func (c *ContactChange) applyTo(h *HomeState) (err error) {
+	if c.Occupancy != nil {
+		h.Occupancy = *c.Occupancy
+	}
+	h.Owners = slices.Clone(h.Owners)
+	for i, a := range c.Addresses {
+		location := fmt.Sprintf("body.addresses[%d]", i)
+		at := slices.IndexFunc(h.Owners, func(p Person) bool { return p.ID == a.OwnerID })
+		if at < 0 {
+			return fault.InvalidField(location+".owner_id", "没有找到这位产权人")
+		}
+		if h.Owners[at].Address, err = cleanAddress(a.Address, location+".address"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) saveContacts(ctx context.Context, tx *gorm.DB, caller model.Caller, right model.Right, r *Revision,
+	reason string) error {
+	if len(ChangedFields(r.Before, r.After)) == 0 {
+		return nil
+	}
+	if err := s.ReviseHome(r); err != nil {
+		return err
+	}
+	r.Entry.StaffID, r.Entry.Reason = caller.ID, reason
+	if err := s.saveOwners(tx, []*Revision{r}); err != nil {
+		return err
+	}
+	if err := saveRevision(tx, r); err != nil {
+		return err
+	}
+	area, err := s.AreaOf(tx, r.Property.EstateID)
+	if err != nil {
+		return err
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: right, Verb: "set_contacts",
+		ObjectType: "property", ObjectID: r.Property.ID, AreaCode: area})
+}
+
+// DoorContacts is what was learnt at a door; what is left out stays.
+type DoorContacts struct {
+	Occupancy *model.Occupancy `json:"occupancy,omitempty" enum:"@occupancy," doc:"empty for unknown"`
+	Address   string           `json:"address,omitempty" maxLength:"200" doc:"of the first owner, and of co-owners who have no other"`
+	At        *time.Time       `json:"at,omitempty" doc:"of the visit, if sent later; another's change since then is 409"`
+}
+
+const changedSinceVisit = `SELECT COUNT(*) > 0 FROM property_changes WHERE property_id = ? AND at > ? AND staff_id <> ?
+AND INSTR(fields, 'occupancy') + INSTR(fields, 'address') + INSTR(fields, 'owners') > 0`
+
+// SetDoorContacts stores what a visit to a home of a vote's roll has shown. It tells nothing of what was stored.
+func (s *Service) SetDoorContacts(ctx context.Context, caller model.Caller, home *model.RollProperty,
+	d DoorContacts) error {
+	address, err := cleanAddress(d.Address, "body.address")
+	if err != nil {
+		return err
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		r, err := s.lockRevision(tx, home.PropertyID, nil)
+		if err != nil {
+			return err
+		}
+		var outdated bool
+		if d.At != nil {
+			err = tx.Raw(changedSinceVisit, home.PropertyID, store.Millisecond(*d.At), caller.ID).Scan(&outdated).Error
+		}
+		if err != nil {
+			return fmt.Errorf("read the history of home %s: %w", home.PropertyID, err)
+		}
+		if outdated {
+			return fault.New(fault.Conflict, ErrPropertyChanged.Code, "走访以后已有人修改过这一户的资料，请与社区核对")
+		}
+		c := ContactChange{Occupancy: d.Occupancy}
+		if c.Addresses, err = listAddressees(tx, home, r.Before.Owners, address); err != nil {
+			return err
+		}
+		if err := c.applyTo(&r.After); err != nil {
+			return err
+		}
+		return s.saveContacts(ctx, tx, caller, model.VisitDoors, r, "入户走访")
+	})
+}
+
+// listAddressees returns who gets an address that was learnt at the door. The visitor asked for the owners on the
+// roll, so it is never a later buyer's.
+func listAddressees(tx *gorm.DB, home *model.RollProperty, owners []Person, address string) ([]OwnerAddress, error) {
+	dead, err := ReadDeaths(tx, []string{home.PropertyID})
+	if err != nil || address == "" {
+		return nil, err
+	}
+	owners = slices.DeleteFunc(slices.Clone(owners), func(p Person) bool {
+		return dead[p.ID] != "" || !strings.Contains(home.OwnerIDs, p.ID)
+	})
+	if len(owners) == 0 {
+		return nil, fault.InvalidField("body.address", "这一户的产权人需要核实，请把地址交给社区登记")
+	}
+	var list []OwnerAddress
+	for _, p := range owners {
+		if p.Address == "" || p.Address == owners[0].Address {
+			list = append(list, OwnerAddress{p.ID, address})
+		}
+	}
+	return list, nil
+}

@@ -1,0 +1,33 @@
+package doors
+
+import (
+	"context"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
+)
+
+// FindVisitedHome returns a voter's home in a vote under way, if the caller looks after its building.
+func (s *Service) FindVisitedHome(ctx context.Context, caller model.Caller, m *model.Motion, voterID,
+	propertyID string) (*model.RollProperty, error) {
+	if m.Stage != model.StagePublished {
+		return nil, motion.WhyClosed(m)
+	}
+	buildings, err := s.GridBuildings(ctx, caller, m)
+	if err != nil {
+		return nil, err
+	}
+	homes, err := roll.HomesOf(s.DB.Read(ctx), m.ID, voterID)
+	if err != nil {
+		return nil, err
+	}
+	for _, home := range homes {
+		if home.PropertyID == propertyID && (buildings == nil || slices.Contains(buildings, home.Building)) {
+			return &home, nil
+		}
+	}
+	return nil, fault.ErrNotFound
+}
