@@ -99,7 +99,7 @@ export async function allScreens() {
       ['09a-say', 'report/say'], ['09b-hand-in', 'report/check', typed('一楼下水道堵了，污水漫到楼道')],
       ['09c-danger', 'report/check', typed('楼道里闻到煤气味'), '交上去', '拒绝'],
       ['roll', 'me/roll?id=' + roll.id], ['roll-wrong', 'me/roll?id=' + roll.id, '这里不对'],
-      ['14-me', 'me/index'], ['my-money', 'me/money'], ['correct', 'me/correct'], ['data', 'me/data'], ['data-open', 'me/data', '我的房子'], ['phones', 'me/phones'], ['leave', 'me/leave'],
+      ['14-me', 'me/index'], ['my-money', 'me/money'], ['correct', 'me/correct'], ['data', 'me/data'], ['data-open', 'me/data', '我的房子'], ['phones', 'me/phones'], ['sms', 'me/sms'], ['leave', 'me/leave'],
       ['16a-home-offline', 'home/index', laterWithoutLine],
     ],
     [helped.openid]: [['03-home-voted', 'home/index'], ['05-cast-by-child', vote], ['dispute', vote, '不是我投的'], ['04-change', vote, '您自己投']],

@@ -6,9 +6,10 @@ import DifferentReadings from '../papers/DifferentReadings.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import { logOut } from '../session/reopen'
+import DoorOccupancy from './DoorOccupancy.vue'
 import DoorTap from './DoorTap.vue'
 import GridDoors from './GridDoors.vue'
-import { isKept, readKept, writeKept, type Result } from './kept'
+import { isKept, readKept, writeKept, type Contacts, type Result, type Visit } from './kept'
 import { keepPage } from './offline'
 import PaperCorrection from './PaperCorrection.vue'
 import PaperPhoto from './PaperPhoto.vue'
@@ -23,6 +24,8 @@ const building = ref('')
 const stair = ref('')
 const picked = ref<Home>()
 const photographing = ref(false)
+const askingOccupancy = ref(false)
+const occupancyNoted = ref('') // at this home
 const correcting = ref('') // the voter whose paper was read differently
 const readings = ref<InstanceType<typeof DifferentReadings>>()
 
@@ -61,7 +64,7 @@ const unit = computed(() => stairs.value.find((u) => u.unit === stair.value) ?? 
 const leaving = ref(false)
 const leave = () => (visits.unsent.length ? (leaving.value = true) : void logOut())
 
-const justNoted = computed(() => new Map(visits.unsent.map((v) => [v.property, v.result])))
+const justNoted = computed(() => new Map(visits.unsent.flatMap((v) => (v.result ? [[v.property, v.result] as const] : []))))
 const isLeft = (home: Home) => !['took_part', 'unconfirmed'].includes(home.state)
 const homesOf = (of: typeof units.value) => of.flatMap((u) => u.floors.flatMap((f) => f.homes))
 const left = (of: typeof units.value) => new Set(homesOf(of).filter(isLeft).map((home) => home.voter_id)).size // an owner's homes are one 户
@@ -72,9 +75,16 @@ function choose(name: string) {
   stair.value = ''
   picked.value = undefined
 }
-function note(result: Result) {
+function enqueue(what: Pick<Visit, 'result' | 'contacts'>) {
   const home = picked.value!
-  visits.note({ motion: plan.data.value!.id, voter: home.voter_id!, property: home.property_id, result, at: new Date().toISOString() })
+  visits.note({ motion: plan.data.value!.id, voter: home.voter_id!, property: home.property_id, label: home.label, ...what, at: new Date().toISOString() })
+}
+function noteContacts(contacts: Contacts) {
+  enqueue({ contacts })
+  occupancyNoted.value = picked.value!.property_id
+}
+function note(result: Result) {
+  enqueue({ result })
   picked.value = undefined
 }
 </script>
@@ -99,13 +109,15 @@ function note(result: Result) {
     </main>
     <footer>
       <p v-if="visits.refused.value" class="late" role="alert">{{ visits.refused.value }}</p>
+      <p v-else-if="picked?.property_id === occupancyNoted" role="status">居住情况已记下</p>
       <p v-if="visits.unsent.length" role="status">等信号，已记下 {{ unsentVoters }} 户</p>
-      <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" @noted="note" @close="picked = undefined" @photo="photographing = true" />
+      <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" @noted="note" @occupancy="askingOccupancy = true" @close="picked = undefined" @photo="photographing = true" />
       <p v-else>选择门牌，登记走访</p>
     </footer>
     <DeedDialog v-if="leaving" title="现在退出？" deed="放弃并退出" stay="暂不退出" :run="logOut" @close="leaving = false">
       <p>尚有 {{ unsentVoters }} 户的走访记录未上传，退出后将丢失。恢复信号后会自动上传。</p>
     </DeedDialog>
+    <DoorOccupancy v-if="picked && askingOccupancy" :label="picked.label" @noted="noteContacts" @close="askingOccupancy = false" />
     <PaperCorrection v-if="correcting" :motion-id="plan.data.value!.id" :voter-id="correcting" @close="correcting = ''" @entered="readings?.refresh()" />
     <PaperPhoto v-if="photographing" @close="photographing = false" @entered="plan.refresh" />
   </div>

@@ -2,17 +2,23 @@ import type { Schema } from '../api/client'
 import { GRID_DOORS, session } from '../api/session'
 
 // What a grid worker's phone keeps for a stairwell without signal: doors with
-// their numbers and visits not yet sent. No names. Gone at log-out, and after a
-// day.
+// their numbers and visits not yet sent. No names; an address that was typed at
+// a door only until it is sent. Gone at log-out, and after a day.
 
 export type Result = Schema['StaffVisitedBody']['result']
 export type Doors = Schema['DoorsPlan']
+export interface Contacts {
+  occupancy?: Schema['StaffHomeBody']['occupancy']
+  address: string
+}
 
 export interface Visit {
   motion: string
   voter: string
   property: string
-  result: Result
+  label?: string
+  result?: Result // or else contacts
+  contacts?: Contacts
   at: string
 }
 interface Kept {

@@ -21,11 +21,18 @@ const building = computed(() => text('building'))
 const back = computed(() => text('back')) // the draft that sent one here
 const onlyIncomplete = computed(() => text('incomplete') === 'any')
 const retired = computed(() => !!text('retired'))
+const FILTERS = [
+  { name: 'let', words: '出租的', query: { occupancy: 'let' } },
+  { name: 'empty', words: '空置的', query: { occupancy: 'empty' } },
+  { name: 'no_address', words: '出租、空置且缺地址的', query: { no_address: true } },
+  { name: 'wrong_number', words: '号码有误的', query: { wrong_number: true } },
+] as const
+const filter = computed({ get: () => text('only'), set: (only) => void change({ only }) })
 
 const buildings = useQuery(async () => (estate.value ? (await want(api.GET('/api/v1/staff/estates/{id}/buildings', { params: { path: { id: estate.value }, query: { page_size: 200 } } }))).items : []))
 const homes = useQuery(() => {
   const query = {
-    page: page.value, page_size: SIZE, retired: retired.value || undefined,
+    page: page.value, page_size: SIZE, retired: retired.value || undefined, ...FILTERS.find((f) => f.name === filter.value)?.query,
     ...(estate.value && { estate_id: estate.value }), ...(building.value && { building: building.value }), ...(onlyIncomplete.value && { incomplete: 'any' as const }),
   }
   return want(api.GET('/api/v1/staff/properties', { params: { query } }))
@@ -42,6 +49,10 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 <template>
   <PageHead :title="title" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车保存，到下一户。' : undefined">
     <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
+    <select v-if="!onlyIncomplete" v-model="filter" class="in filter" aria-label="筛选">
+      <option value="">不筛选</option>
+      <option v-for="f in FILTERS" :key="f.name" :value="f.name">{{ f.words }}</option>
+    </select>
     <button v-if="!onlyIncomplete" @click="change({ retired: retired ? '' : 1, building: '' })">{{ retired ? '在册的房屋' : '已注销的房屋' }}</button>
     <button v-if="estate && !retired" @click="adding = true">新增房屋</button>
     <RouterLink v-if="estate && !back" class="button" :to="'/exports?kind=roster&of=' + estate">导出名册</RouterLink>
@@ -56,7 +67,7 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
     </div>
     <div class="inside">
       <LoadState :data="homes.data.value" :failed="homes.failed.value" @again="homes.refresh">
-        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : '暂无房屋。' }}</p></div>
+        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : filter ? '没有符合条件的房屋。' : '暂无房屋。' }}</p></div>
         <template v-else>
           <table class="t tight">
             <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>产权人</th><th>手机绑定</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>
@@ -64,14 +75,14 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
               <tr v-for="home in homes.data.value.items" :key="home.id">
                 <td v-if="!estate" class="soft">{{ home.estate }}</td>
                 <td><RouterLink :to="'/homes/' + home.id">{{ home.label }}</RouterLink></td>
-                <td>{{ ownerWords(home.owners_masked) }}</td>
+                <td>{{ ownerWords(home.owners_masked) }} <span v-if="home.wrong_number" class="tag late">号码有误</span></td>
                 <td>
                   <div v-for="(b, i) in home.bindings" :key="i">
                     {{ b.name_masked }} <span class="soft">{{ CODES.relation[b.relation] }}</span><span v-if="b.status === 'pending'" class="tag wait">待核实</span>
                   </div>
                   <span v-if="!home.bindings.length" class="soft">未绑定</span>
                 </td>
-                <td class="soft">{{ CODES.use[home.use] }}</td>
+                <td class="soft">{{ CODES.use[home.use] }} <span v-if="home.occupancy" class="tag none">{{ CODES.occupancy[home.occupancy] }}</span></td>
                 <td class="n">{{ home.area_m2 === null ? '' : area(home.area_m2) }}</td>
                 <td>
                   <span v-if="retired" class="tag none">已注销</span>
@@ -90,5 +101,6 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 
 <style scoped>
 .tabs { flex-wrap: wrap; }
+.filter { width: auto; margin: 0; }
 .inside { padding: 12px 20px 16px; }
 </style>

@@ -9,6 +9,7 @@ import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import RevealDialog from '../parts/RevealDialog.vue'
 import { area, CODES, fullDay, fullDayAndTime } from '../words'
+import HomeContacts from './HomeContacts.vue'
 import HomeCorrection from './HomeCorrection.vue'
 import HomeDealings from './HomeDealings.vue'
 import HomeFund from '../funds/HomeFund.vue'
@@ -29,7 +30,7 @@ const staying = ref('') // votes under way that go on with the owners of before
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/properties/{id}/reveal', { params: params.value, body: { reason } }))
-  return (whole.owners ?? []).map((o) => [o.name, o.phone, o.document])
+  return (whole.owners ?? []).map((o) => [o.name, o.phone, o.document, o.address ?? ''])
 }
 const router = useRouter()
 async function remove(reason: string) {
@@ -40,7 +41,8 @@ function stored(sheet: Schema['StaffSheetBody']) {
   asks.value = ''
   staying.value = sheet.votes_unchanged?.map((vote) => vote.title).join('、') ?? ''
 }
-watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
+const refresh = () => Promise.all([page.refresh(), history.refresh()])
+watch(endingsVersion, refresh)
 </script>
 
 <template>
@@ -84,6 +86,7 @@ watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
           </dl>
         </section>
       </div>
+      <HomeContacts v-if="!home.retired_at" :page="page.data.value!" :refresh="refresh" />
       <HomeDealings :page="page.data.value!"><HomeFund v-if="!home.retired_at" :id="id" :raised="page.data.value!.raised" @changed="page.refresh" /></HomeDealings>
       <EndingList :of="id" />
       <section v-if="history.data.value?.total" class="card">
@@ -94,7 +97,7 @@ watch(endingsVersion, () => Promise.all([page.refresh(), history.refresh()]))
       </section>
       <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="stored" />
       <HomeTransfer v-if="asks === 'transfer'" :home="home" :has-death="Object.keys(deaths).length > 0" @close="asks = ''" @stored="stored" />
-      <RevealDialog v-if="asks === 'reveal'" :title="home.label + ' 的联系方式'" :headings="['姓名', '电话', '证件号码']" :reveal="reveal" @close="asks = ''" />
+      <RevealDialog v-if="asks === 'reveal'" :title="home.label + ' 的联系方式'" :headings="['姓名', '电话', '证件号码', '通讯地址']" :reveal="reveal" @close="asks = ''" />
     </template>
   </LoadState>
 </template>

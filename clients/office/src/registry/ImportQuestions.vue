@@ -17,7 +17,8 @@ const answers = defineModel<Answers>({ required: true })
 defineEmits<{ answered: [] }>()
 
 const COLUMNS = {
-  building: '楼栋', unit: '单元', floor: '楼层', room: '房号', area: '面积', owner: '产权人', document: '证件号码', phone: '电话', use: '用途', ignore: '不用导入',
+  building: '楼栋', unit: '单元', floor: '楼层', room: '房号', area: '面积', owner: '产权人', document: '证件号码', phone: '电话', use: '用途',
+  occupancy: '居住情况', postal_address: '产权人的通讯地址', ignore: '不用导入',
 }
 const namesNoEstate = computed(() => !!answers.value.estate || props.report.errors?.some((e) => e.code === 'estate_unknown'))
 const unknown = computed(() => props.report.warnings?.filter((w) => w.code === 'column_unknown' && w.probably) ?? [])

@@ -14,7 +14,9 @@ const lists: Record<string, string> = {
 const fields: Record<string, string> = {
   estate: '小区', home: '房子', name: '姓名', phone: '手机号', document: '证件号', certificate: '房产证', area: '面积', nickname: '称呼', motion: '投票', notice: '公告',
   survey: '调查', meeting: '开会', choice: '选的', words: '说的', text: '内容', answer: '答复', reason: '原因', number: '编号', device: '手机',
+  address: '通讯地址', occupancy: '谁在住', wrong_number_since: '号码不对', no_sms_since: '不收短信',
 }
+const occupancies: Record<string, string> = { owner_occupied: '自己住', let: '出租', empty: '空着' }
 const times = ['at', 'cast_at', 'filed_at', 'created_at', 'seen_at', 'signed_on']
 
 type Entry = Record<string, unknown>
@@ -44,6 +46,8 @@ function factsOf(entry: Entry): { name: string; value: string }[] {
 
 function sayValue(key: string, value: unknown): string {
   if (key === 'area') return Number(value) / 100 + '平方米'
+  if (key === 'occupancy') return occupancies[String(value)]
+  if (key.endsWith('_since')) return moment(String(value)) + '记下'
   if (key === 'device') return deviceName(String(value))
   return (key === 'choice' && choiceWord(String(value))) || String(value)
 }

@@ -18,6 +18,7 @@ onShow(() => Promise.all([show(), news.show()]))
 const addReminders = () => askForMoreNews().then(news.refresh)
 const relations = { owner: '房主', tenant: '租客', family: '家里人' }
 const states = { verified: '已核对', pending: '等社区核实', rejected: '没有对上', ended: '已经搬走' }
+const isOwner = computed(() => me.value?.bindings.some((b) => b.relation === 'owner' && b.status === 'verified'))
 const rows = [
   { page: 'me/money', head: '我出的钱', line: '' },
   { page: 'me/data', head: '看看存了我哪些资料', line: inWechatBrowser ? '' : '可以存一份' },
@@ -65,6 +66,9 @@ const rows = [
           <view class="small" data-eventsync="true">{{ reminders }}</view>
         </view>
       </button>
+    </view>
+    <view v-if="isOwner" class="paper list">
+      <button class="row" @click="go('me/sms')"><view class="strong">收不收短信</view></button>
     </view>
     <TryOut />
   </Screen>

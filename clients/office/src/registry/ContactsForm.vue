@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import FormDialog from '../parts/FormDialog.vue'
+import { CODES } from '../words'
+
+const props = defineProps<{ page: Schema['StaffHomePage']; refresh: () => Promise<unknown> }>()
+defineEmits<{ close: [] }>()
+const { id, version } = props.page.home
+const occupancy = ref(props.page.home.occupancy ?? ('' as const))
+const owners = reactive(props.page.contacts.map((owner) => ({ ...owner, address: '', removed: false })))
+
+async function save() {
+  const addresses = owners
+    .filter((owner) => owner.address || owner.removed)
+    .map((owner) => ({ owner_id: owner.owner_id, address: owner.removed ? '' : owner.address }))
+  const body = { occupancy: occupancy.value, addresses, version }
+  await want(api.PATCH('/api/v1/staff/properties/{id}/contacts', { params: { path: { id } }, body }))
+  await props.refresh()
+}
+</script>
+
+<template>
+  <FormDialog :title="'居住与联系 ' + page.home.label" deed="保存" :run="save" @close="$emit('close')">
+    <label class="w">
+      居住情况
+      <select v-model="occupancy">
+        <option value="">不明</option>
+        <option v-for="(words, code) in CODES.occupancy" :key="code" :value="code">{{ words }}</option>
+      </select>
+    </label>
+    <div v-for="owner in owners" :key="owner.owner_id" class="w">
+      <label>
+        {{ owner.name_masked }}的通讯地址
+        <input
+          v-model.trim="owner.address"
+          maxlength="200"
+          autocomplete="off"
+          :disabled="owner.removed"
+          :placeholder="owner.address_masked ? owner.address_masked + '（不改则留空）' : '能收到挂号信的地址'"
+        />
+      </label>
+      <label v-if="owner.address_masked" class="tick"
+        ><input v-model="owner.removed" type="checkbox" />删除这个地址</label
+      >
+    </div>
+  </FormDialog>
+</template>
