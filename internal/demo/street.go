@@ -63,7 +63,7 @@ func (s *Street) Seed(ctx context.Context) error {
 	s.estates, s.owners, s.phones = map[string]string{}, map[string][]roster.Owner{}, map[string]resident{}
 	s.clock.daysAgo(60)
 	for _, step := range []func(context.Context) error{
-		s.importRoster, s.createStaff, s.foundCommittee,
+		s.importRoster, s.createStaff, s.seedAbsentOwners, s.foundCommittee,
 		s.surveyDone, s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publishScheme, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,

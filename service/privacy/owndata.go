@@ -69,11 +69,14 @@ FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id
 WHERE b.resident_id = @id ORDER BY b.created_at`,
 		map[string]vault.Field{"name": "binding.name", "phone": "binding.phone"}},
 	{"register", `SELECT e.name AS estate, p.label AS home, o.kind, o.name, o.document, o.document_kind, o.phone,
-o.share_num, o.share_den, p.area, p.area_source, p.certificate
+o.share_num, o.share_den, p.area, p.area_source, p.certificate, p.occupancy, o.address,
+w.at AS wrong_number_since, n.at AS no_sms_since
 FROM ` + registry.ActiveBindingsNow + ` b JOIN owners o ON o.id = b.owner_id
+LEFT JOIN wrong_numbers w ON w.owner_id = o.id AND w.phone_index = o.phone_index
+LEFT JOIN sms_refusals n ON n.phone_index = o.phone_index
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id` + ofOwner + ` ORDER BY p.id`,
 		map[string]vault.Field{"name": "owner.name", "document": "owner.document", "phone": "owner.phone",
-			"certificate": "property.certificate"}},
+			"certificate": "property.certificate", "address": "owner.address"}},
 	{"paper_ballots", `SELECT DISTINCT m.title AS motion, v.version, v.channel, v.choice, v.items, v.comment,
 v.signed_on, v.received_at, v.standing, v.cast_at ` + ownBallots +
 		`JOIN ballots v ON v.motion_id = p.motion_id AND v.voter_id = p.voter_id AND v.channel <> 'online' AND v.word = ''

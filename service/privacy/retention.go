@@ -122,6 +122,7 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 AND (name <> '' OR phone <> '') AND ` + hasNoRecords("bindings.resident_id") + isNoPayer},
 	{authority.EraseGrantNames, `COALESCE(ended_at, until_at) < @before
 AND (agent_name <> '' OR principal_name <> '') AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
+	{registry.EraseWrongNumbers, "at < @before AND owner_id NOT IN (SELECT id FROM owners)"},
 	{registry.EraseRepresentative,
 		`status IN ('refused', 'ended') AND COALESCE(ended_at, decided_at) < @before
 AND (until_at IS NULL OR until_at < @before)

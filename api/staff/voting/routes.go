@@ -22,6 +22,7 @@ func Register(a *api.API, s *api.Services) {
 	h.registerDoors(a)
 	h.registerCalls(a)
 	h.registerService(a)
+	h.registerDoorContacts(a)
 	h.registerSheets(a)
 	h.registerPaperwork(a)
 	h.registerServicePapers(a)

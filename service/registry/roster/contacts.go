@@ -36,8 +36,8 @@ func contactMeaning(group, last, aside string) (meaning, bool) {
 	whose, found := cutEnd(last, postalHeading)
 	if !found {
 		whose, found = cutEnd(last, residenceHeading)
-		if m.rank = 1; !found || wordMeaning(last).field != unknown ||
-			!whoOf(whose).mayBeSeveral() && !livesAtHeading.MatchString(last) {
+		ofOwner := personWord.MatchString(whose) && whoOf(whose).mayBeSeveral()
+		if m.rank = 1; !found || wordMeaning(last).field != unknown || !ofOwner && !livesAtHeading.MatchString(last) {
 			return meaning{}, false
 		}
 	}
