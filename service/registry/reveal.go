@@ -33,6 +33,7 @@ type Revealed struct {
 	Owners      []RevealedOwner `json:"owners"`
 	Certificate string          `json:"certificate"`
 	Note        string          `json:"note"`
+	OtherPhones []string        `json:"other_phones,omitempty" doc:"the list's further numbers, without those of sellers"`
 }
 
 // RevealedOwner is an owner in full. Only Reveal makes one.
@@ -71,7 +72,11 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, propertyID, r
 		if err != nil {
 			return err
 		}
-		out = Revealed{Certificate: h.Certificate, Note: h.Note}
+		spare, err := s.readSpareNumbers(tx, []model.Property{p})
+		if err != nil {
+			return err
+		}
+		out = Revealed{Certificate: h.Certificate, Note: h.Note, OtherPhones: spare[p.ID]}
 		for _, o := range h.Owners {
 			out.Owners = append(out.Owners, RevealedOwner{
 				ID: o.ID, Kind: o.Kind, Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind, Phone: o.Phone,

@@ -79,7 +79,7 @@ func TestContactsFollowListsSalesAndDeaths(t *testing.T) {
 		wantContacts(t, d.App, id, "吴己")
 		d.record("/endings/" + d.read("SELECT id FROM endings WHERE kind = 'sale'") + "/revert")
 		wantContacts(t, d.App, id, edited)
-		d.record("/properties/"+id+"/deaths", "owner_id", owner, "died_on", "2025-02-01")
+		d.record("/properties/"+id+"/deaths", "owner_id", owner, "on", "2025-02-01")
 		wantContacts(t, d.App, id, "empty")
 		d.sendContacts("", "郑庚,,,").Want(201)
 		wantContacts(t, d.App, id, "郑庚")
@@ -124,7 +124,7 @@ func TestContactsFromTheDoorAndThePhone(t *testing.T) {
 	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
-		id := s.Get(s.clerk, "/api/v1/staff/properties?estate_id="+s.estates["临江花园"]).Text("items", 0, "id")
+		_, id := homeOf(s.voters(s.put("临江花园", nil))[0])
 		path := "/api/v1/staff/properties/" + id
 		s.Do("PATCH", s.clerk, path, map[string]any{"reason": "核对",
 			"owners": []any{map[string]any{"name": "赵甲", "phone": "19900000001"}}}).Want(200)

@@ -7,7 +7,7 @@ import { newVote, seal } from './receipts.mjs'
 import { renewalWrites } from './renewal-writes.mjs'
 import {
   answeredCase, ask, bind, freeVoter, likeCase, login, makePerson, meetingNow, neighbour, newNumber, openMotion, openSurvey, ownerBound,
-  paperDiffers, phone, rollUnderCheck,
+  paperDiffers, phone, rollUnderCheck, voterWithPhone,
 } from './world.mjs'
 
 const cuts = {
@@ -178,6 +178,19 @@ const writes = {
     return {
       openid, page: 'me/phones', kept: 'sessions',
       act: (p) => p.tap('不认识，退出'), held: /还没有退出/, again: '不认识，退出', counts: (p) => p.button('不认识，退出').waitFor({ state: 'detached' }),
+    }
+  },
+  'PUT /me/sms': async (r) => {
+    const { voter, number } = await voterWithPhone(r.motion.id)
+    const openid = makePerson()
+    const token = await login(openid)
+    const { code } = await ask('POST', '/_standin/phone-codes', { openid, phone: number })
+    const { version } = await ask('GET', '/public/privacy')
+    const claim = { property_id: voter.properties[0].id, relation: 'owner', phone_code: code, privacy_version: version }
+    await ask('POST', '/me/bindings', claim, token)
+    return {
+      openid, token, page: 'me/index', kept: 'register', is: (entry) => entry.no_sms_since,
+      act: async (p) => (await p.tap('收不收短信'), p.tap('不要给我发')), held: /还没有改好/, again: '不要给我发', counts: '已经停了',
     }
   },
   'PUT /motions/{id}/evidence-request': async () => {

@@ -95,7 +95,7 @@ func TestTheTemplateIsAListItself(t *testing.T) {
 	must(t, err)
 	choices, err := f.GetDataValidations(templateSheet)
 	must(t, err)
-	if len(choices) != 3 {
+	if len(choices) != 4 {
 		t.Errorf("%d lists to choose from", len(choices))
 	}
 	must(t, f.Close())

@@ -140,7 +140,7 @@ func TestListsOfPrograms(t *testing.T) {
 		{"two addresses", "金园小区 1栋101 80.00 赵试甲", "", "B1 column_unknown",
 			[]tab{{name: "金园小区", rows: [][]any{{"业主", "户籍地址", "房屋坐落", "面积"}, {"赵试甲", "金沙县某某小区9栋901", "1栋101", "80"}}}}},
 		{"owner's address in the group", "金园小区 101 80.00 赵试甲;赵试乙", "",
-			lines("D1 column_unknown", "E1 column_unknown", "F1 column_unknown", "C3 co_owner_assumed"),
+			lines("E1 column_unknown", "F1 column_unknown", "C3 co_owner_assumed"),
 			[]tab{{name: "金园小区", rows: [][]any{{"房号", "面积", "产权人", "", "使用人", ""}, {"", "", "姓名", "住址", "姓名", "住址"},
 				{"101", "80", "赵试甲", "东试小区9栋901", "钱试甲", "西试小区8栋801"}, {"", "80", "赵试乙", "东试小区9栋902"}},
 				merged: []string{"A1:A2", "B1:B2", "C1:D1", "E1:F1"}}}},

@@ -14,8 +14,8 @@ const note = () => Promise.resolve(emit('noted', { occupancy: occupancy.value, a
 
 <template>
   <FormDialog :title="label + ' 谁在住'" deed="记下" :run="note" @close="$emit('close')">
-    <div class="w kinds" role="radiogroup" aria-label="居住情况">
-      <label v-for="(words, code) in CODES.occupancy" :key="code" class="tick">
+    <div class="w ticks kinds" role="radiogroup" aria-label="居住情况">
+      <label v-for="(words, code) in CODES.occupancy" :key="code">
         <input v-model="occupancy" type="radio" name="occupancy" :value="code" :required="!address" />{{ words }}
       </label>
     </div>
@@ -39,6 +39,8 @@ const note = () => Promise.resolve(emit('noted', { occupancy: occupancy.value, a
   display: flex;
 }
 .kinds label {
+  display: flex;
+  gap: 6px;
   flex: 1;
   align-items: center;
   min-height: 48px;

@@ -40,9 +40,20 @@ async function save() {
           :placeholder="owner.address_masked ? owner.address_masked + '（不改则留空）' : '能收到挂号信的地址'"
         />
       </label>
-      <label v-if="owner.address_masked" class="tick"
+      <label v-if="owner.address_masked" class="remove"
         ><input v-model="owner.removed" type="checkbox" />删除这个地址</label
       >
     </div>
   </FormDialog>
 </template>
+
+<style scoped>
+.remove {
+  margin-top: 6px;
+}
+.remove input {
+  display: inline;
+  width: auto;
+  margin: 0 6px 0 0;
+}
+</style>

@@ -30,7 +30,8 @@ const staying = ref('') // votes under way that go on with the owners of before
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/properties/{id}/reveal', { params: params.value, body: { reason } }))
-  return (whole.owners ?? []).map((o) => [o.name, o.phone, o.document, o.address ?? ''])
+  const others = (whole.other_phones ?? []).map((phone) => ['本户其他电话', phone, '—', '—'])
+  return (whole.owners ?? []).map((o) => [o.name, o.phone, o.document, o.address ?? '']).concat(others)
 }
 const router = useRouter()
 async function remove(reason: string) {
