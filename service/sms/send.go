@@ -81,7 +81,7 @@ func (s *Service) advanceRun(tx *gorm.DB, run *Run, problem string) error {
 		return s.cancelRun(tx, run, run.Cause)
 	}
 	queue, err := queryMessages(tx, "run_id = ? AND state = ? LIMIT 1", run.ID, Queued)
-	if err != nil || run.State == Stopped {
+	if err != nil || run.State == Stopped && len(queue) > 0 {
 		return err
 	}
 	if problem == "" || len(queue) == 0 {
