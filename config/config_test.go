@@ -55,12 +55,14 @@ func TestProductionNamesEachInsecureSetting(t *testing.T) {
 	t.Setenv("GONGDI_DATA_KEY_FILE", key)
 	t.Setenv("GONGDI_RATE_LIMIT", "0")
 	t.Setenv("GONGDI_WECHAT_BASE_URL", "http://127.0.0.1:1")
+	t.Setenv("GONGDI_SMS_ANY_HOUR", "true")
 	t.Setenv("GONGDI_DATABASE", "mysql:root@tcp(127.0.0.1:3306)/gongdi")
 	_, err := Read("")
 	if err == nil {
 		t.Fatal("started")
 	}
 	for _, name := range []string{"GONGDI_DATA_KEY_FILE", "GONGDI_RATE_LIMIT", "GONGDI_WECHAT_BASE_URL",
+		"GONGDI_SMS_ANY_HOUR",
 		"GONGDI_WECHAT_APPID", "GONGDI_DATABASE"} {
 		if !strings.Contains(err.Error(), name) {
 			t.Errorf("does not name %s", name)
