@@ -37,10 +37,9 @@ func (s *Service) sendBatch(ctx context.Context, runID string) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*provider.Timeout)
-	defer cancel()
+	ctx = context.WithoutCancel(ctx)
 	var b batch
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
+	err := s.runBounded(ctx, func(tx *gorm.DB) (err error) {
 		b, err = s.claimBatch(tx, runID)
 		return err
 	})
@@ -48,7 +47,14 @@ func (s *Service) sendBatch(ctx context.Context, runID string) error {
 		return err
 	}
 	statuses := s.Client.Send(ctx, b.account, b.request)
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.recordBatch(tx, runID, b, statuses) })
+	return s.runBounded(ctx, func(tx *gorm.DB) error { return s.recordBatch(tx, runID, b, statuses) })
+}
+
+// runBounded is store.Tx with a deadline of its own: on a full disk MySQL waits instead of failing.
+func (s *Service) runBounded(ctx context.Context, fn func(tx *gorm.DB) error) error {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	return store.Tx(ctx, s.DB, fn)
 }
 
 // recordBatch stores the provider's answer, and returns what it refused to the street's daily limit.

@@ -7,7 +7,6 @@ import (
 
 	"gongdi/internal/fault"
 	provider "gongdi/internal/sms"
-	"gongdi/internal/store"
 	"gongdi/model/rule/roster"
 )
 
@@ -29,7 +28,7 @@ func (s *Service) SendTest(ctx context.Context, account Account, number, templat
 	}
 	m := s.newMessage("", number, now)
 	m.RunID, m.State, m.SentAt = m.ID, Unknown, &now
-	if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(&m).Error }); err != nil {
+	if err := s.runBounded(ctx, func(tx *gorm.DB) error { return tx.Create(&m).Error }); err != nil {
 		return err
 	}
 	ctx = context.WithoutCancel(ctx)
@@ -39,7 +38,7 @@ func (s *Service) SendTest(ctx context.Context, account Account, number, templat
 	if state == Queued {
 		state = Failed
 	}
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.recordStatus(tx, m.ID, state, cause, status) })
+	err := s.runBounded(ctx, func(tx *gorm.DB) error { return s.recordStatus(tx, m.ID, state, cause, status) })
 	if err != nil || state == Accepted {
 		return err
 	}
