@@ -54,6 +54,7 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 		return fmt.Errorf("GONGDI_WECHAT_BASE_URL: %w", err)
 	}
 	engine.Any("/_standin/*path", passToStandin(standin))
+	engine.Any("/_sms/*path", passToStandin(standin))
 	return serveClient(engine, "/phone", "resident/dist", "")
 }
 

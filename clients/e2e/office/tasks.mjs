@@ -23,7 +23,7 @@ export const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0,
 export const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
 
 /** Imports an estate of two stairwells with three floors of two homes each. */
-export async function makeEstate(token, prefix, { floors = true } = {}) {
+export async function makeEstate(token, prefix, { floors = true, phones } = {}) {
   const name = `${prefix}${Date.now() % 1_000_000}小区`
   const rows = ['1单元', '2单元'].flatMap((unit) =>
     [101, 102, 201, 202, 301, 302].map((room) =>
@@ -43,7 +43,8 @@ export async function makeEstate(token, prefix, { floors = true } = {}) {
   )
   const body = new FormData()
   const heading = '小区,社区,楼栋,单元,楼层,房号,用途,面积,产权人,建成年份'
-  body.append('file', new Blob([[heading, ...rows].join('\n')]), '名册.csv')
+  const lines = phones ? [heading + ',电话', ...rows.map((row, i) => [row, phones[i]].join())] : [heading, ...rows]
+  body.append('file', new Blob([lines.join('\n')]), '名册.csv')
   const headers = { Authorization: 'Bearer ' + token }
   const answer = await fetch(BASE + '/api/v1/staff/roster-imports', { method: 'POST', headers, body })
   assert.equal(answer.status, 201, await answer.clone().text())

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import ServicePanel from '../service/ServicePanel.vue'
+import SmsCard from '../sms/SmsCard.vue'
 import MessagesCard from './MessagesCard.vue'
 import CallCard from './CallCard.vue'
 
@@ -14,6 +15,7 @@ defineEmits<{ changed: [] }>()
     <div class="reminders">
       <MessagesCard :motion="motion" />
       <CallCard :motion="motion" />
+      <SmsCard :motion="motion" />
     </div>
   </ServicePanel>
 </template>

@@ -7,6 +7,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import HolidayNotice from '../settings/HolidayNotice.vue'
+import SmsSetupDialog from '../sms/SetupDialog.vue'
 import { CODES, dateOf, timeOf } from '../words'
 import BackupDialog from './BackupDialog.vue'
 import BackupHistory from './BackupHistory.vue'
@@ -19,14 +20,15 @@ const { data: status, failed } = useStatus()
 const { data: backups } = useBackups()
 const { data: unread } = useUnread()
 const refresh = () => void statusVersion.value++
-const dialog = ref<'backup' | 'wechat' | 'holidays' | 'site'>()
+const dialog = ref<'backup' | 'wechat' | 'sms' | 'holidays' | 'site'>()
 const TAGS = { ok: 'done', unset: 'none', warning: 'wait' }
 
 const checkedAt = computed(
   () => status.value && `${dateOf(status.value.checked_at)} ${timeOf(status.value.checked_at)}`,
 )
-// The API adds new checks at its end; the copy belongs below the backup.
-const rank = ({ item }: { item: string }) => ['backup_copy', 'backup', 'version'].indexOf(item)
+// The API adds new checks at its end; the copy belongs below the backup, and SMS below WeChat.
+const rank = ({ item }: { item: string }) =>
+  ['sms', 'wechat', 'storage', 'backup_copy', 'backup', 'version'].indexOf(item)
 const checks = computed(() => [...(status.value?.checks ?? [])].sort((a, b) => rank(b) - rank(a)))
 const warnings = computed(() => status.value?.checks.filter((check) => check.level === 'warning').length)
 const mayBackUp = computed(() => may('system.manage') && !!backups.value?.folder)
@@ -99,6 +101,9 @@ function closeAndRefresh() {
                 >
                 <button v-else class="link" @click="dialog = 'wechat'">配置</button>
               </template>
+              <button v-else-if="check.item === 'sms' && may('system.manage')" class="link" @click="dialog = 'sms'">
+                短信接入
+              </button>
               <button v-else-if="check.item === 'site' && may('system.manage')" class="link" @click="dialog = 'site'">
                 填写
               </button>
@@ -122,6 +127,7 @@ function closeAndRefresh() {
   <BackupHistory v-if="backups?.folder" :backups="backups" />
   <BackupDialog v-if="dialog === 'backup' && backups" :backups="backups" @close="dialog = undefined" @saved="refresh" />
   <WechatDialog v-if="dialog === 'wechat' && status" :status="status" @close="dialog = undefined" @saved="refresh" />
+  <SmsSetupDialog v-if="dialog === 'sms'" @close="dialog = undefined" @saved="refresh" />
   <SiteDialog v-if="dialog === 'site' && status" :known="status.form" @close="dialog = undefined" @saved="refresh" />
   <HolidayNotice v-if="dialog === 'holidays'" @close="dialog = undefined" @stored="closeAndRefresh" />
 </template>

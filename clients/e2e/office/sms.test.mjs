@@ -1,0 +1,109 @@
+// SMS from the administrator's setup to the receipts, against the demo's stand-in.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { BASE } from '../browser.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
+
+const at = deskOf('admin', 'street')
+const readStandIn = async (path) => (await fetch(`${BASE}/_sms/${path}`)).json()
+const setBalance = async (parts) =>
+  assert.ok((await fetch(BASE + '/_sms/balance', { method: 'POST', body: JSON.stringify({ parts }) })).ok)
+
+async function openSetup() {
+  const desk = await at('admin', '/system')
+  await desk.click('短信接入')
+  await desk.dialog.getByText('照此填写').waitFor()
+  return desk
+}
+
+test('the administrator sets SMS up, corrects the sign name, tests and enables it', async () => {
+  const { account, templates } = await readStandIn('')
+  const { page, dialog, click } = await openSetup()
+  assert.deepEqual(await dialog.locator('.filing').allTextContents(), [templates[1001], templates[1002]])
+  await click('填写设置')
+  await fill(dialog, {
+    SecretId: account.SecretID,
+    SecretKey: account.SecretKey,
+    '应用 ID': account.AppID,
+    短信签名: '鼓场',
+    表决通知模板: '1001',
+    投票提醒模板: '1002',
+  })
+  await inspect(page, 'sms-settings')
+  await click('保存')
+  await fill(dialog, { 手机号: '19905450099' })
+  await click('发送两条测试短信')
+  await dialog.getByText('短信签名有误').waitFor()
+  assert.ok(await dialog.getByRole('button', { name: '启用' }).isDisabled())
+
+  await click('填写设置')
+  assert.equal(await dialog.getByLabel('SecretKey').inputValue(), '')
+  await fill(dialog, { 短信签名: account.SignName })
+  await click('保存')
+  await click('发送两条测试短信')
+  await dialog.getByText('逐字相同').waitFor()
+  const sent = await readStandIn('sent')
+  assert.equal(sent.length, 2)
+  for (const { text } of sent) await dialog.getByText(text, { exact: true }).waitFor()
+  await inspect(page, 'sms-setup')
+  await click('已收到且内容一致，启用')
+  await page.getByText('已启用腾讯云短信').waitFor()
+})
+
+test('a clerk confirms a notice, resumes it after an empty balance and reads the receipts', async () => {
+  const token = await logIn('street')
+  const phones = ['19905450001', '19905450002', '19905450002', '19905450003', '0857-7000000']
+  const estate = await makeEstate(token, '短信', { phones })
+  const { id } = await call(token, 'POST', '/motions', {
+    scope: { type: 'estate', id: estate.id },
+    kind: 'willingness',
+    title: '老旧小区改造意愿征询',
+    text: '是否愿意？',
+    opens_at: inDays(-0.01),
+    closes_at: inDays(9),
+  })
+  await call(token, 'POST', `/motions/${id}/publish`)
+  const { page, dialog, click } = await at('street', `/motions/${id}?tab=reach`)
+  await click('发送表决通知')
+  await dialog.getByText('最多 6 个字，现有 10 个字').first().waitFor()
+  const confirm = dialog.getByRole('button', { name: '确认发送' })
+  assert.ok(await confirm.isDisabled())
+  await inspect(page, 'sms-too-long')
+  await fill(dialog, { 小区名称: '短信小区', 事项名称: '改造意愿' })
+  await dialog.getByText('发送 3 个号码，预计计费 3 条').waitFor()
+
+  const [{ voter_id }] = (await call(token, 'GET', `/motions/${id}/voters`)).items
+  await call(token, 'PUT', `/motions/${id}/ballots/${voter_id}`, {
+    channel: 'paper',
+    choice: 'agree',
+    signed_on: today,
+  })
+  await confirm.dblclick()
+  await dialog.getByText('本次未发送，请重新核对').waitFor()
+  await dialog.getByText('已参与 1 户，只有固定电话 1 户，无号码 7 户').waitFor()
+  await inspect(page, 'sms-preview')
+  const text = await dialog.locator('.sms-text').textContent()
+  await setBalance(1)
+  await confirm.click()
+  await page.getByText('短信余额不足').waitFor()
+  await inspect(page, 'sms-stopped')
+  await (await at('admin', '/system')).page.getByText('1 条短信暂停发送').first().waitFor()
+
+  await setBalance(100)
+  await click('继续发送')
+  await page.getByText('已接收 2').waitFor({ timeout: 60_000 })
+  await click('短信明细')
+  await dialog.getByRole('row', { name: /102.*201.*199\*{4}0002 已接收/ }).waitFor()
+  await inspect(page, 'sms-receipts')
+  const sent = (await readStandIn('sent')).slice(2).map((message) => message.number + message.text)
+  assert.deepEqual(sent.sort(), [phones[1] + text, phones[3] + text])
+})
+
+test('the administrator switches SMS off', async () => {
+  const { page, click } = await openSetup()
+  await click('停用短信')
+  await page.getByRole('dialog', { name: '停用短信' }).getByRole('button', { name: '停用短信' }).click()
+  await page.getByText('未启用短信').waitFor()
+})

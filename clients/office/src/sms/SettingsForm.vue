@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
+import FormDialog from '../parts/FormDialog.vue'
+import TextField from '../system/TextField.vue'
+import { CODES } from '../words'
+
+const props = defineProps<{ setup: Schema['TextingSetup']; saved: () => Promise<void> }>()
+defineEmits<{ close: [] }>()
+const KINDS = ['notice', 'reminder'] as const
+const stored = props.setup.settings
+const form = ref({
+  ...stored,
+  secret_id: '',
+  secret_key: '',
+  notice: { ...stored.notice },
+  reminder: { ...stored.reminder },
+})
+const placeholder = props.setup.has_key ? '已保存，不修改请留空' : ''
+
+async function save() {
+  await want(api.PUT('/api/v1/staff/system/sms', { body: form.value }))
+  await props.saved()
+}
+const keep = { form }
+</script>
+
+<template>
+  <FormDialog class="sms-settings" title="短信设置" deed="保存" :run="save" :keep="keep" @close="$emit('close')">
+    <TextField v-model="form.secret_id" label="SecretId" :placeholder="placeholder" />
+    <TextField
+      v-model="form.secret_key"
+      label="SecretKey"
+      type="password"
+      autocomplete="new-password"
+      :placeholder="placeholder"
+    />
+    <TextField v-model="form.app_id" label="应用 ID（SDK AppID）" />
+    <TextField v-model="form.sign_name" label="短信签名（单位名称，不带括号）" />
+    <div v-for="kind in KINDS" :key="kind" class="w sms-template">
+      <TextField v-model="form[kind].id" :label="`${CODES.sms_kind[kind]}模板 ID`" />
+      <TextField v-model="form[kind].text" :label="`${CODES.sms_kind[kind]}正文`" required />
+    </div>
+    <label
+      >每个变量最多字数（以腾讯云的规定为准）<input
+        v-model.number="form.variable_limit"
+        type="number"
+        min="6"
+        max="35"
+        required
+    /></label>
+    <label
+      >每个街道每日最多条数（长短信算一条）<input
+        v-model.number="form.daily_limit"
+        type="number"
+        min="1"
+        max="100000"
+        required
+    /></label>
+    <p class="w hint">
+      正文可用 {小区}、{事项}、{开始日期}、{截止时间}，保存后显示向腾讯云申请的写法。尚未取得的项目可先留空。
+      <strong v-if="setup.enabled">除每日条数外，修改任何一项都会停用短信，须重新测试。</strong>
+    </p>
+  </FormDialog>
+</template>
+
+<style scoped>
+dialog.sms-settings {
+  width: min(860px, calc(100vw - 40px));
+}
+.sms-template {
+  display: grid;
+  grid-template-columns: 130px 1fr;
+  gap: 16px;
+}
+</style>
