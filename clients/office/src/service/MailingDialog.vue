@@ -16,10 +16,10 @@ const all = computed(() => recipients.data.value ?? [])
 const total = computed(() => all.value.reduce((sum, r) => sum + r.letters, 0))
 const warnings = computed(() =>
   [
-    { words: '没有通讯地址，须补录地址、另行送达或者公告', of: all.value.filter((r) => !r.letters) },
-    { words: '曾有信件退回，请先核实地址', of: all.value.filter((r) => r.returned) },
-    { words: '的姓名或地址有生僻字，印为〓，请手写补上', of: all.value.filter((r) => r.unprintable) },
-  ].filter(({ of }) => of.length),
+    { words: '没有通讯地址，须补录地址、另行送达或者公告', voters: all.value.filter((r) => !r.letters) },
+    { words: '曾有信件退回，请先核实地址', voters: all.value.filter((r) => r.returned) },
+    { words: '的姓名或地址有生僻字，印为〓，请手写补上', voters: all.value.filter((r) => r.unprintable) },
+  ].filter(({ voters }) => voters.length),
 )
 const form = reactive({ return_to: '', purpose: '' })
 const done = ref<number>()
@@ -44,9 +44,9 @@ async function print() {
       }}。每封有地址页和表决票，单面、双面打印均可。
     </p>
     <p v-else-if="recipients.data.value" class="w">没有可以寄出的信。居住情况和通讯地址可在房屋页面补录。</p>
-    <p v-for="{ words, of } in warnings" :key="words" class="told w" role="region" :aria-label="words" tabindex="0">
-      {{ of.length }} 户{{ words }}：<br />
-      <RouterLink v-for="r in of" :key="r.voter_id" :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink>
+    <p v-for="{ words, voters } in warnings" :key="words" class="told w" role="region" :aria-label="words" tabindex="0">
+      {{ voters.length }} 户{{ words }}：<br />
+      <RouterLink v-for="r in voters" :key="r.voter_id" :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink>
     </p>
     <label class="w">寄回地址和收件人（印在地址页上）<input v-model="form.return_to" required maxlength="120" /></label>
     <label class="w"
