@@ -5,7 +5,7 @@ import type { Result } from './kept'
 
 // What happened at a door: one tap. A later tap corrects it.
 const props = defineProps<{ motion: string; home: Schema['DoorsHome'] }>()
-defineEmits<{ noted: [result: Result]; close: []; occupancy: []; photo: [] }>()
+defineEmits<{ noted: [result: Result]; close: []; occupancy: []; photo: []; deliver: [] }>()
 const DEEDS: [Result, string][] = [['nobody_home', '没人在家'], ['met', '见到人了'], ['left_form', '放下表决票'], ['refused', '不愿参加']]
 
 const owners = ref('') // only while there is a signal; never kept
@@ -19,7 +19,10 @@ api.GET('/api/v1/staff/motions/{id}/voters', { params: { path: { id: props.motio
 <template>
   <p class="who-is"><b>{{ home.label }}　{{ owners }}</b><button class="link" @click="$emit('close')">关闭</button></p>
   <div class="pair"><button v-for="[result, words] in DEEDS" :key="result" @click="$emit('noted', result)">{{ words }}</button></div>
-  <p class="more"><button class="link" @click="$emit('photo')">拍纸质票</button><button class="link" @click="$emit('occupancy')">谁在住</button><button class="link" @click="$emit('noted', 'moved')">已经搬走</button></p>
+  <p class="more">
+    <button class="link" @click="$emit('deliver')">登记送达</button>
+    <button class="link" @click="$emit('photo')">拍纸质票</button><button class="link" @click="$emit('occupancy')">谁在住</button><button class="link" @click="$emit('noted', 'moved')">已经搬走</button>
+  </p>
 </template>
 
 <style scoped>

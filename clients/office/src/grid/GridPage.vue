@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import DifferentReadings from '../papers/DifferentReadings.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
+import DeliveryDialog from '../service/DeliveryDialog.vue'
 import { logOut } from '../session/reopen'
 import DoorOccupancy from './DoorOccupancy.vue'
 import DoorTap from './DoorTap.vue'
@@ -26,6 +27,7 @@ const picked = ref<Home>()
 const photographing = ref(false)
 const askingOccupancy = ref(false)
 const occupancyNoted = ref('') // at this home
+const delivering = ref<Home>()
 const correcting = ref('') // the voter whose paper was read differently
 const readings = ref<InstanceType<typeof DifferentReadings>>()
 
@@ -84,6 +86,7 @@ function noteContacts(contacts: Contacts) {
   occupancyNoted.value = picked.value!.property_id
 }
 function note(result: Result) {
+  if (result === 'left_form' && navigator.onLine) delivering.value = picked.value // a visit alone is no service
   enqueue({ result })
   picked.value = undefined
 }
@@ -111,13 +114,17 @@ function note(result: Result) {
       <p v-if="visits.refused.value" class="late" role="alert">{{ visits.refused.value }}</p>
       <p v-else-if="picked?.property_id === occupancyNoted" role="status">居住情况已记下</p>
       <p v-if="visits.unsent.length" role="status">等信号，已记下 {{ unsentVoters }} 户</p>
-      <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" @noted="note" @occupancy="askingOccupancy = true" @close="picked = undefined" @photo="photographing = true" />
+      <DoorTap v-if="picked" :key="picked.property_id" :motion="plan.data.value!.id" :home="picked" @noted="note" @occupancy="askingOccupancy = true" @close="picked = undefined" @deliver="delivering = picked" @photo="photographing = true" />
       <p v-else>选择门牌，登记走访</p>
     </footer>
     <DeedDialog v-if="leaving" title="现在退出？" deed="放弃并退出" stay="暂不退出" :run="logOut" @close="leaving = false">
       <p>尚有 {{ unsentVoters }} 户的走访记录未上传，退出后将丢失。恢复信号后会自动上传。</p>
     </DeedDialog>
     <DoorOccupancy v-if="picked && askingOccupancy" :label="picked.label" @noted="noteContacts" @close="askingOccupancy = false" />
+    <DeliveryDialog
+      v-if="delivering" :motion-id="plan.data.value!.id" :voter-id="delivering.voter_id" :label="delivering.label"
+      editable at-door @close="delivering = undefined" @changed="plan.refresh"
+    />
     <PaperCorrection v-if="correcting" :motion-id="plan.data.value!.id" :voter-id="correcting" @close="correcting = ''" @entered="readings?.refresh()" />
     <PaperPhoto v-if="photographing" @close="photographing = false" @entered="plan.refresh" />
   </div>
