@@ -100,7 +100,7 @@ func TestSMSIsCheckedAgainInTheMorning(t *testing.T) {
 		d.markNumber(4, "wrong")
 		_, home := homeOf(d.roll[5])
 		d.Post(d.clerk, staffHomes+home+"/transfer",
-			object{"owners": inventedPerson("癸").asOwner(), "transferred_on": d.today(), "reason": "买卖"}).Want(200)
+			object{"owners": []any{object{"name": "测试买家", "phone": n(7)}}, "transferred_on": d.today(), "reason": "买卖"}).Want(200)
 		d.waitUntil(24 + 8)
 		d.runWorker()
 		d.wantSent(1)

@@ -100,7 +100,7 @@ const confirm = (click: MouseEvent) => click.detail < 2 && sending.run()
             超过 70 字的按多条计费。21:00 至 08:00 不发送，本街道每日最多
             {{ count(preview.schedule.daily_limit) }} 条。{{
               kind === 'notice' ? '每个号码只通知一次' : '每个号码每天只提醒一次'
-            }}，发出后无法撤回。短信不算送达。
+            }}，发出后无法撤回。结果不明的不重发。短信不算送达。
           </p>
         </div>
         <div>
