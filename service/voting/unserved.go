@@ -94,7 +94,11 @@ func (s *Service) CheckService(ctx context.Context, m *model.Motion) ([]OpenMatt
 		return nil, err
 	}
 	homes, err := doors.ListHomes(db, m.ID, voters)
-	return []OpenMatter{{Code: "unserved", Message: s.describeUnserved(m, len(voters)), Homes: homes}}, err
+	matter := OpenMatter{Code: "unserved", Message: s.describeUnserved(m, len(voters))}
+	for _, h := range homes {
+		matter.Homes = append(matter.Homes, h.Label)
+	}
+	return []OpenMatter{matter}, err
 }
 
 // ErrNoServiceRecord answers for a vote that an earlier release sealed.

@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"encoding/json"
 	"net/url"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
+	"gongdi/service/evidence"
 )
 
 // servedVote is a running vote whose ballots are being served.
@@ -41,7 +43,7 @@ func (v servedVote) wantService(served, announced int) {
 func TestServiceNamesAndAnnouncesExactlyTheUnserved(t *testing.T) {
 	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		v := openServedVote(t, h, object{"kind": "ordinary"})
+		v := openServedVote(t, h, object{"kind": "ordinary", "paper_check": "single"})
 		_, home := homeOf(v.roll[0])
 		tenant, rest := v.bind("tenant", home, "tenant"), len(v.roll)-4
 		var homes []any
@@ -75,7 +77,7 @@ func TestServiceNamesAndAnnouncesExactlyTheUnserved(t *testing.T) {
 		v.Get(v.clerk, v.path+"/service/announcement-preview").Code(409, "nobody_unserved")
 		apitest.Check(t, h.Notices.Deliver(t.Context()))
 		if !strings.Contains(string(v.Get(tenant, "/api/v1/inbox").Raw), "未送达公告") ||
-			!strings.Contains(string(v.Get(tenant, "/api/v1/notices/"+notice).Want(200).Raw), homes[3].(string)) {
+			!strings.Contains(v.Get(tenant, "/api/v1/notices/"+notice).Want(200).Text("html"), "1栋1单元101、102、103、104</p>") {
 			t.Error("the announcement did not reach the resident")
 		}
 		if warnsOf(v.Get(v.clerk, v.path+"/seal-preflight"), "unserved") || states(v.Get(v.clerk, v.path+"/doors"))["delivered"] != 0 {
@@ -95,8 +97,10 @@ func TestServiceNamesAndAnnouncesExactlyTheUnserved(t *testing.T) {
 		}
 		v.Get(v.clerk, v.path+"/service-record.json").Code(409, "motion_not_closed")
 		v.Post(v.clerk, v.path+"/close", object{"reason": "提前结束"}).Want(200)
-		if got := v.Get(v.clerk, v.path+"/service-record.json").Want(200); got.Number("unserved", "heads") != 4 {
-			t.Errorf("%s", got.Raw)
+		var record evidence.ServiceRecord
+		apitest.Check(t, json.Unmarshal(v.Get(v.clerk, v.path+"/service-record.json").Want(200).Raw, &record))
+		if record.Unserved.Heads != 4 {
+			t.Errorf("%+v", record)
 		}
 	})
 }

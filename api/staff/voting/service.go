@@ -40,7 +40,6 @@ type serviceBody struct {
 	Unserved      api.Count            `json:"unserved"`
 	Ways          []serviceWayBody     `json:"ways" doc:"each voter under the strongest way"`
 	Signed        bool                 `json:"signed" doc:"false until the seal, and for votes sealed by earlier releases"`
-	Warn          bool                 `json:"warn" doc:"some are unserved, from three days before the close until the seal"`
 	MayRecord     bool                 `json:"may_record"`
 	MayAnnounce   bool                 `json:"may_announce"`
 	Announcements []unservedNoticeBody `json:"announcements"`
@@ -80,7 +79,6 @@ func (h *handlers) showService(ctx context.Context, m *model.Motion, _ *MotionPa
 	body := serviceBody{
 		Served: api.CountOf(t.Served), Announced: api.CountOf(t.Announced), Unserved: api.CountOf(t.Unserved),
 		Signed: t.Record != nil, MayRecord: h.Voting.Doors.MayRecordService(m),
-		Warn:        t.Unserved.Heads > 0 && h.Voting.Doors.IsServiceDue(m),
 		MayAnnounce: api.Caller(ctx).May(model.ConductMotions) && h.Voting.Doors.CheckAnnounceable(m) == nil,
 	}
 	for _, way := range vote.ServiceWays {
@@ -153,7 +151,7 @@ func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *st
 }
 
 func (h *handlers) writeServiceRecord(ctx context.Context, in *MotionPath) (*api.File, error) {
-	return api.Save("application/json", "service-"+in.ID+".json", func(w io.Writer) error {
+	return api.Save("application/octet-stream", "service-"+in.ID+".json", func(w io.Writer) error {
 		return h.Voting.WriteServiceRecord(ctx, api.Caller(ctx), in.ID, w)
 	})
 }

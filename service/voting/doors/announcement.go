@@ -157,7 +157,7 @@ func (s *Service) draftAnnouncement(db *gorm.DB, m *model.Motion, voters []*Vote
 	return d, nil
 }
 
-func wordAnnouncement(m *model.Motion, homes []string, telephone string) string {
+func wordAnnouncement(m *model.Motion, homes []model.RollProperty, telephone string) string {
 	basis, matters := "", cmp.Or(m.Question, m.Title)
 	if m.OwnersVote() {
 		basis = "根据《业主大会和业主委员会指导规则》（建房〔2009〕274号）第二十二条，"
@@ -176,12 +176,32 @@ func wordAnnouncement(m *model.Motion, homes []string, telephone string) string 
 		"表决事项：" + matters,
 		"投票时间：" + quantity.InstantWords(m.OpensAt) + " 至 " + quantity.InstantWords(m.ClosesAt) + "；如有延期，以延期后的时间为准。",
 		"请下列业主在截止前联系社区，查阅表决内容，领取并交回表决票。列入本公告不视为参与表决，也不视为同意。" + telephone,
-		"未送达的房屋：\n" + strings.Join(homes, "、"),
+		"未送达的房屋：" + wordDoors(homes),
 	}
 	if m.Convener != "" {
 		paragraphs = append(paragraphs, "召集人："+m.Convener)
 	}
 	return strings.Join(paragraphs, "\n\n")
+}
+
+// wordDoors starts a line for each stairwell: 1栋1单元101、102.
+func wordDoors(homes []model.RollProperty) string {
+	var text strings.Builder
+	line := "" // the stairwell that the last line began with
+	for _, h := range homes {
+		stairwell := h.Building + h.Unit
+		room, inside := strings.CutPrefix(h.Label, stairwell)
+		if !inside || room == "" {
+			stairwell = ""
+		}
+		if stairwell != "" && stairwell == line {
+			text.WriteString("、" + room)
+		} else {
+			text.WriteString("\n" + h.Label)
+		}
+		line = stairwell
+	}
+	return text.String()
 }
 
 // AnnounceUnserved publishes the 未送达公告 for those of some voters, or for nil of all, who are unserved and on none

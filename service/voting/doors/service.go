@@ -158,7 +158,7 @@ func (s *Service) ServiceTable(ctx context.Context, caller model.Caller, m *mode
 	return t, nil
 }
 
-// A spoiled or disputed ballot, and a paper that awaits its check, came from the voter; other invalid ones may not have.
+// A spoiled or disputed ballot, and a paper that awaits its check, came from the voter. Other invalid ones may not.
 const (
 	votersForService = `SELECT id, building, unit, area, ` + takesPart + `,
 CASE WHEN invalid_reason IN ('spoiled', 'disputed') THEN 1 WHEN unconfirmed = 0 THEN 0
@@ -230,25 +230,18 @@ func newAttempt(d *model.Delivery, announcement *model.Notice) vote.Attempt {
 // UnservedNotice is how long before the close the office is warned of the unserved.
 const UnservedNotice = 72 * time.Hour
 
-// IsServiceDue reports whether unserved voters call for a warning now.
-func (s *Service) IsServiceDue(m *model.Motion) bool {
-	return m.Stage == model.StagePublished && m.ClosesAt.Sub(s.Now()) <= UnservedNotice
-}
-
 // ListUnserved returns the voters of a running vote who are neither served nor announced.
 func (s *Service) ListUnserved(db *gorm.DB, m *model.Motion) ([]*VoterService, error) {
 	voters, err := s.decideService(db, m, silentForService)
 	return slices.DeleteFunc(voters, func(v *VoterService) bool { return v.State != vote.Unserved }), err
 }
 
-// ListHomes returns the doors of some voters in walking order, which does not show who owns several.
-func ListHomes(db *gorm.DB, motionID string, voters []*VoterService) (labels []string, _ error) {
-	homes, err := readRollHomes(db, motionID)
-	listed := indexVoters(voters)
-	for _, h := range homes {
-		if listed[h.voterID] != nil {
-			labels = append(labels, h.label)
-		}
+// ListHomes returns the homes of some voters in walking order, which does not show who owns several.
+func ListHomes(db *gorm.DB, motionID string, voters []*VoterService) (homes []model.RollProperty, _ error) {
+	const query = "SELECT voter_id, label, building, unit FROM roll_properties WHERE motion_id = ? ORDER BY position"
+	if err := db.Raw(query, motionID).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("list the homes of motion %s: %w", motionID, err)
 	}
-	return labels, err
+	listed := indexVoters(voters)
+	return slices.DeleteFunc(homes, func(h model.RollProperty) bool { return listed[h.VoterID] == nil }), nil
 }
