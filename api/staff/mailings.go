@@ -39,9 +39,10 @@ func splitOneMessage[T any](h *Handlers, read func(context.Context, model.Caller
 }
 
 func (h *Handlers) splitMailings(ctx context.Context, of voting.Mailings) (*api.Body[mailingsBody], error) {
+	retention := h.Privacy.Retention
 	var splits [3]*messages.Split
 	for i, mailing := range []*messages.Mailing{of.All, of.Pending, of.Result} {
-		if mailing == nil || h.Messages.Now().Sub(mailing.Since) > h.Privacy.Retention {
+		if mailing == nil || retention > 0 && h.Messages.Now().Sub(mailing.Since) > retention {
 			continue
 		}
 		split, err := h.Messages.SplitMailing(h.Messages.DB.Read(ctx), *mailing)

@@ -30,6 +30,7 @@ func TestResidentsAreRemindedOnceEachAndOnlyWhoHasNotVoted(t *testing.T) {
 		}
 		remind()
 		expect("before it opens", "motion_opened", map[string]int64{"甲": 0})
+		expect("published", "motion_published", map[string]int64{"甲": 1, "乙": 1, "owner of 1-1-2": 1, "租户": 0})
 		o.Time.Set(b.Motion.OpensAt)
 		remind()
 		expect("open", "motion_opened", map[string]int64{"甲": 1, "乙": 1, "owner of 1-1-2": 1, "租户": 0})

@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/messages"
 )
 
 // voteNews is an estate with one bound owner.
@@ -66,6 +67,11 @@ func (v *voteNews) wantCard(token, list string) apitest.Answer {
 		}
 	}
 	return home
+}
+
+func (s *street) allowAllMessages(token string) {
+	s.Messages.Templates = map[string]messages.Template{"*": {ID: "news", LongTerm: true}}
+	s.Post(token, "/api/v1/me/subscriptions", object{"results": object{"*": "accept"}}).Want(200)
 }
 
 func wantSplit(got apitest.Answer, of string, wechat, inboxOnly, all int) {
@@ -126,8 +132,7 @@ func TestVoteNewsOfAVoteThatNeverOpensOrOpensAtOnce(t *testing.T) {
 func TestVoteNewsAndOtherMessagesAreCountedByTheirWay(t *testing.T) {
 	eachVoteNews(t, func(v *voteNews) {
 		ctx := v.T.Context()
-		v.Post(v.owner, "/api/v1/me/subscriptions",
-			object{"results": object{"motion_opened": "accept", "notice": "accept", "*": "accept"}}).Want(200)
+		v.allowAllMessages(v.owner)
 		v.bindNth("spouse", 0, "family")
 		v.bindNth("neighbour", 1, "owner")
 		id := v.publishAhead(0)
@@ -143,7 +148,8 @@ func TestVoteNewsAndOtherMessagesAreCountedByTheirWay(t *testing.T) {
 		v.Put(v.owner, "/api/v1/motions/"+id+"/ballots/"+voter, object{"choice": "agree"}).Want(200)
 		wantSplit(v.Get(v.clerk, staffAPI+paths[0]+"/messages"), "pending", 0, 1, len(v.voters(id))-1)
 
-		v.pass(v.Privacy.Retention + time.Hour)
+		v.Privacy.Retention = time.Minute
+		v.pass(time.Hour)
 		says(v.Get(v.clerk, staffAPI+paths[0]+"/messages").Want(200), "{", "not_reached")
 	})
 }
@@ -175,7 +181,7 @@ func TestAHomeThatOwesAndIsNotBoundIsCountedAsNotReached(t *testing.T) {
 		for _, home := range []int{3, 4} {
 			m.Post(m.clerk, pledges+"/"+m.pledge(home, nil).Want(200).Text("id")+"/confirm", object{"due_on": m.day}).Want(200)
 		}
-		m.Post(m.owners[4], "/api/v1/me/subscriptions", object{"results": object{"*": "accept"}}).Want(200)
+		m.allowAllMessages(m.owners[4])
 		binding := m.Get(m.owners[3], "/api/v1/me").Text("bindings", 0, "id")
 		m.Do("DELETE", m.owners[3], "/api/v1/me/bindings/"+binding, nil).Want(204)
 		told := m.Post(m.clerk, staffAPI+"ledger/remind", object{"purpose": object{"type": "lift", "id": m.plan}})
