@@ -19,7 +19,7 @@ type mailingsBody struct {
 
 func (h *Handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
 	_ *SpreadPath) (*api.Body[mailingsBody], error) {
-	mailings, err := h.Voting.ReadMailings(ctx, m, nil)
+	mailings, err := h.Voting.ReadMailings(ctx, m)
 	if err != nil {
 		return nil, err
 	}

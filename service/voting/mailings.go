@@ -6,6 +6,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/messages"
 	"gongdi/service/voting/reach"
+	"gongdi/service/voting/texting"
 )
 
 // Mailings are a vote's automatic messages with the voters that they were for; nil where there are none.
@@ -15,12 +16,16 @@ type Mailings struct {
 	Result  *messages.Mailing // the result or the cancellation
 }
 
-// ReadMailings returns the mailings of a motion; texted are the voters to whom an SMS was delivered.
-func (s *Service) ReadMailings(ctx context.Context, m *model.Motion, texted map[string]bool) (out Mailings, _ error) {
+// ReadMailings returns the mailings of a motion.
+func (s *Service) ReadMailings(ctx context.Context, m *model.Motion) (out Mailings, _ error) {
 	if m.Stage == model.StageDraft {
 		return out, nil
 	}
 	voters, err := reach.Read(s.DB.Read(ctx), s.Vault, m, s.Now())
+	if err != nil {
+		return out, err
+	}
+	texted, err := texting.Reached(s.DB.Read(ctx), m.ID)
 	if err != nil {
 		return out, err
 	}

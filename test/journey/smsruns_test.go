@@ -69,6 +69,7 @@ func TestSMSGoesOnceAndAsPreviewed(t *testing.T) {
 		first, _ := homeOf(d.roll[0])
 		second, _ := homeOf(d.roll[1])
 		d.wantText(reached, fmt.Sprint(map[string]bool{first: true, second: true}))
+		says(d.Get(d.clerk, d.path+"/messages"), `"all":{"wechat":0,"sms":2,`)
 
 		d.wantText(d.column("SELECT reason FROM audit_log WHERE action = 'motions.conduct.send_sms'"), "[表决通知，3 个号码，预计计费 3 条]")
 		audit := d.Get(h.Staff(model.RoleAuditor, apitest.Street[:6]), auditLog).Want(200)

@@ -120,8 +120,8 @@ async function logIn(page, username, password) {
 }
 
 /** Reads the code on a printed page as a camera would. */
-function scan(pdf) {
-  const picture = execFileSync('pdftoppm', ['-gray', '-r', '80', '-singlefile', '-'], { input: pdf })
+function scan(pdf, frame = '-r 80') {
+  const picture = execFileSync('pdftoppm', ['-gray', ...frame.split(' '), '-singlefile', '-'], { input: pdf })
   const [head, width, height] = picture.toString('latin1', 0, 30).match(/^P5\s(\d+) (\d+)\s255\s/)
   const pixels = Uint8ClampedArray.from([...picture.subarray(head.length)].flatMap((gray) => [gray, gray, gray, 255]))
   return readQR(pixels, Number(width), Number(height)).data
@@ -225,6 +225,8 @@ test('a printed door code leads through the log-in and the binding to a counted 
   const card = await ask('GET', `/staff/codes/unit/${units.items[0].id}/card.pdf`, undefined, clerk)
   if (process.env.GONGDI_SHOTS) writeFileSync(join(process.env.GONGDI_SHOTS, 'card.pdf'), card)
   printed = scan(card)
+  const ballots = await ask('POST', '/staff/sheets/print', { motion_ids: [motion.id] }, clerk)
+  assert.equal(scan(ballots, '-r 288 -f 2 -W 500 -H 500'), `${SITE}/d/m:${motion.id}`)
 
   const { page, seen } = await openWechat('zhao')
   const atWechat = page.waitForRequest(/open\.weixin\.qq\.com.*scope=snsapi_base/)

@@ -70,7 +70,7 @@ const remindAll = async () => (reminded.value = await remind.run())
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
   <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? remind.refused.value" :done="reminded && !anyDue">没有到期未缴、今天尚未提醒的住户。</ActionNote>
-  <section v-if="anyDue" class="card note" role="status">
+  <section v-if="anyDue" class="card" role="status">
     <h2>交款提醒 <small>今天已经提醒过的不再发送，也不计入</small></h2>
     <SplitTable :rows="{ 本次: reminded }" />
   </section>

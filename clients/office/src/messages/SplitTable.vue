@@ -32,6 +32,7 @@ const shown = computed(() => Object.entries(props.rows).flatMap(([name, split]) 
 <style scoped>
 .message-split {
   max-width: 640px;
+  margin-bottom: 8px;
 }
 .message-split td,
 .message-split th {

@@ -113,7 +113,7 @@ export function listWaiting({ homes, disruptions = [], payments = [], balances =
       button: '去核对', page: 'scrutiny/papers', params: { id: s.motion_id },
     })),
     ...tasks.filter((t) => !pressing.includes(t)).map(wayOf),
-    ...upcoming.map(upcomingWay),
     ...homes.flatMap(listLiftTasks),
+    ...upcoming.map(upcomingWay),
   ]
 }

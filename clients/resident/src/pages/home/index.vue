@@ -98,12 +98,6 @@ const open = (w: Way) => go(w.page, w.params)
         <ListRow v-for="w in rest" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
       </view>
     </template>
-    <template v-if="results.length">
-      <view class="part">刚结束的投票</view>
-      <view class="paper list first">
-        <ListRow v-for="w in results" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
-      </view>
-    </template>
     <template v-if="home.running.length">
       <view class="part">您已经办过的</view>
       <view class="paper list first">
@@ -120,6 +114,12 @@ const open = (w: Way) => go(w.page, w.params)
       />
       <ListRow v-for="w in liftWays" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
     </view>
+    <template v-if="results.length">
+      <view class="part">刚结束的投票</view>
+      <view class="paper list first">
+        <ListRow v-for="w in results" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+      </view>
+    </template>
     <view class="tiles places">
       <button class="tile place" @click="go('report/say')">反映问题<text class="small">说话、拍照</text></button>
       <button class="tile place" @click="go('report/list')">
