@@ -115,6 +115,7 @@ const preflight = computed(() => {
     .map((q) => ({ code: 'text_missing', message: `“${q.title}”尚未填写草案全文或上传附件，业主无法查阅` }))
   return {
     roll: checked.value.roll,
+    reach: checked.value.reach,
     missing: [...missing, ...warnings.filter((w) => REQUIRED.includes(w.code))],
     warnings: [...warnings.filter((w) => !REQUIRED.includes(w.code)), ...textless],
   }

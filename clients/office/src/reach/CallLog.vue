@@ -48,7 +48,9 @@ watch(
 
 <style scoped>
 select {
-  width: auto;
+  padding: 3px 6px;
+  border: 1px solid var(--line);
+  border-radius: var(--radius);
   margin: 0 0 0 auto;
   font-size: 13px;
   font-weight: 400;

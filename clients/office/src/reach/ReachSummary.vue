@@ -11,7 +11,7 @@ const listed = ref<Schema['ReachChannelCount']['channel']>()
 
 const verdict = computed(() => {
   const [wechat, telephone, door] = props.reach.channels.map((c) => describeAmount(c.missing_heads, c.missing_area_m2))
-  if (door) return { late: true, text: `能联系到的全部参加，仍差 ${door}。请先补充电话或通讯地址。` }
+  if (door) return { late: true, text: `能联系到的全部参加，仍差 ${door}。请补充电话，或安排邮寄。` }
   if (telephone) return { text: `微信和电话能联系到的全部参加，仍差 ${telephone}，需要上门。` }
   return { text: `${wechat ? '微信和电话' : '微信'}能联系到的全部参加，即可达到。` }
 })
