@@ -166,6 +166,7 @@ func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context,
 
 // CaseStep is a step of a case.
 type CaseStep struct {
+	ID         string          `json:"id"`
 	Step       complaint.Step  `json:"step" enum:"@complaint_step"`
 	Status     complaint.State `json:"status" enum:"@complaint_status" doc:"after it"`
 	By         string          `json:"by" enum:"@who"`
@@ -175,6 +176,8 @@ type CaseStep struct {
 	Text       string          `json:"text,omitempty"`
 	Files      []string        `json:"file_ids"`
 	At         time.Time       `json:"at"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
 // OpenedCase is a case with what its reader may see of it.
@@ -210,7 +213,7 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 			by = "clock"
 		}
 		step := CaseStep{Step: s.Step, Status: s.Status, By: by, Department: s.ActorName, Detail: s.Detail,
-			Text: s.Said, Files: s.Files, At: s.At}
+			Text: s.Said, Files: s.Files, At: s.At, ID: s.ID, CorrectedAt: s.CorrectedAt}
 		if s.Step == complaint.Assign {
 			step.AssignedTo = s.DepartmentName
 		}

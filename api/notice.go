@@ -131,9 +131,12 @@ type ObjectionBody struct {
 
 // StepBody is one step of an objection.
 type StepBody struct {
+	ID     string                `json:"id"`
 	Status model.ObjectionStatus `json:"status" enum:"@objection_status"`
 	Words  string                `json:"words,omitempty"`
 	At     time.Time             `json:"at"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
 // SuggestionBody is a suggestion and what became of it.
@@ -146,6 +149,8 @@ type SuggestionBody struct {
 	Shown      bool                   `json:"shown" doc:"others may see it, once it is answered: its content passed"`
 	At         time.Time              `json:"at"`
 	AnsweredAt *time.Time             `json:"answered_at,omitempty"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
 // Objection shows an objection.
@@ -156,7 +161,8 @@ func Objection(o notices.Objected) ObjectionBody {
 		At: o.At,
 	}
 	for _, s := range o.Steps {
-		body.Steps = append(body.Steps, StepBody{Status: s.Status, Words: s.Said, At: s.At})
+		body.Steps = append(body.Steps, StepBody{ID: s.ID, Status: s.Status, Words: s.Said, At: s.At,
+			CorrectedAt: s.CorrectedAt})
 	}
 	return body
 }
@@ -167,7 +173,7 @@ func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
 		return SuggestionBody{
 			ID: g.ID, Text: g.Said, Status: g.Status, Answer: g.Answer, Mine: g.ResidentID == caller.ID,
 			Shown: g.Standing.Shown(),
-			At:    g.At, AnsweredAt: g.AnsweredAt,
+			At:    g.At, AnsweredAt: g.AnsweredAt, CorrectedAt: g.CorrectedAt,
 		}
 	}
 }

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"time"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -73,10 +75,12 @@ type ReportBody struct {
 	Text      string        `json:"text"`
 	Party     string        `json:"party,omitempty" doc:"the department that reported it; empty for the office"`
 	Files     []string      `json:"file_ids"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
 }
 
 // WorksReport shapes a report for residents.
 func WorksReport(r projects.Reported) ReportBody {
 	return ReportBody{ID: r.ID, On: r.OnDate, WorksDone: r.WorksDone, Text: r.Words, Party: r.Department,
-		Files: r.Files}
+		Files: r.Files, CorrectedAt: r.CorrectedAt}
 }

@@ -22,6 +22,11 @@ func readInArea[T any](db *gorm.DB, caller model.Caller, table, id string) (*T, 
 		access.Area(tableArea(caller)))
 }
 
+const withdrawalNote = "原内容留在本页的“撤销记录”中。"
+
+// WithdrawalArea returns the area whose withdrawn meetings, decisions and visits the caller may read.
+func WithdrawalArea(caller model.Caller) string { return tableArea(caller) }
+
 // MeetingRecord opens a joint meeting for correction.
 func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	m, err := readInArea[model.JointMeeting](db, caller, "joint_meetings", id)
@@ -43,6 +48,14 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 			}
 			return err
 		},
+		Withdrawal: &corrections.Withdrawal{Name: "联席会议", Parent: m.AreaCode, Note: withdrawalNote,
+			Apply: func(string) error {
+				_, left, err := s.listDecisions(db, "x.meeting_id = ?", []any{id}, 0, 1)
+				if left > 0 {
+					return corrections.Refuse(fmt.Sprintf("这次会议还有 %d 项议定事项，请先逐项撤销", left))
+				}
+				return err
+			}},
 	}, nil
 }
 
@@ -87,6 +100,7 @@ func (s *Service) VisitRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 			corrections.Text("place", "地点", &v.Place, 200),
 			corrections.Text("findings", "发现的问题", &v.Findings, 2000).Encrypted(visitFindings),
 			corrections.Day("due_on", "整改期限", &v.DueOn).Optional(),
+			corrections.Files("files", "现场照片", VisitPictures(id)).Optional(),
 		},
 		Apply: func(corrections.Correction) error {
 			if (v.DueOn != "" || v.DoneOn != "") && v.DueOn < v.HeldOn {
@@ -103,6 +117,7 @@ func (s *Service) VisitRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 }
 
 // addUnitField lets the responsible unit be corrected, and notifies it and the former one of each correction.
+// It also lets the record be withdrawn, of which the unit is notified.
 func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.Assessed, name string) error {
 	about, before, validate := r.Audited.AuditObject(), *unit, r.Apply
 	choices, err := s.listUnitChoices(db, about.AreaCode, before)
@@ -112,14 +127,19 @@ func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.A
 	chosen := string(unit.UnitKind) + ":" + unit.UnitCode
 	r.Fields = append(r.Fields, corrections.OneOf("unit", "责任单位", &chosen, choices...))
 	r.Note = "责任单位可在“我的消息”里看到。已定稿的考核结果不变。"
+	n := messages.Notification{Kind: about.Type, AboutType: about.Type, AboutID: about.ID, PushText: "一项交办事项有更正"}
+	r.Withdrawal = &corrections.Withdrawal{Name: name, Parent: about.AreaCode, Note: "不再计入考核。" + r.Note + withdrawalNote,
+		Apply: func(string) error {
+			n.Text = name + "登记有误，已撤销，不需办理"
+			return notifyUnit(db, before, about.AreaCode, n, s.Now())
+		}}
 	r.Apply = func(c corrections.Correction) error {
 		if err := validate(c); err != nil {
 			return err
 		}
 		kind, code, _ := strings.Cut(chosen, ":")
 		*unit = model.Assessed{UnitKind: assess.Kind(kind), UnitCode: code}
-		n := messages.Notification{Kind: about.Type, AboutType: about.Type, AboutID: about.ID, PushText: "一项交办事项有更正",
-			Text: name + "更正了" + c.Labels() + "，由贵单位办理，请查看"}
+		n.Text = name + "更正了" + c.Labels() + "，由贵单位办理，请查看"
 		if err := notifyUnit(db, *unit, about.AreaCode, n, s.Now()); err != nil || *unit == before {
 			return err
 		}

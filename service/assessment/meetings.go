@@ -113,7 +113,8 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, m *Meeting, d
 			return fmt.Errorf("read meeting %s: %w", m.ID, err)
 		}
 		var numbers int
-		if err := tx.Raw("SELECT COUNT(*) FROM joint_decisions WHERE meeting_id = ?", m.ID).Scan(&numbers).Error; err != nil {
+		const lastNumber = "SELECT COALESCE(MAX(number), 0) FROM joint_decisions WHERE meeting_id = ?"
+		if err := tx.Raw(lastNumber, m.ID).Scan(&numbers).Error; err != nil {
 			return fmt.Errorf("count the decisions of meeting %s: %w", m.ID, err)
 		}
 		if err := s.recordDecision(tx, caller, &held, numbers+1, d, "body"); err != nil {

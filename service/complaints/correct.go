@@ -40,7 +40,7 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	}
 	estates = append(estates, corrections.Choice{Label: "不在小区里"})
 	before := *c
-	r := &corrections.Record{Row: c, Audited: c,
+	r := &corrections.Record{Row: c, Audited: c, Final: explainFinal(c),
 		Note: "编号和期限不变。承办单位、相关社区和用手机反映的居民可在“消息”里看到。改到其他社区的，由街道更正。",
 		Fields: []corrections.Field{
 			corrections.OneOf("estate_id", "小区", &c.EstateID, estates...).Optional(),
@@ -54,12 +54,18 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 			corrections.Text("name", "姓名", &c.ContactName, 50).Optional().Encrypted(contactName).
 				Masked(func(name string) string { return roster.MaskName(roster.Person, name) }),
 			corrections.Text("phone", "电话", &c.ContactPhone, 40).Optional().Encrypted(contactPhone).
-				Masked(roster.MaskPhone).Checked("号码不正确", roster.CleanPhone))
-	}
-	if c.Status == complaint.Archived || c.Status == complaint.Merged {
-		r.Final = "这件诉求" + StatusWords[c.Status] + "，不能再更正"
+				Masked(roster.MaskPhone).Checked("号码不正确", roster.CleanPhone),
+			corrections.Files("files", "照片", FilesOf(id)).Optional())
 	}
 	return r, nil
+}
+
+// explainFinal says why a case can no longer be corrected; it is empty while it can.
+func explainFinal(c *model.Complaint) string {
+	if c.Status == complaint.Archived || c.Status == complaint.Merged {
+		return "这件诉求" + StatusWords[c.Status] + "，不能再更正"
+	}
+	return ""
 }
 
 func (s *Service) applyCorrection(tx *gorm.DB, caller model.Caller, before, c *model.Complaint,
@@ -126,11 +132,11 @@ func (s *Service) notifyOfficeOfCorrection(tx *gorm.DB, before, c *model.Complai
 	if c.AssignedAt != nil && c.Status != complaint.Returned || c.Danger != model.NoDanger {
 		to |= leadDesk | helperDesk
 	}
-	if err := s.notifyOf(tx, c, to, n, c.UpdatedAt); err != nil {
+	if err := s.notifyOf(tx, c, to, n, s.Now()); err != nil {
 		return err
 	}
 	for _, area := range slices.Compact([]string{c.AreaCode, before.AreaCode}) {
-		if err := messages.NotifyCommunity(tx, area, n, c.UpdatedAt); err != nil {
+		if err := messages.NotifyCommunity(tx, area, n, s.Now()); err != nil {
 			return err
 		}
 		n.AboutType = "former_complaint" // the former community can no longer open it
@@ -161,6 +167,8 @@ func (s *Service) MediationRecord(db *gorm.DB, caller model.Caller, id string) (
 		}, nil
 	}
 	return &corrections.Record{Row: m, Audited: c, Note: "协议已经打印的，请重新打印；已经签字的以纸质协议为准，变更约定请另登记一次调解。",
+		Withdrawal: &corrections.Withdrawal{Name: "调解记录", Parent: c.ID,
+			Note: "已经签字的纸质协议不因此失效。原内容留在这件诉求的“更正”中。"},
 		Fields: []corrections.Field{
 			corrections.PastDay("held_on", "日期", &m.HeldOn, s.Now()),
 			corrections.Text("place", "地点", &m.Place, 100),

@@ -4,11 +4,9 @@ package corrections
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"gorm.io/gorm"
 
@@ -27,11 +25,6 @@ type Service struct {
 	store.Clock
 }
 
-const historyContent vault.Field = "record_correction.content"
-
-// EraseHistory erases corrections together with the personal data of their records.
-var EraseHistory = store.DeleteRows("record_corrections")
-
 // Kind is a table whose rows can be corrected.
 type Kind struct {
 	Table string
@@ -44,13 +37,19 @@ type Opener func(db *gorm.DB, caller model.Caller, id string) (*Record, error)
 
 // Record is a row that is opened for correction.
 type Record struct {
-	Row     any           // the entity that Fields point into; it is saved after Apply
+	Row     any           // the entity that Fields point into; it is saved after Apply, unless it is nil
 	Audited model.Audited // what the audit log names
 	Fields  []Field
 	Note    string // what a correction leads to, for the clerk
 	Final   string // why it can no longer be corrected; empty while it can
 	// Apply validates the changed row, updates what depends on it and sends notifications. It may be nil.
 	Apply func(c Correction) error
+	// Saved updates what is computed from the stored rows, after a correction or a withdrawal. It may be nil.
+	Saved      func() error
+	Withdrawal *Withdrawal // nil if the record cannot be withdrawn
+	OwnHistory bool        // the caller sees only the corrections that they made
+
+	id string
 }
 
 // Change is one field before and after a correction, as people read it.
@@ -59,12 +58,16 @@ type Change struct {
 	Label  string `json:"label"`
 	Before string `json:"before"`
 	After  string `json:"after"`
+
+	RemovedFiles []string `json:"removed_file_ids,omitempty" doc:"they stay with the history"`
 }
 
 // Correction is what was changed, and why.
 type Correction struct {
 	Reason  string   `json:"reason"`
 	Changes []Change `json:"changes"`
+
+	Withdrawn string `json:"withdrawn,omitempty" doc:"the sort of record that was withdrawn"`
 }
 
 // Labels lists the changed fields without their values, which may be personal data.
@@ -81,20 +84,21 @@ func (c Correction) Has(names ...string) bool {
 	return slices.ContainsFunc(c.Changes, func(change Change) bool { return slices.Contains(names, change.Field) })
 }
 
-// Entry is a stored correction.
-type Entry struct {
-	Correction
-	StaffID string
-	At      time.Time
-}
-
 // Find returns a record with the present values of its fields.
 func (s *Service) Find(ctx context.Context, caller model.Caller, k Kind, id string) (*Record, error) {
-	r, err := k.Open(s.DB.Read(ctx), caller, id)
+	return s.openRecord(s.DB.Read(ctx), caller, k, id)
+}
+
+func (s *Service) openRecord(db *gorm.DB, caller model.Caller, k Kind, id string) (*Record, error) {
+	r, err := k.Open(db, caller, id)
 	if err != nil {
 		return nil, err
 	}
+	r.id = id
 	for i, f := range r.Fields {
+		if err := f.loadFiles(db); err != nil {
+			return nil, err
+		}
 		value, err := f.readValue(s.Vault)
 		if err != nil {
 			return nil, err
@@ -107,40 +111,59 @@ func (s *Service) Find(ctx context.Context, caller model.Caller, k Kind, id stri
 // Correct sets the named fields of a record, and leaves the others as they are.
 func (s *Service) Correct(ctx context.Context, caller model.Caller, k Kind, id string, values map[string]string,
 	reason string) error {
+	return s.changeRecord(ctx, caller, k, id, reason, func(tx *gorm.DB, r *Record, e *Entry) (err error) {
+		if e.Changes, err = s.setFields(r, values); err != nil {
+			return err
+		}
+		if err := saveFiles(tx, caller, r, e); err != nil {
+			return err
+		}
+		if r.Apply != nil {
+			if err := r.Apply(e.Correction); err != nil {
+				return err
+			}
+		}
+		if r.Row != nil {
+			if err := tx.Select("*").Where("id = ?", id).UpdateColumns(r.Row).Error; err != nil {
+				return fmt.Errorf("correct %s %s: %w", k.Table, id, err)
+			}
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, k.Right, r.Audited, "correct", e.Labels())
+	})
+}
+
+// changeRecord locks and opens a record, runs a change, and stores the entry that the change has filled in.
+func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind, id, reason string,
+	change func(*gorm.DB, *Record, *Entry) error) error {
 	if reason = strings.TrimSpace(reason); reason == "" {
-		return fault.InvalidField("body.reason", "请填写更正原因")
+		return fault.InvalidField("body.reason", "请填写原因")
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := tx.Raw(s.DB.Locked("SELECT id FROM "+k.Table+" WHERE id = ?"), id).Scan(new(string)).Error; err != nil {
 			return fmt.Errorf("lock %s %s: %w", k.Table, id, err)
 		}
-		r, err := k.Open(tx, caller, id)
+		r, err := s.openRecord(tx, caller, k, id)
 		if err != nil {
 			return err
 		}
-		c := Correction{Reason: reason}
-		if c.Changes, err = s.setFields(r, values); err != nil {
+		if r.Final != "" {
+			return Refuse(r.Final)
+		}
+		e := &Entry{id: store.NewID(), StaffID: caller.ID, At: s.Now(), Correction: Correction{Reason: reason}}
+		if err := change(tx, r, e); err != nil {
 			return err
 		}
-		if r.Apply != nil {
-			if err := r.Apply(c); err != nil {
-				return err
-			}
-		}
-		if err := tx.Select("*").Where("id = ?", id).UpdateColumns(r.Row).Error; err != nil {
-			return fmt.Errorf("correct %s %s: %w", k.Table, id, err)
-		}
-		if err := s.insertEntry(tx, caller, k, id, c); err != nil {
+		if err := s.insertEntry(tx, k, id, e); err != nil || r.Saved == nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, k.Right, r.Audited, "correct", c.Labels())
+		return r.Saved()
 	})
 }
 
+// Refuse says why a record can no longer be corrected or withdrawn.
+func Refuse(why string) error { return fault.New(fault.Conflict, "record_final", why) }
+
 func (s *Service) setFields(r *Record, values map[string]string) ([]Change, error) {
-	if r.Final != "" {
-		return nil, fault.New(fault.Conflict, "record_final", r.Final)
-	}
 	var changes []Change
 	known := 0
 	for _, f := range r.Fields {
@@ -154,7 +177,7 @@ func (s *Service) setFields(r *Record, values map[string]string) ([]Change, erro
 			return nil, err
 		}
 		if before != after {
-			changes = append(changes, Change{f.Name, f.Label, f.describeValue(before), f.describeValue(after)})
+			changes = append(changes, f.describeChange(before, after))
 		}
 	}
 	switch {
@@ -164,38 +187,4 @@ func (s *Service) setFields(r *Record, values map[string]string) ([]Change, erro
 		return nil, fault.InvalidField("body.values", "内容没有改动")
 	}
 	return changes, nil
-}
-
-func (s *Service) insertEntry(tx *gorm.DB, caller model.Caller, k Kind, id string, c Correction) error {
-	content, err := json.Marshal(c)
-	if err != nil {
-		return fmt.Errorf("encode a correction of %s: %w", id, err)
-	}
-	row := model.RecordCorrection{ID: store.NewID(), Kind: k.Table, RecordID: id, StaffID: caller.ID, At: s.Now(),
-		Content: s.Vault.Seal(historyContent, string(content))}
-	if err := tx.Create(&row).Error; err != nil {
-		return fmt.Errorf("store a correction of %s: %w", id, err)
-	}
-	return nil
-}
-
-// History lists the corrections of a record, the latest first.
-func (s *Service) History(ctx context.Context, id string) ([]Entry, error) {
-	var rows []model.RecordCorrection
-	const query = "SELECT * FROM record_corrections WHERE record_id = ? ORDER BY at DESC, id DESC"
-	if err := s.DB.Read(ctx).Raw(query, id).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the corrections of %s: %w", id, err)
-	}
-	entries := make([]Entry, len(rows))
-	for i, row := range rows {
-		entries[i] = Entry{StaffID: row.StaffID, At: row.At}
-		content, err := s.Vault.Reveal(historyContent, row.Content)
-		if err == nil {
-			err = json.Unmarshal([]byte(content), &entries[i].Correction)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("read correction %s: %w", row.ID, err)
-		}
-	}
-	return entries, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/vault"
+	"gongdi/model"
 	"gongdi/model/quantity"
 )
 
@@ -16,7 +17,7 @@ import (
 type Field struct {
 	Name      string   `json:"name"`
 	Label     string   `json:"label"`
-	Input     string   `json:"input" doc:"text, date, instant (RFC 3339) or choice"`
+	Input     string   `json:"input" doc:"text, date, instant (RFC 3339), choice; choices or files (ids, separated by spaces)"`
 	Value     string   `json:"value" doc:"masked where it is personal data"`
 	Required  bool     `json:"required"`
 	MaxLength int      `json:"max_length,omitempty"`
@@ -27,12 +28,14 @@ type Field struct {
 	normalize func(string) (value, problem string)
 	mask      func(string) string
 	encrypted vault.Field
+	about     model.About // of files
 }
 
 // Choice is a value that a field may take.
 type Choice struct {
 	Value string `json:"value"`
 	Label string `json:"label"`
+	Group string `json:"group,omitempty" doc:"the heading in a long list"`
 }
 
 // Invalid refuses the new value of a field.
@@ -105,10 +108,50 @@ func OneOf[T ~string](name, label string, to *T, choices ...Choice) Field {
 	return f
 }
 
+// SomeOf is a field that takes any of some values, separated by spaces.
+func SomeOf(name, label string, to *string, choices ...Choice) Field {
+	f := newField(name, label, "choices", to).Optional()
+	f.Choices = choices
+	f.normalize = func(value string) (string, string) {
+		if len(f.listChosen(value)) != len(strings.Fields(value)) {
+			return "", "不在可选范围内，请重新打开再选"
+		}
+		return value, ""
+	}
+	return f
+}
+
+func (f Field) listChosen(value string) (labels []string) {
+	chosen := strings.Fields(value)
+	slices.Sort(chosen)
+	for _, c := range f.Choices {
+		if _, found := slices.BinarySearch(chosen, c.Value); found {
+			labels = append(labels, c.Group+c.Label)
+		}
+	}
+	return labels
+}
+
+// Percent is a field that holds hundredths of a percent.
+func Percent(name, label string, to *int) Field {
+	var parsed quantity.Area // has two decimals too
+	return Field{Name: name, Label: label, Input: "text", Required: true,
+		get: func() string { return quantity.Area(*to).String() },
+		set: func(string) { *to = int(parsed) },
+		normalize: func(value string) (string, string) {
+			var err error
+			if parsed, err = quantity.ParseArea(value); err != nil || parsed < 0 || parsed > 100_00 {
+				return "", "应为 0 至 100，最多两位小数"
+			}
+			return parsed.String(), ""
+		}}
+}
+
 // Reopening is the field "state" of something that was marked done, perhaps by mistake.
 func Reopening(reopen func()) Field {
 	state := "done"
-	f := OneOf("state", "完成情况", &state, Choice{"done", "已完成"}, Choice{"open", "尚未完成"})
+	f := OneOf("state", "完成情况", &state,
+		Choice{Value: "done", Label: "已完成"}, Choice{Value: "open", Label: "尚未完成"})
 	f.set = func(string) { reopen() }
 	return f
 }
@@ -189,11 +232,21 @@ func (f Field) maskValue(value string) string {
 	return f.mask(value)
 }
 
+func (f Field) describeChange(before, after string) Change {
+	if f.Input == filesInput {
+		return f.describeFiles(before, after)
+	}
+	return Change{Field: f.Name, Label: f.Label, Before: f.describeValue(before), After: f.describeValue(after)}
+}
+
 func (f Field) describeValue(value string) string {
+	if f.Input == "choices" {
+		return strings.Join(f.listChosen(value), "、")
+	}
 	if i := slices.IndexFunc(f.Choices, func(c Choice) bool { return c.Value == value }); i >= 0 {
 		return f.Choices[i].Label
 	}
-	if f.Input == "instant" {
+	if f.Input == "instant" && value != "" {
 		return strings.Replace(value[:len("2006-01-02T15:04")], "T", " ", 1)
 	}
 	return f.maskValue(value)

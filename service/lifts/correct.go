@@ -2,6 +2,7 @@ package lifts
 
 import (
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -30,9 +31,38 @@ func (s *Service) HearingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		return nil, fmt.Errorf("list the homes for hearing %s: %w", id, err)
 	}
 	homes = append(homes, corrections.Choice{Label: "其他邻居"})
-	return &corrections.Record{Row: h, Audited: p, Fields: []corrections.Field{
+	withdrawal := &corrections.Withdrawal{Name: "意见征询记录", Parent: p.ID, Note: "原内容留在“办理进度”的“更正材料”中。"}
+	return &corrections.Record{Row: h, Audited: p, Withdrawal: withdrawal, Fields: []corrections.Field{
 		corrections.OneOf("property_id", "哪一户", &h.PropertyID, homes...).Optional(),
 		corrections.PastDay("heard_on", "日期", &h.HeardOn, s.Now()),
 		corrections.Text("text", "意见及答复", &h.Words, 2000).Encrypted(hearingWords),
 	}}, registry.CheckArea(caller, p.AreaCode)
+}
+
+// PlanRecord opens the papers of a plan's official steps. A finished step that needs a paper keeps at least one.
+func (s *Service) PlanRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	p, err := readPlan(db, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := registry.CheckArea(caller, p.AreaCode); err != nil {
+		return nil, err
+	}
+	steps, err := s.readSteps(db, p)
+	if err != nil {
+		return nil, err
+	}
+	r := &corrections.Record{Audited: p, Note: "日期和说明在各步的“登记”中修改。",
+		Apply: func(corrections.Correction) error { _, err := s.lockPlan(db, id); return err }}
+	for _, step := range steps {
+		if len(step.Files) > 0 {
+			f := corrections.Files(string(step.Code), step.Name+"的材料", StepFiles(id, step.Code))
+			f.Required = step.Row.DoneOn != "" && slices.Contains(step.Gates, model.GatePaper)
+			r.Fields = append(r.Fields, f)
+		}
+	}
+	if len(r.Fields) == 0 {
+		r.Final = "各步骤暂无可以更正的材料"
+	}
+	return r, nil
 }

@@ -16,6 +16,12 @@ import (
 	"gongdi/service/registry"
 )
 
+const reprintNote = "公示情况说明已经打印的，请重新打印。"
+
+func mayCorrectNotice(caller model.Caller, n *model.Notice) bool {
+	return caller.Role.May(model.WriteNotices) && caller.Covers(n.AreaCode)
+}
+
 func readMeetingInArea(db *gorm.DB, caller model.Caller, id string) (*model.Meeting, error) {
 	m, err := readMeeting(db, meetingByID, id)
 	if err != nil {
@@ -41,8 +47,14 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 			corrections.OneOf("kind", "会议类型", &m.Kind,
 				corrections.Choice{Value: string(model.Mobilisation), Label: meetingWords[model.Mobilisation]},
 				corrections.Choice{Value: string(model.Council), Label: meetingWords[model.Council]}),
+			corrections.Files("files", "签到表", AttendancePapers(id)).Optional(),
 		},
+		Withdrawal: &corrections.Withdrawal{Name: "会议", Note: "会议标为已取消，通知一并撤回；通知已发布的，居民能看到撤销原因。",
+			Apply: func(reason string) error { return s.withdrawMeeting(db, m, reason) }},
 		Apply: func(c corrections.Correction) error {
+			if len(c.Changes) == 1 && c.Has("files") {
+				return nil
+			}
 			if err := s.checkCorrectedTime(db, &before, m); err != nil || !s.Now().Before(m.EndsAt) {
 				return err
 			}
@@ -56,6 +68,22 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		r.Final = "会议已经取消，不能再更正"
 	}
 	return r, nil
+}
+
+// withdrawMeeting cancels a meeting that did not take place, also after its time.
+func (s *Service) withdrawMeeting(tx *gorm.DB, m *model.Meeting, reason string) error {
+	const query = `SELECT (SELECT COUNT(*) FROM meeting_attendees WHERE meeting_id = ? AND noted_by = ''),
+(SELECT COUNT(*) FROM notices WHERE id = ? AND stage <> 'withdrawn')`
+	var signedIn, minutes int
+	switch err := tx.Raw(query, m.ID, m.MinutesID).Row().Scan(&signedIn, &minutes); {
+	case err != nil:
+		return fmt.Errorf("read what came of meeting %s: %w", m.ID, err)
+	case signedIn > 0:
+		return corrections.Refuse("已有居民用手机签到，这次会议不能撤销")
+	case minutes > 0:
+		return corrections.Refuse("请先在公告公示中撤回这次会议的纪要")
+	}
+	return s.markCancelled(tx, m, reason)
 }
 
 func (s *Service) checkCorrectedTime(tx *gorm.DB, before, m *model.Meeting) error {
@@ -147,7 +175,8 @@ func (s *Service) AttendeeRecord(db *gorm.DB, caller model.Caller, id string) (*
 		return nil, err
 	}
 	r := &corrections.Record{Row: a, Audited: m,
-		Fields: []corrections.Field{corrections.Text("name", "姓名", &a.Name, 50).Encrypted(attendeeName)}}
+		Withdrawal: &corrections.Withdrawal{Name: "签到", Parent: m.ID, Note: "不再计入到会人数。原内容留在这次会议的“更正”中。"},
+		Fields:     []corrections.Field{corrections.Text("name", "姓名", &a.Name, 50).Encrypted(attendeeName)}}
 	if a.NotedBy == "" {
 		r.Final = "本人用手机签到的，不能更正"
 	}
@@ -168,9 +197,48 @@ func (s *Service) PostingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		corrections.Text("place", "张贴地点", &p.Place, 100),
 		corrections.PastDay("posted_on", "张贴日期", &p.PostedOn, s.Now()).Checked("不能早于发布",
 			func(day string) (string, bool) { return day, quantity.Date(day) >= quantity.DateOf(*n.PublishedAt) }),
+		corrections.Files("files", "张贴照片", postingPictures(id)),
 	}}
-	if p.StaffID != caller.ID && (!caller.Role.May(model.WriteNotices) || !caller.Covers(n.AreaCode)) {
+	r.Withdrawal = &corrections.Withdrawal{Name: "张贴记录", Parent: n.ID, Note: reprintNote + "原内容留在“知晓情况”的“更正”中。"}
+	if p.StaffID != caller.ID && !mayCorrectNotice(caller, n) {
 		r.Final = "请由登记人或发布单位更正"
 	}
 	return r, registry.CheckReadable(caller, n.AreaCode, true)
+}
+
+const toldHomes = "SELECT p.id AS value, p.room AS label, CONCAT(e.name, b.label, u.label) AS `group` " +
+	registry.HomesJoined + `JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
+JOIN notice_reads r ON r.property_id = p.id WHERE r.notice_id = ? AND r.version = ? AND r.told_at IS NOT NULL AND ?
+ORDER BY r.told_at DESC, p.label, p.id`
+
+// NoticeRecord opens the marks 当面告知 of the homes that the caller looks after, the latest first.
+func (s *Service) NoticeRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	n, err := readNotice(db, noticeByID, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := registry.CheckReadable(caller, n.AreaCode, n.Stage != model.NoticeDraft); err != nil {
+		return nil, err
+	}
+	var told []corrections.Choice
+	if err := db.Raw(toldHomes, id, n.Version, registry.LookedAfter(caller)).Scan(&told).Error; err != nil {
+		return nil, fmt.Errorf("list who was told of notice %s: %w", id, err)
+	}
+	var homes string
+	r := &corrections.Record{Audited: n, OwnHistory: !mayCorrectNotice(caller, n),
+		Note:   "勾选的房屋不再算作当面告知；居民自己读过的记录不变。" + reprintNote,
+		Fields: []corrections.Field{corrections.SomeOf("not_told", "误登为当面告知的房屋", &homes, told...)},
+		Apply: func(corrections.Correction) error {
+			for some := range slices.Chunk(strings.Fields(homes), 500) {
+				if err := s.markHomes(db, n, some, toldAtDoor, nil, ""); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
+	}
+	if len(told) == 0 {
+		r.Final = "暂无登记为当面告知的房屋"
+	}
+	return r, nil
 }

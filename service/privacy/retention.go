@@ -85,6 +85,8 @@ var expired = []expiry{
 	{complaints.EraseCase, caseIsOver + ` AND (resident_id <> '' OR words <> '' OR place <> '' OR rating_words <> ''
 OR contact_name <> '' OR contact_phone <> '')`},
 	{corrections.EraseHistory, "record_id" + oldCases},
+	{corrections.EraseHistory, "parent_id" + oldCases},
+	{corrections.EraseHistory, "record_id IN (SELECT id FROM complaint_steps WHERE complaint_id" + oldCases + ")"},
 	{complaints.EraseStepText, "words <> '' AND complaint_id" + oldCases},
 	{complaints.EraseStepAuthor, "actor_kind = 'resident' AND actor_id <> '' AND complaint_id" + oldCases},
 	{complaints.EraseJoinText, "rating_words <> '' AND complaint_id" + oldCases},
@@ -103,6 +105,10 @@ OR contact_name <> '' OR contact_phone <> '')`},
 	{corrections.EraseHistory, "record_id IN (SELECT a.id FROM meeting_attendees a WHERE a.at < @before)"},
 	{notices.UnlinkAttendees, "at < @before AND attendee" + isAResident},
 	{notices.EraseSuggestions, "COALESCE(answered_at, at) < @before"},
+	{corrections.EraseHistory, `kind = 'meeting_attendees' AND at < @before OR kind = 'suggestions'
+AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = record_corrections.record_id)`},
+	{files.EraseLink, `about_type = 'record_correction'
+AND NOT EXISTS (SELECT 1 FROM record_corrections c WHERE c.id = files.about_id)`},
 	{safety.EraseChecks, `about_type = 'suggestion' AND made_at < @before
 AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)`},
 	{safety.EraseCheckedText, "state IN ('pass', 'refused') AND made_at < @before AND (words <> '' OR author_id <> '')"},

@@ -7,7 +7,6 @@ import (
 	"gongdi/model"
 	"gongdi/service/corrections"
 	"gongdi/service/messages"
-	"gongdi/service/registry"
 )
 
 // ProblemRecord opens a problem for correction; one that was closed by mistake can be reopened.
@@ -39,7 +38,7 @@ var paperKinds = []corrections.Choice{
 	{Value: string(model.OtherPaper), Label: "其他"},
 }
 
-// PaperRecord opens the entry of a paper for correction. Its pages stay.
+// PaperRecord opens the entry of a paper for correction.
 func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	paper, err := store.One[model.ProjectPaper](db, "paper "+id, "SELECT * FROM project_papers WHERE id = ?", id)
 	if err != nil {
@@ -49,24 +48,83 @@ func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 		corrections.Text("title", "名称", &paper.Title, 100),
 		corrections.OneOf("kind", "类别", &paper.Kind, paperKinds...),
 		corrections.PastDay("on", "日期", &paper.OnDate, s.Now()),
+		corrections.Files("files", "文件", PaperPages(id)),
 	}}
 	return r, s.placeUnderProject(db, caller, r, paper.ProjectID, "材料")
 }
 
-// placeUnderProject authorizes a record by its project, whose department is notified of corrections.
-func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *corrections.Record, id, what string) error {
-	p, err := projectOf(db, projectByID, id)
+// ReportRecord opens a progress report. A department corrects only its own.
+func (s *Service) ReportRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	report, err := store.One[model.ProjectReport](db, "report "+id, "SELECT * FROM project_reports WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	latest, err := readLatestReport(db, report.ProjectID)
+	if err != nil {
+		return nil, err
+	}
+	now := s.Now()
+	report.CorrectedAt = &now
+	r := &corrections.Record{Row: report, Note: "台账进度按最近一次记录计算，居民的手机上随之改变。",
+		Fields: []corrections.Field{
+			corrections.Percent("works_done", "工程进度（%）", &report.WorksDone),
+			corrections.Percent("paid", "付款进度（%）", &report.Paid),
+			corrections.PastDay("on", "日期", &report.OnDate, now),
+			corrections.Text("text", "说明", &report.Words, 2000).Optional(),
+			corrections.Files("files", "照片", ReportPictures(id)).Optional(),
+		},
+		Saved: func() error { return s.updateProgress(db, latest) },
+	}
+	if caller.Role == model.RoleDepartment && report.Department != caller.Department {
+		r.Final = "这条记录请由街道或社区更正"
+	}
+	return r, s.placeUnderProject(db, caller, r, report.ProjectID, "进度记录")
+}
+
+// readLatestReport returns the report of the latest day, or an empty one.
+func readLatestReport(db *gorm.DB, projectID string) (r model.ProjectReport, err error) {
+	const query = "SELECT * FROM project_reports WHERE project_id = ? ORDER BY on_date DESC, made_at DESC, id DESC LIMIT 1"
+	err = db.Raw(query, projectID).Scan(&r).Error
+	return r, wrapError(err, "read the latest report on project "+projectID)
+}
+
+// updateProgress lets the ledger follow the latest report, unless an import has replaced the former one's figures.
+func (s *Service) updateProgress(tx *gorm.DB, former model.ProjectReport) error {
+	latest, err := readLatestReport(tx, former.ProjectID)
 	if err != nil {
 		return err
 	}
-	r.Audited, r.Note = p, "已完成的项目步骤不变。有实施单位账号的，可在“我的消息”里看到。"
-	r.Apply = func(c corrections.Correction) error {
-		if _, err := s.lockProject(db, id); err != nil || p.Party == "" {
-			return err
-		}
-		return messages.NotifyDesks(db, []string{p.Party}, p.AreaCode, messages.Notification{
-			Kind: "office_project_corrected", AboutType: "project", AboutID: id, PushText: "项目记录有更正",
-			Text: "项目的一项" + what + "更正了" + c.Labels()}, s.Now())
+	const update = `UPDATE projects SET works_done = ?, paid = ?, updated_at = ?
+WHERE id = ? AND works_done = ? AND paid = ?`
+	err = tx.Exec(update, latest.WorksDone, latest.Paid, s.Now(), former.ProjectID, former.WorksDone, former.Paid).Error
+	return wrapError(err, "update the progress of project "+former.ProjectID)
+}
+
+// placeUnderProject authorizes a record by its project, and lets it be withdrawn.
+func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *corrections.Record, id, what string) error {
+	p, err := readProjectFor(db, caller, id)
+	if err != nil {
+		return err
 	}
-	return registry.CheckArea(caller, p.AreaCode)
+	r.Audited, r.Note = p, r.Note+"已完成的项目步骤不变。有实施单位账号的，可在“我的消息”里看到。"
+	announce := func(text string) error {
+		if _, isPaper := r.Row.(*model.ProjectPaper); !isPaper { // papers are filed after a stop too
+			if _, err := s.lockProject(db, id); err != nil {
+				return err
+			}
+		}
+		return s.notifyOfCorrection(db, p, "项目的一项"+what+text)
+	}
+	r.Apply = func(c corrections.Correction) error { return announce("更正了" + c.Labels()) }
+	r.Withdrawal = &corrections.Withdrawal{Name: what, Parent: id, Note: r.Note + "原内容留在项目的“更正步骤、查看撤销记录”中。",
+		Apply: func(string) error { return announce("登记有误，已撤销") }}
+	return nil
+}
+
+func (s *Service) notifyOfCorrection(tx *gorm.DB, p *model.Project, text string) error {
+	if p.Party == "" {
+		return nil
+	}
+	return messages.NotifyDesks(tx, []string{p.Party}, p.AreaCode, messages.Notification{
+		Kind: "office_project_corrected", AboutType: "project", AboutID: p.ID, PushText: "项目记录有更正", Text: text}, s.Now())
 }

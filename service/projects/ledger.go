@@ -211,7 +211,11 @@ func projectOf(tx *gorm.DB, query, id string) (*model.Project, error) {
 // FindForStaff is a project that a member of staff may see: in their area, and for a
 // department only when it carries the project out.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Project, error) {
-	p, err := projectOf(s.DB.Read(ctx), projectByID, id)
+	return readProjectFor(s.DB.Read(ctx), caller, id)
+}
+
+func readProjectFor(db *gorm.DB, caller model.Caller, id string) (*model.Project, error) {
+	p, err := projectOf(db, projectByID, id)
 	if err != nil {
 		return nil, err
 	}

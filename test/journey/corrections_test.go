@@ -23,16 +23,36 @@ func (s *street) addTypedRecords(ids map[string]string) {
 	add("project-papers", "projects", "/papers", object{"kind": "other", "title": "合同", "on": s.day(0),
 		"file_ids": []string{s.paperPicture(s.T)}})
 	add("lift-hearings", "lift-plans", "/hearings", object{"text": "挡光", "heard_on": s.day(0)})
-	ids["notice-postings"] = s.Post(s.clerk, office+"/"+s.publicity("临江花园", nil)+"/postings", object{"place": "门口",
+	add("project-reports", "projects", "/reports", object{"on": s.day(0), "works_done_bp": 3000, "paid_bp": 1000})
+	s.Post(s.clerk, cases+ids["complaints"]+"/accept", word()).Want(200)
+	ids["complaint-steps"] = s.Get(s.clerk, cases+ids["complaints"]).Text("steps", 1, "id")
+	ids["publicity"] = s.publicity("临江花园", nil)
+	notice := office + "/" + ids["publicity"]
+	ids["objections"] = s.Post(s.clerk, notice+"/objections", object{"name": "老某", "text": "挡光"}).Want(201).Text("id")
+	ids["objection-steps"] = s.answerObjection(notice, "accepted")
+	ids["suggestions"] = s.Post(s.Resident("asker"), "/api/v1/notices/"+ids["publicity"]+"/suggestions",
+		object{"text": "多种树"}).Want(201).Text("id")
+	s.Post(s.clerk, notice+"/suggestions/"+ids["suggestions"]+"/answer",
+		object{"status": "adopted", "answer": "好"}).Want(204)
+	ids["notice-postings"] = s.Post(s.clerk, notice+"/postings", object{"place": "门口",
 		"posted_on": s.day(0), "file_ids": []string{s.paperPicture(s.T)}}).Want(201).Text("id")
 	attendance := staffRoot + "meetings/" + ids["meetings"] + "/attendance"
 	s.Post(s.clerk, attendance, object{"attendees": []object{{"name": "老某"}}}).Want(204)
 	ids["meeting-attendees"] = s.Get(s.clerk, attendance).Text("items", 0, "id")
 }
 
+// answerObjection takes a step with the first objection to a notice, and returns the step's id.
+func (s *street) answerObjection(notice, status string) string {
+	s.T.Helper()
+	list := notice + "/objections"
+	before := s.Get(s.clerk, list).Want(200)
+	s.Post(s.clerk, list+"/"+before.Text("items", 0, "id")+"/steps", object{"status": status, "words": "原答复"}).Want(204)
+	return s.Get(s.clerk, list).Text("items", 0, "steps", len(before.Items("items", 0, "steps")), "id")
+}
+
 func (s *street) correctRecord(path string, values object) apitest.Answer {
 	s.T.Helper()
-	return s.Post(s.clerk, staffRoot+path+"/corrections", object{"values": values, "reason": "登记有误"})
+	return s.correctAs(s.clerk, path, values)
 }
 
 func (s *street) wantInAnswer(token, path string, texts ...string) {
@@ -53,6 +73,7 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 		voter, home := homeOf(s.voters(motion)[0])
 		ids := s.things(motion, voter, home)
 		of := func(kind string) string { return kind + "/" + ids[kind] }
+		notice := "notices/" + ids["publicity"]
 		for _, c := range []struct {
 			kind, field, shownAt string
 			wrong                object
@@ -68,6 +89,11 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 			{"supervision-visits", "findings", "supervision-visits", object{"unit": "community:1"}},
 			{"project-problems", "text", of("projects") + "/problems", object{"due_on": "2026-02-30"}},
 			{"project-papers", "title", of("projects") + "/papers", object{"title": strings.Repeat("长", 101)}},
+			{"project-reports", "text", of("projects") + "/reports", object{"works_done": "100.01"}},
+			{"complaint-steps", "text", of("complaints"), object{"files": "none"}},
+			{"objections", "text", notice + "/objections", object{"received_at": h.Now().Add(-48 * time.Hour)}},
+			{"objection-steps", "text", of("objection-steps") + "/corrections", object{"text": ""}},
+			{"suggestions", "answer", notice + "/suggestions", object{"status": "open"}},
 			{"lift-hearings", "text", of("lift-plans") + "/hearings", object{"property_id": "none"}},
 		} {
 			s.correctRecord(of(c.kind), c.wrong).Code(422, "invalid_request")
@@ -79,6 +105,8 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 				t.Errorf("%s: %s", c.kind, got.Raw)
 			}
 		}
+		s.wantInAnswer(s.Resident("asker"), "/api/v1/"+notice, "改对的内容", "corrected_at")
+		s.wantInAnswer(s.Resident("asker"), "/api/v1/inbox", "给您的答复改了")
 		former, water := s.Staff(model.RoleCommunity, apitest.Street+"001"), s.Department("water", apitest.Street)
 		for _, kind := range []string{"joint-decisions", "supervision-visits"} {
 			s.Post(former, staffRoot+of(kind)+"/done", object{"text": "办好了"}).Want(204)

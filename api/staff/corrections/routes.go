@@ -7,36 +7,59 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/service/assessment"
 	"gongdi/service/corrections"
 )
 
-// Register declares the same two routes for each kind of record.
+// Register declares the same routes for each kind of record.
 func Register(a *api.API, s *api.Services) {
-	add := func(path, table string, right model.Right, open corrections.Opener) {
-		h := handlers{s.Corrections, corrections.Kind{Table: table, Right: right, Open: open}}
+	add := func(path, table string, right model.Right, open corrections.Opener) handlers {
+		h := handlers{s, corrections.Kind{Table: table, Right: right, Open: open}}
 		path = "/" + path + "/{id}/corrections"
 		show := staff.GetRoute(path, "更正", "the fields that can be corrected, and earlier corrections", right)
 		api.HandleOn(a, api.On(show, api.ByID(h.findRecord)), h.showRecord)
-		correct := staff.WithStatusNoContent(staff.PostRoute(path, "更正", "correct some fields, for a reason", right))
+		correct := staff.WithStatusNoContent(staff.PostRoute(path, "更正", "correct or withdraw it, for a reason", right))
 		api.Handle(a, api.On(correct, api.ByID(h.findRecord)), h.correctRecord)
+		return h
 	}
-	add("complaints", "complaints", model.FileComplaints, s.Complaints.CaseRecord)
+	addWithFiles := func(path, table string, right model.Right, open corrections.Opener) {
+		h := add(path, table, right, open)
+		file := staff.GetRoute("/"+path+"/{id}/corrections/files/{file_id}", "更正", "a present or removed file", right)
+		api.HandleOn(a, api.On(file, api.ByID(h.findRecord)), h.showRecordFile)
+	}
+	addWithFiles("complaints", "complaints", model.FileComplaints, s.Complaints.CaseRecord)
+	addWithFiles("complaint-steps", "complaint_steps", model.ReadComplaints, s.Complaints.StepRecord)
 	add("mediations", "mediations", model.MediateCases, s.Complaints.MediationRecord)
-	add("meetings", "meetings", model.WriteNotices, s.Notices.MeetingRecord)
+	addWithFiles("meetings", "meetings", model.WriteNotices, s.Notices.MeetingRecord)
 	add("meeting-attendees", "meeting_attendees", model.WriteNotices, s.Notices.AttendeeRecord)
-	add("notice-postings", "notice_postings", model.ReadNotices, s.Notices.PostingRecord)
+	addWithFiles("notices", "notices", model.ReadNotices, s.Notices.NoticeRecord)
+	addWithFiles("notice-postings", "notice_postings", model.ReadNotices, s.Notices.PostingRecord)
+	addWithFiles("objections", "objections", model.WriteNotices, s.Notices.ObjectionRecord)
+	add("objection-steps", "objection_steps", model.WriteNotices, s.Notices.ObjectionStepRecord)
+	add("suggestions", "suggestions", model.WriteNotices, s.Notices.SuggestionRecord)
 	add("joint-meetings", "joint_meetings", model.ConductAssessments, s.Assessment.MeetingRecord)
 	add("joint-decisions", "joint_decisions", model.ConductAssessments, s.Assessment.DecisionRecord)
-	add("supervision-visits", "supervision_visits", model.ConductAssessments, s.Assessment.VisitRecord)
+	addWithFiles("supervision-visits", "supervision_visits", model.ConductAssessments, s.Assessment.VisitRecord)
+	addWithFiles("estates", "estates", model.JudgeEstates, s.Projects.EstateRecord)
+	addWithFiles("projects", "projects", model.ReadProjects, s.Projects.ProjectRecord)
 	add("project-problems", "project_problems", model.KeepProjects, s.Projects.ProblemRecord)
-	add("project-papers", "project_papers", model.KeepProjects, s.Projects.PaperRecord)
+	addWithFiles("project-papers", "project_papers", model.KeepProjects, s.Projects.PaperRecord)
+	addWithFiles("project-reports", "project_reports", model.ReportProjects, s.Projects.ReportRecord)
+	addWithFiles("lift-plans", "lift_plans", model.PlanLifts, s.Lifts.PlanRecord)
 	add("lift-hearings", "lift_hearings", model.PlanLifts, s.Lifts.HearingRecord)
+
+	h := handlers{Services: s}
+	api.Handle(a, staff.GetRoute("/withdrawn-records", "更正", "withdrawn joint meetings, decisions and supervision visits",
+		model.ConductAssessments), h.listWithdrawn)
+	api.Handle(a, staff.GetRoute("/withdrawn-records/files/{file_id}", "更正", "a picture of one",
+		model.ConductAssessments), h.showWithdrawnFile)
 }
 
 type handlers struct {
-	service *corrections.Service
-	kind    corrections.Kind
+	*api.Services
+	kind corrections.Kind
 }
 
 // RecordPath names a record.
@@ -49,32 +72,52 @@ type correctableRecord struct {
 	Note    string              `json:"note,omitempty" doc:"what a correction leads to"`
 	Final   string              `json:"final,omitempty" doc:"why it can no longer be corrected"`
 	History []recordCorrection  `json:"history" doc:"the latest first"`
+
+	Withdrawal string `json:"withdrawal,omitempty" doc:"what withdrawing it leads to; empty if it cannot be withdrawn"`
 }
 
 type recordCorrection struct {
 	corrections.Correction
-	Staff *api.StaffName `json:"staff,omitempty"`
-	At    time.Time      `json:"at"`
+	Staff   *api.StaffName `json:"staff,omitempty"`
+	At      time.Time      `json:"at"`
+	Deleted bool           `json:"deleted,omitempty" doc:"the entry is about a part that has been withdrawn"`
 }
 
 type correctedValues struct {
-	Values map[string]string `json:"values" doc:"new values by field name; other fields stay"`
-	Reason string            `json:"reason" minLength:"1" maxLength:"200"`
+	Values   map[string]string `json:"values,omitempty" doc:"new values by field name; other fields stay"`
+	Reason   string            `json:"reason" minLength:"1" maxLength:"200"`
+	Withdraw bool              `json:"withdraw,omitempty" doc:"take back a record that was entered by mistake"`
+}
+
+type withdrawnRecords struct {
+	History []recordCorrection `json:"history" doc:"the latest first"`
+}
+
+// FilePath names a file.
+type FilePath struct {
+	FileID string `path:"file_id"`
+}
+
+func showHistory(entries []corrections.Entry) (history []recordCorrection) {
+	for _, e := range entries {
+		history = append(history, recordCorrection{e.Correction, api.StaffOf(e.StaffID), e.At, e.IsOfDeleted()})
+	}
+	return history
 }
 
 func (h handlers) findRecord(ctx context.Context, caller model.Caller, id string) (*corrections.Record, error) {
-	return h.service.Find(ctx, caller, h.kind, id)
+	return h.Corrections.Find(ctx, caller, h.kind, id)
 }
 
 func (h handlers) showRecord(ctx context.Context, r *corrections.Record,
-	in *RecordPath) (*api.Body[correctableRecord], error) {
-	entries, err := h.service.History(ctx, in.ID)
+	_ *RecordPath) (*api.Body[correctableRecord], error) {
+	entries, err := h.Corrections.History(ctx, api.Caller(ctx), r)
 	if err != nil {
 		return nil, err
 	}
-	body := correctableRecord{Fields: r.Fields, Note: r.Note, Final: r.Final}
-	for _, e := range entries {
-		body.History = append(body.History, recordCorrection{e.Correction, api.StaffOf(e.StaffID), e.At})
+	body := correctableRecord{Fields: r.Fields, Note: r.Note, Final: r.Final, History: showHistory(entries)}
+	if r.Withdrawal != nil && r.Final == "" {
+		body.Withdrawal = r.Withdrawal.Note
 	}
 	return api.Answer(body), nil
 }
@@ -83,5 +126,51 @@ func (h handlers) correctRecord(ctx context.Context, in *struct {
 	RecordPath
 	Body correctedValues
 }) (*api.Nothing, error) {
-	return nil, h.service.Correct(ctx, api.Caller(ctx), h.kind, in.ID, in.Body.Values, in.Body.Reason)
+	if !in.Body.Withdraw {
+		return nil, h.Corrections.Correct(ctx, api.Caller(ctx), h.kind, in.ID, in.Body.Values, in.Body.Reason)
+	}
+	if len(in.Body.Values) > 0 {
+		return nil, fault.InvalidField("body.values", "撤销时不能同时更正内容")
+	}
+	return nil, h.Corrections.Withdraw(ctx, api.Caller(ctx), h.kind, in.ID, in.Body.Reason)
+}
+
+func (h handlers) showRecordFile(ctx context.Context, r *corrections.Record, in *struct {
+	RecordPath
+	FilePath
+}) (*api.File, error) {
+	entries, err := h.Corrections.History(ctx, api.Caller(ctx), r)
+	if err != nil {
+		return nil, err
+	}
+	return h.showFile(ctx, r.Fields, entries, in.FileID)
+}
+
+func (h handlers) listWithdrawn(ctx context.Context, _ *struct{}) (*api.Body[withdrawnRecords], error) {
+	entries, err := h.Corrections.HistoryIn(ctx, assessment.WithdrawalArea(api.Caller(ctx)))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(withdrawnRecords{showHistory(entries)}), nil
+}
+
+func (h handlers) showWithdrawnFile(ctx context.Context, in *FilePath) (*api.File, error) {
+	entries, err := h.Corrections.HistoryIn(ctx, assessment.WithdrawalArea(api.Caller(ctx)))
+	if err != nil {
+		return nil, err
+	}
+	return h.showFile(ctx, nil, entries, in.FileID)
+}
+
+func (h handlers) showFile(ctx context.Context, fields []corrections.Field, entries []corrections.Entry,
+	id string) (*api.File, error) {
+	about, err := corrections.LocateFile(fields, entries, id)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := h.Files.Content(ctx, about, id)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
 }

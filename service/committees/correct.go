@@ -1,0 +1,31 @@
+package committees
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/corrections"
+)
+
+// ListPaperFields returns the papers of an estate's bodies and of its latest founding, for correction.
+func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, _ error) {
+	var bodies []model.ResidentBody
+	const ofEstate = "SELECT * FROM resident_bodies WHERE estate_id = ? ORDER BY set_up_on DESC, id"
+	if err := db.Raw(ofEstate, estateID).Scan(&bodies).Error; err != nil {
+		return nil, fmt.Errorf("list the bodies of estate %s: %w", estateID, err)
+	}
+	for _, b := range bodies {
+		fields = append(fields, corrections.Files(b.ID, b.Name+"（"+b.SetUpOn.Words()+"成立）的材料", BodyPapers(b.ID)))
+	}
+	var founding string
+	const latest = "SELECT id FROM foundings WHERE estate_id = ? ORDER BY opened_at DESC, id DESC LIMIT 1"
+	if err := db.Raw(latest, estateID).Scan(&founding).Error; err != nil {
+		return nil, fmt.Errorf("find the founding of estate %s: %w", estateID, err)
+	}
+	if founding != "" {
+		fields = append(fields, corrections.Files(founding, "业委会筹建材料", FoundingPapers(founding)).Optional())
+	}
+	return fields, nil
+}

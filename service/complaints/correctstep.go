@@ -1,0 +1,76 @@
+package complaints
+
+import (
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/corrections"
+	"gongdi/service/messages"
+)
+
+// StepRecord opens the text and the pictures of a step for the office that took it.
+func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	step, err := store.One[model.ComplaintStep](db, "step "+id, "SELECT * FROM complaint_steps WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	c, err := readCase(db, caseByID, step.ComplaintID)
+	if err != nil {
+		return nil, err
+	}
+	if err := (&runningStep{Service: s, tx: db, caller: caller, c: c}).checkOwnCase(); err != nil {
+		return nil, err
+	}
+	office, err := s.officeOf(db, caller)
+	if err != nil {
+		return nil, err
+	}
+	isDepartment := caller.Role == model.RoleDepartment
+	switch {
+	case step.ActorKind != string(model.StaffSession) || step.Step == model.StepFiled:
+		return &corrections.Record{Final: "只有工作人员填写的办理内容可以更正"}, nil
+	case step.ActorID != caller.ID && step.ActorName != office:
+		return &corrections.Record{Final: "这一步请由" + step.ActorName + "更正", OwnHistory: isDepartment}, nil
+	}
+	text := corrections.Text("text", "办理内容", &step.Words, wordsMost).Encrypted(stepWords)
+	if isDepartment {
+		text = text.Masked(maskNumbers)
+	}
+	r := &corrections.Record{Row: step, Audited: c, Final: explainFinal(c), Note: "办理状态、时间和期限不变。",
+		Fields: []corrections.Field{text, corrections.Files("files", "照片", StepPapers(id)).Optional()},
+		Apply:  func(corrections.Correction) error { return s.applyStepCorrection(db, c, step) },
+	}
+	if slices.Contains(stepsToResident, step.Step) {
+		r.Note += "用手机反映的居民可在“消息”里看到这一步更正过，其他诉求人请另行告知。"
+	}
+	return r, nil
+}
+
+// stepsToResident are the steps whose text the phone shows.
+var stepsToResident = []complaint.Step{complaint.Contact, complaint.Answer, complaint.Extend,
+	complaint.DecideExtension, complaint.Refuse}
+
+func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *model.ComplaintStep) error {
+	now := s.Now()
+	step.CorrectedAt = &now
+	err := s.notifyOfficeOfCorrection(tx, c, c, "更正了“"+StepWords[step.Step]+"”的内容。")
+	if err != nil || !slices.Contains(stepsToResident, step.Step) {
+		return err
+	}
+	var residents []string
+	if slices.Contains(stepsForNeighbours, step.Step) {
+		if residents, err = neighboursOf(tx, c, now); err != nil {
+			return err
+		}
+	}
+	if c.ResidentID != "" {
+		residents = append(residents, c.ResidentID)
+	}
+	const headline = "您反映的事，回话改了，请再看一遍"
+	return messages.Send(tx, residents, messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID,
+		PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, now)
+}

@@ -1,0 +1,69 @@
+package corrections
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/model"
+)
+
+// Withdrawal says how a record that was entered by mistake is taken back (撤销).
+type Withdrawal struct {
+	Name string // the sort of record, such as 督查记录
+	Note string // what it leads to, for the clerk
+	// Parent is the id or area code in whose history the content stays; the row is deleted.
+	// Without a parent the row stays, and Apply marks it.
+	Parent string
+	// Apply validates the withdrawal, updates what depends on the record and sends notifications. It may be nil.
+	Apply func(reason string) error
+}
+
+// Withdraw takes back a record that was entered by mistake.
+func (s *Service) Withdraw(ctx context.Context, caller model.Caller, k Kind, id, reason string) error {
+	return s.changeRecord(ctx, caller, k, id, reason, func(tx *gorm.DB, r *Record, e *Entry) error {
+		w := r.Withdrawal
+		if w == nil {
+			return Refuse("这条记录不能撤销")
+		}
+		e.Withdrawn, e.parentID = w.Name, w.Parent
+		if w.Apply != nil {
+			if err := w.Apply(e.Reason); err != nil {
+				return err
+			}
+		}
+		if w.Parent != "" {
+			if err := moveToHistory(tx, k, r, e); err != nil {
+				return err
+			}
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, k.Right, r.Audited, "correct", "撤销"+w.Name)
+	})
+}
+
+// moveToHistory deletes a row, so that no list, gate or figure counts it. The entry takes its values and files.
+func moveToHistory(tx *gorm.DB, k Kind, r *Record, e *Entry) error {
+	for _, f := range r.Fields {
+		if f.Value == "" {
+			continue
+		}
+		change := f.describeChange(f.Value, "")
+		change.After = ""
+		e.Changes = append(e.Changes, change)
+		if f.Input == filesInput {
+			if err := files.Move(tx, f.about, e.removedFiles()); err != nil {
+				return err
+			}
+		}
+	}
+	const handOver = "UPDATE record_corrections SET parent_id = ? WHERE record_id = ? OR parent_id = ?"
+	if err := tx.Exec(handOver, e.parentID, r.id, r.id).Error; err != nil {
+		return fmt.Errorf("move the history of %s %s: %w", k.Table, r.id, err)
+	}
+	if err := tx.Exec("DELETE FROM "+k.Table+" WHERE id = ?", r.id).Error; err != nil {
+		return fmt.Errorf("withdraw %s %s: %w", k.Table, r.id, err)
+	}
+	return nil
+}

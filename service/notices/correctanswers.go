@@ -1,0 +1,181 @@
+package notices
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/corrections"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+const answerNote = "用手机提出的居民可在“消息”里看到答复更正过，其他人请另行告知。" + reprintNote
+
+func readObjectionInArea(db *gorm.DB, caller model.Caller, id string) (*model.Objection, *model.Notice, error) {
+	o, err := store.One[model.Objection](db, "objection "+id, objectionByID, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	n, err := readNotice(db, noticeByID, o.NoticeID)
+	if err != nil {
+		return nil, nil, err
+	}
+	return o, n, registry.CheckArea(caller, n.AreaCode)
+}
+
+// ObjectionRecord opens an objection that was copied from paper. Withdrawn, it stays in the statement.
+func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	o, n, err := readObjectionInArea(db, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	if o.ResidentID != "" {
+		return &corrections.Record{Final: "居民用手机提出的异议不能更正"}, nil
+	}
+	r := &corrections.Record{Row: o, Audited: n, Note: "答复期限按收到时间计算。" + reprintNote,
+		Fields: []corrections.Field{
+			corrections.Text("name", "异议人", &o.Name, 50).Encrypted(objectionName),
+			corrections.Instant("received_at", "收到时间", &o.At),
+			corrections.Text("text", "异议内容", &o.Words, 2000).Encrypted(objectionWords),
+			corrections.Files("files", "书面材料", ObjectionPapers(id)).Optional(),
+		},
+		Apply: func(c corrections.Correction) error {
+			if c.Has("received_at") {
+				if err := s.redateObjection(db, n, o); err != nil {
+					return err
+				}
+			}
+			if !c.Has("text", "files") {
+				return nil
+			}
+			return s.recheckObjection(db, caller, n, o)
+		},
+	}
+	if slices.Contains(model.ObjectionSteps[o.Status], model.ObjectionWithdrawn) {
+		r.Withdrawal = &corrections.Withdrawal{Name: "书面异议",
+			Note: "只用于重复登记或登错了公示。异议标为已撤回，不再阻止后续步骤；公示情况说明中仍会列出，并注明登记有误。",
+			Apply: func(string) error {
+				_, err := s.advanceObjection(db, id, caller.ID, model.ObjectionWithdrawn, "登记有误，由工作人员撤销")
+				return err
+			}}
+	}
+	return r, nil
+}
+
+func (s *Service) redateObjection(tx *gorm.DB, n *model.Notice, o *model.Objection) (err error) {
+	if o.At.After(s.Now()) || o.At.Before(*n.PublishedAt) || quantity.DateOf(o.At) > n.EndsOn {
+		return corrections.Invalid("received_at", "收到时间应在公示期内，且不能在将来")
+	}
+	if o.Version, err = versionAt(tx, n, o.At); err != nil {
+		return err
+	}
+	return setAnswerDeadline(tx, o)
+}
+
+// recheckObjection replaces the moderation's copy of an objection.
+func (s *Service) recheckObjection(tx *gorm.DB, caller model.Caller, n *model.Notice, o *model.Objection) error {
+	words, err := s.Vault.Reveal(objectionWords, o.Words)
+	if err != nil {
+		return fmt.Errorf("read objection %s: %w", o.ID, err)
+	}
+	papers, err := files.IDsOf(tx, ObjectionPapers(o.ID).Type, []string{o.ID})
+	if err != nil {
+		return err
+	}
+	return s.checkObjection(tx, caller, o, n.AreaCode, words, papers[o.ID])
+}
+
+// ObjectionStepRecord opens the office's answer to an objection. The latest step can be withdrawn.
+func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	step, err := store.One[model.ObjectionStep](db, "step "+id, "SELECT * FROM objection_steps WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	o, n, err := readObjectionInArea(db, caller, step.ObjectionID)
+	if err != nil {
+		return nil, err
+	}
+	if step.StaffID == "" || step.Status == model.ObjectionSubmitted {
+		return &corrections.Record{Final: "只有工作人员的答复可以更正"}, nil
+	}
+	now, name := s.Now(), "答复“"+ObjectionWords[step.Status]+"”"
+	return &corrections.Record{Row: step, Audited: n, Note: "办理状态选错的，撤销这一步后重新答复。" + answerNote,
+		Fields: []corrections.Field{corrections.Text("text", "答复内容", &step.Words, 500).Encrypted(stepWords)},
+		Apply: func(corrections.Correction) error {
+			step.CorrectedAt = &now
+			return s.notifyOfNewAnswer(db, n, "objection", o.ResidentID, "")
+		},
+		Withdrawal: &corrections.Withdrawal{Name: name, Parent: o.ID,
+			Note: "异议回到上一步的状态；已完成的项目或电梯步骤不变，请核查。" + answerNote + "原内容留在这件异议的更正记录中。",
+			Apply: func(string) error {
+				if err := s.revertObjection(db, step); err != nil {
+					return err
+				}
+				return s.notifyOfNewAnswer(db, n, "objection", o.ResidentID, "：上次的"+name+"登记错了，不算数。")
+			}},
+	}, nil
+}
+
+// revertObjection gives an objection the status that it had before its latest step.
+func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error {
+	if err := s.DB.HoldRows(tx, "objections", "id = ?", step.ObjectionID); err != nil {
+		return err
+	}
+	var latest []model.ObjectionStep
+	query := s.DB.Locked("SELECT * FROM objection_steps WHERE objection_id = ? ORDER BY number DESC LIMIT 2")
+	if err := tx.Raw(query, step.ObjectionID).Scan(&latest).Error; err != nil {
+		return fmt.Errorf("read the steps of objection %s: %w", step.ObjectionID, err)
+	}
+	if len(latest) < 2 || latest[0].ID != step.ID {
+		return corrections.Refuse("只能撤销这件异议的最后一步")
+	}
+	err := tx.Exec("UPDATE objections SET status = ? WHERE id = ?", latest[1].Status, step.ObjectionID).Error
+	if err != nil {
+		return fmt.Errorf("revert objection %s: %w", step.ObjectionID, err)
+	}
+	return nil
+}
+
+// SuggestionRecord opens the answer to a suggestion.
+func (s *Service) SuggestionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	g, err := store.One[model.Suggestion](db, "suggestion "+id, "SELECT * FROM suggestions WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	n, err := readNotice(db, noticeByID, g.NoticeID)
+	if err != nil {
+		return nil, err
+	}
+	now := s.Now()
+	r := &corrections.Record{Row: g, Audited: n, Note: answerNote,
+		Fields: []corrections.Field{
+			corrections.OneOf("status", "是否采纳", &g.Status,
+				corrections.Choice{Value: string(model.SuggestionAdopted), Label: "采纳"},
+				corrections.Choice{Value: string(model.SuggestionNotAdopted), Label: "不采纳"}),
+			corrections.Text("answer", "答复内容", &g.Answer, 500),
+		},
+		Apply: func(corrections.Correction) error {
+			g.CorrectedAt = &now
+			return s.notifyOfNewAnswer(db, n, "suggestion", g.ResidentID, "："+SuggestionWords[g.Status])
+		},
+	}
+	if g.Status == model.SuggestionOpen {
+		r.Final = "这条建议尚未答复"
+	}
+	return r, registry.CheckArea(caller, n.AreaCode)
+}
+
+func (s *Service) notifyOfNewAnswer(tx *gorm.DB, n *model.Notice, kind, residentID, detail string) error {
+	if residentID == "" {
+		return nil
+	}
+	const headline = "给您的答复改了，请再看一遍"
+	return messages.Send(tx, []string{residentID}, messages.Notification{Kind: kind, AboutType: "notice", AboutID: n.ID,
+		PushText: headline, Text: headline + "\n" + n.Title + detail}, s.Now())
+}

@@ -1,0 +1,92 @@
+package projects
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/service/changes"
+	"gongdi/service/corrections"
+	"gongdi/service/registry"
+)
+
+// ProjectRecord opens a project's last completed step, which can be reopened.
+// One that the county let pass is the county's to reopen.
+func (s *Service) ProjectRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	p, err := readProjectFor(db, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	done, err := stepsOf(db, id)
+	if err != nil {
+		return nil, err
+	}
+	if len(done) == 0 {
+		return &corrections.Record{Final: "暂无已完成的步骤"}, nil
+	}
+	last := slices.MaxFunc(done, func(a, b model.ProjectStep) int {
+		return slices.Index(project.Steps, a.Step) - slices.Index(project.Steps, b.Step)
+	})
+	state, completed := "done", quantity.DateOf(last.DoneAt).Words()+"完成"
+	if last.PassReason != "" {
+		completed += "（先行通过：" + last.PassReason + "）"
+	}
+	r := &corrections.Record{Audited: p, Note: "从最后完成的一步起逐步退回；再次完成时重新核对条件。已定稿的考核结果不变。",
+		Fields: []corrections.Field{corrections.OneOf(string(last.Step), project.StepNames[last.Step], &state,
+			corrections.Choice{Value: "done", Label: completed}, corrections.Choice{Value: "open", Label: "尚未完成"})},
+		Apply: func(corrections.Correction) error { return s.reopenStep(db, p, last.Step) },
+	}
+	if last.Step == project.Acceptance {
+		r.Note += "小区的保修期不再从本项目的验收日起算。"
+	}
+	switch {
+	case last.PassReason != "" && caller.Role != model.RoleCounty:
+		r.Final = "先行通过的步骤请由县级更正"
+	case !caller.Role.May(model.CompleteSteps):
+		r.Final = "已完成的步骤请由街道更正"
+	}
+	return r, nil
+}
+
+func (s *Service) reopenStep(tx *gorm.DB, p *model.Project, step project.Step) error {
+	if _, err := s.lockProject(tx, p.ID); err != nil {
+		return err
+	}
+	if err := tx.Exec("DELETE FROM project_steps WHERE project_id = ? AND step = ?", p.ID, step).Error; err != nil {
+		return fmt.Errorf("reopen step %s of project %s: %w", step, p.ID, err)
+	}
+	if step == project.Acceptance {
+		if err := revertAcceptanceDay(tx, p); err != nil {
+			return err
+		}
+	}
+	if err := changes.Record(tx, changes.Estate, p.EstateID); err != nil {
+		return err
+	}
+	return s.notifyOfCorrection(tx, p, "项目的“"+project.StepNames[step]+"”一步更正为尚未完成")
+}
+
+const lastAcceptance = `SELECT COALESCE(MAX(d.actual), '') FROM projects p
+JOIN project_steps t ON t.project_id = p.id AND t.step = 'acceptance'
+JOIN project_dates d ON d.project_id = p.id AND d.milestone = 'accepted' WHERE p.estate_id = ?`
+
+// revertAcceptanceDay replaces the day that a project gave its estate with that of another accepted project, or none.
+func revertAcceptanceDay(tx *gorm.DB, p *model.Project) error {
+	e, err := readEstate(tx, p.EstateID)
+	if err != nil {
+		return err
+	}
+	dates, err := datesOf(tx, p.ID)
+	if err != nil || dates[model.Accepted].Actual != e.AcceptedOn {
+		return err
+	}
+	var day string
+	if err := tx.Raw(lastAcceptance, e.ID).Scan(&day).Error; err != nil {
+		return fmt.Errorf("find the last acceptance of estate %s: %w", e.ID, err)
+	}
+	return registry.SetAcceptanceDay(tx, e.ID, quantity.Date(day))
+}
