@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import WithdrawnRecords from '../corrections/WithdrawnRecords.vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -25,7 +26,7 @@ const stored = () => Promise.all([decisions.refresh(), records.value?.refresh()]
 </script>
 
 <template>
-  <PageHead title="考核与督查"><button v-if="conducts" class="go" @click="writing = true">登记联席会议</button></PageHead>
+  <PageHead title="考核与督查"><WithdrawnRecords v-if="conducts" /><button v-if="conducts" class="go" @click="writing = true">登记联席会议</button></PageHead>
   <AssessmentTabs />
   <section class="card">
     <LoadState :data="decisions.data.value" :failed="decisions.failed.value" @again="decisions.refresh">

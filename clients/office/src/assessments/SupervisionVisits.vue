@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
+import WithdrawnRecords from '../corrections/WithdrawnRecords.vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
@@ -33,7 +34,7 @@ async function store() {
 </script>
 
 <template>
-  <PageHead title="考核与督查"><button v-if="conducts" class="go" @click="writing = true">登记督查</button></PageHead>
+  <PageHead title="考核与督查"><WithdrawnRecords v-if="conducts" /><button v-if="conducts" class="go" @click="writing = true">登记督查</button></PageHead>
   <AssessmentTabs />
   <section class="card">
     <LoadState :data="visits.data.value" :failed="visits.failed.value" @again="visits.refresh">

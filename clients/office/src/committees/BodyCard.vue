@@ -2,6 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -63,6 +64,7 @@ const typed = { form, names }
         >；{{ body.recorded_on ? fullDay(body.recorded_on) + '备案' : '尚未登记备案' }}</template
       >{{ body.stands && body.vacancies ? `；缺额 ${body.vacancies} 名` : '' }}。
       <FileLinks :paths="papers" />
+      <CorrectButton v-if="papers.length" :id="estateId" of="estates" name="小区的材料" words="更正材料" @corrected="$emit('changed')" />
     </p>
     <MemberTable v-if="body.people.length" :estate-id="estateId" :body="body" @changed="$emit('changed')" />
     <p v-else class="hint">成员姓名尚未登记。</p>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -90,6 +91,7 @@ const typed = { on, names }
       </ol>
       <p v-for="warning in founding.warnings" :key="warning" class="bad">{{ warning }}</p>
       <FileLinks :paths="founding.file_ids.map((file) => `/api/v1/staff/estates/${id}/founding/files/${file}`)" />
+      <CorrectButton v-if="founding.file_ids.length" :id="id" of="estates" name="小区的材料" words="更正材料" @corrected="$emit('changed')" />
     </template>
     <p class="ends">
       <button v-if="!founding?.open" @click="open('applied')">

@@ -90,7 +90,15 @@ async function taken() {
         </p>
         <h3>办理经过</h3>
         <ul class="story">
-          <li v-for="step in [...(c.steps ?? [])].reverse()" :key="step.at"><time>{{ dayAndTime(step.at) }}</time><span>{{ doneWords(step) }}<small>{{ [step.text, step.detail].filter(Boolean).join('　') }}</small></span></li>
+          <li v-for="step in [...(c.steps ?? [])].reverse()" :key="step.id">
+            <time>{{ dayAndTime(step.at) }}</time>
+            <span>
+              {{ doneWords(step) }}{{ step.corrected_at && '（已更正）' }}
+              <FileLinks :paths="step.file_ids.map((id) => pathOf({ id }))" words="查看附图" />
+              <CorrectButton v-if="step.by === 'staff' && step.step !== 'file'" :id="step.id" of="complaint-steps" :name="dayAndTime(step.at) + ' 的记录'" @corrected="opened.refresh" />
+              <small>{{ [step.text, step.detail].filter(Boolean).join('　') }}</small>
+            </span>
+          </li>
         </ul>
         <MediationCard v-if="session.member!.rights.includes('complaints.mediate')" :id="id" />
         <RevealDialog v-if="revealing" title="联系方式" :headings="['姓名', '电话', '地点']" :reveal="reveal" @close="revealing = false" />

@@ -1,15 +1,19 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import type { Schema } from '../api/client'
+import { uploadFiles } from '../api/files'
 import DateTimeField from '../parts/DateTimeField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
+import ChoicesField from './ChoicesField.vue'
 import CorrectionHistory from './CorrectionHistory.vue'
+import StoredFiles from './StoredFiles.vue'
 
 const props = defineProps<{
   id: string
   title: string
   record: Schema['StaffCorrectableRecord']
+  pathOf: (file: string) => string
   run: (body: Schema['StaffCorrectedValues']) => Promise<unknown>
 }>()
 defineEmits<{ close: [] }>()
@@ -17,24 +21,34 @@ const LONGEST_LINE = 200 // characters; a longer text gets several lines
 const { fields } = props.record
 const typed = reactive(Object.fromEntries(fields.map((field) => [field.name, field.value])))
 const reason = ref('')
-const kept = { typed, reason }
+const added = reactive<Record<string, File[]>>({})
+const withdraw = ref(false)
+const kept = { typed, reason, withdraw }
 
 // Only changed fields are sent, so that a colleague's correction of another one stays.
-function save() {
-  const changed = fields.filter((field) => typed[field.name] !== field.value)
-  return props.run({ values: Object.fromEntries(changed.map((f) => [f.name, typed[f.name]!])), reason: reason.value })
+async function save() {
+  if (withdraw.value) return props.run({ withdraw: true, reason: reason.value })
+  const values: Record<string, string> = {}
+  for (const { name, value } of fields) {
+    const now = [typed[name], ...(await uploadFiles(added[name] ?? []))].join(' ')
+    if (now !== value) values[name] = now
+  }
+  return props.run({ values, reason: reason.value })
 }
 </script>
 
 <template>
   <ModalDialog v-if="record.final" :title="title" @close="$emit('close')">
     <p class="told">{{ record.final }}。</p>
-    <CorrectionHistory :history="record.history" />
+    <CorrectionHistory :history="record.history" :path-of="pathOf" tall />
     <p class="ends"><button @click="$emit('close')">返回</button></p>
   </ModalDialog>
-  <FormDialog v-else :title="title" deed="保存更正" :run="save" :keep="kept" :keep-for="id" @close="$emit('close')">
-    <template v-for="f in fields" :key="f.name">
+  <FormDialog v-else :title="title" :deed="withdraw ? '确认撤销' : '保存更正'" :run="save" :keep="kept" :keep-for="id" @close="$emit('close')">
+    <label v-if="record.withdrawal || withdraw" class="w tick"><input v-model="withdraw" type="checkbox" />整条都是误登的，撤销它</label>
+    <template v-for="f in withdraw ? [] : fields" :key="f.name">
       <DateTimeField v-if="f.input === 'instant'" v-model="typed[f.name]!" :label="f.label" />
+      <StoredFiles v-else-if="f.input === 'files'" v-model="typed[f.name]!" v-model:added="added[f.name]" :field="f" :path-of="pathOf" />
+      <ChoicesField v-else-if="f.input === 'choices'" v-model="typed[f.name]!" :field="f" />
       <label v-else-if="f.choices">
         {{ f.label }}
         <select v-model="typed[f.name]">
@@ -50,8 +64,15 @@ function save() {
         <input v-model="typed[f.name]" :type="f.input" :required="f.required" :maxlength="f.max_length" />
       </label>
     </template>
-    <label class="w">更正原因<input v-model="reason" required maxlength="200" /></label>
-    <p v-if="record.note" class="hint w">{{ record.note }}</p>
-    <CorrectionHistory class="w" :history="record.history" />
+    <label class="w">{{ withdraw ? '撤销原因' : '更正原因' }}<input v-model="reason" required maxlength="200" /></label>
+    <p v-if="withdraw" class="told w">{{ record.withdrawal }}撤销错了的，须重新登记。</p>
+    <p v-else-if="record.note" class="hint w">{{ record.note }}</p>
+    <CorrectionHistory class="w" :history="record.history" :path-of="pathOf" />
   </FormDialog>
 </template>
+
+<style scoped>
+:deep(.tick) { display: inline-flex; align-items: center; gap: 6px; }
+:deep(.tick input) { width: auto; height: auto; min-height: 0; margin: 0; }
+:deep(.ticks) { display: flex; flex-wrap: wrap; gap: 4px 16px; }
+</style>

@@ -2,6 +2,7 @@
 import { computed, reactive, toRef, watchEffect } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
@@ -30,12 +31,14 @@ watchEffect(() => props.objection.status === 'unsettled' && (form.status = 'sett
 
 <template>
   <div class="objection">
-    <p><b>{{ objection.label }} {{ objection.from }}</b> <span class="tag wait">{{ CODES.objection_status[objection.status] }}</span> <span class="soft">{{ day(objection.at) }}提出，{{ day(objection.due_on) }}前答复</span></p>
+    <p><b>{{ objection.label }} {{ objection.from }}</b> <span class="tag wait">{{ CODES.objection_status[objection.status] }}</span> <span class="soft">{{ day(objection.at) }}提出，{{ day(objection.due_on) }}前答复</span>
+      <CorrectButton :id="objection.id" of="objections" name="异议" :words="objection.from ? undefined : '更正记录'" @corrected="$emit('answered')" /></p>
     <p>{{ objection.text }} <FileLinks :paths="objection.file_ids.map((file) => `/api/v1/staff/notices/${noticeId}/files/${file}`)" words="查看材料" /></p>
-    <p v-for="step in objection.steps" :key="step.at" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}：{{ step.words }}</p>
+    <p v-for="(step, i) in objection.steps" :key="step.id" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}：{{ step.words }}{{ step.corrected_at && '（已更正）' }}
+      <CorrectButton v-if="step.words" :id="step.id" of="objection-steps" :name="`异议的第 ${i + 1} 步`" @corrected="$emit('answered')" /></p>
     <form v-if="isOpen" @submit.prevent="answer.run">
       <select v-model="form.status" class="in" aria-label="办理状态"><option v-for="status in steps" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
-      <input v-model="form.words" class="in" required maxlength="1000" aria-label="答复内容" placeholder="答复内容" />
+      <input v-model="form.words" class="in" required maxlength="500" aria-label="答复内容" placeholder="答复内容" />
       <button :disabled="answer.busy.value">保存</button>
     </form>
     <KeptNote :kept="kept" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { saveFile, uploadFiles } from '../api/files'
@@ -10,10 +10,11 @@ import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
 
 // Proof that everybody could know: sheets on walls, and doors still to be told.
-const props = defineProps<{ notice: Schema['NoticeBody'] }>()
+const props = defineProps<{ notice: Schema['StaffOfficeNotice'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.notice.id } }
 const units = useQuery(() => want(api.GET('/api/v1/staff/notices/{id}/readers/units', { params })))
+watch(() => props.notice.households_told_in_person, () => units.refresh())
 const left = computed(() => units.data.value?.items.filter((u) => u.missing) ?? [])
 const posting = ref(false)
 const form = reactive({ place: '', posted_on: dateOf() })
@@ -27,7 +28,6 @@ const tell = useAction(async (u: Schema['NoticesUnitReach']) => {
   const query = { missing: true, unit_id: u.unit_id, page_size: 200 }
   const { items } = await want(api.GET('/api/v1/staff/notices/{id}/readers', { params: { ...params, query } }))
   await want(api.POST('/api/v1/staff/notices/{id}/readers', { params, body: { property_ids: items.map((h) => h.property_id) } }))
-  await units.refresh()
   emit('changed')
 })
 const list = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/reminders.xlsx', { params, parseAs: 'blob' }), props.notice.title + '未读名单.xlsx'))

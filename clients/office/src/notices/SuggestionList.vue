@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES, day } from '../words'
 
@@ -30,14 +31,15 @@ const typed = { status, answer }
       <tbody>
         <tr v-for="s in suggestions.data.value.items" :key="s.id">
           <td>{{ day(s.at) }}</td><td class="text">{{ s.text }}<br v-if="s.answer" /><span class="soft">{{ s.answer }}</span></td>
-          <td class="n"><button v-if="s.status === 'open'" :aria-label="'答复：' + s.text" @click="open(s)">答复</button><template v-else>{{ CODES.suggestion_status[s.status] }}</template></td>
+          <td class="n"><button v-if="s.status === 'open'" :aria-label="'答复：' + s.text" @click="open(s)">答复</button><template v-else>{{ CODES.suggestion_status[s.status] }}
+            <CorrectButton :id="s.id" of="suggestions" :name="s.text" @corrected="suggestions.refresh" /></template></td>
         </tr>
       </tbody>
     </table>
     <FormDialog v-if="chosen" title="答复建议" deed="答复" :keep="typed" :keep-for="chosen.id" :run="store" @close="chosen = undefined">
       <p class="w">{{ chosen.text }}</p>
       <label>是否采纳<select v-model="status"><option value="adopted">采纳</option><option value="not_adopted">不采纳</option></select></label>
-      <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="1000" /></label>
+      <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="500" /></label>
     </FormDialog>
   </section>
 </template>

@@ -6,6 +6,7 @@ import ReportHistory from './ReportHistory.vue'
 
 // How far works and payments have come, and whose money it is.
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
+defineEmits<{ changed: [] }>()
 const showsHistory = ref(false)
 const money = computed(() => props.project.money_groups.filter((g) => g.planned_fen || g.received_fen))
 const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
@@ -22,7 +23,7 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
       </tbody>
     </table>
     <p class="ends"><button @click="showsHistory = true">进度记录</button><slot /></p>
-    <ReportHistory v-if="showsHistory" :id="project.id" @close="showsHistory = false" />
+    <ReportHistory v-if="showsHistory" :id="project.id" :may-correct="!!project.allowed?.includes('report')" @changed="$emit('changed')" @close="showsHistory = false" />
   </section>
   <section class="card">
     <h2>资金 <small>{{ tenThousands(project.total_fen) }} 万元</small></h2>

@@ -6,6 +6,7 @@ import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import CollectionsCard from '../collections/CollectionsCard.vue'
 import EndingList from '../endings/EndingList.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -73,8 +74,9 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
       <ActionNote :refused="finish.refused.value ?? print.refused.value" />
       <p v-if="p.stopped_on" class="stopped" role="status"><b>本项目已于{{ fullDay(p.stopped_on) }}终止。</b>已有记录保留，仍可上传材料、销号遗留问题。</p>
       <StepGates v-if="steps.length" :steps="steps" :may-keep="may('edit')" @ask="asked = $event" />
+      <p class="amend"><CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看撤销记录" @corrected="project.refresh" /></p>
       <div class="cols">
-        <ProjectFigures :project="p"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
+        <ProjectFigures :project="p" @changed="project.refresh"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
         <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
         <CollectionsCard class="wide" :collections="p.collections" />
@@ -96,6 +98,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr 1fr; align-items: stretch; }
 .card { margin: 0 !important; }
+.amend { margin: -10px 0 8px; text-align: right; }
 .wide { grid-column: span 2; }
 .stopped { margin-bottom: 16px; padding: 12px 16px; border: 1px solid; border-radius: var(--radius); background: var(--surface); }
 .history { margin-top: 16px; }

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
@@ -9,14 +10,18 @@ import PageTurner from '../parts/PageTurner.vue'
 import { day } from '../words'
 
 // The progress reports of a project, with their pictures.
-const props = defineProps<{ id: string }>()
-defineEmits<{ close: [] }>()
+const props = defineProps<{ id: string; mayCorrect: boolean }>()
+const emit = defineEmits<{ close: []; changed: [] }>()
 const SIZE = 10
 const page = ref(1)
 const reports = useQuery(() => {
   const params = { path: { id: props.id }, query: { page: page.value, page_size: SIZE } }
   return want(api.GET('/api/v1/staff/projects/{id}/reports', { params }))
 })
+async function corrected() {
+  emit('changed')
+  await reports.refresh()
+}
 </script>
 
 <template>
@@ -32,6 +37,7 @@ const reports = useQuery(() => {
               :paths="r.file_ids.map((file) => `/api/v1/staff/projects/${id}/reports/${r.id}/files/${file}`)"
               words="查看照片"
             />
+            <CorrectButton v-if="mayCorrect" :id="r.id" of="project-reports" :name="day(r.on) + '的进度'" @corrected="corrected" />
             <small>{{ r.text }}</small>
           </span>
         </li>

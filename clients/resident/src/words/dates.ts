@@ -86,3 +86,7 @@ export const dayOfWeek = (at: string | number): string => `${dated(at)}（星期
 
 /** daysAhead is 0 for today, 1 for tomorrow and negative for the past. */
 export const daysAhead = (at: string | number, now = Date.now()): number => dayNumber(at) - dayNumber(now)
+
+/** sayCorrected marks a text that the office has corrected since it was first shown. */
+export const sayCorrected = (text: { corrected_at?: string }) =>
+  text.corrected_at ? `（${dated(text.corrected_at)}改过）` : ''

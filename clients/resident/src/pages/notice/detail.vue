@@ -10,7 +10,7 @@ import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
-import { day, left, near } from '../../words/dates'
+import { day, left, near, sayCorrected } from '../../words/dates'
 import { objectionWord, sectionsOf, suggestionWord } from '../../words/notice'
 
 const id = ref('')
@@ -57,7 +57,7 @@ const withdraw = () =>
       <view class="quote">{{ mine.text }}</view>
       <template v-if="said">
         <view class="small answered">社区说</view>
-        <view class="quote">{{ said.words }}</view>
+        <view class="quote">{{ said.words }}{{ sayCorrected(said) }}</view>
       </template>
       <button v-if="!['settled', 'unsettled'].includes(mine.status)" class="more" @click="withdraw">
         {{ back.running.value ? '正在收回' : back.held.value ? '还没有收回，再试一次 ›' : back.refused.value || '不提了，收回 ›' }}
@@ -83,7 +83,7 @@ const withdraw = () =>
       <view class="quote">{{ s.text }}</view>
       <template v-if="s.answer">
         <view class="small answered">社区说</view>
-        <view class="quote">{{ s.answer }}</view>
+        <view class="quote">{{ s.answer }}{{ sayCorrected(s) }}</view>
       </template>
     </view>
     <view v-for="(s, i) in sections" :key="i">

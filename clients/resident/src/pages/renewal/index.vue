@@ -13,7 +13,7 @@ import { go, goBack } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useHousehold } from '../../use/household'
 import { useQuery } from '../../use/query'
-import { dated, dayOfWeek, daysAhead } from '../../words/dates'
+import { dated, dayOfWeek, daysAhead, sayCorrected } from '../../words/dates'
 import { sayStale } from '../../words/stale'
 import { listLiftWays } from '../../words/todo'
 import { listHappenings, percent, sayMilestones, sayProgress } from '../../words/works'
@@ -112,7 +112,7 @@ onShow(open)
         <FileGallery :files="report.files" />
         <view class="quote">
           <view class="small">{{ dated(report.on) }}，做完{{ percent(report.works_done_bp) }}</view>
-          {{ report.text }}
+          {{ report.text }}{{ sayCorrected(report) }}
         </view>
       </view>
       <button v-if="data.reports.length > reports.length" class="more" @click="allReports = true">以前的进度 ›</button>

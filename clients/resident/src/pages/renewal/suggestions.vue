@@ -9,6 +9,7 @@ import { goBack } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
+import { sayCorrected } from '../../words/dates'
 import { suggestionWord } from '../../words/notice'
 import { sayStale } from '../../words/stale'
 
@@ -82,7 +83,7 @@ onPageLoad((params) => {
       <view class="quote">{{ suggestion.text }}</view>
       <view v-if="suggestion.answer" class="quote">
         <view class="small">社区说</view>
-        {{ suggestion.answer }}
+        {{ suggestion.answer }}{{ sayCorrected(suggestion) }}
       </view>
     </view>
     <template #foot>
