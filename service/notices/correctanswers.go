@@ -124,11 +124,11 @@ func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id strin
 
 // revertObjection gives an objection the status that it had before its latest step.
 func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error {
-	if err := s.DB.HoldRows(tx, "objections", "id = ?", step.ObjectionID); err != nil {
+	if _, err := store.One[model.Objection](tx, "objection", s.DB.Locked(objectionByID), step.ObjectionID); err != nil {
 		return err
 	}
 	var latest []model.ObjectionStep
-	query := s.DB.Locked("SELECT * FROM objection_steps WHERE objection_id = ? ORDER BY number DESC LIMIT 2")
+	const query = "SELECT * FROM objection_steps WHERE objection_id = ? ORDER BY number DESC LIMIT 2"
 	if err := tx.Raw(query, step.ObjectionID).Scan(&latest).Error; err != nil {
 		return fmt.Errorf("read the steps of objection %s: %w", step.ObjectionID, err)
 	}

@@ -107,7 +107,7 @@ OR contact_name <> '' OR contact_phone <> '')`},
 	{notices.EraseSuggestions, "COALESCE(answered_at, at) < @before"},
 	{corrections.EraseHistory, `kind = 'meeting_attendees' AND at < @before OR kind = 'suggestions'
 AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = record_corrections.record_id)`},
-	{files.EraseLink, `about_type = 'record_correction'
+	{files.EraseLink, `about_type = 'record_correction' AND created_at < @before
 AND NOT EXISTS (SELECT 1 FROM record_corrections c WHERE c.id = files.about_id)`},
 	{safety.EraseChecks, `about_type = 'suggestion' AND made_at < @before
 AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)`},

@@ -33,7 +33,7 @@ func (s *street) addTypedRecords(ids map[string]string) {
 	ids["suggestions"] = s.Post(s.Resident("asker"), "/api/v1/notices/"+ids["publicity"]+"/suggestions",
 		object{"text": "多种树"}).Want(201).Text("id")
 	s.Post(s.clerk, notice+"/suggestions/"+ids["suggestions"]+"/answer",
-		object{"status": "adopted", "answer": "好"}).Want(204)
+		object{"status": "adopted", "answer": "好"}).Want(200)
 	ids["notice-postings"] = s.Post(s.clerk, notice+"/postings", object{"place": "门口",
 		"posted_on": s.day(0), "file_ids": []string{s.paperPicture(s.T)}}).Want(201).Text("id")
 	attendance := staffRoot + "meetings/" + ids["meetings"] + "/attendance"
@@ -46,7 +46,7 @@ func (s *street) answerObjection(notice, status string) string {
 	s.T.Helper()
 	list := notice + "/objections"
 	before := s.Get(s.clerk, list).Want(200)
-	s.Post(s.clerk, list+"/"+before.Text("items", 0, "id")+"/steps", object{"status": status, "words": "原答复"}).Want(204)
+	s.Post(s.clerk, list+"/"+before.Text("items", 0, "id")+"/steps", object{"status": status, "words": "原答复"}).Want(200)
 	return s.Get(s.clerk, list).Text("items", 0, "steps", len(before.Items("items", 0, "steps")), "id")
 }
 

@@ -93,7 +93,7 @@ func TestMistakenPicturesAreReplaced(t *testing.T) {
 		s.Put(s.clerk, staffRoot+of("lift-plans")+"/steps/scheme", object{"begun_on": s.day(0), "done_on": s.day(0),
 			"file_ids": []string{s.paperPicture(s.T)}}).Want(200)
 		body := s.Post(s.clerk, staffRoot+of("estates")+"/bodies", object{"kind": "group", "name": "自治小组", "members": 5,
-			"set_up_on": s.day(0), "file_ids": []string{s.paperPicture(s.T)}}).Want(201).Text("id")
+			"set_up_on": s.day(0), "file_ids": []string{s.paperPicture(s.T)}}).Want(201).Text("bodies", 0, "id")
 		for _, c := range []struct {
 			kind, field, list string
 			withoutAny        int

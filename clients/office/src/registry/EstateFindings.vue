@@ -3,7 +3,6 @@ import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
-import CorrectButton from '../corrections/CorrectButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -41,7 +40,7 @@ const typed = { answer, words }
 <template>
   <section class="card">
     <LoadState :data="estate.data.value" :failed="estate.failed.value" thing="排查情况" @again="estate.refresh">
-      <h2>摸底排查 <small class="tag" :class="VERDICTS[estate.data.value!.verdict][1]">{{ VERDICTS[estate.data.value!.verdict][0] }}</small><CorrectButton :id="id" of="estates" name="小区的材料" words="更正材料" @corrected="estate.refresh" /></h2>
+      <h2>摸底排查 <small class="tag" :class="VERDICTS[estate.data.value!.verdict][1]">{{ VERDICTS[estate.data.value!.verdict][0] }}</small></h2>
       <table class="t tight">
         <tbody>
           <tr v-for="c in estate.data.value!.conditions" :key="c.aspect">

@@ -3,7 +3,6 @@ import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
-import CorrectButton from '../corrections/CorrectButton.vue'
 import NameFields from '../committees/NameFields.vue'
 import { listNames, type NamesByRole } from '../committees/names'
 import FileField from '../parts/FileField.vue'
@@ -57,7 +56,7 @@ const typed = { body, names }
 
 <template>
   <section class="card">
-    <h2>管理主体 <RouterLink :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink><CorrectButton :id="id" of="estates" name="小区的材料" words="更正材料" @corrected="kept.refresh" /></h2>
+    <h2>管理主体 <RouterLink :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink></h2>
     <LoadState :data="kept.data.value" :failed="kept.failed.value" @again="kept.refresh">
       <p v-if="management">{{ MODES[management.mode] }}{{ management.company && '：' + management.company }}，{{ fullDay(management.begins_on) }}起{{ management.ends_on && '，至' + fullDay(management.ends_on) }} <span class="tag none">{{ CODES.record_source[management.source] }}</span> <RouterLink v-if="management.dismissal_id" :to="'/motions/' + management.dismissal_id">已解聘</RouterLink> <span class="soft">{{ management.text }}</span> <FileLinks :paths="kept.data.value!.file_ids.map((file) => `/api/v1/staff/estates/${id}/management/files/${file}`)" /></p>
       <p v-else class="soft">尚未确定。</p>
