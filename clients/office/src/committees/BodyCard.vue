@@ -64,7 +64,14 @@ const typed = { form, names }
         >；{{ body.recorded_on ? fullDay(body.recorded_on) + '备案' : '尚未登记备案' }}</template
       >{{ body.stands && body.vacancies ? `；缺额 ${body.vacancies} 名` : '' }}。
       <FileLinks :paths="papers" />
-      <CorrectButton v-if="papers.length" :id="estateId" of="estates" name="小区的材料" words="更正材料" @corrected="$emit('changed')" />
+      <CorrectButton
+        v-if="papers.length"
+        :id="estateId"
+        of="estates"
+        name="小区的材料"
+        words="更正材料"
+        @corrected="$emit('changed')"
+      />
     </p>
     <MemberTable v-if="body.people.length" :estate-id="estateId" :body="body" @changed="$emit('changed')" />
     <p v-else class="hint">成员姓名尚未登记。</p>

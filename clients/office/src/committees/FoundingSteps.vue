@@ -91,7 +91,14 @@ const typed = { on, names }
       </ol>
       <p v-for="warning in founding.warnings" :key="warning" class="bad">{{ warning }}</p>
       <FileLinks :paths="founding.file_ids.map((file) => `/api/v1/staff/estates/${id}/founding/files/${file}`)" />
-      <CorrectButton v-if="founding.file_ids.length" :id="id" of="estates" name="小区的材料" words="更正材料" @corrected="$emit('changed')" />
+      <CorrectButton
+        v-if="founding.file_ids.length"
+        :id="id"
+        of="estates"
+        name="小区的材料"
+        words="更正材料"
+        @corrected="$emit('changed')"
+      />
     </template>
     <p class="ends">
       <button v-if="!founding?.open" @click="open('applied')">

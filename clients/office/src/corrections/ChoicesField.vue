@@ -17,10 +17,20 @@ const chooseAll = () => (chosen.value = [...new Set([...chosen.value, ...shown.v
 <template>
   <label class="w">
     {{ field.label }}（已选 {{ chosen.length }}）
-    <select v-model="group"><option v-for="name in groups" :key="name" :value="name">{{ name }}</option></select>
+    <select v-model="group">
+      <option v-for="name in groups" :key="name" :value="name">{{ name }}</option>
+    </select>
   </label>
   <p class="w ticks">
-    <label v-for="c in shown" :key="c.value" class="tick"><input v-model="chosen" type="checkbox" :value="c.value" />{{ c.label }}</label>
+    <label v-for="c in shown" :key="c.value"
+      ><input v-model="chosen" type="checkbox" :value="c.value" /> {{ c.label }}</label
+    >
     <button type="button" class="link" @click="chooseAll">全选</button>
   </p>
 </template>
+
+<style scoped>
+.ticks {
+  grid-template-columns: repeat(6, 1fr);
+}
+</style>

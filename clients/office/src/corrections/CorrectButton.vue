@@ -23,7 +23,9 @@ const pathOf = (file: string) => `/api/v1/staff/${props.of}/${props.id}/correcti
 
 <template>
   <span class="correct">
-    <button type="button" class="link" :aria-label="words ?? '更正：' + name" @click="open.run">{{ words ?? '更正' }}</button>
+    <button type="button" class="link" :aria-label="words ?? '更正：' + name" @click="open.run">
+      {{ words ?? '更正' }}
+    </button>
     <span v-if="open.refused.value" class="late" role="alert">{{ open.refused.value.message }}</span>
     <Teleport v-if="record" to="body">
       <CorrectionDialog
@@ -43,5 +45,8 @@ const pathOf = (file: string) => `/api/v1/staff/${props.of}/${props.id}/correcti
   margin-left: 14px;
   align-self: center;
 }
-h2 > .correct { font-size: 13px; font-weight: 400; }
+h2 > .correct {
+  font-size: 13px;
+  font-weight: 400;
+}
 </style>

@@ -43,11 +43,27 @@ async function save() {
     <CorrectionHistory :history="record.history" :path-of="pathOf" tall />
     <p class="ends"><button @click="$emit('close')">返回</button></p>
   </ModalDialog>
-  <FormDialog v-else :title="title" :deed="withdraw ? '确认撤销' : '保存更正'" :run="save" :keep="kept" :keep-for="id" @close="$emit('close')">
-    <label v-if="record.withdrawal || withdraw" class="w tick"><input v-model="withdraw" type="checkbox" />整条都是误登的，撤销它</label>
+  <FormDialog
+    v-else
+    :title="title"
+    :deed="withdraw ? '确认撤销' : '保存更正'"
+    :run="save"
+    :keep="kept"
+    :keep-for="id"
+    @close="$emit('close')"
+  >
+    <p v-if="record.withdrawal || withdraw" class="w ticks">
+      <label><input v-model="withdraw" type="checkbox" /> 整条误登，撤销这条记录</label>
+    </p>
     <template v-for="f in withdraw ? [] : fields" :key="f.name">
       <DateTimeField v-if="f.input === 'instant'" v-model="typed[f.name]!" :label="f.label" />
-      <StoredFiles v-else-if="f.input === 'files'" v-model="typed[f.name]!" v-model:added="added[f.name]" :field="f" :path-of="pathOf" />
+      <StoredFiles
+        v-else-if="f.input === 'files'"
+        v-model="typed[f.name]!"
+        v-model:added="added[f.name]"
+        :field="f"
+        :path-of="pathOf"
+      />
       <ChoicesField v-else-if="f.input === 'choices'" v-model="typed[f.name]!" :field="f" />
       <label v-else-if="f.choices">
         {{ f.label }}
@@ -72,7 +88,7 @@ async function save() {
 </template>
 
 <style scoped>
-:deep(.tick) { display: inline-flex; align-items: center; gap: 6px; }
-:deep(.tick input) { width: auto; height: auto; min-height: 0; margin: 0; }
-:deep(.ticks) { display: flex; flex-wrap: wrap; gap: 4px 16px; }
+.ticks {
+  margin: 0;
+}
 </style>

@@ -3,7 +3,11 @@ import type { Schema } from '../api/client'
 import FileLinks from '../parts/FileLinks.vue'
 import { fullDayAndTime } from '../words'
 
-defineProps<{ history: Schema['StaffCorrectableRecord']['history']; pathOf: (file: string) => string; tall?: boolean }>()
+defineProps<{
+  history: Schema['StaffCorrectableRecord']['history']
+  pathOf: (file: string) => string
+  tall?: boolean
+}>()
 </script>
 
 <template>
@@ -27,6 +31,10 @@ defineProps<{ history: Schema['StaffCorrectableRecord']['history']; pathOf: (fil
   overflow-y: auto;
   overflow-wrap: anywhere;
 }
-.tall { max-height: 60vh; }
-.history > div { margin-top: 6px; }
+.tall {
+  max-height: 60vh;
+}
+.history > div {
+  margin-top: 6px;
+}
 </style>

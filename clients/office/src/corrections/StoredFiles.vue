@@ -16,11 +16,18 @@ const mayUpload = session.member!.rights.includes('files.upload')
 <template>
   <div class="w" role="group" :aria-label="field.label">
     <FileField v-if="mayUpload" v-model="added" :label="field.label + '（补传）'" />
-    <p class="ticks">
-      <span v-for="(file, i) in splitIds(field.value)" :key="file" class="tick">
-        <label class="tick"><input v-model="staying" type="checkbox" :value="file" />保留第 {{ i + 1 }} 份</label>
+    <p v-if="field.value" class="ticks">
+      <span v-for="(file, i) in splitIds(field.value)" :key="file">
+        <label><input v-model="staying" type="checkbox" :value="file" /> 保留第 {{ i + 1 }} 份</label>
         <FileLinks :paths="[pathOf(file)]" words="查看" />
       </span>
     </p>
   </div>
 </template>
+
+<style scoped>
+.ticks label {
+  display: inline;
+  margin-right: 10px;
+}
+</style>

@@ -37,7 +37,13 @@ async function corrected() {
               :paths="r.file_ids.map((file) => `/api/v1/staff/projects/${id}/reports/${r.id}/files/${file}`)"
               words="查看照片"
             />
-            <CorrectButton v-if="mayCorrect" :id="r.id" of="project-reports" :name="day(r.on) + '的进度'" @corrected="corrected" />
+            <CorrectButton
+              v-if="mayCorrect"
+              :id="r.id"
+              of="project-reports"
+              :name="day(r.on) + '的进度'"
+              @corrected="corrected"
+            />
             <small>{{ r.text }}</small>
           </span>
         </li>

@@ -8,6 +8,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import EndingList from '../endings/EndingList.vue'
 import EstatePlaces from './EstatePlaces.vue'
 import EstateRelocation from './EstateRelocation.vue'
@@ -24,6 +25,7 @@ const estate = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/page', { 
 const e = computed(() => estate.data.value?.estate)
 const consent = useAction(() => saveFile(api.GET('/api/v1/staff/estates/{id}/consent.pdf', { params, parseAs: 'blob' }), e.value!.name + '居民同意情况.pdf'))
 
+const corrections = ref(0) // the cards with papers load again after each
 const changing = ref(false)
 const form = reactive({ built_year: 0, accepted_on: '', reason: '' })
 function change() {
@@ -31,7 +33,7 @@ function change() {
   changing.value = true
 }
 async function store() {
-  await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: form.built_year, reason: form.reason, ...(form.accepted_on && { accepted_on: form.accepted_on }) } }))
+  await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: form.built_year, reason: form.reason, accepted_on: form.accepted_on } }))
   await estate.refresh()
 }
 </script>
@@ -54,8 +56,9 @@ async function store() {
       <div v-if="!e.retired_at" class="changes">
         <EstateRelocation :estate="e" @done="estate.refresh" />
         <EstatePlaces :id="id" :name="e.name" />
+        <CorrectButton :id="id" of="estates" name="小区的材料" words="更正材料" @corrected="corrections++" />
       </div>
-      <div v-if="!e.retired_at" class="cols">
+      <div v-if="!e.retired_at" :key="corrections" class="cols">
         <EstateFindings :id="id" />
         <EstateManagement :id="id" />
       </div>

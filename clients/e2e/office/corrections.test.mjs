@@ -1,0 +1,130 @@
+// A clerk enters the wrong mark, answer, picture, step or whole record, and recovers.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { answeredCase, bind, makePerson, phone } from '../phone/world.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { fill, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
+
+const at = deskOf('street', 'county')
+const token = await logIn('street')
+const estate = await makeEstate(token, '误登')
+const audience = { type: 'estate', id: estate.id }
+const draft = { kind: 'publicity', audience, title: '车棚公示', body: '改建车棚。', publicity_days: 10 }
+const notice = '/notices/' + (await call(token, 'POST', '/notices', draft)).id
+await call(token, 'POST', notice + '/publish')
+const WITHDRAW = { 整条误登: true, 撤销原因: '点错了' }
+
+test('homes that were not told go back on the list', async () => {
+  const { page, dialog, click, send } = await at('street', notice)
+  await click(/2单元登记当面告知/)
+  await page.getByText('还有 1 个单元').waitFor()
+  await click('更正：知晓情况')
+  await click('全选')
+  await dialog.getByRole('checkbox', { name: '101' }).uncheck()
+  await fill(dialog, { 更正原因: '只见到一户' })
+  await inspect(page, 'correct-told')
+  await send('保存更正')
+  await page.getByText('6 套中 5 套未告知').waitFor()
+})
+
+test('a paper objection gets its right text and scan, and a wrong step is taken back', async () => {
+  const { page, dialog, click, send } = await at('street', notice)
+  await click('登记书面异议')
+  await fill(dialog, { 异议人: '测试甲', 异议内容: '挡住彩光', 书面材料: PICTURE })
+  await send('登记')
+  await click('更正：异议')
+  await fill(dialog, { 异议内容: '挡住采光', '保留第 1 份': false, 补传: PICTURE, 更正原因: '抄错、传错' })
+  await inspect(page, 'correct-objection')
+  await send('保存更正')
+  for (const state of ['已受理', '已解决']) {
+    await fill(page, { 办理状态: state, 答复内容: '已面谈' })
+    await click('保存')
+    await page.getByText(state + '：已面谈').waitFor()
+  }
+  await click('更正：异议的第 3 步')
+  await fill(dialog, WITHDRAW)
+  await inspect(page, 'correct-withdraw')
+  await send('确认撤销')
+  await page.locator('.objection .tag', { hasText: '已受理' }).waitFor()
+  await inspect(page, 'correct-notice')
+  await click('更正：异议')
+  await dialog.getByText('挡住彩光 → 挡住采光').waitFor()
+  await openPicture(page, dialog.getByRole('button', { name: '查看撤下的' }))
+})
+
+test('the resident sees that an answer was corrected', async (t) => {
+  const person = makePerson()
+  const { id } = await answeredCase(await bind(person, estate.homes[0].id))
+  const { page, dialog, click, send } = await at('street', '/complaints/' + id)
+  await click(/^更正：.*的记录/)
+  await fill(dialog, { 办理内容: '换的是二楼的灯', 补传: PICTURE, 更正原因: '写错了' })
+  await send('保存更正')
+  await openPicture(page, page.getByRole('button', { name: '查看附图' }))
+  await inspect(page, 'correct-case')
+  const resident = await phone(t, person)
+  await resident.go('report/case?id=' + id)
+  await resident.page
+    .getByText(/换的是二楼的灯（.*改过）/)
+    .first()
+    .waitFor()
+})
+
+test('a supervision visit is withdrawn, and can still be read', async () => {
+  const { page, dialog, click, send } = await at('street', '/assessments/visits')
+  await click('登记督查')
+  await fill(dialog, { 地点: '门口', 发现的问题: estate.name, 责任单位: '临江社区', 现场照片: PICTURE })
+  await send('登记')
+  await click('更正：' + estate.name)
+  await fill(dialog, WITHDRAW)
+  await send('确认撤销')
+  await page.getByText(estate.name).waitFor({ state: 'detached' })
+  await click('撤销记录')
+  await dialog.getByText('发现的问题：' + estate.name).waitFor()
+  await openPicture(page, dialog.getByRole('button', { name: '查看撤下的' }).first())
+  await inspect(page, 'correct-withdrawn')
+})
+
+test('a project gets its right progress, and a step is reopened', async () => {
+  const path = '/projects/' + (await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: 2026 })).id
+  await call(token, 'POST', path + '/reports', { on: today, works_done_bp: 9000, paid_bp: 0 })
+  const clerk = await at('street', path)
+  await clerk.click('进度记录')
+  await clerk.click(/^更正：.*的进度/)
+  await fill(clerk.dialog, { 工程进度: '9', 更正原因: '多写了一个零' })
+  await clerk.click('保存更正')
+  await clerk.page.locator('td', { hasText: /^9%$/ }).waitFor()
+
+  const { page, dialog, click, send } = await at('county', path)
+  await click('先行通过')
+  await fill(dialog, { 先行的理由: '汛期在即' })
+  await send('先行通过')
+  await page.getByText('县里同意先行').waitFor()
+  await click('更正步骤、查看撤销记录')
+  await fill(dialog, { 摸底: '尚未完成', 更正原因: '点错了项目' })
+  await send('保存更正')
+  await page.getByText('县里同意先行').waitFor({ state: 'detached' })
+  await inspect(page, 'correct-project')
+})
+
+test('an estate loses a wrong picture and a wrong day of acceptance', async () => {
+  const path = '/estates/' + estate.id
+  await call(token, 'PATCH', path, { accepted_on: today, reason: '填错了小区' })
+  await call(token, 'PUT', path + '/findings', { findings: [{ aspect: 'worn', answer: 'yes', words: '外墙脱落' }] })
+  const { page, dialog, click, send } = await at('street', path)
+  for (const [change, state] of [
+    [{ 补传: PICTURE }, 'visible'],
+    [{ '保留第 1 份': false }, 'detached'],
+  ]) {
+    await click('更正材料')
+    await fill(dialog, { ...change, 更正原因: '照片有误' })
+    await send('保存更正')
+    await page.getByRole('button', { name: '查看照片' }).waitFor({ state })
+  }
+  await click(/年份/)
+  await dialog.locator('[type=date]').fill('')
+  await dialog.locator('input').last().fill('尚未验收')
+  await send('保存')
+  assert.ok(!(await call(token, 'GET', path + '/page')).estate.accepted_on)
+  await inspect(page, 'correct-estate')
+})

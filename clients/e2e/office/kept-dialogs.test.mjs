@@ -1,0 +1,62 @@
+// Every field of a long dialog outlasts F5, except those that identify a person.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { makeEstate } from './tasks.mjs'
+
+const at = deskOf('street')
+const token = await logIn('street')
+const estate = await makeEstate(token, '刷新')
+const project = '/projects/' + (await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: 2026 })).id
+const filed = { text: '楼上漏水', channel: 'call', estate_id: estate.id }
+const complaint = '/complaints/' + (await call(token, 'POST', '/complaints', filed)).id
+const FIELDS = ':is(input:not([type=file], [type=checkbox], [type=radio], [role=combobox]), textarea, select):enabled'
+
+/** Changes every field, also those that an earlier one brings up. */
+async function changeFields(dialog) {
+  for (const summary of await dialog.locator('summary').all()) await summary.click()
+  for (const more of await dialog.getByRole('button', { name: '增加一项' }).all()) await more.click()
+  for (let i = 0; i < (await dialog.locator(FIELDS).count()); i++) {
+    const field = dialog.locator(FIELDS).nth(i)
+    const type = await field.evaluate((element) => element.type)
+    if (type === 'select-one') await field.selectOption({ index: 1 })
+    else await field.fill(type === 'date' ? '2025-03-04' : String(11 + i))
+  }
+}
+
+const readFields = (dialog) =>
+  dialog
+    .locator(FIELDS)
+    .evaluateAll((all) => all.map((e) => `${e.labels[0]?.firstChild.textContent.trim()}=${e.value}`))
+
+for (const [path, button, personal] of [
+  ['/assessments/meetings', '登记联席会议', /参加的单位/],
+  ['/assessments/visits', '登记督查'],
+  [project, '修改台账', /责任人|电话/],
+  [project, '节点日期'],
+  [project, '上传进度'],
+  [complaint, '登记一次调解', /参加人/],
+  [complaint, /^更正：/, /姓名|电话/],
+  ['/estates/' + estate.id, '登记管理方式'],
+  ['/funds/estate/' + estate.id, /登记认缴/],
+  ['/funds/estate/' + estate.id, /登记支出/, /收款/],
+  ['/funds', /发起/],
+]) {
+  test(`${button} outlasts F5`, async () => {
+    const { page, dialog, click } = await at('street', path)
+    await click(button)
+    await dialog.waitFor()
+    await changeFields(dialog)
+    const wanted = (await readFields(dialog)).map((field) =>
+      personal?.test(field) ? field.split('=')[0] + '=' : field,
+    )
+    await page.reload()
+    await click(button)
+    await dialog.getByText('已找回').waitFor()
+    for (const list of await dialog.locator('select').all())
+      await list.locator('option').nth(1).waitFor({ state: 'attached' })
+    assert.deepEqual(await readFields(dialog), wanted)
+    await click('放弃这些内容')
+  })
+}
