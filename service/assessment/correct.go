@@ -116,6 +116,33 @@ func (s *Service) VisitRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 	return r, s.addUnitField(db, r, &v.Assessed, "督查（"+v.HeldOn.Words()+"）")
 }
 
+// ObjectionRecord opens the answer to a unit's objection, for the office whose assessment it is.
+func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	o, err := store.One[model.AssessmentObjection](db, "objection "+id,
+		"SELECT * FROM assessment_objections WHERE id = ? AND area_code = ?", id, tableArea(caller))
+	if err != nil {
+		return nil, err
+	}
+	if o.AnsweredAt == nil {
+		return &corrections.Record{Final: "这件异议尚未答复"}, nil
+	}
+	upheld := fmt.Sprint(o.Upheld)
+	return &corrections.Record{Row: o, Audited: model.Object{Type: "assessment_objection", ID: id, AreaCode: o.AreaCode},
+		Note: "得分不变。提出异议的单位可在“我的消息”里看到。",
+		Fields: []corrections.Field{
+			corrections.OneOf("upheld", "结论", &upheld, []corrections.Choice{
+				{Value: "true", Label: "异议成立"}, {Value: "false", Label: "异议不成立"}}...),
+			corrections.Text("text", "答复内容", &o.Answer, 2000).Encrypted(objectionAnswer),
+		},
+		Apply: func(corrections.Correction) error {
+			o.Upheld = upheld == "true"
+			const text = "考核异议的答复有更正"
+			return notifyUnit(db, o.Assessed, o.AreaCode, messages.Notification{Kind: "assessment_answer",
+				AboutType: "assessment", AboutID: o.Period, Text: text, PushText: text}, s.Now())
+		},
+	}, nil
+}
+
 // addUnitField lets the responsible unit be corrected, and notifies it and the former one of each correction.
 // It also lets the record be withdrawn, of which the unit is notified.
 func (s *Service) addUnitField(db *gorm.DB, r *corrections.Record, unit *model.Assessed, name string) error {

@@ -104,7 +104,7 @@ func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id strin
 	if step.StaffID == "" || step.Status == model.ObjectionSubmitted {
 		return &corrections.Record{Final: "只有工作人员的答复可以更正"}, nil
 	}
-	now, name := s.Now(), "答复“"+ObjectionWords[step.Status]+"”"
+	now, name := s.Now(), quantity.DateOf(step.At).Words()+"的答复“"+ObjectionWords[step.Status]+"”"
 	return &corrections.Record{Row: step, Audited: n, Note: "办理状态选错的，撤销这一步后重新答复。" + answerNote,
 		Fields: []corrections.Field{corrections.Text("text", "答复内容", &step.Words, 500).Encrypted(stepWords)},
 		Apply: func(corrections.Correction) error {
@@ -117,7 +117,7 @@ func (s *Service) ObjectionStepRecord(db *gorm.DB, caller model.Caller, id strin
 				if err := s.revertObjection(db, step); err != nil {
 					return err
 				}
-				return s.notifyOfNewAnswer(db, n, "objection", o.ResidentID, "：上次的"+name+"登记错了，不算数。")
+				return s.notifyOfNewAnswer(db, n, "objection", o.ResidentID, "："+name+"登记错了，不算数。")
 			}},
 	}, nil
 }

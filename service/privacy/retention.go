@@ -116,6 +116,7 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 	{lifts.EraseIntents, "at < @before"},
 	{lifts.EraseCampaignStarter, "started_at < @before AND resident_id <> ''"},
 
+	{corrections.EraseHistory, "record_id IN (SELECT id FROM data_requests WHERE answered_at < @before)"},
 	{eraseRequests, "status <> 'open' AND answered_at < @before"},
 	{authority.EraseEvidenceRequests, "COALESCE(answered_at, at) < @before"},
 	{reach.EraseCalls, "at < @before"},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api/apitest"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -36,6 +37,10 @@ func (s *street) addTypedRecords(ids map[string]string) {
 		object{"status": "adopted", "answer": "好"}).Want(200)
 	ids["notice-postings"] = s.Post(s.clerk, notice+"/postings", object{"place": "门口",
 		"posted_on": s.day(0), "file_ids": []string{s.paperPicture(s.T)}}).Want(201).Text("id")
+	ids["roll-reports"] = store.NewID() // as if answered while the vote was a draft
+	s.exec(`INSERT INTO roll_reports (id, motion_id, property_id, resident_id, words, status, answer, answered_by, at)
+SELECT ?, ?, property_id, resident_id, '', 'kept', '无误', '', at FROM data_requests WHERE id = ?`,
+		ids["roll-reports"], ids["motions"], ids["data-requests"])
 	attendance := staffRoot + "meetings/" + ids["meetings"] + "/attendance"
 	s.Post(s.clerk, attendance, object{"attendees": []object{{"name": "老某"}}}).Want(204)
 	ids["meeting-attendees"] = s.Get(s.clerk, attendance).Text("items", 0, "id")
@@ -74,6 +79,8 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 		ids := s.things(motion, voter, home)
 		of := func(kind string) string { return kind + "/" + ids[kind] }
 		notice := "notices/" + ids["publicity"]
+		s.correctRecord(of("data-requests"), object{"outcome": "done"}).Code(409, "record_final")
+		s.Post(s.clerk, staffRoot+of("data-requests")+"/answer", object{"outcome": "done", "answer": "好"}).Want(204)
 		for _, c := range []struct {
 			kind, field, shownAt string
 			wrong                object
@@ -94,6 +101,8 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 			{"objections", "text", notice + "/objections", object{"received_at": h.Now().Add(-48 * time.Hour)}},
 			{"objection-steps", "text", of("objection-steps") + "/corrections", object{"text": ""}},
 			{"suggestions", "answer", notice + "/suggestions", object{"status": "open"}},
+			{"data-requests", "answer", "data-requests?status=done", object{"outcome": "open"}},
+			{"roll-reports", "answer", of("motions") + "/roll-reports", object{"outcome": "open"}},
 			{"lift-hearings", "text", of("lift-plans") + "/hearings", object{"property_id": "none"}},
 		} {
 			s.correctRecord(of(c.kind), c.wrong).Code(422, "invalid_request")
@@ -106,7 +115,7 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 			}
 		}
 		s.wantInAnswer(s.Resident("asker"), "/api/v1/"+notice, "改对的内容", "corrected_at")
-		s.wantInAnswer(s.Resident("asker"), "/api/v1/inbox", "给您的答复改了")
+		s.wantInAnswer(s.Resident("asker"), "/api/v1/inbox", "给您的答复改了", "资料，答复改了：已更正", "答复改了：经核对未作更改")
 		former, water := s.Staff(model.RoleCommunity, apitest.Street+"001"), s.Department("water", apitest.Street)
 		for _, kind := range []string{"joint-decisions", "supervision-visits"} {
 			s.Post(former, staffRoot+of(kind)+"/done", object{"text": "办好了"}).Want(204)

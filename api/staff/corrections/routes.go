@@ -49,6 +49,9 @@ func Register(a *api.API, s *api.Services) {
 	addWithFiles("project-reports", "project_reports", model.ReportProjects, s.Projects.ReportRecord)
 	addWithFiles("lift-plans", "lift_plans", model.PlanLifts, s.Lifts.PlanRecord)
 	add("lift-hearings", "lift_hearings", model.PlanLifts, s.Lifts.HearingRecord)
+	add("data-requests", "data_requests", model.EditRegistry, s.Privacy.RequestRecord)
+	add("roll-reports", "roll_reports", model.DraftMotions, s.Voting.Roll.ReportRecord)
+	add("assessment-objections", "assessment_objections", model.ConductAssessments, s.Assessment.ObjectionRecord)
 
 	h := handlers{Services: s}
 	api.Handle(a, staff.GetRoute("/withdrawn-records", "更正", "withdrawn joint meetings, decisions and supervision visits",

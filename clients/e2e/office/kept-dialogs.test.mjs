@@ -21,6 +21,8 @@ async function changeFields(dialog) {
     const field = dialog.locator(FIELDS).nth(i)
     const type = await field.evaluate((element) => element.type)
     if (type === 'select-one') await field.selectOption({ index: 1 })
+    else if ((await field.getAttribute('placeholder'))?.includes('1栋'))
+      await field.fill('1栋1单元').then(() => field.blur())
     else await field.fill(type === 'date' ? '2025-03-04' : String(11 + i))
   }
 }
@@ -39,9 +41,9 @@ for (const [path, button, personal] of [
   [complaint, '登记一次调解', /参加人/],
   [complaint, /^更正：/, /姓名|电话/],
   ['/estates/' + estate.id, '登记管理方式'],
-  ['/funds/estate/' + estate.id, /登记认缴/],
-  ['/funds/estate/' + estate.id, /登记支出/, /收款/],
-  ['/funds', /发起/],
+  ['/funds/estate/' + estate.id, '登记认缴'],
+  ['/funds/estate/' + estate.id, '登记支出', /收款/],
+  ['/funds', '发起筹资'],
 ]) {
   test(`${button} outlasts F5`, async () => {
     const { page, dialog, click } = await at('street', path)

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { session } from '../api/session'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { day } from '../words'
 import HandItems from './HandItems.vue'
@@ -54,7 +55,8 @@ const typed = { words, upheld }
     <HandItems v-if="conducts && !hidePoints" ref="handItems" :period="period" :unit="line.unit" @changed="$emit('changed')" />
     <div v-if="line.objection" class="told">
       {{ day(line.objection.at) }}提出异议：{{ line.objection.text }}
-      <p v-if="line.objection.answered_at">{{ line.objection.upheld ? '异议成立' : '异议不成立' }}：{{ line.objection.answer }}</p>
+      <p v-if="line.objection.answered_at">{{ line.objection.upheld ? '异议成立' : '异议不成立' }}：{{ line.objection.answer }}
+        <CorrectButton v-if="conducts" :id="line.objection.id" of="assessment-objections" name="结论" @corrected="$emit('changed')" /></p>
     </div>
     <p class="ends">
       <button v-if="conducts && line.objection && !line.objection.answered_at" class="go" @click="ask('answer')">答复异议</button>

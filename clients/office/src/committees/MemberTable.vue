@@ -12,7 +12,7 @@ const props = defineProps<{ estateId: string; body: Schema['BodyView'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const CHANGES = { moveUp: '递补', office: '改职务', home: '选房屋', leave: '离任' }
 const asked = ref<{ change: Change; member: Member }>()
-const form = reactive({ office: 'member' as Member['office'], property_id: '', left_on: '', reason: '' })
+const form = reactive({ office: 'member' as Member['office'], property_id: '', door: '', left_on: '', reason: '' })
 
 function listChanges(member: Member): Change[] {
   if (props.body.ended || member.left_on) return []
@@ -21,7 +21,7 @@ function listChanges(member: Member): Change[] {
   return member.sold || !member.home ? [...first, 'home', 'leave'] : [...first, 'leave']
 }
 function open(change: Change, member: Member) {
-  Object.assign(form, { office: member.office, property_id: '', left_on: dateOf(), reason: '' })
+  Object.assign(form, { office: member.office, property_id: '', door: '', left_on: dateOf(), reason: '' })
   asked.value = { change, member }
 }
 async function store() {
@@ -93,7 +93,12 @@ async function store() {
         </option>
       </select>
     </label>
-    <HomeField v-if="asked.change === 'home'" v-model="form.property_id" :estate-id="estateId" />
+    <HomeField
+      v-if="asked.change === 'home'"
+      v-model="form.property_id"
+      v-model:door="form.door"
+      :estate-id="estateId"
+    />
     <label v-if="asked.change === 'leave'">
       离任日期<input v-model="form.left_on" type="date" required :max="dateOf()" />
     </label>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { onBeforeUnmount } from 'vue'
 import type { Schema } from '../api/client'
 import { session } from '../api/session'
 import FileField from '../parts/FileField.vue'
@@ -9,6 +10,7 @@ import { splitIds, useIds } from './ids'
 defineProps<{ field: Schema['StaffCorrectableRecord']['fields'][number]; pathOf: (file: string) => string }>()
 const value = defineModel<string>({ required: true })
 const added = defineModel<File[]>('added', { default: () => [] })
+onBeforeUnmount(() => (added.value = [])) // the input comes back empty
 const staying = useIds(value)
 const mayUpload = session.member!.rights.includes('files.upload')
 </script>

@@ -20,3 +20,6 @@ export type Kind =
   | 'project-reports'
   | 'lift-plans'
   | 'lift-hearings'
+  | 'data-requests'
+  | 'roll-reports'
+  | 'assessment-objections'

@@ -18,6 +18,7 @@ const form = reactive({ amount_fen: 0, source: 'cash' as Source, due_on: '' })
 const type = ref<Contributor>('household')
 const name = ref('')
 const home = ref('')
+const door = ref('')
 const ground = ref<Ground>()
 
 const sources = computed<Source[]>(() => {
@@ -65,7 +66,7 @@ async function store() {
   await want(api.POST('/api/v1/staff/pledges', { body }))
   emit('stored')
 }
-const typed = { form, type, name, ground, balance }
+const typed = { form, type, name, door, home, giver, ground, balance }
 </script>
 
 <template>
@@ -77,7 +78,7 @@ const typed = { form, type, name, ground, balance }
       </select>
     </label>
     <label v-if="type !== 'household'">单位名称<input v-model="name" maxlength="100" /></label>
-    <HomeField v-else-if="purpose.type === 'estate'" v-model="home" :estate-id="estateId" />
+    <HomeField v-else-if="purpose.type === 'estate'" v-model="home" v-model:door="door" :estate-id="estateId" />
     <label v-else class="w">
       房屋
       <select v-model="home" required>

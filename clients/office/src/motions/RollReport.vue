@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import FileLinks from '../parts/FileLinks.vue'
 
@@ -20,7 +21,8 @@ const answer = useAction(async (outcome: 'mended' | 'kept') => {
 <template>
   <div class="report">
     <p><RouterLink :to="'/homes/' + report.property_id">{{ report.label }}</RouterLink>　{{ report.words }} <FileLinks :paths="report.file_ids.map((file) => `/api/v1/staff/motions/${motionId}/roll-reports/${report.id}/files/${file}`)" words="查看照片" /></p>
-    <p v-if="report.status !== 'open'" class="soft">{{ report.status === 'mended' ? '已改正' : '未更正' }}：{{ report.answer }}</p>
+    <p v-if="report.status !== 'open'" class="soft">{{ report.status === 'mended' ? '已改正' : '未更正' }}：{{ report.answer }}
+      <CorrectButton :id="report.id" of="roll-reports" name="核对结果" @corrected="$emit('answered')" /></p>
     <form v-else @submit.prevent>
       <input v-model="words" class="in" maxlength="500" :aria-label="'答复' + report.label" placeholder="答复内容" />
       <p><button :disabled="answer.busy.value" @click="answer.run('mended')">名册已改正</button> <button :disabled="answer.busy.value || !words.trim()" @click="answer.run('kept')">名册无误</button></p>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -37,7 +38,8 @@ const typed = { outcome, answer }
         <tbody>
           <tr v-for="r in requests.data.value.items" :key="r.id">
             <td><RouterLink :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink></td><td>{{ r.words }} <FileLinks :paths="r.file_ids.map((file) => `/api/v1/staff/data-requests/${r.id}/files/${file}`)" /><br v-if="r.answer" /><small class="soft">{{ r.answer }}</small></td>
-            <td>{{ day(r.at) }}</td><td><span class="tag" :class="r.status === 'open' ? 'wait' : 'none'">{{ CODES.request_status[r.status] }}</span></td><td class="n"><button v-if="r.status === 'open'" :aria-label="'答复' + r.label" @click="open(r)">答复</button></td>
+            <td>{{ day(r.at) }}</td><td><span class="tag" :class="r.status === 'open' ? 'wait' : 'none'">{{ CODES.request_status[r.status] }}</span></td><td class="n"><button v-if="r.status === 'open'" :aria-label="'答复' + r.label" @click="open(r)">答复</button>
+              <CorrectButton v-else :id="r.id" of="data-requests" :name="r.label" @corrected="requests.refresh" /></td>
           </tr>
         </tbody>
       </table>
@@ -46,6 +48,6 @@ const typed = { outcome, answer }
   <FormDialog v-if="chosen" :title="'答复 ' + chosen.label" deed="答复" :keep="typed" :keep-for="chosen.id" :run="store" @close="chosen = undefined">
     <p class="w">{{ chosen.words }}</p>
     <label>结果<select v-model="outcome"><option value="done">已改正</option><option value="refused">未更正</option></select></label>
-    <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="1000" /></label>
+    <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="200" /></label>
   </FormDialog>
 </template>

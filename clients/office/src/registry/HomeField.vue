@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 
 // A home, found by its door; of one estate where that is known.
 const props = defineProps<{ estateId?: string }>()
 const home = defineModel<string>({ required: true })
-const words = ref('')
+const words = defineModel<string>('door', { default: '' })
 const homes = useQuery(async () => {
   const q = words.value.trim()
   const { estateId } = props
@@ -15,7 +15,8 @@ const homes = useQuery(async () => {
   return items
 })
 // Of several homes none is chosen for the clerk, unless just one has the door as typed.
-watch(homes.data, (found = []) => {
+watch(homes.data, (found = [], before) => {
+  if (!before?.length && found.some((h) => h.id === home.value)) return // restored with its form
   const likely = found.length > 1 ? found.filter((h) => h.label === words.value.trim()) : found
   home.value = likely.length === 1 ? likely[0]!.id : ''
 })

@@ -12,6 +12,7 @@ type Basis = Schema['StaffRepresentationBody']['basis']
 const emit = defineEmits<{ close: []; stored: [] }>()
 const BASES = CODES.basis as Record<Basis, string>
 const form = reactive({ property_id: '', basis: 'guardian' as Basis, name: '', phone: '', words: '' })
+const door = ref('')
 const files = ref<File[]>([])
 
 // Approving an heir records the owner's death, so the form asks whose and when.
@@ -22,19 +23,21 @@ const { data: page } = useQuery(async () => {
 })
 const owners = computed(() => page.value?.home.owners ?? [])
 const asksDay = computed(() => !!death.owner_id && !page.value?.deaths[death.owner_id])
-watch(owners, (all) => (death.owner_id = all.length === 1 ? all[0]!.id : ''))
+watch(owners, (all) => {
+  if (!all.some((o) => o.id === death.owner_id)) death.owner_id = all.length === 1 ? all[0]!.id : ''
+})
 
 async function store() {
   const { phone, ...rest } = form
   await want(api.POST('/api/v1/staff/representations', { body: { ...rest, owner_id: death.owner_id, ...(asksDay.value && { died_on: death.died_on }), ...(phone && { phone }), file_ids: await uploadFiles(files.value) } }))
   emit('stored')
 }
-const typed = { form, death }
+const typed = { form, door, death }
 </script>
 
 <template>
   <FormDialog title="登记监护人、代表人" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
-    <HomeField v-model="form.property_id" />
+    <HomeField v-model="form.property_id" v-model:door="door" />
     <label class="w">代表依据<select v-model="form.basis"><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
     <template v-if="owners.length">
       <label :class="{ w: !asksDay }">去世的产权人<select v-model="death.owner_id" required><option value="" disabled>请选择</option><option v-for="o in owners" :key="o.id" :value="o.id">{{ o.name_masked }} {{ o.document_masked }}</option></select></label>

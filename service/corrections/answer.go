@@ -1,0 +1,16 @@
+package corrections
+
+// RegistryAnswer is the answer to a resident who says that the registry is wrong: it was changed, or it was not.
+// notify gets the corrected answer in words. The caller sets Row and Audited.
+func RegistryAnswer[T ~string](status *T, changed, unchanged T, answer *string, notify func(string) error) *Record {
+	outcome := OneOf("outcome", "结果", status,
+		Choice{Value: string(changed), Label: "已更正"}, Choice{Value: string(unchanged), Label: "经核对未作更改"})
+	r := &Record{Fields: []Field{outcome, Text("answer", "答复内容", answer, 200)},
+		Note:  "只更正答复，不改动名册。居民可在手机的“消息”里看到。",
+		Apply: func(Correction) error { return notify(outcome.describeValue(string(*status)) + "\n" + *answer) },
+	}
+	if *status != changed && *status != unchanged {
+		r.Final = "尚未答复"
+	}
+	return r
+}

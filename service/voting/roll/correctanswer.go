@@ -1,0 +1,31 @@
+package roll
+
+import (
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/corrections"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+// ReportRecord opens the answer to a report on the roll.
+func (s *Service) ReportRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	q, err := store.One[model.RollReport](db, "report "+id, "SELECT * FROM roll_reports WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	m, err := motion.Read(db, q.MotionID)
+	if err != nil {
+		return nil, err
+	}
+	r := corrections.RegistryAnswer(&q.Status, model.ReportMended, model.ReportKept, &q.Answer, func(text string) error {
+		const headline = "您说名册不对，答复改了"
+		return messages.Send(db, []string{q.ResidentID}, messages.Notification{Kind: "roll_report",
+			AboutType: "motion", AboutID: m.ID, PushText: headline, Text: headline + "：" + text}, s.Now())
+	})
+	r.Row, r.Audited = q, m
+	return r, registry.CheckArea(caller, m.AreaCode)
+}
