@@ -46,6 +46,10 @@ func TestContactsFollowListsSalesAndDeaths(t *testing.T) {
 		d.sendContacts("", line).Want(201)
 		d.send(d.clerk, "").Want(201) // without the columns
 		wantContacts(t, d.App, id, listed)
+		sold := d.sendContacts("dry_run=true", strings.Replace(line, "赵甲", "吴己", 1))
+		if !strings.Contains(string(sold.Raw), "与原产权人的相同") {
+			t.Errorf("the seller's address passes unnoticed: %s", sold.Raw)
+		}
 		for _, shown := range []string{string(preview.Raw), string(d.Get(d.clerk, path+"/page").Raw)} {
 			if strings.Contains(shown, "试验路") || !strings.Contains(shown, "贵阳市****") {
 				t.Errorf("not masked: %s", shown)

@@ -100,7 +100,7 @@ func (s *siteEntry) reportKept(l *line, r *registry.Revision) {
 
 // compareStates lists the values in which two states of a home differ.
 func compareStates(stored, listed registry.HomeState) []Difference {
-	found := compareOwners(stored.Owners, listed.Owners)
+	found := append(compareOwners(stored.Owners, listed.Owners), listNewAddresses(stored, listed)...)
 	for _, d := range []Difference{
 		{"面积", areaText(stored), areaText(listed), ""},
 		{"面积来源", string(stored.AreaSource), string(listed.AreaSource), "area_source"},
@@ -145,6 +145,23 @@ func compareOwners(stored, listed []registry.Person) (found []Difference) {
 		add(was.Phone != is.Phone, "电话", rule.MaskPhone(was.Phone), rule.MaskPhone(is.Phone))
 		add(was.Address != is.Address, "通讯地址", registry.MaskAddress(was.Address), registry.MaskAddress(is.Address))
 		add(shareOf(*was) != shareOf(is), "份额", shareOf(*was), shareOf(is))
+	}
+	return found
+}
+
+// listNewAddresses names the addresses of new owners, and points out one that may be left over from a seller.
+func listNewAddresses(stored, listed registry.HomeState) (found []Difference) {
+	sellers := registry.RemovedOwners(stored, listed)
+	for i, was := range matchPeople(listed.Owners, stored.Owners) {
+		is := listed.Owners[i]
+		if was != nil || is.Address == "" {
+			continue
+		}
+		d := Difference{Name: is.MaskedName() + "的通讯地址", Listed: registry.MaskAddress(is.Address)}
+		if slices.ContainsFunc(sellers, func(id string) bool { return findOwner(stored.Owners, id).Address == is.Address }) {
+			d.Listed += "（与原产权人的相同，请核对）"
+		}
+		found = append(found, d)
 	}
 	return found
 }

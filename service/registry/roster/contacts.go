@@ -171,7 +171,8 @@ func (t *tableReader) readAddress(r *record, column int) string {
 // warnAtCell does not quote the cell, whose free text cannot be masked.
 func (t *tableReader) warnAtCell(r *record, code Code, column int) {
 	f := t.newFinding(code, r.number, column, "")
-	f.Label = rule.Clean(r.text[building]+r.text[unit]+r.text[room], labelLimit)
+	home := rule.Place(r.text[building], r.text[unit], r.text[room])
+	f.Label = rule.Clean(home.Building+home.Unit+home.Room, labelLimit)
 	t.addWarning(f)
 }
 

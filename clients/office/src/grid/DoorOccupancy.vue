@@ -30,7 +30,7 @@ const note = () => Promise.resolve(emit('noted', { occupancy: occupancy.value, a
         placeholder="写到门牌号"
       />
     </label>
-    <p class="w hint">记错了，再记一次即可。</p>
+    <p class="w hint">写错了可以再记一次；记错了门，请告诉社区。</p>
   </FormDialog>
 </template>
 
