@@ -26,6 +26,7 @@ import (
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
+	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	findings "gongdi/service/registry/roster"
 	"gongdi/service/reporting"
@@ -240,9 +241,7 @@ func votingWords() map[string]WordList {
 			{voting.VerdictNotPassed, "未通过"}, {voting.VerdictUndetermined, "暂不能认定"},
 			{"annulled", "已撤销"}, {"replaced", "已被取代"},
 		}),
-		"occupancy": listOf([]word[model.Occupancy]{
-			{model.OccupancyOwner, "自住"}, {model.OccupancyLet, "出租"}, {model.OccupancyEmpty, "空置"},
-		}),
+		"occupancy": sortWords(registry.OccupancyWords, model.OccupancyOwner, model.OccupancyLet),
 		"reach_channel": listOf([]word[reach.Channel]{
 			{reach.ByWeChat, "已绑定微信"}, {reach.ByTelephone, "可打电话"}, {reach.AtDoor, "只能上门"}, {reach.Unreachable, "联系不上"},
 		}),
