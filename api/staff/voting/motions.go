@@ -265,6 +265,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
+	found.Warnings = append(found.Warnings, reachable.ListWarnings()...)
 	return api.Answer(preflightBody{
 		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},

@@ -85,6 +85,15 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (sum Summary, 
 	return sum, nil
 }
 
+// ListWarnings warns when the quorum needs voters who cannot be reached.
+func (s Summary) ListWarnings() []motion.Remark {
+	door, none := s.Channels[len(s.Channels)-2], s.Channels[len(s.Channels)-1]
+	if none.Heads == 0 || door.MissingHeads == 0 && door.MissingArea == 0 {
+		return nil
+	}
+	return []motion.Remark{motion.NewRemark("reach_short", "%d 户联系不上，其余业主全部参加也达不到参与要求", none.Heads)}
+}
+
 // findShortfall returns what the quorum lacks. It is given no choices, so nothing derived from it can betray one.
 func findShortfall(m *model.Motion, all, takingPart vote.Count) (int64, quantity.Area) {
 	short := m.Rule().Attendance(vote.Totals{Roll: all, Abstain: takingPart}).Shortfall

@@ -51,7 +51,8 @@ func TestChannelsDivideTheRoll(t *testing.T) {
 		}
 		for _, m := range []*model.Motion{o.Draft(e, Survey), o.Announced(e, Survey).Motion} {
 			got, err := o.Reach.Summarize(o.Ctx, m)
-			if err != nil || got.QuorumArea != 0 || got.Channels[0].Heads != 2 || got.Channels[3].Heads != 1 {
+			if err != nil || got.QuorumArea != 0 || got.Channels[0].Heads != 2 || got.Channels[3].Heads != 1 ||
+				got.ListWarnings() != nil {
 				t.Errorf("tenants answer a survey: %+v, %v", got, err)
 			}
 		}

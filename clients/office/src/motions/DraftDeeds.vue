@@ -16,6 +16,7 @@ const emit = defineEmits<{ discarding: [] }>()
 const asks = defineModel<string>({ required: true })
 const router = useRouter()
 const REPEATED = [
+  'reach_short',
   'notice_short',
   'roll_check_running',
   'no_second_checker',
