@@ -264,7 +264,7 @@ func checkReleasedRequests(t *testing.T, h *apitest.App, recorded recording) {
 	const staff = "/api/v1/staff"
 	clerk, lift := recorded.Tokens["street"], map[string]any{"type": "lift", "id": recorded.Plan}
 	reminded := h.Post(clerk, staff+"/ledger/remind", map[string]any{"purpose": lift}).Want(http.StatusOK)
-	if !regexp.MustCompile(`^\{"\w+":0\}`).Match(reminded.Raw) {
+	if reminded.Number("reminded") != 0 {
 		t.Errorf("a home that has paid is reminded: %s", reminded.Raw)
 	}
 	pledges := h.Get(clerk, staff+"/pledges?purpose_type=lift&purpose_id="+recorded.Plan).Want(http.StatusOK)
