@@ -69,7 +69,7 @@ var CauseWords = map[Cause]string{
 	Refused:         "腾讯云拒绝了请求",
 	Unreachable:     "无法连接腾讯云或对方繁忙，请检查服务器能否访问 " + provider.Host,
 	NoAnswer:        "腾讯云未给出明确答复，短信可能已发出",
-	NotProduction:   "服务器未以正式模式运行，不连接腾讯云，请安装人员设置 GONGDI_ENV=production",
+	NotProduction:   "服务器未以正式模式运行，不连接腾讯云，请安装人员核对 GONGDI_ENV",
 	ByStaff:         "工作人员已取消",
 	Expired:         "已过发送期限",
 	Paused:          "工作人员已暂停",

@@ -24,9 +24,9 @@ func (h *handlers) registerService(a *api.API) {
 	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service/voters", tag, "how each voter was served",
 		model.ReadVoters)), h.listService)
 	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
-		"the 未送达公告 as it would be published", model.ConductMotions)), h.previewAnnouncement)
+		"the announcement of the unserved as it would be published", model.ConductMotions)), h.previewAnnouncement)
 	announce := staff.PostRoute("/motions/{id}/service/announcements", tag,
-		"publish the 未送达公告, which announces the voters that it lists", model.ConductMotions)
+		"publish the announcement of the unserved", model.ConductMotions)
 	announce.Status, announce.MaxBody = http.StatusCreated, 1<<20
 	api.HandleOn(a, h.OnMotion(announce), h.announceUnserved)
 	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/service-record.json", tag,

@@ -19,7 +19,7 @@ func (h *handlers) registerServicePapers(a *api.API) {
 	api.HandleOn(a, h.OnMotion(staff.PostRoute("/motions/{id}/mailing.pdf", tag,
 		"their papers, each after an address sheet, A4; logged", model.RevealPerson)), h.printLetters)
 	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service.pdf", tag,
-		"送达情况表, A4; provisional until the seal", model.ExportResult)), h.writeServiceList)
+		"the table of service, A4; provisional until the seal", model.ExportResult)), h.writeServiceList)
 }
 
 func (h *handlers) listRecipients(ctx context.Context, m *model.Motion, in *struct {

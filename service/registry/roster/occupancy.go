@@ -17,8 +17,8 @@ var (
 		model.OccupancyEmpty: regexp.MustCompile(`^(?:长期)?(?:空置|空关|闲置|空闲|空房|无人居?住)[中房]?$`),
 	}
 	askedOccupancy = regexp.MustCompile(`(?:^|是否.*)(自住|出租|空置)$`)
-	yesWords       = strings.Fields("是 是的 √ ✓ ✔ y yes true 1")
-	noWords        = strings.Fields("否 不是 × ✗ n no false 0")
+	yesWords       = []string{"是", "是的", "√", "✓", "✔", "y", "yes", "true", "1"}
+	noWords        = []string{"否", "不是", "×", "✗", "n", "no", "false", "0"}
 )
 
 func parseOccupancy(text string) model.Occupancy {

@@ -115,7 +115,7 @@ func (c *SettingsWithKey) normalize() error {
 	}
 	switch problem := findTextProblem(c.SignName); {
 	case (c.SecretID == "") != (c.SecretKey == ""):
-		return fault.InvalidField("body.secret_key", "SecretId 和 SecretKey 须同时填写")
+		return fault.InvalidField("body.secret_key", "密钥的两栏须同时填写")
 	case strings.ContainsFunc(c.SecretID+c.SecretKey, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return fault.InvalidField("body.secret_key", "密钥不能包含空格、汉字或全角字符，请重新复制")
 	case hasNonDigit(c.AppID):

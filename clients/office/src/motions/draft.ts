@@ -7,6 +7,7 @@ export type Draft = Schema['StaffDraftBody']
 /** What publishing would meet. */
 export interface Preflight {
   roll: Schema['StaffPreflightBody']['roll']
+  reach: Schema['ReachSummary']
   missing: { code: string; message: string }[]
   warnings: { code: string; message: string }[]
 }
