@@ -127,12 +127,9 @@ func (d *smsDesk) wantText(got any, want string) {
 	}
 }
 
-// wantRows compares one field of rows, in the order of their homes.
+// wantRows compares one field of each row.
 func (d *smsDesk) wantRows(rows []any, field string, want ...string) {
 	d.T.Helper()
-	slices.SortStableFunc(rows, func(a, b any) int {
-		return strings.Compare(fmt.Sprint(a.(object)["homes"]), fmt.Sprint(b.(object)["homes"]))
-	})
 	var got []string
 	for _, row := range rows {
 		got = append(got, fmt.Sprint(row.(object)[field]))

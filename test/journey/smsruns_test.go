@@ -120,23 +120,26 @@ func TestSMSEndsWhenItsTextNoLongerHolds(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, smsNumber(1))
 		d.enable(nil)
-		wantEnd := func(cause sms.Cause, change func()) {
+		wantUnsent := func(cause sms.Cause, change func()) {
 			t.Helper()
 			d.startRun("notice")
 			change()
 			d.wantText(d.runWorker().At("runs", 0, "cause"), sms.CauseWords[cause])
 			d.wantSent()
 		}
-		wantEnd(sms.VoteChanged, func() {
+		wantUnsent(sms.VoteChanged, func() {
 			d.Post(d.clerk, d.path+"/extend", object{"closes_at": d.hour(90), "reason": "参与不足"}).Want(200)
 		})
+		wantUnsent(sms.OnHold, func() { d.exec("UPDATE motions SET hold_reason = 'outage' WHERE id = ?", d.motion) })
+		d.confirm("reminder", d.preview("reminder")).Code(409, "sms_not_sendable")
+		d.publishVote()
 		h.Texts.Approve("7", strings.Repeat("请", 60)+"{1}年{2}日{3}")
-		wantEnd(sms.SettingsChanged, func() {
+		wantUnsent(sms.SettingsChanged, func() {
 			d.enable(object{"notice.id": "7", "notice.text": strings.Repeat("请", 60) + "{截止时间}"})
 		})
 		d.wantText(d.preview("notice").At("parts"), "2")
 		for _, step := range []string{"/cancel", "/close"} {
-			wantEnd(sms.VoteEnded, func() { d.Post(d.clerk, d.path+step, object{"reason": "另行安排"}).Want(200) })
+			wantUnsent(sms.VoteEnded, func() { d.Post(d.clerk, d.path+step, object{"reason": "另行安排"}).Want(200) })
 			d.preview("notice").Code(409, "motion_not_open")
 			d.publishVote()
 		}

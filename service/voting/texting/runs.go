@@ -54,6 +54,9 @@ func (s *Service) ListMessages(ctx context.Context, m *model.Motion, runID strin
 		return nil, 0, err
 	}
 	all = slices.DeleteFunc(all, func(message sms.Message) bool { return state != "" && message.State != state })
+	if err := sortByDoor(db, m, runID, all); err != nil {
+		return nil, 0, err
+	}
 	some := all[min(offset, len(all)):min(offset+limit, len(all))]
 	votersOf, err := s.readVoters(db, m, some)
 	if err != nil {
@@ -72,6 +75,23 @@ func (s *Service) ListMessages(ctx context.Context, m *model.Motion, runID strin
 		page = append(page, row)
 	}
 	return page, int64(len(all)), nil
+}
+
+const messagesByDoor = `SELECT v.message_id FROM sms_voters v
+JOIN roll_voters r ON r.motion_id = ? AND r.id = v.voter_id
+WHERE v.run_id = ? GROUP BY v.message_id ORDER BY MIN(r.position), v.message_id`
+
+func sortByDoor(db *gorm.DB, m *model.Motion, runID string, messages []sms.Message) error {
+	var ids []string
+	if err := db.Raw(messagesByDoor, m.ID, runID).Scan(&ids).Error; err != nil {
+		return fmt.Errorf("sort SMS by door: %w", err)
+	}
+	rank := make(map[string]int, len(ids))
+	for i, id := range ids {
+		rank[id] = i + 1
+	}
+	slices.SortStableFunc(messages, func(a, b sms.Message) int { return rank[a.ID] - rank[b.ID] })
+	return nil
 }
 
 // Stop pauses a run.

@@ -63,6 +63,9 @@ const action = useAction(change)
   padding-top: 8px;
   border-top: 1px solid var(--line);
 }
+small {
+  margin-right: 6px;
+}
 .sms-counts {
   display: grid;
   grid-template-columns: repeat(3, 1fr);

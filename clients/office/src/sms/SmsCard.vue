@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref } from 'vue'
+import { computed, onScopeDispose, ref, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
@@ -8,6 +8,7 @@ import RunSummary from './RunSummary.vue'
 import SendDialog from './SendDialog.vue'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
+const emit = defineEmits<{ delivered: [] }>()
 const {
   data: status,
   failed,
@@ -17,6 +18,10 @@ const sending = ref<Schema['TextingDraft']['kind']>()
 const showsAll = ref(false)
 const runs = computed(() => status.value?.runs ?? [])
 const shown = computed(() => runs.value.filter((run, i) => showsAll.value || i === 0 || run.counts.queued > 0))
+watch(
+  () => status.value?.runs.reduce((sum, run) => sum + run.counts.delivered, 0),
+  (_, before) => before !== undefined && emit('delivered'),
+)
 
 // Receipts may take days, and polling that long would keep an idle session alive.
 const POLL_FOR = 5 * 60_000

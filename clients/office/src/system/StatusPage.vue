@@ -26,9 +26,8 @@ const TAGS = { ok: 'done', unset: 'none', warning: 'wait' }
 const checkedAt = computed(
   () => status.value && `${dateOf(status.value.checked_at)} ${timeOf(status.value.checked_at)}`,
 )
-// The API adds new checks at its end; the copy belongs below the backup, and SMS below WeChat.
-const rank = ({ item }: { item: string }) =>
-  ['sms', 'wechat', 'storage', 'backup_copy', 'backup', 'version'].indexOf(item)
+// The API adds new checks at its end; the copy belongs below the backup, and SMS beside WeChat.
+const rank = ({ item }: { item: string }) => ['sms', 'storage', 'backup_copy', 'backup', 'version'].indexOf(item)
 const checks = computed(() => [...(status.value?.checks ?? [])].sort((a, b) => rank(b) - rank(a)))
 const warnings = computed(() => status.value?.checks.filter((check) => check.level === 'warning').length)
 const mayBackUp = computed(() => may('system.manage') && !!backups.value?.folder)
