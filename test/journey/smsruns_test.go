@@ -133,6 +133,7 @@ func TestSMSEndsWhenItsTextNoLongerHolds(t *testing.T) {
 		wantUnsent(sms.OnHold, func() { d.exec("UPDATE motions SET hold_reason = 'outage' WHERE id = ?", d.motion) })
 		d.confirm("reminder", d.preview("reminder")).Code(409, "sms_not_sendable")
 		d.publishVote()
+		d.waitUntil(10) // with new sessions
 		h.Texts.Approve("7", strings.Repeat("请", 60)+"{1}年{2}日{3}")
 		wantUnsent(sms.SettingsChanged, func() {
 			d.enable(object{"notice.id": "7", "notice.text": strings.Repeat("请", 60) + "{截止时间}"})
