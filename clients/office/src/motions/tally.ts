@@ -8,8 +8,10 @@ export type Tally = Schema['Tally'] & { motions?: Schema['Tally'][] } // those o
 export async function loadCounted(id: string) {
   const params = { path: { id } }
   const loadMotion = () => want(api.GET('/api/v1/staff/motions/{id}', { params }))
-  const [first, own] = await Promise.all([loadMotion(), want(api.GET('/api/v1/staff/motions/{id}/tally', { params }))])
-  const tally: Tally = first.method === 'assembly' ? await want(api.GET('/api/v1/staff/assemblies/{id}/tally', { params })) : own
+  const first = await loadMotion()
+  const tally: Tally = first.method === 'assembly'
+    ? await want(api.GET('/api/v1/staff/assemblies/{id}/tally', { params }))
+    : await want(api.GET('/api/v1/staff/motions/{id}/tally', { params }))
   const motion = first.status === tally.status ? first : await loadMotion() // reading the tally may have put it on hold
   return { motion, tally }
 }
