@@ -14,8 +14,8 @@ const VISITS: Record<Result, Look> = { nobody_home: 'away', met: 'met', left_for
 function lookOf(home: Home): Look {
   if (home.state === 'took_part' || home.state === 'unconfirmed') return 'part'
   const visit = props.noted.get(home.property_id) ?? home.visit
-  const look = visit ? VISITS[visit] : ''
-  return home.delivered && look !== 'over' ? 'given' : look
+  if (home.delivered && (!visit || visit === 'left_form')) return 'given'
+  return visit ? VISITS[visit] : ''
 }
 const room = (home: Home) => home.label.replace(props.unit.building, '').replace(props.unit.unit, '') || home.label
 </script>
@@ -34,9 +34,9 @@ const room = (home: Home) => home.label.replace(props.unit.building, '').replace
 </template>
 
 <style scoped>
-.floor { gap: 6px; margin-top: 6px; }
+.floor { flex-wrap: wrap; gap: 6px; margin-top: 6px; }
 .floor small { width: 20px; font-size: 16px; color: var(--ink-2); }
-.floor .door { flex: 1; height: 50px; font-size: 21px; border-radius: 6px; padding: 0; }
+.floor .door { flex: 1 0 48px; height: 50px; font-size: 21px; border-radius: 6px; padding: 0; }
 .floor .door.part:disabled { background: var(--brand); border-color: var(--brand); color: #fff; }
 .floor .door.away::after { width: 9px; height: 9px; right: 7px; top: 7px; }
 .door.over { border-style: dashed; color: var(--ink-2); text-decoration: line-through; }
