@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, onMounted, reactive, ref } from 'vue'
 import type { Schema } from '../api/client'
 import { asRefusal, Refusal } from '../api/refusal'
 import FormDialog from '../parts/FormDialog.vue'
@@ -20,9 +20,11 @@ const repeated = ref('')
 
 function focus(index: number) {
   const field = rows.value?.querySelectorAll('input')[index]
+  if (index === letters.length) rows.value?.focus() // so that one scan too many overwrites nothing
   field?.focus()
   field?.select()
 }
+onMounted(() => focus(letters.map((l) => !!form.numbers[l.key]).lastIndexOf(true) + 1))
 
 /** Goes to the next letter, unless an envelope was scanned twice: that would shift all the following ones. */
 function advance(index: number, event: KeyboardEvent) {
@@ -31,7 +33,7 @@ function advance(index: number, event: KeyboardEvent) {
   const { key } = letters[index]!
   const twin = filled.value.find((l) => l.key !== key && form.numbers[l.key] === form.numbers[key])
   repeated.value = twin ? `这个单号已经填在 ${twin.label}，请换下一封。` : ''
-  focus(twin ? index : Math.min(index + 1, letters.length - 1))
+  focus(twin ? index : index + 1)
 }
 
 async function recordPart(part: typeof letters) {
@@ -74,7 +76,7 @@ async function record() {
             <th>挂号单号</th>
           </tr>
         </thead>
-        <tbody ref="rows">
+        <tbody ref="rows" tabindex="-1">
           <tr v-for="(l, i) in letters" :key="l.key">
             <td class="n">{{ l.number }}</td>
             <td>{{ l.label }}</td>
@@ -103,7 +105,7 @@ async function record() {
 
 <style scoped>
 .letters {
-  max-height: 42vh;
+  max-height: 34vh;
   padding-right: 4px;
   overflow-y: auto;
 }
