@@ -63,9 +63,6 @@ func (l *layout) choosePostal() {
 		} else if c.field == address && c.rank > 0 && (c.who.mayBeSeveral() || livesAtHeading.MatchString(c.word)) {
 			found = append(found, c)
 			l.leftOut = slices.DeleteFunc(l.leftOut, func(left column) bool { return left.index == c.index })
-			if l.at[address] == c.index && l.at[building] >= 0 && l.at[room] >= 0 && l.placedColumn(room).rank != 1 {
-				l.at[address] = -1 // the home is named without it
-			}
 		}
 	}
 	for _, c := range found {
@@ -77,6 +74,15 @@ func (l *layout) choosePostal() {
 	}
 	l.sharePostal()
 	slices.SortStableFunc(l.postal, func(a, b postalColumn) int { return a.rank - b.rank })
+}
+
+// releaseResidence stops reading homes from 现住址 where estate, building and room are all known without it.
+func (t *tableReader) releaseResidence() {
+	isPostal := slices.ContainsFunc(t.postal, func(c postalColumn) bool { return c.index == t.at[address] })
+	if isPostal && (t.origin != nowhere || t.at[estate] >= 0) && t.at[building] >= 0 && t.at[room] >= 0 &&
+		t.placedColumn(room).rank != 1 {
+		t.at[address] = -1
+	}
 }
 
 // sharePostal gives an address under a plain heading to all owners of its row, unless they have a column each.

@@ -54,3 +54,16 @@ func TestOccupancyAndAddressesAreRead(t *testing.T) {
 		})
 	}
 }
+
+func TestAResidenceNamesTheEstateWhereNothingElseDoes(t *testing.T) {
+	grids, _, _ := writtenList("--- Sheet1\n楼栋|房号|登记面积|产权人|现住址\n1栋|101|80|赵甲|松柏小区1栋101")
+	options, got := testOptions, ""
+	options.Estate, options.FileName = "", ""
+	must(t, newReader(options, func(row Row) error {
+		got = row.Estate + row.Label() + row.Owners[0].Address
+		return nil
+	}).readSheet(grids[0]))
+	if got != "松柏小区1栋101" {
+		t.Errorf("the home and its postal address are %q", got)
+	}
+}

@@ -184,6 +184,7 @@ func (r *reader) readSheet(g *grid) error {
 				other.left != t.left
 		})
 		t.readMeanings(above)
+		t.releaseResidence()
 		if !t.listsHomes() {
 			t.listOwners()
 			continue
