@@ -21,7 +21,7 @@ const estateChoices = `SELECT id AS value, name AS label FROM estates
 WHERE area_code BETWEEN ? AND (retired_at IS NULL OR id = ?) ORDER BY name, id`
 
 func readCaseInArea(db *gorm.DB, caller model.Caller, id string) (*model.Complaint, error) {
-	c, err := readCase(db, caseByID, id)
+	c, err := readCase(db, id)
 	if err != nil {
 		return nil, err
 	}

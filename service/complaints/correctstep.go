@@ -18,7 +18,7 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if err != nil {
 		return nil, err
 	}
-	c, err := readCase(db, caseByID, step.ComplaintID)
+	c, err := readCase(db, step.ComplaintID)
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ import (
 // department only when it has a part in it.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Complaint, error) {
 	db := s.DB.Read(ctx)
-	c, err := readCase(db, caseByID, id)
+	c, err := readCase(db, id)
 	if err != nil {
 		return nil, err
 	}

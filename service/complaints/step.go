@@ -134,7 +134,7 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 // that came with it is read. TakeStep judges again, under the lock.
 func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string, step complaint.Step) error {
 	db := s.DB.Read(ctx)
-	c, err := readCase(db, caseByID, id)
+	c, err := readCase(db, id)
 	if err != nil {
 		return err
 	}
@@ -312,6 +312,6 @@ func (s *Service) lockCase(tx *gorm.DB, id string) (*model.Complaint, error) {
 	return store.HoldOne[model.Complaint](s.DB, tx, "case", "complaints", id)
 }
 
-func readCase(tx *gorm.DB, query, id string) (*model.Complaint, error) {
-	return store.One[model.Complaint](tx, "case "+id, query, id)
+func readCase(tx *gorm.DB, id string) (*model.Complaint, error) {
+	return store.One[model.Complaint](tx, "case "+id, caseByID, id)
 }

@@ -103,9 +103,7 @@ const withdraw = () =>
           :run="confirm"
         >
           各户共担
-          {{
-            yuan(proposed.burden_fen)
-          }}
+          {{ yuan(proposed.burden_fen) }}
           元。已绑定的产权人可在手机的“消息”里看到应补、应退的金额；请打印结算表，贴在单元门口。
         </DeedButton>
       </p>

@@ -68,9 +68,7 @@ async function revert(id: string, reason: string): Promise<void> {
                 >
                   <template v-if="item.changes.created"
                     >新增的
-                    {{
-                      count(item.changes.created)
-                    }}
+                    {{ count(item.changes.created) }}
                     套房屋将被删除，已绑定的居民可在手机的“消息”里看到，须重新绑定。</template
                   >
                   <template v-if="item.changes.updated"
