@@ -1,1 +1,0 @@
-import{_ as a,$ as s,a0 as o,a1 as r,a2 as t,a3 as c,a4 as e}from"./index-BHOV-26B.js";const i=(o,r=0)=>(r,t=s())=>{!e&&a(o,r,t)},m=i(r,3),n=i(o,2),p=i(t,2),x=i(c,2);export{x as a,p as b,n as c,m as o};
