@@ -244,14 +244,15 @@ func (s *Server) addCases(o Options) {
 // addRenewal adds lifts, the money, projects and schemes.
 func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
-		ObjectionsPass: o.Settings.LiftObjectionsPass}
+		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
-	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now}
+	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
+		Corrections: s.Corrections}
 	s.Voting.Assembly.Committees = s.Committees
 	s.Projects = &projects.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Surveys: s.Surveys, Clock: o.Now, BuiltUntil: o.Settings.BuiltUntil,
-		StrongCases: o.Settings.StrongCases, Key: key,
+		StrongCases: o.Settings.StrongCases, Key: key, Corrections: s.Corrections,
 	}
 	s.Schemes = &schemes.Service{DB: o.DB, Audit: s.Audit, Voting: s.Voting, Notices: s.Notices, Surveys: s.Surveys,
 		Clock: o.Now}

@@ -26,6 +26,7 @@ import (
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
+	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	findings "gongdi/service/registry/roster"
@@ -449,7 +450,8 @@ func worksWords() map[string]WordList {
 		}),
 		"lift_step": wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }),
 		"management": listOf([]word[model.ManagementMode]{
-			{model.SelfManaged, "居民自治管理"}, {model.CompanyManaged, "业主选聘物业公司"},
+			{model.SelfManaged, projects.ManagementWords[model.SelfManaged]},
+			{model.CompanyManaged, projects.ManagementWords[model.CompanyManaged]},
 		}),
 		"member_office": sortWords(committees.OfficeWords, committees.Offices...),
 		"preparer_role": sortWords(committees.PreparerWords, "leader", "community", "developer", "owner"),

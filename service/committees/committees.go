@@ -3,6 +3,7 @@
 package committees
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -16,6 +17,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
 	"gongdi/service/audit"
+	"gongdi/service/corrections"
 	"gongdi/service/county"
 	"gongdi/service/evidence"
 )
@@ -27,6 +29,7 @@ type Service struct {
 	Audit *audit.Log
 	Key   *evidence.Key // that results are checked against
 	store.Clock
+	Corrections *corrections.Service
 }
 
 const (
@@ -48,7 +51,13 @@ func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Esta
 		if err != nil {
 			return err
 		}
+		before := snapshotRecords(r) // edit changes r in place
 		if err := edit(tx, r); err != nil {
+			return err
+		}
+		err = s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "estates", ID: e.ID,
+			Reason: cmp.Or(reason, "修改登记"), Before: before, After: snapshotRecords(r)})
+		if err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.SettleKeeping, e, verb, reason)

@@ -29,3 +29,21 @@ func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, 
 	}
 	return fields, nil
 }
+
+// snapshotRecords lists what the forms of bodies and foundings can overwrite.
+func snapshotRecords(r *records) (values corrections.Snapshot) {
+	for _, b := range r.bodies {
+		values.Add(b.ID+".term_ends_on", b.Name+"的任期届满日", b.TermEndsOn)
+		values.Add(b.ID+".recorded_on", b.Name+"的备案日期", b.RecordedOn)
+		values.Add(b.ID+".ended_on", b.Name+"的终止日期", b.EndedOn)
+		for _, m := range r.membersOf(b.ID) {
+			values.Add(m.ID+".office", m.name+"在"+b.Name+"的职务", OfficeWords[m.Office])
+		}
+	}
+	for _, f := range r.foundings {
+		values.Add(f.ID+".applied_on", "筹建业委会的申请日期", f.AppliedOn)
+		values.Add(f.ID+".prepared_on", "筹备组的成立日期", f.PreparedOn)
+		values.Add(f.ID+".posted_on", "筹建业委会的公示日期", f.PostedOn)
+	}
+	return values
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -31,7 +32,7 @@ func (s *Service) HearingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		return nil, fmt.Errorf("list the homes for hearing %s: %w", id, err)
 	}
 	homes = append(homes, corrections.Choice{Label: "其他邻居"})
-	withdrawal := &corrections.Withdrawal{Name: "意见征询记录", Parent: p.ID, Note: "原内容留在“办理进度”的“更正材料”中。"}
+	withdrawal := &corrections.Withdrawal{Name: "意见征询记录", Parent: p.ID, Note: "原内容留在“办理进度”的“更正材料、查看记录”中。"}
 	return &corrections.Record{Row: h, Audited: p, Withdrawal: withdrawal, Fields: []corrections.Field{
 		corrections.OneOf("property_id", "哪一户", &h.PropertyID, homes...).Optional(),
 		corrections.PastDay("heard_on", "日期", &h.HeardOn, s.Now()),
@@ -65,4 +66,29 @@ func (s *Service) PlanRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 		r.Final = "各步骤暂无可以更正的材料"
 	}
 	return r, nil
+}
+
+// saveStep stores a step, and adds the dates and the note that it replaces to the plan's history.
+func (s *Service) saveStep(tx *gorm.DB, caller model.Caller, row model.LiftStep) error {
+	var before model.LiftStep
+	const query = "SELECT * FROM lift_steps WHERE plan_id = ? AND step = ?"
+	if err := tx.Raw(query, row.PlanID, row.Step).Scan(&before).Error; err != nil {
+		return fmt.Errorf("read step %s of lift plan %s: %w", row.Step, row.PlanID, err)
+	}
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
+		return fmt.Errorf("note step %s of lift plan %s: %w", row.Step, row.PlanID, err)
+	}
+	return s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "lift_plans", ID: row.PlanID,
+		Reason: "修改办理进度", Before: snapshotStep(before), After: snapshotStep(row)})
+}
+
+func snapshotStep(row model.LiftStep) (values corrections.Snapshot) {
+	for _, rule := range model.Steps {
+		if rule.Code == row.Step {
+			values.Add("begun_on", rule.Name+"的开始日期", row.BegunOn)
+			values.Add("done_on", rule.Name+"的完成日期", row.DoneOn)
+			values.Add("note", rule.Name+"的说明", row.Note)
+		}
+	}
+	return values
 }

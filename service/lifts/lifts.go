@@ -15,6 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
+	"gongdi/service/corrections"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
 )
@@ -26,6 +27,7 @@ type Service struct {
 	Audit *audit.Log
 	Key   *evidence.Key
 	store.Clock
+	Corrections *corrections.Service
 	// ObjectionsPass lets a lift go on while written objections stand; unless
 	// set they hold it up until they are settled.
 	ObjectionsPass bool

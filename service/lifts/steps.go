@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
@@ -200,8 +199,8 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID st
 			return nil, err
 		}
 		row.PlanID, row.StaffID, row.At = planID, caller.ID, s.Now()
-		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-			return nil, fmt.Errorf("note step %s of lift plan %s: %w", row.Step, planID, err)
+		if err := s.saveStep(tx, caller, row); err != nil {
+			return nil, err
 		}
 		all, err := s.readSteps(tx, p)
 		if err != nil {

@@ -53,7 +53,7 @@ func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Proj
 		return nil, err
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		held, err := s.lockProject(tx, p.ID)
+		held, err := s.lockView(tx, p.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -83,13 +83,13 @@ WHERE id = ?`,
 		if err != nil {
 			return nil, fmt.Errorf("note the acceptance of project %s: %w", p.ID, err)
 		}
-		if err := s.updateEstate(tx, held); err != nil {
+		if err := s.updateEstate(tx, &held.Project); err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, held, "accept", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &held.Project, "accept", ""); err != nil {
 			return nil, err
 		}
-		return s.readView(tx, p.ID)
+		return s.recordOverwrite(tx, caller, held, "修改验收登记")
 	})
 }
 

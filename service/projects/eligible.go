@@ -18,6 +18,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/changes"
 	"gongdi/service/complaints"
+	"gongdi/service/corrections"
 	"gongdi/service/county"
 )
 
@@ -195,6 +196,13 @@ type NewFinding struct {
 func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *model.Estate,
 	found []NewFinding) (*Candidate, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Candidate, error) {
+		if err := s.DB.HoldRows(tx, "estates", "id = ?", e.ID); err != nil {
+			return nil, err
+		}
+		before, err := s.readCandidate(tx, e.ID)
+		if err != nil {
+			return nil, err
+		}
 		for i, f := range found {
 			if err := s.recordFinding(tx, caller, e, f, fmt.Sprintf("body.findings[%d]", i)); err != nil {
 				return nil, err
@@ -203,12 +211,17 @@ func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *mo
 		if err := changes.Record(tx, changes.Estate, e.ID); err != nil {
 			return nil, err
 		}
-		err := s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.JudgeEstates, Verb: "find",
+		err = s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.JudgeEstates, Verb: "find",
 			ObjectType: "estate", ObjectID: e.ID, AreaCode: e.AreaCode})
 		if err != nil {
 			return nil, err
 		}
-		return s.readCandidate(tx, e.ID)
+		after, err := s.readCandidate(tx, e.ID)
+		if err != nil {
+			return nil, err
+		}
+		return after, s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "estates", ID: e.ID,
+			Reason: "修改排查情况", Before: snapshotFindings(before), After: snapshotFindings(after)})
 	})
 }
 

@@ -132,7 +132,7 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	if err := s.checkEntry(tx, e); err != nil {
 		return err
 	}
-	held, err := s.lockProject(tx, p.ID)
+	held, err := s.lockView(tx, p.ID)
 	if err != nil {
 		return err
 	}
@@ -160,6 +160,10 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 		return err
 	}
 	if err := s.updateEstate(tx, &row); err != nil {
+		return err
+	}
+	form := map[string]string{"change": "修改项目", "import": "导入台账"}[verb]
+	if _, err := s.recordOverwrite(tx, caller, held, form); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &row, verb, e.OverrideReason)
@@ -364,7 +368,7 @@ func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Projec
 		}
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		held, err := s.lockProject(tx, p.ID)
+		held, err := s.lockView(tx, p.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -385,13 +389,13 @@ func (s *Service) Date(ctx context.Context, caller model.Caller, p *model.Projec
 		if err := saveDates(tx, p.ID, all); err != nil {
 			return nil, err
 		}
-		if err := s.updateEstate(tx, held); err != nil {
+		if err := s.updateEstate(tx, &held.Project); err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, held, "date", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, &held.Project, "date", ""); err != nil {
 			return nil, err
 		}
-		return s.readView(tx, p.ID)
+		return s.recordOverwrite(tx, caller, held, "修改节点日期")
 	})
 }
 

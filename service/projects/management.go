@@ -15,6 +15,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/committees"
+	"gongdi/service/corrections"
 	"gongdi/service/voting"
 )
 
@@ -111,6 +112,11 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 			return nil, fmt.Errorf("settle how estate %s is kept: %w", e.ID, err)
 		}
 		if err := files.Attach(tx, caller, ManagementPapers(e.ID), papers, "body.file_ids"); err != nil {
+			return nil, err
+		}
+		err = s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "estates", ID: e.ID,
+			Reason: "修改长效管理", Before: snapshotManagement(k.Management), After: snapshotManagement(&m)})
+		if err != nil {
 			return nil, err
 		}
 		if err := s.Audit.RecordOn(ctx, tx, caller, model.SettleKeeping, e, "settle", ""); err != nil {

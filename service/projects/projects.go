@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
+	"gongdi/service/corrections"
 	"gongdi/service/evidence"
 	"gongdi/service/surveys"
 )
@@ -26,6 +27,7 @@ type Service struct {
 	Surveys *surveys.Service
 	Key     *evidence.Key // that results are checked against
 	store.Clock
+	Corrections *corrections.Service
 	// BuiltUntil is the last eligible year of completion, unless the county's profile sets one.
 	BuiltUntil int
 	// StrongCases is how many cases of a year are 群众反映强烈.

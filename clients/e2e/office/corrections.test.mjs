@@ -100,7 +100,7 @@ test('a project gets its right progress, and a step is reopened', async () => {
   await fill(dialog, { 先行的理由: '汛期在即' })
   await send('先行通过')
   await page.getByText('县里同意先行').waitFor()
-  await click('更正步骤、查看撤销记录')
+  await click('更正步骤、查看记录')
   await fill(dialog, { 摸底: '尚未完成', 更正原因: '点错了项目' })
   await send('保存更正')
   await page.getByText('县里同意先行').waitFor({ state: 'detached' })
@@ -116,11 +116,18 @@ test('an estate loses a wrong picture and a wrong day of acceptance', async () =
     [{ 补传: PICTURE }, 'visible'],
     [{ '保留第 1 份': false }, 'detached'],
   ]) {
-    await click('更正材料')
+    await click('更正材料、查看记录')
     await fill(dialog, { ...change, 更正原因: '照片有误' })
     await send('保存更正')
     await page.getByRole('button', { name: '查看照片' }).waitFor({ state })
   }
+  await click(/^填写：住宅老旧/)
+  await fill(dialog, { 具体情况: '屋面漏水' })
+  await send('保存')
+  await click('更正材料、查看记录')
+  await dialog.getByText('是，外墙脱落 → 是，屋面漏水').waitFor()
+  await inspect(page, 'correct-overwritten')
+  await page.keyboard.press('Escape')
   await click(/年份/)
   await dialog.locator('[type=date]').fill('')
   await dialog.locator('input').last().fill('尚未验收')

@@ -65,11 +65,10 @@ const typed = { form, names }
       >{{ body.stands && body.vacancies ? `；缺额 ${body.vacancies} 名` : '' }}。
       <FileLinks :paths="papers" />
       <CorrectButton
-        v-if="papers.length"
         :id="estateId"
         of="estates"
-        name="小区的材料"
-        words="更正材料"
+        name="小区的登记和材料"
+        words="更正材料、查看记录"
         @corrected="$emit('changed')"
       />
     </p>

@@ -92,11 +92,10 @@ const typed = { on, names }
       <p v-for="warning in founding.warnings" :key="warning" class="bad">{{ warning }}</p>
       <FileLinks :paths="founding.file_ids.map((file) => `/api/v1/staff/estates/${id}/founding/files/${file}`)" />
       <CorrectButton
-        v-if="founding.file_ids.length"
         :id="id"
         of="estates"
-        name="小区的材料"
-        words="更正材料"
+        name="小区的登记和材料"
+        words="更正材料、查看记录"
         @corrected="$emit('changed')"
       />
     </template>

@@ -17,7 +17,7 @@ const chosen = ref<Step>()
 
 <template>
   <section class="card">
-    <h2>办理进度 <small>{{ steps.length }} 步，已完成 {{ done }} 步</small><CorrectButton :id="id" of="lift-plans" name="各步骤的材料" words="更正材料" @corrected="$emit('changed')" /><button class="link every" @click="all = !all">{{ all ? '收起' : '全部步骤' }}</button></h2>
+    <h2>办理进度 <small>{{ steps.length }} 步，已完成 {{ done }} 步</small><CorrectButton :id="id" of="lift-plans" name="各步骤的材料" words="更正材料、查看记录" @corrected="$emit('changed')" /><button class="link every" @click="all = !all">{{ all ? '收起' : '全部步骤' }}</button></h2>
     <ul class="checks">
       <li v-for="s in shown" :key="s.step">
         <span class="tag" :class="TAGS[s.status][0]">{{ TAGS[s.status][1] }}</span><span>{{ s.name }} <FileLinks :paths="s.file_ids.map((file) => `/api/v1/staff/lift-plans/${id}/steps/${s.step}/files/${file}`)" words="查看材料" /><small>{{ describeUnmet(s) }}</small></span>

@@ -74,7 +74,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
       <ActionNote :refused="finish.refused.value ?? print.refused.value" />
       <p v-if="p.stopped_on" class="stopped" role="status"><b>本项目已于{{ fullDay(p.stopped_on) }}终止。</b>已有记录保留，仍可上传材料、销号遗留问题。</p>
       <StepGates v-if="steps.length" :steps="steps" :may-keep="may('edit')" @ask="asked = $event" />
-      <p class="amend"><CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看撤销记录" @corrected="project.refresh" /></p>
+      <p class="amend"><CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" /></p>
       <div class="cols">
         <ProjectFigures :project="p" @changed="project.refresh"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />

@@ -56,7 +56,7 @@ async function store() {
       <div v-if="!e.retired_at" class="changes">
         <EstateRelocation :estate="e" @done="estate.refresh" />
         <EstatePlaces :id="id" :name="e.name" />
-        <CorrectButton :id="id" of="estates" name="小区的材料" words="更正材料" @corrected="corrections++" />
+        <CorrectButton :id="id" of="estates" name="小区的登记和材料" words="更正材料、查看记录" @corrected="corrections++" />
       </div>
       <div v-if="!e.retired_at" :key="corrections" class="cols">
         <EstateFindings :id="id" />

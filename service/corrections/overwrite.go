@@ -1,0 +1,50 @@
+package corrections
+
+import (
+	"fmt"
+	"reflect"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+)
+
+// Snapshot holds the values of a record that its own form can overwrite, as people read them.
+type Snapshot []snapshotValue
+
+type snapshotValue struct {
+	name, label, text string
+	entered           bool
+}
+
+// Add appends a value under a unique name. A zero value counts as not yet entered.
+func (s *Snapshot) Add(name, label string, value any) {
+	*s = append(*s, snapshotValue{name, label, fmt.Sprint(value), !reflect.ValueOf(value).IsZero()})
+}
+
+// Overwrite is a save through a record's own form.
+type Overwrite struct {
+	Table, ID     string // the record whose history shows it
+	Reason        string // the clerk's, or else the name of the form
+	Before, After Snapshot
+}
+
+// RecordOverwrite adds the values that a save replaced or cleared to the history. A first entry adds nothing.
+func (s *Service) RecordOverwrite(tx *gorm.DB, caller model.Caller, o Overwrite) error {
+	after := map[string]string{}
+	for _, v := range o.After {
+		after[v.name] = v.text
+	}
+	c := Correction{Reason: o.Reason}
+	for _, v := range o.Before {
+		if v.entered && v.text != after[v.name] {
+			c.Changes = append(c.Changes, Change{Field: v.name, Label: v.label, Before: v.text, After: after[v.name]})
+		}
+	}
+	if len(c.Changes) == 0 {
+		return nil
+	}
+	e := &Entry{id: store.NewID(), StaffID: caller.ID, At: s.Now(), Correction: c}
+	return s.insertEntry(tx, Kind{Table: o.Table}, o.ID, e)
+}
