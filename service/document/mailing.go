@@ -8,6 +8,7 @@ import (
 // A Mailing turns ballot papers into letters: each paper follows an address sheet.
 type Mailing struct {
 	ReturnTo    string      // address and addressee of the answer
+	Preamble    string      // an assembly's own text, before its questions
 	To          []Addressee // one for each of the papers' voters
 	Unaddressed []string    // the homes of each absent voter who has no postal address
 }
@@ -27,7 +28,31 @@ func (s *sheet) drawLetter(p Papers, i int) {
 	}
 	s.drawAddressSheet(p, i)
 	s.drawPaper(p, &p.Voters[i])
+	if p.Title != "" {
+		s.drawFullText(p)
+	}
 	s.padToEvenPages()
+}
+
+// drawFullText sets what drawQuestionBallot leaves to the posted notice, which an absent owner does not see.
+func (s *sheet) drawFullText(p Papers) {
+	s.beginPage()
+	s.beginSection("议题全文　" + p.Title)
+	s.drawTitle(p.Title, "议题全文")
+	drawText := func(text string) {
+		if text = strings.TrimSpace(text); text != "" {
+			s.drawParagraph(blankLines.ReplaceAllString(text, "\n"))
+		}
+	}
+	drawText(p.Mailing.Preamble)
+	for _, m := range p.Motions {
+		if len(p.Motions) > 1 || m.Title != p.Title {
+			s.drawHeading(m.Title)
+		}
+		drawText(m.Text + "\n" + m.Replaces)
+		s.drawOptions(m.Selection)
+	}
+	s.noteMissing()
 }
 
 func (s *sheet) padToEvenPages() {
@@ -80,6 +105,9 @@ func (s *sheet) drawAddressSheet(p Papers, i int) {
 	lines := []string{"以收到的时间为准，请留出邮寄时间。", "寄回地址：" + p.Mailing.ReturnTo}
 	if p.BallotBox != "" {
 		lines = append(lines, "也可以投入票箱："+p.BallotBox)
+	}
+	if p.Title != "" {
+		lines = append(lines, "议题全文附在表决票之后，请先阅读。")
 	}
 	if p.Telephone != "" {
 		lines = append(lines, "咨询电话："+p.Telephone)

@@ -67,3 +67,51 @@ func TestEveryPageOfAnUnsignedServiceListSaysSo(t *testing.T) {
 		}
 	}
 }
+
+func TestALetterHasTheFullTextOnce(t *testing.T) {
+	single := firstAssemblyPapers()
+	single.Title, single.Motions = single.Motions[2].Title, single.Motions[2:3]
+	assembly := firstAssemblyPapers()
+	assembly.Motions[0].Title, assembly.Motions[1].Title = "议事规则", "管理规约"
+	for name, p := range map[string]Papers{"plain": papers(1), "options": single, "assembly": assembly} {
+		p.Voters, p.Mailing = p.Voters[:1], &Mailing{ReturnTo: "社区", To: []Addressee{{1, "测试甲", "外地路1号"}}}
+		var wanted []string
+		for i := range p.Motions {
+			m := &p.Motions[i]
+			m.Text = strings.Repeat("费用按面积分摊，账目每年公布。", 12) + fmt.Sprintf("第%d项完。", i)
+			if wanted = append(wanted, m.Text); m.Selection != nil {
+				m.Selection.Options[0].Detail = fmt.Sprintf("从业%d年", i)
+				wanted = append(wanted, m.Selection.Options[0].Detail)
+			}
+		}
+		var file bytes.Buffer
+		if err := BallotPapers(&file, p); err != nil {
+			t.Fatal(err)
+		}
+		keep(t, "full-text-"+name+".pdf", file.Bytes())
+		pages := read(t, file.Bytes())
+		for _, want := range wanted {
+			if n := strings.Count(body(pages), want); n != 1 || len(pages)%2 != 0 {
+				t.Errorf("%s: %d pages have %q %d times", name, len(pages), want, n)
+			}
+		}
+	}
+}
+
+func TestTheWorkbookEndsWithTheSignedService(t *testing.T) {
+	r := liftMotion()
+	_, before := workbook(t, r, nil)
+	for want, c := range map[string]ServiceCounts{
+		"[已送达 3 240.50] [已公告 2 160.00] [未送达 1 80.00] [送达方式：挂号信 3]": {
+			Served: Figure{3, 24050}, Announced: Figure{2, 16000}, Unserved: Figure{1, 8000}, Ways: []Item{{"挂号信", 3}}},
+		"面积（㎡）] [说明 送达记录与封存时签署的不符": {Broken: true},
+	} {
+		r.Service = &c
+		_, f := workbook(t, r, nil)
+		rows, err := f.GetRows("送达情况")
+		if err != nil || !strings.Contains(fmt.Sprint(rows), want) ||
+			!slices.Equal(f.GetSheetList(), append(before.GetSheetList(), "送达情况")) {
+			t.Errorf("%v: %v, %v", f.GetSheetList(), rows, err)
+		}
+	}
+}

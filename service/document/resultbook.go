@@ -9,7 +9,7 @@ import (
 // ResultWorkbook writes a sealed result as .xlsx: 结果 and, of 分楼栋, 分单元, 渠道,
 // 改造内容, 需说明的房屋, 收票登记, those that there is something in; and 名册 with the
 // voters given: who took part and how, never what anyone chose. Areas are numbers
-// in square metres, shares are rounded down.
+// in square metres, shares are rounded down. 送达情况 comes last, so that no sheet changes its place.
 func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) error {
 	b := newBook(from)
 	if r.isAssembly() {
@@ -26,6 +26,7 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from Provenance) e
 	b.writeHomes(&r)
 	b.writeReceiptLog(&r)
 	b.writeVoters(voters)
+	b.writeService(r.Service, r.Kind)
 	return b.writeFile(w)
 }
 
@@ -169,4 +170,27 @@ func (b *book) writeVoters(voters []VoterRow) {
 		t.addRow(v.Building, v.Unit, joinLabels(v.Labels), v.OwnersMasked, squareMetres(v.Area), v.Participation.Words())
 	}
 	t.finishSheet()
+}
+
+func (b *book) writeService(c *ServiceCounts, k Kind) {
+	if c == nil {
+		return
+	}
+	t := b.newSheet("送达情况", field{"项目", 36}, field{k.voterUnit() + "数", 36}, field{"面积（㎡）", 36})
+	defer t.finishSheet()
+	if c.Broken {
+		t.writeAcrossColumns("说明", c.summaryText(k))
+		return
+	}
+	t.addRow("已送达", c.Served.Heads, squareMetres(c.Served.Area))
+	t.addRow("已公告", c.Announced.Heads, squareMetres(c.Announced.Area))
+	t.addRow("未送达", c.Unserved.Heads, squareMetres(c.Unserved.Area))
+	for _, w := range c.Ways {
+		t.addRow("送达方式："+w.Label, w.Heads, "")
+	}
+	if c.RecordedLate > 0 {
+		t.addRow("已送达中截止后补登的", c.RecordedLate, "")
+	}
+	t.writeAcrossColumns("说明", serviceNote)
+	t.writeAcrossColumns("送达记录指纹", c.Digest)
 }

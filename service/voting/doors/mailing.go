@@ -115,6 +115,9 @@ func (s *Service) PrepareLetters(ctx context.Context, caller model.Caller, m *mo
 		return papers, errPrintRepeated
 	}
 	papers.Mailing.ReturnTo = p.ReturnTo
+	if len(m.Questions) > 0 {
+		papers.Mailing.Preamble = m.Text
+	}
 	papers.PhoneCode, err = s.phoneCode(ctx, m)
 	return papers, err
 }
