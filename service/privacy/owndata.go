@@ -15,6 +15,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
 	"gongdi/service/registry"
+	"gongdi/service/sms"
 )
 
 // Service answers residents who ask what is kept about them, and erases what
@@ -33,7 +34,7 @@ type Service struct {
 // dataKind is one kind of thing that is kept about a resident.
 type dataKind struct {
 	name   string
-	query  string // of a resident's id
+	query  string // of a resident's @id, or the hashes of their @numbers
 	sealed map[string]vault.Field
 }
 
@@ -43,6 +44,7 @@ var maskedFields = map[vault.Field]func(string) string{
 	"owner.document":       roster.MaskDocument,
 	"owner.phone":          roster.MaskPhone,
 	"property.certificate": roster.MaskCertificate,
+	"sms_message.number":   roster.MaskPhone,
 }
 
 // ownBallots are those of an owner's own entries of the rolls: the owners at
@@ -88,6 +90,11 @@ AND v.confirms = 0` + ofOwner + " ORDER BY v.cast_at", map[string]vault.Field{"c
 JOIN roll_properties p ON p.property_id = b.property_id JOIN motions m ON m.id = p.motion_id
 JOIN phone_calls c ON c.motion_id = m.id AND INSTR(c.owner_ids, b.owner_id) > 0 AND c.outcome <> ''` + ofOwner +
 		" ORDER BY c.at", map[string]vault.Field{"phone": "phone_call.phone"}},
+	{"sms", `SELECT m.title AS motion, r.text, t.number AS phone, t.state, t.sent_at AS at FROM sms_messages t
+JOIN sms_runs r ON r.id = t.run_id JOIN motions m ON m.id = r.motion_id
+WHERE t.number_hash IN @numbers AND t.state NOT IN ('queued', 'skipped')
+AND m.estate_id IN (SELECT estate_id FROM bindings WHERE resident_id = @id AND status = 'verified')
+ORDER BY t.sent_at, t.id`, map[string]vault.Field{"phone": "sms_message.number"}},
 	{"deliveries", `SELECT DISTINCT m.title AS motion, d.way, d.at, d.tracking_number AS number, d.withdrawn_at,
 d.withdrawn_reason AS reason ` + ownBallots +
 		"JOIN deliveries d ON d.motion_id = p.motion_id AND d.voter_id = p.voter_id" + ofOwner + " ORDER BY d.at",
@@ -194,9 +201,14 @@ type Copy struct {
 // Law: PIPL art. 45.
 func (s *Service) CopyOf(ctx context.Context, residentID string) (Copy, error) {
 	out := Copy{At: s.Now(), Kept: map[string][]map[string]any{}}
+	numbers, err := s.hashOwnNumbers(ctx, residentID)
+	if err != nil {
+		return out, fmt.Errorf("find the numbers of a resident: %w", err)
+	}
+	args := map[string]any{"id": residentID, "now": out.At, "numbers": numbers}
 	for _, h := range dataKinds {
 		rows := []map[string]any{}
-		if err := s.DB.Read(ctx).Raw(h.query, map[string]any{"id": residentID, "now": out.At}).Scan(&rows).Error; err != nil {
+		if err := s.DB.Read(ctx).Raw(h.query, args).Scan(&rows).Error; err != nil {
 			return out, fmt.Errorf("copy %s of a resident: %w", h.name, err)
 		}
 		for _, row := range rows {
@@ -207,6 +219,16 @@ func (s *Service) CopyOf(ctx context.Context, residentID string) (Copy, error) {
 		out.Kept[h.name] = rows
 	}
 	return out, nil
+}
+
+// hashOwnNumbers returns an owner's numbers as SMS are stored under them.
+func (s *Service) hashOwnNumbers(ctx context.Context, residentID string) (hashes []string, _ error) {
+	owners, sender := registry.Service{Vault: s.Vault, Clock: s.Clock}, sms.Service{Vault: s.Vault}
+	numbers, err := owners.ListOwnNumbers(s.DB.Read(ctx), residentID)
+	for _, n := range numbers {
+		hashes = append(hashes, sender.HashNumber(n.Phone))
+	}
+	return hashes, err
 }
 
 func (s *Service) openFields(row map[string]any, sealed map[string]vault.Field) error {

@@ -19,8 +19,8 @@ type SMSWish struct {
 	NoSMS  bool     `json:"no_sms" doc:"for all of them"`
 }
 
-// listOwnNumbers returns the mobile numbers that the list has for a bound owner, never a co-owner's.
-func (s *Service) listOwnNumbers(db *gorm.DB, residentID string) (own []Number, _ error) {
+// ListOwnNumbers returns the mobile numbers that the list has for a bound owner, never a co-owner's.
+func (s *Service) ListOwnNumbers(db *gorm.DB, residentID string) (own []Number, _ error) {
 	bound, err := readBindings(db, "b.resident_id = ? AND b.relation = 'owner' AND "+ActiveBinding, residentID, s.Now())
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ func (h HomeContacts) numbersOf(ownerID, verified string) (numbers []Number) {
 
 // ReadSMSWish returns a resident's wish.
 func (s *Service) ReadSMSWish(ctx context.Context, residentID string) (SMSWish, error) {
-	own, err := s.listOwnNumbers(s.DB.Read(ctx), residentID)
+	own, err := s.ListOwnNumbers(s.DB.Read(ctx), residentID)
 	wish := SMSWish{NoSMS: len(own) > 0}
 	for _, n := range own {
 		wish.Phones, wish.NoSMS = append(wish.Phones, rule.MaskPhone(n.Phone)), wish.NoSMS && n.NoSMS
@@ -69,7 +69,7 @@ func (s *Service) ReadSMSWish(ctx context.Context, residentID string) (SMSWish, 
 // SetSMSWish stops or allows SMS to all of a bound owner's numbers.
 func (s *Service) SetSMSWish(ctx context.Context, caller model.Caller, refused bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		own, err := s.listOwnNumbers(tx, caller.ID)
+		own, err := s.ListOwnNumbers(tx, caller.ID)
 		if err != nil {
 			return err
 		}

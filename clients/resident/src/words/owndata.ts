@@ -9,7 +9,7 @@ const lists: Record<string, string> = {
   objections: '提的意见', suggestions: '提的建议', survey_responses: '填的调查', survey_forms: '填的调查表', survey_drafts: '没填完的调查', pledges: '愿意出的钱',
   lift_intents: '对电梯的想法', lift_signatures: '签的字', meetings: '参加的会', visits: '上门走访', data_requests: '请社区改的资料', files: '照片和录音',
   messages: '消息', notices_read: '看过的公告', deliveries: '送达记录', privacy_acceptances: '同意过的告知', message_consents: '微信提醒', sessions: '登录的手机',
-  evidence_requests: '要核验材料的申请', phone_calls: '社区打的电话', account: '账号', wechat: '微信',
+  evidence_requests: '要核验材料的申请', phone_calls: '社区打的电话', sms: '社区发的短信', account: '账号', wechat: '微信',
 }
 const fields: Record<string, string> = {
   estate: '小区', home: '房子', name: '姓名', phone: '手机号', document: '证件号', certificate: '房产证', area: '面积', nickname: '称呼', motion: '投票', notice: '公告',
