@@ -50,8 +50,9 @@ test('the list is imported, the vote published, and the clerk warned of the unse
   const rows = ROOMS.map((room) => [
     ...[ESTATE, '临江社区', '1栋', '1单元', room, '住宅', 80, ownerOf(room)],
     ...(LET.includes(room) ? ['出租', addressOf(room)] : [room === EMPTY ? '空置' : '自住', '']),
+    room === 203 ? '19900005399' : '',
   ])
-  const heading = ['小区', '社区', '楼栋', '单元', '房号', '用途', '面积', '产权人', '居住情况', '通讯地址']
+  const heading = ['小区', '社区', '楼栋', '单元', '房号', '用途', '面积', '产权人', '居住情况', '通讯地址', '电话']
   const { page, click, send } = await at('street', '/estates')
   await page.getByRole('link', { name: '导入名册' }).click()
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [heading, ...rows]))
@@ -126,12 +127,21 @@ test('a grid worker puts a paper into a letterbox', async (t) => {
   await ask('PUT', '/staff/password', { old_password: account.password, new_password: 'Gong-Di-2028' }, token)
   const building_ids = (await staff('GET', `/estates/${estate}/buildings`)).items.map((b) => b.id)
   await ask('PUT', `/staff/grid-members/${id}/buildings`, { building_ids }, await office())
+  const path = `/staff/motions/${motion}`
+  await ask('POST', path + '/call-session', { purpose: '提醒投票' }, await office())
+  const next = await staff('POST', `/motions/${motion}/calls`, {})
+  await ask('PUT', `${path}/calls/${next.call.id}/outcome`, { outcome: 'wants_paper' }, await office())
 
   const { browser, page } = await open({ width: 390, height: 844 })
   t.after(() => browser.close())
   await page.goto(BASE + '/office/')
   await fill(page, { 用户名: account.username, 密码: 'Gong-Di-2028' })
   await page.keyboard.press('Enter')
+  await page.getByText('1 条未读消息').click()
+  await page.getByText(door(203) + '：业主要纸质票').waitFor()
+  await inspect(page, 'service-grid-message')
+  await page.getByRole('button', { name: '标为已读' }).click()
+  await page.getByText('条未读消息').waitFor({ state: 'detached' })
   await page.getByRole('button', { name: door(203) }).click()
   await inspect(page, 'service-grid')
   await page.getByRole('button', { name: '放下表决票' }).click()

@@ -76,7 +76,7 @@ func (s *Service) findOwnCall(tx *gorm.DB, caller model.Caller, m *model.Motion,
 // The registry marks all homes of a person at once, and a developer has hundreds.
 const oneRowPerPerson = "SELECT MIN(id) FROM owners WHERE id IN ? GROUP BY name_index, phone_index"
 
-// saveOutcome replaces a call's outcome, lets the mark of a wrong number follow it, and logs the verbs.
+// saveOutcome replaces a call's outcome, lets marks and messages follow it, and logs the verbs.
 func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	call *model.PhoneCall, outcome model.CallOutcome, verbs ...string) error {
 	if wrong := outcome == model.CallWrongNumber; wrong || call.Outcome == model.CallWrongNumber {
@@ -90,6 +90,12 @@ func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Cal
 			}
 		}
 		verbs = append(verbs, map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}[wrong])
+	}
+	wanted := outcome == model.CallWantsPaper
+	if (wanted || call.Outcome == model.CallWantsPaper) && checkCallable(m, s.Now()) == nil {
+		if err := s.notifyOfPaper(tx, m, call, wanted); err != nil {
+			return err
+		}
 	}
 	const update = "UPDATE phone_calls SET outcome = ?, no_sms = ?, at = ? WHERE id = ?"
 	if err := tx.Exec(update, outcome, call.NoSMS, s.Now(), call.ID).Error; err != nil {
