@@ -53,7 +53,7 @@ const (
 
 // CauseWords says each cause in the office's language.
 var CauseWords = map[Cause]string{
-	TookPart: "已参与表决", OptedOut: "业主要求不接收短信", NumberChanged: "产权人或号码已变更，或号码有误",
+	TookPart: "已参与表决", OptedOut: "业主要求不接收短信", NumberChanged: "名册、产权人或号码已变更，或号码有误",
 	VoteEnded: "表决已结束或取消", VoteChanged: "表决时间已变更",
 
 	Night:           "21:00 至 08:00 不发送，08:00 自动继续",
