@@ -54,7 +54,9 @@ test('a published vote leads from the home screen to its text, and its end is sh
 test('the code on a ballot paper opens its vote, also before the opening', async (t) => {
   const { publish, owner } = await newEstate()
   const p = await phone(t, owner.openid)
-  await p.go(await scanBallot((await publish(shed, 0)).id, [0, 0]))
+  const vote = await publish(shed, 0)
+  t.after(() => seal(vote.id)) // other journeys take the newest open vote for the demo's
+  await p.go(await scanBallot(vote.id, [0, 0]))
   await p.tap(/^\s*同意/)
   await p.tap('提交：同意')
   await p.sees('投好了')
