@@ -93,7 +93,7 @@ JOIN phone_calls c ON c.motion_id = m.id AND INSTR(c.owner_ids, b.owner_id) > 0 
 	{"sms", `SELECT m.title AS motion, r.text, t.number AS phone, t.state, t.sent_at AS at FROM sms_messages t
 JOIN sms_runs r ON r.id = t.run_id JOIN motions m ON m.id = r.motion_id
 WHERE t.number_hash IN @numbers AND t.state NOT IN ('queued', 'skipped')
-AND m.estate_id IN (SELECT estate_id FROM bindings WHERE resident_id = @id AND status = 'verified')
+AND m.estate_id IN (SELECT b.estate_id FROM ` + registry.ActiveBindingsNow + ` b WHERE b.resident_id = @id)
 ORDER BY t.sent_at, t.id`, map[string]vault.Field{"phone": "sms_message.number"}},
 	{"deliveries", `SELECT DISTINCT m.title AS motion, d.way, d.at, d.tracking_number AS number, d.withdrawn_at,
 d.withdrawn_reason AS reason ` + ownBallots +
