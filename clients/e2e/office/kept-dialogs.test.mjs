@@ -24,6 +24,8 @@ async function changeFields(dialog) {
     else if ((await field.getAttribute('placeholder'))?.includes('1栋'))
       await field.fill('1栋1单元').then(() => field.blur())
     else await field.fill(type === 'date' ? '2025-03-04' : String(11 + i))
+    // The server's answer inserts two fields after this one.
+    if ((await field.inputValue()) === 'maintenance_fund') await dialog.getByLabel('账面余额').waitFor()
   }
 }
 
@@ -56,6 +58,8 @@ for (const [path, button, personal] of [
     await page.reload()
     await click(button)
     await dialog.getByText('已找回').waitFor()
+    const last = wanted.length - 1
+    await dialog.locator(FIELDS).nth(last).waitFor({ state: 'attached' })
     for (const list of await dialog.locator('select').all())
       await list.locator('option').nth(1).waitFor({ state: 'attached' })
     assert.deepEqual(await readFields(dialog), wanted)
