@@ -14,6 +14,12 @@ import (
 	"gongdi/model"
 )
 
+// The audit verbs for setting (true) and lifting (false) each mark.
+var (
+	WrongNumberVerbs = map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}
+	NoSMSVerbs       = map[bool]string{true: "stop_sms", false: "allow_sms"}
+)
+
 // readMarks fills in the marks of some owners' numbers.
 func readMarks(db *gorm.DB, owners []OwnerContact) error {
 	var ids, indexes, refused []string
@@ -121,11 +127,11 @@ func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyI
 // applyMarks returns the audit verbs of what it has changed.
 func (s *Service) applyMarks(tx *gorm.DB, m NumberMarks, n Number) (verbs []string, err error) {
 	if m.Wrong != nil && *m.Wrong != n.Wrong {
-		verbs = append(verbs, map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}[*m.Wrong])
+		verbs = append(verbs, WrongNumberVerbs[*m.Wrong])
 		err = SetWrongNumber(tx, s.Vault, m.OwnerID, n.Phone, *m.Wrong, s.Now())
 	}
 	if err == nil && m.NoSMS != nil && *m.NoSMS != n.NoSMS {
-		verbs = append(verbs, map[bool]string{true: "stop_sms", false: "allow_sms"}[*m.NoSMS])
+		verbs = append(verbs, NoSMSVerbs[*m.NoSMS])
 		err = SetNoSMS(tx, s.Vault, n.Phone, *m.NoSMS, s.Now())
 	}
 	return verbs, err

@@ -38,7 +38,7 @@ func (s *Service) RecordOutcome(ctx context.Context, caller model.Caller, m *mod
 			if err := registry.SetNoSMS(tx, s.Vault, call.Phone, *noSMS, s.Now()); err != nil {
 				return err
 			}
-			call.NoSMS, verbs = *noSMS, append(verbs, map[bool]string{true: "stop_sms", false: "allow_sms"}[*noSMS])
+			call.NoSMS, verbs = *noSMS, append(verbs, registry.NoSMSVerbs[*noSMS])
 		}
 		return s.saveOutcome(ctx, tx, caller, m, call, outcome, verbs...)
 	})
@@ -89,7 +89,7 @@ func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Cal
 				return err
 			}
 		}
-		verbs = append(verbs, map[bool]string{true: "mark_wrong_number", false: "lift_wrong_number"}[wrong])
+		verbs = append(verbs, registry.WrongNumberVerbs[wrong])
 	}
 	wanted := outcome == model.CallWantsPaper
 	if (wanted || call.Outcome == model.CallWantsPaper) && checkCallable(m, s.Now()) == nil {
