@@ -179,9 +179,10 @@ func (s *Server) addRegister(o Options) {
 		Drawing: &capacity.Queue{AtOnce: capacity.HalfTheCores(), Waiting: 100}}
 	s.Registry = &registry.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Files: s.Files, Clock: o.Now,
-		BuiltUntil: o.Settings.BuiltUntil,
-		Voted:      roll.HasHomeSince,
-		Endings:    s.Endings,
+		BuiltUntil:  o.Settings.BuiltUntil,
+		Voted:       roll.HasHomeSince,
+		Corrections: s.Corrections,
+		Endings:     s.Endings,
 	}
 	s.Imports, s.Bindings = &importing.Service{Service: s.Registry}, &binding.Service{Service: s.Registry}
 	s.Representations = &representation.Service{Service: s.Bindings}

@@ -51,12 +51,19 @@ func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Esta
 		if err != nil {
 			return err
 		}
-		before := snapshotRecords(r) // edit changes r in place
+		before, err := s.snapshotRecords(tx, r) // edit changes r in place
+		if err != nil {
+			return err
+		}
 		if err := edit(tx, r); err != nil {
 			return err
 		}
+		after, err := s.snapshotRecords(tx, r)
+		if err != nil {
+			return err
+		}
 		err = s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "estates", ID: e.ID,
-			Reason: cmp.Or(reason, "修改登记"), Before: before, After: snapshotRecords(r)})
+			Reason: cmp.Or(reason, "修改登记"), Before: before, After: after})
 		if err != nil {
 			return err
 		}

@@ -2,6 +2,7 @@ package committees
 
 import (
 	"fmt"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -31,19 +32,33 @@ func ListPaperFields(db *gorm.DB, estateID string) (fields []corrections.Field, 
 }
 
 // snapshotRecords lists what the forms of bodies and foundings can overwrite.
-func snapshotRecords(r *records) (values corrections.Snapshot) {
+func (s *Service) snapshotRecords(tx *gorm.DB, r *records) (values corrections.Snapshot, _ error) {
+	homes, err := r.readHomes(tx)
+	if err != nil {
+		return nil, err
+	}
 	for _, b := range r.bodies {
 		values.Add(b.ID+".term_ends_on", b.Name+"的任期届满日", b.TermEndsOn)
 		values.Add(b.ID+".recorded_on", b.Name+"的备案日期", b.RecordedOn)
 		values.Add(b.ID+".ended_on", b.Name+"的终止日期", b.EndedOn)
 		for _, m := range r.membersOf(b.ID) {
 			values.Add(m.ID+".office", m.name+"在"+b.Name+"的职务", OfficeWords[m.Office])
+			values.Add(m.ID+".home", m.name+"的房屋", homes[m.PropertyID].Label)
 		}
 	}
 	for _, f := range r.foundings {
 		values.Add(f.ID+".applied_on", "筹建业委会的申请日期", f.AppliedOn)
 		values.Add(f.ID+".prepared_on", "筹备组的成立日期", f.PreparedOn)
 		values.Add(f.ID+".posted_on", "筹建业委会的公示日期", f.PostedOn)
+		preparers, err := s.decodePreparers(&f)
+		if err != nil {
+			return nil, err
+		}
+		var names []string
+		for _, p := range preparers {
+			names = append(names, p.Name+"（"+PreparerWords[p.Role]+"）")
+		}
+		values.Add(f.ID+".preparers", "筹备组成员", strings.Join(names, "、"))
 	}
-	return values
+	return values, nil
 }

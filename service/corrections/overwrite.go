@@ -23,6 +23,9 @@ func (s *Snapshot) Add(name, label string, value any) {
 	*s = append(*s, snapshotValue{name, label, fmt.Sprint(value), !reflect.ValueOf(value).IsZero()})
 }
 
+// AddKnown appends a value that counts as entered even if it is zero.
+func (s *Snapshot) AddKnown(name, label string, value any) { s.Add(name, label, fmt.Sprint(value)) }
+
 // Overwrite is a save through a record's own form.
 type Overwrite struct {
 	Table, ID     string // the record whose history shows it

@@ -36,7 +36,11 @@ func (s *Service) recordOverwrite(tx *gorm.DB, caller model.Caller, before *View
 // snapshotProject leaves out the works that the other version has too.
 func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	for _, c := range columns {
-		if c.read != nil {
+		switch {
+		case c.read == nil:
+		case c.isMoney() && v.Total != 0: // beside a total, a source of 0 is a statement
+			values.AddKnown(c.head, c.head, c.show(v))
+		default:
 			values.Add(c.head, c.head, c.show(v))
 		}
 	}
@@ -81,10 +85,10 @@ func snapshotManagement(m *model.EstateManagement) (values corrections.Snapshot)
 	values.Add("company", "物业公司", m.Company)
 	values.Add("begins_on", "起始日期", m.BeginsOn)
 	values.Add("ends_on", "到期日", m.EndsOn)
-	values.Add("from_residents", "居民一年共交(元)", m.FromResidents)
-	values.Add("from_common", "公共收益一年(元)", m.FromCommon)
-	values.Add("fee_monthly", "每户每月(元)", m.FeeMonthly)
-	values.Add("fee_area", "每平方米每月(元)", m.FeeArea)
+	values.AddKnown("from_residents", "居民一年共交(元)", m.FromResidents)
+	values.AddKnown("from_common", "公共收益一年(元)", m.FromCommon)
+	values.AddKnown("fee_monthly", "每户每月(元)", m.FeeMonthly)
+	values.AddKnown("fee_area", "每平方米每月(元)", m.FeeArea)
 	values.Add("services", "购买的服务", strings.Join(m.Services, "、"))
 	values.Add("text", "说明", m.Words)
 	return values

@@ -13,6 +13,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
+	"gongdi/service/corrections"
 )
 
 // Dates are an estate's years that its list does not hold, or has wrong; a nil
@@ -45,6 +46,7 @@ func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.
 	if err := d.checkDates(s.Now()); err != nil {
 		return err
 	}
+	before := snapshotDates(e)
 	if d.BuiltYear != nil {
 		e.BuiltYear = d.BuiltYear
 	}
@@ -54,6 +56,11 @@ func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.
 	if err := tx.Exec(setDates, e.BuiltYear, e.AcceptedOn, e.ID).Error; err != nil {
 		return fmt.Errorf("date estate %s: %w", e.ID, err)
 	}
+	err = s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "estates", ID: e.ID, Reason: reason,
+		Before: before, After: snapshotDates(e)})
+	if err != nil {
+		return err
+	}
 	if err := changes.Record(tx, changes.Estate, e.ID); err != nil {
 		return err
 	}
@@ -61,6 +68,14 @@ func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.
 		Actor: caller, Right: model.EditRegistry, Verb: "date", ObjectType: "estate", ObjectID: e.ID, AreaCode: e.AreaCode,
 		Reason: reason,
 	})
+}
+
+func snapshotDates(e *model.Estate) (values corrections.Snapshot) {
+	if e.BuiltYear != nil {
+		values.Add("built_year", "建成年份", *e.BuiltYear)
+	}
+	values.Add("accepted_on", "竣工验收日期", e.AcceptedOn)
+	return values
 }
 
 const firstYear = 1800

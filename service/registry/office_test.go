@@ -20,6 +20,7 @@ import (
 	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/audit"
+	"gongdi/service/corrections"
 	"gongdi/service/endings"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
@@ -95,7 +96,8 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	o.must(err)
 	log := &audit.Log{DB: db, Vault: v, Now: now}
 	people := &identity.Service{DB: db, Vault: v, Audit: log, Platform: &phones{used: map[string]bool{}}, Clock: now}
-	o.Service = &registry.Service{DB: db, Vault: v, Audit: log, Identity: people, Clock: now, Voted: roll.HasHomeSince}
+	o.Service = &registry.Service{DB: db, Vault: v, Audit: log, Identity: people, Clock: now, Voted: roll.HasHomeSince,
+		Corrections: &corrections.Service{Vault: v, Clock: now}}
 	o.Endings = &endings.Service{DB: db, Vault: v, Audit: log, Clock: now, Events: []endings.Event{{
 		Kind: registry.KindSale, Causes: map[string]string{registry.CauseCorrection: "更正", registry.CauseImport: "导入名册"},
 		Prepare: o.PrepareSale, PrepareRevert: registry.WithDeparture(o.PrepareSaleRevert),

@@ -17,6 +17,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
+	"gongdi/service/corrections"
 	"gongdi/service/endings"
 	"gongdi/service/identity"
 )
@@ -30,6 +31,7 @@ type Service struct {
 	Files    *files.Service
 	Endings  *endings.Service
 	store.Clock
+	Corrections *corrections.Service
 	// Voted reports whether one of the homes is on the roll of a vote that was
 	// published at an instant or later.
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)

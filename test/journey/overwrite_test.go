@@ -59,3 +59,29 @@ func TestAFormKeepsWhatItOverwrites(t *testing.T) {
 			"收到成立申请|筹建业委会的申请日期"+moved, "修改长效管理|居民一年共交(元):200.00>100.00")
 	})
 }
+
+func TestAFormKeepsZerosYearsAndNames(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(object{"estate_id": e.id})).Want(201).Text("id")
+		e.Put(e.clerk, project, e.renewal(object{"money_fen": object{"central": 350_000_00, "county": 150_000_00}})).Want(200)
+		e.Put(e.clerk, project, e.renewal(nil)).Want(200)
+		e.wantInAnswer(e.clerk, project+"/corrections", `"before":"0.00","after":"50,000.00"`)
+
+		e.Post(e.clerk, e.path+"/bodies", object{"kind": "group", "name": "自治小组", "members": 3,
+			"set_up_on": e.day(-9), "file_ids": []string{e.paperPicture(t)}}).Want(201)
+		body := "/bodies/" + e.page().Text("bodies", 0, "id")
+		named := e.patch(body, fields{"people": []fields{{"name": "测试甲", "office": "member"}}}).Want(200)
+		member := body + "/members/" + named.Text("bodies", 0, "people", 0, "id")
+		for i, name := range ownerNames[:2] {
+			e.patch(member, fields{"property_id": e.homes[i], "reason": "搬家"}).Want(200)
+			e.Put(e.clerk, e.path+"/management", object{"mode": "self", "from_residents_fen": 100_00,
+				"from_common_fen": i * 50_00, "begins_on": e.day(0)}).Want(200)
+			e.Put(e.clerk, e.path+"/founding/steps/prepared",
+				object{"on": e.day(0), "preparers": []object{{"name": name, "role": "owner"}}}).Want(200)
+			e.patch("", fields{"built_year": 1995 + i, "reason": "查档"}).Want(200)
+		}
+		e.wantHistory(e.path, "查档|建成年份:1995>1996", "成立筹备组|筹备组成员:测试甲（业主代表）>测试乙（业主代表）",
+			"修改长效管理|公共收益一年(元):0.00>50.00", "搬家|测试甲的房屋:1栋1单元101>1栋1单元102")
+	})
+}
