@@ -75,6 +75,8 @@ var who = map[string]string{
 	"GET /api/v1/staff/lift-plans/{id}/corrections/files/{file_id}":                   "street community",
 	"GET /api/v1/staff/data-requests/{id}/corrections":                                "street community",
 	"POST /api/v1/staff/data-requests/{id}/corrections":                               "street community",
+	"GET /api/v1/staff/evidence-requests/{id}/corrections":                            "street",
+	"POST /api/v1/staff/evidence-requests/{id}/corrections":                           "street",
 	"GET /api/v1/staff/roll-reports/{id}/corrections":                                 "street community",
 	"POST /api/v1/staff/roll-reports/{id}/corrections":                                "street community",
 	"GET /api/v1/staff/assessment-objections/{id}/corrections":                        "street county",

@@ -2,12 +2,15 @@ package complaints
 
 import (
 	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
+	"gongdi/service/calendar"
 	"gongdi/service/corrections"
 	"gongdi/service/messages"
 )
@@ -47,7 +50,37 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if slices.Contains(stepsToResident, step.Step) {
 		r.Note += "用手机反映的居民可在“消息”里看到这一步更正过，其他诉求人请另行告知。"
 	}
+	// A refusal without text has been erased, and so has its case.
+	if step.Step == complaint.Refuse && step.Words != "" && caller.May(rightOf[step.Step]) {
+		ground, _, _ := strings.Cut(step.Detail, "。")
+		r.Withdrawal = &corrections.Withdrawal{Parent: c.ID,
+			Name:  "不予受理（" + quantity.DateOf(step.At).Words() + "，" + ground + "）",
+			Note:  "诉求回到待受理，编号和期限不变。用手机反映的居民可在“消息”里看到，其他诉求人请另行告知。",
+			Apply: func(string) error { return s.withdrawRefusal(db, c.ID) },
+		}
+	}
 	return r, nil
+}
+
+// withdrawRefusal lets a case wait for acceptance again. Its deadline stays, since the mistake was the office's.
+func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
+	c, err := s.lockCase(tx, id)
+	if err != nil {
+		return err
+	}
+	cal, err := calendar.Load(tx, quantity.DateOf(c.DueFrom))
+	if err != nil {
+		return err
+	}
+	c.Status, c.UpdatedAt = complaint.Submitted, s.Now()
+	scheduleNextCheck(c, cal)
+	if err := s.updateCase(tx, c); err != nil {
+		return err
+	}
+	if err := s.notifyOfficeOfCorrection(tx, c, c, "撤销了“不予受理”，重新等待受理。"); err != nil {
+		return err
+	}
+	return s.notifyReadersOfStep(tx, c, complaint.Refuse, "您反映的事，重新等受理了")
 }
 
 // stepsToResident are the steps whose text the phone shows.
@@ -61,8 +94,15 @@ func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *mod
 	if err != nil || !slices.Contains(stepsToResident, step.Step) {
 		return err
 	}
+	return s.notifyReadersOfStep(tx, c, step.Step, "您反映的事，回话改了，请再看一遍")
+}
+
+// notifyReadersOfStep sends a message to the residents who are shown a step's text.
+func (s *Service) notifyReadersOfStep(tx *gorm.DB, c *model.Complaint, step complaint.Step,
+	headline string) (err error) {
+	now := s.Now()
 	var residents []string
-	if slices.Contains(stepsForNeighbours, step.Step) {
+	if slices.Contains(stepsForNeighbours, step) {
 		if residents, err = neighboursOf(tx, c, now); err != nil {
 			return err
 		}
@@ -70,7 +110,6 @@ func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *mod
 	if c.ResidentID != "" {
 		residents = append(residents, c.ResidentID)
 	}
-	const headline = "您反映的事，回话改了，请再看一遍"
 	return messages.Send(tx, residents, messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID,
 		PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, now)
 }

@@ -119,6 +119,8 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 	{corrections.EraseHistory, "record_id IN (SELECT id FROM data_requests WHERE answered_at < @before)"},
 	{eraseRequests, "status <> 'open' AND answered_at < @before"},
 	{authority.EraseEvidenceRequests, "COALESCE(answered_at, at) < @before"},
+	{corrections.EraseHistory, `kind = 'evidence_requests' AND at < @before
+AND NOT EXISTS (SELECT 1 FROM evidence_requests q WHERE q.id = record_corrections.record_id)`},
 	{reach.EraseCalls, "at < @before"},
 	{reach.EraseSessions, "ends_at < @before"},
 	{doors.EraseDeliveryReason, "withdrawn_at < @before AND withdrawn_reason <> ''"},

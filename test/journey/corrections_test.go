@@ -41,6 +41,10 @@ func (s *street) addTypedRecords(ids map[string]string) {
 	s.exec(`INSERT INTO roll_reports (id, motion_id, property_id, resident_id, words, status, answer, answered_by, at)
 SELECT ?, ?, property_id, resident_id, '', 'kept', '无误', '', at FROM data_requests WHERE id = ?`,
 		ids["roll-reports"], ids["motions"], ids["data-requests"])
+	ids["evidence-requests"] = store.NewID()
+	s.exec(`INSERT INTO evidence_requests (id, motion_id, resident_id, home, reason, status, answer, answered_by, at)
+SELECT ?, motion_id, resident_id, '', '', 'granted', '', '', at FROM roll_reports WHERE id = ?`,
+		ids["evidence-requests"], ids["roll-reports"])
 	attendance := staffRoot + "meetings/" + ids["meetings"] + "/attendance"
 	s.Post(s.clerk, attendance, object{"attendees": []object{{"name": "老某"}}}).Want(204)
 	ids["meeting-attendees"] = s.Get(s.clerk, attendance).Text("items", 0, "id")
@@ -102,6 +106,7 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 			{"objection-steps", "text", of("objection-steps") + "/corrections", object{"text": ""}},
 			{"suggestions", "answer", notice + "/suggestions", object{"status": "open"}},
 			{"data-requests", "answer", "data-requests?status=done", object{"outcome": "open"}},
+			{"evidence-requests", "answer", of("motions") + "/evidence-requests", object{"outcome": "refused"}},
 			{"roll-reports", "answer", of("motions") + "/roll-reports", object{"outcome": "open"}},
 			{"lift-hearings", "text", of("lift-plans") + "/hearings", object{"property_id": "none"}},
 		} {

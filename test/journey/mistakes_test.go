@@ -204,13 +204,14 @@ func TestMistakenAnswerOfACaseAndTheErasureOfItsHistory(t *testing.T) {
 		s.Get(owner, "/api/v1/"+of("complaints")+"/files/"+wrong).Want(404)
 
 		s.correctRecord(of("suggestions"), object{"status": "not_adopted"}).Want(204)
+		s.correctRecord(of("evidence-requests"), object{"answer": "请勿外传"}).Want(204)
 		for _, kind := range []string{"mediations", "meeting-attendees", "project-papers"} {
 			s.withdrawRecord(of(kind)).Want(204)
 		}
 		s.exec("UPDATE complaints SET status = 'archived'")
 		s.correctAs(water, answer, object{"text": "再改"}).Code(409, "record_final")
 		s.Privacy.Retention = 30 * 24 * time.Hour
-		for _, want := range [][2]int{{6, 2}, {1, 1}} { // the project's paper stays
+		for _, want := range [][2]int{{7, 2}, {1, 1}} { // the project's paper stays
 			s.Wait(20 * 24 * time.Hour)
 			apitest.Check(s.T, s.Privacy.Erase(s.T.Context()))
 			if got := [2]int{s.count("SELECT COUNT(*) FROM record_corrections"),
@@ -218,5 +219,39 @@ func TestMistakenAnswerOfACaseAndTheErasureOfItsHistory(t *testing.T) {
 				s.T.Errorf("entries and files: %v, want %v", got, want)
 			}
 		}
+	})
+}
+
+func TestMistakenRefusalOfACase(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstate(h)
+		owner := e.bind("owner", e.homes[0], "owner")
+		filed := e.Post(owner, "/api/v1/complaints", object{"text": "台阶开裂", "estate_id": e.id, "contact": "none"}).Want(201)
+		path, own := cases+filed.Text("id"), "/api/v1/complaints/"+filed.Text("id")
+		refuse := func() string {
+			e.Post(e.clerk, path+"/refuse", word("reason", "repeated", "text", "看错了")).Want(200)
+			return "complaint-steps/" + e.Get(e.clerk, path).Text("steps", 1, "id")
+		}
+		step := refuse()
+		e.Post(e.Staff(model.RoleCommunity, apitest.Street+"001"), staffRoot+step+"/corrections",
+			object{"withdraw": true, "reason": "错"}).Code(409, "record_final")
+		e.withdrawRecord(step).Want(204)
+		e.withdrawRecord(step).Want(404)
+		if got := e.Get(owner, own); got.Text("status") != "submitted" || got.Text("due_at") != filed.Text("due_at") ||
+			len(got.Items("steps")) != 1 {
+			t.Errorf("the case: %s", got.Raw)
+		}
+		e.wantInAnswer(owner, "/api/v1/inbox", "重新等受理了")
+		e.wantInAnswer(e.clerk, path+"/corrections", `"withdrawn":"不予受理（`+e.day(0)[:4]+"年", "重复", "看错了")
+
+		e.waitDays(40)
+		apitest.Check(t, h.Complaints.HandleDue(t.Context()))
+		e.wantInAnswer(e.clerk, staffRoot+"inbox", "逾期未办结")
+
+		step = refuse()
+		e.Privacy.Retention = 30 * 24 * time.Hour
+		e.waitDays(31)
+		apitest.Check(t, e.Privacy.Erase(t.Context()))
+		e.withdrawRecord(step).Code(409, "record_final")
 	})
 }

@@ -114,6 +114,8 @@ func TestTheBundleGoesToScrutineersAndToOwnersWhomTheStreetAnswered(t *testing.T
 			t.Errorf("the street is not told: %s", todo.Raw)
 		}
 		answer := staff + "/evidence-requests/" + listed.Text("items", 0, "id") + "/answer"
+		record := "evidence-requests/" + listed.Text("items", 0, "id")
+		s.correctRecord(record, object{"outcome": "granted"}).Code(409, "record_final")
 		s.Post(h.Staff(model.RoleStreet, apitest.Street), answer, map[string]any{"status": "refused"}).Want(422)
 		s.Post(s.clerk, answer, map[string]any{"status": "refused", "answer": "请写明用途"}).Want(204)
 		s.Post(s.clerk, answer, map[string]any{"status": "granted"}).Code(409, "evidence_request_answered")
@@ -130,6 +132,15 @@ func TestTheBundleGoesToScrutineersAndToOwnersWhomTheStreetAnswered(t *testing.T
 				t.Errorf("%d lines of %s, want %d", n, action, want)
 			}
 		}
+
+		link := s.Post(owner, "/api/v1/file-links", object{"paths": []string{path + "/evidence.zip"}}).Text("items", 0, "url")
+		s.correctRecord(record, object{"outcome": "refused", "answer": "点错了"}).Want(204)
+		denied("refused")
+		s.Get("", link).Code(403, "evidence_not_granted")
+		s.wantInAnswer(owner, "/api/v1/inbox", "答复改了：街道没有同意")
+		s.correctRecord(record, object{"outcome": "granted"}).Code(422, "invalid_request")
+		s.correctRecord(record, object{"outcome": "granted", "answer": ""}).Want(204)
+		s.Get(owner, path+"/evidence.zip").Want(200)
 		s.Get(h.Staff(model.RoleAuditor, apitest.Street), auditLog).Want(200)
 	})
 }

@@ -51,6 +51,7 @@ func Register(a *api.API, s *api.Services) {
 	add("lift-hearings", "lift_hearings", model.PlanLifts, s.Lifts.HearingRecord)
 	add("data-requests", "data_requests", model.EditRegistry, s.Privacy.RequestRecord)
 	add("roll-reports", "roll_reports", model.DraftMotions, s.Voting.Roll.ReportRecord)
+	add("evidence-requests", "evidence_requests", model.AnswerEvidence, s.Voting.Authority.EvidenceRequestRecord)
 	add("assessment-objections", "assessment_objections", model.ConductAssessments, s.Assessment.ObjectionRecord)
 
 	h := handlers{Services: s}

@@ -1,7 +1,7 @@
 // A clerk enters the wrong mark, answer, picture, step or whole record, and recovers.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { answeredCase, bind, makePerson, phone } from '../phone/world.mjs'
+import { answeredCase, ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
@@ -68,6 +68,26 @@ test('the resident sees that an answer was corrected', async (t) => {
     .getByText(/换的是二楼的灯（.*改过）/)
     .first()
     .waitFor()
+})
+
+test('a case that was refused by mistake waits for acceptance again', async (t) => {
+  const person = makePerson()
+  const filed = { text: '台阶开裂', estate_id: estate.id }
+  const { id } = await ask('POST', '/complaints', filed, await bind(person, estate.homes[1].id))
+  await call(token, 'POST', `/complaints/${id}/refuse`, { reason: 'repeated', text: '已经反映过' })
+  const { page, dialog, click, send } = await at('street', '/complaints/' + id)
+  await click(/^更正：.*的记录/)
+  await fill(dialog, WITHDRAW)
+  await inspect(page, 'correct-refusal')
+  await send('确认撤销')
+  await page.getByRole('button', { name: '受理', exact: true }).waitFor()
+  await click(/^更正：/)
+  await dialog.getByText('已撤销：不予受理').waitFor()
+  await inspect(page, 'correct-refusal-history')
+  const resident = await phone(t, person)
+  await resident.go('inbox/index')
+  await resident.tap('您反映的事，重新等受理了')
+  await resident.sees('社区很快就看')
 })
 
 test('a supervision visit is withdrawn, and can still be read', async () => {

@@ -13,8 +13,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/corrections"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
 )
 
 // In a bundle each choice stands beside its exact area, which can identify a home. Scrutineers
@@ -29,6 +31,8 @@ var EraseEvidenceRequests = store.DeleteRows("evidence_requests")
 
 const (
 	evidenceReason vault.Field = "evidence_request.reason"
+
+	refusalNeedsReason = "不同意提供的，请填写理由"
 
 	ownEvidenceRequest = "SELECT * FROM evidence_requests WHERE motion_id = ? AND resident_id = ?"
 	reopenRequest      = `UPDATE evidence_requests SET status = 'open', reason = ?, answer = '', answered_by = '',
@@ -109,11 +113,11 @@ func (s *Service) ListEvidenceRequests(ctx context.Context, motionID string,
 func (s *Service) AnswerEvidenceRequest(ctx context.Context, caller model.Caller, m *model.Motion, id string,
 	status model.EvidenceStatus, answer string) error {
 	answer = strings.TrimSpace(answer)
-	verb, text := "grant_request", "街道同意给您核验材料了"
+	verb := "grant_request"
 	if status == model.EvidenceRefused {
-		verb, text = "refuse_request", "街道没有同意给您核验材料"
+		verb = "refuse_request"
 		if answer == "" {
-			return fault.InvalidField("body.answer", "不同意提供的，请填写理由")
+			return fault.InvalidField("body.answer", refusalNeedsReason)
 		}
 	}
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
@@ -129,11 +133,55 @@ func (s *Service) AnswerEvidenceRequest(ctx context.Context, caller model.Caller
 		if done.RowsAffected == 0 {
 			return ErrEvidenceAnswered
 		}
-		err = messages.Send(tx, []string{r.ResidentID}, messages.Notification{Kind: "evidence_request",
-			AboutType: "motion", AboutID: m.ID, Text: text + "\n" + m.Title, PushText: text}, s.Now())
-		if err != nil {
+		if err := s.notifyOfAnswer(tx, m, r, evidenceHeadlines[status]); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.AnswerEvidence, m, verb, strings.TrimSpace(r.Home+" "+answer))
 	})
+}
+
+var evidenceHeadlines = map[model.EvidenceStatus]string{
+	model.EvidenceGranted: "街道同意给您核验材料了",
+	model.EvidenceRefused: "街道没有同意给您核验材料",
+}
+
+func (s *Service) notifyOfAnswer(tx *gorm.DB, m *model.Motion, r *model.EvidenceRequest, headline string) error {
+	return messages.Send(tx, []string{r.ResidentID}, messages.Notification{Kind: "evidence_request",
+		AboutType: "motion", AboutID: m.ID, Text: headline + "\n" + m.Title, PushText: headline}, s.Now())
+}
+
+// EvidenceRequestRecord opens the answer to a request for correction.
+func (s *Service) EvidenceRequestRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
+	q, err := store.One[model.EvidenceRequest](db, "request "+id, "SELECT * FROM evidence_requests WHERE id = ?", id)
+	if err != nil {
+		return nil, err
+	}
+	m, err := motion.Read(db, q.MotionID)
+	if err != nil {
+		return nil, err
+	}
+	r := &corrections.Record{Row: q, Audited: m,
+		Note: "核验材料可能认出具体住户，已经下载的无法收回，是否下载过见操作记录。申请人可在手机的“消息”里看到更正。",
+		Fields: []corrections.Field{
+			corrections.OneOf("outcome", "结果", &q.Status,
+				corrections.Choice{Value: string(model.EvidenceGranted), Label: "同意提供"},
+				corrections.Choice{Value: string(model.EvidenceRefused), Label: "不予提供"}),
+			corrections.Text("answer", "答复内容", &q.Answer, 500).Optional(),
+		},
+		Apply: func(made corrections.Correction) error {
+			if q.Status == model.EvidenceRefused && q.Answer == "" {
+				return corrections.Invalid("answer", refusalNeedsReason)
+			}
+			if q.Answer != "" && !made.Has("answer") {
+				return corrections.Invalid("answer", "结果改了，请一并修改或删去原来的答复内容")
+			}
+			now := s.Now()
+			q.AnsweredBy, q.AnsweredAt = caller.ID, &now
+			return s.notifyOfAnswer(db, m, q, "答复改了："+evidenceHeadlines[q.Status])
+		},
+	}
+	if q.Status == model.EvidenceOpen {
+		r.Final = "尚未答复"
+	}
+	return r, registry.CheckArea(caller, m.AreaCode)
 }

@@ -59,6 +59,9 @@ async function reveal(reason: string) {
 
 async function taken() {
   taking.value = undefined
+  await changed()
+}
+async function changed() {
   await opened.refresh()
   emit('changed')
 }
@@ -95,7 +98,7 @@ async function taken() {
             <span>
               {{ doneWords(step) }}{{ step.corrected_at && '（已更正）' }}
               <FileLinks :paths="step.file_ids.map((id) => pathOf({ id }))" words="查看附图" />
-              <CorrectButton v-if="step.by === 'staff' && step.step !== 'file'" :id="step.id" of="complaint-steps" :name="dayAndTime(step.at) + ' 的记录'" @corrected="opened.refresh" />
+              <CorrectButton v-if="step.by === 'staff' && step.step !== 'file'" :id="step.id" of="complaint-steps" :name="dayAndTime(step.at) + ' 的记录'" @corrected="changed" />
               <small>{{ [step.text, step.detail].filter(Boolean).join('　') }}</small>
             </span>
           </li>

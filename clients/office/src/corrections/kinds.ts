@@ -22,4 +22,5 @@ export type Kind =
   | 'lift-hearings'
   | 'data-requests'
   | 'roll-reports'
+  | 'evidence-requests'
   | 'assessment-objections'

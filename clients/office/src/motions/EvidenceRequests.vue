@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import CorrectButton from '../corrections/CorrectButton.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { dayAndTime } from '../words'
@@ -51,6 +52,7 @@ async function answer(reason: string) {
         {{ request.status === 'granted' ? '已同意提供' : '不予提供' }}（{{ request.answered_by?.name }}）{{
           request.answer
         }}
+        <CorrectButton :id="request.id" of="evidence-requests" :name="request.home + ' 的申请'" @corrected="refresh" />
       </p>
     </div>
     <PageTurner v-if="requests" v-model="page" :total="requests.total" :size="SIZE" />
