@@ -242,7 +242,7 @@ func TestMistakenRefusalOfACase(t *testing.T) {
 			t.Errorf("the case: %s", got.Raw)
 		}
 		e.wantInAnswer(owner, "/api/v1/inbox", "重新等受理了")
-		e.wantInAnswer(e.clerk, path+"/corrections", `"withdrawn":"不予受理（`+e.day(0)[:4]+"年", "重复", "看错了")
+		e.wantInAnswer(e.clerk, path+"/corrections", `"withdrawn":"不予受理（`+e.day(0)[:4]+"年", "同一事项正在办理", "看错了")
 
 		e.waitDays(40)
 		apitest.Check(t, h.Complaints.HandleDue(t.Context()))
