@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"gongdi/cmd/demo"
 	"gongdi/config"
-	"gongdi/internal/demo"
 	smsstandin "gongdi/internal/sms/standin"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model/quantity"

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"gongdi/internal/demo"
-	"gongdi/internal/demo/county"
+	"gongdi/cmd/demo"
+	"gongdi/cmd/demo/county"
 )
 
 type generateCommand struct {

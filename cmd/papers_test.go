@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"gongdi/cmd/demo"
 	"gongdi/config"
-	"gongdi/internal/demo"
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/service/document/papertest"

@@ -15,7 +15,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/apitest"
-	"gongdi/internal/demo"
+	"gongdi/cmd/demo"
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"

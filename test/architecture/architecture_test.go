@@ -63,7 +63,7 @@ var layers = [][]string{
 		"api/staff/lifts", "api/staff/reports", "api/staff/accounts", "api/staff/system", "api/staff/endings"},
 	{"api/staff/corrections", "api/staff/registry", "api/staff/projects", "api/staff/committees"},
 	{"api/server"},
-	{"internal/demo"},
+	{"cmd/demo"},
 	{"cmd"},
 	{""},
 }
@@ -222,7 +222,7 @@ var readByAll = map[string]string{
 // exceptions are tables that a package, or one below it, names although another
 // one owns them.
 var exceptions = []struct{ pkg, tables, reason string }{
-	{"internal/demo", "areas buildings estates properties staff survey_homes survey_responses units",
+	{"cmd/demo", "areas buildings estates properties staff survey_homes survey_responses units",
 		"a thousand homes of the demo, and a county to measure with, are written at once"},
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
@@ -242,7 +242,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.
-var exceptedWriters = []string{"internal/demo", "service/identity", "service/county"}
+var exceptedWriters = []string{"cmd/demo", "service/identity", "service/county"}
 
 // named are a package's tables: those it reads and those it writes, each with a
 // place where it does.

@@ -36,7 +36,7 @@ func TestSentencesForPeopleHoldNoCodes(t *testing.T) {
 	for _, folder := range spoken {
 		err := filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || headings[path] ||
-				strings.HasPrefix(path, "internal/demo/") {
+				strings.HasPrefix(path, "cmd/demo/") {
 				return err
 			}
 			files := token.NewFileSet()

@@ -15,7 +15,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/api/apitest"
-	"gongdi/internal/demo/county"
+	"gongdi/cmd/demo/county"
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"

@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/api/apitest"
-	"gongdi/internal/demo/county"
+	"gongdi/cmd/demo/county"
 	"gongdi/internal/store"
 	"gongdi/model"
 )

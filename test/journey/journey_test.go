@@ -20,7 +20,7 @@ import (
 // an owner.
 func roster(t testing.TB) []byte {
 	t.Helper()
-	content, err := os.ReadFile("../../internal/demo/demodata/roster.xlsx")
+	content, err := os.ReadFile("../../cmd/demo/demodata/roster.xlsx")
 	apitest.Check(t, err)
 	return content
 }

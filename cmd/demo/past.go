@@ -7,7 +7,7 @@ import (
 	"runtime/debug"
 	"time"
 
-	"gongdi/internal/demo/county"
+	"gongdi/cmd/demo/county"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
 )
