@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"gorm.io/gorm"
+
+	"gongdi/model/quantity"
 )
 
 const (
@@ -192,4 +194,18 @@ func InsertNew(tx *gorm.DB, row any) (bool, error) {
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// ReplaceFrom stores the row that is valid for a code from a day on, in a table with the columns code, valid_from and
+// valid_until. The row before it ends on the day before; one that began on that day or later is deleted.
+func ReplaceFrom[T any](tx *gorm.DB, row *T, code string, from quantity.Date) error {
+	err := tx.Where("code = ? AND valid_from >= ?", code, from).Delete(new(T)).Error
+	if err == nil {
+		err = tx.Model(new(T)).Where("code = ? AND (valid_until = '' OR valid_until >= ?)", code, from).
+			UpdateColumn("valid_until", from.AddDays(-1)).Error
+	}
+	if err != nil {
+		return fmt.Errorf("end the former row of %s: %w", code, err)
+	}
+	return tx.Create(row).Error
 }

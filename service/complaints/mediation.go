@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/county"
 	"gongdi/service/document"
 )
 
@@ -138,8 +139,7 @@ func (s *Service) Agreement(ctx context.Context, caller model.Caller, c *model.C
 	if err != nil {
 		return err
 	}
-	area, err := store.One[model.Area](s.DB.Read(ctx), "area "+c.AreaCode, "SELECT * FROM areas WHERE code = ?",
-		c.AreaCode)
+	area, err := county.ReadArea(s.DB.Read(ctx), c.AreaCode)
 	if err != nil {
 		return err
 	}

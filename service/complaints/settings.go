@@ -63,10 +63,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 			row.ContactName = s.Vault.Seal(departmentContact, d.Contact)
 			row.ContactPhone = s.Vault.Seal(departmentPhone, d.Phone)
 		}
-		if err := endValidRow(tx, "departments", row.Code, today); err != nil {
-			return err
-		}
-		if err := tx.Create(&row).Error; err != nil {
+		if err := county.SaveDepartment(tx, row); err != nil {
 			return fmt.Errorf("set department %s: %w", d.Code, err)
 		}
 		var areas []string // whose figures name it
@@ -123,28 +120,12 @@ func (s *Service) RetireDepartment(ctx context.Context, caller model.Caller, cod
 			return fault.New(fault.Conflict, ErrDepartmentNeeded.Code,
 				fmt.Sprintf("该部门还有 %d 件未办结的诉求，请办结或改派后再停用", open))
 		}
-		err = tx.Exec("UPDATE departments SET valid_until = ? WHERE code = ? AND valid_until = ''",
-			quantity.DateOf(s.Now()).AddDays(-1), code).Error
-		if err != nil {
+		if err := county.RetireDepartment(tx, code, quantity.DateOf(s.Now())); err != nil {
 			return fmt.Errorf("retire department %s: %w", code, err)
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.SetRouting, Verb: "retire",
 			ObjectType: "department", ObjectID: code})
 	})
-}
-
-// endValidRow ends the row that holds, so that another can follow from a day on:
-// one of the same day is replaced.
-func endValidRow(tx *gorm.DB, table, code string, from quantity.Date) error {
-	err := errors.Join(
-		tx.Exec("DELETE FROM "+table+" WHERE code = ? AND valid_from >= ?", code, from).Error,
-		tx.Exec("UPDATE "+table+" SET valid_until = ? WHERE code = ? AND (valid_until = '' OR valid_until >= ?)",
-			from.AddDays(-1), code, from).Error,
-	)
-	if err != nil {
-		return fmt.Errorf("end what held of %s: %w", code, err)
-	}
-	return nil
 }
 
 func (s *Service) changeSetting(ctx context.Context, tx *gorm.DB, caller model.Caller, what, code string) error {
@@ -186,7 +167,7 @@ func (s *Service) SetCategory(ctx context.Context, caller model.Caller, ch Categ
 		}
 		c.ValidFrom, c.ValidUntil = today, ""
 		err = ownCategories.Write(tx, caller, c.Code, c, func() error {
-			return errors.Join(endValidRow(tx, "complaint_categories", c.Code, today), tx.Create(&c).Error)
+			return store.ReplaceFrom(tx, &c, c.Code, today)
 		})
 		if err != nil {
 			return fmt.Errorf("set category %s: %w", ch.Code, err)

@@ -1,5 +1,5 @@
 // Package county holds what the streets of an installation share, and what each sets for itself:
-// the county's profile, its departments, and a street's own settings over the county's.
+// the county's profile, its areas and departments, and a street's own settings over the county's.
 package county
 
 import (

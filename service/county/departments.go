@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -119,6 +120,17 @@ func (d *Directory) CodesByName(area string) map[string]string {
 		}
 	}
 	return codes
+}
+
+// SaveDepartment stores a department as it is from its ValidFrom on.
+func SaveDepartment(tx *gorm.DB, row model.Department) error {
+	return store.ReplaceFrom(tx, &row, row.Code, row.ValidFrom)
+}
+
+// RetireDepartment ends a department on the day before from.
+func RetireDepartment(tx *gorm.DB, code string, from quantity.Date) error {
+	return tx.Exec("UPDATE departments SET valid_until = ? WHERE code = ? AND valid_until = ''", from.AddDays(-1),
+		code).Error
 }
 
 // RenameOffice gives the office of a street the name that follows from the street's.

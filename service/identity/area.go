@@ -89,7 +89,7 @@ func (s *Service) insertDivision(tx *gorm.DB, above, street NamedArea) error {
 		{Code: above.Code, Name: above.Name, Type: model.County, CreatedAt: s.Now()},
 		{Code: street.Code, Name: street.Name, Type: model.Street, Parent: above.Code, CreatedAt: s.Now()},
 	}
-	if err := tx.Create(&areas).Error; err != nil {
+	if err := county.AddAreas(tx, areas...); err != nil {
 		return err
 	}
 	return county.Install(tx, areas[0], areas[1])

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/county"
 )
 
 // ErrHasAccounts says that a database is past its first start.
@@ -88,11 +89,11 @@ func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedA
 }
 
 // replaceAreas puts a county and a street in the place of the seeded ones, unless estates lie elsewhere.
-func (s *Service) replaceAreas(tx *gorm.DB, county, street NamedArea) error {
+func (s *Service) replaceAreas(tx *gorm.DB, above, street NamedArea) error {
 	// Streets of the same county that were added by command stay, with all that lies in them.
 	const added = "SELECT code FROM areas WHERE type = 'street' AND added_later = 1 AND parent = ? AND code <> ?"
 	var kept []string
-	if err := tx.Raw(added, county.Code, street.Code).Scan(&kept).Error; err != nil {
+	if err := tx.Raw(added, above.Code, street.Code).Scan(&kept).Error; err != nil {
 		return fmt.Errorf("look for added streets: %w", err)
 	}
 	kept = append(kept, street.Code)
@@ -104,9 +105,11 @@ func (s *Service) replaceAreas(tx *gorm.DB, county, street NamedArea) error {
 	if elsewhere > 0 {
 		return fault.InvalidField("body.area.street_code", "已导入的名册属于另一个街道代码，不能更改")
 	}
-	err = tx.Exec("DELETE FROM areas WHERE SUBSTR(code, 1, 9) NOT IN ? OR code = ?", kept, street.Code).Error
+	if err = county.DeleteAreasOutside(tx, kept); err == nil {
+		err = county.DeleteArea(tx, street.Code)
+	}
 	if err != nil {
 		return fmt.Errorf("replace the areas: %w", err)
 	}
-	return s.insertDivision(tx, county, street)
+	return s.insertDivision(tx, above, street)
 }

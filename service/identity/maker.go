@@ -8,9 +8,9 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/county"
 	"gongdi/service/document"
 )
 
@@ -39,7 +39,7 @@ func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (document.
 
 // OfficeOf is the office of an area, in whose name its papers go out.
 func OfficeOf(db *gorm.DB, areaCode string) (string, error) {
-	area, err := store.One[model.Area](db, "area "+areaCode, "SELECT * FROM areas WHERE code = ?", areaCode)
+	area, err := county.ReadArea(db, areaCode)
 	if err != nil {
 		return "", err
 	}

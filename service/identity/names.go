@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
+	"gongdi/service/county"
 )
 
 // Names gives the names of accounts by id, or their usernames where they have
@@ -45,7 +46,7 @@ func (s *Service) SetTelephone(ctx context.Context, caller model.Caller, code, n
 		number = roster.Clean(number, 40) // as it was written: 0857-…
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Exec("UPDATE areas SET telephone = ? WHERE code = ?", number, code).Error; err != nil {
+		if err := county.SetTelephone(tx, code, number); err != nil {
 			return fmt.Errorf("set the telephone of area %s: %w", code, err)
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{
@@ -56,7 +57,7 @@ func (s *Service) SetTelephone(ctx context.Context, caller model.Caller, code, n
 
 // HasArea refuses, with not found, an area that is not the caller's part of the division.
 func (s *Service) HasArea(ctx context.Context, caller model.Caller, code string) (*model.Area, error) {
-	area, err := store.One[model.Area](s.DB.Read(ctx), "area "+code, "SELECT * FROM areas WHERE code = ?", code)
+	area, err := county.ReadArea(s.DB.Read(ctx), code)
 	if err == nil && !caller.Covers(area.Code) {
 		return nil, fault.ErrNotFound
 	}

@@ -80,7 +80,7 @@ func (s *Service) insertArea(ctx context.Context, tx *gorm.DB, by model.Caller, 
 		(!covers || !slices.ContainsFunc(d.Streets, func(s model.Area) bool { return s.Code == area.Parent })):
 		return fault.InvalidField("body.code", "社区代码的前 9 位应为您辖区内一个街道的代码")
 	}
-	if err := tx.Create(&area).Error; err != nil {
+	if err := county.AddAreas(tx, area); err != nil {
 		return fmt.Errorf("add area %s: %w", area.Code, err)
 	}
 	if only, isOnly := d.FindStreet(""); isOnly && area.Type == model.Street {
@@ -115,7 +115,7 @@ func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name st
 		return area, err
 	}
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		found, err := store.One[model.Area](tx, "area "+code, "SELECT * FROM areas WHERE code = ?", code)
+		found, err := county.ReadArea(tx, code)
 		if err != nil {
 			return err
 		}
@@ -141,8 +141,10 @@ func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name st
 
 func saveAreaName(tx *gorm.DB, area model.Area, former string) error {
 	var within []string // their figures name the street's office
-	err := errors.Join(tx.Exec("UPDATE areas SET name = ? WHERE code = ?", area.Name, area.Code).Error,
-		tx.Raw("SELECT code FROM areas WHERE code BETWEEN ?", access.Area(area.Code)).Scan(&within).Error)
+	err := county.SetAreaName(tx, area.Code, area.Name)
+	if err == nil {
+		err = tx.Raw("SELECT code FROM areas WHERE code BETWEEN ?", access.Area(area.Code)).Scan(&within).Error
+	}
 	switch {
 	case err != nil:
 		return fmt.Errorf("rename area %s: %w", area.Code, err)

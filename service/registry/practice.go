@@ -11,13 +11,14 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/access"
+	"gongdi/service/county"
 )
 
 // AddPracticeArea stores a community outside the county and returns its code.
 func (s *Service) AddPracticeArea(ctx context.Context, name string) (string, error) {
 	code := (access.PracticeAreas + rand.Text())[:12]
 	area := model.Area{Code: code, Name: name, Type: model.Community, Parent: model.StreetOf(code), CreatedAt: s.Now()}
-	if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Create(&area).Error }); err != nil {
+	if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return county.AddAreas(tx, area) }); err != nil {
 		return "", fmt.Errorf("add a practice area: %w", err)
 	}
 	return code, nil

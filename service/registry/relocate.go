@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/county"
 	"gongdi/service/endings"
 	"gongdi/service/messages"
 )
@@ -124,7 +125,7 @@ func (s *Service) PrepareRelocation(r *endings.Run) error {
 	case e.RetiredAt != nil:
 		return ErrEstateRetired
 	case r.Status == model.EndingEffective:
-		_, err := ReadArea(r.Tx, m.From.AreaCode) // reverting an import removes its empty communities
+		_, err := county.ReadArea(r.Tx, m.From.AreaCode) // reverting an import removes its empty communities
 		if errors.Is(err, fault.ErrNotFound) || m.To != (EstatePlace{e.Name, e.AreaCode}) {
 			return ErrEstateChanged
 		}
@@ -146,24 +147,19 @@ func checkDestination(r *endings.Run, code string) error {
 	if street := model.StreetOf(code); street != "" && street != model.StreetOf(r.AreaCode) {
 		return ErrOtherStreet
 	}
-	area, err := ReadArea(r.Tx, code)
+	area, err := county.ReadArea(r.Tx, code)
 	if errors.Is(err, fault.ErrNotFound) || err == nil && area.Type != model.Community {
 		return fault.InvalidField("body.area_code", "本街道没有这个社区")
 	}
 	return err
 }
 
-// ReadArea reads a county, street or community.
-func ReadArea(db *gorm.DB, code string) (*model.Area, error) {
-	return store.One[model.Area](db, "area "+code, "SELECT * FROM areas WHERE code = ?", code)
-}
-
 // ReadAreas reads the area that an estate leaves and the one that it joins.
 func (m Relocation) ReadAreas(db *gorm.DB) (from, to *model.Area, err error) {
-	if from, err = ReadArea(db, m.From.AreaCode); err != nil {
+	if from, err = county.ReadArea(db, m.From.AreaCode); err != nil {
 		return nil, nil, err
 	}
-	to, err = ReadArea(db, m.To.AreaCode)
+	to, err = county.ReadArea(db, m.To.AreaCode)
 	return from, to, err
 }
 

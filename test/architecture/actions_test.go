@@ -28,7 +28,8 @@ func TestEveryActionHasItsWord(t *testing.T) {
 		parsed[path] = file
 		return err
 	}
-	if err := errors.Join(filepath.WalkDir("service", parse), filepath.WalkDir("internal", parse)); err != nil {
+	if err := errors.Join(filepath.WalkDir("service", parse), filepath.WalkDir("internal", parse),
+		filepath.WalkDir("cmd/demo", parse)); err != nil {
 		t.Fatal(err)
 	}
 	takes := map[string]int{} // where a function takes its verb: those of a package by its folder, and exported ones

@@ -167,10 +167,10 @@ var owners = map[string]string{
 	"service/sms":         "sms_days sms_messages sms_runs",
 	"service/system":      "alarms",
 	"service/calendar":    "holidays",
-	"service/county":      "area_settings",
+	"service/county":      "area_settings areas departments",
 	"service/changes":     "figure_changes",
 	"service/complaints": `complaint_alerts complaint_categories complaint_handlers complaint_joins complaint_steps
-		complaint_words complaints departments emergency_numbers hotline_tickets mediations`,
+		complaint_words complaints emergency_numbers hotline_tickets mediations`,
 	"service/evidence": "signing_keys",
 	"internal/files":   "files",
 	"service/funds": `bank_lists bank_movements bank_rows fund_raises ledger_lines ledgers maintenance_balances
@@ -189,7 +189,7 @@ var owners = map[string]string{
 	"service/projects": `estate_findings estate_managements project_dates project_days project_money project_papers
 		project_problems project_reports project_steps project_works projects`,
 	"service/committees": "body_members foundings resident_bodies",
-	"service/registry": `deaths former_labels areas binding_tries bindings buildings estates former_owners owners properties
+	"service/registry": `deaths former_labels binding_tries bindings buildings estates former_owners owners properties
 		property_changes representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers`,
 	"service/reporting": "figure_versions figures overview_days",
 	"service/safety":    "platform_events safety_checks",
@@ -222,16 +222,15 @@ var readByAll = map[string]string{
 // exceptions are tables that a package, or one below it, names although another
 // one owns them.
 var exceptions = []struct{ pkg, tables, reason string }{
-	{"cmd/demo", "areas buildings estates properties staff survey_homes survey_responses units",
+	{"cmd/demo", "buildings estates properties staff survey_homes survey_responses units",
 		"a thousand homes of the demo, and a county to measure with, are written at once"},
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},
-	{"service/county", "bindings departments", "a resident's street is that of their homes; a new county has its own names"},
+	{"service/county", "bindings", "a resident's street is that of their homes"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "former_labels lift_plans lift_shares owners staff",
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked; transfers cite old doors"},
-	{"service/identity", "areas", "the county and its street are there before any estate, for accounts belong to them"},
 	{"service/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
 		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
 	{"service/registry", "endings motions residents roll_properties",
@@ -242,7 +241,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.
-var exceptedWriters = []string{"cmd/demo", "service/identity", "service/county"}
+var exceptedWriters = []string{"cmd/demo"}
 
 // named are a package's tables: those it reads and those it writes, each with a
 // place where it does.
@@ -421,7 +420,7 @@ var (
 	inSQL         = regexp.MustCompile(`\b(DELETE FROM|INSERT INTO|UPDATE|FROM|JOIN)\s+([a-z_]+)`)
 	gormReads     = []string{"Model", "Take", "First", "Last", "Find", "Table"}
 	gormWrites    = []string{"Create", "CreateInBatches", "Save", "Delete", "FirstOrCreate"}
-	storeWrites   = []string{"InsertRows", "InsertAll", "UpdateRows"}
+	storeWrites   = []string{"InsertRows", "InsertAll", "UpdateRows", "ReplaceFrom"}
 	storeErasures = []string{"DeleteRows", "EmptyColumns"}
 	gormNamings   = schema.NamingStrategy{}
 )

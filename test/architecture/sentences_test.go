@@ -35,8 +35,7 @@ func TestSentencesForPeopleHoldNoCodes(t *testing.T) {
 	read := 0
 	for _, folder := range spoken {
 		err := filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {
-			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || headings[path] ||
-				strings.HasPrefix(path, "cmd/demo/") {
+			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || headings[path] {
 				return err
 			}
 			files := token.NewFileSet()

@@ -18,6 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/changes"
+	"gongdi/service/county"
 	"gongdi/service/voting/motion"
 )
 
@@ -84,7 +85,7 @@ func (b *builder) createAreas(tx *gorm.DB) error {
 				Type: model.Community, Parent: street, CreatedAt: b.size.Until})
 		}
 	}
-	return tx.Clauses(clause.OnConflict{DoNothing: true}).CreateInBatches(areas, 200).Error
+	return county.AddAreas(tx.Clauses(clause.OnConflict{DoNothing: true}), areas...)
 }
 
 // timeBeforeEnd is an instant so many days, and some hours, before the end.

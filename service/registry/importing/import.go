@@ -18,6 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/access"
 	"gongdi/service/audit"
+	"gongdi/service/county"
 	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
 )
@@ -290,7 +291,12 @@ func (e *entry) enterAreas(d *division) error {
 		}
 	}
 	e.report.Changes.Communities, e.report.Changes.Estates = len(d.fresh), len(estates)
-	return errors.Join(insertRows(e, d.fresh), insertRows(e, estates))
+	if e.isStoring() {
+		if err := county.AddAreas(e.tx, d.fresh...); err != nil {
+			return fmt.Errorf("add the list's communities: %w", err)
+		}
+	}
+	return insertRows(e, estates)
 }
 
 func insertRows[T any](e *entry, rows []T) error {

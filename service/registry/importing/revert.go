@@ -13,6 +13,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/changes"
+	"gongdi/service/county"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -280,7 +281,7 @@ func (r *reversal) removeCommunities() error {
 		table, err := r.DB.Referring(r.tx, "area_code", "@code", map[string]any{"code": code},
 			"audit_log", "endings", "overview_days")
 		if err == nil && table == "" {
-			err = r.tx.Exec("DELETE FROM areas WHERE code = ?", code).Error
+			err = county.DeleteArea(r.tx, code)
 		}
 		if err != nil {
 			return fmt.Errorf("remove community %s: %w", code, err)
