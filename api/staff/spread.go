@@ -9,16 +9,9 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/identity"
-	"gongdi/service/notices"
-	"gongdi/service/surveys"
+	"gongdi/service/registry"
 	"gongdi/service/voting/doors"
 )
-
-// doorsOf asks for a page of the doors that are still to be reminded.
-type doorsOf struct {
-	Building, Unit string
-	Offset, Limit  int
-}
 
 // spread helps to spread word of a thing whose routes lie under a path: what
 // it says, and who has still to be reminded.
@@ -27,7 +20,7 @@ type spread[T any] struct {
 	right     model.Right
 	under     func(api.Route) api.RouteOn[T]
 	doorText  func(context.Context, T) (doorcode.DoorText, error)
-	toRemind  func(ctx context.Context, thing T, of doorsOf) ([]document.Reminder, int64, error)
+	toRemind  func(ctx context.Context, thing T, of registry.DoorFilter) ([]document.Reminder, int64, error)
 	messages  func(context.Context, T, *SpreadPath) (*api.Body[mailingsBody], error)
 }
 
@@ -39,7 +32,7 @@ func (h *Handlers) RegisterSpreads(a *api.API) {
 		doorText: func(_ context.Context, m *model.Motion) (doorcode.DoorText, error) {
 			return h.Voting.Doors.DoorText(m)
 		},
-		toRemind: func(ctx context.Context, m *model.Motion, of doorsOf) ([]document.Reminder, int64, error) {
+		toRemind: func(ctx context.Context, m *model.Motion, of registry.DoorFilter) ([]document.Reminder, int64, error) {
 			return h.Voting.Doors.ToRemind(ctx, api.Caller(ctx), m,
 				doors.Query{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})
 		},
@@ -54,9 +47,8 @@ func (h *Handlers) RegisterSpreads(a *api.API) {
 			}
 			return text, err
 		},
-		toRemind: func(ctx context.Context, n *model.Notice, of doorsOf) ([]document.Reminder, int64, error) {
-			return h.Notices.ToRemind(ctx, api.Caller(ctx), n,
-				notices.Readers{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})
+		toRemind: func(ctx context.Context, n *model.Notice, of registry.DoorFilter) ([]document.Reminder, int64, error) {
+			return h.Notices.ToRemind(ctx, api.Caller(ctx), n, of)
 		},
 	})
 }
@@ -67,9 +59,8 @@ func (h *Handlers) SpreadSurveys(a *api.API) {
 		path: "/surveys/{id}", tag: SurveysTag, right: model.EnterSurveys, under: h.OnSurvey,
 		messages: splitOneMessage(h, h.Surveys.ReadMailing),
 		doorText: func(_ context.Context, v *model.Survey) (doorcode.DoorText, error) { return h.Surveys.DoorText(v) },
-		toRemind: func(ctx context.Context, v *model.Survey, of doorsOf) ([]document.Reminder, int64, error) {
-			return h.Surveys.ToRemind(ctx, api.Caller(ctx), v,
-				surveys.DoorsAsked{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})
+		toRemind: func(ctx context.Context, v *model.Survey, of registry.DoorFilter) ([]document.Reminder, int64, error) {
+			return h.Surveys.ToRemind(ctx, api.Caller(ctx), v, of)
 		},
 	})
 }
@@ -97,6 +88,10 @@ type SpreadPath struct {
 type SpreadDoors struct {
 	Building string `query:"building" maxLength:"64"`
 	Unit     string `query:"unit" maxLength:"64"`
+}
+
+func (d SpreadDoors) filterPage(offset, limit int) registry.DoorFilter {
+	return registry.DoorFilter{Building: d.Building, Unit: d.Unit, Page: registry.Page{Offset: offset, Limit: limit}}
 }
 
 type kitBody struct {
@@ -143,7 +138,7 @@ func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
 	api.Page
 	SpreadDoors
 }) (*api.Body[api.List[reminderBody]], error) {
-	rows, total, err := s.toRemind(ctx, thing, doorsOf{in.Building, in.Unit, in.Offset(), in.PageSize})
+	rows, total, err := s.toRemind(ctx, thing, in.filterPage(in.Offset(), in.PageSize))
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +157,7 @@ func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, 
 	return func(ctx context.Context, thing T, in *reminderBookIn) (*api.File, error) {
 		var all []document.Reminder
 		for {
-			rows, total, err := s.toRemind(ctx, thing, doorsOf{in.Building, in.Unit, len(all), doorsAtOnce})
+			rows, total, err := s.toRemind(ctx, thing, in.filterPage(len(all), doorsAtOnce))
 			if err != nil {
 				return nil, err
 			}

@@ -13,6 +13,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/changes"
+	"gongdi/service/registry"
 	"gongdi/service/surveys"
 )
 
@@ -160,7 +161,7 @@ func (s *Street) answeredByMany(ctx context.Context, v *model.Survey) error {
 
 // doorToDoor has so many of so many homes answer at the door.
 func (s *Street) doorToDoor(ctx context.Context, v *model.Survey, some, of int) error {
-	doors, _, err := s.Surveys.Doors(ctx, s.clerk, v, surveys.DoorsAsked{Limit: 2000})
+	doors, _, err := s.Surveys.Doors(ctx, s.clerk, v, registry.DoorFilter{Page: registry.Page{Limit: 2000}})
 	if err != nil {
 		return err
 	}

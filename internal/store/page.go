@@ -1,6 +1,7 @@
 package store
 
 import (
+	"database/sql"
 	"errors"
 	"fmt"
 	"strings"
@@ -73,6 +74,24 @@ func One[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
 		return nil, NotFound(fmt.Errorf("read %s: %w", of, err))
 	}
 	return &row, nil
+}
+
+// ReadNames maps the first of a query's two text columns to the second. Of equal keys the last row wins.
+func ReadNames(db *gorm.DB, query string, args ...any) (map[string]string, error) {
+	rows, err := db.Raw(query, args...).Rows()
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	names := map[string]string{}
+	for rows.Next() {
+		var key, name sql.NullString
+		if err := rows.Scan(&key, &name); err != nil {
+			return nil, err
+		}
+		names[key.String] = name.String
+	}
+	return names, rows.Err()
 }
 
 // NotFound turns the error of a query that found no row into fault.ErrNotFound.

@@ -47,13 +47,9 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 	if err != nil {
 		return err
 	}
-	labels := map[string]string{}
-	var categories []model.Category
-	if err := db.Raw("SELECT * FROM complaint_categories ORDER BY valid_from").Scan(&categories).Error; err != nil {
+	labels, err := store.ReadNames(db, "SELECT code, label FROM complaint_categories ORDER BY valid_from")
+	if err != nil {
 		return fmt.Errorf("read the categories: %w", err)
-	}
-	for _, c := range categories {
-		labels[c.Code] = c.Label
 	}
 	lines := make([]document.CaseLine, 0, len(rows))
 	for i := range rows {

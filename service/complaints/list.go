@@ -41,14 +41,10 @@ const categoryLabels = "SELECT code, label FROM complaint_categories WHERE " + v
 
 // describeRows adds what a row is recognised by: its category and first words.
 func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []ListedCase) error {
-	var categories []struct{ Code, Label string }
 	today := quantity.DateOf(s.Now())
-	if err := s.DB.Read(ctx).Raw(categoryLabels, today, today).Scan(&categories).Error; err != nil {
+	labels, err := store.ReadNames(s.DB.Read(ctx), categoryLabels, today, today)
+	if err != nil {
 		return fmt.Errorf("read the labels of categories: %w", err)
-	}
-	labels := make(map[string]string, len(categories))
-	for _, c := range categories {
-		labels[c.Code] = c.Label
 	}
 	for i := range rows {
 		rows[i].CategoryName = labels[rows[i].CategoryCode]

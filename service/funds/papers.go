@@ -282,13 +282,9 @@ UNION ALL SELECT e.id, CONCAT(e.name, '改造') AS label FROM estates e WHERE e.
 
 // purposesIn names an area and all purposes in it.
 func purposesIn(db *gorm.DB, area string) (name string, labels map[string]string, err error) {
-	var rows []struct{ ID, Label string }
-	if err := db.Raw(purposesOfArea, access.Area(area), access.Area(area)).Scan(&rows).Error; err != nil {
+	labels, err = store.ReadNames(db, purposesOfArea, access.Area(area), access.Area(area))
+	if err != nil {
 		return "", nil, fmt.Errorf("name the purposes of area %s: %w", area, err)
-	}
-	labels = map[string]string{}
-	for _, r := range rows {
-		labels[r.ID] = r.Label
 	}
 	if err := db.Raw("SELECT name FROM areas WHERE code = ?", area).Scan(&name).Error; err != nil {
 		return "", nil, fmt.Errorf("name area %s: %w", area, err)

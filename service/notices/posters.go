@@ -8,6 +8,7 @@ import (
 	"gongdi/service/doorcode"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
+	"gongdi/service/registry"
 )
 
 // DoorText is what a stairwell is told of a notice. It refuses with
@@ -78,11 +79,11 @@ func untilWords(n *model.Notice) string {
 // ToRemind lists the households that have neither read a running notice nor
 // been told of it, in walking order, as far as the caller may see.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, n *model.Notice,
-	q Readers) ([]document.Reminder, int64, error) {
+	q registry.DoorFilter) ([]document.Reminder, int64, error) {
 	if n.StatusAt(s.Now()) != model.NoticeIsPublished {
 		return nil, 0, nil
 	}
-	q.Missing = true
+	q.Pending = true
 	homes, total, err := s.ReadersOf(ctx, caller, n, q)
 	if err != nil {
 		return nil, 0, err

@@ -154,23 +154,13 @@ type Reader struct {
 	ToldAt      *time.Time `json:"told_in_person_at,omitempty"`
 }
 
-// Readers narrows the list of households.
-type Readers struct {
-	Missing        bool   // only those who have still to be told
-	Building, Unit string // labels, which recur in other estates
-	UnitID         string
-	Offset, Limit  int
-}
-
 // ReadersOf lists the households of a notice's audience whom the caller looks
 // after, in walking order.
 func (s *Service) ReadersOf(ctx context.Context, caller model.Caller, n *model.Notice,
-	q Readers) ([]Reader, int64, error) {
-	l := audienceOf(caller, n, q.Missing)
-	if q.Missing {
+	q registry.DoorFilter) ([]Reader, int64, error) {
+	l := audienceOf(caller, n, q.Pending)
+	if q.Pending {
 		l.Where += " AND " + notTold
 	}
-	return registry.PageOfDoors[Reader](s.DB.Read(ctx), l, registry.DoorFilter{
-		Building: q.Building, Unit: q.Unit, UnitID: q.UnitID, Page: registry.Page{Offset: q.Offset, Limit: q.Limit},
-	})
+	return registry.PageOfDoors[Reader](s.DB.Read(ctx), l, q)
 }

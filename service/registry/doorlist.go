@@ -40,6 +40,7 @@ func findEstatePage(db *gorm.DB, p Page, query string, args ...any) (estatePage,
 type DoorFilter struct {
 	Building, Unit string // labels, which recur in other estates
 	UnitID         string
+	Pending        bool // only homes still to be told or asked; each list adds its own condition
 	Page
 }
 

@@ -108,14 +108,11 @@ func (t *AuditTrail) readNames(ctx context.Context, kind string, ids []string) (
 	}
 	slices.Sort(ids)
 	for some := range slices.Chunk(slices.Compact(ids), 500) {
-		var rows []struct{ ID, Name string }
-		err := t.DB.Read(ctx).Raw("SELECT * FROM ("+objectNames[kind]+") n WHERE id IN ?", some).Scan(&rows).Error
+		found, err := store.ReadNames(t.DB.Read(ctx), "SELECT id, name FROM ("+objectNames[kind]+") n WHERE id IN ?", some)
 		if err != nil {
 			return nil, fmt.Errorf("name the audit log's objects of type %s: %w", kind, err)
 		}
-		for _, row := range rows {
-			names[row.ID] = row.Name
-		}
+		maps.Copy(names, found)
 	}
 	return names, nil
 }

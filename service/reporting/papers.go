@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -115,14 +116,9 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, m
 		}
 		byArea[f.Area] = r
 	}
-	var areas []model.Area
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM areas WHERE code BETWEEN ?",
-		access.Area(area)).Scan(&areas).Error; err != nil {
+	names, err := store.ReadNames(s.DB.Read(ctx), "SELECT code, name FROM areas WHERE code BETWEEN ?", access.Area(area))
+	if err != nil {
 		return nil, fmt.Errorf("name the parts of area %s: %w", area, err)
-	}
-	names := map[string]string{}
-	for _, a := range areas {
-		names[a.Code] = a.Name
 	}
 	for _, code := range slices.Sorted(maps.Keys(byArea)) {
 		r := byArea[code]

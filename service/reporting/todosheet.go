@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
@@ -227,13 +228,9 @@ func (s *Service) casesTo(ctx context.Context, caller model.Caller, at *Estate, 
 	if !caller.Role.May(model.ReadComplaints) {
 		return nil
 	}
-	var labels []struct{ Code, Label string }
-	if err := s.DB.Read(ctx).Raw(categoryLabels).Scan(&labels).Error; err != nil {
+	words, err := store.ReadNames(s.DB.Read(ctx), categoryLabels)
+	if err != nil {
 		return fmt.Errorf("read the categories: %w", err)
-	}
-	words := map[string]string{}
-	for _, l := range labels {
-		words[l.Code] = l.Label
 	}
 	now := s.Now()
 	for _, w := range caseWork {

@@ -30,19 +30,11 @@ func joinAnswer(v *model.Survey) string {
 	return " LEFT JOIN " + table + " r ON r.survey_id = h.survey_id AND r.party_id = h.property_id"
 }
 
-// DoorsAsked narrows the homes of a survey: with Open to those that are still
-// to be asked, and to a building or a unit by its label.
-type DoorsAsked struct {
-	Open           bool
-	Building, Unit string
-	Offset, Limit  int
-}
-
 // Doors lists the homes that a member of staff looks after in walking order:
-// building, unit, from the top floor as rooms are numbered. With Open only those
+// building, unit, from the top floor as rooms are numbered. With Pending only those
 // that are still to be asked.
 func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Survey,
-	q DoorsAsked) ([]Door, int64, error) {
+	q registry.DoorFilter) ([]Door, int64, error) {
 	l := registry.DoorList{
 		Of: "the doors of survey " + v.ID, Caller: caller,
 		AreaCode: caller.AreaCode, // a questionnaire follows its vote, also out of its own area
@@ -51,10 +43,8 @@ func (s *Service) Doors(ctx context.Context, caller model.Caller, v *model.Surve
 		Columns: doorColumns, JoinArgs: []any{v.ID},
 		Joins: "JOIN survey_homes h ON h.survey_id = ? AND h.property_id = p.id" + joinAnswer(v),
 	}
-	if q.Open {
+	if q.Pending {
 		l.Tables, l.Where = l.Tables+joinAnswer(v), l.Where+" AND r.party_id IS NULL AND h.visit <> 'refused'"
 	}
-	return registry.PageOfDoors[Door](s.DB.Read(ctx), l, registry.DoorFilter{
-		Building: q.Building, Unit: q.Unit, Page: registry.Page{Offset: q.Offset, Limit: q.Limit},
-	})
+	return registry.PageOfDoors[Door](s.DB.Read(ctx), l, q)
 }

@@ -266,22 +266,9 @@ JOIN estates e ON e.id = h.estate_id WHERE h.survey_id = @id UNION SELECT DISTIN
 JOIN units u ON u.id = h.unit_id WHERE h.survey_id = @id`
 
 func (s *Service) placeNames(ctx context.Context, surveyID string) (map[string]string, error) {
-	names, err := readNames(s.DB.Read(ctx), partNames, map[string]any{"id": surveyID})
+	names, err := store.ReadNames(s.DB.Read(ctx), partNames, map[string]any{"id": surveyID})
 	if err != nil {
 		return nil, fmt.Errorf("name the parts of survey %s: %w", surveyID, err)
-	}
-	return names, nil
-}
-
-// readNames takes a query that gives id and label.
-func readNames(db *gorm.DB, query string, args ...any) (map[string]string, error) {
-	var rows []struct{ ID, Label string }
-	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
-		return nil, err
-	}
-	names := make(map[string]string, len(rows))
-	for _, row := range rows {
-		names[row.ID] = row.Label
 	}
 	return names, nil
 }

@@ -7,6 +7,7 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/messages"
+	"gongdi/service/registry"
 )
 
 // DoorText is what a stairwell is told of a survey. It refuses with
@@ -32,11 +33,11 @@ func (s *Service) DoorText(v *model.Survey) (doorcode.DoorText, error) {
 // ToRemind lists the homes that are still to be asked while a survey is open,
 // in walking order, as far as the caller may see.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, v *model.Survey,
-	q DoorsAsked) ([]document.Reminder, int64, error) {
+	q registry.DoorFilter) ([]document.Reminder, int64, error) {
 	if v.StatusAt(s.Now()) != model.SurveyOpen {
 		return nil, 0, nil
 	}
-	q.Open = true
+	q.Pending = true
 	doors, total, err := s.Doors(ctx, caller, v, q)
 	rows := make([]document.Reminder, 0, len(doors))
 	for _, d := range doors {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/registry"
@@ -62,7 +63,7 @@ func (s *Service) nameBuildings(ctx context.Context, answers []TextAnswer) error
 	for i, a := range answers {
 		ids[i] = a.buildingID
 	}
-	names, err := readNames(s.DB.Read(ctx), buildingNames, ids)
+	names, err := store.ReadNames(s.DB.Read(ctx), buildingNames, ids)
 	if err != nil {
 		return fmt.Errorf("name the buildings of answers: %w", err)
 	}

@@ -8,6 +8,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/notices"
+	"gongdi/service/registry"
 )
 
 func (h *handlers) registerReaders(a *api.API) {
@@ -29,9 +30,9 @@ func (h *handlers) listReaders(ctx context.Context, notice *model.Notice, in *st
 	Unit     string `query:"unit" maxLength:"64"`
 	UnitID   string `query:"unit_id" maxLength:"64" doc:"one unit; building and unit match those labels in every estate"`
 }) (*api.Body[api.List[notices.Reader]], error) {
-	return api.AnswerPage(h.Notices.ReadersOf(ctx, api.Caller(ctx), notice, notices.Readers{
-		Missing: in.Missing, Building: in.Building, Unit: in.Unit, UnitID: in.UnitID,
-		Offset: in.Offset(), Limit: in.PageSize,
+	return api.AnswerPage(h.Notices.ReadersOf(ctx, api.Caller(ctx), notice, registry.DoorFilter{
+		Pending: in.Missing, Building: in.Building, Unit: in.Unit, UnitID: in.UnitID,
+		Page: registry.Page{Offset: in.Offset(), Limit: in.PageSize},
 	}))
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
+	"gongdi/service/registry"
 	"gongdi/service/surveys"
 )
 
@@ -167,7 +168,8 @@ func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *st
 	Open bool `query:"open" doc:"only those that are still to be asked"`
 }) (*api.Body[api.List[surveys.Door]], error) {
 	return api.AnswerPage(h.Surveys.Doors(ctx, api.Caller(ctx), survey,
-		surveys.DoorsAsked{Open: in.Open, Building: in.Building, Unit: in.Unit, Offset: in.Offset(), Limit: in.PageSize}))
+		registry.DoorFilter{Pending: in.Open, Building: in.Building, Unit: in.Unit,
+			Page: registry.Page{Offset: in.Offset(), Limit: in.PageSize}}))
 }
 
 func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struct {
