@@ -1,0 +1,162 @@
+package bench
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"net/url"
+	"os"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/internal/store/dbtest"
+)
+
+const (
+	newcomers       = 320 // in a round
+	newcomersAtOnce = 16
+)
+
+// BenchmarkNewcomers measures a resident's first visit, seven requests, in estates of 500 and of 5,000 homes.
+// GONGDI_BENCH_BASELINE names the program of an earlier release, which then runs in the same rounds.
+func BenchmarkNewcomers(b *testing.B) {
+	programs := map[string]string{"": buildProgram(b)}
+	if baseline := os.Getenv("GONGDI_BENCH_BASELINE"); baseline != "" {
+		programs["baseline-"] = baseline
+	}
+	for engine := range dbtest.EmptyAddresses(b) {
+		for _, liveTally := range []string{"participation", "full"} {
+			b.Run(engine+"/"+liveTally, func(b *testing.B) { compareNewcomers(b, programs, engine, liveTally) })
+		}
+	}
+}
+
+func compareNewcomers(b *testing.B, programs map[string]string, engine, liveTally string) {
+	var arms []func(round int)
+	cpu, rate := map[string][]float64{}, map[string][]float64{}
+	for prefix, path := range programs {
+		for _, homes := range []int{500, 5000} {
+			p, name := startProgram(b, path, dbtest.EmptyAddresses(b)[engine]), fmt.Sprint(prefix, homes)
+			arms = append(arms, func(round int) {
+				v := p.openVote(round, homes, liveTally)
+				used, began := p.readMetric("process_cpu_seconds_total"), time.Now()
+				v.receiveNewcomers()
+				rate[name] = append(rate[name], newcomers/time.Since(began).Seconds())
+				cpu[name] = append(cpu[name], (p.readMetric("process_cpu_seconds_total")-used)*1000/newcomers)
+				b.ReportMetric(p.readMetric("process_resident_memory_bytes")/(1<<20), name+"-MiB")
+			})
+		}
+	}
+	for round := range rounds {
+		for _, i := range rand.Perm(len(arms)) {
+			arms[i](round)
+		}
+	}
+	for name := range cpu {
+		b.ReportMetric(median(cpu[name]), name+"-cpu-ms")
+		b.ReportMetric(median(rate[name]), name+"-residents/s")
+		if baseline := "baseline-" + name; cpu[baseline] != nil {
+			b.ReportMetric(median(divide(cpu[name], cpu[baseline])), name+"-cpu/baseline")
+			b.ReportMetric(median(divide(rate[name], rate[baseline])), name+"-rate/baseline")
+		}
+	}
+	b.ReportMetric(median(divide(cpu["5000"], cpu["500"])), "cpu-5000/500")
+}
+
+// openVote is an owners' vote in an estate where nobody has logged in yet.
+type openVote struct {
+	*program
+	estate, motion, privacy string
+	owners                  []listedOwner
+	acknowledged            atomic.Int64
+}
+
+type listedOwner struct{ building, unit, room, name, document string }
+
+// inventOwner puts 20 homes in a unit and five units in a building.
+func inventOwner(round, i int) listedOwner {
+	document, sum := fmt.Sprintf("520523%d01%02d%03d", 1950+round, i/1000+1, i%1000), 0
+	for _, digit := range document {
+		sum = (sum + int(digit-'0')) * 2 % 11
+	}
+	return listedOwner{fmt.Sprint(i/100+1, "栋"), fmt.Sprint(i%100/20+1, "单元"), fmt.Sprintf("%d0%d", i%20/2+1, i%2+1),
+		string([]rune{'王', '松' + rune(i/70), '海' + rune(i%70)}), document + "10X98765432"[sum:sum+1]}
+}
+
+func (p *program) openVote(round, homes int, liveTally string) *openVote {
+	v, list := &openVote{program: p}, []byte("社区,小区,楼栋,单元,房号,建筑面积,产权人,身份证号\n")
+	for i := range homes {
+		o := inventOwner(round, i)
+		v.owners = append(v.owners, o)
+		list = fmt.Appendf(list, "测速社区,%c园小区,%s,%s,%s,%d.50,%s,%s\n", '梅'+rune(round), o.building, o.unit, o.room,
+			60+i%40+round, o.name, o.document)
+	}
+	rand.Shuffle(homes, func(i, j int) { v.owners[i], v.owners[j] = v.owners[j], v.owners[i] })
+	var imported struct{ Estates []struct{ ID string } }
+	var motion, privacy struct{ ID, Version string }
+	apitest.Check(p.b, p.call("POST /staff/roster-imports", p.clerk, list, &imported))
+	v.estate = imported.Estates[0].ID
+	apitest.Check(p.b, p.call("POST /staff/motions", p.clerk, object{"scope": object{"type": "estate", "id": v.estate},
+		"kind": "special", "title": "改造方案", "text": "是否同意？", "live_tally": liveTally,
+		"opens_at": time.Now(), "closes_at": time.Now().AddDate(0, 0, 20)}, &motion))
+	apitest.Check(p.b, p.call("POST /staff/motions/"+motion.ID+"/publish", p.clerk, nil, nil))
+	apitest.Check(p.b, p.call("GET /public/privacy", "", nil, &privacy))
+	v.motion, v.privacy = "/motions/"+motion.ID, privacy.Version
+	return v
+}
+
+func (v *openVote) receiveNewcomers() {
+	var next atomic.Int64
+	var group sync.WaitGroup
+	for range newcomersAtOnce {
+		group.Go(func() {
+			for i := next.Add(1); i <= newcomers && !v.b.Failed(); i = next.Add(1) {
+				if err := v.visit(v.owners[i]); err != nil {
+					v.b.Error(err)
+				}
+			}
+		})
+	}
+	if group.Wait(); v.b.Failed() {
+		v.b.FailNow()
+	}
+}
+
+// visit fails unless the tally holds every ballot that was acknowledged before it was requested.
+func (v *openVote) visit(o listedOwner) (err error) {
+	var got struct {
+		Token     string
+		Items     []struct{ ID, Room string }
+		MyBallots []struct {
+			VoterID string `json:"voter_id"`
+		} `json:"my_ballots"`
+		Participating struct{ Heads int64 }
+		Running       []struct{}
+	}
+	step := func(route string, body any) {
+		if err == nil {
+			err = v.call(route, got.Token, body, &got)
+		}
+	}
+	step("POST /auth/wechat", object{"code": v.wechat.LoginCode("owner-" + o.document)})
+	step("GET /estates/"+v.estate+"/properties?"+url.Values{"building": {o.building}, "unit": {o.unit}}.Encode(), nil)
+	for _, door := range got.Items {
+		if door.Room == o.room {
+			step("POST /me/bindings", object{"property_id": door.ID, "name": o.name, "id_last6": o.document[12:],
+				"relation": "owner", "privacy_version": v.privacy})
+		}
+	}
+	step("GET "+v.motion, nil)
+	for _, ballot := range got.MyBallots {
+		step("PUT "+v.motion+"/ballots/"+ballot.VoterID, object{"choice": []string{"agree", "oppose"}[rand.IntN(5)/4]})
+	}
+	cast := v.acknowledged.Add(1)
+	step("GET "+v.motion+"/tally", nil)
+	step("GET /me/home", nil)
+	if err == nil && (got.Participating.Heads < cast || len(got.Running) != 1) {
+		err = fmt.Errorf("%d of %d ballots counted, %d votes done", got.Participating.Heads, cast, len(got.Running))
+	}
+	return err
+}
