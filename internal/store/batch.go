@@ -22,16 +22,20 @@ const (
 	// slowBatch is how long the next batch waits for the one before it, so that a
 	// connection that hangs stops only those who use it.
 	slowBatch = 200 * time.Millisecond
+	// pauseFactor leaves a Batcher with a MaxPause a fifth of one core.
+	pauseFactor = 4
 )
 
-// Batcher serves calls that come at the same time with one piece of work. Nobody waits
-// for others to come: the first call is served at once, and those that come meanwhile
-// make the next batch.
+// Batcher serves calls that come at the same time with one piece of work. The first call is
+// served at once, and those that come meanwhile make the next batch.
 type Batcher[In, Out any] struct {
 	// Serve answers a batch: one result for each input in their order, or one error for all.
 	Serve func(ctx context.Context, inputs []In) ([]Out, error)
 	// Parallel lets a second batch run beside the first, when minSecondBatch calls wait.
 	Parallel bool
+	// MaxPause is for work that costs the same for one call as for many. While calls overlap, a batch is
+	// followed by a pause of pauseFactor times its own length, at most this long, in which the next one fills.
+	MaxPause time.Duration
 
 	mu      sync.Mutex
 	waiting []*batchCall[In, Out]
@@ -103,7 +107,9 @@ func (b *Batcher[In, Out]) serveWaiting() {
 	runtime.Gosched() // requests that have arrived and wait for a processor join the first batch
 	for calls := b.nextBatch(); len(calls) > 0; calls = b.nextBatch() {
 		successor := time.AfterFunc(slowBatch, b.serveWaiting)
+		began := time.Now()
 		results, err := b.serveBatch(calls)
+		pauses := b.MaxPause > 0 && len(calls)+b.countWaiting() > 1
 		for i, c := range calls {
 			if c.err = err; err == nil {
 				c.out = results[i]
@@ -113,7 +119,16 @@ func (b *Batcher[In, Out]) serveWaiting() {
 		if !successor.Stop() {
 			return
 		}
+		if pauses {
+			time.Sleep(min(pauseFactor*time.Since(began), b.MaxPause))
+		}
 	}
+}
+
+func (b *Batcher[In, Out]) countWaiting() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.waiting)
 }
 
 func (b *Batcher[In, Out]) serveBatch(calls []*batchCall[In, Out]) (results []Out, err error) {

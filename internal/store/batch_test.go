@@ -41,6 +41,32 @@ func TestCallsThatComeDuringABatchMakeTheNextWithoutThoseWhoLeft(t *testing.T) {
 	})
 }
 
+func TestOnlyOverlappingCallsWaitForAPause(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const ms = time.Millisecond
+		b := store.Batcher[time.Duration, int]{MaxPause: 50 * ms, Serve: func(_ context.Context, work []time.Duration) ([]int, error) {
+			time.Sleep(work[0])
+			return slices.Repeat([]int{len(work)}, len(work)), nil
+		}}
+		began := time.Now() // on the bubble's clock
+		b.Do(t.Context(), 10*ms)
+		b.Do(t.Context(), 10*ms)
+		if took := time.Since(began); took != 20*ms {
+			t.Errorf("two calls in a row take %s", took)
+		}
+		for work, pause := range map[time.Duration]time.Duration{5 * ms: 20 * ms, 100 * ms: 50 * ms} {
+			began = time.Now()
+			go b.Do(t.Context(), work)
+			time.AfterFunc(work+pause-ms, func() { b.Do(t.Context(), 0) })
+			synctest.Wait()
+			if shared, _ := b.Do(t.Context(), 0); shared != 2 || time.Since(began) != work+pause {
+				t.Errorf("after %s of work, %d calls are served at %s", work, shared, time.Since(began))
+			}
+			synctest.Wait()
+		}
+	})
+}
+
 func TestASecondBatchRunsBesideTheFirstOnceEightWaitAndNoThird(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		begun, end := make(chan int, 3), make(chan struct{})

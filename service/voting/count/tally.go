@@ -181,10 +181,12 @@ func (t *Tally) sortParts() {
 
 // InWalkingOrder puts 2栋 before 10栋.
 func InWalkingOrder(a, b Part) int {
-	return cmp.Or(
-		cmp.Compare(roster.SortKey(a.Building), roster.SortKey(b.Building)),
-		cmp.Compare(roster.SortKey(a.Unit), roster.SortKey(b.Unit)),
-	)
+	if a.Building != b.Building {
+		if order := cmp.Compare(roster.SortKey(a.Building), roster.SortKey(b.Building)); order != 0 {
+			return order
+		}
+	}
+	return cmp.Compare(roster.SortKey(a.Unit), roster.SortKey(b.Unit))
 }
 
 func addTo(t *vote.Totals, row tallyRow) {
@@ -205,7 +207,7 @@ func addTo(t *vote.Totals, row tallyRow) {
 }
 
 func partIn(parts *[]Part, building, unit string) *vote.Totals {
-	for i := range *parts {
+	for i := len(*parts) - 1; i >= 0; i-- { // rows come part by part
 		if p := &(*parts)[i]; p.Building == building && p.Unit == unit {
 			return &p.Totals
 		}
