@@ -152,13 +152,17 @@ WHERE l.resident_id = t.resident_id AND l.staff_id = t.staff_id
 AND l.about_type = t.about_type AND l.about_id = t.about_id AND (l.at > t.at OR l.at = t.at AND l.id > t.id))`
 )
 
+// ToResident is the condition that a message is not for a staff account. Written as an equality, it would make
+// SQLite read the messages of all residents through the index on staff_id.
+const ToResident = "LENGTH(staff_id) = 0"
+
 // ofReader says whose messages a caller reads: their own, and as an account of
 // the office none of those that they have as a resident.
 func ofReader(caller model.Caller) string {
 	if caller.Kind == model.StaffSession {
 		return "staff_id = ?"
 	}
-	return "resident_id = ? AND staff_id = ''"
+	return "resident_id = ? AND " + ToResident
 }
 
 // InboxOf reads the caller's messages, the newest first: a resident's as one for

@@ -41,7 +41,7 @@ const (
 	consentsLeft = `SELECT c.* FROM template_consents c WHERE c.resident_id IN ? AND c.allowed > 0
 AND EXISTS (SELECT 1 FROM wechat_accounts a WHERE a.resident_id = c.resident_id AND a.app_id = ?)`
 	messagesSent = `SELECT resident_id, about_id, kind, push_state, push_granted FROM resident_tidings
-WHERE about_id IN ? AND kind IN ? AND staff_id = ''`
+WHERE about_id IN ? AND kind IN ? AND ` + ToResident
 )
 
 // FindReachable returns the residents to whom WeChat would now deliver one of some kinds of message: they use

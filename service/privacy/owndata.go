@@ -14,6 +14,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
+	"gongdi/service/messages"
 	"gongdi/service/registry"
 	"gongdi/service/sms"
 )
@@ -184,7 +185,8 @@ FROM evidence_requests r JOIN motions m ON m.id = r.motion_id WHERE r.resident_i
 	{"message_consents", "SELECT template_id, allowed, updated_at FROM template_consents WHERE resident_id = @id", nil},
 	{"message_consent_entries", `SELECT template_id, delta, reason, source, at FROM consent_entries
 WHERE resident_id = @id ORDER BY at, id`, nil},
-	{"messages", `SELECT kind, text, at, read_at FROM resident_tidings WHERE resident_id = @id AND staff_id = ''
+	{"messages", `SELECT kind, text, at, read_at FROM resident_tidings
+WHERE resident_id = @id AND ` + messages.ToResident + `
 ORDER BY at`, nil},
 	{"files", `SELECT id, media_type, size, about_type, created_at FROM files
 WHERE owner_kind = 'resident' AND owner_id = @id ORDER BY created_at`, nil},

@@ -54,7 +54,8 @@ func (h Homes) buildFrom(db *store.DB, estates string, ofEstates ...any) (string
 	}
 	from, args := "FROM properties p"+index+" WHERE p.estate_id IN ("+estates+")", slices.Clone(ofEstates)
 	if len(buildings)+len(units) > 0 {
-		from = `FROM buildings b CROSS JOIN units u ON u.building_id = b.id CROSS JOIN properties p
+		from = "FROM buildings b CROSS JOIN units u ON u.building_id = b.id CROSS JOIN properties p" +
+			db.ForceIndex("properties_place") + `
 ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE b.estate_id IN (` + estates + ")"
 	}
 	narrow := func(asked bool, term string, values ...any) {
