@@ -161,8 +161,11 @@ func execPlain(tx *gorm.DB, statement string, args ...[]any) error {
 }
 
 func execEach(tx *gorm.DB, statement string, rows [][]any) error {
-	if len(rows) == 0 {
+	switch len(rows) {
+	case 0:
 		return nil
+	case 1:
+		return execPlain(tx, statement, rows[0]) // from the connection's cache
 	}
 	ctx := tx.Statement.Context
 	prepared, err := tx.Statement.ConnPool.PrepareContext(ctx, statement)
