@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -70,15 +71,20 @@ var (
 	errWrongContentType = fault.New(fault.Unreadable, "content_type_unsupported", "请求内容的格式不支持")
 )
 
+// StatusOf returns the HTTP status that a fault is answered with.
+func StatusOf(e *fault.Error) int {
+	if e.Is(errMethod) {
+		return http.StatusMethodNotAllowed
+	}
+	return cmp.Or(statuses[e.Kind], http.StatusInternalServerError)
+}
+
 // newProblem answers with a fault, and counts what is refused only for now.
 func newProblem(e *fault.Error) *Problem {
 	if e.Kind == fault.TooMany || e.Kind == fault.Unavailable {
 		refusedForNow.WithLabelValues(e.Code).Inc()
 	}
-	status, ok := statuses[e.Kind]
-	if !ok {
-		status = http.StatusInternalServerError
-	}
+	status := StatusOf(e)
 	p := &Problem{
 		Type: "about:blank", Title: http.StatusText(status), Status: status,
 		Detail: e.Detail, Code: e.Code, extra: e.Extra, retryAfter: e.RetryAfter,
