@@ -1,8 +1,8 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
-	_ "embed"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -17,13 +17,11 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/gin-gonic/gin"
 
+	"gongdi/api/reference"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/evidence"
 )
-
-//go:embed docs.html
-var docsPage []byte
 
 func newOpenAPIConfig(version string) huma.Config {
 	config := huma.DefaultConfig("Gongdi 共缔", version)
@@ -37,7 +35,6 @@ func newOpenAPIConfig(version string) huma.Config {
 	config.Components.Schemas.RegisterTypeAlias(reflect.TypeFor[opinion.Decimal](), reflect.TypeFor[decimalSchema]())
 	config.Components.Schemas.RegisterTypeAlias(reflect.TypeFor[opinion.Hundredths](), reflect.TypeFor[float64]())
 	config.Components.Responses = map[string]*huma.Response{"Problem": {
-		Description: "what is wrong, in words for the person",
 		Content: map[string]*huma.MediaType{
 			"application/problem+json": {Schema: problemSchema(config.Components.Schemas)},
 		},
@@ -106,28 +103,33 @@ var (
 // Document is the OpenAPI 3.1 description of all routes. It is indented, except for
 // lists of strings and objects of one member.
 func (a *API) Document() ([]byte, error) {
-	text, err := json.MarshalIndent(a.huma.OpenAPI(), "", " ")
+	var text bytes.Buffer
+	compact, err := a.document()
+	if err == nil {
+		err = json.Indent(&text, compact, "", " ")
+	}
 	if err != nil {
 		return nil, fmt.Errorf("describe the routes: %w", err)
 	}
-	return shortValue.ReplaceAllFunc(text, func(value []byte) []byte { return lineBreak.ReplaceAll(value, nil) }), nil
+	return shortValue.ReplaceAllFunc(text.Bytes(),
+		func(value []byte) []byte { return lineBreak.ReplaceAll(value, nil) }), nil
 }
 
 func (a *API) serveDocument() {
 	// Made once, when all routes are there, and without the indent.
-	short := sync.OnceValues(func() ([]byte, error) { return json.Marshal(a.huma.OpenAPI()) })
+	a.document = sync.OnceValues(func() ([]byte, error) {
+		if err := reference.Apply(a.huma.OpenAPI()); err != nil {
+			return nil, err
+		}
+		return json.Marshal(a.huma.OpenAPI())
+	})
 	a.engine.GET("/openapi.json", func(c *gin.Context) {
-		text, err := short()
+		text, err := a.document()
 		if err != nil {
 			writeProblem(c, problemOf(c.Request.Context(), err))
 			return
 		}
 		c.Data(http.StatusOK, "application/vnd.oai.openapi+json;version=3.1", text)
-	})
-	a.engine.GET("/docs", func(c *gin.Context) {
-		c.Header("Content-Security-Policy", "default-src 'none'; connect-src 'self'; script-src 'unsafe-inline'; style-src "+
-			"'unsafe-inline'; frame-ancestors 'none'")
-		c.Data(http.StatusOK, "text/html; charset=utf-8", docsPage)
 	})
 }
 

@@ -15,3 +15,8 @@ var Built embed.FS
 //
 //go:embed resident/weapp.zip
 var MiniProgram []byte
+
+// Reference is the page of the API reference, which needs no build.
+//
+//go:embed reference/index.html reference/viewer.*
+var Reference embed.FS

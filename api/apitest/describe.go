@@ -2,12 +2,16 @@ package apitest
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"gongdi/api/reference"
 )
 
 // holdAgainstDescription fails the test when an answer is not what the API's
@@ -37,12 +41,29 @@ func (h *App) holdAgainstDescription(request *http.Request, response *http.Respo
 	}
 	var value any
 	Check(h.T, json.Unmarshal(raw, &value))
+	if problem, ok := value.(map[string]any); ok && mediaType == "application/problem+json" {
+		h.checkErrorIsListed(operation.OperationID, fmt.Sprint(problem["code"]))
+	}
 	found := &huma.ValidateResult{}
 	huma.Validate(doc.Components.Schemas, content.Schema, huma.NewPathBuffer([]byte{}, 0), huma.ModeReadFromServer, value,
 		found)
 	if len(found.Errors) > 0 { // the first one says it; of a list each member would
 		h.T.Errorf("%s %s: %d is not as described, in %d places: %v", request.Method, operation.Path, response.StatusCode,
 			len(found.Errors), found.Errors[0])
+	}
+}
+
+// checkErrorIsListed fails the test when the reference leaves out a code that a resident's operation answers with.
+func (h *App) checkErrorIsListed(operationID, code string) {
+	h.T.Helper()
+	texts, err := reference.Load()
+	Check(h.T, err)
+	for _, task := range texts.Tasks {
+		for _, o := range task.Operations {
+			if o.ID == operationID && !slices.Contains(o.Errors, code) && !slices.Contains(texts.CommonErrors, code) {
+				h.T.Errorf("%s answers %s, which api/reference/operations.yaml does not list", o.ID, code)
+			}
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"net/http"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -30,7 +31,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 	}
 	want, err := os.ReadFile(golden)
 	apitest.Check(t, err)
-	if len(want) > 1_300_000 {
+	if len(want) > 1_400_000 {
 		t.Errorf("docs/openapi.json has %d bytes", len(want))
 	}
 	if !bytes.Equal(got, want) {
@@ -41,7 +42,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 func TestTheDescriptionIsSound(t *testing.T) {
 	h := apitest.SQLite(t)
 	served := h.Get("", "/openapi.json").Want(http.StatusOK)
-	if len(served.Raw) > 1250*len(h.API.Routes()) { // bytes a route; shared schemas are not repeated
+	if len(served.Raw) > 1350*len(h.API.Routes()) { // bytes a route; shared schemas are not repeated
 		t.Errorf("the description has %d bytes", len(served.Raw))
 	}
 	loader := openapi3.NewLoader()
@@ -98,9 +99,16 @@ func TestClosedListsOfWordsAreDescribed(t *testing.T) {
 func TestTheDocumentationNeedsNoOutsideHost(t *testing.T) {
 	h := apitest.SQLite(t)
 	page := h.Get("", "/docs").Want(http.StatusOK)
-	for _, sign := range []string{"http://", "https://", "//cdn", "src="} {
+	for _, sign := range []string{"http://", "https://", "//cdn", `="//`} {
 		if strings.Contains(string(page.Raw), sign) {
 			t.Errorf("the page holds %s", sign)
 		}
+	}
+	links := regexp.MustCompile(`(?:src|href)="(/.*?)"`).FindAllStringSubmatch(string(page.Raw), -1)
+	for _, link := range links {
+		h.Get("", link[1]).Want(http.StatusOK)
+	}
+	if policy := page.Header.Get("Content-Security-Policy"); len(links) < 4 || !strings.HasPrefix(policy, "default-src 'self';") {
+		t.Errorf("%d links under the policy %s", len(links), policy)
 	}
 }

@@ -40,6 +40,7 @@ func servePages(engine *gin.Engine, settings config.Settings) error {
 		c.Redirect(http.StatusFound, "/office/")
 	})
 	serveManual(engine)
+	serveReference(engine)
 	if err := serveClient(engine, "/office", "office/dist", ""); err != nil {
 		return err
 	}

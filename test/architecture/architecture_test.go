@@ -71,7 +71,8 @@ var layers = [][]string{
 // importers says which packages may import each library.
 var importers = map[string][]string{
 	"github.com/gin-gonic/gin":            {"api", "api/server"},
-	"github.com/danielgtaylor/huma/v2":    {"api"},
+	"github.com/danielgtaylor/huma/v2":    {"api", "api/reference"},
+	"github.com/swaggest/swgui":           {"api/server"},
 	"github.com/xuri/excelize/v2":         {"service/document", "service/registry/roster", "internal/workbook"},
 	"github.com/signintech/gopdf":         {"service/document"},
 	"github.com/silenceper/wechat/v2":     {"internal/wechat"},
@@ -529,7 +530,7 @@ func TestNoViewServesStaffAndResidents(t *testing.T) {
 	if err := errors.Join(err, json.Unmarshal(text, &api)); err != nil {
 		t.Fatal(err)
 	}
-	reached := map[bool]map[string]bool{true: {}, false: {}} // by whether staff do
+	reached := map[bool]map[string]bool{true: {}, false: {"Problem": true}} // by whether staff do; only they get its report
 	var follow func(from []byte, seen map[string]bool)
 	follow = func(from []byte, seen map[string]bool) {
 		for _, m := range schemaRef.FindAllSubmatch(from, -1) {

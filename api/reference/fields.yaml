@@ -1,0 +1,539 @@
+# Descriptions for the operations in examples.json. Every parameter and field that they reach needs one.
+parameters:
+  id: 路径中前一段所指对象的编号
+  voter_id: 表决权人编号；居民端取自表决的 my_ballots
+  property_id: 房屋编号
+  file_id: 文件编号
+  page: 页码，从 1 开始
+  page_size: 每页条数
+  size: 图片尺寸，thumb 为缩略图
+  q: 名称中的几个字
+  area: 有多个街道时，街道的区划代码
+  building: 楼栋，写法不限
+  unit: 单元，写法不限
+  status: 只列出这种状态的，如 open 进行中
+  outcomes: 是否附带已封存表决的结论
+  Idempotency-Key: 客户端生成的请求编号；重试时沿用，操作只生效一次
+  If-None-Match: 上次响应的 ETag；没有变化则返回 304
+
+fields:
+  abstain: 弃权
+  agree: 同意
+  alternates: 候补名额
+  amount_fen: 金额，分
+  annulled: 决定被撤销的记录，没有则为 null
+  anonymous: 是否匿名
+  area_m2: 面积，平方米，最多两位小数
+  audience: 面向的范围
+  balance_fen: 结算差额，分；正数应补，负数应退
+  building: 楼栋
+  building_id: 楼栋编号
+  cancelled: 取消的时间和原因
+  cast_at: 投票时间
+  choice: agree 同意，oppose 不同意，abstain 弃权
+  closes_at: 截止时间
+  code: 代码
+  collection_id: 按户筹资的编号
+  community: 社区名称
+  count_until: 计票截止时间，此后封存
+  created_at: 创建时间
+  danger: 险情：electric 用电，falling 坠落，fire 火灾，gas 燃气，injury 受伤，lift 电梯
+  due_on: 缴款截止日期
+  ended: 决定已失效：annulled 被撤销，replaced 被取代，partly_ended 部分失效
+  ended_text: 失效说明，须显示在结论之前
+  estate: 小区名称
+  estate_id: 小区编号
+  filed_at: 提交时间
+  follows_id: 上一轮的编号
+  format: 格式及其版本
+  gist: 诉求开头的几个字
+  heads: 人数
+  id: 编号
+  intro: 问卷说明
+  invalid: 无效票
+  items: 本页的内容
+  label: 显示名称
+  marks: 业主大会各议题的选择
+  method: yes_no 是否同意，choose_one 多选一，election 选举，assembly 业主大会
+  motion_id: 表决编号
+  name: 名称
+  nickname: 昵称
+  only_if: 认缴的附加条件
+  opens_at: 开始时间
+  oppose: 不同意
+  options: 所选选项的代码，与 agree 一起使用
+  order: 排名办法：heads_then_area 先人数后面积，sum_of_shares 两项占比之和
+  outcome: 结论：passed 通过，not_passed 未通过，undetermined 无法确定，partly_elected 部分当选，partly_passed 部分通过
+  participating: 参与表决
+  passed: 是否通过
+  pledge_id: 认缴编号
+  property_id: 房屋编号
+  purpose: 资金用途
+  question: 一句话的表决问题
+  questions: 题目
+  quorum_met: 参与比例是否达标
+  reason: 原因
+  receipt: 带签名的回执，请原样保存
+  ref: 表决权人在证据包里的代号
+  refund_due_fen: 现在可退的金额，分
+  relation: 与房屋的关系：owner 业主，tenant 租户，family 家属
+  replaced_by: 取代本决定的表决编号
+  replaces: 本表决通过后将取代的决定
+  replaces_text: 选票上关于取代的说明
+  roll: 名册总数
+  rule: 计票规则
+  seats: 最多可选几项，没有选项时为 0
+  sensitive_consents: 居民逐题同意回答的敏感题目的代码
+  signature: SM2 签名，DER 编码后转为 Base64
+  source: 资金来源，如 cash 现金，hpf 公积金，maintenance_fund 维修资金，in_kind 投工投劳
+  sources: 各资金来源的金额
+  subject: 表决事项的类别
+  summary: 摘要：做什么、多少钱、什么时候
+  text: 正文
+  tie: 平票时 revote 再次投票，或 lot 抽签
+  title: 标题
+  to_come_fen: 尚待缴纳的金额，分
+  total: 总条数
+  unit: 单元
+  unit_id: 单元编号
+  version_sm3: 所表决方案的 SM3 摘要
+  voter_id: 表决权人编号，只用于本次表决
+  withdrawn: 该选项已退出
+  withheld: 为免推算出个人而不予显示
+
+schemas:
+  Problem:
+    type: 固定为 about:blank
+    title: HTTP 状态的英文名称
+    status: HTTP 状态码
+    detail: 可直接显示给用户的中文提示
+    code: 供程序判断的错误码
+    errors: 有误的字段
+    missing: 须先完成的事项
+    report: 名册未能导入时的检查报告
+    version: 当前的版本号
+    at_most_fen: 允许的最大金额，分
+    allowed: 现在可以进行的操作
+  ProblemField:
+    location: 位置，如 body.choice
+    message: 中文原因
+  Post-auth-wechatRequest:
+    code: wx.login 返回的 code，只能用一次
+  ResidentEnteredBody:
+    token: 令牌，放在请求头 Authorization 的 Bearer 之后
+    expires_at: 过期时间，使用中自动顺延
+    resident: 当前账号
+  ResidentPersonBody: {}
+  PublicPrivacyBody:
+    text: 告知书全文，Markdown 格式
+    version: 告知书的版本，绑定时作为 privacy_version 传回
+  ResidentEstateChoicesBody:
+    practice: 供微信审核人员使用的虚构小区，开放期间才有
+  RegistryEstateName: {}
+  ResidentListUnitBody: {}
+  ResidentUnitBody:
+    homes: 房屋套数
+  ResidentListDoorBody: {}
+  ResidentDoorBody:
+    id: 房屋编号，即其他接口的 property_id
+    label: 完整门牌
+    floor: 楼层，不详时为 null
+    room: 房号
+    use: 用途，如 residential 住宅；不详时为空
+  Post-me-bindingsRequest:
+    name: 姓名；手机号与名册一致时可以不传
+    id_last6: 证件号码的后六位
+    phone_code: 微信手机号按钮返回的 code
+    privacy_version: 居民已同意的告知书版本
+  ResidentTieBody: &binding
+    id: 绑定编号
+    label: 完整门牌
+    status: pending 待核实，verified 已生效，rejected 未通过，ended 已结束
+    decided_at: 核实时间
+    pending_because: 刚提交的申请为何待核实：no_match 与名册不符，paused 自动核对已暂停，community 须社区核实
+    reason: 未通过的原因
+    telephone: 社区电话，可能为空
+  ResidentPlacedHome:
+    <<: *binding
+    lift_plans: 本单元的电梯方案
+  ResidentHomeBody:
+    homes: 我绑定的房屋
+    waiting: 待办事项，紧急的和先截止的在前
+    running: 我已办理、仍在进行的事项
+    upcoming: 已发布、尚未开始的表决
+    results: 七天内封存或取消的表决
+    asked: 我反映的问题
+    unread: 未读消息数
+    payments: 待缴的款项
+    balances: 电梯结算后未了结、又不属于待缴款的差额
+    collections: 按户筹资中我家的金额
+    disruptions: 今明两天的停水停电和施工
+    renewals: 小区的改造进展
+    scrutinies: 由我监票的表决
+    phone_masked: 脱敏的手机号，可能为空
+    site: 主办单位和备案信息
+  ResidentOwnCases:
+    items: 最近的几件
+    open: 最近的诉求中尚待答复的件数
+  ResidentRecentCase:
+    status: 办理状态
+  ResidentOpenBalanceBody:
+    label: 门牌
+  OwnAmount:
+    answered: 本户是否已认缴或缴款
+    asked_fen: 本户的金额，分
+    label: 门牌
+    status: 筹资的状态
+  ResidentDisruptionBody:
+    from: 开始时间
+    until: 结束时间
+    kind: 公告类别
+    notice_id: 公告编号
+  AudienceBody:
+    type: 街道、社区、小区、楼栋或单元
+  ResidentPlanTitle:
+    asks_consent: 占用本户专有部分，业主尚未答复
+    displaced: 已有其他方案生效
+    voted: 当前版本已提交表决
+  ResidentPaymentBody:
+    label: 门牌
+  PurposeBody:
+    id: 电梯方案或小区的编号
+    type: lift 加装电梯，estate 小区改造
+  ResidentRenewalBody:
+    days: 今明两天的施工安排
+    stopped_on: 项目终止的日期
+    works_done_bp: 工程进度，万分比
+  DayBody:
+    "on": 日期
+    place: 楼栋或单元，全小区时为空
+    text: 施工内容
+  ResidentFinishedVote:
+    at: 封存或取消的时间
+    cancelled: 是否已取消
+  ResidentTaskBody:
+    type: 事项的种类
+    id: 该表决、公告、问卷或诉求的编号
+    do: 要做的事，如 vote 投票，read 阅读，answer 答卷，rate 评价
+    ends_at: 截止时间
+    homes: 涉及的门牌
+    urgent: 是否紧急
+  Scrutiny:
+    papers: 待复核的纸质票张数
+  Site: {}
+  ResidentUpcomingVote: {}
+  ResidentListMotionBody: {}
+  ResidentMotionBody:
+    status: scheduled 未开始，open 投票中，counting 计票中，closed 已封存，cancelled 已取消
+    kind: special 重大事项，ordinary 一般事项，willingness 意愿调查
+    my_ballots: 我可以投的票
+    scope: 表决范围
+    convener: 召集人
+    published_at: 发布时间
+    ended_early_at: 提前结束的时间
+    items: 可勾选的改造内容
+    options: 选项，按印刷顺序
+    motions: 业主大会的各项议题
+    assembly_id: 本议题所属业主大会的编号
+    assembly_title: 所属业主大会的标题
+    hold: 暂缓封存的原因
+    scheme: 所表决的方案，列表中不返回
+    survey: 随票填写的问卷，列表中不返回
+    superseded_by: 取代本次结果的后一次意愿调查
+    why_not: 业主没有表决权的原因
+  Annulment:
+    by: court 法院，government 政府
+    document: 撤销文书
+    "on": 撤销日期
+    recorded_at: 登记时间
+    result_sm3: 被撤销结果的 SM3 摘要
+  Cancelled:
+    at: 取消时间
+  Hold:
+    reason: evidence_broken 记录不符，outage 停机，restored 从备份恢复
+    from: 受影响时段的开始
+    until: 受影响时段的结束
+  ResidentItemBody: {}
+  AssemblyQuestion:
+    kind: special 重大事项，ordinary 一般事项
+    options: 选项，按印刷顺序
+  MotionOption:
+    building: 候选人所在的楼栋
+    detail: 简介
+  Rule:
+    code: special 重大事项，ordinary 一般事项，willingness 意愿调查
+    quorum: 须参与的比例：分子、分母
+    approval: 须同意的比例：分子、分母
+    approval_strict: 为 true 时须超过该比例，否则达到即可
+    agree_base: 同意比例的基数：participants 参与者，roll 全体
+    citation: 法律或政策依据
+  ResidentBallotBody:
+    as: 我以何种身份投票，agent 为受托人
+    properties: 这一票包含的房屋
+    cast_by: 现有的票由谁投出，self 为本人，paper 为纸质票
+    agent_phone_masked: 受托人的脱敏手机号
+    answers: 本人随票填写的答案
+    conflict: 纸质票与手机票不一致，待确认
+    paper: 不一致的纸质票的内容
+    dispute: 未了结的共有人异议
+    disputed: 共有人尚有分歧，暂不计入
+    in_result: 已计入封存的结果
+    lift_plans: 所表决的电梯方案和我的分摊
+    owner_has_answered: 业主已作答，只有业主能改
+  ResidentOpenDispute:
+    opened_at: 提出时间
+    own: 由我提出，可以撤回
+    way_out: 解决办法
+  BallotLift:
+    plan_id: 电梯方案编号
+    version: 所表决的版本
+    cost_fen: 总费用，分
+    to_share_fen: 各户共同分摊的金额，分
+    share_fen: 我的房屋合计分摊，分
+    homes: 方案涉及我的几套房
+    option: 对应选项的代码
+    outdated: 方案此后已有变动
+  Mark:
+    motion_id: 议题编号
+    invalid_reason: 纸质票无效的原因
+  ResidentPaperBody:
+    signed_on: 签字日期
+  ResidentPropertyBody:
+    label: 门牌
+  Receipt:
+    version: 这是第几次投票
+    digest: 这一票的 SM3 摘要
+    number: 回执号，显示给居民
+    salt: 摘要的随机盐；可据此推算选项，不要给别人看
+    key: 签名公钥的指纹
+  ResidentRollBody:
+    sm3: 名册的 SM3 摘要
+  VotedVersion:
+    version: 版本号
+  ResidentScopeBody:
+    type: 小区、楼栋或单元
+  SealedMotion:
+    kind: special 重大事项，ordinary 一般事项，willingness 意愿调查
+    sealed_at: 封存时间
+  Questionnaire: {}
+  Question:
+    code: 题目代码，用作答案的键
+    type: 题型：单选、多选、满意度、量表、排序、数字、文字或是否
+    label: 题干
+    section: 所属部分
+    required: 是否必答
+    options: 选项
+    least: 至少选几项
+    most: 最多选几项
+    min: 最小值；量表默认 0
+    max: 最大值；量表默认 10
+    unit: 数字的单位
+    grades: 满意度分四档还是五档
+    inline: 是上一题“其他”后面的填空
+    matrix: 矩阵题的共同题干
+    sensitive: 涉及敏感信息，须单独同意
+    show_if: 显示本题的条件
+    wish: 选项是改造内容
+  Option:
+    exclusive: 不能与其他选项同选
+  Condition:
+    question: 前面某题的代码
+    equals: 该题的答案；为列表时符合其一即可
+  Put-motions-id-ballots-voter_idRequest:
+    comment: 意见，可以不填
+    items: 勾选的改造内容的代码
+    answers: 随票问卷的答案，与选票一并保存
+  ResidentCastBody: {}
+  Tally:
+    status: scheduled 未开始，open 投票中，counting 计票中，closed 已封存，cancelled 已取消
+    as_of: 统计时间
+    agree: 同意；这类字段在封存前默认为 null
+    approved: 同意比例是否达标
+    shortfall: 还差多少
+    by_building: 按楼栋统计
+    by_unit: 按单元统计
+    by_channel: 按投票方式统计
+    by_proof: 按身份核实方式统计
+    invalid_by_reason: 按原因统计的无效票
+    items: 各项改造内容的勾选人数
+    options: 各选项的得票
+    open_seats: 空缺名额
+    next_step: 有空缺时 lot 抽签，或 run_off 再次投票
+    lot: 抽签结果
+    papers: 纸质票的收录情况，封存后才有
+    readings: 不同计票口径下的结果
+    records_altered: 库中的票与签名结果不符，不提供明细
+    voided: 票被作废后没有重投的部分
+  Count: {}
+  PartTally: {}
+  ChannelTally:
+    channel: online 手机，paper 纸质，proxy 委托
+  ProofTally:
+    proof: document 证件，in_person 当面，paper 纸质票，roster_phone 名册中的手机号
+  ReasonTally: {}
+  ItemTally: {}
+  DrawnLot:
+    drawn: 抽中的选项代码
+    drawn_on: 抽签日期
+    witnesses: 见证人
+  OptionTally:
+    rank: 名次，得票相同则并列
+    standing: elected 当选，alternate 候补，tied 平票，not_elected 未当选
+    by_lot: 经抽签当选
+  Papers:
+    logged: 收票登记的张数
+    counted: 计入的张数，含无效票
+    typed_after_close: 截止后录入的张数
+    counted_of_after_close: 截止后录入且计入的张数
+  Readings:
+    literal: 按法条字面是否通过
+    disputable: 可能有争议的票
+    silence: 按小区“从多数”约定的结果，仅供参考
+  Silence:
+    rule: 小区约定的规则
+    clause: 约定的条款
+    silent: 已送达而未表态的部分
+    follows: 是否有一方人数和面积都占多数
+  Shortfall:
+    quorum_heads: 参与还差的人数
+    quorum_area_m2: 参与还差的面积
+    approval_heads: 同意还差的人数
+    approval_area_m2: 同意还差的面积
+    to_pass_heads: 要通过还需同意的人数
+    to_pass_area_m2: 要通过还需同意的面积
+    reachable: 是否仍有可能通过
+  PublicKeyBody:
+    pem: SM2 公钥，PEM 格式
+    fingerprint: 公钥指纹，与公告上印的一致
+  ResidentProofBody:
+    result: 被签名的结果原文，验签前不要重新序列化
+    public_key: 公钥；指纹与回执的 key 一致才可信
+    leaf: 我的票在默克尔树中的叶子，旧格式的结果为 null
+    path: 从叶子到树根的路径
+  Leaf:
+    state: counted 已计入，invalid 无效，voided 已作废，none 未投
+    version: 计入的是第几次投票，没有则为 0
+    versions: 共投过几次
+    digest: 计入的那一票的摘要
+    voided_at: 最近一次被作废的时间，没有则为空
+  Step:
+    side: 相邻节点在左还是在右
+    sm3: 相邻节点的摘要
+  Post-pledgesRequest: {}
+  SourceBody: {}
+  PledgeBody:
+    status: pledged 已认缴，confirmed 已确认，part_received 部分到账，received 已到账，refunded 已退款，withdrawn 已撤回，lapsed 已失效
+    contributor: 出资方
+    collection_title: 按户筹资的标题
+    plan_version: 电梯方案的版本
+    gift: 个人自愿出资，不随房屋转移
+    ground: 财政出资的依据
+    lapsed_because: 失效的原因
+    lapses_when: 哪些情况下会失效
+    notice: 须向认缴人显示的说明
+    own: 我与这笔认缴的关系
+    pay_to: 收款账户，街道确认后才有
+    remit_code: 转账附言，用于对账
+    payer: 缴款人，仅工作台可见
+    received_fen: 已到账，分
+    refunded_fen: 已退款，分
+    refund_claim_fen: 应退总额，含账户暂时无力支付的部分，分
+    settlement: 本户的电梯结算
+  ContributorBody:
+    type: 出资方的类别，household 为住户
+    label: 门牌
+  OnlyIfBody:
+    max_fen: 我家的分摊不超过此数，分
+    min_homes: 至少有这么多户出资
+  OwnView:
+    away: 我已不再绑定该房屋
+    paid_by_others_fen: 原业主等他人缴纳的金额，分
+    payments_only: 认缴已转给他人，数字只含我缴的款
+    seller_pays: 余款和退款都归原业主
+  AccountBody:
+    bank: 开户银行
+    holder: 户名
+    number: 账号
+  PayerNames:
+    ids: 缴款人编号
+    names: 脱敏的姓名
+    note: 与房屋或认缴的关系
+  OwnSettlementBody:
+    confirmed_at: 结算确认的时间
+    cost_fen: 实际总费用，分
+    spent_fen: 已支出，分
+    unpaid_fen: 应付未付，分
+    in_kind_fen: 投工投劳和实物折价，分
+    outside_fen: 补贴和捐赠承担的部分，分
+    burden_fen: 居民承担的部分，分
+    shares_fen: 各户签约份额之和，分
+    share_fen: 本户的签约份额，分
+    part_fen: 本户最终承担，分
+    paid_fen: 本户已缴，扣除退款，分
+    requested_fen: 须本户同意才应补缴的部分，分
+    accepted_on: 同意补缴的日期
+    uncovered_fen: 因没有协议而无人承担的部分，分
+    given_up: 电梯是否已放弃建设
+    outdated: 结算后台账或方案又有变动
+  PartBody:
+    received_fen: 已到账，扣除退款，分
+  Put-lift-plans-id-pledges-property_idRequest:
+    plan_version: 居民看过的方案版本
+  Post-complaintsRequest:
+    text: 问题描述；有录音时可以不传
+    category: 类别代码，不传则根据文字判断
+    kind: complaint 投诉，consultation 咨询，help 求助，suggestion 建议
+    place: 具体位置
+    contact: 为 none 时，承办部门看不到反映人
+    file_ids: 已上传照片的编号
+    voice_id: 已上传录音的编号
+  FiledBody:
+    number: 受理编号，供电话查询
+    status: 办理状态
+    kind: complaint 投诉，consultation 咨询，help 求助，suggestion 建议
+    category: 类别代码
+    category_label: 类别名称
+    category_reason: 据以判断类别的词
+    department: 承办部门
+    clause: 该部门的职责依据
+    due_at: 办理期限
+    provisional: 当年的节假日安排未公布，期限为暂定
+    overdue: 是否逾期
+    answered_at: 答复时间
+    danger_at: 提交后才认定为险情的时间
+    emergency_numbers: 有险情时应立即拨打的电话
+    joined: 这是我加入的邻居的诉求
+    practice: 来自练习用的小区，无人办理
+    reopened: 重新办理的次数
+    resolved: 居民认为是否已解决
+    stars: 评价的星数
+    under_warranty: 是否在保修期内
+  DepartmentBody: {}
+  NumberBody:
+    number: 电话号码
+  ListSurveyBody: {}
+  SurveyBody: &survey
+    status: scheduled 未开始，open 进行中，closed 已结束
+    unit: household 每户一份，person 每人一份
+    version: 问卷的版本
+    motion_id: 随哪次表决一起填写
+    fairly_counts: “基本满意”是否计为满意
+    results_open: 统计结果是否公开
+  ResidentSurveyForResident:
+    <<: *survey
+    my_responses: 我的各套房屋的作答情况
+  SurveysGivenAnswers:
+    label: 门牌
+    answered: 是否已作答
+    answered_at: 作答时间
+    answers: 本人的答案，匿名问卷不返回
+  Put-surveys-id-responseRequest:
+    property_id: 房屋编号，只有一套时可以不传
+    answers: 以题目代码为键：单选和满意度填选项代码，多选和排序填代码列表，数字和量表填数字，是否题填布尔值，文字题填字符串
+  ResponseReceipt:
+    survey_id: 问卷编号
+    answered_at: 作答时间
+    answers: 已保存的答案，匿名问卷不返回
+    channel: mini_program 手机，door 入户
+    version: 这是第几次提交
+    visit: 入户的结果

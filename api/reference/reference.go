@@ -1,0 +1,164 @@
+// Package reference adds the Chinese reference to the OpenAPI description that the routes generate: tasks, summaries,
+// field descriptions, examples and error codes. It changes nothing that a request is validated by.
+package reference
+
+import (
+	"cmp"
+	"embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/goccy/go-yaml"
+
+	"gongdi/docs"
+)
+
+//go:embed *.yaml examples.json
+var files embed.FS
+
+// Texts is the content of operations.yaml, fields.yaml and examples.json.
+type Texts struct {
+	Introduction string
+	Problem      string
+	CommonErrors []string `yaml:"common_errors"`
+	Tasks        []Task
+	Parameters   map[string]string
+	Fields       map[string]string            // by name, wherever a listed schema has no text of its own
+	Schemas      map[string]map[string]string // by schema and field
+	Examples     map[string]Example           // by operation id
+	errorRows    []string                     // the lines of the table of error codes
+}
+
+// Task is a group of operations, in the order of their use.
+type Task struct {
+	Name, Description string
+	Operations        []Operation
+}
+
+// Operation is what the reference says of a resident's or public route.
+type Operation struct {
+	ID, Summary string
+	Errors      []string // codes beside the common ones
+}
+
+// Example is a request's body, if it has one, and the answer to it.
+type Example struct{ Request, Response json.RawMessage }
+
+// Load parses the embedded texts, once.
+var Load = sync.OnceValues(func() (*Texts, error) {
+	operations, err1 := files.ReadFile("operations.yaml")
+	fields, err2 := files.ReadFile("fields.yaml")
+	examples, err3 := files.ReadFile("examples.json")
+	table, err4 := docs.Pages.ReadFile("zh/errors.md")
+	t := &Texts{errorRows: strings.Split(string(table), "\n")}
+	err5 := yaml.UnmarshalWithOptions(slices.Concat(operations, fields), t, yaml.Strict())
+	return t, errors.Join(err1, err2, err3, err4, err5, json.Unmarshal(examples, &t.Examples))
+})
+
+// Apply writes the texts into a description. It fails if they name an operation, schema, field or error code that
+// does not exist. The tasks go into x-tasks, because generated clients name their classes after the tags.
+func Apply(doc *huma.OpenAPI) error {
+	t, err := Load()
+	if err != nil {
+		return fmt.Errorf("read the reference: %w", err)
+	}
+	prepend(&doc.Info.Description, t.Introduction)
+	doc.Components.Responses["Problem"].Description = t.Problem
+	for _, p := range doc.Components.Parameters {
+		prepend(&p.Description, t.Parameters[p.Name])
+	}
+	operations := IndexOperations(doc)
+	var tasks []map[string]any
+	for _, task := range t.Tasks {
+		var ids []string
+		for _, o := range task.Operations {
+			if err := t.describeOperation(doc, operations[o.ID], o); err != nil {
+				return fmt.Errorf("describe operation %s: %w", o.ID, err)
+			}
+			ids = append(ids, o.ID)
+		}
+		tasks = append(tasks, map[string]any{"name": task.Name, "description": task.Description, "operations": ids})
+	}
+	doc.Extensions = map[string]any{"x-tasks": tasks}
+	return t.describeFields(doc.Components.Schemas.Map())
+}
+
+// IndexOperations returns a description's operations by their ids.
+func IndexOperations(doc *huma.OpenAPI) map[string]*huma.Operation {
+	index := map[string]*huma.Operation{}
+	for _, item := range doc.Paths {
+		for _, o := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
+			if o != nil {
+				index[o.OperationID] = o
+			}
+		}
+	}
+	return index
+}
+
+// prepend puts a Chinese paragraph before the English one of the source.
+func prepend(description *string, text string) {
+	*description = strings.TrimSpace(strings.TrimSpace(text) + "\n\n" + *description)
+}
+
+func (t *Texts) describeOperation(doc *huma.OpenAPI, operation *huma.Operation, o Operation) error {
+	if operation == nil {
+		return errors.New("no route has this id")
+	}
+	operation.Summary, operation.Description = o.Summary, operation.Summary
+	if example, ok := t.Examples[o.ID]; ok {
+		example.addTo(operation)
+		for _, p := range operation.Parameters {
+			prepend(&p.Description, t.Parameters[p.Name])
+		}
+	}
+	if len(o.Errors) == 0 {
+		return nil
+	}
+	table := []string{t.Problem, "| 错误码 | 状态 | 提示 |", "|---|---|---|"}
+	for _, code := range o.Errors {
+		at := slices.IndexFunc(t.errorRows, func(row string) bool { return strings.HasPrefix(row, "| `"+code+"` |") })
+		if at < 0 {
+			return fmt.Errorf("there is no error code %s", code)
+		}
+		table = append(table, t.errorRows[at])
+	}
+	table[0] += "\n"
+	*operation.Responses["default"] = huma.Response{Description: strings.Join(table, "\n"),
+		Content: doc.Components.Responses["Problem"].Content}
+	return nil
+}
+
+func (e Example) addTo(operation *huma.Operation) {
+	if operation.RequestBody != nil {
+		operation.RequestBody.Content["application/json"].Example = e.Request
+	}
+	for _, response := range operation.Responses {
+		if content := response.Content["application/json"]; content != nil {
+			content.Example = e.Response
+		}
+	}
+}
+
+func (t *Texts) describeFields(schemas map[string]*huma.Schema) error {
+	for name, own := range t.Schemas {
+		schema := schemas[name]
+		if schema == nil {
+			return fmt.Errorf("there is no schema %s to describe", name)
+		}
+		for field := range own {
+			if schema.Properties[field] == nil {
+				return fmt.Errorf("there is no field %s.%s to describe", name, field)
+			}
+		}
+		for field, property := range schema.Properties {
+			prepend(&property.Description, cmp.Or(own[field], t.Fields[field]))
+		}
+	}
+	return nil
+}
