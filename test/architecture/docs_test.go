@@ -122,3 +122,13 @@ func TestTheFirstPagesAreShort(t *testing.T) {
 		}
 	}
 }
+
+func TestTheGuidesContentsNameEveryChapter(t *testing.T) {
+	t.Chdir(root)
+	parts := strings.Split(readDocs(t)["docs/zh/guide.md"], "\n## ")
+	for _, chapter := range parts[1:] {
+		if title, _, _ := strings.Cut(chapter, "\n"); !strings.Contains(parts[0], "(#"+title+")") {
+			t.Errorf("the contents omit %s", title)
+		}
+	}
+}
