@@ -24,7 +24,8 @@ import (
 const manualStyle = `
 body{max-width:52em;margin:2em auto;padding:0 1em;font:17px/1.75 system-ui,sans-serif;color:#1c2321}
 img{max-width:100%;border:1px solid #ccc}table{border-collapse:collapse}td,th{border:1px solid #bbb;padding:.3em .6em}
-pre{overflow:auto;background:#f4f4f2;padding:.8em}code{overflow-wrap:anywhere}a{color:#0b5c46}
+pre{overflow:auto;background:#f4f4f2;padding:.8em;font-size:13px;line-height:1.4}
+code{overflow-wrap:anywhere}a{color:#0b5c46}
 @page{size:A4;margin:16mm}@media print{body{margin:0;font-size:14pt;line-height:1.5}nav{display:none}}`
 
 var (
