@@ -35,7 +35,7 @@ tasks:
         summary: 读取个人信息告知书
       - id: post-me-bindings
         summary: 申请绑定房屋
-        errors: [phone_code_invalid, privacy_not_accepted, too_many_tries]
+        errors: [phone_code_invalid, practice_refused, privacy_not_accepted, too_many_tries]
       - id: get-me-bindings
         summary: 列出我绑定的房屋
       - id: delete-me-bindings-id
