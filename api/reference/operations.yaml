@@ -353,10 +353,12 @@ tasks:
         summary: 查询服务器是否等待初始设置
       - id: post-public-setup-check
         summary: 校验初始设置，不保存
-        errors: [setup_done]
+        errors: [backup_folder_unwritable, password_too_weak, setting_fixed, setup_code_invalid, setup_done,
+          wechat_check_failed]
       - id: post-public-setup
         summary: 完成初始设置（仅一次）
-        errors: [setup_done]
+        errors: [backup_folder_unwritable, password_too_weak, setting_fixed, setup_code_invalid, setup_done,
+          wechat_check_failed]
       - id: get-phone-check-picture
         summary: 获取手机自检用的图片
       - id: get-phone-check-sample-pdf
