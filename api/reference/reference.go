@@ -120,7 +120,7 @@ func (t *Texts) describeOperation(doc *huma.OpenAPI, operation *huma.Operation, 
 	if len(o.Errors) == 0 {
 		return nil
 	}
-	table := []string{t.Problem, "| 错误码 | 状态 | 提示 |", "|---|---|---|"}
+	table := []string{t.Problem, "", "| 错误码 | 状态 | 提示 |", "|---|---|---|"}
 	for _, code := range o.Errors {
 		at := slices.IndexFunc(t.errorRows, func(row string) bool { return strings.HasPrefix(row, "| `"+code+"` |") })
 		if at < 0 {
@@ -128,7 +128,6 @@ func (t *Texts) describeOperation(doc *huma.OpenAPI, operation *huma.Operation, 
 		}
 		table = append(table, t.errorRows[at])
 	}
-	table[0] += "\n"
 	*operation.Responses["default"] = huma.Response{Description: strings.Join(table, "\n"),
 		Content: doc.Components.Responses["Problem"].Content}
 	return nil
