@@ -12,7 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 	"gongdi/service/surveys"
 )
@@ -93,7 +93,7 @@ func (s *Street) bigEstate(ctx context.Context) error {
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return errors.Join(tx.Create(&e).Error, tx.Create(buildings).Error, tx.Create(units).Error,
-			tx.CreateInBatches(homes, 200).Error, changes.Record(tx, changes.Estate, e.ID))
+			tx.CreateInBatches(homes, 200).Error, figurelog.Record(tx, figurelog.Estate, e.ID))
 	})
 }
 
@@ -153,7 +153,7 @@ func (s *Street) answeredByMany(ctx context.Context, v *model.Survey) error {
 		rows = append(rows, row)
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return errors.Join(tx.CreateInBatches(rows, 200).Error, changes.Record(tx, changes.Survey, v.ID),
+		return errors.Join(tx.CreateInBatches(rows, 200).Error, figurelog.Record(tx, figurelog.Survey, v.ID),
 			tx.Exec(visitedThere, s.clerk.ID, s.clock.Now(), v.ID).Error,
 			tx.Exec(visitedInVain, s.clerk.ID, s.clock.Now(), v.ID).Error)
 	})

@@ -17,8 +17,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 )
 
 const (
@@ -70,7 +70,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 		if err := tx.Raw("SELECT DISTINCT area_code FROM complaints").Scan(&areas).Error; err != nil {
 			return fmt.Errorf("find the areas that have cases: %w", err)
 		}
-		if err := changes.Record(tx, changes.Cases, areas...); err != nil {
+		if err := figurelog.Record(tx, figurelog.Cases, areas...); err != nil {
 			return err
 		}
 		return s.changeSetting(ctx, tx, caller, "department", d.Code)

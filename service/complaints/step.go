@@ -18,8 +18,8 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
 	"gongdi/service/calendar"
-	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 	"gongdi/service/messages"
 )
 
@@ -272,10 +272,10 @@ func (s *Service) updateCase(tx *gorm.DB, c *model.Complaint) error {
 // recordChange marks the overview's figures as out of date; cases also decide
 // whether an estate is to be renewed.
 func recordChange(tx *gorm.DB, c *model.Complaint) error {
-	if err := changes.Record(tx, changes.Cases, c.AreaCode); err != nil {
+	if err := figurelog.Record(tx, figurelog.Cases, c.AreaCode); err != nil {
 		return err
 	}
-	return changes.Record(tx, changes.Estate, c.EstateID)
+	return figurelog.Record(tx, figurelog.Estate, c.EstateID)
 }
 
 // insertStep adds a step to a case's history, with who took it.

@@ -17,7 +17,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 // ErrWaiting refuses a second request while the first waits for its confirmation.
@@ -230,7 +230,7 @@ func (r *Run) runConsequences(status model.EndingStatus) error {
 	if r.EstateID == "" {
 		return nil
 	}
-	return changes.Record(r.Tx, changes.Estate, r.EstateID)
+	return figurelog.Record(r.Tx, figurelog.Estate, r.EstateID)
 }
 
 func (r *Run) update() error {

@@ -1,7 +1,7 @@
 package funds
 
 import (
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
@@ -9,9 +9,9 @@ const purposeSubject = "CONCAT(purpose_type, ':', purpose_id)"
 
 // RowsOfEstate move with an estate.
 var RowsOfEstate = []registry.EstateRows{
-	{Table: "pledges", Words: "认缴", Figures: changes.Purpose, Subject: purposeSubject},
+	{Table: "pledges", Words: "认缴", Figures: figurelog.Purpose, Subject: purposeSubject},
 	{Table: "vouchers", Words: "收支凭证"},
-	{Table: "ledger_lines", Figures: changes.Purpose, Subject: purposeSubject},
+	{Table: "ledger_lines", Figures: figurelog.Purpose, Subject: purposeSubject},
 	{Table: "collections", Words: "筹资"},
 	{Table: "fund_raises"},
 	{Table: "pay_account_changes"},

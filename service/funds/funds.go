@@ -17,7 +17,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
@@ -109,7 +109,7 @@ func (s *Service) lockLedger(tx *gorm.DB, of model.Purpose) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("open the ledger of %s %s: %w", of.Type, of.ID, err)
 	}
-	if err := changes.RecordPurpose(tx, of); err != nil {
+	if err := figurelog.RecordPurpose(tx, of); err != nil {
 		return err
 	}
 	return s.DB.HoldRows(tx, "ledgers", "purpose_type = ? AND purpose_id = ?", of.Type, of.ID)

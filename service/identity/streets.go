@@ -16,8 +16,8 @@ import (
 	"gongdi/model"
 	"gongdi/service/access"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 )
 
 // What is refused of streets and communities.
@@ -149,7 +149,7 @@ func saveAreaName(tx *gorm.DB, area model.Area, former string) error {
 	case err != nil:
 		return fmt.Errorf("rename area %s: %w", area.Code, err)
 	case area.Type == model.Street:
-		return errors.Join(county.RenameOffice(tx, area), changes.Record(tx, changes.Cases, within...))
+		return errors.Join(county.RenameOffice(tx, area), figurelog.Record(tx, figurelog.Cases, within...))
 	case area.Type == model.Community:
 		return county.FormerNames.Save(tx, area.Parent, former, area.Code)
 	}

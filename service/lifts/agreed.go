@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -233,7 +233,7 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 	if err != nil {
 		return nil, fmt.Errorf("tie motion %s to lift plan %s: %w", m.ID, held.ID, err)
 	}
-	return p, changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID})
+	return p, figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID})
 }
 
 // ErrVoted says that the owners have decided on this version.

@@ -6,8 +6,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 )
 
 type votedPlan struct{ ID, EstateID, BuildingID, UnitID, UnitLabel, Title string }
@@ -53,7 +53,7 @@ func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
 		if err != nil {
 			return false, fmt.Errorf("release lift plan %s: %w", p.ID, err)
 		}
-		if err := changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+		if err := figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
 			return false, err
 		}
 		released = true

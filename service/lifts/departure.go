@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -149,7 +149,7 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 		if err := endings.CloseTasksAt(r, r.SubjectID, linkToPlan(plan.ID)); err != nil {
 			return err
 		}
-		if err := changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: plan.ID}); err != nil {
+		if err := figurelog.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: plan.ID}); err != nil {
 			return err
 		}
 		ids = nil

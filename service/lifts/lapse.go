@@ -7,8 +7,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -98,7 +98,7 @@ func (s *Service) FollowOutcome(tx *gorm.DB, m *model.Motion) error {
 // consequences and after them.
 func (s *Service) FollowEnding() endings.Consequence {
 	follow := forVotedPlans(func(r *endings.Run, p votedPlan) error {
-		if err := changes.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+		if err := figurelog.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
 			return err
 		}
 		return s.reconcile(r.Tx, p.UnitID, r.ID)

@@ -18,7 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/voting"
 )
 
@@ -147,7 +147,7 @@ func (s *Service) replaceVersion(ctx context.Context, tx *gorm.DB, caller model.
 		held.ID).Error; err != nil {
 		return nil, fmt.Errorf("revise lift plan %s: %w", held.ID, err)
 	}
-	if err := changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID}); err != nil {
+	if err := figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: held.ID}); err != nil {
 		return nil, err
 	}
 	if err := s.dropRevision(tx, held.ID); err != nil {

@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/identity"
 )
 
@@ -60,7 +60,7 @@ func (s *Service) withdrawPlan(tx *gorm.DB, p *model.LiftPlan, details string) e
 	if err != nil {
 		return fmt.Errorf("withdraw lift plan %s: %w", p.ID, err)
 	}
-	if err := changes.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
+	if err := figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
 		return err
 	}
 	return s.notifyUnit(tx, present, "装电梯的方案撤回了："+present.As.Title+"\n"+details)

@@ -9,8 +9,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/service/changes"
 	"gongdi/service/corrections"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
@@ -64,7 +64,7 @@ func (s *Service) reopenStep(tx *gorm.DB, p *model.Project, step project.Step) e
 			return err
 		}
 	}
-	if err := changes.Record(tx, changes.Estate, p.EstateID); err != nil {
+	if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
 		return err
 	}
 	return s.notifyOfCorrection(tx, p, "项目的“"+project.StepNames[step]+"”一步更正为尚未完成")

@@ -16,10 +16,10 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/complaints"
 	"gongdi/service/corrections"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 )
 
 // Candidate is an estate with what the policy says of it.
@@ -208,7 +208,7 @@ func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *mo
 				return nil, err
 			}
 		}
-		if err := changes.Record(tx, changes.Estate, e.ID); err != nil {
+		if err := figurelog.Record(tx, figurelog.Estate, e.ID); err != nil {
 			return nil, err
 		}
 		err = s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.JudgeEstates, Verb: "find",

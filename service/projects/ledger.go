@@ -16,8 +16,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
-	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
@@ -409,5 +409,5 @@ func (s *Service) updateEstate(tx *gorm.DB, p *model.Project) error {
 	if !slices.ContainsFunc(done, func(d model.ProjectStep) bool { return d.Step == project.Acceptance }) {
 		return nil
 	}
-	return errors.Join(acceptEstate(tx, p), changes.Record(tx, changes.Estate, p.EstateID))
+	return errors.Join(acceptEstate(tx, p), figurelog.Record(tx, figurelog.Estate, p.EstateID))
 }

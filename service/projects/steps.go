@@ -15,7 +15,7 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/vote"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/notices"
 	"gongdi/service/registry"
 	"gongdi/service/schemes"
@@ -289,7 +289,7 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 			verb = "pass_" + string(step)
 		}
 		return v, errors.Join(s.Audit.RecordOn(ctx, tx, caller, model.CompleteSteps, p, verb, row.PassReason),
-			changes.Record(tx, changes.Estate, p.EstateID), s.rereadProject(tx, v))
+			figurelog.Record(tx, figurelog.Estate, p.EstateID), s.rereadProject(tx, v))
 	})
 }
 

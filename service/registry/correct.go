@@ -13,8 +13,8 @@ import (
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 )
 
 // ErrPropertyChanged says that somebody else changed the home after it was read.
@@ -249,5 +249,5 @@ func saveRevision(tx *gorm.DB, r *Revision) error {
 	if err := tx.Create(&r.Entry).Error; err != nil {
 		return fmt.Errorf("keep the history of home %s: %w", r.Property.ID, err)
 	}
-	return changes.Record(tx, changes.Estate, r.Property.EstateID)
+	return figurelog.Record(tx, figurelog.Estate, r.Property.EstateID)
 }

@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/corrections"
+	"gongdi/service/figurelog"
 )
 
 // Dates are an estate's years that its list does not hold, or has wrong; a nil
@@ -61,7 +61,7 @@ func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.
 	if err != nil {
 		return err
 	}
-	if err := changes.Record(tx, changes.Estate, e.ID); err != nil {
+	if err := figurelog.Record(tx, figurelog.Estate, e.ID); err != nil {
 		return err
 	}
 	return s.Audit.Record(ctx, tx, audit.Entry{

@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/access"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 )
 
 // PlacesOfEstate selects the ids of the estate @estate, its buildings and its stairwells.
@@ -27,7 +27,7 @@ type EstateRows struct {
 	Where string // with @estate, @street and @now; by estate_id if empty
 	Words string // what the preview counts them as; it leaves them out if empty
 	// Figures is the kind of stored figures that are computed from them, and Subject the SQL for their ids.
-	Figures changes.Kind
+	Figures figurelog.Kind
 	Subject string
 }
 
@@ -46,7 +46,7 @@ func (e EstateRows) Move(tx *gorm.DB, estateID, areaCode string, now time.Time) 
 		if len(ids) > 0 && e.Subject == "area_code" {
 			ids = append(ids, areaCode)
 		}
-		if err := changes.Record(tx, e.Figures, ids...); err != nil {
+		if err := figurelog.Record(tx, e.Figures, ids...); err != nil {
 			return 0, err
 		}
 	}

@@ -14,14 +14,14 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 // figureCache is the table of figures in memory, up to a version.
 type figureCache struct {
 	mu        sync.Mutex
 	version   int64
-	bySubject map[changes.Subject]*figures
+	bySubject map[figurelog.Subject]*figures
 	byStreet  figuresByStreet
 }
 
@@ -33,13 +33,13 @@ type snapshot struct {
 
 // readStored brings the cache up to date. It gives all figures, and those of some subjects.
 func (c *figureCache) readStored(db *gorm.DB,
-	subjects []changes.Subject) (figuresByStreet, map[changes.Subject]*figures, error) {
+	subjects []figurelog.Subject) (figuresByStreet, map[figurelog.Subject]*figures, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if err := c.loadNewer(db); err != nil {
 		return nil, nil, err
 	}
-	asked := make(map[changes.Subject]*figures, len(subjects))
+	asked := make(map[figurelog.Subject]*figures, len(subjects))
 	for _, subject := range subjects {
 		asked[subject] = c.figuresOf(subject)
 	}
@@ -47,7 +47,7 @@ func (c *figureCache) readStored(db *gorm.DB,
 }
 
 // figuresOf gives empty figures for a subject that has none.
-func (c *figureCache) figuresOf(subject changes.Subject) *figures {
+func (c *figureCache) figuresOf(subject figurelog.Subject) *figures {
 	return cmp.Or(c.bySubject[subject], &figures{subject: subject})
 }
 
@@ -61,14 +61,14 @@ func (c *figureCache) loadNewer(db *gorm.DB) error {
 	}
 	var older, newer []*figures
 	for _, row := range rows {
-		f := &figures{subject: changes.Subject{Kind: changes.Kind(row.Kind), ID: row.SubjectID}}
+		f := &figures{subject: figurelog.Subject{Kind: figurelog.Kind(row.Kind), ID: row.SubjectID}}
 		if err := json.Unmarshal([]byte(row.Body), f); err != nil {
 			return fmt.Errorf("read the figures of %s %s: %w", row.Kind, row.SubjectID, err)
 		}
 		older, newer = append(older, c.figuresOf(f.subject)), append(newer, f)
 	}
 	if c.bySubject == nil {
-		c.bySubject = map[changes.Subject]*figures{}
+		c.bySubject = map[figurelog.Subject]*figures{}
 	}
 	for _, f := range newer {
 		c.bySubject[f.subject] = f

@@ -8,7 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/project"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 )
@@ -18,7 +18,7 @@ import (
 // estates' figures, so that only the page's own estates are judged.
 func (s *Service) Candidates(ctx context.Context, caller model.Caller, only project.Verdict, offset,
 	limit int) ([]projects.Candidate, int64, error) {
-	streets, err := s.readStreets(ctx, caller.AreaCode, changes.Estate)
+	streets, err := s.readStreets(ctx, caller.AreaCode, figurelog.Estate)
 	if err != nil {
 		return nil, 0, err
 	}

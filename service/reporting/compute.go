@@ -15,8 +15,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
-	"gongdi/service/changes"
 	"gongdi/service/complaints"
+	"gongdi/service/figurelog"
 	"gongdi/service/funds"
 	"gongdi/service/projects"
 	"gongdi/service/registry"
@@ -25,9 +25,9 @@ import (
 )
 
 // computeFigures gives the figures of some subjects, in their order.
-func (s *Service) computeFigures(ctx context.Context, subjects []changes.Subject) ([]*figures, error) {
+func (s *Service) computeFigures(ctx context.Context, subjects []figurelog.Subject) ([]*figures, error) {
 	motions := map[string]*figures{}
-	for some := range slices.Chunk(changes.ByKind(subjects)[changes.Motion], subjectsAtOnce) {
+	for some := range slices.Chunk(figurelog.ByKind(subjects)[figurelog.Motion], subjectsAtOnce) {
 		if err := s.computeMotions(ctx, some, motions); err != nil {
 			return nil, err
 		}
@@ -36,11 +36,11 @@ func (s *Service) computeFigures(ctx context.Context, subjects []changes.Subject
 	for i, of := range subjects {
 		var err error
 		switch of.Kind {
-		case changes.Motion:
+		case figurelog.Motion:
 			all[i] = cmp.Or(motions[of.ID], &figures{})
-		case changes.Cases:
+		case figurelog.Cases:
 			all[i], err = s.computeCases(ctx, of.ID)
-		case changes.Purpose:
+		case figurelog.Purpose:
 			all[i], err = s.computePurpose(ctx, of.ID)
 		default:
 			all[i], err = s.computeEstate(ctx, of.ID)

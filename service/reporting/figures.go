@@ -15,7 +15,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 // figures are those of one motion, one estate, the cases of one area, or one purpose of
@@ -28,7 +28,7 @@ type figures struct {
 	Cases   []Cases        `json:",omitempty"` // by department
 	Money   []Money        `json:",omitempty"` // by source
 
-	subject changes.Subject
+	subject figurelog.Subject
 }
 
 func (f *figures) liesIn(area string) bool { return f.Area != "" && strings.HasPrefix(f.Area, area) }
@@ -37,22 +37,22 @@ func (f *figures) hasExpired(now time.Time, criteria string) bool {
 	return !f.Expires.IsZero() && !now.Before(f.Expires) || f.Estate != nil && f.Estate.Criteria != criteria
 }
 
-func subjectsOf(all []*figures) []changes.Subject {
-	subjects := make([]changes.Subject, len(all))
+func subjectsOf(all []*figures) []figurelog.Subject {
+	subjects := make([]figurelog.Subject, len(all))
 	for i, f := range all {
 		subjects[i] = f.subject
 	}
 	return subjects
 }
 
-var allKinds = []changes.Kind{changes.Motion, changes.Estate, changes.Cases, changes.Purpose}
+var allKinds = []figurelog.Kind{figurelog.Motion, figurelog.Estate, figurelog.Cases, figurelog.Purpose}
 
 // findFigures gives the stored figures, and those of an area and of some kinds that are out
 // of date. A subject without figures may lie in any area.
-func (s *Service) findFigures(db *gorm.DB, area string, kinds []changes.Kind) (stored figuresByStreet,
+func (s *Service) findFigures(db *gorm.DB, area string, kinds []figurelog.Kind) (stored figuresByStreet,
 	stale []*figures, err error) {
 	// The log first: what leaves it meanwhile is in the table afterwards.
-	changed, err := changes.ListSubjects(db, kinds...)
+	changed, err := figurelog.ListSubjects(db, kinds...)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -87,26 +87,26 @@ WHERE motion_id IN ?`
 
 // withLiftPlans adds the money of lift plans whose votes are among the subjects: pledges
 // lapse when the vote fails.
-func withLiftPlans(db *gorm.DB, subjects []changes.Subject) ([]changes.Subject, error) {
+func withLiftPlans(db *gorm.DB, subjects []figurelog.Subject) ([]figurelog.Subject, error) {
 	var motions []string
 	for _, subject := range subjects {
-		if subject.Kind == changes.Motion {
+		if subject.Kind == figurelog.Motion {
 			motions = append(motions, subject.ID)
 		}
 	}
 	for some := range slices.Chunk(motions, 500) {
-		var plans []changes.Subject
+		var plans []figurelog.Subject
 		if err := db.Raw(plansOfMotions, some).Scan(&plans).Error; err != nil {
 			return nil, fmt.Errorf("find the lift plans of motions: %w", err)
 		}
 		subjects = slices.Concat(subjects,
-			slices.DeleteFunc(plans, func(p changes.Subject) bool { return slices.Contains(subjects, p) }))
+			slices.DeleteFunc(plans, func(p figurelog.Subject) bool { return slices.Contains(subjects, p) }))
 	}
 	return subjects, nil
 }
 
 // readStreets gives all figures of an area, those of some kinds as the rows are now. It writes nothing.
-func (s *Service) readStreets(ctx context.Context, area string, kinds ...changes.Kind) (figuresByStreet, error) {
+func (s *Service) readStreets(ctx context.Context, area string, kinds ...figurelog.Kind) (figuresByStreet, error) {
 	stored, stale, err := s.findFigures(s.DB.Read(ctx), area, kinds)
 	if err != nil {
 		return nil, err
@@ -143,7 +143,7 @@ func (s *Service) readRecentStreets(ctx context.Context, area string) (_ figures
 
 func (s *Service) takeSnapshot(ctx context.Context) error {
 	now, db := s.Now(), s.DB.Read(ctx)
-	delay, err := changes.AgeOfOldest(db, allKinds...) // the log first, as in findFigures
+	delay, err := figurelog.AgeOfOldest(db, allKinds...) // the log first, as in findFigures
 	if err != nil {
 		return err
 	}
@@ -187,10 +187,10 @@ func (s *Service) CatchUp(ctx context.Context) error {
 	return errors.Join(err, s.storeInParts(ctx, subjectsOf(stale)), s.takeSnapshot(ctx))
 }
 
-func (s *Service) storeInParts(ctx context.Context, subjects []changes.Subject) (failure error) {
+func (s *Service) storeInParts(ctx context.Context, subjects []figurelog.Subject) (failure error) {
 	for some := range slices.Chunk(subjects, subjectsAtOnce) {
 		err := s.storeFigures(ctx, some)
-		if errors.Is(err, changes.ErrTaken) {
+		if errors.Is(err, figurelog.ErrTaken) {
 			break
 		}
 		if err != nil { // one that cannot be computed holds up no other
@@ -211,13 +211,13 @@ UNION SELECT kind, subject_id FROM figures`
 
 // Rebuild computes every figure anew, for rows that were written past the services.
 func (s *Service) Rebuild(ctx context.Context) error {
-	var subjects []changes.Subject
+	var subjects []figurelog.Subject
 	if err := s.DB.Read(ctx).Raw(allSubjects).Scan(&subjects).Error; err != nil {
 		return fmt.Errorf("list what has figures: %w", err)
 	}
 	for some := range slices.Chunk(subjects, subjectsAtOnce) {
-		err := changes.ErrTaken
-		for errors.Is(err, changes.ErrTaken) {
+		err := figurelog.ErrTaken
+		for errors.Is(err, figurelog.ErrTaken) {
 			err = s.storeFigures(ctx, some)
 		}
 		if err != nil {
@@ -228,8 +228,8 @@ func (s *Service) Rebuild(ctx context.Context) error {
 }
 
 // storeFigures computes figures and stores them under the next version, or fails with
-// changes.ErrTaken when that version was given out meanwhile.
-func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) error {
+// figurelog.ErrTaken when that version was given out meanwhile.
+func (s *Service) storeFigures(ctx context.Context, subjects []figurelog.Subject) error {
 	db := s.DB.Read(ctx)
 	var version int64
 	if err := db.Raw("SELECT version FROM figure_versions").Row().Scan(&version); err != nil {
@@ -239,7 +239,7 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 	if err != nil {
 		return err
 	}
-	entries, err := changes.List(db, subjects...)
+	entries, err := figurelog.List(db, subjects...)
 	if err != nil {
 		return err
 	}
@@ -250,10 +250,10 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		taken := tx.Exec("UPDATE figure_versions SET version = version + 1 WHERE version = ?", version)
 		if taken.RowsAffected == 0 {
-			return cmp.Or(taken.Error, changes.ErrTaken)
+			return cmp.Or(taken.Error, figurelog.ErrTaken)
 		}
 		for _, subject := range subjects {
-			if err := changes.Remove(tx, subject, entries[subject]); err != nil {
+			if err := figurelog.Remove(tx, subject, entries[subject]); err != nil {
 				return err
 			}
 		}
@@ -262,7 +262,8 @@ func (s *Service) storeFigures(ctx context.Context, subjects []changes.Subject) 
 
 }
 
-func (s *Service) computeRows(ctx context.Context, subjects []changes.Subject, version int64) ([]model.Figure, error) {
+func (s *Service) computeRows(ctx context.Context, subjects []figurelog.Subject,
+	version int64) ([]model.Figure, error) {
 	all, err := s.computeFigures(ctx, subjects)
 	if err != nil {
 		return nil, err

@@ -4,20 +4,20 @@ import (
 	"context"
 
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 // ReadFunnels returns, by id, the figures of those of some motions that are published or sealed. It reads the
 // stored figures, and computes only those that have changed since.
 func (s *Service) ReadFunnels(ctx context.Context, motions []model.Motion) (map[string]*Funnel, error) {
-	var subjects []changes.Subject
+	var subjects []figurelog.Subject
 	for i := range motions {
 		if m := &motions[i]; m.Stage == model.StagePublished || m.Stage == model.StageSealed {
-			subjects = append(subjects, changes.Subject{Kind: changes.Motion, ID: m.ID})
+			subjects = append(subjects, figurelog.Subject{Kind: figurelog.Motion, ID: m.ID})
 		}
 	}
 	db := s.DB.Read(ctx)
-	changed, err := changes.List(db, subjects...) // the log first, as in findFigures
+	changed, err := figurelog.List(db, subjects...) // the log first, as in findFigures
 	if err != nil {
 		return nil, err
 	}
@@ -25,7 +25,7 @@ func (s *Service) ReadFunnels(ctx context.Context, motions []model.Motion) (map[
 	if err != nil {
 		return nil, err
 	}
-	var stale []changes.Subject
+	var stale []figurelog.Subject
 	for _, subject := range subjects {
 		if len(changed[subject]) > 0 || stored[subject].Motion == nil {
 			stale = append(stale, subject)

@@ -17,7 +17,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/surveys"
 )
 
@@ -29,7 +29,7 @@ func BenchmarkFiguresOfAHundredThousand(b *testing.B) {
 		const n = 100_000
 		v, questions := filled(b, db, n)
 		keys := keysOf(b)
-		err := store.Tx(b.Context(), db, func(tx *gorm.DB) error { return changes.Record(tx, changes.Survey, v.ID) })
+		err := store.Tx(b.Context(), db, func(tx *gorm.DB) error { return figurelog.Record(tx, figurelog.Survey, v.ID) })
 		if err := errors.Join(err, fresh(db, keys).CatchUp(b.Context())); err != nil {
 			b.Fatal(err)
 		}

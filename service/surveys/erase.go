@@ -14,7 +14,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 const (
@@ -62,7 +62,7 @@ func (s *Service) eraseAnswers(ctx context.Context, v *model.Survey) error {
 	erase := eraseAnonymous
 	if !v.Anonymous { // the figures of an anonymous one are complete when its answers are released
 		erase = eraseResponses
-		if err := s.storeFigures(ctx, v); errors.Is(err, changes.ErrTaken) {
+		if err := s.storeFigures(ctx, v); errors.Is(err, figurelog.ErrTaken) {
 			return nil // the next time
 		} else if err != nil {
 			return err
@@ -133,5 +133,5 @@ func ForgetResident(tx *gorm.DB, residentID string) error {
 	if err != nil {
 		return fmt.Errorf("erase the answers of a resident who leaves: %w", err)
 	}
-	return changes.Record(tx, changes.Survey, surveys...)
+	return figurelog.Record(tx, figurelog.Survey, surveys...)
 }

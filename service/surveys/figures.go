@@ -16,7 +16,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 const tallyField vault.Field = "survey_tally.state"
@@ -35,8 +35,8 @@ type storedFigures struct {
 	survey    *model.Survey
 	questions []opinion.Question
 	blank     *opinion.Tally
-	whole     *opinion.Tally   // as it is stored; nil if it is not, or does not count
-	entries   []changes.Change // of the log, which changes hold
+	whole     *opinion.Tally     // as it is stored; nil if it is not, or does not count
+	entries   []figurelog.Change // of the log, which changes hold
 	changes   map[string]*opinion.Tally
 	recounted bool // changes hold every response, so that what is stored does not count
 }
@@ -81,8 +81,8 @@ type delta struct {
 	Answers                        string
 }
 
-func subjectOf(surveyID string) changes.Subject {
-	return changes.Subject{Kind: changes.Survey, ID: surveyID}
+func subjectOf(surveyID string) figurelog.Subject {
+	return figurelog.Subject{Kind: figurelog.Survey, ID: surveyID}
 }
 
 // recordResponse logs that a response takes the place of an earlier one, which has no id if there was none.
@@ -107,11 +107,11 @@ func (s *Service) recordResponse(tx *gorm.DB, row, earlier *model.SurveyResponse
 	if err != nil {
 		return fmt.Errorf("write down what response %s changes: %w", row.ID, err)
 	}
-	return changes.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Seal(changes.DeltaField, string(text)))
+	return figurelog.RecordDelta(tx, subjectOf(row.SurveyID), s.Vault.Seal(figurelog.DeltaField, string(text)))
 }
 
 func (s *Service) countDelta(k *storedFigures, sealed string) error {
-	text, err := s.Vault.Reveal(changes.DeltaField, sealed)
+	text, err := s.Vault.Reveal(figurelog.DeltaField, sealed)
 	if err != nil {
 		return fmt.Errorf("open a change of survey %s: %w", k.survey.ID, err)
 	}
@@ -138,7 +138,7 @@ func (s *Service) countDelta(k *storedFigures, sealed string) error {
 // All its reads must be of one instant (ReadAtOnce).
 func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*storedFigures, _ error) {
 	var ids []string
-	var subjects []changes.Subject
+	var subjects []figurelog.Subject
 	for _, v := range surveys {
 		k, err := s.newStoredFigures(v)
 		if err != nil {
@@ -150,7 +150,7 @@ func (s *Service) readFigures(db *gorm.DB, surveys ...*model.Survey) (all []*sto
 	if err := db.Raw(talliesByID, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the figures of surveys: %w", err)
 	}
-	entries, err := changes.List(db, subjects...)
+	entries, err := figurelog.List(db, subjects...)
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +172,7 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	if k.survey.Anonymous {
 		return s.addHeldBack(db, k)
 	}
-	if k.whole == nil || slices.ContainsFunc(k.entries, func(c changes.Change) bool { return c.Delta == "" }) {
+	if k.whole == nil || slices.ContainsFunc(k.entries, func(c figurelog.Change) bool { return c.Delta == "" }) {
 		k.whole, k.recounted = nil, true
 		return s.eachResponse(db, k.survey, k.questions, "", func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
 	}
@@ -184,7 +184,7 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	return nil
 }
 
-// storeFigures applies the log to the stored figures of a survey, or fails with changes.ErrTaken.
+// storeFigures applies the log to the stored figures of a survey, or fails with figurelog.ErrTaken.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	if v.Anonymous {
 		return s.releaseAnonymousAnswers(ctx, v)
@@ -199,7 +199,7 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 	}
 	k := read[0]
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := changes.Remove(tx, subjectOf(v.ID), k.entries); err != nil {
+		if err := figurelog.Remove(tx, subjectOf(v.ID), k.entries); err != nil {
 			return err
 		}
 		if k.recounted {
@@ -325,7 +325,7 @@ AND (SELECT COUNT(*) FROM survey_answers a WHERE a.survey_id = s.id AND a.releas
 
 // CatchUp stores the figures that are out of date, so that readers have few answers to count.
 func (s *Service) CatchUp(ctx context.Context) error {
-	changed, err := changes.ListSubjects(s.DB.Read(ctx), changes.Survey)
+	changed, err := figurelog.ListSubjects(s.DB.Read(ctx), figurelog.Survey)
 	if err != nil {
 		return err
 	}
@@ -339,7 +339,7 @@ func (s *Service) CatchUp(ctx context.Context) error {
 		return fmt.Errorf("find whose figures have fallen behind: %w", err)
 	}
 	for i := range behind {
-		if err := s.storeFigures(ctx, &behind[i]); err != nil && !errors.Is(err, changes.ErrTaken) {
+		if err := s.storeFigures(ctx, &behind[i]); err != nil && !errors.Is(err, figurelog.ErrTaken) {
 			return err
 		}
 	}

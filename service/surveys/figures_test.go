@@ -20,7 +20,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/surveys"
 )
 
@@ -111,7 +111,7 @@ func keptAre(t *testing.T, db *store.DB, luck *rand.Rand, homes, times int) {
 			"DELETE FROM survey_tallies WHERE survey_id = ?", v.ID).Error
 	}))
 	compare("while none are kept")
-	check(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error { return changes.Record(tx, changes.Survey, v.ID) }))
+	check(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error { return figurelog.Record(tx, figurelog.Survey, v.ID) }))
 	check(t, s.CatchUp(t.Context()))
 	compare("computed anew")
 }

@@ -12,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 const surveyByMotion = "SELECT * FROM surveys WHERE motion_id = ?"
@@ -231,7 +231,7 @@ func deleteResponses(tx *gorm.DB, surveyID, statement, id string) error {
 	if done.RowsAffected == 0 {
 		return nil
 	}
-	return changes.Record(tx, changes.Survey, surveyID)
+	return figurelog.Record(tx, figurelog.Survey, surveyID)
 }
 
 // OwnAnswers are the answers that a resident gave themselves, by home.

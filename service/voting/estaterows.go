@@ -3,14 +3,14 @@ package voting
 import (
 	"fmt"
 
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
 // RowsOfEstate move with an estate. No MAC, digest or signature covers their area, so none is renewed.
 var RowsOfEstate = []registry.EstateRows{
-	{Table: "motions", Words: "表决", Figures: changes.Motion, Subject: "id"},
+	{Table: "motions", Words: "表决", Figures: figurelog.Motion, Subject: "id"},
 	{Table: "grants", Words: "委托"},
 	{Table: "sheets"},
 }

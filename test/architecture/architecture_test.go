@@ -34,7 +34,7 @@ var layers = [][]string{
 	{"internal/fault", "internal/durable", "internal/robot", "internal/sms"},
 	{"internal/workbook", "internal/capacity", "internal/cache", "internal/accesslog", "internal/miniprogram"},
 	{"internal/store", "internal/vault", "internal/wechat", "service/document", "service/registry/roster", "service/access"},
-	{"service/audit", "service/settings", "service/changes", "service/evidence", "internal/files"},
+	{"service/audit", "service/settings", "service/figurelog", "service/evidence", "internal/files"},
 	{"service/corrections", "service/county", "service/endings"},
 	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
 	{"service/registry", "service/safety", "service/sms", "service/phonecheck"},
@@ -169,7 +169,7 @@ var owners = map[string]string{
 	"service/system":      "alarms",
 	"service/calendar":    "holidays",
 	"service/county":      "area_settings areas departments",
-	"service/changes":     "figure_changes",
+	"service/figurelog":     "figure_changes",
 	"service/complaints": `complaint_alerts complaint_categories complaint_handlers complaint_joins complaint_steps
 		complaint_words complaints emergency_numbers hotline_tickets mediations`,
 	"service/evidence": "signing_keys",

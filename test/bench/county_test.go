@@ -19,7 +19,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 )
 
 // BenchmarkCounty measures streets of 50,000 homes and 12,000 cases with a year of work: two of
@@ -61,7 +61,7 @@ func (t *town) measureOverview(b *testing.B) {
 		ctx := context.WithoutCancel(b.Context())
 		defer repeatJob(b, 10*time.Millisecond, func() error {
 			return store.Tx(ctx, t.DB, func(tx *gorm.DB) error {
-				return changes.Record(tx, changes.Motion, open[rand.IntN(len(open))])
+				return figurelog.Record(tx, figurelog.Motion, open[rand.IntN(len(open))])
 			})
 		})()
 		defer repeatJob(b, 2*time.Second, func() error { return t.Reporting.CatchUp(ctx) })()

@@ -17,8 +17,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 	"gongdi/service/voting/motion"
 )
 
@@ -182,7 +182,7 @@ func (r *rows) insertRows(tx *gorm.DB) error {
 			return err
 		}
 	}
-	return changes.Record(tx, changes.Survey, surveys...)
+	return figurelog.Record(tx, figurelog.Survey, surveys...)
 }
 
 func insertOf[T any](rows []T) func(*gorm.DB) error {

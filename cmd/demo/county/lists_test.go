@@ -18,8 +18,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/project"
-	"gongdi/service/changes"
 	"gongdi/service/complaints"
+	"gongdi/service/figurelog"
 	"gongdi/service/reporting"
 )
 
@@ -462,7 +462,7 @@ func TestOnlyAVeryLargeCountyShowsStoredFiguresAndSaysHowOldTheyAre(t *testing.T
 		fileCase := func() {
 			c.ID, c.Number = store.NewID(), c.Number+"1"
 			writeRows(t, h, func(tx *gorm.DB) error { return tx.Create(&c).Error })
-			writeRows(t, h, func(tx *gorm.DB) error { return changes.Record(tx, changes.Cases, c.AreaCode) })
+			writeRows(t, h, func(tx *gorm.DB) error { return figurelog.Record(tx, figurelog.Cases, c.AreaCode) })
 		}
 		want := func(when string, ofCounty, ofStreet int64) {
 			t.Helper()

@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
@@ -148,7 +148,7 @@ func insertHome(tx *gorm.DB, r *registry.Revision) error {
 	if err := errors.Join(store.InsertAll(tx, r.Owners), tx.Create(&r.Entry).Error); err != nil {
 		return fmt.Errorf("add the owners and history of home %s: %w", r.Property.ID, err)
 	}
-	return changes.Record(tx, changes.Estate, r.Property.EstateID)
+	return figurelog.Record(tx, figurelog.Estate, r.Property.EstateID)
 }
 
 // RemoveHome deletes a home that was added by hand in error. It refuses with

@@ -8,7 +8,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
@@ -78,7 +78,7 @@ func (e *entry) enterSite(site *listedEstate) error {
 	if !e.isStoring() {
 		return nil
 	}
-	return changes.Record(e.tx, changes.Estate, site.estate.ID)
+	return figurelog.Record(e.tx, figurelog.Estate, site.estate.ID)
 }
 
 // countUnchanged counts the homes that are as the same line left them, and returns the others.

@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 )
 
@@ -114,5 +114,5 @@ func (r removal) deleteHomes(column, value string, with ...string) (estates []st
 	if err := r.deleteEmpty("buildings", "building_id", "units", buildings); err != nil {
 		return nil, err
 	}
-	return estates, changes.Record(r.tx, changes.Estate, estates...)
+	return estates, figurelog.Record(r.tx, figurelog.Estate, estates...)
 }

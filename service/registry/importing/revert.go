@@ -12,8 +12,8 @@ import (
 	"gongdi/model"
 	"gongdi/service/access"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/county"
+	"gongdi/service/figurelog"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -173,7 +173,7 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 		v.Property.ImportID, v.Property.ListDigest, v.Property.LabelPrinted = c.ImportBefore, c.DigestBefore, c.PrintedBefore
 		revisions, estates = append(revisions, v), append(estates, v.Property.EstateID)
 	}
-	if err := changes.Record(r.tx, changes.Estate, estates...); err != nil {
+	if err := figurelog.Record(r.tx, figurelog.Estate, estates...); err != nil {
 		return err
 	}
 	if err := r.RestoreOwners(r.tx, revisions); err != nil {
@@ -227,7 +227,7 @@ func (r *reversal) restoreYears() error {
 			return fmt.Errorf("forget years of completion: %w", err)
 		}
 	}
-	return changes.Record(r.tx, changes.Estate, i.Dated...)
+	return figurelog.Record(r.tx, figurelog.Estate, i.Dated...)
 }
 
 const (

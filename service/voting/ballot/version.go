@@ -11,8 +11,8 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
-	"gongdi/service/changes"
 	"gongdi/service/evidence"
+	"gongdi/service/figurelog"
 )
 
 const ballotComment vault.Field = "ballot.comment"
@@ -74,7 +74,7 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 	if err := store.UpdateRows(tx, "roll_voters", "motion_id", voterColumns, voters); err != nil {
 		return fmt.Errorf("update %d voters, the first %s: %w", len(voters), voters[0].ID, err)
 	}
-	return changes.Record(tx, changes.Motion, motions...)
+	return figurelog.Record(tx, figurelog.Motion, motions...)
 }
 
 // newDecisionOn is a version that says something on an earlier one, and repeats it.

@@ -16,7 +16,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/voting/motion"
 )
 
@@ -158,7 +158,7 @@ func (s *Service) lockForService(tx *gorm.DB, motionID string) (*model.Motion, e
 	case !s.MayRecordService(m):
 		return nil, motion.WhyClosed(m)
 	}
-	return m, changes.Record(tx, changes.Motion, m.ID)
+	return m, figurelog.Record(tx, figurelog.Motion, m.ID)
 }
 
 func (s *Service) changeDelivery(ctx context.Context, m *model.Motion,

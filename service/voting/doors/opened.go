@@ -9,8 +9,8 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
+	"gongdi/service/figurelog"
 	"gongdi/service/registry"
 	"gongdi/service/voting/ballot"
 )
@@ -46,7 +46,7 @@ func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ball
 		if err := store.InsertAll(tx, fresh); err != nil {
 			return fmt.Errorf("record that motion %s was opened: %w", m.ID, err)
 		}
-		return changes.Record(tx, changes.Motion, m.ID)
+		return figurelog.Record(tx, figurelog.Motion, m.ID)
 	})
 }
 

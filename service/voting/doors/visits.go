@@ -11,7 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
-	"gongdi/service/changes"
+	"gongdi/service/figurelog"
 	"gongdi/service/voting/motion"
 )
 
@@ -51,7 +51,7 @@ func (s *Service) RecordVisit(ctx context.Context, caller model.Caller, m *model
 		if err := tx.Create(v).Error; err != nil {
 			return nil, fmt.Errorf("note a visit to voter %s: %w", voterID, err)
 		}
-		if err := changes.Record(tx, changes.Motion, m.ID); err != nil {
+		if err := figurelog.Record(tx, figurelog.Motion, m.ID); err != nil {
 			return nil, err
 		}
 		return v, s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "visit", "")
@@ -78,7 +78,7 @@ func (s *Service) TakeBackVisit(ctx context.Context, caller model.Caller, m *mod
 		if err := tx.Exec("DELETE FROM door_visits WHERE id = ?", v.ID).Error; err != nil {
 			return fmt.Errorf("take back visit %s: %w", v.ID, err)
 		}
-		if err := changes.Record(tx, changes.Motion, m.ID); err != nil {
+		if err := figurelog.Record(tx, figurelog.Motion, m.ID); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.VisitDoors, m, "take_back_visit", "")

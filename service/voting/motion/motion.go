@@ -19,9 +19,9 @@ import (
 	"gongdi/model"
 	"gongdi/service/access"
 	"gongdi/service/audit"
-	"gongdi/service/changes"
 	"gongdi/service/endings"
 	"gongdi/service/evidence"
+	"gongdi/service/figurelog"
 	"gongdi/service/notices"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/count"
@@ -183,7 +183,7 @@ func Save(tx *gorm.DB, m *model.Motion) error {
 	if err := tx.Select("*").Where("id = ?", m.ID).UpdateColumns(m).Error; err != nil {
 		return fmt.Errorf("save motion %s: %w", m.ID, err)
 	}
-	return changes.Record(tx, changes.Motion, m.ID)
+	return figurelog.Record(tx, figurelog.Motion, m.ID)
 }
 
 // Published is a motion that everybody may read.

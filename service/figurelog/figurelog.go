@@ -1,9 +1,9 @@
-// Package changes is the log by which stored figures follow the rows, for the overview
+// Package figurelog is the log by which stored figures follow the rows, for the overview
 // and for surveys. Whoever changes what figures are computed from calls Record in the same
 // transaction. A job computes the figures, and stores them in the transaction in which it
 // calls Remove. A reader computes in memory what is still in the log, and writes nothing.
 // Entries are only added and removed, so that no writer waits for another.
-package changes
+package figurelog
 
 import (
 	"errors"
