@@ -133,16 +133,19 @@ func (a *API) serveDocument() {
 	})
 }
 
+// EncodedAnswer is an answer whose body is JSON already. It names the type that was encoded.
+type EncodedAnswer interface{ BodyType() reflect.Type }
+
 // describeResponses describes what a route gives, where its Go type does not say it: a
 // tally that is written once, a document, and every problem in one place.
 func (a *API) describeResponses(r Route, out reflect.Type) map[string]*huma.Response {
 	all := map[string]*huma.Response{"default": {Ref: "#/components/responses/Problem"}}
 	status := strconv.Itoa(cmp.Or(r.Status, http.StatusOK))
-	switch out {
-	case reflect.TypeFor[TallyAnswer]():
-		schema := a.huma.OpenAPI().Components.Schemas.Schema(reflect.TypeFor[Tally](), true, "")
+	if encoded, ok := reflect.Zero(out).Interface().(EncodedAnswer); ok {
+		schema := a.huma.OpenAPI().Components.Schemas.Schema(encoded.BodyType(), true, "")
 		all[status] = &huma.Response{Content: map[string]*huma.MediaType{"application/json": {Schema: schema}}}
-	case reflect.TypeFor[File](), reflect.TypeFor[Stream]():
+	}
+	if out == reflect.TypeFor[File]() || out == reflect.TypeFor[Stream]() {
 		media := cmp.Or(mediaTypes[path.Ext(r.Path)], "application/octet-stream")
 		all[status] = &huma.Response{Content: map[string]*huma.MediaType{media: {Schema: &huma.Schema{Type: "string",
 			Format: "binary"}}}}
@@ -202,4 +205,19 @@ func (a *API) shareParameters(r Route) {
 			operation.Parameters[i] = &huma.Param{Ref: "#/components/parameters/" + p.Name}
 		}
 	}
+}
+
+// answerSchema describes opinion.Value, which takes whatever is sent; the question judges it.
+type answerSchema string
+
+func (answerSchema) Schema(huma.Registry) *huma.Schema {
+	return &huma.Schema{Description: `single and satisfaction a code, multiple and ranking a list of codes, ` +
+		`number and scale a number, yesno true or false, text a string; "unknown" for every type but text`}
+}
+
+// decimalSchema describes opinion.Decimal.
+type decimalSchema int64
+
+func (decimalSchema) Schema(huma.Registry) *huma.Schema {
+	return &huma.Schema{Type: huma.TypeNumber, Description: "at most four decimals"}
 }

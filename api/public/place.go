@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -76,7 +77,7 @@ func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *cod
 	}
 	for _, m := range motions {
 		body.Motions = append(body.Motions, openMotion{ID: m.ID, Title: m.Title, Question: m.Question,
-			ClosesAt: m.ClosesAt, Method: api.TermsOf(&m).Method})
+			ClosesAt: m.ClosesAt, Method: votebody.TermsOf(&m).Method})
 	}
 	running, err := h.Notices.RunningFor(ctx, at.Scopes())
 	if err != nil {

@@ -7,10 +7,12 @@ import (
 	"net/http"
 	"time"
 
+	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/body/votebody"
 	"gongdi/service/surveys"
 	"gongdi/service/voting/motion"
 
-	"gongdi/api"
 	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -18,13 +20,13 @@ import (
 )
 
 type handlers struct {
-	*api.Services
+	Services
 	handleEvent func(ctx context.Context, e wechat.Event) error
 }
 
 // Register declares all public routes. HandleEvent takes what the platform
 // pushes.
-func Register(a *api.API, s *api.Services, handleEvent func(ctx context.Context, e wechat.Event) error) {
+func Register(a *api.API, s Services, handleEvent func(ctx context.Context, e wechat.Event) error) {
 	h := &handlers{s, handleEvent}
 	api.Handle(a, getRoute("/privacy", "公开", "what is kept of residents, and why"), h.showPrivacyNotice)
 	api.Handle(a, getRoute("/motions/{id}", "公开", "what is put to the vote, and how to take part"), h.showMotion)
@@ -44,28 +46,28 @@ func getRoute(path, tag, name string) api.Route {
 }
 
 type motionBody struct {
-	ID         string              `json:"id"`
-	Title      string              `json:"title"`
-	Text       string              `json:"text"`
-	Question   string              `json:"question" doc:"in one sentence, as on the paper"`
-	Summary    string              `json:"summary" doc:"what, how much, when; may be empty"`
-	Version    string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
-	Kind       model.MotionKind    `json:"kind" enum:"@motion_kind"`
-	Subject    model.Subject       `json:"subject" enum:"@motion_subject"`
-	Scope      scopeBody           `json:"scope"`
-	Convener   string              `json:"convener"`
-	Status     model.Status        `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
-	OpensAt    time.Time           `json:"opens_at"`
-	ClosesAt   time.Time           `json:"closes_at"`
-	EndedEarly *time.Time          `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
-	CountUntil time.Time           `json:"count_until"`
-	Cancelled  *api.Cancelled      `json:"cancelled,omitempty"`
-	Hold       api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
-	RollDigest string              `json:"roll_sm3"`
-	HowToBind  string              `json:"how_to_bind"`
-	Outcome    vote.Outcome        `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed"`
-	At         registry.Place      `json:"at"`
-	api.Agenda
+	ID         string                   `json:"id"`
+	Title      string                   `json:"title"`
+	Text       string                   `json:"text"`
+	Question   string                   `json:"question" doc:"in one sentence, as on the paper"`
+	Summary    string                   `json:"summary" doc:"what, how much, when; may be empty"`
+	Version    string                   `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Kind       model.MotionKind         `json:"kind" enum:"@motion_kind"`
+	Subject    model.Subject            `json:"subject" enum:"@motion_subject"`
+	Scope      scopeBody                `json:"scope"`
+	Convener   string                   `json:"convener"`
+	Status     model.Status             `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	OpensAt    time.Time                `json:"opens_at"`
+	ClosesAt   time.Time                `json:"closes_at"`
+	EndedEarly *time.Time               `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
+	CountUntil time.Time                `json:"count_until"`
+	Cancelled  *votebody.Cancelled      `json:"cancelled,omitempty"`
+	Hold       api.Maybe[votebody.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	RollDigest string                   `json:"roll_sm3"`
+	HowToBind  string                   `json:"how_to_bind"`
+	Outcome    vote.Outcome             `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed"`
+	At         registry.Place           `json:"at"`
+	votebody.Agenda
 }
 
 type keyBody struct {
@@ -124,8 +126,8 @@ func (h *handlers) showMotion(ctx context.Context, in *struct {
 		Scope: scopeBody{Type: m.ScopeType, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
 		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil,
-		Cancelled:  api.CancelledAt(m.CancelledAt, m.CancelReason),
-		RollDigest: m.RollDigest, HowToBind: h.howToBind(), Hold: api.HoldOf(m), Agenda: api.AgendaOf(m),
+		Cancelled:  votebody.CancelledAt(m.CancelledAt, m.CancelReason),
+		RollDigest: m.RollDigest, HowToBind: h.howToBind(), Hold: votebody.HoldOf(m), Agenda: votebody.AgendaOf(m),
 	}
 	if body.Status == model.StatusClosed {
 		t, err := h.Voting.Tally(ctx, m.ID)
@@ -155,9 +157,9 @@ func (h *handlers) showPrivacyNotice(ctx context.Context, in *struct {
 }
 
 type surveyPage struct {
-	Title    string          `json:"title"`
-	Audience string          `json:"audience"`
-	Results  api.ResultsBody `json:"results"`
+	Title    string                 `json:"title"`
+	Audience string                 `json:"audience"`
+	Results  surveybody.ResultsBody `json:"results"`
 }
 
 // showSurvey shows the figures that the office has opened: never a word that
@@ -169,5 +171,6 @@ func (h *handlers) showSurvey(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(surveyPage{r.Survey.Title, r.Survey.AudienceLabel, api.SurveyResults(r, surveys.Unsliced)}), nil
+	return api.Answer(surveyPage{r.Survey.Title, r.Survey.AudienceLabel,
+		surveybody.SurveyResults(r, surveys.Unsliced)}), nil
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/service/evidence"
 	"gongdi/service/voting/ballot"
@@ -31,12 +32,12 @@ func (h *handlers) seesAssembly(ctx context.Context, caller model.Caller, param 
 
 func (h *handlers) showAssemblyTally(ctx context.Context, in *struct {
 	ID string `path:"id"`
-}) (*api.Body[api.AssemblyTally], error) {
+}) (*api.Body[votebody.AssemblyTally], error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AssemblyTallyOf(t, true)), nil
+	return api.Answer(votebody.AssemblyTallyOf(t, true)), nil
 }
 
 type submittedBody struct {
@@ -49,11 +50,11 @@ func (h *handlers) castAssemblyBallot(ctx context.Context, in *struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
 	Body    struct {
-		Answers []api.Mark `json:"answers" minItems:"1" maxItems:"12" doc:"one for each motion"`
-		Comment string     `json:"comment,omitempty" maxLength:"500"`
+		Answers []votebody.Mark `json:"answers" minItems:"1" maxItems:"12" doc:"one for each motion"`
+		Comment string          `json:"comment,omitempty" maxLength:"500"`
 	}
 }) (*api.Body[submittedBody], error) {
-	marks, _, err := api.ReadMarks(append([]api.Mark{}, in.Body.Answers...))
+	marks, _, err := votebody.ReadMarks(append([]votebody.Mark{}, in.Body.Answers...))
 	if err != nil {
 		return nil, motion.Relocate(err, "body.marks", "body.answers")
 	}

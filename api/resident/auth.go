@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/accountbody"
 	"gongdi/model"
 	"gongdi/service/registry/binding"
 )
@@ -53,7 +54,7 @@ type TieBody struct {
 
 func (h *handlers) registerSessions(a *api.API) {
 	const tag = "登录"
-	desk := api.SessionDesk{Identity: h.Identity}
+	desk := accountbody.SessionDesk{Identity: h.Identity}
 	enter := newRoute(http.MethodPost, "/auth/wechat", tag, "log in with the code of wx.login")
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -21,10 +22,10 @@ func (h *handlers) registerCollections(a *api.API, tag string) {
 
 // ownCollectionBody lacks the sum asked and the exact share, from which exemptions could be worked out.
 type ownCollectionBody struct {
-	api.CollectionHead
-	Received quantity.Fen        `json:"received_fen" doc:"from all homes"`
-	Progress string              `json:"progress_words"`
-	Homes    []api.AskedHomeBody `json:"homes" doc:"those that one owns"`
+	fundbody.CollectionHead
+	Received quantity.Fen             `json:"received_fen" doc:"from all homes"`
+	Progress string                   `json:"progress_words"`
+	Homes    []fundbody.AskedHomeBody `json:"homes" doc:"those that one owns"`
 }
 
 func (h *handlers) showCollection(ctx context.Context, own *funds.OwnCollection,
@@ -33,14 +34,14 @@ func (h *handlers) showCollection(ctx context.Context, own *funds.OwnCollection,
 	if err != nil {
 		return nil, err
 	}
-	body := ownCollectionBody{CollectionHead: api.NewCollectionHead(v), Received: v.Progress.Received,
+	body := ownCollectionBody{CollectionHead: fundbody.NewCollectionHead(v), Received: v.Progress.Received,
 		Progress: v.DescribePublicProgress()}
 	for i := range v.Homes {
 		if slices.Contains(own.PropertyIDs, v.Homes[i].PropertyID) {
 			if home := &v.Homes[i]; home.SellerKeeps {
 				home.RefundDue, home.Leaving, home.Refunded = 0, 0, 0
 			}
-			body.Homes = append(body.Homes, api.NewAskedHomeBody(&v.Homes[i]))
+			body.Homes = append(body.Homes, fundbody.NewAskedHomeBody(&v.Homes[i]))
 		}
 	}
 	return api.Answer(body), nil

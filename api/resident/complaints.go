@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/complaints"
@@ -28,7 +29,7 @@ func (h *handlers) registerComplaints(a *api.API) {
 	api.HandleOn(a, mine(getRoute("/complaints/{id}/files/{file_id}", tag, "a picture, or the voice note")),
 		h.complaintFile)
 	ready := func(r api.Route, step complaint.Step) api.Route {
-		r.Check = api.AllowStep(h.Complaints, step)
+		r.Check = casebody.AllowStep(h.Complaints, step)
 		return r
 	}
 	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/rating", tag,
@@ -44,28 +45,28 @@ func (h *handlers) registerComplaints(a *api.API) {
 
 func (h *handlers) listCategories(ctx context.Context, in *struct {
 	EstateID string `query:"estate_id" maxLength:"64" doc:"whose street handles it; that of one's homes when left out"`
-}) (*api.Body[api.List[api.CategoryBody]], error) {
+}) (*api.Body[api.List[casebody.CategoryBody]], error) {
 	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), in.EstateID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.Category)), nil
+	return api.Answer(api.AllOf(rows, casebody.Category)), nil
 }
 
 type suggestedCategory struct {
-	Category   string             `json:"category"`
-	Label      string             `json:"label"`
-	Department api.DepartmentBody `json:"department"`
-	Clause     string             `json:"clause"`
-	Reason     string             `json:"reason" doc:"the word that speaks for it"`
-	Close      bool               `json:"close,omitempty" doc:"nearly as likely as the first; a clerk will choose"`
+	Category   string                  `json:"category"`
+	Label      string                  `json:"label"`
+	Department casebody.DepartmentBody `json:"department"`
+	Clause     string                  `json:"clause"`
+	Reason     string                  `json:"reason" doc:"the word that speaks for it"`
+	Close      bool                    `json:"close,omitempty" doc:"nearly as likely as the first; a clerk will choose"`
 }
 
 type suggestedBody struct {
-	Items   []suggestedCategory `json:"items"`
-	Total   int                 `json:"total"`
-	Danger  model.Danger        `json:"danger,omitempty" enum:"@danger"`
-	Numbers []api.NumberBody    `json:"emergency_numbers"`
+	Items   []suggestedCategory   `json:"items"`
+	Total   int                   `json:"total"`
+	Danger  model.Danger          `json:"danger,omitempty" enum:"@danger"`
+	Numbers []casebody.NumberBody `json:"emergency_numbers"`
 }
 
 func (h *handlers) suggestCategory(ctx context.Context, in *struct {
@@ -78,10 +79,10 @@ func (h *handlers) suggestCategory(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	body := suggestedBody{Total: len(found.Categories), Danger: found.Danger, Numbers: api.Numbers(numbers)}
+	body := suggestedBody{Total: len(found.Categories), Danger: found.Danger, Numbers: casebody.Numbers(numbers)}
 	for _, s := range found.Categories {
 		body.Items = append(body.Items, suggestedCategory{
-			Category: s.Category.Code, Label: s.Category.Label, Department: api.DepartmentBody{Code: s.Department.Code,
+			Category: s.Category.Code, Label: s.Category.Label, Department: casebody.DepartmentBody{Code: s.Department.Code,
 				Name: s.Department.Name},
 			Clause: s.Clause, Reason: "您的描述中提到“" + s.Word + "”", Close: s.Close,
 		})
@@ -101,7 +102,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Contact  string         `json:"contact,omitempty" enum:"@contact" default:"none" doc:"none: departments do not learn who reported it"`
 		Danger   model.Danger   `json:"danger,omitempty" enum:"@danger"`
 	}
-}) (*api.Body[api.FiledBody], error) {
+}) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
 	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
@@ -111,17 +112,17 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.FiledCase(filed, h.Complaints.Now())), nil
+	return api.Answer(casebody.FiledCase(filed, h.Complaints.Now())), nil
 }
 
 func (h *handlers) listComplaints(ctx context.Context,
-	in *struct{ api.Page }) (*api.Body[api.List[api.CaseBody]], error) {
+	in *struct{ api.Page }) (*api.Body[api.List[casebody.CaseBody]], error) {
 	rows, total, err := h.Complaints.ListMine(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
 	now := h.Complaints.Now()
-	return api.Answer(api.ListOf(rows, total, api.ListedCase(now))), nil
+	return api.Answer(api.ListOf(rows, total, casebody.ListedCase(now))), nil
 }
 
 func (h *handlers) likeComplaints(ctx context.Context, in *struct {
@@ -138,19 +139,19 @@ type ComplaintPath struct {
 }
 
 func (h *handlers) showComplaint(ctx context.Context, c *model.Complaint,
-	_ *ComplaintPath) (*api.Body[api.OpenedCase], error) {
+	_ *ComplaintPath) (*api.Body[casebody.OpenedCase], error) {
 	return h.newOpenedCaseBody(ctx, c)
 }
 
-func (h *handlers) newOpenedCaseBody(ctx context.Context, c *model.Complaint) (*api.Body[api.OpenedCase], error) {
+func (h *handlers) newOpenedCaseBody(ctx context.Context, c *model.Complaint) (*api.Body[casebody.OpenedCase], error) {
 	o, err := h.Complaints.ReadCase(ctx, api.Caller(ctx), c)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.Opened(o, h.Complaints.Now())), nil
+	return api.Answer(casebody.Opened(o, h.Complaints.Now())), nil
 }
 
-func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *api.CasePaper) (*api.File, error) {
+func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *casebody.CasePaper) (*api.File, error) {
 	return in.Show(ctx, c, h.Complaints, h.Files)
 }
 
@@ -161,7 +162,7 @@ func (h *handlers) rateComplaint(ctx context.Context, in *struct {
 		Resolved bool   `json:"resolved"`
 		Words    string `json:"words,omitempty" maxLength:"500"`
 	}
-}) (*api.Body[api.OpenedCase], error) {
+}) (*api.Body[casebody.OpenedCase], error) {
 	b := in.Body
 	c, err := h.Complaints.TakeStep(ctx, api.Caller(ctx), in.ID,
 		complaints.StepRequest{Step: complaint.Rate, Stars: b.Stars, Resolved: b.Resolved, Words: b.Words})
@@ -177,7 +178,7 @@ func (h *handlers) reopenComplaint(ctx context.Context, in *struct {
 		Reason string   `json:"reason" minLength:"1" maxLength:"2000"`
 		Files  []string `json:"file_ids,omitempty" maxItems:"9"`
 	}
-}) (*api.Body[api.OpenedCase], error) {
+}) (*api.Body[casebody.OpenedCase], error) {
 	c, err := h.Complaints.TakeStep(ctx, api.Caller(ctx), in.ID,
 		complaints.StepRequest{Step: complaint.Reopen, Words: in.Body.Reason, Files: in.Body.Files})
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
@@ -48,28 +49,28 @@ func (h *handlers) pledgeLift(ctx context.Context, home *registry.BoundHome, in 
 	LiftPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
-		Version int              `json:"plan_version" minimum:"1" maximum:"100000" doc:"the version that was read"`
-		Sources []api.SourceBody `json:"sources" minItems:"1" maxItems:"10"`
-		OnlyIf  *api.OnlyIfBody  `json:"only_if,omitempty"`
+		Version int                   `json:"plan_version" minimum:"1" maximum:"100000" doc:"the version that was read"`
+		Sources []fundbody.SourceBody `json:"sources" minItems:"1" maxItems:"10"`
+		OnlyIf  *fundbody.OnlyIfBody  `json:"only_if,omitempty"`
 	}
-}) (*api.Body[api.PledgeBody], error) {
+}) (*api.Body[fundbody.PledgeBody], error) {
 	d := funds.Draft{
 		Purpose: model.Purpose{Type: model.ForLift, ID: in.ID}, Version: in.Body.Version, Contributor: model.Household,
-		PropertyID: in.PropertyID, Parts: api.Parts(in.Body.Sources),
+		PropertyID: in.PropertyID, Parts: fundbody.Parts(in.Body.Sources),
 	}
 	if only := in.Body.OnlyIf; only != nil {
 		d.Most, d.LeastHomes = only.Most, only.Homes
 	}
-	return api.PledgeOr(h.Funds.PledgeLift(ctx, api.Caller(ctx), home.Relation, d))
+	return fundbody.PledgeOr(h.Funds.PledgeLift(ctx, api.Caller(ctx), home.Relation, d))
 }
 
 func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 	Body struct {
-		EstateID   string           `json:"estate_id" minLength:"1" maxLength:"64"`
-		PropertyID string           `json:"property_id" minLength:"1" maxLength:"64"`
-		Sources    []api.SourceBody `json:"sources" minItems:"1" maxItems:"10"`
+		EstateID   string                `json:"estate_id" minLength:"1" maxLength:"64"`
+		PropertyID string                `json:"property_id" minLength:"1" maxLength:"64"`
+		Sources    []fundbody.SourceBody `json:"sources" minItems:"1" maxItems:"10"`
 	}
-}) (*api.Body[api.PledgeBody], error) {
+}) (*api.Body[fundbody.PledgeBody], error) {
 	caller := api.Caller(ctx)
 	tie, err := h.Funds.TieTo(ctx, caller, in.Body.PropertyID)
 	if err != nil {
@@ -78,24 +79,25 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 	if tie.EstateID != in.Body.EstateID {
 		return nil, fault.InvalidField("body.estate_id", "这套房屋不在这个小区")
 	}
-	return api.PledgeOr(h.Funds.PledgeEstate(ctx, caller, tie, funds.Draft{
+	return fundbody.PledgeOr(h.Funds.PledgeEstate(ctx, caller, tie, funds.Draft{
 		Purpose: model.Purpose{Type: model.ForEstate, ID: in.Body.EstateID}, Contributor: model.Household,
-		PropertyID: tie.PropertyID, Parts: api.Parts(in.Body.Sources),
+		PropertyID: tie.PropertyID, Parts: fundbody.Parts(in.Body.Sources),
 	}))
 }
 
-func (h *handlers) myPledges(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[api.PledgeBody]], error) {
-	return api.Pledges(h.Funds.PledgesOfResident(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
+func (h *handlers) myPledges(ctx context.Context,
+	in *struct{ api.Page }) (*api.Body[api.List[fundbody.PledgeBody]], error) {
+	return fundbody.Pledges(h.Funds.PledgesOfResident(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
-	_ *LiftPath) (*api.Body[api.PledgeBody], error) {
-	return api.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+	_ *LiftPath) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
 	LiftPath
-	Body api.TopUpBody
+	Body fundbody.TopUpBody
 }) (*api.Nothing, error) {
 	return nil, h.Funds.AcceptTopUp(ctx, api.Caller(ctx), pledge,
 		funds.Acceptance{SettlementID: in.Body.SettlementID, Part: in.Body.Part})
@@ -124,19 +126,19 @@ func (h *handlers) transcribeCertificate(ctx context.Context, pledge *model.Pled
 }
 
 func (h *handlers) fundsOverview(ctx context.Context, purpose *funds.Purpose,
-	_ *LiftPath) (*api.Body[api.OverviewBody], error) {
+	_ *LiftPath) (*api.Body[fundbody.OverviewBody], error) {
 	o, err := h.Funds.OverviewOf(ctx, purpose.Purpose)
 	if err != nil {
 		return nil, err
 	}
-	body := api.Overview(o)
+	body := fundbody.Overview(o)
 	if body.Uses, err = h.Funds.UsesOf(ctx, purpose.Purpose); err != nil {
 		return nil, err
 	}
 	notice, err := h.Notices.LatestAnnouncement(ctx, api.Caller(ctx),
 		model.About{Type: string(purpose.Type), ID: purpose.ID})
 	if notice != nil {
-		body.Published = &api.PublishedLedger{NoticeID: notice.ID, At: *notice.PublishedAt}
+		body.Published = &fundbody.PublishedLedger{NoticeID: notice.ID, At: *notice.PublishedAt}
 	}
 	return api.Answer(body), err
 }

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"gongdi/api"
+	"gongdi/api/body/fundbody"
+	"gongdi/api/body/noticebody"
+	"gongdi/api/body/projectbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -13,29 +15,29 @@ import (
 
 // renewalBody says that an estate has a project or a published scheme.
 type renewalBody struct {
-	EstateID  string        `json:"estate_id"`
-	WorksDone *int          `json:"works_done_bp,omitempty" doc:"hundredths of a percent; absent without a project"`
-	StoppedOn quantity.Date `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
-	Days      []api.DayBody `json:"days" doc:"today's and tomorrow's work at one's stairwells and in the whole estate"`
+	EstateID  string                `json:"estate_id"`
+	WorksDone *int                  `json:"works_done_bp,omitempty" doc:"hundredths of a percent; absent without a project"`
+	StoppedOn quantity.Date         `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
+	Days      []projectbody.DayBody `json:"days" doc:"today's and tomorrow's work at one's stairwells and in the whole estate"`
 }
 
 // disruptionBody is an announced outage, or announced works.
 type disruptionBody struct {
-	NoticeID string           `json:"notice_id"`
-	Kind     model.NoticeKind `json:"kind" enum:"@notice_kind"`
-	Title    string           `json:"title"`
-	Audience api.AudienceBody `json:"audience"`
-	From     time.Time        `json:"from"`
-	Until    *time.Time       `json:"until,omitempty"`
+	NoticeID string                  `json:"notice_id"`
+	Kind     model.NoticeKind        `json:"kind" enum:"@notice_kind"`
+	Title    string                  `json:"title"`
+	Audience noticebody.AudienceBody `json:"audience"`
+	From     time.Time               `json:"from"`
+	Until    *time.Time              `json:"until,omitempty"`
 }
 
 // paymentBody is a pledge that has a due date and is not paid in full.
 type paymentBody struct {
-	PledgeID string          `json:"pledge_id"`
-	Purpose  api.PurposeBody `json:"purpose"`
-	Label    string          `json:"label" doc:"of the home"`
-	ToCome   quantity.Fen    `json:"to_come_fen"`
-	DueOn    quantity.Date   `json:"due_on" format:"date"`
+	PledgeID string               `json:"pledge_id"`
+	Purpose  fundbody.PurposeBody `json:"purpose"`
+	Label    string               `json:"label" doc:"of the home"`
+	ToCome   quantity.Fen         `json:"to_come_fen"`
+	DueOn    quantity.Date        `json:"due_on" format:"date"`
 }
 
 type openBalanceBody struct {
@@ -79,13 +81,13 @@ func (h *handlers) addRenewals(ctx context.Context, caller model.Caller, body *h
 }
 
 // nearDays lists today's and tomorrow's work that concerns the caller.
-func (h *handlers) nearDays(ctx context.Context, caller model.Caller, estateID string) ([]api.DayBody, error) {
+func (h *handlers) nearDays(ctx context.Context, caller model.Caller, estateID string) ([]projectbody.DayBody, error) {
 	all, err := h.Projects.DaysFor(ctx, caller, estateID)
 	tomorrow := quantity.DateOf(h.Projects.Now()).AddDays(1)
-	var days []api.DayBody
+	var days []projectbody.DayBody
 	for i := range all {
 		if all[i].OnDate <= tomorrow {
-			days = append(days, api.WorksDay(all[i]))
+			days = append(days, projectbody.WorksDay(all[i]))
 		}
 	}
 	return days, err
@@ -98,7 +100,7 @@ func (h *handlers) addDisruptions(ctx context.Context, caller model.Caller, body
 		n := &all[i]
 		body.Disruptions = append(body.Disruptions, disruptionBody{
 			NoticeID: n.ID, Kind: n.Kind, Title: n.Title, From: *n.HappensFrom, Until: n.HappensUntil,
-			Audience: api.AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel},
+			Audience: noticebody.AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel},
 		})
 	}
 	return err
@@ -118,7 +120,7 @@ func (h *handlers) addPayments(ctx context.Context, caller model.Caller, body *h
 
 func newPaymentBody(p *funds.Pledged) paymentBody {
 	return paymentBody{
-		PledgeID: p.ID, Purpose: api.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Label: p.Label,
+		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Label: p.Label,
 		ToCome: p.MoneyToCome(), DueOn: p.DueOn,
 	}
 }

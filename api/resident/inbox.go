@@ -5,12 +5,13 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/accountbody"
 	"gongdi/service/messages"
 )
 
 func (h *handlers) registerInbox(a *api.API) {
 	const tag = "消息"
-	inbox := api.Inbox{Messages: h.Messages}
+	inbox := accountbody.Inbox{Messages: h.Messages}
 	api.Handle(a, getRoute("/inbox", tag, "one's messages, for each thing its newest, the newest first"), inbox.List)
 	all := newRoute(http.MethodPost, "/inbox/read", tag, "everything in one's inbox was read")
 	all.Status = http.StatusNoContent

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/liftbody"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -34,19 +36,19 @@ func (h *handlers) registerLifts(a *api.API) {
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/agreement", tag, "the agreement on this version, as text")),
 		h.transcribeAgreement)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/steps", tag, "the official steps and how far they have come")),
-		func(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[api.List[api.LiftStepBody]], error) {
-			return api.LiftSteps(h.Lifts.Steps(ctx, p))
+		func(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[api.List[liftbody.LiftStepBody]], error) {
+			return liftbody.LiftSteps(h.Lifts.Steps(ctx, p))
 		})
 	sign := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/agreement/{property_id}", tag,
 		"sign the cost agreement on this version"), h.tieToPlanHome)
 	api.HandleOn(a, sign, func(ctx context.Context, tie *registry.BoundHome,
-		in *signRequest) (*api.Body[api.LiftSignatureBody], error) {
+		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 		return h.signLift(ctx, tie, model.LiftAgreement, in)
 	})
 	consent := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/consent/{property_id}", tag,
 		"consent to one's own part being occupied"), h.tieToPlanHome)
 	api.HandleOn(a, consent, func(ctx context.Context, tie *registry.BoundHome,
-		in *signRequest) (*api.Body[api.LiftSignatureBody], error) {
+		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 		return h.signLift(ctx, tie, model.LiftConsent, in)
 	})
 }
@@ -81,10 +83,10 @@ type unitIntentsBody struct {
 	Least  int    `json:"shown_from" doc:"from how many answers on counts are shown"`
 	Shown  bool   `json:"shown"`
 
-	Answers  *int                          `json:"answers" nullable:"true" doc:"null until the counts are shown"`
-	Counts   api.Maybe[api.LiftCountsBody] `json:"counts" doc:"null until the counts are shown"`
-	Mine     []api.LiftIntentBody          `json:"mine" doc:"of one's own homes"`
-	Campaign *time.Time                    `json:"campaign_started_at,omitempty"`
+	Answers  *int                               `json:"answers" nullable:"true" doc:"null until the counts are shown"`
+	Counts   api.Maybe[liftbody.LiftCountsBody] `json:"counts" doc:"null until the counts are shown"`
+	Mine     []liftbody.LiftIntentBody          `json:"mine" doc:"of one's own homes"`
+	Campaign *time.Time                         `json:"campaign_started_at,omitempty"`
 }
 
 func (h *handlers) unitIntents(ctx context.Context, unitID string,
@@ -95,12 +97,12 @@ func (h *handlers) unitIntents(ctx context.Context, unitID string,
 	}
 	body := unitIntentsBody{UnitID: unitID, Homes: in.Homes, Least: lifts.LeastAnswers, Shown: in.Shown()}
 	if in.Shown() {
-		body.Answers, body.Counts = &in.Answers, api.Some(api.LiftCounts(in))
+		body.Answers, body.Counts = &in.Answers, api.Some(liftbody.LiftCounts(in))
 	}
 	for _, said := range in.Said {
 		for _, t := range ties {
 			if t.PropertyID == said.PropertyID && said.AuthorBound {
-				body.Mine = append(body.Mine, api.LiftIntent(said))
+				body.Mine = append(body.Mine, liftbody.LiftIntent(said))
 			}
 		}
 	}
@@ -149,12 +151,12 @@ func (h *handlers) sayIntent(ctx context.Context, tie *registry.BoundHome, in *s
 	return h.unitIntents(ctx, in.UnitID, []registry.BoundHome{*tie})
 }
 
-func (h *handlers) liftPlans(ctx context.Context, in *UnitPath) (*api.Body[api.List[api.LiftPlanBody]], error) {
+func (h *handlers) liftPlans(ctx context.Context, in *UnitPath) (*api.Body[api.List[liftbody.LiftPlanBody]], error) {
 	plans, err := h.Lifts.PlansFor(ctx, in.UnitID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(plans, func(p lifts.Plan) api.LiftPlanBody { return api.LiftPlan(&p) })), nil
+	return api.Answer(api.AllOf(plans, func(p lifts.Plan) liftbody.LiftPlanBody { return liftbody.LiftPlan(&p) })), nil
 }
 
 // LiftPath names a variant.
@@ -163,12 +165,12 @@ type LiftPath struct {
 }
 
 func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan,
-	_ *LiftPath) (*api.Body[api.LiftPlanBody], error) {
+	_ *LiftPath) (*api.Body[liftbody.LiftPlanBody], error) {
 	p, err := h.Lifts.Read(ctx, plan, 0)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.LiftPlan(p)), nil
+	return api.Answer(liftbody.LiftPlan(p)), nil
 }
 
 func (h *handlers) readAgreement(ctx context.Context, plan *model.LiftPlan, _ *LiftPath) (*api.File, error) {
@@ -219,17 +221,17 @@ type myShareBody struct {
 	PropertyID string `json:"property_id"`
 	Label      string `json:"label"`
 	VariantBody
-	Agreement *api.LiftSignatureBody `json:"agreement,omitempty" doc:"what the home has declared on this version"`
-	Variants  []VariantBody          `json:"variants" doc:"all that lie before the stairwell, this one too"`
+	Agreement *liftbody.LiftSignatureBody `json:"agreement,omitempty" doc:"what the home has declared on this version"`
+	Variants  []VariantBody               `json:"variants" doc:"all that lie before the stairwell, this one too"`
 
-	Relation   model.Relation         `json:"relation" enum:"owner,tenant,family" doc:"of the caller to the home"`
-	Occupied   bool                   `json:"occupied" doc:"the home's own part is occupied, which needs its consent"`
-	Consent    *api.LiftSignatureBody `json:"consent,omitempty" doc:"what the home has declared on being occupied"`
-	Formed     bool                   `json:"agreement_formed" doc:"all who pay have signed; no signature can be taken back"`
-	Ended      bool                   `json:"ended" doc:"the plan is withdrawn, the owners voted it down, or another is in force"`
-	VoteEnded  bool                   `json:"vote_ended,omitempty" doc:"its vote was annulled or replaced"`
-	OtherHomes []api.Home             `json:"other_homes" doc:"the caller's in the same stairwell"`
-	Telephone  string                 `json:"telephone" doc:"of the community; empty when it has given none"`
+	Relation   model.Relation              `json:"relation" enum:"owner,tenant,family" doc:"of the caller to the home"`
+	Occupied   bool                        `json:"occupied" doc:"the home's own part is occupied, which needs its consent"`
+	Consent    *liftbody.LiftSignatureBody `json:"consent,omitempty" doc:"what the home has declared on being occupied"`
+	Formed     bool                        `json:"agreement_formed" doc:"all who pay have signed; no signature can be taken back"`
+	Ended      bool                        `json:"ended" doc:"the plan is withdrawn, the owners voted it down, or another is in force"`
+	VoteEnded  bool                        `json:"vote_ended,omitempty" doc:"its vote was annulled or replaced"`
+	OtherHomes []votebody.Home             `json:"other_homes" doc:"the caller's in the same stairwell"`
+	Telephone  string                      `json:"telephone" doc:"of the community; empty when it has given none"`
 
 	OtherInForce string        `json:"other_in_force,omitempty" doc:"the id of the variant that keeps this one out of force"`
 	Note         string        `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
@@ -289,11 +291,11 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	return api.Answer(body), nil
 }
 
-func signatureOrNil(row *model.LiftSignature) *api.LiftSignatureBody {
+func signatureOrNil(row *model.LiftSignature) *liftbody.LiftSignatureBody {
 	if row == nil {
 		return nil
 	}
-	signature := api.LiftSignature(row)
+	signature := liftbody.LiftSignature(row)
 	return &signature
 }
 
@@ -306,7 +308,7 @@ func (h *handlers) addOtherHomes(ctx context.Context, unitID string, body *mySha
 			continue
 		}
 		body.Telephone = b.Telephone
-		if home := (api.Home{ID: b.PropertyID, Label: b.Label}); home.ID != body.PropertyID &&
+		if home := (votebody.Home{ID: b.PropertyID, Label: b.Label}); home.ID != body.PropertyID &&
 			!slices.Contains(body.OtherHomes, home) {
 			body.OtherHomes = append(body.OtherHomes, home)
 		}
@@ -357,12 +359,12 @@ type signRequest struct {
 }
 
 func (h *handlers) signLift(ctx context.Context, tie *registry.BoundHome, kind model.LiftPaper,
-	in *signRequest) (*api.Body[api.LiftSignatureBody], error) {
+	in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 	row, err := h.Lifts.Sign(ctx, api.Caller(ctx), in.ID, tie, lifts.Declaration{
 		PropertyID: in.PropertyID, Version: in.Body.Version, Kind: kind, Accept: in.Body.Accept,
 	})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.LiftSignature(row)), nil
+	return api.Answer(liftbody.LiftSignature(row)), nil
 }

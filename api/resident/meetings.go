@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/model"
 	"gongdi/service/notices"
 )
@@ -20,24 +21,24 @@ func (h *handlers) registerMeetings(a *api.API) {
 }
 
 func (h *handlers) listMeetings(ctx context.Context,
-	in *struct{ api.Page }) (*api.Body[api.List[api.MeetingBody]], error) {
+	in *struct{ api.Page }) (*api.Body[api.List[noticebody.MeetingBody]], error) {
 	rows, total, err := h.Notices.MeetingsForResident(ctx, api.Caller(ctx),
 		notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(m model.Meeting) api.MeetingBody { return api.Meeting(&m, h.Notices.Now()) })), nil
+		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(&m, h.Notices.Now()) })), nil
 }
 
 type shownMeeting struct {
-	api.MeetingBody
+	noticebody.MeetingBody
 	Came     int64      `json:"attended" doc:"how many came"`
 	SignedIn *time.Time `json:"signed_in_at,omitempty" doc:"oneself"`
 }
 
 func (h *handlers) shownMeeting(ctx context.Context, m *model.Meeting) (*api.Body[shownMeeting], error) {
-	body := shownMeeting{MeetingBody: api.Meeting(m, h.Notices.Now())}
+	body := shownMeeting{MeetingBody: noticebody.Meeting(m, h.Notices.Now())}
 	var err error
 	if body.Came, err = h.Notices.AttendanceCount(ctx, m.ID); err != nil {
 		return nil, err

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -19,35 +21,35 @@ import (
 )
 
 type motionBody struct {
-	ID          string              `json:"id"`
-	Title       string              `json:"title"`
-	Text        string              `json:"text"`
-	Question    string              `json:"question" doc:"in one sentence, as on the paper"`
-	Summary     string              `json:"summary" doc:"what, how much, when; may be empty"`
-	Version     string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
-	Kind        model.MotionKind    `json:"kind" enum:"@motion_kind"`
-	Subject     model.Subject       `json:"subject" enum:"@motion_subject"`
-	Scope       scopeBody           `json:"scope"`
-	Convener    string              `json:"convener"`
-	Status      model.Status        `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
-	Rule        api.Rule            `json:"rule"`
-	Items       []itemBody          `json:"items"`
-	PublishedAt *time.Time          `json:"published_at"`
-	OpensAt     time.Time           `json:"opens_at"`
-	ClosesAt    time.Time           `json:"closes_at"`
-	EndedEarly  *time.Time          `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
-	CountUntil  time.Time           `json:"count_until"`
-	Cancelled   *api.Cancelled      `json:"cancelled,omitempty"`
-	Hold        api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
-	WhyNot      string              `json:"why_not,omitempty" doc:"why an owner has no say in it; of a motion by itself, not in lists"`
-	Roll        rollBody            `json:"roll"`
-	MyBallots   []ballotBody        `json:"my_ballots"`
-	Superseded  *api.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
-	Outcome     vote.Outcome        `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed; in lists only with outcomes=true"`
+	ID          string                   `json:"id"`
+	Title       string                   `json:"title"`
+	Text        string                   `json:"text"`
+	Question    string                   `json:"question" doc:"in one sentence, as on the paper"`
+	Summary     string                   `json:"summary" doc:"what, how much, when; may be empty"`
+	Version     string                   `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Kind        model.MotionKind         `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject            `json:"subject" enum:"@motion_subject"`
+	Scope       scopeBody                `json:"scope"`
+	Convener    string                   `json:"convener"`
+	Status      model.Status             `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	Rule        votebody.Rule            `json:"rule"`
+	Items       []itemBody               `json:"items"`
+	PublishedAt *time.Time               `json:"published_at"`
+	OpensAt     time.Time                `json:"opens_at"`
+	ClosesAt    time.Time                `json:"closes_at"`
+	EndedEarly  *time.Time               `json:"ended_early_at,omitempty" doc:"when the office ended it before closes_at"`
+	CountUntil  time.Time                `json:"count_until"`
+	Cancelled   *votebody.Cancelled      `json:"cancelled,omitempty"`
+	Hold        api.Maybe[votebody.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	WhyNot      string                   `json:"why_not,omitempty" doc:"why an owner has no say in it; of a motion by itself, not in lists"`
+	Roll        rollBody                 `json:"roll"`
+	MyBallots   []ballotBody             `json:"my_ballots"`
+	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
+	Outcome     vote.Outcome             `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed; in lists only with outcomes=true"`
 
-	Scheme *schemes.VotedVersion `json:"scheme,omitempty" doc:"that is decided; of a motion by itself, not in lists"`
-	Survey *api.Questionnaire    `json:"survey,omitempty" doc:"asked on the same form; of a motion by itself, not in lists"`
-	api.Agenda
+	Scheme *schemes.VotedVersion     `json:"scheme,omitempty" doc:"that is decided; of a motion by itself, not in lists"`
+	Survey *surveybody.Questionnaire `json:"survey,omitempty" doc:"asked on the same form; of a motion by itself, not in lists"`
+	votebody.Agenda
 }
 
 type scopeBody struct {
@@ -86,7 +88,7 @@ type ballotBody struct {
 	Disputed bool         `json:"disputed,omitempty" doc:"co-owners have not settled what stands; until they do it does not count"`
 	Dispute  *openDispute `json:"dispute,omitempty" doc:"to the co-owners, while it is open"`
 	Sealed   bool         `json:"in_result,omitempty" doc:"it was counted in the sealed result"`
-	api.Marked
+	votebody.Marked
 
 	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"that are voted on; of a motion by itself, not in lists"`
 }
@@ -100,7 +102,7 @@ type openDispute struct {
 type paperBody struct {
 	Choice   vote.Choice   `json:"choice" enum:"agree,oppose,abstain"`
 	SignedOn quantity.Date `json:"signed_on" format:"date"`
-	api.Marked
+	votebody.Marked
 }
 
 type propertyBody struct {
@@ -211,7 +213,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 		}
 		if paper != nil {
 			body.MyBallots[i].Paper = &paperBody{Choice: paper.Choice, SignedOn: paper.SignedOn,
-				Marked: api.MarkedOf(m.ID, paper.Marks)}
+				Marked: votebody.MarkedOf(m.ID, paper.Marks)}
 		}
 		if body.MyBallots[i].CastBy == string(model.RelationAgent) {
 			_, phone, err := h.Identity.Resident(ctx, v.Standing.ResidentID)
@@ -228,7 +230,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	if err != nil {
 		return nil, err
 	}
-	body.Superseded = api.SealedMotionOf(later)
+	body.Superseded = votebody.SealedMotionOf(later)
 	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m.ID); err != nil {
 		return nil, err
 	}
@@ -250,7 +252,7 @@ func (h *handlers) addQuestionnaire(ctx context.Context, motionID string, body *
 	if v == nil || err != nil {
 		return err
 	}
-	if body.Survey, err = api.QuestionnaireOf(v); err != nil {
+	if body.Survey, err = surveybody.QuestionnaireOf(v); err != nil {
 		return err
 	}
 	own, err := h.Surveys.OwnAnswers(ctx, api.Caller(ctx), v.ID)
@@ -270,7 +272,7 @@ func (h *handlers) castBallot(ctx context.Context, in *struct {
 		Items   []string    `json:"items,omitempty" maxItems:"50"`
 		Options []string    `json:"options,omitempty" maxItems:"60" doc:"the chosen, with agree"`
 		Comment string      `json:"comment,omitempty" maxLength:"500"`
-		api.FilledIn
+		surveybody.FilledIn
 	}
 }) (*api.Body[castBody], error) {
 	c, err := h.Voting.Ballots.Cast(ctx, api.Caller(ctx), ballot.Vote{
@@ -281,13 +283,13 @@ func (h *handlers) castBallot(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(castBody{VoterID: c.VoterID, Choice: c.Choice, CastAt: c.CastAt,
-		Receipt: c.Receipt, Options: api.MarkedOf(in.ID, c.Marks).Options}), nil
+		Receipt: c.Receipt, Options: votebody.MarkedOf(in.ID, c.Marks).Options}), nil
 }
 
 func (h *handlers) showTally(ctx context.Context, in *struct {
 	ID    string `path:"id"`
 	Known string `header:"If-None-Match"`
-}) (*api.TallyAnswer, error) {
+}) (*votebody.TallyAnswer, error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -310,12 +312,12 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 		Summary: motion.WithReplaces(m.Summary, m.Contest),
 		Kind:    m.Kind, Subject: m.Subject,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel}, Convener: m.Convener,
-		Status: m.StatusAt(h.Voting.Now()), Rule: api.RuleOf(m.Rule()),
+		Status: m.StatusAt(h.Voting.Now()), Rule: votebody.RuleOf(m.Rule()),
 		PublishedAt: m.PublishedAt, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,
-		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil, Hold: api.HoldOf(m),
-		Cancelled: api.CancelledAt(m.CancelledAt, m.CancelReason),
+		EndedEarly: m.EndedEarlyAt(), CountUntil: m.CountUntil, Hold: votebody.HoldOf(m),
+		Cancelled: votebody.CancelledAt(m.CancelledAt, m.CancelReason),
 		Roll:      rollBody{Heads: m.RollHeads, Area: m.RollArea, Digest: m.RollDigest},
-		Agenda:    api.AgendaOf(m),
+		Agenda:    votebody.AgendaOf(m),
 	}
 	for _, i := range m.Items {
 		body.Items = append(body.Items, itemBody(i))
@@ -342,7 +344,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 		at := v.Standing.CastAt
 		shown := v.Standing.Receipt
 		body.Choice, body.CastAt, body.Receipt = v.Standing.Choice, &at, &shown
-		body.CastBy, body.Marked = castBy(caller, v.Standing), api.MarkedOf(v.Voter.MotionID, v.Standing.Marks)
+		body.CastBy, body.Marked = castBy(caller, v.Standing), votebody.MarkedOf(v.Voter.MotionID, v.Standing.Marks)
 	}
 	return body
 }

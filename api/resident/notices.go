@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
@@ -41,7 +42,7 @@ func (h *handlers) registerNotices(a *api.API) {
 func (h *handlers) listNotices(ctx context.Context, in *struct {
 	api.Page
 	Kind model.NoticeKind `query:"kind" enum:"@notice_kind"`
-}) (*api.Body[api.List[api.NoticeBody]], error) {
+}) (*api.Body[api.List[noticebody.NoticeBody]], error) {
 	rows, total, err := h.Notices.ForResident(ctx, api.Caller(ctx),
 		notices.Listing{Kind: in.Kind, Offset: in.Offset(), Limit: in.PageSize})
 	if err != nil {
@@ -51,27 +52,27 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(n model.Notice) api.NoticeBody { return api.Notice(&n, h.Notices.Now()) })), nil
+		func(n model.Notice) noticebody.NoticeBody { return noticebody.Notice(&n, h.Notices.Now()) })), nil
 }
 
 type shownNotice struct {
-	api.NoticeBody
-	Versions    []api.VersionBody    `json:"versions"`
-	Households  int64                `json:"households_read" doc:"how many have read it"`
-	Objections  []api.ObjectionBody  `json:"my_objections"`
-	Suggestions []api.SuggestionBody `json:"suggestions" doc:"those answered, and one's own"`
+	noticebody.NoticeBody
+	Versions    []noticebody.VersionBody    `json:"versions"`
+	Households  int64                       `json:"households_read" doc:"how many have read it"`
+	Objections  []noticebody.ObjectionBody  `json:"my_objections"`
+	Suggestions []noticebody.SuggestionBody `json:"suggestions" doc:"those answered, and one's own"`
 }
 
 func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[shownNotice], error) {
 	caller := api.Caller(ctx)
-	body := shownNotice{NoticeBody: api.Notice(n, h.Notices.Now())}
+	body := shownNotice{NoticeBody: noticebody.Notice(n, h.Notices.Now())}
 	versions, err := h.Notices.Versions(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	body.Versions = api.Versions(versions)
+	body.Versions = noticebody.Versions(versions)
 	if body.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
 		return nil, err
 	}
@@ -83,14 +84,14 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 		return nil, err
 	}
 	for _, o := range objections {
-		body.Objections = append(body.Objections, api.Objection(o))
+		body.Objections = append(body.Objections, noticebody.Objection(o))
 	}
 	suggestions, err := h.Notices.SuggestionsOn(ctx, in.ID, caller.ID)
 	if err != nil {
 		return nil, err
 	}
 	for _, g := range suggestions {
-		body.Suggestions = append(body.Suggestions, api.Suggestion(caller)(g))
+		body.Suggestions = append(body.Suggestions, noticebody.Suggestion(caller)(g))
 	}
 	return api.Answer(body), nil
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/authority"
@@ -36,7 +37,7 @@ func (h *handlers) registerPapers(a *api.API) {
 func (h *handlers) recordReading(ctx context.Context, in *struct {
 	ID      string `path:"id"`
 	VoterID string `path:"voter_id"`
-	Body    api.Reading
+	Body    votebody.Reading
 }) (*api.Nothing, error) {
 	reading, err := in.Body.Of(in.ID, in.VoterID)
 	if err != nil {
@@ -73,12 +74,12 @@ type standingBody struct {
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	ID string `path:"id"`
 	api.Page
-}) (*api.Body[api.List[api.WaitingPaper]], error) {
+}) (*api.Body[api.List[votebody.WaitingPaper]], error) {
 	papers, total, err := h.Voting.Ballots.ToCheck(ctx, in.ID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(papers, total, api.WaitingPaperOf)), nil
+	return api.Answer(api.ListOf(papers, total, votebody.WaitingPaperOf)), nil
 }
 
 func (h *handlers) showScan(ctx context.Context, in *struct {
@@ -100,11 +101,11 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 
 func (h *handlers) checkPapers(ctx context.Context, in *struct {
 	ID   string `path:"id"`
-	Body api.Confirmations
-}) (*api.Body[api.List[api.Checked]], error) {
+	Body votebody.Confirmations
+}) (*api.Body[api.List[votebody.Checked]], error) {
 	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.CheckedOf(checked)), nil
+	return api.Answer(votebody.CheckedOf(checked)), nil
 }

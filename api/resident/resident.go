@@ -7,17 +7,18 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 )
 
 type handlers struct {
-	*api.Services
-	tallies api.TallyPages
+	Services
+	tallies votebody.TallyPages
 }
 
 // Register declares all residents' routes.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Services: s, tallies: api.TallyPages{ForResidents: true}}
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s, tallies: votebody.TallyPages{ForResidents: true}}
 	h.registerSessions(a)
 	h.firstScreen(a)
 	h.registerEstates(a)

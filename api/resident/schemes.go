@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"gongdi/api"
+	"gongdi/api/body/schemebody"
 	"gongdi/model"
 	"gongdi/service/schemes"
 )
@@ -29,12 +30,12 @@ func (h *handlers) registerSchemes(a *api.API) {
 func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	api.Page
 	ID string `path:"id"`
-}) (*api.Body[api.List[api.SchemeListBody]], error) {
+}) (*api.Body[api.List[schemebody.SchemeListBody]], error) {
 	rows, total, err := h.Schemes.ShownIn(ctx, in.ID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, api.SchemeListed)), nil
+	return api.Answer(api.ListOf(rows, total, schemebody.SchemeListed)), nil
 }
 
 // SchemePath names a scheme.
@@ -48,27 +49,27 @@ type schemeVersionQuery struct {
 }
 
 func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
-	in *schemeVersionQuery) (*api.Body[api.SchemeBody], error) {
+	in *schemeVersionQuery) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.ReadPublished(ctx, row, in.Version)
 	if err != nil {
 		return nil, err
 	}
-	return api.SchemeOf(ctx, h.Schemes, v, v.Scheme.Published)
+	return schemebody.SchemeOf(ctx, h.Schemes, v, v.Scheme.Published)
 }
 
 func (h *handlers) schemeVersions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[api.SchemeVersionBody]], error) {
+	in *SchemePath) (*api.Body[api.List[schemebody.SchemeVersionBody]], error) {
 	rows, err := h.Schemes.Versions(ctx, in.ID, true)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.SchemeVersion)), nil
+	return api.Answer(api.AllOf(rows, schemebody.SchemeVersion)), nil
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {
 	SchemePath
-	api.SchemeVersions
-}) (*api.Body[api.SchemeDiffBody], error) {
+	schemebody.SchemeVersions
+}) (*api.Body[schemebody.SchemeDiffBody], error) {
 	return in.Compare(ctx, row, h.Schemes.ReadPublished)
 }
 
@@ -96,11 +97,11 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 }
 
 func (h *handlers) schemeSuggestions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[api.SchemeSuggestionBody]], error) {
+	in *SchemePath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
 	caller := api.Caller(ctx)
 	rows, err := h.Schemes.Suggestions(ctx, in.ID, caller.ID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.SchemeSuggestion(caller))), nil
+	return api.Answer(api.AllOf(rows, schemebody.SchemeSuggestion(caller))), nil
 }

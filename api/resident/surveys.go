@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/surveys"
@@ -29,17 +30,18 @@ func (h *handlers) registerSurveys(a *api.API) {
 func (h *handlers) listSurveys(ctx context.Context, in *struct {
 	api.Page
 	Status model.SurveyStatus `query:"status" enum:"open,scheduled,closed"`
-}) (*api.Body[api.List[api.SurveyBody]], error) {
+}) (*api.Body[api.List[surveybody.SurveyBody]], error) {
 	rows, total, err := h.Surveys.ListMine(ctx, api.Caller(ctx), in.Status, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
 	now := h.Surveys.Now()
-	return api.Answer(api.ListOf(rows, total, func(v model.Survey) api.SurveyBody { return api.Survey(&v, now) })), nil
+	return api.Answer(api.ListOf(rows, total,
+		func(v model.Survey) surveybody.SurveyBody { return surveybody.Survey(&v, now) })), nil
 }
 
 type surveyForResident struct {
-	api.OpenedSurvey
+	surveybody.OpenedSurvey
 	Responses []surveys.GivenAnswers `json:"my_responses"`
 }
 
@@ -50,7 +52,7 @@ type SurveyPath struct {
 
 func (h *handlers) showSurvey(ctx context.Context, v *model.Survey,
 	_ *SurveyPath) (*api.Body[surveyForResident], error) {
-	whole, err := api.WholeSurvey(v, h.Surveys.Now())
+	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -68,13 +70,13 @@ func (h *handlers) answerSurvey(ctx context.Context, v *model.Survey, in *struct
 		PropertyID string          `json:"property_id,omitempty" maxLength:"64" doc:"may be left out by who has one home in the survey"`
 		Ticked     []string        `json:"sensitive_consents,omitempty" maxItems:"100" doc:"codes of sensitive questions whose answering was agreed to, each by a tick of its own"`
 	}
-}) (*api.Body[api.ResponseReceipt], error) {
+}) (*api.Body[surveybody.ResponseReceipt], error) {
 	receipt, err := h.Surveys.Respond(ctx, api.Caller(ctx), v, surveys.Reply{PropertyID: in.Body.PropertyID,
 		Answers: in.Body.Answers, Ticked: in.Body.Ticked})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.Receipt(v, receipt, in.Body.Answers)), nil
+	return api.Answer(surveybody.Receipt(v, receipt, in.Body.Answers)), nil
 }
 
 type draftBody struct {

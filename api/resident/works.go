@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/projectbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -30,25 +31,25 @@ func (h *handlers) onHomeEstate(r api.Route) api.Route {
 
 type worksBody struct {
 	Project api.Maybe[worksProjectBody] `json:"project" doc:"null while there is none"`
-	Days    []api.DayBody               `json:"days" doc:"from today on, of the own stairwells and the whole estate"`
-	Reports []api.ReportBody            `json:"reports" doc:"the latest, with pictures"`
+	Days    []projectbody.DayBody       `json:"days" doc:"from today on, of the own stairwells and the whole estate"`
+	Reports []projectbody.ReportBody    `json:"reports" doc:"the latest, with pictures"`
 }
 
 type worksProjectBody struct {
-	Number     string                       `json:"number"`
-	Name       string                       `json:"name"`
-	Step       project.Step                 `json:"step" enum:"@project_step," doc:"the step that it is at; empty when all are completed"`
-	StepName   string                       `json:"step_name"`
-	StoppedOn  quantity.Date                `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
-	Works      []api.WorkBody               `json:"works"`
-	Dates      map[string]api.MilestoneBody `json:"dates"`
-	WorksDone  int                          `json:"works_done_bp"`
-	Total      quantity.Fen                 `json:"total_fen"`
-	Party      string                       `json:"party"`
-	Contractor string                       `json:"contractor"`
-	Telephone  string                       `json:"contractor_telephone,omitempty" doc:"at the site"`
-	Supervisor string                       `json:"supervisor"`
-	Warranty   *project.Warranty            `json:"warranty,omitempty"`
+	Number     string                               `json:"number"`
+	Name       string                               `json:"name"`
+	Step       project.Step                         `json:"step" enum:"@project_step," doc:"the step that it is at; empty when all are completed"`
+	StepName   string                               `json:"step_name"`
+	StoppedOn  quantity.Date                        `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
+	Works      []projectbody.WorkBody               `json:"works"`
+	Dates      map[string]projectbody.MilestoneBody `json:"dates"`
+	WorksDone  int                                  `json:"works_done_bp"`
+	Total      quantity.Fen                         `json:"total_fen"`
+	Party      string                               `json:"party"`
+	Contractor string                               `json:"contractor"`
+	Telephone  string                               `json:"contractor_telephone,omitempty" doc:"at the site"`
+	Supervisor string                               `json:"supervisor"`
+	Warranty   *project.Warranty                    `json:"warranty,omitempty"`
 }
 
 func (h *handlers) showWorks(ctx context.Context, in *struct {
@@ -60,10 +61,10 @@ func (h *handlers) showWorks(ctx context.Context, in *struct {
 	}
 	b := worksBody{}
 	for _, d := range site.Days {
-		b.Days = append(b.Days, api.WorksDay(d))
+		b.Days = append(b.Days, projectbody.WorksDay(d))
 	}
 	for _, r := range site.Reports {
-		b.Reports = append(b.Reports, api.WorksReport(r))
+		b.Reports = append(b.Reports, projectbody.WorksReport(r))
 	}
 	if site.View != nil {
 		b.Project = api.Some(worksProject(site.View))
@@ -74,9 +75,9 @@ func (h *handlers) showWorks(ctx context.Context, in *struct {
 func worksProject(v *projects.View) worksProjectBody {
 	return worksProjectBody{
 		Number: v.Number, Name: v.Name, Step: v.CurrentStep(), StepName: v.StatusWords(), StoppedOn: v.StoppedOn,
-		Works: api.Works(v.Works), Dates: api.Dates(v.Dates), WorksDone: v.WorksDone,
+		Works: projectbody.Works(v.Works), Dates: projectbody.Dates(v.Dates), WorksDone: v.WorksDone,
 		Total: v.Total, Party: v.PartyName, Contractor: v.Contractor, Supervisor: v.Supervisor,
-		Warranty: api.Warranty(v), Telephone: v.ContractorPhone,
+		Warranty: projectbody.Warranty(v), Telephone: v.ContractorPhone,
 	}
 }
 

@@ -15,8 +15,6 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongdi/api"
-	"gongdi/api/public"
-	"gongdi/api/resident"
 	"gongdi/config"
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
@@ -59,6 +57,7 @@ import (
 	"gongdi/service/settings"
 	"gongdi/service/sms"
 	"gongdi/service/surveys"
+	"gongdi/service/system"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -92,7 +91,7 @@ type Platform interface {
 
 // Server answers requests, and carries the services for whoever works without one.
 type Server struct {
-	api.Services
+	Services
 	API  *api.API
 	DB   *store.DB
 	keys *vault.Vault
@@ -117,6 +116,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, OtherThan: identity.OtherThan}
 	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour}
+	s.System = &system.Service{} // the routes hold it; AddSystem fills it in
 	s.addRegister(o)
 	s.addVoting(o, key)
 	if err := s.addNotices(o); err != nil {
@@ -317,15 +317,6 @@ func newMessageService(o Options) (*messages.Service, error) {
 	}
 	return &messages.Service{DB: o.DB, Clock: o.Now, AppID: w.AppID, Platform: o.Platform, Templates: templates,
 		Quiet: quiet}, nil
-}
-
-func (s *Server) registerRoutes() {
-	resident.Register(s.API, &s.Services)
-	registerStaff(s.API, &s.Services)
-	public.Register(s.API, &s.Services, s.handleEvent)
-	s.API.Engine().GET("/healthz", answerAlive)
-	s.API.Engine().GET("/readyz", s.serveReady)
-	s.API.Engine().GET("/d/:scene", s.serveDoorPage)
 }
 
 var errNotReady = fault.New(fault.Unavailable, "not_ready", "系统正在准备，请稍候")

@@ -39,7 +39,7 @@ func Build() string {
 func (s *Server) AddSystem(o Options, host system.Host) {
 	s.API.SetAccessLog(host.AccessLog)
 	access, secret := o.Settings.BackupCopyKeys()
-	s.System = &system.Service{
+	*s.System = system.Service{
 		Host: host, DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Messages: s.Messages,
 		Calendar: s.Calendar, Settings: o.Settings, Version: Build(), Now: o.Now, SMS: s.SMS,
 		MiniProgram:   clients.MiniProgram,

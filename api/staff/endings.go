@@ -46,9 +46,10 @@ func (c *Confirmation) Reason() string {
 }
 
 // ConfirmEnding returns the handler that confirms the ending proposed for the subject in the path.
-func (h *Handlers) ConfirmEnding(kind string) func(context.Context, *Confirmation) (*api.Body[EndingBody], error) {
+func ConfirmEnding(s *endings.Service,
+	kind string) func(context.Context, *Confirmation) (*api.Body[EndingBody], error) {
 	return func(ctx context.Context, in *Confirmation) (*api.Body[EndingBody], error) {
-		return AnswerWithEnding(h.Endings.ConfirmSubject(ctx, api.Caller(ctx), kind, in.ID, in.Reason(), in.DryRun))
+		return AnswerWithEnding(s.ConfirmSubject(ctx, api.Caller(ctx), kind, in.ID, in.Reason(), in.DryRun))
 	}
 }
 

@@ -10,10 +10,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/registry"
 )
-
-// Handlers is embedded by the handlers of each subject.
-type Handlers struct{ *api.Services }
 
 // NewRoute declares a route below /api/v1/staff.
 func NewRoute(method, path, tag, name string, right model.Right) api.Route {
@@ -63,6 +61,12 @@ type ReasonBody struct {
 	}
 }
 
+// SpreadDoors narrows doors to a building or a unit.
+type SpreadDoors struct {
+	Building string `query:"building" maxLength:"64"`
+	Unit     string `query:"unit" maxLength:"64"`
+}
+
 // MaybeDay parses a date that may be empty.
 func MaybeDay(at, text string) (quantity.Date, error) {
 	if text == "" {
@@ -83,37 +87,10 @@ func DayIn(at, text string) (quantity.Date, error) {
 // IgnoreProgress is the progress of a file that is made while somebody waits for it.
 func IgnoreProgress(_, _ int64) {}
 
-// OnMotion puts a route under a motion that the caller may see.
-func (h *Handlers) OnMotion(r api.Route) api.RouteOn[*model.Motion] {
-	return api.On(r, api.ByID(h.Voting.FindForStaff))
-}
-
-// OnNotice puts a route under a notice of the caller's area; to read, also
-// under one of the street that reaches it.
-func (h *Handlers) OnNotice(r api.Route) api.RouteOn[*model.Notice] {
-	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Notice, error) {
-		if r.Right == model.ReadNotices {
-			return h.Notices.FindReadable(ctx, caller, param("id"))
-		}
-		return h.Notices.FindForStaff(ctx, caller, param("id"))
-	})
-}
-
-// OnSurvey puts a route under a survey of the caller's area; to read it and to
-// take it to the doors, also under one that reaches their area.
-func (h *Handlers) OnSurvey(r api.Route) api.RouteOn[*model.Survey] {
-	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Survey, error) {
-		if r.Right == model.ReadSurveys || r.Right == model.EnterSurveys {
-			return h.Surveys.FindReadable(ctx, caller, param("id"))
-		}
-		return h.Surveys.FindForStaff(ctx, caller, param("id"))
-	})
-}
-
 // OnEstate puts a route under an estate of the caller's area.
-func (h *Handlers) OnEstate(r api.Route) api.Route {
+func OnEstate(estates *registry.Service, r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Registry.HasEstate(ctx, caller, param("id"))
+		return estates.HasEstate(ctx, caller, param("id"))
 	}
 	return r
 }
@@ -123,15 +100,3 @@ const NoticesTag = "公告公示"
 
 // SurveysTag groups the routes of surveys.
 const SurveysTag = "问卷"
-
-// AnswerWithNotice answers with a notice or passes its error on.
-func (h *Handlers) AnswerWithNotice(n *model.Notice, err error) (*api.Body[api.NoticeBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	body := api.Notice(n, h.Notices.Now())
-	if body.Warnings, err = api.NoticeWarnings(n.Title, n.Body); err != nil {
-		return nil, err
-	}
-	return api.Answer(body), nil
-}

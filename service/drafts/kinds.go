@@ -4,8 +4,6 @@ import (
 	"fmt"
 
 	"gongdi/model"
-	"gongdi/service/lifts"
-	"gongdi/service/schemes"
 )
 
 // Kind says which rows make up a draft. The first part is its own row.
@@ -66,10 +64,8 @@ func createdID(outcome any) (string, error) {
 		return draft.ID, nil
 	case *model.Collection:
 		return draft.ID, nil
-	case *schemes.Version:
-		return draft.Scheme.ID, nil
-	case *lifts.Plan:
-		return draft.Plan.ID, nil
+	case interface{ DraftID() string }: // a service's own type
+		return draft.DraftID(), nil
 	}
 	return "", fmt.Errorf("%T is not a draft", outcome)
 }

@@ -58,9 +58,12 @@ var layers = [][]string{
 	{"service/system", "service/events"},
 	{"config", "clients", "docs"},
 	{"api"},
+	{"api/body"},
+	{"api/body/schemebody", "api/body/surveybody"},
 	{"api/resident", "api/staff", "api/public"},
 	{"api/staff/voting", "api/staff/funds", "api/staff/notices", "api/staff/complaints", "api/staff/surveys",
-		"api/staff/lifts", "api/staff/reports", "api/staff/accounts", "api/staff/system", "api/staff/endings"},
+		"api/staff/lifts", "api/staff/reports", "api/staff/accounts", "api/staff/system", "api/staff/endings",
+		"api/staff/spread"},
 	{"api/staff/corrections", "api/staff/registry", "api/staff/projects", "api/staff/committees"},
 	{"api/server"},
 	{"cmd/demo"},
@@ -134,6 +137,22 @@ func TestImportsPointDownOnly(t *testing.T) {
 			if strings.HasPrefix(pkg, "model/rule/") && below != "model/quantity" && below != "model/rule/share" {
 				t.Errorf("%s is pure and must not import %s", pkg, below)
 			}
+		}
+	}
+}
+
+// The root of api is compiled before every other API package, so whatever it imports is too.
+func TestTheRootOfAPIKnowsNoSubject(t *testing.T) {
+	t.Chdir(root)
+	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "./api").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for pkg := range strings.FieldsSeq(string(out)) {
+		service, ours := strings.CutPrefix(pkg, "gongdi/")
+		if ours && strings.HasPrefix(service, "service/") && service != "service/drafts" &&
+			layerOf(service) > layerOf("service/identity") {
+			t.Errorf("api depends on %s; a body belongs in api/body, a service in its package's Services", service)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/accountbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/identity"
@@ -34,7 +35,7 @@ type memberBody struct {
 
 func (h *handlers) registerSessions(a *api.API) {
 	const tag = "登录"
-	desk := api.SessionDesk{Identity: h.Identity}
+	desk := accountbody.SessionDesk{Identity: h.Identity}
 	enter := staff.PostRoute("/session", tag, "log in", "")
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)

@@ -14,13 +14,13 @@ import (
 	"gongdi/service/committees"
 )
 
-type handlers struct{ staff.Handlers }
+type handlers struct{ Services }
 
 const tag = "业主委员会"
 
 // Register declares the routes of this package.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Handlers: staff.Handlers{Services: s}}
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/committee",
 		"an estate's committees and groups with their members, its founding, and what is to be done"), h.showPage)
 	form := h.onEstate(http.MethodPost, "/committee", "form the committee that was elected, with its officers and term")

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
@@ -24,7 +25,7 @@ func (h *handlers) caseSteps(a *api.API) {
 		complaint.Archive: "file it away",
 	} {
 		take := staff.PostRoute("/complaints/{id}/"+string(step), tag, name, complaints.RightOf(step))
-		take.Check = api.AllowStep(h.Complaints, step)
+		take.Check = casebody.AllowStep(h.Complaints, step)
 		api.Handle(a, take, h.takeStep(step))
 	}
 	api.Handle(a, h.onComplaint(staff.PostRoute("/complaints/{id}/mark-danger", tag,

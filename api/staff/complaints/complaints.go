@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -41,7 +42,7 @@ type CasePath struct {
 }
 
 type openedCase struct {
-	api.OpenedCase
+	casebody.OpenedCase
 	Channel    model.CaseChannel    `json:"channel" enum:"@complaint_channel"`
 	Anonymous  bool                 `json:"anonymous"`
 	Contact    string               `json:"contact_masked,omitempty"`
@@ -66,7 +67,7 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 	}
 	const form = "2006-01-02T15:04:05Z07:00"
 	body := openedCase{
-		OpenedCase: api.Opened(o, h.Complaints.Now()), Channel: c.Channel, Anonymous: c.Anonymous, Contact: o.Contact,
+		OpenedCase: casebody.Opened(o, h.Complaints.Now()), Channel: c.Channel, Anonymous: c.Anonymous, Contact: o.Contact,
 		Phone: o.Phone, CallBack: c.CallBack,
 		Returns: c.Returns, AskedDays: c.AskedDays, Final: c.Final, Ticket: c.Ticket,
 		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
@@ -103,7 +104,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Voice     string            `json:"voice_id,omitempty" maxLength:"64"`
 		Danger    model.Danger      `json:"danger,omitempty" enum:"@danger"`
 	}
-}) (*api.Body[api.FiledBody], error) {
+}) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
 	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
 		Kind: b.Kind, Channel: b.Channel, Words: b.Text, Category: b.Category,
@@ -113,7 +114,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.FiledCase(filed, h.Complaints.Now())), nil
+	return api.Answer(casebody.FiledCase(filed, h.Complaints.Now())), nil
 }
 
 // CaseFilter is how lists and statistics are narrowed.
@@ -159,7 +160,7 @@ func (f CaseFilter) toFilter() (complaints.Filter, error) {
 func (h *handlers) listComplaints(ctx context.Context, in *struct {
 	api.Page
 	CaseFilter
-}) (*api.Body[api.List[api.CaseBody]], error) {
+}) (*api.Body[api.List[casebody.CaseBody]], error) {
 	f, err := in.toFilter()
 	if err != nil {
 		return nil, err
@@ -170,7 +171,7 @@ func (h *handlers) listComplaints(ctx context.Context, in *struct {
 		return nil, err
 	}
 	now := h.Complaints.Now()
-	return api.Answer(api.ListOf(rows, total, api.ListedCase(now))), nil
+	return api.Answer(api.ListOf(rows, total, casebody.ListedCase(now))), nil
 }
 
 type alertBody struct {
@@ -201,7 +202,7 @@ func (h *handlers) listAlerts(ctx context.Context, in *struct {
 	})), nil
 }
 
-func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *api.CasePaper) (*api.File, error) {
+func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *casebody.CasePaper) (*api.File, error) {
 	return in.Show(ctx, c, h.Complaints, h.Files)
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
 	"gongdi/internal/workbook"
 	"gongdi/model"
@@ -36,15 +37,15 @@ type ticketsBody struct {
 }
 
 type ticketBody struct {
-	Row        int                `json:"row"`
-	Ticket     string             `json:"ticket_12345"`
-	ID         string             `json:"id,omitempty"`
-	Number     string             `json:"number,omitempty"`
-	Category   string             `json:"category"`
-	Department api.DepartmentBody `json:"department"`
-	DueAt      time.Time          `json:"due_at"`
-	Anonymous  bool               `json:"anonymous" doc:"departments do not see the caller"`
-	EstateID   string             `json:"estate_id,omitempty"`
+	Row        int                     `json:"row"`
+	Ticket     string                  `json:"ticket_12345"`
+	ID         string                  `json:"id,omitempty"`
+	Number     string                  `json:"number,omitempty"`
+	Category   string                  `json:"category"`
+	Department casebody.DepartmentBody `json:"department"`
+	DueAt      time.Time               `json:"due_at"`
+	Anonymous  bool                    `json:"anonymous" doc:"departments do not see the caller"`
+	EstateID   string                  `json:"estate_id,omitempty"`
 }
 
 type ticketsAnswer struct {
@@ -74,7 +75,7 @@ func (h *handlers) importTickets(ctx context.Context, in *struct {
 	for _, f := range came.Filed {
 		answer.Body.Items = append(answer.Body.Items, ticketBody{
 			Row: f.Row, Ticket: f.Ticket, ID: f.Case.ID, Number: f.Case.Number, Category: f.Case.CategoryCode,
-			Department: api.DepartmentBody{Code: f.Case.DepartmentCode, Name: f.Case.DepartmentName},
+			Department: casebody.DepartmentBody{Code: f.Case.DepartmentCode, Name: f.Case.DepartmentName},
 			DueAt:      f.Case.DueAt, Anonymous: f.Case.Anonymous, EstateID: f.Case.EstateID,
 		})
 	}

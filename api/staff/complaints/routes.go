@@ -3,14 +3,13 @@ package complaints
 
 import (
 	"gongdi/api"
-	"gongdi/api/staff"
 )
 
-type handlers struct{ staff.Handlers }
+type handlers struct{ Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Handlers: staff.Handlers{Services: s}}
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
 	h.registerComplaints(a)
 	h.caseSteps(a)
 	h.registerRouting(a)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -69,12 +70,13 @@ func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
 	})
 }
 
-func (h *handlers) listCategories(ctx context.Context, _ *struct{}) (*api.Body[api.List[api.CategoryBody]], error) {
+func (h *handlers) listCategories(ctx context.Context,
+	_ *struct{}) (*api.Body[api.List[casebody.CategoryBody]], error) {
 	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), "")
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.Category)), nil
+	return api.Answer(api.AllOf(rows, casebody.Category)), nil
 }
 
 type departmentBody struct {

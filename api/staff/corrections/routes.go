@@ -14,7 +14,7 @@ import (
 )
 
 // Register declares the same routes for each kind of record.
-func Register(a *api.API, s *api.Services) {
+func Register(a *api.API, s Services) {
 	add := func(path, table string, right model.Right, open corrections.Opener) handlers {
 		h := handlers{s, corrections.Kind{Table: table, Right: right, Open: open}}
 		path = "/" + path + "/{id}/corrections"
@@ -62,7 +62,7 @@ func Register(a *api.API, s *api.Services) {
 }
 
 type handlers struct {
-	*api.Services
+	Services
 	kind corrections.Kind
 }
 

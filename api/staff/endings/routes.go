@@ -10,14 +10,14 @@ import (
 	"gongdi/service/endings"
 )
 
-type handlers struct{ staff.Handlers }
+type handlers struct{ Services }
 
 type answer = api.Body[staff.EndingBody]
 
 // Register declares the routes of this package.
-func Register(a *api.API, s *api.Services) {
+func Register(a *api.API, s Services) {
 	const tag, right = "变更登记", model.HandleEndings
-	h := &handlers{Handlers: staff.Handlers{Services: s}}
+	h := &handlers{Services: s}
 	api.Handle(a, staff.GetRoute("/endings", tag, "list endings and corrections", right), h.list)
 	api.Handle(a, h.onEnding(staff.PostRoute("/endings/{id}/confirm", tag,
 		"confirm an ending or its reversal as the second person", right)), h.confirm)

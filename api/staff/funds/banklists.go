@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/internal/workbook"
 	"gongdi/model"
@@ -62,14 +63,14 @@ type bankRowBody struct {
 }
 
 type bankCandidateBody struct {
-	PledgeID    string              `json:"pledge_id"`
-	Purpose     api.PurposeBody     `json:"purpose"`
-	Contributor api.ContributorBody `json:"contributor"`
-	Source      model.Source        `json:"source,omitempty" enum:"@source" doc:"the part that it would fill; none when it is to be said"`
-	Collection  string              `json:"collection_title,omitempty"`
-	Left        quantity.Fen        `json:"left_fen" doc:"still to come in"`
-	Sure        funds.Certainty     `json:"sure" enum:"@certainty"`
-	Reasons     []string            `json:"reasons" enum:"@bank_reason"`
+	PledgeID    string                   `json:"pledge_id"`
+	Purpose     fundbody.PurposeBody     `json:"purpose"`
+	Contributor fundbody.ContributorBody `json:"contributor"`
+	Source      model.Source             `json:"source,omitempty" enum:"@source" doc:"the part that it would fill; none when it is to be said"`
+	Collection  string                   `json:"collection_title,omitempty"`
+	Left        quantity.Fen             `json:"left_fen" doc:"still to come in"`
+	Sure        funds.Certainty          `json:"sure" enum:"@certainty"`
+	Reasons     []string                 `json:"reasons" enum:"@bank_reason"`
 }
 
 type bankListAnswer struct {
@@ -142,9 +143,9 @@ func bankRowOf(r *funds.BankRow) bankRowBody {
 	for _, c := range r.Proposed {
 		p := c.Pledge
 		body := bankCandidateBody{
-			PledgeID: p.ID, Purpose: api.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
+			PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
 			Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle,
-			Contributor: api.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
+			Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
 				Name: p.Called},
 		}
 		for _, why := range c.Reasons {
@@ -172,7 +173,7 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 	choices := make([]funds.BankChoice, 0, len(in.Body.Rows))
 	for _, r := range in.Body.Rows {
 		choices = append(choices, funds.BankChoice{Sheet: r.Sheet, Row: r.Row, PledgeID: r.PledgeID,
-			Source: api.SourceOf(r.Source)})
+			Source: fundbody.SourceOf(r.Source)})
 	}
 	out, err := h.Funds.EnterBank(ctx, api.Caller(ctx), bankList, choices)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -46,21 +47,21 @@ func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
 }
 
 type collectionHomeBody struct {
-	api.AskedHomeBody
-	Building string           `json:"building"`
-	Unit     string           `json:"unit"`
-	Room     string           `json:"room"`
-	Floor    *int             `json:"floor,omitempty"`
-	Reason   string           `json:"reason,omitempty" doc:"of the exemption or the last correction"`
-	ToSeller bool             `json:"refund_to_seller,omitempty" doc:"as seller and buyer agreed"`
-	Refunds  []api.SourceBody `json:"refunds_due" doc:"refund_due_fen by source"`
+	fundbody.AskedHomeBody
+	Building string                `json:"building"`
+	Unit     string                `json:"unit"`
+	Room     string                `json:"room"`
+	Floor    *int                  `json:"floor,omitempty"`
+	Reason   string                `json:"reason,omitempty" doc:"of the exemption or the last correction"`
+	ToSeller bool                  `json:"refund_to_seller,omitempty" doc:"as seller and buyer agreed"`
+	Refunds  []fundbody.SourceBody `json:"refunds_due" doc:"refund_due_fen by source"`
 }
 
 func newCollectionHomeBody(h funds.AskedHome) collectionHomeBody {
-	body := collectionHomeBody{AskedHomeBody: api.NewAskedHomeBody(&h), Building: h.Building, Unit: h.Unit,
+	body := collectionHomeBody{AskedHomeBody: fundbody.NewAskedHomeBody(&h), Building: h.Building, Unit: h.Unit,
 		Room: h.Room, Floor: h.Floor, Reason: h.Reason, ToSeller: h.SellerKeeps}
 	for _, part := range h.Refunds {
-		body.Refunds = append(body.Refunds, api.SourceBody{Source: string(part.Source), Amount: part.Amount})
+		body.Refunds = append(body.Refunds, fundbody.SourceBody{Source: string(part.Source), Amount: part.Amount})
 	}
 	return body
 }

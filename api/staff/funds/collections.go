@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -68,7 +69,7 @@ func (h *handlers) onCollection(newRoute func(path, tag, name string, right mode
 }
 
 type collectionRequest struct {
-	api.CollectionTerms
+	fundbody.CollectionTerms
 	Exemptions []funds.Exemption `json:"exemptions,omitempty" maxItems:"2000"`
 }
 
@@ -116,25 +117,25 @@ func (h *handlers) listCollections(ctx context.Context, in *struct {
 	api.Page
 	EstateID string                `query:"estate_id" maxLength:"64"`
 	Status   model.CollectionStage `query:"status" enum:"@collection_status"`
-}) (*api.Body[api.List[api.CollectionBody]], error) {
+}) (*api.Body[api.List[fundbody.CollectionBody]], error) {
 	views, total, err := h.Funds.ListCollections(ctx, api.Caller(ctx), in.EstateID, in.Status, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(views, total, api.NewCollectionBody)), nil
+	return api.Answer(api.ListOf(views, total, fundbody.NewCollectionBody)), nil
 }
 
 type collectionDetail struct {
-	api.CollectionBody
-	Obstacle   string               `json:"obstacle,omitempty" doc:"what stops a draft from being published"`
-	Exemptions []funds.Exemption    `json:"exemptions"`
-	Buildings  []collectionBuilding `json:"buildings"`
-	Unasked    []api.AskedHomeBody  `json:"unasked" doc:"homes that came into the scope after the publication"`
+	fundbody.CollectionBody
+	Obstacle   string                   `json:"obstacle,omitempty" doc:"what stops a draft from being published"`
+	Exemptions []funds.Exemption        `json:"exemptions"`
+	Buildings  []collectionBuilding     `json:"buildings"`
+	Unasked    []fundbody.AskedHomeBody `json:"unasked" doc:"homes that came into the scope after the publication"`
 }
 
 type collectionBuilding struct {
 	Building string `json:"building"`
-	api.CollectionProgress
+	fundbody.CollectionProgress
 }
 
 func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
@@ -143,7 +144,7 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 	if err != nil {
 		return nil, err
 	}
-	body := collectionDetail{CollectionBody: api.NewCollectionBody(v), Obstacle: v.Obstacle}
+	body := collectionDetail{CollectionBody: fundbody.NewCollectionBody(v), Obstacle: v.Obstacle}
 	progress := map[string]*collect.Progress{}
 	for i := range v.Homes {
 		home := &v.Homes[i]
@@ -157,11 +158,11 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 		}
 	}
 	for i, b := range body.Buildings {
-		body.Buildings[i].CollectionProgress = api.NewCollectionProgress(*progress[b.Building], v.Target)
+		body.Buildings[i].CollectionProgress = fundbody.NewCollectionProgress(*progress[b.Building], v.Target)
 	}
 	unasked, err := h.Funds.ListUnaskedHomes(ctx, v)
 	for i := range unasked {
-		body.Unasked = append(body.Unasked, api.NewAskedHomeBody(&unasked[i]))
+		body.Unasked = append(body.Unasked, fundbody.NewAskedHomeBody(&unasked[i]))
 	}
 	return api.Answer(body), err
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -57,9 +58,9 @@ func (h *handlers) onPledge(r api.Route) api.RouteOn[*model.Pledge] {
 }
 
 type pledgeRequest struct {
-	Purpose     api.PurposeBody     `json:"purpose"`
-	Contributor api.ContributorBody `json:"contributor"`
-	api.SourceBody
+	Purpose     fundbody.PurposeBody     `json:"purpose"`
+	Contributor fundbody.ContributorBody `json:"contributor"`
+	fundbody.SourceBody
 	DueOn  quantity.Date      `json:"due_on,omitempty" format:"date"`
 	Ground model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground" doc:"why the policy lets the treasury pay"`
 	Giver  string             `json:"giver_id,omitempty" maxLength:"64" doc:"of a gift: one of the home's payers"`
@@ -69,7 +70,7 @@ func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 	d := funds.Draft{
 		Purpose: b.Purpose.Purpose(), Contributor: b.Contributor.Type,
 		PropertyID: b.Contributor.PropertyID, Name: b.Contributor.Name,
-		Parts: api.Parts([]api.SourceBody{b.SourceBody}), DueOn: b.DueOn, Ground: b.Ground,
+		Parts: fundbody.Parts([]fundbody.SourceBody{b.SourceBody}), DueOn: b.DueOn, Ground: b.Ground,
 	}
 	switch household := d.Contributor == model.Household; {
 	case household && d.PropertyID == "":
@@ -85,7 +86,7 @@ func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 }
 
 func (h *handlers) enterPledge(ctx context.Context,
-	in *struct{ Body pledgeRequest }) (*api.Body[api.PledgeBody], error) {
+	in *struct{ Body pledgeRequest }) (*api.Body[fundbody.PledgeBody], error) {
 	d, err := in.Body.toDraft()
 	if err != nil {
 		return nil, err
@@ -94,7 +95,7 @@ func (h *handlers) enterPledge(ctx context.Context,
 	if err != nil {
 		return nil, err
 	}
-	return api.PledgeOr(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
+	return fundbody.PledgeOr(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
 }
 
 // PurposeQuery names a purpose in a query.
@@ -111,12 +112,12 @@ func (h *handlers) findPurpose(ctx context.Context, q PurposeQuery) (*funds.Purp
 func (h *handlers) listPledges(ctx context.Context, in *struct {
 	api.Page
 	PurposeQuery
-}) (*api.Body[api.List[api.PledgeBody]], error) {
+}) (*api.Body[api.List[fundbody.PledgeBody]], error) {
 	p, err := h.findPurpose(ctx, in.PurposeQuery)
 	if err != nil {
 		return nil, err
 	}
-	return api.Pledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
+	return fundbody.Pledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
 }
 
 // PledgePath names a pledge.
@@ -125,8 +126,8 @@ type PledgePath struct {
 }
 
 func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,
-	_ *PledgePath) (*api.Body[api.PledgeBody], error) {
-	return api.PledgeOr(h.Funds.ReadStanding(ctx, pledge))
+	_ *PledgePath) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.PledgeOr(h.Funds.ReadStanding(ctx, pledge))
 }
 
 func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -134,14 +135,14 @@ func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *
 	Body struct {
 		DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"by when the money is to come in"`
 	} `required:"false"`
-}) (*api.Body[api.PledgeBody], error) {
-	return api.PledgeOr(h.Funds.Confirm(ctx, api.Caller(ctx), pledge,
+}) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.PledgeOr(h.Funds.Confirm(ctx, api.Caller(ctx), pledge,
 		in.Body.DueOn))
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
-	_ *PledgePath) (*api.Body[api.PledgeBody], error) {
-	return api.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+	_ *PledgePath) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.PledgeOr(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -149,8 +150,8 @@ func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *s
 	Body struct {
 		Ground model.FiscalGround `json:"ground" enum:"@fiscal_ground"`
 	}
-}) (*api.Body[api.PledgeBody], error) {
-	return api.PledgeOr(h.Funds.Ground(ctx, api.Caller(ctx), pledge,
+}) (*api.Body[fundbody.PledgeBody], error) {
+	return fundbody.PledgeOr(h.Funds.Ground(ctx, api.Caller(ctx), pledge,
 		in.Body.Ground))
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -107,7 +108,7 @@ type entryRequest struct {
 func (in *entryRequest) toEntry() funds.Entry {
 	b := in.Body
 	return funds.Entry{
-		Source: api.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
+		Source: fundbody.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
 		Reference: b.Reference, Note: b.Note, Files: b.Files,
 	}
 }
@@ -124,14 +125,14 @@ func (h *handlers) enterRefund(ctx context.Context, pledge *model.Pledge,
 
 func (h *handlers) enterExpense(ctx context.Context, in *struct {
 	Body struct {
-		Purpose   api.PurposeBody `json:"purpose"`
-		Source    string          `json:"source" enum:"@source,housing_fund,labour"`
-		Amount    quantity.Fen    `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
-		OnDate    quantity.Date   `json:"paid_on" format:"date"`
-		Reference string          `json:"reference" minLength:"1" maxLength:"64" doc:"of the invoice or the bank's slip"`
-		Note      string          `json:"note" minLength:"1" maxLength:"200" doc:"what for; it is published"`
-		Payee     string          `json:"payee,omitempty" maxLength:"100"`
-		Files     []string        `json:"file_ids,omitempty" maxItems:"20"`
+		Purpose   fundbody.PurposeBody `json:"purpose"`
+		Source    string               `json:"source" enum:"@source,housing_fund,labour"`
+		Amount    quantity.Fen         `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
+		OnDate    quantity.Date        `json:"paid_on" format:"date"`
+		Reference string               `json:"reference" minLength:"1" maxLength:"64" doc:"of the invoice or the bank's slip"`
+		Note      string               `json:"note" minLength:"1" maxLength:"200" doc:"what for; it is published"`
+		Payee     string               `json:"payee,omitempty" maxLength:"100"`
+		Files     []string             `json:"file_ids,omitempty" maxItems:"20"`
 
 		CollectionID string `json:"collection_id,omitempty" maxLength:"64" doc:"whose money pays; else the estate's other money, then its running collections"`
 	}
@@ -142,7 +143,7 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return answerWithVoucher(h.Funds.Spend(ctx, api.Caller(ctx), p, funds.Entry{
-		Source: api.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
+		Source: fundbody.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
 		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files, CollectionID: b.CollectionID,
 	}))
 }
@@ -188,10 +189,10 @@ func (h *handlers) registerLedger(a *api.API) {
 type ledgerBody struct {
 	api.List[ledgerItem]
 	Balances map[string]quantity.Fen `json:"balances" doc:"what is left, by source"`
-	Overview *api.OverviewBody       `json:"overview,omitempty" doc:"of one purpose: what is pledged and what came in, side by side"`
+	Overview *fundbody.OverviewBody  `json:"overview,omitempty" doc:"of one purpose: what is pledged and what came in, side by side"`
 	Purpose  *ledgerPurpose          `json:"purpose,omitempty" doc:"of one purpose: its name and place"`
 
-	Collections []api.CollectionBody `json:"collections,omitempty" doc:"of one estate, drafts included: the 200 newest"`
+	Collections []fundbody.CollectionBody `json:"collections,omitempty" doc:"of one estate, drafts included: the 200 newest"`
 }
 
 type ledgerPurpose struct {
@@ -274,13 +275,13 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	body := ledgerBody{List: api.ListOf(rows, total, ledgerItemOf), Balances: api.Balances(sources)}
+	body := ledgerBody{List: api.ListOf(rows, total, ledgerItemOf), Balances: fundbody.Balances(sources)}
 	if in.Type != "" && in.ID != "" {
 		o, err := h.Funds.OverviewOf(ctx, f.Purpose)
 		if err != nil {
 			return nil, err
 		}
-		view := api.Overview(o)
+		view := fundbody.Overview(o)
 		p, err := h.findPurpose(ctx, PurposeQuery(in.LedgerQuery))
 		if err != nil {
 			return nil, err
@@ -289,7 +290,7 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 		if err != nil {
 			return nil, err
 		}
-		body.Collections = api.AllOf(views, api.NewCollectionBody).Items
+		body.Collections = api.AllOf(views, fundbody.NewCollectionBody).Items
 		body.Overview, body.Purpose = &view, &ledgerPurpose{Label: p.Label, EstateID: p.EstateID, UnitID: p.UnitID}
 	}
 	return api.Answer(body), nil
@@ -323,7 +324,7 @@ func (h *handlers) ledgerTotals(ctx context.Context, in *struct {
 
 type purposeRequest struct {
 	Body struct {
-		Purpose api.PurposeBody `json:"purpose"`
+		Purpose fundbody.PurposeBody `json:"purpose"`
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -29,25 +30,25 @@ func (h *handlers) registerPayAccounts(a *api.API) {
 }
 
 type payAccountBody struct {
-	Account *api.AccountBody    `json:"account,omitempty" doc:"none yet: left out"`
-	DueOn   quantity.Date       `json:"due_on,omitempty" format:"date"`
-	Waiting *waitingAccountBody `json:"waiting,omitempty" doc:"what one person has named and another has yet to confirm"`
+	Account *fundbody.AccountBody `json:"account,omitempty" doc:"none yet: left out"`
+	DueOn   quantity.Date         `json:"due_on,omitempty" format:"date"`
+	Waiting *waitingAccountBody   `json:"waiting,omitempty" doc:"what one person has named and another has yet to confirm"`
 }
 
 type waitingAccountBody struct {
-	ID        string           `json:"id"`
-	Purpose   api.PurposeBody  `json:"purpose"`
-	Label     string           `json:"label" doc:"what the money is for"`
-	Account   *api.AccountBody `json:"account"`
-	DueOn     quantity.Date    `json:"due_on" format:"date"`
-	EnteredAt time.Time        `json:"entered_at"`
-	Enterer   api.StaffName    `json:"entered_staff"`
+	ID        string                `json:"id"`
+	Purpose   fundbody.PurposeBody  `json:"purpose"`
+	Label     string                `json:"label" doc:"what the money is for"`
+	Account   *fundbody.AccountBody `json:"account"`
+	DueOn     quantity.Date         `json:"due_on" format:"date"`
+	EnteredAt time.Time             `json:"entered_at"`
+	Enterer   api.StaffName         `json:"entered_staff"`
 }
 
 func waitingAccountOf(w funds.WaitingAccount) waitingAccountBody {
 	return waitingAccountBody{
-		ID: w.ID, Purpose: api.PurposeBody{Type: w.PurposeType, ID: w.PurposeID}, Label: w.Label,
-		Account: api.AccountOf(w.PayAccount), DueOn: w.DueOn, EnteredAt: w.EnteredAt,
+		ID: w.ID, Purpose: fundbody.PurposeBody{Type: w.PurposeType, ID: w.PurposeID}, Label: w.Label,
+		Account: fundbody.AccountOf(w.PayAccount), DueOn: w.DueOn, EnteredAt: w.EnteredAt,
 		Enterer: api.StaffName{ID: w.EnteredBy},
 	}
 }
@@ -66,7 +67,7 @@ func (h *handlers) answerWithPayAccount(ctx context.Context, p *funds.Purpose) (
 		return nil, err
 	}
 	waiting, err := h.Funds.WaitingAccounts(ctx, api.Caller(ctx), p.ID)
-	out := payAccountBody{Account: api.AccountOf(a), DueOn: a.DueOn}
+	out := payAccountBody{Account: fundbody.AccountOf(a), DueOn: a.DueOn}
 	for _, w := range waiting {
 		body := waitingAccountOf(w)
 		out.Waiting = &body
@@ -86,8 +87,8 @@ func (h *handlers) listWaitingAccounts(ctx context.Context,
 func (h *handlers) namePayAccount(ctx context.Context, in *struct {
 	PurposeQuery
 	Body struct {
-		Account api.AccountBody `json:"account"`
-		DueOn   quantity.Date   `json:"due_on" format:"date" doc:"by when the money is to come in"`
+		Account fundbody.AccountBody `json:"account"`
+		DueOn   quantity.Date        `json:"due_on" format:"date" doc:"by when the money is to come in"`
 	}
 }) (*api.Body[payAccountBody], error) {
 	p, err := h.findPurpose(ctx, in.PurposeQuery)

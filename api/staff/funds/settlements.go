@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -52,7 +53,7 @@ type settlementBody struct {
 	ID     string                `json:"id"`
 	Number int                   `json:"number" doc:"0 until it is confirmed"`
 	Status model.SettlementStage `json:"status" enum:"@settlement_status"`
-	api.BurdenBody
+	fundbody.BurdenBody
 	Homes      []settledPartyBody `json:"homes"`
 	Givers     []settledPartyBody `json:"givers"`
 	ComputedAt time.Time          `json:"computed_at"`
@@ -64,14 +65,14 @@ type settledPartyBody struct {
 	PropertyID string `json:"property_id,omitempty"`
 	PledgeID   string `json:"pledge_id"`
 	Label      string `json:"label"`
-	api.SettledLineBody
+	fundbody.SettledLineBody
 	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"in the settlement in effect: payable now"`
 	Files     []string     `json:"file_ids,omitempty" doc:"scans of its acceptance"`
 }
 
 func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlementBody {
 	show := func(l funds.SettledLine) settledPartyBody {
-		b := settledPartyBody{PledgeID: l.PledgeID, Label: l.Label, SettledLineBody: api.SettledLine(&l),
+		b := settledPartyBody{PledgeID: l.PledgeID, Label: l.Label, SettledLineBody: fundbody.SettledLine(&l),
 			RefundDue: l.RefundDue}
 		if !l.Outside {
 			b.PropertyID = l.ID
@@ -82,7 +83,7 @@ func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlemen
 		return b
 	}
 	return settlementBody{
-		ID: s.ID, Number: s.Number, Status: s.Stage, BurdenBody: api.Burden(s), Homes: api.AllOf(s.Homes, show).Items,
+		ID: s.ID, Number: s.Number, Status: s.Stage, BurdenBody: fundbody.Burden(s), Homes: api.AllOf(s.Homes, show).Items,
 		Givers: api.AllOf(s.Givers, show).Items, ComputedAt: s.ComputedAt, Computer: api.StaffOf(s.ComputedBy),
 		Confirmer: api.StaffOf(s.ConfirmedBy),
 	}
@@ -182,7 +183,7 @@ func (h *handlers) printSettlement(ctx context.Context, row *model.LiftSettlemen
 func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
 	PledgePath
 	Body struct {
-		api.TopUpBody
+		fundbody.TopUpBody
 		SignedOn quantity.Date `json:"signed_on" format:"date"`
 		Files    []string      `json:"file_ids" minItems:"1" maxItems:"20"`
 	}

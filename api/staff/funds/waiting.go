@@ -4,17 +4,18 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
 	"gongdi/model"
 	"gongdi/service/funds"
 )
 
 // voucherDetails is what the second person compares with the paper, beside amount and date.
 type voucherDetails struct {
-	Purpose      api.PurposeBody      `json:"purpose"`
-	PurposeLabel string               `json:"purpose_label"`
-	Contributor  *api.ContributorBody `json:"contributor,omitempty" doc:"who pays, or is paid back"`
-	Payee        string               `json:"payee,omitempty" doc:"of an expense"`
-	FileIDs      []string             `json:"file_ids"`
+	Purpose      fundbody.PurposeBody      `json:"purpose"`
+	PurposeLabel string                    `json:"purpose_label"`
+	Contributor  *fundbody.ContributorBody `json:"contributor,omitempty" doc:"who pays, or is paid back"`
+	Payee        string                    `json:"payee,omitempty" doc:"of an expense"`
+	FileIDs      []string                  `json:"file_ids"`
 }
 
 type waitingRaiseBody struct {
@@ -60,11 +61,11 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 func waitingVoucherOf(v funds.WaitingVoucher) voucherBody {
 	body := voucherOf(v.Voucher)
 	body.Details = &voucherDetails{
-		Purpose: api.PurposeBody{Type: v.PurposeType, ID: v.PurposeID}, PurposeLabel: v.PurposeLabel,
+		Purpose: fundbody.PurposeBody{Type: v.PurposeType, ID: v.PurposeID}, PurposeLabel: v.PurposeLabel,
 		Payee: v.Payee, FileIDs: v.FileIDs,
 	}
 	if v.PledgeID != "" {
-		body.Details.Contributor = &api.ContributorBody{
+		body.Details.Contributor = &fundbody.ContributorBody{
 			Type: v.Contributor, PropertyID: v.PropertyID, Label: v.Label, Name: v.Name,
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/lifts"
@@ -18,13 +19,13 @@ func (h *handlers) registerLiftPage(a *api.API) {
 }
 
 type liftPageBody struct {
-	Plan      OfficeLiftBody             `json:"plan"`
-	Agreement api.LiftStateBody          `json:"agreement"`
-	Steps     api.List[api.LiftStepBody] `json:"steps"`
-	Hearings  api.List[hearingBody]      `json:"hearings"`
-	Variants  api.List[OfficeLiftBody]   `json:"variants" doc:"all that lie before the stairwell"`
-	Signed    []api.LiftStateBody        `json:"variant_agreements" doc:"who has signed each of the variants, in their order"`
-	Scans     map[string][]string        `json:"scans" doc:"file ids of the papers on all variants, by signature id"`
+	Plan      OfficeLiftBody                  `json:"plan"`
+	Agreement liftbody.LiftStateBody          `json:"agreement"`
+	Steps     api.List[liftbody.LiftStepBody] `json:"steps"`
+	Hearings  api.List[hearingBody]           `json:"hearings"`
+	Variants  api.List[OfficeLiftBody]        `json:"variants" doc:"all that lie before the stairwell"`
+	Signed    []liftbody.LiftStateBody        `json:"variant_agreements" doc:"who has signed each of the variants, in their order"`
+	Scans     map[string][]string             `json:"scans" doc:"file ids of the papers on all variants, by signature id"`
 
 	Changes map[string][]registry.OutdatedHome `json:"registry_changes" doc:"homes that have changed since a variant was computed, by its id"`
 
@@ -58,7 +59,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 		return nil, err
 	}
 	body := liftPageBody{
-		Plan: plan.Body, Agreement: api.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
+		Plan: plan.Body, Agreement: liftbody.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
 	states := []*lifts.State{own} // it is not among the variants once it is withdrawn
@@ -76,7 +77,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 			return nil, err
 		}
 		body.Variants.Items, body.Signed = append(body.Variants.Items, variant.Body),
-			append(body.Signed, api.LiftState(state))
+			append(body.Signed, liftbody.LiftState(state))
 	}
 	if err := h.addPapersAndVotes(ctx, &body, states); err != nil {
 		return nil, err

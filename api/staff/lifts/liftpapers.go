@@ -6,6 +6,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -27,12 +28,12 @@ func (h *handlers) liftPapers(a *api.API) {
 		enter := h.onLiftHome(staff.PostRoute("/lift-plans/{id}/"+string(kind)+"/{property_id}", tag, "enter "+name+
 			" on paper, with its scan", model.SignLifts))
 		enter.Status = http.StatusCreated
-		api.Handle(a, enter, func(ctx context.Context, in *liftPaperRequest) (*api.Body[api.LiftSignatureBody], error) {
+		api.Handle(a, enter, func(ctx context.Context, in *liftPaperRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 			return h.enterLiftPaper(ctx, kind, in)
 		})
 		confirm := h.onLiftHome(staff.PostRoute("/lift-plans/{id}/"+string(kind)+"/{property_id}/confirm", tag,
 			"confirm what another entered", model.SignLifts))
-		api.Handle(a, confirm, func(ctx context.Context, in *LiftHomePath) (*api.Body[api.LiftSignatureBody], error) {
+		api.Handle(a, confirm, func(ctx context.Context, in *LiftHomePath) (*api.Body[liftbody.LiftSignatureBody], error) {
 			return liftSignature(h.Lifts.Confirm(ctx, api.Caller(ctx), in.ID, in.PropertyID, kind))
 		})
 	}
@@ -107,18 +108,18 @@ type liftPaperRequest struct {
 }
 
 func (h *handlers) enterLiftPaper(ctx context.Context, kind model.LiftPaper,
-	in *liftPaperRequest) (*api.Body[api.LiftSignatureBody], error) {
+	in *liftPaperRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 	return liftSignature(h.Lifts.Enter(ctx, api.Caller(ctx), in.ID, lifts.Declaration{
 		PropertyID: in.PropertyID, Version: in.Body.Version, Kind: kind, Accept: in.Body.Accept,
 		SignedOn: in.Body.SignedOn, Scans: in.Body.Scans,
 	}))
 }
 
-func liftSignature(row *model.LiftSignature, err error) (*api.Body[api.LiftSignatureBody], error) {
+func liftSignature(row *model.LiftSignature, err error) (*api.Body[liftbody.LiftSignatureBody], error) {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.LiftSignature(row)), nil
+	return api.Answer(liftbody.LiftSignature(row)), nil
 }
 
 func (h *handlers) liftScan(ctx context.Context, in *struct {
@@ -138,10 +139,10 @@ func (h *handlers) liftScan(ctx context.Context, in *struct {
 }
 
 func (h *handlers) agreementState(ctx context.Context, plan *model.LiftPlan,
-	_ *LiftPath) (*api.Body[api.LiftStateBody], error) {
+	_ *LiftPath) (*api.Body[liftbody.LiftStateBody], error) {
 	state, err := h.Lifts.StateOf(ctx, plan, 0)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.LiftState(state)), nil
+	return api.Answer(liftbody.LiftState(state)), nil
 }

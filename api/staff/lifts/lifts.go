@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -73,7 +74,7 @@ type LiftPath struct {
 
 type liftPlanRequest struct {
 	UnitID string `json:"unit_id" minLength:"1" maxLength:"64"`
-	api.LiftTermsBody
+	liftbody.LiftTermsBody
 }
 
 func (b *liftPlanRequest) toDraft() (lifts.Draft, error) {
@@ -82,7 +83,7 @@ func (b *liftPlanRequest) toDraft() (lifts.Draft, error) {
 }
 
 func (h *handlers) previewLift(ctx context.Context,
-	in *struct{ Body liftPlanRequest }) (*api.Body[api.LiftPlanBody], error) {
+	in *struct{ Body liftPlanRequest }) (*api.Body[liftbody.LiftPlanBody], error) {
 	d, err := in.Body.toDraft()
 	if err != nil {
 		return nil, err
@@ -91,7 +92,7 @@ func (h *handlers) previewLift(ctx context.Context,
 }
 
 func (h *handlers) createLift(ctx context.Context,
-	in *struct{ Body liftPlanRequest }) (*api.Body[api.LiftPlanBody], error) {
+	in *struct{ Body liftPlanRequest }) (*api.Body[liftbody.LiftPlanBody], error) {
 	d, err := in.Body.toDraft()
 	if err != nil {
 		return nil, err
@@ -99,11 +100,11 @@ func (h *handlers) createLift(ctx context.Context,
 	return liftPlan(h.Lifts.Create(ctx, api.Caller(ctx), d))
 }
 
-func liftPlan(p *lifts.Plan, err error) (*api.Body[api.LiftPlanBody], error) {
+func liftPlan(p *lifts.Plan, err error) (*api.Body[liftbody.LiftPlanBody], error) {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.LiftPlan(p)), nil
+	return api.Answer(liftbody.LiftPlan(p)), nil
 }
 
 type liftListBody struct {
@@ -151,7 +152,7 @@ func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan, in *struc
 
 // OfficeLiftBody is a variant as the office works on it.
 type OfficeLiftBody struct {
-	api.LiftPlanBody
+	liftbody.LiftPlanBody
 	Allowed []string `json:"allowed" enum:"edit,withdraw,hear,note_step,tie_motion,confirm_revision,drop_revision,enter_signature,confirm_signature" doc:"what the caller may do with it now"`
 }
 
@@ -165,10 +166,10 @@ func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[Off
 	if err != nil {
 		return nil, err
 	}
-	body := OfficeLiftBody{api.LiftPlan(p), allowed}
-	body.Revision = api.LiftRevision(proposed, touches)
+	body := OfficeLiftBody{liftbody.LiftPlan(p), allowed}
+	body.Revision = liftbody.LiftRevision(proposed, touches)
 	if proposed != nil {
-		body.Warnings = api.LiftWarnings(p, &proposed.Terms)
+		body.Warnings = liftbody.LiftWarnings(p, &proposed.Terms)
 	}
 	return api.Answer(body), nil
 }
@@ -178,7 +179,7 @@ func (h *handlers) confirmLiftRevision(ctx context.Context, in *struct {
 	Body *struct {
 		Seen time.Time `json:"proposed_at,omitempty" doc:"of the proposal that was read; another one is refused"`
 	}
-}) (*api.Body[api.LiftPlanBody], error) {
+}) (*api.Body[liftbody.LiftPlanBody], error) {
 	var seen time.Time
 	if in.Body != nil {
 		seen = in.Body.Seen
@@ -193,7 +194,7 @@ func (h *handlers) dropLiftRevision(ctx context.Context, in *LiftPath) (*api.Not
 func (h *handlers) reviseLift(ctx context.Context, in *struct {
 	LiftPath
 	Body struct {
-		api.LiftTermsBody
+		liftbody.LiftTermsBody
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }) (*api.Body[OfficeLiftBody], error) {
@@ -291,13 +292,13 @@ func (h *handlers) listCampaigns(ctx context.Context,
 }
 
 type officeIntentsBody struct {
-	UnitID   string               `json:"unit_id"`
-	Unit     string               `json:"unit"`
-	Homes    int                  `json:"homes"`
-	Answers  int                  `json:"answers"`
-	Counts   api.LiftCountsBody   `json:"counts"`
-	Items    []api.LiftIntentBody `json:"items"`
-	Campaign *time.Time           `json:"campaign_started_at,omitempty"`
+	UnitID   string                    `json:"unit_id"`
+	Unit     string                    `json:"unit"`
+	Homes    int                       `json:"homes"`
+	Answers  int                       `json:"answers"`
+	Counts   liftbody.LiftCountsBody   `json:"counts"`
+	Items    []liftbody.LiftIntentBody `json:"items"`
+	Campaign *time.Time                `json:"campaign_started_at,omitempty"`
 }
 
 func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
@@ -308,9 +309,9 @@ func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
 		return nil, err
 	}
 	body := officeIntentsBody{UnitID: u.ID, Unit: u.Label, Homes: in.Homes, Answers: in.Answers,
-		Counts: api.LiftCounts(in)}
+		Counts: liftbody.LiftCounts(in)}
 	for _, said := range in.Said {
-		body.Items = append(body.Items, api.LiftIntent(said))
+		body.Items = append(body.Items, liftbody.LiftIntent(said))
 	}
 	if in.Campaign != nil {
 		body.Campaign = &in.Campaign.StartedAt

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -33,8 +34,8 @@ func (h *handlers) liftStep(ctx context.Context, caller model.Caller, param api.
 }
 
 func (h *handlers) showSteps(ctx context.Context, plan *model.LiftPlan,
-	_ *LiftPath) (*api.Body[api.List[api.LiftStepBody]], error) {
-	return api.LiftSteps(h.Lifts.Steps(ctx, plan))
+	_ *LiftPath) (*api.Body[api.List[liftbody.LiftStepBody]], error) {
+	return liftbody.LiftSteps(h.Lifts.Steps(ctx, plan))
 }
 
 func (h *handlers) walkStep(ctx context.Context, in *struct {
@@ -46,8 +47,8 @@ func (h *handlers) walkStep(ctx context.Context, in *struct {
 		Note    string        `json:"note,omitempty" maxLength:"500"`
 		Files   []string      `json:"file_ids,omitempty" maxItems:"20"`
 	}
-}) (*api.Body[api.List[api.LiftStepBody]], error) {
-	return api.LiftSteps(h.Lifts.RecordStep(ctx, api.Caller(ctx), in.ID, model.LiftStep{
+}) (*api.Body[api.List[liftbody.LiftStepBody]], error) {
+	return liftbody.LiftSteps(h.Lifts.RecordStep(ctx, api.Caller(ctx), in.ID, model.LiftStep{
 		Step: model.Step(in.Step), BegunOn: in.Body.BegunOn, DoneOn: in.Body.DoneOn,
 		Note: in.Body.Note,
 	}, in.Body.Files))

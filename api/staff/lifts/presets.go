@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 )
@@ -29,21 +30,21 @@ func (h *handlers) onPreset(r api.Route) api.RouteOn[*model.LiftPreset] {
 }
 
 type presetRequest struct {
-	Name    string              `json:"name" minLength:"1" maxLength:"100"`
-	Sharing api.LiftSharingBody `json:"sharing"`
-	Source  string              `json:"source" minLength:"1" maxLength:"500" doc:"where the table comes from"`
+	Name    string                   `json:"name" minLength:"1" maxLength:"100"`
+	Sharing liftbody.LiftSharingBody `json:"sharing"`
+	Source  string                   `json:"source" minLength:"1" maxLength:"500" doc:"where the table comes from"`
 }
 
 type presetBody struct {
-	ID      string              `json:"id"`
-	Name    string              `json:"name"`
-	Sharing api.LiftSharingBody `json:"sharing"`
-	Source  string              `json:"source" doc:"where the table comes from"`
-	Shipped bool                `json:"shipped" doc:"as it came; the street has not edited it"`
+	ID      string                   `json:"id"`
+	Name    string                   `json:"name"`
+	Sharing liftbody.LiftSharingBody `json:"sharing"`
+	Source  string                   `json:"source" doc:"where the table comes from"`
+	Shipped bool                     `json:"shipped" doc:"as it came; the street has not edited it"`
 }
 
 func newPresetBody(p model.LiftPreset) presetBody {
-	return presetBody{ID: p.ID, Name: p.Name, Sharing: api.SharingOf(p.Sharing), Source: p.Source,
+	return presetBody{ID: p.ID, Name: p.Name, Sharing: liftbody.SharingOf(p.Sharing), Source: p.Source,
 		Shipped: p.AreaCode == ""}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/notices"
@@ -47,14 +48,14 @@ type MeetingPath struct {
 }
 
 type officeMeeting struct {
-	api.MeetingBody
+	noticebody.MeetingBody
 	Code   string   `json:"code" doc:"what is scanned or typed in the room to sign in"`
 	Came   int64    `json:"attended"`
 	Sheets []string `json:"file_ids" doc:"scans of the sheets on which people signed in"`
 }
 
 func (h *handlers) officeMeeting(ctx context.Context, m *model.Meeting) (*api.Body[officeMeeting], error) {
-	body := officeMeeting{MeetingBody: api.Meeting(m, h.Notices.Now()), Code: m.Code}
+	body := officeMeeting{MeetingBody: noticebody.Meeting(m, h.Notices.Now()), Code: m.Code}
 	var err error
 	if body.Came, err = h.Notices.AttendanceCount(ctx, m.ID); err != nil {
 		return nil, err
@@ -65,13 +66,13 @@ func (h *handlers) officeMeeting(ctx context.Context, m *model.Meeting) (*api.Bo
 
 func (h *handlers) callMeeting(ctx context.Context, in *struct {
 	Body struct {
-		Kind     model.MeetingKind `json:"kind" enum:"@meeting_kind" doc:"动员会, 居民议事会"`
-		Title    string            `json:"title" minLength:"1" maxLength:"100"`
-		Place    string            `json:"place" minLength:"1" maxLength:"100"`
-		Agenda   string            `json:"agenda,omitempty" maxLength:"20000" doc:"plain text; only '# ' headings and pipe tables are markup"`
-		Audience api.AudienceBody  `json:"audience"`
-		From     time.Time         `json:"from"`
-		Until    time.Time         `json:"until"`
+		Kind     model.MeetingKind       `json:"kind" enum:"@meeting_kind" doc:"动员会, 居民议事会"`
+		Title    string                  `json:"title" minLength:"1" maxLength:"100"`
+		Place    string                  `json:"place" minLength:"1" maxLength:"100"`
+		Agenda   string                  `json:"agenda,omitempty" maxLength:"20000" doc:"plain text; only '# ' headings and pipe tables are markup"`
+		Audience noticebody.AudienceBody `json:"audience"`
+		From     time.Time               `json:"from"`
+		Until    time.Time               `json:"until"`
 	}
 }) (*api.Body[officeMeeting], error) {
 	b := in.Body
@@ -86,13 +87,13 @@ func (h *handlers) callMeeting(ctx context.Context, in *struct {
 }
 
 func (h *handlers) listMeetings(ctx context.Context,
-	in *struct{ api.Page }) (*api.Body[api.List[api.MeetingBody]], error) {
+	in *struct{ api.Page }) (*api.Body[api.List[noticebody.MeetingBody]], error) {
 	rows, total, err := h.Notices.Meetings(ctx, api.Caller(ctx), notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(m model.Meeting) api.MeetingBody { return api.Meeting(&m, h.Notices.Now()) })), nil
+		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(&m, h.Notices.Now()) })), nil
 }
 
 func (h *handlers) showMeeting(ctx context.Context, meeting *model.Meeting,
@@ -167,7 +168,7 @@ func (h *handlers) writeMinutes(ctx context.Context, in *struct {
 		Text  string   `json:"text" minLength:"1" maxLength:"20000" doc:"plain text; only '# ' headings and pipe tables are markup"`
 		Files []string `json:"file_ids,omitempty" maxItems:"20" doc:"pictures; those whom the meeting was for see them"`
 	}
-}) (*api.Body[api.NoticeBody], error) {
-	return h.AnswerWithNotice(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID,
+}) (*api.Body[noticebody.NoticeBody], error) {
+	return h.answerWithNotice(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID,
 		notices.Minutes{Text: in.Body.Text, Files: in.Body.Files}))
 }

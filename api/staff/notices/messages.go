@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/accountbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/messages"
@@ -14,7 +15,7 @@ import (
 
 func (h *handlers) registerMessages(a *api.API) {
 	const tag = "消息推送"
-	inbox := api.Inbox{Messages: h.Messages}
+	inbox := accountbody.Inbox{Messages: h.Messages}
 	api.Handle(a, staff.GetRoute("/inbox", tag, "one's own messages, the newest first", model.ReadOwnAccount), inbox.List)
 	read := staff.PostRoute("/inbox/{id}/read", tag, "a message was read", model.ReadOwnAccount)
 	read.Status, read.Check = http.StatusNoContent, inbox.Own

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -19,14 +20,14 @@ func (h *handlers) registerNotices(a *api.API) {
 	api.Handle(a, staff.GetRoute("/notices", staff.NoticesTag, "the notices of one's area, and of the street",
 		model.ReadNotices),
 		h.listNotices)
-	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice, and how far it has come",
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice, and how far it has come",
 		model.ReadNotices)), h.showNotice)
-	api.Handle(a, h.OnNotice(staff.NewRoute(http.MethodPut, "/notices/{id}", staff.NoticesTag, "rewrite a draft",
+	api.Handle(a, h.onNotice(staff.NewRoute(http.MethodPut, "/notices/{id}", staff.NoticesTag, "rewrite a draft",
 		model.WriteNotices)),
 		h.rewriteNotice)
-	api.Handle(a, h.OnNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)),
+	api.Handle(a, h.onNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)),
 		h.discardNotice)
-	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/files/{file_id}", staff.NoticesTag,
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/files/{file_id}", staff.NoticesTag,
 		"an attachment, a picture of a posted sheet, a paper of an objection", model.ReadNotices)), h.noticeFile)
 	h.noticeStages(a)
 	h.registerPreview(a)
@@ -37,18 +38,18 @@ func (h *handlers) registerNotices(a *api.API) {
 }
 
 type noticeDraft struct {
-	Kind     string           `json:"kind" minLength:"1" maxLength:"24" doc:"announcement, publicity, policy, works, outage, meeting, or 公告, 公示, 政策解读, 施工通知, 停水停电通知, 动员会通知"`
-	Subject  string           `json:"subject,omitempty" maxLength:"24" doc:"of a publicity period, as its terms name it; other when empty"`
-	Title    string           `json:"title" minLength:"1" maxLength:"100"`
-	Body     string           `json:"body" minLength:"1" maxLength:"20000" doc:"plain text; only '# ' headings and pipe tables are markup"`
-	Audience api.AudienceBody `json:"audience"`
-	Days     int              `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the least that the subject has when left out"`
-	About    *api.AboutBody   `json:"about,omitempty"`
-	From     *time.Time       `json:"from,omitempty"`
-	Until    *time.Time       `json:"until,omitempty"`
-	Pinned   bool             `json:"pinned,omitempty"`
-	Urgent   bool             `json:"urgent,omitempty"`
-	Files    []string         `json:"file_ids,omitempty" maxItems:"20"`
+	Kind     string                  `json:"kind" minLength:"1" maxLength:"24" doc:"announcement, publicity, policy, works, outage, meeting, or 公告, 公示, 政策解读, 施工通知, 停水停电通知, 动员会通知"`
+	Subject  string                  `json:"subject,omitempty" maxLength:"24" doc:"of a publicity period, as its terms name it; other when empty"`
+	Title    string                  `json:"title" minLength:"1" maxLength:"100"`
+	Body     string                  `json:"body" minLength:"1" maxLength:"20000" doc:"plain text; only '# ' headings and pipe tables are markup"`
+	Audience noticebody.AudienceBody `json:"audience"`
+	Days     int                     `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the least that the subject has when left out"`
+	About    *noticebody.AboutBody   `json:"about,omitempty"`
+	From     *time.Time              `json:"from,omitempty"`
+	Until    *time.Time              `json:"until,omitempty"`
+	Pinned   bool                    `json:"pinned,omitempty"`
+	Urgent   bool                    `json:"urgent,omitempty"`
+	Files    []string                `json:"file_ids,omitempty" maxItems:"20"`
 
 	Reference  string `json:"reference,omitempty" maxLength:"50" doc:"its document number (文号)"`
 	Picture    string `json:"picture_id,omitempty" maxLength:"26" doc:"an upload that is shown large"`
@@ -72,12 +73,13 @@ func (d noticeDraft) toDraft() (notices.Draft, error) {
 	return draft, nil
 }
 
-func (h *handlers) writeNotice(ctx context.Context, in *struct{ Body noticeDraft }) (*api.Body[api.NoticeBody], error) {
+func (h *handlers) writeNotice(ctx context.Context,
+	in *struct{ Body noticeDraft }) (*api.Body[noticebody.NoticeBody], error) {
 	draft, err := in.Body.toDraft()
 	if err != nil {
 		return nil, err
 	}
-	return h.AnswerWithNotice(h.Notices.Write(ctx, api.Caller(ctx), draft))
+	return h.answerWithNotice(h.Notices.Write(ctx, api.Caller(ctx), draft))
 }
 
 // NoticePath names a notice.
@@ -88,12 +90,12 @@ type NoticePath struct {
 func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
 	NoticePath
 	Body noticeDraft
-}) (*api.Body[api.NoticeBody], error) {
+}) (*api.Body[noticebody.NoticeBody], error) {
 	draft, err := in.Body.toDraft()
 	if err != nil {
 		return nil, err
 	}
-	return h.AnswerWithNotice(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
+	return h.answerWithNotice(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
 }
 
 func (h *handlers) discardNotice(ctx context.Context, in *NoticePath) (*api.Nothing, error) {
@@ -103,7 +105,7 @@ func (h *handlers) discardNotice(ctx context.Context, in *NoticePath) (*api.Noth
 func (h *handlers) listNotices(ctx context.Context, in *struct {
 	api.Page
 	Kind model.NoticeKind `query:"kind" enum:"@notice_kind"`
-}) (*api.Body[api.List[api.NoticeBody]], error) {
+}) (*api.Body[api.List[noticebody.NoticeBody]], error) {
 	rows, total, err := h.Notices.ForStaff(ctx, api.Caller(ctx),
 		notices.Listing{Kind: in.Kind, Offset: in.Offset(), Limit: in.PageSize})
 	if err != nil {
@@ -113,11 +115,11 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(n model.Notice) api.NoticeBody { return api.Notice(&n, h.Notices.Now()) })), nil
+		func(n model.Notice) noticebody.NoticeBody { return noticebody.Notice(&n, h.Notices.Now()) })), nil
 }
 
 type officeNotice struct {
-	api.NoticeBody
+	noticebody.NoticeBody
 	MarkedTitle string `json:"marked_title" doc:"as residents read it: marked if its vote has been annulled or replaced"`
 
 	Homes      int64 `json:"households"`
@@ -131,9 +133,9 @@ type officeNotice struct {
 
 	Allowed []string `json:"allowed" enum:"edit,discard,review,publish,revise,withdraw,post" doc:"what the caller may do with it now"`
 
-	Versions []api.VersionBody `json:"versions"`
-	Postings []postingBody     `json:"postings" doc:"where its sheet hung"`
-	Proposed *proposedBody     `json:"revision,omitempty" doc:"a material edit that waits for review"`
+	Versions []noticebody.VersionBody `json:"versions"`
+	Postings []postingBody            `json:"postings" doc:"where its sheet hung"`
+	Proposed *proposedBody            `json:"revision,omitempty" doc:"a material edit that waits for review"`
 }
 
 type proposedBody struct {
@@ -158,7 +160,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 		return nil, err
 	}
 	body := officeNotice{
-		NoticeBody: api.Notice(n, h.Notices.Now()), Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed,
+		NoticeBody: noticebody.Notice(n, h.Notices.Now()), Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed,
 		InPerson: reach.Told,
 		Told:     progress.Told, AllTold: progress.Done, Reviewed: n.ReviewedBy != "", Objections: objections,
 	}
@@ -168,7 +170,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 	if body.Allowed, err = h.Notices.Allowed(ctx, api.Caller(ctx), n); err != nil {
 		return nil, err
 	}
-	if body.Warnings, err = api.NoticeWarnings(n.Title+n.Reference, n.Body); err != nil {
+	if body.Warnings, err = noticebody.NoticeWarnings(n.Title+n.Reference, n.Body); err != nil {
 		return nil, err
 	}
 	err = h.withHistory(ctx, n, &body)
@@ -181,7 +183,7 @@ func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeN
 	if err != nil {
 		return err
 	}
-	to.Versions = api.Versions(versions)
+	to.Versions = noticebody.Versions(versions)
 	postings, err := h.Notices.Postings(ctx, n.ID)
 	if err != nil {
 		return err

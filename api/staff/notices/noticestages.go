@@ -5,27 +5,28 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/notices"
 )
 
 func (h *handlers) noticeStages(a *api.API) {
-	api.Handle(a, h.OnNotice(staff.PostRoute("/notices/{id}/review", staff.NoticesTag,
+	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/review", staff.NoticesTag,
 		"review what somebody else wrote: a draft, or a material edit, which then becomes a version", model.WriteNotices)),
 		h.reviewNotice)
-	api.Handle(a, h.OnNotice(staff.PostRoute("/notices/{id}/publish", staff.NoticesTag,
+	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/publish", staff.NoticesTag,
 		"publish, now or from an instant on",
 		model.WriteNotices)), h.publishNotice)
-	api.Handle(a, h.OnNotice(staff.PostRoute("/notices/{id}/revise", staff.NoticesTag,
+	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/revise", staff.NoticesTag,
 		"a material edit: a new version, and the period begins anew; where the kind demands a review it waits for that",
 		model.WriteNotices)), h.reviseNotice)
-	api.Handle(a, h.OnNotice(staff.PostRoute("/notices/{id}/withdraw", staff.NoticesTag, "withdraw, for a reason",
+	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/withdraw", staff.NoticesTag, "withdraw, for a reason",
 		model.WriteNotices)), h.withdrawNotice)
 }
 
-func (h *handlers) reviewNotice(ctx context.Context, in *NoticePath) (*api.Body[api.NoticeBody], error) {
-	return h.AnswerWithNotice(h.Notices.Review(ctx, api.Caller(ctx), in.ID))
+func (h *handlers) reviewNotice(ctx context.Context, in *NoticePath) (*api.Body[noticebody.NoticeBody], error) {
+	return h.answerWithNotice(h.Notices.Review(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) publishNotice(ctx context.Context, in *struct {
@@ -33,12 +34,12 @@ func (h *handlers) publishNotice(ctx context.Context, in *struct {
 	Body *struct {
 		At *time.Time `json:"publish_at,omitempty"`
 	}
-}) (*api.Body[api.NoticeBody], error) {
+}) (*api.Body[noticebody.NoticeBody], error) {
 	var at *time.Time
 	if in.Body != nil {
 		at = in.Body.At
 	}
-	return h.AnswerWithNotice(h.Notices.Publish(ctx, api.Caller(ctx), in.ID, at))
+	return h.answerWithNotice(h.Notices.Publish(ctx, api.Caller(ctx), in.ID, at))
 }
 
 func (h *handlers) reviseNotice(ctx context.Context, in *struct {
@@ -51,12 +52,12 @@ func (h *handlers) reviseNotice(ctx context.Context, in *struct {
 
 		Reference *string `json:"reference,omitempty" maxLength:"50" doc:"the present one when left out"`
 	}
-}) (*api.Body[api.NoticeBody], error) {
+}) (*api.Body[noticebody.NoticeBody], error) {
 	b := in.Body
-	return h.AnswerWithNotice(h.Notices.Revise(ctx, api.Caller(ctx), in.ID,
+	return h.answerWithNotice(h.Notices.Revise(ctx, api.Caller(ctx), in.ID,
 		notices.Revision{Title: b.Title, Body: b.Body, Reason: b.Reason, Files: b.Files, Reference: b.Reference}))
 }
 
-func (h *handlers) withdrawNotice(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.NoticeBody], error) {
-	return h.AnswerWithNotice(h.Notices.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+func (h *handlers) withdrawNotice(ctx context.Context, in *staff.ReasonBody) (*api.Body[noticebody.NoticeBody], error) {
+	return h.answerWithNotice(h.Notices.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 }

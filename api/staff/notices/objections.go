@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -16,13 +17,13 @@ func (h *handlers) registerObjections(a *api.API) {
 	api.Handle(a, staff.GetRoute("/objections", staff.NoticesTag,
 		"objections of one's area that are open, the most urgent first",
 		model.WriteNotices), h.openObjections)
-	api.Handle(a, h.OnNotice(staff.GetRoute("/notices/{id}/objections", staff.NoticesTag, "objections with their steps",
+	api.Handle(a, h.onNotice(staff.GetRoute("/notices/{id}/objections", staff.NoticesTag, "objections with their steps",
 		model.WriteNotices)), h.listObjections)
-	enter := h.OnNotice(staff.PostRoute("/notices/{id}/objections", staff.NoticesTag, "enter an objection on paper",
+	enter := h.onNotice(staff.PostRoute("/notices/{id}/objections", staff.NoticesTag, "enter an objection on paper",
 		model.WriteNotices))
 	enter.Status = http.StatusCreated
 	api.Handle(a, enter, h.enterObjection)
-	step := h.OnNotice(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
+	step := h.onNotice(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
 		"take the next step with an objection", model.WriteNotices))
 	step.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Notices.HasObjection(ctx, param("id"), "", param("objection_id"))
@@ -56,12 +57,13 @@ func (h *handlers) openObjections(ctx context.Context,
 	})), nil
 }
 
-func (h *handlers) listObjections(ctx context.Context, in *NoticePath) (*api.Body[api.List[api.ObjectionBody]], error) {
+func (h *handlers) listObjections(ctx context.Context,
+	in *NoticePath) (*api.Body[api.List[noticebody.ObjectionBody]], error) {
 	rows, err := h.Notices.ObjectionsTo(ctx, in.ID, "")
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.Objection)), nil
+	return api.Answer(api.AllOf(rows, noticebody.Objection)), nil
 }
 
 func (h *handlers) enterObjection(ctx context.Context, in *struct {
@@ -73,7 +75,7 @@ func (h *handlers) enterObjection(ctx context.Context, in *struct {
 		ReceivedAt *time.Time `json:"received_at,omitempty" doc:"the period is judged at it"`
 		Files      []string   `json:"file_ids,omitempty" maxItems:"9"`
 	}
-}) (*api.Body[api.ObjectionBody], error) {
+}) (*api.Body[noticebody.ObjectionBody], error) {
 	b := in.Body
 	o, err := h.Notices.EnterObjection(ctx, api.Caller(ctx), in.ID, notices.PaperObjection{
 		Name: b.Name, PropertyID: b.PropertyID, Words: b.Text, ReceivedAt: b.ReceivedAt, Papers: b.Files,
@@ -81,7 +83,7 @@ func (h *handlers) enterObjection(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.Objection(notices.Objected{Objection: *o, From: b.Name, Said: b.Text,
+	return api.Answer(noticebody.Objection(notices.Objected{Objection: *o, From: b.Name, Said: b.Text,
 		Papers: b.Files})), nil
 }
 
@@ -92,7 +94,7 @@ func (h *handlers) moveObjection(ctx context.Context, notice *model.Notice, in *
 		Status model.ObjectionStatus `json:"status" enum:"accepted,negotiating,mediating,settled,unsettled,withdrawn"`
 		Words  string                `json:"words" minLength:"1" maxLength:"500"`
 	}
-}) (*api.Body[api.List[api.ObjectionBody]], error) {
+}) (*api.Body[api.List[noticebody.ObjectionBody]], error) {
 	err := h.Notices.MoveObjection(ctx, api.Caller(ctx), notice, in.ObjectionID,
 		in.Body.Status, in.Body.Words)
 	if err != nil {

@@ -5,12 +5,13 @@ import (
 	"io"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 )
 
 func (h *handlers) registerPreview(a *api.API) {
-	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/preview.pdf", staff.NoticesTag,
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/preview.pdf", staff.NoticesTag,
 		"a draft as it would be printed if it were published now, without its code", model.WriteNotices)), h.previewNotice)
 	api.Handle(a, staff.PostRoute("/notice-checks", staff.NoticesTag,
 		"what will not reach the reader of a text as it was meant; nothing is stored", model.ReadNotices), h.checkText)
@@ -26,7 +27,7 @@ func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *Notic
 }
 
 type textCheckBody struct {
-	Warnings []api.NoticeWarning `json:"warnings"`
+	Warnings []noticebody.NoticeWarning `json:"warnings"`
 }
 
 func (h *handlers) checkText(_ context.Context, in *struct {
@@ -35,7 +36,7 @@ func (h *handlers) checkText(_ context.Context, in *struct {
 		Body  string `json:"body,omitempty" maxLength:"20000"`
 	}
 }) (*api.Body[textCheckBody], error) {
-	warnings, err := api.NoticeWarnings(in.Body.Title, in.Body.Body)
+	warnings, err := noticebody.NoticeWarnings(in.Body.Title, in.Body.Body)
 	if err != nil {
 		return nil, err
 	}

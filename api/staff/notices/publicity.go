@@ -20,12 +20,12 @@ func (h *handlers) registerPublicity(a *api.API) {
 		model.ReadNotices), h.publicityTerms)
 	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/publicity-terms/{subject}", staff.NoticesTag,
 		"set the least length of a publicity period, for what is written from now on", model.SetRouting)), h.setPublicityTerm)
-	hung := h.OnNotice(staff.PostRoute("/notices/{id}/postings", staff.NoticesTag,
+	hung := h.onNotice(staff.PostRoute("/notices/{id}/postings", staff.NoticesTag,
 		"its sheet hangs on a wall, with pictures as proof",
 		model.ReadNotices))
 	hung.Status = http.StatusCreated
 	api.HandleOn(a, hung, h.postNotice)
-	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/statement.pdf", staff.NoticesTag,
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/statement.pdf", staff.NoticesTag,
 		"what came of a publicity period, A4",
 		model.WriteNotices)), h.publicityStatement)
 }

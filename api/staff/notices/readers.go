@@ -12,11 +12,11 @@ import (
 )
 
 func (h *handlers) registerReaders(a *api.API) {
-	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/readers", staff.NoticesTag,
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/readers", staff.NoticesTag,
 		"who knows of it, by household; the grid sees its own buildings", model.ReadNotices)), h.listReaders)
-	api.HandleOn(a, h.OnNotice(staff.GetRoute("/notices/{id}/readers/units", staff.NoticesTag,
+	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/readers/units", staff.NoticesTag,
 		"how many have still to be told, unit by unit", model.ReadNotices)), h.listUnitReach)
-	tell := h.OnNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag, "households that were told in person",
+	tell := h.onNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag, "households that were told in person",
 		model.ReadNotices))
 	tell.Status = http.StatusNoContent
 	api.HandleOn(a, tell, h.recordToldInPerson)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/safety"
@@ -32,16 +33,16 @@ func (h *handlers) registerContentChecks(a *api.API) {
 }
 
 type checkBody struct {
-	ID        string            `json:"id"`
-	Kind      model.SafetyKind  `json:"kind" enum:"@content_kind"`
-	About     api.AboutBody     `json:"about"`
-	Text      string            `json:"text,omitempty"`
-	State     model.SafetyState `json:"state" enum:"@content_state"`
-	Cause     model.SafetyCause `json:"cause,omitempty" enum:"@review_cause" doc:"why a person has to look"`
-	Label     int               `json:"label,omitempty" doc:"the platform's"`
-	At        time.Time         `json:"at"`
-	DecidedAt *time.Time        `json:"decided_at,omitempty"`
-	Reason    string            `json:"reason,omitempty"`
+	ID        string               `json:"id"`
+	Kind      model.SafetyKind     `json:"kind" enum:"@content_kind"`
+	About     noticebody.AboutBody `json:"about"`
+	Text      string               `json:"text,omitempty"`
+	State     model.SafetyState    `json:"state" enum:"@content_state"`
+	Cause     model.SafetyCause    `json:"cause,omitempty" enum:"@review_cause" doc:"why a person has to look"`
+	Label     int                  `json:"label,omitempty" doc:"the platform's"`
+	At        time.Time            `json:"at"`
+	DecidedAt *time.Time           `json:"decided_at,omitempty"`
+	Reason    string               `json:"reason,omitempty"`
 }
 
 func (h *handlers) listChecks(ctx context.Context, in *struct {
@@ -55,7 +56,7 @@ func (h *handlers) listChecks(ctx context.Context, in *struct {
 	}
 	return api.Answer(api.ListOf(rows, total, func(c safety.OpenCheck) checkBody {
 		return checkBody{
-			ID: c.ID, Kind: c.Kind, About: api.AboutBody{Type: c.AboutType, ID: c.AboutID}, Text: c.Said,
+			ID: c.ID, Kind: c.Kind, About: noticebody.AboutBody{Type: c.AboutType, ID: c.AboutID}, Text: c.Said,
 			State: c.State,
 			Cause: c.Cause, Label: c.Label, At: c.MadeAt, DecidedAt: c.DecidedAt, Reason: c.Reason,
 		}

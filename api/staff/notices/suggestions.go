@@ -4,15 +4,16 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 )
 
 func (h *handlers) registerSuggestions(a *api.API) {
-	api.Handle(a, h.OnNotice(staff.GetRoute("/notices/{id}/suggestions", staff.NoticesTag, "suggestions",
+	api.Handle(a, h.onNotice(staff.GetRoute("/notices/{id}/suggestions", staff.NoticesTag, "suggestions",
 		model.WriteNotices)),
 		h.listSuggestions)
-	answer := h.OnNotice(staff.PostRoute("/notices/{id}/suggestions/{suggestion_id}/answer", staff.NoticesTag,
+	answer := h.onNotice(staff.PostRoute("/notices/{id}/suggestions/{suggestion_id}/answer", staff.NoticesTag,
 		"adopted, or not, because", model.WriteNotices))
 	answer.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Notices.HasSuggestion(ctx, param("id"), param("suggestion_id"))
@@ -21,12 +22,12 @@ func (h *handlers) registerSuggestions(a *api.API) {
 }
 
 func (h *handlers) listSuggestions(ctx context.Context,
-	in *NoticePath) (*api.Body[api.List[api.SuggestionBody]], error) {
+	in *NoticePath) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
 	rows, err := h.Notices.SuggestionsOn(ctx, in.ID, "")
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.Suggestion(api.Caller(ctx)))), nil
+	return api.Answer(api.AllOf(rows, noticebody.Suggestion(api.Caller(ctx)))), nil
 }
 
 func (h *handlers) answerSuggestion(ctx context.Context, notice *model.Notice, in *struct {
@@ -36,7 +37,7 @@ func (h *handlers) answerSuggestion(ctx context.Context, notice *model.Notice, i
 		Status model.SuggestionStatus `json:"status" enum:"adopted,not_adopted"`
 		Answer string                 `json:"answer" minLength:"1" maxLength:"500"`
 	}
-}) (*api.Body[api.List[api.SuggestionBody]], error) {
+}) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
 	err := h.Notices.AnswerSuggestion(ctx, api.Caller(ctx), notice, in.SuggestionID,
 		in.Body.Status, in.Body.Answer)
 	if err != nil {

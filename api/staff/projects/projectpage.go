@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/projectbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 )
@@ -19,11 +20,11 @@ func (h *handlers) registerProjectPage(a *api.API) {
 var firstRows = api.Page{Page: 1, PageSize: 20}
 
 type projectPageBody struct {
-	Project  projectBody                `json:"project"`
-	Problems api.List[problemBody]      `json:"problems" doc:"the first twenty, open ones first"`
-	Reports  api.List[api.ReportBody]   `json:"reports" doc:"the latest twenty"`
-	Papers   api.List[projectPaperBody] `json:"papers"`
-	Days     api.List[api.DayBody]      `json:"days" doc:"from today on"`
+	Project  projectBody                      `json:"project"`
+	Problems api.List[problemBody]            `json:"problems" doc:"the first twenty, open ones first"`
+	Reports  api.List[projectbody.ReportBody] `json:"reports" doc:"the latest twenty"`
+	Papers   api.List[projectPaperBody]       `json:"papers"`
+	Days     api.List[projectbody.DayBody]    `json:"days" doc:"from today on"`
 }
 
 func (h *handlers) projectPage(ctx context.Context, in *ProjectPath) (*api.Body[projectPageBody], error) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/projectbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -54,8 +55,8 @@ func (h *handlers) onProjectPart(r api.Route, name string, has func(ctx context.
 	})
 }
 
-func worksReport(r projects.Reported) api.ReportBody {
-	b := api.WorksReport(r)
+func worksReport(r projects.Reported) projectbody.ReportBody {
+	b := projectbody.WorksReport(r)
 	b.Paid = &r.Paid
 	return b
 }
@@ -69,7 +70,7 @@ func (h *handlers) reportProject(ctx context.Context, p *model.Project, in *stru
 		Text      string        `json:"text,omitempty" maxLength:"2000"`
 		Files     []string      `json:"file_ids,omitempty" maxItems:"20"`
 	}
-}) (*api.Body[api.ReportBody], error) {
+}) (*api.Body[projectbody.ReportBody], error) {
 	b := in.Body
 	r, err := h.Projects.Report(ctx, api.Caller(ctx), p, model.ProjectReport{
 		OnDate: b.On, WorksDone: b.WorksDone, Paid: b.Paid, Words: b.Text,
@@ -83,7 +84,7 @@ func (h *handlers) reportProject(ctx context.Context, p *model.Project, in *stru
 func (h *handlers) listWorksReports(ctx context.Context, in *struct {
 	api.Page
 	ProjectPath
-}) (*api.Body[api.List[api.ReportBody]], error) {
+}) (*api.Body[api.List[projectbody.ReportBody]], error) {
 	rows, total, err := h.Projects.Reports(ctx, in.ID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
@@ -224,7 +225,7 @@ func (h *handlers) announceDay(ctx context.Context, p *model.Project, in *struct
 		UnitID     string        `json:"unit_id,omitempty" maxLength:"64"`
 		Text       string        `json:"text" minLength:"1" maxLength:"500"`
 	}
-}) (*api.Body[api.DayBody], error) {
+}) (*api.Body[projectbody.DayBody], error) {
 	b := in.Body
 	d, err := h.Projects.Announce(ctx, api.Caller(ctx), p, model.ProjectDay{
 		OnDate: b.On, BuildingID: b.BuildingID, UnitID: b.UnitID, Words: b.Text,
@@ -232,7 +233,7 @@ func (h *handlers) announceDay(ctx context.Context, p *model.Project, in *struct
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.WorksDay(projects.Day{ProjectDay: *d})), nil
+	return api.Answer(projectbody.WorksDay(projects.Day{ProjectDay: *d})), nil
 }
 
 func (h *handlers) cancelDay(ctx context.Context, p *model.Project, in *struct {
@@ -242,10 +243,11 @@ func (h *handlers) cancelDay(ctx context.Context, p *model.Project, in *struct {
 	return nil, h.Projects.CancelDay(ctx, api.Caller(ctx), p, in.DayID)
 }
 
-func (h *handlers) listWorksDays(ctx context.Context, in *ProjectPath) (*api.Body[api.List[api.DayBody]], error) {
+func (h *handlers) listWorksDays(ctx context.Context,
+	in *ProjectPath) (*api.Body[api.List[projectbody.DayBody]], error) {
 	rows, err := h.Projects.Days(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.WorksDay)), nil
+	return api.Answer(api.AllOf(rows, projectbody.WorksDay)), nil
 }

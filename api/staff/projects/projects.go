@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/fundbody"
+	"gongdi/api/body/projectbody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -75,36 +77,36 @@ func (h *handlers) projectStep(ctx context.Context, caller model.Caller, param a
 
 // ProjectTerms is what the ledger holds of a project.
 type ProjectTerms struct {
-	Number            string                       `json:"number,omitempty" maxLength:"32" doc:"the next of its batch unless given"`
-	BatchYear         int                          `json:"batch_year" minimum:"1990" maximum:"2100"`
-	Name              string                       `json:"name,omitempty" maxLength:"100"`
-	Address           string                       `json:"address,omitempty" maxLength:"200"`
-	BuiltYear         *int                         `json:"built_year,omitempty" doc:"these five follow the register unless given, with a reason"`
-	Buildings         *int                         `json:"buildings,omitempty" minimum:"0" maximum:"100000"`
-	Units             *int                         `json:"units,omitempty" minimum:"0" maximum:"100000"`
-	Households        *int                         `json:"households,omitempty" minimum:"0" maximum:"1000000"`
-	Area              *api.Area                    `json:"area_m2,omitempty"`
-	Longitude         *api.Degree                  `json:"longitude,omitempty" doc:"GCJ-02; with latitude, or neither"`
-	Latitude          *api.Degree                  `json:"latitude,omitempty"`
-	OverrideReason    string                       `json:"override_reason,omitempty" maxLength:"500"`
-	Nature            model.Nature                 `json:"nature,omitempty" enum:"@nature"`
-	OriginalUnit      string                       `json:"original_unit,omitempty" maxLength:"100"`
-	HasFund           *bool                        `json:"has_maintenance_fund,omitempty"`
-	ManagedBefore     string                       `json:"managed_before,omitempty" maxLength:"100"`
-	ManagedAfter      string                       `json:"managed_after,omitempty" maxLength:"100"`
-	Works             []api.WorkBody               `json:"works,omitempty" maxItems:"200"`
-	Total             quantity.Fen                 `json:"total_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"总投资"`
-	Money             map[string]quantity.Fen      `json:"money_fen,omitempty" doc:"planned by source: central, province, city, county, bond, residents, unit, pipelines, society"`
-	Dates             map[string]api.MilestoneBody `json:"dates,omitempty" doc:"set_up, approved, tendered, started, finished, accepted, handed_over"`
-	ResponsibleUnit   string                       `json:"responsible_unit,omitempty" maxLength:"100"`
-	ResponsiblePerson string                       `json:"responsible_person,omitempty" maxLength:"50"`
-	Party             string                       `json:"party,omitempty" maxLength:"32" doc:"code of the department that carries it out, such as construction_group"`
-	Contractor        string                       `json:"contractor,omitempty" maxLength:"100"`
-	ContractorPhone   *string                      `json:"contractor_telephone,omitempty" maxLength:"40" doc:"at the site, shown to residents; as it is unless given"`
-	Supervisor        string                       `json:"supervisor,omitempty" maxLength:"100"`
-	Designer          string                       `json:"designer,omitempty" maxLength:"100"`
-	WorksDone         *int                         `json:"works_done_bp,omitempty" minimum:"0" maximum:"10000" doc:"hundredths of a percent; as it is unless given"`
-	Paid              *int                         `json:"paid_bp,omitempty" minimum:"0" maximum:"10000"`
+	Number            string                               `json:"number,omitempty" maxLength:"32" doc:"the next of its batch unless given"`
+	BatchYear         int                                  `json:"batch_year" minimum:"1990" maximum:"2100"`
+	Name              string                               `json:"name,omitempty" maxLength:"100"`
+	Address           string                               `json:"address,omitempty" maxLength:"200"`
+	BuiltYear         *int                                 `json:"built_year,omitempty" doc:"these five follow the register unless given, with a reason"`
+	Buildings         *int                                 `json:"buildings,omitempty" minimum:"0" maximum:"100000"`
+	Units             *int                                 `json:"units,omitempty" minimum:"0" maximum:"100000"`
+	Households        *int                                 `json:"households,omitempty" minimum:"0" maximum:"1000000"`
+	Area              *api.Area                            `json:"area_m2,omitempty"`
+	Longitude         *api.Degree                          `json:"longitude,omitempty" doc:"GCJ-02; with latitude, or neither"`
+	Latitude          *api.Degree                          `json:"latitude,omitempty"`
+	OverrideReason    string                               `json:"override_reason,omitempty" maxLength:"500"`
+	Nature            model.Nature                         `json:"nature,omitempty" enum:"@nature"`
+	OriginalUnit      string                               `json:"original_unit,omitempty" maxLength:"100"`
+	HasFund           *bool                                `json:"has_maintenance_fund,omitempty"`
+	ManagedBefore     string                               `json:"managed_before,omitempty" maxLength:"100"`
+	ManagedAfter      string                               `json:"managed_after,omitempty" maxLength:"100"`
+	Works             []projectbody.WorkBody               `json:"works,omitempty" maxItems:"200"`
+	Total             quantity.Fen                         `json:"total_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"总投资"`
+	Money             map[string]quantity.Fen              `json:"money_fen,omitempty" doc:"planned by source: central, province, city, county, bond, residents, unit, pipelines, society"`
+	Dates             map[string]projectbody.MilestoneBody `json:"dates,omitempty" doc:"set_up, approved, tendered, started, finished, accepted, handed_over"`
+	ResponsibleUnit   string                               `json:"responsible_unit,omitempty" maxLength:"100"`
+	ResponsiblePerson string                               `json:"responsible_person,omitempty" maxLength:"50"`
+	Party             string                               `json:"party,omitempty" maxLength:"32" doc:"code of the department that carries it out, such as construction_group"`
+	Contractor        string                               `json:"contractor,omitempty" maxLength:"100"`
+	ContractorPhone   *string                              `json:"contractor_telephone,omitempty" maxLength:"40" doc:"at the site, shown to residents; as it is unless given"`
+	Supervisor        string                               `json:"supervisor,omitempty" maxLength:"100"`
+	Designer          string                               `json:"designer,omitempty" maxLength:"100"`
+	WorksDone         *int                                 `json:"works_done_bp,omitempty" minimum:"0" maximum:"10000" doc:"hundredths of a percent; as it is unless given"`
+	Paid              *int                                 `json:"paid_bp,omitempty" minimum:"0" maximum:"10000"`
 }
 
 // toEntry reads a request over a project as it is, or over a new one.
@@ -156,7 +158,7 @@ func moneyOf(given map[string]quantity.Fen) (map[model.InvestedSource]quantity.F
 	return out, nil
 }
 
-func readMilestones(given map[string]api.MilestoneBody) (map[model.Milestone]model.ProjectDate, error) {
+func readMilestones(given map[string]projectbody.MilestoneBody) (map[model.Milestone]model.ProjectDate, error) {
 	out := map[model.Milestone]model.ProjectDate{}
 	for _, m := range model.Milestones {
 		if d, there := given[string(m.Milestone)]; there {
@@ -171,60 +173,60 @@ func readMilestones(given map[string]api.MilestoneBody) (map[model.Milestone]mod
 }
 
 type projectBody struct {
-	ID            string                       `json:"id"`
-	Number        string                       `json:"number"`
-	BatchYear     int                          `json:"batch_year"`
-	EstateID      string                       `json:"estate_id"`
-	Estate        string                       `json:"estate"`
-	Community     string                       `json:"community"`
-	Name          string                       `json:"name"`
-	Address       string                       `json:"address"`
-	BuiltYear     *int                         `json:"built_year" nullable:"true" doc:"of the register, unless set otherwise"`
-	Buildings     int                          `json:"buildings"`
-	Units         int                          `json:"units"`
-	Households    int                          `json:"households"`
-	Area          quantity.Area                `json:"area_m2"`
-	Longitude     *api.Degree                  `json:"longitude,omitempty"`
-	Latitude      *api.Degree                  `json:"latitude,omitempty"`
-	Collections   []api.CollectionBody         `json:"collections,omitempty" doc:"of its estate, when one project is read"`
-	Overrides     []string                     `json:"overrides" doc:"what was set otherwise than the register has it"`
-	Reason        string                       `json:"override_reason,omitempty"`
-	Nature        model.Nature                 `json:"nature,omitempty" enum:"@nature"`
-	OriginalUnit  string                       `json:"original_unit,omitempty"`
-	HasFund       *bool                        `json:"has_maintenance_fund" nullable:"true"`
-	ManagedBefore string                       `json:"managed_before,omitempty"`
-	ManagedAfter  string                       `json:"managed_after,omitempty"`
-	Works         []api.WorkBody               `json:"works"`
-	Total         quantity.Fen                 `json:"total_fen"`
-	Money         map[string]quantity.Fen      `json:"money_fen" doc:"planned by source"`
-	Groups        []moneyGroupBody             `json:"money_groups" doc:"planned, and received as the ledger of money has it for the estate"`
-	SharedWith    []string                     `json:"received_shared_with" doc:"numbers of the estate's other projects: what was received is the estate's, and not told apart between them"`
-	Dates         map[string]api.MilestoneBody `json:"dates"`
-	Unit          string                       `json:"responsible_unit,omitempty"`
-	Person        string                       `json:"responsible_person,omitempty"`
-	Party         string                       `json:"party,omitempty"`
-	PartyName     string                       `json:"party_name,omitempty"`
-	Contractor    string                       `json:"contractor,omitempty"`
-	SitePhone     string                       `json:"contractor_telephone,omitempty"`
-	Supervisor    string                       `json:"supervisor,omitempty"`
-	Designer      string                       `json:"designer,omitempty"`
-	WorksDone     int                          `json:"works_done_bp"`
-	Paid          int                          `json:"paid_bp"`
-	Result        model.AcceptanceResult       `json:"result,omitempty" enum:"@acceptance_result"`
-	Opinion       string                       `json:"opinion,omitempty"`
-	ReportedOn    quantity.Date                `json:"reported_on,omitempty" format:"date"`
-	Receiver      string                       `json:"receiver,omitempty"`
-	Warranty      *project.Warranty            `json:"warranty,omitempty"`
-	OpenProblems  int                          `json:"open_problems"`
-	LateProblems  int                          `json:"late_problems"`
-	Step          string                       `json:"step" enum:"@project_step," doc:"the step that it is at; empty when all are completed"`
-	StoppedOn     quantity.Date                `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
-	Passed        []passedBody                 `json:"passed_by_county" doc:"steps that the county let pass, why, and what they lacked"`
-	UpdatedAt     time.Time                    `json:"updated_at"`
-	Steps         []stepBody                   `json:"steps,omitempty" doc:"of one project only"`
-	Consents      *consentsBody                `json:"consents,omitempty" doc:"of one project only"`
-	Allowed       []string                     `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
-	MayStop       bool                         `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
+	ID            string                               `json:"id"`
+	Number        string                               `json:"number"`
+	BatchYear     int                                  `json:"batch_year"`
+	EstateID      string                               `json:"estate_id"`
+	Estate        string                               `json:"estate"`
+	Community     string                               `json:"community"`
+	Name          string                               `json:"name"`
+	Address       string                               `json:"address"`
+	BuiltYear     *int                                 `json:"built_year" nullable:"true" doc:"of the register, unless set otherwise"`
+	Buildings     int                                  `json:"buildings"`
+	Units         int                                  `json:"units"`
+	Households    int                                  `json:"households"`
+	Area          quantity.Area                        `json:"area_m2"`
+	Longitude     *api.Degree                          `json:"longitude,omitempty"`
+	Latitude      *api.Degree                          `json:"latitude,omitempty"`
+	Collections   []fundbody.CollectionBody            `json:"collections,omitempty" doc:"of its estate, when one project is read"`
+	Overrides     []string                             `json:"overrides" doc:"what was set otherwise than the register has it"`
+	Reason        string                               `json:"override_reason,omitempty"`
+	Nature        model.Nature                         `json:"nature,omitempty" enum:"@nature"`
+	OriginalUnit  string                               `json:"original_unit,omitempty"`
+	HasFund       *bool                                `json:"has_maintenance_fund" nullable:"true"`
+	ManagedBefore string                               `json:"managed_before,omitempty"`
+	ManagedAfter  string                               `json:"managed_after,omitempty"`
+	Works         []projectbody.WorkBody               `json:"works"`
+	Total         quantity.Fen                         `json:"total_fen"`
+	Money         map[string]quantity.Fen              `json:"money_fen" doc:"planned by source"`
+	Groups        []moneyGroupBody                     `json:"money_groups" doc:"planned, and received as the ledger of money has it for the estate"`
+	SharedWith    []string                             `json:"received_shared_with" doc:"numbers of the estate's other projects: what was received is the estate's, and not told apart between them"`
+	Dates         map[string]projectbody.MilestoneBody `json:"dates"`
+	Unit          string                               `json:"responsible_unit,omitempty"`
+	Person        string                               `json:"responsible_person,omitempty"`
+	Party         string                               `json:"party,omitempty"`
+	PartyName     string                               `json:"party_name,omitempty"`
+	Contractor    string                               `json:"contractor,omitempty"`
+	SitePhone     string                               `json:"contractor_telephone,omitempty"`
+	Supervisor    string                               `json:"supervisor,omitempty"`
+	Designer      string                               `json:"designer,omitempty"`
+	WorksDone     int                                  `json:"works_done_bp"`
+	Paid          int                                  `json:"paid_bp"`
+	Result        model.AcceptanceResult               `json:"result,omitempty" enum:"@acceptance_result"`
+	Opinion       string                               `json:"opinion,omitempty"`
+	ReportedOn    quantity.Date                        `json:"reported_on,omitempty" format:"date"`
+	Receiver      string                               `json:"receiver,omitempty"`
+	Warranty      *project.Warranty                    `json:"warranty,omitempty"`
+	OpenProblems  int                                  `json:"open_problems"`
+	LateProblems  int                                  `json:"late_problems"`
+	Step          string                               `json:"step" enum:"@project_step," doc:"the step that it is at; empty when all are completed"`
+	StoppedOn     quantity.Date                        `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
+	Passed        []passedBody                         `json:"passed_by_county" doc:"steps that the county let pass, why, and what they lacked"`
+	UpdatedAt     time.Time                            `json:"updated_at"`
+	Steps         []stepBody                           `json:"steps,omitempty" doc:"of one project only"`
+	Consents      *consentsBody                        `json:"consents,omitempty" doc:"of one project only"`
+	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass" doc:"what the caller may do with it now; complete and pass are of the step that it is at. Of one project only"`
+	MayStop       bool                                 `json:"may_stop,omitempty" doc:"the caller may stop it. Of one project only"`
 }
 
 type moneyGroupBody struct {
@@ -253,12 +255,13 @@ func projectOf(v projects.View) projectBody {
 		Longitude: (*api.Degree)(v.Longitude), Latitude: (*api.Degree)(v.Latitude), Overrides: listOverrides(&v),
 		Reason: v.OverrideReason,
 		Nature: v.Nature, OriginalUnit: v.OriginalUnit, ManagedBefore: v.ManagedBefore, ManagedAfter: v.ManagedAfter,
-		Works: api.Works(v.Works), Total: v.Total,
-		Money: map[string]quantity.Fen{}, Dates: api.Dates(v.Dates), Unit: v.ResponsibleUnit, Person: v.ResponsiblePerson,
-		Party: v.Party, PartyName: v.PartyName, Contractor: v.Contractor, SitePhone: v.ContractorPhone,
+		Works: projectbody.Works(v.Works), Total: v.Total,
+		Money: map[string]quantity.Fen{}, Dates: projectbody.Dates(v.Dates), Unit: v.ResponsibleUnit,
+		Person: v.ResponsiblePerson,
+		Party:  v.Party, PartyName: v.PartyName, Contractor: v.Contractor, SitePhone: v.ContractorPhone,
 		Supervisor: v.Supervisor, Designer: v.Designer, WorksDone: v.WorksDone, Paid: v.Paid, Result: v.Result,
 		Opinion: v.Opinion, ReportedOn: v.ReportedOn,
-		Receiver: v.Receiver, Warranty: api.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
+		Receiver: v.Receiver, Warranty: projectbody.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
 		Step: string(v.CurrentStep()), SharedWith: v.SharedWith,
 		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn,
 	}
@@ -397,7 +400,7 @@ func (h *handlers) showProject(ctx context.Context, in *ProjectPath) (*api.Body[
 		return answer, err
 	}
 	views, err := h.Funds.ListPublishedCollections(ctx, answer.Body.EstateID)
-	answer.Body.Collections = api.AllOf(views, api.NewCollectionBody).Items
+	answer.Body.Collections = api.AllOf(views, fundbody.NewCollectionBody).Items
 	return answer, err
 }
 

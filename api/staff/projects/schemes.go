@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
+	"gongdi/api/body/schemebody"
 	"gongdi/api/staff"
 	staffvoting "gongdi/api/staff/voting"
 	"gongdi/model"
@@ -74,19 +76,19 @@ type schemeVersionQuery struct {
 }
 
 func (h *handlers) answerWithScheme(ctx context.Context, v *schemes.Version,
-	err error) (*api.Body[api.SchemeBody], error) {
+	err error) (*api.Body[schemebody.SchemeBody], error) {
 	if err != nil {
 		return nil, err
 	}
-	return api.SchemeOf(ctx, h.Schemes, v, v.Scheme.Version)
+	return schemebody.SchemeOf(ctx, h.Schemes, v, v.Scheme.Version)
 }
 
 func (h *handlers) createScheme(ctx context.Context, in *struct {
 	Body struct {
-		Scope api.SchemeScopeBody `json:"scope"`
-		api.SchemeDraftBody
+		Scope schemebody.SchemeScopeBody `json:"scope"`
+		schemebody.SchemeDraftBody
 	}
-}) (*api.Body[api.SchemeBody], error) {
+}) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.Create(ctx, api.Caller(ctx), in.Body.Scope.Type, in.Body.Scope.ID,
 		in.Body.Draft(""))
 	return h.answerWithScheme(ctx, v, err)
@@ -95,16 +97,16 @@ func (h *handlers) createScheme(ctx context.Context, in *struct {
 func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	api.Page
 	EstateID string `query:"estate_id" maxLength:"64"`
-}) (*api.Body[api.List[api.SchemeListBody]], error) {
+}) (*api.Body[api.List[schemebody.SchemeListBody]], error) {
 	rows, total, err := h.Schemes.ListOfEstate(ctx, api.Caller(ctx), in.EstateID, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(rows, total, api.SchemeListed)), nil
+	return api.Answer(api.ListOf(rows, total, schemebody.SchemeListed)), nil
 }
 
 func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
-	in *schemeVersionQuery) (*api.Body[api.SchemeBody], error) {
+	in *schemeVersionQuery) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.Read(ctx, row, in.Version)
 	return h.answerWithScheme(ctx, v, err)
 }
@@ -112,15 +114,15 @@ func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
 func (h *handlers) reviseScheme(ctx context.Context, in *struct {
 	SchemePath
 	Body struct {
-		api.SchemeDraftBody
+		schemebody.SchemeDraftBody
 		Reason string `json:"reason,omitempty" maxLength:"500" doc:"needed when the present version is published"`
 	}
-}) (*api.Body[api.SchemeBody], error) {
+}) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.Revise(ctx, api.Caller(ctx), in.ID, in.Body.Draft(in.Body.Reason))
 	return h.answerWithScheme(ctx, v, err)
 }
 
-func (h *handlers) publishScheme(ctx context.Context, in *SchemePath) (*api.Body[api.SchemeBody], error) {
+func (h *handlers) publishScheme(ctx context.Context, in *SchemePath) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.Publish(ctx, api.Caller(ctx), in.ID)
 	return h.answerWithScheme(ctx, v, err)
 }
@@ -135,18 +137,18 @@ func (h *handlers) withdrawScheme(ctx context.Context, in *struct {
 }
 
 func (h *handlers) schemeVersions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[api.SchemeVersionBody]], error) {
+	in *SchemePath) (*api.Body[api.List[schemebody.SchemeVersionBody]], error) {
 	rows, err := h.Schemes.Versions(ctx, in.ID, false)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.SchemeVersion)), nil
+	return api.Answer(api.AllOf(rows, schemebody.SchemeVersion)), nil
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {
 	SchemePath
-	api.SchemeVersions
-}) (*api.Body[api.SchemeDiffBody], error) {
+	schemebody.SchemeVersions
+}) (*api.Body[schemebody.SchemeDiffBody], error) {
 	return in.Compare(ctx, row, h.Schemes.Read)
 }
 
@@ -171,12 +173,12 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 }
 
 func (h *handlers) schemeSuggestions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[api.SchemeSuggestionBody]], error) {
+	in *SchemePath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
 	rows, err := h.Schemes.Suggestions(ctx, in.ID, "")
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AllOf(rows, api.SchemeSuggestion(api.Caller(ctx)))), nil
+	return api.Answer(api.AllOf(rows, schemebody.SchemeSuggestion(api.Caller(ctx)))), nil
 }
 
 func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *struct {
@@ -184,8 +186,12 @@ func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *st
 	Body struct {
 		Days int `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the least that the street has set when left out"`
 	}
-}) (*api.Body[api.NoticeBody], error) {
-	return h.AnswerWithNotice(h.Schemes.Announce(ctx, api.Caller(ctx), row, in.Body.Days))
+}) (*api.Body[noticebody.NoticeBody], error) {
+	notice, err := h.Schemes.Announce(ctx, api.Caller(ctx), row, in.Body.Days)
+	if err != nil {
+		return nil, err
+	}
+	return noticebody.AnswerWithNotice(notice, h.Notices.Now())
 }
 
 func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct {
@@ -202,7 +208,7 @@ func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct 
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(staffvoting.NewMotionBody(ctx, h.Services, m)), nil
+	return api.Answer(staffvoting.NewMotionBody(ctx, h.Voting, m)), nil
 }
 
 func (h *handlers) tieScheme(ctx context.Context, in *struct {
@@ -215,18 +221,18 @@ func (h *handlers) tieScheme(ctx context.Context, in *struct {
 }
 
 type adviceBody struct {
-	SurveyID   string               `json:"survey_id,omitempty" doc:"the latest survey of wishes there; none when left out"`
-	Survey     string               `json:"survey,omitempty"`
-	Base       int64                `json:"base" doc:"homes that were asked"`
-	Responses  int64                `json:"responses"`
-	Suppressed bool                 `json:"suppressed" doc:"too few answered an anonymous survey to be shown"`
-	CasesSince quantity.Date        `json:"cases_since" format:"date" doc:"cases are those of the whole estate"`
-	Items      []api.SchemeWishBody `json:"items" doc:"the most wanted first, then what is complained of, then what the policy has looked at first"`
+	SurveyID   string                      `json:"survey_id,omitempty" doc:"the latest survey of wishes there; none when left out"`
+	Survey     string                      `json:"survey,omitempty"`
+	Base       int64                       `json:"base" doc:"homes that were asked"`
+	Responses  int64                       `json:"responses"`
+	Suppressed bool                        `json:"suppressed" doc:"too few answered an anonymous survey to be shown"`
+	CasesSince quantity.Date               `json:"cases_since" format:"date" doc:"cases are those of the whole estate"`
+	Items      []schemebody.SchemeWishBody `json:"items" doc:"the most wanted first, then what is complained of, then what the policy has looked at first"`
 }
 
 func (h *handlers) suggestScheme(ctx context.Context, in *struct {
 	Body struct {
-		Scope api.SchemeScopeBody `json:"scope"`
+		Scope schemebody.SchemeScopeBody `json:"scope"`
 	}
 }) (*api.Body[adviceBody], error) {
 	advice, err := h.Schemes.Suggest(ctx, api.Caller(ctx), in.Body.Scope.Type, in.Body.Scope.ID)
@@ -241,7 +247,7 @@ func (h *handlers) suggestScheme(ctx context.Context, in *struct {
 		b.Responses = advice.Part.Responses
 	}
 	for _, p := range advice.Items {
-		b.Items = append(b.Items, api.SchemeWish(p))
+		b.Items = append(b.Items, schemebody.SchemeWish(p))
 	}
 	return api.Answer(b), nil
 }

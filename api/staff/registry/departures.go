@@ -18,7 +18,7 @@ func (h *handlers) registerDepartures(a *api.API) {
 		"end all that ties an account to a home; an owner's during an owners' vote waits for a second person",
 		model.DecideBindings)), h.endBinding)
 	api.Handle(a, h.onCase(staff.PostRoute("/bindings/{id}/end/confirm", tag, "confirm it as the second person",
-		model.DecideBindings)), h.ConfirmEnding(registry.KindBindingEnd))
+		model.DecideBindings)), staff.ConfirmEnding(h.Endings, registry.KindBindingEnd))
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/deaths", "房屋档案",
 		"record an owner's death; it waits for a second person", model.EditRegistry)), h.recordDeath)
 	strike := staff.PostRoute("/endings/{id}/strike", tag,

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
+	"gongdi/api/body/fundbody"
 	staffvoting "gongdi/api/staff/voting"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -14,13 +16,13 @@ import (
 
 // estatePage is an estate with what goes on in it.
 type estatePage struct {
-	Estate      estateBody               `json:"estate"`
-	Motions     []staffvoting.MotionBody `json:"motions" doc:"those under way first, then the newest; at most 200"`
-	Lifts       []reporting.EstateLift   `json:"lifts"`
-	Money       []reporting.EstateLedger `json:"money"`
-	Collections []api.CollectionBody     `json:"collections" doc:"without drafts"`
-	Notices     []estateNotice           `json:"notices" doc:"to the estate or a part of it; the newest 200"`
-	Cases       []api.CaseBody           `json:"cases" doc:"that are open; at most 200"`
+	Estate      estateBody                `json:"estate"`
+	Motions     []staffvoting.MotionBody  `json:"motions" doc:"those under way first, then the newest; at most 200"`
+	Lifts       []reporting.EstateLift    `json:"lifts"`
+	Money       []reporting.EstateLedger  `json:"money"`
+	Collections []fundbody.CollectionBody `json:"collections" doc:"without drafts"`
+	Notices     []estateNotice            `json:"notices" doc:"to the estate or a part of it; the newest 200"`
+	Cases       []casebody.CaseBody       `json:"cases" doc:"that are open; at most 200"`
 }
 
 type estateNotice struct {
@@ -46,7 +48,7 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body, now := estatePage{Estate: estate, Lifts: affairs.Lifts, Money: affairs.Money}, h.Reporting.Now()
-	if body.Motions, err = staffvoting.NewMotionBodies(ctx, h.Services, affairs.Motions); err != nil {
+	if body.Motions, err = staffvoting.NewMotionBodies(ctx, h.Voting, h.Reporting, affairs.Motions); err != nil {
 		return nil, err
 	}
 	for i := range affairs.Notices {
@@ -57,12 +59,12 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	body.Collections = api.AllOf(collections, api.NewCollectionBody).Items
+	body.Collections = api.AllOf(collections, fundbody.NewCollectionBody).Items
 	cases, _, err := h.Complaints.List(ctx, api.Caller(ctx),
 		complaints.Filter{EstateID: in.ID, Open: true, Limit: reporting.MostOfEstate})
 	if err != nil {
 		return nil, err
 	}
-	body.Cases = api.AllOf(cases, api.ListedCase(now)).Items
+	body.Cases = api.AllOf(cases, casebody.ListedCase(now)).Items
 	return api.Answer(body), nil
 }

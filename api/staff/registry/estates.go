@@ -34,14 +34,14 @@ type estatePath struct {
 func (h *handlers) registerEstates(a *api.API) {
 	const tag = "房屋档案"
 	api.Handle(a, staff.GetRoute("/estates", tag, "estates of one's area", model.ReadRegistry), h.listEstates)
-	api.Handle(a, h.OnEstate(staff.GetRoute("/estates/{id}/page", tag,
+	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/page", tag,
 		"an estate with its votes, lifts, money, notices and open cases", model.ReadRegistry)), h.showEstatePage)
-	api.Handle(a, h.OnEstate(staff.NewRoute(http.MethodPatch, "/estates/{id}", tag,
+	api.Handle(a, staff.OnEstate(h.Registry, staff.NewRoute(http.MethodPatch, "/estates/{id}", tag,
 		"rename an estate, move it to another community, or set its dates", model.EditRegistry)), h.changeEstate)
-	api.Handle(a, h.OnEstate(staff.GetRoute("/estates/{id}/buildings", tag, "the buildings of an estate",
+	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/buildings", tag, "the buildings of an estate",
 		model.ReadRegistry)),
 		h.listBuildings)
-	api.Handle(a, h.OnEstate(staff.GetRoute("/estates/{id}/units", tag, "the stairwells of an estate",
+	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/units", tag, "the stairwells of an estate",
 		model.ReadRegistry)),
 		h.listUnits)
 }

@@ -14,7 +14,7 @@ import (
 // registerHomeChanges declares adding a home, removing one, and a change of ownership.
 func (h *handlers) registerHomeChanges(a *api.API) {
 	const tag = "房屋档案"
-	api.Handle(a, h.OnEstate(staff.WithStatusCreated(staff.PostRoute("/estates/{id}/properties", tag,
+	api.Handle(a, staff.OnEstate(h.Registry, staff.WithStatusCreated(staff.PostRoute("/estates/{id}/properties", tag,
 		"add a home that the list left out", model.EditRegistry))), h.addHome)
 	api.Handle(a, h.onHome(staff.WithStatusNoContent(staff.PostRoute("/properties/{id}/remove", tag,
 		"delete a home that was added by hand in error and that nothing refers to", model.EditRegistry))), h.removeHome)

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
+	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	stafffunds "gongdi/api/staff/funds"
 	"gongdi/model"
@@ -26,8 +28,8 @@ type homePage struct {
 	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death by owner id"`
 	Contacts []maskedContact          `json:"contacts"`
 	Motions  []homeMotion             `json:"motions" doc:"the newest ten"`
-	Cases    []api.CaseBody           `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
-	Pledges  []api.PledgeBody         `json:"pledges"`
+	Cases    []casebody.CaseBody      `json:"cases" doc:"the newest ten that who is tied to it filed with a number to call; all of them are revealed for a reason"`
+	Pledges  []fundbody.PledgeBody    `json:"pledges"`
 	Raised   []stafffunds.RaiseBody   `json:"raised" doc:"into its maintenance fund"`
 }
 
@@ -115,12 +117,13 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 	if err != nil {
 		return nil, err
 	}
-	body.Cases = api.ListOf(cases, total, api.ListedCase(h.Complaints.Now())).Items
+	body.Cases = api.ListOf(cases, total, casebody.ListedCase(h.Complaints.Now())).Items
 	pledges, total, err := h.Funds.PledgesOfHome(ctx, in.ID, 0, 50)
 	if err != nil {
 		return nil, err
 	}
-	body.Pledges = api.ListOf(pledges, total, func(p funds.Pledged) api.PledgeBody { return api.Pledge(&p) }).Items
+	body.Pledges = api.ListOf(pledges, total,
+		func(p funds.Pledged) fundbody.PledgeBody { return fundbody.Pledge(&p) }).Items
 	raised, total, err := h.Funds.Raises(ctx, in.ID, 0, 50)
 	if err != nil {
 		return nil, err
@@ -132,13 +135,13 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 // mostRevealed is how many cases of a home are revealed, the newest.
 const mostRevealed = 200
 
-func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.List[api.CaseBody]],
+func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.List[casebody.CaseBody]],
 	error) {
 	cases, total, err := h.Complaints.RevealHome(ctx, api.Caller(ctx), in.ID, in.Body.Reason, mostRevealed)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(cases, total, api.ListedCase(h.Complaints.Now()))), nil
+	return api.Answer(api.ListOf(cases, total, casebody.ListedCase(h.Complaints.Now()))), nil
 }
 
 func boundOf(c binding.Case) boundBody {

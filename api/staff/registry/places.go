@@ -18,10 +18,11 @@ func (h *handlers) registerPlaces(a *api.API) {
 	}
 	api.Handle(a, h.onHome(post("/properties/{id}/retire", "propose to retire a home")), h.retireHome)
 	api.Handle(a, h.onHome(post("/properties/{id}/retire/confirm", "a second person retires the home")),
-		h.ConfirmEnding(events.RetireHome))
-	api.Handle(a, h.OnEstate(post("/estates/{id}/retire", "propose to retire an estate with its homes")), h.retireEstate)
-	api.Handle(a, h.OnEstate(post("/estates/{id}/retire/confirm", "a second person retires the estate")),
-		h.ConfirmEnding(events.RetireEstate))
+		staff.ConfirmEnding(h.Endings, events.RetireHome))
+	api.Handle(a, staff.OnEstate(h.Registry, post("/estates/{id}/retire",
+		"propose to retire an estate with its homes")), h.retireEstate)
+	api.Handle(a, staff.OnEstate(h.Registry, post("/estates/{id}/retire/confirm", "a second person retires the estate")),
+		staff.ConfirmEnding(h.Endings, events.RetireEstate))
 	api.Handle(a, h.onHome(post("/properties/{id}/renumber",
 		"change a home's address; another building or stairwell needs a second person")), h.renumberHome)
 	api.Handle(a, h.onPlace(model.PlaceBuilding, post("/buildings/{id}/renumber", "change a building's label")),

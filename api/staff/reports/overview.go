@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -65,36 +67,36 @@ type SumsBody struct {
 }
 
 type stageBody struct {
-	Motions int64                `json:"motions"`
-	Passed  int64                `json:"passed"`
-	Roll    api.Count            `json:"roll"`
-	Reached api.Count            `json:"reached"`
-	Part    api.Count            `json:"participating"`
-	Agree   api.Maybe[api.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
+	Motions int64                     `json:"motions"`
+	Passed  int64                     `json:"passed"`
+	Roll    votebody.Count            `json:"roll"`
+	Reached votebody.Count            `json:"reached"`
+	Part    votebody.Count            `json:"participating"`
+	Agree   api.Maybe[votebody.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
 }
 
 type funnelBody struct {
-	MotionID string               `json:"motion_id"`
-	Title    string               `json:"title"`
-	Scope    string               `json:"scope"`
-	Kind     model.MotionKind     `json:"kind" enum:"@motion_kind"`
-	EstateID string               `json:"estate_id"`
-	Estate   string               `json:"estate"`
-	Status   model.Status         `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
-	ClosesAt time.Time            `json:"closes_at"`
-	Roll     api.Count            `json:"roll"`
-	Reached  api.Count            `json:"reached"`
-	Part     api.Count            `json:"participating"`
-	Agree    api.Maybe[api.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
-	Ended    model.Ended          `json:"ended,omitempty" enum:"@decision_ended"`
-	Outcome  *string              `json:"outcome" nullable:"true" enum:"@outcome" doc:"null before the seal"`
-	Quorum   api.Count            `json:"missing_for_quorum"`
-	ToPass   api.Maybe[api.Count] `json:"missing_to_pass" doc:"null before the seal"`
+	MotionID string                    `json:"motion_id"`
+	Title    string                    `json:"title"`
+	Scope    string                    `json:"scope"`
+	Kind     model.MotionKind          `json:"kind" enum:"@motion_kind"`
+	EstateID string                    `json:"estate_id"`
+	Estate   string                    `json:"estate"`
+	Status   model.Status              `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	ClosesAt time.Time                 `json:"closes_at"`
+	Roll     votebody.Count            `json:"roll"`
+	Reached  votebody.Count            `json:"reached"`
+	Part     votebody.Count            `json:"participating"`
+	Agree    api.Maybe[votebody.Count] `json:"agree" doc:"null before the seal; of an assembly, on its least agreed question"`
+	Ended    model.Ended               `json:"ended,omitempty" enum:"@decision_ended"`
+	Outcome  *string                   `json:"outcome" nullable:"true" enum:"@outcome" doc:"null before the seal"`
+	Quorum   votebody.Count            `json:"missing_for_quorum"`
+	ToPass   api.Maybe[votebody.Count] `json:"missing_to_pass" doc:"null before the seal"`
 }
 
 type turnoutBody struct {
 	Day quantity.Date `json:"day" format:"date"`
-	api.Count
+	votebody.Count
 }
 
 type casesBody struct {
@@ -142,22 +144,22 @@ type doneBody struct {
 }
 
 type satisfactionBody struct {
-	SurveyID  string           `json:"survey_id"`
-	Title     string           `json:"title"`
-	Audience  string           `json:"audience"`
-	Round     int              `json:"round"`
-	ClosesAt  time.Time        `json:"closes_at"`
-	Base      int64            `json:"base"`
-	Responses int64            `json:"responses"`
-	Hidden    bool             `json:"hidden" doc:"too few answered"`
-	Questions []api.FigureBody `json:"questions"`
+	SurveyID  string                  `json:"survey_id"`
+	Title     string                  `json:"title"`
+	Audience  string                  `json:"audience"`
+	Round     int                     `json:"round"`
+	ClosesAt  time.Time               `json:"closes_at"`
+	Base      int64                   `json:"base"`
+	Responses int64                   `json:"responses"`
+	Hidden    bool                    `json:"hidden" doc:"too few answered"`
+	Questions []surveybody.FigureBody `json:"questions"`
 }
 
-func maybeCount(c *vote.Count) api.Maybe[api.Count] {
+func maybeCount(c *vote.Count) api.Maybe[votebody.Count] {
 	if c == nil {
-		return api.Maybe[api.Count]{}
+		return api.Maybe[votebody.Count]{}
 	}
-	return api.Some(api.CountOf(*c))
+	return api.Some(votebody.CountOf(*c))
 }
 
 func (h *handlers) showOverview(ctx context.Context, in *AreaQuery) (*api.Body[overviewBody], error) {
@@ -182,14 +184,14 @@ func (h *handlers) showOverview(ctx context.Context, in *AreaQuery) (*api.Body[o
 		body.Estates = append(body.Estates, funnelOf(&o.Estates[i]))
 	}
 	for _, d := range o.Turnout {
-		body.Turnout = append(body.Turnout, turnoutBody{Day: d.Day, Count: api.CountOf(d.Count)})
+		body.Turnout = append(body.Turnout, turnoutBody{Day: d.Day, Count: votebody.CountOf(d.Count)})
 	}
 	for _, s := range o.Satisfaction {
 		body.Satisfaction = append(body.Satisfaction, satisfactionBody{
 			SurveyID: s.SurveyID, Title: s.Title, Audience: s.Audience, Round: s.Round,
 			ClosesAt: s.Results.Survey.ClosesAt,
 			Base:     s.Results.Base, Responses: s.Results.Responses, Hidden: s.Results.Hidden,
-			Questions: api.Figures(s.Questions),
+			Questions: surveybody.Figures(s.Questions),
 		})
 	}
 	return api.Answer(body), nil
@@ -199,8 +201,9 @@ func funnelOf(f *reporting.Funnel) funnelBody {
 	b := funnelBody{
 		MotionID: f.MotionID, Title: f.Title, Scope: f.ScopeLabel, Kind: f.Kind, EstateID: f.EstateID,
 		Estate: f.Estate, Status: f.Status, ClosesAt: f.ClosesAt,
-		Roll: api.CountOf(f.Roll), Reached: api.CountOf(f.Reached), Part: api.CountOf(f.Part), Agree: maybeCount(f.Agree),
-		Quorum: api.CountOf(f.Quorum), ToPass: maybeCount(f.ToPass), Ended: f.Ended,
+		Roll: votebody.CountOf(f.Roll), Reached: votebody.CountOf(f.Reached), Part: votebody.CountOf(f.Part),
+		Agree:  maybeCount(f.Agree),
+		Quorum: votebody.CountOf(f.Quorum), ToPass: maybeCount(f.ToPass), Ended: f.Ended,
 	}
 	if f.Outcome != "" {
 		b.Outcome = &f.Outcome
@@ -221,8 +224,9 @@ func streetOf(s *reporting.Street) streetBody {
 }
 
 func stageOf(s reporting.Stage) stageBody {
-	return stageBody{Motions: s.Motions, Passed: s.Passed, Roll: api.CountOf(s.Roll), Reached: api.CountOf(s.Reached),
-		Part: api.CountOf(s.Part), Agree: maybeCount(s.Agree)}
+	return stageBody{Motions: s.Motions, Passed: s.Passed, Roll: votebody.CountOf(s.Roll),
+		Reached: votebody.CountOf(s.Reached),
+		Part:    votebody.CountOf(s.Part), Agree: maybeCount(s.Agree)}
 }
 
 func sumsOf(s *reporting.Sums) SumsBody {

@@ -25,7 +25,8 @@ func (h *handlers) registerReports(a *api.API) {
 			api.Handle(a, staff.GetRoute("/reports/"+r.path+ending, tag, r.name, model.ExportReports),
 				h.areaReport(r.path+ending, form, r.write))
 		}
-		consent := h.OnEstate(staff.GetRoute("/estates/{id}/consent"+ending, tag, "where consent stands in an estate",
+		consent := staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/consent"+ending, tag,
+			"where consent stands in an estate",
 			model.ExportReports))
 		api.Handle(a, consent, func(ctx context.Context, in *EstatePath) (*api.File, error) {
 			at, err := h.Reporting.Estate(ctx, api.Caller(ctx), in.ID)

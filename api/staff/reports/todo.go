@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/reporting"
@@ -26,7 +27,7 @@ type todoBody struct {
 	Items []reporting.Job `json:"items"`
 	Total int64           `json:"total" doc:"of all; a case that stands in several rows is one"`
 
-	Danger []api.CaseBody       `json:"danger" doc:"open cases with a danger, the first due first"`
+	Danger []casebody.CaseBody  `json:"danger" doc:"open cases with a danger, the first due first"`
 	Soon   []reporting.Deadline `json:"soon" doc:"what begins, ends or is due within seven days, the nearest first"`
 }
 
@@ -37,7 +38,7 @@ func (h *handlers) listTodo(ctx context.Context, _ *struct{}) (*api.Body[todoBod
 	}
 	now := h.Reporting.Now()
 	body := todoBody{AsOf: now, Items: today.Jobs, Total: today.Total, Soon: today.Soon}
-	body.Danger = api.AllOf(today.Danger, api.ListedCase(now)).Items
+	body.Danger = api.AllOf(today.Danger, casebody.ListedCase(now)).Items
 	return api.Answer(body), nil
 }
 

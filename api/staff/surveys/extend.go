@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
 	"gongdi/api/staff"
 	"gongdi/model"
 )
 
 func (h *handlers) registerExtension(a *api.API) {
-	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/extend", staff.SurveysTag,
+	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/extend", staff.SurveysTag,
 		"move the close to a later instant; a survey that has ended is never reopened", model.WriteSurveys)),
 		h.extendSurvey)
 }
@@ -23,6 +24,6 @@ type surveyExtension struct {
 func (h *handlers) extendSurvey(ctx context.Context, in *struct {
 	SurveyPath
 	Body surveyExtension
-}) (*api.Body[api.OpenedSurvey], error) {
+}) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason))
 }

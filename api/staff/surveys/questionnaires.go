@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -21,11 +22,11 @@ func (h *handlers) registerQuestionnaires(a *api.API) {
 	}
 	api.Handle(a, staff.GetRoute("/survey-templates/questionnaire.xlsx", staff.SurveysTag,
 		"a questionnaire to begin from, as a workbook to edit", model.ReadSurveys), h.templateBook)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/questionnaire.xlsx", staff.SurveysTag,
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/questionnaire.xlsx", staff.SurveysTag,
 		"a survey's questions, as a workbook to edit", model.ReadSurveys)), h.questionnaireBook)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/questionnaire.pdf", staff.SurveysTag,
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/questionnaire.pdf", staff.SurveysTag,
 		"the blank questionnaire, to hand out", model.ReadSurveys)), h.printBlank)
-	api.Handle(a, h.OnSurvey(large(staff.PostRoute("/surveys/{id}/questionnaire", staff.SurveysTag,
+	api.Handle(a, h.onSurvey(large(staff.PostRoute("/surveys/{id}/questionnaire", staff.SurveysTag,
 		"put the questions of a workbook in the place of a draft's; a wrong cell stores nothing", model.WriteSurveys))),
 		h.importQuestionnaire)
 	api.Handle(a, large(staff.PostRoute("/questionnaires", staff.SurveysTag,
@@ -68,7 +69,7 @@ func (h *handlers) printBlank(ctx context.Context, survey *model.Survey, _ *Surv
 func (h *handlers) importQuestionnaire(ctx context.Context, in *struct {
 	SurveyPath
 	api.Upload
-}) (*api.Body[api.OpenedSurvey], error) {
+}) (*api.Body[surveybody.OpenedSurvey], error) {
 	content, size, _, err := in.Content()
 	if err != nil {
 		return nil, err
@@ -89,5 +90,5 @@ func (h *handlers) readQuestionnaire(ctx context.Context, in *struct{ api.Upload
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(questionsBody{api.QuestionsOf(questions)}), nil
+	return api.Answer(questionsBody{surveybody.QuestionsOf(questions)}), nil
 }

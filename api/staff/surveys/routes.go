@@ -2,15 +2,28 @@
 package surveys
 
 import (
+	"context"
+
 	"gongdi/api"
-	"gongdi/api/staff"
+	"gongdi/model"
 )
 
-type handlers struct{ staff.Handlers }
+type handlers struct{ Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Handlers: staff.Handlers{Services: s}}
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
 	h.registerSurveys(a)
 	h.registerExtension(a)
+}
+
+// onSurvey puts a route under a survey of the caller's area; to read it and to
+// take it to the doors, also under one that reaches their area.
+func (h *handlers) onSurvey(r api.Route) api.RouteOn[*model.Survey] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Survey, error) {
+		if r.Right == model.ReadSurveys || r.Right == model.EnterSurveys {
+			return h.Surveys.FindReadable(ctx, caller, param("id"))
+		}
+		return h.Surveys.FindForStaff(ctx, caller, param("id"))
+	})
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/document"
@@ -13,27 +14,26 @@ import (
 )
 
 func (h *handlers) surveyOut(a *api.API) {
-	h.SpreadSurveys(a)
 	api.Handle(a, staff.GetRoute("/survey-templates", staff.SurveysTag, "questionnaires to begin from", model.ReadSurveys),
 		h.surveyTemplates)
 	h.registerQuestionnaires(a)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/wishes", staff.SurveysTag,
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/wishes", staff.SurveysTag,
 		"wished contents, ranked, by estate, building or unit", model.ReadSurveyCounts)), h.surveyWishes)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/report.pdf", staff.SurveysTag,
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/report.pdf", staff.SurveysTag,
 		"the figures with bars, to be printed",
 		model.ReadSurveyCounts)), h.surveyPDF)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/results.xlsx", staff.SurveysTag,
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/results.xlsx", staff.SurveysTag,
 		"figures, coded answers and the code book; logged", model.ExportSurveys)), h.surveyBook)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/answers.csv", staff.SurveysTag, "coded answers; logged",
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/answers.csv", staff.SurveysTag, "coded answers; logged",
 		model.ExportSurveys)), h.surveyCSV)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "answers in words that hold a text",
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/texts", staff.SurveysTag, "answers in words that hold a text",
 		model.ExportSurveys)), h.surveyTexts)
 }
 
 func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.List[surveys.Template]], error) {
 	rows, err := surveys.Templates()
 	for i := range rows {
-		rows[i].Questions = api.QuestionsOf(rows[i].Questions)
+		rows[i].Questions = surveybody.QuestionsOf(rows[i].Questions)
 	}
 	return api.AnswerAll(rows, err)
 }
@@ -41,7 +41,7 @@ func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.Li
 func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *struct {
 	SurveyPath
 	By string `query:"by" enum:"estate,building,unit" maxLength:"16"`
-}) (*api.Body[api.WishesBody], error) {
+}) (*api.Body[surveybody.WishesBody], error) {
 	by, err := surveys.ReadLevel(in.By)
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *s
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.SurveyWishes(w, by)), nil
+	return api.Answer(surveybody.SurveyWishes(w, by)), nil
 }
 
 // ComparedPath names a survey and an earlier round of it.

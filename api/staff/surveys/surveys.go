@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/noticebody"
+	"gongdi/api/body/surveybody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -20,31 +22,31 @@ func (h *handlers) registerSurveys(a *api.API) {
 	api.Handle(a, staff.GetRoute("/surveys", staff.SurveysTag, "the surveys of one's area, and of the street",
 		model.ReadSurveys),
 		h.listSurveys)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}", staff.SurveysTag, "a survey with its questions",
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}", staff.SurveysTag, "a survey with its questions",
 		model.ReadSurveys)),
 		h.showSurvey)
-	api.Handle(a, h.OnSurvey(staff.NewRoute(http.MethodPut, "/surveys/{id}", staff.SurveysTag, "rewrite a draft",
+	api.Handle(a, h.onSurvey(staff.NewRoute(http.MethodPut, "/surveys/{id}", staff.SurveysTag, "rewrite a draft",
 		model.WriteSurveys)),
 		h.rewriteSurvey)
-	discard := h.OnSurvey(staff.DeleteRoute("/surveys/{id}", staff.SurveysTag, "delete a draft", model.WriteSurveys))
+	discard := h.onSurvey(staff.DeleteRoute("/surveys/{id}", staff.SurveysTag, "delete a draft", model.WriteSurveys))
 	api.Handle(a, discard, h.discardSurvey)
-	again := h.OnSurvey(staff.PostRoute("/surveys/{id}/copy", staff.SurveysTag,
+	again := h.onSurvey(staff.PostRoute("/surveys/{id}/copy", staff.SurveysTag,
 		"a draft of the same questions: a new version, or the next round", model.WriteSurveys))
 	again.Status = http.StatusCreated
 	api.HandleOn(a, again, h.copySurvey)
-	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
+	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
 		"freeze a survey and have its audience told",
 		model.WriteSurveys)), h.publishSurvey)
-	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag, "end a survey before its time",
+	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag, "end a survey before its time",
 		model.WriteSurveys)), h.closeSurvey)
-	api.Handle(a, h.OnSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,
+	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,
 		"let everybody read the figures, or no longer", model.WriteSurveys)), h.openResults)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
 		"the homes in walking order, and what came of visits", model.EnterSurveys)), h.surveyDoors)
 	api.HandleOn(a, h.onSurveyDoor(staff.NewRoute(http.MethodPut, "/surveys/{id}/responses/{property_id}",
 		staff.SurveysTag,
 		"enter a visit, and what was answered at the door", model.EnterSurveys)), h.enterResponse)
-	api.HandleOn(a, h.OnSurvey(staff.GetRoute("/surveys/{id}/results", staff.SurveysTag, "the figures as they are now",
+	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/results", staff.SurveysTag, "the figures as they are now",
 		model.ReadSurveyCounts)), h.surveyResults)
 	api.HandleOn(a, h.onSurveyDoor(staff.GetRoute("/surveys/{id}/responses/{property_id}", staff.SurveysTag,
 		"what a home answered, with its scans; logged", model.ExportSurveys)), h.showResponse)
@@ -74,16 +76,16 @@ func (h *handlers) onSurveyDoor(r api.Route) api.RouteOn[surveyDoor] {
 }
 
 type surveyDraft struct {
-	Title        string             `json:"title" minLength:"1" maxLength:"100"`
-	Intro        string             `json:"intro,omitempty" maxLength:"2000"`
-	Audience     api.AudienceBody   `json:"audience"`
-	Unit         model.SurveyUnit   `json:"unit" enum:"@survey_unit"`
-	Anonymous    bool               `json:"anonymous,omitempty"`
-	FairlyCounts bool               `json:"fairly_counts,omitempty" doc:"基本满意 counts as satisfied"`
-	OpensAt      time.Time          `json:"opens_at"`
-	ClosesAt     time.Time          `json:"closes_at"`
-	Questions    []opinion.Question `json:"questions"`
-	MotionID     string             `json:"motion_id,omitempty" maxLength:"64" doc:"a draft motion of kind willingness that it is to stand on one form with; the period is the motion's"`
+	Title        string                  `json:"title" minLength:"1" maxLength:"100"`
+	Intro        string                  `json:"intro,omitempty" maxLength:"2000"`
+	Audience     noticebody.AudienceBody `json:"audience"`
+	Unit         model.SurveyUnit        `json:"unit" enum:"@survey_unit"`
+	Anonymous    bool                    `json:"anonymous,omitempty"`
+	FairlyCounts bool                    `json:"fairly_counts,omitempty" doc:"基本满意 counts as satisfied"`
+	OpensAt      time.Time               `json:"opens_at"`
+	ClosesAt     time.Time               `json:"closes_at"`
+	Questions    []opinion.Question      `json:"questions"`
+	MotionID     string                  `json:"motion_id,omitempty" maxLength:"64" doc:"a draft motion of kind willingness that it is to stand on one form with; the period is the motion's"`
 }
 
 func (d surveyDraft) toDraft() surveys.Draft {
@@ -95,27 +97,28 @@ func (d surveyDraft) toDraft() surveys.Draft {
 	}
 }
 
-func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[api.OpenedSurvey], error) {
+func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[surveybody.OpenedSurvey], error) {
 	if err != nil {
 		return nil, err
 	}
-	whole, err := api.WholeSurvey(v, h.Surveys.Now())
+	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	return api.Answer(whole), err
 }
 
 func (h *handlers) writeSurvey(ctx context.Context,
-	in *struct{ Body surveyDraft }) (*api.Body[api.OpenedSurvey], error) {
+	in *struct{ Body surveyDraft }) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Voting.WriteQuestionnaire(ctx, api.Caller(ctx), in.Body.toDraft()))
 }
 
 func (h *handlers) listSurveys(ctx context.Context,
-	in *struct{ api.Page }) (*api.Body[api.List[api.SurveyBody]], error) {
+	in *struct{ api.Page }) (*api.Body[api.List[surveybody.SurveyBody]], error) {
 	rows, total, err := h.Surveys.List(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
 	now := h.Surveys.Now()
-	return api.Answer(api.ListOf(rows, total, func(v model.Survey) api.SurveyBody { return api.Survey(&v, now) })), nil
+	return api.Answer(api.ListOf(rows, total,
+		func(v model.Survey) surveybody.SurveyBody { return surveybody.Survey(&v, now) })), nil
 }
 
 // SurveyPath names a survey.
@@ -124,14 +127,14 @@ type SurveyPath struct {
 }
 
 func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
-	_ *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+	_ *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(survey, nil)
 }
 
 func (h *handlers) rewriteSurvey(ctx context.Context, in *struct {
 	SurveyPath
 	Body surveyDraft
-}) (*api.Body[api.OpenedSurvey], error) {
+}) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Voting.ReplaceQuestionnaire(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
 }
 
@@ -140,15 +143,15 @@ func (h *handlers) discardSurvey(ctx context.Context, in *SurveyPath) (*api.Noth
 }
 
 func (h *handlers) copySurvey(ctx context.Context, survey *model.Survey,
-	_ *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+	_ *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Copy(ctx, api.Caller(ctx), survey))
 }
 
-func (h *handlers) publishSurvey(ctx context.Context, in *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+func (h *handlers) publishSurvey(ctx context.Context, in *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Publish(ctx, api.Caller(ctx), in.ID))
 }
 
-func (h *handlers) closeSurvey(ctx context.Context, in *SurveyPath) (*api.Body[api.OpenedSurvey], error) {
+func (h *handlers) closeSurvey(ctx context.Context, in *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Close(ctx, api.Caller(ctx), in.ID))
 }
 
@@ -157,7 +160,7 @@ func (h *handlers) openResults(ctx context.Context, in *struct {
 	Body struct {
 		Open bool `json:"open"`
 	}
-}) (*api.Body[api.OpenedSurvey], error) {
+}) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.OpenResults(ctx, api.Caller(ctx), in.ID, in.Body.Open))
 }
 
@@ -182,7 +185,7 @@ func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struc
 		Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
 		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"of the paper; not in an anonymous survey"`
 	}
-}) (*api.Body[api.ResponseReceipt], error) {
+}) (*api.Body[surveybody.ResponseReceipt], error) {
 	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, surveys.Reply{
 		Answers: in.Body.Answers, Ticked: in.Body.Ticked, Relation: in.Body.Relation,
 		Visit: in.Body.Visit, Scans: in.Body.Scans,
@@ -190,11 +193,11 @@ func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struc
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.Receipt(door.survey, receipt, in.Body.Answers)), nil
+	return api.Answer(surveybody.Receipt(door.survey, receipt, in.Body.Answers)), nil
 }
 
 type responseBody struct {
-	api.ResponseReceipt
+	surveybody.ResponseReceipt
 	Scans []string `json:"scan_file_ids"`
 }
 
@@ -212,7 +215,7 @@ func (h *handlers) showResponse(ctx context.Context, door surveyDoor,
 	}
 	receipt := &surveys.Receipt{PropertyID: in.PropertyID, Visit: door.home.Visit, Relation: a.Relation,
 		Channel: a.Channel, Version: a.Version, At: &a.AnsweredAt}
-	return api.Answer(responseBody{api.Receipt(door.survey, receipt, a.Whole), a.ScanIDs}), nil
+	return api.Answer(responseBody{surveybody.Receipt(door.survey, receipt, a.Whole), a.ScanIDs}), nil
 }
 
 func (h *handlers) responseScan(ctx context.Context, door surveyDoor, in *struct {
@@ -235,7 +238,7 @@ func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *
 	SurveyPath
 	By      string `query:"by" enum:"@survey_slice" maxLength:"16"`
 	Compare string `query:"compare" maxLength:"26" doc:"an earlier survey to be set beside; the round before, unless given"`
-}) (*api.Body[api.ResultsBody], error) {
+}) (*api.Body[surveybody.ResultsBody], error) {
 	by, err := surveys.ReadSlicing(in.By)
 	if err != nil {
 		return nil, err
@@ -248,7 +251,7 @@ func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *
 	if err != nil {
 		return nil, err
 	}
-	body := api.SurveyResults(r, by)
-	body.Compared = api.Compared(earlier)
+	body := surveybody.SurveyResults(r, by)
+	body.Compared = surveybody.Compared(earlier)
 	return api.Answer(body), nil
 }

@@ -16,11 +16,11 @@ import (
 
 const tag = "系统"
 
-type handlers struct{ staff.Handlers }
+type handlers struct{ Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Handlers: staff.Handlers{Services: s}}
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
 	h.registerPractice(a)
 	h.registerMiniProgram(a)
 	h.registerPhones(a)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -108,7 +109,7 @@ func (b *assemblyDraftBody) toDraft() voting.Draft {
 
 // questionBody is one motion of an assembly as the office sees it.
 type questionBody struct {
-	api.QuestionText
+	votebody.QuestionText
 	ContestBody
 	Status model.Status `json:"status" enum:"@motion_status" doc:"the assembly's"`
 	Files  []string     `json:"file_ids,omitempty" doc:"attachments; of an assembly by itself, not in lists"`
@@ -117,7 +118,8 @@ type questionBody struct {
 func newQuestionBodies(m *model.Motion, status model.Status) (bodies []questionBody) {
 	if m.IsAssembly() {
 		for _, q := range m.Motions() {
-			bodies = append(bodies, questionBody{QuestionText: api.TextOf(q), ContestBody: newContestBody(q), Status: status})
+			bodies = append(bodies, questionBody{QuestionText: votebody.TextOf(q), ContestBody: newContestBody(q),
+				Status: status})
 		}
 	}
 	return bodies
@@ -139,23 +141,23 @@ func (h *handlers) listAssemblies(ctx context.Context, in *motionsAsked) (*api.B
 	return h.answerWithList(ctx, motion.Page{Status: in.Status, Assemblies: true, Offset: in.Offset(), Limit: in.PageSize})
 }
 
-func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.Body[api.AssemblyTally], error) {
+func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.Body[votebody.AssemblyTally], error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.AssemblyTallyOf(t, false)), nil
+	return api.Answer(votebody.AssemblyTallyOf(t, false)), nil
 }
 
 type assemblyPaperBody struct {
-	Channel    vote.Channel  `json:"channel" enum:"paper,proxy"`
-	Answers    []api.Mark    `json:"answers,omitempty" maxItems:"12" doc:"a motion without one is an abstention"`
-	SignedOn   quantity.Date `json:"signed_on" format:"date"`
-	ReceivedAt *time.Time    `json:"received_at,omitempty"`
-	ReceiptID  string        `json:"receipt_id,omitempty" maxLength:"64" doc:"its line of the receipt log"`
-	Scans      []string      `json:"scan_file_ids,omitempty" maxItems:"20"`
-	Proxy      *proxyBody    `json:"proxy,omitempty"`
-	Reason     string        `json:"reason,omitempty" maxLength:"500" doc:"why an earlier entry is changed"`
+	Channel    vote.Channel    `json:"channel" enum:"paper,proxy"`
+	Answers    []votebody.Mark `json:"answers,omitempty" maxItems:"12" doc:"a motion without one is an abstention"`
+	SignedOn   quantity.Date   `json:"signed_on" format:"date"`
+	ReceivedAt *time.Time      `json:"received_at,omitempty"`
+	ReceiptID  string          `json:"receipt_id,omitempty" maxLength:"64" doc:"its line of the receipt log"`
+	Scans      []string        `json:"scan_file_ids,omitempty" maxItems:"20"`
+	Proxy      *proxyBody      `json:"proxy,omitempty"`
+	Reason     string          `json:"reason,omitempty" maxLength:"500" doc:"why an earlier entry is changed"`
 
 	InvalidReason    model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"voids the whole paper"`
 	RepresentationID string              `json:"representation_id,omitempty" maxLength:"64"`
@@ -168,7 +170,7 @@ func (h *handlers) enterAssemblyPaper(ctx context.Context, in *struct {
 	b := in.Body
 	paper := paperBody{Channel: b.Channel, Choice: vote.Abstain, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
 		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Scans: b.Scans, Proxy: b.Proxy, Reason: b.Reason,
-		RepresentationID: b.RepresentationID, Marked: api.Marked{Marks: append([]api.Mark{}, b.Answers...)}}
+		RepresentationID: b.RepresentationID, Marked: votebody.Marked{Marks: append([]votebody.Mark{}, b.Answers...)}}
 	if b.InvalidReason != model.InvalidNone {
 		paper.Choice = vote.Invalid
 	}

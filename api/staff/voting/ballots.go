@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -18,7 +20,7 @@ func (h *handlers) registerBallots(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}/voters", tag,
 		"the doors to visit: who took part, never what was chosen", model.ReadVoters)), h.listVoters)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/visits", tag, "doors left by building and unit",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/visits", tag, "doors left by building and unit",
 		model.ReadVoters)),
 		h.listDoorVisits)
 	api.Handle(a, h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "enter a signed paper",
@@ -97,8 +99,8 @@ type paperBody struct {
 	Reason        string              `json:"reason,omitempty" maxLength:"500" doc:"why an earlier entry is changed"`
 
 	RepresentationID string `json:"representation_id,omitempty" maxLength:"64" doc:"of who signed in the owner's place"`
-	api.FilledIn
-	api.Marked
+	surveybody.FilledIn
+	votebody.Marked
 }
 
 type proxyBody struct {
@@ -144,8 +146,8 @@ func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody)
 }
 
 // addMarks adds ticks and answers to a paper. A missing signature or authority on one answer voids them all.
-func addMarks(p *ballot.Paper, sent api.Marked) error {
-	marks, voiding, err := api.ReadMarks(sent.Marks)
+func addMarks(p *ballot.Paper, sent votebody.Marked) error {
+	marks, voiding, err := votebody.ReadMarks(sent.Marks)
 	if p.Options, p.Marks = sent.Options, marks; voiding != model.InvalidNone {
 		p.Choice, p.InvalidReason = vote.Invalid, voiding
 	}
@@ -167,7 +169,7 @@ type enteredPaper struct {
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`
 	Scans         []string            `json:"scan_file_ids" doc:"for who entered it, and who checks papers"`
 	ballot.PaperWaits
-	api.Marked
+	votebody.Marked
 }
 
 func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[enteredPaper], error) {
@@ -179,7 +181,7 @@ func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[ente
 		VoterID: in.VoterID, State: p.State, Channel: p.Channel, SignedOn: p.SignedOn,
 		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(), PaperWaits: p.Waits,
 		EnteredAt: p.CastAt, Staff: api.StaffName{ID: p.StaffID}, Own: p.Own, Choice: p.Choice, Items: p.Items,
-		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: api.MarkedOf(in.ID, p.Marks),
+		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: votebody.MarkedOf(in.ID, p.Marks),
 	}), nil
 }
 

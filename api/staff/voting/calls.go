@@ -14,22 +14,22 @@ import (
 // registerCalls declares who can be reached, and the call list. That needs the right to see numbers one by one.
 func (h *handlers) registerCalls(a *api.API) {
 	const tag, right = "入户与纸质票", model.RevealPerson
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/reach", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/reach", tag,
 		"the voters who can be reached in one way, also of a draft", model.ReadRegistry)), h.listReachable)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/call-list", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/call-list", tag,
 		"how many are left to call", right)), h.showCallList)
-	api.HandleOn(a, h.OnMotion(staff.WithStatusNoContent(staff.PostRoute("/motions/{id}/call-session", tag,
+	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(staff.PostRoute("/motions/{id}/call-session", tag,
 		"state why one opens this vote's numbers; valid for four hours", right))), h.startCallSession)
-	api.HandleOn(a, h.OnMotion(staff.DeleteRoute("/motions/{id}/call-session", tag,
+	api.HandleOn(a, h.onMotion(staff.DeleteRoute("/motions/{id}/call-session", tag,
 		"stop calling", right)), h.endCallSession)
-	api.HandleOn(a, h.OnMotion(staff.PostRoute("/motions/{id}/calls", tag,
+	api.HandleOn(a, h.onMotion(staff.PostRoute("/motions/{id}/calls", tag,
 		"open the next number, the same until it has an outcome; logged", right)), h.openNextCall)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/calls", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/calls", tag,
 		"recorded calls, the latest first", right)), h.listCalls)
 	const outcome = "/motions/{id}/calls/{call_id}/outcome"
-	api.HandleOn(a, h.OnMotion(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, outcome, tag,
+	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, outcome, tag,
 		"record what came of one's call", right))), h.recordCallOutcome)
-	api.HandleOn(a, h.OnMotion(staff.DeleteRoute(outcome, tag,
+	api.HandleOn(a, h.onMotion(staff.DeleteRoute(outcome, tag,
 		"take back the outcome of one's call", right)), h.undoCallOutcome)
 }
 

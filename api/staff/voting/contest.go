@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/committee"
@@ -78,13 +79,13 @@ func (b ContestDraft) toContest() model.Contest {
 
 // ContestBody is a motion's terms and options as the office sees them.
 type ContestBody struct {
-	api.ContestTerms
+	votebody.ContestTerms
 	Options []optionBody      `json:"options" doc:"in printed order"`
 	Purpose committee.Purpose `json:"purpose,omitempty" enum:"@election_purpose"`
 }
 
 func newContestBody(m *model.Motion) ContestBody {
-	body := ContestBody{ContestTerms: api.TermsOf(m), Purpose: m.Contest.Purpose}
+	body := ContestBody{ContestTerms: votebody.TermsOf(m), Purpose: m.Contest.Purpose}
 	for _, o := range m.Contest.Options {
 		body.Options = append(body.Options, optionBody{Code: o.Code, Label: o.Label, Detail: o.Detail, OwnerID: o.OwnerID,
 			PropertyID: o.PropertyID, Consented: o.Consented, Ref: (*optionRefBody)(o.Ref), Home: o.Home,
@@ -105,8 +106,8 @@ func (h *handlers) withdrawOption(ctx context.Context, m *model.Motion, in *stru
 
 func (h *handlers) recordLot(ctx context.Context, m *model.Motion, in *struct {
 	MotionPath
-	Body api.DrawnLot
-}) (*api.Body[api.Tally], error) {
+	Body votebody.DrawnLot
+}) (*api.Body[votebody.Tally], error) {
 	if err := h.Voting.RecordLot(ctx, api.Caller(ctx), m, count.Lot(in.Body)); err != nil {
 		return nil, err
 	}
@@ -114,7 +115,7 @@ func (h *handlers) recordLot(ctx context.Context, m *model.Motion, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.TallyOf(m.ID, t)), nil
+	return api.Answer(votebody.TallyOf(m.ID, t)), nil
 }
 
 func (h *handlers) draftRunOff(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {

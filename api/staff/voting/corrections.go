@@ -14,11 +14,11 @@ import (
 
 func (h *handlers) registerCorrections(a *api.API) {
 	const tag = "名册更正"
-	propose := h.OnMotion(staff.PostRoute("/motions/{id}/roll-corrections", tag,
+	propose := h.onMotion(staff.PostRoute("/motions/{id}/roll-corrections", tag,
 		"bring homes of a published roll to what the registry now says", model.ConductMotions))
 	propose.Status = http.StatusCreated
 	api.Handle(a, propose, h.proposeCorrection)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/roll-corrections", tag, "corrections of a roll",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/roll-corrections", tag, "corrections of a roll",
 		model.ConductMotions)), h.listCorrections)
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/apply", tag,
 		"apply what somebody else proposed", model.ConductMotions)), h.applyCorrection)

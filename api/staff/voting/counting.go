@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -14,9 +15,9 @@ import (
 // registerCounting declares the routes for working through a pile of papers.
 func (h *handlers) registerCounting(a *api.API) {
 	const tag = "入户与纸质票"
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/entries", tag,
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/entries", tag,
 		"how each entered paper stands, never what it says", model.CheckPaper)), h.listEntries)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/papers", tag,
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/papers", tag,
 		"attach papers that were entered after the close to this line of the receipt log", model.CheckPaper)),
 		h.attachPapers)
 	api.HandleOn(a, api.On(staff.GetRoute("/sheets/{code}/layout", tag,
@@ -30,13 +31,13 @@ func (h *handlers) listEntries(ctx context.Context, in *MotionPath) (*api.Body[a
 func (h *handlers) attachPapers(ctx context.Context, in *struct {
 	MotionPath
 	ReceiptID string `path:"receipt_id"`
-	Body      api.Confirmations
-}) (*api.Body[api.List[api.Checked]], error) {
+	Body      votebody.Confirmations
+}) (*api.Body[api.List[votebody.Checked]], error) {
 	results, err := h.Voting.Ballots.AttachPapers(ctx, api.Caller(ctx), in.ID, in.ReceiptID, in.Body.VoterIDs)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.CheckedOf(results)), nil
+	return api.Answer(votebody.CheckedOf(results)), nil
 }
 
 func (h *handlers) showLayout(ctx context.Context, found foundSheet, _ *struct {

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/voting"
@@ -16,7 +17,8 @@ func (h *handlers) registerDecisions(a *api.API) {
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul", tag,
 		"record that a motion, an assembly or one of its questions was annulled", model.AnnulDecisions)), h.annulMotion)
 	api.Handle(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul/confirm", tag,
-		"confirm an annulment as the second person", model.AnnulDecisions)), h.ConfirmEnding(voting.KindAnnulled))
+		"confirm an annulment as the second person", model.AnnulDecisions)), staff.ConfirmEnding(h.Endings,
+		voting.KindAnnulled))
 	again := h.onQuestion(staff.PostRoute("/motions/{id}/ask-again", tag,
 		"draft a sealed motion anew, to replace it if it stands", model.DraftMotions))
 	again.Status = http.StatusCreated
@@ -47,13 +49,13 @@ func (h *handlers) listReplaceable(ctx context.Context, in *struct {
 	api.Page
 	EstateID string `query:"estate_id" maxLength:"64"`
 	ScopeID  string `query:"scope_id" maxLength:"64" doc:"the estate, or one of its buildings or stairwells"`
-}) (*api.Body[api.List[api.SealedMotion]], error) {
+}) (*api.Body[api.List[votebody.SealedMotion]], error) {
 	all, err := h.Voting.ListReplaceable(ctx, api.Caller(ctx), in.ScopeID, in.EstateID)
 	if err != nil {
 		return nil, err
 	}
 	page := all[min(in.Offset(), len(all)):min(in.Offset()+in.PageSize, len(all))]
-	return api.Answer(api.ListOf(page, int64(len(all)), func(d voting.Decided) api.SealedMotion {
-		return *api.SealedMotionOf(d.Motion)
+	return api.Answer(api.ListOf(page, int64(len(all)), func(d voting.Decided) votebody.SealedMotion {
+		return *votebody.SealedMotionOf(d.Motion)
 	})), nil
 }

@@ -16,7 +16,7 @@ func (h *handlers) registerDeliveries(a *api.API, tag string) {
 	many := staff.PostRoute("/motions/{id}/deliveries", tag, "record many letters or hand-overs, all or none",
 		model.VisitDoors)
 	many.Status = http.StatusCreated
-	api.HandleOn(a, h.OnMotion(many), h.recordDeliveries)
+	api.HandleOn(a, h.onMotion(many), h.recordDeliveries)
 	const one = "/motions/{id}/voters/{voter_id}/deliveries/{delivery_id}"
 	api.HandleOn(a, h.onVoter(staff.PostRoute(one+"/withdraw", tag, "take back a mistaken delivery or a returned letter",
 		model.VisitDoors)), h.withdrawDelivery)

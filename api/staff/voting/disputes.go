@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -14,7 +15,7 @@ import (
 
 func (h *handlers) registerDisputes(a *api.API) {
 	const tag = "入户与纸质票"
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/disputes", tag, "co-owners who differ over a ballot",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/disputes", tag, "co-owners who differ over a ballot",
 		model.CheckPaper)), h.listDisputes)
 	settle := api.On(staff.PostRoute("/motions/{id}/disputes/{dispute_id}/settle", tag,
 		"record how co-owners settled it, from their signed paper", model.CheckPaper),
@@ -70,10 +71,10 @@ func (h *handlers) settleDispute(ctx context.Context, in *struct {
 		SignedOn quantity.Date    `json:"signed_on" format:"date"`
 		Words    string           `json:"words,omitempty" maxLength:"500"`
 		Files    []string         `json:"file_ids,omitempty" maxItems:"20"`
-		api.Marked
+		votebody.Marked
 	}
 }) (*api.Body[settledBody], error) {
-	marks, _, err := api.ReadMarks(in.Body.Marks)
+	marks, _, err := votebody.ReadMarks(in.Body.Marks)
 	if err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ func (h *handlers) registerDoors(a *api.API) {
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/contacts", tag,
 		"visits and deliveries at a door",
 		model.VisitDoors)), h.showContacts)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/doors", tag, "a building door by door", model.ReadVoters)),
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/doors", tag, "a building door by door", model.ReadVoters)),
 		h.doorPlan)
 	api.Handle(a, staff.GetRoute("/grid-members", tag, "the grid of one's area, with its buildings", model.AssignGrid),
 		h.listGrid)

@@ -22,9 +22,9 @@ type evidenceRequestBody struct {
 func (h *handlers) registerEvidenceRequests(a *api.API, tag string) {
 	const path = "/motions/{id}/evidence-requests"
 	list := staff.GetRoute(path, tag, "owners' requests for the evidence, the open ones first", model.AnswerEvidence)
-	api.Handle(a, h.OnMotion(list), h.listEvidenceRequests)
+	api.Handle(a, h.onMotion(list), h.listEvidenceRequests)
 	answer := staff.PostRoute(path+"/{request_id}/answer", tag, "grant or refuse a request; logged", model.AnswerEvidence)
-	api.HandleOn(a, h.OnMotion(staff.WithStatusNoContent(answer)), h.answerEvidenceRequest)
+	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(answer)), h.answerEvidenceRequest)
 }
 
 func (h *handlers) listEvidenceRequests(ctx context.Context, in *struct {

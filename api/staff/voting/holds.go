@@ -4,13 +4,14 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/voting"
 )
 
 type holdReportBody struct {
-	Holds         []api.Hold           `json:"holds" doc:"all that the motion has had, the first first"`
+	Holds         []votebody.Hold      `json:"holds" doc:"all that the motion has had, the first first"`
 	MotionAltered bool                 `json:"motion_altered" doc:"its text, dates, history or roll fail authentication"`
 	Voters        []voting.BrokenVoter `json:"voters" doc:"whose ballots fail authentication"`
 	Voided        int                  `json:"voided" doc:"how many ballots were voided so far"`
@@ -18,11 +19,11 @@ type holdReportBody struct {
 
 func (h *handlers) registerHolds(a *api.API) {
 	const tag = "表决管理"
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/hold", tag,
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/hold", tag,
 		"why a motion is on hold, and what fails authentication", model.ConductMotions)), h.reportHold)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/resume", tag,
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/resume", tag,
 		"end a hold with the dates unchanged; for the street", model.ConductMotions)), h.resumeMotion)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/void-ballots", tag,
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/void-ballots", tag,
 		"void ballots that fail authentication; for the street", model.ConductMotions)), h.voidBallots)
 }
 
@@ -33,7 +34,7 @@ func (h *handlers) reportHold(ctx context.Context, in *MotionPath) (*api.Body[ho
 	}
 	body := holdReportBody{MotionAltered: r.Mismatch.Motion, Voters: r.Mismatch.Voters, Voided: r.Voided}
 	for _, hold := range r.Holds {
-		body.Holds = append(body.Holds, api.NewHold(hold))
+		body.Holds = append(body.Holds, votebody.NewHold(hold))
 	}
 	return api.Answer(body), nil
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -19,43 +20,43 @@ import (
 // MotionBody is a motion as the office sees it. It is exported, as are the
 // others that are embedded, because the description leaves out what is not.
 type MotionBody struct {
-	ID          string              `json:"id"`
-	Status      model.Status        `json:"status" enum:"@motion_status"`
-	Scope       scopeBody           `json:"scope"`
-	Estate      string              `json:"estate_id"`
-	Kind        model.MotionKind    `json:"kind" enum:"@motion_kind"`
-	Subject     model.Subject       `json:"subject" enum:"@motion_subject"`
-	Convener    string              `json:"convener"`
-	BallotBox   string              `json:"ballot_box" doc:"where papers are put, as notices and ballots name it"`
-	Title       string              `json:"title"`
-	Text        string              `json:"text"`
-	Question    string              `json:"question" doc:"in one sentence, as on the phone and on paper; fixed at publication"`
-	Summary     string              `json:"summary"`
-	Version     string              `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
-	Items       []itemBody          `json:"items"`
-	IncludeUses []model.Use         `json:"include_uses" enum:"@use"`
-	Rule        api.Rule            `json:"rule"`
-	LiveTally   model.LiveTally     `json:"live_tally" enum:"@live_tally"`
-	PaperCheck  model.PaperCheck    `json:"paper_check" enum:"@paper_check"`
-	DemandProof model.Proof         `json:"demand_proof" enum:"roster_phone,document,in_person,"`
-	OpensAt     time.Time           `json:"opens_at"`
-	ClosesAt    time.Time           `json:"closes_at"`
-	CountUntil  time.Time           `json:"count_until"`
-	PublishedAt *time.Time          `json:"published_at"`
-	SealedAt    *time.Time          `json:"sealed_at"`
-	Hold        api.Maybe[api.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
-	ClosedEarly bool                `json:"closed_early"`
-	Cancelled   *api.Cancelled      `json:"cancelled,omitempty"`
-	Roll        api.Maybe[rollBody] `json:"roll"`
-	CreatedAt   time.Time           `json:"created_at"`
-	Allowed     []string            `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"what the caller may do with it now"`
-	SurveyID    string              `json:"survey_id,omitempty" doc:"the questionnaire on the same form; of a motion by itself, not in lists"`
-	Files       []string            `json:"file_ids,omitempty" doc:"attachments; of a motion by itself, not in lists"`
-	Silence     *silenceBody        `json:"silence_rule,omitempty"`
-	Registry    *rollChangesBody    `json:"registry_changes,omitempty" doc:"for who reads the registry; not in lists"`
-	Waiting     *officeWorkBody     `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
-	OtherMatter bool                `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
-	Superseded  *api.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
+	ID          string                   `json:"id"`
+	Status      model.Status             `json:"status" enum:"@motion_status"`
+	Scope       scopeBody                `json:"scope"`
+	Estate      string                   `json:"estate_id"`
+	Kind        model.MotionKind         `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject            `json:"subject" enum:"@motion_subject"`
+	Convener    string                   `json:"convener"`
+	BallotBox   string                   `json:"ballot_box" doc:"where papers are put, as notices and ballots name it"`
+	Title       string                   `json:"title"`
+	Text        string                   `json:"text"`
+	Question    string                   `json:"question" doc:"in one sentence, as on the phone and on paper; fixed at publication"`
+	Summary     string                   `json:"summary"`
+	Version     string                   `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Items       []itemBody               `json:"items"`
+	IncludeUses []model.Use              `json:"include_uses" enum:"@use"`
+	Rule        votebody.Rule            `json:"rule"`
+	LiveTally   model.LiveTally          `json:"live_tally" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck         `json:"paper_check" enum:"@paper_check"`
+	DemandProof model.Proof              `json:"demand_proof" enum:"roster_phone,document,in_person,"`
+	OpensAt     time.Time                `json:"opens_at"`
+	ClosesAt    time.Time                `json:"closes_at"`
+	CountUntil  time.Time                `json:"count_until"`
+	PublishedAt *time.Time               `json:"published_at"`
+	SealedAt    *time.Time               `json:"sealed_at"`
+	Hold        api.Maybe[votebody.Hold] `json:"hold" doc:"why it is not sealed until the street decides"`
+	ClosedEarly bool                     `json:"closed_early"`
+	Cancelled   *votebody.Cancelled      `json:"cancelled,omitempty"`
+	Roll        api.Maybe[rollBody]      `json:"roll"`
+	CreatedAt   time.Time                `json:"created_at"`
+	Allowed     []string                 `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"what the caller may do with it now"`
+	SurveyID    string                   `json:"survey_id,omitempty" doc:"the questionnaire on the same form; of a motion by itself, not in lists"`
+	Files       []string                 `json:"file_ids,omitempty" doc:"attachments; of a motion by itself, not in lists"`
+	Silence     *silenceBody             `json:"silence_rule,omitempty"`
+	Registry    *rollChangesBody         `json:"registry_changes,omitempty" doc:"for who reads the registry; not in lists"`
+	Waiting     *officeWorkBody          `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
+	OtherMatter bool                     `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
+	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 
 	Tally *listedTallyBody `json:"tally,omitempty" doc:"in lists, for who may read tallies"`
 
@@ -142,31 +143,31 @@ func (h *handlers) registerMotions(a *api.API) {
 	created.Status = http.StatusCreated
 	api.Handle(a, created, h.writeMotion)
 	api.Handle(a, staff.GetRoute("/motions", tag, "motions of one's area", model.ReadMotions), h.listMotions)
-	api.Handle(a, h.OnMotion(staff.NewRoute(http.MethodPut, "/motions/{id}/silence-rule", tag,
+	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}/silence-rule", tag,
 		"the estate's own rule that the silent follow the majority; shown beside the result, never deciding it",
 		model.ConductMotions)), h.setSilence)
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}", tag, "a motion", model.ReadMotions)), h.showMotion)
-	api.Handle(a, h.OnMotion(staff.NewRoute(http.MethodPut, "/motions/{id}", tag, "change a draft as a whole",
+	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}", tag, "change a draft as a whole",
 		model.DraftMotions)), h.rewriteMotion)
-	discard := h.OnMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}", tag, "delete a draft", model.DraftMotions))
+	discard := h.onMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}", tag, "delete a draft", model.DraftMotions))
 	discard.Status = http.StatusNoContent
 	api.Handle(a, discard, h.discardMotion)
-	copied := h.OnMotion(staff.PostRoute("/motions/{id}/copy", tag, "a new draft of any motion", model.DraftMotions))
+	copied := h.onMotion(staff.PostRoute("/motions/{id}/copy", tag, "a new draft of any motion", model.DraftMotions))
 	copied.Status = http.StatusCreated
 	api.Handle(a, copied, h.copyMotion)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/preflight", tag, "what publishing would meet",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/preflight", tag, "what publishing would meet",
 		model.DraftMotions)),
 		h.showPreflight)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/seal-preflight", tag, "what sealing would meet",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/seal-preflight", tag, "what sealing would meet",
 		model.ConductMotions)), h.sealPreflight)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/publish", tag, "freeze the roll and publish",
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/publish", tag, "freeze the roll and publish",
 		model.ConductMotions)),
 		h.publishMotion)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/extend", tag, "move the close", model.ConductMotions)),
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/extend", tag, "move the close", model.ConductMotions)),
 		h.extendMotion)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/close", tag, "seal the result", model.ConductMotions)),
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/close", tag, "seal the result", model.ConductMotions)),
 		h.closeMotion)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/cancel", tag, "end without a result", model.ConductMotions)),
 		h.cancelMotion)
 	h.registerDecisions(a)
 }
@@ -195,7 +196,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	if err != nil {
 		return nil, err
 	}
-	body := NewMotionBody(ctx, h.Services, m)
+	body := NewMotionBody(ctx, h.Voting, m)
 	if v != nil {
 		body.SurveyID = v.ID
 	}
@@ -212,7 +213,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	if err != nil {
 		return nil, err
 	}
-	body.Superseded = api.SealedMotionOf(later)
+	body.Superseded = votebody.SealedMotionOf(later)
 	work, err := h.Voting.Doors.OfficeWorkOn(ctx, m)
 	if err != nil {
 		return nil, err
@@ -242,7 +243,7 @@ func (h *handlers) answerWithList(ctx context.Context, page motion.Page) (*api.B
 	if err != nil {
 		return nil, err
 	}
-	bodies, err := NewMotionBodies(ctx, h.Services, motions)
+	bodies, err := NewMotionBodies(ctx, h.Voting, h.Reporting, motions)
 	return api.Answer(api.List[MotionBody]{Items: bodies, Total: total}), err
 }
 
@@ -306,7 +307,7 @@ func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(publishedBody{MotionBody: NewMotionBody(ctx, h.Services, p.Motion),
+	return api.Answer(publishedBody{MotionBody: NewMotionBody(ctx, h.Voting, p.Motion),
 		Warnings: orEmptyRemarks(p.Warnings)}), nil
 }
 
@@ -347,7 +348,7 @@ func (h *handlers) answerWithMotion(ctx context.Context) func(*model.Motion, err
 		if err != nil {
 			return nil, err
 		}
-		return api.Answer(NewMotionBody(ctx, h.Services, m)), nil
+		return api.Answer(NewMotionBody(ctx, h.Voting, m)), nil
 	}
 }
 
@@ -376,19 +377,19 @@ func newFraction(pair []int64) *vote.Fraction {
 }
 
 // NewMotionBody converts a motion for a response to staff.
-func NewMotionBody(ctx context.Context, s *api.Services, m *model.Motion) MotionBody {
+func NewMotionBody(ctx context.Context, s *voting.Service, m *model.Motion) MotionBody {
 	body := MotionBody{
-		ID: m.ID, Status: m.StatusAt(s.Voting.Now()), Estate: m.EstateID,
+		ID: m.ID, Status: m.StatusAt(s.Now()), Estate: m.EstateID,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel},
 		Kind:  m.Kind, Subject: m.Subject, Convener: m.Convener, BallotBox: m.BallotBox, Title: m.Title,
 		Text: m.Text, OtherMatter: m.OtherMatter,
 		Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
-		IncludeUses: append([]model.Use{}, m.IncludeUses...), Rule: api.RuleOf(m.Rule()),
+		IncludeUses: append([]model.Use{}, m.IncludeUses...), Rule: votebody.RuleOf(m.Rule()),
 		LiveTally: m.LiveTally, PaperCheck: m.PaperCheck, DemandProof: m.DemandProof,
 		OpensAt: m.OpensAt, ClosesAt: m.ClosesAt, CountUntil: m.CountUntil,
-		PublishedAt: m.PublishedAt, SealedAt: m.SealedAt, ClosedEarly: m.ClosedEarly, Hold: api.HoldOf(m),
-		Cancelled: api.CancelledAt(m.CancelledAt, m.CancelReason), CreatedAt: m.CreatedAt,
-		Allowed: s.Voting.Allowed(api.Caller(ctx), m), ContestBody: newContestBody(m), AssemblyID: m.AssemblyID,
+		PublishedAt: m.PublishedAt, SealedAt: m.SealedAt, ClosedEarly: m.ClosedEarly, Hold: votebody.HoldOf(m),
+		Cancelled: votebody.CancelledAt(m.CancelledAt, m.CancelReason), CreatedAt: m.CreatedAt,
+		Allowed: s.Allowed(api.Caller(ctx), m), ContestBody: newContestBody(m), AssemblyID: m.AssemblyID,
 	}
 	body.Motions = newQuestionBodies(m, body.Status)
 	for _, i := range m.Items {
@@ -424,7 +425,7 @@ func (h *handlers) setSilence(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(NewMotionBody(ctx, h.Services, m)), nil
+	return api.Answer(NewMotionBody(ctx, h.Voting, m)), nil
 }
 
 // onVoter puts a route under a voter on the roll of a motion that the caller may see.

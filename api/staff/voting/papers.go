@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/voting/authority"
@@ -23,9 +24,9 @@ func (h *handlers) registerPapers(a *api.API) {
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/retraction", tag,
 		"take back a paper that was entered for the wrong voter; what it displaced stands again", model.CheckPaper)),
 		h.retractPaper)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/papers", tag, "the papers that wait for their second check",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/papers", tag, "the papers that wait for their second check",
 		model.CheckPaper)), h.papersToCheck)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/confirmations", tag,
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/confirmations", tag,
 		"confirm other people's entries in a batch",
 		model.CheckPaper)), h.checkPapers)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}/scans/{file_id}", tag,
@@ -33,18 +34,18 @@ func (h *handlers) registerPapers(a *api.API) {
 		model.CheckPaper)), h.showScan)
 	receive := staff.PostRoute("/motions/{id}/receipts", tag, "note that papers came in", model.EnterPaper)
 	receive.Status = http.StatusCreated
-	api.Handle(a, h.OnMotion(receive), h.receivePapers)
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/strike", tag,
+	api.Handle(a, h.onMotion(receive), h.receivePapers)
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/strike", tag,
 		"take a slip out of the log's sums; it stays listed, with the reason", model.CheckPaper)), h.strikeReceipt)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the log of papers that came in",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the log of papers that came in",
 		model.CheckPaper)),
 		h.receivedPapers)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/scrutineers", tag, "the owners named to check papers",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/scrutineers", tag, "the owners named to check papers",
 		model.ConductMotions)), h.listScrutineers)
 	name := staff.PostRoute("/motions/{id}/scrutineers", tag, "name an owner to check papers", model.ConductMotions)
 	name.Status = http.StatusCreated
-	api.Handle(a, h.OnMotion(name), h.nameScrutineer)
-	api.Handle(a, h.OnMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}/scrutineers/{resident_id}", tag,
+	api.Handle(a, h.onMotion(name), h.nameScrutineer)
+	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}/scrutineers/{resident_id}", tag,
 		"end a scrutineer's part", model.ConductMotions)), h.dismissScrutineer)
 }
 
@@ -86,7 +87,7 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	MotionPath
 	api.Page
 	Unchecked bool `query:"unchecked" doc:"leave out those that lack only their line of the receipt log"`
-}) (*api.Body[api.List[api.WaitingPaper]], error) {
+}) (*api.Body[api.List[votebody.WaitingPaper]], error) {
 	list := h.Voting.Ballots.ToCheck
 	if in.Unchecked {
 		list = h.Voting.Ballots.ListUnchecked
@@ -95,8 +96,8 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.ListOf(papers, total, func(p ballot.WaitingPaper) api.WaitingPaper {
-		body := api.WaitingPaperOf(p)
+	return api.Answer(api.ListOf(papers, total, func(p ballot.WaitingPaper) votebody.WaitingPaper {
+		body := votebody.WaitingPaperOf(p)
 		body.Own = p.StaffID == api.Caller(ctx).ID
 		return body
 	})), nil
@@ -104,13 +105,13 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 
 func (h *handlers) checkPapers(ctx context.Context, in *struct {
 	MotionPath
-	Body api.Confirmations
-}) (*api.Body[api.List[api.Checked]], error) {
+	Body votebody.Confirmations
+}) (*api.Body[api.List[votebody.Checked]], error) {
 	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(api.CheckedOf(checked)), nil
+	return api.Answer(votebody.CheckedOf(checked)), nil
 }
 
 func (h *handlers) showScan(ctx context.Context, in *struct {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -17,7 +19,7 @@ import (
 // its door, and a second checker's differing reading.
 func (h *handlers) registerPaperwork(a *api.API) {
 	const tag = "入户与纸质票"
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/print-check", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/print-check", tag,
 		"how many papers printing would make, and characters that the font lacks", model.PrintPapers)), h.checkPrinting)
 	api.HandleOn(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/paper", tag,
 		"what a voter's paper asks, to enter one without its code", model.EnterPaper)), h.showBlankPaper)
@@ -25,10 +27,10 @@ func (h *handlers) registerPaperwork(a *api.API) {
 		"record that a waiting paper reads differently from its entry", model.CheckPaper))
 	record.Status = http.StatusNoContent
 	api.Handle(a, record, h.recordReading)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/readings", tag,
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/readings", tag,
 		"differing readings of papers that wait; without the right to check, of one's own entries", model.EnterPaper)),
 		h.listReadings)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/receipt-numbers/{number}", tag,
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/receipt-numbers/{number}", tag,
 		"the ballot of a receipt number that a resident reads out; never its choice", model.CheckPaper)), h.findByNumber)
 }
 
@@ -61,7 +63,7 @@ func (h *handlers) showBlankPaper(ctx context.Context, m *model.Motion,
 
 func (h *handlers) recordReading(ctx context.Context, in *struct {
 	VoterPath
-	Body api.Reading
+	Body votebody.Reading
 }) (*api.Nothing, error) {
 	reading, err := in.Body.Of(in.ID, in.VoterID)
 	if err != nil {
@@ -71,14 +73,14 @@ func (h *handlers) recordReading(ctx context.Context, in *struct {
 }
 
 type readingBody struct {
-	VoterID      string         `json:"voter_id"`
-	Properties   []propertyBody `json:"properties"`
-	Entered      api.Reading    `json:"entered"`
-	EnteredBy    api.StaffName  `json:"entered_by"`
-	Read         api.Reading    `json:"read"`
-	ReadBy       api.StaffName  `json:"read_by"`
-	ReadAt       time.Time      `json:"read_at"`
-	ByScrutineer bool           `json:"by_scrutineer,omitempty" doc:"read_by is then a resident, named 监票人"`
+	VoterID      string           `json:"voter_id"`
+	Properties   []propertyBody   `json:"properties"`
+	Entered      votebody.Reading `json:"entered"`
+	EnteredBy    api.StaffName    `json:"entered_by"`
+	Read         votebody.Reading `json:"read"`
+	ReadBy       api.StaffName    `json:"read_by"`
+	ReadAt       time.Time        `json:"read_at"`
+	ByScrutineer bool             `json:"by_scrutineer,omitempty" doc:"read_by is then a resident, named 监票人"`
 }
 
 func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[api.List[readingBody]], error) {
@@ -89,10 +91,11 @@ func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[
 	return api.Answer(api.AllOf(rows, func(r ballot.OpenReading) readingBody {
 		body := readingBody{
 			VoterID: r.VoterID, ByScrutineer: r.ByScrutineer,
-			Entered: api.Reading{Choice: r.Entry.Choice, Items: r.Entry.Items, Marked: api.MarkedOf(in.ID, r.Entry.Marks),
-				FilledIn: api.FilledIn{Answers: r.EnteredAnswers}},
-			Read: api.Reading{Choice: r.Choice, Items: r.Items, Marked: api.MarkedOf(in.ID, r.Marks),
-				FilledIn: api.FilledIn{Answers: r.Answers}},
+			Entered: votebody.Reading{Choice: r.Entry.Choice, Items: r.Entry.Items, Marked: votebody.MarkedOf(in.ID,
+				r.Entry.Marks),
+				FilledIn: surveybody.FilledIn{Answers: r.EnteredAnswers}},
+			Read: votebody.Reading{Choice: r.Choice, Items: r.Items, Marked: votebody.MarkedOf(in.ID, r.Marks),
+				FilledIn: surveybody.FilledIn{Answers: r.Answers}},
 			EnteredBy: api.StaffName{ID: r.EnteredBy}, ReadBy: api.StaffName{ID: r.ReadBy}, ReadAt: r.ReadAt,
 		}
 		if r.ByScrutineer {

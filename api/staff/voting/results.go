@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/document"
@@ -14,12 +15,12 @@ func (h *handlers) registerResults(a *api.API) {
 	const tag = "结果与证据"
 	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/tally", tag, "how a motion stands", model.ReadTally)),
 		h.showTally)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/result.pdf", tag, "the announcement of the result, A4",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/result.pdf", tag, "the announcement of the result, A4",
 		model.ExportResult)), h.writeAnnouncement)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/result.xlsx", tag, "the result as a workbook",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/result.xlsx", tag, "the result as a workbook",
 		model.ExportResult)),
 		h.writeWorkbook)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/evidence.zip", tag, "what the result is proven from",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/evidence.zip", tag, "what the result is proven from",
 		model.ExportEvidence)), h.writeEvidence)
 	h.registerEvidenceRequests(a, tag)
 }
@@ -27,7 +28,7 @@ func (h *handlers) registerResults(a *api.API) {
 func (h *handlers) showTally(ctx context.Context, in *struct {
 	MotionPath
 	Known string `header:"If-None-Match"`
-}) (*api.TallyAnswer, error) {
+}) (*votebody.TallyAnswer, error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -12,9 +12,9 @@ import (
 
 func (h *handlers) rollChecks(a *api.API) {
 	const tag = "名册核对"
-	api.Handle(a, h.OnMotion(staff.PostRoute("/motions/{id}/roll-check", tag, "let bound owners check a draft's roll",
+	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/roll-check", tag, "let bound owners check a draft's roll",
 		model.DraftMotions)), h.openCheck)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/roll-reports", tag, "what owners reported",
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/roll-reports", tag, "what owners reported",
 		model.DraftMotions)),
 		h.listReports)
 	api.HandleOn(a, h.onReport(staff.PostRoute("/motions/{id}/roll-reports/{report_id}/answer", tag,
@@ -44,7 +44,7 @@ func (h *handlers) openCheck(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(NewMotionBody(ctx, h.Services, m)), nil
+	return api.Answer(NewMotionBody(ctx, h.Voting, m)), nil
 }
 
 type reportedBody struct {

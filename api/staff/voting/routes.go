@@ -3,17 +3,18 @@ package voting
 
 import (
 	"gongdi/api"
-	"gongdi/api/staff"
+	"gongdi/api/body/votebody"
+	"gongdi/model"
 )
 
 type handlers struct {
-	staff.Handlers
-	tallies api.TallyPages
+	Services
+	tallies votebody.TallyPages
 }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s *api.Services) {
-	h := &handlers{Handlers: staff.Handlers{Services: s}}
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
 	h.registerMotions(a)
 	h.registerAssemblies(a)
 	h.registerContests(a)
@@ -35,5 +36,9 @@ func Register(a *api.API, s *api.Services) {
 	h.registerResults(a)
 	h.registerHolds(a)
 	h.registerSMS(a)
-	h.RegisterSpreads(a)
+}
+
+// onMotion puts a route under a motion that the caller may see.
+func (h *handlers) onMotion(r api.Route) api.RouteOn[*model.Motion] {
+	return api.On(r, api.ByID(h.Voting.FindForStaff))
 }

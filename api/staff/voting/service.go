@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -19,25 +20,25 @@ import (
 // registerService declares the service of ballots (送达).
 func (h *handlers) registerService(a *api.API) {
 	const tag = "入户与纸质票"
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service", tag,
 		"how many voters are served; for the grid, in its buildings", model.ReadVoters)), h.showService)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service/voters", tag, "how each voter was served",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/voters", tag, "how each voter was served",
 		model.ReadVoters)), h.listService)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
 		"the announcement of the unserved as it would be published", model.ConductMotions)), h.previewAnnouncement)
 	announce := staff.PostRoute("/motions/{id}/service/announcements", tag,
 		"publish the announcement of the unserved", model.ConductMotions)
 	announce.Status, announce.MaxBody = http.StatusCreated, 1<<20
-	api.HandleOn(a, h.OnMotion(announce), h.announceUnserved)
-	api.Handle(a, h.OnMotion(staff.GetRoute("/motions/{id}/service-record.json", tag,
+	api.HandleOn(a, h.onMotion(announce), h.announceUnserved)
+	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/service-record.json", tag,
 		"the signed record of service, for gongdi verify --service", model.ExportResult)), h.writeServiceRecord)
 	h.registerDeliveries(a, tag)
 }
 
 type serviceBody struct {
-	Served        api.Count            `json:"served"`
-	Announced     api.Count            `json:"announced"`
-	Unserved      api.Count            `json:"unserved"`
+	Served        votebody.Count       `json:"served"`
+	Announced     votebody.Count       `json:"announced"`
+	Unserved      votebody.Count       `json:"unserved"`
 	Ways          []serviceWayBody     `json:"ways" doc:"each voter under the strongest way"`
 	Signed        bool                 `json:"signed" doc:"false until the seal, and for votes sealed by earlier releases"`
 	MayRecord     bool                 `json:"may_record"`
@@ -47,7 +48,7 @@ type serviceBody struct {
 
 type serviceWayBody struct {
 	Way vote.ServiceWay `json:"way" enum:"@service_way"`
-	api.Count
+	votebody.Count
 }
 
 type unservedNoticeBody struct {
@@ -77,12 +78,12 @@ func (h *handlers) showService(ctx context.Context, m *model.Motion, _ *MotionPa
 		return nil, err
 	}
 	body := serviceBody{
-		Served: api.CountOf(t.Served), Announced: api.CountOf(t.Announced), Unserved: api.CountOf(t.Unserved),
+		Served: votebody.CountOf(t.Served), Announced: votebody.CountOf(t.Announced), Unserved: votebody.CountOf(t.Unserved),
 		Signed: t.Record != nil, MayRecord: h.Voting.Doors.MayRecordService(m),
 		MayAnnounce: api.Caller(ctx).May(model.ConductMotions) && h.Voting.Doors.CheckAnnounceable(m) == nil,
 	}
 	for _, way := range vote.ServiceWays {
-		body.Ways = append(body.Ways, serviceWayBody{Way: way, Count: api.CountOf(t.Ways[way])})
+		body.Ways = append(body.Ways, serviceWayBody{Way: way, Count: votebody.CountOf(t.Ways[way])})
 	}
 	for i := range announcements {
 		body.Announcements = append(body.Announcements, h.newUnservedNoticeBody(&announcements[i]))

@@ -14,11 +14,11 @@ import (
 // registerServicePapers declares the printed papers of service. The 未送达公告 is printed as a notice.
 func (h *handlers) registerServicePapers(a *api.API) {
 	const tag = "入户与纸质票"
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/mailing", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/mailing", tag,
 		"voters who live elsewhere and are not served; no addresses", model.PrintPapers)), h.listRecipients)
-	api.HandleOn(a, h.OnMotion(staff.PostRoute("/motions/{id}/mailing.pdf", tag,
+	api.HandleOn(a, h.onMotion(staff.PostRoute("/motions/{id}/mailing.pdf", tag,
 		"their papers, each after an address sheet, A4; logged", model.RevealPerson)), h.printLetters)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/service.pdf", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service.pdf", tag,
 		"the table of service, A4; provisional until the seal", model.ExportResult)), h.writeServiceList)
 }
 

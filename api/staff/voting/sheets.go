@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -26,12 +28,12 @@ func (h *handlers) registerSheets(a *api.API) {
 	api.Handle(a, staff.PostRoute("/sheets/print", tag,
 		"papers to be signed, one a voter, with a list for each stairwell, A4",
 		model.PrintPapers), h.printSheets)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/notice.pdf", tag, "the notice of the vote, A4",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/notice.pdf", tag, "the notice of the vote, A4",
 		model.PrintPapers)),
 		h.voteNotice)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/authorisation.pdf", tag, "a power of attorney to fill in, A4",
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/authorisation.pdf", tag, "a power of attorney to fill in, A4",
 		model.PrintPapers)), h.writeAuthorisation)
-	api.HandleOn(a, h.OnMotion(staff.GetRoute("/motions/{id}/specimen.pdf", tag,
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/specimen.pdf", tag,
 		"a specimen of the ballot, or the notice; also of a draft, A4", model.DraftMotions)), h.writeSpecimen)
 	show := api.On(staff.GetRoute("/sheets/{code}", tag, "a printed paper by its code", model.EnterPaper), h.findSheet)
 	api.HandleOn(a, show, h.showSheet)
@@ -114,12 +116,12 @@ type printedLineBody struct {
 	Unconfirmed   bool                `json:"unconfirmed"`
 	Conflict      bool                `json:"conflict"`
 
-	PaperState ballot.PaperState  `json:"paper_state,omitempty" enum:"@paper_state" doc:"of the latest paper entered"`
-	Survey     *api.Questionnaire `json:"survey,omitempty" doc:"asked on the same form"`
-	ReceiptID  string             `json:"receipt_id,omitempty" doc:"the line of the receipt log under the latest paper"`
-	ClosesAt   time.Time          `json:"closes_at"`
+	PaperState ballot.PaperState         `json:"paper_state,omitempty" enum:"@paper_state" doc:"of the latest paper entered"`
+	Survey     *surveybody.Questionnaire `json:"survey,omitempty" doc:"asked on the same form"`
+	ReceiptID  string                    `json:"receipt_id,omitempty" doc:"the line of the receipt log under the latest paper"`
+	ClosesAt   time.Time                 `json:"closes_at"`
 	ballot.PaperWaits
-	api.Agenda
+	votebody.Agenda
 }
 
 func (h *handlers) showSheet(ctx context.Context, found foundSheet, _ *struct {
@@ -141,7 +143,7 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 		MotionID: l.Motion.ID, Title: l.Motion.Title, Status: l.Motion.StatusAt(h.Voting.Now()),
 		VoterID: l.Voter.ID, OwnersMasked: l.Voter.OwnersMasked, Area: l.Voter.Area,
 		Participation: doors.ParticipationOf(&l.Voter), Unconfirmed: l.Voter.Unconfirmed > 0,
-		Conflict: l.Voter.OpenConflict > 0, Agenda: api.AgendaOf(l.Motion), ClosesAt: l.Motion.ClosesAt,
+		Conflict: l.Voter.OpenConflict > 0, Agenda: votebody.AgendaOf(l.Motion), ClosesAt: l.Motion.ClosesAt,
 	}
 	for _, i := range l.Motion.Items {
 		line.Items = append(line.Items, itemBody(i))
@@ -160,12 +162,12 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	return line, err
 }
 
-func (h *handlers) findQuestionnaire(ctx context.Context, motionID string) (*api.Questionnaire, error) {
+func (h *handlers) findQuestionnaire(ctx context.Context, motionID string) (*surveybody.Questionnaire, error) {
 	v, err := h.Voting.FindQuestionnaire(ctx, motionID)
 	if err != nil {
 		return nil, err
 	}
-	return api.QuestionnaireOf(v)
+	return surveybody.QuestionnaireOf(v)
 }
 
 type entryBody struct {
@@ -174,8 +176,8 @@ type entryBody struct {
 	Items         []string            `json:"items,omitempty" maxItems:"50"`
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"spoiled,unsigned,not_owner,no_authority,late,forged"`
 	ReceiptID     string              `json:"receipt_id,omitempty" maxLength:"64" doc:"the line of this motion's receipt log; the sheet's own where left out"`
-	api.FilledIn
-	api.Marked
+	surveybody.FilledIn
+	votebody.Marked
 }
 
 type enteredSheetBody struct {

@@ -16,7 +16,7 @@ func (h *handlers) registerSMS(a *api.API) {
 	route := func(method, path, name string, status int) api.RouteOn[*model.Motion] {
 		r := staff.NewRoute(method, "/motions/{id}/sms"+path, "表决管理", name, model.ConductMotions)
 		r.Status = status
-		return h.OnMotion(r)
+		return h.onMotion(r)
 	}
 	api.HandleOn(a, route(http.MethodGet, "", "a vote's SMS runs", http.StatusOK), h.showSMS)
 	api.HandleOn(a, route(http.MethodPost, "/preview", "text, recipients and cost of a run; stores nothing",

@@ -4,19 +4,23 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
+	"gongdi/service/reporting"
+	"gongdi/service/voting"
 )
 
 // listedTallyBody is a motion's turnout and outcome in a list. It has no choices before the seal.
 type listedTallyBody struct {
-	Participating api.Count  `json:"participating"`
-	Missing       api.Count  `json:"missing_for_quorum"`
-	Agree         *api.Count `json:"agree,omitempty" doc:"after the seal; of an assembly, on its least agreed question"`
-	Outcome       string     `json:"outcome,omitempty" enum:"@outcome" doc:"after the seal, as signed"`
+	Participating votebody.Count  `json:"participating"`
+	Missing       votebody.Count  `json:"missing_for_quorum"`
+	Agree         *votebody.Count `json:"agree,omitempty" doc:"after the seal; of an assembly, on its least agreed question"`
+	Outcome       string          `json:"outcome,omitempty" enum:"@outcome" doc:"after the seal, as signed"`
 }
 
 // NewMotionBodies converts a list of motions, with turnout and outcome for a caller who may read tallies.
-func NewMotionBodies(ctx context.Context, s *api.Services, motions []model.Motion) ([]MotionBody, error) {
+func NewMotionBodies(ctx context.Context, s *voting.Service, reports *reporting.Service,
+	motions []model.Motion) ([]MotionBody, error) {
 	bodies := make([]MotionBody, len(motions))
 	for i := range motions {
 		bodies[i] = NewMotionBody(ctx, s, &motions[i])
@@ -24,7 +28,7 @@ func NewMotionBodies(ctx context.Context, s *api.Services, motions []model.Motio
 	if !api.Caller(ctx).May(model.ReadTally) {
 		return bodies, nil
 	}
-	funnels, err := s.Reporting.ReadFunnels(ctx, motions)
+	funnels, err := reports.ReadFunnels(ctx, motions)
 	if err != nil {
 		return nil, err
 	}
@@ -33,9 +37,10 @@ func NewMotionBodies(ctx context.Context, s *api.Services, motions []model.Motio
 		if f == nil {
 			continue
 		}
-		t := &listedTallyBody{Participating: api.CountOf(f.Part), Missing: api.CountOf(f.Quorum), Outcome: f.Outcome}
+		t := &listedTallyBody{Participating: votebody.CountOf(f.Part), Missing: votebody.CountOf(f.Quorum),
+			Outcome: f.Outcome}
 		if f.Agree != nil {
-			t.Agree = new(api.CountOf(*f.Agree))
+			t.Agree = new(votebody.CountOf(*f.Agree))
 		}
 		bodies[i].Tally = t
 	}

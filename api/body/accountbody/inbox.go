@@ -1,0 +1,71 @@
+// Package accountbody holds the bodies of the inbox and log-ins that several API packages share.
+package accountbody
+
+import (
+	"context"
+	"time"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/messages"
+)
+
+// InboxBody is a page of somebody's messages, for residents and for the office.
+type InboxBody struct {
+	Items  []MessageBody `json:"items"`
+	Total  int64         `json:"total"`
+	Unread int64         `json:"unread"`
+}
+
+// MessageBody is one message.
+type MessageBody struct {
+	ID     string       `json:"id"`
+	Kind   string       `json:"kind" doc:"of notification: new ones may come, and say what they want in their text"`
+	About  MessageAbout `json:"about"`
+	Text   string       `json:"text" doc:"the first line says what happened and what to do now"`
+	Asks   bool         `json:"asks" doc:"it waits for the reader's answer"`
+	At     time.Time    `json:"at"`
+	ReadAt *time.Time   `json:"read_at"`
+}
+
+// MessageAbout is what a message is about.
+type MessageAbout struct {
+	Type string `json:"type" doc:"motion, notice, complaint, …: new ones may come"`
+	ID   string `json:"id"`
+}
+
+// Inbox answers everybody who reads messages.
+type Inbox struct{ Messages *messages.Service }
+
+// List shows the caller's messages, the newest first.
+func (i Inbox) List(ctx context.Context, in *struct{ api.Page }) (*api.Body[InboxBody], error) {
+	inbox, err := i.Messages.InboxOf(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
+	if err != nil {
+		return nil, err
+	}
+	body := InboxBody{Total: inbox.Total, Unread: inbox.Unread}
+	for _, m := range inbox.Messages {
+		body.Items = append(body.Items, MessageBody{
+			ID: m.ID, Kind: m.Kind, About: MessageAbout{Type: m.AboutType, ID: m.AboutID}, Text: m.Text, Asks: m.Asks,
+			At: m.At, ReadAt: m.ReadAt,
+		})
+	}
+	return api.Answer(body), nil
+}
+
+// Own finds a message in the caller's inbox.
+func (i Inbox) Own(ctx context.Context, caller model.Caller, param api.Params) error {
+	return i.Messages.CheckOwn(ctx, caller, param("id"))
+}
+
+// Read notes that a message was read.
+func (i Inbox) Read(ctx context.Context, in *struct {
+	ID string `path:"id"`
+}) (*api.Nothing, error) {
+	return nil, i.Messages.Read(ctx, api.Caller(ctx), in.ID)
+}
+
+// ReadAll notes that all messages were read.
+func (i Inbox) ReadAll(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, i.Messages.ReadAll(ctx, api.Caller(ctx))
+}

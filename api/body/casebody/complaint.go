@@ -1,0 +1,242 @@
+// Package casebody holds the bodies of complaints that several API packages share.
+package casebody
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"gongdi/api"
+	"gongdi/internal/files"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/access"
+	"gongdi/service/complaints"
+)
+
+// DepartmentBody names who handles something.
+type DepartmentBody struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// NumberBody is whom to call in a danger.
+type NumberBody struct {
+	Number string `json:"number"`
+	Label  string `json:"label"`
+}
+
+// CategoryBody is what can be reported, who handles it, and why.
+type CategoryBody struct {
+	Code          string           `json:"code"`
+	Label         string           `json:"label"`
+	Department    DepartmentBody   `json:"department"`
+	Co            []DepartmentBody `json:"co"`
+	Clause        string           `json:"clause" doc:"the department's duties, as the county words them"`
+	ResolveDays   int              `json:"resolve_working_days"`
+	ComplexDays   int              `json:"complex_working_days"`
+	ExtensionDays int              `json:"extension_working_days" doc:"the most that an extension may add"`
+	Closes        int              `json:"closes_minutes" doc:"after midnight; later reports count from the next day; 0 for never"`
+}
+
+// Category shows a category.
+func Category(r complaints.RoutedCategory) CategoryBody {
+	body := CategoryBody{
+		Code: r.Category.Code, Label: r.Category.Label, Department: DepartmentBody{r.Department.Code, r.Department.Name},
+		Clause: r.Clause, ResolveDays: r.Category.ResolveDays, ComplexDays: r.Category.ComplexDays,
+		ExtensionDays: r.Category.ExtensionDays, Closes: r.Category.Closes,
+	}
+	for _, d := range r.Co {
+		body.Co = append(body.Co, DepartmentBody{d.Code, d.Name})
+	}
+	return body
+}
+
+// CaseBody is a case in a list, for its resident and for the office.
+type CaseBody struct {
+	ID          string          `json:"id"`
+	Number      string          `json:"number" doc:"to be said on the phone"`
+	Kind        model.CaseKind  `json:"kind" enum:"@complaint_kind"`
+	Category    string          `json:"category"`
+	CategoryIs  string          `json:"category_label"`
+	Gist        string          `json:"gist,omitempty" doc:"the first words, in a list; of a neighbour's case its kind and block"`
+	Joins       bool            `json:"joined,omitempty" doc:"a neighbour's case that the resident joined: without words, pictures and who reported it; the rating is the reader's own"`
+	CategoryBy  string          `json:"category_reason,omitempty" doc:"the word by which it was found"`
+	Department  DepartmentBody  `json:"department"`
+	Clause      string          `json:"clause"`
+	Status      complaint.State `json:"status" enum:"@complaint_status"`
+	Danger      model.Danger    `json:"danger,omitempty" enum:"@danger"`
+	DangerAt    *time.Time      `json:"danger_at,omitempty" doc:"if it was raised after the filing"`
+	Warranty    bool            `json:"under_warranty"`
+	Estate      string          `json:"estate,omitempty"`
+	EstateID    string          `json:"estate_id,omitempty"`
+	Practice    bool            `json:"practice,omitempty" doc:"filed in the practice estate; nobody handles it"`
+	Building    string          `json:"building,omitempty"`
+	FiledAt     time.Time       `json:"filed_at"`
+	DueAt       time.Time       `json:"due_at" doc:"the last instant of the term, counted from filing"`
+	Provisional bool            `json:"provisional" doc:"the calendar of that year is not out"`
+	Overdue     bool            `json:"overdue"`
+	Reopened    int             `json:"reopened"`
+	AnsweredAt  *time.Time      `json:"answered_at,omitempty"`
+	Stars       int             `json:"stars,omitempty"`
+	Resolved    *bool           `json:"resolved,omitempty"`
+}
+
+// Case shows a case at an instant.
+func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
+	body := CaseBody{
+		ID: c.ID, Number: c.Number, Kind: c.Kind, Category: c.CategoryCode, CategoryBy: c.CategoryBy,
+		Department: DepartmentBody{c.DepartmentCode, c.DepartmentName}, Clause: c.Clause, Status: c.Status,
+		Danger: c.Danger, DangerAt: c.DangerAt, Warranty: c.Warranty,
+		Estate: estate, EstateID: c.EstateID, Building: c.Building, FiledAt: c.FiledAt, DueAt: c.DueAt,
+		Provisional: c.Provisional, Practice: access.IsPractice(c.AreaCode),
+		Overdue: c.Overdue(now), Reopened: c.Reopened, AnsweredAt: c.AnsweredAt, Stars: c.Stars,
+	}
+	if c.RatedAt != nil {
+		resolved := c.Resolved
+		body.Resolved = &resolved
+	}
+	return body
+}
+
+// ListedCase shows a row of a list, with what it is recognised by.
+func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
+	return func(l complaints.ListedCase) CaseBody {
+		body := Case(&l.Complaint, l.Estate, now)
+		body.CategoryIs, body.Gist, body.Joins = l.CategoryName, l.Gist, l.Joins
+		return body
+	}
+}
+
+// FiledBody is a case that was taken.
+type FiledBody struct {
+	CaseBody
+	Numbers []NumberBody `json:"emergency_numbers" doc:"to be called at once, in a danger"`
+}
+
+// FiledCase shows a case that was taken.
+func FiledCase(f complaints.Filed, now time.Time) FiledBody {
+	return FiledBody{CaseBody: Case(&f.Case, "", now), Numbers: Numbers(f.Numbers)}
+}
+
+// Numbers shows whom to call.
+func Numbers(rows []model.EmergencyNumber) []NumberBody {
+	out := make([]NumberBody, 0, len(rows))
+	for _, n := range rows {
+		out = append(out, NumberBody{n.Number, n.Label})
+	}
+	return out
+}
+
+// CaseFile is a picture or the voice note of a case.
+type CaseFile struct {
+	ID        string `json:"id"`
+	MediaType string `json:"media_type" enum:"@media_type"`
+}
+
+// CasePaper asks for a picture or the voice note of a case.
+type CasePaper struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+	api.Sized
+}
+
+// Show reads a picture or the voice note of a case, as
+// far as the caller may see it.
+func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.Service,
+	f *files.Service) (*api.File, error) {
+	about, err := c.FileAbout(ctx, api.Caller(ctx), of, p.FileID)
+	if err != nil {
+		return nil, err
+	}
+	kept, content, err := p.Sized.Show(ctx, f, about, p.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(kept, content), nil
+}
+
+// AllowStep judges before the body is read whether a case allows a step. What may
+// repeat a step that was taken is left to the handler: it answers as the first time,
+// or refuses likewise.
+func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context, model.Caller, api.Params) error {
+	return func(ctx context.Context, caller model.Caller, param api.Params) error {
+		err := c.CheckStep(ctx, caller, param("id"), step)
+		if api.MayRepeat(ctx) && errors.Is(err, complaints.ErrStep) {
+			return nil
+		}
+		return err
+	}
+}
+
+// CaseStep is a step of a case.
+type CaseStep struct {
+	ID         string          `json:"id"`
+	Step       complaint.Step  `json:"step" enum:"@complaint_step"`
+	Status     complaint.State `json:"status" enum:"@complaint_status" doc:"after it"`
+	By         string          `json:"by" enum:"@who"`
+	Department string          `json:"department,omitempty" doc:"the office that took the step"`
+	AssignedTo string          `json:"assigned_to,omitempty" doc:"assign: who handles the case from then on"`
+	Detail     string          `json:"detail,omitempty"`
+	Text       string          `json:"text,omitempty"`
+	Files      []string        `json:"file_ids"`
+	At         time.Time       `json:"at"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
+}
+
+// OpenedCase is a case with what its reader may see of it.
+type OpenedCase struct {
+	CaseBody
+	Text       string           `json:"text"`
+	Place      string           `json:"place,omitempty"`
+	Files      []CaseFile       `json:"files"`
+	Steps      []CaseStep       `json:"steps"`
+	Co         []DepartmentBody `json:"co"`
+	Promise    string           `json:"promise,omitempty"`
+	RatingText string           `json:"rating_text,omitempty"`
+	Joined     int64            `json:"me_too"`
+	Numbers    []NumberBody     `json:"emergency_numbers"`
+	MergedInto string           `json:"merged_into,omitempty"`
+	Allowed    []string         `json:"allowed" enum:"@complaint_step" doc:"the steps that the state allows the reader, or the office"`
+}
+
+// Opened shows a case that its reader opened.
+func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
+	body := OpenedCase{
+		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
+		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),
+		MergedInto: o.MergedInto,
+	}
+	body.CategoryIs, body.Joins = o.CategoryName, o.Joins
+	for _, f := range o.Files {
+		body.Files = append(body.Files, CaseFile{ID: f.ID, MediaType: f.MediaType})
+	}
+	for _, s := range o.Steps {
+		by := s.ActorKind
+		if by == "" {
+			by = "clock"
+		}
+		step := CaseStep{Step: s.Step, Status: s.Status, By: by, Department: s.ActorName, Detail: s.Detail,
+			Text: s.Said, Files: s.Files, At: s.At, ID: s.ID, CorrectedAt: s.CorrectedAt}
+		if s.Step == complaint.Assign {
+			step.AssignedTo = s.DepartmentName
+		}
+		body.Steps = append(body.Steps, step)
+	}
+	for _, h := range o.Handlers {
+		if !h.LeadPart {
+			body.Co = append(body.Co, DepartmentBody{h.DepartmentCode, h.Name})
+		}
+	}
+	return body
+}
+
+// StepNames shows steps by their names.
+func StepNames(steps []complaint.Step) []string {
+	out := make([]string, 0, len(steps))
+	for _, s := range steps {
+		out = append(out, string(s))
+	}
+	return out
+}

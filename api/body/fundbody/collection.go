@@ -1,0 +1,111 @@
+// Package fundbody holds the bodies of pledges, collections and settlements that several API packages share.
+package fundbody
+
+import (
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
+	"gongdi/service/funds"
+)
+
+// CollectionScope is whose homes a collection asks.
+type CollectionScope struct {
+	Type  model.ScopeType `json:"type" enum:"@scope"`
+	ID    string          `json:"id" minLength:"1" maxLength:"64"`
+	Label string          `json:"label,omitempty" readOnly:"true"`
+}
+
+// CollectionTerms are what the office decides of a collection.
+type CollectionTerms struct {
+	Scope           CollectionScope `json:"scope"`
+	Title           string          `json:"title" minLength:"1" maxLength:"100"`
+	Basis           collect.Basis   `json:"basis" enum:"@collection_basis"`
+	Amount          quantity.Fen    `json:"amount_fen" minimum:"1" maximum:"1000000000000" doc:"per home, per m² or in total"`
+	DueOn           quantity.Date   `json:"due_on" format:"date"`
+	Target          int             `json:"target_bp,omitempty" minimum:"0" maximum:"10000" doc:"the share by yuan to reach, in hundredths of a percent"`
+	WithAccessories bool            `json:"include_accessories,omitempty" doc:"parking and storage are asked too"`
+}
+
+// CollectionHead is what office and residents both see of a collection.
+type CollectionHead struct {
+	ID string `json:"id"`
+	CollectionTerms
+	EstateID   string                `json:"estate_id"`
+	Status     model.CollectionStage `json:"status" enum:"@collection_status"`
+	BasisWords string                `json:"basis_words"`
+	PayTo      *AccountBody          `json:"pay_to,omitempty" doc:"the account of the estate's ledger"`
+	EndedAt    *time.Time            `json:"ended_at,omitempty"`
+	EndReason  string                `json:"end_reason,omitempty"`
+}
+
+// NewCollectionHead shows a collection without its figures.
+func NewCollectionHead(v *funds.CollectionView) CollectionHead {
+	return CollectionHead{
+		ID: v.ID, EstateID: v.EstateID, Status: v.Stage, BasisWords: v.DescribeBasis(), PayTo: AccountOf(v.PayTo),
+		EndedAt: v.EndedAt, EndReason: v.EndReason,
+		CollectionTerms: CollectionTerms{
+			Scope: CollectionScope{Type: v.ScopeType, ID: v.ScopeID, Label: v.ScopeLabel}, Title: v.Title, Basis: v.Basis,
+			Amount: v.Amount, DueOn: v.DueOn, Target: v.Target, WithAccessories: v.WithAccessories,
+		},
+	}
+}
+
+// CollectionProgress is the share paid (出资率).
+type CollectionProgress struct {
+	Asked      quantity.Fen `json:"asked_fen"`
+	Received   quantity.Fen `json:"received_fen" doc:"booked, less what went back before the end"`
+	Counted    quantity.Fen `json:"counted_fen" doc:"without what homes paid above their amounts"`
+	Share      int          `json:"share_bp" doc:"counted of asked, in hundredths of a percent, rounded down"`
+	HomesAsked int          `json:"homes_asked"`
+	HomesPaid  int          `json:"homes_paid" doc:"in full"`
+	TargetMet  bool         `json:"target_met" doc:"without a target, when everything is paid"`
+}
+
+// NewCollectionProgress shows a share paid against its target.
+func NewCollectionProgress(p collect.Progress, target int) CollectionProgress {
+	return CollectionProgress{Asked: p.Asked, Received: p.Received, Counted: p.Counted, Share: p.Share(),
+		HomesAsked: p.HomesAsked, HomesPaid: p.HomesPaid, TargetMet: p.Meets(target)}
+}
+
+// CollectionBody is a collection with its figures, for the office.
+type CollectionBody struct {
+	CollectionHead
+	CollectionProgress
+	Left      quantity.Fen `json:"left_fen" doc:"of its money, after the expenses and refunds that are entered"`
+	RefundDue quantity.Fen `json:"refund_due_fen"`
+}
+
+// NewCollectionBody shows a collection to the office.
+func NewCollectionBody(v *funds.CollectionView) CollectionBody {
+	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue}
+}
+
+// AskedHomeBody is what a home is asked for and has paid.
+type AskedHomeBody struct {
+	PropertyID string         `json:"property_id"`
+	Label      string         `json:"label"`
+	Area       *quantity.Area `json:"area_m2,omitempty" doc:"at publication"`
+	Standard   quantity.Fen   `json:"standard_fen" doc:"by the basis, before an exemption or correction"`
+	Asked      quantity.Fen   `json:"asked_fen"`
+	Exempt     bool           `json:"exempt"`
+	Promised   quantity.Fen   `json:"promised_fen"`
+	Received   quantity.Fen   `json:"received_fen" doc:"booked, less what went back before the end"`
+	Arriving   quantity.Fen   `json:"arriving_fen" doc:"receipts that wait for their check"`
+	Unpaid     quantity.Fen   `json:"unpaid_fen" doc:"asked, less received and arriving; no debt"`
+	Leaving    quantity.Fen   `json:"leaving_fen" doc:"refunds that wait for their check"`
+	Refunded   quantity.Fen   `json:"refunded_fen" doc:"of what was left at the end"`
+	RefundDue  quantity.Fen   `json:"refund_due_fen" doc:"an overpayment; after the end, the home's part of what is left"`
+	PledgeID   string         `json:"pledge_id,omitempty" doc:"the id that its pledge has or will have; none in a draft"`
+	RemitCode  string         `json:"remit_code,omitempty"`
+}
+
+// NewAskedHomeBody shows a home of a collection.
+func NewAskedHomeBody(h *funds.AskedHome) AskedHomeBody {
+	return AskedHomeBody{
+		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),
+		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,
+		Refunded: h.Refunded, RefundDue: h.RefundDue, PledgeID: h.ID, RemitCode: funds.RemitCode(h.ID),
+	}
+}

@@ -1,0 +1,406 @@
+// Package liftbody holds the bodies of lift plans that several API packages share.
+package liftbody
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"gongdi/api"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/share"
+	"gongdi/service/lifts"
+	"gongdi/service/voting"
+)
+
+// LiftTermsBody is all that a variant says.
+type LiftTermsBody struct {
+	Title        string              `json:"title" minLength:"1" maxLength:"100"`
+	Cost         quantity.Fen        `json:"cost_fen" minimum:"0" maximum:"1000000000000"`
+	Items        []LiftItemBody      `json:"cost_items,omitempty" maxItems:"100" doc:"together cost_fen"`
+	Compensation quantity.Fen        `json:"compensation_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"to the floors below; added to what is shared"`
+	Subsidy      *LiftSubsidyBody    `json:"subsidy,omitempty"`
+	Other        quantity.Fen        `json:"other_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"other money"`
+	Sharing      LiftSharingBody     `json:"sharing"`
+	Households   []LiftHouseholdBody `json:"households,omitempty" maxItems:"2000" doc:"what holds for single homes; others join as their floor does, parking spaces and storage rooms do not"`
+	Running      *LiftRunningBody    `json:"running,omitempty" doc:"what the lift costs each year"`
+	Works        *LiftWorksBody      `json:"works,omitempty" doc:"what is built; a change of it is a new version"`
+	Clauses      []string            `json:"clauses,omitempty" maxItems:"20" doc:"added to the agreement and signed with it; 500 characters each"`
+}
+
+// LiftWorksBody is what is built.
+type LiftWorksBody struct {
+	Place    string `json:"place,omitempty" maxLength:"200" doc:"where the lift stands"`
+	Size     string `json:"size,omitempty" maxLength:"200" doc:"of shaft and car, stops"`
+	Drawings string `json:"drawings,omitempty" maxLength:"200" doc:"their number and date"`
+	Supplier string `json:"supplier,omitempty" maxLength:"200"`
+}
+
+// LiftItemBody is one line of the cost.
+type LiftItemBody struct {
+	Name string       `json:"name" minLength:"1" maxLength:"100"`
+	Fen  quantity.Fen `json:"amount_fen" minimum:"0" maximum:"1000000000000"`
+}
+
+// LiftSubsidyBody is how a subsidy is computed.
+type LiftSubsidyBody struct {
+	Mode        share.Grant   `json:"mode" enum:"@lift_grant"`
+	Amount      *quantity.Fen `json:"amount_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"of a fixed one, for each lift"`
+	Percent     *int64        `json:"percent_bp,omitempty" minimum:"0" maximum:"1000000" doc:"basis points of cost_fen, rounded down"`
+	Cap         *quantity.Fen `json:"cap_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"at most so much, of a percentage"`
+	LeastFloors int           `json:"least_floors,omitempty" minimum:"0" maximum:"200" doc:"floors that the stairwell must have"`
+}
+
+// LiftSharingBody is how a cost is divided.
+type LiftSharingBody struct {
+	Mode         share.Mode       `json:"mode" enum:"@share_mode"`
+	Coefficients map[string]int64 `json:"coefficients,omitempty" doc:"hundredths, by the floor above the entrance"`
+	Percents     map[string]int64 `json:"percent_bp,omitempty" doc:"each floor's part of the whole in basis points, 10000 together, shared equally by the homes that join on it"`
+}
+
+// LiftHouseholdBody is what holds for one home.
+type LiftHouseholdBody struct {
+	PropertyID   string       `json:"property_id" minLength:"1" maxLength:"64"`
+	Joins        *bool        `json:"joins,omitempty" doc:"true unless given"`
+	Coefficient  *int64       `json:"coefficient,omitempty" minimum:"0" maximum:"100000" doc:"hundredths, in place of its floor's; 0 exempts it in every mode"`
+	Fixed        quantity.Fen `json:"fixed_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"what it pays in mode fixed"`
+	Compensation quantity.Fen `json:"compensation_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"what it is given; all together compensation_fen of the plan"`
+	Occupied     bool         `json:"occupied,omitempty" doc:"its own part is occupied: it must consent for itself"`
+}
+
+// LiftRunningBody is the yearly cost.
+type LiftRunningBody struct {
+	Yearly  quantity.Fen     `json:"yearly_fen" minimum:"0" maximum:"1000000000000"`
+	Sharing *LiftSharingBody `json:"sharing,omitempty" doc:"as the cost of the lift unless given"`
+}
+
+// Most of a coefficient, in hundredths.
+const mostCoefficient = 100_000
+
+// Terms reads what a variant says.
+func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
+	t := model.LiftTerms{Bill: share.Bill{Cost: b.Cost, Compensation: b.Compensation,
+		Other: b.Other}}
+	var err error
+	if t.Bill.Subsidy, err = b.Subsidy.toSubsidy(); err != nil {
+		return t, err
+	}
+	if t.Sharing, err = b.Sharing.Sharing("body.sharing"); err != nil {
+		return t, err
+	}
+	for _, item := range b.Items {
+		t.Items = append(t.Items, model.CostItem{Name: item.Name, Fen: item.Fen})
+	}
+	for _, h := range b.Households {
+		t.Households = append(t.Households, model.LiftHousehold{
+			PropertyID: h.PropertyID, Out: h.Joins != nil && !*h.Joins, Coefficient: h.Coefficient, Fixed: h.Fixed,
+			Compensation: h.Compensation, Occupied: h.Occupied,
+		})
+	}
+	if t.Clauses, err = readClauses(b.Clauses); err != nil {
+		return t, err
+	}
+	if b.Works != nil {
+		t.Works = model.LiftWorks(*b.Works)
+	}
+	if b.Running == nil {
+		return t, nil
+	}
+	t.Running.Yearly = b.Running.Yearly
+	if b.Running.Sharing != nil {
+		t.Running.Sharing, err = b.Running.Sharing.Sharing("body.running.sharing")
+	}
+	return t, err
+}
+
+func readClauses(typed []string) (clauses []string, _ error) {
+	for i, clause := range typed {
+		clause = strings.TrimSpace(strings.ReplaceAll(clause, "\r\n", "\n"))
+		if clause == "" || len([]rune(clause)) > 500 {
+			return nil, fault.InvalidField("body.clauses["+strconv.Itoa(i)+"]", "每条补充条款应为 1 到 500 个字")
+		}
+		clauses = append(clauses, clause)
+	}
+	return clauses, nil
+}
+
+func (b *LiftSubsidyBody) toSubsidy() (share.Subsidy, error) {
+	if b == nil {
+		return share.Subsidy{Grant: share.NoGrant}, nil
+	}
+	s := share.Subsidy{Grant: b.Mode, LeastFloors: b.LeastFloors}
+	switch {
+	case s.Grant == share.FixedGrant && b.Amount == nil:
+		return s, fault.InvalidField("body.subsidy.amount_fen", "请填写补贴金额")
+	case s.Grant == share.PercentGrant && b.Percent == nil:
+		return s, fault.InvalidField("body.subsidy.percent_bp", "请填写补贴比例")
+	}
+	if b.Amount != nil {
+		s.Amount = *b.Amount
+	}
+	if b.Percent != nil {
+		s.Percent = *b.Percent
+	}
+	s.Cap = b.Cap
+	return s, nil
+}
+
+// Sharing reads how a cost is divided; at is its place in the body.
+func (b *LiftSharingBody) Sharing(at string) (share.Sharing, error) {
+	s := share.Sharing{Mode: b.Mode}
+	var err error
+	if s.Coefficients, err = byFloor(b.Coefficients, mostCoefficient, at+".coefficients."); err != nil {
+		return s, err
+	}
+	s.Percents, err = byFloor(b.Percents, 10_000, at+".percent_bp.")
+	return s, err
+}
+
+func byFloor(in map[string]int64, most int64, at string) (map[int]int64, error) {
+	if len(in) == 0 {
+		return nil, nil
+	}
+	out := map[int]int64{}
+	for _, key := range slices.Sorted(maps.Keys(in)) {
+		floor, err := strconv.Atoi(key)
+		switch {
+		case err != nil || strconv.Itoa(floor) != key || floor < -99 || floor > 999:
+			return nil, fault.InvalidField(at+clipKey(key), "楼层应为整数")
+		case in[key] < 0 || in[key] > most:
+			return nil, fault.InvalidField(at+key, "数值应在 0 到 "+strconv.FormatInt(most, 10)+" 之间")
+		}
+		out[floor] = in[key]
+	}
+	return out, nil
+}
+
+func clipKey(key string) string {
+	if runes := []rune(key); len(runes) > 20 {
+		return string(runes[:20])
+	}
+	return key
+}
+
+// LiftPlanBody is a variant as it is shown.
+type LiftPlanBody struct {
+	ID      string          `json:"id,omitempty" doc:"none of a preview"`
+	UnitID  string          `json:"unit_id"`
+	Unit    string          `json:"unit"`
+	Version int             `json:"version"`
+	Status  model.LiftStage `json:"status" enum:"@plan_status"`
+	LiftTermsBody
+	SubsidyFen quantity.Fen    `json:"subsidy_fen" doc:"what the subsidy comes to"`
+	ToShare    quantity.Fen    `json:"to_share_fen" doc:"cost and compensation less subsidy and other money"`
+	Shares     []LiftShareBody `json:"shares" doc:"every home of the unit: building, unit, floor, room"`
+	MotionID   string          `json:"motion_id,omitempty" doc:"the owners' vote on this version"`
+	Reason     string          `json:"reason,omitempty" doc:"why it replaced the version before"`
+	Digest     string          `json:"digest,omitempty" doc:"SHA-256 of what is signed"`
+	CreatedAt  time.Time       `json:"created_at"`
+
+	Warnings []LiftWarningBody `json:"warnings" doc:"homes' terms that do not apply; of the revision, where one is shown"`
+
+	SignedTitle string            `json:"signed_title,omitempty" doc:"the title in what is signed, when it was corrected since"`
+	CorrectedAt *time.Time        `json:"corrected_at,omitempty" doc:"when a title or a name was corrected, which leaves what is signed as it is"`
+	Revision    *LiftRevisionBody `json:"revision,omitempty" doc:"for the office: a new version that waits for another person, since this one is signed, voted on or paid for"`
+}
+
+// LiftWarningBody names a home's own term that changes nothing.
+type LiftWarningBody struct {
+	Code       string `json:"code" doc:"fixed_ignored, coefficient_ignored"`
+	Message    string `json:"message"`
+	PropertyID string `json:"property_id"`
+}
+
+// LiftWarnings shows which of a variant's present or proposed terms do not apply.
+func LiftWarnings(p *lifts.Plan, t *model.LiftTerms) []LiftWarningBody {
+	return api.AllOf(p.WarnOfTerms(t), func(w lifts.TermWarning) LiftWarningBody { return LiftWarningBody(w) }).Items
+}
+
+// LiftRevisionBody is a proposed version, and what it would undo.
+type LiftRevisionBody struct {
+	LiftTermsBody
+	Reason     string         `json:"reason"`
+	ProposedBy string         `json:"proposed_by"`
+	Proposer   api.StaffName  `json:"staff" doc:"who proposes it"`
+	ProposedAt time.Time      `json:"proposed_at"`
+	Signatures int            `json:"touches_signatures" doc:"homes that have signed and would have to sign again"`
+	MotionID   string         `json:"touches_motion_id,omitempty" doc:"the vote on the present version, which does not decide the new one"`
+	Verdict    voting.Verdict `json:"touches_verdict" enum:"@verdict"`
+	Received   quantity.Fen   `json:"touches_received_fen" doc:"came in; held for its home, and due back on request until the home has signed the new version"`
+
+	Joining  *LiftJoiningBody `json:"joining,omitempty" doc:"it only lets homes join, or cancels that: vote, publicity and payments stay"`
+	Outdated bool             `json:"outdated,omitempty" doc:"it was proposed as a joining and can no longer be confirmed"`
+}
+
+// LiftJoiningBody is what a proposed joining comes to.
+type LiftJoiningBody struct {
+	NeedsConsent bool            `json:"needs_consent" doc:"the price does not follow from the signed version: all who pay must sign"`
+	Judgment     string          `json:"judgment,omitempty" doc:"that sets the price in place of their consent"`
+	Shares       []LiftShareBody `json:"shares"`
+}
+
+func liftJoining(p *lifts.Plan) *LiftJoiningBody {
+	if p == nil {
+		return nil
+	}
+	return &LiftJoiningBody{NeedsConsent: p.NeedsConsent(), Judgment: p.As.Joining.Judgment, Shares: LiftPlan(p).Shares}
+}
+
+// LiftRevision shows a proposed version; nil for none.
+func LiftRevision(r *model.LiftRevision, on lifts.Impact) *LiftRevisionBody {
+	if r == nil {
+		return nil
+	}
+	return &LiftRevisionBody{
+		LiftTermsBody: liftTerms(&model.LiftPlanVersion{Title: r.Title, Terms: r.Terms}), Reason: r.Reason,
+		ProposedBy: r.ProposedBy, Proposer: api.StaffName{ID: r.ProposedBy}, ProposedAt: r.ProposedAt,
+		Signatures: on.Signatures, MotionID: on.MotionID, Verdict: on.Verdict, Received: on.Received,
+		Joining: liftJoining(on.Joining), Outdated: on.Outdated,
+	}
+}
+
+// LiftShareBody is one home's share.
+type LiftShareBody struct {
+	PropertyID   string         `json:"property_id"`
+	Label        string         `json:"label"`
+	Floor        int            `json:"floor" doc:"above the entrance; 0 when the registry does not know it, which a sharing by floor refuses"`
+	Area         *quantity.Area `json:"area_m2" nullable:"true"`
+	Joins        bool           `json:"joins"`
+	Weight       int64          `json:"weight" doc:"hundredths, times 0.01 m² where the area counts; under floor_then_area, parts of 10¹²; shares are as weights"`
+	Fen          quantity.Fen   `json:"share_fen"`
+	Yearly       quantity.Fen   `json:"yearly_fen"`
+	Compensation quantity.Fen   `json:"compensation_fen"`
+	Occupied     bool           `json:"occupied"`
+}
+
+// LiftPlan shows a variant.
+func LiftPlan(p *lifts.Plan) LiftPlanBody {
+	b := LiftPlanBody{
+		ID: p.Plan.ID, UnitID: p.Plan.UnitID, Unit: p.Plan.UnitLabel, Version: p.As.Version, Status: p.Plan.Stage,
+		LiftTermsBody: liftTerms(&p.As), SubsidyFen: p.As.Subsidy, ToShare: p.As.ToShare,
+		Shares:   make([]LiftShareBody, 0, len(p.Shares)),
+		MotionID: p.As.MotionID, Reason: p.As.Reason, Digest: p.As.Digest, CreatedAt: p.As.CreatedAt,
+		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt, Warnings: LiftWarnings(p, &p.As.Terms),
+	}
+	for _, s := range p.Shares {
+		b.Shares = append(b.Shares, LiftShare(s))
+	}
+	return b
+}
+
+// LiftShare shows one home's share.
+func LiftShare(s model.LiftShare) LiftShareBody {
+	floor := 0
+	if s.Floor != nil {
+		floor = *s.Floor
+	}
+	return LiftShareBody{
+		PropertyID: s.PropertyID, Label: s.Label, Floor: floor, Area: s.Area, Joins: s.Joins, Weight: s.Weight,
+		Fen:    s.Fen,
+		Yearly: s.Yearly, Compensation: s.Compensation, Occupied: s.Occupied,
+	}
+}
+
+func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
+	t := v.Terms
+	b := LiftTermsBody{
+		Title: v.Title, Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Other: t.Bill.Other,
+		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing), Clauses: t.Clauses,
+	}
+	if t.Works != (model.LiftWorks{}) {
+		works := LiftWorksBody(t.Works)
+		b.Works = &works
+	}
+	for _, item := range v.Items() {
+		b.Items = append(b.Items, LiftItemBody{Name: item.Name, Fen: item.Fen})
+	}
+	for _, h := range t.Households {
+		joins := !h.Out
+		b.Households = append(b.Households, LiftHouseholdBody{
+			PropertyID: h.PropertyID, Joins: &joins, Coefficient: h.Coefficient, Fixed: h.Fixed,
+			Compensation: h.Compensation, Occupied: h.Occupied,
+		})
+	}
+	if t.Running.Yearly > 0 {
+		b.Running = &LiftRunningBody{Yearly: t.Running.Yearly}
+		if t.Running.Sharing.Mode != "" {
+			sharing := SharingOf(t.Running.Sharing)
+			b.Running.Sharing = &sharing
+		}
+	}
+	return b
+}
+
+func subsidyOf(s share.Subsidy) *LiftSubsidyBody {
+	b := &LiftSubsidyBody{Mode: s.Grant, Cap: s.Cap, LeastFloors: s.LeastFloors}
+	switch s.Grant {
+	case share.FixedGrant:
+		b.Amount = &s.Amount
+	case share.PercentGrant:
+		b.Percent = &s.Percent
+	case share.NoGrant:
+	}
+	return b
+}
+
+// SharingOf shows how a cost is divided.
+func SharingOf(s share.Sharing) LiftSharingBody {
+	words := func(in map[int]int64) map[string]int64 {
+		out := map[string]int64{}
+		for floor, n := range in {
+			out[strconv.Itoa(floor)] = n
+		}
+		return out
+	}
+	return LiftSharingBody{Mode: s.Mode, Coefficients: words(s.Coefficients), Percents: words(s.Percents)}
+}
+
+// LiftCountsBody is how many households said what.
+type LiftCountsBody struct {
+	Stance   map[string]int `json:"stance"`
+	WillPay  map[string]int `json:"will_pay"`
+	Concerns map[string]int `json:"concerns"`
+}
+
+// LiftCounts shows the counts, each stance and concern with its number.
+func LiftCounts(in *lifts.Intents) LiftCountsBody {
+	b := LiftCountsBody{Stance: map[string]int{}, WillPay: map[string]int{}, Concerns: map[string]int{}}
+	for _, s := range []model.Stance{model.StanceWant, model.StanceNeutral, model.StanceAgainst} {
+		b.Stance[string(s)] = in.Stances[s]
+	}
+	for _, w := range []model.WillPay{model.WouldPay, model.WouldNotPay, model.UnsureToPay} {
+		b.WillPay[string(w)] = in.WillPay[w]
+	}
+	for _, c := range model.Concerns {
+		b.Concerns[string(c)] = in.Concerns[c]
+	}
+	return b
+}
+
+// LiftIntentBody is what one household said.
+type LiftIntentBody struct {
+	PropertyID string        `json:"property_id"`
+	Label      string        `json:"label"`
+	Floor      *int          `json:"floor" nullable:"true"`
+	Stance     model.Stance  `json:"stance" enum:"@stance"`
+	WillPay    model.WillPay `json:"will_pay" enum:"@will_pay"`
+	MaxFen     *quantity.Fen `json:"max_fen" nullable:"true"`
+	Concerns   []string      `json:"concerns" enum:"@lift_concern"`
+	At         time.Time     `json:"at"`
+}
+
+// LiftIntent shows what one household said.
+func LiftIntent(s lifts.Said) LiftIntentBody {
+	b := LiftIntentBody{
+		PropertyID: s.PropertyID, Label: s.Label, Floor: s.Floor, Stance: s.Stance, WillPay: s.WillPay,
+		MaxFen: s.MaxFen, At: s.At,
+	}
+	for _, c := range s.Concerns {
+		b.Concerns = append(b.Concerns, string(c))
+	}
+	return b
+}

@@ -1,0 +1,66 @@
+package liftbody
+
+import (
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/lifts"
+)
+
+// LiftStepBody is an official step of a lift.
+type LiftStepBody struct {
+	Step       model.Step      `json:"step" enum:"@lift_step"`
+	Name       string          `json:"name"`
+	Department string          `json:"department"`
+	Status     string          `json:"status" enum:"waiting,under_way,done"`
+	BegunOn    quantity.Date   `json:"begun_on,omitempty" format:"date"`
+	DoneOn     quantity.Date   `json:"done_on,omitempty" format:"date"`
+	Note       string          `json:"note,omitempty"`
+	Needs      []string        `json:"needs" enum:"@lift_gate"`
+	After      []string        `json:"after" enum:"@lift_step" doc:"steps that are done before"`
+	Unmet      []LiftUnmetBody `json:"unmet" doc:"what is still missing"`
+	Files      []string        `json:"file_ids"`
+}
+
+// LiftUnmetBody is a gate that is not met.
+type LiftUnmetBody struct {
+	Gate model.Gate `json:"gate" enum:"@lift_gate"`
+	Why  string     `json:"why"`
+}
+
+// LiftSteps shows the steps of a variant.
+func LiftSteps(all []lifts.StepProgress, err error) (*api.Body[api.List[LiftStepBody]], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.AllOf(all, liftStep)), nil
+}
+
+func liftStep(w lifts.StepProgress) LiftStepBody {
+	b := LiftStepBody{
+		Step: w.Code, Name: w.Name, Department: w.Department, Status: "waiting", BegunOn: w.Row.BegunOn,
+		DoneOn: w.Row.DoneOn, Note: w.Row.Note,
+		Needs: stepWords(w.Gates), After: stepWords(w.After),
+	}
+	switch {
+	case b.DoneOn != "":
+		b.Status = "done"
+	case b.BegunOn != "":
+		b.Status = "under_way"
+	}
+	for _, u := range w.Unmet {
+		b.Unmet = append(b.Unmet, LiftUnmetBody{Gate: u.Gate, Why: u.Why})
+	}
+	for _, f := range w.Files {
+		b.Files = append(b.Files, f.ID)
+	}
+	return b
+}
+
+func stepWords[T model.Gate | model.Step](of []T) []string {
+	out := make([]string, 0, len(of))
+	for _, one := range of {
+		out = append(out, string(one))
+	}
+	return out
+}

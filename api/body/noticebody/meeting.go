@@ -1,0 +1,33 @@
+package noticebody
+
+import (
+	"time"
+
+	"gongdi/model"
+)
+
+// MeetingBody is a meeting as residents and staff read it.
+type MeetingBody struct {
+	ID       string              `json:"id"`
+	Kind     model.MeetingKind   `json:"kind" enum:"@meeting_kind"`
+	Title    string              `json:"title"`
+	Place    string              `json:"place"`
+	Audience AudienceBody        `json:"audience"`
+	From     time.Time           `json:"from"`
+	Until    time.Time           `json:"until"`
+	SignIn   time.Time           `json:"sign_in_from" doc:"until the end one may sign in on the phone"`
+	Status   model.MeetingStatus `json:"status" enum:"@meeting_status"`
+	Notice   string              `json:"notice_id" doc:"the notice that calls it"`
+	Minutes  string              `json:"minutes_id,omitempty" doc:"the notice that its minutes are"`
+	Reason   string              `json:"cancelled_reason,omitempty"`
+}
+
+// Meeting shows a meeting at an instant.
+func Meeting(m *model.Meeting, now time.Time) MeetingBody {
+	return MeetingBody{
+		ID: m.ID, Kind: m.Kind, Title: m.Title, Place: m.Place,
+		Audience: AudienceBody{Type: m.AudienceType, ID: m.AudienceID, Label: m.AudienceLabel},
+		From:     m.StartsAt, Until: m.EndsAt, SignIn: m.SignInFrom(), Status: m.StatusAt(now),
+		Notice: m.NoticeID, Minutes: m.MinutesID, Reason: m.CancelledReason,
+	}
+}

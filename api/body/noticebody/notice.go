@@ -1,0 +1,192 @@
+// Package noticebody holds the bodies of notices, objections and meetings that several API packages share.
+package noticebody
+
+import (
+	"time"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/notices"
+)
+
+// NoticeBody is a notice as residents and staff read it.
+type NoticeBody struct {
+	ID        string             `json:"id"`
+	Kind      model.NoticeKind   `json:"kind" enum:"@notice_kind"`
+	Subject   string             `json:"subject,omitempty" enum:"@publicity_subject" doc:"of a publicity period"`
+	Title     string             `json:"title"`
+	Reference string             `json:"reference,omitempty" doc:"its document number (文号)"`
+	Body      string             `json:"body" doc:"plain text; only '# ' headings and pipe tables are markup"`
+	HTML      string             `json:"html" doc:"of the body, sanitised"`
+	Status    model.NoticeStatus `json:"status" enum:"@notice_status"`
+	Audience  AudienceBody       `json:"audience"`
+	About     *AboutBody         `json:"about,omitempty"`
+	Version   int                `json:"version"`
+	Pinned    bool               `json:"pinned"`
+	Urgent    bool               `json:"urgent"`
+	Picture   string             `json:"picture_id,omitempty" doc:"one of its files, shown large"`
+	Files     []string           `json:"file_ids" doc:"attachments"`
+	Hears     bool               `json:"neighbours,omitempty" doc:"owners around it are heard, too"`
+	From      *time.Time         `json:"from,omitempty" doc:"when works, an outage or a meeting take place"`
+	Until     *time.Time         `json:"until,omitempty"`
+	Published *time.Time         `json:"published_at,omitempty"`
+
+	PublicityDays int           `json:"publicity_days,omitempty"`
+	BeginsOn      quantity.Date `json:"begins_on,omitempty" format:"date"`
+	EndsOn        quantity.Date `json:"ends_on,omitempty" format:"date" doc:"the last day, until 24:00"`
+	Provisional   bool          `json:"ends_provisional,omitempty" doc:"the calendar of that year is not out"`
+	Reason        string        `json:"withdrawn_reason,omitempty"`
+
+	Warnings []NoticeWarning `json:"warnings,omitempty" doc:"about its text; for staff, not in lists"`
+}
+
+// NoticeWarning says that something of a notice will not reach its reader as it was meant.
+type NoticeWarning struct {
+	Code    string `json:"code" doc:"glyph_missing, relative_date, table_too_wide"`
+	Message string `json:"message"`
+}
+
+// NoticeWarnings checks a notice's title and body for its writer.
+func NoticeWarnings(title, body string) ([]NoticeWarning, error) {
+	found, err := notices.CheckText(title, body)
+	out := make([]NoticeWarning, 0, len(found))
+	for _, w := range found {
+		out = append(out, NoticeWarning(w))
+	}
+	return out, err
+}
+
+// AudienceBody is whom a notice is for.
+type AudienceBody struct {
+	Type  model.AudienceType `json:"type" enum:"@audience"`
+	ID    string             `json:"id" minLength:"1" maxLength:"64"`
+	Label string             `json:"label,omitempty"`
+}
+
+// AboutBody is what a notice is about.
+type AboutBody struct {
+	Type    string `json:"type" minLength:"1" maxLength:"24" doc:"motion, scheme, lift_plan, …: new ones may come"`
+	ID      string `json:"id" minLength:"1" maxLength:"64"`
+	Version int    `json:"version,omitempty" minimum:"0"`
+}
+
+// Notice shows a notice at an instant.
+func Notice(n *model.Notice, now time.Time) NoticeBody {
+	body := NoticeBody{
+		ID: n.ID, Kind: n.Kind, Title: n.Title, Body: n.Body, HTML: n.HTML, Status: n.StatusAt(now),
+		Audience: AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel}, Version: n.Version,
+		Pinned: n.Pinned, Urgent: n.Urgent, Picture: n.PictureID, Files: n.Files.IDs(), Hears: n.HearsID != "",
+		From: n.HappensFrom, Until: n.HappensUntil, Published: n.PublishedAt,
+		PublicityDays: n.PublicityDays, BeginsOn: n.BeginsOn, EndsOn: n.EndsOn,
+		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason, Reference: n.Reference,
+	}
+	if n.Kind == model.Publicity {
+		body.Subject = n.Subject
+	}
+	if n.AboutID != "" {
+		body.About = &AboutBody{Type: n.AboutType, ID: n.AboutID, Version: n.AboutVersion}
+	}
+	return body
+}
+
+// VersionBody is a notice as it read from one material edit to the next.
+type VersionBody struct {
+	Version   int           `json:"version"`
+	Title     string        `json:"title"`
+	Reference string        `json:"reference,omitempty"`
+	Body      string        `json:"body"`
+	HTML      string        `json:"html"`
+	Files     []string      `json:"file_ids"`
+	Reason    string        `json:"reason,omitempty"`
+	Published time.Time     `json:"published_at"`
+	BeginsOn  quantity.Date `json:"begins_on" format:"date"`
+	EndsOn    quantity.Date `json:"ends_on,omitempty" format:"date"`
+}
+
+// Versions shows a notice's versions.
+func Versions(of []model.NoticeVersion) []VersionBody {
+	out := make([]VersionBody, 0, len(of))
+	for _, v := range of {
+		out = append(out, VersionBody{
+			Version: v.Version, Title: v.Title, Body: v.Body, HTML: v.HTML, Files: v.Files.IDs(), Reason: v.Reason,
+			Published: v.PublishedAt, BeginsOn: v.BeginsOn, EndsOn: v.EndsOn, Reference: v.Reference,
+		})
+	}
+	return out
+}
+
+// ObjectionBody is an objection with its dated steps.
+type ObjectionBody struct {
+	ID      string                `json:"id"`
+	Label   string                `json:"label,omitempty" doc:"the home"`
+	From    string                `json:"from,omitempty" doc:"who wrote one on paper"`
+	Text    string                `json:"text"`
+	Status  model.ObjectionStatus `json:"status" enum:"@objection_status"`
+	DueOn   quantity.Date         `json:"due_on" format:"date" doc:"the last working day for the answer"`
+	Guess   bool                  `json:"due_provisional,omitempty" doc:"the calendar of that year is not out"`
+	Version int                   `json:"version" doc:"of the notice, that it objects to"`
+	Files   []string              `json:"file_ids"`
+	Steps   []StepBody            `json:"steps"`
+	At      time.Time             `json:"at"`
+}
+
+// StepBody is one step of an objection.
+type StepBody struct {
+	ID     string                `json:"id"`
+	Status model.ObjectionStatus `json:"status" enum:"@objection_status"`
+	Words  string                `json:"words,omitempty"`
+	At     time.Time             `json:"at"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
+}
+
+// SuggestionBody is a suggestion and what became of it.
+type SuggestionBody struct {
+	ID         string                 `json:"id"`
+	Text       string                 `json:"text"`
+	Status     model.SuggestionStatus `json:"status" enum:"@suggestion_status"`
+	Answer     string                 `json:"answer,omitempty"`
+	Mine       bool                   `json:"mine"`
+	Shown      bool                   `json:"shown" doc:"others may see it, once it is answered: its content passed"`
+	At         time.Time              `json:"at"`
+	AnsweredAt *time.Time             `json:"answered_at,omitempty"`
+
+	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
+}
+
+// Objection shows an objection.
+func Objection(o notices.Objected) ObjectionBody {
+	body := ObjectionBody{
+		ID: o.ID, Label: o.Label, From: o.From, Text: o.Said, Status: o.Status, DueOn: o.DueOn,
+		Guess: o.DueProvisional, Version: o.Version, Files: o.Papers,
+		At: o.At,
+	}
+	for _, s := range o.Steps {
+		body.Steps = append(body.Steps, StepBody{ID: s.ID, Status: s.Status, Words: s.Said, At: s.At,
+			CorrectedAt: s.CorrectedAt})
+	}
+	return body
+}
+
+// Suggestion shows a suggestion to somebody.
+func Suggestion(caller model.Caller) func(notices.Suggested) SuggestionBody {
+	return func(g notices.Suggested) SuggestionBody {
+		return SuggestionBody{
+			ID: g.ID, Text: g.Said, Status: g.Status, Answer: g.Answer, Mine: g.ResidentID == caller.ID,
+			Shown: g.Standing.Shown(),
+			At:    g.At, AnsweredAt: g.AnsweredAt, CorrectedAt: g.CorrectedAt,
+		}
+	}
+}
+
+// AnswerWithNotice answers with a notice as it stands at now, with its warnings.
+func AnswerWithNotice(n *model.Notice, now time.Time) (*api.Body[NoticeBody], error) {
+	warnings, err := NoticeWarnings(n.Title, n.Body)
+	if err != nil {
+		return nil, err
+	}
+	body := Notice(n, now)
+	body.Warnings = warnings
+	return api.Answer(body), nil
+}

@@ -1,0 +1,119 @@
+// Package surveybody holds the bodies of surveys and their results that several API packages share.
+package surveybody
+
+import (
+	"slices"
+	"time"
+
+	"gongdi/api/body/noticebody"
+	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/service/surveys"
+)
+
+// QuestionsOf shows a questionnaire, with the options that every question of
+// its type has.
+func QuestionsOf(questions []opinion.Question) []opinion.Question {
+	shown := slices.Clone(questions)
+	for i := range shown {
+		if q := &shown[i]; q.Type == opinion.Satisfaction {
+			q.Options = q.Choices()
+		}
+	}
+	return shown
+}
+
+// SurveyBody is a survey without its questions.
+type SurveyBody struct {
+	ID           string                  `json:"id"`
+	Title        string                  `json:"title"`
+	Intro        string                  `json:"intro,omitempty"`
+	Audience     noticebody.AudienceBody `json:"audience"`
+	Unit         model.SurveyUnit        `json:"unit" enum:"@survey_unit"`
+	Anonymous    bool                    `json:"anonymous"`
+	FairlyCounts bool                    `json:"fairly_counts"`
+	OpensAt      time.Time               `json:"opens_at"`
+	ClosesAt     time.Time               `json:"closes_at"`
+	Status       model.SurveyStatus      `json:"status" enum:"@survey_status"`
+	Version      int                     `json:"version"`
+	FollowsID    string                  `json:"follows_id,omitempty" doc:"the survey that it is the new version or the next round of"`
+	MotionID     string                  `json:"motion_id,omitempty"`
+	ResultsOpen  bool                    `json:"results_open" doc:"whether everybody may read the figures"`
+}
+
+// Survey shows a survey at an instant.
+func Survey(v *model.Survey, now time.Time) SurveyBody {
+	return SurveyBody{
+		ID: v.ID, Title: v.Title, Intro: v.Intro, Audience: noticebody.AudienceBody{v.AudienceType, v.AudienceID,
+			v.AudienceLabel}, Unit: v.Unit,
+		Anonymous: v.Anonymous, FairlyCounts: v.FairlyCounts, OpensAt: v.OpensAt, ClosesAt: v.ClosesAt,
+		Status:  v.StatusAt(now),
+		Version: v.Version, FollowsID: v.FollowsID, MotionID: v.MotionID, ResultsOpen: v.Open,
+	}
+}
+
+// OpenedSurvey is a survey with its questions.
+type OpenedSurvey struct {
+	SurveyBody
+	Questions []opinion.Question `json:"questions"`
+}
+
+// WholeSurvey shows a survey with its questions.
+func WholeSurvey(v *model.Survey, now time.Time) (OpenedSurvey, error) {
+	questions, err := surveys.Questions(v)
+	return OpenedSurvey{Survey(v, now), QuestionsOf(questions)}, err
+}
+
+// Questionnaire is what a motion asks beside its choice (一户一表).
+type Questionnaire struct {
+	ID        string             `json:"id"`
+	Title     string             `json:"title"`
+	Intro     string             `json:"intro,omitempty"`
+	Questions []opinion.Question `json:"questions"`
+}
+
+// QuestionnaireOf shows what a motion asks beside its choice; nil for nothing.
+func QuestionnaireOf(v *model.Survey) (*Questionnaire, error) {
+	if v == nil {
+		return nil, nil
+	}
+	questions, err := surveys.Questions(v)
+	return &Questionnaire{ID: v.ID, Title: v.Title, Intro: v.Intro, Questions: QuestionsOf(questions)}, err
+}
+
+// FilledIn is what is sent beside a choice.
+type FilledIn struct {
+	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire that the motion carries: kept with the choice or not at all"`
+	Ticked  []string        `json:"sensitive_consents,omitempty" maxItems:"100" doc:"codes of sensitive questions whose answering was agreed to, each by a tick of its own"`
+}
+
+// Filled reads it.
+func (f FilledIn) Filled() surveys.FilledForm {
+	return surveys.FilledForm{Answers: f.Answers, Ticked: f.Ticked}
+}
+
+// ResponseReceipt is what became of an answer.
+type ResponseReceipt struct {
+	SurveyID   string              `json:"survey_id"`
+	PropertyID string              `json:"property_id"`
+	Anonymous  bool                `json:"anonymous"`
+	Visit      model.SurveyVisit   `json:"visit,omitempty" enum:"@survey_visit"`
+	Relation   model.Relation      `json:"relation,omitempty" enum:"@relation"`
+	Channel    model.SurveyChannel `json:"channel,omitempty" enum:"@survey_channel"`
+	Version    int                 `json:"version,omitempty" doc:"1, and one more with each answer that took its place"`
+	AnsweredAt *time.Time          `json:"answered_at,omitempty"`
+	Answers    opinion.Answers     `json:"answers,omitempty" doc:"not of an anonymous survey"`
+}
+
+// Receipt shows what became of an answer.
+func Receipt(v *model.Survey, r *surveys.Receipt, answers opinion.Answers) ResponseReceipt {
+	body := ResponseReceipt{
+		SurveyID: v.ID, PropertyID: r.PropertyID, Anonymous: r.Anonymous, Visit: r.Visit,
+		Relation: r.Relation,
+		Channel:  r.Channel, Version: r.Version, AnsweredAt: r.At,
+	}
+	if !r.Anonymous {
+		body.Answers = answers
+	}
+	return body
+}

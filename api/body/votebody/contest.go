@@ -1,0 +1,230 @@
+// Package votebody holds the bodies of votes, papers and tallies that several API packages share.
+package votebody
+
+import (
+	"cmp"
+	"fmt"
+
+	"gongdi/api"
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+// ContestTerms say how a motion is decided.
+type ContestTerms struct {
+	Method     vote.Method   `json:"method" enum:"@method"`
+	Seats      int           `json:"seats" doc:"how many options may be ticked; 0 without options"`
+	Alternates int           `json:"alternates"`
+	Order      vote.Order    `json:"order,omitempty" enum:"@election_order"`
+	Tie        vote.TieBreak `json:"tie,omitempty" enum:"@election_tie"`
+	FollowsID  string        `json:"follows_id,omitempty" doc:"the motion whose run-off this is"`
+
+	Replaces     string `json:"replaces,omitempty" doc:"the decision that ends if this motion passes"`
+	ReplacesText string `json:"replaces_text,omitempty" doc:"how the ballot says so"`
+	DecisionEnd
+}
+
+// Contest is a motion's terms and options as everybody may read them.
+type Contest struct {
+	ContestTerms
+	Options []MotionOption `json:"options" doc:"in printed order"`
+}
+
+// MotionOption is a candidate, or one of several things to choose from.
+type MotionOption struct {
+	Code      string `json:"code"`
+	Label     string `json:"label"`
+	Detail    string `json:"detail"`
+	Building  string `json:"building" doc:"of a candidate from the owners' list; else empty"`
+	Withdrawn bool   `json:"withdrawn"`
+}
+
+// TermsOf shapes a motion's terms.
+func TermsOf(m *model.Motion) ContestTerms {
+	c := m.Contest
+	return ContestTerms{Method: cmp.Or(m.Method, vote.YesNo), Seats: c.Seats, Alternates: c.Alternates, Order: c.Order,
+		Tie: c.Tie, FollowsID: c.FollowsID, Replaces: c.ReplacesID, ReplacesText: c.ReplacesText, DecisionEnd: endOf(m)}
+}
+
+func contestOf(m *model.Motion) Contest {
+	c := Contest{ContestTerms: TermsOf(m)}
+	for _, o := range m.Contest.Options {
+		c.Options = append(c.Options,
+			MotionOption{Code: o.Code, Label: o.Label, Detail: o.Detail, Building: o.Building, Withdrawn: o.Withdrawn})
+	}
+	return c
+}
+
+// QuestionText is what one motion of an assembly asks.
+type QuestionText struct {
+	ID       string           `json:"id"`
+	Kind     model.MotionKind `json:"kind" enum:"special,ordinary"`
+	Subject  model.Subject    `json:"subject" enum:"@motion_subject"`
+	Title    string           `json:"title"`
+	Text     string           `json:"text"`
+	Question string           `json:"question"`
+	Summary  string           `json:"summary"`
+	Version  string           `json:"version_sm3,omitempty" doc:"of the scheme or lift plan that is decided"`
+	Rule     Rule             `json:"rule"`
+}
+
+// TextOf shapes what a question asks.
+func TextOf(q *model.Motion) QuestionText {
+	return QuestionText{ID: q.ID, Kind: q.Kind, Subject: q.Subject, Title: q.Title, Text: q.Text, Question: q.Question,
+		Summary: q.Summary, Version: q.VersionDigest, Rule: RuleOf(q.Rule())}
+}
+
+// AssemblyQuestion is one motion of an assembly as everybody may read it.
+type AssemblyQuestion struct {
+	QuestionText
+	Contest
+	Outcome vote.Outcome `json:"outcome,omitempty" enum:"@outcome" doc:"where the assembly has one"`
+}
+
+// Agenda is what a ballot asks beyond yes or no: options, or an assembly's questions.
+type Agenda struct {
+	Contest
+	Motions       []AssemblyQuestion `json:"motions,omitempty" doc:"of an assembly, in printed order"`
+	AssemblyID    string             `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
+	AssemblyTitle string             `json:"assembly_title,omitempty"`
+}
+
+// AgendaOf shapes what a motion asks.
+func AgendaOf(m *model.Motion) Agenda {
+	a := Agenda{Contest: contestOf(m), AssemblyID: m.AssemblyID, AssemblyTitle: m.AssemblyTitle}
+	if m.IsAssembly() {
+		for _, q := range m.Motions() {
+			q.Summary = motion.WithReplaces(q.Summary, q.Contest)
+			a.Motions = append(a.Motions, AssemblyQuestion{QuestionText: TextOf(q), Contest: contestOf(q)})
+		}
+	}
+	return a
+}
+
+// AddOutcomes adds the outcome of each question of a sealed assembly.
+func (a *Agenda) AddOutcomes(t *count.Tally) {
+	for i := range a.Motions {
+		if q := t.Find(a.Motions[i].ID); q != nil {
+			a.Motions[i].Outcome = q.Result.Outcome
+		}
+	}
+}
+
+// Mark is what a ballot says on one question of an assembly.
+type Mark struct {
+	MotionID string      `json:"motion_id" minLength:"1" maxLength:"64"`
+	Choice   vote.Choice `json:"choice" enum:"@choice" doc:"invalid only on paper"`
+	Options  []string    `json:"options,omitempty" maxItems:"60" doc:"the chosen, with agree"`
+
+	Reason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"all but spoiled void the paper"`
+}
+
+// Marked is what a ballot says beside its choice.
+type Marked struct {
+	Options []string `json:"options,omitempty" maxItems:"60" doc:"the chosen of a motion with options, with agree"`
+	Marks   []Mark   `json:"marks,omitempty" maxItems:"12" doc:"of an assembly; choice then only tells an invalid ballot"`
+}
+
+// MarkedOf shapes the stored marks of a ballot in a motion or assembly.
+func MarkedOf(motionID string, marks []vote.Mark) (out Marked) {
+	for _, m := range marks {
+		if m.MotionID == motionID {
+			return Marked{Options: m.Options}
+		}
+		mark := Mark{MotionID: m.MotionID, Choice: m.Choice, Options: m.Options}
+		if m.Choice == vote.Invalid {
+			mark.Reason = model.InvalidSpoiled
+		}
+		out.Marks = append(out.Marks, mark)
+	}
+	return out
+}
+
+// ReadMarks returns the marks that were sent, nil if none were, and a reason among them that voids the whole paper.
+func ReadMarks(sent []Mark) (marks []vote.Mark, voiding model.InvalidReason, _ error) {
+	if sent != nil {
+		marks = make([]vote.Mark, len(sent))
+	}
+	for i, m := range sent {
+		if (m.Choice == vote.Invalid) != (m.Reason != model.InvalidNone) {
+			return nil, "", fault.InvalidField(fmt.Sprintf("body.marks[%d].invalid_reason", i), "无效须说明原因，有效的不填")
+		}
+		if m.Reason != model.InvalidSpoiled {
+			voiding = cmp.Or(voiding, m.Reason)
+		}
+		marks[i] = vote.Mark{MotionID: m.MotionID, Choice: m.Choice, Options: m.Options}
+	}
+	return marks, voiding, nil
+}
+
+// OptionTally is who ticked an option, and what became of it by the literal reading.
+type OptionTally struct {
+	Code  string `json:"code"`
+	Label string `json:"label"`
+	Count
+	Standing  vote.OptionStanding `json:"standing" enum:"@option_standing"`
+	Rank      int                 `json:"rank" doc:"from 1; options with equal votes share it"`
+	Withdrawn bool                `json:"withdrawn"`
+	ByLot     bool                `json:"by_lot" doc:"elected by the lot"`
+}
+
+// DrawnLot is a lot that ended a tie.
+type DrawnLot struct {
+	Drawn     []string      `json:"drawn" minItems:"1" maxItems:"30" doc:"codes of the options that get the open seats"`
+	DrawnOn   quantity.Date `json:"drawn_on" format:"date"`
+	Witnesses []string      `json:"witnesses" minItems:"2" maxItems:"10" doc:"their names"`
+}
+
+// addOptions adds the options, and takes out what only yes or no gives a meaning.
+func (out *Tally) addOptions(t *count.Tally) {
+	if t.Method != vote.Assembly && !t.Method.HasOptions() {
+		return
+	}
+	short := t.Result.Shortfall
+	out.Shortfall = api.Some(Shortfall{QuorumHeads: short.QuorumHeads, QuorumArea: short.QuorumArea})
+	for _, o := range t.Options {
+		out.Options = append(out.Options, OptionTally{Code: o.Code, Label: o.Label, Count: CountOf(o.Count),
+			Standing: o.Standing, Rank: o.Rank, Withdrawn: o.Withdrawn, ByLot: o.ByLot})
+	}
+	if out.NextStep, out.Lot = t.Next, (*DrawnLot)(t.Lot); t.Method == vote.Election {
+		out.OpenSeats = new(t.OpenSeats)
+	}
+	if t.Method != vote.Assembly {
+		return
+	}
+	out.Agree, out.Oppose, out.Abstain = api.Maybe[Count]{}, api.Maybe[Count]{}, api.Maybe[Count]{}
+	for _, parts := range [][]PartTally{out.ByBuilding, out.ByUnit} {
+		for i := range parts {
+			parts[i].hideChoices(false)
+		}
+	}
+	for i, c := range out.ByChannel {
+		out.ByChannel[i] = ChannelTally{Channel: c.Channel, Participating: c.Participating}
+	}
+}
+
+// AssemblyTally is who handed in an assembly's ballot, and the count of each question.
+type AssemblyTally struct {
+	Tally
+	Motions []Tally `json:"motions"`
+}
+
+// AssemblyTallyOf shapes an assembly's tally for the office or for residents.
+func AssemblyTallyOf(t *count.Tally, forResidents bool) AssemblyTally {
+	shape := func(t *count.Tally) Tally {
+		shaped := TallyOf(t.MotionID, t)
+		if forResidents && t.Open {
+			shaped.hideFromResidents(t)
+		}
+		return shaped
+	}
+	out := AssemblyTally{Tally: shape(t)}
+	for _, q := range t.Motions {
+		out.Motions = append(out.Motions, shape(q))
+	}
+	return out
+}

@@ -1,0 +1,61 @@
+package votebody
+
+import (
+	"time"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// DecisionEnd says whether a sealed decision still stands. The outcome beside it stays as it was signed.
+type DecisionEnd struct {
+	Annulled   api.Maybe[Annulment] `json:"annulled" doc:"null until confirmed; of an assembly only if annulled as a whole"`
+	ReplacedBy string               `json:"replaced_by,omitempty" doc:"the motion that passed in its place"`
+	Ended      model.Ended          `json:"ended,omitempty" enum:"@decision_ended"`
+	EndedText  string               `json:"ended_text,omitempty" doc:"to be shown before the outcome"`
+}
+
+// Annulment is the signed record that gongdi verify --annulment checks.
+type Annulment struct {
+	Format     string        `json:"format"`
+	MotionID   string        `json:"motion_id" doc:"the motion, question or whole assembly"`
+	Result     string        `json:"result_sm3"`
+	By         string        `json:"by" enum:"@annulled_by"`
+	Document   string        `json:"document"`
+	On         quantity.Date `json:"on" format:"date"`
+	RecordedAt time.Time     `json:"recorded_at"`
+	Signature  string        `json:"signature"`
+}
+
+// endOf shapes what has ended a motion's decision; the motion may be nil.
+func endOf(m *model.Motion) (end DecisionEnd) {
+	if m == nil {
+		return end
+	}
+	end.Ended, end.EndedText = m.Ended(), m.EndedText()
+	if a := m.Annulment(); a != nil {
+		a.RecordedAt = api.Time(a.RecordedAt)
+		end.Annulled = api.Some(Annulment(*a))
+	}
+	if r := m.Replacement(); r != nil {
+		end.ReplacedBy = r.ByID
+	}
+	return end
+}
+
+// SealedMotion names a sealed motion or question.
+type SealedMotion struct {
+	ID       string           `json:"id"`
+	Title    string           `json:"title"`
+	Kind     model.MotionKind `json:"kind" enum:"@motion_kind"`
+	SealedAt time.Time        `json:"sealed_at"`
+}
+
+// SealedMotionOf returns nil for nil.
+func SealedMotionOf(m *model.Motion) *SealedMotion {
+	if m == nil {
+		return nil
+	}
+	return &SealedMotion{ID: m.ID, Title: m.Title, Kind: m.Kind, SealedAt: *m.SealedAt}
+}

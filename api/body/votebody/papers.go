@@ -1,0 +1,101 @@
+package votebody
+
+import (
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/body/surveybody"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/ballot"
+)
+
+// WaitingPaper is an entry that waits for its second check, for whoever
+// compares it with the scan.
+type WaitingPaper struct {
+	VoterID       string              `json:"voter_id"`
+	Building      string              `json:"building"`
+	Unit          string              `json:"unit"`
+	Properties    []Home              `json:"properties"`
+	Channel       vote.Channel        `json:"channel" enum:"paper,proxy"`
+	Choice        vote.Choice         `json:"choice" enum:"@choice"`
+	Items         []string            `json:"items"`
+	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`
+	SignedOn      quantity.Date       `json:"signed_on" format:"date"`
+	Relation      model.Relation      `json:"relation" enum:"owner,tenant,family,agent" doc:"of who signed to the home"`
+	ReceivedAt    *time.Time          `json:"received_at,omitempty"`
+	EnteredAt     time.Time           `json:"entered_at"`
+	Own           bool                `json:"own,omitempty" doc:"the caller entered it, and so cannot check it"`
+	Scans         []string            `json:"scan_file_ids"`
+	LacksCheck    bool                `json:"check_missing" doc:"false where it lacks only its line of the receipt log"`
+	LacksReceipt  bool                `json:"receipt_missing" doc:"typed after the close, it also waits for its line of the receipt log"`
+	Marked
+	Answers opinion.Answers `json:"answers,omitempty" doc:"to the questionnaire"`
+}
+
+// Reading is what a second checker reads on a paper.
+type Reading struct {
+	Choice vote.Choice `json:"choice" enum:"@choice"`
+	Items  []string    `json:"items,omitempty" maxItems:"50"`
+	Marked
+	surveybody.FilledIn
+}
+
+// Of returns the reading of a voter's paper.
+func (r Reading) Of(motionID, voterID string) (ballot.Reading, error) {
+	marks, voiding, err := ReadMarks(r.Marks)
+	if voiding != model.InvalidNone {
+		r.Choice = vote.Invalid
+	}
+	return ballot.Reading{MotionID: motionID, VoterID: voterID, Choice: r.Choice, Items: r.Items, Options: r.Options,
+		Marks: marks, Form: r.Filled()}, err
+}
+
+// Home is a home by what it is called.
+type Home struct {
+	ID    string `json:"id"`
+	Label string `json:"label"`
+}
+
+// WaitingPaperOf shapes an entry.
+func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
+	out := WaitingPaper{
+		VoterID: p.VoterID, Building: p.Building, Unit: p.Unit, Channel: p.Channel,
+		Choice: p.Choice, Items: p.Items, InvalidReason: p.InvalidReason,
+		SignedOn: p.SignedOn, Relation: p.SignedBy(), ReceivedAt: p.ReceivedAt,
+		EnteredAt:    p.CastAt,
+		Scans:        p.Scans,
+		LacksCheck:   p.LacksCheck,
+		LacksReceipt: p.LacksReceipt, Marked: MarkedOf(p.MotionID, p.Marks), Answers: p.Answers,
+	}
+	for _, h := range p.Properties {
+		out.Properties = append(out.Properties, Home{ID: h.PropertyID, Label: h.Label})
+	}
+	return out
+}
+
+// Confirmations names the papers of a batch.
+type Confirmations struct {
+	VoterIDs []string `json:"voter_ids" minItems:"1" maxItems:"200" uniqueItems:"true"`
+}
+
+// Checked is what became of one entry of a batch.
+type Checked struct {
+	VoterID  string        `json:"voter_id"`
+	Standing vote.Standing `json:"standing,omitempty" enum:"counted,unconfirmed,conflict,invalid"`
+	Code     string        `json:"code,omitempty" doc:"why it could not be confirmed"`
+	Detail   string        `json:"detail,omitempty"`
+}
+
+// CheckedOf shapes the answer to a batch.
+func CheckedOf(rows []ballot.BatchResult) api.List[Checked] {
+	return api.AllOf(rows, func(c ballot.BatchResult) Checked {
+		out := Checked{VoterID: c.VoterID, Standing: c.Standing}
+		if c.Refused != nil {
+			out.Code, out.Detail = c.Refused.Code, c.Refused.Detail
+		}
+		return out
+	})
+}

@@ -1,0 +1,360 @@
+package votebody
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"time"
+
+	"gongdi/api"
+	"gongdi/internal/cache"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/count"
+)
+
+// Tally is a count as residents and the office are shown it alike. What the
+// motion keeps to itself until the seal is null.
+type Tally struct {
+	MotionID      string               `json:"motion_id"`
+	Status        model.Status         `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	AsOf          time.Time            `json:"as_of"`
+	Rule          Rule                 `json:"rule"`
+	Roll          Count                `json:"roll"`
+	Participating Count                `json:"participating"`
+	Agree         api.Maybe[Count]     `json:"agree"`
+	Oppose        api.Maybe[Count]     `json:"oppose"`
+	Abstain       api.Maybe[Count]     `json:"abstain"`
+	Invalid       api.Maybe[Count]     `json:"invalid"`
+	QuorumMet     bool                 `json:"quorum_met"`
+	Approved      *bool                `json:"approved" nullable:"true"`
+	Passed        *bool                `json:"passed" nullable:"true"`
+	Outcome       *vote.Outcome        `json:"outcome" nullable:"true" enum:"@outcome"`
+	Shortfall     api.Maybe[Shortfall] `json:"shortfall"`
+	ByBuilding    []PartTally          `json:"by_building" nullable:"true"`
+	ByUnit        []PartTally          `json:"by_unit" nullable:"true"`
+	ByChannel     []ChannelTally       `json:"by_channel" nullable:"true"`
+	ByReason      []ReasonTally        `json:"invalid_by_reason" nullable:"true"`
+	Items         []ItemTally          `json:"items" nullable:"true"`
+	ByProof       []ProofTally         `json:"by_proof" nullable:"true"`
+	Readings      api.Maybe[Readings]  `json:"readings"`
+	Papers        api.Maybe[Papers]    `json:"papers" doc:"of a sealed result"`
+	Voided        *Count               `json:"voided,omitempty" doc:"who has not voted since their ballot was voided; of a sealed result"`
+	Altered       bool                 `json:"records_altered,omitempty" doc:"stored ballots differ from the signed result: no breakdowns"`
+	Cancelled     *Cancelled           `json:"cancelled,omitempty"`
+
+	Options   []OptionTally  `json:"options" nullable:"true" doc:"in printed order; null without options"`
+	OpenSeats *int           `json:"open_seats" nullable:"true" doc:"of an election"`
+	NextStep  count.NextStep `json:"next_step,omitempty" enum:"@next_step" doc:"what a sealed motion with open seats offers"`
+	Lot       *DrawnLot      `json:"lot,omitempty" doc:"standings, open seats and outcome include it"`
+
+	DecisionEnd
+}
+
+// Cancelled is when and why a motion was cancelled.
+type Cancelled struct {
+	At     time.Time `json:"at"`
+	Reason string    `json:"reason"`
+}
+
+// CancelledAt is nil for a motion that was not cancelled.
+func CancelledAt(at *time.Time, reason string) *Cancelled {
+	if at == nil {
+		return nil
+	}
+	return &Cancelled{At: api.Time(*at), Reason: reason}
+}
+
+// Papers is how many papers came in by the receipt log, and what became of them.
+type Papers struct {
+	Logged    int64 `json:"logged" doc:"sheets in the receipt log"`
+	Counted   int64 `json:"counted" doc:"papers that stand, invalid ones too"`
+	TypedLate int64 `json:"typed_after_close"`
+	LateCount int64 `json:"counted_of_after_close" doc:"of those typed after the close, how many stand"`
+}
+
+// ProofTally is who took part by how their identity was proven, withheld as
+// PartTally is.
+type ProofTally struct {
+	Proof         model.Proof      `json:"proof" enum:"@proof"`
+	Withheld      bool             `json:"withheld,omitempty"`
+	Participating api.Maybe[Count] `json:"participating"`
+}
+
+// Readings are the three ways in which the same papers could be read. The
+// literal one decides; it is undetermined where counting disputable papers as
+// taking part would turn it.
+type Readings struct {
+	Literal    bool               `json:"literal"`
+	Disputable Count              `json:"disputable" doc:"invalid papers of entitled owners, and open disputes"`
+	Silence    api.Maybe[Silence] `json:"silence" doc:"where the estate has a rule of its own; information only"`
+}
+
+// Silence is the reading in which the silent follow the majority.
+type Silence struct {
+	Rule      string `json:"rule"`
+	Clause    string `json:"clause"`
+	Silent    Count  `json:"silent" doc:"who was demonstrably given the ballot and did not answer"`
+	Follows   bool   `json:"follows" doc:"false where neither side has more of both heads and area"`
+	Agree     Count  `json:"agree"`
+	Oppose    Count  `json:"oppose"`
+	QuorumMet bool   `json:"quorum_met"`
+	Passed    bool   `json:"passed"`
+}
+
+func readingsOf(t *count.Tally) Readings {
+	out := Readings{Literal: t.Result.Passed, Disputable: CountOf(t.Totals.Disputable)}
+	if r := t.Silence; r != nil {
+		out.Silence = api.Some(Silence{
+			Rule: r.Rule.Rule, Clause: r.Rule.Clause, Silent: CountOf(r.Silent), Follows: r.Follows,
+			Agree: CountOf(r.Totals.Agree), Oppose: CountOf(r.Totals.Oppose), Passed: r.Passed,
+			QuorumMet: t.Rule.Decide(r.Totals).QuorumMet,
+		})
+	}
+	return out
+}
+
+// Count is heads and area.
+type Count struct {
+	Heads int64         `json:"heads"`
+	Area  quantity.Area `json:"area_m2"`
+}
+
+// Rule is what decides: ratios as [numerator, denominator].
+type Rule struct {
+	Code     string    `json:"code" enum:"@motion_kind"`
+	Quorum   [2]int64  `json:"quorum"`
+	Approval [2]int64  `json:"approval"`
+	Strict   bool      `json:"approval_strict" doc:"more than, not at least"`
+	Base     vote.Base `json:"agree_base" enum:"@agree_base"`
+	Citation string    `json:"citation"`
+}
+
+// Shortfall is what is still missing. Only the quorum's part can be known from
+// who took part; the others are null while choices are kept back.
+type Shortfall struct {
+	QuorumHeads   int64          `json:"quorum_heads"`
+	QuorumArea    quantity.Area  `json:"quorum_area_m2"`
+	ApprovalHeads *int64         `json:"approval_heads" nullable:"true"`
+	ApprovalArea  *quantity.Area `json:"approval_area_m2" nullable:"true"`
+	ToPassHeads   *int64         `json:"to_pass_heads" nullable:"true"`
+	ToPassArea    *quantity.Area `json:"to_pass_area_m2" nullable:"true"`
+	Reachable     *bool          `json:"reachable" nullable:"true"`
+}
+
+// PartTally is the count of one building or unit. For residents the choices are null,
+// and so is a participation of fewer than five: withheld.
+type PartTally struct {
+	Building      string           `json:"building"`
+	Unit          string           `json:"unit,omitempty"`
+	Roll          Count            `json:"roll"`
+	Withheld      bool             `json:"withheld,omitempty"`
+	Participating api.Maybe[Count] `json:"participating"`
+	Agree         api.Maybe[Count] `json:"agree"`
+	Oppose        api.Maybe[Count] `json:"oppose"`
+	Abstain       api.Maybe[Count] `json:"abstain"`
+	Invalid       api.Maybe[Count] `json:"invalid"`
+}
+
+// ChannelTally is the count of one way of casting, withheld as PartTally is.
+type ChannelTally struct {
+	Channel       vote.Channel     `json:"channel" enum:"online,paper,proxy"`
+	Withheld      bool             `json:"withheld,omitempty"`
+	Participating api.Maybe[Count] `json:"participating"`
+	Agree         api.Maybe[Count] `json:"agree"`
+	Oppose        api.Maybe[Count] `json:"oppose"`
+	Abstain       api.Maybe[Count] `json:"abstain"`
+	Invalid       api.Maybe[Count] `json:"invalid"`
+}
+
+// ReasonTally is how many papers were invalid for one reason.
+type ReasonTally struct {
+	Reason model.InvalidReason `json:"reason"`
+	Count
+}
+
+// ItemTally is how many voters ticked an item.
+type ItemTally struct {
+	Code  string `json:"code"`
+	Label string `json:"label"`
+	Heads int64  `json:"heads"`
+}
+
+// CountOf shapes a count.
+func CountOf(c vote.Count) Count { return Count(c) }
+
+// RuleOf shapes a rule.
+func RuleOf(r vote.Rule) Rule {
+	return Rule{
+		Code: r.Code, Quorum: [2]int64{r.Quorum.Num, r.Quorum.Den}, Approval: [2]int64{r.Approval.Num, r.Approval.Den},
+		Strict: r.Approval.Strict, Base: r.Base, Citation: r.Citation,
+	}
+}
+
+// TallyOf shapes a tally, without what may not be shown yet.
+func TallyOf(motionID string, t *count.Tally) Tally {
+	out := Tally{
+		MotionID: motionID, Status: t.Status, AsOf: api.Time(t.AsOf), Rule: RuleOf(t.Rule),
+		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
+		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),
+	}
+	short := t.Result.Shortfall
+	if !t.Open {
+		out.Shortfall = api.Some(Shortfall{QuorumHeads: short.QuorumHeads, QuorumArea: short.QuorumArea})
+		return out
+	}
+	if p := t.Papers; p != nil {
+		out.Papers = api.Some(Papers{Logged: p.Logged, Counted: p.Counted, TypedLate: p.TypedLate, LateCount: p.LateCounting})
+	}
+	out.Agree, out.Oppose = api.Some(CountOf(t.Totals.Agree)), api.Some(CountOf(t.Totals.Oppose))
+	out.Abstain, out.Invalid = api.Some(CountOf(t.Totals.Abstain)), api.Some(CountOf(t.Totals.Invalid))
+	if t.Totals.Voided.Heads > 0 {
+		out.Voided = new(CountOf(t.Totals.Voided))
+	}
+	result := t.Result
+	out.Approved, out.Passed, out.Outcome = &result.Approved, &result.Passed, &result.Outcome
+	out.Shortfall = api.Some(shortfallOf(short))
+	out.addParts(t)
+	out.addOptions(t)
+	out.Readings, out.ByProof = api.Some(readingsOf(t)), []ProofTally{}
+	for _, p := range t.Proofs {
+		out.ByProof = append(out.ByProof, ProofTally{Proof: p.Proof, Participating: api.Some(CountOf(p.Count))})
+	}
+	return out
+}
+
+func (out *Tally) addParts(t *count.Tally) {
+	out.ByBuilding, out.ByUnit = partsOf(t.Buildings), partsOf(t.Units)
+	out.ByChannel, out.ByReason, out.Items = []ChannelTally{}, []ReasonTally{}, []ItemTally{}
+	for _, c := range t.Channels {
+		out.ByChannel = append(out.ByChannel, ChannelTally{
+			Channel: c.Channel, Participating: countBody(c.Totals.Participating()), Agree: countBody(c.Totals.Agree),
+			Oppose: countBody(c.Totals.Oppose), Abstain: countBody(c.Totals.Abstain), Invalid: countBody(c.Totals.Invalid),
+		})
+	}
+	for _, r := range t.Reasons {
+		out.ByReason = append(out.ByReason, ReasonTally{Reason: r.Reason, Count: CountOf(r.Count)})
+	}
+	for _, i := range t.Items {
+		out.Items = append(out.Items, ItemTally{Code: i.Code, Label: i.Label, Heads: i.Heads})
+	}
+}
+
+func shortfallOf(s vote.Shortfall) Shortfall {
+	return Shortfall{
+		QuorumHeads: s.QuorumHeads, QuorumArea: s.QuorumArea, ApprovalHeads: &s.ApprovalHeads,
+		ApprovalArea: &s.ApprovalArea, ToPassHeads: &s.ToPassHeads, ToPassArea: &s.ToPassArea, Reachable: &s.Reachable,
+	}
+}
+
+func countBody(c vote.Count) api.Maybe[Count] { return api.Some(CountOf(c)) }
+
+func partsOf(parts []count.Part) []PartTally {
+	out := make([]PartTally, 0, len(parts))
+	for _, p := range parts {
+		out = append(out, PartTally{
+			Building: p.Building, Unit: p.Unit, Roll: CountOf(p.Totals.Roll), Participating: countBody(p.Totals.Participating()),
+			Agree: countBody(p.Totals.Agree), Oppose: countBody(p.Totals.Oppose), Abstain: countBody(p.Totals.Abstain),
+			Invalid: countBody(p.Totals.Invalid),
+		})
+	}
+	return out
+}
+
+// hideFromResidents leaves of buildings, units and channels only the participation, and not that of small
+// groups: the area of a choice that few made would name their homes.
+func (out *Tally) hideFromResidents(t *count.Tally) {
+	buildings, units := t.Withheld()
+	for i, small := range buildings {
+		out.ByBuilding[i].hideChoices(small)
+	}
+	for i, small := range units {
+		out.ByUnit[i].hideChoices(small)
+	}
+	for i, small := range t.WithheldChannels() {
+		shown := ChannelTally{Channel: out.ByChannel[i].Channel, Withheld: small}
+		if !small {
+			shown.Participating = out.ByChannel[i].Participating
+		}
+		out.ByChannel[i] = shown
+	}
+	for i, hidden := range t.WithheldProofs() {
+		if hidden {
+			out.ByProof[i] = ProofTally{Proof: out.ByProof[i].Proof, Withheld: true}
+		}
+	}
+}
+
+func (p *PartTally) hideChoices(small bool) {
+	shown := PartTally{Building: p.Building, Unit: p.Unit, Roll: p.Roll, Withheld: small}
+	if !small {
+		shown.Participating = p.Participating
+	}
+	*p = shown
+}
+
+// TallyPages writes each tally once, for as long as the service keeps it.
+type TallyPages struct {
+	// ForResidents withholds the choices of parts, and the participation of small ones.
+	ForResidents bool
+
+	pages cache.Cache[*count.Tally, tallyPage]
+}
+
+type tallyPage struct {
+	tag  string
+	body []byte
+}
+
+// TallyAnswer is a tally as it is sent, or nothing but a 304.
+type TallyAnswer struct {
+	Status       int
+	ETag         string `header:"ETag"`
+	CacheControl string `header:"Cache-Control"`
+	ContentType  string `header:"Content-Type"`
+	Body         []byte
+}
+
+// BodyType makes it an api.EncodedAnswer.
+func (TallyAnswer) BodyType() reflect.Type { return reflect.TypeFor[Tally]() }
+
+// Answer gives a tally's page; unchanged when the caller has it already.
+func (p *TallyPages) Answer(motionID string, t *count.Tally, known string) (*TallyAnswer, error) {
+	page, err := p.renderTally(motionID, t)
+	if err != nil {
+		return nil, err
+	}
+	out := &TallyAnswer{Status: 200, ETag: page.tag, CacheControl: "private, no-cache", ContentType: "application/json",
+		Body: page.body}
+	if known == page.tag {
+		out.Status, out.Body = 304, nil
+	}
+	return out, nil
+}
+
+func (p *TallyPages) renderTally(motionID string, t *count.Tally) (tallyPage, error) {
+	page, ticket, ok := p.pages.Get(t, time.Now())
+	if ok {
+		return page, nil
+	}
+	shaped := TallyOf(motionID, t)
+	if p.ForResidents && t.Open {
+		shaped.hideFromResidents(t)
+	}
+	body, err := json.Marshal(shaped)
+	if err != nil {
+		return tallyPage{}, fmt.Errorf("write tally: %w", err)
+	}
+	shaped.AsOf = time.Time{} // a later look at the same count is the same page
+	same, err := json.Marshal(shaped)
+	if err != nil {
+		return tallyPage{}, fmt.Errorf("write tally: %w", err)
+	}
+	digest := sha256.Sum256(same)
+	page = tallyPage{tag: `"` + hex.EncodeToString(digest[:12]) + `"`, body: body}
+	p.pages.Put(t, page, ticket)
+	return page, nil
+}

@@ -1,0 +1,30 @@
+package public
+
+import (
+	"gongdi/internal/wechat"
+	"gongdi/service/doorcode"
+	"gongdi/service/identity"
+	"gongdi/service/lifts"
+	"gongdi/service/notices"
+	"gongdi/service/phonecheck"
+	"gongdi/service/registry"
+	"gongdi/service/safety"
+	"gongdi/service/surveys"
+	"gongdi/service/system"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Codes       *doorcode.Service
+	Desk        *wechat.PushReceiver
+	Identity    *identity.Service
+	Lifts       *lifts.Service
+	Notices     *notices.Service
+	PhoneChecks *phonecheck.Service
+	Registry    *registry.Service
+	Safety      *safety.Service
+	Surveys     *surveys.Service
+	System      *system.Service
+	Voting      *voting.Service
+}

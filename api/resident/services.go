@@ -1,0 +1,42 @@
+package resident
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/committees"
+	"gongdi/service/complaints"
+	"gongdi/service/funds"
+	"gongdi/service/identity"
+	"gongdi/service/lifts"
+	"gongdi/service/messages"
+	"gongdi/service/notices"
+	"gongdi/service/practice"
+	"gongdi/service/privacy"
+	"gongdi/service/projects"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/schemes"
+	"gongdi/service/surveys"
+	"gongdi/service/system"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Bindings   *binding.Service
+	Committees *committees.Service
+	Complaints *complaints.Service
+	Files      *files.Service
+	Funds      *funds.Service
+	Identity   *identity.Service
+	Lifts      *lifts.Service
+	Messages   *messages.Service
+	Notices    *notices.Service
+	Practice   *practice.Service
+	Privacy    *privacy.Service
+	Projects   *projects.Service
+	Registry   *registry.Service
+	Schemes    *schemes.Service
+	Surveys    *surveys.Service
+	System     *system.Service
+	Voting     *voting.Service
+}

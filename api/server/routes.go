@@ -1,0 +1,92 @@
+package server
+
+import (
+	"gongdi/api/public"
+	"gongdi/api/resident"
+	"gongdi/api/staff/accounts"
+	"gongdi/api/staff/committees"
+	"gongdi/api/staff/complaints"
+	"gongdi/api/staff/corrections"
+	"gongdi/api/staff/endings"
+	"gongdi/api/staff/funds"
+	"gongdi/api/staff/lifts"
+	"gongdi/api/staff/notices"
+	"gongdi/api/staff/projects"
+	"gongdi/api/staff/registry"
+	"gongdi/api/staff/reports"
+	"gongdi/api/staff/spread"
+	"gongdi/api/staff/surveys"
+	"gongdi/api/staff/system"
+	"gongdi/api/staff/voting"
+)
+
+// registerRoutes declares all routes, and hands each API package the services that it uses.
+func (s *Server) registerRoutes() {
+	resident.Register(s.API, resident.Services{
+		Bindings: s.Bindings, Committees: s.Committees, Complaints: s.Complaints, Files: s.Files, Funds: s.Funds,
+		Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices, Practice: s.Practice,
+		Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes, Surveys: s.Surveys,
+		System: s.System, Voting: s.Voting,
+	})
+	registry.Register(s.API, registry.Services{
+		Bindings: s.Bindings, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files, Funds: s.Funds,
+		Imports: s.Imports, Registry: s.Registry, Reporting: s.Reporting, Representations: s.Representations,
+		Voting: s.Voting,
+	})
+	voting.Register(s.API, voting.Services{
+		Endings: s.Endings, Files: s.Files, Registry: s.Registry, Reporting: s.Reporting, Texting: s.Texting,
+		Voting: s.Voting,
+	})
+	notices.Register(s.API, notices.Services{
+		Bindings: s.Bindings, Calendar: s.Calendar, Codes: s.Codes, Files: s.Files, Messages: s.Messages,
+		Notices: s.Notices, Safety: s.Safety, Voting: s.Voting,
+	})
+	complaints.Register(s.API, complaints.Services{
+		Complaints: s.Complaints, Files: s.Files, Identity: s.Identity,
+	})
+	surveys.Register(s.API, surveys.Services{
+		Files: s.Files, Identity: s.Identity, Surveys: s.Surveys, Voting: s.Voting,
+	})
+	spread.Register(s.API, spread.Services{
+		Codes: s.Codes, Identity: s.Identity, Messages: s.Messages, Notices: s.Notices, Privacy: s.Privacy,
+		Surveys: s.Surveys, Voting: s.Voting,
+	})
+	lifts.Register(s.API, lifts.Services{
+		Files: s.Files, Lifts: s.Lifts,
+	})
+	funds.Register(s.API, funds.Services{
+		Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts, Notices: s.Notices,
+	})
+	projects.Register(s.API, projects.Services{
+		Committees: s.Committees, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Notices: s.Notices,
+		Projects: s.Projects, Reporting: s.Reporting, Schemes: s.Schemes, Voting: s.Voting,
+	})
+	committees.Register(s.API, committees.Services{
+		Committees: s.Committees, Files: s.Files, Projects: s.Projects,
+	})
+	corrections.Register(s.API, corrections.Services{
+		Assessment: s.Assessment, Complaints: s.Complaints, Corrections: s.Corrections, Files: s.Files,
+		Lifts: s.Lifts, Notices: s.Notices, Privacy: s.Privacy, Projects: s.Projects, Voting: s.Voting,
+	})
+	endings.Register(s.API, endings.Services{
+		Endings: s.Endings, Files: s.Files,
+	})
+	reports.Register(s.API, reports.Services{
+		Assessment: s.Assessment, Files: s.Files, Jobs: s.Jobs, Registry: s.Registry, Reporting: s.Reporting,
+	})
+	accounts.Register(s.API, accounts.Services{
+		Audit: s.Audit, AuditTrail: s.AuditTrail, County: s.County, Endings: s.Endings, Files: s.Files,
+		Identity: s.Identity, Privacy: s.Privacy,
+	})
+	system.Register(s.API, system.Services{
+		County: s.County, PhoneChecks: s.PhoneChecks, Practice: s.Practice, System: s.System, Texting: s.Texting,
+	})
+	public.Register(s.API, public.Services{
+		Codes: s.Codes, Desk: s.Desk, Identity: s.Identity, Lifts: s.Lifts, Notices: s.Notices,
+		PhoneChecks: s.PhoneChecks, Registry: s.Registry, Safety: s.Safety, Surveys: s.Surveys, System: s.System,
+		Voting: s.Voting,
+	}, s.handleEvent)
+	s.API.Engine().GET("/healthz", answerAlive)
+	s.API.Engine().GET("/readyz", s.serveReady)
+	s.API.Engine().GET("/d/:scene", s.serveDoorPage)
+}

@@ -1,0 +1,75 @@
+package server
+
+import (
+	"gongdi/internal/files"
+	"gongdi/internal/wechat"
+	"gongdi/service/assessment"
+	"gongdi/service/audit"
+	"gongdi/service/calendar"
+	"gongdi/service/committees"
+	"gongdi/service/complaints"
+	"gongdi/service/corrections"
+	"gongdi/service/county"
+	"gongdi/service/doorcode"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/identity"
+	"gongdi/service/jobs"
+	"gongdi/service/lifts"
+	"gongdi/service/messages"
+	"gongdi/service/notices"
+	"gongdi/service/phonecheck"
+	"gongdi/service/practice"
+	"gongdi/service/privacy"
+	"gongdi/service/projects"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/registry/importing"
+	"gongdi/service/registry/representation"
+	"gongdi/service/reporting"
+	"gongdi/service/safety"
+	"gongdi/service/schemes"
+	"gongdi/service/sms"
+	"gongdi/service/surveys"
+	"gongdi/service/system"
+	"gongdi/service/voting"
+	"gongdi/service/voting/texting"
+)
+
+// Services are all that calls are answered from, each made once by New.
+type Services struct {
+	Assessment      *assessment.Service
+	Audit           *audit.Log
+	AuditTrail      *reporting.AuditTrail
+	Calendar        *calendar.Service
+	Codes           *doorcode.Service
+	Committees      *committees.Service
+	Complaints      *complaints.Service
+	Corrections     *corrections.Service
+	County          *county.Service
+	Desk            *wechat.PushReceiver
+	Endings         *endings.Service
+	Files           *files.Service
+	Funds           *funds.Service
+	Identity        *identity.Service
+	Jobs            *jobs.Service
+	Practice        *practice.Service
+	Privacy         *privacy.Service
+	Lifts           *lifts.Service
+	Messages        *messages.Service
+	Notices         *notices.Service
+	PhoneChecks     *phonecheck.Service
+	Projects        *projects.Service
+	Registry        *registry.Service
+	Imports         *importing.Service
+	Bindings        *binding.Service
+	Representations *representation.Service
+	Reporting       *reporting.Service
+	Safety          *safety.Service
+	Schemes         *schemes.Service
+	SMS             *sms.Service
+	Surveys         *surveys.Service
+	System          *system.Service
+	Texting         *texting.Service
+	Voting          *voting.Service
+}

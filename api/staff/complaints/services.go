@@ -1,0 +1,14 @@
+package complaints
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/complaints"
+	"gongdi/service/identity"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Complaints *complaints.Service
+	Files      *files.Service
+	Identity   *identity.Service
+}

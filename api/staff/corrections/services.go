@@ -1,0 +1,26 @@
+package corrections
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/assessment"
+	"gongdi/service/complaints"
+	"gongdi/service/corrections"
+	"gongdi/service/lifts"
+	"gongdi/service/notices"
+	"gongdi/service/privacy"
+	"gongdi/service/projects"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Assessment  *assessment.Service
+	Complaints  *complaints.Service
+	Corrections *corrections.Service
+	Files       *files.Service
+	Lifts       *lifts.Service
+	Notices     *notices.Service
+	Privacy     *privacy.Service
+	Projects    *projects.Service
+	Voting      *voting.Service
+}

@@ -1,0 +1,12 @@
+package endings
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/endings"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Endings *endings.Service
+	Files   *files.Service
+}

@@ -1,0 +1,18 @@
+package funds
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/lifts"
+	"gongdi/service/notices"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Endings *endings.Service
+	Files   *files.Service
+	Funds   *funds.Service
+	Lifts   *lifts.Service
+	Notices *notices.Service
+}

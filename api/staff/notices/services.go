@@ -1,0 +1,24 @@
+package notices
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/calendar"
+	"gongdi/service/doorcode"
+	"gongdi/service/messages"
+	"gongdi/service/notices"
+	"gongdi/service/registry/binding"
+	"gongdi/service/safety"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Bindings *binding.Service
+	Calendar *calendar.Service
+	Codes    *doorcode.Service
+	Files    *files.Service
+	Messages *messages.Service
+	Notices  *notices.Service
+	Safety   *safety.Service
+	Voting   *voting.Service
+}

@@ -1,0 +1,26 @@
+package projects
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/committees"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/notices"
+	"gongdi/service/projects"
+	"gongdi/service/reporting"
+	"gongdi/service/schemes"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Committees *committees.Service
+	Endings    *endings.Service
+	Files      *files.Service
+	Funds      *funds.Service
+	Notices    *notices.Service
+	Projects   *projects.Service
+	Reporting  *reporting.Service
+	Schemes    *schemes.Service
+	Voting     *voting.Service
+}

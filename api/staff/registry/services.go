@@ -1,0 +1,28 @@
+package registry
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/complaints"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/registry"
+	"gongdi/service/registry/binding"
+	"gongdi/service/registry/importing"
+	"gongdi/service/registry/representation"
+	"gongdi/service/reporting"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Bindings        *binding.Service
+	Complaints      *complaints.Service
+	Endings         *endings.Service
+	Files           *files.Service
+	Funds           *funds.Service
+	Imports         *importing.Service
+	Registry        *registry.Service
+	Reporting       *reporting.Service
+	Representations *representation.Service
+	Voting          *voting.Service
+}

@@ -1,0 +1,55 @@
+package spread
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/voting"
+)
+
+// mailingsBody counts whom automatic messages reached. A count is absent where there are no such messages, or
+// where they are older than the retention period and so erased.
+type mailingsBody struct {
+	All     *messages.Split `json:"all,omitempty" doc:"of a vote its notice and reminders together, by voter"`
+	Pending *messages.Split `json:"pending,omitempty" doc:"of an open vote: those of all who have not taken part"`
+	Result  *messages.Split `json:"result,omitempty" doc:"the message of a vote's result or cancellation"`
+}
+
+func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
+	_ *SpreadPath) (*api.Body[mailingsBody], error) {
+	mailings, err := h.Voting.ReadMailings(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	return h.splitMailings(ctx, mailings)
+}
+
+// splitOneMessage returns the handler for a thing that has one message.
+func splitOneMessage[T any](h *handlers, read func(context.Context, model.Caller, T) (*messages.Mailing, error),
+) func(context.Context, T, *SpreadPath) (*api.Body[mailingsBody], error) {
+	return func(ctx context.Context, thing T, _ *SpreadPath) (*api.Body[mailingsBody], error) {
+		mailing, err := read(ctx, api.Caller(ctx), thing)
+		if err != nil {
+			return nil, err
+		}
+		return h.splitMailings(ctx, voting.Mailings{All: mailing})
+	}
+}
+
+func (h *handlers) splitMailings(ctx context.Context, of voting.Mailings) (*api.Body[mailingsBody], error) {
+	retention := h.Privacy.Retention
+	var splits [3]*messages.Split
+	for i, mailing := range []*messages.Mailing{of.All, of.Pending, of.Result} {
+		if mailing == nil || retention > 0 && h.Messages.Now().Sub(mailing.Since) > retention {
+			continue
+		}
+		split, err := h.Messages.SplitMailing(h.Messages.DB.Read(ctx), *mailing)
+		if err != nil {
+			return nil, err
+		}
+		splits[i] = &split
+	}
+	return api.Answer(mailingsBody{All: splits[0], Pending: splits[1], Result: splits[2]}), nil
+}

@@ -1,0 +1,173 @@
+// Package spread serves the office's routes that spread word of a vote, notice or survey: posters and reminders.
+package spread
+
+import (
+	"context"
+	"io"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/doorcode"
+	"gongdi/service/identity"
+	"gongdi/service/registry"
+	"gongdi/service/voting/doors"
+)
+
+// spread helps to spread word of a thing whose routes lie under a path: what
+// it says, and who has still to be reminded.
+type spread[T any] struct {
+	path, tag string
+	right     model.Right
+	load      api.Loader[T]
+	doorText  func(context.Context, T) (doorcode.DoorText, error)
+	toRemind  func(ctx context.Context, thing T, of registry.DoorFilter) ([]document.Reminder, int64, error)
+	messages  func(context.Context, T, *SpreadPath) (*api.Body[mailingsBody], error)
+}
+
+type handlers struct{ Services }
+
+// Register declares the routes of this package.
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
+	registerSpread(h, a, spread[*model.Motion]{
+		path: "/motions/{id}", tag: "表决管理", right: model.ReadVoters, load: api.ByID(h.Voting.FindForStaff),
+		messages: h.splitMotionMessages,
+		doorText: func(_ context.Context, m *model.Motion) (doorcode.DoorText, error) {
+			return h.Voting.Doors.DoorText(m)
+		},
+		toRemind: func(ctx context.Context, m *model.Motion, of registry.DoorFilter) ([]document.Reminder, int64, error) {
+			return h.Voting.Doors.ToRemind(ctx, api.Caller(ctx), m,
+				doors.Query{Building: of.Building, Unit: of.Unit, Offset: of.Offset, Limit: of.Limit})
+		},
+	})
+	registerSpread(h, a, spread[*model.Notice]{
+		path: "/notices/{id}", tag: staff.NoticesTag, right: model.ReadNotices, load: api.ByID(h.Notices.FindReadable),
+		messages: splitOneMessage(h, h.Notices.ReadMailing),
+		doorText: func(ctx context.Context, n *model.Notice) (doorcode.DoorText, error) {
+			text, err := h.Notices.DoorText(ctx, n)
+			if err == nil {
+				text.Title, err = h.Voting.MarkNoticeTitle(ctx, n)
+			}
+			return text, err
+		},
+		toRemind: func(ctx context.Context, n *model.Notice, of registry.DoorFilter) ([]document.Reminder, int64, error) {
+			return h.Notices.ToRemind(ctx, api.Caller(ctx), n, of)
+		},
+	})
+	registerSpread(h, a, spread[*model.Survey]{
+		path: "/surveys/{id}", tag: staff.SurveysTag, right: model.EnterSurveys, load: api.ByID(h.Surveys.FindReadable),
+		messages: splitOneMessage(h, h.Surveys.ReadMailing),
+		doorText: func(_ context.Context, v *model.Survey) (doorcode.DoorText, error) { return h.Surveys.DoorText(v) },
+		toRemind: func(ctx context.Context, v *model.Survey, of registry.DoorFilter) ([]document.Reminder, int64, error) {
+			return h.Surveys.ToRemind(ctx, api.Caller(ctx), v, of)
+		},
+	})
+}
+
+// registerSpread puts the endpoints under a thing.
+func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
+	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/kit", s.tag,
+		"a ready-made text with its link, for the stairwell's chat group", s.right)), s.makeKit(h.Codes))
+	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/poster.pdf", s.tag, "a poster with the code, A4", s.right)),
+		s.writePoster(h.Codes))
+	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/reminders", s.tag,
+		"doors still to be reminded, in walking order; the grid sees its own buildings", s.right)), s.listReminders)
+	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/reminders.xlsx", s.tag,
+		"doors still to be reminded, as a workbook for who looks after a building", s.right)), s.reminderBook(h.Identity))
+	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/messages", s.tag,
+		"households by how its messages reached them", s.right)), s.messages)
+}
+
+// SpreadPath names what word is spread of.
+type SpreadPath struct {
+	ID string `path:"id"`
+}
+
+func filterPage(d staff.SpreadDoors, offset, limit int) registry.DoorFilter {
+	return registry.DoorFilter{Building: d.Building, Unit: d.Unit, Page: registry.Page{Offset: offset, Limit: limit}}
+}
+
+type kitBody struct {
+	Text  string `json:"text"`
+	Link  string `json:"link" doc:"opens the mini-program for 30 days; empty while none can be made"`
+	Scene string `json:"scene"`
+}
+
+func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *SpreadPath) (*api.Body[kitBody], error) {
+	return func(ctx context.Context, thing T, _ *SpreadPath) (*api.Body[kitBody], error) {
+		w, err := s.doorText(ctx, thing)
+		if err != nil {
+			return nil, err
+		}
+		kit, err := codes.KitOf(ctx, w)
+		if err != nil {
+			return nil, err
+		}
+		return api.Answer(kitBody(kit)), nil
+	}
+}
+
+func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *SpreadPath) (*api.File, error) {
+	return func(ctx context.Context, thing T, in *SpreadPath) (*api.File, error) {
+		w, err := s.doorText(ctx, thing)
+		if err != nil {
+			return nil, err
+		}
+		return api.Save("application/pdf", "poster-"+in.ID+".pdf",
+			func(out io.Writer) error { return codes.Poster(ctx, w, out) })
+	}
+}
+
+type reminderBody struct {
+	Estate   string `json:"estate,omitempty" doc:"of notices and surveys, which may go to several estates"`
+	Building string `json:"building"`
+	Unit     string `json:"unit"`
+	Homes    string `json:"homes"`
+	Who      string `json:"owners_masked,omitempty"`
+}
+
+func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
+	SpreadPath
+	api.Page
+	staff.SpreadDoors
+}) (*api.Body[api.List[reminderBody]], error) {
+	rows, total, err := s.toRemind(ctx, thing, filterPage(in.SpreadDoors, in.Offset(), in.PageSize))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(api.ListOf(rows, total, func(r document.Reminder) reminderBody { return reminderBody(r) })), nil
+}
+
+type reminderBookIn struct {
+	SpreadPath
+	staff.SpreadDoors
+}
+
+// doorsAtOnce is how many doors are read for a workbook at a time.
+const doorsAtOnce = 1000
+
+func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, T, *reminderBookIn) (*api.File, error) {
+	return func(ctx context.Context, thing T, in *reminderBookIn) (*api.File, error) {
+		var all []document.Reminder
+		for {
+			rows, total, err := s.toRemind(ctx, thing, filterPage(in.SpreadDoors, len(all), doorsAtOnce))
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, rows...)
+			if len(rows) == 0 || int64(len(all)) >= total {
+				break
+			}
+		}
+		from, err := makers.Maker(ctx, api.Caller(ctx))
+		if err != nil {
+			return nil, err
+		}
+		return api.Save(staff.WorkbookType, "reminders-"+in.ID+".xlsx",
+			func(w io.Writer) error { return document.WriteReminders(w, all, from) })
+	}
+}
+
+func (s spread[T]) under(r api.Route) api.RouteOn[T] { return api.On(r, s.load) }

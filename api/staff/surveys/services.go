@@ -1,0 +1,16 @@
+package surveys
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/identity"
+	"gongdi/service/surveys"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Files    *files.Service
+	Identity *identity.Service
+	Surveys  *surveys.Service
+	Voting   *voting.Service
+}

@@ -1,0 +1,18 @@
+package system
+
+import (
+	"gongdi/service/county"
+	"gongdi/service/phonecheck"
+	"gongdi/service/practice"
+	"gongdi/service/system"
+	"gongdi/service/voting/texting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	County      *county.Service
+	PhoneChecks *phonecheck.Service
+	Practice    *practice.Service
+	System      *system.Service
+	Texting     *texting.Service
+}

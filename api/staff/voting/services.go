@@ -1,0 +1,20 @@
+package voting
+
+import (
+	"gongdi/internal/files"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+	"gongdi/service/reporting"
+	"gongdi/service/voting"
+	"gongdi/service/voting/texting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Endings   *endings.Service
+	Files     *files.Service
+	Registry  *registry.Service
+	Reporting *reporting.Service
+	Texting   *texting.Service
+	Voting    *voting.Service
+}
