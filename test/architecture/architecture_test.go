@@ -60,6 +60,7 @@ var layers = [][]string{
 	{"api"},
 	{"api/body"},
 	{"api/body/schemebody", "api/body/surveybody"},
+	{"api/body/votebody"},
 	{"api/resident", "api/staff", "api/public"},
 	{"api/staff/voting", "api/staff/funds", "api/staff/notices", "api/staff/complaints", "api/staff/surveys",
 		"api/staff/lifts", "api/staff/reports", "api/staff/accounts", "api/staff/system", "api/staff/endings",
