@@ -12,12 +12,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/gin-gonic/gin"
 
-	"gongdi/api/reference"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/evidence"
@@ -93,7 +91,7 @@ func spellType(t reflect.Type) string {
 }
 
 // Description is what Document writes, for whoever holds answers against it.
-func (a *API) Description() *huma.OpenAPI { return a.huma.OpenAPI() }
+func (a *API) Description() *huma.OpenAPI { return a.catalog.huma.OpenAPI() }
 
 var (
 	shortValue = regexp.MustCompile(`\[(\n *".*",?)+\n *\]|\{\n.*\n *\}`)
@@ -104,7 +102,7 @@ var (
 // lists of strings and objects of one member.
 func (a *API) Document() ([]byte, error) {
 	var text bytes.Buffer
-	compact, err := a.document()
+	compact, err := a.catalog.document()
 	if err == nil {
 		err = json.Indent(&text, compact, "", " ")
 	}
@@ -116,15 +114,8 @@ func (a *API) Document() ([]byte, error) {
 }
 
 func (a *API) serveDocument() {
-	// Made once, when all routes are there, and without the indent.
-	a.document = sync.OnceValues(func() ([]byte, error) {
-		if err := reference.Apply(a.huma.OpenAPI()); err != nil {
-			return nil, err
-		}
-		return json.Marshal(a.huma.OpenAPI())
-	})
 	a.engine.GET("/openapi.json", func(c *gin.Context) {
-		text, err := a.document()
+		text, err := a.catalog.document()
 		if err != nil {
 			writeProblem(c, problemOf(c.Request.Context(), err))
 			return
@@ -142,7 +133,7 @@ func (a *API) describeResponses(r Route, out reflect.Type) map[string]*huma.Resp
 	all := map[string]*huma.Response{"default": {Ref: "#/components/responses/Problem"}}
 	status := strconv.Itoa(cmp.Or(r.Status, http.StatusOK))
 	if encoded, ok := reflect.Zero(out).Interface().(EncodedAnswer); ok {
-		schema := a.huma.OpenAPI().Components.Schemas.Schema(encoded.BodyType(), true, "")
+		schema := a.Description().Components.Schemas.Schema(encoded.BodyType(), true, "")
 		all[status] = &huma.Response{Content: map[string]*huma.MediaType{"application/json": {Schema: schema}}}
 	}
 	if out == reflect.TypeFor[File]() || out == reflect.TypeFor[Stream]() {
@@ -184,7 +175,7 @@ var sharedParameters = []string{"id", "file_id", "voter_id", "property_id", "pag
 // shareParameters puts a reference where a route has one of the shared
 // parameters as all others have it.
 func (a *API) shareParameters(r Route) {
-	doc := a.huma.OpenAPI()
+	doc := a.Description()
 	item := doc.Paths[r.Path]
 	operation := map[string]*huma.Operation{
 		http.MethodGet: item.Get, http.MethodPost: item.Post, http.MethodPut: item.Put, http.MethodPatch: item.Patch,

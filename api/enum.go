@@ -8,12 +8,12 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// FillEnums puts the codes of a closed list where a field names it: the tag
+// fillEnums puts the codes of a closed list where a field names it: the tag
 // enum:"@choice" stands for all codes of the list choice. It is called once, when
 // all routes are there.
-func (a *API) FillEnums(lists map[string][]string) error {
+func (a *API) fillEnums(lists map[string][]string) error {
 	f := enumFiller{lists: lists}
-	doc := a.huma.OpenAPI()
+	doc := a.Description()
 	for _, schema := range doc.Components.Schemas.Map() {
 		f.fillSchema(schema)
 	}

@@ -94,7 +94,7 @@ func (c *call) describeETag() {
 	if draftKindOf(c.route) == nil || c.route.Method == http.MethodDelete {
 		return
 	}
-	for status, response := range c.operation.Responses {
+	for status, response := range c.api.catalog.operations[c.id].described.Responses {
 		if strings.HasPrefix(status, "2") {
 			response.Headers = map[string]*huma.Param{"ETag": {
 				Description: "the draft's version, for If-Match", Schema: &huma.Schema{Type: huma.TypeString},

@@ -4,11 +4,11 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// AcceptNullLists lets requests send null for a list, as Go and Java clients do for an empty
+// acceptNullLists lets requests send null for a list, as Go and Java clients do for an empty
 // one. A required list that must not be empty stays refused, and no list of a response
 // becomes nullable. It is called once, when all routes are there.
-func (a *API) AcceptNullLists() {
-	doc := a.huma.OpenAPI()
+func (a *API) acceptNullLists() {
+	doc := a.Description()
 	inRequests, inResponses := map[*huma.Schema]bool{}, map[*huma.Schema]bool{}
 	for _, item := range doc.Paths {
 		for _, operation := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
@@ -55,7 +55,7 @@ func (a *API) collectSchemas(s *huma.Schema, into map[*huma.Schema]bool) {
 	}
 	into[s] = true
 	if s.Ref != "" {
-		a.collectSchemas(a.huma.OpenAPI().Components.Schemas.SchemaFromRef(s.Ref), into)
+		a.collectSchemas(a.Description().Components.Schemas.SchemaFromRef(s.Ref), into)
 	}
 	a.collectSchemas(s.Items, into)
 	if values, ok := s.AdditionalProperties.(*huma.Schema); ok {

@@ -4,6 +4,7 @@ package apitest
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"io"
@@ -47,6 +48,7 @@ type App struct {
 	*server.Server
 	T      testing.TB
 	URL    string
+	Client *http.Client // nil for the default one
 	Wechat *standin.Platform
 	Texts  *smsstandin.Provider
 	// KeyFile opens what is sealed in the server's database.
@@ -65,11 +67,28 @@ func Each(t *testing.T, test func(t *testing.T, h *App)) {
 // SQLite starts a server on the embedded engine alone.
 func SQLite(t testing.TB) *App { return Open(t, dbtest.SQLite(t), nil) }
 
-// Open starts a server on a database, with the limits that are given.
+// Start is where the clock of a test server begins, so that a test sees the same days whenever it runs:
+// a Monday morning with no holiday for eleven weeks.
+var Start = time.Date(2026, time.October, 12, 10, 0, 0, 0, time.FixedZone("+08", 8*60*60))
+
+// Open starts a server on a database, with the limits that are given. Its clock runs from Start.
 func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
+	t.Helper()
+	return openAt(t, db, limits, time.Until(Start))
+}
+
+// OpenAtPresent starts a server on the real clock, for a database that a process of the program serves too.
+func OpenAtPresent(t testing.TB, db *store.DB) *App {
+	t.Helper()
+	return openAt(t, db, nil, 0)
+}
+
+func openAt(t testing.TB, db *store.DB, limits api.Limiter, ahead time.Duration) *App {
 	t.Helper()
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	h := &App{T: t}
+	h.Wait(ahead)
+	db.SetClock(h.Now)
 	settings := config.Settings{
 		Env: config.Development, Area: Street + " 鼓场街道", County: "520523 金沙县", NoticeDays: 15, CountingDays: 3,
 		BuiltUntil: 2000, SMSAnyHour: true,
@@ -102,6 +121,7 @@ func Open(t testing.TB, db *store.DB, limits api.Limiter) *App {
 		identity.NamedArea{Code: "520523", Name: "金沙县"}, identity.NamedArea{Code: Street, Name: "鼓场街道"}))
 	web := httptest.NewServer(h.API.Handler())
 	t.Cleanup(web.Close)
+	h.Client = web.Client() // a parallel test's end closes the default client's connections
 	h.URL, h.Safety.Public = web.URL, web.URL
 	Check(t, h.Wechat.PushTo(context.Background(), h.URL+"/api/v1/public/wechat/push"))
 	return h
@@ -188,7 +208,7 @@ func (h *App) Do(method, token, path string, body any, header ...string) Answer 
 	for i := 0; i+1 < len(header); i += 2 {
 		request.Header.Set(header[i], header[i+1])
 	}
-	response, err := http.DefaultClient.Do(request)
+	response, err := cmp.Or(h.Client, http.DefaultClient).Do(request)
 	Check(h.T, err)
 	defer response.Body.Close()
 	raw, err := io.ReadAll(response.Body)

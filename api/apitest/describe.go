@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -70,32 +71,44 @@ func (h *App) checkErrorIsListed(operationID, code string) {
 // operationOf finds the call that answers an address; one without placeholders
 // goes before one with.
 func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
+	indexOnce.Do(func() {
+		for _, o := range reference.IndexOperations(doc) {
+			template := strings.Split(o.Path, "/")
+			key := shape{o.Method, len(template)}
+			index[key] = append(index[key], candidate{template, o})
+		}
+	})
 	var best *huma.Operation
 	parts := strings.Split(path, "/")
-	for template, item := range doc.Paths {
-		if !matchesTemplate(template, parts) {
-			continue
-		}
-		operation := map[string]*huma.Operation{
-			http.MethodGet: item.Get, http.MethodPost: item.Post, http.MethodPut: item.Put, http.MethodPatch: item.Patch,
-			http.MethodDelete: item.Delete,
-		}[method]
-		if operation != nil && (best == nil || strings.Count(template, "{") < strings.Count(best.Path, "{")) {
-			best = operation
+	for _, c := range index[shape{method, len(parts)}] {
+		if matchesTemplate(c.template, parts) && (best == nil || strings.Count(c.Path, "{") < strings.Count(best.Path, "{")) {
+			best = c.Operation
 		}
 	}
 	return best
 }
 
-func matchesTemplate(template string, parts []string) bool {
-	if strings.Count(template, "/")+1 != len(parts) {
-		return false
-	}
-	for t := range strings.SplitSeq(template, "/") {
-		if t != parts[0] && !strings.HasPrefix(t, "{") {
+// index holds the operations, which all servers of a process share, by their method and number of path segments.
+var (
+	index     = map[shape][]candidate{}
+	indexOnce sync.Once
+)
+
+type shape struct {
+	method   string
+	segments int
+}
+
+type candidate struct {
+	template []string
+	*huma.Operation
+}
+
+func matchesTemplate(template, parts []string) bool {
+	for i, t := range template {
+		if t != parts[i] && !strings.HasPrefix(t, "{") {
 			return false
 		}
-		parts = parts[1:]
 	}
 	return true
 }

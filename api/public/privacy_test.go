@@ -9,6 +9,7 @@ import (
 )
 
 func TestThePrivacyNoticeNamesWhatIsKeptAndTheOfficesPeriod(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	before := h.Get("", "/api/v1/public/privacy").Want(http.StatusOK)
 	for _, want := range []string{"投诉报修", "录音", "异议", "问卷", "认缴", "内容安全检查", "备份", "面积可能暴露", "办结后3年"} {
@@ -25,6 +26,7 @@ func TestThePrivacyNoticeNamesWhatIsKeptAndTheOfficesPeriod(t *testing.T) {
 }
 
 func TestThePrivacyNoticeIsForEveryone(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	notice := h.Get("", "/api/v1/public/privacy").Want(http.StatusOK)
 	if notice.Text("version") == "" || !strings.Contains(notice.Text("text"), "金沙县鼓场街道办事处") {

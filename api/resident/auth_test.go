@@ -11,6 +11,7 @@ import (
 )
 
 func TestLoggingInWithWechat(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		code := map[string]any{"code": h.Wechat.LoginCode("openid-li")}
 		entered := h.Post("", "/api/v1/auth/wechat", code).Want(http.StatusOK)
@@ -35,6 +36,7 @@ func TestLoggingInWithWechat(t *testing.T) {
 }
 
 func TestWithoutThePlatformNobodyLogsIn(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	apitest.Check(t, h.Wechat.Fail(standin.Fault{Path: "/sns/jscode2session", Errcode: -1, Times: 10}))
 	refused := h.Post("", "/api/v1/auth/wechat", map[string]any{"code": h.Wechat.LoginCode("openid-li")})
@@ -45,6 +47,7 @@ func TestWithoutThePlatformNobodyLogsIn(t *testing.T) {
 }
 
 func TestDevicesAreListedAndLoggedOut(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		lost, kept, theirs := h.Resident("openid-li"), h.Resident("openid-li"), h.Resident("openid-wang")
 		list := h.Get(kept, "/api/v1/me/sessions").Want(http.StatusOK)
@@ -71,6 +74,7 @@ func TestDevicesAreListedAndLoggedOut(t *testing.T) {
 }
 
 func TestAResidentIsLoggedOutAfterThirtyDaysUnused(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Resident("openid-li")
 	h.Wait(30 * 24 * time.Hour)

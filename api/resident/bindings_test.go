@@ -42,6 +42,7 @@ func asked(h *apitest.App, property, name, last6 string) map[string]any {
 }
 
 func TestFindingOnesHomeTellsNothingOfOwners(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	street(t, h)
 	token := h.Resident("openid-li")
@@ -62,6 +63,7 @@ func TestFindingOnesHomeTellsNothingOfOwners(t *testing.T) {
 }
 
 func TestBindingAHome(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		street(t, h)
 		token := h.Resident("openid-li")
@@ -96,6 +98,7 @@ func TestBindingAHome(t *testing.T) {
 }
 
 func TestWhatDoesNotMatchIsNotTold(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	street(t, h)
 	token := h.Resident("openid-li")
@@ -126,6 +129,7 @@ func TestWhatDoesNotMatchIsNotTold(t *testing.T) {
 }
 
 func TestTheCommunityDecidesWhatIsPending(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		staff := street(t, h)
 		token := h.Resident("openid-zhao")

@@ -22,6 +22,7 @@ var update = flag.Bool("update", false, "write the golden files anew")
 const golden = "../../docs/openapi.json"
 
 func TestTheDescriptionIsAsPublished(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	got, err := h.API.Document()
 	apitest.Check(t, err)
@@ -40,6 +41,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 }
 
 func TestTheDescriptionIsSound(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	served := h.Get("", "/openapi.json").Want(http.StatusOK)
 	if len(served.Raw) > 1350*len(h.API.Routes()) { // bytes a route; shared schemas are not repeated
@@ -58,6 +60,7 @@ func TestTheDescriptionIsSound(t *testing.T) {
 
 // TestWhoeverOfTheOfficeIsShownHasAName looks for ids of accounts without a name beside them.
 func TestWhoeverOfTheOfficeIsShownHasAName(t *testing.T) {
+	t.Parallel()
 	for name, schema := range apitest.SQLite(t).API.Description().Components.Schemas.Map() {
 		if strings.HasSuffix(name, "Request") {
 			continue
@@ -81,6 +84,7 @@ func TestWhoeverOfTheOfficeIsShownHasAName(t *testing.T) {
 // TestClosedListsOfWordsAreDescribed looks for words that programs compare: each is one
 // of a list, or its description says what else it is.
 func TestClosedListsOfWordsAreDescribed(t *testing.T) {
+	// Not parallel: it reads the source's descriptions before another test adds those of the reference.
 	compared := []string{"status", "state", "role", "relation", "use", "area_source", "document_kind", "danger", "outcome",
 		"participation", "choice", "channel", "kind", "type", "step", "subject", "source", "ground", "contributor", "nature",
 		"verdict", "stage", "mode", "gate", "aspect", "indicator", "allowed", "needs", "reasons", "rights", "by", "result",
@@ -97,6 +101,7 @@ func TestClosedListsOfWordsAreDescribed(t *testing.T) {
 }
 
 func TestTheDocumentationNeedsNoOutsideHost(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	page := h.Get("", "/docs").Want(http.StatusOK)
 	for _, sign := range []string{"http://", "https://", "//cdn", `="//`} {

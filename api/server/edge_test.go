@@ -13,6 +13,7 @@ import (
 )
 
 func TestWhatIsNoCallIsAProblemToo(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Resident("r")
 	for _, c := range []struct {
@@ -64,7 +65,7 @@ func TestWhatIsNoCallIsAProblemToo(t *testing.T) {
 // TestWhoeverSendsALargeBodyReadsTheAnswer sends files that are refused before or
 // while they are read.
 func TestWhoeverSendsALargeBodyReadsTheAnswer(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	h.Upload("no-token", "/api/v1/files", "a.png", make([]byte, 15<<20)).Code(http.StatusUnauthorized, "token_invalid")
 	h.Upload(h.Resident("r"), "/api/v1/files", "a.png", make([]byte, 30<<20)).Code(http.StatusRequestEntityTooLarge,
@@ -72,6 +73,7 @@ func TestWhoeverSendsALargeBodyReadsTheAnswer(t *testing.T) {
 }
 
 func TestAnAnswerIsGuarded(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	answer := h.Get("", "/api/v1/public/privacy").Want(http.StatusOK)
 	for name, want := range map[string]string{
@@ -88,6 +90,7 @@ func TestAnAnswerIsGuarded(t *testing.T) {
 }
 
 func TestHealth(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		h.Get("", "/healthz").Want(http.StatusOK)
 		h.Get("", "/readyz").Want(http.StatusOK)
@@ -98,6 +101,7 @@ func TestHealth(t *testing.T) {
 }
 
 func TestWhoeverAsksTooOftenIsToldWhenToTryAgain(t *testing.T) {
+	t.Parallel()
 	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(2))
 	known := h.Resident("somebody")
 	var refused apitest.Answer
@@ -117,6 +121,7 @@ func TestWhoeverAsksTooOftenIsToldWhenToTryAgain(t *testing.T) {
 // TestWrongFieldsAreNamedInPlainWords holds each place and its sentence, which a
 // clerk reads beside the field.
 func TestWrongFieldsAreNamedInPlainWords(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	street := h.Staff(model.RoleStreet, apitest.Street)
 	for _, c := range []struct {

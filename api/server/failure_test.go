@@ -13,6 +13,7 @@ import (
 // TestAFailureOfOursSaysNothingOfItself fails routes in every way there is:
 // what answers is a sentence for people, never the error.
 func TestAFailureOfOursSaysNothingOfItself(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	for _, c := range []struct {
 		name   string

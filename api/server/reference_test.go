@@ -28,6 +28,7 @@ func readReference(t *testing.T) (*huma.OpenAPI, *reference.Texts) {
 }
 
 func TestEveryOperationOfResidentsHasOneTaskAndAChineseSummary(t *testing.T) {
+	t.Parallel()
 	doc, texts := readReference(t)
 	tasks := map[string]int{}
 	for _, task := range texts.Tasks {
@@ -50,6 +51,7 @@ func TestEveryOperationOfResidentsHasOneTaskAndAChineseSummary(t *testing.T) {
 }
 
 func TestTheMainWayHasChineseFieldsAndValidExamples(t *testing.T) {
+	t.Parallel()
 	doc, texts := readReference(t)
 	seen := map[string]bool{}
 	var checkFields func(from any)

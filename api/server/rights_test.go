@@ -8,7 +8,6 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/apitest"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 )
 
@@ -796,6 +795,7 @@ var who = map[string]string{
 
 // TestEveryRouteIsInTheTable fails for a route that nobody has thought about.
 func TestEveryRouteIsInTheTable(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	declared := map[string]bool{}
 	for _, r := range h.API.Routes() {
@@ -818,7 +818,7 @@ var parameter = regexp.MustCompile(`\{(\w+)\}`)
 // TestOnlyThoseInTheTableAreLetIn asks every route as everybody: without a
 // token, with a wrong one, as a resident, and as each role.
 func TestOnlyThoseInTheTableAreLetIn(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	tokens := map[string]string{"resident": h.Resident("somebody")}
 	for _, role := range model.Roles {

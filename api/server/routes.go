@@ -1,6 +1,9 @@
 package server
 
 import (
+	"sync"
+
+	"gongdi/api"
 	"gongdi/api/public"
 	"gongdi/api/resident"
 	"gongdi/api/staff/accounts"
@@ -19,6 +22,9 @@ import (
 	"gongdi/api/staff/system"
 	"gongdi/api/staff/voting"
 )
+
+// catalog describes the routes for every server of this process.
+var catalog = sync.OnceValue(func() *api.Catalog { return api.NewCatalog(Version) })
 
 // registerRoutes declares all routes, and hands each API package the services that it uses.
 func (s *Server) registerRoutes() {

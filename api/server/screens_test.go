@@ -51,6 +51,7 @@ var screens = map[string]string{
 }
 
 func TestEveryScreenIsFilledByThreeCallsAtMost(t *testing.T) {
+	t.Parallel()
 	there := map[string]bool{}
 	for _, r := range apitest.SQLite(t).API.Routes() {
 		there[r.Method+" "+r.Path] = true

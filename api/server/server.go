@@ -144,21 +144,19 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	}
 	s.API, err = api.New(api.Options{
 		Sessions: s.Identity, Ledger: s.Audit, Limits: o.Limits, Drafts: &drafts.Service{DB: o.DB},
-		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Version: Version,
+		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Catalog: catalog(),
 		Vault: o.Vault, Now: o.Now,
 	})
 	if err != nil {
 		return nil, err
 	}
-	s.registerRoutes()
 	codes := map[string][]string{}
 	for name, words := range Words() {
 		codes[name] = words.Codes()
 	}
-	if err := s.API.FillEnums(codes); err != nil {
+	if err := s.API.DeclareRoutes(s.registerRoutes, codes); err != nil {
 		return nil, err
 	}
-	s.API.AcceptNullLists()
 	s.serveWebLogin(o.Settings)
 	return s, servePages(s.API.Engine(), o.Settings)
 }

@@ -19,6 +19,7 @@ import (
 const goldenWords = "../../clients/words.json"
 
 func TestClientsHaveTheWordsOfThePapers(t *testing.T) {
+	t.Parallel()
 	var text bytes.Buffer
 	e := json.NewEncoder(&text)
 	e.SetEscapeHTML(false)
@@ -36,6 +37,7 @@ func TestClientsHaveTheWordsOfThePapers(t *testing.T) {
 
 // TestEveryCodeHasItsWord holds the enums of the description against the lists of words.
 func TestEveryCodeHasItsWord(t *testing.T) {
+	t.Parallel()
 	unseen := []string{"thumb", "true", "false", "any", "console", "housing_fund", "labour", "comfort_before_safety",
 		"left", "right", "wall", "annex"}
 	lists := server.Words()
@@ -98,6 +100,7 @@ func eachString(doc *huma.OpenAPI, visit func(where string, s *huma.Schema)) {
 
 // TestEveryRefusalHasItsWords: what staff may not do stands in the audit log by the route's right.
 func TestEveryRefusalHasItsWords(t *testing.T) {
+	t.Parallel()
 	for _, route := range apitest.SQLite(t).API.Routes() {
 		if route.Right == "" {
 			continue

@@ -10,7 +10,6 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongdi/api/apitest"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/service/registry/roster"
 )
@@ -45,6 +44,7 @@ func listOf(t *testing.T, homes ...[3]string) []byte {
 const imports = "/api/v1/staff/roster-imports"
 
 func TestImportingAList(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		token := h.Staff(model.RoleStreet, apitest.Street)
 		list := template(t)
@@ -84,6 +84,7 @@ func TestImportingAList(t *testing.T) {
 }
 
 func TestAListWithErrors(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	list := listOf(t, [3]string{"101", "80.5", "张某某"}, [3]string{"102", "", "李某某"}, [3]string{"", "70", "王某某"})
@@ -110,7 +111,7 @@ func TestAListWithErrors(t *testing.T) {
 }
 
 func TestFilesThatAreNoLists(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	h.Upload(token, imports, "a.xlsx", []byte("PK nothing")).Code(http.StatusUnprocessableEntity, "roster_unreadable")
@@ -129,6 +130,7 @@ func TestFilesThatAreNoLists(t *testing.T) {
 }
 
 func TestACommunityMayNotImportForAnother(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	h.Upload(h.Staff(model.RoleStreet, apitest.Street), imports, "名册.xlsx",
 		listOf(t, [3]string{"101", "80", "张某某"})).Want(http.StatusCreated)
@@ -146,6 +148,7 @@ func TestACommunityMayNotImportForAnother(t *testing.T) {
 }
 
 func TestTheTemplateAndTheMarkedCopyAreWorkbooks(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	for what, a := range map[string]apitest.Answer{
@@ -173,6 +176,7 @@ func stored(t *testing.T, h *apitest.App, token, room string) string {
 }
 
 func TestWhatTheOfficeReadsOfEstates(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	stored(t, h, token, "101")
@@ -198,6 +202,7 @@ func TestWhatTheOfficeReadsOfEstates(t *testing.T) {
 }
 
 func TestOwnersAreMaskedUnlessRevealedForAReason(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	id := stored(t, h, token, "101")
@@ -220,6 +225,7 @@ func TestOwnersAreMaskedUnlessRevealedForAReason(t *testing.T) {
 }
 
 func TestCorrectingAHome(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	path := "/api/v1/staff/properties/" + stored(t, h, token, "101")

@@ -41,6 +41,7 @@ func newAreaBodies(h *apitest.App, token string) string {
 }
 
 func TestAnOfficersFirstDay(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin := h.Staff(model.RoleAdmin, apitest.Street)
 		id := hire(h, admin, "clerk", model.RoleCommunity)
@@ -69,6 +70,7 @@ func TestAnOfficersFirstDay(t *testing.T) {
 }
 
 func TestTenWrongPasswordsLockWhateverIsTriedNext(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		hire(h, h.Staff(model.RoleAdmin, apitest.Street), "clerk", model.RoleStreet)
 		for range 10 {
@@ -84,6 +86,7 @@ func TestTenWrongPasswordsLockWhateverIsTriedNext(t *testing.T) {
 }
 
 func TestAnIdleOfficerIsLoggedOut(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	token := h.Staff(model.RoleStreet, apitest.Street)
 	h.Wait(31 * time.Minute)
@@ -91,6 +94,7 @@ func TestAnIdleOfficerIsLoggedOut(t *testing.T) {
 }
 
 func TestAnAdministratorKeepsTheAccounts(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin := h.Staff(model.RoleAdmin, apitest.Street)
 		id := hire(h, admin, "clerk", model.RoleStreet)
@@ -134,6 +138,7 @@ func TestAnAdministratorKeepsTheAccounts(t *testing.T) {
 }
 
 func TestAnAccountOfAnotherAreaIsNotThere(t *testing.T) {
+	t.Parallel()
 	h := apitest.SQLite(t)
 	above := h.Get(h.Staff(model.RoleCounty, "520523"), session).Want(http.StatusOK).Text("id")
 	admin := h.Staff(model.RoleAdmin, apitest.Street)
@@ -142,6 +147,7 @@ func TestAnAccountOfAnotherAreaIsNotThere(t *testing.T) {
 }
 
 func TestTheAuditLogIsForAuditors(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin, auditor := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleAuditor, apitest.Street)
 		id := hire(h, admin, "clerk", model.RoleStreet)

@@ -57,6 +57,7 @@ func enrol(h *apitest.App, token string) (authenticator, []any) {
 }
 
 func TestTheSecondFactorIsAskedForAndServesOnce(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		token, _ := memberOf(h, "chief", model.RoleStreet)
 		h.Post(token, "/api/v1/staff/totp/confirm", map[string]any{"code": "123456"}).Code(409, "totp_not_offered")
@@ -105,6 +106,7 @@ func TestTheSecondFactorIsAskedForAndServesOnce(t *testing.T) {
 }
 
 func TestWrongCodesLockLikeWrongPasswords(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		token, id := memberOf(h, "chief", model.RoleStreet)
 		phone, _ := enrol(h, token)
@@ -129,6 +131,7 @@ func TestWrongCodesLockLikeWrongPasswords(t *testing.T) {
 }
 
 func TestWhereItIsRequiredAnAccountWithoutItCanOnlyEnrol(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		h.Identity.RequireTOTP = true
 		token, _ := memberOf(h, "chief", model.RoleStreet)

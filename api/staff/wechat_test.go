@@ -8,6 +8,7 @@ import (
 )
 
 func TestAMemberOfStaffLogsInWithLinkedWeChat(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		const path = "/api/v1/staff/session/wechat"
 		enter := func(change map[string]any) apitest.Answer {

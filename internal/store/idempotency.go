@@ -40,7 +40,8 @@ type keyedOutcome struct {
 }
 
 func saveOutcomes(tx *gorm.DB, outcomes ...keyedOutcome) error {
-	rows, now := make([][]any, len(outcomes)), Millisecond(time.Now())
+	rows := make([][]any, len(outcomes))
+	now := tx.NowFunc()
 	for i, o := range outcomes {
 		answer, err := json.Marshal(o.outcome)
 		if err != nil {

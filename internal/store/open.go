@@ -234,6 +234,14 @@ func (d *DB) atOnce() *sql.TxOptions {
 	return options
 }
 
+// SetClock replaces the clock from which rows get the instants that no service gives them.
+// It is called before the database is used.
+func (d *DB) SetClock(now func() time.Time) {
+	stamp := func() time.Time { return Millisecond(now()) }
+	d.write.NowFunc = stamp
+	d.read.NowFunc = stamp
+}
+
 // DisableSync lets SQLite write without waiting for the disk. A power cut then may
 // tear the file: it is for a database that nobody keeps, such as a demo's.
 func (d *DB) DisableSync(ctx context.Context) error {

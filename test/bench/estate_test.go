@@ -47,7 +47,7 @@ func found(b *testing.B, address string, homes, motions int) *town {
 	db, err := store.Open(ctx, address)
 	apitest.Check(b, err)
 	b.Cleanup(func() { apitest.Check(b, db.Close()) })
-	t := &town{App: apitest.Open(b, db, nil), address: address, voters: map[string][][]string{}}
+	t := &town{App: apitest.OpenAtPresent(b, db), address: address, voters: map[string][][]string{}}
 	t.client = &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 128}}
 	t.clerk = t.Staff(model.RoleStreet, apitest.Street)
 	ids := make([]string, residents)

@@ -35,7 +35,7 @@ func (d *smsDesk) rotateKey() {
 }
 
 func TestCoOwnersGetALetterEachAfterKeyRotation(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, "")
 		d.editHome(0, object{"owners": []object{{"name": "赵甲"}, {"name": "钱乙"}}})
@@ -73,7 +73,7 @@ func TestCoOwnersGetALetterEachAfterKeyRotation(t *testing.T) {
 }
 
 func TestQueuedSMSFollowDeathsAndRollCorrections(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		n, second := smsNumber, func() string { return h.Staff(model.RoleStreet, apitest.Street) }
 		d := openSMSDesk(t, h, n(0), n(1), n(2), n(3), n(4))
@@ -99,7 +99,7 @@ func TestQueuedSMSFollowDeathsAndRollCorrections(t *testing.T) {
 }
 
 func TestOwnDataHasTheSMSToOnesNumbers(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, smsNumber(1), smsNumber(2))
 		d.enable(nil)
@@ -115,7 +115,7 @@ func TestOwnDataHasTheSMSToOnesNumbers(t *testing.T) {
 }
 
 func TestAWishForPaperReachesOfficeAndGrid(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, smsNumber(1))
 		area := d.column("SELECT area_code FROM estates")[0]

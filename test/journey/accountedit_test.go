@@ -34,7 +34,7 @@ func (a staffAccount) logIn() apitest.Answer {
 }
 
 func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		admin, token := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleGrid, apitest.Street+"001")
@@ -73,7 +73,7 @@ func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
 }
 
 func TestAnEditedAccountNeedsWhatANewOneNeeds(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		h.Identity.SecondAdmin = true
 		first, second := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleAdmin, apitest.Street)
@@ -95,7 +95,7 @@ func TestAnEditedAccountNeedsWhatANewOneNeeds(t *testing.T) {
 }
 
 func TestARetiredDepartmentNoLongerActs(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		resident, token := e.bind("tenant", e.homes[0], "tenant"), h.Department("power_supply", apitest.Street)

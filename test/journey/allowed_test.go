@@ -58,7 +58,7 @@ func (s *street) noticeOffers(token, path string, draft map[string]any) offers {
 }
 
 func TestANoticeOffersWhatIsNotRefused(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		h.Notices.Reviewed = []model.NoticeKind{model.Announcement}
@@ -88,7 +88,7 @@ func TestANoticeOffersWhatIsNotRefused(t *testing.T) {
 }
 
 func TestAProjectOffersWhatIsNotRefused(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		county, community := h.Staff(model.RoleCounty, "520523"), h.Staff(model.RoleCommunity, apitest.Street+"001")
@@ -135,7 +135,7 @@ func TestAProjectOffersWhatIsNotRefused(t *testing.T) {
 }
 
 func TestALiftPlanOffersWhatIsNotRefused(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("供电局家属院")
@@ -185,7 +185,7 @@ func TestALiftPlanOffersWhatIsNotRefused(t *testing.T) {
 }
 
 func TestAMotionOffersWhatIsNotRefused(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		draft := map[string]any{

@@ -17,7 +17,7 @@ import (
 // TestWhatLiesElsewhereIsNotThere asks every route that names a thing as a
 // member of staff of another community: whatever the body, it is not there.
 func TestWhatLiesElsewhereIsNotThere(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	s := open(t, apitest.SQLite(t))
 	motion := s.put("临江花园", nil)
 	voter, home := homeOf(s.voters(motion)[0])

@@ -56,12 +56,13 @@ func (p *submitter) submitUntilKilled(t *testing.T, server *victim, assembly str
 }
 
 func TestAKillLeavesAllAnswersOfASubmissionOrNone(t *testing.T) {
+	t.Parallel()
 	dbtest.SkipUnlessLong(t)
-	binary := buildServer(t)
+	binary := programPath(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
-		s := open(t, apitest.Open(t, db, nil))
+		s := open(t, apitest.OpenAtPresent(t, db))
 		questions, motions := make([]string, 12), make([]any, 12)
 		for i := range motions {
 			motions[i] = map[string]any{"kind": "ordinary", "title": fmt.Sprint("议题", i+1), "text": "是否同意？"}

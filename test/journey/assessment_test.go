@@ -280,7 +280,7 @@ FROM door_visits WHERE motion_id = ?`, m.ID, m.ID).Scan(&reached).Error)
 }
 
 func TestEveryFigureOfAnAssessmentIsCountedFromTheRows(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		name, from, until := lastMonth(h)
@@ -351,7 +351,7 @@ func TestEveryFigureOfAnAssessmentIsCountedFromTheRows(t *testing.T) {
 }
 
 func TestAnAssessmentFromItsWeightsToTheLastWord(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		name, from, until := lastMonth(h)
@@ -440,7 +440,7 @@ func TestAnAssessmentFromItsWeightsToTheLastWord(t *testing.T) {
 }
 
 func TestWeightsSumToAHundredAndHoldForPeriodsToCome(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	weights := map[string]any{"cases_in_time": 50, "cases_first_time": 0, "cases_satisfied": 50, "cases_kept": 0,
@@ -474,7 +474,7 @@ func TestWeightsSumToAHundredAndHoldForPeriodsToCome(t *testing.T) {
 }
 
 func TestWhatAMeetingDecidesIsFollowed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		clerk := s.desk(model.RoleStreet, "")

@@ -12,7 +12,7 @@ import (
 const auditLog = "/api/v1/staff/audit"
 
 func TestDeletingFifteenOfTwentySevenAuditLinesShows(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		auditor := h.Staff(model.RoleAuditor, apitest.Street)
@@ -33,7 +33,7 @@ func TestDeletingFifteenOfTwentySevenAuditLinesShows(t *testing.T) {
 }
 
 func TestAnAuditLineNamesItsObjectAndIsFoundByIt(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		auditor := h.Staff(model.RoleAuditor, apitest.Street)

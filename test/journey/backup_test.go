@@ -74,7 +74,7 @@ func engines() []string {
 // TestABackupDuringVotingHasEveryBallotAcknowledgedBeforeIt backs up while
 // phones vote, and restores into each engine.
 func TestABackupDuringVotingHasEveryBallotAcknowledgedBeforeIt(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -157,7 +157,7 @@ func TestABackupDuringVotingHasEveryBallotAcknowledgedBeforeIt(t *testing.T) {
 }
 
 func TestABackupThatIsNotWholeRestoresNothing(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	s := open(t, apitest.SQLite(t))
 	var file bytes.Buffer
 	s.backup(&file)
@@ -189,7 +189,7 @@ func TestABackupThatIsNotWholeRestoresNothing(t *testing.T) {
 
 // TestTheDataKeyChangesWhileTheOfficeWorks rotates, seals anew, retires.
 func TestTheDataKeyChangesWhileTheOfficeWorks(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -271,7 +271,7 @@ var onlyIndexed = []string{"staff.username", "owner.document_tail", "owner.docum
 
 // TestEveryFieldThatIsSealedIsSealedAnew finds the fields in the sources.
 func TestEveryFieldThatIsSealedIsSealedAnew(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	known := slices.Clone(onlyIndexed)
 	for _, c := range backup.Columns {
 		known = append(known, string(c.Field))

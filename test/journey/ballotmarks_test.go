@@ -173,7 +173,7 @@ func wantFinding(t *testing.T, raw []byte, file, was, is, code string) {
 }
 
 func TestAnAssemblyFromItsDraftToItsBundle(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdAssembly(nil, nil)
@@ -234,7 +234,7 @@ func TestAnAssemblyFromItsDraftToItsBundle(t *testing.T) {
 }
 
 func TestASubmissionIsStoredWholeOrNotAtAll(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdAssembly(nil, nil)
@@ -270,7 +270,7 @@ func TestASubmissionIsStoredWholeOrNotAtAll(t *testing.T) {
 }
 
 func TestNoOptionIsCountedInSightBeforeTheSeal(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdAssembly(nil, nil)
@@ -297,7 +297,7 @@ func TestNoOptionIsCountedInSightBeforeTheSeal(t *testing.T) {
 }
 
 func TestAnAssemblysPaperIsJudgedByQuestionAndAsAWhole(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdAssembly(nil, nil)
@@ -341,7 +341,7 @@ func TestAnAssemblysPaperIsJudgedByQuestionAndAsAWhole(t *testing.T) {
 }
 
 func TestChecksAndDisputesCoverTheWholeBallot(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdAssembly(fields{"paper_check": "double"}, nil)
@@ -389,7 +389,7 @@ func TestChecksAndDisputesCoverTheWholeBallot(t *testing.T) {
 }
 
 func TestATieIsEndedByALotOrAnotherVote(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		lot := fields{"drawn": []string{"F"}, "drawn_on": v.day(0), "witnesses": []string{"见证甲", "见证乙"}}
@@ -444,7 +444,7 @@ func (v *twelveOwners) decision(id string) voting.Decision {
 }
 
 func TestAnElectionAloneWithAWithdrawal(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.hold("motions", seatsQuestion)
@@ -481,7 +481,7 @@ func TestAnElectionAloneWithAWithdrawal(t *testing.T) {
 }
 
 func TestChangedSeatsAndTicksAreNotSealed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		for _, change := range []string{
@@ -497,7 +497,7 @@ func TestChangedSeatsAndTicksAreNotSealed(t *testing.T) {
 }
 
 func TestDraftsOfOptionsAndAssemblies(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		const assemblies = "/api/v1/staff/assemblies"
@@ -549,7 +549,7 @@ func TestDraftsOfOptionsAndAssemblies(t *testing.T) {
 }
 
 func TestTheStreetIsWarnedOfProxyPapersWhenTheClockSeals(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.hold("motions", withFields(rulesQuestion, fields{"count_until": v.Now().Add(11 * time.Minute)}))
@@ -567,7 +567,7 @@ func TestTheStreetIsWarnedOfProxyPapersWhenTheClockSeals(t *testing.T) {
 }
 
 func TestACorrectedRollSaysWhomThePublishedOneWouldElect(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdAssembly(nil, nil)

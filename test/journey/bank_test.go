@@ -44,7 +44,7 @@ func chosen(rows ...any) map[string]any {
 // TestABanksListBecomesReceiptsOnce goes from a list to booked money, and sends
 // the list again, an overlapping one, and one that names the rows otherwise.
 func TestABanksListBecomesReceiptsOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		first, second := m.pledge(4, nil).Want(200),
@@ -193,7 +193,7 @@ JOIN bank_rows r ON r.movement_id = m.id JOIN bank_lists l ON l.id = r.list_id`)
 // TestRowsWithoutAReferenceAreKnownByTheirFacts has two equal payments of one
 // day stay two, however often the list is sent.
 func TestRowsWithoutAReferenceAreKnownByTheirFacts(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	m := moneyOf(open(t, h), "供电局家属院")
 	id := m.pledge(4, nil).Want(200).Text("id")
@@ -225,7 +225,7 @@ func TestRowsWithoutAReferenceAreKnownByTheirFacts(t *testing.T) {
 
 // TestTheOlderNameOfASourceIsAccepted books housing_fund as hpf, by hand and from a bank list.
 func TestTheOlderNameOfASourceIsAccepted(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	m := moneyOf(open(t, apitest.SQLite(t)), "供电局家属院")
 	pledge := m.pledge(4, map[string]any{"sources": []any{source("cash", 100), source("hpf", 300)}}).Want(200).Text("id")
 	byHand := m.Post(m.clerk, "/api/v1/staff/pledges/"+pledge+"/receipts", map[string]any{

@@ -14,7 +14,7 @@ import (
 // TestEveryWorkbookSaysFromWhenItIsAndWhoMadeIt takes out whatever the office
 // can take out as a workbook.
 func TestEveryWorkbookSaysFromWhenItIsAndWhoMadeIt(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)

@@ -8,7 +8,7 @@ import (
 )
 
 func TestTheOfficeAsksWhenPeriodsEnd(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		street, path := h.Staff(model.RoleStreet, apitest.Street), "/api/v1/staff/calendar/"
 		for query, want := range map[string]string{

@@ -3,6 +3,7 @@ package journey
 import "testing"
 
 func TestTheCallListFollowsSalesAndDeaths(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		path := staffAPI + "motions/" + w.openVote()
 		ring := func(p inventedPerson) {

@@ -38,7 +38,7 @@ func (s *street) qualify(estate string) {
 }
 
 func TestTheStreetFindsItsCandidates(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "临江花园"
@@ -115,7 +115,7 @@ func TestTheStreetFindsItsCandidates(t *testing.T) {
 }
 
 func TestACandidateFallsBackWhenItsCasesAreAYearOld(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "临江花园"
@@ -147,7 +147,7 @@ func TestACandidateFallsBackWhenItsCasesAreAYearOld(t *testing.T) {
 }
 
 func TestCandidatesThatMissLessComeFirstOnPagesOfAnySize(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		before := s.Get(s.clerk, candidates).Want(200)

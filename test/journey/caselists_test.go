@@ -22,7 +22,7 @@ func (s *street) fileLiftCase() (id string) {
 }
 
 func TestEveryReplicaListsACaseAsItIsNow(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		replicas := []*complaints.Service{s.Complaints, s.secondComplaints()}
@@ -63,7 +63,7 @@ func TestEveryReplicaListsACaseAsItIsNow(t *testing.T) {
 }
 
 func TestACaseIsListedAtOnceWhileOthersReadAndFiguresAreStored(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		replica := s.secondComplaints() // the first stores the figures

@@ -10,7 +10,6 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model/rule/complaint"
 )
 
@@ -103,7 +102,7 @@ func (w *walk) status(id string) complaint.State {
 var absurd = []any{"", `{"text":5}`, `[]`, `{`, map[string]any{}, map[string]any{"text": "", "stars": 99}}
 
 func TestEveryPairOfStateAndStep(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := &walk{street: s, resident: h.Resident("somebody")}

@@ -9,7 +9,7 @@ import (
 )
 
 func TestAResidentChangesABallotThirtyTimesADay(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		h.Wait(quantity.DateOf(h.Now()).Start().Add(33 * time.Hour).Sub(h.Now())) // 09:00 tomorrow
 		s := open(t, h)

@@ -41,11 +41,11 @@ func TestOnAClusterNothingAcknowledgedIsLostWhenANodeDies(t *testing.T) {
 		rounds = 30
 	}
 	db := dbtest.Cluster(t)[0]
-	s := open(t, apitest.Open(t, db, nil))
+	s := open(t, apitest.OpenAtPresent(t, db))
 	motion := s.put("临江花园", nil)
 	var name string
 	apitest.Check(t, db.Read(t.Context()).Raw("SELECT DATABASE()").Scan(&name).Error)
-	server := &victim{t: t, binary: buildServer(t), database: "mysql:" + strings.Replace(proxy, "/", "/"+name, 1),
+	server := &victim{t: t, binary: programPath(t), database: "mysql:" + strings.Replace(proxy, "/", "/"+name, 1),
 		keyFile: s.KeyFile, settings: []string{"GONGDI_FILES=file:" + s.FilesFolder}, mayWait: true}
 	const owners = 8
 	platform, url := server.useSlowPlatform(300*time.Millisecond, owners, rounds)

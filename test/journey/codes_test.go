@@ -20,7 +20,7 @@ import (
 // TestEveryCodeIsProvoked finds each code that the program can answer with,
 // and wants a test that names it, or the refusal that carries it.
 func TestEveryCodeIsProvoked(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	codes, tests := map[string]string{}, strings.Builder{}
 	apitest.Check(t, filepath.WalkDir("../..", func(path string, entry fs.DirEntry, err error) error {
 		switch {
@@ -74,7 +74,7 @@ func refusalsIn(file *ast.File, codes map[string]string) {
 // TestRefusalsOfAVoteAreAnsweredByTheirCodes provokes over HTTP what else is
 // only provoked below it.
 func TestRefusalsOfAVoteAreAnsweredByTheirCodes(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "willingness", "paper_check": "double"})

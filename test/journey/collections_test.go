@@ -25,7 +25,6 @@ type collecting struct {
 }
 
 func eachCollecting(t *testing.T, test func(t *testing.T, c *collecting)) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
 		rows := [][]any{{"社区", "小区名称", "楼栋", "单元", "房号", "专有部分面积", "用途", "产权人"}}
@@ -134,6 +133,7 @@ func (c *collecting) inLedger(what string) string {
 }
 
 func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(t *testing.T, c *collecting) {
 		c.start(nil)
 		c.wantHomes("asked_fen", 120000, 157100, 180000, 0)
@@ -181,6 +181,7 @@ func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
 }
 
 func TestACollectionIsDraftedFrozenAndCorrected(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(_ *testing.T, c *collecting) {
 		for _, wrong := range []object{{"title": " "}, {"due_on": "2020-01-01"}, {"scope": object{"type": "unit", "id": c.estateID}},
 			{"exemptions": []object{{"property_id": "none", "reason": "低保户"}}}} {
@@ -219,6 +220,7 @@ func TestACollectionIsDraftedFrozenAndCorrected(t *testing.T) {
 }
 
 func TestACollectionRemindsOnlyOfPromises(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(_ *testing.T, c *collecting) {
 		c.start(nil)
 		c.check(c.pay(0, 100, "")).Want(200)
@@ -253,6 +255,7 @@ func TestACollectionRemindsOnlyOfPromises(t *testing.T) {
 }
 
 func TestACollectionReturnsItsRemainderInAnyOrder(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(t *testing.T, c *collecting) {
 		for _, order := range [][]int{{0, 2}, {2, 0}} {
 			c.start(nil)
@@ -296,6 +299,7 @@ func TestACollectionReturnsItsRemainderInAnyOrder(t *testing.T) {
 }
 
 func TestACollectionIsExtendedWithItsPledges(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(_ *testing.T, c *collecting) {
 		c.start(object{"due_on": c.day})
 		c.promise(0, 120000).Want(200)
@@ -307,6 +311,7 @@ func TestACollectionIsExtendedWithItsPledges(t *testing.T) {
 }
 
 func TestACollectionKeepsItsMoneyApart(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(_ *testing.T, c *collecting) {
 		first := c.start(nil)
 		c.promise(0, 120000).Want(200)
@@ -330,6 +335,7 @@ func TestACollectionKeepsItsMoneyApart(t *testing.T) {
 }
 
 func TestACollectionRefundsEachSourceTheWayItCame(t *testing.T) {
+	t.Parallel()
 	eachCollecting(t, func(_ *testing.T, c *collecting) {
 		c.start(nil)
 		fund := staffHomes + c.flats[2] + "/maintenance-fund"

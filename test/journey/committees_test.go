@@ -165,6 +165,7 @@ func wantMembers(t testing.TB, page apitest.Answer, want string) {
 const tiedTicks = "ABCDE ABCDE ABCDE ABCDE ABCDF ABCDF ABCDF ABCDF ABCEF ABCEF ABDEF AG"
 
 func TestACommitteeIsFoundedAndFiled(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		step := func(code string, body fields) apitest.Answer {
@@ -251,7 +252,7 @@ func (e *smallEstate) addCommunity() string {
 const rankedTicks = "ABCDE ABCDE ABCDE ABCDE ABCDE ABCDF ABCDF ABCDF ABCEF ABCEF ABDEF ABEFG"
 
 func TestMembersChangeAndATermEnds(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		e.hold(rankedTicks, e.election("ABCDEFG", 5, 2))
@@ -309,7 +310,7 @@ func TestMembersChangeAndATermEnds(t *testing.T) {
 }
 
 func TestOnlyOneCommitteeStands(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		enter := func() apitest.Answer {
@@ -362,7 +363,7 @@ func TestOnlyOneCommitteeStands(t *testing.T) {
 }
 
 func TestTheManagerOnRecordIsTheOneThatWon(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		hire := func(company string) apitest.Answer {
@@ -416,7 +417,7 @@ func TestTheManagerOnRecordIsTheOneThatWon(t *testing.T) {
 }
 
 func TestOnlyTheSchemeAndTheLiftThatWonHavePassed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		scheme := e.scheme(smallName, nil).Text("id")

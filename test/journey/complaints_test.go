@@ -33,7 +33,7 @@ func (s *street) steps(token, id string, names ...string) {
 }
 
 func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident, other := h.Resident("somebody"), h.Resident("somebody else")
@@ -139,7 +139,7 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 }
 
 func TestWhoLeavesNoContactIsNotFoundByTheirDoor(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		home := s.homeIn(s.estates["临江花园"])
@@ -168,7 +168,7 @@ func TestWhoLeavesNoContactIsNotFoundByTheirDoor(t *testing.T) {
 }
 
 func TestAReturnedCaseIsDesignatedInTheEnd(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident, water := h.Resident("somebody"), h.Department("water", apitest.Street)
@@ -200,7 +200,7 @@ func TestAReturnedCaseIsDesignatedInTheEnd(t *testing.T) {
 }
 
 func TestOfTwoAtOnceOneWinsAndTheOtherIsTold(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		clerks := []string{s.clerk, h.Staff(model.RoleStreet, apitest.Street)}
@@ -240,7 +240,7 @@ func (s *street) race(id, step string, tokens []string) {
 }
 
 func TestADangerIsAnsweredWithWhomToCall(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	resident := h.Resident("somebody")
@@ -271,7 +271,7 @@ func TestADangerIsAnsweredWithWhomToCall(t *testing.T) {
 // TestAStepWhoseAnswerWasLostIsAnsweredAgain sends each step of a case twice under its
 // name, as a console or a phone does after a cut, and once more under another.
 func TestAStepWhoseAnswerWasLostIsAnsweredAgain(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident := h.Resident("somebody")
@@ -298,7 +298,7 @@ func TestAStepWhoseAnswerWasLostIsAnsweredAgain(t *testing.T) {
 }
 
 func TestLikeCasesAreShownWithoutAWordAndJoined(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	estate := s.estates["临江花园"]
@@ -351,7 +351,7 @@ func TestLikeCasesAreShownWithoutAWordAndJoined(t *testing.T) {
 }
 
 func TestACorrectedCalendarMovesADeadlineWithItsReason(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident := h.Resident("somebody")
@@ -370,7 +370,7 @@ func TestACorrectedCalendarMovesADeadlineWithItsReason(t *testing.T) {
 // TestTheVersionBeforeFilesCasesBesideThisOne holds the table that its replicas
 // read with every case, while they are replaced one by one.
 func TestTheVersionBeforeFilesCasesBesideThisOne(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		var words []struct {
 			Word, CategoryCode, Danger string

@@ -11,7 +11,7 @@ import (
 // TestWhatThePlatformTellsReachesTheLedger goes from a tap on the phone,
 // pushed by the platform and encrypted, to what is allowed and to the push.
 func TestWhatThePlatformTellsReachesTheLedger(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		noon(h)
 		h.Messages.Templates = map[string]messages.Template{"notice": noticeTemplate}

@@ -35,7 +35,7 @@ func wantContacts(t *testing.T, h *apitest.App, id, want string) {
 }
 
 func TestContactsFollowListsSalesAndDeaths(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		const line, listed = "赵甲,19900000001、19900000002,出租,贵阳市试验路1号", "let 赵甲贵阳市试验路1号 1 2"
 		id := d.home("101")
@@ -91,7 +91,7 @@ func TestContactsFollowListsSalesAndDeaths(t *testing.T) {
 }
 
 func TestContactsKeepTheirMarks(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		d.sendContacts("", "赵甲,19900000001、19900000002,,").Want(201)
 		id := d.home("101")
@@ -125,7 +125,7 @@ func TestContactsKeepTheirMarks(t *testing.T) {
 }
 
 func TestContactsFromTheDoorAndThePhone(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		_, id := homeOf(s.voters(s.put("临江花园", nil))[0])

@@ -75,7 +75,7 @@ func (s *street) wantInAnswer(token, path string, texts ...string) {
 }
 
 func TestCorrectingEachKindOfRecord(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -136,7 +136,7 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 }
 
 func TestCorrectingACaseMovesItToItsCommunity(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		from, to := s.estates["临江花园"], s.estates["石岭小区"]
@@ -171,7 +171,7 @@ func TestCorrectingACaseMovesItToItsCommunity(t *testing.T) {
 }
 
 func TestCorrectingAMeetingRevisesItsNotice(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		owner := s.bind("owner", s.homesIn("临江花园")[0]["property_id"].(string), "owner")

@@ -105,7 +105,7 @@ func (d countingDay) attachAndCorrect() {
 }
 
 func TestCountingDayAttachesPapersToOneReceipt(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	for name, assembly := range map[string]bool{"motion": false, "assembly": true} {
 		t.Run(name, func(t *testing.T) {
 			apitest.Each(t, func(t *testing.T, h *apitest.App) {
@@ -129,7 +129,7 @@ func TestCountingDayAttachesPapersToOneReceipt(t *testing.T) {
 }
 
 func TestCountingDayWarnsBeforeAndAfterTheClockSeals(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openCountingDay(t, h, true)
 		d.logBox(5, "甲某", "乙某")
@@ -148,7 +148,7 @@ func TestCountingDayWarnsBeforeAndAfterTheClockSeals(t *testing.T) {
 }
 
 func TestCountingDayFindsQuestionsAndSignatureOnThePaper(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.hold("motions", withFields(rulesQuestion, fields{"text": strings.Repeat("改造方案的说明。", 70)}))

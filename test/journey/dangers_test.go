@@ -26,7 +26,6 @@ type dangerDesk struct {
 }
 
 func eachDangerDesk(t *testing.T, test func(*testing.T, dangerDesk)) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		test(t, dangerDesk{&walk{street: s, resident: h.Resident("somebody")}, s.desk(model.RoleStreet, "")})
@@ -75,6 +74,7 @@ func (d dangerDesk) twoHoursAfter(id, field string) string {
 }
 
 func TestDangerIsMarkedAndLiftedInEveryOpenState(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		d.into = d.file()
 		for _, state := range complaint.States {
@@ -102,6 +102,7 @@ func TestDangerIsMarkedAndLiftedInEveryOpenState(t *testing.T) {
 }
 
 func TestCorrectedTextRaisesOnlyANewDanger(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(_ *testing.T, d dangerDesk) {
 		filed := d.Post(d.clerk, "/api/v1/staff/complaints",
 			object{"text": "楼道里霉气很重", "channel": "call", "estate_id": d.estates["临江花园"]}).Want(201)
@@ -123,6 +124,7 @@ func TestCorrectedTextRaisesOnlyANewDanger(t *testing.T) {
 }
 
 func TestDangerComesWithAStepAndOutweighsAnEarlierExtension(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		id, late, extended := d.file(), d.file(), d.reach(complaint.ExtensionAsked)
 		longer := d.act(extended, "decide-extension").Want(200).Text("due_at")
@@ -153,6 +155,7 @@ func TestDangerComesWithAStepAndOutweighsAnEarlierExtension(t *testing.T) {
 }
 
 func TestDangerByAResidentsTap(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		for text, kind := range map[string]string{"路灯不亮": "injury", "楼道里煤气味很重": "gas"} {
 			id := d.report(text, "danger", "injury", "category", "greening")
@@ -176,6 +179,7 @@ func TestDangerByAResidentsTap(t *testing.T) {
 }
 
 func TestDangerAndTheEarlierDeadlineSurviveMerging(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		old := d.file()
 		d.pass(20 * 24 * time.Hour)
@@ -210,6 +214,7 @@ func (d dangerDesk) setColumns(id, assignments string) {
 }
 
 func TestDangerThatNobodyAcceptsGoesToTheGroupOnce(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		var group robottest.Group
 		web := httptest.NewServer(&group)
@@ -259,6 +264,7 @@ func TestDangerThatNobodyAcceptsGoesToTheGroupOnce(t *testing.T) {
 }
 
 func TestProposalsThatClerksChangedAreCounted(t *testing.T) {
+	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
 		const broken = "小区的健身器材坏了"
 		d.report(broken) // nobody has looked at it

@@ -78,7 +78,7 @@ func wantInAnswer(t testing.TB, a apitest.Answer, texts ...string) {
 }
 
 func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		owner := e.bind("owner", e.homes[0], "owner")
@@ -137,7 +137,7 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 }
 
 func TestDecisionAnnulledOpensNoFund(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		fund := "/api/v1/staff/properties/" + m.home(5) + "/maintenance-fund"
@@ -183,7 +183,7 @@ func TestDecisionAnnulledOpensNoFund(t *testing.T) {
 }
 
 func TestDecisionAnnulledInAnAssembly(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		held := e.hold(rankedTicks, yesNo("hire_manager", "选聘物业"), e.election("ABCDEFG", 5, 1))
@@ -210,7 +210,7 @@ func TestDecisionAnnulledInAnAssembly(t *testing.T) {
 }
 
 func TestDecisionReplacedOnlyByOneThatPasses(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		old := e.decide("agree", 12, fields{"kind": "special", "title": "改建车棚"})
@@ -250,7 +250,7 @@ func TestDecisionReplacedOnlyByOneThatPasses(t *testing.T) {
 }
 
 func TestDecisionOfTheLatestWillingnessVoteCounts(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(fields{"estate_id": e.id})).Want(201).Text("id")
@@ -286,7 +286,7 @@ func TestDecisionOfTheLatestWillingnessVoteCounts(t *testing.T) {
 }
 
 func TestDecisionDraftMovesWithItsQuestionnaire(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		list := "小区,社区,楼栋,单元,房号,面积,产权人\n别处小区,别处社区,1栋,1单元,101,60,测试寅\n"

@@ -51,7 +51,6 @@ func householdList(first inventedPerson) []byte {
 }
 
 func eachHouseholds(t *testing.T, test func(t *testing.T, w *households)) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
 		done := s.Upload(s.clerk, importsPath, "list.csv", householdList("甲")).Want(201)
@@ -144,6 +143,7 @@ func (w *households) says(a apitest.Answer, parts ...string) {
 }
 
 func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		motion, plan := w.openVote(), w.Post(w.clerk, lifts, w.variant(nil)).Want(201).Text("id")
 		owner, _ := w.claim("owner", 0, "甲", "document", "verified")
@@ -199,6 +199,7 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 }
 
 func TestDepartureLeavesAVerdictUndeterminedAndASealedOneAlone(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		sealed, running := w.openVote(), w.openVote()
 		stranger, binding := w.claim("stranger", 0, "甲", "phone", "verified")
@@ -236,6 +237,7 @@ func TestDepartureLeavesAVerdictUndeterminedAndASealedOneAlone(t *testing.T) {
 }
 
 func TestDepartureOfAnOwnerWhoseHeirIsApproved(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		motion := w.openVote()
 		dead, _ := w.claim("dead", 0, "甲", "document", "verified")
@@ -270,6 +272,7 @@ func TestDepartureOfAnOwnerWhoseHeirIsApproved(t *testing.T) {
 }
 
 func TestDepartureByDeathLeavesTheVoteToCoOwnersAndRegisteredHeirs(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		motion := w.openVote()
 		dead, _ := w.claim("乙", 1, "乙", "document", "verified")
@@ -304,6 +307,7 @@ func TestDepartureByDeathLeavesTheVoteToCoOwnersAndRegisteredHeirs(t *testing.T)
 }
 
 func TestDepartureBySaleIsTheSameHoweverItIsEntered(t *testing.T) {
+	t.Parallel()
 	const buying inventedPerson = "戊"
 	for way, sell := range map[string]func(w *households){
 		"transfer": func(w *households) {
@@ -359,6 +363,7 @@ func TestDepartureBySaleIsTheSameHoweverItIsEntered(t *testing.T) {
 }
 
 func TestDepartureEndsASellersRemainingSay(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		motion := w.openVote()
 		seller, binding := w.claim("seller", 0, "甲", "phone", "verified")
@@ -384,6 +389,7 @@ func TestDepartureEndsASellersRemainingSay(t *testing.T) {
 
 // A sale from before there were endings left the same rows: an intent whose author is no longer bound.
 func TestDepartureWithoutAnEndingHidesTheIntentToo(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		intents := "/api/v1/units/" + w.unit + "/lift-intents"
 		author, binding := w.claim("author", 0, "甲", "document", "verified")

@@ -75,7 +75,7 @@ func (s *street) ticks(until time.Time) {
 }
 
 func TestTheOfficeIsToldOnceOfWhatIsDueAndLate(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		noon(h)
 		h.Messages.Templates = map[string]messages.Template{"*": {ID: "tmpl-news",
@@ -123,7 +123,7 @@ func TestTheOfficeIsToldOnceOfWhatIsDueAndLate(t *testing.T) {
 }
 
 func TestAnInboxOfTheOfficeIsItsOwners(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	street, lift, other := s.desk(model.RoleStreet, ""), s.desk(model.RoleDepartment, "market_regulation"),
@@ -164,7 +164,7 @@ func TestAnInboxOfTheOfficeIsItsOwners(t *testing.T) {
 // TestPicturesOfACaseComeSmall asks both sides for a thumbnail, and nobody
 // else's guess finds one.
 func TestPicturesOfACaseComeSmall(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	resident := h.Resident("somebody")

@@ -33,7 +33,7 @@ func readCode(t *testing.T, content []byte) string {
 
 // TestACodeLeadsFromTheDoorIntoTheMiniProgram reads the codes back.
 func TestACodeLeadsFromTheDoorIntoTheMiniProgram(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	estate, motion := s.estates["临江花园"], s.put("临江花园", nil)
@@ -91,7 +91,7 @@ func TestACodeLeadsFromTheDoorIntoTheMiniProgram(t *testing.T) {
 }
 
 func TestNothingIsPrintedWithADeadCode(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -114,7 +114,7 @@ func TestNothingIsPrintedWithADeadCode(t *testing.T) {
 }
 
 func TestThePrintedCodeOfAMeetingLeadsToItsSignIn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		meeting := s.Post(s.clerk, "/api/v1/staff/meetings", map[string]any{

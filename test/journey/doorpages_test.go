@@ -40,7 +40,7 @@ WHERE e.area_code LIKE ? AND p.property_use = 'residential' ORDER BY e.name, e.i
 }
 
 func TestPagesOfDoorsRunThroughTheEstatesOfAStreet(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		s.exec("UPDATE properties SET property_use = 'parking' WHERE property_use <> 'residential'")
@@ -88,7 +88,7 @@ func TestPagesOfDoorsRunThroughTheEstatesOfAStreet(t *testing.T) {
 }
 
 func TestPagesOfBindingsAreOldestFirst(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for i, home := range s.dwellingsOfArea(apitest.Street)[:17] {
@@ -99,7 +99,7 @@ func TestPagesOfBindingsAreOldestFirst(t *testing.T) {
 }
 
 func TestAnswersInWordsAreListedWithTheirBuildings(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		survey := "/api/v1/staff/surveys/" + s.survey("临江花园", nil)
@@ -117,7 +117,7 @@ func TestAnswersInWordsAreListedWithTheirBuildings(t *testing.T) {
 }
 
 func TestTheDoorsOfAQuestionnaireFollowItsVoteToAnotherCommunity(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		elsewhere := s.column(`SELECT name FROM estates WHERE area_code <> (SELECT area_code FROM estates WHERE id = ?)

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const list = "/api/v1/staff/endings"

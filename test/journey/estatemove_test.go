@@ -27,7 +27,7 @@ func (s *street) takeBackChange(ending string) apitest.Answer {
 }
 
 func TestAMovedEstateTakesItsWorkAlong(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate, motion := s.estates["临江花园"], s.put("临江花园", nil)
@@ -94,7 +94,7 @@ func TestAMovedEstateTakesItsWorkAlong(t *testing.T) {
 }
 
 func TestAMovedEstateKeepsWhatWasSigned(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate, why := s.estates["临江花园"], object{"reason": "核对"}
@@ -142,7 +142,7 @@ func TestAMovedEstateKeepsWhatWasSigned(t *testing.T) {
 }
 
 func TestAMovedEstateIsNotMergedAndStaysInItsStreet(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		former := s.Staff(model.RoleCommunity, formerCommunity)

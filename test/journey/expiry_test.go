@@ -11,7 +11,7 @@ import (
 // TestASurveysTotalsOutliveItsAnswers erases an expired survey whose answers
 // were changed after the figures had followed.
 func TestASurveysTotalsOutliveItsAnswers(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -61,7 +61,7 @@ WHERE answers <> '{}' OR sealed <> ''`) + s.count("SELECT COUNT(*) FROM figure_c
 // TestNoRightOutlivesItsDay asks for everything that a tie to a home opens, on
 // its last day and after it, before any round has marked it as ended.
 func TestNoRightOutlivesItsDay(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		home := s.dwellingsIn("临江花园")[0]["property_id"].(string)

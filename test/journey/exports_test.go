@@ -17,7 +17,7 @@ const exportOffice = "/api/v1/staff/exports"
 // TestLongListsAreMadeApartFromTheRequest asks for every kind, and opens what
 // comes of it.
 func TestLongListsAreMadeApartFromTheRequest(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)

@@ -23,7 +23,7 @@ func photo(t testing.TB) []byte {
 }
 
 func TestAScanIsSeenWithItsPaperAndNowhereElse(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"paper_check": "double"})
@@ -99,7 +99,7 @@ func TestAScanIsSeenWithItsPaperAndNowhereElse(t *testing.T) {
 }
 
 func TestUploadsAreSealedAndUnusedOnesForgotten(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		resident := h.Resident("r")
 		h.Upload(resident, "/api/v1/files", "a.png", photo(t)).Want(201)

@@ -70,7 +70,7 @@ WHERE v.motion_id = ? AND v.choice IN ('agree', 'oppose', 'abstain') ORDER BY p.
 }
 
 func TestChoiceAndAnswersAreOneForm(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion, survey := s.form("临江花园", nil)
@@ -177,7 +177,7 @@ FROM survey_responses)`); n != 0 {
 }
 
 func TestWhatAMotionMayCarry(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		draft := func(more map[string]any) string {
@@ -232,7 +232,7 @@ func TestWhatAMotionMayCarry(t *testing.T) {
 }
 
 func TestPaperCarriesAnswersToo(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion, survey := s.form("临江花园", map[string]any{"paper_check": "double"})
@@ -307,7 +307,7 @@ func TestPaperCarriesAnswersToo(t *testing.T) {
 // in forms at random, some of them wrong, and wants every home that took part
 // to have one answer: of the ballot that counts.
 func TestBallotsAndAnswersAgree(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion, survey := s.form("临江花园", nil)
@@ -365,7 +365,7 @@ WHERE v.motion_id = ? AND (r.answers <> f.answers OR r.sealed <> f.sealed OR r.r
 
 // TestAHomeThatLeavesTheRollTakesItsAnswersAlong, and one that joins may answer.
 func TestAHomeThatLeavesTheRollTakesItsAnswersAlong(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion, survey := s.form("临江花园", nil)

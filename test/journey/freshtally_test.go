@@ -9,7 +9,7 @@ import (
 )
 
 func TestATallyReadJustBeforeAnEndingCommitsIsNotKept(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		id := e.decide("agree", 12, fields{"kind": "ordinary"})

@@ -46,7 +46,7 @@ func column(t *testing.T, rows [][]string, head string) (sum, printed int) {
 // TestPapersSayWhatTheScreenSays compares what leaves with what is shown, and
 // looks for who may have it.
 func TestPapersSayWhatTheScreenSays(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		id := m.pledge(4, map[string]any{"sources": []any{source("cash", 500000),
@@ -116,7 +116,7 @@ func TestPapersSayWhatTheScreenSays(t *testing.T) {
 
 // TestACertificateNamesNobodyElse gives the office one for each giver, and a giver only their own.
 func TestACertificateNamesNobodyElse(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		m := moneyOf(s, "供电局家属院")

@@ -83,7 +83,7 @@ func (m *money) sound() {
 
 // TestAPledgeBecomesMoneyInTheLedger goes from a promise to a refund.
 func TestAPledgeBecomesMoneyInTheLedger(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		made := m.pledge(4, map[string]any{"only_if": map[string]any{"max_fen": 5000000, "min_homes": 2}}).Want(200)
@@ -177,7 +177,7 @@ func TestAPledgeBecomesMoneyInTheLedger(t *testing.T) {
 // TestPledgesLapseWhenTheirConditionFails has each cause end a pledge, and
 // nothing else.
 func TestPledgesLapseWhenTheirConditionFails(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		share := int(m.Get(m.owners[4], "/api/v1/lift-plans/"+m.plan+"/my-share").Want(200).Number("share_fen"))
@@ -264,7 +264,7 @@ func TestPledgesLapseWhenTheirConditionFails(t *testing.T) {
 
 // TestSignedPledgesStay keeps what a signed agreement rests on.
 func TestSignedPledgesStay(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		id := m.pledge(4, nil).Want(200).Text("id")
@@ -295,7 +295,7 @@ func TestSignedPledgesStay(t *testing.T) {
 
 // TestSourcesKeepTheirLimits holds the law's limits on each side.
 func TestSourcesKeepTheirLimits(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		m := moneyOf(s, "供电局家属院")
@@ -390,7 +390,7 @@ func (m *money) fundVote(kind, subject, choice string) string {
 // TestTheMaintenanceFundIsRaisedAfterASpecialVote holds the counterpart of its
 // use: no vote, another vote, one that fails and one elsewhere allow nothing.
 func TestTheMaintenanceFundIsRaisedAfterASpecialVote(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		fund := "/api/v1/staff/properties/" + m.home(5) + "/maintenance-fund"
@@ -466,7 +466,7 @@ func (m *money) atOnce(path string, want int) {
 // once, and requests that are cut off: every paper is booked once or not at
 // all, and the ledger balances.
 func TestOneReceiptIsBookedOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		id := m.pledge(4, nil).Want(200).Text("id")
@@ -536,7 +536,7 @@ func (m *money) cutOff(pledge string) {
 
 // TestHouseholdsLearnWhereToPay has the office name an account, and an owner read it.
 func TestHouseholdsLearnWhereToPay(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		pledge := m.pledge(0, nil).Want(200).Text("id")

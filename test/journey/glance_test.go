@@ -30,7 +30,7 @@ func (v *twelveOwners) holdDividedAssembly() {
 }
 
 func TestConsentAtAGlance(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		get := func(path string) apitest.Answer { return v.Get(v.clerk, "/api/v1/staff"+path).Want(200) }
@@ -75,7 +75,7 @@ func TestConsentAtAGlance(t *testing.T) {
 }
 
 func TestAnUpgradeCorrectsStoredAgreement(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		v.holdDividedAssembly()
@@ -98,7 +98,7 @@ func TestAnUpgradeCorrectsStoredAgreement(t *testing.T) {
 }
 
 func TestAnEstateAndItsHomesAtAGlance(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		const name = "供电局家属院"
 		m := moneyOf(open(t, h), name)
@@ -144,6 +144,7 @@ func TestAnEstateAndItsHomesAtAGlance(t *testing.T) {
 
 // The estate's page and the list of homes ask for ReadRegistry alone.
 func TestWhoReadsTheRegistryMaySeeAllAtAGlance(t *testing.T) {
+	t.Parallel()
 	for _, role := range model.Roles {
 		for _, right := range []model.Right{model.DraftMotions, model.ReadLifts, model.ReadFunds, model.WriteNotices,
 			model.ReadComplaints, model.DecideBindings} {
@@ -155,7 +156,7 @@ func TestWhoReadsTheRegistryMaySeeAllAtAGlance(t *testing.T) {
 }
 
 func TestTheMonthlyReportCountsPlansAndStarts(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openTwelve(t, h)
 		s := open(t, h)

@@ -10,7 +10,7 @@ import (
 
 // TestAChildFarAwayCastsForAParent goes the way of a grant with two phones.
 func TestAChildFarAwayCastsForAParent(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary", "subject": "scheme", "include_uses": []string{},
@@ -77,7 +77,7 @@ func TestAChildFarAwayCastsForAParent(t *testing.T) {
 }
 
 func TestCoOwnersDifferAndAgree(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"demand_proof": "in_person"})
@@ -107,7 +107,7 @@ func TestCoOwnersDifferAndAgree(t *testing.T) {
 
 // TestAPowerOfAttorneyOnPaper is for an owner without a phone.
 func TestAPowerOfAttorneyOnPaper(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary", "subject": "scheme"})

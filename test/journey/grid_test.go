@@ -10,7 +10,7 @@ import (
 
 // TestTheGridGoesFromDoorToDoor gives a member of the grid one building of two.
 func TestTheGridGoesFromDoorToDoor(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := s.estates["临江花园"]
@@ -71,7 +71,7 @@ func TestTheGridGoesFromDoorToDoor(t *testing.T) {
 
 // TestWhoOpensAVoteOnThePhoneWasReached looks twice and is noted once.
 func TestWhoOpensAVoteOnThePhoneWasReached(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)

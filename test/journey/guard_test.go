@@ -33,7 +33,7 @@ func beginUpload(t *testing.T, h *apitest.App, token string) (answer string) {
 
 // TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers begins many and finishes none.
 func TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	attacker, other := h.Resident("attacker"), h.Resident("other")
 	taken := 0
@@ -60,7 +60,7 @@ func TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers(t *testing.T) {
 
 // TestAMadeUpSessionCountsForItsAddress sends a new header each time.
 func TestAMadeUpSessionCountsForItsAddress(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(5))
 	known := h.Resident("known")
 	refused := 0
@@ -78,7 +78,7 @@ func TestAMadeUpSessionCountsForItsAddress(t *testing.T) {
 
 // TestWhatAResidentSentIsOnlySaved asks for it as the office does.
 func TestWhatAResidentSentIsOnlySaved(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	resident := h.Resident("somebody")
 	id := h.Upload(resident, "/api/v1/files", "a.png", photo(t)).Want(201).Text("id")
@@ -91,7 +91,7 @@ func TestWhatAResidentSentIsOnlySaved(t *testing.T) {
 // TestTheProxyLetsEveryLargeRequestThrough holds the delivered configuration
 // against the routes.
 func TestTheProxyLetsEveryLargeRequestThrough(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	proxy, err := os.ReadFile("../../deploy/nginx.conf")
 	apitest.Check(t, err)
 	rule := regexp.MustCompile(`location ~ (\S+) \{`).FindSubmatch(proxy)

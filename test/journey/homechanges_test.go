@@ -10,7 +10,7 @@ import (
 const staffHomes = "/api/v1/staff/properties/"
 
 func TestAHomeIsAddedByHandAndRemovedWhileUnused(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := "/api/v1/staff/estates/" + s.estates["临江花园"]
@@ -58,7 +58,7 @@ func TestAHomeIsAddedByHandAndRemovedWhileUnused(t *testing.T) {
 }
 
 func TestASalePassesNothingOfTheSellerOn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.Post(s.clerk, "/api/v1/staff/estates/"+s.estates["临江花园"]+"/properties", map[string]any{
@@ -107,7 +107,7 @@ func TestASalePassesNothingOfTheSellerOn(t *testing.T) {
 }
 
 func TestTheSecondClerkSeesPayerAndPurpose(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		pledge := m.pledge(4, nil).Want(200)

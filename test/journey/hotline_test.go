@@ -36,7 +36,7 @@ const imports = "/api/v1/staff/complaint-imports"
 var ticketHeads = []any{"工单编号", "诉求人", "联系电话", "诉求类型", "诉求内容", "地址", "小区", "分类", "受理时间", "是否保密"}
 
 func TestTicketsOfTheHotlineAreFiledOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		yesterday := h.Now().Add(-24 * time.Hour).In(time.FixedZone("", 8*3600)).Format("2006-01-02 15:04:05")
@@ -118,7 +118,7 @@ func (s *street) exported(number string) {
 }
 
 func TestTheSameTicketsSentAtOnceAreFiledOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		rows := [][]any{ticketHeads}
@@ -138,7 +138,7 @@ func TestTheSameTicketsSentAtOnceAreFiledOnce(t *testing.T) {
 }
 
 func TestWhatIsNoFileOfTicketsIsRefused(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	h.Upload(s.clerk, imports, "a.xlsx", []byte("no workbook")).Code(422, "roster_unreadable")
@@ -152,7 +152,7 @@ func TestWhatIsNoFileOfTicketsIsRefused(t *testing.T) {
 }
 
 func TestALongListIsToBeNarrowedBeforeItIsSaved(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	rows := make([]model.Complaint, 10_001)
@@ -168,7 +168,7 @@ func TestALongListIsToBeNarrowedBeforeItIsSaved(t *testing.T) {
 }
 
 func TestTicketsComeAsTheCentreWritesThem(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		now := h.Now().In(time.FixedZone("", 8*3600))

@@ -30,6 +30,7 @@ func trustPair(t *testing.T, pair tlstest.Pair) {
 func startOffice(t *testing.T, binary, url string, env ...string) (*program, *apitest.App) {
 	h, folder := apitest.SQLite(t), t.TempDir()
 	h.URL = url
+	h.Client = nil // trustPair replaces the default one
 	platform := httptest.NewServer(h.Wechat)
 	t.Cleanup(platform.Close)
 	server := startProgram(t, folder, append(env, "GONGDI_WECHAT_APPID=wx-test", "GONGDI_WECHAT_SECRET=secret",
@@ -78,8 +79,7 @@ func wantCompressedScript(t *testing.T, h *apitest.App, protocol string) {
 }
 
 func TestTheMainJobRunsOverHTTPS(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
-	binary, folder, address := buildServer(t), t.TempDir(), findFreeAddress(t)
+	binary, folder, address := programPath(t), t.TempDir(), findFreeAddress(t)
 	old, next := tlstest.NewPair(t, 10), tlstest.NewPair(t, 90)
 	mismatched := tlstest.Pair{Cert: next.Cert, Key: old.Key}
 	cert, key := mismatched.WriteFiles(t, folder)
@@ -117,7 +117,7 @@ func TestTheMainJobRunsOverHTTPS(t *testing.T) {
 func TestTheMainJobRunsBehindNginx(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	skipUnlessInstalled(t, "nginx")
-	binary := buildServer(t)
+	binary := programPath(t)
 	for _, file := range []string{"nginx-site.conf", "nginx.conf"} {
 		t.Run(file, func(t *testing.T) {
 			front, back := findFreeAddress(t), findFreeAddress(t)

@@ -12,7 +12,6 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -58,7 +57,7 @@ func smallStreet(t *testing.T, h *apitest.App) (clerk string) {
 }
 
 func TestACallersSecrecyIsKept(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	for heading, want := range map[string]string{
@@ -77,7 +76,7 @@ func TestACallersSecrecyIsKept(t *testing.T) {
 }
 
 func TestAKnownNumberWithOtherWordsIsFiled(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		clerk := smallStreet(t, h)
 		first := h.Upload(clerk, imports, "a.csv", textTable("编号,诉求内容|1,灯不亮|2,门坏了|3,井盖松了")).Want(201)
@@ -95,7 +94,7 @@ func TestAKnownNumberWithOtherWordsIsFiled(t *testing.T) {
 }
 
 func TestWhatATicketSaysOfItselfStands(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	day := h.Now().In(quantity.Shanghai).AddDate(0, 0, -3).Format(time.DateOnly)
@@ -107,7 +106,7 @@ func TestWhatATicketSaysOfItselfStands(t *testing.T) {
 }
 
 func TestALedgerMeansWhatItSays(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	const load = "/api/v1/staff/project-imports"
@@ -137,7 +136,7 @@ func TestALedgerMeansWhatItSays(t *testing.T) {
 }
 
 func TestNoPaymentIsLostOrOfferedTwice(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		clerk := h.Staff(model.RoleStreet, apitest.Street)
 		send := func(table string) apitest.Answer {
@@ -159,7 +158,7 @@ func TestNoPaymentIsLostOrOfferedTwice(t *testing.T) {
 }
 
 func TestOwnersListsKeepFlatsSharesAndAreasApart(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	clerk := smallStreet(t, h)
 	const load = "/api/v1/staff/roster-imports?accept_valid=true"
@@ -192,7 +191,7 @@ ORDER BY p.label, o.position`).Scan(&rows).Error)
 }
 
 func TestEveryImportSaysWhatAFileIs(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	clerk := h.Staff(model.RoleStreet, apitest.Street)
 	for path, limit := range map[string]int{"bank-lists": 8, "complaint-imports": 8, "project-imports": 8, "roster-imports": 20} {

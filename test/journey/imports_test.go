@@ -34,7 +34,7 @@ func ownersList(t testing.TB, names ...string) []byte {
 
 // TestAListThatNamesNoEstateIsPlaced sends lists as programs export them.
 func TestAListThatNamesNoEstateIsPlaced(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		clerk := h.Staff(model.RoleStreet, apitest.Street)
 		nameless := readCase(t, "same-sheet-name-a.xlsx")
@@ -72,7 +72,7 @@ func readCase(t testing.TB, name string) []byte {
 // TestAListIsTriedAndThenImportedByItsID goes the way of a clerk who looks
 // first, and of one who has taken the list of another estate.
 func TestAListIsTriedAndThenImportedByItsID(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		clerk, stored := s.clerk, float64(len(s.estates))

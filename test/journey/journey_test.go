@@ -84,6 +84,7 @@ func homeOf(voter any) (id, property string) {
 }
 
 func TestFromAListInExcelToACheckedResult(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		h.Upload(h.Staff(model.RoleStreet, apitest.Street), "/api/v1/staff/roster-imports", "list.xlsx", roster(t)).Code(422,
 			"roster_has_errors")
@@ -148,6 +149,7 @@ func TestFromAListInExcelToACheckedResult(t *testing.T) {
 }
 
 func TestAVoteThatEndedEarlySaysWhen(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -170,6 +172,7 @@ func TestAVoteThatEndedEarlySaysWhen(t *testing.T) {
 }
 
 func TestOneBallotAVoterHoweverManyTap(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -219,6 +222,7 @@ func TestOneBallotAVoterHoweverManyTap(t *testing.T) {
 // TestWhatIsAcknowledgedAtTheCloseIsCounted casts while the clock passes the
 // close: what was answered 200 is in the sealed result, and nothing else.
 func TestWhatIsAcknowledgedAtTheCloseIsCounted(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"closes_at": s.Now().Add(10 * time.Minute),
@@ -258,7 +262,6 @@ func TestWhatIsAcknowledgedAtTheCloseIsCounted(t *testing.T) {
 }
 
 func FuzzCast(f *testing.F) {
-	skipUnlessLongOrNamed(f)
 	for _, body := range []string{`{"choice":"agree"}`, `{"choice":"invalid"}`, `{`, `null`, `[]`,
 		`{"choice":"agree","items":["x"]}`, "{\"choice\":\"agree\",\"comment\":\"\\u0000😀\"}"} {
 		f.Add([]byte(body))

@@ -24,16 +24,6 @@ import (
 	"gongdi/service/evidence"
 )
 
-// buildServer makes the program that tests kill and attack.
-func buildServer(t *testing.T) (binary string) {
-	t.Helper()
-	binary = filepath.Join(t.TempDir(), "gongdi")
-	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", binary, "../..").CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	return binary
-}
-
 // A hundred kills, or as many as fit into the time that a run of all tests has
 // for them.
 const (
@@ -46,13 +36,14 @@ const (
 // written, and starts it again, over and over. GONGDI_TEST_KILLS=all takes the
 // time for all hundred.
 func TestNothingAcknowledgedIsLostWhenTheProcessDies(t *testing.T) {
+	t.Parallel()
 	dbtest.SkipUnlessLong(t)
-	binary := buildServer(t)
+	binary := programPath(t)
 	list := roster(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
-		s := open(t, apitest.Open(t, db, nil))
+		s := open(t, apitest.OpenAtPresent(t, db))
 		motion := s.put("临江花园", nil)
 		type phone struct{ token, voter string }
 		var phones []phone
@@ -257,7 +248,7 @@ func (v *victim) submit(ctx context.Context, token, path, body string) (int, boo
 // TestNobodyIsFoundInTheDatabaseFile searches the file and its log for what
 // the list says about people.
 func TestNobodyIsFoundInTheDatabaseFile(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		path, embedded := strings.CutPrefix(address, "sqlite:")
 		if !embedded {
@@ -265,7 +256,7 @@ func TestNobodyIsFoundInTheDatabaseFile(t *testing.T) {
 		}
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
-		s := open(t, apitest.Open(t, db, nil))
+		s := open(t, apitest.OpenAtPresent(t, db))
 		motion := s.put("临江花园", nil)
 		voter, home := homeOf(s.voters(motion)[0])
 		token := s.bind("somebody", home, "tenant")

@@ -40,7 +40,7 @@ func (s *street) owned(home string, owner map[string]any) {
 // TestPeopleAreFoundByTheLastFour follows one owner through changes, a key that
 // changes, and rows that were never keyed.
 func TestPeopleAreFoundByTheLastFour(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)

@@ -16,7 +16,7 @@ import (
 // office does, by voter and by printed code, and checks the result with the
 // public key and with a receipt that another tool has saved.
 func TestALatePaperNeedsItsLineOfTheReceiptLog(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("东门新村", nil)

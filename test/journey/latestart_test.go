@@ -11,9 +11,10 @@ import (
 )
 
 func TestTheServerWaitsForADatabaseThatStartsLater(t *testing.T) {
+	t.Parallel()
 	dbtest.SkipUnlessLong(t)
 	skipUnlessInstalled(t, "mariadbd")
-	binary, folder, database := buildServer(t), t.TempDir(), findFreeAddress(t)
+	binary, folder, database := programPath(t), t.TempDir(), findFreeAddress(t)
 	serve := func(login string) (*program, string) {
 		address := findFreeAddress(t)
 		return startProgram(t, folder, []string{"GONGDI_LISTEN=" + address,

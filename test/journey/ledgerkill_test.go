@@ -23,13 +23,14 @@ import (
 // over: the ledger balances, no row is booked twice, and what was acknowledged
 // stands.
 func TestTheLedgerBalancesWhenTheProcessDies(t *testing.T) {
+	t.Parallel()
 	dbtest.SkipUnlessLong(t)
-	binary := buildServer(t)
+	binary := programPath(t)
 	const payments, kills = 400, 8
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
-		m := moneyOf(open(t, apitest.Open(t, db, nil)), "供电局家属院")
+		m := moneyOf(open(t, apitest.OpenAtPresent(t, db)), "供电局家属院")
 		pledge := m.pledge(4, nil).Want(200).Text("id")
 		rows := [][]any{bankHeads}
 		for i := range payments {

@@ -19,7 +19,6 @@ type liftAccount struct {
 
 // eachLiftAccount gives a test a way to make stairwells of six homes, the first of which sign for some shares.
 func eachLiftAccount(t *testing.T, test func(t *testing.T, signed func(shares ...int) *liftAccount)) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		test(t, func(shares ...int) *liftAccount { return newLiftAccount(h, shares...) })
 	})

@@ -15,7 +15,6 @@ type fiveHomes struct{ money }
 
 func eachFiveHomes(t *testing.T, test func(t *testing.T, f *fiveHomes)) {
 	t.Helper()
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		test(t, (&fiveHomes{*moneyOf(open(t, h), "供电局家属院")}).another(nil))
 	})
@@ -146,6 +145,7 @@ func (f *fiveHomes) forgetStored() {
 }
 
 func TestLiftLapseOutlastsANewVote(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(t *testing.T, first *fiveHomes) {
 		for _, lose := range []func(f *fiveHomes){
 			func(f *fiveHomes) { f.decide("oppose"); f.forgetStored() },
@@ -184,6 +184,7 @@ func TestLiftLapseOutlastsANewVote(t *testing.T) {
 }
 
 func TestLiftLapseByMistakeIsUndoneUnlessRefunded(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(_ *testing.T, f *fiveHomes) {
 		vote := f.decide("agree")
 		f.sign(0, 1, 2, 3, 4)
@@ -211,6 +212,7 @@ func TestLiftLapseByMistakeIsUndoneUnlessRefunded(t *testing.T) {
 }
 
 func TestLiftVariantInForceKeepsOthersOut(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(t *testing.T, f *fiveHomes) {
 		byVote, bySignature, byConsent := f.another(nil), f.another(nil), f.another(map[int]fields{5: {"occupied": true}})
 		for _, v := range []*fiveHomes{f, byVote, byConsent} {
@@ -250,6 +252,7 @@ func TestLiftVariantInForceKeepsOthersOut(t *testing.T) {
 }
 
 func TestLiftVariantsOfOldDataLeaveThePaidOne(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(_ *testing.T, f *fiveHomes) {
 		paid := f.another(nil)
 		paid.sign(0, 1, 2, 3, 4)

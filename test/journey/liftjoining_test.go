@@ -33,6 +33,7 @@ func (f *fiveHomes) cancelJoining() apitest.Answer {
 }
 
 func TestLiftJoiningKeepsVoteAndSignatures(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(t *testing.T, f *fiveHomes) {
 		f.agreeAndPay()
 		f.publicity("供电局家属院", fields{"subject": "lift_scheme", "publicity_days": 10,
@@ -89,6 +90,7 @@ func TestLiftJoiningKeepsVoteAndSignatures(t *testing.T) {
 }
 
 func TestLiftJoiningAtAFixedPrice(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(t *testing.T, f *fiveHomes) {
 		each := fields{"fixed_fen": 60_000_00}
 		f = f.another(map[int]fields{0: each, 1: each, 2: each, 3: each, 4: each, 5: {"fixed_fen": 10_077_00}})
@@ -118,6 +120,7 @@ func TestLiftJoiningAtAFixedPrice(t *testing.T) {
 }
 
 func TestLiftJoiningRaisesNobodyByAFen(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(t *testing.T, f *fiveHomes) {
 		// Dividing anew would round the first home up.
 		terms := f.terms(3, map[int]fields{
@@ -141,6 +144,7 @@ func TestLiftJoiningRaisesNobodyByAFen(t *testing.T) {
 }
 
 func TestLiftJoiningFollowsTheSettledBurden(t *testing.T) {
+	t.Parallel()
 	eachFiveHomes(t, func(t *testing.T, f *fiveHomes) {
 		f.agreeAndPay()
 		id := f.Post(f.clerk, f.path("/settlements"), fields{"reason": "完工", "unpaid_fen": 270_000_00}).Want(201).Text("id")

@@ -33,7 +33,7 @@ func (m *money) revise(change map[string]any) apitest.Answer {
 // TestATypingErrorUndoesNothing corrects a title on a plan in force, and then
 // changes what is built.
 func TestATypingErrorUndoesNothing(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		items := func(name string) map[string]any {

@@ -56,7 +56,7 @@ const lifts = "/api/v1/staff/lift-plans"
 // TestAStairwellFindsItsLift goes from the first family that asks to an
 // agreement that is in force.
 func TestAStairwellFindsItsLift(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("供电局家属院")
@@ -306,7 +306,7 @@ func (w *stairwell) ballot(owners []string, choice string, tie func(apitest.Answ
 
 // TestWhatTheOwnersRefuseNobodySigns has a failed vote end the signing.
 func TestWhatTheOwnersRefuseNobodySigns(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("供电局家属院")
@@ -326,7 +326,7 @@ func TestWhatTheOwnersRefuseNobodySigns(t *testing.T) {
 // TestBadLiftPlansGetTheirProblems holds each refusal against its code and
 // place.
 func TestBadLiftPlansGetTheirProblems(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("供电局家属院")
@@ -430,7 +430,7 @@ func TestBadLiftPlansGetTheirProblems(t *testing.T) {
 
 // TestAStreetEditsItsTables keeps tables of coefficients with their source.
 func TestAStreetEditsItsTables(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const presets = "/api/v1/staff/lift-presets"

@@ -10,7 +10,7 @@ import (
 
 // TestAStepIsDoneWhenItsGatesAreMet walks a lift's steps as far as the permit.
 func TestAStepIsDoneWhenItsGatesAreMet(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		steps := lifts + "/" + m.plan + "/steps"

@@ -35,8 +35,8 @@ func (w *stairwell) saveVariant(id string, more fields) apitest.Answer {
 }
 
 func TestABallotNamesTheLiftVersionThatIsVotedOn(t *testing.T) {
+	t.Parallel()
 	const motions = "/api/v1/staff/motions/"
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := open(t, h).stairwell("供电局家属院")
 		owner := w.bind("owner", w.home(5), "owner")
@@ -88,7 +88,7 @@ func TestABallotNamesTheLiftVersionThatIsVotedOn(t *testing.T) {
 }
 
 func TestASignedSheetIsEnteredAndCheckedOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := open(t, h).stairwell("供电局家属院")
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
@@ -145,7 +145,7 @@ func TestASignedSheetIsEnteredAndCheckedOnce(t *testing.T) {
 }
 
 func TestATermThatDoesNotApplyIsWarnedOf(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := open(t, h).stairwell("供电局家属院")
 		percent := fields{"mode": "percent_by_floor", "percent_bp": fields{"3": 10000}}
@@ -173,7 +173,7 @@ func TestATermThatDoesNotApplyIsWarnedOf(t *testing.T) {
 }
 
 func TestAFloorsPartIsSharedByArea(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := open(t, h).stairwell("供电局家属院")
 		var out []fields

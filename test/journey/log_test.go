@@ -38,7 +38,6 @@ func (j *journal) String() string {
 // of the log and searches it for everybody in the list, every phone, password,
 // token and code.
 func TestNobodyIsFoundInTheLog(t *testing.T) {
-	skipUnlessLongOrNamed(t)
 	h := apitest.SQLite(t)
 	kept := &journal{}
 	slog.SetDefault(slog.New(slog.NewJSONHandler(kept, &slog.HandlerOptions{Level: slog.LevelDebug})))
@@ -119,7 +118,6 @@ func (s *street) dayOfPapers(motion, voter, home string) (secrets []string) {
 
 // FuzzBind sends anything as a request to be bound to a home.
 func FuzzBind(f *testing.F) {
-	skipUnlessLongOrNamed(f)
 	h := apitest.SQLite(f)
 	s := open(f, h)
 	_, home := homeOf(s.voters(s.put("东门新村", nil))[0])

@@ -1,17 +1,30 @@
 package journey
 
 import (
-	"flag"
+	"os"
+	"path/filepath"
 	"testing"
 
-	"gongdi/internal/store/dbtest"
+	"gongdi/api/apitest"
+	"gongdi/cmd"
 )
 
-// skipUnlessLongOrNamed skips a journey unless GONGDI_TEST_LONG is set or -run or -fuzz selects it. The main
-// journeys, from an owners' list to a result and a committee, do not call it.
-func skipUnlessLongOrNamed(t testing.TB) {
-	t.Helper()
-	if flag.Lookup("test.run").Value.String() == "" && flag.Lookup("test.fuzz").Value.String() == "" {
-		dbtest.SkipUnlessLong(t)
+const programName = "gongdi"
+
+// TestMain is the program itself when it is started under that name, so that no test links another.
+func TestMain(m *testing.M) {
+	if filepath.Base(os.Args[0]) == programName {
+		os.Exit(cmd.Main(os.Args[1:]))
 	}
+	m.Run()
+}
+
+// programPath returns the program that tests start, kill and flood.
+func programPath(t *testing.T) string {
+	t.Helper()
+	self, err := os.Executable()
+	apitest.Check(t, err)
+	path := filepath.Join(t.TempDir(), programName)
+	apitest.Check(t, os.Symlink(self, path))
+	return path
 }

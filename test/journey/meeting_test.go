@@ -11,7 +11,7 @@ import (
 
 // TestAMeetingIsCalledSignedInToAndWrittenUp goes from the call to the minutes.
 func TestAMeetingIsCalledSignedInToAndWrittenUp(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.homesIn("临江花园")
@@ -114,7 +114,7 @@ func TestAMeetingIsCalledSignedInToAndWrittenUp(t *testing.T) {
 
 // TestAMeetingThatIsCalledOffTellsThoseWhoWereCalled withdraws the notice, too.
 func TestAMeetingThatIsCalledOffTellsThoseWhoWereCalled(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		owner := s.bind("owner", s.homesIn("临江花园")[0]["property_id"].(string), "owner")

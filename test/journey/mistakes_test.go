@@ -29,7 +29,6 @@ func (s *street) wantNotInAnswer(token, path, text string) {
 // withRecords runs a test on each database, with one record of each kind; of returns a record's path.
 func withRecords(t *testing.T, test func(s *street, ids map[string]string, of func(string) string)) {
 	t.Helper()
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -40,6 +39,7 @@ func withRecords(t *testing.T, test func(s *street, ids map[string]string, of fu
 }
 
 func TestMistakenRecordsLeaveTheirListsAndStayInTheHistory(t *testing.T) {
+	t.Parallel()
 	withRecords(t, func(s *street, ids map[string]string, of func(string) string) {
 		community, notice := s.Staff(model.RoleCommunity, apitest.Street+"001"), "notices/"+ids["publicity"]
 		picture := s.paperPicture(s.T)
@@ -88,6 +88,7 @@ func TestMistakenRecordsLeaveTheirListsAndStayInTheHistory(t *testing.T) {
 }
 
 func TestMistakenPicturesAreReplaced(t *testing.T) {
+	t.Parallel()
 	withRecords(t, func(s *street, _ map[string]string, of func(string) string) {
 		s.Put(s.clerk, staffRoot+of("estates")+"/findings", object{"findings": findings()}).Want(200)
 		s.Put(s.clerk, staffRoot+of("lift-plans")+"/steps/scheme", object{"begun_on": s.day(0), "done_on": s.day(0),
@@ -118,6 +119,7 @@ func TestMistakenPicturesAreReplaced(t *testing.T) {
 }
 
 func TestMistakenAnswersAndMarksOfANotice(t *testing.T) {
+	t.Parallel()
 	withRecords(t, func(s *street, ids map[string]string, of func(string) string) {
 		owner, notice := s.Resident("asker"), "notices/"+s.publicity("临江花园", nil)
 		objection := s.Post(owner, "/api/v1/"+notice+"/objections", object{"text": "太吵"}).Want(201).Text("id")
@@ -156,6 +158,7 @@ func TestMistakenAnswersAndMarksOfANotice(t *testing.T) {
 }
 
 func TestMistakenProjectStepsAndProgress(t *testing.T) {
+	t.Parallel()
 	withRecords(t, func(s *street, _ map[string]string, of func(string) string) {
 		project, county := staffRoot+of("projects"), s.Staff(model.RoleCounty, apitest.Street[:6])
 		s.Post(s.clerk, project+"/reports", object{"on": s.day(-1), "works_done_bp": 2000, "paid_bp": 0}).Want(201)
@@ -184,6 +187,7 @@ func TestMistakenProjectStepsAndProgress(t *testing.T) {
 }
 
 func TestMistakenAnswerOfACaseAndTheErasureOfItsHistory(t *testing.T) {
+	t.Parallel()
 	withRecords(t, func(s *street, ids map[string]string, of func(string) string) {
 		owner, water := s.Resident("asker"), s.Department("water", apitest.Street)
 		path := cases + ids["complaints"]
@@ -223,6 +227,7 @@ func TestMistakenAnswerOfACaseAndTheErasureOfItsHistory(t *testing.T) {
 }
 
 func TestMistakenRefusalOfACase(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		owner := e.bind("owner", e.homes[0], "owner")

@@ -13,7 +13,6 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/apitest"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 )
 
@@ -35,7 +34,7 @@ var bodies = []string{
 // TestNothingThatIsSentBreaksACall sends every call what it is not made for,
 // as somebody who may use it, and wants a problem that says so in Chinese.
 func TestNothingThatIsSentBreaksACall(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		n := newNasty(t, s)

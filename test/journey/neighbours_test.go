@@ -20,7 +20,7 @@ func (s *street) homeIn(estate string) string {
 // who lives there joins, follows the case and says for themselves whether it is
 // done.
 func TestNeighboursSeeWhatBecomesOfACaseAndNeverWhose(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := s.estates["临江花园"]
@@ -79,7 +79,7 @@ func TestNeighboursSeeWhatBecomesOfACaseAndNeverWhose(t *testing.T) {
 }
 
 func TestADisputeIsNobodyElses(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	estate := s.estates["临江花园"]
@@ -102,7 +102,7 @@ func TestADisputeIsNobodyElses(t *testing.T) {
 // TestStepsNameWhoTookThem tells the street, which accepts and assigns, from the
 // department that handles, and shows the reasons that were given.
 func TestStepsNameWhoTookThem(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	resident := h.Resident("somebody")
@@ -138,7 +138,7 @@ func TestStepsNameWhoTookThem(t *testing.T) {
 // TestFiguresOfCasesArePartsOfOneWhole has a case of each sort: in time, late,
 // open, open and overdue, refused, merged.
 func TestFiguresOfCasesArePartsOfOneWhole(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident := h.Resident("somebody")

@@ -32,7 +32,7 @@ func mainPartType(mediaType string) string {
 }
 
 func TestNoticeFilesAreCheckedByContent(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	s := open(t, apitest.SQLite(t))
 	const active, types, rels = "document_active", "[Content_Types].xml", "word/_rels/document.xml.rels"
 	link := func(kind, target string) string {
@@ -63,7 +63,7 @@ func TestNoticeFilesAreCheckedByContent(t *testing.T) {
 }
 
 func TestNoticeFilesAndNumberReachResidents(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		owner := s.bind("owner", s.homesIn("临江花园")[0]["property_id"].(string), "owner")

@@ -37,7 +37,7 @@ func (s *street) publicity(estate string, more map[string]any) string {
 // TestAPublicityPeriodRunsIsObjectedToAndEnds goes from the draft to the
 // statement.
 func TestAPublicityPeriodRunsIsObjectedToAndEnds(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		august := time.Date(h.Now().Year()+1, time.August, 3, 2, 0, 0, 0, time.UTC)
 		h.Wait(august.Sub(h.Now())) // without a holiday five working days end within a week
@@ -161,7 +161,7 @@ func TestAPublicityPeriodRunsIsObjectedToAndEnds(t *testing.T) {
 // TestAMotionIsWarnedOfObjections asks before publishing whether what was
 // publicised stands unopposed.
 func TestAMotionIsWarnedOfObjections(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		_, home := homeOf(s.voters(s.put("临江花园", nil))[0])
@@ -192,7 +192,7 @@ func TestAMotionIsWarnedOfObjections(t *testing.T) {
 }
 
 func TestBadNoticesGetTheirProblems(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		_, home := homeOf(s.voters(s.put("临江花园", nil))[0])
@@ -259,7 +259,7 @@ func TestBadNoticesGetTheirProblems(t *testing.T) {
 
 // TestAThousandAreToldOnceEach has several deliver at once.
 func TestAThousandAreToldOnceEach(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		_, home := homeOf(s.voters(s.put("临江花园", nil))[0])

@@ -19,13 +19,14 @@ import (
 // TestNoMessageIsLostWhenTheProcessDies publishes to many phones and kills the
 // server at random moments between the cause and the last sending.
 func TestNoMessageIsLostWhenTheProcessDies(t *testing.T) {
+	t.Parallel()
 	dbtest.SkipUnlessLong(t)
-	binary := buildServer(t)
+	binary := programPath(t)
 	const phones, kills = 40, 5
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
-		s := open(t, apitest.Open(t, db, nil))
+		s := open(t, apitest.OpenAtPresent(t, db))
 		for i, v := range s.voters(s.put("临江花园", nil))[:phones] {
 			_, home := homeOf(v)
 			s.bind(fmt.Sprint("p-", i), home, "tenant")

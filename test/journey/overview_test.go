@@ -17,7 +17,6 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -192,7 +191,7 @@ func (s *street) moneyHolds(when, area string, o *reporting.Overview) {
 // do, and holds the figures against the rows after each, and for a second
 // replica.
 func TestTheOverviewIsWhatTheRowsSay(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		r := rand.New(rand.NewPCG(7, uint64(h.Now().UnixNano())))
@@ -331,7 +330,7 @@ func (s *street) someMoney(r *rand.Rand, round int) {
 // TestTheFirstPageSaysNothingOfChoices asks for it as each role, before the
 // seal and after.
 func TestTheFirstPageSaysNothingOfChoices(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"live_tally": "full"})
@@ -389,7 +388,7 @@ func TestTheFirstPageSaysNothingOfChoices(t *testing.T) {
 // TestTheCountySeesItsStreetsInOneAnswer holds each street's row against its own
 // overview, and an estate's against what is open in it now.
 func TestTheCountySeesItsStreetsInOneAnswer(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		apitest.Check(t, store.Tx(t.Context(), h.DB, func(tx *gorm.DB) error {
@@ -468,7 +467,7 @@ func (s *street) daysAreKeptOnce(h *apitest.App) {
 // TestTheOverviewFollowsTheVoteOfALiftPlan has pledges lapse with a vote and stand again with the
 // next one, also when its draft is deleted.
 func TestTheOverviewFollowsTheVoteOfALiftPlan(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		pledged := func() float64 {

@@ -275,7 +275,7 @@ func (m *money) somePromises(r *rand.Rand, round int) {
 // TestWhatTheOfficeFindsDecidesWhichHomesAreToBeRenewed leads one estate into
 // 应改造户数 and out of it again, and to its completion.
 func TestWhatTheOfficeFindsDecidesWhichHomesAreToBeRenewed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "临江花园"

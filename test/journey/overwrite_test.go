@@ -26,6 +26,7 @@ func (s *street) wantHistory(path string, want ...string) {
 }
 
 func TestAFormKeepsWhatItOverwrites(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		put := func(path string, body object) { t.Helper(); e.Put(e.clerk, path, body).Want(200) }
@@ -61,6 +62,7 @@ func TestAFormKeepsWhatItOverwrites(t *testing.T) {
 }
 
 func TestAFormKeepsZerosYearsAndNames(t *testing.T) {
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(object{"estate_id": e.id})).Want(201).Text("id")

@@ -21,7 +21,7 @@ import (
 // TestAResidentReadsCorrectsAndLeaves is for the rights of the Personal
 // Information Protection Law, arts 45 to 47.
 func TestAResidentReadsCorrectsAndLeaves(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"live_tally": "full"})
@@ -83,7 +83,7 @@ func TestAResidentReadsCorrectsAndLeaves(t *testing.T) {
 // TestAnOwnerReadsTheRegisterAndTheirPaper looks for what the office keeps about
 // an owner beside what they wrote themselves, and that a tenant reads none of it.
 func TestAnOwnerReadsTheRegisterAndTheirPaper(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -135,7 +135,7 @@ func TestAnOwnerReadsTheRegisterAndTheirPaper(t *testing.T) {
 
 // TestTheCopyKnowsEveryTableThatNamesAResident looks at the schema.
 func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	copied := s.Get(s.Resident("empty"), "/api/v1/me/data").Want(200)
@@ -172,7 +172,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 }
 
 func TestWhatHasExpiredIsErased(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -238,7 +238,7 @@ func TestWhatHasExpiredIsErased(t *testing.T) {
 }
 
 func TestNamesInUnusedGrantsAndRepresentationsGoThreeYearsAfterTheirEnd(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		long, lately := h.Now().UTC().AddDate(-4, 0, 0), h.Now().UTC().AddDate(-2, 0, 0)
 		grants := []model.Grant{

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"gongdi/api/apitest"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/service/document/papertest"
 )
@@ -27,7 +26,7 @@ func warnsOf(answer apitest.Answer, code string) bool {
 }
 
 func TestANoticeIsPrintedAsItsPreviewShowed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		draft := s.Post(s.clerk, office, s.noticeFor("临江花园", map[string]any{"body": "每户3*2*100元，联系人𠮷某"})).Want(201)
@@ -47,7 +46,7 @@ func TestANoticeIsPrintedAsItsPreviewShowed(t *testing.T) {
 }
 
 func TestPapersAreWarnedOfBeforePublishingPrintingAndSealing(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		s.owned(fmt.Sprint(s.dwellingsIn("临江花园")[0]["property_id"]), map[string]any{"name": "𠮷某某"})
@@ -84,7 +83,7 @@ func TestPapersAreWarnedOfBeforePublishingPrintingAndSealing(t *testing.T) {
 }
 
 func TestADifferentReadingReachesWhoEnteredThePaper(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.put("临江花园", map[string]any{"paper_check": "double"})
@@ -122,7 +121,7 @@ func TestADifferentReadingReachesWhoEnteredThePaper(t *testing.T) {
 }
 
 func TestAttachmentsOfAMotionAreFixedByPublishing(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.Post(s.clerk, "/api/v1/staff/motions", s.motionFor("临江花园", nil)).Want(201).Text("id")
@@ -143,7 +142,7 @@ func TestAttachmentsOfAMotionAreFixedByPublishing(t *testing.T) {
 }
 
 func TestTheDaysSheetPrintsEveryCase(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		var numbers []string
@@ -161,7 +160,7 @@ func TestTheDaysSheetPrintsEveryCase(t *testing.T) {
 }
 
 func TestTheSecondCheckComparesTheQuestionnaire(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id, _ := s.form("临江花园", fields{"paper_check": "double"})

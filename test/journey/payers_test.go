@@ -114,6 +114,7 @@ func (w *soldHome) forgetPayers() {
 }
 
 func TestASaleMovesTheShareAndLeavesPaymentsAndGifts(t *testing.T) {
+	t.Parallel()
 	for name, sell := range map[string]func(*soldHome){
 		"by hand":    func(w *soldHome) { w.transfer(0, "", "戊") },
 		"by import":  func(w *soldHome) { w.Upload(w.clerk, importsPath, "list.csv", householdList("戊")).Want(201) },
@@ -152,6 +153,7 @@ func TestASaleMovesTheShareAndLeavesPaymentsAndGifts(t *testing.T) {
 }
 
 func TestSellerAndBuyerMayAgreeOtherwise(t *testing.T) {
+	t.Parallel()
 	eachSoldHome(t, func(t *testing.T, w *soldHome) {
 		former, share := w.owner(0), pledges+"/"+w.share
 		buyer := w.sell()
@@ -177,6 +179,7 @@ func TestSellerAndBuyerMayAgreeOtherwise(t *testing.T) {
 }
 
 func TestAPayerIsCorrected(t *testing.T) {
+	t.Parallel()
 	eachSoldHome(t, func(t *testing.T, w *soldHome) {
 		former := w.owner(0)
 		w.correct(0, "", map[string]any{"id": former, "name": "测试钾"})
@@ -200,6 +203,7 @@ func TestAPayerIsCorrected(t *testing.T) {
 }
 
 func TestAnOlderPaymentInDoubtNamesNoPerson(t *testing.T) {
+	t.Parallel()
 	eachSoldHome(t, func(_ *testing.T, w *soldHome) {
 		w.Post(w.clerk, staffHomes+w.home(0)+"/transfer",
 			map[string]any{"owners": inventedPerson("戊").asOwner(), "transferred_on": w.day(-9), "reason": "补登"}).Want(200)
@@ -210,6 +214,7 @@ func TestAnOlderPaymentInDoubtNamesNoPerson(t *testing.T) {
 }
 
 func TestTwoPeopleOfAHomeEachGive(t *testing.T) {
+	t.Parallel()
 	eachSoldHome(t, func(t *testing.T, w *soldHome) {
 		first, _ := w.claim("first", 1, "乙", "document", "verified")
 		second, _ := w.claim("second", 1, "丙", "document", "verified")
@@ -249,6 +254,7 @@ func TestTwoPeopleOfAHomeEachGive(t *testing.T) {
 }
 
 func TestABankListFindsAHomeByItsFormerLabel(t *testing.T) {
+	t.Parallel()
 	eachSoldHome(t, func(t *testing.T, w *soldHome) {
 		w.Post(w.clerk, staffHomes+w.home(0)+"/renumber", map[string]any{"room": "209", "reason": "重编"}).Want(200)
 		got := w.Upload(w.clerk, bankLists+"?dry_run=true", "a.xlsx",
@@ -261,6 +267,7 @@ func TestABankListFindsAHomeByItsFormerLabel(t *testing.T) {
 }
 
 func TestAGiversSettledRefundIsNoDebtAfterALaterSettlement(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(_ *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.pay(threeShares...)

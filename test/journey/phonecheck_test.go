@@ -30,7 +30,7 @@ func reportCheck(h *apitest.App, code string, phone, revision int, steps ...phon
 }
 
 func TestAPhoneReportsItsSelfCheckWithoutALogIn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin := h.Staff(model.RoleAdmin, apitest.Street)
 		issued := h.Post(admin, checkCodesPath, map[string]any{"client": "trial"}).Want(201)
@@ -82,7 +82,7 @@ func wantReportsToExpire(t *testing.T, h *apitest.App) {
 }
 
 func TestASelfCheckCodeWorksWithoutWechatAndIsBounded(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin := h.Staff(model.RoleAdmin, apitest.Street)
 		h.Post(admin, checkCodesPath, map[string]any{"client": "browser"}).Want(422) // no official account
@@ -106,7 +106,7 @@ func TestASelfCheckCodeWorksWithoutWechatAndIsBounded(t *testing.T) {
 }
 
 func TestSelfCheckFilesNeedNoHomeAndExpire(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		tester := h.Resident("tester")
 		paths := []string{"/api/v1/phone-check/picture", "/api/v1/phone-check/sample.pdf"}
@@ -124,7 +124,7 @@ func TestSelfCheckFilesNeedNoHomeAndExpire(t *testing.T) {
 }
 
 func TestScriptErrorsAreScrubbedCountedAndBounded(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin := h.Staff(model.RoleAdmin, apitest.Street)
 		report := func(message string, line int) apitest.Answer {

@@ -19,7 +19,6 @@ type placesFixture struct {
 const placesEstate = "门牌小区"
 
 func eachWithPlaces(t *testing.T, test func(*testing.T, *placesFixture)) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := &placesFixture{street: &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)},
 			second: h.Staff(model.RoleStreet, apitest.Street)}
@@ -115,6 +114,7 @@ func (f *placesFixture) correctRoll(motion, home string) {
 }
 
 func TestPlacesKeepTheirIDsUnderNewLabels(t *testing.T) {
+	t.Parallel()
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		id, building := f.find("1-1-5011"), "/buildings/"+f.building(0)
 		home, unit := "/properties/"+id, f.stairwell(placesEstate).unit
@@ -158,6 +158,7 @@ func TestPlacesKeepTheirIDsUnderNewLabels(t *testing.T) {
 }
 
 func TestPlacesTakeTheLabelOfARetiredDuplicate(t *testing.T) {
+	t.Parallel()
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		id := f.find("1-1-5011")
 		add := func(building string) string {
@@ -180,6 +181,7 @@ func TestPlacesTakeTheLabelOfARetiredDuplicate(t *testing.T) {
 }
 
 func TestPlacesStayWithTheirGridWorkerDuringAVote(t *testing.T) {
+	t.Parallel()
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		first, other, home := f.building(0), f.building(1), f.find("1-1-201")
 		grid := f.Staff(model.RoleGrid, apitest.Street+"001")
@@ -205,6 +207,7 @@ func TestPlacesStayWithTheirGridWorkerDuringAVote(t *testing.T) {
 }
 
 func TestPlacesRetiredLeaveLaterWork(t *testing.T) {
+	t.Parallel()
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		id := f.find("1-1-5011")
 		home, owner, running := "/properties/"+id, f.bind("owner", id, "owner"), f.put(placesEstate, nil)
@@ -246,6 +249,7 @@ func TestPlacesRetiredLeaveLaterWork(t *testing.T) {
 }
 
 func TestPlacesWithMoneyOrAnAgreementStay(t *testing.T) {
+	t.Parallel()
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		m := moneyOf(f.street, placesEstate)
 		home := func(i int) string { return "/properties/" + m.home(i) }
@@ -280,6 +284,7 @@ func TestPlacesWithMoneyOrAnAgreementStay(t *testing.T) {
 }
 
 func TestPlacesRetireWithTheirEstate(t *testing.T) {
+	t.Parallel()
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		estate, resident := "/estates/"+f.estate, f.Resident("resident")
 		expectListed := func(estates, homes int) {

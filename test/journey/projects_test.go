@@ -73,7 +73,7 @@ func (s *street) carry(estate string, more map[string]any) {
 // TestAProjectGoesThroughFiveGates leads an estate from the first finding to
 // its evaluation; each gate says precisely what it lacks.
 func TestAProjectGoesThroughFiveGates(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "东门新村"
@@ -226,7 +226,7 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 
 // TestWhatTheCountyLetsPassStaysVisible passes a gate with a reason.
 func TestWhatTheCountyLetsPassStaysVisible(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		path := projects + "/" + s.Post(s.clerk, projects,
@@ -252,7 +252,7 @@ func TestWhatTheCountyLetsPassStaysVisible(t *testing.T) {
 // TestWorksAtZeroAreNotAcceptedWithoutTheCounty holds the acceptance back until
 // the works are done, or the county says why not.
 func TestWorksAtZeroAreNotAcceptedWithoutTheCounty(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	undone := map[string]any{"estate_id": s.estates["石岭小区"], "works_done_bp": 10000, "works": []map[string]any{
@@ -281,7 +281,7 @@ func TestWorksAtZeroAreNotAcceptedWithoutTheCounty(t *testing.T) {
 // TestAPartySeesItsOwnAndResidentsWhatIsWorked asks as 县建投, as another
 // department, as a neighbour and as somebody of another estate.
 func TestAPartySeesItsOwnAndResidentsWhatIsWorked(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "供电局家属院"
@@ -356,7 +356,7 @@ func book(t *testing.T, rows ...[]any) []byte {
 }
 
 func TestALedgerInExcelComesInAndGoesOut(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const load = "/api/v1/staff/project-imports"
@@ -435,7 +435,7 @@ func TestALedgerInExcelComesInAndGoesOut(t *testing.T) {
 
 // TestWhatHasComeInIsTheLedgersOwn compares the groups with the rows.
 func TestWhatHasComeInIsTheLedgersOwn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.estates["临江花园"]
@@ -488,7 +488,7 @@ func grouped(t *testing.T, merged [][2]string, rows ...[]any) []byte {
 // TestALedgerWithTwoRowsOfNamesIsRead reads groups over columns, a unit above
 // them all, merged estates, sums and signatures below.
 func TestALedgerWithTwoRowsOfNamesIsRead(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const load = "/api/v1/staff/project-imports"
@@ -549,7 +549,7 @@ func TestALedgerWithTwoRowsOfNamesIsRead(t *testing.T) {
 // TestTheWorkbookSaysWhatResidentsSaid exports the ledger while a vote runs and
 // after its seal; what is changed in such columns is not read.
 func TestTheWorkbookSaysWhatResidentsSaid(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "东门新村"
@@ -614,7 +614,7 @@ func TestTheWorkbookSaysWhatResidentsSaid(t *testing.T) {
 // TestAProjectMadeByMistakeIsWithdrawn takes out one without history, says what
 // two projects of an estate share, and places estates in China only.
 func TestAProjectMadeByMistakeIsWithdrawn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := s.estates["临江花园"]

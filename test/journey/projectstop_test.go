@@ -9,7 +9,7 @@ import (
 )
 
 func TestAStoppedProjectKeepsItsHistoryAndEndsItsReminders(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate, why := s.estates["临江花园"], object{"reason": "内部的理由"}

@@ -30,7 +30,7 @@ func (m *money) pledged(pledges, fen int) {
 // TestAHomePledgesOnce has the office, the owner and the signature speak for
 // one home.
 func TestAHomePledgesOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		m := moneyOf(s, "供电局家属院")
@@ -92,7 +92,7 @@ func TestAHomePledgesOnce(t *testing.T) {
 // TestMoneyGoesAlongToTheNextVersion holds what a home has paid until it signs
 // the new version, and gives it back on request before.
 func TestMoneyGoesAlongToTheNextVersion(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		paid := func(i int) (id string, fen int) {
@@ -142,7 +142,7 @@ func TestMoneyGoesAlongToTheNextVersion(t *testing.T) {
 // TestMoneyThatWentBackMayComeAgain from whoever has not left: a signature binds whatever
 // was given back, and a pledge ends by what was said of it, never by a refund.
 func TestMoneyThatWentBackMayComeAgain(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		refund := func(id string, fen int, want string) {
@@ -190,7 +190,7 @@ func TestMoneyThatWentBackMayComeAgain(t *testing.T) {
 
 // TestWhoDoesNotJoinNeitherSignsNorPledges, and others give what is theirs.
 func TestWhoDoesNotJoinNeitherSignsNorPledges(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		m.revise(map[string]any{"households": []any{map[string]any{"property_id": m.home(4), "joins": false}}})
@@ -213,7 +213,7 @@ func TestWhoDoesNotJoinNeitherSignsNorPledges(t *testing.T) {
 
 // TestCorrectionsAndRefundsAreNoIncome reads every place that adds the ledger up.
 func TestCorrectionsAndRefundsAreNoIncome(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		id := m.pledge(4, map[string]any{"sources": []any{source("cash", 9000000)}}).Want(200).Text("id")
@@ -297,7 +297,7 @@ func TestCorrectionsAndRefundsAreNoIncome(t *testing.T) {
 
 // TestACampaignReachesTheCommittee while no variant lies before the stairwell.
 func TestACampaignReachesTheCommittee(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("供电局家属院")

@@ -28,7 +28,7 @@ func (s *street) homesIn(estate string) []map[string]any {
 // TestOwnersAndNeighboursObjectAndTenantsSuggest asks of each who sees a
 // notice for one unit, and who may object to it.
 func TestOwnersAndNeighboursObjectAndTenantsSuggest(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.homesIn("临江花园")
@@ -84,7 +84,7 @@ func TestOwnersAndNeighboursObjectAndTenantsSuggest(t *testing.T) {
 
 // TestThePostedSheetIsProvenAndTheGridSeesItsOwn goes from the wall to the door.
 func TestThePostedSheetIsProvenAndTheGridSeesItsOwn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.homesIn("临江花园")
@@ -143,7 +143,7 @@ func TestThePostedSheetIsProvenAndTheGridSeesItsOwn(t *testing.T) {
 // TestAnEditOfAReviewedKindWaitsForReview keeps the old text up until then,
 // and each version keeps its files.
 func TestAnEditOfAReviewedKindWaitsForReview(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		cover, plan, newer := s.paperPicture(t), s.paperPicture(t), s.paperPicture(t)
@@ -185,7 +185,7 @@ var harmlessTags = regexp.MustCompile(`</?(p|br|a)>|<p style="white-space:pre-wr
 
 // TestNothingActiveIsShown writes what a page must not carry.
 func TestNothingActiveIsShown(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for _, body := range []string{
@@ -221,7 +221,7 @@ func TestNothingActiveIsShown(t *testing.T) {
 // TestACalendarMovesWhatWasAnEstimate covers a publicity period and a deadline
 // that reach into a year whose notice comes later.
 func TestACalendarMovesWhatWasAnEstimate(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		start := time.Date(2026, 12, 29, 10, 0, 0, 0, quantity.Shanghai)
 		h.Wait(start.Sub(h.Now()))

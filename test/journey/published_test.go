@@ -22,7 +22,7 @@ func (s *street) grantEvidence(owner, motion string) {
 
 // TestTheResultOnTheWallNamesNobody has one home of each stairwell oppose.
 func TestTheResultOnTheWallNamesNobody(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "special", "paper_check": "single"})
@@ -76,7 +76,7 @@ func TestTheResultOnTheWallNamesNobody(t *testing.T) {
 }
 
 func TestTheBundleGoesToScrutineersAndToOwnersWhomTheStreetAnswered(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)

@@ -17,7 +17,6 @@ import (
 
 // eachCommittee runs a test on an estate whose committee of A to E is formed and filed.
 func eachCommittee(t *testing.T, test func(t *testing.T, e *smallEstate, body string)) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		e.hold("ABCDE", e.election("ABCDE", 5, 0))
@@ -52,6 +51,7 @@ func (e *smallEstate) correctPurpose(id, purpose string) apitest.Answer {
 }
 
 func TestASuccessorCommitteeIsNoByElection(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		e.hold("FGHIJ", e.electionOfAll("FGHIJ", nil))
 		e.vacateSeats(body, 5)
@@ -69,6 +69,7 @@ func TestASuccessorCommitteeIsNoByElection(t *testing.T) {
 }
 
 func TestAnotherBodyNeverJoinsTheCommittee(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		mislabelled := e.draftAssembly(e.electionOfAll("FGH", fields{"title": "选举监事会", "purpose": "by_election"}))
 		says(e.Get(e.clerk, staffAPI+"motions/"+mislabelled.Text("id")+"/preflight"), "purpose_differs")
@@ -95,6 +96,7 @@ func TestAnotherBodyNeverJoinsTheCommittee(t *testing.T) {
 }
 
 func TestAByElectionFillsOnlyTheCommitteesVacancies(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		q := e.electionOfAll("FG", fields{"purpose": "by_election"})
 		says(e.Get(e.clerk, staffAPI+"motions/"+e.draftAssembly(q).Text("id")+"/preflight"), "seats_above_vacancies", "committee_size")
@@ -113,6 +115,7 @@ func TestAByElectionFillsOnlyTheCommitteesVacancies(t *testing.T) {
 }
 
 func TestACommitteeStandsUntilItsEndDate(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		for _, days := range []int{30, 2} {
 			e.Post(e.clerk, e.path+body+"/end", fields{"on": e.day(days), "reason": "集体辞职"}).Want(200)
@@ -142,6 +145,7 @@ func (e *smallEstate) wantStoredGuess(voteID, purpose string, authentic bool) {
 }
 
 func TestTheUpgradeGuessesWhatCommitteeElectionsWereFor(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		first := e.page().Text("elections", 0, "vote_id")
 		e.vacateSeats(body, 1)
@@ -167,6 +171,7 @@ func TestTheUpgradeGuessesWhatCommitteeElectionsWereFor(t *testing.T) {
 }
 
 func TestACommitteeMemberWhoDiedIsPointedOut(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		home := staffHomes + e.homes[0]
 		death := e.Post(e.clerk, home+"/deaths", fields{"owner_id": e.Get(e.clerk, home).Text("owners", 0, "id"),
@@ -182,6 +187,7 @@ func TestACommitteeMemberWhoDiedIsPointedOut(t *testing.T) {
 }
 
 func TestAnAnnulledElectionSeatsNobodyOnTheCommittee(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		annul := func(vote apitest.Answer) {
 			path := staffAPI + "motions/" + vote.Text("motions", 0, "id") + "/annul"
@@ -210,6 +216,7 @@ func TestAnAnnulledElectionSeatsNobodyOnTheCommittee(t *testing.T) {
 }
 
 func TestARunOffCompletesTheCommitteeThatItFollows(t *testing.T) {
+	t.Parallel()
 	eachCommittee(t, func(t *testing.T, e *smallEstate, _ string) {
 		tied := e.hold(tiedTicks, e.electionOfAll("ABCDEFG", fields{"seats": 5, "purpose": "new_committee"}))
 		id := e.Post(e.clerk, staffAPI+"motions/"+tied.Text("motions", 0, "id")+"/run-off", nil).Want(201).Text("id")

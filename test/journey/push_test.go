@@ -23,7 +23,7 @@ var noticeTemplate = messages.Template{ID: "tmpl-notice", Fields: map[string]str
 	"remark": "thing3"}}
 
 func TestHintsReachPhonesThatAllowThem(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		noon(h)
 		h.Messages.Templates = map[string]messages.Template{"notice": noticeTemplate}
@@ -127,7 +127,7 @@ func TestHintsReachPhonesThatAllowThem(t *testing.T) {
 }
 
 func TestPhonesDoNotRingAtNight(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	noon(h)
 	h.Wait(10*time.Hour + time.Minute) // 22:01

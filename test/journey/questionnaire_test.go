@@ -12,7 +12,7 @@ import (
 
 // TestAQuestionnaireGoesOutAsAWorkbookAndComesBack edits a template in Excel.
 func TestAQuestionnaireGoesOutAsAWorkbookAndComesBack(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const template, all = "/api/v1/staff/survey-templates/questionnaire.xlsx?code=", "/api/v1/staff/surveys/"
@@ -63,7 +63,7 @@ func TestAQuestionnaireGoesOutAsAWorkbookAndComesBack(t *testing.T) {
 
 // TestADayOutOfTheCalendarSpoilsNoList sends years that no list could show.
 func TestADayOutOfTheCalendarSpoilsNoList(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for field, when := range map[string]string{"closes_at": "9999-12-31T23:59:59Z", "opens_at": "0000-01-01T00:00:00Z"} {

@@ -86,7 +86,7 @@ func (d *listDesk) wantReport(report apitest.Answer, want string) {
 }
 
 func TestReimportKeepsASaleUnlessOverruled(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		d.post(d.clerk, "/properties/"+d.home("101")+"/transfer", "owners", []any{map[string]any{"name": "吴己"}},
 			"transferred_on", "2025-01-01").Want(200)
@@ -111,7 +111,7 @@ func TestReimportKeepsASaleUnlessOverruled(t *testing.T) {
 }
 
 func TestReimportKeepsADeath(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		sold := d.send(d.clerk, "", "赵甲", "吴己").Want(201).Text("id")
 		d.record("/properties/"+d.home("101")+"/deaths", "on", "2025-01-01",
@@ -126,7 +126,7 @@ func TestReimportKeepsADeath(t *testing.T) {
 }
 
 func TestReimportOffersToRenameInsteadOfAdding(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		for _, c := range [][3]string{
 			{"5011", "501", "property 甲试花园1栋1单元5011 甲试花园1栋1单元501"},
@@ -149,7 +149,7 @@ func TestReimportOffersToRenameInsteadOfAdding(t *testing.T) {
 }
 
 func TestReimportFindsFormerLabels(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		renumber := func(from, to string) { d.record("/properties/"+d.home(from)+"/renumber", "room", to) }
 		renumber("5011", "501")
@@ -171,7 +171,7 @@ func TestReimportFindsFormerLabels(t *testing.T) {
 }
 
 func TestReimportFollowsAMovedEstate(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		east, west := d.Staff(model.RoleCommunity, apitest.Street+"001"), d.Staff(model.RoleCommunity, apitest.Street+"002")
 		own := "/roster-imports/" + d.send(east, "", ",80,", ",88,").Want(201).Text("id")
@@ -192,7 +192,7 @@ func TestReimportFollowsAMovedEstate(t *testing.T) {
 }
 
 func TestReimportRevivesNoRetiredPlace(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		d.record("/properties/" + d.home("5011") + "/retire")
 		d.post(d.clerk, "/roster-imports/"+d.first+"/revert").Code(409, "import_built_on")
@@ -207,7 +207,7 @@ func TestReimportRevivesNoRetiredPlace(t *testing.T) {
 }
 
 func TestAnImportStaysWhileANoticeOrMeetingNamesItsPlaces(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	eachListDesk(t, func(t *testing.T, d *listDesk) {
 		for i, place := range []string{"estate", "building", "unit"} {
 			imported := d.send(d.clerk, "", "甲试", fmt.Sprint("第", i+1)).Want(201).Text("id")

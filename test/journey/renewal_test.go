@@ -12,7 +12,7 @@ import (
 const homeScreen = "/api/v1/me/home"
 
 func TestTheHomeScreenShowsTheWorkOfTodayAndTomorrow(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "临江花园"
@@ -39,7 +39,7 @@ func TestTheHomeScreenShowsTheWorkOfTodayAndTomorrow(t *testing.T) {
 }
 
 func TestAnOutageStaysOnTheHomeScreenUntilItEnds(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		tenant := s.bind("tenant", s.stairwell("临江花园").home(0), "tenant")
@@ -64,7 +64,7 @@ func TestAnOutageStaysOnTheHomeScreenUntilItEnds(t *testing.T) {
 }
 
 func TestResidentsGetTheBuildersTelephone(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := s.estates["临江花园"]
@@ -87,7 +87,7 @@ func TestResidentsGetTheBuildersTelephone(t *testing.T) {
 }
 
 func TestAPaymentIsOnTheHomeScreenUntilItsLastFenIsPaid(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		pledge := m.pledge(3, map[string]any{"sources": []any{source("cash", 41_176_47), source("in_kind", 100_00)}}).
@@ -115,7 +115,7 @@ func TestAPaymentIsOnTheHomeScreenUntilItsLastFenIsPaid(t *testing.T) {
 }
 
 func TestResidentsSeeMoneyByRealSourceAndUse(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		m.receive(m.pledge(3, nil).Want(200).Text("id"), 5000_00, "A")
@@ -146,7 +146,7 @@ func TestResidentsSeeMoneyByRealSourceAndUse(t *testing.T) {
 }
 
 func TestAnOccupiedHomeIsAskedUntilItAnswers(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("供电局家属院")
@@ -176,7 +176,7 @@ func TestAnOccupiedHomeIsAskedUntilItAnswers(t *testing.T) {
 }
 
 func TestAScrutineerFindsThePapersOnTheHomeScreen(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary"})

@@ -19,7 +19,7 @@ import (
 // TestPapersGoUpward makes each paper in both forms, inside one's area alone,
 // and finds each in the log.
 func TestPapersGoUpward(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -96,7 +96,7 @@ func TestPapersGoUpward(t *testing.T) {
 // TestAnEstatesFileSaysWhatTheScreensSay reads its lists: figures as numbers,
 // words for codes, notices of its stairwells and the money of its lifts.
 func TestAnEstatesFileSaysWhatTheScreensSay(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		pledge := m.pledge(4, nil).Want(200).Text("id")
@@ -168,7 +168,7 @@ func TestAnEstatesFileSaysWhatTheScreensSay(t *testing.T) {
 // TestAnEstatesFileHoldsWhatItsSurveysCameTo has surveys of an estate and of a
 // stairwell that are over, one that runs, and one of another estate.
 func TestAnEstatesFileHoldsWhatItsSurveysCameTo(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "临江花园"

@@ -29,7 +29,7 @@ func (s *street) paperPicture(t testing.TB) string {
 // TestAGuardianVotesInAChildsPlace goes through entry, approval by another,
 // a vote on the phone, one on paper, and the end.
 func TestAGuardianVotesInAChildsPlace(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"live_tally": "full", "closes_at": h.Now().Add(99 * time.Hour),
@@ -97,7 +97,7 @@ func TestAGuardianVotesInAChildsPlace(t *testing.T) {
 
 // TestWhoServesTheOfficeIsNobodysAgent bars by phone, and by a linked WeChat.
 func TestWhoServesTheOfficeIsNobodysAgent(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)
@@ -141,7 +141,7 @@ func TestWhoServesTheOfficeIsNobodysAgent(t *testing.T) {
 
 // TestAPublishedRollIsCorrectedOverHTTP is for what a clerk finds in the second week.
 func TestAPublishedRollIsCorrectedOverHTTP(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"live_tally": "full"})
@@ -189,7 +189,7 @@ func TestAPublishedRollIsCorrectedOverHTTP(t *testing.T) {
 // TestTheCommunitySeesWhichHomeIsGuessedAt follows wrong tries from the phones
 // that make them to the clerk who calls the owner.
 func TestTheCommunitySeesWhichHomeIsGuessedAt(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		_, home := homeOf(s.voters(s.put("临江花园", nil))[0])

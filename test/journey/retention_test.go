@@ -12,7 +12,7 @@ import (
 // TestAfterTheRetentionPeriodOnlyRecordsNameAResident does with one resident what the privacy
 // notice lists, and reads their own copy afterwards.
 func TestAfterTheRetentionPeriodOnlyRecordsNameAResident(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", nil)

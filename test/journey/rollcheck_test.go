@@ -10,7 +10,7 @@ import (
 
 // TestOwnersCheckTheRollBeforeItIsFrozen finds a wrong area, and has it mended.
 func TestOwnersCheckTheRollBeforeItIsFrozen(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := s.estates["临江花园"]

@@ -19,7 +19,7 @@ func warningCodes(warnings any) (codes []string) {
 }
 
 func TestANumberThatExcelCutJoinsNoHomes(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	list, err := os.ReadFile("../../service/registry/roster/testdata/cases/id-cut-but-sound.xlsx")
 	apitest.Check(t, err)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
@@ -51,7 +51,7 @@ func TestANumberThatExcelCutJoinsNoHomes(t *testing.T) {
 }
 
 func TestProxyPapersOfABarredOrBusyAgentAreWarnedOf(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for _, check := range []string{"single", "double"} {

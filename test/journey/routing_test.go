@@ -16,7 +16,7 @@ import (
 )
 
 func TestTheStreetSetsWhoHandlesWhatAndOldCasesStay(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident := h.Resident("somebody")
@@ -60,7 +60,7 @@ func TestTheStreetSetsWhoHandlesWhatAndOldCasesStay(t *testing.T) {
 }
 
 func TestTheBuilderHandlesWhatIsUnderWarranty(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	resident, estate := h.Resident("somebody"), s.estates["临江花园"]
@@ -80,7 +80,7 @@ func TestTheBuilderHandlesWhatIsUnderWarranty(t *testing.T) {
 }
 
 func TestFiguresAreThoseOfTheList(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident := h.Resident("somebody")
@@ -122,7 +122,7 @@ func TestFiguresAreThoseOfTheList(t *testing.T) {
 }
 
 func TestNeighboursAreMediatedAndSignWhatTheyAgreed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		id := h.Post(h.Resident("somebody"), "/api/v1/complaints",

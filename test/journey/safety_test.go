@@ -64,7 +64,7 @@ func (f *forum) work() { f.T.Helper(); apitest.Check(f.T, f.Safety.RunDue(f.T.Co
 func (f *forum) waiting() apitest.Answer { f.T.Helper(); return f.Get(f.clerk, checks).Want(200) }
 
 func TestOnlyWhatPassedIsShownToOthers(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
 		f.suggest("多装一盏灯")
@@ -117,7 +117,7 @@ func TestOnlyWhatPassedIsShownToOthers(t *testing.T) {
 // TestWritingWorksWhileThePlatformIsDown gives to a person what the platform
 // does not judge.
 func TestWritingWorksWhileThePlatformIsDown(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
 		down := func(times int) {
@@ -169,7 +169,7 @@ func TestWritingWorksWhileThePlatformIsDown(t *testing.T) {
 
 // TestSeveralReplicasAskOnce has four work at once, one of which dies halfway.
 func TestSeveralReplicasAskOnce(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
 		for range 8 {
@@ -221,7 +221,7 @@ func (f *forum) pictures(state string) (n int) {
 // TestVerdictsOnPicturesArePushed covers a verdict before the answer, twice,
 // never, and late.
 func TestVerdictsOnPicturesArePushed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
 		h.Wechat.Media(standin.MediaMode{First: true, Twice: true, Fetch: true})
@@ -283,7 +283,7 @@ func (s *street) count(query string, args ...any) (n int) {
 
 // TestThePlatformFetchesAPictureForAWhile tries the address of a picture.
 func TestThePlatformFetchesAPictureForAWhile(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	f := openForum(t, h)
 	h.Wechat.Media(standin.MediaMode{Never: true})
@@ -312,7 +312,7 @@ const push = "/api/v1/public/wechat/push"
 
 // TestForgedAndRepeatedPushesChangeNothing alters a push in each of its parts.
 func TestForgedAndRepeatedPushesChangeNothing(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
 		h.Wechat.Media(standin.MediaMode{Never: true})
@@ -392,7 +392,6 @@ func TestForgedAndRepeatedPushesChangeNothing(t *testing.T) {
 }
 
 func FuzzPush(f *testing.F) {
-	skipUnlessLongOrNamed(f)
 	h := apitest.SQLite(f)
 	for _, event := range []any{map[string]any{"Event": "wxa_media_check", "MsgType": "event", "trace_id": "t"}, "x", nil,
 		[]any{1}} {
@@ -427,7 +426,7 @@ func (j judged) CheckPicture(ctx context.Context, openID, address string) (strin
 // TestWhatWasWrittenBeforeThereWereChecksIsChecked takes the checks away, as
 // in a database that an older program filled.
 func TestWhatWasWrittenBeforeThereWereChecksIsChecked(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		f := openForum(t, h)
 		f.suggest("早先提的建议")

@@ -43,7 +43,7 @@ func (s *street) scheme(estate string, more map[string]any) apitest.Answer {
 // TestASchemeIsShownSuggestedOnVotedAndChanged goes from the draft to the
 // version that the owners passed, and to the next one, which they have not.
 func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const estate = "供电局家属院"
@@ -268,7 +268,7 @@ func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
 }
 
 func TestAStairwellsSchemeIsOneAndMayBeGivenUp(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		w := s.stairwell("临江花园")
@@ -302,7 +302,7 @@ func TestAStairwellsSchemeIsOneAndMayBeGivenUp(t *testing.T) {
 }
 
 func TestTheCatalogueIsTheStreetsOwn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	const catalogue = "/api/v1/staff/scheme-catalogue"
@@ -334,7 +334,7 @@ func TestTheCatalogueIsTheStreetsOwn(t *testing.T) {
 }
 
 func TestASchemeBeginsFromWishesAndCases(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := s.estates["临江花园"]

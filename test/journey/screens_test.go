@@ -30,7 +30,7 @@ func (s *street) byPhone(openID, home, number, relation string) (string, apitest
 }
 
 func TestTheFirstScreenOfThePhoneIsOneCall(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary", "subject": "fund_use", "title": "维修资金",
@@ -94,7 +94,7 @@ func TestTheFirstScreenOfThePhoneIsOneCall(t *testing.T) {
 }
 
 func TestWhatOwnersHaveToSettleWaitsOnTheFirstScreenUntilTheCountEnds(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary", "paper_check": "single"})
@@ -129,7 +129,7 @@ func TestWhatOwnersHaveToSettleWaitsOnTheFirstScreenUntilTheCountEnds(t *testing
 }
 
 func TestAChildSeesWhoseBallotItIsAndProvesANumber(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary"})
@@ -154,7 +154,7 @@ func TestAChildSeesWhoseBallotItIsAndProvesANumber(t *testing.T) {
 }
 
 func TestTheOfficesScreensAreFilledByFewCalls(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"kind": "ordinary", "paper_check": "double"})
@@ -232,7 +232,7 @@ func TestTheOfficesScreensAreFilledByFewCalls(t *testing.T) {
 }
 
 func TestBeforeThereIsAMiniProgramPapersNameATelephone(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	s := open(t, apitest.SQLite(t))
 	s.Codes.OnPaper, s.Voting.Code = true, nil
 	motion := s.put("临江花园", nil)

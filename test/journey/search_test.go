@@ -14,7 +14,7 @@ import (
 
 // TestAFewWordsFindWhatOneMaySee searches in each role.
 func TestAFewWordsFindWhatOneMaySee(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		estate := s.estates["临江花园"]
@@ -74,7 +74,7 @@ func TestAFewWordsFindWhatOneMaySee(t *testing.T) {
 }
 
 func TestASearchFindsTheMotionsThatOneMayOpen(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		county := s.Staff(model.RoleCounty, "520523")
@@ -115,7 +115,7 @@ func TestASearchFindsTheMotionsThatOneMayOpen(t *testing.T) {
 // TestNoWordBreaksASearch looks for what no name is made of; marks that a
 // database might take for others stand for themselves.
 func TestNoWordBreaksASearch(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		s.put("临江花园", map[string]any{"title": "停车位 100%_A'区 \\ 二期"})
@@ -149,7 +149,7 @@ func TestNoWordBreaksASearch(t *testing.T) {
 
 // TestASearchOfHomesPagesThroughManyEstates has more estates than one query searches.
 func TestASearchOfHomesPagesThroughManyEstates(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		clerk, list := h.Staff(model.RoleStreet, apitest.Street), "社区,小区,楼栋,单元,房号,面积,产权人\n"
 		var want, got []string

@@ -41,7 +41,7 @@ func (v servedVote) wantService(served, announced int) {
 }
 
 func TestServiceNamesAndAnnouncesExactlyTheUnserved(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openServedVote(t, h, object{"kind": "ordinary", "paper_check": "single"})
 		_, home := homeOf(v.roll[0])
@@ -111,7 +111,7 @@ func (v servedVote) countReached() int {
 }
 
 func TestServiceByLettersIsCorrectedAndTakenBack(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := openServedVote(t, h, nil)
 		for _, bad := range []object{{"way": "letter"}, {"way": "message"}, {"way": "letter", "tracking_number": "=1+1"},
@@ -175,7 +175,7 @@ func TestServiceByLettersIsCorrectedAndTakenBack(t *testing.T) {
 }
 
 func TestServiceWarningsComeOnceForEachClose(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		closes := h.Now().Add(72*time.Hour + 10*time.Minute)
 		v := openServedVote(t, h, object{"closes_at": closes, "count_until": closes.Add(48 * time.Hour)})
@@ -210,6 +210,7 @@ func TestServiceWarningsComeOnceForEachClose(t *testing.T) {
 }
 
 func TestServiceIsNotWhatAnImpostorOpened(t *testing.T) {
+	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		motion := w.openVote()
 		served := func(want float64) {
@@ -230,7 +231,7 @@ func TestServiceIsNotWhatAnImpostorOpened(t *testing.T) {
 }
 
 func TestServiceOfAnAssemblyIsOneForAllQuestions(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		draft := s.Post(s.clerk, "/api/v1/staff/assemblies", object{

@@ -23,6 +23,7 @@ var (
 )
 
 func TestASettledSurplusGoesBackAndIsNoDebt(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.propose(0).Code(409, "nothing_to_settle")
@@ -78,6 +79,7 @@ func TestASettledSurplusGoesBackAndIsNoDebt(t *testing.T) {
 }
 
 func TestASettledOverrunIsOwedOnlyOnceAccepted(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.pay(threeShares...)
@@ -114,6 +116,7 @@ func TestASettledOverrunIsOwedOnlyOnceAccepted(t *testing.T) {
 }
 
 func TestALateSubsidyIsSettled(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.pay(threeShares...)
@@ -143,6 +146,7 @@ func TestALateSubsidyIsSettled(t *testing.T) {
 }
 
 func TestALiftThatIsGivenUpIsSettledEvenly(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.pay(threeShares...)
@@ -189,6 +193,7 @@ func TestALiftThatIsGivenUpIsSettledEvenly(t *testing.T) {
 }
 
 func TestSettledMoneyGoesBackTheWayItCame(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.Post(l.clerk, l.at("/withdraw"), map[string]any{"reason": "另选方案"}).Want(204)
@@ -217,6 +222,7 @@ func TestSettledMoneyGoesBackTheWayItCame(t *testing.T) {
 }
 
 func TestANewcomerPaysBySettledBurdenOrSignedCost(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		for _, cost := range []int{300_000, 270_000} {
 			l := signed(sixOf(60_000)[:5]...)
@@ -246,6 +252,7 @@ func TestANewcomerPaysBySettledBurdenOrSignedCost(t *testing.T) {
 }
 
 func TestClerksWhoSettleAtOncePayOnce(t *testing.T) {
+	t.Parallel()
 	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
 		l := signed(threeShares...)
 		l.raceOn(t, []*store.DB{l.Funds.DB, l.Funds.DB, l.Funds.DB}, 3)

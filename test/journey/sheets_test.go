@@ -25,7 +25,7 @@ JOIN roll_voters v ON v.motion_id = b.motion_id AND v.id = b.voter_id WHERE b.mo
 // TestAPrintedPaperIsEnteredByItsCode prints two questions on one paper for
 // each owner, and enters one paper with both answers.
 func TestAPrintedPaperIsEnteredByItsCode(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		one := s.put("临江花园", map[string]any{"paper_check": "double"})
@@ -115,7 +115,7 @@ func TestAPrintedPaperIsEnteredByItsCode(t *testing.T) {
 // TestAPaperForTheWrongVoterIsTakenBack by whoever notices, and where two check
 // by another than who typed it.
 func TestAPaperForTheWrongVoterIsTakenBack(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		colleague := h.Staff(model.RoleStreet, apitest.Street)

@@ -19,13 +19,14 @@ import (
 
 // Two replicas send 1,000 messages. One is killed after the provider has carried out its request, the other before.
 func TestNoSMSIsSentTwiceWhenReplicasAreKilled(t *testing.T) {
+	t.Parallel()
 	dbtest.SkipUnlessLong(t)
-	binary := buildServer(t)
+	binary := programPath(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
 		t.Cleanup(func() { apitest.Check(t, db.Close()) })
-		h := apitest.Open(t, db, nil)
+		h := apitest.OpenAtPresent(t, db)
 		confirm := prepareThousandSMS(h)
 
 		var replicas []*program

@@ -18,7 +18,6 @@ import (
 )
 
 func TestSMSGoesOnceAndAsPreviewed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		log := &journal{}
 		slog.SetDefault(slog.New(slog.NewJSONHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug})))
@@ -80,7 +79,7 @@ func TestSMSGoesOnceAndAsPreviewed(t *testing.T) {
 }
 
 func TestSMSIsCheckedAgainInTheMorning(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		n := smsNumber
 		d := openSMSDesk(t, h, n(1), n(1), n(2), n(3), n(4), n(5))
@@ -116,7 +115,7 @@ func TestSMSIsCheckedAgainInTheMorning(t *testing.T) {
 }
 
 func TestSMSEndsWhenItsTextNoLongerHolds(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, smsNumber(1))
 		d.enable(nil)
@@ -148,7 +147,7 @@ func TestSMSEndsWhenItsTextNoLongerHolds(t *testing.T) {
 }
 
 func TestSMSOfAnAssemblyStopsAndResumes(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, smsNumber(1), smsNumber(2))
 		d.enable(nil)

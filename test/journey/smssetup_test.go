@@ -11,7 +11,7 @@ import (
 )
 
 func TestSMSIsOffUntilTheseSettingsWereTested(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, smsNumber(1))
 		wantOff := func() {
@@ -52,7 +52,7 @@ func TestSMSIsOffUntilTheseSettingsWereTested(t *testing.T) {
 }
 
 func TestSMSSettingsNameWhatIsWrong(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	d := openSMSDesk(t, apitest.SQLite(t), smsNumber(1))
 	d.enable(nil)
 	for _, c := range [][3]string{
@@ -80,7 +80,7 @@ func TestSMSSettingsNameWhatIsWrong(t *testing.T) {
 }
 
 func TestSMSOfSeveralStreetsIsSetByTheCounty(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	ofStreet := h.Staff(model.RoleAdmin, apitest.Street)
 	h.Get(ofStreet, smsSetupPath).Want(200)

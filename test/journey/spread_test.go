@@ -16,7 +16,7 @@ import (
 // TestWordIsSpreadThroughTheChatGroup takes text, link, poster and the doors
 // to remind of a vote and of a notice.
 func TestWordIsSpreadThroughTheChatGroup(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion, notice := "/api/v1/staff/motions/"+s.put("临江花园", nil), office+"/"+s.publicity("临江花园", nil)
@@ -78,7 +78,7 @@ func TestWordIsSpreadThroughTheChatGroup(t *testing.T) {
 
 // TestDoorsOfOneLabelAreToldApartByTheirEstates reads the lists of a notice and a survey for a whole street.
 func TestDoorsOfOneLabelAreToldApartByTheirEstates(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		everybody := map[string]any{"audience": map[string]any{"type": "street", "id": apitest.Street}}

@@ -38,7 +38,7 @@ func (s *street) draftBodies() map[string]object {
 }
 
 func TestAStaleDraftIsNeitherSavedNorPublished(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for kind, body := range s.draftBodies() {
@@ -85,7 +85,7 @@ func TestAStaleDraftIsNeitherSavedNorPublished(t *testing.T) {
 }
 
 func TestAStaleDraftIncludesWhatIsFrozenWithIt(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		bodies := s.draftBodies()

@@ -65,7 +65,7 @@ func says(a apitest.Answer, text string, never ...string) {
 }
 
 func TestTheOnlyStreetsAdministratorAddsAnother(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		admin, colleague := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleAdmin, apitest.Street)
 		countyWide := h.Staff(model.RoleStreet, "520523")
@@ -102,7 +102,7 @@ func TestTheOnlyStreetsAdministratorAddsAnother(t *testing.T) {
 }
 
 func TestWhatAStreetSetsIsItsOwn(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := openTwo(t, h)
 		presets := h.Get(w.first.clerk, staffAPI+"lift-presets")
@@ -162,7 +162,7 @@ func TestWhatAStreetSetsIsItsOwn(t *testing.T) {
 }
 
 func TestResidentsMeetTheirOwnStreet(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := openTwo(t, h)
 		home := w.second.onlyHome()
@@ -205,7 +205,7 @@ func TestResidentsMeetTheirOwnStreet(t *testing.T) {
 }
 
 func TestListsAndNumbersStayInTheirStreet(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := openTwo(t, h)
 		tickets := workbook(t, ticketHeads, []any{"BJ-1", "", "", "求助", "楼道灯不亮", "", "临江里"})
@@ -227,7 +227,7 @@ func TestListsAndNumbersStayInTheirStreet(t *testing.T) {
 }
 
 func TestARetiredDepartmentGetsNoCase(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street)}
 		retire := func(code string) apitest.Answer {
@@ -250,7 +250,7 @@ func TestARetiredDepartmentGetsNoCase(t *testing.T) {
 }
 
 func TestTheCountysProfileReachesFiguresAndPapers(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		w := openTwo(t, h)
 		clerk := w.second.clerk

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnUnfinishedAnswerIsResumed(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion, form := s.form("临江花园", nil)
@@ -80,7 +80,7 @@ func TestAnUnfinishedAnswerIsResumed(t *testing.T) {
 }
 
 func TestAPaperFromTheDoorKeepsItsScans(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")

@@ -11,7 +11,7 @@ import (
 )
 
 func TestAnExtendedSurveyAsksTheSilentAgainAndAnEndedOneStaysEnded(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")

@@ -14,7 +14,7 @@ import (
 
 // TestWishesGoFromTheDoorsToSchemes ranks contents at the three levels.
 func TestWishesGoFromTheDoorsToSchemes(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -68,7 +68,7 @@ func TestWishesGoFromTheDoorsToSchemes(t *testing.T) {
 
 // TestTheFormAtTheDoorAsksForTheCatalogue holds the codes that schemes are made of.
 func TestTheFormAtTheDoorAsksForTheCatalogue(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	h := apitest.SQLite(t)
 	s := open(t, h)
 	got := s.Get(s.clerk, "/api/v1/staff/survey-templates").Want(200)
@@ -92,7 +92,7 @@ func TestTheFormAtTheDoorAsksForTheCatalogue(t *testing.T) {
 
 // TestTwoRoundsOfASurveyAreSetSideBySide asks the same twice.
 func TestTwoRoundsOfASurveyAreSetSideBySide(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -149,7 +149,7 @@ func TestTwoRoundsOfASurveyAreSetSideBySide(t *testing.T) {
 
 // TestWordOfASurveyIsSpread takes text, link, poster, code and the doors to remind.
 func TestWordOfASurveyIsSpread(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")

@@ -21,7 +21,7 @@ var withLines = json.RawMessage(`[
 {"code":"mark","type":"scale","min":1,"max":5,"label":"打分"}]`)
 
 func TestTheLineAfterOtherIsEncryptedWithheldAndErased(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		const staff = "/api/v1/staff/surveys/"

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -17,6 +18,8 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 )
+
+var dayInText = regexp.MustCompile(`\d{4}-\d\d-\d\d`)
 
 var satisfied = []map[string]any{
 	{"code": "s", "type": "satisfaction", "label": "总体是否满意", "required": true},
@@ -54,7 +57,7 @@ func answersOf(home string, answers map[string]any) map[string]any {
 }
 
 func TestASurveyFromItsDraftToItsFigures(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -180,7 +183,7 @@ func TestASurveyFromItsDraftToItsFigures(t *testing.T) {
 }
 
 func TestOfTwoPhonesAtOnceAHouseholdHasOneAnswer(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		home := s.dwellingsIn("临江花园")[0]["property_id"].(string)
@@ -216,7 +219,7 @@ FROM survey_answers WHERE survey_id = ?)`, id, id); n != 1 {
 }
 
 func TestBadQuestionnairesGetTheirProblems(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		for name, c := range map[string]struct {
@@ -273,7 +276,7 @@ func (s *street) anonymously(id string, homes []map[string]any, n int) (resident
 // TestWhoAnsweredWhatCannotBeJoined looks at all that is stored after an
 // anonymous survey, with the key to what is sealed, and joins it in every way.
 func TestWhoAnsweredWhatCannotBeJoined(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -330,7 +333,7 @@ func TestWhoAnsweredWhatCannotBeJoined(t *testing.T) {
 		// By time and by body: no instant beside either, and no key of the request.
 		for _, row := range append(slices.Clone(answers), tables["survey_participants"]...) {
 			for column, value := range row {
-				if strings.Contains(column, "_at") || strings.Contains(value, "2026-") {
+				if strings.Contains(column, "_at") || dayInText.MatchString(value) {
 					t.Fatalf("an instant is kept: %s %s", column, value)
 				}
 			}
@@ -417,7 +420,7 @@ func correlation(values []float64) float64 {
 }
 
 func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -475,7 +478,7 @@ func TestFewAreNotShownInAnAnonymousSurvey(t *testing.T) {
 
 // TestFiguresAreThoseOfTheCodedData counts what is exported once more.
 func TestFiguresAreThoseOfTheCodedData(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.dwellingsIn("临江花园")
@@ -551,7 +554,7 @@ func (s *street) dwellingsIn(estate string) []map[string]any {
 
 // TestHouseholdsAreDwellings asks in an estate that has shops too.
 func TestHouseholdsAreDwellings(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		homes := s.homesIn("临江花园")

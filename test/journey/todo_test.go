@@ -35,7 +35,7 @@ func states(plan apitest.Answer) map[string]int {
 // TestABuildingIsAGridOfDoors goes through what can happen at a door, and
 // never reads what anybody chose.
 func TestABuildingIsAGridOfDoors(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"paper_check": "double"})
@@ -126,7 +126,7 @@ func counted(todo apitest.Answer) map[string]float64 {
 
 // TestWhatWaitsToday holds what a clerk is told against what was done.
 func TestWhatWaitsToday(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		motion := s.put("临江花园", map[string]any{"paper_check": "double"})

@@ -14,7 +14,7 @@ func recording(size int) []byte {
 }
 
 func TestAVoiceNoteIsKeptBesideTheWords(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident, other := h.Resident("somebody"), h.Resident("somebody else")
@@ -52,7 +52,7 @@ func TestAVoiceNoteIsKeptBesideTheWords(t *testing.T) {
 }
 
 func TestAPetitionIsAnotherTrackAndListsAreSearched(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		s := open(t, h)
 		resident := h.Resident("somebody")

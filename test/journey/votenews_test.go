@@ -21,7 +21,6 @@ type voteNews struct {
 
 func eachVoteNews(t *testing.T, test func(v *voteNews)) {
 	t.Helper()
-	skipUnlessLongOrNamed(t)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		v := &voteNews{street: open(t, h)}
 		v.homes = v.dwellingsIn("临江花园")
@@ -86,6 +85,7 @@ func wantSplit(got apitest.Answer, of string, wechat, inboxOnly, all int) {
 }
 
 func TestVoteNewsFromPublicationToAWeekAfterTheSeal(t *testing.T) {
+	t.Parallel()
 	eachVoteNews(t, func(v *voteNews) {
 		const day = 24 * time.Hour
 		id, opens := v.publishAhead(17*day), quantity.DateOf(v.Now().Add(17*day))
@@ -111,6 +111,7 @@ func TestVoteNewsFromPublicationToAWeekAfterTheSeal(t *testing.T) {
 }
 
 func TestVoteNewsOfAVoteThatNeverOpensOrOpensAtOnce(t *testing.T) {
+	t.Parallel()
 	eachVoteNews(t, func(v *voteNews) {
 		id := v.publishAhead(time.Hour)
 		v.wantMessages(id, 1)
@@ -130,6 +131,7 @@ func TestVoteNewsOfAVoteThatNeverOpensOrOpensAtOnce(t *testing.T) {
 }
 
 func TestVoteNewsAndOtherMessagesAreCountedByTheirWay(t *testing.T) {
+	t.Parallel()
 	eachVoteNews(t, func(v *voteNews) {
 		ctx := v.T.Context()
 		v.allowAllMessages(v.owner)
@@ -155,6 +157,7 @@ func TestVoteNewsAndOtherMessagesAreCountedByTheirWay(t *testing.T) {
 }
 
 func TestVoteNewsOnPaperIsACodeOnlyWhereItOpens(t *testing.T) {
+	t.Parallel()
 	eachVoteNews(t, func(v *voteNews) {
 		id := v.publishAhead(time.Hour)
 		want := func(when string, code, warning bool) {
@@ -175,7 +178,7 @@ func TestVoteNewsOnPaperIsACodeOnlyWhereItOpens(t *testing.T) {
 }
 
 func TestAHomeThatOwesAndIsNotBoundIsCountedAsNotReached(t *testing.T) {
-	skipUnlessLongOrNamed(t)
+	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		m := moneyOf(open(t, h), "供电局家属院")
 		for _, home := range []int{3, 4} {

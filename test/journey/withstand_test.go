@@ -48,11 +48,11 @@ const (
 // an attack.
 func TestOneResidentStopsNobody(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	binary := buildServer(t)
+	binary := programPath(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		db, err := store.Open(t.Context(), address)
 		apitest.Check(t, err)
-		s := open(t, apitest.Open(t, db, nil))
+		s := open(t, apitest.OpenAtPresent(t, db))
 		motion := s.put("临江花园", nil)
 		vote := &evening{path: "/api/v1/motions/" + motion + "/ballots/"}
 		for i, v := range s.voters(motion)[:4] {

@@ -56,7 +56,7 @@ type ending struct {
 func newWorld(t *rapid.T, test *testing.T, db *store.DB) *world {
 	app := apitest.Open(runScoped{test, t}, db, nil)
 	app.Identity.StaffSession, app.Identity.StaffIdle, app.Identity.ResidentSession = 9*twoYears, 9*twoYears, 9*twoYears
-	app.Wait(time.Until(time.Now().Truncate(day).Add(day))) // 08:00 in China, so that a seed replays at any hour
+	app.Wait(22 * time.Hour) // 08:00 in China
 	w := &world{t: t, test: test, app: app, handler: app.API.Handler(),
 		street: app.Staff("street", apitest.Street), second: app.Staff("street", apitest.Street),
 		auditor: app.Staff("auditor", apitest.Street), admin: app.Staff("admin", apitest.Street)}

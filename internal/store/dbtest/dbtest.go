@@ -125,6 +125,9 @@ func openDatabase(t testing.TB, address string) *store.DB {
 			t.Error(err)
 		}
 	})
+	if err := db.DisableSync(context.Background()); err != nil { // tests of durability open the address themselves
+		t.Fatal(err)
+	}
 	return db
 }
 

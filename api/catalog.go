@@ -1,0 +1,100 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"strings"
+	"sync"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humagin"
+	"github.com/gin-gonic/gin"
+
+	"gongdi/api/reference"
+)
+
+// Catalog is what huma derives from the routes' Go types: their description, and the code that decodes
+// requests and encodes answers. It is slow to build and holds no handler, so APIs with the same routes
+// share one: a process that starts many servers, as tests do, builds it once.
+type Catalog struct {
+	huma       huma.API
+	operations operations
+	document   func() ([]byte, error)
+
+	declaring sync.Mutex
+	complete  bool
+}
+
+// NewCatalog makes an empty catalog. The first API that declares its routes fills it.
+func NewCatalog(version string) *Catalog {
+	configureHuma()
+	c := &Catalog{operations: operations{}}
+	c.huma = huma.NewAPI(newOpenAPIConfig(version), c.operations)
+	c.document = sync.OnceValues(func() ([]byte, error) {
+		if err := reference.Apply(c.huma.OpenAPI()); err != nil {
+			return nil, err
+		}
+		return json.Marshal(c.huma.OpenAPI())
+	})
+	return c
+}
+
+// DeclareRoutes runs declare, which calls Handle for every route, and completes the description with
+// the closed lists that its enums name.
+func (a *API) DeclareRoutes(declare func(), lists map[string][]string) error {
+	a.catalog.declaring.Lock()
+	defer a.catalog.declaring.Unlock()
+	declare()
+	if a.catalog.complete {
+		return nil
+	}
+	if err := a.fillEnums(lists); err != nil {
+		return err
+	}
+	a.acceptNullLists()
+	a.catalog.complete = true
+	return nil
+}
+
+// operations is the huma.Adapter that collects operations by their ids. Each API mounts them on its own router.
+type operations map[string]operation
+
+type operation struct {
+	described *huma.Operation
+	serve     func(huma.Context)
+}
+
+func (o operations) Handle(described *huma.Operation, serve func(huma.Context)) {
+	o[described.OperationID] = operation{described: described, serve: serve}
+}
+
+func (operations) ServeHTTP(w http.ResponseWriter, r *http.Request) { http.NotFound(w, r) }
+
+type callInContext struct{}
+
+var ginPath = strings.NewReplacer("{", ":", "}", "")
+
+// mount routes a call's requests through the API's checks to the catalog's operation.
+func (c *call) mount() {
+	o := c.api.catalog.operations[c.id]
+	serve := huma.Middlewares{c.api.authorize(c.route), c.api.readBody(c.route)}.Handler(func(hc huma.Context) {
+		o.serve(huma.WithValue(hc, callInContext{}, c))
+	})
+	c.api.engine.Handle(c.route.Method, ginPath.Replace(c.route.Path), func(gc *gin.Context) {
+		serve(humagin.NewContext(o.described, gc))
+	})
+}
+
+// runHandler is the handler of every operation in a catalog. It calls that of the API which took the request.
+func runHandler[In, Out any](ctx context.Context, in *In) (*Out, error) {
+	c := ctx.Value(callInContext{}).(*call)
+	if err := c.checkInput(ctx, in); err != nil {
+		return nil, err
+	}
+	out, err := c.handler.(func(context.Context, *In) (*Out, error))(c.applyIfMatch(ctx), in)
+	if err := c.completeAnswer(ctx, out, err); err != nil {
+		return nil, err
+	}
+	return out, nil
+}
