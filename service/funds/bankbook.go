@@ -142,7 +142,7 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []BankChoice) (map[stri
 		return nil, err
 	}
 	for id, of := range asked {
-		rows = append(rows, newHomePledge(&of.Collection, id, of.PropertyID, "").Pledge)
+		rows = append(rows, NewHomePledge(&of.Collection, id, of.PropertyID, "").Pledge)
 	}
 	out := map[string]*model.Pledge{}
 	for i := range rows {
@@ -176,7 +176,7 @@ func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model
 			cmp.Compare(a.ID, b.ID))
 	})
 	for _, l := range slices.Compact(ledgers) {
-		if err := s.lockLedger(tx, l); err != nil {
+		if err := s.LockLedger(tx, l); err != nil {
 			return nil, err
 		}
 	}
@@ -220,9 +220,9 @@ func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.C
 	if err != nil {
 		return "", err
 	}
-	v := s.newVoucher(caller, model.Receipt, Entry{Source: source, Amount: m.Amount, OnDate: m.OnDate,
+	v, err := s.ReceiveIn(ctx, tx, caller, c.pledge.ID, Entry{Source: source, Amount: m.Amount, OnDate: m.OnDate,
 		Reference: cmp.Or(m.Reference, "银行流水-"+m.Slot[:16])})
-	if err := s.enterIn(ctx, tx, caller, c.pledge.ID, v, nil, s.checkReceivable); err != nil {
+	if err != nil {
 		return "", err
 	}
 	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", v.ID, m.ID).Error; err != nil {
@@ -258,13 +258,14 @@ func (s *Service) sourceFor(tx *gorm.DB, c *choiceWithRow, m *model.BankMovement
 	if c.Source != "" || c.pledge.CollectionID != "" {
 		return c.Source, nil
 	}
-	p, _, err := s.readPledgeState(tx, c.pledge)
+	all, err := s.ReadStandings(tx, []model.Pledge{*c.pledge})
 	if err != nil {
 		return "", err
 	}
+	p := &all[0]
 	open := openPledge{Pledged: p, left: map[model.Source]quantity.Fen{}}
 	for _, part := range p.Parts {
-		open.left[part.Source] = p.roomFor(part.Source)
+		open.left[part.Source] = p.RoomFor(part.Source)
 	}
 	return open.sourceFor(m.Amount), nil
 }

@@ -333,7 +333,7 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 	if err := db.Raw(pledgesIn, access.Area(area)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the pledges of area %s: %w", area, err)
 	}
-	all, err := s.standAll(db, rows, map[string]*planState{})
+	all, err := s.ReadStandings(db, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -363,7 +363,7 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		p := &openPledge{Pledged: &all[i], left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", all[i].Label),
 			estate: called[all[i].EstateID]}
 		for _, part := range p.Parts {
-			p.left[part.Source] = max(p.roomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
+			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
 			p.whole += p.left[part.Source]
 		}
 		if p.Standing.Settled != nil {

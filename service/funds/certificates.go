@@ -36,7 +36,7 @@ func (s *Service) Certificate(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return nil, err
 	}
-	return out, s.recordExport(ctx, caller, model.PrintPapers, aboutPledge(of.ID), of.AreaCode)
+	return out, s.RecordExport(ctx, caller, model.PrintPapers, AboutPledge(of.ID), of.AreaCode)
 }
 
 // OwnCertificate is Certificate without the log. A resident gets only their own, with co-payers masked.
@@ -63,19 +63,19 @@ func (s *Service) CertificatesFor(ctx context.Context, caller model.Caller,
 	p *Purpose) ([]document.Certificate, error) {
 	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, MostRows)
 	if err == nil {
-		err = checkRowCount(total, MostRows)
+		err = CheckRowCount(total, MostRows)
 	}
 	if err != nil {
 		return nil, err
 	}
 	out, err := s.makeCertificates(ctx, caller, p, rows, "")
 	if err == nil {
-		err = checkRowCount(int64(len(out)), mostCertificates)
+		err = CheckRowCount(int64(len(out)), mostCertificates)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return out, s.recordExport(ctx, caller, model.PrintPapers, model.About{Type: "certificates_" + string(p.Type),
+	return out, s.RecordExport(ctx, caller, model.PrintPapers, model.About{Type: "certificates_" + string(p.Type),
 		ID: p.ID}, p.AreaCode)
 }
 
@@ -130,7 +130,7 @@ func (s *Service) certificateFrame(db *gorm.DB, caller model.Caller,
 		return c, nil, err
 	}
 	if caller.Kind == model.StaffSession {
-		if c.From, err = s.newProvenance(db, caller); err != nil {
+		if c.From, err = s.NewProvenance(db, caller); err != nil {
 			return c, nil, err
 		}
 	}

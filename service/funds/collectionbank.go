@@ -27,7 +27,7 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[st
 		}
 		for i := range homes {
 			h := &homes[i]
-			p := &openPledge{Pledged: newHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
+			p := &openPledge{Pledged: NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
 				left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", h.Label), estate: estateNames[c.EstateID]}
 			p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
 			if p.whole > 0 {

@@ -63,7 +63,7 @@ func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 			return err
 		}
 		ended[h.ID] = h.Promised
-		return s.setPromise(r.Tx, c, h.ID, 0)
+		return s.SetPromise(r.Tx, c, h.ID, 0)
 	})
 	if err != nil {
 		return err
@@ -88,7 +88,7 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 		if ended[h.ID] == 0 && (owns || h.Promised == 0) {
 			return nil
 		}
-		return s.setPromise(r.Tx, c, h.ID, min(ended[h.ID], h.Asked))
+		return s.SetPromise(r.Tx, c, h.ID, min(ended[h.ID], h.Asked))
 	})
 }
 

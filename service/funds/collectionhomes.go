@@ -154,7 +154,7 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 			return fmt.Errorf("correct the amount of home %s: %w", propertyID, err)
 		}
 		if h.Promised > asked {
-			if err := s.setPromise(tx, c, h.ID, asked); err != nil {
+			if err := s.SetPromise(tx, c, h.ID, asked); err != nil {
 				return err
 			}
 		}

@@ -71,11 +71,12 @@ func (s *Service) notifyCollected(tx *gorm.DB, c *model.Collection, homes []Aske
 
 // notifySellers tells former owners of the refunds that they have kept for themselves.
 func (s *Service) notifySellers(tx *gorm.DB, c *model.Collection, homes []AskedHome) error {
-	kept, err := findPledges(tx, "collection_id = ? AND kept_by <> ''", c.ID)
+	var kept []model.Pledge
+	err := tx.Raw("SELECT * FROM pledges WHERE collection_id = ? AND kept_by <> '' ORDER BY id", c.ID).Scan(&kept).Error
 	if err != nil {
-		return err
+		return fmt.Errorf("find the pledges that sellers keep in collection %s: %w", c.ID, err)
 	}
-	sellers, err := s.residentsToTell(tx, kept)
+	sellers, err := s.ResidentsToTell(tx, kept)
 	var all []model.InboxMessage
 	for i := range homes {
 		if h := &homes[i]; h.SellerKeeps && h.RefundDue > 0 {

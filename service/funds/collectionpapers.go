@@ -31,7 +31,7 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *Collect
 	if v.Stage != model.CollectionOpen {
 		return nil, ErrCollectionNotOpen
 	}
-	from, err := s.newProvenance(s.DB.Read(ctx), caller)
+	from, err := s.NewProvenance(s.DB.Read(ctx), caller)
 	if err != nil {
 		return nil, err
 	}
@@ -46,8 +46,8 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *Collect
 	if len(slips.Homes) == 0 {
 		return nil, fault.InvalidField("query.building", "所选范围内没有应出资的房屋")
 	}
-	if err := checkRowCount(int64(len(slips.Homes)), MostPrinted); err != nil {
+	if err := CheckRowCount(int64(len(slips.Homes)), MostPrinted); err != nil {
 		return nil, err
 	}
-	return slips, s.recordExport(ctx, caller, model.ReadFunds, model.About{Type: "collection", ID: v.ID}, v.AreaCode)
+	return slips, s.RecordExport(ctx, caller, model.ReadFunds, model.About{Type: "collection", ID: v.ID}, v.AreaCode)
 }

@@ -44,15 +44,15 @@ func findAskedPledges(tx *gorm.DB, ids ...string) (map[string]*askedPledge, erro
 	return found, nil
 }
 
-// newHomePledge makes the pledge of a home in a collection, without storing it.
-func newHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
+// NewHomePledge makes the pledge of a home in a collection, without storing it.
+func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
 	return &Pledged{CollectionTitle: c.Title, Pledge: model.Pledge{
 		ID: id, PurposeType: model.ForEstate, PurposeID: c.EstateID, EstateID: c.EstateID, AreaCode: c.AreaCode,
 		CollectionID: c.ID, Contributor: model.Household, PropertyID: propertyID, Label: label, Stage: model.PledgeMade,
 	}}
 }
 
-// storeHomePledge creates a home's pledge if it has none, and notes who promises. setPromise must follow.
+// storeHomePledge creates a home's pledge if it has none, and notes who promises. SetPromise must follow.
 func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 	if err := registry.CheckLiving(s.DB, tx, p.PropertyID); err != nil {
 		return err
@@ -70,9 +70,19 @@ func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 	return s.writePledge(tx, p, err == nil)
 }
 
-// setPromise stores what a home promises, and fits its pledge to that and to its vouchers. A pledge with neither
+// StorePromise stores that an owner promises the whole amount of a home. The ledger must be locked.
+func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *AskedHome, residentID string) error {
+	p := NewHomePledge(c, h.ID, h.PropertyID, h.Label)
+	p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
+	if err := s.storeHomePledge(tx, p, author{resident: residentID}); err != nil {
+		return err
+	}
+	return s.SetPromise(tx, c, h.ID, h.Asked)
+}
+
+// SetPromise stores what a home promises, and fits its pledge to that and to its vouchers. A pledge with neither
 // promise nor money is withdrawn.
-func (s *Service) setPromise(tx *gorm.DB, c *model.Collection, pledgeID string, promised quantity.Fen) error {
+func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, promised quantity.Fen) error {
 	paid, err := listPayments(tx, "h.id = ?", pledgeID)
 	if err != nil {
 		return err
@@ -107,7 +117,7 @@ func (s *Service) setPromise(tx *gorm.DB, c *model.Collection, pledgeID string, 
 func (s *Service) endPromises(tx *gorm.DB, c *model.Collection, homes []AskedHome) error {
 	for i := range homes {
 		if homes[i].Promised > homes[i].Received {
-			if err := s.setPromise(tx, c, homes[i].ID, 0); err != nil {
+			if err := s.SetPromise(tx, c, homes[i].ID, 0); err != nil {
 				return err
 			}
 		}
@@ -125,7 +135,7 @@ func (s *Service) ReceiveForHome(ctx context.Context, caller model.Caller, c *mo
 	if err != nil {
 		return nil, err
 	}
-	return s.Receive(ctx, caller, &newHomePledge(c, h.ID, propertyID, h.Label).Pledge, e)
+	return s.Receive(ctx, caller, &NewHomePledge(c, h.ID, propertyID, h.Label).Pledge, e)
 }
 
 // enterCollected enters a receipt or a refund of a home in a collection. The ledger is held.
@@ -136,7 +146,7 @@ func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.
 	if err != nil {
 		return err
 	}
-	p := newHomePledge(c, h.ID, h.PropertyID, h.Label)
+	p := NewHomePledge(c, h.ID, h.PropertyID, h.Label)
 	if v.Kind == model.Receipt {
 		err = s.admitPayment(tx, c, p, v)
 	} else {
@@ -148,7 +158,7 @@ func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.
 	if err := s.insertVoucher(ctx, tx, caller, v, scans); err != nil {
 		return err
 	}
-	return s.setPromise(tx, c, h.ID, h.Promised)
+	return s.SetPromise(tx, c, h.ID, h.Promised)
 }
 
 // admitPayment writes nothing before its last refusal, because a bank list goes on after a refused row.
@@ -225,7 +235,7 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 		}
 		h.Promised = min(h.Promised, h.Received) // a refund creates no debt
 	}
-	if err := s.setPromise(tx, c, h.ID, h.Promised); err != nil || v.Stage != model.VoucherBooked {
+	if err := s.SetPromise(tx, c, h.ID, h.Promised); err != nil || v.Stage != model.VoucherBooked {
 		return err
 	}
 	return s.notifyBooked(tx, c, h, v)

@@ -84,7 +84,7 @@ func (s *Service) findOwnCollection(tx *gorm.DB, caller model.Caller, id string)
 func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	read quantity.Fen) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := s.lockLedger(tx, of.Purpose()); err != nil {
+		if err := s.LockLedger(tx, of.Purpose()); err != nil {
 			return err
 		}
 		own, err := s.findOwnCollection(tx, caller, of.ID)
@@ -105,11 +105,6 @@ func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *mo
 		case h.Promised == read:
 			return nil
 		}
-		p := newHomePledge(own.Collection, h.ID, propertyID, h.Label)
-		p.Parts = []model.PledgePart{{Source: model.Cash, Amount: read}}
-		if err := s.storeHomePledge(tx, p, author{resident: caller.ID}); err != nil {
-			return err
-		}
-		return s.setPromise(tx, own.Collection, h.ID, read)
+		return s.StorePromise(tx, own.Collection, h, caller.ID)
 	})
 }

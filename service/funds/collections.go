@@ -255,7 +255,7 @@ func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of 
 
 // holdCollection holds a collection and its ledger, and reads it again.
 func (s *Service) holdCollection(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
-	if err := s.lockLedger(tx, of.Purpose()); err != nil {
+	if err := s.LockLedger(tx, of.Purpose()); err != nil {
 		return nil, err
 	}
 	return store.One[model.Collection](tx, "collection "+of.ID, s.DB.Locked(collectionByID), of.ID)

@@ -54,8 +54,7 @@ func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *Collectio
 	if err := db.Raw(scopeLabel, c.ScopeID, c.ScopeID, c.EstateID).Scan(&v.ScopeLabel).Error; err != nil {
 		return nil, fmt.Errorf("name scope %s: %w", c.ScopeID, err)
 	}
-	payTo, err := accountsOf(db, []model.Pledge{{PurposeID: c.EstateID}})
-	v.PayTo = payTo[c.EstateID]
+	v.PayTo, err = ReadPayAccount(db, c.EstateID)
 	return v, err
 }
 

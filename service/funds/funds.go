@@ -102,9 +102,9 @@ func (s *Service) TieTo(ctx context.Context, caller model.Caller, propertyID str
 	return nil, fault.InvalidField("body.property_id", "这不是您已核实的房屋")
 }
 
-// lockLedger keeps others from a purpose's ledger, and opens it when it is new. Every
+// LockLedger keeps others from a purpose's ledger, and opens it when it is new. Every
 // change of pledges or money begins here, so the overview is told here too.
-func (s *Service) lockLedger(tx *gorm.DB, of model.Purpose) error {
+func (s *Service) LockLedger(tx *gorm.DB, of model.Purpose) error {
 	row := model.Ledger{PurposeType: of.Type, PurposeID: of.ID, OpenedAt: s.Now()}
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("open the ledger of %s %s: %w", of.Type, of.ID, err)

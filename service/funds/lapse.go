@@ -14,7 +14,7 @@ import (
 const pledgesOfPlan = "purpose_type = 'lift' AND purpose_id = ? AND stage <> 'withdrawn'"
 
 func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
-	return s.lockLedger(tx, liftOf(p.Plan.ID))
+	return s.LockLedger(tx, liftOf(p.Plan.ID))
 }
 
 // StoreLapses implements lifts.Pledges.

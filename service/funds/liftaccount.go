@@ -14,17 +14,17 @@ import (
 
 type fenBySource = map[model.Source]quantity.Fen
 
-// liftAccount is a lift's whole ledger, by who paid.
-type liftAccount struct {
+// LiftAccount is a lift's whole ledger, by who paid.
+type LiftAccount struct {
 	state    *planState
 	agreed   *lifts.Agreed // nil if no agreement ever came into force
 	pledges  []Pledged
 	parties  []*party
 	spent    map[string]quantity.Fen // money, by source
 	held     fenBySource             // money
-	bookings int
-	waiting  int         // vouchers that are not checked yet
-	current  *Settlement // the settlement in effect, with today's payments; nil for none
+	Bookings int
+	Waiting  int         // vouchers that are not checked yet
+	Current  *Settlement // the settlement in effect, with today's payments; nil for none
 }
 
 // party is a home, by its id, or a giver, by the id of the pledge.
@@ -55,7 +55,8 @@ func sumFen[K comparable](of map[K]quantity.Fen) (sum quantity.Fen) {
 	return sum
 }
 
-func (s *Service) readLiftAccount(tx *gorm.DB, planID string) (*liftAccount, error) {
+// ReadLiftAccount reads a lift's ledger, with its settlement and its refunds applied.
+func (s *Service) ReadLiftAccount(tx *gorm.DB, planID string) (*LiftAccount, error) {
 	state, err := s.stateOf(tx, &model.Pledge{PurposeType: model.ForLift, PurposeID: planID})
 	if err != nil {
 		return nil, err
@@ -63,8 +64,8 @@ func (s *Service) readLiftAccount(tx *gorm.DB, planID string) (*liftAccount, err
 	return s.readAccountIn(tx, state)
 }
 
-func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (a *liftAccount, err error) {
-	a = &liftAccount{state: state, spent: map[string]quantity.Fen{}, held: fenBySource{}}
+func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (a *LiftAccount, err error) {
+	a = &LiftAccount{state: state, spent: map[string]quantity.Fen{}, held: fenBySource{}}
 	if a.agreed, err = s.Lifts.AgreedShares(tx, state.State); err != nil {
 		return nil, err
 	}
@@ -85,32 +86,39 @@ func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (a *liftAccount, 
 	return a, a.computeRefunds()
 }
 
-func (a *liftAccount) planID() string { return a.state.Plan.Plan.ID }
+// Plan returns the lift plan that the account belongs to.
+func (a *LiftAccount) Plan() *model.LiftPlan { return &a.state.Plan.Plan }
 
-func (a *liftAccount) isGivenUp() bool { return a.state.Plan.Plan.Stage == model.LiftWithdrawn }
+// SumHeld returns the money in the account.
+func (a *LiftAccount) SumHeld() quantity.Fen { return sumFen(a.held) }
 
-func (a *liftAccount) findParty(id string) *party {
+func (a *LiftAccount) planID() string { return a.state.Plan.Plan.ID }
+
+func (a *LiftAccount) isGivenUp() bool { return a.state.Plan.Plan.Stage == model.LiftWithdrawn }
+
+func (a *LiftAccount) findParty(id string) *party {
 	if i := slices.IndexFunc(a.parties, func(p *party) bool { return p.ID == id }); i >= 0 {
 		return a.parties[i]
 	}
 	return nil
 }
 
-func (a *liftAccount) findPledge(id string) *Pledged {
+// FindPledge returns a pledge of the account, or nil.
+func (a *LiftAccount) FindPledge(id string) *Pledged {
 	if i := slices.IndexFunc(a.pledges, func(p Pledged) bool { return p.ID == id }); i >= 0 {
 		return &a.pledges[i]
 	}
 	return nil
 }
 
-func (a *liftAccount) addParty(p settle.Party, label string) *party {
+func (a *LiftAccount) addParty(p settle.Party, label string) *party {
 	p.Received = map[string]quantity.Fen{}
 	a.parties = append(a.parties, &party{Party: p, label: label})
 	return a.parties[len(a.parties)-1]
 }
 
 // addGiver names no home and no person, because the settlement is posted in the stairwell.
-func (a *liftAccount) addGiver(p *Pledged) *party {
+func (a *LiftAccount) addGiver(p *Pledged) *party {
 	giver := a.addParty(settle.Party{ID: p.ID, Outside: true, Recalled: p.Standing.Ended}, ContributorWords[p.Contributor])
 	if giver.pledge = p; p.Contributor == model.Household {
 		giver.label = "住户捐资"
@@ -119,7 +127,7 @@ func (a *liftAccount) addGiver(p *Pledged) *party {
 }
 
 // groupPledges makes the parties, those with a signed share first, and returns them by pledge.
-func (a *liftAccount) groupPledges() map[string]*party {
+func (a *LiftAccount) groupPledges() map[string]*party {
 	if a.agreed != nil {
 		for _, own := range a.agreed.Shares {
 			if own.Fen > 0 {
@@ -159,7 +167,7 @@ func rankPledge(p *Pledged) int {
 	return 0
 }
 
-func (a *liftAccount) addPayments(payer *party, p *Pledged) {
+func (a *LiftAccount) addPayments(payer *party, p *Pledged) {
 	earlier := payer.excess
 	if payer.excess = 0; !p.Standing.Ended {
 		payer.excess = -p.Standing.Pledged
@@ -193,7 +201,7 @@ func (p *party) addHolding(h holding) {
 const vouchersOfLift = `SELECT pledge_id, kind, source, amount, stage FROM vouchers
 WHERE purpose_type = 'lift' AND purpose_id = ? AND stage <> 'rejected' ORDER BY checked_at, id`
 
-func (a *liftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) error {
+func (a *LiftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) error {
 	var vouchers []model.Voucher
 	if err := tx.Raw(vouchersOfLift, a.planID()).Scan(&vouchers).Error; err != nil {
 		return fmt.Errorf("read the vouchers of lift plan %s: %w", a.planID(), err)
@@ -201,7 +209,7 @@ func (a *liftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) erro
 	for i := range vouchers {
 		switch v, payer := &vouchers[i], byPledge[vouchers[i].PledgeID]; {
 		case v.Stage == model.VoucherEntered:
-			a.waiting++
+			a.Waiting++
 		case v.Stage != model.VoucherBooked || v.Source == model.InKind || payer == nil:
 		case v.Kind == model.Receipt: // a refund that was paid in again was made on no claim
 			payer.Received[string(v.Source)] += v.Amount
@@ -210,7 +218,7 @@ func (a *liftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) erro
 			payer.Refunded += v.Amount
 		}
 	}
-	a.bookings = len(vouchers) - a.waiting
+	a.Bookings = len(vouchers) - a.Waiting
 	totals, err := totalsOf(tx, Filter{Purpose: liftOf(a.planID())}, BySource)
 	for _, t := range totals {
 		if source := model.Source(t.Key); source != model.InKind {
@@ -221,7 +229,7 @@ func (a *liftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) erro
 }
 
 // toBasis is the account as the rule takes it; the parties keep their order.
-func (a *liftAccount) toBasis(unpaid quantity.Fen) settle.Account {
+func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	basis := settle.Account{Spent: a.spent, Unpaid: unpaid, InForce: a.agreed != nil}
 	for _, p := range a.parties {
 		basis.Parties = append(basis.Parties, p.Party)
@@ -248,7 +256,7 @@ func (s *Service) applyLiftAccounts(tx *gorm.DB, all []Pledged, states map[strin
 			return err
 		}
 		for i := range all {
-			if p := a.findPledge(all[i].ID); p != nil {
+			if p := a.FindPledge(all[i].ID); p != nil {
 				all[i].Parts, all[i].Standing = p.Parts, p.Standing
 			}
 		}

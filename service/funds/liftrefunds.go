@@ -25,9 +25,9 @@ type LiftRefund struct {
 
 // computeRefunds sets what each pledge can be refunded now. Givers come first:
 // what was not spent of their money never stands in for a home that has not paid.
-func (a *liftAccount) computeRefunds() (err error) {
+func (a *LiftAccount) computeRefunds() (err error) {
 	available := sumFen(a.held) - a.unpaidBills()
-	if a.current == nil {
+	if a.Current == nil {
 		if available, err = a.claimWithoutSettlement(); err != nil {
 			return err
 		}
@@ -47,14 +47,14 @@ func (a *liftAccount) computeRefunds() (err error) {
 	for _, p := range a.parties {
 		p.spreadClaim()
 	}
-	if a.current != nil {
-		a.notePayable(a.current.Homes)
-		a.notePayable(a.current.Givers)
+	if a.Current != nil {
+		a.notePayable(a.Current.Homes)
+		a.notePayable(a.Current.Givers)
 	}
 	return nil
 }
 
-func (a *liftAccount) notePayable(lines []SettledLine) {
+func (a *LiftAccount) notePayable(lines []SettledLine) {
 	for i := range lines {
 		if p := a.findParty(lines[i].ID); p != nil {
 			lines[i].RefundDue = p.payable
@@ -64,7 +64,7 @@ func (a *liftAccount) notePayable(lines []SettledLine) {
 
 // claimWithoutSettlement sets the claims of an unsettled lift, and returns the money available for them.
 // Once the plan has ended, they are what a settlement without open bills would give.
-func (a *liftAccount) claimWithoutSettlement() (quantity.Fen, error) {
+func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	basis := a.toBasis(0)
 	for i := range basis.Parties {
 		basis.Parties[i].Recalled = true
@@ -91,15 +91,15 @@ func (a *liftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 }
 
 // isJoinedOnly reports whether the homes' claims come from a later joining, and from no settlement or lapse.
-func (a *liftAccount) isJoinedOnly() bool {
-	return a.current == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
+func (a *LiftAccount) isJoinedOnly() bool {
+	return a.Current == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
 		!slices.ContainsFunc(a.parties, func(p *party) bool {
 			return p.Share > 0 && p.pledge != nil && p.pledge.Standing.Ended
 		})
 }
 
 // sumJoinersMoney is what the newcomers have paid, as far as it has not gone to the others yet.
-func (a *liftAccount) sumJoinersMoney() (sum quantity.Fen) {
+func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 	for _, p := range a.parties {
 		switch {
 		case p.Outside:
@@ -119,7 +119,7 @@ func (a *liftAccount) sumJoinersMoney() (sum quantity.Fen) {
 }
 
 // payClaims shares what is available among the givers or among the homes, and returns the rest.
-func (a *liftAccount) payClaims(outside bool, available quantity.Fen) (quantity.Fen, error) {
+func (a *LiftAccount) payClaims(outside bool, available quantity.Fen) (quantity.Fen, error) {
 	claims := make([]settle.Claim, len(a.parties))
 	for i, p := range a.parties {
 		if p.Outside == outside {
@@ -163,7 +163,7 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 	if err := tx.Raw(refundsEntered, v.PledgeID).Scan(&entered).Error; err != nil {
 		return fmt.Errorf("add up the refunds entered for pledge %s: %w", v.PledgeID, err)
 	}
-	a, err := s.readLiftAccount(tx, v.PurposeID)
+	a, err := s.ReadLiftAccount(tx, v.PurposeID)
 	if err != nil {
 		return err
 	}
@@ -175,13 +175,13 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 
 // checkRefund reports whether a refund is due. Another is allowed only outside any claim,
 // as when money went to the wrong account; the pledge then still stands.
-func (a *liftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
-	st := a.findPledge(v.PledgeID).Standing
+func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
+	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)
 	switch {
 	case v.Amount > st.BySource[v.Source]:
 		return false, ErrAboveReceived.Carrying("at_most_fen", int64(max(st.BySource[v.Source], 0)))
-	case v.Source == model.InKind && a.current != nil:
+	case v.Source == model.InKind && a.Current != nil:
 		refusal := ErrAboveRefundDue.Carrying("at_most_fen", int64(0))
 		refusal.Detail = "投工、捐物已计入结算的费用，不能退还"
 		return false, refusal

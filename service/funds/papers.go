@@ -26,7 +26,8 @@ const (
 	MostPrinted = 10_000
 )
 
-func checkRowCount(total int64, most int) error {
+// CheckRowCount returns ErrPaperTooLong if a document would have more than most rows.
+func CheckRowCount(total int64, most int) error {
 	if total > int64(most) {
 		return ErrPaperTooLong.Carrying("at_most", most)
 	}
@@ -60,13 +61,13 @@ var (
 	}
 )
 
-// newProvenance is who makes a paper, and when.
-func (s *Service) newProvenance(tx *gorm.DB, caller model.Caller) (document.Provenance, error) {
+// NewProvenance is who makes a paper, and when.
+func (s *Service) NewProvenance(tx *gorm.DB, caller model.Caller) (document.Provenance, error) {
 	return identity.Maker(tx, s.Vault, caller.ID, s.Now())
 }
 
-// staffNames are the names of the office's accounts, by id.
-func (s *Service) staffNames(tx *gorm.DB) (map[string]string, error) {
+// StaffNames are the names of the office's accounts, by id.
+func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 	var rows []struct{ ID, Username, Name string }
 	if err := tx.Raw("SELECT id, username, name FROM staff").Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read who keeps the ledger: %w", err)
@@ -85,8 +86,8 @@ func (s *Service) staffNames(tx *gorm.DB) (map[string]string, error) {
 	return names, nil
 }
 
-// recordExport logs that a paper left the office.
-func (s *Service) recordExport(ctx context.Context, caller model.Caller, right model.Right, thing model.About,
+// RecordExport logs that a paper left the office.
+func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right model.Right, thing model.About,
 	area string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: right, Verb: "export", ObjectType: thing.Type,
@@ -101,7 +102,7 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 	list := document.PledgeList{Purpose: p.Label, Lift: p.Type == model.ForLift}
 	rows, total, err := s.PledgesTo(ctx, p.Purpose, 0, most)
 	if err == nil {
-		err = checkRowCount(total, most)
+		err = CheckRowCount(total, most)
 	}
 	if err != nil {
 		return list, err
@@ -124,10 +125,10 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 	if list.Collections, err = s.describeCollections(ctx, p.ID, (*CollectionView).describeProgress); err != nil {
 		return list, err
 	}
-	if list.From, err = s.newProvenance(db, caller); err != nil {
+	if list.From, err = s.NewProvenance(db, caller); err != nil {
 		return list, err
 	}
-	return list, s.recordExport(ctx, caller, model.ReadFunds, model.About{Type: "pledges_" + string(p.Type), ID: p.ID},
+	return list, s.RecordExport(ctx, caller, model.ReadFunds, model.About{Type: "pledges_" + string(p.Type), ID: p.ID},
 		p.AreaCode)
 }
 
@@ -213,7 +214,7 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 	list := document.LedgerList{Several: p == nil}
 	rows, total, err := s.Ledger(ctx, f, 0, most)
 	if err == nil {
-		err = checkRowCount(total, most)
+		err = CheckRowCount(total, most)
 	}
 	if err != nil {
 		return list, err
@@ -225,11 +226,11 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 	} else if list.Purpose, labels, err = purposesIn(db, caller.AreaCode); err != nil {
 		return list, err
 	}
-	names, err := s.staffNames(db)
+	names, err := s.StaffNames(db)
 	if err != nil {
 		return list, err
 	}
-	if list.From, err = s.newProvenance(db, caller); err != nil {
+	if list.From, err = s.NewProvenance(db, caller); err != nil {
 		return list, err
 	}
 	endedVotes, err := describeEndedVotes(db, rows)
@@ -253,7 +254,7 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 	if list.Collections, err = s.describeCollections(ctx, thing.ID, (*CollectionView).describeProgress); err != nil {
 		return list, err
 	}
-	return list, s.recordExport(ctx, caller, model.ReadFunds, thing, area)
+	return list, s.RecordExport(ctx, caller, model.ReadFunds, thing, area)
 }
 
 func entryOf(r *LedgerEntry) document.LedgerEntry {

@@ -58,8 +58,13 @@ func accountsOf(tx *gorm.DB, rows []model.Pledge) (map[string]model.PayAccount, 
 // PayAccountOf is into which account households pay for a purpose; empty until the
 // office has said so.
 func (s *Service) PayAccountOf(ctx context.Context, p *Purpose) (model.PayAccount, error) {
-	of, err := accountsOf(s.DB.Read(ctx), []model.Pledge{{PurposeID: p.ID}})
-	return of[p.ID], err
+	return ReadPayAccount(s.DB.Read(ctx), p.ID)
+}
+
+// ReadPayAccount is PayAccountOf for the id of a purpose.
+func ReadPayAccount(db *gorm.DB, purposeID string) (model.PayAccount, error) {
+	of, err := accountsOf(db, []model.Pledge{{PurposeID: purposeID}})
+	return of[purposeID], err
 }
 
 // WaitingAccount is an account that waits for another person's check, and what it is for.
@@ -98,7 +103,7 @@ func (s *Service) NamePayAccount(ctx context.Context, caller model.Caller, p *Pu
 		return nil, fault.InvalidField("body.due_on", "交款日期不能早于今天")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.PayAccountChange, error) {
-		if err := s.lockLedger(tx, p.Purpose); err != nil {
+		if err := s.LockLedger(tx, p.Purpose); err != nil {
 			return nil, err
 		}
 		if err := s.refuseEnded(tx, p.Purpose); err != nil {
@@ -125,7 +130,7 @@ func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 		if err != nil {
 			return Reminded{}, err
 		}
-		if err := s.lockLedger(tx, p.Purpose); err != nil {
+		if err := s.LockLedger(tx, p.Purpose); err != nil {
 			return Reminded{}, err
 		}
 		if err := s.refuseEnded(tx, p.Purpose); err != nil {

@@ -47,7 +47,7 @@ func (s *Service) holdPayerChange(r *endings.Run) (c payerChange, err error) {
 		return c, fault.InvalidField(payerField, "只有住户的出资可以改记到其他人名下")
 	}
 	of := model.Purpose{Type: c.pledge.PurposeType, ID: c.pledge.PurposeID}
-	if err := s.lockLedger(r.Tx, of); err != nil {
+	if err := s.LockLedger(r.Tx, of); err != nil {
 		return c, err
 	}
 	var ids []string

@@ -192,8 +192,8 @@ func (h *household) isAgreed(p *Pledged) bool {
 		promiser == holder || promiser.Overlaps(holder) || h.isOwner(p.ResidentID)
 }
 
-// residentsToTell returns, by pledge, the accounts of those who owe it and get its refunds.
-func (s *Service) residentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
+// ResidentsToTell returns, by pledge, the accounts of those who owe it and get its refunds.
+func (s *Service) ResidentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledges)
 	out := map[string][]string{}
 	for i := range pledges {
@@ -204,7 +204,7 @@ func (s *Service) residentsToTell(tx *gorm.DB, pledges []model.Pledge) (map[stri
 	return out, err
 }
 
-// residentsToRemind is residentsToTell without those who never agreed to pay.
+// residentsToRemind is ResidentsToTell without those who never agreed to pay.
 func (s *Service) residentsToRemind(tx *gorm.DB, pledges []Pledged) (map[string][]string, error) {
 	homes, err := s.readHouseholds(tx, pledgeRows(pledges))
 	out := map[string][]string{}

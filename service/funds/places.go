@@ -37,7 +37,7 @@ func (s *Service) holdPledgesOfPlace(r *endings.Run) (pledges []model.Pledge, _ 
 		if i > 0 && p.PurposeID == pledges[i-1].PurposeID {
 			continue
 		}
-		if err := s.lockLedger(r.Tx, model.Purpose{Type: p.PurposeType, ID: p.PurposeID}); err != nil {
+		if err := s.LockLedger(r.Tx, model.Purpose{Type: p.PurposeType, ID: p.PurposeID}); err != nil {
 			return nil, err
 		}
 	}

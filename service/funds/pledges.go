@@ -98,14 +98,15 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d 
 		if err != nil {
 			return nil, err
 		}
-		return out, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutPledge(out.ID).In(out.AreaCode), "enter", "")
+		return out, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(out.ID).In(out.AreaCode), "enter", "")
 	})
 }
 
-func aboutPledge(id string) model.About { return model.About{Type: "pledge", ID: id} }
+// AboutPledge names a pledge in the audit log.
+func AboutPledge(id string) model.About { return model.About{Type: "pledge", ID: id} }
 
 func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pledged, error) {
-	if err := s.lockLedger(tx, p.Purpose); err != nil {
+	if err := s.LockLedger(tx, p.Purpose); err != nil {
 		return nil, err
 	}
 	row := s.newPledge(p, d, by)
@@ -295,7 +296,7 @@ func (s *Service) Ground(ctx context.Context, caller model.Caller, of *model.Ple
 func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *model.Pledge, verb string,
 	change func(*Pledged, *planState) error) (*Pledged, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Pledged, error) {
-		if err := s.lockLedger(tx, model.Purpose{Type: of.PurposeType, ID: of.PurposeID}); err != nil {
+		if err := s.LockLedger(tx, model.Purpose{Type: of.PurposeType, ID: of.PurposeID}); err != nil {
 			return nil, err
 		}
 		row, err := readPledge(tx, s.DB.Locked(pledgeByID), of.ID)
@@ -316,6 +317,6 @@ func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *mod
 		if p, _, err = s.readPledgeState(tx, &p.Pledge); err != nil || caller.Kind != model.StaffSession {
 			return p, err
 		}
-		return p, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutPledge(p.ID).In(p.AreaCode), verb, "")
+		return p, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(p.ID).In(p.AreaCode), verb, "")
 	})
 }

@@ -20,8 +20,8 @@ AND p.due_on <> '' AND p.due_on <= ?
 AND p.reminded_on <> ? ORDER BY p.id`
 )
 
-// dueSoon is how many days ahead a household is reminded.
-const dueSoon = 7
+// DueSoon is how many days ahead a household is reminded.
+const DueSoon = 7
 
 // Reminded says who was told to pay.
 type Reminded struct {
@@ -33,12 +33,12 @@ type Reminded struct {
 // and has not all come in; each pledge once a day.
 func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (Reminded, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Reminded, error) {
-		if err := s.lockLedger(tx, p.Purpose); err != nil {
+		if err := s.LockLedger(tx, p.Purpose); err != nil {
 			return Reminded{}, err
 		}
 		today := quantity.DateOf(s.Now())
 		var rows []model.Pledge
-		if err := tx.Raw(duePledges, p.Type, p.ID, today.AddDays(dueSoon), today).Scan(&rows).Error; err != nil {
+		if err := tx.Raw(duePledges, p.Type, p.ID, today.AddDays(DueSoon), today).Scan(&rows).Error; err != nil {
 			return Reminded{}, fmt.Errorf("find what is due to %s %s: %w", p.Type, p.ID, err)
 		}
 		all, err := s.standAll(tx, rows, map[string]*planState{})

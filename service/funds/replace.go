@@ -220,7 +220,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 	if err != nil {
 		return err
 	}
-	if err := s.lockLedger(tx, purpose.Purpose); err != nil {
+	if err := s.LockLedger(tx, purpose.Purpose); err != nil {
 		return err
 	}
 	all, err := s.findSharePledges(tx, purpose.Purpose, signed)

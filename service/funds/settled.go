@@ -38,8 +38,8 @@ func (l *SettledLine) Requested() quantity.Fen { return max(l.Part-max(l.Agreed,
 // Owed is the part of the balance that the home is reminded of.
 func (l *SettledLine) Owed() quantity.Fen { return max(l.Balance()-l.Requested(), 0) }
 
-// describe lists a settlement's parties with what they had paid on its day.
-func (a *liftAccount) describe(row model.LiftSettlement) *Settlement {
+// Describe lists a settlement's parties with what they had paid on its day.
+func (a *LiftAccount) Describe(row model.LiftSettlement) *Settlement {
 	out := &Settlement{LiftSettlement: row}
 	for i, then := range row.Basis.Parties {
 		line := SettledLine{Party: then, Part: row.Result.Parts[i], Agreed: then.Share}
@@ -73,7 +73,7 @@ func isSettled(tx *gorm.DB, of model.Purpose) (bool, error) {
 
 // readSettlement applies the confirmed settlement to today's payments. It is no longer in effect
 // if the plan has since been withdrawn, or all homes have signed for another total.
-func (a *liftAccount) readSettlement(tx *gorm.DB) (err error) {
+func (a *LiftAccount) readSettlement(tx *gorm.DB) (err error) {
 	var rows []model.LiftSettlement
 	if err := tx.Raw("SELECT * "+confirmedSettlement, a.planID()).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("read the settlement of lift plan %s: %w", a.planID(), err)
@@ -96,18 +96,18 @@ func (a *liftAccount) readSettlement(tx *gorm.DB) (err error) {
 	if err != nil {
 		return fmt.Errorf("read the top-ups of settlement %s: %w", row.ID, err)
 	}
-	a.current = a.describe(row)
-	for i := range a.current.Homes {
-		a.applyToHome(&a.current.Homes[i], accepted)
+	a.Current = a.Describe(row)
+	for i := range a.Current.Homes {
+		a.applyToHome(&a.Current.Homes[i], accepted)
 	}
-	for i := range a.current.Givers {
-		a.applyToGiver(&a.current.Givers[i])
+	for i := range a.Current.Givers {
+		a.applyToGiver(&a.Current.Givers[i])
 	}
 	return nil
 }
 
 // applyToGiver sets a giver's claim. What it has given since waits for the next settlement.
-func (a *liftAccount) applyToGiver(line *SettledLine) {
+func (a *LiftAccount) applyToGiver(line *SettledLine) {
 	p := a.findParty(line.ID)
 	if p == nil {
 		return
@@ -115,7 +115,7 @@ func (a *liftAccount) applyToGiver(line *SettledLine) {
 	hasClaim := line.Balance() < 0
 	line.Paid = max(min(line.Paid, p.Paid), line.Part)
 	p.claim, p.capped = -line.Balance(), hasClaim || p.Recalled
-	wasRefunded := line.Refunded > 0 && (a.current.Result.Burden == 0 || a.current.Number > 1)
+	wasRefunded := line.Refunded > 0 && (a.Current.Result.Burden == 0 || a.Current.Number > 1)
 	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && st.Settled == nil && !st.Ended {
 		st.Status, st.Pledged = StatusReceived, line.Part // its refund creates no debt
 		lowerParts(p.pledge.Parts, line.Part)
@@ -131,7 +131,7 @@ func lowerParts(parts []model.PledgePart, total quantity.Fen) {
 
 // replaceShares puts today's shares into a stored account, and reports whether their total is the same,
 // as it is when a home has joined.
-func (a *liftAccount) replaceShares(basis *settle.Account) bool {
+func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	var parties []settle.Party
 	difference := quantity.Fen(0)
 	for _, p := range a.parties {
@@ -152,7 +152,7 @@ func (a *liftAccount) replaceShares(basis *settle.Account) bool {
 	return difference == 0
 }
 
-func (a *liftAccount) applyToHome(line *SettledLine, accepted []model.TopUp) {
+func (a *LiftAccount) applyToHome(line *SettledLine, accepted []model.TopUp) {
 	p := a.findParty(line.ID)
 	if p == nil || p.pledge == nil {
 		return
@@ -166,7 +166,7 @@ func (a *liftAccount) applyToHome(line *SettledLine, accepted []model.TopUp) {
 			line.Agreed, line.TopUp = t.Part, &accepted[i]
 		}
 	}
-	p.pledge.Standing.Settlement = a.current
+	p.pledge.Standing.Settlement = a.Current
 	p.pledge.applyLine(line)
 }
 
@@ -186,16 +186,16 @@ func (p *Pledged) applyLine(line *SettledLine) {
 		}
 	}
 	for _, source := range model.SourceOrder { // so that money can come and go by each
-		isUsed := st.BySource[source] > 0 || amountFrom(st.signedParts, source) > 0 || p.roomFor(source) > 0
+		isUsed := st.BySource[source] > 0 || amountFrom(st.signedParts, source) > 0 || p.RoomFor(source) > 0
 		if isUsed && amountFrom(p.Parts, source) == 0 {
 			p.Parts = append(p.Parts, model.PledgePart{PledgeID: p.ID, Source: source})
 		}
 	}
 }
 
-// roomFor is how much may still come in from a source. A settlement's balance is paid in cash,
+// RoomFor is how much may still come in from a source. A settlement's balance is paid in cash,
 // or from what is open of the sources that the home had pledged.
-func (p *Pledged) roomFor(source model.Source) quantity.Fen {
+func (p *Pledged) RoomFor(source model.Source) quantity.Fen {
 	switch st := &p.Standing; {
 	case st.Settled == nil:
 		return amountFrom(p.Parts, source) - st.BySource[source]
@@ -216,7 +216,7 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher)
 	for _, e := range entered {
 		left -= e.Amount
 	}
-	if left = min(left, p.roomFor(v.Source)-amountFrom(entered, v.Source)); v.Amount > left {
+	if left = min(left, p.RoomFor(v.Source)-amountFrom(entered, v.Source)); v.Amount > left {
 		refusal := ErrAbovePledge.Carrying("at_most_fen", int64(max(left, 0)))
 		refusal.Detail = "登记的金额超过结算后应补的金额"
 		return refusal
@@ -225,20 +225,20 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher)
 }
 
 // unpaidBills is what the settlement in effect still expects to be paid out.
-func (a *liftAccount) unpaidBills() quantity.Fen {
-	if a.current == nil {
+func (a *LiftAccount) unpaidBills() quantity.Fen {
+	if a.Current == nil {
 		return 0
 	}
-	return max(a.current.Result.Spent+a.current.Basis.Unpaid-sumFen(a.spent), 0)
+	return max(a.Current.Result.Spent+a.Current.Basis.Unpaid-sumFen(a.spent), 0)
 }
 
 // readSettledAccount returns nil unless the purpose is a lift with a settlement in effect.
-func (s *Service) readSettledAccount(tx *gorm.DB, of model.Purpose) (*liftAccount, error) {
+func (s *Service) readSettledAccount(tx *gorm.DB, of model.Purpose) (*LiftAccount, error) {
 	if settled, err := isSettled(tx, of); err != nil || !settled {
 		return nil, err
 	}
-	a, err := s.readLiftAccount(tx, of.ID)
-	if err != nil || a.current == nil {
+	a, err := s.ReadLiftAccount(tx, of.ID)
+	if err != nil || a.Current == nil {
 		return nil, err
 	}
 	return a, nil
@@ -250,11 +250,11 @@ func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, erro
 	if a == nil {
 		return nil, err
 	}
-	return &a.current.Result.Burden, nil
+	return &a.Current.Result.Burden, nil
 }
 
 // sumPromised adds up the pledges that stand, by source, and counts them.
-func (a *liftAccount) sumPromised() (sums map[model.Source]Promised, pledges int) {
+func (a *LiftAccount) sumPromised() (sums map[model.Source]Promised, pledges int) {
 	sums = map[model.Source]Promised{}
 	for i := range a.pledges {
 		if p := &a.pledges[i]; !p.Standing.isOver() {
@@ -279,13 +279,13 @@ func (s *Service) reviewSettlement(tx *gorm.DB, of model.Purpose) error {
 	if err != nil {
 		return err
 	}
-	then := a.current.Result
+	then := a.Current.Result
 	outdated := now.Cost != then.Cost || now.Burden != then.Burden || now.Spent < then.Spent
 	for i, p := range a.parties { // money that the settlement does not know of
 		outdated = outdated || p.Paid-now.Parts[i] > max(p.claim, 0)
 	}
-	if err := tx.Exec("UPDATE lift_settlements SET outdated = ? WHERE id = ?", outdated, a.current.ID).Error; err != nil {
-		return fmt.Errorf("review settlement %s: %w", a.current.ID, err)
+	if err := tx.Exec("UPDATE lift_settlements SET outdated = ? WHERE id = ?", outdated, a.Current.ID).Error; err != nil {
+		return fmt.Errorf("review settlement %s: %w", a.Current.ID, err)
 	}
 	return nil
 }

@@ -12,20 +12,20 @@ import (
 func (s *Service) SettlementPaper(ctx context.Context, caller model.Caller,
 	row *model.LiftSettlement) (*document.Settlement, error) {
 	db := s.DB.Read(ctx)
-	a, err := s.readLiftAccount(db, row.PlanID)
+	a, err := s.ReadLiftAccount(db, row.PlanID)
 	if err != nil {
 		return nil, err
 	}
-	names, err := s.staffNames(db)
+	names, err := s.StaffNames(db)
 	if err != nil {
 		return nil, err
 	}
-	plan, lines := &a.state.Plan.Plan, a.describe(*row)
+	plan, lines := a.Plan(), a.Describe(*row)
 	paper := &document.Settlement{
 		Unit: plan.UnitLabel, Number: row.Number, Reason: row.Reason, Result: row.Result, Unpaid: row.Basis.Unpaid,
 		Version: row.PlanVersion, ComputedAt: row.ComputedAt, ConfirmedAt: row.ConfirmedAt,
 		ComputedBy: names[row.ComputedBy], ConfirmedBy: names[row.ConfirmedBy],
-		InEffect: a.current != nil && a.current.ID == row.ID,
+		InEffect: a.Current != nil && a.Current.ID == row.ID,
 	}
 	for i := range lines.Homes {
 		h := &lines.Homes[i]
@@ -37,5 +37,5 @@ func (s *Service) SettlementPaper(ctx context.Context, caller model.Caller,
 	if paper.Issuer, err = identity.OfficeOf(db, plan.AreaCode); err != nil {
 		return nil, err
 	}
-	return paper, s.recordExport(ctx, caller, model.ReadFunds, model.About{Type: "lift_plan", ID: plan.ID}, plan.AreaCode)
+	return paper, s.RecordExport(ctx, caller, model.ReadFunds, model.About{Type: "lift_plan", ID: plan.ID}, plan.AreaCode)
 }

@@ -25,12 +25,13 @@ var (
 	ErrSettled         = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
 )
 
-func (a *liftAccount) settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
-	if a.bookings == 0 && (unpaid == 0 || a.agreed == nil) {
+// Settle computes a settlement from the account; unpaid is the sum of the bills that are still open.
+func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
+	if a.Bookings == 0 && (unpaid == 0 || a.agreed == nil) {
 		return row, ErrNothingToSettle
 	}
 	row = model.LiftSettlement{
-		PlanID: a.planID(), Stage: model.SettlementProposed, GivenUp: a.isGivenUp(), Bookings: a.bookings,
+		PlanID: a.planID(), Stage: model.SettlementProposed, GivenUp: a.isGivenUp(), Bookings: a.Bookings,
 		Basis: a.toBasis(unpaid),
 	}
 	if a.agreed != nil {
@@ -41,8 +42,8 @@ func (a *liftAccount) settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 }
 
 // hasChangedSince reports whether a proposed settlement is out of date.
-func (a *liftAccount) hasChangedSince(then *model.LiftSettlement) (bool, error) {
-	now, err := a.settle(then.Basis.Unpaid)
+func (a *LiftAccount) hasChangedSince(then *model.LiftSettlement) (bool, error) {
+	now, err := a.Settle(then.Basis.Unpaid)
 	isZero := func(f quantity.Fen) bool { return f == 0 } // a new pledge alone changes nothing
 	return now.Bookings != then.Bookings || now.GivenUp != then.GivenUp || now.PlanVersion != then.PlanVersion ||
 		!slices.Equal(slices.DeleteFunc(now.Result.Parts, isZero),
@@ -51,28 +52,29 @@ func (a *liftAccount) hasChangedSince(then *model.LiftSettlement) (bool, error) 
 
 // PreviewSettlement computes a settlement and stores nothing.
 func (s *Service) PreviewSettlement(ctx context.Context, planID string, unpaid quantity.Fen) (*Settlement, error) {
-	a, err := s.readLiftAccount(s.DB.Read(ctx), planID)
+	a, err := s.ReadLiftAccount(s.DB.Read(ctx), planID)
 	if err != nil {
 		return nil, err
 	}
-	row, err := a.settle(unpaid)
+	row, err := a.Settle(unpaid)
 	if err != nil {
 		return nil, err
 	}
 	row.ComputedAt = s.Now()
-	return a.describe(row), nil
+	return a.Describe(row), nil
 }
 
-func (s *Service) lockLiftAccount(tx *gorm.DB, planID string) (*liftAccount, error) {
-	if err := s.lockLedger(tx, liftOf(planID)); err != nil {
+// LockLiftAccount locks a lift's ledger and reads its account.
+func (s *Service) LockLiftAccount(tx *gorm.DB, planID string) (*LiftAccount, error) {
+	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
 		return nil, err
 	}
-	return s.readLiftAccount(tx, planID)
+	return s.ReadLiftAccount(tx, planID)
 }
 
 // LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
 func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error) {
-	if err := s.lockLedger(tx, liftOf(planID)); err != nil {
+	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
 		return 0, err
 	}
 	return s.ReceivedFor(tx, planID)
@@ -93,11 +95,11 @@ func (s *Service) ProposeSettlement(ctx context.Context, caller model.Caller, pl
 		return nil, fault.InvalidField("body.reason", "请写明结算事由")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Settlement, error) {
-		a, err := s.lockLiftAccount(tx, planID)
+		a, err := s.LockLiftAccount(tx, planID)
 		if err != nil {
 			return nil, err
 		}
-		row, err := a.settle(unpaid)
+		row, err := a.Settle(unpaid)
 		if err != nil {
 			return nil, err
 		}
@@ -108,8 +110,8 @@ func (s *Service) ProposeSettlement(ctx context.Context, caller model.Caller, pl
 		if err := tx.Create(&row).Error; err != nil {
 			return nil, fmt.Errorf("store a settlement of lift plan %s: %w", planID, err)
 		}
-		return a.describe(row),
-			s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, &a.state.Plan.Plan, "propose_settlement", reason)
+		return a.Describe(row),
+			s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, a.Plan(), "propose_settlement", reason)
 	})
 }
 
@@ -127,8 +129,8 @@ func (s *Service) FindSettlement(ctx context.Context, caller model.Caller,
 	return readSettlementRow(s.DB.Read(ctx), planID, id)
 }
 
-func (s *Service) lockProposal(tx *gorm.DB, of *model.LiftSettlement) (*liftAccount, error) {
-	a, err := s.lockLiftAccount(tx, of.PlanID)
+func (s *Service) lockProposal(tx *gorm.DB, of *model.LiftSettlement) (*LiftAccount, error) {
+	a, err := s.LockLiftAccount(tx, of.PlanID)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +155,7 @@ func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *m
 		if err := moveSettlements(tx, of.PlanID, model.SettlementProposed, model.SettlementDropped); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, &a.state.Plan.Plan, "drop_settlement", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, a.Plan(), "drop_settlement", "")
 	})
 }
 
@@ -172,28 +174,20 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 		if err := s.replaceSettlement(tx, a, of, caller.ID); err != nil {
 			return nil, err
 		}
-		if a, err = s.readAccountIn(tx, a.state); err != nil {
+		if a, err = s.BookSettlementTransfers(tx, a, of.ComputedBy, caller.ID); err != nil {
 			return nil, err
 		}
-		plan := &a.state.Plan.Plan
-		err = s.transferFor(tx, a, a.sumRefundsDue(), &model.Voucher{
-			PurposeType: model.ForLift, PurposeID: plan.ID, EstateID: plan.EstateID, AreaCode: plan.AreaCode,
-			EnteredBy: of.ComputedBy, CheckedBy: caller.ID, Reference: fmt.Sprintf("第%d次结算", a.current.Number),
-		})
-		if err != nil {
-			return nil, err
-		}
-		for i := range a.current.Homes {
-			line := &a.current.Homes[i]
+		for i := range a.Current.Homes {
+			line := &a.Current.Homes[i]
 			if err := s.notifyOfBalance(tx, a, line, "电梯的账算好了，"+describeBalance(line)); err != nil {
 				return nil, err
 			}
 		}
-		return a.current, s.Audit.RecordOn(ctx, tx, caller, model.CheckFunds, plan, "confirm_settlement", reason)
+		return a.Current, s.Audit.RecordOn(ctx, tx, caller, model.CheckFunds, a.Plan(), "confirm_settlement", reason)
 	})
 }
 
-func (s *Service) replaceSettlement(tx *gorm.DB, a *liftAccount, row *model.LiftSettlement, staffID string) error {
+func (s *Service) replaceSettlement(tx *gorm.DB, a *LiftAccount, row *model.LiftSettlement, staffID string) error {
 	switch changed, err := a.hasChangedSince(row); {
 	case err != nil:
 		return err
@@ -212,7 +206,7 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *liftAccount, row *model.Lift
 	if err != nil {
 		return fmt.Errorf("confirm settlement %s: %w", row.ID, err)
 	}
-	return carryTopUps(tx, a, a.describe(*row))
+	return carryTopUps(tx, a, a.Describe(*row))
 }
 
 func describeBalance(line *SettledLine) string {
@@ -227,12 +221,12 @@ func describeBalance(line *SettledLine) string {
 	return "您家不用补，也没有要退的"
 }
 
-func (s *Service) notifyOfBalance(tx *gorm.DB, a *liftAccount, line *SettledLine, text string) error {
-	p := a.findPledge(line.PledgeID)
+func (s *Service) notifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine, text string) error {
+	p := a.FindPledge(line.PledgeID)
 	if p == nil {
 		return nil
 	}
-	residents, err := s.residentsToTell(tx, []model.Pledge{p.Pledge})
+	residents, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})
 	if err != nil {
 		return err
 	}
@@ -255,7 +249,7 @@ type Settlements struct {
 // ListSettlements returns the settlements of a lift.
 func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settlements, error) {
 	db := s.DB.Read(ctx)
-	a, err := s.readLiftAccount(db, planID)
+	a, err := s.ReadLiftAccount(db, planID)
 	if err != nil {
 		return nil, err
 	}
@@ -265,25 +259,25 @@ func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settleme
 	if err != nil {
 		return nil, fmt.Errorf("list the settlements of lift plan %s: %w", planID, err)
 	}
-	out := &Settlements{Current: a.current, Held: sumFen(a.held), Unpaid: a.proposeUnpaid(), Bookings: a.bookings,
-		Waiting: a.waiting}
+	out := &Settlements{Current: a.Current, Held: a.SumHeld(), Unpaid: a.ProposeUnpaid(), Bookings: a.Bookings,
+		Waiting: a.Waiting}
 	for _, row := range rows {
 		if row.Stage == model.SettlementProposed {
 			if row.Outdated, err = a.hasChangedSince(&row); err != nil {
 				return nil, err
 			}
 		}
-		if row.Stage == model.SettlementConfirmed && a.current == nil {
+		if row.Stage == model.SettlementConfirmed && a.Current == nil {
 			row.Stage = model.SettlementReplaced
 		}
-		out.All = append(out.All, a.describe(row))
+		out.All = append(out.All, a.Describe(row))
 	}
 	return out, nil
 }
 
-// proposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
-func (a *liftAccount) proposeUnpaid() quantity.Fen {
-	if a.current != nil || a.isGivenUp() {
+// ProposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
+func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
+	if a.Current != nil || a.isGivenUp() {
 		return a.unpaidBills()
 	}
 	bill := a.state.Plan.As.Terms.Bill

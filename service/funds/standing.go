@@ -272,6 +272,11 @@ func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*Pledged, *plan
 	return &out[0], state, nil
 }
 
+// ReadStandings returns pledges with their standings, in the same order.
+func (s *Service) ReadStandings(tx *gorm.DB, rows []model.Pledge) ([]Pledged, error) {
+	return s.standAll(tx, rows, map[string]*planState{})
+}
+
 // standAll says where pledges stand, asking each variant once.
 func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*planState) ([]Pledged, error) {
 	all, err := s.standEach(tx, rows, states)

@@ -40,7 +40,7 @@ func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *mode
 		return lifts.ErrWritingRequired
 	}
 	in.SignedOn = quantity.DateOf(s.Now())
-	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *liftAccount, line *SettledLine) error {
+	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *LiftAccount, line *SettledLine) error {
 		_, err := s.insertTopUp(tx, a, line, in, model.TopUp{ID: store.NewID(), ResidentID: caller.ID})
 		return err
 	})
@@ -48,8 +48,8 @@ func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *mode
 
 // EnterTopUp records an acceptance on paper.
 func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Acceptance) error {
-	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *liftAccount, line *SettledLine) error {
-		if in.SignedOn > quantity.DateOf(s.Now()) || in.SignedOn < quantity.DateOf(a.current.ComputedAt) {
+	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *LiftAccount, line *SettledLine) error {
+		if in.SignedOn > quantity.DateOf(s.Now()) || in.SignedOn < quantity.DateOf(a.Current.ComputedAt) {
 			return fault.InvalidField("body.signed_on", "签字日期不能早于这次结算，也不能在将来")
 		}
 		id := store.NewID()
@@ -59,13 +59,13 @@ func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model
 		if err := files.Attach(tx, caller, TopUpFiles(id), in.Scans, "body.file_ids"); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutPledge(of.ID).In(of.AreaCode), "enter_top_up", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(of.ID).In(of.AreaCode), "enter_top_up", "")
 	})
 }
 
 // RevokeTopUp takes back an acceptance that was entered or given by mistake; its row stays.
 func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, reason string) error {
-	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *liftAccount, line *SettledLine) error {
+	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *LiftAccount, line *SettledLine) error {
 		if line.TopUp == nil {
 			return ErrTopUpChanged
 		}
@@ -75,21 +75,21 @@ func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *mode
 		if err := s.notifyOfBalance(tx, a, line, "社区撤销了您家同意补钱的记录："+reason); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, aboutPledge(of.ID).In(of.AreaCode), "revoke_top_up", reason)
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(of.ID).In(of.AreaCode), "revoke_top_up", reason)
 	})
 }
 
 func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
-	change func(*gorm.DB, *liftAccount, *SettledLine) error) error {
+	change func(*gorm.DB, *LiftAccount, *SettledLine) error) error {
 	if of.PurposeType != model.ForLift {
 		return ErrTopUpChanged
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		a, err := s.lockLiftAccount(tx, of.PurposeID)
+		a, err := s.LockLiftAccount(tx, of.PurposeID)
 		if err != nil {
 			return err
 		}
-		line := a.findPledge(of.ID).Standing.Settled
+		line := a.FindPledge(of.ID).Standing.Settled
 		if line == nil {
 			return ErrTopUpChanged
 		}
@@ -98,9 +98,9 @@ func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
 }
 
 // insertTopUp stores an acceptance and tells the owners. A due date that has passed moves a week ahead.
-func (s *Service) insertTopUp(tx *gorm.DB, a *liftAccount, line *SettledLine, in Acceptance,
+func (s *Service) insertTopUp(tx *gorm.DB, a *LiftAccount, line *SettledLine, in Acceptance,
 	row model.TopUp) (isNew bool, err error) {
-	if in.SettlementID != a.current.ID || in.Part != line.Part {
+	if in.SettlementID != a.Current.ID || in.Part != line.Part {
 		return false, ErrTopUpChanged
 	}
 	if line.Requested() == 0 {
@@ -111,7 +111,7 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *liftAccount, line *SettledLine, in
 		return false, fmt.Errorf("store a top-up of pledge %s: %w", row.PledgeID, err)
 	}
 	today := quantity.DateOf(s.Now())
-	err = tx.Exec("UPDATE pledges SET due_on = ? WHERE id = ? AND due_on <> '' AND due_on < ?", today.AddDays(dueSoon),
+	err = tx.Exec("UPDATE pledges SET due_on = ? WHERE id = ? AND due_on <> '' AND due_on < ?", today.AddDays(DueSoon),
 		row.PledgeID, today).Error
 	if err != nil {
 		return false, fmt.Errorf("move the due date of pledge %s: %w", row.PledgeID, err)
@@ -121,10 +121,10 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *liftAccount, line *SettledLine, in
 }
 
 // carryTopUps keeps acceptances for the next settlement, up to the lower of the two parts.
-func carryTopUps(tx *gorm.DB, before *liftAccount, next *Settlement) error {
+func carryTopUps(tx *gorm.DB, before *LiftAccount, next *Settlement) error {
 	for i := range next.Homes {
 		line := &next.Homes[i]
-		p := before.findPledge(line.PledgeID)
+		p := before.FindPledge(line.PledgeID)
 		if p == nil || p.Standing.Settled == nil || p.Standing.Settled.TopUp == nil || line.Part <= line.Share {
 			continue
 		}

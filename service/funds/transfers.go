@@ -17,7 +17,7 @@ func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy st
 	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
 		return nil
 	}
-	a, err := s.readLiftAccount(tx, v.PurposeID)
+	a, err := s.ReadLiftAccount(tx, v.PurposeID)
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ const transferredOut = `SELECT COALESCE(SUM(l.credit - l.debit), 0) FROM ledger_
 JOIN vouchers v ON v.id = l.voucher_id WHERE l.purpose_type = 'lift' AND l.purpose_id = ? AND l.account = 'assets'
 AND l.source = ? AND v.kind = 'reversal' AND v.reverses = ''`
 
-func (a *liftAccount) sumRefundsDue() fenBySource {
+func (a *LiftAccount) sumRefundsDue() fenBySource {
 	due := fenBySource{}
 	for i := range a.pledges {
 		for source, fen := range a.pledges[i].Standing.Refund.BySource {
@@ -54,9 +54,24 @@ func (a *liftAccount) sumRefundsDue() fenBySource {
 	return due
 }
 
+// BookSettlementTransfers reads a lift's account again after a settlement was confirmed, books the transfers
+// that its refunds need, and returns the new account. The ledger must be locked.
+func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
+	computedBy, confirmedBy string) (*LiftAccount, error) {
+	a, err := s.readAccountIn(tx, before.state)
+	if err != nil {
+		return nil, err
+	}
+	plan := a.Plan()
+	return a, s.transferFor(tx, a, a.sumRefundsDue(), &model.Voucher{
+		PurposeType: model.ForLift, PurposeID: plan.ID, EstateID: plan.EstateID, AreaCode: plan.AreaCode,
+		EnteredBy: computedBy, CheckedBy: confirmedBy, Reference: fmt.Sprintf("第%d次结算", a.Current.Number),
+	})
+}
+
 // transferFor books transfers until each source holds what is needed of it, first from money that no refund needs.
 // They take place, reference and both names from paper.
-func (s *Service) transferFor(tx *gorm.DB, a *liftAccount, needed fenBySource, paper *model.Voucher) error {
+func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)
 	for _, kept := range []fenBySource{due, needed} {
