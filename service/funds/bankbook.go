@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
 )
 
 // What is refused of rows of a bank's list.
@@ -137,7 +138,7 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []BankChoice) (map[stri
 	if err := tx.Raw("SELECT * FROM pledges WHERE id IN ?", ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the pledges of a bank's list: %w", err)
 	}
-	asked, err := findAskedPledges(tx, ids...)
+	asked, err := dues.FindAskedPledges(tx, ids...)
 	if err != nil {
 		return nil, err
 	}

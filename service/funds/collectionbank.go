@@ -9,6 +9,7 @@ import (
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
+	"gongdi/service/funds/dues"
 )
 
 // addAskedHomes lets a bank list match the homes of an area's running collections, with or without a pledge. A home
@@ -21,7 +22,7 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[st
 		return fmt.Errorf("list the collections of area %s: %w", area, err)
 	}
 	for _, c := range running {
-		homes, _, err := listAskedHomes(db, c)
+		homes, _, err := dues.ListAskedHomes(db, c)
 		if err != nil {
 			return err
 		}

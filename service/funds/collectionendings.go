@@ -8,6 +8,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/endings"
+	"gongdi/service/funds/dues"
 	"gongdi/service/registry"
 )
 
@@ -28,8 +29,9 @@ func (s *Service) HandOverAmounts() endings.Consequence {
 }
 
 // eachAskedHome visits some homes in each running collection, holding the ledger.
-func (s *Service) eachAskedHome(r *endings.Run, homes []string, visit func(*model.Collection, *AskedHome) error) error {
-	var rows []*askedPledge
+func (s *Service) eachAskedHome(r *endings.Run, homes []string,
+	visit func(*model.Collection, *dues.AskedHome) error) error {
+	var rows []*dues.AskedPledge
 	if err := r.Tx.Raw(askedAtHomes, r.EstateID, homes).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("find the collections of homes: %w", err)
 	}
@@ -38,7 +40,7 @@ func (s *Service) eachAskedHome(r *endings.Run, homes []string, visit func(*mode
 		if err != nil {
 			return err
 		}
-		h, err := readAskedHome(r.Tx, c.ID, row.PropertyID)
+		h, err := dues.ReadAskedHome(r.Tx, c.ID, row.PropertyID)
 		if errors.Is(err, fault.ErrNotFound) || c.EndedAt != nil {
 			continue // retired or ended meanwhile
 		}
@@ -54,7 +56,7 @@ func (s *Service) eachAskedHome(r *endings.Run, homes []string, visit func(*mode
 
 func (s *Service) handOverAmounts(r *endings.Run, d *registry.Departure) error {
 	ended := map[string]quantity.Fen{}
-	err := s.eachAskedHome(r, d.Homes, func(c *model.Collection, h *AskedHome) error {
+	err := s.eachAskedHome(r, d.Homes, func(c *model.Collection, h *dues.AskedHome) error {
 		if h.IsExempt() {
 			return r.AddTask(fmt.Sprintf("%s在筹资“%s”中免交，请核对是否仍然适用", h.Label, c.Title), "/funds/collections/"+c.ID)
 		}
@@ -80,7 +82,7 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	if err := r.Load(endedPromisesKey, &ended); err != nil {
 		return err
 	}
-	return s.eachAskedHome(r, d.Homes, func(c *model.Collection, h *AskedHome) error {
+	return s.eachAskedHome(r, d.Homes, func(c *model.Collection, h *dues.AskedHome) error {
 		var owns bool
 		if err := r.Tx.Raw(promiserOwns, s.Now(), h.ID).Scan(&owns).Error; err != nil {
 			return err
@@ -95,7 +97,7 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 // DescribeRetiredAmounts says that running collections leave retired homes out.
 func DescribeRetiredAmounts() endings.Consequence {
 	return endings.Consequence{Tables: "collections collection_homes", Apply: func(r *endings.Run) error {
-		var rows []askedPledge
+		var rows []dues.AskedPledge
 		err := r.Tx.Raw(askedAtHomes, r.EstateID, registry.HomesAt(r.EstateID, r.SubjectID)).Scan(&rows).Error
 		if err != nil {
 			return fmt.Errorf("find the collections of %s: %w", r.SubjectID, err)

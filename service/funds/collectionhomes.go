@@ -14,54 +14,12 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
-	"gongdi/service/registry"
+	"gongdi/service/funds/dues"
 )
-
-// AskedHome is a home of a collection, with its place and its money.
-type AskedHome struct {
-	model.CollectionHome
-	Label, Building, Unit, Room string
-	Floor                       *int
-	Promised                    quantity.Fen
-	SellerKeeps                 bool // a former owner gets the refunds, as the two agreed
-	HomeMoney                   `gorm:"-"`
-}
-
-// IsExempt reports whether the office has freed the home from paying.
-func (h *AskedHome) IsExempt() bool { return h.Asked == 0 && h.Reason != "" }
-
-// Unpaid is what is missing of the home's amount. What waits for its check counts as paid.
-func (h *AskedHome) Unpaid() quantity.Fen { return max(h.Asked-h.Received-h.Arriving, 0) }
-
-const (
-	homePlace     = "p.label, b.label AS building, u.label AS unit, p.room, p.floor"
-	joinHomePlace = " JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id "
-	homesInScope  = "SELECT p.id AS property_id, p.area, h.reason, " + homePlace + " FROM properties p" + joinHomePlace +
-		`LEFT JOIN collection_homes h ON h.collection_id = ? AND h.property_id = p.id
-WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + `
-AND (? OR p.property_use NOT IN ('parking', 'storage')) ORDER BY p.sort_key, p.id`
-	// A home that is retired while the collection runs is asked no more.
-	askedHomes = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
-		homePlace + `
-FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id` +
-		joinHomePlace + `LEFT JOIN pledges g ON g.id = h.id AND g.stage <> 'withdrawn'
-WHERE (p.retired_at IS NULL OR p.retired_at > c.ended_at) AND c.id = ?`
-)
-
-// listHomesInScope returns the homes that the registry has in a collection's scope today, without amounts.
-func listHomesInScope(tx *gorm.DB, c *model.Collection) (homes []AskedHome, _ error) {
-	if err := tx.Raw(homesInScope, c.ID, c.EstateID, c.ScopeID, c.WithAccessories).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("list the homes in scope %s: %w", c.ScopeID, err)
-	}
-	for i := range homes {
-		homes[i].CollectionID = c.ID
-	}
-	return homes, nil
-}
 
 // previewHomes computes what publishing a draft now would ask, and says what would stop it.
-func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, obstacle string, err error) {
-	if homes, err = listHomesInScope(tx, c); err != nil {
+func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []dues.AskedHome, obstacle string, err error) {
+	if homes, err = dues.ListHomesInScope(tx, c); err != nil {
 		return nil, "", err
 	}
 	areas, unknown := make([]quantity.Area, len(homes)), []string{}
@@ -100,32 +58,6 @@ func (s *Service) previewHomes(tx *gorm.DB, c *model.Collection) (homes []AskedH
 	return homes, obstacle, nil
 }
 
-// listAskedHomes returns the homes of a published collection with their money, and what is left of it.
-func listAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left quantity.Fen, _ error) {
-	if err := tx.Raw(askedHomes+" ORDER BY p.sort_key, p.id", c.ID).Scan(&homes).Error; err != nil {
-		return nil, 0, fmt.Errorf("list the homes of collection %s: %w", c.ID, err)
-	}
-	account, err := readCollectionAccount(tx, c, "")
-	if err != nil {
-		return nil, 0, err
-	}
-	for i := range homes {
-		homes[i].HomeMoney = sumPayments(account.byPledge[homes[i].ID])
-	}
-	return homes, account.sumLeft(), nil
-}
-
-// readAskedHome returns one home of a published collection with its money, but without what is refundable.
-func readAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, error) {
-	h, err := store.One[AskedHome](tx, "home "+propertyID, askedHomes+" AND h.property_id = ?", collectionID, propertyID)
-	if err != nil {
-		return nil, err
-	}
-	paid, err := listPayments(tx, "h.id = ?", h.ID)
-	h.HomeMoney = sumPayments(paid)
-	return h, err
-}
-
 // CorrectAmount sets what a running collection asks of one home; 0 exempts it. A home that was registered after
 // the publication is added. No other home's amount changes, and a promise is lowered but never raised.
 func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
@@ -141,7 +73,7 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 		if c.Stage != model.CollectionOpen {
 			return ErrCollectionNotOpen
 		}
-		h, err := readAskedHome(tx, c.ID, propertyID)
+		h, err := dues.ReadAskedHome(tx, c.ID, propertyID)
 		if errors.Is(err, fault.ErrNotFound) {
 			h, err = newAskedHome(tx, c, propertyID)
 		}
@@ -158,19 +90,19 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 				return err
 			}
 		}
-		if err := s.notifyAsked(tx, c, []AskedHome{*h}, "筹资的金额改了"); err != nil {
+		if err := s.notifyAsked(tx, c, []dues.AskedHome{*h}, "筹资的金额改了"); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, c, "correct", note)
 	})
 }
 
-func newAskedHome(tx *gorm.DB, c *model.Collection, propertyID string) (*AskedHome, error) {
-	homes, err := listHomesInScope(tx, c)
+func newAskedHome(tx *gorm.DB, c *model.Collection, propertyID string) (*dues.AskedHome, error) {
+	homes, err := dues.ListHomesInScope(tx, c)
 	if err != nil {
 		return nil, err
 	}
-	at := slices.IndexFunc(homes, func(h AskedHome) bool { return h.PropertyID == propertyID })
+	at := slices.IndexFunc(homes, func(h dues.AskedHome) bool { return h.PropertyID == propertyID })
 	if at < 0 {
 		return nil, fault.ErrNotFound
 	}
@@ -179,7 +111,7 @@ func newAskedHome(tx *gorm.DB, c *model.Collection, propertyID string) (*AskedHo
 }
 
 // ListUnaskedHomes returns the homes that came into a running collection's scope after its publication.
-func (s *Service) ListUnaskedHomes(ctx context.Context, v *CollectionView) ([]AskedHome, error) {
+func (s *Service) ListUnaskedHomes(ctx context.Context, v *CollectionView) ([]dues.AskedHome, error) {
 	if v.Stage != model.CollectionOpen {
 		return nil, nil
 	}
@@ -187,6 +119,6 @@ func (s *Service) ListUnaskedHomes(ctx context.Context, v *CollectionView) ([]As
 	for i := range v.Homes {
 		asked[v.Homes[i].PropertyID] = true
 	}
-	homes, err := listHomesInScope(s.DB.Read(ctx), &v.Collection)
-	return slices.DeleteFunc(homes, func(h AskedHome) bool { return asked[h.PropertyID] }), err
+	homes, err := dues.ListHomesInScope(s.DB.Read(ctx), &v.Collection)
+	return slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return asked[h.PropertyID] }), err
 }

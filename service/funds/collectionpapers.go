@@ -2,29 +2,11 @@ package funds
 
 import (
 	"context"
-	"fmt"
 
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
 )
-
-// CollectionWords are the stages of a collection in the office's words.
-var CollectionWords = map[model.CollectionStage]string{
-	model.CollectionDraft: "草稿", model.CollectionOpen: "筹资中", model.CollectionClosed: "已结束",
-	model.CollectionCancelled: "已取消",
-}
-
-// describeCollections returns a sentence for each published collection of a ledger.
-func (s *Service) describeCollections(ctx context.Context, purposeID string,
-	describe func(*CollectionView) string) (lines []string, _ error) {
-	views, err := s.ListPublishedCollections(ctx, purposeID)
-	for _, v := range views {
-		lines = append(lines, fmt.Sprintf("筹资“%s”（%s，%s）：%s。", v.Title, v.ScopeLabel, CollectionWords[v.Stage],
-			describe(v)))
-	}
-	return lines, err
-}
 
 // ListSlips returns the payment slips of a view's homes, and logs the export. An exempt home gets none.
 func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *CollectionView) (*document.Slips, error) {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
@@ -13,36 +12,18 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
 	"gongdi/service/registry"
+)
+
+// What is refused of a collection's money.
+var (
+	ErrAboveRemainder = fault.New(fault.Conflict, "above_collection_refund", "超过本户现在可退的金额：筹资的余款按各户所交比例退还")
+	errLabourRefund   = fault.InvalidField("body.source", "捐物、投工投劳不能折成钱退还")
 )
 
 // A home has one pledge in a collection. It comes into being with the first promise or payment, and its parts are
 // what was paid and the rest of the promise. So a home that promised nothing never has money still to come.
-
-// askedPledge names the collection and the home that a pledge id is reserved for.
-type askedPledge struct {
-	model.Collection
-	PledgeID, PropertyID string
-	Asked                quantity.Fen
-}
-
-const askedPledges = `SELECT c.*, h.id AS pledge_id, h.property_id, h.asked FROM collection_homes h
-JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'draft'`
-
-// findAskedPledges returns those of some pledge ids that belong to a collection.
-func findAskedPledges(tx *gorm.DB, ids ...string) (map[string]*askedPledge, error) {
-	found := map[string]*askedPledge{}
-	for some := range slices.Chunk(ids, atOnce) {
-		var rows []*askedPledge
-		if err := tx.Raw(askedPledges, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("find the collections of pledges: %w", err)
-		}
-		for _, r := range rows {
-			found[r.PledgeID] = r
-		}
-	}
-	return found, nil
-}
 
 // NewHomePledge makes the pledge of a home in a collection, without storing it.
 func NewHomePledge(c *model.Collection, id, propertyID, label string) *Pledged {
@@ -71,7 +52,7 @@ func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 }
 
 // StorePromise stores that an owner promises the whole amount of a home. The ledger must be locked.
-func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *AskedHome, residentID string) error {
+func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, residentID string) error {
 	p := NewHomePledge(c, h.ID, h.PropertyID, h.Label)
 	p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
 	if err := s.storeHomePledge(tx, p, author{resident: residentID}); err != nil {
@@ -83,7 +64,7 @@ func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *AskedHome, r
 // SetPromise stores what a home promises, and fits its pledge to that and to its vouchers. A pledge with neither
 // promise nor money is withdrawn.
 func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, promised quantity.Fen) error {
-	paid, err := listPayments(tx, "h.id = ?", pledgeID)
+	paid, err := dues.ListHomePayments(tx, pledgeID)
 	if err != nil {
 		return err
 	}
@@ -114,7 +95,7 @@ func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, 
 	return store.InsertAll(tx, joinParts(parts))
 }
 
-func (s *Service) endPromises(tx *gorm.DB, c *model.Collection, homes []AskedHome) error {
+func (s *Service) endPromises(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome) error {
 	for i := range homes {
 		if homes[i].Promised > homes[i].Received {
 			if err := s.SetPromise(tx, c, homes[i].ID, 0); err != nil {
@@ -131,7 +112,7 @@ func (s *Service) ReceiveForHome(ctx context.Context, caller model.Caller, c *mo
 	if c.Stage == model.CollectionDraft {
 		return nil, ErrCollectionNotOpen
 	}
-	h, err := readAskedHome(s.DB.Read(ctx), c.ID, propertyID)
+	h, err := dues.ReadAskedHome(s.DB.Read(ctx), c.ID, propertyID)
 	if err != nil {
 		return nil, err
 	}
@@ -139,10 +120,10 @@ func (s *Service) ReceiveForHome(ctx context.Context, caller model.Caller, c *mo
 }
 
 // enterCollected enters a receipt or a refund of a home in a collection. The ledger is held.
-func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.Caller, of *askedPledge,
+func (s *Service) enterCollected(ctx context.Context, tx *gorm.DB, caller model.Caller, of *dues.AskedPledge,
 	v *model.Voucher, scans []string) error {
 	c := &of.Collection
-	h, err := readAskedHome(tx, c.ID, of.PropertyID)
+	h, err := dues.ReadAskedHome(tx, c.ID, of.PropertyID)
 	if err != nil {
 		return err
 	}
@@ -187,38 +168,60 @@ func (s *Service) admitPayment(tx *gorm.DB, c *model.Collection, p *Pledged, v *
 }
 
 func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *Pledged, v *model.Voucher) error {
-	account, err := readCollectionAccount(tx, c, "")
+	account, err := dues.ReadAccount(tx, c, "")
 	if err != nil {
 		return err
 	}
 	source := model.Cash
-	if paid := account.byPledge[p.ID]; len(paid) == 1 {
+	if paid := account.ByPledge[p.ID]; len(paid) == 1 {
 		source = paid[0].Source
 	}
 	if err := s.assignVoucher(tx, v, p, cmp.Or(v.Source, source)); err != nil {
 		return err
 	}
-	if err := account.checkRefund(c, v); err != nil || c.EndedAt == nil {
+	if err := checkCollectedRefund(account, c, v); err != nil || c.EndedAt == nil {
 		return err
 	}
-	return account.chargeRemainder(tx, c, v)
+	return account.ChargeRemainder(tx, c, v)
+}
+
+// checkCollectedRefund refuses more than a home is due. While a running collection has spent nothing, a home
+// may also get back all that it paid.
+func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher) error {
+	var own dues.SourcePayment
+	var held quantity.Fen
+	for _, p := range a.Payments {
+		held += p.Held()
+		if p.PledgeID == v.PledgeID && p.Source == v.Source {
+			own = *p
+		}
+	}
+	switch {
+	case v.Source == model.InKind:
+		return errLabourRefund
+	case v.Amount > own.Held():
+		return ErrAboveReceived.Carrying("at_most_fen", int64(max(own.RefundDue, 0)))
+	case v.Amount > own.RefundDue && (c.EndedAt != nil || a.SumLeft() < held):
+		return ErrAboveRemainder.Carrying("at_most_fen", int64(own.RefundDue))
+	}
+	return nil
 }
 
 // followCollections checks a voucher that has just been decided against the collections of its ledger, fits the
 // home's pledge to it, and tells the home of a booking.
 func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
-	if all, err := listPublished(tx, v.PurposeID); err != nil || len(all) == 0 {
+	if all, err := dues.ListPublished(tx, v.PurposeID); err != nil || len(all) == 0 {
 		return err
 	}
-	if err := checkEarmarks(tx, v); err != nil {
+	if err := dues.CheckEarmarks(tx, v); err != nil {
 		return err
 	}
-	asked, err := findAskedPledges(tx, v.PledgeID)
+	asked, err := dues.FindAskedPledges(tx, v.PledgeID)
 	if err != nil || len(asked) == 0 {
 		return err
 	}
 	c := &asked[v.PledgeID].Collection
-	h, err := readAskedHome(tx, c.ID, v.PropertyID)
+	h, err := dues.ReadAskedHome(tx, c.ID, v.PropertyID)
 	if errors.Is(err, fault.ErrNotFound) && v.Stage == model.VoucherRejected {
 		return nil // of a retired home, whose pledge stays withdrawn
 	}
@@ -226,11 +229,11 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 		return err
 	}
 	if v.Kind == model.Refund && v.Stage == model.VoucherBooked {
-		account, err := readCollectionAccount(tx, c, v.ID)
+		account, err := dues.ReadAccount(tx, c, v.ID)
 		if err != nil {
 			return err
 		}
-		if err := account.checkRefund(c, v); err != nil {
+		if err := checkCollectedRefund(account, c, v); err != nil {
 			return err
 		}
 		h.Promised = min(h.Promised, h.Received) // a refund creates no debt
@@ -238,7 +241,7 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	if err := s.SetPromise(tx, c, h.ID, h.Promised); err != nil || v.Stage != model.VoucherBooked {
 		return err
 	}
-	return s.notifyBooked(tx, c, h, v)
+	return dues.NotifyBooked(tx, c, h, v, s.Now())
 }
 
 // standCollected completes the standing of the pledges that belong to collections.
@@ -249,11 +252,11 @@ func standCollected(tx *gorm.DB, all []Pledged) error {
 			ids = append(ids, all[i].ID)
 		}
 	}
-	asked, err := findAskedPledges(tx, ids...)
+	asked, err := dues.FindAskedPledges(tx, ids...)
 	if err != nil {
 		return err
 	}
-	read := map[string]*collectionAccount{}
+	read := map[string]*dues.Account{}
 	for i := range all {
 		of, st := asked[all[i].ID], &all[i].Standing
 		if of == nil {
@@ -265,12 +268,41 @@ func standCollected(tx *gorm.DB, all []Pledged) error {
 			st.Status, st.Ended = StatusLapsed, true
 		case of.EndedAt != nil || st.Received-st.Refunded > of.Asked:
 			if read[of.ID] == nil {
-				if read[of.ID], err = readCollectionAccount(tx, &of.Collection, ""); err != nil {
+				if read[of.ID], err = dues.ReadAccount(tx, &of.Collection, ""); err != nil {
 					return err
 				}
 			}
-			st.RefundDue = sumPayments(read[of.ID].byPledge[of.PledgeID]).RefundDue
+			st.RefundDue = dues.SumPayments(read[of.ID].ByPledge[of.PledgeID]).RefundDue
 		}
 	}
 	return nil
+}
+
+// CollectionWords are the stages of a collection in the office's words.
+var CollectionWords = map[model.CollectionStage]string{
+	model.CollectionDraft: "草稿", model.CollectionOpen: "筹资中", model.CollectionClosed: "已结束",
+	model.CollectionCancelled: "已取消",
+}
+
+// describeCollections returns a sentence for each published collection of a ledger.
+func (s *Service) describeCollections(ctx context.Context, purposeID string,
+	describe func(*dues.Summary) string) (lines []string, _ error) {
+	db := s.DB.Read(ctx)
+	all, err := dues.ListPublished(db, purposeID)
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		homes, left, err := dues.ListAskedHomes(db, &all[i])
+		if err != nil {
+			return nil, err
+		}
+		v, err := dues.Summarize(db, &all[i], homes, left)
+		if err != nil {
+			return nil, err
+		}
+		lines = append(lines, fmt.Sprintf("筹资“%s”（%s，%s）：%s。", v.Title, v.ScopeLabel, CollectionWords[v.Stage],
+			describe(v)))
+	}
+	return lines, nil
 }

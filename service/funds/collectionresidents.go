@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
 	"gongdi/service/registry"
 )
 
@@ -96,7 +97,7 @@ func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *mo
 		case own.Stage != model.CollectionOpen:
 			return ErrCollectionNotOpen
 		}
-		h, err := readAskedHome(tx, own.ID, propertyID)
+		h, err := dues.ReadAskedHome(tx, own.ID, propertyID)
 		switch {
 		case err != nil:
 			return err

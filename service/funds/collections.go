@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
 )
 
 // What is refused of collections.
@@ -118,13 +119,13 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 		return fault.InvalidField("body.due_on", "交款期限不能早于今天")
 	}
 	c.EstateID, c.AreaCode = estate.ID, estate.AreaCode
-	homes, err := listHomesInScope(tx, c)
+	homes, err := dues.ListHomesInScope(tx, c)
 	if err != nil {
 		return err
 	}
 	rows := make([]model.CollectionHome, len(exempt))
 	for i, e := range exempt {
-		at := slices.IndexFunc(homes, func(h AskedHome) bool { return h.PropertyID == e.PropertyID })
+		at := slices.IndexFunc(homes, func(h dues.AskedHome) bool { return h.PropertyID == e.PropertyID })
 		switch field := fmt.Sprintf("body.exemptions[%d].", i); {
 		case at < 0:
 			return fault.InvalidField(field+"property_id", "免交的房屋不在筹资范围内")
@@ -190,11 +191,12 @@ func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of 
 		if err != nil {
 			return err
 		}
-		homes, _, err := listAskedHomes(tx, c)
+		homes, _, err := dues.ListAskedHomes(tx, c)
 		if err != nil {
 			return err
 		}
-		return s.notifyAsked(tx, c, slices.DeleteFunc(homes, func(h AskedHome) bool { return h.Unpaid() == 0 }), "交钱的期限延后了")
+		unpaid := slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return h.Unpaid() == 0 })
+		return s.notifyAsked(tx, c, unpaid, "交钱的期限延后了")
 	})
 }
 
@@ -217,11 +219,11 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 		if err := tx.Save(c).Error; err != nil {
 			return err
 		}
-		homes, _, err := listAskedHomes(tx, c)
+		homes, _, err := dues.ListAskedHomes(tx, c)
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(homes, func(h AskedHome) bool { return h.Arriving+h.Leaving > 0 }) {
+		if slices.ContainsFunc(homes, func(h dues.AskedHome) bool { return h.Arriving+h.Leaving > 0 }) {
 			return ErrCollectionWaits
 		}
 		if err := s.endPromises(tx, c, homes); err != nil {
@@ -238,11 +240,11 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of *model.Collection,
 	reason string) error {
 	return s.changeCollection(ctx, caller, of, "restore", reason, func(tx *gorm.DB, c *model.Collection) error {
-		homes, _, err := listAskedHomes(tx, c)
+		homes, _, err := dues.ListAskedHomes(tx, c)
 		if err != nil {
 			return err
 		}
-		if c.EndedAt == nil || slices.ContainsFunc(homes, func(h AskedHome) bool { return h.Refunded+h.Leaving > 0 }) {
+		if c.EndedAt == nil || slices.ContainsFunc(homes, func(h dues.AskedHome) bool { return h.Refunded+h.Leaving > 0 }) {
 			return ErrCollectionStays
 		}
 		c.Stage, c.EndedAt, c.EndReason = model.CollectionOpen, nil, ""

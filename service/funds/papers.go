@@ -14,6 +14,7 @@ import (
 	"gongdi/service/access"
 	"gongdi/service/audit"
 	"gongdi/service/document"
+	"gongdi/service/funds/dues"
 	"gongdi/service/identity"
 )
 
@@ -122,7 +123,7 @@ func (s *Service) PledgePaper(ctx context.Context, caller model.Caller, p *Purpo
 		}
 	}
 	list.Sources = sourceTotals(pledged, came)
-	if list.Collections, err = s.describeCollections(ctx, p.ID, (*CollectionView).describeProgress); err != nil {
+	if list.Collections, err = s.describeCollections(ctx, p.ID, (*dues.Summary).DescribeProgress); err != nil {
 		return list, err
 	}
 	if list.From, err = s.NewProvenance(db, caller); err != nil {
@@ -251,7 +252,7 @@ func (s *Service) LedgerPaper(ctx context.Context, caller model.Caller, f Filter
 		return list, err
 	}
 	list.Sources = sourceTotals(nil, sums)
-	if list.Collections, err = s.describeCollections(ctx, thing.ID, (*CollectionView).describeProgress); err != nil {
+	if list.Collections, err = s.describeCollections(ctx, thing.ID, (*dues.Summary).DescribeProgress); err != nil {
 		return list, err
 	}
 	return list, s.RecordExport(ctx, caller, model.ReadFunds, thing, area)

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/access"
+	"gongdi/service/funds/dues"
 	"gongdi/service/identity"
 )
 
@@ -191,7 +192,7 @@ func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (Reminde
 	if err != nil {
 		return Reminded{}, err
 	}
-	if err := s.announceAccount(tx, p); err != nil {
+	if err := dues.AnnounceAccount(tx, p.ID, s.Now()); err != nil {
 		return Reminded{}, err
 	}
 	return s.notifyWhoOwes(tx, p, all, "认缴的钱可以交了")

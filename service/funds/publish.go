@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
 	"gongdi/service/notices"
 )
 
@@ -50,7 +51,7 @@ func (s *Service) accountOf(ctx context.Context, p *Purpose) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	collections, err := s.describeCollections(ctx, p.ID, (*CollectionView).DescribePublicProgress)
+	collections, err := s.describeCollections(ctx, p.ID, (*dues.Summary).DescribePublicProgress)
 	if err != nil {
 		return "", err
 	}

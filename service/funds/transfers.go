@@ -112,3 +112,29 @@ func (s *Service) bookTransfer(tx *gorm.DB, paper *model.Voucher, from, to model
 	}
 	return nil
 }
+
+// transferOutlays books the transfers for a refund that takes a collection's money from other sources, or takes
+// them back for its reversal.
+func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
+	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
+		return nil
+	}
+	var outlays []model.CollectionOutlay
+	err := tx.Raw("SELECT * FROM collection_outlays WHERE voucher_id IN (?, ?) AND source <> ? ORDER BY source",
+		v.ID, v.Reverses, v.Source).Scan(&outlays).Error
+	if err != nil {
+		return fmt.Errorf("read the outlays of voucher %s: %w", v.ID, err)
+	}
+	paper := *v
+	paper.CheckedBy = checkedBy
+	for _, o := range outlays {
+		from, to := o.Source, v.Source
+		if v.Kind == model.Reversal {
+			from, to = to, from
+		}
+		if err := s.bookTransfer(tx, &paper, from, to, o.Amount); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -50,6 +50,7 @@ var layers = [][]string{
 	{"service/voting/doors"},
 	{"service/voting"},
 	{"service/lifts", "service/schemes", "service/committees", "service/practice"},
+	{"service/funds/dues"},
 	{"service/funds"},
 	{"service/jobs", "service/projects", "service/drafts"},
 	{"service/reporting"},
@@ -189,7 +190,7 @@ var owners = map[string]string{
 	"service/system":      "alarms",
 	"service/calendar":    "holidays",
 	"service/county":      "area_settings areas departments",
-	"service/figurelog":     "figure_changes",
+	"service/figurelog":   "figure_changes",
 	"service/complaints": `complaint_alerts complaint_categories complaint_handlers complaint_joins complaint_steps
 		complaint_words complaints emergency_numbers hotline_tickets mediations`,
 	"service/evidence": "signing_keys",

@@ -8,6 +8,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
+	"gongdi/service/funds/dues"
 )
 
 // CollectionScope is whose homes a collection asks.
@@ -102,7 +103,7 @@ type AskedHomeBody struct {
 }
 
 // NewAskedHomeBody shows a home of a collection.
-func NewAskedHomeBody(h *funds.AskedHome) AskedHomeBody {
+func NewAskedHomeBody(h *dues.AskedHome) AskedHomeBody {
 	return AskedHomeBody{
 		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),
 		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,

@@ -12,6 +12,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/document"
 	"gongdi/service/funds"
+	"gongdi/service/funds/dues"
 )
 
 func (h *handlers) registerCollectionHomes(a *api.API) {
@@ -40,7 +41,7 @@ func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
 	if err != nil {
 		return nil, err
 	}
-	v.Homes = slices.DeleteFunc(v.Homes, func(home funds.AskedHome) bool {
+	v.Homes = slices.DeleteFunc(v.Homes, func(home dues.AskedHome) bool {
 		return q.Building != "" && home.Building != q.Building || q.PropertyID != "" && home.PropertyID != q.PropertyID
 	})
 	return v, nil
@@ -57,7 +58,7 @@ type collectionHomeBody struct {
 	Refunds  []fundbody.SourceBody `json:"refunds_due" doc:"refund_due_fen by source"`
 }
 
-func newCollectionHomeBody(h funds.AskedHome) collectionHomeBody {
+func newCollectionHomeBody(h dues.AskedHome) collectionHomeBody {
 	body := collectionHomeBody{AskedHomeBody: fundbody.NewAskedHomeBody(&h), Building: h.Building, Unit: h.Unit,
 		Room: h.Room, Floor: h.Floor, Reason: h.Reason, ToSeller: h.SellerKeeps}
 	for _, part := range h.Refunds {

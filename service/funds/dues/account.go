@@ -1,4 +1,4 @@
-package funds
+package dues
 
 import (
 	"fmt"
@@ -21,8 +21,8 @@ type HomeMoney struct {
 	Refunds []model.PledgePart `gorm:"-"` // RefundDue by source
 }
 
-// sourcePayment is a home's money from one source.
-type sourcePayment struct {
+// SourcePayment is a home's money from one source.
+type SourcePayment struct {
 	PledgeID string
 	Source   model.Source
 	Asked    quantity.Fen // of the home
@@ -30,8 +30,8 @@ type sourcePayment struct {
 	HomeMoney
 }
 
-// held is what was booked and is not on its way back.
-func (p *sourcePayment) held() quantity.Fen { return p.Received - p.Refunded - p.Leaving }
+// Held is what was booked and is not on its way back.
+func (p *SourcePayment) Held() quantity.Fen { return p.Received - p.Refunded - p.Leaving }
 
 const (
 	isRemainder      = "EXISTS (SELECT 1 FROM collection_outlays o WHERE o.voucher_id = v.id)"
@@ -44,7 +44,7 @@ SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'booked' AND NOT ` + isRemainder +
 FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id WHERE `
 )
 
-func listPayments(tx *gorm.DB, where string, args ...any) (rows []*sourcePayment, _ error) {
+func listPayments(tx *gorm.DB, where string, args ...any) (rows []*SourcePayment, _ error) {
 	err := tx.Raw(paymentsBySource+where+" GROUP BY v.pledge_id, v.source ORDER BY 1, 2", args...).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("add up the payments to a collection: %w", err)
@@ -55,7 +55,13 @@ func listPayments(tx *gorm.DB, where string, args ...any) (rows []*sourcePayment
 	return rows, nil
 }
 
-func sumPayments(all []*sourcePayment) (m HomeMoney) {
+// ListHomePayments returns what a home has paid on its pledge, by source.
+func ListHomePayments(tx *gorm.DB, pledgeID string) ([]*SourcePayment, error) {
+	return listPayments(tx, "h.id = ?", pledgeID)
+}
+
+// SumPayments adds up a home's money over its sources.
+func SumPayments(all []*SourcePayment) (m HomeMoney) {
 	for _, p := range all {
 		m.Received, m.Refunded, m.RefundDue = m.Received+p.Received, m.Refunded+p.Refunded, m.RefundDue+p.RefundDue
 		m.Arriving, m.Leaving = m.Arriving+p.Arriving, m.Leaving+p.Leaving
@@ -66,22 +72,23 @@ func sumPayments(all []*sourcePayment) (m HomeMoney) {
 	return m
 }
 
-// collectionAccount is a collection's part of its estate's ledger.
-type collectionAccount struct {
-	payments []*sourcePayment // of money, not of labour and goods
-	byPledge map[string][]*sourcePayment
+// Account is a collection's part of its estate's ledger.
+type Account struct {
+	Payments []*SourcePayment // of money, not of labour and goods
+	ByPledge map[string][]*SourcePayment
 	left     map[model.Source]quantity.Fen // after all that is entered has gone out
 }
 
-func (a *collectionAccount) sumLeft() (sum quantity.Fen) {
+// SumLeft returns the money that the collection still has.
+func (a *Account) SumLeft() (sum quantity.Fen) {
 	for _, fen := range a.left {
 		sum += fen
 	}
 	return max(sum, 0)
 }
 
-// readCollectionAccount adds up a collection's vouchers, optionally without one, and computes what is refundable.
-func readCollectionAccount(tx *gorm.DB, c *model.Collection, without string) (*collectionAccount, error) {
+// ReadAccount adds up a collection's vouchers, optionally without one, and computes what is refundable.
+func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, error) {
 	all, err := listPayments(tx, "h.collection_id = ? AND v.id <> ?", c.ID, without)
 	if err != nil {
 		return nil, err
@@ -90,35 +97,35 @@ func readCollectionAccount(tx *gorm.DB, c *model.Collection, without string) (*c
 	if err != nil {
 		return nil, err
 	}
-	a := &collectionAccount{byPledge: map[string][]*sourcePayment{}, left: map[model.Source]quantity.Fen{}}
+	a := &Account{ByPledge: map[string][]*SourcePayment{}, left: map[model.Source]quantity.Fen{}}
 	for _, h := range earmarks {
 		if h.CollectionID == c.ID {
 			a.left[h.Source] = h.Amount
 		}
 	}
 	for _, p := range all {
-		a.byPledge[p.PledgeID] = append(a.byPledge[p.PledgeID], p)
+		a.ByPledge[p.PledgeID] = append(a.ByPledge[p.PledgeID], p)
 		if p.Source != model.InKind {
-			a.payments = append(a.payments, p)
+			a.Payments = append(a.Payments, p)
 		}
 	}
 	if c.EndedAt == nil {
 		return a, a.shareOverpayments()
 	}
-	return a, shareRefunds(a.payments, a.sumLeft(), func(p *sourcePayment) settle.Claim {
-		return settle.Claim{Open: max(p.held(), 0), Refunded: p.Refunded + p.Leaving}
+	return a, shareRefunds(a.Payments, a.SumLeft(), func(p *SourcePayment) settle.Claim {
+		return settle.Claim{Open: max(p.Held(), 0), Refunded: p.Refunded + p.Leaving}
 	})
 }
 
 // shareOverpayments makes refundable what homes paid above their amounts, as far as its source still holds it.
-func (a *collectionAccount) shareOverpayments() error {
+func (a *Account) shareOverpayments() error {
 	for _, source := range model.SourceOrder {
 		if a.left[source] <= 0 {
 			continue
 		}
-		err := shareRefunds(a.payments, a.left[source], func(p *sourcePayment) settle.Claim {
-			home := sumPayments(a.byPledge[p.PledgeID])
-			above := min(home.Received-home.Leaving-home.RefundDue-p.Asked, p.held())
+		err := shareRefunds(a.Payments, a.left[source], func(p *SourcePayment) settle.Claim {
+			home := SumPayments(a.ByPledge[p.PledgeID])
+			above := min(home.Received-home.Leaving-home.RefundDue-p.Asked, p.Held())
 			if p.Source != source || above <= 0 {
 				return settle.Claim{}
 			}
@@ -131,7 +138,7 @@ func (a *collectionAccount) shareOverpayments() error {
 	return nil
 }
 
-func shareRefunds(payments []*sourcePayment, available quantity.Fen, claimOf func(*sourcePayment) settle.Claim) error {
+func shareRefunds(payments []*SourcePayment, available quantity.Fen, claimOf func(*SourcePayment) settle.Claim) error {
 	claims := make([]settle.Claim, len(payments))
 	for i, p := range payments {
 		claims[i] = claimOf(p)
@@ -141,26 +148,4 @@ func shareRefunds(payments []*sourcePayment, available quantity.Fen, claimOf fun
 		payments[i].RefundDue += fen
 	}
 	return err
-}
-
-// checkRefund refuses more than a home is due. While a running collection has spent nothing, a home may also get
-// back all that it paid.
-func (a *collectionAccount) checkRefund(c *model.Collection, v *model.Voucher) error {
-	var own sourcePayment
-	var held quantity.Fen
-	for _, p := range a.payments {
-		held += p.held()
-		if p.PledgeID == v.PledgeID && p.Source == v.Source {
-			own = *p
-		}
-	}
-	switch {
-	case v.Source == model.InKind:
-		return errLabourRefund
-	case v.Amount > own.held():
-		return ErrAboveReceived.Carrying("at_most_fen", int64(max(own.RefundDue, 0)))
-	case v.Amount > own.RefundDue && (c.EndedAt != nil || a.sumLeft() < held):
-		return ErrAboveRemainder.Carrying("at_most_fen", int64(own.RefundDue))
-	}
-	return nil
 }

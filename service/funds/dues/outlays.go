@@ -1,4 +1,4 @@
-package funds
+package dues
 
 import (
 	"fmt"
@@ -13,13 +13,9 @@ import (
 	"gongdi/model/rule/share"
 )
 
-// What is refused of a collection's money.
-var (
-	ErrAboveRemainder = fault.New(fault.Conflict, "above_collection_refund", "超过本户现在可退的金额：筹资的余款按各户所交比例退还")
-	ErrEarmarked      = fault.New(fault.Conflict, "collection_money_short",
-		"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
-	errLabourRefund = fault.InvalidField("body.source", "捐物、投工投劳不能折成钱退还")
-)
+// ErrEarmarked refuses to pay out money that belongs to another collection, or is due to the homes.
+var ErrEarmarked = fault.New(fault.Conflict, "collection_money_short",
+	"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
 
 // earmark is what an estate's ledger holds of one source for one collection, or for none.
 type earmark struct {
@@ -52,8 +48,8 @@ func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.Voucher
 	return rows, nil
 }
 
-// listPublished returns the collections whose money is in a ledger, the newest first. A lift's ledger has none.
-func listPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
+// ListPublished returns the collections whose money is in a ledger, the newest first. A lift's ledger has none.
+func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
 	err := tx.Raw("SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id",
 		purposeID).Scan(&rows).Error
 	if err != nil {
@@ -62,10 +58,10 @@ func listPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ er
 	return rows, nil
 }
 
-// chargeCollections stores whose money pays an expense that is being entered. Unless a collection is named, it
+// ChargeCollections stores whose money pays an expense that is being entered. Unless a collection is named, it
 // takes the estate's other money first, then that of the running collections in proportion to what they hold.
-func chargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
-	all, err := listPublished(tx, v.PurposeID)
+func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
+	all, err := ListPublished(tx, v.PurposeID)
 	if err != nil {
 		return err
 	}
@@ -121,15 +117,15 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 	return store.InsertAll(tx, rows)
 }
 
-// chargeRemainder stores that a refund pays out what a collection had left: from its own source, and where that
+// ChargeRemainder stores that a refund pays out what a collection had left: from its own source, and where that
 // was spent, from what other sources hold beyond their own refunds.
-func (a *collectionAccount) chargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
+func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
 	own := max(min(a.left[v.Source], v.Amount), 0)
 	if err := insertOutlays(tx, v, own, []earmark{{c.ID, v.Source, own}}); err != nil {
 		return err
 	}
 	due := map[model.Source]quantity.Fen{}
-	for _, p := range a.payments {
+	for _, p := range a.Payments {
 		due[p.Source] += p.RefundDue
 	}
 	var others []earmark
@@ -141,8 +137,8 @@ func (a *collectionAccount) chargeRemainder(tx *gorm.DB, c *model.Collection, v 
 	return insertOutlays(tx, v, v.Amount-own, others)
 }
 
-// checkEarmarks refuses a booking that has overdrawn a collection, or used its money for something else.
-func checkEarmarks(tx *gorm.DB, v *model.Voucher) error {
+// CheckEarmarks refuses a booking that has overdrawn a collection, or used its money for something else.
+func CheckEarmarks(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind == model.Receipt || v.Stage != model.VoucherBooked {
 		return nil
 	}
@@ -151,30 +147,4 @@ func checkEarmarks(tx *gorm.DB, v *model.Voucher) error {
 		return ErrEarmarked
 	}
 	return err
-}
-
-// transferOutlays books the transfers for a refund that takes a collection's money from other sources, or takes
-// them back for its reversal.
-func (s *Service) transferOutlays(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
-	if v.PurposeType != model.ForEstate || v.PledgeID == "" || v.Kind == model.Receipt {
-		return nil
-	}
-	var outlays []model.CollectionOutlay
-	err := tx.Raw("SELECT * FROM collection_outlays WHERE voucher_id IN (?, ?) AND source <> ? ORDER BY source",
-		v.ID, v.Reverses, v.Source).Scan(&outlays).Error
-	if err != nil {
-		return fmt.Errorf("read the outlays of voucher %s: %w", v.ID, err)
-	}
-	paper := *v
-	paper.CheckedBy = checkedBy
-	for _, o := range outlays {
-		from, to := o.Source, v.Source
-		if v.Kind == model.Reversal {
-			from, to = to, from
-		}
-		if err := s.bookTransfer(tx, &paper, from, to, o.Amount); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -1,0 +1,106 @@
+package dues
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/registry"
+)
+
+// AskedHome is a home of a collection, with its place and its money.
+type AskedHome struct {
+	model.CollectionHome
+	Label, Building, Unit, Room string
+	Floor                       *int
+	Promised                    quantity.Fen
+	SellerKeeps                 bool // a former owner gets the refunds, as the two agreed
+	HomeMoney                   `gorm:"-"`
+}
+
+// IsExempt reports whether the office has freed the home from paying.
+func (h *AskedHome) IsExempt() bool { return h.Asked == 0 && h.Reason != "" }
+
+// Unpaid is what is missing of the home's amount. What waits for its check counts as paid.
+func (h *AskedHome) Unpaid() quantity.Fen { return max(h.Asked-h.Received-h.Arriving, 0) }
+
+const (
+	homePlace     = "p.label, b.label AS building, u.label AS unit, p.room, p.floor"
+	joinHomePlace = " JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id "
+	homesInScope  = "SELECT p.id AS property_id, p.area, h.reason, " + homePlace + " FROM properties p" + joinHomePlace +
+		`LEFT JOIN collection_homes h ON h.collection_id = ? AND h.property_id = p.id
+WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + `
+AND (? OR p.property_use NOT IN ('parking', 'storage')) ORDER BY p.sort_key, p.id`
+	// A home that is retired while the collection runs is asked no more.
+	askedHomes = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
+		homePlace + `
+FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id` +
+		joinHomePlace + `LEFT JOIN pledges g ON g.id = h.id AND g.stage <> 'withdrawn'
+WHERE (p.retired_at IS NULL OR p.retired_at > c.ended_at) AND c.id = ?`
+)
+
+// ListHomesInScope returns the homes that the registry has in a collection's scope today, without amounts.
+func ListHomesInScope(tx *gorm.DB, c *model.Collection) (homes []AskedHome, _ error) {
+	if err := tx.Raw(homesInScope, c.ID, c.EstateID, c.ScopeID, c.WithAccessories).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("list the homes in scope %s: %w", c.ScopeID, err)
+	}
+	for i := range homes {
+		homes[i].CollectionID = c.ID
+	}
+	return homes, nil
+}
+
+// ListAskedHomes returns the homes of a published collection with their money, and what is left of it.
+func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left quantity.Fen, _ error) {
+	if err := tx.Raw(askedHomes+" ORDER BY p.sort_key, p.id", c.ID).Scan(&homes).Error; err != nil {
+		return nil, 0, fmt.Errorf("list the homes of collection %s: %w", c.ID, err)
+	}
+	account, err := ReadAccount(tx, c, "")
+	if err != nil {
+		return nil, 0, err
+	}
+	for i := range homes {
+		homes[i].HomeMoney = SumPayments(account.ByPledge[homes[i].ID])
+	}
+	return homes, account.SumLeft(), nil
+}
+
+// ReadAskedHome returns one home of a published collection with its money, but without what is refundable.
+func ReadAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, error) {
+	h, err := store.One[AskedHome](tx, "home "+propertyID, askedHomes+" AND h.property_id = ?", collectionID, propertyID)
+	if err != nil {
+		return nil, err
+	}
+	paid, err := ListHomePayments(tx, h.ID)
+	h.HomeMoney = SumPayments(paid)
+	return h, err
+}
+
+// AskedPledge names the collection and the home that a pledge id is reserved for.
+type AskedPledge struct {
+	model.Collection
+	PledgeID, PropertyID string
+	Asked                quantity.Fen
+}
+
+const askedPledges = `SELECT c.*, h.id AS pledge_id, h.property_id, h.asked FROM collection_homes h
+JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'draft'`
+
+// FindAskedPledges returns those of some pledge ids that belong to a collection.
+func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
+	found := map[string]*AskedPledge{}
+	for some := range slices.Chunk(ids, atOnce) {
+		var rows []*AskedPledge
+		if err := tx.Raw(askedPledges, some).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("find the collections of pledges: %w", err)
+		}
+		for _, r := range rows {
+			found[r.PledgeID] = r
+		}
+	}
+	return found, nil
+}

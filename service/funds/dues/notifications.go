@@ -1,0 +1,77 @@
+package dues
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// NotifyOwners sends each owner one message for all their homes.
+func NotifyOwners(tx *gorm.DB, c *model.Collection, homes []AskedHome, news string, now time.Time,
+	describe func(*AskedHome) string) error {
+	lines := map[string][]string{}
+	for some := range slices.Chunk(homes, atOnce) {
+		ids, byID := make([]string, len(some)), make(map[string]*AskedHome, len(some))
+		for i := range some {
+			ids[i], byID[some[i].PropertyID] = some[i].PropertyID, &some[i]
+		}
+		owners, err := registry.OwnersOf(tx, ids, now)
+		if err != nil {
+			return err
+		}
+		for _, o := range owners {
+			h := byID[o.PropertyID]
+			lines[o.ResidentID] = append(lines[o.ResidentID], h.Label+describe(h))
+		}
+	}
+	all := make([]model.InboxMessage, 0, len(lines))
+	for resident, own := range lines {
+		n := messages.Notification{Kind: "collection", AboutType: "collection", AboutID: c.ID, PushText: "小区筹资有新消息",
+			Text: fmt.Sprintf("%s：%s\n%s。手机上不收钱，谁在手机上向您要都别给。", news, c.Title, strings.Join(own, "；"))}
+		all = append(all, n.For([]string{resident}, now)...)
+	}
+	return messages.SendAll(tx, all)
+}
+
+// NotifyBooked tells a home's owners that one of its vouchers was booked.
+func NotifyBooked(tx *gorm.DB, c *model.Collection, h *AskedHome, v *model.Voucher, now time.Time) error {
+	if h.SellerKeeps {
+		return nil
+	}
+	news := map[model.VoucherKind]string{
+		model.Receipt: "您家的出资收到了", model.Refund: "筹资的钱退给您家了", model.Reversal: "社区更正了一笔记错的账",
+	}[v.Kind]
+	return NotifyOwners(tx, c, []AskedHome{*h}, news, now, func(*AskedHome) string {
+		return fmt.Sprintf("，%s元", v.Amount)
+	})
+}
+
+// AnnounceAccount tells the homes that have not paid to a running collection that its account is new.
+func AnnounceAccount(tx *gorm.DB, purposeID string, now time.Time) error {
+	all, err := ListPublished(tx, purposeID)
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		if all[i].EndedAt != nil {
+			continue
+		}
+		homes, _, err := ListAskedHomes(tx, &all[i])
+		if err != nil {
+			return err
+		}
+		homes = slices.DeleteFunc(homes, func(h AskedHome) bool { return h.Unpaid() == 0 })
+		err = NotifyOwners(tx, &all[i], homes, "社区公布了收款账户", now, func(*AskedHome) string { return "如要转账，以这次公布的为准" })
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,79 @@
+package dues
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
+)
+
+// Summary is a collection with its homes and figures.
+type Summary struct {
+	model.Collection
+	ScopeLabel string
+	Homes      []AskedHome
+	Progress   collect.Progress
+	Left       quantity.Fen // of its money
+	RefundDue  quantity.Fen
+}
+
+const scopeLabel = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) FROM estates e
+LEFT JOIN units u ON u.id = ? LEFT JOIN buildings b ON b.id = COALESCE(u.building_id, ?) WHERE e.id = ?`
+
+// Summarize adds up the homes of a collection and names its scope; left is the money that it still has.
+func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantity.Fen) (*Summary, error) {
+	v := &Summary{Collection: *c, Homes: homes, Left: left}
+	for i := range homes {
+		v.Progress.Add(homes[i].Asked, homes[i].Received)
+		v.RefundDue += homes[i].RefundDue
+	}
+	if err := db.Raw(scopeLabel, c.ScopeID, c.ScopeID, c.EstateID).Scan(&v.ScopeLabel).Error; err != nil {
+		return nil, fmt.Errorf("name scope %s: %w", c.ScopeID, err)
+	}
+	return v, nil
+}
+
+// DescribePublicProgress says how far a collection is, in words that betray no exemption.
+func (v *Summary) DescribePublicProgress() string {
+	text := fmt.Sprintf("已收到%s元", v.Progress.Received)
+	switch tenths, shown := v.Progress.PublicTenths(len(v.Homes)); {
+	case shown && tenths == 0:
+		text += "，不到一成"
+	case shown:
+		text += fmt.Sprintf("，有%c成了", []rune("一二三四五六七八九")[tenths-1])
+	}
+	switch {
+	case v.Target == 0:
+		return text
+	case v.Target > collect.Whole*9/10: // that it is met would say that the missing money is exempt
+		return text + "；目标是" + formatPercent(v.Target)
+	}
+	return text + v.describeTarget()
+}
+
+func (v *Summary) describeTarget() string {
+	switch {
+	case v.Target == 0:
+		return ""
+	case v.Progress.Meets(v.Target):
+		return "；已达到" + formatPercent(v.Target) + "的目标"
+	}
+	return "；还没达到" + formatPercent(v.Target) + "的目标"
+}
+
+// DescribeProgress says how far a collection is, for the office.
+func (v *Summary) DescribeProgress() string {
+	p := v.Progress
+	return fmt.Sprintf("应出%s元，到账%s元，计入%s元，出资率%s，%d户中%d户交齐%s", p.Asked, p.Received, p.Counted,
+		formatPercent(p.Share()), p.HomesAsked, p.HomesPaid, v.describeTarget())
+}
+
+func formatPercent(hundredths int) string {
+	if hundredths%100 == 0 {
+		return fmt.Sprintf("%d%%", hundredths/100)
+	}
+	return fmt.Sprintf("%d.%02d%%", hundredths/100, hundredths%100)
+}
