@@ -9,11 +9,11 @@ import (
 	"gongdi/api/body/fundbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 )
 
 func (h *handlers) registerCollections(a *api.API, tag string) {
-	own := api.ByID(h.Funds.FindOwnCollection)
+	own := api.ByID(h.Collections.FindOwnCollection)
 	api.HandleOn(a, api.On(getRoute("/collections/{id}", tag, "what a collection asks of one's homes, and its total"),
 		own), h.showCollection)
 	api.HandleOn(a, api.On(newRoute(http.MethodPut, "/collections/{id}/pledges/{property_id}", tag,
@@ -28,9 +28,9 @@ type ownCollectionBody struct {
 	Homes    []fundbody.AskedHomeBody `json:"homes" doc:"those that one owns"`
 }
 
-func (h *handlers) showCollection(ctx context.Context, own *funds.OwnCollection,
+func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollection,
 	_ *LiftPath) (*api.Body[ownCollectionBody], error) {
-	v, err := h.Funds.ViewCollection(ctx, own.Collection)
+	v, err := h.Collections.ViewCollection(ctx, own.Collection)
 	if err != nil {
 		return nil, err
 	}
@@ -47,20 +47,21 @@ func (h *handlers) showCollection(ctx context.Context, own *funds.OwnCollection,
 	return api.Answer(body), nil
 }
 
-func (h *handlers) promiseAmount(ctx context.Context, own *funds.OwnCollection, in *struct {
+func (h *handlers) promiseAmount(ctx context.Context, own *collection.OwnCollection, in *struct {
 	LiftPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Amount quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000" doc:"the amount that was read"`
 	}
 }) (*api.Body[ownCollectionBody], error) {
-	if err := h.Funds.PromiseAmount(ctx, api.Caller(ctx), own.Collection, in.PropertyID, in.Body.Amount); err != nil {
+	err := h.Collections.PromiseAmount(ctx, api.Caller(ctx), own.Collection, in.PropertyID, in.Body.Amount)
+	if err != nil {
 		return nil, err
 	}
 	return h.showCollection(ctx, own, nil)
 }
 
 func (h *handlers) addCollections(ctx context.Context, caller model.Caller, body *homeBody) (err error) {
-	body.Collections, err = h.Funds.ListOwnAmounts(ctx, caller)
+	body.Collections, err = h.Collections.ListOwnAmounts(ctx, caller)
 	return err
 }

@@ -11,7 +11,7 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
-	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/system"
@@ -32,13 +32,13 @@ type homeBody struct {
 	Upcoming []upcomingVote `json:"upcoming" doc:"published votes that have not opened, the next first"`
 	Results  []finishedVote `json:"results" doc:"votes sealed or cancelled in the last seven days, the newest first"`
 
-	Renewals    []renewalBody        `json:"renewals" doc:"of one's estates that have a project or a published scheme"`
-	Disruptions []disruptionBody     `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
-	Balances    []openBalanceBody    `json:"balances,omitempty" doc:"open balances of settled lifts that are no payment due"`
-	Payments    []paymentBody        `json:"payments" doc:"what one has still to pay, the earliest first"`
-	Collections []funds.OwnAmount    `json:"collections" doc:"what collections ask of the homes that one owns"`
-	Scrutinies  []authority.Scrutiny `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
-	Site        system.Site          `json:"site"`
+	Renewals    []renewalBody          `json:"renewals" doc:"of one's estates that have a project or a published scheme"`
+	Disruptions []disruptionBody       `json:"disruptions" doc:"outages and works of today and tomorrow, until they end"`
+	Balances    []openBalanceBody      `json:"balances,omitempty" doc:"open balances of settled lifts that are no payment due"`
+	Payments    []paymentBody          `json:"payments" doc:"what one has still to pay, the earliest first"`
+	Collections []collection.OwnAmount `json:"collections" doc:"what collections ask of the homes that one owns"`
+	Scrutinies  []authority.Scrutiny   `json:"scrutinies" doc:"motions whose papers one checks as a scrutineer"`
+	Site        system.Site            `json:"site"`
 }
 
 // placedHome is a tie to a home, with the lift plans before its stairwell.

@@ -5,6 +5,7 @@ import (
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
@@ -22,21 +23,22 @@ import (
 
 // Services are those that the routes of this package use.
 type Services struct {
-	Bindings   *binding.Service
-	Committees *committees.Service
-	Complaints *complaints.Service
-	Files      *files.Service
-	Funds      *funds.Service
-	Identity   *identity.Service
-	Lifts      *lifts.Service
-	Messages   *messages.Service
-	Notices    *notices.Service
-	Practice   *practice.Service
-	Privacy    *privacy.Service
-	Projects   *projects.Service
-	Registry   *registry.Service
-	Schemes    *schemes.Service
-	Surveys    *surveys.Service
-	System     *system.Service
-	Voting     *voting.Service
+	Bindings    *binding.Service
+	Collections *collection.Service
+	Committees  *committees.Service
+	Complaints  *complaints.Service
+	Files       *files.Service
+	Funds       *funds.Service
+	Identity    *identity.Service
+	Lifts       *lifts.Service
+	Messages    *messages.Service
+	Notices     *notices.Service
+	Practice    *practice.Service
+	Privacy     *privacy.Service
+	Projects    *projects.Service
+	Registry    *registry.Service
+	Schemes     *schemes.Service
+	Surveys     *surveys.Service
+	System      *system.Service
+	Voting      *voting.Service
 }

@@ -29,15 +29,15 @@ var catalog = sync.OnceValue(func() *api.Catalog { return api.NewCatalog(Version
 // registerRoutes declares all routes, and hands each API package the services that it uses.
 func (s *Server) registerRoutes() {
 	resident.Register(s.API, resident.Services{
-		Bindings: s.Bindings, Committees: s.Committees, Complaints: s.Complaints, Files: s.Files, Funds: s.Funds,
-		Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices, Practice: s.Practice,
-		Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes, Surveys: s.Surveys,
-		System: s.System, Voting: s.Voting,
+		Bindings: s.Bindings, Collections: s.Collections, Committees: s.Committees, Complaints: s.Complaints,
+		Files: s.Files, Funds: s.Funds, Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices,
+		Practice: s.Practice, Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes,
+		Surveys: s.Surveys, System: s.System, Voting: s.Voting,
 	})
 	registry.Register(s.API, registry.Services{
-		Bindings: s.Bindings, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files, Funds: s.Funds,
-		Imports: s.Imports, Registry: s.Registry, Reporting: s.Reporting, Representations: s.Representations,
-		Voting: s.Voting,
+		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,
+		Funds: s.Funds, Imports: s.Imports, Registry: s.Registry, Reporting: s.Reporting,
+		Representations: s.Representations, Voting: s.Voting,
 	})
 	voting.Register(s.API, voting.Services{
 		Endings: s.Endings, Files: s.Files, Registry: s.Registry, Reporting: s.Reporting, Texting: s.Texting,
@@ -61,10 +61,11 @@ func (s *Server) registerRoutes() {
 		Files: s.Files, Lifts: s.Lifts,
 	})
 	funds.Register(s.API, funds.Services{
-		Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts, Notices: s.Notices,
+		Collections: s.Collections, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts,
+		Notices: s.Notices,
 	})
 	projects.Register(s.API, projects.Services{
-		Committees: s.Committees, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Notices: s.Notices,
+		Collections: s.Collections, Committees: s.Committees, Endings: s.Endings, Files: s.Files, Notices: s.Notices,
 		Projects: s.Projects, Reporting: s.Reporting, Schemes: s.Schemes, Voting: s.Voting,
 	})
 	committees.Register(s.API, committees.Services{

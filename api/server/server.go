@@ -38,6 +38,7 @@ import (
 	"gongdi/service/events"
 	"gongdi/service/evidence"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/identity"
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
@@ -257,6 +258,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
+	s.Collections = &collection.Service{Service: s.Funds}
 	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		Corrections: s.Corrections}
 	s.Voting.Assembly.Committees = s.Committees
@@ -296,7 +298,7 @@ func (s *Server) addReporting(o Options) {
 // addEvents lists what can end, now that the services with its consequences exist.
 func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
-		Bindings: s.Bindings, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
+		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
 		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting,
 	}).List()
 }

@@ -13,6 +13,7 @@ import (
 	"gongdi/service/doorcode"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/identity"
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
@@ -51,6 +52,7 @@ type Services struct {
 	Endings         *endings.Service
 	Files           *files.Service
 	Funds           *funds.Service
+	Collections     *collection.Service
 	Identity        *identity.Service
 	Jobs            *jobs.Service
 	Practice        *practice.Service

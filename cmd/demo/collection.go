@@ -15,7 +15,7 @@ func (s *Street) runCollection(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c, err := s.Funds.CreateCollection(ctx, s.clerk, model.Collection{
+	c, err := s.Collections.CreateCollection(ctx, s.clerk, model.Collection{
 		ScopeType: model.ScopeUnit, ScopeID: unit, Title: "楼道整修和单元门更换", Basis: collect.PerHome, Amount: 800_00,
 		DueOn: quantity.DateOf(s.clock.Now()).AddDays(30), Target: 70_00,
 	}, nil)
@@ -25,10 +25,10 @@ func (s *Street) runCollection(ctx context.Context) error {
 	if err := s.nameCollectionAccount(ctx, c); err != nil {
 		return err
 	}
-	if err := s.Funds.PublishCollection(ctx, s.clerk, c); err != nil {
+	if err := s.Collections.PublishCollection(ctx, s.clerk, c); err != nil {
 		return err
 	}
-	views, err := s.Funds.ListPublishedCollections(ctx, c.EstateID)
+	views, err := s.Collections.ListPublishedCollections(ctx, c.EstateID)
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (s *Street) runCollection(ctx context.Context) error {
 		pledge := &model.Pledge{ID: h.ID, PurposeType: model.ForEstate, PurposeID: c.EstateID, Label: h.Label}
 		switch {
 		case i == 3:
-			err = s.Funds.CorrectAmount(ctx, s.clerk, c, h.PropertyID, 0, "低保户")
+			err = s.Collections.CorrectAmount(ctx, s.clerk, c, h.PropertyID, 0, "低保户")
 		case i == 4:
 			err = s.bookFor(ctx, s.Funds.Receive, pledge, 500_00)
 		case i%3 != 0:

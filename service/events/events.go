@@ -7,6 +7,7 @@ import (
 
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/projects"
@@ -17,14 +18,15 @@ import (
 
 // Services own the tables that events change.
 type Services struct {
-	Bindings *binding.Service
-	Endings  *endings.Service
-	Funds    *funds.Service
-	Identity *identity.Service
-	Lifts    *lifts.Service
-	Projects *projects.Service
-	Registry *registry.Service
-	Voting   *voting.Service
+	Bindings    *binding.Service
+	Collections *collection.Service
+	Endings     *endings.Service
+	Funds       *funds.Service
+	Identity    *identity.Service
+	Lifts       *lifts.Service
+	Projects    *projects.Service
+	Registry    *registry.Service
+	Voting      *voting.Service
 }
 
 // List returns every event.

@@ -89,7 +89,7 @@ func (s *Services) deathEvent() endings.Event {
 			lifts.HideIntents,
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
-			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, s.Funds.HandOverAmounts(), funds.KeepPledges,
+			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, s.Collections.HandOverAmounts(), funds.KeepPledges,
 			doors.DoubtOpenings,
 		},
 		Columns: peopleColumns,
@@ -108,7 +108,7 @@ func (s *Services) saleEvent() endings.Event {
 			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
-			voting.KeepRolls, lifts.KeepSignatures, s.Funds.HandOverAmounts(), s.Funds.PassOnShares(),
+			voting.KeepRolls, lifts.KeepSignatures, s.Collections.HandOverAmounts(), s.Funds.PassOnShares(),
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{

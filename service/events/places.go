@@ -9,6 +9,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/registry/places"
 	"gongdi/service/reporting"
@@ -69,7 +70,7 @@ func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 		PrepareRevert: p.PrepareHomeRestoration,
 		Consequences: []endings.Consequence{
 			places.RetireHomes(), roll.DescribeRetirement(), lifts.DescribeOutdatedPlans(), s.Funds.WithdrawPledgesOfPlace(),
-			funds.DescribeRetiredAmounts(),
+			collection.DescribeRetiredAmounts(),
 		},
 		Unaffected: map[string]string{
 			"history stays": homeHistory,

@@ -52,6 +52,7 @@ var layers = [][]string{
 	{"service/lifts", "service/schemes", "service/committees", "service/practice"},
 	{"service/funds/dues"},
 	{"service/funds"},
+	{"service/funds/collection"},
 	{"service/jobs", "service/projects", "service/drafts"},
 	{"service/reporting"},
 	{"service/assessment"},

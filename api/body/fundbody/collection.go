@@ -8,6 +8,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/funds/dues"
 )
 
@@ -42,7 +43,7 @@ type CollectionHead struct {
 }
 
 // NewCollectionHead shows a collection without its figures.
-func NewCollectionHead(v *funds.CollectionView) CollectionHead {
+func NewCollectionHead(v *collection.View) CollectionHead {
 	return CollectionHead{
 		ID: v.ID, EstateID: v.EstateID, Status: v.Stage, BasisWords: v.DescribeBasis(), PayTo: AccountOf(v.PayTo),
 		EndedAt: v.EndedAt, EndReason: v.EndReason,
@@ -79,7 +80,7 @@ type CollectionBody struct {
 }
 
 // NewCollectionBody shows a collection to the office.
-func NewCollectionBody(v *funds.CollectionView) CollectionBody {
+func NewCollectionBody(v *collection.View) CollectionBody {
 	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue}
 }
 

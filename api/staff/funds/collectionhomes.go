@@ -11,7 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
-	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/funds/dues"
 )
 
@@ -36,8 +36,8 @@ type AskedHomesQuery struct {
 }
 
 func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
-	q *AskedHomesQuery) (*funds.CollectionView, error) {
-	v, err := h.Funds.ViewCollection(ctx, c)
+	q *AskedHomesQuery) (*collection.View, error) {
+	v, err := h.Collections.ViewCollection(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (h *handlers) writeSlips(ctx context.Context, c *model.Collection, in *Aske
 	if err != nil {
 		return nil, err
 	}
-	slips, err := h.Funds.ListSlips(ctx, api.Caller(ctx), v)
+	slips, err := h.Collections.ListSlips(ctx, api.Caller(ctx), v)
 	return answerWithFile(staff.PDFType, "slips-"+c.ID+".pdf", document.WriteSlips, slips, err)
 }
 
@@ -97,7 +97,7 @@ func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *s
 	}
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, c.Stage,
-		h.Funds.CorrectAmount(ctx, api.Caller(ctx), c, in.PropertyID, in.Body.Asked, in.Body.Reason))
+		h.Collections.CorrectAmount(ctx, api.Caller(ctx), c, in.PropertyID, in.Body.Asked, in.Body.Reason))
 }
 
 // EntryRequest lets a request embed entryRequest: only exported fields are read.
@@ -107,5 +107,5 @@ func (h *handlers) receiveForHome(ctx context.Context, c *model.Collection, in *
 	EntryRequest
 	PropertyID string `path:"property_id"`
 }) (*api.Body[voucherBody], error) {
-	return answerWithVoucher(h.Funds.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.toEntry()))
+	return answerWithVoucher(h.Collections.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.toEntry()))
 }

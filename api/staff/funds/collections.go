@@ -10,7 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
-	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 )
 
 func (h *handlers) registerCollections(a *api.API) {
@@ -24,11 +24,11 @@ func (h *handlers) registerCollections(a *api.API) {
 	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft")
 	discard.Status = http.StatusNoContent
 	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *PledgePath) (*struct{}, error) {
-		return &struct{}{}, h.Funds.DiscardCollection(ctx, api.Caller(ctx), c)
+		return &struct{}{}, h.Collections.DiscardCollection(ctx, api.Caller(ctx), c)
 	})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish", "freeze the amounts and tell the owners"),
 		func(ctx context.Context, c *model.Collection, _ *PledgePath) (*collectionAnswer, error) {
-			return answerWithStage(c, model.CollectionOpen, h.Funds.PublishCollection(ctx, api.Caller(ctx), c))
+			return answerWithStage(c, model.CollectionOpen, h.Collections.PublishCollection(ctx, api.Caller(ctx), c))
 		})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/close", "close a collection; what is left goes back"),
 		h.endCollection(model.CollectionClosed))
@@ -37,7 +37,7 @@ func (h *handlers) registerCollections(a *api.API) {
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/reopen", "take back the end, before the first refund"),
 		func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen,
-				h.Funds.ReopenCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
+				h.Collections.ReopenCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
 		})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/extend", "move the due date of a running collection"),
 		h.extendCollection)
@@ -52,7 +52,7 @@ func (h *handlers) extendCollection(ctx context.Context, c *model.Collection, in
 	}
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, model.CollectionOpen,
-		h.Funds.ExtendCollection(ctx, api.Caller(ctx), c, in.Body.DueOn, in.Body.Reason))
+		h.Collections.ExtendCollection(ctx, api.Caller(ctx), c, in.Body.DueOn, in.Body.Reason))
 }
 
 func putRoute(path, tag, name string, right model.Right) api.Route {
@@ -65,12 +65,12 @@ func (h *handlers) onCollection(newRoute func(path, tag, name string, right mode
 	if r.Method == http.MethodGet {
 		r.Right = model.ReadFunds
 	}
-	return api.On(r, api.ByID(h.Funds.FindCollection))
+	return api.On(r, api.ByID(h.Collections.FindCollection))
 }
 
 type collectionRequest struct {
 	fundbody.CollectionTerms
-	Exemptions []funds.Exemption `json:"exemptions,omitempty" maxItems:"2000"`
+	Exemptions []collection.Exemption `json:"exemptions,omitempty" maxItems:"2000"`
 }
 
 func (b *collectionRequest) toCollection() model.Collection {
@@ -94,7 +94,7 @@ func answerWithStage(c *model.Collection, stage model.CollectionStage, err error
 
 func (h *handlers) createCollection(ctx context.Context,
 	in *struct{ Body collectionRequest }) (*collectionAnswer, error) {
-	c, err := h.Funds.CreateCollection(ctx, api.Caller(ctx), in.Body.toCollection(), in.Body.Exemptions)
+	c, err := h.Collections.CreateCollection(ctx, api.Caller(ctx), in.Body.toCollection(), in.Body.Exemptions)
 	return answerWithStage(c, model.CollectionDraft, err)
 }
 
@@ -103,13 +103,13 @@ func (h *handlers) editCollection(ctx context.Context, c *model.Collection, in *
 	Body collectionRequest
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, model.CollectionDraft,
-		h.Funds.EditCollection(ctx, api.Caller(ctx), c, in.Body.toCollection(), in.Body.Exemptions))
+		h.Collections.EditCollection(ctx, api.Caller(ctx), c, in.Body.toCollection(), in.Body.Exemptions))
 }
 
 func (h *handlers) endCollection(stage model.CollectionStage) func(context.Context, *model.Collection,
 	*reasonRequest) (*collectionAnswer, error) {
 	return func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
-		return answerWithStage(c, stage, h.Funds.EndCollection(ctx, api.Caller(ctx), c, stage, in.Body.Reason))
+		return answerWithStage(c, stage, h.Collections.EndCollection(ctx, api.Caller(ctx), c, stage, in.Body.Reason))
 	}
 }
 
@@ -118,7 +118,8 @@ func (h *handlers) listCollections(ctx context.Context, in *struct {
 	EstateID string                `query:"estate_id" maxLength:"64"`
 	Status   model.CollectionStage `query:"status" enum:"@collection_status"`
 }) (*api.Body[api.List[fundbody.CollectionBody]], error) {
-	views, total, err := h.Funds.ListCollections(ctx, api.Caller(ctx), in.EstateID, in.Status, in.Offset(), in.PageSize)
+	views, total, err := h.Collections.ListCollections(ctx, api.Caller(ctx), in.EstateID, in.Status,
+		in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
@@ -128,7 +129,7 @@ func (h *handlers) listCollections(ctx context.Context, in *struct {
 type collectionDetail struct {
 	fundbody.CollectionBody
 	Obstacle   string                   `json:"obstacle,omitempty" doc:"what stops a draft from being published"`
-	Exemptions []funds.Exemption        `json:"exemptions"`
+	Exemptions []collection.Exemption   `json:"exemptions"`
 	Buildings  []collectionBuilding     `json:"buildings"`
 	Unasked    []fundbody.AskedHomeBody `json:"unasked" doc:"homes that came into the scope after the publication"`
 }
@@ -140,7 +141,7 @@ type collectionBuilding struct {
 
 func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 	_ *PledgePath) (*api.Body[collectionDetail], error) {
-	v, err := h.Funds.ViewCollection(ctx, c)
+	v, err := h.Collections.ViewCollection(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -154,13 +155,13 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 		}
 		progress[home.Building].Add(home.Asked, home.Received)
 		if home.IsExempt() {
-			body.Exemptions = append(body.Exemptions, funds.Exemption{PropertyID: home.PropertyID, Reason: home.Reason})
+			body.Exemptions = append(body.Exemptions, collection.Exemption{PropertyID: home.PropertyID, Reason: home.Reason})
 		}
 	}
 	for i, b := range body.Buildings {
 		body.Buildings[i].CollectionProgress = fundbody.NewCollectionProgress(*progress[b.Building], v.Target)
 	}
-	unasked, err := h.Funds.ListUnaskedHomes(ctx, v)
+	unasked, err := h.Collections.ListUnaskedHomes(ctx, v)
 	for i := range unasked {
 		body.Unasked = append(body.Unasked, fundbody.NewAskedHomeBody(&unasked[i]))
 	}

@@ -286,7 +286,7 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 		if err != nil {
 			return nil, err
 		}
-		views, _, err := h.Funds.ListCollections(ctx, api.Caller(ctx), p.ID, "", 0, 200)
+		views, _, err := h.Collections.ListCollections(ctx, api.Caller(ctx), p.ID, "", 0, 200)
 		if err != nil {
 			return nil, err
 		}

@@ -4,15 +4,17 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 )
 
 // Services are those that the routes of this package use.
 type Services struct {
-	Endings *endings.Service
-	Files   *files.Service
-	Funds   *funds.Service
-	Lifts   *lifts.Service
-	Notices *notices.Service
+	Collections *collection.Service
+	Endings     *endings.Service
+	Files       *files.Service
+	Funds       *funds.Service
+	Lifts       *lifts.Service
+	Notices     *notices.Service
 }

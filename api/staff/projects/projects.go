@@ -399,7 +399,7 @@ func (h *handlers) showProject(ctx context.Context, in *ProjectPath) (*api.Body[
 	if err != nil || !api.Caller(ctx).May(model.ReadOverview) {
 		return answer, err
 	}
-	views, err := h.Funds.ListPublishedCollections(ctx, answer.Body.EstateID)
+	views, err := h.Collections.ListPublishedCollections(ctx, answer.Body.EstateID)
 	answer.Body.Collections = api.AllOf(views, fundbody.NewCollectionBody).Items
 	return answer, err
 }

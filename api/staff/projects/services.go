@@ -4,7 +4,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/committees"
 	"gongdi/service/endings"
-	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/notices"
 	"gongdi/service/projects"
 	"gongdi/service/reporting"
@@ -14,13 +14,13 @@ import (
 
 // Services are those that the routes of this package use.
 type Services struct {
-	Committees *committees.Service
-	Endings    *endings.Service
-	Files      *files.Service
-	Funds      *funds.Service
-	Notices    *notices.Service
-	Projects   *projects.Service
-	Reporting  *reporting.Service
-	Schemes    *schemes.Service
-	Voting     *voting.Service
+	Collections *collection.Service
+	Committees  *committees.Service
+	Endings     *endings.Service
+	Files       *files.Service
+	Notices     *notices.Service
+	Projects    *projects.Service
+	Reporting   *reporting.Service
+	Schemes     *schemes.Service
+	Voting      *voting.Service
 }

@@ -55,7 +55,7 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 		n := &affairs.Notices[i]
 		body.Notices = append(body.Notices, estateNotice{n.ID, n.Title, n.StatusAt(now), n.PublishedAt})
 	}
-	collections, err := h.Funds.ListPublishedCollections(ctx, in.ID)
+	collections, err := h.Collections.ListPublishedCollections(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}

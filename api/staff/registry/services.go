@@ -5,6 +5,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
@@ -16,6 +17,7 @@ import (
 // Services are those that the routes of this package use.
 type Services struct {
 	Bindings        *binding.Service
+	Collections     *collection.Service
 	Complaints      *complaints.Service
 	Endings         *endings.Service
 	Files           *files.Service

@@ -1,4 +1,4 @@
-package funds
+package collection
 
 import (
 	"context"
@@ -11,23 +11,24 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 	"gongdi/service/access"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
 
-// CollectionView is a collection with its homes and figures. Those of a draft are a preview.
-type CollectionView struct {
+// View is a collection with its homes and figures. Those of a draft are a preview.
+type View struct {
 	dues.Summary        // its homes have their reasons decrypted
 	Obstacle     string // what stops a draft from being published
 	PayTo        model.PayAccount
 }
 
 // ViewCollection reads a collection with its homes and figures.
-func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (*CollectionView, error) {
+func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (*View, error) {
 	return s.viewCollection(s.DB.Read(ctx), c)
 }
 
-func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *CollectionView, err error) {
-	v = &CollectionView{}
+func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *View, err error) {
+	v = &View{}
 	var homes []dues.AskedHome
 	var left quantity.Fen
 	if c.Stage == model.CollectionDraft {
@@ -49,12 +50,12 @@ func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *Collectio
 			return nil, fmt.Errorf("read the exemption of home %s: %w", h.PropertyID, err)
 		}
 	}
-	v.PayTo, err = ReadPayAccount(db, c.EstateID)
+	v.PayTo, err = funds.ReadPayAccount(db, c.EstateID)
 	return v, err
 }
 
-func (s *Service) viewCollections(db *gorm.DB, rows []model.Collection) (views []*CollectionView, err error) {
-	views = make([]*CollectionView, len(rows))
+func (s *Service) viewCollections(db *gorm.DB, rows []model.Collection) (views []*View, err error) {
+	views = make([]*View, len(rows))
 	for i := range rows {
 		if views[i], err = s.viewCollection(db, &rows[i]); err != nil {
 			return nil, err
@@ -65,7 +66,7 @@ func (s *Service) viewCollections(db *gorm.DB, rows []model.Collection) (views [
 
 // ListCollections lists the collections of the caller's area, the newest first. Estate and stage are optional.
 func (s *Service) ListCollections(ctx context.Context, caller model.Caller, estateID string,
-	stage model.CollectionStage, offset, limit int) ([]*CollectionView, int64, error) {
+	stage model.CollectionStage, offset, limit int) ([]*View, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[model.Collection](db, store.List{
 		Of: "collections", Columns: "*", Order: "created_at DESC, id",
@@ -80,7 +81,7 @@ func (s *Service) ListCollections(ctx context.Context, caller model.Caller, esta
 }
 
 // ListPublishedCollections lists an estate's collections without its drafts.
-func (s *Service) ListPublishedCollections(ctx context.Context, estateID string) ([]*CollectionView, error) {
+func (s *Service) ListPublishedCollections(ctx context.Context, estateID string) ([]*View, error) {
 	rows, err := dues.ListPublished(s.DB.Read(ctx), estateID)
 	if err != nil {
 		return nil, err
@@ -89,7 +90,7 @@ func (s *Service) ListPublishedCollections(ctx context.Context, estateID string)
 }
 
 // DescribeBasis says how the amounts are computed.
-func (v *CollectionView) DescribeBasis() string {
+func (v *View) DescribeBasis() string {
 	return fmt.Sprintf(map[collect.Basis]string{
 		collect.PerHome: "每户%s元", collect.PerM2: "每平方米%s元", collect.TotalByArea: "共%s元，按面积分摊",
 	}[v.Basis], v.Amount)

@@ -1,4 +1,4 @@
-package funds
+package collection
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 	"gongdi/service/registry"
 )
@@ -95,7 +96,7 @@ func (s *Service) PromiseAmount(ctx context.Context, caller model.Caller, of *mo
 		case !slices.Contains(own.PropertyIDs, propertyID):
 			return fault.ErrNotFound
 		case own.Stage != model.CollectionOpen:
-			return ErrCollectionNotOpen
+			return funds.ErrCollectionNotOpen
 		}
 		h, err := dues.ReadAskedHome(tx, own.ID, propertyID)
 		switch {

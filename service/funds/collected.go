@@ -18,8 +18,9 @@ import (
 
 // What is refused of a collection's money.
 var (
-	ErrAboveRemainder = fault.New(fault.Conflict, "above_collection_refund", "超过本户现在可退的金额：筹资的余款按各户所交比例退还")
-	errLabourRefund   = fault.InvalidField("body.source", "捐物、投工投劳不能折成钱退还")
+	ErrCollectionNotOpen = fault.New(fault.Conflict, "collection_not_open", "这项筹资尚未发布，或者已经结束")
+	ErrAboveRemainder    = fault.New(fault.Conflict, "above_collection_refund", "超过本户现在可退的金额：筹资的余款按各户所交比例退还")
+	errLabourRefund      = fault.InvalidField("body.source", "捐物、投工投劳不能折成钱退还")
 )
 
 // A home has one pledge in a collection. It comes into being with the first promise or payment, and its parts are
@@ -93,30 +94,6 @@ func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, 
 		return fmt.Errorf("update pledge %s: %w", pledgeID, err)
 	}
 	return store.InsertAll(tx, joinParts(parts))
-}
-
-func (s *Service) endPromises(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome) error {
-	for i := range homes {
-		if homes[i].Promised > homes[i].Received {
-			if err := s.SetPromise(tx, c, homes[i].ID, 0); err != nil {
-				return err
-			}
-		}
-	}
-	return tx.Exec("UPDATE pledges SET promised = 0, due_on = '' WHERE collection_id = ?", c.ID).Error
-}
-
-// ReceiveForHome enters a home's payment to a collection. It needs no pledge, and may exceed the home's amount.
-func (s *Service) ReceiveForHome(ctx context.Context, caller model.Caller, c *model.Collection, propertyID string,
-	e Entry) (*model.Voucher, error) {
-	if c.Stage == model.CollectionDraft {
-		return nil, ErrCollectionNotOpen
-	}
-	h, err := dues.ReadAskedHome(s.DB.Read(ctx), c.ID, propertyID)
-	if err != nil {
-		return nil, err
-	}
-	return s.Receive(ctx, caller, &NewHomePledge(c, h.ID, propertyID, h.Label).Pledge, e)
 }
 
 // enterCollected enters a receipt or a refund of a home in a collection. The ledger is held.

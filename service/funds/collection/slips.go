@@ -1,4 +1,4 @@
-package funds
+package collection
 
 import (
 	"context"
@@ -6,12 +6,13 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
+	"gongdi/service/funds"
 )
 
 // ListSlips returns the payment slips of a view's homes, and logs the export. An exempt home gets none.
-func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *CollectionView) (*document.Slips, error) {
+func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View) (*document.Slips, error) {
 	if v.Stage != model.CollectionOpen {
-		return nil, ErrCollectionNotOpen
+		return nil, funds.ErrCollectionNotOpen
 	}
 	from, err := s.NewProvenance(s.DB.Read(ctx), caller)
 	if err != nil {
@@ -21,14 +22,14 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *Collect
 		Holder: v.PayTo.Holder, Bank: v.PayTo.Bank, Account: v.PayTo.AccountNumber, From: from}
 	for i := range v.Homes {
 		if h := &v.Homes[i]; h.Asked > 0 {
-			slips.Homes = append(slips.Homes, document.Slip{Home: h.Label, Code: RemitCode(h.ID), Area: h.Area,
+			slips.Homes = append(slips.Homes, document.Slip{Home: h.Label, Code: funds.RemitCode(h.ID), Area: h.Area,
 				Asked: h.Asked, Paid: h.Received + h.Arriving, Corrected: h.Asked != h.Standard})
 		}
 	}
 	if len(slips.Homes) == 0 {
 		return nil, fault.InvalidField("query.building", "所选范围内没有应出资的房屋")
 	}
-	if err := CheckRowCount(int64(len(slips.Homes)), MostPrinted); err != nil {
+	if err := funds.CheckRowCount(int64(len(slips.Homes)), funds.MostPrinted); err != nil {
 		return nil, err
 	}
 	return slips, s.RecordExport(ctx, caller, model.ReadFunds, model.About{Type: "collection", ID: v.ID}, v.AreaCode)

@@ -1,4 +1,4 @@
-package funds
+package collection
 
 import (
 	"context"
@@ -14,6 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
 
@@ -71,7 +72,7 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 			return err
 		}
 		if c.Stage != model.CollectionOpen {
-			return ErrCollectionNotOpen
+			return funds.ErrCollectionNotOpen
 		}
 		h, err := dues.ReadAskedHome(tx, c.ID, propertyID)
 		if errors.Is(err, fault.ErrNotFound) {
@@ -111,7 +112,7 @@ func newAskedHome(tx *gorm.DB, c *model.Collection, propertyID string) (*dues.As
 }
 
 // ListUnaskedHomes returns the homes that came into a running collection's scope after its publication.
-func (s *Service) ListUnaskedHomes(ctx context.Context, v *CollectionView) ([]dues.AskedHome, error) {
+func (s *Service) ListUnaskedHomes(ctx context.Context, v *View) ([]dues.AskedHome, error) {
 	if v.Stage != model.CollectionOpen {
 		return nil, nil
 	}
@@ -121,4 +122,28 @@ func (s *Service) ListUnaskedHomes(ctx context.Context, v *CollectionView) ([]du
 	}
 	homes, err := dues.ListHomesInScope(s.DB.Read(ctx), &v.Collection)
 	return slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return asked[h.PropertyID] }), err
+}
+
+func (s *Service) endPromises(tx *gorm.DB, c *model.Collection, homes []dues.AskedHome) error {
+	for i := range homes {
+		if homes[i].Promised > homes[i].Received {
+			if err := s.SetPromise(tx, c, homes[i].ID, 0); err != nil {
+				return err
+			}
+		}
+	}
+	return tx.Exec("UPDATE pledges SET promised = 0, due_on = '' WHERE collection_id = ?", c.ID).Error
+}
+
+// ReceiveForHome enters a home's payment to a collection. It needs no pledge, and may exceed the home's amount.
+func (s *Service) ReceiveForHome(ctx context.Context, caller model.Caller, c *model.Collection, propertyID string,
+	e funds.Entry) (*model.Voucher, error) {
+	if c.Stage == model.CollectionDraft {
+		return nil, funds.ErrCollectionNotOpen
+	}
+	h, err := dues.ReadAskedHome(s.DB.Read(ctx), c.ID, propertyID)
+	if err != nil {
+		return nil, err
+	}
+	return s.Receive(ctx, caller, &funds.NewHomePledge(c, h.ID, propertyID, h.Label).Pledge, e)
 }

@@ -1,4 +1,6 @@
-package funds
+// Package collection asks each home of a scope for an amount (筹资): drafts, publication, corrections, promises,
+// payment slips and the end. Its money is booked by package funds and added up by package dues.
+package collection
 
 import (
 	"context"
@@ -14,14 +16,17 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
+
+// Service manages collections.
+type Service struct{ *funds.Service }
 
 // What is refused of collections.
 var (
 	ErrCollectionPublished = fault.New(fault.Conflict, "collection_published",
 		"这项筹资已经发布。个别住户有误请逐户更正；标准有误请取消后重新发起")
-	ErrCollectionNotOpen  = fault.New(fault.Conflict, "collection_not_open", "这项筹资尚未发布，或者已经结束")
 	ErrCollectionNotReady = fault.New(fault.Conflict, "collection_not_ready", "这项筹资还不能发布")
 	ErrCollectionWaits    = fault.New(fault.Conflict, "collection_vouchers_wait", "这项筹资还有待复核的凭证，请先复核")
 	ErrCollectionStays    = fault.New(fault.Conflict, "collection_not_reopened", "只有已经结束、且尚未退还余款的筹资可以恢复")
@@ -178,7 +183,7 @@ func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of 
 	note := "至" + due.Words() + "：" + reason
 	return s.changeCollection(ctx, caller, of, "extended", note, func(tx *gorm.DB, c *model.Collection) error {
 		if c.Stage != model.CollectionOpen {
-			return ErrCollectionNotOpen
+			return funds.ErrCollectionNotOpen
 		}
 		if due <= c.DueOn || due < quantity.DateOf(s.Now()) {
 			return fault.InvalidField("body.due_on", "新的期限应晚于原期限，且不早于今天")
@@ -212,7 +217,7 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 	}
 	return s.changeCollection(ctx, caller, of, verb, reason, func(tx *gorm.DB, c *model.Collection) error {
 		if c.Stage != model.CollectionOpen {
-			return ErrCollectionNotOpen
+			return funds.ErrCollectionNotOpen
 		}
 		now := s.Now()
 		c.Stage, c.EndedAt, c.EndReason = stage, &now, reason
