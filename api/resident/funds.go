@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/funds"
+	"gongdi/service/funds/settlement"
 	"gongdi/service/registry"
 )
 
@@ -99,8 +100,8 @@ func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *st
 	LiftPath
 	Body fundbody.TopUpBody
 }) (*api.Nothing, error) {
-	return nil, h.Funds.AcceptTopUp(ctx, api.Caller(ctx), pledge,
-		funds.Acceptance{SettlementID: in.Body.SettlementID, Part: in.Body.Part})
+	return nil, h.Settlements.AcceptTopUp(ctx, api.Caller(ctx), pledge,
+		settlement.Acceptance{SettlementID: in.Body.SettlementID, Part: in.Body.Part})
 }
 
 func (h *handlers) ownCertificate(ctx context.Context, pledge *model.Pledge, in *LiftPath) (*api.File, error) {

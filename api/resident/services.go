@@ -6,6 +6,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
+	"gongdi/service/funds/settlement"
 	"gongdi/service/identity"
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
@@ -38,6 +39,7 @@ type Services struct {
 	Projects    *projects.Service
 	Registry    *registry.Service
 	Schemes     *schemes.Service
+	Settlements *settlement.Service
 	Surveys     *surveys.Service
 	System      *system.Service
 	Voting      *voting.Service

@@ -32,7 +32,7 @@ func (s *Server) registerRoutes() {
 		Bindings: s.Bindings, Collections: s.Collections, Committees: s.Committees, Complaints: s.Complaints,
 		Files: s.Files, Funds: s.Funds, Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices,
 		Practice: s.Practice, Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes,
-		Surveys: s.Surveys, System: s.System, Voting: s.Voting,
+		Settlements: s.Settlements, Surveys: s.Surveys, System: s.System, Voting: s.Voting,
 	})
 	registry.Register(s.API, registry.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,
@@ -62,7 +62,7 @@ func (s *Server) registerRoutes() {
 	})
 	funds.Register(s.API, funds.Services{
 		Collections: s.Collections, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts,
-		Notices: s.Notices,
+		Notices: s.Notices, Settlements: s.Settlements,
 	})
 	projects.Register(s.API, projects.Services{
 		Collections: s.Collections, Committees: s.Committees, Endings: s.Endings, Files: s.Files, Notices: s.Notices,

@@ -14,6 +14,7 @@ import (
 	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
+	"gongdi/service/funds/settlement"
 	"gongdi/service/identity"
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
@@ -52,6 +53,7 @@ type Services struct {
 	Endings         *endings.Service
 	Files           *files.Service
 	Funds           *funds.Service
+	Settlements     *settlement.Service
 	Collections     *collection.Service
 	Identity        *identity.Service
 	Jobs            *jobs.Service

@@ -21,11 +21,11 @@ func (s *Street) liftSettled(ctx context.Context) error {
 		return err
 	}
 	s.clock.daysAgo(5)
-	proposed, err := s.Funds.ProposeSettlement(ctx, s.clerk, plan.Plan.ID, "工程款已付清，比概算节省", 0)
+	proposed, err := s.Settlements.ProposeSettlement(ctx, s.clerk, plan.Plan.ID, "工程款已付清，比概算节省", 0)
 	if err != nil {
 		return err
 	}
-	settled, err := s.Funds.ConfirmSettlement(ctx, s.colleague, &proposed.LiftSettlement, "")
+	settled, err := s.Settlements.ConfirmSettlement(ctx, s.colleague, &proposed.LiftSettlement, "")
 	if err != nil {
 		return err
 	}

@@ -64,6 +64,22 @@ func (s *Service) ReadLiftAccount(tx *gorm.DB, planID string) (*LiftAccount, err
 	return s.readAccountIn(tx, state)
 }
 
+// LockLiftAccount locks a lift's ledger and reads its account.
+func (s *Service) LockLiftAccount(tx *gorm.DB, planID string) (*LiftAccount, error) {
+	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
+		return nil, err
+	}
+	return s.ReadLiftAccount(tx, planID)
+}
+
+// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
+func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error) {
+	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
+		return 0, err
+	}
+	return s.ReceivedFor(tx, planID)
+}
+
 func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (a *LiftAccount, err error) {
 	a = &LiftAccount{state: state, spent: map[string]quantity.Fen{}, held: fenBySource{}}
 	if a.agreed, err = s.Lifts.AgreedShares(tx, state.State); err != nil {

@@ -7,10 +7,14 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
 )
+
+// ErrNothingToSettle refuses to settle a lift that has no bookings and no open bills.
+var ErrNothingToSettle = fault.New(fault.Conflict, "nothing_to_settle", "这个方案没有入账的收支，也没有按协议待付的款项，不需要结算")
 
 // Settlement is a final account with a line for each party.
 type Settlement struct {
@@ -37,6 +41,35 @@ func (l *SettledLine) Requested() quantity.Fen { return max(l.Part-max(l.Agreed,
 
 // Owed is the part of the balance that the home is reminded of.
 func (l *SettledLine) Owed() quantity.Fen { return max(l.Balance()-l.Requested(), 0) }
+
+// Settle computes a settlement from the account; unpaid is the sum of the bills that are still open.
+func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
+	if a.Bookings == 0 && (unpaid == 0 || a.agreed == nil) {
+		return row, ErrNothingToSettle
+	}
+	row = model.LiftSettlement{
+		PlanID: a.planID(), Stage: model.SettlementProposed, GivenUp: a.isGivenUp(), Bookings: a.Bookings,
+		Basis: a.toBasis(unpaid),
+	}
+	if a.agreed != nil {
+		row.PlanVersion = a.agreed.Version
+	}
+	row.Result, err = settle.Settle(row.Basis)
+	return row, err
+}
+
+// ProposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
+func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
+	if a.Current != nil || a.isGivenUp() {
+		return a.unpaidBills()
+	}
+	bill := a.state.Plan.As.Terms.Bill
+	unpaid := bill.Cost + bill.Compensation - sumFen(a.spent)
+	for _, p := range a.parties {
+		unpaid -= p.InKind
+	}
+	return max(unpaid, 0)
+}
 
 // Describe lists a settlement's parties with what they had paid on its day.
 func (a *LiftAccount) Describe(row model.LiftSettlement) *Settlement {

@@ -15,6 +15,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
+	"gongdi/service/funds/settlement"
 )
 
 var (
@@ -293,10 +294,10 @@ func (l *liftAccount) raceOn(t *testing.T, nodes []*store.DB, rounds int) {
 	}
 	for range rounds {
 		l.subsidize(3_000)
-		row, err := l.Funds.FindSettlement(t.Context(), first, l.plan, l.propose(0).Want(201).Text("id"))
+		row, err := l.Settlements.FindSettlement(t.Context(), first, l.plan, l.propose(0).Want(201).Text("id"))
 		apitest.Check(t, err)
 		once(func(s *funds.Service) error {
-			_, err := s.ConfirmSettlement(t.Context(), second, row, "")
+			_, err := (&settlement.Service{Service: s}).ConfirmSettlement(t.Context(), second, row, "")
 			return err
 		})
 		for i, id := range l.pledges {

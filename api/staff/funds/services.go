@@ -5,6 +5,7 @@ import (
 	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
+	"gongdi/service/funds/settlement"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
 )
@@ -17,4 +18,5 @@ type Services struct {
 	Funds       *funds.Service
 	Lifts       *lifts.Service
 	Notices     *notices.Service
+	Settlements *settlement.Service
 }

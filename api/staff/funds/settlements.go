@@ -13,13 +13,14 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/document"
 	"gongdi/service/funds"
+	"gongdi/service/funds/settlement"
 )
 
 func (h *handlers) registerSettlements(a *api.API) {
 	const all, one = "/lift-plans/{id}/settlements", "/lift-plans/{id}/settlements/{settlement_id}"
 	plan := api.ByID(h.Lifts.PlanOf)
 	settlement := func(ctx context.Context, caller model.Caller, param api.Params) (*model.LiftSettlement, error) {
-		return h.Funds.FindSettlement(ctx, caller, param("id"), param("settlement_id"))
+		return h.Settlements.FindSettlement(ctx, caller, param("id"), param("settlement_id"))
 	}
 	api.HandleOn(a, api.On(staff.GetRoute(all, fundsTag, "a lift's settlements", model.ReadFunds), plan),
 		h.listSettlements)
@@ -115,7 +116,7 @@ type withdrawalBody struct {
 
 func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 	_ *PledgePath) (*api.Body[settlementsBody], error) {
-	found, err := h.Funds.ListSettlements(ctx, plan.ID)
+	found, err := h.Settlements.ListSettlements(ctx, plan.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +126,7 @@ func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 		GivenUp: plan.Stage == model.LiftWithdrawn,
 	}
 	if found.Current != nil {
-		scans, err := h.Funds.TopUpScans(ctx, found.Current)
+		scans, err := h.Settlements.TopUpScans(ctx, found.Current)
 		if err != nil {
 			return nil, err
 		}
@@ -143,7 +144,7 @@ func (h *handlers) previewSettlement(ctx context.Context, in *struct {
 	PledgePath
 	Unpaid int64 `query:"unpaid_fen" minimum:"0" maximum:"1000000000000"`
 }) (*api.Body[settlementBody], error) {
-	return answerWithSettlement(h.Funds.PreviewSettlement(ctx, in.ID, quantity.Fen(in.Unpaid)))
+	return answerWithSettlement(h.Settlements.PreviewSettlement(ctx, in.ID, quantity.Fen(in.Unpaid)))
 }
 
 func (h *handlers) proposeSettlement(ctx context.Context, in *struct {
@@ -153,7 +154,8 @@ func (h *handlers) proposeSettlement(ctx context.Context, in *struct {
 		Unpaid quantity.Fen `json:"unpaid_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"bills still to be paid"`
 	}
 }) (*api.Body[settlementBody], error) {
-	return answerWithSettlement(h.Funds.ProposeSettlement(ctx, api.Caller(ctx), in.ID, in.Body.Reason, in.Body.Unpaid))
+	return answerWithSettlement(
+		h.Settlements.ProposeSettlement(ctx, api.Caller(ctx), in.ID, in.Body.Reason, in.Body.Unpaid))
 }
 
 func (h *handlers) confirmSettlement(ctx context.Context, row *model.LiftSettlement, in *struct {
@@ -166,17 +168,17 @@ func (h *handlers) confirmSettlement(ctx context.Context, row *model.LiftSettlem
 	if in.Body != nil {
 		reason = in.Body.Reason
 	}
-	return answerWithSettlement(h.Funds.ConfirmSettlement(ctx, api.Caller(ctx), row, reason))
+	return answerWithSettlement(h.Settlements.ConfirmSettlement(ctx, api.Caller(ctx), row, reason))
 }
 
 func (h *handlers) dropSettlement(ctx context.Context, row *model.LiftSettlement,
 	_ *SettlementPath) (*api.Nothing, error) {
-	return nil, h.Funds.DropSettlement(ctx, api.Caller(ctx), row)
+	return nil, h.Settlements.DropSettlement(ctx, api.Caller(ctx), row)
 }
 
 func (h *handlers) printSettlement(ctx context.Context, row *model.LiftSettlement,
 	_ *SettlementPath) (*api.File, error) {
-	paper, err := h.Funds.SettlementPaper(ctx, api.Caller(ctx), row)
+	paper, err := h.Settlements.SettlementPaper(ctx, api.Caller(ctx), row)
 	return answerWithFile(staff.PDFType, "settlement-"+row.ID+".pdf", document.WriteSettlement, paper, err)
 }
 
@@ -189,12 +191,12 @@ func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *str
 	}
 }) (*api.Nothing, error) {
 	b := in.Body
-	return nil, h.Funds.EnterTopUp(ctx, api.Caller(ctx), pledge,
-		funds.Acceptance{SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
+	return nil, h.Settlements.EnterTopUp(ctx, api.Caller(ctx), pledge,
+		settlement.Acceptance{SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
 }
 
 func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *reasonRequest) (*api.Nothing, error) {
-	return nil, h.Funds.RevokeTopUp(ctx, api.Caller(ctx), pledge, in.Body.Reason)
+	return nil, h.Settlements.RevokeTopUp(ctx, api.Caller(ctx), pledge, in.Body.Reason)
 }
 
 func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -209,7 +211,7 @@ func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *
 	if line == nil || line.TopUp == nil {
 		return nil, fault.ErrNotFound
 	}
-	f, content, err := h.Files.Content(ctx, funds.TopUpFiles(line.TopUp.PaperID), in.FileID)
+	f, content, err := h.Files.Content(ctx, settlement.TopUpFiles(line.TopUp.PaperID), in.FileID)
 	if err != nil {
 		return nil, err
 	}

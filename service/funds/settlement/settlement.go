@@ -1,4 +1,6 @@
-package funds
+// Package settlement proposes, confirms and prints a lift's final account (结算), and records the top-ups that homes
+// accept. What a confirmed settlement means for pledges and refunds is computed by funds.LiftAccount.
+package settlement
 
 import (
 	"context"
@@ -12,37 +14,23 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/settle"
+	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/messages"
 )
 
+// Service manages settlements and top-ups.
+type Service struct{ *funds.Service }
+
 // What is refused of settlements.
 var (
-	ErrNothingToSettle = fault.New(fault.Conflict, "nothing_to_settle", "这个方案没有入账的收支，也没有按协议待付的款项，不需要结算")
-	ErrOwnSettlement   = fault.New(fault.Forbidden, "own_settlement", "不能复核自己提交的结算，请另一位同事复核")
-	ErrLedgerChanged   = fault.New(fault.Conflict, "ledger_changed", "这份结算提交以后，台账、方案或者结算有变动，请重新结算")
-	ErrSettled         = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
+	ErrOwnSettlement = fault.New(fault.Forbidden, "own_settlement", "不能复核自己提交的结算，请另一位同事复核")
+	ErrLedgerChanged = fault.New(fault.Conflict, "ledger_changed", "这份结算提交以后，台账、方案或者结算有变动，请重新结算")
+	ErrSettled       = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
 )
 
-// Settle computes a settlement from the account; unpaid is the sum of the bills that are still open.
-func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
-	if a.Bookings == 0 && (unpaid == 0 || a.agreed == nil) {
-		return row, ErrNothingToSettle
-	}
-	row = model.LiftSettlement{
-		PlanID: a.planID(), Stage: model.SettlementProposed, GivenUp: a.isGivenUp(), Bookings: a.Bookings,
-		Basis: a.toBasis(unpaid),
-	}
-	if a.agreed != nil {
-		row.PlanVersion = a.agreed.Version
-	}
-	row.Result, err = settle.Settle(row.Basis)
-	return row, err
-}
-
 // hasChangedSince reports whether a proposed settlement is out of date.
-func (a *LiftAccount) hasChangedSince(then *model.LiftSettlement) (bool, error) {
+func hasChangedSince(a *funds.LiftAccount, then *model.LiftSettlement) (bool, error) {
 	now, err := a.Settle(then.Basis.Unpaid)
 	isZero := func(f quantity.Fen) bool { return f == 0 } // a new pledge alone changes nothing
 	return now.Bookings != then.Bookings || now.GivenUp != then.GivenUp || now.PlanVersion != then.PlanVersion ||
@@ -51,7 +39,8 @@ func (a *LiftAccount) hasChangedSince(then *model.LiftSettlement) (bool, error) 
 }
 
 // PreviewSettlement computes a settlement and stores nothing.
-func (s *Service) PreviewSettlement(ctx context.Context, planID string, unpaid quantity.Fen) (*Settlement, error) {
+func (s *Service) PreviewSettlement(ctx context.Context, planID string,
+	unpaid quantity.Fen) (*funds.Settlement, error) {
 	a, err := s.ReadLiftAccount(s.DB.Read(ctx), planID)
 	if err != nil {
 		return nil, err
@@ -64,22 +53,6 @@ func (s *Service) PreviewSettlement(ctx context.Context, planID string, unpaid q
 	return a.Describe(row), nil
 }
 
-// LockLiftAccount locks a lift's ledger and reads its account.
-func (s *Service) LockLiftAccount(tx *gorm.DB, planID string) (*LiftAccount, error) {
-	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
-		return nil, err
-	}
-	return s.ReadLiftAccount(tx, planID)
-}
-
-// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
-func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error) {
-	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
-		return 0, err
-	}
-	return s.ReceivedFor(tx, planID)
-}
-
 func moveSettlements(tx *gorm.DB, planID string, from, to model.SettlementStage) error {
 	err := tx.Exec("UPDATE lift_settlements SET stage = ? WHERE plan_id = ? AND stage = ?", to, planID, from).Error
 	if err != nil {
@@ -90,11 +63,11 @@ func moveSettlements(tx *gorm.DB, planID string, from, to model.SettlementStage)
 
 // ProposeSettlement stores a settlement for a second person, in place of one that waits.
 func (s *Service) ProposeSettlement(ctx context.Context, caller model.Caller, planID, reason string,
-	unpaid quantity.Fen) (*Settlement, error) {
+	unpaid quantity.Fen) (*funds.Settlement, error) {
 	if reason = strings.TrimSpace(reason); reason == "" {
 		return nil, fault.InvalidField("body.reason", "请写明结算事由")
 	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Settlement, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*funds.Settlement, error) {
 		a, err := s.LockLiftAccount(tx, planID)
 		if err != nil {
 			return nil, err
@@ -129,7 +102,7 @@ func (s *Service) FindSettlement(ctx context.Context, caller model.Caller,
 	return readSettlementRow(s.DB.Read(ctx), planID, id)
 }
 
-func (s *Service) lockProposal(tx *gorm.DB, of *model.LiftSettlement) (*LiftAccount, error) {
+func (s *Service) lockProposal(tx *gorm.DB, of *model.LiftSettlement) (*funds.LiftAccount, error) {
 	a, err := s.LockLiftAccount(tx, of.PlanID)
 	if err != nil {
 		return nil, err
@@ -162,8 +135,8 @@ func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *m
 // ConfirmSettlement puts another person's settlement into effect, in place of the one before.
 // It books the transfers that its refunds need, and tells each home its balance.
 func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of *model.LiftSettlement,
-	reason string) (*Settlement, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Settlement, error) {
+	reason string) (*funds.Settlement, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*funds.Settlement, error) {
 		a, err := s.lockProposal(tx, of)
 		if err != nil {
 			return nil, err
@@ -187,15 +160,18 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 	})
 }
 
-func (s *Service) replaceSettlement(tx *gorm.DB, a *LiftAccount, row *model.LiftSettlement, staffID string) error {
-	switch changed, err := a.hasChangedSince(row); {
+const confirmedNumber = "SELECT number FROM lift_settlements WHERE plan_id = ? AND stage = 'confirmed'"
+
+func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *model.LiftSettlement,
+	staffID string) error {
+	switch changed, err := hasChangedSince(a, row); {
 	case err != nil:
 		return err
 	case changed:
 		return ErrLedgerChanged
 	}
 	var last int
-	if err := tx.Raw("SELECT number "+confirmedSettlement, row.PlanID).Scan(&last).Error; err != nil {
+	if err := tx.Raw(confirmedNumber, row.PlanID).Scan(&last).Error; err != nil {
 		return fmt.Errorf("number settlement %s: %w", row.ID, err)
 	}
 	if err := moveSettlements(tx, row.PlanID, model.SettlementConfirmed, model.SettlementReplaced); err != nil {
@@ -209,7 +185,7 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *LiftAccount, row *model.Lift
 	return carryTopUps(tx, a, a.Describe(*row))
 }
 
-func describeBalance(line *SettledLine) string {
+func describeBalance(line *funds.SettledLine) string {
 	switch balance := line.Balance(); {
 	case balance < 0:
 		return fmt.Sprintf("您家应退%s元", -balance)
@@ -221,7 +197,7 @@ func describeBalance(line *SettledLine) string {
 	return "您家不用补，也没有要退的"
 }
 
-func (s *Service) notifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine, text string) error {
+func (s *Service) notifyOfBalance(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, text string) error {
 	p := a.FindPledge(line.PledgeID)
 	if p == nil {
 		return nil
@@ -238,10 +214,10 @@ func (s *Service) notifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 
 // Settlements is all that the office needs to settle a lift.
 type Settlements struct {
-	All      []*Settlement // the newest first, without those that were dropped
-	Current  *Settlement   // the one in effect, with today's payments; nil for none
-	Held     quantity.Fen  // money in the account
-	Unpaid   quantity.Fen  // proposed for the next
+	All      []*funds.Settlement // the newest first, without those that were dropped
+	Current  *funds.Settlement   // the one in effect, with today's payments; nil for none
+	Held     quantity.Fen        // money in the account
+	Unpaid   quantity.Fen        // proposed for the next
 	Bookings int
 	Waiting  int // vouchers that are not checked yet, and so in no settlement
 }
@@ -263,7 +239,7 @@ func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settleme
 		Waiting: a.Waiting}
 	for _, row := range rows {
 		if row.Stage == model.SettlementProposed {
-			if row.Outdated, err = a.hasChangedSince(&row); err != nil {
+			if row.Outdated, err = hasChangedSince(a, &row); err != nil {
 				return nil, err
 			}
 		}
@@ -273,17 +249,4 @@ func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settleme
 		out.All = append(out.All, a.Describe(row))
 	}
 	return out, nil
-}
-
-// ProposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
-func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
-	if a.Current != nil || a.isGivenUp() {
-		return a.unpaidBills()
-	}
-	bill := a.state.Plan.As.Terms.Bill
-	unpaid := bill.Cost + bill.Compensation - sumFen(a.spent)
-	for _, p := range a.parties {
-		unpaid -= p.InKind
-	}
-	return max(unpaid, 0)
 }

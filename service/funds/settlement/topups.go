@@ -1,4 +1,4 @@
-package funds
+package settlement
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds"
 	"gongdi/service/lifts"
 )
 
@@ -40,7 +41,7 @@ func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *mode
 		return lifts.ErrWritingRequired
 	}
 	in.SignedOn = quantity.DateOf(s.Now())
-	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *LiftAccount, line *SettledLine) error {
+	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
 		_, err := s.insertTopUp(tx, a, line, in, model.TopUp{ID: store.NewID(), ResidentID: caller.ID})
 		return err
 	})
@@ -48,7 +49,7 @@ func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *mode
 
 // EnterTopUp records an acceptance on paper.
 func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Acceptance) error {
-	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *LiftAccount, line *SettledLine) error {
+	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
 		if in.SignedOn > quantity.DateOf(s.Now()) || in.SignedOn < quantity.DateOf(a.Current.ComputedAt) {
 			return fault.InvalidField("body.signed_on", "签字日期不能早于这次结算，也不能在将来")
 		}
@@ -59,13 +60,14 @@ func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model
 		if err := files.Attach(tx, caller, TopUpFiles(id), in.Scans, "body.file_ids"); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(of.ID).In(of.AreaCode), "enter_top_up", "")
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
+			"enter_top_up", "")
 	})
 }
 
 // RevokeTopUp takes back an acceptance that was entered or given by mistake; its row stays.
 func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, reason string) error {
-	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *LiftAccount, line *SettledLine) error {
+	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
 		if line.TopUp == nil {
 			return ErrTopUpChanged
 		}
@@ -75,12 +77,13 @@ func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *mode
 		if err := s.notifyOfBalance(tx, a, line, "社区撤销了您家同意补钱的记录："+reason); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(of.ID).In(of.AreaCode), "revoke_top_up", reason)
+		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
+			"revoke_top_up", reason)
 	})
 }
 
 func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
-	change func(*gorm.DB, *LiftAccount, *SettledLine) error) error {
+	change func(*gorm.DB, *funds.LiftAccount, *funds.SettledLine) error) error {
 	if of.PurposeType != model.ForLift {
 		return ErrTopUpChanged
 	}
@@ -98,7 +101,7 @@ func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
 }
 
 // insertTopUp stores an acceptance and tells the owners. A due date that has passed moves a week ahead.
-func (s *Service) insertTopUp(tx *gorm.DB, a *LiftAccount, line *SettledLine, in Acceptance,
+func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, in Acceptance,
 	row model.TopUp) (isNew bool, err error) {
 	if in.SettlementID != a.Current.ID || in.Part != line.Part {
 		return false, ErrTopUpChanged
@@ -111,8 +114,8 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *LiftAccount, line *SettledLine, in
 		return false, fmt.Errorf("store a top-up of pledge %s: %w", row.PledgeID, err)
 	}
 	today := quantity.DateOf(s.Now())
-	err = tx.Exec("UPDATE pledges SET due_on = ? WHERE id = ? AND due_on <> '' AND due_on < ?", today.AddDays(DueSoon),
-		row.PledgeID, today).Error
+	err = tx.Exec("UPDATE pledges SET due_on = ? WHERE id = ? AND due_on <> '' AND due_on < ?",
+		today.AddDays(funds.DueSoon), row.PledgeID, today).Error
 	if err != nil {
 		return false, fmt.Errorf("move the due date of pledge %s: %w", row.PledgeID, err)
 	}
@@ -121,7 +124,7 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *LiftAccount, line *SettledLine, in
 }
 
 // carryTopUps keeps acceptances for the next settlement, up to the lower of the two parts.
-func carryTopUps(tx *gorm.DB, before *LiftAccount, next *Settlement) error {
+func carryTopUps(tx *gorm.DB, before *funds.LiftAccount, next *funds.Settlement) error {
 	for i := range next.Homes {
 		line := &next.Homes[i]
 		p := before.FindPledge(line.PledgeID)
@@ -138,7 +141,7 @@ func carryTopUps(tx *gorm.DB, before *LiftAccount, next *Settlement) error {
 }
 
 // TopUpScans returns the file ids of a settlement's acceptances on paper, by paper.
-func (s *Service) TopUpScans(ctx context.Context, of *Settlement) (map[string][]string, error) {
+func (s *Service) TopUpScans(ctx context.Context, of *funds.Settlement) (map[string][]string, error) {
 	papers := []string{""}
 	for i := range of.Homes {
 		if t := of.Homes[i].TopUp; t != nil {
