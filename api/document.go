@@ -53,7 +53,7 @@ func newOpenAPIConfig(version string) huma.Config {
 }
 
 var bodyPackages = regexp.MustCompile(`\b(resident|staff|public|identity|registry|doors|notices|surveys|` +
-	`reporting|complaints|projects|lifts|messages|privacy|reach|texting|workbook)\.`)
+	`reporting|complaints|projects|lifts|messages|privacy|reach|texting|workbook|bank)\.`)
 
 // registryPart matches a subpackage of service/registry whose views are published.
 var registryPart = regexp.MustCompile(`\b(importing|binding|representation)\.`)

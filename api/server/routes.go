@@ -61,7 +61,7 @@ func (s *Server) registerRoutes() {
 		Files: s.Files, Lifts: s.Lifts,
 	})
 	funds.Register(s.API, funds.Services{
-		Collections: s.Collections, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts,
+		Bank: s.Bank, Collections: s.Collections, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts,
 		Notices: s.Notices, Settlements: s.Settlements,
 	})
 	projects.Register(s.API, projects.Services{

@@ -38,6 +38,7 @@ import (
 	"gongdi/service/events"
 	"gongdi/service/evidence"
 	"gongdi/service/funds"
+	"gongdi/service/funds/bank"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/settlement"
 	"gongdi/service/identity"
@@ -259,6 +260,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
+	s.Bank = &bank.Service{Service: s.Funds}
 	s.Settlements = &settlement.Service{Service: s.Funds}
 	s.Collections = &collection.Service{Service: s.Funds}
 	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,

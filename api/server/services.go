@@ -13,6 +13,7 @@ import (
 	"gongdi/service/doorcode"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/bank"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/settlement"
 	"gongdi/service/identity"
@@ -53,6 +54,7 @@ type Services struct {
 	Endings         *endings.Service
 	Files           *files.Service
 	Funds           *funds.Service
+	Bank            *bank.Service
 	Settlements     *settlement.Service
 	Collections     *collection.Service
 	Identity        *identity.Service

@@ -23,6 +23,7 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/evidence"
 	"gongdi/service/funds"
+	"gongdi/service/funds/bank"
 	"gongdi/service/jobs"
 	"gongdi/service/lifts"
 	"gongdi/service/notices"
@@ -374,16 +375,16 @@ func caseWords() map[string]WordList {
 func moneyWords() map[string]WordList {
 	return map[string]WordList{
 		"bank_direction": listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
-		"bank_reason": listOf([]word[funds.Reason]{
-			{funds.WhyCode, "写了汇款码"}, {funds.WhyHome, "写了房号"}, {funds.WhyName, "姓名相同"}, {funds.WhyEstate, "写了小区"},
-			{funds.WhyFormerHome, "写的是旧门牌，请核实"},
-			{funds.WhyAmount, "金额相同"},
+		"bank_reason": listOf([]word[bank.Reason]{
+			{bank.WhyCode, "写了汇款码"}, {bank.WhyHome, "写了房号"}, {bank.WhyName, "姓名相同"}, {bank.WhyEstate, "写了小区"},
+			{bank.WhyFormerHome, "写的是旧门牌，请核实"},
+			{bank.WhyAmount, "金额相同"},
 		}),
 		"bank_row": listOf([]word[string]{
 			{"open", "待匹配"}, {"entered", "已登记"}, {"booked", "已入账"}, {"outgoing", "支出"},
 		}),
-		"certainty": listOf([]word[funds.Certainty]{
-			{funds.SureHigh, "很可能"}, {funds.SureMedium, "可能"}, {funds.SureLow, "不一定"},
+		"certainty": listOf([]word[bank.Certainty]{
+			{bank.SureHigh, "很可能"}, {bank.SureMedium, "可能"}, {bank.SureLow, "不一定"},
 		}),
 		"collection_status": sortWords(funds.CollectionWords),
 		"collection_basis": listOf([]word[collect.Basis]{

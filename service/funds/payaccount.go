@@ -3,6 +3,7 @@ package funds
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -66,6 +67,12 @@ func (s *Service) PayAccountOf(ctx context.Context, p *Purpose) (model.PayAccoun
 func ReadPayAccount(db *gorm.DB, purposeID string) (model.PayAccount, error) {
 	of, err := accountsOf(db, []model.Pledge{{PurposeID: purposeID}})
 	return of[purposeID], err
+}
+
+// RemitCode is what whoever pays writes in the transfer's words, so that the
+// bank's list leads back to the pledge: the last eight characters of its id.
+func RemitCode(pledgeID string) string {
+	return strings.ToUpper(pledgeID[max(len(pledgeID)-8, 0):])
 }
 
 // WaitingAccount is an account that waits for another person's check, and what it is for.

@@ -52,7 +52,7 @@ var layers = [][]string{
 	{"service/lifts", "service/schemes", "service/committees", "service/practice"},
 	{"service/funds/dues"},
 	{"service/funds"},
-	{"service/funds/collection", "service/funds/settlement"},
+	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},
 	{"service/jobs", "service/projects", "service/drafts"},
 	{"service/reporting"},
 	{"service/assessment"},

@@ -17,7 +17,8 @@ var spoken = []string{"service", "model", "api", "internal"}
 
 // headings list how other programs name their columns, English among them.
 var headings = map[string]bool{
-	"service/registry/roster/who.go": true, "service/registry/roster/heading.go": true, "service/funds/bankhead.go": true,
+	"service/registry/roster/who.go": true, "service/registry/roster/heading.go": true,
+	"service/funds/bank/head.go": true,
 }
 
 var (

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/funds"
+	"gongdi/service/funds/bank"
 )
 
 // largestBankList is the largest file of a bank: some 5,000 rows.
@@ -30,7 +30,7 @@ func (h *handlers) bankLists(a *api.API) {
 }
 
 func (h *handlers) onBankList(r api.Route) api.RouteOn[*model.BankList] {
-	return api.On(r, api.ByID(h.Funds.BankListOf))
+	return api.On(r, api.ByID(h.Bank.BankListOf))
 }
 
 type bankListBody struct {
@@ -69,7 +69,7 @@ type bankCandidateBody struct {
 	Source      model.Source             `json:"source,omitempty" enum:"@source" doc:"the part that it would fill; none when it is to be said"`
 	Collection  string                   `json:"collection_title,omitempty"`
 	Left        quantity.Fen             `json:"left_fen" doc:"still to come in"`
-	Sure        funds.Certainty          `json:"sure" enum:"@certainty"`
+	Sure        bank.Certainty           `json:"sure" enum:"@certainty"`
 	Reasons     []string                 `json:"reasons" enum:"@bank_reason"`
 }
 
@@ -86,7 +86,7 @@ func (h *handlers) loadBankList(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	list, err := h.Funds.ReadBank(ctx, api.Caller(ctx), content, size, in.DryRun)
+	list, err := h.Bank.ReadBank(ctx, api.Caller(ctx), content, size, in.DryRun)
 	if err != nil {
 		return nil, err
 	}
@@ -101,14 +101,14 @@ func (h *handlers) showBankList(ctx context.Context, bankList *model.BankList, i
 	PledgePath
 	api.Page
 }) (*api.Body[bankListBody], error) {
-	list, err := h.Funds.BankList(ctx, api.Caller(ctx), bankList, in.Offset(), in.PageSize)
+	list, err := h.Bank.BankList(ctx, api.Caller(ctx), bankList, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
 	return api.Answer(bankListOf(list)), nil
 }
 
-func bankListOf(l *funds.BankRead) bankListBody {
+func bankListOf(l *bank.List) bankListBody {
 	b := bankListBody{
 		ID: l.List.ID, Rows: l.Counts.Rows, Valid: l.Counts.Rows, Known: l.Counts.Known, Outgoing: l.Counts.Outgoing,
 		Entered: l.Counts.Entered, Total: l.Counts.Rows,
@@ -127,7 +127,7 @@ func bankListOf(l *funds.BankRead) bankListBody {
 	return b
 }
 
-func bankRowOf(r *funds.BankRow) bankRowBody {
+func bankRowOf(r *bank.Row) bankRowBody {
 	m := &r.Movement
 	b := bankRowBody{
 		Sheet: r.Sheet, Row: r.Line, Status: "open", Known: r.Known, Direction: m.Direction, OnDate: m.OnDate,
@@ -151,7 +151,7 @@ func bankRowOf(r *funds.BankRow) bankRowBody {
 		for _, why := range c.Reasons {
 			body.Reasons = append(body.Reasons, string(why))
 		}
-		if c.Sure == funds.SureHigh && b.Proposed == "" {
+		if c.Sure == bank.SureHigh && b.Proposed == "" {
 			b.Proposed = p.ID
 		}
 		b.Candidates = append(b.Candidates, body)
@@ -169,13 +169,13 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 			Source   string `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
 		} `json:"rows" minItems:"1" maxItems:"200"`
 	}
-}) (*api.Body[funds.BankEntered], error) {
-	choices := make([]funds.BankChoice, 0, len(in.Body.Rows))
+}) (*api.Body[bank.Entered], error) {
+	choices := make([]bank.Choice, 0, len(in.Body.Rows))
 	for _, r := range in.Body.Rows {
-		choices = append(choices, funds.BankChoice{Sheet: r.Sheet, Row: r.Row, PledgeID: r.PledgeID,
+		choices = append(choices, bank.Choice{Sheet: r.Sheet, Row: r.Row, PledgeID: r.PledgeID,
 			Source: fundbody.SourceOf(r.Source)})
 	}
-	out, err := h.Funds.EnterBank(ctx, api.Caller(ctx), bankList, choices)
+	out, err := h.Bank.EnterBank(ctx, api.Caller(ctx), bankList, choices)
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
+	"gongdi/service/funds/bank"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/settlement"
 	"gongdi/service/lifts"
@@ -12,6 +13,7 @@ import (
 
 // Services are those that the routes of this package use.
 type Services struct {
+	Bank        *bank.Service
 	Collections *collection.Service
 	Endings     *endings.Service
 	Files       *files.Service

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"cmp"
@@ -26,8 +26,8 @@ var (
 
 const mostMovements = 5000
 
-// BankFinding is what is wrong with a cell of a bank's list, or only odd.
-type BankFinding struct {
+// Finding is what is wrong with a cell of a bank's list, or only odd.
+type Finding struct {
 	workbook.Finding
 	Warning bool
 }
@@ -52,7 +52,7 @@ type bankSheet struct {
 	today    quantity.Date
 	rows     int
 	lines    []bankLine
-	findings []BankFinding
+	findings []Finding
 
 	tables  []*bankRows
 	entries []*bankEntry
@@ -199,7 +199,7 @@ func (b *bankSheet) readTable(rows *bankRows) []*bankEntry {
 	entries = t.inOrderOfTime(entries)
 	if t.settleFlows(entries) {
 		r, at := t.head(), t.plain[0]
-		b.findings = append(b.findings, BankFinding{Warning: true, Finding: workbook.Finding{
+		b.findings = append(b.findings, Finding{Warning: true, Finding: workbook.Finding{
 			Sheet: r.Sheet, Row: r.Header.Row, Column: workbook.Letters(at), Cell: workbook.CellName(at, r.Header.Row),
 			Heading: r.HeadingAt(at), Code: "direction_assumed", Message: "表中没有写明收入还是支出，已全部按收入读取，请核对其中没有支出",
 		}})

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
 
@@ -28,13 +29,13 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[st
 		}
 		for i := range homes {
 			h := &homes[i]
-			p := &openPledge{Pledged: NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
+			p := &openPledge{Pledged: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
 				left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", h.Label), estate: estateNames[c.EstateID]}
 			p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
 			if p.whole > 0 {
 				o.addPledge(p)
 			} else {
-				o.byCode[RemitCode(p.ID)] = append(o.byCode[RemitCode(p.ID)], p)
+				o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"fmt"
@@ -41,7 +41,7 @@ func movementFacts(l *bankLine, said firstReading, unique bool, times map[string
 // keyMovements gives each line its key. A line that the file has named before is
 // left out with a finding; of lines without the bank's reference the second,
 // equal one is another movement.
-func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []BankFinding) {
+func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []namedMovement, findings []Finding) {
 	times, firstTimes, seen := map[string]int{}, map[string]int{}, map[string]bool{}
 	for _, l := range sheet.lines {
 		facts := movementFacts(&l, firstReading{l.reference, l.payer, l.words}, namesOneMovement(l.reference), times)
@@ -53,7 +53,7 @@ func (s *Service) keyMovements(sheet *bankSheet, list *model.BankList) (out []na
 			Words:      s.Vault.Seal(bankWords, l.words), CreatedAt: list.CreatedAt,
 		}
 		if seen[m.Slot] {
-			findings = append(findings, BankFinding{Finding: workbook.Finding{
+			findings = append(findings, Finding{Finding: workbook.Finding{
 				Sheet: l.sheet, Row: l.row, Code: "repeated", Message: "同一文件中已有这个流水号",
 			}})
 			continue
@@ -73,7 +73,7 @@ const sameMovementWithin = 10
 
 // matchStored gives a row the key of its first reading where the movement is stored under that, so
 // that it is not booked twice, and warns where a stored movement of its key has a far other day.
-func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []BankFinding, err error) {
+func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Finding, err error) {
 	taken, days := map[string]bool{}, map[string]quantity.Date{}
 	var slots []string
 	for i := range rows {
@@ -95,7 +95,7 @@ func matchStored(tx *gorm.DB, rows []namedMovement) (warnings []BankFinding, err
 		case !stored && !taken[r.firstSlot] && days[r.firstSlot] == r.OnDate:
 			r.Slot, taken[r.firstSlot] = r.firstSlot, true
 		case stored && (day > r.OnDate.AddDays(sameMovementWithin) || r.OnDate > day.AddDays(sameMovementWithin)):
-			warnings = append(warnings, BankFinding{Warning: true, Finding: workbook.Finding{
+			warnings = append(warnings, Finding{Warning: true, Finding: workbook.Finding{
 				Sheet: r.row.Sheet, Row: r.row.Line, Code: "reference_known",
 				Message: "流水号、付款人和金额与 " + string(day) + " 的一笔相同，按同一笔处理；如果是另一笔，请手工登记",
 			}})

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"context"
@@ -28,21 +28,21 @@ const (
 	bankMovement vault.Field = "bank_movement.slot"
 )
 
-// BankRead is a bank's list with where each of its rows stands.
-type BankRead struct {
+// List is a bank's list with where each of its rows stands.
+type List struct {
 	List     model.BankList
-	Findings []BankFinding
-	Counts   BankCounts
-	Rows     []BankRow // those that were asked for
+	Findings []Finding
+	Counts   Counts
+	Rows     []Row // those that were asked for
 }
 
-// BankCounts are of the readable rows of a list.
-type BankCounts struct {
+// Counts are of the readable rows of a list.
+type Counts struct {
 	Rows, Known, Outgoing, Entered int
 }
 
-// BankRow is one readable row.
-type BankRow struct {
+// Row is one readable row.
+type Row struct {
 	Sheet    string
 	Line     int
 	Known    bool // an earlier list named it
@@ -55,7 +55,7 @@ type BankRow struct {
 }
 
 // Open reports whether the row can still be entered.
-func (r *BankRow) Open() bool { return r.Receipt == "" && r.Movement.Direction == model.MoneyIn }
+func (r *Row) Open() bool { return r.Receipt == "" && r.Movement.Direction == model.MoneyIn }
 
 // errDryBank undoes what a dry run has kept.
 var errDryBank = errors.New("a dry run")
@@ -64,13 +64,13 @@ var errDryBank = errors.New("a dry run")
 // they belong. A row that another list named is the same movement. A dry run
 // keeps nothing.
 func (s *Service) ReadBank(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
-	dry bool) (*BankRead, error) {
+	dry bool) (*List, error) {
 	sheet, err := readBank(ctx, src, size, quantity.DateOf(s.Now()))
 	if err != nil {
 		return nil, err
 	}
 	if dry {
-		var out *BankRead
+		var out *List
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 			list, err := s.insertBankList(ctx, tx, caller, sheet)
 			if err != nil {
@@ -165,7 +165,7 @@ func (s *Service) BankListOf(ctx context.Context, caller model.Caller, id string
 
 // BankList is a list as it stands now, with proposals for what is not entered.
 func (s *Service) BankList(ctx context.Context, caller model.Caller, list *model.BankList, offset,
-	limit int) (*BankRead, error) {
+	limit int) (*List, error) {
 	return s.readBankList(s.DB.Read(ctx), caller, list, offset, limit)
 }
 
@@ -180,8 +180,8 @@ LEFT JOIN vouchers v ON v.id = m.voucher_id AND v.stage IN ('entered', 'booked')
 )
 
 func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.BankList, offset,
-	limit int) (*BankRead, error) {
-	out := &BankRead{List: *list, Rows: []BankRow{}}
+	limit int) (*List, error) {
+	out := &List{List: *list, Rows: []Row{}}
 	if err := json.Unmarshal([]byte(list.Findings), &out.Findings); err != nil {
 		return nil, fmt.Errorf("read the findings of bank list %s: %w", list.ID, err)
 	}
@@ -199,7 +199,7 @@ func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.Ban
 		return nil, fmt.Errorf("read bank list %s: %w", list.ID, err)
 	}
 	for _, r := range rows {
-		row := BankRow{Sheet: r.Sheet, Line: r.Line, Known: r.Known, Movement: r.BankMovement, Receipt: r.Receipt,
+		row := Row{Sheet: r.Sheet, Line: r.Line, Known: r.Known, Movement: r.BankMovement, Receipt: r.Receipt,
 			Stage: r.Stage}
 		var err error
 		if row.Payer, err = s.Vault.Reveal(bankPayer, r.Payer); err != nil {
@@ -249,7 +249,7 @@ func findPapers(db *gorm.DB, references []string) (out []paper, err error) {
 
 // markPapers finds what was entered by hand, or from a list that named it
 // otherwise.
-func markPapers(db *gorm.DB, rows []BankRow) error {
+func markPapers(db *gorm.DB, rows []Row) error {
 	var references []string
 	for i := range rows {
 		if rows[i].Open() && namesOneMovement(rows[i].Movement.Reference) {
@@ -274,8 +274,8 @@ func markPapers(db *gorm.DB, rows []BankRow) error {
 	return nil
 }
 
-func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []BankRow) error {
-	if !slices.ContainsFunc(rows, func(r BankRow) bool { return r.Open() }) {
+func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []Row) error {
+	if !slices.ContainsFunc(rows, func(r Row) bool { return r.Open() }) {
 		return nil
 	}
 	open, err := s.openIn(db, caller.AreaCode)
@@ -297,7 +297,7 @@ func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []BankRow) e
 const ownersNamed = "SELECT DISTINCT o.name_index, o.property_id FROM owners o WHERE o.name_index IN ?"
 
 // ownedBy finds the homes of whoever paid, by the digest of the name.
-func (s *Service) ownedBy(db *gorm.DB, rows []BankRow) (map[string][]string, error) {
+func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) {
 	var names []string
 	for i := range rows {
 		if index := registry.NameIndex(s.Vault, rows[i].Payer); index != "" && rows[i].Open() {

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
 
@@ -22,22 +23,22 @@ var (
 	ErrOutgoing       = fault.New(fault.Conflict, "row_outgoing", "这一行是支出，不能登记为到账")
 )
 
-// BankChoice is a row that a clerk has matched to a pledge.
-type BankChoice struct {
+// Choice is a row that a clerk has matched to a pledge.
+type Choice struct {
 	Sheet    string // needed only where two sheets have the row
 	Row      int
 	PledgeID string
 	Source   model.Source // empty for the pledge's only one, or the one that is filled
 }
 
-// BankEntered is what came of the rows.
-type BankEntered struct {
-	Entered []BankOutcome `json:"entered" doc:"receipts that wait for their check"`
-	Refused []BankOutcome `json:"refused"`
+// Entered is what came of the rows.
+type Entered struct {
+	Entered []Outcome `json:"entered" doc:"receipts that wait for their check"`
+	Refused []Outcome `json:"refused"`
 }
 
-// BankOutcome is what came of one row.
-type BankOutcome struct {
+// Outcome is what came of one row.
+type Outcome struct {
 	Sheet   string `json:"sheet"`
 	Row     int    `json:"row"`
 	Receipt string `json:"receipt_id,omitempty"`
@@ -46,7 +47,7 @@ type BankOutcome struct {
 }
 
 // outcomeDetails is what came of rows as a problem answer carries it.
-func outcomeDetails(of []BankOutcome) []map[string]any {
+func outcomeDetails(of []Outcome) []map[string]any {
 	out := make([]map[string]any, 0, len(of))
 	for _, o := range of {
 		out = append(out, map[string]any{"sheet": o.Sheet, "row": o.Row, "code": o.Code, "message": o.Message,
@@ -57,7 +58,7 @@ func outcomeDetails(of []BankOutcome) []map[string]any {
 
 // choiceWithRow is a choice with what it is about.
 type choiceWithRow struct {
-	BankChoice
+	Choice
 	movementID string
 	pledge     *model.Pledge
 }
@@ -66,8 +67,8 @@ type choiceWithRow struct {
 // checks them as any receipt. A movement that stands as a receipt, from this
 // list, another or by hand, is refused in its row; the others are entered.
 func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *model.BankList,
-	choices []BankChoice) (*BankEntered, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*BankEntered, error) {
+	choices []Choice) (*Entered, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Entered, error) {
 		rows, err := resolveChoices(tx, caller, list, choices)
 		if err != nil {
 			return nil, err
@@ -76,7 +77,7 @@ func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *mode
 		if err != nil {
 			return nil, err
 		}
-		out := &BankEntered{Entered: []BankOutcome{}, Refused: []BankOutcome{}}
+		out := &Entered{Entered: []Outcome{}, Refused: []Outcome{}}
 		for i := range rows {
 			if err := s.enterRow(ctx, tx, caller, &rows[i], movements[rows[i].movementID], out); err != nil {
 				return nil, err
@@ -90,7 +91,7 @@ func (s *Service) EnterBank(ctx context.Context, caller model.Caller, list *mode
 }
 
 // resolveChoices finds the rows and the pledges that were named.
-func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choices []BankChoice) ([]choiceWithRow,
+func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choices []Choice) ([]choiceWithRow,
 	error) {
 	var rows []model.BankRow
 	if err := tx.Raw("SELECT * FROM bank_rows WHERE list_id = ?", list.ID).Scan(&rows).Error; err != nil {
@@ -123,13 +124,13 @@ func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choi
 		default:
 			taken[found[0].MovementID] = true
 			c.Sheet = found[0].Sheet
-			out = append(out, choiceWithRow{BankChoice: c, movementID: found[0].MovementID, pledge: p})
+			out = append(out, choiceWithRow{Choice: c, movementID: found[0].MovementID, pledge: p})
 		}
 	}
 	return out, nil
 }
 
-func pledgesBy(tx *gorm.DB, caller model.Caller, choices []BankChoice) (map[string]*model.Pledge, error) {
+func pledgesBy(tx *gorm.DB, caller model.Caller, choices []Choice) (map[string]*model.Pledge, error) {
 	ids := make([]string, 0, len(choices))
 	for _, c := range choices {
 		ids = append(ids, c.PledgeID)
@@ -143,7 +144,7 @@ func pledgesBy(tx *gorm.DB, caller model.Caller, choices []BankChoice) (map[stri
 		return nil, err
 	}
 	for id, of := range asked {
-		rows = append(rows, NewHomePledge(&of.Collection, id, of.PropertyID, "").Pledge)
+		rows = append(rows, funds.NewHomePledge(&of.Collection, id, of.PropertyID, "").Pledge)
 	}
 	out := map[string]*model.Pledge{}
 	for i := range rows {
@@ -188,17 +189,17 @@ func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model
 // ends the others.
 func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement,
-	out *BankEntered) error {
+	out *Entered) error {
 	receipt, err := s.enterMovement(ctx, tx, caller, c, m)
 	var refused *fault.Error
 	switch {
 	case err == nil:
-		out.Entered = append(out.Entered, BankOutcome{Sheet: c.Sheet, Row: c.Row, Receipt: receipt})
+		out.Entered = append(out.Entered, Outcome{Sheet: c.Sheet, Row: c.Row, Receipt: receipt})
 		return nil
 	case !errors.As(err, &refused):
 		return err
 	}
-	o := BankOutcome{Sheet: c.Sheet, Row: c.Row, Code: refused.Code, Message: refused.Detail}
+	o := Outcome{Sheet: c.Sheet, Row: c.Row, Code: refused.Code, Message: refused.Detail}
 	if id, known := refused.Extra["id"].(string); known {
 		o.Receipt = id
 	}
@@ -221,7 +222,7 @@ func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.C
 	if err != nil {
 		return "", err
 	}
-	v, err := s.ReceiveIn(ctx, tx, caller, c.pledge.ID, Entry{Source: source, Amount: m.Amount, OnDate: m.OnDate,
+	v, err := s.ReceiveIn(ctx, tx, caller, c.pledge.ID, funds.Entry{Source: source, Amount: m.Amount, OnDate: m.OnDate,
 		Reference: cmp.Or(m.Reference, "银行流水-"+m.Slot[:16])})
 	if err != nil {
 		return "", err
@@ -240,7 +241,7 @@ func notEntered(tx *gorm.DB, m *model.BankMovement) error {
 		return fmt.Errorf("look for the receipt of bank movement %s: %w", m.ID, err)
 	}
 	if len(standing) > 0 {
-		return ErrKnownReceipt.Carrying("id", standing[0])
+		return funds.ErrKnownReceipt.Carrying("id", standing[0])
 	}
 	if !namesOneMovement(m.Reference) {
 		return nil
@@ -248,7 +249,7 @@ func notEntered(tx *gorm.DB, m *model.BankMovement) error {
 	known, err := findPapers(tx, []string{m.Reference})
 	for i := range known {
 		if known[i].matchesMovement(m) {
-			return ErrKnownReceipt.Carrying("id", known[i].ID)
+			return funds.ErrKnownReceipt.Carrying("id", known[i].ID)
 		}
 	}
 	return err

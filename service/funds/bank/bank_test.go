@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"bytes"
@@ -14,6 +14,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/funds"
 )
 
 func bankBook(t *testing.T, sheets map[string][][]any) []byte {
@@ -170,7 +171,7 @@ func TestProposalsSayWhyAndHowSure(t *testing.T) {
 	}
 	add := func(id, label, home, called, estate string, parts ...model.PledgePart) {
 		p := &openPledge{
-			Pledged: &Pledged{Pledge: model.Pledge{ID: id, Label: label, PropertyID: home}, Parts: parts, Called: called},
+			Pledged: &funds.Pledged{Pledge: model.Pledge{ID: id, Label: label, PropertyID: home}, Parts: parts, Called: called},
 			left:    map[model.Source]quantity.Fen{}, home: rule.Place("", "", label), estate: estate,
 		}
 		for _, part := range parts {

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/funds"
 )
 
 // Reason is why a row of a bank's list may belong to a pledge.
@@ -35,7 +36,7 @@ const (
 
 // Candidate is a pledge that a row may belong to.
 type Candidate struct {
-	Pledge  *Pledged
+	Pledge  *funds.Pledged
 	Source  model.Source // of the part that it would fill; empty when it cannot be told
 	Left    quantity.Fen // of the pledge, before this row
 	Reasons []Reason
@@ -43,15 +44,9 @@ type Candidate struct {
 	points  int
 }
 
-// RemitCode is what whoever pays writes in the transfer's words, so that the
-// bank's list leads back to the pledge: the last eight characters of its id.
-func RemitCode(pledgeID string) string {
-	return strings.ToUpper(pledgeID[max(len(pledgeID)-8, 0):])
-}
-
 // openPledge is one for which money may come in.
 type openPledge struct {
-	*Pledged
+	*funds.Pledged
 	left   map[model.Source]quantity.Fen
 	whole  quantity.Fen
 	home   rule.Home
@@ -68,7 +63,7 @@ type openPledges struct {
 func homeLabel(h rule.Home) string { return h.Building + "|" + h.Room }
 
 func (o *openPledges) addPledge(p *openPledge) {
-	o.byCode[RemitCode(p.ID)] = append(o.byCode[RemitCode(p.ID)], p)
+	o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
 	o.byCode[strings.ToUpper(p.ID)] = append(o.byCode[strings.ToUpper(p.ID)], p)
 	if p.home.Room != "" {
 		o.byDoor[homeLabel(p.home)] = append(o.byDoor[homeLabel(p.home)], p)

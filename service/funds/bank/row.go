@@ -1,4 +1,4 @@
-package funds
+package bank
 
 import (
 	"cmp"
@@ -25,8 +25,8 @@ type bankEntry struct {
 	failed   bool         // the list says that the money did not move or did not stay
 	undone   bool         // it says that the money was taken back
 	opening  bool         // no movement: a balance brought forward
-	fault    *BankFinding // why it is left out
-	warnings []BankFinding
+	fault    *Finding     // why it is left out
+	warnings []Finding
 }
 
 // Longest texts of a row, in characters.
@@ -42,7 +42,7 @@ var (
 )
 
 // newFinding quotes figures, directions and states only: findings are stored unencrypted.
-func (e *bankEntry) newFinding(column int, code, message string) BankFinding {
+func (e *bankEntry) newFinding(column int, code, message string) Finding {
 	r := e.record
 	f := workbook.Finding{Sheet: r.Sheet, Row: r.Number, Column: workbook.Letters(column),
 		Cell: workbook.CellName(column, r.Number), Heading: r.HeadingAt(column), Code: code, Message: message}
@@ -51,7 +51,7 @@ func (e *bankEntry) newFinding(column int, code, message string) BankFinding {
 	if code != "row_overflows" && !longNumber.MatchString(text) && (word || figure.MatchString(text)) {
 		f.Value = rule.Clean(text, 24)
 	}
-	return BankFinding{Finding: f}
+	return Finding{Finding: f}
 }
 
 // leaveOut stops the row; its first error stands.
