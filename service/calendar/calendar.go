@@ -74,20 +74,11 @@ const firstYear = 2021
 // anew, since a new version of the program may know more.
 func (s *Service) Seed(ctx context.Context) error {
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var years []int
-		if err := tx.Raw("SELECT DISTINCT notice_year FROM holidays").Scan(&years).Error; err != nil {
-			return fmt.Errorf("read the years of the calendar: %w", err)
+		var stored []model.Holiday
+		if err := tx.Raw(holidaysFrom, firstYear).Scan(&stored).Error; err != nil {
+			return fmt.Errorf("read the holidays: %w", err)
 		}
-		var rows []model.Holiday
-		for year := firstYear; ; year++ {
-			days := publishedHolidays(year)
-			if len(days) == 0 {
-				break
-			}
-			if !slices.Contains(years, year) {
-				rows = append(rows, days...)
-			}
-		}
+		rows := listMissingHolidays(stored)
 		if len(rows) > 0 {
 			if err := tx.CreateInBatches(rows, 200).Error; err != nil {
 				return err
@@ -102,6 +93,28 @@ func (s *Service) Seed(ctx context.Context) error {
 		return fmt.Errorf("seed the calendar: %w", err)
 	}
 	return nil
+}
+
+// listMissingHolidays returns the library's days of the years that have no stored notice. It leaves out a day
+// that is stored already, because the notice of a neighbouring year may name it.
+func listMissingHolidays(stored []model.Holiday) (missing []model.Holiday) {
+	hasYear := map[int]bool{}
+	hasDay := map[quantity.Date]bool{}
+	for _, h := range stored {
+		hasYear[h.NoticeYear] = true
+		hasDay[h.Day] = true
+	}
+	for year := firstYear; ; year++ {
+		days := publishedHolidays(year)
+		if len(days) == 0 {
+			return missing
+		}
+		for _, h := range days {
+			if !hasYear[year] && !hasDay[h.Day] {
+				missing = append(missing, h)
+			}
+		}
+	}
 }
 
 // recompute lets everything that was computed over the calendar follow it.

@@ -22,6 +22,7 @@ import (
 	"gongdi/service/calendar"
 )
 
+// open returns a calendar that ends with 2026, whatever the library knows.
 func open(t *testing.T, db *store.DB) *calendar.Service {
 	t.Helper()
 	keys, err := vault.Open(t.TempDir()+"/data.key", true)
@@ -33,6 +34,12 @@ func open(t *testing.T, db *store.DB) *calendar.Service {
 		if err := s.Seed(t.Context()); err != nil {
 			t.Fatal(err)
 		}
+	}
+	err = store.Tx(t.Context(), db, func(tx *gorm.DB) error {
+		return tx.Exec("DELETE FROM holidays WHERE notice_year > 2026").Error
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 	return s
 }
@@ -70,6 +77,37 @@ func TestPeriodsEndWhereTheLawSays(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestAStartAddsAMissingYearAndKeepsWhatTheOfficeImported(t *testing.T) {
+	for _, c := range []struct {
+		name, imported string
+		from, want     quantity.Date
+	}{
+		{"the Spring Festival of 2027 ends on 13 February", "", "2027-02-02", "2027-02-14"},
+		{"the office's own year prevails",
+			`{"year":2027,"days":[{"name":"春节","date":"2027-02-09","isOffDay":true}]}`, "2027-02-02", "2027-02-10"},
+		{"a day that another year's notice names does not keep the year out",
+			`{"year":2026,"days":[{"name":"元旦","date":"2027-01-02","isOffDay":false}]}`, "2027-02-02", "2027-02-14"},
+		{"a day that another year's notice names prevails",
+			`{"year":2026,"days":[{"name":"元旦","date":"2027-01-02","isOffDay":false}]}`, "2026-12-26", "2027-01-02"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			each(t, func(t *testing.T, s *calendar.Service) {
+				if c.imported != "" {
+					if _, err := s.Publish(t.Context(), model.Caller{}, strings.NewReader(c.imported)); err != nil {
+						t.Fatal(err)
+					}
+				}
+				if err := s.Seed(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+				if got, err := s.PublicityEnd(t.Context(), c.from, 7); err != nil || got != (term.End{Date: c.want}) {
+					t.Errorf("%+v %v, want %s", got, err, c.want)
+				}
+			})
+		})
+	}
 }
 
 // notices are the State Council's, copied by hand: holidays, and after the bar

@@ -99,9 +99,13 @@ func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) e
 	for i := range rows {
 		c := &rows[i]
 		was, provisional, alerts := c.DueAt, c.Provisional, c.Alerts
+		acceptBy := c.AcceptDueAt
+		if err := moveMergedDeadline(tx, c, cal); err != nil {
+			return err
+		}
 		setDeadlines(c, cal)
 		if c.DueAt.Equal(was) {
-			if c.Alerts = alerts; c.Provisional == provisional {
+			if c.Alerts = alerts; c.Provisional == provisional && c.AcceptDueAt.Equal(acceptBy) {
 				continue
 			}
 			scheduleNextCheck(c, cal)

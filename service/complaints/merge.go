@@ -3,6 +3,8 @@ package complaints
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -10,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
+	"gongdi/model/rule/term"
 	"gongdi/service/calendar"
 	"gongdi/service/messages"
 )
@@ -97,6 +100,29 @@ func (d *runningStep) passOnTerm(other *model.Complaint) (marked bool, _ error) 
 	}
 	renewTerm(other, d.at, cal)
 	return marked, nil
+}
+
+// moveMergedDeadline recomputes a provisional deadline that a case took over in a merge.
+// One that was extended since the merge stays.
+func moveMergedDeadline(tx *gorm.DB, c *model.Complaint, cal term.Calendar) error {
+	if c.MergedDueAt == nil {
+		return nil
+	}
+	var merged []model.Complaint
+	err := tx.Raw("SELECT * FROM complaints WHERE status = ? AND due_at = ? AND merged_into = ? AND provisional = ?",
+		complaint.Merged, c.MergedDueAt.UTC(), c.ID, true).Scan(&merged).Error
+	if err != nil {
+		return fmt.Errorf("find the cases merged into %s: %w", c.ID, err)
+	}
+	var deadlines []time.Time
+	for i := range merged {
+		setDeadlines(&merged[i], cal)
+		deadlines = append(deadlines, merged[i].DueAt)
+	}
+	if len(deadlines) > 0 {
+		c.MergedDueAt = new(slices.MinFunc(deadlines, time.Time.Compare))
+	}
+	return nil
 }
 
 func (d *runningStep) findMergeTarget() (*model.Complaint, error) {

@@ -10,6 +10,7 @@ import (
 func TestTheOfficeAsksWhenPeriodsEnd(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		forgetHolidaysAfter(h, 2026)
 		street, path := h.Staff(model.RoleStreet, apitest.Street), "/api/v1/staff/calendar/"
 		for query, want := range map[string]string{
 			"working-days?from=2026-09-18&days=5":    "2026-09-24",

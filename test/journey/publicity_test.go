@@ -223,6 +223,7 @@ func TestNothingActiveIsShown(t *testing.T) {
 func TestACalendarMovesWhatWasAnEstimate(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		forgetHolidaysAfter(h, 2026)
 		start := time.Date(2026, 12, 29, 10, 0, 0, 0, quantity.Shanghai)
 		h.Wait(start.Sub(h.Now()))
 		s := open(t, h)
