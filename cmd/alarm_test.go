@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -17,6 +18,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/identity"
 	"gongdi/service/system"
 )
@@ -166,4 +168,41 @@ func TestTheRobotIsToldWithoutADatabase(t *testing.T) {
 			t.Errorf("after waiting %d minutes to start: %q", minutes, sent)
 		}
 	}
+}
+
+func TestMissingHolidaysAreAnAlarmFromDecemberUntilTheyAreImported(t *testing.T) {
+	w := newWatched(t, dbtest.SQLiteAddress(t))
+	w.now = time.Date(2090, 11, 30, 23, 59, 59, 0, quantity.Shanghai) // no library knows these years
+	admin := w.Staff(model.RoleAdmin, "520523")
+	importYear := func(year int) {
+		notice := fmt.Sprintf(`{"year":%d,"days":[{"name":"元旦","date":"%[1]d-01-01","isOffDay":true}]}`, year)
+		w.Post(admin, ofStaff+"calendar/notices", map[string]any{"text": notice}).Want(200)
+	}
+	wantMissing := func(when, years string) {
+		t.Helper()
+		active, err := w.watches[0].RaiseAlarms(t.Context())
+		apitest.Check(t, err)
+		text := active[system.HolidaysMissing]
+		if (text == "") != (years == "") || text != "" && !strings.HasPrefix(text, "尚未导入 "+years+" 年") {
+			t.Errorf("%s: alarm %q, want one for %q", when, text, years)
+		}
+		status := string(w.Get(admin, ofStaff+"system/status").Want(200).Raw)
+		if strings.Contains(status, `"item":"holidays","level":"warning","summary":"`+text) != (years != "") {
+			t.Errorf("%s: %s", when, status)
+		}
+	}
+	wantMissing("without this year", "2090")
+	const whatToDo = "“系统状态 → 节假日安排”中点“导入”"
+	if sent := strings.Join(w.Drain(), ""); strings.Count(sent, whatToDo) != 1 {
+		t.Errorf("the robot has %q", sent)
+	}
+	if inbox := string(w.Get(admin, ofStaff+"inbox").Raw); !strings.Contains(inbox, whatToDo) {
+		t.Errorf("the administrator has %s", inbox)
+	}
+	importYear(2090)
+	wantMissing("in the last second of November", "")
+	w.now = w.now.Add(time.Second)
+	wantMissing("on 1 December in Shanghai", "2091")
+	importYear(2091)
+	wantMissing("after the import", "")
 }

@@ -31,12 +31,13 @@ const (
 	WechatRefusal      Cause = "wechat"
 	VoteHeld           Cause = "vote_held"
 	SMSStopped         Cause = "sms_stopped"
+	HolidaysMissing    Cause = "holidays_missing"
 	CheckFailed        Cause = "check_failed"
 )
 
 // Causes lists all of them.
 var Causes = []Cause{BackupFailed, BackupOld, BackupDamage, BackupDisk, BackupCopy, CopyDisk, DataDisk,
-	CertificateExpiry, CertificateRefused, WechatRefusal, VoteHeld, SMSStopped, CheckFailed}
+	CertificateExpiry, CertificateRefused, WechatRefusal, VoteHeld, SMSStopped, HolidaysMissing, CheckFailed}
 
 // mayBeTransient are the causes that are raised only when two looks in a row find them.
 var mayBeTransient = map[Cause]bool{BackupCopy: true, CertificateRefused: true, WechatRefusal: true, CheckFailed: true}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -54,7 +55,7 @@ func (s *Service) runChecks(ctx context.Context, onlyAlarms bool) (checks []Chec
 	}{
 		{"version", s.checkVersion, false}, {"backup", s.checkBackup, true}, {"storage", s.checkStorage, true},
 		{"wechat", s.checkWechat, true}, {"templates", s.checkTemplates, false}, {"messages", s.checkMessages, false},
-		{"holidays", s.checkHolidays, false}, {"site", s.checkSite, false}, {"networks", s.checkNetworks, false},
+		{"holidays", s.checkHolidays, true}, {"site", s.checkSite, false}, {"networks", s.checkNetworks, false},
 		{"access_log", s.checkAccessLog, false}, {"areas", s.checkAreas, false}, {"backup_copy", s.checkCopy, true},
 		{"certificate", s.checkCertificate, true}, {"holds", s.checkHolds, true}, {"alarms", s.checkRobot, false},
 		{"sms", s.checkSMS, true}, {"mini_program", s.checkMiniProgram, false},
@@ -182,23 +183,41 @@ func (s *Service) checkMessages(ctx context.Context) (Check, error) {
 	return c, err
 }
 
+// missingHolidays is the alarm for years without a notice. The robot's readers may not know the console.
+const missingHolidays = "尚未导入 %s 年节假日安排，相关的公示期和办理期限只能暂定。" +
+	"请管理员（有多个街道时为县级管理员）在“系统状态 → 节假日安排”中点“导入”，粘贴国务院办公厅的放假通知全文"
+
+// checkHolidays raises an alarm for this year's notice, and from 1 December for next year's,
+// which is published in October or November.
 func (s *Service) checkHolidays(ctx context.Context) (Check, error) {
 	today := s.Now().In(quantity.Shanghai)
 	year := today.Year()
 	_, hasThis, err := s.Calendar.Year(ctx, year)
-	_, hasNext, nextErr := s.Calendar.Year(ctx, year+1)
-	c := Check{Level: model.CheckOK, Summary: fmt.Sprintf("已导入 %d 年安排", year),
-		Detail: fmt.Sprintf("%d 年安排尚未导入，跨年期限标注“暂定”", year+1)}
+	if err != nil {
+		return Check{}, err
+	}
+	_, hasNext, err := s.Calendar.Year(ctx, year+1)
+	if err != nil {
+		return Check{}, err
+	}
+	c := Check{Level: model.CheckOK, Summary: fmt.Sprintf("已导入 %d 年安排", year)}
+	var missing []string
+	if !hasThis {
+		missing = append(missing, strconv.Itoa(year))
+	}
 	switch {
-	case !hasThis:
-		c.Level, c.Summary = model.CheckWarning, fmt.Sprintf("尚未导入 %d 年安排，期限均标注“暂定”", year)
-	case !hasNext && today.Month() == time.December: // the notice comes in October or November
-		c.Level, c.Summary, c.Detail = model.CheckWarning, c.Detail, c.Summary
-	}
-	if hasNext {
+	case hasNext:
 		c.Detail = fmt.Sprintf("已导入 %d 年安排", year+1)
+	case today.Month() == time.December:
+		missing = append(missing, strconv.Itoa(year+1))
+		c.Detail = "导入后，暂定的期限自动重新计算"
+	default:
+		c.Detail = fmt.Sprintf("%d 年安排尚未导入，跨年期限标注“暂定”", year+1)
 	}
-	return c, errors.Join(err, nextErr)
+	if len(missing) > 0 {
+		c.addAlarm(HolidaysMissing, fmt.Sprintf(missingHolidays, strings.Join(missing, "、")))
+	}
+	return c, nil
 }
 
 func (s *Service) checkAreas(ctx context.Context) (Check, error) {
