@@ -132,10 +132,10 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.addRenewal(o, key)
 	s.addReporting(o)
 	s.addEvents()
-	if err := errors.Join(s.Voting.Upgrade(ctx), s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
+	if err := s.DataUpgrades().RunAtStart(ctx); err != nil {
 		return nil, err
 	}
-	if err := s.Voting.BackfillPurposes(ctx); err != nil {
+	if err := errors.Join(s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
 		return nil, err
 	}
 	if err := s.Notices.ImportTerms(ctx, o.Settings.PublicityDays); err != nil {
@@ -381,6 +381,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 	beside.Go(func() { runEvery(ctx, 2*time.Second, jobsByName{"send SMS": s.SMS.SendDue}) })
 	beside.Go(func() { s.watchSystem(ctx) })
 	beside.Go(func() { s.checkpointAudit(ctx) })
+	beside.Go(func() { s.finishDataUpgrades(ctx) })
 	beside.Go(func() { // whoever changes the key waits twice this long
 		runEvery(ctx, 5*time.Second, jobsByName{"read the keys": func(context.Context) error { return s.keys.Refresh() }})
 	})
@@ -403,7 +404,6 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"tend sessions":   s.Identity.MaintainSessions,
 		"forget answers":  s.forgetAnswers,
 		"forget tries":    s.Bindings.ForgetTries,
-		"key last fours":  s.Registry.KeyEnds,
 		"erase":           s.Privacy.Erase,
 		"SMS receipts":    s.SMS.PullReceipts,
 		"erase SMS":       s.SMS.EraseNumbers,
@@ -488,13 +488,7 @@ const checkEvery = 2 * time.Second
 func (s *Server) Check(ctx context.Context) {
 	turn := time.NewTicker(checkEvery)
 	defer turn.Stop()
-	for earlier := false; ; {
-		if !earlier {
-			err := s.Notices.CheckEarlier(ctx)
-			if earlier = err == nil; !earlier && ctx.Err() == nil {
-				slog.ErrorContext(ctx, "what was written before there were checks is not put to one", "error", err)
-			}
-		}
+	for {
 		if err := s.Safety.RunDue(ctx); err != nil && ctx.Err() == nil {
 			slog.ErrorContext(ctx, "checks of content failed", "error", err)
 		}

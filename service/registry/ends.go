@@ -20,9 +20,8 @@ WHERE id = ? AND phone_end_index IS NULL AND phone = ? AND document = ?`
 )
 
 // KeyEnds keys names and the ends of numbers that were kept before they were
-// compared as they are now, some owners at a time. What is changed or sealed anew meanwhile is
-// left to who does so, or to the next turn, as is what a stop leaves; several
-// replicas may key at once. One that cannot be opened holds no other up.
+// compared as they are now, some owners at a time. It returns nil only when no owner is left;
+// several replicas may key at once. One that cannot be opened holds no other up.
 func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 	for after := ""; ; {
 		var owners []model.Owner
@@ -30,7 +29,11 @@ func (s *Service) KeyEnds(ctx context.Context) (failed error) {
 			return fmt.Errorf("find owners to key: %w", err)
 		}
 		if len(owners) == 0 {
-			return failed
+			if after == "" || failed != nil {
+				return failed
+			}
+			after = "" // an owner who was encrypted anew meanwhile was skipped
+			continue
 		}
 		after = owners[len(owners)-1].ID
 		some := make([]ownerIndexes, len(owners))

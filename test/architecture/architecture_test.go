@@ -34,7 +34,7 @@ var layers = [][]string{
 	{"internal/fault", "internal/durable", "internal/robot", "internal/sms"},
 	{"internal/workbook", "internal/capacity", "internal/cache", "internal/accesslog", "internal/miniprogram"},
 	{"internal/store", "internal/vault", "internal/wechat", "service/document", "service/registry/roster", "service/access"},
-	{"service/audit", "service/settings", "service/figurelog", "service/evidence", "internal/files"},
+	{"service/audit", "service/settings", "service/figurelog", "service/evidence", "internal/files", "internal/upgrade"},
 	{"service/corrections", "service/county", "service/endings"},
 	{"service/identity", "service/messages", "service/calendar", "service/doorcode"},
 	{"service/registry", "service/safety", "service/sms", "service/phonecheck"},
@@ -201,7 +201,8 @@ var owners = map[string]string{
 		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts vouchers`,
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
 		used_login_states wechat_accounts`,
-	"service/jobs": "jobs",
+	"service/jobs":     "jobs",
+	"internal/upgrade": "data_upgrades",
 	"service/lifts": `lift_campaigns lift_hearings lift_intents lift_plan_versions lift_plans lift_presets
 		lift_revisions lift_shares lift_signatures lift_steps lift_withdrawals`,
 	"service/doorcode": "door_codes",

@@ -1,0 +1,33 @@
+package server
+
+import (
+	"context"
+	"time"
+
+	"gongdi/internal/upgrade"
+)
+
+// DataUpgrades lists the one-off changes of stored data. A new one goes at the end, with the next number.
+func (s *Server) DataUpgrades() upgrade.List {
+	return upgrade.List{DB: s.DB, Now: s.now, Steps: []upgrade.Step{
+		// Its record is inside the encrypted signing key. If a row could skip it, whoever can write to the
+		// database could put it off, forge a vote, and have that authenticated later.
+		{Number: 1, Name: "authenticate unsealed votes", Run: s.Voting.Upgrade, RecordsItself: true},
+		{Number: 2, Name: "guess the purposes of elections", Run: s.Voting.BackfillPurposes},
+		{Number: 3, Name: "moderate earlier texts", Run: s.Notices.CheckEarlier, Background: true},
+		{Number: 4, Name: "index owners for the search", Run: s.Registry.KeyEnds, Background: true},
+	}}
+}
+
+// finishDataUpgrades repeats the background upgrades until all have succeeded, or ctx ends.
+func (s *Server) finishDataUpgrades(ctx context.Context) {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	runEvery(ctx, 10*time.Second, jobsByName{"upgrade data": func(ctx context.Context) error {
+		err := s.DataUpgrades().RunBackground(ctx)
+		if err == nil {
+			stop()
+		}
+		return err
+	}})
+}
