@@ -22,13 +22,14 @@ import (
 	"gongdi/config"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model/quantity"
+	"gongdi/service/backup"
 )
 
 // eachRelease runs a test on the fixtures of each released commit; testdata/releases/record.mjs makes them.
 func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
 	t.Helper()
 	backups, err := filepath.Glob("testdata/releases/*/backup.age")
-	if err != nil || len(backups) < 3 {
+	if err != nil || len(backups) < 4 {
 		t.Fatalf("fixtures of %d releases: %v", len(backups), err)
 	}
 	for _, path := range backups {
@@ -39,6 +40,11 @@ func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
 // isEarlyRelease reports whether a release had neither nightly backups nor a county administrator.
 func isEarlyRelease(folder string) bool {
 	return slices.Contains([]string{"00c3fcf", "c8b6ff9"}, filepath.Base(folder))
+}
+
+// hasFormatsOf020 reports whether a release made incremental backups, and signed annulments and records of service.
+func hasFormatsOf020(folder string) bool {
+	return !isEarlyRelease(folder) && filepath.Base(folder) != "64ffd6d"
 }
 
 func readFixture(t *testing.T, folder, name string) []byte {
@@ -112,7 +118,7 @@ func TestReleasedSettingsKeepTheirNamesAndDefaults(t *testing.T) {
 	})
 }
 
-var composeSetting = regexp.MustCompile(`(?m)^ +(GONGDI_\w+): "?(.*?)"?$`)
+var composeSetting = regexp.MustCompile(`(?m)^ +(GONGDI_\w+): "?(.*?)"?(?: +#.*)?$`)
 
 func TestReleasedExampleFilesStartInProduction(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
@@ -183,7 +189,20 @@ func TestReleasedNightlyBackupsRestoreWithTheirPassphraseAlone(t *testing.T) {
 	})
 }
 
-// checkReleasedBackup restores one file into an empty installation on each engine and compares it with the recording.
+func TestReleasedIncrementalBackupsRestoreWithTheirFolderOfUploads(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
+	eachRelease(t, func(t *testing.T, folder string) {
+		if !hasFormatsOf020(folder) {
+			t.Skip("this release made no incremental backups")
+		}
+		checkReleasedBackup(t, folder, incrementalBackup, "a passphrase of nights")
+	})
+}
+
+// incrementalBackup is the second of its folder: an earlier backup stored some of its uploads.
+const incrementalBackup = "incremental/nightly.age"
+
+// checkReleasedBackup restores one backup into an empty installation on each engine and compares it with the recording.
 func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 	t.Helper()
 	var recorded recording
@@ -193,11 +212,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			data, command := install(t, "development")
 			t.Setenv("GONGDI_DATABASE", address)
 			t.Setenv("GONGDI_RATE_LIMIT", "0")
-			alone := filepath.Join(t.TempDir(), name)
-			apitest.Check(t, os.WriteFile(alone, readFixture(t, folder, name), 0o600))
-			if code, said := command(passphrase, "restore", alone); code != 0 {
-				t.Fatalf("restore: %s", said)
-			}
+			restoreReleasedBackup(t, command, folder, name, passphrase)
 			h := openTestApp(t, func() time.Time { return recorded.At })
 			web := httptest.NewServer(h.API.Handler())
 			defer web.Close()
@@ -223,15 +238,59 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			if isEarlyRelease(folder) {
 				checkStreetIsAdded(t, client)
 			}
-			again := filepath.Join(data, "evidence.zip")
-			bundle := client.Get(recorded.Tokens["street"], "/api/v1/staff/motions/"+recorded.Sealed+"/evidence.zip")
-			apitest.Check(t, os.WriteFile(again, bundle.Want(http.StatusOK).Raw, 0o600))
-			for _, path := range []string{filepath.Join(folder, "evidence.zip"), again} {
-				if code, said := command("", "verify", path); code != 0 {
-					t.Errorf("verify %s: %s", path, said)
-				}
-			}
+			checkSignedRecords(t, command, folder, folder)
+			saveSignedRecords(t, client, recorded, data)
+			checkSignedRecords(t, command, folder, data)
 		})
+	}
+}
+
+// commandRunner runs the program with some input, and returns its exit code and output.
+type commandRunner func(input string, args ...string) (int, string)
+
+// restoreReleasedBackup restores a copy of the file alone. An incremental one must fail until its uploads are beside it.
+func restoreReleasedBackup(t *testing.T, command commandRunner, folder, name, passphrase string) {
+	t.Helper()
+	place := t.TempDir()
+	path := filepath.Join(place, filepath.Base(name))
+	apitest.Check(t, os.WriteFile(path, readFixture(t, folder, name), 0o600))
+	if name == incrementalBackup {
+		if code, _ := command(passphrase, "restore", path); code == 0 {
+			t.Fatal("it restores without its folder, so it is not incremental")
+		}
+		pool := os.DirFS(filepath.Join(folder, filepath.Dir(name), backup.PoolFolder))
+		apitest.Check(t, os.CopyFS(filepath.Join(place, backup.PoolFolder), pool))
+	}
+	if code, said := command(passphrase, "restore", path); code != 0 {
+		t.Fatalf("restore: %s", said)
+	}
+}
+
+// saveSignedRecords downloads what record.mjs saved of the sealed vote, as far as the vote has it.
+func saveSignedRecords(t *testing.T, h *apitest.App, recorded recording, to string) {
+	t.Helper()
+	clerk, path := recorded.Tokens["street"], "/api/v1/staff/motions/"+recorded.Sealed
+	annulment, err := json.Marshal(h.Get(clerk, path).Want(http.StatusOK).At("annulled"))
+	apitest.Check(t, err)
+	for name, content := range map[string][]byte{
+		"evidence.zip":        h.Get(clerk, path+"/evidence.zip").Want(http.StatusOK).Raw,
+		"service-record.json": h.Get(clerk, path+"/service-record.json").Raw,
+		"annulment.json":      annulment,
+	} {
+		apitest.Check(t, os.WriteFile(filepath.Join(to, name), content, 0o600))
+	}
+}
+
+// checkSignedRecords verifies the bundle in a folder, with the other records that its release signed.
+func checkSignedRecords(t *testing.T, command commandRunner, release, folder string) {
+	t.Helper()
+	args := []string{"verify", filepath.Join(folder, "evidence.zip")}
+	if hasFormatsOf020(release) {
+		args = append(args, "--annulment", filepath.Join(folder, "annulment.json"),
+			"--service", filepath.Join(folder, "service-record.json"))
+	}
+	if code, said := command("", args...); code != 0 {
+		t.Errorf("%v: %s", args, said)
 	}
 }
 
@@ -305,8 +364,8 @@ func checkReleasedPayer(t *testing.T, h *apitest.App, recorded recording, pledge
 
 // intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
 var intendedDifferences = map[string]string{
-	`/motions.*\.hold is .*reason:restored.*was <nil>`: "a restore puts open votes on hold",
-	`^(c8b6ff9|64ffd6d) .*/motions.*\.allowed has `:    "the street may decide on a restored vote's hold",
+	`/motions.*\.hold is .*reason:restored.*was <nil>`:      "a restore puts open votes on hold",
+	`^(c8b6ff9|64ffd6d|7d6a9f1) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
 	`\.as_of `:                           "the time of the request",
 	`\.receipt\.signature `:              "SM2 signatures are randomised",
 	`\.steps\.missing`:                   "what a project's step needs is advice, not data",
@@ -317,6 +376,9 @@ var intendedDifferences = map[string]string{
 	`^00c3fcf .*/complaints.* \.(items\.due_at|due_at|promise|steps has)`: "a deadline fell on New Year's Day",
 	`^00c3fcf .*/complaints/.* \.steps\.department `:                      "a step names who took it",
 	`^00c3fcf /api/v1/inbox \.(items has|total|unread)`:                   "the inbox shows the newest message of each thing",
+
+	`provisional is (false|<nil>), and was true$`: "the holidays of 2027 have come",
+	`\.promise is .*日, and was .*日（暂定）$`:          "the holidays of 2027 have come",
 }
 
 func isIntended(difference string) bool {

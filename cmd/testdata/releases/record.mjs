@@ -3,12 +3,12 @@
 //   node cmd/testdata/releases/record.mjs COMMIT PROGRAM
 //
 // PROGRAM is that commit, built. The folder COMMIT gets its API description, commands and settings,
-// two backups of its demo with a few awkward cases added (backup.age by the command, nightly.age by the server),
-// and its answers about that data. Needs sqlite3.
+// three backups of its demo with a few awkward cases added (backup.age by the command; nightly.age and the folder
+// incremental by the server), its answers about that data, and the signed records of one vote. Needs sqlite3.
 import { execFileSync, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -70,7 +70,9 @@ async function addLabels() {
 // A home pledges to a lift, pays, is refunded, pledges again through the office, signs and pays.
 async function addRefundedPledge() {
   const estate = (await call('street', 'GET', `${staff}/estates`)).items.find((e) => e.name === '供电局家属院').id
-  const { id: unitID, building, unit } = (await call('street', 'GET', `${staff}/estates/${estate}/units`)).items.at(-1)
+  const plans = (await call('street', 'GET', `${staff}/lift-plans?page_size=100`)).items
+  const units = (await call('street', 'GET', `${staff}/estates/${estate}/units`)).items
+  const { id: unitID, building, unit } = units.findLast(({ id }) => !plans.some((plan) => plan.unit_id === id))
   const query = new URLSearchParams({ estate_id: estate, building, unit })
   const home = (await call('street', 'GET', `${staff}/properties?${query}`)).items.at(-1).id
   const { version } = await call('', 'GET', '/api/v1/public/privacy')
@@ -120,28 +122,76 @@ async function addUploads() {
   return sums
 }
 
-// The demo makes no backups, so a server is started on its data. Setting the passphrase makes a manual backup;
-// once that is dated a year back, the night's is due.
-async function saveNightlyBackup(env, folder) {
+// The demo makes no backups, so a server is started on its data for as long as `work` takes.
+async function withServer(env, work) {
+  const demoBase = base
   base = 'http://127.0.0.1:24380'
   const server = spawn(program, ['serve'], { env: { ...env, GONGDI_LISTEN: new URL(base).host }, stdio: 'inherit' })
   const ended = once(server, 'exit')
   try {
-    await sleep(10_000)
-    const settings = { folder, passphrase: 'a passphrase of nights' }
-    const response = await send('admin', 'PUT', `${staff}/system/backup-settings`, settings)
-    if (!response.ok) throw new Error(await response.text())
-    await sleep(20_000)
-    const backdate = 'UPDATE backups SET started_at = (substr(started_at, 1, 4) - 1) || substr(started_at, 5)'
-    execFileSync('sqlite3', ['-cmd', '.timeout 5000', env.GONGDI_DATABASE.replace('sqlite:', ''), backdate])
-    await sleep(20_000)
-    const [last] = (await call('admin', 'GET', `${staff}/system/backups`)).items
-    if (last.kind !== 'nightly' || last.state !== 'verified') throw new Error(`last backup: ${JSON.stringify(last)}`)
-    save('nightly.age', readFileSync(last.path))
+    while (!(await send('', 'GET', '/readyz').catch(() => undefined))?.ok) {
+      if (server.exitCode !== null) throw new Error('the server did not start')
+    }
+    await work()
   } finally {
     server.kill()
     await ended
+    base = demoBase
   }
+}
+
+// Waits for the backup that follows `trigger`, and returns it.
+async function awaitBackup(trigger) {
+  const readLast = async () => (await call('admin', 'GET', `${staff}/system/backups`)).items[0]
+  const before = await readLast()
+  await trigger()
+  for (let seconds = 0; seconds < 120; seconds++) {
+    await sleep(1000)
+    const last = await readLast()
+    if (last?.state === 'verified' && last.path !== before?.path) return last
+  }
+  throw new Error(`last backup: ${JSON.stringify(await readLast())}`)
+}
+
+// Setting the passphrase makes a manual backup.
+function setBackups(folder, incremental) {
+  return awaitBackup(async () => {
+    const settings = { folder, incremental, passphrase: 'a passphrase of nights' }
+    const response = await send('admin', 'PUT', `${staff}/system/backup-settings`, settings)
+    if (!response.ok) throw new Error(await response.text())
+  })
+}
+
+// Once the earlier backups are dated a year back, the night's is due. Returns its path.
+async function makeNightlyBackup(env) {
+  const backdate = 'UPDATE backups SET started_at = (substr(started_at, 1, 4) - 1) || substr(started_at, 5)'
+  const database = env.GONGDI_DATABASE.replace('sqlite:', '')
+  const made = await awaitBackup(() => execFileSync('sqlite3', ['-cmd', '.timeout 5000', database, backdate]))
+  if (made.kind !== 'nightly') throw new Error(`last backup: ${JSON.stringify(made)}`)
+  return made.path
+}
+
+// The folder holds an incremental backup already, so this one adds only the later uploads.
+async function saveNightlyBackups(env, folder) {
+  cpSync(await makeNightlyBackup(env), join(out, 'incremental', 'nightly.age'))
+  cpSync(join(folder, 'gongdi-uploads'), join(out, 'incremental', 'gongdi-uploads'), { recursive: true })
+  await setBackups(folder, false)
+  cpSync(await makeNightlyBackup(env), join(out, 'nightly.age'))
+}
+
+// Annuls a sealed vote, and saves its bundle and its signed records; returns its id.
+async function saveSignedRecords() {
+  const { id } = (await call('street', 'GET', `${staff}/motions?status=closed`)).items.at(-1)
+  const path = `${staff}/motions/${id}`
+  await call('street', 'POST', `${path}/annul`, { by: 'court', document: '民初1号', reason: '程序违法' })
+  await call('checker', 'POST', `${path}/annul/confirm`)
+  save('annulment.json', JSON.stringify((await call('street', 'GET', path)).annulled))
+  for (const name of ['evidence.zip', 'service-record.json']) {
+    const response = await send('street', 'GET', `${path}/${name}`)
+    if (!response.ok) throw new Error(`GET ${path}/${name}: ${await response.text()}`)
+    save(name, Buffer.from(await response.arrayBuffer()))
+  }
+  return id
 }
 
 // Lists, and for the first few of their items each page below them.
@@ -182,11 +232,16 @@ async function record(welcome, data) {
   for (const openid of ['payer', 'demo-resident-017']) await logInResident(/stand-in +(\S+)/.exec(welcome)[1], openid)
   const queries = await addLabels()
   const plan = await addRefundedPledge()
-  const uploads = await addUploads()
+  const earlierUploads = await addUploads()
   const purpose = `purpose_type=lift&purpose_id=${plan}`
   queries.push(['street', `${staff}/pledges?${purpose}`], ['street', `${staff}/ledger?${purpose}`])
   await sleep(30_000) // the demo adds its past year in the background
-  queries.push(...(await listQueries()))
+  const backups = join(data, 'backups')
+  await withServer(env, () => setBackups(backups, true))
+  const uploads = { ...earlierUploads, ...(await addUploads()) }
+  const sealed = await saveSignedRecords()
+  await sleep(15_000) // the figures follow
+  queries.push(['street', `${staff}/motions/${sealed}`], ...(await listQueries()))
   run(['backup', '--no-verify', join(out, 'backup.age')], { env, input: 'a passphrase of tests' })
   const answers = []
   for (const [who, path] of queries) {
@@ -194,11 +249,8 @@ async function record(welcome, data) {
     if (response.ok) answers.push({ who, path, body: await response.json() })
     else console.warn(`left out: ${response.status} ${path}`)
   }
-  const sealed = (await call('street', 'GET', `${staff}/motions?status=closed`)).items.at(-1).id
-  const bundle = await send('street', 'GET', `${staff}/motions/${sealed}/evidence.zip`)
-  save('evidence.zip', Buffer.from(await bundle.arrayBuffer()))
   save('answers.json.gz', gzipSync(JSON.stringify({ at: new Date(), tokens, plan, sealed, uploads, answers })))
-  await saveNightlyBackup(env, join(data, 'backups'))
+  await withServer(env, () => saveNightlyBackups(env, backups))
 }
 
 rmSync(out, { recursive: true, force: true })
