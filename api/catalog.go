@@ -77,7 +77,10 @@ var ginPath = strings.NewReplacer("{", ":", "}", "")
 
 // mount routes a call's requests through the API's checks to the catalog's operation.
 func (c *call) mount() {
-	o := c.api.catalog.operations[c.id]
+	o, known := c.api.catalog.operations[c.id]
+	if !known {
+		panic("route " + c.id + " is declared after its catalog was complete")
+	}
 	serve := huma.Middlewares{c.api.authorize(c.route), c.api.readBody(c.route)}.Handler(func(hc huma.Context) {
 		o.serve(huma.WithValue(hc, callInContext{}, c))
 	})

@@ -71,16 +71,9 @@ func (h *App) checkErrorIsListed(operationID, code string) {
 // operationOf finds the call that answers an address; one without placeholders
 // goes before one with.
 func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
-	indexOnce.Do(func() {
-		for _, o := range reference.IndexOperations(doc) {
-			template := strings.Split(o.Path, "/")
-			key := shape{o.Method, len(template)}
-			index[key] = append(index[key], candidate{template, o})
-		}
-	})
 	var best *huma.Operation
 	parts := strings.Split(path, "/")
-	for _, c := range index[shape{method, len(parts)}] {
+	for _, c := range indexOf(doc)[shape{method, len(parts)}] {
 		if matchesTemplate(c.template, parts) && (best == nil || strings.Count(c.Path, "{") < strings.Count(best.Path, "{")) {
 			best = c.Operation
 		}
@@ -88,11 +81,24 @@ func operationOf(doc *huma.OpenAPI, method, path string) *huma.Operation {
 	return best
 }
 
-// index holds the operations, which all servers of a process share, by their method and number of path segments.
-var (
-	index     = map[shape][]candidate{}
-	indexOnce sync.Once
-)
+// index holds a description's operations by their method and number of path segments.
+type index map[shape][]candidate
+
+var indexes sync.Map // by description
+
+func indexOf(doc *huma.OpenAPI) index {
+	if known, ok := indexes.Load(doc); ok {
+		return known.(index)
+	}
+	made := index{}
+	for _, o := range reference.IndexOperations(doc) {
+		template := strings.Split(o.Path, "/")
+		key := shape{o.Method, len(template)}
+		made[key] = append(made[key], candidate{template, o})
+	}
+	indexes.Store(doc, made)
+	return made
+}
 
 type shape struct {
 	method   string

@@ -4,17 +4,17 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"net/http/httptest"
 	"testing"
 
 	"gongdi/api"
 	"gongdi/api/apitest"
+	"gongdi/api/server"
 )
 
 // TestAFailureOfOursSaysNothingOfItself fails routes in every way there is:
 // what answers is a sentence for people, never the error.
 func TestAFailureOfOursSaysNothingOfItself(t *testing.T) {
-	t.Parallel()
-	h := apitest.SQLite(t)
 	for _, c := range []struct {
 		name   string
 		fail   func() error
@@ -25,6 +25,11 @@ func TestAFailureOfOursSaysNothingOfItself(t *testing.T) {
 		{"fails", func() error { return errors.New("张三 110101") }, 500, "internal_error"},
 		{"runs out of time", func() error { return context.DeadlineExceeded }, 503, "timeout"},
 	} {
+		routes, err := api.New(api.Options{Catalog: api.NewCatalog(server.Version)})
+		apitest.Check(t, err)
+		web := httptest.NewServer(routes.Handler())
+		t.Cleanup(web.Close)
+		h := &apitest.App{Server: &server.Server{API: routes}, T: t, URL: web.URL, Client: web.Client()}
 		api.Handle(h.API, api.Route{Method: http.MethodGet, Path: "/api/v1/" + c.code + c.name[:1], Audience: api.Anyone,
 			Name: c.name},
 			func(context.Context, *struct{}) (*struct{}, error) { return nil, c.fail() })
