@@ -248,7 +248,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 // commandRunner runs the program with some input, and returns its exit code and output.
 type commandRunner func(input string, args ...string) (int, string)
 
-// restoreReleasedBackup restores a copy of the file alone. An incremental one must fail until its uploads are beside it.
+// restoreReleasedBackup restores a copy of the file alone. An incremental one must fail without its uploads.
 func restoreReleasedBackup(t *testing.T, command commandRunner, folder, name, passphrase string) {
 	t.Helper()
 	place := t.TempDir()
