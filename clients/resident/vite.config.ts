@@ -71,5 +71,5 @@ export default defineConfig({
   plugins: [((uni as any).default ?? uni)({ vueOptions }), nothingOutside(), speechPlugin(), noRandomNumbers(), ballotInFirstScript()],
   // What phones of some years ago read: WeChat's own tools change the rest, if at all.
   build: { sourcemap: false, target: 'es2018' },
-  server: { host: '127.0.0.1', proxy: { '/api': api, '/_standin': process.env.GONGDI_STANDIN ?? api } },
+  server: { host: '127.0.0.1', proxy: { '/api': api, '/_demo': api, '/_standin': process.env.GONGDI_STANDIN ?? api } },
 })
