@@ -28,7 +28,7 @@ func trustPair(t *testing.T, pair tlstest.Pair) {
 // startOffice serves a new database with the real program, and makes the account of a clerk.
 // The App lends it its stand-in for WeChat, and sends its requests to url.
 func startOffice(t *testing.T, binary, url string, env ...string) (*program, *apitest.App) {
-	h, folder := apitest.SQLite(t), t.TempDir()
+	h, folder := apitest.OpenAtPresent(t, dbtest.SQLite(t)), t.TempDir()
 	h.URL = url
 	h.Client = nil // trustPair replaces the default one
 	platform := httptest.NewServer(h.Wechat)
