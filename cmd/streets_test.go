@@ -17,7 +17,6 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/cmd/demo"
 	"gongdi/internal/store"
-	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/service/identity"
 )
@@ -33,7 +32,6 @@ var defaultCountyWords = regexp.MustCompile(`.{0,30}(金沙|鼓场|金府办).{0
 // TestEveryRouteWithTwoStreetsOfAnotherCounty holds two things for every route there is: a street
 // learns nothing of another one, and nothing names the default county.
 func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
-	dbtest.SkipUnlessLong(t)
 	apitest.Check(t, startLog("error"))
 	env := &environment{Context: t.Context(), out: io.Discard, now: time.Now}
 	platform, address, stop, err := playPlatform(env)
