@@ -65,7 +65,7 @@ test('the first street sees no rank and no point, and whom a message missed', as
 })
 
 test('the second street’s clerk finds only that street', async () => {
-  const { browser, page } = await open({ width: 1366, height: 650 })
+  const { browser, page, seen } = await open({ width: 1366, height: 650 })
   after(() => browser.close())
   await page.goto(BASE + '/office/')
   await page.getByLabel('用户名').fill('second-clerk')
@@ -79,7 +79,8 @@ test('the second street’s clerk finds only that street', async () => {
   await page.locator('.nav').waitFor()
   for (const link of await page.locator('.nav a[href^="#/"]').all()) {
     await link.click()
-    await page.waitForTimeout(400)
+    await link.and(page.locator('[aria-current]')).waitFor()
+    await seen.settled()
     assert.doesNotMatch(await page.locator('body').innerText(), /鼓场|临江花园|石岭/)
   }
   await page.getByRole('link', { name: '设置', exact: true }).click()

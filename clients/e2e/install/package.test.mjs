@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { open } from '../browser.mjs'
+import { thisYear } from '../dates.mjs'
 import { workbookOf } from '../office/workbook.mjs'
 
 const PASSWORD = 'Wen-Teng-2027'
@@ -133,13 +134,24 @@ test('the status page shows the first backup, and takes a holiday notice as a fi
   await page.getByRole('row', { name: /每日自动 校验通过/ }).waitFor({ timeout: 120_000 })
   await click('立即备份')
   await page.getByRole('row', { name: /手动 校验通过/ }).waitFor({ timeout: 120_000 })
-  const year = new Date().getFullYear() + 1
+  const year = thisYear + 1
   const notice = JSON.stringify({ year, days: [{ name: '元旦', date: `${year}-01-01`, isOffDay: true }] })
-  await click('导入')
-  await page.setInputFiles('input[type=file]', { name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(notice) })
-  await click('预览')
+  const file = { name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(notice) }
+  async function previewChanges() {
+    await click('导入')
+    await page.setInputFiles('input[type=file]', file)
+    await click('预览')
+    return page.getByText('和现在的日历比').innerText()
+  }
+  // The program may know that year already, so the status line alone does not show that the file was stored.
+  const unchanged = /增加 0 天，更正 0 天，去掉 0 天/
+  assert.doesNotMatch(await previewChanges(), unchanged)
   await click('确认无误，保存')
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
   await page.getByText(`已导入 ${year} 年安排`).waitFor()
+  assert.match(await previewChanges(), unchanged)
+  await click('确认无误，保存')
+  await page.getByRole('dialog').waitFor({ state: 'detached' })
   await shoot('status')
   await click('备份设置')
   await click('更换备份口令')

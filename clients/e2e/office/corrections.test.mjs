@@ -1,6 +1,7 @@
 // A clerk enters the wrong mark, answer, picture, step or whole record, and recovers.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { thisYear } from '../dates.mjs'
 import { answeredCase, ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
@@ -106,7 +107,8 @@ test('a supervision visit is withdrawn, and can still be read', async () => {
 })
 
 test('a project gets its right progress, and a step is reopened', async () => {
-  const path = '/projects/' + (await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: 2026 })).id
+  const path =
+    '/projects/' + (await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: thisYear })).id
   await call(token, 'POST', path + '/reports', { on: today, works_done_bp: 9000, paid_bp: 0 })
   const clerk = await at('street', path)
   await clerk.click('进度记录')

@@ -2,6 +2,8 @@
 // money and papers take two persons.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { BASE, open } from '../browser.mjs'
+import { dayAhead } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 
 const PAPER = { name: '单据.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=', 'base64') }
@@ -61,7 +63,7 @@ test('a joint meeting decides, and the community says that it is done', async ()
   await street.dialog.getByLabel('参加的单位').fill('街道、临江社区')
   await street.dialog.getByLabel('做什么').fill('清理3栋楼道')
   await street.dialog.getByLabel('责任单位').selectOption({ label: '临江社区' })
-  await street.dialog.getByLabel('完成期限').fill('2030-01-01')
+  await street.dialog.getByLabel('完成期限').fill(dayAhead(30))
   await street.send('登记')
   await street.page.getByText('清理3栋楼道').waitFor()
 
@@ -120,7 +122,7 @@ test('into which account households pay, one person says and another confirms', 
   await dialog.getByLabel('户名').fill('1栋1单元共管户')
   await dialog.getByLabel('开户行').fill('某某银行金沙支行')
   await dialog.getByLabel('账号').fill('6200 0000 0000 0001')
-  await dialog.getByLabel('交款期限').fill(new Date(Date.now() + 20 * 86_400_000).toISOString().slice(0, 10))
+  await dialog.getByLabel('交款期限').fill(dayAhead(20))
   await send('提交复核')
   await page.getByText('尚未核对，住户看不到').waitFor()
   const community = await at('community', '/funds')
@@ -166,16 +168,24 @@ test('a questionnaire that was filled in on paper is entered, and the next home 
   assert.notEqual(await home.textContent(), first)
 })
 
-test('the year’s holiday notice is pasted, and counts after one has seen what was read', async () => {
-  const { page, dialog, click, send } = await at('street', '/settings')
-  await click('导入放假通知')
+test('the year’s holiday notice is pasted, and counts after one has seen what was read', async (t) => {
+  // The page shows this year and the next, so the browser stays in the year before that of the made-up notice.
+  const { browser, page } = await open({ width: 1366, height: 650 })
+  t.after(() => browser.close())
+  await page.clock.install({ time: new Date('2026-12-01T10:00:00+08:00') })
+  await page.goto(BASE + '/office/?demo=street#/settings')
+  const dialog = page.getByRole('dialog')
+  await page.getByRole('button', { name: '导入放假通知' }).click()
   await dialog.getByLabel(/^国务院办公厅的通知/).fill(`国务院办公厅关于2027年部分节假日安排的通知
 一、元旦：1月1日（周五）至3日（周日）放假，共3天。二、春节：2月5日（农历除夕、周五）至11日放假调休，共7天。1月31日（周日）、2月20日（周六）上班。三、清明节：4月3日至5日放假，共3天。
 四、劳动节：5月1日至5日放假调休，共5天。4月25日（周日）、5月8日（周六）上班。五、端午节：6月9日（周三）放假1天，不调休。六、中秋节：9月15日（周三）放假1天，不调休。七、国庆节：10月1日至7日放假调休，共7天。9月26日（周日）、10月9日（周六）上班。`)
   await dialog.getByRole('button', { name: '预览' }).click()
-  await dialog.getByRole('row', { name: /春节.*2月5日至.*2月11日.*2月20日上班/ }).waitFor()
-  await send('确认无误，保存')
-  await page.getByRole('row', { name: /春节/ }).waitFor()
+  const springFestival = { name: /春节.*2月5日至.*2月11日.*2月20日上班/ }
+  await dialog.getByRole('row', springFestival).waitFor()
+  assert.doesNotMatch(await dialog.innerText(), /增加 0 天，更正 0 天，去掉 0 天/, 'it differs from the real notice')
+  await dialog.getByRole('button', { name: '确认无误，保存' }).click()
+  await dialog.waitFor({ state: 'detached' })
+  await page.getByRole('row', springFestival).waitFor()
 })
 
 test('an administrator picks the department of a new account from the list', async () => {

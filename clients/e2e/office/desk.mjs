@@ -1,20 +1,30 @@
-// Members of staff at their desks, each with a browser of their own.
+// Members of staff at their desks, each with a browser context of their own.
 import { after, before } from 'node:test'
-import { BASE, open } from '../browser.mjs'
+import { BASE, launch, open } from '../browser.mjs'
 
-/** Opens a browser for each role, and gives what brings one of them to a page. */
+/**
+ * Logs a role in at the console, in a context of its own. The console does not preload its other pages there, which
+ * would take as long as a journey's own work after each reload; screens.test.mjs and others leave that on.
+ */
+export async function openDesk(role, launched) {
+  const desk = await open({ width: 1366, height: 650 }, {}, launched)
+  desk.page.setDefaultTimeout(15_000)
+  await desk.page.addInitScript(() => (globalThis.requestIdleCallback = () => 0))
+  await desk.page.goto(`${BASE}/office/?demo=${role}`)
+  await desk.page.locator('.nav').waitFor()
+  await desk.page.waitForURL(/#\/\w/) // else the redirect to the first page may replace the next address
+  return desk
+}
+
+/** Opens a desk for each role, and gives what brings one of them to a page. */
 export function deskOf(...roles) {
   const people = {}
+  let launched
   before(async () => {
-    for (const role of roles) {
-      people[role] = await open({ width: 1366, height: 650 })
-      people[role].page.setDefaultTimeout(15_000)
-      await people[role].page.goto(`${BASE}/office/?demo=${role}`)
-      await people[role].page.locator('.nav').waitFor()
-      await people[role].page.waitForURL(/#\/\w/) // else the redirect to the first page may replace the next address
-    }
+    launched = launch()
+    for (const role of roles) people[role] = await openDesk(role, launched)
   })
-  after(() => Promise.all(Object.values(people).map(({ browser }) => browser.close())))
+  after(async () => (await launched)?.close())
 
   return async function at(role, address) {
     const { page } = people[role]

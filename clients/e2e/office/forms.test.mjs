@@ -5,24 +5,22 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { after, before, test } from 'node:test'
-import { BASE, open } from '../browser.mjs'
+import { BASE, launch } from '../browser.mjs'
+import { dayAhead } from '../dates.mjs'
+import { openDesk } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const PICTURE = { name: '照片.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=', 'base64') }
 const TICKETS = new URL('../../../service/complaints/testdata/tickets-heads.xlsx', import.meta.url).pathname
 const WORDS = '测试时写的话' // in every field that must have words
-const LATER = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+const LATER = dayAhead(30)
+const launched = launch()
 const people = {}
 const ids = {}
 
 before(async () => {
-  for (const role of ['street', 'community', 'county', 'admin']) {
-    const opened = (people[role] = await open({ width: 1366, height: 650 }))
-    opened.page.setDefaultTimeout(15_000)
-    await opened.page.goto(`${BASE}/office/?demo=${role}`)
-    await opened.page.locator('.nav').waitFor()
-  }
+  for (const role of ['street', 'community', 'county', 'admin']) people[role] = await openDesk(role, launched)
   const token = await logIn('street')
   const find = async (path, isWanted) => (await call(token, 'GET', path)).items.find(isWanted).id
   ids.vote = await find('/motions?status=open', (m) => m.scope.label === '临江花园')
@@ -44,7 +42,7 @@ before(async () => {
   const [lift] = (await call(token, 'GET', '/lift-plans')).items
   Object.assign(ids, { lift: lift.id, stairwell: lift.unit_id })
 })
-after(() => Promise.all(Object.values(people).map(({ browser }) => browser.close())))
+after(async () => (await launched).close())
 
 /** Fills what is named, then whatever else must be filled. */
 async function fill(dialog, values) {

@@ -1,11 +1,11 @@
 // The preview of the four imports: every error and warning is in view before anything is stored.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { today } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 
 const at = deskOf('street')
-const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
 const csv = (...lines) => ({ name: '测试.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) })
 const finding = (page, cell, words) =>
   page

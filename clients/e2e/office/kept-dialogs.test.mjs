@@ -1,6 +1,7 @@
 // Every field of a long dialog outlasts F5, except those that identify a person.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { makeEstate } from './tasks.mjs'
@@ -8,7 +9,8 @@ import { makeEstate } from './tasks.mjs'
 const at = deskOf('street')
 const token = await logIn('street')
 const estate = await makeEstate(token, '刷新')
-const project = '/projects/' + (await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: 2026 })).id
+const project =
+  '/projects/' + (await call(token, 'POST', '/projects', { estate_id: estate.id, batch_year: thisYear })).id
 const filed = { text: '楼上漏水', channel: 'call', estate_id: estate.id }
 const complaint = '/complaints/' + (await call(token, 'POST', '/complaints', filed)).id
 const FIELDS = ':is(input:not([type=file], [type=checkbox], [type=radio], [role=combobox]), textarea, select):enabled'

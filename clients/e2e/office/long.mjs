@@ -1,5 +1,6 @@
 // The longest that people may write, in one of each thing: no screen may break by it.
 import { BASE } from '../browser.mjs'
+import { thisYear } from '../dates.mjs'
 import { call } from './staff.mjs'
 
 const WORDS = '关于金沙县鼓场街道一九八六年建成的原供销合作社联合社第二职工宿舍老旧小区改造及配套基础设施提升'
@@ -29,7 +30,7 @@ export async function makeLongest(token) {
   await call(token, 'POST', `/surveys/${survey}/publish`)
   const report = await make('/complaints', { text: long(900) + 'https://' + 'x'.repeat(300), place: long(200), estate_id: id })
   const scheme = await make('/schemes', { scope, title: long(100), coverage: long(1000), funds: [{ source: 'donation', amount_fen: 99_999_999_999, note: long(300) }] })
-  const project = await make('/projects', { estate_id: id, batch_year: 2026, name: long(100), override_reason: long(400), designer: long(100), total_fen: 99_999_999_999 })
+  const project = await make('/projects', { estate_id: id, batch_year: thisYear, name: long(100), override_reason: long(400), designer: long(100), total_fen: 99_999_999_999 })
   await make('/lift-plans', { unit_id: unit.id, title: long(100), cost_fen: 99_900_000, sharing: { mode: 'equal' } })
   await make('/pledges', { purpose: audience, contributor: { type: 'social_capital', name: long(60) }, source: 'donation', amount_fen: 999_999_999_999 })
   await make('/meetings', { kind: 'council', title: long(100), place: long(100), audience, from: inDays(1), until: inDays(1.1) })

@@ -1,6 +1,7 @@
 // A clerk on a building site sends photos from a phone.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { thisYear } from '../dates.mjs'
 import { drawPhoto, noteUploads } from '../phone/photos.mjs'
 import { asClerk } from '../phone/renewal-world.mjs'
 import { BASE, makePerson, office, phone } from '../phone/world.mjs'
@@ -8,7 +9,7 @@ import { makeEstate } from './tasks.mjs'
 
 test('on a touch screen photos are shrunk, and a second try sends only the lost one', async (t) => {
   const estate = await makeEstate(await office(), '照片')
-  const project = await asClerk('POST', '/projects', { estate_id: estate.id, batch_year: 2026 })
+  const project = await asClerk('POST', '/projects', { estate_id: estate.id, batch_year: thisYear })
   const { page } = await phone(t, makePerson(), { size: { width: 1366, height: 650 }, serviceWorkers: 'block' })
   const photo = await drawPhoto(page, { width: 1800, height: 1350 })
   assert.ok(photo.buffer.length > 1e6)

@@ -3,11 +3,12 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
+import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 
 const at = deskOf('street')
-const YEAR = new Date().getFullYear() + 1 // of the browser's 26 December, so that the server finds every date ahead
+const YEAR = thisYear + 1 // of the browser's 26 December, so that the server finds every date ahead
 const NEXT = YEAR + 1
 let token, scope
 before(async () => {

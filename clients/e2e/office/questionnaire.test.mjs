@@ -2,17 +2,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate } from './tasks.mjs'
 
 const at = deskOf('street')
 const squeeze = (text) => text.replace(/\s/g, '')
-const picture = (p, name) =>
-  p.page.screenshot({
-    path: new URL(`../pictures/questionnaire-${name}.png`, import.meta.url).pathname,
-    fullPage: true,
-  })
+const picture = (p, name) => savePicture(p.page, `questionnaire-${name}`, { fullPage: true })
 let token, estate, id, owner
 
 test('a clerk builds it, tries it out and prints it', async () => {

@@ -1,17 +1,17 @@
 // Every screen as each role sees it: all that its menu names, and what lies
-// behind. A picture to be looked at, no accessibility violation, everything by
+// behind. No accessibility violation, everything by
 // keyboard, nothing wider than the window, no call refused, no error, no other host.
 import assert from 'node:assert/strict'
-import { mkdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { tooManyCalls } from '../calls.mjs'
+import { savePicture } from '../pictures.mjs'
 import { makeLongest } from './long.mjs'
 import { call, logIn } from './staff.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
-const pictures = new URL('../pictures/', import.meta.url).pathname
 const DESK = { width: 1366, height: 650 }
 const ZOOMED = { width: 683, height: 384 } // the same window at 200 %
 // Screens of several cards ask once for each card; all others four times at most.
@@ -19,7 +19,6 @@ const mostCalls = { '/settings': 9, '/notices/new': 6, '/funds': 5, '/motions/:i
 const behind = { street: [], community: [], county: [], department: [], admin: [], auditor: [] }
 
 before(async () => {
-  mkdirSync(pictures, { recursive: true })
   const token = await logIn('street')
   const first = async (path) => (await call(token, 'GET', path)).items[0].id
   const [open, closed, estate, home, scheme, notice, survey, project] = await Promise.all(
@@ -40,6 +39,9 @@ before(async () => {
     ...(await makeLongest(token)),
   ]
 })
+
+const hasRouted = () =>
+  document.querySelector('#app').__vue_app__.config.globalProperties.$route.path === location.hash.slice(1).split('?')[0]
 
 /** Goes through a screen by Tab: what that does not reach, what shows no focus, and what only a mouse can click. */
 async function walkByKeyboard(page) {
@@ -91,17 +93,18 @@ for (const role of Object.keys(behind)) {
       names.push(screen)
       const before = seen.calls.length
       await page.goto(`${BASE}/office/#${address}`)
+      await page.waitForFunction(hasRouted) // until then the heading is that of the screen before
       await page.locator('main h1').waitFor()
       await seen.settled()
       faults.push(...tooManyCalls(seen.calls.slice(before), mostCalls[address.replace(/\?.*/, '').replace(/[0-9a-z]{26}/, ':id')] ?? 4).map((f) => `${address}: ${f}`))
-      await page.screenshot({ path: `${pictures}${name}.png` })
+      await savePicture(page, name)
       const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }))
       for (const v of violations) faults.push(`${address}: ${v.id}: ${v.nodes.slice(0, 3).map((n) => n.target).join(' | ')}`)
       for (const [size, viewport] of Object.entries({ zoomed: ZOOMED, desk: DESK })) {
         await page.setViewportSize(viewport)
         const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
         if (over > 0) faults.push(`${address}: ${over} px wider than the window, ${size}`)
-        if (size === 'zoomed') await page.screenshot({ path: `${pictures}${name}-zoomed.png` })
+        if (size === 'zoomed') await savePicture(page, `${name}-zoomed`)
       }
       if (address.startsWith('/notices/new?')) { // it comes filled in and saves itself, which changes its buttons
         await page.getByText('已保存').waitFor()

@@ -3,13 +3,13 @@
 // lift plan changed after homes have paid for it, and the seldom steps of a complaint.
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
+import { today as day } from '../dates.mjs'
 import { ask, bind, makePerson, openMotion, ownerBound } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { workbookOf } from './workbook.mjs'
 
 const at = deskOf('street', 'community', 'department')
-const day = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
 const cost = { cost_fen: 45_000_000, sharing: { mode: 'equal' } }
 let token, second, estate, plan, homes
 before(async () => {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { dayAhead, thisYear } from '../dates.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
@@ -192,12 +193,13 @@ test('the handover is added to an acceptance, which keeps its dates', async () =
 })
 
 test('a project gets its dates, and one made in error is withdrawn', async () => {
-  const { id } = await post('/projects', { estate_id: estate.id, batch_year: 2026, override_reason: '测试' })
+  const { id } = await post('/projects', { estate_id: estate.id, batch_year: thisYear, override_reason: '测试' })
   const { page, dialog, click, send } = await at('street', '/projects/' + id)
   await click('节点日期')
-  await fill(dialog, { 计划立项: '2027-03-01' })
+  const planned = dayAhead(60)
+  await fill(dialog, { 计划立项: planned })
   await send('保存')
-  assert.equal((await get('/projects/' + id)).dates.set_up.planned, '2027-03-01')
+  assert.equal((await get('/projects/' + id)).dates.set_up.planned, planned)
   await inspect(page, 'project')
   await click('撤回项目')
   await fill(dialog, { 撤回原因: '选错小区' })

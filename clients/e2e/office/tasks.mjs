@@ -1,15 +1,15 @@
 // What the tests of single tasks share: an estate of their own, files, and a look at the screen.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { BASE } from '../browser.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { call } from './staff.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const { unzipSync } = createRequire(new URL('../../office/', import.meta.url))('fflate')
-const pictures = new URL('../pictures/', import.meta.url).pathname
 
 export const PICTURE = {
   name: '材料.png',
@@ -19,7 +19,7 @@ export const PICTURE = {
     'base64',
   ),
 }
-export const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
+export { today } from '../dates.mjs'
 export const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
 
 /** Imports an estate of two stairwells with three floors of two homes each. */
@@ -101,10 +101,9 @@ export async function fill(form, values) {
   }
 }
 
-/** Leaves a picture of a screen in the middle of a task, which must pass axe and fit the window. */
+/** Checks a screen in the middle of a task: it must pass axe and fit the window. */
 export async function inspect(page, name) {
-  mkdirSync(pictures, { recursive: true })
-  await page.screenshot({ path: `${pictures}task-${name}.png`, fullPage: !(await page.getByRole('dialog').count()) })
+  await savePicture(page, `task-${name}`, { fullPage: !(await page.getByRole('dialog').count()) })
   await page.evaluate(axe)
   const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }))
   assert.deepEqual(

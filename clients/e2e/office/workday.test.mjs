@@ -1,6 +1,7 @@
 // A work day that the clerk enters and cancels reaches a tenant's inbox.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { thisYear } from '../dates.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
@@ -12,7 +13,7 @@ test('a work day is entered and cancelled, and a tenant has one message of it', 
   const token = await logIn('street')
   const estate = await makeEstate(token, '施工')
   const tenant = await bind(makePerson(), estate.homes[0].id, 'tenant')
-  const project = { estate_id: estate.id, batch_year: 2026, override_reason: '测试' }
+  const project = { estate_id: estate.id, batch_year: thisYear, override_reason: '测试' }
   const { page, dialog, click, send } = await at(
     'street',
     '/projects/' + (await call(token, 'POST', '/projects', project)).id,

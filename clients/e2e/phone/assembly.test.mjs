@@ -1,6 +1,7 @@
 // An owners' assembly in the browser: the ballot, its ticks, the result and the receipt.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { savePicture } from '../pictures.mjs'
 import { answerQuestions, company, election, newAssembly, sealWith } from './assemblies.mjs'
 import { submitReview, voteInAssembly } from './assemblies.mjs'
 import { measure } from './measure.mjs'
@@ -147,7 +148,7 @@ test('a tie for the last seat is named, and the lot decides it', async (t) => {
   await p.sees('还有1个名额空着。有2人票数相同，要抽签。')
   assert.match(await shownText(p), /选出1人[^]*罗桂兰\s+当选[^]*陈守田\s+票数相同[^]*杨素琴\s+票数相同/)
   assert.deepEqual(await p.page.evaluate(measure, { large: false }), [])
-  await p.page.screenshot({ path: new URL('../pictures/17e-tied.png', import.meta.url).pathname, fullPage: true })
+  await savePicture(p.page, '17e-tied', { fullPage: true })
 
   await asClerk('POST', `/motions/${motion.id}/lot`, {
     drawn: ['C'],

@@ -1,11 +1,10 @@
 // An owner whom the list has without a number: what the import, the phone and the community are told.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { savePicture } from '../pictures.mjs'
 import { printedCode } from '../weapp/phone.mjs'
 import { asClerk } from './renewal-world.mjs'
 import { BASE, makePerson, phone } from './world.mjs'
-
-const pictures = new URL('../pictures/', import.meta.url).pathname
 
 test('every mismatch gets the same words and reaches the community, and a slip can be corrected', async (t) => {
   const name = `无号${Date.now() % 1_000_000}小区`
@@ -17,7 +16,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   await desk.goto(`${BASE}/office/?demo=street#/estates/import`)
   await desk.locator('input[type=file]').setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer })
   await desk.getByText('1 位产权人无证件号码').waitFor()
-  await desk.screenshot({ path: pictures + 'office-import-no-number.png' })
+  await savePicture(desk, 'office-import-no-number')
   await desk.getByRole('button', { name: '存入 2 套' }).click()
   await desk.getByText('已保存 2 套').waitFor()
   const estate = (await asClerk('GET', '/estates?page_size=200')).items.find((e) => e.name === name)
@@ -29,7 +28,7 @@ test('every mismatch gets the same words and reaches the community, and a slip c
     await someone.page.locator('.digits:visible').tap()
     await someone.page.locator('.shield').waitFor({ state: 'detached' })
     for (const key of digits) await someone.page.locator('.keypad:visible').getByText(key).tap()
-    await someone.page.screenshot({ path: pictures + '02c-keypad.png' })
+    await savePicture(someone.page, '02c-keypad')
     await someone.tap('同意告知，核对')
   }
   const answers = new Set()
@@ -70,5 +69,5 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   assert.equal(await p.page.getByText('链接里的话').count(), 0, 'an address puts no words on the screen')
   await desk.goto(`${BASE}/office/#/bindings`)
   await desk.getByText('名册无证件号码').last().scrollIntoViewIfNeeded()
-  await desk.screenshot({ path: pictures + 'office-binding-no-number.png' })
+  await savePicture(desk, 'office-binding-no-number')
 })

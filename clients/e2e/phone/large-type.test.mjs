@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { makeEstate } from '../office/tasks.mjs'
+import { savePicture } from '../pictures.mjs'
 import { hiddenAnswers, hiddenButtons, hiddenQuestion, measure, setWechatType, typeSizes } from './measure.mjs'
 import * as made from './renewal-world.mjs'
 import { office, phone } from './world.mjs'
@@ -33,8 +34,7 @@ async function openLiftBallot(t) {
   return p
 }
 
-const keepPicture = (p, name) =>
-  p.page.screenshot({ path: new URL(`../pictures/${name}.png`, import.meta.url).pathname })
+const keepPicture = (p, name) => savePicture(p.page, name)
 
 test("a lift's question, cost and answers are in sight, 大字 adds nothing, and three taps vote", async (t) => {
   const p = await openLiftBallot(t)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { savePicture } from '../pictures.mjs'
 import { makePerson, openMotion, phone } from './world.mjs'
 
 const onPaper = '用纸质票也能投'
@@ -36,7 +37,7 @@ test('a later page that fails to load says so; going back and opening it again b
   await p.go(door)
   await p.tap('看方案全文')
   await p.sees(onPaper)
-  await p.page.screenshot({ path: new URL('../pictures/16f-unopened.png', import.meta.url).pathname })
+  await savePicture(p.page, '16f-unopened')
   await p.page.goBack()
   await gone()
   await p.tap('看方案全文')

@@ -1,18 +1,16 @@
 // The phone stores its receipt and finds its ballot in the signed result; an owner asks for the bundle.
 import assert from 'node:assert/strict'
-import { mkdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { savePicture } from '../pictures.mjs'
 import { measure } from './measure.mjs'
 import { newVote, seal, verifyReceipt } from './receipts.mjs'
 import { ask, BASE, bind, makePerson, ownerBound, phone } from './world.mjs'
 
-const pictures = new URL('../pictures/', import.meta.url).pathname
-mkdirSync(pictures, { recursive: true })
-
 async function look(p, name) {
   await p.settled()
   assert.deepEqual(await p.page.evaluate(measure, { large: false }), [], name)
-  await p.page.screenshot({ path: pictures + name + '.png', fullPage: true })
+  await savePicture(p.page, name, { fullPage: true })
 }
 
 async function vote(p, choice) {
@@ -150,7 +148,7 @@ test('an owner asks for the bundle, the street grants it, and it is saved', asyn
   await desk.getByText('核验材料申请待答复').first().waitFor()
   await desk.goto(`${BASE}/office/#/motions/${motion}`)
   await desk.getByText('想和邻居一起再数一遍').waitFor()
-  await desk.screenshot({ path: pictures + 'office-evidence-request.png', fullPage: true })
+  await savePicture(desk, 'office-evidence-request', { fullPage: true })
   await desk.getByRole('button', { name: '同意提供' }).click()
   await desk.getByRole('button', { name: '确定提供' }).click()
   await desk.getByText('已同意提供').waitFor()
@@ -166,7 +164,7 @@ test('an owner asks for the bundle, the street grants it, and it is saved', asyn
   await desk.getByRole('dialog').getByLabel('结果').selectOption('refused')
   await desk.getByLabel('答复内容').fill('请到街道当面核对')
   await desk.getByLabel('更正原因').fill('点错了')
-  await desk.screenshot({ path: pictures + 'office-evidence-corrected.png' })
+  await savePicture(desk, 'office-evidence-corrected')
   await desk.getByRole('button', { name: '保存更正' }).click()
   await desk.getByText(/不予提供（.*请到街道当面核对/).waitFor()
   await p.revisit('inbox/index')

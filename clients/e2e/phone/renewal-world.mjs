@@ -1,9 +1,10 @@
 // People, lifts and papers for the pages of the renewal, made through the office's calls.
 import { readFileSync } from 'node:fs'
+import { dayAhead } from '../dates.mjs'
 import { makeEstate } from '../office/tasks.mjs'
 import { api, ask, bind, freeVoter, makePerson, office, openMotion, ownerBound } from './world.mjs'
 
-export const dayAhead = (days) => new Date(Date.now() + (8 + 24 * days) * 3_600_000).toISOString().slice(0, 10)
+export { dayAhead }
 export const asClerk = async (method, path, body) => ask(method, '/staff' + path, body, await office())
 const listOf = async (path) => (await asClerk('GET', path)).items
 

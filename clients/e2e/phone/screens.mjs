@@ -1,4 +1,5 @@
 // Every screen with something on it: who holds the phone, where it is, and what is done there.
+import { dayAhead } from '../dates.mjs'
 import { newAssembly } from './assemblies.mjs'
 import {
   answeredCase, ask, castByChild, colleague, formMotion, likeCase, makePerson, neighbour, office, openMotion, ownerBound, paperDiffers, rollUnderCheck,
@@ -73,7 +74,7 @@ export async function allScreens() {
   const [payer, signer] = [await neighbour(), await neighbour()]
   const { plan } = payer
   const account = { holder: '供电局家属院1栋1单元共管户', bank: '某某银行金沙支行', number: '6200000000000001' }
-  const due_on = new Date(Date.now() + 20 * 86_400_000).toISOString().slice(0, 10)
+  const due_on = dayAhead(20)
   const agreement = `/lift-plans/${plan.id}/agreement/${signer.home.property_id}`
   await ask('PUT', agreement, { accept: true, agreement_version: 1 }, signer.token)
   const { waiting } = await ask('PUT', `/staff/ledger/account?purpose_type=lift&purpose_id=${plan.id}`, { account, due_on }, staff)

@@ -1,8 +1,8 @@
-// Every screen, measured on a small phone, on a usual one, and in large type, and heard; its picture is kept to be looked at.
+// Every screen, measured on a small phone, on a usual one, and in large type, and heard.
 import assert from 'node:assert/strict'
-import { mkdirSync } from 'node:fs'
 import { test } from 'node:test'
 import { tooManyCalls } from '../calls.mjs'
+import { savePicture } from '../pictures.mjs'
 import { assemblyScreens } from './assembly-screens.mjs'
 import { hiddenAnswers, hiddenButtons, hiddenQuestion, measure, misread, setWechatType, typeSizes } from './measure.mjs'
 import { renewalScreens } from './renewal-screens.mjs'
@@ -10,8 +10,6 @@ import { allScreens } from './screens.mjs'
 import { voteNewsScreens } from './vote-news.mjs'
 import { phone } from './world.mjs'
 
-const pictures = new URL('../pictures/', import.meta.url).pathname
-mkdirSync(pictures, { recursive: true })
 const [small, usual] = [{ width: 360, height: 640 }, { width: 390, height: 844 }]
 const inWechat = { width: 360, height: 568 } // what WeChat's browser leaves of the small phone
 const sizes = [
@@ -56,7 +54,7 @@ for (const [openid, list] of Object.entries({ ...(await allScreens()), ...(await
           for (const [words, px] of new Map(await p.page.evaluate(typeSizes)))
             if (px > largeType.get(words)) found.push(`enlarged twice: ${words}`)
         const style = size === usual ? '.foot { position: static !important }' : ''
-        if (size !== small) await p.page.screenshot({ path: `${pictures}${screen}-${name}.png`, fullPage: size === usual, style })
+        if (size !== small) await savePicture(p.page, `${screen}-${name}`, { fullPage: size === usual, style })
         found.push(...(await p.page.evaluate(hiddenButtons, { choosing: android })))
         faults.push(...found.map((f) => `${screen}, ${name}: ${f}`))
       }

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from '../office/desk.mjs'
+import { savePicture } from '../pictures.mjs'
 import { scanCheckCode } from './check-code.mjs'
 import { makePerson, phone } from './world.mjs'
 
 const at = deskOf('admin')
-const pictures = new URL('../pictures/', import.meta.url).pathname
 const userAgent = 'Mozilla/5.0 (Linux; Android 10; ELS-AN00 Build/HUAWEIELS; wv) Mobile MicroMessenger/8.0.50.2701'
 
 test('somebody without a home scans the code; failures reach the console, and then all seven pass', async (t) => {
@@ -20,8 +20,8 @@ test('somebody without a home scans the code; failures reach the console, and th
   await p.page.goto(await scanCheckCode(page))
   for (const words of ['登录：未通过', '同一个 AppID', '核对签名：通过', '录音：未检测', '微信 8.0.50'])
     await bothSee(words)
-  await card.screenshot({ path: pictures + 'selfcheck-console.png' })
-  await p.page.screenshot({ path: pictures + 'selfcheck-failed.png', fullPage: true })
+  await savePicture(card, 'selfcheck-console')
+  await savePicture(p.page, 'selfcheck-failed', { fullPage: true })
 
   await p.page.unrouteAll()
   await p.page.route('**/phone-check/picture?*', (route) => route.abort())
@@ -47,7 +47,7 @@ test('somebody without a home scans the code; failures reach the console, and th
   await p.tap(/^\s*允许\s*$/)
   await p.sees('通过了7项')
   await row.getByText('：通过').nth(6).waitFor()
-  await p.page.screenshot({ path: pictures + 'selfcheck-passed.png', fullPage: true })
+  await savePicture(p.page, 'selfcheck-passed', { fullPage: true })
 })
 
 test('three kinds of script error reach the console as text, without the person, and are cleared', async (t) => {
@@ -71,7 +71,7 @@ test('three kinds of script error reach the console as text, without the person,
   const card = page.getByRole('region', { name: '居民端错误' })
   for (const words of ['Error: <b>bad</b> *', 'RangeError: Invalid array length', '页面错误 pages/home/index'])
     await card.getByText(words).first().waitFor()
-  await card.screenshot({ path: pictures + 'selfcheck-errors.png' })
+  await savePicture(card, 'selfcheck-errors')
   await click('清空')
   await send('清空')
   await card.getByText('<b>bad</b>').waitFor({ state: 'detached' })

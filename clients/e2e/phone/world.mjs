@@ -1,5 +1,6 @@
 // People and homes of the demo, as the journeys of the phone need them.
 import { after } from 'node:test'
+import { dayAhead } from '../dates.mjs'
 
 export const BASE = process.env.BASE
 export const api = BASE + '/api/v1'
@@ -134,8 +135,7 @@ export async function rollUnderCheck(motion) {
 
 /** paperDiffers enters a paper against what somebody has voted on the phone. */
 export async function paperDiffers(motion, voter) {
-  const signed_on = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
-  const paper = { channel: 'paper', choice: 'oppose', signed_on, reason: '重新填写' } // some doors of the demo have a spoiled one
+  const paper = { channel: 'paper', choice: 'oppose', signed_on: dayAhead(0), reason: '重新填写' } // some doors of the demo have a spoiled one
   await ask('PUT', `/staff/motions/${motion.id}/ballots/${voter.voter_id}`, paper, await office())
   return ask('POST', `/staff/motions/${motion.id}/ballots/${voter.voter_id}/confirm`, {}, await office('community'))
 }

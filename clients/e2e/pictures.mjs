@@ -1,0 +1,7 @@
+// Screenshots for people to look at. No check reads them, so they are taken only with GONGDI_PICTURES=1.
+const folder = new URL('pictures/', import.meta.url).pathname
+
+/** Saves a page or a part of one as pictures/NAME.png; the options are those of Playwright's `screenshot`. */
+export async function savePicture(pageOrLocator, name, options = {}) {
+  if (process.env.GONGDI_PICTURES) await pageOrLocator.screenshot({ ...options, path: `${folder}${name}.png` })
+}
