@@ -1,43 +1,192 @@
-// run.mjs FOLDER…: runs the browser journeys of each folder against a demo of its own, on a free port.
-// GONGDI names a built program; without it `go run` builds one. BASE names a demo that runs already.
-import { spawn } from 'node:child_process'
+// run.mjs FOLDER-OR-FILE…: runs journeys in one pool of workers, and prints each file's output and time.
+// Files of one folder share a demo in batches, in alphabetical order; so a file must pass on a fresh demo, and after
+// any of those before it in its folder.
+//
+// GONGDI           a built program; without it one is built
+// GONGDI_WORKERS   how many files run at once; by default one more than there are cores, as files also wait
+// GONGDI_PICTURES  1 saves screenshots in pictures/
+// BASE             a demo that runs already; all files then use it, one at a time
+// WEAPP            a built mini-program; without it the one that `gongdi miniprogram` writes
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readdirSync } from 'node:fs'
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { availableParallelism, tmpdir } from 'node:os'
+import { dirname, join, relative, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { dayAhead, untilMidnight } from './dates.mjs'
+import { costOf, fileOf, here, journeys, totalCostOf } from './journeys.mjs'
 
-const folders = process.argv.slice(2)
-if (folders.length === 0) throw new Error('usage: node run.mjs FOLDER…')
-const root = new URL('../..', import.meta.url).pathname
-let demo
+const BATCH_FILES = 14 // they share a demo, because seeding one takes 7 to 10 processor seconds
+const ALONE_FROM = 90 // processor seconds from which a file is a batch of its own
+const DEMO_TIMEOUT = 5 * 60_000
+const FILE_TIMEOUT = 30 * 60_000
+const BEFORE_MIDNIGHT = 2 * 60_000
 
-async function start() {
-  const [program, ...first] = process.env.GONGDI ? [process.env.GONGDI] : ['go', 'run', '.']
-  demo = spawn(program, [...first, 'demo', '--sms-any-hour', '--listen', '127.0.0.1:0'], { cwd: root, detached: true, stdio: ['ignore', 'pipe', 'inherit'] })
-  let said = ''
-  for await (const part of demo.stdout) {
-    said += part
-    if (said.includes('Seeded at')) return said.match(/^\s*API\s+(\S+)/m)[1]
+const root = join(here, '../..')
+const env = { ...process.env }
+const withoutDemo = ['office/hold', 'weapp/smoke'].map(fileOf)
+const needsDemo = (file) => !/^(install|webkit)\//.test(file) && !withoutDemo.includes(file)
+
+/** Returns the files that a folder or file names, either below clients/e2e or from the current folder. */
+function findFiles(name) {
+  const paths = [here, '.'].map((from) => relative(here, resolve(from, name)))
+  const files = journeys.filter((file) => paths.includes(file) || paths.includes(dirname(file)))
+  if (files.length === 0) throw new Error(`no journeys in ${name}`)
+  return files
+}
+
+/** Splits sorted files into batches, the longest first. The same files give the same batches on every machine. */
+function makeBatches(files) {
+  const limit = Math.min(BATCH_FILES, files.length / 3) // a short run still fills the workers
+  const batches = []
+  let open = []
+  for (const file of files) {
+    if (!needsDemo(file) || costOf(file) >= ALONE_FROM) {
+      batches.push([file])
+    } else if (open.length > 0 && dirname(open[0]) === dirname(file) && open.length < limit) {
+      open.push(file)
+    } else {
+      open = [file]
+      batches.push(open)
+    }
   }
-  throw new Error('the demo did not start:\n' + said)
+  return batches.sort((a, b) => totalCostOf(b) - totalCostOf(a))
 }
 
-// The demo has a process group of its own, so a signal to this one does not reach it.
-function stop() {
-  if (demo?.exitCode === null) process.kill(-demo.pid, 'SIGINT')
-  demo = undefined
-}
-process.on('exit', stop)
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
+// Each child has a process group of its own, so that whatever it starts can be stopped with it.
+const children = new Set()
 
-let failed = 0
-for (const folder of folders) {
-  const files = readdirSync(new URL(folder, import.meta.url)).filter((name) => name.endsWith('.test.mjs'))
-  if (files.length === 0) throw new Error(`no journeys in ${folder}`)
-  const BASE = process.env.BASE ?? (await start())
-  const tests = spawn('node', ['--test', '--test-concurrency=1', ...files.map((name) => `${folder}/${name}`)], {
-    cwd: new URL('.', import.meta.url).pathname, env: { ...process.env, BASE }, stdio: 'inherit',
-  })
-  const [code] = await once(tests, 'exit')
-  stop()
-  failed ||= code ?? 1
+function start(program, args, options) {
+  const child = spawn(program, args, { ...options, detached: true })
+  children.add(child)
+  return child.on('exit', () => children.delete(child))
 }
-process.exit(failed)
+
+function stop(child, signal = 'SIGTERM') {
+  if (child.pid && children.has(child)) process.kill(-child.pid, signal)
+}
+
+/** Returns the address of a starting demo, when it has seeded everything. */
+async function waitForDemo(demo) {
+  let printed = ''
+  for await (const part of demo.stdout) {
+    printed += part
+    if (printed.includes('Seeded at')) break
+  }
+  if (!printed.includes('Seeded at')) throw new Error(`the demo did not start:\n${printed}`)
+  const base = printed.match(/^\s*API\s+(\S+)/m)[1]
+
+  // It adds a past year while it serves, and ends with the second version of last month's assessment.
+  const [, username, password] = printed.match(/^\s*street\s+(\S+)\s+(\S+)/m)
+  const headers = { 'Content-Type': 'application/json' }
+  const call = (method, path, body) =>
+    fetch(`${base}/api/v1/staff${path}`, { method, headers, body: JSON.stringify(body) })
+  headers.Authorization = 'Bearer ' + (await (await call('POST', '/session', { username, password })).json()).token
+  const lastMonth = dayAhead(-Number(dayAhead(0).slice(8))).slice(0, 7)
+  for (;;) {
+    const answer = await call('GET', `/assessments/${lastMonth}?version=2`)
+    const text = await answer.text()
+    if (answer.ok) break
+    if (answer.status !== 404) throw new Error(`the demo has no assessment: ${answer.status} ${text}`)
+    await sleep(250)
+  }
+  await call('DELETE', '/session')
+  return base
+}
+
+/** Journeys compare with today's date, so none starts just before Shanghai's midnight. */
+async function avoidMidnight() {
+  if (untilMidnight() < BEFORE_MIDNIGHT) await sleep(untilMidnight() + 1000)
+}
+
+async function runFile(file, base) {
+  await avoidMidnight()
+  const log = join(work, file.replace('/', '-') + '.log')
+  const output = openSync(log, 'w')
+  const started = performance.now()
+  const options = { cwd: here, env: { ...env, BASE: base }, stdio: ['ignore', output, output] }
+  const child = start(process.execPath, ['--test-reporter=spec', file], options)
+  const timer = setTimeout(() => stop(child, 'SIGKILL'), FILE_TIMEOUT)
+  const [code, signal] = await once(child, 'exit')
+  clearTimeout(timer)
+  closeSync(output)
+  results.set(file, { passed: code === 0, seconds: (performance.now() - started) / 1000 })
+  console.log(`\n-- ${file}${code === 0 ? '' : ` FAILED (${signal ?? code})`}\n${readFileSync(log, 'utf8').trimEnd()}`)
+}
+
+async function runBatch(batch) {
+  let base = env.BASE
+  let demo
+  try {
+    if (!base && needsDemo(batch[0])) {
+      await avoidMidnight()
+      const args = ['demo', '--sms-any-hour', '--listen', '127.0.0.1:0']
+      demo = start(env.GONGDI, args, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] })
+      const timer = setTimeout(() => stop(demo), DEMO_TIMEOUT)
+      base = await waitForDemo(demo).finally(() => clearTimeout(timer))
+    }
+    for (const file of batch) await runFile(file, base)
+  } catch (error) {
+    console.error(`\n-- ${batch.join(' ')} FAILED\n`, error)
+  } finally {
+    if (demo) stop(demo)
+  }
+}
+
+function unpackMiniProgram() {
+  const Zip = createRequire(join(root, 'clients/resident/'))('adm-zip')
+  const zip = join(work, 'weapp.zip')
+  env.VITE_GONGDI_URL = 'https://gongdi.example.cn'
+  env.WEAPP = join(work, 'weapp')
+  execFileSync(env.GONGDI, ['miniprogram', zip, '--appid', 'wx0123456789abcdef', '--url', env.VITE_GONGDI_URL])
+  new Zip(zip).extractAllTo(env.WEAPP)
+}
+
+function printTimes(files) {
+  const secondsOf = (file) => results.get(file)?.seconds ?? 0
+  const print = (seconds, name) => console.log(`${seconds.toFixed(0).padStart(5)} s  ${name}`)
+  console.log()
+  for (const file of [...files].sort((a, b) => secondsOf(b) - secondsOf(a))) print(secondsOf(file), file)
+  console.log()
+  for (const folder of new Set(files.map(dirname))) {
+    const seconds = files.filter((file) => dirname(file) === folder).reduce((sum, file) => sum + secondsOf(file), 0)
+    print(seconds, folder)
+  }
+  print(process.uptime(), 'from start to end')
+}
+
+const files = [...new Set(process.argv.slice(2).flatMap(findFiles))].sort()
+if (files.length === 0) throw new Error('usage: node run.mjs FOLDER-OR-FILE…')
+const workers = env.BASE ? 1 : Number(env.GONGDI_WORKERS ?? availableParallelism() + 1)
+if (!(workers >= 1)) throw new Error('GONGDI_WORKERS must be a positive number')
+
+const results = new Map()
+const work = mkdtempSync(join(tmpdir(), 'gongdi-journeys-'))
+process.on('exit', () => {
+  for (const child of children) stop(child)
+  rmSync(work, { recursive: true })
+})
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
+
+if (!env.GONGDI) {
+  env.GONGDI = join(work, 'gongdi')
+  execFileSync('go', ['build', '-o', env.GONGDI, '.'], { cwd: root, stdio: 'inherit' })
+}
+if (env.WEAPP) env.WEAPP = resolve(env.WEAPP)
+else if (files.some((file) => dirname(file) === 'weapp')) unpackMiniProgram()
+
+const queue = env.BASE ? [files] : makeBatches(files)
+const batches = [...queue]
+async function runQueue() {
+  while (queue.length > 0) await runBatch(queue.shift())
+}
+await Promise.all(Array.from({ length: workers }, runQueue))
+
+printTimes(files)
+for (const file of files.filter((file) => !results.get(file)?.passed)) {
+  const batch = batches.find((batch) => batch.includes(file))
+  const earlier = batch.slice(0, batch.indexOf(file))
+  console.log(`FAILED ${file}${earlier.length > 0 ? `, on one demo after ${earlier.join(' ')}` : ''}`)
+  process.exitCode = 1
+}
