@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -184,10 +183,7 @@ type victim struct {
 
 func (v *victim) start() {
 	v.t.Helper()
-	listener, err := (&net.ListenConfig{}).Listen(v.t.Context(), "tcp", "127.0.0.1:0")
-	apitest.Check(v.t, err)
-	address := listener.Addr().String()
-	apitest.Check(v.t, listener.Close())
+	address := findFreeAddress(v.t)
 	v.url = "http://" + address
 	v.process = exec.CommandContext(v.t.Context(), v.binary, "serve")
 	v.process.Env = append(os.Environ(), "GONGDI_LISTEN="+address, "GONGDI_DATABASE="+v.database, "GONGDI_RATE_LIMIT=0",

@@ -1,12 +1,14 @@
 package journey
 
 import (
+	"fmt"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -89,11 +91,22 @@ func (p *program) wantExit(code int, text string) {
 	}
 }
 
+var portsTried atomic.Int64
+
+// findFreeAddress returns a port below those that the kernel hands out, so that no parallel test's
+// server or connection takes it before the program does.
 func findFreeAddress(t *testing.T) string {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	apitest.Check(t, err)
-	defer listener.Close()
-	return listener.Addr().String()
+	t.Helper()
+	const first, count = 12000, 8000
+	for range count {
+		address := fmt.Sprint("127.0.0.1:", first+(int64(os.Getpid())*1000+portsTried.Add(1))%count)
+		if listener, err := net.Listen("tcp", address); err == nil {
+			apitest.Check(t, listener.Close())
+			return address
+		}
+	}
+	t.Fatal("no port is free")
+	return ""
 }
 
 func skipUnlessInstalled(t *testing.T, name string) {
