@@ -429,6 +429,6 @@ type SchemeWishBody struct {
 func SchemeWish(p schemes.Proposal) SchemeWishBody {
 	return SchemeWishBody{
 		Code: p.Code, Name: p.Name, Part: p.Part, Class: p.ClassCode, ClassName: p.ClassName, Unit: p.Unit,
-		Underground: p.Underground, Safety: p.Safety, Cases: p.Cases, Wish: api.Maybe[opinion.Wish]{p.Wish},
+		Underground: p.Underground, Safety: p.Safety, Cases: p.Cases, Wish: api.Maybe[opinion.Wish]{Value: p.Wish},
 	}
 }

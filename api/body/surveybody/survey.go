@@ -44,8 +44,8 @@ type SurveyBody struct {
 // Survey shows a survey at an instant.
 func Survey(v *model.Survey, now time.Time) SurveyBody {
 	return SurveyBody{
-		ID: v.ID, Title: v.Title, Intro: v.Intro, Audience: noticebody.AudienceBody{v.AudienceType, v.AudienceID,
-			v.AudienceLabel}, Unit: v.Unit,
+		ID: v.ID, Title: v.Title, Intro: v.Intro, Unit: v.Unit,
+		Audience:  noticebody.AudienceBody{Type: v.AudienceType, ID: v.AudienceID, Label: v.AudienceLabel},
 		Anonymous: v.Anonymous, FairlyCounts: v.FairlyCounts, OpensAt: v.OpensAt, ClosesAt: v.ClosesAt,
 		Status:  v.StatusAt(now),
 		Version: v.Version, FollowsID: v.FollowsID, MotionID: v.MotionID, ResultsOpen: v.Open,

@@ -18,7 +18,7 @@ type mailingsBody struct {
 }
 
 func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
-	_ *SpreadPath) (*api.Body[mailingsBody], error) {
+	_ *Path) (*api.Body[mailingsBody], error) {
 	mailings, err := h.Voting.ReadMailings(ctx, m)
 	if err != nil {
 		return nil, err
@@ -28,8 +28,8 @@ func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
 
 // splitOneMessage returns the handler for a thing that has one message.
 func splitOneMessage[T any](h *handlers, read func(context.Context, model.Caller, T) (*messages.Mailing, error),
-) func(context.Context, T, *SpreadPath) (*api.Body[mailingsBody], error) {
-	return func(ctx context.Context, thing T, _ *SpreadPath) (*api.Body[mailingsBody], error) {
+) func(context.Context, T, *Path) (*api.Body[mailingsBody], error) {
+	return func(ctx context.Context, thing T, _ *Path) (*api.Body[mailingsBody], error) {
 		mailing, err := read(ctx, api.Caller(ctx), thing)
 		if err != nil {
 			return nil, err

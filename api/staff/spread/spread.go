@@ -23,7 +23,7 @@ type spread[T any] struct {
 	load      api.Loader[T]
 	doorText  func(context.Context, T) (doorcode.DoorText, error)
 	toRemind  func(ctx context.Context, thing T, of registry.DoorFilter) ([]document.Reminder, int64, error)
-	messages  func(context.Context, T, *SpreadPath) (*api.Body[mailingsBody], error)
+	messages  func(context.Context, T, *Path) (*api.Body[mailingsBody], error)
 }
 
 type handlers struct{ Services }
@@ -80,8 +80,8 @@ func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
 		"households by how its messages reached them", s.right)), s.messages)
 }
 
-// SpreadPath names what word is spread of.
-type SpreadPath struct {
+// Path names what word is spread of.
+type Path struct {
 	ID string `path:"id"`
 }
 
@@ -95,8 +95,8 @@ type kitBody struct {
 	Scene string `json:"scene"`
 }
 
-func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *SpreadPath) (*api.Body[kitBody], error) {
-	return func(ctx context.Context, thing T, _ *SpreadPath) (*api.Body[kitBody], error) {
+func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Path) (*api.Body[kitBody], error) {
+	return func(ctx context.Context, thing T, _ *Path) (*api.Body[kitBody], error) {
 		w, err := s.doorText(ctx, thing)
 		if err != nil {
 			return nil, err
@@ -109,8 +109,8 @@ func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Sp
 	}
 }
 
-func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *SpreadPath) (*api.File, error) {
-	return func(ctx context.Context, thing T, in *SpreadPath) (*api.File, error) {
+func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *Path) (*api.File, error) {
+	return func(ctx context.Context, thing T, in *Path) (*api.File, error) {
 		w, err := s.doorText(ctx, thing)
 		if err != nil {
 			return nil, err
@@ -129,7 +129,7 @@ type reminderBody struct {
 }
 
 func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
-	SpreadPath
+	Path
 	api.Page
 	staff.SpreadDoors
 }) (*api.Body[api.List[reminderBody]], error) {
@@ -141,7 +141,7 @@ func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
 }
 
 type reminderBookIn struct {
-	SpreadPath
+	Path
 	staff.SpreadDoors
 }
 
