@@ -64,21 +64,30 @@ func (t *groupCommit) joinShared(ctx context.Context, gone func() error,
 	}
 	s = t.open
 	s.writers++
-	// Also when fn panics: the others of this transaction wait for its end, and
-	// then work again.
-	intact := false
-	defer func() {
-		if !intact || t.waiting.Load() == 0 || s.writers >= maxWriters {
-			t.open = nil
-			s.finishMember(intact)
-		}
-	}()
 	if err := gone(); err != nil {
-		intact = true
+		t.leaveShared(true)
 		return s, err
 	}
+	intact := false
+	panicking := true
+	defer func() {
+		if panicking { // only this writer's work is undone
+			intact = s.rollbackToSavepoint(ctx) == nil
+		}
+		t.leaveShared(intact)
+	}()
 	intact, err = s.runInSavepoint(ctx, fn)
+	panicking = false
 	return s, err
+}
+
+// leaveShared ends the open transaction, unless it is intact and another writer waits to join it.
+func (t *groupCommit) leaveShared(intact bool) {
+	s := t.open
+	if !intact || t.waiting.Load() == 0 || s.writers >= maxWriters {
+		t.open = nil
+		s.finishMember(intact)
+	}
 }
 
 func (t *groupCommit) beginShared(ctx context.Context) (*sharedTx, error) {
