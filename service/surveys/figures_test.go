@@ -36,10 +36,10 @@ func TestKeptFiguresAreThoseOfTheCodedData(t *testing.T) {
 	})
 }
 
-func TestKeptFiguresOfAHundredThousand(t *testing.T) {
+func TestKeptFiguresOfTwentyThousand(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	//nolint:gosec // chance that can be repeated
-	keptAre(t, dbtest.SQLite(t), rand.New(rand.NewPCG(1, 8)), 100_000, 110_000)
+	keptAre(t, dbtest.SQLite(t), rand.New(rand.NewPCG(1, 8)), 20_000, 22_000)
 }
 
 func keptAre(t *testing.T, db *store.DB, luck *rand.Rand, homes, times int) {

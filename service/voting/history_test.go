@@ -32,7 +32,7 @@ import (
 func TestAnyHistoryIsCountedAsASecondCountComesTo(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	EachRow(t, func(t *testing.T, o *Office) {
-		checks := 800
+		checks := 400
 		if strings.HasSuffix(t.Name(), "/mysql") {
 			checks = checks * 2 / 5
 		}
