@@ -1,0 +1,15 @@
+// What stands under 打印 and 更多 in a page's head, and under 更多 in the main menu.
+
+/** Opens 打印 or 更多 in the page's head, and returns the list of its entries. */
+export async function openMenu(page, menu) {
+  const toggle = page.locator('main .menu-button > button').filter({ hasText: menu }).first()
+  if ((await toggle.getAttribute('aria-expanded')) !== 'true') await toggle.click()
+  return page.locator('main .menu-button > .entries.open')
+}
+
+/** Presses the button or link of that name under 打印 or 更多. */
+export async function choose(page, menu, name) {
+  const entries = await openMenu(page, menu)
+  const named = { name, exact: true }
+  await entries.getByRole('button', named).or(entries.getByRole('link', named)).click()
+}
