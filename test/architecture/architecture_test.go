@@ -27,6 +27,7 @@ import (
 // below its own. One that is not listed is in the layer of the folder that holds it.
 var layers = [][]string{
 	{"model/quantity"},
+	{"model/rule/way"},
 	{"model/rule", "model/rule/vote", "model/rule/roster", "model/rule/share", "model/rule/term", "model/rule/complaint",
 		"model/rule/opinion", "model/rule/scheme", "model/rule/project", "model/rule/assess", "model/rule/committee"},
 	{"model/rule/settle", "model/rule/collect"},
@@ -137,7 +138,8 @@ func TestImportsPointDownOnly(t *testing.T) {
 			if layerOf(below) >= layerOf(pkg) {
 				t.Errorf("%s must not import %s", pkg, below)
 			}
-			if strings.HasPrefix(pkg, "model/rule/") && below != "model/quantity" && below != "model/rule/share" {
+			shared := []string{"model/quantity", "model/rule/share", "model/rule/way"}
+			if strings.HasPrefix(pkg, "model/rule/") && !slices.Contains(shared, below) {
 				t.Errorf("%s is pure and must not import %s", pkg, below)
 			}
 		}

@@ -11,6 +11,7 @@ import NewPassword from './session/NewPassword.vue'
 import SideMenu from './parts/SideMenu.vue'
 import BackupWarning from './system/BackupWarning.vue'
 import SponsorLine from './system/SponsorLine.vue'
+import ErrandBar from './way/ErrandBar.vue'
 
 const GridPage = defineAsyncComponent(() => import('./grid/GridPage.vue')) // on the phone, in the stairwell
 const StaleDialog = defineAsyncComponent(() => import('./drafts/StaleDialog.vue'))
@@ -46,6 +47,7 @@ onErrorCaptured((error) => {
         <p v-if="unanswered.size" class="told" role="status">部分内容加载失败，正在重试。您填写的内容还在。</p>
         <BackupWarning v-if="session.member.rights.includes('backup_warning.read')" :may-manage="session.member.rights.includes('system.manage')" />
         <UnsavedHints />
+        <ErrandBar />
         <RouterView :key="`${$route.meta.stays ?? $route.path} ${pageTurn}`" />
         <SponsorLine />
       </main>

@@ -1,4 +1,5 @@
 import createClient from 'openapi-fetch'
+import { ref } from 'vue'
 import { sendVersioned } from '../drafts/versions'
 import type { components, paths } from './schema'
 import { Refusal, refusalOf, type Problem } from './refusal'
@@ -7,6 +8,9 @@ import { session, waitForLogIn } from './session'
 export type Schema = components['schemas']
 
 export const api = createClient<paths>({ baseUrl: location.origin, fetch: (request) => sendVersioned(request, send) })
+
+/** Counts the writes that succeeded. A query that reads it loads again after each. */
+export const writeCount = ref(0)
 
 const LOG_IN = '/api/v1/staff/session'
 
@@ -21,6 +25,7 @@ async function send(request: Request): Promise<Response> {
     answer = await fetch(withToken(again))
   }
   if (answer.status < 500) unanswered.delete(write)
+  if (write && answer.ok) writeCount.value++
   return answer
 }
 

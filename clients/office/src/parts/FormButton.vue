@@ -1,16 +1,18 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { onAskedForm } from '../way/errand'
 import FormDialog from './FormDialog.vue'
 
 // A button with the form that it opens; `open` is the moment to fill the form.
 defineOptions({ inheritAttrs: false })
-defineProps<{
+const props = defineProps<{
   words: string
   title?: string
   deed?: string
   run: () => Promise<unknown>
   keep?: object
   keepFor?: string
+  opensOn?: string // the address's do= that opens it
 }>()
 const emit = defineEmits<{ open: [] }>()
 const isOpen = ref(false)
@@ -19,6 +21,7 @@ function open() {
   emit('open')
   isOpen.value = true
 }
+if (props.opensOn) onAskedForm([props.opensOn], open)
 </script>
 
 <template>

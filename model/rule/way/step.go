@@ -1,0 +1,30 @@
+// Package way holds what estates and lifts share on their way through their stages: the next step (下一步), and the
+// steps of a vote. It is pure, reads no clock and forbids nothing.
+package way
+
+import "gongdi/model/quantity"
+
+// Role is the office whose task a step is.
+type Role string
+
+// The roles, spelled as those of accounts.
+const (
+	Community Role = "community"
+	Street    Role = "street"
+)
+
+// Step is the one thing to do next.
+type Step struct {
+	Code     string        `json:"code" example:"post_result"`
+	Title    string        `json:"title" example:"公示表决结果"`
+	Detail   string        `json:"detail" doc:"one or two sentences"`
+	Role     Role          `json:"role" enum:"community,street" doc:"whose task it is; the street can do a community's too"`
+	Waiting  bool          `json:"waiting" doc:"only time or residents can move it"`
+	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"the last day to do it, or to wait"`
+	TargetID string        `json:"target_id,omitempty" doc:"the vote, notice, scheme, project or other thing that it acts on"`
+	Button   string        `json:"button" doc:"the words of its button"`
+	Link     string        `json:"link" doc:"the console's address where it is done; do= names the form to open there"`
+}
+
+// IsFor reports whether an account of a role can do the step.
+func (s *Step) IsFor(role Role) bool { return role == s.Role || role == Street }

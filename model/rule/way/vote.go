@@ -1,0 +1,104 @@
+package way
+
+import "gongdi/model/quantity"
+
+// VoteState is how far a vote has come.
+type VoteState string
+
+// The states; the zero value is that there is no vote.
+const (
+	NoVote       VoteState = ""
+	Draft        VoteState = "draft"
+	Open         VoteState = "open" // also before it opens
+	Held         VoteState = "held"
+	Counting     VoteState = "counting"
+	Passed       VoteState = "passed"
+	Failed       VoteState = "failed"
+	Undetermined VoteState = "undetermined"
+	Cancelled    VoteState = "cancelled"
+	Annulled     VoteState = "annulled"
+	Replaced     VoteState = "replaced"
+)
+
+// Vote is what is stored about a vote, as far as its steps depend on it.
+type Vote struct {
+	ID         string // of the assembly, for one of its questions
+	Title      string
+	IsAssembly bool
+	State      VoteState
+
+	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
+
+	ResultPosted  bool   // a notice of its result is published
+	ResultDraftID string // the draft of such a notice
+}
+
+// IsRunning reports whether the vote is published and has not ended.
+func (v Vote) IsRunning() bool { return v.State == Open || v.State == Held || v.State == Counting }
+
+// Next returns the vote's own next step: publish_draft, collect_ballots, end_hold, count_and_seal or post_result.
+// It returns nil when the vote needs nothing more, whatever its outcome.
+func (v Vote) Next() *Step {
+	step := &Step{Role: Community, TargetID: v.ID, Link: "/motions/" + v.ID}
+	name := "“" + v.Title + "”"
+	switch v.State {
+	case Draft:
+		step.Code = "publish_draft"
+		step.Title = "发布表决"
+		step.Detail = name + "已起草，居民还看不到。"
+		step.Button = "打开表决草稿"
+		step.Link += "/draft"
+		if v.IsAssembly {
+			step.Link = "/assemblies/" + v.ID + "/draft"
+		}
+	case Open:
+		step.Code = "collect_ballots"
+		step.Title = "收集表决票"
+		step.Detail = name + v.OpensOn.Words() + "开始投票。不用手机的住户，请上门送纸质票。"
+		step.Button = "查看表决进度"
+		step.Waiting = true
+		step.DueOn = v.ClosesOn
+	case Held:
+		step.Code = "end_hold"
+		step.Title = "处理暂缓封存的表决"
+		step.Detail = name + "已暂缓封存，须决定继续、延期还是封存。"
+		step.Button = "去处理"
+		step.Role = Street
+	case Counting:
+		step.Code = "count_and_seal"
+		step.Title = "计票并封存"
+		step.Detail = name + "已截止。请录完纸质票后封存；计票期满，系统自动封存。"
+		step.Button = "去计票"
+		step.DueOn = v.CountUntil
+	case Passed, Failed, Undetermined:
+		return v.postResult()
+	default:
+		return nil
+	}
+	return step
+}
+
+var endWords = map[VoteState]string{Passed: "已通过", Failed: "没有通过", Undetermined: "结果待定", Cancelled: "已取消",
+	Annulled: "已撤销", Replaced: "已被新的决定取代"}
+
+// DescribeEnd says in a sentence how the vote ended.
+func (v Vote) DescribeEnd() string { return "“" + v.Title + "”" + endWords[v.State] + "。" }
+
+func (v Vote) postResult() *Step {
+	if v.ResultPosted {
+		return nil
+	}
+	step := &Step{Code: "post_result", Title: "公示表决结果", Detail: v.DescribeEnd() + "结果尚未向居民公示。",
+		Role: Community, TargetID: v.ID, Button: "起草结果公示", Link: "/notices/new?motion=" + v.ID}
+	if v.ResultDraftID != "" {
+		step.Button = "打开公示草稿"
+		step.Link = "/notices/" + v.ResultDraftID + "/draft"
+	}
+	return step
+}
+
+// AskAgain returns the step after a vote that failed, was cancelled or has ended; link is where the new one is drafted.
+func (v Vote) AskAgain(link string) *Step {
+	return &Step{Code: "ask_again", Title: "重新表决", Detail: v.DescribeEnd() + "可以先听取意见，再重新发起。",
+		Role: Community, TargetID: v.ID, Button: "重新发起表决", Link: link}
+}

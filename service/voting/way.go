@@ -1,0 +1,58 @@
+package voting
+
+import (
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/model/rule/way"
+	"gongdi/service/notices"
+)
+
+// NewWayVote returns the facts that a vote's next step depends on. The outcome is that of OutcomeOf or
+// Decision.OutcomeFor; results may also hold the notices of other votes.
+func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultNotice, now time.Time) way.Vote {
+	v := way.Vote{
+		ID: m.VoteID(), Title: m.Title, IsAssembly: m.IsAssembly() || m.AssemblyID != "", State: wayState(m, outcome, now),
+		OpensOn: quantity.DateOf(m.OpensAt), ClosesOn: lastDayBefore(m.ClosesAt), CountUntil: lastDayBefore(m.CountUntil),
+	}
+	if m.PublishedAt != nil {
+		v.PublishedOn = quantity.DateOf(*m.PublishedAt)
+	}
+	if m.SealedAt != nil {
+		v.SealedOn = quantity.DateOf(*m.SealedAt)
+	}
+	for _, n := range results {
+		switch {
+		case n.MotionID != v.ID && n.MotionID != m.ID:
+		case n.IsDraft:
+			v.ResultDraftID = n.ID
+		default:
+			v.ResultPosted = true
+		}
+	}
+	return v
+}
+
+// lastDayBefore returns the last day of a period whose end is not part of it.
+func lastDayBefore(end time.Time) quantity.Date { return quantity.DateOf(end.Add(-time.Millisecond)) }
+
+var sealedStates = map[Verdict]way.VoteState{VerdictPassed: way.Passed, VerdictNotPassed: way.Failed,
+	VerdictUndetermined: way.Undetermined, VerdictAnnulled: way.Annulled, VerdictReplaced: way.Replaced}
+
+func wayState(m *model.Motion, outcome vote.Outcome, now time.Time) way.VoteState {
+	switch status := m.StatusAt(now); {
+	case m.Stage == model.StageDraft:
+		return way.Draft
+	case m.Stage == model.StageCancelled:
+		return way.Cancelled
+	case m.Stage == model.StageSealed:
+		return sealedStates[VerdictOf(m.Stage, outcome)]
+	case m.HoldReason != "":
+		return way.Held
+	case status == model.StatusScheduled || status == model.StatusOpen:
+		return way.Open
+	}
+	return way.Counting
+}
