@@ -59,14 +59,6 @@ func (s *sheet) notes(lines []string) {
 	}
 }
 
-// needWith is needHeight for lines of small print and what stands under them.
-func (s *sheet) needWith(lines []string, height float64) {
-	for _, l := range lines {
-		height += s.noteHeight(l)
-	}
-	s.needHeight(height)
-}
-
 // noteHeight is what a note takes.
 func (s *sheet) noteHeight(text string) float64 {
 	return (smallLead + 1.5) * float64(len(s.newMeasure(smallSize, textWidth, 0).wrapText(s.printableText(text))))
@@ -83,7 +75,7 @@ func (s *sheet) drawSubheading(text string) {
 func (s *sheet) drawHead(text string, size float64) {
 	for _, l := range s.newMeasure(size, textWidth, 0).wrapText(s.printableText(text)) {
 		s.needHeight(24)
-		s.drawLine(left, s.y, 24, l.text, textStyle{size: size})
+		s.placeLine(left, 24, l.text, textStyle{size: size}, true)
 		s.y += 24
 	}
 	s.y += 3
@@ -136,7 +128,7 @@ func (s *sheet) drawLines(x float64, m measure, text string, lead float64) {
 			indent = m.indent
 		}
 		s.needHeight(lead)
-		s.drawLine(x+indent, s.y, lead, l.text, textStyle{size: size, spacing: letterSpacing(m, l, indent)})
+		s.placeLine(x+indent, lead, l.text, textStyle{size: size, spacing: letterSpacing(m, l, indent)}, starts)
 		s.y += lead
 		starts = l.ends
 	}
@@ -173,7 +165,7 @@ func (s *sheet) drawFacts(width float64, facts ...fact) {
 		}
 		lines := len(m.wrapText(s.printableText(f.value)))
 		s.needHeight(bodyLead * float64(min(lines, 3))) // a short one is not torn
-		s.drawLine(left, s.y, bodyLead, s.printableText(f.name)+"：", textStyle{size: bodySize})
+		s.placeLine(left, bodyLead, s.printableText(f.name)+"：", textStyle{size: bodySize}, true)
 		s.drawLines(left+column, m, f.value, bodyLead)
 	}
 }

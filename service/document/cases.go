@@ -90,7 +90,7 @@ func WriteMediation(w io.Writer, m MediationAgreement) error {
 	s.drawPlain("本协议自各方当事人签名、盖章或者按指印，人民调解员签名并加盖人民调解委员会印章之日起生效，对当事人具有法律约束力，当事人应当按照约定履行。")
 	s.drawNote("依据《中华人民共和国人民调解法》第二十九条、第三十一条。双方当事人认为有必要的，可以自协议生效之日起三十日内共同向人民法院申请司法确认（第三十三条）。")
 	s.skipHeight(bodyLead)
-	s.needHeight(3*signatureLead + sealHeight)
+	s.needClosing(3*signatureLead + sealHeight)
 	s.drawSignatures(fact{"当事人", ""}, fact{"当事人", ""}, fact{"人民调解员", ""})
 	s.drawSealPlace(m.Committee, dayText(m.HeldOn))
 	return s.writeFile(w)

@@ -28,6 +28,7 @@ const sealHeight = 119 + bodyLead/2
 // sign on. Without names the line stands alone.
 func (s *sheet) drawSignatures(signatories ...fact) {
 	const lead, line = signatureLead, 170.0
+	s.needClosing(min(lead*float64(len(signatories)), closingHeight))
 	for _, f := range signatories {
 		m := s.newMeasure(bodySize, textWidth-line-30, 0)
 		lines := m.wrapText(s.printableText(f.name + "：" + f.value))
@@ -45,9 +46,9 @@ func (s *sheet) drawSignatures(signatories ...fact) {
 	}
 }
 
-// requireHeight is needHeight for what cannot be divided: more than a page is refused.
+// requireHeight is needClosing for what cannot be divided: more than a page is refused.
 func (s *sheet) requireHeight(height float64) {
-	s.needHeight(height)
+	s.needClosing(height)
 	if s.heightLeft() < height {
 		s.keepError(errTooTall)
 	}
@@ -87,7 +88,7 @@ func (s *sheet) sealedHeight(words string) float64 { return s.noteHeight(words) 
 
 // endingSealed sets the last words of a paper, the seal with them.
 func (s *sheet) endingSealed(words, issuer, day string) {
-	s.needHeight(s.sealedHeight(words))
+	s.needClosing(s.sealedHeight(words))
 	s.drawNote(words)
 	s.drawSealPlace(issuer, day)
 }
@@ -122,7 +123,7 @@ func (s *sheet) tableAndEnd(t table, e ending) {
 }
 
 func (s *sheet) end(e ending) {
-	s.needHeight(s.endingHeight(e))
+	s.needClosing(s.endingHeight(e))
 	s.notes(e.words)
 	if e.sealed {
 		s.signedAndSealed(e.from.Unit, dayText(quantity.DateOf(e.from.At)), e.offices...)
@@ -172,6 +173,7 @@ func (s *sheet) drawBesideCode(draw square, caption string, body func(width floa
 	s.drawCentred(right-side/2, s.y+side+1, s.printableText(caption), textStyle{size: smallSize})
 	page, end := s.pages, s.y+side+2*smallLead
 	body(textWidth - side - 18)
+	s.flushLines() // they stay beside the code
 	if s.pages == page {
 		s.y = max(s.y, end)
 	}
@@ -183,6 +185,7 @@ func (s *sheet) newPictureSquare(of []byte) square {
 		return nil
 	}
 	return func(x, y, side float64) {
+		s.flushLines()
 		holder, err := gopdf.ImageHolderByBytes(of)
 		if err == nil {
 			err = s.pdf.ImageByHolder(holder, x, y, &gopdf.Rect{W: side, H: side})

@@ -186,11 +186,13 @@ func (s *sheet) drawFirstMeeting(f *Filing) {
 		s.drawParagraph(f.Minutes)
 	}
 	s.drawHeading("出席委员签名")
+	var members []fact
 	for _, m := range f.FirstMembers {
 		if !m.Alternate {
-			s.drawSignatures(fact{m.Office, m.Name})
+			members = append(members, fact{m.Office, m.Name})
 		}
 	}
+	s.drawSignatures(members...)
 }
 
 // PreparersNotice is the posted list of a preparatory group (筹备组成员名单公示).

@@ -100,7 +100,7 @@ func (s *sheet) drawTextTable(rows [][]string) {
 
 // drawNoticeEnd sets the code on the left, and the issuer and date over the seal's place on the right.
 func (s *sheet) drawNoticeEnd(p PosterText) {
-	s.needHeight(noticeCodeSide + 2*bodyLead)
+	s.needClosing(noticeCodeSide + 2*bodyLead)
 	y, centre := s.y+bodyLead/2, left+noticeCodeSide/2
 	if draw := s.newPictureSquare(p.Code); draw != nil {
 		draw(left, y, noticeCodeSide)

@@ -173,6 +173,7 @@ func (a *announcement) drawClosing() {
 		a.drawPlain("对结果有疑问的，请拨打咨询电话：" + a.r.Telephone + "。")
 	}
 	a.skipHeight(bodyLead)
+	a.needClosing(3*signatureLead + sealHeight)
 	a.drawSignatures(fact{"计票人", joinLabels(a.r.Tellers)}, fact{"监票人", joinLabels(a.r.Supervisors)}, fact{"召集人代表", ""})
 	a.drawSealPlace(a.r.Convener, dayText(a.r.Signed))
 }

@@ -100,6 +100,7 @@ type Result struct {
 	Kind     Kind
 	Subject  string // the item of art. 278, in Chinese; empty in a survey
 	Title    string
+	Question string // in one sentence, as on the ballot
 	Text     string // the question, whole
 	Estate   string
 	Scope    string // in words: 春晖小区2栋1单元

@@ -38,6 +38,7 @@ type sheet struct {
 	// continued draws the head of each further page of the present subdocument; nil for none.
 	continued func()
 	layout    *BallotLayout // nil unless a ballot is being measured
+	lastLines []flowLine    // of this page, placed and not yet drawn
 }
 
 // subdocument is a document of its own among several in one file, such as one
@@ -86,6 +87,7 @@ func replaceUnprintable(text string) string {
 }
 
 func (s *sheet) newPage() {
+	s.flushLines()
 	s.pdf.AddPage()
 	s.pages++
 	s.y = top
@@ -142,6 +144,7 @@ type textStyle struct {
 
 // drawLine sets one line whose box of the given height begins at x, y.
 func (s *sheet) drawLine(x, y, height float64, text string, k textStyle) {
+	s.flushLines()
 	baseline := y + height/2 + k.size*0.38
 	m := s.newMeasure(k.size, 0, 0)
 	for text != "" {
@@ -192,12 +195,14 @@ func (s *sheet) drawFrame(x, y, width, height, thickness float64) {
 }
 
 func (s *sheet) setPen(thickness float64, shade uint8) {
+	s.flushLines()
 	s.pdf.SetLineType("solid")
 	s.pdf.SetLineWidth(thickness)
 	s.pdf.SetStrokeColor(shade, shade, shade)
 }
 
 func (s *sheet) drawShade(x, y, width, height float64, shade uint8) {
+	s.flushLines()
 	s.pdf.SetFillColor(shade, shade, shade)
 	s.pdf.RectFromUpperLeftWithStyle(x, y, width, height, "F")
 }
@@ -212,6 +217,7 @@ func (s *sheet) keepError(err error) {
 // and writes the file.
 func (s *sheet) writeFile(w io.Writer) error {
 	s.noteMissing()
+	s.flushLines()
 	for page := 1; page <= s.pages; page++ {
 		s.keepError(s.pdf.SetPage(page))
 		s.drawFooter(page)

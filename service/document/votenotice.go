@@ -29,7 +29,6 @@ func VoteNotice(w io.Writer, r Result) error {
 	a.drawChoices()
 	a.howToVote()
 	a.roll()
-	a.needWith(r.fingerprints(), sealHeight)
 	a.notes(r.fingerprints())
 	a.drawSealPlace(r.Convener, dayText(quantity.DateOf(r.Period.Published)))
 	return a.writeFile(w)

@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -70,6 +71,7 @@ func (w wall) drawPage() {
 		w.drawQuestions()
 	} else {
 		q := w.shortenOptions(r)
+		w.drawAsked(q, mostInQuestion)
 		w.drawVerdict(q.verdictText())
 		w.writeInSize(w.size, shorten(q.explainOutcome(), 6*w.longest))
 		w.drawColumnHeads()
@@ -81,6 +83,20 @@ func (w wall) drawPage() {
 	}
 	w.drawFoot()
 	w.noteMissing()
+}
+
+// mostInQuestion is how many characters a question has at most, so that a single one is never shortened.
+const mostInQuestion = 100
+
+// drawAsked sets the question as the ballot put it.
+func (w wall) drawAsked(q *Result, most int) {
+	label := "表决问题："
+	if w.r.isSurvey() {
+		label = "调查问题："
+	}
+	if asked := cmp.Or(q.Question, q.Text); asked != "" {
+		w.writeInSize(w.size, label+shorten(asked, most))
+	}
 }
 
 // shorten returns a text as one paragraph of at most so many characters.
@@ -158,6 +174,9 @@ func (w wall) drawQuestions() {
 		w.y += 3
 		w.writeInSize(w.size+2.5,
 			chineseNumeral(int64(i+1))+"、"+shorten(q.Title, w.longest)+"："+shorten(q.outcomeText(), w.longest+8))
+		if w.rows != noOptionRows && q.Question != q.Title {
+			w.drawAsked(q, w.longest)
+		}
 		unnamed := w.rows == noOptionRows && q.Selection != nil && q.Selection.Election
 		if unnamed || q.Outcome == NotPassed || q.Outcome == Undetermined {
 			w.writeInSize(w.size, shorten(q.explainOutcome(), 3*w.longest))
@@ -278,19 +297,30 @@ func (w wall) footText() string {
 	if w.r.isSurvey() {
 		text = "本次调查不是业主共同决定，不替代依法应当进行的表决。"
 	}
-	text += "全文、分项统计和核验方法见附件，可向召集人查阅。"
+	text += "全文、分项统计、完整指纹和核验方法见附件，可向召集人查阅。"
 	if w.r.Telephone != "" {
 		text += "咨询电话：" + w.r.Telephone + "。"
 	}
 	return text
 }
 
+// shortFingerprints is one line with the first 80 bits of each fingerprint, which tie the posted page to the annex.
+func (r *Result) shortFingerprints() string {
+	const digits = 20
+	lines := r.fingerprints()
+	for i, line := range lines {
+		name, value, _ := strings.Cut(line, "：")
+		lines[i] = name + "：" + value[:min(digits, len(value))] + "…"
+	}
+	return strings.Join(lines, " ")
+}
+
 // drawFoot sets the small print, and under it the code, the lines to sign on and the seal side by side.
 func (w wall) drawFoot() {
-	const codeSide, issuerWidth, printSize = 76.0, 216.0, 7.5
-	prints := strings.Join(w.r.fingerprints(), "\n")
+	const codeSide, issuerWidth, printSize = 76.0, 216.0, 7.0
+	prints := w.r.shortFingerprints()
 	w.y += 4
-	w.needHeight(w.sealedHeight(w.footText()) + w.sizedHeight(printSize, prints))
+	w.needClosing(w.sealedHeight(w.footText()) + w.sizedHeight(printSize, prints))
 	w.drawNote(w.footText())
 	w.writeInSize(printSize, prints)
 

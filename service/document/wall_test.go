@@ -11,6 +11,7 @@ import (
 func longest(questions int) Result {
 	r, long := extreme(), strings.Repeat("名称很长的", 20)
 	r.Convener, r.Scope, r.KeyDigest, r.Altered = long, long, r.RollDigest, true
+	r.Question = strings.Repeat("问题很长的", 20)
 	r.Ended, r.EndedText = "已被取代", "已被取代："+strings.Repeat(long+"\n", 12)
 	r.Holds, r.VoidedMissing, r.Unlogged = firstAssembly().Holds, &Figure{}, r.Conflicts
 	r.Outcome, r.Selection = PartlyElected, &Selection{Election: true, Seats: 60, Lot: &Lot{},
@@ -25,20 +26,26 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 	twelve.Questions = slices.Repeat(twelve.Questions, 4)
 	crowd.Selection.Options = append(crowd.Selection.Options, slices.Repeat(crowd.Selection.Options[6:], 53)...)
 	annulled.Ended, annulled.EndedText = "已撤销", "已撤销：人民法院判决。"
+	lift, wish := liftMotion(), survey()
+	lift.Question = "您是否同意加装电梯？"
+	wish.Question = "您是否愿意改造？"
+	for i := range four.Questions {
+		four.Questions[i].Question = "您是否同意" + four.Questions[i].Title + "？"
+	}
 	const elected = "文启明（1栋）1885.71%1,440.9085.71%当选"
 	for name, c := range map[string]struct {
 		of    Result
 		pages int
 		wants []string
 	}{
-		"lift":       {liftMotion(), 1, []string{"表决结果：通过", "同意1885.71%1,440.9085.71%达到", "反对29.52%", "曾延期"}},
-		"survey":     {survey(), 1, []string{"调查结果：通过", "同意71190.68%65.83%达到"}},
+		"lift":       {lift, 1, []string{"表决问题：您是否同意加装电梯？", "表决结果：通过", "同意1885.71%1,440.9085.71%达到", "反对29.52%", "曾延期"}},
+		"survey":     {wish, 1, []string{"调查问题：您是否愿意改造？", "调查结果：通过", "同意71190.68%65.83%达到"}},
 		"annulled":   {annulled, 1, []string{"人民法院判决", "已撤销（原为通过）"}},
 		"extreme":    {extreme(), 1, []string{"表决结果：待定", "提前截止", SubjectOf(extreme().Title)}},
 		"crowd":      {crowd, 1, []string{elected, "另有56个候选人"}},
-		"four":       {four, 1, []string{elected, "19.04%未当选", "反对29.52%", "四、管理规约：通过", "曾暂缓封存"}},
+		"four":       {four, 1, []string{"表决问题：您是否同意管理规约？", elected, "19.04%未当选", "反对29.52%", "四、管理规约：通过", "曾暂缓封存"}},
 		"twelve":     {twelve, 2, []string{elected, "十二、选举业主委员会委员：当选4名，空缺1名"}},
-		"longest":    {longest(0), 1, []string{"已被取代（原为当选59名，空缺1名）"}},
+		"longest":    {longest(0), 1, []string{longest(0).Question, "已被取代（原为当选59名，空缺1名）"}},
 		"longest-4":  {longest(4), 1, []string{"已被取代（原为当选59名，空缺1名）"}},
 		"longest-12": {longest(12), 2, []string{"十二、"}},
 	} {
@@ -53,7 +60,10 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		if len(pages) != c.pages {
 			t.Errorf("%s takes %d pages", name, len(pages))
 		}
-		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest, "已送达17", "已公告3", "未送达1") {
+		if strings.Contains(body(pages), c.of.RollDigest) {
+			t.Errorf("%s gives room to a whole fingerprint", name)
+		}
+		for _, want := range append(c.wants, "（盖章处）", "2026年10月1日", c.of.RollDigest[:20], "已送达17", "已公告3", "未送达1") {
 			if !strings.Contains(body(pages), want) {
 				t.Errorf("%s lacks %q", name, want)
 			}
