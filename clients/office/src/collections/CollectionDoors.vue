@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { arrangeDoors } from '../parts/doorRows'
 import { STATES, stateOf, type Home } from './collection'
 
 // A building as one sees it from the yard, each door by what it has paid.
@@ -7,18 +8,17 @@ const props = defineProps<{ homes: Home[] }>()
 const picked = defineModel<string>()
 const LOOKS = { paid: 'part', waiting: 'check', partly: 'met', promised: 'away', none: '', exempt: 'given' }
 const units = computed(() => [...new Set(props.homes.map((h) => h.unit))])
-const floors = computed(() => [...new Set(props.homes.map((h) => h.floor))].sort((a, b) => (b ?? -99) - (a ?? -99)))
-const homesAt = (unit: string, floor?: number) => props.homes.filter((h) => h.unit === unit && h.floor === floor)
+const stairwells = computed(() => arrangeDoors(units.value.map((unit) => props.homes.filter((h) => h.unit === unit))))
 </script>
 
 <template>
   <div class="doors">
     <section v-for="(unit, i) in units" :key="unit" class="stair" :aria-label="unit">
       <header>{{ unit || '不分单元' }}</header>
-      <div v-for="floor in floors" :key="floor ?? ''" class="floor">
-        <small v-if="i === 0">{{ floor }}</small>
+      <div v-for="(row, n) in stairwells[i]" :key="n" class="floor">
+        <small v-if="i === 0">{{ row.floor }}</small>
         <button
-          v-for="home in homesAt(unit, floor)"
+          v-for="home in row.homes"
           :key="home.property_id"
           :class="['door', LOOKS[stateOf(home)], { pick: picked === home.property_id }]"
           :aria-pressed="picked === home.property_id"
@@ -39,6 +39,7 @@ const homesAt = (unit: string, floor?: number) => props.homes.filter((h) => h.un
 
 <style scoped>
 .doors {
+  flex-wrap: wrap;
   overflow-x: auto;
   padding: 4px;
 }

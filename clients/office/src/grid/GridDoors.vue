@@ -1,5 +1,7 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import { arrangeDoors, listDoors } from '../parts/doorRows'
 import type { Result } from './kept'
 
 // The doors of one stairwell, for a finger.
@@ -17,17 +19,17 @@ function lookOf(home: Home): Look {
   if (home.delivered && (!visit || visit === 'left_form')) return 'given'
   return visit ? VISITS[visit] : ''
 }
-const room = (home: Home) => home.label.replace(props.unit.building, '').replace(props.unit.unit, '') || home.label
+const rows = computed(() => arrangeDoors([listDoors(props.unit.building, props.unit)])[0]!)
 </script>
 
 <template>
-  <div v-for="floor in unit.floors" :key="floor.floor ?? ''" class="floor">
-    <small>{{ floor.floor }}</small>
+  <div v-for="(row, n) in rows" :key="n" class="floor">
+    <small>{{ row.floor }}</small>
     <button
-      v-for="home in floor.homes" :key="home.property_id" class="door" :class="[lookOf(home), { pick: picked?.property_id === home.property_id }]"
+      v-for="{ home, room } in row.homes" :key="home.property_id" class="door" :class="[lookOf(home), { pick: picked?.property_id === home.property_id }]"
       :aria-label="home.label + '，' + LOOKS[lookOf(home)]" :disabled="lookOf(home) === 'part'" @click="picked = home"
     >
-      {{ room(home) }}
+      {{ room }}
     </button>
   </div>
   <p class="looks"><span v-for="(words, look) in LOOKS" :key="look"><i class="door" :class="look" />{{ words }}</span></p>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import { arrangeDoors, listDoors } from './doorRows'
 
 // A building as one sees it from the yard, its top floor first. It shows who
 // took part and what is known of a door, never a choice.
@@ -13,29 +14,22 @@ const LOOKS: Record<Home['state'], [string, string]> = {
   nobody_home: ['away', '没人在家'], delivered: ['given', '已送达'], none: ['', '未接触'],
 }
 
-// Every stairwell shows the same floors, so that they stand level.
-const floors = computed(() => {
-  const all = new Set(props.units.flatMap((unit) => (unit.floors ?? []).map((f) => f.floor)))
-  return [...all].sort((a, b) => (b ?? -99) - (a ?? -99))
-})
-const homesOn = (unit: Schema['DoorsUnit'], floor: number | null) => unit.floors?.find((f) => f.floor === floor)?.homes ?? []
-/** 502 of 1栋1单元502. */
-const roomOf = (unit: string, label: string) => label.replace(props.building, '').replace(unit, '') || label
+const stairwells = computed(() => arrangeDoors(props.units.map((unit) => listDoors(props.building, unit))))
 </script>
 
 <template>
   <div class="doors">
     <section v-for="(unit, i) in units" :key="unit.unit" class="stair" :aria-label="unit.unit">
       <header>{{ unit.unit || '不分单元' }}</header>
-      <div v-for="floor in floors" :key="floor ?? ''" class="floor">
-        <small v-if="i === 0">{{ floor }}</small>
+      <div v-for="(row, n) in stairwells[i]" :key="n" class="floor">
+        <small v-if="i === 0">{{ row.floor }}</small>
         <button
-          v-for="home in homesOn(unit, floor)" :key="home.property_id" class="door"
+          v-for="{ home, room } in row.homes" :key="home.property_id" class="door"
           :class="[LOOKS[home.state][0], { pick: picked?.property_id === home.property_id }]"
           :aria-pressed="picked?.property_id === home.property_id" :aria-label="`${home.label}，${LOOKS[home.state][1]}`"
           @click="picked = home"
         >
-          {{ roomOf(unit.unit, home.label) }}
+          {{ room }}
         </button>
       </div>
     </section>
@@ -46,8 +40,9 @@ const roomOf = (unit: string, label: string) => label.replace(props.building, ''
 </template>
 
 <style scoped>
-.doors { overflow-x: auto; padding: 4px; }
+.doors { flex-wrap: wrap; overflow-x: auto; padding: 4px; }
 .door { padding: 0; line-height: 1; }
+.floor .door { width: auto; min-width: 46px; padding: 0 2px; }
 .floor { min-height: 30px; }
 .floor small { color: var(--ink-2); }
 </style>
