@@ -196,6 +196,7 @@ func votingWords() map[string]WordList {
 		"dispute_status": listOf([]word[model.DisputeStatus]{
 			{model.DisputeOpen, "未解决"}, {model.DisputeSettled, "已解决"}, {model.DisputeWithdrawn, "已撤回"},
 		}),
+		"household_action": sortWords(doors.ActionWords, slices.Clone(doors.Actions)...),
 		"door_state": listOf([]word[doors.State]{
 			{doors.TookPart, "已参与"}, {doors.Unconfirmed, "待核对"}, {doors.Visited, "去过"}, {doors.NobodyHome, "没人在家"},
 			{doors.Delivered, "已送达"}, {doors.Untouched, "没去过"},

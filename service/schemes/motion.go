@@ -90,33 +90,53 @@ type Vote struct {
 	OpensAt, ClosesAt time.Time
 }
 
+// MotionWording is what the vote on a scheme's present version says.
+type MotionWording struct {
+	Title   string `json:"title"`
+	Summary string `json:"summary"`
+	Text    string `json:"text"`
+
+	digest string
+}
+
+// WordMotion words the vote on the present version, and stores nothing. It refuses a version that cannot be voted on.
+func (s *Service) WordMotion(ctx context.Context, row *model.Scheme) (MotionWording, error) {
+	db := s.DB.Read(ctx)
+	if row.Stage != model.SchemeOpen {
+		return MotionWording{}, ErrWithdrawn
+	}
+	if err := s.checkVotable(db, row); err != nil {
+		return MotionWording{}, err
+	}
+	v, err := readVersion(db, row, row.Version)
+	if err != nil {
+		return MotionWording{}, err
+	}
+	return MotionWording{
+		Title:   store.FitColumn("关于"+v.As.Title+"的表决", 100),
+		Summary: store.FitColumn(v.summaryText(), 300),
+		Text: store.FitColumn(v.fullText(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " + fmt.Sprint(v.As.Version) +
+			" 版）表示同意、反对或者弃权。",
+		digest: v.As.Digest,
+	}, nil
+}
+
 // DraftMotion drafts the motion that votes on the present version, and ties it; the
 // office publishes it as any other.
 func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *model.Scheme,
 	d Vote) (*model.Motion, error) {
-	tx := s.DB.Read(ctx)
-	if row.Stage != model.SchemeOpen {
-		return nil, ErrWithdrawn
-	}
-	if err := s.checkVotable(tx, row); err != nil {
-		return nil, err
-	}
-	v, err := readVersion(tx, row, row.Version)
+	w, err := s.WordMotion(ctx, row)
 	if err != nil {
 		return nil, err
 	}
 	m, err := s.Voting.CreateDraft(ctx, caller, voting.Draft{
 		ScopeType: row.ScopeType, ScopeID: row.ScopeID, Kind: d.Kind, Subject: "scheme", OpensAt: d.OpensAt,
-		ClosesAt: d.ClosesAt,
-		Title:    store.FitColumn("关于"+v.As.Title+"的表决", 100),
-		Text: store.FitColumn(v.fullText(), 4800) + "\n\n请各位业主就是否同意上述方案（第 " + fmt.Sprint(v.As.Version) +
-			" 版）表示同意、反对或者弃权。",
-		Summary: store.FitColumn(v.summaryText(), 300),
+		ClosesAt: d.ClosesAt, Title: w.Title, Text: w.Text, Summary: w.Summary,
 	})
 	if err != nil {
 		return nil, err
 	}
-	m.VersionDigest = v.As.Digest
+	m.VersionDigest = w.digest
 	return m, s.LinkMotion(ctx, caller, row.ID, m.ID)
 }
 

@@ -55,6 +55,8 @@ func (h *handlers) registerSchemes(a *api.API) {
 		model.DraftMotions))
 	motion.Status = http.StatusCreated
 	api.HandleOn(a, motion, h.putScheme)
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/motion-wording", schemesTag,
+		"what the vote on the present version would say", model.DraftMotions)), h.wordSchemeMotion)
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/motion", schemesTag,
 		"name the owners' vote on the present version", model.WriteSchemes)), h.tieScheme)
 	h.registerCatalogue(a)
@@ -192,6 +194,12 @@ func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *st
 		return nil, err
 	}
 	return noticebody.AnswerWithNotice(notice, h.Notices.Now())
+}
+
+func (h *handlers) wordSchemeMotion(ctx context.Context, row *model.Scheme,
+	_ *SchemePath) (*api.Body[schemes.MotionWording], error) {
+	wording, err := h.Schemes.WordMotion(ctx, row)
+	return api.Answer(wording), err
 }
 
 func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct {

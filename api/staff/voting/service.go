@@ -24,6 +24,8 @@ func (h *handlers) registerService(a *api.API) {
 		"how many voters are served; for the grid, in its buildings", model.ReadVoters)), h.showService)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/voters", tag, "how each voter was served",
 		model.ReadVoters)), h.listService)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/households", tag,
+		"each voter's last contact and next action, in the order of work", model.ConductMotions)), h.listHouseholds)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
 		"the announcement of the unserved as it would be published", model.ConductMotions)), h.previewAnnouncement)
 	announce := staff.PostRoute("/motions/{id}/service/announcements", tag,
@@ -108,22 +110,29 @@ type voterServiceBody struct {
 	TrackingNumber string            `json:"tracking_number,omitempty"`
 }
 
-func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
-	api.Page
+// ServiceFilter narrows a list of voters.
+type ServiceFilter struct {
 	State    vote.ServiceState `query:"state" enum:"@service_state"`
 	Building string            `query:"building" maxLength:"64"`
 	Door     string            `query:"q" maxLength:"64" doc:"part of a home's label"`
+}
+
+func (f ServiceFilter) excludes(v *doors.VoterService) bool {
+	matches := func(home string) bool { return strings.Contains(home, strings.TrimSpace(f.Door)) }
+	return f.State != "" && v.State != f.State || f.Building != "" && v.Building != f.Building ||
+		!slices.ContainsFunc(v.Homes, matches)
+}
+
+func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	api.Page
+	ServiceFilter
 }) (*api.Body[api.List[voterServiceBody]], error) {
 	t, err := h.Voting.Doors.ServiceTable(ctx, api.Caller(ctx), m)
 	if err != nil {
 		return nil, err
 	}
-	matches := func(home string) bool { return strings.Contains(home, strings.TrimSpace(in.Door)) }
-	found := slices.DeleteFunc(t.Voters, func(v *doors.VoterService) bool {
-		return in.State != "" && v.State != in.State || in.Building != "" && v.Building != in.Building ||
-			!slices.ContainsFunc(v.Homes, matches)
-	})
+	found := slices.DeleteFunc(t.Voters, in.excludes)
 	page := found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))]
 	return api.Answer(api.ListOf(page, int64(len(found)),
 		func(v *doors.VoterService) voterServiceBody { return voterServiceBody(*v) })), nil

@@ -19,7 +19,7 @@ import (
 const sessionLength = 4 * time.Hour
 
 // ErrPurposeNeeded refuses a number to whoever has no running session for this vote.
-var ErrPurposeNeeded = fault.New(fault.Conflict, "call_purpose_needed", "请先填写查看号码的用途，每次填写 4 小时内有效")
+var ErrPurposeNeeded = fault.New(fault.Conflict, "call_purpose_needed", "拨打尚未开始，或者已满 4 小时，请重新开始拨打")
 
 // checkCallable allows calls from publication until casting stops.
 func checkCallable(m *model.Motion, now time.Time) error {

@@ -156,3 +156,21 @@ func Reached(db *gorm.DB, motionID string) (map[string]bool, error) {
 	}
 	return reached, nil
 }
+
+// Sent is an SMS that was handed to the provider for a voter.
+type Sent struct {
+	VoterID string
+	State   sms.State
+	SentAt  time.Time
+}
+
+const sentToVoters = `SELECT v.voter_id, m.state, m.sent_at FROM sms_runs r JOIN sms_voters v ON v.run_id = r.id
+JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.sent_at IS NOT NULL AND m.state NOT IN (?, ?)`
+
+// ListSent returns the SMS of a vote that have left, once for each of their voters.
+func ListSent(db *gorm.DB, motionID string) (sent []Sent, _ error) {
+	if err := db.Raw(sentToVoters, motionID, sms.Queued, sms.Skipped).Scan(&sent).Error; err != nil {
+		return nil, fmt.Errorf("list the SMS of motion %s: %w", motionID, err)
+	}
+	return sent, nil
+}

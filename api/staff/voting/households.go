@@ -1,0 +1,59 @@
+package voting
+
+import (
+	"context"
+	"slices"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/voting/doors"
+)
+
+type householdBody struct {
+	Service    voterServiceBody `json:"service"`
+	PropertyID string           `json:"property_id" doc:"the first home"`
+	Last       *doors.Contact   `json:"last_contact,omitempty"`
+	Next       doors.Action     `json:"next" enum:"@household_action"`
+}
+
+type actionCountBody struct {
+	Next  doors.Action `json:"next" enum:"@household_action"`
+	Heads int          `json:"heads"`
+}
+
+type householdsBody struct {
+	Items   []householdBody   `json:"items"`
+	Total   int               `json:"total"`
+	Actions []actionCountBody `json:"actions" doc:"in the order of work; narrowed by every filter but next"`
+}
+
+func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *struct {
+	MotionPath
+	api.Page
+	ServiceFilter
+	Next doors.Action `query:"next" enum:"@household_action"`
+}) (*api.Body[householdsBody], error) {
+	found, err := h.Voting.Doors.ListHouseholds(ctx, api.Caller(ctx), m)
+	if err != nil {
+		return nil, err
+	}
+	found = slices.DeleteFunc(found, func(one *doors.Household) bool { return in.excludes(one.VoterService) })
+	heads := map[doors.Action]int{}
+	for _, one := range found {
+		heads[one.Next]++
+	}
+	found = slices.DeleteFunc(found, func(one *doors.Household) bool { return in.Next != "" && one.Next != in.Next })
+
+	body := householdsBody{Total: len(found)}
+	for _, action := range doors.Actions {
+		body.Actions = append(body.Actions, actionCountBody{Next: action, Heads: heads[action]})
+	}
+	for _, one := range found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))] {
+		row := householdBody{Service: voterServiceBody(*one.VoterService), PropertyID: one.PropertyID, Next: one.Next}
+		if one.Last.Kind != "" {
+			row.Last = &one.Last
+		}
+		body.Items = append(body.Items, row)
+	}
+	return api.Answer(body), nil
+}

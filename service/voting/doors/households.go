@@ -1,0 +1,154 @@
+package doors
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/reach"
+	"gongdi/service/voting/texting"
+)
+
+// Household is one voter with the service, the last contact and the next action. It holds no choice.
+type Household struct {
+	*VoterService
+	PropertyID string // of the first home
+	Last       Contact
+	Next       Action
+
+	facts contactFacts
+}
+
+// Contact is one delivery, call, SMS or visit.
+type Contact struct {
+	Kind   string    `json:"kind" enum:"delivery,call,sms,visit"`
+	Result string    `json:"result" doc:"by kind: the delivery's way, the call's outcome, the SMS's state, the visit's result"`
+	At     time.Time `json:"at"`
+}
+
+// ListHouseholds returns a published vote's voters by their next action, and within one in walking order.
+func (s *Service) ListHouseholds(ctx context.Context, caller model.Caller, m *model.Motion) ([]*Household, error) {
+	table, err := s.ServiceTable(ctx, caller, m)
+	if err != nil {
+		return nil, err
+	}
+	db := s.DB.Read(ctx)
+	now := s.Now()
+	voters, err := reach.Read(db, s.Vault, m, now)
+	if err != nil {
+		return nil, err
+	}
+	calls, err := (&reach.Service{Base: s.Base}).ReadCallStates(db, caller, m, voters)
+	if err != nil {
+		return nil, err
+	}
+	services := indexVoters(table.Voters)
+	byVoter := make(map[string]*Household, len(voters))
+	var all []*Household
+	for i := range voters {
+		v := &voters[i]
+		if service := services[v.ID]; service != nil && len(v.Homes) > 0 {
+			byVoter[v.ID] = newHousehold(v, service, calls[v.ID], m.StatusAt(now))
+			all = append(all, byVoter[v.ID])
+		}
+	}
+	for _, add := range []func(*gorm.DB, string, map[string]*Household) error{addSMS, addVisits, addDeliveries} {
+		if err := add(db, m.ID, byVoter); err != nil {
+			return nil, err
+		}
+	}
+	for _, h := range all {
+		h.Next = decideAction(h.facts, now)
+	}
+	slices.SortStableFunc(all, func(a, b *Household) int {
+		return slices.Index(Actions, a.Next) - slices.Index(Actions, b.Next)
+	})
+	return all, nil
+}
+
+func newHousehold(v *reach.Voter, service *VoterService, call reach.CallState, status model.Status) *Household {
+	h := &Household{VoterService: service, PropertyID: v.Homes[0].PropertyID, facts: contactFacts{
+		status: status, service: service.State, tookPart: service.Way == vote.ByTakingPart, paperWaiting: v.Unconfirmed > 0,
+		livesElsewhere: livesElsewhere(v), hasAddress: len(v.Addresses()) > 0, hasNumber: len(v.Phones()) > 0,
+		letterReturned: service.Returned, call: call,
+	}}
+	if call.Outcome != "" {
+		h.noteContact("call", string(call.Outcome), call.At)
+	}
+	if service.Way == vote.ByAnnouncement && service.At != nil {
+		h.noteContact("delivery", string(model.Announced), *service.At)
+	}
+	return h
+}
+
+func (h *Household) noteContact(kind, result string, at time.Time) {
+	if !at.Before(h.Last.At) {
+		h.Last = Contact{Kind: kind, Result: result, At: at}
+	}
+}
+
+func (h *Household) notePaper(at time.Time) {
+	if at.After(h.facts.paperAt) {
+		h.facts.paperAt = at
+	}
+}
+
+func addSMS(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
+	sent, err := texting.ListSent(db, motionID)
+	for _, message := range sent {
+		if h := byVoter[message.VoterID]; h != nil {
+			h.noteContact("sms", string(message.State), message.SentAt)
+		}
+	}
+	return err
+}
+
+func addVisits(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
+	const query = "SELECT voter_id, result, at FROM door_visits WHERE motion_id = ? ORDER BY at, id"
+	var visits []model.DoorVisit
+	if err := db.Raw(query, motionID).Scan(&visits).Error; err != nil {
+		return fmt.Errorf("read the visits of motion %s: %w", motionID, err)
+	}
+	for _, visit := range visits {
+		h := byVoter[visit.VoterID]
+		if h == nil {
+			continue
+		}
+		h.noteContact("visit", string(visit.Result), visit.At)
+		h.facts.visit = visit.Result
+		h.facts.visitAt = visit.At
+		if visit.Result == model.NobodyHome {
+			h.facts.vainVisits++
+		}
+		if visit.Result == model.LeftForm {
+			h.notePaper(visit.At)
+		}
+	}
+	return nil
+}
+
+// addDeliveries leaves out announcements, which count only while they are published.
+func addDeliveries(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
+	const query = `SELECT voter_id, way, at, served_on FROM deliveries
+WHERE motion_id = ? AND withdrawn_at IS NULL AND way <> 'announced' ORDER BY at, id`
+	var deliveries []model.Delivery
+	if err := db.Raw(query, motionID).Scan(&deliveries).Error; err != nil {
+		return fmt.Errorf("read the deliveries of motion %s: %w", motionID, err)
+	}
+	for _, d := range deliveries {
+		h := byVoter[d.VoterID]
+		if h == nil {
+			continue
+		}
+		h.noteContact("delivery", string(d.Way), d.ServedAt())
+		if d.Way != model.Opened && d.Way != model.Message {
+			h.notePaper(d.ServedAt())
+		}
+	}
+	return nil
+}

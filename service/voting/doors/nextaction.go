@@ -1,0 +1,120 @@
+package doors
+
+import (
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/reach"
+)
+
+// Action is what the office does next for one voter.
+type Action string
+
+// The actions.
+const (
+	BringPaper     Action = "bring_paper"
+	MailBallot     Action = "mail"
+	RecordHandover Action = "record_delivery"
+	DeliverBallot  Action = "deliver"
+	Telephone      Action = "call"
+	Announce       Action = "announce"
+	RemindAtDoor   Action = "visit"
+	CheckPaper     Action = "check_paper"
+	Wait           Action = "wait"
+	NoAction       Action = "none"
+)
+
+// Actions are in the order of work: what an owner asked for, then service with the slow post first, then reminders.
+var Actions = []Action{
+	BringPaper, MailBallot, RecordHandover, DeliverBallot, Telephone, Announce, RemindAtDoor, CheckPaper, Wait, NoAction,
+}
+
+// ActionWords names the actions.
+var ActionWords = map[Action]string{
+	BringPaper: "送纸质票", MailBallot: "邮寄表决票", RecordHandover: "补登送达", DeliverBallot: "上门送票", Telephone: "打电话",
+	Announce: "列入未送达公告", RemindAtDoor: "上门提醒", CheckPaper: "办完纸质票", Wait: "等待投票", NoAction: "无需办理",
+}
+
+const (
+	// mostVainVisits is after how many visits with nobody at home a ballot counts as not deliverable at the door.
+	mostVainVisits = 2
+	// A served voter's door comes again after so long: when nobody was at home, and after any other contact.
+	revisitEmptyAfter = 24 * time.Hour
+	revisitAfter      = 3 * 24 * time.Hour
+)
+
+// contactFacts is what decides a voter's next action. It holds no choice.
+type contactFacts struct {
+	status       model.Status
+	service      vote.ServiceState
+	tookPart     bool
+	paperWaiting bool // entered, and not yet counted
+
+	livesElsewhere bool
+	hasAddress     bool
+	hasNumber      bool
+	letterReturned bool
+
+	call       reach.CallState
+	visit      model.VisitResult // of the latest
+	visitAt    time.Time
+	vainVisits int
+	paperAt    time.Time // when a paper was last left, handed over or mailed
+}
+
+// decideAction returns a voter's next action. It is advice: it forbids nothing and changes no count.
+func decideAction(f contactFacts, now time.Time) Action {
+	switch {
+	case f.status == model.StatusClosed || f.status == model.StatusCancelled || f.tookPart:
+		return NoAction
+	case f.paperWaiting:
+		return CheckPaper
+	case f.status == model.StatusCounting:
+		return NoAction
+	case f.call.PaperWantedAt.After(f.paperAt):
+		return BringPaper
+	case f.service == vote.Unserved:
+		return decideDelivery(f)
+	default:
+		return decideReminder(f, now)
+	}
+}
+
+// decideDelivery tries the door, the post and one call before the announcement. Declining does not replace service.
+func decideDelivery(f contactFacts) Action {
+	doorFailed := f.visit == model.Refused || f.visit == model.MovedAway ||
+		f.visit == model.NobodyHome && f.vainVisits >= mostVainVisits
+	switch {
+	case f.visit == model.LeftForm:
+		return RecordHandover
+	case !f.livesElsewhere && !doorFailed:
+		return DeliverBallot
+	case f.hasAddress && !f.letterReturned:
+		return MailBallot
+	case f.call.Due && f.call.At.IsZero():
+		return Telephone
+	default:
+		return Announce
+	}
+}
+
+func decideReminder(f contactFacts, now time.Time) Action {
+	pause := revisitAfter
+	if f.visit == model.NobodyHome {
+		pause = revisitEmptyAfter
+	}
+	justMet := now.Before(f.paperAt.Add(revisitAfter)) || f.visit == model.MetOwner && now.Before(f.visitAt.Add(pause))
+	switch {
+	case f.visit == model.Refused || f.call.Outcome == model.CallDeclined:
+		return NoAction
+	case f.status != model.StatusOpen || justMet:
+		return Wait
+	case f.call.Due:
+		return Telephone
+	case f.hasNumber || f.livesElsewhere || f.visit == model.MovedAway || now.Before(f.visitAt.Add(pause)):
+		return Wait
+	default:
+		return RemindAtDoor
+	}
+}
