@@ -7,6 +7,7 @@ import { useQuery } from '../api/query'
 import { lawfulStart, postpone } from '../motions/draft'
 import DraftDeeds from '../motions/DraftDeeds.vue'
 import MotionFiles from '../motions/MotionFiles.vue'
+import { loadEstateName } from '../motions/origin'
 import PhonePreview from '../motions/PhonePreview.vue'
 import PublishChecks from '../motions/PublishChecks.vue'
 import RollCheck from '../motions/RollCheck.vue'
@@ -14,9 +15,11 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import AssemblyBasics from './AssemblyBasics.vue'
-import { draftOf, nameQuestions, newAssembly, questionsOf, storeDraft, type AssemblyDraft, type Stored } from './draft'
+import { draftOf, movePlace, nameQuestions, newAssembly, questionsOf, storeDraft } from './draft'
+import type { AssemblyDraft, Stored } from './draft'
 import PaperPreview from './PaperPreview.vue'
 import QuestionForm from './QuestionForm.vue'
 import QuestionList from './QuestionList.vue'
@@ -28,8 +31,9 @@ const props = defineProps<{ id?: string }>()
 const route = useRoute()
 const router = useRouter()
 
-const template = String(route.query.template) in TEMPLATES ? (route.query.template as TemplateName) : 'first'
-const estate = ref((route.query.estate as string) ?? '')
+const template = String(route.query.template) in TEMPLATES ? (route.query.template as TemplateName) : 'none'
+const askedEstate = String(route.query.estate ?? '')
+const estate = ref(askedEstate)
 const place = ref('')
 const draft = reactive(newAssembly(template, estate.value))
 const stored = reactive<Stored>({ id: '', single: false, questions: {} })
@@ -55,7 +59,12 @@ watch(
 const loaded = useQuery(async () => {
   if (!props.id && known) {
     await isStored()
-    location.reload() // from a draft to an empty one
+    return void location.reload() // from a draft to an empty one
+  }
+  if (!props.id) {
+    place.value = await loadEstateName(askedEstate)
+    movePlace(draft, '', place.value)
+    opened()
   }
   if (!props.id || props.id === known) return null
   const motion = await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
@@ -103,7 +112,6 @@ const {
     await check()
   },
 )
-if (!props.id) kept.open()
 
 // The API only warns of these; the console publishes nobody's name without their consent.
 const REQUIRED = ['candidate_unlinked', 'consent_missing']
@@ -122,6 +130,14 @@ const preflight = computed(() => {
 })
 const settled = computed(() => !!stored.id && !changed.value && !save.busy.value && !files.value?.busy)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
+const isUntouched = computed(() => !stored.id && !unfilled.value && !changed.value && !save.busy.value)
+const ready = computed(() => settled.value && preflight.value?.missing.length === 0)
+
+/** Opens a confirmation; a form that nobody has changed is stored first. */
+async function ask(what: 'publish' | 'check'): Promise<void> {
+  if (!stored.id) await save.run()
+  if (what === 'check' ? settled.value : ready.value) asks.value = what
+}
 
 function remove() {
   const removed = at.value
@@ -132,19 +148,17 @@ function remove() {
 
 <template>
   <LoadState :data="loaded.data.value" :failed="loaded.failed.value" thing="这份草稿" @again="loaded.refresh">
-    <PageHead :title="draft.title || '新建业主大会'">
+    <PageHead :title="draft.title || '新建业主大会'" :estate-id="estate">
       <template #crumb>
         <RouterLink to="/motions">表决</RouterLink> / {{ stored.single ? '草稿' : '新建业主大会' }}
         <span v-if="settled" role="status">· 已保存</span>
       </template>
       <span v-if="unfilled" class="lacking">{{ unfilled }}</span>
       <span v-else-if="preflight?.missing.length" class="lacking">尚有 {{ preflight.missing.length }} 项必办事项</span>
-      <button v-if="stored.id" @click="asks = 'discard'">删除草稿</button>
       <button :disabled="!!unfilled || save.busy.value" @click="save.run()">保存草稿</button>
-      <button :disabled="!settled" @click="asks = 'check'">请业主核对名册</button>
-      <button class="go" :disabled="!settled || !preflight || preflight.missing.length > 0" @click="asks = 'publish'">
-        发布
-      </button>
+      <button :disabled="!settled && !isUntouched" @click="ask('check')">请业主核对名册</button>
+      <MenuButton words="更多"><button v-if="stored.id" @click="asks = 'discard'">删除草稿</button></MenuButton>
+      <button class="go" :disabled="!ready && !isUntouched" @click="ask('publish')">发布</button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />

@@ -116,6 +116,7 @@ interface Template {
 
 /** The usual assemblies. */
 export const TEMPLATES = {
+  none: { words: '不用模板', title: '业主大会', topics: ['other'] },
   first: { words: '首次业主大会', title: '首次业主大会', topics: ['procedure', 'covenant', 'company', 'election'] },
   company: { words: '选聘物业服务企业', title: '选聘物业业主大会', topics: ['company'] },
   scheme: { words: '选择改造方案', title: '改造方案业主大会', topics: ['scheme'] },

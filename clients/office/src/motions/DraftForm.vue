@@ -40,9 +40,12 @@ const COUNTING_DAYS = 3
     <div class="form">
       <ScopeFields v-model="draft.scope" v-model:estate="estate" @placed="moved" />
       <label class="w">表决事项
-        <select v-model="matter"><option v-for="(m, name) in MATTERS" :key="name" :value="name">{{ m.words }}</option></select>
+        <select v-model="matter">
+          <option value="" disabled>请选择</option>
+          <option v-for="(m, name) in MATTERS" :key="name" :value="name">{{ m.words }}</option>
+        </select>
       </label>
-      <p class="hint w rule">{{ MATTERS[matter]!.rule }} <span v-if="matter !== 'willingness'" class="soft">《民法典》第二百七十八条</span></p>
+      <p v-if="matter" class="hint w rule">{{ MATTERS[matter]!.rule }} <span v-if="matter !== 'willingness'" class="soft">《民法典》第二百七十八条</span></p>
       <RatioFields v-if="draft.kind === 'willingness'" v-model="draft" />
       <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
       <label class="w">表决问题<textarea v-model="draft.question" rows="2" maxlength="100" /><span v-if="error('question')" class="late">{{ error('question') }}</span></label>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
@@ -9,15 +9,18 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { yuan } from '../words'
-import { draftOf, lawfulStart, newDraft, postpone, wordingOf, type Draft } from './draft'
+import { draftOf, lawfulStart, newDraft, postpone, setMatter, wordingOf, type Draft } from './draft'
 import DraftDeeds from './DraftDeeds.vue'
 import DraftForm from './DraftForm.vue'
 import MotionFiles from './MotionFiles.vue'
+import { loadOrigin, type VotedScheme } from './origin'
 import PhonePreview from './PhonePreview.vue'
 import PublishChecks from './PublishChecks.vue'
 import RollCheck from './RollCheck.vue'
+import { matterOf } from './subjects'
 
 const props = defineProps<{ id?: string }>()
 const route = useRoute()
@@ -27,17 +30,41 @@ const id = ref('')
 const fileIds = ref<string[]>([])
 const files = ref<InstanceType<typeof MotionFiles>>()
 let known = '' // the draft that the form already holds
-const estate = ref((route.query.estate as string) ?? '')
+const estate = ref('')
 const draft = reactive<Draft>(newDraft())
-if (estate.value) draft.scope.id = estate.value
-const kept = useKept('motions', { draft, estate }, { draftId: () => id.value, variant: estate.value })
+const asked = { ...route.query }
+const variant = [asked.estate, asked.kind, asked.scheme].join('')
+const kept = useKept('motions', { draft, estate }, { draftId: () => id.value, variant })
+
+// A scheme's words stand in a new draft as long as its matter and scope are the scheme's.
+const scheme = shallowRef<VotedScheme>()
+const isOnScheme = computed(() => draft.subject === 'scheme' && draft.scope.id === scheme.value?.scope.id)
+watch(isOnScheme, (isOn) => {
+  if (id.value) return
+  const { words } = scheme.value!
+  if (isOn) Object.assign(draft, words, { summary: draft.summary || words.summary, text: draft.text || words.text })
+  else for (const field of ['title', 'question', 'summary', 'text'] as const) if (draft[field] === words[field]) draft[field] = ''
+}, { flush: 'sync' })
+
+async function begin() {
+  const origin = await loadOrigin(asked)
+  if (origin.motionId) return void (await router.replace(`/motions/${origin.motionId}/draft`))
+  estate.value = origin.estate
+  draft.scope = origin.scheme ? { ...origin.scheme.scope } : { type: 'estate', id: origin.estate }
+  if (origin.scheme) setMatter(draft, 'scheme', origin.place)
+  else if (asked.kind === 'willingness') setMatter(draft, 'willingness', origin.place)
+  scheme.value = origin.scheme
+  opened()
+  return null
+}
 
 const stored = useQuery(async () => {
   if (!props.id && known) { // from a draft to 新建表决, which begins with an empty one
     if (changed.value) await save.run()
-    location.reload()
+    return void location.reload()
   }
-  if (!props.id || props.id === known) return null
+  if (!props.id) return begin()
+  if (props.id === known) return null
   const motion = await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } }))
   if (motion.status !== 'draft') return void (await router.replace('/motions/' + motion.id))
   if (hasQuestions(motion) || motion.assembly_id) return void (await router.replace(`/assemblies/${motion.assembly_id ?? motion.id}/draft`))
@@ -53,7 +80,7 @@ const stored = useQuery(async () => {
 
 // What publishing would meet.
 const preflight = ref<Schema['StaffPreflightBody']>()
-const complete = computed(() => draft.scope.id !== '' && draft.title.trim() !== '' && !!draft.question?.trim())
+const complete = computed(() => draft.scope.id !== '' && matterOf(draft) !== '' && draft.title.trim() !== '' && !!draft.question?.trim())
 
 async function askPreflight() {
   preflight.value = await want(api.GET('/api/v1/staff/motions/{id}/preflight', { params: { path: { id: id.value } } }))
@@ -61,17 +88,29 @@ async function askPreflight() {
 
 const { save, changed, saveSoon, opened } = useDraft(draft, kept, () => complete.value, async () => {
   const body = { ...draft, text: draft.text.trim() ? draft.text : wordingOf(draft) }
+  if (!id.value && isOnScheme.value) await draftOnScheme(scheme.value!.id)
   if (id.value) await want(api.PUT('/api/v1/staff/motions/{id}', { params: { path: { id: id.value } }, body }))
-  else {
-    id.value = known = (await want(api.POST('/api/v1/staff/motions', { body }))).id
-    if (route.path === '/motions/new') await router.replace({ path: `/motions/${id.value}/draft`, query: route.query }) // unless one has left
-  }
+  else id.value = known = (await want(api.POST('/api/v1/staff/motions', { body }))).id
+  if (route.path === '/motions/new') await router.replace({ path: `/motions/${id.value}/draft`, query: route.query }) // unless one has left
   await askPreflight()
 })
-if (!props.id) kept.open()
+
+/** Has the server create the draft, which ties it to the scheme's present version. */
+async function draftOnScheme(schemeId: string) {
+  const body = { kind: 'ordinary' as const, opens_at: draft.opens_at, closes_at: draft.closes_at }
+  known = (await want(api.POST('/api/v1/staff/schemes/{id}/motion', { params: { path: { id: schemeId } }, body }))).id
+  id.value = known
+}
 
 const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
+const isUntouched = computed(() => !id.value && complete.value && !changed.value && !save.busy.value)
 const asks = ref<'' | 'publish' | 'check' | 'discard'>('')
+
+/** Opens a confirmation; a form that nobody has changed is stored first. */
+async function ask(what: 'publish' | 'check') {
+  if (!id.value) await save.run()
+  if (what === 'check' ? id.value : ready.value) asks.value = what
+}
 
 const lifts = computed(() => (preflight.value?.lift_plans ?? []).map((l) => `您家出（各户金额）元。${l.title}（第${l.version}版），总价${yuan(l.cost_fen)}元`))
 
@@ -84,12 +123,12 @@ const replacing = useQuery(async () => {
 
 <template>
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这份草稿" @again="stored.refresh">
-    <PageHead :title="draft.title || '新建表决'">
+    <PageHead :title="draft.title || '新建表决'" :estate-id="estate">
       <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
-      <button v-if="id" @click="asks = 'discard'">删除草稿</button>
       <button :disabled="!complete || save.busy.value" @click="save.run()">保存草稿</button>
-      <button :disabled="!id || changed" @click="asks = 'check'">请业主核对名册</button>
-      <button class="go" :disabled="!ready" @click="asks = 'publish'">发布</button>
+      <button :disabled="(!id || changed) && !isUntouched" @click="ask('check')">请业主核对名册</button>
+      <MenuButton words="更多"><button v-if="id" @click="asks = 'discard'">删除草稿</button></MenuButton>
+      <button class="go" :disabled="!ready && !isUntouched" @click="ask('publish')">发布</button>
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />
     <KeptNote :kept="kept" />

@@ -14,7 +14,7 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
 <template>
   <section class="card">
     <h2>发布前核对</h2>
-    <p v-if="!preflight" class="hint">选择小区并填写表决问题后，此处列出待办事项。</p>
+    <p v-if="!preflight" class="hint">填好表决范围和内容，点“保存草稿”或“发布”，此处列出待办事项。</p>
     <ul v-else class="checks">
       <li v-for="m in preflight.missing" :key="m.message">
         <span class="tag late">必办</span><span>{{ m.message }}</span>

@@ -21,23 +21,28 @@ export function daysAhead(days: number, hour: string, from: string | Date = new 
 const NOTICE_DAYS = 16 // 物业管理条例 art. 14: 15 whole days before an owners' vote
 const VOTING_DAYS = 15
 
+/** An owners' vote whose matter is not chosen yet. */
 export function newDraft(): Draft {
-  const draft: Draft = {
-    scope: { type: 'estate', id: '' }, kind: 'ordinary', subject: 'scheme', title: '', text: '', opens_at: '', closes_at: '',
-    live_tally: 'participation', paper_check: 'double',
+  const opens_at = lawfulStart()
+  return {
+    scope: { type: 'estate', id: '' }, kind: 'ordinary', title: '', question: '', text: '',
+    opens_at, closes_at: daysAhead(VOTING_DAYS, '18:00', opens_at), live_tally: 'participation', paper_check: 'double',
   }
-  setMatter(draft, 'scheme', '')
-  return draft
 }
 
 /** Turns a draft to another matter, with its usual words and days. */
 export function setMatter(draft: Draft, name: string, place: string) {
   const matter = MATTERS[name]!
   const survey = matter.kind === 'willingness'
-  const opens_at = daysAhead(survey ? 1 : NOTICE_DAYS, '09:00')
+  if (survey !== (draft.kind === 'willingness')) {
+    draft.opens_at = daysAhead(survey ? 1 : NOTICE_DAYS, '09:00')
+    draft.closes_at = daysAhead(VOTING_DAYS, '18:00', draft.opens_at)
+    draft.paper_check = survey ? 'single' : 'double'
+  }
+  if (matterOf(draft) || !draft.title) draft.title = matter.title(place) // what was typed before any matter stays
+  if (matterOf(draft) || !draft.question) draft.question = matter.question(place)
   Object.assign(draft, {
-    kind: matter.kind, subject: matter.subject, title: matter.title(place), question: matter.question(place),
-    opens_at, closes_at: daysAhead(VOTING_DAYS, '18:00', opens_at), paper_check: survey ? 'single' : 'double',
+    kind: matter.kind, subject: matter.subject,
     ...(survey
       ? { replaces: undefined, agree_base: 'participants' }
       : { other_matter: undefined, quorum: undefined, approval: undefined, agree_base: undefined }),
@@ -46,7 +51,8 @@ export function setMatter(draft: Draft, name: string, place: string) {
 
 /** Puts the name of another place where the usual words had the old one. */
 export function movePlace(draft: Draft, before: string, after: string) {
-  const matter = MATTERS[matterOf(draft)]!
+  const matter = MATTERS[matterOf(draft)]
+  if (!matter) return
   if (!draft.title || draft.title === matter.title(before)) draft.title = matter.title(after)
   if (!draft.question || draft.question === matter.question(before)) draft.question = matter.question(after)
 }
@@ -60,7 +66,7 @@ export function draftOf(m: Schema['StaffMotionBody']): Draft {
     scope: { type: m.scope.type, id: m.scope.id }, kind: m.kind as Draft['kind'], title: m.title, text: m.text === wordingOf(m) ? '' : m.text, question: m.question, summary: m.summary, convener: m.convener, ballot_box: m.ballot_box,
     opens_at: m.opens_at, closes_at: m.closes_at, live_tally: m.live_tally as Draft['live_tally'],
     paper_check: m.paper_check as Draft['paper_check'], items: m.items, include_uses: m.include_uses,
-    subject: m.subject as Draft['subject'],
+    subject: (m.subject || 'other') as Draft['subject'],
     ...(m.kind === 'willingness'
       ? { quorum: m.rule.quorum, approval: m.rule.approval, agree_base: m.rule.agree_base as Draft['agree_base'], other_matter: m.other_matter }
       : { replaces: m.replaces }),

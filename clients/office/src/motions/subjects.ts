@@ -22,7 +22,7 @@ const vote = (words: string, kind: Draft['kind'], subject: Draft['subject'], que
 
 /** What can be asked, the most usual first. */
 export const MATTERS: Record<string, Matter> = {
-  scheme: vote('改造方案', 'ordinary', 'scheme', (place) => `您是否同意${place}按公示的改造方案实施改造？`),
+  scheme: vote('改造方案', 'ordinary', 'scheme', (place) => `您是否同意${place}的改造方案？`),
   willingness: {
     words: '改造意愿征询', kind: 'willingness', rule: SURVEY,
     title: (place) => place + '改造意愿征询', question: (place) => `您是否愿意对${place}进行老旧小区改造？`,
@@ -40,5 +40,6 @@ export const MATTERS: Record<string, Matter> = {
   other_special: { ...vote('其他重大事项', 'special', 'other', (place) => `您是否同意${place}……？`), words: '其他重大事项（须四分之三同意）' },
 }
 
+/** The name of a draft's matter; empty until one is chosen. */
 export const matterOf = (draft: { kind: string; subject?: string }): string =>
-  draft.kind === 'willingness' ? 'willingness' : draft.kind === 'special' && draft.subject === 'other' ? 'other_special' : draft.subject || 'other'
+  draft.kind === 'willingness' ? 'willingness' : draft.kind === 'special' && draft.subject === 'other' ? 'other_special' : draft.subject ?? ''

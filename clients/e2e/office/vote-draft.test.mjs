@@ -1,0 +1,86 @@
+// A new vote opens filled in from its address, and is stored only when it is changed or published.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { deskOf } from './desk.mjs'
+import { openMenu } from './menus.mjs'
+import { call, logIn } from './staff.mjs'
+import { inspect, makeEstate } from './tasks.mjs'
+
+const at = deskOf('street')
+const valueOf = (page, label) => page.getByLabel(label).inputValue()
+const listVotes = async (token, estate) =>
+  (await call(token, 'GET', '/motions?page_size=200')).items.filter((m) => m.estate_id === estate.id)
+
+async function publishUntouched({ page, click, send }) {
+  await click('发布')
+  await send('发布')
+  await page.getByRole('heading', { name: '参与情况' }).waitFor()
+}
+
+test('no matter is preset, and an untouched willingness vote is stored only by publishing', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '起草', { floors: false })
+  const desk = await at('street', '/motions/new?estate=' + estate.id)
+  const { page } = desk
+  assert.deepEqual([await valueOf(page, '表决事项'), await valueOf(page, '表决问题')], ['', ''])
+  assert.ok(await page.getByRole('button', { name: '发布', exact: true }).isDisabled())
+
+  const willingness = `/motions/new?estate=${estate.id}&kind=willingness`
+  for (const address of [`/assemblies/new?estate=${estate.id}&template=first`, willingness]) {
+    await at('street', address)
+    await page.getByRole('heading', { level: 1, name: estate.name }).waitFor()
+    await page.getByRole('option', { name: estate.name, selected: true }).waitFor({ state: 'attached' })
+    await page.getByRole('link', { name: '回到小区' }).click() // leaving stores a changed form
+    await page.waitForURL('**/estates/' + estate.id)
+    await page.waitForLoadState('networkidle')
+    assert.deepEqual(await listVotes(token, estate), [])
+  }
+
+  await at('street', willingness)
+  assert.equal(await valueOf(page, '表决问题'), `您是否愿意对${estate.name}进行老旧小区改造？`)
+  await inspect(page, 'vote-draft')
+  await publishUntouched(desk)
+  const [vote, ...others] = await listVotes(token, estate)
+  assert.deepEqual([vote.kind, vote.status, others], ['willingness', 'scheduled', []])
+  assert.deepEqual(await page.locator('.top .go').allInnerTexts(), ['送达表决票'])
+  await openMenu(page, '更多')
+  await inspect(page, 'vote-more')
+
+  const doors = page.getByRole('region', { name: '1单元' }).locator('.floor')
+  const rows = await doors.allInnerTexts()
+  assert.deepEqual(
+    rows.map((row) => row.match(/\d+/g).join()),
+    ['301,302', '201,202', '101,102'],
+    'without floors the doors stand by their numbers',
+  )
+})
+
+test('a vote on a scheme takes its words, is tied to it, and is opened again in place of a second', async () => {
+  const token = await logIn('street')
+  const estate = await makeEstate(token, '方案')
+  const { id } = await call(token, 'POST', '/schemes', {
+    scope: { type: 'estate', id: estate.id },
+    title: '屋面改造方案',
+    contents: [{ code: 'roof', estimate_fen: 100_000 }],
+  })
+  await call(token, 'POST', `/schemes/${id}/publish`)
+  const desk = await at('street', '/motions/new?estate=' + estate.id)
+  const { page } = desk
+  assert.equal(await valueOf(page, '标题'), '关于屋面改造方案的表决')
+  await page.getByLabel('表决事项').selectOption('rules')
+  assert.equal(await page.getByLabel(/^全文/).inputValue(), '')
+  await page.getByLabel('表决事项').selectOption('scheme')
+  await page.getByLabel('票箱地点').fill('门卫室')
+  await page.getByText('已保存').waitFor()
+
+  await at('street', '/motions/new?scheme=' + id)
+  await page.waitForURL(/draft/)
+  await publishUntouched(desk)
+  const [vote, ...others] = await listVotes(token, estate)
+  assert.equal((await call(token, 'GET', '/schemes/' + id)).motion_id, vote.id)
+  assert.deepEqual(
+    [vote.ballot_box, vote.question, others],
+    ['门卫室', '您是否同意按“屋面改造方案”（第 1 版）实施改造？', []],
+  )
+  assert.match(vote.text, /是否同意上述方案（第 1 版）/)
+})

@@ -1,0 +1,69 @@
+import type { LocationQuery } from 'vue-router'
+import { api, want, type Schema } from '../api/client'
+import type { Draft } from './draft'
+
+/** The scheme that a new vote decides, with the words that the server proposes for it. */
+export interface VotedScheme {
+  id: string
+  scope: Draft['scope']
+  words: Pick<Draft, 'title' | 'question' | 'summary' | 'text'>
+}
+
+/** What the address of a new vote names. */
+export interface Origin {
+  estate: string
+  place: string
+  scheme?: VotedScheme
+  /** The scheme's vote that exists already, and is opened instead. */
+  motionId?: string
+}
+
+type Scheme = Pick<
+  Schema['SchemeListBody'],
+  'id' | 'estate_id' | 'scope' | 'status' | 'title' | 'version' | 'published_at' | 'motion_id' | 'verdict'
+>
+
+const needsVote = (scheme: Scheme): boolean => !['pending', 'passed', 'undetermined'].includes(scheme.verdict)
+
+export async function loadEstateName(id: string): Promise<string> {
+  if (!id) return ''
+  return (await want(api.GET('/api/v1/staff/estates/{id}/page', { params: { path: { id } } }))).estate.name
+}
+
+/** Returns the published scheme of the whole estate that waits for its vote, if there is exactly one. */
+async function findWaitingScheme(estate_id: string): Promise<Scheme | undefined> {
+  const { items } = await want(api.GET('/api/v1/staff/schemes', { params: { query: { estate_id, page_size: 200 } } }))
+  const shown = items.filter((s) => s.scope.type === 'estate' && s.status !== 'withdrawn' && s.published_at)
+  const waiting = shown.filter((s) => needsVote(s) && !s.motion_id)
+  return waiting.length === 1 ? waiting[0] : undefined
+}
+
+async function loadWording(scheme: Scheme): Promise<VotedScheme> {
+  const { id, scope, title, version } = scheme
+  const wording = await want(api.GET('/api/v1/staff/schemes/{id}/motion-wording', { params: { path: { id } } }))
+  const question = `您是否同意按“${[...title].slice(0, 70).join('')}”（第 ${version} 版）实施改造？`
+  return { id, scope: { type: scope.type, id: scope.id }, words: { ...wording, question } }
+}
+
+async function loadSchemeOrigin(id: string): Promise<Origin> {
+  const scheme = await want(api.GET('/api/v1/staff/schemes/{id}', { params: { path: { id } } }))
+  const origin = { estate: scheme.estate_id, place: '' }
+  if (scheme.motion_id) {
+    const params = { path: { id: scheme.motion_id } }
+    const isDraft = async (): Promise<boolean> =>
+      (await want(api.GET('/api/v1/staff/motions/{id}', { params }))).status === 'draft'
+    if (!needsVote(scheme) || (await isDraft())) return { ...origin, motionId: scheme.motion_id }
+  }
+  return { ...origin, scheme: await loadWording(scheme) }
+}
+
+/** Reads `estate`, `kind` and `scheme` of the address. It stores nothing. */
+export async function loadOrigin(query: LocationQuery): Promise<Origin> {
+  if (query.scheme) return loadSchemeOrigin(String(query.scheme))
+  const estate = String(query.estate ?? '')
+  const [place, scheme] = await Promise.all([
+    loadEstateName(estate),
+    estate && !query.kind ? findWaitingScheme(estate) : undefined,
+  ])
+  return { estate, place, scheme: scheme && (await loadWording(scheme)) }
+}
