@@ -185,6 +185,7 @@ test('a clerk imports a list and publishes a vote', async () => {
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
   await click(/^存入 3 套/)
   await click('发起表决', 'link')
+  await page.getByLabel('表决事项').selectOption('scheme')
   await page.getByLabel('票箱地点').fill('门卫室')
   await click('发布')
   await page.getByRole('dialog').getByRole('button', { name: '发布' }).click()

@@ -108,6 +108,7 @@ test('a meeting is called with the notice that calls it; a questionnaire is sent
 
 test('papers that came in are noted, and a wrong line is struck', async () => {
   const { page, dialog, click } = await at('street', `/motions/${vote.id}/receipts`)
+  await page.getByLabel('方式').selectOption('visit')
   await page.getByLabel('张数').fill('7')
   await page.getByLabel('地点').fill('3栋')
   await page.getByLabel('经手人').fill('刘一、陈二')

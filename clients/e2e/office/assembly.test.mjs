@@ -7,6 +7,7 @@ import { BASE } from '../browser.mjs'
 import { voteInAssembly } from '../phone/assemblies.mjs'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, today } from './tasks.mjs'
 
@@ -44,7 +45,7 @@ async function publishNow({ page, click, dialog }) {
 }
 
 async function seal({ page, click, dialog, send }) {
-  await click('提前封存')
+  await choose(page, '更多', '提前封存')
   await dialog.getByLabel('提前封存原因').fill('演练')
   await send('封存结果')
   await page.getByRole('heading', { name: '表决结果' }).waitFor()
@@ -54,6 +55,7 @@ test('the template is filled from the owners’ list, and nobody is published wi
   const desk = await at('street', '/motions')
   const { page, click, dialog } = desk
   await page.getByRole('link', { name: '新建业主大会' }).click()
+  await page.getByLabel('模板').selectOption('first')
   await page.getByLabel('小区', { exact: true }).selectOption({ label: estate.name })
   await page.getByLabel('草案全文').fill('第一条 业主委员会设委员五名。')
   await page.getByRole('button', { name: /^二、/ }).click()
@@ -92,9 +94,10 @@ test('the template is filled from the owners’ list, and nobody is published wi
     OWNERS.slice(0, 7).map((name, i) => [name, label(i), true]),
   )
   voters = (await call(token, 'GET', `/motions/${id}/voters`)).items
-  assert.match(await download(page, '打印表决通知'), /应选5名[^]*抽签[^]*测试庚/)
+  await openMenu(page, '打印')
+  assert.match(await download(page, '打印表决公告'), /应选5名[^]*抽签[^]*测试庚/)
 
-  await click('打印表决票')
+  await choose(page, '打印', '打印表决票')
   const [file] = await Promise.all([page.waitForEvent('download'), click('生成 PDF')])
   papers = await file.path()
   const pages = execFileSync('pdftotext', ['-layout', papers, '-']).toString().split('\f').slice(1, -1)
@@ -128,7 +131,7 @@ test('owners vote on the phone, and the office finds a receipt that is read out'
   await castByPhone(10, [1, 2, 4, 5, 6])
 
   const { page, click, dialog } = await at('street', '/motions/' + id)
-  await click('查询回执号')
+  await choose(page, '更多', '查询回执号')
   await dialog.getByLabel('回执号').fill(number)
   await press(page, 'Enter')
   await dialog.getByText(new RegExp(label(11) + '.*，是该户现行的一票')).waitFor()
@@ -222,6 +225,7 @@ test('a withdrawal and a lot decide the committee, whose filing papers are print
   await fill(dialog, { 测试己: true, 见证人: '刘一、陈二' })
   await send('登记')
   await page.getByText('抽签当选').waitFor()
+  await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /经抽签确定[^]*第1页\/共1页/)
   const result = (await download(page, '下载公告附件')).replace(/\s/g, '')
   for (const words of ['660.00%420.0058.33%候补', '经抽签，测试己当选（见证人：刘一、陈二）', '原因：迁居外地']) {

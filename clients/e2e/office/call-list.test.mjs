@@ -56,8 +56,8 @@ test('a draft shows who can be reached, against the quorum', async () => {
 async function startCalling(role) {
   const desk = await at(role, `/motions/${assembly}?tab=reach`)
   await desk.page.getByRole('link', { name: '打电话' }).press('Enter')
-  await desk.page.getByLabel('查看号码的用途').waitFor()
-  await desk.page.keyboard.type('第1轮提醒\n')
+  await desk.page.getByRole('button', { name: '开始拨打' }).waitFor()
+  await desk.page.keyboard.press('Enter')
   return desk
 }
 
@@ -80,7 +80,7 @@ test('two clerks work through the call list', async () => {
   await pressAt(colleague.page, '5301', '2')
   await colleague.page.getByText('已打过 2 户，同事正在打 1 户，没有可用号码 3 户').waitFor()
   await colleague.click('结束拨打')
-  await colleague.page.getByLabel('查看号码的用途').waitFor()
+  await colleague.page.getByRole('button', { name: '开始拨打' }).waitFor()
   await inspect(colleague.page, 'calls-purpose')
 
   await page.reload()

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { bind, colleague, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, inDays, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -40,9 +41,10 @@ async function pass(motion) {
 
 async function annul(id, questionTitle) {
   const { page, dialog, click, send } = await at('street', '/motions/' + id)
-  await click('登记撤销')
+  await choose(page, '更多', '登记撤销')
   if (questionTitle) await dialog.getByLabel('撤销的议题').selectOption({ label: questionTitle })
   await dialog.getByLabel('文书名称和文号').fill('（2026）测0101民初1号判决书')
+  await dialog.getByLabel('撤销机关').selectOption('court')
   await dialog.getByLabel('撤销日期').fill(today)
   await dialog.getByLabel('理由').fill('程序违法')
   await click('查看影响')
@@ -62,7 +64,7 @@ async function confirm(id) {
 test('a replacing vote says so on its ballot, and its annulment restores the old decision', async (t) => {
   const old = await pass(await publish(question('建车棚')))
   const { page, click, send, dialog } = await at('street', '/motions/' + old.id)
-  await click('重新表决')
+  await choose(page, '更多', '重新表决')
   await send('起草')
   await page.getByRole('option', { name: '建车棚', selected: true }).waitFor({ state: 'attached' })
   await page.locator('figure').getByText('如果通过，就取代').waitFor()
@@ -70,7 +72,7 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
 
   const next = await publish(question('改建花园', { replaces: old.id }))
   await at('street', '/motions/' + next.id)
-  await click('打印表决票')
+  await choose(page, '打印', '打印表决票')
   assert.match(await download(page, /^生成/), /如果通过，就取代/)
   const p = await phone(t, openid)
   await p.go('motion/detail?id=' + next.id)
@@ -82,6 +84,7 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
   await annul(next.id)
   await page.getByRole('heading', { name: '已撤销（原为通过）' }).waitFor()
   await inspect(page, 'annulled')
+  await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /已撤销[^]*人民法院[^]*全体业主/)
   assert.equal(JSON.parse(await download(page, '下载撤销记录')).motion_id, next.id)
   assert.equal((await call(token, 'GET', '/motions/' + old.id)).ended, undefined)
@@ -103,6 +106,7 @@ test('one question of an assembly is annulled', async (t) => {
   await page.getByRole('row', { name: /停车收费.*已撤销/ }).waitFor()
   await page.getByRole('cell', { name: '通过', exact: true }).waitFor()
   await inspect(page, 'annulled-question')
+  await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /议题“停车收费”已撤销/)
   const p = await phone(t, openid)
   await p.go('motion/result?id=' + id)
@@ -112,7 +116,7 @@ test('one question of an assembly is annulled', async (t) => {
 test('a willingness vote is asked again, or marked as another matter', async () => {
   const { id } = await pass(await publish(question('改造意愿', { kind: 'willingness' })))
   const { page, click, send } = await at('street', '/motions/' + id)
-  await click('重新征询')
+  await choose(page, '更多', '重新征询')
   await send('起草')
   const warning = page.getByText('以这次调查为准')
   await warning.waitFor()

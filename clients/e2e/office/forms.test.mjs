@@ -8,6 +8,7 @@ import { after, before, test } from 'node:test'
 import { BASE, launch } from '../browser.mjs'
 import { dayAhead } from '../dates.mjs'
 import { openDesk } from './desk.mjs'
+import { openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
@@ -157,8 +158,14 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
     const button = page.locator('main').getByRole('button', { name: opener, exact: true }).first()
     const dialog = page.getByRole('dialog').first() // over which one may have to log in again
 
-    await button.focus()
-    await page.keyboard.press('Enter')
+    const isInMenu = !(await button.isVisible())
+    async function openByKey() {
+      if (isInMenu) await openMenu(page, '更多')
+      await button.focus()
+      await page.keyboard.press('Enter')
+    }
+
+    await openByKey()
     await dialog.waitFor()
     await seen.settled()
     await page.evaluate(axe)
@@ -167,9 +174,10 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
     assert.ok(await dialog.evaluate((d) => d.contains(document.activeElement)), 'the focus is in the dialog')
     await page.keyboard.press('Escape')
     await dialog.waitFor({ state: 'detached' })
-    assert.ok(await button.evaluate((b) => b === document.activeElement), 'the focus is where it was')
+    const origin = isInMenu ? page.locator('main .menu-button > button').filter({ hasText: '更多' }).first() : button
+    assert.ok(await origin.evaluate((b) => b === document.activeElement), 'the focus is where it was')
 
-    await page.keyboard.press('Enter')
+    await openByKey()
     await dialog.waitFor()
     await seen.settled()
     await fill(dialog, values)
@@ -190,7 +198,7 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
 const PAGES = [
   ['street', '/complaints/new', '', { 事项: WORDS }, '登记'],
   ['street', '/complaints', /^(受理|答复居民|派单|签收)/, {}, /^(受理|答复居民|派单|签收)$/],
-  ['street', '/motions/new?estate=:estate', '', { 标题: '测试表决' }, '保存草稿'],
+  ['street', '/motions/new?estate=:estate', '', { 表决事项: 'scheme', 标题: '测试表决' }, '保存草稿'],
   ['street', '/motions/:vote/receipts', '', { 地点: WORDS, 经手人: '刘一、陈二' }, '登记'],
   ['street', '/motions/:vote/conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
   ['street', '/notices/new', '', { 发布范围: '520523001', 标题: '测试公告', 正文: WORDS }, '保存草稿'],

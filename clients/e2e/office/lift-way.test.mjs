@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, PICTURE } from './tasks.mjs'
 
@@ -39,7 +40,7 @@ test('the next step leads from the plan through its vote to one signed sheet', a
   await inspect(page, 'way-next')
 
   await takeNext('新建表决')
-  await click('删除草稿')
+  await choose(page, '更多', '删除草稿')
   await send('删除')
   await takeNext('新建表决')
   await page.getByText('总价300,000.00元').waitFor()

@@ -17,13 +17,9 @@ test('of three voters WeChat reaches one, one has only the inbox, and one nothin
   const { id } = await publish(shed, 0)
   while (!(await ask('GET', '/inbox', undefined, owner.token)).items.some((m) => m.about.id === id)) await sleep(200)
 
-  const { page, dialog, click } = await at('street', `/motions/${id}?tab=reach`)
-  async function expectSplit(within) {
-    const cells = within.getByRole('row', { name: '自动通知' }).getByRole('cell')
-    await cells.first().waitFor()
-    assert.deepEqual(await cells.allInnerTexts(), ['自动通知', '1', '0', '1', '1'])
-  }
-  await expectSplit(page)
+  const { dialog, click } = await at('street', `/motions/${id}?tab=reach`)
   await click('提醒未投')
-  await expectSplit(dialog)
+  const cells = dialog.getByRole('row', { name: '自动通知' }).getByRole('cell')
+  await cells.first().waitFor()
+  assert.deepEqual(await cells.allInnerTexts(), ['自动通知', '1', '0', '1', '1'])
 })

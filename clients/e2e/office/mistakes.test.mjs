@@ -82,6 +82,7 @@ test('a willingness vote takes ratios and a text; another matter returns to the 
   const { page, click } = await at('street', '/motions/new')
   const form = page.locator('main')
   await form.getByLabel('小区', { exact: true }).selectOption('石岭小区')
+  await fill(form, { 表决事项: '改造方案' })
   await page.waitForURL(/draft/)
   const token = await logIn('street')
   async function save(values) {

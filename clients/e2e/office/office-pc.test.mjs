@@ -48,7 +48,7 @@ after(async () => {
 
 test('the words for the group are copied', async () => {
   const { page } = pc
-  await page.goto(`${OFFICE}#/motions/${motion.id}`)
+  await page.goto(`${OFFICE}#/motions/${motion.id}?tab=reach`)
   await page.getByRole('button', { name: '提醒未投' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('button', { name: '复制' }).click()

@@ -8,6 +8,7 @@ import { after, before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { ask, formMotion, ownerBound } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { inspect, today } from './tasks.mjs'
 
@@ -134,7 +135,7 @@ test('a paper entered for the wrong voter is taken back at its door, and a lost 
 
 test('one building is printed, and its scanned pile is split and grouped by code', async () => {
   const desk = await at('street', path)
-  await desk.click('打印表决票')
+  await choose(desk.page, '打印', '打印表决票')
   await desk.dialog.getByLabel('楼栋').selectOption('1栋')
   await desk.dialog.getByText(`共 ${voters.length} 张`).waitFor()
   await desk.page.route('**/sheets/print', (r) =>
@@ -261,7 +262,7 @@ test('the second check reads the answers too, and the grid worker corrects them 
 test('a scrutineer is named and dismissed, and the silence rule is recorded', async () => {
   const { voter } = await ownerBound(motion.id)
   const { page, dialog, click, send } = await at('street', path)
-  await click('监票人')
+  await choose(page, '更多', '监票人')
   await chooseDoor(dialog, voter)
   await click('指定为监票人')
   await dialog.getByRole('button', { name: /^卸任/ }).waitFor()
@@ -271,7 +272,7 @@ test('a scrutineer is named and dismissed, and the silence rule is recorded', as
   assert.equal((await call(second, 'GET', path + '/scrutineers')).total, 0)
   await send('关闭')
 
-  await click('从多数规则')
+  await choose(page, '更多', '从多数规则')
   await dialog.getByLabel('条款', { exact: true }).fill('第十二条')
   await dialog.getByLabel('条款原文').fill('未参与表决的，视为同意多数意见。')
   await dialog.getByLabel('通过日期').fill('2020-05-01')
@@ -283,10 +284,10 @@ test('a scrutineer is named and dismissed, and the silence rule is recorded', as
 
 test('sealing warns of an empty receipt log; a cancelled vote is copied and published with an attachment', async () => {
   const { page, dialog, click, send } = await at('street', path)
-  await click('提前封存')
+  await choose(page, '更多', '提前封存')
   await dialog.getByText('收票登记为空').waitFor()
   await send('暂不封存')
-  await click('取消表决')
+  await choose(page, '更多', '取消表决')
   await dialog.getByLabel('取消原因').fill('演练')
   await send('取消表决')
   await click('复制为新表决')

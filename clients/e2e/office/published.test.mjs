@@ -5,6 +5,7 @@ import { before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 const at = deskOf('street')
@@ -31,6 +32,7 @@ async function retype(field, from, to) {
 
 test('on 26 December a start moved from 11 to 18 January stays in the next year', async (t) => {
   const page = await onTheTwentySixth(t, '/motions/new?estate=' + scope.id)
+  await page.getByLabel('表决事项').selectOption('scheme')
   const start = page.getByLabel('开始', { exact: true })
   assert.equal(await start.inputValue(), `${NEXT}年1月11日 09:00`)
   await retype(start, '11日', '18日')
@@ -45,7 +47,7 @@ test('on 26 December a start moved from 11 to 18 January stays in the next year'
   const { status, opens_at } = await call(token, 'GET', path)
   assert.deepEqual([status, opens_at], ['scheduled', `${NEXT}-01-18T09:00:00+08:00`])
 
-  await page.getByRole('button', { name: '延长投票时间' }).click()
+  await choose(page, '更多', '延长投票时间')
   const dialog = page.getByRole('dialog', { name: '延长投票时间' })
   await dialog.getByLabel('新的截止时间').click()
   await dialog.locator('td.available').getByText('28', { exact: true }).click() // the calendar lies above the dialog

@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { ask, login, makePerson } from '../phone/world.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 let browser, page, motion, voter, home, code, resident
@@ -58,10 +59,11 @@ test('the same owner has signed a paper that says otherwise: the owner tells whi
 })
 
 test('the result is sealed early, printed and posted', async () => {
-  await page.getByRole('button', { name: '提前封存' }).click()
+  await choose(page, '更多', '提前封存')
   await page.getByLabel('提前封存原因').fill('演练')
   await page.getByRole('button', { name: '封存结果' }).click()
   await page.getByRole('heading', { name: /^(通过|未通过|暂不能认定)$/ }).waitFor()
+  await openMenu(page, '打印')
   const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公告' }).click()])
   assert.match(printed.suggestedFilename(), /\.pdf$/)
 

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { ask, bind, makePerson, office } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call } from './staff.mjs'
 import { download, fill, inDays, inspect, openPicture, PICTURE } from './tasks.mjs'
 import { workbookOf } from './workbook.mjs'
@@ -78,9 +79,24 @@ test('the list is imported, the vote published, and the clerk warned of the unse
 
 test('absent owners get a letter each, and the numbers are scanned', async () => {
   const { page, dialog, click, send } = await atService()
+  const steps = page.getByRole('navigation', { name: '办理顺序' }).getByRole('link')
+  await steps.first().waitFor()
+  assert.deepEqual(await steps.allInnerTexts(), ['全部', '邮寄表决票 5', '上门送票 14', '列入未送达公告 1'])
+  assert.equal(await page.getByText('短信未启用').count(), 1)
+  await steps.nth(2).click()
+  await page.reload()
+  await page.getByText('共 14 户').waitFor()
+  await openVoter(page, 301)
+  await click('没人在家')
+  await dialog.getByRole('button', { name: '撤回走访' }).waitFor()
+  await inspect(page, 'service-household')
+  await send('关闭')
+  await page.getByRole('row', { name: new RegExp(door(301) + '.*走访：没人在家 上门送票') }).waitFor()
+  await steps.first().click()
+
   await click('打印邮寄材料')
   await dialog.getByRole('region', { name: '没有通讯地址' }).getByText(door(EMPTY)).waitFor()
-  await fill(dialog, { 寄回地址: '临江路1号临江社区居民委员会', 用途: '邮寄表决票' })
+  await fill(dialog, { 寄回地址: '临江路1号临江社区居民委员会' })
   await inspect(page, 'service-mailing')
   const pages = (await download(page, '生成 PDF')).split('\f').map(squeeze)
   assert.match(pages[0], new RegExp('共5封.*没有通讯地址.*' + door(EMPTY)))
@@ -157,7 +173,7 @@ test('papers are handed over, and one that was ticked by mistake is taken back',
     else await ask('PUT', `/motions/${motion}/ballots/${voter_id}`, { choice: 'agree' }, owner)
   }
   const { page, dialog, click, send } = await atService()
-  await click('未送达')
+  await page.getByLabel('送达情况').selectOption('unserved')
   await page.getByText('共 12 户').waitFor()
   await page.getByLabel('选择本页').check()
   await page.getByLabel('选择' + door(201)).uncheck() // but not the empty home
@@ -179,7 +195,7 @@ test('papers are handed over, and one that was ticked by mistake is taken back',
 
 test('the seal warns of the last two, who are announced in the words of the preview', async () => {
   const { page, dialog, click, send } = await at('street', '/motions/' + motion)
-  await click('提前封存')
+  await choose(page, '更多', '提前封存')
   await dialog.getByText(`${door(201)}、${door(EMPTY)}`).waitFor()
   await inspect(page, 'service-seal')
   await dialog.getByRole('link', { name: '查看名单' }).click()
@@ -192,18 +208,19 @@ test('the seal warns of the last two, who are announced in the words of the prev
   assert.ok(poster.includes(preview), poster)
   assert.equal(poster.match(/1栋1单元[\d、]+/)[0], `${door(201)}、${EMPTY}`)
   assert.doesNotMatch(poster, /测试|测\*/)
-  await click('全部')
+  await openMenu(page, '打印')
   assert.match(await download(page, '打印送达情况表'), /送达情况表（暂定）/)
   await inspect(page, 'service-tab')
 })
 
 test('the sealed result has every voter served or announced', async () => {
   const { page, dialog, click, send } = await at('street', '/motions/' + motion)
-  await click('提前封存')
+  await choose(page, '更多', '提前封存')
   await fill(dialog, { 提前封存原因: '测试' })
   await send('封存结果')
   await wantCounts(page, 18, 2, 0)
   await inspect(page, 'service-result')
+  await openMenu(page, '打印')
   assert.match(squeeze(await download(page, '打印结果公告')), /已送达18人，已公告2人，未送达0人.*共1页/)
 
   const record = JSON.parse(await download(page, '下载送达记录'))

@@ -31,6 +31,8 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
 
   steps++
   await page.getByRole('row', { name: /粮食局家属院/ }).getByRole('link', { name: '发起表决' }).click()
+  steps++
+  await page.getByLabel('表决事项').selectOption('scheme')
   await page.getByText('3 套房屋面积不明').waitFor()
   await click('link', '去补')
   for (const size of ['78.50', '82.16', '64.00']) {

@@ -10,20 +10,21 @@ import ModalDialog from '../parts/ModalDialog.vue'
 
 // Annulling a sealed vote, and asking it again; of an assembly, also one question.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
+type Authority = 'court' | 'government'
 const router = useRouter()
 const { rights } = session.member!
-const form = reactive({ id: '', by: 'court' as 'court' | 'government', document: '' })
+const form = reactive({ id: '', by: '' as Authority | '', document: '' })
 const isAsking = ref(false)
 const isProposed = ref(false)
 const isSurvey = computed(() => props.motion.kind === 'willingness')
 const again = computed(() => (isSurvey.value ? '重新征询' : '重新表决'))
 
 function reset(): void {
-  Object.assign(form, { id: props.motion.motions ? '' : props.motion.id, by: 'court', document: '' })
+  Object.assign(form, { id: props.motion.motions ? '' : props.motion.id, by: '', document: '' })
 }
 
 function annul(fields: EndingFields, dry_run: boolean): Promise<Ending> {
-  const { id, ...body } = { ...form, ...fields }
+  const { id, ...body } = { ...form, ...fields, by: form.by as Authority }
   return want(api.POST('/api/v1/staff/motions/{id}/annul', { params: { path: { id }, query: { dry_run } }, body }))
 }
 
@@ -60,7 +61,8 @@ async function askAgain(): Promise<void> {
     /></label>
     <label>
       撤销机关
-      <select v-model="form.by">
+      <select v-model="form.by" required>
+        <option value="" disabled>请选择</option>
         <option value="court">人民法院</option>
         <option value="government">街道办事处或住建部门</option>
       </select>

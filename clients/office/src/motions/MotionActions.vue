@@ -3,47 +3,48 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
-import { saveFile } from '../api/files'
-import PrintDialog from '../papers/PrintDialog.vue'
+import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
-import RemindDialog from '../parts/RemindDialog.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import DecisionActions from './DecisionActions.vue'
+import MotionChanges from './MotionChanges.vue'
+import MotionPapers from './MotionPapers.vue'
 import SealDialog from './SealDialog.vue'
 
-// What is done with a vote day by day, the deed of its present step in green.
+// The head of a vote's page: the deed of its present state in green, papers under 打印, rare actions under 更多.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const router = useRouter()
-const asked = ref<'' | 'print' | 'remind' | 'seal'>('')
-const params = computed(() => ({ path: { id: props.motion.id } }))
+const isSealing = ref(false)
 const may = (deed: Schema['StaffMotionBody']['allowed'][number]) => props.motion.allowed.includes(deed)
-const counting = computed(() => props.motion.status === 'counting')
+const conducts = session.member!.rights.includes('motions.conduct')
+const here = computed(() => '/motions/' + props.motion.id)
+const state = computed(() => (props.motion.hold && props.motion.status !== 'cancelled' ? 'held' : props.motion.status))
 
-const printResult = useAction(() =>
-  saveFile(api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: { ...params.value, query: { part: 'wall' } }, parseAs: 'blob' }), props.motion.title + '结果公告.pdf'),
-)
 const copy = useAction(async () => {
-  const draft = await want(api.POST('/api/v1/staff/motions/{id}/copy', { params: params.value }))
+  const draft = await want(api.POST('/api/v1/staff/motions/{id}/copy', { params: { path: { id: props.motion.id } } }))
   await router.push(`/motions/${draft.id}/draft`)
 })
 </script>
 
 <template>
-  <ActionNote :refused="printResult.refused.value ?? copy.refused.value" />
-  <button v-if="may('print_papers')" @click="asked = 'print'">打印表决票</button>
-  <button v-if="may('visit') && motion.status === 'open'" @click="asked = 'remind'">提醒未投</button>
-  <RouterLink v-if="(counting || motion.hold) && may('check_paper')" class="button" :to="`/motions/${motion.id}/receipts`">收票登记</RouterLink>
-  <RouterLink v-if="may('enter_paper')" class="button" :class="{ go: !counting && !motion.hold }" :to="`/motions/${motion.id}/papers`">录入纸质票</RouterLink>
-  <button v-if="may('close') && counting && !motion.hold" class="go" @click="asked = 'seal'">封存结果</button>
-  <button v-if="may('copy') && ['closed', 'cancelled'].includes(motion.status)" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
-  <template v-if="motion.status === 'closed'">
-    <DecisionActions :motion="motion" />
-    <template v-if="may('export_result')">
-      <button :disabled="printResult.busy.value" @click="printResult.run">打印结果公告</button>
-      <RouterLink class="button go" :to="'/notices/new?motion=' + motion.id">公示结果</RouterLink>
-    </template>
+  <ActionNote :refused="copy.refused.value" />
+  <template v-if="state === 'counting' || state === 'held'">
+    <RouterLink v-if="may('check_paper')" class="button" :to="here + '/receipts'">收票登记</RouterLink>
+    <RouterLink v-if="may('enter_paper')" class="button" :to="here + '/papers'">录入纸质票</RouterLink>
   </template>
-  <PrintDialog v-if="asked === 'print'" :motion="motion" @close="asked = ''" />
-  <RemindDialog v-if="asked === 'remind'" :id="motion.id" of="motions" title="提醒未投票的业主" @close="asked = ''" />
-  <SealDialog v-if="asked === 'seal'" :motion="motion" @close="asked = ''" @sealed="emit('changed')" @refused="emit('changed')" />
+  <MenuButton words="打印"><MotionPapers :motion="motion" /></MenuButton>
+  <MenuButton words="更多">
+    <template v-if="state === 'closed'">
+      <button v-if="may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
+      <DecisionActions :motion="motion" />
+    </template>
+    <MotionChanges :motion="motion" @changed="emit('changed')" />
+  </MenuButton>
+  <RouterLink v-if="state === 'scheduled' && conducts" class="button go" :to="here + '?tab=reach'">送达表决票</RouterLink>
+  <RouterLink v-if="state === 'open' && may('enter_paper')" class="button go" :to="here + '/papers'">录入纸质票</RouterLink>
+  <button v-if="state === 'counting' && may('close')" class="go" @click="isSealing = true">封存结果</button>
+  <RouterLink v-if="state === 'closed' && may('export_result')" class="button go" :to="'/notices/new?motion=' + motion.id">公示结果</RouterLink>
+  <button v-if="state === 'cancelled' && may('copy')" class="go" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
+  <SealDialog v-if="isSealing" :motion="motion" @close="isSealing = false" @sealed="emit('changed')" @refused="emit('changed')" />
 </template>

@@ -50,7 +50,7 @@ function choose(value: string) {
           <p>{{ status ? '没有符合条件的表决。' : '暂无表决。' }}</p>
           <template v-if="!status && mayWrite">
             <p class="soft">先导入名册，再发起意愿征询或者业主表决。</p>
-            <p><RouterLink class="button go" to="/motions/new">新建表决</RouterLink> <RouterLink class="button" to="/estates/import">导入名册</RouterLink></p>
+            <p><RouterLink class="button" to="/estates/import">导入名册</RouterLink></p>
           </template>
         </div>
         <MotionTable v-else :motions="motions.data.value.items" />

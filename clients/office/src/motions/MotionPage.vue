@@ -7,14 +7,15 @@ import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
 import AssemblyResult from '../assemblies/AssemblyResult.vue'
 import { hasQuestions } from '../assemblies/questions'
 import EndingList from '../endings/EndingList.vue'
+import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
 import ReachTab from '../reach/ReachTab.vue'
+import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { daysLeft, fullDay } from '../words'
 import DecisionState from './DecisionState.vue'
 import MotionActions from './MotionActions.vue'
-import MotionChanges from './MotionChanges.vue'
 import MotionHold from './MotionHold.vue'
 import MotionProgress from './MotionProgress.vue'
 import MotionResult from './MotionResult.vue'
@@ -54,7 +55,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 <template>
   <LoadState :data="page.data.value" :failed="page.failed.value" thing="这次表决" @again="page.refresh">
     <template v-if="motion && page.data.value">
-      <PageHead :title="motion.title">
+      <PageHead :title="motion.title" :estate-id="motion.estate_id">
         <template #crumb><RouterLink to="/motions">表决</RouterLink> / {{ motion.scope.label }}</template>
         <MotionActions :motion="motion" @changed="page.refresh" />
       </PageHead>
@@ -77,7 +78,9 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       <template v-if="!onReach">
         <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
         <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
-        <MotionChanges :motion="motion" @changed="page.refresh" />
+        <p v-if="motion.file_ids?.length" class="hint"><FileLinks :paths="motion.file_ids.map((file) => `/api/v1/staff/motions/${id}/files/${file}`)" words="附件" /></p>
+        <p v-if="motion.silence_rule" class="hint">从多数规则（仅供参考）：《{{ motion.silence_rule.rule }}》{{ motion.silence_rule.clause }}，“{{ motion.silence_rule.quote }}”</p>
+        <UnreleasedNote v-if="motion.allowed.includes('print_papers')" />
       </template>
     </template>
   </LoadState>

@@ -12,11 +12,15 @@ const props = defineProps<{ id: string }>()
 const path = { id: props.id }
 const query = { status: 'conflict' as const, page_size: 200 }
 const conflicts = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/voters', { params: { path, query } })))
+const estateId = ref('')
 const disputes = useQuery(async () => {
-  const all = await want(api.GET('/api/v1/staff/motions/{id}/disputes', { params: { path } }))
+  const [all, motion] = await Promise.all([
+    want(api.GET('/api/v1/staff/motions/{id}/disputes', { params: { path } })),
+    want(api.GET('/api/v1/staff/motions/{id}', { params: { path } })),
+  ])
+  estateId.value = motion.estate_id
   const open = (all.items ?? []).filter((d) => d.status === 'open')
-  const motion = open.length ? await want(api.GET('/api/v1/staff/motions/{id}', { params: { path } })) : undefined
-  return open.map((dispute) => ({ dispute, asked: { ...motion!, motion_id: props.id } }))
+  return open.map((dispute) => ({ dispute, asked: { ...motion, motion_id: props.id } }))
 })
 const isSettled = ref(false)
 async function settled() {
@@ -26,7 +30,7 @@ async function settled() {
 </script>
 
 <template>
-  <PageHead title="待确认的表决票">
+  <PageHead title="待确认的表决票" :estate-id="estateId">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
   </PageHead>
   <section class="card">

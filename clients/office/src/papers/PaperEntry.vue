@@ -6,6 +6,7 @@ import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import ProgressLine from '../parts/ProgressLine.vue'
 import BoxDialog from './BoxDialog.vue'
@@ -104,11 +105,13 @@ onUnmounted(() => removeEventListener('keydown', key))
 </script>
 
 <template>
-  <PageHead title="录入纸质票">
+  <PageHead title="录入纸质票" :estate-id="motion.data.value?.estate_id">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">{{ motion.data.value?.title }}</RouterLink></template>
     <button @click="(home = undefined), (finding = true)">按门牌查找</button>
-    <button v-if="late && readsReceipts" @click="openingBox = true">开箱登记</button>
-    <RouterLink v-if="readsReceipts" class="button" :to="`/motions/${id}/receipts`">收票登记</RouterLink>
+    <MenuButton words="更多">
+      <button v-if="late && readsReceipts" @click="openingBox = true">开箱登记</button>
+      <RouterLink v-if="readsReceipts" class="button" :to="`/motions/${id}/receipts`">收票登记</RouterLink>
+    </MenuButton>
     <RouterLink class="button" :to="'/motions/' + id">结束录入</RouterLink>
   </PageHead>
   <input ref="chooser" type="file" accept="image/jpeg,image/png,application/pdf" multiple hidden @change="chosen" />

@@ -18,7 +18,7 @@ const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 
 const log = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/receipts', { params })))
-const form = reactive({ way: 'visit' as Receipt['way'], sheets: 1, place: '', received_at: new Date().toISOString(), collectors: '' })
+const form = reactive({ way: '' as Receipt['way'] | '', sheets: '' as number | '', place: '', received_at: new Date().toISOString(), collectors: '' })
 const struck = ref<Receipt>()
 const motion = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}', { params })))
 const entries = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/entries', { params })))
@@ -37,7 +37,8 @@ async function refresh() {
 const note = useAction(async () => {
   const collectors = form.collectors.split(/[、,，\s]+/).filter(Boolean)
   const received_at = closedAt.value ? receivedBy(form.received_at, closedAt.value) : form.received_at
-  await want(api.POST('/api/v1/staff/motions/{id}/receipts', { params, body: { ...form, collectors, received_at } }))
+  const body = { ...form, way: form.way as Receipt['way'], sheets: Number(form.sheets), collectors, received_at }
+  await want(api.POST('/api/v1/staff/motions/{id}/receipts', { params, body }))
   await log.refresh()
 })
 
@@ -49,7 +50,7 @@ async function strike(reason: string) {
 </script>
 
 <template>
-  <PageHead title="收票登记" lead="请于收票当天登记张数和经手人。截止后录入的票，凭此证明系按时交回。">
+  <PageHead title="收票登记" :estate-id="motion.data.value?.estate_id" lead="请于收票当天登记张数和经手人。截止后录入的票，凭此证明系按时交回。">
     <template #crumb><RouterLink to="/motions">表决</RouterLink> / <RouterLink :to="'/motions/' + id">回到这次表决</RouterLink></template>
     <RouterLink class="button" :to="`/motions/${id}/papers`">录入纸质票</RouterLink>
     <button v-if="closedAt" class="go" @click="asked = 'box'">开箱登记</button>
@@ -77,7 +78,7 @@ async function strike(reason: string) {
     <form class="card" @submit.prevent="note.run">
       <h2>新增登记</h2>
       <div class="form">
-        <label>方式<select v-model="form.way"><option v-for="(words, way) in CODES.receipt_way" :key="way" :value="way">{{ words }}</option></select></label>
+        <label>方式<select v-model="form.way" required><option value="" disabled>请选择</option><option v-for="(words, way) in CODES.receipt_way" :key="way" :value="way">{{ words }}</option></select></label>
         <label>张数<input v-model.number="form.sheets" type="number" min="1" required /></label>
         <label class="w">地点<input v-model="form.place" required maxlength="100" placeholder="例如：1栋" /></label>
         <DateTimeField v-model="form.received_at" class="w" label="收到的时间" />

@@ -15,8 +15,8 @@ const { data: motion } = useQuery(() =>
   want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: props.id } } })),
 )
 const { list, loaded, busy, refused, start, stop, next, record, undo } = useCallList(() => props.id)
-const purpose = ref('')
-const vFocus = { mounted: (input: HTMLElement) => input.focus() }
+const PURPOSE = '电话提醒业主参加本次表决'
+const vFocus = { mounted: (button: HTMLElement) => button.focus() }
 
 const progress = computed(() => {
   if (!list.value) return []
@@ -45,7 +45,7 @@ onDigit((digit) => digit === 0 && undoLast())
 
 <template>
   <LoadState :data="loaded.data.value" :failed="loaded.failed.value" thing="这次表决" @again="loaded.refresh">
-    <PageHead title="电话提醒">
+    <PageHead title="电话提醒" :estate-id="motion?.estate_id">
       <template #crumb>
         <RouterLink to="/motions">表决</RouterLink> /
         <RouterLink v-if="motion" :to="`/motions/${id}?tab=reach`">{{ motion.title }}</RouterLink>
@@ -59,18 +59,11 @@ onDigit((digit) => digit === 0 && undoLast())
       <div class="stack">
         <section class="card" aria-label="当前通话" aria-live="polite">
           <p v-if="!list.callable">现在不能投票，不再显示号码。</p>
-          <form v-else-if="!list.purpose" @submit.prevent="start(purpose)">
-            <label
-              >查看号码的用途<input
-                v-model="purpose"
-                v-focus
-                required
-                maxlength="200"
-                placeholder="例如：提醒业主参加本次表决"
-            /></label>
-            <p class="hint">只对您本人和本次表决有效，4 小时后须重新填写。每显示一个号码，都连同用途记入操作记录。</p>
-            <p class="ends"><button class="go" :disabled="busy">开始拨打</button></p>
-          </form>
+          <template v-else-if="!list.purpose">
+            <p>逐个显示未参与业主的号码，按一个键登记结果。</p>
+            <p class="hint">每显示一个号码，都以“{{ PURPOSE }}”为用途记入操作记录。4 小时后须重新开始。</p>
+            <p class="ends"><button v-focus class="go" @click="start(PURPOSE)">开始拨打</button></p>
+          </template>
           <OpenCall v-else-if="list.call" :key="list.call.id" :call="list.call" :busy="busy" @record="record" />
           <template v-else>
             <p>{{ list.counts.due ? '号码已收起。' : '现在没有待拨打的号码。' }}</p>

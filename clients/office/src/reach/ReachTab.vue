@@ -1,38 +1,26 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import type { Schema } from '../api/client'
-import ServicePanel from '../service/ServicePanel.vue'
-import SmsCard from '../sms/SmsCard.vue'
-import MessagesCard from './MessagesCard.vue'
-import CallCard from './CallCard.vue'
+import { useQuery } from '../api/query'
+import LoadState from '../parts/LoadState.vue'
+import { loadService, type Motion } from '../service/service'
+import ServiceSummary from '../service/ServiceSummary.vue'
+import HouseholdList from './HouseholdList.vue'
+import ReminderLines from './ReminderLines.vue'
 
-// 通知与送达 of a published vote or assembly: its service, and the reminders side by side.
-defineProps<{ motion: Schema['StaffMotionBody'] }>()
+// 通知与送达 of a published vote or assembly: what is done for many at once, then one row for each household.
+const props = defineProps<{ motion: Motion }>()
 defineEmits<{ changed: [] }>()
-const receiptsVersion = ref(0) // the card of messages counts delivered SMS too
+const { data: service, failed, refresh } = useQuery(() => loadService(props.motion.id))
+const list = ref<InstanceType<typeof HouseholdList>>()
 </script>
 
 <template>
-  <ServicePanel :motion="motion" @changed="$emit('changed')">
-    <div class="reminders">
-      <MessagesCard :key="receiptsVersion" :motion="motion" />
-      <CallCard :motion="motion" />
-      <SmsCard :motion="motion" @delivered="receiptsVersion++" />
-    </div>
-  </ServicePanel>
+  <div class="stack">
+    <LoadState :data="service" :failed="failed" @again="refresh">
+      <ServiceSummary :motion="motion" :service="service!" @changed="$emit('changed')">
+        <ReminderLines :motion="motion" @texted="list?.refresh()" />
+      </ServiceSummary>
+      <HouseholdList ref="list" :motion="motion" :service="service!" @changed="$emit('changed')" />
+    </LoadState>
+  </div>
 </template>
-
-<style scoped>
-.reminders {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(320px, 1fr));
-  gap: 16px;
-}
-.reminders:empty {
-  display: none;
-}
-.reminders > :deep(.card) {
-  min-width: 0;
-  margin: 0;
-}
-</style>

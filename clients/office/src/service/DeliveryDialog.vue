@@ -21,6 +21,7 @@ function refresh() {
 
 <template>
   <ModalDialog :title="'送达记录：' + label" :class="{ touch: atDoor }" @close="$emit('close')">
+    <slot name="before" />
     <LoadState :data="contacts.data.value" :failed="contacts.failed.value" @again="contacts.refresh">
       <DeliveryList v-bind="voter" :contacts="contacts.data.value!" :editable="editable" @changed="refresh" />
     </LoadState>
@@ -28,6 +29,7 @@ function refresh() {
       <DeliveryButtons v-bind="voter" :label="label" :at-door="atDoor" @recorded="refresh" />
       <slot />
     </div>
+    <slot v-if="contacts.data.value" name="after" :contacts="contacts.data.value" :refresh="refresh" />
     <p v-if="atDoor" class="hint">在这里登记后才算送达。没有信号时请先拍照，有信号后再登记。</p>
     <p class="ends"><button @click="$emit('close')">关闭</button></p>
   </ModalDialog>

@@ -22,7 +22,7 @@ const warnings = computed(() =>
     { words: '的姓名或地址有生僻字，印为〓，请手写补上', voters: all.value.filter((r) => r.unprintable) },
   ].filter(({ voters }) => voters.length),
 )
-const form = reactive({ return_to: '', purpose: '' })
+const form = reactive({ return_to: '', purpose: '邮寄表决票' })
 const done = ref<number>()
 
 async function print() {
@@ -51,13 +51,7 @@ async function print() {
       <RouterLink v-for="r in voters" :key="r.voter_id" :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink>
     </p>
     <label class="w">寄回地址和收件人（印在地址页上）<input v-model="form.return_to" required maxlength="120" /></label>
-    <label class="w"
-      >使用通讯地址的用途（会留下记录）<input
-        v-model="form.purpose"
-        required
-        maxlength="200"
-        placeholder="例如：邮寄表决票"
-    /></label>
+    <p class="w hint">使用了哪些通讯地址，会记入操作记录。</p>
     <ProgressLine
       v-if="done !== undefined"
       class="w"

@@ -7,7 +7,7 @@ import DownloadButton from '../parts/DownloadButton.vue'
 import { CODES, count, fullDay } from '../words'
 import AnnounceDialog from './AnnounceDialog.vue'
 import MailingDialog from './MailingDialog.vue'
-import { loadRecipients, loadServiceList, type Motion, type Service } from './service'
+import { loadRecipients, type Motion, type Service } from './service'
 import ServiceCounts from './ServiceCounts.vue'
 import TrackingDialog from './TrackingDialog.vue'
 
@@ -43,9 +43,6 @@ const loadPoster = (id: string) =>
         <button v-if="service.may_announce && service.unserved.heads" @click="asked = 'announce'">
           发布未送达公告
         </button>
-        <DownloadButton :name="motion.title + '送达情况表.pdf'" :load="() => loadServiceList(motion.id)"
-          >打印送达情况表</DownloadButton
-        >
       </div>
     </div>
     <ActionNote :refused="track.refused.value" />
@@ -69,6 +66,7 @@ const loadPoster = (id: string) =>
         </span>
       </li>
     </ul>
+    <slot />
     <MailingDialog v-if="asked === 'mail'" :motion="motion" @close="asked = ''" />
     <AnnounceDialog
       v-if="asked === 'announce'"

@@ -67,7 +67,8 @@ small {
   margin-right: 6px;
 }
 .sms-counts {
-  display: grid;
-  grid-template-columns: repeat(3, 1fr);
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 20px;
 }
 </style>
