@@ -7,19 +7,16 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
-	"math"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
 
 	"gongdi/internal/store"
-	"gongdi/model/migration"
 )
 
 // Each runs a test on SQLite, and on the server that GONGDI_TEST_MYSQL names
@@ -43,7 +40,7 @@ func EachAddress(t *testing.T, test func(t *testing.T, address string)) {
 	t.Helper()
 	t.Run("sqlite", func(t *testing.T) { test(t, sqliteCopy(t)) })
 	if dsn := os.Getenv("GONGDI_TEST_MYSQL"); dsn != "" {
-		t.Run("mysql", func(t *testing.T) { test(t, servers.takeDatabase(t, dsn)) })
+		t.Run("mysql", func(t *testing.T) { test(t, takeDatabase(t, dsn)) })
 	}
 }
 
@@ -80,7 +77,7 @@ func SQLiteAddress(t testing.TB) string { return sqliteCopy(t) }
 // ServerAddress is the address of a database on the server that
 // GONGDI_TEST_MYSQL names.
 func ServerAddress(t testing.TB) string {
-	return servers.takeDatabase(t, os.Getenv("GONGDI_TEST_MYSQL"))
+	return takeDatabase(t, os.Getenv("GONGDI_TEST_MYSQL"))
 }
 
 // Cluster opens one database on each node of the cluster that GONGDI_TEST_CLUSTER
@@ -91,7 +88,7 @@ func Cluster(t testing.TB) []*store.DB {
 	if len(nodes) == 0 {
 		t.Skip("GONGDI_TEST_CLUSTER names no nodes")
 	}
-	made, err := mysqldriver.ParseDSN(strings.TrimPrefix(servers.takeDatabase(t, nodes[0]), "mysql:"))
+	made, err := mysqldriver.ParseDSN(strings.TrimPrefix(takeDatabase(t, nodes[0]), "mysql:"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -131,11 +128,20 @@ func openDatabase(t testing.TB, address string) *store.DB {
 	return db
 }
 
-// template is a migrated database; every test starts from a copy. The packages of
-// one `go test` share it through the folder that the command builds in and removes.
-var template = sync.OnceValues(func() ([]byte, error) {
+// sharedFolder returns the folder that `go test` builds in and removes, through which
+// its packages share databases. It is empty for a test binary that runs by itself.
+func sharedFolder() string {
 	work := filepath.Dir(filepath.Dir(os.Args[0]))
 	if !strings.HasPrefix(filepath.Base(work), "go-build") {
+		return ""
+	}
+	return work
+}
+
+// template is a migrated database; every test starts from a copy.
+var template = sync.OnceValues(func() ([]byte, error) {
+	work := sharedFolder()
+	if work == "" {
 		return migrateTemplate()
 	}
 	shared := filepath.Join(work, "template.db")
@@ -185,98 +191,6 @@ func sqliteCopy(t testing.TB) string {
 		t.Fatal(err)
 	}
 	return "sqlite:" + path
-}
-
-// pool lends databases of a server: migrating one takes longer than most
-// tests, so an emptied one is lent again.
-type pool struct {
-	mu   sync.Mutex
-	free map[string][]string // by server
-	made int
-}
-
-var servers = pool{free: map[string][]string{}}
-
-func (p *pool) takeDatabase(t testing.TB, dsn string) string {
-	t.Helper()
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	cfg, err := mysqldriver.ParseDSN(dsn)
-	if err != nil {
-		t.Fatal("GONGDI_TEST_MYSQL cannot be read")
-	}
-	var name string
-	if n := len(p.free[dsn]); n > 0 {
-		name, p.free[dsn] = p.free[dsn][n-1], p.free[dsn][:n-1]
-	} else {
-		name = p.createDatabase(t, cfg)
-	}
-	cfg.DBName = name
-	t.Cleanup(func() {
-		dropTables(t, cfg)
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.free[dsn] = append(p.free[dsn], name)
-	})
-	return "mysql:" + cfg.FormatDSN()
-}
-
-const prefix = "gongdi_test_"
-
-func (p *pool) createDatabase(t testing.TB, cfg *mysqldriver.Config) string {
-	t.Helper()
-	server := connectMySQL(t, cfg, "")
-	defer server.Close()
-	if p.made == 0 {
-		dropAbandoned(t, server)
-	}
-	p.made++
-	name := fmt.Sprintf("%s%d_%d", prefix, os.Getpid(), p.made)
-	mustExec(t, server, "CREATE DATABASE "+name)
-	own := *cfg
-	own.DBName = name
-	db, err := store.Open(context.Background(), "mysql:"+own.FormatDSN())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer db.Close()
-	if err := store.Migrate(context.Background(), db); err != nil {
-		t.Fatal(err)
-	}
-	return name
-}
-
-// dropAbandoned removes the databases of test processes that have ended.
-func dropAbandoned(t testing.TB, server *sql.DB) {
-	t.Helper()
-	for _, name := range readColumn(t, server,
-		"SELECT schema_name FROM information_schema.schemata WHERE schema_name LIKE 'gongdi\\_test\\_%'") {
-		number, _, _ := strings.Cut(strings.TrimPrefix(name, prefix), "_")
-		pid, err := strconv.Atoi(number)
-		if err == nil && syscall.Kill(pid, 0) != nil {
-			mustExec(t, server, "DROP DATABASE IF EXISTS "+name)
-		}
-	}
-}
-
-func dropTables(t testing.TB, cfg *mysqldriver.Config) {
-	t.Helper()
-	db := connectMySQL(t, cfg, cfg.DBName)
-	defer db.Close()
-	tables := readColumn(t, db, `SELECT table_name FROM information_schema.tables
-WHERE table_schema = DATABASE() AND table_name NOT LIKE 'goose%'`)
-	for _, table := range tables {
-		mustExec(t, db, "DELETE FROM "+table)
-	}
-	seeds, err := migration.Seeds(math.MaxInt64)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, statements := range seeds {
-		for _, statement := range statements {
-			mustExec(t, db, statement)
-		}
-	}
 }
 
 func connectMySQL(t testing.TB, cfg *mysqldriver.Config, database string) *sql.DB {
