@@ -16,6 +16,17 @@ export async function openDesk(role, launched) {
   return desk
 }
 
+/**
+ * Opens a page of the console anew. It passes through an empty page, or else the page before would stand there for a
+ * moment, with links of like names. That costs a fraction of a reload.
+ */
+export async function showPage(page, address) {
+  await page.goto(`${BASE}/office/#/nowhere`)
+  await page.getByText('没有这一页').waitFor()
+  await page.goto(`${BASE}/office/#${address}`)
+  await page.getByText('没有这一页').waitFor({ state: 'detached' })
+}
+
 /** Opens a desk for each role, and gives what brings one of them to a page. */
 export function deskOf(...roles) {
   const people = {}
@@ -28,8 +39,7 @@ export function deskOf(...roles) {
 
   return async function at(role, address) {
     const { page } = people[role]
-    await page.goto(`${BASE}/office/#${address}`)
-    await page.reload() // else the page before still stands there for a moment, with links of like names
+    await showPage(page, address)
     const dialog = page.getByRole('dialog')
     const click = (name) => page.getByRole('button', { name, exact: true }).first().click()
     /** Presses a dialog's own green button, and waits until the server has taken it. */
