@@ -89,6 +89,7 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 	Estate      string `query:"estate" maxLength:"100" doc:"id or name of the estate of a list that names none"`
 	Building    string `query:"building" maxLength:"64" doc:"building of a list that names none"`
 	Columns     string `query:"columns" maxLength:"2000" doc:"what columns are, by their letters, as JSON: {\"I\":\"area\"}"`
+	Communities string `query:"communities" maxLength:"6000" doc:"communities of new estates whose rows name none, by name, as JSON: {\"临江花园\":\"临江社区\"}"`
 	Replace     bool   `query:"replace" doc:"store a list that changes the owners of most homes, or nearly doubles them"`
 	Reason      string `query:"reason" maxLength:"500" doc:"why it replaces them"`
 	Overrule    string `query:"overrule" maxLength:"6000" doc:"ids, by comma, of the homes whose lines also replace what was set by hand"`
@@ -101,10 +102,14 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
+	communities, err := importing.ReadCommunities(in.Communities)
+	if err != nil {
+		return nil, err
+	}
 	report, err := h.Imports.ImportRoster(ctx, api.Caller(ctx), content, size, importing.ImportOptions{
 		DryRun: in.DryRun, Keep: true, AcceptValid: in.AcceptValid, FileName: name,
 		Estate: in.Estate, Building: in.Building, Columns: columns, Replace: in.Replace, Reason: in.Reason,
-		Overrule: strings.Split(in.Overrule, ","),
+		Overrule: strings.Split(in.Overrule, ","), Communities: communities,
 	})
 	if err != nil {
 		return nil, withReport(err, report)

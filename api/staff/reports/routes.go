@@ -17,4 +17,5 @@ func Register(a *api.API, s Services) {
 	h.registerReports(a)
 	h.registerExports(a)
 	h.registerSearch(a)
+	h.registerFirstDay(a)
 }

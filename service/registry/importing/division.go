@@ -39,6 +39,7 @@ type division struct {
 	sites       []*listedEstate   // all estates of the street
 	used        []*listedEstate   // those in the list, in its order
 	placedIn    string            // id of the estate that the caller names; it goes before every name
+	communityOf map[string]string // ImportOptions.Communities
 
 	former []model.FormerLabel         // of estates, the latest first
 	found  map[[2]string]*listedEstate // by the community and the name that lines give
@@ -160,6 +161,11 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 	}
 	if s != nil {
 		return s, nil
+	}
+	if l.community == "" && d.communityOf[l.estate] != "" {
+		answered := *l
+		answered.community = d.communityOf[l.estate]
+		return d.findSite(&answered)
 	}
 	s = &listedEstate{
 		estate:    model.Estate{ID: store.NewID(), AreaCode: code, Name: l.estate},

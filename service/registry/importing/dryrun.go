@@ -34,6 +34,8 @@ type savedOptions struct {
 	Building string            `json:"building"`
 	Columns  map[string]string `json:"columns,omitempty"`
 	Overrule []string          `json:"overrule,omitempty"`
+
+	Communities map[string]string `json:"communities,omitempty"`
 }
 
 func fileOfDryRun(id string) model.About { return model.About{Type: "roster_dry_run", ID: id} }
@@ -56,7 +58,7 @@ func (s *Service) saveDryRun(
 		estate = o.placedIn
 	}
 	options, err := json.Marshal(savedOptions{FileName: o.FileName, Estate: estate, Building: o.Building,
-		Columns: o.Columns, Overrule: o.Overrule})
+		Columns: o.Columns, Overrule: o.Overrule, Communities: o.Communities})
 	if err != nil {
 		return Report{}, fmt.Errorf("write the options of a dry run: %w", err)
 	}
@@ -128,6 +130,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	}
 	o.FileName, o.Estate, o.Building, o.Columns, o.dryRun = then.FileName, then.Estate, then.Building, then.Columns, id
 	o.Overrule = append(then.Overrule, o.Overrule...)
+	o.Communities = then.Communities
 	caller.AreaCode = row.AreaCode
 	return s.ImportRoster(ctx, caller, bytes.NewReader(content), int64(len(content)), o)
 }

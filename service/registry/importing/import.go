@@ -34,6 +34,8 @@ type ImportOptions struct {
 	Building string            // building for rows that name none
 	Columns  map[string]string // what a column is, by its letters: {"I": "area"}
 
+	Communities map[string]string // the community's name for a new estate whose rows name none, by the estate's name
+
 	Replace bool   // store a list that looks like that of another estate
 	Reason  string // why; without one such a list is refused
 
@@ -177,6 +179,7 @@ func (e *entry) runImport() error {
 		return err
 	}
 	d.placedIn = e.placedIn
+	d.communityOf = e.Communities
 	if err := e.findFirstImport(d.street); err != nil {
 		return err
 	}

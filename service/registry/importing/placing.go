@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -72,4 +73,27 @@ func ReadColumns(text string) (map[string]string, error) {
 		}
 	}
 	return columns, nil
+}
+
+// longestCommunityName is in characters, as for a community that an administrator adds.
+const longestCommunityName = 30
+
+// ReadCommunities reads the communities that a caller gives for new estates, {"临江花园": "临江社区"}.
+func ReadCommunities(text string) (map[string]string, error) {
+	if strings.TrimSpace(text) == "" {
+		return nil, nil
+	}
+	var given map[string]string
+	if err := json.Unmarshal([]byte(text), &given); err != nil {
+		return nil, fault.InvalidField("query.communities", "请写明哪个小区属于哪个社区")
+	}
+	communities := make(map[string]string, len(given))
+	for estate, community := range given {
+		name := rule.PlaceName(community)
+		if !chinese.MatchString(name) || utf8.RuneCountInString(name) > longestCommunityName {
+			return nil, fault.InvalidField("query.communities", "请填写社区的中文名称，最多 30 个字")
+		}
+		communities[rule.PlaceName(estate)] = name
+	}
+	return communities, nil
 }

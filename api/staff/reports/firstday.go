@@ -1,0 +1,23 @@
+package reports
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/reporting"
+)
+
+func (h *handlers) registerFirstDay(a *api.API) {
+	api.Handle(a, staff.GetRoute("/first-day", "房屋档案",
+		"how far one's area has come from an empty registry to its first vote", model.ReadRegistry), h.showFirstDay)
+}
+
+func (h *handlers) showFirstDay(ctx context.Context, _ *struct{}) (*api.Body[reporting.FirstDay], error) {
+	day, err := h.Reporting.ReadFirstDay(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(day), nil
+}

@@ -1,0 +1,73 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/service/access"
+)
+
+// FirstDay says how far an office has come from its empty registry to its first vote or survey.
+// The console's practice estate does not count.
+type FirstDay struct {
+	EstateID   string `json:"estate_id" doc:"the estate to go on with; empty while the caller's area has none"`
+	Estate     string `json:"estate" doc:"its name"`
+	Surveyed   bool   `json:"surveyed" doc:"a finding of that estate is entered (摸底)"`
+	Done       bool   `json:"done" doc:"a vote or survey of the area is published, or it has a project"`
+	Unassigned int    `json:"unassigned" doc:"estates of the street without a community, which no community sees"`
+	Elsewhere  bool   `json:"elsewhere" doc:"other communities of the street have estates"`
+}
+
+type firstDayEstate struct {
+	ID       string
+	Name     string
+	AreaCode string
+	Surveyed bool
+}
+
+const (
+	firstDayEstates = `SELECT e.id, e.name, e.area_code,
+EXISTS (SELECT 1 FROM estate_findings f WHERE f.estate_id = e.id) AS surveyed
+FROM estates e WHERE e.area_code BETWEEN ? AND e.retired_at IS NULL AND e.name <> '练习小区'
+ORDER BY surveyed DESC, e.id`
+	firstDayDone = `SELECT EXISTS (SELECT 1 FROM motions m JOIN estates e ON e.id = m.estate_id
+WHERE m.area_code BETWEEN ? AND m.published_at IS NOT NULL AND e.name <> '练习小区')
+OR EXISTS (SELECT 1 FROM surveys
+WHERE area_code BETWEEN ? AND stage = 'published' AND audience_label NOT LIKE '练习小区%')
+OR EXISTS (SELECT 1 FROM projects p JOIN estates e ON e.id = p.estate_id
+WHERE p.area_code BETWEEN ? AND e.name <> '练习小区')`
+)
+
+// ReadFirstDay returns the first day's progress in the caller's area.
+func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstDay, error) {
+	var day FirstDay
+	street := model.StreetOf(caller.AreaCode)
+	if street == "" {
+		street = caller.AreaCode
+	}
+	var estates []firstDayEstate
+	if err := s.DB.Read(ctx).Raw(firstDayEstates, access.Area(street)).Scan(&estates).Error; err != nil {
+		return day, fmt.Errorf("read the estates of %s: %w", street, err)
+	}
+	for _, e := range estates {
+		if e.AreaCode == model.StreetOf(e.AreaCode) {
+			day.Unassigned++
+		} else if !caller.Covers(e.AreaCode) {
+			day.Elsewhere = true
+		}
+	}
+	first := slices.IndexFunc(estates, func(e firstDayEstate) bool { return caller.Covers(e.AreaCode) })
+	if first < 0 {
+		return day, nil
+	}
+	day.EstateID = estates[first].ID
+	day.Estate = estates[first].Name
+	day.Surveyed = estates[first].Surveyed
+	area := access.Area(caller.AreaCode)
+	if err := s.DB.Read(ctx).Raw(firstDayDone, area, area, area).Scan(&day.Done).Error; err != nil {
+		return day, fmt.Errorf("look for a vote, survey or project in %s: %w", caller.AreaCode, err)
+	}
+	return day, nil
+}
