@@ -52,6 +52,10 @@ func serveManual(engine *gin.Engine) {
 			c.Redirect(http.StatusFound, "/manual/zh/README.md")
 			return
 		}
+		if name == "sections.json" {
+			serveSections(c)
+			return
+		}
 		content, err := fs.ReadFile(docs.Pages, name)
 		if err != nil {
 			api.WriteFault(c, fault.ErrNotFound)
@@ -73,6 +77,17 @@ func serveManual(engine *gin.Engine) {
 	})
 }
 
+func serveSections(c *gin.Context) {
+	sections, err := manualSections()
+	if err != nil {
+		slog.ErrorContext(c, "the manual's sections cannot be listed", "error", err)
+		c.AbortWithStatus(http.StatusInternalServerError)
+		return
+	}
+	c.Header("Cache-Control", "no-cache")
+	c.JSON(http.StatusOK, sections)
+}
+
 func renderManual(name string, source []byte) ([]byte, error) {
 	// A link to a file of the source tree, which is not embedded, becomes plain text.
 	source = relativeLink.ReplaceAllFunc(source, func(link []byte) []byte {
@@ -82,7 +97,7 @@ func renderManual(name string, source []byte) ([]byte, error) {
 		}
 		return link
 	})
-	title, _, _ := strings.Cut(strings.TrimPrefix(string(source), "# "), "\n")
+	title := pageTitle(source)
 	language := "en"
 	if strings.HasPrefix(name, "zh/") {
 		language = "zh-CN"
