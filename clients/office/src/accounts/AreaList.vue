@@ -8,6 +8,8 @@ import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import AccountForm from './AccountForm.vue'
+import { nextCommunityCode } from './communities'
+import CommunityAccounts from './CommunityAccounts.vue'
 
 // The county's streets and their communities.
 const areas = useQuery(loadAreas)
@@ -16,12 +18,16 @@ const form = reactive({ code: '', name: '' })
 const addedStreet = ref<{ code: string; name: string }>()
 const accountsMade = ref(0)
 const makingAccount = ref(false)
+const staffedStreet = ref<Area>() // whose communities and accounts are being added
 
 /** Suggests the next free code of a community. A street's code is official, so only its start is given. */
 function fillBelow(parent: Area) {
-  const last = Math.max(0, ...parent.children.map((child) => Number((child as Area).code.slice(-3))))
-  const next = parent.type === 'street' && last < 999 ? String(last + 1).padStart(3, '0') : ''
-  Object.assign(form, { code: parent.code + next, name: '' })
+  form.code = parent.type === 'street' ? nextCommunityCode(parent.code, areas.data.value ?? []) : parent.code
+  form.name = ''
+}
+function staffCommunities(street: Area): void {
+  staffedStreet.value = street
+  scrollTo(0, 0) // the form opens above the list
 }
 async function add() {
   const area = await want(api.POST('/api/v1/staff/areas', { body: { code: form.code.trim(), name: form.name } }))
@@ -77,6 +83,12 @@ async function adoptCounty() {
       @close="makingAccount = false"
     />
   </section>
+  <section v-if="staffedStreet" :key="staffedStreet.code" class="card">
+    <h2>{{ staffedStreet.name }}的社区和账号</h2>
+    <CommunityAccounts :street="staffedStreet.code" @added="areas.refresh">
+      <button type="button" @click="staffedStreet = undefined">关闭</button>
+    </CommunityAccounts>
+  </section>
   <section class="card">
     <LoadState :data="areas.data.value" :failed="areas.failed.value" @again="areas.refresh">
       <table class="t">
@@ -94,6 +106,14 @@ async function adoptCounty() {
             </td>
             <td class="soft">{{ area.code }}</td>
             <td class="n actions">
+              <button
+                v-if="area.type === 'street' && !staffedStreet"
+                class="link"
+                :aria-label="`为${area.name}建立社区和账号`"
+                @click="staffCommunities(area)"
+              >
+                建立社区和账号
+              </button>
               <FormButton
                 v-if="area.type === 'street'"
                 class="link"

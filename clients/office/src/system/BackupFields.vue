@@ -3,6 +3,7 @@ import { computed, nextTick, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import type { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
+import PrintSheet from '../parts/PrintSheet.vue'
 import { formatBytes, isConfirmed, newPassphrase, type BackupForm, type Disk } from './backup'
 import RecoverySheet from './RecoverySheet.vue'
 import TextField from './TextField.vue'
@@ -26,8 +27,6 @@ const folderError = computed(() => props.refused?.fieldError('backup.folder'))
 function renew() {
   form.value = { ...form.value, passphrase: newPassphrase(), lastFour: '' }
 }
-
-const markBody = (sheet: unknown) => document.body.classList.toggle('with-recovery-sheet', !!sheet)
 
 async function print() {
   await nextTick()
@@ -60,11 +59,9 @@ async function print() {
       <TextField v-model="form.lastFour" label="请输入恢复单上口令的最后 4 位" required maxlength="4" />
       <p v-if="isConfirmed(form)" class="hint confirmed" role="status">核对一致</p>
     </div>
-    <Teleport to="body">
-      <div :ref="markBody" class="recovery-print">
-        <RecoverySheet :office="office" :folder="form.folder" :passphrase="form.passphrase" />
-      </div>
-    </Teleport>
+    <PrintSheet>
+      <RecoverySheet :office="office" :folder="form.folder" :passphrase="form.passphrase" />
+    </PrintSheet>
   </template>
 </template>
 
@@ -90,24 +87,5 @@ async function print() {
 }
 .told {
   margin: 0;
-}
-</style>
-
-<style>
-.recovery-print {
-  display: none;
-}
-@media print {
-  body.with-recovery-sheet {
-    background: none;
-  }
-  body.with-recovery-sheet > :not(.recovery-print) {
-    display: none;
-  }
-  .recovery-print {
-    display: block;
-    margin: 16mm;
-    font-size: 14pt;
-  }
 }
 </style>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { useRoute } from 'vue-router'
+import CommunityAccounts from '../accounts/CommunityAccounts.vue'
 import { useAction } from '../api/action'
 import ActionNote from '../parts/ActionNote.vue'
 import ChoiceBar from '../parts/ChoiceBar.vue'
@@ -15,7 +16,7 @@ import { WAYS } from './wechat'
 import WechatFields from './WechatFields.vue'
 
 const setup = useSetup(String(useRoute().query.code ?? ''))
-const { step, finished, known, form, areaFixed, wayFixed, busy, refused } = setup
+const { step, finished, known, form, areaFixed, wayFixed, skipsWechat, busy, refused } = setup
 const testing = useAction(setup.checkWechat)
 watch(
   () => form.way,
@@ -48,7 +49,13 @@ const NOTES = [
     ['接入方式', '政务公众号：居民扫码后在微信内打开网页，不发送微信提醒。小程序须另行审批和备案，可以以后再加。'],
     ['可稍后配置', '跳过后仍可导入名册、发起表决、打印和录入纸质票。'],
     ['未接入期间', '居民不能通过手机投票，也不会收到微信消息。'],
-    ['完成后', '系统执行首次备份。微信配置可在“系统状态”中补充。'],
+    ['这一步之后', '前四步的内容随即保存，不能再返回。微信配置可在“系统状态”中补充。'],
+  ],
+  [
+    ['前四步已保存', '系统即将执行首次备份，结果可在“系统状态”中查看。'],
+    ['社区账号', '只能看到划入本社区的小区。纸质票和资金须两人核对，建议每个社区两个账号。'],
+    ['用户名', '由小写字母和数字组成，例如姓名的拼音。'],
+    ['可以以后再建', '管理员登录后，在“辖区”中点“建立社区和账号”。'],
   ],
 ]
 </script>
@@ -58,10 +65,9 @@ const NOTES = [
     <header>
       <b>共缔</b><span>{{ step > 0 ? office : '首次启动' }}</span>
     </header>
-    <main v-if="finished || refused?.code === 'setup_done'">
+    <main v-if="refused?.code === 'setup_done'">
       <section class="card">
-        <h1>{{ finished ? '初始化成功' : refused?.message }}</h1>
-        <p v-if="finished" class="hint">系统即将执行首次备份，结果可在“系统状态”中查看。</p>
+        <h1>{{ refused.message }}</h1>
         <p class="ends"><RouterLink to="/" class="button go">前往登录</RouterLink></p>
       </section>
     </main>
@@ -70,7 +76,19 @@ const NOTES = [
       <h1>系统初始化</h1>
       <StepBar :steps="STEPS.map((title, i) => `${i + 1} ${title}`)" :now="step" />
       <div class="two">
-        <form class="card" @submit.prevent="setup.next" @input="refused = undefined">
+        <section v-if="finished" class="card">
+          <h2>{{ STEPS[step] }}</h2>
+          <CommunityAccounts
+            v-slot="{ isFinished }"
+            :street="form.area.street_code"
+            :as-administrator="setup.asAdministrator"
+          >
+            <RouterLink to="/" class="button" :class="{ go: isFinished }">
+              {{ isFinished ? '前往登录' : '以后再建，前往登录' }}
+            </RouterLink>
+          </CommunityAccounts>
+        </section>
+        <form v-else class="card" @submit.prevent="setup.next" @input="refused = undefined">
           <h2>{{ STEPS[step] }}</h2>
           <div v-if="step === 0" class="form">
             <TextField v-model="form.code" label="初始化验证码" required wide :error="errorAt('code')" />
@@ -136,11 +154,19 @@ const NOTES = [
           </div>
           <p v-if="refused" class="told late" role="alert">{{ refused.message }}</p>
           <p class="ends">
-            <button v-if="step === 3 && !wayFixed" type="button" :disabled="busy" @click="setup.skipWechat">
-              跳过并完成
-            </button>
             <button v-if="step > 0" type="button" :disabled="busy" @click="setup.back">上一步</button>
-            <button class="go" :disabled="busy">{{ step === 3 ? '保存并完成' : '下一步' }}</button>
+            <button
+              v-if="step === 3 && !wayFixed"
+              type="button"
+              :class="{ go: skipsWechat }"
+              :disabled="busy"
+              @click="setup.skipWechat"
+            >
+              跳过，下一步
+            </button>
+            <button v-if="!skipsWechat" class="go" :disabled="busy">
+              {{ step === 3 ? '保存，下一步' : '下一步' }}
+            </button>
           </p>
         </form>
         <RecoverySheet

@@ -2,20 +2,21 @@ import { computed, reactive, ref, shallowRef } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { Refusal } from '../api/refusal'
+import { session } from '../api/session'
 import { isConfirmed, newPassphrase, NOT_CONFIRMED, type BackupForm } from './backup'
 import { site } from './site'
 import { officialFormOf, type Way } from './wechat'
 
-export const STEPS = ['县和街道', '管理员和工作人员', '数据备份', '微信接入（可跳过）']
-const [AREA, ACCOUNTS, BACKUP, WECHAT] = [0, 1, 2, 3]
+export const STEPS = ['县和街道', '管理员和工作人员', '数据备份', '微信接入（可跳过）', '社区和账号（可跳过）']
+const [AREA, ACCOUNTS, BACKUP, WECHAT, COMMUNITIES] = [0, 1, 2, 3, 4]
 
 const refuseField = (location: string, message: string) =>
   new Refusal(422, 'invalid_request', '填写的内容有误，请检查后重试', 0, { errors: [{ location, message }] })
 
-/** The steps of the first start. The server checks each, and stores nothing before the last. */
+/** The steps of the first start. The server checks each, and stores them together before the communities. */
 export function useSetup(linkCode: string) {
   const step = ref(AREA)
-  const finished = ref(false)
+  const finished = computed(() => step.value === COMMUNITIES)
   const known = shallowRef<Schema['StaffSetupCheckBody']>()
   const form = reactive({
     code: linkCode,
@@ -36,6 +37,10 @@ export function useSetup(linkCode: string) {
   const wayFixed = computed(() =>
     form.way === 'mini' ? known.value?.wechat_fixed : known.value?.form.fixed.includes('web_appid'),
   )
+  const skipsWechat = computed(() => {
+    const { appid, secret } = form.way === 'mini' ? form.wechat : form.official
+    return step.value === WECHAT && !wayFixed.value && !appid && !secret
+  })
   const areaFixed = computed(() => !!known.value?.fixed_area.street_code)
 
   const bodyUpTo = (last: number): Schema['Setup'] => ({
@@ -76,7 +81,20 @@ export function useSetup(linkCode: string) {
   async function complete(last: number) {
     await want(api.POST('/api/v1/public/setup', { body: bodyUpTo(last) }))
     site.value = undefined // the log-in page reads what was set
-    finished.value = true
+    step.value = COMMUNITIES
+  }
+
+  /** Runs requests as the administrator who was just created. The browser does not store that session. */
+  async function asAdministrator(work: () => Promise<void>): Promise<void> {
+    const { username, password } = form.accounts[0]!
+    const body = { username: username.trim(), password }
+    session.token = (await want(api.POST('/api/v1/staff/session', { body }))).token
+    try {
+      await work()
+    } finally {
+      await api.DELETE('/api/v1/staff/session').catch(console.error) // without a connection it ends by itself
+      session.token = ''
+    }
   }
 
   const action = useAction((work: () => Promise<unknown>) => work())
@@ -88,6 +106,8 @@ export function useSetup(linkCode: string) {
     form,
     areaFixed,
     wayFixed,
+    skipsWechat,
+    asAdministrator,
     busy: action.busy,
     refused: action.refused,
     next: () => action.run(next),

@@ -1,0 +1,96 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import { useAction } from '../api/action'
+import { loadAreas } from '../api/areas'
+import { api, want } from '../api/client'
+import { asRefusal } from '../api/refusal'
+import ActionNote from '../parts/ActionNote.vue'
+import { newPassword, nextCommunityCode } from './communities'
+import PasswordSheet, { type NewAccount } from './PasswordSheet.vue'
+
+// Adds a street's communities with their clerks' accounts, and shows the first passwords once.
+// asAdministrator: runs the requests where nobody is logged in yet.
+const props = defineProps<{ street: string; asAdministrator?: (work: () => Promise<void>) => Promise<void> }>()
+const emit = defineEmits<{ added: [] }>()
+
+const blankRow = () => ({ community: '', name: '', username: '', password: newPassword(), error: '' })
+type Row = ReturnType<typeof blankRow>
+const rows = ref<Row[]>([blankRow()])
+const communities = reactive(new Set<string>())
+const accounts = reactive<NewAccount[]>([])
+const isBlank = (row: Row): boolean => !row.community && !row.name && !row.username
+const isFinished = computed(() => communities.size > 0 && rows.value.every(isBlank))
+
+async function findOrAddCommunity(name: string): Promise<string> {
+  const areas = await loadAreas()
+  const stored = areas.find((a) => a.type === 'community' && a.code.startsWith(props.street) && a.name === name)
+  if (stored) return stored.code
+  const code = nextCommunityCode(props.street, areas)
+  return (await want(api.POST('/api/v1/staff/areas', { body: { code, name } }))).code
+}
+
+async function addRow({ community, name, username, password }: Row): Promise<void> {
+  const area = await findOrAddCommunity(community)
+  communities.add(community)
+  if (!username) return
+  const body = { name, username, password, area, role: 'community' as const }
+  const account = await want(api.POST('/api/v1/staff/accounts', { body }))
+  accounts.push({ community, name, password, username: account.username, waits: !!account.awaits_confirmation })
+}
+
+/** A row that is refused stays, with the reason. */
+async function addRows(): Promise<void> {
+  for (const row of rows.value.filter((one) => !isBlank(one))) {
+    try {
+      await addRow(row)
+      rows.value = rows.value.filter((other) => other !== row)
+    } catch (error) {
+      const refusal = asRefusal(error)
+      row.error = refusal.problem.errors?.[0]?.message ?? refusal.message
+      if (refusal.fieldError('password')) row.password = newPassword()
+    }
+  }
+  emit('added')
+}
+const adding = useAction(() => (props.asAdministrator ? props.asAdministrator(addRows) : addRows()))
+</script>
+
+<template>
+  <p v-if="communities.size" class="told ok" role="status">已建立：{{ [...communities].join('、') }}。</p>
+  <PasswordSheet v-if="accounts.length" :accounts="accounts" />
+  <form @submit.prevent="adding.run()">
+    <fieldset v-for="(row, i) in rows" :key="i" :disabled="adding.busy.value" :aria-label="`第 ${i + 1} 行`">
+      <label>
+        社区名称
+        <input v-model.trim="row.community" :required="!isBlank(row) || rows.every(isBlank)" maxlength="30" />
+      </label>
+      <label>工作人员姓名<input v-model.trim="row.name" :required="!!row.username" maxlength="50" /></label>
+      <label
+        >用户名<input v-model.trim="row.username" :required="!!row.name" maxlength="64" autocomplete="off"
+      /></label>
+      <p v-if="row.error" class="late" role="alert">{{ row.error }}</p>
+    </fieldset>
+    <p v-if="rows.length" class="hint">每人一行，同一社区可以填几行。只填社区名称的，不建账号。初始密码由系统生成。</p>
+    <ActionNote :refused="adding.refused.value" />
+    <p class="ends">
+      <button type="button" :disabled="adding.busy.value" @click="rows.push(blankRow())">再加一行</button>
+      <slot :is-finished="isFinished" />
+      <button v-if="!isFinished" class="go" :disabled="adding.busy.value">建立社区和账号</button>
+    </p>
+  </form>
+</template>
+
+<style scoped>
+fieldset {
+  display: grid;
+  grid-template-columns: repeat(3, 1fr);
+  gap: 4px 16px;
+  min-width: 0;
+  margin: 12px 0 0;
+  padding: 0;
+  border: 0;
+}
+fieldset > p {
+  grid-column: 1 / -1;
+}
+</style>
