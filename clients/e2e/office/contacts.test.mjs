@@ -19,6 +19,8 @@ test('a clerk imports occupancy, adds a missing address and finds a wrong number
   await page.locator('input[type=file]').setInputFiles(file)
   await page.getByText('不像一个能收到信的完整地址').waitFor({ state: 'attached' })
   await inspect(page, 'contacts-import')
+  await page.getByLabel('联络苑属于哪个社区').selectOption('临江社区')
+  await click('照这样再核对')
   await click('存入 2 套')
   await see('已保存 2 套')
   const row = page.getByRole('row', { name: /联络苑/ })

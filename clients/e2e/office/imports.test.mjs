@@ -91,6 +91,7 @@ test('an owners’ list asks which area counts, and names former owners and othe
   const store = page.getByRole('button', { name: '存入 1 套' })
   assert.ok(await store.isDisabled())
   await page.getByLabel('按哪一列计算表决面积').selectOption('C')
+  await page.getByLabel('测试苑属于哪个社区').selectOption('临江社区')
   await click('照这样再核对')
   await page.getByText('新增 1 套，变更 0 套').waitFor()
   assert.ok(await store.isEnabled())

@@ -26,6 +26,8 @@ test('a later list keeps a sale, renumbers instead of adding, and is taken back'
     await send('确认')
     await page.getByRole('button', { name: words }).waitFor({ state: 'detached' })
   }
+  await page.getByLabel('重导苑属于哪个社区').selectOption({ label: '暂不划入（社区账号看不到）' })
+  await click('照这样再核对')
   await click('存入 6 套')
   await see('已保存 6 套')
   const token = await logIn('street')

@@ -2,17 +2,21 @@
 export interface Answers {
   estate: string
   columns: Record<string, string>
+  communities: Record<string, string> // by the name of a new estate
 }
 </script>
 
 <script setup lang="ts">
 import { computed } from 'vue'
+import { loadAreas } from '../api/areas'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import LoadState from '../parts/LoadState.vue'
+import ImportCommunity from './ImportCommunity.vue'
 
-// What a list leaves open: which estate it is, and what a column means that is
+// What a list leaves open: which estate it is, in which community, and what a column means that is
 // named as no other list names it.
-const props = defineProps<{ report: Schema['StaffReportBody']; busy: boolean }>()
+const props = defineProps<{ report: Schema['StaffReportBody']; busy: boolean; open: boolean }>()
 const answers = defineModel<Answers>({ required: true })
 defineEmits<{ answered: [] }>()
 
@@ -28,17 +32,23 @@ function chooseArea(sheet: string, column: string) {
   for (const other of areas.value) if (other.sheet === sheet) delete answers.value.columns[`${sheet}!${other.column}`]
   answers.value.columns[`${sheet}!${column}`] = 'area'
 }
+const unplaced = computed(() => props.report.estates.filter((e) => !e.id && (!e.community || e.name in answers.value.communities)))
+const asksCommunity = computed(() => unplaced.value.length > 0)
+const communities = useQuery(async () => (asksCommunity.value ? (await loadAreas()).filter((a) => a.type === 'community').map((a) => a.name) : undefined))
 const estates = useQuery(async () => (namesNoEstate.value ? want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })) : undefined))
 </script>
 
 <template>
-  <form v-if="namesNoEstate || unknown.length || areas.length" class="card" @submit.prevent="$emit('answered')">
+  <form v-if="namesNoEstate || asksCommunity || unknown.length || areas.length" class="card" @submit.prevent="$emit('answered')">
     <h2>请您说明</h2>
     <div class="form">
       <label v-if="namesNoEstate">这份名册是哪个小区的
         <input v-model="answers.estate" list="estates" required maxlength="100" placeholder="选择，或者写新小区的名字" />
         <datalist id="estates"><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.name" /></datalist>
       </label>
+      <LoadState v-if="asksCommunity" :data="communities.data.value" :failed="communities.failed.value" @again="communities.refresh">
+        <ImportCommunity v-for="e in unplaced" :key="e.name" v-model="answers.communities[e.name]" :estate="e.name" :communities="communities.data.value!" />
+      </LoadState>
       <label v-for="sheet in areaSheets" :key="sheet" class="w">{{ areaSheets.length > 1 ? `“${sheet}”` : '' }}按哪一列计算表决面积
         <select required @change="chooseArea(sheet, ($event.target as HTMLSelectElement).value)">
           <option value="">请选择</option>
@@ -53,6 +63,6 @@ const estates = useQuery(async () => (namesNoEstate.value ? want(api.GET('/api/v
         </select>
       </label>
     </div>
-    <p class="ends"><button class="go" :disabled="busy">{{ busy ? '正在核对…' : '照这样再核对' }}</button></p>
+    <p class="ends"><button :class="{ go: open }" :disabled="busy">{{ busy ? '正在核对…' : '照这样再核对' }}</button></p>
   </form>
 </template>

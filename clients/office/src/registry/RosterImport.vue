@@ -8,6 +8,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import PageHead from '../parts/PageHead.vue'
 import StepBar from '../parts/StepBar.vue'
 import { formOf, TABLE_FILES } from '../parts/tables'
+import { NO_COMMUNITY } from './ImportCommunity.vue'
 import ImportDuplicates from './ImportDuplicates.vue'
 import ImportFindings from './ImportFindings.vue'
 import ImportFigures from './ImportFigures.vue'
@@ -23,20 +24,35 @@ const file = shallowRef<File>()
 const report = shallowRef<Schema['StaffReportBody']>()
 const workbook = shallowRef<Workbook>()
 const chooser = ref<HTMLInputElement>()
-const answers = reactive<Answers>({ estate: '', columns: {} }) // what the list does not say itself
+const answers = reactive<Answers>({ estate: '', columns: {}, communities: {} }) // what the list does not say itself
+const checkedAnswers = ref('') // those that the report was made with
 const overruled = ref<string[]>([]) // the homes whose lines replace what was set by hand
 
 const check = useAction(async () => {
   const columns = Object.keys(answers.columns).length > 0 && JSON.stringify(answers.columns)
-  const query = { dry_run: true, ...(answers.estate && { estate: answers.estate }), ...(columns && { columns }) }
+  const named = Object.entries(answers.communities).filter(([, name]) => name && name !== NO_COMMUNITY)
+  const communities = named.length ? JSON.stringify(Object.fromEntries(named)) : undefined
+  const query = { dry_run: true, communities, ...(answers.estate && { estate: answers.estate }), ...(columns && { columns }) }
+  const sent = JSON.stringify(answers)
   report.value = await want(api.POST('/api/v1/staff/roster-imports', { params: { query }, body: formOf(file.value!) }))
+  checkedAnswers.value = sent
+})
+
+/** What must be answered before the list is stored. */
+const openQuestion = computed(() => {
+  const has = (code: string) => report.value?.errors?.some((e) => e.code === code)
+  if (JSON.stringify(answers) !== checkedAnswers.value) return '说明有改动，请点“照这样再核对”。'
+  if (has('estate_unknown')) return '先在左边说明这份名册是哪个小区的。'
+  if (has('area_unchosen')) return '先在左边选择按哪一列计算面积。'
+  const isUnplaced = report.value?.estates.some((e) => !e.id && !e.community && answers.communities[e.name] !== NO_COMMUNITY)
+  return isUnplaced ? '名册里没有写社区，先在左边选择。' : ''
 })
 
 async function choose(chosen?: File) {
   if (!chosen) return
   file.value = chosen
   report.value = undefined
-  Object.assign(answers, { estate: '', columns: {} })
+  Object.assign(answers, { estate: '', columns: {}, communities: {} })
   workbook.value = undefined
   overruled.value = []
   await check.run()
@@ -48,8 +64,10 @@ function chosen(event: Event) {
   input.value = '' // so that the same file can be chosen again after it was mended
 }
 
-async function stored(homes: number, votes: string[]) {
-  if (route.path === '/estates/import') await router.push({ path: '/estates', query: { stored: homes, ...(votes.length && { votes: votes.join('、') }) } }) // unless one went elsewhere meanwhile
+async function stored(homes: number, done: Schema['StaffReportBody']) {
+  const votes = (done.votes_unchanged ?? []).map((vote) => vote.title)
+  const first = done.estates[0]
+  if (route.path === '/estates/import') await router.push({ path: '/estates', query: { stored: homes, estate: first?.id, name: first?.name, ...(votes.length && { votes: votes.join('、') }) } }) // unless one went elsewhere meanwhile
 }
 const mark = useAction(() =>
   saveFile(api.POST('/api/v1/staff/roster-imports/marked', { body: formOf(file.value!), parseAs: 'blob' }), '标好的' + file.value!.name),
@@ -60,7 +78,7 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
 
 <template>
   <PageHead :title="file?.name ?? '导入名册'">
-    <template #crumb><RouterLink to="/estates">小区与名册</RouterLink> / 导入名册</template>
+    <template #crumb><RouterLink to="/estates">小区</RouterLink> / 导入名册</template>
     <button v-if="file" @click="chooser?.click()">换一份文件</button>
     <input ref="chooser" type="file" :accept="TABLE_FILES" hidden @change="chosen" />
   </PageHead>
@@ -82,7 +100,7 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
   <ImportHistory v-if="!report" class="history" />
   <div v-else class="cols">
     <div class="stack">
-      <ImportQuestions v-model="answers" :report="report" :busy="check.busy.value" @answered="check.run" />
+      <ImportQuestions v-model="answers" :report="report" :busy="check.busy.value" :open="!!openQuestion" @answered="check.run" />
       <ActionNote :refused="check.refused.value" />
       <ImportDuplicates v-if="report.duplicates?.length" :duplicates="report.duplicates" @renamed="check.run" />
       <ImportFindings :key="report.id" :report="report" :workbook="workbook" />
@@ -93,7 +111,7 @@ const checkWords = computed(() => (report.value?.errors?.length ? `核对 · ${r
     </div>
     <div class="stack">
       <ImportFigures :report="report" />
-      <StoreCard :key="report.id" :report="report" :overruled="overruled" @stored="stored">
+      <StoreCard :key="report.id" :report="report" :overruled="overruled" :open-question="openQuestion" @stored="stored">
         <button v-if="report.errors?.length" :disabled="mark.busy.value" @click="mark.run">下载标好的名册，改完再来</button>
         <ActionNote :refused="mark.refused.value" />
       </StoreCard>

@@ -7,8 +7,8 @@ import { count } from '../words'
 
 // Stores what was just checked. A list that would change the owners of most
 // homes of an estate is stored only with a reason.
-const props = defineProps<{ report: Schema['StaffReportBody']; overruled: string[] }>()
-const emit = defineEmits<{ stored: [homes: number, votes: string[]] }>()
+const props = defineProps<{ report: Schema['StaffReportBody']; overruled: string[]; openQuestion: string }>()
+const emit = defineEmits<{ stored: [homes: number, done: Schema['StaffReportBody']] }>()
 const reason = ref('')
 const homes = computed(() => props.report.valid + props.report.incomplete - props.report.changes.skipped)
 const duplicates = computed(() => props.report.duplicates?.reduce((sum, d) => sum + d.homes, 0) ?? 0)
@@ -20,21 +20,18 @@ const updated = computed(() => {
   const anyway = new Set(idsOf('updated'))
   return props.report.changes.updated + overrule.value.filter((id) => !anyway.has(id)).length
 })
-const placeless = computed(() => !!props.report.errors?.some((e) => e.code === 'estate_unknown'))
-const unchosen = computed(() => !!props.report.errors?.some((e) => e.code === 'area_unchosen'))
 const replaces = computed(() => store.refused.value?.code === 'roster_replaces_estate' || !!props.report.errors?.some((e) => e.code === 'roster_replaces_estate'))
 
 const store = useAction(async () => {
   const body = { accept_valid: true, overrule: overrule.value, ...(replaces.value && { replace: true, reason: reason.value.trim() }) }
   const done = await want(api.POST('/api/v1/staff/roster-imports/{id}/apply', { params: { path: { id: props.report.id } }, body }))
-  emit('stored', homes.value, (done.votes_unchanged ?? []).map((vote) => vote.title))
+  emit('stored', homes.value, done)
 })
 </script>
 
 <template>
   <section class="card">
-    <p v-if="placeless">先在左边说明这份名册是哪个小区的。</p>
-    <p v-else-if="unchosen">先在左边选择按哪一列计算面积。</p>
+    <p v-if="openQuestion">{{ openQuestion }}</p>
     <template v-else-if="homes">
       <p><b>新增 {{ count(report.changes.created) }} 套，变更 {{ count(updated) }} 套。</b></p>
       <p v-if="report.changes.missing">表格里没有的 {{ count(report.changes.missing) }} 套仍然保留。</p>
@@ -51,7 +48,7 @@ const store = useAction(async () => {
         <label>确实要换，写明原因<input v-model="reason" required maxlength="500" placeholder="例如：按不动产登记重新核对过" /></label>
       </template>
       <label v-if="duplicates" class="confirm late"><input type="checkbox" required />已核实：可能重复的 {{ count(duplicates) }} 套是另外的房屋</label>
-      <button class="go" :disabled="store.busy.value || !homes || placeless || unchosen">
+      <button class="go" :disabled="store.busy.value || !homes || !!openQuestion">
         {{ store.busy.value ? '正在存入…' : `存入 ${count(homes)} 套${report.incomplete ? '，待补的以后补' : ''}` }}
       </button>
       <slot />

@@ -3,7 +3,6 @@ import { computed, onScopeDispose } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
-import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, dayAndTime, timeOf } from '../words'
@@ -15,8 +14,6 @@ import { linkOf, splitTasks } from './links'
 type Item = Schema['ReportingJob']
 const router = useRouter()
 const todo = useQuery(() => want(api.GET('/api/v1/staff/todo')))
-const imports = session.member!.rights.includes('roster.import')
-const estates = useQuery(async () => (imports ? want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 1 } } })) : undefined))
 const minute = window.setInterval(todo.refresh, 60_000)
 onScopeDispose(() => clearInterval(minute))
 
@@ -48,8 +45,8 @@ onScopeDispose(() => removeEventListener('keydown', key))
 
 <template>
   <PageHead title="今日待办" :crumb="today"><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button></PageHead>
-  <FirstDay v-if="estates.data.value?.total === 0" />
-  <LoadState v-else :data="todo.data.value" :failed="todo.failed.value" @again="todo.refresh">
+  <FirstDay />
+  <LoadState :data="todo.data.value" :failed="todo.failed.value" @again="todo.refresh">
     <div v-if="danger" class="now-do">
       <b>{{ CODES.danger[danger.danger!] }}</b>
       <span>{{ danger.estate }} {{ danger.building }}，{{ timeOf(danger.danger_at ?? danger.filed_at) }} 上报，须在 {{ dayAndTime(danger.due_at) }} 前到场处理。</span>
