@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { deskOf } from '../office/desk.mjs'
+import { goTo, openMainMenu } from '../office/menus.mjs'
 
 const at = deskOf('admin', 'street')
 const shoot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` })
@@ -77,13 +78,15 @@ test('the second street’s clerk finds only that street', async () => {
   for (const field of await passwords.all()) await field.fill('Yan-Kong-2028')
   await page.keyboard.press('Enter')
   await page.locator('.nav').waitFor()
+  await openMainMenu(page)
   for (const link of await page.locator('.nav a[href^="#/"]').all()) {
+    await openMainMenu(page)
     await link.click()
     await link.and(page.locator('[aria-current]')).waitFor()
     await seen.settled()
     assert.doesNotMatch(await page.locator('body').innerText(), /鼓场|临江花园|石岭/)
   }
-  await page.getByRole('link', { name: '设置', exact: true }).click()
+  await goTo(page, '设置')
   await page.getByRole('button', { name: '修改岩孔镇人民政府' }).waitFor()
   await shoot(page, 'second-settings')
   assert.equal(await page.getByRole('button', { name: /增加部门|导入放假通知|修改县级设置/ }).count(), 0)

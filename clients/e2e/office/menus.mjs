@@ -13,3 +13,18 @@ export async function choose(page, menu, name) {
   const named = { name, exact: true }
   await entries.getByRole('button', named).or(entries.getByRole('link', named)).click()
 }
+
+/** Opens 更多 in the main menu where the role has it, and returns the links of all entries. */
+export async function openMainMenu(page) {
+  const menu = page.getByRole('navigation', { name: '主菜单' })
+  await menu.waitFor()
+  const closed = menu.getByRole('button', { name: '更多', expanded: false })
+  if (await closed.count()) await closed.click()
+  return menu.getByRole('link')
+}
+
+/** Opens the main menu's entry of that name, in front or under 更多. */
+export async function goTo(page, name) {
+  const named = { hasText: new RegExp(`^\\s*${name}\\d*\\s*$`) } // a count may follow
+  await (await openMainMenu(page)).filter(named).click()
+}

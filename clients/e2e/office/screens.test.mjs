@@ -9,6 +9,7 @@ import { BASE, open } from '../browser.mjs'
 import { tooManyCalls } from '../calls.mjs'
 import { savePicture } from '../pictures.mjs'
 import { makeLongest } from './long.mjs'
+import { openMainMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
@@ -45,6 +46,14 @@ before(async () => {
 
 const hasRouted = () =>
   document.querySelector('#app').__vue_app__.config.globalProperties.$route.path === location.hash.slice(1).split('?')[0]
+
+/** The names of the buttons in a page's head, beside 打印 and 更多. */
+function readHeadButtons() {
+  const all = [...document.querySelectorAll('main .top .acts button, main .top .acts .button')]
+  const own = all.filter((button) => !button.closest('.menu-button, dialog'))
+  const named = (isGreen) => own.filter((b) => b.matches('.go') === isGreen).map((b) => b.textContent.trim())
+  return { green: named(true), others: named(false) }
+}
 
 /** Goes through a screen by Tab: what that does not reach, what shows no focus, and what only a mouse can click. */
 async function walkByKeyboard(page) {
@@ -89,7 +98,9 @@ for (const role of Object.keys(behind)) {
     await page.goto(`${BASE}/office/?demo=${role}`)
     await page.locator('.nav').waitFor()
     await page.evaluate(axe)
-    const menu = await page.locator('.nav nav a').evaluateAll((links) => links.map((a) => a.getAttribute('href').split('#')[1]))
+    const entries = await page.locator('.nav nav').locator('a, button').count()
+    if (entries > 9) faults.push(`the menu has ${entries} entries`)
+    const menu = await (await openMainMenu(page)).evaluateAll((links) => links.map((a) => a.getAttribute('href').split('#')[1]))
     for (const address of [...menu, ...behind[role]]) {
       const screen = role + address.replace(/\?.*/, '').replace(/[0-9a-z]{26}/, 'one').replaceAll('/', '-')
       const name = [screen, names.filter((n) => n === screen).length || ''].join('')
@@ -101,6 +112,8 @@ for (const role of Object.keys(behind)) {
       await seen.settled()
       faults.push(...tooManyCalls(seen.calls.slice(before), mostCalls[address.replace(/\?.*/, '').replace(/[0-9a-z]{26}/, ':id')] ?? 4).map((f) => `${address}: ${f}`))
       await savePicture(page, name)
+      const { green, others } = await page.evaluate(readHeadButtons)
+      if (green.length > 1 || others.length > 2) faults.push(`${address}: the head has ${[...green, ...others]}`)
       const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }))
       for (const v of violations) faults.push(`${address}: ${v.id}: ${v.nodes.slice(0, 3).map((n) => n.target).join(' | ')}`)
       for (const [size, viewport] of Object.entries({ zoomed: ZOOMED, desk: DESK })) {

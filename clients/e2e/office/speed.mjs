@@ -1,6 +1,7 @@
 // Prints how long a clerk waits: node office/speed.mjs, with BASE naming a running demo.
 // A screen is there with the last change that its answers make to it.
 import { open, BASE } from '../browser.mjs'
+import { goTo, openMainMenu } from './menus.mjs'
 
 const ROUNDS = 5
 const { browser, page, seen } = await open({ width: 1366, height: 650 })
@@ -22,12 +23,11 @@ for (let i = 0; i < ROUNDS; i++) {
 }
 console.log(`first screen, log-in kept: ${middle(first)} ms`)
 
-const lists = await page.locator('.nav nav a').evaluateAll((links) => links.map((a) => a.textContent.trim().replace(/\d+$/, '')))
+const lists = await (await openMainMenu(page)).evaluateAll((links) => links.map((a) => a.textContent.trim().replace(/\d+$/, '')))
 for (const name of lists) {
   const times = []
   for (let i = 0; i <= ROUNDS; i++) {
-    await page.getByRole('link', { name: '设置' }).click()
-    if (name === '设置') await page.getByRole('link', { name: '导出' }).click()
+    await goTo(page, name === '设置' ? '导出' : '设置')
     await seen.settled()
     const clicked = await page.evaluate((words) => {
       const link = [...document.querySelectorAll('.nav nav a')].find((a) => a.textContent.includes(words))

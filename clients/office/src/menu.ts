@@ -1,47 +1,47 @@
 import type { StaffMember } from './api/session'
 
-interface Entry {
+export interface Entry {
   path: string
   words: string
   right: string // a code of model/rights.go: who has it sees the entry
   within?: string[] // pages elsewhere that belong to it
 }
 
-// The menu in its groups. An entry stands here when its pages work.
-const GROUPS: Entry[][] = [
-  [
-    { path: '/today', words: '今日待办', right: 'todo.read' },
-    { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies'] },
-    { path: '/notices', words: '公告公示', right: 'notices.write', within: ['/meetings', '/messages'] },
-    { path: '/complaints', words: '投诉', right: 'complaints.read' },
-    { path: '/surveys', words: '问卷', right: 'surveys.read' },
-    { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
-  ],
-  [
-    { path: '/estates', words: '小区与名册', right: 'registry.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
-    { path: '/schemes', words: '改造方案', right: 'schemes.read' },
-    { path: '/projects', words: '改造项目', right: 'projects.read' },
-    { path: '/funds', words: '资金台账', right: 'funds.read' },
-    { path: '/overview', words: '总览', right: 'overview.read' },
-    { path: '/assessments', words: '考核与督查', right: 'assessments.read' },
-  ],
-  [
-    { path: '/exports', words: '导出', right: 'exports.run' },
-    { path: '/system', words: '系统状态', right: 'system.manage' },
-    { path: '/settings', words: '设置', right: 'complaints.routing' },
-    { path: '/areas', words: '辖区', right: 'areas.manage' },
-    { path: '/accounts', words: '账号', right: 'accounts.manage' },
-    { path: '/audit', words: '操作记录', right: 'audit.read' },
-  ],
+// The daily pages come first. An entry stands here when its pages work.
+const ENTRIES: Entry[] = [
+  { path: '/today', words: '今日待办', right: 'todo.read' },
+  { path: '/estates', words: '小区', right: 'registry.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
+  { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies'] },
+  { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
+  { path: '/funds', words: '资金', right: 'funds.read' },
+  { path: '/notices', words: '公告公示', right: 'notices.write', within: ['/meetings', '/messages'] },
+  { path: '/complaints', words: '投诉', right: 'complaints.read' },
+  { path: '/surveys', words: '问卷', right: 'surveys.read' },
+  { path: '/schemes', words: '改造方案', right: 'schemes.read' },
+  { path: '/projects', words: '改造项目', right: 'projects.read' },
+  { path: '/overview', words: '总览', right: 'overview.read' },
+  { path: '/assessments', words: '考核与督查', right: 'assessments.read' },
+  { path: '/exports', words: '导出', right: 'exports.run' },
+  { path: '/system', words: '系统状态', right: 'system.manage' },
+  { path: '/settings', words: '设置', right: 'complaints.routing' },
+  { path: '/areas', words: '辖区', right: 'areas.manage' },
+  { path: '/accounts', words: '账号', right: 'accounts.manage' },
+  { path: '/audit', words: '操作记录', right: 'audit.read' },
 ]
+const MOST_ENTRIES = 9 // 更多 among them
+const HOMES: Partial<Record<string, string>> = { county: '/overview', department: '/complaints' }
 
 /** Whether an address lies under an entry. */
 export const isWithin = (entry: Entry, path: string): boolean =>
   [entry.path, ...(entry.within ?? [])].some((start) => path === start || path.startsWith(start + '/'))
 
-export const menuOf = (member: StaffMember): Entry[][] =>
-  GROUPS.map((group) => group.filter((entry) => member.rights.includes(entry.right))).filter((group) => group.length > 0)
+/** Somebody's entries, beginning with their home page: those in front, and those under 更多. */
+export function menuOf(member: StaffMember): { front: Entry[]; more: Entry[] } {
+  const isHome = (entry: Entry): number => Number(entry.path === HOMES[member.role])
+  const own = ENTRIES.filter((entry) => member.rights.includes(entry.right)).sort((a, b) => isHome(b) - isHome(a))
+  const inFront = own.length > MOST_ENTRIES ? MOST_ENTRIES - 1 : own.length
+  return { front: own.slice(0, inFront), more: own.slice(inFront) }
+}
 
-const HOMES: Partial<Record<string, string>> = { county: '/overview', department: '/complaints' }
 /** Where somebody begins after logging in. */
-export const homeOf = (member: StaffMember): string => HOMES[member.role] ?? menuOf(member)[0]?.[0]?.path ?? '/account'
+export const homeOf = (member: StaffMember): string => menuOf(member).front[0]?.path ?? '/account'

@@ -5,7 +5,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import type { StaffMember } from '../api/session'
-import { isWithin, menuOf } from '../menu'
+import { isWithin, menuOf, type Entry } from '../menu'
 import { preloadPages } from '../router'
 import { logOut } from '../session/reopen'
 import { useStatus } from '../system/status'
@@ -14,7 +14,8 @@ import SearchBox from './SearchBox.vue'
 
 const props = defineProps<{ member: StaffMember }>()
 const route = useRoute()
-const groups = menuOf(props.member)
+const { front, more } = menuOf(props.member)
+const showsMore = ref(false)
 const may = (right: string) => props.member.rights.includes(right)
 
 const area = ref('')
@@ -31,23 +32,33 @@ const counts = computed<Record<string, { count?: number; late?: boolean }>>(() =
   '/today': { count: (todo.data.value?.total ?? 0) - countOf('doors') }, // a door to visit is no task
   '/complaints': { count: countOf('cases_overdue'), late: true },
 }))
+const countUnder = (entries: Entry[]): number => entries.reduce((sum, e) => sum + (counts.value[e.path]?.count ?? 0), 0)
+const isUnderMore = computed(() => more.some((entry) => isWithin(entry, route.path)))
 const leaving = useAction(logOut)
 
 const FIRST_SCREEN = 1000 // milliseconds that it has for itself
-const later = window.setTimeout(() => preloadPages(groups.flat().map((entry) => entry.path)), FIRST_SCREEN)
+const later = window.setTimeout(() => preloadPages(front.map((entry) => entry.path)), FIRST_SCREEN)
 onScopeDispose(() => clearTimeout(later))
 </script>
 
 <template>
   <aside class="nav">
     <div class="mark"><b>共缔</b><span>{{ area }}</span></div>
-    <SearchBox v-if="may('search') && may('registry.read')" />
+    <SearchBox :member="member" />
     <nav aria-label="主菜单">
-      <template v-for="(group, i) in groups" :key="i">
-        <hr v-if="i > 0" />
-        <RouterLink v-for="entry in group" :key="entry.path" :to="entry.path" :class="{ on: isWithin(entry, route.path) }">
-          {{ entry.words }}<em v-if="counts[entry.path]?.count" :class="{ late: counts[entry.path]!.late }">{{ counts[entry.path]!.count }}</em>
-        </RouterLink>
+      <template v-for="(group, i) in [front, showsMore ? more : []]" :key="i">
+        <template v-if="i > 0 && more.length">
+          <hr />
+          <button type="button" :class="{ on: isUnderMore && !showsMore }" :aria-expanded="showsMore" @click="showsMore = !showsMore">
+            更多<em v-if="!showsMore && countUnder(more)">{{ countUnder(more) }}</em><span aria-hidden="true">{{ showsMore ? '▴' : '▾' }}</span>
+          </button>
+        </template>
+        <template v-for="entry in group" :key="entry.path">
+          <RouterLink :to="entry.path" :class="{ on: isWithin(entry, route.path), under: i > 0 }" @click="showsMore = i > 0">
+            {{ entry.words }}<em v-if="counts[entry.path]?.count" :class="{ late: counts[entry.path]!.late }">{{ counts[entry.path]!.count }}</em>
+          </RouterLink>
+          <hr v-if="entry.path === '/estates'" />
+        </template>
       </template>
     </nav>
     <footer>
@@ -60,6 +71,16 @@ onScopeDispose(() => clearTimeout(later))
 
 <style scoped>
 .nav { position: sticky; top: 0; height: 100vh; overflow: auto; }
+nav button { display: flex; justify-content: space-between; align-items: center; width: 100%; padding: 7px 18px; border: 0; border-radius: 0; background: none; color: inherit; }
+nav button.on { background: rgba(255, 255, 255, .13); color: #fff; box-shadow: inset 3px 0 #fff; font-weight: 600; }
+nav button:focus-visible { outline-color: #fff; outline-offset: -2px; }
+@media (min-width: 961px) {
+  nav a { padding: 7px 18px; }
+  nav a.under { padding: 2px 18px 2px 32px; }
+}
+@media (max-width: 960px) {
+  nav button { flex: none; gap: 6px; width: auto; padding: 6px 12px; }
+}
 footer a { padding: 0; }
 footer small { display: block; }
 footer button { border: 0; background: none; padding: 0; color: inherit; font-size: inherit; }
