@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { launch, open } from '../browser.mjs'
+import { choose } from '../office/menus.mjs'
 import { startInternet } from './internet.mjs'
 
 const require = createRequire(new URL('../../resident/', import.meta.url))
@@ -129,7 +130,7 @@ test('the preview leads on to the self-check, and to a vote in the practice esta
   await phone.tap('开始自检')
   await sees('登录：通过')
 
-  await click('微信审核说明')
+  await choose(office, '更多', '微信审核说明')
   await click('生成说明')
   const text = await office.getByRole('dialog').getByRole('textbox').inputValue()
   await click('返回')

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate, PICTURE } from './tasks.mjs'
 
@@ -9,7 +10,9 @@ const at = deskOf('street', 'community')
 
 async function record(role, address, button, values, deed, picture) {
   const { page, dialog, click, send } = await at(role, address)
-  await click(button)
+  await page.locator('main h1').waitFor()
+  const isRare = await page.locator('main .menu-button').getByText(button, { exact: true }).count()
+  await (isRare ? choose(page, '更多', button) : click(button))
   await fill(dialog, values)
   await click('查看影响')
   await dialog.getByRole('button', { name: deed, exact: true }).waitFor()
@@ -59,10 +62,11 @@ test('a running vote and a lift plan point out what has changed', async () => {
   )
   await page.getByText('“1栋”改为“5栋”').waitFor()
   await inspect(page, 'places-estate')
-  await record('street', '/homes/' + homes[1].id, '注销房屋', { 理由: '登记了两次' }, '提交复核', 'retire')
+  const duplicate = { 事由: '重复登记', 理由: '登记了两次' }
+  await record('street', '/homes/' + homes[1].id, '注销房屋', duplicate, '提交复核', 'retire')
   await confirm('/homes/' + homes[1].id)
   const { click, dialog, send } = await at('street', '/homes?estate=' + id)
-  await click('已注销的房屋')
+  await choose(page, '更多', '已注销的房屋')
   await page.getByText('已注销', { exact: true }).waitFor()
   await page.getByRole('link', { name: '5栋1单元102' }).click()
   await page.getByText('这套房屋已于').waitFor()

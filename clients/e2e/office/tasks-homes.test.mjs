@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, PICTURE, today } from './tasks.mjs'
 
@@ -31,7 +32,7 @@ test('a home is added, not twice, and deleted when it was a slip', async () => {
   const { area_m2, floor, use, incomplete } = await stored(id)
   assert.deepEqual([area_m2, floor, use, incomplete, await namesOf(id)], [66.6, 4, 'residential', '', ['测试丙']])
 
-  await click('删除')
+  await choose(page, '更多', '删除')
   await fill(dialog, { 删除原因: '门牌录错' })
   await send('删除')
   await assert.rejects(stored(id), /404/)
@@ -57,6 +58,7 @@ test('a sale gives the home to the buyer, and the seller’s phone no longer spe
   const { page, dialog, click, send } = await at('street', '/homes/' + id)
   await click('登记过户')
   await fill(dialog, { 姓名: '测试丁', 电话: '19900000044', 新不动产权证号: '测试证第0044号', 过户依据: '买卖' })
+  await fill(dialog, { 过户方式: '买卖', 过户日期: today })
   await click('查看影响')
   await dialog.getByText('的绑定须重新核实').waitFor()
   await inspect(page, 'home-transfer')

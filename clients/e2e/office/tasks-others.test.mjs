@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { dayAhead, thisYear } from '../dates.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { openMainMenu, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
@@ -89,6 +90,7 @@ test('several cases are assigned at once, and the one that fails is named', asyn
   const cases = [await fileCase('路灯不亮'), await fileCase('下水道堵了')]
   for (const { id } of cases) await post(`/complaints/${id}/accept`, { text: '已受理' })
   const { page, dialog, click } = await at('street', '/complaints')
+  await openMenu(page, '更多')
   assert.match(await download(page, '下载当前清单'), new RegExp(cases[0].number))
   await click('批量派单')
   await fill(dialog, { [cases[0].number]: true, [cases[1].number]: true, 承办部门: '县水务局' })
@@ -330,6 +332,5 @@ test('a reminder that WeChat refused is listed, sent again, and arrives', { time
 
 test('the menu has no entry more', async () => {
   const { page } = await at('street', '/today')
-  await page.locator('.nav nav a').first().waitFor()
-  assert.equal(await page.locator('.nav nav a').count(), 14)
+  assert.equal(await (await openMainMenu(page)).count(), 14)
 })

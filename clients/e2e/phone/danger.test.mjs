@@ -1,6 +1,7 @@
 // A danger that the words do not show, and a text that fits two categories: from the phone to the clerk and back.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { choose } from '../office/menus.mjs'
 import { download, fill, inspect } from '../office/tasks.mjs'
 import { ask, BASE, likeCase, office, openMotion, ownerBound, phone } from './world.mjs'
 
@@ -52,7 +53,7 @@ test('a resident says that somebody may be hurt; the clerk chooses the category,
   await page.getByText('险情：触电').waitFor()
   await inspect(page, 'danger-history')
 
-  await page.getByRole('link', { name: '统计', exact: true }).click()
+  await choose(page, '更多', '统计')
   await page.getByRole('row', { name: /(健身设施|地名、小区命名) 施工质量 \d/ }).waitFor()
   await inspect(page, 'proposal-figures')
   assert.match(await download(page, '下载表格'), /分类调整/)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from '../office/desk.mjs'
+import { choose } from '../office/menus.mjs'
 import { ask, makePerson, office, phone } from './world.mjs'
 
 const at = deskOf('admin')
@@ -23,8 +24,8 @@ async function follow(p, text) {
 
 test('two reviewers in turn vote by the pasted text, and the end closes the entrance', async (t) => {
   t.after(async () => ask('DELETE', '/staff/system/practice', undefined, await office('admin')))
-  const { dialog, click } = await at('admin', '/system')
-  await click('微信审核说明')
+  const { page, dialog, click } = await at('admin', '/system')
+  await choose(page, '更多', '微信审核说明')
   await click('生成说明')
   const text = await dialog.getByRole('textbox').inputValue()
   await click('复制说明')

@@ -12,7 +12,7 @@ const chosen = ref<string>()
 
 <template>
   <PageHead title="网格员和楼栋" lead="网格员在手机上只看到分给自己的楼栋。">
-    <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
+    <template #crumb><RouterLink to="/estates">小区</RouterLink></template>
   </PageHead>
   <section class="card">
     <LoadState :data="members.data.value" :failed="members.failed.value" @again="members.refresh">

@@ -15,7 +15,7 @@ const asked = ref<'' | 'points' | 'objection' | 'answer'>('')
 const handItems = ref<InstanceType<typeof HandItems>>()
 const points = ref(0)
 const words = ref('')
-const upheld = ref(true)
+const upheld = ref<boolean | ''>('')
 const mayObject = session.member!.rights.includes('assessments.object')
 
 async function givePoints() {
@@ -30,11 +30,12 @@ async function object() {
 }
 async function answer() {
   const params = { path: { ...path, objection_id: props.line.objection!.id } }
-  await want(api.POST('/api/v1/staff/assessments/{period}/objections/{objection_id}/answer', { params, body: { text: words.value, upheld: upheld.value } }))
+  await want(api.POST('/api/v1/staff/assessments/{period}/objections/{objection_id}/answer', { params, body: { text: words.value, upheld: upheld.value === true } }))
   emit('changed')
 }
 function ask(what: typeof asked.value) {
   words.value = ''
+  upheld.value = ''
   asked.value = what
 }
 const typed = { words, upheld }
@@ -72,7 +73,7 @@ const typed = { words, upheld }
       <p class="hint w">每一期只能提一次。</p>
     </FormDialog>
     <FormDialog v-if="asked === 'answer'" title="答复异议" deed="答复" :keep="typed" :keep-for="period + line.unit.code" :run="answer" @close="asked = ''">
-      <label>异议<select v-model="upheld"><option :value="true">成立</option><option :value="false">不成立</option></select></label>
+      <label>异议<select v-model="upheld" required><option value="" disabled>请选择</option><option :value="true">成立</option><option :value="false">不成立</option></select></label>
       <label class="w">答复<textarea v-model="words" rows="3" required maxlength="1000" /></label>
     </FormDialog>
   </section>

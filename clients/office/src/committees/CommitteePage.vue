@@ -29,11 +29,7 @@ const seat = useAction(async () => {
 <template>
   <LoadState :data="page" :failed="query.failed.value" thing="这个小区" @again="query.refresh">
     <template v-if="page">
-      <PageHead :title="page.estate + '业主委员会'">
-        <template #crumb>
-          <RouterLink to="/estates">小区与名册</RouterLink> /
-          <RouterLink :to="'/estates/' + id">{{ page.estate }}</RouterLink>
-        </template>
+      <PageHead :title="page.estate + '业主委员会'" :estate-id="id">
         <RouterLink v-if="standing" class="button" :to="draftLink('by_election')">起草补选</RouterLink>
         <RouterLink class="button" :to="draftLink(standing ? 'renewal' : 'first')">
           {{ standing ? '起草换届选举' : '起草业主大会' }}

@@ -5,6 +5,7 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import CaseRow from './CaseRow.vue'
@@ -55,11 +56,13 @@ const importing = ref(false)
 
 <template>
   <PageHead title="投诉">
-    <RouterLink v-if="may('complaints.figures')" class="button" to="/complaints/statistics">统计</RouterLink>
-    <RouterLink v-if="may('complaints.conduct')" class="button" to="/complaints/alerts">预警与督办</RouterLink>
-    <DownloadButton name="投诉清单.xlsx" :load="loadTable">下载当前清单</DownloadButton>
     <button v-if="may('complaints.conduct')" @click="assigning = true">批量派单</button>
     <button v-if="may('complaints.conduct')" @click="importing = true">导入 12345 工单</button>
+    <MenuButton words="更多">
+      <RouterLink v-if="may('complaints.figures')" class="button" to="/complaints/statistics">统计</RouterLink>
+      <RouterLink v-if="may('complaints.conduct')" class="button" to="/complaints/alerts">预警与督办</RouterLink>
+      <DownloadButton name="投诉清单.xlsx" :load="loadTable">下载当前清单</DownloadButton>
+    </MenuButton>
     <RouterLink v-if="may('complaints.file')" class="button go" to="/complaints/new">代居民登记</RouterLink>
   </PageHead>
   <div class="beside">

@@ -16,7 +16,7 @@ const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 const mediations = useQuery(() => want(api.GET('/api/v1/staff/complaints/{id}/mediations', { params })))
 const writing = ref(false)
-const form = reactive({ held_on: dateOf(), place: '', present: '', facts: '', outcome: 'agreed' as Mediation['outcome'], agreement: '', due_on: '' })
+const form = reactive({ held_on: dateOf(), place: '', present: '', facts: '', outcome: '' as Mediation['outcome'], agreement: '', due_on: '' })
 
 async function store() {
   const { agreement, due_on, ...rest } = form
@@ -25,9 +25,9 @@ async function store() {
   await want(api.POST('/api/v1/staff/complaints/{id}/mediations', { params, body: { ...rest, present, ...agreed } }))
   await mediations.refresh()
 }
-const followUp = reactive({ kept: true, text: '' })
+const followUp = reactive({ kept: '' as boolean | '', text: '' })
 async function follow(mediation_id: string) {
-  await want(api.POST('/api/v1/staff/complaints/{id}/mediations/{mediation_id}/follow-up', { params: { path: { ...params.path, mediation_id } }, body: followUp }))
+  await want(api.POST('/api/v1/staff/complaints/{id}/mediations/{mediation_id}/follow-up', { params: { path: { ...params.path, mediation_id } }, body: { ...followUp, kept: followUp.kept === true } }))
   await mediations.refresh()
 }
 const print = useAction((m: Mediation) => {
@@ -43,8 +43,8 @@ const print = useAction((m: Mediation) => {
     <div v-if="m.outcome === 'agreed'">
       <span v-if="m.followed_at" :class="{ late: !m.kept }">{{ day(m.followed_at) }}回访，{{ m.kept ? '已履行' : '未履行' }}：{{ m.follow_up }}　</span>
       <span v-else class="soft">{{ m.due_on ? `履行期限${day(m.due_on)}，` : '' }}待回访　</span>
-      <FormButton v-if="!m.followed_at" class="link" words="登记履行情况" :keep="followUp" :keep-for="m.id" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: true, text: '' })">
-        <label>协议履行<select v-model="followUp.kept"><option :value="true">已履行</option><option :value="false">未履行</option></select></label>
+      <FormButton v-if="!m.followed_at" class="link" words="登记履行情况" :keep="followUp" :keep-for="m.id" :run="() => follow(m.id)" @open="Object.assign(followUp, { kept: '', text: '' })">
+        <label>协议履行<select v-model="followUp.kept" required><option value="" disabled>请选择</option><option :value="true">已履行</option><option :value="false">未履行</option></select></label>
         <label class="w">回访情况<textarea v-model="followUp.text" rows="3" required maxlength="2000" /></label>
       </FormButton>
     </div>
@@ -55,7 +55,7 @@ const print = useAction((m: Mediation) => {
     <label>地点<input v-model="form.place" required maxlength="100" /></label>
     <label class="w">参加人，用顿号隔开<input v-model="form.present" required /></label>
     <label class="w">事情经过<textarea v-model="form.facts" rows="2" required maxlength="2000" /></label>
-    <label>结果<select v-model="form.outcome"><option v-for="(words, outcome) in CODES.mediation" :key="outcome" :value="outcome">{{ words }}</option></select></label>
+    <label>结果<select v-model="form.outcome" required><option value="" disabled>请选择</option><option v-for="(words, outcome) in CODES.mediation" :key="outcome" :value="outcome">{{ words }}</option></select></label>
     <template v-if="form.outcome === 'agreed'">
       <label>履行期限<input v-model="form.due_on" type="date" /></label>
       <label class="w">协议内容<textarea v-model="form.agreement" rows="2" required maxlength="2000" /></label>

@@ -2,7 +2,7 @@
 import { session } from '../api/session'
 import PageHead from '../parts/PageHead.vue'
 import ExportList from './ExportList.vue'
-import { KINDS } from './kinds'
+import { KINDS, type Kind } from './kinds'
 import ReportCard from './ReportCard.vue'
 
 const may = (right: string) => session.member!.rights.includes(right)
@@ -12,6 +12,7 @@ const hasLists = Object.values(KINDS).some((kind) => may(kind.right))
 <template>
   <PageHead
     title="导出"
+    :estate-id="KINDS[$route.query.kind as Kind]?.of === 'estate' ? String($route.query.of ?? '') : ''"
     :lead="hasLists ? '较长的名单在后台生成，完成后在此下载。' : '报表只含统计数字，不含居民个人信息。'"
   />
   <ExportList v-if="hasLists" />

@@ -20,8 +20,8 @@ const cases = useQuery(() => {
 </script>
 
 <template>
-  <PageHead title="核对身份" lead="这些居民填的和名册对不上，多半是名册里的电话旧了。见到本人，看过证件，再通过。">
-    <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
+  <PageHead title="核对身份" :estate-id="String($route.query.estate ?? '')" lead="这些居民填的和名册对不上，多半是名册里的电话旧了。见到本人，看过证件，再通过。">
+    <template #crumb><RouterLink to="/estates">小区</RouterLink></template>
   </PageHead>
   <WrongTries />
   <section class="card">

@@ -13,23 +13,24 @@ import { CODES, day } from '../words'
 type Request = Schema['StaffRequestBody']
 const requests = useQuery(() => want(api.GET('/api/v1/staff/data-requests', { params: { query: { page_size: 200 } } })))
 const chosen = ref<Request>()
-const outcome = ref<'done' | 'refused'>('done')
+type Outcome = 'done' | 'refused'
+const outcome = ref<Outcome | ''>('')
 const answer = ref('')
 
 function open(request: Request) {
   chosen.value = request
-  outcome.value = 'done'
-  answer.value = '已经改正。'
+  outcome.value = ''
+  answer.value = ''
 }
 async function store() {
-  await want(api.POST('/api/v1/staff/data-requests/{id}/answer', { params: { path: { id: chosen.value!.id } }, body: { outcome: outcome.value, answer: answer.value } }))
+  await want(api.POST('/api/v1/staff/data-requests/{id}/answer', { params: { path: { id: chosen.value!.id } }, body: { outcome: outcome.value as Outcome, answer: answer.value } }))
   await requests.refresh()
 }
 const typed = { outcome, answer }
 </script>
 
 <template>
-  <PageHead title="居民申请更正" lead="先在房屋的页面里改正，再答复居民。"><template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template></PageHead>
+  <PageHead title="居民申请更正" lead="先在房屋的页面里改正，再答复居民。"><template #crumb><RouterLink to="/estates">小区</RouterLink></template></PageHead>
   <section class="card">
     <LoadState :data="requests.data.value" :failed="requests.failed.value" @again="requests.refresh">
       <p v-if="!requests.data.value?.total">没有居民申请更正。</p>
@@ -47,7 +48,7 @@ const typed = { outcome, answer }
   </section>
   <FormDialog v-if="chosen" :title="'答复 ' + chosen.label" deed="答复" :keep="typed" :keep-for="chosen.id" :run="store" @close="chosen = undefined">
     <p class="w">{{ chosen.words }}</p>
-    <label>结果<select v-model="outcome"><option value="done">已改正</option><option value="refused">未更正</option></select></label>
+    <label>结果<select v-model="outcome" required><option value="" disabled>请选择</option><option value="done">已改正</option><option value="refused">未更正</option></select></label>
     <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="200" /></label>
   </FormDialog>
 </template>

@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import { area, CODES } from '../words'
@@ -39,7 +40,7 @@ const homes = useQuery(() => {
 })
 const title = computed(() => {
   const name = estate.value ? (homes.data.value?.items?.[0]?.estate ?? '') : ''
-  return name + (retired.value ? '已注销的房屋' : onlyIncomplete.value ? '待补的房屋' : '房屋')
+  return name + (retired.value ? '已注销的房屋' : onlyIncomplete.value ? '待补的房屋' : '房屋名册')
 })
 const adding = ref(false)
 const ownerWords = (names: string[]) => names.slice(0, 3).join('、') + (names.length > 3 ? `等 ${names.length} 人` : '')
@@ -47,15 +48,17 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
 </script>
 
 <template>
-  <PageHead :title="title" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车保存，到下一户。' : undefined">
-    <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
+  <PageHead :title="title" :estate-id="estate" :lead="onlyIncomplete ? '待补的也算在表决总数里。面积照不动产权证填写，回车保存，到下一户。' : undefined">
+    <template v-if="!estate" #crumb><RouterLink to="/estates">小区</RouterLink></template>
     <select v-if="!onlyIncomplete" v-model="filter" class="in filter" aria-label="筛选">
       <option value="">不筛选</option>
       <option v-for="f in FILTERS" :key="f.name" :value="f.name">{{ f.words }}</option>
     </select>
-    <button v-if="!onlyIncomplete" @click="change({ retired: retired ? '' : 1, building: '' })">{{ retired ? '在册的房屋' : '已注销的房屋' }}</button>
     <button v-if="estate && !retired" @click="adding = true">新增房屋</button>
-    <RouterLink v-if="estate && !back" class="button" :to="'/exports?kind=roster&of=' + estate">导出名册</RouterLink>
+    <MenuButton words="更多">
+      <button v-if="!onlyIncomplete" @click="change({ retired: retired ? '' : 1, building: '' })">{{ retired ? '在册的房屋' : '已注销的房屋' }}</button>
+      <RouterLink v-if="estate && !back" class="button" :to="'/exports?kind=roster&of=' + estate">导出名册</RouterLink>
+    </MenuButton>
     <RouterLink v-if="back" class="button go" :to="`/motions/${back}/draft`">回到表决</RouterLink>
     <RouterLink v-else-if="estate && !retired" class="button go" :to="'/motions/new?estate=' + estate">发起表决</RouterLink>
   </PageHead>
@@ -67,7 +70,7 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
     </div>
     <div class="inside">
       <LoadState :data="homes.data.value" :failed="homes.failed.value" @again="homes.refresh">
-        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : filter ? '没有符合条件的房屋。' : '暂无房屋。' }}</p></div>
+        <div v-if="!homes.data.value?.total" class="empty"><p>{{ onlyIncomplete ? '没有待补的房屋，都完整了。' : filter ? '没有符合条件的房屋。' : '暂无房屋。' }}</p><p v-if="!onlyIncomplete && !filter && !retired" class="acts"><RouterLink class="button" to="/estates/import">导入名册</RouterLink></p></div>
         <template v-else>
           <table class="t tight">
             <thead><tr><th v-if="!estate">小区</th><th>房屋</th><th>产权人</th><th>手机绑定</th><th>用途</th><th class="n">面积（㎡）</th><th v-if="onlyIncomplete">待补内容</th><td v-else /></tr></thead>

@@ -6,6 +6,7 @@ import { useQuery } from '../api/query'
 import EndingList from '../endings/EndingList.vue'
 import { endingsVersion } from '../endings/endings'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import RevealDialog from '../parts/RevealDialog.vue'
 import { area, CODES, fullDay, fullDayAndTime } from '../words'
@@ -49,12 +50,14 @@ watch(endingsVersion, refresh)
 <template>
   <LoadState :data="home" :failed="page.failed.value" thing="这一户" @again="page.refresh">
     <template v-if="home">
-      <PageHead :title="home.label">
-        <template #crumb><RouterLink to="/estates">小区与名册</RouterLink> / <RouterLink :to="'/homes?estate=' + home.estate_id">{{ home.estate }}</RouterLink></template>
-        <DeedButton v-if="home.added_by_hand && !home.retired_at" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
+      <PageHead :title="home.label" :estate-id="home.estate_id">
+        <template #crumb><RouterLink :to="'/homes?estate=' + home.estate_id">{{ home.estate }}房屋名册</RouterLink></template>
         <button @click="asks = 'reveal'">查看联系方式</button>
-        <HomePlace v-if="!home.retired_at" :home="home" />
         <button v-if="!home.retired_at" @click="asks = 'transfer'">登记过户</button>
+        <MenuButton words="更多">
+          <HomePlace v-if="!home.retired_at" :home="home" />
+          <DeedButton v-if="home.added_by_hand && !home.retired_at" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
+        </MenuButton>
         <button v-if="!home.retired_at" class="go" @click="asks = 'correct'">{{ home.incomplete ? '补全' : '更正' }}</button>
       </PageHead>
       <p v-if="home.retired_at" class="told" role="status">这套房屋已于{{ fullDay(home.retired_at) }}注销。注销有误的，在下方“变更登记”中撤回；随小区注销的，到<RouterLink :to="'/estates/' + home.estate_id">小区页面</RouterLink>撤回。</p>

@@ -9,7 +9,8 @@ const props = defineProps<{ home: { id: string; label: string; building: string;
 defineEmits<{ changed: [] }>()
 
 const address = reactive({ building: '', unit: '', room: '' })
-const cause = ref<'duplicate' | 'demolished' | 'joined'>('duplicate')
+type Cause = 'duplicate' | 'demolished' | 'joined'
+const cause = ref<Cause | ''>('')
 
 function fillAddress(): void {
   const { building, unit, room } = props.home
@@ -23,7 +24,8 @@ function renumber(fields: EndingFields, dry_run: boolean): Promise<Ending> {
 
 function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   const params = { path: { id: props.home.id }, query: { dry_run } }
-  return want(api.POST('/api/v1/staff/properties/{id}/retire', { params, body: { ...fields, cause: cause.value } }))
+  const body = { ...fields, cause: cause.value as Cause }
+  return want(api.POST('/api/v1/staff/properties/{id}/retire', { params, body }))
 }
 </script>
 
@@ -50,7 +52,8 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   >
     <label>
       事由
-      <select v-model="cause">
+      <select v-model="cause" required>
+        <option value="" disabled>请选择</option>
         <option value="duplicate">重复登记</option>
         <option value="demolished">已拆除</option>
         <option value="joined">并入其他房屋</option>

@@ -17,8 +17,8 @@ const owners = ref([...rowsOf(props.home).map((row) => ({ ...row, share: '', rem
 const CAUSES = { sale: '买卖', inheritance: '继承', gift: '赠与' }
 const files = ref<File[]>([])
 const form = reactive({
-  cause: (props.hasDeath ? 'inheritance' : 'sale') as keyof typeof CAUSES,
-  transferred_on: dateOf(),
+  cause: (props.hasDeath ? 'inheritance' : '') as keyof typeof CAUSES,
+  transferred_on: '',
   certificate: '',
   reason: '',
 })
@@ -48,7 +48,8 @@ const typed = { form, owners }
   >
     <OwnerFields v-model="owners" />
     <label
-      >过户方式<select v-model="form.cause">
+      >过户方式<select v-model="form.cause" required>
+        <option value="" disabled>请选择</option>
         <option v-for="(words, code) in CAUSES" :key="code" :value="code">{{ words }}</option>
       </select></label
     >

@@ -11,7 +11,7 @@ import HomeField from './HomeField.vue'
 type Basis = Schema['StaffRepresentationBody']['basis']
 const emit = defineEmits<{ close: []; stored: [] }>()
 const BASES = CODES.basis as Record<Basis, string>
-const form = reactive({ property_id: '', basis: 'guardian' as Basis, name: '', phone: '', words: '' })
+const form = reactive({ property_id: '', basis: '' as Basis, name: '', phone: '', words: '' })
 const door = ref('')
 const files = ref<File[]>([])
 
@@ -38,7 +38,7 @@ const typed = { form, door, death }
 <template>
   <FormDialog title="登记监护人、代表人" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
     <HomeField v-model="form.property_id" v-model:door="door" />
-    <label class="w">代表依据<select v-model="form.basis"><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
+    <label class="w">代表依据<select v-model="form.basis" required><option value="" disabled>请选择</option><option v-for="(words, basis) in BASES" :key="basis" :value="basis">{{ words }}</option></select></label>
     <template v-if="owners.length">
       <label :class="{ w: !asksDay }">去世的产权人<select v-model="death.owner_id" required><option value="" disabled>请选择</option><option v-for="o in owners" :key="o.id" :value="o.id">{{ o.name_masked }} {{ o.document_masked }}</option></select></label>
       <label v-if="asksDay">去世日期<input v-model="death.died_on" type="date" :max="dateOf()" required /></label>

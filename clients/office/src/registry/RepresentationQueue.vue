@@ -25,7 +25,7 @@ const act = (kind: 'representations' | 'grants', id: string) => ({
 
 <template>
   <PageHead title="谁替业主投票" lead="一个人登记材料，另一个人看过再通过。">
-    <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
+    <template #crumb><RouterLink to="/estates">小区</RouterLink></template>
     <button @click="asked = 'grant'">登记委托书</button>
     <button class="go" @click="asked = 'representation'">登记监护人、代表人</button>
   </PageHead>

@@ -11,11 +11,11 @@ import { CODES } from '../words'
 const WHY = CODES.barred_because as Record<'staff' | 'property_company', string>
 const barred = useQuery(() => want(api.GET('/api/v1/staff/barred-agents')))
 const writing = ref(false)
-const form = reactive({ name: '', phone: '', why: 'staff' as keyof typeof WHY })
+const form = reactive({ name: '', phone: '', why: '' as keyof typeof WHY })
 
 async function store() {
   await want(api.POST('/api/v1/staff/barred-agents', { body: form }))
-  Object.assign(form, { name: '', phone: '' })
+  Object.assign(form, { name: '', phone: '', why: '' })
   await barred.refresh()
 }
 const remove = useAction(async (id: string) => {
@@ -36,7 +36,7 @@ const remove = useAction(async (id: string) => {
     <FormDialog v-if="writing" title="不能当代理人的" deed="增加" :run="store" @close="writing = false">
       <label>姓名<input v-model="form.name" required maxlength="50" /></label>
       <label>电话<input v-model="form.phone" required inputmode="tel" /></label>
-      <label class="w">原因<select v-model="form.why"><option v-for="(words, why) in WHY" :key="why" :value="why">{{ words }}</option></select></label>
+      <label class="w">原因<select v-model="form.why" required><option value="" disabled>请选择</option><option v-for="(words, why) in WHY" :key="why" :value="why">{{ words }}</option></select></label>
     </FormDialog>
   </section>
 </template>

@@ -17,7 +17,7 @@ const asked = ref<'' | 'new' | 'change'>('')
 const form = reactive<Numbered>({ danger: 'gas', label: '', number: '' })
 
 function open(of?: Numbered) {
-  Object.assign(form, of ?? { danger: 'gas', label: '', number: '' })
+  Object.assign(form, of ?? { danger: '', label: '', number: '' })
   asked.value = of ? 'change' : 'new'
 }
 async function store() {
@@ -41,7 +41,7 @@ async function store() {
     </LoadState>
     <p class="ends"><button @click="open()">增加电话</button></p>
     <FormDialog v-if="asked" title="应急电话" deed="保存" :run="store" @close="asked = ''">
-      <label class="w">险情类型<select v-model="form.danger" :disabled="asked === 'change'"><option v-for="(words, danger) in dangers" :key="danger" :value="danger">{{ words }}</option></select></label>
+      <label class="w">险情类型<select v-model="form.danger" required :disabled="asked === 'change'"><option value="" disabled>请选择</option><option v-for="(words, danger) in dangers" :key="danger" :value="danger">{{ words }}</option></select></label>
       <label>联系单位<input v-model="form.label" required maxlength="100" placeholder="例如：燃气公司" :readonly="asked === 'change'" /></label>
       <label>电话<input v-model="form.number" required inputmode="tel" maxlength="20" /></label>
     </FormDialog>

@@ -5,6 +5,7 @@ import { api, want } from '../api/client'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import HolidayNotice from '../settings/HolidayNotice.vue'
 import SmsSetupDialog from '../sms/SetupDialog.vue'
@@ -60,8 +61,10 @@ function closeAndRefresh() {
 <template>
   <PageHead :crumb="checkedAt && `检测时间：${checkedAt}`" title="系统状态">
     <RouterLink class="button" to="/inbox">我的消息{{ unread ? `（${unread} 条未读）` : '' }}</RouterLink>
-    <PracticeButton v-if="may('system.manage')" />
     <button @click="refresh">重新检测</button>
+    <MenuButton words="更多">
+      <PracticeButton v-if="may('system.manage')" />
+    </MenuButton>
     <button v-if="mayBackUp" class="go" :disabled="requesting.busy.value || underWay" @click="requesting.run()">
       {{ underWay ? '正在备份' : '立即备份' }}
     </button>
