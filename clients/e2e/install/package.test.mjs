@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { open } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
+import { goTo } from '../office/menus.mjs'
 import { workbookOf } from '../office/workbook.mjs'
 
 const PASSWORD = 'Wen-Teng-2027'
@@ -73,17 +74,25 @@ after(async () => {
   rmSync(root, { recursive: true })
 })
 
+let communityPassword
 const click = (name, role = 'button') => page.getByRole(role, { name, exact: true }).first().click()
 const shoot = (name) =>
   process.env.GONGDI_SHOTS && page.screenshot({ path: join(process.env.GONGDI_SHOTS, `${name}.png`) })
 
-async function logIn(username) {
+async function logIn(username, password = PASSWORD) {
   await page.getByLabel('用户名').fill(username)
-  await page.getByLabel('密码').fill(PASSWORD)
+  await page.getByLabel('密码').fill(password)
   await click('登录')
 }
 
-test('the link leads through county, accounts, backup and WeChat, once', async () => {
+async function logInFirstTime(username, password) {
+  await logIn(username, password)
+  await page.getByLabel('现在的密码').fill(password)
+  await page.getByLabel('新密码').fill(`${PASSWORD}!`)
+  await click('修改密码')
+}
+
+test('the link leads through county, accounts, backup, WeChat and communities, once', async () => {
   await page.goto(link.split('#')[0])
   await page.getByText('系统尚未初始化').waitFor()
   await page.goto(link)
@@ -120,7 +129,19 @@ test('the link leads through county, accounts, backup and WeChat, once', async (
 
   await page.getByLabel('AppID').waitFor()
   await shoot('wechat')
-  await click('跳过并完成')
+  await click('跳过，下一步')
+
+  await page.getByLabel('社区名称').fill('城东社区')
+  await page.getByLabel('工作人员姓名').fill('测试')
+  await page.getByLabel('用户名').fill('first')
+  await click('建立社区和账号')
+  await page.getByText('请换一个用户名').waitFor()
+  await page.getByLabel('用户名').fill('east')
+  await click('建立社区和账号')
+  communityPassword = await page.locator('td.password').innerText()
+  const slips = execFileSync('pdftotext', ['-', '-'], { input: await page.pdf({ format: 'A4' }), encoding: 'utf8' })
+  assert.ok(slips.includes(communityPassword) && !slips.includes('系统初始化'), `the slips alone are printed: ${slips}`)
+  await shoot('communities')
   await click('前往登录', 'link')
   await page.getByLabel('用户名').waitFor()
   await page.goto(link)
@@ -165,25 +186,22 @@ test('the status page shows the first backup, and takes a holiday notice as a fi
   await click('退出')
 })
 
-test('a clerk imports a list and publishes a vote', async () => {
-  await logIn('first')
-  await page.getByLabel('现在的密码').fill(PASSWORD)
-  await page.getByLabel('新密码').fill(`${PASSWORD}!`)
-  await click('修改密码')
-  await click('小区与名册', 'link')
+test('a street’s clerk imports a list, and the community publishes a vote', async () => {
+  await logInFirstTime('first', PASSWORD)
   await click('导入名册', 'link')
-  const homes = ['101', '102', '201'].map((room, i) => [
-    '城东社区',
-    '试点小区',
-    '1栋',
-    '1单元',
-    room,
-    '80',
-    `${'赵钱孙'[i]}测试`,
-  ])
-  const head = ['社区', '小区', '楼栋', '单元', '房号', '建筑面积', '产权人']
+  const homes = ['101', '102', '201'].map((room, i) => ['试点小区', '1栋', '1单元', room, '80', `${'赵钱孙'[i]}测试`])
+  const head = ['小区', '楼栋', '单元', '房号', '建筑面积', '产权人']
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [head, ...homes]))
+  await page.getByLabel('试点小区属于哪个社区').selectOption('城东社区')
+  await click('照这样再核对')
   await click(/^存入 3 套/)
+  await click('进入试点小区', 'link')
+  await page.getByRole('heading', { name: '试点小区' }).waitFor()
+  await click('退出')
+
+  await logInFirstTime('east', communityPassword)
+  await page.getByRole('link', { name: '进入试点小区' }).waitFor()
+  await goTo(page, '小区')
   await click('发起表决', 'link')
   await page.getByLabel('表决事项').selectOption('scheme')
   await page.getByLabel('票箱地点').fill('门卫室')

@@ -45,6 +45,7 @@ test('a resident asks for a correction and reads what came of it', async () => {
   await ask('POST', '/me/corrections', { property_id: home.id, words: '电话换了' }, owner.token)
   const { page, dialog, click } = await at('street', '/data-requests')
   await click('答复' + home.label)
+  await dialog.getByRole('combobox').selectOption('done')
   await dialog.getByLabel('答复内容').fill('改好了')
   await dialog.getByRole('button', { name: '答复' }).click()
   await page.getByText('改好了').waitFor()

@@ -22,7 +22,7 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
   await fill(page.getByLabel('密码'), 'Gong-Di-2026')
   await click('button', /^登录$/)
 
-  await click('link', '小区与名册')
+  await click('link', '小区')
   await click('link', '导入名册')
   steps++
   await page.setInputFiles('input[type=file]', ROSTER)
