@@ -1,0 +1,128 @@
+// Package lift computes a lift's stage and next step (下一步) from stored facts. It is pure, and forbids nothing:
+// the gates of the official steps decide what can be recorded.
+package lift
+
+import (
+	"slices"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+)
+
+// Facts is what is stored about the present version of one variant.
+type Facts struct {
+	PlanID, UnitID   string
+	Today, CreatedOn quantity.Date
+	WithdrawnOn      quantity.Date // empty while the variant is open
+	Variants         int           // open ones of the stairwell
+	RivalID          string        // another variant that is in force
+	Cost, Subsidy    quantity.Fen
+
+	Vote      way.Vote
+	Agreement Agreement
+	Publicity Publicity
+	Steps     []OfficialStep // all, in their order
+	Money     Money
+
+	Withdrawal, Revision, Signatures Check
+}
+
+// Agreement is how far the signing has come.
+type Agreement struct {
+	Missing                     []string // the rooms whose signature or consent is missing
+	InForce                     bool
+	WasInForce                  bool // this version or an earlier one, at any time
+	FirstSignedOn, LastSignedOn quantity.Date
+}
+
+// Publicity is the latest publicity period of the version, and the objections to any version.
+type Publicity struct {
+	NoticeID, DraftID string
+	BeginsOn, EndsOn  quantity.Date
+	Objections        int    // those that hold the lift up
+	ObjectedNoticeID  string // a notice with such an objection
+}
+
+// OfficialStep is one of the steps that the office records (办理步骤).
+type OfficialStep struct {
+	Code, Name, Department string
+	NeedsPaper             bool
+	BegunOn, DoneOn        quantity.Date
+}
+
+// Money is the state of the lift's account.
+type Money struct {
+	HasAccount bool          // homes have been told where to pay
+	DueOn      quantity.Date // and by when
+	IsBooked   bool          // the ledger has an entry
+
+	Paid, Spent quantity.Fen // Paid is by homes, less refunds
+	Owed        quantity.Fen // signed shares, or after a settlement the balances, with those only requested
+	OwingHomes  int
+	Refundable  quantity.Fen // now
+	UnpaidBills quantity.Fen // by the settlement in effect
+
+	FirstPaidOn, LastPaidOn, FirstSpentOn quantity.Date
+
+	SettledOn  quantity.Date // of the settlement in effect
+	IsOutdated bool          // it must be computed again
+
+	Account, Vouchers, Settlement Check
+}
+
+// Check is what waits for a second person, as the ids of the staff who entered it.
+type Check []string
+
+// IsOnlyBy reports whether one member of staff entered all of it, and so can check none.
+func (c Check) IsOnlyBy(staffID string) bool {
+	return len(c) > 0 && !slices.ContainsFunc(c, func(id string) bool { return id != staffID })
+}
+
+func (f *Facts) indexOf(code string) int {
+	return slices.IndexFunc(f.Steps, func(s OfficialStep) bool { return s.Code == code })
+}
+
+// Record sets the dates of an official step.
+func (f *Facts) Record(code string, begunOn, doneOn quantity.Date) {
+	if i := f.indexOf(code); i >= 0 {
+		f.Steps[i].BegunOn = begunOn
+		f.Steps[i].DoneOn = doneOn
+	}
+}
+
+func (f *Facts) doneOn(code string) quantity.Date { return f.Steps[f.indexOf(code)].DoneOn }
+
+// startedOn returns the earliest date recorded for an official step or any after it; empty for none.
+func (f *Facts) startedOn(code string) quantity.Date {
+	var days []quantity.Date
+	for _, s := range f.Steps[f.indexOf(code):] {
+		days = append(days, s.BegunOn, s.DoneOn)
+	}
+	return earliest(days...)
+}
+
+func earliest(days ...quantity.Date) quantity.Date {
+	var first quantity.Date
+	for _, day := range days {
+		if day != "" && (first == "" || day < first) {
+			first = day
+		}
+	}
+	return first
+}
+
+func (f *Facts) isPublicityOver() bool {
+	return f.Publicity.EndsOn != "" && f.Publicity.EndsOn < f.Today
+}
+
+// isSettled reports whether a settlement has closed the cost: money was spent, and no bill is open.
+func (f *Facts) isSettled() bool {
+	return f.Money.SettledOn != "" && f.Money.Spent > 0 && f.Money.UnpaidBills == 0
+}
+
+// isBuilding reports whether the works have evidently begun, whatever was recorded before them.
+//
+// Choice: half of the cost is more than a design fee or a deposit.
+func (f *Facts) isBuilding() bool {
+	return f.startedOn("construction") != "" || f.isSettled() || f.Money.Spent > 0 && 2*f.Money.Spent >= f.Cost
+}

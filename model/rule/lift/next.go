@@ -1,0 +1,251 @@
+package lift
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/model/rule/way"
+)
+
+// mostRooms is how many rooms a step names.
+const mostRooms = 12
+
+// hasOwnJob lists the steps that 今日待办 shows as jobs of their own.
+var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
+	"check_settlement", "settle_again", "end_hold"}
+
+// IsTask reports whether the next step needs a line in 今日待办.
+func (w *Way) IsTask() bool {
+	return w.Next != nil && !w.Next.Waiting && !slices.Contains(hasOwnJob, w.Next.Code)
+}
+
+// moneySteps are the steps that remain when a stairwell has dropped a variant.
+var moneySteps = []string{"check_vouchers", "check_settlement", "settle_again", "pay_refunds", "collect_balances",
+	"record_expenses"}
+
+// IsAboutMoney reports whether the next step deals with money that has moved.
+func (w *Way) IsAboutMoney() bool { return w.Next != nil && slices.Contains(moneySteps, w.Next.Code) }
+
+// onPage returns a step that is done on the lift's page.
+func (f *Facts) onPage(code, title, detail, button string) *way.Step {
+	return &way.Step{Code: code, Title: title, Detail: detail, Button: button, Role: way.Community, TargetID: f.PlanID,
+		Link: f.pageLink(code)}
+}
+
+func (f *Facts) pageLink(code string) string {
+	return "/lifts/" + f.UnitID + "?plan=" + f.PlanID + "&do=" + code
+}
+
+// at returns a step that is done at another address.
+func (f *Facts) at(link, code, title, detail, button string) *way.Step {
+	step := f.onPage(code, title, detail, button)
+	step.Link = link
+	return step
+}
+
+// inLedger returns a step that is done in the lift's ledger.
+func (f *Facts) inLedger(code, title, detail, button string) *way.Step {
+	return f.at("/funds/lift/"+f.PlanID+"?do="+code, code, title, detail, button)
+}
+
+// findCheck returns the first thing that waits for a second person. Whatever follows depends on it.
+func (f *Facts) findCheck() (*way.Step, Check) {
+	const detail = "须由登记人以外的同事复核。"
+	const button = "去复核"
+	isOpen := f.WithdrawnOn == ""
+	switch m := &f.Money; {
+	case isOpen && len(f.Withdrawal) > 0:
+		return f.onPage("check_withdrawal", "复核方案撤回", detail, button), f.Withdrawal
+	case isOpen && len(f.Revision) > 0:
+		return f.onPage("check_revision", "复核方案修改", detail, button), f.Revision
+	case isOpen && f.RivalID == "" && len(f.Signatures) > 0:
+		return f.onPage("check_signatures", "复核签字", detail, button), f.Signatures
+	case len(m.Account) > 0:
+		return f.inLedger("check_account", "复核收款账户", detail, button), m.Account
+	case len(m.Vouchers) > 0:
+		return f.onPage("check_vouchers", fmt.Sprintf("复核 %d 张凭证", len(m.Vouchers)), detail, button), m.Vouchers
+	case len(m.Settlement) > 0:
+		return f.onPage("check_settlement", "复核结算", detail, button), m.Settlement
+	}
+	return nil, nil
+}
+
+func (f *Facts) findNext() *way.Step {
+	if f.WithdrawnOn != "" {
+		return cmp.Or(f.settleAgain(), f.payRefunds(), f.collectBalances(), f.payBills())
+	}
+	if f.RivalID != "" {
+		return cmp.Or(f.payRefunds(), f.at("/lifts/"+f.UnitID+"?plan="+f.RivalID, "follow_variant", "办理已生效的方案",
+			"本单元另一个方案已经生效。本方案可以撤回。", "打开已生效的方案"))
+	}
+	return cmp.Or(f.nextOfVote(), f.nextOfAgreement(), f.settleAgain(), f.payRefunds(), f.nextOfPublicity(),
+		f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
+}
+
+// wasEnteredLate reports whether the lift is being built although its vote and signatures were never entered.
+func (f *Facts) wasEnteredLate() bool { return f.isBuilding() && !f.Agreement.WasInForce }
+
+func (f *Facts) nextOfVote() *way.Step {
+	v := f.Vote
+	switch {
+	case (v.State == way.NoVote || v.State == way.Draft) && f.wasEnteredLate():
+		return nil
+	case v.State == way.NoVote:
+		detail := "表决票写明方案、总价和本户出资。"
+		if f.Variants > 1 {
+			detail += fmt.Sprintf("本单元有 %d 个方案，请先选定要表决的一个。", f.Variants)
+		}
+		return f.onPage("ask_owners", "请本单元业主表决", detail, "新建表决")
+	case v.State == way.Passed:
+		if f.Agreement.InForce || f.Publicity.BeginsOn > v.SealedOn || f.Money.Paid > 0 || f.isBuilding() {
+			return nil // the homes evidently know the result
+		}
+		return v.Next()
+	case v.State == way.Undetermined:
+		return cmp.Or(v.Next(), f.at("/lifts/plans/"+f.PlanID, "revise_plan", "修改方案",
+			v.DescribeEnd()+"这一版不能再表决，请修改方案后重新表决。", "修改方案"))
+	}
+	return cmp.Or(v.Next(), v.AskAgain(f.pageLink("ask_owners")))
+}
+
+func (f *Facts) nextOfAgreement() *way.Step {
+	missing := f.Agreement.Missing
+	if len(missing) == 0 || f.wasEnteredLate() {
+		return nil
+	}
+	rooms := strings.Join(missing[:min(len(missing), mostRooms)], "、")
+	if len(missing) > mostRooms {
+		rooms += " 等"
+	}
+	step := f.onPage("collect_signatures", fmt.Sprintf("还差 %d 户签字", len(missing)),
+		rooms+"。手机上或纸上都可以签。", "登记签字")
+	step.Waiting = true
+	return step
+}
+
+func (f *Facts) nextOfPublicity() *way.Step {
+	p := f.Publicity
+	switch {
+	case f.isBuilding() || f.doneOn("permit") != "":
+		return nil
+	case p.Objections > 0:
+		return f.at("/notices/"+p.ObjectedNoticeID, "answer_objections", "处理异议",
+			fmt.Sprintf("还有 %d 件书面异议没有处理完。", p.Objections), "去处理异议")
+	case f.isPublicityOver():
+		return nil
+	case p.EndsOn != "":
+		step := f.at("/notices/"+p.NoticeID, "wait_publicity", "等待公示结束", "居民可以在公示期内提出异议。", "查看公示")
+		step.Waiting = true
+		step.DueOn = p.EndsOn
+		return step
+	case p.DraftID != "":
+		return f.at("/notices/"+p.DraftID+"/draft", "post_publicity", "公示方案", "公示已起草，居民还看不到。", "打开公示草稿")
+	}
+	return f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示")
+}
+
+// nextOfPayment asks for the signed shares until the office goes on without them.
+func (f *Facts) nextOfPayment() *way.Step {
+	m := &f.Money
+	if m.Owed == 0 || m.SettledOn != "" || f.startedOn("assessment") != "" || f.isBuilding() {
+		return nil
+	}
+	if !m.HasAccount && m.Paid == 0 {
+		return f.inLedger("name_account", "登记收款账户", "复核以后，各户在手机上看到交到哪里、何时交。", "登记收款账户")
+	}
+	step := f.inLedger("collect_payments", "收取各户出资",
+		fmt.Sprintf("已交 %s 元，还有 %d 户共 %s 元未交。", m.Paid, m.OwingHomes, m.Owed), "登记到账")
+	step.DueOn = m.DueOn
+	step.Waiting = m.DueOn == "" || m.DueOn >= f.Today
+	return step
+}
+
+// findOpenStep returns the first official step that the lift needs and that is not done; nil for none.
+func (f *Facts) findOpenStep() *OfficialStep {
+	for i, s := range f.Steps {
+		isOptional := s.Code == "intents" || s.Code == "operation" || s.Code == "subsidy" && f.Subsidy == 0
+		if s.DoneOn == "" && !isOptional {
+			return &f.Steps[i]
+		}
+	}
+	return nil
+}
+
+func (f *Facts) nextOfficialStep() *way.Step {
+	s := f.findOpenStep()
+	if s == nil {
+		return nil
+	}
+	if f.indexOf(s.Code) < f.indexOf("construction") {
+		// A built lift whose records lack what the gates ask for cannot catch up on them.
+		isBlocked := !f.Agreement.InForce || !f.isPublicityOver() || f.Publicity.Objections > 0
+		if f.isSettled() || f.isBuilding() && isBlocked && f.doneOn("permit") == "" {
+			return nil
+		}
+	}
+	detail := "经办：" + s.Department + "。办完后请登记日期。"
+	if s.NeedsPaper {
+		detail = "经办：" + s.Department + "。办完后请登记日期，并上传材料。"
+	}
+	step := f.onPage("record_step", "登记“"+s.Name+"”", detail, "登记这一步")
+	step.TargetID = s.Code
+	step.Waiting = s.BegunOn != "" && f.indexOf(s.Code) >= f.indexOf("assessment")
+	return step
+}
+
+// settle returns the first settlement of a lift that is built. Where the office books no money, there is none.
+func (f *Facts) settle() *way.Step {
+	switch m := &f.Money; {
+	case m.SettledOn != "" || !m.IsBooked && f.doneOn("registration") != "":
+		return nil
+	case m.Spent == 0:
+		return f.inLedger("record_expenses", "登记工程支出", "支出入账以后才能结算。", "登记支出")
+	}
+	detail := "按实际造价多退少补，不必修改方案。"
+	if f.doneOn("registration") == "" {
+		detail = "完工以后，" + detail
+	}
+	if f.Subsidy > 0 {
+		detail += "补贴入账以后才计入。"
+	}
+	step := f.onPage("settle", "办理结算", detail, "办理结算")
+	step.Waiting = f.doneOn("registration") == ""
+	return step
+}
+
+func (f *Facts) settleAgain() *way.Step {
+	switch m := &f.Money; {
+	case m.IsOutdated:
+		return f.onPage("settle_again", "重新结算", "上次结算以后，费用、补贴或者出资的住户有变动。", "重新结算")
+	case f.WithdrawnOn != "" && m.Spent > 0 && m.SettledOn == "":
+		return f.onPage("settle_again", "结算已撤回的方案", "已经花掉的钱由各户分担，其余退还。", "办理结算")
+	}
+	return nil
+}
+
+func (f *Facts) payRefunds() *way.Step {
+	if f.Money.Refundable == 0 {
+		return nil
+	}
+	return f.inLedger("pay_refunds", "退还余款", fmt.Sprintf("现在可退 %s 元，原路退回。", f.Money.Refundable), "登记退还")
+}
+
+func (f *Facts) collectBalances() *way.Step {
+	m := &f.Money
+	if m.SettledOn == "" || m.Owed == 0 {
+		return nil
+	}
+	step := f.inLedger("collect_balances", "收取补缴款",
+		fmt.Sprintf("还有 %d 户应补 %s 元。超过协议分摊额的部分，须本户同意。", m.OwingHomes, m.Owed), "登记到账")
+	step.Waiting = true
+	return step
+}
+
+func (f *Facts) payBills() *way.Step {
+	if f.Money.UnpaidBills == 0 {
+		return nil
+	}
+	return f.inLedger("record_expenses", "付清账单", fmt.Sprintf("按结算还有 %s 元待付。", f.Money.UnpaidBills), "登记支出")
+}

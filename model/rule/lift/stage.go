@@ -1,0 +1,185 @@
+package lift
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+)
+
+// Stage is how far a lift has come.
+type Stage string
+
+// The stages.
+const (
+	Planning    Stage = "plan"
+	Voting      Stage = "vote"
+	Signing     Stage = "agreement"
+	Publicising Stage = "publicity"
+	Paying      Stage = "payment"
+	Approval    Stage = "approval"
+	Works       Stage = "works"
+	Acceptance  Stage = "acceptance"
+	Settling    Stage = "settlement"
+	Done        Stage = "done"
+	GivenUp     Stage = "given_up"
+)
+
+// Stages are those of a lift that is built, in their order.
+var Stages = []Stage{Planning, Voting, Signing, Publicising, Paying, Approval, Works, Acceptance, Settling, Done}
+
+// Way is where a lift stands.
+type Way struct {
+	Stage   Stage
+	Since   quantity.Date // empty if unknown
+	Next    *way.Step     // nil when nothing is to be done
+	Lacking []Omission
+
+	Check           Check         // who entered what Next checks
+	BegunOn, DoneOn quantity.Date // of the official step that Next records, where other records give them
+}
+
+// Omission is what an earlier stage still lacks (还缺).
+type Omission struct {
+	Code    string `json:"code" example:"post_publicity"`
+	Message string `json:"message"`
+	Stage   Stage  `json:"stage" doc:"the stage that lacks it"`
+}
+
+// FindWay returns a variant's stage, which is the furthest that has begun, and its next step.
+func FindWay(f *Facts) Way {
+	var w Way
+	w.Next, w.Check = f.findCheck()
+	if w.Next == nil {
+		w.Next = f.findNext()
+	}
+	if f.WithdrawnOn != "" {
+		w.Stage = GivenUp
+		w.Since = f.WithdrawnOn
+		return w
+	}
+	w.Stage, w.Since = f.findStage()
+	if w.Stage == Settling && w.Next == nil {
+		w.Stage = Done
+		w.Since = max(w.Since, f.Money.SettledOn, f.doneOn("subsidy"))
+	}
+	if w.Next != nil && w.Next.Code == "record_step" {
+		w.BegunOn, w.DoneOn = f.knownDates(w.Next.TargetID)
+	}
+	w.Lacking = slices.DeleteFunc(f.listOmissions(), func(o Omission) bool { return rank(o.Stage) >= rank(w.Stage) })
+	return w
+}
+
+func rank(stage Stage) int { return slices.Index(Stages, stage) }
+
+// Leads reports whether a variant stands for its stairwell before another: the one in force, else the one whose
+// vote has passed or runs, else the one that has come further.
+func Leads(a, b *Facts) bool {
+	stageOfA, _ := a.findStage()
+	stageOfB, _ := b.findStage()
+	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(rank(stageOfA), rank(stageOfB))) > 0
+}
+
+func (f *Facts) standing() int {
+	switch {
+	case f.WithdrawnOn != "":
+		return -2
+	case f.RivalID != "":
+		return -1
+	case f.Vote.State == way.Passed:
+		return 3
+	case f.Vote.IsRunning():
+		return 2
+	case f.Vote.State == way.Draft:
+		return 1
+	}
+	return 0
+}
+
+func (f *Facts) findStage() (Stage, quantity.Date) {
+	isCleared := f.Agreement.InForce && f.isPublicityOver() && f.Publicity.Objections == 0
+	var clearedOn quantity.Date
+	if isCleared {
+		clearedOn = max(f.Publicity.EndsOn.AddDays(1), f.Agreement.LastSignedOn)
+	}
+	switch {
+	case f.isSettled() || f.doneOn("registration") != "":
+		return Settling, cmp.Or(f.doneOn("registration"), f.Money.SettledOn)
+	case f.doneOn("construction") != "" || f.startedOn("inspection") != "":
+		return Acceptance, cmp.Or(f.doneOn("construction"), f.startedOn("inspection"))
+	case f.isBuilding() || f.doneOn("notification") != "":
+		return Works, cmp.Or(f.startedOn("construction"), f.doneOn("notification"), f.Money.FirstSpentOn)
+	case isCleared && f.Money.Owed == 0:
+		return Approval, earliest(max(clearedOn, f.Money.LastPaidOn), f.startedOn("assessment"))
+	case f.startedOn("assessment") != "":
+		return Approval, f.startedOn("assessment")
+	case isCleared || f.Agreement.InForce && f.Money.Paid > 0:
+		return Paying, earliest(clearedOn, f.Money.FirstPaidOn)
+	case f.Agreement.InForce:
+		return Publicising, max(f.Agreement.LastSignedOn, f.Vote.SealedOn)
+	case f.Vote.State == way.Passed && f.Publicity.BeginsOn > f.Vote.SealedOn:
+		return Publicising, f.Publicity.BeginsOn
+	case f.Vote.State == way.Passed:
+		return Signing, f.Vote.SealedOn
+	case f.Vote.State != way.NoVote && f.Vote.State != way.Draft:
+		return Voting, f.Vote.PublishedOn
+	}
+	return Planning, f.CreatedOn
+}
+
+// listOmissions returns what each stage lacks, whether or not a later one has begun.
+func (f *Facts) listOmissions() []Omission {
+	var all []Omission
+	add := func(stage Stage, code, message string) {
+		all = append(all, Omission{Code: code, Message: message, Stage: stage})
+	}
+	if f.Vote.State != way.Passed {
+		add(Voting, "vote", "现行版本没有经业主表决通过")
+	} else if !f.Vote.ResultPosted {
+		add(Voting, "post_result", "表决结果没有公示")
+	}
+	if n := len(f.Agreement.Missing); n > 0 {
+		add(Signing, "signatures", fmt.Sprintf("%d 户没有签字", n))
+	}
+	switch {
+	case f.Publicity.EndsOn == "":
+		add(Publicising, "publicity", "现行版本没有公示")
+	case !f.isPublicityOver():
+		add(Publicising, "publicity", "公示到"+f.Publicity.EndsOn.Words()+"才结束")
+	}
+	if n := f.Publicity.Objections; n > 0 {
+		add(Publicising, "objections", fmt.Sprintf("%d 件异议没有处理完", n))
+	}
+	if f.Money.Owed > 0 && f.Money.SettledOn == "" {
+		add(Paying, "payments", fmt.Sprintf("%d 户没有交齐，共 %s 元", f.Money.OwingHomes, f.Money.Owed))
+	}
+	for _, last := range lastSteps {
+		if f.doneOn(last.code) == "" {
+			add(last.stage, "step_"+last.code, "“"+f.Steps[f.indexOf(last.code)].Name+"”没有登记办结")
+		}
+	}
+	return all
+}
+
+// lastSteps are the official steps that end a stage.
+var lastSteps = []struct {
+	stage Stage
+	code  string
+}{{Approval, "notification"}, {Works, "construction"}, {Acceptance, "registration"}}
+
+// knownDates returns when an official step began and was done, where the vote, the signatures or the notice say so.
+func (f *Facts) knownDates(code string) (begunOn, doneOn quantity.Date) {
+	switch code {
+	case "scheme":
+		return f.CreatedOn, f.CreatedOn
+	case "vote":
+		return f.Vote.PublishedOn, f.Vote.SealedOn
+	case "agreement":
+		return f.Agreement.FirstSignedOn, f.Agreement.LastSignedOn
+	case "publicity":
+		return f.Publicity.BeginsOn, f.Publicity.EndsOn
+	}
+	return "", ""
+}
