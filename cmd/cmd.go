@@ -84,7 +84,7 @@ func (s *environment) readSettingsBy(read settingsReader) (config.Settings, erro
 func Main(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	return runCommand(&environment{Context: ctx, in: os.Stdin, out: os.Stdout, now: time.Now}, args)
+	return runCommand(&environment{Context: ctx, in: os.Stdin, out: os.Stdout, now: newClock(os.Getenv)}, args)
 }
 
 // errSaid is a failure that the command has told about itself.
