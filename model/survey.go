@@ -80,6 +80,14 @@ func (s *Survey) StatusAt(now time.Time) SurveyStatus {
 	}
 }
 
+// EndsAt is when the survey closes, or was closed before that.
+func (s *Survey) EndsAt() time.Time {
+	if s.ClosedAt != nil && s.ClosedAt.Before(s.ClosesAt) {
+		return *s.ClosedAt
+	}
+	return s.ClosesAt
+}
+
 // SurveyHome is a home of a survey's audience as it was when the survey was
 // published, and what came of visits there.
 type SurveyHome struct {

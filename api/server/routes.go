@@ -36,7 +36,7 @@ func (s *Server) registerRoutes() {
 	})
 	registry.Register(s.API, registry.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,
-		Funds: s.Funds, Imports: s.Imports, Registry: s.Registry, Reporting: s.Reporting,
+		Funds: s.Funds, Imports: s.Imports, Projects: s.Projects, Registry: s.Registry, Reporting: s.Reporting,
 		Representations: s.Representations, Voting: s.Voting,
 	})
 	voting.Register(s.API, voting.Services{

@@ -431,6 +431,12 @@ func worksWords() map[string]WordList {
 		"aspect":    wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
 		"body_kind": listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
 		"change":    listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
+		"estate_stage": listOf([]word[project.Stage]{
+			{project.StageNotStarted, "未开始"}, {project.StageSurvey, "摸底"}, {project.StageWillingness, "意愿"},
+			{project.StageScheme, "方案"}, {project.StageVote, "表决"}, {project.StageWorks, "施工"},
+			{project.StageAcceptance, "验收"}, {project.StageEvaluation, "评估"}, {project.StageDone, "已完成"},
+			{project.StageStopped, "已终止"}, {project.StageNotEligible, "不符合条件"},
+		}),
 		"eligibility": listOf([]word[project.Verdict]{
 			{project.Eligible, "符合"}, {project.Incomplete, "待排查"}, {project.NotEligible, "不符合"},
 			{project.Excluded, "不在范围内"},

@@ -45,13 +45,13 @@ func (m *member) asCandidate() committee.Candidate {
 
 func (m *member) hasSeat() bool { return m.LeftOn == "" && m.Office != model.OfficeAlternate }
 
-// ListBodies returns an estate's bodies, the newest first.
-func ListBodies(tx *gorm.DB, estateID string) ([]model.ResidentBody, error) {
+// ListBodies returns some estates' bodies, the newest first.
+func ListBodies(tx *gorm.DB, estateIDs ...string) ([]model.ResidentBody, error) {
 	var bodies []model.ResidentBody
-	err := tx.Raw("SELECT * FROM resident_bodies WHERE estate_id = ? ORDER BY set_up_on DESC, id DESC", estateID).
+	err := tx.Raw("SELECT * FROM resident_bodies WHERE estate_id IN ? ORDER BY set_up_on DESC, id DESC", estateIDs).
 		Scan(&bodies).Error
 	if err != nil {
-		return nil, fmt.Errorf("list the bodies of estate %s: %w", estateID, err)
+		return nil, fmt.Errorf("list the bodies of estates: %w", err)
 	}
 	return bodies, nil
 }

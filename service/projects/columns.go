@@ -184,14 +184,14 @@ func (v *View) residentsSaid(show func(*Consents) any) any {
 	return show(v.Consents)
 }
 
-func askedCount(e *surveys.EndedSurvey) any {
+func askedCount(e *surveys.EstateSurvey) any {
 	if e == nil {
 		return ""
 	}
 	return e.Survey.Base
 }
 
-func answeredCount(e *surveys.EndedSurvey) any {
+func answeredCount(e *surveys.EstateSurvey) any {
 	if e == nil {
 		return ""
 	}

@@ -5,6 +5,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/scheme"
 	"gongdi/service/schemes"
@@ -24,11 +26,44 @@ var plannedSources = map[model.MoneyGroup]model.InvestedSource{
 	model.FromPipes: model.OfPipelines, model.FromSociety: model.OfSociety,
 }
 
-// fillFromSchemes takes works, money and the planned days of a new project from
+// Why a ledger is not filled from the schemes.
+var (
+	ErrLedgerFilled = fault.New(fault.Conflict, "ledger_filled", "台账已有改造内容或资金，请在“修改台账”中调整")
+	ErrNoApproved   = fault.New(fault.Conflict, "no_approved_scheme", "这个小区还没有业主表决通过的改造方案")
+)
+
+// FillLedger copies works, money and planned days from the approved schemes into a project that has no works and
+// no money.
+func (s *Service) FillLedger(ctx context.Context, caller model.Caller, p *model.Project) (*View, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
+		held, err := s.lockView(tx, p.ID)
+		if err != nil {
+			return nil, err
+		}
+		e := copyEntry(&held.Entry)
+		if e.hasWorksOrMoney() {
+			return nil, ErrLedgerFilled
+		}
+		if err := s.fillFromSchemes(ctx, tx, &e); err != nil {
+			return nil, err
+		}
+		if !e.hasWorksOrMoney() {
+			return nil, ErrNoApproved
+		}
+		if err := s.replaceProject(ctx, tx, caller, p, &e, "change"); err != nil {
+			return nil, err
+		}
+		return s.readView(tx, p.ID)
+	})
+}
+
+func (e *Entry) hasWorksOrMoney() bool { return len(e.Works) > 0 || len(e.Money) > 0 || e.Total > 0 }
+
+// fillFromSchemes takes works, money and the planned days of a project from
 // the schemes that the owners' votes passed, of the estate, its buildings and
 // its stairwells. What is entered with the project comes before them.
 func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
-	if len(e.Works) > 0 || len(e.Money) > 0 || e.Total > 0 {
+	if e.hasWorksOrMoney() {
 		return nil
 	}
 	approved, err := schemes.ApprovedIn(ctx, tx, s.Key, e.EstateID)

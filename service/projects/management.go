@@ -166,22 +166,17 @@ func (k *Management) hasStandingBody(today quantity.Date) bool {
 	return slices.ContainsFunc(k.Bodies, func(b Body) bool { return b.StandsOn(today) })
 }
 
-// whyUnmanaged says why an estate's long-term management is not settled; nothing
-// when it is.
-func (s *Service) whyUnmanaged(tx *gorm.DB, estateID string) (string, error) {
-	k, err := s.readManagement(tx, estateID)
-	if err != nil {
-		return "", err
-	}
-	switch m, today := k.Management, quantity.DateOf(s.Now()); {
+// whyUnsettled says why the long-term management is not settled; nothing when it is.
+func (k *Management) whyUnsettled(today quantity.Date) string {
+	switch m := k.Management; {
 	case m == nil:
-		return "尚未确定长效管理模式", nil
+		return "尚未确定长效管理模式"
 	case k.Task() != "":
-		return k.Task(), nil
+		return k.Task()
 	case m.EndsOn != "" && m.EndsOn < today:
-		return "长效管理到" + m.EndsOn.Words() + "已经期满", nil
+		return "长效管理到" + m.EndsOn.Words() + "已经期满"
 	case m.Mode == model.SelfManaged && !k.hasStandingBody(today):
-		return "自治管理没有在任的业主委员会或者居民自治小组（未登记、已终止或者任期届满）", nil
+		return "自治管理没有在任的业主委员会或者居民自治小组（未登记、已终止或者任期届满）"
 	}
-	return "", nil
+	return ""
 }

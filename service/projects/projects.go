@@ -17,6 +17,7 @@ import (
 	"gongdi/service/corrections"
 	"gongdi/service/evidence"
 	"gongdi/service/surveys"
+	"gongdi/service/voting"
 )
 
 // Service holds what projects depend on.
@@ -32,6 +33,8 @@ type Service struct {
 	BuiltUntil int
 	// StrongCases is how many cases of a year are 群众反映强烈.
 	StrongCases int
+
+	opened voting.OpenedResults
 }
 
 const estateByID = "SELECT * FROM estates WHERE id = ?"

@@ -43,6 +43,9 @@ type Waiting struct {
 	CollectionID string        `json:"collection_id,omitempty"`
 	LiftPlanID   string        `json:"lift_plan_id,omitempty"`
 	DueOn        quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
+	Step         *NextStep     `json:"step,omitempty" doc:"the next step of the estate"`
+	NoticeID     string        `json:"notice_id,omitempty"`
+	UnitID       string        `json:"unit_id,omitempty" doc:"the stairwell of a lift"`
 }
 
 const api = "/api/v1/staff"
@@ -64,7 +67,7 @@ WHERE e.area_code BETWEEN @area AND %s GROUP BY e.id, e.name, b.label, b.sort_ke
 ORDER BY e.name, e.id, b.sort_key`
 	homes = "SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue "
 
-	objectionsDue = `SELECT COALESCE(e.id, '') AS estate_id, COALESCE(e.name, '') AS estate,
+	objectionsDue = `SELECT n.id AS notice_id, n.title, COALESCE(e.id, '') AS estate_id, COALESCE(e.name, '') AS estate,
 COALESCE(b.label, '') AS building, COUNT(*) AS count,
 SUM(CASE WHEN x.due_on < @today THEN 1 ELSE 0 END) AS overdue
 FROM objections x JOIN notices n ON n.id = x.notice_id LEFT JOIN properties p ON p.id = x.property_id
@@ -72,7 +75,7 @@ LEFT JOIN buildings b ON b.id = p.building_id
 LEFT JOIN estates e ON e.id = p.estate_id
 WHERE n.area_code BETWEEN @area AND x.due_on <= @today
 AND x.status NOT IN ('settled', 'withdrawn', 'unsettled')
-GROUP BY e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key`
+GROUP BY n.id, n.title, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, n.id, b.sort_key`
 	disputesOpen = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, v.building,
 COUNT(*) AS count, 0 AS overdue
 FROM disputes x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
@@ -124,17 +127,21 @@ JOIN estates e ON e.id = x.estate_id GROUP BY e.id, e.name ORDER BY e.name, e.id
 	accountsNamed = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM pay_account_changes x JOIN estates e ON e.id = x.estate_id
 WHERE x.area_code BETWEEN @area GROUP BY e.id, e.name ORDER BY e.name, e.id`
-	liftsAsked = `SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue
+	inStairwell = `SELECT u.id AS unit_id, CONCAT(b.label, u.label) AS title, e.id AS estate_id, e.name AS estate,
+b.label AS building, COUNT(*) AS count `
+	byStairwell = ` GROUP BY u.id, u.label, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key, u.label`
+	liftSheets  = inStairwell + `FROM lift_signatures x CROSS JOIN properties p ON p.id = x.property_id
+JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.building_id JOIN estates e ON e.id = p.estate_id
+WHERE e.area_code BETWEEN @area AND x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''` + byStairwell
+	liftsAsked = inStairwell + `
 FROM lift_campaigns x JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = x.estate_id
 WHERE e.area_code BETWEEN @area AND NOT EXISTS (SELECT 1 FROM lift_plans l
-WHERE l.unit_id = x.unit_id AND l.stage = 'open')
-GROUP BY e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key`
-	liftsRevised = `SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue
+WHERE l.unit_id = x.unit_id AND l.stage = 'open')` + byStairwell
+	liftsRevised = inStairwell + `
 FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id = l.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
-WHERE x.area_code BETWEEN @area AND l.stage = 'open' GROUP BY e.id, e.name, b.label, b.sort_key
-ORDER BY e.name, e.id, b.sort_key`
+WHERE x.area_code BETWEEN @area AND l.stage = 'open'` + byStairwell
 	liftAccounts = `SELECT l.id AS lift_plan_id, l.unit_label AS title, e.id AS estate_id, e.name AS estate, 1 AS count
 FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE l.area_code BETWEEN @area AND (%s) ORDER BY e.name, l.id`
 	withdrawalWaits = `l.stage = 'open'
@@ -151,10 +158,9 @@ AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount WHEN 'refund' THEN -v.a
   WHERE h.collection_id = c.id AND v.stage = 'booked' AND v.source <> 'in_kind')
 > (SELECT COALESCE(SUM(o.amount), 0) FROM collection_outlays o JOIN vouchers v ON v.id = o.voucher_id
   WHERE o.collection_id = c.id AND v.stage = 'booked' AND v.kind = 'expense') ORDER BY e.name, c.id`
-	revisionsWaiting = `SELECT '' AS estate_id, n.audience_label AS estate, '' AS building, COUNT(*) AS count,
-0 AS overdue FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
-WHERE n.area_code BETWEEN @area AND n.stage = 'published' GROUP BY n.audience_label
-ORDER BY n.audience_label`
+	revisionsWaiting = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, 1 AS count
+FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
+WHERE n.area_code BETWEEN @area AND n.stage = 'published' ORDER BY n.audience_label, n.id`
 	endingsWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count FROM endings x
 JOIN estates e ON e.id = x.estate_id WHERE x.area_code BETWEEN @area AND x.requested_by > ''
 GROUP BY e.id, e.name ORDER BY e.name, e.id`
@@ -187,8 +193,7 @@ var workKinds = []workKind{
 		fmt.Sprintf(atHome, "data_requests", "x.status = 'open'")},
 	{"lift_campaigns", "业主发起加装电梯，待编制方案", "/lift-campaigns", model.PlanLifts, liftsAsked},
 	{"lift_revisions", "加装电梯方案修改待复核", "/lift-plans", model.PlanLifts, liftsRevised},
-	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, homes +
-		fmt.Sprintf(atHome, "lift_signatures", "x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''")},
+	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, liftSheets},
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
 	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.KeepFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
@@ -207,7 +212,7 @@ var (
 // JobWords are all kinds of work in the office's words.
 func JobWords() map[string]string {
 	words := map[string]string{}
-	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork} {
+	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -244,6 +249,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 	}
 	t := &Today{Jobs: jobs, Total: total}
 	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil {
+		return nil, err
+	}
+	if err := s.addNextSteps(ctx, caller, t); err != nil {
 		return nil, err
 	}
 	if err := s.addCommitteeWork(ctx, caller, t); err != nil || !caller.Role.May(model.ReadComplaints) {

@@ -28,7 +28,7 @@ func isDecidedBy(tx *gorm.DB, m *model.Motion, row *model.Scheme) (bool, error) 
 			return false, fmt.Errorf("find the building of unit %s: %w", unit, err)
 		}
 	}
-	return m.Subject == "scheme" && m.OwnersVote() && m.Asks(row.EstateID, building, unit), nil
+	return IsOnScheme(m) && m.Asks(row.EstateID, building, unit), nil
 }
 
 func verdictOf(tx *gorm.DB, key *evidence.Key, row *model.Scheme, version int,
@@ -94,26 +94,8 @@ func (s *Service) requireNoVerdict(tx *gorm.DB, row *model.Scheme, as voting.Ver
 	return err
 }
 
-const (
-	standingOfEstate = `SELECT * FROM schemes WHERE estate_id = ? AND stage = 'open' AND published > 0
+const standingOfEstate = `SELECT * FROM schemes WHERE estate_id = ? AND stage = 'open' AND published > 0
 ORDER BY created_at, id`
-	standingOfPlace = "SELECT * FROM schemes WHERE slot = ? AND published > 0"
-)
-
-// Approved is an estate's own scheme in the version that the owners' vote
-// passed, the latest of several; nil when none did. A later version that is not
-// voted on leaves it standing.
-func Approved(ctx context.Context, tx *gorm.DB, key *evidence.Key, estateID string) (*Version, error) {
-	var rows []model.Scheme
-	if err := tx.WithContext(ctx).Raw(standingOfPlace, string(model.ScopeEstate)+":"+
-		estateID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the scheme of estate %s: %w", estateID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return approvedVersion(tx.WithContext(ctx), key, &rows[0])
-}
 
 // ApprovedIn are all schemes of an estate, of its buildings and of its
 // stairwells in the versions that the owners' votes passed.

@@ -25,14 +25,22 @@ func countingWish(tx *gorm.DB, key *evidence.Key, of *model.Motion) (*model.Moti
 	if of.OwnersVote() || of.OtherMatter {
 		return nil, nil
 	}
-	motions, err := readQuestions(tx, func(m *model.Motion) bool {
-		return !m.OwnersVote() && !m.OtherMatter && m.Subject == of.Subject
-	}, sealedOfScope, of.EstateID, of.ScopeID)
+	motions, err := readQuestions(tx, func(m *model.Motion) bool { return isSameWish(m, of) }, sealedOfScope,
+		of.EstateID, of.ScopeID)
 	if err != nil {
 		return nil, err
 	}
+	return pickCountingWish(motions, func(m *model.Motion) (Decision, error) { return DecisionOf(tx, key, m) })
+}
+
+func isSameWish(m, of *model.Motion) bool {
+	return !m.OwnersVote() && !m.OtherMatter && m.Subject == of.Subject
+}
+
+// pickCountingWish is countingWish among sealed votes, the latest seal first.
+func pickCountingWish(motions []*model.Motion, decide func(*model.Motion) (Decision, error)) (*model.Motion, error) {
 	for _, m := range motions {
-		d, err := DecisionOf(tx, key, m)
+		d, err := decide(m)
 		if err != nil {
 			return nil, err
 		}

@@ -37,12 +37,17 @@ type Decision struct {
 // place or options than the stored motion says, is undetermined. One that has ended keeps its count, but elects
 // and adopts nothing.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {
+	return decideBy(key, m, func() (*signedResult, error) { return readResult(tx, key, m.VoteID()) })
+}
+
+// decideBy is DecisionOf with the result that read returns; only a sealed motion's is read.
+func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, error)) (Decision, error) {
 	d := Decision{Method: m.Method, Seats: m.Contest.Seats, FollowsID: m.Contest.FollowsID}
 	if m.Stage != model.StageSealed {
 		return d, nil
 	}
 	d.Outcome = vote.Undetermined
-	r, err := readResult(tx, key, m.VoteID())
+	r, err := read()
 	if errors.Is(err, ErrResultBroken) {
 		return d, nil
 	}

@@ -1,9 +1,7 @@
 package voting
 
 import (
-	"cmp"
 	"errors"
-	"slices"
 
 	"gorm.io/gorm"
 
@@ -23,53 +21,14 @@ type VoteState struct {
 	Totals   vote.Totals  // of a sealed one
 }
 
-const votesOfEstate = `SELECT * FROM motions m WHERE m.estate_id = ? AND m.scope_type = 'estate'
-AND (m.kind IN ? AND (? = '' OR m.subject = ?) OR m.method = 'assembly')
-AND m.stage IN ('published', 'sealed') ORDER BY m.published_at DESC, m.id DESC`
-
-// stateOf returns where a motion stands, for what a ref names; of a sealed one, as it was signed with the key.
-// With options, only the votes for the first of them agree.
-func stateOf(tx *gorm.DB, key *evidence.Key, m *model.Motion, ref *model.OptionRef) (VoteState, error) {
-	d, err := DecisionOf(tx, key, m)
+// newVoteState returns where a motion stands, as it was signed. With options, only the votes for the first of them
+// agree.
+func newVoteState(m *model.Motion, d Decision) VoteState {
 	if len(d.Options) > 0 {
 		first := d.Options[0].Count
 		d.Totals.Agree, d.Totals.Oppose = first, d.Totals.Oppose.Add(d.Totals.Agree.Sub(first))
 	}
-	return VoteState{MotionID: m.ID, Stage: m.Stage, Outcome: d.OutcomeFor(ref), Totals: d.Totals}, err
-}
-
-// LatestVote finds the latest vote of a whole estate, of any of the kinds and on
-// the subject if one is named, that passed; where none has, the latest one. A willingness
-// vote gives way to the one that counts for its subject.
-func LatestVote(tx *gorm.DB, key *evidence.Key, estateID string, subject model.Subject,
-	kinds ...model.MotionKind) (VoteState, error) {
-	motions, err := readQuestions(tx, func(m *model.Motion) bool {
-		return slices.Contains(kinds, m.Kind) && (subject == "" || m.Subject == subject) && !m.OtherMatter
-	}, votesOfEstate, estateID, kinds, subject, subject)
-	if err != nil {
-		return VoteState{}, err
-	}
-	var latest VoteState
-	for i, m := range motions {
-		if m.Stage == model.StageSealed {
-			counting, err := countingWish(tx, key, m)
-			if err != nil {
-				return VoteState{}, err
-			}
-			m = cmp.Or(counting, m)
-		}
-		stood, err := stateOf(tx, key, m, nil)
-		if err != nil {
-			return VoteState{}, err
-		}
-		if stood.Outcome == vote.Passed {
-			return stood, nil
-		}
-		if i == 0 {
-			latest = stood
-		}
-	}
-	return latest, nil
+	return VoteState{MotionID: m.ID, Stage: m.Stage, Outcome: d.OutcomeFor(nil), Totals: d.Totals}
 }
 
 // Verdict is what a motion came to, for what hangs on it.
@@ -127,8 +86,8 @@ func OutcomeOf(tx *gorm.DB, key *evidence.Key, motionID string,
 	case err != nil:
 		return "", "", err
 	}
-	state, err := stateOf(tx, key, m, ref)
-	return state.Stage, state.Outcome, err
+	d, err := DecisionOf(tx, key, m)
+	return m.Stage, d.OutcomeFor(ref), err
 }
 
 const sealedForHome = `SELECT m.* FROM motions m JOIN properties p ON p.id = ?

@@ -31,13 +31,19 @@ func (r *signedResult) signedTally() *count.Tally { return count.Signed(r.Sealed
 
 const resultOfMotion = "SELECT sealed_text, signature FROM results WHERE motion_id = ?"
 
-// readResult is the only way to a sealed result. The tally and the key that are stored beside the text are never read.
+// readResult reads a sealed result. The tally and the key that are stored beside the text are never read.
 func readResult(tx *gorm.DB, key *evidence.Key, motionID string) (*signedResult, error) {
 	var row model.Result
 	if err := tx.Raw(resultOfMotion, motionID).Scan(&row).Error; err != nil {
 		return nil, fmt.Errorf("read the result of motion %s: %w", motionID, err)
 	}
-	sealed, err := key.Public().OpenResult(motionID, row.SealedText, row.Signature)
+	return openResult(tx, key, motionID, row, (*evidence.PublicKey).OpenResult)
+}
+
+// openResult is the only way to a sealed result. It checks the row with open, which is OpenResult or its cache.
+func openResult(tx *gorm.DB, key *evidence.Key, motionID string, row model.Result,
+	open func(key *evidence.PublicKey, motionID, text, signature string) (evidence.Sealed, error)) (*signedResult, error) {
+	sealed, err := open(key.Public(), motionID, row.SealedText, row.Signature)
 	if errors.Is(err, evidence.ErrResultUnsigned) {
 		slog.ErrorContext(tx.Statement.Context, "a stored result is not the signed one", "motion", motionID)
 		return nil, ErrResultBroken

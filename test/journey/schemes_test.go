@@ -182,9 +182,12 @@ func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
 				"count_until": closes})}).Code(422, "invalid_request")
 		s.Put(s.clerk, path+"/motion", map[string]any{"motion_id": motion.Text("id")}).Want(204)
 		passed := func() *schemes.Version {
-			v, err := schemes.Approved(t.Context(), h.DB.Read(t.Context()), h.Voting.Key, s.estates[estate])
+			all, err := schemes.ApprovedIn(t.Context(), h.DB.Read(t.Context()), h.Voting.Key, s.estates[estate])
 			apitest.Check(t, err)
-			return v
+			if len(all) == 0 {
+				return nil
+			}
+			return &all[0]
 		}
 		if v := passed(); v != nil {
 			t.Errorf("version %d is approved before the vote", v.As.Version)

@@ -31,6 +31,9 @@ func (h *handlers) registerProjects(a *api.API) {
 		"set milestones, those that are named", model.ReportProjects)), h.dateProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
 		"note the acceptance, the report to the county and the handover", model.KeepProjects)), h.acceptProject)
+	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
+		"copy works, money and dates from the approved schemes into a project that has none", model.KeepProjects)),
+		h.fillLedger)
 	withdraw := h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
 		"take out a project that was made by mistake and has no history", model.KeepProjects))
 	withdraw.Status = http.StatusNoContent

@@ -19,20 +19,21 @@ import (
 func invalidField(location, message string) error { return fault.InvalidField(location, message) }
 
 type stepBody struct {
-	Step       project.Step   `json:"step" enum:"@project_step"`
-	Name       string         `json:"name"`
-	Status     string         `json:"status" enum:"done,open,waiting"`
-	DoneAt     *time.Time     `json:"done_at,omitempty"`
-	DoneBy     string         `json:"done_by,omitempty"`
-	Staff      *api.StaffName `json:"staff,omitempty" doc:"who completed it"`
-	PassReason string         `json:"pass_reason,omitempty" doc:"why the county let it pass"`
-	Lacked     []project.Gap  `json:"lacked,omitempty" doc:"what it lacked then"`
-	Missing    []project.Gap  `json:"missing" doc:"what it lacks now"`
+	Step       project.Step      `json:"step" enum:"@project_step"`
+	Name       string            `json:"name"`
+	Status     string            `json:"status" enum:"done,open,waiting"`
+	DoneAt     *time.Time        `json:"done_at,omitempty"`
+	DoneBy     string            `json:"done_by,omitempty"`
+	Staff      *api.StaffName    `json:"staff,omitempty" doc:"who completed it"`
+	PassReason string            `json:"pass_reason,omitempty" doc:"why the county let it pass"`
+	Lacked     []project.Gap     `json:"lacked,omitempty" doc:"what it lacked then"`
+	Missing    []project.Gap     `json:"missing" doc:"what it lacks now"`
+	Links      map[string]string `json:"links" doc:"the console's address where each gap is closed, by its code"`
 }
 
 func stepOf(stage projects.Stage, at string) stepBody {
 	b := stepBody{Step: stage.Step, Name: project.StepNames[stage.Step], Status: "waiting",
-		Missing: stage.Missing}
+		Missing: stage.Missing, Links: stage.Links}
 	switch {
 	case stage.Row != nil:
 		b.Status, b.DoneAt, b.DoneBy, b.PassReason = "done", &stage.Row.DoneAt, stage.Row.StaffID,
@@ -89,7 +90,7 @@ func consentsOf(c projects.Consents) *consentsBody {
 		Satisfaction: askedOf(c.Satisfaction, c.Rate)}
 }
 
-func askedOf(e *surveys.EndedSurvey, rate *opinion.Hundredths) *askedBody {
+func askedOf(e *surveys.EstateSurvey, rate *opinion.Hundredths) *askedBody {
 	if e == nil {
 		return nil
 	}
@@ -105,6 +106,11 @@ func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struc
 }) (*api.Body[projectBody], error) {
 	v, err := h.Projects.Complete(ctx, api.Caller(ctx), p, project.Step(in.Step),
 		in.Body.PassReason)
+	return h.answerWithProject(ctx, v, err)
+}
+
+func (h *handlers) fillLedger(ctx context.Context, p *model.Project, _ *ProjectPath) (*api.Body[projectBody], error) {
+	v, err := h.Projects.FillLedger(ctx, api.Caller(ctx), p)
 	return h.answerWithProject(ctx, v, err)
 }
 

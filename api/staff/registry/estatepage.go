@@ -23,6 +23,8 @@ type estatePage struct {
 	Collections []fundbody.CollectionBody `json:"collections" doc:"without drafts"`
 	Notices     []estateNotice            `json:"notices" doc:"to the estate or a part of it; the newest 200"`
 	Cases       []casebody.CaseBody       `json:"cases" doc:"that are open; at most 200"`
+	Way         estateWay                 `json:"way"`
+	reporting.EstateRecords
 }
 
 type estateNotice struct {
@@ -43,12 +45,19 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 		return nil, fault.ErrNotFound
 	}
 	estate := found.Body.Items[0]
-	affairs, err := h.Reporting.ReadAffairs(ctx, &reporting.Estate{ID: estate.ID, AreaCode: estate.AreaCode})
+	at := &reporting.Estate{ID: estate.ID, AreaCode: estate.AreaCode}
+	affairs, err := h.Reporting.ReadAffairs(ctx, at)
 	if err != nil {
 		return nil, err
 	}
 	body, now := estatePage{Estate: estate, Lifts: affairs.Lifts, Money: affairs.Money}, h.Reporting.Now()
 	if body.Motions, err = staffvoting.NewMotionBodies(ctx, h.Voting, h.Reporting, affairs.Motions); err != nil {
+		return nil, err
+	}
+	if body.Way, err = h.readEstateWay(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	if body.EstateRecords, err = h.Reporting.ReadRecords(ctx, at); err != nil {
 		return nil, err
 	}
 	for i := range affairs.Notices {

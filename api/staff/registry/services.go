@@ -6,6 +6,7 @@ import (
 	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
+	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
@@ -23,6 +24,7 @@ type Services struct {
 	Files           *files.Service
 	Funds           *funds.Service
 	Imports         *importing.Service
+	Projects        *projects.Service
 	Registry        *registry.Service
 	Reporting       *reporting.Service
 	Representations *representation.Service

@@ -100,7 +100,7 @@ const GapEligibility = "eligibility"
 func (f Facts) Missing(step Step) []Gap {
 	var g gaps
 	if before, has := step.Before(); has {
-		g.addUnless(f.Done[before], "step_before", "上一步“"+StepNames[before]+"”尚未完成")
+		g.addUnless(f.Done[before], codeStepBefore, "上一步“"+StepNames[before]+"”尚未完成")
 	}
 	switch step {
 	case Survey:

@@ -1,0 +1,307 @@
+package project
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+)
+
+const (
+	codeComplete   = "complete_step"
+	codeStepBefore = "step_before"
+)
+
+func (p *Progress) findNext(stage Stage) *way.Step {
+	switch stage {
+	case StageNotStarted:
+		return p.fillFindings()
+	case StageSurvey:
+		return p.nextOfGaps(Survey)
+	case StageWillingness:
+		return cmp.Or(p.nextOfWillingness(), p.Willingness.Counted.Next(), p.openProject())
+	case StageScheme:
+		if p.Project.ID != "" && !p.Done[Survey] {
+			return p.nextOfGate(Survey)
+		}
+		return p.nextOfSchemeVote()
+	case StageVote:
+		return cmp.Or(p.nextOfSchemeVote(), p.nextOfDesign())
+	case StageWorks, StageAcceptance, StageEvaluation:
+		return p.nextOfWorks(gateOf[stage])
+	default:
+		return nil
+	}
+}
+
+// nextOfGaps returns the step for the first gap of a gate; nil when it has none.
+func (p *Progress) nextOfGaps(step Step) *way.Step {
+	if missing := p.ownGaps(step); len(missing) > 0 {
+		return p.stepFor(missing[0])
+	}
+	return nil
+}
+
+func (p *Progress) nextOfGate(step Step) *way.Step {
+	return cmp.Or(p.nextOfGaps(step), &way.Step{
+		Code: codeComplete, Title: "确认完成“" + StepNames[step] + "”", Detail: "这一步需要的条件已经齐备。", Role: way.Street,
+		TargetID: p.Project.ID, Button: "去确认", Link: p.projectLink(""),
+	})
+}
+
+// nextOfDesign leads from a scheme that has passed to the completion of the design.
+func (p *Progress) nextOfDesign() *way.Step {
+	switch {
+	case p.Project.ID == "":
+		return p.openProject()
+	case p.Plan.IsApproved && p.Works == 0 && p.Total == 0 && p.BySource == 0:
+		return &way.Step{Code: "fill_ledger", Title: "按方案填写项目台账", Detail: "把业主通过的改造内容、资金和工期填入台账。",
+			Role: way.Community, TargetID: p.Project.ID, Button: "按方案填写台账", Link: p.projectLink("fill_ledger")}
+	case !p.Done[Survey]:
+		return p.nextOfGate(Survey)
+	}
+	return p.nextOfGate(Design)
+}
+
+// nextOfWorks leads through construction, acceptance and evaluation. A project whose design was completed here
+// goes gate by gate. Any other has left its earlier steps behind: they come last, and never as work to do anew.
+func (p *Progress) nextOfWorks(gate Step) *way.Step {
+	open := gate
+	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
+		open = before
+	}
+	if open != Survey && open != Design {
+		return p.nextOfGate(open)
+	}
+	if g, has := p.findGap(Construction, "works_done", "works_at_zero"); has && gate == Acceptance {
+		return p.stepFor(g) // unfinished works are not accepted
+	}
+	if own := p.nextOfGaps(gate); own != nil {
+		return own
+	}
+	missing := p.ownGaps(open)
+	if len(missing) == 0 {
+		return p.nextOfGate(open)
+	}
+	return &way.Step{Code: codeStepBefore, Title: "补办“" + StepNames[open] + "”一步",
+		Detail: fmt.Sprintf("工程已经实施，这一步还缺 %d 项记录。可以补录，或报县级写明理由先行通过。", len(missing)),
+		Role:   way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
+}
+
+func (p *Progress) estateLink(form string) string { return "/estates/" + p.EstateID + "?do=" + form }
+
+func (p *Progress) projectLink(form string) string {
+	if form == "" {
+		return "/projects/" + p.Project.ID
+	}
+	return "/projects/" + p.Project.ID + "?do=" + form
+}
+
+func (p *Progress) newEstateStep(code, title, detail, button string) *way.Step {
+	return &way.Step{Code: code, Title: title, Detail: detail, Role: way.Community, TargetID: p.EstateID, Button: button,
+		Link: p.estateLink(code)}
+}
+
+func (p *Progress) fillFindings() *way.Step {
+	detail := "对照政策逐项排查，并填写建成年份。"
+	if p.Verdict == NotEligible || p.Verdict == Excluded {
+		detail = verdictWords[p.Verdict] + "。排查有误的请更正；确需改造的，报县级先行通过。"
+	}
+	return p.newEstateStep("fill_findings", "摸底排查", detail, "填写摸底表")
+}
+
+func (p *Progress) openProject() *way.Step {
+	return p.newEstateStep("open_project", "立项", "把小区列入年度改造计划，建立项目台账。", "立项")
+}
+
+// nextOfWillingness returns nil when the gate accepts what residents have said.
+func (p *Progress) nextOfWillingness() *way.Step {
+	gap, lacks := p.findGap(Survey, "willingness")
+	if !lacks {
+		return nil
+	}
+	ask := p.newEstateStep("ask_willingness", "征询改造意愿", gap.Message+"。", "征询意愿")
+	vote := p.Willingness.current()
+	if vote.IsRunning() || vote.State == way.Draft {
+		return vote.Next()
+	}
+	if step := nextOfPolls(p.WishSurveys); step != nil && p.Willing == NoVote { // after a vote, no survey counts
+		return step
+	}
+	if vote.State == way.NoVote {
+		return ask
+	}
+	return cmp.Or(vote.Next(), vote.AskAgain("/motions/new?estate="+p.EstateID+"&kind=willingness"))
+}
+
+// nextOfPolls returns the step of a survey that runs or is drafted; nil for none.
+func nextOfPolls(polls []Poll) *way.Step {
+	if i := slices.IndexFunc(polls, func(s Poll) bool { return !s.IsDraft && !s.IsOver }); i >= 0 {
+		s := polls[i]
+		return &way.Step{Code: "collect_answers", Title: "收集问卷", Detail: "“" + s.Title + "”已发布。不用手机的住户，请入户填写。",
+			Role: way.Community, Waiting: true, DueOn: s.ClosesOn, TargetID: s.ID, Button: "查看问卷进度",
+			Link: "/surveys/" + s.ID}
+	}
+	if i := slices.IndexFunc(polls, func(s Poll) bool { return s.IsDraft }); i >= 0 {
+		s := polls[i]
+		return &way.Step{Code: "publish_draft", Title: "发布问卷", Detail: "“" + s.Title + "”已起草，居民还看不到。",
+			Role: way.Community, TargetID: s.ID, Button: "打开问卷草稿", Link: "/surveys/" + s.ID}
+	}
+	return nil
+}
+
+// nextOfSchemeVote leads from writing the scheme to the notice of its vote's result; nil once that is posted.
+func (p *Progress) nextOfSchemeVote() *way.Step {
+	vote := p.SchemeVotes.current()
+	switch {
+	case vote.State == way.Passed || vote.IsRunning():
+		return vote.Next()
+	case vote.State == way.Draft && p.Plan.ID == "":
+		return vote.Next()
+	case vote.State == way.Draft:
+		return cmp.Or(p.prepareScheme(), vote.Next())
+	case vote.State == way.NoVote || p.Plan.IsNewerThanVote:
+		return cmp.Or(p.prepareScheme(), p.askOwners())
+	case vote.Next() != nil:
+		return vote.Next()
+	case vote.State == way.Undetermined:
+		step := p.writeScheme()
+		step.Detail = vote.DescribeEnd() + "须编制方案的新版本，再交业主表决。"
+		if p.Plan.ID != "" {
+			step.Button = "修改方案"
+			step.Link += "/draft"
+		}
+		return step
+	}
+	return vote.AskAgain(p.askOwners().Link)
+}
+
+// prepareScheme returns what the present version needs before its vote; nil for nothing.
+func (p *Progress) prepareScheme() *way.Step {
+	switch {
+	case p.Plan.ID == "" && p.HasPartialSchemes:
+		return nil
+	case p.Plan.ID == "" && p.ShownUntil != "": // the scheme is on paper
+		return p.nextOfPublicity(p.ShownUntil, p.PublicityID)
+	case !p.Plan.IsPublished:
+		return p.writeScheme()
+	}
+	return p.nextOfPublicity(p.Plan.ShownUntil, p.Plan.PublicityID)
+}
+
+func (p *Progress) writeScheme() *way.Step {
+	step := &way.Step{Code: "write_scheme", Title: "编制改造方案", Detail: "写明改造内容、概算、资金来源和工期。", Role: way.Community,
+		Button: "编制方案", Link: "/schemes/new?estate=" + p.EstateID}
+	if p.Plan.ID != "" {
+		step.Detail = "方案已起草，公布后居民才能看到。"
+		step.TargetID = p.Plan.ID
+		step.Button = "打开方案草稿"
+		step.Link = "/schemes/" + p.Plan.ID
+	}
+	return step
+}
+
+func (p *Progress) nextOfPublicity(until quantity.Date, noticeID string) *way.Step {
+	switch {
+	case until == "":
+		return p.postScheme()
+	case until >= p.Today:
+		return &way.Step{Code: "wait_publicity", Title: "等待方案公示期满", Detail: "公示期内，居民可以提出书面异议。",
+			Role: way.Community, Waiting: true, DueOn: until, TargetID: noticeID, Button: "查看公示", Link: "/notices/" + noticeID}
+	case p.Objections > 0:
+		return p.answerObjections()
+	}
+	return nil
+}
+
+func (p *Progress) postScheme() *way.Step {
+	step := &way.Step{Code: "post_scheme", Title: "公示改造方案", Detail: "方案须向居民公示，并答复书面异议。", Role: way.Community,
+		TargetID: p.Plan.ID, Button: "起草方案公示", Link: "/notices/new?scheme=" + p.Plan.ID}
+	switch {
+	case p.Plan.PublicityDraftID != "":
+		step.Button = "打开公示草稿"
+		step.Link = "/notices/" + p.Plan.PublicityDraftID + "/draft"
+	case !p.Plan.IsPublished:
+		step.Link = "/notices/new?estate=" + p.EstateID + "&template=scheme"
+	}
+	return step
+}
+
+func (p *Progress) answerObjections() *way.Step {
+	return &way.Step{Code: "answer_objections", Title: "处理书面异议", Detail: fmt.Sprintf("还有 %d 件没有处理完。", p.Objections),
+		Role: way.Community, TargetID: p.ObjectedToID, Button: "处理异议", Link: "/notices/" + p.ObjectedToID}
+}
+
+func (p *Progress) askOwners() *way.Step {
+	step := &way.Step{Code: "ask_owners", Title: "请业主表决方案", Detail: "方案已经公示，可以交全体业主表决。", Role: way.Community,
+		TargetID: p.Plan.ID, Button: "发起方案表决", Link: "/motions/new?estate=" + p.EstateID}
+	switch {
+	case p.Plan.ID != "":
+		step.Link += "&scheme=" + p.Plan.ID
+	case p.HasPartialSchemes:
+		step.Title = "请全小区业主表决，或报县级先行通过"
+		step.Detail = "现在只有楼栋或单元的方案。“设计”一步须经全小区业主表决，或由县级写明理由先行通过。"
+	}
+	return step
+}
+
+// LinkOf returns the console's address where a gap of a gate is closed.
+func (p *Progress) LinkOf(g Gap) string { return p.stepFor(g).Link }
+
+// ledgerSteps are the gaps that are closed on the project's page: the step's title, its button, and the form.
+var ledgerSteps = map[string]struct{ title, button, form string }{
+	"works":             {"填写改造内容", "填写台账", "works"},
+	"budget":            {"填写总投资和资金来源", "填写台账", "budget"},
+	"responsible":       {"填写责任单位和责任人", "填写台账", "responsible"},
+	"budget_review":     {"上传预算评审材料", "上传材料", "budget_review"},
+	"tender":            {"登记招标结果", "登记招标", "tender"},
+	"contractor":        {"登记施工单位", "填写台账", "contractor"},
+	"started":           {"登记开工", "登记开工日期", "started"},
+	"finished":          {"施工，完工后登记", "登记完工日期", "finished"},
+	"works_done":        {"上报工程进度", "上传进度", "works_done"},
+	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
+	"problems":          {"整改问题并销号", "查看问题", ""},
+	"accepted":          {"组织验收", "登记验收", "accepted"},
+	"qualified":         {"登记验收结论", "登记验收", "accepted"},
+	"warranty":          {"补录验收日期", "登记验收", "accepted"},
+	"acceptance_report": {"上传验收报告", "上传材料", "acceptance_report"},
+	"reported":          {"向县政府办公室上报验收情况", "登记上报日期", "reported"},
+	"handover":          {"移交街道", "登记移交", "handover"},
+}
+
+// stepFor returns the step that closes a gap.
+func (p *Progress) stepFor(g Gap) *way.Step {
+	entry := ledgerSteps[g.Code]
+	switch {
+	case g.Code == "tender" && p.Tendered:
+		entry.form = "tendered"
+	case g.Code == "handover" && p.HandedOverOn != "":
+		entry.form = "handover_record"
+		entry.button = "上传移交记录"
+	}
+	return cmp.Or(p.stepOutsideLedger(g), &way.Step{Code: g.Code, Title: entry.title, Detail: g.Message + "。",
+		Role: way.Community, TargetID: p.Project.ID, Button: entry.button, Link: p.projectLink(entry.form)})
+}
+
+func (p *Progress) stepOutsideLedger(g Gap) *way.Step {
+	switch g.Code {
+	case GapEligibility:
+		return p.fillFindings()
+	case "willingness":
+		return p.nextOfWillingness()
+	case "scheme":
+		return p.nextOfSchemeVote()
+	case "publicity":
+		return p.nextOfPublicity(p.ShownUntil, p.PublicityID)
+	case "objections":
+		return p.answerObjections()
+	case "satisfaction":
+		return cmp.Or(nextOfPolls(p.RateSurveys), &way.Step{Code: g.Code, Title: "开展满意度调查", Detail: g.Message + "。",
+			Role: way.Community, Button: "发起满意度调查", Link: "/surveys/new?estate=" + p.EstateID + "&template=satisfaction"})
+	case "management":
+		return p.newEstateStep(g.Code, "确定长效管理方式", g.Message+"。", "登记管理方式")
+	}
+	return nil
+}

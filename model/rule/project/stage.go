@@ -1,0 +1,248 @@
+package project
+
+import (
+	"slices"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+)
+
+// Stage is where an estate stands on its way from the list of owners to its handover.
+type Stage string
+
+// The stages.
+const (
+	StageNotStarted  Stage = "not_started"
+	StageSurvey      Stage = "survey"
+	StageWillingness Stage = "willingness"
+	StageScheme      Stage = "scheme"
+	StageVote        Stage = "vote"
+	StageWorks       Stage = "works"
+	StageAcceptance  Stage = "acceptance"
+	StageEvaluation  Stage = "evaluation"
+	StageDone        Stage = "done"
+	StageStopped     Stage = "stopped"
+	StageNotEligible Stage = "not_eligible"
+)
+
+// Progress is what is stored about an estate, as far as its stage and its next step depend on it.
+type Progress struct {
+	EstateID string
+	Facts    // as the gates read them; without a project, those of the estate alone
+
+	FirstFindingOn            quantity.Date
+	Willingness, SchemeVotes  Votes
+	WishSurveys, RateSurveys  []Poll // on willingness and on satisfaction, the newest first
+	Plan                      Plan
+	HasPartialSchemes         bool   // of buildings or stairwells
+	PublicityID, ObjectedToID string // the notices behind ShownUntil and Objections
+	Project                   Entry
+}
+
+// Votes are the votes of the whole estate on one matter.
+type Votes struct {
+	All     []way.Vote // the newest first
+	Counted way.Vote   // the one that the gate reads
+}
+
+// Poll is a survey of the whole estate that no vote carries.
+type Poll struct {
+	ID, Title             string
+	IsDraft, IsOver       bool
+	PublishedOn, ClosesOn quantity.Date
+}
+
+// Plan is the scheme of the whole estate; its ID is empty when there is none.
+type Plan struct {
+	ID          string
+	PublishedOn quantity.Date // of its first version
+	IsApproved  bool          // in any version
+
+	// These are about its present version.
+	IsPublished, IsNewerThanVote  bool
+	ShownUntil                    quantity.Date
+	PublicityID, PublicityDraftID string
+}
+
+// Entry is the project that the way follows; its ID is empty when there is none.
+type Entry struct {
+	ID                  string
+	OpenedOn, StoppedOn quantity.Date
+	DoneOn              map[Step]quantity.Date
+	LetPass             map[Step]bool // by the county
+	IsRejected          bool          // at its acceptance
+	IsImported          bool
+	IsWorkedOn          bool // a step, report, problem, paper or day of work was entered
+}
+
+// Lack is something that an earlier stage still lacks (还缺).
+type Lack struct {
+	Code    string `json:"code"`
+	Message string `json:"message"`
+	Link    string `json:"link" doc:"the console's address where it is done"`
+}
+
+// Way is where an estate stands, and what comes next.
+type Way struct {
+	Stage   Stage
+	Since   quantity.Date // empty where no day is known
+	Next    *way.Step     // nil when nothing is to be done
+	Lacking []Lack
+	IsTask  bool // the next step belongs in the day's work of whoever can do it
+}
+
+// FindWay returns an estate's stage and its next step. It decides nothing that the gates decide.
+//
+// Choice: the policy has five steps and no stages. Offices work out of order, so the stage is the furthest that has
+// begun, and what earlier ones lack comes next only when it is in the way.
+func FindWay(p Progress) Way {
+	var w Way
+	w.Stage, w.Since = p.findStage()
+	w.Next = p.findNext(w.Stage)
+	w.Lacking = p.listLacking(w.Stage)
+	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage)
+	return w
+}
+
+func (p *Progress) findStage() (Stage, quantity.Date) {
+	done := p.Project.DoneOn
+	switch {
+	case p.Project.StoppedOn != "":
+		return StageStopped, p.Project.StoppedOn
+	case p.Done[Evaluation]:
+		return StageDone, done[Evaluation]
+	case p.Done[Acceptance] || p.AcceptedOn != "" && !p.Project.IsRejected:
+		return StageEvaluation, earliest(done[Acceptance], p.AcceptedOn)
+	case p.Done[Construction] || p.DoneOn != "" || p.AcceptedOn != "":
+		return StageAcceptance, earliest(done[Construction], p.DoneOn, p.AcceptedOn)
+	case p.Done[Design] || p.StartOn != "":
+		return StageWorks, earliest(done[Design], p.StartOn)
+	case p.SchemeVotes.firstPublishedOn() != "":
+		return StageVote, p.SchemeVotes.firstPublishedOn()
+	case p.Project.ID != "" || p.Plan.PublishedOn != "":
+		return StageScheme, earliest(p.Project.OpenedOn, p.Plan.PublishedOn)
+	case p.firstAskedOn() != "":
+		return StageWillingness, p.firstAskedOn()
+	case p.Verdict == NotEligible || p.Verdict == Excluded:
+		return StageNotEligible, p.FirstFindingOn
+	case p.FirstFindingOn != "":
+		return StageSurvey, p.FirstFindingOn
+	}
+	return StageNotStarted, ""
+}
+
+// isDormant reports whether the estate has only an imported project that nobody has worked on.
+func (p *Progress) isDormant(stage Stage) bool {
+	if !p.Project.IsImported || p.Project.IsWorkedOn {
+		return false
+	}
+	isUntouched := p.FirstFindingOn == "" && len(p.Willingness.All)+len(p.SchemeVotes.All)+len(p.WishSurveys) == 0 &&
+		p.Plan.ID == ""
+	return isUntouched || stage != StageScheme && stage != StageVote
+}
+
+func (p *Progress) firstAskedOn() quantity.Date {
+	first := p.Willingness.firstPublishedOn()
+	for _, poll := range p.WishSurveys {
+		first = earliest(first, poll.PublishedOn)
+	}
+	return first
+}
+
+func (v Votes) firstPublishedOn() quantity.Date {
+	var first quantity.Date
+	for _, one := range v.All {
+		first = earliest(first, one.PublishedOn)
+	}
+	return first
+}
+
+// current returns the vote to follow: the one that has passed, else one that runs, a draft, or the last that ended.
+func (v Votes) current() way.Vote {
+	if v.Counted.State == way.Passed {
+		return v.Counted
+	}
+	for _, matches := range []func(way.Vote) bool{
+		way.Vote.IsRunning,
+		func(one way.Vote) bool { return one.State == way.Draft },
+		func(one way.Vote) bool { return one.State != way.Passed }, // a yes that the gate does not read is superseded
+	} {
+		if i := slices.IndexFunc(v.All, matches); i >= 0 {
+			return v.All[i]
+		}
+	}
+	return way.Vote{}
+}
+
+// earliest returns the first of the days that are known.
+func earliest(days ...quantity.Date) quantity.Date {
+	var first quantity.Date
+	for _, day := range days {
+		if day != "" && (first == "" || day < first) {
+			first = day
+		}
+	}
+	return first
+}
+
+// gateOf is the gate that each stage leads to. The stages before it lead to the survey's.
+var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
+	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
+
+func (p *Progress) listLacking(stage Stage) []Lack {
+	lacking := []Lack{}
+	add := func(g Gap) { lacking = append(lacking, Lack{Code: g.Code, Message: g.Message, Link: p.LinkOf(g)}) }
+	earlier := Steps[:max(slices.Index(Steps, gateOf[stage]), 0)]
+	if stage == StageDone {
+		earlier = Steps
+	}
+	for _, step := range earlier {
+		for _, g := range p.listStanding(step) {
+			add(g)
+		}
+	}
+	for _, g := range slices.Concat(p.ownGaps(Survey), p.ownGaps(Design)) {
+		isOfScheme := g.Code == "publicity" || g.Code == "objections"
+		if stage == StageWillingness && g.Code == GapEligibility || stage == StageVote && isOfScheme {
+			add(g)
+		}
+	}
+	if stage != StageScheme && stage != StageVote {
+		return lacking
+	}
+	if post := p.Willingness.Counted.Next(); post != nil && p.Willing == Passed {
+		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿调查的结果尚未公示", Link: post.Link})
+	}
+	if p.Project.ID == "" {
+		open := p.openProject()
+		lacking = append(lacking, Lack{Code: open.Code, Message: "尚未立项", Link: open.Link})
+	}
+	return lacking
+}
+
+// listStanding returns what an earlier step still lacks. Of one that was completed with nothing missing, that is
+// only a consent which has been lost since.
+func (p *Progress) listStanding(step Step) []Gap {
+	missing := p.ownGaps(step)
+	switch {
+	case !p.Done[step] && len(missing) == 0 && p.Project.ID != "":
+		return []Gap{{Code: codeComplete, Message: "“" + StepNames[step] + "”一步尚未确认完成"}}
+	case !p.Done[step] || p.Project.LetPass[step]:
+		return missing
+	}
+	return slices.DeleteFunc(missing, func(g Gap) bool { return g.Code != "willingness" && g.Code != "scheme" })
+}
+
+// ownGaps returns what a step lacks, apart from the step before it.
+func (p *Progress) ownGaps(step Step) []Gap {
+	return slices.DeleteFunc(p.Missing(step), func(g Gap) bool { return g.Code == codeStepBefore })
+}
+
+func (p *Progress) findGap(step Step, codes ...string) (Gap, bool) {
+	for _, g := range p.Missing(step) {
+		if slices.Contains(codes, g.Code) {
+			return g, true
+		}
+	}
+	return Gap{}, false
+}

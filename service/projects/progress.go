@@ -1,0 +1,164 @@
+package projects
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+)
+
+// EstateWay is where an estate stands, with the project that this follows and its votes as the gates read them.
+type EstateWay struct {
+	project.Way
+	Project  *View // nil for none; without the estate's size and money
+	Consents Consents
+}
+
+// FindWays returns the stage and the next step of each estate. The number of statements does not depend on that of
+// the estates.
+func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]EstateWay, error) {
+	ways := make(map[string]EstateWay, len(estateIDs))
+	if len(estateIDs) == 0 {
+		return ways, nil
+	}
+	db := s.DB.Read(ctx)
+	views, err := s.readProjects(db, "p.estate_id IN ?", estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	followed := map[string]*View{}
+	for i := range views {
+		v := &views[i]
+		if other := followed[v.EstateID]; other == nil || compareToFollow(v, other) > 0 {
+			followed[v.EstateID] = v
+		}
+	}
+	records, err := s.readRecords(db, estateIDs, views)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range estateIDs {
+		progress, consents, err := records.newProgress(id, followed[id])
+		if err != nil {
+			return nil, err
+		}
+		ways[id] = EstateWay{Way: project.FindWay(progress), Project: followed[id], Consents: consents}
+	}
+	return ways, nil
+}
+
+// compareToFollow puts a running project above a finished or stopped one, and then the newer above the older.
+func compareToFollow(a, b *View) int {
+	rank := func(v *View) int {
+		if v.StoppedOn == "" && !v.IsCompleted(project.Evaluation) {
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(rank(a)-rank(b), a.BatchYear-b.BatchYear, a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID))
+}
+
+// readProgress gathers what the gates of a project are judged by.
+func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
+	records, err := s.readRecords(tx, []string{v.EstateID}, []View{*v})
+	if err != nil {
+		return project.Progress{}, err
+	}
+	progress, _, err := records.newProgress(v.EstateID, v)
+	return progress, err
+}
+
+// entryMark says that something was entered on a project: a paper of a kind, or anything else.
+type entryMark struct {
+	ProjectID string
+	Kind      model.PaperKind
+}
+
+const entriesOfProjects = `SELECT project_id, kind FROM project_papers WHERE project_id IN @ids
+UNION SELECT project_id, '' FROM project_reports WHERE project_id IN @ids
+UNION SELECT project_id, '' FROM project_problems WHERE project_id IN @ids
+UNION SELECT project_id, '' FROM project_days WHERE project_id IN @ids`
+
+func readEntryMarks(tx *gorm.DB, views []View) (map[string][]entryMark, error) {
+	if len(views) == 0 {
+		return nil, nil
+	}
+	ids := make([]string, len(views))
+	for i := range views {
+		ids[i] = views[i].ID
+	}
+	var marks []entryMark
+	if err := tx.Raw(entriesOfProjects, map[string]any{"ids": ids}).Scan(&marks).Error; err != nil {
+		return nil, fmt.Errorf("list what was entered on projects: %w", err)
+	}
+	return groupBy(marks, func(m *entryMark) string { return m.ProjectID }), nil
+}
+
+func groupBy[T any](rows []T, keyOf func(*T) string) map[string][]T {
+	groups := map[string][]T{}
+	for i := range rows {
+		key := keyOf(&rows[i])
+		groups[key] = append(groups[key], rows[i])
+	}
+	return groups
+}
+
+// newLedgerProgress returns what a project's own rows say.
+func newLedgerProgress(v *View, marks []entryMark) project.Progress {
+	hasPaper := func(kind model.PaperKind) bool { return slices.Contains(marks, entryMark{v.ID, kind}) }
+	p := project.Progress{
+		Facts: project.Facts{
+			Done: map[project.Step]bool{}, Works: len(v.Works), Untouched: v.untouchedWorks(), Total: v.Total,
+			Named: v.ResponsibleUnit != "" && v.ResponsiblePerson != "", Contractor: v.Contractor,
+			OpenProblems: v.OpenProblems, WorksDone: v.WorksDone, Qualified: v.Result == model.Qualified,
+			TenderOn: v.Dates[model.Tendered].Actual, StartOn: v.Dates[model.Started].Actual,
+			DoneOn: v.Dates[model.Finished].Actual, AcceptedOn: v.Dates[model.Accepted].Actual,
+			ReportedOn: v.ReportedOn, HandedOverOn: v.Dates[model.HandedOver].Actual,
+			Reviewed: hasPaper(model.BudgetReview), Tendered: hasPaper(model.TenderPaper),
+			AcceptanceReport: hasPaper(model.AcceptancePaper), HandoverRecord: hasPaper(model.HandoverPaper),
+		},
+		Project: project.Entry{
+			ID: v.ID, OpenedOn: cmp.Or(v.Dates[model.SetUp].Actual, quantity.DateOf(v.CreatedAt)), StoppedOn: v.StoppedOn,
+			DoneOn: map[project.Step]quantity.Date{}, LetPass: map[project.Step]bool{},
+			IsRejected: v.Result == model.ToRectify, IsImported: v.seemsImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
+		},
+	}
+	for _, d := range v.Steps {
+		p.Done[d.Step] = true
+		p.Project.DoneOn[d.Step] = quantity.DateOf(d.DoneAt)
+		p.Project.LetPass[d.Step] = d.PassReason != ""
+	}
+	for _, fen := range v.Money {
+		p.BySource += fen
+	}
+	return p
+}
+
+var givenNumber = regexp.MustCompile(`^\d{4}-\d{4}$`)
+
+// seemsImported reports whether a project came from an existing ledger. Its origin is not stored: such a one has a
+// number that nextNumber does not give, or a batch or a milestone from before it was entered.
+func (v *View) seemsImported() bool {
+	entered := quantity.DateOf(v.CreatedAt)
+	for _, d := range v.Dates {
+		if d.Actual != "" && d.Actual < entered {
+			return true
+		}
+	}
+	return !givenNumber.MatchString(v.Number) || v.BatchYear < v.CreatedAt.In(quantity.Shanghai).Year()
+}
+
+func dayOf(instant *time.Time) quantity.Date {
+	if instant == nil {
+		return ""
+	}
+	return quantity.DateOf(*instant)
+}

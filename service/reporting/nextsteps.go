@@ -1,0 +1,64 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+	"gongdi/service/access"
+)
+
+// NextStep is a step in the work of the day.
+type NextStep way.Step
+
+var nextStepWork = Job{Code: "next_steps", Label: "小区改造的下一步", List: api + "/estates"}
+
+// estatesUnderWay leaves out the estates on which nothing was entered, and those whose projects have all ended.
+const estatesUnderWay = `SELECT e.id, e.name FROM estates e WHERE e.area_code BETWEEN @area AND e.retired_at IS NULL
+AND (EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id AND p.stopped_on = ''
+  AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'evaluation'))
+OR NOT EXISTS (SELECT 1 FROM projects p WHERE p.estate_id = e.id)
+  AND (EXISTS (SELECT 1 FROM estate_findings f WHERE f.estate_id = e.id)
+  OR EXISTS (SELECT 1 FROM motions m WHERE m.estate_id = e.id)
+  OR EXISTS (SELECT 1 FROM schemes c WHERE c.estate_id = e.id)
+  OR e.id IN (SELECT v.audience_id FROM surveys v WHERE v.area_code BETWEEN @area))) ORDER BY e.name, e.id`
+
+// addNextSteps adds a line for each estate whose next step the caller can do now.
+func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Today) error {
+	if !caller.Role.May(model.ReadRegistry) {
+		return nil
+	}
+	var estates []Estate
+	values := map[string]any{"area": access.Area(caller.AreaCode)}
+	if err := s.DB.Read(ctx).Raw(estatesUnderWay, values).Scan(&estates).Error; err != nil {
+		return fmt.Errorf("find the estates under way: %w", err)
+	}
+	ids := make([]string, len(estates))
+	for i, e := range estates {
+		ids[i] = e.ID
+	}
+	ways, err := s.Projects.FindWays(ctx, ids)
+	if err != nil {
+		return err
+	}
+	job := nextStepWork
+	for _, e := range estates {
+		w := ways[e.ID]
+		if !w.IsTask || !w.Next.IsFor(way.Role(caller.Role)) {
+			continue
+		}
+		at := Waiting{EstateID: e.ID, Estate: e.Name, Title: w.Next.Title, DueOn: w.Next.DueOn, Count: 1,
+			Step: (*NextStep)(w.Next), List: api + "/estates/" + e.ID + "/way"}
+		if at.DueOn != "" && at.DueOn < quantity.DateOf(s.Now()) {
+			at.Overdue = 1
+		}
+		job.Places = append(job.Places, at)
+	}
+	if job = job.sumPlaces(); job.Count > 0 {
+		t.Jobs = append(t.Jobs, job)
+		t.Total += job.Count
+	}
+	return nil
+}

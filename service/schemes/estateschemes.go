@@ -1,0 +1,63 @@
+package schemes
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+)
+
+// EstateVersion is a version of a standing scheme, as far as an estate's way and gates read it.
+type EstateVersion struct {
+	SchemeID, EstateID string
+	ScopeType          model.ScopeType
+	Version            int
+	MotionID           string
+	CreatedAt          time.Time
+	PublishedAt        *time.Time
+}
+
+// Matter is what notices say that the version is.
+func (v *EstateVersion) Matter() model.Matter { return model.SchemeMatter(v.SchemeID, v.Version) }
+
+const versionsOfEstates = `SELECT v.scheme_id, s.estate_id, s.scope_type, v.version, v.motion_id, v.created_at,
+v.published_at FROM schemes s JOIN scheme_versions v ON v.scheme_id = s.id
+WHERE s.estate_id IN ? AND s.stage = 'open' ORDER BY v.version DESC`
+
+// ListEstateVersions returns the versions of all standing schemes of some estates, the highest first.
+func ListEstateVersions(tx *gorm.DB, estateIDs []string) ([]EstateVersion, error) {
+	var rows []EstateVersion
+	if err := tx.Raw(versionsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the schemes of estates: %w", err)
+	}
+	return rows, nil
+}
+
+// FindApproved returns the first version of an estate's own scheme that the owners' vote passed; nil when none did.
+// A later version that is not voted on leaves it standing.
+func FindApproved(versions []EstateVersion, votes *voting.EstateVotes) (*EstateVersion, error) {
+	for i := range versions {
+		v := &versions[i]
+		at := slices.IndexFunc(votes.Motions, func(m *model.Motion) bool { return m.ID == v.MotionID })
+		if at < 0 || !IsOnScheme(votes.Motions[at]) {
+			continue
+		}
+		ref := &model.OptionRef{Type: model.RefScheme, ID: v.SchemeID, Version: v.Version}
+		outcome, err := votes.OutcomeOf(votes.Motions[at], ref)
+		if err != nil {
+			return nil, err
+		}
+		if outcome == vote.Passed {
+			return v, nil
+		}
+	}
+	return nil, nil
+}
+
+// IsOnScheme reports whether a motion is an owners' vote on a scheme.
+func IsOnScheme(m *model.Motion) bool { return m.Subject == "scheme" && m.OwnersVote() }

@@ -1,0 +1,192 @@
+package voting
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/evidence"
+)
+
+// EstateVotes are the votes of a whole estate in every stage, each assembly as its questions.
+type EstateVotes struct {
+	Motions []*model.Motion // the latest published first, then the drafts, the newest first
+	decide  func(*model.Motion) (Decision, error)
+}
+
+const (
+	votesOfEstates = `SELECT * FROM motions WHERE estate_id IN ? AND scope_type = 'estate'
+AND (kind = 'willingness' OR subject IN ? OR method = 'assembly')
+ORDER BY published_at IS NULL, published_at DESC, id DESC`
+	resultsOfMotions = "SELECT motion_id, sealed_text, signature FROM results WHERE motion_id IN ?"
+)
+
+// ReadEstateVotes reads the willingness votes, the assemblies and the votes on some subjects of many estates, in two
+// statements. It returns an entry for each estate.
+func ReadEstateVotes(tx *gorm.DB, key *evidence.Key, opened *OpenedResults, estateIDs []string,
+	subjects []model.Subject) (map[string]*EstateVotes, error) {
+	motions, err := readQuestions(tx, func(*model.Motion) bool { return true }, votesOfEstates, estateIDs, subjects)
+	if err != nil {
+		return nil, err
+	}
+	results, err := readStoredResults(tx, motions)
+	if err != nil {
+		return nil, err
+	}
+	decided := map[string]Decision{}
+	decide := func(m *model.Motion) (Decision, error) {
+		if d, known := decided[m.ID]; known {
+			return d, nil
+		}
+		d, err := decideBy(key, m, func() (*signedResult, error) {
+			return openResult(tx, key, m.VoteID(), results[m.VoteID()], opened.open)
+		})
+		if err == nil {
+			decided[m.ID] = d
+		}
+		return d, err
+	}
+	all := make(map[string]*EstateVotes, len(estateIDs))
+	for _, id := range estateIDs {
+		all[id] = &EstateVotes{decide: decide}
+	}
+	for _, m := range motions {
+		all[m.EstateID].Motions = append(all[m.EstateID].Motions, m)
+	}
+	return all, nil
+}
+
+func readStoredResults(tx *gorm.DB, motions []*model.Motion) (map[string]model.Result, error) {
+	var sealed []string
+	for _, m := range motions {
+		if m.Stage == model.StageSealed {
+			sealed = append(sealed, m.VoteID())
+		}
+	}
+	results := map[string]model.Result{}
+	if len(sealed) == 0 {
+		return results, nil
+	}
+	var rows []model.Result
+	if err := tx.Raw(resultsOfMotions, sealed).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the results of estates' votes: %w", err)
+	}
+	for _, row := range rows {
+		results[row.MotionID] = row
+	}
+	return results, nil
+}
+
+// OutcomeOf returns the outcome of one of the motions for what a ref names; see Decision.OutcomeFor.
+func (v *EstateVotes) OutcomeOf(m *model.Motion, ref *model.OptionRef) (vote.Outcome, error) {
+	d, err := v.decide(m)
+	return d.OutcomeFor(ref), err
+}
+
+func isUnderWayOrSealed(m *model.Motion) bool {
+	return m.Stage == model.StagePublished || m.Stage == model.StageSealed
+}
+
+// Latest finds the latest matching vote that passed; where none has, the latest one that is published or sealed.
+// A willingness vote gives way to the one that counts for its subject.
+func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error) {
+	var latest VoteState
+	for _, m := range v.Motions {
+		if !isUnderWayOrSealed(m) || !matches(m) {
+			continue
+		}
+		if m.Stage == model.StageSealed && !m.OwnersVote() {
+			counting, err := pickCountingWish(v.listSealedWishes(m), v.decide)
+			if err != nil {
+				return VoteState{}, err
+			}
+			m = cmp.Or(counting, m)
+		}
+		d, err := v.decide(m)
+		if err != nil {
+			return VoteState{}, err
+		}
+		state := newVoteState(m, d)
+		if state.Outcome == vote.Passed {
+			return state, nil
+		}
+		if latest.MotionID == "" {
+			latest = state
+		}
+	}
+	return latest, nil
+}
+
+// listSealedWishes returns the sealed willingness votes on a motion's subject, the latest seal first.
+func (v *EstateVotes) listSealedWishes(of *model.Motion) []*model.Motion {
+	wishes := slices.DeleteFunc(slices.Clone(v.Motions), func(m *model.Motion) bool {
+		return m.Stage != model.StageSealed || !isSameWish(m, of)
+	})
+	slices.SortStableFunc(wishes, func(a, b *model.Motion) int {
+		return cmp.Or(sealTime(b).Compare(sealTime(a)), cmp.Compare(b.VoteID(), a.VoteID()))
+	})
+	return wishes
+}
+
+func sealTime(m *model.Motion) time.Time { return *cmp.Or(m.SealedAt, new(time.Time)) }
+
+// ListSealed returns the sealed owners' votes on some subjects, in the order of their seals.
+func (v *EstateVotes) ListSealed(subjects ...model.Subject) ([]Decided, error) {
+	var all []Decided
+	for _, m := range v.Motions {
+		if m.Stage != model.StageSealed || !m.OwnersVote() || !slices.Contains(subjects, m.Subject) {
+			continue
+		}
+		d, err := v.decide(m)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, Decided{m, d})
+	}
+	slices.SortStableFunc(all, func(a, b Decided) int {
+		return cmp.Or(sealTime(a.Motion).Compare(sealTime(b.Motion)), a.Motion.OpensAt.Compare(b.Motion.OpensAt),
+			cmp.Compare(a.Motion.VoteID(), b.Motion.VoteID()))
+	})
+	return all, nil
+}
+
+// OpenedResults caches the results whose signatures were checked, because the day's work reads those of a whole
+// street. An entry is used only while the stored text and signature are the same. The zero value is ready for use.
+type OpenedResults struct {
+	mu      sync.Mutex
+	entries map[string]openedResult
+}
+
+type openedResult struct {
+	text, signature string
+	sealed          evidence.Sealed
+}
+
+// maxOpenedResults bounds the cache to some megabytes; beyond it the cache starts empty.
+const maxOpenedResults = 2000
+
+func (c *OpenedResults) open(key *evidence.PublicKey, motionID, text, signature string) (evidence.Sealed, error) {
+	c.mu.Lock()
+	known, isKnown := c.entries[motionID]
+	c.mu.Unlock()
+	if isKnown && known.text == text && known.signature == signature {
+		return known.sealed, nil
+	}
+	sealed, err := key.OpenResult(motionID, text, signature)
+	if err != nil {
+		return sealed, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.entries == nil || len(c.entries) >= maxOpenedResults {
+		c.entries = map[string]openedResult{}
+	}
+	c.entries[motionID] = openedResult{text: text, signature: signature, sealed: sealed}
+	return sealed, nil
+}
