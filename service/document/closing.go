@@ -88,8 +88,7 @@ func (s *sheet) sealedHeight(words string) float64 { return s.noteHeight(words) 
 
 // endingSealed sets the last words of a paper, the seal with them.
 func (s *sheet) endingSealed(words, issuer, day string) {
-	s.needClosing(s.sealedHeight(words))
-	s.drawNote(words)
+	s.drawLastNotes(sealHeight, words)
 	s.drawSealPlace(issuer, day)
 }
 

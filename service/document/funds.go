@@ -391,7 +391,6 @@ func drawCertificate(s surface, c *Certificate) {
 		}
 		s.drawParagraph(words)
 	}
-	s.drawNote(pledgeWords(c.Lift) + "本证明不作收款凭据，涂改、未盖章无效。")
-	s.drawNote(c.From.toSentence())
+	s.drawLastNotes(signedAndSealedHeight, pledgeWords(c.Lift)+"本证明不作收款凭据，涂改、未盖章无效。", c.From.toSentence())
 	s.signedAndSealed(c.Issuer, dayText(c.On), "经办人", "复核人")
 }

@@ -47,6 +47,15 @@ func (s *sheet) needClosing(height float64) {
 	s.y = end + shift
 }
 
+// drawLastNotes sets the small print before a signature block of the given height, on the block's page.
+func (s *sheet) drawLastNotes(block float64, notes ...string) {
+	for _, note := range notes {
+		block += s.noteHeight(note)
+	}
+	s.needClosing(block)
+	s.notes(notes)
+}
+
 // findCarried returns the index of the first line that moves with a signature block: the small print and at least two
 // lines of body text, from the start of their paragraph unless that is long, and the heading right above them.
 func findCarried(lines []flowLine) int {
@@ -54,7 +63,8 @@ func findCarried(lines []flowLine) int {
 	first := len(lines)
 	for body := 0; first > 0 && body < most && (body < least || !lines[first].starts); {
 		first--
-		if lines[first].style.size >= bodySize {
+		sharesLine := first+1 < len(lines) && lines[first].y == lines[first+1].y // a fact's name and its value
+		if lines[first].style.size >= bodySize && !sharesLine {
 			body++
 		}
 	}

@@ -117,7 +117,7 @@ func HandoverRecord(w io.Writer, p ProjectPaper) error {
 	}
 	s.drawFacts(textWidth, fact{"移交日期", handed}, fact{"接管单位", p.Office}, fact{"接管人", p.Receiver},
 		fact{"遗留问题", openProblems(p.OpenProblems)})
-	s.drawNote(p.From.toSentence())
+	s.drawLastNotes(bodyLead/2+3*signatureLead, p.From.toSentence())
 	s.skipHeight(bodyLead / 2)
 	s.drawSignatures(fact{"移交单位（建设、代建）", p.Party}, fact{"施工单位", p.Contractor}, fact{"接管单位", p.Office})
 	return s.writeFile(w)

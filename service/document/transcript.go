@@ -15,6 +15,7 @@ type surface interface {
 	needHeight(height float64)
 	skipHeight(height float64)
 	end(e ending)
+	drawLastNotes(block float64, notes ...string)
 	signedAndSealed(issuer, day string, offices ...string)
 }
 
@@ -91,6 +92,8 @@ func (t *transcript) end(e ending) {
 		t.drawNote(words)
 	}
 }
+
+func (t *transcript) drawLastNotes(_ float64, notes ...string) { t.end(ending{words: notes}) }
 
 func (t *transcript) signedAndSealed(issuer, day string, _ ...string) {
 	t.drawPlain(issuer)

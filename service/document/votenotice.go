@@ -29,7 +29,7 @@ func VoteNotice(w io.Writer, r Result) error {
 	a.drawChoices()
 	a.howToVote()
 	a.roll()
-	a.notes(r.fingerprints())
+	a.drawLastNotes(sealHeight, r.fingerprints()...)
 	a.drawSealPlace(r.Convener, dayText(quantity.DateOf(r.Period.Published)))
 	return a.writeFile(w)
 }
@@ -159,7 +159,7 @@ func AuthorisationForm(w io.Writer, r Result) error {
 		fact{"代理期限", "自签署之日起至" + instantText(r.Period.Closes) + "止，另定的：＿＿＿＿＿＿＿＿"})
 	s.skipHeight(bodyLead / 2)
 	s.drawNote("代理人须为完全民事行为能力人，不得转委托；社区、街道的工作人员和本小区物业服务企业的人员不得担任代理人；一名代理人至多代理的委托人数以召集人的规定为准。委托人自己的投票总是优先，委托在使用以前可以撤销。")
-	s.drawNote("请附委托人、代理人身份证件的复印件或者照片。所填信息仅用于本次表决的身份核实、计票与存档。")
+	s.drawLastNotes(3*signatureLead+bodyLead, "请附委托人、代理人身份证件的复印件或者照片。所填信息仅用于本次表决的身份核实、计票与存档。")
 	s.drawSignatures(fact{"委托人（签名或盖章）", ""}, fact{"代理人（签名）", ""}, fact{"见证人（可不填）", ""})
 	s.drawPlain("签署日期：＿＿＿＿年＿＿月＿＿日")
 	return s.writeFile(w)

@@ -71,7 +71,7 @@ func (w wall) drawPage() {
 		w.drawQuestions()
 	} else {
 		q := w.shortenOptions(r)
-		w.drawAsked(q, mostInQuestion)
+		w.drawAsked(q)
 		w.drawVerdict(q.verdictText())
 		w.writeInSize(w.size, shorten(q.explainOutcome(), 6*w.longest))
 		w.drawColumnHeads()
@@ -85,18 +85,33 @@ func (w wall) drawPage() {
 	w.noteMissing()
 }
 
-// mostInQuestion is how many characters a question has at most, so that a single one is never shortened.
-const mostInQuestion = 100
-
-// drawAsked sets the question as the ballot put it.
-func (w wall) drawAsked(q *Result, most int) {
+// drawAsked sets a single motion's question as the ballot put it, which is never longer than it is printed here.
+func (w wall) drawAsked(q *Result) {
+	const mostInQuestion = 100
 	label := "表决问题："
 	if w.r.isSurvey() {
 		label = "调查问题："
 	}
 	if asked := cmp.Or(q.Question, q.Text); asked != "" {
-		w.writeInSize(w.size, label+shorten(asked, most))
+		w.writeInSize(w.size, label+shorten(asked, mostInQuestion))
 	}
+}
+
+// drawQuestionHead sets the heading of an assembly's question, and what was asked beside it or else under it.
+func (w wall) drawQuestionHead(heading string, q *Result) {
+	size := w.size + 2.5
+	y := w.y
+	w.writeInSize(size, heading)
+	if q.Question == "" || q.Question == q.Title || w.rows == noOptionRows {
+		return
+	}
+	asked := w.printableText(shorten(q.Question, w.longest))
+	x := right - w.newMeasure(w.size, 0, 0).textLength(asked)
+	if left+w.newMeasure(size, 0, 0).textLength(w.printableText(heading))+size > x {
+		w.writeInSize(w.size, asked)
+		return
+	}
+	w.drawLine(x, y, size*leadOfSize, asked, textStyle{size: w.size})
 }
 
 // shorten returns a text as one paragraph of at most so many characters.
@@ -172,11 +187,8 @@ func (w wall) drawQuestions() {
 		q := w.shortenOptions(&w.r.Questions[i])
 		w.needHeight(w.size * 7)
 		w.y += 3
-		w.writeInSize(w.size+2.5,
-			chineseNumeral(int64(i+1))+"、"+shorten(q.Title, w.longest)+"："+shorten(q.outcomeText(), w.longest+8))
-		if w.rows != noOptionRows && q.Question != q.Title {
-			w.drawAsked(q, w.longest)
-		}
+		title := chineseNumeral(int64(i+1)) + "、" + shorten(q.Title, w.longest)
+		w.drawQuestionHead(title+"："+shorten(q.outcomeText(), w.longest+8), q)
 		unnamed := w.rows == noOptionRows && q.Selection != nil && q.Selection.Election
 		if unnamed || q.Outcome == NotPassed || q.Outcome == Undetermined {
 			w.writeInSize(w.size, shorten(q.explainOutcome(), 3*w.longest))

@@ -43,7 +43,7 @@ func TestTheResultForTheWallKeepsToItsPages(t *testing.T) {
 		"annulled":   {annulled, 1, []string{"人民法院判决", "已撤销（原为通过）"}},
 		"extreme":    {extreme(), 1, []string{"表决结果：待定", "提前截止", SubjectOf(extreme().Title)}},
 		"crowd":      {crowd, 1, []string{elected, "另有56个候选人"}},
-		"four":       {four, 1, []string{"表决问题：您是否同意管理规约？", elected, "19.04%未当选", "反对29.52%", "四、管理规约：通过", "曾暂缓封存"}},
+		"four":       {four, 1, []string{"您是否同意管理规约？", elected, "19.04%未当选", "反对29.52%", "四、管理规约：通过", "曾暂缓封存"}},
 		"twelve":     {twelve, 2, []string{elected, "十二、选举业主委员会委员：当选4名，空缺1名"}},
 		"longest":    {longest(0), 1, []string{longest(0).Question, "已被取代（原为当选59名，空缺1名）"}},
 		"longest-4":  {longest(4), 1, []string{"已被取代（原为当选59名，空缺1名）"}},
