@@ -8,7 +8,7 @@ export type Action = Household['next']
 
 /** How each action is done. */
 export const ADVICE: Record<Action, string> = {
-  bring_paper: '业主在电话里要了纸质票。送到后登记“放下表决票”或送达。',
+  bring_paper: '业主在电话里要了纸质票。送到后登记“留了表决票”或送达。',
   mail: '在本小区送不到，有通讯地址。先“打印邮寄材料”，寄出后登记挂号信。',
   record_delivery: '走访时放下了表决票，但还没有登记送达。',
   deliver: '把表决票交给业主，或者放入信箱并拍照，然后登记。',
