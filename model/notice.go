@@ -118,6 +118,18 @@ func (n *Notice) StatusAt(now time.Time) NoticeStatus {
 	return NoticeIsPublished
 }
 
+// HappeningEnd returns when works, an outage or a meeting end. It returns nil if no end is given, or one in the
+// minute of the start, which says nothing about the length.
+func (n *Notice) HappeningEnd() *time.Time {
+	if n.HappensFrom == nil || n.HappensUntil == nil {
+		return nil
+	}
+	if !n.HappensUntil.Truncate(time.Minute).After(*n.HappensFrom) {
+		return nil
+	}
+	return n.HappensUntil
+}
+
 // FileList is some files' ids in order, apart by spaces.
 type FileList string
 

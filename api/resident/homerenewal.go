@@ -99,7 +99,7 @@ func (h *handlers) addDisruptions(ctx context.Context, caller model.Caller, body
 	for i := range all {
 		n := &all[i]
 		body.Disruptions = append(body.Disruptions, disruptionBody{
-			NoticeID: n.ID, Kind: n.Kind, Title: n.Title, From: *n.HappensFrom, Until: n.HappensUntil,
+			NoticeID: n.ID, Kind: n.Kind, Title: n.Title, From: *n.HappensFrom, Until: n.HappeningEnd(),
 			Audience: noticebody.AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel},
 		})
 	}

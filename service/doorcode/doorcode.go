@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -48,6 +49,7 @@ type target struct {
 	AreaCode, Label, Scene string
 	ID                     string     // where the scene does not hold it
 	BallotBox              string     // of a motion
+	PublicityDays          int        // of a notice; only one with a publicity period takes objections
 	PlaceType, PlaceID     string     // what it concerns: a street down to a stairwell
 	Since                  *time.Time // before it nobody outside knows of it
 }
@@ -67,7 +69,7 @@ FROM motions WHERE id = ? AND stage <> 'draft'`},
 	"survey": {"q", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
 audience_id AS place_id FROM surveys WHERE id = ? AND stage = 'published'`},
 	"notice": {"n", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
-audience_id AS place_id FROM notices WHERE id = ? AND stage = 'published'`},
+audience_id AS place_id, publicity_days FROM notices WHERE id = ? AND stage = 'published'`},
 }
 
 // meetingByScene finds a meeting by the sign-in code that its scene holds, or by its id. Anybody may
@@ -174,20 +176,22 @@ func (s *Service) pageAddress(scene string) string {
 	return strings.TrimSuffix(s.Public, "/") + "/d/" + scene
 }
 
+const objectionsInvited = "公示期内可以提出书面异议和建议。"
+
 // Card writes a code as a card for the door: A4, to be posted.
 func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string, w io.Writer) error {
+	t, err := s.findTarget(ctx, caller, kind, id)
+	if err != nil {
+		return err
+	}
 	if s.OnPaper {
-		t, err := s.findTarget(ctx, caller, kind, id)
-		if err != nil {
-			return err
-		}
 		lines, err := s.onPaper(ctx, kind, t)
 		if err != nil {
 			return err
 		}
 		return document.DoorCard(w, t.Label, lines, nil)
 	}
-	c, err := s.CodeFor(ctx, caller, kind, id)
+	c, err := s.drawCode(ctx, t.Label, kinds[kind].letter+":"+cmp.Or(t.Scene, id))
 	if err != nil {
 		return err
 	}
@@ -198,7 +202,10 @@ func (s *Service) Card(ctx context.Context, caller model.Caller, kind, id string
 	case "survey":
 		words = []string{"打开微信扫一扫，绑定房屋后填写问卷。", "问卷截止以前都可以填写。", "不用手机的，请联系社区，工作人员入户登记。"}
 	case "notice":
-		words = []string{"打开微信扫一扫，查看全文和附件。", "公示期内可以提出书面异议和建议。", "不用手机的，请向社区索取纸质文本。"}
+		words = []string{"打开微信扫一扫，查看全文和附件。", "不用手机的，请向社区索取纸质文本。"}
+		if t.PublicityDays > 0 {
+			words = slices.Insert(words, 1, objectionsInvited)
+		}
 	case "meeting":
 		words = []string{"打开微信扫一扫，即可签到。", "会议开始前一小时起可以签到，会议结束为止。", "不用手机的，请在纸质签到表上签名。"}
 	}
@@ -214,7 +221,10 @@ func (s *Service) onPaper(ctx context.Context, kind string, t target) ([]string,
 	case "survey":
 		lines = []string{"工作人员入户登记，也可以到社区填写。"}
 	case "notice":
-		lines = []string{"请向社区索取全文。公示期内可以提出书面异议和建议。"}
+		lines = []string{"请向社区索取全文。"}
+		if t.PublicityDays > 0 {
+			lines[0] += objectionsInvited
+		}
 	case "meeting":
 		lines = []string{"到会请在签到表上签名。"}
 	}

@@ -71,7 +71,7 @@ func (s *Service) linesOf(ctx context.Context, w DoorText) ([]string, error) {
 	}
 	query := kinds[w.Kind].query
 	if w.isDraft() {
-		query = "SELECT area_code FROM notices WHERE id = ?"
+		query = "SELECT area_code, publicity_days FROM notices WHERE id = ?"
 	}
 	t, err := s.lookUpTarget(ctx, query, w.ID)
 	if err != nil {
@@ -86,6 +86,9 @@ func (s *Service) Poster(ctx context.Context, w DoorText, out io.Writer) error {
 	lines, err := s.linesOf(ctx, w)
 	if err != nil {
 		return err
+	}
+	if w.Notice != nil { // a template's text has the time already
+		lines = slices.DeleteFunc(lines, func(line string) bool { return strings.Contains(w.Notice.Body, line) })
 	}
 	p := document.PosterText{Sort: cmp.Or(w.Sort, "通知"), Title: w.Title, Where: w.Where, Lines: lines,
 		Notice: w.Notice}

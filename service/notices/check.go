@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"gongdi/internal/fault"
 	"gongdi/service/document"
 )
 
@@ -12,6 +13,20 @@ import (
 type Warning struct{ Code, Message string }
 
 var relativeDate = regexp.MustCompile(`[今明后昨]天|[本下]周`)
+
+// templateBlank is a place that the console's templates leave to the writer, such as 【请填写：停水原因】.
+var templateBlank = regexp.MustCompile(`【请(填写|选择)：[^【】\n]*】`)
+
+// refuseBlanks returns a field error if the title or the body still has a template's blank.
+func refuseBlanks(title, body string) error {
+	if blank := templateBlank.FindString(title); blank != "" {
+		return fault.InvalidField("body.title", "标题中还有待填写的地方："+blank)
+	}
+	if blank := templateBlank.FindString(body); blank != "" {
+		return fault.InvalidField("body.body", "正文中还有待填写的地方："+blank)
+	}
+	return nil
+}
 
 // CheckText returns the warnings about a notice's title and body. None of them forbids publishing.
 func CheckText(title, body string) ([]Warning, error) {

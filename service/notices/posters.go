@@ -42,7 +42,7 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (doorcode.Doo
 	w.Notice = &document.NoticeText{Body: n.Body, Attachments: len(n.Files.IDs()), Issuer: issuer,
 		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft, Reference: n.Reference}
 	if n.HappensFrom != nil {
-		w.Lines = append(w.Lines, "时间："+messages.FormatInstant(*n.HappensFrom)+untilWords(n))
+		w.Lines = append(w.Lines, formatHappening(n))
 	}
 	if n.EndsOn != "" {
 		if n.StatusAt(s.Now()) == model.NoticeHasEnded {
@@ -69,11 +69,13 @@ func (s *Service) issuerOf(ctx context.Context, n *model.Notice) (string, error)
 	return identity.OfficeOf(db, n.AreaCode)
 }
 
-func untilWords(n *model.Notice) string {
-	if n.HappensUntil == nil {
-		return ""
+// formatHappening says when works, an outage or a meeting take place. The notice must have a start.
+func formatHappening(n *model.Notice) string {
+	start := "时间：" + messages.FormatInstant(*n.HappensFrom)
+	if end := n.HappeningEnd(); end != nil {
+		return start + "至" + messages.FormatInstant(*end)
 	}
-	return "至" + messages.FormatInstant(*n.HappensUntil)
+	return start + "起"
 }
 
 // ToRemind lists the households that have neither read a running notice nor

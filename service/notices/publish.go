@@ -26,6 +26,9 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	if err := s.refusePublication(n); err != nil {
 		return err
 	}
+	if err := refuseBlanks(n.Title, n.Body); err != nil {
+		return err
+	}
 	if at != nil && at.After(now.AddDate(1, 0, 0)) {
 		return fault.InvalidField("body.publish_at", "应在一年之内")
 	}
@@ -70,6 +73,9 @@ func (s *Service) insertVersion(tx *gorm.DB, n *model.Notice, caller model.Calle
 	text := "请看新的" + KindWords[n.Kind] + "：" + n.Title
 	if n.Version > 1 && !from.After(s.Now()) {
 		text = KindWords[n.Kind] + "改了，请再看一遍：" + n.Title
+	}
+	if n.HappensFrom != nil {
+		text += "\n" + formatHappening(n)
 	}
 	if n.EndsOn != "" {
 		text += "\n有意见，请在" + n.EndsOn.Words() + "以前提。"

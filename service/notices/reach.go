@@ -40,15 +40,15 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 	})
 }
 
-// CountAudience returns the name of a place in the caller's area, and the number of homes that a notice to it reaches.
+// CountAudience returns a place in the caller's area, and the number of homes that a notice to it reaches.
 func (s *Service) CountAudience(ctx context.Context, caller model.Caller, kind model.AudienceType,
-	id string) (label string, homes int64, _ error) {
+	id string) (_ registry.Audience, homes int64, _ error) {
 	place, err := registry.FindAudience(ctx, s.DB, caller, kind, id)
 	if err != nil {
-		return "", 0, err
+		return place, 0, err
 	}
 	reach, err := s.ReachOf(ctx, caller, &model.Notice{AreaCode: place.AreaCode, AudienceType: kind, AudienceID: place.ID})
-	return place.Label, reach.Homes, err
+	return place, reach.Homes, err
 }
 
 // Reach counts the households that know of a notice's latest version.

@@ -83,6 +83,9 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 		if r.Title == "" || strings.TrimSpace(r.Body) == "" {
 			return fault.InvalidField("body.body", "标题和正文没有可以显示的内容")
 		}
+		if err := refuseBlanks(r.Title, r.Body); err != nil {
+			return err
+		}
 		if d.Files != nil {
 			if err := files.AttachDocuments(tx, caller, FilesOf(n.ID), d.Files, "body.file_ids"); err != nil {
 				return err

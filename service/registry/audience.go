@@ -16,19 +16,21 @@ import (
 
 // Audience is whom something of the office is for: a street, a community, an
 // estate, a building or a unit, with its area, what it is called, and the
-// building or estate around it.
-type Audience struct{ ID, AreaCode, Label, Around string }
+// building or estate around it. EstateID is empty for a street or community.
+type Audience struct{ ID, AreaCode, Label, Around, EstateID string }
 
 var audiences = map[model.AudienceType]string{
 	model.ToStreet: `SELECT code AS id, code AS area_code, name AS label, '' AS around FROM areas
 WHERE code = ? AND type = 'street'`,
 	model.ToCommunity: `SELECT code AS id, code AS area_code, name AS label, '' AS around FROM areas
 WHERE code = ? AND type = 'community'`,
-	model.ToEstate: "SELECT id, area_code, name AS label, '' AS around FROM estates WHERE id = ? AND retired_at IS NULL",
-	model.ToBuilding: `SELECT b.id, e.area_code, CONCAT(e.name, b.label) AS label, e.id AS around FROM buildings b
-JOIN estates e ON e.id = b.estate_id WHERE b.id = ? AND e.retired_at IS NULL`,
-	model.ToUnit: `SELECT u.id, e.area_code, CONCAT(e.name, b.label, u.label) AS label, b.id AS around FROM units u
-JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = u.estate_id WHERE u.id = ? AND e.retired_at IS NULL`,
+	model.ToEstate: `SELECT id, area_code, name AS label, '' AS around, id AS estate_id FROM estates
+WHERE id = ? AND retired_at IS NULL`,
+	model.ToBuilding: `SELECT b.id, e.area_code, CONCAT(e.name, b.label) AS label, e.id AS around, b.estate_id
+FROM buildings b JOIN estates e ON e.id = b.estate_id WHERE b.id = ? AND e.retired_at IS NULL`,
+	model.ToUnit: `SELECT u.id, e.area_code, CONCAT(e.name, b.label, u.label) AS label, b.id AS around,
+u.estate_id FROM units u JOIN buildings b ON b.id = u.building_id
+JOIN estates e ON e.id = u.estate_id WHERE u.id = ? AND e.retired_at IS NULL`,
 }
 
 // FindAudience is the place that a member of staff names as an audience, inside their
