@@ -14,6 +14,7 @@ const mayApply = computed(() => conflicts.value.some((edit) => isApplicable(pres
 <template>
   <div v-if="conflicts.length" class="told kept w" role="alert">
     <p>以下内容在您填写之后另有改动，表中现在是最新的内容。请选择保留哪一份，也可以复制后自行合并。</p>
+    <p>选择之后才能保存和发布。</p>
     <EditTable :edits="conflicts" :root="present" from="现在的" to="您填写的" />
     <p class="ends">
       <button type="button" @click="kept.resolve(false)">保留现在的</button>

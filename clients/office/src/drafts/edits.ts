@@ -3,6 +3,10 @@ export interface Edit {
   path: string[]
   from: unknown
   to: unknown
+  /** The field as the server stored it when it was edited, which may be with more than the form sent. */
+  stored?: unknown
+  /** The field in one's own save that had no answer yet. */
+  sent?: unknown
 }
 export type Fields = Record<string, unknown>
 
@@ -16,10 +20,16 @@ export const copy = <T>(value: T): T => (value === undefined ? value : (JSON.par
 const idOf = (item: unknown) => (isFields(item) ? String(item.id ?? item.code ?? item.property_id ?? '') : '')
 const keysOf = (a: object, b: object) => Object.keys({ ...a, ...b })
 
-/** Compares deeply; a missing value equals an empty one. */
+const isInstant = (value: unknown): value is string =>
+  typeof value === 'string' && /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)$/.test(value)
+/** The server adds the label to what is named by its type and id. */
+const isFilledIn = (fields: Fields, key: string) => key === 'label' && 'type' in fields && 'id' in fields
+
+/** Compares deeply; a missing value equals an empty one, and an instant is the same in every time zone. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => isSame(item, b[i]))
-  if (isFields(a) && isFields(b)) return keysOf(a, b).every((key) => isSame(a[key], b[key]))
+  if (isFields(a) && isFields(b)) return keysOf(a, b).every((key) => isFilledIn(a, key) || isSame(a[key], b[key]))
+  if (isInstant(a) && isInstant(b)) return Date.parse(a) === Date.parse(b)
   return a === b || (isEmpty(a) && isEmpty(b))
 }
 

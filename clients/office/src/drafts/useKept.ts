@@ -1,7 +1,7 @@
 import { nextTick, onScopeDispose, reactive, shallowReactive, watch } from 'vue'
-import { applyEdits, isApplicable, isSame, listEdits, valueAt, type Edit, type Fields } from './edits'
+import { applyEdits, isApplicable, isEmpty, isSame, listEdits, valueAt, type Edit, type Fields } from './edits'
 import { unsaved, type Unsaved } from './unsaved'
-import { editedDrafts, versionOf } from './versions'
+import { conflictedDrafts, editedDrafts, seenBody, versionOf } from './versions'
 
 export interface KeptOptions {
   /** On a draft's page: its id, which is empty until it is stored. */
@@ -36,6 +36,7 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
   let name = '' // while it is open
   let base: Fields = {}
   let untouchedAt = -1 // until the next gesture, a change is a default that came late
+  let inFlight: Fields | undefined // the state in a save that has no answer yet
 
   function read(): Fields {
     const now = JSON.parse(JSON.stringify(state, (key, value: unknown) => (SECRET.test(key) ? undefined : value)))
@@ -49,13 +50,23 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     if (dialog) openForms.add(name)
   }
 
+  /** A field of a draft's form, such as draft.title, as the server stores it under the same name. */
+  const readStored = (path: string[]) => (path.length > 1 ? valueAt(seenBody(draftId()), path.slice(1)) : undefined)
+
+  /** Whether the clerk has changed something since the form was opened or saved. */
+  const isEdited = () => untouchedAt !== gestures && listEdits(base, read()).length > 0
+
   function record() {
     if (!name) return
     unsaved.delete(name)
     rename() // a new draft gets its id
     if (untouchedAt === gestures) base = read()
     const { conflicts, partial } = shown
-    const edits = listEdits(base, read())
+    const edits = listEdits(base, read()).map((edit) => ({
+      ...edit,
+      stored: readStored(edit.path),
+      sent: valueAt(inFlight, edit.path),
+    }))
     if (edits.length || conflicts.length)
       unsaved.set(name, { edits, conflicts, partial, dialog, version: readVersion() })
   }
@@ -67,6 +78,14 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     record()
   }
 
+  /** Whether somebody else has changed the field since it was edited here. */
+  function isOvertaken({ path, from, stored, sent }: Edit): boolean {
+    const present = valueAt(base, path)
+    if (isSame(present, from) || (sent !== undefined && isSame(present, sent))) return false
+    if (dialog) return !isEmpty(present) // a dialog's proposed values may come after it has opened
+    return !!options.draftId && (stored === undefined || !isSame(stored, readStored(path)))
+  }
+
   function open() {
     rename()
     base = read()
@@ -74,8 +93,7 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     const isNew = (edit: Edit) => !isSame(valueAt(base, edit.path), edit.to)
     if (left && dialog && !left.edits.some(isNew)) applyEdits(base, left.edits.map(reverse)) // its page still has them
     const isUnchanged = !!left?.version && left.version === readVersion()
-    const fits = (edit: Edit) =>
-      isApplicable(base, edit) && (isUnchanged || isSame(valueAt(base, edit.path), edit.from))
+    const fits = (edit: Edit) => isApplicable(base, edit) && (isUnchanged || !isOvertaken(edit))
     const edits = left?.edits.filter(isNew) ?? []
     shown.conflicts = [...(left?.conflicts.filter(isNew) ?? []), ...edits.filter((edit) => !fits(edit))]
     shown.restored = edits.some(fits)
@@ -84,9 +102,17 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     apply(edits.filter(fits))
   }
 
+  /** Notes that the state is being sent, and returns it. */
+  function sending(): Fields {
+    inFlight = read()
+    record()
+    return inFlight
+  }
+
   /** Notes that the server has the given state, and that the form stays open. */
   function saved(sent = read()) {
     base = sent
+    inFlight = undefined
     shown.restored = shown.partial = false
     record()
   }
@@ -110,13 +136,16 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
   }
 
   const editedId = () => name && draftId()
+  const conflictedId = () => (shown.conflicts.length ? editedId() : undefined)
   editedDrafts.add(editedId)
+  conflictedDrafts.add(conflictedId)
   watch([state, draftId], record)
   onScopeDispose(() => {
     editedDrafts.delete(editedId)
+    conflictedDrafts.delete(conflictedId)
     openForms.delete(name)
   })
-  return Object.assign(shown, { kind, draftId, read, open, saved, finish, discard, resolve })
+  return Object.assign(shown, { kind, draftId, read, isEdited, open, sending, saved, finish, discard, resolve })
 }
 
 const reverse = ({ path, from, to }: Edit): Edit => ({ path, from: to, to: from })

@@ -19,6 +19,9 @@ const seen = new Map<string, SeenDraft>() // by its id, and by those of its ques
 
 /** The drafts in open forms. Reading one again does not refill its form, and so does not count as seeing it. */
 export const editedDrafts = new Set<() => string | undefined>()
+/** The drafts in open forms that ask about a conflict. They are not saved or published until it is answered. */
+export const conflictedDrafts = new Set<() => string | undefined>()
+export const CONFLICT_OPEN = '有两份不同的内容，请先选择保留哪一份。'
 /** The draft whose write was just refused. */
 export const staleDraft = shallowRef<SeenDraft>()
 /** Raised to load the page again. */
@@ -48,6 +51,10 @@ function replaceBody(draft: SeenDraft, saved: Body) {
 /** Sends any request. A GET with `cache: 'reload'` only looks at a draft, and leaves its version as it was seen. */
 export async function sendVersioned(request: Request, send: Send): Promise<Response> {
   const [, kind, id = '', verb] = DRAFT_PATH.exec(new URL(request.url).pathname) ?? []
+  const isSubmitted = ['PUT', 'POST'].includes(request.method) && verb !== 'files'
+  if (id && isSubmitted && Array.from(conflictedDrafts).some((conflicted) => conflicted() === id)) {
+    return new Response(JSON.stringify({ detail: CONFLICT_OPEN }), { status: 409 })
+  }
   const draft = seen.get(id)
   if (draft && request.method !== 'GET') {
     const next = () => write(draft, request, send, verb === 'files' ? id : '')

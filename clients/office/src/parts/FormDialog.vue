@@ -2,8 +2,10 @@
 import { nextTick, onUnmounted } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
+import { Refusal } from '../api/refusal'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
+import { CONFLICT_OPEN } from '../drafts/versions'
 import ActionNote from './ActionNote.vue'
 import ModalDialog from './ModalDialog.vue'
 
@@ -26,6 +28,7 @@ let isClosed = false
 onUnmounted(() => (isClosed = true))
 
 const act = useAction(async () => {
+  if (kept?.conflicts.length) throw new Refusal(409, '', CONFLICT_OPEN)
   await props.run()
   if (props.stays) await nextTick()
   else emit('close')
