@@ -34,7 +34,7 @@ const resend = useAction(async (id?: string) => {
     <template #crumb><RouterLink to="/notices">公告公示</RouterLink></template>
     <button class="go" :disabled="resend.busy.value || !dead.data.value?.total" @click="resend.run()">全部重发</button>
   </PageHead>
-  <section v-if="week.data.value" class="card">
+  <section v-if="week.data.value?.total" class="card">
     <h2>
       最近七天 <small>共 {{ count(week.data.value.total) }} 条</small>
     </h2>

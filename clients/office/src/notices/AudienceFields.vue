@@ -13,6 +13,7 @@ const storedPart = ref<Audience>()
 const wider = ref('')
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
 const isEstate = computed(() => !['', props.own.code, storedPart.value?.id].includes(wider.value))
+const estateName = computed(() => estates.data.value?.items.find((e) => e.id === wider.value)?.name ?? '')
 const isChoosing = ref(false)
 const parts = useQuery(async () => {
   if (!isChoosing.value || !isEstate.value) return []
@@ -22,10 +23,10 @@ const parts = useQuery(async () => {
     want(api.GET('/api/v1/staff/estates/{id}/units', { params })),
   ])
   return buildings.items.flatMap((b) => [
-    { type: 'building' as const, id: b.id, words: `${b.building}，${b.homes} 套` },
+    { type: 'building' as const, id: b.id, name: b.building, homes: b.homes },
     ...units.items
       .filter((u) => u.building === b.building && u.unit)
-      .map((u) => ({ type: 'unit' as const, id: u.id, words: `${u.building}${u.unit}，${u.homes} 套` })),
+      .map((u) => ({ type: 'unit' as const, id: u.id, name: u.building + u.unit, homes: u.homes })),
   ])
 })
 
@@ -42,14 +43,14 @@ watch(
 function chooseWider() {
   isChoosing.value = true
   const type = isEstate.value ? 'estate' : (props.own.type as Audience['type'])
-  audience.value = wider.value === storedPart.value?.id ? storedPart.value : { type, id: wider.value }
+  const label = isEstate.value ? estateName.value : props.own.name
+  audience.value = wider.value === storedPart.value?.id ? storedPart.value : { type, id: wider.value, label }
 }
 const part = computed({
   get: () => audience.value.id,
   set: (id) => {
     const found = parts.data.value?.find((p) => p.id === id)
-    const estate = estates.data.value?.items.find((e) => e.id === wider.value)?.name ?? ''
-    audience.value = found ? { type: found.type, id, label: estate + found.words } : { type: 'estate', id }
+    audience.value = { type: found?.type ?? 'estate', id, label: estateName.value + (found?.name ?? '') }
   },
 })
 </script>
@@ -70,7 +71,9 @@ const part = computed({
     楼栋或单元
     <select v-model="part" @pointerenter="isChoosing = true" @focus="isChoosing = true">
       <option :value="wider">整个小区</option>
-      <option v-for="p in parts.loading.value ? [] : parts.data.value" :key="p.id" :value="p.id">{{ p.words }}</option>
+      <option v-for="p in parts.loading.value ? [] : parts.data.value" :key="p.id" :value="p.id">
+        {{ p.name }}，{{ p.homes }} 套
+      </option>
     </select>
   </label>
 </template>

@@ -3,7 +3,7 @@ import { reactive } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
-import { daysAhead } from '../motions/draft'
+import { Refusal } from '../api/refusal'
 import DateTimeField from '../parts/DateTimeField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES } from '../words'
@@ -11,10 +11,11 @@ import { CODES } from '../words'
 const emit = defineEmits<{ close: []; called: [] }>()
 const router = useRouter()
 const KINDS = CODES.meeting_kind as Record<'mobilisation' | 'council', string>
-const form = reactive({ kind: 'mobilisation' as keyof typeof KINDS, title: '', estate: '', place: '', from: daysAhead(3, '19:00'), until: daysAhead(3, '21:00'), agenda: '' })
+const form = reactive({ kind: 'mobilisation' as keyof typeof KINDS, title: '', estate: '', place: '', from: '', until: '', agenda: '' })
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
 
 async function call() {
+  if (!form.from || !form.until) throw new Refusal(422, 'invalid', '请先选择开始和结束的时间。')
   const { estate, ...rest } = form
   const meeting = await want(api.POST('/api/v1/staff/meetings', { body: { ...rest, audience: { type: 'estate', id: estate } } }))
   emit('called')

@@ -9,6 +9,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
+import PageTurner from '../parts/PageTurner.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
 import { dayAndTime } from '../words'
 import AttendanceForm from './AttendanceForm.vue'
@@ -17,7 +18,9 @@ import MinutesForm from './MinutesForm.vue'
 
 // Meetings of residents: called by a notice, signed in to by a code or on paper.
 type Meeting = Schema['MeetingBody']
-const meetings = useQuery(() => want(api.GET('/api/v1/staff/meetings', { params: { query: { page_size: 200 } } })))
+const SIZE = 50
+const page = ref(1)
+const meetings = useQuery(() => want(api.GET('/api/v1/staff/meetings', { params: { query: { page: page.value, page_size: SIZE } } })))
 const STATUS = { called: ['通知了', 'wait'], under_way: ['进行中', 'done'], over: ['已结束', 'none'], cancelled: ['已取消', 'none'] } as const
 const asked = ref<'' | 'new' | 'attendance' | 'minutes' | 'cancel'>('')
 const chosen = ref<Meeting>()
@@ -36,7 +39,10 @@ const card = useAction((m: Meeting) => saveFile(api.GET('/api/v1/staff/codes/{ty
   <PageHead title="居民会议"><template #crumb><RouterLink to="/notices">公告公示</RouterLink></template><button class="go" @click="asked = 'new'">通知开会</button></PageHead>
   <section class="card">
     <LoadState :data="meetings.data.value" :failed="meetings.failed.value" @again="meetings.refresh">
-      <p v-if="!meetings.data.value?.total">暂无会议。</p>
+      <div v-if="!meetings.data.value?.total" class="empty">
+        <p>还没有会议。先发会议通知，开会时签到，会后写纪要。</p>
+        <p><button @click="asked = 'new'">通知第一次会议</button></p>
+      </div>
       <table v-else class="t">
         <thead><tr><th>会议</th><th>参会范围</th><th>时间和地点</th><th>状态</th><td /></tr></thead>
         <tbody>
@@ -54,6 +60,7 @@ const card = useAction((m: Meeting) => saveFile(api.GET('/api/v1/staff/codes/{ty
           </tr>
         </tbody>
       </table>
+      <PageTurner v-if="meetings.data.value?.total" v-model="page" :total="meetings.data.value.total" :size="SIZE" unit="次" />
       <UnreleasedNote />
       <ActionNote :refused="card.refused.value" />
     </LoadState>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
 import { count } from '../words'
 import ReviseDialog from './ReviseDialog.vue'
@@ -15,7 +16,7 @@ const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.notice.id } }
 const asked = ref<'' | 'withdraw' | 'revise' | 'remind'>('')
 const may = (deed: Notice['allowed'][number]) => props.notice.allowed.includes(deed)
-const isPublic = props.notice.status === 'published' || props.notice.status === 'ended'
+const isPublic = computed(() => props.notice.status === 'published' || props.notice.status === 'ended')
 
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/poster.pdf', { params, parseAs: 'blob' }), props.notice.title + '.pdf'))
 const statement = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/statement.pdf', { params, parseAs: 'blob' }), props.notice.title + '公示情况.pdf'))
@@ -31,15 +32,21 @@ async function withdraw(reason: string) {
 
 <template>
   <ActionNote :refused="print.refused.value ?? statement.refused.value ?? review.refused.value" />
-  <button v-if="may('withdraw')" @click="asked = 'withdraw'">撤回</button>
-  <button v-if="may('revise')" @click="asked = 'revise'">修改正文</button>
-  <button v-if="notice.kind === 'publicity' && isPublic" :disabled="statement.busy.value" @click="statement.run">打印公示情况</button>
   <button v-if="notice.status === 'published'" @click="asked = 'remind'">发到群里</button>
+  <RouterLink v-if="may('edit')" class="button" :class="{ go: !may('review') }" :to="`/notices/${notice.id}/draft`">修改草稿</RouterLink>
+  <MenuButton words="打印">
+    <button v-if="isPublic && may('review')" :disabled="print.busy.value" @click="print.run">打印张贴</button>
+    <button v-if="notice.kind === 'publicity' && isPublic" :disabled="statement.busy.value" @click="statement.run">打印公示情况</button>
+  </MenuButton>
+  <MenuButton words="更多">
+    <button v-if="may('revise')" @click="asked = 'revise'">修改正文</button>
+    <button v-if="may('withdraw')" @click="asked = 'withdraw'">撤回</button>
+  </MenuButton>
   <button v-if="may('review')" class="go" :disabled="review.busy.value" @click="review.run">审核通过，可以发布</button>
-  <button v-if="isPublic" :class="{ go: !may('review') }" :disabled="print.busy.value" @click="print.run">打印张贴</button>
+  <button v-else-if="isPublic" class="go" :disabled="print.busy.value" @click="print.run">打印张贴</button>
   <RemindDialog v-if="asked === 'remind'" :id="notice.id" of="notices" title="提醒未读住户" @close="asked = ''" />
   <ReviseDialog v-if="asked === 'revise'" :notice="notice" @close="asked = ''" @revised="$emit('changed')" />
   <DeedDialog v-if="asked === 'withdraw'" title="撤回这份公告？" deed="撤回" stay="不撤回" reason="撤回的原因，居民会看到" :run="withdraw" @close="asked = ''">
-    <p>{{ notice.title }}，已有 {{ count(notice.households_read) }} 套房屋的住户读过。撤回后要重新写、重新公示。</p>
+    <p>{{ notice.title }}，已有 {{ count(notice.households_read) }} 套房屋的住户读过。撤回后不能恢复{{ notice.kind === 'publicity' ? '，要重新写、重新公示' : '' }}。</p>
   </DeedDialog>
 </template>

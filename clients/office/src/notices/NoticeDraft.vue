@@ -2,7 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useDraft } from '../api/draft'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
@@ -11,12 +11,16 @@ import { useKept } from '../drafts/useKept'
 import { pageTurn } from '../drafts/versions'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
-import { dateOf } from '../words'
-import { hasPeriod, type NoticeDraft } from './kinds'
+import { dateOf, fullDayAndTime } from '../words'
+import { useEstateOf } from './audience'
+import { hasPeriod, proposeDays, type NoticeDraft } from './kinds'
 import NoticeForm from './NoticeForm.vue'
 import NoticePoster from './NoticePoster.vue'
-import { resultNotice } from './resultNotice'
+import { loadOrigin } from './origin'
+import TemplatePicker from './TemplatePicker.vue'
+import { factsOf, fillTemplate, listBlanks, PURPOSES, type Purpose } from './templates'
 import TextWarnings from './TextWarnings.vue'
 import NoticeFiles from './NoticeFiles.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
@@ -25,24 +29,45 @@ const props = defineProps<{ id?: string }>()
 const route = useRoute()
 const router = useRouter()
 const id = ref(props.id)
-const draft = reactive<NoticeDraft>({ kind: 'publicity', subject: 'renovation_scheme', audience: { type: 'estate', id: '' }, title: '', body: '', publicity_days: 7 })
-const kept = useKept('notices', { draft }, { draftId: () => id.value, variant: String(route.query.motion) })
-watch(() => props.id, (asked) => asked !== id.value && pageTurn.value++) // another draft, or an empty one
+const draft = reactive<NoticeDraft>({ kind: 'announcement', audience: { type: 'estate', id: '' }, title: '', body: '' })
+const asked = { ...route.query }
+const offersTemplates = !props.id && !asked.motion && !asked.scheme && !asked.lift
+const purpose = ref<Purpose>('blank')
+const isTemplateText = ref(false) // nothing was typed into it yet
+const variant = JSON.stringify(asked)
+const kept = useKept('notices', { draft, purpose, isTemplateText }, { draftId: () => id.value, variant })
+const estateId = useEstateOf(() => draft.audience)
+const isOtherNew = () => route.path === '/notices/new' && JSON.stringify(route.query) !== variant
+watch([() => props.id, isOtherNew], ([other, isNew]) => (other !== id.value || isNew) && pageTurn.value++)
+
+let terms: Schema['NoticesTerm'][] = []
+function fill(fields: Partial<NoticeDraft>) {
+  Object.assign(draft, { about: undefined, publicity_days: proposeDays(terms, fields.subject) }, fields)
+  isTemplateText.value = offersTemplates && !!fields.body
+}
+
+/** Fills a new notice from what its address names. */
+async function begin(telephone?: string) {
+  fill(await loadOrigin(asked))
+  purpose.value = (offersTemplates && (Object.keys(PURPOSES) as Purpose[]).find((p) => p === asked.template)) || 'blank'
+  if (purpose.value !== 'blank') fill(fillTemplate(purpose.value, { ...factsOf(draft), telephone }))
+}
 
 const stored = useQuery(async () => {
-  const [areas, terms] = await Promise.all([want(api.GET('/api/v1/staff/areas')), want(api.GET('/api/v1/staff/publicity-terms'))])
+  const [areas, given] = await Promise.all([want(api.GET('/api/v1/staff/areas')), want(api.GET('/api/v1/staff/publicity-terms'))])
   const own = areas![0]!
-  if (typeof route.query.motion === 'string') Object.assign(draft, await resultNotice(route.query.motion))
+  terms = given.items
   let mayReview = false
   if (props.id) {
     const notice = await want(api.GET('/api/v1/staff/notices/{id}', { params: { path: { id: props.id } } }))
     if (notice.status !== 'draft') return void (await router.replace('/notices/' + notice.id))
     mayReview = notice.allowed.includes('review')
-    const { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
+    const { kind, subject, about, audience, title, reference, body, from, until, file_ids, picture_id, pinned, urgent, neighbours } = notice
+    const publicity_days = notice.publicity_days ?? proposeDays(terms, subject)
     Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours })
-    opened()
-  } else kept.open()
-  return { own, mayReview, terms: terms.items ?? [] }
+  } else await begin(own.telephone)
+  opened()
+  return { own, mayReview, terms }
 })
 const uploading = ref(false)
 const today = dateOf()
@@ -54,10 +79,12 @@ const end = useQuery(async () => {
 
 const body = computed(() => {
   const { publicity_days, subject, from, until, ...rest } = draft
-  return { ...rest, ...(draft.kind === 'publicity' && { publicity_days, subject }), ...(hasPeriod(draft.kind) && { from, until }) }
+  return { ...rest, ...(draft.kind === 'publicity' && { publicity_days, subject }), ...(hasPeriod(draft.kind) && { from, until: from && until }) }
 })
 const saves = ref(0)
-const { save, changed, opened, stored: isStored } = useDraft(draft, kept, () => !!draft.audience.id && !!draft.title.trim() && !!draft.body.trim(), async () => {
+// A look at a template stores no draft.
+const isWorthSaving = () => !!draft.audience.id && !!draft.title.trim() && !!draft.body.trim() && (!!id.value || !isTemplateText.value)
+const { save, changed, opened, stored: isStored } = useDraft(draft, kept, isWorthSaving, async () => {
   if (!draft.audience.id) throw new Refusal(422, 'invalid', '请先选择发布范围。')
   if (id.value) await want(api.PUT('/api/v1/staff/notices/{id}', { params: { path: { id: id.value } }, body: body.value }))
   else {
@@ -70,37 +97,60 @@ const review = useAction(() => want(api.POST('/api/v1/staff/notices/{id}/review'
 const discard = useAction(async () => {
   changed.value = false // else it would be stored once more while one leaves
   await want(api.DELETE('/api/v1/staff/notices/{id}', { params: { path: { id: id.value! } } }))
+  kept.finish()
   await router.push('/notices')
 })
 const confirming = ref(false)
-const check = useAction(async () => (confirming.value = await isStored()))
+/** What must be chosen or filled in before publishing. */
+const lacking = computed(() => {
+  const { audience, kind, subject, from, until } = draft
+  if (!audience.id) return '请先选择发布范围。'
+  if (kind === 'publicity' && !subject) return '请先选择公示事项。'
+  if (hasPeriod(kind) && !(from && until)) return '请先选择开始时间和结束时间。'
+  if (hasPeriod(kind) && Date.parse(until!) <= Date.parse(from!)) return '结束时间应晚于开始时间。'
+  const blanks = listBlanks(draft.title + draft.body)
+  return blanks.length ? `还有 ${blanks.length} 处没有填写：${blanks.join('')}` : ''
+})
+const check = useAction(async () => {
+  if (lacking.value) throw new Refusal(422, 'invalid', lacking.value)
+  confirming.value = await isStored()
+})
+watch(lacking, () => (check.refused.value = undefined))
 async function publish() {
   await want(api.POST('/api/v1/staff/notices/{id}/publish', { params: { path: { id: id.value! } }, body: {} }))
+  kept.finish()
   await router.push('/notices/' + id.value)
 }
-const refused = computed(() => save.refused.value ?? review.refused.value ?? discard.refused.value)
+const refused = computed(() => check.refused.value ?? save.refused.value ?? review.refused.value ?? discard.refused.value)
 </script>
 
 <template>
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这份公告" @again="stored.refresh">
-    <PageHead :title="draft.title || '写公告公示'">
+    <PageHead :title="draft.title || '写公告公示'" :estate-id="estateId">
       <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
-      <button v-if="id" :disabled="discard.busy.value" @click="discard.run">删除草稿</button>
       <button :disabled="save.busy.value || !draft.title || !draft.body" @click="save.run()">保存草稿</button>
       <button v-if="stored.data.value!.mayReview" :disabled="review.busy.value" @click="review.run">审核通过</button>
-      <button class="go" :disabled="check.busy.value || uploading || !draft.title || !draft.body" @click="check.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
+      <MenuButton words="更多"><button v-if="id" :disabled="discard.busy.value" @click="discard.run">删除草稿</button></MenuButton>
+      <button class="go" :disabled="check.busy.value || kept.conflicts.length > 0 || uploading || !draft.title || !draft.body" @click="check.run">{{ draft.kind === 'publicity' ? '发布公示' : '发布' }}</button>
     </PageHead>
     <ActionNote class="note" :refused="refused" :done="review.done.value" />
     <TextWarnings :title="draft.title" :body="draft.body" />
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="cols">
-      <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :end="end.data.value?.date" :refused="refused">
+      <NoticeForm v-model="draft" :own="stored.data.value!.own" :terms="stored.data.value!.terms" :today="today" :end="end.data.value?.date" :refused="refused" :has-template="offersTemplates && purpose !== 'blank'" @typed="isTemplateText = false">
+        <template v-if="offersTemplates" #template>
+          <TemplatePicker
+            v-model="purpose" :facts="{ ...factsOf(draft), telephone: stored.data.value!.own.telephone }" :estate-id="estateId"
+            :source-id="draft.about?.id" :has-own-text="!isTemplateText && !!(draft.title || draft.body)" @fill="fill"
+          />
+        </template>
         <NoticeFiles v-model="draft.file_ids" :notice-id="id" @uploading="uploading = $event" />
       </NoticeForm>
       <NoticePoster :id="id" :saves="saves" :outdated="changed" />
     </div>
     <PublishDialog v-if="confirming" :title="draft.title" :audience="draft.audience" :run="publish" @close="confirming = false">
       <p class="soft">{{ [draft.reference, body.publicity_days && `公示 ${body.publicity_days} 天`, `附件 ${draft.file_ids?.length ?? 0} 份`].filter(Boolean).join('，') }}</p>
+      <p v-if="body.from && body.until"><b>{{ fullDayAndTime(body.from) }}至{{ fullDayAndTime(body.until) }}</b></p>
       <p>{{ draft.body }}</p>
     </PublishDialog>
   </LoadState>

@@ -1,42 +1,72 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
 import type { Refusal } from '../api/refusal'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import { naturalDays } from '../parts/days'
 import DayStrip from '../parts/DayStrip.vue'
-import { day } from '../words'
-import { hasPeriod, KINDS, type Kind, type NoticeDraft } from './kinds'
+import { fullDay } from '../words'
+import { hasPeriod, KINDS, proposeDays, type Kind, type NoticeDraft } from './kinds'
 import AudienceFields from './AudienceFields.vue'
+import { factsOf, listBlanks, updateText } from './templates'
 
-const props = defineProps<{ own: { code: string; name: string; type: string }; terms: Schema['NoticesTerm'][]; today: string; end?: string; refused?: Refusal }>()
+// hasTemplate: the template has said which kind it is.
+const props = defineProps<{
+  own: { code: string; name: string; type: string }
+  terms: Schema['NoticesTerm'][]
+  today: string
+  end?: string
+  refused?: Refusal
+  hasTemplate: boolean
+}>()
+defineEmits<{ typed: [] }>()
 const draft = defineModel<NoticeDraft>({ required: true })
 
 const term = computed(() => props.terms.find((t) => t.subject === draft.value.subject))
-watch(term, (t) => t && (draft.value.publicity_days = Math.max(t.least_days, draft.value.publicity_days ?? 0)))
-watch(() => draft.value.kind, (kind) => {
-  if (hasPeriod(kind)) draft.value.from ??= draft.value.until ??= new Date().toISOString()
+const kind = computed({ get: () => draft.value.kind as Kind, set: (k) => (draft.value.kind = k) })
+const subject = computed({
+  get: () => draft.value.subject ?? '',
+  set: (chosen) => Object.assign(draft.value, { subject: chosen, publicity_days: proposeDays(props.terms, chosen) }),
 })
 
-const kind = computed({ get: () => draft.value.kind as Kind, set: (k) => (draft.value.kind = k) })
+/** Changes the audience or the period, also where the text names them. */
+function change(fields: Partial<NoticeDraft>) {
+  const before = factsOf(draft.value)
+  const after = factsOf(Object.assign(draft.value, fields))
+  draft.value.title = updateText(draft.value.title, before, after)
+  draft.value.body = updateText(draft.value.body, before, after)
+}
+
+const bodyField = ref<HTMLTextAreaElement>()
+const blanks = computed(() => listBlanks(draft.value.body).filter((blank) => blank.startsWith('【请填写')))
+function selectBlank(blank: string) {
+  const at = draft.value.body.indexOf(blank)
+  bodyField.value!.focus()
+  bodyField.value!.setSelectionRange(at, at + blank.length)
+}
+
 const error = (field: string) => props.refused?.fieldError(field)
 </script>
 
 <template>
   <section class="card">
     <div class="form">
-      <div class="w"><ChoiceBar v-model="kind" :choices="KINDS" label="种类" /></div>
-      <label v-if="kind === 'publicity'">公示事项<select v-model="draft.subject"><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
-      <AudienceFields v-model="draft.audience" :own="own" />
-      <label class="w">标题<input v-model="draft.title" maxlength="100" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
+      <slot name="template" />
+      <div v-if="!hasTemplate" class="w"><p class="soft caption">种类</p><ChoiceBar v-model="kind" :choices="KINDS" label="种类" /></div>
+      <label v-if="kind === 'publicity' && !hasTemplate">公示事项<select v-model="subject"><option value="" disabled>请选择</option><option v-for="t in terms" :key="t.subject" :value="t.subject">{{ t.words }}</option></select></label>
+      <AudienceFields :model-value="draft.audience" :own="own" @update:model-value="change({ audience: $event })" />
+      <div v-if="hasPeriod(kind)" class="w form">
+        <DateTimeField :model-value="draft.from ?? ''" label="开始时间" :error="error('from')" @update:model-value="change({ from: $event })" />
+        <DateTimeField :model-value="draft.until ?? ''" label="结束时间" :error="error('until')" @update:model-value="change({ until: $event })" />
+      </div>
+      <label class="w">标题<input v-model="draft.title" maxlength="100" @input="$emit('typed')" /><span v-if="error('title')" class="late">{{ error('title') }}</span></label>
       <label class="w">文号（选填）<input v-model="draft.reference" maxlength="50" placeholder="例如：×街办发〔2026〕12号" /></label>
-      <label class="w">正文<textarea v-model="draft.body" rows="9" /><span v-if="error('body')" class="late">{{ error('body') }}</span></label>
+      <label class="w">正文<textarea ref="bodyField" v-model="draft.body" rows="12" @input="$emit('typed')" /><span v-if="error('body')" class="late">{{ error('body') }}</span></label>
+      <p v-if="blanks.length" class="w told blanks">
+        还要填写：<button v-for="blank in blanks" :key="blank" type="button" class="link" @click="selectBlank(blank)">{{ blank.slice(5, -1) }}</button>
+      </p>
       <slot />
-      <template v-if="hasPeriod(kind) && draft.from && draft.until">
-        <DateTimeField v-model="draft.from" label="开始时间" :error="error('from')" />
-        <DateTimeField v-model="draft.until" label="结束时间" :error="error('until')" />
-      </template>
     </div>
     <template v-if="kind === 'publicity'">
       <div class="term">
@@ -44,12 +74,14 @@ const error = (field: string) => props.refused?.fieldError(field)
         <DayStrip v-if="end" :days="naturalDays(today, end)" />
       </div>
       <p v-if="error('publicity_days')" class="late">{{ error('publicity_days') }}</p>
-      <p class="hint">{{ term?.words }}至少公示 {{ term?.least_days }} 天，发布当天不算，周末算。<template v-if="end">到 <b>{{ day(end) }} 24:00</b> 期满。</template>期间改动正文，要重新计算。</p>
+      <p class="hint"><template v-if="term">{{ term.words }}至少公示 {{ term.least_days }} 天，</template>发布当天不算，周末算。<template v-if="end">到 <b>{{ fullDay(end) }} 24:00</b> 期满。</template>期间改动正文，要重新计算。</p>
     </template>
   </section>
 </template>
 
 <style scoped>
+.caption { margin-bottom: 4px; }
+.blanks button { margin-right: 12px; }
 .term { display: flex; align-items: end; gap: 16px; margin-top: 12px; }
 .term label { width: 96px; flex: none; }
 .term .daybar { flex: 1; }

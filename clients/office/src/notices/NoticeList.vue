@@ -28,7 +28,7 @@ watch(kind, () => {
 </script>
 
 <template>
-  <PageHead title="公告公示"><RouterLink v-if="tendsMessages" class="button" to="/messages">未送达的消息</RouterLink><RouterLink class="button" to="/meetings">居民会议</RouterLink><RouterLink class="button go" to="/notices/new">写公示</RouterLink></PageHead>
+  <PageHead title="公告公示"><RouterLink v-if="tendsMessages" class="button" to="/messages">未送达的消息</RouterLink><RouterLink class="button" to="/meetings">居民会议</RouterLink><RouterLink class="button go" to="/notices/new">写公告公示</RouterLink></PageHead>
   <section v-if="objections.data.value?.total" class="card">
     <h2>待答复的异议 <small>{{ objections.data.value.total }} 件</small></h2>
     <ul class="queue">
@@ -45,7 +45,10 @@ watch(kind, () => {
     </div>
     <div class="inside">
       <LoadState :data="notices.data.value" :failed="notices.failed.value" @again="notices.refresh">
-        <div v-if="!notices.data.value?.total" class="empty"><p>暂无符合条件的公告。</p></div>
+        <div v-if="!notices.data.value?.total" class="empty">
+          <p>还没有{{ kind ? KINDS[kind] : '公告公示' }}。方案公示、结果公示和停水、停电、施工、会议通知都可以从模板写起。</p>
+          <p><RouterLink class="button" to="/notices/new">写第一份</RouterLink></p>
+        </div>
         <template v-else>
           <table class="t">
             <thead><tr><th>标题</th><th>发布范围</th><th>种类</th><th>状态</th><th>日期</th></tr></thead>

@@ -6,7 +6,8 @@ import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import UnreleasedNote from '../system/UnreleasedNote.vue'
-import { CODES, day } from '../words'
+import { CODES, day, fullDayAndTime } from '../words'
+import { useEstateOf } from './audience'
 import { KINDS } from './kinds'
 import NoticeActions from './NoticeActions.vue'
 import NoticeReach from './NoticeReach.vue'
@@ -21,12 +22,13 @@ const params = { path: { id: props.id } }
 const notice = useQuery(() => want(api.GET('/api/v1/staff/notices/{id}', { params })))
 const objections = useQuery(() => want(api.GET('/api/v1/staff/notices/{id}/objections', { params })))
 const n = computed(() => notice.data.value)
+const estateId = useEstateOf(() => n.value?.audience)
 </script>
 
 <template>
   <LoadState :data="n" :failed="notice.failed.value" thing="这份公告" @again="notice.refresh">
     <template v-if="n">
-      <PageHead :title="n.marked_title">
+      <PageHead :title="n.marked_title" :estate-id="estateId">
         <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / {{ KINDS[n.kind] }} · {{ n.audience.label }}</template>
         <ObjectionEntry v-if="n.kind === 'publicity' && ['published', 'ended'].includes(n.status)" :id="id" @stored="objections.refresh" />
         <NoticeActions :notice="n" @changed="notice.refresh" />
@@ -39,6 +41,7 @@ const n = computed(() => notice.data.value)
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>
           <p v-if="n.reference" class="soft">{{ n.reference }}</p>
+          <p v-if="n.from" class="soft">{{ fullDayAndTime(n.from) }}{{ n.until ? '至' + fullDayAndTime(n.until) : '起' }}</p>
           <NoticeText :html="n.html" />
           <FileLinks :paths="(n.file_ids ?? []).map((file) => `/api/v1/staff/notices/${id}/files/${file}`)" words="附件" />
         </section>

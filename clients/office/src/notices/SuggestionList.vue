@@ -10,15 +10,16 @@ const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 const suggestions = useQuery(() => want(api.GET('/api/v1/staff/notices/{id}/suggestions', { params })))
 const chosen = ref<Schema['SuggestionBody']>()
-const status = ref<'adopted' | 'not_adopted'>('adopted')
+const status = ref<'' | 'adopted' | 'not_adopted'>('')
 const answer = ref('')
 function open(suggestion: Schema['SuggestionBody']) {
   chosen.value = suggestion
+  status.value = ''
   answer.value = ''
 }
 async function store() {
   const path = { ...params.path, suggestion_id: chosen.value!.id }
-  await want(api.POST('/api/v1/staff/notices/{id}/suggestions/{suggestion_id}/answer', { params: { path }, body: { status: status.value, answer: answer.value } }))
+  await want(api.POST('/api/v1/staff/notices/{id}/suggestions/{suggestion_id}/answer', { params: { path }, body: { status: status.value as 'adopted' | 'not_adopted', answer: answer.value } }))
   await suggestions.refresh()
 }
 const typed = { status, answer }
@@ -38,7 +39,7 @@ const typed = { status, answer }
     </table>
     <FormDialog v-if="chosen" title="答复建议" deed="答复" :keep="typed" :keep-for="chosen.id" :run="store" @close="chosen = undefined">
       <p class="w">{{ chosen.text }}</p>
-      <label>是否采纳<select v-model="status"><option value="adopted">采纳</option><option value="not_adopted">不采纳</option></select></label>
+      <label>是否采纳<select v-model="status" required><option value="" disabled>请选择</option><option value="adopted">采纳</option><option value="not_adopted">不采纳</option></select></label>
       <label class="w">答复内容<textarea v-model="answer" rows="2" required maxlength="500" /></label>
     </FormDialog>
   </section>

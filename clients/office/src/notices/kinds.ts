@@ -5,4 +5,9 @@ export type NoticeDraft = Schema['StaffNoticeDraft']
 export type Kind = Schema['NoticeBody']['kind']
 
 export const KINDS = CODES.notice_kind as Record<Kind, string>
+
+/** The days of publicity that the console proposes, unless the street demands more. */
+export const proposeDays = (terms: Schema['NoticesTerm'][], subject?: string): number =>
+  Math.max(subject === 'result' ? 15 : 7, terms.find((term) => term.subject === subject)?.least_days ?? 0)
+
 export const hasPeriod = (kind: string) => ['works', 'outage', 'meeting'].includes(kind)

@@ -11,7 +11,8 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   const { motion, tally } = await loadCounted(id)
   return {
     kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
-    title: motion.title + (motion.annulled ? '撤销通告' : '结果公示'), body: [motion.ended_text, wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
+    title: [...motion.title].slice(0, 96).join('') + (motion.annulled ? '撤销通告' : '结果公示'),
+    body: [motion.ended_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
 }
 
@@ -33,7 +34,7 @@ function wordsOf(m: Schema['StaffMotionBody'], t: Tally): string {
     return [period, `名册：${measure(t.roll)}`, ...questions, digest].join('\n\n')
   }
   return [
-    `表决事项：${m.text}`, period,
+    ...(m.question && !m.text.includes(m.question) ? [`表决问题：${m.question}`] : []), `表决事项：${m.text}`, period,
     [['名册', t.roll], ['参与', t.participating], ['同意', t.agree], ['反对', t.oppose], ['弃权', t.abstain], ['无效', t.invalid]].map(([name, c]) => `${name}：${measure(c as Count)}`).join('\n'),
     `# 结果：${markEnded(t, CODES.verdict[t.outcome!]!)}`, digest,
   ].join('\n\n')

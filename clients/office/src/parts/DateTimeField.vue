@@ -5,9 +5,9 @@ import zhCn from 'element-plus/es/locale/lang/zh-cn'
 import { onMounted, ref, useId } from 'vue'
 import { fromInput, toInput } from '../words'
 
-// An instant, shown and chosen in Chinese time whatever the computer's zone is.
+// An instant, shown and chosen in Chinese time whatever the computer's zone is; empty until one is chosen.
 defineProps<{ label: string; disabled?: boolean; error?: string }>()
-const instant = defineModel<string>({ required: true })
+const instant = defineModel<string>({ required: true }) // '' for none
 const id = useId()
 // A modal dialog covers whatever is not inside it, a calendar too.
 const field = ref<HTMLElement>()
@@ -22,7 +22,7 @@ onMounted(() => (dialog.value = field.value?.closest('dialog')))
       <ElDatePicker
         :id="id" type="datetime" format="YYYY年M月D日 HH:mm" date-format="YYYY年M月D日" time-format="HH:mm" value-format="YYYY-MM-DDTHH:mm"
         :append-to="dialog ?? 'body'" :popper-options="dialog ? { strategy: 'fixed' } : undefined"
-        :clearable="false" :disabled="disabled" :model-value="toInput(instant)" @update:model-value="(v: string) => v && (instant = fromInput(v))"
+        :clearable="false" :disabled="disabled" placeholder="请选择" :model-value="instant && toInput(instant)" @update:model-value="(v: string) => v && (instant = fromInput(v))"
       />
     </ElConfigProvider>
     <p v-if="error" class="late">{{ error }}</p>

@@ -5,6 +5,7 @@ import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
+import { useEstateOf } from '../notices/audience'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -24,6 +25,7 @@ const page = ref(1)
 const showsAll = ref(false)
 const viewed = ref<Door>()
 const survey = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}', { params: { path } })))
+const estateId = useEstateOf(() => survey.data.value?.audience)
 const doors = useQuery(() => want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path, query: { open: !showsAll.value, page: page.value, page_size: SIZE } } })))
 // Every estate has a 1栋1单元101.
 const nameOf = (d: Door) => (['street', 'community'].includes(survey.data.value!.audience.type) ? d.estate : '') + d.label
@@ -32,7 +34,7 @@ const door = computed(() => chosen.value ?? doors.data.value?.items.find((d) => 
 
 const answers = reactive<Answers>({})
 const consents = ref<string[]>([])
-const relation = ref<'owner' | 'tenant' | 'family'>('owner')
+const relation = ref<'' | 'owner' | 'tenant' | 'family'>('')
 watch(answers, () => Object.values(answers).some((a) => a !== undefined) && (chosen.value = door.value)) // they stay with their door
 const kept = useKept('answers ' + props.id, { chosen, answers, consents, relation })
 kept.open()
@@ -42,10 +44,11 @@ const VISITS = { nobody_home: CODES.survey_visit.nobody_home!, refused: CODES.su
 const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
   const given = Object.fromEntries(asked.value.map((q) => [q.code, answers[q.code]]).filter(([, value]) => value !== undefined && value !== ''))
   const sensitive = asked.value.filter((q) => q.sensitive && given[q.code] !== undefined).map((q) => q.code) // ticked on the paper
-  const body = { visit, ...(visit === 'answered' && { answers: given, relation: relation.value, ...(sensitive.length && { sensitive_consents: sensitive }) }) }
+  const body = { visit, ...(visit === 'answered' && { answers: given, relation: relation.value || undefined, ...(sensitive.length && { sensitive_consents: sensitive }) }) }
   await want(api.PUT('/api/v1/staff/surveys/{id}/responses/{property_id}', { params: { path: { ...path, property_id: door.value!.property_id } }, body })).catch(byNumber(survey.data.value!.questions))
   for (const code of Object.keys(answers)) delete answers[code]
   consents.value = []
+  relation.value = ''
   chosen.value = undefined
   kept.saved()
   await doors.refresh()
@@ -54,7 +57,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
 
 <template>
   <LoadState :data="survey.data.value" :failed="survey.failed.value" thing="这份问卷" @again="survey.refresh">
-    <PageHead title="录入纸质问卷">
+    <PageHead title="录入纸质问卷" :estate-id="estateId">
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / <RouterLink :to="'/surveys/' + id">{{ survey.data.value!.title }}</RouterLink></template>
       <button :aria-pressed="showsAll" @click="(showsAll = !showsAll), (page = 1)">{{ showsAll ? '只显示未作答' : '显示已作答' }}</button>
     </PageHead>
@@ -71,7 +74,7 @@ const store = useAction(async (visit: 'answered' | keyof typeof VISITS) => {
       </section>
       <form v-if="door" class="card" @submit.prevent="store.run('answered')">
         <h2>{{ nameOf(door) }}</h2>
-        <label class="who-answered">填写人<select v-model="relation"><option value="owner">产权人</option><option value="family">家里人</option><option value="tenant">租户</option></select></label>
+        <label class="who-answered">填写人<select v-model="relation" required><option value="" disabled>请选择</option><option value="owner">产权人</option><option value="family">家里人</option><option value="tenant">租户</option></select></label>
         <AnswerFields :key="door.property_id" v-model:consents="consents" :model-value="answers" :questions="survey.data.value!.questions" />
         <ActionNote :refused="store.refused.value" :done="store.done.value" />
         <p class="ends"><button v-for="(words, visit) in VISITS" :key="visit" type="button" :disabled="store.busy.value" @click="store.run(visit)">{{ words }}</button><button class="go" :disabled="store.busy.value">保存，下一户</button></p>

@@ -18,7 +18,10 @@ const mayWrite = session.member!.rights.includes('surveys.write')
   <PageHead title="问卷"><RouterLink v-if="mayWrite" class="button go" to="/surveys/new">发起问卷</RouterLink></PageHead>
   <section class="card">
     <LoadState :data="surveys.data.value" :failed="surveys.failed.value" @again="surveys.refresh">
-      <div v-if="!surveys.data.value?.total" class="empty"><p>暂无问卷。</p></div>
+      <div v-if="!surveys.data.value?.total" class="empty">
+        <p>还没有问卷。改造前的意愿调查和完工后的满意度调查，从小区的页面发起。</p>
+        <p v-if="mayWrite"><RouterLink class="button" to="/estates">去选小区</RouterLink></p>
+      </div>
       <template v-else>
         <table class="t">
           <thead><tr><th>标题</th><th>调查范围</th><th>状态</th><th>时间</th></tr></thead>

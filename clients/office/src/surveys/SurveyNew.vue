@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
-import { useRouter } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
@@ -9,39 +9,61 @@ import { Refusal } from '../api/refusal'
 import { daysAhead } from '../motions/draft'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
+import { pageTurn } from '../drafts/versions'
 import ActionNote from '../parts/ActionNote.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { fullDayAndTime, startWords } from '../words'
+import { loadEstateAudience, useEstateOf } from '../notices/audience'
 import AudienceFields from '../notices/AudienceFields.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
 import { blocksOf, byNumber, headingOf } from './blocks'
 import QuestionEditor from './QuestionEditor.vue'
 
 // A questionnaire begins from a ready one or from nothing. Its questions are edited here, or as a table.
+const route = useRoute()
 const router = useRouter()
+const asked = { ...route.query }
+const variant = JSON.stringify(asked)
+watch(() => route.path === '/surveys/new' && JSON.stringify(route.query) !== variant, () => pageTurn.value++)
+const askedTemplate = asked.template === 'willingness' ? 'household_wishes' : asked.template
 const form = reactive({ template: '', title: '', fairly_counts: false, audience: { type: 'estate', id: '' } as Schema['AudienceBody'], opens_at: new Date().toISOString(), closes_at: daysAhead(14, '18:00') })
 const given = useQuery(async () => {
-  const [templates, areas] = await Promise.all([
+  const [templates, areas, audience] = await Promise.all([
     want(api.GET('/api/v1/staff/survey-templates')), want(api.GET('/api/v1/staff/areas')),
+    asked.estate ? loadEstateAudience(String(asked.estate)) : form.audience,
   ])
-  form.template = templates.items[0]?.code ?? ''
-  form.title = templates.items[0]?.title ?? ''
+  const named = templates.items.find((t) => t.code === askedTemplate)
+  form.audience = audience
+  form.template = named?.code ?? ''
+  form.title = proposeTitle(named)
   kept.open()
   return { templates: templates.items, own: areas[0]! }
 })
-function choose() {
-  form.title = template.value?.title ?? ''
-  own.value = edited.get(form.template)
+const estateId = useEstateOf(() => form.audience)
+
+const proposeTitle = (of?: { title: string }) => (of ? (form.audience.label ?? '') + of.title : '')
+/** Changes the questionnaire or the audience, and with them a title that the clerk has not written. */
+function change(fields: Partial<typeof form>) {
+  const isProposed = !form.title || form.title === proposeTitle(template.value)
+  Object.assign(form, fields)
+  if (isProposed) form.title = proposeTitle(template.value)
 }
+const chosen = computed({
+  get: () => form.template,
+  set: (code) => {
+    change({ template: code })
+    own.value = edited.get(code)
+  },
+})
 const template = computed(() => given.data.value?.templates.find((t) => t.code === form.template))
 
 // Other questions: the table is downloaded, changed in Excel and chosen again.
 const own = ref<Schema['Question'][]>()
 const edited = new Map<string, typeof own.value>() // a look at another questionnaire loses nothing
 watch(own, (list) => edited.set(form.template, list))
-const kept = useKept('surveys', { form, questions: own }, { draftId: () => '' })
+const kept = useKept('surveys', { form, questions: own }, { draftId: () => '', variant })
 const questions = computed(() => own.value ?? template.value?.questions ?? [])
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/survey-templates/questionnaire.xlsx', { params: { query: { code: form.template } }, parseAs: 'blob' }), form.title + '题目.xlsx'))
 const read = useAction(async (event: Event) => {
@@ -62,12 +84,18 @@ const confirming = ref(false)
 const check = useAction(async () => {
   if (!form.audience.id) throw new Refusal(422, 'invalid', '请先选择调查范围。')
   if (!form.title.trim()) throw new Refusal(422, 'invalid', '请填写标题。')
+  if (!questions.value.length) throw new Refusal(422, 'invalid', '请先选择问卷内容，或者添加题目。')
   confirming.value = true
 })
+let draftId = '' // of a draft whose publication was refused: the next try publishes that one
 async function publish() {
   const { intro, unit } = template.value ?? { intro: '', unit: 'household' }
   const body = { title: form.title, intro, questions: questions.value, unit, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
-  const survey = await want(api.POST('/api/v1/staff/surveys', { body: body as never })).catch(byNumber(questions.value))
+  const saving = draftId
+    ? api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draftId } }, body: body as never })
+    : api.POST('/api/v1/staff/surveys', { body: body as never })
+  const survey = await want(saving).catch(byNumber(questions.value))
+  draftId = survey.id
   await want(api.POST('/api/v1/staff/surveys/{id}/publish', { params: { path: { id: survey.id } } }))
   kept.finish()
   await router.push('/surveys/' + survey.id)
@@ -76,18 +104,18 @@ async function publish() {
 
 <template>
   <LoadState :data="given.data.value" :failed="given.failed.value" @again="given.refresh">
-    <PageHead title="发起问卷">
+    <PageHead title="发起问卷" :estate-id="estateId">
       <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / 新建</template>
-      <button class="go" :disabled="!questions.length" @click="check.run">发布</button>
+      <button class="go" @click="check.run">发布</button>
     </PageHead>
     <ActionNote :refused="check.refused.value" />
     <KeptNote :kept="kept" />
     <div :key="kept.turn" class="cols">
       <section class="card">
         <div class="form">
-          <label class="w">问卷内容<select v-model="form.template" @change="choose"><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option><option value="">自己出题</option></select></label>
+          <label class="w">问卷内容<select v-model="chosen"><option value="">自己出题</option><option v-for="t in given.data.value!.templates" :key="t.code" :value="t.code">{{ t.title }}</option></select></label>
           <label class="w">标题<input v-model="form.title" maxlength="100" /></label>
-          <div class="w form"><AudienceFields v-model="form.audience" :own="given.data.value!.own" label="调查范围" /></div>
+          <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
           <DateTimeField v-model="form.opens_at" label="开始" />
           <DateTimeField v-model="form.closes_at" label="截止" />
           <div v-if="questions.some((q) => q.type === 'satisfaction')" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> “基本满意”计入满意率</label></div>

@@ -3,13 +3,14 @@ import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
-import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import { daysAhead } from '../motions/draft'
+import { useEstateOf } from '../notices/audience'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
 import { count, day, fullDayAndTime } from '../words'
@@ -34,6 +35,7 @@ const page = useQuery(async () => {
   return { survey, results }
 })
 const survey = computed(() => page.data.value?.survey)
+const estateId = useEstateOf(() => survey.value?.audience)
 const results = computed(() => page.data.value?.results)
 const rated = computed(() => results.value?.questions.filter((q) => q.type === 'satisfaction' && !q.matrix) ?? [])
 const grades = computed(() => GRADES.filter((g) => rated.value.some((q) => g.code in q.counts)))
@@ -45,8 +47,6 @@ const others = computed(() =>
 )
 const rule = computed(() => `满意率只算“满意”和“非常满意”，“基本满意”${survey.value?.fairly_counts ? '也算' : '不算'}，“不清楚”不进分母。得分按 100、80、60、40、20 分平均${survey.value?.questions.some((q) => q.grades === 4) ? '，四级题各级的分值不变' : ''}。`)
 
-const table = useAction(() => saveFile(api.GET('/api/v1/staff/surveys/{id}/results.xlsx', { params, parseAs: 'blob' }), survey.value!.title + '.xlsx'))
-const report = useAction(() => saveFile(api.GET('/api/v1/staff/surveys/{id}/report.pdf', { params, parseAs: 'blob' }), survey.value!.title + '报告.pdf'))
 const show = useAction(async () => {
   await want(api.POST('/api/v1/staff/surveys/{id}/results-page', { params, body: { open: !survey.value!.results_open } }))
   await page.refresh()
@@ -77,30 +77,32 @@ async function end() {
   await want(api.POST('/api/v1/staff/surveys/{id}/close', { params }))
   await page.refresh()
 }
-const refused = computed(() => table.refused.value ?? report.refused.value ?? show.refused.value)
 </script>
 
 <template>
   <LoadState :data="page.data.value" :failed="page.failed.value" thing="这份问卷" @again="page.refresh">
     <template v-if="survey && results">
-      <PageHead :title="survey.title">
+      <PageHead :title="survey.title" :estate-id="estateId">
         <template #crumb><RouterLink to="/surveys">问卷</RouterLink> / {{ day(survey.closes_at) }}截止</template>
-        <button :disabled="table.busy.value" @click="table.run">下载表格</button>
-        <button :disabled="report.busy.value" @click="report.run">打印报告</button>
         <button v-if="survey.status === 'closed' || survey.results_open" :disabled="show.busy.value" @click="show.run">{{ survey.results_open ? '停止公开' : '公开结果' }}</button>
-        <button v-if="['open', 'scheduled'].includes(survey.status) && !survey.motion_id" @click="extending = true">延长</button>
-        <template v-if="survey.status === 'open'">
-          <button @click="ending = true">提前结束</button>
-          <button @click="reminding = true">提醒未填写住户</button>
-          <RouterLink class="button go" :to="`/surveys/${id}/doors`">录入纸质问卷</RouterLink>
-        </template>
-        <template v-if="survey.status === 'draft'">
-          <DeedButton words="删除草稿" title="删除这份草稿？" :run="discard">{{ survey.title }}</DeedButton>
-          <button class="go" @click="confirming = true">发布</button>
-        </template>
+        <button v-if="survey.status === 'open'" @click="reminding = true">提醒未填写住户</button>
+        <MenuButton words="打印">
+          <DownloadButton v-if="survey.status !== 'closed' && !survey.motion_id" :name="survey.title + '空白问卷.pdf'" :load="() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { params, parseAs: 'blob' })">打印空白问卷</DownloadButton>
+          <DownloadButton :name="survey.title + '报告.pdf'" :load="() => api.GET('/api/v1/staff/surveys/{id}/report.pdf', { params, parseAs: 'blob' })">打印报告</DownloadButton>
+        </MenuButton>
+        <MenuButton words="更多">
+          <button v-if="['open', 'scheduled'].includes(survey.status) && !survey.motion_id" @click="extending = true">延长</button>
+          <button v-if="survey.status === 'open'" @click="ending = true">提前结束</button>
+          <DownloadButton :name="survey.title + '.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/results.xlsx', { params, parseAs: 'blob' })">下载表格</DownloadButton>
+          <DownloadButton v-if="mayExport" :name="survey.title + '题目.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.xlsx', { params, parseAs: 'blob' })">下载题目表格</DownloadButton>
+          <DownloadButton v-if="mayExport && results.responses" :name="survey.title + '编码数据.csv'" :load="() => api.GET('/api/v1/staff/surveys/{id}/answers.csv', { params, parseAs: 'blob' })">下载编码数据</DownloadButton>
+          <DeedButton v-if="survey.status === 'draft'" words="删除草稿" title="删除这份草稿？" :run="discard">{{ survey.title }}</DeedButton>
+        </MenuButton>
+        <RouterLink v-if="survey.status === 'open'" class="button go" :to="`/surveys/${id}/doors`">录入纸质问卷</RouterLink>
+        <button v-if="survey.status === 'draft'" class="go" @click="confirming = true">发布</button>
         <button v-if="survey.status === 'closed'" class="go" @click="confirming = true">再发起一轮</button>
       </PageHead>
-      <ActionNote class="note" :refused="refused" />
+      <ActionNote class="note" :refused="show.refused.value" />
       <PublishDialog v-if="confirming" :title="survey.title" :audience="survey.audience" :run="survey.status === 'draft' ? publish : again" @close="confirming = false">
         <p v-if="survey.status === 'closed'">发布后马上开始，{{ fullDayAndTime(nextClose) }} 截止，以后可以延长。</p>
         <ol><li v-for="block in blocksOf(survey.questions)" :key="block[0].code">{{ headingOf(block) }}</li></ol>
@@ -134,13 +136,6 @@ const refused = computed(() => table.refused.value ?? report.refused.value ?? sh
             <h2>作答户数</h2>
             <p class="rate"><b>{{ results.response_rate.toFixed(2) }}%</b> {{ count(results.responses) }} / {{ count(results.base) }} 户</p>
             <BarLine :whole="results.base" :parts="[{ value: results.responses }]" />
-            <p v-if="survey.status !== 'closed' && !survey.motion_id" class="ends">
-              <DownloadButton :name="survey.title + '空白问卷.pdf'" :load="() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.pdf', { params, parseAs: 'blob' })">打印空白问卷</DownloadButton>
-            </p>
-            <p v-if="mayExport" class="ends">
-              <DownloadButton :name="survey.title + '题目.xlsx'" :load="() => api.GET('/api/v1/staff/surveys/{id}/questionnaire.xlsx', { params, parseAs: 'blob' })">下载题目表格</DownloadButton>
-              <DownloadButton v-if="results.responses" :name="survey.title + '编码数据.csv'" :load="() => api.GET('/api/v1/staff/surveys/{id}/answers.csv', { params, parseAs: 'blob' })">下载编码数据</DownloadButton>
-            </p>
           </section>
           <SurveyWishes v-if="survey.questions.some((q) => q.wish)" :id="id" />
           <section v-if="overall >= 0 && results.slices?.length" class="card">

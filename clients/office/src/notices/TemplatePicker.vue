@@ -1,0 +1,107 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useAction } from '../api/action'
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import ActionNote from '../parts/ActionNote.vue'
+import ChoiceBar from '../parts/ChoiceBar.vue'
+import DeedDialog from '../parts/DeedDialog.vue'
+import { fullDay } from '../words'
+import type { NoticeDraft } from './kinds'
+import { resultNotice } from './resultNotice'
+import { schemeNotice } from './schemeNotice'
+import { fillTemplate, PURPOSES, type Facts, type Purpose } from './templates'
+
+// What a new notice is for. The publicity of a scheme or a result can be filled in from its record.
+const props = defineProps<{ facts: Facts; estateId?: string; sourceId?: string; hasOwnText: boolean }>()
+const emit = defineEmits<{ fill: [fields: Partial<NoticeDraft>] }>()
+const purpose = defineModel<Purpose>({ required: true })
+
+const sources = useQuery(async () => {
+  const { estateId } = props
+  if (purpose.value === 'scheme') {
+    const query = { estate_id: estateId || undefined, page_size: 200 }
+    const { items } = await want(api.GET('/api/v1/staff/schemes', { params: { query } }))
+    return items
+      .filter((scheme) => scheme.status !== 'withdrawn' && scheme.published_at)
+      .map((scheme) => ({ id: scheme.id, words: `${scheme.title}（第 ${scheme.version} 版）` }))
+  }
+  if (purpose.value !== 'result') return []
+  const query = { status: 'closed' as const, page_size: 200 }
+  const { items } = await want(api.GET('/api/v1/staff/motions', { params: { query } }))
+  return items
+    .filter((motion) => !motion.assembly_id && (!estateId || motion.estate_id === estateId))
+    .map((motion) => ({ id: motion.id, words: `${motion.title}（${fullDay(motion.sealed_at ?? motion.closes_at)}）` }))
+})
+const sourceName = computed(() => ({ scheme: '方案', result: '表决' })[purpose.value as string])
+
+const replacement = ref<() => Promise<unknown>>() // waits for the clerk's consent
+function replaceText(replace: () => Promise<unknown>): void {
+  if (props.hasOwnText) replacement.value = replace
+  else void replace()
+}
+
+function choosePurpose(chosen: Purpose): void {
+  if (chosen === purpose.value) return
+  replaceText(async () => {
+    purpose.value = chosen
+    emit('fill', fillTemplate(chosen, props.facts))
+  })
+}
+
+const load = useAction(async (id: string) => {
+  const asked = purpose.value
+  const fields = await (asked === 'scheme' ? schemeNotice(id) : resultNotice(id))
+  if (asked === purpose.value) emit('fill', fields)
+})
+watch(sources.data, (found) => {
+  const isOnly = !!props.estateId && found?.length === 1
+  if (isOnly && !props.sourceId && !props.hasOwnText) void load.run(found[0]!.id)
+})
+function chooseSource(event: Event): void {
+  const select = event.target as HTMLSelectElement
+  const id = select.value
+  select.value = props.sourceId ?? '' // until the text is filled in from it
+  replaceText(() => load.run(id))
+}
+</script>
+
+<template>
+  <div class="w">
+    <p class="soft caption">从模板开始</p>
+    <ChoiceBar :model-value="purpose" :choices="PURPOSES" label="模板" @update:model-value="choosePurpose" />
+    <label v-if="sourceName && !sources.loading.value && sources.data.value?.length" class="source">
+      从已有的{{ sourceName }}填入
+      <select :value="sourceId ?? ''" :disabled="load.busy.value" @change="chooseSource">
+        <option value="" disabled>请选择</option>
+        <option v-for="source in sources.data.value" :key="source.id" :value="source.id">{{ source.words }}</option>
+      </select>
+    </label>
+    <p v-if="purpose === 'meeting'" class="hint">
+      需要扫码签到和会议纪要的，请到<RouterLink to="/meetings">居民会议</RouterLink>通知开会。
+    </p>
+    <ActionNote :refused="load.refused.value ?? sources.failed.value" />
+    <DeedDialog
+      v-if="replacement"
+      title="替换已写的内容？"
+      deed="替换"
+      stay="不替换"
+      :run="replacement"
+      @close="replacement = undefined"
+    >
+      <p>现在的标题和正文将被替换，不能恢复。</p>
+    </DeedDialog>
+  </div>
+</template>
+
+<style scoped>
+.caption {
+  margin-bottom: 4px;
+}
+.source {
+  margin-top: 12px;
+}
+.hint a {
+  text-decoration: underline;
+}
+</style>
