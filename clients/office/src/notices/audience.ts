@@ -6,8 +6,8 @@ export type Audience = Schema['AudienceBody']
 
 /** The whole of an estate as an audience, with its name. */
 export async function loadEstateAudience(id: string): Promise<Audience> {
-  const { name } = await want(api.GET('/api/v1/staff/estates/{id}', { params: { path: { id } } }))
-  return { type: 'estate', id, label: name }
+  const { label } = await want(api.GET('/api/v1/staff/audience', { params: { query: { type: 'estate', id } } }))
+  return { type: 'estate', id, label }
 }
 
 /** The id of the estate that an audience is or lies in; a street or community has none. */

@@ -123,7 +123,9 @@ export function fillTemplate(purpose: Purpose, facts: Facts): Wording & Pick<Not
 }
 
 const listLines = (facts: Facts): string[] =>
-  Object.values(listTemplates(facts)).flatMap((template) => [template.title, ...template.paragraphs].join('\n').split('\n'))
+  Object.values(listTemplates(facts)).flatMap((template) =>
+    [template.title, ...template.paragraphs].join('\n').split('\n'),
+  )
 
 /** Puts another period into a text wherever the old one stands, and another place into a template's unedited lines. */
 export function updateText(text: string, before: Facts, after: Facts): string {

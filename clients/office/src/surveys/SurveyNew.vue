@@ -32,10 +32,10 @@ const form = reactive({ template: '', title: '', fairly_counts: false, audience:
 const given = useQuery(async () => {
   const [templates, areas, audience] = await Promise.all([
     want(api.GET('/api/v1/staff/survey-templates')), want(api.GET('/api/v1/staff/areas')),
-    asked.estate ? loadEstateAudience(String(asked.estate)) : form.audience,
+    asked.estate ? loadEstateAudience(String(asked.estate)) : undefined,
   ])
   const named = templates.items.find((t) => t.code === askedTemplate)
-  form.audience = audience
+  if (audience) form.audience = audience
   form.template = named?.code ?? ''
   form.title = proposeTitle(named)
   kept.open()
