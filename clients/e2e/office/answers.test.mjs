@@ -5,7 +5,9 @@ import { createHmac } from 'node:crypto'
 import { before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { ask, freeVoter, login, makePerson, openMotion, ownerBound, rollUnderCheck } from '../phone/world.mjs'
+import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
+import { fillTimes } from './tasks.mjs'
 import { call, logIn } from './staff.mjs'
 
 const at = deskOf('street', 'community')
@@ -27,6 +29,7 @@ test('an objection and a suggestion to a notice are answered', async () => {
   await objection.getByRole('button', { name: '保存' }).click()
   await page.getByText('请设计单位再算一次').waitFor()
   await click('答复：多种几棵树')
+  await dialog.getByLabel('是否采纳').selectOption('adopted')
   await dialog.getByLabel('答复内容').fill('写进方案了')
   await dialog.getByRole('button', { name: '答复' }).click()
   await page.getByText('写进方案了').waitFor()
@@ -97,9 +100,11 @@ test('a meeting is called with the notice that calls it; a questionnaire is sent
   await click('通知开会')
   await dialog.getByLabel('小区').selectOption({ label: '石岭小区' })
   await dialog.getByLabel('地点').fill('门卫室')
+  await fillTimes(dialog, `${thisYear + 1}年3月2日`, { 开始: '19:00', 结束: '21:00' })
   await dialog.getByRole('button', { name: '下一步，看通知' }).click()
   await page.getByRole('heading', { name: '石岭小区动员会', level: 1 }).waitFor()
   await at('street', '/surveys/new')
+  await page.getByLabel('问卷内容').selectOption('household_wishes')
   await page.getByLabel('标题').fill('测试问卷')
   await page.getByLabel('调查范围').selectOption('520523001')
   await click('发布')

@@ -202,7 +202,7 @@ const PAGES = [
   ['street', '/motions/:vote/receipts', '', { 地点: WORDS, 经手人: '刘一、陈二' }, '登记'],
   ['street', '/motions/:vote/conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
   ['street', '/notices/new', '', { 发布范围: '520523001', 标题: '测试公告', 正文: WORDS }, '保存草稿'],
-  ['street', '/surveys/new', '', { 调查范围: '520523001', 标题: '测试问卷' }, '确认发布'],
+  ['street', '/surveys/new', '', { 问卷内容: 'household_wishes', 调查范围: '520523001', 标题: '测试问卷' }, '确认发布'],
   ['street', '/surveys/:survey/doors', '', {}, '保存，下一户'],
   ['street', '/schemes/:scheme/draft', '', { 标题: '测试方案' }, '保存'],
   ['street', '/lifts/plans/:lift', '', { 方案名称: '测试方案', 修改原因: WORDS }, '保存'],

@@ -2,15 +2,17 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
+import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
-import { fill, inspect } from './tasks.mjs'
+import { choosePublicity, fill, fillTimes, inspect } from './tasks.mjs'
 
 const at = deskOf('street', 'admin')
 const SHEET = new URL('testdata/roster.xlsx', import.meta.url).pathname
 
 test('a notice needs an audience, and the whole street is seen before it is sent', async () => {
   const { page, dialog, click, send } = await at('street', '/notices/new')
+  await choosePublicity(page, '其他')
   await fill(page, { 标题: '车棚改建公示', 文号: '鼓街办发〔2026〕12号', 正文: '车棚改建，明细见附件。' })
   await click('发布公示')
   await page.getByText('请先选择发布范围').waitFor()
@@ -34,7 +36,7 @@ test('a survey and an account begin without an area', async () => {
   const { page, dialog, click } = await at('street', '/surveys/new')
   await click('发布')
   await page.getByText('请先选择调查范围').waitFor()
-  await fill(page, { 调查范围: '石岭小区', 楼栋或单元: '1栋，' })
+  await fill(page, { 问卷内容: '入户意愿', 调查范围: '石岭小区', 楼栋或单元: '1栋，' })
   await click('发布')
   await dialog.getByText(/石岭小区1栋，共 \d+ 套/).waitFor()
   await inspect(page, 'survey-confirm')
@@ -66,6 +68,7 @@ test('a meeting’s place is corrected, and its published notice follows', async
   const { page, dialog, click, send } = await at('street', '/meetings')
   await click('通知开会')
   await fill(dialog, { 小区: '石岭小区', 名称: '车棚议事会', 地点: '门卫室' })
+  await fillTimes(dialog, `${thisYear + 1}年3月2日`, { 开始: '19:00', 结束: '21:00' })
   await send('下一步，看通知')
   await click('发布')
   await send('确认发布')

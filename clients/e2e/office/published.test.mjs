@@ -5,6 +5,7 @@ import { before, test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
+import { choosePublicity } from './tasks.mjs'
 import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
@@ -70,6 +71,7 @@ test('on 26 December the end of a survey keeps its year', async (t) => {
 test('a notice is previewed, published and printed as it was typed', async () => {
   const body = `每户补贴3*2*100元，涉及1~3栋、5~8栋\n3. 屋面\n4. 管网 <b>\n联系人𠮷某\n${'W'.repeat(300)}`
   const { page, click } = await at('street', '/notices/new')
+  await choosePublicity(page, '其他')
   await page.getByLabel('标题').fill('补贴公示')
   await page.getByLabel('发布范围').selectOption('520523001')
   await page.getByLabel('正文').fill(body)
@@ -90,6 +92,7 @@ test('a notice is previewed, published and printed as it was typed', async () =>
 
 test('a street’s notice is recorded as told in one staircase, not in its namesakes in other estates', async () => {
   const { page, click } = await at('street', '/notices/new')
+  await choosePublicity(page, '其他')
   await page.getByLabel('标题').fill('楼道清理公示')
   await page.getByLabel('发布范围').selectOption('520523001')
   await page.getByLabel('正文').fill('请搬走楼道里的杂物。')
@@ -108,6 +111,7 @@ test('a street’s notice is recorded as told in one staircase, not in its names
 
 test('the papers of a street’s survey are entered under the names of their estates', async () => {
   const { page, click } = await at('street', '/surveys/new')
+  await page.getByLabel('问卷内容').selectOption('household_wishes')
   await page.getByLabel('标题').fill('全街道问卷')
   await page.getByLabel('调查范围').selectOption('520523001')
   await click('发布')

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
+import { openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate } from './tasks.mjs'
 
@@ -53,6 +54,7 @@ test('a clerk builds it, tries it out and prints it', async () => {
   await page.waitForURL(/surveys\/(?!new)/)
   id = page.url().split('/').pop()
 
+  await openMenu(page, '打印')
   const paper = squeeze(await download(page, '打印空白问卷'))
   for (const words of [
     '2.哪里做得不好（第1题答“不满意”或“非常不满意”的填写，否则跳到第3题',
@@ -100,6 +102,7 @@ test('a resident answers a matrix row by row, and 其他 on its question’s scr
 
 test('papers are entered under their printed numbers', async () => {
   const { page, click } = await at('street', `/surveys/${id}/doors`)
+  await fill(page, { 填写人: '产权人' })
   await click('保存，下一户')
   await page.getByText('第 1 题：这道题必须回答').waitFor()
   const papers = [
@@ -110,6 +113,7 @@ test('papers are entered under their printed numbers', async () => {
   ]
   for (const [i, ticks] of papers.entries()) {
     const name = await page.locator('form h2').textContent()
+    await fill(page, { 填写人: '产权人' })
     for (const tick of ticks) {
       await page.getByLabel(tick, { exact: true }).check()
       if (tick === '其他') await page.getByLabel('请写明').fill('车棚没修')
@@ -139,8 +143,11 @@ test('the console, the report, the export and the phone show the same figures', 
   ])
     assert.ok(rows.includes(row), row + ' in ' + rows)
   await inspect(page, 'question-results')
+  await openMenu(page, '打印')
   assert.match(squeeze(await download(page, '打印报告')), /绿化311满意率33.33%，满意度得分60.00/)
+  await openMenu(page, '更多')
   assert.match(await download(page, '下载表格'), /各项是否满意（绿化）/)
+  await openMenu(page, '更多')
   assert.match(await download(page, '下载编码数据'), /dissatisfied,o2\|o3,车棚没修,dissatisfied,unknown,1,60/)
 
   await click('公开结果')

@@ -122,10 +122,6 @@ for (const role of Object.keys(behind)) {
         if (over > 0) faults.push(`${address}: ${over} px wider than the window, ${size}`)
         if (size === 'zoomed') await savePicture(page, `${name}-zoomed`)
       }
-      if (address.startsWith('/notices/new?')) { // it comes filled in and saves itself, which changes its buttons
-        await page.getByText('已保存').waitFor()
-        await seen.settled()
-      }
       for (const fault of await walkByKeyboard(page)) faults.push(`${address}: ${fault}`)
     }
     assert.deepEqual([...faults, ...seen.errors, ...seen.outside], [])

@@ -5,9 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { dayAhead, thisYear } from '../dates.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { openMainMenu, openMenu } from './menus.mjs'
+import { choose, openMainMenu, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
+import { choosePublicity, download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
 const at = deskOf('street', 'county')
 let token, estate, scope
@@ -41,6 +41,7 @@ test('a notice with an attachment reaches one stairwell and not the next', async
 
 test('a publicity goes to one building, and an objection on paper is entered', async () => {
   const { page, dialog, click, send } = await at('street', '/notices/new')
+  await choosePublicity(page, '改造方案')
   await fill(page, { 发布范围: estate.name, 楼栋或单元: '1栋，', 标题: '屋面方案', 正文: '屋面重做防水。' })
   await click('发布公示')
   await click('确认发布')
@@ -145,6 +146,7 @@ test('a survey shows its texts, and its scales in their own order', async () => 
   await page.keyboard.press('Enter')
   await page.getByText('共 1 条').waitFor()
   await page.getByText('<b>坡道</b>太陡').waitFor()
+  await openMenu(page, '更多')
   assert.match(await download(page, '下载编码数据'), /easy/)
 
   await at('street', `/surveys/${id}/doors`)
@@ -164,10 +166,10 @@ test('a survey ranks the wishes of each building, and a draft is deleted', async
     const answers = { want: ['c', 'a', 'd', 'b'].slice(0, 1 + (i % 4)) }
     await call(token, 'PUT', `/surveys/${id}/responses/${home.id}`, { visit: 'answered', relation: 'owner', answers })
   }
-  const { page, click, send } = await at('street', '/surveys/' + id)
+  const { page, send } = await at('street', '/surveys/' + id)
   await page.getByRole('row', { name: /1栋 路灯、屋面防水、车棚$/ }).waitFor()
   await at('street', '/surveys/' + spare.id)
-  await click('删除草稿')
+  await choose(page, '更多', '删除草稿')
   await send('删除草稿')
   await assert.rejects(get('/surveys/' + spare.id), /404/)
 })

@@ -101,6 +101,20 @@ export async function fill(form, values) {
   }
 }
 
+/** Makes the open notice a publicity of that subject. */
+export async function choosePublicity(page, subject) {
+  await page.getByRole('radio', { name: '公示', exact: true }).click()
+  await fill(page, { 公示事项: subject })
+}
+
+/** Types times of a day, such as 2027年3月2日, into the fields of those labels. */
+export async function fillTimes(form, day, times) {
+  for (const [label, time] of Object.entries(times)) {
+    await form.getByLabel(label, { exact: true }).fill(`${day} ${time}`)
+    await form.getByLabel(label, { exact: true }).press('Tab')
+  }
+}
+
 /** Checks a screen in the middle of a task: it must pass axe and fit the window. */
 export async function inspect(page, name) {
   await savePicture(page, `task-${name}`, { fullPage: !(await page.getByRole('dialog').count()) })
