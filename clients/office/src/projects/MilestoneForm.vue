@@ -6,7 +6,7 @@ import { CODES } from '../words'
 
 // The planned and actual days from setting up to completion. Acceptance and handover have a form of their own.
 type Milestone = { planned?: string; actual?: string }
-const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
+const props = defineProps<{ project: Schema['StaffProjectBody']; asked?: string }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const NAMES = ['set_up', 'approved', 'tendered', 'started', 'finished']
 const stored = props.project.dates as Record<string, Milestone>
@@ -26,7 +26,7 @@ async function store() {
   <FormDialog title="节点日期" deed="保存" :keep="{ rows }" :run="store" @close="$emit('close')">
     <template v-for="row in rows" :key="row.name">
       <label>计划{{ CODES.milestone[row.name] }}<input v-model="row.planned" type="date" /></label>
-      <label>实际{{ CODES.milestone[row.name] }}<input v-model="row.actual" type="date" /></label>
+      <label>实际{{ CODES.milestone[row.name] }}<input v-model="row.actual" type="date" :required="asked === row.name" /></label>
     </template>
   </FormDialog>
 </template>

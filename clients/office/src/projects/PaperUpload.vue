@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import FileField from '../parts/FileField.vue'
@@ -7,23 +7,28 @@ import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf } from '../words'
 
 type Kind = Schema['Post-staff-projects-id-papersRequest']['kind']
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ project: Schema['StaffProjectBody']; asked?: string }>() // asked: the kind of paper
 const emit = defineEmits<{ close: []; stored: [] }>()
 const KINDS = CODES.project_paper as Record<Kind, string>
-const form = reactive({ kind: 'budget_review' as Kind, title: '', on: dateOf() })
+const form = reactive({ kind: (props.asked ?? '') as Kind, title: '', on: dateOf() })
+const tenderedOn = ref('')
+const asksTenderDay = computed(() => form.kind === 'tender' && !(props.project.dates as Record<string, { actual?: string }>).tendered?.actual)
 const files = ref<File[]>([])
 
 async function store() {
+  const params = { path: { id: props.project.id } }
+  if (asksTenderDay.value) await want(api.PUT('/api/v1/staff/projects/{id}/dates', { params, body: { dates: { tendered: { actual: tenderedOn.value } } } }))
   const body = { ...form, title: form.title || KINDS[form.kind], file_ids: await uploadFiles(files.value) }
-  await want(api.POST('/api/v1/staff/projects/{id}/papers', { params: { path: { id: props.id } }, body }))
+  await want(api.POST('/api/v1/staff/projects/{id}/papers', { params, body }))
   emit('stored')
 }
 </script>
 
 <template>
-  <FormDialog title="上传材料" deed="上传" :keep="form" :run="store" @close="$emit('close')">
-    <label>材料类型<select v-model="form.kind"><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
+  <FormDialog title="上传材料" deed="上传" :keep="form" :keep-for="asked" :run="store" @close="$emit('close')">
+    <label>材料类型<select v-model="form.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
     <label>日期<input v-model="form.on" type="date" required /></label>
+    <label v-if="asksTenderDay">招标日期<input v-model="tenderedOn" type="date" required /></label>
     <label class="w">名称<input v-model="form.title" maxlength="100" :placeholder="KINDS[form.kind]" /></label>
     <FileField v-model="files" class="w" label="文件（照片或者 PDF）" required />
   </FormDialog>

@@ -11,11 +11,14 @@ import CollectionsCard from '../collections/CollectionsCard.vue'
 import EndingList from '../endings/EndingList.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
+import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
+import { onAskedForm } from '../way/errand'
 import { area, count, fullDay } from '../words'
 import AcceptanceForm from './AcceptanceForm.vue'
-import type { Form } from './needs'
+import { FORMS, type Form } from './needs'
 import PaperList from './PaperList.vue'
 import PaperUpload from './PaperUpload.vue'
 import ProgressReport from './ProgressReport.vue'
@@ -25,6 +28,7 @@ import ProjectStop from './ProjectStop.vue'
 import ProjectTerms from './ProjectTerms.vue'
 import StepGates from './StepGates.vue'
 import WorkDays from './WorkDays.vue'
+import WorksDone from './WorksDone.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import MilestoneForm from './MilestoneForm.vue'
 
@@ -34,7 +38,17 @@ const project = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}', { par
 const p = computed(() => project.data.value)
 const steps = computed(() => p.value?.steps?.filter((s) => !p.value?.stopped_on || s.status === 'done') ?? [])
 const open = computed(() => steps.value.find((s) => s.status === 'open'))
-const asked = ref<'' | 'pass' | 'milestones' | Form>('')
+const asked = ref<'' | 'pass' | Form>('')
+const gap = ref<string>() // that the form was opened for
+function askFor(code: string) {
+  gap.value = code
+  asked.value = FORMS[code]!
+}
+function close() {
+  gap.value = undefined
+  asked.value = ''
+}
+onAskedForm(Object.keys(FORMS), askFor)
 const papers = ref<InstanceType<typeof PaperList>>()
 type Deed = NonNullable<NonNullable<typeof p.value>['allowed']>[number]
 const may = (deed: Deed) => !!p.value?.allowed?.includes(deed)
@@ -53,28 +67,39 @@ async function withdraw(reason: string) {
   await want(api.POST('/api/v1/staff/projects/{id}/withdraw', { params, body: { reason } }))
   await router.push('/projects')
 }
+async function fillLedger() {
+  await want(api.POST('/api/v1/staff/projects/{id}/fill-ledger', { params }))
+  await project.refresh()
+}
 const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 </script>
 
 <template>
   <LoadState :data="p" :failed="project.failed.value" thing="这个项目" @again="project.refresh">
     <template v-if="p">
-      <PageHead :title="p.name" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${area(p.area_m2)} ㎡`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
+      <PageHead :title="p.name" :estate-id="p.estate_id" :lead="[`${p.batch_year} 年`, `${p.buildings} 栋 ${count(p.households)} 户 ${area(p.area_m2)} ㎡`, p.party_name && p.party_name + '代建', p.contractor && p.contractor + '施工'].filter(Boolean).join(' · ')">
         <template #crumb><RouterLink to="/projects">改造项目</RouterLink> / {{ p.number }}</template>
-        <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
-        <ProjectStop v-if="p.may_stop" :id="id" @done="project.refresh" />
-        <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
-        <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
-        <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
-        <button v-if="may('add_paper')" @click="asked = 'paper'">上传材料</button>
         <button v-if="may('report')" @click="asked = 'report'">上传进度</button>
+        <button v-if="may('add_paper')" @click="asked = 'paper'">上传材料</button>
         <button v-if="open?.missing.length && may('pass')" @click="asked = 'pass'">先行通过</button>
+        <MenuButton words="打印">
+          <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
+          <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
+        </MenuButton>
+        <MenuButton words="更多">
+          <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
+          <button v-if="may('edit') && !p.works.length && !p.total_fen" @click="asked = 'fill'">按方案填写台账</button>
+          <button v-if="may('edit') && p.works.length" @click="asked = 'done'">登记完成量</button>
+          <button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button>
+          <CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" />
+          <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
+          <ProjectStop v-if="p.may_stop" :id="id" @done="project.refresh" />
+        </MenuButton>
         <button v-if="open && (may('complete') || open.missing.length)" class="go" :disabled="!may('complete') || open.missing.length > 0 || finish.busy.value" @click="finish.run">完成“{{ open.name }}”</button>
       </PageHead>
       <ActionNote :refused="finish.refused.value ?? print.refused.value" />
       <p v-if="p.stopped_on" class="stopped" role="status"><b>本项目已于{{ fullDay(p.stopped_on) }}终止。</b>已有记录保留，仍可上传材料、销号遗留问题。</p>
-      <StepGates v-if="steps.length" :steps="steps" :may-keep="may('edit')" @ask="asked = $event" />
-      <p class="amend"><CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" /></p>
+      <StepGates v-if="steps.length" :steps="steps" :may-keep="may('edit')" @ask="askFor" />
       <div class="cols">
         <ProjectFigures :project="p" @changed="project.refresh"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
@@ -83,12 +108,16 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <PaperList :id="id" ref="papers" @changed="project.refresh" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
-      <ProjectTerms v-if="asked === 'terms'" :project="p" @close="asked = ''" @stored="project.refresh" />
-      <MilestoneForm v-if="asked === 'milestones'" :project="p" @close="asked = ''" @stored="project.refresh" />
-      <AcceptanceForm v-if="asked === 'acceptance'" :project="p" @close="asked = ''" @stored="project.refresh" />
-      <ProgressReport v-if="asked === 'report'" :project="p" @close="asked = ''" @stored="project.refresh" />
-      <PaperUpload v-if="asked === 'paper'" :id="id" @close="asked = ''" @stored="stored" />
-      <DeedDialog v-if="asked === 'pass'" title="材料没有齐，先行通过？" deed="先行通过" stay="待材料齐全" reason="先行的理由，会一直留在这一步上" :run="complete" @close="asked = ''">
+      <ProjectTerms v-if="asked === 'terms'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
+      <MilestoneForm v-if="asked === 'milestones'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
+      <AcceptanceForm v-if="asked === 'acceptance'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
+      <ProgressReport v-if="asked === 'report'" :project="p" @close="close" @stored="project.refresh" />
+      <PaperUpload v-if="asked === 'paper'" :project="p" :asked="gap" @close="close" @stored="stored" />
+      <WorksDone v-if="asked === 'done'" :project="p" @close="close" @stored="project.refresh" />
+      <FormDialog v-if="asked === 'fill'" title="按方案填写台账" deed="填入台账" :run="fillLedger" @close="close">
+        <p class="w">把业主表决通过的方案中的改造内容、资金和计划工期填入台账。财政资金先记为县级，以后可以修改。</p>
+      </FormDialog>
+      <DeedDialog v-if="asked === 'pass'" title="材料没有齐，先行通过？" deed="先行通过" stay="待材料齐全" reason="先行的理由，会一直留在这一步上" :run="complete" @close="close">
         <p>“{{ open!.name }}”还差 {{ open!.missing.length }} 项：{{ open!.missing.map((m) => m.message).join('；') }}。</p>
       </DeedDialog>
     </template>
@@ -98,7 +127,6 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr 1fr; align-items: stretch; }
 .card { margin: 0 !important; }
-.amend { margin: -10px 0 8px; text-align: right; }
 .wide { grid-column: span 2; }
 .stopped { margin-bottom: 16px; padding: 12px 16px; border: 1px solid; border-radius: var(--radius); background: var(--surface); }
 .history { margin-top: 16px; }

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import { day } from '../words'
-import { formFor, pageFor, type Form } from './needs'
+import { findAsked } from './needs'
 
 // The five steps of the policy as gates: what each still lacks stands in it.
 defineProps<{ steps: Schema['StaffStepBody'][]; mayKeep: boolean }>()
-defineEmits<{ ask: [form: Form] }>()
+defineEmits<{ ask: [form: string] }>()
 const LOOKS = { done: 'done', open: 'now', waiting: '' }
 
 const lostConsent = (s: Schema['StaffStepBody']) =>
@@ -28,9 +28,9 @@ function stateWords(s: Schema['StaffStepBody']): string {
       <ul>
         <li v-for="m in s.missing.filter((m) => m.code !== 'step_before')" :key="m.code">
           <span>{{ m.message }}</span>
-          <template v-if="mayKeep && s.status !== 'waiting'">
-            <button v-if="formFor(m.code)" class="link" :aria-label="formFor(m.code)![1] + '：' + m.message" @click="$emit('ask', formFor(m.code)![0])">{{ formFor(m.code)![1] }}</button>
-            <RouterLink v-else-if="pageFor(m.code)" :to="pageFor(m.code)![0]" :aria-label="pageFor(m.code)![1] + '：' + m.message">{{ pageFor(m.code)![1] }}</RouterLink>
+          <template v-if="mayKeep && m.code !== 'problems'">
+            <button v-if="findAsked(s.links[m.code]!)" class="link" :aria-label="'填写：' + m.message" @click="$emit('ask', findAsked(s.links[m.code]!))">填写</button>
+            <RouterLink v-else :to="s.links[m.code]!" :aria-label="'去办理：' + m.message">去办理</RouterLink>
           </template>
         </li>
       </ul>

@@ -2,8 +2,7 @@
 import { ref } from 'vue'
 
 // A card with the first rows of a list; the others unfold in place.
-defineProps<{ title: string; rows: Row[]; none: string }>()
-const FIRST = 3
+withDefaults(defineProps<{ title: string; rows: Row[]; none?: string; first?: number }>(), { none: '', first: 3 })
 const isUnfolded = ref(false)
 </script>
 
@@ -11,12 +10,13 @@ const isUnfolded = ref(false)
   <section class="card" :aria-label="title">
     <h2>
       {{ title }}
-      <button v-if="rows.length > FIRST" class="link" :aria-expanded="isUnfolded" @click="isUnfolded = !isUnfolded">
-        {{ isUnfolded ? '收起' : `展开另外 ${rows.length - FIRST} 项` }}
+      <button v-if="rows.length > first" class="link" :aria-expanded="isUnfolded" @click="isUnfolded = !isUnfolded">
+        {{ isUnfolded ? '收起' : `展开另外 ${rows.length - first} 项` }}
       </button>
     </h2>
-    <slot v-if="rows.length" :shown="isUnfolded ? rows : rows.slice(0, FIRST)" />
-    <p v-else class="soft">{{ none }}</p>
+    <slot name="before" />
+    <slot v-if="rows.length" :shown="isUnfolded ? rows : rows.slice(0, first)" />
+    <p v-else-if="none" class="soft">{{ none }}</p>
   </section>
 </template>
 

@@ -1,63 +1,95 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
-import { useQuery } from '../api/query'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
-import LoadState from '../parts/LoadState.vue'
+import { CODES } from '../words'
 
-// The policy's conditions, each with what was found on the spot.
-type Condition = Schema['StaffEvidence']
+// 摸底 in one form: the year of completion, and each of the policy's conditions with what was found on the spot.
 type Finding = Schema['StaffFindingRequest']
-const props = defineProps<{ id: string }>()
-const params = { path: { id: props.id } }
-const estate = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/eligibility', { params })))
-const VERDICTS = { eligible: ['符合改造条件', 'done'], incomplete: ['还要排查', 'wait'], not_eligible: ['不符合条件', 'none'], excluded: ['不在改造范围', 'none'] } as const
-const ASKED: Finding['aspect'][] = ['poor_conditions', 'facilities_missing', 'worn', 'management_missing', 'strong_complaints', 'shanty_town', 'rebuilding', 'self_built', 'urban_village']
-const isAsked = (c: Condition) => ASKED.includes(c.aspect as Finding['aspect'])
+const props = defineProps<{ estate: Schema['StaffCandidateBody'] }>()
+defineEmits<{ close: [] }>()
+const params = { path: { id: props.estate.estate_id } }
 
-const chosen = ref<Condition>()
-const answer = ref<Finding['answer']>('yes')
-const words = ref('')
-const files = ref<File[]>([])
-function open(condition: Condition) {
-  chosen.value = condition
-  answer.value = condition.answer === 'no' ? 'no' : 'yes'
-  words.value = condition.words ?? ''
+const conditions = props.estate.conditions!.filter((condition) => condition.aspect !== 'built_before')
+const rows = reactive(conditions.map(({ answer, words = '' }) => ({ answer, words })))
+const files = reactive(conditions.map((): File[] => []))
+const year = ref<number | ''>(props.estate.built_year ?? '')
+const storedYear = ref(year.value)
+const basis = ref('')
+
+const changed = computed((): number[] =>
+  [...conditions.keys()].filter((i) => {
+    const { answer, words = '' } = conditions[i]!
+    return rows[i]!.answer !== answer || rows[i]!.words !== words || files[i]!.length > 0
+  }),
+)
+
+/** A row's own words; the form's basis where it has none, or only those of its former answer. */
+function wordsOf(i: number): string {
+  const isOutdated = rows[i]!.answer !== conditions[i]!.answer && rows[i]!.words === conditions[i]!.words
+  return (!isOutdated && rows[i]!.words.trim()) || basis.value.trim()
 }
-async function store() {
-  const file_ids = [...(chosen.value!.file_ids ?? []), ...(await uploadFiles(files.value))]
-  const finding = { aspect: chosen.value!.aspect as Finding['aspect'], answer: answer.value, words: words.value, file_ids }
-  await want(api.PUT('/api/v1/staff/estates/{id}/findings', { params, body: { findings: [finding] } }))
-  files.value = []
-  await estate.refresh()
+const needsBasis = computed(
+  () => year.value !== storedYear.value || changed.value.some((i) => rows[i]!.answer !== 'unknown' && !wordsOf(i)),
+)
+
+async function store(): Promise<void> {
+  if (year.value !== '' && year.value !== storedYear.value) {
+    await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: year.value, reason: basis.value } }))
+    storedYear.value = year.value
+  }
+  const findings: Finding[] = []
+  for (const i of changed.value) {
+    const { aspect, file_ids: stored } = conditions[i]!
+    const file_ids = [...stored, ...(await uploadFiles(files[i]!))]
+    findings.push({ aspect: aspect as Finding['aspect'], answer: rows[i]!.answer, words: wordsOf(i), file_ids })
+  }
+  if (findings.length) await want(api.PUT('/api/v1/staff/estates/{id}/findings', { params, body: { findings } }))
 }
-const typed = { answer, words }
+const pathOf = (aspect: string, file: string): string =>
+  `/api/v1/staff/estates/${props.estate.estate_id}/findings/${aspect}/files/${file}`
+const typed = { rows, year, basis }
 </script>
 
 <template>
-  <section class="card">
-    <LoadState :data="estate.data.value" :failed="estate.failed.value" thing="排查情况" @again="estate.refresh">
-      <h2>摸底排查 <small class="tag" :class="VERDICTS[estate.data.value!.verdict][1]">{{ VERDICTS[estate.data.value!.verdict][0] }}</small></h2>
-      <table class="t tight">
-        <tbody>
-          <tr v-for="c in estate.data.value!.conditions" :key="c.aspect">
-            <td class="what">{{ c.name }}<br /><small class="soft">{{ c.words || c.why }}</small> <FileLinks :paths="(c.file_ids ?? []).map((file) => `/api/v1/staff/estates/${id}/findings/${c.aspect}/files/${file}`)" words="查看照片" /></td>
-            <td class="n">{{ c.answer === 'yes' ? '是' : c.answer === 'no' ? '不是' : '未排查' }}</td><td class="n"><button v-if="isAsked(c)" class="link" :aria-label="'填写：' + c.name" @click="open(c)">填写</button></td>
-          </tr>
-        </tbody>
-      </table>
-    </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.name" deed="保存" :keep="typed" :run="store" @close="chosen = undefined">
-      <label>现场看到的<select v-model="answer"><option value="yes">是</option><option value="no">不是</option><option value="unknown">还不清楚</option></select></label>
-      <label class="w">具体情况<textarea v-model="words" rows="2" maxlength="1000" placeholder="例如：屋面漏水，3栋最重" /></label>
-      <FileField v-model="files" class="w" label="照片" />
-    </FormDialog>
-  </section>
+  <FormDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :keep="typed" :run="store" @close="$emit('close')">
+    <label>建成年份<input v-model.number="year" type="number" min="1800" max="2100" required /></label>
+    <label>排查依据<input v-model="basis" :required="needsBasis" maxlength="200" placeholder="例如：房屋档案，入户排查" /></label>
+    <div class="w">
+      <div v-for="(condition, i) in conditions" :key="condition.aspect" class="condition">
+        <details>
+          <summary>{{ condition.name }} <small class="soft">{{ condition.words || '说明和照片' }}</small></summary>
+          <label>具体情况（{{ condition.why }}）<input v-model="rows[i]!.words" maxlength="500" /></label>
+          <FileField v-model="files[i]!" label="照片" />
+          <FileLinks :paths="condition.file_ids.map((file) => pathOf(condition.aspect, file))" words="查看照片" />
+        </details>
+        <select v-model="rows[i]!.answer" class="in" :aria-label="condition.name">
+          <option value="unknown">未排查</option>
+          <option value="yes">是</option>
+          <option value="no">不是</option>
+        </select>
+      </div>
+    </div>
+  </FormDialog>
 </template>
 
 <style scoped>
-.what { width: 99%; }
+.condition {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 100px;
+  gap: 12px;
+  align-items: baseline;
+  padding: 2px 0;
+  border-top: 1px solid var(--line);
+}
+.condition select {
+  margin: 0;
+  padding: 4px 8px;
+}
+summary {
+  cursor: pointer;
+}
 </style>

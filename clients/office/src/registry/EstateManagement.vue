@@ -12,6 +12,7 @@ import LoadState from '../parts/LoadState.vue'
 import YuanField from '../parts/YuanField.vue'
 import { CODES, dateOf, fullDay } from '../words'
 import FormButton from '../parts/FormButton.vue'
+import { onAskedForm } from '../way/errand'
 
 // Who keeps an estate after its renovation, and the bodies of its residents.
 const props = defineProps<{ id: string }>()
@@ -23,10 +24,10 @@ const MODES = CODES.management as Record<'self' | 'company', string>
 const BODIES = CODES.body_kind as Record<'committee' | 'group', string>
 const asked = ref<'' | 'management' | 'body'>('')
 const files = ref<File[]>([])
-const terms = reactive({ mode: 'self' as keyof typeof MODES, begins_on: dateOf(), ends_on: '', text: '' })
+const terms = reactive({ mode: '' as keyof typeof MODES, begins_on: dateOf(), ends_on: '', text: '' })
 const own = reactive({ from_residents_fen: 0, from_common_fen: 0 }) // in a year
 const hired = reactive({ company: '', fee_area_fen: 0 })
-const body = reactive({ kind: 'group' as keyof typeof BODIES, name: '', members: 5, set_up_on: dateOf(), term_ends_on: '' })
+const body = reactive({ kind: '' as keyof typeof BODIES, name: '', members: '' as number | '', set_up_on: '', term_ends_on: '' })
 const names = ref<NamesByRole>({})
 
 function ask(form: 'management' | 'body') {
@@ -36,7 +37,24 @@ function ask(form: 'management' | 'body') {
   names.value = {}
   asked.value = form
 }
+onAskedForm(['management'], async () => {
+  await kept.refresh() // the form begins from what the owners have chosen
+  ask('management')
+})
+
+// Residents who manage the estate themselves need a body on record. Its form then comes first, and leads back.
+const hasBody = computed(() => kept.data.value?.bodies.some((b) => (!b.ended_on || b.ended_on > dateOf()) && !(b.term_ends_on && b.term_ends_on < dateOf())))
+const needsBody = computed(() => terms.mode === 'self' && !hasBody.value)
+const leadsBack = ref(false)
+function close() {
+  asked.value = ''
+  leadsBack.value = false
+}
 async function settle() {
+  if (needsBody.value) {
+    leadsBack.value = true
+    return ask('body')
+  }
   const money = terms.mode === 'self' ? own : hired
   await want(api.PUT('/api/v1/staff/estates/{id}/management', { params, body: { ...terms, ends_on: terms.ends_on || undefined, ...money, file_ids: await uploadFiles(files.value) } }))
   await kept.refresh()
@@ -48,8 +66,9 @@ async function endBody(body_id: string) {
 }
 async function addBody() {
   const people = listNames<Schema['NewMember']['office']>(names.value, CODES.member_office).map(({ name, role }) => ({ name, office: role }))
-  await want(api.POST('/api/v1/staff/estates/{id}/bodies', { params, body: { ...body, term_ends_on: body.term_ends_on || undefined, people, file_ids: await uploadFiles(files.value) } }))
+  await want(api.POST('/api/v1/staff/estates/{id}/bodies', { params, body: { ...body, members: Number(body.members), term_ends_on: body.term_ends_on || undefined, people, file_ids: await uploadFiles(files.value) } }))
   await kept.refresh()
+  if (leadsBack.value) ask('management')
 }
 const typed = { body, names }
 </script>
@@ -70,23 +89,24 @@ const typed = { body, names }
       </div>
     </LoadState>
     <p class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
-    <FormDialog v-if="asked === 'management'" title="登记管理方式" deed="登记" :keep="{ terms, own, hired }" :run="settle" @close="asked = ''">
-      <label>方式<select v-model="terms.mode"><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
+    <FormDialog v-if="asked === 'management'" title="登记管理方式" :deed="needsBody ? '先登记自治组织' : '登记'" :stays="needsBody" :keep="{ terms, own, hired }" :run="settle" @close="close">
+      <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
       <label>起始日期<input v-model="terms.begins_on" type="date" required /></label>
       <label>到期日（可不填）<input v-model="terms.ends_on" type="date" /></label>
       <template v-if="terms.mode === 'self'">
         <YuanField v-model="own.from_residents_fen" label="居民一年共交" />
         <YuanField v-model="own.from_common_fen" label="公共收益一年" />
       </template>
-      <template v-else>
+      <template v-else-if="terms.mode">
         <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
         <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月" required />
       </template>
       <label class="w">说明<textarea v-model="terms.text" rows="2" maxlength="2000" placeholder="例如：保洁、门卫、楼道灯" /></label>
-      <FileField v-model="files" class="w" label="合同、决议（照片或者 PDF）" />
+      <p v-if="needsBody" class="told w">居民自治须有业主委员会或居民自治小组。登记后回到这张表。</p>
+      <FileField v-else v-model="files" class="w" label="合同、决议（照片或者 PDF）" />
     </FormDialog>
-    <FormDialog v-if="asked === 'body'" title="登记业委会、自治小组" deed="登记" :keep="typed" :run="addBody" @close="asked = ''">
-      <label>种类<select v-model="body.kind"><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
+    <FormDialog v-if="asked === 'body'" title="登记业委会、自治小组" deed="登记" :stays="leadsBack" :keep="typed" :run="addBody" @close="close">
+      <label>种类<select v-model="body.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in BODIES" :key="kind" :value="kind">{{ words }}</option></select></label>
       <label>人数<input v-model.number="body.members" type="number" min="1" required /></label>
       <label>名称<input v-model="body.name" required maxlength="100" /></label>
       <label>成立日期<input v-model="body.set_up_on" type="date" required /></label>

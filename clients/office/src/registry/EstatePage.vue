@@ -1,78 +1,114 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, shallowRef } from 'vue'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
-import { saveFile } from '../api/files'
+import { api, want, writeCount, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
-import ActionNote from '../parts/ActionNote.vue'
-import FormDialog from '../parts/FormDialog.vue'
-import LoadState from '../parts/LoadState.vue'
-import PageHead from '../parts/PageHead.vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import EndingList from '../endings/EndingList.vue'
-import EstatePlaces from './EstatePlaces.vue'
-import EstateRelocation from './EstateRelocation.vue'
+import ActionNote from '../parts/ActionNote.vue'
+import DownloadButton from '../parts/DownloadButton.vue'
+import FormButton from '../parts/FormButton.vue'
+import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
+import PageHead from '../parts/PageHead.vue'
+import ProjectOpening from '../projects/ProjectOpening.vue'
+import { onAskedForm } from '../way/errand'
+import EstateWay from '../way/EstateWay.vue'
+import WillingnessDialog from '../way/WillingnessDialog.vue'
 import { area, count, fullDay } from '../words'
 import EstateAffairs from './EstateAffairs.vue'
 import EstateFindings from './EstateFindings.vue'
 import EstateManagement from './EstateManagement.vue'
-import DownloadButton from '../parts/DownloadButton.vue'
+import EstatePlaces from './EstatePlaces.vue'
+import EstateRelocation from './EstateRelocation.vue'
+import EstateResidents from './EstateResidents.vue'
 
-// An estate as a whole: what goes on in it, what was found of it, and who looks after it.
+// The place of work for an estate: where it stands, what comes next, what else runs, and what was done.
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
-const estate = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/page', { params })))
+const estate = useQuery(() => {
+  void writeCount.value // every form on this page may change the next step
+  return want(api.GET('/api/v1/staff/estates/{id}/page', { params }))
+})
+const page = computed(() => estate.data.value!)
 const e = computed(() => estate.data.value?.estate)
-const consent = useAction(() => saveFile(api.GET('/api/v1/staff/estates/{id}/consent.pdf', { params, parseAs: 'blob' }), e.value!.name + '居民同意情况.pdf'))
+const loadConsent = (type: 'pdf' | 'xlsx') => api.GET(`/api/v1/staff/estates/{id}/consent.${type}`, { params, parseAs: 'blob' })
 
-const corrections = ref(0) // the cards with papers load again after each
-const changing = ref(false)
-const form = reactive({ built_year: 0, accepted_on: '', reason: '' })
-function change() {
-  Object.assign(form, { built_year: e.value!.built_year ?? 1995, accepted_on: e.value!.accepted_on })
-  changing.value = true
-}
-async function store() {
-  await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: form.built_year, reason: form.reason, accepted_on: form.accepted_on } }))
-  await estate.refresh()
+const asked = ref('')
+const findings = shallowRef<Schema['StaffCandidateBody']>()
+const openFindings = useAction(async () => {
+  findings.value = await want(api.GET('/api/v1/staff/estates/{id}/eligibility', { params }))
+})
+onAskedForm(['fill_findings'], () => openFindings.run())
+onAskedForm(['ask_willingness', 'open_project'], (form) => (asked.value = form))
+
+const corrections = ref(0) // the card with papers loads again after each
+const form = reactive({ built_year: '' as number | '', accepted_on: '', reason: '' })
+const fillDates = () => Object.assign(form, { built_year: e.value!.built_year ?? '', accepted_on: e.value!.accepted_on })
+const storeDates = () => want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { ...form, built_year: form.built_year || undefined } }))
+
+const NEW_THINGS = {
+  公告: `/notices/new?estate=${props.id}`,
+  表决: `/motions/new?estate=${props.id}`,
+  问卷: `/surveys/new?estate=${props.id}`,
+  改造方案: `/schemes/new?estate=${props.id}`,
+  电梯方案: `/lifts/new?estate=${props.id}`,
+  筹资: `/funds/estate/${props.id}?do=new_collection`,
 }
 </script>
 
 <template>
   <LoadState :data="e" :failed="estate.failed.value" thing="这个小区" @again="estate.refresh">
     <template v-if="e">
-      <PageHead :title="e.name" :lead="[e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 套 ${area(e.area_m2)} ㎡`].filter(Boolean).join(' · ')">
-        <template #crumb><RouterLink to="/estates">小区与名册</RouterLink></template>
-        <button v-if="!e.retired_at" @click="change">修改年份</button>
-        <button :disabled="consent.busy.value" @click="consent.run">打印居民同意情况</button>
-        <DownloadButton :name="e.name + '居民同意情况.xlsx'" :load="() => api.GET('/api/v1/staff/estates/{id}/consent.xlsx', { params, parseAs: 'blob' })">下载同意情况</DownloadButton>
-        <RouterLink class="button" :to="'/exports?kind=estate_file&of=' + id">一小区一档</RouterLink>
-        <RouterLink class="button" :to="'/homes?estate=' + id + (e.retired_at ? '&retired=1' : '')">查看房屋</RouterLink>
-        <RouterLink v-if="!e.retired_at" class="button go" :to="'/motions/new?estate=' + id">发起表决</RouterLink>
+      <PageHead :title="e.name">
+        <template #crumb>
+          <RouterLink to="/estates">小区</RouterLink> /
+          {{ [e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 套 ${area(e.area_m2)} ㎡`].filter(Boolean).join(' · ') }}
+        </template>
+        <RouterLink class="button" :to="'/homes?estate=' + id + (e.retired_at ? '&retired=1' : '')">房屋名册</RouterLink>
+        <MenuButton words="打印">
+          <DownloadButton :name="e.name + '居民同意情况.pdf'" :load="() => loadConsent('pdf')">打印居民同意情况</DownloadButton>
+          <DownloadButton :name="e.name + '居民同意情况.xlsx'" :load="() => loadConsent('xlsx')">下载同意情况</DownloadButton>
+          <RouterLink class="button" :to="'/exports?kind=estate_file&of=' + id">一小区一档</RouterLink>
+        </MenuButton>
+        <MenuButton v-if="!e.retired_at" words="更多">
+          <button @click="openFindings.run">摸底排查</button>
+          <button @click="asked = 'ask_willingness'">征询意愿</button>
+          <button @click="asked = 'open_project'">立项</button>
+          <FormButton words="修改年份" :title="e.name" :run="storeDates" @open="fillDates">
+            <label>建成年份<input v-model.number="form.built_year" type="number" min="1800" max="2100" :required="!!e.built_year" /></label>
+            <label>改造验收日期<input v-model="form.accepted_on" type="date" /></label>
+            <label class="w">修改依据<input v-model="form.reason" required maxlength="200" placeholder="例如：房屋档案" /></label>
+          </FormButton>
+          <CorrectButton :id="id" of="estates" name="小区的登记和材料" words="更正材料、查看记录" @corrected="corrections++" />
+          <EstateRelocation :estate="e" />
+          <EstatePlaces :id="id" :name="e.name" />
+        </MenuButton>
       </PageHead>
-      <ActionNote :refused="consent.refused.value" />
       <p v-if="e.retired_at" class="told changes" role="status">这个小区已于{{ fullDay(e.retired_at) }}注销，不再列入名单和统计。注销有误的，在下方“变更登记”中撤回。</p>
-      <EstateAffairs :page="estate.data.value!" />
-      <div v-if="!e.retired_at" class="changes">
-        <EstateRelocation :estate="e" @done="estate.refresh" />
-        <EstatePlaces :id="id" :name="e.name" />
-        <CorrectButton :id="id" of="estates" name="小区的登记和材料" words="更正材料、查看记录" @corrected="corrections++" />
+      <EstateWay v-else :id="id" :name="e.name" :way="page.way" />
+      <ActionNote :refused="openFindings.refused.value" />
+      <div class="cols">
+        <div class="stack"><EstateAffairs :page="page" /></div>
+        <div v-if="!e.retired_at" class="stack">
+          <EstateResidents :id="id" :homes="e.properties" :residents="page.residents" />
+          <section class="card" aria-label="为本小区新建">
+            <h2>为本小区新建</h2>
+            <p class="things"><RouterLink v-for="(to, words) in NEW_THINGS" :key="words" class="button" :to="to">{{ words }}</RouterLink></p>
+          </section>
+          <EstateManagement :id="id" :key="corrections" />
+        </div>
       </div>
-      <div v-if="!e.retired_at" :key="corrections" class="cols">
-        <EstateFindings :id="id" />
-        <EstateManagement :id="id" />
-      </div>
-      <EndingList :of="id" @changed="estate.refresh" />
-      <FormDialog v-if="changing" :title="e.name" deed="保存" :run="store" @close="changing = false">
-        <label>建成年份<input v-model.number="form.built_year" type="number" min="1900" max="2100" required /></label>
-        <label>改造验收日期<input v-model="form.accepted_on" type="date" /></label>
-        <label class="w">修改依据<input v-model="form.reason" required maxlength="200" placeholder="例如：房屋档案" /></label>
-      </FormDialog>
+      <EndingList :of="id" />
+      <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />
+      <WillingnessDialog v-if="asked === 'ask_willingness'" :id="id" :name="e.name" @close="asked = ''" />
+      <ProjectOpening v-if="asked === 'open_project'" :estate-id="id" :name="e.name" @close="asked = ''" />
     </template>
   </LoadState>
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1.4fr) minmax(0, 1fr); margin-bottom: 16px; }
-.changes { display: flex; flex-wrap: wrap; gap: 8px; margin-bottom: 16px; }
+.cols { grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr); margin-bottom: 16px; }
+.changes { margin-bottom: 16px; }
+.things { display: flex; flex-wrap: wrap; gap: 8px; }
 </style>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import { useRouter } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { uploadFile } from '../api/files'
 import { useQuery } from '../api/query'
+import { Refusal } from '../api/refusal'
 import ScopeFields from '../motions/ScopeFields.vue'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
@@ -20,17 +21,19 @@ import { draftOf, newDraft, type Draft } from './scheme'
 const props = defineProps<{ id?: string }>()
 const router = useRouter()
 const draft = reactive<Draft>(newDraft())
-const scope = ref<{ type: 'estate' | 'building' | 'unit'; id: string }>({ type: 'estate', id: '' })
-const estate = ref('')
+const asked = String(useRoute().query.estate ?? '')
+const scope = ref<{ type: 'estate' | 'building' | 'unit'; id: string }>({ type: 'estate', id: asked })
+const estate = ref(asked)
 const reason = ref('')
 const drawings = ref<File[]>([])
-const kept = useKept('schemes', { draft, scope, estate, reason }, { draftId: () => props.id })
+const kept = useKept('schemes', { draft, scope, estate, reason }, { draftId: () => props.id, variant: asked })
 if (!props.id) kept.open()
 
 const stored = useQuery(async () => {
   if (!props.id) return null
   const scheme = await want(api.GET('/api/v1/staff/schemes/{id}', { params: { path: { id: props.id } } }))
   Object.assign(draft, draftOf(scheme))
+  estate.value = scheme.estate_id
   scope.value = { type: scheme.scope.type, id: scheme.scope.id }
   kept.open()
   return scheme
@@ -39,6 +42,7 @@ const wasShown = computed(() => !!stored.data.value?.published_at)
 const estimate = computed(() => draft.contents.reduce((sum, c) => sum + (c.state === 'planned' ? (c.estimate_fen ?? 0) : 0), 0))
 
 const save = useAction(async () => {
+  if (draft.funds.some((f) => !f.source || (f.source === 'fiscal' && !f.ground))) throw new Refusal(422, 'invalid', '请选择每笔资金的来源；财政资金还要选择出资依据。')
   for (const file of drawings.value.splice(0)) draft.drawings.push({ file_id: await uploadFile(file), title: file.name.slice(0, 100) })
   const { starts_on, ends_on, ...rest } = draft
   const body = { ...rest, ...(starts_on && { starts_on }), ...(ends_on && { ends_on }) }
@@ -55,7 +59,7 @@ const placed = (name: string) => {
 
 <template>
   <LoadState :data="stored.data.value" :failed="stored.failed.value" thing="这个方案" @again="stored.refresh">
-    <PageHead :title="draft.title || '新建方案'">
+    <PageHead :title="draft.title || '新建方案'" :estate-id="estate">
       <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ id ? '修改' : '新建' }}</template>
       <button class="go" :disabled="save.busy.value || !draft.title.trim() || !scope.id || (wasShown && !reason.trim())" @click="save.run">保存</button>
     </PageHead>

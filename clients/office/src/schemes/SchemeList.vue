@@ -22,7 +22,7 @@ const mayWrite = session.member!.rights.includes('schemes.write')
   </PageHead>
   <section class="card">
     <LoadState :data="schemes.data.value" :failed="schemes.failed.value" @again="schemes.refresh">
-      <div v-if="!schemes.data.value?.total" class="empty"><p>暂无改造方案。</p></div>
+      <div v-if="!schemes.data.value?.total" class="empty"><p>暂无改造方案。小区立项以后，在小区页面编制方案。</p><p v-if="mayWrite"><RouterLink class="button" to="/estates">查看小区</RouterLink></p></div>
       <template v-else>
         <table class="t">
           <thead><tr><th>方案</th><th>范围</th><th>状态</th><th class="n">概算（元）</th><th class="n">已落实资金（元）</th></tr></thead>

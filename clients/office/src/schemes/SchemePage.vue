@@ -19,8 +19,8 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
 <template>
   <LoadState :data="s" :failed="scheme.failed.value" thing="这个方案" @again="scheme.refresh">
     <template v-if="s">
-      <PageHead :title="s.title">
-        <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ s.scope.label }} · 第 {{ s.version }} 版{{ s.published_at ? `，${day(s.published_at)}给居民看` : '，未公布' }}</template>
+      <PageHead :title="s.title" :estate-id="s.estate_id">
+        <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ s.scope.label }} · 第 {{ s.version }} 版{{ s.published_at ? `，${day(s.published_at)}公布` : '，未公布' }}</template>
         <SchemeActions :scheme="s" @changed="scheme.refresh" />
       </PageHead>
       <p v-if="s.status === 'withdrawn'" class="told">这个方案已经撤回。</p>

@@ -5,7 +5,9 @@ import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { CODES, dayAndTime, timeOf } from '../words'
+import { beginErrand } from '../way/errand'
+import { newEstateOwner } from '../way/estate'
+import { CODES, dayAndTime, fullDay, timeOf } from '../words'
 import DeadlineList from './DeadlineList.vue'
 import DoorsLeft from './DoorsLeft.vue'
 import FirstDay from './FirstDay.vue'
@@ -34,10 +36,17 @@ const today = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long',
 
 const printPage = () => window.print()
 
+/** After an estate's next step the clerk is led on to the one that follows. */
+function leadOn({ places: [place] }: Item) {
+  if (place?.step && !place.unit_id) beginErrand(newEstateOwner(place.estate_id!, place.estate!), { ...place.step, allowed: true })
+}
+
 /** 1 to 9 open the row. */
 function key(event: KeyboardEvent) {
   const link = /INPUT|TEXTAREA|SELECT/.test((event.target as Element).tagName) ? undefined : rows.value[Number(event.key) - 1]
-  if (link && linkOf(link)) void router.push(linkOf(link)!)
+  if (!link || !linkOf(link)) return
+  leadOn(link)
+  void router.push(linkOf(link)!)
 }
 addEventListener('keydown', key)
 onScopeDispose(() => removeEventListener('keydown', key))
@@ -60,10 +69,10 @@ onScopeDispose(() => removeEventListener('keydown', key))
           <p v-if="!rows.length" class="soft">今天没有待处理事项。</p>
           <table v-else class="t">
             <tbody>
-              <tr v-for="item in rows" :key="item.code + placeWords(item)">
+              <tr v-for="item in rows" :key="item.code + linkOf(item) + placeWords(item)">
                 <td class="n"><b :class="{ late: item.overdue }">{{ item.count }}</b></td><td>{{ item.label }}</td><td class="soft">{{ placeWords(item) }}</td>
-                <td><span v-if="item.overdue" class="late">{{ item.overdue }} 件超期</span></td>
-                <td class="n"><RouterLink v-if="linkOf(item)" :to="linkOf(item)!" :aria-label="'去办理：' + item.label">去办理</RouterLink></td>
+                <td><span v-if="item.overdue" class="late">{{ item.overdue }} 件超期</span><span v-else-if="item.places[0]?.step?.due_on" class="soft">期限 {{ fullDay(item.places[0].step.due_on) }}</span></td>
+                <td class="n"><RouterLink v-if="linkOf(item)" :to="linkOf(item)!" :aria-label="'去办理：' + item.label" @click="leadOn(item)">去办理</RouterLink></td>
               </tr>
             </tbody>
           </table>

@@ -2,80 +2,58 @@ import type { Schema } from '../api/client'
 import { linkToUnserved } from '../service/service'
 import { fullDay } from '../words'
 
-/** A row for each task about money, a committee, a manager or service, because each is done on its own page. */
-export function splitTasks(item: Schema['ReportingJob']): Schema['ReportingJob'][] {
-  if (item.places[0]?.lift_plan_id) return item.places.map((place) => ({ ...item, count: 1, places: [{ ...place, estate: place.title }] }))
-  if (!['collection_refunds', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved'].includes(item.code)) return [item]
-  return item.places.map((place) => {
-    const words = `${place.estate}：${place.title}${place.due_on ? '，期限 ' + fullDay(place.due_on) : ''}`
-    return { ...item, count: 1, overdue: place.overdue, places: [{ ...place, estate: words }] }
-  })
+type Job = Schema['ReportingJob']
+type Place = Job['places'][number]
+
+/** The lists that show what waits, and nothing else. */
+const LISTS: Partial<Record<Job['code'], string>> = {
+  bindings: '/bindings', wrong_tries: '/bindings', representations: '/representations', grants: '/representations',
+  endings: '/endings', ending_tasks: '/endings', data_requests: '/data-requests', content_checks: '/content-checks',
+  vouchers: '/funds', pay_accounts: '/funds',
+  cases: '/complaints', cases_due: '/complaints?list=due_today', cases_overdue: '/complaints?list=overdue',
 }
 
-/** The page on which something that waits is done; none while the console has none. */
-export function linkOf(item: Schema['ReportingJob']): string | undefined {
-  const motion = item.places?.[0]?.motion_id
-  switch (item.code) {
-    case 'bindings':
-    case 'wrong_tries':
-      return '/bindings'
-    case 'representations':
-    case 'grants':
-      return '/representations'
-    case 'endings':
-    case 'ending_tasks':
-      return '/endings'
-    case 'data_requests':
-      return '/data-requests'
-    case 'vouchers':
-    case 'pay_accounts':
-      return '/funds'
-    case 'collection_refunds':
-      return '/funds/collections/' + item.places[0]?.collection_id
-    case 'lift_withdrawals':
-    case 'lifts_unsettled':
-    case 'lift_settlements':
-      return '/funds/lift/' + item.places[0]?.lift_plan_id
-    case 'lift_campaigns':
-    case 'lift_revisions':
-    case 'lift_papers':
-      return '/lifts'
-    case 'holds':
-    case 'roll_corrections':
-    case 'evidence_requests':
-      return motion && `/motions/${motion}`
-    case 'unserved':
-      return motion && linkToUnserved(motion)
-    case 'papers':
-      return motion && `/motions/${motion}/checks`
-    case 'papers_unlogged':
-      return motion && `/motions/${motion}/receipts`
-    case 'papers_unentered':
-    case 'paper_readings':
-      return motion && `/motions/${motion}/papers`
-    case 'conflicts':
-    case 'disputes':
-      return motion && `/motions/${motion}/conflicts`
-    case 'roll_reports':
-      return motion && `/motions/${motion}/draft`
-    case 'objections':
-    case 'revisions':
-      return '/notices'
-    case 'foundings':
-    case 'committee_members':
-    case 'committee_terms':
-      return `/estates/${item.places[0]?.estate_id}/committee`
-    case 'managers':
-      return `/estates/${item.places[0]?.estate_id}`
-    case 'content_checks':
-      return '/content-checks'
-    case 'cases':
-      return '/complaints'
-    case 'cases_due':
-      return '/complaints?list=due_today'
-    case 'cases_overdue':
-      return '/complaints?list=overdue'
-    default:
-      return undefined
-  }
+/** What follows a vote's address for the work that is done on another of its pages. */
+const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
+  papers: '/checks', papers_unlogged: '/receipts', papers_unentered: '/papers', paper_readings: '/papers',
+  conflicts: '/conflicts', disputes: '/conflicts', roll_reports: '/draft',
+}
+
+/** Each place of these is a task of its own, which its title names. */
+const TASKS = ['collection_refunds', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
+
+function linkToPlace(code: Job['code'], place: Place | undefined): string | undefined {
+  if (LISTS[code] || !place) return LISTS[code]
+  if (place.step) return place.step.link
+  if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
+  if (place.notice_id) return '/notices/' + place.notice_id
+  if (place.collection_id) return '/funds/collections/' + place.collection_id
+  if (place.lift_plan_id) return '/funds/lift/' + place.lift_plan_id
+  if (place.unit_id) return '/lifts/' + place.unit_id
+  return `/estates/${place.estate_id}${code === 'managers' ? '' : '/committee'}`
+}
+
+/** The page on which a row of splitTasks is done. */
+export const linkOf = (item: Job): string | undefined => linkToPlace(item.code, item.places[0])
+
+function nameTask(place: Place): string {
+  const due = place.due_on ? '，期限 ' + fullDay(place.due_on) : ''
+  return place.step ? place.estate! : `${place.estate}：${place.title}${due}`
+}
+
+/** A row for each page on which a part of the job is done, so that its link opens all that the row counts. */
+export function splitTasks(item: Job): Job[] {
+  if (LISTS[item.code]) return [item]
+  const rows = new Map<string | number | undefined, Job>()
+  item.places.forEach((place, i) => {
+    const isTask = TASKS.includes(item.code) || !!place.step
+    const key = isTask ? i : linkToPlace(item.code, place)
+    const row = rows.get(key) ?? { ...item, label: place.step?.title ?? item.label, count: 0, overdue: 0, places: [] }
+    const name = isTask ? nameTask(place) : place.lift_plan_id ? place.title : [place.estate, place.title].filter(Boolean).join('：')
+    row.count += place.count
+    row.overdue += place.overdue
+    row.places.push({ ...place, estate: name, building: place.unit_id ? undefined : place.building })
+    rows.set(key, row)
+  })
+  return [...rows.values()]
 }

@@ -1,18 +1,8 @@
 import { onMounted, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import type { Schema } from '../api/client'
 
-export interface NextStep {
-  code: string
-  title: string
-  detail: string
-  role: string
-  waiting: boolean
-  due_on?: string
-  target_id?: string
-  button: string
-  link: string
-  allowed: boolean
-}
+export type NextStep = Schema['NextStepBody']
 
 /** An estate or a lift: what it is called, the address of its page, and how to read its next step. */
 export interface WayOwner {

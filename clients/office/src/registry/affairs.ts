@@ -1,0 +1,109 @@
+import type { Schema } from '../api/client'
+import { CODES, count, fullDay, yuan } from '../words'
+
+// What runs in an estate and what was done there, as rows of its page.
+export type Page = Schema['StaffEstatePage']
+type Motion = Page['motions'][number]
+export interface Affair {
+  link: string
+  tag: string
+  name: string
+  state: string
+  late?: boolean
+}
+export interface Done {
+  link: string
+  at: string
+  name: string
+  state?: string
+}
+
+export const hasEnded = (m: Motion): boolean => !!m.sealed_at || m.status === 'cancelled'
+
+function caseRow(c: Page['cases'][number]): Affair {
+  return {
+    link: `/complaints/${c.id}?list=all`,
+    tag: '投诉',
+    name: (c.danger && CODES.danger[c.danger]) || c.gist || c.category_label || c.number,
+    state: `${CODES.complaint_status[c.status]}，${c.overdue ? '已超期' : fullDay(c.due_at) + '到期'}`,
+    late: c.overdue || !!c.danger,
+  }
+}
+
+function liftRow(l: Page['lifts'][number]): Affair {
+  const planning = l.plans ? `${l.plans} 个方案` : '业主已发起，待编制方案'
+  const state = l.step ? '已完成：' + CODES.lift_step[l.step] : planning
+  return { link: '/lifts/' + l.unit_id, tag: '电梯', name: l.unit, state }
+}
+
+const describeCollection = (c: Page['collections'][number]): string =>
+  `${CODES.collection_status[c.status]}，${c.homes_asked} 户中 ${c.homes_paid} 户交齐`
+
+/** What runs beside the next step, apart from votes; what is late comes first. */
+export function listRunning(page: Page): Affair[] {
+  const rows: Affair[] = page.lifts.map(liftRow)
+  for (const c of page.collections.filter(({ status }) => status === 'open')) {
+    rows.push({ link: '/funds/collections/' + c.id, tag: '筹资', name: c.title, state: describeCollection(c) })
+  }
+  for (const s of page.schemes.filter(({ scope_type: scope }) => scope !== 'estate')) {
+    const state = `第 ${s.version} 版，${s.published_at ? '已公布' : '草稿'}`
+    rows.push({ link: '/schemes/' + s.id, tag: '方案', name: s.title, state })
+  }
+  for (const s of page.surveys.filter(({ over }) => !over)) {
+    const state = s.draft ? '草稿' : fullDay(s.ends_at) + '截止'
+    rows.push({ link: '/surveys/' + s.id, tag: '问卷', name: s.title, state })
+  }
+  for (const n of page.notices.filter(({ status }) => status === 'draft' || status === 'scheduled')) {
+    const link = '/notices/' + n.id + (n.status === 'draft' ? '/draft' : '')
+    rows.push({ link, tag: '公告', name: n.title, state: CODES.notice_status[n.status]! })
+  }
+  for (const l of page.money) {
+    const state = `到账 ${yuan(l.received_fen)} 元，结余 ${yuan(l.balance_fen)} 元`
+    rows.push({ link: `/funds/${l.type}/${l.id}`, tag: '资金', name: l.label, state })
+  }
+  return [...rows, ...page.cases.map(caseRow)].sort((a, b) => Number(!!b.late) - Number(!!a.late))
+}
+
+function describeVote({ tally, roll, ended, status, method }: Motion): string {
+  if (ended) return CODES.decision_ended[ended]!
+  if (!tally?.outcome || !roll) return CODES.motion_status[status]!
+  const agreed = method === 'yes_no' && tally.agree ? `，${count(tally.agree.heads)} 户同意` : ''
+  const turnout = `${count(roll.heads)} 户中 ${count(tally.participating.heads)} 户参与`
+  return `${CODES.outcome[tally.outcome]}：${turnout}${agreed}`
+}
+
+/** What was done, the latest first. */
+export function listDone(page: Page): Done[] {
+  const rows: Done[] = []
+  for (const m of page.motions.filter(hasEnded)) {
+    const at = m.sealed_at ?? m.cancelled!.at
+    rows.push({ link: '/motions/' + m.id, at, name: m.title, state: describeVote(m) })
+  }
+  for (const { id, title, status, published_at: at } of page.notices) {
+    if (at && status !== 'scheduled')
+      rows.push({ link: '/notices/' + id, at, name: title, state: CODES.notice_status[status] })
+  }
+  for (const { id, title, version, published_at: at } of page.schemes) {
+    if (at) rows.push({ link: '/schemes/' + id, at, name: title, state: `第 ${version} 版公布` })
+  }
+  for (const s of page.surveys.filter(({ over }) => over)) {
+    rows.push({ link: '/surveys/' + s.id, at: s.ends_at, name: s.title, state: '已结束' })
+  }
+  for (const c of page.collections.filter(({ status }) => status !== 'open')) {
+    rows.push({
+      link: '/funds/collections/' + c.id,
+      at: c.ended_at ?? c.due_on,
+      name: c.title,
+      state: describeCollection(c),
+    })
+  }
+  for (const p of page.projects) {
+    rows.push({ link: '/projects/' + p.id, at: p.created_at, name: '立项', state: `列入 ${p.batch_year} 年计划` })
+    if (p.stopped_on) rows.push({ link: '/projects/' + p.id, at: p.stopped_on, name: p.name, state: '已终止' })
+  }
+  for (const s of page.project_steps) {
+    const state = s.passed_by_county ? '县级同意先行通过' : '完成'
+    rows.push({ link: '/projects/' + s.project_id, at: s.done_at, name: CODES.project_step[s.step]!, state })
+  }
+  return rows.reverse().sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
+}

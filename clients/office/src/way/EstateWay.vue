@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Schema } from '../api/client'
+import { CODES, fullDay } from '../words'
+import { newEstateOwner } from './estate'
+import NextStepCard from './NextStepCard.vue'
+import StageBar from './StageBar.vue'
+
+// Where an estate stands, and its next step.
+type Way = Schema['StaffEstateWay']
+const props = defineProps<{ id: string; name: string; way: Way }>()
+const STAGES = ['survey', 'willingness', 'scheme', 'vote', 'works', 'acceptance', 'evaluation']
+// The stage to which a lack belongs, by its code. A stage that lacks something gets no tick.
+const LACKS = [
+  ['eligibility'],
+  ['willingness'],
+  ['publicity', 'objections', 'open_project'],
+  ['scheme', 'works', 'budget', 'responsible'],
+  ['budget_review', 'tender', 'contractor', 'started', 'finished', 'works_done', 'works_at_zero', 'problems'],
+  ['accepted', 'qualified', 'acceptance_report', 'reported', 'handover'],
+  ['satisfaction', 'management', 'warranty'],
+]
+
+const now = computed((): number => (props.way.stage === 'done' ? STAGES.length : STAGES.indexOf(props.way.stage)))
+
+function describeConsent(consent: Way['willingness']): string {
+  return consent ? `✓ 同意 ${Math.floor((consent.agree_heads * 100) / consent.participating_heads)}%` : ''
+}
+
+const notes = computed((): Record<number, string> => {
+  const { stage, willingness, scheme_vote: schemeVote, works_done_bp: built = 0, lacking } = props.way
+  const all = ['', describeConsent(willingness), '', describeConsent(schemeVote)]
+  LACKS.forEach((codes, i) => {
+    if (i < now.value && lacking.some((lack) => codes.includes(lack.code))) all[i] = '· 待补'
+  })
+  if (stage === 'works') all[now.value] = `· 已完成 ${built / 100}%`
+  return all
+})
+
+const END_WORDS: Record<string, string> = {
+  done: '改造、验收、移交和评估都已办完。',
+  stopped: '项目已有的记录保留。需要继续改造的，请重新立项。',
+  not_eligible: '按摸底情况，这个小区不属于改造对象。排查有误的，请更正。',
+}
+</script>
+
+<template>
+  <StageBar :stages="STAGES.map((stage) => CODES.estate_stage[stage]!)" :now="now" :since="way.since" :notes="notes" />
+  <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
+    <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
+  </NextStepCard>
+  <section v-else class="card ended" aria-label="下一步">
+    <div>
+      <h2>
+        {{ CODES.estate_stage[way.stage] }} <small v-if="way.since">{{ fullDay(way.since) }}</small>
+      </h2>
+      <p class="soft">{{ END_WORDS[way.stage] }}</p>
+    </div>
+    <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
+    <RouterLink v-if="way.stage === 'stopped'" class="button go" to="?do=open_project">重新立项</RouterLink>
+    <RouterLink v-if="way.stage === 'not_eligible'" class="button" to="?do=fill_findings">查看摸底表</RouterLink>
+  </section>
+</template>
+
+<style scoped>
+.ended {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  margin-bottom: 16px;
+}
+.ended > div {
+  flex: 1;
+}
+</style>
