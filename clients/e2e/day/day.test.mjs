@@ -1,5 +1,6 @@
 // A day's work by somebody who only does what the screen asks for next: at the end
 // nothing waits any more. It needs a demo of its own, where nobody else leaves work.
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { BASE } from '../browser.mjs'
 import { deskOf } from '../office/desk.mjs'
@@ -66,6 +67,10 @@ test('a community checks papers, hears the owners, reads what others will see, a
     await page.waitForFunction((before) => document.querySelectorAll('form.row').length < before, left)
   })
 
+  // What is left are the next steps of the community's estates, one line each.
+  const left = (await call(token, 'GET', '/todo')).items.filter(({ code }) => code !== 'doors')
+  assert.deepEqual(left.map(({ code }) => code), ['next_steps'])
   await page.goto(BASE + '/office/#/today')
-  await page.getByText('今天没有待处理事项').waitFor()
+  await page.getByRole('link', { name: '去办理：' + left[0].places[0].step.title }).first().waitFor()
+  assert.equal(await page.getByRole('link', { name: /^去办理：/ }).count(), left[0].count)
 })

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { answeredCase, ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
@@ -122,7 +123,7 @@ test('a project gets its right progress, and a step is reopened', async () => {
   await fill(dialog, { 先行的理由: '汛期在即' })
   await send('先行通过')
   await page.getByText('县里同意先行').waitFor()
-  await click('更正步骤、查看记录')
+  await choose(page, '更多', '更正步骤、查看记录')
   await fill(dialog, { 摸底: '尚未完成', 更正原因: '点错了项目' })
   await send('保存更正')
   await page.getByText('县里同意先行').waitFor({ state: 'detached' })
@@ -133,20 +134,25 @@ test('an estate loses a wrong picture and a wrong day of acceptance', async () =
   const path = '/estates/' + estate.id
   await call(token, 'PATCH', path, { accepted_on: today, reason: '填错了小区' })
   await call(token, 'PUT', path + '/findings', { findings: [{ aspect: 'worn', answer: 'yes', words: '外墙脱落' }] })
-  const { page, dialog, click, send } = await at('street', path)
+  const { page, dialog, send } = await at('street', path)
+  async function openFinding() {
+    await choose(page, '更多', '摸底排查')
+    await dialog.locator('summary', { hasText: '住宅老旧' }).click()
+    return dialog.locator('details[open]')
+  }
   for (const [change, state] of [
     [{ 补传: PICTURE }, 'visible'],
     [{ '保留第 1 份': false }, 'detached'],
   ]) {
-    await click('更正材料、查看记录')
+    await choose(page, '更多', '更正材料、查看记录')
     await fill(dialog, { ...change, 更正原因: '照片有误' })
     await send('保存更正')
-    await page.getByRole('button', { name: '查看照片' }).waitFor({ state })
+    await (await openFinding()).getByRole('button', { name: '查看照片' }).waitFor({ state })
+    await page.keyboard.press('Escape')
   }
-  await click(/^填写：住宅老旧/)
-  await fill(dialog, { 具体情况: '屋面漏水' })
+  await fill(await openFinding(), { 具体情况: '屋面漏水' })
   await send('保存')
-  await click('更正材料、查看记录')
+  await choose(page, '更多', '更正材料、查看记录')
   await dialog.getByText('是，外墙脱落 → 是，屋面漏水').waitFor()
   await inspect(page, 'correct-overwritten')
   await page.keyboard.press('Escape')

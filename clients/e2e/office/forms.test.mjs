@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { after, before, test } from 'node:test'
 import { BASE, launch } from '../browser.mjs'
-import { dayAhead } from '../dates.mjs'
+import { dayAhead, today } from '../dates.mjs'
 import { openDesk } from './desk.mjs'
 import { openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
@@ -108,14 +108,14 @@ const FORMS = [
   ['street', '/homes/:home', '更正', { '面积（㎡）': '88.88' }, '保存', '88.88 ㎡'],
   ['street', '/homes/:home', '查看联系方式', {}, '查看', '两分钟后自己收起。'],
   ['street', '/estates/:estate', '修改年份', {}, '保存'],
-  ['street', '/estates/:estate', '登记业委会、自治小组', { 人数: '5', 名称: '测试自治小组' }, '登记', '测试自治小组'],
-  ['street', '/estates/:estate', '登记管理方式', { 居民一年共交: '24,000' }, '登记', '居民自治管理，'],
+  ['street', '/estates/:estate', '登记业委会、自治小组', { 种类: 'group', 人数: '5', 名称: '测试自治小组', 成立日期: today }, '登记', '测试自治小组'],
+  ['street', '/estates/:estate', '登记管理方式', { 方式: 'self', 居民一年共交: '24,000' }, '登记', '居民自治管理，'],
   ['street', '/projects/:project', '修改台账', { 监理单位: '测试监理公司' }, '保存'],
   ['street', '/projects/:project', '上传材料', { 名称: '测试材料' }, '上传', '测试材料'],
   ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', '付款付到（%）': '30' }, '上传', '42.00%'],
   ['street', '/projects/:project', '写一天的安排', { '做什么，居民要注意什么': '测试停水' }, '告诉居民', '测试停水'],
   ['county', '/projects/:project', '先行通过', {}, '先行通过', WORDS],
-  ['street', '/projects/:project', /^填写：尚无验收日期/, { 接收人: '测试接收人' }, '保存'],
+  ['street', '/projects/:project', /^填写：尚无验收日期/, { 验收日期: today, 结论: 'qualified', 接收人: '测试接收人' }, '保存'],
   ['street', '/schemes/:scheme', '撤回', {}, '撤回'],
   ['street', '/funds/lift/:lift', '登记支出', { '金额': '12.50', 发票或者流水号: '测试-支出' }, '登记'],
   ['street', '/funds/lift/:lift', /^冲销 /, {}, '冲销'],

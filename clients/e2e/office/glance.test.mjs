@@ -26,9 +26,9 @@ test('consent is seen at a glance, and the result is one page', async () => {
   assert.match(await page.getByRole('row', { name: '2单元101' }).innerText(), /未绑定/)
 
   await at('street', '/estates/' + estate.id)
-  const votes = page.getByRole('region', { name: '表决' })
-  assert.match(await votes.innerText(), figures)
-  await page.getByRole('region', { name: '未办结的投诉' }).getByRole('link', { name: '楼道水管漏水' }).waitFor()
+  const votes = page.getByRole('region', { name: '办过的事' })
+  assert.match(await votes.innerText(), /通过：6 户中 4 户参与，4 户同意/)
+  await page.getByRole('region', { name: '同时在办' }).getByRole('link', { name: '楼道水管漏水' }).waitFor()
   await inspect(page, 'estate-affairs')
 
   await votes.getByRole('link').click()

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { makeEstate } from './tasks.mjs'
 
@@ -51,14 +52,15 @@ for (const [path, button, personal] of [
 ]) {
   test(`${button} outlasts F5`, async () => {
     const { page, dialog, click } = await at('street', path)
-    await click(button)
+    const openForm = () => (button === '修改台账' ? choose(page, '更多', button) : click(button))
+    await openForm()
     await dialog.waitFor()
     await changeFields(dialog)
     const wanted = (await readFields(dialog)).map((field) =>
       personal?.test(field) ? field.split('=')[0] + '=' : field,
     )
     await page.reload()
-    await click(button)
+    await openForm()
     await dialog.getByText('已找回').waitFor()
     const last = wanted.length - 1
     await dialog.locator(FIELDS).nth(last).waitFor({ state: 'attached' })

@@ -2,6 +2,7 @@
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -9,7 +10,7 @@ const at = deskOf('street')
 
 /** Fills the form behind a button, reads the consequences and confirms them. */
 async function record({ page, dialog, click, send }, button, values, consequence, picture) {
-  await click(button)
+  await (button === '撤回' ? click(button) : choose(page, '更多', button))
   await fill(dialog, { ...values, 理由: '街道办事处会议决定' })
   await click('查看影响')
   await dialog.getByText(consequence).waitFor()
