@@ -40,7 +40,7 @@ const card = useAction((m: Meeting) => saveFile(api.GET('/api/v1/staff/codes/{ty
   <section class="card">
     <LoadState :data="meetings.data.value" :failed="meetings.failed.value" @again="meetings.refresh">
       <div v-if="!meetings.data.value?.total" class="empty">
-        <p>还没有会议。先发会议通知，开会时签到，会后写纪要。</p>
+        <p>暂无会议。先发会议通知，开会时签到，会后写纪要。</p>
         <p><button @click="asked = 'new'">通知第一次会议</button></p>
       </div>
       <table v-else class="t">

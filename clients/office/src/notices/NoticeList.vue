@@ -46,7 +46,7 @@ watch(kind, () => {
     <div class="inside">
       <LoadState :data="notices.data.value" :failed="notices.failed.value" @again="notices.refresh">
         <div v-if="!notices.data.value?.total" class="empty">
-          <p>还没有{{ kind ? KINDS[kind] : '公告公示' }}。方案公示、结果公示和停水、停电、施工、会议通知都可以从模板写起。</p>
+          <p>暂无{{ kind ? KINDS[kind] : '公告公示' }}。方案公示、结果公示和停水、停电、施工、会议通知都可以从模板写起。</p>
           <p><RouterLink class="button" to="/notices/new">写第一份</RouterLink></p>
         </div>
         <template v-else>
