@@ -27,7 +27,8 @@ func TestTheHouseholdsOfAVoteStandInTheOrderOfWork(t *testing.T) {
 			0: {v.voter(2), "record_delivery", "left_form"}, 1: {v.voter(4), "deliver", ""},
 			last - 1: {v.voter(1), "wait", "handed"}, last: {v.voter(0), "none", ""},
 		} {
-			result, _ := all.At("items", row, "last_contact", "result").(string)
+			contact, _ := all.At("items", row).(map[string]any)["last_contact"].(map[string]any)
+			result, _ := contact["result"].(string)
 			if got := [3]string{all.Text("items", row, "service", "voter_id"), all.Text("items", row, "next"), result}; got != want {
 				t.Errorf("row %d is %v, want %v", row, got, want)
 			}
