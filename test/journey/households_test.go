@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"cmp"
 	"net/url"
 	"strings"
 	"testing"
@@ -28,7 +29,7 @@ func TestTheHouseholdsOfAVoteStandInTheOrderOfWork(t *testing.T) {
 			last - 1: {v.voter(1), "wait", "handed"}, last: {v.voter(0), "none", ""},
 		} {
 			contact, _ := all.At("items", row).(map[string]any)["last_contact"].(map[string]any)
-			result, _ := contact["result"].(string)
+			result, _ := cmp.Or(contact["visit"], contact["delivery"]).(string)
 			if got := [3]string{all.Text("items", row, "service", "voter_id"), all.Text("items", row, "next"), result}; got != want {
 				t.Errorf("row %d is %v, want %v", row, got, want)
 			}
@@ -51,7 +52,7 @@ func TestTheHouseholdsOfAVoteStandInTheOrderOfWork(t *testing.T) {
 		h.Wait(time.Minute)
 		v.Put(v.clerk, v.path+"/calls/"+call.Text("call", "id")+"/outcome", object{"outcome": "wants_paper"}).Want(204)
 		first := v.Get(v.clerk, list).Want(200)
-		if first.Text("items", 0, "next") != "bring_paper" || first.Text("items", 0, "last_contact", "kind") != "call" ||
+		if first.Text("items", 0, "next") != "bring_paper" || first.Text("items", 0, "last_contact", "call") != "wants_paper" ||
 			first.Text("items", 0, "property_id") != call.Text("call", "homes", 0, "property_id") {
 			t.Errorf("%s", first.Raw)
 		}

@@ -50,7 +50,7 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 	}
 	for _, one := range found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))] {
 		row := householdBody{Service: voterServiceBody(*one.VoterService), PropertyID: one.PropertyID, Next: one.Next}
-		if one.Last.Kind != "" {
+		if !one.Last.At.IsZero() {
 			row.Last = &one.Last
 		}
 		body.Items = append(body.Items, row)

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/sms"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/texting"
 )
@@ -24,11 +25,13 @@ type Household struct {
 	facts contactFacts
 }
 
-// Contact is one delivery, call, SMS or visit.
+// Contact is one delivery, call, SMS or visit: exactly one of the four is set.
 type Contact struct {
-	Kind   string    `json:"kind" enum:"delivery,call,sms,visit"`
-	Result string    `json:"result" doc:"by kind: the delivery's way, the call's outcome, the SMS's state, the visit's result"`
-	At     time.Time `json:"at"`
+	Delivery model.DeliveryWay `json:"delivery,omitempty" enum:"@delivery_way"`
+	Call     model.CallOutcome `json:"call,omitempty" enum:"@call_outcome"`
+	SMS      sms.State         `json:"sms,omitempty" enum:"@sms_state"`
+	Visit    model.VisitResult `json:"visit,omitempty" enum:"@visit"`
+	At       time.Time         `json:"at"`
 }
 
 // ListHouseholds returns a published vote's voters by their next action, and within one in walking order.
@@ -78,17 +81,17 @@ func newHousehold(v *reach.Voter, service *VoterService, call reach.CallState, s
 		letterReturned: service.Returned, call: call,
 	}}
 	if call.Outcome != "" {
-		h.noteContact("call", string(call.Outcome), call.At)
+		h.noteContact(Contact{Call: call.Outcome, At: call.At})
 	}
 	if service.Way == vote.ByAnnouncement && service.At != nil {
-		h.noteContact("delivery", string(model.Announced), *service.At)
+		h.noteContact(Contact{Delivery: model.Announced, At: *service.At})
 	}
 	return h
 }
 
-func (h *Household) noteContact(kind, result string, at time.Time) {
-	if !at.Before(h.Last.At) {
-		h.Last = Contact{Kind: kind, Result: result, At: at}
+func (h *Household) noteContact(c Contact) {
+	if !c.At.Before(h.Last.At) {
+		h.Last = c
 	}
 }
 
@@ -102,7 +105,7 @@ func addSMS(db *gorm.DB, motionID string, byVoter map[string]*Household) error {
 	sent, err := texting.ListSent(db, motionID)
 	for _, message := range sent {
 		if h := byVoter[message.VoterID]; h != nil {
-			h.noteContact("sms", string(message.State), message.SentAt)
+			h.noteContact(Contact{SMS: message.State, At: message.SentAt})
 		}
 	}
 	return err
@@ -119,7 +122,7 @@ func addVisits(db *gorm.DB, motionID string, byVoter map[string]*Household) erro
 		if h == nil {
 			continue
 		}
-		h.noteContact("visit", string(visit.Result), visit.At)
+		h.noteContact(Contact{Visit: visit.Result, At: visit.At})
 		h.facts.visit = visit.Result
 		h.facts.visitAt = visit.At
 		if visit.Result == model.NobodyHome {
@@ -145,7 +148,7 @@ WHERE motion_id = ? AND withdrawn_at IS NULL AND way <> 'announced' ORDER BY at,
 		if h == nil {
 			continue
 		}
-		h.noteContact("delivery", string(d.Way), d.ServedAt())
+		h.noteContact(Contact{Delivery: d.Way, At: d.ServedAt()})
 		if d.Way != model.Opened && d.Way != model.Message {
 			h.notePaper(d.ServedAt())
 		}

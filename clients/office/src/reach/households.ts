@@ -25,13 +25,11 @@ export const labelOf = (household: Household): string => household.service.homes
 
 export function describeContact({ last_contact: contact }: Household): string {
   if (!contact) return ''
-  const words = {
-    delivery: CODES.delivery_way[contact.result],
-    call: '电话：' + CODES.call_outcome[contact.result],
-    sms: '短信：' + CODES.sms_state[contact.result],
-    visit: '走访：' + CODES.visit[contact.result],
-  }
-  return `${fullDay(contact.at)} ${words[contact.kind]}`
+  const day = fullDay(contact.at)
+  if (contact.call) return `${day} 电话：${CODES.call_outcome[contact.call]}`
+  if (contact.sms) return `${day} 短信：${CODES.sms_state[contact.sms]}`
+  if (contact.visit) return `${day} 走访：${CODES.visit[contact.visit]}`
+  return `${day} ${CODES.delivery_way[contact.delivery!]}`
 }
 
 /** A filter that lives in the address. Changing one returns to the first page; what is not allowed reads as empty. */
