@@ -12,6 +12,7 @@ import (
 	"gongdi/model/rule/assess"
 	"gongdi/model/rule/collect"
 	"gongdi/model/rule/committee"
+	"gongdi/model/rule/lift"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/roster"
@@ -450,6 +451,11 @@ func worksWords() map[string]WordList {
 		"lift_gate": listOf([]word[model.Gate]{
 			{model.GatePaper, "材料"}, {model.GateMotion, "业主表决"}, {model.GateAgreement, "协议签字"},
 			{model.GatePublicity, "公示"}, {model.GateObjections, "异议"}, {model.GateBefore, "上一步"},
+		}),
+		"lift_stage": listOf([]word[lift.Stage]{
+			{lift.Planning, "方案"}, {lift.Voting, "表决"}, {lift.Signing, "签字"}, {lift.Publicising, "公示"},
+			{lift.Paying, "交款"}, {lift.Approval, "报批"}, {lift.Works, "施工"}, {lift.Acceptance, "验收"},
+			{lift.Settling, "结算"}, {lift.Done, "已完成"}, {lift.GivenUp, "已撤回"},
 		}),
 		"lift_grant": listOf([]word[share.Grant]{
 			{share.NoGrant, "没有补贴"}, {share.FixedGrant, "固定金额"}, {share.PercentGrant, "按造价的比例"},

@@ -80,9 +80,15 @@ func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
 	return s.ReceivedFor(tx, planID)
 }
 
-func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (a *LiftAccount, err error) {
-	a = &LiftAccount{state: state, spent: map[string]quantity.Fen{}, held: fenBySource{}}
-	if a.agreed, err = s.Lifts.AgreedShares(tx, state.State); err != nil {
+// newLiftAccount returns an account that holds only the agreed shares.
+func (s *Service) newLiftAccount(tx *gorm.DB, state *planState) (*LiftAccount, error) {
+	agreed, err := s.Lifts.AgreedShares(tx, state.State)
+	return &LiftAccount{state: state, agreed: agreed, spent: map[string]quantity.Fen{}, held: fenBySource{}}, err
+}
+
+func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (*LiftAccount, error) {
+	a, err := s.newLiftAccount(tx, state)
+	if err != nil {
 		return nil, err
 	}
 	var rows []model.Pledge
@@ -222,6 +228,15 @@ func (a *LiftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) erro
 	if err := tx.Raw(vouchersOfLift, a.planID()).Scan(&vouchers).Error; err != nil {
 		return fmt.Errorf("read the vouchers of lift plan %s: %w", a.planID(), err)
 	}
+	a.applyVouchers(vouchers, byPledge)
+	totals, err := totalsOf(tx, Filter{Purpose: liftOf(a.planID())}, BySource)
+	for _, t := range totals {
+		a.applyTotal(t)
+	}
+	return err
+}
+
+func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[string]*party) {
 	for i := range vouchers {
 		switch v, payer := &vouchers[i], byPledge[vouchers[i].PledgeID]; {
 		case v.Stage == model.VoucherEntered:
@@ -235,13 +250,14 @@ func (a *LiftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) erro
 		}
 	}
 	a.Bookings = len(vouchers) - a.Waiting
-	totals, err := totalsOf(tx, Filter{Purpose: liftOf(a.planID())}, BySource)
-	for _, t := range totals {
-		if source := model.Source(t.Key); source != model.InKind {
-			a.spent[t.Key], a.held[source] = t.Out, t.Balance()
-		}
+}
+
+// applyTotal takes over the ledger's total of one source.
+func (a *LiftAccount) applyTotal(t Total) {
+	if source := model.Source(t.Key); source != model.InKind {
+		a.spent[t.Key] = t.Out
+		a.held[source] = t.Balance()
 	}
-	return err
 }
 
 // toBasis is the account as the rule takes it; the parties keep their order.

@@ -104,17 +104,29 @@ func isSettled(tx *gorm.DB, of model.Purpose) (bool, error) {
 	return n > 0, nil
 }
 
-// readSettlement applies the confirmed settlement to today's payments. It is no longer in effect
-// if the plan has since been withdrawn, or all homes have signed for another total.
-func (a *LiftAccount) readSettlement(tx *gorm.DB) (err error) {
+func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
 	var rows []model.LiftSettlement
 	if err := tx.Raw("SELECT * "+confirmedSettlement, a.planID()).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("read the settlement of lift plan %s: %w", a.planID(), err)
 	}
-	if len(rows) == 0 || rows[0].GivenUp != a.isGivenUp() {
+	if len(rows) == 0 {
 		return nil
 	}
 	row := rows[0]
+	var accepted []model.TopUp
+	err := tx.Raw("SELECT * FROM top_ups WHERE settlement_id = ? AND revoked_at IS NULL", row.ID).Scan(&accepted).Error
+	if err != nil {
+		return fmt.Errorf("read the top-ups of settlement %s: %w", row.ID, err)
+	}
+	return a.applySettlement(row, accepted)
+}
+
+// applySettlement applies the confirmed settlement to today's payments. It is no longer in effect
+// if the plan has since been withdrawn, or all homes have signed for another total.
+func (a *LiftAccount) applySettlement(row model.LiftSettlement, accepted []model.TopUp) (err error) {
+	if row.GivenUp != a.isGivenUp() {
+		return nil
+	}
 	if a.agreed != nil && a.agreed.Version != row.PlanVersion {
 		if !a.replaceShares(&row.Basis) {
 			return nil
@@ -123,11 +135,6 @@ func (a *LiftAccount) readSettlement(tx *gorm.DB) (err error) {
 			return err
 		}
 		row.Outdated = true // its paper lacks the newcomer
-	}
-	var accepted []model.TopUp
-	err = tx.Raw("SELECT * FROM top_ups WHERE settlement_id = ? AND revoked_at IS NULL", row.ID).Scan(&accepted).Error
-	if err != nil {
-		return fmt.Errorf("read the top-ups of settlement %s: %w", row.ID, err)
 	}
 	a.Current = a.Describe(row)
 	for i := range a.Current.Homes {

@@ -18,6 +18,7 @@ import (
 	"gongdi/service/corrections"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
+	"gongdi/service/voting"
 )
 
 // Service holds what lifts depend on.
@@ -32,6 +33,8 @@ type Service struct {
 	// set they hold it up until they are settled.
 	ObjectionsPass bool
 	Pledges        Pledges
+
+	opened voting.OpenedResults
 }
 
 // Pledges follow what homes sign; the funds keep them.

@@ -113,12 +113,33 @@ func (s *Service) HasObjection(ctx context.Context, noticeID, residentID, id str
 	return nil
 }
 
-const objectionsToMatter = `SELECT COUNT(DISTINCT o.id) FROM notices about
+const standingObjections = ` FROM notices about
 JOIN notices n ON n.audience_type = about.audience_type AND n.audience_id = about.audience_id
 JOIN objections o ON o.notice_id = n.id
-WHERE about.about_type = ? AND about.about_id = ? AND (? = 0 OR about.about_version = ?)
-AND o.status NOT IN ('settled', 'withdrawn')
+WHERE about.about_type = ? AND o.status NOT IN ('settled', 'withdrawn')
 AND (n.id = about.id OR n.stage = 'withdrawn' AND n.subject = about.subject AND o.status <> 'unsettled')`
+
+const (
+	objectionsToMatter = "SELECT COUNT(DISTINCT o.id)" + standingObjections +
+		" AND about.about_id = ? AND (? = 0 OR about.about_version = ?)"
+	objectionsToMatters = "SELECT about.about_id, COUNT(DISTINCT o.id) AS count, MIN(n.id) AS notice_id" +
+		standingObjections + " AND about.about_id IN ? GROUP BY about.about_id"
+)
+
+// OpenObjections is how many objections stand against one thing, with a notice that has one.
+type OpenObjections struct {
+	AboutID, NoticeID string
+	Count             int
+}
+
+// ListOpenObjections is CountOpenObjections for any version of many things. Those without any are left out.
+func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObjections, error) {
+	var rows []OpenObjections
+	if err := tx.Raw(objectionsToMatters, aboutType, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("count the objections to some of %s: %w", aboutType, err)
+	}
+	return rows, nil
+}
 
 // CountOpenObjections counts the written objections that stand against a version of a
 // thing that notices are about; against any version where none is named. One

@@ -14,6 +14,7 @@ import (
 type NextStep way.Step
 
 var nextStepWork = Job{Code: "next_steps", Label: "小区改造的下一步", List: api + "/estates"}
+var liftStepWork = Job{Code: "lift_steps", Label: "加装电梯的下一步", List: api + "/lift-plans"}
 
 // estatesUnderWay leaves out the estates on which nothing was entered, and those whose projects have all ended.
 const estatesUnderWay = `SELECT e.id, e.name FROM estates e WHERE e.area_code BETWEEN @area AND e.retired_at IS NULL
@@ -46,19 +47,48 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 	job := nextStepWork
 	for _, e := range estates {
 		w := ways[e.ID]
-		if !w.IsTask || !w.Next.IsFor(way.Role(caller.Role)) {
-			continue
+		if w.IsTask && w.Next.IsFor(way.Role(caller.Role)) {
+			s.addStep(&job, w.Next, Waiting{EstateID: e.ID, Estate: e.Name, List: api + "/estates/" + e.ID + "/way"})
 		}
-		at := Waiting{EstateID: e.ID, Estate: e.Name, Title: w.Next.Title, DueOn: w.Next.DueOn, Count: 1,
-			Step: (*NextStep)(w.Next), List: api + "/estates/" + e.ID + "/way"}
-		if at.DueOn != "" && at.DueOn < quantity.DateOf(s.Now()) {
-			at.Overdue = 1
-		}
-		job.Places = append(job.Places, at)
 	}
+	t.addJob(job)
+	return nil
+}
+
+// addLiftSteps adds a line for each lift whose next step the caller can do now.
+func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Today) error {
+	if !caller.Role.May(model.PlanLifts) {
+		return nil
+	}
+	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: caller.AreaCode})
+	if err != nil {
+		return err
+	}
+	job := liftStepWork
+	for _, w := range ways {
+		if w.IsTask() && w.Next.IsFor(way.Role(caller.Role)) {
+			s.addStep(&job, w.Next, Waiting{EstateID: w.EstateID, Estate: w.Unit + "电梯", UnitID: w.UnitID,
+				LiftPlanID: w.PlanID, List: api + "/lift-plans/" + w.PlanID + "/way"})
+		}
+	}
+	t.addJob(job)
+	return nil
+}
+
+func (s *Service) addStep(job *Job, step *way.Step, at Waiting) {
+	at.Title = step.Title
+	at.DueOn = step.DueOn
+	at.Count = 1
+	at.Step = (*NextStep)(step)
+	if at.DueOn != "" && at.DueOn < quantity.DateOf(s.Now()) {
+		at.Overdue = 1
+	}
+	job.Places = append(job.Places, at)
+}
+
+func (t *Today) addJob(job Job) {
 	if job = job.sumPlaces(); job.Count > 0 {
 		t.Jobs = append(t.Jobs, job)
 		t.Total += job.Count
 	}
-	return nil
 }

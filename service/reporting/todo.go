@@ -212,7 +212,7 @@ var (
 // JobWords are all kinds of work in the office's words.
 func JobWords() map[string]string {
 	words := map[string]string{}
-	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork} {
+	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -252,6 +252,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 		return nil, err
 	}
 	if err := s.addNextSteps(ctx, caller, t); err != nil {
+		return nil, err
+	}
+	if err := s.addLiftSteps(ctx, caller, t); err != nil {
 		return nil, err
 	}
 	if err := s.addCommitteeWork(ctx, caller, t); err != nil || !caller.Role.May(model.ReadComplaints) {

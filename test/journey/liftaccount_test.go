@@ -195,7 +195,7 @@ func (l *liftAccount) wantTasks(codes ...string) {
 	l.T.Helper()
 	todo, got := l.Get(l.clerk, "/api/v1/staff/todo").Want(200), []string{}
 	for i := range todo.Items("items") {
-		if strings.Contains(fmt.Sprint(todo.At("items", i)), l.plan) {
+		if todo.Text("items", i, "code") != "lift_steps" && strings.Contains(fmt.Sprint(todo.At("items", i)), l.plan) {
 			got = append(got, todo.Text("items", i, "code"))
 		}
 	}

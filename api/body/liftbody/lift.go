@@ -187,11 +187,12 @@ func clipKey(key string) string {
 
 // LiftPlanBody is a variant as it is shown.
 type LiftPlanBody struct {
-	ID      string          `json:"id,omitempty" doc:"none of a preview"`
-	UnitID  string          `json:"unit_id"`
-	Unit    string          `json:"unit"`
-	Version int             `json:"version"`
-	Status  model.LiftStage `json:"status" enum:"@plan_status"`
+	ID       string          `json:"id,omitempty" doc:"none of a preview"`
+	EstateID string          `json:"estate_id"`
+	UnitID   string          `json:"unit_id"`
+	Unit     string          `json:"unit"`
+	Version  int             `json:"version"`
+	Status   model.LiftStage `json:"status" enum:"@plan_status"`
 	LiftTermsBody
 	SubsidyFen quantity.Fen    `json:"subsidy_fen" doc:"what the subsidy comes to"`
 	ToShare    quantity.Fen    `json:"to_share_fen" doc:"cost and compensation less subsidy and other money"`
@@ -281,7 +282,7 @@ type LiftShareBody struct {
 func LiftPlan(p *lifts.Plan) LiftPlanBody {
 	b := LiftPlanBody{
 		ID: p.Plan.ID, UnitID: p.Plan.UnitID, Unit: p.Plan.UnitLabel, Version: p.As.Version, Status: p.Plan.Stage,
-		LiftTermsBody: liftTerms(&p.As), SubsidyFen: p.As.Subsidy, ToShare: p.As.ToShare,
+		EstateID: p.Plan.EstateID, LiftTermsBody: liftTerms(&p.As), SubsidyFen: p.As.Subsidy, ToShare: p.As.ToShare,
 		Shares:   make([]LiftShareBody, 0, len(p.Shares)),
 		MotionID: p.As.MotionID, Reason: p.As.Reason, Digest: p.As.Digest, CreatedAt: p.As.CreatedAt,
 		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt, Warnings: LiftWarnings(p, &p.As.Terms),

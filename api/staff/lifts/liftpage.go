@@ -31,6 +31,8 @@ type liftPageBody struct {
 
 	Sheets []liftSheetBody   `json:"waiting_sheets" doc:"signed papers that wait for their check"`
 	Votes  map[string]string `json:"vote_statuses" doc:"the status of a variant's vote, by the variant's id"`
+
+	Way liftWayBody `json:"way"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
@@ -58,7 +60,12 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	if err != nil {
 		return nil, err
 	}
+	way, err := h.showWay(ctx, p, in)
+	if err != nil {
+		return nil, err
+	}
 	body := liftPageBody{
+		Way:  way.Body,
 		Plan: plan.Body, Agreement: liftbody.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}

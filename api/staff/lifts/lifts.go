@@ -292,6 +292,7 @@ func (h *handlers) listCampaigns(ctx context.Context,
 }
 
 type officeIntentsBody struct {
+	EstateID string                    `json:"estate_id"`
 	UnitID   string                    `json:"unit_id"`
 	Unit     string                    `json:"unit"`
 	Homes    int                       `json:"homes"`
@@ -308,7 +309,7 @@ func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
 	if err != nil {
 		return nil, err
 	}
-	body := officeIntentsBody{UnitID: u.ID, Unit: u.Label, Homes: in.Homes, Answers: in.Answers,
+	body := officeIntentsBody{EstateID: u.EstateID, UnitID: u.ID, Unit: u.Label, Homes: in.Homes, Answers: in.Answers,
 		Counts: liftbody.LiftCounts(in)}
 	for _, said := range in.Said {
 		body.Items = append(body.Items, liftbody.LiftIntent(said))

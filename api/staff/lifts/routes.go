@@ -12,4 +12,5 @@ func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	h.registerLifts(a)
 	h.registerLiftPage(a)
+	h.registerWay(a)
 }

@@ -45,7 +45,7 @@ type Way struct {
 type Omission struct {
 	Code    string `json:"code" example:"post_publicity"`
 	Message string `json:"message"`
-	Stage   Stage  `json:"stage" doc:"the stage that lacks it"`
+	Stage   Stage  `json:"stage" enum:"@lift_stage" doc:"the stage that lacks it"`
 }
 
 // FindWay returns a variant's stage, which is the furthest that has begun, and its next step.

@@ -1,0 +1,44 @@
+package lifts
+
+import (
+	"context"
+
+	"gongdi/api"
+	"gongdi/api/body/waybody"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
+)
+
+func (h *handlers) registerWay(a *api.API) {
+	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/way", "加装电梯",
+		"a variant's stage and next step", model.ReadLifts)), h.showWay)
+}
+
+type liftWayBody struct {
+	Stage     lift.Stage                      `json:"stage" enum:"@lift_stage"`
+	Since     *quantity.Date                  `json:"since" format:"date" doc:"when the stage began; null if unknown"`
+	Next      api.Maybe[waybody.NextStepBody] `json:"next" doc:"null when nothing is to be done"`
+	Lacking   []lift.Omission                 `json:"lacking" doc:"what earlier stages still lack"`
+	LeadingID string                          `json:"leading_plan_id" doc:"the variant that stands for the stairwell"`
+	BegunOn   quantity.Date                   `json:"step_begun_on,omitempty" format:"date" doc:"of the official step to record, where other records give it"`
+	DoneOn    quantity.Date                   `json:"step_done_on,omitempty" format:"date" doc:"the same"`
+}
+
+func (h *handlers) showWay(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[liftWayBody], error) {
+	w, err := h.Reporting.ReadLiftWay(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	caller := api.Caller(ctx)
+	body := liftWayBody{Stage: w.Stage, Next: waybody.NewNextStep(w.Next, caller), Lacking: w.Lacking,
+		LeadingID: w.LeadingID, BegunOn: w.BegunOn, DoneOn: w.DoneOn}
+	if w.Since != "" {
+		body.Since = &w.Since
+	}
+	if w.Check.IsOnlyBy(caller.ID) {
+		body.Next.Value.Allowed = false
+	}
+	return api.Answer(body), nil
+}

@@ -1,0 +1,173 @@
+package funds
+
+import (
+	"cmp"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
+	"gongdi/service/lifts"
+)
+
+// liftRows is what is stored about the money of some lifts.
+type liftRows struct {
+	pledges     []model.Pledge
+	vouchers    []model.Voucher
+	totals      []liftTotal
+	settlements []model.LiftSettlement
+	topUps      []model.TopUp
+	ledgers     []model.Ledger
+	changes     []model.PayAccountChange
+}
+
+type liftTotal struct {
+	PurposeID string
+	Total
+}
+
+const (
+	pledgesOfLifts  = "SELECT * FROM pledges WHERE purpose_type = 'lift' AND purpose_id IN ? ORDER BY created_at, id"
+	vouchersOfLifts = `SELECT purpose_id, pledge_id, kind, source, amount, stage, on_date, entered_by FROM vouchers
+WHERE purpose_type = 'lift' AND purpose_id IN ? AND stage <> 'rejected' ORDER BY checked_at, id`
+	totalsOfLifts = "SELECT l.purpose_id, l.source AS `key`, " + movedOf +
+		" AND l.purpose_type = 'lift' AND l.purpose_id IN ? GROUP BY l.purpose_id, l.source"
+	settlementsOfLifts = "SELECT * FROM lift_settlements WHERE plan_id IN ? AND stage IN ('proposed', 'confirmed')"
+	topUpsOfLifts      = `SELECT t.* FROM lift_settlements s JOIN top_ups t ON t.settlement_id = s.id
+WHERE s.plan_id IN ? AND s.stage = 'confirmed' AND t.revoked_at IS NULL`
+	ledgersOfLifts = "SELECT * FROM ledgers WHERE purpose_type = 'lift' AND purpose_id IN ?"
+	changesOfLifts = "SELECT * FROM pay_account_changes WHERE purpose_type = 'lift' AND purpose_id IN ?"
+)
+
+// LiftMoney is the summary of a lift's account that its next step depends on.
+type LiftMoney struct {
+	lift.Money
+	WasInForce bool // an agreement on the plan, at any time
+}
+
+// SumLiftAccounts summarises what ReadLiftAccount returns for many plans, by their ids. The number of statements
+// grows only with revised plans that are not in force, and with those that an older program wrote.
+func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]LiftMoney, error) {
+	byPlan := make(map[string]*planState, len(states))
+	ids := make([]string, 0, len(states))
+	for _, state := range states {
+		byPlan[state.Plan.Plan.ID] = &planState{state.State}
+		ids = append(ids, state.Plan.Plan.ID)
+	}
+	var r liftRows
+	for query, into := range map[string]any{pledgesOfLifts: &r.pledges, vouchersOfLifts: &r.vouchers,
+		totalsOfLifts: &r.totals, settlementsOfLifts: &r.settlements, topUpsOfLifts: &r.topUps,
+		ledgersOfLifts: &r.ledgers, changesOfLifts: &r.changes} {
+		if err := tx.Raw(query, ids).Scan(into).Error; err != nil {
+			return nil, fmt.Errorf("read the accounts of some lifts: %w", err)
+		}
+	}
+	standings, err := s.standEach(tx, r.pledges, byPlan)
+	if err != nil {
+		return nil, err
+	}
+	pledges := groupBy(standings, func(p *Pledged) string { return p.PurposeID })
+	vouchers := groupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
+	totals := groupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
+	settlements := groupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })
+	sums := make(map[string]LiftMoney, len(ids))
+	for _, id := range ids {
+		a, err := s.newLiftAccount(tx, byPlan[id])
+		if err != nil {
+			return nil, err
+		}
+		a.pledges = pledges[id]
+		a.applyVouchers(vouchers[id], a.groupPledges())
+		for _, t := range totals[id] {
+			a.applyTotal(t.Total)
+		}
+		money, err := a.summarise(vouchers[id], settlements[id], r.topUps)
+		if err != nil {
+			return nil, err
+		}
+		r.addPayAccount(&money, id)
+		sums[id] = LiftMoney{Money: money, WasInForce: a.agreed != nil}
+	}
+	return sums, nil
+}
+
+func groupBy[T any](rows []T, keyOf func(*T) string) map[string][]T {
+	groups := map[string][]T{}
+	for i := range rows {
+		key := keyOf(&rows[i])
+		groups[key] = append(groups[key], rows[i])
+	}
+	return groups
+}
+
+func (r *liftRows) addPayAccount(m *lift.Money, planID string) {
+	for _, l := range r.ledgers {
+		if l.PurposeID == planID {
+			m.HasAccount = l.AccountNumber != ""
+			m.DueOn = l.DueOn
+		}
+	}
+	for _, c := range r.changes {
+		if c.PurposeID == planID {
+			m.Account = append(m.Account, c.EnteredBy)
+		}
+	}
+}
+
+// summarise applies the confirmed settlement and the refunds to the account, and adds it up.
+func (a *LiftAccount) summarise(vouchers []model.Voucher, settlements []model.LiftSettlement,
+	topUps []model.TopUp) (lift.Money, error) {
+	m := lift.Money{IsBooked: a.Bookings > 0, Spent: sumFen(a.spent)}
+	for _, row := range settlements {
+		if row.Stage == model.SettlementProposed {
+			m.Settlement = append(m.Settlement, row.ComputedBy)
+			continue
+		}
+		if err := a.applySettlement(row, topUps); err != nil {
+			return m, err
+		}
+		if a.Current != nil {
+			m.SettledOn = quantity.DateOf(*cmp.Or(row.ConfirmedAt, &row.ComputedAt))
+			m.IsOutdated = a.Current.Outdated
+			m.UnpaidBills = a.unpaidBills()
+		}
+	}
+	if err := a.computeRefunds(); err != nil {
+		return m, err
+	}
+	a.addPledgeSums(&m)
+	a.addVoucherDates(&m, vouchers)
+	return m, nil
+}
+
+func (a *LiftAccount) addPledgeSums(m *lift.Money) {
+	for i := range a.pledges {
+		p := &a.pledges[i]
+		m.Refundable += p.Standing.RefundDue
+		if p.PropertyID == "" || p.IsGift() {
+			continue
+		}
+		m.Paid += p.Standing.Received - p.Standing.Refunded
+		if open := p.Standing.StillToCome(); open > 0 && (p.signed || p.Standing.Settled != nil) {
+			m.Owed += open
+			m.OwingHomes++
+		}
+	}
+}
+
+func (a *LiftAccount) addVoucherDates(m *lift.Money, vouchers []model.Voucher) {
+	for _, v := range vouchers {
+		switch {
+		case v.Stage == model.VoucherEntered:
+			m.Vouchers = append(m.Vouchers, v.EnteredBy)
+		case v.Stage != model.VoucherBooked:
+		case v.Kind == model.Expense:
+			m.FirstSpentOn = min(cmp.Or(m.FirstSpentOn, v.OnDate), v.OnDate)
+		case v.Kind == model.Receipt:
+			m.FirstPaidOn = min(cmp.Or(m.FirstPaidOn, v.OnDate), v.OnDate)
+			m.LastPaidOn = max(m.LastPaidOn, v.OnDate)
+		}
+	}
+}

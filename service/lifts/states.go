@@ -1,0 +1,107 @@
+package lifts
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+)
+
+// VotedState is a State with the vote on its version; Vote.Motion is nil if there is none.
+type VotedState struct {
+	*State
+	Vote voting.Decided
+}
+
+const (
+	presentVersions = `SELECT v.* FROM lift_plans p
+JOIN lift_plan_versions v ON v.plan_id = p.id AND v.version = p.version WHERE p.id IN ?`
+	presentShares = `SELECT x.* FROM lift_plans p JOIN lift_shares x ON x.plan_id = p.id AND x.version = p.version
+WHERE p.id IN ? ORDER BY x.position`
+	signaturesOfPlans = "SELECT * FROM lift_signatures WHERE plan_id IN ? AND ending_id = '' ORDER BY at, id"
+)
+
+// ReadStates is StateIn for the present versions of many plans, among them all open variants of their stairwells.
+// The number of statements grows only with plans that a home is joining, and with two complete variants of one
+// stairwell.
+func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, error) {
+	plans := make(map[string]*Plan, len(rows))
+	ids := make([]string, 0, len(rows))
+	for _, row := range rows {
+		plans[row.ID] = &Plan{Plan: row}
+		ids = append(ids, row.ID)
+	}
+	var versions []model.LiftPlanVersion
+	var shares []model.LiftShare
+	var signatures []model.LiftSignature
+	for query, into := range map[string]any{presentVersions: &versions, presentShares: &shares,
+		signaturesOfPlans: &signatures} {
+		if err := tx.Raw(query, ids).Scan(into).Error; err != nil {
+			return nil, fmt.Errorf("read the agreements on some lift plans: %w", err)
+		}
+	}
+	var motionIDs []string
+	for _, v := range versions {
+		plans[v.PlanID].As = v
+		if v.MotionID != "" {
+			motionIDs = append(motionIDs, v.MotionID)
+		}
+	}
+	for _, own := range shares {
+		plans[own.PlanID].Shares = append(plans[own.PlanID].Shares, own)
+	}
+	signed := map[string][]model.LiftSignature{}
+	for _, row := range signatures {
+		signed[row.PlanID] = append(signed[row.PlanID], row)
+	}
+	votes, err := voting.ReadDecisions(tx, s.Key, &s.opened, motionIDs)
+	if err != nil {
+		return nil, err
+	}
+	states := make([]VotedState, 0, len(ids))
+	for _, id := range ids {
+		state := VotedState{State: newState(plans[id], signed[id]), Vote: votes[plans[id].As.MotionID]}
+		state.Verdict = state.findVerdict()
+		if err := findEarlier(tx, state.State); err != nil {
+			return nil, err
+		}
+		states = append(states, state)
+	}
+	return states, s.markAllRivals(tx, states)
+}
+
+// Outcome returns what the vote decided on this variant; it is empty before the seal.
+func (s VotedState) Outcome() vote.Outcome { return s.Vote.OutcomeFor(s.Plan.asOption()) }
+
+func (s VotedState) findVerdict() voting.Verdict {
+	switch {
+	case s.Plan.As.MotionID == "":
+		return voting.VerdictNone
+	case s.Vote.Motion == nil: // a deleted draft
+		return voting.VerdictPending
+	}
+	return voting.VerdictOf(s.Vote.Motion.Stage, s.Outcome())
+}
+
+func (s *Service) markAllRivals(tx *gorm.DB, states []VotedState) error {
+	byUnit := map[string][]*State{}
+	for _, state := range states {
+		if p := &state.Plan.Plan; p.Stage == model.LiftOpen {
+			byUnit[p.UnitID] = append(byUnit[p.UnitID], state.State)
+		}
+	}
+	for _, variants := range byUnit {
+		if err := s.markRivals(tx, variants); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Continues reports whether this version is, or keeps the vote and publicity of, the version with a number.
+func (p *Plan) Continues(version int) bool {
+	return version >= p.lineage()[0] && version <= p.As.Version
+}

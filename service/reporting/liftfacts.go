@@ -1,0 +1,164 @@
+package reporting
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
+	"gongdi/service/lifts"
+	"gongdi/service/notices"
+	"gongdi/service/voting"
+)
+
+// liftRecords is what is stored about some lifts beside their agreements and money.
+type liftRecords struct {
+	steps                  []model.LiftStep
+	publicities            []model.Notice
+	revisions, withdrawals []liftRequest
+}
+
+type liftRequest struct{ PlanID, StaffID string }
+
+const (
+	stepsOfLifts       = "SELECT plan_id, step, begun_on, done_on FROM lift_steps WHERE plan_id IN ?"
+	publicitiesOfLifts = `SELECT id, about_id, about_version, stage, begins_on, ends_on FROM notices
+WHERE about_type = 'lift_plan' AND about_id IN ? AND kind = 'publicity' AND stage <> 'withdrawn'
+ORDER BY about_version, ends_on, created_at, id`
+	revisionsOfLifts   = "SELECT plan_id, proposed_by AS staff_id FROM lift_revisions WHERE plan_id IN ?"
+	withdrawalsOfLifts = `SELECT w.plan_id, w.requested_by AS staff_id FROM lift_withdrawals w
+JOIN lift_plans p ON p.id = w.plan_id AND p.version = w.version WHERE w.plan_id IN ?`
+)
+
+// readLiftFacts returns the facts of some plans, in their order.
+func (s *Service) readLiftFacts(db *gorm.DB, plans []model.LiftPlan) ([]*lift.Facts, error) {
+	states, err := s.Funds.Lifts.ReadStates(db, plans)
+	if err != nil {
+		return nil, err
+	}
+	money, err := s.Funds.SumLiftAccounts(db, states)
+	if err != nil {
+		return nil, err
+	}
+	var motionIDs []string
+	variants := map[string]int{}
+	for _, state := range states {
+		if m := state.Vote.Motion; m != nil {
+			motionIDs = append(motionIDs, m.ID, m.VoteID())
+		}
+		if p := &state.Plan.Plan; p.Stage == model.LiftOpen {
+			variants[p.UnitID]++
+		}
+	}
+	results, err := notices.ListResultNotices(db, motionIDs)
+	if err != nil {
+		return nil, err
+	}
+	facts := make([]*lift.Facts, len(states))
+	for i, state := range states {
+		f := newLiftFacts(state.State)
+		f.Today = quantity.DateOf(s.Now())
+		f.Variants = variants[f.UnitID]
+		f.Money = money[f.PlanID].Money
+		f.Agreement.WasInForce = money[f.PlanID].WasInForce
+		if m := state.Vote.Motion; m != nil {
+			f.Vote = voting.NewWayVote(m, state.Outcome(), results, s.Now())
+		}
+		facts[i] = f
+	}
+	return facts, s.addLiftRecords(db, states, facts)
+}
+
+func newLiftFacts(state *lifts.State) *lift.Facts {
+	p := state.Plan
+	f := &lift.Facts{PlanID: p.Plan.ID, UnitID: p.Plan.UnitID, CreatedOn: quantity.DateOf(p.Plan.CreatedAt),
+		Cost: p.As.Terms.Bill.Cost, Subsidy: p.As.Subsidy}
+	if p.Plan.Stage == model.LiftWithdrawn {
+		f.WithdrawnOn = quantity.DateOf(p.Plan.UpdatedAt)
+	}
+	if state.Rival != nil {
+		f.RivalID = state.Rival.Plan.ID
+	}
+	a := &f.Agreement
+	a.InForce = state.Binding() != nil
+	for i := range state.Homes {
+		h := &state.Homes[i]
+		if h.Share.Fen > 0 && !h.Signed() || !h.Consents() {
+			a.Missing = append(a.Missing, roomOf(h.Share.Label))
+		}
+		if h.Paper != nil {
+			f.Signatures = append(f.Signatures, h.Paper.EnteredBy)
+		}
+		if h.Signed() {
+			a.FirstSignedOn = min(cmp.Or(a.FirstSignedOn, h.Agreement.SignedOn), h.Agreement.SignedOn)
+			a.LastSignedOn = max(a.LastSignedOn, h.Agreement.SignedOn)
+		}
+	}
+	for _, rule := range model.Steps {
+		f.Steps = append(f.Steps, lift.OfficialStep{Code: string(rule.Code), Name: rule.Name, Department: rule.Department,
+			NeedsPaper: slices.Contains(rule.Gates, model.GatePaper)})
+	}
+	return f
+}
+
+var beforeRoom = regexp.MustCompile(`^.*(单元|栋)`)
+
+// roomOf shortens a home's label for a sentence about its stairwell.
+func roomOf(label string) string { return cmp.Or(beforeRoom.ReplaceAllString(label, ""), label) }
+
+func (s *Service) addLiftRecords(db *gorm.DB, states []lifts.VotedState, facts []*lift.Facts) error {
+	ids := make([]string, len(facts))
+	at := make(map[string]int, len(facts))
+	for i, f := range facts {
+		ids[i] = f.PlanID
+		at[f.PlanID] = i
+	}
+	var r liftRecords
+	for query, into := range map[string]any{stepsOfLifts: &r.steps, publicitiesOfLifts: &r.publicities,
+		revisionsOfLifts: &r.revisions, withdrawalsOfLifts: &r.withdrawals} {
+		if err := db.Raw(query, ids).Scan(into).Error; err != nil {
+			return fmt.Errorf("read the records of some lifts: %w", err)
+		}
+	}
+	for _, row := range r.steps {
+		facts[at[row.PlanID]].Record(string(row.Step), row.BegunOn, row.DoneOn)
+	}
+	for i := range r.publicities {
+		n := &r.publicities[i]
+		addPublicity(&facts[at[n.AboutID]].Publicity, states[at[n.AboutID]].Plan, n)
+	}
+	for _, row := range r.revisions {
+		facts[at[row.PlanID]].Revision = lift.Check{row.StaffID}
+	}
+	for _, row := range r.withdrawals {
+		facts[at[row.PlanID]].Withdrawal = lift.Check{row.StaffID}
+	}
+	if s.Funds.Lifts.ObjectionsPass {
+		return nil
+	}
+	objections, err := notices.ListOpenObjections(db, "lift_plan", ids)
+	for _, o := range objections {
+		p := &facts[at[o.AboutID]].Publicity
+		p.Objections = o.Count
+		p.ObjectedNoticeID = o.NoticeID
+	}
+	return err
+}
+
+// addPublicity lets a notice replace those before it, if it counts for the plan's present version.
+func addPublicity(p *lift.Publicity, plan *lifts.Plan, n *model.Notice) {
+	switch {
+	case !plan.Continues(n.AboutVersion):
+	case n.Stage == model.NoticePublished && n.EndsOn != "":
+		p.NoticeID = n.ID
+		p.BeginsOn = n.BeginsOn
+		p.EndsOn = n.EndsOn
+	case n.Stage == model.NoticeDraft:
+		p.DraftID = n.ID
+	}
+}

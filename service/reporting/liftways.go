@@ -1,0 +1,77 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/lift"
+	"gongdi/service/access"
+)
+
+// LiftWay is a variant of a stairwell's lift with its stage and next step.
+type LiftWay struct {
+	PlanID, UnitID, EstateID string
+	Unit                     string // with its estate
+	LeadingID                string // the variant that stands for the stairwell
+	lift.Way
+}
+
+// LiftFilter selects the lifts of an area, or of one estate in it.
+type LiftFilter struct{ Area, EstateID string }
+
+const (
+	liftPlansOfArea = `SELECT * FROM lift_plans WHERE area_code BETWEEN ? AND (? = '' OR estate_id = ?)
+ORDER BY created_at, id`
+	liftPlansOfUnit = "SELECT * FROM lift_plans WHERE unit_id = ? ORDER BY created_at, id"
+)
+
+// ListLiftWays returns each stairwell's leading variant, and any other whose money is still open, the oldest first.
+// The number of statements does not grow with the number of lifts.
+func (s *Service) ListLiftWays(ctx context.Context, f LiftFilter) ([]LiftWay, error) {
+	ways, err := s.readLiftWays(s.DB.Read(ctx), liftPlansOfArea, access.Area(f.Area), f.EstateID, f.EstateID)
+	return slices.DeleteFunc(ways, func(w LiftWay) bool { return w.PlanID != w.LeadingID && !w.IsAboutMoney() }), err
+}
+
+// ReadLiftWay returns the way of one variant.
+func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay, error) {
+	ways, err := s.readLiftWays(s.DB.Read(ctx), liftPlansOfUnit, p.UnitID)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(ways, func(w LiftWay) bool { return w.PlanID == p.ID })
+	if i < 0 {
+		return nil, fault.ErrNotFound
+	}
+	return &ways[i], nil
+}
+
+func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWay, error) {
+	var plans []model.LiftPlan
+	if err := db.Raw(query, args...).Scan(&plans).Error; err != nil {
+		return nil, fmt.Errorf("list lift plans: %w", err)
+	}
+	if len(plans) == 0 {
+		return nil, nil
+	}
+	facts, err := s.readLiftFacts(db, plans)
+	if err != nil {
+		return nil, err
+	}
+	leading := map[string]*lift.Facts{}
+	for _, f := range facts {
+		if first := leading[f.UnitID]; first == nil || first.WithdrawnOn != "" || lift.Leads(f, first) {
+			leading[f.UnitID] = f
+		}
+	}
+	ways := make([]LiftWay, len(plans))
+	for i, p := range plans {
+		ways[i] = LiftWay{PlanID: p.ID, UnitID: p.UnitID, EstateID: p.EstateID, Unit: p.UnitLabel,
+			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i])}
+	}
+	return ways, nil
+}
