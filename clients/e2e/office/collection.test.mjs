@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -26,7 +27,8 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   }
 
   await click('发起筹资')
-  await fill(dialog, { 筹资事项: '屋面防水', 每平方米金额: '20', 交款期限: '2099-01-31', 目标出资率: '70' })
+  await fill(dialog, { 筹资事项: '屋面防水', 筹资方式: '按面积单价' })
+  await fill(dialog, { 每平方米金额: '20', 交款期限: '2099-01-31', 目标出资率: '70' })
   await inspect(page, 'collection-form')
   await send('保存并预览')
   await page.getByRole('row', { name: '2单元302' }).getByRole('button', { name: '免交' }).click()
@@ -62,6 +64,7 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await page.getByText('交齐 0 / 11 户').waitFor()
   await inspect(page, 'collection-ledger')
   await page.getByRole('link', { name: '屋面防水' }).first().click()
+  await openMenu(page, '更多')
   await submit('取消筹资', { 原因: '改由财政出资' }, '取消筹资')
   await resident.revisit('inbox/index')
   await resident.tap('筹资取消了')

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, passMotion } from './tasks.mjs'
 
@@ -37,8 +38,8 @@ async function confirm(address) {
 }
 
 async function admit(address) {
-  const { page, dialog, click, send } = await at('street', address)
-  await click('住户后加入')
+  const { page, dialog, send } = await at('street', address)
+  await choose(page, '更多', '住户后加入')
   await fill(dialog, { '1栋1单元302': true })
   await dialog.getByText('50,000.00').waitFor()
   await inspect(page, 'lift-joining')
@@ -53,6 +54,7 @@ test('a neighbour joins later, and nobody else signs again', async (t) => {
   const { page, click, send } = await at('street', address)
   await page.getByText('本方案不能同时生效').waitFor()
   await inspect(page, 'lift-joining-pending')
+  await openMenu(page, '打印')
   assert.match(await download(page, '打印协议'), /本版接续第\s*1\s*版/)
   await click('取消后加入')
   await send('取消后加入')

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
@@ -104,10 +105,11 @@ test('consent to an occupied part is entered, and confirmed from its scan', asyn
 })
 
 test('the papers are printed, the drawings opened, and a later joining is computed', async () => {
-  const { page, dialog, click, send } = await at('street', `/lifts/${unit.id}?plan=${plan.id}`)
-  assert.match(await download(page, '打印补偿协议'), /补偿协议.*1栋1单元101.*10,000\.50/s)
-  assert.match(await download(page, '打印签字表'), /签字表.*1栋1单元302.*155,000\.25/s)
-  assert.match(await download(page, '下载分摊表'), /155000\.25/)
+  const { page, dialog, send } = await at('street', `/lifts/${unit.id}?plan=${plan.id}`)
+  const print = (name) => openMenu(page, '打印').then(() => download(page, name))
+  assert.match(await print('打印补偿协议'), /补偿协议.*1栋1单元101.*10,000\.50/s)
+  assert.match(await print('打印签字表'), /签字表.*1栋1单元302.*155,000\.25/s)
+  assert.match(await print('下载分摊表'), /155000\.25/)
 
   await page
     .getByRole('button', { name: /^登记：/ })
@@ -117,7 +119,7 @@ test('the papers are printed, the drawings opened, and a later joining is comput
   await send('保存')
   await openPicture(page, page.getByRole('button', { name: '查看材料' }))
 
-  await click('住户后加入')
+  await choose(page, '更多', '住户后加入')
   await fill(dialog, { [door(202)]: true })
   await dialog
     .getByRole('row', { name: door(202) })
@@ -127,11 +129,10 @@ test('the papers are printed, the drawings opened, and a later joining is comput
 
 test('the publicity is drafted for this version and this stairwell', async () => {
   const { page, click } = await at('street', `/lifts/${unit.id}?plan=${plan.id}`)
-  await click('起草方案公示')
-  await page.waitForURL(/notices\/\w+\/draft/)
+  await choose(page, '更多', '起草方案公示')
   await click('发布公示')
   await click('确认发布')
-  await page.waitForURL(/notices\/\w+$/)
+  await page.waitForURL(/notices\/\w{26}$/)
   const notice = await call(token, 'GET', '/notices/' + page.url().split('/').at(-1))
   assert.deepEqual([notice.about, notice.audience.id], [{ type: 'lift_plan', id: plan.id, version: 1 }, unit.id])
   assert.match(notice.body, /测试图-01.*310,000\.50/s)

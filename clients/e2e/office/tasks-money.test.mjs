@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { deskOf } from './desk.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, openPicture, passMotion, PICTURE } from './tasks.mjs'
 
@@ -49,7 +50,7 @@ test('a pledge from the maintenance fund goes from an unrecorded balance to book
 
 test('balances are typed home by home with Enter, and zero is a balance', async () => {
   const { page } = await at('street', ledger)
-  await page.getByRole('link', { name: '维修资金余额' }).click()
+  await choose(page, '更多', '维修资金余额')
   await page.getByLabel('1栋1单元201 账面余额').focus()
   for (const [typed, next] of [
     ['1,234.56', '202'],
@@ -99,9 +100,10 @@ test('the treasury’s ground is asked for, never assumed, and can be changed', 
 
 test('the list of pledges and all certificates are saved', async () => {
   const { page, dialog, click } = await at('street', ledger)
-  assert.match(await download(page, '打印认缴清单'), /1栋1单元101.*90,000\.00/s)
-  assert.match(await download(page, '下载认缴清单'), /1栋1单元101/)
-  assert.match(await download(page, '打印全部出资证明'), /测试甲.*3,000\.00/s)
+  const print = (name) => openMenu(page, '打印').then(() => download(page, name))
+  assert.match(await print('打印认缴清单'), /1栋1单元101.*90,000\.00/s)
+  assert.match(await print('下载认缴清单'), /1栋1单元101/)
+  assert.match(await print('打印全部出资证明'), /测试甲.*3,000\.00/s)
   await click('查看凭证：1栋1单元101')
   await dialog.getByRole('row', { name: /维修-1.*已入账/ }).waitFor()
 })

@@ -13,10 +13,11 @@ const props = defineProps<{ estateId?: string; draft?: Detail }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const router = useRouter()
 const estate = ref(props.draft?.estate_id ?? props.estateId ?? '')
+const UNCHOSEN = '' as Draft['basis'] // the form is not sent with it
 const form = reactive<Draft>(
   props.draft
     ? toDraft(props.draft)
-    : { scope: { type: 'estate', id: estate.value }, title: '', basis: 'per_m2', amount_fen: 0, due_on: '' },
+    : { scope: { type: 'estate', id: estate.value }, title: '', basis: UNCHOSEN, amount_fen: 0, due_on: '' },
 )
 const AMOUNTS = { per_home: '每户金额', per_m2: '每平方米金额', total_by_area: '筹资总额' }
 const losesExemptions = computed(() => !!props.draft?.exemptions.length && form.scope.id !== props.draft.scope.id)
@@ -44,11 +45,12 @@ const typed = { form, estate }
     <label class="w">筹资事项<input v-model="form.title" required maxlength="100" /></label>
     <label>
       筹资方式
-      <select v-model="form.basis">
+      <select v-model="form.basis" required>
+        <option value="" disabled>请选择</option>
         <option v-for="(words, basis) in CODES.collection_basis" :key="basis" :value="basis">{{ words }}</option>
       </select>
     </label>
-    <YuanField v-model="form.amount_fen" :label="AMOUNTS[form.basis]" required />
+    <YuanField v-model="form.amount_fen" :label="AMOUNTS[form.basis] ?? '金额'" required />
     <label>交款期限<input v-model="form.due_on" type="date" :min="dateOf()" required /></label>
     <label>目标出资率（%，可不填）<HundredthsInput v-model="form.target_bp" /></label>
     <label class="w tick"><input v-model="form.include_accessories" type="checkbox" /> 车位、储藏室也出资</label>

@@ -8,6 +8,7 @@ import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, count, fullDay, yuan } from '../words'
 import { loadSlips } from './collection'
@@ -53,12 +54,13 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
     <template v-if="c">
       <PageHead
         :title="c.title"
+        :estate-id="c.estate_id"
         :lead="
           [CODES.collection_status[c.status], c.scope.label, c.basis_words, fullDay(c.due_on) + '前交'].join(' · ')
         "
       >
         <template #crumb
-          ><RouterLink to="/funds">资金台账</RouterLink> / <RouterLink :to="ledger">小区台账</RouterLink></template
+          ><RouterLink to="/funds">资金</RouterLink> / <RouterLink :to="ledger">小区台账</RouterLink></template
         >
         <template v-if="c.status === 'draft'">
           <DeedButton words="删除草稿" title="删除这份草稿？" :run="discard"
@@ -71,24 +73,26 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           </DeedButton>
         </template>
         <template v-else-if="c.status === 'open'">
-          <DeedButton
-            v-for="(words, verb) in ENDS"
-            :key="verb"
-            :words="words"
-            :title="words + '？'"
-            reason="原因（向居民公开）"
-            :run="(reason) => changeStage(verb, reason)"
-          >
-            此后不再收款，未交的认缴失效。余款
-            {{ yuan(c.left_fen) }} 元按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
-            <b v-if="c.refund_due_fen">住户多交的 {{ yuan(c.refund_due_fen) }} 元请先退还，否则也只按比例退。</b>
-          </DeedButton>
           <FormButton words="延长期限" :run="extend">
             <label>新的期限<input v-model="extension.due_on" type="date" :min="c.due_on" required /></label>
             <label class="w">原因<input v-model="extension.reason" maxlength="200" required /></label>
             <p class="hint w">已绑定、未交齐的业主可在手机的“消息”里看到。已发的通知单仍可用于交款。</p>
           </FormButton>
           <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
+          <MenuButton words="更多">
+            <DeedButton
+              v-for="(words, verb) in ENDS"
+              :key="verb"
+              :words="words"
+              :title="words + '？'"
+              reason="原因（向居民公开）"
+              :run="(reason) => changeStage(verb, reason)"
+            >
+              此后不再收款，未交的认缴失效。余款
+              {{ yuan(c.left_fen) }} 元按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
+              <b v-if="c.refund_due_fen">住户多交的 {{ yuan(c.refund_due_fen) }} 元请先退还，否则也只按比例退。</b>
+            </DeedButton>
+          </MenuButton>
           <DownloadButton class="go" :name="c.title + '交款通知单.pdf'" :load="() => loadSlips(id, {})"
             >打印交款通知单</DownloadButton
           >
@@ -111,7 +115,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
         </p>
         <p v-if="c.ended_at">{{ fullDay(c.ended_at) }}{{ CODES.collection_status[c.status] }}：{{ c.end_reason }}</p>
         <p v-else-if="c.pay_to" class="soft">交到 {{ c.pay_to.holder }}，{{ c.pay_to.bank }}，{{ c.pay_to.number }}</p>
-        <p v-else>尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger">在小区台账里填写</RouterLink></p>
+        <p v-else>尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink></p>
       </section>
       <VoucherChecks v-if="c.status !== 'draft'" ref="checks" :purpose-id="c.estate_id" @checked="refresh" />
       <CollectionHomes :key="c.id + c.scope.id" :collection="c" @changed="changed" />

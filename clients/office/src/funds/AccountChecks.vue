@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -8,22 +8,27 @@ import ActionNote from '../parts/ActionNote.vue'
 import { day } from '../words'
 
 // Accounts that one person has named for households' money and another compares with the bank's paper.
+const props = defineProps<{ purposeId?: string }>()
+const emit = defineEmits<{ confirmed: [] }>()
 const accounts = useQuery(() => want(api.GET('/api/v1/staff/ledger/accounts')))
+defineExpose({ refresh: accounts.refresh })
+const rows = computed(() => accounts.data.value?.items.filter((a) => !props.purposeId || a.purpose.id === props.purposeId) ?? [])
 const told = ref<Schema['MessagesSplit']>()
 const confirm = useAction(async (id: string) => {
   const { households } = await want(api.POST('/api/v1/staff/ledger/accounts/{id}/confirm', { params: { path: { id } } }))
   await accounts.refresh()
   told.value = households
+  emit('confirmed')
 })
 </script>
 
 <template>
-  <section v-if="accounts.data.value?.total || confirm.done.value" class="card">
+  <section v-if="rows.length || confirm.done.value" class="card">
     <h2>收款账户待复核 <small>请对照银行开户证明逐位核对</small></h2>
-    <table v-if="accounts.data.value?.total" class="t tight">
+    <table v-if="rows.length" class="t tight">
       <thead><tr><th>用途</th><th>户名</th><th>开户行</th><th>账号</th><th>交款截止</th><th>填写人</th><th /></tr></thead>
       <tbody>
-        <tr v-for="a in accounts.data.value.items" :key="a.id">
+        <tr v-for="a in rows" :key="a.id">
           <td><RouterLink :to="`/funds/${a.purpose.type}/${a.purpose.id}`">{{ a.label }}</RouterLink></td><td>{{ a.account.holder }}</td><td>{{ a.account.bank }}</td><td>{{ a.account.number }}</td><td>{{ day(a.due_on) }}</td><td>{{ a.entered_staff.name }}</td>
           <td class="n"><button class="go" :disabled="confirm.busy.value" :aria-label="'账户无误，通知住户 ' + a.label" @click="confirm.run(a.id)">无误，通知住户</button></td>
         </tr>

@@ -18,15 +18,20 @@ const homes = useQuery(() => {
   const query = { purpose_type: props.type, purpose_id: props.id, page: page.value, page_size: SIZE }
   return want(api.GET('/api/v1/staff/maintenance-funds', { params: { query } }))
 })
+const estateId = useQuery(async () => {
+  if (props.type === 'estate') return props.id
+  return (await want(api.GET('/api/v1/staff/lift-plans/{id}', { params: { path: { id: props.id } } }))).estate_id
+})
 </script>
 
 <template>
   <PageHead
     title="维修资金余额"
+    :estate-id="estateId.data.value"
     lead="对照维修资金对账单逐户填写，回车保存并转到下一户。登记余额后，住户才能用维修资金认缴。"
   >
     <template #crumb>
-      <RouterLink to="/funds">资金台账</RouterLink> / <RouterLink :to="`/funds/${type}/${id}`">收支</RouterLink>
+      <RouterLink to="/funds">资金</RouterLink> / <RouterLink :to="`/funds/${type}/${id}`">收支</RouterLink>
     </template>
     <label>对账日期<input v-model="asOf" type="date" :max="dateOf()" required /></label>
   </PageHead>

@@ -66,7 +66,7 @@ const candidateWords = (c: Row['candidates'][number]) => `${c.contributor.label 
 
 <template>
   <PageHead title="对银行流水" lead="把银行导出的流水表选进来，每一笔会找到它是谁的。">
-    <template #crumb><RouterLink to="/funds">资金台账</RouterLink></template>
+    <template #crumb><RouterLink to="/funds">资金</RouterLink></template>
     <button v-if="open.length" class="go" :disabled="book.busy.value || !ready.length" @click="book.run">登记 {{ ready.length }} 笔到账</button>
   </PageHead>
   <form class="card pick" @submit.prevent="read.run">

@@ -26,16 +26,16 @@ const isDrafting = ref(false)
 </script>
 
 <template>
-  <PageHead title="资金台账" lead="每一笔由一个人登记，另一个人核对后入账。">
+  <PageHead title="资金" lead="每一笔由一个人登记，另一个人核对后入账。">
     <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
-    <button @click="isDrafting = true">发起筹资</button>
+    <button class="go" @click="isDrafting = true">发起筹资</button>
   </PageHead>
   <CollectionForm v-if="isDrafting" @close="isDrafting = false" />
   <AccountChecks />
   <VoucherChecks @checked="purposes.refresh" />
   <section class="card">
     <LoadState :data="purposes.data.value" :failed="purposes.failed.value" @again="purposes.refresh">
-      <p v-if="!purposes.data.value?.length">先导入名册，再登记资金。</p>
+      <div v-if="!purposes.data.value?.length" class="empty"><p>先导入名册，再登记资金。</p><RouterLink class="button" to="/estates/import">导入名册</RouterLink></div>
       <table v-else class="t">
         <thead><tr><th>用途</th><th class="n">收入（元）</th><th class="n">退还（元）</th><th class="n">支出（元）</th><th class="n">结余（元）</th></tr></thead>
         <tbody>

@@ -40,7 +40,7 @@ const certificate = useAction((p: Pledge) =>
 <template>
   <section class="card">
     <h2>认缴清单 <small>{{ total }} 笔</small></h2>
-    <p v-if="!pledges.length" class="soft">暂无认缴。</p>
+    <p v-if="!pledges.length" class="soft">暂无认缴。住户签了电梯协议或认缴筹资后，自动列在这里；其他出资请点“登记认缴”。</p>
     <table v-else class="t tight">
       <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>

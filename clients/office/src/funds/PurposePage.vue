@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, watchEffect } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
@@ -12,11 +12,15 @@ import SplitTable from '../messages/SplitTable.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
-import { day, yuan } from '../words'
+import { onAskedForm } from '../way/errand'
+import { fullDay, yuan } from '../words'
+import AccountChecks from './AccountChecks.vue'
 import AccountForm from './AccountForm.vue'
 import ExpenseForm from './ExpenseForm.vue'
 import LedgerTable from './LedgerTable.vue'
+import PledgeChoice from './PledgeChoice.vue'
 import PledgeForm from './PledgeForm.vue'
 import PledgeTable from './PledgeTable.vue'
 import type { Purpose } from './purpose'
@@ -30,7 +34,13 @@ const props = defineProps<{ type: Purpose['type']; id: string }>()
 const router = useRouter()
 const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
 const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
-const asked = ref<'' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection'>('')
+type Form = '' | 'pledge' | 'expense' | 'account' | 'publish' | 'collection' | 'receipts' | 'refunds'
+const asked = ref<Form>('')
+const FORMS: Record<string, Form> = {
+  name_account: 'account', collect_payments: 'receipts', collect_balances: 'receipts', pay_refunds: 'refunds',
+  record_expenses: 'expense', ...(props.type === 'estate' && { new_collection: 'collection' }),
+}
+onAskedForm(Object.keys(FORMS), (code) => (asked.value = FORMS[code]!))
 
 const SIZE = 200
 const pages = reactive({ ledger: 1, pledges: 1 })
@@ -39,11 +49,14 @@ const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: {
 const place = computed(() => ledger.data.value?.purpose)
 const name = computed(() => place.value?.label ?? '台账')
 const checks = ref<InstanceType<typeof VoucherChecks>>()
+const accountChecks = ref<InstanceType<typeof AccountChecks>>()
 const settlement = ref<InstanceType<typeof LiftSettlement>>()
 const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query: query.value } })))
+const checksAccount = ref(false) // stays set, so that the check can say whom it has told
+watchEffect(() => account.data.value?.waiting && (checksAccount.value = true))
 const sums = computed(() => ledger.data.value?.overview)
 const published = computed(() => ledger.data.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
-const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
+const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), account.refresh(), accountChecks.value?.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
 
 const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.pdf'))
@@ -58,15 +71,20 @@ const remindAll = async () => (reminded.value = await remind.run())
 </script>
 
 <template>
-  <PageHead :title="name">
-    <template #crumb><RouterLink to="/funds">资金台账</RouterLink><template v-if="place?.unit_id"> / <RouterLink :to="`/lifts/${place.unit_id}?plan=${id}`">电梯方案</RouterLink></template></template>
-    <button :disabled="table.busy.value" @click="table.run">下载表格</button>
-    <button :disabled="print.busy.value" @click="print.run">打印</button>
-    <button :disabled="!place" @click="asked = 'publish'">向业主公开</button>
-    <button :disabled="remind.busy.value" @click="remindAll">提醒交款</button>
-    <button :disabled="!account.data.value" @click="asked = 'account'">收款账户</button>
+  <PageHead :title="name" :estate-id="place?.estate_id">
+    <template #crumb><RouterLink to="/funds">资金</RouterLink><template v-if="place?.unit_id"> / <RouterLink :to="`/lifts/${place.unit_id}?plan=${id}`">电梯方案</RouterLink></template></template>
     <button v-if="type === 'estate'" @click="asked = 'collection'">发起筹资</button>
     <button @click="asked = 'expense'">登记支出</button>
+    <MenuButton words="打印">
+      <button :disabled="print.busy.value" @click="print.run">打印收支明细</button>
+      <button :disabled="table.busy.value" @click="table.run">下载收支明细</button>
+      <PledgePapers v-if="pledges.data.value?.total" :purpose="purpose" :name="name" />
+    </MenuButton>
+    <MenuButton words="更多">
+      <button :disabled="remind.busy.value" @click="remindAll">提醒交款</button>
+      <button :disabled="!place" @click="asked = 'publish'">向业主公开</button>
+      <RouterLink class="button" :to="`/funds/${type}/${id}/balances`">维修资金余额</RouterLink>
+    </MenuButton>
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
   <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? remind.refused.value" :done="reminded && !anyDue">没有到期未缴、今天尚未提醒的住户。</ActionNote>
@@ -75,7 +93,8 @@ const remindAll = async () => (reminded.value = await remind.run())
     <SplitTable :rows="{ 本次: reminded }" />
   </section>
   <ActionNote class="note" :refused="account.failed.value" />
-  <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。<RouterLink to="/funds">另一位同事在资金台账里核对</RouterLink>。</p>
+  <p v-if="account.data.value?.waiting" class="note">{{ account.data.value.waiting.entered_staff.name }}填的收款账户 {{ account.data.value.waiting.account.number }} 尚未核对，住户看不到。请另一位同事核对。</p>
+  <AccountChecks v-if="checksAccount" ref="accountChecks" class="note" :purpose-id="id" @confirmed="account.refresh" />
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">
     <CollectionsCard :collections="ledger.data.value!.collections" />
     <section v-if="sums" class="card">
@@ -86,25 +105,29 @@ const remindAll = async () => (reminded.value = await remind.run())
           <tr><td>已用</td><td class="gb"><BarLine :whole="sums.in_fen" :parts="[{ value: sums.out_fen }, { value: sums.refunded_fen, look: 'grey' }]" /></td><td class="n">支出 {{ yuan(sums.out_fen) }} 元，退还 {{ yuan(sums.refunded_fen) }} 元</td></tr>
         </tbody>
       </table>
-      <p v-if="account.data.value?.account" class="soft">交到 {{ account.data.value.account.holder }}，{{ account.data.value.account.bank }}，{{ account.data.value.account.number }}，{{ day(account.data.value.due_on!) }}前</p>
+      <p v-if="account.data.value" class="soft">
+        <template v-if="account.data.value.account">交到 {{ account.data.value.account.holder }}，{{ account.data.value.account.bank }}，{{ account.data.value.account.number }}，{{ fullDay(account.data.value.due_on!) }}前。</template>
+        <template v-else>住户还不知道交到哪里。</template>
+        <button class="link" @click="asked = 'account'">收款账户</button>
+      </p>
     </section>
     <VoucherChecks ref="checks" :purpose-id="id" @checked="changed" />
     <LiftSettlement v-if="type === 'lift'" ref="settlement" :key="id" :plan-id="id" :name="name" @changed="changed" />
     <PledgeTable :pledges="pledges.data.value?.items ?? []" :total="pledges.data.value?.total ?? 0" @changed="changed">
       <PageTurner v-if="(pledges.data.value?.total ?? 0) > SIZE" v-model="pages.pledges" :total="pledges.data.value!.total" :size="SIZE" unit="笔" />
-      <PledgePapers :purpose="purpose" :name="name" :is-empty="!pledges.data.value?.total" />
     </PledgeTable>
     <LedgerTable :items="ledger.data.value!.items" :total="ledger.data.value!.total" @changed="changed">
       <PageTurner v-if="ledger.data.value!.total > SIZE" v-model="pages.ledger" :total="ledger.data.value!.total" :size="SIZE" unit="笔" />
     </LedgerTable>
   </LoadState>
   <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
-  <AccountForm v-if="asked === 'account'" :purpose="purpose" :named="account.data.value!" @close="asked = ''" @stored="changed" />
+  <AccountForm v-if="asked === 'account' && account.data.value" :purpose="purpose" :named="account.data.value" @close="asked = ''" @stored="changed" />
   <CollectionForm v-if="asked === 'collection'" :estate-id="id" @close="asked = ''" />
   <PublishDialog v-if="asked === 'publish' && place" :title="name + '收支公布'" :audience="place.unit_id ? { type: 'unit', id: place.unit_id } : { type: 'estate', id: place.estate_id }" :run="publish" @close="asked = ''">
     <p>以公告公布本台账的收支，不写住户的门牌。</p>
   </PublishDialog>
-  <ExpenseForm v-if="asked === 'expense'" :purpose="purpose" :collections="published" @close="asked = ''" @stored="changed" />
+  <PledgeChoice v-if="(asked === 'receipts' || asked === 'refunds') && pledges.data.value" :pledges="pledges.data.value.items" :kind="asked" @close="asked = ''" @stored="changed" />
+  <ExpenseForm v-if="asked === 'expense' && ledger.data.value" :purpose="purpose" :balances="ledger.data.value.balances" :collections="published" @close="asked = ''" @stored="changed" />
 </template>
 
 <style scoped>

@@ -24,12 +24,12 @@ import UnitChoice from './UnitChoice.vue'
 // stairwell has already seen.
 const props = defineProps<{ id?: string }>()
 const router = useRouter()
-const askedUnit = useRoute().query.unit as string | undefined
+const { unit: askedUnit, estate: askedEstate } = useRoute().query as Record<string, string | undefined>
 const unit = ref(askedUnit ?? '')
 const form = ref(formOf())
 const reason = ref('')
-const estate = ref('')
-const kept = useKept('lifts', { estate, unit, form, reason }, { draftId: () => props.id, variant: askedUnit })
+const estate = ref(askedEstate ?? '')
+const kept = useKept('lifts', { estate, unit, form, reason }, { draftId: () => props.id, variant: askedUnit ?? askedEstate })
 const EQUAL: Sharing = { mode: 'equal' }
 
 const given = useQuery(async () => {
@@ -45,14 +45,16 @@ const given = useQuery(async () => {
   return { plan, presets: presets.items }
 })
 const mode = computed({
-  get: () => form.value.sharing.mode,
+  get: () => (form.value.isSharingChosen ? form.value.sharing.mode : undefined),
   set: (chosen) => {
+    if (!chosen) return
+    form.value.isSharingChosen = true
     const { coefficients } = form.value.sharing
     form.value.sharing = { mode: chosen, ...(weighsFloors({ mode: chosen }) && { coefficients }) }
   },
 })
 const preset = ref<Sharing>()
-watch(preset, (sharing) => sharing && (form.value.sharing = copyOf(sharing)))
+watch(preset, (sharing) => sharing && Object.assign(form.value, { sharing: copyOf(sharing), isSharingChosen: true }))
 const yearlyChoices = computed(() => {
   const stored = given.data.value?.plan?.running?.sharing
   return [
@@ -75,7 +77,7 @@ watch(unit, () => props.id || (form.value.households = []))
 
 const terms = computed(() => termsOf(form.value))
 const preview = useQuery(async () =>
-  unit.value && terms.value.cost_fen ? compute({ ...terms.value, cost_items: [] }) : undefined,
+  unit.value && mode.value && terms.value.cost_fen ? compute({ ...terms.value, cost_items: [] }) : undefined,
 )
 const result = computed(() => (preview.failed.value ? undefined : preview.data.value))
 const most = computed(() => Math.max(0, ...(result.value?.shares ?? []).map((home) => home.share_fen)))
@@ -111,7 +113,7 @@ const store = useAction(async () => {
 <template>
   <LoadState :data="given.data.value" :failed="given.failed.value" thing="这个方案" @again="given.refresh">
     <form :key="kept.turn" @submit.prevent="store.run()" @keydown.enter="stayInField">
-      <PageHead :title="id ? '修改方案' : '新建加装电梯方案'">
+      <PageHead :title="id ? '修改方案' : '新建加装电梯方案'" :estate-id="stairwell.data.value?.estate_id ?? estate">
         <template #crumb>
           <RouterLink to="/lifts">加装电梯</RouterLink> / {{ stairwell.data.value?.unit ?? '新建' }}
         </template>
@@ -133,7 +135,8 @@ const store = useAction(async () => {
             <CostFields v-model="form" />
             <label class="w">
               分摊方式
-              <select v-model="mode">
+              <select v-model="mode" required>
+                <option :value="undefined" disabled>请选择</option>
                 <option v-for="(words, code) in CODES.share_mode" :key="code" :value="code">{{ words }}</option>
               </select>
             </label>
@@ -159,7 +162,7 @@ const store = useAction(async () => {
             </h2>
             <StairwellShares v-if="result" :homes="result.shares" :most="most" plain />
             <ActionNote v-else-if="preview.failed.value" :refused="preview.failed.value" />
-            <p v-else class="soft">选择单元并填写总价后自动测算。</p>
+            <p v-else class="soft">选择单元和分摊方式、填写总价后自动测算。</p>
           </section>
           <section class="card">
             <h2>运行费用和工程信息</h2>

@@ -1,26 +1,17 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
-import { useAction } from '../api/action'
-import { api, type Schema } from '../api/client'
-import ActionNote from '../parts/ActionNote.vue'
-import DownloadButton from '../parts/DownloadButton.vue'
+import { computed } from 'vue'
+import type { Schema } from '../api/client'
 import FileLinks from '../parts/FileLinks.vue'
 import { CODES, fullDay, yuan } from '../words'
-import BuyInDialog from './BuyInDialog.vue'
-import { describeWorks, draftPublicity } from './publicity'
+import { describeWorks } from './publicity'
 import { scanPaths, type HomeState, type Scans, type Signature } from './signatures'
 import type { Plan } from './terms'
 
-// Where each home stands on one variant, and the papers that go with it.
+// Where each home stands on one variant.
 const props = defineProps<{ id: string; plan: Plan; state: Schema['LiftStateBody']; scans: Scans }>()
-defineEmits<{ sign: []; changed: [] }>()
-const router = useRouter()
-const options = { params: { path: { id: props.id } }, parseAs: 'blob' } as const
-const outside = computed(() => props.state.homes.filter((home) => !home.joins))
+defineEmits<{ sign: [] }>()
 const isOpen = computed(() => props.plan.status === 'open')
-const buyingIn = ref(false)
-const publicise = useAction(async () => router.push(`/notices/${await draftPublicity(props.id, props.plan)}/draft`))
+const hasFailed = computed(() => props.state.verdict === 'not_passed' || !!CODES.decision_ended[props.state.verdict])
 
 function standing(home: HomeState, kind: Signature['kind']) {
   if (home.paper?.kind === kind) return '待复核'
@@ -68,52 +59,8 @@ const amount = (fen: number) => (fen ? yuan(fen) : '')
         </tr>
       </tbody>
     </table>
-    <p class="ends">
-      <button v-if="isOpen && outside.length && !state.other_in_force" @click="buyingIn = true">住户后加入</button>
-      <DownloadButton
-        :name="plan.unit + '协议.pdf'"
-        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/agreement.pdf', options)"
-        >打印协议</DownloadButton
-      >
-      <DownloadButton
-        :name="plan.unit + '分摊表.pdf'"
-        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/shares.pdf', options)"
-        >打印各户分摊表</DownloadButton
-      >
-      <DownloadButton
-        :name="plan.unit + '分摊表.xlsx'"
-        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/shares.xlsx', options)"
-      >
-        下载分摊表
-      </DownloadButton>
-      <DownloadButton
-        v-if="plan.compensation_fen"
-        :name="plan.unit + '补偿协议.pdf'"
-        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/compensation.pdf', options)"
-      >
-        打印补偿协议
-      </DownloadButton>
-      <DownloadButton
-        :name="plan.unit + '签字表.pdf'"
-        :load="() => api.GET('/api/v1/staff/lift-plans/{id}/signatures.pdf', options)"
-      >
-        打印签字表
-      </DownloadButton>
-      <button v-if="isOpen" :disabled="publicise.busy.value" @click="publicise.run">起草方案公示</button>
-      <button
-        v-if="isOpen && !state.other_in_force && state.verdict !== 'not_passed' && !CODES.decision_ended[state.verdict]"
-        @click="$emit('sign')"
-      >
-        登记签字
-      </button>
+    <p v-if="isOpen && !state.other_in_force && !hasFailed" class="ends">
+      <button @click="$emit('sign')">登记签字</button>
     </p>
-    <ActionNote :refused="publicise.refused.value" />
-    <BuyInDialog
-      v-if="buyingIn"
-      :plan-id="id"
-      :outside="outside"
-      @close="buyingIn = false"
-      @proposed="$emit('changed')"
-    />
   </section>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
@@ -11,6 +11,8 @@ const intents = useQuery(() =>
   want(api.GET('/api/v1/staff/units/{unit_id}/lift-intents', { params: { path: { unit_id: props.unit } } })),
 )
 const said = computed(() => intents.data.value)
+const emit = defineEmits<{ placed: [estateId: string] }>()
+watch(said, (now) => now && emit('placed', now.estate_id))
 const summary = computed(() =>
   Object.entries(CODES.stance)
     .map(([code, words]) => `${words} ${said.value?.counts.stance[code] ?? 0} 户`)

@@ -30,7 +30,7 @@ const units = computed(() => {
   </section>
   <section class="card">
     <LoadState :data="plans.data.value" :failed="plans.failed.value" @again="plans.refresh">
-      <div v-if="!units.length" class="empty"><p>暂无加装电梯的单元。</p></div>
+      <div v-if="!units.length" class="empty"><p>暂无加装电梯的单元。导入名册以后，点“新建方案”为一个单元测算各户出资。</p></div>
       <table v-else class="t">
         <thead><tr><th>单元</th><th class="n">方案</th><th class="n">总价（元）</th></tr></thead>
         <tbody><tr v-for="[id, u] in units" :key="id"><td><RouterLink :to="'/lifts/' + id">{{ u.unit }}</RouterLink></td><td class="n">{{ u.plans }} 个</td><td class="n">{{ yuan(u.cost) }}</td></tr></tbody>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
+import { onAskedForm } from '../way/errand'
 import { CODES, fullDay, yuan } from '../words'
 import BalanceActions from './BalanceActions.vue'
 import SettlementForm from './SettlementForm.vue'
@@ -23,6 +24,13 @@ const {
 defineExpose({ refresh })
 const proposed = computed(() => account.value?.items.find((s) => s.status === 'proposed'))
 const isComputing = ref(false)
+const usualReason = ref('')
+onAskedForm(['settle', 'settle_again'], (code) => {
+  usualReason.value = code === 'settle' ? '竣工结算' : ''
+  isComputing.value = true
+})
+const form = ref<InstanceType<typeof SettlementForm>>()
+watch(form, (opened) => opened?.$el.scrollIntoView({ block: 'nearest' }))
 const isOwn = (staff?: { id: string }): boolean => staff?.id === session.member?.id
 
 const at = (id: string) => ({ params: { path: { id: props.planId, settlement_id: id } } })
@@ -53,7 +61,7 @@ const withdraw = () =>
 
 <template>
   <ActionNote :refused="failed" />
-  <section v-if="account?.withdrawal" class="card">
+  <section v-if="account?.withdrawal" class="card" data-check="check_withdrawal">
     <h2>方案撤回待复核</h2>
     <p class="told">
       {{ account.withdrawal.requested_staff.name }}于{{
@@ -74,14 +82,16 @@ const withdraw = () =>
       </DeedButton>
     </p>
   </section>
-  <section v-if="account && (account.bookings || account.total)" id="settlement" class="card">
+  <section v-if="account && (account.bookings || account.total)" id="settlement" class="card" data-check="check_settlement">
     <h2>
       结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small>
     </h2>
     <p v-if="account.waiting" class="told">另有 {{ account.waiting }} 张凭证待复核，未计入。</p>
     <SettlementForm
       v-if="isComputing"
+      ref="form"
       :plan-id="planId"
+      :usual-reason="usualReason"
       :account="account"
       @close="isComputing = false"
       @stored="changed"

@@ -2,15 +2,17 @@
 import { computed, ref } from 'vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import { describeUnmet, findOpenStep, type Step } from './next'
 import StepDialog from './StepDialog.vue'
+import type { Step } from './terms'
 
 const props = defineProps<{ id: string; steps: Step[] }>()
 defineEmits<{ changed: [] }>()
 const TAGS = { done: ['done', '办结'], under_way: ['wait', '在办'], waiting: ['none', '待办'] } as const
 const done = computed(() => props.steps.filter((s) => s.status === 'done').length)
 const all = ref(false)
-const shown = computed(() => props.steps.filter((s) => all.value || s.status === 'under_way' || s === findOpenStep(props.steps)))
+const firstOpen = computed(() => props.steps.find((s) => s.status !== 'done' && s.step !== 'intents'))
+const describeUnmet = (step: Step) => step.unmet.map((gate) => gate.why).join('；')
+const shown = computed(() => props.steps.filter((s) => all.value || s.status === 'under_way' || s === firstOpen.value))
 
 const chosen = ref<Step>()
 </script>

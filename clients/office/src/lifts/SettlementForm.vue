@@ -8,10 +8,10 @@ import YuanField from '../parts/YuanField.vue'
 import SettlementTable from './SettlementTable.vue'
 
 // Asks for the open bills, and previews the settlement as they are typed.
-const props = defineProps<{ planId: string; account: Schema['StaffSettlementsBody'] }>()
+const props = defineProps<{ planId: string; usualReason: string; account: Schema['StaffSettlementsBody'] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const path = { id: props.planId }
-const reason = ref('')
+const reason = ref(props.usualReason)
 const allPaid = ref(false)
 const bills = ref(props.account.unpaid_fen)
 const unpaid = computed(() => (allPaid.value ? 0 : bills.value))

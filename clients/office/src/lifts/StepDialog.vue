@@ -1,21 +1,24 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
-import type { Step } from './next'
+import type { Step } from './terms'
 
 // The dates and papers of one official step.
 const props = defineProps<{ id: string; step: Step }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const form = reactive({
-  begun_on: props.step.begun_on ?? dateOf(),
+  begun_on: props.step.begun_on ?? '',
   done_on: props.step.done_on ?? '',
   note: props.step.note ?? '',
 })
 const files = ref<File[]>([])
+const today = dateOf()
+const isEmpty = computed(() => !form.begun_on && !form.note && !files.value.length && !props.step.done_on)
+const needsPaper = computed(() => !!form.done_on && props.step.unmet.some(({ gate }) => gate === 'paper'))
 async function store() {
   const { begun_on, done_on, note } = form
   const file_ids = [...props.step.file_ids, ...(await uploadFiles(files.value))]
@@ -28,9 +31,9 @@ async function store() {
 
 <template>
   <FormDialog :title="step.name" deed="保存" :keep="form" :keep-for="id" :run="store" @close="$emit('close')">
-    <label>开始办理<input v-model="form.begun_on" type="date" /></label>
-    <label>办结（未办完的留空）<input v-model="form.done_on" type="date" /></label>
+    <label>开始办理<input v-model="form.begun_on" type="date" :max="today" /></label>
+    <label>办结（未办完的留空）<input v-model="form.done_on" type="date" :max="today" :required="isEmpty" /></label>
     <label class="w">说明<input v-model="form.note" maxlength="500" /></label>
-    <FileField v-model="files" class="w" label="图纸、批文、材料（照片或者 PDF）" />
+    <FileField v-model="files" class="w" label="图纸、批文、材料（照片或者 PDF）" :required="needsPaper" />
   </FormDialog>
 </template>

@@ -1,6 +1,7 @@
 import type { Schema } from '../api/client'
 
 export type Plan = Schema['LiftPlanBody']
+export type Step = Schema['LiftStepBody']
 export type Share = Schema['LiftShareBody']
 export type Sharing = Schema['LiftSharingBody']
 export type Household = Schema['LiftHouseholdBody']
@@ -42,6 +43,7 @@ export function formOf(stored?: Plan) {
     other_fen: plan?.other_fen ?? 0,
     subsidy: plan?.subsidy ?? ({ mode: 'fixed', amount_fen: 0 } as Schema['LiftSubsidyBody']),
     sharing: plan?.sharing ?? ({ mode: 'equal' } as Sharing),
+    isSharingChosen: !!plan,
     households,
     /** Compensation that the stored variant gives to no particular home. */
     unassigned_fen: (plan?.compensation_fen ?? 0) - sumOf(households.map((h) => h.compensation_fen)),
