@@ -8,7 +8,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/lifts"
-	"gongdi/service/notices"
 )
 
 // liftVariants are three ways to pay for one lift, and what a stairwell has
@@ -110,16 +109,7 @@ func (s *Street) liftSteps(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n, err := s.Notices.Write(ctx, s.clerk, notices.Draft{
-		Kind: model.Publicity, Subject: "lift_scheme", Title: p.UnitLabel + "加装电梯方案公示", PublicityDays: 10,
-		AudienceType: model.ToUnit, AudienceID: p.UnitID,
-		AboutType: "lift_plan", AboutID: p.ID, AboutVersion: p.Version,
-		Body: "## 方案\n\n加装电梯一部，概算 45 万元，补贴 10 万元，各户出资见分摊表。\n\n有异议的，请在公示期内提出。",
-	})
-	if err != nil {
-		return err
-	}
-	if _, err := s.Notices.Publish(ctx, s.clerk, n.ID, nil); err != nil {
+	if err := s.publiciseLift(ctx, p); err != nil {
 		return err
 	}
 	state, err := s.Lifts.StateOf(ctx, p, 0)

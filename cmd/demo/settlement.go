@@ -8,6 +8,7 @@ import (
 	"gongdi/model/rule/share"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
+	"gongdi/service/notices"
 	"gongdi/service/voting"
 )
 
@@ -21,6 +22,9 @@ func (s *Street) liftSettled(ctx context.Context) error {
 		return err
 	}
 	s.clock.daysAgo(5)
+	if err := s.recordBuiltLift(ctx, &plan.Plan); err != nil {
+		return err
+	}
 	proposed, err := s.Settlements.ProposeSettlement(ctx, s.clerk, plan.Plan.ID, "工程款已付清，比概算节省", 0)
 	if err != nil {
 		return err
@@ -56,6 +60,9 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 	if err != nil {
 		return nil, err
 	}
+	if err := s.publiciseLift(ctx, &p.Plan); err != nil {
+		return nil, err
+	}
 	now := s.clock.Now()
 	m, err := s.publishMotion(ctx, estate, voting.Draft{
 		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: p.Plan.UnitLabel + "加装电梯",
@@ -82,7 +89,11 @@ func (s *Street) agreeOnLift(ctx context.Context, estate string) (*lifts.Plan, e
 			return nil, err
 		}
 	}
-	return p, s.Voting.SealDue(ctx)
+	if err := s.Voting.SealDue(ctx); err != nil {
+		return nil, err
+	}
+	return p, s.postToStairwell(ctx, &p.Plan, notices.Draft{Subject: "result", Title: m.Title + "表决结果公示",
+		AboutType: "motion", AboutID: m.ID, Body: "本单元业主一致同意加装电梯。"})
 }
 
 func (s *Street) payForLift(ctx context.Context, plan *lifts.Plan) error {

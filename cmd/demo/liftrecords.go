@@ -1,0 +1,62 @@
+package demo
+
+import (
+	"context"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
+	"gongdi/service/notices"
+)
+
+// publiciseLift posts the present version of a variant for ten days.
+func (s *Street) publiciseLift(ctx context.Context, p *model.LiftPlan) error {
+	return s.postToStairwell(ctx, p, notices.Draft{
+		Subject: "lift_scheme", Title: p.UnitLabel + "加装电梯方案公示",
+		AboutType: "lift_plan", AboutID: p.ID, AboutVersion: p.Version,
+		Body: "## 方案\n\n加装电梯一部，概算 45 万元，补贴 10 万元，各户出资见分摊表。\n\n有异议的，请在公示期内提出。",
+	})
+}
+
+func (s *Street) postToStairwell(ctx context.Context, p *model.LiftPlan, d notices.Draft) error {
+	d.Kind = model.Publicity
+	d.PublicityDays = 10
+	d.AudienceType = model.ToUnit
+	d.AudienceID = p.UnitID
+	n, err := s.Notices.Write(ctx, s.clerk, d)
+	if err != nil {
+		return err
+	}
+	_, err = s.Notices.Publish(ctx, s.clerk, n.ID, nil)
+	return err
+}
+
+// builtDaysAgo is when each official step of the settled lift was done: its homes signed 17 days ago and paid the
+// day after, and its bills were paid 6 days ago.
+var builtDaysAgo = map[model.Step]int{"intents": 39, "scheme": 38, "vote": 17, "agreement": 17, "publicity": 17,
+	"objections": 17, "assessment": 16, "permit": 15, "notification": 15, "construction": 8, "inspection": 7,
+	"acceptance": 7, "registration": 6, "subsidy": 6}
+
+// recordBuiltLift records all official steps of a lift that now runs. The clock stands 5 days ago.
+func (s *Street) recordBuiltLift(ctx context.Context, p *model.LiftPlan) error {
+	today := quantity.DateOf(s.clock.Now()).AddDays(5)
+	for _, rule := range model.Steps {
+		row := model.LiftStep{Step: rule.Code, BegunOn: today.AddDays(-6)}
+		if days, isDone := builtDaysAgo[rule.Code]; isDone {
+			row = model.LiftStep{Step: rule.Code, DoneOn: today.AddDays(-days)}
+		}
+		var papers []string
+		if slices.Contains(rule.Gates, model.GatePaper) {
+			id, err := s.uploadSketch(ctx, project.AllDone)
+			if err != nil {
+				return err
+			}
+			papers = append(papers, id)
+		}
+		if _, err := s.Lifts.RecordStep(ctx, s.clerk, p.ID, row, papers); err != nil {
+			return err
+		}
+	}
+	return nil
+}
