@@ -114,6 +114,7 @@ test('a new variant of a lift shows what each home pays before it is kept', asyn
   await page.getByLabel('单元').selectOption({ label: '1栋2单元' })
   await page.getByLabel('方案名称').fill('方案一：均摊')
   await page.getByLabel('总价').fill('480000')
+  await page.getByLabel('分摊方式').selectOption('equal')
   await page.getByText('各户共出 480,000.00 元').waitFor()
   await click('保存')
   await page.getByRole('heading', { name: '石岭小区1栋2单元加装电梯' }).waitFor()
