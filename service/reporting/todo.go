@@ -43,7 +43,7 @@ type Waiting struct {
 	CollectionID string        `json:"collection_id,omitempty"`
 	LiftPlanID   string        `json:"lift_plan_id,omitempty"`
 	DueOn        quantity.Date `json:"due_on,omitempty" format:"date" doc:"of the one task that title names"`
-	Step         *NextStep     `json:"step,omitempty" doc:"the next step of the estate"`
+	Step         *NextStep     `json:"step,omitempty" gorm:"-" doc:"the next step of the estate or the lift"`
 	NoticeID     string        `json:"notice_id,omitempty"`
 	UnitID       string        `json:"unit_id,omitempty" doc:"the stairwell of a lift"`
 }
