@@ -13,7 +13,6 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/funds"
 )
 
 // cells are the rows of a workbook's first sheet, as Excel shows them.
@@ -159,7 +158,9 @@ func TestACertificateNamesNobodyElse(t *testing.T) {
 		if slices.Equal(lodger[0].Owners, names) || lodger[0].Parts[0].Pledged != 300 {
 			t.Errorf("the tenant reads %+v", lodger)
 		}
-		all, err := m.Funds.CertificatesFor(t.Context(), m.caller(), m.purpose(home))
+		purpose, err := m.Funds.PurposeOf(t.Context(), m.caller(), home, "")
+		apitest.Check(t, err)
+		all, err := m.Funds.CertificatesFor(t.Context(), m.caller(), purpose)
 		apitest.Check(t, err)
 		if len(all) != 2 || all[1].Parts[0].In != 200 || all[0].Number != office[0].Number {
 			t.Errorf("%+v", all)
@@ -180,11 +181,4 @@ func ownerOf(t *testing.T, m *money, home string) string {
 
 func (m *money) caller() model.Caller {
 	return model.Caller{Kind: model.StaffSession, ID: store.NewID(), Role: model.RoleStreet, AreaCode: apitest.Street}
-}
-
-func (m *money) purpose(of model.Purpose) *funds.Purpose {
-	m.T.Helper()
-	p, err := m.Funds.PurposeOf(m.T.Context(), m.caller(), of, "")
-	apitest.Check(m.T, err)
-	return p
 }

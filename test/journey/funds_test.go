@@ -2,7 +2,6 @@ package journey
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -13,7 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/funds"
+	"gongdi/service/funds/fundstest"
 )
 
 const pledges = "/api/v1/staff/pledges"
@@ -526,10 +525,8 @@ func (m *money) cutOff(pledge string) {
 	if after-before < 2*booked {
 		m.T.Errorf("%d were booked with %d lines", booked, after-before)
 	}
-	totals, err := m.Funds.Totals(m.T.Context(), funds.Filter{Purpose: model.Purpose{Type: model.ForLift, ID: m.plan}},
-		funds.BySource)
-	apitest.Check(m.T, err)
-	if len(totals) != 1 || int(totals[0].In) != 1000+(after-before)/2*10 {
+	totals := fundstest.ReceivedBySource(m.T, m.Funds, model.Purpose{Type: model.ForLift, ID: m.plan}, "")
+	if len(totals) != 1 || int(totals[model.Cash]) != 1000+(after-before)/2*10 {
 		m.T.Errorf("%v after %d lines", totals, after-before)
 	}
 }
@@ -555,7 +552,7 @@ func TestHouseholdsLearnWhereToPay(t *testing.T) {
 		confirm := "/api/v1/staff/ledger/accounts/" + named.Text("waiting", "id") + "/confirm"
 		m.Post(m.clerk, confirm, nil).Code(403, "own_pay_account")
 		m.Post(m.colleague, strings.Replace(confirm, named.Text("waiting", "id"), swindle, 1), nil).Want(404)
-		if _, err := m.Funds.ConfirmPayAccount(t.Context(), checker, read); !errors.Is(err, funds.ErrAccountChanged) {
+		if _, err := m.Funds.ConfirmPayAccount(t.Context(), checker, read); !fundstest.IsAccountChanged(err) {
 			t.Errorf("an account that was replaced while somebody read it: %v", err)
 		}
 		if got := m.Get(m.owners[0], "/api/v1/pledges").Want(200); strings.Contains(string(got.Raw), "pay_to") {

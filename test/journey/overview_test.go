@@ -21,7 +21,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
-	"gongdi/service/funds"
+	"gongdi/service/funds/fundstest"
 	"gongdi/service/reporting"
 )
 
@@ -169,12 +169,7 @@ func (s *street) casesHold(when string, caller model.Caller, o *reporting.Overvi
 
 func (s *street) moneyHolds(when, area string, o *reporting.Overview) {
 	s.T.Helper()
-	totals, err := s.Funds.Totals(context.Background(), funds.Filter{Area: area}, funds.BySource)
-	apitest.Check(s.T, err)
-	in := map[model.Source]quantity.Fen{}
-	for _, t := range totals {
-		in[model.Source(t.Key)] = t.In
-	}
+	in := fundstest.ReceivedBySource(s.T, s.Funds, model.Purpose{}, area)
 	pledged := s.standingOf(area)
 	for _, m := range o.Money[:len(o.Money)-1] {
 		if m.Received != in[m.Source] {

@@ -14,7 +14,7 @@ import (
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/funds"
+	"gongdi/service/funds/fundstest"
 	"gongdi/service/funds/settlement"
 )
 
@@ -272,7 +272,7 @@ func (l *liftAccount) raceOn(t *testing.T, nodes []*store.DB, rounds int) {
 	first := model.Caller{Kind: model.StaffSession, ID: store.NewID(), Role: model.RoleStreet, AreaCode: apitest.Street}
 	second := first
 	second.ID = store.NewID()
-	once := func(do func(*funds.Service) error) {
+	once := func(do func(*settlement.Service) error) {
 		t.Helper()
 		var all sync.WaitGroup
 		var done atomic.Int64
@@ -281,7 +281,7 @@ func (l *liftAccount) raceOn(t *testing.T, nodes []*store.DB, rounds int) {
 			s.DB = db
 			all.Go(func() {
 				var refusal *fault.Error
-				if err := do(&s); err == nil {
+				if err := do(&settlement.Service{Service: &s}); err == nil {
 					done.Add(1)
 				} else if !errors.As(err, &refusal) || refusal.Kind != fault.Conflict {
 					t.Error(err)
@@ -296,23 +296,23 @@ func (l *liftAccount) raceOn(t *testing.T, nodes []*store.DB, rounds int) {
 		l.subsidize(3_000)
 		row, err := l.Settlements.FindSettlement(t.Context(), first, l.plan, l.propose(0).Want(201).Text("id"))
 		apitest.Check(t, err)
-		once(func(s *funds.Service) error {
-			_, err := (&settlement.Service{Service: s}).ConfirmSettlement(t.Context(), second, row, "")
+		once(func(s *settlement.Service) error {
+			_, err := s.ConfirmSettlement(t.Context(), second, row, "")
 			return err
 		})
 		for i, id := range l.pledges {
 			pledge, err := l.Funds.PledgeOf(t.Context(), first, id)
 			apitest.Check(t, err)
 			var entered atomic.Pointer[model.Voucher]
-			once(func(s *funds.Service) error {
+			once(func(s *settlement.Service) error {
 				v, err := s.Refund(t.Context(), first, pledge,
-					funds.Entry{Amount: quantity.Fen(threeShares[i]), OnDate: quantity.Date(l.day), Reference: store.NewID()})
+					fundstest.NewEntry(quantity.Fen(threeShares[i]), quantity.Date(l.day)))
 				if err == nil {
 					entered.Store(v)
 				}
 				return err
 			})
-			once(func(s *funds.Service) error {
+			once(func(s *settlement.Service) error {
 				_, err := s.Check(t.Context(), second, entered.Load())
 				return err
 			})
