@@ -115,7 +115,9 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
         </p>
         <p v-if="c.ended_at">{{ fullDay(c.ended_at) }}{{ CODES.collection_status[c.status] }}：{{ c.end_reason }}</p>
         <p v-else-if="c.pay_to" class="soft">交到 {{ c.pay_to.holder }}，{{ c.pay_to.bank }}，{{ c.pay_to.number }}</p>
-        <p v-else>尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink></p>
+        <p v-else>
+          尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink>
+        </p>
       </section>
       <VoucherChecks v-if="c.status !== 'draft'" ref="checks" :purpose-id="c.estate_id" @checked="refresh" />
       <CollectionHomes :key="c.id + c.scope.id" :collection="c" @changed="changed" />

@@ -21,7 +21,14 @@ async function choose(): Promise<void> {
 
 <template>
   <VoucherForm v-if="chosen" :pledge="chosen" :kind="kind" @close="emit('close')" @stored="emit('stored')" />
-  <FormDialog v-else :title="isRefund ? '登记退还' : '登记到账'" deed="下一步" stays :run="choose" @close="emit('close')">
+  <FormDialog
+    v-else
+    :title="isRefund ? '登记退还' : '登记到账'"
+    deed="下一步"
+    stays
+    :run="choose"
+    @close="emit('close')"
+  >
     <label class="w">
       出资人
       <select v-model="id" required>
@@ -31,7 +38,9 @@ async function choose(): Promise<void> {
         </option>
       </select>
     </label>
-    <p v-if="!isRefund" class="hint w">交的户多，可以<RouterLink to="/funds/bank-list">对银行流水</RouterLink>一次登记。</p>
+    <p v-if="!isRefund" class="hint w">
+      交的户多，可以<RouterLink to="/funds/bank-list">对银行流水</RouterLink>一次登记。
+    </p>
   </FormDialog>
 </template>
 

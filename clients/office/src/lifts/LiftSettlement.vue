@@ -82,7 +82,12 @@ const withdraw = () =>
       </DeedButton>
     </p>
   </section>
-  <section v-if="account && (account.bookings || account.total)" id="settlement" class="card" data-check="check_settlement">
+  <section
+    v-if="account && (account.bookings || account.total)"
+    id="settlement"
+    class="card"
+    data-check="check_settlement"
+  >
     <h2>
       结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small>
     </h2>

@@ -35,11 +35,14 @@ onAskedForm(['record_step'], () => {
   const isInOrder = !step?.begun_on || !doneOn || step.begun_on <= doneOn
   recorded.value = step && { ...step, begun_on: step.begun_on ?? begunOn, done_on: isInOrder ? doneOn : undefined }
 })
-onAskedForm(['check_withdrawal', 'check_revision', 'check_signatures', 'check_vouchers', 'check_settlement'], (code) => {
-  const section = document.querySelector(`[data-check=${code}]`)
-  section?.scrollIntoView({ block: 'center' })
-  section?.querySelector('button')?.focus()
-})
+onAskedForm(
+  ['check_withdrawal', 'check_revision', 'check_signatures', 'check_vouchers', 'check_settlement'],
+  (code) => {
+    const section = document.querySelector(`[data-check=${code}]`)
+    section?.scrollIntoView({ block: 'center' })
+    section?.querySelector('button')?.focus()
+  },
+)
 
 /** The vote is drafted on another page, which then leads on. */
 function leadOn(): void {
