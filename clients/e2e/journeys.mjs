@@ -27,6 +27,7 @@ const SLOW = {
   'office/forms': 160,
   'phone/screens': 145,
   'phone/cut': 95,
+  'install/lift-way': 100,
   'office/counting': 75,
   'install/package': 60,
   'office/assembly': 45,
