@@ -70,11 +70,12 @@ function stop(child, signal = 'SIGTERM') {
 /** Returns the address of a starting demo, when it has seeded everything. */
 async function waitForDemo(demo) {
   let printed = ''
-  for await (const part of demo.stdout) {
+  for await (const part of demo.stdout.iterator({ destroyOnReturn: false })) {
     printed += part
     if (printed.includes('Seeded at')) break
   }
   if (!printed.includes('Seeded at')) throw new Error(`the demo did not start:\n${printed}`)
+  demo.stdout.pipe(process.stdout) // a write to a closed pipe would end the demo
   const base = printed.match(/^\s*API\s+(\S+)/m)[1]
 
   // It adds a past year while it serves, and ends with the second version of last month's assessment.
