@@ -40,7 +40,7 @@ func TestPagesAreServedWithTheirPolicy(t *testing.T) {
 		{"the manual's first address leads to its contents", "GET", alone + "/manual/", "", 302, ""},
 		{"the manual, in production too", "GET", production + "/manual/zh/guide.md", "", 200, `<h2 id="导入业主名册">`},
 		{"a link between its pages", "GET", alone + "/manual/zh/README.md", "", 200, `<a href="guide.md">`},
-		{"a picture of the manual", "GET", alone + "/manual/zh/pictures/today.png", "", 200, "PNG"},
+		{"a picture of the manual", "GET", alone + "/manual/zh/pictures/vote.png", "", 200, "PNG"},
 		{"nothing beside the manual", "GET", alone + "/manual/embed.go", "", 404, "not_found"},
 		{"its head", "HEAD", alone + "/office/", "", 200, ""},
 		{"an asset of an older build", "GET", alone + "/office/assets/index-0.js", "", 404, "not_found"},

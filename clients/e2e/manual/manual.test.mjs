@@ -20,6 +20,7 @@ test('each screen that the manual shows opens without an error', async (t) => {
   const list = async (path) => (await call(token, 'GET', path)).items
   const running = (await list('/motions?status=open')).find((motion) => motion.kind !== 'willingness')
   const sealed = (await list('/motions?status=closed')).find((motion) => motion.kind !== 'willingness')
+  const estate = (await list('/estates')).find(({ name }) => name === '临江花园')
   const [lift] = await list('/lift-plans')
   const [notice] = await list('/notices')
   const { page, seen } = await openConsole(t)
@@ -30,7 +31,7 @@ test('each screen that the manual shows opens without an error', async (t) => {
     await seen.settled()
     await page.screenshot({ path: new URL(`${folder}${name}.png`, import.meta.url).pathname })
   }
-  await shoot('today', '/today')
+  await shoot('estate', `/estates/${estate.id}`)
   await shoot('roster', '/estates/import')
   await shoot('vote', `/motions/${running.id}`)
   await shoot('papers', `/motions/${running.id}/papers`)

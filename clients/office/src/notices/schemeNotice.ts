@@ -28,7 +28,7 @@ function describeScheme(scheme: Scheme): string {
 export async function schemeNotice(id: string): Promise<Partial<NoticeDraft>> {
   const scheme = await want(api.GET('/api/v1/staff/schemes/{id}', { params: { path: { id } } }))
   if (scheme.status === 'withdrawn') throw new Refusal(409, '', '这个方案已经撤回，不能公示。')
-  if (!scheme.published_at) throw new Refusal(409, '', '方案的这一版还是草稿。请先在方案页面点“给居民看”，再写公示。')
+  if (!scheme.published_at) throw new Refusal(409, '', '方案的这一版还是草稿。请先在方案页面点“公布方案”，再写公示。')
   return {
     kind: 'publicity',
     subject: 'renovation_scheme',
