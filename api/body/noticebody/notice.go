@@ -77,7 +77,7 @@ func Notice(n *model.Notice, now time.Time) NoticeBody {
 		ID: n.ID, Kind: n.Kind, Title: n.Title, Body: n.Body, HTML: n.HTML, Status: n.StatusAt(now),
 		Audience: AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel}, Version: n.Version,
 		Pinned: n.Pinned, Urgent: n.Urgent, Picture: n.PictureID, Files: n.Files.IDs(), Hears: n.HearsID != "",
-		From: n.HappensFrom, Until: n.HappeningEnd(), Published: n.PublishedAt,
+		From: n.HappensFrom, Until: n.HappensUntil, Published: n.PublishedAt,
 		PublicityDays: n.PublicityDays, BeginsOn: n.BeginsOn, EndsOn: n.EndsOn,
 		Provisional: n.EndsProvisional, Reason: n.WithdrawnReason, Reference: n.Reference,
 	}

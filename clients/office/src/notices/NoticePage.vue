@@ -41,7 +41,7 @@ const estateId = useEstateOf(() => n.value?.audience)
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>
           <p v-if="n.reference" class="soft">{{ n.reference }}</p>
-          <p v-if="n.from" class="soft">{{ fullDayAndTime(n.from) }}{{ n.until ? '至' + fullDayAndTime(n.until) : '起' }}</p>
+          <p v-if="n.from" class="soft">{{ fullDayAndTime(n.from) }}{{ n.until && fullDayAndTime(n.until) !== fullDayAndTime(n.from) ? '至' + fullDayAndTime(n.until) : '起' }}</p>
           <NoticeText :html="n.html" />
           <FileLinks :paths="(n.file_ids ?? []).map((file) => `/api/v1/staff/notices/${id}/files/${file}`)" words="附件" />
         </section>
