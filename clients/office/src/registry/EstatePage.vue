@@ -108,7 +108,7 @@ const NEW_THINGS = {
 </template>
 
 <style scoped>
-.cols { grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr); margin-bottom: 16px; }
+.cols { grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr); margin: 0 0 16px; }
 .changes { margin-bottom: 16px; }
 .things { display: flex; flex-wrap: wrap; gap: 8px; }
 </style>

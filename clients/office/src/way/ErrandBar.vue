@@ -31,7 +31,8 @@ const offer = computed(() => {
 watch(
   () => route.path,
   (path) => {
-    if (path === errand.value?.owner.home || path.lastIndexOf('/') === 0) errand.value = undefined
+    const isHome = path === errand.value?.owner.home && !route.query.do // a form there may lead to another page
+    if (isHome || path.lastIndexOf('/') === 0) errand.value = undefined
   },
 )
 </script>

@@ -19,7 +19,8 @@ let motionId = '' // so that a second try drafts no second vote
 
 async function draftVoteWithQuestionnaire(): Promise<string> {
   const { items } = await want(api.GET('/api/v1/staff/survey-templates'))
-  const { title, intro, questions } = items.find((template) => template.code === 'willingness')!
+  const { title, intro, questions: all } = items.find((template) => template.code === 'household_wishes')!
+  const questions = all.filter((question) => question.code !== 'agree') // the vote asks that
   const draft = { ...newDraft(), scope: { type: 'estate' as const, id: props.id } }
   setMatter(draft, 'willingness', props.name)
   motionId ||= (await want(api.POST('/api/v1/staff/motions', { body: { ...draft, text: wordingOf(draft) } }))).id
