@@ -13,15 +13,27 @@ import (
 // createProjects are two projects: one is under construction, with a problem and the
 // works of tomorrow, the other was accepted and handed over.
 func (s *Street) createProjects(ctx context.Context) error {
-	county := model.Caller{Kind: model.StaffSession, Role: model.RoleCounty, AreaCode: StreetCode[:6]}
-	if err := s.DB.Read(ctx).Raw(
-		"SELECT id FROM staff WHERE username = 'demo-county'").Row().Scan(&county.ID); err != nil {
+	if err := s.underConstruction(ctx); err != nil {
 		return err
 	}
-	if err := s.underConstruction(ctx, county); err != nil {
+	return s.handedOver(ctx)
+}
+
+// findEligible enters the findings by which an estate is one of the policy's.
+func (s *Street) findEligible(ctx context.Context, estate string) error {
+	e, err := s.Projects.EstateOf(ctx, s.clerk, s.estates[estate])
+	if err != nil {
 		return err
 	}
-	return s.handedOver(ctx, county)
+	var found []projects.NewFinding
+	for _, r := range project.Rules {
+		if r.Aspect != project.BuiltBefore {
+			found = append(found, projects.NewFinding{Aspect: r.Aspect,
+				Answer: map[bool]project.Answer{true: project.No, false: project.Yes}[r.Excludes], Words: "入户摸底排查"})
+		}
+	}
+	_, err = s.Projects.RecordFindings(ctx, s.clerk, e, found)
+	return err
 }
 
 // createProject opens a project with its works and money.
@@ -47,22 +59,15 @@ func (s *Street) createProject(ctx context.Context, estate string, year int) (*m
 	return &v.Project, nil
 }
 
-func (s *Street) underConstruction(ctx context.Context, county model.Caller) error {
+func (s *Street) underConstruction(ctx context.Context) error {
 	const estate = "纺织厂宿舍"
 	s.clock.daysAgo(20)
 	year := 1992
-	e, err := s.Registry.DateEstate(ctx, s.clerk, s.estates[estate], registry.Dates{BuiltYear: &year, Reason: "房产档案"})
+	_, err := s.Registry.DateEstate(ctx, s.clerk, s.estates[estate], registry.Dates{BuiltYear: &year, Reason: "房产档案"})
 	if err != nil {
 		return err
 	}
-	var found []projects.NewFinding
-	for _, r := range project.Rules {
-		if r.Aspect != project.BuiltBefore {
-			found = append(found, projects.NewFinding{Aspect: r.Aspect,
-				Answer: map[bool]project.Answer{true: project.No, false: project.Yes}[r.Excludes], Words: "入户摸底排查"})
-		}
-	}
-	if _, err := s.Projects.RecordFindings(ctx, s.clerk, e, found); err != nil {
+	if err := s.findEligible(ctx, estate); err != nil {
 		return err
 	}
 	p, err := s.createProject(ctx, estate, s.clock.Now().Year())
@@ -72,7 +77,7 @@ func (s *Street) underConstruction(ctx context.Context, county model.Caller) err
 	if _, err := s.Projects.Complete(ctx, s.clerk, p, project.Survey, ""); err != nil {
 		return err
 	}
-	if _, err := s.Projects.Complete(ctx, county, p, project.Design, "方案已经联席会议审定，表决和公示随后补齐，先行开工抢修管网"); err != nil {
+	if _, err := s.Projects.Complete(ctx, s.county, p, project.Design, "方案已经联席会议审定，表决和公示随后补齐，先行开工抢修管网"); err != nil {
 		return err
 	}
 	today := quantity.DateOf(s.clock.Now())
@@ -122,14 +127,14 @@ func (s *Street) underConstruction(ctx context.Context, county model.Caller) err
 	return nil
 }
 
-func (s *Street) handedOver(ctx context.Context, county model.Caller) error {
+func (s *Street) handedOver(ctx context.Context) error {
 	s.clock.daysAgo(3)
 	p, err := s.createProject(ctx, "东门新村", s.clock.Now().Year()-1)
 	if err != nil {
 		return err
 	}
 	for _, step := range []project.Step{project.Survey, project.Design, project.Construction} {
-		if _, err := s.Projects.Complete(ctx, county, p, step, "系统启用以前已按纸质材料完成"); err != nil {
+		if _, err := s.Projects.Complete(ctx, s.county, p, step, "系统启用以前已按纸质材料完成"); err != nil {
 			return err
 		}
 	}

@@ -27,14 +27,15 @@ import (
 //go:embed demodata/roster.xlsx
 var demoRoster []byte
 
-// Street is the demo's: seven estates, their owners, staff of each role, and
-// votes in every state.
+// Street is the demo's: an estate in each stage, their owners, staff of each
+// role, and votes in every state.
 type Street struct {
 	*server.Server
 	platform  *standin.Platform
 	clock     *Clock
 	colleague model.Caller // checks what the clerk has entered
 	clerk     model.Caller
+	county    model.Caller
 	water     model.Caller // of the department for water
 	logins    []server.DemoAccount
 	estates   map[string]string         // by name
@@ -67,7 +68,7 @@ func (s *Street) Seed(ctx context.Context) error {
 		s.surveyDone, s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.seedSurveys, s.publishScheme, s.surveyClosing,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
-		s.estateMoney, s.runCollection,
+		s.estateMoney, s.runCollection, s.seedStages,
 	} {
 		if err := step(ctx); err != nil {
 			return err
@@ -130,7 +131,9 @@ func (s *Street) createStaff(ctx context.Context) error {
 			if err := s.assignGrid(ctx, made.ID); err != nil {
 				return err
 			}
-		case model.RoleCounty, model.RoleAuditor, model.RoleAdmin:
+		case model.RoleCounty:
+			s.county = model.Caller{Kind: model.StaffSession, ID: made.ID, Role: l.Role, AreaCode: account.area}
+		case model.RoleAuditor, model.RoleAdmin:
 		}
 		s.logins = append(s.logins, l)
 	}

@@ -48,3 +48,16 @@ test('consent is seen at a glance, and the result is one page', async () => {
     String(total - doors),
   )
 })
+
+test('the demo has an estate in each stage', async () => {
+  const token = await logIn('street')
+  const stages = new Set()
+  for (const { id } of (await call(token, 'GET', '/estates?page_size=200')).items) {
+    stages.add((await call(token, 'GET', `/estates/${id}/way`)).stage)
+  }
+  assert.equal(stages.size, 11, [...stages].join())
+  const [built] = (await call(token, 'GET', '/estates?q=纺织厂宿舍')).items
+  const { page } = await at('street', '/estates/' + built.id)
+  await page.getByText(/^施工 · 已完成 \d/).waitFor()
+  await inspect(page, 'estate-works')
+})
