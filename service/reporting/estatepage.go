@@ -27,6 +27,7 @@ type EstateLift struct {
 	Unit   string     `json:"unit"`
 	Plans  int        `json:"plans" doc:"variants that are not withdrawn"`
 	Step   model.Step `json:"step,omitempty" enum:"@lift_step" doc:"the furthest that is done"`
+	Next   *NextStep  `json:"next,omitempty" gorm:"-" doc:"of its leading variant; left out when there is none"`
 }
 
 // EstateLedger is the booked money of an estate's renovation or of one of its lifts.
@@ -73,11 +74,29 @@ func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, 
 			}
 		}
 	}
-	var err error
+	err := s.setNextOfLifts(ctx, at, a.Lifts)
+	if err != nil {
+		return nil, err
+	}
 	if a.Money, err = s.sumLedgers(ctx, at, a.Money); err != nil {
 		return nil, err
 	}
 	return &a, s.Voting.MarkNoticeTitles(ctx, a.Notices)
+}
+
+// setNextOfLifts gives each stairwell the next step of its leading variant.
+func (s *Service) setNextOfLifts(ctx context.Context, at *Estate, lifts []EstateLift) error {
+	if len(lifts) == 0 {
+		return nil
+	}
+	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: at.AreaCode, EstateID: at.ID})
+	for _, w := range ways {
+		i := slices.IndexFunc(lifts, func(l EstateLift) bool { return l.UnitID == w.UnitID })
+		if i >= 0 && w.PlanID == w.LeadingID {
+			lifts[i].Next = (*NextStep)(w.Next)
+		}
+	}
+	return err
 }
 
 // sumLedgers returns the estate's ledger and those of its lifts, where something is booked.

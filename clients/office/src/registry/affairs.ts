@@ -31,8 +31,8 @@ function caseRow(c: Page['cases'][number]): Affair {
 }
 
 function liftRow(l: Page['lifts'][number]): Affair {
-  const planning = l.plans ? `${l.plans} 个方案` : '业主已发起，待编制方案'
-  const state = l.step ? '已完成：' + CODES.lift_step[l.step] : planning
+  const planning = l.plans ? '已办完' : '业主已发起，待编制方案'
+  const state = l.next ? '下一步：' + l.next.title : planning
   return { link: '/lifts/' + l.unit_id, tag: '电梯', name: l.unit, state }
 }
 
