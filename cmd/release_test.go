@@ -234,6 +234,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 					t.Errorf("%s has SHA-256 %s, and had %s", path, got, want)
 				}
 			}
+			checkReleasedWays(t, client, recorded, filepath.Base(folder))
 			checkReleasedRequests(t, client, recorded)
 			if isEarlyRelease(folder) {
 				checkStreetIsAdded(t, client)
@@ -242,6 +243,32 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 			saveSignedRecords(t, client, recorded, data)
 			checkSignedRecords(t, command, folder, data)
 		})
+	}
+}
+
+// releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1.
+var releasedWays = map[string]string{
+	"临江花园": "vote collect_ballots", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation management",
+	"石岭小区": "willingness collect_ballots", "供电局家属院": "not_started fill_findings",
+}
+
+// checkReleasedWays reads the way of every restored estate.
+func checkReleasedWays(t *testing.T, h *apitest.App, recorded recording, release string) {
+	t.Helper()
+	clerk, got := recorded.Tokens["street"], map[string]string{}
+	estates := h.Get(clerk, "/api/v1/staff/estates").Want(http.StatusOK)
+	for i := range estates.Items("items") {
+		page := h.Get(clerk, "/api/v1/staff/estates/"+estates.Text("items", i, "id")+"/page").Want(http.StatusOK)
+		stands := page.Text("way", "stage")
+		if page.At("way", "next") != nil {
+			stands += " " + page.Text("way", "next", "code")
+		}
+		got[page.Text("estate", "name")] = stands
+	}
+	for name, want := range releasedWays {
+		if release == "7d6a9f1" && got[name] != want {
+			t.Errorf("%s is at %q, want %q", name, got[name], want)
+		}
 	}
 }
 

@@ -1,0 +1,236 @@
+package project
+
+import (
+	"strings"
+	"testing"
+
+	"gongdi/model/quantity"
+	"gongdi/model/rule/way"
+)
+
+type change func(*Progress)
+
+func voteIn(state way.VoteState, posted bool) Votes {
+	v := way.Vote{ID: "v", State: state, ResultPosted: posted}
+	if state != way.Draft {
+		v.PublishedOn = "2026-02-01"
+	}
+	if state == way.Draft || state == way.Cancelled {
+		return Votes{All: []way.Vote{v}}
+	}
+	return Votes{All: []way.Vote{v}, Counted: v}
+}
+
+var gateOutcomes = map[way.VoteState]Outcome{way.Open: Pending, way.Held: Pending, way.Counting: Pending,
+	way.Passed: Passed, way.Failed: NotPassed, way.Undetermined: NotPassed, way.Annulled: Annulled}
+
+func wish(state way.VoteState, posted bool) change {
+	return func(p *Progress) { p.Willingness, p.Willing = voteIn(state, posted), gateOutcomes[state] }
+}
+
+func decided(state way.VoteState, posted bool) change {
+	return func(p *Progress) {
+		p.SchemeVotes, p.Scheme, p.Plan.IsApproved = voteIn(state, posted), gateOutcomes[state], state == way.Passed
+	}
+}
+
+func found(verdict Verdict) change {
+	return func(p *Progress) { p.Verdict, p.FirstFindingOn = verdict, "2026-01-05" }
+}
+
+func shown(until quantity.Date) change {
+	return func(p *Progress) { p.ShownUntil, p.Plan.ShownUntil = until, until }
+}
+
+func completed(steps ...Step) change {
+	return func(p *Progress) {
+		for _, step := range steps {
+			p.Done[step], p.Project.DoneOn[step], p.Project.IsWorkedOn = true, "2026-05-01", true
+		}
+	}
+}
+
+func letPass(steps ...Step) change {
+	return all(completed(steps...), func(p *Progress) {
+		for _, step := range steps {
+			p.Project.LetPass[step] = true
+		}
+	})
+}
+
+func all(changes ...change) change {
+	return func(p *Progress) {
+		for _, c := range changes {
+			c(p)
+		}
+	}
+}
+
+func opened(p *Progress)    { p.Project.ID, p.Project.OpenedOn = "p", "2026-03-01" }
+func published(p *Progress) { p.Plan = Plan{ID: "s", PublishedOn: "2026-04-01", IsPublished: true} }
+func filled(p *Progress)    { p.Works, p.Total, p.BySource, p.Named = 1, 100, 100, true }
+func rated(p *Progress)     { p.Satisfaction, p.Unmanaged = true, "" }
+
+func built(p *Progress) {
+	p.Reviewed, p.Tendered, p.Contractor, p.WorksDone = true, true, "x", AllDone
+	p.TenderOn, p.StartOn, p.DoneOn = "2026-05-02", "2026-05-03", "2026-05-04"
+}
+
+func handedOver(p *Progress) {
+	p.Qualified, p.AcceptanceReport, p.HandoverRecord = true, true, true
+	p.AcceptedOn, p.ReportedOn, p.HandedOverOn = "2026-05-05", "2026-05-06", "2026-05-07"
+}
+
+func importedOld(p *Progress) {
+	opened(p)
+	p.Project.IsImported = true
+	p.StartOn, p.DoneOn, p.AcceptedOn, p.HandedOverOn = "2019-03-01", "2019-09-01", "2019-10-01", "2019-11-01"
+}
+
+func findWayAfter(c change) Way {
+	p := Progress{EstateID: "e",
+		Facts:   Facts{Today: "2026-06-30", Done: map[Step]bool{}, Verdict: Incomplete, Unmanaged: "尚未确定"},
+		Project: Entry{DoneOn: map[Step]quantity.Date{}, LetPass: map[Step]bool{}}}
+	c(&p)
+	return FindWay(p)
+}
+
+var (
+	eligible  = found(Eligible)
+	willing   = all(eligible, wish(way.Passed, true))
+	admitted  = all(willing, opened, completed(Survey))
+	posted    = all(admitted, published, shown("2026-06-29"))
+	approved  = all(posted, decided(way.Passed, true))
+	designed  = all(approved, filled, completed(Design))
+	finished  = all(designed, built, completed(Construction))
+	delivered = all(finished, handedOver, completed(Acceptance))
+)
+
+func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
+	polled := func(poll Poll, answered int64) change {
+		return func(p *Progress) {
+			poll.PublishedOn = "2026-02-01"
+			p.WishSurveys = []Poll{poll}
+			if poll.IsOver {
+				p.Answered, p.Asked = answered, 9
+			}
+		}
+	}
+	for _, c := range []struct {
+		name string
+		is   change
+		want string // stage, next step, and whether it is a task
+	}{
+		{"nothing entered is nobody's task", all(), "not_started fill_findings"},
+		{"some findings ask for the rest", found(Incomplete), "survey fill_findings task"},
+		{"an eligible estate is asked", eligible, "survey ask_willingness task"},
+		{"an excluded estate has no step", found(Excluded), "not_eligible"},
+		{"a draft is opened and begins nothing", all(eligible, wish(way.Draft, false)), "survey publish_draft task"},
+		{"an open vote waits", wish(way.Open, false), "willingness collect_ballots"},
+		{"a vote goes before a bad verdict", all(found(NotEligible), wish(way.Open, false)), "willingness collect_ballots"},
+		{"a hold is ended", wish(way.Held, false), "willingness end_hold task"},
+		{"a closed vote is counted", wish(way.Counting, false), "willingness count_and_seal task"},
+		{"a result is posted", wish(way.Passed, false), "willingness post_result task"},
+		{"a no is posted too", wish(way.Failed, false), "willingness post_result task"},
+		{"a failed vote is asked again", wish(way.Failed, true), "willingness ask_again task"},
+		{"a cancelled vote is asked again", wish(way.Cancelled, false), "willingness ask_again task"},
+		{"an annulled vote is asked again", wish(way.Annulled, false), "willingness ask_again task"},
+		{"an undetermined wish is asked again", wish(way.Undetermined, true), "willingness ask_again task"},
+		{"a survey collects answers", polled(Poll{}, 0), "willingness collect_answers"},
+		{"five of nine answers are too few", polled(Poll{IsOver: true}, 5), "willingness ask_willingness task"},
+		{"six of nine are enough", polled(Poll{IsOver: true}, 6), "willingness open_project task"},
+		{"a survey stands after a cancelled vote", all(polled(Poll{IsOver: true}, 6), wish(way.Cancelled, false)),
+			"willingness open_project task"},
+		{"a yes leads to the project", willing, "willingness open_project task"},
+		{"a project opened first needs its findings", opened, "scheme fill_findings task"},
+		{"and then the willingness", all(opened, eligible), "scheme ask_willingness task"},
+		{"a full gate is completed", all(willing, opened), "scheme complete_step task"},
+		{"the scheme is written", admitted, "scheme write_scheme task"},
+		{"what the county let pass is not next", all(opened, letPass(Survey)), "scheme write_scheme task"},
+		{"a scheme without a project goes on", published, "scheme post_scheme task"},
+		{"the last day of a publicity waits", all(admitted, published, shown("2026-06-30")), "scheme wait_publicity"},
+		{"objections are answered", all(posted, func(p *Progress) { p.Objections = 1 }), "scheme answer_objections task"},
+		{"the owners are asked", posted, "scheme ask_owners task"},
+		{"schemes of buildings leave a choice", all(admitted, func(p *Progress) { p.HasPartialSchemes = true }),
+			"scheme ask_owners task"},
+		{"a scheme's vote runs", all(published, decided(way.Open, false)), "vote collect_ballots"},
+		{"a refused scheme is asked again", all(posted, decided(way.Failed, true)), "vote ask_again task"},
+		{"so is a cancelled vote on it", all(posted, decided(way.Cancelled, false)), "vote ask_again task"},
+		{"and an annulled one", all(posted, decided(way.Annulled, true)), "vote ask_again task"},
+		{"an undetermined one needs a new version", all(posted, decided(way.Undetermined, true)), "vote write_scheme task"},
+		{"a new version is posted", all(posted, decided(way.Failed, true),
+			func(p *Progress) { p.Plan.IsNewerThanVote, p.Plan.ShownUntil = true, "" }), "vote post_scheme task"},
+		{"a passed scheme needs a project", all(published, decided(way.Passed, true)), "vote open_project task"},
+		{"an empty ledger is filled", approved, "vote fill_ledger task"},
+		{"a publicity that was left out is in the way", all(approved, filled, shown("")), "vote post_scheme task"},
+		{"the design is completed", all(approved, filled), "vote complete_step task"},
+		{"works begin with the gate's first gap", designed, "works budget_review task"},
+		{"an annulment does not undo works", all(designed, decided(way.Annulled, true)), "works budget_review task"},
+		{"works that began early need no scheme first", all(opened, func(p *Progress) { p.StartOn = "2026-06-01" }),
+			"works budget_review task"},
+		{"finished works are completed", all(designed, built), "acceptance complete_step task"},
+		{"and accepted", finished, "acceptance accepted task"},
+		{"a rejection is no acceptance", all(finished, handedOver,
+			func(p *Progress) { p.Qualified, p.Project.IsRejected = false, true }), "acceptance qualified task"},
+		{"residents rate the works", delivered, "evaluation satisfaction task"},
+		{"their survey waits", all(delivered, func(p *Progress) { p.RateSurveys = []Poll{{}} }), "evaluation collect_answers"},
+		{"management is settled", all(delivered, func(p *Progress) { p.Satisfaction = true }), "evaluation management task"},
+		{"the end has no step", all(delivered, rated, completed(Evaluation)), "done"},
+		{"nor has a stopped project", all(designed, func(p *Progress) { p.Project.StoppedOn = "2026-06-01" }), "stopped"},
+		{"an old import is nobody's task", importedOld, "evaluation satisfaction"},
+		{"and is never told to write its scheme", all(importedOld, rated), "evaluation step_before"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := findWayAfter(c.is)
+			got := string(w.Stage)
+			if w.Next != nil {
+				got += " " + w.Next.Code
+				if w.Next.Title == "" || w.Next.Button == "" || !strings.HasPrefix(w.Next.Link, "/") {
+					t.Errorf("the step cannot be shown: %+v", w.Next)
+				}
+			}
+			if w.IsTask {
+				got += " task"
+			}
+			if got != c.want {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestWhatEarlierStagesLackIsListed(t *testing.T) {
+	for _, c := range []struct {
+		name string
+		is   change
+		want string
+	}{
+		{"work in order lacks nothing", delivered, ""},
+		{"a vote before the findings", wish(way.Open, false), "eligibility"},
+		{"a scheme's vote before all else", all(published, decided(way.Open, false)),
+			"eligibility willingness publicity open_project"},
+		{"what the county let pass", all(opened, eligible, letPass(Survey)), "willingness"},
+		{"a consent that was lost", all(designed, decided(way.Annulled, true)), "scheme"},
+		{"a result that was not posted", all(admitted, wish(way.Passed, false)), "post_result"},
+	} {
+		var codes []string
+		for _, lack := range findWayAfter(c.is).Lacking {
+			codes = append(codes, lack.Code)
+		}
+		if got := strings.Join(codes, " "); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestEveryGapLeadsToItsFormOrPage(t *testing.T) {
+	p := Progress{EstateID: "e", Project: Entry{ID: "p"}, Facts: Facts{Objections: 1, OpenProblems: 1,
+		Untouched: []string{"屋面"}, Unmanaged: "尚未确定"}}
+	for _, step := range Steps {
+		for _, g := range p.ownGaps(step) {
+			if next := p.stepFor(g); next.Title == "" || next.Button == "" {
+				t.Errorf("the gap %s has no step", g.Code)
+			}
+		}
+	}
+}

@@ -1,0 +1,134 @@
+package journey
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+// wantWay checks an estate's stage and next step, which its page must repeat.
+func (s *street) wantWay(estate, want string) apitest.Answer {
+	s.T.Helper()
+	path := "/api/v1/staff/estates/" + s.estates[estate]
+	way := s.Get(s.clerk, path+"/way").Want(200)
+	if got := way.Text("stage") + " " + way.Text("next", "code"); got != want {
+		s.T.Fatalf("got %q, want %q: %s", got, want, way.Raw)
+	}
+	if page := s.Get(s.clerk, path+"/page").Want(200); fmt.Sprint(page.At("way")) != fmt.Sprint(way.At()) {
+		s.T.Errorf("the page says %v", page.At("way"))
+	}
+	return way
+}
+
+func (s *street) wantNextSteps(token string, want ...string) {
+	s.T.Helper()
+	var got []string
+	todo := s.Get(token, "/api/v1/staff/todo").Want(200)
+	for i := range todo.Items("items") {
+		if todo.Text("items", i, "code") != "next_steps" {
+			continue
+		}
+		for n := range todo.Items("items", i, "places") {
+			got = append(got, todo.Text("items", i, "places", n, "step", "code"))
+		}
+	}
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		s.T.Errorf("the day's work has %v, want %v", got, want)
+	}
+}
+
+func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		const estate = "东门新村"
+		area := s.Get(s.clerk, "/api/v1/staff/estates?id="+s.estates[estate]).Text("items", 0, "area")
+		community := h.Staff(model.RoleCommunity, area)
+		s.put(estate, fields{"other_matter": true})
+		s.wantWay(estate, "not_started fill_findings")
+		s.wantNextSteps(s.clerk)
+
+		s.qualify(estate)
+		s.wantWay(estate, "survey ask_willingness")
+		cancelled := s.put(estate, nil)
+		s.wantWay(estate, "willingness collect_ballots")
+		s.wantNextSteps(s.clerk)
+		s.Post(s.clerk, "/api/v1/staff/motions/"+cancelled+"/cancel", fields{"reason": "日期有误"}).Want(200)
+		s.wantWay(estate, "willingness ask_again")
+		s.carry(estate, nil)
+		vote := s.wantWay(estate, "willingness post_result").Text("next", "target_id")
+		s.publicity(estate, fields{"subject": "result", "about": fields{"type": "motion", "id": vote}})
+		s.wantWay(estate, "willingness open_project")
+		s.wantNextSteps(community, "open_project")
+
+		path := projects + "/" + s.Post(s.clerk, projects,
+			fields{"estate_id": s.estates[estate], "batch_year": s.Now().Year() + 1}).Want(201).Text("id")
+		s.wantWay(estate, "scheme complete_step")
+		s.wantNextSteps(community)
+		s.wantNextSteps(s.clerk, "complete_step")
+		s.Post(s.clerk, path+"/steps/survey/complete", fields{}).Want(200)
+		s.wantWay(estate, "scheme write_scheme")
+		s.Post(s.clerk, path+"/fill-ledger", nil).Code(409, "no_approved_scheme")
+
+		scheme := schemeOffice + "/" + s.scheme(estate, nil).Text("id")
+		s.Post(s.clerk, scheme+"/publish", nil).Want(200)
+		s.wantWay(estate, "scheme post_scheme")
+		motion := "/api/v1/staff/motions/" + s.Post(s.clerk, scheme+"/motion", fields{"kind": "ordinary",
+			"opens_at": s.Now().Add(time.Minute), "closes_at": s.Now().Add(time.Hour)}).Want(201).Text("id")
+		s.exec("UPDATE properties SET area = 8000 WHERE area IS NULL")
+		vote = s.Post(s.clerk, motion+"/publish", nil).Want(200).Text("id")
+		s.Wait(2 * time.Minute)
+		if way := s.wantWay(estate, "vote collect_ballots"); way.Text("lacking", 0, "code") != "publicity" {
+			t.Errorf("the publicity is not lacking: %s", way.Raw)
+		}
+		for _, v := range s.voters(vote) {
+			voter, _ := homeOf(v)
+			ballot := motion + "/ballots/" + voter
+			s.Put(s.clerk, ballot, fields{"channel": "paper", "choice": "agree", "signed_on": s.day(0)}).Want(200)
+			s.Post(community, ballot+"/confirm", nil).Want(200)
+		}
+		s.Post(s.clerk, motion+"/close", fields{"reason": "全部收回"}).Want(200)
+		s.publicity(estate, fields{"subject": "result", "about": fields{"type": "motion", "id": vote}})
+		s.wantWay(estate, "vote fill_ledger")
+		filled := s.Post(community, path+"/fill-ledger", nil).Want(200)
+		if len(filled.Items("works")) != 2 || filled.Number("total_fen") != 17000000 ||
+			filled.Text("dates", "finished", "planned") != "2027-06-30" {
+			t.Errorf("%s", filled.Raw)
+		}
+		s.Post(s.clerk, path+"/fill-ledger", nil).Code(409, "ledger_filled")
+		s.wantWay(estate, "vote post_scheme")
+	})
+}
+
+func TestTheWaysOfManyEstatesTakeAsManyStatementsAsOne(t *testing.T) {
+	t.Parallel()
+	s := open(t, apitest.SQLite(t))
+	var ids []string
+	for _, estate := range []string{"东门新村", "纺织厂宿舍", "供电局家属院"} {
+		s.carry(estate, nil)
+		s.scheme(estate, nil)
+		s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates[estate]})).Want(201)
+		ids = append(ids, s.estates[estate])
+	}
+	s.wantNextSteps(s.clerk, "fill_findings", "fill_findings", "fill_findings")
+	statements := 0
+	apitest.Check(t, s.DB.Read(t.Context()).Callback().Row().After("gorm:row").Register("count", func(db *gorm.DB) {
+		if db.Statement.Context == t.Context() {
+			statements++
+		}
+	}))
+	count := func(ids []string) int {
+		statements = 0
+		_, err := s.Projects.FindWays(t.Context(), ids)
+		apitest.Check(t, err)
+		return statements
+	}
+	if one, many := count(ids[:1]), count(ids); one == 0 || many != one {
+		t.Errorf("%d statements for one estate, %d for three", one, many)
+	}
+}
