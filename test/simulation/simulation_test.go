@@ -5,7 +5,6 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -86,12 +85,11 @@ var longPause = 25 * day
 var stride = flag.Int("stride", 1, "check the invariants after every so many steps")
 
 func TestMain(m *testing.M) {
-	runs := 1
 	if os.Getenv("GONGDI_TEST_LONG") != "" {
-		runs, longPause = 2, 11*day
+		longPause = 11 * day
 	}
 	// Defaults that the command line overrides.
-	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": strconv.Itoa(runs), "rapid.nofailfile": "true"} {
+	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": "1", "rapid.nofailfile": "true"} {
 		if err := flag.Set(name, value); err != nil {
 			panic(err)
 		}

@@ -55,7 +55,7 @@ test('a draft shows who can be reached, against the quorum', async () => {
 
 async function startCalling(role) {
   const desk = await at(role, `/motions/${assembly}?tab=reach`)
-  await desk.page.getByRole('link', { name: '打电话' }).press('Enter')
+  await desk.page.getByRole('link', { name: '打电话', exact: true }).press('Enter')
   await desk.page.getByRole('button', { name: '开始拨打' }).waitFor()
   await desk.page.keyboard.press('Enter')
   return desk

@@ -18,13 +18,20 @@ export async function openDesk(role, launched) {
 
 /**
  * Opens a page of the console anew. It passes through an empty page, or else the page before would stand there for a
- * moment, with links of like names. That costs a fraction of a reload.
+ * moment, with links of like names. Only a console that is still at work is reloaded, since it may yet navigate.
  */
-export async function showPage(page, address) {
-  await page.goto(`${BASE}/office/#/nowhere`)
-  await page.getByText('没有这一页').waitFor()
+async function showPage({ page, seen }, address) {
+  const wasBusy = seen.isBusy()
+  const calls = seen.calls.length
+  const empty = page.getByText('没有这一页')
+  if (!wasBusy) {
+    await page.goto(`${BASE}/office/#/nowhere`)
+    await empty.waitFor()
+  }
+  const isAtWork = wasBusy || seen.isBusy() || seen.calls.length > calls
   await page.goto(`${BASE}/office/#${address}`)
-  await page.getByText('没有这一页').waitFor({ state: 'detached' })
+  if (isAtWork) await page.reload()
+  else if (address !== '/nowhere') await empty.waitFor({ state: 'detached' })
 }
 
 /** Opens a desk for each role, and gives what brings one of them to a page. */
@@ -39,7 +46,7 @@ export function deskOf(...roles) {
 
   return async function at(role, address) {
     const { page } = people[role]
-    await showPage(page, address)
+    await showPage(people[role], address)
     const dialog = page.getByRole('dialog')
     const click = (name) => page.getByRole('button', { name, exact: true }).first().click()
     /** Presses a dialog's own green button, and waits until the server has taken it. */
