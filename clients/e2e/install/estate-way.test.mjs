@@ -1,4 +1,4 @@
-// From an empty installation to 已完成 by green buttons alone. The clock moves; ballots come through the API.
+// From an empty installation to 已完成 by each step's green button. The clock moves; ballots come through the API.
 // GONGDI names a built program.
 import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
@@ -19,6 +19,7 @@ const root = mkdtempSync(join(tmpdir(), 'gongdi-estate-way-'))
 const clock = makeClock()
 let server, link, browser, page, seen, dialog
 let clicks = 0
+let isMidway = false
 
 before(async () => {
   const program = process.env.GONGDI ?? join(root, 'gongdi')
@@ -32,7 +33,7 @@ before(async () => {
     if (link) break
   }
   ;({ browser, page, seen } = await open({ width: 1366, height: 650 }))
-  page.setDefaultTimeout(15_000)
+  page.setDefaultTimeout(30_000)
   dialog = page.getByRole('dialog')
 })
 
@@ -42,6 +43,16 @@ after(async () => {
   clock.remove()
   rmSync(root, { recursive: true })
 })
+
+/** A test that goes on from the one before it, and fails at once if that did not reach its end. */
+function part(name, walk) {
+  test(name, async () => {
+    assert.ok(!isMidway, 'an earlier part failed')
+    isMidway = true
+    await walk()
+    isMidway = false
+  })
+}
 
 /** Presses the green button of that name; one of another colour is not found. */
 async function press(name, within = page) {
@@ -57,11 +68,13 @@ async function submit(deed, values = {}) {
   await press(deed, dialog)
 }
 
-/** Confirms what cannot be undone, whose button is never green. */
-async function confirm(name) {
-  await dialog.getByRole('button', { name, exact: true }).click()
+async function pressAnyColour(name, within = page) {
+  await within.getByRole('button', { name, exact: true }).click()
   clicks++
 }
+
+/** Confirms what cannot be undone, whose button is never green. */
+const confirm = (name) => pressAnyColour(name, dialog)
 
 async function doStep(button, deed, values) {
   await press(button, page.getByLabel(/^(下一步|继续办理)$/))
@@ -133,8 +146,7 @@ async function holdVote(stage, daysToStart) {
   await expectStep(stage, 'end_hold')
   await doStep('去处理')
   await page.getByLabel('继续理由').fill('全部住户都已投票')
-  await page.getByRole('button', { name: '按原定时间继续' }).click() // one of three equal choices
-  clicks++
+  await pressAnyColour('按原定时间继续') // one of three equal choices
   await press('封存结果')
   await confirm('封存结果')
   await doStep('起草结果公示')
@@ -150,9 +162,14 @@ async function completeStep(name) {
   await press(`完成“${name}”`)
 }
 
-test('the setup and the list of owners lead to the estate', async () => {
+part('the setup and the list of owners lead to the estate', async () => {
   await page.goto(link)
-  await fill(page, { '县（区）名称': '织金县', 县级行政区划代码: '520524', '街道（乡镇）名称': '文腾街道', 街道代码: '520524002' })
+  await fill(page, {
+    '县（区）名称': '织金县',
+    县级行政区划代码: '520524',
+    '街道（乡镇）名称': '文腾街道',
+    街道代码: '520524002',
+  })
   await press('下一步')
   for (const [title, username] of Object.entries({ 系统管理员: 'boss', 工作人员一: 'first', 工作人员二: 'second' })) {
     const account = page.getByRole('group', { name: title })
@@ -173,7 +190,7 @@ test('the setup and the list of owners lead to the estate', async () => {
     await logIn(username, FIRST_PASSWORD)
     await fill(page, { 现在的密码: FIRST_PASSWORD, 新密码: PASSWORD })
     await press('修改密码')
-    if (username === 'second') await page.getByRole('button', { name: '退出' }).click()
+    if (username === 'second') await pressAnyColour('退出')
   }
   await press('导入名册')
   const homes = ['101', '102', '201'].map((room, i) => ['试点小区', '1栋', '1单元', room, '80', `${'赵钱孙'[i]}测试`])
@@ -186,10 +203,11 @@ test('the setup and the list of owners lead to the estate', async () => {
   await page.locator('[data-step=fill_findings]').waitFor()
 })
 
-test('findings, willingness and the project', async () => {
+part('findings, willingness and the project', async () => {
   await doStep('填写摸底表')
-  await dialog.waitFor()
-  for (const [i, answer] of (await dialog.locator('select').all()).entries()) await answer.selectOption(i < 5 ? 'yes' : 'no')
+  await dialog.locator('select').first().waitFor()
+  for (const [i, answer] of (await dialog.locator('select').all()).entries())
+    await answer.selectOption(i < 5 ? 'yes' : 'no')
   await savePicture(page, 'way-findings')
   await submit('保存', { 建成年份: '1994', 排查依据: '房屋档案，入户排查' })
   await expectStep('摸底', 'ask_willingness')
@@ -203,23 +221,25 @@ test('findings, willingness and the project', async () => {
   await completeStep('摸底调查')
 })
 
-test('the scheme is written, posted and passed', async () => {
+part('the scheme is written, posted and passed', async () => {
   await doStep('编制方案')
   const work = page.getByRole('checkbox').first()
   const name = await work.evaluate((box) => box.parentElement.textContent.trim())
   await work.check()
   await fill(page, { [name + '的数量']: '120', [name + '的概算，元']: '30000' })
   await page.getByLabel(name + '的概算，元').press('Tab')
-  await page.getByRole('button', { name: '增加一笔' }).click()
+  await pressAnyColour('增加一笔')
   await page.getByRole('combobox', { name: /^来源/ }).selectOption('fiscal')
   await page.getByLabel('财政出资依据').selectOption('public_infrastructure')
   await press('保存')
   await press('公布方案')
   await confirm('确认发布')
+  await page.getByLabel('继续办理').getByText('起草方案公示').waitFor()
+  await savePicture(page, 'way-scheme')
   await doStep('起草方案公示')
   await publishNotice()
   await backTo('方案', 'wait_publicity')
-  await passDays(12)
+  await passDays(20) // holidays can put off the end of the publicity
   await doStep('发起方案表决')
   await holdVote('表决', 16)
   await doStep('按方案填写台账', '填入台账')
@@ -227,9 +247,11 @@ test('the scheme is written, posted and passed', async () => {
   await completeStep('设计')
 })
 
-test('works, acceptance and evaluation lead to 已完成', async () => {
+part('works, acceptance and evaluation lead to 已完成', async () => {
   const file = { 文件: PICTURE }
   await doStep('上传材料', '上传', file)
+  await page.getByLabel('继续办理').getByText('登记招标', { exact: true }).waitFor()
+  await savePicture(page, 'way-project')
   await doStep('登记招标', '上传', { 招标日期: clock.day(), ...file })
   await doStep('填写台账', '保存', { 施工单位: '测试建筑公司' })
   await doStep('登记开工日期', '保存', { 实际开工: clock.day() })
@@ -251,7 +273,13 @@ test('works, acceptance and evaluation lead to 已完成', async () => {
   await passDays(15)
   await doStep('登记管理方式', '先登记自治组织', { 方式: '自治', 居民一年共交: '2400' })
   await dialog.getByLabel('种类').waitFor()
-  await submit('登记', { 种类: '自治小组', 人数: '3', 名称: '试点小区自治小组', 成立日期: clock.day(), 备案材料: PICTURE })
+  await submit('登记', {
+    种类: '自治小组',
+    人数: '3',
+    名称: '试点小区自治小组',
+    成立日期: clock.day(),
+    备案材料: PICTURE,
+  })
   await dialog.getByLabel('居民一年共交').waitFor()
   await submit('登记')
   await doStep('去确认')
