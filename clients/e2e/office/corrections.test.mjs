@@ -156,7 +156,7 @@ test('an estate loses a wrong picture and a wrong day of acceptance', async () =
   await dialog.getByText('是，外墙脱落 → 是，屋面漏水').waitFor()
   await inspect(page, 'correct-overwritten')
   await page.keyboard.press('Escape')
-  await click(/年份/)
+  await choose(page, '更多', '修改年份')
   await dialog.locator('[type=date]').fill('')
   await dialog.locator('input').last().fill('尚未验收')
   await send('保存')
