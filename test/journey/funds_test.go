@@ -2,6 +2,7 @@ package journey
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -552,7 +553,7 @@ func TestHouseholdsLearnWhereToPay(t *testing.T) {
 		confirm := "/api/v1/staff/ledger/accounts/" + named.Text("waiting", "id") + "/confirm"
 		m.Post(m.clerk, confirm, nil).Code(403, "own_pay_account")
 		m.Post(m.colleague, strings.Replace(confirm, named.Text("waiting", "id"), swindle, 1), nil).Want(404)
-		if _, err := m.Funds.ConfirmPayAccount(t.Context(), checker, read); !fundstest.IsAccountChanged(err) {
+		if _, err := m.Funds.ConfirmPayAccount(t.Context(), checker, read); !errors.Is(err, fundstest.ErrAccountChanged) {
 			t.Errorf("an account that was replaced while somebody read it: %v", err)
 		}
 		if got := m.Get(m.owners[0], "/api/v1/pledges").Want(200); strings.Contains(string(got.Raw), "pay_to") {

@@ -83,6 +83,6 @@ func TestNoticeFilesAndNumberReachResidents(t *testing.T) {
 			t.Errorf("%v", got.Header)
 		}
 		s.wantInAnswer(s.clerk, staffRoot+"audience?type=estate&id="+s.estates["临江花园"], "临江花园",
-			fmt.Sprintf(`"homes":%v}`, s.Get(s.clerk, staffRoot+path).Number("households")))
+			fmt.Sprintf(`"homes":%v,`, s.Get(s.clerk, staffRoot+path).Number("households")))
 	})
 }

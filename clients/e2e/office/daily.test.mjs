@@ -155,10 +155,13 @@ test('a supervision note, a street’s telephone and a found condition are kept'
 
   const estates = await at('street', '/estates')
   await estates.page.getByRole('link', { name: '石岭小区', exact: true }).click()
-  await estates.click('填写：居住环境条件差')
-  await estates.dialog.getByLabel('具体情况').fill('屋面漏水')
+  await estates.page.getByRole('heading', { name: '石岭小区' }).waitFor()
+  await choose(estates.page, '更多', '摸底排查')
+  await estates.dialog.locator('summary', { hasText: '居住环境条件差' }).click()
+  await estates.dialog.locator('details[open]').getByLabel('具体情况').fill('屋面漏水')
   await estates.send('保存')
-  await estates.page.getByText('屋面漏水').waitFor()
+  await choose(estates.page, '更多', '摸底排查')
+  await estates.dialog.getByText('屋面漏水').waitFor()
 })
 
 test('a questionnaire that was filled in on paper is entered, and the next home follows', async () => {

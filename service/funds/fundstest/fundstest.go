@@ -3,7 +3,6 @@
 package fundstest
 
 import (
-	"errors"
 	"testing"
 
 	"gongdi/internal/store"
@@ -31,5 +30,5 @@ func NewEntry(amount quantity.Fen, day quantity.Date) funds.Entry {
 	return funds.Entry{Amount: amount, OnDate: day, Reference: store.NewID()}
 }
 
-// IsAccountChanged reports whether a confirmation failed because the account had been replaced.
-func IsAccountChanged(err error) bool { return errors.Is(err, funds.ErrAccountChanged) }
+// ErrAccountChanged is the error of that name in package funds.
+var ErrAccountChanged = funds.ErrAccountChanged
