@@ -134,6 +134,7 @@ async function agreeAll() {
 /** From a vote's draft to the notice of its result. */
 async function holdVote(stage, daysToStart) {
   await press('发布')
+  await dialog.getByLabel('将要发布的内容').waitFor()
   await confirm('发布')
   await backTo(stage, 'collect_ballots')
   await clock.passDays(daysToStart + 1, page)
@@ -289,7 +290,7 @@ part('works, acceptance and evaluation lead to 已完成', async () => {
   assert.equal(await page.getByRole('region', { name: '还缺' }).count(), 0)
   await savePicture(page, 'way-done')
   assert.deepEqual(
-    seen.errors.filter((error) => error.startsWith('page:')),
+    seen.errors.filter((error) => !error.includes('Failed to load resource')),
     [],
   )
   console.log(`# from an empty installation to 已完成: ${clicks} clicks`)

@@ -99,7 +99,12 @@ const { save, changed, saveSoon, opened } = useDraft(draft, kept, () => complete
 async function draftOnScheme(schemeId: string) {
   const body = { kind: 'ordinary' as const, opens_at: draft.opens_at, closes_at: draft.closes_at }
   known = (await want(api.POST('/api/v1/staff/schemes/{id}/motion', { params: { path: { id: schemeId } }, body }))).id
-  id.value = known
+  try {
+    // Its version counts as seen only when it is read before the form holds it.
+    await want(api.GET('/api/v1/staff/motions/{id}', { params: { path: { id: known } } }))
+  } finally {
+    id.value = known
+  }
 }
 
 const ready = computed(() => !!preflight.value && !preflight.value.missing?.length && !changed.value && !save.busy.value && !files.value?.busy)
