@@ -247,9 +247,10 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 }
 
 // releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1.
+// A restore puts the running votes on hold.
 var releasedWays = map[string]string{
-	"临江花园": "vote collect_ballots", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation management",
-	"石岭小区": "willingness collect_ballots", "供电局家属院": "not_started fill_findings",
+	"临江花园": "vote end_hold", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation satisfaction",
+	"石岭小区": "willingness end_hold", "供电局家属院": "not_started fill_findings",
 }
 
 // checkReleasedWays reads the way of every restored estate.
