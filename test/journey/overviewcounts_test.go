@@ -18,6 +18,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
+	"gongdi/service/projects"
 	"gongdi/service/reporting"
 )
 
@@ -356,8 +357,9 @@ func TestWhatTheOfficeFindsDecidesWhichHomesAreToBeRenewed(t *testing.T) {
 			}
 		}
 
-		stricter := *h.Projects
-		stricter.BuiltUntil = 1980
+		p := h.Projects
+		stricter := projects.Service{DB: p.DB, Vault: p.Vault, Audit: p.Audit, Surveys: p.Surveys, Key: p.Key,
+			Clock: p.Clock, Corrections: p.Corrections, StrongCases: p.StrongCases, BuiltUntil: 1980}
 		elsewhere := &reporting.Service{
 			DB: h.DB, Vault: h.Vault, Audit: h.Audit, Voting: h.Voting, Complaints: h.Complaints, Surveys: h.Surveys,
 			Funds: h.Funds, Safety: h.Safety, Clock: h.Now, Projects: &stricter,

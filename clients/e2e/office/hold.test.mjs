@@ -73,7 +73,7 @@ async function openHeld(id) {
 }
 
 test('today’s work names the votes on hold', async () => {
-  await desk.page.getByText('表决暂缓封存，待街道处理').waitFor()
+  await desk.page.getByText('表决暂缓封存，待街道处理').first().waitFor()
 })
 
 test('the street extends a restored vote, with a reason', async () => {

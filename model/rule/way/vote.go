@@ -78,6 +78,7 @@ func (v Vote) Next() *Step {
 	return step
 }
 
+//nolint:gosec // Passed is no password
 var endWords = map[VoteState]string{Passed: "已通过", Failed: "没有通过", Undetermined: "结果待定", Cancelled: "已取消",
 	Annulled: "已撤销", Replaced: "已被新的决定取代"}
 

@@ -25,7 +25,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
   <PageHead title="改造项目">
     <button v-if="may('projects.import')" @click="importing = true">导入台账</button>
     <button v-if="may('projects.export')" :disabled="table.busy.value" @click="table.run">导出台账</button>
-    <RouterLink v-if="may('candidates.read')" class="button" to="/projects/candidates">哪些小区可以改造</RouterLink>
+    <RouterLink v-if="may('candidates.read')" class="button go" to="/projects/candidates">哪些小区可以改造</RouterLink>
   </PageHead>
   <ActionNote :refused="table.refused.value" />
   <LedgerImport v-if="importing" @close="importing = false" @stored="projects.refresh" />
