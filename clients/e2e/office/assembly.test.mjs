@@ -44,7 +44,7 @@ async function publishNow({ page, click, dialog }) {
   return page.url().split('/').pop()
 }
 
-async function seal({ page, click, dialog, send }) {
+async function seal({ page, dialog, send }) {
   await choose(page, '更多', '提前封存')
   await dialog.getByLabel('提前封存原因').fill('演练')
   await send('封存结果')
@@ -130,7 +130,7 @@ test('owners vote on the phone, and the office finds a receipt that is read out'
   for (const owner of [6, 7]) await castByPhone(owner, [1, 2, 3, 5, 6])
   await castByPhone(10, [1, 2, 4, 5, 6])
 
-  const { page, click, dialog } = await at('street', '/motions/' + id)
+  const { page, dialog } = await at('street', '/motions/' + id)
   await choose(page, '更多', '查询回执号')
   await dialog.getByLabel('回执号').fill(number)
   await press(page, 'Enter')

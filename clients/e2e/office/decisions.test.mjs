@@ -115,7 +115,7 @@ test('one question of an assembly is annulled', async (t) => {
 
 test('a willingness vote is asked again, or marked as another matter', async () => {
   const { id } = await pass(await publish(question('改造意愿', { kind: 'willingness' })))
-  const { page, click, send } = await at('street', '/motions/' + id)
+  const { page, send } = await at('street', '/motions/' + id)
   await choose(page, '更多', '重新征询')
   await send('起草')
   const warning = page.getByText('以这次调查为准')

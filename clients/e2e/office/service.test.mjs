@@ -214,7 +214,7 @@ test('the seal warns of the last two, who are announced in the words of the prev
 })
 
 test('the sealed result has every voter served or announced', async () => {
-  const { page, dialog, click, send } = await at('street', '/motions/' + motion)
+  const { page, dialog, send } = await at('street', '/motions/' + motion)
   await choose(page, '更多', '提前封存')
   await fill(dialog, { 提前封存原因: '测试' })
   await send('封存结果')

@@ -26,7 +26,9 @@ async function store() {
   <FormDialog title="节点日期" deed="保存" :keep="{ rows }" :run="store" @close="$emit('close')">
     <template v-for="row in rows" :key="row.name">
       <label>计划{{ CODES.milestone[row.name] }}<input v-model="row.planned" type="date" /></label>
-      <label>实际{{ CODES.milestone[row.name] }}<input v-model="row.actual" type="date" :required="asked === row.name" /></label>
+      <label
+        >实际{{ CODES.milestone[row.name] }}<input v-model="row.actual" type="date" :required="asked === row.name"
+      /></label>
     </template>
   </FormDialog>
 </template>
