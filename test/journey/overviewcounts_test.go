@@ -18,7 +18,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/project"
-	"gongdi/service/projects"
+	projectservice "gongdi/service/projects"
 	"gongdi/service/reporting"
 )
 
@@ -358,7 +358,7 @@ func TestWhatTheOfficeFindsDecidesWhichHomesAreToBeRenewed(t *testing.T) {
 		}
 
 		p := h.Projects
-		stricter := projects.Service{DB: p.DB, Vault: p.Vault, Audit: p.Audit, Surveys: p.Surveys, Key: p.Key,
+		stricter := projectservice.Service{DB: p.DB, Vault: p.Vault, Audit: p.Audit, Surveys: p.Surveys, Key: p.Key,
 			Clock: p.Clock, Corrections: p.Corrections, StrongCases: p.StrongCases, BuiltUntil: 1980}
 		elsewhere := &reporting.Service{
 			DB: h.DB, Vault: h.Vault, Audit: h.Audit, Voting: h.Voting, Complaints: h.Complaints, Surveys: h.Surveys,
