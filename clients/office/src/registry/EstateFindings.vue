@@ -2,6 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import { Refusal } from '../api/refusal'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -36,7 +37,15 @@ const needsBasis = computed(
   () => year.value !== storedYear.value || changed.value.some((i) => rows[i]!.answer !== 'unknown' && !wordsOf(i)),
 )
 
+/** The server stores nothing of a condition that is 未排查. */
+function wouldBeLost(i: number): boolean {
+  const { answer, words } = rows[i]!
+  return answer === 'unknown' && (files[i]!.length > 0 || (words !== '' && words !== conditions[i]!.words))
+}
+
 async function store(): Promise<void> {
+  const unanswered = conditions.find((_, i) => wouldBeLost(i))
+  if (unanswered) throw new Refusal(422, 'invalid', `“${unanswered.name}”写了说明或传了照片，请选择“是”或“不是”。`)
   if (year.value !== '' && year.value !== storedYear.value) {
     await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: year.value, reason: basis.value } }))
     storedYear.value = year.value
