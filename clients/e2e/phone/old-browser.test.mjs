@@ -35,6 +35,7 @@ test('a later page that fails to load says so; going back and opening it again b
   const gone = () => p.page.getByText(onPaper).waitFor({ state: 'hidden' })
   await p.page.route('**/pages-text-*.js', (r) => r.abort())
   await p.go(door)
+  await p.settled()
   await p.tap('看方案全文')
   await p.sees(onPaper)
   await savePicture(p.page, '16f-unopened')

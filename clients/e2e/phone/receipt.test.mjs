@@ -166,6 +166,7 @@ test('an owner asks for the bundle, the street grants it, and it is saved', asyn
   await desk.getByLabel('更正原因').fill('点错了')
   await savePicture(desk, 'office-evidence-corrected')
   await desk.getByRole('button', { name: '保存更正' }).click()
+  await desk.getByRole('dialog').waitFor({ state: 'detached' })
   await desk.getByText(/不予提供（.*请到街道当面核对/).waitFor()
   await p.revisit('inbox/index')
   await p.tap('答复改了：街道没有同意给您核验材料')
