@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -93,11 +94,12 @@ func TestAKillLeavesAllAnswersOfASubmissionOrNone(t *testing.T) {
 			for _, p := range phones {
 				work.Go(func() { p.submitUntilKilled(t, server, id, questions) })
 			}
-			time.Sleep(time.Duration(150+rand.IntN(150)) * time.Millisecond)
+			server.awaitBallot()
+			time.Sleep(rand.N(150 * time.Millisecond))
 			server.kill()
 			work.Wait()
 		}
-		if phones[0].acknowledged == 0 {
+		if !slices.ContainsFunc(phones, func(p *submitter) bool { return p.acknowledged > 0 }) {
 			t.Error("nothing was submitted between the kills")
 		}
 		server.start()

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -82,7 +83,8 @@ func TestNothingAcknowledgedIsLostWhenTheProcessDies(t *testing.T) {
 				})
 				waitForBytes(backingUp, folder)
 			} else {
-				time.Sleep(time.Duration(50+rand.IntN(150)) * time.Millisecond)
+				server.awaitBallot()
+				time.Sleep(rand.N(150 * time.Millisecond))
 			}
 			server.kill()
 			stop()
@@ -179,10 +181,12 @@ type victim struct {
 	settings                  []string // beside the usual
 	mayWait                   bool     // a 503 is an answer: its database is being replaced
 	process                   *exec.Cmd
+	tookBallot                atomic.Bool // since its last start
 }
 
 func (v *victim) start() {
 	v.t.Helper()
+	v.tookBallot.Store(false)
 	address := findFreeAddress(v.t)
 	v.url = "http://" + address
 	v.process = exec.CommandContext(v.t.Context(), v.binary, "serve")
@@ -201,6 +205,17 @@ func (v *victim) start() {
 		time.Sleep(20 * time.Millisecond)
 	}
 	v.t.Fatal("the server did not come up")
+}
+
+// awaitBallot waits until this process has acknowledged a ballot, so that a kill meets it at work on any machine.
+func (v *victim) awaitBallot() {
+	v.t.Helper()
+	for begun := time.Now(); !v.tookBallot.Load(); time.Sleep(5 * time.Millisecond) {
+		if time.Since(begun) > time.Minute {
+			v.t.Error("the server acknowledged no ballot")
+			return
+		}
+	}
 }
 
 func (v *victim) kill() {
@@ -238,6 +253,7 @@ func (v *victim) submit(ctx context.Context, token, path, body string) (int, boo
 		v.t.Errorf("%d %s", response.StatusCode, content)
 		return 0, false
 	}
+	v.tookBallot.Store(true)
 	return answer.Receipt.Version, true
 }
 
