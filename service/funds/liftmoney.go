@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
@@ -68,10 +69,10 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 	if err != nil {
 		return nil, err
 	}
-	pledges := groupBy(standings, func(p *Pledged) string { return p.PurposeID })
-	vouchers := groupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
-	totals := groupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
-	settlements := groupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })
+	pledges := store.GroupBy(standings, func(p *Pledged) string { return p.PurposeID })
+	vouchers := store.GroupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
+	totals := store.GroupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
+	settlements := store.GroupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })
 	sums := make(map[string]LiftMoney, len(ids))
 	for _, id := range ids {
 		a, err := s.newLiftAccount(tx, byPlan[id])
@@ -91,15 +92,6 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 		sums[id] = LiftMoney{Money: money, WasInForce: a.agreed != nil}
 	}
 	return sums, nil
-}
-
-func groupBy[T any](rows []T, keyOf func(*T) string) map[string][]T {
-	groups := map[string][]T{}
-	for i := range rows {
-		key := keyOf(&rows[i])
-		groups[key] = append(groups[key], rows[i])
-	}
-	return groups
 }
 
 func (r *liftRows) addPayAccount(m *lift.Money, planID string) {

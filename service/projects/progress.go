@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -99,16 +100,7 @@ func readEntryMarks(tx *gorm.DB, views []View) (map[string][]entryMark, error) {
 	if err := tx.Raw(entriesOfProjects, map[string]any{"ids": ids}).Scan(&marks).Error; err != nil {
 		return nil, fmt.Errorf("list what was entered on projects: %w", err)
 	}
-	return groupBy(marks, func(m *entryMark) string { return m.ProjectID }), nil
-}
-
-func groupBy[T any](rows []T, keyOf func(*T) string) map[string][]T {
-	groups := map[string][]T{}
-	for i := range rows {
-		key := keyOf(&rows[i])
-		groups[key] = append(groups[key], rows[i])
-	}
-	return groups
+	return store.GroupBy(marks, func(m *entryMark) string { return m.ProjectID }), nil
 }
 
 // newLedgerProgress returns what a project's own rows say.

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -42,7 +43,7 @@ func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error
 	if err != nil {
 		return nil, err
 	}
-	byEstate := groupBy(asked, func(v *surveys.EstateSurvey) string { return v.Survey.AudienceID })
+	byEstate := store.GroupBy(asked, func(v *surveys.EstateSurvey) string { return v.Survey.AudienceID })
 	return &records{now: s.Now(), votes: votes, surveys: byEstate}, nil
 }
 
@@ -55,7 +56,7 @@ func (s *Service) readRecords(tx *gorm.DB, estateIDs []string, views []View) (*r
 	if err != nil {
 		return nil, err
 	}
-	r.candidates = groupBy(judged, func(c *Candidate) string { return c.ID })
+	r.candidates = store.GroupBy(judged, func(c *Candidate) string { return c.ID })
 	if err := r.readSchemes(tx, estateIDs); err != nil {
 		return nil, err
 	}
@@ -84,7 +85,7 @@ func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
 	if err != nil {
 		return err
 	}
-	r.versions = groupBy(versions, func(v *schemes.EstateVersion) string { return v.EstateID })
+	r.versions = store.GroupBy(versions, func(v *schemes.EstateVersion) string { return v.EstateID })
 	var schemeIDs []string
 	for _, v := range versions {
 		if v.ScopeType == model.ScopeEstate && v.Version == 1 {
@@ -100,9 +101,9 @@ func (r *records) readManagements(tx *gorm.DB, estateIDs []string) error {
 	if err := tx.Raw("SELECT * FROM estate_managements WHERE estate_id IN ?", estateIDs).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("read how estates are managed: %w", err)
 	}
-	r.managements = groupBy(rows, func(m *model.EstateManagement) string { return m.EstateID })
+	r.managements = store.GroupBy(rows, func(m *model.EstateManagement) string { return m.EstateID })
 	bodies, err := committees.ListBodies(tx, estateIDs...)
-	r.bodies = groupBy(bodies, func(b *model.ResidentBody) string { return b.EstateID })
+	r.bodies = store.GroupBy(bodies, func(b *model.ResidentBody) string { return b.EstateID })
 	return err
 }
 
