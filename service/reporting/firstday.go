@@ -27,17 +27,20 @@ type firstDayEstate struct {
 	Surveyed bool
 }
 
+// trialEstate is the name under which the console imports its made-up list (clients/office/src/registry/practice.ts).
+const trialEstate = "练习小区"
+
 const (
 	firstDayEstates = `SELECT e.id, e.name, e.area_code,
 EXISTS (SELECT 1 FROM estate_findings f WHERE f.estate_id = e.id) AS surveyed
-FROM estates e WHERE e.area_code BETWEEN ? AND e.retired_at IS NULL AND e.name <> '练习小区'
+FROM estates e WHERE e.area_code BETWEEN ? AND e.retired_at IS NULL AND e.name <> ?
 ORDER BY surveyed DESC, e.id`
 	firstDayDone = `SELECT EXISTS (SELECT 1 FROM motions m JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN ? AND m.published_at IS NOT NULL AND e.name <> '练习小区')
+WHERE m.area_code BETWEEN @area AND m.published_at IS NOT NULL AND e.name <> @trial)
 OR EXISTS (SELECT 1 FROM surveys
-WHERE area_code BETWEEN ? AND stage = 'published' AND audience_label NOT LIKE '练习小区%')
+WHERE area_code BETWEEN @area AND stage = 'published' AND audience_label NOT LIKE CONCAT(@trial, '%'))
 OR EXISTS (SELECT 1 FROM projects p JOIN estates e ON e.id = p.estate_id
-WHERE p.area_code BETWEEN ? AND e.name <> '练习小区')`
+WHERE p.area_code BETWEEN @area AND e.name <> @trial)`
 )
 
 // ReadFirstDay returns the first day's progress in the caller's area.
@@ -48,7 +51,7 @@ func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstD
 		street = caller.AreaCode
 	}
 	var estates []firstDayEstate
-	if err := s.DB.Read(ctx).Raw(firstDayEstates, access.Area(street)).Scan(&estates).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(firstDayEstates, access.Area(street), trialEstate).Scan(&estates).Error; err != nil {
 		return day, fmt.Errorf("read the estates of %s: %w", street, err)
 	}
 	for _, e := range estates {
@@ -65,8 +68,8 @@ func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstD
 	day.EstateID = estates[first].ID
 	day.Estate = estates[first].Name
 	day.Surveyed = estates[first].Surveyed
-	area := access.Area(caller.AreaCode)
-	if err := s.DB.Read(ctx).Raw(firstDayDone, area, area, area).Scan(&day.Done).Error; err != nil {
+	values := map[string]any{"area": access.Area(caller.AreaCode), "trial": trialEstate}
+	if err := s.DB.Read(ctx).Raw(firstDayDone, values).Scan(&day.Done).Error; err != nil {
 		return day, fmt.Errorf("look for a vote, survey or project in %s: %w", caller.AreaCode, err)
 	}
 	return day, nil
