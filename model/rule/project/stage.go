@@ -1,6 +1,7 @@
 package project
 
 import (
+	"cmp"
 	"slices"
 
 	"gongdi/model/quantity"
@@ -80,6 +81,8 @@ type Lack struct {
 	Code    string `json:"code"`
 	Message string `json:"message"`
 	Link    string `json:"link" doc:"the console's address where it is done"`
+	Stage   Stage  `json:"stage" enum:"@estate_stage" doc:"the stage to which it belongs"`
+	Waiting bool   `json:"waiting" doc:"only time or residents can supply it"`
 }
 
 // Way is where an estate stands, and what comes next.
@@ -189,33 +192,46 @@ func earliest(days ...quantity.Date) quantity.Date {
 var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 
+// lastStageOf is the stage that ends with each gate. Its gaps belong to that stage, unless stageOfGap names an earlier.
+var lastStageOf = map[Step]Stage{Survey: StageWillingness, Design: StageVote, Construction: StageWorks,
+	Acceptance: StageAcceptance, Evaluation: StageEvaluation}
+
+var stageOfGap = map[string]Stage{GapEligibility: StageSurvey, "publicity": StageScheme, "objections": StageScheme}
+
+func (p *Progress) newLack(gate Step, g Gap) Lack {
+	step := p.stepFor(g)
+	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: cmp.Or(stageOfGap[g.Code], lastStageOf[gate]),
+		Waiting: step.Waiting}
+}
+
 func (p *Progress) listLacking(stage Stage) []Lack {
 	lacking := []Lack{}
-	add := func(g Gap) { lacking = append(lacking, Lack{Code: g.Code, Message: g.Message, Link: p.LinkOf(g)}) }
 	earlier := Steps[:max(slices.Index(Steps, gateOf[stage]), 0)]
 	if stage == StageDone {
 		earlier = Steps
 	}
 	for _, step := range earlier {
 		for _, g := range p.listStanding(step) {
-			add(g)
+			lacking = append(lacking, p.newLack(step, g))
 		}
 	}
-	for _, g := range slices.Concat(p.ownGaps(Survey), p.ownGaps(Design)) {
-		isOfScheme := g.Code == "publicity" || g.Code == "objections"
-		if stage == StageWillingness && g.Code == GapEligibility || stage == StageVote && isOfScheme {
-			add(g)
+	for _, step := range []Step{Survey, Design} { // each of these gates spans two stages
+		for _, g := range p.ownGaps(step) {
+			if stage == lastStageOf[step] && stageOfGap[g.Code] != "" {
+				lacking = append(lacking, p.newLack(step, g))
+			}
 		}
 	}
 	if stage != StageScheme && stage != StageVote {
 		return lacking
 	}
 	if post := p.Willingness.Counted.Next(); post != nil && p.Willing == Passed {
-		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿调查的结果尚未公示", Link: post.Link})
+		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿调查的结果尚未公示", Link: post.Link,
+			Stage: StageWillingness})
 	}
 	if p.Project.ID == "" {
 		open := p.openProject()
-		lacking = append(lacking, Lack{Code: open.Code, Message: "尚未立项", Link: open.Link})
+		lacking = append(lacking, Lack{Code: open.Code, Message: "尚未立项", Link: open.Link, Stage: StageScheme})
 	}
 	return lacking
 }

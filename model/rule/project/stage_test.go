@@ -206,16 +206,20 @@ func TestWhatEarlierStagesLackIsListed(t *testing.T) {
 		want string
 	}{
 		{"work in order lacks nothing", delivered, ""},
-		{"a vote before the findings", wish(way.Open, false), "eligibility"},
+		{"a vote before the findings", wish(way.Open, false), "survey:eligibility"},
 		{"a scheme's vote before all else", all(published, decided(way.Open, false)),
-			"eligibility willingness publicity open_project"},
-		{"what the county let pass", all(opened, eligible, letPass(Survey)), "willingness"},
-		{"a consent that was lost", all(designed, decided(way.Annulled, true)), "scheme"},
-		{"a result that was not posted", all(admitted, wish(way.Passed, false)), "post_result"},
+			"survey:eligibility willingness:willingness scheme:publicity scheme:open_project"},
+		{"what the county let pass", all(opened, eligible, letPass(Survey)), "willingness:willingness"},
+		{"a consent that was lost", all(designed, decided(way.Annulled, true)), "vote:scheme"},
+		{"a result that was not posted", all(admitted, wish(way.Passed, false)), "willingness:post_result"},
+		{"a vote that still runs", all(opened, eligible, wish(way.Open, false)), "willingness:willingness waits"},
 	} {
 		var codes []string
 		for _, lack := range findWayAfter(c.is).Lacking {
-			codes = append(codes, lack.Code)
+			codes = append(codes, string(lack.Stage)+":"+lack.Code)
+			if lack.Waiting {
+				codes = append(codes, "waits")
+			}
 		}
 		if got := strings.Join(codes, " "); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)

@@ -22,7 +22,8 @@ function leadBack(): void {
     <ul class="queue">
       <li v-for="lack in shown" :key="lack.message">
         <span>{{ lack.message }}</span>
-        <RouterLink :to="lack.link" :aria-label="'去补：' + lack.message" @click="leadBack">去补</RouterLink>
+        <RouterLink v-if="lack.waiting" :to="lack.link" :aria-label="'查看：' + lack.message">查看</RouterLink>
+        <RouterLink v-else :to="lack.link" :aria-label="'去补：' + lack.message" @click="leadBack">去补</RouterLink>
       </li>
     </ul>
   </AffairCard>

@@ -10,16 +10,6 @@ import StageBar from './StageBar.vue'
 type Way = Schema['StaffEstateWay']
 const props = defineProps<{ id: string; name: string; way: Way }>()
 const STAGES = ['survey', 'willingness', 'scheme', 'vote', 'works', 'acceptance', 'evaluation']
-// The stage to which a lack belongs, by its code. A stage that lacks something gets no tick.
-const LACKS = [
-  ['eligibility'],
-  ['willingness'],
-  ['publicity', 'objections', 'open_project'],
-  ['scheme', 'works', 'budget', 'responsible'],
-  ['budget_review', 'tender', 'contractor', 'started', 'finished', 'works_done', 'works_at_zero', 'problems'],
-  ['accepted', 'qualified', 'acceptance_report', 'reported', 'handover'],
-  ['satisfaction', 'management', 'warranty'],
-]
 
 const now = computed((): number => (props.way.stage === 'done' ? STAGES.length : STAGES.indexOf(props.way.stage)))
 
@@ -30,9 +20,10 @@ function describeConsent(consent: Way['willingness']): string {
 const notes = computed((): Record<number, string> => {
   const { stage, willingness, scheme_vote: schemeVote, works_done_bp: built = 0, lacking } = props.way
   const all = ['', describeConsent(willingness), '', describeConsent(schemeVote)]
-  LACKS.forEach((codes, i) => {
-    if (i < now.value && lacking.some((lack) => codes.includes(lack.code))) all[i] = '· 待补'
-  })
+  for (const lack of lacking) {
+    const index = STAGES.indexOf(lack.stage)
+    if (index < now.value) all[index] = '· 待补' // in the place of its tick
+  }
   if (stage === 'works') all[now.value] = `· 已完成 ${built / 100}%`
   return all
 })
