@@ -10,6 +10,7 @@ import (
 	staffvoting "gongdi/api/staff/voting"
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/complaints"
 	"gongdi/service/reporting"
 )
@@ -32,6 +33,7 @@ type estateNotice struct {
 	Title       string             `json:"title"`
 	Status      model.NoticeStatus `json:"status" enum:"@notice_status"`
 	PublishedAt *time.Time         `json:"published_at,omitempty"`
+	EndsOn      quantity.Date      `json:"ends_on,omitempty" format:"date" doc:"the last day of a publicity period"`
 }
 
 func (h *handlers) showEstatePage(ctx context.Context, in *struct {
@@ -62,7 +64,7 @@ func (h *handlers) showEstatePage(ctx context.Context, in *struct {
 	}
 	for i := range affairs.Notices {
 		n := &affairs.Notices[i]
-		body.Notices = append(body.Notices, estateNotice{n.ID, n.Title, n.StatusAt(now), n.PublishedAt})
+		body.Notices = append(body.Notices, estateNotice{n.ID, n.Title, n.StatusAt(now), n.PublishedAt, n.EndsOn})
 	}
 	collections, err := h.Collections.ListPublishedCollections(ctx, in.ID)
 	if err != nil {

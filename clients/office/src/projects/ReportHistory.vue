@@ -7,7 +7,7 @@ import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import PageTurner from '../parts/PageTurner.vue'
-import { day } from '../words'
+import { fullDay } from '../words'
 
 // The progress reports of a project, with their pictures.
 const props = defineProps<{ id: string; mayCorrect: boolean }>()
@@ -30,7 +30,7 @@ async function corrected() {
       <p v-if="!reports.data.value!.total" class="soft">暂无进度记录。</p>
       <ul class="story">
         <li v-for="r in reports.data.value!.items" :key="r.id">
-          <time>{{ day(r.on) }}</time>
+          <time>{{ fullDay(r.on) }}</time>
           <span>
             工程 {{ r.works_done_bp / 100 }}%
             <FileLinks
@@ -41,7 +41,7 @@ async function corrected() {
               v-if="mayCorrect"
               :id="r.id"
               of="project-reports"
-              :name="day(r.on) + '的进度'"
+              :name="fullDay(r.on) + '的进度'"
               @corrected="corrected"
             />
             <small>{{ r.text }}</small>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
-import { day } from '../words'
+import { fullDay } from '../words'
 import { findAsked } from './needs'
 
 // The five steps of the policy as gates: what each still lacks stands in it.
@@ -14,7 +14,7 @@ const lostConsent = (s: Schema['StaffStepBody']) =>
 function stateWords(s: Schema['StaffStepBody']): string {
   if (s.status === 'waiting') return '待上一步完成'
   if (s.status === 'open') return '办理中'
-  return (s.done_at ? day(s.done_at) : '') + (s.pass_reason ? ' 县里同意先行' : ' 完成')
+  return (s.done_at ? fullDay(s.done_at) : '') + (s.pass_reason ? ' 县里同意先行' : ' 完成')
 }
 </script>
 

@@ -19,6 +19,7 @@ export interface Done {
 }
 
 export const hasEnded = (m: Motion): boolean => !!m.sealed_at || m.status === 'cancelled'
+const isBeingShown = (n: Page['notices'][number]): boolean => n.status === 'published' && !!n.ends_on
 
 function caseRow(c: Page['cases'][number]): Affair {
   return {
@@ -57,6 +58,9 @@ export function listRunning(page: Page): Affair[] {
     const link = '/notices/' + n.id + (n.status === 'draft' ? '/draft' : '')
     rows.push({ link, tag: '公告', name: n.title, state: CODES.notice_status[n.status]! })
   }
+  for (const n of page.notices.filter(isBeingShown)) {
+    rows.push({ link: '/notices/' + n.id, tag: '公示', name: n.title, state: '公示到' + fullDay(n.ends_on!) })
+  }
   for (const l of page.money) {
     const state = `到账 ${yuan(l.received_fen)} 元，结余 ${yuan(l.balance_fen)} 元`
     rows.push({ link: `/funds/${l.type}/${l.id}`, tag: '资金', name: l.label, state })
@@ -79,7 +83,7 @@ export function listDone(page: Page): Done[] {
     const at = m.sealed_at ?? m.cancelled!.at
     rows.push({ link: '/motions/' + m.id, at, name: m.title, state: describeVote(m) })
   }
-  for (const { id, title, status, published_at: at } of page.notices) {
+  for (const { id, title, status, published_at: at } of page.notices.filter((n) => !isBeingShown(n))) {
     if (at && status !== 'scheduled')
       rows.push({ link: '/notices/' + id, at, name: title, state: CODES.notice_status[status] })
   }
