@@ -1,6 +1,7 @@
 package schemes
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -9,6 +10,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/notices"
 	"gongdi/service/voting"
 )
 
@@ -57,6 +59,12 @@ func FindApproved(versions []EstateVersion, votes *voting.EstateVotes) (*EstateV
 		}
 	}
 	return nil, nil
+}
+
+// ReadPublicity returns how far a version was shown to residents.
+func (s *Service) ReadPublicity(ctx context.Context, v *Version) (notices.Publicity, error) {
+	posted, err := notices.ListSchemeNotices(s.DB.Read(ctx), []string{v.Scheme.EstateID}, []string{v.Scheme.ID})
+	return posted.ShownOf(model.SchemeMatter(v.Scheme.ID, v.As.Version)), err
 }
 
 // IsOnScheme reports whether a motion is an owners' vote on a scheme.

@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"context"
 	"time"
 
 	"gongdi/model"
@@ -33,6 +34,21 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 		}
 	}
 	return v
+}
+
+// FindResultNotice returns the notice of a sealed vote's result: one that is published, else a draft, else nil.
+func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notices.ResultNotice, error) {
+	if m.SealedAt == nil {
+		return nil, nil
+	}
+	results, err := notices.ListResultNotices(s.DB.Read(ctx), []string{m.ID, m.VoteID()})
+	var found *notices.ResultNotice
+	for i := range results {
+		if found == nil || found.IsDraft {
+			found = &results[i]
+		}
+	}
+	return found, err
 }
 
 // lastDayBefore returns the last day of a period whose end is not part of it.

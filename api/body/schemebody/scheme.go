@@ -90,6 +90,15 @@ type SchemeBody struct {
 	Gap      quantity.Fen        `json:"gap_fen" doc:"what is missing; 0 when nothing is"`
 
 	Warnings []SchemeWarningBody `json:"warnings" doc:"forbid nothing"`
+
+	Publicity *SchemePublicityBody `json:"publicity,omitempty" doc:"of this version, where staff read one scheme"`
+}
+
+// SchemePublicityBody is how far a version was shown to residents.
+type SchemePublicityBody struct {
+	NoticeID string        `json:"notice_id,omitempty" doc:"of the latest period"`
+	EndsOn   quantity.Date `json:"ends_on,omitempty" format:"date" doc:"its last day"`
+	DraftID  string        `json:"draft_id,omitempty" doc:"a notice that is not yet published"`
 }
 
 // SchemeWarningBody is what may be objected to in a scheme.

@@ -110,7 +110,14 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
 	in *schemeVersionQuery) (*api.Body[schemebody.SchemeBody], error) {
 	v, err := h.Schemes.Read(ctx, row, in.Version)
-	return h.answerWithScheme(ctx, v, err)
+	answer, err := h.answerWithScheme(ctx, v, err)
+	if err != nil {
+		return nil, err
+	}
+	shown, err := h.Schemes.ReadPublicity(ctx, v)
+	answer.Body.Publicity = &schemebody.SchemePublicityBody{NoticeID: shown.NoticeID, EndsOn: shown.LastDay,
+		DraftID: shown.DraftID}
+	return answer, err
 }
 
 func (h *handlers) reviseScheme(ctx context.Context, in *struct {

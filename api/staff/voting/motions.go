@@ -57,12 +57,18 @@ type MotionBody struct {
 	Waiting     *officeWorkBody          `json:"waiting,omitempty" doc:"for the office, by kind; of a motion by itself, not in lists"`
 	OtherMatter bool                     `json:"other_matter,omitempty" doc:"a willingness vote that supersedes none and counts for no project"`
 	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
+	Result      *resultNoticeBody        `json:"result_notice,omitempty" doc:"the notice of its result; not in lists"`
 
 	Tally *listedTallyBody `json:"tally,omitempty" doc:"in lists, for who may read tallies"`
 
 	ContestBody
 	Motions    []questionBody `json:"motions,omitempty" doc:"of an assembly, in printed order"`
 	AssemblyID string         `json:"assembly_id,omitempty" doc:"of a question that is read alone"`
+}
+
+type resultNoticeBody struct {
+	ID      string `json:"id"`
+	IsDraft bool   `json:"draft"`
 }
 
 type rollChangesBody roll.RegistryChanges
@@ -214,6 +220,13 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		return nil, err
 	}
 	body.Superseded = votebody.SealedMotionOf(later)
+	posted, err := h.Voting.FindResultNotice(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	if posted != nil {
+		body.Result = &resultNoticeBody{ID: posted.ID, IsDraft: posted.IsDraft}
+	}
 	work, err := h.Voting.Doors.OfficeWorkOn(ctx, m)
 	if err != nil {
 		return nil, err

@@ -56,6 +56,8 @@ test('a scheme is written from what residents wish, and shown to them', async ()
   await page.getByRole('row', { name: new RegExp(name) }).getByText('30,000.00').waitFor()
   await click('公布方案')
   await click('确认发布')
+  await page.locator('main .acts .go', { hasText: '起草方案公示' }).waitFor()
+  await openMenu(page, '更多')
   await page.getByRole('link', { name: '发起方案表决' }).waitFor()
 })
 

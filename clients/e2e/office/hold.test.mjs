@@ -92,5 +92,5 @@ test('the street seals a restored vote, after a confirmation', async () => {
   await desk.page.getByLabel('封存理由').fill('备份之后没有人投票')
   await desk.page.getByRole('button', { name: '按现有票数封存' }).click()
   await desk.page.getByRole('dialog').getByRole('button', { name: '封存结果' }).click()
-  await desk.page.getByRole('link', { name: '公示结果' }).waitFor()
+  await desk.page.getByRole('link', { name: '起草结果公示' }).waitFor()
 })

@@ -67,8 +67,12 @@ test('the result is sealed early, printed and posted', async () => {
   const [printed] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '打印结果公告' }).click()])
   assert.match(printed.suggestedFilename(), /\.pdf$/)
 
-  await page.getByRole('link', { name: '公示结果' }).click()
+  const result = page.url()
+  await page.getByRole('link', { name: '起草结果公示' }).click()
   await page.getByRole('button', { name: '发布公示' }).click()
   await page.getByRole('button', { name: '确认发布' }).click()
   await page.getByRole('button', { name: '打印张贴' }).waitFor()
+  await page.goto(result)
+  await page.getByRole('link', { name: '查看结果公示' }).waitFor()
+  assert.equal(await page.locator('main .acts .go').count(), 0)
 })

@@ -44,7 +44,11 @@ const copy = useAction(async () => {
   <RouterLink v-if="state === 'scheduled' && conducts" class="button go" :to="here + '?tab=reach'">送达表决票</RouterLink>
   <RouterLink v-if="state === 'open' && may('enter_paper')" class="button go" :to="here + '/papers'">录入纸质票</RouterLink>
   <button v-if="state === 'counting' && may('close')" class="go" @click="isSealing = true">封存结果</button>
-  <RouterLink v-if="state === 'closed' && may('export_result')" class="button go" :to="'/notices/new?motion=' + motion.id">公示结果</RouterLink>
+  <template v-if="state === 'closed' && may('export_result')">
+    <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">起草结果公示</RouterLink>
+    <RouterLink v-else-if="motion.result_notice.draft" class="button go" :to="`/notices/${motion.result_notice.id}/draft`">打开公示草稿</RouterLink>
+    <RouterLink v-else class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
+  </template>
   <button v-if="state === 'cancelled' && may('copy')" class="go" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
   <SealDialog v-if="isSealing" :motion="motion" @close="isSealing = false" @sealed="emit('changed')" @refused="emit('changed')" />
 </template>

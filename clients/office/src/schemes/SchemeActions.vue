@@ -7,6 +7,7 @@ import { session } from '../api/session'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import MenuButton from '../parts/MenuButton.vue'
+import { dateOf } from '../words'
 import type { Scheme } from './scheme'
 import SchemeVote from './SchemeVote.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
@@ -30,6 +31,14 @@ async function withdraw(reason: string) {
   emit('changed')
 }
 const needsVote = computed(() => !props.scheme.motion_id || ['not_passed', 'annulled', 'replaced'].includes(props.scheme.verdict))
+const voteLink = '/motions/new?scheme=' + props.scheme.id
+const isPosted = computed(() => !!props.scheme.publicity?.notice_id)
+const isBeingShown = computed(() => (props.scheme.publicity?.ends_on ?? '') >= dateOf())
+const publicityStep = computed(() => {
+  const draft = props.scheme.publicity?.draft_id
+  if (draft) return { words: '打开公示草稿', link: `/notices/${draft}/draft` }
+  return { words: '起草方案公示', link: '/notices/new?scheme=' + props.scheme.id }
+})
 </script>
 
 <template>
@@ -38,15 +47,15 @@ const needsVote = computed(() => !props.scheme.motion_id || ['not_passed', 'annu
   <template v-if="mayWrite && scheme.status === 'open'">
     <MenuButton words="更多">
       <RouterLink v-if="scheme.published_at" class="button" :to="`/schemes/${scheme.id}/draft`">修改方案</RouterLink>
+      <RouterLink v-if="isPosted" class="button" :to="publicityStep.link">{{ publicityStep.words }}</RouterLink>
+      <RouterLink v-else-if="scheme.published_at && needsVote" class="button" :to="voteLink">发起方案表决</RouterLink>
       <button v-if="scheme.published_at && needsVote" @click="naming = true">关联已有表决</button>
       <button v-if="scheme.verdict !== 'passed'" @click="withdrawing = true">撤回</button>
     </MenuButton>
     <RouterLink v-if="!scheme.published_at" class="button" :to="`/schemes/${scheme.id}/draft`">修改方案</RouterLink>
     <button v-if="!scheme.published_at" class="go" :disabled="!scheme.contents.length" @click="confirming = true">公布方案</button>
-    <template v-else>
-      <RouterLink class="button" :to="'/notices/new?scheme=' + scheme.id">起草方案公示</RouterLink>
-      <RouterLink v-if="needsVote" class="button" :to="'/motions/new?scheme=' + scheme.id">发起方案表决</RouterLink>
-    </template>
+    <RouterLink v-else-if="!isPosted" class="button go" :to="publicityStep.link">{{ publicityStep.words }}</RouterLink>
+    <RouterLink v-else-if="needsVote" class="button" :class="{ go: !isBeingShown }" :to="voteLink">发起方案表决</RouterLink>
   </template>
   <PublishDialog v-if="confirming" :title="scheme.title" :audience="{ type: 'estate', id: scheme.estate_id }" :run="publish" @close="confirming = false">
     <p>共 {{ scheme.contents.length }} 项改造内容，发布后居民可以在手机上查看。</p>

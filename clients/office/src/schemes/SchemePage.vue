@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { CODES, day, yuan } from '../words'
+import { CODES, day, fullDay, yuan } from '../words'
 import SchemeActions from './SchemeActions.vue'
 import SchemeHistory from './SchemeHistory.vue'
 import { SOURCES, STATES, LOOKS } from './scheme'
@@ -41,7 +41,8 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
         </section>
         <div class="stack">
           <section class="card">
-            <h2>表决 <small class="tag" :class="LOOKS[s.verdict]">{{ CODES.verdict[s.verdict] }}</small></h2>
+            <h2>公示和表决 <small class="tag" :class="LOOKS[s.verdict]">{{ CODES.verdict[s.verdict] }}</small></h2>
+            <p v-if="s.publicity?.ends_on"><RouterLink :to="'/notices/' + s.publicity.notice_id">公示期到{{ fullDay(s.publicity.ends_on) }}</RouterLink></p>
             <p v-if="s.motion_id"><RouterLink :to="'/motions/' + s.motion_id">查看本次表决</RouterLink></p>
             <p v-else class="soft">公示以后，请业主表决。</p>
           </section>
