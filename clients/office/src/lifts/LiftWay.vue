@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import type { Schema } from '../api/client'
 import { CODES, fullDay } from '../words'
-import { beginErrand, onAskedForm, type WayOwner } from '../way/errand'
+import { beginErrand, newLiftOwner, onAskedForm } from '../way/errand'
 import NextStepCard from '../way/NextStepCard.vue'
 import StageBar from '../way/StageBar.vue'
 import LiftVote from './LiftVote.vue'
@@ -18,12 +18,7 @@ const stages = codes.map((code) => CODES.lift_stage[code]!)
 const now = computed((): number => (props.way.stage === 'done' ? codes.length : codes.indexOf(props.way.stage)))
 const notes = computed(() => Object.fromEntries(props.way.lacking.map(({ stage }) => [codes.indexOf(stage), '还缺'])))
 
-const params = { path: { id: props.plan.id } }
-const owner: WayOwner = {
-  name: props.plan.unit + '电梯',
-  home: '/lifts/' + props.plan.unit_id,
-  loadNext: async () => (await want(api.GET('/api/v1/staff/lift-plans/{id}/way', { params }))).next,
-}
+const owner = newLiftOwner(props.plan.id, props.plan.unit_id, props.plan.unit + '电梯')
 
 const isVoting = ref(false)
 const recorded = ref<Step>()

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import MotionTable from '../motions/MotionTable.vue'
-import { beginErrand } from '../way/errand'
-import { newEstateOwner } from '../way/estate'
+import { beginErrand, newEstateOwner } from '../way/errand'
 import { fullDay } from '../words'
 import AffairCard from './AffairCard.vue'
 import { hasEnded, listDone, listRunning, type Page } from './affairs'

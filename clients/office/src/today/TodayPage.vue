@@ -5,8 +5,7 @@ import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { beginErrand } from '../way/errand'
-import { newEstateOwner } from '../way/estate'
+import { beginErrand, newEstateOwner, newLiftOwner } from '../way/errand'
 import { CODES, dayAndTime, fullDay, timeOf } from '../words'
 import DeadlineList from './DeadlineList.vue'
 import DoorsLeft from './DoorsLeft.vue'
@@ -36,9 +35,11 @@ const today = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long',
 
 const printPage = () => window.print()
 
-/** After an estate's next step the clerk is led on to the one that follows. */
+/** After the next step of an estate or a lift, the clerk is led on to the one that follows. */
 function leadOn({ places: [place] }: Item) {
-  if (place?.step && !place.unit_id) beginErrand(newEstateOwner(place.estate_id!, place.estate!), { ...place.step, allowed: true })
+  if (!place?.step) return
+  const { lift_plan_id: plan, unit_id: unit, estate_id: estate, estate: name = '' } = place
+  beginErrand(plan ? newLiftOwner(plan, unit!, name) : newEstateOwner(estate!, name), { ...place.step, allowed: true })
 }
 
 /** 1 to 9 open the row. */

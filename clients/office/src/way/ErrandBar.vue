@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { writeCount } from '../api/client'
 import { useQuery } from '../api/query'
 import { fullDay } from '../words'
-import { beginErrand, errand, type NextStep } from './errand'
+import { beginErrand, errand, loadNextStep, type NextStep } from './errand'
 
 // Leads on from a step that was done on another page. After each write it asks for the next step again, so no form
 // needs to know of it.
@@ -13,7 +13,7 @@ const latest = useQuery(async () => {
   const asked = errand.value
   if (!asked || route.path === asked.owner.home) return undefined
   void writeCount.value
-  return { asked, next: await asked.owner.loadNext() }
+  return { asked, next: await loadNextStep(asked.owner) }
 })
 
 const keyOf = (step: NextStep | null): string => [step?.code, step?.target_id, step?.link].join(' ')
@@ -31,14 +31,16 @@ const offer = computed(() => {
 watch(
   () => route.path,
   (path) => {
+    if (path === '/') return // the router has not read the address yet
     const isHome = path === errand.value?.owner.home && !route.query.do // a form there may lead to another page
-    if (isHome || path.lastIndexOf('/') === 0) errand.value = undefined
+    if (isHome || path.lastIndexOf('/') === 0) errand.value = null
   },
+  { immediate: true },
 )
 </script>
 
 <template>
-  <aside v-if="offer" class="told ok errand" aria-label="继续办理">
+  <aside v-if="offer" class="told ok errand" :class="{ leads: canDo(offer.next) }" aria-label="继续办理">
     <p aria-live="polite">
       <template v-if="offer.next">
         {{ offer.owner.name }}的下一步：<b>{{ offer.next.title }}</b>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import { CODES, fullDay } from '../words'
-import { newEstateOwner } from './estate'
+import { newEstateOwner } from './errand'
 import NextStepCard from './NextStepCard.vue'
 import StageBar from './StageBar.vue'
 

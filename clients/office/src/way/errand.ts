@@ -1,18 +1,44 @@
 import { onMounted, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import type { Schema } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 
 export type NextStep = Schema['NextStepBody']
 
-/** An estate or a lift: what it is called, the address of its page, and how to read its next step. */
+/** An estate or a lift's plan: what it is called, and the address of its page. */
 export interface WayOwner {
+  of: 'estates' | 'lift-plans'
+  id: string
   name: string
   home: string
-  loadNext: () => Promise<NextStep | null>
 }
 
-/** The step that the clerk has left its owner's page for. ErrandBar leads on from it. */
-export const errand = shallowRef<{ owner: WayOwner; step: NextStep }>()
+export const newEstateOwner = (id: string, name: string): WayOwner => ({
+  of: 'estates',
+  id,
+  name,
+  home: '/estates/' + id,
+})
+
+export const newLiftOwner = (planId: string, unitId: string, name: string): WayOwner => ({
+  of: 'lift-plans',
+  id: planId,
+  name,
+  home: '/lifts/' + unitId,
+})
+
+export async function loadNextStep({ of, id }: WayOwner): Promise<NextStep | null> {
+  const params = { path: { id } }
+  if (of === 'estates') return (await want(api.GET('/api/v1/staff/estates/{id}/way', { params }))).next
+  return (await want(api.GET('/api/v1/staff/lift-plans/{id}/way', { params }))).next
+}
+
+const KEY = 'gongdi.office.errand'
+
+/** The step that the clerk has left its owner's page for. ErrandBar leads on from it, also after a reload. */
+export const errand = shallowRef<{ owner: WayOwner; step: NextStep } | null>(
+  JSON.parse(sessionStorage.getItem(KEY) ?? 'null'),
+)
+watch(errand, (now) => (now ? sessionStorage.setItem(KEY, JSON.stringify(now)) : sessionStorage.removeItem(KEY)))
 
 export function beginErrand(owner: WayOwner, step: NextStep): void {
   errand.value = { owner, step }
