@@ -1,14 +1,15 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref } from 'vue'
+import { computed, onScopeDispose, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
+import { api } from '../api/client'
 import { useQuery } from '../api/query'
 import type { StaffMember } from '../api/session'
 import { isWithin, menuOf, type Entry } from '../menu'
 import { preloadPages } from '../router'
 import { logOut } from '../session/reopen'
 import { useStatus } from '../system/status'
+import { isTodoStale, lastTodo, loadTodo } from '../today/todo'
 import { CODES } from '../words'
 import SearchBox from './SearchBox.vue'
 
@@ -22,14 +23,16 @@ const area = ref('')
 if (may('areas.read')) api.GET('/api/v1/staff/areas').then(({ data }) => (area.value = data?.[0]?.name ?? ''), () => {})
 
 // How much waits, beside the entry where it is done.
-const todo = useQuery(async () => (may('todo.read') ? want(api.GET('/api/v1/staff/todo')) : undefined))
-const minute = window.setInterval(todo.refresh, 60_000)
+const todo = useQuery(async () => (may('todo.read') ? loadTodo() : undefined))
+const refreshCounts = () => route.path !== '/today' && todo.refresh() // that page reads it itself
+const minute = window.setInterval(refreshCounts, 60_000)
+watch(() => route.path, () => isTodoStale() && refreshCounts())
 onScopeDispose(() => clearInterval(minute))
 const status = useStatus(may('system.manage'))
-const countOf = (code: string) => todo.data.value?.items.find((item) => item.code === code)?.count ?? 0
+const countOf = (code: string) => lastTodo.value?.items.find((item) => item.code === code)?.count ?? 0
 const counts = computed<Record<string, { count?: number; late?: boolean }>>(() => ({
   '/system': { count: status.data.value?.checks.filter((check) => check.level === 'warning').length },
-  '/today': { count: (todo.data.value?.total ?? 0) - countOf('doors') }, // a door to visit is no task
+  '/today': { count: (lastTodo.value?.total ?? 0) - countOf('doors') }, // a door to visit is no task
   '/complaints': { count: countOf('cases_overdue'), late: true },
 }))
 const countUnder = (entries: Entry[]): number => entries.reduce((sum, e) => sum + (counts.value[e.path]?.count ?? 0), 0)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose } from 'vue'
 import { useRouter } from 'vue-router'
-import { api, want, type Schema } from '../api/client'
+import type { Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -11,10 +11,11 @@ import DeadlineList from './DeadlineList.vue'
 import DoorsLeft from './DoorsLeft.vue'
 import FirstDay from './FirstDay.vue'
 import { linkOf, splitTasks } from './links'
+import { loadTodo } from './todo'
 
 type Item = Schema['ReportingJob']
 const router = useRouter()
-const todo = useQuery(() => want(api.GET('/api/v1/staff/todo')))
+const todo = useQuery(loadTodo)
 const minute = window.setInterval(todo.refresh, 60_000)
 onScopeDispose(() => clearInterval(minute))
 

@@ -1,0 +1,17 @@
+import { shallowRef } from 'vue'
+import { api, want, writeCount, type Schema } from '../api/client'
+
+type Todo = Schema['StaffTodoBody']
+
+/** The day's work as the menu or 今日待办 last read it. */
+export const lastTodo = shallowRef<Todo>()
+let writesAtLoad = 0
+
+export async function loadTodo(): Promise<Todo> {
+  await Promise.resolve() // a query that calls this must not load again after each write
+  writesAtLoad = writeCount.value
+  lastTodo.value = await want(api.GET('/api/v1/staff/todo'))
+  return lastTodo.value
+}
+
+export const isTodoStale = (): boolean => writeCount.value !== writesAtLoad
