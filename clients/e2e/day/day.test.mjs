@@ -18,6 +18,8 @@ async function workOffCases(role) {
     const form = page.locator('form.step')
     const words = form.locator('textarea')
     if (!(await words.inputValue())) await words.fill('看过了，已经修好')
+    const result = form.getByLabel('回访结果')
+    if (await result.count()) await result.selectOption('resolved')
     await form.locator('.go').click()
     await form.waitFor({ state: 'detached' })
     await page.reload()

@@ -46,6 +46,7 @@ test('a survey and an account begin without an area', async () => {
   await admin.dialog.locator('option', { hasText: '临江社区' }).waitFor({ state: 'attached' })
   const area = admin.dialog.getByLabel(/^辖区/)
   assert.equal(await area.inputValue(), '')
+  assert.equal(await admin.dialog.getByLabel(/^岗位/).inputValue(), '')
   await fill(admin.dialog, { 岗位: '街道', 辖区: '鼓场街道' })
   await admin.dialog.getByText('（全街道）').waitFor()
   await fill(admin.dialog, { 岗位: '社区' })
@@ -54,7 +55,7 @@ test('a survey and an account begin without an area', async () => {
 
 test('a complaint’s estate is corrected, with its history', async () => {
   const { page, dialog, click, send } = await at('street', '/complaints/new')
-  await fill(page.locator('main'), { 事项: '车棚的灯不亮', 小区: '临江花园' })
+  await fill(page.locator('main'), { 事项: '车棚的灯不亮', 小区: '临江花园', 来源渠道: '来电' })
   await click('登记')
   await click(/^更正：/)
   await fill(dialog, { 小区: '石岭小区', 更正原因: '来电时听错了' })

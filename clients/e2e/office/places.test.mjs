@@ -94,7 +94,7 @@ test('a running vote and a lift plan point out what has changed', async () => {
 test('a duplicate estate is retired, found again and restored', async () => {
   const token = await logIn('street')
   const { id, name } = await makeEstate(token, '重复')
-  await record('street', '/estates/' + id, '注销小区', { 理由: '导入了两次' }, '提交复核')
+  await record('street', '/estates/' + id, '注销小区', { 事由: '重复登记', 理由: '导入了两次' }, '提交复核')
   await confirm('/estates/' + id)
   const { page } = await at('street', '/estates')
   await page.getByText('已注销的小区').click()

@@ -17,6 +17,7 @@ before(async () => {
   await page.getByRole('link', { name: '代居民登记' }).click()
   await page.getByLabel('事项').fill('2栋楼道灯坏了')
   await page.getByLabel(/^小区/).selectOption('不在小区里')
+  await page.getByLabel('来源渠道').selectOption('call')
 })
 after(() => browser?.close())
 

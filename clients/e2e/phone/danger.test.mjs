@@ -59,7 +59,7 @@ test('a resident says that somebody may be hurt; the clerk chooses the category,
   assert.match(await download(page, '下载表格'), /分类调整/)
 
   await page.goto(BASE + '/office/#/complaints/new')
-  await fill(page, { 事项: '门口有个深坑', 小区: '不在小区里', 险情: '有人可能受伤' })
+  await fill(page, { 事项: '门口有个深坑', 小区: '不在小区里', 来源渠道: '来电', 险情: '有人可能受伤' })
   await inspect(page, 'danger-entered')
   await page.getByRole('button', { name: '登记', exact: true }).click()
   await page.getByText('险情：有人可能受伤').waitFor()

@@ -7,7 +7,7 @@ import PostFields from './PostFields.vue'
 type Role = 'street' | 'community' | 'grid' | 'department' | 'county' | 'auditor' | 'admin'
 const props = defineProps<{ street?: string }>() // whose first accounts are made
 const emit = defineEmits<{ close: []; made: [] }>()
-const form = reactive({ name: '', username: '', role: (props.street ? 'street' : 'community') as Role, area: props.street ?? '', department: '', password: '' })
+const form = reactive({ name: '', username: '', role: (props.street ? 'street' : '') as Role, area: props.street ?? '', department: '', password: '' })
 
 async function make() {
   const { department, ...rest } = form

@@ -32,7 +32,8 @@ function resetArea() {
 
 <template>
   <label
-    >岗位<select v-model="post.role" @change="resetArea">
+    >岗位<select v-model="post.role" required @change="resetArea">
+      <option value="" disabled>选择岗位</option>
       <option v-for="(words, role) in CODES.role" :key="role" :value="role">{{ words }}</option>
     </select></label
   >

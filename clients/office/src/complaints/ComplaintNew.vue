@@ -7,7 +7,6 @@ import { useQuery } from '../api/query'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
-import ChoiceBar from '../parts/ChoiceBar.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES } from '../words'
 import DangerChoice from './DangerChoice.vue'
@@ -16,7 +15,7 @@ import DangerChoice from './DangerChoice.vue'
 // the words.
 const router = useRouter()
 const NO_ESTATE = 'no-estate'
-const form = reactive({ kind: 'complaint' as const, channel: 'call' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '' })
+const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '' })
 const kept = useKept('complaints', form)
 kept.open()
 const estates = useQuery(() => want(api.GET('/api/v1/staff/estates', { params: { query: { page_size: 200 } } })))
@@ -36,12 +35,12 @@ const file = useAction(async () => {
   <KeptNote :kept="kept" />
   <form class="card" @submit.prevent="file.run">
     <div class="form">
-      <div class="w"><ChoiceBar v-model="form.channel" :choices="{ call: CODES.complaint_channel.call!, walk_in: CODES.complaint_channel.walk_in! }" label="来源渠道" /></div>
       <label class="w">事项<textarea v-model="form.text" rows="4" required maxlength="2000" placeholder="按居民原话填写，系统自动匹配主办部门。" /></label>
       <label>小区<select v-model="form.estate_id" required><option value="" disabled>请选择</option><option :value="NO_ESTATE">不在小区里</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
       <label>具体地点<input v-model="form.place" maxlength="100" placeholder="例如：3栋2单元门口" /></label>
       <label>姓名<input v-model="form.name" maxlength="50" /></label>
       <label>电话<input v-model="form.phone" inputmode="tel" /></label>
+      <label>来源渠道<select v-model="form.channel" required><option value="" disabled>请选择</option><option v-for="code in ['call', 'walk_in']" :key="code" :value="code">{{ CODES.complaint_channel[code] }}</option></select></label>
       <DangerChoice v-model="form.danger" none="由系统按文字判断" />
     </div>
     <ActionNote :refused="file.refused.value" />

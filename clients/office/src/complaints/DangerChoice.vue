@@ -9,7 +9,7 @@ const danger = defineModel<string>()
 <template>
   <label>
     险情（须在2小时内处置）
-    <select v-model="danger">
+    <select v-model="danger" :required="!none">
       <option v-if="none" value="">{{ none }}</option>
       <option v-for="(label, code) in CODES.danger" :key="code" :value="code">{{ label }}</option>
     </select>

@@ -17,8 +17,6 @@ const emit = defineEmits<{ taken: []; close: [] }>()
 const words = stepWords(props.step)
 const form = reactive<Act>({ text: words.usual ?? '' })
 if (words.needs === 'department') form.department = props.case.department.code
-if (words.needs === 'result') form.result = 'resolved'
-if (words.needs === 'danger') form.danger = 'injury'
 const sorts = props.step === 'accept' || props.step === 'assign'
 if (sorts) {
   form.category = props.case.category_choices?.length ? '' : props.case.category
@@ -54,7 +52,7 @@ const take = useAction(async (more: Act = {}) => {
       <select v-model="form.reason" required><option v-for="(label, code) in CODES.refusal_reason" :key="code" :value="code">{{ label }}</option></select>
     </label>
     <label v-if="words.needs === 'result'">回访结果
-      <select v-model="form.result"><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
+      <select v-model="form.result" required><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
     </label>
     <DangerChoice v-if="sorts || words.needs === 'danger'" v-model="form.danger" :none="!sorts ? undefined : props.case.danger ? '不变：' + CODES.danger[props.case.danger] : '不是险情'" />
     <p v-if="step === 'merge'">并入后，保留的那一件按两件中较早的期限办理，险情随之转入。</p>

@@ -12,7 +12,7 @@ const props = defineProps<{ id: string; name: string }>()
 const PAGE_SIZE = 200
 const places = shallowRef<{ id: string; level: 'buildings' | 'units'; label: string }[]>([])
 const form = reactive({ id: '', label: '' })
-const cause = ref<'duplicate' | 'demolished'>('duplicate')
+const cause = ref<'duplicate' | 'demolished'>()
 
 const loadPlaces = useAction(async () => {
   Object.assign(form, { id: '', label: '' })
@@ -40,7 +40,7 @@ function renumber(fields: EndingFields, dry_run: boolean): Promise<Ending> {
 
 function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   const params = { path: { id: props.id }, query: { dry_run } }
-  return want(api.POST('/api/v1/staff/estates/{id}/retire', { params, body: { ...fields, cause: cause.value } }))
+  return want(api.POST('/api/v1/staff/estates/{id}/retire', { params, body: { ...fields, cause: cause.value! } }))
 }
 </script>
 
@@ -59,7 +59,7 @@ function retire(fields: EndingFields, dry_run: boolean): Promise<Ending> {
   <EndingButton words="注销小区" :title="'注销小区：' + name" papers="证明材料（可不传）" :send="retire">
     <label>
       事由
-      <select v-model="cause">
+      <select v-model="cause" required>
         <option value="duplicate">重复登记</option>
         <option value="demolished">已拆除</option>
       </select>
