@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { dayAhead } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, openMenu } from './menus.mjs'
 
 const PAPER = { name: '单据.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=', 'base64') }
 const at = deskOf('street', 'community', 'admin')

@@ -8,9 +8,8 @@ export const lastTodo = shallowRef<Todo>()
 let writesAtLoad = 0
 
 export async function loadTodo(): Promise<Todo> {
-  await Promise.resolve() // a query that calls this must not load again after each write
-  writesAtLoad = writeCount.value
   lastTodo.value = await want(api.GET('/api/v1/staff/todo'))
+  writesAtLoad = writeCount.value
   return lastTodo.value
 }
 
