@@ -1,1 +1,0 @@
-import{p as n,i as o}from"./index-9Wco6FMo.js";function r(a,t){const s={path:{id:a}},e=async()=>(await n(o.GET("/api/v1/staff/estates/{id}/way",{params:s}))).next;return{name:t,home:"/estates/"+a,loadNext:e}}export{r as n};
