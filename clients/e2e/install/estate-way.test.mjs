@@ -7,7 +7,6 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { open } from '../browser.mjs'
 import { makeClock } from '../clock.mjs'
 import { fill, PICTURE } from '../office/tasks.mjs'
@@ -128,7 +127,7 @@ async function agreeAll() {
     await call(clerk, 'PUT', path, { channel: 'paper', choice: 'agree', signed_on: clock.day() })
     if (vote.paper_check === 'double') await call(colleague, 'POST', path + '/confirm', {})
   }
-  return vote.id
+  return vote
 }
 
 /** From a vote's draft to the notice of its result. */
@@ -138,16 +137,10 @@ async function holdVote(stage, daysToStart) {
   await confirm('发布')
   await backTo(stage, 'collect_ballots')
   await clock.passDays(daysToStart + 1, page)
-  const id = await agreeAll()
-  // To the server, a leap over the close is an outage. It holds the vote, and the way leads through that too.
-  await clock.passDays(15, page)
-  const clerk = await tokenOf('first')
-  for (let i = 0; i < 300 && !(await call(clerk, 'GET', '/motions/' + id)).hold; i++) await sleep(200)
+  await clock.passClose(link, await agreeAll(), () => tokenOf('first'), page)
   await logInAgain()
-  await expectStep(stage, 'end_hold')
-  await doStep('去处理')
-  await page.getByLabel('继续理由').fill('全部住户都已投票')
-  await pressAnyColour('按原定时间继续') // one of three equal choices
+  await expectStep(stage, 'count_and_seal')
+  await doStep('去计票')
   await press('封存结果')
   await confirm('封存结果')
   await doStep('起草结果公示')
@@ -257,6 +250,7 @@ part('works, acceptance and evaluation lead to 已完成', async () => {
   await doStep('填写台账', '保存', { 施工单位: '测试建筑公司' })
   await doStep('登记开工日期', '保存', { 实际开工: clock.day() })
   await doStep('登记完工日期', '保存', { 实际完工: clock.day() })
+  await page.reload() // the bar outlasts it
   await doStep('上传进度', '上传', { 工程做到: '100' })
   await doStep('登记完成量', '保存', { '计划 120': '120' })
   await completeStep('项目建设')

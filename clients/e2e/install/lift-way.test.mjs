@@ -23,7 +23,6 @@ process.env.BASE = printed.match(/^\s*API\s+(\S+)/m)[1]
 // These read BASE when they are loaded.
 const { BASE, launch } = await import('../browser.mjs')
 const { openDesk } = await import('../office/desk.mjs')
-const { choose } = await import('../office/menus.mjs')
 const { call, logIn } = await import('../office/staff.mjs')
 const { fill, inspect, makeEstate, PICTURE } = await import('../office/tasks.mjs')
 const { ask, bind, login, makePerson, phone } = await import('../phone/world.mjs')
@@ -77,9 +76,11 @@ async function sitDown(role, roleName) {
   }
 }
 
-async function draftPlan(clerk, token, { id, homes }) {
+async function draftPlan(clerk, token, { name, homes }) {
   const { page, dialog, click, send } = clerk
-  await page.goto(`${BASE}/office/#/lifts/new?estate=${id}`)
+  await press(page.locator('.nav').getByRole('link', { name: '小区', exact: true })) // once, on sitting down
+  await press(page.getByRole('link', { name, exact: true }))
+  await press(page.getByRole('link', { name: '电梯方案' }))
   await page.getByRole('combobox', { name: /^单元/ }).selectOption({ label: '1栋1单元' })
   await fill(page, { 方案名称: '方案一', '总价（元）': '300000', 分摊方式: '按楼层系数', '302 单独系数': '3' })
   await click('按房号补全楼层')
@@ -98,13 +99,13 @@ async function draftPlan(clerk, token, { id, homes }) {
 }
 
 /** Drafts the vote twice, because a deleted draft must leave the step open, and leaves it for later. */
-async function draftVote({ page, next, send }) {
+async function draftVote({ page, next, send }, token) {
   await next('请本单元业主表决')
   await send('新建表决')
-  await choose(page, '更多', '删除草稿')
-  await send('删除')
-  await page.waitForURL(/motions$/)
-  await page.evaluate(() => globalThis.history.go(-2))
+  await page.getByText('已保存').waitFor()
+  const draft = `${BASE}/api/v1/staff/motions/${page.url().match(/motions\/(.+)\/draft/)[1]}`
+  assert.ok((await fetch(draft, { method: 'DELETE', headers: { Authorization: 'Bearer ' + token } })).ok)
+  await page.goBack()
   await next('请本单元业主表决')
   await send('新建表决')
   await page.getByText('总价300,000.00元').waitFor()
@@ -195,7 +196,7 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
   }
 
   await draftPlan(clerk, token, estate)
-  await draftVote(clerk)
+  await draftVote(clerk, token)
   const [plan] = (await call(token, 'GET', '/lift-plans?unit_id=' + unit)).items
   const vote = '/motions/' + plan.motion_id
   const { scope, kind, subject } = await call(token, 'GET', vote)
@@ -215,11 +216,11 @@ test('the green button leads a lift from its plan to its settlement', async (t) 
     const [{ voter_id }] = (await ask('GET', vote, undefined, owner)).my_ballots
     await ask('PUT', `${vote}/ballots/${voter_id}`, { choice: 'agree' }, owner)
   }
-  // All have voted, so the street seals early. A clock that jumped over the close would count as an outage.
-  await clerk.next('收集表决票')
-  await choose(clerk.page, '更多', '提前封存')
-  clicks += 2
-  await clerk.send('封存结果', { 提前封存原因: '全部投完' })
+  await clock.passClose(BASE, await call(token, 'GET', vote), () => logIn('street'), p.page)
+  await passDays(0)
+  await clerk.next('计票并封存')
+  await clerk.click('封存结果')
+  await clerk.send('封存结果')
   await clerk.goOn('公示表决结果')
   await publishNotice(clerk)
   await clerk.goOn('还差 4 户签字')
