@@ -23,7 +23,7 @@ export function makeClock() {
     for (const page of pages) await page.clock.setSystemTime(now())
   }
   return {
-    env: { GONGDI_ENV: 'development', GONGDI_TEST_CLOCK: file },
+    env: { GONGDI_ENV: 'development', GONGDI_TEST_CLOCK: file, GONGDI_STAFF_IDLE: '12h' },
     /** Moves the program's clock and that of some pages ahead. Sessions end as they would. */
     passDays,
     /**
