@@ -102,6 +102,12 @@ func (l SchemeNotices) ShownTo(estateID string, matches func(about model.Matter)
 	return p
 }
 
+// ShownAsPresent is how far the present version of an estate's own scheme was shown. A notice that names no scheme
+// counts for it.
+func (l SchemeNotices) ShownAsPresent(estateID string, version model.Matter) Publicity {
+	return l.ShownTo(estateID, func(about model.Matter) bool { return about == version || about.Type != version.Type })
+}
+
 // ShownOf is how far one version was shown. Its objections are those of CountOpenObjections.
 func (l SchemeNotices) ShownOf(version model.Matter) Publicity {
 	var p Publicity

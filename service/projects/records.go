@@ -255,9 +255,7 @@ func (r *records) addScheme(p *project.Progress) error {
 // newPlan describes an estate's own scheme from its versions, the highest first.
 func (r *records) newPlan(versions []schemes.EstateVersion) project.Plan {
 	present := versions[0]
-	shown := r.posted.ShownTo(present.EstateID, func(about model.Matter) bool {
-		return about == present.Matter() || about.Type != present.Matter().Type
-	})
+	shown := r.posted.ShownAsPresent(present.EstateID, present.Matter())
 	plan := project.Plan{ID: present.SchemeID, IsPublished: present.PublishedAt != nil, ShownUntil: shown.LastDay,
 		PublicityID: shown.NoticeID, PublicityDraftID: shown.DraftID}
 	for _, v := range versions {

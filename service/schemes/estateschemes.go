@@ -64,7 +64,11 @@ func FindApproved(versions []EstateVersion, votes *voting.EstateVotes) (*EstateV
 // ReadPublicity returns how far a version was shown to residents.
 func (s *Service) ReadPublicity(ctx context.Context, v *Version) (notices.Publicity, error) {
 	posted, err := notices.ListSchemeNotices(s.DB.Read(ctx), []string{v.Scheme.EstateID}, []string{v.Scheme.ID})
-	return posted.ShownOf(model.SchemeMatter(v.Scheme.ID, v.As.Version)), err
+	version := model.SchemeMatter(v.Scheme.ID, v.As.Version)
+	if v.Scheme.ScopeType == model.ScopeEstate && v.As.Version == v.Scheme.Version {
+		return posted.ShownAsPresent(v.Scheme.EstateID, version), err
+	}
+	return posted.ShownOf(version), err
 }
 
 // IsOnScheme reports whether a motion is an owners' vote on a scheme.

@@ -10,8 +10,9 @@ import (
 )
 
 const (
-	codeComplete   = "complete_step"
-	codeStepBefore = "step_before"
+	codeComplete       = "complete_step"
+	codeCollectAnswers = "collect_answers"
+	codeStepBefore     = "step_before"
 )
 
 func (p *Progress) findNext(stage Stage) *way.Step {
@@ -140,7 +141,7 @@ func (p *Progress) nextOfWillingness() *way.Step {
 func nextOfPolls(polls []Poll) *way.Step {
 	if i := slices.IndexFunc(polls, func(s Poll) bool { return !s.IsDraft && !s.IsOver }); i >= 0 {
 		s := polls[i]
-		return &way.Step{Code: "collect_answers", Title: "收集问卷", Detail: "“" + s.Title + "”已发布。不用手机的住户，请入户填写。",
+		return &way.Step{Code: codeCollectAnswers, Title: "收集问卷", Detail: "“" + s.Title + "”已发布。不用手机的住户，请入户填写。",
 			Role: way.Community, Waiting: true, DueOn: s.ClosesOn, TargetID: s.ID, Button: "查看问卷进度",
 			Link: "/surveys/" + s.ID}
 	}

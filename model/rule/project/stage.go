@@ -200,6 +200,9 @@ var stageOfGap = map[string]Stage{GapEligibility: StageSurvey, "publicity": Stag
 
 func (p *Progress) newLack(gate Step, g Gap) Lack {
 	step := p.stepFor(g)
+	if step.Code == codeCollectAnswers { // the gate does not know of a survey until it has ended
+		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
+	}
 	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: cmp.Or(stageOfGap[g.Code], lastStageOf[gate]),
 		Waiting: step.Waiting}
 }

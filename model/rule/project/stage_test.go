@@ -227,6 +227,14 @@ func TestWhatEarlierStagesLackIsListed(t *testing.T) {
 	}
 }
 
+func TestASurveyThatRunsIsNotCalledMissing(t *testing.T) {
+	asked := func(p *Progress) { p.WishSurveys = []Poll{{PublishedOn: "2026-06-20", ClosesOn: "2026-07-04"}} }
+	lack := findWayAfter(all(opened, eligible, asked)).Lacking[0]
+	if lack.Message != "问卷调查到2026年7月4日为止，尚未结束" || !lack.Waiting {
+		t.Errorf("%+v", lack)
+	}
+}
+
 func TestEveryGapLeadsToItsFormOrPage(t *testing.T) {
 	p := Progress{EstateID: "e", Project: Entry{ID: "p"}, Facts: Facts{Objections: 1, OpenProblems: 1,
 		Untouched: []string{"屋面"}, Unmanaged: "尚未确定"}}

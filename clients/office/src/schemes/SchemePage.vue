@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { CODES, day, fullDay, yuan } from '../words'
+import { CODES, fullDay, yuan } from '../words'
 import SchemeActions from './SchemeActions.vue'
 import SchemeHistory from './SchemeHistory.vue'
 import { SOURCES, STATES, LOOKS } from './scheme'
@@ -20,7 +20,7 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
   <LoadState :data="s" :failed="scheme.failed.value" thing="这个方案" @again="scheme.refresh">
     <template v-if="s">
       <PageHead :title="s.title" :estate-id="s.estate_id">
-        <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ s.scope.label }} · 第 {{ s.version }} 版{{ s.published_at ? `，${day(s.published_at)}公布` : '，未公布' }}</template>
+        <template #crumb><RouterLink to="/schemes">改造方案</RouterLink> / {{ s.scope.label }} · 第 {{ s.version }} 版{{ s.published_at ? `，${fullDay(s.published_at)}公布` : '，未公布' }}</template>
         <SchemeActions :scheme="s" @changed="scheme.refresh" />
       </PageHead>
       <p v-if="s.status === 'withdrawn'" class="told">这个方案已经撤回。</p>
@@ -58,7 +58,7 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
           <section v-if="words.length || s.starts_on || s.drawings.length" class="card">
             <h2>实施安排</h2>
             <p v-for="[label, text] in words" :key="label"><span class="soft">{{ label }}</span>　{{ text }}</p>
-            <p v-if="s.starts_on"><span class="soft">工期</span>　{{ day(s.starts_on) }}至{{ s.ends_on && day(s.ends_on) }}</p>
+            <p v-if="s.starts_on"><span class="soft">工期</span>　{{ fullDay(s.starts_on) }}至{{ s.ends_on && fullDay(s.ends_on) }}</p>
             <p v-for="d in s.drawings" :key="d.file_id"><FileLinks :paths="[`/api/v1/staff/schemes/${id}/files/${d.file_id}`]" :words="d.title" /></p>
           </section>
         </div>

@@ -45,7 +45,8 @@ const END_WORDS: Record<string, string> = {
       <h2>
         {{ CODES.estate_stage[way.stage] }} <small v-if="way.since">{{ fullDay(way.since) }}</small>
       </h2>
-      <p class="soft">{{ END_WORDS[way.stage] }}</p>
+      <p v-if="way.stage === 'done' && way.lacking.length" class="soft">各步骤都已确认完成，还缺的记录列在下面。</p>
+      <p v-else class="soft">{{ END_WORDS[way.stage] }}</p>
     </div>
     <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
     <RouterLink v-if="way.stage === 'stopped'" class="button go" to="?do=open_project">重新立项</RouterLink>
