@@ -33,11 +33,10 @@ const memoryCeiling = 1536
 const mostTimes = 5
 
 // Casts are measured in turns, without an attack and under it, so that whatever
-// else the machine does slows both; the median of the rounds counts. What is too
-// slow is measured again: a real fault shows each time, other work does not.
+// else the machine does slows both. The median of the rounds counts; they end as
+// soon as most lie on one side of the limit.
 const (
-	rounds = 3
-	tries  = 3
+	rounds = 7
 	// noticeable is what a quiet server's slowest casts are taken for at least:
 	// five times a few milliseconds is chance.
 	noticeable = 20 * time.Millisecond
@@ -61,7 +60,7 @@ func TestOneResidentStopsNobody(t *testing.T) {
 			vote.voters = append(vote.voters, voter)
 		}
 		var attackers []attacker // one at a time: what a person may leave unused is soon full
-		for i := range rounds * tries {
+		for i := range rounds {
 			attackers = append(attackers, attacker{token: s.Resident(fmt.Sprint("attacker-", i))})
 		}
 		apitest.Check(t, db.Close())
@@ -82,11 +81,7 @@ func TestOneResidentStopsNobody(t *testing.T) {
 			{"150 log-ins at once", attacker.logIn},
 			{"2,048 idle connections", attacker.holdConnections},
 		} {
-			times := 0.0
-			for try := 0; try == 0 || try < tries && times > mostTimes; try++ {
-				times = vote.compare(t, way.name, attackers[try*rounds:][:rounds], way.attack)
-			}
-			if times > mostTimes {
+			if times := vote.compare(t, way.name, attackers, way.attack); times > mostTimes {
 				t.Errorf("%s: the slowest casts take %.1f times as long", way.name, times)
 			}
 		}
@@ -109,12 +104,20 @@ func (e *evening) compare(t *testing.T, name string, attackers []attacker,
 	attack func(attacker, context.Context)) float64 {
 	var quiet, under []time.Duration
 	var times []float64
+	tooSlow := 0
 	for _, a := range attackers {
+		if max(tooSlow, len(times)-tooSlow) > rounds/2 {
+			break
+		}
 		a.url = e.server.url
 		q := e.slowest(t, func(context.Context) {})
 		u := e.slowest(t, func(ctx context.Context) { attack(a, ctx) })
 		quiet, under = append(quiet, q), append(under, u)
-		times = append(times, float64(u)/float64(max(q, noticeable)))
+		ratio := float64(u) / float64(max(q, noticeable))
+		times = append(times, ratio)
+		if ratio > mostTimes {
+			tooSlow++
+		}
 	}
 	slices.Sort(times)
 	t.Logf("%s: %.1f times; %v, without %v; memory %d MiB", name, times[len(times)/2], under, quiet, e.server.memory())
