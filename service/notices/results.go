@@ -2,6 +2,7 @@ package notices
 
 import (
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 )
@@ -10,9 +11,10 @@ import (
 type ResultNotice struct {
 	ID, MotionID string
 	IsDraft      bool
+	CreatedAt    time.Time
 }
 
-const resultNotices = `SELECT id, about_id AS motion_id, stage = 'draft' AS is_draft FROM notices
+const resultNotices = `SELECT id, about_id AS motion_id, stage = 'draft' AS is_draft, created_at FROM notices
 WHERE about_type = 'motion' AND about_id IN ? AND subject = 'result' AND stage <> 'withdrawn' ORDER BY created_at, id`
 
 // ListResultNotices returns the notices of some votes' results, the oldest first.

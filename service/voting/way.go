@@ -2,6 +2,7 @@ package voting
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"gongdi/model"
@@ -37,15 +38,19 @@ func NewWayVote(m *model.Motion, outcome vote.Outcome, results []notices.ResultN
 }
 
 // FindResultNotice returns the notice of a sealed vote's result: one that is published, else a draft, else nil.
+// After an annulment only a later notice counts, because the owners must be told again.
 func (s *Service) FindResultNotice(ctx context.Context, m *model.Motion) (*notices.ResultNotice, error) {
 	if m.SealedAt == nil {
 		return nil, nil
 	}
 	results, err := notices.ListResultNotices(s.DB.Read(ctx), []string{m.ID, m.VoteID()})
 	var found *notices.ResultNotice
-	for i := range results {
-		if found == nil || found.IsDraft {
-			found = &results[i]
+	for _, n := range results {
+		isOutdated := slices.ContainsFunc(m.Ends.Annulments, func(a model.Annulment) bool {
+			return n.CreatedAt.Before(a.RecordedAt)
+		})
+		if !isOutdated && (found == nil || found.IsDraft) {
+			found = &n
 		}
 	}
 	return found, err

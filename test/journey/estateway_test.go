@@ -2,6 +2,7 @@ package journey
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,13 +63,7 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		s.wantWay(estate, "willingness ask_again")
 		s.carry(estate, nil)
 		vote := s.wantWay(estate, "willingness post_result").Text("next", "target_id")
-		if got := s.Get(s.clerk, "/api/v1/staff/motions/"+vote).Want(200); got.At("result_notice") != nil {
-			t.Errorf("the result is not posted yet: %s", got.Raw)
-		}
 		s.publicity(estate, fields{"subject": "result", "about": fields{"type": "motion", "id": vote}})
-		if got := s.Get(s.clerk, "/api/v1/staff/motions/"+vote).Want(200); got.At("result_notice", "draft") != false {
-			t.Errorf("the result is posted: %s", got.Raw)
-		}
 		s.wantWay(estate, "willingness open_project")
 		s.wantNextSteps(community, "open_project")
 
@@ -108,11 +103,11 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		}
 		s.Post(s.clerk, path+"/fill-ledger", nil).Code(409, "ledger_filled")
 		s.wantWay(estate, "vote post_scheme")
-		notice := s.Post(s.clerk, scheme+"/notice", nil).Want(201).Text("id")
+		notice := s.Post(s.clerk, scheme+"/notice", fields{}).Want(201).Text("id")
 		if got := s.Get(s.clerk, scheme).Want(200); got.Text("publicity", "draft_id") != notice {
 			t.Errorf("the scheme does not name the draft of its notice: %s", got.Raw)
 		}
-		s.Post(s.clerk, "/api/v1/staff/notices/"+notice+"/publish", nil).Want(200)
+		s.Post(s.clerk, "/api/v1/staff/notices/"+notice+"/publish", fields{}).Want(200)
 		lastDay := s.wantWay(estate, "vote wait_publicity").Text("next", "due_on")
 		if got := s.Get(s.clerk, scheme).Want(200); got.Text("publicity", "ends_on") != lastDay {
 			t.Errorf("the publicity ends on %s: %s", lastDay, got.Raw)
@@ -146,4 +141,30 @@ func TestTheWaysOfManyEstatesTakeAsManyStatementsAsOne(t *testing.T) {
 	if one, many := count(ids[:1]), count(ids); one == 0 || many != one {
 		t.Errorf("%d statements for one estate, %d for three", one, many)
 	}
+}
+
+func TestAnAnnulledResultNeedsANewNotice(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		const estate = "东门新村"
+		s.carry(estate, nil)
+		vote := s.wantWay(estate, "willingness post_result").Text("next", "target_id")
+		wantPosted := func(want bool) {
+			t.Helper()
+			got := s.Get(s.clerk, "/api/v1/staff/motions/"+vote).Want(200)
+			if isPosted := strings.Contains(string(got.Raw), `"draft":false`); isPosted != want {
+				t.Errorf("posted: %v, want %v: %s", isPosted, want, got.Raw)
+			}
+		}
+		notice := fields{"subject": "result", "about": fields{"type": "motion", "id": vote}}
+		wantPosted(false)
+		s.publicity(estate, notice)
+		wantPosted(true)
+		s.Wait(time.Minute)
+		s.annulDecision(vote)
+		wantPosted(false)
+		s.publicity(estate, notice)
+		wantPosted(true)
+	})
 }

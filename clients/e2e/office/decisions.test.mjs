@@ -83,6 +83,7 @@ test('a replacing vote says so on its ballot, and its annulment restores the old
 
   await annul(next.id)
   await page.getByRole('heading', { name: '已撤销（原为通过）' }).waitFor()
+  await page.getByRole('link', { name: '起草撤销通告' }).waitFor()
   await inspect(page, 'annulled')
   await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /已撤销[^]*人民法院[^]*全体业主/)

@@ -37,6 +37,7 @@ const copy = useAction(async () => {
   <MenuButton words="更多">
     <template v-if="state === 'closed'">
       <button v-if="may('copy')" :disabled="copy.busy.value" @click="copy.run">复制为新表决</button>
+      <RouterLink v-if="may('export_result') && motion.result_notice" class="button" :to="'/notices/new?motion=' + motion.id">重新起草结果公示</RouterLink>
       <DecisionActions :motion="motion" />
     </template>
     <MotionChanges :motion="motion" @changed="emit('changed')" />
@@ -45,7 +46,7 @@ const copy = useAction(async () => {
   <RouterLink v-if="state === 'open' && may('enter_paper')" class="button go" :to="here + '/papers'">录入纸质票</RouterLink>
   <button v-if="state === 'counting' && may('close')" class="go" @click="isSealing = true">封存结果</button>
   <template v-if="state === 'closed' && may('export_result')">
-    <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">起草结果公示</RouterLink>
+    <RouterLink v-if="!motion.result_notice" class="button go" :to="'/notices/new?motion=' + motion.id">{{ motion.annulled ? '起草撤销通告' : '起草结果公示' }}</RouterLink>
     <RouterLink v-else-if="motion.result_notice.draft" class="button go" :to="`/notices/${motion.result_notice.id}/draft`">打开公示草稿</RouterLink>
     <RouterLink v-else class="button" :to="'/notices/' + motion.result_notice.id">查看结果公示</RouterLink>
   </template>
