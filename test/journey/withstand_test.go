@@ -69,7 +69,7 @@ func TestOneResidentStopsNobody(t *testing.T) {
 		}}
 		vote.server.start()
 		defer vote.server.kill()
-		vote.slowest(t, func(context.Context) {}) // fills caches
+		vote.slowest(t, nil) // fills caches
 		for _, way := range []struct {
 			name   string
 			attack func(attacker, context.Context)
@@ -110,7 +110,7 @@ func (e *evening) compare(t *testing.T, name string, attackers []attacker,
 			break
 		}
 		a.url = e.server.url
-		q := e.slowest(t, func(context.Context) {})
+		q := e.slowest(t, nil)
 		u := e.slowest(t, func(ctx context.Context) { attack(a, ctx) })
 		quiet, under = append(quiet, q), append(under, u)
 		ratio := float64(u) / float64(max(q, noticeable))
@@ -124,13 +124,15 @@ func (e *evening) compare(t *testing.T, name string, attackers []attacker,
 	return times[len(times)/2]
 }
 
-// slowest is what 99 of 100 casts take at most while an attack goes on.
+// slowest is what 99 of 100 casts take at most while an attack goes on, or without one if it is nil.
 func (e *evening) slowest(t *testing.T, attack func(context.Context)) time.Duration {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	var attacking sync.WaitGroup
-	attacking.Go(func() { attack(ctx) })
-	time.Sleep(time.Second) // until the attack has begun
+	if attack != nil {
+		attacking.Go(func() { attack(ctx) })
+		time.Sleep(time.Second) // until the attack has begun
+	}
 	var mu sync.Mutex
 	var took []time.Duration
 	var voting sync.WaitGroup
