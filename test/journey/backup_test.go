@@ -106,7 +106,11 @@ func TestABackupDuringVotingHasEveryBallotAcknowledgedBeforeIt(t *testing.T) {
 				}
 			})
 		}
-		time.Sleep(100 * time.Millisecond)
+		waitUntil(t, "voting is under way", func() bool {
+			mu.Lock()
+			defer mu.Unlock()
+			return len(acknowledged) > 0 && s.Now().Sub(acknowledged[0].at) > 100*time.Millisecond
+		})
 		var file bytes.Buffer
 		sum := s.backup(&file)
 		stop()

@@ -210,9 +210,15 @@ func (v *victim) start() {
 // awaitBallot waits until this process has acknowledged a ballot, so that a kill meets it at work on any machine.
 func (v *victim) awaitBallot() {
 	v.t.Helper()
-	for begun := time.Now(); !v.tookBallot.Load(); time.Sleep(5 * time.Millisecond) {
+	waitUntil(v.t, "the server acknowledges a ballot", v.tookBallot.Load)
+}
+
+// waitUntil polls a condition. After a minute it fails the test and returns, so that the caller can stop its workers.
+func waitUntil(t testing.TB, what string, holds func() bool) {
+	t.Helper()
+	for begun := time.Now(); !holds(); time.Sleep(5 * time.Millisecond) {
 		if time.Since(begun) > time.Minute {
-			v.t.Error("the server acknowledged no ballot")
+			t.Errorf("timed out waiting until %s", what)
 			return
 		}
 	}

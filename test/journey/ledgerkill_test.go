@@ -86,15 +86,11 @@ func TestTheLedgerBalancesWhenTheProcessDies(t *testing.T) {
 					}
 				})
 			}
-			for range 1000 { // a busy machine needs a while for the first booking
+			waitUntil(t, "a receipt is booked", func() bool {
 				mu.Lock()
-				began := len(booked) > 0
-				mu.Unlock()
-				if began {
-					break
-				}
-				time.Sleep(10 * time.Millisecond)
-			}
+				defer mu.Unlock()
+				return len(booked) > 0
+			})
 			time.Sleep(time.Duration(100+rand.IntN(200)) * time.Millisecond)
 			server.kill()
 			stop()

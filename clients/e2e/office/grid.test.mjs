@@ -70,6 +70,6 @@ test('nothing stays after log-out, a visit that was not sent neither', async () 
   await page.goto(BASE + '/office/').catch(() => page.goto(BASE + '/office/')) // that page may just load itself anew
   await page.getByRole('heading', { name: '登录', exact: true }).waitFor()
   const left = () => page.evaluate(async () => [...Object.keys(localStorage), ...Object.keys(sessionStorage), ...await caches.keys()])
-  for (let i = 0; i < 20 && (await left()).length; i++) await page.waitForTimeout(100) // the browser deletes files in its own time
+  for (let i = 0; i < 300 && (await left()).length; i++) await page.waitForTimeout(100) // the browser deletes files in its own time
   assert.deepEqual(await left(), [])
 })
