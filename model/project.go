@@ -59,10 +59,20 @@ type Project struct {
 	Receiver          string        // who took it over for the street
 	StoppedOn         quantity.Date // 终止; empty while it runs
 	StopID            string        // the ending that stopped it
+	Origin            ProjectOrigin // empty for projects stored before 0.3.0
 	CreatedBy         string
 	CreatedAt         time.Time
 	UpdatedAt         time.Time
 }
+
+// ProjectOrigin is how a project came into the ledger.
+type ProjectOrigin string
+
+// The origins.
+const (
+	ProjectEntered  ProjectOrigin = "entered"
+	ProjectImported ProjectOrigin = "imported"
+)
 
 // Nature is how the homes of an estate are held (产权性质).
 type Nature string

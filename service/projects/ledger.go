@@ -41,6 +41,7 @@ type Entry struct {
 // Create opens a project for an estate (立项). Without a number it gets the next
 // one of its batch, without works and money those of the approved schemes.
 func (s *Service) Create(ctx context.Context, caller model.Caller, e Entry) (*View, error) {
+	e.Origin = model.ProjectEntered
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		if err := s.fillFromSchemes(ctx, tx, &e); err != nil {
 			return nil, err
@@ -140,6 +141,7 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	row.ID, row.EstateID, row.AreaCode, row.CreatedBy, row.CreatedAt, row.UpdatedAt = held.ID, held.EstateID,
 		held.AreaCode, held.CreatedBy, held.CreatedAt, s.Now()
 	row.StreetCode = held.StreetCode
+	row.Origin = held.Origin
 	row.Result, row.Opinion, row.ReportedOn, row.Receiver = held.Result, held.Opinion, held.ReportedOn, held.Receiver
 	if row.Number == "" {
 		row.Number = held.Number

@@ -293,6 +293,7 @@ func (l *loader) saveEntry(ctx context.Context, r ledgerRow, e *Entry, old *View
 	item := describeChanges(r, e, old)
 	switch {
 	case old == nil:
+		e.Origin = model.ProjectImported
 		if err = l.createProject(ctx, l.tx, l.caller, e); err == nil {
 			l.out.Created++
 			l.out.Items = append(l.out.Items, item)

@@ -120,7 +120,7 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 		Project: project.Entry{
 			ID: v.ID, OpenedOn: cmp.Or(v.Dates[model.SetUp].Actual, quantity.DateOf(v.CreatedAt)), StoppedOn: v.StoppedOn,
 			DoneOn: map[project.Step]quantity.Date{}, LetPass: map[project.Step]bool{},
-			IsRejected: v.Result == model.ToRectify, IsImported: v.seemsImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
+			IsRejected: v.Result == model.ToRectify, IsImported: v.isImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
 		},
 	}
 	for _, d := range v.Steps {
@@ -136,9 +136,12 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 
 var givenNumber = regexp.MustCompile(`^\d{4}-\d{4}$`)
 
-// seemsImported reports whether a project came from an existing ledger. Its origin is not stored: such a one has a
-// number that nextNumber does not give, or a batch or a milestone from before it was entered.
-func (v *View) seemsImported() bool {
+// isImported reports whether a project came from an existing ledger. One without a stored origin counts as imported
+// if it has a number that nextNumber does not give, or a batch or a milestone from before it was entered.
+func (v *View) isImported() bool {
+	if v.Origin != "" {
+		return v.Origin == model.ProjectImported
+	}
 	entered := quantity.DateOf(v.CreatedAt)
 	for _, d := range v.Dates {
 		if d.Actual != "" && d.Actual < entered {

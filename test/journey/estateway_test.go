@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/api/apitest"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -112,6 +113,28 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		if got := s.Get(s.clerk, scheme).Want(200); got.Text("publicity", "ends_on") != lastDay {
 			t.Errorf("the publicity ends on %s: %s", lastDay, got.Raw)
 		}
+	})
+}
+
+func TestOnlyAnImportedProjectStaysOutOfTheDaysWork(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		ledger := workbook(t, []any{"项目编号", "批次年份", "小区"}, []any{"2027-0001", 2027, "东门新村"})
+		s.Upload(s.clerk, "/api/v1/staff/project-imports", "a.xlsx", ledger).Want(201)
+		s.wantWay("东门新村", "scheme fill_findings")
+		s.wantNextSteps(s.clerk)
+
+		started := s.renewal(fields{"dates": fields{"started": fields{"actual": "2021-06-01"}}})
+		id := s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates["纺织厂宿舍"]})).Want(201).Text("id")
+		s.Put(s.clerk, projects+"/"+id, started).Want(200)
+		s.wantNextSteps(s.clerk, "budget_review")
+
+		// Without an origin, as earlier releases stored them, numbers and dates decide.
+		apitest.Check(t, store.Tx(t.Context(), s.DB, func(tx *gorm.DB) error {
+			return tx.Exec("UPDATE projects SET origin = ''").Error
+		}))
+		s.wantNextSteps(s.clerk, "fill_findings")
 	})
 }
 
