@@ -62,3 +62,10 @@ test('the demo has an estate in each stage', async () => {
   await page.getByText(/^施工 · 已完成 \d/).waitFor()
   await inspect(page, 'estate-works')
 })
+
+test("each list of cases that the day's work opens is named by its tab", async () => {
+  for (const [list, name] of Object.entries({ due_today: '今日到期', overdue: '超期', danger: '险情' })) {
+    const { page } = await at('street', '/complaints?list=' + list)
+    assert.equal(await page.locator('.tabs [aria-pressed=true]').first().innerText(), name)
+  }
+})

@@ -17,7 +17,7 @@ import BulkAssignment from './BulkAssignment.vue'
 // The cases on the left, the one that is open on the right.
 const props = defineProps<{ id?: string }>()
 const SIZE = 50
-const LISTS = { mine: session.member?.role === 'department' ? '待部门办理' : '待街道办理', danger: '险情', overdue: '超期', all: '全部' }
+const LISTS = { mine: session.member?.role === 'department' ? '待部门办理' : '待街道办理', danger: '险情', due_today: '今日到期', overdue: '超期', all: '全部' }
 type ListName = keyof typeof LISTS
 
 const route = useRoute()
@@ -90,6 +90,7 @@ const importing = ref(false)
 </template>
 
 <style scoped>
-.in { width: 70px; flex: 1; min-width: 0; margin: 0 0 0 auto; padding: 2px 8px; font-size: 13px; }
+.tabs { flex-wrap: wrap; }
+.in { flex: 1 100%; min-width: 0; margin: 0 0 0 auto; padding: 2px 8px; font-size: 13px; }
 .inside { padding: 4px 20px 14px; }
 </style>
