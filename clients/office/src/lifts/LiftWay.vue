@@ -16,7 +16,7 @@ const emit = defineEmits<{ sign: []; changed: [] }>()
 const codes = Object.keys(CODES.lift_stage).filter((code) => code !== 'done' && code !== 'given_up')
 const stages = codes.map((code) => CODES.lift_stage[code]!)
 const now = computed((): number => (props.way.stage === 'done' ? codes.length : codes.indexOf(props.way.stage)))
-const notes = computed(() => Object.fromEntries(props.way.lacking.map(({ stage }) => [codes.indexOf(stage), '还缺'])))
+const lacking = computed((): number[] => props.way.lacking.map(({ stage }) => codes.indexOf(stage)))
 
 const owner = newLiftOwner(props.plan.id, props.plan.unit_id, props.plan.unit + '电梯')
 
@@ -46,7 +46,7 @@ function leadOn(): void {
 </script>
 
 <template>
-  <StageBar v-if="way.stage !== 'given_up'" :stages="stages" :now="now" :since="way.since" :notes="notes" />
+  <StageBar v-if="way.stage !== 'given_up'" :stages="stages" :now="now" :since="way.since" :lacking="lacking" />
   <section v-else class="card ended">
     <h2>“{{ plan.title }}”已撤回</h2>
     <p class="soft">仍要加装电梯的，请点“更多”里的“新增方案”。</p>

@@ -18,12 +18,8 @@ function describeConsent(consent: Way['willingness']): string {
 }
 
 const notes = computed((): Record<number, string> => {
-  const { stage, willingness, scheme_vote: schemeVote, works_done_bp: built = 0, lacking } = props.way
+  const { stage, willingness, scheme_vote: schemeVote, works_done_bp: built = 0 } = props.way
   const all = ['', describeConsent(willingness), '', describeConsent(schemeVote)]
-  for (const lack of lacking) {
-    const index = STAGES.indexOf(lack.stage)
-    if (index < now.value) all[index] = '· 待补' // in the place of its tick
-  }
   if (stage === 'works') all[now.value] = `· 已完成 ${built / 100}%`
   return all
 })
@@ -36,7 +32,13 @@ const END_WORDS: Record<string, string> = {
 </script>
 
 <template>
-  <StageBar :stages="STAGES.map((stage) => CODES.estate_stage[stage]!)" :now="now" :since="way.since" :notes="notes" />
+  <StageBar
+    :stages="STAGES.map((stage) => CODES.estate_stage[stage]!)"
+    :now="now"
+    :lacking="way.lacking.map(({ stage }) => STAGES.indexOf(stage))"
+    :since="way.since"
+    :notes="notes"
+  />
   <NextStepCard v-if="way.next" :step="way.next" :owner="newEstateOwner(id, name)">
     <RouterLink v-if="way.project_id" class="button" :to="'/projects/' + way.project_id">查看项目</RouterLink>
   </NextStepCard>

@@ -3,9 +3,17 @@ import { daysLeft } from '../words'
 
 // The stages of an estate or a lift. now: the index of the present one, -1 before the first, their number after the
 // last. since: the day on which it began. notes: a few words beside a stage, by its index, in the place of its tick.
-const props = defineProps<{ stages: string[]; now: number; since?: string | null; notes?: Record<number, string> }>()
+// lacking: the indexes of the stages that still lack something.
+const props = defineProps<{
+  stages: string[]
+  now: number
+  lacking: number[]
+  since?: string | null
+  notes?: Record<number, string>
+}>()
 
 function describe(index: number): string {
+  if (index < props.now && props.lacking.includes(index)) return '· 待补'
   const note = props.notes?.[index]
   if (note) return note
   if (index < props.now) return '✓'
