@@ -129,7 +129,7 @@ func emptyTables(t testing.TB, cfg *mysqldriver.Config) {
 	db := connectMySQL(t, cfg, cfg.DBName)
 	defer db.Close()
 	tables := readColumn(t, db, `SELECT table_name FROM information_schema.tables
-WHERE table_schema = DATABASE() AND table_name NOT LIKE 'goose%'`)
+WHERE table_schema = DATABASE() AND table_name NOT IN ('goose_db_version', 'goose_compatibility', 'goose_lock')`)
 	for _, table := range tables {
 		mustExec(t, db, "DELETE FROM "+table)
 	}
