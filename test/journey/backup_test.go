@@ -37,7 +37,6 @@ const passphrase = "correct horse battery staple"
 
 func (s *street) backup(to *bytes.Buffer) backup.Summary {
 	s.T.Helper()
-	backup.WorkFactor = 10 // tests seal often
 	sum, err := backup.Create(context.Background(), backup.Source{DB: s.DB, Files: s.folder(), KeyFile: s.KeyFile,
 		Now: s.Now}, passphrase, to)
 	apitest.Check(s.T, err)

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/cmd"
+	"gongdi/service/backup"
 )
 
 const programName = "gongdi"
@@ -16,6 +17,7 @@ func TestMain(m *testing.M) {
 	if filepath.Base(os.Args[0]) == programName {
 		os.Exit(cmd.Main(os.Args[1:]))
 	}
+	backup.WorkFactor = 10 // tests encrypt many backups
 	m.Run()
 }
 
