@@ -28,6 +28,7 @@ const SLOW = {
   'phone/screens': 145,
   'phone/cut': 95,
   'install/lift-way': 100,
+  'install/estate-way': 90,
   'office/counting': 75,
   'install/package': 60,
   'office/assembly': 45,
