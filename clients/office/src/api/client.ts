@@ -13,6 +13,7 @@ export const api = createClient<paths>({ baseUrl: location.origin, fetch: (reque
 export const writeCount = ref(0)
 
 const LOG_IN = '/api/v1/staff/session'
+const READ_BY_POST = /\/(preview|suggest|notice-checks|search)$/ // these change nothing that a page shows
 
 /** Sends a call; when the session is over, it waits for the log-in and sends the same call again. */
 async function send(request: Request): Promise<Response> {
@@ -25,7 +26,7 @@ async function send(request: Request): Promise<Response> {
     answer = await fetch(withToken(again))
   }
   if (answer.status < 500) unanswered.delete(write)
-  if (write && answer.ok) writeCount.value++
+  if (write && answer.ok && !READ_BY_POST.test(new URL(request.url).pathname)) writeCount.value++
   return answer
 }
 
