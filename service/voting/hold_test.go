@@ -49,6 +49,51 @@ func TestAnOutageHoldsOnlyTheVotesWhoseEndItTouches(t *testing.T) {
 	})
 }
 
+func TestAStalledReplicaMakesNoOutageWhileAnotherRuns(t *testing.T) {
+	EachRow(t, func(t *testing.T, o *Office) {
+		e := o.Build(Flats(2)...)
+		step := func() {
+			o.Time.Set(o.Time.Now().Add(25 * time.Minute))
+			o.Must(o.DetectOutage(o.Ctx))
+		}
+		for _, hasReadClock := range []bool{false, true} {
+			b := o.Open(e)
+			o.RunUntil(b.Motion.ClosesAt.Add(-3 * time.Hour))
+			o.Time.Set(o.Time.Now().Add(time.Minute))
+			stalled := o.Replica()
+			stalled.Clock = func() time.Time { // it has read the heartbeat, and stalls once
+				stalled.Clock = o.Time.Now
+				before := o.Time.Now()
+				step()
+				step()
+				if hasReadClock {
+					return before
+				}
+				return o.Time.Now()
+			}
+			o.Must(stalled.DetectOutage(o.Ctx))
+			step()
+			if hold := b.Reread().Hold(); hold != nil {
+				t.Errorf("it had read the clock: %v; hold %+v", hasReadClock, hold)
+			}
+		}
+	})
+}
+
+func TestAnOutageIsFoundAfterTheClockWasSetBack(t *testing.T) {
+	EachRow(t, func(t *testing.T, o *Office) {
+		b := o.Open(o.Build(Flats(2)...))
+		o.RunUntil(b.Motion.ClosesAt.Add(-time.Hour + Millisecond))
+		for _, left := range []time.Duration{5 * time.Hour, 4 * time.Hour} {
+			o.Time.Set(b.Motion.ClosesAt.Add(-left))
+			o.Must(o.DetectOutage(o.Ctx))
+		}
+		if b.Reread().Hold() == nil {
+			t.Error("an hour without a server is no outage")
+		}
+	})
+}
+
 func TestAVoteThatClosedDuringAnOutageCanBeExtended(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(6)...), Plainly, Shown)

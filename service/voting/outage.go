@@ -90,6 +90,12 @@ func (s *Service) DetectOutage(request context.Context) error {
 	}
 	var ids []string
 	if now.Sub(seen) > longestGap {
+		switch latest, err := s.readHeartbeat(ctx); {
+		case err != nil:
+			return err
+		case !latest.Equal(seen): // a server has run since this call first read it
+			return s.DetectOutage(request)
+		}
 		values := map[string]any{"from": seen, "until": now, "soon": now.Add(lastHours)}
 		if err := s.DB.Read(ctx).Raw(touchedByOutage, values).Scan(&ids).Error; err != nil {
 			return fmt.Errorf("find the votes that an outage touched: %w", err)
@@ -100,7 +106,18 @@ func (s *Service) DetectOutage(request context.Context) error {
 			return err
 		}
 	}
-	return s.storeHeartbeat(ctx, now)
+	return s.advanceHeartbeat(ctx, seen, now)
+}
+
+// advanceHeartbeat stores now, unless a later heartbeat was stored since seen was read.
+// It follows a clock that was set back.
+func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) error {
+	const advance = "UPDATE heartbeats SET seen_at = ? WHERE name = 'server' AND (seen_at = ? OR seen_at < ?)"
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(advance, now, seen.UTC(), now).Error })
+	if err != nil {
+		return fmt.Errorf("advance the heartbeat: %w", err)
+	}
+	return nil
 }
 
 // apartFrom returns a context for a hold that a request has discovered. The hold is stored even if the
