@@ -31,6 +31,7 @@ var screens = map[string]string{
 	"phone: after the close":                      "public/motions/{id}",
 
 	"office: 今日待办":  "staff/todo",
+	"office: 小区":    "staff/board, staff/estates, staff/bindings",
 	"office: 导入名册":  "POST staff/roster-imports",
 	"office: 新建表决":  "staff/estates, staff/estates/{id}/units, staff/motions/{id}/preflight",
 	"office: 录入纸质票": "staff/sheets/{code}, staff/motions/{id}/ballots/{voter_id}",

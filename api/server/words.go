@@ -429,15 +429,10 @@ func worksWords() map[string]WordList {
 		"acceptance_result": listOf([]word[model.AcceptanceResult]{
 			{model.Qualified, "合格"}, {model.ToRectify, "整改后复验"},
 		}),
-		"aspect":    wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
-		"body_kind": listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
-		"change":    listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
-		"estate_stage": listOf([]word[project.Stage]{
-			{project.StageNotStarted, "未开始"}, {project.StageSurvey, "摸底"}, {project.StageWillingness, "意愿"},
-			{project.StageScheme, "方案"}, {project.StageVote, "表决"}, {project.StageWorks, "施工"},
-			{project.StageAcceptance, "验收"}, {project.StageEvaluation, "评估"}, {project.StageDone, "已完成"},
-			{project.StageStopped, "已终止"}, {project.StageNotEligible, "不符合条件"},
-		}),
+		"aspect":       wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
+		"body_kind":    listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
+		"change":       listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
+		"estate_stage": sortWords(project.StageNames, project.Stages...),
 		"eligibility": listOf([]word[project.Verdict]{
 			{project.Eligible, "符合"}, {project.Incomplete, "待排查"}, {project.NotEligible, "不符合"},
 			{project.Excluded, "不在范围内"},
@@ -452,11 +447,7 @@ func worksWords() map[string]WordList {
 			{model.GatePaper, "材料"}, {model.GateMotion, "业主表决"}, {model.GateAgreement, "协议签字"},
 			{model.GatePublicity, "公示"}, {model.GateObjections, "异议"}, {model.GateBefore, "上一步"},
 		}),
-		"lift_stage": listOf([]word[lift.Stage]{
-			{lift.Planning, "方案"}, {lift.Voting, "表决"}, {lift.Signing, "签字"}, {lift.Publicising, "公示"},
-			{lift.Paying, "交款"}, {lift.Approval, "报批"}, {lift.Works, "施工"}, {lift.Acceptance, "验收"},
-			{lift.Settling, "结算"}, {lift.Done, "已完成"}, {lift.GivenUp, "已撤回"},
-		}),
+		"lift_stage": sortWords(lift.StageNames, lift.Stages...),
 		"lift_grant": listOf([]word[share.Grant]{
 			{share.NoGrant, "没有补贴"}, {share.FixedGrant, "固定金额"}, {share.PercentGrant, "按造价的比例"},
 		}),

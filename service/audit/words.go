@@ -34,6 +34,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"propose_settlement": "提交结算", "confirm_settlement": "复核结算", "drop_settlement": "退回结算",
 	"enter_top_up": "登记同意补缴", "revoke_top_up": "撤销同意补缴", "request_withdrawal": "申请撤回", "drop_withdrawal": "取消撤回申请",
 	"phone_voter_retracted": "撤回手机已投户的纸质票",
+	"board":                 "进展表",
 	"book":                  "入账", "call": "发会议通知",
 	"call_back": "回访", "cancel": "取消", "cancel_export": "取消导出", "cancelled": "取消", "cases": "查看反映过的事",
 	"catalogue": "改造内容目录",

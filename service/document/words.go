@@ -68,7 +68,7 @@ func basisPoints(part, base int64) (int64, bool) {
 	if base <= 0 || part < 0 {
 		return 0, false
 	}
-	return part/base*10000 + part%base*10000/base, true
+	return int64(quantity.ShareOf(part, base)), true
 }
 
 // percentText prints a share with two decimals, rounded down, so that what falls

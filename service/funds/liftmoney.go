@@ -142,6 +142,11 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 			continue
 		}
 		m.Paid += p.Standing.Received - p.Standing.Refunded
+		if line := p.Standing.Settled; line != nil {
+			m.Asked += line.Part
+		} else if p.signed && !p.Standing.Ended {
+			m.Asked += p.Standing.Pledged
+		}
 		if open := p.Standing.StillToCome(); open > 0 && (p.signed || p.Standing.Settled != nil) {
 			m.Owed += open
 			m.OwingHomes++

@@ -76,6 +76,14 @@ func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, 
 // Outcome returns what the vote decided on this variant; it is empty before the seal.
 func (s VotedState) Outcome() vote.Outcome { return s.Vote.OutcomeFor(s.Plan.asOption()) }
 
+// VoteState returns where the vote on this variant stands; the zero value if there is none.
+func (s VotedState) VoteState() voting.VoteState {
+	if s.Vote.Motion == nil {
+		return voting.VoteState{}
+	}
+	return voting.NewVoteState(s.Vote.Motion, s.Vote.Decision, s.Plan.asOption())
+}
+
 func (s VotedState) findVerdict() voting.Verdict {
 	switch {
 	case s.Plan.As.MotionID == "":

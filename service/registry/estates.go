@@ -85,7 +85,7 @@ func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f Estate
 	for i := range estates {
 		ids[i] = estates[i].ID
 	}
-	homes, err := sumHomes(db, ids)
+	homes, err := SumHomes(db, ids)
 	for i, id := range ids {
 		estates[i].Homes, estates[i].Incomplete, estates[i].Area = homes[id].Homes, homes[id].Incomplete, homes[id].Area
 	}
@@ -146,8 +146,8 @@ func (s *Service) Units(ctx context.Context, estateID string, p Page) ([]Unit, i
 	}, p.Offset, p.Limit)
 }
 
-// homeSums are the homes of an estate, added up.
-type homeSums struct {
+// HomeSums are the homes of an estate, added up.
+type HomeSums struct {
 	EstateID                     string
 	Homes, Dwellings, Incomplete int64
 	Area                         quantity.Area // of those whose area is known
@@ -158,27 +158,17 @@ SUM(CASE WHEN ` + Dwelling + ` THEN 1 ELSE 0 END) AS dwellings,
 SUM(CASE WHEN p.incomplete <> '' THEN 1 ELSE 0 END) AS incomplete
 FROM properties p WHERE p.estate_id IN ? AND ` + Living + ` GROUP BY p.estate_id`
 
-// sumHomes adds up the homes of some estates, by their ids, in one pass over an index.
-func sumHomes(db *gorm.DB, estateIDs []string) (map[string]homeSums, error) {
-	var rows []homeSums
+// SumHomes adds up the homes of some estates, by their ids, in one pass over an index.
+func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
+	var rows []HomeSums
 	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("add up the homes of %d estates: %w", len(estateIDs), err)
 	}
-	byEstate := make(map[string]homeSums, len(rows))
+	byEstate := make(map[string]HomeSums, len(rows))
 	for _, r := range rows {
 		byEstate[r.EstateID] = r
 	}
 	return byEstate, nil
-}
-
-// CountHomes returns how many homes of any use some estates have, by their ids.
-func CountHomes(db *gorm.DB, estateIDs []string) (map[string]int64, error) {
-	sums, err := sumHomes(db, estateIDs)
-	homes := make(map[string]int64, len(sums))
-	for id, sum := range sums {
-		homes[id] = sum.Homes
-	}
-	return homes, err
 }
 
 // EstateSize is how large an estate is.
@@ -195,7 +185,7 @@ FROM estates e WHERE e.id IN ?`
 
 // ReadSizes gives the sizes of some estates, by their ids.
 func ReadSizes(db *gorm.DB, estateIDs []string) (map[string]EstateSize, error) {
-	homes, err := sumHomes(db, estateIDs)
+	homes, err := SumHomes(db, estateIDs)
 	if err != nil {
 		return nil, err
 	}

@@ -42,9 +42,9 @@ func (s *Service) Candidates(ctx context.Context, caller model.Caller, only proj
 	if err != nil {
 		return nil, 0, err
 	}
-	homes, err := registry.CountHomes(s.DB.Read(ctx), ids)
+	homes, err := registry.SumHomes(s.DB.Read(ctx), ids)
 	for i := range rows {
-		rows[i].Homes = homes[rows[i].ID]
+		rows[i].Homes = homes[rows[i].ID].Homes
 	}
 	return rows, int64(total), err
 }

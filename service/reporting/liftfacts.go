@@ -36,11 +36,7 @@ JOIN lift_plans p ON p.id = w.plan_id AND p.version = w.version WHERE w.plan_id 
 )
 
 // readLiftFacts returns the facts of some plans, in their order.
-func (s *Service) readLiftFacts(db *gorm.DB, plans []model.LiftPlan) ([]*lift.Facts, error) {
-	states, err := s.Funds.Lifts.ReadStates(db, plans)
-	if err != nil {
-		return nil, err
-	}
+func (s *Service) readLiftFacts(db *gorm.DB, states []lifts.VotedState) ([]*lift.Facts, error) {
 	money, err := s.Funds.SumLiftAccounts(db, states)
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/lift"
 	"gongdi/service/access"
+	"gongdi/service/lifts"
 )
 
 // LiftWay is a variant of a stairwell's lift with its stage and next step.
@@ -19,6 +20,9 @@ type LiftWay struct {
 	Unit                     string // with its estate
 	LeadingID                string // the variant that stands for the stairwell
 	lift.Way
+
+	state lifts.VotedState
+	facts *lift.Facts
 }
 
 // LiftFilter selects the lifts of an area, or of one estate in it.
@@ -58,7 +62,11 @@ func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWa
 	if len(plans) == 0 {
 		return nil, nil
 	}
-	facts, err := s.readLiftFacts(db, plans)
+	states, err := s.Funds.Lifts.ReadStates(db, plans)
+	if err != nil {
+		return nil, err
+	}
+	facts, err := s.readLiftFacts(db, states)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +79,7 @@ func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWa
 	ways := make([]LiftWay, len(plans))
 	for i, p := range plans {
 		ways[i] = LiftWay{PlanID: p.ID, UnitID: p.UnitID, EstateID: p.EstateID, Unit: p.UnitLabel,
-			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i])}
+			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i]), state: states[i], facts: facts[i]}
 	}
 	return ways, nil
 }

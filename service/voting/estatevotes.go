@@ -112,7 +112,7 @@ func (v *EstateVotes) Latest(matches func(*model.Motion) bool) (VoteState, error
 		if err != nil {
 			return VoteState{}, err
 		}
-		state := newVoteState(m, d)
+		state := NewVoteState(m, d, nil)
 		if state.Outcome == vote.Passed {
 			return state, nil
 		}

@@ -2,6 +2,7 @@ package voting
 
 import (
 	"errors"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -9,26 +10,32 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
+	"gongdi/service/voting/count"
 	"gongdi/service/voting/motion"
 )
 
-// VoteState is where the votes of a whole estate on one matter stand. The zero
+// VoteState is where the votes of an estate or a lift on one matter stand. The zero
 // value is that there was none.
 type VoteState struct {
 	MotionID string
+	Motion   *model.Motion
 	Stage    model.Stage
 	Outcome  vote.Outcome // of a sealed one
 	Totals   vote.Totals  // of a sealed one
 }
 
-// newVoteState returns where a motion stands, as it was signed. With options, only the votes for the first of them
-// agree.
-func newVoteState(m *model.Motion, d Decision) VoteState {
+// NewVoteState returns where a motion stands for what a ref names, as it was signed. With options, only the votes for
+// one of them agree: the best placed that names the ref, or without a ref anything, or else the first.
+func NewVoteState(m *model.Motion, d Decision, ref *model.OptionRef) VoteState {
 	if len(d.Options) > 0 {
-		first := d.Options[0].Count
-		d.Totals.Agree, d.Totals.Oppose = first, d.Totals.Oppose.Add(d.Totals.Agree.Sub(first))
+		i := slices.IndexFunc(d.Options, func(o count.Option) bool {
+			return o.Ref != nil && (ref == nil || o.Ref.ID == ref.ID)
+		})
+		own := d.Options[max(i, 0)].Count
+		d.Totals.Oppose = d.Totals.Oppose.Add(d.Totals.Agree.Sub(own))
+		d.Totals.Agree = own
 	}
-	return VoteState{MotionID: m.ID, Stage: m.Stage, Outcome: d.OutcomeFor(nil), Totals: d.Totals}
+	return VoteState{MotionID: m.ID, Motion: m, Stage: m.Stage, Outcome: d.OutcomeFor(ref), Totals: d.Totals}
 }
 
 // Verdict is what a motion came to, for what hangs on it.

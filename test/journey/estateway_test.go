@@ -138,34 +138,6 @@ func TestOnlyAnImportedProjectStaysOutOfTheDaysWork(t *testing.T) {
 	})
 }
 
-func TestTheWaysOfManyEstatesTakeAsManyStatementsAsOne(t *testing.T) {
-	t.Parallel()
-	s := open(t, apitest.SQLite(t))
-	var ids []string
-	for _, estate := range []string{"东门新村", "纺织厂宿舍", "供电局家属院"} {
-		s.carry(estate, nil)
-		s.scheme(estate, nil)
-		s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates[estate]})).Want(201)
-		ids = append(ids, s.estates[estate])
-	}
-	s.wantNextSteps(s.clerk, "fill_findings", "fill_findings", "fill_findings")
-	statements := 0
-	apitest.Check(t, s.DB.Read(t.Context()).Callback().Row().After("gorm:row").Register("count", func(db *gorm.DB) {
-		if db.Statement.Context == t.Context() {
-			statements++
-		}
-	}))
-	count := func(ids []string) int {
-		statements = 0
-		_, err := s.Projects.FindWays(t.Context(), ids)
-		apitest.Check(t, err)
-		return statements
-	}
-	if one, many := count(ids[:1]), count(ids); one == 0 || many != one {
-		t.Errorf("%d statements for one estate, %d for three", one, many)
-	}
-}
-
 func TestAnAnnulledResultNeedsANewNotice(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {

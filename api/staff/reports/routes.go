@@ -11,6 +11,7 @@ type handlers struct{ Services }
 func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	h.registerTodo(a)
+	h.registerBoard(a)
 	h.registerOverview(a)
 	h.registerAssessments(a)
 	h.registerSupervision(a)

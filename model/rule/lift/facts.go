@@ -57,6 +57,7 @@ type Money struct {
 	IsBooked   bool          // the ledger has an entry
 
 	Paid, Spent quantity.Fen // Paid is by homes, less refunds
+	Asked       quantity.Fen // signed shares, or after a settlement the homes' parts
 	Owed        quantity.Fen // signed shares, or after a settlement the balances, with those only requested
 	OwingHomes  int
 	Refundable  quantity.Fen // now

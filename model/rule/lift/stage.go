@@ -30,6 +30,10 @@ const (
 // Stages are those of a lift that is built, in their order.
 var Stages = []Stage{Planning, Voting, Signing, Publicising, Paying, Approval, Works, Acceptance, Settling, Done}
 
+// StageNames are the stages in the office's words.
+var StageNames = map[Stage]string{Planning: "方案", Voting: "表决", Signing: "签字", Publicising: "公示", Paying: "交款",
+	Approval: "报批", Works: "施工", Acceptance: "验收", Settling: "结算", Done: "已完成", GivenUp: "已撤回"}
+
 // Way is where a lift stands.
 type Way struct {
 	Stage   Stage

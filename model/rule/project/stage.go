@@ -26,6 +26,15 @@ const (
 	StageNotEligible Stage = "not_eligible"
 )
 
+// Stages are all stages, in their order.
+var Stages = []Stage{StageNotStarted, StageSurvey, StageWillingness, StageScheme, StageVote, StageWorks,
+	StageAcceptance, StageEvaluation, StageDone, StageStopped, StageNotEligible}
+
+// StageNames are the stages in the office's words.
+var StageNames = map[Stage]string{StageNotStarted: "未开始", StageSurvey: "摸底", StageWillingness: "意愿",
+	StageScheme: "方案", StageVote: "表决", StageWorks: "施工", StageAcceptance: "验收", StageEvaluation: "评估",
+	StageDone: "已完成", StageStopped: "已终止", StageNotEligible: "不符合条件"}
+
 // Progress is what is stored about an estate, as far as its stage and its next step depend on it.
 type Progress struct {
 	EstateID string

@@ -36,11 +36,12 @@ const (
 WHERE p.estate_id = ? AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.Living + `
 AND (? OR p.property_use NOT IN ('parking', 'storage')) ORDER BY p.sort_key, p.id`
 	// A home that is retired while the collection runs is asked no more.
-	askedHomes = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
+	isStillAsked = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
+	askedHomes   = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
 		homePlace + `
 FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id` +
 		joinHomePlace + `LEFT JOIN pledges g ON g.id = h.id AND g.stage <> 'withdrawn'
-WHERE (p.retired_at IS NULL OR p.retired_at > c.ended_at) AND c.id = ?`
+WHERE ` + isStillAsked + ` AND c.id = ?`
 )
 
 // ListHomesInScope returns the homes that the registry has in a collection's scope today, without amounts.

@@ -49,7 +49,7 @@ func (v *Summary) DescribePublicProgress() string {
 	case v.Target == 0:
 		return text
 	case v.Target > collect.Whole*9/10: // that it is met would say that the missing money is exempt
-		return text + "；目标是" + formatPercent(v.Target)
+		return text + "；目标是" + quantity.BasisPoints(v.Target).String()
 	}
 	return text + v.describeTarget()
 }
@@ -59,21 +59,14 @@ func (v *Summary) describeTarget() string {
 	case v.Target == 0:
 		return ""
 	case v.Progress.Meets(v.Target):
-		return "；已达到" + formatPercent(v.Target) + "的目标"
+		return "；已达到" + quantity.BasisPoints(v.Target).String() + "的目标"
 	}
-	return "；还没达到" + formatPercent(v.Target) + "的目标"
+	return "；还没达到" + quantity.BasisPoints(v.Target).String() + "的目标"
 }
 
 // DescribeProgress says how far a collection is, for the office.
 func (v *Summary) DescribeProgress() string {
 	p := v.Progress
 	return fmt.Sprintf("应出%s元，到账%s元，计入%s元，出资率%s，%d户中%d户交齐%s", p.Asked, p.Received, p.Counted,
-		formatPercent(p.Share()), p.HomesAsked, p.HomesPaid, v.describeTarget())
-}
-
-func formatPercent(hundredths int) string {
-	if hundredths%100 == 0 {
-		return fmt.Sprintf("%d%%", hundredths/100)
-	}
-	return fmt.Sprintf("%d.%02d%%", hundredths/100, hundredths%100)
+		quantity.BasisPoints(p.Share()).String(), p.HomesAsked, p.HomesPaid, v.describeTarget())
 }

@@ -1,0 +1,93 @@
+package reports
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/reporting"
+)
+
+func (h *handlers) registerBoard(a *api.API) {
+	const tag = "总览与报表"
+	api.Handle(a, staff.GetRoute("/board", tag, "each estate's stage, consent and money; what needs attention first",
+		model.ReadOverview), h.listEstateBoard)
+	api.Handle(a, staff.GetRoute("/board/lifts", tag, "each lift's stage, consent and money", model.ReadOverview),
+		h.listLiftBoard)
+	for _, form := range []reporting.Form{reporting.AsPDF, reporting.AsBook} {
+		name := "board." + string(form)
+		route := staff.GetRoute("/"+name, tag, "all estates and lifts, with the last seven days", model.ExportReports)
+		api.Handle(a, route, func(ctx context.Context, in *AreaQuery) (*api.File, error) {
+			area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
+			if err != nil {
+				return nil, err
+			}
+			return api.Save(mediaTypes[form], name, func(w io.Writer) error {
+				return h.Reporting.WriteBoard(ctx, api.Caller(ctx), area, form, w)
+			})
+		})
+	}
+}
+
+type boardBody struct {
+	Items   []boardItem    `json:"items"`
+	Total   int            `json:"total"`
+	AsOf    time.Time      `json:"as_of"`
+	Area    overviewArea   `json:"area"`
+	Parts   []overviewArea `json:"parts" doc:"the streets or communities directly below the reader's own area"`
+	Stages  map[string]int `json:"stages" doc:"how many rows each stage has, whichever was asked for"`
+	Estates int            `json:"estates" doc:"in the area"`
+	Lifts   int            `json:"lifts" doc:"in the area"`
+}
+
+type boardItem struct {
+	reporting.BoardRow
+	Next    api.Maybe[reporting.BoardStep]    `json:"next" doc:"null when nothing is to be done"`
+	Consent api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the vote on the scheme or the lift, else on willingness"`
+}
+
+func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
+	AreaQuery
+	api.Page
+	Stage string `query:"stage" enum:"@estate_stage"`
+}) (*api.Body[boardBody], error) {
+	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.Area, in.Stage, in.Page)
+}
+
+func (h *handlers) listLiftBoard(ctx context.Context, in *struct {
+	AreaQuery
+	api.Page
+	Stage string `query:"stage" enum:"@lift_stage"`
+}) (*api.Body[boardBody], error) {
+	return h.answerBoard(ctx, h.Reporting.ReadLiftBoard, in.Area, in.Stage, in.Page)
+}
+
+type boardReader func(context.Context, model.Caller, reporting.BoardFilter) (*reporting.Board, error)
+
+func (h *handlers) answerBoard(ctx context.Context, read boardReader, areaCode, stage string,
+	page api.Page) (*api.Body[boardBody], error) {
+	area, err := h.Reporting.Area(ctx, api.Caller(ctx), areaCode)
+	if err != nil {
+		return nil, err
+	}
+	filter := reporting.BoardFilter{Area: area, Stage: stage, Offset: page.Offset(), Limit: page.PageSize}
+	board, err := read(ctx, api.Caller(ctx), filter)
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(boardBody{
+		Items: api.AllOf(board.Rows, newBoardItem).Items, Total: board.Total, AsOf: board.AsOf,
+		Area: overviewAreaOf(area), Parts: api.AllOf(board.Parts, overviewAreaOf).Items,
+		Stages: board.Stages, Estates: board.Estates, Lifts: board.Lifts,
+	}), nil
+}
+
+func newBoardItem(row *reporting.BoardRow) boardItem {
+	item := boardItem{BoardRow: *row}
+	item.Next.Value = row.Next
+	item.Consent.Value = row.Consent
+	return item
+}

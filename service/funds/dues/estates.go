@@ -1,0 +1,38 @@
+package dues
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model/quantity"
+)
+
+// EstateSum adds up the collections of an estate that are open or closed.
+type EstateSum struct {
+	EstateID string
+	Asked    quantity.Fen
+	Counted  quantity.Fen // each home's payments up to its amount, as in collect.Progress
+}
+
+const sumsOfEstates = `SELECT c.estate_id, SUM(h.asked) AS asked,
+COALESCE(SUM((SELECT CASE WHEN ` + netPayment + ` > h.asked THEN h.asked ELSE ` + netPayment + ` END
+  FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked')), 0) AS counted
+FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id
+WHERE c.estate_id IN ? AND c.stage IN ('open', 'closed') AND ` + isStillAsked + ` GROUP BY c.estate_id`
+
+const netPayment = `SUM(CASE WHEN v.kind = 'receipt' THEN v.amount
+WHEN v.kind = 'refund' AND NOT ` + isRemainder + ` THEN -v.amount ELSE 0 END)`
+
+// SumEstates returns the sums of some estates by their ids, in one statement.
+func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
+	var rows []EstateSum
+	if err := db.Raw(sumsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("add up the collections of %d estates: %w", len(estateIDs), err)
+	}
+	sums := make(map[string]EstateSum, len(rows))
+	for _, row := range rows {
+		sums[row.EstateID] = row
+	}
+	return sums, nil
+}

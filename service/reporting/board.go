@@ -1,0 +1,189 @@
+package reporting
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
+	"gongdi/model/rule/project"
+	"gongdi/model/rule/way"
+	"gongdi/service/access"
+	"gongdi/service/voting"
+)
+
+// BoardFilter selects rows of the board (进展表). A Limit of 0 is all of them.
+type BoardFilter struct {
+	Area          model.Area
+	Stage         string
+	Offset, Limit int
+}
+
+// Board is a page of an area's estates or lifts, those that need attention first. It names no person and no home.
+type Board struct {
+	AsOf           time.Time
+	Rows           []*BoardRow
+	Total          int            // in the filter's stage
+	Stages         map[string]int // of all rows, whatever the filter's stage
+	Estates, Lifts int
+	Parts          []model.Area // the streets or communities directly below the reader's own area
+}
+
+// BoardRow is an estate, or a stairwell's lift.
+type BoardRow struct {
+	EstateID   string `json:"estate_id"`
+	UnitID     string `json:"unit_id,omitempty" doc:"of a lift"`
+	LiftPlanID string `json:"lift_plan_id,omitempty" doc:"of a lift: the variant that stands for its stairwell"`
+	Name       string `json:"name"`
+	Street     string `json:"street"`
+	Community  string `json:"community" doc:"empty where the estate belongs to none"`
+	Homes      int64  `json:"homes"`
+	Incomplete int64  `json:"incomplete,omitempty" doc:"an estate's homes that lack a fact"`
+
+	Stage     string                `json:"stage" doc:"as in the way of the estate or the lift"`
+	Since     *quantity.Date        `json:"since" format:"date" nullable:"true" doc:"the day on which the stage began"`
+	WorksDone *quantity.BasisPoints `json:"works_done_bp,omitempty" doc:"of an estate during its works"`
+
+	Paid    *quantity.BasisPoints `json:"paid_bp" nullable:"true" doc:"counted_fen of asked_fen; null where nothing is asked"`
+	Asked   quantity.Fen          `json:"asked_fen" doc:"by an estate's open and closed collections, or by a lift's agreement in force"`
+	Counted quantity.Fen          `json:"counted_fen" doc:"each home's booked payments, up to its amount"`
+
+	OverdueCases *int64 `json:"overdue_cases" nullable:"true" doc:"null for a lift, because a case belongs to its estate"`
+	DangerCases  int64  `json:"danger_cases,omitempty" doc:"open cases with a danger"`
+	LateProblems int64  `json:"late_problems,omitempty" doc:"the project's problems that are past their day"`
+	ProjectID    string `json:"project_id,omitempty"`
+
+	Next    *BoardStep    `json:"-"`
+	Consent *BoardConsent `json:"-"`
+
+	stageWords string
+	vote       voting.VoteState
+}
+
+// BoardStep is a next step without its explanation, which may name homes.
+type BoardStep struct {
+	Code     string        `json:"code"`
+	Title    string        `json:"title"`
+	Role     way.Role      `json:"role" enum:"community,street"`
+	Waiting  bool          `json:"waiting" doc:"only time or residents can move it"`
+	DueOn    quantity.Date `json:"due_on,omitempty" format:"date"`
+	Overdue  bool          `json:"overdue"`
+	TargetID string        `json:"target_id,omitempty"`
+	Link     string        `json:"link,omitempty" doc:"the console's address where it is done, if the reader can do it"`
+}
+
+func (s *Service) newBoardStep(step *way.Step, caller model.Caller) *BoardStep {
+	if step == nil {
+		return nil
+	}
+	shown := &BoardStep{Code: step.Code, Title: step.Title, Role: step.Role, Waiting: step.Waiting, DueOn: step.DueOn,
+		Overdue: step.DueOn != "" && step.DueOn < quantity.DateOf(s.Now()), TargetID: step.TargetID}
+	if step.IsFor(way.Role(caller.Role)) {
+		shown.Link = step.Link
+	}
+	return shown
+}
+
+func (r *BoardRow) setStage(code, words string, since quantity.Date) {
+	r.Stage = code
+	r.stageWords = words
+	if since != "" {
+		r.Since = &since
+	}
+}
+
+func (r *BoardRow) setMoney(asked, counted quantity.Fen) {
+	r.Asked = asked
+	r.Counted = counted
+	if asked > 0 {
+		r.Paid = new(quantity.ShareOf(counted, asked))
+	}
+}
+
+func (r *BoardRow) hasOverdue() bool {
+	return r.OverdueCases != nil && *r.OverdueCases > 0 || r.LateProblems > 0 || r.Next != nil && r.Next.Overdue
+}
+
+var endedStages = []string{string(project.StageDone), string(project.StageStopped), string(project.StageNotEligible),
+	string(lift.GivenUp)}
+
+// rankAttention is lowest for what needs attention most.
+func (r *BoardRow) rankAttention() int {
+	switch {
+	case r.DangerCases > 0:
+		return 0
+	case r.Consent != nil && r.Consent.AtRisk:
+		return 1
+	case r.hasOverdue():
+		return 2
+	case slices.Contains(endedStages, r.Stage):
+		return 5
+	case r.Since == nil:
+		return 4
+	}
+	return 3
+}
+
+// compareAttention orders rows by their rank, and then the longest in its stage first.
+func compareAttention(a, b *BoardRow) int {
+	unknown := new(quantity.Date("9999-12-31"))
+	return cmp.Or(a.rankAttention()-b.rankAttention(), cmp.Compare(*cmp.Or(a.Since, unknown), *cmp.Or(b.Since, unknown)),
+		cmp.Compare(a.Name, b.Name), cmp.Compare(a.EstateID, b.EstateID), cmp.Compare(a.UnitID, b.UnitID))
+}
+
+// selectPage counts the rows by stage, and keeps the filter's page.
+func (b *Board) selectPage(rows []*BoardRow, f BoardFilter) {
+	for _, row := range rows {
+		b.Stages[row.Stage]++
+	}
+	rows = slices.DeleteFunc(rows, func(row *BoardRow) bool { return f.Stage != "" && row.Stage != f.Stage })
+	slices.SortFunc(rows, compareAttention)
+	b.Total = len(rows)
+	b.Rows = rows[min(f.Offset, len(rows)):]
+	if f.Limit > 0 {
+		b.Rows = b.Rows[:min(f.Limit, len(b.Rows))]
+	}
+}
+
+const (
+	isOnBoard      = "e.area_code BETWEEN ? AND e.retired_at IS NULL AND e.name <> '" + trialEstate + "'"
+	estatesOnBoard = "SELECT e.id, e.name, e.area_code FROM estates e WHERE " + isOnBoard
+	liftsOnBoard   = "SELECT COUNT(DISTINCT l.unit_id) FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE " +
+		isOnBoard
+)
+
+// beginBoard returns a board without rows, and for each of the area's estates a row that says only where it lies.
+func (s *Service) beginBoard(ctx context.Context, caller model.Caller, area string) (*Board, []*BoardRow, error) {
+	db := s.DB.Read(ctx)
+	var estates []Estate
+	if err := db.Raw(estatesOnBoard, access.Area(area)).Scan(&estates).Error; err != nil {
+		return nil, nil, fmt.Errorf("list the estates of area %s: %w", area, err)
+	}
+	board := &Board{AsOf: s.Now(), Stages: map[string]int{}, Estates: len(estates)}
+	if err := db.Raw(liftsOnBoard, access.Area(area)).Scan(&board.Lifts).Error; err != nil {
+		return nil, nil, fmt.Errorf("count the lifts of area %s: %w", area, err)
+	}
+	var areas []model.Area
+	if err := db.Raw("SELECT code, name, type, parent FROM areas ORDER BY code").Scan(&areas).Error; err != nil {
+		return nil, nil, fmt.Errorf("list the areas: %w", err)
+	}
+	byCode := make(map[string]model.Area, len(areas))
+	for _, a := range areas {
+		byCode[a.Code] = a
+		if a.Parent == caller.AreaCode && caller.Covers(a.Code) {
+			board.Parts = append(board.Parts, a)
+		}
+	}
+	rows := make([]*BoardRow, len(estates))
+	for i, e := range estates {
+		rows[i] = &BoardRow{EstateID: e.ID, Name: e.Name, Street: byCode[model.StreetOf(e.AreaCode)].Name}
+		if a := byCode[e.AreaCode]; a.Type == model.Community {
+			rows[i].Community = a.Name
+		}
+	}
+	return board, rows, nil
+}

@@ -1,0 +1,158 @@
+package reporting
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting"
+	"gongdi/service/voting/count"
+)
+
+// BoardConsent is one vote's figures, never a sum. Before the seal it holds nothing about choices.
+type BoardConsent struct {
+	MotionID string           `json:"motion_id" doc:"in an assembly, the question's"`
+	Kind     model.MotionKind `json:"kind" enum:"@motion_kind"`
+	Status   model.Status     `json:"status" enum:"@motion_status"`
+	Outcome  *vote.Outcome    `json:"outcome" nullable:"true" doc:"passed, not_passed, undetermined, annulled or replaced; null until the seal"`
+
+	Participating     *quantity.BasisPoints `json:"participating_bp" nullable:"true" doc:"heads, of the roll; null if the signed result fails its check"`
+	Agree             *quantity.BasisPoints `json:"agree_bp" nullable:"true" doc:"heads, of those taking part; null until the seal"`
+	ParticipatingArea *quantity.BasisPoints `json:"participating_area_bp,omitempty" doc:"of an owners' vote"`
+	AgreeArea         *quantity.BasisPoints `json:"agree_area_bp,omitempty" doc:"of a sealed owners' vote"`
+
+	LackingHeads int64         `json:"lacking_heads" doc:"for the quorum"`
+	LackingArea  quantity.Area `json:"lacking_area_m2"`
+	AtRisk       bool          `json:"at_risk" doc:"it has opened, is not sealed, and lacks its quorum"`
+
+	Lines []string `json:"lines" doc:"the figures in words, as screen and print show them; the first is the headline"`
+}
+
+// addConsents describes each row's vote: a sealed one by its signed result, a running one by its turnout.
+func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
+	var running []*model.Motion
+	for _, row := range rows {
+		if row.vote.Stage == model.StagePublished {
+			running = append(running, row.vote.Motion)
+		}
+	}
+	turnouts, err := count.ReadTurnouts(s.DB.Read(ctx), running)
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		if row.vote.Stage == model.StagePublished {
+			row.Consent = s.newRunningConsent(row.vote.Motion, turnouts[row.vote.MotionID])
+		}
+		if row.vote.Stage == model.StageSealed {
+			row.Consent = s.newSealedConsent(row.vote)
+		}
+	}
+	return nil
+}
+
+func (s *Service) newConsent(m *model.Motion) *BoardConsent {
+	return &BoardConsent{MotionID: m.ID, Kind: m.Kind, Status: m.StatusAt(s.Now())}
+}
+
+func (c *BoardConsent) setTurnout(m *model.Motion, roll, turnout vote.Count) {
+	short := m.Rule().Attendance(vote.Totals{Roll: roll, Abstain: turnout}).Shortfall
+	c.LackingHeads = short.QuorumHeads
+	c.LackingArea = short.QuorumArea
+	c.Participating = new(quantity.ShareOf(turnout.Heads, roll.Heads))
+	if m.OwnersVote() {
+		c.ParticipatingArea = new(quantity.ShareOf(turnout.Area, roll.Area))
+	}
+}
+
+func (c *BoardConsent) lacksQuorum() bool { return c.LackingHeads > 0 || c.LackingArea > 0 }
+
+func (c *BoardConsent) kindWords() string {
+	if c.Kind == model.Willingness {
+		return "意愿"
+	}
+	return "表决"
+}
+
+// stateWords says how far the vote is, or how it ended.
+func (c *BoardConsent) stateWords() string {
+	switch {
+	case c.Outcome != nil:
+		return cmp.Or(OutcomeWords[string(*c.Outcome)], model.Ended(*c.Outcome).Words())
+	case c.Status == model.StatusClosed:
+		return "待封存"
+	}
+	return MotionStatusWords[c.Status]
+}
+
+func (s *Service) newRunningConsent(m *model.Motion, turnout vote.Count) *BoardConsent {
+	c := s.newConsent(m)
+	c.setTurnout(m, vote.Count{Heads: m.RollHeads, Area: m.RollArea}, turnout)
+	if c.Status == model.StatusScheduled {
+		c.Lines = []string{c.kindWords() + "：" + quantity.DateOf(m.OpensAt).Words() + "开始"}
+		return c
+	}
+	c.AtRisk = c.lacksQuorum()
+	quorum := "已够数"
+	if c.LackingHeads > 0 {
+		quorum = fmt.Sprintf("还差 %d 户", c.LackingHeads)
+	} else if c.LackingArea > 0 {
+		quorum = "面积还不够"
+	}
+	state := c.kindWords() + c.stateWords()
+	if m.HoldReason != "" {
+		state = c.kindWords() + "暂缓封存"
+	}
+	if c.ParticipatingArea != nil {
+		state += "，面积参与 " + c.ParticipatingArea.String()
+	}
+	if c.LackingArea > 0 {
+		state += "，还差 " + c.LackingArea.Grouped() + " ㎡"
+	}
+	c.Lines = []string{fmt.Sprintf("参与 %s，%s", c.Participating, quorum), state}
+	return c
+}
+
+func (s *Service) newSealedConsent(v voting.VoteState) *BoardConsent {
+	c := s.newConsent(v.Motion)
+	c.Outcome = &v.Outcome
+	headline := c.kindWords() + c.stateWords()
+	if v.Totals.Roll.Heads == 0 {
+		c.Lines = []string{headline, "封存的结果未通过核验"}
+		return c
+	}
+	turnout := v.Totals.Participating()
+	c.setTurnout(v.Motion, v.Totals.Roll, turnout)
+	c.Agree = new(quantity.ShareOf(v.Totals.Agree.Heads, turnout.Heads))
+	if c.ParticipatingArea != nil {
+		c.AgreeArea = new(quantity.ShareOf(v.Totals.Agree.Area, turnout.Area))
+	}
+	switch {
+	case c.hasEnded():
+		c.Lines = []string{headline}
+	case turnout.Heads == 0:
+		c.Lines = []string{headline + "：无人参与"}
+	case c.lacksQuorum():
+		c.Lines = append([]string{headline + "：参与不足"}, c.describeCount()...)
+	case c.AgreeArea == nil:
+		c.Lines = []string{headline + "：同意 " + c.Agree.String(), "参与 " + c.Participating.String()}
+	default:
+		c.Lines = append([]string{headline + "：同意 " + c.Agree.String()}, c.describeCount()...)
+	}
+	return c
+}
+
+func (c *BoardConsent) hasEnded() bool {
+	return c.Outcome != nil && (*c.Outcome == voting.OutcomeAnnulled || *c.Outcome == voting.OutcomeReplaced)
+}
+
+func (c *BoardConsent) describeCount() []string {
+	heads := fmt.Sprintf("参与 %s，同意 %s", c.Participating, c.Agree)
+	if c.AgreeArea == nil {
+		return []string{heads}
+	}
+	return []string{"人数" + heads, fmt.Sprintf("面积参与 %s，同意 %s", c.ParticipatingArea, c.AgreeArea)}
+}

@@ -1,0 +1,151 @@
+package reporting
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
+	"gongdi/model/rule/project"
+	"gongdi/service/complaints"
+	"gongdi/service/funds/dues"
+	"gongdi/service/registry"
+)
+
+// waysAtOnce keeps a large county's statements within SQLite's limit on arguments.
+const waysAtOnce = 2000
+
+// ReadEstateBoard returns the board of an area's estates. Up to waysAtOnce, the number of statements does not
+// grow with theirs.
+func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f BoardFilter) (*Board, error) {
+	board, rows, err := s.beginBoard(ctx, caller, f.Area.Code)
+	if err != nil {
+		return nil, err
+	}
+	for some := range slices.Chunk(rows, waysAtOnce) {
+		if err := s.addEstateWays(ctx, caller, some); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.addConsents(ctx, rows); err != nil {
+		return nil, err
+	}
+	if err := s.addOpenCases(ctx, caller, rows); err != nil {
+		return nil, err
+	}
+	board.selectPage(rows, f)
+	return board, s.addHomesAndMoney(ctx, board.Rows) // the order does not depend on them
+}
+
+func listEstateIDs(rows []*BoardRow) []string {
+	ids := make([]string, len(rows))
+	for i, row := range rows {
+		ids[i] = row.EstateID
+	}
+	return ids
+}
+
+func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows []*BoardRow) error {
+	ways, err := s.Projects.FindWays(ctx, listEstateIDs(rows))
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		w := ways[row.EstateID]
+		row.setStage(string(w.Stage), project.StageNames[w.Stage], w.Since)
+		row.Next = s.newBoardStep(w.Next, caller)
+		row.vote = cmp.Or(w.Consents.Scheme, w.Consents.Willing)
+		if w.Project == nil || w.Stage == project.StageStopped {
+			continue
+		}
+		row.ProjectID = w.Project.ID
+		row.LateProblems = int64(w.Project.LateProblems)
+		if w.Stage == project.StageWorks {
+			row.WorksDone = new(quantity.BasisPoints(w.Project.WorksDone))
+		}
+	}
+	return nil
+}
+
+func (s *Service) addOpenCases(ctx context.Context, caller model.Caller, rows []*BoardRow) error {
+	places, _, err := s.Complaints.CountWork(ctx, caller, complaints.WorkOverdue, complaints.WorkDanger)
+	if err != nil {
+		return err
+	}
+	overdue := sumByEstate(places[complaints.WorkOverdue])
+	dangers := sumByEstate(places[complaints.WorkDanger])
+	for _, row := range rows {
+		row.OverdueCases = new(overdue[row.EstateID])
+		row.DangerCases = dangers[row.EstateID]
+	}
+	return nil
+}
+
+func sumByEstate(places []complaints.PlaceCount) map[string]int64 {
+	sums := map[string]int64{}
+	for _, p := range places {
+		sums[p.EstateID] += p.Count
+	}
+	return sums
+}
+
+func (s *Service) addHomesAndMoney(ctx context.Context, rows []*BoardRow) error {
+	ids := listEstateIDs(rows)
+	homes, err := registry.SumHomes(s.DB.Read(ctx), ids)
+	if err != nil {
+		return err
+	}
+	money, err := dues.SumEstates(s.DB.Read(ctx), ids)
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		row.Homes = homes[row.EstateID].Homes
+		row.Incomplete = homes[row.EstateID].Incomplete
+		row.setMoney(money[row.EstateID].Asked, money[row.EstateID].Counted)
+	}
+	return nil
+}
+
+// ReadLiftBoard returns the board of an area's lifts: for each stairwell its leading variant.
+func (s *Service) ReadLiftBoard(ctx context.Context, caller model.Caller, f BoardFilter) (*Board, error) {
+	board, estates, err := s.beginBoard(ctx, caller, f.Area.Code)
+	if err != nil {
+		return nil, err
+	}
+	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: f.Area.Code})
+	if err != nil {
+		return nil, err
+	}
+	byID := make(map[string]*BoardRow, len(estates))
+	for _, estate := range estates {
+		byID[estate.EstateID] = estate
+	}
+	var rows []*BoardRow
+	for i := range ways {
+		if w := &ways[i]; w.PlanID == w.LeadingID && byID[w.EstateID] != nil {
+			rows = append(rows, s.newLiftRow(caller, byID[w.EstateID], w))
+		}
+	}
+	if err := s.addConsents(ctx, rows); err != nil {
+		return nil, err
+	}
+	board.selectPage(rows, f)
+	return board, nil
+}
+
+func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) *BoardRow {
+	row := &BoardRow{EstateID: w.EstateID, UnitID: w.UnitID, LiftPlanID: w.PlanID, Name: w.Unit, Street: estate.Street,
+		Community: estate.Community, Homes: int64(len(w.state.Homes)), Next: s.newBoardStep(w.Next, caller),
+		vote: w.state.VoteState()}
+	row.setStage(string(w.Stage), lift.StageNames[w.Stage], w.Since)
+	if w.Check.IsOnlyBy(caller.ID) {
+		row.Next.Link = ""
+	}
+	if w.facts.Agreement.InForce && w.Stage != lift.GivenUp {
+		row.setMoney(w.facts.Money.Asked, w.facts.Money.Asked-w.facts.Money.Owed)
+	}
+	return row
+}

@@ -1,0 +1,117 @@
+package reporting
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/access"
+)
+
+// week is what was recorded in an area since an instant. What has only a day counts from that instant's day on.
+type week struct {
+	from time.Time
+	sums map[string][]weekSum // by the id of the estate, lift plan, vote or project
+}
+
+type weekSum struct {
+	ID, Kind string
+	Amount   int64
+}
+
+var weekQueries = []string{
+	// A changed ballot is no new participant.
+	`SELECT m.id, 'voters' AS kind, COUNT(*) AS amount FROM motions m JOIN roll_voters v ON v.motion_id = m.id
+WHERE m.area_code BETWEEN @area AND (m.stage = 'published' OR m.sealed_at >= @from) AND ` + tookPart + `
+AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.cast_at < @from
+  AND b.choice <> 'invalid') GROUP BY m.id`,
+	`SELECT purpose_id AS id, kind, SUM(amount) AS amount FROM vouchers WHERE area_code BETWEEN @area
+AND stage IN ('booked', 'reversed') AND checked_at >= @from GROUP BY purpose_id, kind`,
+	`SELECT estate_id AS id, 'filed' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area
+AND filed_at >= @from GROUP BY estate_id`,
+	`SELECT estate_id AS id, 'answered' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area
+AND answered_at >= @from GROUP BY estate_id`,
+	`SELECT p.id, 'works' AS kind, p.works_done AS amount FROM projects p WHERE p.area_code BETWEEN @area
+AND EXISTS (SELECT 1 FROM project_reports r WHERE r.project_id = p.id AND r.on_date >= @day)`,
+}
+
+func (s *Service) readWeek(ctx context.Context, area string) (*week, error) {
+	from := s.Now().AddDate(0, 0, -7)
+	values := map[string]any{"area": access.Area(area), "from": from, "day": quantity.DateOf(from)}
+	var all []weekSum
+	for _, query := range weekQueries {
+		var sums []weekSum
+		if err := s.DB.Read(ctx).Raw(query, values).Scan(&sums).Error; err != nil {
+			return nil, fmt.Errorf("read the last seven days of area %s: %w", area, err)
+		}
+		all = append(all, sums...)
+	}
+	return &week{from: from, sums: store.GroupBy(all, func(sum *weekSum) string { return sum.ID })}, nil
+}
+
+func (w *week) sumOf(id, kind string) int64 {
+	for _, sum := range w.sums[id] {
+		if sum.Kind == kind {
+			return sum.Amount
+		}
+	}
+	return 0
+}
+
+func (w *week) includes(instant *time.Time) bool { return instant != nil && !instant.Before(w.from) }
+
+var weekVouchers = []struct {
+	kind  model.VoucherKind
+	words string
+}{{model.Receipt, "到账"}, {model.Refund, "退还"}, {model.Expense, "支出"}, {model.Reversal, "冲销"}}
+
+// listChanges says what changed in a row.
+func (w *week) listChanges(row *BoardRow) []string {
+	var changes []string
+	if row.Since != nil && *row.Since >= quantity.DateOf(w.from) {
+		changes = append(changes, "转为“"+row.stageWords+"”")
+	}
+	if row.Consent != nil {
+		changes = append(changes, w.listVoteChanges(row.vote.Motion, row.Consent.kindWords())...)
+	}
+	if done := w.sumOf(row.ProjectID, "works"); done > 0 {
+		changes = append(changes, "上报进度 "+quantity.BasisPoints(done).String())
+	}
+	id := cmp.Or(row.LiftPlanID, row.EstateID)
+	for _, v := range weekVouchers {
+		if fen := w.sumOf(id, string(v.kind)); fen != 0 {
+			changes = append(changes, fmt.Sprintf("%s %s 元", v.words, quantity.Fen(fen)))
+		}
+	}
+	if n := w.sumOf(id, "filed"); n > 0 {
+		changes = append(changes, fmt.Sprintf("新增投诉 %d 件", n))
+	}
+	if n := w.sumOf(id, "answered"); n > 0 {
+		changes = append(changes, fmt.Sprintf("答复投诉 %d 件", n))
+	}
+	return changes
+}
+
+func (w *week) listVoteChanges(m *model.Motion, kind string) []string {
+	var changes []string
+	if w.includes(m.PublishedAt) {
+		changes = append(changes, kind+"已发布")
+	}
+	if n := w.sumOf(m.VoteID(), "voters"); n > 0 {
+		changes = append(changes, fmt.Sprintf("新增参与 %d 户", n))
+	}
+	if w.includes(m.SealedAt) {
+		changes = append(changes, kind+"已封存")
+	}
+	if a := m.Annulment(); a != nil && w.includes(&a.RecordedAt) {
+		changes = append(changes, kind+model.Annulled.Words())
+	}
+	if r := m.Replacement(); r != nil && r.On >= quantity.DateOf(w.from) {
+		changes = append(changes, kind+model.Replaced.Words())
+	}
+	return changes
+}
