@@ -10,7 +10,7 @@ export interface Entry {
 // The daily pages come first. An entry stands here when its pages work.
 const ENTRIES: Entry[] = [
   { path: '/today', words: '今日待办', right: 'todo.read' },
-  { path: '/estates', words: '小区', right: 'registry.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
+  { path: '/estates', words: '小区', right: 'overview.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
   { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies'] },
   { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
   { path: '/funds', words: '资金', right: 'funds.read' },

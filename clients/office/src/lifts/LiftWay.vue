@@ -5,6 +5,7 @@ import { CODES, fullDay } from '../words'
 import { beginErrand, newLiftOwner, onAskedForm } from '../way/errand'
 import NextStepCard from '../way/NextStepCard.vue'
 import StageBar from '../way/StageBar.vue'
+import { indexOfStage, LIFT_STAGES } from '../way/stages'
 import LiftVote from './LiftVote.vue'
 import StepDialog from './StepDialog.vue'
 import type { Step } from './terms'
@@ -13,9 +14,9 @@ import type { Step } from './terms'
 const props = defineProps<{ plan: Schema['StaffLiftListBody']; way: Schema['StaffLiftWayBody']; steps: Step[] }>()
 const emit = defineEmits<{ sign: []; changed: [] }>()
 
-const codes = Object.keys(CODES.lift_stage).filter((code) => code !== 'done' && code !== 'given_up')
+const codes = LIFT_STAGES.along
 const stages = codes.map((code) => CODES.lift_stage[code]!)
-const now = computed((): number => (props.way.stage === 'done' ? codes.length : codes.indexOf(props.way.stage)))
+const now = computed((): number => indexOfStage(LIFT_STAGES, props.way.stage))
 const lacking = computed((): number[] => props.way.lacking.map(({ stage }) => codes.indexOf(stage)))
 
 const owner = newLiftOwner(props.plan.id, props.plan.unit_id, props.plan.unit + '电梯')

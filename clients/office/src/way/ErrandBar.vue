@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { writeCount } from '../api/client'
 import { useQuery } from '../api/query'
 import { fullDay } from '../words'
-import { beginErrand, errand, loadNextStep, type NextStep } from './errand'
+import { beginErrand, errand, loadNextStep, type NextStep, type StepKey } from './errand'
 
 // Leads on from a step that was done on another page. After each write it asks for the next step again, so no form
 // needs to know of it.
@@ -16,7 +16,7 @@ const latest = useQuery(async () => {
   return { asked, next: await loadNextStep(asked.owner) }
 })
 
-const keyOf = (step: NextStep | null): string => [step?.code, step?.target_id, step?.link].join(' ')
+const keyOf = (step: StepKey | null): string => [step?.code, step?.target_id, step?.link].join(' ')
 const canDo = (step: NextStep | null): step is NextStep => !!step && step.allowed && !step.waiting
 
 const offer = computed(() => {

@@ -5,13 +5,14 @@ import { CODES, fullDay } from '../words'
 import { newEstateOwner } from './errand'
 import NextStepCard from './NextStepCard.vue'
 import StageBar from './StageBar.vue'
+import { ESTATE_STAGES, indexOfStage } from './stages'
 
 // Where an estate stands, and its next step.
 type Way = Schema['StaffEstateWay']
 const props = defineProps<{ id: string; name: string; way: Way }>()
-const STAGES = ['survey', 'willingness', 'scheme', 'vote', 'works', 'acceptance', 'evaluation']
+const STAGES = ESTATE_STAGES.along
 
-const now = computed((): number => (props.way.stage === 'done' ? STAGES.length : STAGES.indexOf(props.way.stage)))
+const now = computed((): number => indexOfStage(ESTATE_STAGES, props.way.stage))
 
 function describeConsent(consent: Way['willingness']): string {
   return consent ? `✓ 同意 ${Math.floor((consent.agree_heads * 100) / consent.participating_heads)}%` : ''

@@ -4,6 +4,9 @@ import { api, want, type Schema } from '../api/client'
 
 export type NextStep = Schema['NextStepBody']
 
+/** What tells one step from another. */
+export type StepKey = Pick<Schema['BoardStep'], 'code' | 'target_id' | 'link'>
+
 /** An estate or a lift's plan: what it is called, and the address of its page. */
 export interface WayOwner {
   of: 'estates' | 'lift-plans'
@@ -35,12 +38,12 @@ export async function loadNextStep({ of, id }: WayOwner): Promise<NextStep | nul
 const KEY = 'gongdi.office.errand'
 
 /** The step that the clerk has left its owner's page for. ErrandBar leads on from it, also after a reload. */
-export const errand = shallowRef<{ owner: WayOwner; step: NextStep } | null>(
+export const errand = shallowRef<{ owner: WayOwner; step: StepKey } | null>(
   JSON.parse(sessionStorage.getItem(KEY) ?? 'null'),
 )
 watch(errand, (now) => (now ? sessionStorage.setItem(KEY, JSON.stringify(now)) : sessionStorage.removeItem(KEY)))
 
-export function beginErrand(owner: WayOwner, step: NextStep): void {
+export function beginErrand(owner: WayOwner, step: StepKey): void {
   errand.value = { owner, step }
 }
 

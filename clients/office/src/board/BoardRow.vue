@@ -1,0 +1,112 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { beginErrand, newEstateOwner, newLiftOwner, type WayOwner } from '../way/errand'
+import { indexOfStage, type Stages } from '../way/stages'
+import { CODES, count, day, daysLeft, fullDay, yuan } from '../words'
+import { percentOf, type BoardItem } from './board'
+import FigureLink from './FigureLink.vue'
+
+// An estate or a lift on the board: a row of the table, and on a phone a card.
+const props = defineProps<{ row: BoardItem; stages: Stages; namesStreet: boolean }>()
+
+const owner = computed((): WayOwner => {
+  const { lift_plan_id: planId, unit_id: unitId, estate_id: estateId, name } = props.row
+  return planId ? newLiftOwner(planId, unitId!, name) : newEstateOwner(estateId, name)
+})
+const isLift = computed((): boolean => !!props.row.lift_plan_id)
+const now = computed((): number => indexOfStage(props.stages, props.row.stage))
+const place = computed((): string => [props.namesStreet && props.row.street, props.row.community].filter(Boolean).join(' '))
+
+const stageWords = computed((): string => {
+  const { stage, since, works_done_bp: built } = props.row
+  const name = props.stages.words[stage] + (built === undefined ? '' : ' ' + percentOf(built))
+  if (!since) return name
+  if (!props.stages.along.includes(stage)) return `${name} · ${fullDay(since)}`
+  return daysLeft(since) < 0 ? `${name} · 已 ${-daysLeft(since)} 天` : `${name} · ${day(since)}起`
+})
+</script>
+
+<template>
+  <tr>
+    <td class="name">
+      <FigureLink class="title" :to="owner.home" :right="isLift ? 'lifts.read' : 'registry.read'">{{ row.name }}</FigureLink>
+      <small>
+        <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户
+        <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">
+          待补 {{ count(row.incomplete) }}
+        </FigureLink>
+      </small>
+      <span v-if="!row.community && !isLift" class="tag wait">未划入社区，社区账号看不到</span>
+    </td>
+    <td class="stage">
+      <span class="marks" aria-hidden="true">
+        <i v-for="(stage, i) in stages.along" :key="stage" :class="{ passed: i < now, present: i === now }" />
+      </span>
+      <small>{{ stageWords }}</small>
+    </td>
+    <td class="consent">
+      <template v-if="row.consent">
+        <FigureLink :class="{ late: row.consent.at_risk }" :to="'/motions/' + row.consent.motion_id" right="tally.read">
+          {{ row.consent.lines[0] }}
+        </FigureLink>
+        <small v-for="line in row.consent.lines.slice(1)" :key="line">{{ line }}</small>
+      </template>
+      <span v-else class="soft">尚未表决</span>
+    </td>
+    <td class="n paid">
+      <template v-if="row.paid_bp !== null">
+        <FigureLink :to="`/funds/${isLift ? 'lift' : 'estate'}/${owner.id}`" right="funds.read">
+          <span class="on-card">出资率 </span>{{ percentOf(row.paid_bp) }}
+        </FigureLink>
+        <small>应出 {{ yuan(row.asked_fen) }} 元</small>
+      </template>
+    </td>
+    <td v-if="!isLift" class="warnings">
+      <FigureLink v-if="row.danger_cases" class="late" :to="`/complaints?estate_id=${row.estate_id}&list=danger`" right="complaints.read">
+        {{ row.danger_cases }} 件险情
+      </FigureLink>
+      <FigureLink v-if="row.overdue_cases" class="late" :to="`/complaints?estate_id=${row.estate_id}&list=overdue`" right="complaints.read">
+        {{ row.overdue_cases }} 件投诉超期
+      </FigureLink>
+      <FigureLink v-if="row.late_problems" class="late" :to="'/projects/' + row.project_id" right="projects.read">
+        {{ row.late_problems }} 个问题整改超期
+      </FigureLink>
+    </td>
+    <td class="next">
+      <template v-if="row.next">
+        <RouterLink v-if="row.next.link" :to="row.next.link" @click="beginErrand(owner, row.next)">{{ row.next.title }}</RouterLink>
+        <span v-else>{{ row.next.title }}</span>
+        <small>
+          {{ CODES.role[row.next.role] }}
+          <template v-if="row.next.due_on">· {{ day(row.next.due_on) }}截止</template>
+          <span v-if="row.next.overdue" class="late">，已超期</span>
+        </small>
+      </template>
+    </td>
+  </tr>
+</template>
+
+<style scoped>
+tr > td { vertical-align: middle; }
+.title { font-weight: 600; }
+small { display: block; color: var(--ink-2); font-size: 13px; }
+small a { text-decoration: underline; }
+.marks { display: flex; gap: 3px; margin: 7px 0; }
+.marks i { width: 17px; height: 8px; border-radius: 2px; background: #e0e6e7; }
+.marks .passed { background: #80b2ac; }
+.marks .present { background: var(--brand-deep); }
+.warnings > * { display: block; }
+.on-card { display: none; }
+@media screen and (max-width: 600px) {
+  tr { display: grid; grid-template-columns: minmax(0, 1fr) auto; column-gap: 10px; margin-bottom: 12px; padding: 14px 16px; border: 1px solid var(--line); border-radius: var(--radius); background: #fff; font-size: 16px; }
+  .t tr > td { grid-column: 1 / -1; min-width: 0; padding: 0; border: 0; overflow-wrap: anywhere; }
+  .t tr > .name { grid-column: 1; }
+  .t tr > .stage { grid-column: 2; text-align: right; }
+  .t tr > .paid { text-align: left; }
+  .marks { justify-content: end; }
+  .marks i { width: 11px; }
+  td:not(.name) > a { display: inline-block; margin-right: 10px; padding: 6px 0 2px; }
+  .on-card, .paid small, .next small { display: inline; }
+  td:not(.name, .stage) > span { margin-right: 10px; }
+}
+</style>

@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRoute } from 'vue-router'
+import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import LoadState from '../parts/LoadState.vue'
+import MenuButton from '../parts/MenuButton.vue'
+import NoEstate from '../registry/NoEstate.vue'
+import PracticeEstate from '../registry/PracticeEstate.vue'
+import RetiredEstates from '../registry/RetiredEstates.vue'
+import { count } from '../words'
+import { may, useBoard } from './board'
+import BoardHead from './BoardHead.vue'
+import BoardTable from './BoardTable.vue'
+
+// An import leads here with its number of homes, its first estate, and the votes that keep their earlier owners.
+const route = useRoute()
+const { stored, estate: storedEstate, name: storedName, votes } = route.query
+const keepsRegistry = may('registry.read')
+const { data: board, failed, refresh } = useBoard('/api/v1/staff/board')
+const isEmpty = computed((): boolean => board.value?.estates === 0)
+
+const { data: bindings } = useQuery(async () => {
+  const query = { status: 'pending' as const, page_size: 1 }
+  return keepsRegistry ? want(api.GET('/api/v1/staff/bindings', { params: { query } })) : undefined
+})
+const { data: firstDay } = useQuery(async () =>
+  keepsRegistry && isEmpty.value ? want(api.GET('/api/v1/staff/first-day')) : undefined,
+)
+</script>
+
+<template>
+  <LoadState :data="board" :failed="failed" @again="refresh">
+    <template v-if="board">
+      <BoardHead :board="board" :title="isEmpty ? '小区' : `${board.area.name}的 ${count(board.estates)} 个小区`">
+        <MenuButton v-if="keepsRegistry" words="更多">
+          <RouterLink class="button" to="/bindings">核对身份 {{ bindings?.total || '' }}</RouterLink>
+          <RouterLink class="button" to="/endings">变更登记</RouterLink>
+          <RouterLink class="button" to="/grid-members">网格员和楼栋</RouterLink>
+          <RouterLink class="button" to="/representations">谁替业主投票</RouterLink>
+          <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
+          <RouterLink v-if="storedEstate" class="button" to="/estates/import">导入名册</RouterLink>
+        </MenuButton>
+        <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go" to="/estates/import">导入名册</RouterLink>
+      </BoardHead>
+      <p v-if="Number(stored)" class="told ok stored next" role="status">
+        已保存 {{ count(Number(stored)) }} 套。有待补的，点“待补”的数字补上；下一步在小区页面办理。
+        <RouterLink v-if="storedEstate" class="button go" :to="'/estates/' + storedEstate">进入{{ storedName }}</RouterLink>
+      </p>
+      <p v-if="votes" class="told stored" role="status">正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。</p>
+      <BoardTable :board="board" of="estates">
+        <p>暂无小区。</p>
+        <NoEstate v-if="firstDay" :day="firstDay" />
+        <p v-if="keepsRegistry" class="acts">
+          <RouterLink class="button" :class="{ go: !firstDay?.unassigned }" to="/estates/import">导入名册</RouterLink>
+        </p>
+        <p v-else>街道或社区导入名册以后，小区列在这里。</p>
+      </BoardTable>
+      <template v-if="keepsRegistry">
+        <RetiredEstates />
+        <PracticeEstate :is-offered="!isEmpty" />
+      </template>
+    </template>
+  </LoadState>
+</template>
+
+<style scoped>
+.stored { margin-bottom: 14px; }
+.next { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: 12px; }
+</style>

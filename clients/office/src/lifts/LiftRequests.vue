@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { api, want, type Schema } from '../api/client'
+import { useQuery } from '../api/query'
+import ActionNote from '../parts/ActionNote.vue'
+import { day } from '../words'
+
+// The stairwells whose owners ask for a lift that has no plan yet.
+const PAGE_SIZE = 200
+const { data: asking, failed } = useQuery(async () => {
+  const all: Schema['StaffCampaignListBody'][] = []
+  for (let page = 1; ; page++) {
+    const query = { page, page_size: PAGE_SIZE }
+    const { items } = await want(api.GET('/api/v1/staff/lift-campaigns', { params: { query } }))
+    all.push(...items)
+    if (items.length < PAGE_SIZE) return all.filter(({ plans }) => !plans)
+  }
+})
+</script>
+
+<template>
+  <ActionNote :refused="failed" />
+  <section v-if="asking?.length" class="card">
+    <h2>业主自己提出来的 <small>待编制方案</small></h2>
+    <ul class="queue">
+      <li v-for="c in asking" :key="c.id">
+        <RouterLink :to="'/lifts/' + c.unit_id">{{ c.unit }}</RouterLink>
+        <span class="soft">{{ day(c.started_at) }}发起，{{ c.homes }} 户里 {{ c.want }} 户愿意</span>
+        <RouterLink :to="'/lifts/new?unit=' + c.unit_id">编制方案</RouterLink>
+      </li>
+    </ul>
+  </section>
+</template>
+
+<style scoped>
+li { flex-wrap: wrap; }
+.soft { margin-right: auto; }
+</style>
