@@ -49,7 +49,7 @@ type BoardRow struct {
 	WorksDone *quantity.BasisPoints `json:"works_done_bp,omitempty" doc:"of an estate during its works"`
 
 	Paid    *quantity.BasisPoints `json:"paid_bp" nullable:"true" doc:"counted_fen of asked_fen; null where nothing is asked"`
-	Asked   quantity.Fen          `json:"asked_fen" doc:"by an estate's open and closed collections, or by a lift's agreement in force"`
+	Asked   quantity.Fen          `json:"asked_fen" doc:"by an estate's open and closed collections, or of a lift's homes once one has signed"`
 	Counted quantity.Fen          `json:"counted_fen" doc:"each home's booked payments, up to its amount"`
 
 	OverdueCases *int64 `json:"overdue_cases" nullable:"true" doc:"null for a lift, because a case belongs to its estate"`

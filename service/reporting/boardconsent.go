@@ -72,7 +72,7 @@ func (c *BoardConsent) lacksQuorum() bool { return c.LackingHeads > 0 || c.Lacki
 
 func (c *BoardConsent) kindWords() string {
 	if c.Kind == model.Willingness {
-		return "意愿"
+		return "意愿调查"
 	}
 	return "表决"
 }

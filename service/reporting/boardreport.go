@@ -36,7 +36,7 @@ func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, area mode
 	ofEstates.Note = "有险情、参与不够数、有超期事项的依次排在前面。居民意见取方案表决，没有的取意愿调查；同意率以参与者为基数，封存以前不列。" +
 		"出资率按金额计，每户以应出为限。比例向下保留两位小数。近七天自" + quantity.InstantWords(changes.from) + "起，款项为同期入账的各来源合计。"
 	ofLifts := newTable("加装电梯", lifts.Rows, changes)
-	ofLifts.Note = "每个单元一行。出资率自协议生效起计算，结算后按结算金额计。"
+	ofLifts.Note = "每个单元一行。出资率以各户分摊款之和为基数，结算后按结算金额计。"
 	report := document.Report{Title: "老旧小区改造进展表", Scope: area.Name, Parts: []document.ReportPart{ofEstates, ofLifts}}
 	return s.writeReport(ctx, caller, "board", area.Code, area.Code, report, form, w)
 }
@@ -53,7 +53,7 @@ func newBoardPrint(title string, rows []*BoardRow, changes *week) document.Repor
 		if isOfSeveralStreets {
 			place = row.Street
 		}
-		figures := []string{"尚未表决"}
+		figures := []string{"无表决记录"}
 		if row.Consent != nil {
 			figures = slices.Clone(row.Consent.Lines)
 		}
@@ -129,7 +129,7 @@ func newBoardSheet(title string, rows []*BoardRow, changes *week) document.Repor
 
 func listConsentCells(c *BoardConsent) []any {
 	if c == nil {
-		return []any{"尚未表决", "", "", "", "", "", ""}
+		return []any{"无表决记录", "", "", "", "", "", ""}
 	}
 	state := c.kindWords() + c.stateWords()
 	if c.hasEnded() || c.Participating == nil {

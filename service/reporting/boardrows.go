@@ -144,8 +144,22 @@ func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) 
 	if w.Check.IsOnlyBy(caller.ID) {
 		row.Next.Link = ""
 	}
-	if w.facts.Agreement.InForce && w.Stage != lift.GivenUp {
-		row.setMoney(w.facts.Money.Asked, w.facts.Money.Asked-w.facts.Money.Owed)
+	if w.money.Asked > 0 && w.Stage != lift.GivenUp && !w.state.Verdict.HasEnded() {
+		row.setMoney(w.money.Asked+w.sumUnsigned(), w.money.Asked-w.money.Owed)
 	}
 	return row
+}
+
+// sumUnsigned adds up the shares that an agreement still lacks, so that the first home's payment is not 100 %.
+func (w *LiftWay) sumUnsigned() quantity.Fen {
+	if w.state.Binding() != nil || w.money.SettledOn != "" {
+		return 0
+	}
+	var sum quantity.Fen
+	for i := range w.state.Homes {
+		if home := &w.state.Homes[i]; !home.Signed() {
+			sum += home.Share.Fen
+		}
+	}
+	return sum
 }

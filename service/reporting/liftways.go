@@ -22,7 +22,7 @@ type LiftWay struct {
 	lift.Way
 
 	state lifts.VotedState
-	facts *lift.Facts
+	money lift.Money
 }
 
 // LiftFilter selects the lifts of an area, or of one estate in it.
@@ -79,7 +79,7 @@ func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWa
 	ways := make([]LiftWay, len(plans))
 	for i, p := range plans {
 		ways[i] = LiftWay{PlanID: p.ID, UnitID: p.UnitID, EstateID: p.EstateID, Unit: p.UnitLabel,
-			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i]), state: states[i], facts: facts[i]}
+			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i]), state: states[i], money: facts[i].Money}
 	}
 	return ways, nil
 }

@@ -58,7 +58,7 @@ test('the list is imported, the vote published, and the clerk warned of the unse
   await page.getByRole('link', { name: '导入名册' }).click()
   await page.setInputFiles('input[type=file]', workbookOf('名册.xlsx', [heading, ...rows]))
   await click(/^存入 20 套/)
-  await page.getByRole('row', { name: ESTATE }).getByRole('link', { name: '发起表决' }).waitFor()
+  await page.getByRole('row', { name: ESTATE }).getByRole('link', { name: '摸底排查' }).waitFor()
 
   estate = (await staff('GET', '/estates?page_size=200')).items.find((e) => e.name === ESTATE).id
   const draft = { scope: { type: 'estate', id: estate }, kind: 'ordinary', title: TITLE, text: '是否同意改造方案？' }

@@ -29,8 +29,10 @@ test('an Excel list becomes a published vote in 粮食局家属院', async () =>
   await page.getByText('51 处要改').waitFor()
   await click('button', /^存入 1,?157 套/)
 
+  await page.getByRole('status').getByText('已保存').waitFor()
+  await click('link', '粮食局家属院')
   steps++
-  await page.getByRole('row', { name: /粮食局家属院/ }).getByRole('link', { name: '发起表决' }).click()
+  await page.getByRole('region', { name: '为本小区新建' }).getByRole('link', { name: '表决' }).click()
   steps++
   await page.getByLabel('表决事项').selectOption('scheme')
   await page.getByText('3 套房屋面积不明').waitFor()

@@ -51,7 +51,7 @@ const stageWords = computed((): string => {
         </FigureLink>
         <small v-for="line in row.consent.lines.slice(1)" :key="line">{{ line }}</small>
       </template>
-      <span v-else class="soft">尚未表决</span>
+      <span v-else class="soft">无表决记录</span>
     </td>
     <td class="n paid">
       <template v-if="row.paid_bp !== null">

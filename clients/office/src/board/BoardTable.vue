@@ -17,6 +17,8 @@ const offered = computed((): string[] =>
   Object.keys(stages.words).filter((stage) => stages.along.includes(stage) || props.board.stages[stage]),
 )
 
+const readChoice = (event: Event): string | undefined => (event.target as HTMLSelectElement).value || undefined
+
 function filterBy(change: { area?: string; stage?: string; page?: number }): void {
   const { area, stage } = route.query
   void router.replace({ query: { area, stage, ...change } })
@@ -31,7 +33,6 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
     <button
       v-for="stage in offered"
       :key="stage"
-      :class="{ vacant: !board.stages[stage] }"
       :aria-pressed="route.query.stage === stage"
       @click="filterBy({ stage: route.query.stage === stage ? undefined : stage })"
     >
@@ -42,10 +43,20 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
     <div class="caption">
       <h2>需要关注的排在前面</h2>
       <select
+        class="in stage-choice"
+        aria-label="阶段"
+        :value="route.query.stage ?? ''"
+        @change="filterBy({ stage: readChoice($event) })"
+      >
+        <option value="">全部阶段</option>
+        <option v-for="stage in offered" :key="stage" :value="stage">{{ stages.words[stage] }} {{ board.stages[stage] ?? 0 }}</option>
+      </select>
+      <select
         v-if="board.parts.length > 1"
+        class="in"
         aria-label="辖区"
         :value="route.query.area ?? ''"
-        @change="filterBy({ area: ($event.target as HTMLSelectElement).value || undefined })"
+        @change="filterBy({ area: readChoice($event) })"
       >
         <option value="">{{ board.parts[0]!.type === 'street' ? '全部街道' : '全部社区' }}</option>
         <option v-for="part in board.parts" :key="part.code" :value="part.code">{{ part.name }}</option>
@@ -104,14 +115,15 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
 .stages [aria-pressed='true'] { background: var(--brand-soft); box-shadow: inset 0 -2px var(--brand); color: var(--brand-deep); }
 .caption { display: flex; align-items: center; gap: 12px; margin-bottom: 8px; }
 .caption h2 { flex: 1; }
-.caption select { width: auto; min-width: 0; margin: 0; }
+.caption select { width: auto; min-width: 0; margin: 0; padding: 4px; }
 .caption .tabs { margin: 0; padding: 0; border: 0; }
+.stage-choice { display: none; }
 @media screen and (max-width: 600px) {
-  .stages { margin-bottom: 8px; }
-  .stages button { flex: none; }
-  .stages .vacant, .caption h2, thead { display: none; }
+  .stage-choice { display: block; }
+  .caption select { flex: 1 0 6em; }
+  .stages, .caption h2, thead { display: none; }
   .card.board { padding: 0; border: 0; background: none; }
-  .caption { justify-content: space-between; }
+  .caption { flex-wrap: wrap; gap: 6px; }
   table, tbody { display: block; }
 }
 </style>

@@ -41,7 +41,7 @@ const { data: firstDay } = useQuery(async () =>
           <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
           <RouterLink v-if="storedEstate" class="button" to="/estates/import">导入名册</RouterLink>
         </MenuButton>
-        <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go" to="/estates/import">导入名册</RouterLink>
+        <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go desk-only" to="/estates/import">导入名册</RouterLink>
       </BoardHead>
       <p v-if="Number(stored)" class="told ok stored next" role="status">
         已保存 {{ count(Number(stored)) }} 套。有待补的，点“待补”的数字补上；下一步在小区页面办理。

@@ -40,7 +40,7 @@ const printPage = () => window.print()
 function leadOn({ places: [place] }: Item) {
   if (!place?.step) return
   const { lift_plan_id: plan, unit_id: unit, estate_id: estate, estate: name = '' } = place
-  beginErrand(plan ? newLiftOwner(plan, unit!, name) : newEstateOwner(estate!, name), { ...place.step, allowed: true })
+  beginErrand(plan ? newLiftOwner(plan, unit!, name) : newEstateOwner(estate!, name), place.step)
 }
 
 /** 1 to 9 open the row. */

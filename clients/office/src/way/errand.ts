@@ -5,7 +5,7 @@ import { api, want, type Schema } from '../api/client'
 export type NextStep = Schema['NextStepBody']
 
 /** What tells one step from another. */
-export type StepKey = Pick<Schema['BoardStep'], 'code' | 'target_id' | 'link'>
+export type StepKey = Pick<Schema['ReportingBoardStep'], 'code' | 'target_id' | 'link'>
 
 /** An estate or a lift's plan: what it is called, and the address of its page. */
 export interface WayOwner {

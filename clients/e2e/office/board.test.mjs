@@ -1,0 +1,70 @@
+// The board: its stages filter it, its figures lead on, and a phone shows it as cards.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { BASE, open } from '../browser.mjs'
+import { deskOf } from './desk.mjs'
+import { call, logIn } from './staff.mjs'
+import { download, inspect } from './tasks.mjs'
+
+const at = deskOf('street', 'county')
+const readRows = async (query = '') => (await call(await logIn('street'), 'GET', '/board' + query)).items
+const rowOf = (page, { name }) => page.getByRole('row').filter({ has: page.getByText(name, { exact: true }) })
+
+test('a stage filters the board, and a figure leads to its vote, ledger or cases', async () => {
+  const rows = await readRows()
+  const { page } = await at('street', '/estates')
+  const voting = rows.find((row) => row.consent?.at_risk)
+  await rowOf(page, voting).getByRole('link', { name: voting.consent.lines[0] }).click()
+  await page.waitForURL(/#\/motions\/\w+/)
+  await page.goBack()
+
+  const late = rows.find((row) => row.overdue_cases)
+  await rowOf(page, late).getByRole('link', { name: '件投诉超期' }).click()
+  await page.getByText('只看' + late.name).waitFor()
+  assert.equal(await page.locator('.pick-list > li').count(), late.overdue_cases)
+  await page.goBack()
+
+  const building = await readRows('?stage=works')
+  await page.getByRole('button', { name: `施工 ${building.length}` }).click()
+  await page.locator('tbody tr').nth(building.length).waitFor({ state: 'detached' })
+  const paying = building.find((row) => row.paid_bp)
+  await rowOf(page, paying).locator('.paid a').click()
+  await page.waitForURL('**/#/funds/estate/' + paying.estate_id)
+  await page.goBack()
+  await page.getByRole('button', { name: '施工', pressed: true }).waitFor()
+  await download(page, '打印进展表')
+  await download(page, '下载 Excel')
+})
+
+test('the county reads both tables, and is led only to votes and projects', async () => {
+  for (const address of ['/estates', '/lifts']) {
+    const { page } = await at('county', address)
+    await page.locator('tbody a').first().waitFor()
+    for (const link of await page.locator('tbody a').all()) {
+      assert.match(await link.getAttribute('href'), /#\/(motions|projects)\/\w+$/)
+    }
+    await inspect(page, 'board-county-' + address.slice(1))
+  }
+})
+
+test('on a phone, consent is one tap from the log-in, and nothing scrolls sideways', async (t) => {
+  const { page, browser, seen } = await open({ width: 390, height: 760 }, { hasTouch: true, isMobile: true })
+  t.after(() => browser.close())
+  const listTooWide = () =>
+    page.locator('main *').evaluateAll((all) => all.filter((e) => e.getBoundingClientRect().right > 390).map((e) => e.outerHTML))
+  const voting = (await readRows()).find((row) => row.consent)
+  await page.goto(BASE + '/office/')
+  await page.getByLabel('用户名').fill('demo-street')
+  await page.getByLabel('密码').fill('Gong-Di-2026')
+  await page.getByRole('button', { name: '登录', exact: true }).tap()
+  await page.waitForURL(/#\/today/)
+  await page.locator('.nav').getByRole('link', { name: '小区', exact: true }).tap()
+  await rowOf(page, voting).getByText(voting.consent.lines[0]).waitFor()
+  assert.deepEqual(await listTooWide(), [])
+  await page.getByLabel('阶段', { exact: true }).selectOption('not_eligible')
+  await rowOf(page, voting).waitFor({ state: 'detached' })
+  await page.getByRole('link', { name: /^电梯 \d/ }).tap()
+  await page.getByText('表决通过').first().waitFor()
+  assert.deepEqual(await listTooWide(), [])
+  assert.deepEqual(seen.errors, [])
+})
