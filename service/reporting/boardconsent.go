@@ -96,11 +96,11 @@ func (s *Service) newRunningConsent(m *model.Motion, turnout vote.Count) *BoardC
 		return c
 	}
 	c.AtRisk = c.lacksQuorum()
-	quorum := "已够数"
+	quorum := "已达到参与比例"
 	if c.LackingHeads > 0 {
 		quorum = fmt.Sprintf("还差 %d 户", c.LackingHeads)
 	} else if c.LackingArea > 0 {
-		quorum = "面积还不够"
+		quorum = "面积尚不足"
 	}
 	state := c.kindWords() + c.stateWords()
 	if m.HoldReason != "" {

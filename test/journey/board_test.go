@@ -120,7 +120,7 @@ func TestTheBoardShowsOneVoteAsItsTallyCountsIt(t *testing.T) {
 		s.passBoardDays(8)
 		s.wantBoardCells("小区", "近七天变化", "无")
 		s.enterChoices(motion, "", "", "", "agree")
-		s.wantConsent(boardPath, motion, nil, "参与 66.66%，面积还不够", "表决进行中，面积参与 57.77%，还差 40.00 ㎡")
+		s.wantConsent(boardPath, motion, nil, "参与 66.66%，面积尚不足", "表决进行中，面积参与 57.77%，还差 40.00 ㎡")
 		s.enterChoices(motion, "", "", "", "", "agree", "abstain")
 		s.Post(s.clerk, decisionPath+motion+"/close", fields{"reason": "全部收回"}).Want(200)
 		s.wantConsent(boardPath, motion, "passed", "表决通过：同意 66.66%", "人数参与 100%，同意 66.66%", "面积参与 100%，同意 66.66%")
@@ -132,7 +132,7 @@ func TestTheBoardShowsOneVoteAsItsTallyCountsIt(t *testing.T) {
 
 		again := s.openSchemeVote(estate)
 		s.enterChoices(again, "invalid", "oppose", "oppose", "agree", "agree", "agree")
-		s.wantConsent(boardPath, again, nil, "参与 83.33%，已够数", "表决进行中，面积参与 88.88%")
+		s.wantConsent(boardPath, again, nil, "参与 83.33%，已达到参与比例", "表决进行中，面积参与 88.88%")
 		s.passBoardDays(20)
 		s.Post(s.clerk, decisionPath+again+"/close", fields{"reason": "全部收回"}).Want(200)
 		s.wantConsent(boardPath, again, "undetermined", "表决待定：同意 60%", "人数参与 83.33%，同意 60%", "面积参与 88.88%，同意 67.50%")
