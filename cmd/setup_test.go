@@ -17,6 +17,9 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store/dbtest"
 	"gongdi/internal/wechat/standin"
+	"gongdi/model"
+	"gongdi/model/rule/assess"
+	"gongdi/service/assessment"
 	"gongdi/service/backup"
 )
 
@@ -140,6 +143,42 @@ func TestTheFirstStartIsCompletedOnceAndOnlyWithItsLink(t *testing.T) {
 		t.Setenv("GONGDI_WECHAT_APPID", "wx-environment")
 		if w := openTestApp(t, time.Now).effective.Wechat; w.AppID != "wx-environment" || w.Secret != "" {
 			t.Errorf("the environment does not prevail: %+v", w)
+		}
+	})
+}
+
+func TestASetupStartsWithRanksHiddenAndTurnoutUnscored(t *testing.T) {
+	dbtest.SkipUnlessLong(t)
+	guessQuickly(t)
+	dbtest.EachAddress(t, func(t *testing.T, address string) {
+		data, _ := install(t, "development")
+		t.Setenv("GONGDI_DATABASE", address)
+		h, code := startEmpty(t)
+		h.Post("", "/api/v1/public/setup", newSetup(code, data)).Want(204)
+		admin := logInFrom(h, insideAddress, "boss", apitest.Password, "").Text("token")
+		h.Post(admin, "/api/v1/staff/areas", map[string]any{"code": "520524003", "name": "金凤街道"}).Want(201)
+		if got := h.Get(admin, "/api/v1/staff/county"); got.At("hide_ranks") != true ||
+			got.Text("policy_number") != model.NationalPolicy.Number {
+			t.Errorf("%s", got.Raw)
+		}
+		assessments := assessment.Service{DB: openTestApp(t, time.Now).db}
+		for _, street := range []string{"520524002", "520524003"} {
+			rows, err := assessments.Weights(t.Context(), model.Caller{AreaCode: street})
+			apitest.Check(t, err)
+			weights := map[string]int64{}
+			for _, row := range rows {
+				if row.UnitKind == assess.Community {
+					weights[row.Indicator] = row.Weight
+				}
+			}
+			if assess.Sound(assess.Community, weights) != nil || weights[assess.Participation] != 0 {
+				t.Errorf("the weights of %s: %v", street, weights)
+			}
+		}
+		h.Put(admin, "/api/v1/staff/county", map[string]any{"policy_title": "细则", "policy_number": "",
+			"built_until": 2000, "hide_ranks": false}).Want(200)
+		if h.Get(admin, "/api/v1/staff/assessment-notice").At("ranks_shown") != false {
+			t.Error("a county that chose to show ranks is told of the default")
 		}
 	})
 }

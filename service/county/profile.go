@@ -35,6 +35,16 @@ func ReadProfile(db *gorm.DB) (Profile, error) {
 	return Profile{Policy: model.DefaultPolicy}, err
 }
 
+// HideRanks hides the assessment's ranks and points, and leaves the rest of the profile as it is.
+func HideRanks(tx *gorm.DB) error {
+	p, err := ReadProfile(tx)
+	if err != nil {
+		return err
+	}
+	p.HideRanks = true
+	return profiles.Save(tx, "", "county", p)
+}
+
 // Service changes the profile, and compares what is stored with the server's settings.
 type Service struct {
 	DB    *store.DB

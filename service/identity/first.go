@@ -50,8 +50,9 @@ func CheckFirstAccounts(accounts []NewStaff) error {
 
 // CreateFirstAccounts gives a database without accounts its county, street and accounts, in one
 // transaction with what first writes. All but administrators must change their passwords.
+// The transaction ends with last, which may change the county's starting settings.
 func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedArea, accounts []NewStaff,
-	first func(tx *gorm.DB) error) error {
+	first, last func(tx *gorm.DB) error) error {
 	if err := CheckFirstAccounts(accounts); err != nil {
 		return err
 	}
@@ -84,7 +85,7 @@ func (s *Service) CreateFirstAccounts(ctx context.Context, county, street NamedA
 				return err
 			}
 		}
-		return nil
+		return last(tx)
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/service/assessment"
 	"gongdi/service/audit"
 	"gongdi/service/backup"
 	"gongdi/service/identity"
@@ -186,7 +187,7 @@ func (s *Service) CompleteSetup(ctx context.Context, in Setup) error {
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
 			Verb: "initialize", AreaCode: street.Code})
-	})
+	}, assessment.InstallDefaults)
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return identity.ErrHasAccounts
 	}

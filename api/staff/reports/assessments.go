@@ -51,6 +51,24 @@ func (h *handlers) registerAssessments(a *api.API) {
 		model.ConductAssessments)
 	weigh.Status = http.StatusNoContent
 	api.Handle(a, weigh, h.setWeights)
+	api.Handle(a, staff.GetRoute("/assessment-notice", tag,
+		"whether the caller has yet to be told that ranks are shown or turnout is scored", model.ReadOwnAccount),
+		h.showAssessmentNotice)
+	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/assessment-notice/dismiss", tag,
+		"dismiss the notice for the caller's role in their street or county", model.ReadOwnAccount)),
+		h.dismissAssessmentNotice)
+}
+
+func (h *handlers) showAssessmentNotice(ctx context.Context, _ *struct{}) (*api.Body[assessment.Notice], error) {
+	notice, err := h.Assessment.ReadNotice(ctx, api.Caller(ctx))
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(notice), nil
+}
+
+func (h *handlers) dismissAssessmentNotice(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
+	return nil, h.Assessment.DismissNotice(ctx, api.Caller(ctx))
 }
 
 func (h *handlers) onPeriod(r api.Route) api.RouteOn[assess.Period] {

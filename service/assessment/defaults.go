@@ -1,0 +1,87 @@
+package assessment
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/assess"
+	"gongdi/service/county"
+)
+
+// startingWeights replace some of a community's seeded weights: turnout's 15 points go to three other indicators.
+var startingWeights = map[string]int64{
+	assess.Participation: 0,
+	assess.CasesInTime:   20,
+	assess.DecisionsDone: 10,
+	assess.FaultsMended:  10,
+}
+
+// dismissals records, by role, who has dismissed the Notice in a street or in the county.
+const dismissals county.Setting[bool] = "assessment_notice"
+
+// everybody is the county's dismissal for all roles and streets.
+const everybody = "everybody"
+
+// InstallDefaults hides the ranks and leaves turnout unscored in a database that is being set up. Both are the
+// county's settings, so streets that are added later inherit them.
+//
+// Choice: docs/adr/0017.
+func InstallDefaults(tx *gorm.DB) error {
+	if err := county.HideRanks(tx); err != nil {
+		return err
+	}
+	for indicator, weight := range startingWeights {
+		err := tx.Exec("UPDATE assessment_weights SET weight = ? WHERE unit_kind = ? AND indicator = ?",
+			weight, assess.Community, indicator).Error
+		if err != nil {
+			return fmt.Errorf("set the starting weight of %s: %w", indicator, err)
+		}
+	}
+	return dismissals.Save(tx, "", everybody, true)
+}
+
+// Notice names the settings that differ from InstallDefaults and that its reader can change.
+type Notice struct {
+	RanksShown    bool `json:"ranks_shown" doc:"ranks and points are shown, and the caller can hide them"`
+	TurnoutScored bool `json:"turnout_scored" doc:"turnout earns points, and the caller can change the weights"`
+}
+
+// ReadNotice returns what a caller has yet to be told. While ranks are hidden, nothing earns points.
+func (s *Service) ReadNotice(ctx context.Context, caller model.Caller) (Notice, error) {
+	db := s.DB.Read(ctx)
+	if profile, err := county.ReadProfile(db); err != nil || profile.HideRanks {
+		return Notice{}, err
+	}
+	if shared, err := dismissals.Read(db, ""); err != nil || shared[everybody] {
+		return Notice{}, err
+	}
+	if own, err := dismissals.Read(db, caller.AreaCode); err != nil || own[string(caller.Role)] {
+		return Notice{}, err
+	}
+	weights, err := readWeights(db, caller.AreaCode)
+	if err != nil {
+		return Notice{}, err
+	}
+	staysScored := slices.ContainsFunc(weights, func(w model.AssessmentWeight) bool {
+		return w.Indicator == assess.Participation && w.ValidUntil == "" && w.Weight > 0
+	})
+	return Notice{
+		RanksShown:    caller.May(model.ManageCounty),
+		TurnoutScored: staysScored && caller.May(model.ConductAssessments),
+	}, nil
+}
+
+// DismissNotice ends the Notice for the caller's role in their street or county. It changes no setting.
+func (s *Service) DismissNotice(ctx context.Context, caller model.Caller) error {
+	if notice, err := s.ReadNotice(ctx, caller); err != nil || notice == (Notice{}) {
+		return err
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return dismissals.Save(tx, model.StreetOf(caller.AreaCode), string(caller.Role), true)
+	})
+}
