@@ -6,6 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/votebody"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/reporting"
 	"gongdi/service/voting"
 )
@@ -45,4 +46,41 @@ func NewMotionBodies(ctx context.Context, s *voting.Service, reports *reporting.
 		bodies[i].Tally = t
 	}
 	return bodies, nil
+}
+
+type motionTurnoutBody struct {
+	Quorum    votebody.Count        `json:"quorum" doc:"the least that must take part; the area is 0 where only heads count"`
+	Buildings []buildingTurnoutBody `json:"buildings" doc:"a voter with homes in several counts in the first"`
+	Days      []dayTurnoutBody      `json:"days" doc:"from the opening; the last equals the tally"`
+}
+
+type buildingTurnoutBody struct {
+	Building      string          `json:"building"`
+	Roll          votebody.Count  `json:"roll"`
+	Participating *votebody.Count `json:"participating,omitempty" doc:"of a small group, withheld from the county"`
+}
+
+type dayTurnoutBody struct {
+	Day           quantity.Date  `json:"day" format:"date"`
+	Participating votebody.Count `json:"participating" doc:"cumulative, by each voter's first ballot"`
+}
+
+func (h *handlers) showTurnout(ctx context.Context, m *model.Motion,
+	_ *MotionPath) (*api.Body[motionTurnoutBody], error) {
+	turnout, err := h.Voting.ReadTurnout(ctx, api.Caller(ctx), m)
+	if err != nil {
+		return nil, err
+	}
+	body := motionTurnoutBody{Quorum: votebody.CountOf(turnout.Quorum)}
+	for _, b := range turnout.Buildings {
+		building := buildingTurnoutBody{Building: b.Building, Roll: votebody.CountOf(b.Roll)}
+		if b.Participating != nil {
+			building.Participating = new(votebody.CountOf(*b.Participating))
+		}
+		body.Buildings = append(body.Buildings, building)
+	}
+	for _, d := range turnout.Days {
+		body.Days = append(body.Days, dayTurnoutBody{Day: d.Date, Participating: votebody.CountOf(d.Participating)})
+	}
+	return api.Answer(body), nil
 }
