@@ -195,7 +195,7 @@ func (s *Service) FiguresSheet(ctx context.Context, caller model.Caller, f Filte
 			Label: r.Label, Received: r.Received, InTime: r.InTime, Late: r.Late, Open: r.Open, Unanswered: r.Unanswered,
 			Returned: r.Returned, Reopened: r.Reopened,
 			CalledBack: r.CalledBack, Settled: r.Settled, Satisfied: r.Satisfied, Rated: r.Rated, Median: r.MedianDays,
-			Ninetieth: r.NinetiethDays,
+			Ninetieth: r.NinetiethDays, Answered: r.Answered,
 		})
 	}
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())

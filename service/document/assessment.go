@@ -35,6 +35,10 @@ type AssessedUnit struct {
 	Items     []AssessedItem
 }
 
+func (u AssessedUnit) hasData() bool {
+	return slices.ContainsFunc(u.Marks, func(m AssessedMark) bool { return m.Den > 0 })
+}
+
 // AssessedMark is what one indicator gives, and what it was counted from.
 type AssessedMark struct {
 	Label, NumLabel, DenLabel                  string
@@ -118,6 +122,9 @@ func placesTable(units []AssessedUnit) table {
 		place, kind, reached, score := fmt.Sprint(u.Place), "部门", pointsText(u.Reached)+"%", pointsText(u.Score)
 		if u.Place == 0 {
 			place, reached, score = "不排名", "", "无数据"
+			if u.hasData() {
+				score = "不计分"
+			}
 		}
 		if u.Community {
 			kind = "社区"
@@ -131,8 +138,7 @@ func placesTable(units []AssessedUnit) table {
 // say what each number stands for. A unit without data is left out.
 func marksTable(a Assessment, community bool) (t table, labels []string) {
 	for _, u := range a.Units {
-		hasData := slices.ContainsFunc(u.Marks, func(m AssessedMark) bool { return m.Den > 0 })
-		if u.Community != community || u.Place == 0 && (!a.Hidden || !hasData) {
+		if u.Community != community || !u.hasData() {
 			continue
 		}
 		if t.columns == nil {
@@ -140,7 +146,7 @@ func marksTable(a Assessment, community bool) (t table, labels []string) {
 			for i, m := range u.Marks {
 				head := fmt.Sprintf("指标%d", i+1)
 				if !a.Hidden {
-					head += fmt.Sprintf("\n%d分", m.Weight)
+					head += "\n" + m.weightText()
 				}
 				t.columns = append(t.columns, column{head, 3, centred})
 				labels = append(labels, fmt.Sprintf("指标%d：%s＝%s ÷ %s", i+1, m.Label, m.NumLabel, m.DenLabel))
@@ -155,11 +161,18 @@ func marksTable(a Assessment, community bool) (t table, labels []string) {
 	return t, labels
 }
 
+func (m AssessedMark) weightText() string {
+	if m.Weight == 0 {
+		return "不计分"
+	}
+	return fmt.Sprintf("%d分", m.Weight)
+}
+
 func (m AssessedMark) cellText(hidePoints bool) string {
 	switch {
 	case m.Den == 0:
 		return "无数据"
-	case hidePoints:
+	case hidePoints || m.Weight == 0:
 		return fmt.Sprintf("%s%% %d/%d", pointsText(m.Percent), m.Num, m.Den)
 	}
 	return fmt.Sprintf("%s分 %d/%d", pointsText(m.Score), m.Num, m.Den)

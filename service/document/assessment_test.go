@@ -20,7 +20,7 @@ func TestACircularPrintsEveryPlaceAndWhyItIs(t *testing.T) {
 			{Place: 1, Name: "县水务局", Reached: 64_40, Score: 21_08, Measured: 35,
 				Marks: []AssessedMark{mark, {Label: "一次办结率", Weight: 15}}, Items: []AssessedItem{{-2_25, "迟报材料"}}},
 			{Place: 2, Name: "河滨社区", Community: true, Score: 5, Measured: 35, Marks: []AssessedMark{mark}},
-			{Name: "县财政局", Marks: []AssessedMark{mark}},
+			{Name: "县财政局", Marks: []AssessedMark{{Weight: 35}, {Weight: 15}}},
 		},
 	}
 	var out bytes.Buffer
@@ -37,6 +37,20 @@ func TestACircularPrintsEveryPlaceAndWhyItIs(t *testing.T) {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is not in it", want)
 		}
+	}
+}
+
+func TestACircularGivesNoPointsWithoutDataOrWeight(t *testing.T) {
+	a := Assessment{Period: "2026年11月", Issuer: "鼓场街道办事处", Day: "2026-12-01", Version: 1,
+		Units: []AssessedUnit{{Name: "河滨社区", Community: true, Marks: []AssessedMark{
+			{Label: "诉求按期办结率", Weight: 30}, {Label: "表决参与率", Num: 2, Den: 3, Percent: 66_66}}}}}
+	var out bytes.Buffer
+	if err := AssessmentBulletin(&out, a); err != nil {
+		t.Fatal(err)
+	}
+	text := body(read(t, out.Bytes()))
+	if !strings.Contains(text, "无数据66.66%2/3") || !strings.Contains(text, "不计分") || strings.Contains(text, "0.00") {
+		t.Error(text)
 	}
 }
 

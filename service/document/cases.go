@@ -14,6 +14,15 @@ type CaseFigures struct {
 	Returned, Reopened                                 int64
 	CalledBack, Settled                                int64
 	Satisfied, Rated /* the base */, Median, Ninetieth int64
+	Answered                                           int64 // the base of Median and Ninetieth
+}
+
+// daysCell returns a number of days until the answer, or a dash where no case was answered.
+func (f CaseFigures) daysCell(days int64) any {
+	if f.Answered == 0 {
+		return "—"
+	}
+	return days
 }
 
 // CaseProposals say how often clerks changed a proposed category.
@@ -49,7 +58,7 @@ func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals Case
 		field{"应回访", 10})
 	for _, r := range rows {
 		t.addRow(r.Label, r.Received, r.InTime, r.Late, r.Open, r.Unanswered, r.Returned, r.Reopened, r.Satisfied, r.Rated,
-			proportion{r.Satisfied, r.Rated}, r.Median, r.Ninetieth, r.CalledBack, r.Settled)
+			proportion{r.Satisfied, r.Rated}, r.daysCell(r.Median), r.daysCell(r.Ninetieth), r.CalledBack, r.Settled)
 	}
 	t.finishSheet()
 	writeProposals(b, proposals)

@@ -86,7 +86,10 @@ func (r Report) filled() []ReportPart {
 func (p ReportPart) chart() []SurveyOption {
 	chart := make([]SurveyOption, 0, len(p.Bars))
 	for _, b := range p.Bars {
-		n, _ := basisPoints(b.Part, b.Base)
+		n, hasData := basisPoints(b.Part, b.Base)
+		if !hasData {
+			continue
+		}
 		chart = append(chart, SurveyOption{Label: b.Label, N: b.Part, Share: n, shareOnly: b.Money})
 	}
 	return chart

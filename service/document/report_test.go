@@ -1,10 +1,13 @@
 package document
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"strings"
 	"testing"
+
+	"github.com/xuri/excelize/v2"
 )
 
 // TestAChartIsNotParted puts a chart under tables of every length.
@@ -65,6 +68,30 @@ func TestAWorkListSaysAtItsHeadHowItIsKept(t *testing.T) {
 		}
 		if said != 2 {
 			t.Errorf("of %d rows it is said %d times", rows, said)
+		}
+	}
+}
+
+func TestAShareWithoutDataHasNoBar(t *testing.T) {
+	p := ReportPart{Bars: []ReportBar{{Label: "没有诉求"}, {Label: "全部逾期", Share: Share{0, 3}}}}
+	if chart := p.chart(); len(chart) != 1 || chart[0].Label != "全部逾期" {
+		t.Errorf("%+v", chart)
+	}
+}
+
+func TestUnansweredCasesHaveNoMedian(t *testing.T) {
+	var out bytes.Buffer
+	rows := []CaseFigures{{Label: "供水", Received: 1}, {Label: "供电", Received: 1, Answered: 1}}
+	if err := CaseStatistics(&out, "分类", rows, CaseProposals{}, Provenance{At: at(3, 9)}); err != nil {
+		t.Fatal(err)
+	}
+	book, err := excelize.OpenReader(&out)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for cell, want := range map[string]string{"L2": "—", "M2": "—", "L3": "0"} {
+		if got, err := book.GetCellValue("诉求件统计", cell); err != nil || got != want {
+			t.Errorf("%s is %q, want %q: %v", cell, got, want, err)
 		}
 	}
 }

@@ -36,7 +36,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/complaint-statisti
         <tbody>
           <tr v-for="r in rows" :key="r.code" :class="{ sum: r.code === 'whole' }">
             <td>{{ r.label || r.code }}</td><td class="n">{{ count(r.received) }}</td><td class="n">{{ count(r.in_time) }}</td><td class="n" :class="{ late: r.late }">{{ count(r.late) }}</td><td class="n">{{ count(r.open) }}</td><td class="n">{{ count(r.reopened) }}</td>
-            <td class="n">{{ r.satisfaction_base ? `${count(r.satisfied)} / ${count(r.satisfaction_base)}` : '' }}</td><td class="n">{{ r.median_days ?? '' }}</td>
+            <td class="n">{{ r.satisfaction_base ? `${count(r.satisfied)} / ${count(r.satisfaction_base)}` : '' }}</td><td class="n">{{ r.answered ? r.median_days : '' }}</td>
           </tr>
         </tbody>
       </table>
