@@ -13,6 +13,8 @@ import PageHead from '../parts/PageHead.vue'
 import { dayAndTime } from '../words'
 import AssessmentTabs from './AssessmentTabs.vue'
 import { periods } from './periods'
+import RankingNotice from './RankingNotice.vue'
+import { explainNoScore, listMeasured } from './scores'
 import UnitScore from './UnitScore.vue'
 
 const choices = periods()
@@ -22,7 +24,6 @@ const params = computed(() => ({ path: { period: period.value } }))
 const table = useQuery(() => want(api.GET('/api/v1/staff/assessments/{period}', { params: params.value })))
 const units = computed(() => [...(table.data.value?.units ?? [])].sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)))
 const hidden = computed(() => !!table.data.value?.ranks_hidden)
-const hasData = (u: Schema['StaffAssessedBody']) => u.indicators?.some((i) => !i.evidence.no_data)
 const ranked = computed(() => units.value.filter((u) => u.rank))
 const unranked = computed(() => units.value.filter((u) => !u.rank))
 const chosen = ref('')
@@ -44,6 +45,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
     <button v-if="table.data.value?.frozen" :disabled="bulletin.busy.value" @click="bulletin.run">打印通报</button>
     <button v-if="conducts && isOver" class="go" @click="freezing = true">{{ table.data.value?.frozen ? '重新确定' : '确定这一期' }}</button>
   </PageHead>
+  <RankingNotice v-if="conducts" />
   <AssessmentTabs />
   <ActionNote :refused="bulletin.refused.value" />
   <LoadState :data="table.data.value" :failed="table.failed.value" thing="这一期的考核" @again="table.refresh">
@@ -66,7 +68,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
             <tbody>
               <tr v-for="u in unranked" :key="u.unit.code">
                 <td><button class="link" :aria-pressed="u === open" @click="chosen = u.unit.code">{{ u.unit.name }}</button> <span v-if="u.objection && !u.objection.answered_at" class="tag wait">有异议</span></td>
-                <td class="n soft">{{ !hasData(u) ? '这一期没有数据' : hidden ? '' : '部门不在街道排名' }}</td>
+                <td class="n soft">{{ u.measured_weight ? '部门不在街道排名' : hidden && listMeasured(u).length ? '' : explainNoScore(u) }}</td>
               </tr>
             </tbody>
           </table>

@@ -6,6 +6,7 @@ import CorrectButton from '../corrections/CorrectButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { day } from '../words'
 import HandItems from './HandItems.vue'
+import { describeIndicator, explainNoScore } from './scores'
 
 // How the points of one unit come about, and what was said against them.
 const props = defineProps<{ period: string; line: Schema['StaffAssessedBody']; conducts: boolean; hidePoints: boolean; isOver: boolean; frozen: boolean }>()
@@ -43,12 +44,12 @@ const typed = { words, upheld }
 
 <template>
   <section class="card">
-    <h2>{{ line.unit.name }} <small>{{ hidePoints ? '各项指标' : line.measured_weight || line.items?.length ? line.score.toFixed(2) + ' 分的计分明细' : '这一期没有数据' }}</small></h2>
+    <h2>{{ line.unit.name }} <small>{{ hidePoints ? '各项指标' : line.measured_weight ? `${line.score.toFixed(2)} 分的计分明细，有数据的指标满分 ${line.measured_weight} 分` : explainNoScore(line) }}</small></h2>
     <table class="t tight">
       <tbody>
         <tr v-for="i in line.indicators" :key="i.code">
           <td>{{ i.label }}<br /><small class="soft">{{ i.evidence.no_data ? (hidePoints ? '这一期没有' : '这一期没有，不算分') : `${i.evidence.numerator_is} ${i.evidence.numerator} / ${i.evidence.denominator_is} ${i.evidence.denominator}` }}</small></td>
-          <td class="n">{{ i.evidence.no_data ? '' : hidePoints ? `${i.value?.toFixed(2)}%` : `${i.score} / ${i.weight} 分` }}</td>
+          <td class="n">{{ describeIndicator(i, hidePoints) }}</td>
         </tr>
         <tr v-for="item in conducts && !frozen ? [] : line.items" :key="item.reason + item.points"><td>{{ item.reason }}</td><td class="n">{{ item.points > 0 ? '加' : '减' }} {{ Math.abs(item.points) }} 分</td></tr>
       </tbody>

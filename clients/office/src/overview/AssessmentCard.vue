@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { periods } from '../assessments/periods'
+import { explainNoScore, findWeakest, listMeasured } from '../assessments/scores'
 import LoadState from '../parts/LoadState.vue'
 
 // The present quarter's assessment: who stands where, and what costs one's own
@@ -13,10 +14,8 @@ const period = periods()[0]!.code
 const table = useQuery(() => want(api.GET('/api/v1/staff/assessments/{period}', { params: { path: { period } } })))
 const units = computed(() => [...(table.data.value?.units ?? [])].sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)).slice(0, 4))
 const own = computed(() => table.data.value?.units?.find((u) => u.unit.name?.startsWith(props.unit)))
-const measured = computed(() => (own.value?.indicators ?? []).filter((i) => !i.evidence.no_data))
-const weakest = computed(() => {
-  return [...(own.value?.indicators ?? [])].sort((a, b) => b.weight - (b.score ?? b.weight) - (a.weight - (a.score ?? a.weight)))[0]
-})
+const measured = computed(() => listMeasured(own.value))
+const weakest = computed(() => findWeakest(own.value))
 </script>
 
 <template>
@@ -30,7 +29,7 @@ const weakest = computed(() => {
         </tbody>
       </table>
       <table v-else class="t tight">
-        <tbody><tr v-for="u in units" :key="u.unit.code"><td>{{ u.unit.name }}</td><td class="n">{{ u.reached_percent == null ? '无数据' : `得分率 ${u.reached_percent.toFixed(2)}%` }}</td><td class="n">{{ u.rank ? `第 ${u.rank} 名` : '不排名' }}</td></tr></tbody>
+        <tbody><tr v-for="u in units" :key="u.unit.code"><td>{{ u.unit.name }}</td><td class="n">{{ u.reached_percent == null ? explainNoScore(u) : `得分率 ${u.reached_percent.toFixed(2)}%` }}</td><td class="n">{{ u.rank ? `第 ${u.rank} 名` : '不排名' }}</td></tr></tbody>
       </table>
       <p v-if="weakest && !table.data.value!.ranks_hidden" class="hint">{{ unit }}失分最多：{{ weakest.label }}，得 {{ weakest.score }} / {{ weakest.weight }} 分</p>
     </LoadState>

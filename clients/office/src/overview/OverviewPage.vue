@@ -4,6 +4,7 @@ import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
+import RankingNotice from '../assessments/RankingNotice.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import AreaCollections from '../collections/AreaCollections.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -11,11 +12,9 @@ import PageHead from '../parts/PageHead.vue'
 import { dayAndTime } from '../words'
 import AssessmentCard from './AssessmentCard.vue'
 import CasesCard from './CasesCard.vue'
-import FunnelCard from './FunnelCard.vue'
 import MoneyCard from './MoneyCard.vue'
 import ShortfallCard from './ShortfallCard.vue'
 import StreetsCard from './StreetsCard.vue'
-import TurnoutCard from './TurnoutCard.vue'
 
 const overview = useQuery(() => want(api.GET('/api/v1/staff/overview')))
 const o = computed(() => overview.data.value)
@@ -31,15 +30,14 @@ const print = () => window.print()
         <button :disabled="report.busy.value" @click="report.run">下载本月报表</button>
         <button @click="print">打印</button>
       </PageHead>
+      <RankingNotice />
       <div class="cols">
-        <FunnelCard :open="o.open" :sealed="o.sealed" />
         <ShortfallCard :motions="o.motions ?? []" />
         <CasesCard :cases="o.cases ?? []" />
         <MoneyCard :overview="o" />
-        <AreaCollections class="wide" />
-        <TurnoutCard :turnout="o.turnout ?? []" :as-of="o.as_of" />
         <StreetsCard v-if="o.area.type === 'county'" :streets="o.streets" />
         <AssessmentCard v-else :unit="o.area.name" />
+        <AreaCollections class="wide" />
       </div>
     </template>
   </LoadState>

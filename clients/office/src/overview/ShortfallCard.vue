@@ -37,6 +37,7 @@ function missingWords(m: Schema['StaffFunnelBody']): string {
       </tbody>
     </table>
     <p v-if="running.length > MOST" class="hint"><RouterLink to="/motions?status=open">全部 {{ running.length }} 项</RouterLink></p>
+    <p class="hint"><RouterLink to="/estates">查看各小区的同意情况和进度</RouterLink></p>
   </section>
 </template>
 

@@ -14,7 +14,7 @@ const sorted = computed(() => [...props.streets].sort((a, b) => b.renovation.don
     <table class="t tight">
       <tbody>
         <tr v-for="s in sorted" :key="s.area.code">
-          <td>{{ s.area.name }}</td><td class="gb"><BarLine :whole="s.renovation.households" :parts="[{ value: s.renovation.done_households }]" /></td><td class="n">{{ s.renovation.done_percent.toFixed(2) }}%</td>
+          <td>{{ s.area.name }}</td><td class="gb"><BarLine :whole="s.renovation.households" :parts="[{ value: s.renovation.done_households }]" /></td><td class="n">{{ s.renovation.households ? s.renovation.done_percent.toFixed(2) + '%' : '无数据' }}</td>
         </tr>
       </tbody>
     </table>

@@ -3,6 +3,7 @@ import { computed, onScopeDispose, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { session } from '../api/session'
+import RankingNotice from '../assessments/RankingNotice.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
@@ -69,6 +70,7 @@ function closeAndRefresh() {
       {{ underWay ? '正在备份' : '立即备份' }}
     </button>
   </PageHead>
+  <RankingNotice v-if="may('county.manage')" />
   <ActionNote :refused="requesting.refused.value" />
   <section class="card">
     <h2>
