@@ -13,6 +13,10 @@ const building = ref((useRoute().query.building as string) ?? '')
 const picked = ref<Schema['DoorsHome']>()
 watch(building, () => (picked.value = undefined))
 
+// In a narrow window the panel stands below the doors, out of sight.
+const panel = ref<InstanceType<typeof DoorPanel>>()
+watch(panel, (shown) => matchMedia('(max-width: 960px)').matches && shown?.$el.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+
 const plan = useQuery(() => {
   const query = building.value ? { building: building.value } : {}
   return want(api.GET('/api/v1/staff/motions/{id}/doors', { params: { path: { id: props.motion.id }, query } }))
@@ -35,8 +39,8 @@ const plan = useQuery(() => {
     <LoadState :data="plan.data.value" :failed="plan.failed.value" @again="plan.refresh">
       <div class="side">
         <div class="plan"><DoorPlan v-model="picked" :building="plan.data.value!.building" :units="plan.data.value?.units ?? []" /></div>
-        <DoorPanel v-if="picked" :key="picked.property_id" :motion="motion" :home="picked" @noted="plan.refresh(), $emit('changed')" />
-        <p v-else class="who soft">选择左侧门牌查看详情。</p>
+        <DoorPanel v-if="picked" ref="panel" class="panel" :key="picked.property_id" :motion="motion" :home="picked" @noted="plan.refresh(), $emit('changed')" />
+        <p v-else class="who soft">选择门牌查看详情。</p>
       </div>
     </LoadState>
   </section>
@@ -46,4 +50,7 @@ const plan = useQuery(() => {
 .plan { min-width: 0; }
 h2 { flex-wrap: wrap; }
 .pills { flex-wrap: wrap; }
+@media screen and (max-width: 960px) {
+  .panel { min-height: 50vh; } /* room for what is still loading */
+}
 </style>

@@ -62,4 +62,7 @@ function choose(value: string) {
 
 <style scoped>
 .inside { padding: 12px 20px 16px; }
+@media screen and (max-width: 600px) {
+  .inside { padding: 0 10px 12px; }
+}
 </style>

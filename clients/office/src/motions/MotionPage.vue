@@ -19,6 +19,7 @@ import MotionActions from './MotionActions.vue'
 import MotionHold from './MotionHold.vue'
 import MotionProgress from './MotionProgress.vue'
 import MotionResult from './MotionResult.vue'
+import MotionTurnout from './MotionTurnout.vue'
 import RollCorrections from './RollCorrections.vue'
 import { loadCounted } from './tally'
 
@@ -76,6 +77,7 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
         <AssemblyAgenda v-if="hasQuestions(motion)" :motion="motion" :tally="page.data.value.tally" @changed="page.refresh" />
       </MotionProgress>
       <template v-if="!onReach">
+        <MotionTurnout v-if="motion.status === 'closed'" :tally="page.data.value.tally" :closes-at="motion.closes_at" />
         <EndingList v-if="motion.status === 'closed'" class="endings" :of="motion.id" @changed="page.refresh" />
         <RollCorrections v-if="readsRoll" :id="motion.id" :estate-id="motion.estate_id" :changes="motion.registry_changes" :there="motion.waiting?.roll_corrections ?? 0" :open="STEPS.slice(0, 3).includes(motion.status)" @applied="page.refresh" />
         <p v-if="motion.file_ids?.length" class="hint"><FileLinks :paths="motion.file_ids.map((file) => `/api/v1/staff/motions/${id}/files/${file}`)" words="附件" /></p>

@@ -1,16 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import { session } from '../api/session'
 import UncountedNote from '../papers/UncountedNote.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import { linkToUnserved } from '../service/service'
 import MotionDoors from './MotionDoors.vue'
+import MotionTurnout from './MotionTurnout.vue'
 import type { Tally } from './tally'
 import { ratioWords } from './ratios'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody']; tally: Tally }>()
 defineEmits<{ changed: [] }>()
 const headsOnly = props.motion.kind === 'willingness'
+const readsVoters = session.member!.rights.includes('voters.read')
 
 const missing = computed(() => {
   const short = props.tally.shortfall
@@ -34,13 +37,13 @@ const waiting = computed(() => {
 
 <template>
   <UncountedNote :motion="motion" />
-  <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold }">
+  <section v-if="!motion.hold || waiting.length" class="two" :class="{ held: motion.hold, single: !readsVoters }">
     <div v-if="!motion.hold" class="card">
       <h2>参与情况 <small>{{ headsOnly ? '须达到' + ratioWords(tally.rule.quorum) : '人数和面积均须达到三分之二' }}</small></h2>
       <ConsentMeter :part="tally.participating" :whole="tally.roll" :ratio="tally.rule.quorum" :missing="missing" :heads-only="headsOnly" />
       <p class="hint">{{ motion.live_tally === 'full' ? '投票期间公布全部票数。' : '封存前仅显示参与情况，不显示各项票数。' }}</p>
     </div>
-    <div class="card">
+    <div v-if="readsVoters" class="card">
       <h2>待处理</h2>
       <ul v-if="waiting.length" class="queue">
         <li v-for="row in waiting" :key="row.words">
@@ -50,10 +53,12 @@ const waiting = computed(() => {
       <p v-else class="hint">本次表决没有待处理事项。</p>
     </div>
   </section>
+  <MotionTurnout :tally="tally" :closes-at="motion.closes_at" />
   <slot />
-  <MotionDoors :motion="motion" @changed="$emit('changed')" />
+  <MotionDoors v-if="readsVoters" :motion="motion" @changed="$emit('changed')" />
 </template>
 
 <style scoped>
 .held { grid-template-columns: 1fr; margin-top: 16px; }
+.single { grid-template-columns: 1fr; }
 </style>

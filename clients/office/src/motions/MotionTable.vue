@@ -1,16 +1,11 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import { area, CODES, count, daysLeft, fullDay } from '../words'
+import { share } from './ratios'
 
 // Votes with their turnout and outcome.
 type Motion = Schema['StaffMotionBody']
 defineProps<{ motions: Motion[] }>()
-
-/** Rounded down, so that what falls short of a ratio never looks as if it reached it. */
-function share(part: number, whole: number): string {
-  if (!whole) return '—'
-  return (Math.floor((Math.round(part * 100) * 10_000) / Math.round(whole * 100)) / 100).toFixed(2) + '%'
-}
 
 function whenWords(m: Motion): string {
   if (m.hold) return '暂缓封存，待街道处理'
@@ -40,7 +35,7 @@ const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.s
 </script>
 
 <template>
-  <table class="t tight">
+  <table class="t tight cards">
     <thead>
       <tr>
         <th>标题和范围</th>
@@ -52,7 +47,7 @@ const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.s
     <tbody>
       <tr v-for="m in motions" :key="m.id">
         <td>
-          <RouterLink :to="linkOf(m)">{{ m.title }}</RouterLink>
+          <RouterLink class="card-link" :to="linkOf(m)">{{ m.title }}</RouterLink>
           <small>{{ m.scope.label + (m.motions?.length ? ` · ${m.motions.length} 项议题` : '') }}</small>
         </td>
         <td class="when">
@@ -62,6 +57,7 @@ const lookOf = (m: Motion) => (m.ended || m.status === 'counting' ? 'wait' : m.s
           <small>{{ whenWords(m) }}</small>
         </td>
         <td v-if="m.roll && m.tally && m.status !== 'scheduled'" class="n">
+          <span class="phone-only">参与</span>
           {{ count(m.tally.participating.heads) }} / {{ count(m.roll.heads) }} 户 ·
           <b>{{ share(m.tally.participating.heads, m.roll.heads) }}</b>
           <small v-if="m.kind !== 'willingness'">
@@ -94,5 +90,18 @@ small {
 }
 .decided {
   font-weight: 700;
+}
+@media screen and (max-width: 600px) {
+  a {
+    color: var(--ink);
+    font-size: 16px;
+    font-weight: 600;
+    text-decoration: none;
+  }
+  .when small:not(:empty),
+  .outcome small:not(:empty) {
+    display: inline;
+    margin-left: 8px;
+  }
 }
 </style>

@@ -42,7 +42,7 @@ const FILES = [
 </script>
 
 <template>
-  <section class="card">
+  <section v-if="session.member!.rights.includes('result.export')" class="card">
     <h2>文件</h2>
     <ul class="queue">
       <li v-for="[name, words, use] in FILES" :key="name">

@@ -76,8 +76,9 @@ const why = computed(() => {
 <style scoped>
 .verdict {
   display: flex;
+  flex-wrap: wrap;
   align-items: baseline;
-  gap: 14px;
+  gap: 0 14px;
   font-size: 16px;
 }
 .verdict h2 {

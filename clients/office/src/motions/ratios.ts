@@ -13,3 +13,9 @@ export const RATIOS: Record<string, string> = {
 }
 
 export const ratioWords = (ratio: readonly number[]): string => RATIOS[ratio.join('/')] ?? ratio.join('/')
+
+/** Rounded down, so that what falls short of a ratio never looks as if it reached it. */
+export function share(part: number, whole: number): string {
+  if (!whole) return '—'
+  return (Math.floor((Math.round(part * 100) * 10_000) / Math.round(whole * 100)) / 100).toFixed(2) + '%'
+}
