@@ -45,7 +45,7 @@ const detailed = ref<(typeof rows.value)[number]>()
         <p v-if="tally.records_altered" class="told late">
           数据库中的名册或表决票在封存后被改动过。所列数字取自签署的结果。
         </p>
-        <table class="t tight">
+        <table class="t tight cards">
           <thead>
             <tr>
               <th>议题</th>
@@ -60,10 +60,10 @@ const detailed = ref<(typeof rows.value)[number]>()
           <tbody>
             <tr v-for="row in rows" :key="row.question.id">
               <td>{{ row.title }}</td>
-              <td class="n">{{ count(row.tally.participating.heads) }}</td>
-              <td class="n">{{ area(row.tally.participating.area_m2) }}</td>
-              <td class="n">{{ row.agree ? count(row.agree.heads) : '—' }}</td>
-              <td class="n">{{ row.agree ? area(row.agree.area_m2) : '—' }}</td>
+              <td class="n" data-label="参与（户）">{{ count(row.tally.participating.heads) }}</td>
+              <td class="n" data-label="面积（㎡）">{{ area(row.tally.participating.area_m2) }}</td>
+              <td class="n" data-label="同意（户）">{{ row.agree ? count(row.agree.heads) : '—' }}</td>
+              <td class="n" data-label="面积（㎡）">{{ row.agree ? area(row.agree.area_m2) : '—' }}</td>
               <td class="verdict" :class="row.tally.ended ?? row.tally.outcome">
                 {{ verdictOf(row.question, row.tally) }}
               </td>
@@ -110,5 +110,14 @@ const detailed = ref<(typeof rows.value)[number]>()
 }
 dialog.details {
   width: min(760px, calc(100vw - 40px));
+}
+@media screen and (max-width: 600px) {
+  .cards tr {
+    grid-template-columns: 1fr 1fr;
+  }
+  .cards td:first-child {
+    grid-column: 1 / -1;
+    font-weight: 600;
+  }
 }
 </style>

@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { session } from '../api/session'
+import { share } from '../motions/ratios'
 import type { Tally } from '../motions/tally'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
@@ -41,11 +42,6 @@ const runOff = useAction(async () => {
   await router.push(draft.status === 'draft' ? `/assemblies/${draft.id}/draft` : '/motions/' + draft.id)
 })
 
-/** Rounded down, as the announcement prints it. */
-function share(part: number, whole: number): string {
-  const [p, w] = [Math.round(part * 100), Math.round(whole * 100)]
-  return w ? (Math.floor((p * 10_000) / w) / 100).toFixed(2) + '%' : '—'
-}
 const isElected = (o: Counted) =>
   o.standing === 'elected' && props.tally.outcome !== 'undetermined' && !props.tally.ended
 const bar = (o: Counted, value: number) => [{ value, look: isElected(o) ? ('full' as const) : ('half' as const) }]
@@ -79,7 +75,7 @@ const bar = (o: Counted, value: number) => [{ value, look: isElected(o) ? ('full
       </button>
     </div>
     <ActionNote :refused="runOff.refused.value" />
-    <table class="t tight">
+    <table class="t tight cards">
       <thead>
         <tr>
           <th>{{ election ? '候选人' : '选项' }}</th>
@@ -98,12 +94,12 @@ const bar = (o: Counted, value: number) => [{ value, look: isElected(o) ? ('full
           <td class="bar">
             <BarLine :whole="tally.participating.heads" :parts="bar(o, o.heads)" :line="(100 * num) / den" />
           </td>
-          <td class="n">{{ count(o.heads) }}</td>
+          <td class="n">{{ count(o.heads) }}<span class="phone-only"> 户</span></td>
           <td class="n soft">{{ share(o.heads, tally.participating.heads) }}</td>
           <td class="bar">
             <BarLine :whole="tally.participating.area_m2" :parts="bar(o, o.area_m2)" :line="(100 * num) / den" />
           </td>
-          <td class="n">{{ area(o.area_m2) }}</td>
+          <td class="n">{{ area(o.area_m2) }}<span class="phone-only"> ㎡</span></td>
           <td class="n soft">{{ share(o.area_m2, tally.participating.area_m2) }}</td>
           <td class="n">
             <span class="tag" :class="isElected(o) ? 'done' : o.standing === 'tied' ? 'wait' : 'none'">{{
@@ -140,5 +136,21 @@ const bar = (o: Counted, value: number) => [{ value, look: isElected(o) ? ('full
   width: 18%;
   text-align: center;
   vertical-align: middle;
+}
+@media screen and (max-width: 600px) {
+  .cards tr {
+    grid-template-columns: 1fr 7em 5em;
+    align-items: center;
+  }
+  .cards td:first-child {
+    grid-column: 1 / 3;
+    font-weight: 600;
+  }
+  .cards td:last-child {
+    grid-area: 1 / 3;
+  }
+  .cards .bar {
+    width: auto;
+  }
 }
 </style>

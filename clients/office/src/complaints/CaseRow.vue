@@ -28,4 +28,9 @@ button { display: block; width: 100%; border: 0; background: none; padding: 9px 
 button > * { display: flex; justify-content: space-between; gap: 10px; }
 em { font-style: normal; }
 .cut ~ * { flex: none; }
+@media screen and (max-width: 600px) {
+  .pick-list li { margin: 10px 10px 0; border: 1px solid var(--line); border-radius: 8px; background: none; }
+  button { padding: 10px 12px; }
+  .cut { white-space: normal; }
+}
 </style>

@@ -120,4 +120,8 @@ async function changed() {
 .files, .told { margin-bottom: 12px; }
 .files { display: flex; align-items: center; gap: 14px; }
 h3 { font-size: 14px; margin: 14px 0 6px; }
+@media screen and (max-width: 600px) {
+  .term { grid-template-columns: minmax(0, 1fr); gap: 10px; }
+  .files { flex-wrap: wrap; }
+}
 </style>

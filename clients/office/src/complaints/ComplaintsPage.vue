@@ -14,7 +14,7 @@ import TicketImport from './TicketImport.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import BulkAssignment from './BulkAssignment.vue'
 
-// The cases on the left, the one that is open on the right.
+// The cases on the left, the one that is open on the right. A phone shows one of the two.
 const props = defineProps<{ id?: string }>()
 const SIZE = 50
 const LISTS = { mine: session.member?.role === 'department' ? '待部门办理' : '待街道办理', danger: '险情', due_today: '今日到期', overdue: '超期', all: '全部' }
@@ -22,19 +22,28 @@ type ListName = keyof typeof LISTS
 
 const route = useRoute()
 const router = useRouter()
-const list = ref<ListName>((route.query.list as ListName) ?? 'mine')
+const estateId = computed(() => (route.query.estate_id as string) || undefined)
+const list = ref<ListName>(readList() ?? 'mine')
 const words = ref((route.query.q as string) ?? '')
 const page = ref(1)
 
-const cases = useQuery(() => {
-  const q = words.value.trim()
-  const query = { page: page.value, page_size: SIZE, ...(list.value !== 'all' && { list: list.value }), ...(q && { q }) }
-  return want(api.GET('/api/v1/staff/complaints', { params: { query } }))
-})
+/** The list that the address names, if any. */
+function readList(): ListName | undefined {
+  if (route.query.danger === 'true') return 'danger'
+  if (route.query.overdue === 'true') return 'overdue'
+  return route.query.list as ListName | undefined
+}
+watch(readList, (named) => (list.value = named ?? list.value))
+
+const filter = computed(() => ({ list: list.value === 'all' ? undefined : list.value, q: words.value.trim() || undefined, estate_id: estateId.value }))
+const address = computed(() => ({ ...filter.value, list: list.value === 'mine' ? undefined : list.value }))
+watch(filter, () => (page.value = 1))
+
+const cases = useQuery(() => want(api.GET('/api/v1/staff/complaints', { params: { query: { ...filter.value, page: page.value, page_size: SIZE } } })))
 const items = computed(() => cases.data.value?.items ?? [])
+const estateName = computed(() => items.value.find((c) => c.estate_id === estateId.value)?.estate ?? '所选小区')
 const opened = computed(() => props.id || items.value[0]?.id)
-const open = (id: string) => router.push({ path: '/complaints/' + id, query: { ...(list.value !== 'mine' && { list: list.value }), ...(words.value && { q: words.value }) } })
-watch([list, words], () => (page.value = 1))
+const open = (id: string) => router.push({ path: '/complaints/' + id, query: address.value })
 
 function step(by: number) {
   const next = items.value[items.value.findIndex((c) => c.id === opened.value) + by]
@@ -47,15 +56,13 @@ function assigned() {
   assignments.value++
   void cases.refresh()
 }
-function loadTable() {
-  const query = { list: list.value === 'all' ? undefined : list.value, q: words.value.trim() || undefined }
-  return api.GET('/api/v1/staff/complaints.xlsx', { params: { query }, parseAs: 'blob' })
-}
+const loadTable = () => api.GET('/api/v1/staff/complaints.xlsx', { params: { query: filter.value }, parseAs: 'blob' })
 const importing = ref(false)
 </script>
 
 <template>
-  <PageHead title="投诉">
+  <PageHead title="投诉" :class="{ 'on-case': id }">
+    <template #crumb><RouterLink v-if="id" class="phone-only button back" :to="{ path: '/complaints', query: address }">‹ 返回清单</RouterLink></template>
     <button v-if="may('complaints.conduct')" @click="assigning = true">批量派单</button>
     <button v-if="may('complaints.conduct')" @click="importing = true">导入 12345 工单</button>
     <MenuButton words="更多">
@@ -66,11 +73,15 @@ const importing = ref(false)
     <RouterLink v-if="may('complaints.file')" class="button go" to="/complaints/new">代居民登记</RouterLink>
   </PageHead>
   <div class="beside">
-    <section class="card flat">
+    <section class="card flat" :class="{ 'desk-only': id }">
       <div class="tabs">
         <button v-for="(label, name) in LISTS" :key="name" :class="{ on: list === name }" :aria-pressed="list === name" @click="list = name">{{ label }}</button>
         <input v-model.lazy="words" class="in" aria-label="按编号、楼栋、小区查找" placeholder="查找" />
       </div>
+      <p v-if="estateId" class="told ok estate">
+        只看{{ estateName }}
+        <RouterLink :to="{ path: '/complaints', query: { ...address, estate_id: undefined } }">查看全部小区</RouterLink>
+      </p>
       <LoadState :data="cases.data.value" :failed="cases.failed.value" @again="cases.refresh">
         <ul class="pick-list" tabindex="0" aria-label="投诉，用上下键选择" @keydown.down.prevent="step(1)" @keydown.up.prevent="step(-1)">
           <CaseRow v-for="c in items" :key="c.id" :case="c" :open="c.id === opened" @click="open(c.id)" />
@@ -82,8 +93,8 @@ const importing = ref(false)
         </div>
       </LoadState>
     </section>
-    <CaseView v-if="opened" :id="opened" :key="opened + assignments" @changed="cases.refresh" />
-    <section v-else class="card"><p class="soft">点左边一件，看它的办理经过。</p></section>
+    <CaseView v-if="opened" :id="opened" :key="opened + assignments" :class="{ 'desk-only': !id }" @changed="cases.refresh" />
+    <section v-else class="card desk-only"><p class="soft">点左边一件，看它的办理经过。</p></section>
   </div>
   <BulkAssignment v-if="assigning" @close="assigning = false" @assigned="assigned" />
   <TicketImport v-if="importing" @close="importing = false" @filed="cases.refresh" />
@@ -93,4 +104,12 @@ const importing = ref(false)
 .tabs { flex-wrap: wrap; }
 .in { flex: 1 100%; min-width: 0; margin: 0 0 0 auto; padding: 2px 8px; font-size: 13px; }
 .inside { padding: 4px 20px 14px; }
+.estate { display: flex; justify-content: space-between; gap: 10px; margin: 8px 10px; }
+.estate a { flex: none; text-decoration: underline; }
+@media screen and (max-width: 600px) {
+  .beside > :first-child { max-height: none; }
+  .on-case :deep(.acts) { display: none; }
+  .on-case > :deep(:first-child) { display: flex; align-items: center; gap: 12px; }
+  .back { display: block; padding: 9px 12px; text-decoration: none; }
+}
 </style>

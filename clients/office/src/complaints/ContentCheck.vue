@@ -40,4 +40,8 @@ const judge = useAction(async (pass: boolean) => {
 .in { margin: 0; }
 img { max-width: 320px; max-height: 240px; }
 .all { grid-column: 1 / -1; }
+@media screen and (max-width: 600px) {
+  .row { grid-template-columns: minmax(0, 1fr) auto auto; }
+  .row > div { grid-column: 1 / -1; }
+}
 </style>

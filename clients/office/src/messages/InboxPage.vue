@@ -33,7 +33,7 @@ const markRead = useAction(async (id?: string) => {
     <LoadState :data="inbox.data.value" :failed="inbox.failed.value" @again="inbox.refresh">
       <p v-if="!inbox.data.value!.total">没有消息。</p>
       <template v-else>
-        <table class="t tight">
+        <table class="t tight cards">
           <tbody>
             <tr v-for="m in inbox.data.value!.items" :key="m.id">
               <td class="when">{{ dayAndTime(m.at) }}</td>

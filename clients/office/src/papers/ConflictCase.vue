@@ -30,4 +30,7 @@ const settle = useAction(async (stands: 'paper' | 'phone') => {
 .row { display: grid; grid-template-columns: 1fr 240px auto auto; gap: 8px; align-items: center; padding: 8px 0; border-top: 1px solid var(--line); }
 .in { margin: 0; }
 .all { grid-column: 1 / -1; }
+@media screen and (max-width: 600px) {
+  .row { grid-template-columns: minmax(0, 1fr); }
+}
 </style>

@@ -39,4 +39,7 @@ const settle = useAction(async () => {
 .row { display: grid; grid-template-columns: 1fr 110px 150px auto; gap: 8px; align-items: center; padding: 8px 0; border-top: 1px solid var(--line); }
 .in { margin: 0; }
 .all { grid-column: 1 / -1; }
+@media screen and (max-width: 600px) {
+  .row { grid-template-columns: minmax(0, 1fr); }
+}
 </style>

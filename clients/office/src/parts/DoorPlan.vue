@@ -35,7 +35,7 @@ const stairwells = computed(() => arrangeDoors(props.units.map((unit) => listDoo
     </section>
   </div>
   <p class="legend">
-    <template v-for="look in LOOKS" :key="look[1]"><i class="door" :class="look[0]" />{{ look[1] }}</template>
+    <span v-for="look in LOOKS" :key="look[1]"><i class="door" :class="look[0]" />{{ look[1] }}</span>
   </p>
 </template>
 
@@ -45,4 +45,9 @@ const stairwells = computed(() => arrangeDoors(props.units.map((unit) => listDoo
 .floor .door { width: auto; min-width: 46px; padding: 0 2px; }
 .floor { min-height: 30px; }
 .floor small { color: var(--ink-2); }
+.legend > span { display: flex; align-items: center; gap: 6px; margin-right: 12px; }
+@media screen and (max-width: 600px) {
+  .floor { flex-wrap: wrap; }
+  .floor .door { height: 38px; }
+}
 </style>

@@ -107,4 +107,15 @@ onBeforeUnmount(() => {
 .entries > :deep([role='alert']) {
   padding: 4px 14px;
 }
+@media screen and (max-width: 600px) {
+  /* The list hangs from the row of buttons, because its own button may wrap to the left edge. */
+  .acts > .menu-button:not(.unused) {
+    position: static;
+  }
+  .acts .entries.open {
+    width: 100%;
+    max-width: none;
+    line-height: 2;
+  }
+}
 </style>

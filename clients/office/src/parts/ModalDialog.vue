@@ -29,4 +29,7 @@ dialog {
 }
 dialog::backdrop { background: rgba(243, 245, 244, .8); }
 h2 { font-size: 16px; margin-bottom: 10px; }
+@media screen and (max-width: 600px) {
+  dialog { width: calc(100vw - 16px); max-width: calc(100vw - 16px); padding: 16px; }
+}
 </style>

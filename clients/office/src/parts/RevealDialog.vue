@@ -22,9 +22,9 @@ onScopeDispose(() => clearTimeout(timer))
 <template>
   <ModalDialog :title="title" @close="$emit('close')">
     <template v-if="rows">
-      <table class="t">
+      <table class="t cards">
         <thead><tr><th v-for="h in headings" :key="h">{{ h }}</th></tr></thead>
-        <tbody><tr v-for="(row, i) in rows" :key="i"><td v-for="(cell, j) in row" :key="j">{{ cell || '没有留' }}</td></tr></tbody>
+        <tbody><tr v-for="(row, i) in rows" :key="i"><td v-for="(cell, j) in row" :key="j" :data-label="headings[j]">{{ cell || '没有留' }}</td></tr></tbody>
       </table>
       <p class="hint">两分钟后自己收起。</p>
       <p class="ends"><button @click="$emit('close')">关闭</button></p>

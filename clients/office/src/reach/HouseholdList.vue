@@ -108,7 +108,7 @@ const opened = ref<Household>()
         </RouterLink>
       </nav>
       <p v-if="current" class="hint">{{ CODES.household_action[current] }}：{{ ADVICE[current] }}</p>
-      <table v-if="rows.length" class="t tight">
+      <table v-if="rows.length" class="t tight cards">
         <thead>
           <tr>
             <th><input v-if="service.may_record" v-model="allTicked" type="checkbox" aria-label="选择本页" /> 房屋</th>
@@ -139,7 +139,7 @@ const opened = ref<Household>()
               <span v-if="row.service.recorded_late" class="tag none">截止后补登</span>
               <span v-if="row.service.late" class="tag late">截止后才送到</span>
             </td>
-            <td>{{ describeContact(row) || '—' }}</td>
+            <td data-label="最近联系">{{ describeContact(row) || '—' }}</td>
             <td>
               <button class="link" :class="{ idle: !isWork(row.next) }" @click="opened = row">
                 {{ CODES.household_action[row.next] }}
@@ -187,5 +187,13 @@ h2 {
 .idle {
   color: var(--ink-2);
   text-decoration: underline;
+}
+@media screen and (max-width: 600px) {
+  .cards tr {
+    grid-template-columns: 1fr auto;
+  }
+  .cards td:nth-child(3) {
+    grid-column: 1 / -1;
+  }
 }
 </style>

@@ -67,7 +67,7 @@ async function record() {
   >
     <p class="w hint">对照地址页上的序号，扫描或输入单号后按回车；未寄的留空。不在此列的业主，请在逐户名单中登记。</p>
     <div v-if="letters.length" class="w letters">
-      <table class="t tight">
+      <table class="t tight cards">
         <thead>
           <tr>
             <th class="n">序号</th>
@@ -78,7 +78,7 @@ async function record() {
         </thead>
         <tbody ref="rows" tabindex="-1">
           <tr v-for="(l, i) in letters" :key="l.key">
-            <td class="n">{{ l.number }}</td>
+            <td class="n" data-label="序号">{{ l.number }}</td>
             <td>{{ l.label }}</td>
             <td>{{ l.owners_masked }}</td>
             <td>

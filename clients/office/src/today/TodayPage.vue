@@ -69,12 +69,12 @@ onScopeDispose(() => removeEventListener('keydown', key))
         <section class="card">
           <h2>待处理</h2>
           <p v-if="!rows.length" class="soft">今天没有待处理事项。</p>
-          <table v-else class="t">
+          <table v-else class="t cards">
             <tbody>
               <tr v-for="item in rows" :key="item.code + linkOf(item) + placeWords(item)">
                 <td class="n"><b :class="{ late: item.overdue }">{{ item.count }}</b></td><td>{{ item.label }}</td><td class="soft">{{ placeWords(item) }}</td>
                 <td><span v-if="item.overdue" class="late">{{ item.overdue }} 件超期</span><span v-else-if="item.places[0]?.step?.due_on" class="soft">期限 {{ fullDay(item.places[0].step.due_on) }}</span></td>
-                <td class="n"><RouterLink v-if="linkOf(item)" :to="linkOf(item)!" :aria-label="'去办理：' + item.label" @click="leadOn(item)">去办理</RouterLink></td>
+                <td class="n"><RouterLink v-if="linkOf(item)" class="card-link" :to="linkOf(item)!" :aria-label="'去办理：' + item.label" @click="leadOn(item)">去办理</RouterLink></td>
               </tr>
             </tbody>
           </table>
@@ -89,4 +89,10 @@ onScopeDispose(() => removeEventListener('keydown', key))
 <style scoped>
 .cols { grid-template-columns: 1.85fr 1fr; align-items: stretch; }
 td.n:first-child { width: 34px; }
+@media screen and (max-width: 600px) {
+  .cards tr { grid-template-columns: auto 1fr auto; align-items: baseline; }
+  .cards td { grid-column: 2; }
+  .cards td.n:first-child { grid-column: 1; width: auto; }
+  .cards td:last-child { grid-area: 1 / 3; }
+}
 </style>
