@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/access"
+	"gongdi/service/voting/count"
 )
 
 // week is what was recorded in an area since an instant. What has only a day counts from that instant's day on.
@@ -24,11 +25,10 @@ type weekSum struct {
 }
 
 var weekQueries = []string{
-	// A changed ballot is no new participant.
-	`SELECT m.id, 'voters' AS kind, COUNT(*) AS amount FROM motions m JOIN roll_voters v ON v.motion_id = m.id
-WHERE m.area_code BETWEEN @area AND (m.stage = 'published' OR m.sealed_at >= @from) AND ` + tookPart + `
-AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.cast_at < @from
-  AND b.choice <> 'invalid') GROUP BY m.id`,
+	"SELECT m.id, 'voters' AS kind, COUNT(*) AS amount FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id" +
+		count.JoinFirstBallot + `
+WHERE m.area_code BETWEEN @area AND (m.stage = 'published' OR m.sealed_at >= @from) AND b.cast_at >= @from
+GROUP BY m.id`,
 	`SELECT purpose_id AS id, kind, SUM(amount) AS amount FROM vouchers WHERE area_code BETWEEN @area
 AND stage IN ('booked', 'reversed') AND checked_at >= @from GROUP BY purpose_id, kind`,
 	`SELECT estate_id AS id, 'filed' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area

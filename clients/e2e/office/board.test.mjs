@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
+import { findSideways } from '../sideways.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, inspect } from './tasks.mjs'
@@ -50,8 +51,6 @@ test('the county reads both tables, and is led only to votes and projects', asyn
 test('on a phone, consent is one tap from the log-in, and nothing scrolls sideways', async (t) => {
   const { page, browser, seen } = await open({ width: 390, height: 760 }, { hasTouch: true, isMobile: true })
   t.after(() => browser.close())
-  const listTooWide = () =>
-    page.locator('main *').evaluateAll((all) => all.filter((e) => e.getBoundingClientRect().right > 390).map((e) => e.outerHTML))
   const voting = (await readRows()).find((row) => row.consent)
   await page.goto(BASE + '/office/')
   await page.getByLabel('用户名').fill('demo-street')
@@ -60,11 +59,11 @@ test('on a phone, consent is one tap from the log-in, and nothing scrolls sidewa
   await page.waitForURL(/#\/today/)
   await page.locator('.nav').getByRole('link', { name: '小区', exact: true }).tap()
   await rowOf(page, voting).getByText(voting.consent.lines[0]).waitFor()
-  assert.deepEqual(await listTooWide(), [])
+  assert.deepEqual(await page.evaluate(findSideways), [])
   await page.getByLabel('阶段', { exact: true }).selectOption('not_eligible')
   await rowOf(page, voting).waitFor({ state: 'detached' })
   await page.getByRole('link', { name: /^电梯 \d/ }).tap()
   await page.getByText('表决通过').first().waitFor()
-  assert.deepEqual(await listTooWide(), [])
+  assert.deepEqual(await page.evaluate(findSideways), [])
   assert.deepEqual(seen.errors, [])
 })

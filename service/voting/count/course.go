@@ -18,14 +18,16 @@ type Day struct {
 	Participating vote.Count
 }
 
-// firstBallots finds, for each voter who takes part, the first valid ballot that was not retracted.
-const firstBallots = `SELECT v.area, b.cast_at FROM roll_voters v
+// JoinFirstBallot joins to each voter v who takes part, as b, the first valid ballot that was not retracted.
+const JoinFirstBallot = `
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = COALESCE(
 (SELECT MIN(f.version) FROM ballots f WHERE f.motion_id = v.motion_id AND f.voter_id = v.id
 AND f.version < v.current_version AND f.word = '' AND f.confirms = 0 AND f.choice IN ('agree', 'oppose', 'abstain')
 AND NOT EXISTS (SELECT 1 FROM ballots r WHERE r.motion_id = f.motion_id AND r.voter_id = f.voter_id
 AND r.word = 'retract' AND r.confirms = f.version)), v.current_version)
-WHERE v.motion_id = ? AND v.choice IN ('agree', 'oppose', 'abstain')`
+AND v.choice IN ('agree', 'oppose', 'abstain')`
+
+const firstBallots = "SELECT v.area, b.cast_at FROM roll_voters v" + JoinFirstBallot + " WHERE v.motion_id = ?"
 
 // ReadCourse returns the cumulative turnout of each day from the opening until today, the close or the seal, and
 // beyond these where papers were entered. The last day equals the tally. A voter counts from the day on which their

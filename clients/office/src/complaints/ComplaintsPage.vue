@@ -23,16 +23,11 @@ type ListName = keyof typeof LISTS
 const route = useRoute()
 const router = useRouter()
 const estateId = computed(() => (route.query.estate_id as string) || undefined)
+const readList = () => route.query.list as ListName | undefined
 const list = ref<ListName>(readList() ?? 'mine')
 const words = ref((route.query.q as string) ?? '')
 const page = ref(1)
 
-/** The list that the address names, if any. */
-function readList(): ListName | undefined {
-  if (route.query.danger === 'true') return 'danger'
-  if (route.query.overdue === 'true') return 'overdue'
-  return route.query.list as ListName | undefined
-}
 watch(readList, (named) => (list.value = named ?? list.value))
 
 const filter = computed(() => ({ list: list.value === 'all' ? undefined : list.value, q: words.value.trim() || undefined, estate_id: estateId.value }))
