@@ -74,6 +74,12 @@ const (
 	ProjectImported ProjectOrigin = "imported"
 )
 
+// ProjectDepartment is a department that the street has named for a project (参与部门).
+type ProjectDepartment struct {
+	ProjectID  string `gorm:"primaryKey"`
+	Department string `gorm:"primaryKey"`
+}
+
 // Nature is how the homes of an estate are held (产权性质).
 type Nature string
 
@@ -285,6 +291,8 @@ type ProjectPaper struct {
 	OnDate    quantity.Date
 	StaffID   string
 	EnteredAt time.Time
+
+	Department string // whose account filed it; empty for the office's own
 }
 
 // PaperKind is what sort of paper it is.

@@ -86,8 +86,10 @@ const (
 
 	JudgeEstates    Right = "estates.judge"     // enter what was found of an estate
 	ReadCandidates  Right = "candidates.read"   // which estates the policy is for, and why
-	ReadProjects    Right = "projects.read"     // a department: those it carries out
-	KeepProjects    Right = "projects.keep"     // the ledger's entries, papers, acceptance
+	ReadProjects    Right = "projects.read"     // a department: those it carries out or is named for
+	KeepProjects    Right = "projects.keep"     // the ledger's entries
+	AssignProjects  Right = "projects.assign"   // name a project's departments
+	RecordProjects  Right = "projects.record"   // papers and acceptance; a department: where it is named
 	ReportProjects  Right = "projects.report"   // progress, pictures, problems, the works of a day
 	CompleteSteps   Right = "projects.complete" // close one of the five steps
 	ImportProjects  Right = "projects.import"   // an existing ledger in Excel
@@ -185,6 +187,8 @@ var rights = map[Right][]Role{
 	ReadCandidates:  {RoleStreet, RoleCommunity, RoleCounty},
 	ReadProjects:    {RoleStreet, RoleCommunity, RoleDepartment, RoleCounty},
 	KeepProjects:    {RoleStreet, RoleCommunity},
+	AssignProjects:  {RoleStreet},
+	RecordProjects:  {RoleStreet, RoleCommunity, RoleDepartment},
 	ReportProjects:  {RoleStreet, RoleCommunity, RoleDepartment},
 	CompleteSteps:   {RoleStreet, RoleCounty},
 	ImportProjects:  {RoleStreet},

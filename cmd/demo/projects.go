@@ -56,7 +56,8 @@ func (s *Street) createProject(ctx context.Context, estate string, year int) (*m
 	if err != nil {
 		return nil, err
 	}
-	return &v.Project, nil
+	_, err = s.Projects.SetDepartments(ctx, s.clerk, v.ID, []string{"housing", "construction_group", waterDepartment})
+	return &v.Project, err
 }
 
 func (s *Street) underConstruction(ctx context.Context) error {

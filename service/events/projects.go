@@ -14,6 +14,7 @@ func (s *Services) projectEvents() []endings.Event {
 		Columns:      "project_id",
 		Unaffected: map[string]string{
 			"the project's history":          "project_money project_papers project_reports project_steps project_works",
+			"they still file papers":         "project_departments",
 			"read up to the day of the stop": "project_dates",
 		},
 	}}

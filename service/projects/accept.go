@@ -17,12 +17,15 @@ import (
 	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
+	"gongdi/service/messages"
 )
 
 // What is refused of an acceptance.
 var (
 	ErrNotAccepted  = fault.New(fault.Conflict, "project_not_accepted", "尚未登记验收")
 	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容尚未完成，不能登记为验收合格；确需验收的，由县级在“项目建设”一步写明理由放行")
+
+	ErrAcceptanceConfirmed = fault.New(fault.Conflict, "acceptance_confirmed", "“工程验收和移交”一步已经确认完成，验收登记请由街道或社区修改")
 )
 
 // Acceptance is what an acceptance came to, and what followed it.
@@ -45,6 +48,23 @@ func (a *Acceptance) checkDays(today quantity.Date) error {
 	return nil
 }
 
+// saveDays stores the days of acceptance and handover as milestones.
+func (a *Acceptance) saveDays(tx *gorm.DB, projectID string, today quantity.Date) error {
+	dates, err := datesOf(tx, projectID)
+	if err != nil {
+		return err
+	}
+	for m, day := range map[model.Milestone]quantity.Date{model.Accepted: a.On, model.HandedOver: a.HandedOn} {
+		d := dates[m]
+		d.Actual = day
+		dates[m] = d
+	}
+	if err := checkDates(dates, today); err != nil {
+		return err
+	}
+	return saveDates(tx, projectID, dates)
+}
+
 // Accept notes the acceptance (验收), the report to the county's government
 // office, and the handover to the street, as far as they have come.
 func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Project, a Acceptance) (*View, error) {
@@ -57,24 +77,10 @@ func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Proj
 		if err != nil {
 			return nil, err
 		}
-		if a.Result == model.Qualified {
-			if err := s.refuseUnfinished(tx, p.ID); err != nil {
-				return nil, err
-			}
-		}
-		dates, err := datesOf(tx, p.ID)
-		if err != nil {
+		if err := cmp.Or(refuseConfirmed(caller, held), refuseUnfinished(held, a.Result)); err != nil {
 			return nil, err
 		}
-		for m, day := range map[model.Milestone]quantity.Date{model.Accepted: a.On, model.HandedOver: a.HandedOn} {
-			d := dates[m]
-			d.Actual = day
-			dates[m] = d
-		}
-		if err := checkDates(dates, today); err != nil {
-			return nil, err
-		}
-		if err := saveDates(tx, p.ID, dates); err != nil {
+		if err := a.saveDays(tx, p.ID, today); err != nil {
 			return nil, err
 		}
 		err = tx.Exec(`UPDATE projects SET result = ?, opinion = ?, reported_on = ?, receiver = ?, updated_at = ?
@@ -86,19 +92,35 @@ WHERE id = ?`,
 		if err := s.updateEstate(tx, &held.Project); err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &held.Project, "accept", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.RecordProjects, &held.Project, "accept", ""); err != nil {
+			return nil, err
+		}
+		if err := s.notifyOfAcceptance(tx, caller, held, a); err != nil {
 			return nil, err
 		}
 		return s.recordOverwrite(tx, caller, held, "修改验收登记")
 	})
 }
 
+// notifyOfAcceptance tells the street and the community when a department enters a new day or result.
+func (s *Service) notifyOfAcceptance(tx *gorm.DB, caller model.Caller, before *View, a Acceptance) error {
+	if caller.Role != model.RoleDepartment || before.Result == a.Result && before.Dates[model.Accepted].Actual == a.On {
+		return nil
+	}
+	n := messages.Notification{Kind: "office_project_accepted", AboutType: "project", AboutID: before.ID,
+		PushText: "参与部门登记了工程验收",
+		Text:     "参与部门登记了" + before.Name + "的验收：" + a.On.Words() + "，" + resultWords[a.Result] + "。请登记居民代表参加的情况。"}
+	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, before.AreaCode, n, s.Now()); err != nil {
+		return err
+	}
+	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
+}
+
 // refuseUnfinished refuses to call works good that are not done, unless the
 // county let the project pass.
-func (s *Service) refuseUnfinished(tx *gorm.DB, id string) error {
-	v, err := s.readView(tx, id)
-	if err != nil {
-		return err
+func refuseUnfinished(v *View, result model.AcceptanceResult) error {
+	if result != model.Qualified {
+		return nil
 	}
 	untouched := v.untouchedWorks()
 	if v.WorksDone > 0 && len(untouched) == 0 || slices.ContainsFunc(v.Steps,

@@ -8,13 +8,14 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/rule/project"
 	"gongdi/service/identity"
 )
 
 // Allowed names what the caller may do with a project now, given its stages:
 // complete and pass are of the step that it is at.
 func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, stages []Stage) ([]string, error) {
-	free := func() error { return nil }
+	named := func() error { return refuseUnnamed(s.DB.Read(ctx), caller, v.ID) }
 	running := func() error { return refuseStopped(&v.Project) }
 	accepted := func() error { return refuseUnaccepted(v) }
 	steps := []identity.Step{
@@ -24,8 +25,10 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 		}},
 		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
 		{Name: "report", Right: model.ReportProjects, Refuse: running},
-		{Name: "add_paper", Right: model.KeepProjects, Refuse: free},
-		{Name: "accept", Right: model.KeepProjects, Refuse: running},
+		{Name: "add_paper", Right: model.RecordProjects, Refuse: named},
+		{Name: "accept", Right: model.RecordProjects, Refuse: func() error {
+			return cmp.Or(named(), running(), refuseConfirmed(caller, v))
+		}},
 		{Name: "print_acceptance", Right: model.ReadProjects, Refuse: accepted},
 		{Name: "print_handover", Right: model.ReadProjects, Refuse: accepted},
 	}
@@ -51,6 +54,14 @@ func refuseHistory(tx *gorm.DB, projectID string) error {
 	}
 	if noted > 0 {
 		return ErrHasHistory
+	}
+	return nil
+}
+
+// refuseConfirmed keeps a department from changing an acceptance whose step is complete: the warranty runs from it.
+func refuseConfirmed(caller model.Caller, v *View) error {
+	if caller.Role == model.RoleDepartment && v.IsCompleted(project.Acceptance) {
+		return ErrAcceptanceConfirmed
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ var paperKinds = []corrections.Choice{
 	{Value: string(model.OtherPaper), Label: "其他"},
 }
 
-// PaperRecord opens the entry of a paper for correction.
+// PaperRecord opens the entry of a paper for correction. A named department corrects only its own.
 func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	paper, err := store.One[model.ProjectPaper](db, "paper "+id, "SELECT * FROM project_papers WHERE id = ?", id)
 	if err != nil {
@@ -50,7 +50,13 @@ func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 		corrections.PastDay("on", "日期", &paper.OnDate, s.Now()),
 		corrections.Files("files", "文件", PaperPages(id)),
 	}}
-	return r, s.placeUnderProject(db, caller, r, paper.ProjectID, "材料")
+	if err := s.placeUnderProject(db, caller, r, paper.ProjectID, "材料"); err != nil {
+		return nil, err
+	}
+	if caller.Role == model.RoleDepartment && paper.Department != caller.Department {
+		r.Final = "这份材料不是本单位上传的，请由街道或社区更正"
+	}
+	return r, refuseUnnamed(db, caller, paper.ProjectID)
 }
 
 // ReportRecord opens a progress report. A department corrects only its own.
@@ -122,9 +128,10 @@ func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *correct
 }
 
 func (s *Service) notifyOfCorrection(tx *gorm.DB, p *model.Project, text string) error {
-	if p.Party == "" {
-		return nil
+	desks, err := listDesks(tx, p)
+	if err != nil {
+		return err
 	}
-	return messages.NotifyDesks(tx, []string{p.Party}, p.AreaCode, messages.Notification{
+	return messages.NotifyDesks(tx, desks, p.AreaCode, messages.Notification{
 		Kind: "office_project_corrected", AboutType: "project", AboutID: p.ID, PushText: "项目记录有更正", Text: text}, s.Now())
 }

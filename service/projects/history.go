@@ -49,6 +49,11 @@ func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	values.Add("opinion", "验收意见", v.Opinion)
 	values.Add("reported_on", "验收上报日期", v.ReportedOn)
 	values.Add("receiver", "接收单位", v.Receiver)
+	var departments []string
+	for _, d := range v.Departments {
+		departments = append(departments, d.Name)
+	}
+	values.Add("departments", "参与部门", strings.Join(departments, "、"))
 	works := describeWorks(v)
 	for _, work := range describeWorks(other) {
 		if i := slices.Index(works, work); i >= 0 {

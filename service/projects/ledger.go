@@ -192,6 +192,15 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 		if err := saveParts(tx, &Entry{Project: *held}); err != nil {
 			return err
 		}
+		codes, err := readDepartmentCodes(tx, p.ID)
+		if err != nil {
+			return err
+		}
+		for _, code := range codes {
+			if err := s.removeDepartment(tx, held, code); err != nil {
+				return err
+			}
+		}
 		if err := tx.Exec("DELETE FROM projects WHERE id = ?", p.ID).Error; err != nil {
 			return fmt.Errorf("withdraw project %s: %w", p.ID, err)
 		}
@@ -215,18 +224,18 @@ func projectOf(tx *gorm.DB, query, id string) (*model.Project, error) {
 }
 
 // FindForStaff is a project that a member of staff may see: in their area, and for a
-// department only when it carries the project out.
+// department only when it carries the project out or is named for it.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Project, error) {
 	return readProjectFor(s.DB.Read(ctx), caller, id)
 }
 
 func readProjectFor(db *gorm.DB, caller model.Caller, id string) (*model.Project, error) {
-	p, err := projectOf(db, projectByID, id)
+	p, err := store.One[model.Project](db, "project "+id, "SELECT * FROM projects p WHERE p.id = ? AND ?", id,
+		VisibleTo(caller))
 	if err != nil {
 		return nil, err
 	}
-	if !caller.Covers(p.AreaCode) || caller.Role == model.RoleDepartment &&
-		(caller.Department == "" || p.Party != caller.Department) {
+	if !caller.Covers(p.AreaCode) {
 		return nil, fault.ErrNotFound
 	}
 	return p, nil

@@ -121,6 +121,7 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 			ID: v.ID, OpenedOn: cmp.Or(v.Dates[model.SetUp].Actual, quantity.DateOf(v.CreatedAt)), StoppedOn: v.StoppedOn,
 			DoneOn: map[project.Step]quantity.Date{}, LetPass: map[project.Step]bool{},
 			IsRejected: v.Result == model.ToRectify, IsImported: v.isImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
+			Departments: v.listActiveDepartments(),
 		},
 	}
 	for _, d := range v.Steps {

@@ -168,13 +168,14 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectPaper, error) {
 		paper.ID, paper.ProjectID, paper.StaffID, paper.EnteredAt = store.NewID(), p.ID, caller.ID, s.Now()
+		paper.Department = caller.Department
 		if err := tx.Create(&paper).Error; err != nil {
 			return nil, fmt.Errorf("file a paper of project %s: %w", p.ID, err)
 		}
 		if err := files.Attach(tx, caller, PaperPages(paper.ID), pages, "body.file_ids"); err != nil {
 			return nil, err
 		}
-		return &paper, s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, p, "paper", "")
+		return &paper, s.Audit.RecordOn(ctx, tx, caller, model.RecordProjects, p, "paper", "")
 	})
 }
 

@@ -160,10 +160,11 @@ func notifyOfStop(r *endings.Run) error {
 		return err
 	}
 	n.AboutType, n.AboutID, n.Text = "project", p.ID, detail
-	desks := []string{model.StreetDepartment}
-	if p.Party != "" {
-		desks = append(desks, p.Party)
+	desks, err := listDesks(r.Tx, p)
+	if err != nil {
+		return err
 	}
+	desks = append(desks, model.StreetDepartment)
 	if err := messages.NotifyDesks(r.Tx, desks, p.AreaCode, n, r.Now); err != nil {
 		return err
 	}

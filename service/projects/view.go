@@ -25,6 +25,7 @@ import (
 type View struct {
 	Entry
 	Estate, Community, PartyName string
+	Departments                  []Department
 	Register                     Register
 	Received                     map[model.MoneyGroup]quantity.Fen // for the estate
 	// numbers of the estate's other projects, to which it may belong, too
@@ -106,12 +107,8 @@ FROM projects p JOIN estates e ON e.id = p.estate_id WHERE `
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset, limit int) ([]View, int64, error) {
 	where, args := access.WhereArea("p.area_code", caller.AreaCode)
 	narrow := func(condition string, values ...any) { where, args = where+" AND "+condition, append(args, values...) }
-	if caller.Role == model.RoleDepartment {
-		if caller.Department == "" {
-			return nil, 0, nil
-		}
-		narrow("p.party = ?", caller.Department)
-	}
+	visible := VisibleTo(caller)
+	narrow(visible.SQL, visible.Vars...)
 	if f.BatchYear != 0 {
 		narrow("p.batch_year = ?", f.BatchYear)
 	}
@@ -246,7 +243,7 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 		views = append(views, v)
 	}
 	for some := range slices.Chunk(views, 500) {
-		if err := loadParts(tx, some); err != nil {
+		if err := loadParts(tx, some, directory); err != nil {
 			return nil, err
 		}
 	}
@@ -290,7 +287,7 @@ func (f estateFacts) addTo(views []View) {
 	}
 }
 
-func loadParts(tx *gorm.DB, views []View) error {
+func loadParts(tx *gorm.DB, views []View, directory *county.Directory) error {
 	ids, at := make([]string, len(views)), map[string]*View{}
 	for i := range views {
 		ids[i], at[views[i].ID] = views[i].ID, &views[i]
@@ -299,6 +296,7 @@ func loadParts(tx *gorm.DB, views []View) error {
 	var money []model.ProjectMoney
 	var dates []*model.ProjectDate // these two are a dozen rows a project
 	var steps []*model.ProjectStep
+	var departments []*model.ProjectDepartment
 	ofProjects, args := store.WhereIn("project_id", ids)
 	err := errors.Join(
 		tx.Raw("SELECT * FROM project_works WHERE project_id IN ? ORDER BY project_id, position", ids).Scan(&works).Error,
@@ -314,6 +312,12 @@ func loadParts(tx *gorm.DB, views []View) error {
 			NextRow: store.AppendTo(&steps, func(d *model.ProjectStep) []any {
 				return []any{&d.ProjectID, &d.Step, &d.StaffID, &d.DoneAt, &d.PassReason, store.JSONColumn(&d.Lacked)}
 			}),
+		}, store.Query{
+			SQL:  "SELECT project_id, department FROM project_departments WHERE " + ofProjects + " ORDER BY department",
+			Args: args,
+			NextRow: store.AppendTo(&departments, func(d *model.ProjectDepartment) []any {
+				return []any{&d.ProjectID, &d.Department}
+			}),
 		}),
 	)
 	if err != nil {
@@ -327,6 +331,11 @@ func loadParts(tx *gorm.DB, views []View) error {
 	}
 	for _, d := range dates {
 		at[d.ProjectID].Dates[d.Milestone] = *d
+	}
+	for _, d := range departments {
+		v := at[d.ProjectID]
+		v.Departments = append(v.Departments, Department{Code: d.Department,
+			Name: directory.NameOf(v.AreaCode, d.Department), Retired: !directory.IsActive(d.Department)})
 	}
 	slices.SortStableFunc(steps, func(a, b *model.ProjectStep) int { return a.DoneAt.Compare(b.DoneAt) })
 	for _, d := range steps {

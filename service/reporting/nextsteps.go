@@ -55,6 +55,39 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 	return nil
 }
 
+const estatesOfDepartment = `SELECT DISTINCT p.estate_id FROM project_departments d
+JOIN projects p ON p.id = d.project_id AND p.stopped_on = ''
+JOIN estates e ON e.id = p.estate_id AND e.retired_at IS NULL
+WHERE d.department = ? AND p.area_code BETWEEN ?
+AND NOT EXISTS (SELECT 1 FROM project_steps t WHERE t.project_id = p.id AND t.step = 'acceptance')
+ORDER BY p.estate_id`
+
+// addDepartmentSteps adds a line for each project whose next step the caller's department is named for.
+func (s *Service) addDepartmentSteps(ctx context.Context, caller model.Caller, t *Today) error {
+	if caller.Role != model.RoleDepartment {
+		return nil
+	}
+	var ids []string
+	err := s.DB.Read(ctx).Raw(estatesOfDepartment, caller.Department, access.Area(caller.AreaCode)).Scan(&ids).Error
+	if err != nil {
+		return fmt.Errorf("find the estates of department %s: %w", caller.Department, err)
+	}
+	ways, err := s.Projects.FindWays(ctx, ids)
+	if err != nil {
+		return err
+	}
+	job := nextStepWork
+	job.List = api + "/projects"
+	for _, id := range ids {
+		w := ways[id]
+		if w.IsTask && len(w.Next.Departments) > 0 && w.Project.HasDepartment(caller.Department) {
+			s.addStep(&job, w.Next, Waiting{EstateID: id, Estate: w.Project.Estate, List: job.List + "/" + w.Project.ID})
+		}
+	}
+	t.addJob(job)
+	return nil
+}
+
 // addLiftSteps adds a line for each lift whose next step the caller can do now.
 func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Today) error {
 	if !caller.Role.May(model.PlanLifts) {

@@ -13,6 +13,7 @@ import (
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/complaints"
+	"gongdi/service/projects"
 	"gongdi/service/registry"
 )
 
@@ -50,7 +51,7 @@ JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version WHERE s.a
 	projectsByWord = `SELECT 'project' AS kind, p.id, p.name AS label, p.estate_id,
 CONCAT(p.number, CASE WHEN p.stopped_on = '' THEN '' ELSE ' 已终止' END) AS detail FROM projects p%s
 WHERE p.area_code BETWEEN ? AND INSTR(` + fmt.Sprintf(withoutSpaces, "CONCAT(p.number, p.name)") +
-		", ?) > 0 AND (? = '' OR p.party = ?) ORDER BY p.batch_year DESC, p.number"
+		", ?) > 0 AND ? ORDER BY p.batch_year DESC, p.number"
 )
 
 // Query is what is looked for.
@@ -108,11 +109,8 @@ func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) 
 	}
 	query, args := schemesByWord, []any{access.Area(caller.AreaCode), q.Words}
 	if q.Kind == "project" {
-		party := ""
-		if caller.Role == model.RoleDepartment {
-			party = caller.Department
-		}
-		query, args = fmt.Sprintf(projectsByWord, s.DB.ForceIndex("projects_listed")), append(args, party, party)
+		query = fmt.Sprintf(projectsByWord, s.DB.ForceIndex("projects_listed"))
+		args = append(args, projects.VisibleTo(caller))
 	}
 	return s.readHits(ctx, q, query, args...)
 }

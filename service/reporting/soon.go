@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/access"
+	"gongdi/service/projects"
 )
 
 // Deadline is something that begins, ends or is due in the next days (近期期限).
@@ -53,7 +54,7 @@ AND s.closes_at <= @until`
 	problemsSoon = `SELECT p.id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x
 JOIN projects p ON p.id = x.project_id AND p.stopped_on = ''
 WHERE p.area_code BETWEEN @area AND x.closed_at IS NULL AND x.due_on >= @today AND x.due_on <= @last
-AND (@party = '' OR p.party = @party)`
+AND @visible`
 )
 
 var deadlines = []deadlineQuery{
@@ -74,7 +75,7 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 	values := map[string]any{
 		"area": access.Area(caller.AreaCode),
 		"now":  now, "until": now.AddDate(0, 0, soonDays), "today": today, "last": today.AddDays(soonDays),
-		"grid": access.GridEstate(caller, "m.estate_id"), "party": caller.Department,
+		"grid": access.GridEstate(caller, "m.estate_id"), "visible": projects.VisibleTo(caller),
 	}
 	var out []Deadline
 	for _, d := range deadlines {

@@ -254,6 +254,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 	if err := s.addNextSteps(ctx, caller, t); err != nil {
 		return nil, err
 	}
+	if err := s.addDepartmentSteps(ctx, caller, t); err != nil {
+		return nil, err
+	}
 	if err := s.addLiftSteps(ctx, caller, t); err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ func Register(a *api.API, s Services) {
 	addWithFiles("estates", "estates", model.JudgeEstates, s.Projects.EstateRecord)
 	addWithFiles("projects", "projects", model.ReadProjects, s.Projects.ProjectRecord)
 	add("project-problems", "project_problems", model.KeepProjects, s.Projects.ProblemRecord)
-	addWithFiles("project-papers", "project_papers", model.KeepProjects, s.Projects.PaperRecord)
+	addWithFiles("project-papers", "project_papers", model.RecordProjects, s.Projects.PaperRecord)
 	addWithFiles("project-reports", "project_reports", model.ReportProjects, s.Projects.ReportRecord)
 	addWithFiles("lift-plans", "lift_plans", model.PlanLifts, s.Lifts.PlanRecord)
 	add("lift-hearings", "lift_hearings", model.PlanLifts, s.Lifts.HearingRecord)

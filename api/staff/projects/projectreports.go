@@ -27,9 +27,9 @@ func (h *handlers) projectReports(a *api.API) {
 	api.HandleOn(a, h.onProjectPart(staff.PostRoute("/projects/{id}/problems/{problem_id}/close", projectTag,
 		"close a problem",
 		model.ReportProjects), "problem_id", h.Projects.HasProblem), h.closeProblem)
-	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/papers", projectTag,
+	api.HandleOn(a, h.onProjectToRecord(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/papers", projectTag,
 		"file a paper",
-		model.KeepProjects))), h.fileProjectPaper)
+		model.RecordProjects))), h.fileProjectPaper)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/papers", projectTag, "the papers", model.ReadProjects)),
 		h.listProjectPapers)
 	api.Handle(a, h.onProjectPart(staff.GetRoute("/projects/{id}/papers/{paper_id}/files/{file_id}", projectTag,

@@ -29,8 +29,10 @@ func (h *handlers) registerProjects(a *api.API) {
 		"set what the ledger holds of a project", model.KeepProjects)), h.replaceProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/dates", projectTag,
 		"set milestones, those that are named", model.ReportProjects)), h.dateProject)
-	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
-		"note the acceptance, the report to the county and the handover", model.KeepProjects)), h.acceptProject)
+	api.HandleOn(a, h.onProjectToRecord(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
+		"note the acceptance, the report to the county and the handover", model.RecordProjects)), h.acceptProject)
+	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/departments", projectTag,
+		"name the departments that enter its progress, papers and acceptance", model.AssignProjects)), h.setDepartments)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
 		"copy works, money and dates from the approved schemes into a project that has none", model.KeepProjects)),
 		h.fillLedger)
@@ -68,6 +70,11 @@ type ProjectPath struct {
 // onProject puts a route under a project that the caller may see.
 func (h *handlers) onProject(r api.Route) api.RouteOn[*model.Project] {
 	return api.On(r, api.ByID(h.Projects.FindForStaff))
+}
+
+// onProjectToRecord puts a route under a project whose papers and acceptance the caller may enter.
+func (h *handlers) onProjectToRecord(r api.Route) api.RouteOn[*model.Project] {
+	return api.On(r, api.ByID(h.Projects.FindToRecord))
 }
 
 func (h *handlers) projectStep(ctx context.Context, caller model.Caller, param api.Params) (*model.Project, error) {
@@ -209,6 +216,7 @@ type projectBody struct {
 	Person        string                               `json:"responsible_person,omitempty"`
 	Party         string                               `json:"party,omitempty"`
 	PartyName     string                               `json:"party_name,omitempty"`
+	Departments   []projects.Department                `json:"departments" doc:"named by the street"`
 	Contractor    string                               `json:"contractor,omitempty"`
 	SitePhone     string                               `json:"contractor_telephone,omitempty"`
 	Supervisor    string                               `json:"supervisor,omitempty"`
@@ -266,7 +274,7 @@ func projectOf(v projects.View) projectBody {
 		Opinion: v.Opinion, ReportedOn: v.ReportedOn,
 		Receiver: v.Receiver, Warranty: projectbody.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
 		Step: string(v.CurrentStep()), SharedWith: v.SharedWith,
-		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn,
+		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn, Departments: v.Departments,
 	}
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund
@@ -351,6 +359,16 @@ func (h *handlers) replaceProject(ctx context.Context, p *model.Project, in *str
 		return nil, err
 	}
 	v, err := h.Projects.Replace(ctx, api.Caller(ctx), p, e)
+	return h.answerWithProject(ctx, v, err)
+}
+
+func (h *handlers) setDepartments(ctx context.Context, in *struct {
+	ProjectPath
+	Body struct {
+		Departments []string `json:"departments" maxItems:"50" doc:"their codes; empty for none"`
+	}
+}) (*api.Body[projectBody], error) {
+	v, err := h.Projects.SetDepartments(ctx, api.Caller(ctx), in.ID, in.Body.Departments)
 	return h.answerWithProject(ctx, v, err)
 }
 

@@ -272,6 +272,10 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"handover":          {"移交街道", "登记移交", "handover"},
 }
 
+// departmentGaps are the gaps that a project's named departments can close.
+var departmentGaps = []string{"budget_review", "tender", "started", "finished", "works_done", "problems", "accepted",
+	"qualified", "acceptance_report", "reported", "handover"}
+
 // stepFor returns the step that closes a gap.
 func (p *Progress) stepFor(g Gap) *way.Step {
 	entry := ledgerSteps[g.Code]
@@ -282,8 +286,12 @@ func (p *Progress) stepFor(g Gap) *way.Step {
 		entry.form = "handover_record"
 		entry.button = "上传移交记录"
 	}
-	return cmp.Or(p.stepOutsideLedger(g), &way.Step{Code: g.Code, Title: entry.title, Detail: g.Message + "。",
-		Role: way.Community, TargetID: p.Project.ID, Button: entry.button, Link: p.projectLink(entry.form)})
+	step := &way.Step{Code: g.Code, Title: entry.title, Detail: g.Message + "。",
+		Role: way.Community, TargetID: p.Project.ID, Button: entry.button, Link: p.projectLink(entry.form)}
+	if slices.Contains(departmentGaps, g.Code) {
+		step.Departments = p.Project.Departments
+	}
+	return cmp.Or(p.stepOutsideLedger(g), step)
 }
 
 func (p *Progress) stepOutsideLedger(g Gap) *way.Step {

@@ -74,6 +74,8 @@ type Entry struct {
 	IsRejected          bool          // at its acceptance
 	IsImported          bool
 	IsWorkedOn          bool // a step, report, problem, paper or day of work was entered
+
+	Departments []string // the names of those that enter its works
 }
 
 // Lack is something that an earlier stage still lacks (还缺).

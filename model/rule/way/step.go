@@ -24,6 +24,8 @@ type Step struct {
 	TargetID string        `json:"target_id,omitempty" doc:"the vote, notice, scheme, project or other thing that it acts on"`
 	Button   string        `json:"button" doc:"the words of its button"`
 	Link     string        `json:"link" doc:"the console's address where it is done; do= names the form to open there"`
+
+	Departments []string `json:"departments,omitempty" doc:"the names of the project's departments, if they can do it too"`
 }
 
 // IsFor reports whether an account of a role can do the step.

@@ -1,0 +1,157 @@
+package projects
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/county"
+	"gongdi/service/messages"
+)
+
+var errNotNamed = fault.New(fault.Forbidden, fault.ErrForbidden.Code, "街道尚未把本单位指定为这个项目的参与部门，不能登记材料和验收")
+
+// Department is a department that the street has named for a project (参与部门).
+type Department struct {
+	Code    string `json:"code" example:"housing"`
+	Name    string `json:"name"`
+	Retired bool   `json:"retired,omitempty" doc:"its accounts can no longer act"`
+}
+
+// VisibleTo is the condition that a department is the party of the project p, or is named for it.
+// It is true for every other role.
+func VisibleTo(caller model.Caller) clause.Expr {
+	switch {
+	case caller.Role != model.RoleDepartment:
+		return gorm.Expr("1 = 1")
+	case caller.Department == "":
+		return gorm.Expr("1 = 0")
+	}
+	return gorm.Expr("(p.party = ? OR p.id IN (SELECT project_id FROM project_departments WHERE department = ?))",
+		caller.Department, caller.Department)
+}
+
+// FindToRecord returns a project whose papers and acceptance the caller may enter.
+func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id string) (*model.Project, error) {
+	p, err := s.FindForStaff(ctx, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	return p, refuseUnnamed(s.DB.Read(ctx), caller, id)
+}
+
+// refuseUnnamed refuses a department that is not named for a project, even if it is the project's party.
+func refuseUnnamed(db *gorm.DB, caller model.Caller, projectID string) error {
+	if caller.Role != model.RoleDepartment {
+		return nil
+	}
+	codes, err := readDepartmentCodes(db, projectID)
+	if err == nil && !slices.Contains(codes, caller.Department) {
+		return errNotNamed
+	}
+	return err
+}
+
+func readDepartmentCodes(db *gorm.DB, projectID string) ([]string, error) {
+	var codes []string
+	err := db.Raw("SELECT department FROM project_departments WHERE project_id = ?", projectID).Scan(&codes).Error
+	return codes, wrapError(err, "read the departments of project "+projectID)
+}
+
+// HasDepartment reports whether a department is named for the project.
+func (v *View) HasDepartment(code string) bool {
+	return slices.ContainsFunc(v.Departments, func(d Department) bool { return d.Code == code })
+}
+
+// listActiveDepartments returns the names of the project's departments that are not retired.
+func (v *View) listActiveDepartments() []string {
+	var names []string
+	for _, d := range v.Departments {
+		if !d.Retired {
+			names = append(names, d.Name)
+		}
+	}
+	return names
+}
+
+// SetDepartments replaces the departments of a project, also of a stopped one, and notifies those that come or go.
+//
+// Law: 金府办〔2021〕140号 三(三) and (四) give construction and acceptance to 住建局 and 建投.
+func (s *Service) SetDepartments(ctx context.Context, caller model.Caller, id string, codes []string) (*View, error) {
+	codes = slices.Compact(slices.Sorted(slices.Values(codes)))
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
+		p, err := store.HoldOne[model.Project](s.DB, tx, "project", "projects", id)
+		if err != nil {
+			return nil, err
+		}
+		before, err := s.readView(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		added := slices.DeleteFunc(slices.Clone(codes), before.HasDepartment)
+		if err := s.addDepartments(tx, p, added); err != nil {
+			return nil, err
+		}
+		for _, d := range before.Departments {
+			if slices.Contains(codes, d.Code) {
+				continue
+			}
+			if err := s.removeDepartment(tx, p, d.Code); err != nil {
+				return nil, err
+			}
+		}
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.AssignProjects, p, "name_departments", ""); err != nil {
+			return nil, err
+		}
+		return s.recordOverwrite(tx, caller, before, "指定参与部门")
+	})
+}
+
+func (s *Service) addDepartments(tx *gorm.DB, p *model.Project, codes []string) error {
+	directory, err := county.ReadDirectory(tx)
+	if err != nil {
+		return err
+	}
+	for _, code := range codes {
+		switch {
+		case code == model.StreetDepartment:
+			return fault.InvalidField("body.departments", "街道办事处本来就可以登记，不用指定")
+		case !directory.Has(code):
+			return fault.InvalidField("body.departments", "没有这个部门")
+		case !directory.IsActive(code):
+			return fault.InvalidField("body.departments", directory.NameOf(p.AreaCode, code)+"已经停用，不能指定")
+		}
+		if err := tx.Create(&model.ProjectDepartment{ProjectID: p.ID, Department: code}).Error; err != nil {
+			return fmt.Errorf("name a department for project %s: %w", p.ID, err)
+		}
+	}
+	return messages.NotifyDesks(tx, codes, p.AreaCode, messages.Notification{
+		Kind: "office_project_assigned", AboutType: "project", AboutID: p.ID, PushText: "本单位有新的改造项目",
+		Text: "街道已指定本单位参与" + p.Name + "，可以上传进度和材料、登记验收。"}, s.Now())
+}
+
+// removeDepartment sends a message without a link, because the department may no longer see the project.
+func (s *Service) removeDepartment(tx *gorm.DB, p *model.Project, code string) error {
+	err := tx.Exec("DELETE FROM project_departments WHERE project_id = ? AND department = ?", p.ID, code).Error
+	if err != nil {
+		return fmt.Errorf("remove a department from project %s: %w", p.ID, err)
+	}
+	return messages.NotifyDesks(tx, []string{code}, p.AreaCode, messages.Notification{
+		Kind: "office_project_unassigned", PushText: "改造项目的参与部门有调整",
+		Text: "本单位不再是" + p.Name + "的参与部门，不用再登记材料和验收。"}, s.Now())
+}
+
+// listDesks returns the codes of a project's named departments and of its party.
+func listDesks(tx *gorm.DB, p *model.Project) ([]string, error) {
+	codes, err := readDepartmentCodes(tx, p.ID)
+	if p.Party != "" {
+		codes = append(codes, p.Party)
+	}
+	return codes, err
+}
