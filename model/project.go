@@ -115,6 +115,32 @@ const (
 	ToRectify   AcceptanceResult = "to_rectify" // 整改后复验
 )
 
+// ResidentReview is the part that residents' representatives (居民代表) took in a project's acceptance.
+type ResidentReview struct {
+	ProjectID string        `gorm:"primaryKey"`
+	OnDate    quantity.Date // of the acceptance that it was entered for
+	Headcount int           // 0 if none took part
+	Verdict   ReviewVerdict // empty if none took part
+	Names     string        // encrypted, one a line
+	Opinion   string        // encrypted
+	EnteredAt time.Time
+}
+
+// ReviewVerdict is the representatives' overall opinion of the works.
+type ReviewVerdict string
+
+// The verdicts.
+const (
+	ReviewSatisfied       ReviewVerdict = "satisfied"
+	ReviewMostlySatisfied ReviewVerdict = "mostly_satisfied"
+	ReviewDissatisfied    ReviewVerdict = "dissatisfied"
+)
+
+// ReviewVerdicts are the office's words for them.
+var ReviewVerdicts = map[ReviewVerdict]string{
+	ReviewSatisfied: "满意", ReviewMostlySatisfied: "基本满意", ReviewDissatisfied: "不满意",
+}
+
 // ProjectWork is one line of work (改造内容). Quantities are in hundredths of
 // the unit.
 type ProjectWork struct {
@@ -293,6 +319,24 @@ type ProjectPaper struct {
 	EnteredAt time.Time
 
 	Department string // whose account filed it; empty for the office's own
+	Readers    PaperReaders
+}
+
+// PaperReaders says who may open a paper.
+type PaperReaders string
+
+// The readers.
+const (
+	AllReaders    PaperReaders = "all"    // whoever sees the project
+	OfficeReaders PaperReaders = "office" // street and community, because it names residents
+)
+
+// PaperReaderWords are the office's words for them.
+var PaperReaderWords = map[PaperReaders]string{AllReaders: "街道、社区、项目的部门和县级", OfficeReaders: "仅街道和社区"}
+
+// IsHiddenFrom reports whether a caller may know no more of the paper than its kind and day.
+func (p *ProjectPaper) IsHiddenFrom(caller Caller) bool {
+	return p.Readers == OfficeReaders && !caller.May(RevealPerson)
 }
 
 // PaperKind is what sort of paper it is.

@@ -50,6 +50,8 @@ type worksProjectBody struct {
 	Telephone  string                               `json:"contractor_telephone,omitempty" doc:"at the site"`
 	Supervisor string                               `json:"supervisor"`
 	Warranty   *project.Warranty                    `json:"warranty,omitempty"`
+	Result     model.AcceptanceResult               `json:"result,omitempty" enum:"@acceptance_result" doc:"of the acceptance"`
+	Review     *projects.ReviewResult               `json:"representatives,omitempty" doc:"the residents' part in the acceptance; absent if unknown"`
 }
 
 func (h *handlers) showWorks(ctx context.Context, in *struct {
@@ -67,17 +69,17 @@ func (h *handlers) showWorks(ctx context.Context, in *struct {
 		b.Reports = append(b.Reports, projectbody.WorksReport(r))
 	}
 	if site.View != nil {
-		b.Project = api.Some(worksProject(site.View))
+		b.Project = api.Some(worksProject(site.View, site.Review))
 	}
 	return api.Answer(b), nil
 }
 
-func worksProject(v *projects.View) worksProjectBody {
+func worksProject(v *projects.View, review *projects.ReviewResult) worksProjectBody {
 	return worksProjectBody{
 		Number: v.Number, Name: v.Name, Step: v.CurrentStep(), StepName: v.StatusWords(), StoppedOn: v.StoppedOn,
 		Works: projectbody.Works(v.Works), Dates: projectbody.Dates(v.Dates), WorksDone: v.WorksDone,
 		Total: v.Total, Party: v.PartyName, Contractor: v.Contractor, Supervisor: v.Supervisor,
-		Warranty: projectbody.Warranty(v), Telephone: v.ContractorPhone,
+		Warranty: projectbody.Warranty(v), Telephone: v.ContractorPhone, Result: v.Result, Review: review,
 	}
 }
 

@@ -749,6 +749,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/projects/{id}/withdraw":                                       "street community",
 	"POST /api/v1/staff/projects/{id}/steps/{step}/complete":                          "street county",
 	"GET /api/v1/staff/projects/{id}/acceptance-report.pdf":                           "street community department county",
+	"GET /api/v1/staff/projects/{id}/representatives.pdf":                             "street community",
 	"GET /api/v1/staff/projects/{id}/handover-record.pdf":                             "street community department county",
 	"POST /api/v1/staff/projects/{id}/reports":                                        "street community department",
 	"GET /api/v1/staff/projects/{id}/reports":                                         "street community department county",

@@ -480,7 +480,13 @@ func worksWords() map[string]WordList {
 			{model.ContractPaper, "合同"}, {model.AcceptancePaper, "验收报告"}, {model.HandoverPaper, "移交记录"},
 			{model.OtherPaper, "其他"},
 		}),
-		"project_step": sortWords(project.StepNames),
+		"project_step":  sortWords(project.StepNames),
+		"paper_readers": sortWords(model.PaperReaderWords),
+		"review_verdict": listOf([]word[model.ReviewVerdict]{
+			{model.ReviewSatisfied, model.ReviewVerdicts[model.ReviewSatisfied]},
+			{model.ReviewMostlySatisfied, model.ReviewVerdicts[model.ReviewMostlySatisfied]},
+			{model.ReviewDissatisfied, model.ReviewVerdicts[model.ReviewDissatisfied]},
+		}),
 		"scheme_cause": listOf([]word[scheme.Cause]{
 			{scheme.Unsaid, "没有摸底"}, {scheme.IsDeferred, "暂缓"}, {scheme.WithoutMoney, "资金没有落实"},
 		}),

@@ -146,6 +146,8 @@ func (s *Street) handedOver(ctx context.Context) error {
 	_, err = s.Projects.Accept(ctx, s.clerk, p, projects.Acceptance{
 		On: today.AddDays(-30), Result: model.Qualified, Opinion: "符合设计文件和合同要求，同意验收", ReportedOn: today.AddDays(-25),
 		HandedOn: today.AddDays(-20), Receiver: "街道城建办",
+		Review: &projects.NewReview{Names: []string{"演示代表甲", "演示代表乙", "演示代表丙"},
+			Verdict: model.ReviewMostlySatisfied, Opinion: "下水通了，屋顶不漏了；希望把停车位的线再画清楚些"},
 	})
 	if err != nil {
 		return err

@@ -111,6 +111,8 @@ var Columns = []Column{
 	{"sms_messages", []string{"id"}, "number", "sms_message.number"},
 	{"jobs", []string{"id"}, "params", "job.params"},
 	{"projects", []string{"id"}, "responsible_person", "project.person"},
+	{"resident_reviews", []string{"project_id"}, "names", "resident_review.names"},
+	{"resident_reviews", []string{"project_id"}, "opinion", "resident_review.opinion"},
 	{"bank_movements", []string{"id"}, "payer", "bank_movement.payer"},
 	{"bank_movements", []string{"id"}, "words", "bank_movement.words"},
 }

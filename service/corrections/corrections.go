@@ -48,6 +48,9 @@ type Record struct {
 	Saved      func() error
 	Withdrawal *Withdrawal // nil if the record cannot be withdrawn
 	OwnHistory bool        // the caller sees only the corrections that they made
+	// Confidential says that the record names residents. Once it is changed or withdrawn in that state, only those who
+	// may read names see its history.
+	Confidential bool
 
 	id string
 }
@@ -67,7 +70,8 @@ type Correction struct {
 	Reason  string   `json:"reason"`
 	Changes []Change `json:"changes"`
 
-	Withdrawn string `json:"withdrawn,omitempty" doc:"the sort of record that was withdrawn"`
+	Withdrawn    string `json:"withdrawn,omitempty" doc:"the sort of record that was withdrawn"`
+	Confidential bool   `json:"confidential,omitempty" doc:"only street and community read the history of this record"`
 }
 
 // Labels lists the changed fields without their values, which may be personal data.
@@ -150,6 +154,7 @@ func (s *Service) changeRecord(ctx context.Context, caller model.Caller, k Kind,
 			return Refuse(r.Final)
 		}
 		e := &Entry{id: store.NewID(), StaffID: caller.ID, At: s.Now(), Correction: Correction{Reason: reason}}
+		e.Confidential = r.Confidential
 		if err := change(tx, r, e); err != nil {
 			return err
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -25,7 +26,7 @@ type Entry struct {
 	StaffID string
 	At      time.Time
 
-	id, parentID string
+	id, recordID, parentID string
 }
 
 func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
@@ -47,7 +48,15 @@ func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) (
 	if r.OwnHistory {
 		return s.listEntries(ctx, ofRecord+" AND staff_id = ?", r.id, r.id, caller.ID)
 	}
-	return s.listEntries(ctx, ofRecord, r.id, r.id)
+	entries, err := s.listEntries(ctx, ofRecord, r.id, r.id)
+	if err != nil || caller.May(model.RevealPerson) {
+		return entries, err
+	}
+	hidden := map[string]bool{}
+	for _, e := range entries {
+		hidden[e.recordID] = hidden[e.recordID] || e.Confidential
+	}
+	return slices.DeleteFunc(entries, func(e Entry) bool { return hidden[e.recordID] }), nil
 }
 
 // HistoryIn lists the withdrawn records whose parent is an area, or one within it.
@@ -63,7 +72,7 @@ func (s *Service) listEntries(ctx context.Context, where string, args ...any) ([
 	}
 	entries := make([]Entry, len(rows))
 	for i, row := range rows {
-		entries[i] = Entry{id: row.ID, parentID: row.ParentID, StaffID: row.StaffID, At: row.At}
+		entries[i] = Entry{id: row.ID, recordID: row.RecordID, parentID: row.ParentID, StaffID: row.StaffID, At: row.At}
 		content, err := s.Vault.Reveal(historyContent, row.Content)
 		if err == nil {
 			err = json.Unmarshal([]byte(content), &entries[i].Correction)

@@ -23,6 +23,7 @@ type ProjectPaper struct {
 	Started, Finished, Accepted, HandedOver  quantity.Date
 	Qualified                                bool
 	Opinion, Receiver                        string
+	Review                                   string        // the residents' part, without names; empty if unknown
 	Waterproofing, Equipment                 quantity.Date // last days of warranty
 	OpenProblems                             int
 	// numbers of the estate's other projects, of which what was received is not told apart
@@ -71,7 +72,8 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	p.drawMoney(s)
 	s.drawHeading("验收结论")
 	s.drawVerdict(map[bool]string{true: "验收合格", false: "未通过验收，整改后复验"}[p.Qualified])
-	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion})
+	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion},
+		fact{"居民参与", orElse(p.Review, "未登记")})
 	then := "整改完成后另行组织验收，并再次报告。"
 	if p.Qualified {
 		p.drawWarranty(s)
@@ -81,6 +83,28 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	s.needHeight(3*bodyLead + s.sealedHeight(p.From.toSentence()))
 	s.drawParagraph(then)
 	s.endingSealed(p.From.toSentence(), p.Issuer, dayText(p.WrittenOn))
+	return s.writeFile(w)
+}
+
+// WriteReviewSheet writes what the residents' representatives sign: A4. It is no part of the report, which goes to
+// the county.
+func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion string) error {
+	const title = "居民代表验收意见表"
+	s, err := newSheet(p.Name + title)
+	if err != nil {
+		return fmt.Errorf("write the representatives' sheet: %w", err)
+	}
+	s.drawTitle(p.Name, title)
+	s.drawFacts(textWidth, fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community},
+		fact{"居民参与", p.Review}, fact{"具体意见", opinion})
+	s.drawNote("本表有居民姓名，由街道和社区留存，不随验收报告上报，不张贴。")
+	s.drawNote(p.From.toSentence())
+	var signatories []fact
+	for _, name := range names {
+		signatories = append(signatories, fact{"居民代表", name})
+	}
+	s.skipHeight(bodyLead / 2)
+	s.drawSignatures(signatories...)
 	return s.writeFile(w)
 }
 

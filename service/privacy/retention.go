@@ -12,6 +12,7 @@ import (
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
+	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/safety"
 	"gongdi/service/surveys"
@@ -115,6 +116,8 @@ AND NOT EXISTS (SELECT 1 FROM record_corrections c WHERE c.id = files.about_id)`
 	{safety.EraseChecks, `about_type = 'suggestion' AND made_at < @before
 AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)`},
 	{safety.EraseCheckedText, "state IN ('pass', 'refused') AND made_at < @before AND (words <> '' OR author_id <> '')"},
+
+	{projects.EraseRepresentatives, "entered_at < @before AND names <> ''"},
 
 	{lifts.EraseIntents, "at < @before"},
 	{lifts.EraseCampaignStarter, "started_at < @before AND resident_id <> ''"},

@@ -36,6 +36,7 @@ type Acceptance struct {
 	ReportedOn quantity.Date // to 县政府办公室
 	HandedOn   quantity.Date // to the street
 	Receiver   string
+	Review     *NewReview // nil leaves the stored one
 }
 
 // checkDays refuses what is said to have been done in the future, or before the acceptance.
@@ -78,6 +79,9 @@ func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Proj
 			return nil, err
 		}
 		if err := cmp.Or(refuseConfirmed(caller, held), refuseUnfinished(held, a.Result)); err != nil {
+			return nil, err
+		}
+		if err := s.saveReview(tx, caller, p.ID, a); err != nil {
 			return nil, err
 		}
 		if err := a.saveDays(tx, p.ID, today); err != nil {
@@ -129,7 +133,7 @@ func refuseUnfinished(v *View, result model.AcceptanceResult) error {
 	}
 	refused := ErrWorksNotDone
 	for _, item := range untouched {
-		refused = refused.At("works", item+"的完成量为0")
+		refused = refused.At("works", item+"的完成量为0（由街道或社区登记）")
 	}
 	return refused
 }
@@ -173,7 +177,7 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 	if err := refuseUnaccepted(v); err != nil {
 		return document.ProjectPaper{}, err
 	}
-	papers, err := s.Papers(ctx, v.ID)
+	papers, err := s.Papers(ctx, caller, v.ID)
 	if err != nil {
 		return document.ProjectPaper{}, err
 	}
@@ -201,6 +205,13 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 		HandedOver: v.Dates[model.HandedOver].Actual, Receiver: v.Receiver,
 		Waterproofing: warranty.Waterproofing, Equipment: warranty.Equipment, OpenProblems: v.OpenProblems,
 		SharedWith: v.SharedWith, WrittenOn: quantity.DateOf(s.Now()), From: from,
+	}
+	review, err := s.ReadReview(ctx, caller, v)
+	if err != nil {
+		return document.ProjectPaper{}, err
+	}
+	if review != nil {
+		p.Review = review.Summary
 	}
 	for _, work := range v.Works {
 		p.Works = append(p.Works, document.ProjectWork{Class: model.WorkClasses[work.Class], Item: work.Item,

@@ -38,6 +38,15 @@ var paperKinds = []corrections.Choice{
 	{Value: string(model.OtherPaper), Label: "其他"},
 }
 
+func namePaperKind(kind model.PaperKind) string {
+	for _, choice := range paperKinds {
+		if choice.Value == string(kind) {
+			return choice.Label
+		}
+	}
+	return string(kind)
+}
+
 // PaperRecord opens the entry of a paper for correction. A named department corrects only its own.
 func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	paper, err := store.One[model.ProjectPaper](db, "paper "+id, "SELECT * FROM project_papers WHERE id = ?", id)
@@ -48,10 +57,17 @@ func (s *Service) PaperRecord(db *gorm.DB, caller model.Caller, id string) (*cor
 		corrections.Text("title", "名称", &paper.Title, 100),
 		corrections.OneOf("kind", "类别", &paper.Kind, paperKinds...),
 		corrections.PastDay("on", "日期", &paper.OnDate, s.Now()),
+		corrections.OneOf("readers", "谁能查看", &paper.Readers,
+			corrections.Choice{Value: string(model.AllReaders), Label: model.PaperReaderWords[model.AllReaders]},
+			corrections.Choice{Value: string(model.OfficeReaders), Label: model.PaperReaderWords[model.OfficeReaders]}),
 		corrections.Files("files", "文件", PaperPages(id)),
 	}}
+	r.Confidential = paper.Readers == model.OfficeReaders
 	if err := s.placeUnderProject(db, caller, r, paper.ProjectID, "材料"); err != nil {
 		return nil, err
+	}
+	if paper.IsHiddenFrom(caller) {
+		return nil, ErrPaperConfidential
 	}
 	if caller.Role == model.RoleDepartment && paper.Department != caller.Department {
 		r.Final = "这份材料不是本单位上传的，请由街道或社区更正"

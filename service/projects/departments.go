@@ -143,7 +143,7 @@ func (s *Service) removeDepartment(tx *gorm.DB, p *model.Project, code string) e
 		return fmt.Errorf("remove a department from project %s: %w", p.ID, err)
 	}
 	return messages.NotifyDesks(tx, []string{code}, p.AreaCode, messages.Notification{
-		Kind: "office_project_unassigned", PushText: "改造项目的参与部门有调整",
+		Kind: "office_project_unassigned", AboutType: "former_project", AboutID: p.ID, PushText: "改造项目的参与部门有调整",
 		Text: "本单位不再是" + p.Name + "的参与部门，不用再登记材料和验收。"}, s.Now())
 }
 

@@ -17,6 +17,9 @@ import (
 // ErrProblemClosed says that a problem was closed before.
 var ErrProblemClosed = fault.New(fault.Conflict, "problem_closed", "这个问题已经销号")
 
+// ErrPaperConfidential refuses a paper that names residents to departments and the county.
+var ErrPaperConfidential = fault.New(fault.Forbidden, "paper_confidential", "这份材料有居民姓名，只有街道和社区可以查看")
+
 // ReportPictures is what the pictures of a day's report belong to.
 func ReportPictures(id string) model.About { return model.About{Type: "project_report", ID: id} }
 
@@ -108,9 +111,14 @@ func (s *Service) HasProblem(ctx context.Context, projectID, id string) error {
 	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_problems WHERE project_id = ? AND id = ?", projectID, id)
 }
 
-// HasPaper refuses with not found a paper that is not the project's.
-func (s *Service) HasPaper(ctx context.Context, projectID, id string) error {
-	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_papers WHERE project_id = ? AND id = ?", projectID, id)
+// CheckPaper refuses a paper that is not the project's, or is hidden from the caller.
+func (s *Service) CheckPaper(ctx context.Context, caller model.Caller, projectID, id string) error {
+	const query = "SELECT * FROM project_papers WHERE project_id = ? AND id = ?"
+	paper, err := store.One[model.ProjectPaper](s.DB.Read(ctx), "paper "+id, query, projectID, id)
+	if err == nil && paper.IsHiddenFrom(caller) {
+		return ErrPaperConfidential
+	}
+	return err
 }
 
 // Raise notes something to be put right, by whom and by when.
@@ -169,6 +177,9 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectPaper, error) {
 		paper.ID, paper.ProjectID, paper.StaffID, paper.EnteredAt = store.NewID(), p.ID, caller.ID, s.Now()
 		paper.Department = caller.Department
+		if err := setDefaultReaders(tx, &paper); err != nil {
+			return nil, err
+		}
 		if err := tx.Create(&paper).Error; err != nil {
 			return nil, fmt.Errorf("file a paper of project %s: %w", p.ID, err)
 		}
@@ -179,14 +190,32 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 	})
 }
 
+// setDefaultReaders assumes that the representatives of an acceptance have signed its report.
+func setDefaultReaders(tx *gorm.DB, paper *model.ProjectPaper) error {
+	if paper.Readers != "" {
+		return nil
+	}
+	var headcount int
+	err := tx.Raw("SELECT headcount FROM resident_reviews WHERE project_id = ?", paper.ProjectID).Scan(&headcount).Error
+	if err != nil {
+		return fmt.Errorf("count the representatives of project %s: %w", paper.ProjectID, err)
+	}
+	paper.Readers = model.AllReaders
+	if paper.Kind == model.AcceptancePaper && headcount > 0 {
+		paper.Readers = model.OfficeReaders
+	}
+	return nil
+}
+
 // Paper is a paper with its pages.
 type Paper struct {
 	model.ProjectPaper
 	Files []string `gorm:"-"`
 }
 
-// Papers lists the papers of a project as they came.
-func (s *Service) Papers(ctx context.Context, projectID string) ([]Paper, error) {
+// Papers lists the papers of a project as they came. One that is hidden from the caller has no pages, and its kind
+// for a title.
+func (s *Service) Papers(ctx context.Context, caller model.Caller, projectID string) ([]Paper, error) {
 	db := s.DB.Read(ctx)
 	var rows []Paper
 	if err := db.Raw("SELECT * FROM project_papers WHERE project_id = ? ORDER BY on_date, entered_at, id",
@@ -199,6 +228,10 @@ func (s *Service) Papers(ctx context.Context, projectID string) ([]Paper, error)
 	}
 	pages, err := files.IDsOf(db, PaperPages("").Type, ids)
 	for i := range rows {
+		if rows[i].IsHiddenFrom(caller) {
+			rows[i].Title = namePaperKind(rows[i].Kind)
+			continue
+		}
 		rows[i].Files = pages[rows[i].ID]
 	}
 	return rows, err
@@ -259,6 +292,7 @@ type Site struct {
 	View    *View // nil while there is no project
 	Days    []Day // from today on, of the own stairwells and the whole estate
 	Reports []Reported
+	Review  *ReviewResult // nil if unknown
 }
 
 // shownFirst puts a project that is under way before the stopped and the accepted ones.
@@ -283,6 +317,13 @@ func (s *Service) SiteOf(ctx context.Context, caller model.Caller, estateID stri
 	}
 	if site.Days, err = s.DaysFor(ctx, caller, estateID); err != nil {
 		return nil, err
+	}
+	review, err := s.ReadReview(ctx, caller, site.View)
+	if err != nil {
+		return nil, err
+	}
+	if review != nil {
+		site.Review = &review.ReviewResult
 	}
 	const few = 10
 	site.Reports, _, err = s.Reports(ctx, latest[0], 0, few)

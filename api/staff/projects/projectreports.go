@@ -32,8 +32,8 @@ func (h *handlers) projectReports(a *api.API) {
 		model.RecordProjects))), h.fileProjectPaper)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/papers", projectTag, "the papers", model.ReadProjects)),
 		h.listProjectPapers)
-	api.Handle(a, h.onProjectPart(staff.GetRoute("/projects/{id}/papers/{paper_id}/files/{file_id}", projectTag,
-		"a page of a paper", model.ReadProjects), "paper_id", h.Projects.HasPaper), h.projectPaperPage)
+	api.Handle(a, api.On(staff.GetRoute("/projects/{id}/papers/{paper_id}/files/{file_id}", projectTag,
+		"a page of a paper", model.ReadProjects), h.checkPaper), h.projectPaperPage)
 	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/days", projectTag,
 		"tell residents what is worked on a day, by stairwell; replaces what was said of the same day and place",
 		model.ReportProjects))), h.announceDay)
@@ -53,6 +53,14 @@ func (h *handlers) onProjectPart(r api.Route, name string, has func(ctx context.
 		}
 		return p, has(ctx, p.ID, param(name))
 	})
+}
+
+func (h *handlers) checkPaper(ctx context.Context, caller model.Caller, param api.Params) (*model.Project, error) {
+	p, err := h.Projects.FindForStaff(ctx, caller, param("id"))
+	if err != nil {
+		return nil, err
+	}
+	return p, h.Projects.CheckPaper(ctx, caller, p.ID, param("paper_id"))
 }
 
 func worksReport(r projects.Reported) projectbody.ReportBody {
@@ -172,10 +180,12 @@ type projectPaperBody struct {
 	Title string          `json:"title"`
 	On    quantity.Date   `json:"on" format:"date"`
 	Files []string        `json:"file_ids"`
+
+	Readers model.PaperReaders `json:"readers" enum:"@paper_readers" doc:"office: only street and community get its title and files"`
 }
 
 func projectPaper(p projects.Paper) projectPaperBody {
-	return projectPaperBody{p.ID, p.Kind, p.Title, p.OnDate, append([]string{}, p.Files...)}
+	return projectPaperBody{p.ID, p.Kind, p.Title, p.OnDate, append([]string{}, p.Files...), p.Readers}
 }
 
 func (h *handlers) fileProjectPaper(ctx context.Context, row *model.Project, in *struct {
@@ -185,11 +195,13 @@ func (h *handlers) fileProjectPaper(ctx context.Context, row *model.Project, in 
 		Title string          `json:"title" minLength:"1" maxLength:"100"`
 		On    quantity.Date   `json:"on" format:"date"`
 		Files []string        `json:"file_ids" minItems:"1" maxItems:"20"`
+
+		Readers model.PaperReaders `json:"readers,omitempty" enum:"@paper_readers" doc:"office if it names residents, which is assumed of the report of an acceptance with representatives"`
 	}
 }) (*api.Body[projectPaperBody], error) {
 	b := in.Body
 	p, err := h.Projects.FilePaper(ctx, api.Caller(ctx), row,
-		model.ProjectPaper{Kind: b.Kind, Title: b.Title, OnDate: b.On}, b.Files)
+		model.ProjectPaper{Kind: b.Kind, Title: b.Title, OnDate: b.On, Readers: b.Readers}, b.Files)
 	if err != nil {
 		return nil, err
 	}
@@ -198,7 +210,7 @@ func (h *handlers) fileProjectPaper(ctx context.Context, row *model.Project, in 
 
 func (h *handlers) listProjectPapers(ctx context.Context,
 	in *ProjectPath) (*api.Body[api.List[projectPaperBody]], error) {
-	rows, err := h.Projects.Papers(ctx, in.ID)
+	rows, err := h.Projects.Papers(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -46,11 +46,10 @@ func (h *handlers) registerProjects(a *api.API) {
 		"complete a step; what it lacks is refused by name, unless the county lets it pass", model.CompleteSteps),
 		h.projectStep)
 	api.HandleOn(a, complete, h.completeStep)
-	for name, write := range map[string]func(context.Context, model.Caller, *projects.View, io.Writer) error{
-		"acceptance-report": h.Projects.PrintAcceptance, "handover-record": h.Projects.PrintHandover,
-	} {
+	addPaper := func(name string, right model.Right,
+		write func(context.Context, model.Caller, *projects.View, io.Writer) error) {
 		api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/"+name+".pdf", projectTag, "A4, to be signed",
-			model.ReadProjects)), func(ctx context.Context, in *ProjectPath) (*api.File, error) {
+			right)), func(ctx context.Context, in *ProjectPath) (*api.File, error) {
 			v, err := h.Projects.Read(ctx, in.ID)
 			if err != nil {
 				return nil, err
@@ -58,6 +57,9 @@ func (h *handlers) registerProjects(a *api.API) {
 			return api.Save("application/pdf", name+".pdf", func(w io.Writer) error { return write(ctx, api.Caller(ctx), v, w) })
 		})
 	}
+	addPaper("acceptance-report", model.ReadProjects, h.Projects.PrintAcceptance)
+	addPaper("handover-record", model.ReadProjects, h.Projects.PrintHandover)
+	addPaper("representatives", model.RevealPerson, h.Projects.PrintReview)
 	h.projectReports(a)
 	h.projectSheets(a)
 }
@@ -227,6 +229,7 @@ type projectBody struct {
 	Opinion       string                               `json:"opinion,omitempty"`
 	ReportedOn    quantity.Date                        `json:"reported_on,omitempty" format:"date"`
 	Receiver      string                               `json:"receiver,omitempty"`
+	Review        *projects.Review                     `json:"representatives,omitempty" doc:"the residents' part in the acceptance; absent if unknown. Of one project only"`
 	Warranty      *project.Warranty                    `json:"warranty,omitempty"`
 	OpenProblems  int                                  `json:"open_problems"`
 	LateProblems  int                                  `json:"late_problems"`
@@ -330,6 +333,9 @@ func (h *handlers) answerWithProject(ctx context.Context, v *projects.View, err 
 		b.Steps = append(b.Steps, stepOf(stage, b.Step))
 	}
 	b.Consents, b.MayStop = consentsOf(c), v.MayStop(api.Caller(ctx))
+	if b.Review, err = h.Projects.ReadReview(ctx, api.Caller(ctx), v); err != nil {
+		return nil, err
+	}
 	if b.Allowed, err = h.Projects.Allowed(ctx, api.Caller(ctx), v, stages); err != nil {
 		return nil, err
 	}

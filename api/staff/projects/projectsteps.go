@@ -123,12 +123,13 @@ func (h *handlers) acceptProject(ctx context.Context, p *model.Project, in *stru
 		ReportedOn quantity.Date          `json:"reported_on,omitempty" format:"date" doc:"to 县政府办公室"`
 		HandedOn   quantity.Date          `json:"handed_over_on,omitempty" format:"date" doc:"to the street"`
 		Receiver   string                 `json:"receiver,omitempty" maxLength:"100" doc:"the office or section that took it over"`
+		Review     *projects.NewReview    `json:"representatives,omitempty" doc:"by street or community; as it is unless given"`
 	}
 }) (*api.Body[projectBody], error) {
 	b := in.Body
 	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, projects.Acceptance{
 		On: b.On, Result: b.Result, Opinion: b.Opinion,
-		ReportedOn: b.ReportedOn, HandedOn: b.HandedOn, Receiver: b.Receiver,
+		ReportedOn: b.ReportedOn, HandedOn: b.HandedOn, Receiver: b.Receiver, Review: b.Review,
 	})
 	return h.answerWithProject(ctx, v, err)
 }
