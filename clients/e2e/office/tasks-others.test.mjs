@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { dayAhead, thisYear } from '../dates.mjs'
-import { ask, bind, makePerson } from '../phone/world.mjs'
+import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMainMenu, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { choosePublicity, download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
-const at = deskOf('street', 'county')
+const at = deskOf('street', 'county', 'department')
 let token, estate, scope
 before(async () => {
   token = await logIn('street')
@@ -180,6 +180,44 @@ test('the progress reports of a project are listed, the latest first', async () 
   const { dialog, click } = await at('street', '/projects/' + id)
   await click('进度记录')
   assert.match(await dialog.getByRole('listitem').first().innerText(), /工程 99\.25%.*屋面完工/s)
+})
+
+test('a named department enters papers and the acceptance, and the street the representatives', async (t) => {
+  const site = await makeEstate(token, '验收')
+  const terms = { batch_year: thisYear, works_done_bp: 10_000, dates: { finished: { actual: today } } }
+  const { id } = await post('/projects', { estate_id: site.id, ...terms })
+  const street = await at('street', '/projects/' + id)
+  await street.click('指定参与部门')
+  await fill(street.dialog, { 县水务局: true })
+  await inspect(street.page, 'project-departments')
+  await street.send('保存')
+
+  const department = await at('department', '/today')
+  await department.page.getByRole('link', { name: '去办理：组织验收' }).click()
+  await fill(department.dialog, { 验收日期: today, 结论: '整改' })
+  await department.send('保存')
+  await department.click('填写：尚未上传验收报告')
+  await fill(department.dialog, { 文件: PICTURE })
+  await department.send('上传')
+  await department.page.getByText('仅街道和社区').waitFor()
+
+  await at('street', '/projects/' + id)
+  await street.click('登记验收和移交')
+  await fill(street.dialog, { 居民参与: '有居民代表', 代表姓名: '测试甲，测试乙', 总体意见: '不满意' })
+  await inspect(street.page, 'project-representatives')
+  await street.send('保存')
+  await street.page.getByText('测试甲、测试乙').waitFor()
+
+  const summary = /2位居民代表参加了.*不满意/
+  await at('department', '/projects/' + id)
+  await department.page.getByText(summary).waitFor()
+  assert.equal(await department.page.getByText('测试甲').count(), 0)
+  const openid = makePerson()
+  await bind(openid, site.homes[0].id)
+  const resident = await phone(t, openid)
+  await resident.go('renewal/index?id=' + site.id)
+  await resident.page.getByText('验收没通过').waitFor()
+  await resident.page.getByText(summary).waitFor()
 })
 
 test('the handover is added to an acceptance, which keeps its dates', async () => {

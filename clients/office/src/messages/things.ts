@@ -18,6 +18,7 @@ const WORDS: Record<string, string> = {
   lift_unit: '加装电梯',
   former_estate: '小区',
   former_complaint: '诉求',
+  former_project: '项目',
   grant: '委托',
   system: '系统状态',
 }

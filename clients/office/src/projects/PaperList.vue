@@ -6,9 +6,9 @@ import { session } from '../api/session'
 import FileLinks from '../parts/FileLinks.vue'
 import { fullDay } from '../words'
 
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ id: string; mayCorrect: boolean }>()
 const papers = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}/papers', { params: { path: { id: props.id } } })))
-const mayCorrect = session.member!.rights.includes('projects.keep')
+const readsNames = session.member!.rights.includes('person.reveal')
 const emit = defineEmits<{ changed: [] }>()
 async function corrected() {
   emit('changed')
@@ -22,7 +22,7 @@ defineExpose({ refresh: papers.refresh })
     <h2>材料 <small>{{ papers.data.value?.total }} 份</small></h2>
     <p v-if="!papers.data.value?.total" class="soft">尚未上传材料。</p>
     <table v-else class="t tight">
-      <tbody><tr v-for="p in papers.data.value.items" :key="p.id"><td>{{ fullDay(p.on) }}</td><td>{{ p.title }}</td><td class="n"><FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/projects/${id}/papers/${p.id}/files/${file}`)" words="打开" /><CorrectButton v-if="mayCorrect" :id="p.id" of="project-papers" :name="p.title" @corrected="corrected" /></td></tr></tbody>
+      <tbody><tr v-for="p in papers.data.value.items" :key="p.id"><td>{{ fullDay(p.on) }}</td><td>{{ p.title }}<span v-if="p.readers === 'office'" class="tag wait">仅街道和社区</span></td><td class="n"><FileLinks :paths="p.file_ids.map((file) => `/api/v1/staff/projects/${id}/papers/${p.id}/files/${file}`)" words="打开" /><CorrectButton v-if="mayCorrect && (readsNames || p.readers === 'all')" :id="p.id" of="project-papers" :name="p.title" @corrected="corrected" /></td></tr></tbody>
     </table>
   </section>
 </template>

@@ -31,7 +31,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
   <LedgerImport v-if="importing" @close="importing = false" @stored="projects.refresh" />
   <section class="card">
     <LoadState :data="projects.data.value" :failed="projects.failed.value" @again="projects.refresh">
-      <div v-if="!projects.data.value?.total" class="empty"><p>暂无改造项目。小区摸底、征询意愿以后，在小区页面立项。</p><p v-if="may('registry.read')"><RouterLink class="button" to="/estates">查看小区</RouterLink></p></div>
+      <div v-if="!projects.data.value?.total" class="empty"><p v-if="session.member!.role === 'department'">暂无改造项目。街道指定本单位参与的项目会列在这里。</p><p v-else>暂无改造项目。小区摸底、征询意愿以后，在小区页面立项。</p><p v-if="may('registry.read')"><RouterLink class="button" to="/estates">查看小区</RouterLink></p></div>
       <template v-else>
         <table class="t">
           <thead><tr><th>项目</th><th>办理进度</th><th>工程进度</th><td /><th class="n">待整改</th><th class="n">户数</th></tr></thead>

@@ -17,11 +17,13 @@ import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { onAskedForm } from '../way/errand'
 import { area, count, fullDay } from '../words'
+import AcceptanceCard from './AcceptanceCard.vue'
 import AcceptanceForm from './AcceptanceForm.vue'
 import { FORMS, type Form } from './needs'
 import PaperList from './PaperList.vue'
 import PaperUpload from './PaperUpload.vue'
 import ProgressReport from './ProgressReport.vue'
+import ProjectDepartments from './ProjectDepartments.vue'
 import ProjectFigures from './ProjectFigures.vue'
 import ProjectProblems from './ProjectProblems.vue'
 import ProjectStop from './ProjectStop.vue'
@@ -59,8 +61,9 @@ const complete = async (pass_reason?: string) => {
   await project.refresh()
 }
 const finish = useAction(() => complete())
-const print = useAction((what: 'acceptance-report' | 'handover-record') =>
-  saveFile(api.GET(`/api/v1/staff/projects/{id}/${what}.pdf`, { params, parseAs: 'blob' }), p.value!.name + (what === 'acceptance-report' ? '验收报告.pdf' : '移交记录.pdf')),
+const PRINTS = { 'acceptance-report': '验收报告', 'handover-record': '移交记录', representatives: '居民代表验收意见表' }
+const print = useAction((what: keyof typeof PRINTS) =>
+  saveFile(api.GET(`/api/v1/staff/projects/{id}/${what}.pdf`, { params, parseAs: 'blob' }), p.value!.name + PRINTS[what] + '.pdf'),
 )
 const router = useRouter()
 async function withdraw(reason: string) {
@@ -85,12 +88,12 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
         <MenuButton words="打印">
           <button v-if="may('print_acceptance')" :disabled="print.busy.value" @click="print.run('acceptance-report')">打印验收报告</button>
           <button v-if="may('print_handover')" :disabled="print.busy.value" @click="print.run('handover-record')">打印移交记录</button>
+          <button v-if="p.representatives?.names" :disabled="print.busy.value" @click="print.run('representatives')">打印居民代表验收意见表</button>
         </MenuButton>
         <MenuButton words="更多">
           <button v-if="may('edit')" @click="asked = 'terms'">修改台账</button>
           <button v-if="may('edit') && !p.works.length && !p.total_fen" @click="asked = 'fill'">按方案填写台账</button>
           <button v-if="may('edit') && p.works.length" @click="asked = 'done'">登记完成量</button>
-          <button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button>
           <CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" />
           <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
           <ProjectStop v-if="p.may_stop" :id="id" @done="project.refresh" />
@@ -99,13 +102,15 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
       </PageHead>
       <ActionNote :refused="finish.refused.value ?? print.refused.value" />
       <p v-if="p.stopped_on" class="stopped" role="status"><b>本项目已于{{ fullDay(p.stopped_on) }}终止。</b>已有记录保留，仍可上传材料、销号遗留问题。</p>
-      <StepGates v-if="steps.length" :steps="steps" :may-keep="may('edit')" @ask="askFor" />
+      <StepGates v-if="steps.length" :steps="steps" :allowed="p.allowed ?? []" @ask="askFor" />
       <div class="cols">
         <ProjectFigures :project="p" @changed="project.refresh"><button v-if="may('set_dates')" @click="asked = 'milestones'">节点日期</button></ProjectFigures>
         <ProjectProblems :id="id" :may-close="!!session.member?.rights.includes('projects.report')" :may-report="may('report')" @changed="project.refresh" />
         <WorkDays v-if="!p.stopped_on" :id="id" :estate-id="p.estate_id" :may-report="may('report')" />
+        <PaperList :id="id" ref="papers" class="wide" :may-correct="may('add_paper')" @changed="project.refresh" />
+        <ProjectDepartments :project="p" @changed="project.refresh" />
+        <AcceptanceCard class="wide" :project="p"><button v-if="may('accept')" @click="asked = 'acceptance'">登记验收和移交</button></AcceptanceCard>
         <CollectionsCard class="wide" :collections="p.collections" />
-        <PaperList :id="id" ref="papers" @changed="project.refresh" />
       </div>
       <div class="history"><EndingList :of="id" @changed="project.refresh" /></div>
       <ProjectTerms v-if="asked === 'terms'" :project="p" :asked="gap" @close="close" @stored="project.refresh" />
@@ -127,7 +132,7 @@ const stored = () => Promise.all([project.refresh(), papers.value?.refresh()])
 <style scoped>
 .cols { grid-template-columns: 1fr 1fr 1fr; align-items: stretch; }
 .card { margin: 0 !important; }
-.wide { grid-column: span 2; }
+@media (min-width: 961px) { .wide { grid-column: span 2; } }
 .stopped { margin-bottom: 16px; padding: 12px 16px; border: 1px solid; border-radius: var(--radius); background: var(--surface); }
 .history { margin-top: 16px; }
 </style>

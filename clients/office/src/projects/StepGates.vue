@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import type { Schema } from '../api/client'
 import { fullDay } from '../words'
-import { findAsked } from './needs'
+import { findAsked, FORMS, NEEDS } from './needs'
 
 // The five steps of the policy as gates: what each still lacks stands in it.
-defineProps<{ steps: Schema['StaffStepBody'][]; mayKeep: boolean }>()
+const props = defineProps<{ steps: Schema['StaffStepBody'][]; allowed: string[] }>()
 defineEmits<{ ask: [form: string] }>()
 const LOOKS = { done: 'done', open: 'now', waiting: '' }
 
+const mayFollow = (link: string): boolean => props.allowed.includes(NEEDS[FORMS[findAsked(link)] ?? 'terms'])
 const lostConsent = (s: Schema['StaffStepBody']) =>
   s.status === 'done' && s.missing.some(({ code }) => ['willingness', 'scheme'].includes(code) && !s.lacked?.some((gap) => gap.code === code))
 
@@ -28,7 +29,7 @@ function stateWords(s: Schema['StaffStepBody']): string {
       <ul>
         <li v-for="m in s.missing.filter((m) => m.code !== 'step_before')" :key="m.code">
           <span>{{ m.message }}</span>
-          <template v-if="mayKeep && m.code !== 'problems'">
+          <template v-if="mayFollow(s.links[m.code]!) && m.code !== 'problems'">
             <button v-if="findAsked(s.links[m.code]!)" class="link" :aria-label="'填写：' + m.message" @click="$emit('ask', findAsked(s.links[m.code]!))">填写</button>
             <RouterLink v-else :to="s.links[m.code]!" :aria-label="'去办理：' + m.message">去办理</RouterLink>
           </template>

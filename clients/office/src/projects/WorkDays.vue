@@ -2,6 +2,7 @@
 import { reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, day } from '../words'
 import AudienceSize from '../parts/AudienceSize.vue'
@@ -12,7 +13,7 @@ const params = { path: { id: props.id } }
 const days = useQuery(() => want(api.GET('/api/v1/staff/projects/{id}/days', { params })))
 const writing = ref(false)
 const form = reactive({ on: dateOf(new Date(Date.now() + 86_400_000)), text: '', building_id: '' })
-const buildings = useQuery(async () => (writing.value ? (await want(api.GET('/api/v1/staff/estates/{id}/buildings', { params: { path: { id: props.estateId }, query: { page_size: 200 } } }))).items : []))
+const buildings = useQuery(async () => (writing.value && session.member!.rights.includes('registry.read') ? (await want(api.GET('/api/v1/staff/estates/{id}/buildings', { params: { path: { id: props.estateId }, query: { page_size: 200 } } }))).items : []))
 
 async function store() {
   const { building_id, ...rest } = form

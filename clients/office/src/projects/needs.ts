@@ -10,5 +10,11 @@ export const FORMS: Record<string, Form> = {
   works_done: 'report', works_at_zero: 'done', fill_ledger: 'fill',
 }
 
+/** What a project's `allowed` must contain for each form. */
+export const NEEDS: Record<Form, string> = {
+  terms: 'edit', done: 'edit', fill: 'edit',
+  report: 'report', milestones: 'set_dates', paper: 'add_paper', acceptance: 'accept',
+}
+
 /** The do= of a link to a form on a project's page; empty for any other link. */
 export const findAsked = (link: string): string => /^\/projects\/\w+\?do=(\w+)$/.exec(link)?.[1] ?? ''

@@ -7,9 +7,10 @@ import { beginErrand, type NextStep, type WayOwner } from './errand'
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
 
 const terms = computed((): string => {
-  const { waiting, due_on: dueOn, role, allowed } = props.step
+  const { waiting, due_on: dueOn, role, allowed, departments } = props.step
   if (waiting) return dueOn ? `等到${fullDay(dueOn)}。` : ''
   const due = dueOn ? `期限${fullDay(dueOn)}。` : ''
+  if (departments) return `${due}由${departments.join('、')}办理，社区或街道也可以登记。`
   return due + (allowed && role === 'community' ? '由社区或街道办理。' : `由${CODES.role[role]}办理。`)
 })
 </script>

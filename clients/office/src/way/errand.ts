@@ -1,6 +1,7 @@
 import { onMounted, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
+import { session } from '../api/session'
 
 export type NextStep = Schema['NextStepBody']
 
@@ -40,8 +41,9 @@ export const errand = shallowRef<{ owner: WayOwner; step: NextStep } | null>(
 )
 watch(errand, (now) => (now ? sessionStorage.setItem(KEY, JSON.stringify(now)) : sessionStorage.removeItem(KEY)))
 
+/** A department reads no estate's way, so it is not led on. */
 export function beginErrand(owner: WayOwner, step: NextStep): void {
-  errand.value = { owner, step }
+  if (session.member?.rights.includes('registry.read')) errand.value = { owner, step }
 }
 
 /** Opens a form when the address names it (?do=code), and takes the name out of the address. */
