@@ -52,13 +52,17 @@ export function sayProgress(project: Project): string {
   return project.dates.started?.actual ? '已经开工了' : '还没有开工'
 }
 
-/** sayMilestones gives the next planned day, or the last one that came, and the warranty. */
-export function sayMilestones({ dates, warranty, stopped_on }: Project): string[] {
+/** sayMilestones gives the next planned day, or the last one that came, or the acceptance with its warranty. */
+export function sayMilestones({ dates, warranty, stopped_on, result, representatives }: Project): string[] {
   if (stopped_on) return [`${stopped_on.slice(0, 4)}年${day(stopped_on)}起不再施工，有疑问请问社区`]
   const { started, finished, accepted } = dates
+  const review = representatives ? [representatives.summary] : []
+  if (result === 'to_rectify' && accepted?.actual)
+    return [`${dated(accepted.actual)}验收没通过，改好以后再验`, ...review]
   if (warranty && accepted?.actual) {
     return [
       `${dated(accepted.actual)}验收合格`,
+      ...review,
       `防水保修到${dated(warranty.waterproofing_until)}`,
       `管线、设备保修到${dated(warranty.equipment_until)}`,
     ]

@@ -57,7 +57,7 @@ const reports = computed(() =>
 const aloud = computed(() => [
   head.value,
   ...days.value.flatMap((d) => [d.name, ...(d.happenings.length ? d.happenings.map((h) => h.head) : ['没有施工安排'])]),
-  project.value ? sayProgress(project.value) : '',
+  ...(project.value ? [sayProgress(project.value), ...sayMilestones(project.value)] : []),
 ])
 const open = () => Promise.all([show(), showHome(), schemes.show()])
 
