@@ -17,12 +17,15 @@ import (
 	"gongdi/service/county"
 	"gongdi/service/document"
 	"gongdi/service/identity"
+	"gongdi/service/messages"
 )
 
 // What is refused of an acceptance.
 var (
 	ErrNotAccepted  = fault.New(fault.Conflict, "project_not_accepted", "尚未登记验收")
 	ErrWorksNotDone = fault.New(fault.Conflict, "works_not_done", "改造内容尚未完成，不能登记为验收合格；确需验收的，由县级在“项目建设”一步写明理由放行")
+
+	ErrAcceptanceConfirmed = fault.New(fault.Conflict, "acceptance_confirmed", "“工程验收和移交”一步已经确认完成，验收登记请由街道或社区修改")
 )
 
 // Acceptance is what an acceptance came to, and what followed it.
@@ -33,6 +36,7 @@ type Acceptance struct {
 	ReportedOn quantity.Date // to 县政府办公室
 	HandedOn   quantity.Date // to the street
 	Receiver   string
+	Review     *NewReview // nil leaves the stored one
 }
 
 // checkDays refuses what is said to have been done in the future, or before the acceptance.
@@ -43,6 +47,23 @@ func (a *Acceptance) checkDays(today quantity.Date) error {
 		}
 	}
 	return nil
+}
+
+// saveDays stores the days of acceptance and handover as milestones.
+func (a *Acceptance) saveDays(tx *gorm.DB, projectID string, today quantity.Date) error {
+	dates, err := datesOf(tx, projectID)
+	if err != nil {
+		return err
+	}
+	for m, day := range map[model.Milestone]quantity.Date{model.Accepted: a.On, model.HandedOver: a.HandedOn} {
+		d := dates[m]
+		d.Actual = day
+		dates[m] = d
+	}
+	if err := checkDates(dates, today); err != nil {
+		return err
+	}
+	return saveDates(tx, projectID, dates)
 }
 
 // Accept notes the acceptance (验收), the report to the county's government
@@ -57,24 +78,13 @@ func (s *Service) Accept(ctx context.Context, caller model.Caller, p *model.Proj
 		if err != nil {
 			return nil, err
 		}
-		if a.Result == model.Qualified {
-			if err := s.refuseUnfinished(tx, p.ID); err != nil {
-				return nil, err
-			}
-		}
-		dates, err := datesOf(tx, p.ID)
-		if err != nil {
+		if err := cmp.Or(refuseConfirmed(caller, held), refuseUnfinished(held, a.Result)); err != nil {
 			return nil, err
 		}
-		for m, day := range map[model.Milestone]quantity.Date{model.Accepted: a.On, model.HandedOver: a.HandedOn} {
-			d := dates[m]
-			d.Actual = day
-			dates[m] = d
-		}
-		if err := checkDates(dates, today); err != nil {
+		if err := s.saveReview(tx, caller, p.ID, a); err != nil {
 			return nil, err
 		}
-		if err := saveDates(tx, p.ID, dates); err != nil {
+		if err := a.saveDays(tx, p.ID, today); err != nil {
 			return nil, err
 		}
 		err = tx.Exec(`UPDATE projects SET result = ?, opinion = ?, reported_on = ?, receiver = ?, updated_at = ?
@@ -86,19 +96,35 @@ WHERE id = ?`,
 		if err := s.updateEstate(tx, &held.Project); err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.KeepProjects, &held.Project, "accept", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.RecordProjects, &held.Project, "accept", ""); err != nil {
+			return nil, err
+		}
+		if err := s.notifyOfAcceptance(tx, caller, held, a); err != nil {
 			return nil, err
 		}
 		return s.recordOverwrite(tx, caller, held, "修改验收登记")
 	})
 }
 
+// notifyOfAcceptance tells the street and the community when a department enters a new day or result.
+func (s *Service) notifyOfAcceptance(tx *gorm.DB, caller model.Caller, before *View, a Acceptance) error {
+	if caller.Role != model.RoleDepartment || before.Result == a.Result && before.Dates[model.Accepted].Actual == a.On {
+		return nil
+	}
+	n := messages.Notification{Kind: "office_project_accepted", AboutType: "project", AboutID: before.ID,
+		PushText: "参与部门登记了工程验收",
+		Text:     "参与部门登记了" + before.Name + "的验收：" + a.On.Words() + "，" + resultWords[a.Result] + "。请登记居民代表参加的情况。"}
+	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, before.AreaCode, n, s.Now()); err != nil {
+		return err
+	}
+	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
+}
+
 // refuseUnfinished refuses to call works good that are not done, unless the
 // county let the project pass.
-func (s *Service) refuseUnfinished(tx *gorm.DB, id string) error {
-	v, err := s.readView(tx, id)
-	if err != nil {
-		return err
+func refuseUnfinished(v *View, result model.AcceptanceResult) error {
+	if result != model.Qualified {
+		return nil
 	}
 	untouched := v.untouchedWorks()
 	if v.WorksDone > 0 && len(untouched) == 0 || slices.ContainsFunc(v.Steps,
@@ -107,7 +133,7 @@ func (s *Service) refuseUnfinished(tx *gorm.DB, id string) error {
 	}
 	refused := ErrWorksNotDone
 	for _, item := range untouched {
-		refused = refused.At("works", item+"的完成量为0")
+		refused = refused.At("works", item+"的完成量为0（由街道或社区登记）")
 	}
 	return refused
 }
@@ -151,7 +177,7 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 	if err := refuseUnaccepted(v); err != nil {
 		return document.ProjectPaper{}, err
 	}
-	papers, err := s.Papers(ctx, v.ID)
+	papers, err := s.Papers(ctx, caller, v.ID)
 	if err != nil {
 		return document.ProjectPaper{}, err
 	}
@@ -179,6 +205,13 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 		HandedOver: v.Dates[model.HandedOver].Actual, Receiver: v.Receiver,
 		Waterproofing: warranty.Waterproofing, Equipment: warranty.Equipment, OpenProblems: v.OpenProblems,
 		SharedWith: v.SharedWith, WrittenOn: quantity.DateOf(s.Now()), From: from,
+	}
+	review, err := s.ReadReview(ctx, caller, v)
+	if err != nil {
+		return document.ProjectPaper{}, err
+	}
+	if review != nil {
+		p.Review = review.Summary
 	}
 	for _, work := range v.Works {
 		p.Works = append(p.Works, document.ProjectWork{Class: model.WorkClasses[work.Class], Item: work.Item,

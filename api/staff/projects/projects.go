@@ -29,8 +29,10 @@ func (h *handlers) registerProjects(a *api.API) {
 		"set what the ledger holds of a project", model.KeepProjects)), h.replaceProject)
 	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/dates", projectTag,
 		"set milestones, those that are named", model.ReportProjects)), h.dateProject)
-	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
-		"note the acceptance, the report to the county and the handover", model.KeepProjects)), h.acceptProject)
+	api.HandleOn(a, h.onProjectToRecord(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
+		"note the acceptance, the report to the county and the handover", model.RecordProjects)), h.acceptProject)
+	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/departments", projectTag,
+		"name the departments that enter its progress, papers and acceptance", model.AssignProjects)), h.setDepartments)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
 		"copy works, money and dates from the approved schemes into a project that has none", model.KeepProjects)),
 		h.fillLedger)
@@ -44,11 +46,10 @@ func (h *handlers) registerProjects(a *api.API) {
 		"complete a step; what it lacks is refused by name, unless the county lets it pass", model.CompleteSteps),
 		h.projectStep)
 	api.HandleOn(a, complete, h.completeStep)
-	for name, write := range map[string]func(context.Context, model.Caller, *projects.View, io.Writer) error{
-		"acceptance-report": h.Projects.PrintAcceptance, "handover-record": h.Projects.PrintHandover,
-	} {
+	addPaper := func(name string, right model.Right,
+		write func(context.Context, model.Caller, *projects.View, io.Writer) error) {
 		api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/"+name+".pdf", projectTag, "A4, to be signed",
-			model.ReadProjects)), func(ctx context.Context, in *ProjectPath) (*api.File, error) {
+			right)), func(ctx context.Context, in *ProjectPath) (*api.File, error) {
 			v, err := h.Projects.Read(ctx, in.ID)
 			if err != nil {
 				return nil, err
@@ -56,6 +57,9 @@ func (h *handlers) registerProjects(a *api.API) {
 			return api.Save("application/pdf", name+".pdf", func(w io.Writer) error { return write(ctx, api.Caller(ctx), v, w) })
 		})
 	}
+	addPaper("acceptance-report", model.ReadProjects, h.Projects.PrintAcceptance)
+	addPaper("handover-record", model.ReadProjects, h.Projects.PrintHandover)
+	addPaper("representatives", model.RevealPerson, h.Projects.PrintReview)
 	h.projectReports(a)
 	h.projectSheets(a)
 }
@@ -68,6 +72,11 @@ type ProjectPath struct {
 // onProject puts a route under a project that the caller may see.
 func (h *handlers) onProject(r api.Route) api.RouteOn[*model.Project] {
 	return api.On(r, api.ByID(h.Projects.FindForStaff))
+}
+
+// onProjectToRecord puts a route under a project whose papers and acceptance the caller may enter.
+func (h *handlers) onProjectToRecord(r api.Route) api.RouteOn[*model.Project] {
+	return api.On(r, api.ByID(h.Projects.FindToRecord))
 }
 
 func (h *handlers) projectStep(ctx context.Context, caller model.Caller, param api.Params) (*model.Project, error) {
@@ -209,6 +218,7 @@ type projectBody struct {
 	Person        string                               `json:"responsible_person,omitempty"`
 	Party         string                               `json:"party,omitempty"`
 	PartyName     string                               `json:"party_name,omitempty"`
+	Departments   []projects.Department                `json:"departments" doc:"named by the street"`
 	Contractor    string                               `json:"contractor,omitempty"`
 	SitePhone     string                               `json:"contractor_telephone,omitempty"`
 	Supervisor    string                               `json:"supervisor,omitempty"`
@@ -219,6 +229,7 @@ type projectBody struct {
 	Opinion       string                               `json:"opinion,omitempty"`
 	ReportedOn    quantity.Date                        `json:"reported_on,omitempty" format:"date"`
 	Receiver      string                               `json:"receiver,omitempty"`
+	Review        *projects.Review                     `json:"representatives,omitempty" doc:"the residents' part in the acceptance; absent if unknown. Of one project only"`
 	Warranty      *project.Warranty                    `json:"warranty,omitempty"`
 	OpenProblems  int                                  `json:"open_problems"`
 	LateProblems  int                                  `json:"late_problems"`
@@ -266,7 +277,7 @@ func projectOf(v projects.View) projectBody {
 		Opinion: v.Opinion, ReportedOn: v.ReportedOn,
 		Receiver: v.Receiver, Warranty: projectbody.Warranty(&v), OpenProblems: v.OpenProblems, LateProblems: v.LateProblems,
 		Step: string(v.CurrentStep()), SharedWith: v.SharedWith,
-		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn,
+		UpdatedAt: v.UpdatedAt, StoppedOn: v.StoppedOn, Departments: v.Departments,
 	}
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund
@@ -322,6 +333,9 @@ func (h *handlers) answerWithProject(ctx context.Context, v *projects.View, err 
 		b.Steps = append(b.Steps, stepOf(stage, b.Step))
 	}
 	b.Consents, b.MayStop = consentsOf(c), v.MayStop(api.Caller(ctx))
+	if b.Review, err = h.Projects.ReadReview(ctx, api.Caller(ctx), v); err != nil {
+		return nil, err
+	}
 	if b.Allowed, err = h.Projects.Allowed(ctx, api.Caller(ctx), v, stages); err != nil {
 		return nil, err
 	}
@@ -351,6 +365,16 @@ func (h *handlers) replaceProject(ctx context.Context, p *model.Project, in *str
 		return nil, err
 	}
 	v, err := h.Projects.Replace(ctx, api.Caller(ctx), p, e)
+	return h.answerWithProject(ctx, v, err)
+}
+
+func (h *handlers) setDepartments(ctx context.Context, in *struct {
+	ProjectPath
+	Body struct {
+		Departments []string `json:"departments" maxItems:"50" doc:"their codes; empty for none"`
+	}
+}) (*api.Body[projectBody], error) {
+	v, err := h.Projects.SetDepartments(ctx, api.Caller(ctx), in.ID, in.Body.Departments)
 	return h.answerWithProject(ctx, v, err)
 }
 
