@@ -96,7 +96,7 @@ WHERE id = ?`,
 		if err := s.updateEstate(tx, &held.Project); err != nil {
 			return nil, err
 		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.RecordProjects, &held.Project, "accept", ""); err != nil {
+		if err := s.Audit.RecordOn(ctx, tx, caller, rightToRecord(caller), &held.Project, "accept", ""); err != nil {
 			return nil, err
 		}
 		if err := s.notifyOfAcceptance(tx, caller, held, a); err != nil {

@@ -46,6 +46,14 @@ func (s *Service) FindToRecord(ctx context.Context, caller model.Caller, id stri
 	return p, refuseUnnamed(s.DB.Read(ctx), caller, id)
 }
 
+// rightToRecord names the right in the audit log, where the office's papers and acceptances keep their released action.
+func rightToRecord(caller model.Caller) model.Right {
+	if caller.May(model.KeepProjects) {
+		return model.KeepProjects
+	}
+	return model.RecordProjects
+}
+
 // refuseUnnamed refuses a department that is not named for a project, even if it is the project's party.
 func refuseUnnamed(db *gorm.DB, caller model.Caller, projectID string) error {
 	if caller.Role != model.RoleDepartment {

@@ -186,7 +186,7 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 		if err := files.Attach(tx, caller, PaperPages(paper.ID), pages, "body.file_ids"); err != nil {
 			return nil, err
 		}
-		return &paper, s.Audit.RecordOn(ctx, tx, caller, model.RecordProjects, p, "paper", "")
+		return &paper, s.Audit.RecordOn(ctx, tx, caller, rightToRecord(caller), p, "paper", "")
 	})
 }
 

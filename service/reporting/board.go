@@ -74,6 +74,8 @@ type BoardStep struct {
 	Overdue  bool          `json:"overdue"`
 	TargetID string        `json:"target_id,omitempty"`
 	Link     string        `json:"link,omitempty" doc:"the console's address where it is done, if the reader can do it"`
+
+	Departments []string `json:"departments,omitempty" doc:"the names of the project's departments, where the step is theirs"`
 }
 
 func (s *Service) newBoardStep(step *way.Step, caller model.Caller) *BoardStep {
@@ -81,7 +83,8 @@ func (s *Service) newBoardStep(step *way.Step, caller model.Caller) *BoardStep {
 		return nil
 	}
 	shown := &BoardStep{Code: step.Code, Title: step.Title, Role: step.Role, Waiting: step.Waiting, DueOn: step.DueOn,
-		Overdue: step.DueOn != "" && step.DueOn < quantity.DateOf(s.Now()), TargetID: step.TargetID}
+		Overdue: step.DueOn != "" && step.DueOn < quantity.DateOf(s.Now()), TargetID: step.TargetID,
+		Departments: step.Departments}
 	if step.IsFor(way.Role(caller.Role)) {
 		shown.Link = step.Link
 	}

@@ -84,7 +84,8 @@ func (r *BoardRow) describeNext() []string {
 	if r.Next == nil {
 		return nil
 	}
-	lines := []string{stepRoleWords[r.Next.Role] + "：" + r.Next.Title}
+	who := cmp.Or(strings.Join(r.Next.Departments, "、"), stepRoleWords[r.Next.Role])
+	lines := []string{who + "：" + r.Next.Title}
 	if r.Next.DueOn != "" {
 		lines = append(lines, r.Next.DueOn.Words()+"止")
 	}

@@ -76,7 +76,7 @@ test('the results of a vote and of an assembly fit', async () => {
 test('the cases of one estate are listed, and one is accepted', async () => {
   const ofEstate = '/complaints?estate_id=' + running.estate_id
   for (const name of ['danger', 'overdue']) {
-    await show(`${ofEstate}&${name}=true`, '查看全部小区')
+    await show(`${ofEstate}&list=${name}`, '查看全部小区')
     await assertFits('cases-' + name)
     assert.equal(await page.locator('.pick-list li').count(), (await list(`${ofEstate}&list=${name}`)).length)
     assert.equal(await page.locator('.tabs .on').innerText(), name === 'danger' ? '险情' : '超期')

@@ -77,7 +77,7 @@ const stageWords = computed((): string => {
         <RouterLink v-if="row.next.link" :to="row.next.link" @click="beginErrand(owner, row.next)">{{ row.next.title }}</RouterLink>
         <span v-else>{{ row.next.title }}</span>
         <small>
-          {{ CODES.role[row.next.role] }}
+          {{ row.next.departments?.join('、') ?? CODES.role[row.next.role] }}
           <template v-if="row.next.due_on">· {{ day(row.next.due_on) }}截止</template>
           <span v-if="row.next.overdue" class="late">，已超期</span>
         </small>
