@@ -15,7 +15,9 @@ const owner = computed((): WayOwner => {
 })
 const isLift = computed((): boolean => !!props.row.lift_plan_id)
 const now = computed((): number => indexOfStage(props.stages, props.row.stage))
-const place = computed((): string => [props.namesStreet && props.row.street, props.row.community].filter(Boolean).join(' '))
+const place = computed((): string =>
+  [props.namesStreet && props.row.street, props.row.community].filter(Boolean).join(' '),
+)
 
 const stageWords = computed((): string => {
   const { stage, since, works_done_bp: built } = props.row
@@ -29,7 +31,9 @@ const stageWords = computed((): string => {
 <template>
   <tr>
     <td class="name">
-      <FigureLink class="title" :to="owner.home" :right="isLift ? 'lifts.read' : 'registry.read'">{{ row.name }}</FigureLink>
+      <FigureLink class="title" :to="owner.home" :right="isLift ? 'lifts.read' : 'registry.read'">{{
+        row.name
+      }}</FigureLink>
       <small>
         <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户
         <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">
@@ -62,10 +66,20 @@ const stageWords = computed((): string => {
       </template>
     </td>
     <td v-if="!isLift" class="warnings">
-      <FigureLink v-if="row.danger_cases" class="late" :to="`/complaints?estate_id=${row.estate_id}&list=danger`" right="complaints.read">
+      <FigureLink
+        v-if="row.danger_cases"
+        class="late"
+        :to="`/complaints?estate_id=${row.estate_id}&list=danger`"
+        right="complaints.read"
+      >
         {{ row.danger_cases }} 件险情
       </FigureLink>
-      <FigureLink v-if="row.overdue_cases" class="late" :to="`/complaints?estate_id=${row.estate_id}&list=overdue`" right="complaints.read">
+      <FigureLink
+        v-if="row.overdue_cases"
+        class="late"
+        :to="`/complaints?estate_id=${row.estate_id}&list=overdue`"
+        right="complaints.read"
+      >
         {{ row.overdue_cases }} 件投诉超期
       </FigureLink>
       <FigureLink v-if="row.late_problems" class="late" :to="'/projects/' + row.project_id" right="projects.read">
@@ -74,7 +88,9 @@ const stageWords = computed((): string => {
     </td>
     <td class="next">
       <template v-if="row.next">
-        <RouterLink v-if="row.next.link" :to="row.next.link" @click="beginErrand(owner, row.next)">{{ row.next.title }}</RouterLink>
+        <RouterLink v-if="row.next.link" :to="row.next.link" @click="beginErrand(owner, row.next)">{{
+          row.next.title
+        }}</RouterLink>
         <span v-else>{{ row.next.title }}</span>
         <small>
           {{ row.next.departments?.join('、') ?? CODES.role[row.next.role] }}
@@ -87,26 +103,90 @@ const stageWords = computed((): string => {
 </template>
 
 <style scoped>
-tr > td { vertical-align: middle; }
-.title { font-weight: 600; }
-small { display: block; color: var(--ink-2); font-size: 13px; }
-small a { text-decoration: underline; }
-.marks { display: flex; gap: 3px; margin: 7px 0; }
-.marks i { width: 17px; height: 8px; border-radius: 2px; background: #e0e6e7; }
-.marks .passed { background: #80b2ac; }
-.marks .present { background: var(--brand-deep); }
-.warnings > * { display: block; }
-.on-card { display: none; }
+tr > td {
+  vertical-align: middle;
+}
+.title {
+  font-weight: 600;
+}
+small {
+  display: block;
+  color: var(--ink-2);
+  font-size: 13px;
+}
+small a {
+  text-decoration: underline;
+}
+.marks {
+  display: flex;
+  gap: 3px;
+  margin: 7px 0;
+}
+.marks i {
+  width: 17px;
+  height: 8px;
+  border-radius: 2px;
+  background: #e0e6e7;
+}
+.marks .passed {
+  background: #80b2ac;
+}
+.marks .present {
+  background: var(--brand-deep);
+}
+.warnings > * {
+  display: block;
+}
+.on-card {
+  display: none;
+}
 @media screen and (max-width: 600px) {
-  tr { display: grid; grid-template-columns: minmax(0, 1fr) auto; column-gap: 10px; margin-bottom: 12px; padding: 14px 16px; border: 1px solid var(--line); border-radius: var(--radius); background: #fff; font-size: 16px; }
-  .t tr > td { grid-column: 1 / -1; min-width: 0; padding: 0; border: 0; overflow-wrap: anywhere; }
-  .t tr > .name { grid-column: 1; }
-  .t tr > .stage { grid-column: 2; text-align: right; }
-  .t tr > .paid { text-align: left; }
-  .marks { justify-content: end; }
-  .marks i { width: 11px; }
-  td:not(.name) > a { display: inline-block; margin-right: 10px; padding: 6px 0 2px; }
-  .on-card, .paid small, .next small { display: inline; }
-  td:not(.name, .stage) > span { margin-right: 10px; }
+  tr {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    column-gap: 10px;
+    margin-bottom: 12px;
+    padding: 14px 16px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: #fff;
+    font-size: 16px;
+  }
+  .t tr > td {
+    grid-column: 1 / -1;
+    min-width: 0;
+    padding: 0;
+    border: 0;
+    overflow-wrap: anywhere;
+  }
+  .t tr > .name {
+    grid-column: 1;
+  }
+  .t tr > .stage {
+    grid-column: 2;
+    text-align: right;
+  }
+  .t tr > .paid {
+    text-align: left;
+  }
+  .marks {
+    justify-content: end;
+  }
+  .marks i {
+    width: 11px;
+  }
+  td:not(.name) > a {
+    display: inline-block;
+    margin-right: 10px;
+    padding: 6px 0 2px;
+  }
+  .on-card,
+  .paid small,
+  .next small {
+    display: inline;
+  }
+  td:not(.name, .stage) > span {
+    margin-right: 10px;
+  }
 }
 </style>

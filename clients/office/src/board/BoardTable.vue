@@ -49,7 +49,9 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
         @change="filterBy({ stage: readChoice($event) })"
       >
         <option value="">全部阶段</option>
-        <option v-for="stage in offered" :key="stage" :value="stage">{{ stages.words[stage] }} {{ board.stages[stage] ?? 0 }}</option>
+        <option v-for="stage in offered" :key="stage" :value="stage">
+          {{ stages.words[stage] }} {{ board.stages[stage] ?? 0 }}
+        </option>
       </select>
       <select
         v-if="board.parts.length > 1"
@@ -110,20 +112,74 @@ function filterBy(change: { area?: string; stage?: string; page?: number }): voi
 </template>
 
 <style scoped>
-.stages { display: flex; flex-wrap: wrap; gap: 4px; margin-bottom: 16px; }
-.stages button { flex: 1; padding: 7px 12px; border: 0; background: #e7ebec; color: var(--ink-2); font-size: 13px; text-align: left; white-space: nowrap; }
-.stages [aria-pressed='true'] { background: var(--brand-soft); box-shadow: inset 0 -2px var(--brand); color: var(--brand-deep); }
-.caption { display: flex; align-items: center; gap: 12px; margin-bottom: 8px; }
-.caption h2 { flex: 1; }
-.caption select { width: auto; min-width: 0; margin: 0; padding: 4px; }
-.caption .tabs { margin: 0; padding: 0; border: 0; }
-.stage-choice { display: none; }
+.stages {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px;
+  margin-bottom: 16px;
+}
+.stages button {
+  flex: 1;
+  padding: 7px 12px;
+  border: 0;
+  background: #e7ebec;
+  color: var(--ink-2);
+  font-size: 13px;
+  text-align: left;
+  white-space: nowrap;
+}
+.stages [aria-pressed='true'] {
+  background: var(--brand-soft);
+  box-shadow: inset 0 -2px var(--brand);
+  color: var(--brand-deep);
+}
+.caption {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  margin-bottom: 8px;
+}
+.caption h2 {
+  flex: 1;
+}
+.caption select {
+  width: auto;
+  min-width: 0;
+  margin: 0;
+  padding: 4px;
+}
+.caption .tabs {
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
+.stage-choice {
+  display: none;
+}
 @media screen and (max-width: 600px) {
-  .stage-choice { display: block; }
-  .caption select { flex: 1 0 6em; }
-  .stages, .caption h2, thead { display: none; }
-  .card.board { padding: 0; border: 0; background: none; }
-  .caption { flex-wrap: wrap; gap: 6px; }
-  table, tbody { display: block; }
+  .stage-choice {
+    display: block;
+  }
+  .caption select {
+    flex: 1 0 6em;
+  }
+  .stages,
+  .caption h2,
+  thead {
+    display: none;
+  }
+  .card.board {
+    padding: 0;
+    border: 0;
+    background: none;
+  }
+  .caption {
+    flex-wrap: wrap;
+    gap: 6px;
+  }
+  table,
+  tbody {
+    display: block;
+  }
 }
 </style>

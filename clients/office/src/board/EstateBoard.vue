@@ -41,13 +41,19 @@ const { data: firstDay } = useQuery(async () =>
           <RouterLink class="button" to="/data-requests">居民申请更正</RouterLink>
           <RouterLink v-if="storedEstate" class="button" to="/estates/import">导入名册</RouterLink>
         </MenuButton>
-        <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go desk-only" to="/estates/import">导入名册</RouterLink>
+        <RouterLink v-if="keepsRegistry && !isEmpty && !storedEstate" class="button go desk-only" to="/estates/import"
+          >导入名册</RouterLink
+        >
       </BoardHead>
       <p v-if="Number(stored)" class="told ok stored next" role="status">
         已保存 {{ count(Number(stored)) }} 套。有待补的，点“待补”的数字补上；下一步在小区页面办理。
-        <RouterLink v-if="storedEstate" class="button go" :to="'/estates/' + storedEstate">进入{{ storedName }}</RouterLink>
+        <RouterLink v-if="storedEstate" class="button go" :to="'/estates/' + storedEstate"
+          >进入{{ storedName }}</RouterLink
+        >
       </p>
-      <p v-if="votes" class="told stored" role="status">正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。</p>
+      <p v-if="votes" class="told stored" role="status">
+        正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。
+      </p>
       <BoardTable :board="board" of="estates">
         <p>暂无小区。</p>
         <NoEstate v-if="firstDay" :day="firstDay" />
@@ -65,6 +71,14 @@ const { data: firstDay } = useQuery(async () =>
 </template>
 
 <style scoped>
-.stored { margin-bottom: 14px; }
-.next { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: 12px; }
+.stored {
+  margin-bottom: 14px;
+}
+.next {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+  align-items: center;
+  gap: 12px;
+}
 </style>

@@ -13,7 +13,10 @@ const { data: board, failed, refresh } = useBoard('/api/v1/staff/board/lifts')
 <template>
   <LoadState :data="board" :failed="failed" @again="refresh">
     <template v-if="board">
-      <BoardHead :board="board" :title="board.lifts ? `${board.area.name}的 ${count(board.lifts)} 部加装电梯` : '加装电梯'">
+      <BoardHead
+        :board="board"
+        :title="board.lifts ? `${board.area.name}的 ${count(board.lifts)} 部加装电梯` : '加装电梯'"
+      >
         <MenuButton v-if="may('lifts.presets')" words="更多">
           <RouterLink class="button" to="/lifts/presets">常用系数表</RouterLink>
         </MenuButton>

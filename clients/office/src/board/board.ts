@@ -15,7 +15,9 @@ export const may = (right: string): boolean => session.member!.rights.includes(r
 export const percentOf = (basisPoints: number): string => (basisPoints / 100).toFixed(basisPoints % 100 ? 2 : 0) + '%'
 
 /** Loads the part of the board that the address names, so that going back and a sent link keep the filter. */
-export function useBoard(path: '/api/v1/staff/board' | '/api/v1/staff/board/lifts'): ReturnType<typeof useQuery<Board>> {
+export function useBoard(
+  path: '/api/v1/staff/board' | '/api/v1/staff/board/lifts',
+): ReturnType<typeof useQuery<Board>> {
   const route = useRoute()
   const ownPath = route.path
   const asked = shallowRef(route.query)

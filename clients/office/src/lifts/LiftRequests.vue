@@ -32,6 +32,10 @@ const { data: asking, failed } = useQuery(async () => {
 </template>
 
 <style scoped>
-li { flex-wrap: wrap; }
-.soft { margin-right: auto; }
+li {
+  flex-wrap: wrap;
+}
+.soft {
+  margin-right: auto;
+}
 </style>

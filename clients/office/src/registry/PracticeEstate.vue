@@ -8,7 +8,11 @@ import PracticeButton from './PracticeButton.vue'
 
 // The way to the practice estate, which the board leaves out. isOffered: one can be made here.
 defineProps<{ isOffered: boolean }>()
-const { data: estate, failed, refresh } = useQuery(async () => {
+const {
+  data: estate,
+  failed,
+  refresh,
+} = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/estates', { params: { query: { q: PRACTICE } } }))
   return items.find(({ name }) => name === PRACTICE) ?? null
 })
@@ -32,5 +36,11 @@ const throwAway = useAction(async () => {
 </template>
 
 <style scoped>
-.practice { display: flex; flex-wrap: wrap; align-items: center; gap: 12px; margin-top: 16px; }
+.practice {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 12px;
+  margin-top: 16px;
+}
 </style>
