@@ -44,11 +44,8 @@ export const errand = shallowRef<{ owner: WayOwner; step: StepKey } | null>(
 )
 watch(errand, (now) => (now ? sessionStorage.setItem(KEY, JSON.stringify(now)) : sessionStorage.removeItem(KEY)))
 
-export function beginErrand(owner: WayOwner, step: StepKey): void {
-  errand.value = { owner, step }
-
 /** A department reads no estate's way, so it is not led on. */
-export function beginErrand(owner: WayOwner, step: NextStep): void {
+export function beginErrand(owner: WayOwner, step: StepKey): void {
   if (session.member?.rights.includes('registry.read')) errand.value = { owner, step }
 }
 
