@@ -26,5 +26,6 @@ type WrongNumber struct {
 // SmsRefusal says that the holder of a number wants no SMS, about any home.
 type SmsRefusal struct {
 	PhoneIndex string `gorm:"primaryKey"`
+	ResidentID string // who refused on the phone; empty where staff noted it
 	At         time.Time
 }

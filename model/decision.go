@@ -13,6 +13,7 @@ import (
 type DecisionEnds struct {
 	Annulments   []Annulment   `json:"annulments,omitempty"`
 	Replacements []Replacement `json:"replacements,omitempty"`
+	Challenges   []Challenge   `json:"challenges,omitempty"`
 }
 
 // Annulment is the signed, public record that a motion, a whole assembly or one of its questions was annulled (撤销).

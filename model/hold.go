@@ -13,6 +13,7 @@ const (
 	HoldRestored       HoldReason = "restored"        // the database was restored from a backup
 	HoldOutage         HoldReason = "outage"          // no server ran near the vote's end
 	HoldEvidenceBroken HoldReason = "evidence_broken" // a record failed authentication
+	HoldDenialOpen     HoldReason = "denial_open"     // counting ended while an owner's denial was undecided
 )
 
 // Hold keeps a vote from being sealed until the street decides. From and Until are the

@@ -295,6 +295,22 @@ tasks:
       - id: post-motions-id-ballots-voter_id-conflict
         summary: 确认以纸质票还是手机票为准
         errors: [no_conflict]
+  - name: 不是我签的
+    description: 查看并否认工作人员代录的票和签字
+    operations:
+      - id: post-motions-id-ballots-voter_id-denial
+        summary: 否认工作人员代录的纸质票
+        errors: [denial_decided, not_owner_then, nothing_to_deny]
+      - id: post-lift-plans-id-agreement-property_id-denial
+        summary: 否认工作人员代录的电梯签字
+        errors: [denial_decided, not_owner_then, nothing_to_deny]
+      - id: get-me-entries
+        summary: 列出工作人员以我家名义录入的记录
+      - id: post-me-entries-entry_id-denial
+        summary: 否认一项代录的记录
+        errors: [denial_decided, not_owner_then, nothing_to_deny]
+      - id: get-me-entries-entry_id-scans-file_id
+        summary: 查看代录记录的扫描件
   - name: 监票
     description: 仅限监票人
     operations:

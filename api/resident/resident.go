@@ -34,6 +34,7 @@ func Register(a *api.API, s Services) {
 	h.registerNotices(a)
 	h.registerMeetings(a)
 	h.registerComplaints(a)
+	h.registerDenials(a)
 	h.registerLifts(a)
 	h.registerFunds(a)
 	h.registerSurveys(a)

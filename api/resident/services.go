@@ -4,6 +4,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
+	"gongdi/service/doubts"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/settlement"
@@ -28,6 +29,7 @@ type Services struct {
 	Collections *collection.Service
 	Committees  *committees.Service
 	Complaints  *complaints.Service
+	Doubts      *doubts.Service
 	Files       *files.Service
 	Funds       *funds.Service
 	Identity    *identity.Service

@@ -10,6 +10,7 @@ import (
 	"gongdi/api/staff/committees"
 	"gongdi/api/staff/complaints"
 	"gongdi/api/staff/corrections"
+	"gongdi/api/staff/doubts"
 	"gongdi/api/staff/endings"
 	"gongdi/api/staff/funds"
 	"gongdi/api/staff/lifts"
@@ -32,7 +33,7 @@ func (s *Server) registerRoutes() {
 		Bindings: s.Bindings, Collections: s.Collections, Committees: s.Committees, Complaints: s.Complaints,
 		Files: s.Files, Funds: s.Funds, Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices,
 		Practice: s.Practice, Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes,
-		Settlements: s.Settlements, Surveys: s.Surveys, System: s.System, Voting: s.Voting,
+		Settlements: s.Settlements, Surveys: s.Surveys, System: s.System, Voting: s.Voting, Doubts: s.Doubts,
 	})
 	registry.Register(s.API, registry.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,
@@ -41,7 +42,7 @@ func (s *Server) registerRoutes() {
 	})
 	voting.Register(s.API, voting.Services{
 		Endings: s.Endings, Files: s.Files, Registry: s.Registry, Reporting: s.Reporting, Texting: s.Texting,
-		Voting: s.Voting,
+		Voting: s.Voting, Doubts: s.Doubts,
 	})
 	notices.Register(s.API, notices.Services{
 		Bindings: s.Bindings, Calendar: s.Calendar, Codes: s.Codes, Files: s.Files, Messages: s.Messages,
@@ -58,7 +59,7 @@ func (s *Server) registerRoutes() {
 		Surveys: s.Surveys, Voting: s.Voting,
 	})
 	lifts.Register(s.API, lifts.Services{
-		Files: s.Files, Lifts: s.Lifts, Reporting: s.Reporting,
+		Doubts: s.Doubts, Files: s.Files, Lifts: s.Lifts, Reporting: s.Reporting,
 	})
 	funds.Register(s.API, funds.Services{
 		Bank: s.Bank, Collections: s.Collections, Endings: s.Endings, Files: s.Files, Funds: s.Funds, Lifts: s.Lifts,
@@ -75,6 +76,7 @@ func (s *Server) registerRoutes() {
 		Assessment: s.Assessment, Complaints: s.Complaints, Corrections: s.Corrections, Files: s.Files,
 		Lifts: s.Lifts, Notices: s.Notices, Privacy: s.Privacy, Projects: s.Projects, Voting: s.Voting,
 	})
+	doubts.Register(s.API, doubts.Services{Doubts: s.Doubts, Files: s.Files})
 	endings.Register(s.API, endings.Services{
 		Endings: s.Endings, Files: s.Files,
 	})

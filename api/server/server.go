@@ -33,6 +33,7 @@ import (
 	"gongdi/service/corrections"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
+	"gongdi/service/doubts"
 	"gongdi/service/drafts"
 	"gongdi/service/endings"
 	"gongdi/service/events"
@@ -130,6 +131,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	}
 	s.addCases(o)
 	s.addRenewal(o, key)
+	s.addDoubts(o)
 	s.addReporting(o)
 	s.addEvents()
 	if err := s.DataUpgrades().RunAtStart(ctx); err != nil {
@@ -286,7 +288,7 @@ func (s *Server) addReporting(o Options) {
 		Surveys: s.Surveys, Clock: o.Now}
 	s.Reporting = &reporting.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Voting: s.Voting, Complaints: s.Complaints, Surveys: s.Surveys,
-		Funds: s.Funds, Committees: s.Committees,
+		Funds: s.Funds, Committees: s.Committees, Doubts: s.Doubts,
 		Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes, Safety: s.Safety, Files: s.Files, Clock: o.Now,
 	}
 	s.Jobs = &jobs.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
@@ -299,11 +301,17 @@ func (s *Server) addReporting(o Options) {
 		Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
 }
 
+func (s *Server) addDoubts(o Options) {
+	s.Doubts = &doubts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Registry: s.Registry,
+		Voting: s.Voting, Funds: s.Funds, Clock: o.Now}
+	s.Funds.ListDoubtedActs = s.Doubts.ListDoubtedActs
+}
+
 // addEvents lists what can end, now that the services with its consequences exist.
 func (s *Server) addEvents() {
 	s.Endings.Events = (&events.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
-		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting,
+		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
 	}).List()
 }
 

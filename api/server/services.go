@@ -11,6 +11,7 @@ import (
 	"gongdi/service/corrections"
 	"gongdi/service/county"
 	"gongdi/service/doorcode"
+	"gongdi/service/doubts"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/bank"
@@ -51,6 +52,7 @@ type Services struct {
 	Corrections     *corrections.Service
 	County          *county.Service
 	Desk            *wechat.PushReceiver
+	Doubts          *doubts.Service
 	Endings         *endings.Service
 	Files           *files.Service
 	Funds           *funds.Service

@@ -150,8 +150,9 @@ type Result struct {
 
 	Holds                  []Hold
 	Voidings               []Decision // of ballots that were cast without a right
-	VoidedMissing          *Figure    // who has not voted since their ballot was voided; nil where none was
-	AuthenticatedAtUpgrade int64      // ballot versions that got their MAC at the upgrade
+	Doubts                 PaperDoubts
+	VoidedMissing          *Figure // who has not voted since their ballot was voided; nil where none was
+	AuthenticatedAtUpgrade int64   // ballot versions that got their MAC at the upgrade
 
 	// Altered says that the stored rows differ from the signed result, so that only signed figures are printed.
 	Altered bool

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -19,7 +20,8 @@ var (
 	ErrNotRevertible = fault.New(fault.Conflict, "ending_not_revertible", "这项变更尚未生效、已经撤回，或者只能重新登记来更正")
 )
 
-func findProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
+// FindProposal returns the ending of a kind that waits for its second person, or ErrNotWaiting.
+func FindProposal(db *gorm.DB, kind, subjectID string) (*model.Ending, error) {
 	row, err := store.One[model.Ending](db, "a proposed ending",
 		"SELECT * FROM endings WHERE subject_id = ? AND kind = ? AND status = 'proposed'", subjectID, kind)
 	if errors.Is(err, fault.ErrNotFound) {
@@ -55,7 +57,7 @@ func (s *Service) hold(ctx context.Context, tx *gorm.DB, caller model.Caller, id
 // ConfirmSubject is Confirm for the ending of a kind that was proposed for a subject.
 func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind, subjectID, reason string,
 	dryRun bool) (*View, error) {
-	row, err := findProposal(s.DB.Read(ctx), kind, subjectID)
+	row, err := FindProposal(s.DB.Read(ctx), kind, subjectID)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +65,8 @@ func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind,
 }
 
 // Confirm is the second person's yes to an ending or to its reversal. The request is validated again.
-func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool) (*View, error) {
+func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool,
+	fileIDs ...string) (*View, error) {
 	return s.change(ctx, caller, id, dryRun, func(r *Run) (*View, error) {
 		if r.RequestedBy == "" {
 			return nil, ErrNotWaiting
@@ -81,6 +84,9 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason s
 			}
 		}
 		if err := prepare(r); err != nil {
+			return nil, err
+		}
+		if err := files.Attach(r.Tx, caller, Papers(r.ID), fileIDs, "body.file_ids"); err != nil {
 			return nil, err
 		}
 		r.NeedsSecond = false
@@ -186,6 +192,11 @@ func (s *Service) CompleteTask(ctx context.Context, caller model.Caller, id, tas
 		}
 		if task.DoneAt != nil {
 			return nil, ErrNotWaiting
+		}
+		if r.event.CheckTask != nil {
+			if err := r.event.CheckTask(r); err != nil {
+				return nil, err
+			}
 		}
 		if err := r.Tx.Exec(closeTasks+" AND id = ?", r.Now, id, taskID).Error; err != nil {
 			return nil, fmt.Errorf("complete task %s: %w", taskID, err)

@@ -26,6 +26,8 @@ type Event struct {
 	// PrepareRevert holds the subject's row and refuses a reversal that later work forbids.
 	// Where it is nil, the event is corrected by recording another one.
 	PrepareRevert func(*Run) error
+	// CheckTask, if set, refuses to close one of its tasks by hand.
+	CheckTask func(*Run) error
 	// Consequences are applied in this order, and reverted in it too.
 	Consequences []Consequence
 	// Columns, separated by spaces, are those by which a table can name the subject. A test requires every table

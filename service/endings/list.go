@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -11,6 +12,7 @@ import (
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/access"
 )
 
@@ -36,6 +38,37 @@ func (s *Service) Open(ctx context.Context, db *gorm.DB, caller model.Caller, id
 	return r, s.decrypt(r)
 }
 
+// ListApplied reads and decrypts the endings of some estates and kinds that are or were in effect, the first first.
+func (s *Service) ListApplied(db *gorm.DB, estateIDs []string, kinds ...string) ([]*Run, error) {
+	const query = `SELECT * FROM endings WHERE estate_id IN ? AND kind IN ? AND effective_at IS NOT NULL
+ORDER BY effective_at, id`
+	var rows []model.Ending
+	if err := db.Raw(query, estateIDs, kinds).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the endings of estates: %w", err)
+	}
+	runs := make([]*Run, len(rows))
+	for i, row := range rows {
+		runs[i] = &Run{Ending: row, Tx: db, Now: s.Now()}
+		if err := s.decrypt(runs[i]); err != nil {
+			return nil, err
+		}
+	}
+	return runs, nil
+}
+
+// RevertedOn returns the day on which an ending was taken back; empty if it was not.
+func (r *Run) RevertedOn() quantity.Date {
+	if r.Status != model.EndingReverted {
+		return ""
+	}
+	for _, step := range slices.Backward(r.content.Steps) {
+		if step.Action == "revert" || step.Action == "confirm" && step.At.After(*r.EffectiveAt) {
+			return quantity.DateOf(step.At)
+		}
+	}
+	return quantity.DateOf(r.Now) // it is being taken back
+}
+
 func (s *Service) decrypt(r *Run) error {
 	text, err := s.Vault.Reveal(contentField, r.Content)
 	if err == nil {
@@ -44,7 +77,9 @@ func (s *Service) decrypt(r *Run) error {
 	if err != nil {
 		return fmt.Errorf("decrypt ending %s: %w", r.ID, err)
 	}
-	r.Reason = r.content.Steps[0].Reason
+	if len(r.content.Steps) > 0 { // else it is being recorded
+		r.Reason = r.content.Steps[0].Reason
+	}
 	r.event, err = s.findEvent(r.Kind)
 	return err
 }

@@ -145,7 +145,7 @@ func (s *Service) Record(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 
 // supersedeProposal closes a waiting request for the same ending if this one takes effect now, and else refuses.
 func (s *Service) supersedeProposal(r *Run, q Request) error {
-	waiting, err := findProposal(r.Tx, q.Kind, q.SubjectID)
+	waiting, err := FindProposal(r.Tx, q.Kind, q.SubjectID)
 	if errors.Is(err, ErrNotWaiting) {
 		return nil
 	}
@@ -244,16 +244,21 @@ func (r *Run) update() error {
 func (s *Service) saveStep(r *Run, action, reason string) (*View, error) {
 	r.content.Steps = append(r.content.Steps,
 		Step{Action: action, StaffID: r.Caller.ID, At: r.Now, Reason: reason, Consequences: r.sentences})
-	text, err := json.Marshal(r.content)
-	if err != nil {
-		return nil, fmt.Errorf("encode ending %s: %w", r.ID, err)
-	}
-	r.Content = s.Vault.Seal(contentField, string(text))
-	if err := r.update(); err != nil {
+	if err := s.Flush(r); err != nil {
 		return nil, err
 	}
 	return r.view(), s.Audit.RecordOn(r.Ctx, r.Tx, r.Caller, model.HandleEndings, &r.Ending, action,
 		r.event.Title+"："+r.Label)
+}
+
+// Flush stores what a run has saved so far, for a consequence that reads the endings.
+func (s *Service) Flush(r *Run) error {
+	text, err := json.Marshal(r.content)
+	if err != nil {
+		return fmt.Errorf("encode ending %s: %w", r.ID, err)
+	}
+	r.Content = s.Vault.Seal(contentField, string(text))
+	return r.update()
 }
 
 // Papers is what the papers of an ending are attached to.

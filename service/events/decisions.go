@@ -35,10 +35,11 @@ func (s *Services) decisionEvents() []endings.Event {
 	restored.Unaffected["the replacement undid nothing"] =
 		"estate_managements scheme_versions vouchers fund_raises resident_bodies body_members"
 
-	return []endings.Event{annulled, replaced, restored}
+	return []endings.Event{annulled, replaced, restored, s.Voting.NewUpholdEvent()}
 }
 
 func (s *Services) newDecisionEvent(kind, title string, consequences ...endings.Consequence) endings.Event {
+	consequences = append(consequences, s.Voting.FollowChallenges())
 	lapses := []endings.Consequence{s.Lifts.FollowEnding()}
 	return endings.Event{
 		Kind: kind, Title: title, Right: model.AnnulDecisions, ReadRight: model.ConductMotions,

@@ -5,6 +5,7 @@ package events
 import (
 	"slices"
 
+	"gongdi/service/doubts"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
@@ -20,6 +21,7 @@ import (
 type Services struct {
 	Bindings    *binding.Service
 	Collections *collection.Service
+	Doubts      *doubts.Service
 	Endings     *endings.Service
 	Funds       *funds.Service
 	Identity    *identity.Service

@@ -1,10 +1,8 @@
 package events
 
 import (
-	"errors"
 	"maps"
 
-	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/endings"
 	"gongdi/service/funds"
@@ -14,10 +12,6 @@ import (
 	"gongdi/service/voting"
 	"gongdi/service/voting/doors"
 )
-
-// ErrNothingToStrike refuses a strike where nothing in doubt still stands.
-var ErrNothingToStrike = fault.New(fault.Conflict, "nothing_to_strike",
-	"没有可以作废的表决票或签署：可能本户已经重新投票，或者表决已经结束")
 
 // The causes of an ended binding and of a change of owners, in the office's words.
 var (
@@ -31,7 +25,8 @@ var (
 )
 
 func (s *Services) peopleEvents() []endings.Event {
-	return []endings.Event{s.bindingEndEvent(), s.deathEvent(), s.saleEvent(), s.strikeEvent()}
+	return []endings.Event{s.bindingEndEvent(), s.deathEvent(), s.saleEvent(), s.Doubts.NewStrikeEvent(),
+		s.Doubts.NewEvent()}
 }
 
 const peopleColumns = "property_id owner_id binding_id"
@@ -70,8 +65,8 @@ func (s *Services) bindingEndEvent() endings.Event {
 			s.Registry.EndBindings(), registry.EndFormerSay, s.Voting.Authority.EndGrants(), lifts.HideIntents,
 			registry.NotifyOwners("社区解除了另一个人和您家房子的绑定，您的不受影响\n%s。有疑问请联系社区。",
 				"社区恢复了另一个人和您家房子的绑定\n%s。有疑问请联系社区。"),
-			binding.PointOutRemaining, voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, funds.KeepPledges,
-			doors.DoubtOpenings,
+			binding.PointOutRemaining, registry.AllowSMSAgain, funds.KeepPledges,
+			doors.DoubtOpenings, s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
@@ -89,8 +84,8 @@ func (s *Services) deathEvent() endings.Event {
 			lifts.HideIntents,
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
-			voting.ListDoubtedBallots, lifts.ListDoubtedSignatures, s.Collections.HandOverAmounts(), funds.KeepPledges,
-			doors.DoubtOpenings,
+			s.Collections.HandOverAmounts(), funds.KeepPledges,
+			doors.DoubtOpenings, s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
@@ -108,7 +103,8 @@ func (s *Services) saleEvent() endings.Event {
 			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
-			voting.KeepRolls, lifts.KeepSignatures, s.Collections.HandOverAmounts(), s.Funds.PassOnShares(),
+			s.Voting.FollowSale(), lifts.KeepSignatures, s.Collections.HandOverAmounts(), s.Funds.PassOnShares(),
+			s.Doubts.DescribeRaised(),
 		},
 		Columns: peopleColumns,
 		Unaffected: unaffectedByPeople(map[string]string{
@@ -116,43 +112,4 @@ func (s *Services) saleEvent() endings.Event {
 			"it holds again if the sale is taken back":                  "deaths",
 		}),
 	}
-}
-
-func (s *Services) strikeEvent() endings.Event {
-	return endings.Event{
-		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,
-		Prepare: s.prepareStrike, PrepareRevert: s.holdHomeOfStrike,
-		Consequences: []endings.Consequence{s.Voting.VoidDoubtedBallots(), s.Lifts.StrikeSignatures()},
-		Columns:      "binding_id",
-	}
-}
-
-func (s *Services) holdHomeOfStrike(r *endings.Run) error { return s.Registry.HoldHome(r.Tx, r.PageID) }
-
-// prepareStrike takes over the departure of its subject, which is an ended binding or a death.
-func (s *Services) prepareStrike(r *endings.Run) error {
-	cause, err := s.Endings.Open(r.Ctx, r.Tx, r.Caller, r.SubjectID)
-	if err != nil {
-		return err
-	}
-	r.Locate(cause.AuditObject(), cause.EstateID, cause.Label)
-	if err := s.holdHomeOfStrike(r); err != nil {
-		return err
-	}
-	// Read again: it may have been taken back while this waited for the home.
-	if cause, err = s.Endings.Open(r.Ctx, r.Tx, r.Caller, r.SubjectID); err != nil {
-		return err
-	}
-	r.NeedsSecond = true
-	return registry.WithDeparture(func(cause *endings.Run, d *registry.Departure) error {
-		if cause.Status != model.EndingEffective || d.Doubt == "" {
-			return ErrNothingToStrike
-		}
-		ballots, errBallots := voting.HasVoidable(cause, d)
-		signatures, err := lifts.HasDoubted(cause, d)
-		if err = errors.Join(errBallots, err); err == nil && !ballots && !signatures {
-			return ErrNothingToStrike
-		}
-		return errors.Join(err, d.SaveTo(r))
-	})(cause)
 }

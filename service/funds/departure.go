@@ -8,7 +8,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// KeepPledges names the pledges that stay with a departure's homes, and puts those in doubt before the street.
+// KeepPledges names the pledges that stay with a departure's homes.
 var KeepPledges = endings.Consequence{
 	Tables: "pledges",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
@@ -21,13 +21,6 @@ var KeepPledges = endings.Consequence{
 		}
 		if r.Kind == registry.KindDeath && slices.ContainsFunc(rows, func(p model.Pledge) bool { return p.IsGift() }) {
 			r.Describe("去世者个人自愿认缴而未交的款项，不向家人催缴")
-		}
-		for _, p := range rows {
-			if slices.Contains(d.Accounts, p.ResidentID) && d.IsDoubted(p.UpdatedAt) {
-				if err := r.AddTask("本户的一笔认缴可能不是本人所为，请核实，必要时撤回或退款", linkToLedger(&p)); err != nil {
-					return err
-				}
-			}
 		}
 		return nil
 	}),

@@ -31,6 +31,8 @@ type Service struct {
 	Lifts    *lifts.Service
 	Messages *messages.Service
 	store.Clock
+	// ListDoubtedActs returns the acts of an estate that are in doubt.
+	ListDoubtedActs func(tx *gorm.DB, estateID string) ([]*model.Act, error)
 }
 
 const (

@@ -57,6 +57,10 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 // notifyWhoOwes tells those from whom money is still to come: first why
 // they are told now, then by when.
 func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []Pledged, why string) (Reminded, error) {
+	all, err := s.dropDoubted(tx, all)
+	if err != nil {
+		return Reminded{}, err
+	}
 	debtors, err := s.residentsToRemind(tx, all)
 	if err != nil {
 		return Reminded{}, err

@@ -52,12 +52,12 @@ type titledSignature struct {
 	Title string
 }
 
-func findSignatures(r *endings.Run, d *registry.Departure, where string, args ...any) ([]titledSignature, error) {
+func findSignatures(r *endings.Run, where string, args ...any) ([]titledSignature, error) {
 	var rows []titledSignature
 	err := r.Tx.Raw(`SELECT s.*, v.title FROM lift_plans p CROSS JOIN lift_signatures s ON s.plan_id = p.id
 JOIN lift_plan_versions v ON v.plan_id = s.plan_id AND v.version = s.version
-WHERE p.estate_id = ? AND s.property_id IN ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.id",
-		append([]any{r.EstateID, d.Homes}, args...)...).Scan(&rows).Error
+WHERE p.estate_id = ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.id",
+		append([]any{r.EstateID}, args...)...).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("find the signatures of homes: %w", err)
 	}
@@ -70,7 +70,8 @@ func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }
 var KeepSignatures = endings.Consequence{
 	Tables: "lift_signatures",
 	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-		rows, err := findSignatures(r, d, "s.ending_id = '' AND s.lapsed_by = '' AND p.stage = 'open' AND "+keptSince("s"))
+		rows, err := findSignatures(r,
+			"s.property_id IN ? AND s.ending_id = '' AND s.lapsed_by = '' AND p.stage = 'open' AND "+keptSince("s"), d.Homes)
 		for _, row := range slices.CompactFunc(rows, isSamePlan) {
 			r.Describe("电梯方案“%s”上已有的签署不变，请告知新产权人", row.Title)
 		}
@@ -78,53 +79,24 @@ var KeepSignatures = endings.Consequence{
 	}),
 }
 
-func findDoubted(r *endings.Run, d *registry.Departure) ([]titledSignature, error) {
-	rows, err := findSignatures(r, d, "s.ending_id = '' AND s.resident_id IN ?", d.Accounts)
-	return slices.DeleteFunc(rows, func(s titledSignature) bool { return !d.IsDoubted(s.At) }), err
-}
-
-// HasDoubted reports whether an ending has left a signature in doubt.
-func HasDoubted(r *endings.Run, d *registry.Departure) (bool, error) {
-	rows, err := findDoubted(r, d)
-	return len(rows) > 0, err
-}
-
 func linkToPlan(id string) string { return "/lifts/plans/" + id }
 
-// ListDoubtedSignatures puts before the street the signatures that a departure casts doubt on.
-var ListDoubtedSignatures = endings.Consequence{
-	Tables: "lift_signatures",
-	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-		rows, err := findDoubted(r, d)
-		for _, row := range slices.CompactFunc(rows, isSamePlan) {
-			text := fmt.Sprintf("电梯方案“%s”上本户的签署存疑（%s）；作废之前仍然有效", row.Title, d.Doubt)
-			if err := r.AddTask(text, linkToPlan(row.PlanID)); err != nil {
-				return err
-			}
-		}
+// StrikeSignatures takes some out of effect; rows and receipts stay. The home's pledge follows what stands then.
+func (s *Service) StrikeSignatures(r *endings.Run, ids []string) error {
+	rows, err := findSignatures(r, "s.ending_id = '' AND s.id IN ?", ids)
+	if err != nil {
 		return err
-	}),
+	}
+	return s.markSignatures(r, rows, r.ID, "作废")
 }
 
-// StrikeSignatures takes them out of effect; rows and receipts stay. The home's pledge follows what stands then.
-func (s *Service) StrikeSignatures() endings.Consequence {
-	return endings.Consequence{
-		Tables: "lift_signatures pledges",
-		Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-			rows, err := findDoubted(r, d)
-			if err != nil {
-				return err
-			}
-			return s.markSignatures(r, rows, r.ID, "作废")
-		}),
-		Revert: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
-			rows, err := findSignatures(r, d, "s.ending_id = ?", r.ID)
-			if err != nil {
-				return err
-			}
-			return s.markSignatures(r, rows, "", "恢复")
-		}),
+// RestoreSignatures puts those back in effect that an ending has struck.
+func (s *Service) RestoreSignatures(r *endings.Run) error {
+	rows, err := findSignatures(r, "s.ending_id = ?", r.ID)
+	if err != nil {
+		return err
 	}
+	return s.markSignatures(r, rows, "", "恢复")
 }
 
 // markSignatures takes the rows in the order of plans and homes.
@@ -144,9 +116,6 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 			return err
 		}
 		if err := notifyOfMark(r, &row, deed); err != nil {
-			return err
-		}
-		if err := endings.CloseTasksAt(r, r.SubjectID, linkToPlan(plan.ID)); err != nil {
 			return err
 		}
 		if err := figurelog.RecordPurpose(r.Tx, model.Purpose{Type: model.ForLift, ID: plan.ID}); err != nil {

@@ -27,7 +27,8 @@ import (
 var records = []string{
 	"ballots", "scrutineers", "former_owners", // who cast, who watched, who was entitled
 	"lift_signatures", "top_ups",
-	"objections", "disputes", "roll_reports",
+	"objections", "disputes", "roll_reports", "doubts",
+	"sms_refusals", // until they are lifted
 	"pledges", "seller_accounts",
 	"audit_log",
 }
@@ -66,7 +67,7 @@ const (
 func hasNoRecords(resident string) string {
 	condition := "1 = 1"
 	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges",
-		"top_ups"} {
+		"top_ups", "doubts"} {
 		condition += " AND " + resident + " NOT IN (SELECT resident_id FROM " + table + ")"
 	}
 	return condition

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
+	"gongdi/service/endings"
 )
 
 // SMSWish is whether an owner takes SMS.
@@ -77,10 +78,26 @@ func (s *Service) SetSMSWish(ctx context.Context, caller model.Caller, refused b
 			return fault.InvalidField("body.no_sms", "名册上没有找到您的手机号，请联系社区")
 		}
 		for _, n := range own {
-			if err := SetNoSMS(tx, s.Vault, n.Phone, refused, s.Now()); err != nil {
+			mark := &model.SmsRefusal{PhoneIndex: s.Vault.Index(OwnerPhoneField, n.Phone), ResidentID: caller.ID, At: s.Now()}
+			if err := setMark(tx, mark, refused); err != nil {
 				return err
 			}
 		}
 		return nil
 	})
+}
+
+// AllowSMSAgain lifts the refusals of SMS that an impostor has set.
+var AllowSMSAgain = endings.Consequence{
+	Tables: "sms_refusals",
+	Apply: WithDeparture(func(r *endings.Run, d *Departure) error {
+		if d.Doubt == "" {
+			return nil
+		}
+		done := r.Tx.Exec("DELETE FROM sms_refusals WHERE resident_id IN ?", d.Accounts)
+		if done.RowsAffected > 0 {
+			r.Describe("该账号关闭的短信通知重新开启")
+		}
+		return done.Error
+	}),
 }

@@ -21,6 +21,7 @@ import (
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
+	"gongdi/service/doubts"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/projects"
@@ -45,6 +46,7 @@ type Service struct {
 	Registry   *registry.Service
 	Schemes    *schemes.Service
 	Safety     *safety.Service
+	Doubts     *doubts.Service
 	Files      *files.Service
 	store.Clock
 

@@ -212,7 +212,8 @@ var (
 // JobWords are all kinds of work in the office's words.
 func JobWords() map[string]string {
 	words := map[string]string{}
-	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork} {
+	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork,
+		doubtWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -249,6 +250,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 	}
 	t := &Today{Jobs: jobs, Total: total}
 	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil {
+		return nil, err
+	}
+	if err := s.addDoubts(ctx, caller, t); err != nil {
 		return nil, err
 	}
 	if err := s.addNextSteps(ctx, caller, t); err != nil {

@@ -47,6 +47,9 @@ func (s *Service) Allowed(caller model.Caller, m *model.Motion) []string {
 			allowed = append(allowed, d.name)
 		}
 	}
+	if m.HoldReason == model.HoldDenialOpen {
+		return slices.DeleteFunc(allowed, func(name string) bool { return name == "enter_paper" || name == "check_paper" })
+	}
 	if m.HoldReason != "" && caller.Role == model.RoleStreet {
 		allowed = append(allowed, "resume", "extend", "void_ballots")
 		if status != model.StatusScheduled {

@@ -121,6 +121,9 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 	if err := s.addIncidents(db, sealed, &r); err != nil {
 		return document.Result{}, err
 	}
+	if r.Doubts, err = readPaperDoubts(db, m); err != nil {
+		return document.Result{}, err
+	}
 	if r.Service, err = s.readServiceCounts(db, m); err != nil {
 		return document.Result{}, err
 	}

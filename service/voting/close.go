@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,6 +31,9 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 	m, err := s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		if err := s.maySeal(caller, m, reason); err != nil {
 			return err
+		}
+		if isDenied, err := hasOpenDenial(tx, m); err != nil || isDenied {
+			return cmp.Or[error](err, motion.ErrDenialOpen)
 		}
 		proof, err := s.checkForSeal(tx, m)
 		if err != nil {
@@ -87,6 +91,9 @@ func (s *Service) pauseVotes(ctx context.Context, caller model.Caller, id, reaso
 		if err != nil {
 			return err
 		}
+		if isDenied, err := hasOpenDenial(tx, m); err != nil || isDenied {
+			return err
+		}
 		if m.StatusAt(s.Now()) == model.StatusOpen && s.maySeal(caller, m, reason) == nil { // Seal gives the refusal
 			err = tx.Exec(pauseMotion, s.Now().Add(longestPause), id).Error
 		}
@@ -124,6 +131,13 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 	m, err := s.ForceChange(ctx, id, func(tx *gorm.DB, m *model.Motion) error {
 		if m.Stage != model.StagePublished || m.StatusAt(s.Now()) != model.StatusClosed {
 			return nil
+		}
+		isDenied, err := hasOpenDenial(tx, m)
+		if err != nil {
+			return err
+		}
+		if isDenied {
+			return s.holdForDenials(tx, m)
 		}
 		proof, err := s.checkForSeal(tx, m)
 		if err != nil {

@@ -35,7 +35,7 @@ type Decision struct {
 
 // DecisionOf returns what a motion decided. A result that was changed, or that is of another kind, subject,
 // place or options than the stored motion says, is undetermined. One that has ended keeps its count, but elects
-// and adopts nothing.
+// and adopts nothing. A challenged one is undetermined too.
 func DecisionOf(tx *gorm.DB, key *evidence.Key, m *model.Motion) (Decision, error) {
 	return decideBy(key, m, func() (*signedResult, error) { return readResult(tx, key, m.VoteID()) })
 }
@@ -66,6 +66,9 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 	d.SealedAt, d.QuorumMet = r.Motion.SealedAt, t.Result.QuorumMet
 	for i := range d.Options {
 		d.Options[i].Option = m.Contest.Options[i] // with the candidate's home, which was signed by its digest
+	}
+	if m.IsChallenged() {
+		d.Outcome = vote.Undetermined
 	}
 	if ended := m.Ended(); ended == model.Annulled || ended == model.Replaced {
 		d.Outcome = vote.Outcome(ended)

@@ -29,6 +29,7 @@ var (
 // HoldWords are the reasons of a hold in the office's words.
 var HoldWords = map[model.HoldReason]string{
 	model.HoldRestored: "系统从备份恢复", model.HoldOutage: "服务中断", model.HoldEvidenceBroken: "记录未通过校验",
+	model.HoldDenialOpen: "业主否认的票尚未核实",
 }
 
 // holdMessages tell residents of a hold; the title follows the first line.
@@ -36,6 +37,7 @@ var holdMessages = map[model.HoldReason][2]string{
 	model.HoldRestored:       {"系统出过故障，请看您家的票还在不在", "不在的，截止以前请重新投。已经截止的，等街道通知。"},
 	model.HoldOutage:         {"系统停过一段时间，投票结果晚些再出", "还没投的，截止以前还可以投。已经截止的，等街道通知。"},
 	model.HoldEvidenceBroken: {"有投票记录需要核查，结果晚些再出", "您不用做什么。如果要您重新投，会再通知。"},
+	model.HoldDenialOpen:     {"有纸质票需要核实，结果晚些再出", "您不用做什么。核实完就出结果。"},
 }
 
 // placeHold puts a published motion on hold (暂缓封存) and tells its voters. It does nothing
@@ -56,14 +58,18 @@ func (s *Service) placeHold(ctx context.Context, id string, hold model.Hold) (*m
 		}
 		m.UpdatedAt = s.Now()
 		slog.WarnContext(ctx, "a vote is put on hold", "motion", id, "reason", hold.Reason)
-		words := holdMessages[hold.Reason]
 		return errors.Join(
 			motion.Save(tx, m),
 			s.RecordEvent(ctx, tx, identity.Console, m, model.MotionEvent{Kind: model.EventHeld, Detail: hold.Detail()}),
-			s.notifyVoters(tx, m, messages.Notification{Kind: "motion_held", AboutType: "motion", AboutID: id,
-				PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]}),
+			s.notifyOfHold(tx, m, hold.Reason),
 		)
 	})
+}
+
+func (s *Service) notifyOfHold(tx *gorm.DB, m *model.Motion, reason model.HoldReason) error {
+	words := holdMessages[reason]
+	return s.notifyVoters(tx, m, messages.Notification{Kind: "motion_held", AboutType: "motion", AboutID: m.ID,
+		PushText: words[0], Text: words[0] + "：" + m.Title + "\n" + words[1]})
 }
 
 // hadHold reports whether a hold adds nothing: replicas find the same outage or restore, and a vote
@@ -114,6 +120,8 @@ func mayDecideHold(caller model.Caller, m *model.Motion, reason string) error {
 	switch {
 	case m.HoldReason == "":
 		return ErrNotHeld
+	case m.HoldReason == model.HoldDenialOpen:
+		return motion.ErrDenialOpen
 	case caller.Role != model.RoleStreet:
 		return ErrHoldByStreet
 	case strings.TrimSpace(reason) == "":

@@ -36,38 +36,43 @@ const lotWitnesses vault.Field = "motion_lot.witnesses"
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Motion, code,
 	reason string) (*model.Motion, error) {
 	m, err := s.ChangeMotion(ctx, of.VoteID(), func(tx *gorm.DB, m *model.Motion) error {
-		now := s.Now()
-		if m.Stage == model.StageDraft {
-			return motion.ErrNotPublished
-		}
-		if status := m.StatusAt(now); status == model.StatusClosed || status == model.StatusCancelled {
-			return motion.WhyClosed(m)
-		}
-		options := m.Contest.Options
-		if q := assembly.QuestionIn(m, of.ID); q != nil {
-			options = q.Contest.Options
-		}
-		at := slices.IndexFunc(options, func(o model.Option) bool { return o.Code == code })
-		if at < 0 {
-			return fault.InvalidField("body.code", "没有这位候选人或这个选项")
-		}
-		if options[at].Withdrawn {
-			return nil
-		}
-		options[at].Withdrawn, m.UpdatedAt = true, now
-		event := model.MotionEvent{Kind: model.EventWithdrawn, Reason: reason, Detail: of.ID + " " + code}
-		if err := errors.Join(motion.Save(tx, m), s.RecordEvent(ctx, tx, caller, m, event)); err != nil ||
-			!now.Before(m.ClosesAt) {
-			return err
-		}
-		return s.notifyVoters(tx, m, messages.Notification{Kind: "option_withdrawn", AboutType: "motion", AboutID: m.ID,
-			PushText: "票上有一项退出了，请看一看",
-			Text:     options[at].Label + "退出了：" + of.Title + "\n投过的票，截止以前可以改。"})
+		return s.withdrawOption(ctx, tx, caller, m, of, code, reason)
 	})
 	if err != nil {
 		return nil, err
 	}
 	return m.FindMotion(of.ID), nil
+}
+
+func (s *Service) withdrawOption(ctx context.Context, tx *gorm.DB, caller model.Caller, m, of *model.Motion, code,
+	reason string) error {
+	now := s.Now()
+	if m.Stage == model.StageDraft {
+		return motion.ErrNotPublished
+	}
+	if status := m.StatusAt(now); status == model.StatusClosed || status == model.StatusCancelled {
+		return motion.WhyClosed(m)
+	}
+	options := m.Contest.Options
+	if q := assembly.QuestionIn(m, of.ID); q != nil {
+		options = q.Contest.Options
+	}
+	at := slices.IndexFunc(options, func(o model.Option) bool { return o.Code == code })
+	if at < 0 {
+		return fault.InvalidField("body.code", "没有这位候选人或这个选项")
+	}
+	if options[at].Withdrawn {
+		return nil
+	}
+	options[at].Withdrawn, m.UpdatedAt = true, now
+	event := model.MotionEvent{Kind: model.EventWithdrawn, Reason: reason, Detail: of.ID + " " + code}
+	if err := errors.Join(motion.Save(tx, m), s.RecordEvent(ctx, tx, caller, m, event)); err != nil ||
+		!now.Before(m.ClosesAt) {
+		return err
+	}
+	return s.notifyVoters(tx, m, messages.Notification{Kind: "option_withdrawn", AboutType: "motion", AboutID: m.ID,
+		PushText: "票上有一项退出了，请看一看",
+		Text:     options[at].Label + "退出了：" + of.Title + "\n投过的票，截止以前可以改。"})
 }
 
 // RecordLot records and signs the lot that ended a tie, once. It refuses with ErrNoLot.

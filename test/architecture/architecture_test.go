@@ -54,7 +54,7 @@ var layers = [][]string{
 	{"service/funds/dues"},
 	{"service/funds"},
 	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},
-	{"service/jobs", "service/projects", "service/drafts"},
+	{"service/jobs", "service/projects", "service/drafts", "service/doubts"},
 	{"service/reporting"},
 	{"service/assessment"},
 	{"service/backup", "service/privacy"},
@@ -67,7 +67,7 @@ var layers = [][]string{
 	{"api/resident", "api/staff", "api/public"},
 	{"api/staff/voting", "api/staff/funds", "api/staff/notices", "api/staff/complaints", "api/staff/surveys",
 		"api/staff/lifts", "api/staff/reports", "api/staff/accounts", "api/staff/system", "api/staff/endings",
-		"api/staff/spread"},
+		"api/staff/spread", "api/staff/doubts"},
 	{"api/staff/corrections", "api/staff/registry", "api/staff/projects", "api/staff/committees"},
 	{"api/server"},
 	{"cmd/demo"},
@@ -185,6 +185,7 @@ var owners = map[string]string{
 		assessment_weights assessments joint_decisions joint_meetings supervision_visits`,
 	"service/audit":       "audit_checkpoint audit_log",
 	"service/endings":     "ending_tasks endings",
+	"service/doubts":      "doubts",
 	"service/corrections": "record_corrections",
 	"service/backup":      "backups",
 	"service/settings":    "settings",
@@ -233,7 +234,8 @@ var owners = map[string]string{
 
 // readsAll are the packages that read the whole by trade. They join whatever
 // they like, and write nothing of others.
-var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy", "service/drafts"}
+var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy", "service/drafts",
+	"service/doubts"}
 
 // readByAll are tables that any package may join for reading.
 var readByAll = map[string]string{
@@ -253,6 +255,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},
+	{"service/voting", "doubts files", "a denial holds the seal up, and the result counts denials and missing scans"},
 	{"service/county", "bindings", "a resident's street is that of their homes"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "former_labels lift_plans lift_shares owners staff",

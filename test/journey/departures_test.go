@@ -159,7 +159,7 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 		newPhone := map[string]any{"id": w.owner(0), "phone": "19900000799"}
 		w.says(w.correct(0, "?dry_run=true", newPhone), "凭原电话号码绑定")
 		why := map[string]any{"reason": "号码已易主", "cause": "not_the_person"}
-		w.says(w.Post(w.clerk, binding+"/end?dry_run=true", why).Want(200), "投票委托", "本户的票存疑", "签署存疑")
+		w.says(w.Post(w.clerk, binding+"/end?dry_run=true", why).Want(200), "投票委托", "表决票存疑", "签字存疑")
 		ending := w.Post(w.clerk, binding+"/end", why).Want(200).Text("id")
 		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
 		w.Post(w.clerk, binding+"/end/confirm", nil).Want(403)
@@ -214,9 +214,7 @@ func TestDepartureLeavesAVerdictUndeterminedAndASealedOneAlone(t *testing.T) {
 		ended := w.Post(w.clerk, "/api/v1/staff/bindings/"+w.page(0).Text("past_bindings", 0, "id")+"/end",
 			map[string]any{"reason": "冒用", "cause": "not_the_person"}).Want(200)
 		w.actTogether(ended.Text("id"), "strike")
-		if all := w.endings(0); len(all.Items("items", 1, "tasks")) != 1 || all.Text("items", 1, "tasks", 0, "link") != "/motions/"+sealed {
-			t.Errorf("only the sealed vote is left to the street: %s", all.Raw)
-		}
+		w.says(w.Get(w.clerk, doubtsPath+"?status=open"), sealed, `"total":1`)
 		w.Post(w.clerk, motions+running+"/close", map[string]any{"reason": "都投了"}).Want(200)
 		w.says(w.Get(w.clerk, motions+sealed+"/tally"), `"outcome":"passed"`)
 		w.says(w.Get(w.clerk, motions+running+"/tally"), `"outcome":"undetermined"`)
@@ -292,7 +290,7 @@ func TestDepartureByDeathLeavesTheVoteToCoOwnersAndRegisteredHeirs(t *testing.T)
 		w.Put(w.clerk, "/api/v1/staff/motions/"+motion+"/ballots/"+voter,
 			map[string]any{"channel": "paper", "choice": "agree", "signed_on": w.day(0)}).Want(200)
 		w.Post(w.second, "/api/v1/staff/motions/"+motion+"/ballots/"+voter+"/confirm", map[string]any{"choice": "agree"}).Want(200)
-		w.says(w.act(w.second, w.reportDeath(2, 2).Want(200).Text("id"), "confirm").Want(200), "501一并登记", "纸质票签于")
+		w.says(w.act(w.second, w.reportDeath(2, 2).Want(200).Text("id"), "confirm").Want(200), "501一并登记", "签于产权人去世之后")
 		w.cast(ofTwo, motion, 2, "agree").Want(403)
 
 		w.act(w.second, w.reportDeath(0, 2).Want(200).Text("id"), "confirm").Want(200)

@@ -21,6 +21,8 @@ type LiftSignatureBody struct {
 	SignedOn   quantity.Date    `json:"signed_on" format:"date"`
 	At         time.Time        `json:"at"`
 	Receipt    *LiftReceiptBody `json:"receipt,omitempty" doc:"of a declaration on the phone"`
+
+	Warnings []voting.OpenMatter `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
 }
 
 // LiftReceiptBody is the office's signed receipt of a declaration.

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
+	"gongdi/service/doubts"
 	"gongdi/service/lifts"
 )
 
@@ -109,10 +110,15 @@ type liftPaperRequest struct {
 
 func (h *handlers) enterLiftPaper(ctx context.Context, kind model.LiftPaper,
 	in *liftPaperRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
-	return liftSignature(h.Lifts.Enter(ctx, api.Caller(ctx), in.ID, lifts.Declaration{
+	answer, err := liftSignature(h.Lifts.Enter(ctx, api.Caller(ctx), in.ID, lifts.Declaration{
 		PropertyID: in.PropertyID, Version: in.Body.Version, Kind: kind, Accept: in.Body.Accept,
 		SignedOn: in.Body.SignedOn, Scans: in.Body.Scans,
 	}))
+	if err != nil {
+		return nil, err
+	}
+	answer.Body.Warnings, err = h.Doubts.CheckEntry(ctx, doubts.Filter{PlanID: in.ID}, answer.Body.ID)
+	return answer, err
 }
 
 func liftSignature(row *model.LiftSignature, err error) (*api.Body[liftbody.LiftSignatureBody], error) {
@@ -131,7 +137,11 @@ func (h *handlers) liftScan(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := h.Files.Content(ctx, lifts.FilesOf(sheet), in.FileID)
+	paper := lifts.FilesOf(sheet)
+	if err := h.Doubts.AuditIfDenied(ctx, api.Caller(ctx), doubts.Filter{PlanID: in.ID}, paper); err != nil {
+		return nil, err
+	}
+	f, content, err := h.Files.Content(ctx, paper, in.FileID)
 	if err != nil {
 		return nil, err
 	}

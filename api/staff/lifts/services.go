@@ -2,12 +2,14 @@ package lifts
 
 import (
 	"gongdi/internal/files"
+	"gongdi/service/doubts"
 	"gongdi/service/lifts"
 	"gongdi/service/reporting"
 )
 
 // Services are those that the routes of this package use.
 type Services struct {
+	Doubts    *doubts.Service
 	Files     *files.Service
 	Lifts     *lifts.Service
 	Reporting *reporting.Service

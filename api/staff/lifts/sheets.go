@@ -8,7 +8,9 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/doubts"
 	"gongdi/service/lifts"
+	"gongdi/service/voting"
 )
 
 func (h *handlers) registerSheets(a *api.API) {
@@ -50,6 +52,8 @@ type liftSheetBody struct {
 	LiftSheetEntry
 	MayCheck bool `json:"may_check" doc:"another person than the caller entered it"`
 	Outdated bool `json:"outdated" doc:"the variant was changed or withdrawn, so it can only be sent back"`
+
+	Warnings []voting.OpenMatter `json:"warnings,omitempty" doc:"on entering a paper that nobody could have signed"`
 }
 
 func newLiftSheetBody(s lifts.Sheet) liftSheetBody {
@@ -74,7 +78,8 @@ func (h *handlers) enterSheet(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(liftSheetBody{ID: id, PlanID: in.ID, LiftSheetEntry: in.Body}), nil
+	warnings, err := h.Doubts.CheckEntry(ctx, doubts.Filter{PlanID: in.ID}, id)
+	return api.Answer(liftSheetBody{ID: id, PlanID: in.ID, LiftSheetEntry: in.Body, Warnings: warnings}), err
 }
 
 func (h *handlers) confirmSheet(ctx context.Context, in *LiftSheetPath) (*api.Nothing, error) {

@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
+	"gongdi/service/doubts"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/doors"
 )
@@ -113,7 +114,7 @@ type proxyBody struct {
 type standingBody struct {
 	VoterID  string                `json:"voter_id"`
 	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
-	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"on entering a proxy paper"`
+	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"on entering a proxy paper, or one that nobody could have signed"`
 	ballot.PaperWaits
 }
 
@@ -137,12 +138,24 @@ func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody)
 	}
 	answer, err := answerWithStanding(in.VoterID)(h.Voting.Ballots.EnterPaper(ctx, api.Caller(ctx), p))
 	if err == nil {
-		answer.Body.Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, p)
+		answer.Body.Warnings, err = h.warnOnEntry(ctx, p)
 	}
 	if err == nil {
 		answer.Body.PaperWaits, err = h.findWaits(ctx, p, answer.Body.Standing)
 	}
 	return answer, err
+}
+
+func (h *handlers) warnOnEntry(ctx context.Context, p ballot.Paper) ([]ballot.ProxyWarning, error) {
+	warnings, err := h.Voting.Ballots.WarningsOnEntry(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	doubted, err := h.Doubts.CheckEntry(ctx, doubts.Filter{MotionID: p.MotionID, VoterID: p.VoterID}, "")
+	for _, w := range doubted {
+		warnings = append(warnings, ballot.ProxyWarning{Code: w.Code, Message: w.Message, Homes: w.Homes})
+	}
+	return warnings, err
 }
 
 // addMarks adds ticks and answers to a paper. A missing signature or authority on one answer voids them all.

@@ -3,6 +3,7 @@ package voting
 import (
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"gongdi/api"
@@ -288,7 +289,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 }
 
 type sealPreflightBody struct {
-	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved"`
+	Warnings []voting.OpenMatter `json:"warnings" doc:"denial_open, doubt_open, candidate_in_doubt, paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved"`
 	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
 }
 
@@ -306,7 +307,11 @@ func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	warnings := append(append(found.Matters, unlogged...), unserved...)
+	doubted, err := h.Doubts.CheckSeal(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	warnings := slices.Concat(doubted, found.Matters, unlogged, unserved)
 	return api.Answer(sealPreflightBody{Warnings: warnings, Decides: found.Decides}), nil
 }
 

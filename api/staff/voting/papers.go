@@ -9,6 +9,7 @@ import (
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/doubts"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/doors"
@@ -121,6 +122,9 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 }) (*api.File, error) {
 	about, err := h.Voting.Ballots.Scan(ctx, api.Caller(ctx), in.ID, in.VoterID, in.FileID)
 	if err != nil {
+		return nil, err
+	}
+	if err := h.Doubts.AuditIfDenied(ctx, api.Caller(ctx), doubts.Filter{MotionID: in.ID}, about); err != nil {
 		return nil, err
 	}
 	f, content, err := in.Show(ctx, h.Files, about, in.FileID)

@@ -2,6 +2,7 @@ package voting
 
 import (
 	"gongdi/internal/files"
+	"gongdi/service/doubts"
 	"gongdi/service/endings"
 	"gongdi/service/registry"
 	"gongdi/service/reporting"
@@ -11,6 +12,7 @@ import (
 
 // Services are those that the routes of this package use.
 type Services struct {
+	Doubts    *doubts.Service
 	Endings   *endings.Service
 	Files     *files.Service
 	Registry  *registry.Service

@@ -244,7 +244,7 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 		if body.Entries[i].PaperWaits, err = h.findWaits(ctx, entries[i], s); err != nil {
 			return nil, err
 		}
-		if body.Entries[i].Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, entries[i]); err != nil {
+		if body.Entries[i].Warnings, err = h.warnOnEntry(ctx, entries[i]); err != nil {
 			return nil, err
 		}
 	}

@@ -29,6 +29,7 @@ type Vote struct {
 
 	PublishedOn, OpensOn, ClosesOn, CountUntil, SealedOn quantity.Date
 
+	IsChallenged  bool   // ballots struck after the seal would turn it
 	ResultPosted  bool   // a notice of its result is published
 	ResultDraftID string // the draft of such a notice
 }
@@ -36,8 +37,8 @@ type Vote struct {
 // IsRunning reports whether the vote is published and has not ended.
 func (v Vote) IsRunning() bool { return v.State == Open || v.State == Held || v.State == Counting }
 
-// Next returns the vote's own next step: publish_draft, collect_ballots, end_hold, count_and_seal or post_result.
-// It returns nil when the vote needs nothing more, whatever its outcome.
+// Next returns the vote's own next step: publish_draft, collect_ballots, end_hold, count_and_seal, post_result or
+// annul_or_uphold. It returns nil when the vote needs nothing more, whatever its outcome.
 func (v Vote) Next() *Step {
 	step := &Step{Role: Community, TargetID: v.ID, Link: "/motions/" + v.ID}
 	name := "“" + v.Title + "”"
@@ -61,7 +62,7 @@ func (v Vote) Next() *Step {
 	case Held:
 		step.Code = "end_hold"
 		step.Title = "处理暂缓封存的表决"
-		step.Detail = name + "已暂缓封存，须决定继续、延期还是封存。"
+		step.Detail = name + "已暂缓封存，须由街道处理。"
 		step.Button = "去处理"
 		step.Role = Street
 	case Counting:
@@ -71,7 +72,14 @@ func (v Vote) Next() *Step {
 		step.Button = "去计票"
 		step.DueOn = v.CountUntil
 	case Passed, Failed, Undetermined:
-		return v.postResult()
+		if !v.IsChallenged {
+			return v.postResult()
+		}
+		step.Code = "annul_or_uphold"
+		step.Title = "撤销或维持决定"
+		step.Detail = name + "封存后有票查实作废，足以改变结论。"
+		step.Button = "去处理"
+		step.Role = Street
 	default:
 		return nil
 	}

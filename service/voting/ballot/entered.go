@@ -88,10 +88,7 @@ func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot
 // printed sheet that it stands on with others.
 func scanIDs(db *gorm.DB, b *model.Ballot) ([]string, error) {
 	ids := []string{}
-	for _, about := range []model.About{scansOf(b.ID), scansOfSheet(b.SheetID)} {
-		if about.ID == "" {
-			continue
-		}
+	for _, about := range ListScanHolders(b.ID, b.SheetID) {
 		scans, err := files.List(db, about)
 		if err != nil {
 			return nil, err
@@ -160,3 +157,11 @@ func (s *Service) Scan(ctx context.Context, caller model.Caller, motionID, voter
 func scansOf(ballotID string) model.About { return model.About{Type: "ballot", ID: ballotID} }
 
 func scansOfSheet(id string) model.About { return model.About{Type: "sheet", ID: id} }
+
+// ListScanHolders returns what the scans of a paper are attached to: its version, and its printed sheet if any.
+func ListScanHolders(ballotID, sheetID string) []model.About {
+	if sheetID == "" {
+		return []model.About{scansOf(ballotID)}
+	}
+	return []model.About{scansOf(ballotID), scansOfSheet(sheetID)}
+}

@@ -160,6 +160,9 @@ func (s *Service) holdForPaper(tx *gorm.DB, motionID, voterID string) (*lockedMo
 
 // takesPaper refuses papers before the opening and after counting has ended.
 func takesPaper(m *model.Motion, now time.Time) error {
+	if m.HoldReason == model.HoldDenialOpen { // counting has ended
+		return motion.ErrNotOpen
+	}
 	if status := m.StatusAt(now); status != model.StatusOpen && status != model.StatusCounting {
 		return motion.WhyNotOpen(m)
 	}

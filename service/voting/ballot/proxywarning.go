@@ -16,7 +16,7 @@ import (
 // ProxyWarning is about the proxy papers in one agent's name. They count all the same: two people
 // may share a name, so a clerk has to look.
 type ProxyWarning struct {
-	Code    string   `json:"code" doc:"proxy_agent_barred, proxy_agent_many"`
+	Code    string   `json:"code" doc:"proxy_agent_barred, proxy_agent_many, not_entitled"`
 	Message string   `json:"message"`
 	Homes   []string `json:"homes"`
 	Finding string   `json:"-"` // the message without what to do before the seal

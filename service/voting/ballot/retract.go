@@ -2,6 +2,7 @@ package ballot
 
 import (
 	"context"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -60,8 +61,7 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 	versions []model.Ballot, paper *model.Ballot, reason string) (err error) {
 	var b model.Ballot
 	for entry, same := paper, true; same; {
-		b = newDecisionOn(entry, row, m.now)
-		b.Word, b.StaffID, b.Proof, b.Reason = vote.Retract, caller.ID, entry.Proof, reason
+		b = newRetraction(entry, row, caller.ID, reason, m.now)
 		if err := s.appendVersion(tx, versions, &b, row); err != nil {
 			return err
 		}
@@ -80,6 +80,15 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 		text = "社区给您家录过一张纸质票，又撤回了，请看您家的票\n工作人员可能由此知道它和您手机上选的是不是一样。有疑问请告诉街道。"
 	}
 	return notifyOwners(tx, &b, "ballot_retracted", text)
+}
+
+func newRetraction(paper *model.Ballot, row *model.RollVoter, staffID, reason string, now time.Time) model.Ballot {
+	b := newDecisionOn(paper, row, now)
+	b.Word = vote.Retract
+	b.StaffID = staffID
+	b.Proof = paper.Proof
+	b.Reason = reason
+	return b
 }
 
 // retractableVersion is the version that a retraction takes back.

@@ -141,7 +141,8 @@ func onQuestion(voters []Voter, motionID string) []Voter {
 // markedVoters reads a roll with the marks that count. While choices are hidden it leaves out those from
 // phones: only a paper can spoil a question, and so change who takes part in it.
 const markedVoters = `SELECT v.building, v.unit, v.channel, v.choice, v.invalid_reason, v.area, v.unconfirmed,
-v.open_conflict, IFNULL(b.proof, ''), b.marks FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')
+v.open_conflict, IFNULL(b.proof, ''), b.marks, IFNULL(b.id, '')
+FROM roll_voters v LEFT JOIN ballots b ON (? OR v.channel <> 'online')
 AND b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version WHERE v.motion_id = ?`
 
 func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, error) {
@@ -150,7 +151,7 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 		NextRow: store.AppendTo(&rows, func(v *Voter) []any {
 			v.RollVoter = &model.RollVoter{}
 			return []any{&v.Building, &v.Unit, &v.Channel, &v.Choice, &v.InvalidReason, &v.Area, &v.Unconfirmed,
-				&v.OpenConflict, &v.Proof, store.JSONColumn(&v.Marks)}
+				&v.OpenConflict, &v.Proof, store.JSONColumn(&v.Marks), &v.ballotID}
 		})})
 	if err != nil {
 		return nil, fmt.Errorf("count the marks of motion %s: %w", motionID, err)

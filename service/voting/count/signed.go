@@ -69,6 +69,8 @@ type Voter struct {
 	*model.RollVoter
 	Proof model.Proof // of the version that counts
 	Marks []vote.Mark // likewise
+
+	ballotID string
 }
 
 // AddBreakdowns adds the figures by building, stairwell, channel and proof of identity.

@@ -15,6 +15,9 @@ import (
 	"gongdi/model"
 )
 
+// ErrDenialOpen refuses the seal while an owner's denial is undecided, and all else on the hold that follows.
+var ErrDenialOpen = fault.New(fault.Conflict, "denial_open", "有业主否认代录的票，请先在“待核实”中作出结论")
+
 // ErrEvidenceBroken refuses to build on records that this program did not write.
 var ErrEvidenceBroken = fault.New(fault.Conflict, "evidence_broken",
 	"这项表决有记录未通过校验，可能在数据库中被直接改动过，须由街道处理")

@@ -38,34 +38,42 @@ type OpenCorrection struct {
 func (s *Service) ProposeCorrection(ctx context.Context, caller model.Caller, motionID string, homes []string,
 	reason string, papers []string) (OpenCorrection, error) {
 	var out OpenCorrection
-	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) error {
-		if err := s.checkCorrectable(m); err != nil {
-			return err
-		}
-		plan, err := s.planCorrection(tx, m, homes)
-		if err == nil && len(plan.changes) < len(homes) { // what is right already plays no part
-			plan, err = s.planCorrection(tx, m, homesIn(plan.changes))
-		}
-		if err != nil {
-			return err
-		}
-		if out.LostBallots, err = plan.lostBallots(tx); err != nil {
-			return err
-		}
-		out.RollCorrection = model.RollCorrection{
-			ID: store.NewID(), MotionID: m.ID, Status: model.CorrectionProposed, Reason: reason, Changes: plan.changes,
-			LinesBefore: "[]", LinesAfter: "[]", ProposedBy: caller.ID, ProposedAt: s.Now(),
-		}
-		out.Files = append([]string{}, papers...)
-		if err := files.Attach(tx, caller, correctionPapers(out.ID), papers, "body.file_ids"); err != nil {
-			return err
-		}
-		if err := tx.Create(&out.RollCorrection).Error; err != nil {
-			return fmt.Errorf("propose a correction of motion %s: %w", m.ID, err)
-		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "propose_correction", reason)
+	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) (err error) {
+		out, err = s.ProposeIn(ctx, tx, caller, m, homes, reason, papers)
+		return err
 	})
 	return out, err
+}
+
+// ProposeIn is ProposeCorrection for a motion that the caller has locked.
+func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion, homes []string,
+	reason string, papers []string) (OpenCorrection, error) {
+	var out OpenCorrection
+	if err := s.checkCorrectable(m); err != nil {
+		return out, err
+	}
+	plan, err := s.planCorrection(tx, m, homes)
+	if err == nil && len(plan.changes) < len(homes) { // what is right already plays no part
+		plan, err = s.planCorrection(tx, m, homesIn(plan.changes))
+	}
+	if err != nil {
+		return out, err
+	}
+	if out.LostBallots, err = plan.lostBallots(tx); err != nil {
+		return out, err
+	}
+	out.RollCorrection = model.RollCorrection{
+		ID: store.NewID(), MotionID: m.ID, Status: model.CorrectionProposed, Reason: reason, Changes: plan.changes,
+		LinesBefore: "[]", LinesAfter: "[]", ProposedBy: caller.ID, ProposedAt: s.Now(),
+	}
+	out.Files = append([]string{}, papers...)
+	if err := files.Attach(tx, caller, correctionPapers(out.ID), papers, "body.file_ids"); err != nil {
+		return out, err
+	}
+	if err := tx.Create(&out.RollCorrection).Error; err != nil {
+		return out, fmt.Errorf("propose a correction of motion %s: %w", m.ID, err)
+	}
+	return out, s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "propose_correction", reason)
 }
 
 func correctionPapers(id string) model.About { return model.About{Type: "roll_correction", ID: id} }

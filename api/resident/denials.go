@@ -1,0 +1,79 @@
+package resident
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/body/doubtbody"
+	"gongdi/service/doubts"
+)
+
+type denialBody struct {
+	Words string `json:"words,omitempty" maxLength:"500" doc:"what the owner wants the street to know"`
+}
+
+func (h *handlers) registerDenials(a *api.API) {
+	const tag = "待核实"
+	route := func(path, what string) api.RouteOn[*doubts.Target] {
+		return doubtbody.OnTarget(h.Doubts, newRoute(http.MethodPost, path+"/denial", tag, "deny "+what))
+	}
+	api.HandleOn(a, route("/motions/{id}/ballots/{voter_id}", "a paper ballot that staff entered"), h.denyBallot)
+	api.HandleOn(a, route("/lift-plans/{id}/agreement/{property_id}", "a lift signature that staff entered"),
+		h.denyAgreement)
+	api.HandleOn(a, route("/me/entries/{entry_id}", "anything that staff entered"), h.denyEntry)
+	api.Handle(a, getRoute("/me/entries", tag, "all that staff entered in one's name, with denials and their answers"),
+		h.listEntries)
+	scan := getRoute("/me/entries/{entry_id}/scans/{file_id}", tag, "a scan of one's own entry")
+	api.Handle(a, doubtbody.OnTarget(h.Doubts, scan), h.showEntryScan)
+}
+
+func (h *handlers) listEntries(ctx context.Context, _ *struct{}) (*api.Body[api.List[doubts.EnteredAct]], error) {
+	return api.AnswerAll(h.Doubts.ListOwn(ctx, api.Caller(ctx).ID))
+}
+
+func (h *handlers) showEntryScan(ctx context.Context, in *struct {
+	EntryID string `path:"entry_id"`
+	FileID  string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	about, err := h.Doubts.FindOwnScan(ctx, api.Caller(ctx).ID, in.EntryID, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) denyBallot(ctx context.Context, t *doubts.Target, in *struct {
+	doubtbody.BallotPath
+	Body *denialBody
+}) (*api.Body[doubts.DoubtState], error) {
+	return h.deny(ctx, t, in.Body)
+}
+
+func (h *handlers) denyAgreement(ctx context.Context, t *doubts.Target, in *struct {
+	doubtbody.AgreementPath
+	Body *denialBody
+}) (*api.Body[doubts.DoubtState], error) {
+	return h.deny(ctx, t, in.Body)
+}
+
+func (h *handlers) denyEntry(ctx context.Context, t *doubts.Target, in *struct {
+	EntryID string `path:"entry_id"`
+	Body    *denialBody
+}) (*api.Body[doubts.DoubtState], error) {
+	return h.deny(ctx, t, in.Body)
+}
+
+func (h *handlers) deny(ctx context.Context, t *doubts.Target, body *denialBody) (*api.Body[doubts.DoubtState], error) {
+	var denial doubts.Denial
+	if body != nil {
+		denial.Words = body.Words
+	}
+	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, denial)
+	return api.Answer(stored), err
+}

@@ -1,0 +1,110 @@
+// Package doubts serves the office's list of doubts, their decisions, and denials at the counter.
+package doubts
+
+import (
+	"context"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/internal/files"
+	"gongdi/model"
+	"gongdi/service/doubts"
+	"gongdi/service/voting"
+)
+
+// Services are those that the routes of this package use.
+type Services struct {
+	Doubts *doubts.Service
+	Files  *files.Service
+}
+
+type handlers struct{ Services }
+
+const (
+	tag   = "待核实"
+	right = model.CheckPaper
+)
+
+// Register declares the routes of this package.
+func Register(a *api.API, s Services) {
+	h := &handlers{Services: s}
+	byID := api.ByID(h.Doubts.FindForStaff)
+	api.Handle(a, staff.GetRoute("/doubts", tag, "acts that may not be their owner's, the open ones first", right), h.list)
+	decide := staff.PostRoute("/doubts/{id}/decide", tag,
+		"strike an act or let it stand; 202 while a second person has to send the same", right)
+	decide.Status = http.StatusAccepted
+	api.HandleOn(a, api.On(decide, byID), h.decide)
+	api.HandleOn(a, api.On(staff.GetRoute("/doubts/{id}/scans/{file_id}", tag, "a scan of a doubt; logged", right), byID),
+		h.showScan)
+	uphold := staff.PostRoute("/motions/{id}/uphold", tag,
+		"let a decision stand that struck ballots would turn; the reason is public, and a second person confirms",
+		model.AnnulDecisions)
+	api.Handle(a, api.On(uphold, api.ByID(h.Doubts.Voting.FindForStaff)), h.uphold)
+	h.registerDenials(a)
+}
+
+func (h *handlers) list(ctx context.Context, in *struct {
+	api.Page
+	Status     model.DoubtStatus `query:"status" enum:"@doubt_status"`
+	PropertyID string            `query:"property_id" maxLength:"64"`
+	MotionID   string            `query:"motion_id" maxLength:"64" doc:"in an assembly, the assembly's"`
+	PlanID     string            `query:"lift_plan_id" maxLength:"64"`
+}) (*api.Body[api.List[doubts.DoubtView]], error) {
+	f := doubts.Filter{Status: in.Status, PropertyID: in.PropertyID, MotionID: in.MotionID, PlanID: in.PlanID}
+	return api.AnswerPage(h.Doubts.List(ctx, api.Caller(ctx), f, in.Offset(), in.PageSize))
+}
+
+type doubtDecisionBody struct {
+	doubts.DoubtState
+	Ending staff.EndingBody `json:"ending" doc:"the decision with its consequences"`
+}
+
+type decisionAnswer struct {
+	Status int
+	Body   doubtDecisionBody
+}
+
+func (h *handlers) decide(ctx context.Context, d *doubts.Doubt, in *struct {
+	staff.EndingPath
+	Body struct {
+		Outcome model.DoubtStatus `json:"outcome" enum:"struck,stands"`
+		Reason  string            `json:"reason" minLength:"1" maxLength:"500" doc:"an owner who denied reads it"`
+		FileIDs []string          `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}) (*decisionAnswer, error) {
+	ending, err := h.Doubts.Decide(ctx, api.Caller(ctx), d, doubts.Decision(in.Body), in.DryRun)
+	if err != nil {
+		return nil, err
+	}
+	body := doubtDecisionBody{doubts.DoubtState{ID: d.ID, Status: in.Body.Outcome}, staff.NewEndingBody(*ending)}
+	if ending.Status == model.EndingProposed {
+		body.Status = model.DoubtOpen
+		return &decisionAnswer{http.StatusAccepted, body}, nil
+	}
+	return &decisionAnswer{http.StatusOK, body}, nil
+}
+
+func (h *handlers) showScan(ctx context.Context, d *doubts.Doubt, in *struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+	api.Sized
+}) (*api.File, error) {
+	about, err := h.Doubts.OpenScan(ctx, api.Caller(ctx), d, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	f, content, err := in.Show(ctx, h.Files, about, in.FileID)
+	if err != nil {
+		return nil, err
+	}
+	return api.Shown(f, content), nil
+}
+
+func (h *handlers) uphold(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body staff.EndingFields
+}) (*api.Body[staff.EndingBody], error) {
+	q := in.Body.ToRequest(voting.KindUpheld, in.ID, "", nil)
+	return staff.AnswerWithEnding(h.Doubts.Endings.Submit(ctx, api.Caller(ctx), q, in.DryRun))
+}

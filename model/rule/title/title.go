@@ -1,0 +1,264 @@
+// Package title answers who could act for a home on a day (权属), from its sales, deaths, heirs and bindings. It is
+// pure, and the order in which those were entered makes no difference.
+package title
+
+import (
+	"slices"
+	"time"
+
+	"gongdi/model/quantity"
+)
+
+// History is what is stored about the people of one home.
+type History struct {
+	Owners    []string // today's, the dead included
+	Sales     []Sale   // the first first
+	Deaths    []Death
+	Impostors []Removal
+	Ties      []Tie
+	HasHeir   bool // one was approved to act for a dead owner
+}
+
+// Entry names the record of a fact.
+type Entry struct {
+	ID string
+	At time.Time
+}
+
+// Sale is a change of owners.
+type Sale struct {
+	Entry
+	On              quantity.Date
+	Sellers, Buyers []string
+	IsWhole         bool          // no owner stays
+	IsInheritance   bool          // the buyers follow dead sellers, and act for them from the death on
+	BuyersAreHeirs  bool          // by its cause, even if no death was recorded
+	RevertedOn      quantity.Date // it never happened
+}
+
+// Removal names accounts that the office has removed from the home.
+type Removal struct {
+	Entry
+	Accounts []string
+}
+
+// Death is an owner's death, with the accounts and the powers of attorney that it ended.
+type Death struct {
+	Removal
+	On             quantity.Date
+	Owners, Grants []string
+}
+
+// Tie says that an account is or was verified as an owner, or in an owner's place.
+type Tie struct {
+	BindingID string
+	Account   string
+	OwnerID   string // empty where it matched no name
+	Since     time.Time
+	IsActive  bool
+	SoldBy    string // the sale that ended it
+	IsBarred  bool   // the office has removed the account since
+}
+
+// Holds reports whether the account is still bound, or lost the home only by selling it.
+func (t Tie) Holds() bool { return t.IsActive || t.SoldBy != "" && !t.IsBarred }
+
+// Act is who did something for the home, and when.
+type Act struct {
+	Account      string // on the phone: the owner's, also where an agent acted; empty for a paper
+	Agent, Grant string
+	On           quantity.Date
+	At           time.Time // when it was recorded
+	NeedsOwner   bool
+
+	// A ballot belongs to the owners on its vote's day of publication.
+	PublishedAt *time.Time
+	RollOwners  []string
+}
+
+// decisiveMoment returns when the author had to own the home.
+func (a Act) decisiveMoment() (quantity.Date, time.Time) {
+	if a.PublishedAt != nil {
+		return quantity.DateOf(*a.PublishedAt), *a.PublishedAt
+	}
+	return a.On, a.At
+}
+
+// Flaw is why somebody could not act.
+type Flaw string
+
+// The flaws.
+const (
+	Impostor     Flaw = "impostor"
+	Dead         Flaw = "dead"
+	NobodyLeft   Flaw = "nobody_left"
+	Sold         Flaw = "sold"
+	NotYetBought Flaw = "not_yet_bought"
+	SaleReverted Flaw = "sale_reverted"
+)
+
+// Finding is a flaw with the record that shows it.
+type Finding struct {
+	Flaw Flaw
+	Entry
+}
+
+// Check returns why the author of an act could not act on its day, or nil if nothing speaks against it.
+//
+// Law: Civil Code art. 13 (capacity ends with death), art. 209 (a sale takes effect when it is registered) and
+// art. 230 (an heir owns from the death on).
+// Choice: on the day of a sale or a death itself, both sides could act.
+func (h *History) Check(a Act) *Finding {
+	for _, r := range h.Impostors {
+		if r.covers(a) {
+			return &Finding{Impostor, r.Entry}
+		}
+	}
+	for _, d := range h.Deaths {
+		if d.On < a.On && (d.covers(a) || slices.Contains(d.Grants, a.Grant)) {
+			return &Finding{Dead, d.Entry}
+		}
+	}
+	switch {
+	case !a.NeedsOwner:
+		return nil
+	case a.Account == "":
+		return h.checkPaper(a.On)
+	}
+	return h.checkAccount(a)
+}
+
+// covers leaves out what an account did after the office verified it anew.
+func (r Removal) covers(a Act) bool {
+	return !a.At.After(r.At) && (slices.Contains(r.Accounts, a.Account) || slices.Contains(r.Accounts, a.Agent))
+}
+
+// checkPaper finds a flaw only if nobody could have signed, because a paper names no signer.
+func (h *History) checkPaper(day quantity.Date) *Finding {
+	if h.HasHeir {
+		return nil
+	}
+	var last *Finding
+	for _, owner := range h.listOwnersOn(day) {
+		death := h.findDeath(owner)
+		if death == nil || death.On >= day {
+			return nil
+		}
+		last = &Finding{NobodyLeft, death.Entry}
+	}
+	return last
+}
+
+func (h *History) findDeath(owner string) *Death {
+	if i := slices.IndexFunc(h.Deaths, func(d Death) bool { return slices.Contains(d.Owners, owner) }); i >= 0 {
+		return &h.Deaths[i]
+	}
+	return nil
+}
+
+func (h *History) listOwnersOn(day quantity.Date) []string {
+	owners := slices.Clone(h.Owners)
+	for _, s := range slices.Backward(h.Sales) {
+		if s.RevertedOn != "" || s.On < day {
+			continue
+		}
+		if s.On > day && !s.IsInheritance {
+			owners = slices.DeleteFunc(owners, func(id string) bool { return slices.Contains(s.Buyers, id) })
+		}
+		owners = append(owners, s.Sellers...)
+	}
+	return owners
+}
+
+// checkAccount finds a flaw if each of the account's ties has one.
+func (h *History) checkAccount(a Act) *Finding {
+	var last *Finding
+	for _, tie := range h.Ties {
+		if tie.Account != a.Account {
+			continue
+		}
+		if last = h.checkTie(tie, a); last == nil {
+			return nil
+		}
+	}
+	if last != nil {
+		return last
+	}
+	for _, s := range h.Sales { // taking a sale back leaves its buyers without a tie
+		isOnRoll := slices.ContainsFunc(s.Buyers, func(id string) bool { return slices.Contains(a.RollOwners, id) })
+		if quantity.DateOf(s.At) <= a.On && a.On <= s.RevertedOn && (a.PublishedAt == nil || isOnRoll) {
+			return &Finding{SaleReverted, s.Entry}
+		}
+	}
+	return nil
+}
+
+func (h *History) checkTie(tie Tie, a Act) *Finding {
+	day, _ := a.decisiveMoment()
+	for _, s := range h.Sales {
+		switch {
+		case s.RevertedOn != "" && slices.Contains(s.Buyers, tie.OwnerID):
+			return &Finding{SaleReverted, s.Entry}
+		case s.RevertedOn != "" || s.IsInheritance:
+		case s.On < day && s.isSeller(tie):
+			return &Finding{Sold, s.Entry}
+		case s.On > day && s.isBuyer(tie) && !slices.Contains(a.RollOwners, tie.OwnerID):
+			return &Finding{NotYetBought, s.Entry}
+		}
+	}
+	return nil
+}
+
+func (s Sale) isSeller(tie Tie) bool {
+	return slices.Contains(s.Sellers, tie.OwnerID) || s.IsWhole && tie.SoldBy == s.ID
+}
+
+func (s Sale) isBuyer(tie Tie) bool {
+	isUnnamedNewcomer := tie.OwnerID == "" && s.IsWhole && len(s.Sellers) > 0 && tie.Since.After(s.At)
+	return isUnnamedNewcomer || slices.Contains(s.Buyers, tie.OwnerID)
+}
+
+// CheckCandidate returns why an owner can no longer be elected, or nil.
+func (h *History) CheckCandidate(owner string) *Finding {
+	if death := h.findDeath(owner); death != nil {
+		return &Finding{Dead, death.Entry}
+	}
+	for _, s := range h.Sales {
+		if s.RevertedOn == "" && slices.Contains(s.Sellers, owner) {
+			return &Finding{Sold, s.Entry}
+		}
+		if s.RevertedOn != "" && slices.Contains(s.Buyers, owner) {
+			return &Finding{SaleReverted, s.Entry}
+		}
+	}
+	return nil
+}
+
+// Owned reports whether a tie is that of an owner at the time of an act, or of such an owner's heir. On the day of a
+// sale the order of entry decides, so that neither side reads the other's paper.
+func (h *History) Owned(tie Tie, a Act) bool {
+	day, at := a.decisiveMoment()
+	for _, s := range h.Sales {
+		isEarlier := s.On < day || s.On == day && !s.At.After(at)
+		switch {
+		case s.RevertedOn != "":
+		case (s.IsInheritance || s.BuyersAreHeirs) && !isEarlier && s.isBuyer(tie):
+			return slices.ContainsFunc(s.Sellers, func(id string) bool { return h.Owned(Tie{OwnerID: id}, a) })
+		case s.IsInheritance:
+		case isEarlier && s.isSeller(tie), !isEarlier && s.isBuyer(tie) && !slices.Contains(a.RollOwners, tie.OwnerID):
+			return false
+		}
+	}
+	return true
+}
+
+// ListDeniers returns the accounts that can deny an act.
+func (h *History) ListDeniers(a Act) []string {
+	var accounts []string
+	for _, tie := range h.Ties {
+		if tie.Holds() && h.Owned(tie, a) && !slices.Contains(accounts, tie.Account) {
+			accounts = append(accounts, tie.Account)
+		}
+	}
+	return accounts
+}

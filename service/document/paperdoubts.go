@@ -1,0 +1,30 @@
+package document
+
+import "fmt"
+
+// PaperDoubts says how far a vote's papers can be checked, and what came of doubts about them.
+type PaperDoubts struct {
+	Counted, Unscanned int // papers at the seal
+	Denied, Struck     int // by the seal
+	StruckLater        int
+	ByInvolved         int // let stand by two people, for want of an impartial one
+	Challenges         []string
+}
+
+func (p PaperDoubts) listFacts() []fact {
+	var facts []fact
+	if p.Counted+p.Denied > 0 {
+		facts = append(facts, fact{"纸质票核实", fmt.Sprintf("截至封存，计入的%d张纸质票中有%d张录入时没有扫描件；业主否认%d张，其中查实作废%d张。",
+			p.Counted, p.Unscanned, p.Denied, p.Struck)})
+	}
+	if p.ByInvolved > 0 {
+		facts = append(facts, fact{"核实人员", fmt.Sprintf("有%d张存疑的票，因街道没有未参与录入、核对的人员，由两名工作人员共同认定有效。", p.ByInvolved)})
+	}
+	if p.StruckLater > 0 {
+		facts = append(facts, fact{"封存以后", fmt.Sprintf("另有%d张票在封存后查实作废，封存的票数不变。", p.StruckLater)})
+	}
+	for _, text := range p.Challenges {
+		facts = append(facts, fact{"街道处理", text})
+	}
+	return facts
+}

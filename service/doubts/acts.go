@@ -1,0 +1,171 @@
+package doubts
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/funds/settlement"
+	"gongdi/service/lifts"
+	"gongdi/service/voting/ballot"
+)
+
+// actQueries read the acts of @homes, by the table that stores them. A test requires an entry for each table that
+// has a resident's id, or else a reason why it holds no act.
+var actQueries = map[string]string{
+	"ballots": `SELECT 'ballot' AS kind, b.id, m.estate_id, p.property_id, p.label, m.title, b.motion_id, b.voter_id,
+b.signed_on AS day, b.cast_at AS at, b.resident_id, b.grant_id, g.principal_id, b.staff_id AS entered_by,
+(SELECT MAX(c.staff_id) ` + onBallot + ` AND c.word = '') AS checked_by, b.id AS paper_id, b.sheet_id,
+b.relation IN ('owner', 'agent') AS needs_owner, m.published_at, p.owner_ids AS roll_owners, m.decision_ends,
+b.version IN (v.current_version, v.unconfirmed, v.open_conflict) AND (b.choice <> 'invalid' OR b.staff_id = '')
+  AS counts
+FROM roll_properties p CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
+CROSS JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
+CROSS JOIN motions m ON m.id = b.motion_id LEFT JOIN grants g ON g.id = b.grant_id
+WHERE p.property_id IN @homes AND @motion IN ('', p.motion_id) AND m.stage <> 'cancelled'
+AND (b.confirms = 0 OR b.word = 'settle')
+AND NOT EXISTS (SELECT 1 ` + onBallot + ` AND c.word = 'retract' AND c.standing = 'counted')`,
+
+	"lift_signatures": `SELECT CASE g.kind WHEN 'agreement' THEN 'signature' ELSE 'consent' END AS kind, g.id,
+l.estate_id, g.property_id, x.label, v.title, g.plan_id, g.signed_on AS day, g.at, g.resident_id, g.entered_by,
+CASE WHEN g.kind = 'agreement' AND g.accept THEN x.fen ELSE 0 END AS amount, g.confirmed_by AS checked_by,
+g.id AS paper_id, g.sheet_id, 1 AS needs_owner, 1 AS counts,
+g.sheet_id <> '' AND EXISTS (SELECT 1 FROM lift_signatures o WHERE o.plan_id = g.plan_id AND o.sheet_id = g.sheet_id
+  AND o.property_id <> g.property_id) AS shares_paper
+FROM properties p CROSS JOIN lift_plans l ON l.unit_id = p.unit_id
+CROSS JOIN lift_signatures g ON g.plan_id = l.id AND g.property_id = p.id
+JOIN lift_plan_versions v ON v.plan_id = g.plan_id AND v.version = g.version
+JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.property_id = g.property_id
+WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
+
+	// A share's pledge follows its signature, and is no act of its own. Payments and checks also touch updated_at.
+	"pledges": `SELECT 'pledge' AS kind, g.id, ` + ofPledge + `, g.resident_id, g.created_at AS at, g.updated_at,
+g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
+CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift = 0 AS needs_owner, 1 AS counts,
+(SELECT SUM(x.amount) FROM pledge_parts x WHERE x.pledge_id = g.id) AS amount
+FROM pledges g WHERE g.property_id IN @homes AND g.stage <> 'withdrawn' AND g.lapsed_by = ''
+AND (g.collection_id = '' OR g.promised > 0)
+AND (g.gift <> 0 OR NOT EXISTS (SELECT 1 FROM lift_signatures s WHERE s.plan_id = g.purpose_id
+  AND s.property_id = g.property_id AND s.kind = 'agreement' AND s.accept AND s.ending_id = ''))`,
+
+	// Sellers who keep a share by agreement still answer for it.
+	"top_ups": `SELECT 'top_up' AS kind, t.id, ` + ofPledge + `, t.part AS amount, t.accepted_on AS day, t.resident_id,
+t.entered_by, t.paper_id, g.kept_by = '' AS needs_owner, 1 AS counts
+FROM pledges g CROSS JOIN lift_settlements s ON s.plan_id = g.purpose_id AND s.stage = 'confirmed'
+CROSS JOIN top_ups t ON t.settlement_id = s.id AND t.pledge_id = g.id
+WHERE g.property_id IN @homes AND t.revoked_at IS NULL`,
+}
+
+const (
+	onBallot = "FROM ballots c WHERE c.motion_id = b.motion_id AND c.voter_id = b.voter_id AND c.confirms = b.version"
+	ofPledge = `g.estate_id, g.property_id, g.label, g.id AS pledge_id,
+CASE g.purpose_type WHEN 'lift' THEN g.purpose_id ELSE '' END AS plan_id,
+CASE g.purpose_type WHEN 'lift' THEN '加装电梯' ELSE '小区改造' END AS title`
+	runningContests = `SELECT * FROM motions WHERE estate_id IN ? AND +stage = 'published'
+AND method IN ('election', 'assembly')`
+)
+
+type actRow struct {
+	model.Act
+	DecisionEnds model.DecisionEnds `gorm:"serializer:json"`
+	UpdatedAt    time.Time
+	IsAsUpdated  bool
+}
+
+// listActs returns what was done for some homes, the oldest first; with a motion, only its ballots. It leaves out
+// what was taken back, and the ballots of decisions that no longer stand.
+func listActs(db *gorm.DB, homes []string, motionID string) ([]model.Act, error) {
+	tables := slices.Sorted(maps.Keys(actQueries))
+	if motionID != "" {
+		tables = []string{"ballots"}
+	}
+	var acts []model.Act
+	for _, table := range tables {
+		var rows []actRow
+		err := db.Raw(actQueries[table], map[string]any{"homes": homes, "motion": motionID}).Scan(&rows).Error
+		if err != nil {
+			return nil, fmt.Errorf("read the acts in %s: %w", table, err)
+		}
+		for i := range rows {
+			if vote := (model.Motion{ID: rows[i].MotionID, Ends: rows[i].DecisionEnds}); vote.Ended() == "" {
+				acts = append(acts, rows[i].toAct())
+			}
+		}
+	}
+	slices.SortFunc(acts, func(a, b model.Act) int {
+		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.ID, b.ID), cmp.Compare(b.Label, a.Label))
+	})
+	return acts, nil
+}
+
+func (r *actRow) toAct() model.Act {
+	act := r.Act
+	if r.IsAsUpdated {
+		act.At = r.UpdatedAt
+	}
+	if act.At.IsZero() {
+		act.At = act.Day.Start()
+	}
+	act.Day = cmp.Or(act.Day, quantity.DateOf(act.At))
+	return act
+}
+
+// listCandidacies returns who stands in some estates' unsealed elections. Afterwards the committee's page follows them.
+func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
+	var votes []model.Motion
+	if err := db.Raw(runningContests, estateIDs).Scan(&votes).Error; err != nil {
+		return nil, fmt.Errorf("read the running elections: %w", err)
+	}
+	var acts []model.Act
+	for i := range votes {
+		for _, q := range votes[i].Motions() {
+			for _, o := range q.Contest.Options {
+				if o.OwnerID == "" || o.Withdrawn {
+					continue
+				}
+				acts = append(acts, model.Act{Kind: model.ActCandidacy, ID: o.Code, EstateID: q.EstateID,
+					PropertyID: o.PropertyID, Label: o.Home, Title: q.Title, MotionID: q.VoteID(), QuestionID: q.ID,
+					OwnerID: o.OwnerID, Day: quantity.DateOf(*q.PublishedAt), At: *q.PublishedAt, Counts: true})
+			}
+		}
+	}
+	return acts, nil
+}
+
+// listPapers returns what the scans of an act are attached to.
+func listPapers(a *model.Act) []model.About {
+	switch {
+	case a.EnteredBy == "" || a.Kind == model.ActPledge:
+		return nil
+	case a.Kind == model.ActBallot:
+		return ballot.ListScanHolders(a.PaperID, a.SheetID)
+	case a.Kind == model.ActTopUp:
+		return []model.About{settlement.TopUpFiles(a.PaperID)}
+	}
+	return []model.About{lifts.FilesOf(cmp.Or(a.SheetID, a.PaperID))}
+}
+
+func (d *Doubt) listActIDs() []string {
+	ids := make([]string, len(d.Acts))
+	for i := range d.Acts {
+		ids[i] = d.Acts[i].ID
+	}
+	return ids
+}
+
+// Label names the homes of a doubt.
+func (d *Doubt) Label() string {
+	labels := make([]string, len(d.Acts))
+	for i := range d.Acts {
+		labels[i] = d.Acts[i].Label
+	}
+	slices.Sort(labels)
+	return strings.Join(slices.Compact(labels), "、")
+}

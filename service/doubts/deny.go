@@ -1,0 +1,252 @@
+package doubts
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/title"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+// What is refused of a denial.
+var (
+	ErrNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "没有工作人员代为录入、仍然有效的记录")
+	ErrDenialDecided = fault.New(fault.Conflict, "denial_decided", "这一项已经核实过了；还有疑问请找街道")
+	ErrNotOwnerThen  = fault.New(fault.Forbidden, "not_owner_then", "只有当时的产权人或其继承人可以否认")
+)
+
+// Target names what is denied: an entry, a voter's ballot, or what a home signed on a lift plan.
+type Target struct {
+	EntryID            string
+	MotionID, VoterID  string
+	PlanID, PropertyID string
+	homes              []string
+}
+
+// findIn prefers a lift's agreement to the consent beside it, and what is not decided yet.
+func (t *Target) findIn(all []*Doubt) *Doubt {
+	if t.EntryID != "" {
+		return pick(all, t.EntryID)
+	}
+	var decided *Doubt
+	for _, kind := range []model.ActKind{model.ActBallot, model.ActSignature, model.ActConsent} {
+		for _, d := range all {
+			if a := d.Latest(); a.Kind != kind || a.VoterID != t.VoterID || a.PlanID != t.PlanID {
+				continue
+			}
+			if d.DecidedAt == nil {
+				return d
+			}
+			decided = d
+		}
+	}
+	return decided
+}
+
+const (
+	placeOfHome = "SELECT p.id, e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE "
+	homeOfVoter = "p.id IN (SELECT property_id FROM roll_properties WHERE motion_id = @motion AND voter_id = @voter)"
+	homeOfPlan  = "p.id IN (SELECT property_id FROM lift_shares WHERE plan_id = @plan AND property_id = @home)"
+)
+
+// Locate finds the homes of a target. It refuses with not found those outside a clerk's area, and those that a
+// resident was never verified to own.
+func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*Target, error) {
+	db := s.DB.Read(ctx)
+	where := "p.id = @home"
+	switch {
+	case t.VoterID != "":
+		where = homeOfVoter
+	case t.PlanID != "":
+		where = homeOfPlan
+	case caller.Kind != model.StaffSession:
+		own, err := s.listOwn(db, caller.ID)
+		if d := pick(own, t.EntryID); d != nil {
+			t.homes = listHomes(d.Acts)
+			return &t, nil
+		}
+		return nil, cmp.Or[error](err, fault.ErrNotFound)
+	}
+	var places []struct{ ID, AreaCode string }
+	values := map[string]any{"motion": t.MotionID, "voter": t.VoterID, "plan": t.PlanID, "home": t.PropertyID}
+	if err := db.Raw(placeOfHome+where, values).Scan(&places).Error; err != nil {
+		return nil, fmt.Errorf("find the homes of a denial: %w", err)
+	}
+	for _, p := range places {
+		if caller.Kind != model.StaffSession || caller.Covers(p.AreaCode) {
+			t.homes = append(t.homes, p.ID)
+		}
+	}
+	if len(t.homes) == 0 {
+		return nil, fault.ErrNotFound
+	}
+	if caller.Kind == model.StaffSession {
+		return &t, nil
+	}
+	return &t, s.checkTied(db, caller.ID, t.homes)
+}
+
+func (s *Service) checkTied(db *gorm.DB, residentID string, homes []string) error {
+	e, err := s.readEntries(db, homes)
+	if err != nil {
+		return err
+	}
+	isOwn := func(t title.Tie) bool { return t.Account == residentID && t.Holds() }
+	for _, home := range homes {
+		if slices.ContainsFunc(e.titles.Of(home).Ties, isOwn) {
+			return nil
+		}
+	}
+	return fault.ErrNotFound
+}
+
+// Denial is an owner's word that what staff entered is not theirs (不是我签的). Only the counter takes a name.
+type Denial struct{ Name, Words string }
+
+// DoubtState answers a denial or a decision.
+type DoubtState struct {
+	ID     string            `json:"id"`
+	Status model.DoubtStatus `json:"status" enum:"@doubt_status"`
+}
+
+// Deny records a denial, which removes nothing. While it is open, denying again returns the same one.
+func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in Denial) (DoubtState, error) {
+	_, first, err := s.findDeniable(s.DB.Read(ctx), caller, t, in.Name)
+	if err != nil {
+		return DoubtState{}, err
+	}
+	if err := s.sealIfOver(ctx, first); err != nil {
+		return DoubtState{}, err
+	}
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (DoubtState, error) {
+		if _, err := s.lockMatter(tx, first); err != nil {
+			return DoubtState{}, err
+		}
+		e, d, err := s.findDeniable(tx, caller, t, in.Name)
+		if err != nil {
+			return DoubtState{}, err
+		}
+		if d.Status == "" {
+			err = s.storeDenial(ctx, tx, caller, d, in, e.listDeniers(d))
+		}
+		return DoubtState{ID: d.ID, Status: d.Status}, err
+	})
+}
+
+// sealIfOver lets a vote whose time is up be sealed, or put on hold, before anything is said about its ballots.
+func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
+	if d.MotionID == "" {
+		return nil
+	}
+	m, err := motion.Read(s.DB.Read(ctx), d.MotionID)
+	if err != nil {
+		return err
+	}
+	_, err = s.Voting.SealIfOver(ctx, m)
+	return err
+}
+
+// lockMatter locks a doubt's home and returns its locked vote, if any. The seal locks the vote too, so a denial comes
+// either before it or after it, also on a cluster.
+func (s *Service) lockMatter(tx *gorm.DB, d *Doubt) (*model.Motion, error) {
+	if err := s.Registry.HoldHome(tx, d.Latest().PropertyID); err != nil || d.MotionID == "" {
+		return nil, err
+	}
+	return s.Voting.LockMotion(tx, d.MotionID)
+}
+
+func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name string) (*entries, *Doubt, error) {
+	e, err := s.readEntries(db, t.homes)
+	if err != nil {
+		return nil, nil, err
+	}
+	d := t.findIn(e.all)
+	switch {
+	case d == nil || d.Status == model.DoubtStruck:
+		return nil, nil, ErrNothingToDeny
+	case caller.Kind != model.StaffSession && !slices.Contains(e.listDeniers(d), caller.ID):
+		return nil, nil, ErrNotOwnerThen
+	case d.Status == model.DoubtStands:
+		return nil, nil, ErrDenialDecided
+	case caller.Kind == model.StaffSession:
+		return e, d, s.checkName(db, e, d.Latest(), strings.TrimSpace(name))
+	}
+	return e, e.keepActsOf(d, caller.ID), nil
+}
+
+// checkName refuses the name of an owner of another time. An unknown name may be an heir's, which the clerk checks.
+func (s *Service) checkName(db *gorm.DB, e *entries, a *model.Act, name string) error {
+	if name == "" {
+		return fault.InvalidField("body.name", "请填写来人的姓名")
+	}
+	households, err := registry.ReadHouseholds(db, s.Vault, []string{a.PropertyID}, s.Now())
+	if err != nil {
+		return err
+	}
+	var refusal error
+	for _, m := range households[a.PropertyID].Members {
+		if !m.IsOwner || m.Name != name {
+			continue
+		}
+		if e.titles.Of(a.PropertyID).Owned(title.Tie{OwnerID: m.ID}, newTitleAct(a)) {
+			return nil
+		}
+		refusal = ErrNotOwnerThen
+	}
+	return refusal
+}
+
+func (s *Service) storeDenial(ctx context.Context, tx *gorm.DB, caller model.Caller, d *Doubt, in Denial,
+	owners []string) error {
+	d.Status = model.DoubtOpen
+	d.RaisedAt = s.Now()
+	d.Name = s.Vault.Seal(nameField, strings.TrimSpace(in.Name))
+	d.Words = s.Vault.Seal(wordsField, strings.TrimSpace(in.Words))
+	if caller.Kind == model.StaffSession {
+		d.RecordedBy = caller.ID
+	} else {
+		d.ResidentID = caller.ID
+	}
+	if err := tx.Create(&d.Doubt).Error; err != nil {
+		return fmt.Errorf("store denial %s: %w", d.ID, err)
+	}
+	others := slices.DeleteFunc(owners, func(id string) bool { return id == caller.ID })
+	told := d.newMessage("act_denied", "您家有人说“不是我签的”，街道会核实", "如果是您签的，请告诉街道。")
+	if err := messages.Send(tx, others, told, s.Now()); err != nil {
+		return err
+	}
+	estate, err := readEstate(tx, d.EstateID)
+	if err != nil {
+		return err
+	}
+	told = d.newMessage("office_denial", "有业主否认代录的签字，请核实", estate.Name+"。")
+	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, estate.AreaCode, told, s.Now()); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, d.homeIn(estate), "deny", "")
+}
+
+func (d *Doubt) newMessage(kind, headline, detail string) messages.Notification {
+	a := d.Latest()
+	text := fmt.Sprintf("%s\n%s在“%s”上的%s。%s", headline, a.Label, a.Title, model.ActWords[a.Kind], detail)
+	return messages.Notification{Kind: kind, AboutType: "doubt", AboutID: a.PropertyID, PushText: headline,
+		Text: store.FitColumn(text, 400)}
+}
+
+func readEstate(db *gorm.DB, id string) (*model.Estate, error) {
+	return store.One[model.Estate](db, "estate "+id, "SELECT * FROM estates WHERE id = ?", id)
+}
+
+func (d *Doubt) homeIn(estate *model.Estate) model.Object {
+	return model.Object{Type: "property", ID: d.Latest().PropertyID, AreaCode: estate.AreaCode}
+}

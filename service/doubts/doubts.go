@@ -1,0 +1,300 @@
+// Package doubts keeps the one list of acts that may not be their owner's (待核实): those that an owner denies, and
+// those whose author could not act on their day. A doubt changes nothing; its decision is an ending.
+package doubts
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/model/rule/title"
+	"gongdi/service/access"
+	"gongdi/service/audit"
+	"gongdi/service/endings"
+	"gongdi/service/funds"
+	"gongdi/service/registry"
+	"gongdi/service/voting"
+	"gongdi/service/voting/authority"
+)
+
+// Service finds and decides doubts.
+type Service struct {
+	DB       *store.DB
+	Vault    *vault.Vault
+	Audit    *audit.Log
+	Endings  *endings.Service
+	Registry *registry.Service
+	Voting   *voting.Service
+	Funds    *funds.Service
+	store.Clock
+}
+
+const (
+	nameField   vault.Field = "doubt.name"
+	wordsField  vault.Field = "doubt.words"
+	answerField vault.Field = "doubt.answer"
+)
+
+// Filter selects doubts; an empty field selects all.
+type Filter struct {
+	Area, EstateID                        string
+	PropertyID, MotionID, VoterID, PlanID string
+	Status                                model.DoubtStatus
+}
+
+// Doubt is a stored doubt, or one that follows from an ending.
+type Doubt struct {
+	model.Doubt
+	raisedBy string // that ending
+}
+
+// keyOf tells an act from all others. A top-up keeps its key when a new settlement carries it over.
+func keyOf(a *model.Act) string {
+	id := a.ID
+	if a.Kind == model.ActTopUp {
+		id = a.PaperID
+	}
+	return strings.Join([]string{matterOf(a), id, a.ResidentID, string(a.Day)}, " ")
+}
+
+// matterOf is equal for the acts that one doubt can cover.
+func matterOf(a *model.Act) string {
+	return strings.Join([]string{string(a.Kind), a.MotionID, a.QuestionID, a.OwnerID, a.PlanID, a.PledgeID,
+		cmp.Or(a.VoterID, a.PropertyID)}, " ")
+}
+
+// gather adds an act to the doubt of its matter and cause, or else begins one like the given.
+func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
+	matter := matterOf(&act)
+	i := slices.IndexFunc(all, func(d *Doubt) bool {
+		return d.EstateID == act.EstateID && d.Cause == like.Cause && matterOf(d.Latest()) == matter
+	})
+	if i < 0 {
+		i = len(all)
+		like.EstateID = act.EstateID
+		like.MotionID = act.MotionID
+		all = append(all, &like)
+	}
+	d := all[i]
+	d.Acts = append(d.Acts, act)
+	digest := sha256.Sum256([]byte(string(d.Cause) + " " + keyOf(&act)))
+	d.ID = act.EstateID + "-" + hex.EncodeToString(digest[:12]) // the same before it is stored and after
+	return all
+}
+
+func estateOf(doubtID string) string {
+	estateID, _, _ := strings.Cut(doubtID, "-")
+	return cmp.Or(estateID, "-") // an empty filter would select every estate
+}
+
+func (f Filter) matches(d *Doubt) bool {
+	is := func(wanted, value string) bool { return wanted == "" || wanted == value }
+	return is(string(f.Status), string(d.Status)) && slices.ContainsFunc(d.Acts, func(a model.Act) bool {
+		return is(f.PropertyID, a.PropertyID) && is(f.MotionID, a.MotionID) && is(f.VoterID, a.VoterID) &&
+			is(f.PlanID, a.PlanID)
+	})
+}
+
+func (f Filter) listEstates(db *gorm.DB) ([]string, error) {
+	query := db.Table("estates")
+	if f.Area != "" {
+		query = query.Where("area_code BETWEEN ?", access.Area(f.Area))
+	}
+	for _, narrow := range [][2]string{{"id = ?", f.EstateID},
+		{"id = (SELECT estate_id FROM properties WHERE id = ?)", f.PropertyID},
+		{"id = (SELECT estate_id FROM motions WHERE id = ?)", f.MotionID},
+		{"id = (SELECT estate_id FROM lift_plans WHERE id = ?)", f.PlanID}} {
+		if narrow[1] != "" {
+			query = query.Where(narrow[0], narrow[1])
+		}
+	}
+	var ids []string
+	if err := query.Pluck("id", &ids).Error; err != nil {
+		return nil, fmt.Errorf("find the estates of doubts: %w", err)
+	}
+	return ids, nil
+}
+
+// Find returns the doubts of a filter as the facts are now: the open ones first, and the oldest first.
+func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
+	estateIDs, err := f.listEstates(db)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := readStored(db, "estate_id IN ?", estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	derived, err := s.deriveDoubts(db, estateIDs, f, stored)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.DeleteFunc(slices.Concat(stored, derived), func(d *Doubt) bool { return !f.matches(d) })
+	slices.SortFunc(all, func(a, b *Doubt) int { // "open" is also the first by the alphabet
+		return cmp.Or(cmp.Compare(a.Status, b.Status), a.RaisedAt.Compare(b.RaisedAt), cmp.Compare(a.ID, b.ID))
+	})
+	return all, nil
+}
+
+func readStored(db *gorm.DB, where string, args ...any) ([]*Doubt, error) {
+	var rows []model.Doubt
+	if err := db.Raw("SELECT * FROM doubts WHERE "+where, args...).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the stored doubts: %w", err)
+	}
+	all := make([]*Doubt, len(rows))
+	for i := range rows {
+		all[i] = &Doubt{Doubt: rows[i]}
+	}
+	return all, nil
+}
+
+func pick(all []*Doubt, id string) *Doubt {
+	if i := slices.IndexFunc(all, func(d *Doubt) bool { return d.ID == id }); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// FindForStaff returns a doubt of the caller's area, or not found.
+func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*Doubt, error) {
+	all, err := s.Find(s.DB.Read(ctx), Filter{Area: caller.AreaCode, EstateID: estateOf(id)})
+	if d := pick(all, id); d != nil {
+		return d, nil
+	}
+	return nil, cmp.Or[error](err, fault.ErrNotFound)
+}
+
+// readTitles returns the sales, deaths and impostors of some estates' homes.
+func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Titles, error) {
+	runs, err := s.Endings.ListApplied(db, estateIDs, registry.KindSale, registry.KindDeath, registry.KindBindingEnd)
+	if err != nil {
+		return nil, err
+	}
+	titles := registry.Titles{}
+	add := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		ended, err := authority.ReadEndedGrants(r)
+		if err != nil {
+			return err
+		}
+		var onPaper []string
+		for _, g := range ended {
+			if g.OnPaper {
+				onPaper = append(onPaper, g.ID)
+			}
+		}
+		return titles.AddEnding(r, d, onPaper)
+	})
+	for _, r := range runs {
+		if err := add(r); err != nil {
+			return nil, err
+		}
+	}
+	return titles, nil
+}
+
+// deriveDoubts returns the open doubts about who could act, but for the acts that are decided.
+func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored []*Doubt) ([]*Doubt, error) {
+	titles, err := s.readTitles(db, estateIDs)
+	if err != nil || len(titles) == 0 {
+		return nil, err
+	}
+	acts, err := listCandidacies(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	for homes := range slices.Chunk(titles.ListUnsettled(), registry.BatchSize) {
+		some, err := listActs(db, homes, f.MotionID)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.Registry.CompleteTitles(db, titles, listHomes(some)); err != nil {
+			return nil, err
+		}
+		acts = append(acts, some...)
+	}
+	decided := listDecidedActs(stored)
+	var all []*Doubt
+	for _, act := range acts {
+		d := checkAct(titles.Of(act.PropertyID), &act)
+		if d != nil && !decided[keyOf(&act)] && !decided[keyOf(&act)+d.Why] {
+			all = gather(all, *d, act)
+		}
+	}
+	return slices.DeleteFunc(all, func(d *Doubt) bool { return pick(stored, d.ID) != nil }), nil
+}
+
+// listDecidedActs has the keys of struck acts, and those of acts that stand with the doubt that they withstood.
+func listDecidedActs(stored []*Doubt) map[string]bool {
+	decided := map[string]bool{}
+	for _, d := range stored {
+		for i := range d.Acts {
+			if d.Status == model.DoubtStruck {
+				decided[keyOf(&d.Acts[i])] = true
+			}
+			if d.Status == model.DoubtStands {
+				decided[keyOf(&d.Acts[i])+d.Why] = true
+			}
+		}
+	}
+	return decided
+}
+
+func listHomes(acts []model.Act) []string {
+	homes := make([]string, len(acts))
+	for i := range acts {
+		homes[i] = acts[i].PropertyID
+	}
+	slices.Sort(homes)
+	return slices.Compact(homes)
+}
+
+var flawWords = map[title.Flaw]string{
+	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
+	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",
+	title.SaleReverted: "提交人取得房屋的登记已撤回",
+}
+
+// checkAct returns the beginning of a doubt, or nil for an act that raises none.
+func checkAct(h *title.History, a *model.Act) *Doubt {
+	found := h.Check(newTitleAct(a))
+	if a.Kind == model.ActCandidacy {
+		found = h.CheckCandidate(a.OwnerID)
+	}
+	if found == nil || !a.Counts {
+		return nil
+	}
+	d := &Doubt{raisedBy: found.ID, Doubt: model.Doubt{Cause: model.DoubtNotEntitled, Status: model.DoubtOpen,
+		Why: flawWords[found.Flaw], RaisedAt: found.At}}
+	switch {
+	case found.Flaw == title.Impostor:
+		d.Cause = model.DoubtImpostor
+	case a.Kind == model.ActCandidacy && found.Flaw == title.Dead:
+		d.Why = "候选人已经去世"
+	case a.Kind == model.ActCandidacy:
+		d.Why = "候选人已不是这套房屋的产权人"
+	}
+	if a.At.After(d.RaisedAt) {
+		d.RaisedAt = a.At
+	}
+	return d
+}
+
+func newTitleAct(a *model.Act) title.Act {
+	act := title.Act{Account: a.ResidentID, Grant: a.GrantID, On: a.Day, At: a.At, NeedsOwner: a.NeedsOwner,
+		PublishedAt: a.PublishedAt, RollOwners: strings.FieldsFunc(a.RollOwners, func(r rune) bool { return r == ',' })}
+	if a.GrantID != "" {
+		act.Agent = a.ResidentID
+		act.Account = a.PrincipalID
+	}
+	return act
+}

@@ -1,0 +1,122 @@
+package doubts
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/registry"
+)
+
+// entries are what staff entered for some homes, matter by matter. One that nobody has denied has no status.
+type entries struct {
+	all    []*Doubt
+	titles registry.Titles
+}
+
+// Whoever owns one home of a voter answers for that voter's ballot.
+const homesOfSameVoters = `SELECT id, estate_id FROM properties WHERE id IN @homes
+UNION SELECT h.id, h.estate_id FROM roll_properties p CROSS JOIN roll_properties o ON o.voter_id = p.voter_id
+CROSS JOIN properties h ON h.id = o.property_id WHERE p.property_id IN @homes`
+
+func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
+	var rows []model.Property
+	if err := db.Raw(homesOfSameVoters, map[string]any{"homes": own}).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the homes that vote together: %w", err)
+	}
+	var homes, estateIDs []string
+	for _, p := range rows {
+		homes = append(homes, p.ID)
+		estateIDs = append(estateIDs, p.EstateID)
+	}
+	titles, err := s.readTitles(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Registry.CompleteTitles(db, titles, homes); err != nil {
+		return nil, err
+	}
+	acts, err := listActs(db, homes, "")
+	if err != nil {
+		return nil, err
+	}
+	stored, err := readStored(db, "estate_id IN ?", estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	all := slices.DeleteFunc(joinDenials(acts, stored), func(d *Doubt) bool {
+		return !slices.ContainsFunc(d.Acts, func(a model.Act) bool { return slices.Contains(own, a.PropertyID) })
+	})
+	slices.SortStableFunc(all, func(a, b *Doubt) int { return b.Latest().At.Compare(a.Latest().At) })
+	return &entries{all: all, titles: titles}, nil
+}
+
+// joinDenials returns the entered acts that can still be denied, and the denials that were made.
+func joinDenials(acts []model.Act, stored []*Doubt) []*Doubt {
+	struck := listDecidedActs(stored)
+	var all []*Doubt
+	for _, act := range acts {
+		if act.EnteredBy != "" && !struck[keyOf(&act)] && !struck[keyOf(&act)+whyDenied] {
+			all = gather(all, Doubt{Doubt: model.Doubt{Cause: model.DoubtDenied, Why: whyDenied}}, act)
+		}
+	}
+	all = slices.DeleteFunc(all, func(d *Doubt) bool { return pick(stored, d.ID) != nil })
+	for _, d := range stored {
+		if d.Cause == model.DoubtDenied {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
+const whyDenied = "业主否认是本人所签"
+
+// listDeniers returns the accounts of those who owned a home at its latest act, and of their heirs.
+func (e *entries) listDeniers(d *Doubt) []string {
+	var accounts []string
+	for i := range d.Acts {
+		if a := &d.Acts[i]; a.ID == d.Latest().ID {
+			accounts = append(accounts, e.titles.Of(a.PropertyID).ListDeniers(newTitleAct(a))...)
+		}
+	}
+	slices.Sort(accounts)
+	return slices.Compact(accounts)
+}
+
+// keepActsOf returns an entry without the acts of the time before an account's.
+func (e *entries) keepActsOf(d *Doubt, account string) *Doubt {
+	own := *d
+	own.Acts = slices.DeleteFunc(slices.Clone(d.Acts), func(a model.Act) bool {
+		return a.ID != d.Latest().ID && !slices.Contains(e.titles.Of(a.PropertyID).ListDeniers(newTitleAct(&a)), account)
+	})
+	return &own
+}
+
+func listHomesEverBound(db *gorm.DB, residentID string) ([]string, error) {
+	var homes []string
+	if err := db.Raw(registry.HomesEverBound+" AND relation = 'owner'", residentID).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("find the homes of a resident: %w", err)
+	}
+	return homes, nil
+}
+
+// listOwn returns what was entered for a resident's homes while they were theirs, the latest first.
+func (s *Service) listOwn(db *gorm.DB, residentID string) ([]*Doubt, error) {
+	homes, err := listHomesEverBound(db, residentID)
+	if err != nil {
+		return nil, err
+	}
+	e, err := s.readEntries(db, homes)
+	if err != nil {
+		return nil, err
+	}
+	var own []*Doubt
+	for _, d := range e.all {
+		if slices.Contains(e.listDeniers(d), residentID) {
+			own = append(own, e.keepActsOf(d, residentID))
+		}
+	}
+	return own, nil
+}

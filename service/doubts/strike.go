@@ -1,0 +1,174 @@
+package doubts
+
+import (
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+// What is refused around a strike.
+var (
+	ErrNothingToStrike = fault.New(fault.Conflict, "nothing_to_strike",
+		"没有可以作废的表决票或签署：可能本户已经重新投票，或者表决已经结束")
+	ErrChallenged = fault.New(fault.Conflict, "decision_challenged", "请在表决页面撤销决定，或者由两名工作人员写明理由维持决定")
+)
+
+func (s *Service) newConsequence(apply func(*endings.Run) error) endings.Consequence {
+	return endings.Consequence{Tables: "doubts ballots disputes lift_signatures pledges top_ups", Apply: apply,
+		Revert: s.reopenDoubts}
+}
+
+// strikeActs has the package that owns a doubt's acts take them out of effect.
+func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
+	a := d.Latest()
+	switch a.Kind {
+	case model.ActBallot:
+		return s.strikeBallot(r, d)
+	case model.ActCandidacy:
+		return s.Voting.StrikeCandidate(r, a, d.Why)
+	case model.ActPledge:
+		return s.Funds.StrikePledge(r, a.PledgeID)
+	case model.ActTopUp:
+		return s.Funds.StrikeTopUp(r, a)
+	default:
+		if err := s.Funds.Lifts.StrikeSignatures(r, d.listActIDs()); err != nil {
+			return err
+		}
+		return s.Funds.OutdateSettlement(r, a.PlanID)
+	}
+}
+
+func (s *Service) strikeBallot(r *endings.Run, d *Doubt) error {
+	m, err := s.Voting.LockMotion(r.Tx, d.MotionID)
+	switch {
+	case err != nil:
+		return err
+	case m.Stage == model.StageCancelled:
+		r.Describe("表决“%s”已经取消，只作标记", m.Title)
+		return nil
+	case m.Stage == model.StageSealed:
+		r.Describe("表决“%s”已经封存，签署的计票结果不变；结果页面写明有票作废", m.Title)
+		return s.weighStruck(r, m.ID)
+	}
+	return s.Voting.StrikeBallot(r, m, d.Latest().VoterID, d.listActIDs(), d.Why)
+}
+
+func (s *Service) weighStruck(r *endings.Run, motionID string) error {
+	struck, err := readStored(r.Tx, "motion_id = ? AND status = 'struck'", motionID)
+	if err != nil {
+		return err
+	}
+	var ballotIDs []string
+	for _, d := range struck {
+		ballotIDs = append(ballotIDs, d.listActIDs()...)
+	}
+	return s.Voting.WeighStruck(r, motionID, ballotIDs)
+}
+
+// checkTask keeps one person from closing the task to annul a decision.
+func (s *Service) checkTask(r *endings.Run) error {
+	_, m, err := s.lockDoubt(r)
+	if err == nil && m != nil && m.IsChallenged() {
+		return ErrChallenged
+	}
+	return err
+}
+
+func (s *Service) listRaisedBy(r *endings.Run, endingID string) ([]*Doubt, error) {
+	all, err := s.Find(r.Tx, Filter{EstateID: r.EstateID, Status: model.DoubtOpen})
+	return slices.DeleteFunc(all, func(d *Doubt) bool { return d.raisedBy != endingID }), err
+}
+
+// DescribeRaised tells the clerk which doubts follow from a sale, a death or an impostor, or from taking one back.
+// It stores nothing, and runs after the other consequences.
+func (s *Service) DescribeRaised() endings.Consequence {
+	describe := func(r *endings.Run) error {
+		if r.Cause == registry.CauseImport { // it shows no sentences, and records hundreds of endings
+			return nil
+		}
+		if err := s.Endings.Flush(r); err != nil {
+			return err
+		}
+		raised, err := s.listRaisedBy(r, r.ID)
+		for _, d := range raised {
+			r.Describe("%s，列入“待核实”；作废之前仍然有效", d.describe())
+		}
+		return err
+	}
+	return endings.Consequence{Tables: "doubts ballots lift_signatures", Apply: describe, Revert: describe}
+}
+
+func (d *Doubt) describe() string {
+	a := d.Latest()
+	return "“" + a.Title + "”中" + d.Label() + "的" + model.ActWords[a.Kind] + "存疑（" + d.Why + "）"
+}
+
+// NewStrikeEvent returns the event that strikes at once what the accounts of a death or an impostor have cast in
+// unsealed votes, and what they have signed. Its subject is that ending.
+func (s *Service) NewStrikeEvent() endings.Event {
+	return endings.Event{
+		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,
+		Prepare:       s.prepareStrikeOfAll,
+		PrepareRevert: func(r *endings.Run) error { return s.Registry.HoldHome(r.Tx, r.PageID) },
+		Consequences:  []endings.Consequence{s.newConsequence(s.strikeAll)},
+		Columns:       "binding_id",
+	}
+}
+
+func (s *Service) prepareStrikeOfAll(r *endings.Run) error {
+	cause, err := s.Endings.Open(r.Ctx, r.Tx, r.Caller, r.SubjectID)
+	if err != nil {
+		return err
+	}
+	r.Locate(cause.AuditObject(), cause.EstateID, cause.Label)
+	r.NeedsSecond = true
+	if err := s.Registry.HoldHome(r.Tx, r.PageID); err != nil {
+		return err
+	}
+	all, err := s.listStrikable(r)
+	if err == nil && (len(all) == 0 || cause.Kind == registry.KindSale) {
+		return ErrNothingToStrike
+	}
+	return err
+}
+
+func (s *Service) listStrikable(r *endings.Run) ([]*Doubt, error) {
+	raised, err := s.listRaisedBy(r, r.SubjectID)
+	if err != nil {
+		return nil, err
+	}
+	var all []*Doubt
+	for _, d := range raised {
+		if a := d.Latest(); a.ResidentID == "" || a.PledgeID != "" {
+			continue
+		}
+		if d.MotionID != "" {
+			m, err := motion.Read(r.Tx, d.MotionID)
+			if err != nil {
+				return nil, err
+			}
+			if m.StatusAt(r.Now) == model.StatusClosed {
+				continue
+			}
+		}
+		all = append(all, d)
+	}
+	return all, nil
+}
+
+func (s *Service) strikeAll(r *endings.Run) error {
+	all, err := s.listStrikable(r)
+	if err != nil {
+		return err
+	}
+	for _, d := range all {
+		if err := s.settleDoubt(r, d, model.DoubtStruck); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,259 @@
+package doubts
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
+	"gongdi/service/endings"
+	"gongdi/service/voting/motion"
+)
+
+// EnteredAct is an act with what became of its doubt, as an owner may read it.
+type EnteredAct struct {
+	ID         string        `json:"id"`
+	Act        model.ActKind `json:"act" enum:"@doubted_act"`
+	PropertyID string        `json:"property_id"`
+	Label      string        `json:"label" doc:"the home, or all homes of a voter"`
+	Title      string        `json:"title" doc:"of the vote, the lift plan or the purpose"`
+	MotionID   string        `json:"motion_id,omitempty"`
+	VoterID    string        `json:"voter_id,omitempty"`
+	PlanID     string        `json:"lift_plan_id,omitempty"`
+	Amount     quantity.Fen  `json:"amount_fen,omitempty" doc:"the share or the pledge; of a top-up, all that the home bears"`
+	SignedOn   quantity.Date `json:"signed_on" format:"date"`
+
+	Scans       []string `json:"scan_file_ids"`
+	SharesPaper bool     `json:"shares_paper" doc:"the paper has other homes on it, so only staff see its scan"`
+
+	Status     model.DoubtStatus `json:"status,omitempty" enum:"@doubt_status" doc:"left out while it is not in doubt"`
+	RaisedAt   time.Time         `json:"raised_at,omitzero"`
+	DecidedAt  *time.Time        `json:"decided_at,omitempty"`
+	Reason     string            `json:"reason,omitempty" doc:"of the decision"`
+	ByInvolved bool              `json:"by_involved,omitempty" doc:"two people decided, because every account of the street had a part in it"`
+	MotionOpen bool              `json:"motion_open,omitempty" doc:"its vote still takes ballots from phones"`
+}
+
+// DoubtView is a doubt as staff read it.
+type DoubtView struct {
+	EnteredAct
+	Cause    model.DoubtCause `json:"cause" enum:"@doubt_cause"`
+	Why      string           `json:"why"`
+	EstateID string           `json:"estate_id"`
+	Estate   string           `json:"estate"`
+	OnPaper  bool             `json:"on_paper" doc:"staff entered it"`
+	Name     string           `json:"name,omitempty" doc:"of who denied at the counter, masked"`
+	Words    string           `json:"words,omitempty"`
+
+	EndingID string              `json:"ending_id,omitempty" doc:"the decision, also while it waits for a second person"`
+	Proposed model.DoubtStatus   `json:"proposed,omitempty" enum:"@doubt_status" doc:"the outcome that waits; reason is then its"`
+	Allowed  []model.DoubtStatus `json:"allowed" doc:"the outcomes that the caller can send now"`
+}
+
+// listShownPapers returns what holds the scans of a doubt's acts and of its decision. An owner sees no paper with
+// other homes on it, and of a decision only the scan that let the act stand.
+func (d *Doubt) listShownPapers(toOwner bool) []model.About {
+	var papers []model.About
+	for i := range d.Acts {
+		if !toOwner || !d.Acts[i].SharesPaper {
+			papers = append(papers, listPapers(&d.Acts[i])...)
+		}
+	}
+	if d.EndingID != "" && (!toOwner || d.Status == model.DoubtStands && !d.Latest().SharesPaper) {
+		papers = append(papers, endings.Papers(d.EndingID))
+	}
+	return papers
+}
+
+func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (EnteredAct, error) {
+	a := d.Latest()
+	e := EnteredAct{ID: d.ID, Act: a.Kind, PropertyID: a.PropertyID, Label: d.Label(), Title: a.Title, MotionID: a.MotionID,
+		VoterID: a.VoterID, PlanID: a.PlanID, Amount: a.Amount, SignedOn: a.Day, SharesPaper: a.SharesPaper,
+		Status: d.Status, RaisedAt: d.RaisedAt, DecidedAt: d.DecidedAt, ByInvolved: d.ByInvolved}
+	var err error
+	if e.Reason, err = s.Vault.Reveal(answerField, d.Answer); err != nil {
+		return e, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)
+	}
+	if e.Scans, err = listScans(db, papers); err != nil || a.MotionID == "" {
+		return e, err
+	}
+	m, err := motion.Read(db, a.MotionID)
+	e.MotionOpen = err == nil && m.StatusAt(s.Now()) == model.StatusOpen
+	return e, err
+}
+
+// ListOwn returns all that staff entered in a resident's name, the latest first.
+func (s *Service) ListOwn(ctx context.Context, residentID string) ([]EnteredAct, error) {
+	own, err := s.listOwn(s.DB.Read(ctx), residentID)
+	if err != nil {
+		return nil, err
+	}
+	shown := make([]EnteredAct, len(own))
+	for i, d := range own {
+		if shown[i], err = s.newEntry(s.DB.Read(ctx), d, d.listShownPapers(true)); err != nil {
+			return nil, err
+		}
+	}
+	return shown, nil
+}
+
+// ListEntered returns all that staff entered for a target's homes, for the counter. It has no scans, which would show
+// a choice.
+func (s *Service) ListEntered(ctx context.Context, t *Target) ([]EnteredAct, error) {
+	e, err := s.readEntries(s.DB.Read(ctx), t.homes)
+	if err != nil {
+		return nil, err
+	}
+	shown := make([]EnteredAct, len(e.all))
+	for i, d := range e.all {
+		if shown[i], err = s.newEntry(s.DB.Read(ctx), d, nil); err != nil {
+			return nil, err
+		}
+	}
+	return shown, nil
+}
+
+// List returns a page of the doubts in the caller's area.
+func (s *Service) List(ctx context.Context, caller model.Caller, f Filter, offset,
+	limit int) ([]DoubtView, int64, error) {
+	f.Area = caller.AreaCode
+	all, err := s.Find(s.DB.Read(ctx), f)
+	if err != nil {
+		return nil, 0, err
+	}
+	page := all[min(offset, len(all)):min(offset+limit, len(all))]
+	views := make([]DoubtView, len(page))
+	for i, d := range page {
+		if views[i], err = s.newView(ctx, caller, d); err != nil {
+			return nil, 0, err
+		}
+	}
+	return views, int64(len(all)), nil
+}
+
+// addProposal names in a doubt the decision that waits for its second person, and returns it; nil for none.
+func (s *Service) addProposal(ctx context.Context, d *Doubt) (*endings.Run, error) {
+	waiting, err := endings.FindProposal(s.DB.Read(ctx), KindDecided, d.ID)
+	if errors.Is(err, endings.ErrNotWaiting) || d.Status != model.DoubtOpen {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	d.EndingID = waiting.ID
+	return s.Endings.Open(ctx, s.DB.Read(ctx), model.Caller{}, waiting.ID)
+}
+
+func (s *Service) newView(ctx context.Context, caller model.Caller, d *Doubt) (DoubtView, error) {
+	db := s.DB.Read(ctx)
+	proposal, err := s.addProposal(ctx, d)
+	if err != nil {
+		return DoubtView{}, err
+	}
+	estate, err := readEstate(db, d.EstateID)
+	if err != nil {
+		return DoubtView{}, err
+	}
+	v := DoubtView{Cause: d.Cause, Why: d.Why, EstateID: estate.ID, Estate: estate.Name, EndingID: d.EndingID,
+		OnPaper: d.Latest().EnteredBy != ""}
+	if v.EnteredAct, err = s.newEntry(db, d, d.listShownPapers(false)); err != nil {
+		return v, err
+	}
+	name, errName := s.Vault.Reveal(nameField, d.Name)
+	words, errWords := s.Vault.Reveal(wordsField, d.Words)
+	if err := errors.Join(errName, errWords); err != nil {
+		return v, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)
+	}
+	v.Name = roster.MaskName(roster.Person, name)
+	v.Words = words
+	if proposal != nil {
+		v.Proposed = model.DoubtStatus(proposal.Cause)
+		v.Reason = proposal.Reason
+	}
+	v.Allowed, err = listAllowed(db, caller, estate.AreaCode, d, proposal)
+	return v, err
+}
+
+func listAllowed(db *gorm.DB, caller model.Caller, area string, d *Doubt,
+	proposal *endings.Run) ([]model.DoubtStatus, error) {
+	if d.Status != model.DoubtOpen || d.RecordedBy == caller.ID {
+		return nil, nil
+	}
+	if proposal != nil {
+		proposal.Caller = caller
+		err := checkOneOfStreet(proposal)
+		if errors.Is(err, ErrNeedsStreet) || proposal.RequestedBy == caller.ID {
+			return nil, nil
+		}
+		return []model.DoubtStatus{model.DoubtStatus(proposal.Cause)}, err
+	}
+	impartial, err := listImpartial(db, area, d)
+	if len(impartial) == 0 || slices.Contains(impartial, caller.ID) {
+		return []model.DoubtStatus{model.DoubtStruck, model.DoubtStands}, err
+	}
+	return []model.DoubtStatus{model.DoubtStruck}, err
+}
+
+func findScan(db *gorm.DB, papers []model.About, fileID string) (model.About, error) {
+	about, err := files.AboutOf(db, fileID)
+	if err == nil && !slices.Contains(papers, about) {
+		err = fault.ErrNotFound
+	}
+	return about, err
+}
+
+// FindOwnScan returns what a scan of a resident's entry is attached to, or not found.
+func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID string) (model.About, error) {
+	own, err := s.listOwn(s.DB.Read(ctx), residentID)
+	if d := pick(own, entryID); d != nil {
+		return findScan(s.DB.Read(ctx), d.listShownPapers(true), fileID)
+	}
+	return model.About{}, cmp.Or[error](err, fault.ErrNotFound)
+}
+
+// OpenScan returns what a scan of a doubt is attached to, and notes in the audit log who opened it.
+func (s *Service) OpenScan(ctx context.Context, caller model.Caller, d *Doubt, fileID string) (model.About, error) {
+	if _, err := s.addProposal(ctx, d); err != nil {
+		return model.About{}, err
+	}
+	about, err := findScan(s.DB.Read(ctx), d.listShownPapers(false), fileID)
+	if err != nil {
+		return about, err
+	}
+	return about, s.auditScan(ctx, caller, d)
+}
+
+// AuditIfDenied notes in the audit log that a scan was opened on another page, if its paper is denied.
+func (s *Service) AuditIfDenied(ctx context.Context, caller model.Caller, f Filter, paper model.About) error {
+	estateIDs, err := f.listEstates(s.DB.Read(ctx))
+	if err != nil {
+		return err
+	}
+	denied, err := readStored(s.DB.Read(ctx), "estate_id IN ? AND cause = 'denied'", estateIDs)
+	for _, d := range denied {
+		if slices.Contains(d.listShownPapers(false), paper) {
+			return s.auditScan(ctx, caller, d)
+		}
+	}
+	return err
+}
+
+func (s *Service) auditScan(ctx context.Context, caller model.Caller, d *Doubt) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		estate, err := readEstate(tx, d.EstateID)
+		if err != nil {
+			return err
+		}
+		return s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, d.homeIn(estate), "open_doubted_scan", "")
+	})
+}

@@ -1,0 +1,99 @@
+package doubts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+// CheckSeal returns the warnings for sealing a vote that has open doubts.
+func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.OpenMatter, error) {
+	open, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
+	if err != nil {
+		return nil, err
+	}
+	denied := voting.OpenMatter{Code: "denial_open", Message: "%d 户业主否认代录的票，尚未核实；封存后照常计入"}
+	if m.OwnersVote() {
+		denied.Message = "%d 户业主否认代录的票，核实以前不能封存"
+	}
+	ballots := voting.OpenMatter{Code: "doubt_open", Message: "%d 户的票可能不是有权的人所投，尚未核实；封存后照常计入"}
+	candidates := voting.OpenMatter{Code: "candidate_in_doubt", Message: "%d 名候选人已经去世或不再是产权人；不作废的，仍可能当选"}
+	for _, d := range open {
+		switch {
+		case d.Cause == model.DoubtDenied:
+			denied.Homes = append(denied.Homes, d.Label())
+		case d.Latest().Kind == model.ActCandidacy:
+			candidates.Homes = append(candidates.Homes, d.Label())
+		default:
+			ballots.Homes = append(ballots.Homes, d.Label())
+		}
+	}
+	var warnings []voting.OpenMatter
+	for _, w := range []voting.OpenMatter{denied, ballots, candidates} {
+		if len(w.Homes) > 0 {
+			w.Message = fmt.Sprintf(w.Message, len(w.Homes))
+			warnings = append(warnings, w)
+		}
+	}
+	return warnings, nil
+}
+
+// CheckEntry returns a warning for each paper that nobody could have signed, of a voter or on a lift plan's sheet.
+func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]voting.OpenMatter, error) {
+	f.Status = model.DoubtOpen
+	open, err := s.Find(s.DB.Read(ctx), f)
+	var warnings []voting.OpenMatter
+	for _, d := range open {
+		a := d.Latest()
+		if d.Cause == model.DoubtNotEntitled && a.EnteredBy != "" && slices.Contains([]string{"", a.SheetID, a.ID}, sheetID) {
+			warnings = append(warnings, voting.OpenMatter{Code: string(d.Cause), Homes: []string{d.Label()},
+				Message: d.describe() + "。已经录入，并列入“待核实”"})
+		}
+	}
+	return warnings, err
+}
+
+// ResultDoubts is what a result's page says about its doubts. It names no home.
+type ResultDoubts struct {
+	Open       int      `json:"open"`
+	Struck     int      `json:"struck" doc:"after the seal; the signed count still has them"`
+	Challenged bool     `json:"challenged" doc:"those would turn the verdict, and the street has neither annulled nor upheld it"`
+	Notes      []string `json:"notes" doc:"the same in words, with the street's reason for upholding"`
+}
+
+// Summarize returns the summary of a sealed vote, or nil where there is nothing to say.
+func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*ResultDoubts, error) {
+	if m.SealedAt == nil {
+		return nil, nil
+	}
+	all, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID()})
+	sum := &ResultDoubts{Challenged: m.IsChallenged()}
+	for _, d := range all {
+		if d.Status == model.DoubtOpen {
+			sum.Open++
+		} else if d.Status == model.DoubtStruck && d.DecidedAt.After(*m.SealedAt) {
+			sum.Struck++
+		}
+	}
+	if err != nil || sum.Open+sum.Struck == 0 {
+		return nil, err
+	}
+	counts := fmt.Sprintf("有 %d 张票正在核实，%d 张在封存后查实作废。封存的票数不变。", sum.Open, sum.Struck)
+	sum.Notes = append([]string{counts}, m.DescribeChallenges()...)
+	return sum, nil
+}
+
+// ListDoubtedActs returns the latest act of each open doubt in an estate.
+func (s *Service) ListDoubtedActs(db *gorm.DB, estateID string) ([]*model.Act, error) {
+	open, err := s.Find(db, Filter{EstateID: estateID, Status: model.DoubtOpen})
+	acts := make([]*model.Act, len(open))
+	for i, d := range open {
+		acts[i] = d.Latest()
+	}
+	return acts, err
+}

@@ -1,0 +1,85 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/funds/dues"
+)
+
+// StrikePledge withdraws a pledge that was not its home's. What was paid on it stays booked.
+func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
+	row, err := readPledge(r.Tx, pledgeByID, pledgeID)
+	if err != nil {
+		return err
+	}
+	if err := s.LockLedger(r.Tx, model.Purpose{Type: row.PurposeType, ID: row.PurposeID}); err != nil {
+		return err
+	}
+	asked, err := dues.FindAskedPledges(r.Tx, row.ID)
+	if err != nil {
+		return err
+	}
+	if home := asked[row.ID]; home != nil {
+		r.Describe("本户对“%s”的认缴作废；应出的金额和已到账的款项不变", home.Title)
+		return s.SetPromise(r.Tx, &home.Collection, row.ID, 0)
+	}
+	p, state, err := s.readPledgeState(r.Tx, row)
+	if err != nil {
+		return err
+	}
+	if state.binds(row) {
+		r.Describe("本户此后签了电梯协议，分摊款以协议为准，只作标记")
+		return nil
+	}
+	r.Describe("本户 %s 元的认缴撤回，不再催缴", p.Standing.Pledged)
+	if err := withdrawPledge(r.Tx, row.ID, r.Now); err != nil || p.Standing.Received == p.Standing.Refunded {
+		return err
+	}
+	return r.AddTask(row.Label+"作废的认缴已有款项到账，请核实交款人后退还", linkToLedger(row))
+}
+
+// StrikeTopUp revokes an accepted top-up, with its copies in later settlements.
+func (s *Service) StrikeTopUp(r *endings.Run, a *model.Act) error {
+	const revoke = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL AND pledge_id = ? AND paper_id = ?
+AND resident_id = ? AND accepted_on = ?`
+	if err := s.OutdateSettlement(r, a.PlanID); err != nil {
+		return err
+	}
+	if err := r.Tx.Exec(revoke, r.Now, a.PledgeID, a.PaperID, a.ResidentID, a.Day).Error; err != nil {
+		return fmt.Errorf("revoke the top-up of pledge %s: %w", a.PledgeID, err)
+	}
+	r.Describe("本户同意补缴的记录作废，超出协议的部分不再催缴")
+	return nil
+}
+
+// OutdateSettlement marks a lift's settlement as outdated, because something that it rested on was struck.
+func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
+	if err := s.LockLedger(r.Tx, liftOf(planID)); err != nil {
+		return err
+	}
+	const outdate = "UPDATE lift_settlements SET outdated = 1 WHERE plan_id = ? AND stage = 'confirmed' AND outdated = 0"
+	done := r.Tx.Exec(outdate, planID)
+	if done.RowsAffected > 0 {
+		r.Describe("电梯的结算须重新计算")
+	}
+	return done.Error
+}
+
+// dropDoubted leaves out the pledges of one estate that rest on an open doubt.
+func (s *Service) dropDoubted(tx *gorm.DB, pledges []Pledged) ([]Pledged, error) {
+	if len(pledges) == 0 {
+		return nil, nil
+	}
+	acts, err := s.ListDoubtedActs(tx, pledges[0].EstateID)
+	return slices.DeleteFunc(slices.Clone(pledges), func(p Pledged) bool {
+		return slices.ContainsFunc(acts, func(a *model.Act) bool {
+			isItsSignature := a.Kind == model.ActSignature && a.PlanID == p.PurposeID && a.PropertyID == p.PropertyID
+			return a.PledgeID == p.ID || isItsSignature && !p.IsGift()
+		})
+	}), err
+}

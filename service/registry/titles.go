@@ -1,0 +1,133 @@
+package registry
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/title"
+	"gongdi/service/endings"
+)
+
+// Titles are the histories of homes, by their ids.
+type Titles map[string]*title.History
+
+// Of returns a home's history, and begins an empty one if it has none.
+func (t Titles) Of(home string) *title.History {
+	if t[home] == nil {
+		t[home] = &title.History{}
+	}
+	return t[home]
+}
+
+// AddEnding adds a sale, a death or an impostor; grants are the powers of attorney that it ended. Endings come in the
+// order of their entry.
+func (t Titles) AddEnding(r *endings.Run, d *Departure, grants []string) error {
+	if r.Kind == KindSale {
+		return t.addSales(r, d)
+	}
+	if r.Status != model.EndingEffective || d.Doubt == "" {
+		return nil
+	}
+	removal := title.Removal{Entry: title.Entry{ID: r.ID, At: *r.EffectiveAt}, Accounts: d.Accounts}
+	for _, home := range d.Homes {
+		h := t.Of(home)
+		if r.Kind == KindDeath {
+			h.Deaths = append(h.Deaths, title.Death{Removal: removal, On: r.HappenedOn, Owners: d.Owners, Grants: grants})
+		} else {
+			h.Impostors = append(h.Impostors, removal)
+		}
+	}
+	return nil
+}
+
+func (t Titles) addSales(r *endings.Run, d *Departure) error {
+	var sales []homeSale
+	if err := r.ReadInput(&sales); err != nil {
+		return err
+	}
+	for _, sale := range sales {
+		h := t.Of(sale.PropertyID)
+		dead := map[string]quantity.Date{}
+		for _, death := range h.Deaths {
+			for _, owner := range death.Owners {
+				dead[owner] = death.On
+			}
+		}
+		h.Sales = append(h.Sales, title.Sale{Entry: title.Entry{ID: r.ID, At: *r.EffectiveAt}, On: r.HappenedOn,
+			Sellers: sale.Sellers, Buyers: sale.Buyers, IsWhole: sale.Whole, RevertedOn: r.RevertedOn(),
+			IsInheritance: len(sale.listTestators(r.Cause, dead)) > 0, BuyersAreHeirs: r.Cause == CauseInheritance})
+		for _, b := range d.Bindings {
+			if r.Status == model.EndingEffective && (b.OwnerID == "" || slices.Contains(sale.Sellers, b.OwnerID)) {
+				h.Ties = append(h.Ties, title.Tie{BindingID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID, SoldBy: r.ID,
+					Since: *cmp.Or(b.DecidedAt, r.EffectiveAt)})
+			}
+		}
+	}
+	return nil
+}
+
+// ListUnsettled returns the homes in which an act can be in doubt: a sale that was entered on its day raises none.
+func (t Titles) ListUnsettled() []string {
+	isLateOrReverted := func(s title.Sale) bool { return s.RevertedOn != "" || s.On < quantity.DateOf(s.At) }
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(t)), func(home string) bool {
+		h := t[home]
+		return len(h.Deaths)+len(h.Impostors) == 0 && !slices.ContainsFunc(h.Sales, isLateOrReverted)
+	})
+}
+
+const (
+	ownerBindingsOfHomes = "SELECT * FROM bindings WHERE property_id IN ? AND relation = 'owner' ORDER BY id"
+	// An heir whom the office removed is none; one whose term ran out, or who was registered since, was one.
+	homesWithHeirs = `SELECT property_id FROM representations WHERE property_id IN ? AND basis = 'heir'
+AND (status = 'active' OR status = 'ended' AND ended_by = '')`
+)
+
+// CompleteTitles adds the owners, heirs and bindings of up to BatchSize homes, once, after their endings.
+func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
+	var owners []model.Owner
+	var bindings []model.Binding
+	var inherited []string
+	for query, into := range map[string]any{"SELECT id, property_id FROM owners WHERE property_id IN ?": &owners,
+		ownerBindingsOfHomes: &bindings, homesWithHeirs: &inherited} {
+		if err := db.Raw(query, homes).Scan(into).Error; err != nil {
+			return fmt.Errorf("read the people of homes: %w", err)
+		}
+	}
+	for _, o := range owners {
+		h := t.Of(o.PropertyID)
+		h.Owners = append(h.Owners, o.ID)
+	}
+	for _, home := range inherited {
+		t.Of(home).HasHeir = true
+	}
+	byHome := store.GroupBy(bindings, func(b *model.Binding) string { return b.PropertyID })
+	for _, home := range homes {
+		s.addTies(t.Of(home), byHome[home])
+	}
+	return nil
+}
+
+// addTies keeps those of a sale's ties that were an owner's of this home, and adds the other bindings.
+func (s *Service) addTies(h *title.History, bindings []model.Binding) {
+	sold := h.Ties
+	h.Ties = nil
+	for _, b := range bindings {
+		for _, tie := range sold {
+			if tie.BindingID == b.ID {
+				tie.IsBarred = b.EndingID != ""
+				h.Ties = append(h.Ties, tie)
+			}
+		}
+		if b.Proof != model.ProofNone {
+			h.Ties = append(h.Ties, title.Tie{BindingID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID,
+				Since: *cmp.Or(b.DecidedAt, &b.CreatedAt), IsActive: b.ActiveAt(s.Now())})
+		}
+	}
+}

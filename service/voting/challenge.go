@@ -1,0 +1,112 @@
+package voting
+
+import (
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/endings"
+	"gongdi/service/messages"
+	"gongdi/service/voting/count"
+	"gongdi/service/voting/motion"
+)
+
+// KindUpheld is the ending by which the street lets a challenged decision stand (维持决定).
+const KindUpheld = "decision_upheld"
+
+// ErrNotChallenged refuses to uphold a decision that nothing speaks against.
+var ErrNotChallenged = fault.New(fault.Conflict, "motion_not_challenged", "这项决定没有待处理的疑问，请刷新后查看")
+
+// WeighStruck challenges the decisions of a sealed vote that all its struck ballots would turn, and no others. A
+// further strike challenges an upheld decision anew.
+func (s *Service) WeighStruck(r *endings.Run, motionID string, ballotIDs []string) error {
+	m, err := s.LockMotion(r.Tx, motionID)
+	if err != nil {
+		return err
+	}
+	turned, err := count.ListTurned(r.Tx, m, ballotIDs)
+	if err != nil || len(turned)+len(m.Ends.Challenges) == 0 {
+		return err
+	}
+	if err := closeChallengeTasks(r, m); err != nil {
+		return err
+	}
+	m.Ends.Challenges = nil
+	for _, id := range turned {
+		m.Ends.Challenges = append(m.Ends.Challenges, model.Challenge{MotionID: id, EndingID: r.ID})
+	}
+	if err := motion.Save(r.Tx, m); err != nil || !m.IsChallenged() {
+		return err
+	}
+	return addChallengeTask(r, m)
+}
+
+func addChallengeTask(r *endings.Run, m *model.Motion) error {
+	return r.AddTask("作废的票足以改变表决“"+m.Title+"”的结论，请撤销决定，或者由两人写明理由维持；此前不能据此继续办理或用款", "/motions/"+m.ID)
+}
+
+func closeChallengeTasks(r *endings.Run, m *model.Motion) error {
+	for _, c := range m.Ends.Challenges {
+		if err := endings.CloseTasks(r, c.EndingID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// FollowChallenges closes the task of a challenge when its decision has ended, and gives it anew if that is reverted.
+func (s *Service) FollowChallenges() endings.Consequence {
+	follow := func(r *endings.Run) error {
+		m, err := s.LockMotion(r.Tx, r.PageID)
+		switch {
+		case err != nil:
+			return err
+		case !m.IsChallenged():
+			return closeChallengeTasks(r, m)
+		case r.Status == model.EndingReverted:
+			return addChallengeTask(r, m)
+		}
+		return nil
+	}
+	return endings.Consequence{Tables: "doubts", Apply: follow, Revert: follow}
+}
+
+// NewUpholdEvent returns the event by which two people of the street uphold a vote's challenged decisions. It is
+// corrected by an annulment.
+func (s *Service) NewUpholdEvent() endings.Event {
+	return endings.Event{
+		Kind: KindUpheld, Title: "维持决定", Right: model.AnnulDecisions, ReadRight: model.ConductMotions,
+		Columns: "decision_ends",
+		Prepare: func(r *endings.Run) error {
+			m, err := s.holdDecision(r)
+			if err == nil && !m.IsChallenged() {
+				return ErrNotChallenged
+			}
+			r.NeedsSecond = true
+			return err
+		},
+		Consequences: []endings.Consequence{{Tables: "motions", Apply: s.upholdDecision}, s.FollowChallenges()},
+	}
+}
+
+func (s *Service) upholdDecision(r *endings.Run) error {
+	m, err := s.LockMotion(r.Tx, r.PageID)
+	if err != nil {
+		return err
+	}
+	for i, c := range m.Ends.Challenges {
+		if c.UpheldOn == "" && slices.Contains([]string{m.ID, c.MotionID}, r.SubjectID) {
+			m.Ends.Challenges[i].UpheldOn = quantity.DateOf(r.Now)
+			m.Ends.Challenges[i].UpheldReason = r.Reason
+		}
+	}
+	if err := motion.Save(r.Tx, m); err != nil {
+		return err
+	}
+	r.Describe("这项决定恢复作为办理和用款的依据；理由向居民公开，并印在结果公告的附件上")
+	n := messages.Notification{Kind: "decision_ended", AboutType: "motion", AboutID: m.ID, PushText: "有票作废，街道决定维持投票结果",
+		Fields: map[string]string{"title": m.Title, "estate": m.ScopeLabel}}
+	n.Text = n.PushText + "：" + m.Title + "\n点开可以看理由。"
+	return s.notifyVoters(r.Tx, m, n)
+}

@@ -1,0 +1,39 @@
+package count
+
+import (
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+)
+
+// ListTurned returns the motion, or those of its questions, whose verdict or winners would differ had some ballot
+// versions never been cast.
+func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string) ([]string, error) {
+	voters, err := readMarkedVoters(db, m.ID, true)
+	if err != nil {
+		return nil, err
+	}
+	recount := func() *Tally {
+		t := &Tally{MotionID: m.ID, Method: m.Method, Rule: m.Rule(), Open: true}
+		t.countMarks(m, voters, vote.Count{})
+		return t
+	}
+	before := recount()
+	for i, v := range voters {
+		if slices.Contains(ballotIDs, v.ballotID) {
+			voters[i] = Voter{RollVoter: &model.RollVoter{Area: v.Area}}
+		}
+	}
+	var turned []string
+	for _, after := range recount().Counted() {
+		was := before.Find(after.MotionID)
+		isSameSeat := func(a, b Option) bool { return (a.Standing == vote.Elected) == (b.Standing == vote.Elected) }
+		if was.Result.Outcome != after.Result.Outcome || !slices.EqualFunc(was.Options, after.Options, isSameSeat) {
+			turned = append(turned, after.MotionID)
+		}
+	}
+	return turned, nil
+}

@@ -1,0 +1,96 @@
+package voting
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/document"
+	"gongdi/service/endings"
+	"gongdi/service/messages"
+	"gongdi/service/voting/motion"
+)
+
+// hasOpenDenial reports whether an undecided denial keeps a locked vote from its seal. It keeps no willingness vote.
+func hasOpenDenial(tx *gorm.DB, m *model.Motion) (bool, error) {
+	const query = "SELECT COUNT(*) FROM doubts WHERE motion_id = ? AND cause = 'denied' AND status = 'open'"
+	var open int
+	if err := tx.Raw(query, m.ID).Scan(&open).Error; err != nil {
+		return false, fmt.Errorf("count the denials of motion %s: %w", m.ID, err)
+	}
+	return open > 0 && m.OwnersVote(), nil
+}
+
+// holdForDenials takes the place of a seal that is due. Unlike other holds it is no event, because those are signed.
+func (s *Service) holdForDenials(tx *gorm.DB, m *model.Motion) error {
+	m.UpdatedAt = s.Now()
+	m.SetHold(&model.Hold{Reason: model.HoldDenialOpen, From: m.CountUntil, Until: m.CountUntil})
+	if err := motion.Save(tx, m); err != nil {
+		return err
+	}
+	n := messages.Notification{Kind: "office_denial", AboutType: "motion", AboutID: m.ID, PushText: "有票尚未核实，表决暂缓封存"}
+	n.Text = n.PushText + "：" + m.Title + "\n核实完最后一项，系统随即封存。"
+	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, m.AreaCode, n, s.Now()); err != nil {
+		return err
+	}
+	return s.notifyOfHold(tx, m, model.HoldDenialOpen)
+}
+
+// EndDenialHold ends a vote's hold with the decision on its last denial; the seal follows. An empty id is no vote.
+func (s *Service) EndDenialHold(r *endings.Run, motionID string) error {
+	if motionID == "" {
+		return nil
+	}
+	m, err := s.LockMotion(r.Tx, motionID)
+	if err != nil || m.HoldReason != model.HoldDenialOpen {
+		return err
+	}
+	if isDenied, err := hasOpenDenial(r.Tx, m); err != nil || isDenied {
+		return err
+	}
+	r.Describe("这是最后一项否认，表决“%s”随即封存", m.Title)
+	return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error {
+		if err := s.endHold(r.Tx, m); err != nil {
+			return err
+		}
+		return motion.Save(r.Tx, m)
+	})
+}
+
+const (
+	papersWithoutScan = `SELECT COUNT(*) AS counted, COALESCE(SUM(NOT EXISTS (SELECT 1 FROM files f
+  WHERE f.about_type = 'ballot' AND f.about_id = b.id) AND NOT EXISTS (SELECT 1 FROM files f
+  WHERE f.about_type = 'sheet' AND f.about_id = b.sheet_id)), 0) AS unscanned
+FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
+WHERE v.motion_id = ? AND b.staff_id <> '' AND b.word = '' AND b.choice <> 'invalid'`
+	doubtsOfVote = "SELECT cause, status, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
+)
+
+// readPaperDoubts returns what a result's annex says about papers and denials. None of it is signed.
+func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error) {
+	p := document.PaperDoubts{Challenges: m.DescribeChallenges()}
+	if err := db.Raw(papersWithoutScan, m.ID).Row().Scan(&p.Counted, &p.Unscanned); err != nil {
+		return p, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
+	}
+	var doubts []model.Doubt
+	if err := db.Raw(doubtsOfVote, m.ID).Scan(&doubts).Error; err != nil {
+		return p, fmt.Errorf("read the doubts of motion %s: %w", m.ID, err)
+	}
+	for _, d := range doubts {
+		isDenied := d.Cause == model.DoubtDenied && !d.RaisedAt.After(*m.SealedAt)
+		if isDenied {
+			p.Denied++
+		}
+		switch {
+		case d.ByInvolved:
+			p.ByInvolved++
+		case d.Status != model.DoubtStruck:
+		case d.DecidedAt.After(*m.SealedAt):
+			p.StruckLater++
+		case isDenied:
+			p.Struck++
+		}
+	}
+	return p, nil
+}

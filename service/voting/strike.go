@@ -1,0 +1,77 @@
+package voting
+
+import (
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
+)
+
+// unentitledDetail marks the event of a ballot that was voided because of who cast it.
+const unentitledDetail = "1 unentitled"
+
+// StrikeBallot takes some versions of a voter's ballot out of a locked, unsealed vote: papers are retracted where the
+// ledger allows it, and else the ballot is voided. The result may print the reason, so it names nobody.
+func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, ballotIDs []string,
+	reason string) error {
+	plan, err := s.Ballots.PlanStrike(r.Tx, m.ID, voterID, ballotIDs)
+	if err != nil {
+		return err
+	}
+	if len(plan.Retract) == 0 && !plan.MustVoid {
+		r.Describe("这张票在表决“%s”中已不再计入，只作标记", m.Title)
+		return nil
+	}
+	if m.StatusAt(s.Now()) == model.StatusClosed { // its seal is due, and no entry may follow the end of counting
+		return motion.WhyClosed(m)
+	}
+	voter, err := roll.LockVoter(s.DB, r.Tx, m.ID, voterID)
+	if err != nil {
+		return err
+	}
+	if plan.MustVoid {
+		return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error { return s.voidStanding(r, m, voter, reason) })
+	}
+	r.Describe("撤回本户在表决“%s”中的纸质票，撤回后不能恢复；本户自己投过的票照常计入", m.Title)
+	return s.Ballots.RetractStruck(r.Tx, r.Caller.ID, voter, plan, reason)
+}
+
+// voidStanding is not reverted: the voiding is part of the vote's authenticated history.
+func (s *Service) voidStanding(r *endings.Run, m *model.Motion, voter *model.RollVoter, reason string) error {
+	if err := s.Ballots.CheckAuthentic(r.Tx, voter); err != nil {
+		return err
+	}
+	m.UpdatedAt = s.Now()
+	again := "本户可以重新投票"
+	if !m.UpdatedAt.Before(m.ClosesAt) {
+		again = "投票已经截止"
+	}
+	r.Describe("作废本户在表决“%s”中的票，更早的票也不再计入，作废后不能恢复；%s。结果公告写明作废，足以改变结论的，结果为待定", m.Title, again)
+	if voter.OpenConflict > 0 || voter.Unconfirmed > 0 {
+		r.Describe("本户待确认的纸质票一并作废，须重新录入")
+	}
+	voided := model.VoidedBallot{MotionID: m.ID, VoterID: voter.ID, Ref: voter.Ref, Reason: reason, VoidedAt: m.UpdatedAt}
+	if err := s.Ballots.Void(r.Tx, voided, true); err != nil {
+		return err
+	}
+	event := model.MotionEvent{Kind: model.EventVoided, Reason: reason, Detail: unentitledDetail}
+	if err := s.RecordEvent(r.Ctx, r.Tx, r.Caller, m, event); err != nil {
+		return err
+	}
+	if err := motion.Save(r.Tx, m); err != nil {
+		return err
+	}
+	return s.notifyOfVoiding(r.Tx, m, voided)
+}
+
+// StrikeCandidate withdraws a candidate from an unsealed election.
+func (s *Service) StrikeCandidate(r *endings.Run, a *model.Act, reason string) error {
+	m, err := s.LockMotion(r.Tx, a.MotionID)
+	if err != nil {
+		return err
+	}
+	r.Describe("这位候选人退出“%s”：得票照常公布，但不能当选", a.Title)
+	return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error {
+		return s.withdrawOption(r.Ctx, r.Tx, r.Caller, m, m.FindMotion(a.QuestionID), a.ID, reason)
+	})
+}
