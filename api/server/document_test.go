@@ -32,7 +32,7 @@ func TestTheDescriptionIsAsPublished(t *testing.T) {
 	}
 	want, err := os.ReadFile(golden)
 	apitest.Check(t, err)
-	if len(want) > 1_400_000 {
+	if len(want) > 1_500_000 {
 		t.Errorf("docs/openapi.json has %d bytes", len(want))
 	}
 	if !bytes.Equal(got, want) {

@@ -93,17 +93,17 @@ func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*T
 	if caller.Kind == model.StaffSession {
 		return &t, nil
 	}
-	return &t, s.checkTied(db, caller.ID, t.homes)
+	return &t, s.checkBound(db, caller.ID, t.homes)
 }
 
-func (s *Service) checkTied(db *gorm.DB, residentID string, homes []string) error {
+func (s *Service) checkBound(db *gorm.DB, residentID string, homes []string) error {
 	e, err := s.readEntries(db, homes)
 	if err != nil {
 		return err
 	}
-	isOwn := func(t title.Tie) bool { return t.Account == residentID && t.Holds() }
+	isOwn := func(t title.Binding) bool { return t.Account == residentID && t.Holds() }
 	for _, home := range homes {
-		if slices.ContainsFunc(e.titles.Of(home).Ties, isOwn) {
+		if slices.ContainsFunc(e.titles.Of(home).Bindings, isOwn) {
 			return nil
 		}
 	}
@@ -198,7 +198,7 @@ func (s *Service) checkName(db *gorm.DB, e *entries, a *model.Act, name string) 
 		if !m.IsOwner || m.Name != name {
 			continue
 		}
-		if e.titles.Of(a.PropertyID).Owned(title.Tie{OwnerID: m.ID}, newTitleAct(a)) {
+		if e.titles.Of(a.PropertyID).Owned(title.Binding{OwnerID: m.ID}, newTitleAct(a)) {
 			return nil
 		}
 		refusal = ErrNotOwnerThen

@@ -65,7 +65,7 @@ func (t Titles) addSales(r *endings.Run, d *Departure) error {
 			IsInheritance: len(sale.listTestators(r.Cause, dead)) > 0, BuyersAreHeirs: r.Cause == CauseInheritance})
 		for _, b := range d.Bindings {
 			if r.Status == model.EndingEffective && (b.OwnerID == "" || slices.Contains(sale.Sellers, b.OwnerID)) {
-				h.Ties = append(h.Ties, title.Tie{BindingID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID, SoldBy: r.ID,
+				h.Bindings = append(h.Bindings, title.Binding{ID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID, SoldBy: r.ID,
 					Since: *cmp.Or(b.DecidedAt, r.EffectiveAt)})
 			}
 		}
@@ -109,24 +109,24 @@ func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
 	}
 	byHome := store.GroupBy(bindings, func(b *model.Binding) string { return b.PropertyID })
 	for _, home := range homes {
-		s.addTies(t.Of(home), byHome[home])
+		s.addBindings(t.Of(home), byHome[home])
 	}
 	return nil
 }
 
-// addTies keeps those of a sale's ties that were an owner's of this home, and adds the other bindings.
-func (s *Service) addTies(h *title.History, bindings []model.Binding) {
-	sold := h.Ties
-	h.Ties = nil
+// addBindings keeps those of a sale's bindings that were an owner's of this home, and adds the other bindings.
+func (s *Service) addBindings(h *title.History, bindings []model.Binding) {
+	sold := h.Bindings
+	h.Bindings = nil
 	for _, b := range bindings {
-		for _, tie := range sold {
-			if tie.BindingID == b.ID {
-				tie.IsBarred = b.EndingID != ""
-				h.Ties = append(h.Ties, tie)
+		for _, binding := range sold {
+			if binding.ID == b.ID {
+				binding.IsBarred = b.EndingID != ""
+				h.Bindings = append(h.Bindings, binding)
 			}
 		}
 		if b.Proof != model.ProofNone {
-			h.Ties = append(h.Ties, title.Tie{BindingID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID,
+			h.Bindings = append(h.Bindings, title.Binding{ID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID,
 				Since: *cmp.Or(b.DecidedAt, &b.CreatedAt), IsActive: b.ActiveAt(s.Now())})
 		}
 	}

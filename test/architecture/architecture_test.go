@@ -255,7 +255,6 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/access", "staff_buildings", "lists are narrowed to what a grid worker looks after"},
 	{"service/assessment", `complaint_steps complaints deliveries door_visits motions project_dates projects
 		roll_voters surveys`, "a score is a sum over what others keep"},
-	{"service/voting", "doubts files", "a denial holds the seal up, and the result counts denials and missing scans"},
 	{"service/county", "bindings", "a resident's street is that of their homes"},
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "former_labels lift_plans lift_shares owners staff",
@@ -265,8 +264,9 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/registry", "endings motions residents roll_properties",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner"},
 	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
-	{"service/voting", "owners property_changes representations roster_import_homes staff surveys",
-		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires"},
+	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys",
+		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +
+			"a denial holds the seal up, and the result counts missing scans"},
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.

@@ -15,7 +15,7 @@ type History struct {
 	Sales     []Sale   // the first first
 	Deaths    []Death
 	Impostors []Removal
-	Ties      []Tie
+	Bindings  []Binding
 	HasHeir   bool // one was approved to act for a dead owner
 }
 
@@ -49,19 +49,19 @@ type Death struct {
 	Owners, Grants []string
 }
 
-// Tie says that an account is or was verified as an owner, or in an owner's place.
-type Tie struct {
-	BindingID string
-	Account   string
-	OwnerID   string // empty where it matched no name
-	Since     time.Time
-	IsActive  bool
-	SoldBy    string // the sale that ended it
-	IsBarred  bool   // the office has removed the account since
+// Binding says that an account is or was verified as an owner, or in an owner's place.
+type Binding struct {
+	ID       string
+	Account  string
+	OwnerID  string // empty where it matched no name
+	Since    time.Time
+	IsActive bool
+	SoldBy   string // the sale that ended it
+	IsBarred bool   // the office has removed the account since
 }
 
 // Holds reports whether the account is still bound, or lost the home only by selling it.
-func (t Tie) Holds() bool { return t.IsActive || t.SoldBy != "" && !t.IsBarred }
+func (t Binding) Holds() bool { return t.IsActive || t.SoldBy != "" && !t.IsBarred }
 
 // Act is who did something for the home, and when.
 type Act struct {
@@ -170,21 +170,21 @@ func (h *History) listOwnersOn(day quantity.Date) []string {
 	return owners
 }
 
-// checkAccount finds a flaw if each of the account's ties has one.
+// checkAccount finds a flaw if each of the account's bindings has one.
 func (h *History) checkAccount(a Act) *Finding {
 	var last *Finding
-	for _, tie := range h.Ties {
-		if tie.Account != a.Account {
+	for _, binding := range h.Bindings {
+		if binding.Account != a.Account {
 			continue
 		}
-		if last = h.checkTie(tie, a); last == nil {
+		if last = h.checkBinding(binding, a); last == nil {
 			return nil
 		}
 	}
 	if last != nil {
 		return last
 	}
-	for _, s := range h.Sales { // taking a sale back leaves its buyers without a tie
+	for _, s := range h.Sales { // taking a sale back leaves its buyers without a binding
 		isOnRoll := slices.ContainsFunc(s.Buyers, func(id string) bool { return slices.Contains(a.RollOwners, id) })
 		if quantity.DateOf(s.At) <= a.On && a.On <= s.RevertedOn && (a.PublishedAt == nil || isOnRoll) {
 			return &Finding{SaleReverted, s.Entry}
@@ -193,29 +193,29 @@ func (h *History) checkAccount(a Act) *Finding {
 	return nil
 }
 
-func (h *History) checkTie(tie Tie, a Act) *Finding {
+func (h *History) checkBinding(binding Binding, a Act) *Finding {
 	day, _ := a.decisiveMoment()
 	for _, s := range h.Sales {
 		switch {
-		case s.RevertedOn != "" && slices.Contains(s.Buyers, tie.OwnerID):
+		case s.RevertedOn != "" && slices.Contains(s.Buyers, binding.OwnerID):
 			return &Finding{SaleReverted, s.Entry}
 		case s.RevertedOn != "" || s.IsInheritance:
-		case s.On < day && s.isSeller(tie):
+		case s.On < day && s.isSeller(binding):
 			return &Finding{Sold, s.Entry}
-		case s.On > day && s.isBuyer(tie) && !slices.Contains(a.RollOwners, tie.OwnerID):
+		case s.On > day && s.isBuyer(binding) && !slices.Contains(a.RollOwners, binding.OwnerID):
 			return &Finding{NotYetBought, s.Entry}
 		}
 	}
 	return nil
 }
 
-func (s Sale) isSeller(tie Tie) bool {
-	return slices.Contains(s.Sellers, tie.OwnerID) || s.IsWhole && tie.SoldBy == s.ID
+func (s Sale) isSeller(binding Binding) bool {
+	return slices.Contains(s.Sellers, binding.OwnerID) || s.IsWhole && binding.SoldBy == s.ID
 }
 
-func (s Sale) isBuyer(tie Tie) bool {
-	isUnnamedNewcomer := tie.OwnerID == "" && s.IsWhole && len(s.Sellers) > 0 && tie.Since.After(s.At)
-	return isUnnamedNewcomer || slices.Contains(s.Buyers, tie.OwnerID)
+func (s Sale) isBuyer(binding Binding) bool {
+	isUnnamedNewcomer := binding.OwnerID == "" && s.IsWhole && len(s.Sellers) > 0 && binding.Since.After(s.At)
+	return isUnnamedNewcomer || slices.Contains(s.Buyers, binding.OwnerID)
 }
 
 // CheckCandidate returns why an owner can no longer be elected, or nil.
@@ -234,18 +234,18 @@ func (h *History) CheckCandidate(owner string) *Finding {
 	return nil
 }
 
-// Owned reports whether a tie is that of an owner at the time of an act, or of such an owner's heir. On the day of a
+// Owned reports whether a binding is that of an owner at the time of an act, or of such an owner's heir. On the day of a
 // sale the order of entry decides, so that neither side reads the other's paper.
-func (h *History) Owned(tie Tie, a Act) bool {
+func (h *History) Owned(binding Binding, a Act) bool {
 	day, at := a.decisiveMoment()
 	for _, s := range h.Sales {
 		isEarlier := s.On < day || s.On == day && !s.At.After(at)
 		switch {
 		case s.RevertedOn != "":
-		case (s.IsInheritance || s.BuyersAreHeirs) && !isEarlier && s.isBuyer(tie):
-			return slices.ContainsFunc(s.Sellers, func(id string) bool { return h.Owned(Tie{OwnerID: id}, a) })
+		case (s.IsInheritance || s.BuyersAreHeirs) && !isEarlier && s.isBuyer(binding):
+			return slices.ContainsFunc(s.Sellers, func(id string) bool { return h.Owned(Binding{OwnerID: id}, a) })
 		case s.IsInheritance:
-		case isEarlier && s.isSeller(tie), !isEarlier && s.isBuyer(tie) && !slices.Contains(a.RollOwners, tie.OwnerID):
+		case isEarlier && s.isSeller(binding), !isEarlier && s.isBuyer(binding) && !slices.Contains(a.RollOwners, binding.OwnerID):
 			return false
 		}
 	}
@@ -255,9 +255,9 @@ func (h *History) Owned(tie Tie, a Act) bool {
 // ListDeniers returns the accounts that can deny an act.
 func (h *History) ListDeniers(a Act) []string {
 	var accounts []string
-	for _, tie := range h.Ties {
-		if tie.Holds() && h.Owned(tie, a) && !slices.Contains(accounts, tie.Account) {
-			accounts = append(accounts, tie.Account)
+	for _, binding := range h.Bindings {
+		if binding.Holds() && h.Owned(binding, a) && !slices.Contains(accounts, binding.Account) {
+			accounts = append(accounts, binding.Account)
 		}
 	}
 	return accounts

@@ -15,10 +15,10 @@ const (
 )
 
 var (
-	entered = Entry{ID: "fact", At: after.Start().Add(time.Hour)}
-	sale    = Sale{Entry: entered, On: theDay, Sellers: []string{"甲"}, Buyers: []string{"乙"}, IsWhole: true}
-	deaths  = []Death{{Removal: Removal{entered, []string{"seller"}}, On: theDay, Owners: []string{"甲"}}}
-	ties    = []Tie{{Account: "seller", OwnerID: "甲", SoldBy: "fact"}, {Account: "unnamed", SoldBy: "fact"},
+	entered  = Entry{ID: "fact", At: after.Start().Add(time.Hour)}
+	sale     = Sale{Entry: entered, On: theDay, Sellers: []string{"甲"}, Buyers: []string{"乙"}, IsWhole: true}
+	deaths   = []Death{{Removal: Removal{entered, []string{"seller"}}, On: theDay, Owners: []string{"甲"}}}
+	bindings = []Binding{{Account: "seller", OwnerID: "甲", SoldBy: "fact"}, {Account: "unnamed", SoldBy: "fact"},
 		{Account: "buyer", OwnerID: "乙", IsActive: true}}
 )
 
@@ -29,7 +29,7 @@ func newAct(account string, day quantity.Date) Act {
 func newSold(change func(*Sale), died ...Death) History {
 	changed := sale
 	change(&changed)
-	return History{Owners: []string{"乙"}, Sales: []Sale{changed}, Ties: ties, Deaths: died}
+	return History{Owners: []string{"乙"}, Sales: []Sale{changed}, Bindings: bindings, Deaths: died}
 }
 
 func TestCheck(t *testing.T) {
@@ -52,7 +52,7 @@ func TestCheck(t *testing.T) {
 		{"the buyer could have signed a paper", sold, newAct("", after), ""},
 		{"a reverted sale leaves the seller an owner", reverted, newAct("seller", after), ""},
 		{"and the buyer none", reverted, newAct("buyer", after), SaleReverted},
-		{"also where it took the binding's proof", reverted, newAct("untied", after), SaleReverted},
+		{"also where it took the binding's proof", reverted, newAct("unproven", after), SaleReverted},
 		{"a paper of the day of death stands", dead, newAct("", theDay), ""},
 		{"nobody could sign the day after", dead, newAct("", after), NobodyLeft},
 		{"nor use the account", dead, newAct("seller", after), Dead},
