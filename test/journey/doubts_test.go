@@ -161,7 +161,9 @@ func checkUnentitledTopUp(l *liftAccount, cause string, isSettledAgainFirst bool
 	home := l.home(0)
 	undo := staffAPI + "bindings/" + l.Get(l.clerk, staffHomes+home+"/page").Text("bindings", 0, "id") + "/end"
 	why := fields{"reason": "冒用", "cause": "not_the_person"}
+	doubts := []string{"ballot " + cause, "signature " + cause, "top_up " + cause}
 	if cause == "not_entitled" {
+		doubts = doubts[1:] // the seller cast the ballot
 		l.Post(l.clerk, staffHomes+home+"/transfer",
 			fields{"owners": inventedPerson("戊").asOwner(), "transferred_on": l.day, "reason": "新证"}).Want(200)
 		l.owners[0] = l.bind("buyer of "+home, home, "owner")
@@ -177,7 +179,7 @@ func checkUnentitledTopUp(l *liftAccount, cause string, isSettledAgainFirst bool
 		settle()
 	}
 	l.Post(l.clerk, undo, why).Want(200)
-	ids := l.wantDoubts("signature "+cause, "top_up "+cause)
+	ids := l.wantDoubts(doubts...)
 	if !isSettledAgainFirst {
 		settle()
 	}
