@@ -54,7 +54,7 @@ var layers = [][]string{
 	{"service/funds/dues"},
 	{"service/funds"},
 	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},
-	{"service/jobs", "service/projects", "service/drafts"},
+	{"service/jobs", "service/projects", "service/drafts", "service/doubts"},
 	{"service/reporting"},
 	{"service/assessment"},
 	{"service/backup", "service/privacy"},
@@ -67,7 +67,7 @@ var layers = [][]string{
 	{"api/resident", "api/staff", "api/public"},
 	{"api/staff/voting", "api/staff/funds", "api/staff/notices", "api/staff/complaints", "api/staff/surveys",
 		"api/staff/lifts", "api/staff/reports", "api/staff/accounts", "api/staff/system", "api/staff/endings",
-		"api/staff/spread"},
+		"api/staff/spread", "api/staff/doubts"},
 	{"api/staff/corrections", "api/staff/registry", "api/staff/projects", "api/staff/committees"},
 	{"api/server"},
 	{"cmd/demo"},
@@ -185,6 +185,7 @@ var owners = map[string]string{
 		assessment_weights assessments joint_decisions joint_meetings supervision_visits`,
 	"service/audit":       "audit_checkpoint audit_log",
 	"service/endings":     "ending_tasks endings",
+	"service/doubts":      "doubts",
 	"service/corrections": "record_corrections",
 	"service/backup":      "backups",
 	"service/settings":    "settings",
@@ -233,7 +234,8 @@ var owners = map[string]string{
 
 // readsAll are the packages that read the whole by trade. They join whatever
 // they like, and write nothing of others.
-var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy", "service/drafts"}
+var readsAll = []string{"service/reporting", "service/jobs", "service/backup", "service/privacy", "service/drafts",
+	"service/doubts"}
 
 // readByAll are tables that any package may join for reading.
 var readByAll = map[string]string{
@@ -262,8 +264,9 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/registry", "endings motions residents roll_properties",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner"},
 	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
-	{"service/voting", "owners property_changes representations roster_import_homes staff surveys",
-		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires"},
+	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys",
+		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +
+			"a denial holds the seal up, and the result counts missing scans"},
 }
 
 // exceptedWriters may also write the tables of their exception; the others only read them.
