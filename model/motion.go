@@ -55,6 +55,8 @@ type Motion struct {
 	Ends DecisionEnds `gorm:"column:decision_ends;serializer:json"`
 	// OtherMatter marks a willingness vote that neither supersedes another one nor counts for a project.
 	OtherMatter bool
+	// DoorList says that the result shows which doors took part, and how (参与情况表).
+	DoorList bool
 
 	DemandProof Proof      // the least proof of identity for casting on a phone; empty for any
 	CheckUntil  *time.Time // the end of the check week, while it is a draft (名册核对期)

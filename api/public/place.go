@@ -14,7 +14,7 @@ import (
 )
 
 type codeBody struct {
-	Type      string         `json:"type" enum:"estate,building,unit,motion,survey,meeting,notice"`
+	Type      string         `json:"type" enum:"estate,building,unit,motion,survey,meeting,notice,participation"`
 	ID        string         `json:"id"`
 	Label     string         `json:"label"`
 	Community string         `json:"community"`

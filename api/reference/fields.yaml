@@ -227,6 +227,7 @@ schemas:
     status: scheduled 未开始，open 投票中，counting 计票中，closed 已封存，cancelled 已取消
     kind: special 重大事项，ordinary 一般事项，willingness 意愿调查
     my_ballots: 我可以投的票
+    door_list: 结果是否附各户参与情况表
     scope: 表决范围
     convener: 召集人
     published_at: 发布时间

@@ -90,6 +90,9 @@ tasks:
       - id: get-motions-id-ballots-voter_id-proof
         summary: 获取我的票已计入结果的证明
         errors: [evidence_broken, motion_not_closed, not_your_ballot]
+      - id: get-motions-id-participation
+        summary: 查看各户参与情况表（名册上的业主）
+        errors: [motion_not_closed, evidence_broken]
       - id: put-motions-id-evidence-request
         summary: 向街道申请证据包
         errors: [motion_not_closed]

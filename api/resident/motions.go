@@ -44,6 +44,7 @@ type motionBody struct {
 	WhyNot      string                   `json:"why_not,omitempty" doc:"why an owner has no say in it; of a motion by itself, not in lists"`
 	Roll        rollBody                 `json:"roll"`
 	MyBallots   []ballotBody             `json:"my_ballots"`
+	DoorList    bool                     `json:"door_list" doc:"the result shows which doors took part, and how"`
 	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness vote that counts; not in lists"`
 	Outcome     vote.Outcome             `json:"outcome,omitempty" enum:"@outcome" doc:"once it is sealed; in lists only with outcomes=true"`
 
@@ -127,6 +128,7 @@ func (h *handlers) registerMotions(a *api.API) {
 	cast.Check, cast.HandlerChecks = h.checkMayCast, true
 	api.Handle(a, cast, h.castBallot)
 	h.registerProof(a)
+	h.registerDoorList(a, tag)
 	h.registerAssemblies(a)
 	tally := getRoute("/motions/{id}/tally", tag, "how a motion stands")
 	tally.Check = h.maySeeMotion
@@ -310,7 +312,7 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 	body := motionBody{
 		ID: m.ID, Title: m.Title, Text: m.Text, Question: m.Question, Version: m.VersionDigest,
 		Summary: motion.WithReplaces(m.Summary, m.Contest),
-		Kind:    m.Kind, Subject: m.Subject,
+		Kind:    m.Kind, Subject: m.Subject, DoorList: m.DoorList,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel}, Convener: m.Convener,
 		Status: m.StatusAt(h.Voting.Now()), Rule: votebody.RuleOf(m.Rule()),
 		PublishedAt: m.PublishedAt, OpensAt: m.OpensAt, ClosesAt: m.ClosesAt,

@@ -18,6 +18,7 @@ var screens = map[string]string{
 	"phone: home":                                 "me/home",
 	"phone: vote, paper against phone, co-owners": "motions/{id}",
 	"phone: result":                               "motions/{id}, motions/{id}/tally",
+	"phone: list of doors":                        "motions/{id}/participation",
 	"phone: notice":                               "notices/{id}",
 	"phone: lift and pledge":                      "lift-plans/{id}, lift-plans/{id}/my-share, pledges",
 	"phone: report":                               "POST complaint-suggestions, me",

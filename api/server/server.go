@@ -222,6 +222,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	}
 	if !s.Codes.OnPaper {
 		s.Voting.Code = s.Codes.OfMotion
+		s.Voting.DoorListCode = s.Codes.OfDoorList
 	}
 }
 

@@ -568,7 +568,7 @@ func officeWords() map[string]WordList {
 			{"estate", "小区"}, {"building", "楼栋"}, {"unit", "单元"}, {"home", "房屋"}, {"person", "产权人"},
 			{"motion", "表决"}, {"notice", "公告公示"}, {"survey", "问卷"}, {"meeting", "会议"}, {"case", "投诉"},
 			{"complaint", "投诉"}, {"scheme", "改造方案"}, {"project", "改造项目"}, {"roll_check", "名册核对"},
-			{"committee", "业主委员会"},
+			{"committee", "业主委员会"}, {"participation", "参与情况表"},
 		}),
 		"todo": sortWords(reporting.JobWords()),
 	}

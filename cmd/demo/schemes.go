@@ -133,7 +133,7 @@ func (s *Street) showScheme(ctx context.Context, kind model.ScopeType, place str
 func (s *Street) putScheme(ctx context.Context, shown *model.Scheme) (*model.Motion, error) {
 	now := s.clock.Now()
 	m, err := s.Schemes.DraftMotion(ctx, s.clerk, shown, schemes.Vote{Kind: model.Ordinary, OpensAt: now.AddDate(0, 0, 16),
-		ClosesAt: now.AddDate(0, 0, 30)})
+		ClosesAt: now.AddDate(0, 0, 30), DoorList: true})
 	if err != nil {
 		return nil, err
 	}

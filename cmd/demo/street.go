@@ -361,6 +361,7 @@ WHERE u.estate_id = ? AND b.label = ? AND u.label = ?`
 }
 
 func (s *Street) publishMotion(ctx context.Context, estate string, d voting.Draft) (*model.Motion, error) {
+	d.DoorList = true
 	if d.ScopeType == "" {
 		d.ScopeType, d.ScopeID = model.ScopeEstate, s.estates[estate]
 	}

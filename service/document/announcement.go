@@ -19,7 +19,7 @@ const (
 const resultName, surveyResultName, annexName = "表决结果公告", "意愿调查结果公告", "附件"
 
 // ResultPDF writes the announcement of a sealed result (表决结果公告, 意愿调查结果公告) on A4: the page for
-// the wall, then its annex, numbered apart. The same result always gives the same bytes.
+// the wall, then its annex and any list of doors, numbered apart. The same result always gives the same bytes.
 func ResultPDF(w io.Writer, r Result) error {
 	a, err := newWall(&r)
 	if err != nil {
@@ -30,6 +30,7 @@ func ResultPDF(w io.Writer, r Result) error {
 	a.beginSection(about + what)
 	a.drawTop(about, what)
 	a.drawAnnex()
+	a.drawDoorList()
 	return a.writeFile(w)
 }
 
@@ -38,7 +39,9 @@ func WriteResult(w io.Writer, r Result, part ResultPart) (err error) {
 	var a *announcement
 	switch part {
 	case WallOnly:
-		a, err = newWall(&r)
+		if a, err = newWall(&r); err == nil {
+			a.drawDoorList()
+		}
 	case AnnexOnly:
 		if a, err = newSheetOf(&r, resultName+annexName, surveyResultName+annexName); err == nil {
 			a.drawAnnex()

@@ -167,7 +167,7 @@ func (b questionBallot) drawInstructions() {
 		"1. 请在所选项左侧方框内打√。未选的按弃权计；超选或涂改不清的，仅该议题无效。",
 		"2. 未签名的，整张表决票无效。委托他人签名的，须附书面授权委托书。",
 		handing,
-		"4. 本票所载个人信息仅用于本次表决的身份核实、计票和存档。",
+		"4. " + b.papers.privacyText("本票所载个人信息仅用于本次表决的身份核实、计票和存档。"),
 	}
 	const lead, padding = 16.5, 5.0
 	height := lead*float64(len(lines)) + 2*padding

@@ -22,6 +22,7 @@ type Papers struct {
 	ByPhone          bool   // whether one can vote on the phone too
 	PhoneCode        []byte // the picture that opens the first motion there; may be empty
 	Privacy          string // the line on what is kept, and why
+	DoorList         bool   // the result of one of the motions comes with the list of doors
 	Motions          []PaperMotion
 	Voters           []PaperVoter
 	Mailing          *Mailing // nil for papers that go to the doors
@@ -317,7 +318,7 @@ func (s *sheet) drawPlacesToSign(p Papers) {
 	s.drawTable(places)
 	s.drawNote("经办人：＿＿＿＿＿＿　　见证人：＿＿＿＿＿＿　　收到时间：＿＿＿＿＿＿＿＿")
 	endBand()
-	s.drawNote(p.Privacy)
+	s.drawNote(p.privacyText(p.Privacy))
 }
 
 // The type of a ballot, which somebody of seventy-five fills in: of the choices,

@@ -163,6 +163,10 @@ type Result struct {
 
 	BallotBox, Telephone string // where papers are put, whom to ask; may be empty
 
+	DoorList  bool         // the result comes with the list of doors
+	Doors     []ListedDoor // in the order of the roll; none before the seal, or if Altered
+	DoorsCode []byte       // the picture that opens the list on a phone; may be empty
+
 	Tellers, Supervisors []string      // 计票人, 监票人
 	Signed               quantity.Date // the day under the convener's name
 }

@@ -126,6 +126,9 @@ func (a *announcement) roll() {
 		roll = fmt.Sprintf("名册共%d户。", r.Roll.Heads)
 	}
 	a.drawParagraph(roll + "对名册、面积或者产权人有异议的，请在截止以前向召集人提出，更正须经两人办理并在结果公告中写明。计票由监票人监督，结果封存后公告，每位参与人可以用回执核对。")
+	if r.DoorList {
+		a.drawParagraph(doorListNotice)
+	}
 	if len(r.Incomplete) > 0 {
 		a.writeAnnotatedHomes(annotatedHomes{"名册中信息不完整的房屋", "，均计入名册，请产权人尽快到社区补全", r.Incomplete})
 	}

@@ -309,7 +309,7 @@ func (w wall) footText() string {
 	if w.r.isSurvey() {
 		text = "本次调查不是业主共同决定，不替代依法应当进行的表决。"
 	}
-	text += "全文、分项统计、完整指纹和核验方法见附件，可向召集人查阅。"
+	text += w.r.doorListText() + "全文、分项统计、完整指纹和核验方法见附件，可向召集人查阅。"
 	if w.r.Telephone != "" {
 		text += "咨询电话：" + w.r.Telephone + "。"
 	}

@@ -66,6 +66,8 @@ JOIN estates e ON e.id = u.estate_id WHERE u.id = ?`},
 WHERE id = ? AND cancelled_at IS NULL`},
 	"motion": {"m", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id, ballot_box
 FROM motions WHERE id = ? AND stage <> 'draft'`},
+	"participation": {"p", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id
+FROM motions WHERE id = ? AND stage = 'sealed' AND door_list`},
 	"survey": {"q", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
 audience_id AS place_id FROM surveys WHERE id = ? AND stage = 'published'`},
 	"notice": {"n", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
@@ -162,7 +164,16 @@ func (s *Service) CodeFor(ctx context.Context, caller model.Caller, kind, id str
 // OfMotion returns the code of a motion as a picture, or none when WeChat fails:
 // a result or ballot is printed without a code rather than late or with a dead one.
 func (s *Service) OfMotion(ctx context.Context, m *model.Motion) ([]byte, error) {
-	c, err := s.drawCode(ctx, m.Title, kinds["motion"].letter+":"+m.ID)
+	return s.drawForPaper(ctx, "motion", m)
+}
+
+// OfDoorList is OfMotion for a sealed vote's list of doors.
+func (s *Service) OfDoorList(ctx context.Context, m *model.Motion) ([]byte, error) {
+	return s.drawForPaper(ctx, "participation", m)
+}
+
+func (s *Service) drawForPaper(ctx context.Context, kind string, m *model.Motion) ([]byte, error) {
+	c, err := s.drawCode(ctx, m.Title, kinds[kind].letter+":"+m.ID)
 	if errors.Is(err, ErrNotDrawn) {
 		return nil, nil
 	}

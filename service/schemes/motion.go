@@ -88,6 +88,7 @@ func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 type Vote struct {
 	Kind              model.MotionKind
 	OpensAt, ClosesAt time.Time
+	DoorList          bool
 }
 
 // MotionWording is what the vote on a scheme's present version says.
@@ -131,7 +132,7 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	}
 	m, err := s.Voting.CreateDraft(ctx, caller, voting.Draft{
 		ScopeType: row.ScopeType, ScopeID: row.ScopeID, Kind: d.Kind, Subject: "scheme", OpensAt: d.OpensAt,
-		ClosesAt: d.ClosesAt, Title: w.Title, Text: w.Text, Summary: w.Summary,
+		ClosesAt: d.ClosesAt, Title: w.Title, Text: w.Text, Summary: w.Summary, DoorList: d.DoorList,
 	})
 	if err != nil {
 		return nil, err

@@ -124,6 +124,9 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 	if r.Service, err = s.readServiceCounts(db, m); err != nil {
 		return document.Result{}, err
 	}
+	if err := s.addDoors(ctx, m, checked.doors, &r); err != nil {
+		return document.Result{}, err
+	}
 	if r.Altered = checked.tally.Altered; !r.Altered {
 		r.Supervisors, err = s.Authority.NamesOfScrutineers(ctx, id)
 		err = errors.Join(err, s.addCorrections(db, m, sealed, &r), s.addIntake(ctx, m, &r), s.addHomes(db, m, &r))

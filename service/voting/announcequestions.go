@@ -20,6 +20,7 @@ func addWording(r *document.Result, m *model.Motion) {
 	rule := m.Rule()
 	r.Kind, r.Title, r.Text, r.Citation = document.Kind(m.Kind), m.Title, m.Text, rule.Citation
 	r.Question = m.Question
+	r.DoorList = m.DoorList
 	r.Quorum, r.Approval = newRequirement(rule.Quorum, 0, 0), newRequirement(rule.Approval, 0, 0)
 	r.AgreeOfRoll, r.Selection, r.Subject = rule.Base == vote.Roll, doors.SelectionOf(m), ""
 	r.Ended, r.EndedText = m.Ended().Words(), m.EndedText()

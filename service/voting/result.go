@@ -83,6 +83,7 @@ type checkedResult struct {
 	*signedResult
 	tally *count.Tally   // Altered, and without breakdowns, if the stored rows are not the signed ones
 	tree  *evidence.Tree // nil if the stored ballots are not the signed ones
+	doors []sealedDoor   // nil without a list of doors, or if Altered
 }
 
 // checkResult compares the stored roll and ballots with a signed result.
@@ -111,6 +112,9 @@ func (s *Service) checkResult(db *gorm.DB, m *model.Motion, signed *signedResult
 		return r, nil
 	}
 	r.tally.AddBreakdowns(stored.countedVoters())
+	if r.doors, err = stored.readDoors(db, m); err != nil {
+		return nil, err
+	}
 	if signed.Annex == nil { // before gongdi-result/3
 		annex, err := count.ReadAnnex(db, signed.asSigned(m), nil)
 		if err != nil {

@@ -215,10 +215,11 @@ func (h *handlers) putScheme(ctx context.Context, row *model.Scheme, in *struct 
 		Kind     model.MotionKind `json:"kind" enum:"ordinary,special"`
 		OpensAt  time.Time        `json:"opens_at"`
 		ClosesAt time.Time        `json:"closes_at"`
+		DoorList bool             `json:"door_list,omitempty" doc:"the result shows which doors took part, and how"`
 	}
 }) (*api.Body[staffvoting.MotionBody], error) {
 	m, err := h.Schemes.DraftMotion(ctx, api.Caller(ctx), row, schemes.Vote{
-		Kind: in.Body.Kind, OpensAt: in.Body.OpensAt, ClosesAt: in.Body.ClosesAt,
+		Kind: in.Body.Kind, OpensAt: in.Body.OpensAt, ClosesAt: in.Body.ClosesAt, DoorList: in.Body.DoorList,
 	})
 	if err != nil {
 		return nil, err

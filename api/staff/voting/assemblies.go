@@ -74,6 +74,7 @@ type assemblyDraftBody struct {
 	CountUntil  *time.Time          `json:"count_until,omitempty" doc:"three days after the close unless given"`
 	LiveTally   model.LiveTally     `json:"live_tally,omitempty" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck    `json:"paper_check,omitempty" enum:"@paper_check"`
+	DoorList    bool                `json:"door_list,omitempty" doc:"the result shows which doors took part, and how"`
 	DemandProof model.Proof         `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person"`
 	IncludeUses []model.Use         `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
 	Unfinished  bool                `json:"unfinished,omitempty" doc:"store it though options are still too few"`
@@ -97,6 +98,7 @@ func (b *assemblyDraftBody) toDraft() voting.Draft {
 		Method: vote.Assembly, ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Title: b.Title, Text: b.Text,
 		Summary: b.Summary, Convener: b.Convener, BallotBox: b.BallotBox, OpensAt: b.OpensAt, ClosesAt: b.ClosesAt,
 		CountUntil: b.CountUntil, LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DemandProof: b.DemandProof,
+		DoorList:    b.DoorList,
 		IncludeUses: b.IncludeUses, Unfinished: b.Unfinished,
 	}
 	for _, q := range b.Motions {

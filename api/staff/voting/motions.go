@@ -38,6 +38,7 @@ type MotionBody struct {
 	Rule        votebody.Rule            `json:"rule"`
 	LiveTally   model.LiveTally          `json:"live_tally" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck         `json:"paper_check" enum:"@paper_check"`
+	DoorList    bool                     `json:"door_list" doc:"the result shows which doors took part, and how"`
 	DemandProof model.Proof              `json:"demand_proof" enum:"roster_phone,document,in_person,"`
 	OpensAt     time.Time                `json:"opens_at"`
 	ClosesAt    time.Time                `json:"closes_at"`
@@ -125,6 +126,7 @@ type draftBody struct {
 	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"three days after the close unless given"`
 	LiveTally   model.LiveTally  `json:"live_tally,omitempty" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck `json:"paper_check,omitempty" enum:"@paper_check"`
+	DoorList    bool             `json:"door_list,omitempty" doc:"the result shows which doors took part, and how"`
 	DemandProof model.Proof      `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person" doc:"the least proof of identity for casting on a phone"`
 	Items       []itemBody       `json:"items,omitempty" maxItems:"50"`
 	IncludeUses []model.Use      `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
@@ -371,7 +373,7 @@ func (b *draftBody) toDraft() voting.Draft {
 		Subject: b.Subject, Convener: b.Convener, BallotBox: b.BallotBox, Title: b.Title, Text: b.Text,
 		Question: b.Question, Summary: b.Summary,
 		OpensAt: b.OpensAt, ClosesAt: b.ClosesAt, CountUntil: b.CountUntil,
-		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck,
+		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DoorList: b.DoorList,
 		DemandProof: b.DemandProof, Replaces: b.Replaces, OtherMatter: b.OtherMatter,
 		IncludeUses: b.IncludeUses, Quorum: newFraction(b.Quorum), Approval: newFraction(b.Approval),
 		AgreeBase: b.AgreeBase, Method: b.Method, Contest: b.toContest(), Unfinished: b.Unfinished,
@@ -395,7 +397,7 @@ func NewMotionBody(ctx context.Context, s *voting.Service, m *model.Motion) Moti
 		ID: m.ID, Status: m.StatusAt(s.Now()), Estate: m.EstateID,
 		Scope: scopeBody{Type: m.ScopeType, ID: m.ScopeID, Label: m.ScopeLabel},
 		Kind:  m.Kind, Subject: m.Subject, Convener: m.Convener, BallotBox: m.BallotBox, Title: m.Title,
-		Text: m.Text, OtherMatter: m.OtherMatter,
+		Text: m.Text, OtherMatter: m.OtherMatter, DoorList: m.DoorList,
 		Question: m.Question, Summary: m.Summary, Version: m.VersionDigest,
 		IncludeUses: append([]model.Use{}, m.IncludeUses...), Rule: votebody.RuleOf(m.Rule()),
 		LiveTally: m.LiveTally, PaperCheck: m.PaperCheck, DemandProof: m.DemandProof,

@@ -22,6 +22,8 @@ func (h *handlers) registerResults(a *api.API) {
 		h.writeWorkbook)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/evidence.zip", tag, "what the result is proven from",
 		model.ExportEvidence)), h.writeEvidence)
+	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/participation.pdf", tag,
+		"which doors took part, and how, by building; A4", model.ExportResult)), h.writeDoorList)
 	h.registerEvidenceRequests(a, tag)
 }
 
@@ -42,6 +44,12 @@ func (h *handlers) writeAnnouncement(ctx context.Context, in *struct {
 }) (*api.File, error) {
 	return api.Save("application/pdf", "result-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.AnnouncePart(ctx, api.Caller(ctx), in.ID, in.Part, w)
+	})
+}
+
+func (h *handlers) writeDoorList(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.File, error) {
+	return api.Save("application/pdf", "participation-"+m.ID+".pdf", func(w io.Writer) error {
+		return h.Voting.WriteDoorList(ctx, api.Caller(ctx), m, w)
 	})
 }
 

@@ -221,6 +221,7 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 		out.Title, motions = first.Title, first.Motions()
 	}
 	for _, m := range motions {
+		out.DoorList = out.DoorList || m.DoorList
 		question := document.PaperMotion{Kind: document.Kind(m.Kind), Title: m.Title, Summary: m.Summary,
 			Text: motion.DraftedText(m), Replaces: m.Contest.ReplacesText,
 			Question: m.Question, Closes: m.ClosesAt, Selection: SelectionOf(m)}

@@ -70,6 +70,9 @@ func MAC(v *vault.Vault, m *model.Motion, h History) string {
 	if m.Contest.ReplacesID != "" || m.OtherMatter {
 		parts = append(parts, []any{"earlier", m.Contest.ReplacesID, m.Contest.ReplacesText, m.OtherMatter})
 	}
+	if m.DoorList {
+		parts = append(parts, []any{"door_list"})
+	}
 	if s := m.Silence; s != nil {
 		parts = append(parts, []any{"silence", s.Rule, s.Clause, s.Quote, string(s.AdoptedOn)})
 	}

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import DoorListField from '../motions/DoorListField.vue'
 import ScopeFields from '../motions/ScopeFields.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import LiveTallyWarning from '../motions/LiveTallyWarning.vue'
@@ -82,6 +83,7 @@ function close() {
       </div>
     </details>
     <LiveTallyWarning v-if="draft.live_tally === 'full'" />
+    <DoorListField v-model="draft.door_list" />
     <DeedDialog v-if="confirming" title="更换模板？" deed="更换" stay="不更换" :run="apply" @close="close">
       <p>现有议题及其候选人、选项和全文将被替换。</p>
     </DeedDialog>

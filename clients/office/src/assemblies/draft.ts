@@ -34,13 +34,14 @@ export function newQuestion(name: TopicName, place: string): DraftQuestion {
 }
 
 export function newAssembly(template: TemplateName, estate: string): AssemblyDraft {
-  const { opens_at, closes_at, live_tally, paper_check } = newDraft()
+  const { opens_at, closes_at, live_tally, paper_check, door_list } = newDraft()
   return {
     scope: { type: 'estate', id: estate },
     opens_at,
     closes_at,
     live_tally,
     paper_check,
+    door_list,
     ...fromTemplate(template, ''),
   }
 }
@@ -76,6 +77,7 @@ export function draftOf(m: Motion): AssemblyDraft {
     live_tally,
     paper_check,
     include_uses,
+    door_list: m.door_list,
     ...(m.demand_proof && { demand_proof: m.demand_proof }),
     ...(m.method === 'assembly' && { summary: m.summary, ...(m.text !== agenda && { text: m.text }) }),
     motions: questionsOf(m).map((q) => {

@@ -21,6 +21,7 @@ export const LABELS: Record<string, string> = {
   ballot_box: '票箱',
   live_tally: '表决期间显示',
   paper_check: '纸票核对',
+  door_list: '参与情况表',
   demand_proof: '身份核验',
   include_uses: '计入的用途',
   items: '可选项目',

@@ -5,6 +5,7 @@ import ChoiceBar from '../parts/ChoiceBar.vue'
 import DateTimeField from '../parts/DateTimeField.vue'
 import { CODES, fullDayAndTime } from '../words'
 import { daysAhead, movePlace, setMatter, type Draft } from './draft'
+import DoorListField from './DoorListField.vue'
 import LiveTallyWarning from './LiveTallyWarning.vue'
 import ReplacesField from './ReplacesField.vue'
 import ScopeFields from './ScopeFields.vue'
@@ -58,6 +59,7 @@ const COUNTING_DAYS = 3
       <div><span class="label">纸质票</span><br /><ChoiceBar v-model="draft.paper_check!" :choices="CHECKS" label="纸质票" /></div>
       <div><span class="label">投票期间公布</span><br /><ChoiceBar v-model="draft.live_tally!" :choices="SHOWN" label="投票期间公布" /></div>
       <LiveTallyWarning v-if="draft.live_tally === 'full'" />
+      <DoorListField v-model="draft.door_list" />
       <label class="w">票箱地点<input v-model="draft.ballot_box" maxlength="200" placeholder="印在公告和表决票上；默认为召集人办公室" /><span v-if="error('ballot_box')" class="late">{{ error('ballot_box') }}</span></label>
     </div>
     <p class="hint">截止后留 {{ COUNTING_DAYS }} 天录入纸质票，{{ fullDayAndTime(daysAhead(COUNTING_DAYS, draft.closes_at.slice(11, 16), draft.closes_at)) }} 封存结果。</p>

@@ -97,7 +97,7 @@ const { save, changed, saveSoon, opened } = useDraft(draft, kept, () => complete
 
 /** Has the server create the draft, which ties it to the scheme's present version. */
 async function draftOnScheme(schemeId: string) {
-  const body = { kind: 'ordinary' as const, opens_at: draft.opens_at, closes_at: draft.closes_at }
+  const body = { kind: 'ordinary' as const, opens_at: draft.opens_at, closes_at: draft.closes_at, door_list: draft.door_list }
   known = (await want(api.POST('/api/v1/staff/schemes/{id}/motion', { params: { path: { id: schemeId } }, body }))).id
   try {
     // Its version counts as seen only when it is read before the form holds it.

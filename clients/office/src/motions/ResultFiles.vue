@@ -16,12 +16,17 @@ const path = { id: props.motion.id }
 
 const sm3 = computed(() => (props.motion.roll?.sm3 ?? '').slice(0, 8).replace(/(.{4})/, '$1 '))
 const title = props.motion.title
-const file = useAction((name: 'wall' | 'annex' | 'result.xlsx' | 'evidence.zip') => {
+const file = useAction((name: 'wall' | 'annex' | 'doors' | 'result.xlsx' | 'evidence.zip') => {
   const params = { path }
   if (name === 'wall' || name === 'annex')
     return saveFile(
       api.GET('/api/v1/staff/motions/{id}/result.pdf', { params: { path, query: { part: name } }, parseAs: 'blob' }),
       title + (name === 'wall' ? '结果公告.pdf' : '结果公告附件.pdf'),
+    )
+  if (name === 'doors')
+    return saveFile(
+      api.GET('/api/v1/staff/motions/{id}/participation.pdf', { params, parseAs: 'blob' }),
+      title + '参与情况表.pdf',
     )
   if (name === 'result.xlsx')
     return saveFile(
@@ -35,17 +40,19 @@ const file = useAction((name: 'wall' | 'annex' | 'result.xlsx' | 'evidence.zip')
 })
 const FILES = [
   ['wall', '结果公告', 'A4，盖章后张贴'],
+  ['doors', '参与情况表', '已附在公告后，按楼栋张贴；可单独补印'],
   ['annex', '公告附件', '全文、分项统计和说明，盖章后备查'],
   ['result.xlsx', '计票明细', '含各楼栋、单元的选择，不得张贴'],
   ['evidence.zip', '核验材料', '可重新计票；可能凭面积认出住户，不得公开'],
 ] as const
+const offered = FILES.filter(([name]) => name !== 'doors' || props.motion.door_list)
 </script>
 
 <template>
   <section class="card">
     <h2>文件</h2>
     <ul class="queue">
-      <li v-for="[name, words, use] in FILES" :key="name">
+      <li v-for="[name, words, use] in offered" :key="name">
         <span
           >{{ words }}<br /><small class="soft">{{ use }}</small></span
         >
@@ -54,6 +61,7 @@ const FILES = [
         </button>
       </li>
     </ul>
+    <p v-if="!motion.door_list" class="hint">本次不公布参与情况表：发布时未选用。</p>
     <ActionNote :refused="file.refused.value" />
   </section>
   <ServiceFiles v-if="motion.allowed.includes('export_result')" :motion="motion" />

@@ -27,6 +27,7 @@ export function newDraft(): Draft {
   return {
     scope: { type: 'estate', id: '' }, kind: 'ordinary', title: '', question: '', text: '',
     opens_at, closes_at: daysAhead(VOTING_DAYS, '18:00', opens_at), live_tally: 'participation', paper_check: 'double',
+    door_list: true,
   }
 }
 
@@ -65,7 +66,7 @@ export function draftOf(m: Schema['StaffMotionBody']): Draft {
   return {
     scope: { type: m.scope.type, id: m.scope.id }, kind: m.kind as Draft['kind'], title: m.title, text: m.text === wordingOf(m) ? '' : m.text, question: m.question, summary: m.summary, convener: m.convener, ballot_box: m.ballot_box,
     opens_at: m.opens_at, closes_at: m.closes_at, live_tally: m.live_tally as Draft['live_tally'],
-    paper_check: m.paper_check as Draft['paper_check'], items: m.items, include_uses: m.include_uses,
+    paper_check: m.paper_check as Draft['paper_check'], items: m.items, include_uses: m.include_uses, door_list: m.door_list,
     subject: (m.subject || 'other') as Draft['subject'],
     ...(m.kind === 'willingness'
       ? { quorum: m.rule.quorum, approval: m.rule.approval, agree_base: m.rule.agree_base as Draft['agree_base'], other_matter: m.other_matter }

@@ -5,7 +5,7 @@ import HoldNote from '../parts/HoldNote.vue'
 import Screen from '../parts/Screen.vue'
 import { go } from '../platform/navigate'
 import { endDay, endDayOfWeek, left } from '../words/dates'
-import { homesOf, type Ballot, type Motion } from '../words/motion'
+import { homesOf, sayDoorList, type Ballot, type Motion } from '../words/motion'
 import { phrases, shortTitle } from '../words/plain'
 import AgendaList from './AgendaList.vue'
 import { findMark, isAssembly, listMarkLines, listQuestions, sayAssembly, type Mark } from './marks'
@@ -137,7 +137,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     :title="title"
     :who="who"
     :whose="helps"
-    :aloud="['都对吗？对就提交', ...lines.flatMap((line) => [line.name, line.value])]"
+    :aloud="['都对吗？对就提交', ...lines.flatMap((line) => [line.name, line.value]), sayDoorList(motion)]"
     :inner="!ballot.choice"
     @back="stepBack"
   >
@@ -152,6 +152,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
       </button>
     </view>
     <view class="lead">{{ ballot.choice ? '提交了才算改好' : '还没有交' }}。哪一题不对，点它就能改。</view>
+    <view v-if="motion.door_list" class="lead">{{ sayDoorList(motion) }}</view>
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>

@@ -95,3 +95,6 @@ export function ballotOf(filled: Answers, ticked: string[]) {
 
 /** formAnswersOf is a ballot that stands, as the form that one changes. */
 export const formAnswersOf = (b: Ballot): Answers => ({ [choiceCode]: b.choice!, ...(b.answers as Answers | undefined) })
+
+/** sayDoorList tells a voter beforehand that the result lists the doors; it is empty if it does not. */
+export const sayDoorList = (m: Motion): string => (m.door_list ? '结果会公布哪家投了、怎么交的，不写选了什么。' : '')

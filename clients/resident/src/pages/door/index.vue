@@ -31,7 +31,7 @@ const { data: place, failed, show } = useQuery(
 )
 const vote = computed(() => {
   const { type = '', id, motions = [] } = place.value ?? {}
-  return ['notice', 'survey', 'meeting'].includes(type) ? undefined : motions.find((m) => type !== 'motion' || m.id === id)
+  return ['notice', 'survey', 'meeting', 'participation'].includes(type) ? undefined : motions.find((m) => type !== 'motion' || m.id === id)
 })
 const asked = computed(() => vote.value?.id ?? (place.value?.type === 'motion' ? place.value.id : ''))
 const motion = useQuery(
@@ -54,6 +54,7 @@ async function open() {
   const { type, id } = place.value
   if (type === 'survey') return openIfInvited('survey/fill', 'survey', call('get', '/api/v1/surveys/{id}', { path: { id } }))
   if (type === 'notice') return openIfInvited('notice/detail', 'notice', call('get', '/api/v1/notices/{id}', { path: { id } }))
+  if (type === 'participation') return openIfInvited('motion/doors', 'doors', call('get', '/api/v1/motions/{id}/participation', { path: { id } }))
   if (type === 'meeting') return replaceBy('meeting/sign', { scene: scene.value })
   if (!asked.value) return goHome()
   if (await openOwn(asked.value)) return
@@ -61,7 +62,7 @@ async function open() {
   await motion.show()
 }
 
-/** openIfInvited opens a notice or survey, unless it is only for those who have found their home there. */
+/** openIfInvited opens a notice, survey or list of doors, unless it is only for those who have found their home there. */
 async function openIfInvited(page: string, kind: string, load: Promise<unknown>) {
   const { id } = place.value!
   try {
@@ -125,7 +126,8 @@ onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene:
   </Screen>
   <Screen v-else-if="place && stranger" title="共缔" first :who="place.community || ' '" :aloud="[place.label, '找到您家']">
     <view class="ask">{{ phrases(place.label) }}</view>
-    <view class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见' }}。</view>
+    <view v-if="place.type === 'participation'" class="lead plain">先找到您家，就能核对您家的票。只有这次投票时的房主能看。</view>
+    <view v-else class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见' }}。</view>
     <button v-if="place.type === 'notice'" class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
     <template #foot>
       <view v-if="waits" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>

@@ -27,7 +27,7 @@ import { area, receiptNumber } from '../../words/amounts'
 import { endDay, endMoment, moment } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import {
-  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isToCast, type Choice,
+  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isToCast, sayDoorList, type Choice,
 } from '../../words/motion'
 import { phrases, plain, shortTitle } from '../../words/plain'
 
@@ -146,13 +146,14 @@ function goOn() {
     title="投票"
     :who="helps ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[motion.question, sayLifts(ballot.lift_plans), plain(motion.summary), deadline, ...(slow ? [] : words), button]"
+    :aloud="[motion.question, sayLifts(ballot.lift_plans), plain(motion.summary), deadline, sayDoorList(motion), ...(slow ? [] : words), button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
     <view v-if="motion.summary" class="lead plain">{{ plain(motion.summary) }}</view>
     <view class="lead small">{{ deadline }}</view>
+    <view v-if="motion.door_list" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
     <view class="links">
       <button class="more" @click="go('text/index', { motion: id })">看方案全文 ›</button>
@@ -193,7 +194,7 @@ function goOn() {
     title="意愿征询"
     :who="who"
     :questions="form"
-    :first-hint="sayLifts(ballot.lift_plans)"
+    :first-hint="[sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
     :begun="changing ? { answers: formAnswersOf(ballot), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
     :until="endDay(motion.closes_at)"
     :running="running"

@@ -6,6 +6,7 @@ import { findMark, hasOptions, isAssembly, isElection, listMarks, listQuestions,
 import StandingList from '../../ballot/StandingList.vue'
 import { listStandings, sayMajority, sayOutcome, sayReason, sayStamp } from '../../ballot/standings'
 import UpcomingVote from '../../ballot/UpcomingVote.vue'
+import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goBack, goHome, replaceBy } from '../../platform/navigate'
@@ -109,6 +110,9 @@ async function open() {
       <view v-if="b.receipt" class="small">回执号 {{ receiptNumber(b.receipt.digest) }}</view>
       <view v-if="mine.length > 1" class="small">{{ homesOf(b) }}</view>
     </view>
+    <view v-if="m.door_list && mine.some((b) => b.as === 'owner')" class="paper list">
+      <ListRow head="哪些家交了票" line="看看您家写得对不对" @open="go('motion/doors', { id })" />
+    </view>
     <ReceiptRows :motion="m" />
     <view v-for="(s, i) in shown?.stages ?? []" :key="s.title" class="paper">
       <view class="sub">{{ s.title }}</view>
@@ -123,6 +127,7 @@ async function open() {
       <view v-if="i === 1 && shown?.rest" class="small rest">{{ shown?.rest }}</view>
       <view v-if="shown?.majority" class="small rest">{{ shown?.majority }}</view>
     </view>
+    <view v-if="!m.door_list" class="small rest">这次不公布哪些家交了票。</view>
     <template #foot><button class="do" @click="questionId ? goBack() : goHome()">知道了</button></template>
   </Screen>
   <UpcomingVote v-else-if="m?.status === 'scheduled'" :vote="m" />

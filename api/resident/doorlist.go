@@ -1,0 +1,49 @@
+package resident
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gongdi/api"
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+type doorListBody struct {
+	Items     []voting.ListedDoor `json:"items"`
+	Total     int                 `json:"total"`
+	Title     string              `json:"title" doc:"of the vote"`
+	Own       []voting.OwnDoor    `json:"own" doc:"the caller's doors, whatever the page and building"`
+	Buildings []string            `json:"buildings"`
+}
+
+func (h *handlers) registerDoorList(a *api.API, tag string) {
+	route := getRoute("/motions/{id}/participation", tag, "which doors took part, and how; for the owners on the roll")
+	api.HandleOn(a, api.On(route, h.seesMotion), h.showDoorList)
+}
+
+func (h *handlers) showDoorList(ctx context.Context, m *model.Motion, in *struct {
+	ID       string `path:"id"`
+	Building string `query:"building" maxLength:"200" doc:"one of buildings; all when left out"`
+	api.Page
+}) (*api.Body[doorListBody], error) {
+	all, own, err := h.Voting.ReadDoorList(ctx, api.Caller(ctx), m)
+	if err != nil {
+		return nil, err
+	}
+	body := doorListBody{Title: cmp.Or(m.AssemblyTitle, m.Title), Own: own}
+	for _, door := range all {
+		if !slices.Contains(body.Buildings, door.Building) {
+			body.Buildings = append(body.Buildings, door.Building)
+		}
+		if in.Building != "" && door.Building != in.Building {
+			continue
+		}
+		if body.Total >= in.Offset() && len(body.Items) < in.PageSize {
+			body.Items = append(body.Items, door)
+		}
+		body.Total++
+	}
+	return api.Answer(body), nil
+}

@@ -1,0 +1,78 @@
+<script setup lang="ts">
+// The list of doors of a sealed vote: one's own entries and the buildings, or the doors of one building.
+import { computed, ref } from 'vue'
+import { call, type Schema } from '../../api/call'
+import ListRow from '../../parts/ListRow.vue'
+import Opening from '../../parts/Opening.vue'
+import Screen from '../../parts/Screen.vue'
+import { go, goBack, goHome } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
+import { useQuery } from '../../use/query'
+import { shortTitle } from '../../words/plain'
+
+type DoorList = Schema['ResidentDoorListBody']
+const TITLE = '哪些家交了票'
+const WAYS = { online: '手机', paper: '纸票', proxy: '代理', none: '—' }
+const OWN_WAYS = {
+  online: '您家在手机上投了票',
+  paper: '您家交了纸质票',
+  proxy: '有人替您家投了票',
+  none: '您家没有交票，或者票没有算上',
+}
+const LEGEND = '“—”是没有交票，或者票没有算上。'
+
+const id = ref('')
+const building = ref('')
+const { data, failed, show } = useQuery(() => 'doors.' + id.value + building.value, load)
+const aloud = computed(() => data.value?.own.flatMap((door) => [door.label, OWN_WAYS[door.took_part]]))
+
+function loadPage(page: number): Promise<DoorList> {
+  const query = building.value ? { building: building.value, page, page_size: 200 } : { page_size: 1 }
+  return call('get', '/api/v1/motions/{id}/participation', { path: { id: id.value }, query })
+}
+
+async function load(): Promise<DoorList> {
+  const list = await loadPage(1)
+  for (let page = 2; building.value && list.items.length < list.total; page++)
+    list.items.push(...(await loadPage(page)).items)
+  return list
+}
+
+onPageLoad((q) => {
+  id.value = q.id ?? ''
+  building.value = q.building ?? ''
+  show()
+})
+</script>
+<template>
+  <Opening v-if="!data" :title="TITLE" :failed="failed" @again="show" />
+  <Screen v-else-if="building" :title="TITLE" :who="shortTitle(data.title)">
+    <view class="ask">{{ building }}，共{{ data.total }}套</view>
+    <view class="lead plain">{{ LEGEND }}</view>
+    <view class="paper list">
+      <view v-for="door in data.items" :key="door.property_id" class="row still">
+        <view class="strong">{{ door.label }}</view>
+        <view class="row-word">{{ WAYS[door.took_part] }}</view>
+      </view>
+    </view>
+    <template #foot><button class="do" @click="goBack">看完了</button></template>
+  </Screen>
+  <Screen v-else :title="TITLE" :who="shortTitle(data.title)" :aloud="aloud">
+    <view class="ask">您家的票，对不对？</view>
+    <view v-for="door in data.own" :key="door.property_id" class="paper">
+      <view class="small">{{ door.label }}</view>
+      <view class="strong">{{ OWN_WAYS[door.took_part] }}</view>
+      <view class="small">不对的话，请告诉街道办事处。</view>
+    </view>
+    <view class="part">看各栋，不写选了什么</view>
+    <view class="paper list first">
+      <ListRow
+        v-for="name in data.buildings"
+        :key="name"
+        :head="name"
+        @open="go('motion/doors', { id, building: name })"
+      />
+    </view>
+    <template #foot><button class="do" @click="goHome">看完了</button></template>
+  </Screen>
+</template>

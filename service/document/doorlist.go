@@ -1,0 +1,215 @@
+package document
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+
+	"gongdi/model/quantity"
+)
+
+// ListedDoor is one entry of the list of doors (参与情况表).
+type ListedDoor struct {
+	Building, Unit, Room string
+	Floor                int
+	TookPart             Participation
+}
+
+const (
+	doorListName   = "参与情况表"
+	doorListNotice = "结果公告附参与情况表，按门牌公布是否交票及方式（手机、纸票、代理），供各户核对，不公布姓名、面积和选择。" +
+		"参与者的选择全部相同时，可以由此推知各户的选择。"
+
+	doorSize      = 16.0 // of an entry's type
+	doorTextSize  = 14.0
+	doorRowHeight = 28.0
+	doorGap       = 18.0 // between two stairwells side by side
+)
+
+var doorWords = map[Participation]string{"online": "手机", "paper": "纸票", "proxy": "代理"}
+
+// privacyText returns a ballot's line on personal data. It stays one line, so that the list changes no layout.
+func (p Papers) privacyText(withoutList string) string {
+	if p.DoorList {
+		return "个人信息仅用于本次表决。结果按门牌公布是否交票及方式，不公布选择。"
+	}
+	return withoutList
+}
+
+func (r *Result) doorListText() string {
+	if len(r.Doors) == 0 {
+		return "本次不公布参与情况表。"
+	}
+	return "各户请核对参与情况表。"
+}
+
+// WriteDoorList writes the list of doors on A4, each building from a new page.
+func WriteDoorList(w io.Writer, r Result) error {
+	s, err := newSheet(r.Estate + doorListName)
+	if err != nil {
+		return fmt.Errorf("write the list of doors: %w", err)
+	}
+	a := &announcement{s, &r}
+	a.drawDoorList()
+	return a.writeFile(w)
+}
+
+func (a *announcement) drawDoorList() {
+	for _, building := range groupDoors(a.r.Doors, func(d ListedDoor) string { return d.Building }) {
+		name := a.r.Estate + " " + building[0].Building + " " + doorListName
+		a.noteMissing()
+		a.beginPage()
+		a.beginSection(name)
+		a.drawTitle(name)
+		a.y -= bodyLead
+		a.writeInSize(bodySize, a.r.Title+"（"+dayText(quantity.DateOf(a.r.Period.Sealed))+"封存）")
+		if a.r.Ended != "" {
+			a.writeInSize(bodySize, a.r.EndedText)
+		}
+		a.writeInSize(doorSize+2, "请找到您家，看看对不对。")
+		a.writeInSize(doorTextSize, "本表不写选了什么。“—”是没有交票，或者票没有计入。")
+		a.continued = func() { a.writeInSize(doorSize, name+"（续）") }
+		a.drawStairwells(building)
+		a.drawDoorListEnd(building)
+		a.continued = nil
+	}
+}
+
+// groupDoors groups doors by a key, in the order in which the keys first appear.
+func groupDoors(list []ListedDoor, keyOf func(ListedDoor) string) (groups [][]ListedDoor) {
+	positions := map[string]int{}
+	for _, door := range list {
+		key := keyOf(door)
+		if _, known := positions[key]; !known {
+			positions[key] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[positions[key]] = append(groups[positions[key]], door)
+	}
+	return groups
+}
+
+// arrangeDoors returns a stairwell's rows, the top floor first. A floor with more doors than columns takes several.
+func arrangeDoors(stairwell []ListedDoor, columns int) (rows [][]ListedDoor) {
+	floors := groupDoors(stairwell, func(d ListedDoor) string { return fmt.Sprint(d.Floor) })
+	slices.SortFunc(floors, func(a, b []ListedDoor) int { return b[0].Floor - a[0].Floor })
+	for _, floor := range floors {
+		rows = slices.AppendSeq(rows, slices.Chunk(floor, columns))
+	}
+	return rows
+}
+
+// drawStairwells sets a table for each stairwell, two abreast where no floor has more than two doors.
+func (s *sheet) drawStairwells(building []ListedDoor) {
+	stairwells := groupDoors(building, func(d ListedDoor) string { return d.Unit })
+	columns := 2
+	for _, floor := range groupDoors(building, func(d ListedDoor) string { return fmt.Sprint(d.Unit, "/", d.Floor) }) {
+		columns = max(columns, min(len(floor), 4))
+	}
+	for abreast := range slices.Chunk(stairwells, min(4/columns, len(stairwells))) {
+		s.drawAbreast(abreast, columns)
+	}
+}
+
+// drawAbreast sets stairwells side by side, and repeats their names on each page.
+func (s *sheet) drawAbreast(stairwells [][]ListedDoor, columns int) {
+	step := (textWidth + doorGap) / float64(len(stairwells))
+	cell := (step - doorGap) / float64(columns)
+	tables := make([][][]ListedDoor, len(stairwells))
+	rows := 0
+	for i, stairwell := range stairwells {
+		tables[i] = arrangeDoors(stairwell, columns)
+		rows = max(rows, len(tables[i]))
+	}
+	for row := range rows {
+		line := make([][]ListedDoor, len(tables))
+		for i, table := range tables {
+			if row < len(table) {
+				line[i] = table[row]
+			}
+		}
+		height := s.measureDoors(slices.Concat(line...), cell)
+		if row == 0 || s.heightLeft() < height {
+			s.needHeight(height + 2*doorRowHeight)
+			for i, stairwell := range stairwells {
+				centre := left + float64(i)*step + (step-doorGap)/2
+				s.drawCentred(centre, s.y+5, s.printableText(stairwell[0].Unit), textStyle{size: doorSize})
+			}
+			s.y += doorRowHeight
+		}
+		for i, floor := range line {
+			for j, door := range floor {
+				s.drawDoor(door, left+float64(i)*step+float64(j)*cell, cell, height)
+			}
+		}
+		s.y += height
+	}
+}
+
+// roomShare is the part of an entry's width that its room takes.
+const roomShare = 0.56
+
+func (s *sheet) wrapRoom(door ListedDoor, width float64) []line {
+	return s.newMeasure(doorSize, width*roomShare-4, 0).wrapText(s.printableText(door.Room))
+}
+
+// measureDoors returns the height of a row of entries of one width.
+func (s *sheet) measureDoors(row []ListedDoor, width float64) float64 {
+	lines := 1
+	for _, door := range row {
+		lines = max(lines, len(s.wrapRoom(door, width)))
+	}
+	return doorRowHeight + float64(lines-1)*bodyLead
+}
+
+func (s *sheet) drawDoor(door ListedDoor, x, width, height float64) {
+	room := width * roomShare
+	style := textStyle{size: doorSize}
+	s.drawShade(x, s.y, room, height, 236)
+	s.drawFrame(x, s.y, width, height, 0.8)
+	lines := s.wrapRoom(door, width)
+	y := s.y + (height-float64(len(lines))*bodyLead)/2
+	for i, l := range lines {
+		s.drawCentred(x+room/2, y+float64(i)*bodyLead, l.text, style)
+	}
+	s.drawCentred(x+(room+width)/2, s.y+(height-bodyLead)/2, cmp.Or(doorWords[door.TookPart], "—"), style)
+}
+
+func countTakingPart(list []ListedDoor) (homes int) {
+	for _, door := range list {
+		if doorWords[door.TookPart] != "" {
+			homes++
+		}
+	}
+	return homes
+}
+
+// drawDoorListEnd sets the totals, how to object, and the seal.
+func (a *announcement) drawDoorListEnd(building []ListedDoor) {
+	const besideCode = 124.0 // the height of the code with its caption
+	r := a.r
+	totals := fmt.Sprintf("本栋列入%d套，已参与%d套。", len(building), countTakingPart(building))
+	if r.isSurvey() {
+		totals += fmt.Sprintf("本次调查共有%d户参与。", r.Participating.Heads)
+	} else {
+		totals += fmt.Sprintf("本次表决共有%d套参与，属于%d位表决人；一人有几套的，人数只算一次。",
+			countTakingPart(r.Doors), r.Participating.Heads)
+	}
+	advice := "请带身份证件到街道办事处反映。"
+	if len(r.DoorsCode) > 0 {
+		advice = "请用微信扫右边的码告诉我们，\n或者带身份证件到街道办事处反映。"
+	}
+	if r.Telephone != "" {
+		advice += "\n咨询电话：" + r.Telephone
+	}
+	a.y += 8
+	a.needHeight(a.sizedHeight(doorTextSize, totals) + besideCode + sealHeight)
+	a.writeInSize(doorTextSize, totals)
+	a.drawBesideCode(a.newPictureSquare(r.DoorsCode), "微信扫一扫", func(width float64) {
+		a.y += 10
+		a.drawLines(left, a.newMeasure(doorSize+2, width, 0), "您家没有交票，这里却写着交了？", doorRowHeight)
+		a.drawLines(left, a.newMeasure(doorTextSize, width, 0), advice, doorTextSize*leadOfSize)
+	})
+	a.drawSealPlace(r.Convener, dayText(r.Signed))
+}

@@ -1,0 +1,133 @@
+package voting
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/document"
+)
+
+// ListedDoor is one entry of the list of doors (参与情况表). It has no name, area or choice.
+type ListedDoor struct {
+	PropertyID string `json:"property_id"`
+	Label      string `json:"label"`
+	Building   string `json:"building"`
+	TookPart   string `json:"took_part" enum:"online,paper,proxy,none" doc:"none also for a ballot that did not count"`
+}
+
+// OwnDoor is an entry as its owner sees it.
+type OwnDoor struct {
+	ListedDoor
+	OnPaper bool `json:"on_paper" doc:"staff entered it; false for an agent's ballot on the phone"`
+}
+
+// sealedDoor is an entry with its voter and its place in the printed table.
+type sealedDoor struct {
+	OwnDoor
+	VoterID, Unit string
+	Floor         int
+}
+
+const doorsOfRoll = `SELECT h.property_id, h.voter_id, h.label, h.building, h.unit, COALESCE(p.floor, 0) AS floor
+FROM roll_properties h LEFT JOIN properties p ON p.id = h.property_id WHERE h.motion_id = ? ORDER BY h.position`
+
+// readDoors returns the list of doors from records that match the signed result; nil for a vote without one.
+func (r *records) readDoors(db *gorm.DB, m *model.Motion) (list []sealedDoor, _ error) {
+	if !m.DoorList {
+		return nil, nil
+	}
+	if err := db.Raw(doorsOfRoll, m.ID).Scan(&list).Error; err != nil {
+		return nil, fmt.Errorf("read the doors of motion %s: %w", m.ID, err)
+	}
+	counted := make(map[string]*model.RollVoter, len(r.voters))
+	for i := range r.voters {
+		if v := &r.voters[i]; v.Choice != "" && v.Choice != vote.Invalid {
+			counted[v.ID] = v
+		}
+	}
+	for i := range list {
+		door := &list[i]
+		door.Building = cmp.Or(door.Building, "（未分栋）")
+		door.TookPart = "none"
+		if v := counted[door.VoterID]; v != nil {
+			door.TookPart = string(v.Channel)
+			door.OnPaper = v.Channel != vote.Online && !r.byVoter[v.ID][v.CurrentVersion-1].Entry().Phone
+		}
+	}
+	return list, nil
+}
+
+// ReadDoorList returns all doors of a sealed vote, and the caller's. It returns fault.ErrNotFound for a vote without
+// the list, and to anybody but an owner on the roll. A question has its assembly's list.
+func (s *Service) ReadDoorList(ctx context.Context, caller model.Caller,
+	of *model.Motion) (all []ListedDoor, own []OwnDoor, _ error) {
+	voters, err := s.Authority.VotersFor(ctx, caller, []model.Motion{{ID: of.VoteID(), Kind: of.Kind}})
+	if err != nil {
+		return nil, nil, err
+	}
+	owns := map[string]bool{}
+	for _, v := range voters[of.VoteID()] {
+		if v.Relation == model.RelationOwner {
+			owns[v.Voter.ID] = true
+		}
+	}
+	if !of.DoorList || len(owns) == 0 {
+		return nil, nil, fault.ErrNotFound
+	}
+	m, err := s.EnsureSealed(ctx, of.VoteID())
+	if err != nil {
+		return nil, nil, err
+	}
+	result, err := s.cachedResult(ctx, m)
+	if err != nil {
+		return nil, nil, err
+	}
+	if result.tally.Altered {
+		return nil, nil, ErrResultBroken
+	}
+	for _, door := range result.doors {
+		all = append(all, door.ListedDoor)
+		if owns[door.VoterID] {
+			own = append(own, door.OwnDoor)
+		}
+	}
+	return all, own, nil
+}
+
+// WriteDoorList writes the list of doors without the result that it is otherwise printed with.
+func (s *Service) WriteDoorList(ctx context.Context, caller model.Caller, m *model.Motion, w io.Writer) error {
+	if !m.DoorList {
+		return fault.ErrNotFound
+	}
+	r, err := s.sealedResult(ctx, m.ID)
+	if err != nil {
+		return err
+	}
+	if r.Altered {
+		return ErrResultBroken
+	}
+	if err := s.recordExport(ctx, caller, m.ID, model.ExportResult, "pdf", "参与情况表"); err != nil {
+		return err
+	}
+	return document.WriteDoorList(w, r)
+}
+
+func (s *Service) addDoors(ctx context.Context, m *model.Motion, list []sealedDoor, r *document.Result) (err error) {
+	for _, door := range list {
+		room := strings.TrimPrefix(strings.TrimPrefix(door.Label, door.Building), door.Unit)
+		r.Doors = append(r.Doors, document.ListedDoor{Building: door.Building, Unit: door.Unit, Floor: door.Floor,
+			Room: cmp.Or(room, door.Label), TookPart: document.Participation(door.TookPart)})
+	}
+	if len(list) > 0 && s.DoorListCode != nil {
+		r.DoorsCode, err = s.DoorListCode(ctx, m)
+	}
+	return err
+}
