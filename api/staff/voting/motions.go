@@ -290,7 +290,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 }
 
 type sealPreflightBody struct {
-	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved"`
+	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, candidates_alike"`
 	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
 }
 
@@ -300,7 +300,7 @@ func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	unlogged, err := h.Voting.CheckReceiptLog(ctx, m)
+	others, err := h.Voting.ListSealWarnings(ctx, m)
 	if err != nil {
 		return nil, err
 	}
@@ -308,7 +308,7 @@ func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	warnings := append(append(found.Matters, unlogged...), unserved...)
+	warnings := append(append(found.Matters, others...), unserved...)
 	return api.Answer(sealPreflightBody{Warnings: warnings, Decides: found.Decides}), nil
 }
 

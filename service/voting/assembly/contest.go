@@ -202,7 +202,7 @@ func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warn
 		}
 		missing = append(missing, dead...)
 	}
-	return missing, warnings, nil
+	return missing, append(warnings, WarnOfAlikeCandidates(draft)...), nil
 }
 
 func listDeadCandidates(db *gorm.DB, m *model.Motion) (out []motion.Remark, _ error) {

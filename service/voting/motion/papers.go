@@ -26,6 +26,8 @@ AND b.invalid_reason <> 'late' AND NOT EXISTS (` + decisionOnIt + "s.word = 'ret
 	// SheetsUnentered is the sheets of the receipt log less the voters whose paper is entered. It may be negative.
 	SheetsUnentered = "((SELECT COALESCE(SUM(r.sheets), 0) " + receiptsKept + ") - (SELECT COUNT(DISTINCT b.voter_id) " +
 		papersEntered + "))"
+	// LatestPaper is the version of the last paper that was entered for a voter v and not retracted, or NULL.
+	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
 	// BoxUnopened holds if papers were printed, and none is logged or entered.
 	BoxUnopened = "(EXISTS (SELECT 1 FROM sheet_ballots p WHERE p.motion_id = m.id) AND NOT EXISTS (SELECT 1 " +
 		receiptsKept + ") AND NOT EXISTS (SELECT 1 " + papersEntered + "))"

@@ -50,3 +50,23 @@ func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 // It takes the motion's id.
 const OmittedLabels = `SELECT o.label FROM roll_omissions o WHERE o.motion_id = ? AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = o.property_id) ORDER BY o.position`
+
+const homesOffRoll = `SELECT p.label, p.property_use FROM properties p
+WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NULL AND p.created_at <= ? AND NOT EXISTS (
+SELECT 1 FROM roll_properties h WHERE h.motion_id = ? AND h.property_id = p.id) ORDER BY p.sort_key, p.id`
+
+// ListRestoredHomes returns the labels of the homes that a published roll left out and would now include:
+// they were restored, or their use was changed.
+func ListRestoredHomes(db *gorm.DB, m *model.Motion) (labels []string, _ error) {
+	var homes []model.Property
+	query := fmt.Sprintf(homesOffRoll, scopeColumn[m.ScopeType])
+	if err := db.Raw(query, m.EstateID, m.ScopeID, m.PublishedAt, m.ID).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("read the restored homes of motion %s: %w", m.ID, err)
+	}
+	for _, p := range homes {
+		if m.Takes(p.Use) {
+			labels = append(labels, p.Label)
+		}
+	}
+	return labels, nil
+}

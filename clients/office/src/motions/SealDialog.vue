@@ -1,7 +1,9 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DeedDialog from '../parts/DeedDialog.vue'
+import LoadState from '../parts/LoadState.vue'
 import { linkToUnserved } from '../service/service'
 
 // Names what is still open, and whether it could turn the result.
@@ -10,6 +12,8 @@ const emit = defineEmits<{ close: []; sealed: []; refused: [] }>()
 const params = { path: { id: props.motion.id } }
 const open = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/seal-preflight', { params })))
 const FEW = 6
+const unfolded = ref('') // the code of the warning that shows all its homes
+const isFolded = (w: Schema['StaffSealPreflightBody']['warnings'][number]): boolean => w.homes.length > FEW && unfolded.value !== w.code
 
 async function seal(reason: string) {
   try {
@@ -25,14 +29,17 @@ async function seal(reason: string) {
 <template>
   <DeedDialog title="封存这次表决的结果？" deed="封存结果" stay="暂不封存" :reason="!reason && motion.status === 'open' ? '提前封存原因（载入结果公告）' : undefined" :run="seal" @close="$emit('close')">
     <p>{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}封存后结果不能更改。</p>
-    <p v-for="w in open.data.value?.warnings" :key="w.code" class="told">{{ w.message }}<br /><small>{{ w.homes.slice(0, FEW).join('、') }}{{ w.homes.length > FEW ? `等 ${w.homes.length} 套` : '' }}</small>
-      <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
-    </p>
+    <LoadState :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
+      <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} 套` : '' }}</small>
+        <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
+        <button v-else-if="isFolded(w)" type="button" class="link" @click="unfolded = w.code">显示全部</button>
+      </p>
+    </LoadState>
     <p v-if="open.data.value?.would_decide" class="late">这些票可能改变表决结果，请处理后再封存。</p>
   </DeedDialog>
 </template>
 
 <style scoped>
 .told { margin-top: 8px; }
-.told a { margin-left: 8px; text-decoration: underline; }
+.told a, .told .link { margin-left: 8px; text-decoration: underline; }
 </style>

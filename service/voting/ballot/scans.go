@@ -1,0 +1,48 @@
+package ballot
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/files"
+	"gongdi/service/registry"
+	"gongdi/service/voting/motion"
+)
+
+// StaffPaper is the last paper that staff entered for a voter.
+type StaffPaper struct {
+	ID, VoterID, SheetID string
+	HasScan              bool
+}
+
+const staffPapers = `SELECT p.id, p.voter_id, p.sheet_id FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id
+CROSS JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id AND p.version = ` + motion.LatestPaper + `
+WHERE m.id = ? AND (v.channel IN ('paper', 'proxy') OR v.unconfirmed > 0 OR v.open_conflict > 0) ORDER BY v.position`
+
+// ListStaffPapers returns the papers that stand or wait, in the order of the roll.
+func ListStaffPapers(db *gorm.DB, motionID string) (papers []StaffPaper, _ error) {
+	if err := db.Raw(staffPapers, motionID).Scan(&papers).Error; err != nil {
+		return nil, fmt.Errorf("list the papers of motion %s: %w", motionID, err)
+	}
+	for some := range slices.Chunk(papers, registry.BatchSize) {
+		var ids, sheetIDs []string
+		for _, p := range some {
+			ids = append(ids, p.ID)
+			sheetIDs = append(sheetIDs, p.SheetID)
+		}
+		ofEntries, err := files.IDsOf(db, scansOf("").Type, ids)
+		if err != nil {
+			return nil, err
+		}
+		ofSheets, err := files.IDsOf(db, scansOfSheet("").Type, sheetIDs)
+		if err != nil {
+			return nil, err
+		}
+		for i, p := range some {
+			some[i].HasScan = len(ofEntries[p.ID])+len(ofSheets[p.SheetID]) > 0
+		}
+	}
+	return papers, nil
+}

@@ -1,0 +1,93 @@
+package voting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/service/voting/assembly"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
+)
+
+// ListSealWarnings returns what to know before sealing, beside the unresolved ballots of CheckSeal.
+func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []OpenMatter, _ error) {
+	for _, check := range []func(context.Context, *model.Motion) ([]OpenMatter, error){
+		s.checkUnentered, s.CheckReceiptLog, s.checkRestoredHomes, s.checkStaffPapers,
+	} {
+		found, err := check(ctx, m)
+		if err != nil {
+			return nil, err
+		}
+		warnings = append(warnings, found...)
+	}
+	for _, w := range assembly.WarnOfAlikeCandidates(m) {
+		warnings = append(warnings, OpenMatter{Code: w.Code, Message: w.Message})
+	}
+	return warnings, nil
+}
+
+// warnOfHomes returns one warning, or none without homes. Its words take their number.
+func warnOfHomes(code, words string, homes []string) []OpenMatter {
+	if len(homes) == 0 {
+		return nil
+	}
+	return []OpenMatter{{Code: code, Message: fmt.Sprintf(words, len(homes)), Homes: homes}}
+}
+
+const loggedSheets = "SELECT " + motion.SheetsUnentered + ` AS unentered, (SELECT COALESCE(SUM(sheets), 0)
+FROM paper_receipts WHERE motion_id = m.id AND struck_at IS NULL) AS logged FROM motions m WHERE m.id = ?`
+
+func (s *Service) checkUnentered(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	var sheets struct{ Logged, Unentered int }
+	if err := s.DB.Read(ctx).Raw(loggedSheets, m.ID).Scan(&sheets).Error; err != nil {
+		return nil, fmt.Errorf("count the logged papers of motion %s: %w", m.ID, err)
+	}
+	if sheets.Unentered <= 0 {
+		return nil, nil
+	}
+	message := fmt.Sprintf("收票登记 %d 张，只录入 %d 张，相差 %d 张。请查找补录或更正登记，封存后不能再录入",
+		sheets.Logged, sheets.Logged-sheets.Unentered, sheets.Unentered)
+	return []OpenMatter{{Code: "papers_unentered", Message: message}}, nil
+}
+
+func (s *Service) checkRestoredHomes(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	homes, err := roll.ListRestoredHomes(s.DB.Read(ctx), m)
+	return warnOfHomes("homes_restored",
+		"%d 套房屋在发布后撤回注销或改变用途，不在本次名册内，未计入总数。应当列入的，请先更正名册", homes), err
+}
+
+func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]OpenMatter, error) {
+	db := s.DB.Read(ctx)
+	papers, err := ballot.ListStaffPapers(db, m.ID)
+	if err != nil || len(papers) == 0 {
+		return nil, err
+	}
+	hasScan := make(map[string]bool, len(papers))
+	for _, p := range papers {
+		hasScan[p.VoterID] = p.HasScan
+	}
+	var homes []model.RollProperty
+	const homesOfRoll = "SELECT property_id, voter_id, label FROM roll_properties WHERE motion_id = ? ORDER BY position"
+	if err := db.Raw(homesOfRoll, m.ID).Scan(&homes).Error; err != nil {
+		return nil, fmt.Errorf("read the homes of motion %s: %w", m.ID, err)
+	}
+	homes = slices.DeleteFunc(homes, func(h model.RollProperty) bool {
+		_, hasPaper := hasScan[h.VoterID]
+		return !hasPaper
+	})
+	unscanned := warnOfHomes("papers_without_scan", "%d 处房屋的纸质票没有照片或扫描件，业主否认时只能凭原件核实",
+		selectLabels(homes, func(h model.RollProperty) bool { return !hasScan[h.VoterID] }))
+	return unscanned, nil
+}
+
+func selectLabels(homes []model.RollProperty, matches func(model.RollProperty) bool) (labels []string) {
+	for _, h := range homes {
+		if matches(h) {
+			labels = append(labels, h.Label)
+		}
+	}
+	return labels
+}

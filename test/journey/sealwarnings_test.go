@@ -1,0 +1,72 @@
+package journey
+
+import (
+	"fmt"
+	"testing"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+// wantWarning compares the homes that the seal's preflight lists under a code.
+func (d *smsDesk) wantWarning(code string, homes ...string) {
+	d.T.Helper()
+	var got []any
+	for _, item := range d.Get(d.clerk, d.path+"/seal-preflight").Want(200).Items("warnings") {
+		if w := item.(object); w["code"] == code {
+			got = w["homes"].([]any)
+		}
+	}
+	d.wantText(got, fmt.Sprint(homes))
+}
+
+func TestTheSealWarnsOfMissingPapersAndScans(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		d := openSMSDesk(t, h, "", "", "")
+		preflight := d.path + "/seal-preflight"
+		d.Post(d.clerk, d.path+"/receipts", object{"way": "box", "place": "门厅", "sheets": 3,
+			"collectors": []string{"甲某", "乙某"}, "received_at": d.Now()}).Want(201)
+		d.enterPaper(0)
+		d.Put(d.clerk, d.ballotPath(1), object{"channel": "paper", "choice": "agree", "signed_on": d.today(),
+			"scan_file_ids": []string{d.paperPicture(t)}}).Want(200)
+		d.wantInAnswer(d.clerk, preflight, "收票登记 3 张，只录入 2 张")
+		d.enterPaper(2)
+		d.wantNotInAnswer(d.clerk, preflight, "papers_unentered")
+		d.wantWarning("papers_without_scan", "1栋101", "1栋103")
+		d.Post(d.clerk, d.ballotPath(0)+"/retraction", object{"reason": "录错"}).Want(200)
+		d.wantWarning("papers_without_scan", "1栋103")
+	})
+}
+
+func TestTheSealWarnsOfARestoredHome(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		d := openSMSDesk(t, h, "", "")
+		d.sealVote()
+		f := &placesFixture{street: d.street, second: h.Staff(model.RoleStreet, apitest.Street)}
+		_, home := homeOf(d.roll[1])
+		ending := f.retire("/properties/" + home)
+		d.publishWith(nil)
+		d.wantWarning("homes_restored")
+		f.revert(ending)
+		d.wantWarning("homes_restored", "1栋102")
+	})
+}
+
+func TestCandidatesWhoPrintAlikeAreWarnedOf(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		d := openSMSDesk(t, h, "")
+		for name, alike := range map[string]bool{"测试 甲": true, "测试乙": false} {
+			d.publishWith(object{"subject": "committee", "method": "election", "seats": 1,
+				"options": []object{{"code": "A", "label": "测试甲"}, {"code": "B", "label": name}}})
+			draft := staffAPI + "motions/" + d.Post(d.clerk, d.path+"/copy", nil).Want(201).Text("id")
+			for _, path := range []string{draft + "/preflight", d.path + "/seal-preflight"} {
+				if got := d.Get(d.clerk, path).Want(200); warnsOf(got, "candidates_alike") != alike {
+					t.Errorf("%s: %s", name, got.Raw)
+				}
+			}
+		}
+	})
+}
