@@ -98,6 +98,9 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, p *Purpose, d 
 		if err != nil {
 			return nil, err
 		}
+		if err := s.notifyOfPledge(tx, out); err != nil {
+			return nil, err
+		}
 		return out, s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, AboutPledge(out.ID).In(out.AreaCode), "enter", "")
 	})
 }

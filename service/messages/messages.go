@@ -149,7 +149,8 @@ const (
 	// A later message takes the place of those about the same thing.
 	newestOfThing = ` AND NOT EXISTS (SELECT 1 FROM resident_tidings l
 WHERE l.resident_id = t.resident_id AND l.staff_id = t.staff_id
-AND l.about_type = t.about_type AND l.about_id = t.about_id AND (l.at > t.at OR l.at = t.at AND l.id > t.id))`
+AND l.about_type = t.about_type AND l.about_id = t.about_id AND (l.at > t.at OR l.at = t.at AND l.id > t.id)
+AND ` + mayReplace + ")"
 )
 
 // ToResident is the condition that a message is not for a staff account. Written as an equality, it would make

@@ -91,10 +91,11 @@ AND v.confirms = 0` + ofOwner + " ORDER BY v.cast_at", map[string]vault.Field{"c
 JOIN roll_properties p ON p.property_id = b.property_id JOIN motions m ON m.id = p.motion_id
 JOIN phone_calls c ON c.motion_id = m.id AND INSTR(c.owner_ids, b.owner_id) > 0 AND c.outcome <> ''` + ofOwner +
 		" ORDER BY c.at", map[string]vault.Field{"phone": "phone_call.phone"}},
-	{"sms", `SELECT m.title AS motion, r.text, t.number AS phone, t.state, t.sent_at AS at FROM sms_messages t
-JOIN sms_runs r ON r.id = t.run_id JOIN motions m ON m.id = r.motion_id
-WHERE t.number_hash IN @numbers AND t.state NOT IN ('queued', 'skipped')
-AND m.estate_id IN (SELECT b.estate_id FROM ` + registry.ActiveBindingsNow + ` b WHERE b.resident_id = @id)
+	{"sms", `SELECT COALESCE(m.title, l.unit_label) AS motion, r.text, t.number AS phone, t.state,
+t.sent_at AS at FROM sms_messages t
+JOIN sms_runs r ON r.id = t.run_id LEFT JOIN motions m ON m.id = r.motion_id LEFT JOIN lift_plans l ON l.id = r.id
+WHERE t.number_hash IN @numbers AND t.state NOT IN ('queued', 'skipped') AND COALESCE(m.estate_id, l.estate_id)
+IN (SELECT b.estate_id FROM ` + registry.ActiveBindingsNow + ` b WHERE b.resident_id = @id)
 ORDER BY t.sent_at, t.id`, map[string]vault.Field{"phone": "sms_message.number"}},
 	{"deliveries", `SELECT DISTINCT m.title AS motion, d.way, d.at, d.tracking_number AS number, d.withdrawn_at,
 d.withdrawn_reason AS reason ` + ownBallots +

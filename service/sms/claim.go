@@ -35,6 +35,9 @@ func (s *Service) claimBatch(tx *gorm.DB, runID string) (b batch, _ error) {
 	if err != nil {
 		return b, err
 	}
+	if run.IsAutomatic() {
+		run.State = Running
+	}
 	var due []Message
 	if run.State == Running {
 		if due, run.Cause, err = s.findSendable(tx, run, config.DailyLimit, now); err != nil {

@@ -112,6 +112,9 @@ func (s *Service) cancelRun(tx *gorm.DB, run *Run, cause Cause) error {
 
 func (s *Service) stopRun(tx *gorm.DB, run *Run, cause Cause) error {
 	run.State, run.Cause = Stopped, cause
+	if run.IsAutomatic() {
+		return s.saveRun(tx, run, stoppedPause)
+	}
 	if err := s.saveRun(tx, run, retryPause); err != nil {
 		return err
 	}
@@ -119,6 +122,9 @@ func (s *Service) stopRun(tx *gorm.DB, run *Run, cause Cause) error {
 }
 
 func (s *Service) notifyClerk(tx *gorm.DB, run *Run, headline string) error {
+	if run.IsAutomatic() {
+		return nil
+	}
 	return messages.NotifyAccount(tx, run.CreatedBy, messages.Notification{Kind: "office_sms_stopped",
 		AboutType: "motion", AboutID: run.MotionID, PushText: "表决短信未发完，请查看",
 		Text: headline + "\n原因：" + CauseWords[run.Cause] + "\n" + store.FitColumn(run.Text, 200)}, s.Now())

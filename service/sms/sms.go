@@ -58,7 +58,7 @@ const (
 // Run is one confirmed text to many numbers.
 type Run struct {
 	ID         string
-	MotionID   string
+	MotionID   string // empty for a lift
 	Street     string // whose daily limit it uses
 	Kind       string
 	TemplateID string
@@ -66,7 +66,7 @@ type Run struct {
 	Text       string   // as confirmed, with 【sign name】
 	Stamp      string   // for Check: what the text was based on
 	ExpiresAt  time.Time
-	CreatedBy  string
+	CreatedBy  string // empty for an automatic run
 	CreatedAt  time.Time
 
 	State    RunState

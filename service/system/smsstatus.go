@@ -31,7 +31,7 @@ func (s *Service) checkSMS(ctx context.Context) (Check, error) {
 		}
 	}
 	if slices.Sort(causes); len(causes) > 0 {
-		c.addAlarm(SMSStopped, fmt.Sprintf("%d 条短信暂停发送：%s。处理后请通知经办人在表决的“通知与送达”中继续或取消",
+		c.addAlarm(SMSStopped, fmt.Sprintf("%d 条短信暂停发送：%s。处理后请通知经办人在表决的“通知与送达”中继续或取消；录入告知每小时自动重试",
 			waiting, strings.Join(slices.Compact(causes), "；")))
 	}
 	code, err := sms.FindPullFailure(db)

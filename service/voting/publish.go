@@ -15,6 +15,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/messages"
 	"gongdi/service/notices"
+	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
@@ -87,6 +88,9 @@ func (s *Service) publishRoll(ctx context.Context, tx *gorm.DB, caller model.Cal
 	}
 	if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m)); err != nil {
 		return fault.First(err)
+	}
+	if err := assembly.NotifyCandidates(tx, m, now); err != nil {
+		return err
 	}
 	event := model.MotionEvent{Kind: model.EventPublished, Detail: m.RollDigest}
 	if err := s.RecordEvent(ctx, tx, caller, m, event); err != nil {

@@ -80,7 +80,8 @@ func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]Open
 	})
 	unscanned := warnOfHomes("papers_without_scan", "%d 处房屋的纸质票没有照片或扫描件，业主否认时只能凭原件核实",
 		selectLabels(homes, func(h model.RollProperty) bool { return !hasScan[h.VoterID] }))
-	return unscanned, nil
+	untold, err := s.checkTelling(db, m, homes)
+	return append(unscanned, untold...), err
 }
 
 func selectLabels(homes []model.RollProperty, matches func(model.RollProperty) bool) (labels []string) {

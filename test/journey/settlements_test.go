@@ -98,6 +98,7 @@ func TestASettledOverrunIsOwedOnlyOnceAccepted(t *testing.T) {
 		paper, scan := pledges+"/"+l.pledges[1]+"/top-up", l.paperPicture(t)
 		l.Post(l.clerk, paper, map[string]any{"settlement_id": id, "part_fen": 9_600_000, "signed_on": l.day,
 			"file_ids": []string{scan}}).Want(204)
+		l.wantMessage(l.owners[1], "money_entered", "多出6,000.00元", denialAdvice)
 		l.wantDunned(4_000, 6_000, 0)
 		l.wantReminded(2)
 

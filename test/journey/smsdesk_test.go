@@ -70,7 +70,7 @@ func (d *smsDesk) saveSettings(changes object) apitest.Answer {
 
 func (d *smsDesk) sendTests() apitest.Answer {
 	d.tests++
-	return d.Post(d.admin, smsSetupPath+"/test", object{"phone": smsNumber(9000 + d.tests)})
+	return d.Post(d.admin, smsSetupPath+"/test", object{"phone": smsNumber(9000 + d.tests), "other_phone": smsNumber(9500 + d.tests)})
 }
 
 func (d *smsDesk) enable(changes object) {

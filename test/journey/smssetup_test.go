@@ -23,7 +23,7 @@ func TestSMSIsOffUntilTheseSettingsWereTested(t *testing.T) {
 		wantOff()
 		d.enable(nil)
 		setup := d.Get(d.admin, smsSetupPath).Want(200)
-		d.wantRows(setup.Items("filings"), "test_text", h.Texts.Sent()[0].Text, h.Texts.Sent()[1].Text)
+		d.wantRows(setup.Items("filings")[:2], "test_text", h.Texts.Sent()[0].Text, h.Texts.Sent()[1].Text)
 		if shown := string(setup.Raw) + fmt.Sprint(d.column("SELECT content FROM settings")); strings.Contains(shown,
 			standin.Account.SecretKey) || strings.Contains(shown, standin.Account.SecretID) {
 			t.Errorf("the key is readable: %s", shown)

@@ -32,10 +32,11 @@ func (h *handlers) saveSMS(ctx context.Context, in *struct{ Body texting.Setting
 
 func (h *handlers) testSMS(ctx context.Context, in *struct {
 	Body struct {
-		Phone string `json:"phone" maxLength:"32"`
+		Phone      string `json:"phone" maxLength:"32"`
+		OtherPhone string `json:"other_phone,omitempty" maxLength:"32" doc:"receives the third template; phone when left out"`
 	}
 }) (*api.Nothing, error) {
-	return nil, h.Texting.SendTests(ctx, api.Caller(ctx), in.Body.Phone)
+	return nil, h.Texting.SendTests(ctx, api.Caller(ctx), in.Body.Phone, in.Body.OtherPhone)
 }
 
 func (h *handlers) enableSMS(ctx context.Context, _ *struct{}) (*api.Nothing, error) {

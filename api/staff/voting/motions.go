@@ -290,7 +290,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 }
 
 type sealPreflightBody struct {
-	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, candidates_alike"`
+	Warnings []voting.OpenMatter `json:"warnings" doc:"paper_unconfirmed, receipt_missing, paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_unentered, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike"`
 	Decides  bool                `json:"would_decide" doc:"the verdict hangs on them"`
 }
 

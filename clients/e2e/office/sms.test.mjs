@@ -21,7 +21,11 @@ async function openSetup() {
 test('the administrator sets SMS up, corrects the sign name, tests and enables it', async () => {
   const { account, templates } = await readStandIn('')
   const { page, dialog, click } = await openSetup()
-  assert.deepEqual(await dialog.locator('.filing').allTextContents(), [templates[1001], templates[1002]])
+  assert.deepEqual(await dialog.locator('.filing').allTextContents(), [
+    templates[1001],
+    templates[1002],
+    templates[1003],
+  ])
   await click('填写设置')
   await fill(dialog, {
     SecretId: account.SecretID,
@@ -40,12 +44,13 @@ test('the administrator sets SMS up, corrects the sign name, tests and enables i
 
   await click('填写设置')
   assert.equal(await dialog.getByLabel('SecretKey').inputValue(), '')
-  await fill(dialog, { 短信签名: account.SignName })
+  await fill(dialog, { 短信签名: account.SignName, 录入告知模板: '1003' })
   await click('保存')
-  await click('发送两条测试短信')
+  await fill(dialog, { 第三条: '19905450098' })
+  await click('发送三条测试短信')
   await dialog.getByText('逐字相同').waitFor()
   const sent = await readStandIn('sent')
-  assert.equal(sent.length, 2)
+  assert.equal(sent.length, 3)
   for (const { text } of sent) await dialog.getByText(text, { exact: true }).waitFor()
   await inspect(page, 'sms-setup')
   await click('已收到且内容一致，启用')
@@ -85,6 +90,8 @@ test('a clerk confirms a notice, resumes it after an empty balance and reads the
   await dialog.getByText('已参与 1 户，只有固定电话 1 户，无号码 7 户').waitFor()
   await inspect(page, 'sms-preview')
   const text = await dialog.locator('.sms-text').textContent()
+  await page.getByText('录入纸质票后自动发送').waitFor()
+  await page.getByText(/已(受理|接收) 1/).waitFor() // or it would use up the balance below
   await setBalance(1)
   await confirm.click()
   await page.getByText('短信余额不足').waitFor()
@@ -98,8 +105,10 @@ test('a clerk confirms a notice, resumes it after an empty balance and reads the
   await click('短信明细')
   await dialog.getByRole('row', { name: /102.*201.*199\*{4}0002 已接收/ }).waitFor()
   await inspect(page, 'sms-receipts')
-  const sent = (await readStandIn('sent')).slice(2).map((message) => message.number + message.text)
-  assert.deepEqual(sent.sort(), [phones[1] + text, phones[3] + text])
+  const sent = (await readStandIn('sent')).slice(3).map((message) => message.number + message.text)
+  const [aboutPaper, ...notices] = sent.sort()
+  assert.match(aboutPaper, /^19905450001.+已录入您家的纸质表决票/)
+  assert.deepEqual(notices, [phones[1] + text, phones[3] + text])
 })
 
 test('the administrator switches SMS off', async () => {

@@ -22,6 +22,8 @@ test('every kind that the server sends to residents has a tap that asks for it',
     ...found(services, /notification\.Kind = "(\w+)"/g),
     ...found(services, /\b[mM]essage[A-Z]\w+ += "(\w+)"/g),
     ...found(services, /\bKindVote\w+ += "(\w+)"/g),
+    ...found(services, /newNotification\(&?b, "(\w+)"/g),
+    ...found(services, /\wEntered += "(\w+_entered)"/g),
     ...found(sources('model', /\.go$/), /ReminderKind = "(\w+)"/g).map((kind) => 'motion_' + kind),
   ].filter((kind) => !forStaff.test(kind))
   for (const kind of ['motion_closing_4h', 'binding_verified', 'ballot_conflict', 'work_day'])

@@ -59,11 +59,12 @@ type Provider struct {
 	sent       []Message
 }
 
-// New returns a stand-in with a balance of 100,000 parts and two approved templates.
+// New returns a stand-in with a balance of 100,000 parts and three approved templates.
 func New(now func() time.Time) *Provider {
 	return &Provider{now: now, phones: map[string]Phone{}, balance: 100_000, templates: map[string]string{
 		"1001": "{1}业主：{2}表决{3}年{4}日开始，{5}年{6}日{7}截止，详见小区公告。",
 		"1002": "{1}业主：{2}表决将于{3}年{4}日{5}截止，您尚未参加，可向社区领取表决票。",
+		"1003": "{1}业主：工作人员已录入您家的{2}。如非您或家人签署，请向街道办事处反映。",
 	}}
 }
 

@@ -13,6 +13,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
+	"gongdi/service/messages"
 )
 
 // ErrTopUpChanged refuses an answer to a request that no longer stands as it was read.
@@ -119,8 +120,21 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.Set
 	if err != nil {
 		return false, fmt.Errorf("move the due date of pledge %s: %w", row.PledgeID, err)
 	}
-	err = s.notifyOfBalance(tx, a, line, fmt.Sprintf("记下了，您家同意为电梯多出%s元。不对的话请找社区", line.Requested()))
+	err = s.notifyOfTopUp(tx, a, line, &row)
 	return err == nil, err
+}
+
+func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, row *model.TopUp) error {
+	promise := fmt.Sprintf("同意为电梯多出%s元", line.Requested())
+	if row.EnteredBy == "" {
+		return s.notifyOfBalance(tx, a, line, "记下了，您家"+promise+"。不对的话请找社区")
+	}
+	p := a.FindPledge(line.PledgeID).Pledge
+	residents, err := s.ResidentsToTell(tx, []model.Pledge{p})
+	if err != nil {
+		return err
+	}
+	return messages.Send(tx, residents[p.ID], funds.DescribeEntry(&p, promise), s.Now())
 }
 
 // carryTopUps keeps acceptances for the next settlement, up to the lower of the two parts.

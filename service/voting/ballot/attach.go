@@ -102,7 +102,7 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 	if err := s.appendVersion(tx, versions, &b, row); err != nil {
 		return "", err
 	}
-	if err := notifyOfPaper(tx, &b, "", m.now); err != nil {
+	if err := notifyOfCheck(tx, &b); err != nil {
 		return "", err
 	}
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")

@@ -14,7 +14,6 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
 	"gongdi/service/identity"
-	"gongdi/service/messages"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -108,7 +107,7 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 		return "", err
 	}
 	if !told {
-		if err := notifyOfPaper(tx, &b, "", w.now); err != nil {
+		if err := notifyOfCheck(tx, &b); err != nil {
 			return "", err
 		}
 	}
@@ -130,29 +129,6 @@ func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.
 		return ErrOwnEntry
 	}
 	return nil
-}
-
-// notifyOfPaper tells the owners on the phone, except who did it, that a paper
-// was counted for their home, or that it differs and waits for them.
-func notifyOfPaper(tx *gorm.DB, b *model.Ballot, except string, now time.Time) error {
-	notification := messages.Notification{AboutType: "motion", AboutID: b.MotionID, PushText: "您家的票有变动，请看一看"}
-	switch b.Standing {
-	case vote.Conflict:
-		notification.Kind = "ballot_conflict"
-		notification.Asks = true
-		notification.Text = "您家投了两次，选的不一样，请您定一个\n纸上和手机上不一样。现在按手机上的算，计票结束以前可以改。"
-	case vote.Counted, vote.Rejected:
-		notification.Kind = "ballot_entered"
-		notification.Text = "您家的纸质票收到了，请看对不对\n不对的，截止以前在手机上重新投，或者联系社区。"
-	case vote.Unconfirmed:
-		return nil
-	}
-	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, now)
-	if err != nil {
-		return err
-	}
-	owners = slices.DeleteFunc(owners, func(id string) bool { return id == except })
-	return messages.Send(tx, owners, notification, now)
 }
 
 // WaitingPaper is an entry that waits for its second check, as whoever checks

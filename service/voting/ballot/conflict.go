@@ -84,7 +84,8 @@ func (s *Service) endConflict(ctx context.Context, word ownersWord) (vote.Standi
 		if err := s.appendVersion(tx, versions, &b, row); err != nil {
 			return "", err
 		}
-		if err := notifyOfPaper(tx, &b, b.ResidentID, w.now); err != nil || word.caller.Kind != model.StaffSession {
+		err = notifyOwners(tx, &b, describePaper(&b))
+		if err != nil || word.caller.Kind != model.StaffSession {
 			return b.Standing, err
 		}
 		return b.Standing, s.Audit.RecordOn(ctx, tx, word.caller, model.CheckPaper, &w.Motion, "settle_conflict", "")

@@ -8,9 +8,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/model/rule/vote"
-	"gongdi/service/messages"
-	"gongdi/service/voting/authority"
 	"gongdi/service/voting/roll"
 )
 
@@ -19,25 +16,6 @@ import (
 
 func hasPhoneBallot(versions []model.Ballot) bool {
 	return slices.ContainsFunc(versions, func(b model.Ballot) bool { return entryOf(&b).Phone && b.Confirms == 0 })
-}
-
-// notifyOfEntry is notifyOfPaper for a new entry. Over a phone ballot it does not wait for the second check.
-func notifyOfEntry(tx *gorm.DB, versions []model.Ballot, b *model.Ballot) error {
-	if b.Standing == vote.Conflict || !hasPhoneBallot(versions) {
-		return notifyOfPaper(tx, b, "", b.CastAt)
-	}
-	return notifyOwners(tx, b, "ballot_entered",
-		"您家在手机上投过，社区又录了一张纸质票\n工作人员会知道两张票选的是不是一样。您家没交过纸质票的，请告诉街道。")
-}
-
-func notifyOwners(tx *gorm.DB, b *model.Ballot, kind, text string) error {
-	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, b.CastAt)
-	if err != nil {
-		return err
-	}
-	return messages.Send(tx, owners, messages.Notification{
-		Kind: kind, AboutType: "motion", AboutID: b.MotionID, PushText: "您家的票有变动，请看一看", Text: text,
-	}, b.CastAt)
 }
 
 // recordRetractionOverPhone names the home and the account that entered the paper, and no choice.

@@ -144,7 +144,7 @@ func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Calle
 	if err := files.Attach(tx, caller, scansOf(b.ID), p.Scans, "body.scan_file_ids"); err != nil {
 		return err
 	}
-	if err := notifyOfEntry(tx, versions, b); err != nil {
+	if err := s.notifyOfEntry(tx, versions, b); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &m.Motion, "enter", p.Reason)

@@ -75,11 +75,14 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 			return err
 		}
 	}
-	text := "社区录错了一张票，已经撤回，请看您家的票还在不在\n您自己投过的照算；没有投的，请在截止以前投。"
+	text := "社区录错了一张票，已经撤回，请看您家的票还在不在\n您自己投过的照算。"
+	if m.StatusAt(m.now) == model.StatusOpen {
+		text += "没有投的，请在截止以前投。"
+	}
 	if hasPhoneBallot(versions) {
 		text = "社区给您家录过一张纸质票，又撤回了，请看您家的票\n工作人员可能由此知道它和您手机上选的是不是一样。有疑问请告诉街道。"
 	}
-	return notifyOwners(tx, &b, "ballot_retracted", text)
+	return notifyOwners(tx, &b, newNotification(&b, "ballot_retracted", text))
 }
 
 // retractableVersion is the version that a retraction takes back.

@@ -107,16 +107,23 @@ func (f homeFacts) addHome(v *Voter, p model.RollProperty) {
 	}
 	v.Homes, v.Residents = append(v.Homes, home), appendNew(v.Residents, f.residents[p.PropertyID]...)
 	for _, o := range present.Owners {
-		if slices.Contains(buyers, o.ID) {
-			continue
-		}
-		c := Contact{OwnerID: o.ID, PropertyID: p.PropertyID, Name: o.Name, NameMasked: o.NameMasked, Address: o.Address}
-		if len(o.Numbers) == 0 {
-			v.Contacts = append(v.Contacts, c)
-		}
-		for _, n := range o.Numbers {
-			c.Phone, c.WrongNumber, c.NoSMS = n.Phone, n.Wrong, n.NoSMS
-			v.Contacts = append(v.Contacts, c)
+		if !slices.Contains(buyers, o.ID) {
+			v.Contacts = append(v.Contacts, ListContacts(p.PropertyID, o)...)
 		}
 	}
+}
+
+// ListContacts returns an owner's contact for each number, or one without a number.
+func ListContacts(propertyID string, o registry.OwnerContact) (contacts []Contact) {
+	c := Contact{OwnerID: o.ID, PropertyID: propertyID, Name: o.Name, NameMasked: o.NameMasked, Address: o.Address}
+	if len(o.Numbers) == 0 {
+		return []Contact{c}
+	}
+	for _, n := range o.Numbers {
+		c.Phone = n.Phone
+		c.WrongNumber = n.Wrong
+		c.NoSMS = n.NoSMS
+		contacts = append(contacts, c)
+	}
+	return contacts
 }

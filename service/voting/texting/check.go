@@ -14,11 +14,14 @@ import (
 	"gongdi/service/voting/reach"
 )
 
-// smsVoter says that a message was confirmed for a voter.
+// smsVoter says that a message was confirmed for a voter. In a lift's run, VoterID is the id of a home.
 type smsVoter struct{ RunID, MessageID, VoterID string }
 
 // checkBeforeSending holds a run against the present, because hours or days may have passed since its confirmation.
 func (s *Service) checkBeforeSending(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
+	if Kind(run.Kind) == Entered {
+		return s.checkEntered(tx, run, due)
+	}
 	m, err := motion.Read(tx, run.MotionID)
 	if err != nil {
 		return v, err

@@ -87,6 +87,8 @@ func (s *Service) makePlan(db *gorm.DB, m *model.Motion, d Draft) (p plan, _ err
 		return p, err
 	case !c.enabled:
 		return p, errOff
+	case d.Kind == Entered:
+		return p, fault.InvalidField("body.kind", "录入告知由系统自动发送")
 	case !slices.Contains(listKinds(m, now), d.Kind):
 		return p, motion.WhyNotOpen(m)
 	}

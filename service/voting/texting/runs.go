@@ -125,6 +125,9 @@ func (s *Service) changeRun(ctx context.Context, caller model.Caller, m *model.M
 		if err != nil {
 			return err
 		}
+		if run.IsAutomatic() { // whoever entered a paper must not keep its owner from hearing of it
+			return fault.ErrForbidden
+		}
 		if err := change(tx, runID); err != nil {
 			return err
 		}
@@ -142,12 +145,16 @@ func findRun(db *gorm.DB, m *model.Motion, id string) (*sms.Run, error) {
 }
 
 const reachedVoters = `SELECT DISTINCT v.voter_id FROM sms_runs r JOIN sms_voters v ON v.run_id = r.id
-JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.state = ?`
+JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.state = ? AND r.kind <> 'entered'`
 
 // Reached returns the ids of the voters for whom a receipt says that an SMS of this vote was delivered.
 func Reached(db *gorm.DB, motionID string) (map[string]bool, error) {
+	return queryVoters(db, reachedVoters, motionID, sms.Delivered)
+}
+
+func queryVoters(db *gorm.DB, query string, args ...any) (map[string]bool, error) {
 	var ids []string
-	if err := db.Raw(reachedVoters, motionID, sms.Delivered).Scan(&ids).Error; err != nil {
+	if err := db.Raw(query, args...).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("find the voters whom an SMS reached: %w", err)
 	}
 	reached := make(map[string]bool, len(ids))
@@ -165,7 +172,8 @@ type Sent struct {
 }
 
 const sentToVoters = `SELECT v.voter_id, m.state, m.sent_at FROM sms_runs r JOIN sms_voters v ON v.run_id = r.id
-JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.sent_at IS NOT NULL AND m.state NOT IN (?, ?)`
+JOIN sms_messages m ON m.id = v.message_id WHERE r.motion_id = ? AND m.sent_at IS NOT NULL AND m.state NOT IN (?, ?)
+AND r.kind <> 'entered'`
 
 // ListSent returns the SMS of a vote that have left, once for each of their voters.
 func ListSent(db *gorm.DB, motionID string) (sent []Sent, _ error) {

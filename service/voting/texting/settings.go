@@ -30,6 +30,7 @@ type Settings struct {
 	SignName      string   `json:"sign_name" maxLength:"30" doc:"签名, without brackets"`
 	Notice        Template `json:"notice"`
 	Reminder      Template `json:"reminder"`
+	Entered       Template `json:"entered" required:"false" doc:"tells unbound owners of a paper; off without an id; unchanged unless given"`
 	VariableLimit int      `json:"variable_limit" minimum:"6" maximum:"35" doc:"characters in one variable"`
 	DailyLimit    int      `json:"daily_limit" minimum:"1" maximum:"100000" doc:"messages of each street in a day"`
 }
@@ -53,7 +54,7 @@ func (s *Service) readSettings(db *gorm.DB) (c storedSettings, _ error) {
 		return c, err
 	}
 	c.Settings = Settings{Notice: Template{Text: defaultNotice}, Reminder: Template{Text: defaultReminder},
-		VariableLimit: provider.MaxVariable, DailyLimit: 1000}
+		Entered: Template{Text: defaultEntered}, VariableLimit: provider.MaxVariable, DailyLimit: 1000}
 	if err := json.Unmarshal([]byte(cmp.Or(all[valuesSetting], "{}")), &c.SettingsWithKey); err != nil {
 		return c, fmt.Errorf("decode the SMS settings: %w", err)
 	}
@@ -64,7 +65,11 @@ func (s *Service) readSettings(db *gorm.DB) (c storedSettings, _ error) {
 
 // digestSettings covers what a test message proves: everything but the daily limit.
 func (s *Service) digestSettings(c SettingsWithKey) (string, error) {
-	return s.digestOf(c.SecretID, c.SecretKey, c.AppID, c.SignName, c.Notice, c.Reminder, c.VariableLimit)
+	values := []any{c.SecretID, c.SecretKey, c.AppID, c.SignName, c.Notice, c.Reminder, c.VariableLimit}
+	if c.Entered.ID != "" { // so that digests stored without this template stay valid
+		values = append(values, c.Entered)
+	}
+	return s.digestOf(values...)
 }
 
 func (s *Service) readConfig(db *gorm.DB) (_ sms.Config, on bool, _ error) {
@@ -77,10 +82,14 @@ func (c *SettingsWithKey) account() sms.Account {
 }
 
 func (c *Settings) templateOf(kind Kind) Template {
-	if kind == Notice {
+	switch kind {
+	case Notice:
 		return c.Notice
+	case Entered:
+		return c.Entered
+	default:
+		return c.Reminder
 	}
-	return c.Reminder
 }
 
 // render returns the text that a phone shows, and its variables.
@@ -110,7 +119,7 @@ func (c *SettingsWithKey) listMissing() (missing []string) {
 // normalize trims what was typed, and validates it.
 func (c *SettingsWithKey) normalize() error {
 	for _, value := range []*string{&c.SecretID, &c.SecretKey, &c.AppID, &c.SignName, &c.Notice.ID, &c.Notice.Text,
-		&c.Reminder.ID, &c.Reminder.Text} {
+		&c.Reminder.ID, &c.Reminder.Text, &c.Entered.ID, &c.Entered.Text} {
 		*value = strings.TrimSpace(*value)
 	}
 	switch problem := findTextProblem(c.SignName); {
@@ -124,14 +133,18 @@ func (c *SettingsWithKey) normalize() error {
 		return fault.InvalidField("body.sign_name", "短信签名"+problem)
 	case c.Notice.ID != "" && c.Notice.ID == c.Reminder.ID:
 		return fault.InvalidField("body.reminder.id", "两个模板的 ID 不能相同")
+	case c.Entered.ID != "" && (c.Entered.ID == c.Notice.ID || c.Entered.ID == c.Reminder.ID):
+		return fault.InvalidField("body.entered.id", "两个模板的 ID 不能相同")
+	case c.Entered.ID != "" && c.Entered.Text == "":
+		return fault.InvalidField("body.entered.text", "请填写录入告知正文")
 	}
-	return cmp.Or(c.validateTemplate(Notice), c.validateTemplate(Reminder))
+	return cmp.Or(c.validateTemplate(Notice), c.validateTemplate(Reminder), c.validateTemplate(Entered))
 }
 
 func (c *Settings) validateTemplate(kind Kind) error {
 	t, at, name := c.templateOf(kind), "body."+string(kind), KindWords[kind]
 	longest, _ := c.render(kind, c.testValues())
-	switch problem := t.findProblem(); {
+	switch problem := t.findProblem(kind); {
 	case hasNonDigit(t.ID):
 		return fault.InvalidField(at+".id", name+"模板 ID 只能是数字")
 	case problem != "":

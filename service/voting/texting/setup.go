@@ -1,6 +1,7 @@
 package texting
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -26,7 +27,7 @@ type Setup struct {
 	HasKey   bool     `json:"has_key"`
 	Missing  []string `json:"missing" doc:"in words, what a test still needs"`
 	Filings  []Filing `json:"filings"`
-	Tested   bool     `json:"tested" doc:"the provider accepted both test messages with these settings"`
+	Tested   bool     `json:"tested" doc:"the provider accepted all test messages with these settings"`
 	Enabled  bool     `json:"enabled"`
 }
 
@@ -45,7 +46,7 @@ func (s *Service) ReadSetup(ctx context.Context) (Setup, error) {
 	}
 	setup := Setup{Settings: c.Settings, HasKey: c.SecretKey != "", Missing: c.listMissing(), Tested: c.tested,
 		Enabled: c.enabled}
-	for _, kind := range []Kind{Notice, Reminder} {
+	for _, kind := range []Kind{Notice, Reminder, Entered} {
 		filed, _ := c.templateOf(kind).expand(fieldValues{})
 		text, _ := c.render(kind, c.testValues())
 		setup.Filings = append(setup.Filings, Filing{Kind: kind, Text: filed, TestText: text})
@@ -60,6 +61,7 @@ func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given S
 	}
 	return s.changeSetup(ctx, caller, "set_sms", func(old storedSettings) (map[string]string, error) {
 		c := given
+		c.Entered = cmp.Or(c.Entered, old.Entered)
 		if c.SecretKey == "" {
 			c.SecretID, c.SecretKey = old.SecretID, old.SecretKey
 		}
@@ -77,7 +79,8 @@ func (s *Service) SaveSettings(ctx context.Context, caller model.Caller, given S
 }
 
 // SendTests sends each template once to a number. The attempt is logged first, and voids an earlier test.
-func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone string) error {
+// The third template goes to otherPhone if that is given: by default a number receives two messages a day.
+func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone, otherPhone string) error {
 	c, err := s.readSettings(s.DB.Read(ctx))
 	if err != nil {
 		return err
@@ -88,15 +91,22 @@ func (s *Service) SendTests(ctx context.Context, caller model.Caller, phone stri
 	if phone, _ = roster.CleanPhone(phone); !roster.IsMobile(phone) {
 		return fault.InvalidField("body.phone", "请填写 11 位手机号")
 	}
+	if otherPhone, _ = roster.CleanPhone(cmp.Or(otherPhone, phone)); !roster.IsMobile(otherPhone) {
+		return fault.InvalidField("body.other_phone", "请填写 11 位手机号")
+	}
 	err = s.changeSetup(ctx, caller, "test_sms", func(storedSettings) (map[string]string, error) {
 		return map[string]string{testedSetting: ""}, nil
 	})
 	if err != nil {
 		return err
 	}
-	for _, kind := range []Kind{Notice, Reminder} {
+	phones := map[Kind]string{Notice: phone, Reminder: phone, Entered: otherPhone}
+	for _, kind := range []Kind{Notice, Reminder, Entered} {
+		if c.templateOf(kind).ID == "" {
+			continue
+		}
 		_, params := c.render(kind, c.testValues())
-		if err := s.sender.SendTest(ctx, c.account(), phone, c.templateOf(kind).ID, params); err != nil {
+		if err := s.sender.SendTest(ctx, c.account(), phones[kind], c.templateOf(kind).ID, params); err != nil {
 			if refusal, ok := errors.AsType[*fault.Error](err); ok && refusal.Is(sms.ErrTestFailed) {
 				return refusal.At("body", "未通过的是“"+KindWords[kind]+"”")
 			}

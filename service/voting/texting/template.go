@@ -21,6 +21,7 @@ type Template struct {
 const (
 	defaultNotice   = "{小区}业主：{事项}表决{开始日期}开始，{截止时间}截止，详见小区公告。"
 	defaultReminder = "{小区}业主：{事项}表决将于{截止时间}截止，您尚未参加，可向社区领取表决票。"
+	defaultEntered  = "{小区}业主：工作人员已录入您家的{事项}。如非您或家人签署，请向街道办事处反映。"
 )
 
 var (
@@ -59,12 +60,14 @@ func (t Template) expand(v fieldValues) (filed string, params []string) {
 }
 
 // findProblem says why the text cannot be filed; it is empty if it can.
-func (t Template) findProblem() string {
+func (t Template) findProblem(kind Kind) string {
 	fixed := fieldPattern.ReplaceAllString(t.Text, "…")
 	switch {
 	case strings.ContainsAny(fixed, "{}｛｝"):
 		return "只能使用 {小区}、{事项}、{开始日期}、{截止时间} 四种变量，括号用半角"
-	case !strings.Contains(t.Text, "{截止时间}"):
+	case kind == Entered && (strings.Contains(t.Text, "{开始日期}") || strings.Contains(t.Text, "{截止时间}")):
+		return "只能使用 {小区} 和 {事项}"
+	case kind != Entered && !strings.Contains(t.Text, "{截止时间}"):
 		return "须包含 {截止时间}"
 	}
 	return findTextProblem(fixed)

@@ -19,6 +19,7 @@ type Service struct {
 func New(base *motion.Base, sender *sms.Service) *Service {
 	s := &Service{Base: base, sender: sender}
 	sender.ReadConfig, sender.Check = s.readConfig, s.checkBeforeSending
+	base.TextOwners = s.queueForBallot
 	return s
 }
 
@@ -29,10 +30,11 @@ type Kind string
 const (
 	Notice   Kind = "notice"
 	Reminder Kind = "reminder"
+	Entered  Kind = "entered" // automatic; see entered.go
 )
 
 // KindWords names the kinds.
-var KindWords = map[Kind]string{Notice: "表决通知", Reminder: "投票提醒"}
+var KindWords = map[Kind]string{Notice: "表决通知", Reminder: "投票提醒", Entered: "录入告知"}
 
 // digestOf is a keyed hash, so that it reveals neither numbers nor secrets.
 func (s *Service) digestOf(values ...any) (string, error) {

@@ -32,8 +32,9 @@ const {
   <ModalDialog class="sms-messages" title="短信明细" @close="$emit('close')">
     <p>{{ run.text }}</p>
     <p class="hint">
-      {{ run.created_by.name }} 于 {{ fullDayAndTime(run.created_at) }} 确认。已知计费
-      {{ count(run.counts.parts) }} 条，以腾讯云账单为准。<br />
+      {{
+        run.kind === 'entered' ? '系统自动发送' : `${run.created_by.name} 于 ${fullDayAndTime(run.created_at)} 确认`
+      }}。已知计费 {{ count(run.counts.parts) }} 条，以腾讯云账单为准。<br />
       已受理：腾讯云已收下，尚无回执。已接收：回执显示手机已收到。结果不明：可能已发出，不会自动重发。
     </p>
     <ChoiceBar v-model="filter" :choices="{ all: '全部', ...counts } as Record<string, string>" label="发送结果" />

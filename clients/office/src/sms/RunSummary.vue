@@ -34,7 +34,8 @@ const action = useAction(change)
     <p v-if="run.cause" class="told" :title="run.provider_code">{{ run.cause }}</p>
     <div class="row-actions">
       <button class="link" @click="showsMessages = true">短信明细</button>
-      <template v-if="run.counts.queued || run.state === 'stopped'">
+      <span v-if="run.kind === 'entered'" class="soft">录入纸质票后自动发送；中断的每小时重试</span>
+      <template v-else-if="run.counts.queued || run.state === 'stopped'">
         <button v-if="run.state === 'stopped'" class="link" :disabled="action.busy.value" @click="action.run('resume')">
           继续发送
         </button>

@@ -7,7 +7,7 @@ import { CODES } from '../words'
 
 const props = defineProps<{ setup: Schema['TextingSetup']; saved: () => Promise<void> }>()
 defineEmits<{ close: [] }>()
-const KINDS = ['notice', 'reminder'] as const
+const KINDS = ['notice', 'reminder', 'entered'] as const
 const stored = props.setup.settings
 const form = ref({
   ...stored,
@@ -15,6 +15,7 @@ const form = ref({
   secret_key: '',
   notice: { ...stored.notice },
   reminder: { ...stored.reminder },
+  entered: { ...stored.entered! },
 })
 const placeholder = props.setup.has_key ? '已保存，不修改请留空' : ''
 
@@ -59,6 +60,7 @@ const keep = { form }
     /></label>
     <p class="w hint">
       正文可用 {小区}、{事项}、{开始日期}、{截止时间}，保存后显示向腾讯云申请的写法。尚未取得的项目可先留空。
+      录入告知只能用 {小区} 和 {事项}，不填模板 ID 则不发送。
       <strong v-if="setup.enabled">除每日条数外，修改任何一项都会停用短信，须重新测试。</strong>
     </p>
   </FormDialog>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
@@ -15,13 +15,17 @@ const emit = defineEmits<{ close: []; saved: [] }>()
 const { data: setup, failed, refresh } = useQuery(() => want(api.GET('/api/v1/staff/system/sms')))
 const isEditing = ref(false)
 const phone = ref('')
+const otherPhone = ref('')
+const hasEntered = computed(() => !!setup.value?.settings.entered?.id)
+const tested = computed(() => setup.value?.filings.filter((filing) => filing.kind !== 'entered' || hasEntered.value))
 
 async function reload() {
   await refresh()
   emit('saved')
 }
 const action = useAction((request: () => Promise<unknown>) => request().finally(reload))
-const test = () => want(api.POST('/api/v1/staff/system/sms/test', { body: { phone: phone.value } }))
+const test = () =>
+  want(api.POST('/api/v1/staff/system/sms/test', { body: { phone: phone.value, other_phone: otherPhone.value } }))
 const enable = () => want(api.POST('/api/v1/staff/system/sms/enable'))
 const disable = () => want(api.POST('/api/v1/staff/system/sms/disable')).then(reload)
 
@@ -40,9 +44,12 @@ function edit() {
           短信{{ setup.enabled ? '已启用' : '未启用' }}。本系统各街道共用此账户和签名，每个街道每日最多发送
           {{ count(setup.settings.daily_limit) }} 条。
         </p>
-        <h3>1. 在腾讯云申请签名和两个正文模板，正文照此填写</h3>
+        <h3>1. 在腾讯云申请签名和正文模板，正文照此填写</h3>
         <p v-for="filing in setup.filings" :key="filing.kind">
           <span class="soft">{{ CODES.sms_kind[filing.kind] }}：</span><span class="filing">{{ filing.text }}</span>
+        </p>
+        <p class="hint">
+          录入告知（{{ hasEntered ? '已填写' : '选用，尚未填写' }}）：录入纸质票或电梯签字后，自动发给未绑定的业主。
         </p>
         <h3>2. 填写账户和模板</h3>
         <p>
@@ -52,12 +59,21 @@ function edit() {
         <h3>3. 测试并核对</h3>
         <form class="acts" @submit.prevent="action.run(test)">
           <label>接收测试短信的手机号<input v-model="phone" type="tel" autocomplete="off" required /></label>
-          <button :disabled="action.busy.value || setup.missing.length > 0">发送两条测试短信</button>
+          <label v-if="hasEntered"
+            >接收第三条的号码（每个号码每天默认限收两条）<input
+              v-model="otherPhone"
+              type="tel"
+              autocomplete="off"
+              required
+          /></label>
+          <button :disabled="action.busy.value || setup.missing.length > 0">
+            发送{{ hasEntered ? '三' : '两' }}条测试短信
+          </button>
         </form>
         <ActionNote :refused="action.refused.value" />
         <template v-if="setup.tested && !action.busy.value">
           <p>腾讯云已受理最近一次测试。手机收到的内容应与下面逐字相同：</p>
-          <p v-for="filing in setup.filings" :key="filing.kind" class="soft">{{ filing.test_text }}</p>
+          <p v-for="filing in tested" :key="filing.kind" class="soft">{{ filing.test_text }}</p>
         </template>
       </template>
     </LoadState>

@@ -6,6 +6,7 @@ export type Message = Schema['MessageBody']
 export interface Row {
   message: Message
   head: string
+  detail: string // of what staff entered in one's name; else empty
   page?: string
   asks: boolean // waits for an answer
 }
@@ -21,5 +22,6 @@ const pagesOfKind: Record<string, string> = { payer_changed: 'me/money', ballot_
 export function rowsOf(messages: Message[]): Row[] {
   return messages.map((m) => ({
     message: m, head: m.text.split('\n')[0], page: pagesOfKind[m.kind] ?? pages[m.about.type], asks: m.asks,
+    detail: m.kind.endsWith('_entered') ? (m.text.split('\n')[1] ?? '') : '',
   }))
 }

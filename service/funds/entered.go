@@ -1,0 +1,36 @@
+package funds
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// DescribeEntry is the message about a promise of money that staff entered for a home.
+func DescribeEntry(p *model.Pledge, promise string) messages.Notification {
+	return messages.Notification{Kind: messages.MoneyEntered, AboutType: "pledge", AboutID: p.ID,
+		PushText: "社区登记了您家的出资，请看一看",
+		Text:     "社区登记了：您家" + promise + "\n" + p.Label + "。" + messages.DenialAdvice + "手机上不收钱。"}
+}
+
+// notifyOfPledge tells the bound owners of a pledge that staff entered for their home.
+func (s *Service) notifyOfPledge(tx *gorm.DB, p *Pledged) error {
+	if p.PropertyID == "" {
+		return nil
+	}
+	var sum quantity.Fen
+	for _, part := range p.Parts {
+		sum += part.Amount
+	}
+	purpose := "小区改造"
+	if p.PurposeType == model.ForLift {
+		purpose = "电梯"
+	}
+	n := DescribeEntry(&p.Pledge, fmt.Sprintf("答应为%s出%s元", purpose, sum))
+	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())
+}

@@ -1,0 +1,39 @@
+package lifts
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+)
+
+// notifyOfPaper tells a home's owners of a declaration that staff entered, without waiting for its second check.
+func (s *Service) notifyOfPaper(tx *gorm.DB, p *Plan, row *model.LiftSignature) error {
+	own := p.Share(row.PropertyID)
+	declared := "同意"
+	if !row.Accept {
+		declared = "不同意"
+	}
+	if row.Kind == model.LiftConsent {
+		declared += "电梯占用您家的地方"
+	} else {
+		declared += "装电梯的分摊协议"
+	}
+	sums := own.Label
+	if own.Fen > 0 { // also with a consent, whose message takes the place of the agreement's
+		sums += fmt.Sprintf("，按方案要出%s元", own.Fen)
+	}
+	if own.Compensation > 0 {
+		sums += fmt.Sprintf("，得补偿%s元", own.Compensation)
+	}
+	n := messages.Notification{Kind: messages.SignatureEntered, AboutType: "lift_plan", AboutID: row.PlanID,
+		PushText: "社区录入了您家的签字，请看一看",
+		Text:     "社区录入了您家的签字：" + declared + "\n" + sums + "。" + messages.DenialAdvice}
+	if err := registry.SendToOwners(tx, row.PropertyID, n, row.At); err != nil || s.TextOwners == nil {
+		return err
+	}
+	return s.TextOwners(tx, &p.Plan, row.PropertyID)
+}

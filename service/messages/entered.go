@@ -1,0 +1,37 @@
+package messages
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+)
+
+// The kinds that tell owners of what staff entered in their name.
+const (
+	BallotEntered    = "ballot_entered"
+	SignatureEntered = "signature_entered"
+	MoneyEntered     = "money_entered"
+	CandidateEntered = "candidate_entered"
+)
+
+// DenialAdvice ends such a message where the owner can deny the entry on the phone.
+const DenialAdvice = "不是您签的，请点“不是我签的”。"
+
+// mayReplace is the condition that a later message l may hide a message t. Other news of the same thing, such as
+// a vote's result, must not hide an entry before the owner has seen it.
+const mayReplace = "(t.kind NOT IN ('" + BallotEntered + "', '" + SignatureEntered + "', '" + MoneyEntered + "', '" +
+	CandidateEntered + "') OR l.kind = t.kind OR t.kind = '" + BallotEntered + "' AND l.kind = 'ballot_retracted')"
+
+const toldOfPaper = `SELECT resident_id FROM resident_tidings WHERE resident_id IN ? AND about_type = 'motion'
+AND about_id = ? AND kind IN (?, 'ballot_conflict')`
+
+// FindToldOfPaper returns those of some residents who have had a message about a paper in a vote.
+func FindToldOfPaper(db *gorm.DB, motionID string, residents []string) (told []string, _ error) {
+	if len(residents) == 0 {
+		return nil, nil
+	}
+	if err := db.Raw(toldOfPaper, residents, motionID, BallotEntered).Scan(&told).Error; err != nil {
+		return nil, fmt.Errorf("find who was told of papers in motion %s: %w", motionID, err)
+	}
+	return told, nil
+}

@@ -1,0 +1,77 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/vault"
+	"gongdi/model"
+)
+
+const (
+	changesSince = "SELECT * FROM property_changes WHERE property_id IN ? AND at > ? AND before_state <> ''"
+	marksSince   = `SELECT phone_index FROM wrong_numbers WHERE at > @since
+UNION SELECT phone_index FROM sms_refusals WHERE at > @since`
+)
+
+// FindChangedNumbers returns those of at most BatchSize homes where, since an instant, a telephone number was changed
+// (even if it was changed back) or got a mark that it still has.
+func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since time.Time) ([]string, error) {
+	changed, err := findMarkedHomes(db, v, propertyIDs, since)
+	if err != nil {
+		return nil, err
+	}
+	var history []model.PropertyChange
+	if err := db.Raw(changesSince, propertyIDs, since).Scan(&history).Error; err != nil {
+		return nil, fmt.Errorf("read the recent changes of homes: %w", err)
+	}
+	s := &Service{Vault: v}
+	for _, c := range history {
+		before, err := s.DecryptState(c.BeforeState)
+		if err != nil {
+			return nil, err
+		}
+		after, err := s.DecryptState(c.AfterState)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Equal(listNumbers(before), listNumbers(after)) {
+			changed = append(changed, c.PropertyID)
+		}
+	}
+	return changed, nil
+}
+
+func listNumbers(home HomeState) []string {
+	numbers := parseSpareNumbers(home.Note)
+	for _, o := range home.Owners {
+		if o.Phone != "" {
+			numbers = append(numbers, o.Phone)
+		}
+	}
+	slices.Sort(numbers)
+	return numbers
+}
+
+func findMarkedHomes(db *gorm.DB, v *vault.Vault, propertyIDs []string, since time.Time) (marked []string, _ error) {
+	var indexes []string
+	if err := db.Raw(marksSince, map[string]any{"since": since}).Scan(&indexes).Error; err != nil {
+		return nil, fmt.Errorf("read the recent marks of numbers: %w", err)
+	}
+	if len(indexes) == 0 {
+		return nil, nil
+	}
+	isMarked := func(n Number) bool { return (n.Wrong || n.NoSMS) && slices.Contains(indexes, n.Index) }
+	homes, err := ReadContacts(db, v, propertyIDs)
+	for id, home := range homes {
+		for _, o := range home.Owners {
+			if slices.ContainsFunc(o.Numbers, isMarked) {
+				marked = append(marked, id)
+			}
+		}
+	}
+	return marked, err
+}

@@ -1,0 +1,37 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/service/messages"
+)
+
+// SendToOwners puts a notification into the inboxes of a home's bound owners.
+func SendToOwners(tx *gorm.DB, propertyID string, n messages.Notification, now time.Time) error {
+	owners, err := OwnersOf(tx, []string{propertyID}, now)
+	if err != nil {
+		return err
+	}
+	residents := make([]string, len(owners))
+	for i, o := range owners {
+		residents[i] = o.ResidentID
+	}
+	return messages.Send(tx, slices.Compact(residents), n, now)
+}
+
+// A binding that names no owner stands for a home's only one.
+const boundOwnerIDs = "SELECT o.id FROM " + ActiveBindings + ` b JOIN owners o ON o.property_id = b.property_id
+WHERE b.property_id IN ? AND b.relation = 'owner' AND (b.owner_id = o.id OR b.owner_id = ''
+AND NOT EXISTS (SELECT 1 FROM owners x WHERE x.property_id = o.property_id AND x.id <> o.id))`
+
+// ListBoundOwnerIDs returns the owners of some homes who have bound an account.
+func ListBoundOwnerIDs(db *gorm.DB, propertyIDs []string, now time.Time) (ids []string, _ error) {
+	if err := db.Raw(boundOwnerIDs, now, propertyIDs).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("find the owners who have bound: %w", err)
+	}
+	return ids, nil
+}

@@ -1,0 +1,73 @@
+package sms
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	provider "gongdi/internal/sms"
+	"gongdi/internal/store"
+)
+
+// stoppedPause is how long an automatic run rests after a stop.
+const stoppedPause = time.Hour
+
+// IsAutomatic reports whether no clerk confirmed the run. It grows through Append, and resumes by itself.
+func (r *Run) IsAutomatic() bool { return r.CreatedBy == "" }
+
+// Append adds a mobile number to the automatic run with the given id, which it creates or reopens, and returns the
+// message's id. A number that the run has already gets no second message, unless its first was skipped.
+func (s *Service) Append(tx *gorm.DB, given Run, number string) (string, error) {
+	given.ExpiresAt = store.Millisecond(given.ExpiresAt)
+	run, err := s.holdOrCreateRun(tx, given)
+	if err != nil {
+		return "", err
+	}
+	earlier, err := queryMessages(tx, "number_hash = ? AND run_id = ?", s.HashNumber(number), run.ID)
+	if err != nil {
+		return "", err
+	}
+	m := s.newMessage(run.ID, number, given.ExpiresAt)
+	m.Parts = provider.Parts(given.Text)
+	switch {
+	case len(earlier) == 0:
+		err = tx.Create(&m).Error
+	case earlier[0].State == Skipped:
+		m.ID = earlier[0].ID
+		err = tx.Save(&m).Error
+	default:
+		return earlier[0].ID, nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("queue an SMS: %w", err)
+	}
+	if err := Reword(tx, &given); err != nil || run.DueAt != nil {
+		return m.ID, err
+	}
+	return m.ID, s.saveRun(tx, &Run{ID: run.ID, State: Running}, 0)
+}
+
+func (s *Service) holdOrCreateRun(tx *gorm.DB, given Run) (*Run, error) {
+	run, err := s.holdRun(tx, given.ID)
+	if !errors.Is(err, fault.ErrNotFound) {
+		return run, err
+	}
+	given.CreatedAt = s.Now()
+	given.State = Done
+	if _, err := store.InsertNew(tx, &given); err != nil {
+		return nil, fmt.Errorf("store an SMS run: %w", err)
+	}
+	return s.holdRun(tx, given.ID)
+}
+
+// Reword stores the text, street and deadline of a locked automatic run.
+func Reword(tx *gorm.DB, run *Run) error {
+	err := tx.Select("template_id", "params", "text", "stamp", "street", "expires_at").UpdateColumns(run).Error
+	if err != nil {
+		return fmt.Errorf("reword SMS run %s: %w", run.ID, err)
+	}
+	return nil
+}

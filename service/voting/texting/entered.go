@@ -1,0 +1,187 @@
+package texting
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/roster"
+	"gongdi/service/registry"
+	"gongdi/service/sms"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/reach"
+)
+
+// Owners who have not bound get an SMS when staff enter a paper for their home. Each vote and each lift plan has one
+// automatic run under its own id, so a number is told once. The run's stamp is the estate's name.
+
+// enteredLife is how long a run waits to be sent after its latest message. It outlasts the seal.
+const enteredLife = 30 * 24 * time.Hour
+
+func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
+	c, err := s.readSettings(tx)
+	if err != nil || !c.sendsEntered() {
+		return err
+	}
+	m, err := motion.Read(tx, motionID)
+	if err != nil {
+		return err
+	}
+	run := sms.Run{ID: m.ID, MotionID: m.ID, Street: model.StreetOf(m.AreaCode)}
+	return s.queueEntered(tx, &c.Settings, run, m.EstateID, voterID)
+}
+
+// QueueForLiftPaper queues the SMS about a lift signature or consent that staff entered for a home.
+func (s *Service) QueueForLiftPaper(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error {
+	c, err := s.readSettings(tx)
+	if err != nil || !c.sendsEntered() {
+		return err
+	}
+	run := sms.Run{ID: plan.ID, Street: model.StreetOf(plan.AreaCode)}
+	return s.queueEntered(tx, &c.Settings, run, plan.EstateID, propertyID)
+}
+
+func (c *storedSettings) sendsEntered() bool { return c.enabled && c.Entered.ID != "" }
+
+func (s *Service) queueEntered(tx *gorm.DB, c *Settings, run sms.Run, estateID, voterID string) error {
+	numbers, err := s.listUnboundNumbers(tx, &run, voterID)
+	if err != nil || len(numbers) == 0 {
+		return err
+	}
+	if run.Stamp, err = registry.EstateNameAt(tx, estateID, nil); err != nil {
+		return err
+	}
+	run.Kind = string(Entered)
+	run.ExpiresAt = s.Now().Add(enteredLife)
+	c.wordEntered(&run)
+	for _, number := range numbers {
+		id, err := s.sender.Append(tx, run, number)
+		if err != nil {
+			return err
+		}
+		if _, err := store.InsertNew(tx, &smsVoter{RunID: run.ID, MessageID: id, VoterID: voterID}); err != nil {
+			return fmt.Errorf("link an SMS to its voter: %w", err)
+		}
+	}
+	return nil
+}
+
+// wordEntered sets a run's text from the present template. No clerk is there to shorten an estate's name.
+func (c *Settings) wordEntered(run *sms.Run) {
+	values := fieldValues{place: run.Stamp, matter: "纸质表决票"}
+	if run.MotionID == "" {
+		values.matter = "加装电梯签字"
+	}
+	if findValueProblem(values.place, c.VariableLimit) != "" {
+		values.place = "小区"
+	}
+	run.TemplateID = c.Entered.ID
+	run.Text, run.Params = c.render(Entered, values)
+}
+
+// listUnboundNumbers returns a voter's usable numbers, without those of owners who have bound.
+func (s *Service) listUnboundNumbers(tx *gorm.DB, run *sms.Run, voterID string) (numbers []string, _ error) {
+	contacts, err := s.readContacts(tx, run, []string{voterID})
+	if err != nil {
+		return nil, err
+	}
+	var homes []string
+	for _, c := range contacts {
+		homes = append(homes, c.PropertyID)
+	}
+	bound, err := registry.ListBoundOwnerIDs(tx, homes, s.Now())
+	if err != nil {
+		return nil, err
+	}
+	covered := map[string]bool{}
+	for _, c := range contacts {
+		covered[c.Phone] = covered[c.Phone] || slices.Contains(bound, c.OwnerID)
+	}
+	for _, c := range contacts {
+		if !covered[c.Phone] && !c.NoSMS && !c.WrongNumber && roster.IsMobile(c.Phone) {
+			covered[c.Phone] = true
+			numbers = append(numbers, c.Phone)
+		}
+	}
+	return numbers, nil
+}
+
+// readContacts returns the present contacts of some voters of a vote's run, or of some homes of a lift's.
+func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contacts []reach.Contact, _ error) {
+	if run.MotionID == "" {
+		homes, err := registry.ReadContacts(tx, s.Vault, ids)
+		for id, home := range homes {
+			for _, o := range home.Owners {
+				contacts = append(contacts, reach.ListContacts(id, o)...)
+			}
+		}
+		return contacts, err
+	}
+	m, err := motion.Read(tx, run.MotionID)
+	if err != nil {
+		return nil, err
+	}
+	voters, err := reach.Read(tx, s.Vault, m, s.Now(), ids...)
+	for i := range voters {
+		contacts = append(contacts, voters[i].Contacts...)
+	}
+	return contacts, err
+}
+
+// checkEntered is checkBeforeSending for an automatic run. It follows a changed template, and no close or hold
+// stops it.
+func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
+	c, err := s.readSettings(tx)
+	if err != nil || !c.enabled {
+		return v, err
+	}
+	if c.Entered.ID == "" {
+		return sms.Verdict{Cancel: sms.SwitchedOff}, nil
+	}
+	c.wordEntered(run)
+	if len(due) == 0 {
+		return v, nil
+	}
+	if v.Skip, err = s.findUnusable(tx, run, due); err != nil {
+		return v, err
+	}
+	return v, sms.Reword(tx, run)
+}
+
+// findUnusable returns the messages whose numbers were marked or replaced while they waited.
+func (s *Service) findUnusable(tx *gorm.DB, run *sms.Run, due []sms.Message) (map[string]sms.Cause, error) {
+	skip := map[string]sms.Cause{}
+	byNumber := map[string]string{}
+	for _, message := range due {
+		skip[message.ID] = sms.NumberChanged
+		byNumber[message.NumberHash] = message.ID
+	}
+	var voterIDs []string
+	const votersOfMessages = "SELECT DISTINCT voter_id FROM sms_voters WHERE run_id = ? AND message_id IN ?"
+	if err := tx.Raw(votersOfMessages, run.ID, slices.Collect(maps.Keys(skip))).Scan(&voterIDs).Error; err != nil {
+		return nil, fmt.Errorf("read the voters of SMS: %w", err)
+	}
+	contacts, err := s.readContacts(tx, run, voterIDs)
+	for _, c := range contacts {
+		switch id, isDue := byNumber[s.sender.HashNumber(c.Phone)]; {
+		case isDue && c.NoSMS:
+			skip[id] = sms.OptedOut
+		case isDue && !c.WrongNumber:
+			delete(skip, id)
+		}
+	}
+	return skip, err
+}
+
+const textedOfPaper = `SELECT v.voter_id FROM sms_voters v JOIN sms_messages m ON m.id = v.message_id
+WHERE v.run_id = ? AND m.state IN (?, ?)`
+
+// FindTextedOfPaper returns the voters whose SMS about their paper the provider has accepted, unless it then failed.
+func FindTextedOfPaper(db *gorm.DB, motionID string) (map[string]bool, error) {
+	return queryVoters(db, textedOfPaper, motionID, sms.Accepted, sms.Delivered)
+}

@@ -1,0 +1,53 @@
+package voting
+
+import (
+	"maps"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/messages"
+	"gongdi/service/registry"
+	"gongdi/service/voting/authority"
+	"gongdi/service/voting/texting"
+)
+
+// checkTelling warns of those homes with a paper whose owners may not know of it.
+func (s *Service) checkTelling(db *gorm.DB, m *model.Motion, homes []model.RollProperty) ([]OpenMatter, error) {
+	told, err := texting.FindTextedOfPaper(db, m.ID)
+	if err != nil {
+		return nil, err
+	}
+	var changed []string
+	for some := range slices.Chunk(homes, registry.BatchSize) {
+		ids := make([]string, len(some))
+		for i, h := range some {
+			ids[i] = h.PropertyID
+		}
+		residents, err := authority.ResidentsByHome(db, m, ids, s.Now())
+		if err != nil {
+			return nil, err
+		}
+		notified, err := messages.FindToldOfPaper(db, m.ID, slices.Concat(slices.Collect(maps.Values(residents))...))
+		if err != nil {
+			return nil, err
+		}
+		for _, h := range some {
+			if slices.ContainsFunc(residents[h.PropertyID], func(id string) bool { return slices.Contains(notified, id) }) {
+				told[h.VoterID] = true
+			}
+		}
+		found, err := registry.FindChangedNumbers(db, s.Vault, ids, *m.PublishedAt)
+		if err != nil {
+			return nil, err
+		}
+		changed = append(changed, found...)
+	}
+	return slices.Concat(
+		warnOfHomes("owners_not_told", "%d 处房屋录入了纸质票，但手机消息和短信都未能告知业主，请电话或上门抽查",
+			selectLabels(homes, func(h model.RollProperty) bool { return !told[h.VoterID] })),
+		warnOfHomes("numbers_changed", "%d 处录入纸质票的房屋在发布后改过电话，或被标记号码有误、不收短信，请核实",
+			selectLabels(homes, func(h model.RollProperty) bool { return slices.Contains(changed, h.PropertyID) })),
+	), nil
+}
