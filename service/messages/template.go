@@ -68,6 +68,7 @@ func (s *Service) templateOf(kind string) (Template, bool) {
 
 const (
 	pageOfInbox     = "pages/inbox/index"
+	pageOfEntries   = "pages/doubts/entered"
 	defaultPushText = "您有一条新消息"
 	usualRemark     = "请打开小程序查看"
 )
@@ -77,6 +78,9 @@ func FormatInstant(t time.Time) string { return quantity.InstantWords(t) }
 
 // pageOf is what a touch of a push opens.
 func (t Template) pageOf(m *model.InboxMessage) string {
+	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered {
+		return pageOfEntries
+	}
 	if t.Page == "" {
 		return pageOfInbox
 	}

@@ -17,6 +17,7 @@ const pages: Record<string, string> = {
   estate: 'me/index', works: 'renewal/index', work_day: 'home/index', unit: 'lift/wish', binding: 'me/index', grant: inWechatBrowser ? 'home/index' : 'help/ask',
 }
 const pagesOfKind: Record<string, string> = { payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
+for (const kind of ['ballot_entered', 'signature_entered', 'money_entered']) pagesOfKind[kind] = 'doubts/entered'
 
 /** rowsOf shows messages by their first lines; the server keeps one for each thing. */
 export function rowsOf(messages: Message[]): Row[] {

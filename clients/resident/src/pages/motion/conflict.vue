@@ -7,7 +7,7 @@ import ChoiceButton from '../../parts/Choice.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome, replaceBy } from '../../platform/navigate'
+import { go, goHome, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -70,6 +70,7 @@ function handIn() {
       <view>纸上：<text class="strong">{{ d.paper }}</text></view>
     </view>
     <view class="lead">不选，就以手机上的为准。</view>
+    <button class="more" @click="go('doubts/entered')">那张纸不是我签的 ›</button>
     <template #foot>
       <view :class="['say', refused ? 'now' : '']">{{ refused || `${endDay(motion.count_until)}前都可以选` }}</view>
       <button :class="['do', stands && !running ? '' : 'off']" @click="handIn">{{ chosen ? `提交：${chosen}` : '先选一个' }}</button>

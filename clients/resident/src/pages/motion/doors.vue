@@ -62,7 +62,8 @@ onPageLoad((q) => {
     <view v-for="door in data.own" :key="door.property_id" class="paper">
       <view class="small">{{ door.label }}</view>
       <view class="strong">{{ OWN_WAYS[door.took_part] }}</view>
-      <view class="small">不对的话，请告诉街道办事处。</view>
+      <button v-if="door.on_paper" class="do calm deny" @click="go('doubts/entered')">不是我签的</button>
+      <view v-else class="small">不对的话，请告诉街道办事处。</view>
     </view>
     <view class="part">看各栋，不写选了什么</view>
     <view class="paper list first">
@@ -76,3 +77,8 @@ onPageLoad((q) => {
     <template #foot><button class="do" @click="goHome">看完了</button></template>
   </Screen>
 </template>
+<style>
+.do.deny {
+  margin-top: 12px;
+}
+</style>
