@@ -224,6 +224,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 	}
 	if !s.Codes.OnPaper {
 		s.Voting.Code = s.Codes.OfMotion
+		s.Voting.DoorListCode = s.Codes.OfDoorList
 	}
 }
 
@@ -262,6 +263,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
+	s.Lifts.TextOwners = s.Texting.QueueForLiftPaper
 	s.Bank = &bank.Service{Service: s.Funds}
 	s.Settlements = &settlement.Service{Service: s.Funds}
 	s.Collections = &collection.Service{Service: s.Funds}
