@@ -53,6 +53,7 @@ type Pledge struct {
 
 	CollectionID string       // the collection that it answers; empty for any other pledge
 	Promised     quantity.Fen // to that collection; 0 where the home has only paid
+	PromisedAt   *time.Time   // the latest promise to it; nil in rows of earlier releases
 }
 
 // PledgePart is what a pledge takes from one source.

@@ -23,3 +23,5 @@ CREATE INDEX doubts_estate ON doubts (estate_id);
 CREATE INDEX doubts_motion ON doubts (motion_id);
 
 ALTER TABLE sms_refusals ADD COLUMN resident_id VARCHAR(26) NOT NULL DEFAULT '';
+
+ALTER TABLE pledges ADD COLUMN promised_at DATETIME(3) NULL;

@@ -47,7 +47,7 @@ WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
 
 	// A share's pledge follows its signature, and is no act of its own. Payments and checks also touch updated_at.
 	"pledges": `SELECT 'pledge' AS kind, g.id, ` + ofPledge + `, g.resident_id, g.created_at AS at, g.updated_at,
-g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
+g.promised_at, g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
 CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift = 0 AS needs_owner, 1 AS counts,
 (SELECT SUM(x.amount) FROM pledge_parts x WHERE x.pledge_id = g.id) AS amount
 FROM pledges g WHERE g.property_id IN @homes AND g.stage <> 'withdrawn' AND g.lapsed_by = ''
@@ -77,6 +77,7 @@ type actRow struct {
 	DecisionEnds model.DecisionEnds `gorm:"serializer:json"`
 	UpdatedAt    time.Time
 	IsAsUpdated  bool
+	PromisedAt   *time.Time
 }
 
 // listActs returns what was done for some homes, the oldest first; with a motion, only its ballots. It leaves out
@@ -109,6 +110,9 @@ func (r *actRow) toAct() model.Act {
 	act := r.Act
 	if r.IsAsUpdated {
 		act.At = r.UpdatedAt
+	}
+	if r.PromisedAt != nil {
+		act.At = *r.PromisedAt
 	}
 	if act.At.IsZero() {
 		act.At = act.Day.Start()

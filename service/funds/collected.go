@@ -56,6 +56,7 @@ func (s *Service) storeHomePledge(tx *gorm.DB, p *Pledged, by author) error {
 func (s *Service) StorePromise(tx *gorm.DB, c *model.Collection, h *dues.AskedHome, residentID string) error {
 	p := NewHomePledge(c, h.ID, h.PropertyID, h.Label)
 	p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
+	p.PromisedAt = new(s.Now())
 	if err := s.storeHomePledge(tx, p, author{resident: residentID}); err != nil {
 		return err
 	}

@@ -85,7 +85,7 @@ func (t Titles) ListUnsettled() []string {
 const (
 	ownerBindingsOfHomes = "SELECT * FROM bindings WHERE property_id IN ? AND relation = 'owner' ORDER BY id"
 	// An heir whom the office removed is none; one whose term ran out, or who was registered since, was one.
-	homesWithHeirs = `SELECT property_id FROM representations WHERE property_id IN ? AND basis = 'heir'
+	homesWithHeirs = `SELECT property_id, owner_id FROM representations WHERE property_id IN ? AND basis = 'heir'
 AND (status = 'active' OR status = 'ended' AND ended_by = '')`
 )
 
@@ -93,7 +93,7 @@ AND (status = 'active' OR status = 'ended' AND ended_by = '')`
 func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
 	var owners []model.Owner
 	var bindings []model.Binding
-	var inherited []string
+	var inherited []model.Representation
 	for query, into := range map[string]any{"SELECT id, property_id FROM owners WHERE property_id IN ?": &owners,
 		ownerBindingsOfHomes: &bindings, homesWithHeirs: &inherited} {
 		if err := db.Raw(query, homes).Scan(into).Error; err != nil {
@@ -104,8 +104,9 @@ func (s *Service) CompleteTitles(db *gorm.DB, t Titles, homes []string) error {
 		h := t.Of(o.PropertyID)
 		h.Owners = append(h.Owners, o.ID)
 	}
-	for _, home := range inherited {
-		t.Of(home).HasHeir = true
+	for _, heir := range inherited {
+		h := t.Of(heir.PropertyID)
+		h.Testators = append(h.Testators, heir.OwnerID)
 	}
 	byHome := store.GroupBy(bindings, func(b *model.Binding) string { return b.PropertyID })
 	for _, home := range homes {

@@ -22,7 +22,17 @@ func (w *world) publishVote() bool {
 	return true
 }
 
+// seekDecision holds an owners' vote if no decision stands. It may fail like any other.
+func (w *world) seekDecision() {
+	if !slices.ContainsFunc(w.estates, func(e *estate) bool { return e.hasDecided("ordinary") }) {
+		v := &vote{estate: w.pickHome().estate, kind: "ordinary"}
+		w.publish(v)
+		w.seal(v)
+	}
+}
+
 func (w *world) replaceDecision() bool {
+	w.seekDecision()
 	old := w.pickVote(func(v *vote) bool {
 		return v.kind == "ordinary" && v.stands() &&
 			!slices.ContainsFunc(w.votes, func(later *vote) bool { return later.replaces == v && isRunning(later) })
@@ -36,12 +46,16 @@ func (w *world) replaceDecision() bool {
 // publish opens a vote, checks its roll, and enters the papers of most homes.
 func (w *world) publish(v *vote) {
 	e, now := v.estate, w.app.Now()
+	v.publishedOn = w.today()
 	v.closesAt = now.Add(8*longPause - 2*time.Hour)
 	body := object{"scope": object{"type": "estate", "id": e.id}, "kind": v.kind, "title": "改造", "text": "是否同意？",
 		"opens_at": now, "closes_at": v.closesAt, "count_until": v.closesAt.Add(time.Hour), "paper_check": "single",
 		"other_matter": v.otherMatter}
 	if v.kind == "ordinary" {
 		body["subject"] = "scheme"
+	}
+	if v.kind == "election" {
+		w.addCandidates(body, v)
 	}
 	if v.replaces != nil {
 		body["replaces"] = v.replaces.id
@@ -54,11 +68,32 @@ func (w *world) publish(v *vote) {
 	choice := []string{"agree", "agree", "oppose"}[w.draw(3)]
 	for _, h := range w.livingHomes(e) {
 		if w.draw(5) > 0 {
-			v.roll[h].choice = choice
-			w.must(w.clerk(e), "PUT "+path+"/ballots/"+v.roll[h].voter,
-				object{"channel": "paper", "choice": choice, "signed_on": w.today()})
+			w.enterPaper(v, h, choice, w.today())
 		}
 	}
+}
+
+func (w *world) enterPaper(v *vote, h *home, choice, signedOn string) {
+	body := v.newBallot(choice)
+	body["channel"] = "paper"
+	body["signed_on"] = signedOn
+	entered := w.must(w.clerk(v.estate), "PUT /staff/motions/"+v.id+"/ballots/"+v.roll[h].voter, body)
+	paper := w.addAct(&act{kind: "ballot", home: h, vote: v, day: signedOn})
+	v.roll[h].addBallot(paper, choice)
+	isWarned := entered.by("warnings", "code")["not_entitled"] != nil
+	w.require(isWarned != paper.wasEntitled(), "the warning on %+v: %s", paper, entered)
+}
+
+// enterLatePaper enters a paper of an earlier day for a home that has not voted.
+func (w *world) enterLatePaper() bool {
+	for _, v := range filter(w.votes, isRunning) {
+		if h := pick(w, w.homes, func(h *home) bool { return v.roll[h] != nil && len(v.roll[h].ballots) == 0 }); h != nil {
+			w.focus = h
+			w.enterPaper(v, h, "agree", w.drawPastDay(v.publishedOn))
+			return true
+		}
+	}
+	return false
 }
 
 func (w *world) cast() bool {
@@ -67,7 +102,7 @@ func (w *world) cast() bool {
 }
 
 func (w *world) tryCasting(a *account, v *vote, choice string) answer {
-	return w.try(a.token, "PUT /motions/"+v.id+"/ballots/"+v.roll[a.home].voter, object{"choice": choice})
+	return w.try(a.token, "PUT /motions/"+v.id+"/ballots/"+v.roll[a.home].voter, v.newBallot(choice))
 }
 
 func (w *world) castFor(a *account, v *vote) bool {
@@ -77,20 +112,28 @@ func (w *world) castFor(a *account, v *vote) bool {
 		return false // an owner's own ballot goes first
 	}
 	w.require(cast.isOK(), "%s", cast)
-	line.choice, line.castBy = choice, a
+	if line.choice != choice || line.standing().by != a { // the same ballot again is no new one
+		line.addBallot(w.addAct(&act{kind: "ballot", home: a.home, vote: v, by: a}), choice)
+	}
 	return true
 }
 
 func (w *world) sealEarly() bool {
 	v := w.pickVote(isRunning)
 	if v != nil {
-		w.must(w.street, "POST /staff/motions/"+v.id+"/close", object{"reason": "提前截止"})
-		w.noteSeal(v)
+		w.seal(v)
 	}
 	return v != nil
 }
 
+func (w *world) seal(v *vote) {
+	w.clearDenials(v)
+	w.must(w.street, "POST /staff/motions/"+v.id+"/close", object{"reason": "提前截止"})
+	w.noteSeal(v)
+}
+
 func (w *world) annul() bool {
+	w.seekDecision()
 	v := w.pickVote(func(v *vote) bool { return v.kind == "ordinary" && v.stands() })
 	return v != nil && w.record(w.street, "POST /staff/motions/"+v.id+"/annul",
 		object{"by": "court", "document": "民初1号", "on": w.today()}, change(&v.annulled, true)) != nil

@@ -21,6 +21,7 @@ func (w *world) checkAfterStep() {
 	e := w.focus.estate
 	w.checkRegistry()
 	w.checkOwners(w.focus)
+	w.checkDoubts(w.focus)
 	for i, a := range w.accounts {
 		if a.home == w.focus || i == turn%len(w.accounts) {
 			w.checkRights(a)
@@ -50,6 +51,7 @@ func (w *world) checkEverything() {
 	}
 	for _, h := range w.homes {
 		w.checkOwners(h)
+		w.checkDoubts(h)
 	}
 	for _, e := range w.estates {
 		w.checkGates(e)
@@ -127,16 +129,25 @@ func (w *world) checkNewRoll(v *vote) {
 func (w *world) noteSeal(v *vote) {
 	tally := w.get(w.street, "/staff/motions/"+v.id+"/tally")
 	v.sealed, v.undetermined = w.next(), v.hasVoided && tally.text("outcome") == "undetermined"
-	w.require(tally.text("status") == "closed" && (tally.text("outcome") == "passed") == v.hasPassed(), "%s", tally)
-	for _, choice := range []string{"agree", "oppose"} {
-		heads, area := v.count(choice)
-		w.require(reflect.DeepEqual(tally.object[choice], map[string]any{"heads": float64(heads), "area_m2": float64(area)}),
-			"want %d to %s: %s", heads, choice, tally)
+	w.require(tally.text("status") == "closed", "%s", tally)
+	if v.kind == "election" {
+		w.checkElected(v, tally)
+	} else {
+		w.checkVerdict(v, tally)
 	}
 	v.bundle = w.get(w.street, "/staff/motions/"+v.id+"/evidence.zip").raw
 	report, err := evidence.Verify(bytes.NewReader(v.bundle), int64(len(v.bundle)), nil)
 	w.check(err)
 	w.require(report.Sound(), "the bundle of %s: %+v", v.id, report.Findings)
+}
+
+func (w *world) checkVerdict(v *vote, tally answer) {
+	w.require((tally.text("outcome") == "passed") == v.hasPassed(), "%s", tally)
+	for _, choice := range []string{"agree", "oppose"} {
+		heads, area := v.count(choice)
+		w.require(reflect.DeepEqual(tally.object[choice], map[string]any{"heads": float64(heads), "area_m2": float64(area)}),
+			"want %d to %s: %s", heads, choice, tally)
+	}
 }
 
 func (w *world) checkBundle(v *vote) {

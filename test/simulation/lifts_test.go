@@ -29,12 +29,11 @@ func (w *world) agreeOnLift() bool {
 	for _, h := range homes {
 		signed = append(signed, object{"property_id": h.id, "signed_on": w.today()})
 	}
-	sheet := w.must(w.clerk(e), "POST "+p.path()+"/sheets", object{"kind": "agreement", "agreement_version": 1,
-		"accept": true, "homes": signed, "scan_file_ids": w.uploadPaper(w.clerk(e))})
-	w.must(w.second, "POST "+p.path()+"/sheets/"+sheet.text("id")+"/confirm", nil)
+	w.enterSheet(e, p.id, signed)
 	for _, pledge := range w.get(w.street, "/staff/pledges"+p.query()).list("items") {
 		h := filter(homes, func(h *home) bool { return h.id == pledge.child("contributor").text("property_id") })[0]
 		s := w.addStake(&stake{pot: p, home: h, source: "cash", pledge: pledge.text("id"), amount: pledge.number("amount_fen")})
+		w.addAct(&act{kind: "signature", home: h, plan: p.id, stake: s})
 		w.require(isPartOf(s.amount, cost, h.area, sumOf(homes, func(h *home) int { return h.area })), "share %+v", s)
 		if w.makeDue(s); w.draw(3) > 0 {
 			w.move(s, w.drawAmount(s.amount))
@@ -42,6 +41,13 @@ func (w *world) agreeOnLift() bool {
 	}
 	w.require(sumOf(p.stakes, (*stake).agreed) == cost, "the shares do not add up to %d", cost)
 	return true
+}
+
+func (w *world) enterSheet(e *estate, plan string, signed []object) {
+	request := "POST /staff/lift-plans/" + plan + "/sheets"
+	sheet := w.must(w.clerk(e), request, object{"kind": "agreement", "agreement_version": 1,
+		"accept": true, "homes": signed, "scan_file_ids": w.uploadPaper(w.clerk(e))})
+	w.must(w.second, request+"/"+sheet.text("id")+"/confirm", nil)
 }
 
 func (w *world) passLiftVote(p *pot, stairs *stairwell) {
@@ -52,10 +58,13 @@ func (w *world) passLiftVote(p *pot, stairs *stairwell) {
 	path := "/staff/motions/" + id
 	w.must(w.street, "PUT "+p.path()+"/motion", object{"motion_id": id})
 	w.must(w.street, "POST "+path+"/publish", nil)
+	v := &vote{id: id, kind: "special", estate: p.estate, publishedOn: w.today(), roll: map[*home]*rollLine{}}
 	for _, voter := range w.get(w.street, path+"/voters").list("items") {
-		w.must(w.street, "PUT "+path+"/ballots/"+voter.text("voter_id"),
-			object{"channel": "paper", "choice": "agree", "signed_on": w.today()})
+		h := filter(w.homes, func(h *home) bool { return h.id == voter.list("properties")[0].text("id") })[0]
+		v.roll[h] = &rollLine{voter: voter.text("voter_id"), area: h.area}
+		w.enterPaper(v, h, "agree", w.today())
 	}
+	v.sealed = w.next()
 	w.must(w.street, "POST "+path+"/close", object{"reason": "都投了"})
 }
 
@@ -69,6 +78,7 @@ func (w *world) addOutsideMoney() bool {
 	h := p.stakes[w.draw(len(p.stakes))].home
 	if a := pick(w, w.accounts, func(a *account) bool { return a.home == h && a.isBound() && a.role != "heir" }); a != nil {
 		s.home, s.giver, s.source = h, a, "donation"
+		w.addAct(&act{kind: "pledge", home: h, plan: p.id, stake: s, by: a})
 		s.pledge = w.must(a.token, "PUT /lift-plans/"+p.id+"/pledges/"+h.id,
 			object{"plan_version": 1, "sources": []object{{"source": s.source, "amount_fen": s.amount}}}).text("id")
 	} else {
@@ -107,12 +117,22 @@ func (w *world) settle(p *pot, unpaid int) {
 	for _, s := range shares {
 		s.isSettled, s.part = true, lines[s.home.id].number("part_fen")
 		s.accepted = min(s.accepted, s.part)
+		w.carryTopUp(s)
 		w.require(lines[s.home.id].number("balance_fen") == s.part-s.paid() && (p.inForce || s.part <= s.paid()), "%+v: %s", s, got)
 		if p.inForce || sumOf(shares, (*stake).refunded) == 0 {
 			w.require(isPartOf(s.part, burden, weight(s), sumOf(shares, weight)), "the part of %+v: %s", s, got)
 		}
 	}
 	w.require(sumOf(shares, func(s *stake) int { return s.part }) == burden, "the parts are not %d: %s", burden, got)
+}
+
+// carryTopUp: a new settlement keeps a home's latest acceptance, if its part is still above its share.
+func (w *world) carryTopUp(s *stake) {
+	accepted := w.listActsOn(s, "top_up")
+	if len(accepted) > 0 && s.part > s.amount {
+		accepted = accepted[:len(accepted)-1]
+	}
+	endActs(accepted)
 }
 
 // followTransfers takes over from which sources a settled lift's bills count as paid. Their sum must stay.
@@ -142,6 +162,7 @@ func (w *world) acceptTopUp() bool {
 		return false
 	}
 	s.accepted = s.part
+	w.addAct(&act{kind: "top_up", home: s.home, plan: s.pot.id, stake: s, by: a, isOfKeptShare: s.keptBy != nil})
 	return true
 }
 

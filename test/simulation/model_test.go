@@ -12,6 +12,9 @@ type person struct {
 	dead                  bool
 	diedOn                string
 	follows               []*person // the dead owners from whom they have the home
+	hasHeir               bool      // an approved one
+	boughtOn, soldOn      string    // empty for a first owner, and for a present one
+	neverOwned            bool      // their purchase was taken back
 }
 
 type estate struct {
@@ -30,7 +33,7 @@ type stairwell struct {
 	estate             *estate
 	buildingID, unitID string
 	building, unit     string
-	plan               string
+	plan, plannedOn    string
 }
 
 type home struct {
@@ -40,6 +43,8 @@ type home struct {
 	owners   []*person
 	retired  bool
 	onPlan   bool
+
+	formerOwners []*person
 }
 
 func (h *home) label() string  { return h.building + h.unit + h.room }
@@ -55,6 +60,7 @@ type account struct {
 	vote           *vote    // for which an agent holds a grant
 	ended          bool
 	hasSold        bool // it was bound when its person sold the home
+	isImpostor     bool
 }
 
 // isVerified outlasts the retirement of a home, which stays on the rolls of running votes.
@@ -83,11 +89,27 @@ func (a *account) mayCast(v *vote) bool {
 }
 
 type rollLine struct {
-	voter  string
-	area   int
-	owners []*person
-	choice string
-	castBy *account // nil for paper
+	voter   string
+	area    int
+	owners  []*person
+	choice  string
+	ballots []*act
+}
+
+// standing returns the ballot that counts, or nil.
+func (l *rollLine) standing() *act {
+	if l.choice == "" {
+		return nil
+	}
+	return l.ballots[len(l.ballots)-1]
+}
+
+func (l *rollLine) addBallot(b *act, choice string) {
+	for _, earlier := range l.ballots {
+		earlier.isReplaced = true
+	}
+	l.ballots = append(l.ballots, b)
+	l.choice = choice
 }
 
 func (l *rollLine) belongsTo(p *person) bool {
@@ -97,6 +119,7 @@ func (l *rollLine) belongsTo(p *person) bool {
 type vote struct {
 	id, kind     string
 	estate       *estate
+	publishedOn  string
 	closesAt     time.Time
 	roll         map[*home]*rollLine
 	otherMatter  bool
@@ -106,6 +129,8 @@ type vote struct {
 	hasVoided    bool
 	undetermined bool // the voided ballots could turn the verdict
 	bundle       []byte
+	candidacies  []*act
+	isUpheld     bool // against the ballots struck so far
 }
 
 // count sums heads and area of the ballots with some choices; "" is no ballot.
@@ -136,8 +161,18 @@ func (v *vote) hasPassed() bool {
 	return yes > no && yesArea > noArea
 }
 
+// hasEnded reports whether a decision was annulled or replaced.
+func (v *vote) hasEnded() bool {
+	return v.annulled || slices.ContainsFunc(v.estate.votes, func(later *vote) bool {
+		return later.replaces == v && later.hasPassed() && !later.annulled
+	})
+}
+
 // stands reports whether a decision may open a gate.
 func (v *vote) stands() bool {
+	if v.isChallenged() {
+		return false
+	}
 	return v.hasPassed() && !v.annulled && !v.otherMatter && !slices.ContainsFunc(v.estate.votes, func(later *vote) bool {
 		if later.annulled || later.otherMatter || later.kind != v.kind || later.sealed <= v.sealed {
 			return false

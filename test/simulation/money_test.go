@@ -82,6 +82,7 @@ func (w *world) give() bool {
 		source: "donation", amount: 1 + w.draw(900_00)})
 	s.pledge = w.must(a.token, "POST /pledges", object{"estate_id": e.id, "property_id": a.home.id,
 		"sources": []object{{"source": s.source, "amount_fen": s.amount}}}).text("id")
+	w.addAct(&act{kind: "pledge", home: a.home, stake: s, by: a})
 	w.makeDue(s)
 	return true
 }
@@ -243,8 +244,25 @@ func (w *world) promiseAmount() bool {
 	if s != nil {
 		w.must(a.token, "PUT /collections/"+s.pot.id+"/pledges/"+s.home.id, object{"amount_fen": s.amount})
 		s.promisers = append(s.promisers, a.person)
+		endActs(w.listActsOn(s, "pledge"))
+		w.addAct(&act{kind: "pledge", home: s.home, stake: s, by: a})
 	}
 	return s != nil
+}
+
+// lapsePromises ends what those who have left a home promised to running collections.
+func (w *world) lapsePromises(h *home) (undo func()) {
+	lapsed := filter(w.acts, func(a *act) bool {
+		return a.home == h && a.kind == "pledge" && a.isInEffect() && a.stake.pot.kind == "collection" &&
+			!a.by.isVerified()
+	})
+	endActs(lapsed)
+	return func() {
+		w.lapsePromises(h)
+		for _, a := range lapsed {
+			a.isGone = a.stake.pot.ended || len(w.listActsOn(a.stake, "pledge")) > 0
+		}
+	}
 }
 
 func (w *world) endCollection() bool {
@@ -252,6 +270,9 @@ func (w *world) endCollection() bool {
 	if p != nil {
 		p.ended = w.must(w.street, "POST /staff/collections/"+p.id+[]string{"/close", "/cancel"}[w.draw(2)],
 			object{"reason": "结束"}).isOK()
+		for _, s := range p.stakes {
+			endActs(w.listActsOn(s, "pledge"))
+		}
 	}
 	return p != nil
 }

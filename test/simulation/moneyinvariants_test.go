@@ -137,7 +137,7 @@ func (w *world) remind() bool {
 	for a, known := range before {
 		for _, m := range w.get(a.token, "/inbox?page_size=200").list("items") {
 			w.require(known[m.text("id")] != nil || slices.ContainsFunc(w.stakes, func(s *stake) bool {
-				return s.pledge == m.child("about").text("id") && a.mayBeAsked(s)
+				return s.pledge == m.child("about").text("id") && a.mayBeAsked(s) && !w.isDoubted(s)
 			}), "%+v is reminded: %v", a, m)
 		}
 	}

@@ -71,6 +71,7 @@ func (w *world) grant() bool {
 func (w *world) planLift(s *stairwell) {
 	s.plan = w.must(w.clerk(s.estate), "POST /staff/lift-plans",
 		object{"unit_id": s.unitID, "title": "方案一", "cost_fen": 450_000_00, "sharing": object{"mode": "area"}}).text("id")
+	s.plannedOn = w.today()
 	s.estate.work = append(s.estate.work, "/staff/lift-plans/"+s.plan)
 	for _, h := range w.homes {
 		h.onPlan = h.onPlan || h.stairwell == s
@@ -87,8 +88,28 @@ func (w *world) sign() bool {
 	if a == nil {
 		return false
 	}
+	w.signFor(a)
+	return true
+}
+
+func (w *world) signFor(a *account) {
 	signed := w.trySigning(a, 1)
 	w.require(signed.isOK(), "%s", signed)
+	w.addAct(&act{kind: "signature", home: a.home, plan: a.home.plan, by: a})
+}
+
+// signOnPaper enters a sheet of an earlier day for a home that has no signature on paper.
+func (w *world) signOnPaper() bool {
+	h := pick(w, w.homes, func(h *home) bool {
+		return h.onPlan && h.isLiving() &&
+			!slices.ContainsFunc(w.acts, func(a *act) bool { return a.home == h && a.plan == h.plan && a.isPaper() })
+	})
+	if h == nil {
+		return false
+	}
+	w.focus = h
+	paper := w.addAct(&act{kind: "signature", home: h, plan: h.plan, day: w.drawPastDay(h.plannedOn)})
+	w.enterSheet(h.estate, h.plan, []object{{"property_id": h.id, "signed_on": paper.day}})
 	return true
 }
 
@@ -105,7 +126,7 @@ func (w *world) endBinding() bool {
 	return true
 }
 
-// strike finds that a ballot was a stranger's, ends his binding and voids what he and his agents cast.
+// strike finds that a ballot was a stranger's, ends his binding and strikes what he and his agents cast and signed.
 func (w *world) strike() bool {
 	a := w.pickAccount(func(a *account) bool { return a.role == "owner" && a.isBound() && len(w.runningVotesOf(a)) > 0 })
 	if a == nil || !w.castFor(a, w.runningVotesOf(a)[0]) {
@@ -113,9 +134,10 @@ func (w *world) strike() bool {
 	}
 	ended := w.record(w.clerk(a.home.estate), "POST /staff/bindings/"+a.binding+"/end", object{"cause": "not_the_person"}, nil)
 	w.record(w.street, "POST /staff/endings/"+ended.id+"/strike", object{}, nil)
-	for _, v := range w.runningVotesOf(a) {
-		if line := v.roll[a.home]; line.castBy == a || line.castBy != nil && line.castBy.principal == a {
-			line.choice, line.castBy, v.hasVoided = "", nil, true
+	a.isImpostor = true
+	for _, own := range filter(w.acts, func(own *act) bool { return own.author() == a && own.stake == nil }) {
+		if own.vote == nil || isRunning(own.vote) {
+			own.strike()
 		}
 	}
 	a.ended = true
@@ -129,12 +151,18 @@ func (w *world) ownerID(h *home, p *person) string {
 func (w *world) recordDeath() bool {
 	h := w.pickHome()
 	p := pick(w, h.owners, isAlive)
-	if p == nil {
-		return false
-	}
-	p.diedOn = w.today()
+	return p != nil && w.recordDeathOf(h, p)
+}
+
+func (w *world) recordDeathOf(h *home, p *person) bool {
+	p.diedOn = w.drawPastDay(p.boughtOn)
+	p.dead = true
+	restorePromises := w.lapsePromises(h)
 	return w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
-		object{"owner_id": w.ownerID(h, p), "on": w.today()}, change(&p.dead, true)) != nil
+		object{"owner_id": w.ownerID(h, p), "on": p.diedOn}, func() {
+			p.dead = false
+			restorePromises()
+		}) != nil
 }
 
 func (w *world) uploadPaper(clerk string) (fileIDs []string) {
@@ -154,13 +182,20 @@ func (w *world) approveHeir() bool {
 	}).text("id")
 	if !a.person.dead {
 		a.person.dead, a.person.diedOn = true, w.today()
+		w.lapsePromises(h)
 	}
+	a.person.hasHeir = true
 	return w.must(w.second, "POST /staff/representations/"+id+"/approve", nil).isOK()
 }
 
 // sell gives a home of the model a new owner. The program takes whoever follows dead owners for the heir.
-func (w *world) sell(h *home) (owners []object, undo func()) {
+func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 	buyer := w.newPerson()
+	buyer.boughtOn = on
+	for _, p := range h.owners {
+		p.soldOn = on
+	}
+	restoreFormer := change(&h.formerOwners, h.listEverOwners())
 	sellers := filter(w.accounts, func(a *account) bool { return a.home == h && a.role == "owner" && a.isBound() })
 	for _, a := range sellers {
 		a.hasSold = true
@@ -169,8 +204,15 @@ func (w *world) sell(h *home) (owners []object, undo func()) {
 		buyer.follows = h.owners
 	}
 	restore := change(&h.owners, []*person{buyer})
+	restorePromises := w.lapsePromises(h)
 	return []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}}, func() {
 		restore()
+		restoreFormer()
+		restorePromises()
+		for _, p := range h.owners {
+			p.soldOn = ""
+		}
+		buyer.neverOwned = true
 		buyer.follows = nil
 		for _, a := range sellers {
 			a.hasSold = false
@@ -183,22 +225,30 @@ func (w *world) sell(h *home) (owners []object, undo func()) {
 
 func (w *world) sellByForm() bool { return w.transfer(w.pickHome()) }
 
+// transfer dates a sale after the home's last sale and death. It proposes to correct the rolls drawn since.
 func (w *world) transfer(h *home) bool {
-	owners, undo := w.sell(h)
-	return w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/transfer",
-		object{"owners": owners, "transferred_on": w.today()}, undo) != nil
+	on := w.drawPastDay(h.owners[0].boughtOn)
+	for _, p := range h.owners {
+		on = max(on, p.diedOn)
+	}
+	owners, undo := w.sell(h, on)
+	sale := w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/transfer",
+		object{"owners": owners, "transferred_on": on}, undo)
+	later := filter(w.votes, func(v *vote) bool { return isRunning(v) && v.roll[h] != nil && on < v.publishedOn })
+	w.require(bytes.Count(sale.preview.raw, []byte("，提出名册更正")) == len(later), "want %d corrections: %s", len(later), sale.preview)
+	return true
 }
 
 func (w *world) sellByPatch() bool {
 	h := w.pickHome()
-	owners, undo := w.sell(h)
+	owners, undo := w.sell(h, w.today())
 	return w.record(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, object{"owners": owners}, undo) != nil
 }
 
 // sellByImport enters a sale by a new list. A list may overwrite what a list brought, so the older ones are dropped.
 func (w *world) sellByImport() bool {
 	h := w.pickHome()
-	w.sell(h)
+	w.sell(h, w.today())
 	h.estate.lists = nil
 	w.importList(h.estate)
 	return true

@@ -43,6 +43,12 @@ func (d *deck) deal(w *world) string {
 	return name
 }
 
+// listUnseen returns the actions that have not succeeded yet. From the second year they get a turn in every step, so
+// that a rare one does not prolong the run.
+func (d *deck) listUnseen(seen map[string]bool) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(d.actions)), func(name string) bool { return seen[name] })
+}
+
 // Ordinary work has more weight, so that events find work under way.
 var actions = map[string]action{
 	"bind":               {3, (*world).bind},
@@ -77,6 +83,14 @@ var actions = map[string]action{
 	"other work":         {1, (*world).startWork},
 	"stop a project":     {1, (*world).stopProject},
 	"take back":          {3, (*world).takeBack},
+	"learn of it late":   {1, (*world).learnLate},
+	"enter a late paper": {1, (*world).enterLatePaper},
+	"sign on paper":      {1, (*world).signOnPaper},
+	"hold an election":   {1, (*world).publishElection},
+	"deny before seal":   {2, (*world).denyBeforeSeal},
+	"deny after seal":    {1, (*world).denyAfterSeal},
+	"deny a signature":   {1, (*world).denySignature},
+	"decide a doubt":     {3, (*world).decideSomeDoubt},
 }
 
 // longPause is the longest time between two steps. The short run has fewer steps in its two years.
@@ -114,6 +128,7 @@ func (r runScoped) Cleanup(f func()) { r.run.Cleanup(f) }
 
 func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 	steps, happened := 0, map[string]int{}
+	doubted := map[string]int{}
 	names := slices.AppendSeq(slices.Collect(maps.Keys(actions)), maps.Keys(moneyActions))
 	rapid.Check(t, func(run *rapid.T) {
 		db, err := store.Open(t.Context(), newDatabase(runScoped{t, run}))
@@ -121,17 +136,23 @@ func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 			run.Fatal(err)
 		}
 		w := newWorld(run, t, db)
+		w.doubted = doubted
 		run.Cleanup(func() { w.check(db.Close()) })
 		decks, seen := []*deck{{actions: actions}, {actions: moneyActions}}, map[string]bool{}
 		step := func(*rapid.T) {
 			steps++
 			w.advanceClock()
 			for _, d := range decks {
-				name := d.deal(w)
-				run.Logf("== %s", name)
-				if d.actions[name].run(w) {
-					happened[name]++
-					seen[name] = true
+				turns := []string{d.deal(w)}
+				if w.elapsed > twoYears/2 {
+					turns = append(turns, d.listUnseen(seen)...)
+				}
+				for _, name := range turns {
+					run.Logf("== %s", name)
+					if d.actions[name].run(w) {
+						happened[name]++
+						seen[name] = true
+					}
 				}
 			}
 		}
@@ -142,6 +163,7 @@ func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 		w.checkEverything()
 	})
 	t.Logf("%d steps: %v", steps, happened)
+	t.Logf("doubts: %v", doubted)
 	for _, name := range names {
 		if happened[name] == 0 {
 			t.Errorf("%q never succeeded", name)

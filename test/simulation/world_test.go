@@ -31,6 +31,7 @@ type world struct {
 	slips   int
 
 	street, second, auditor, admin string // tokens
+	impartial                      string // of the street; enters and checks nothing
 	clerks, communities            [2]string
 
 	estates    []*estate
@@ -40,6 +41,9 @@ type world struct {
 	objections []*objection
 	endings    []*ending // those that can be taken back
 	focus      *home     // what the last step was about
+
+	acts    []*act
+	doubted map[string]int // how often each kind of doubt and decision was met
 
 	pots   []*pot
 	stakes []*stake
@@ -51,6 +55,8 @@ type ending struct {
 	id   string
 	home *home
 	undo func()
+
+	preview answer
 }
 
 func newWorld(t *rapid.T, test *testing.T, db *store.DB) *world {
@@ -60,6 +66,7 @@ func newWorld(t *rapid.T, test *testing.T, db *store.DB) *world {
 	w := &world{t: t, test: test, app: app, handler: app.API.Handler(),
 		street: app.Staff("street", apitest.Street), second: app.Staff("street", apitest.Street),
 		auditor: app.Staff("auditor", apitest.Street), admin: app.Staff("admin", apitest.Street)}
+	w.impartial = app.Staff("street", apitest.Street)
 	for community := range 2 {
 		e := w.importEstate(community, 2)
 		w.communities[community] = w.get(w.street, "/staff/estates?q="+e.name).list("items")[0].text("area")
@@ -111,12 +118,19 @@ func (w *world) clerk(e *estate) string { return w.clerks[e.community] }
 func (w *world) today() string          { return w.app.Now().In(china).Format(time.DateOnly) }
 func (w *world) next() int              { w.serial++; return w.serial }
 
+// drawPastDay returns today or a day up to half a year ago, but none before the earliest.
+func (w *world) drawPastDay(earliest string) string {
+	ago := []time.Duration{0, day, longPause, 180 * day}[w.draw(4)]
+	return max(earliest, w.app.Now().Add(-ago).In(china).Format(time.DateOnly))
+}
+
 func (w *world) advanceClock() {
 	d := []time.Duration{0, day, longPause}[w.draw(3)] + time.Minute
 	w.app.Wait(d)
 	w.elapsed += d
 	for _, v := range w.votes {
 		if v.sealed == 0 && w.app.Now().After(v.closesAt) {
+			w.clearDenials(v)
 			w.noteSeal(v)
 		}
 	}
@@ -144,6 +158,7 @@ func (w *world) record(token, request string, body object, undo func(), refusals
 	w.require(preview.isOK(), "%s", preview)
 	w.must(token, request, body)
 	e := &ending{id: w.get(w.street, "/staff/endings?page_size=1").list("items")[0].text("id"), home: w.focus, undo: undo}
+	e.preview = preview
 	w.confirmIfAsked(token, e.id, preview)
 	if undo != nil {
 		w.endings = append(w.endings, e)

@@ -16,7 +16,7 @@ type History struct {
 	Deaths    []Death
 	Impostors []Removal
 	Bindings  []Binding
-	HasHeir   bool // one was approved to act for a dead owner
+	Testators []string // the owners who have an approved heir; "" where the heir named none
 }
 
 // Entry names the record of a fact.
@@ -123,7 +123,7 @@ func (h *History) Check(a Act) *Finding {
 	case !a.NeedsOwner:
 		return nil
 	case a.Account == "":
-		return h.checkPaper(a.On)
+		return h.checkPaper(a)
 	}
 	return h.checkAccount(a)
 }
@@ -134,14 +134,15 @@ func (r Removal) covers(a Act) bool {
 }
 
 // checkPaper finds a flaw only if nobody could have signed, because a paper names no signer.
-func (h *History) checkPaper(day quantity.Date) *Finding {
-	if h.HasHeir {
+func (h *History) checkPaper(a Act) *Finding {
+	if slices.Contains(h.Testators, "") {
 		return nil
 	}
 	var last *Finding
+	day, _ := a.decisiveMoment()
 	for _, owner := range h.listOwnersOn(day) {
 		death := h.findDeath(owner)
-		if death == nil || death.On >= day {
+		if death == nil || death.On >= a.On || slices.Contains(h.Testators, owner) {
 			return nil
 		}
 		last = &Finding{NobodyLeft, death.Entry}

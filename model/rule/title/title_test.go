@@ -56,9 +56,12 @@ func TestCheck(t *testing.T) {
 		{"a paper of the day of death stands", dead, newAct("", theDay), ""},
 		{"nobody could sign the day after", dead, newAct("", after), NobodyLeft},
 		{"nor use the account", dead, newAct("seller", after), Dead},
-		{"but an heir could sign", History{Owners: []string{"甲"}, Deaths: deaths, HasHeir: true}, newAct("", after), ""},
+		{"but an heir could sign", History{Owners: []string{"甲"}, Deaths: deaths, Testators: []string{"甲"}}, newAct("", after), ""},
+		{"not an earlier owner's heir", History{Owners: []string{"甲"}, Deaths: deaths, Testators: []string{"丁"}}, newAct("", after), NobodyLeft},
 		{"and a co-owner", History{Owners: []string{"甲", "丙"}, Deaths: deaths}, newAct("", after), ""},
 		{"not who bought later", newSold(func(s *Sale) { s.On = "2026-06-01" }, deaths...), newAct("", after), NobodyLeft},
+		{"a buyer's death leaves the seller's vote alone", newSold(func(*Sale) {}, Death{On: theDay, Owners: []string{"乙"}}),
+			Act{On: after, NeedsOwner: true, PublishedAt: new(before.Start())}, ""},
 		{"an unknown owner is not a dead one", History{}, newAct("", after), ""},
 		{"an impostor as an agent", History{Impostors: []Removal{{entered, []string{"x"}}}}, Act{Account: "buyer", Agent: "x"}, Impostor},
 	} {

@@ -1,0 +1,181 @@
+package simulation
+
+import "slices"
+
+// This file is the model of doubts. Like the rest of the model it imports nothing of the program.
+
+// act is something done in a home's name.
+type act struct {
+	kind      string // ballot, signature, pledge, top_up or candidacy
+	home      *home
+	day       string
+	by        *account // nil for a paper or a candidacy
+	candidate *person
+
+	vote  *vote
+	plan  string
+	stake *stake // the money that rests on it
+
+	isOfKeptShare bool
+	isReplaced    bool // by a later ballot
+	isGone        bool // lapsed or voided
+	isStruck      bool
+	isDenied      bool
+	decided       []string // the causes of its decided doubts
+}
+
+// doubt gathers the acts of one home on one matter that are doubtful for one cause.
+type doubt struct {
+	cause string
+	acts  []*act
+}
+
+// ownedOn counts the day of a sale for both sides. An heir takes the place of the dead.
+func (p *person) ownedOn(day string) bool {
+	if p.neverOwned || p.soldOn != "" && p.soldOn < day {
+		return false
+	}
+	return p.boughtOn <= day || slices.ContainsFunc(p.follows, func(dead *person) bool { return dead.ownedOn(day) })
+}
+
+func (p *person) livedOn(day string) bool { return !p.dead || day <= p.diedOn }
+
+func (h *home) listEverOwners() []*person { return slices.Concat(h.formerOwners, h.owners) }
+
+// ownershipDay is when the author had to own the home: a vote belongs to the owners at its publication.
+func (a *act) ownershipDay() string {
+	if a.vote != nil {
+		return a.vote.publishedOn
+	}
+	return a.day
+}
+
+// needsOwner is false for a gift, and for a top-up of sellers who kept the share.
+func (a *act) needsOwner() bool {
+	return a.stake == nil || a.stake.giver == nil && (a.kind != "top_up" || !a.isOfKeptShare)
+}
+
+func (a *act) isPaper() bool { return a.by == nil && a.candidate == nil }
+
+// isInEffect reports whether neither the act nor the decision that it belongs to has ended.
+func (a *act) isInEffect() bool {
+	return !a.isGone && !a.isStruck && (a.vote == nil || !a.vote.hasEnded())
+}
+
+// author is the account in whose right an act was made on the phone.
+func (a *act) author() *account {
+	if a.by != nil && a.by.principal != nil {
+		return a.by.principal
+	}
+	return a.by
+}
+
+func (a *act) wasEntitled() bool {
+	by := a.author()
+	switch {
+	case a.candidate != nil:
+		return !isRunning(a.vote) || isAlive(a.candidate) && slices.Contains(a.home.owners, a.candidate)
+	case by == nil: // a paper names no signer
+		return !a.needsOwner() || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
+			return p.ownedOn(a.ownershipDay()) && (p.livedOn(a.day) || p.hasHeir)
+		})
+	case by.role == "tenant":
+		return true
+	case by.role == "heir": // registering the inheritance takes nothing from an approved heir
+		return by.person.ownedOn(a.ownershipDay()) ||
+			slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool { return slices.Contains(p.follows, by.person) })
+	}
+	return by.person.livedOn(a.day) && (!a.needsOwner() || by.person.ownedOn(a.ownershipDay()))
+}
+
+// listOpenCauses returns why an act is in doubt now. A denial stays open until somebody answers it.
+func (a *act) listOpenCauses() (causes []string) {
+	if a.isDenied {
+		causes = append(causes, "denied")
+	}
+	switch {
+	case !a.isInEffect() || a.isReplaced:
+	case a.by != nil && a.author().isImpostor:
+		causes = append(causes, "impostor")
+	case !a.wasEntitled():
+		causes = append(causes, "not_entitled")
+	}
+	return slices.DeleteFunc(causes, func(cause string) bool { return slices.Contains(a.decided, cause) })
+}
+
+func (d *doubt) latest() *act { return d.acts[len(d.acts)-1] }
+
+func (d *doubt) covers(a *act, cause string) bool {
+	b := d.latest()
+	return d.cause == cause && a.kind == b.kind && a.home == b.home && a.vote == b.vote && a.plan == b.plan &&
+		a.stake == b.stake && cause != "denied"
+}
+
+func listOpenDoubts(acts []*act) (open []*doubt) {
+	for _, a := range acts {
+		for _, cause := range a.listOpenCauses() {
+			if i := slices.IndexFunc(open, func(d *doubt) bool { return d.covers(a, cause) }); i >= 0 {
+				open[i].acts = append(open[i].acts, a)
+			} else {
+				open = append(open, &doubt{cause, []*act{a}})
+			}
+		}
+	}
+	return open
+}
+
+// holdsSeal: only a denial keeps a vote from its seal, and only an owners' vote.
+func (d *doubt) holdsSeal(v *vote) bool {
+	return d.cause == "denied" && d.latest().vote == v && v.kind != "willingness"
+}
+
+// needsTwoToStrike is false for a denied paper before the seal, which a clerk retracts.
+func (d *doubt) needsTwoToStrike() bool {
+	v := d.latest().vote
+	return d.cause != "denied" || v == nil || !isRunning(v)
+}
+
+func (d *doubt) decide(outcome string) {
+	for _, a := range d.acts {
+		a.decided = append(a.decided, d.cause)
+		if outcome == "struck" {
+			a.strike()
+		}
+	}
+}
+
+// strike retracts a paper and voids a ballot from a phone. After the seal the count stays.
+func (a *act) strike() {
+	a.isStruck = true
+	if a.kind != "ballot" {
+		return
+	}
+	v := a.vote
+	line := v.roll[a.home]
+	switch {
+	case !isRunning(v):
+		v.isUpheld = false
+	case line.standing() != a:
+	case a.isPaper():
+		line.choice = ""
+	default:
+		line.choice = ""
+		v.hasVoided = true
+		for _, b := range line.ballots {
+			b.isGone = true
+		}
+	}
+}
+
+// isChallenged reports whether a passed vote would have failed without the ballots struck after its seal.
+func (v *vote) isChallenged() bool {
+	without := *v
+	without.roll = map[*home]*rollLine{}
+	for h, line := range v.roll {
+		without.roll[h] = line
+		if b := line.standing(); b != nil && b.isStruck {
+			without.roll[h] = &rollLine{area: line.area}
+		}
+	}
+	return !v.isUpheld && v.hasPassed() && !without.hasPassed()
+}

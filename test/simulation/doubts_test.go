@@ -1,0 +1,208 @@
+package simulation
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+)
+
+// addAct notes an act, which is today's unless it has a day.
+func (w *world) addAct(a *act) *act {
+	if a.day == "" {
+		a.day = w.today()
+	}
+	w.acts = append(w.acts, a)
+	return a
+}
+
+func (w *world) listActsOn(s *stake, kind string) []*act {
+	return filter(w.acts, func(a *act) bool { return a.stake == s && a.kind == kind && a.isInEffect() })
+}
+
+func endActs(acts []*act) {
+	for _, a := range acts {
+		a.isGone = true
+	}
+}
+
+func (w *world) isDoubted(s *stake) bool {
+	return slices.ContainsFunc(w.acts, func(a *act) bool { return a.stake == s && len(a.listOpenCauses()) > 0 })
+}
+
+// describe and describeListed write a doubt of the model and one of the program alike.
+func (d *doubt) describe() string {
+	a := d.latest()
+	matter := a.plan
+	if a.vote != nil {
+		matter = a.vote.id
+	}
+	return fmt.Sprintln(a.kind, d.cause, a.home.id, matter, a.day)
+}
+
+func describeListed(d object) string {
+	return fmt.Sprintln(d["act"], d["cause"], d["property_id"], d.text("motion_id")+d.text("lift_plan_id"), d["signed_on"])
+}
+
+func (w *world) readOpenDoubts(h *home) []object {
+	return w.get(w.street, "/staff/doubts?status=open&page_size=200&property_id="+h.id).list("items")
+}
+
+// checkDoubts: exactly the acts that the model finds doubtful are listed for a home.
+func (w *world) checkDoubts(h *home) {
+	got := map[string]int{}
+	for _, d := range w.readOpenDoubts(h) {
+		got[describeListed(d)]++
+	}
+	want := map[string]int{}
+	for _, d := range listOpenDoubts(filter(w.acts, func(a *act) bool { return a.home == h })) {
+		want[d.describe()]++
+		w.doubted[d.latest().kind+" "+d.cause]++
+	}
+	w.require(maps.Equal(got, want), "on %s the doubts are\n%v, want\n%v", w.today(), got, want)
+}
+
+// learnLate has an owner act on the phone, and then records that he had sold or died, perhaps before.
+func (w *world) learnLate() bool {
+	w.bind() // in place of the account that ends here
+	a := w.pickAccount(func(a *account) bool { return a.role == "owner" && a.isBound() })
+	if a == nil {
+		return false
+	}
+	for _, v := range w.runningVotesOf(a) {
+		w.castFor(a, v)
+	}
+	if a.home.onPlan {
+		w.signFor(a)
+	}
+	if w.draw(2) == 0 {
+		return w.transfer(a.home)
+	}
+	return w.recordDeathOf(a.home, a.person)
+}
+
+func isDeniable(a *act) bool {
+	return a.isPaper() && a.kind != "top_up" && a.isInEffect() && !a.isDenied
+}
+
+func (a *act) denialPath() string {
+	if a.vote != nil {
+		return "/motions/" + a.vote.id + "/ballots/" + a.vote.roll[a.home].voter + "/denial"
+	}
+	return "/lift-plans/" + a.plan + "/agreement/" + a.home.id + "/denial"
+}
+
+func (w *world) denyBeforeSeal() bool {
+	return w.deny(func(a *act) bool { return a.vote != nil && isRunning(a.vote) })
+}
+
+func (w *world) denySignature() bool { return w.deny(func(a *act) bool { return a.vote == nil }) }
+
+// denyAfterSeal has the papers of a standing decision denied and decided, until one stands or the verdict would turn.
+func (w *world) denyAfterSeal() (isDenied bool) {
+	v := w.pickVote(func(v *vote) bool { return v.kind != "election" && v.stands() })
+	for v != nil && v.stands() && w.deny(func(a *act) bool { return a.vote == v }) {
+		isDenied = true
+		d := pick(w, listOpenDoubts(w.acts), func(d *doubt) bool { return d.latest().vote == v })
+		if w.decide(d) == "stands" {
+			break
+		}
+	}
+	return isDenied
+}
+
+// deny has each owner's account of a home deny a paper. If none may, an owner of that day comes to the counter.
+func (w *world) deny(fits func(*act) bool) bool {
+	paper := pick(w, w.acts, func(a *act) bool { return isDeniable(a) && fits(a) })
+	if paper == nil {
+		return false
+	}
+	w.focus = paper.home
+	on := paper.ownershipDay()
+	isDayOfSale := slices.ContainsFunc(paper.home.formerOwners, func(p *person) bool { return p.soldOn == on })
+	for _, a := range w.accounts {
+		if a.home != paper.home || a.person == nil || isDayOfSale || !a.standsFor([]*person{a.person}) {
+			continue
+		}
+		denied := w.try(a.token, "POST "+paper.denialPath(), object{})
+		w.require(denied.isOK() == a.person.ownedOn(on), "%+v denies %+v: %s", a.person, paper, denied)
+		paper.isDenied = paper.isDenied || denied.isOK()
+	}
+	for _, p := range paper.home.listEverOwners() {
+		if !paper.isDenied && p.ownedOn(on) { // on the day of a sale, one of the two sides
+			paper.isDenied = w.try(w.clerk(paper.home.estate), "POST /staff"+paper.denialPath(), object{"name": p.name}).isOK()
+		}
+	}
+	w.require(paper.isDenied, "nobody could deny %+v", paper)
+	return true
+}
+
+// decideSomeDoubt draws the kind of act first, because most doubts are about ballots.
+func (w *world) decideSomeDoubt() bool {
+	open := listOpenDoubts(w.acts)
+	var kinds []string
+	for _, d := range open {
+		if !slices.Contains(kinds, d.latest().kind) {
+			kinds = append(kinds, d.latest().kind)
+		}
+	}
+	if len(kinds) == 0 {
+		return false
+	}
+	kind := kinds[w.draw(len(kinds))]
+	w.decide(pick(w, open, func(d *doubt) bool { return d.latest().kind == kind }))
+	return true
+}
+
+// decide strikes a doubt's acts or lets them stand. What the model of money rests on always stands.
+func (w *world) decide(d *doubt) (outcome string) {
+	a := d.latest()
+	w.focus = a.home
+	w.checkDoubts(a.home)
+	listed := w.readOpenDoubts(a.home)
+	id := listed[slices.IndexFunc(listed, func(o object) bool { return describeListed(o) == d.describe() })].text("id")
+	request := "POST /staff/doubts/" + id + "/decide"
+	body := object{"outcome": "struck", "reason": "比对了笔迹"}
+	carriesMoney := a.stake != nil || a.vote != nil && a.vote.kind == "special"
+	if carriesMoney || !a.isStruck && !a.isGone && w.draw(4) == 0 {
+		body["outcome"] = "stands"
+		body["file_ids"] = w.uploadPaper(w.impartial)
+	} else if d.needsTwoToStrike() {
+		first := w.must(w.street, request, body)
+		w.require(first.text("status") == "open", "struck by one person: %s", first)
+	}
+	outcome = body.text("outcome")
+	decided := w.must(w.impartial, request, body)
+	w.require(decided.text("status") == outcome, "%s", decided)
+	d.decide(outcome)
+	w.doubted[a.kind+" "+outcome]++
+	if v := a.vote; v != nil && v.kind != "election" && !v.hasEnded() && v.isChallenged() {
+		w.answerChallenge(v)
+	}
+	return outcome
+}
+
+// answerChallenge: the gates are shut until two people uphold the decision, which they do half of the time.
+func (w *world) answerChallenge(v *vote) {
+	w.doubted["decision challenged"]++
+	w.checkGates(v.estate)
+	if w.draw(2) == 0 {
+		w.record(w.street, "POST /staff/motions/"+v.id+"/uphold", object{}, nil)
+		v.isUpheld = true
+	}
+}
+
+// clearDenials: a vote cannot be sealed before its last denial is decided.
+func (w *world) clearDenials(v *vote) {
+	for _, d := range filter(listOpenDoubts(w.acts), func(d *doubt) bool { return d.holdsSeal(v) }) {
+		w.get(w.street, "/staff/motions/"+v.id+"/tally") // its reader seals a vote that is due
+		shown := w.get(w.street, "/staff/motions/"+v.id)
+		isHeld := shown.child("hold").text("reason") == "denial_open"
+		w.require(isHeld == w.app.Now().After(v.closesAt), "the hold: %s", shown)
+		closed := w.try(w.street, "POST /staff/motions/"+v.id+"/close", object{"reason": "不等了"})
+		w.require(closed.text("code") == "denial_open", "%s", closed)
+		w.doubted["seal refused"]++
+		w.decide(d)
+		w.app.Wait(time.Second)
+	}
+}
