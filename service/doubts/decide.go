@@ -154,6 +154,13 @@ func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion)
 // prepareStanding leaves the decision to a street account that had no part in the act. Where there is none, two
 // people decide.
 func prepareStanding(r *endings.Run, d *Doubt) error {
+	struck, err := readStored(r.Tx, "estate_id = ? AND status = 'struck'", d.EstateID)
+	if err != nil {
+		return err
+	}
+	if listDecidedActs(struck)[keyOf(d.Latest())] {
+		return fault.InvalidField("body.outcome", "这一项已因别的事由作废，不能认定有效，请选“作废”")
+	}
 	impartial, err := listImpartial(r.Tx, r.AreaCode, d)
 	if err != nil {
 		return err
@@ -170,7 +177,7 @@ func prepareStanding(r *endings.Run, d *Doubt) error {
 	if err != nil {
 		return err
 	}
-	if d.Cause == model.DoubtDenied && !in.HasScan && len(scans) == 0 {
+	if d.Latest().EnteredBy != "" && !in.HasScan && len(scans) == 0 {
 		return fault.InvalidField("body.file_ids", "认定有效须有签字原件的扫描件，请上传")
 	}
 	return r.Save(byInvolvedKey, r.NeedsSecond)

@@ -170,18 +170,19 @@ func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name
 	if err != nil {
 		return nil, nil, err
 	}
-	d := t.findIn(e.all)
+	isOfOthers := func(d *Doubt) bool { return !slices.Contains(e.listDeniers(d), caller.ID) }
+	d := cmp.Or(t.findIn(slices.DeleteFunc(slices.Clone(e.all), isOfOthers)), t.findIn(e.all))
 	switch {
 	case d == nil || d.Status == model.DoubtStruck:
 		return nil, nil, ErrNothingToDeny
-	case caller.Kind != model.StaffSession && !slices.Contains(e.listDeniers(d), caller.ID):
+	case caller.Kind != model.StaffSession && isOfOthers(d):
 		return nil, nil, ErrNotOwnerThen
 	case d.Status == model.DoubtStands:
 		return nil, nil, ErrDenialDecided
 	case caller.Kind == model.StaffSession:
 		return e, d, s.checkName(db, e, d.Latest(), strings.TrimSpace(name))
 	}
-	return e, e.keepActsOf(d, caller.ID), nil
+	return e, d, nil
 }
 
 // checkName refuses the name of an owner of another time. An unknown name may be an heir's, which the clerk checks.

@@ -56,6 +56,7 @@ type Filter struct {
 type Doubt struct {
 	model.Doubt
 	raisedBy string // that ending
+	group    string // equal for the acts that it can cover
 }
 
 // keyOf tells an act from all others. A top-up keeps its key when a new settlement carries it over.
@@ -73,12 +74,10 @@ func matterOf(a *model.Act) string {
 		cmp.Or(a.VoterID, a.PropertyID)}, " ")
 }
 
-// gather adds an act to the doubt of its matter and cause, or else begins one like the given.
+// gather adds an act to the doubt of its matter and ground, or else begins one like the given.
 func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
-	matter := matterOf(&act)
-	i := slices.IndexFunc(all, func(d *Doubt) bool {
-		return d.EstateID == act.EstateID && d.Cause == like.Cause && matterOf(d.Latest()) == matter
-	})
+	like.group += like.Why + matterOf(&act)
+	i := slices.IndexFunc(all, func(d *Doubt) bool { return d.group == like.group })
 	if i < 0 {
 		i = len(all)
 		like.EstateID = act.EstateID
@@ -87,7 +86,7 @@ func gather(all []*Doubt, like Doubt, act model.Act) []*Doubt {
 	}
 	d := all[i]
 	d.Acts = append(d.Acts, act)
-	digest := sha256.Sum256([]byte(string(d.Cause) + " " + keyOf(&act)))
+	digest := sha256.Sum256([]byte(d.Why + keyOf(&act)))
 	d.ID = act.EstateID + "-" + hex.EncodeToString(digest[:12]) // the same before it is stored and after
 	return all
 }
@@ -230,7 +229,7 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 			all = gather(all, *d, act)
 		}
 	}
-	return slices.DeleteFunc(all, func(d *Doubt) bool { return pick(stored, d.ID) != nil }), nil
+	return all, nil
 }
 
 // listDecidedActs has the keys of struck acts, and those of acts that stand with the doubt that they withstood.
@@ -258,6 +257,7 @@ func listHomes(acts []model.Act) []string {
 	return slices.Compact(homes)
 }
 
+// flawWords are stored with a decision, and tell which doubt an act has withstood: rewording one reopens those.
 var flawWords = map[title.Flaw]string{
 	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
 	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",

@@ -46,7 +46,7 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := slices.DeleteFunc(joinDenials(acts, stored), func(d *Doubt) bool {
+	all := slices.DeleteFunc(joinDenials(acts, stored, titles), func(d *Doubt) bool {
 		return !slices.ContainsFunc(d.Acts, func(a model.Act) bool { return slices.Contains(own, a.PropertyID) })
 	})
 	slices.SortStableFunc(all, func(a, b *Doubt) int { return b.Latest().At.Compare(a.Latest().At) })
@@ -54,13 +54,18 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 }
 
 // joinDenials returns the entered acts that can still be denied, and the denials that were made.
-func joinDenials(acts []model.Act, stored []*Doubt) []*Doubt {
-	struck := listDecidedActs(stored)
+func joinDenials(acts []model.Act, stored []*Doubt, titles registry.Titles) []*Doubt {
+	decided := listDecidedActs(stored)
 	var all []*Doubt
 	for _, act := range acts {
-		if act.EnteredBy != "" && !struck[keyOf(&act)] && !struck[keyOf(&act)+whyDenied] {
-			all = gather(all, Doubt{Doubt: model.Doubt{Cause: model.DoubtDenied, Why: whyDenied}}, act)
+		if act.EnteredBy == "" || decided[keyOf(&act)] || decided[keyOf(&act)+whyDenied] {
+			continue
 		}
+		like := Doubt{Doubt: model.Doubt{Cause: model.DoubtDenied, Why: whyDenied}}
+		if act.Kind != model.ActBallot { // a seller's and a buyer's signatures are denied apart
+			like.group = titles.Of(act.PropertyID).FindSaleBefore(newTitleAct(&act))
+		}
+		all = gather(all, like, act)
 	}
 	all = slices.DeleteFunc(all, func(d *Doubt) bool { return pick(stored, d.ID) != nil })
 	for _, d := range stored {
@@ -85,15 +90,6 @@ func (e *entries) listDeniers(d *Doubt) []string {
 	return slices.Compact(accounts)
 }
 
-// keepActsOf returns an entry without the acts of the time before an account's.
-func (e *entries) keepActsOf(d *Doubt, account string) *Doubt {
-	own := *d
-	own.Acts = slices.DeleteFunc(slices.Clone(d.Acts), func(a model.Act) bool {
-		return a.ID != d.Latest().ID && !slices.Contains(e.titles.Of(a.PropertyID).ListDeniers(newTitleAct(&a)), account)
-	})
-	return &own
-}
-
 func listHomesEverBound(db *gorm.DB, residentID string) ([]string, error) {
 	var homes []string
 	if err := db.Raw(registry.HomesEverBound+" AND relation = 'owner'", residentID).Scan(&homes).Error; err != nil {
@@ -115,7 +111,7 @@ func (s *Service) listOwn(db *gorm.DB, residentID string) ([]*Doubt, error) {
 	var own []*Doubt
 	for _, d := range e.all {
 		if slices.Contains(e.listDeniers(d), residentID) {
-			own = append(own, e.keepActsOf(d, residentID))
+			own = append(own, d)
 		}
 	}
 	return own, nil

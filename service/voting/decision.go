@@ -67,7 +67,7 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 	for i := range d.Options {
 		d.Options[i].Option = m.Contest.Options[i] // with the candidate's home, which was signed by its digest
 	}
-	if m.IsChallenged() {
+	if m.IsChallenged() && d.Outcome != vote.NotPassed {
 		d.Outcome = vote.Undetermined
 	}
 	if ended := m.Ended(); ended == model.Annulled || ended == model.Replaced {

@@ -212,3 +212,20 @@ func TestADenialOfAnAssemblysPaperIsWholeAndOneOfAWishOnlyWarns(t *testing.T) {
 		w.closeAndVerify(wish, "业主否认1张，其中查实作废0张")
 	})
 }
+
+func TestADenialCoversOnlyTheSignaturesOfOnesOwnTime(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		plan := w.Post(w.clerk, lifts, w.variant(nil)).Want(201).Text("id")
+		seller, _ := w.claim("甲", 0, "甲", "document", "verified")
+		sellersScan := w.enterSigned(plan, 0).Text("scan_file_ids", 0)
+		w.transfer(0, "", "戊")
+		buyer, _ := w.claim("戊", 0, "戊", "document", "verified")
+		buyersScan := w.enterSigned(plan, 0).Text("scan_file_ids", 0)
+		for owner, scan := range map[string]string{seller: sellersScan, buyer: buyersScan} {
+			w.Post(owner, "/api/v1/lift-plans/"+plan+"/agreement/"+w.home(0)+"/denial", nil).Want(201)
+			w.says(w.Get(owner, ownEntries), `["`+scan+`"]`, `"total":1`)
+		}
+		w.wantDoubts("signature denied", "signature denied")
+	})
+}

@@ -238,9 +238,8 @@ func (h *History) CheckCandidate(owner string) *Finding {
 // Owned reports whether a binding is that of an owner at the time of an act, or of such an owner's heir. On the day of a
 // sale the order of entry decides, so that neither side reads the other's paper.
 func (h *History) Owned(binding Binding, a Act) bool {
-	day, at := a.decisiveMoment()
 	for _, s := range h.Sales {
-		isEarlier := s.On < day || s.On == day && !s.At.After(at)
+		isEarlier := s.precedes(a)
 		switch {
 		case s.RevertedOn != "":
 		case (s.IsInheritance || s.BuyersAreHeirs) && !isEarlier && s.isBuyer(binding):
@@ -262,4 +261,19 @@ func (h *History) ListDeniers(a Act) []string {
 		}
 	}
 	return accounts
+}
+
+func (s Sale) precedes(a Act) bool {
+	day, at := a.decisiveMoment()
+	return s.On < day || s.On == day && !s.At.After(at)
+}
+
+// FindSaleBefore returns the id of the last sale before an act; empty for none.
+func (h *History) FindSaleBefore(a Act) string {
+	for _, s := range slices.Backward(h.Sales) {
+		if s.RevertedOn == "" && s.precedes(a) {
+			return s.ID
+		}
+	}
+	return ""
 }
