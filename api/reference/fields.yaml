@@ -365,6 +365,12 @@ schemas:
     readings: 不同计票口径下的结果
     records_altered: 库中的票与签名结果不符，不提供明细
     voided: 票被作废后没有重投的部分
+    doubts: 封存后待核实和已作废的票，没有则不返回
+  CountResultDoubts:
+    open: 待核实的票数
+    struck: 封存后查实作废的票数，仍在签署的计票结果中
+    challenged: 作废的票足以改变结论，街道尚未撤销或维持决定
+    notes: 给居民看的说明，含维持决定的理由
   Count: {}
   PartTally: {}
   ChannelTally:

@@ -307,6 +307,7 @@ func (s *Server) addDoubts(o Options) {
 	s.Doubts = &doubts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Registry: s.Registry,
 		Voting: s.Voting, Funds: s.Funds, Clock: o.Now}
 	s.Funds.ListDoubtedActs = s.Doubts.ListDoubtedActs
+	s.Voting.SummarizeDoubts = s.Doubts.Summarize
 }
 
 // addEvents lists what can end, now that the services with its consequences exist.

@@ -128,6 +128,7 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	if err := s.sealIfOver(ctx, first); err != nil {
 		return DoubtState{}, err
 	}
+	defer s.Voting.Tallies.Drop(first.MotionID) // a sealed tally counts its doubts
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (DoubtState, error) {
 		if _, err := s.lockMatter(tx, first); err != nil {
 			return DoubtState{}, err

@@ -9,6 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/voting"
+	"gongdi/service/voting/count"
 )
 
 // CheckSeal returns the warnings for sealing a vote that has open doubts.
@@ -58,21 +59,13 @@ func (s *Service) CheckEntry(ctx context.Context, f Filter, sheetID string) ([]v
 	return warnings, err
 }
 
-// ResultDoubts is what a result's page says about its doubts. It names no home.
-type ResultDoubts struct {
-	Open       int      `json:"open"`
-	Struck     int      `json:"struck" doc:"after the seal; the signed count still has them"`
-	Challenged bool     `json:"challenged" doc:"those would turn the verdict, and the street has neither annulled nor upheld it"`
-	Notes      []string `json:"notes" doc:"the same in words, with the street's reason for upholding"`
-}
-
 // Summarize returns the summary of a sealed vote, or nil where there is nothing to say.
-func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*ResultDoubts, error) {
+func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.ResultDoubts, error) {
 	if m.SealedAt == nil {
 		return nil, nil
 	}
 	all, err := s.Find(s.DB.Read(ctx), Filter{MotionID: m.VoteID()})
-	sum := &ResultDoubts{Challenged: m.IsChallenged()}
+	sum := &count.ResultDoubts{Challenged: m.IsChallenged()}
 	for _, d := range all {
 		if d.Status == model.DoubtOpen {
 			sum.Open++
@@ -83,8 +76,14 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*ResultDoubts
 	if err != nil || sum.Open+sum.Struck == 0 {
 		return nil, err
 	}
-	counts := fmt.Sprintf("有 %d 张票正在核实，%d 张在封存后查实作废。封存的票数不变。", sum.Open, sum.Struck)
-	sum.Notes = append([]string{counts}, m.DescribeChallenges()...)
+	var counts string
+	if sum.Open > 0 {
+		counts = fmt.Sprintf("有%d张票正在核实。", sum.Open)
+	}
+	if sum.Struck > 0 {
+		counts += fmt.Sprintf("有%d张票在封存后查实作废。", sum.Struck)
+	}
+	sum.Notes = append([]string{counts + "封存的票数不变。"}, m.DescribeChallenges()...)
 	return sum, nil
 }
 

@@ -78,10 +78,10 @@ func FormatInstant(t time.Time) string { return quantity.InstantWords(t) }
 
 // pageOf is what a touch of a push opens.
 func (t Template) pageOf(m *model.InboxMessage) string {
-	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered {
+	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered || m.AboutType == "doubt" {
 		return pageOfEntries
 	}
-	if t.Page == "" {
+	if t.Page == "" || m.Kind == "doubt_decided" { // what nobody denied is explained in the inbox
 		return pageOfInbox
 	}
 	return strings.ReplaceAll(t.Page, "{id}", m.AboutID)

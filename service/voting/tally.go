@@ -74,9 +74,25 @@ func (s *Service) loadTally(request context.Context, id string) (*count.Tally, e
 	if err != nil {
 		return nil, err
 	}
-	t = markEnded(t, m)
+	if t, err = s.addDoubts(ctx, markEnded(t, m), m); err != nil {
+		return nil, err
+	}
 	s.Tallies.Put(id, t, ticket, m.OpensAt, m.ClosesAt, m.CountUntil) // the status changes then
 	return t, nil
+}
+
+// addDoubts returns a tally with the doubts of its sealed vote. It copies the tally, which other readers may share.
+func (s *Service) addDoubts(ctx context.Context, t *count.Tally, m *model.Motion) (*count.Tally, error) {
+	if s.SummarizeDoubts == nil {
+		return t, nil
+	}
+	doubts, err := s.SummarizeDoubts(ctx, m)
+	if err != nil || doubts == nil {
+		return t, err
+	}
+	doubted := *t
+	doubted.Doubts = doubts
+	return &doubted, nil
 }
 
 // questionTally takes a question's tally from its assembly's, which is counted and cached as a whole.

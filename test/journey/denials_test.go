@@ -136,6 +136,7 @@ func TestADenialAfterTheSealCanCloseTheGates(t *testing.T) {
 		w.deny(buyer, motion, 0).Code(403, "not_owner_then")
 		w.denyAtCounter(w.clerk, motion, 0, "戊").Code(403, "not_owner_then")
 		id := w.deny(seller, motion, 0).Want(201).Text("id")
+		w.says(w.Get(w.clerk, decisionPath+motion+"/tally"), `"doubts":{"open":1,"struck":0`)
 		w.Get(seller, ownEntries+"/"+id+"/scans/"+scan).Want(200)
 		w.Get(buyer, ownEntries+"/"+id+"/scans/"+scan).Want(404)
 		w.Get(w.clerk, doubtsPath+"/"+id+"/scans/"+scan).Want(200)
@@ -203,7 +204,12 @@ func TestADenialOfAnAssemblysPaperIsWholeAndOneOfAWishOnlyWarns(t *testing.T) {
 		w.Post(w.second, staffAPI+w.ballotOf(assembly, 0)+"/confirm", nil).Want(200)
 		w.decideDoubt(w.second, id, "struck").Want(200)
 		w.wantTurnout(made.Text("motions", 1, "id"), 0)
+		w.Put(w.clerk, staffAPI+strings.Replace(w.ballotOf(assembly, 1), "motions", "assemblies", 1),
+			fields{"channel": "paper", "signed_on": w.day(0)}).Want(200)
+		w.Post(w.second, staffAPI+w.ballotOf(assembly, 1)+"/confirm", nil).Want(200)
 		w.closeAndVerify(assembly)
+		w.denyAtCounter(w.clerk, assembly, 1, "乙").Want(201)
+		w.says(w.Get(owner, "/api/v1/assemblies/"+assembly+"/tally"), `"doubts":{"open":1,`)
 
 		wish := w.put("变迁里", fields{"paper_check": "double"})
 		w.enterYes(wish, 0, nil)

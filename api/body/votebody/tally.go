@@ -51,6 +51,8 @@ type Tally struct {
 	NextStep  count.NextStep `json:"next_step,omitempty" enum:"@next_step" doc:"what a sealed motion with open seats offers"`
 	Lot       *DrawnLot      `json:"lot,omitempty" doc:"standings, open seats and outcome include it"`
 
+	Doubts *count.ResultDoubts `json:"doubts,omitempty" doc:"of a sealed vote that has any; in an assembly, on the whole only"`
+
 	DecisionEnd
 }
 
@@ -197,6 +199,7 @@ func RuleOf(r vote.Rule) Rule {
 // TallyOf shapes a tally, without what may not be shown yet.
 func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
+		Doubts:   t.Doubts,
 		MotionID: motionID, Status: t.Status, AsOf: api.Time(t.AsOf), Rule: RuleOf(t.Rule),
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
 		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),

@@ -37,3 +37,11 @@ func ListTurned(db *gorm.DB, m *model.Motion, ballotIDs []string) ([]string, err
 	}
 	return turned, nil
 }
+
+// ResultDoubts is what a result's page says about its doubts. It names no home.
+type ResultDoubts struct {
+	Open       int      `json:"open"`
+	Struck     int      `json:"struck" doc:"after the seal; the signed count still has them"`
+	Challenged bool     `json:"challenged" doc:"those would turn the verdict, and the street has neither annulled nor upheld it"`
+	Notes      []string `json:"notes" doc:"the same in words, with the street's reason for upholding"`
+}

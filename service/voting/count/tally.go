@@ -51,6 +51,8 @@ type Tally struct {
 	Altered bool `json:",omitempty"`
 	// Ended is the motion, if a decision of it was annulled or replaced.
 	Ended *model.Motion `json:"-"`
+	// Doubts is set for a sealed vote with open or struck acts; never for one of its questions.
+	Doubts *ResultDoubts `json:"-"`
 	// Why and when the motion was cancelled.
 	CancelledAt  *time.Time `json:",omitempty"`
 	CancelReason string     `json:",omitempty"`
