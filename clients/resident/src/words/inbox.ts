@@ -6,14 +6,14 @@ export type Message = Schema['MessageBody']
 export interface Row {
   message: Message
   head: string
-  detail: string // of what staff entered in one's name; else empty
+  detail: string // of what staff entered in one's name, and of doubts; else empty
   page?: string
   asks: boolean // waits for an answer
 }
 
 const pages: Record<string, string> = {
   motion: 'motion/detail', notice: 'notice/detail', survey: 'survey/fill', complaint: 'report/case', lift_plan: 'lift/share', pledge: 'lift/pay',
-  collection: 'renewal/collection',
+  collection: 'renewal/collection', doubt: 'doubts/entered', property: 'me/index',
   estate: 'me/index', works: 'renewal/index', work_day: 'home/index', unit: 'lift/wish', binding: 'me/index', grant: inWechatBrowser ? 'home/index' : 'help/ask',
 }
 const pagesOfKind: Record<string, string> = { payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
@@ -23,6 +23,6 @@ for (const kind of ['ballot_entered', 'signature_entered', 'money_entered']) pag
 export function rowsOf(messages: Message[]): Row[] {
   return messages.map((m) => ({
     message: m, head: m.text.split('\n')[0], page: pagesOfKind[m.kind] ?? pages[m.about.type], asks: m.asks,
-    detail: m.kind.endsWith('_entered') ? (m.text.split('\n')[1] ?? '') : '',
+    detail: m.kind.endsWith('_entered') || ['act_denied', 'doubt_decided'].includes(m.kind) ? (m.text.split('\n')[1] ?? '') : '',
   }))
 }

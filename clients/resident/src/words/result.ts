@@ -26,6 +26,7 @@ export interface Tally {
   ended?: keyof typeof endedWords
   ended_text?: string
   replaced_by?: string
+  doubts?: { notes: string[] } // of the whole vote
   options?: OptionCount[] | null
   open_seats?: number | null
   motions?: Tally[] | null // of an assembly's questions, in their order

@@ -68,6 +68,9 @@ function answer(value: string) {
     line="只对这一版方案算数。方案改了，会重新问您。"
   >
     <button class="more" @click="changing = true">想改一改 ›</button>
+    <button v-if="mine.consent.channel === 'paper'" class="more" @click="go('doubts/entered')">
+      纸上的字不是我签的 ›
+    </button>
   </MessageScreen>
   <AgreementScreen
     v-else-if="unread && !write.held"

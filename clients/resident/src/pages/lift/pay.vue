@@ -83,6 +83,7 @@ async function open() {
       <ListRow v-if="signed" head="看协议全文" @open="go('text/paper', { plan })" />
       <ListRow v-if="mine" head="电梯办到哪一步了" @open="go('lift/steps', params)" />
       <ListRow v-if="signed && isOwner && !mine?.agreement_formed" head="收回签字" line="大家签齐以前可以收回" @open="go('lift/unsign', params)" />
+      <ListRow v-if="isOwner && mine?.agreement?.channel === 'paper'" head="纸上的字不是我签的" @open="go('doubts/entered')" />
       <ListRow v-if="pledge && mayWithdraw" head="不想出了，收回" @open="go('lift/withdraw', { id: pledge.id })" />
     </view>
     <template #foot><button class="do" @click="goHome">好了</button></template>

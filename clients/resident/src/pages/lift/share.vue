@@ -33,6 +33,7 @@ const next = computed(() => {
   <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, sayStanding(mine), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
     <view class="ask">{{ phrases(head) }}</view>
     <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
+    <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
     <view class="paper">
       <view class="sub">怎么算的</view>
       <view class="facts sums">

@@ -45,6 +45,7 @@ function handIn() {
   <NotHandedIn v-if="held" title="签字" :who="mine?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
   <MessageScreen v-else-if="mine && obstacle" title="签字" :who="mine.label" :head="obstacle">
     <button v-if="mine.agreement?.accept && !mine.agreement_formed && mine.relation === 'owner'" class="more" @click="go('lift/unsign', params)">收回签字 ›</button>
+    <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
     <button class="more" @click="go('text/paper', { plan: id })">看协议全文 ›</button>
   </MessageScreen>
   <AgreementScreen v-else-if="mine && unread" :plan-id="id" :home="mine.label" :text="unread" :changed="readVersion > 0" @read="goOn" />

@@ -27,7 +27,7 @@ import { area, receiptNumber } from '../../words/amounts'
 import { endDay, endMoment, moment } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import {
-  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isToCast, sayDoorList, type Choice,
+  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, type Choice,
 } from '../../words/motion'
 import { phrases, plain, shortTitle } from '../../words/plain'
 
@@ -250,8 +250,9 @@ function goOn() {
         </view>
       </button>
     </view>
+    <button v-if="isOwnPaper(ballot)" class="more" @click="go('doubts/entered')">纸质票不是我签的 ›</button>
     <ShareButton :label="shared ? '链接复制好了' : '请邻居也来投'" :link="link" calm @sent="shared = true" />
-    <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">不是我投的，我不同意 ›</button>
+    <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">{{ isOwnPaper(ballot) ? '家里别人签的' : '不是我投的' }}，我不同意 ›</button>
     <template #foot>
       <view class="say">{{ next ? `您还有一套：${homesOf(next)}` : '结果出来，这里能看到' }}</view>
       <button class="do" @click="goOn">{{ next ? '接着投' : '好了' }}</button>

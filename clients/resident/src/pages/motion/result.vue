@@ -15,7 +15,7 @@ import ReceiptRows from '../../receipts/ReceiptRows.vue'
 import { useQuery } from '../../use/query'
 import { receiptNumber } from '../../words/amounts'
 import { moment } from '../../words/dates'
-import { casterOf, countedOf, endOfVote, homesOf, stateOf, type Ballot } from '../../words/motion'
+import { casterOf, countedOf, endOfVote, homesOf, isOwnPaper, stateOf, type Ballot } from '../../words/motion'
 import { restOf, stagesOf, type Tally } from '../../words/result'
 import { phrases, shortTitle } from '../../words/plain'
 
@@ -50,11 +50,12 @@ const rows = computed(() =>
     id: r.question.id, name: `第${i + 1}题　${shortTitle(r.question.title)}`, outcome: sayOutcome(r.question, r.tally), reason: sayReason(r.question, r.tally),
   })),
 )
+const doubts = computed(() => count.data.value?.doubts?.notes.join('') ?? '')
 const aloud = computed(() => {
   const one = shown.value
-  if (!one) return [m.value?.title ?? '', ...rows.value.flatMap((r) => [r.name, r.outcome, r.reason])]
+  if (!one) return [m.value?.title ?? '', doubts.value, ...rows.value.flatMap((r) => [r.name, r.outcome, r.reason])]
   const names = one.standings.flatMap((group) => group.rows.map((r) => r.name + r.word))
-  return [shortTitle(one.question.title), one.stamp, one.reason, ...names, ...one.stages.map((s) => s.title)]
+  return [shortTitle(one.question.title), one.stamp, one.reason, doubts.value, ...names, ...one.stages.map((s) => s.title)]
 })
 function sayOwn(b: Ballot): string {
   if (!b.choice || !m.value) return '您家这次没有投'
@@ -89,10 +90,12 @@ async function open() {
       <view v-if="shown.reason" class="lead plain">{{ shown.reason }}</view>
       <button v-if="later" class="more" @click="go('motion/result', { id: later })">后来又投过，以新的为准 ›</button>
       <view v-if="shown.tally.ended" class="small">下面是当时数的票，留着备查。</view>
+      <view v-if="doubts" class="paper warning">{{ doubts }}</view>
       <StandingList :groups="shown.standings" />
     </view>
     <view v-else>
       <view class="ask">{{ phrases(m.title) }}</view>
+      <view v-if="doubts" class="paper warning">{{ doubts }}</view>
       <view class="paper list">
         <button v-for="r in rows" :key="r.id" class="row" @click="go('motion/result', { id, question: r.id })">
           <view>
@@ -109,6 +112,7 @@ async function open() {
       <view v-if="b.receipt" class="small">{{ countedOf(m, b) }}</view>
       <view v-if="b.receipt" class="small">回执号 {{ receiptNumber(b.receipt.digest) }}</view>
       <view v-if="mine.length > 1" class="small">{{ homesOf(b) }}</view>
+      <button v-if="isOwnPaper(b)" class="more" @click="go('doubts/entered')">纸质票不是我签的 ›</button>
     </view>
     <view v-if="m.door_list && mine.some((b) => b.as === 'owner')" class="paper list">
       <ListRow head="哪些家交了票" line="看看您家写得对不对" @open="go('motion/doors', { id })" />
@@ -135,6 +139,7 @@ async function open() {
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>
     <view v-if="m.status === 'counting'" class="lead plain">{{ mine.some((b) => b.choice) ? '您家的票已计入。' : '您家这次没有投。' }}</view>
+    <button v-if="m.status === 'counting' && mine.some(isOwnPaper)" class="more" @click="go('doubts/entered')">纸质票不是我签的 ›</button>
     <template #foot><button class="do" @click="goHome">好了</button></template>
   </Screen>
   <Opening v-else title="投票结果" :failed="motion.failed.value ?? count.failed.value" @again="open" />

@@ -1,0 +1,45 @@
+<script setup lang="ts">
+// One entry with its scan, and either the way to deny it or the street's answer.
+import { computed } from 'vue'
+import FileGallery from '../../parts/FileGallery.vue'
+import { go } from '../../platform/navigate'
+import { sayAct, sayAnswer, sayPlace, type Entry } from '../../words/entries'
+
+const props = defineProps<{ entry: Entry; unsent: boolean }>()
+defineEmits<{ deny: [] }>()
+defineOptions({ options: { virtualHost: true } })
+
+const answer = computed(() => sayAnswer(props.entry))
+const scans = computed(() =>
+  props.entry.scan_file_ids.map((file, i) => ({
+    path: `/api/v1/me/entries/${props.entry.id}/scans/${file}`,
+    caption: `照片${i + 1}`,
+  })),
+)
+</script>
+<template>
+  <view class="paper">
+    <view class="strong">{{ entry.title }}</view>
+    <view>{{ sayAct(entry) }}</view>
+    <view class="small">{{ sayPlace(entry) }}</view>
+    <view v-for="(line, i) in answer" :key="i" :class="i ? 'lead plain text' : 'sub entry-state'">{{ line }}</view>
+    <FileGallery v-if="scans.length" :files="scans" />
+    <view v-else-if="entry.shares_paper" class="small">那张纸上还有别家的签字，这里不显示照片。</view>
+    <view v-else-if="!entry.status" class="small">没有留照片。</view>
+    <button v-if="!entry.status" class="do calm entry-state" @click="$emit('deny')">
+      {{ unsent ? '还没有交上去，再试试' : '不是我签的' }}
+    </button>
+    <button
+      v-if="entry.motion_open"
+      class="more"
+      @click="go('motion/detail', { id: entry.motion_id, home: entry.property_id })"
+    >
+      还没截止，您可以自己投 ›
+    </button>
+  </view>
+</template>
+<style>
+.paper .entry-state {
+  margin-top: 14px;
+}
+</style>

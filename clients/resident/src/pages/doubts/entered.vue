@@ -1,0 +1,115 @@
+<script setup lang="ts">
+// All that staff entered in one's name, and the denial of one entry (不是我签的).
+import { onShow } from '@dcloudio/uni-app'
+import { computed, reactive, ref } from 'vue'
+import { call } from '../../api/call'
+import { findWaiting } from '../../api/write'
+import FormScreen from '../../parts/FormScreen.vue'
+import MessageScreen from '../../parts/MessageScreen.vue'
+import Opening from '../../parts/Opening.vue'
+import Screen from '../../parts/Screen.vue'
+import { useQuery } from '../../use/query'
+import { useWrite } from '../../use/write'
+import { sayAct, sayAnswer, sayPlace, type Entry } from '../../words/entries'
+import { sayStale } from '../../words/stale'
+import EntryCard from './EntryCard.vue'
+
+const title = '替您登记的'
+const question = '这个不是您签的？'
+const advice = '也问问家里别的房主签过没有。交上去以后，街道查实了才作废。'
+const { data, at, failed, show } = useQuery(
+  () => 'entries',
+  () => call('get', '/api/v1/me/entries', {}),
+)
+onShow(show)
+
+const chosenId = ref('')
+const words = ref('')
+const entries = computed(() => data.value?.items ?? [])
+const chosen = computed(() => entries.value.find((entry) => entry.id === chosenId.value))
+const shown = computed(() => (chosen.value ? [chosen.value] : entries.value))
+const isAsking = computed(() => shown.value.some((entry) => !entry.status))
+const head = computed(() => (isAsking.value ? '这些是您家签的吗？' : '您家说没有签过的'))
+const aloud = computed(() => [
+  head.value,
+  ...shown.value.flatMap((entry) => [entry.title, sayAct(entry), sayPlace(entry), ...sayAnswer(entry)]),
+])
+
+const nameWrite = (id: string): string => 'denial.' + id
+const isUnsent = (entry: Entry): boolean => !!findWaiting(nameWrite(entry.id))
+const write = reactive(
+  useWrite<Pick<Entry, 'id' | 'status'>>(
+    () => nameWrite(chosenId.value),
+    (denial) => {
+      if (chosen.value?.id === denial.id) chosen.value.status = denial.status
+    },
+  ),
+)
+
+function choose(id: string): void {
+  if (write.running) return
+  chosenId.value = id
+  words.value = ''
+  write.refused = ''
+}
+
+function deny(): void {
+  write.submit('您说的“不是我签的”', 'doubts/entered', 'post', '/api/v1/me/entries/{entry_id}/denial', {
+    path: { entry_id: chosenId.value },
+    body: { words: words.value },
+  })
+}
+</script>
+<template>
+  <Opening v-if="!data" :title="title" :failed="failed" @again="show" />
+  <MessageScreen
+    v-else-if="!entries.length"
+    :title="title"
+    who=" "
+    head="没有查到替您登记的票和签字"
+    line="只有核对过身份的房主，才查得到自己名下的。有疑问，请带上身份证到社区或街道问。"
+  />
+  <FormScreen
+    v-else-if="chosen && !chosen.status"
+    :title="title"
+    :who="chosen.label"
+    :aloud="[question, chosen.title, sayAct(chosen), advice]"
+    :write="write"
+    button="提交：不是我签的"
+    ready
+    @send="deny"
+  >
+    <view class="ask">{{ question }}</view>
+    <view class="paper">
+      <view class="strong">{{ chosen.title }}</view>
+      <view>{{ sayAct(chosen) }}</view>
+    </view>
+    <view class="lead plain">{{ advice }}</view>
+    <button class="more" @click="choose('')">点错了，不交 ›</button>
+    <view class="field">
+      <view class="small">想对街道说的，可以不写</view>
+      <textarea v-model="words" class="input words" :maxlength="500" />
+    </view>
+  </FormScreen>
+  <Screen
+    v-else
+    :title="title"
+    who="工作人员登记在您名下的"
+    :aloud="aloud"
+    :strip="sayStale(failed, at)"
+    :step="chosenId"
+  >
+    <view class="ask">{{ head }}</view>
+    <view v-if="isAsking" class="lead">是您家签的，就不用管。</view>
+    <EntryCard
+      v-for="entry in shown"
+      :key="entry.id"
+      :entry="entry"
+      :unsent="isUnsent(entry)"
+      @deny="choose(entry.id)"
+    />
+    <button v-if="shown.length < entries.length" class="more" @click="choose('')">
+      看全部{{ entries.length }}项 ›
+    </button>
+  </Screen>
+</template>
