@@ -11,7 +11,7 @@ export interface Entry {
 const ENTRIES: Entry[] = [
   { path: '/today', words: '今日待办', right: 'todo.read' },
   { path: '/estates', words: '小区', right: 'overview.read', within: ['/homes', '/bindings', '/representations', '/data-requests', '/grid-members', '/endings'] },
-  { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies'] },
+  { path: '/motions', words: '表决', right: 'motions.read', within: ['/assemblies', '/doubts'] },
   { path: '/lifts', words: '加装电梯', right: 'lifts.read' },
   { path: '/funds', words: '资金', right: 'funds.read' },
   { path: '/notices', words: '公告公示', right: 'notices.write', within: ['/meetings', '/messages'] },

@@ -42,6 +42,7 @@ export const router = createRouter({
     { path: '/homes/:id', component: () => import('./registry/HomePage.vue'), props: true },
     { path: '/representations', component: () => import('./registry/RepresentationQueue.vue') },
     { path: '/data-requests', component: () => import('./registry/DataRequests.vue') },
+    { path: '/doubts', component: () => import('./doubts/DoubtsPage.vue') },
     { path: '/endings', component: () => import('./endings/EndingsPage.vue') },
     { path: '/schemes', component: () => import('./schemes/SchemeList.vue') },
     { path: '/schemes/catalogue', component: () => import('./schemes/CataloguePage.vue') },

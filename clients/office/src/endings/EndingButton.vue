@@ -15,6 +15,9 @@ const props = defineProps<{
   title?: string
   day?: string // the label of the day; without it none is asked
   papers?: string // likewise for papers
+  papersRequired?: boolean
+  previewsPapers?: boolean // the dry run needs the papers too
+  reasonLabel?: string
   reasonOptional?: boolean
   send: (fields: EndingFields, dryRun: boolean) => Promise<Preview>
 }>()
@@ -26,6 +29,7 @@ const form = reactive({ reason: '', on: '', files: [] as File[] })
 const preview = shallowRef<Preview>()
 const deed = computed(() => (!preview.value ? '查看影响' : preview.value.needs_second ? '提交复核' : '确认'))
 let edits = 0
+let uploaded: { files: File[]; ids: string[] } | undefined
 
 function open(): void {
   Object.assign(form, { reason: '', on: '', files: [] })
@@ -39,17 +43,26 @@ function dropPreview(): void {
   preview.value = undefined
 }
 
+/** Uploads one choice of files once, however often the form is sent. */
+async function uploadPapers(): Promise<string[] | undefined> {
+  const { files } = form
+  if (!files.length) return undefined
+  if (uploaded?.files !== files) uploaded = { files, ids: await uploadFiles(files) }
+  return uploaded.ids
+}
+
 async function submit(): Promise<void> {
   const fields: EndingFields = { reason: form.reason.trim(), on: form.on || undefined }
   if (!preview.value) {
     const before = edits
+    if (props.previewsPapers) fields.file_ids = await uploadPapers()
     // The pause keeps a double click from confirming what nobody has read.
     const pause = new Promise((resolve) => setTimeout(resolve, DOUBLE_CLICK_MS))
     const [answer] = await Promise.all([props.send(fields, true), pause])
     if (before === edits) preview.value = answer
     return
   }
-  if (form.files.length) fields.file_ids = await uploadFiles(form.files)
+  fields.file_ids = await uploadPapers()
   await props.send(fields, false)
   isOpen.value = false
   endingsVersion.value++
@@ -64,10 +77,10 @@ async function submit(): Promise<void> {
       <slot />
       <label v-if="day">{{ day }}<input v-model="form.on" type="date" :max="dateOf()" required /></label>
       <label class="w">
-        {{ reasonOptional ? '复核意见（可不填）' : '理由' }}
+        {{ reasonOptional ? '复核意见（可不填）' : (reasonLabel ?? '理由') }}
         <input v-model="form.reason" :required="!reasonOptional" maxlength="400" />
       </label>
-      <FileField v-if="papers" v-model="form.files" class="w" :label="papers" />
+      <FileField v-if="papers" v-model="form.files" class="w" :label="papers" :required="papersRequired" />
     </div>
     <ConsequenceList v-if="preview" :preview="preview" />
   </FormDialog>

@@ -4,10 +4,9 @@ import { api, want } from '../api/client'
 import { session } from '../api/session'
 import DeedButton from '../parts/DeedButton.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import StrikeButton from '../registry/StrikeButton.vue'
 import { CODES, fullDay, fullDayAndTime } from '../words'
 import EndingButton from './EndingButton.vue'
-import { endingsVersion, pageOf, type Ending, type EndingFields } from './endings'
+import { confirmEnding, declineEnding, endingsVersion, pageOf, type Ending, type EndingFields } from './endings'
 
 const props = defineProps<{ ending: Ending; linked?: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -19,10 +18,8 @@ const papers = computed(() =>
   props.ending.file_ids?.map((file) => `/api/v1/staff/endings/${props.ending.id}/files/${file}`),
 )
 
-function confirm({ reason }: EndingFields, dry_run: boolean): Promise<Ending> {
-  const params = { path: path.value, query: { dry_run } }
-  return want(api.POST('/api/v1/staff/endings/{id}/confirm', { params, body: { reason } }))
-}
+// Only annulling or upholding the decision closes this task.
+const isChallenge = (link: string): boolean => props.ending.kind === 'doubt_decided' && link.startsWith('/motions/')
 
 function revert({ reason }: EndingFields, dry_run: boolean): Promise<Ending> {
   const params = { path: path.value, query: { dry_run } }
@@ -30,8 +27,7 @@ function revert({ reason }: EndingFields, dry_run: boolean): Promise<Ending> {
 }
 
 async function decline(reason: string): Promise<void> {
-  await want(api.POST('/api/v1/staff/endings/{id}/decline', { params: { path: path.value }, body: { reason } }))
-  endingsVersion.value++
+  await declineEnding(props.ending.id, reason)
   emit('changed')
 }
 
@@ -65,7 +61,7 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
       <span class="tag wait">待街道处理</span>
       <RouterLink :to="task.link || pageOf(ending)">{{ task.text }}</RouterLink>
       <DeedButton
-        v-if="session.member?.rights.includes('endings.review')"
+        v-if="session.member?.rights.includes('endings.review') && !isChallenge(task.link)"
         words="办结"
         title="办结后续事项"
         reason="处理结果"
@@ -79,7 +75,7 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
         words="复核"
         :title="name"
         reason-optional
-        :send="confirm"
+        :send="(fields, dryRun) => confirmEnding(ending.id, fields, dryRun)"
         @done="emit('changed')"
       />
       <DeedButton
@@ -97,7 +93,6 @@ async function completeTask(task_id: string, reason: string): Promise<void> {
         :send="revert"
         @done="emit('changed')"
       />
-      <StrikeButton :ending="ending" />
     </div>
   </article>
 </template>

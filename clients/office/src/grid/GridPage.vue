@@ -3,6 +3,7 @@ import { computed, onMounted, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DifferentReadings from '../papers/DifferentReadings.vue'
+import EntryWarnings from '../doubts/EntryWarnings.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import DeliveryDialog from '../service/DeliveryDialog.vue'
@@ -26,6 +27,7 @@ const building = ref('')
 const stair = ref('')
 const picked = ref<Home>()
 const photographing = ref(false)
+const warnings = ref<string[]>([])
 const askingOccupancy = ref(false)
 const occupancyNoted = ref('') // at this home
 const delivering = ref<Home>()
@@ -127,8 +129,9 @@ function note(result: Result) {
       v-if="delivering" :motion-id="plan.data.value!.id" :voter-id="delivering.voter_id" :label="delivering.label"
       editable at-door @close="delivering = undefined" @changed="plan.refresh"
     />
-    <PaperCorrection v-if="correcting" :motion-id="plan.data.value!.id" :voter-id="correcting" @close="correcting = ''" @entered="readings?.refresh()" />
-    <PaperPhoto v-if="photographing" @close="photographing = false" @entered="plan.refresh" />
+    <PaperCorrection v-if="correcting" :motion-id="plan.data.value!.id" :voter-id="correcting" @close="correcting = ''" @entered="warnings = $event; readings?.refresh()" />
+    <PaperPhoto v-if="photographing" @close="photographing = false" @entered="warnings = $event; plan.refresh()" />
+    <EntryWarnings v-model="warnings" />
   </div>
 </template>
 

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { onMounted, ref } from 'vue'
-import PaperForm from '../papers/PaperForm.vue'
+import PaperForm, { type Entered } from '../papers/PaperForm.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 
 // Enters once more a paper that the second checker reads differently.
 const props = defineProps<{ motionId: string; voterId: string }>()
-const emit = defineEmits<{ close: []; entered: [] }>()
+const emit = defineEmits<{ close: []; entered: [warnings: string[]] }>()
 const form = ref<InstanceType<typeof PaperForm>>()
 onMounted(() => form.value?.correct(props.voterId))
 
-function entered() {
-  emit('entered')
+function entered(paper: Entered) {
+  emit('entered', paper.warnings)
   emit('close')
 }
 </script>

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { onUnmounted, shallowRef } from 'vue'
 import ModalDialog from '../parts/ModalDialog.vue'
-import PaperForm from '../papers/PaperForm.vue'
+import PaperForm, { type Entered } from '../papers/PaperForm.vue'
 import { releasePictures, takePicture, type Picture } from '../papers/pictures'
 
 // A signed paper photographed at the door: its code is read from the picture.
-const emit = defineEmits<{ close: []; entered: [] }>()
+const emit = defineEmits<{ close: []; entered: [warnings: string[]] }>()
 const picture = shallowRef<Picture>()
 
 async function taken(event: Event) {
   const [file] = (event.target as HTMLInputElement).files ?? []
   if (file) picture.value = await takePicture(file)
 }
-function entered() {
-  emit('entered')
+function entered(paper: Entered) {
+  emit('entered', paper.warnings)
   emit('close')
 }
 onUnmounted(() => picture.value && releasePictures([picture.value]))

@@ -4,6 +4,9 @@ import { useRoute, useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { asRefusal } from '../api/refusal'
+import DoubtList from '../doubts/DoubtList.vue'
+import EntryWarnings from '../doubts/EntryWarnings.vue'
+import { endingsVersion } from '../endings/endings'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
@@ -68,6 +71,12 @@ const checks = ref<InstanceType<typeof VoucherChecks>>()
 const settlement = ref<InstanceType<typeof LiftSettlement>>()
 const moneyChanged = () => Promise.all([page.refresh(), checks.value?.refresh()])
 const voucherChecked = () => Promise.all([page.refresh(), settlement.value?.refresh()])
+const warnings = ref<string[]>([])
+function showEntered(found: string[]): Promise<void> {
+  warnings.value = found
+  if (found.length) endingsVersion.value++
+  return page.refresh()
+}
 async function withdraw(reason: string) {
   const { id } = dropped.value!
   try {
@@ -101,6 +110,7 @@ async function withdraw(reason: string) {
         </MenuButton>
       </PageHead>
       <LiftWay :key="'way' + first.listed.id" :plan="first.listed" :way="page.data.value!.way" :steps="page.data.value!.steps" @sign="signing = true" @changed="page.refresh" />
+      <DoubtList :plan-id="first.listed.id" @changed="voucherChecked" />
       <LiftRevision v-for="{ plan } in variants" :key="plan.id" :plan="plan" data-check="check_revision" @decided="page.refresh" />
       <template v-for="{ listed, plan } in variants" :key="listed.id">
         <SignatureChecks v-for="sheet in sheetsOf(listed.id)" :key="sheet.id" :plan="plan" :sheet="sheet" data-check="check_signatures" @decided="page.refresh" />
@@ -129,7 +139,8 @@ async function withdraw(reason: string) {
       <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" @sign="signing = true" />
       <LiftSteps v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'steps' + first.listed.id" :steps="page.data.value!.steps" @changed="page.refresh" />
       <HearingList v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'hearings' + first.listed.id" :homes="first.state.homes" :hearings="page.data.value!.hearings" @changed="page.refresh" />
-      <SignatureForm v-if="signing" :plan-id="first.listed.id" :state="first.state" @close="signing = false" @stored="page.refresh" />
+      <SignatureForm v-if="signing" :plan-id="first.listed.id" :state="first.state" @close="signing = false" @stored="showEntered" />
+      <EntryWarnings v-model="warnings" />
       <BuyInDialog v-if="buyingIn" :plan-id="first.listed.id" :outside="outside" @close="buyingIn = false" @proposed="page.refresh" />
       <LiftVote v-if="voted" :plan="voted" @close="voted = undefined" @named="page.refresh" />
       <DeedDialog v-if="dropped" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，各户会看到" :run="withdraw" @close="dropped = undefined"><p>{{ dropped.unit }}，{{ dropped.title }}。签过的字不再有效。已经收了钱的，另一位同事确认后才撤回。</p></DeedDialog>

@@ -9,7 +9,7 @@ import { PAPERS, type HomeState, type Signature } from './signatures'
 
 // One paper on which homes signed, or took their signatures back; another person confirms the entry.
 const props = defineProps<{ planId: string; state: Schema['LiftStateBody'] }>()
-const emit = defineEmits<{ close: []; stored: [] }>()
+const emit = defineEmits<{ close: []; stored: [warnings: string[]] }>()
 const form = reactive({ kind: 'agreement' as Signature['kind'], accept: true, signed_on: dateOf() })
 const files = ref<File[]>([])
 
@@ -33,8 +33,8 @@ async function store() {
     homes: ticked.value.map((id) => ({ property_id: id, signed_on: dateFor(id) })),
     scan_file_ids: await uploadFiles(files.value),
   }
-  await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets', { params, body }))
-  emit('stored')
+  const sheet = await want(api.POST('/api/v1/staff/lift-plans/{id}/sheets', { params, body }))
+  emit('stored', sheet.warnings?.map((w) => w.message) ?? [])
 }
 const typed = { form, ticked, ownDates }
 </script>

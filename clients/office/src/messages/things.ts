@@ -10,6 +10,7 @@ const PAGES: Record<string, string> = {
   estate: '/estates/',
   project: '/projects/',
   lift_unit: '/lifts/',
+  doubt: '/homes/',
 }
 const WORDS: Record<string, string> = {
   binding: '身份核实',
@@ -19,6 +20,7 @@ const WORDS: Record<string, string> = {
   former_estate: '小区',
   former_complaint: '诉求',
   former_project: '项目',
+  doubt: '待核实事项',
   grant: '委托',
   system: '系统状态',
 }

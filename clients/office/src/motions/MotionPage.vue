@@ -6,6 +6,8 @@ import { session } from '../api/session'
 import AssemblyAgenda from '../assemblies/AssemblyAgenda.vue'
 import AssemblyResult from '../assemblies/AssemblyResult.vue'
 import { hasQuestions } from '../assemblies/questions'
+import DoubtList from '../doubts/DoubtList.vue'
+import ResultDoubts from '../doubts/ResultDoubts.vue'
 import EndingList from '../endings/EndingList.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -62,8 +64,13 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
       </PageHead>
       <DecisionState :motion="motion" />
       <p v-if="motion.status === 'cancelled'" class="told">这次表决已经取消，没有结果。</p>
+      <p v-else-if="motion.hold?.reason === 'denial_open'" class="told denied" role="status">
+        <b>暂缓封存</b>　有业主否认代录的票。街道或社区在“待核实”中办完最后一项否认，系统随即封存；其间不能延期，也不再录入纸质票。
+      </p>
       <MotionHold v-else-if="motion.hold" :motion="motion" :hold="motion.hold" :tally="page.data.value.tally" @changed="page.refresh" />
       <StepBar v-else :steps="steps" :now="now" />
+      <ResultDoubts v-if="page.data.value.tally.doubts" :motion="motion" :doubts="page.data.value.tally.doubts" />
+      <DoubtList :motion-id="motion.id" @changed="page.refresh" />
       <nav v-if="hasTabs" class="tabs" aria-label="本次表决">
         <RouterLink :to="{ query: {} }" :class="{ on: !onReach }" :aria-current="!onReach">概况</RouterLink>
         <RouterLink :to="{ query: { tab: 'reach' } }" :class="{ on: onReach }" :aria-current="onReach">
@@ -91,5 +98,6 @@ const now = computed(() => 1 + STEPS.indexOf(motion.value?.status ?? ''))
 <style scoped>
 .tabs { padding: 0 0 10px; border: 0; }
 .steps + .tabs { margin-top: -6px; }
+.denied { margin-bottom: 16px; }
 .endings { margin-top: 16px; }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import DeedDialog from '../parts/DeedDialog.vue'
@@ -14,6 +14,8 @@ const open = useQuery(() => want(api.GET('/api/v1/staff/motions/{id}/seal-prefli
 const FEW = 6
 const unfolded = ref('') // the code of the warning that shows all its homes
 const isFolded = (w: Schema['StaffSealPreflightBody']['warnings'][number]): boolean => w.homes.length > FEW && unfolded.value !== w.code
+const DOUBTS = ['denial_open', 'doubt_open', 'candidate_in_doubt']
+const isDenied = computed(() => props.motion.kind !== 'willingness' && open.data.value?.warnings.some((w) => w.code === 'denial_open'))
 
 async function seal(reason: string) {
   try {
@@ -27,11 +29,12 @@ async function seal(reason: string) {
 </script>
 
 <template>
-  <DeedDialog title="封存这次表决的结果？" deed="封存结果" stay="暂不封存" :reason="!reason && motion.status === 'open' ? '提前封存原因（载入结果公告）' : undefined" :run="seal" @close="$emit('close')">
-    <p>{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}封存后结果不能更改。</p>
+  <DeedDialog :title="isDenied ? '现在还不能封存' : '封存这次表决的结果？'" :blocked="isDenied" deed="封存结果" stay="暂不封存" :reason="!reason && motion.status === 'open' ? '提前封存原因（载入结果公告）' : undefined" :run="seal" @close="$emit('close')">
+    <p v-if="!isDenied">{{ motion.title }}。{{ motion.status === 'open' ? '投票立即结束。' : '' }}封存后结果不能更改。</p>
     <LoadState :data="open.data.value" :failed="open.failed.value" @again="open.refresh">
       <p v-for="w in open.data.value?.warnings" :key="w.message" class="told">{{ w.message }}<br /><small>{{ (unfolded === w.code ? w.homes : w.homes.slice(0, FEW)).join('、') }}{{ isFolded(w) ? `等 ${w.homes.length} 套` : '' }}</small>
         <RouterLink v-if="w.code === 'unserved'" :to="linkToUnserved(motion.id)" @click="$emit('close')">查看名单</RouterLink>
+        <RouterLink v-else-if="DOUBTS.includes(w.code)" to="/doubts" @click="$emit('close')">去核实</RouterLink>
         <button v-else-if="isFolded(w)" type="button" class="link" @click="unfolded = w.code">显示全部</button>
       </p>
     </LoadState>

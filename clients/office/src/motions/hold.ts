@@ -33,6 +33,7 @@ export function causeOf(motion: Motion, hold: Hold): string {
 const LINES: Record<Hold['reason'], { from?: string; until: string }> = {
   restored: { from: '所用备份的时间，此前的投票均已恢复', until: '系统从备份恢复，表决暂缓封存' },
   outage: { from: '服务中断', until: '服务恢复，表决暂缓封存' },
+  denial_open: { until: '业主否认的票尚未核实，表决暂缓封存' },
   evidence_broken: { until: '发现记录未通过校验，表决暂缓封存' },
 }
 

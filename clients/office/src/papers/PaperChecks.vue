@@ -94,6 +94,11 @@ watch([line, () => paper.value && paper.value.voter_id + paper.value.entered_at]
   await nextTick()
   list.value?.focus()
 })
+
+function loadScan(file_id: string): Promise<unknown> {
+  const path = { ...params.value.path, file_id }
+  return want(api.GET('/api/v1/staff/motions/{id}/ballots/{voter_id}/scans/{file_id}', { params: { path }, parseAs: 'blob' }))
+}
 </script>
 
 <template>
@@ -109,7 +114,7 @@ watch([line, () => paper.value && paper.value.voter_id + paper.value.entered_at]
       <p v-if="papers.data.value?.noted.length">{{ papers.data.value.noted.length }} 张已登记不一致，待录入人更正。<button @click="(skipped = 0), (rereading = true)">再次核对</button></p></div></section>
     <CountingDesk v-else-if="marks && line">
       <template #paper="{ band }">
-        <ScanView :key="paper.voter_id + paper.entered_at" :motion-id="id" :voter-id="paper.voter_id" :scans="paper.scan_file_ids ?? []" :band="band" />
+        <ScanView :key="paper.voter_id + paper.entered_at" :load="loadScan" :scans="paper.scan_file_ids ?? []" :band="band" />
       </template>
       <section class="card">
         <p><span class="soft left">尚有 {{ papers.data.value!.total }} 张</span><b class="home">{{ label }}</b><br /><span class="soft">签名日期 {{ fullDay(paper.signed_on) }}<template v-if="paper.relation !== 'owner'">，签名人为{{ CODES.relation[paper.relation] }}</template></span></p>

@@ -148,7 +148,7 @@ onUnmounted(() => removeEventListener('keydown', key))
             <tbody>
               <tr v-for="paper in entered.slice(0, 8)" :key="paper.voterId">
                 <td>{{ paper.label }}</td>
-                <td><span :class="paper.waits.receipt_missing ? 'late' : 'soft'">{{ describeState(paper.standing, paper.waits) }}</span> <span v-if="paper.warnings.length" class="tag late">代理人待核实</span></td>
+                <td><span :class="paper.waits.receipt_missing ? 'late' : 'soft'">{{ describeState(paper.standing, paper.waits) }}</span> <span v-if="paper.warnings.length" class="tag late">签字人待核实</span></td>
                 <td class="n"><button class="link" :aria-label="'更正' + paper.label" @click="form?.correct(paper.voterId, paper.code)">更正</button></td>
               </tr>
             </tbody>

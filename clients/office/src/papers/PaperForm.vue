@@ -5,7 +5,7 @@ export interface Entered {
   label: string
   standing: 'counted' | 'unconfirmed' | 'conflict' | 'invalid'
   waits: Waits
-  warnings: string[] // of a proxy paper
+  warnings: string[] // of a proxy paper, or one that nobody could have signed
 }
 </script>
 

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { onScopeDispose } from 'vue'
 import { useAction } from '../api/action'
-import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
@@ -12,12 +11,12 @@ import { SCAN_SIDE } from './pictures'
 
 // The pictures of a paper as the server keeps them; they need a log-in, so
 // they cannot be the address of an <img>.
-const props = defineProps<{ motionId: string; voterId: string; scans: string[]; band: string }>()
-const { motionId: id, voterId: voter_id, scans: fileIds } = props // the parent keys it by the entry
+const props = defineProps<{ scans: string[]; band: string; load: (fileId: string) => Promise<unknown> }>()
+const { load, scans: fileIds } = props // the parent keys it by the entry
 
-async function loadPages(file_id: string): Promise<Page[]> {
-  const params = { path: { id, voter_id, file_id } }
-  const file = (await want(api.GET('/api/v1/staff/motions/{id}/ballots/{voter_id}/scans/{file_id}', { params, parseAs: 'blob' }))) as unknown as Blob
+async function loadPages(fileId: string): Promise<Page[]> {
+  // Outside the query's tracking: a parent's refresh must not open the scan again.
+  const file = (await Promise.resolve(fileId).then(load)) as Blob
   if (file.type !== 'application/pdf') return [await readPage(file)]
   const { renderPages } = await import('../parts/pdfPages')
   const pages: Page[] = []

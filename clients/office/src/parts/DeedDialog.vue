@@ -11,6 +11,7 @@ const props = defineProps<{
   deed: string // the words of the deed's button
   stay: string // the words of the way out
   reason?: string // what the reason is for; without it none is asked
+  blocked?: boolean // the slot says why it cannot be done yet
   run: (reason: string) => Promise<unknown>
 }>()
 const emit = defineEmits<{ close: [] }>()
@@ -29,11 +30,11 @@ const act = useAction(async () => {
   <ModalDialog :title="title" @close="$emit('close')">
     <form @submit.prevent="act.run">
       <slot />
-      <label v-if="reason">{{ reason }}<input v-model="words" required maxlength="200" /></label>
+      <label v-if="reason && !blocked">{{ reason }}<input v-model="words" required maxlength="200" /></label>
       <ActionNote :refused="act.refused.value" />
       <p class="ends">
         <button ref="wayOut" type="button" @click="$emit('close')">{{ stay }}</button>
-        <button class="bad" :disabled="act.busy.value">{{ deed }}</button>
+        <button v-if="!blocked" class="bad" :disabled="act.busy.value">{{ deed }}</button>
       </p>
     </form>
   </ModalDialog>

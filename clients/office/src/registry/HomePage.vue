@@ -3,6 +3,9 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import DenialDialog from '../doubts/DenialDialog.vue'
+import DoubtList from '../doubts/DoubtList.vue'
+import { mayHandleDoubts } from '../doubts/doubts'
 import EndingList from '../endings/EndingList.vue'
 import { endingsVersion } from '../endings/endings'
 import LoadState from '../parts/LoadState.vue'
@@ -26,7 +29,7 @@ const page = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/page', {
 const history = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/history', { params: params.value })))
 const home = computed(() => page.data.value?.home)
 const deaths = computed(() => page.data.value?.deaths ?? {})
-const asks = ref<'' | 'correct' | 'transfer' | 'reveal'>('')
+const asks = ref<'' | 'correct' | 'transfer' | 'reveal' | 'deny'>('')
 const staying = ref('') // votes under way that go on with the owners of before
 
 async function reveal(reason: string) {
@@ -55,6 +58,7 @@ watch(endingsVersion, refresh)
         <button @click="asks = 'reveal'">查看联系方式</button>
         <button v-if="!home.retired_at" @click="asks = 'transfer'">登记过户</button>
         <MenuButton words="更多">
+          <button v-if="mayHandleDoubts()" @click="asks = 'deny'">登记业主否认</button>
           <HomePlace v-if="!home.retired_at" :home="home" />
           <DeedButton v-if="home.added_by_hand && !home.retired_at" words="删除" title="删除这套房屋？" reason="删除原因" :run="remove">{{ home.label }}。只用于删除新增时录错的房屋，删除后不能恢复。</DeedButton>
         </MenuButton>
@@ -62,6 +66,7 @@ watch(endingsVersion, refresh)
       </PageHead>
       <p v-if="home.retired_at" class="told" role="status">这套房屋已于{{ fullDay(home.retired_at) }}注销。注销有误的，在下方“变更登记”中撤回；随小区注销的，到<RouterLink :to="'/estates/' + home.estate_id">小区页面</RouterLink>撤回。</p>
       <p v-if="staying" class="told" role="status">正在进行的表决（{{ staying }}）照旧，由名册公布时的产权人或其继承人参加。</p>
+      <DoubtList :home-id="id" />
       <div class="two">
         <section class="card">
           <h2>产权人 <small v-if="home.incomplete" class="late">{{ CODES.incomplete[home.incomplete] ?? '信息不全' }}</small></h2>
@@ -101,6 +106,7 @@ watch(endingsVersion, refresh)
       </section>
       <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="stored" />
       <HomeTransfer v-if="asks === 'transfer'" :home="home" :has-death="Object.keys(deaths).length > 0" @close="asks = ''" @stored="stored" />
+      <DenialDialog v-if="asks === 'deny'" :home-id="id" @close="asks = ''" />
       <RevealDialog v-if="asks === 'reveal'" :title="home.label + ' 的联系方式'" :headings="['姓名', '电话', '证件号码', '通讯地址']" :reveal="reveal" @close="asks = ''" />
     </template>
   </LoadState>
