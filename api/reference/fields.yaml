@@ -366,7 +366,7 @@ schemas:
     records_altered: 库中的票与签名结果不符，不提供明细
     voided: 票被作废后没有重投的部分
     doubts: 封存后待核实和已作废的票，没有则不返回
-  CountResultDoubts:
+  ResultDoubts:
     open: 待核实的票数
     struck: 封存后查实作废的票数，仍在签署的计票结果中
     challenged: 作废的票足以改变结论，街道尚未撤销或维持决定
