@@ -27,7 +27,7 @@ function loadScan(file_id: string): Promise<unknown> {
         查看扫描件会记入操作记录。{{ doubt.shares_paper ? '上面还有其他住户，业主在手机上看不到。' : '' }}
       </p>
     </div>
-    <p v-else class="told">
+    <p v-else-if="!doubt.decided_at" class="told">
       {{ doubt.on_paper ? '录入时没有扫描件，请调取原件核对。' : '没有纸质材料，请向本户核实。' }}
     </p>
     <div class="findings">
@@ -37,8 +37,12 @@ function loadScan(file_id: string): Promise<unknown> {
       </p>
       <p v-if="doubt.words">业主说明：“{{ doubt.words }}”</p>
       <p class="related">
-        <RouterLink :to="'/homes/' + doubt.property_id">查看房屋</RouterLink>
-        <RouterLink v-if="doubt.motion_id" :to="'/motions/' + doubt.motion_id">查看表决</RouterLink>
+        <RouterLink v-if="$route.params.id !== doubt.property_id" :to="'/homes/' + doubt.property_id"
+          >查看房屋</RouterLink
+        >
+        <RouterLink v-if="doubt.motion_id && $route.params.id !== doubt.motion_id" :to="'/motions/' + doubt.motion_id"
+          >查看表决</RouterLink
+        >
       </p>
       <template v-if="doubt.decided_at">
         <p>

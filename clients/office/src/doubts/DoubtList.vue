@@ -45,7 +45,7 @@ function toggle(doubt: Doubt, click: MouseEvent): void {
 
 <template>
   <section v-if="isOfArea || failed || data?.total" class="card doubts" aria-label="待核实">
-    <h2 v-if="!isOfArea && isUnfolded">待核实</h2>
+    <h2 v-if="!isOfArea && isUnfolded">{{ page > 1 || items[0]?.status === 'open' ? '待核实' : '已核实' }}</h2>
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p v-if="!data?.total">{{ onlyOpen ? '没有待核实的事项。' : '尚无存疑的投票或签字。' }}</p>
       <p v-else-if="!isUnfolded">
