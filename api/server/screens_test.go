@@ -19,6 +19,7 @@ var screens = map[string]string{
 	"phone: vote, paper against phone, co-owners": "motions/{id}",
 	"phone: result":                               "motions/{id}, motions/{id}/tally",
 	"phone: list of doors":                        "motions/{id}/participation",
+	"phone: entered in one's name":                "me/entries",
 	"phone: notice":                               "notices/{id}",
 	"phone: lift and pledge":                      "lift-plans/{id}, lift-plans/{id}/my-share, pledges",
 	"phone: report":                               "POST complaint-suggestions, me",
@@ -49,6 +50,7 @@ var screens = map[string]string{
 	"office: 登录":    "POST staff/session",
 	"office: 我的楼栋":  "staff/todo, staff/motions/{id}/doors",
 	"office: 一套房屋":  "staff/properties/{id}/page",
+	"office: 待核实":   "staff/doubts",
 	"office: 核对身份":  "staff/bindings",
 }
 

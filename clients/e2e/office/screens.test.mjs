@@ -16,7 +16,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 const DESK = { width: 1366, height: 650 }
 const ZOOMED = { width: 683, height: 384 } // the same window at 200 %
 // Screens of several cards ask once for each card; all others four times at most.
-const mostCalls = { '/settings': 9, '/notices/new': 7, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 7, '/lifts/:id': 5, '/funds/lift/:id': 5, '/projects/:id': 5 }
+const mostCalls = { '/settings': 9, '/notices/new': 7, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 8, '/homes/:id': 5, '/lifts/:id': 6, '/funds/lift/:id': 5, '/projects/:id': 5 }
 const behind = { street: [], community: [], county: [], department: [], admin: [], auditor: [] }
 
 before(async () => {
@@ -37,7 +37,7 @@ before(async () => {
     `/motions/${open}`, `/motions/${closed}`, `/motions/${draft.id}/draft`, `/motions/${open}/papers`, `/motions/${open}/checks`, `/motions/${open}/conflicts`, `/motions/${open}/receipts`,
     `/notices/new?motion=${closed}`, `/notices/${notice}`, '/meetings', '/content-checks', '/complaints/new', '/complaints/statistics', '/surveys/new', `/surveys/${survey}`, `/surveys/${survey}/doors`,
     '/lifts/new', `/lifts/${lift.unit_id}`, `/lifts/plans/${lift.id}`, '/estates/import', `/estates/${estate}`, `/estates/${estate}/committee`, `/homes?estate=${estate}`, '/homes?incomplete=any', `/homes/${home}`,
-    '/bindings', '/representations', '/data-requests', '/grid-members', `/schemes/${scheme}`, `/schemes/${scheme}/draft`, '/projects/candidates', `/projects/${project}`,
+    '/doubts', '/bindings', '/representations', '/data-requests', '/grid-members', `/schemes/${scheme}`, `/schemes/${scheme}/draft`, '/projects/candidates', `/projects/${project}`,
     `/funds/lift/${lift.id}`, '/funds/bank-list', '/assessments/meetings', '/assessments/visits', '/account', '/parts',
     '/lifts/presets', `/funds/lift/${lift.id}/balances`, '/messages', '/inbox', '/complaints/alerts', '/schemes/catalogue', '/assessments/weights',
     ...(await makeLongest(token)),

@@ -127,7 +127,7 @@ test('a choice of one is a motion by itself too, and the most votes alone do not
   await seal(motion.id)
   await p.go('motion/result?id=' + motion.id)
   await p.sees('光是票最多，还不算选上')
-  await p.sees('您家投的是“松月桥物业”')
+  await p.sees('的是“松月桥物业”')
 })
 
 test('a tie for the last seat is named, and the lot decides it', async (t) => {

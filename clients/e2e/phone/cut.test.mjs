@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { assemblyWrites } from './assembly-writes.mjs'
+import { ownerWithPaper } from './papers.mjs'
 import { newVote, seal } from './receipts.mjs'
 import { renewalWrites } from './renewal-writes.mjs'
 import {
@@ -180,6 +181,10 @@ const writes = {
       act: (p) => p.tap('不认识，退出'), held: /还没有退出/, again: '不认识，退出', counts: (p) => p.button('不认识，退出').waitFor({ state: 'detached' }),
     }
   },
+  'POST /me/entries/{entry_id}/denial': async () => ({
+    ...(await ownerWithPaper()), page: 'doubts/entered', kept: 'denials',
+    act: async (p) => (await p.tap('不是我签的'), p.tap('提交：不是我签的')), counts: '记下了，等街道核实',
+  }),
   'PUT /me/sms': async (r) => {
     const { voter, number } = await voterWithPhone(r.motion.id)
     const openid = makePerson()

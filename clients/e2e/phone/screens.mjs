@@ -1,6 +1,7 @@
 // Every screen with something on it: who holds the phone, where it is, and what is done there.
 import { dayAhead } from '../dates.mjs'
 import { newAssembly } from './assemblies.mjs'
+import { ownerWithPaper } from './papers.mjs'
 import {
   answeredCase, ask, castByChild, colleague, formMotion, likeCase, makePerson, neighbour, office, openMotion, ownerBound, paperDiffers, rollUnderCheck,
   sampleOwner,
@@ -94,6 +95,7 @@ export async function allScreens() {
   const summary = '更换供水管网和排水管网，屋面重做防水，楼道粉刷。'.repeat(8)
   const { id: long, owner: ownerThere } = await newAssembly({ kind: 'ordinary', title: '粉刷楼道', text: summary, summary })
   const reader = await ownerThere()
+  const denier = await ownerWithPaper()
 
   return {
     [makePerson()]: [
@@ -104,7 +106,7 @@ export async function allScreens() {
       ['02d-not-matched', door, '去投票', '1单元', '201', '拒绝', '我来填', typed('张某某', '123456'), '同意告知，核对'],
       ['03-home-waiting', 'home/index'], ['12b-child-sees', 'help/child?token=' + grant.token], ['privacy', 'text/privacy'],
     ],
-    [makePerson()]: [['03-home-new', 'home/index'], ['02a-estate', 'bind/stair'], ['10-no-cases', 'report/list'], ['13-no-messages', 'inbox/index']],
+    [makePerson()]: [['03-home-new', 'home/index'], ['02a-estate', 'bind/stair'], ['10-no-cases', 'report/list'], ['entered-none', 'doubts/entered'], ['13-no-messages', 'inbox/index']],
     [owner.openid]: [
       ['03-home', 'home/index'], ['04a-question', vote], ['04b-chosen', vote, agree], ['text', 'text/index?motion=' + motion.id],
       ['07a-notice', 'notice/detail?id=' + notice.id], ['07a-meeting', 'notice/detail?id=' + meeting.id], ['07b-object', 'notice/object?id=' + notice.id],
@@ -115,6 +117,10 @@ export async function allScreens() {
       ['16a-home-offline', 'home/index', laterWithoutLine],
     ],
     [helped.openid]: [['03-home-voted', 'home/index'], ['05-cast-by-child', vote], ['dispute', vote, '不是我投的'], ['04-change', vote, '您自己投']],
+    [denier.openid]: [
+      ['entered', 'doubts/entered'], ['entered-deny', 'doubts/entered', '不是我签的'],
+      ['entered-denied', 'doubts/entered', '不是我签的', '提交'], ['entered-result', 'motion/result?id=' + denier.motion],
+    ],
     [child]: [['12c-child-voted', vote], ['03-home-of-child', 'home/index']],
     [mother.openid]: [
       ['12a-ask-a-child', 'help/ask'], ['30a-check-code', 'check/index'],
