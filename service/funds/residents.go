@@ -35,6 +35,10 @@ OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORD
 // earliest first; goods and labour are no payment. It also returns the others with an open settled balance.
 func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) (due, balances []Pledged, _ error) {
 	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, dueOrSettled)
+	if err != nil {
+		return nil, nil, err
+	}
+	all, err = s.dropDoubted(s.DB.Read(ctx), all)
 	for _, p := range all {
 		switch {
 		case p.Own.isDebtor && p.DueOn != "" && p.MoneyToCome() > 0:

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/endings"
 	"gongdi/service/funds/dues"
@@ -70,16 +71,20 @@ func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 	return done.Error
 }
 
-// dropDoubted leaves out the pledges of one estate that rest on an open doubt.
+// dropDoubted leaves out the pledges that rest on an open doubt.
 func (s *Service) dropDoubted(tx *gorm.DB, pledges []Pledged) ([]Pledged, error) {
-	if len(pledges) == 0 {
-		return nil, nil
+	var acts []*model.Act
+	for estateID := range store.GroupBy(pledges, func(p *Pledged) string { return p.EstateID }) {
+		ofEstate, err := s.ListDoubtedActs(tx, estateID)
+		if err != nil {
+			return nil, err
+		}
+		acts = append(acts, ofEstate...)
 	}
-	acts, err := s.ListDoubtedActs(tx, pledges[0].EstateID)
 	return slices.DeleteFunc(slices.Clone(pledges), func(p Pledged) bool {
 		return slices.ContainsFunc(acts, func(a *model.Act) bool {
 			isItsSignature := a.Kind == model.ActSignature && a.PlanID == p.PurposeID && a.PropertyID == p.PropertyID
 			return a.PledgeID == p.ID || isItsSignature && !p.IsGift()
 		})
-	}), err
+	}), nil
 }

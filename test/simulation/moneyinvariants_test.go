@@ -114,7 +114,7 @@ func (w *world) checkOwnMoney(a *account) {
 		w.require(((got != nil) == isVisible || got == nil && isCollected) && got.number("received_fen") == own.received() &&
 			got.number("refunded_fen") == own.refunded(), "%+v reads of %+v: %v", a, s, got)
 		w.require(a.holds(s) || got.number("to_come_fen")+got.number("refund_due_fen") == 0, "%+v does not hold %v", a, got)
-		if a.mayBeAsked(s) {
+		if a.mayBeAsked(s) && !w.isDoubted(s) {
 			want = s.owed()
 		}
 		w.require(ask == want || ask == 0 && isCollected, "%+v is asked for %d of %+v, want %d", a, ask, s, want)

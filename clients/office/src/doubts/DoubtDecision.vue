@@ -17,7 +17,7 @@ const allowed = computed(() => props.doubt.allowed as Outcome[])
 const proposed = computed(() => props.doubt.proposed && OUTCOMES[props.doubt.proposed as Outcome])
 const isDenied = computed(() => props.doubt.cause === 'denied')
 const needsScan = (outcome: Outcome): boolean =>
-  outcome === 'stands' && isDenied.value && !props.doubt.scan_file_ids.length
+  outcome === 'stands' && props.doubt.on_paper && !props.doubt.scan_file_ids.length
 
 function labelPapers(outcome: Outcome): string {
   if (outcome === 'struck' || !isDenied.value) return '核查材料（可不传）'

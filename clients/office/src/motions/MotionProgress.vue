@@ -50,7 +50,7 @@ const waiting = computed(() => {
           <b>{{ row.count }}</b> <span>{{ row.words }}</span> <RouterLink :to="row.link">{{ row.act }}</RouterLink>
         </li>
       </ul>
-      <p v-else class="hint">本次表决没有待处理事项。</p>
+      <p v-else class="hint">本次表决没有其他待处理事项。</p>
     </div>
   </section>
   <MotionTurnout :tally="tally" :closes-at="motion.closes_at" />
