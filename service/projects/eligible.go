@@ -52,16 +52,27 @@ const (
 COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id AND r.stopped_on = ''), '') AS project
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`
 	findings = "SELECT * FROM estate_findings WHERE estate_id IN ?"
+
+	// The brief queries read only what the verdict depends on. Cases can turn it only where other points were answered,
+	// and the one on complaints not with yes.
+	briefCandidates = `SELECT e.id, e.built_year, CASE (SELECT MAX(f.aspect = '` + string(project.StrongComplaints) +
+		`' AND f.answer = 'yes') FROM estate_findings f WHERE f.estate_id = e.id)
+WHEN 0 THEN ` + complaints.SupportingCases + ` ELSE 0 END AS cases FROM estates e WHERE e.id IN ?`
+	briefFindings = "SELECT estate_id, aspect, answer, found_at FROM estate_findings WHERE estate_id IN ?"
 )
 
 // judgeEstates judges estates by their ids, in no order. It does not count their homes.
 func (s *Service) judgeEstates(tx *gorm.DB, ids ...string) ([]Candidate, error) {
+	return s.judgeBy(tx, candidates, findings, ids)
+}
+
+func (s *Service) judgeBy(tx *gorm.DB, estatesQuery, findingsQuery string, ids []string) ([]Candidate, error) {
 	var rows []Candidate
-	if err := tx.Raw(candidates, s.Now().AddDate(-1, 0, 0), ids).Scan(&rows).Error; err != nil {
+	if err := tx.Raw(estatesQuery, s.Now().AddDate(-1, 0, 0), ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list candidates: %w", err)
 	}
 	var found []model.EstateFinding
-	if err := tx.Raw(findings, ids).Scan(&found).Error; err != nil {
+	if err := tx.Raw(findingsQuery, ids).Scan(&found).Error; err != nil {
 		return nil, fmt.Errorf("list findings: %w", err)
 	}
 	of := map[string]map[project.Aspect]*model.EstateFinding{}

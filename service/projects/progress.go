@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/capacity"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -30,8 +31,7 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 	if len(estateIDs) == 0 {
 		return ways, nil
 	}
-	db := s.DB.Read(ctx)
-	views, err := s.readProjects(db, "p.estate_id IN ?", estateIDs)
+	records, views, err := s.readRecords(ctx, estateIDs)
 	if err != nil {
 		return nil, err
 	}
@@ -42,10 +42,6 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 			followed[v.EstateID] = v
 		}
 	}
-	records, err := s.readRecords(db, estateIDs, views)
-	if err != nil {
-		return nil, err
-	}
 	for _, id := range estateIDs {
 		progress, consents, err := records.newProgress(id, followed[id])
 		if err != nil {
@@ -54,6 +50,22 @@ func (s *Service) FindWays(ctx context.Context, estateIDs []string) (map[string]
 		ways[id] = EstateWay{Way: project.FindWay(progress), Project: followed[id], Consents: consents}
 	}
 	return ways, nil
+}
+
+// readRecords reads the votes beside the rest, because for a street each takes half of the time.
+func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records, []View, error) {
+	r := &records{now: s.Now()}
+	var views []View
+	err := capacity.RunBoth(func() error { return s.addConsents(s.DB.Read(ctx), r, estateIDs) }, func() (err error) {
+		if views, err = s.readProjects(s.DB.Read(ctx), "p.estate_id IN ?", estateIDs); err != nil {
+			return err
+		}
+		return s.addOfficeRecords(s.DB.Read(ctx), r, estateIDs, views)
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	return r, views, r.readResultNotices(s.DB.Read(ctx))
 }
 
 // compareToFollow puts a running project above a finished or stopped one, and then the newer above the older.
@@ -69,8 +81,15 @@ func compareToFollow(a, b *View) int {
 
 // readProgress gathers what the gates of a project are judged by.
 func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
-	records, err := s.readRecords(tx, []string{v.EstateID}, []View{*v})
+	estateIDs := []string{v.EstateID}
+	records, err := s.readConsents(tx, estateIDs)
 	if err != nil {
+		return project.Progress{}, err
+	}
+	if err := records.readResultNotices(tx); err != nil {
+		return project.Progress{}, err
+	}
+	if err := s.addOfficeRecords(tx, records, estateIDs, []View{*v}); err != nil {
 		return project.Progress{}, err
 	}
 	progress, _, err := records.newProgress(v.EstateID, v)

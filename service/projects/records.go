@@ -34,32 +34,22 @@ type records struct {
 
 // readConsents reads only the votes and the surveys.
 func (s *Service) readConsents(tx *gorm.DB, estateIDs []string) (*records, error) {
-	subjects := append([]model.Subject{schemeSubject}, ManagementSubjects...)
-	votes, err := voting.ReadEstateVotes(tx, s.Key, &s.opened, estateIDs, subjects)
-	if err != nil {
-		return nil, err
-	}
-	asked, err := surveys.ListOfEstates(tx, estateIDs)
-	if err != nil {
-		return nil, err
-	}
-	byEstate := store.GroupBy(asked, func(v *surveys.EstateSurvey) string { return v.Survey.AudienceID })
-	return &records{now: s.Now(), votes: votes, surveys: byEstate}, nil
+	r := &records{now: s.Now()}
+	return r, s.addConsents(tx, r, estateIDs)
 }
 
-func (s *Service) readRecords(tx *gorm.DB, estateIDs []string, views []View) (*records, error) {
-	r, err := s.readConsents(tx, estateIDs)
-	if err != nil {
-		return nil, err
+func (s *Service) addConsents(tx *gorm.DB, r *records, estateIDs []string) (err error) {
+	subjects := append([]model.Subject{schemeSubject}, ManagementSubjects...)
+	if r.votes, err = voting.ReadEstateVotes(tx, s.Key, &s.opened, estateIDs, subjects); err != nil {
+		return err
 	}
-	judged, err := s.judgeEstates(tx, estateIDs...)
-	if err != nil {
-		return nil, err
-	}
-	r.candidates = store.GroupBy(judged, func(c *Candidate) string { return c.ID })
-	if err := r.readSchemes(tx, estateIDs); err != nil {
-		return nil, err
-	}
+	asked, err := surveys.ListOfEstates(tx, estateIDs)
+	r.surveys = store.GroupBy(asked, func(v *surveys.EstateSurvey) string { return v.Survey.AudienceID })
+	return err
+}
+
+// readResultNotices follows addConsents.
+func (r *records) readResultNotices(tx *gorm.DB) (err error) {
 	var voteIDs []string
 	for _, votes := range r.votes {
 		for _, m := range votes.Motions {
@@ -68,16 +58,27 @@ func (s *Service) readRecords(tx *gorm.DB, estateIDs []string, views []View) (*r
 			}
 		}
 	}
-	if r.results, err = notices.ListResultNotices(tx, slices.Compact(voteIDs)); err != nil {
-		return nil, err
+	r.results, err = notices.ListResultNotices(tx, slices.Compact(voteIDs))
+	return err
+}
+
+// addOfficeRecords reads findings, schemes and management. It touches nothing that addConsents does.
+func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, views []View) error {
+	judged, err := s.judgeBy(tx, briefCandidates, briefFindings, estateIDs)
+	if err != nil {
+		return err
+	}
+	r.candidates = store.GroupBy(judged, func(c *Candidate) string { return c.ID })
+	if err := r.readSchemes(tx, estateIDs); err != nil {
+		return err
 	}
 	if len(views) == 0 { // the rest is read by a project's gates only
-		return r, nil
+		return nil
 	}
 	if r.marks, err = readEntryMarks(tx, views); err != nil {
-		return nil, err
+		return err
 	}
-	return r, r.readManagements(tx, estateIDs)
+	return r.readManagements(tx, estateIDs)
 }
 
 func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"gongdi/internal/capacity"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
@@ -29,14 +30,14 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 			return nil, err
 		}
 	}
-	if err := s.addConsents(ctx, rows); err != nil {
+	err = capacity.RunBoth(func() error { return s.addConsents(ctx, rows) },
+		func() error { return s.addOpenCases(ctx, caller, rows) })
+	if err != nil {
 		return nil, err
 	}
-	if err := s.addOpenCases(ctx, caller, rows); err != nil {
-		return nil, err
-	}
-	board.selectPage(rows, f)
-	return board, s.addHomesAndMoney(ctx, board.Rows) // the order does not depend on them
+	board.selectPage(rows, f) // the order does not depend on homes and money
+	return board, capacity.RunBoth(func() error { return s.addHomes(ctx, board.Rows) },
+		func() error { return s.addCollected(ctx, board.Rows) })
 }
 
 func listEstateIDs(rows []*BoardRow) []string {
@@ -91,22 +92,21 @@ func sumByEstate(places []complaints.PlaceCount) map[string]int64 {
 	return sums
 }
 
-func (s *Service) addHomesAndMoney(ctx context.Context, rows []*BoardRow) error {
-	ids := listEstateIDs(rows)
-	homes, err := registry.SumHomes(s.DB.Read(ctx), ids)
-	if err != nil {
-		return err
-	}
-	money, err := dues.SumEstates(s.DB.Read(ctx), ids)
-	if err != nil {
-		return err
-	}
+func (s *Service) addHomes(ctx context.Context, rows []*BoardRow) error {
+	homes, err := registry.SumHomes(s.DB.Read(ctx), listEstateIDs(rows))
 	for _, row := range rows {
 		row.Homes = homes[row.EstateID].Homes
 		row.Incomplete = homes[row.EstateID].Incomplete
+	}
+	return err
+}
+
+func (s *Service) addCollected(ctx context.Context, rows []*BoardRow) error {
+	money, err := dues.SumEstates(s.DB.Read(ctx), listEstateIDs(rows))
+	for _, row := range rows {
 		row.setMoney(money[row.EstateID].Asked, money[row.EstateID].Counted)
 	}
-	return nil
+	return err
 }
 
 // ReadLiftBoard returns the board of an area's lifts: for each stairwell its leading variant.

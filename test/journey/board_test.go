@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -279,13 +280,13 @@ func TestTheBoardFollowsALiftsVoteAndMoney(t *testing.T) {
 func TestTheBoardOfManyEstatesTakesAsManyStatementsAsThatOfOne(t *testing.T) {
 	t.Parallel()
 	h := apitest.SQLite(t)
-	statements := 0
+	var statements atomic.Int64
 	apitest.Check(t, h.DB.Read(t.Context()).Callback().Row().After("gorm:row").Register("count", func(db *gorm.DB) {
 		if db.Statement.Context == t.Context() {
-			statements++
+			statements.Add(1)
 		}
 	}))
-	var counts []int
+	var counts []int64
 	for _, estate := range []string{"桂花苑", "梅花苑", "荷花苑"} {
 		s := openBoard(h, estate)
 		s.carry(estate, nil)
@@ -293,14 +294,14 @@ func TestTheBoardOfManyEstatesTakesAsManyStatementsAsThatOfOne(t *testing.T) {
 		s.openSchemeVote(estate)
 		s.Post(s.clerk, projects, s.renewal(fields{"estate_id": s.estates[estate]})).Want(201)
 		newLiftAccount(h, threeShares...).pay(threeShares...)
-		statements = 0
+		statements.Store(0)
 		caller := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: apitest.Street}
 		filter := reporting.BoardFilter{Area: model.Area{Code: apitest.Street}}
 		_, err := h.Reporting.ReadEstateBoard(t.Context(), caller, filter)
 		apitest.Check(t, err)
 		_, err = h.Reporting.ReadLiftBoard(t.Context(), caller, filter)
 		apitest.Check(t, err)
-		counts = append(counts, statements)
+		counts = append(counts, statements.Load())
 	}
 	if counts[0] == 0 || counts[2] != counts[0] {
 		t.Errorf("statements for one, two and three: %v", counts)
