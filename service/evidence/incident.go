@@ -73,6 +73,7 @@ func (c *check) remarkOnIncidents() {
 			c.remarked.addFinding("hold_outage", resultFile, "%s 至 %s 服务中断，部分业主可能未能投票", from, until)
 		case model.HoldEvidenceBroken:
 			c.remarked.addFinding("hold_evidence_broken", resultFile, "%s 发现有记录未通过校验，表决曾暂缓封存", from)
+		case model.HoldDenialOpen: // it is never signed
 		}
 	}
 	for _, v := range m.Voided {

@@ -140,7 +140,9 @@ func (s *street) things(motion, voter, home string) map[string]string {
 	buildings := s.Get(s.clerk, "/api/v1/staff/estates/"+s.estates["临江花园"]+"/buildings").Want(http.StatusOK)
 	collection := s.Post(s.clerk, collectionsPath, object{"scope": object{"type": "unit", "id": w.unit}, "title": "楼道整修",
 		"basis": "per_home", "amount_fen": 100, "due_on": "2099-01-01"}).Want(http.StatusCreated).Text("id")
+	entered := s.Get(owner, ownEntries).Want(http.StatusOK).Text("items", 0, "id") // the pledge
 	ids := map[string]string{
+		"doubts":             s.Post(owner, ownEntries+"/"+entered+"/denial", nil).Want(http.StatusCreated).Text("id"),
 		"collections":        collection,
 		"endings":            ending.Text("id"),
 		"buildings":          buildings.Text("items", 0, "id"),

@@ -148,6 +148,8 @@ func TestADenialAfterTheSealCanCloseTheGates(t *testing.T) {
 		w.strikeTogether(w.second, id)
 		w.wantWay("变迁里", "vote post_result") // two of three are a quorum
 
+		w.Post(w.clerk, decisionPath+motion+"/uphold", fields{"reason": "维持"}).Code(409, "motion_not_challenged")
+
 		late, _ := w.claim("乙", 1, "乙", "document", "verified")
 		id = w.deny(late, motion, 1).Want(201).Text("id")
 		w.actTogether(w.strikeTogether(w.second, id).Text("ending", "id"), "revert")
@@ -233,5 +235,34 @@ func TestADenialCoversOnlyTheSignaturesOfOnesOwnTime(t *testing.T) {
 			w.says(w.Get(owner, ownEntries), `["`+scan+`"]`, `"total":1`)
 		}
 		w.wantDoubts("signature denied", "signature denied")
+	})
+}
+
+func TestADenialStopsTheAskingForAnEnteredTopUpOrGift(t *testing.T) {
+	t.Parallel()
+	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
+		l := signed(threeShares...)
+		denyLatest := func(owner string) string {
+			return l.Post(owner, ownEntries+"/"+l.Get(owner, ownEntries).Text("items", 0, "id")+"/denial", nil).Want(201).Text("id")
+		}
+		l.pay(threeShares...)
+		l.spend("cash", 300_000)
+		l.Post(l.clerk, pledges+"/"+l.pledges[0]+"/top-up", fields{"settlement_id": l.settle(50_000, 10_000, 15_000, 25_000),
+			"part_fen": 7_000_000, "signed_on": l.day, "file_ids": []string{l.paperPicture(t)}}).Want(204)
+		l.wantDunned(10_000, 0, 0)
+		id := denyLatest(l.owners[0])
+		l.wantDunned(0, 0, 0)
+		l.wantReminded(0)
+		const community = apitest.Street + "001"
+		l.decideDoubt(l.Staff(model.RoleCommunity, community), id, "struck").Want(202)
+		l.decideDoubt(l.Staff(model.RoleCommunity, community), id, "struck").Code(403, "doubt_needs_street")
+		wantInAnswer(t, l.decideDoubt(l.clerk, id, "struck").Want(200), "结算须重新计算")
+		l.wantDunned(0, 0, 0)
+
+		estate := l.Get(l.clerk, staffHomes+l.home(1)).Text("estate_id")
+		gift := l.Post(l.clerk, pledges, fields{"purpose": fields{"type": "estate", "id": estate}, "source": "cash",
+			"contributor": fields{"type": "household", "property_id": l.home(1)}, "amount_fen": 50_000}).Want(201).Text("id")
+		l.strikeTogether(l.colleague, denyLatest(l.owners[1]))
+		wantInAnswer(t, l.Get(l.clerk, pledges+"/"+gift), `"status":"withdrawn"`)
 	})
 }

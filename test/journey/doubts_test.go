@@ -167,7 +167,7 @@ func checkUnentitledTopUp(l *liftAccount, cause string, isSettledAgainFirst bool
 		l.Post(l.clerk, staffHomes+home+"/transfer",
 			fields{"owners": inventedPerson("戊").asOwner(), "transferred_on": l.day, "reason": "新证"}).Want(200)
 		l.owners[0] = l.bind("buyer of "+home, home, "owner")
-		l.signShare(0, 1)
+		l.Put(l.owners[0], "/api/v1/lift-plans/"+l.plan+"/agreement/"+home, fields{"agreement_version": 1, "accept": true}).Want(200)
 		undo = staffAPI + "endings/" + l.Get(l.clerk, staffAPI+"endings?of="+home).Text("items", 0, "id") + "/revert"
 		why = fields{"reason": "登记错了"}
 	}

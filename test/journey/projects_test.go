@@ -262,7 +262,7 @@ func TestWorksAtZeroAreNotAcceptedWithoutTheCounty(t *testing.T) {
 	path := projects + "/" + s.Post(s.clerk, projects, s.renewal(undone)).Want(201).Text("id")
 	accepted := map[string]any{"on": s.day(0), "result": "qualified", "opinion": "符合设计要求"}
 	refused := s.Put(s.clerk, path+"/acceptance", accepted).Code(409, "works_not_done")
-	if refused.Text("errors", 0, "message") != "给排水管网的完成量为0" {
+	if refused.Text("errors", 0, "message") != "给排水管网的完成量为0（由街道或社区登记）" {
 		t.Errorf("%s", refused.Raw)
 	}
 	s.Put(s.clerk, path+"/acceptance", map[string]any{"on": s.day(0), "result": "to_rectify"}).Want(200)

@@ -235,8 +235,8 @@ func (h *History) CheckCandidate(owner string) *Finding {
 	return nil
 }
 
-// Owned reports whether a binding is that of an owner at the time of an act, or of such an owner's heir. On the day of a
-// sale the order of entry decides, so that neither side reads the other's paper.
+// Owned reports whether a binding is that of an owner at the time of an act, or of such an owner's heir. On the day
+// of a sale the order of entry decides, so that neither side reads the other's paper.
 func (h *History) Owned(binding Binding, a Act) bool {
 	for _, s := range h.Sales {
 		isEarlier := s.precedes(a)
@@ -245,7 +245,8 @@ func (h *History) Owned(binding Binding, a Act) bool {
 		case (s.IsInheritance || s.BuyersAreHeirs) && !isEarlier && s.isBuyer(binding):
 			return slices.ContainsFunc(s.Sellers, func(id string) bool { return h.Owned(Binding{OwnerID: id}, a) })
 		case s.IsInheritance:
-		case isEarlier && s.isSeller(binding), !isEarlier && s.isBuyer(binding) && !slices.Contains(a.RollOwners, binding.OwnerID):
+		case isEarlier && s.isSeller(binding),
+			!isEarlier && s.isBuyer(binding) && !slices.Contains(a.RollOwners, binding.OwnerID):
 			return false
 		}
 	}
