@@ -20,7 +20,7 @@ func (r *Result) toExplain() []annotatedHomes {
 		{"纸质意见截止时未经复核的", "，该份意见不计票", r.Unconfirmed},
 		{"纸质意见在截止后录入、没有截止前的收票登记的", "，该份意见不计票", r.Unlogged},
 		{"共有人提出异议、截止时未解决的", "，按无效计", r.Contested},
-		{"曾误录他户纸质票、已撤回的", "，撤回的不计票", r.Retracted},
+		{"纸质票因误录或查实作废而撤回的", "，撤回的不计票", r.Retracted},
 	}
 	var out []annotatedHomes
 	for _, e := range all {

@@ -29,7 +29,10 @@ async function workOffCases(role) {
 test('a department answers its cases', async () => {
   await workOffCases('department')
   const { page } = await at('department', '/today')
-  await page.getByText('今天没有待处理事项').waitFor()
+  // What is left are the next steps of the projects that it is named for.
+  const left = (await call(await logIn('department'), 'GET', '/todo')).items
+  assert.deepEqual(left.map(({ code }) => code), ['next_steps'])
+  await page.getByRole('link', { name: '去办理：' + left[0].places[0].step.title }).first().waitFor()
 })
 
 test('a community checks papers, hears the owners, reads what others will see, and calls back', async () => {

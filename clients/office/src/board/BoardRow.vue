@@ -115,6 +115,7 @@ small {
   font-size: 13px;
 }
 small a {
+  white-space: nowrap;
   text-decoration: underline;
 }
 .marks {
@@ -135,7 +136,11 @@ small a {
   background: var(--brand-deep);
 }
 .warnings > * {
+  white-space: nowrap;
   display: block;
+}
+.next {
+  max-width: 14em;
 }
 .on-card {
   display: none;
@@ -155,6 +160,7 @@ small a {
   .t tr > td {
     grid-column: 1 / -1;
     min-width: 0;
+    max-width: none;
     padding: 0;
     border: 0;
     overflow-wrap: anywhere;

@@ -12,7 +12,7 @@ export async function resultNotice(id: string): Promise<Partial<NoticeDraft>> {
   return {
     kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: { type: motion.scope.type, id: motion.scope.id, label: motion.scope.label },
     title: [...motion.title].slice(0, 96).join('') + (motion.annulled ? '撤销通告' : '结果公示'),
-    body: [motion.ended_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
+    body: [motion.ended_text || `“${motion.title}”已计票完毕，现将结果公示如下。`, ...(tally.doubts?.notes ?? []), wordsOf(motion, tally)].filter(Boolean).join('\n\n'),
   }
 }
 
