@@ -25,6 +25,7 @@ const (
 	doorTextSize  = 14.0
 	doorRowHeight = 28.0
 	doorGap       = 18.0 // between two stairwells side by side
+	doorShade     = 226  // darker than the head of a table
 )
 
 var doorWords = map[Participation]string{"online": "手机", "paper": "纸票", "proxy": "代理"}
@@ -166,7 +167,7 @@ func (s *sheet) measureDoors(row []ListedDoor, width float64) float64 {
 func (s *sheet) drawDoor(door ListedDoor, x, width, height float64) {
 	room := width * roomShare
 	style := textStyle{size: doorSize}
-	s.drawShade(x, s.y, room, height, 236)
+	s.drawShade(x, s.y, room, height, doorShade)
 	s.drawFrame(x, s.y, width, height, 0.8)
 	lines := s.wrapRoom(door, width)
 	y := s.y + (height-float64(len(lines))*bodyLead)/2

@@ -1,6 +1,9 @@
 package voting
 
 import (
+	"errors"
+
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/endings"
 	"gongdi/service/voting/motion"
@@ -14,6 +17,14 @@ const unentitledDetail = "1 unentitled"
 // ledger allows it, and else the ballot is voided. The result may print the reason, so it names nobody.
 func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, ballotIDs []string,
 	reason string) error {
+	voter, err := roll.LockVoter(s.DB, r.Tx, m.ID, voterID)
+	if errors.Is(err, fault.ErrNotFound) {
+		r.Describe("表决“%s”的名册已经更正，这张票不再计入，只作标记", m.Title)
+		return nil
+	}
+	if err != nil {
+		return err
+	}
 	plan, err := s.Ballots.PlanStrike(r.Tx, m.ID, voterID, ballotIDs)
 	if err != nil {
 		return err
@@ -24,10 +35,6 @@ func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, 
 	}
 	if m.StatusAt(s.Now()) == model.StatusClosed { // its seal is due, and no entry may follow the end of counting
 		return motion.WhyClosed(m)
-	}
-	voter, err := roll.LockVoter(s.DB, r.Tx, m.ID, voterID)
-	if err != nil {
-		return err
 	}
 	if plan.MustVoid {
 		return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error { return s.voidStanding(r, m, voter, reason) })

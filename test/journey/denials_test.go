@@ -266,3 +266,20 @@ func TestADenialStopsTheAskingForAnEnteredTopUpOrGift(t *testing.T) {
 		wantInAnswer(t, l.Get(l.clerk, pledges+"/"+gift), `"status":"withdrawn"`)
 	})
 }
+
+func TestADenialOutlastsTheRollCorrectionOfALateSale(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		w.enterYes(motion, 0, nil)
+		w.sellDaysAgo(0, 200)
+		buyer, _ := w.claim("戊", 0, "戊", "document", "verified")
+		id := w.deny(buyer, motion, 0).Want(201).Text("id")
+		corrections := decisionPath + motion + "/roll-corrections"
+		w.Post(w.second, corrections+"/"+w.Get(w.second, corrections).Text("items", 0, "id")+"/apply", nil)
+		w.wantTurnout(motion, 0)
+		w.says(w.decideDoubt(w.second, id, "struck").Want(200), "只作标记")
+		w.cast(buyer, motion, 0, "oppose").Want(200)
+		w.closeAndVerify(motion)
+	})
+}
