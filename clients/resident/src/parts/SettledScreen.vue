@@ -8,6 +8,7 @@ import { factsOfPayment, hasCertificate, sayWhosePledge, type Pledge } from '../
 import { listBurden, listOwnPart, sayBalance, sayNext, sayShare, type Settlement } from '../words/settlement'
 import CallRow from './CallRow.vue'
 import ListRow from './ListRow.vue'
+import PaymentFacts from './PaymentFacts.vue'
 import Screen from './Screen.vue'
 import SumList from './SumList.vue'
 
@@ -36,14 +37,7 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
     <view class="ask">{{ head }}</view>
     <view v-if="next" class="lead">{{ next }}</view>
     <view v-if="settlement.outdated" class="lead">后来账有变动，要等社区再算一次。</view>
-    <view v-if="facts.length" class="paper">
-      <view class="facts first">
-        <template v-for="fact in facts" :key="fact.name">
-          <view class="name">{{ fact.name }}</view>
-          <view class="value">{{ fact.value }}</view>
-        </template>
-      </view>
-    </view>
+    <PaymentFacts :facts="facts" />
     <view v-for="part in parts" :key="part.name" class="paper">
       <view class="sub">{{ part.name }}</view>
       <view class="small text">{{ part.note }}</view>

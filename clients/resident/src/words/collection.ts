@@ -2,7 +2,7 @@
 import type { Schema } from '../api/call'
 import { area, yuan } from './amounts'
 import { dated } from './dates'
-import { factsOfAccount } from './pledge'
+import { factsOfTransfer, type PaymentFact } from './pledge'
 
 export type Collection = Schema['ResidentOwnCollectionBody']
 type Home = Schema['AskedHomeBody']
@@ -24,7 +24,7 @@ export function explainAmount(c: Collection, home: Home): string {
   return c.basis_words + (c.basis !== 'per_home' && home.area_m2 ? `，您家${area(home.area_m2)}。` : '。')
 }
 
-export function factsOfAmount(c: Collection, home: Home): { name: string; value: string }[] {
+export function factsOfAmount(c: Collection, home: Home): PaymentFact[] {
   const isPayable = c.status === 'open' && home.unpaid_fen > 0
   const sums = Object.entries({
     已经收到: home.received_fen,
@@ -39,7 +39,7 @@ export function factsOfAmount(c: Collection, home: Home): { name: string; value:
     ...sums,
     { name: '什么时候交', value: dated(c.due_on) + '前' },
     { name: '怎么交', value: c.pay_to ? '到社区交，或转账' : '到社区交' },
-    ...(c.pay_to ? [...factsOfAccount(c.pay_to), { name: '转账时写上', value: home.remit_code ?? '' }] : []),
+    ...(c.pay_to ? factsOfTransfer(c.pay_to, home.unpaid_fen, home.remit_code) : []),
   ]
 }
 

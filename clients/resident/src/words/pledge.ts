@@ -46,14 +46,30 @@ export function sayWhosePledge({ own }: Pledge): string {
 /** hasCertificate is false where one has nothing to pay and has paid nothing oneself. */
 export const hasCertificate = (p: Pledge): boolean => p.received_fen > (p.own?.paid_by_others_fen ?? 0) || !!stillToPay(p)
 
-export const factsOfAccount = (to: Schema['AccountBody']) => [
-  { name: '交给谁', value: to.holder },
-  { name: '哪家银行', value: to.bank },
-  { name: '账号', value: to.number.replace(/\D/g, '').replace(/(\d{4})(?=\d)/g, '$1 ') },
-]
+export interface PaymentFact {
+  name: string
+  value: string
+  /** What a tap copies, as a bank's form takes it. */
+  copy?: string
+  isNumber?: boolean
+}
+
+const factOfRemark = (code: string): PaymentFact => ({ name: '转账时写上', value: code, copy: code })
+
+/** factsOfTransfer lists what a bank's form asks for. */
+export function factsOfTransfer(to: Schema['AccountBody'], fen: number, code?: string): PaymentFact[] {
+  const digits = to.number.replace(/\D/g, '')
+  return [
+    { name: '交给谁', value: to.holder, copy: to.holder },
+    { name: '哪家银行', value: to.bank, copy: to.bank },
+    { name: '账号', value: digits.replace(/(\d{4})(?=\d)/g, '$1 '), copy: digits, isNumber: true },
+    ...(fen > 0 ? [{ name: '转多少', value: yuan(fen), copy: yuan(fen).replace(/[,元]/g, '') }] : []),
+    ...(code ? [factOfRemark(code)] : []),
+  ]
+}
 
 /** factsOfPayment are to whom, into which account and by when one pays, and what came. */
-export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
+export function factsOfPayment(p: Pledge): PaymentFact[] {
   if (p.own?.seller_pays) return []
   if (p.settlement) return stillToPay(p) ? listHowToPay(p) : []
   if (p.status === 'refunded') return [{ name: '已经退还', value: yuan(p.refunded_fen) }]
@@ -64,13 +80,8 @@ export function factsOfPayment(p: Pledge): { name: string; value: string }[] {
   return [...listHowToPay(p), came]
 }
 
-function listHowToPay(p: Pledge): { name: string; value: string }[] {
+function listHowToPay(p: Pledge): PaymentFact[] {
   const due = { name: '什么时候交', value: p.due_on ? dated(p.due_on) + '前' : p.pay_to ? '听社区通知' : '现在不用交，要交时首页能看到' }
-  const remark = { name: '转账时写上', value: p.remit_code }
-  if (!p.pay_to) return p.due_on ? [due, remark] : [due]
-  return [
-    due,
-    ...factsOfAccount(p.pay_to),
-    remark,
-  ]
+  if (!p.pay_to) return p.due_on ? [due, factOfRemark(p.remit_code)] : [due]
+  return [due, ...factsOfTransfer(p.pay_to, stillToPay(p), p.remit_code)]
 }

@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
+import PaymentFacts from '../../parts/PaymentFacts.vue'
 import Screen from '../../parts/Screen.vue'
 import SettledScreen from '../../parts/SettledScreen.vue'
 import { go, goHome, replaceBy } from '../../platform/navigate'
@@ -62,11 +63,7 @@ async function open() {
     :strip="sayStale(failed, at)"
   >
     <view class="ask">{{ head }}</view>
-    <view v-if="facts.length" class="paper">
-      <view class="facts first">
-        <template v-for="f in facts" :key="f.name"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
-      </view>
-    </view>
+    <PaymentFacts :facts="facts" />
     <view v-if="whose" class="lead">{{ whose }}</view>
     <view v-if="advice" class="lead">{{ advice }}</view>
     <view v-if="mine || stands || certified" class="paper list">
