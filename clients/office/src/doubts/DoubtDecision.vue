@@ -20,8 +20,8 @@ const needsScan = (outcome: Outcome): boolean =>
   outcome === 'stands' && props.doubt.on_paper && !props.doubt.scan_file_ids.length
 
 function labelPapers(outcome: Outcome): string {
-  if (outcome === 'struck' || !isDenied.value) return '核查材料（可不传）'
-  const reader = props.doubt.shares_paper ? '' : '；业主能看到，勿含其他住户'
+  if (outcome === 'struck' || !props.doubt.on_paper) return '核查材料（可不传）'
+  const reader = props.doubt.shares_paper || !isDenied.value ? '' : '；业主能看到，勿含其他住户'
   return `签字原件的扫描件（${needsScan(outcome) ? '必传' : '可补传'}${reader}）`
 }
 
