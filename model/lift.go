@@ -113,6 +113,8 @@ type LiftPlanVersion struct {
 	ItemNames   []string   `gorm:"serializer:json"` // of Terms.Items, corrected since; nil for none
 	CorrectedAt *time.Time // the last time
 
+	SignedBlankAsZero bool // it was signed when papers printed an unknown running cost as 0.00
+
 	CameIntoForce *bool       // at any time; nil where an older program wrote the version
 	VotedVersion  int         // the earlier version that the motion was on; 0 for this one
 	Joining       LiftJoining `gorm:"serializer:json"`
@@ -183,7 +185,11 @@ type LiftHousehold struct {
 type LiftRunning struct {
 	Yearly  quantity.Fen
 	Sharing share.Sharing
+	Free    bool `json:",omitempty"` // Yearly was given as 0, not left out
 }
+
+// IsKnown reports whether the yearly cost was given.
+func (r LiftRunning) IsKnown() bool { return r.Yearly > 0 || r.Free }
 
 // LiftShare is what one home has in one version of a variant: frozen with it.
 type LiftShare struct {

@@ -24,7 +24,8 @@ type LiftPaper struct {
 	Withdrawn                          bool
 	Items                              []LiftItem
 	Cost, Compensation, Subsidy, Other quantity.Fen
-	ToShare, Yearly                    quantity.Fen
+	ToShare                            quantity.Fen
+	YearlyUnknown                      bool
 	Sharing                            string
 	FloorParts                         string   // what each floor bears, where that is computed first
 	Clauses                            []string // added by the office
@@ -76,6 +77,9 @@ func (p LiftPaper) drawAgreement(s surface) {
 	s.drawHeading("分摊办法和各户出资")
 	s.drawParagraph(p.Sharing + "分摊。楼层为入口以上的自然楼层。" + p.FloorParts + "各户出资如下：")
 	s.drawTable(p.shareTable())
+	if p.YearlyUnknown {
+		s.drawParagraph("每年的运行费用尚未估算，不含在以上出资中。")
+	}
 	s.drawHeading("约定")
 	for i, words := range p.agreementClauses() {
 		s.drawParagraph(fmt.Sprintf("%d. %s", i+1, words))
@@ -164,11 +168,25 @@ func (p LiftPaper) shareTable() table {
 		if !h.Joins {
 			weight = "不参加"
 		}
-		t.rows = append(t.rows, []string{h.Label, floorText(h.Floor), area, weight, h.Fen.String(), h.Yearly.String()})
+		t.rows = append(t.rows, []string{h.Label, floorText(h.Floor), area, weight, h.Fen.String(), p.yearlyText(h.Yearly)})
 		sum, yearly = sum+h.Fen, yearly+h.Yearly
 	}
-	t.rows = append(t.rows, []string{"合计", "", "", "", sum.String(), yearly.String()})
+	t.rows = append(t.rows, []string{"合计", "", "", "", sum.String(), p.yearlyText(yearly)})
 	return t
+}
+
+func (p LiftPaper) yearlyText(f quantity.Fen) string {
+	if p.YearlyUnknown {
+		return notEstimated
+	}
+	return f.String()
+}
+
+func (p LiftPaper) yearlyCell(f quantity.Fen) any {
+	if p.YearlyUnknown {
+		return notEstimated
+	}
+	return yuan(f)
 }
 
 func floorText(floor *int) string {
@@ -236,11 +254,11 @@ func LiftSharesBook(w io.Writer, p LiftPaper, from Provenance) error {
 		if h.SignedOn == "" {
 			signed = "未签署"
 		}
-		t.addRow(h.Label, floorText(h.Floor), area, yesNo(h.Joins), h.Weight, yuan(h.Fen), yuan(h.Yearly),
+		t.addRow(h.Label, floorText(h.Floor), area, yesNo(h.Joins), h.Weight, yuan(h.Fen), p.yearlyCell(h.Yearly),
 			yuan(h.Compensation), signed)
 		sum.Fen, sum.Yearly, sum.Compensation = sum.Fen+h.Fen, sum.Yearly+h.Yearly, sum.Compensation+h.Compensation
 	}
-	t.addRow("合计", "", "", "", "", yuan(sum.Fen), yuan(sum.Yearly), yuan(sum.Compensation), "")
+	t.addRow("合计", "", "", "", "", yuan(sum.Fen), p.yearlyCell(sum.Yearly), yuan(sum.Compensation), "")
 	t.finishSheet()
 	t = b.newSheet("概算", field{"项目", 50}, field{"金额（元）", 18})
 	for _, item := range p.Items {

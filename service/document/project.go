@@ -213,7 +213,11 @@ func (p ProjectPaper) drawMoney(s *sheet) {
 		t.rows = append(t.rows, []string{m.Name, m.Planned.String(), m.Received.String()})
 		planned, received = planned+m.Planned, received+m.Received
 	}
-	s.drawPlain("总投资 " + p.Total.String() + " 元。")
+	if p.Total == 0 {
+		s.drawPlain("总投资未填写。")
+	} else {
+		s.drawPlain("总投资 " + p.Total.String() + " 元。")
+	}
 	if len(t.rows) > 0 {
 		t.rows = append(t.rows, []string{"合计", planned.String(), received.String()})
 		s.drawTable(t)

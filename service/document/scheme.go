@@ -136,6 +136,21 @@ func (p Scheme) periodText() string {
 	return ""
 }
 
+const notEstimated = "未估算"
+
+func lacksEstimate(l SchemeLine) bool { return l.Planned && l.Estimate == 0 }
+
+// estimateText writes a sum; incomplete says that a part of it is unknown.
+func estimateText(sum quantity.Fen, incomplete bool) string {
+	switch {
+	case !incomplete:
+		return sum.String()
+	case sum == 0:
+		return notEstimated
+	}
+	return "至少 " + sum.String()
+}
+
 func (s *sheet) drawContents(p Scheme) {
 	if p.Warning != "" {
 		s.drawParagraph("提示：" + p.Warning)
@@ -146,7 +161,7 @@ func (s *sheet) drawContents(p Scheme) {
 			{"安排", 2.8, centred}, {"说明", 3, flushLeft}}}
 		sum := quantity.Fen(0)
 		for _, l := range c.Lines {
-			quantityWords, estimate := l.Quantity, l.Estimate.String()
+			quantityWords, estimate := l.Quantity, estimateText(l.Estimate, l.Estimate == 0)
 			if !l.Planned {
 				quantityWords, estimate = "—", "—"
 			} else {
@@ -154,7 +169,7 @@ func (s *sheet) drawContents(p Scheme) {
 			}
 			t.rows = append(t.rows, []string{l.Name, quantityWords, estimate, l.State, l.Note})
 		}
-		t.rows = append(t.rows, []string{"小计", "", sum.String(), "", ""})
+		t.rows = append(t.rows, []string{"小计", "", estimateText(sum, slices.ContainsFunc(c.Lines, lacksEstimate)), "", ""})
 		s.drawTable(t.filled())
 	}
 	note := "估算只计纳入本次改造的内容。"
@@ -167,9 +182,14 @@ func (s *sheet) drawContents(p Scheme) {
 // drawMoney sets what a scheme costs and who gives it, with room below for the end.
 func (s *sheet) drawMoney(p Scheme, below float64) {
 	gap := p.Estimate - p.Funds
-	facts := []fact{{"估算合计", p.Estimate.String() + " 元"}, {"落实资金", p.Funds.String() + " 元"}}
+	incomplete := slices.ContainsFunc(p.Classes, func(c SchemeClass) bool { return slices.ContainsFunc(c.Lines, lacksEstimate) })
+	total := notEstimated
+	if p.Estimate > 0 {
+		total = estimateText(p.Estimate, incomplete) + " 元"
+	}
+	facts := []fact{{"估算合计", total}, {"落实资金", p.Funds.String() + " 元"}}
 	if gap > 0 {
-		facts = append(facts, fact{"资金缺口", gap.String() + " 元"})
+		facts = append(facts, fact{"资金缺口", estimateText(gap, incomplete) + " 元"})
 	}
 	s.drawFacts(textWidth, facts...)
 	t := table{columns: []column{{"资金来源", 3, flushLeft}, {"用于", 3, flushLeft}, {"金额（元）", 3, flushRight},

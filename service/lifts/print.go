@@ -67,9 +67,9 @@ func newLiftPaper(state *State) document.LiftPaper {
 		Unit: state.Plan.Plan.UnitLabel, Title: as.Title, Version: as.Version, Digest: as.Digest, WrittenAt: as.CreatedAt,
 		Withdrawn: state.Plan.Plan.Stage == model.LiftWithdrawn, VoteEnded: state.Verdict.EndedText(),
 		Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Subsidy: as.Subsidy, Other: t.Bill.Other,
-		ToShare: as.ToShare,
-		Yearly:  t.Running.Yearly,
-		Sharing: ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
+		ToShare:       as.ToShare,
+		YearlyUnknown: !t.Running.IsKnown() && !as.SignedBlankAsZero,
+		Sharing:       ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
 	}
 	if p.Joining = state.joiningText(); state.Rival != nil {
 		p.VoteEnded = "本单元已有另一个方案生效"

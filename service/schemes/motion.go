@@ -173,7 +173,7 @@ func (v *Version) summaryText() string {
 			names = append(names, l.Name)
 		}
 	}
-	text := "改造" + strings.Join(names, "、") + "，预计花" + inShort(v.As.Estimate) + "。"
+	text := "改造" + strings.Join(names, "、") + "，" + v.describeEstimate("预计花"+inShort(v.As.Estimate)) + "。"
 	if v.As.StartsOn != "" {
 		begins, ends := monthOf(v.As.StartsOn), monthOf(v.As.EndsOn)
 		if year := string(v.As.StartsOn[:4]) + "年"; strings.HasPrefix(ends, year) {
@@ -182,6 +182,17 @@ func (v *Version) summaryText() string {
 		text += begins + "到" + ends + "施工。"
 	}
 	return text
+}
+
+// describeEstimate qualifies the words of the estimate where planned contents have none.
+func (v *Version) describeEstimate(words string) string {
+	if v.As.Estimate == 0 {
+		return "费用还没有估算"
+	}
+	if slices.ContainsFunc(v.Lines, func(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }) {
+		return words + "（不含还没有估算的内容）"
+	}
+	return words
 }
 
 // inShort writes a sum as people say it, 189.5万元, where that is exact.
@@ -210,12 +221,16 @@ func (v *Version) fullText() string {
 	put("改造重点", v.As.Focus)
 	var names []string
 	for _, l := range v.Lines {
-		if l.State == scheme.Planned {
+		switch {
+		case l.State != scheme.Planned:
+		case l.Quantity == 0:
+			names = append(names, l.Name)
+		default:
 			names = append(names, fmt.Sprintf("%s %s %s", l.Name, l.Amount(), l.Unit))
 		}
 	}
 	put("改造内容", strings.Join(names, "；"))
-	put("投资估算", v.As.Estimate.String()+" 元；已落实资金 "+v.As.Funds.String()+" 元")
+	put("投资估算", v.describeEstimate(v.As.Estimate.String()+" 元")+"；已落实资金 "+v.As.Funds.String()+" 元")
 	if v.As.StartsOn != "" {
 		put("计划工期", v.As.StartsOn.Words()+"至"+v.As.EndsOn.Words())
 	}

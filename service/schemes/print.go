@@ -63,6 +63,9 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 		names[l.Code] = l.Name
 		line := document.SchemeLine{Name: l.Name, State: stateWords[l.State], Quantity: l.Amount().String() + " " + l.Unit,
 			Estimate: l.Estimate, Planned: l.State == scheme.Planned, Note: l.Note}
+		if l.Quantity == 0 {
+			line.Quantity = "—"
+		}
 		p.Put(l.ClassName, line)
 	}
 	for _, f := range v.Funds {

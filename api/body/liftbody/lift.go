@@ -27,7 +27,7 @@ type LiftTermsBody struct {
 	Other        quantity.Fen        `json:"other_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"other money"`
 	Sharing      LiftSharingBody     `json:"sharing"`
 	Households   []LiftHouseholdBody `json:"households,omitempty" maxItems:"2000" doc:"what holds for single homes; others join as their floor does, parking spaces and storage rooms do not"`
-	Running      *LiftRunningBody    `json:"running,omitempty" doc:"what the lift costs each year"`
+	Running      *LiftRunningBody    `json:"running,omitempty" doc:"what the lift costs each year; absent when that is unknown, and every yearly_fen is then 0"`
 	Works        *LiftWorksBody      `json:"works,omitempty" doc:"what is built; a change of it is a new version"`
 	Clauses      []string            `json:"clauses,omitempty" maxItems:"20" doc:"added to the agreement and signed with it; 500 characters each"`
 }
@@ -111,6 +111,7 @@ func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 		return t, nil
 	}
 	t.Running.Yearly = b.Running.Yearly
+	t.Running.Free = b.Running.Yearly == 0
 	if b.Running.Sharing != nil {
 		t.Running.Sharing, err = b.Running.Sharing.Sharing("body.running.sharing")
 	}
@@ -326,7 +327,7 @@ func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
 			Compensation: h.Compensation, Occupied: h.Occupied,
 		})
 	}
-	if t.Running.Yearly > 0 {
+	if t.Running.IsKnown() {
 		b.Running = &LiftRunningBody{Yearly: t.Running.Yearly}
 		if t.Running.Sharing.Mode != "" {
 			sharing := SharingOf(t.Running.Sharing)

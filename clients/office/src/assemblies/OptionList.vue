@@ -4,6 +4,7 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
 import { yuan } from '../words'
+import { describeEstimate } from '../schemes/estimate'
 import { newCode, type AssemblyDraft, type DraftOption } from './draft'
 
 // The options of which one is chosen: companies and others by name, schemes and lift plans from those stored.
@@ -20,7 +21,7 @@ const stored = useQuery(async (): Promise<Omit<DraftOption, 'code'>[]> => {
     )
     return items
       .filter((s) => s.status === 'open' && s.published_at && s.scope.id === id)
-      .map((s) => ({ label: s.title, detail: `估算 ${yuan(s.estimate_fen)} 元`, ref: { type: 'scheme', id: s.id } }))
+      .map((s) => ({ label: s.title, detail: `概算 ${describeEstimate(s.estimate_fen)}`, ref: { type: 'scheme', id: s.id } }))
   }
   if (props.subject !== 'lift' || type !== 'unit' || !id) return []
   const { items } = await want(

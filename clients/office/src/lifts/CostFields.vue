@@ -16,7 +16,7 @@ const addItem = () =>
   <p class="total"><button type="button" class="link" @click="addItem">增加费用明细</button></p>
   <div v-for="(item, i) in form.cost_items" :key="i" class="w item">
     <label>费用项目 {{ i + 1 }}<input v-model="item.name" required maxlength="100" /></label>
-    <YuanField v-model="item.amount_fen" :label="`第 ${i + 1} 项金额`" />
+    <YuanField v-model="item.amount_fen" :label="`第 ${i + 1} 项金额`" required />
     <button type="button" :aria-label="`删除第 ${i + 1} 项费用`" @click="form.cost_items.splice(i, 1)">删除</button>
   </div>
   <label>

@@ -47,7 +47,7 @@ export function formOf(stored?: Plan) {
     households,
     /** Compensation that the stored variant gives to no particular home. */
     unassigned_fen: (plan?.compensation_fen ?? 0) - sumOf(households.map((h) => h.compensation_fen)),
-    yearly_fen: plan?.running?.yearly_fen ?? 0,
+    yearly_fen: plan?.running?.yearly_fen,
     yearlySharing: plan?.running?.sharing,
     clauses: plan?.clauses ?? [],
     works: plan?.works ?? ({} as Schema['LiftWorksBody']),
@@ -73,7 +73,7 @@ export function termsOf(form: Form): Terms {
     sharing: copyOf(form.sharing),
     households,
     compensation_fen: sumOf(households.map((h) => h.compensation_fen)) || form.unassigned_fen,
-    running: form.yearly_fen ? { yearly_fen: form.yearly_fen, sharing: form.yearlySharing } : undefined,
+    running: form.yearly_fen === undefined ? undefined : { yearly_fen: form.yearly_fen, sharing: form.yearlySharing },
     works: { ...form.works },
     clauses: form.clauses.filter((clause) => clause.trim()),
   }

@@ -12,12 +12,12 @@ export async function liftNotice(id: string): Promise<Partial<NoticeDraft>> {
     其他资金: plan.other_fen,
     低层补偿: plan.compensation_fen,
     各户共出: plan.to_share_fen,
-    每年运行维护费: plan.running?.yearly_fen,
   }
   const lines = [
     `现将${plan.unit}加装电梯方案（${plan.title}，第 ${plan.version} 版）予以公示。`,
     ...describeWorks(plan),
     ...Object.entries(amounts).flatMap(([name, fen]) => (fen ? [`${name}：${yuan(fen)} 元`] : [])),
+    `每年运行维护费：${plan.running ? `${yuan(plan.running.yearly_fen)} 元` : '未估算'}`,
     `分摊方式：${CODES.share_mode[plan.sharing.mode]}`,
   ]
   return {

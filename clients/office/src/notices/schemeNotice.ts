@@ -2,6 +2,7 @@ import { api, want } from '../api/client'
 import { Refusal } from '../api/refusal'
 import { SOURCES, type Scheme } from '../schemes/scheme'
 import { fullDay, yuan } from '../words'
+import { describeEstimate } from '../schemes/estimate'
 import type { NoticeDraft } from './kinds'
 
 function describeScheme(scheme: Scheme): string {
@@ -13,7 +14,7 @@ function describeScheme(scheme: Scheme): string {
     改造内容: planned
       .map(({ name, quantity_hundredths: amount, unit }) => (amount ? `${name} ${amount / 100} ${unit}` : name))
       .join('；'),
-    投资估算: scheme.estimate_fen && `${yuan(scheme.estimate_fen)} 元`,
+    投资估算: describeEstimate(scheme.estimate_fen, scheme.contents),
     已落实资金: scheme.funds_fen && `${yuan(scheme.funds_fen)} 元（${sources}）`,
     计划工期: scheme.starts_on && scheme.ends_on && `${fullDay(scheme.starts_on)}至${fullDay(scheme.ends_on)}`,
     推进措施: scheme.measures,

@@ -26,7 +26,7 @@ const tenThousands = (fen: number) => (fen / 1_000_000).toFixed(2) // 万元
     <ReportHistory v-if="showsHistory" :id="project.id" :may-correct="!!project.allowed?.includes('report')" @changed="$emit('changed')" @close="showsHistory = false" />
   </section>
   <section class="card">
-    <h2>资金 <small>{{ tenThousands(project.total_fen) }} 万元</small></h2>
+    <h2>资金 <small>{{ project.total_fen ? `${tenThousands(project.total_fen)} 万元` : '总投资未填写' }}</small></h2>
     <table class="t tight">
       <thead><tr><th>来源</th><th class="n">计划（万元）</th><th class="n">到账（万元）</th></tr></thead>
       <tbody><tr v-for="g in money" :key="g.group"><td>{{ g.name }}</td><td class="n">{{ tenThousands(g.planned_fen) }}</td><td class="n">{{ tenThousands(g.received_fen) }}</td></tr></tbody>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import YuanField from '../parts/YuanField.vue'
 import { CODES, yuan } from '../words'
+import { describeEstimate } from './estimate'
 import { SOURCES, type Fund } from './scheme'
 
 const props = defineProps<{ estimate: number }>()
@@ -17,7 +18,7 @@ function setSource(fund: Fund, source: Fund['source']) {
 
 <template>
   <section class="card">
-    <h2>资金来源 <small :class="{ late: gap > 0 }">概算 {{ yuan(estimate) }} 元{{ gap > 0 ? `，还差 ${yuan(gap)} 元` : '' }}</small></h2>
+    <h2>资金来源 <small :class="{ late: gap > 0 }">概算 {{ describeEstimate(estimate) }}{{ gap > 0 ? `，还差 ${yuan(gap)} 元` : '' }}</small></h2>
     <div v-for="(fund, i) in funds" :key="i" class="fund">
       <label>来源<select :value="fund.source" @change="setSource(fund, ($event.target as HTMLSelectElement).value as Fund['source'])"><option value="" disabled>请选择</option><option v-for="(words, source) in SOURCES" :key="source" :value="source">{{ words }}</option></select></label>
       <YuanField v-model="fund.amount_fen" label="金额" required />

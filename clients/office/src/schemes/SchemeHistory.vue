@@ -2,7 +2,8 @@
 import { ref } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
-import { CODES, day, yuan } from '../words'
+import { CODES, day } from '../words'
+import { describeEstimate } from './estimate'
 import VersionDiff from './VersionDiff.vue'
 
 // The versions of a scheme, and what residents suggested for it.
@@ -29,7 +30,7 @@ const suggestions = useQuery(() => want(api.GET('/api/v1/staff/schemes/{id}/sugg
     <h2>版本记录</h2>
     <table class="t tight">
       <tbody>
-        <tr v-for="v in versions.data.value!.items" :key="v.version"><td>第 {{ v.version }} 版</td><td>{{ v.published_at ? day(v.published_at) : '未公布' }}</td><td class="text">{{ v.reason }}</td><td class="n">概算 {{ yuan(v.estimate_fen) }} 元</td><td class="n"><button v-if="v.version > 1" class="link" :aria-label="`第 ${v.version} 版与上一版对比`" @click="compared = v.version">与上一版对比</button></td></tr>
+        <tr v-for="v in versions.data.value!.items" :key="v.version"><td>第 {{ v.version }} 版</td><td>{{ v.published_at ? day(v.published_at) : '未公布' }}</td><td class="text">{{ v.reason }}</td><td class="n">概算 {{ describeEstimate(v.estimate_fen) }}</td><td class="n"><button v-if="v.version > 1" class="link" :aria-label="`第 ${v.version} 版与上一版对比`" @click="compared = v.version">与上一版对比</button></td></tr>
       </tbody>
     </table>
     <VersionDiff v-if="compared" :id="id" :version="compared" @close="compared = undefined" />

@@ -30,7 +30,7 @@ const mayWrite = session.member!.rights.includes('schemes.write')
             <tr v-for="s in schemes.data.value.items" :key="s.id">
               <td><RouterLink :to="'/schemes/' + s.id">{{ s.title }}</RouterLink> <span class="soft">第 {{ s.version }} 版</span></td><td class="soft">{{ s.scope.label }}</td>
               <td><span v-if="s.status === 'withdrawn'" class="tag none">已撤回</span><span v-else-if="!s.published_at" class="tag none">草稿</span><span v-else class="tag" :class="LOOKS[s.verdict]">{{ CODES.verdict[s.verdict] }}</span></td>
-              <td class="n">{{ yuan(s.estimate_fen) }}</td><td class="n">{{ yuan(s.funds_fen) }}</td>
+              <td class="n">{{ s.estimate_fen ? yuan(s.estimate_fen) : '未估算' }}</td><td class="n">{{ yuan(s.funds_fen) }}</td>
             </tr>
           </tbody>
         </table>

@@ -6,6 +6,7 @@ import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, fullDay, yuan } from '../words'
+import { describeEstimate } from './estimate'
 import SchemeActions from './SchemeActions.vue'
 import SchemeHistory from './SchemeHistory.vue'
 import { SOURCES, STATES, LOOKS } from './scheme'
@@ -27,7 +28,7 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
       <p v-for="w in s.warnings" :key="w.code" class="told">{{ w.message }}</p>
       <div class="cols">
         <section class="card">
-          <h2>改造内容 <small>概算 {{ yuan(s.estimate_fen) }} 元</small></h2>
+          <h2>改造内容 <small>概算 {{ describeEstimate(s.estimate_fen, s.contents) }}</small></h2>
           <p v-if="!s.contents.length" class="soft">尚未填写改造内容。</p>
           <table v-else class="t tight">
             <thead><tr><th>内容</th><th>类别</th><th class="n">数量</th><th class="n">概算（元）</th></tr></thead>

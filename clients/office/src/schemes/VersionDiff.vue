@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import { CODES, yuan } from '../words'
+import { describeEstimate } from './estimate'
 import { SOURCES, STATES } from './scheme'
 
 // What a version of a scheme says otherwise than the one before.
@@ -21,7 +22,8 @@ const diff = useQuery(() =>
 function describe(line?: Line | null) {
   if (!line) return ''
   const quantity = line.quantity_hundredths && `${line.quantity_hundredths / 100} ${line.unit}`
-  return [STATES[line.state], quantity, `${yuan(line.estimate_fen ?? 0)} 元`, line.note].filter(Boolean).join('，')
+  const estimate = (line.state === 'planned' || line.estimate_fen) && describeEstimate(line.estimate_fen)
+  return [STATES[line.state], quantity, estimate, line.note].filter(Boolean).join('，')
 }
 const rows = computed(() => {
   const d = diff.data.value
@@ -32,7 +34,7 @@ const rows = computed(() => {
     ...d.funds.map((f) => [SOURCES[f.source], yuan(f.before_fen) + ' 元', yuan(f.after_fen) + ' 元']),
     ...d.drawings_removed.map((drawing) => ['图纸', drawing.title, '']),
     ...d.drawings_added.map((drawing) => ['图纸', '', drawing.title]),
-    ['概算合计', yuan(d.estimate_before_fen) + ' 元', yuan(d.estimate_after_fen) + ' 元'],
+    ['概算合计', describeEstimate(d.estimate_before_fen), describeEstimate(d.estimate_after_fen)],
   ]
 })
 </script>

@@ -27,4 +27,4 @@ export function barTop(): number {
 export const scrollToTop = (): void => void uni.pageScrollTo({ scrollTop: 0, duration: 0, fail: () => undefined }) // only a comfort
 
 /** readWindowWidth returns the window's width in px. */
-export const readWindowWidth = (): number => uni.getSystemInfoSync().windowWidth
+export const readWindowWidth = (): number => uni.getWindowInfo().windowWidth

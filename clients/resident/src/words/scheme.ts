@@ -24,11 +24,15 @@ const verdicts: Record<Scheme['verdict'], string> = {
 export const sayStanding = (s: Pick<Scheme, 'version' | 'status' | 'verdict'>): string =>
   `第${s.version}版，${s.status === 'withdrawn' ? '已经撤回' : verdicts[s.verdict]}`
 
+const sayEstimate = (fen: number): string => (fen ? yuan(fen) : '还没有估算')
+
 export function listFacts(s: Scheme): Entry[] {
+  const unknown = s.contents.filter((line) => line.state === 'planned' && !line.estimate_fen).length
+  const rest = s.estimate_fen && unknown ? `，另有${unknown}项还没有估算` : ''
   return [
     { head: '在哪里', line: s.coverage ?? '' },
     { head: '改哪些', line: s.focus ?? '' },
-    { head: '预计花', line: yuan(s.estimate_fen) },
+    { head: '预计花', line: sayEstimate(s.estimate_fen) + rest },
     { head: '计划开工', line: s.starts_on ? dated(s.starts_on) : '' },
     { head: '计划完工', line: s.ends_on ? dated(s.ends_on) : '' },
   ].filter((fact) => fact.line)
@@ -37,7 +41,7 @@ export function listFacts(s: Scheme): Entry[] {
 function sayExtent(line: Line): string {
   if (line.state !== 'planned') return line.state === 'deferred' ? '这次不改' : '查过了，不用改'
   const extent = line.quantity_hundredths ? `${line.quantity_hundredths / 100}${line.unit}，` : ''
-  return `${extent}预计${yuan(line.estimate_fen)}`
+  return extent + (line.estimate_fen ? `预计${yuan(line.estimate_fen)}` : '费用还没有估算')
 }
 
 export const sayLine = (line: Line): string => [sayExtent(line), line.note].filter(Boolean).join('。')
@@ -65,7 +69,7 @@ const sayChange = (before: string, after: string) => `原来：${before || '没�
 
 export function listChanges(diff: Schema['SchemeDiffBody']): Entry[] {
   const text = (field: string, value: string) => (value && field.endsWith('_on') ? dated(value) : value)
-  const estimate = sayChange(yuan(diff.estimate_before_fen), yuan(diff.estimate_after_fen))
+  const estimate = sayChange(sayEstimate(diff.estimate_before_fen), sayEstimate(diff.estimate_after_fen))
   return [
     ...diff.contents.map(({ before, after }) => ({
       head: (after ?? before)?.name ?? '',

@@ -61,7 +61,7 @@ function handIn() {
     <view class="paper">
       <view class="facts first">
         <view class="name">您家出</view><view class="value">{{ yuan(priceOf(mine)) }}</view>
-        <view class="name">以后每年</view><view class="value">{{ yuan(mine.yearly_fen) }}，电费和维护</view>
+        <view class="name">以后每年</view><view class="value">{{ plan.running ? `${yuan(mine.yearly_fen)}，电费和维护` : '电费和维护另外出，多少还没有估算' }}</view>
       </view>
     </view>
     <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
