@@ -162,6 +162,11 @@ type Complaint struct {
 
 	ProposedCategory string // by the text, at the filing; empty if the filer chose one
 	CloseCategory    string // nearly as likely as the proposed one
+
+	FiledDanger     Danger // the danger at the filing; 0.2.0 and earlier did not store it
+	SuspectedDanger Danger // the words suggest it, and the resident said that nobody is in danger
+	LastMessageBy   string // staff or resident; empty once the case is closed
+	SplitFrom       string // the case of which this was a second matter
 }
 
 // CallBackResult is what the community heard when it called back (回访结果).
@@ -212,7 +217,17 @@ type ComplaintJoin struct {
 	Resolved    bool
 	RatingWords string // sealed
 	RatedAt     *time.Time
+	Origin      JoinOrigin
 }
+
+// JoinOrigin is how a resident came to follow a case. It is empty in rows of 0.2.0 and earlier.
+type JoinOrigin string
+
+// The origins of a join.
+const (
+	JoinedByTap   JoinOrigin = "tap"
+	JoinedByMerge JoinOrigin = "merge"
+)
 
 // HandlerState is how far a department's part has come.
 type HandlerState string
@@ -242,6 +257,8 @@ type ComplaintStep struct {
 	At             time.Time
 
 	CorrectedAt *time.Time
+	TypedOffice string     // the office of ActorID, if it typed the step for a department without an account
+	WithdrawnAt *time.Time // of an answer that the street took back
 }
 
 // Steps beside those of the table, which move nothing.
@@ -257,6 +274,16 @@ const (
 	StepMarkDanger  complaint.Step = "mark-danger"
 	StepLiftDanger  complaint.Step = "lift-danger"
 	StepNotifyGroup complaint.Step = "notify-group" // the group robot was told of a danger
+
+	StepMessage complaint.Step = "message" // between the reporting resident and the office
+	StepSplit   complaint.Step = "split"
+)
+
+// Steps by which the street puts a mistake right. They return a case to an earlier state.
+const (
+	StepTransfer       complaint.Step = "transfer" // to another street
+	StepUnmerge        complaint.Step = "unmerge"
+	StepWithdrawAnswer complaint.Step = "withdraw-answer"
 )
 
 // ComplaintAlert is what the office is reminded of, once for each deadline.

@@ -36,6 +36,10 @@ func (h *handlers) registerComplaints(a *api.API) {
 		"stars, whether it is resolved, and a word"), complaint.Rate), h.rateComplaint)
 	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/reopen", tag,
 		"have it taken up again, within 15 days, at most twice"), complaint.Reopen), h.reopenComplaint)
+	message := newRoute(http.MethodPost, "/complaints/{id}/messages", tag, "add words or photos to one's open case")
+	message.Status = http.StatusCreated
+	api.Handle(a, mine(message), h.addCaseMessage)
+	api.Handle(a, getRoute("/streets", tag, "the streets, for a report outside every estate"), h.listStreets)
 	join := newRoute(http.MethodPost, "/complaints/{id}/me-too", tag, "one has met the same, and is told of the answer")
 	join.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Complaints.HasNear(ctx, param("id"))
@@ -73,9 +77,10 @@ func (h *handlers) suggestCategory(ctx context.Context, in *struct {
 	Body struct {
 		Text     string `json:"text" minLength:"1" maxLength:"2000"`
 		EstateID string `json:"estate_id,omitempty" maxLength:"64" doc:"whose street handles it"`
+		Street   string `json:"street_code,omitempty" maxLength:"12" doc:"used without estate_id"`
 	}
 }) (*api.Body[suggestedBody], error) {
-	found, numbers, err := h.Complaints.Suggest(ctx, api.Caller(ctx), in.Body.EstateID, in.Body.Text)
+	found, numbers, err := h.Complaints.Suggest(ctx, api.Caller(ctx), in.Body.EstateID, in.Body.Street, in.Body.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -101,12 +106,15 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Voice    string         `json:"voice_id,omitempty" maxLength:"64" doc:"a voice note, kept beside the words"`
 		Contact  string         `json:"contact,omitempty" enum:"@contact" default:"none" doc:"none: departments do not learn who reported it"`
 		Danger   model.Danger   `json:"danger,omitempty" enum:"@danger"`
+		NoDanger bool           `json:"no_danger,omitempty" doc:"the person was asked, and says that nobody is in danger now; danger outweighs it"`
+		Street   string         `json:"street_code,omitempty" maxLength:"12" doc:"used without estate_id; with neither, the place of one's homes, else the first street"`
+		Phone    string         `json:"phone,omitempty" maxLength:"40" doc:"with contact=phone, the number to call; the account's when left out"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
 	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
-		Place: b.Place,
+		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger,
 		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone",
 	})
 	if err != nil {
@@ -185,6 +193,28 @@ func (h *handlers) reopenComplaint(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return h.newOpenedCaseBody(ctx, c)
+}
+
+func (h *handlers) addCaseMessage(ctx context.Context, in *struct {
+	ComplaintPath
+	Body struct {
+		Text     string       `json:"text,omitempty" maxLength:"2000" doc:"may be left out with a photo"`
+		Files    []string     `json:"file_ids,omitempty" maxItems:"9"`
+		Danger   model.Danger `json:"danger,omitempty" enum:"@danger"`
+		NoDanger bool         `json:"no_danger,omitempty" doc:"the person was asked, and says that nobody is in danger now; danger outweighs it"`
+	}
+}) (*api.Body[casebody.OpenedCase], error) {
+	b := in.Body
+	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID,
+		complaints.Message{Text: b.Text, Files: b.Files, Danger: b.Danger, NoDanger: b.NoDanger})
+	if err != nil {
+		return nil, err
+	}
+	return h.newOpenedCaseBody(ctx, c)
+}
+
+func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.List[complaints.Street]], error) {
+	return api.AnswerAll(h.Complaints.ListStreets(ctx))
 }
 
 type joinedBody struct {

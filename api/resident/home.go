@@ -304,6 +304,10 @@ func (h *handlers) addCases(ctx context.Context, caller model.Caller, body *home
 		if i < mostAsked {
 			body.Asked.Items = append(body.Asked.Items, newRecentCase(c))
 		}
+		if c.Status.Open() && c.LastMessageBy == string(model.StaffSession) {
+			body.Waiting = append(body.Waiting, taskBody{Type: "complaint", ID: c.ID, Do: "reply", Title: c.Gist,
+				Urgent: c.Danger != model.NoDanger})
+		}
 		if c.AsksForRating(h.Complaints.Now()) {
 			body.Waiting = append(body.Waiting, taskBody{Type: "complaint", ID: c.ID, Do: "rate", Title: c.Gist})
 		}

@@ -251,7 +251,7 @@ func (s *Server) addNotices(o Options) error {
 
 // addCases adds complaints, and the calendar by which their days and those of notices run.
 func (s *Server) addCases(o Options) {
-	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
+	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
 		Robot: robot.Robot{Webhook: o.Settings.AlarmWebhook, Secret: o.Settings.AlarmSecret}}
 	s.Calendar = &calendar.Service{DB: o.DB, Audit: s.Audit, Changed: []calendar.Recompute{s.Notices.Recompute,
 		s.Complaints.Recompute}}

@@ -6,7 +6,6 @@ package complaints
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -27,7 +26,6 @@ import (
 	"gongdi/model/rule/term"
 	"gongdi/service/audit"
 	"gongdi/service/calendar"
-	"gongdi/service/county"
 	"gongdi/service/identity"
 )
 
@@ -36,6 +34,7 @@ type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
+	Files *files.Service
 	Robot robot.Robot // its webhook is empty where there is none
 	store.Clock
 }
@@ -61,11 +60,13 @@ type Filing struct {
 	Words    string
 	Category string // found from the words when empty
 	EstateID string
+	Street   string // a resident's choice where no estate is named
 	Place    string
 	Files    []string // pictures, up to nine
 	Voice    string   // a voice note, kept beside the words
 	Danger   model.Danger
-	// SharePhone lets departments see the resident's own phone; without it they
+	NoDanger bool // the resident was asked, and says that nobody is in danger now
+	// SharePhone lets departments see Phone, or else the resident's own; without it they
 	// do not learn who filed it.
 	SharePhone bool
 	// Name and Phone are of whoever called or walked in; Anonymous keeps them
@@ -110,7 +111,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		Ticket: f.Ticket,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
-	estate, err := s.locateCase(tx, caller, c, f.EstateID)
+	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)
 	if err != nil {
 		return Filed{}, err
 	}
@@ -133,13 +134,14 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	}
 	setDeadlines(c, cal)
 	c.FirstDueAt = c.DueAt
+	c.FiledDanger = c.Danger
 	if isUrgent(c) {
 		scheduleRobot(c, s.Now())
 	}
 	if err := s.insertCase(tx, c); err != nil {
 		return Filed{}, err
 	}
-	if err := s.attachFiles(tx, caller, c.ID, f); err != nil {
+	if err := s.attachFiles(tx, caller, FilesOf(c.ID), f); err != nil {
 		return Filed{}, err
 	}
 	if err := s.insertStep(tx, caller, c, &model.ComplaintStep{Step: model.StepFiled, OpenToResident: true},
@@ -173,48 +175,27 @@ const (
 	pictureOnlyText = "（只拍了照片，请看照片）"
 )
 
-const estateByID = "SELECT * FROM estates WHERE id = ?"
-
-// locateCase finds the estate, whose area the case lies in; a member of staff
-// files inside their own.
-func (s *Service) locateCase(tx *gorm.DB, caller model.Caller, c *model.Complaint,
-	estateID string) (*model.Estate, error) {
-	if estateID == "" {
-		var err error
-		if c.AreaCode, err = findArea(tx, caller, ""); err == nil && c.AreaCode == "" {
-			err = errWhichStreet
-		}
-		return nil, err
-	}
-	var e model.Estate
-	err := tx.Raw(estateByID, estateID).Take(&e).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && caller.Kind == model.StaffSession &&
-		!caller.Covers(e.AreaCode) {
-		return nil, fault.InvalidField("body.estate_id", "没有这个小区")
-	}
-	if err != nil {
-		return nil, fmt.Errorf("find estate %s: %w", estateID, err)
-	}
-	c.AreaCode, c.EstateID = e.AreaCode, e.ID
-	return &e, nil
-}
-
 // setFiler notes who filed a case, and how they can be reached.
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {
-	if caller.Kind != model.ResidentSession {
-		c.FiledBy, c.Anonymous = caller.ID, f.Anonymous
-		phone := ""
-		if f.Phone != "" {
-			clean, sound := roster.CleanPhone(f.Phone)
-			if !sound {
-				return fault.ErrInvalid.At("body.phone", "请填写正确的电话号码")
-			}
-			phone = clean
+	if caller.Kind == model.ResidentSession {
+		c.ResidentID = caller.ID
+		c.Anonymous = !f.SharePhone
+		if f.Phone != "" && !f.SharePhone {
+			return fault.ErrInvalid.At("body.contact", "留了电话的，请选“可以给我打电话”")
 		}
-		c.ContactName, c.ContactPhone = s.Vault.Seal(contactName, f.Name), s.Vault.Seal(contactPhone, phone)
+	} else {
+		c.FiledBy = caller.ID
+		c.Anonymous = f.Anonymous
+		c.ContactName = s.Vault.Seal(contactName, f.Name)
+	}
+	if f.Phone != "" {
+		phone, sound := roster.CleanPhone(f.Phone)
+		if !sound {
+			return fault.ErrInvalid.At("body.phone", "请填写正确的电话号码")
+		}
+		c.ContactPhone = s.Vault.Seal(contactPhone, phone)
 		return nil
 	}
-	c.ResidentID, c.Anonymous = caller.ID, !f.SharePhone
 	if !f.SharePhone {
 		return nil
 	}
@@ -281,17 +262,17 @@ func setDeadlines(c *model.Complaint, cal term.Calendar) {
 
 const mostPictures = 9
 
-// attachFiles makes the uploads belong to the case: pictures, and one voice note.
-func (s *Service) attachFiles(tx *gorm.DB, caller model.Caller, id string, f Filing) error {
-	if err := files.Attach(tx, caller, FilesOf(id), f.Files, "body.file_ids"); err != nil {
+// attachFiles makes the uploads belong to a case: pictures, and one voice note.
+func (s *Service) attachFiles(tx *gorm.DB, caller model.Caller, about model.About, f Filing) error {
+	if err := files.Attach(tx, caller, about, f.Files, "body.file_ids"); err != nil {
 		return err
 	}
 	if f.Voice != "" {
-		if err := files.Attach(tx, caller, FilesOf(id), []string{f.Voice}, "body.voice_id"); err != nil {
+		if err := files.Attach(tx, caller, about, []string{f.Voice}, "body.voice_id"); err != nil {
 			return err
 		}
 	}
-	return s.onlySound(tx, id, f.Voice != "")
+	return s.onlySound(tx, about, f.Voice != "")
 }
 
 // longestVoice is the most bytes of a voice note: a minute at the best quality
@@ -300,8 +281,8 @@ const longestVoice = 60 * 320_000 / 8
 
 // onlySound refuses more than nine pictures, more than one voice note, and one
 // that is no sound or longer than a minute.
-func (s *Service) onlySound(tx *gorm.DB, id string, voice bool) error {
-	of, err := files.List(tx, FilesOf(id))
+func (s *Service) onlySound(tx *gorm.DB, about model.About, voice bool) error {
+	of, err := files.List(tx, about)
 	if err != nil {
 		return err
 	}
@@ -325,24 +306,6 @@ func FilesOf(id string) model.About { return model.About{Type: "complaint", ID: 
 
 // StepPapers is what the pictures of a step belong to.
 func StepPapers(stepID string) model.About { return model.About{Type: "complaint_step", ID: stepID} }
-
-var errWhichStreet = fault.New(fault.Invalid, fault.ErrInvalid.Code, "请先绑定房屋，或者扫小区门口的码，才能交给您所在的街道").
-	At("body.estate_id", "请选择小区")
-
-// findArea returns the area whose routing holds for a caller: an account's own; for a resident that of
-// an estate, else of their homes. It is empty where that does not settle the street.
-func findArea(db *gorm.DB, caller model.Caller, estateID string) (area string, _ error) {
-	if caller.Kind == model.StaffSession {
-		return caller.AreaCode, nil
-	}
-	if estateID == "" {
-		return county.FindResidentStreet(db, caller.ID)
-	}
-	if err := db.Raw("SELECT area_code FROM estates WHERE id = ?", estateID).Scan(&area).Error; err != nil {
-		return "", fmt.Errorf("find estate %s: %w", estateID, err)
-	}
-	return area, nil
-}
 
 // numbersFor returns whom to call in a danger.
 func numbersFor(db *gorm.DB, area string, danger model.Danger) ([]model.EmergencyNumber, error) {

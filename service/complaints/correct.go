@@ -48,10 +48,12 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 		},
 		Apply: func(made corrections.Correction) error { return s.applyCorrection(db, caller, &before, c, made) },
 	}
-	if c.FiledBy != "" {
+	if c.FiledBy != "" || c.SplitFrom != "" { // a clerk wrote the text
 		r.Note += "例外：在办的诉求，更正后的事项提到新险情的，须在2小时内处置。"
+		r.Fields = append(r.Fields, corrections.Text("text", "事项", &c.Words, wordsMost).Encrypted(caseWords))
+	}
+	if c.FiledBy != "" {
 		r.Fields = append(r.Fields,
-			corrections.Text("text", "事项", &c.Words, wordsMost).Encrypted(caseWords),
 			corrections.Text("name", "姓名", &c.ContactName, 50).Optional().Encrypted(contactName).
 				Masked(func(name string) string { return roster.MaskName(roster.Person, name) }),
 			corrections.Text("phone", "电话", &c.ContactPhone, 40).Optional().Encrypted(contactPhone).
@@ -124,11 +126,16 @@ func (s *Service) markCorrectedDanger(tx *gorm.DB, c *model.Complaint, made corr
 
 // moveCase gives a case the area of its new estate. Until it is assigned, that estate's warranty decides the lead.
 func (s *Service) moveCase(tx *gorm.DB, caller model.Caller, c *model.Complaint) error {
-	estate, err := s.locateCase(tx, caller, c, c.EstateID)
+	estate, err := s.locateCase(tx, caller, c, c.EstateID, "")
 	if err != nil {
 		return err
 	}
-	err = tx.Exec("UPDATE complaint_alerts SET area_code = ? WHERE complaint_id = ?", c.AreaCode, c.ID).Error
+	return followArea(tx, c, estate)
+}
+
+// followArea moves a case's alerts to its new area, and routes it there unless it is assigned.
+func followArea(tx *gorm.DB, c *model.Complaint, estate *model.Estate) error {
+	err := tx.Exec("UPDATE complaint_alerts SET area_code = ? WHERE complaint_id = ?", c.AreaCode, c.ID).Error
 	if err != nil {
 		return fmt.Errorf("move the alerts of case %s: %w", c.ID, err)
 	}

@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -36,8 +37,11 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	switch {
 	case step.ActorKind != string(model.StaffSession) || step.Step == model.StepFiled:
 		return &corrections.Record{Final: "只有工作人员填写的办理内容可以更正"}, nil
-	case step.ActorID != caller.ID && step.ActorName != office:
-		return &corrections.Record{Final: "这一步请由" + step.ActorName + "更正", OwnHistory: isDepartment}, nil
+	case step.WithdrawnAt != nil:
+		return &corrections.Record{Final: "这条答复已撤回，不能再更正", OwnHistory: isDepartment}, nil
+	case step.ActorID != caller.ID && step.ActorName != office && step.TypedOffice != office:
+		return &corrections.Record{Final: "这一步请由" + cmp.Or(step.TypedOffice, step.ActorName) + "更正",
+			OwnHistory: isDepartment}, nil
 	}
 	text := corrections.Text("text", "办理内容", &step.Words, wordsMost).Encrypted(stepWords)
 	if isDepartment {
@@ -88,7 +92,8 @@ func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
 
 // stepsToResident are the steps whose text the phone shows.
 var stepsToResident = []complaint.Step{complaint.Contact, complaint.Answer, complaint.Extend,
-	complaint.DecideExtension, complaint.Refuse, model.StepLiftDanger}
+	complaint.DecideExtension, complaint.Refuse, model.StepLiftDanger, model.StepMessage, model.StepTransfer,
+	model.StepWithdrawAnswer}
 
 func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *model.ComplaintStep) error {
 	now := s.Now()

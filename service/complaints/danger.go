@@ -6,10 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -32,6 +29,15 @@ func pickDanger(first, second model.Danger) model.Danger {
 		return cmp.Or(second, first)
 	}
 	return cmp.Or(first, second)
+}
+
+// decideDanger weighs what a resident tapped, what the words suggest, and their answer that nobody is in danger.
+// A tap outweighs that answer.
+func decideDanger(tapped, read model.Danger, isDenied bool) (danger, suspected model.Danger) {
+	if isDenied && tapped == model.NoDanger {
+		return model.NoDanger, read
+	}
+	return pickDanger(tapped, read), model.NoDanger
 }
 
 func dangerOf(matches []complaint.Match) (kind model.Danger) {
@@ -71,6 +77,13 @@ func setDanger(c *model.Complaint, kind model.Danger, at time.Time, cal term.Cal
 	return true
 }
 
+func clearDanger(c *model.Complaint) {
+	c.Danger = model.NoDanger
+	c.SuspectedDanger = model.NoDanger
+	c.DangerAt = nil
+	c.DangerDueAt = nil
+}
+
 func earlierOf(a, b time.Time) time.Time {
 	if b.Before(a) {
 		return b
@@ -108,25 +121,6 @@ func (d *runningStep) saveDanger(c *model.Complaint, origin, words string) error
 	return d.Audit.RecordOn(d.ctx, d.tx, d.caller, model.MarkDangers, c, "mark_danger", "")
 }
 
-// changeOpenCase runs change on a case of the caller's that is still owed an answer, under its lock.
-func (s *Service) changeOpenCase(ctx context.Context, caller model.Caller, id string,
-	change func(*runningStep) error) (*model.Complaint, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
-		c, err := s.lockCase(tx, id)
-		if err != nil {
-			return nil, err
-		}
-		d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, c: c, at: s.Now()}
-		if err := d.checkOwnCase(); err != nil {
-			return nil, err
-		}
-		if !c.Status.Open() {
-			return nil, d.refuseStep(c.Facts().Allowed(d.at))
-		}
-		return c, change(d)
-	})
-}
-
 // MarkDanger makes an open case a danger, or corrects the kind. Repeating it changes nothing.
 func (s *Service) MarkDanger(ctx context.Context, caller model.Caller, id string, kind model.Danger,
 	words string) (*model.Complaint, error) {
@@ -138,8 +132,15 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 		return err
 	}
 	cal, err := calendar.Load(d.tx, quantity.DateOf(d.c.DueFrom))
-	if err != nil || !setDanger(d.c, kind, d.at, cal) {
+	if err != nil {
 		return err
+	}
+	if !setDanger(d.c, kind, d.at, cal) {
+		// Confirming a danger that came with a merge makes it the case's own, so that it outlasts the merge.
+		history, err := readHistory(d.tx, d.c.ID)
+		if err != nil || !isMergedDanger(findLastStep(history, model.StepMarkDanger)) {
+			return err
+		}
 	}
 	return d.saveDanger(d.c, origin, words)
 }
@@ -193,7 +194,7 @@ func (s *Service) LiftDanger(ctx context.Context, caller model.Caller, id, reaso
 			return err
 		}
 		was := DangerWords[c.Danger]
-		c.Danger, c.DangerAt, c.DangerDueAt = model.NoDanger, nil, nil
+		clearDanger(c)
 		cancelRobot(c)
 		renewTerm(c, d.at, cal)
 		d.act = StepRequest{Step: model.StepLiftDanger, Words: reason}

@@ -1,7 +1,6 @@
 package complaints
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -39,8 +38,7 @@ func (d *runningStep) applyStep() error {
 	case complaint.DecideExtension:
 		return d.decideExtension()
 	case complaint.Answer:
-		c.AnsweredAt = &d.at
-		c.DaysTaken = int(quantity.DateOf(d.at).Start().Sub(quantity.DateOf(c.FiledAt).Start()) / (24 * time.Hour))
+		setAnswered(c, d.at)
 		return d.advanceLead(model.PartAnswered)
 	case complaint.Rate:
 		c.Stars, c.Resolved, c.RatedAt, c.RatingWords = d.act.Stars, d.act.Resolved, &d.at,
@@ -55,6 +53,11 @@ func (d *runningStep) applyStep() error {
 	case complaint.Lapse, complaint.Archive:
 	}
 	return nil
+}
+
+func setAnswered(c *model.Complaint, at time.Time) {
+	c.AnsweredAt = &at
+	c.DaysTaken = int(quantity.DateOf(at).Start().Sub(quantity.DateOf(c.FiledAt).Start()) / (24 * time.Hour))
 }
 
 // acceptCase may set the category right.
@@ -162,25 +165,31 @@ func (d *runningStep) askExtension() error {
 	return nil
 }
 
+const extensionRefused = "不同意延期"
+
 func (d *runningStep) decideExtension() error {
 	c := d.c
 	if d.act.Granted != nil && !*d.act.Granted {
-		d.step.Detail = "不同意延期"
+		d.step.Detail = extensionRefused
 		return nil
 	}
 	days, err := d.readExtensionDays(c.AskedDays)
 	if err != nil {
 		return err
 	}
-	c.ExtensionDays, c.DangerDueAt = days, nil
-	if c.MergedDueAt != nil {
-		later := d.cal.Deadline(*c.MergedDueAt, days, term.Receipt{}).At.UTC()
-		c.MergedDueAt = &later
-	}
-	setDeadlines(c, d.cal)
+	extendTerm(c, days, d.cal)
 	c.Promise = describeTerm(c)
 	d.step.Detail = fmt.Sprintf("同意延期%d个工作日，%s", days, c.Promise)
 	return nil
+}
+
+func extendTerm(c *model.Complaint, days int, cal term.Calendar) {
+	c.ExtensionDays, c.DangerDueAt = days, nil
+	if c.MergedDueAt != nil {
+		later := cal.Deadline(*c.MergedDueAt, days, term.Receipt{}).At.UTC()
+		c.MergedDueAt = &later
+	}
+	setDeadlines(c, cal)
 }
 
 func (d *runningStep) callBack() error {
@@ -202,27 +211,50 @@ func (d *runningStep) reopenCase() error {
 	c := d.c
 	c.Reopened++
 	c.Round++
-	c.DueFrom, c.ExtensionDays, c.Extended, c.AskedDays = d.at, 0, false, 0
+	c.Extended, c.AskedDays = false, 0
 	c.CentreDueAt = nil // it was of the first answer
-	c.DangerAt, c.DangerDueAt, c.MergedDueAt = nil, nil, nil
+	restartTerm(c, d.at, d.cal)
 	if isUrgent(c) {
 		scheduleRobot(c, d.at)
 	}
-	c.ContactedAt, c.ReturnDueAt, c.ContactDueAt, c.CallBack = nil, nil, nil, model.NotCalledBack
-	c.Stars, c.Resolved, c.RatedAt, c.RatingWords = 0, false, nil, ""
-	setDeadlines(c, d.cal)
+	c.ContactedAt, c.ReturnDueAt, c.ContactDueAt = nil, nil, nil
 	c.Promise = describeTerm(c)
 	d.step.Detail = fmt.Sprintf("第%d次重办，%s", c.Reopened, c.Promise)
-	err := errors.Join(
-		d.tx.Exec("UPDATE complaint_handlers SET state = 'assigned', round = ?, at = ? WHERE complaint_id = ?", c.Round, d.at,
-			c.ID).Error,
-		d.tx.Exec(`UPDATE complaint_joins SET stars = 0, resolved = 0, rating_words = '', rated_at = NULL
-WHERE complaint_id = ?`, c.ID).Error,
-	)
+	err := d.tx.Exec("UPDATE complaint_handlers SET state = 'assigned', round = ?, at = ? WHERE complaint_id = ?",
+		c.Round, d.at, c.ID).Error
 	if err != nil {
 		return fmt.Errorf("take case %s up again: %w", c.ID, err)
 	}
+	if err := d.clearRatings(); err != nil {
+		return err
+	}
 	return d.dropRetiredHandlers()
+}
+
+// restartTerm begins a period that no extension, marking or merge has changed.
+func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
+	c.DueFrom = from
+	c.ExtensionDays = 0
+	c.DangerAt = nil
+	c.DangerDueAt = nil
+	c.MergedDueAt = nil
+	setDeadlines(c, cal)
+}
+
+// clearRatings makes room for what is said of the next answer. The history keeps what was said of the last.
+func (d *runningStep) clearRatings() error {
+	c := d.c
+	c.CallBack = model.NotCalledBack
+	c.Stars = 0
+	c.Resolved = false
+	c.RatedAt = nil
+	c.RatingWords = ""
+	err := d.tx.Exec(`UPDATE complaint_joins SET stars = 0, resolved = 0, rating_words = '', rated_at = NULL
+WHERE complaint_id = ?`, c.ID).Error
+	if err != nil {
+		return fmt.Errorf("clear the ratings of case %s: %w", c.ID, err)
+	}
+	return nil
 }
 
 // dropRetiredHandlers takes a case from departments that were retired. The street takes the place of its lead.
@@ -250,6 +282,10 @@ func (d *runningStep) takeHelperStep() error {
 	if err := d.checkHelperStep(); err != nil {
 		return err
 	}
+	return d.saveHelperStep()
+}
+
+func (d *runningStep) saveHelperStep() error {
 	if err := checkWords(d.act.Words); err != nil {
 		return err
 	}

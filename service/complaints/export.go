@@ -23,7 +23,7 @@ var ErrTooManyCases = fault.New(fault.TooLarge, "complaints_too_many", "一次�
 const mostExported = 10_000
 
 const answersOf = `SELECT s.complaint_id AS id, s.words AS text FROM complaint_steps s
-WHERE s.step = 'answer' AND s.complaint_id IN ? ORDER BY s.complaint_id, s.number`
+WHERE s.step = 'answer' AND s.withdrawn_at IS NULL AND s.complaint_id IN ? ORDER BY s.complaint_id, s.number`
 
 // KindWords are the kinds in the office's words.
 var KindWords = map[model.CaseKind]string{model.Complaining: "投诉", model.HelpWanted: "求助", model.Consulting: "咨询",

@@ -81,6 +81,9 @@ SUM(c.call_back <> '') AS called_back, SUM(c.stars > 0) AS rated, SUM(c.stars > 
 // Figures adds up the cases of a list part by part; the last is the whole.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
 	db, grouping, q := s.DB.Read(ctx), groupings[by], s.newQuery(caller, f, statisticsIndex)
+	if err := s.matchWords(db, caller, q, f.Query); err != nil {
+		return nil, err
+	}
 	var groups []caseGroup
 	err := db.Raw(fmt.Sprintf(caseGroups, grouping.column, s.fromCases(q)),
 		append([]any{openStates(), openStates(), s.Now()}, q.args...)...).Scan(&groups).Error

@@ -1,10 +1,8 @@
 package complaints
 
 import (
-	"cmp"
 	"strings"
 	"time"
-	"unicode"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -41,7 +39,7 @@ type Filter struct {
 	Overdue    *bool
 	Open       bool // only those that are owed an answer
 	Work       Work
-	Query      string // a number, a ticket of the 12345 centre, a block, a part of an estate's or department's name
+	Query      string // see matchWords
 	From       quantity.Date
 	Until      quantity.Date // the last day
 	Offset     int
@@ -79,6 +77,7 @@ const (
 const isOverdue = "(c.status IN ? AND c.due_at < ?)"
 
 // newQuery selects the cases of the caller's area that a filter keeps, by the given index unless another is better.
+// The filter's Query is left to matchWords.
 func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQuery {
 	q := &caseQuery{index: index}
 	inArea, codes := access.WhereArea("c.area_code", caller.AreaCode)
@@ -109,9 +108,6 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 	}
 	if f.Work != AllWork {
 		q.matchWork(caller, f.Work, s.Now())
-	}
-	if f.Query != "" {
-		q.matchWords(caller, f.Query)
 	}
 	if f.PropertyID != "" {
 		q.index = ""
@@ -163,19 +159,4 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 		q.where("c.danger <> ''")
 	case AllWork:
 	}
-}
-
-// matchWords finds a query in ASCII as a case's number or ticket, and one in Chinese as its block or ticket, or in
-// the name of its estate or department. What residents wrote is encrypted and not searched.
-func (q *caseQuery) matchWords(caller model.Caller, query string) {
-	if !strings.ContainsFunc(query, func(r rune) bool { return r > unicode.MaxASCII }) {
-		q.index = ""
-		q.where("c.id IN (SELECT id FROM (SELECT id FROM complaints WHERE number = ? "+
-			"UNION SELECT id FROM complaints WHERE ticket = ?) keyed)", query, query)
-		return
-	}
-	street := access.Area(cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
-	q.where(`(c.building = ? OR INSTR(c.department_name, ?) > 0
-OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(name, ?) > 0)
-OR c.id IN (SELECT id FROM complaints WHERE ticket = ?))`, query, query, street, query, query)
 }

@@ -97,7 +97,7 @@ func (s *Service) MeToo(ctx context.Context, caller model.Caller, id string,
 		if lives, err := registry.LivesIn(tx, caller.ID, c.EstateID, s.Now()); err != nil || !lives {
 			return 0, cmp.Or[error](err, ErrNotNeighbour)
 		}
-		if err := s.joinCase(tx, c, caller.ID); err != nil {
+		if err := s.joinCase(tx, c, caller.ID, model.JoinedByTap); err != nil {
 			return 0, err
 		}
 		d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, c: c, at: s.Now()}
@@ -137,6 +137,8 @@ type AssignmentResult struct {
 	ID      string
 	Case    *model.Complaint
 	Refused *fault.Error
+
+	WithoutAccount []PaperHandler
 }
 
 // AssignAll assigns several cases, each in a transaction of its own: one that
@@ -148,6 +150,9 @@ func (s *Service) AssignAll(ctx context.Context, caller model.Caller, ids []stri
 		one := AssignmentResult{ID: id}
 		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
 			one.Case, err = s.takeStep(ctx, tx, caller, id, act)
+			if err == nil {
+				one.WithoutAccount, err = listPaperHandlers(tx, one.Case)
+			}
 			return err
 		})
 		if err != nil && !errors.As(err, &one.Refused) {

@@ -67,6 +67,9 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 // is worked through, else the newest first. On a work list dangers go before all.
 func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]ListedCase, int64, error) {
 	q := s.newListQuery(caller, f)
+	if err := s.matchWords(s.DB.Read(ctx), caller, q, f.Query); err != nil {
+		return nil, 0, err
+	}
 	order, reversed := f.chooseOrder()
 	ids, total, err := store.Page[string](s.DB.Read(ctx), store.List{Of: "cases", Columns: "c.id",
 		From: s.fromCases(q), Args: q.args, Order: order, Reversed: reversed, ByID: "FROM complaints c WHERE c.id"},

@@ -26,32 +26,45 @@ func (d *runningStep) mergeCase() error {
 	}
 	c.MergedInto = other.ID
 	d.step.Detail = "并入编号 " + other.Number
-	if c.ResidentID != "" && c.ResidentID != other.ResidentID {
-		if err := d.joinCase(d.tx, other, c.ResidentID); err != nil {
-			return err
-		}
+	residents, err := listFollowers(d.tx, c)
+	if err != nil {
+		return err
 	}
-	var joined []string
-	if err := d.tx.Raw("SELECT resident_id FROM complaint_joins WHERE complaint_id = ?",
-		c.ID).Scan(&joined).Error; err != nil {
-		return fmt.Errorf("read who joined case %s: %w", c.ID, err)
-	}
-	for _, resident := range joined {
-		if err := d.joinCase(d.tx, other, resident); err != nil {
+	for _, resident := range residents {
+		if err := d.joinCase(d.tx, other, resident, model.JoinedByMerge); err != nil {
 			return err
 		}
 	}
 	return d.absorbInto(other)
 }
 
+// listFollowers returns who reported a case or joined it.
+func listFollowers(tx *gorm.DB, c *model.Complaint) (residents []string, _ error) {
+	err := tx.Raw("SELECT resident_id FROM complaint_joins WHERE complaint_id = ?", c.ID).Scan(&residents).Error
+	if err != nil {
+		return nil, fmt.Errorf("read who joined case %s: %w", c.ID, err)
+	}
+	if c.ResidentID != "" {
+		residents = append(residents, c.ResidentID)
+	}
+	return residents, nil
+}
+
+// How the details of a merge's steps begin, in every release. Unmerging recognises the steps by them.
+const (
+	absorbedPrefix     = "并入了编号 "
+	mergedDangerPrefix = "随并入的诉求："
+)
+
 // absorbInto gives the remaining case the danger and the earlier deadline of the two, and tells who handles it.
 func (d *runningStep) absorbInto(other *model.Complaint) error {
 	due := other.DueAt
-	marked, err := d.passOnTerm(other)
+	cal, err := calendar.Load(d.tx, quantity.DateOf(earlierOf(d.c.DueFrom, other.DueFrom)))
 	if err != nil {
 		return err
 	}
-	step := &model.ComplaintStep{Step: model.StepAbsorbed, Detail: "并入了编号 " + d.c.Number}
+	marked := passOnTerm(*d.c, other, d.at, cal)
+	step := &model.ComplaintStep{Step: model.StepAbsorbed, Detail: absorbedPrefix + d.c.Number}
 	isEarlier := other.DueAt.Before(due)
 	if isEarlier {
 		step.Detail += "，期限提前到" + messages.FormatInstant(other.DueAt)
@@ -60,7 +73,7 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 		return err
 	}
 	if marked {
-		return d.saveDanger(other, "随并入的诉求：", "")
+		return d.saveDanger(other, mergedDangerPrefix, "")
 	}
 	if err := d.updateCase(d.tx, other); err != nil || !isEarlier {
 		return err
@@ -70,12 +83,7 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 
 // passOnTerm reports whether the other case's danger changed. The deadlines without danger are compared too,
 // since they hold again if it is lifted.
-func (d *runningStep) passOnTerm(other *model.Complaint) (marked bool, _ error) {
-	c := *d.c
-	cal, err := calendar.Load(d.tx, quantity.DateOf(earlierOf(c.DueFrom, other.DueFrom)))
-	if err != nil {
-		return false, err
-	}
+func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal term.Calendar) (marked bool) {
 	calm, calmOther := c, *other
 	for _, one := range []*model.Complaint{&calm, &calmOther} {
 		one.Danger = model.NoDanger
@@ -85,7 +93,7 @@ func (d *runningStep) passOnTerm(other *model.Complaint) (marked bool, _ error) 
 		other.MergedDueAt = &calm.DueAt
 	}
 	if isUrgent(&c) || other.Danger == model.NoDanger {
-		marked = setDanger(other, pickDanger(other.Danger, c.Danger), d.at, cal)
+		marked = setDanger(other, pickDanger(other.Danger, c.Danger), at, cal)
 	}
 	switch {
 	case !c.DueAt.Before(other.DueAt):
@@ -98,8 +106,8 @@ func (d *runningStep) passOnTerm(other *model.Complaint) (marked bool, _ error) 
 		after := earlierOf(*c.RobotAfter, *other.RobotAfter)
 		other.RobotAfter = &after
 	}
-	renewTerm(other, d.at, cal)
-	return marked, nil
+	renewTerm(other, at, cal)
+	return marked
 }
 
 // moveMergedDeadline recomputes a provisional deadline that a case took over in a merge.
@@ -150,7 +158,14 @@ func (d *runningStep) findMergeTarget() (*model.Complaint, error) {
 }
 
 // joinCase notes that a resident has met the same; once is enough.
-func (s *Service) joinCase(tx *gorm.DB, c *model.Complaint, residentID string) error {
+func (s *Service) joinCase(tx *gorm.DB, c *model.Complaint, residentID string, origin model.JoinOrigin) error {
+	if origin == model.JoinedByTap { // it outlasts a merge that brought the same resident
+		err := tx.Exec("UPDATE complaint_joins SET origin = ? WHERE complaint_id = ? AND resident_id = ?",
+			origin, c.ID, residentID).Error
+		if err != nil {
+			return fmt.Errorf("join case %s again: %w", c.ID, err)
+		}
+	}
 	var n int64
 	if err := tx.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ? AND resident_id = ?", c.ID,
 		residentID).Scan(&n).Error; err != nil {
@@ -159,8 +174,8 @@ func (s *Service) joinCase(tx *gorm.DB, c *model.Complaint, residentID string) e
 	if n > 0 || c.ResidentID == residentID {
 		return nil
 	}
-	if err := tx.Exec("INSERT INTO complaint_joins (complaint_id, resident_id, at) VALUES (?, ?, ?)", c.ID, residentID,
-		s.Now()).Error; err != nil {
+	if err := tx.Exec("INSERT INTO complaint_joins (complaint_id, resident_id, at, origin) VALUES (?, ?, ?, ?)",
+		c.ID, residentID, s.Now(), origin).Error; err != nil {
 		return fmt.Errorf("join case %s: %w", c.ID, err)
 	}
 	return nil

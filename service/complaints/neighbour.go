@@ -20,7 +20,7 @@ import (
 const visibleToNeighbour = `c.category_code <> 'dispute' AND (EXISTS (SELECT 1 FROM ` + registry.ActiveBindings +
 	` b WHERE b.resident_id = j.resident_id AND b.estate_id = c.estate_id)
 OR EXISTS (SELECT 1 FROM complaints m WHERE m.resident_id = j.resident_id AND m.status = 'merged'
-AND m.estate_id = c.estate_id))`
+AND (m.estate_id = c.estate_id OR j.origin = 'merge')))`
 
 const joinsOf = "SELECT j.* FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id WHERE c.id = ? AND " +
 	visibleToNeighbour
@@ -90,6 +90,9 @@ var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, co
 	complaint.DecideExtension,
 	complaint.Answer, complaint.Merge}
 
+// privateSteps are those of which neighbours do not even learn.
+var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.StepSplit}
+
 // forNeighbour leaves of a step what a neighbour may read of it; who reported
 // the case, named by the office in its answer, is 反映人.
 func forNeighbour(step *OpenedStep, whose string) {
@@ -106,7 +109,7 @@ func forNeighbour(step *OpenedStep, whose string) {
 // answer, and what the neighbour said of it. Nothing tells who reported it, or
 // is their words, pictures or voice.
 func (s *Service) openForNeighbour(o *OpenedCase, j *model.ComplaintJoin) (err error) {
-	o.Steps = slices.DeleteFunc(o.Steps, func(step OpenedStep) bool { return step.Step == complaint.Rate })
+	o.Steps = slices.DeleteFunc(o.Steps, func(step OpenedStep) bool { return slices.Contains(privateSteps, step.Step) })
 	for i := range o.Steps {
 		forNeighbour(&o.Steps[i], o.Contact)
 	}
@@ -125,5 +128,8 @@ func (s *Service) openForNeighbour(o *OpenedCase, j *model.ComplaintJoin) (err e
 // and nothing in the place of that person.
 func ownRating(c *model.Complaint, j *model.ComplaintJoin) {
 	c.ResidentID, c.CategoryBy = "", ""
+	c.LastMessageBy = ""
+	c.SuspectedDanger = model.NoDanger
+	c.ContactPhone = ""
 	c.Stars, c.Resolved, c.RatedAt = j.Stars, j.Resolved, j.RatedAt
 }

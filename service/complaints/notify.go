@@ -31,6 +31,8 @@ var StepWords = map[complaint.Step]string{
 	model.StepNote:       "督办意见",
 	model.StepRecomputed: "期限重新计算", model.StepJoined: "我也遇到", model.StepAbsorbed: "并入另一件",
 	model.StepMarkDanger: "标为险情", model.StepLiftDanger: "解除险情", model.StepNotifyGroup: "已通知工作群",
+	model.StepMessage: "留言", model.StepTransfer: "转交其他街道", model.StepUnmerge: "撤销并案",
+	model.StepWithdrawAnswer: "撤回答复", model.StepSplit: "拆分",
 }
 
 // hiddenSteps are the steps that a resident does not read of; of stepsWithoutText
@@ -56,8 +58,17 @@ func (d *runningStep) notifyResident() error {
 		headline = "不按急事办了，请看哪天答复"
 	case d.act.Step == complaint.Merge:
 		headline = "和别人的一起办，请看新编号"
+	case d.act.Step == model.StepTransfer:
+		headline = "转给别的街道办了"
+	case d.act.Step == model.StepUnmerge:
+		headline = "改回单独办了"
+	case d.act.Step == model.StepWithdrawAnswer:
+		headline = "答复有误，还在接着办"
+	case d.act.Step == model.StepSplit:
+		headline = "分成两件办了"
 	case d.act.Step == complaint.Answer:
-		headline, rest = "办好了吗？请您说一声", "\n"+c.DepartmentName+"答复了，编号"+c.Number+"。"
+		headline = "办好了吗？请您说一声"
+		rest = "\n" + d.step.ActorName + "答复了，编号" + c.Number + "。"
 	default:
 		return nil
 	}
@@ -73,7 +84,7 @@ func (d *runningStep) notifyResident() error {
 			return err
 		}
 	}
-	if d.act.Step == complaint.DecideExtension {
+	if d.act.Step == complaint.DecideExtension || d.act.Step == model.StepSplit {
 		return nil
 	}
 	neighbours, err := neighboursOf(d.tx, c, d.at)
@@ -112,6 +123,10 @@ var officeNotifications = map[complaint.Step]struct {
 	model.StepNote:            {"case_note", "有督办意见", leadDesk},
 	model.StepLiftDanger:      {"case_danger_lifted", "已解除险情", leadDesk | helperDesk | streetDesk},
 	model.StepAbsorbed:        {"case_due_earlier", "因并案期限提前", leadDesk | helperDesk},
+	model.StepTransfer:        {"case_transferred", "由其他街道转来，请受理", streetDesk},
+	model.StepUnmerge:         {"case_unmerged", "已撤销并案", leadDesk | helperDesk | streetDesk},
+	model.StepWithdrawAnswer:  {"case_answer_withdrawn", "的答复已撤回，请继续办理", leadDesk | helperDesk},
+	model.StepSplit:           {"case_split", "已拆分", leadDesk | helperDesk},
 }
 
 // notifyDesks lets the accounts of the office know that a step leaves something
@@ -173,6 +188,14 @@ var alertTexts = map[model.AlertKind]struct {
 func (s *Service) sendAlert(tx *gorm.DB, c *model.Complaint, kind model.AlertKind, at time.Time) error {
 	alert := alertTexts[kind]
 	text := fmt.Sprintf("诉求 %s（%s，%s到期）%s", c.Number, c.DepartmentName, messages.FormatInstant(c.DueAt), alert.text)
+	onPaper, err := listPaperHandlers(tx, c)
+	if err != nil {
+		return err
+	}
+	if len(onPaper) > 0 && onPaper[0].Lead {
+		alert.to |= streetDesk
+		text += "。该部门没有账号，请街道转告"
+	}
 	return s.notifyOf(tx, c, alert.to,
 		messages.Notification{Kind: "case_" + string(kind), Text: text, PushText: alert.pushText}, at)
 }

@@ -37,6 +37,9 @@ func (s *Service) CountProposals(ctx context.Context, caller model.Caller, f Fil
 	db, q := s.DB.Read(ctx), s.newQuery(caller, f, "complaints_proposed")
 	q.where("c.proposed_category <> '' AND c.status NOT IN ?",
 		[]complaint.State{complaint.Submitted, complaint.Refused, complaint.Merged})
+	if err := s.matchWords(db, caller, q, f.Query); err != nil {
+		return out, err
+	}
 	var groups []struct {
 		ProposedCategory, CategoryCode  string
 		Cases, CloseCases, ChangedCases int64

@@ -48,13 +48,19 @@ type OpenedCase struct {
 	Joined       int64
 	Joins        bool // it is a neighbour's, whom the reader joined
 	Allowed      []complaint.Step
+
+	Street         string
+	Actions        []string // what the reader may do beside the steps of the table
+	Related        []RelatedCase
+	WithoutAccount []PaperHandler
 }
 
 // OpenedStep is a step, readable.
 type OpenedStep struct {
 	model.ComplaintStep
-	Said  string
-	Files []string
+	Said    string
+	Files   []string
+	TypedBy string // the member of staff, for staff only
 }
 
 // OpenedHandler is a department's part, by name.
@@ -94,10 +100,11 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	if category, there := r.findCategory(c.CategoryCode); there {
 		o.CategoryName = category.Label
 	}
-	var parts []model.ComplaintHandler
+	parts, err := readParts(db, c.ID)
+	if err != nil {
+		return o, err
+	}
 	err = errors.Join(
-		db.Raw("SELECT * FROM complaint_handlers WHERE complaint_id = ? ORDER BY lead_part DESC, department_code",
-			c.ID).Scan(&parts).Error,
 		db.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", c.ID).Scan(&o.Joined).Error,
 		db.Raw("SELECT COALESCE((SELECT name FROM estates WHERE id = ?), '')", c.EstateID).Scan(&o.Estate).Error,
 	)
@@ -108,8 +115,11 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 		o.Handlers = append(o.Handlers, OpenedHandler{ComplaintHandler: p,
 			Name: r.directory.NameOf(c.AreaCode, p.DepartmentCode)})
 	}
+	street, _ := r.directory.FindStreet(c.AreaCode)
+	o.Street = street.Name
 	if caller.Kind != model.ResidentSession || c.ResidentID == caller.ID {
-		return o, nil
+		err = s.addActions(db, caller, &o, r.directory.HasSeveral())
+		return o, err
 	}
 	joined, err := joinOf(db, c, caller, s.Now())
 	if err != nil {
@@ -119,10 +129,9 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 }
 
 func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]OpenedStep, error) {
-	var rows []model.ComplaintStep
-	err := db.Raw("SELECT * FROM complaint_steps WHERE complaint_id = ? ORDER BY number", id).Scan(&rows).Error
+	rows, err := readHistory(db, id)
 	if err != nil {
-		return nil, fmt.Errorf("read the steps of case %s: %w", id, err)
+		return nil, err
 	}
 	ids := make([]string, 0, len(rows))
 	for i := range rows {
@@ -146,6 +155,9 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 		}
 		if caller.Role == model.RoleDepartment {
 			step.Said = maskNumbers(step.Said)
+		}
+		if caller.Kind == model.StaffSession && row.TypedOffice != "" {
+			step.TypedBy = row.ActorID
 		}
 		out = append(out, step)
 	}

@@ -60,6 +60,8 @@ type Revealed struct {
 	Where   string `json:"place"`
 	Contact string `json:"name"`
 	Phone   string `json:"phone"`
+
+	Additions []string `json:"additions,omitempty" doc:"the resident's messages"`
 }
 
 // RevealHome lists all that who is tied to a home reported, also without leaving a
@@ -101,6 +103,10 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Comp
 		}
 		if caller.Role == model.RoleDepartment && c.Anonymous {
 			out.Contact, out.Phone, out.Said = "", "", maskNumbers(out.Said)
+		}
+		var err error
+		if out.Additions, err = s.readAdditions(tx, caller, c); err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.RevealCase, c, "contact", purpose)
 	})

@@ -2,6 +2,7 @@ package complaints
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -63,9 +64,13 @@ func routingOn(db *gorm.DB, area string, day quantity.Date) (*routing, error) {
 	return r, err
 }
 
-// routingFor reads today's routing for a caller; see findArea.
-func (s *Service) routingFor(db *gorm.DB, caller model.Caller, estateID string) (_ *routing, area string, _ error) {
-	area, err := findArea(db, caller, estateID)
+// routingFor reads today's routing for a caller; see findPlace.
+func (s *Service) routingFor(db *gorm.DB, caller model.Caller,
+	estateID, street string) (_ *routing, area string, _ error) {
+	area, _, err := findPlace(db, caller, estateID, street)
+	if errors.Is(err, errNoEstate) { // or no such street: the county's routing and numbers are better than none
+		err = nil
+	}
 	if err != nil {
 		return nil, "", err
 	}
@@ -142,7 +147,8 @@ func (r *routing) suggestCategories(words string) (p Proposal) {
 // routeCase settles the category of a new case, the danger and who handles it.
 func (r *routing) routeCase(c *model.Complaint, f Filing, estate *model.Estate) error {
 	p := r.suggestCategories(f.Words)
-	c.Danger, c.CategoryCode = pickDanger(f.Danger, p.Danger), f.Category
+	c.Danger, c.SuspectedDanger = decideDanger(f.Danger, p.Danger, f.NoDanger)
+	c.CategoryCode = f.Category
 	if f.Category == "" {
 		c.CategoryCode = model.UnclassifiedCategory
 		if len(p.Categories) > 0 {
@@ -196,7 +202,7 @@ type RoutedCategory struct {
 
 // Categories lists what can be reported today, with who handles it and why.
 func (s *Service) Categories(ctx context.Context, caller model.Caller, estateID string) ([]RoutedCategory, error) {
-	r, _, err := s.routingFor(s.DB.Read(ctx), caller, estateID)
+	r, _, err := s.routingFor(s.DB.Read(ctx), caller, estateID, "")
 	if err != nil {
 		return nil, err
 	}
@@ -210,9 +216,9 @@ func (s *Service) Categories(ctx context.Context, caller model.Caller, estateID 
 // Suggest finds categories from words, with the reason, and whom to call at
 // once when the words speak of a danger.
 func (s *Service) Suggest(ctx context.Context, caller model.Caller,
-	estateID, words string) (Proposal, []model.EmergencyNumber, error) {
+	estateID, street, words string) (Proposal, []model.EmergencyNumber, error) {
 	db := s.DB.Read(ctx)
-	r, area, err := s.routingFor(db, caller, estateID)
+	r, area, err := s.routingFor(db, caller, estateID, street)
 	if err != nil {
 		return Proposal{}, nil, err
 	}

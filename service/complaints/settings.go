@@ -19,6 +19,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/county"
 	"gongdi/service/figurelog"
+	"gongdi/service/messages"
 )
 
 const (
@@ -247,6 +248,7 @@ func (s *Service) SetNumber(ctx context.Context, caller model.Caller, n model.Em
 type KnownDepartment struct {
 	model.Department
 	Contact, Phone string
+	HasAccount     bool
 }
 
 // Contacts lists the departments of today, each with its contact (联络员) for
@@ -257,10 +259,15 @@ func (s *Service) Contacts(ctx context.Context, caller model.Caller) ([]KnownDep
 		return nil, err
 	}
 	rows := directory.ListOn(caller.AreaCode, quantity.DateOf(s.Now()))
+	staffed, err := messages.ListStaffedDesks(s.DB.Read(ctx), caller.AreaCode)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]KnownDepartment, 0, len(rows))
 	for _, d := range rows {
+		hasAccount := slices.Contains(staffed, d.Code)
 		if !caller.Role.May(model.ReadComplaints) {
-			out = append(out, KnownDepartment{Department: d})
+			out = append(out, KnownDepartment{Department: d, HasAccount: hasAccount})
 			continue
 		}
 		contact, errName := s.Vault.Reveal(departmentContact, d.ContactName)
@@ -268,7 +275,7 @@ func (s *Service) Contacts(ctx context.Context, caller model.Caller) ([]KnownDep
 		if err := errors.Join(errName, errPhone); err != nil {
 			return nil, fmt.Errorf("read the contact of department %s: %w", d.Code, err)
 		}
-		out = append(out, KnownDepartment{Department: d, Contact: contact, Phone: phone})
+		out = append(out, KnownDepartment{Department: d, Contact: contact, Phone: phone, HasAccount: hasAccount})
 	}
 	return out, nil
 }

@@ -44,6 +44,7 @@ type StepRequest struct {
 	Granted    *bool                // decide-extension: true unless said otherwise
 	Result     model.CallBackResult // call-back: resolved unless said otherwise
 	Into       string               // merge: the id or number of the other case
+	InOwnName  bool                 // the street acts for itself, although the lead has no account
 	Stars      int                  // rate
 	Resolved   bool                 // rate
 }
@@ -62,6 +63,7 @@ type runningStep struct {
 	r      *routing
 	part   *model.ComplaintHandler // the caller's own, when it helps
 	joined *model.ComplaintJoin    // of a neighbour who has met the same
+	author string                  // the department without an account whose step the street types
 }
 
 // rightOf says what a member of staff needs for a step.
@@ -72,7 +74,9 @@ var rightOf = map[complaint.Step]model.Right{
 	complaint.Take:    model.HandleCases, complaint.Return: model.HandleCases, complaint.Contact: model.HandleCases,
 	complaint.Extend: model.HandleCases, complaint.Answer: model.HandleCases, complaint.CallBack: model.CallBackCases,
 	model.StepCoTake: model.HandleCases, model.StepCoAnswer: model.HandleCases,
-	model.StepLiftDanger: model.ConductCases,
+	model.StepLiftDanger: model.ConductCases, model.StepTransfer: model.ConductCases,
+	model.StepUnmerge: model.ConductCases, model.StepWithdrawAnswer: model.ConductCases,
+	model.StepSplit: model.ConductCases, model.StepMessage: model.ReadComplaints,
 }
 
 // RightOf says what a member of staff needs for a step.
@@ -93,14 +97,12 @@ func (s *Service) TakeStep(ctx context.Context, caller model.Caller, id string,
 
 func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller, id string,
 	act StepRequest) (*model.Complaint, error) {
-	c, err := s.lockCase(tx, id)
+	d, err := s.beginStep(ctx, tx, caller, id)
 	if err != nil {
 		return nil, err
 	}
-	d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, act: act, c: c, at: s.Now()}
-	if err := d.checkOwnCase(); err != nil {
-		return nil, err
-	}
+	d.act = act
+	c := d.c
 	if d.part != nil && !d.part.LeadPart {
 		return c, d.takeHelperStep()
 	}
@@ -109,23 +111,79 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 	}
 	to, ok := c.Facts().Next(act.Step, d.at)
 	if !ok {
-		return nil, d.refuseStep(c.Facts().Allowed(d.at))
+		return nil, d.refuseState()
 	}
-	if caller.Kind != "" && !needsNoWords(act.Step) {
-		if err := checkWords(act.Words); err != nil {
+	return c, d.takeLeadStep(to)
+}
+
+// beginStep locks a case that is the caller's to touch.
+func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Caller, id string) (*runningStep, error) {
+	c, err := s.lockCase(tx, id)
+	if err != nil {
+		return nil, err
+	}
+	d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, c: c, at: s.Now()}
+	return d, d.checkOwnCase()
+}
+
+// changeCase runs change on a case of the caller's under its lock, and returns the case that d.c then names.
+func (s *Service) changeCase(ctx context.Context, caller model.Caller, id string,
+	change func(d *runningStep) error) (*model.Complaint, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
+		d, err := s.beginStep(ctx, tx, caller, id)
+		if err != nil {
 			return nil, err
 		}
+		err = change(d)
+		return d.c, err
+	})
+}
+
+// changeOpenCase is changeCase for a case that is still owed an answer.
+func (s *Service) changeOpenCase(ctx context.Context, caller model.Caller, id string,
+	change func(*runningStep) error) (*model.Complaint, error) {
+	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
+		if !d.c.Status.Open() {
+			return d.refuseState()
+		}
+		return change(d)
+	})
+}
+
+func (d *runningStep) refuseState() error { return d.refuseStep(d.c.Facts().Allowed(d.at)) }
+
+// prepareStep validates a step's text, and loads the calendar and the routing.
+func (d *runningStep) prepareStep(act StepRequest) (err error) {
+	if d.caller.Kind != "" && !needsNoWords(act.Step) {
+		if err := checkWords(act.Words); err != nil {
+			return err
+		}
 	}
-	if d.cal, err = calendar.Load(tx, quantity.DateOf(c.DueFrom)); err != nil {
-		return nil, err
+	d.act = act
+	d.step = model.ComplaintStep{Step: act.Step, DepartmentCode: d.c.DepartmentCode, DepartmentName: d.c.DepartmentName}
+	d.c.UpdatedAt = d.at
+	if d.cal, err = calendar.Load(d.tx, quantity.DateOf(d.c.DueFrom)); err != nil {
+		return err
 	}
-	if d.r, err = routingOn(tx, c.AreaCode, quantity.DateOf(d.at)); err != nil {
-		return nil, err
+	d.r, err = routingOn(d.tx, d.c.AreaCode, quantity.DateOf(d.at))
+	return err
+}
+
+// takeLeadStep takes a step that moves the case itself to a state.
+func (d *runningStep) takeLeadStep(to complaint.State) error {
+	if err := d.prepareStep(d.act); err != nil {
+		return err
 	}
-	c.Status, c.UpdatedAt = to, d.at
-	d.step = model.ComplaintStep{Step: act.Step, DepartmentCode: c.DepartmentCode, DepartmentName: c.DepartmentName,
-		OpenToResident: true}
-	return c, d.finishStep()
+	if err := d.findAuthor(); err != nil {
+		return err
+	}
+	d.c.Status = to
+	if !to.Open() {
+		if err := d.endConversation(); err != nil {
+			return err
+		}
+	}
+	return d.finishStep()
 }
 
 // finishStep applies and stores a lawful step, with the danger that came with it.
@@ -166,7 +224,7 @@ func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string,
 		return d.mayRate()
 	}
 	if _, ok := c.Facts().Next(step, d.at); !ok {
-		return d.refuseStep(c.Facts().Allowed(d.at))
+		return d.refuseState()
 	}
 	return nil
 }
@@ -217,8 +275,8 @@ func (d *runningStep) refuseStep(allowed []complaint.Step) error {
 	e := *ErrStep
 	e.Detail = "这件诉求现在是“" + StatusWords[d.c.Status] + "”"
 	var last []model.ComplaintStep
-	if err := d.tx.Raw("SELECT * FROM complaint_steps WHERE complaint_id = ? AND status = ? ORDER BY number DESC LIMIT 1",
-		d.c.ID, d.c.Status).Scan(&last).Error; err != nil {
+	if err := d.tx.Raw(`SELECT * FROM complaint_steps WHERE complaint_id = ? AND status = ? AND step <> ?
+ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last).Error; err != nil {
 		return fmt.Errorf("read the last step of case %s: %w", d.c.ID, err)
 	}
 	if len(last) > 0 {
@@ -242,6 +300,7 @@ func (d *runningStep) saveStep() error {
 	if err := d.updateCase(d.tx, c); err != nil {
 		return err
 	}
+	d.step.ActorName = d.author
 	d.step.OpenToResident = !slices.Contains(hiddenSteps, d.act.Step)
 	if err := d.insertStep(d.tx, d.caller, c, &d.step, d.act.Words); err != nil {
 		return err
@@ -278,13 +337,19 @@ func recordChange(tx *gorm.DB, c *model.Complaint) error {
 	return figurelog.Record(tx, figurelog.Estate, c.EstateID)
 }
 
-// insertStep adds a step to a case's history, with who took it.
+// insertStep adds a step to a case's history, with who took it. A step that already names an office
+// was typed for it by the caller.
 func (s *Service) insertStep(tx *gorm.DB, caller model.Caller, c *model.Complaint, step *model.ComplaintStep,
 	words string) error {
-	var err error
 	step.ActorKind, step.ActorID = string(caller.Kind), caller.ID
-	if step.ActorName, err = s.officeOf(tx, caller); err != nil {
+	office, err := s.officeOf(tx, caller)
+	if err != nil {
 		return err
+	}
+	if step.ActorName == "" {
+		step.ActorName = office
+	} else {
+		step.TypedOffice = office
 	}
 	var last int
 	if err := tx.Raw("SELECT COALESCE(MAX(number), 0) FROM complaint_steps WHERE complaint_id = ?",

@@ -10,7 +10,6 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/access"
 )
 
 // ErrCountySetting refuses one street of several a change of what they all share.
@@ -89,27 +88,13 @@ func ReadScope(db *gorm.DB, caller model.Caller) (string, error) {
 	return d.ScopeOf(caller), err
 }
 
-const streetsOfResident = `SELECT DISTINCT SUBSTR(e.area_code, 1, 9) FROM bindings b
-JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = ? AND b.status IN ('pending', 'verified')`
+const estatesOfResident = `SELECT * FROM estates
+WHERE id IN (SELECT estate_id FROM bindings WHERE resident_id = ? AND status IN ('pending', 'verified')) ORDER BY id`
 
-// FindResidentStreet returns the only street, or the one in which all homes of a resident lie.
-// It returns nothing when that does not settle it. A reviewer stays in the practice area.
-func FindResidentStreet(db *gorm.DB, residentID string) (string, error) {
-	var streets []string
-	if err := db.Raw(streetsOfResident, residentID).Scan(&streets).Error; err != nil {
-		return "", fmt.Errorf("find a resident's street: %w", err)
+// ListResidentEstates returns the estates of a resident's homes, also where the binding is pending.
+func ListResidentEstates(db *gorm.DB, residentID string) (estates []model.Estate, _ error) {
+	if err := db.Raw(estatesOfResident, residentID).Scan(&estates).Error; err != nil {
+		return nil, fmt.Errorf("find a resident's estates: %w", err)
 	}
-	for _, street := range streets {
-		if access.IsPractice(street) {
-			return street, nil
-		}
-	}
-	d, err := ReadDivision(db)
-	if street, only := d.FindStreet(""); err != nil || only {
-		return street.Code, err
-	}
-	if len(streets) != 1 {
-		return "", nil
-	}
-	return streets[0], nil
+	return estates, nil
 }

@@ -36,6 +36,17 @@ func NotifyDesks(tx *gorm.DB, departments []string, area string, notification No
 		"street": model.StreetDepartment}, notification, at)
 }
 
+// ListStaffedDesks returns the departments that have an active account for an area, and the street.
+func ListStaffedDesks(db *gorm.DB, area string) ([]string, error) {
+	const query = `SELECT DISTINCT department FROM staff WHERE disabled_at IS NULL AND role = 'department'
+AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
+	var codes []string
+	if err := db.Raw(query, area).Scan(&codes).Error; err != nil {
+		return nil, fmt.Errorf("find the departments that have an account: %w", err)
+	}
+	return append(codes, model.StreetDepartment), nil
+}
+
 // NotifyCommunity puts a notification into the inbox of every account of a community.
 func NotifyCommunity(tx *gorm.DB, area string, notification Notification, at time.Time) error {
 	return notifyAccounts(tx, communityAccounts, map[string]any{"area": area}, notification, at)

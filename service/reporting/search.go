@@ -60,10 +60,13 @@ type Query struct {
 	Kind          string // one of SearchKinds; without one the first few of each that the caller may see
 	EstateID      string // narrows homes to an estate
 	Offset, Limit int    // of one kind
+
+	typed string // Words with its spaces
 }
 
 // Search finds what the caller may see by a few words. More says that there is another page.
 func (s *Service) Search(ctx context.Context, caller model.Caller, q Query) (hits []Hit, more bool, _ error) {
+	q.typed = q.Words
 	if q.Words = strings.Join(strings.Fields(q.Words), ""); len([]rune(q.Words)) < 2 {
 		return nil, false, ErrShort.At("query.q", "至少两个字")
 	}
@@ -170,14 +173,14 @@ func (s *Service) searchPeople(ctx context.Context, caller model.Caller, q Query
 }
 
 func (s *Service) searchCases(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
-	rows, _, err := s.Complaints.List(ctx, caller, complaints.Filter{Query: q.Words, Offset: q.Offset, Limit: q.Limit})
+	rows, _, err := s.Complaints.List(ctx, caller, complaints.Filter{Query: q.typed, Offset: q.Offset, Limit: q.Limit})
 	if err != nil {
 		return nil, err
 	}
 	var hits []Hit
 	for i := range rows {
 		hits = append(hits, Hit{Kind: "case", ID: rows[i].ID, Label: rows[i].Number,
-			Detail: complaints.KindWords[rows[i].Kind], EstateID: rows[i].EstateID})
+			Detail: complaints.KindWords[rows[i].Kind] + " " + rows[i].Gist, EstateID: rows[i].EstateID})
 	}
 	return hits, nil
 }

@@ -80,6 +80,9 @@ type CaseBody struct {
 	AnsweredAt  *time.Time      `json:"answered_at,omitempty"`
 	Stars       int             `json:"stars,omitempty"`
 	Resolved    *bool           `json:"resolved,omitempty"`
+
+	Suspected   model.Danger `json:"suspected_danger,omitempty" enum:"@danger" doc:"the words suggest it, and the resident said that nobody is in danger"`
+	LastMessage string       `json:"last_message,omitempty" enum:"staff,resident" doc:"who wrote last, while the case is open"`
 }
 
 // Case shows a case at an instant.
@@ -91,6 +94,12 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 		Estate: estate, EstateID: c.EstateID, Building: c.Building, FiledAt: c.FiledAt, DueAt: c.DueAt,
 		Provisional: c.Provisional, Practice: access.IsPractice(c.AreaCode),
 		Overdue: c.Overdue(now), Reopened: c.Reopened, AnsweredAt: c.AnsweredAt, Stars: c.Stars,
+	}
+	if c.Danger == model.NoDanger {
+		body.Suspected = c.SuspectedDanger
+	}
+	if c.Status.Open() {
+		body.LastMessage = c.LastMessageBy
 	}
 	if c.RatedAt != nil {
 		resolved := c.Resolved
@@ -182,7 +191,10 @@ type CaseStep struct {
 	Files      []string        `json:"file_ids"`
 	At         time.Time       `json:"at"`
 
-	CorrectedAt *time.Time `json:"corrected_at,omitempty"`
+	CorrectedAt *time.Time     `json:"corrected_at,omitempty"`
+	TypedOffice string         `json:"typed_office,omitempty" doc:"the office that typed it for a department without an account"`
+	TypedBy     *api.StaffName `json:"typed_by,omitempty" doc:"who typed it; for staff only"`
+	WithdrawnAt *time.Time     `json:"withdrawn_at,omitempty" doc:"of an answer that was taken back; residents no longer get the step"`
 }
 
 // OpenedCase is a case with what its reader may see of it.
@@ -199,6 +211,11 @@ type OpenedCase struct {
 	Numbers    []NumberBody     `json:"emergency_numbers"`
 	MergedInto string           `json:"merged_into,omitempty"`
 	Allowed    []string         `json:"allowed" enum:"@complaint_step" doc:"the steps that the state allows the reader, or the office"`
+
+	Street   string                   `json:"street"`
+	Callable bool                     `json:"callable" doc:"a number was left, and departments may call it"`
+	Actions  []string                 `json:"actions" enum:"message,transfer,split,unmerge,withdraw-answer,record-reply,handover" doc:"what this reader may do beside the allowed steps"`
+	Related  []complaints.RelatedCase `json:"related" doc:"merged and split cases that the reader can open"`
 }
 
 // Opened shows a case that its reader opened.
@@ -206,7 +223,8 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 	body := OpenedCase{
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
 		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),
-		MergedInto: o.MergedInto,
+		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions, Related: o.Related,
+		Callable: !o.Anonymous && o.ContactPhone != "",
 	}
 	body.CategoryIs, body.Joins = o.CategoryName, o.Joins
 	for _, f := range o.Files {
@@ -218,7 +236,8 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 			by = "clock"
 		}
 		step := CaseStep{Step: s.Step, Status: s.Status, By: by, Department: s.ActorName, Detail: s.Detail,
-			Text: s.Said, Files: s.Files, At: s.At, ID: s.ID, CorrectedAt: s.CorrectedAt}
+			Text: s.Said, Files: s.Files, At: s.At, ID: s.ID, CorrectedAt: s.CorrectedAt,
+			TypedOffice: s.TypedOffice, TypedBy: api.StaffOf(s.TypedBy), WithdrawnAt: s.WithdrawnAt}
 		if s.Step == complaint.Assign {
 			step.AssignedTo = s.DepartmentName
 		}

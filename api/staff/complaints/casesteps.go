@@ -56,6 +56,7 @@ type actBody struct {
 	Granted    *bool                `json:"granted,omitempty" doc:"decide-extension; true when left out"`
 	Result     model.CallBackResult `json:"result,omitempty" doc:"of call-back: resolved (also when empty), unresolved, unreached"`
 	Into       string               `json:"into,omitempty" doc:"merge: the id or number of the other case"`
+	InOwnName  bool                 `json:"in_own_name,omitempty" doc:"take, return, extend, answer: the street's own step, although the lead has no account"`
 }
 
 func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
@@ -64,7 +65,7 @@ func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
 	}
 	return complaints.StepRequest{
 		Step: step, Words: b.Text, Files: b.Files, Category: b.Category, Department: b.Department, Co: b.Co,
-		Complex: b.Complex, Reason: b.Reason, Danger: b.Danger,
+		Complex: b.Complex, Reason: b.Reason, Danger: b.Danger, InOwnName: b.InOwnName,
 		Clause: b.Clause, Days: b.Days, Granted: b.Granted, Result: b.Result, Into: b.Into,
 	}
 }
@@ -116,6 +117,9 @@ type bulkBody struct {
 	Status complaint.State `json:"status,omitempty" enum:"@complaint_status"`
 	Code   string          `json:"code,omitempty" doc:"why it was not assigned"`
 	Detail string          `json:"detail,omitempty"`
+
+	Number         string                    `json:"number,omitempty"`
+	WithoutAccount []complaints.PaperHandler `json:"without_account,omitempty" doc:"assigned departments that need a printed handover"`
 }
 
 func (h *handlers) assignAll(ctx context.Context, in *struct {
@@ -134,7 +138,7 @@ func (h *handlers) assignAll(ctx context.Context, in *struct {
 		if r.Refused != nil {
 			return bulkBody{ID: r.ID, Code: r.Refused.Code, Detail: r.Refused.Detail}
 		}
-		return bulkBody{ID: r.ID, Status: r.Case.Status}
+		return bulkBody{ID: r.ID, Status: r.Case.Status, Number: r.Case.Number, WithoutAccount: r.WithoutAccount}
 	})), nil
 }
 

@@ -58,6 +58,9 @@ type openedCase struct {
 	ReturnDue  string               `json:"return_due_at,omitempty"`
 	Choices    []string             `json:"category_choices,omitempty" doc:"two close categories, until it is accepted"`
 	Robot      string               `json:"robot_note,omitempty" doc:"whether the group robot will hear of an unaccepted danger"`
+
+	StreetCode     string                    `json:"street_code"`
+	WithoutAccount []complaints.PaperHandler `json:"without_account,omitempty" doc:"assigned departments that need a printed handover"`
 }
 
 func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Body[openedCase], error) {
@@ -71,7 +74,7 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		Phone: o.Phone, CallBack: c.CallBack,
 		Returns: c.Returns, AskedDays: c.AskedDays, Final: c.Final, Ticket: c.Ticket,
 		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
-		Robot: h.Complaints.DescribeRobot(c),
+		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
 	}
 	if c.CloseCategory != "" && c.Status == complaint.Submitted {
 		body.Choices = []string{c.ProposedCategory, c.CloseCategory}
@@ -126,7 +129,7 @@ type CaseFilter struct {
 	Kind       model.CaseKind  `query:"kind" enum:"@complaint_kind"`
 	Overdue    string          `query:"overdue" enum:"true,false"`
 	Work       complaints.Work `query:"list" enum:"@case_list"`
-	Query      string          `query:"q" maxLength:"64" doc:"a number, a ticket of the 12345 centre, a block, or a part of an estate's or department's name"`
+	Query      string          `query:"q" maxLength:"64" doc:"a number, a ticket of the 12345 centre, a block, or a part of the text, the place, a message, or an estate's or department's name"`
 	From       string          `query:"from" maxLength:"10" doc:"filed from this day on"`
 	Until      string          `query:"until" maxLength:"10" doc:"filed until this day"`
 }

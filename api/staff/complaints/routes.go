@@ -12,6 +12,7 @@ func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
 	h.registerComplaints(a)
 	h.caseSteps(a)
+	h.registerActions(a)
 	h.registerRouting(a)
 	h.registerHotline(a)
 }

@@ -87,6 +87,8 @@ type departmentBody struct {
 	From    quantity.Date `json:"valid_from" format:"date"`
 	Contact string        `json:"contact_name,omitempty"`
 	Phone   string        `json:"contact_phone,omitempty"`
+
+	HasAccount bool `json:"has_account" doc:"an active account covers the caller's whole area"`
 }
 
 func (h *handlers) listDepartments(ctx context.Context, _ *struct{}) (*api.Body[api.List[departmentBody]], error) {
@@ -96,7 +98,7 @@ func (h *handlers) listDepartments(ctx context.Context, _ *struct{}) (*api.Body[
 	}
 	return api.Answer(api.AllOf(rows, func(d complaints.KnownDepartment) departmentBody {
 		return departmentBody{Code: d.Code, Name: d.Name, Clause: d.Clause, Row: d.DutyRow, From: d.ValidFrom,
-			Contact: d.Contact, Phone: d.Phone}
+			Contact: d.Contact, Phone: d.Phone, HasAccount: d.HasAccount}
 	})), nil
 }
 

@@ -146,3 +146,13 @@ func (s State) Open() bool {
 	return slices.Contains([]State{Submitted, Accepted, Assigned, Returned, Taken, InProgress, ExtensionAsked, Reopened},
 		s)
 }
+
+// HasAnswer reports whether an answer closed the case.
+func (s State) HasAnswer() bool {
+	return slices.Contains([]State{Answered, NotRated, Rated, CalledBack, Archived}, s)
+}
+
+// IsAssigned reports whether the case lies with its departments.
+func (s State) IsAssigned() bool {
+	return slices.Contains([]State{Assigned, Taken, InProgress, ExtensionAsked, Reopened}, s)
+}

@@ -1,0 +1,127 @@
+package complaints
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"gongdi/api"
+	"gongdi/api/staff"
+	"gongdi/model"
+	"gongdi/service/complaints"
+)
+
+// registerActions declares what is done with a case beside the steps of its table.
+func (h *handlers) registerActions(a *api.API) {
+	const tag = "诉求"
+	action := func(name, summary string, right model.Right, status int) api.RouteOn[*model.Complaint] {
+		r := staff.PostRoute("/complaints/{id}/"+name, tag, summary, right)
+		r.Status = status
+		return h.onComplaint(r)
+	}
+	api.Handle(a, action("messages", "write to the resident who reported an open case",
+		model.ReadComplaints, http.StatusCreated), h.addMessage)
+	api.Handle(a, action("transfer", "pass an open case on to another street",
+		model.ConductCases, http.StatusNoContent), h.transferCase)
+	api.Handle(a, action("unmerge", "take a merge back", model.ConductCases, http.StatusOK), h.unmergeCase)
+	api.Handle(a, action("withdraw-answer", "take a wrong answer back", model.ConductCases, http.StatusOK),
+		h.withdrawAnswer)
+	api.Handle(a, action("split", "make a new case of a second matter", model.ConductCases, http.StatusCreated),
+		h.splitCase)
+	api.Handle(a, action("record-reply", "record the reply of a department that has no account",
+		model.ConductCases, http.StatusOK), h.recordReply)
+	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}/handover.pdf", tag,
+		"the handover (交办单) with deadline, photos and a reply slip", model.ConductCases)), h.printHandover)
+	api.Handle(a, staff.GetRoute("/streets", tag, "the streets to which a case can be passed on", model.ConductCases),
+		h.listStreets)
+}
+
+func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.List[complaints.Street]], error) {
+	return api.AnswerAll(h.Complaints.ListStreets(ctx))
+}
+
+func (h *handlers) addMessage(ctx context.Context, in *struct {
+	CasePath
+	Body struct {
+		Text  string   `json:"text" minLength:"1" maxLength:"2000"`
+		Files []string `json:"file_ids,omitempty" maxItems:"9"`
+	}
+}) (*api.Body[openedCase], error) {
+	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID,
+		complaints.Message{Text: in.Body.Text, Files: in.Body.Files})
+	if err != nil {
+		return nil, err
+	}
+	return h.openedCase(ctx, c)
+}
+
+func (h *handlers) transferCase(ctx context.Context, in *struct {
+	CasePath
+	Body struct {
+		Street string `json:"street_code" minLength:"1" maxLength:"12"`
+		Text   string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason, which the resident reads"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Complaints.TransferCase(ctx, api.Caller(ctx), in.ID, in.Body.Street, in.Body.Text)
+}
+
+type undoRequest struct {
+	CasePath
+	Body struct {
+		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason, which the resident reads"`
+	}
+}
+
+func (h *handlers) unmergeCase(ctx context.Context, in *undoRequest) (*api.Body[openedCase], error) {
+	c, err := h.Complaints.UnmergeCase(ctx, api.Caller(ctx), in.ID, in.Body.Text)
+	if err != nil {
+		return nil, err
+	}
+	return h.openedCase(ctx, c)
+}
+
+func (h *handlers) withdrawAnswer(ctx context.Context, in *undoRequest) (*api.Body[openedCase], error) {
+	c, err := h.Complaints.WithdrawAnswer(ctx, api.Caller(ctx), in.ID, in.Body.Text)
+	if err != nil {
+		return nil, err
+	}
+	return h.openedCase(ctx, c)
+}
+
+func (h *handlers) splitCase(ctx context.Context, in *struct {
+	CasePath
+	Body struct {
+		Text     string `json:"text" minLength:"1" maxLength:"2000" doc:"the second matter, which becomes the new case's text"`
+		Category string `json:"category" minLength:"1" maxLength:"40"`
+	}
+}) (*api.Body[openedCase], error) {
+	c, err := h.Complaints.SplitCase(ctx, api.Caller(ctx), in.ID, in.Body.Text, in.Body.Category)
+	if err != nil {
+		return nil, err
+	}
+	return h.openedCase(ctx, c)
+}
+
+func (h *handlers) recordReply(ctx context.Context, in *struct {
+	CasePath
+	Body struct {
+		Text       string   `json:"text" minLength:"1" maxLength:"2000"`
+		Department string   `json:"department,omitempty" maxLength:"32" doc:"the lead when left out"`
+		Files      []string `json:"file_ids,omitempty" maxItems:"9"`
+	}
+}) (*api.Body[openedCase], error) {
+	c, err := h.Complaints.RecordReply(ctx, api.Caller(ctx), in.ID, in.Body.Department, in.Body.Text, in.Body.Files)
+	if err != nil {
+		return nil, err
+	}
+	return h.openedCase(ctx, c)
+}
+
+func (h *handlers) printHandover(ctx context.Context, c *model.Complaint, in *struct {
+	CasePath
+	Department string `query:"department" maxLength:"32" doc:"when left out, each one without an account, else the lead"`
+}) (*api.File, error) {
+	return api.Save("application/pdf", "handover-"+c.Number+".pdf", func(w io.Writer) error {
+		return h.Complaints.PrintHandover(ctx, api.Caller(ctx), c, in.Department, w)
+	})
+}

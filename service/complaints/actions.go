@@ -1,0 +1,74 @@
+package complaints
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+)
+
+// RelatedCase is the other case of a merge or a split.
+type RelatedCase struct {
+	ID       string `json:"id"`
+	Number   string `json:"number"`
+	Relation string `json:"relation" enum:"merged_into,absorbed,split_from,split_off"`
+}
+
+// addActions adds what a reader may do with a case, and the cases to which it leads.
+func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, hasOtherStreets bool) (err error) {
+	c := &o.Complaint
+	if o.Related, err = s.listRelated(db, caller, c); err != nil {
+		return err
+	}
+	offer := func(action string, isPossible bool) {
+		if isPossible {
+			o.Actions = append(o.Actions, action)
+		}
+	}
+	offer("message", c.Status.Open() && c.Channel == model.ByMiniProgram)
+	if caller.Kind != model.StaffSession {
+		return nil
+	}
+	if o.WithoutAccount, err = listPaperHandlers(db, c); err != nil || !caller.May(model.ConductCases) {
+		return err
+	}
+	offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
+	offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
+	offer("transfer", c.Status.Open() && hasOtherStreets)
+	offer("split", c.Status.Open())
+	offer("unmerge", c.Status == complaint.Merged && c.Words != "")
+	offer("withdraw-answer", c.Status.HasAnswer() && c.Words != "")
+	return nil
+}
+
+const relatedCases = `SELECT c.*, 'merged_into' AS relation FROM complaints c WHERE id = ?
+UNION ALL SELECT c.*, 'split_from' FROM complaints c WHERE id = ?
+UNION ALL SELECT c.*, 'absorbed' FROM complaints c WHERE merged_into = ?
+UNION ALL SELECT c.*, 'split_off' FROM complaints c WHERE split_from = ?`
+
+// listRelated returns the related cases that the caller can open.
+func (s *Service) listRelated(db *gorm.DB, caller model.Caller, c *model.Complaint) (related []RelatedCase, _ error) {
+	var rows []struct {
+		model.Complaint
+		Relation string
+	}
+	if err := db.Raw(relatedCases, c.MergedInto, c.SplitFrom, c.ID, c.ID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the cases related to %s: %w", c.ID, err)
+	}
+	for _, row := range rows {
+		err := (&runningStep{Service: s, tx: db, caller: caller, c: &row.Complaint}).checkOwnCase()
+		if errors.Is(err, fault.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		related = append(related, RelatedCase{ID: row.ID, Number: row.Number, Relation: row.Relation})
+	}
+	return related, nil
+}

@@ -1,0 +1,147 @@
+package complaints
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/county"
+	"gongdi/service/document"
+)
+
+var errNotAssigned = fault.New(fault.Conflict, ErrStep.Code, "已派单、尚未答复的诉求才能打印交办单")
+
+// PrintHandover writes the 交办单 for a department, or else for each one without an account, or else for the lead.
+// It holds what a department's account would see, and the number of a resident who agreed to calls. It is logged.
+func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *model.Complaint, department string,
+	w io.Writer) error {
+	if !c.Status.IsAssigned() {
+		return errNotAssigned
+	}
+	asDepartment := caller
+	asDepartment.Role = model.RoleDepartment
+	o, err := s.ReadCase(ctx, asDepartment, c)
+	if err != nil {
+		return err
+	}
+	h := newHandover(&o)
+	if h.Recipients = chooseRecipients(&o, department); len(h.Recipients) == 0 {
+		return fault.InvalidField("query.department", notAHandler)
+	}
+	if err := s.addContacts(s.DB.Read(ctx), caller, &o, &h); err != nil {
+		return err
+	}
+	if err := s.addPhotos(ctx, &o, &h); err != nil {
+		return err
+	}
+	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return s.Audit.RecordOn(ctx, tx, caller, model.ConductCases, c, "print", "")
+	})
+	if err != nil {
+		return err
+	}
+	return document.WriteHandover(w, h)
+}
+
+func chooseRecipients(o *OpenedCase, department string) (names []string) {
+	if department == "" && len(o.WithoutAccount) > 0 {
+		for _, handler := range o.WithoutAccount {
+			names = append(names, handler.Name)
+		}
+		return names
+	}
+	for _, handler := range o.Handlers {
+		if handler.DepartmentCode == cmp.Or(department, o.DepartmentCode) {
+			names = append(names, handler.Name)
+		}
+	}
+	return names
+}
+
+func newHandover(o *OpenedCase) document.Handover {
+	h := document.Handover{
+		Number: o.Number, Category: o.CategoryName, Place: strings.TrimSpace(o.Street + o.Estate + " " + o.Where),
+		Filed: quantity.InstantWords(o.FiledAt), Due: formatDeadline(&o.Complaint), Danger: DangerWords[o.Danger],
+		Text: o.Said, Clause: o.Clause,
+	}
+	if o.Danger == model.NoDanger && o.SuspectedDanger != model.NoDanger {
+		h.Danger = "疑似险情（" + DangerWords[o.SuspectedDanger] + "），诉求人称当时无人处于危险中"
+	}
+	if len(o.Handlers) > 0 {
+		h.Lead = o.Handlers[0].Name
+	}
+	for _, step := range o.Steps {
+		switch step.Step {
+		case complaint.Assign:
+			h.Instruction = step.Said
+			h.AssignedOn = quantity.DateOf(step.At)
+		case model.StepMessage, complaint.Reopen, model.StepWithdrawAnswer:
+			h.Additions = append(h.Additions,
+				quantity.InstantWords(step.At)+" "+cmp.Or(step.ActorName, "诉求人")+StepWords[step.Step]+"："+step.Said)
+		case model.StepSplit:
+			if step.Said != "" {
+				h.Additions = append(h.Additions, "已另案办理的事项："+step.Said)
+			}
+		default:
+		}
+	}
+	return h
+}
+
+func (s *Service) addContacts(db *gorm.DB, caller model.Caller, o *OpenedCase, h *document.Handover) (err error) {
+	if h.Issuer, err = s.officeOf(db, caller); err != nil {
+		return err
+	}
+	area, err := county.ReadArea(db, caller.AreaCode)
+	if err != nil {
+		return err
+	}
+	h.Telephone = area.Telephone
+	if o.Anonymous || o.ContactPhone == "" {
+		h.Contact = "未向承办单位留电话，请通过交办单位联系"
+		return nil
+	}
+	phone, err := s.Vault.Reveal(contactPhone, o.ContactPhone)
+	if err != nil {
+		return fmt.Errorf("read the contact of case %s: %w", o.ID, err)
+	}
+	h.Contact = strings.TrimSpace(o.Contact + " 电话 " + phone)
+	return nil
+}
+
+func (s *Service) addPhotos(ctx context.Context, o *OpenedCase, h *document.Handover) error {
+	all := []model.About{FilesOf(o.ID)}
+	for _, step := range o.Steps {
+		if step.Step == model.StepMessage || step.Step == complaint.Reopen || step.Step == complaint.Assign {
+			all = append(all, StepPapers(step.ID))
+		}
+	}
+	for _, about := range all {
+		attached, err := files.List(s.DB.Read(ctx), about)
+		if err != nil {
+			return err
+		}
+		for _, f := range attached {
+			if !strings.HasPrefix(f.MediaType, "image/") {
+				h.OtherFiles++
+				continue
+			}
+			_, photo, err := s.Files.Thumbnail(ctx, about, f.ID)
+			if err != nil {
+				return err
+			}
+			h.Photos = append(h.Photos, photo)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,116 @@
+package complaints
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/county"
+	"gongdi/service/messages"
+)
+
+var (
+	errHasAccount = fault.New(fault.Conflict, "department_has_account", "该部门有账号，请由部门自己答复")
+	errReplied    = fault.New(fault.Conflict, ErrStep.Code, "该部门的答复已经登记，有误请更正")
+)
+
+const notAHandler = "这件诉求没有派给该部门"
+
+// PaperHandler is an assigned department that has no account, and so works from a printed handover.
+type PaperHandler struct {
+	Code     string `json:"code"`
+	Name     string `json:"name"`
+	Lead     bool   `json:"lead"`
+	Answered bool   `json:"answered"`
+}
+
+// readParts returns the departments' parts in a case, the lead's first.
+func readParts(db *gorm.DB, id string) (parts []model.ComplaintHandler, _ error) {
+	const query = "SELECT * FROM complaint_handlers WHERE complaint_id = ? ORDER BY lead_part DESC, department_code"
+	if err := db.Raw(query, id).Scan(&parts).Error; err != nil {
+		return nil, fmt.Errorf("read the parts of case %s: %w", id, err)
+	}
+	return parts, nil
+}
+
+// listPaperHandlers returns the departments of an assigned case that have no account now, the lead first.
+func listPaperHandlers(db *gorm.DB, c *model.Complaint) (handlers []PaperHandler, _ error) {
+	if !c.Status.IsAssigned() {
+		return nil, nil
+	}
+	parts, err := readParts(db, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	staffed, err := messages.ListStaffedDesks(db, c.AreaCode)
+	if err != nil {
+		return nil, err
+	}
+	directory, err := county.ReadDirectory(db)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range parts {
+		if !slices.Contains(staffed, p.DepartmentCode) {
+			handlers = append(handlers, PaperHandler{Code: p.DepartmentCode, Lead: p.LeadPart,
+				Name: directory.NameOf(c.AreaCode, p.DepartmentCode), Answered: p.State == model.PartAnswered})
+		}
+	}
+	return handlers, nil
+}
+
+// leadsSteps are those that the street types for a lead without an account. It contacts the resident in its own name.
+var leadsSteps = []complaint.Step{complaint.Take, complaint.Return, complaint.Extend, complaint.Answer}
+
+// findAuthor attributes the running step to the lead, if the street types it for want of an account.
+func (d *runningStep) findAuthor() error {
+	if d.caller.Role != model.RoleStreet || d.act.InOwnName || !slices.Contains(leadsSteps, d.act.Step) {
+		return nil
+	}
+	handlers, err := listPaperHandlers(d.tx, d.c)
+	if len(handlers) > 0 && handlers[0].Lead {
+		d.author = handlers[0].Name
+	}
+	return err
+}
+
+// RecordReply stores the reply of a department without an account as its own; that is the lead unless one is named.
+// The reply counts from now, when the resident gets it.
+func (s *Service) RecordReply(ctx context.Context, caller model.Caller, id, department, text string,
+	fileIDs []string) (*model.Complaint, error) {
+	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
+		if !d.c.Status.IsAssigned() {
+			return d.refuseState()
+		}
+		code := cmp.Or(department, d.c.DepartmentCode)
+		var parts []model.ComplaintHandler
+		if err := d.tx.Raw(partOf, id, code).Scan(&parts).Error; err != nil {
+			return fmt.Errorf("find a department's part in case %s: %w", id, err)
+		}
+		handlers, err := listPaperHandlers(d.tx, d.c)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(handlers, func(h PaperHandler) bool { return h.Code == code })
+		d.act = StepRequest{Step: complaint.Answer, Words: text, Files: fileIDs}
+		switch {
+		case len(parts) == 0:
+			return fault.InvalidField("body.department", notAHandler)
+		case i < 0:
+			return errHasAccount
+		case handlers[i].Answered:
+			return errReplied
+		case handlers[i].Lead:
+			return d.takeLeadStep(complaint.Answered)
+		}
+		d.part = &parts[0]
+		d.author = handlers[i].Name
+		return d.saveHelperStep()
+	})
+}

@@ -1,0 +1,102 @@
+package complaints
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/access"
+	"gongdi/service/county"
+)
+
+const estateByID = "SELECT * FROM estates WHERE id = ?"
+
+var errNoEstate = fault.InvalidField("body.estate_id", "没有这个小区")
+
+// Street is a street that takes cases.
+type Street struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// ListStreets returns the county's streets. The first one gets the cases that have no place.
+func (s *Service) ListStreets(ctx context.Context) (streets []Street, _ error) {
+	division, err := county.ReadDivision(s.DB.Read(ctx))
+	for _, street := range division.Streets {
+		streets = append(streets, Street{Code: street.Code, Name: street.Name})
+	}
+	return streets, err
+}
+
+func findStreet(division county.Division, code string) (model.Area, error) {
+	i := slices.IndexFunc(division.Streets, func(street model.Area) bool { return street.Code == code })
+	if i < 0 {
+		return model.Area{}, fault.InvalidField("body.street_code", "没有这个街道")
+	}
+	return division.Streets[i], nil
+}
+
+// locateCase gives a case its area and its estate, if it has one.
+func (s *Service) locateCase(tx *gorm.DB, caller model.Caller, c *model.Complaint,
+	estateID, street string) (estate *model.Estate, err error) {
+	c.AreaCode, estate, err = findPlace(tx, caller, estateID, street)
+	if estate != nil {
+		c.EstateID = estate.ID
+	}
+	return estate, err
+}
+
+// findPlace returns where a report belongs. Staff file inside their own area. The estate may be nil.
+func findPlace(db *gorm.DB, caller model.Caller, estateID, street string) (area string, _ *model.Estate, _ error) {
+	isStaff := caller.Kind == model.StaffSession
+	if estateID == "" {
+		if isStaff {
+			return caller.AreaCode, nil, nil
+		}
+		return findResidentPlace(db, caller.ID, street)
+	}
+	var e model.Estate
+	err := db.Raw(estateByID, estateID).Take(&e).Error
+	if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && isStaff && !caller.Covers(e.AreaCode) {
+		return "", nil, errNoEstate
+	}
+	if err != nil {
+		return "", nil, fmt.Errorf("find estate %s: %w", estateID, err)
+	}
+	return e.AreaCode, &e, nil
+}
+
+// findResidentPlace places a report that names no estate: in the chosen street, else in the only estate or street
+// of the resident's homes, else in the first street. None is refused, because the word list can miss a danger.
+// WeChat's reviewers stay in the practice estate.
+func findResidentPlace(db *gorm.DB, residentID, chosen string) (area string, _ *model.Estate, _ error) {
+	estates, err := county.ListResidentEstates(db, residentID)
+	if err != nil {
+		return "", nil, err
+	}
+	var streets []string
+	for _, e := range estates {
+		if access.IsPractice(e.AreaCode) || chosen == "" && len(estates) == 1 {
+			return e.AreaCode, &e, nil
+		}
+		streets = append(streets, model.StreetOf(e.AreaCode))
+	}
+	division, err := county.ReadDivision(db)
+	switch {
+	case err != nil:
+		return "", nil, err
+	case chosen != "":
+		street, err := findStreet(division, chosen)
+		return street.Code, nil, err
+	case len(slices.Compact(streets)) == 1:
+		return streets[0], nil, nil
+	case len(division.Streets) == 0:
+		return "", nil, errors.New("place a case: the installation has no street")
+	}
+	return division.Streets[0].Code, nil, nil
+}

@@ -1,0 +1,98 @@
+package complaints
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/model/rule/term"
+)
+
+// replayTerm returns a case with the danger and deadlines that its history leads to, if of all its merges only
+// the given ones had happened. A snapshot from before the merge would lose what was decided since.
+func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
+	cal term.Calendar) *model.Complaint {
+	c := new(stored)
+	c.Status = complaint.Accepted
+	c.Danger = stored.FiledDanger
+	if c.Danger == model.NoDanger && c.FirstDueAt.Equal(c.FiledAt.Add(model.DangerDue)) { // filed by 0.2.0 or earlier
+		c.Danger = cmp.Or(stored.Danger, model.InjuryDanger)
+	}
+	start := c.DueFrom
+	if c.Reopened > 0 {
+		start = c.FiledAt
+	}
+	restartTerm(c, start, cal)
+	merges := indexMerges(history, merged)
+	for _, step := range history {
+		other, isMerge := merges[step.ID]
+		switch {
+		case isMerge:
+			passOnTerm(other, c, step.At, cal)
+		case step.Step == model.StepMarkDanger && !isMergedDanger(&step):
+			setDanger(c, readMarkedDanger(step), step.At, cal)
+		case step.Step == model.StepLiftDanger:
+			clearDanger(c)
+			setDeadlines(c, cal)
+		case step.Step == complaint.DecideExtension && step.Detail != extensionRefused:
+			extendTerm(c, stored.ExtensionDays, cal)
+		case step.Step == complaint.Reopen:
+			restartTerm(c, step.At, cal)
+		}
+	}
+	return c
+}
+
+// indexMerges returns merged cases by the id of the latest step that absorbed each.
+func indexMerges(history []model.ComplaintStep, merged []model.Complaint) map[string]model.Complaint {
+	merges := map[string]model.Complaint{}
+	for _, c := range merged {
+		latest := ""
+		for _, step := range history {
+			if step.Step == model.StepAbsorbed && strings.HasPrefix(step.Detail, absorbedPrefix+c.Number) {
+				latest = step.ID
+			}
+		}
+		merges[latest] = c
+	}
+	return merges
+}
+
+func isMergedDanger(mark *model.ComplaintStep) bool {
+	return mark != nil && strings.HasPrefix(mark.Detail, mergedDangerPrefix)
+}
+
+func readMarkedDanger(mark model.ComplaintStep) model.Danger {
+	for kind, words := range DangerWords {
+		if strings.Contains(mark.Detail, words) {
+			return kind
+		}
+	}
+	return model.InjuryDanger
+}
+
+// dropBorrowedTerm takes from a case what differs between its replays with and without a merge, and reports
+// whether anything did. It adds nothing that the case lacks: the merges of 0.1.0 passed nothing on.
+func dropBorrowedTerm(c, with, without *model.Complaint) (changed bool) {
+	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
+		c.MergedDueAt = without.MergedDueAt
+		changed = true
+	}
+	if c.Danger != model.NoDanger &&
+		(with.Danger != without.Danger || !isSameInstant(with.DangerDueAt, without.DangerDueAt)) {
+		c.Danger = without.Danger
+		c.DangerAt = without.DangerAt
+		c.DangerDueAt = without.DangerDueAt
+		changed = true
+	}
+	return changed
+}
+
+func isSameInstant(a, b *time.Time) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Equal(*b)
+}

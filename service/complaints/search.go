@@ -1,0 +1,130 @@
+package complaints
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"unicode"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/vault"
+	"gongdi/model"
+	"gongdi/service/access"
+)
+
+const casesByKey = "SELECT id FROM complaints WHERE number = ? UNION SELECT id FROM complaints WHERE ticket IN ?"
+
+// matchWords narrows a selection to the case with a number or ticket. Failing that, it keeps the cases of a block,
+// those whose estate's or department's name contains the query, and those whose texts contain all its words.
+func (s *Service) matchWords(db *gorm.DB, caller model.Caller, q *caseQuery, query string) error {
+	words := strings.Fields(query)
+	joined := strings.Join(words, "") // a number may be typed in groups
+	if joined == "" {
+		return nil
+	}
+	var keyed []string
+	if err := db.Raw(casesByKey, joined, []string{query, joined}).Scan(&keyed).Error; err != nil {
+		return fmt.Errorf("find a case by its number: %w", err)
+	}
+	if len(keyed) > 0 {
+		q.index = ""
+		q.where("c.id IN ?", keyed)
+		return nil
+	}
+	found := []string{}
+	if caller.May(model.ReadComplaints) { // who only reads statistics must not learn what was written
+		var err error
+		if found, err = s.searchTexts(db, q, words); err != nil {
+			return fmt.Errorf("search the texts of cases: %w", err)
+		}
+	}
+	isFound := gorm.Expr("c.id IN ?", found)
+	if db.Name() == "sqlite" { // it limits the number of arguments
+		list, err := json.Marshal(found)
+		if err != nil {
+			return err
+		}
+		isFound = gorm.Expr("c.id IN (SELECT value FROM json_each(?))", string(list))
+	}
+	street := access.Area(cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode))
+	q.where(`(c.building = ? OR INSTR(c.department_name, ?) > 0 OR ?
+OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(name, ?) > 0))`,
+		joined, query, isFound, street, joined)
+	return nil
+}
+
+// searchTexts returns the selected cases whose text, place and messages contain every word of a query.
+// It decrypts them one by one, because an index would give away what they say and outlive their erasure.
+func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]string, error) {
+	conversations := map[string]string{}
+	// CROSS JOIN makes SQLite begin with the few messages.
+	selectMessages := "SELECT c.id, s.words, '' FROM complaint_steps s CROSS JOIN complaints c " +
+		"WHERE s.step = 'message' AND c.id = s.complaint_id AND " + strings.Join(q.conditions, " AND ")
+	err := s.scanTexts(db.Raw(selectMessages, q.args...), stepWords, func(id, text string) { conversations[id] += text })
+	if err != nil {
+		return nil, err
+	}
+	for i := range words {
+		words[i] = foldText(words[i])
+	}
+	found := []string{}
+	cases := db.Raw("SELECT c.id, c.words, c.place "+s.fromCases(q), q.args...)
+	err = s.scanTexts(cases, caseWords, func(id, text string) {
+		text += conversations[id]
+		// Masked numbers must not be guessed digit by digit. Masking is slow, so only a hit pays for it.
+		if containsAll(text, words) && containsAll(maskNumbers(text), words) {
+			found = append(found, id)
+		}
+	})
+	return found, err
+}
+
+// scanTexts decrypts the rows of a query for id, text and place.
+func (s *Service) scanTexts(query *gorm.DB, field vault.Field, visit func(id, text string)) error {
+	rows, err := query.Rows()
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var id, text, place string
+		if err := rows.Scan(&id, &text, &place); err != nil {
+			return err
+		}
+		if text, err = s.Vault.Reveal(field, text); err != nil {
+			return fmt.Errorf("case %s: %w", id, err)
+		}
+		if place, err = s.Vault.Reveal(casePlace, place); err != nil {
+			return fmt.Errorf("case %s: %w", id, err)
+		}
+		visit(id, text+"。"+place+"。")
+	}
+	return rows.Err()
+}
+
+func containsAll(text string, words []string) bool {
+	text = foldText(text)
+	for _, word := range words {
+		if !strings.Contains(text, word) {
+			return false
+		}
+	}
+	return true
+}
+
+// foldText removes spaces, and the differences of width and of case in Latin letters.
+func foldText(text string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= '！' && r <= '～':
+			return unicode.ToLower(r - '！' + '!')
+		case r <= ' ' || r == '　':
+			return -1
+		case r <= unicode.MaxASCII:
+			return unicode.ToLower(r)
+		}
+		return r
+	}, text)
+}

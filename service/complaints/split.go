@@ -1,0 +1,116 @@
+package complaints
+
+import (
+	"context"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/files"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+)
+
+// SplitCase makes a new case of a second matter, and returns it. It has the first one's reporter, place and
+// photos, and its term runs from the same instant.
+func (s *Service) SplitCase(ctx context.Context, caller model.Caller,
+	id, text, category string) (*model.Complaint, error) {
+	owner, copies, err := s.copyReportedFiles(ctx, caller, id)
+	if err != nil {
+		return nil, err
+	}
+	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
+		if err := d.prepareStep(StepRequest{Step: model.StepSplit, Words: text}); err != nil {
+			return err
+		}
+		second, err := d.newSecondCase(category)
+		if err != nil {
+			return err
+		}
+		if err := d.insertCase(d.tx, second); err != nil {
+			return err
+		}
+		if err := files.Attach(d.tx, owner, FilesOf(second.ID), copies, "body.file_ids"); err != nil {
+			return err
+		}
+		d.step.Detail = "另一件事拆为编号 " + second.Number
+		if err := d.saveStep(); err != nil {
+			return err
+		}
+		first := d.c
+		d.c = second
+		step := &model.ComplaintStep{Step: model.StepSplit, OpenToResident: true,
+			Detail: "从编号 " + first.Number + " 拆出，期限的起算时间不变"}
+		if err := d.insertStep(d.tx, caller, second, step, ""); err != nil {
+			return err
+		}
+		return d.markSplitDanger(first)
+	})
+}
+
+// copyReportedFiles duplicates what came with a case and with its resident's messages, because each case
+// is erased at its own time.
+func (s *Service) copyReportedFiles(ctx context.Context, caller model.Caller,
+	id string) (owner model.Caller, copies []string, _ error) {
+	c, err := s.FindForStaff(ctx, caller, id)
+	if err != nil || !c.Status.Open() {
+		return owner, nil, err
+	}
+	history, err := readHistory(s.DB.Read(ctx), id)
+	if err != nil {
+		return owner, nil, err
+	}
+	owner = caller
+	if c.ResidentID != "" {
+		owner = model.Caller{Kind: model.ResidentSession, ID: c.ResidentID}
+	}
+	for _, about := range listReportedFiles(c, history) {
+		ids, err := s.Files.Duplicate(ctx, owner, about)
+		if err != nil {
+			return owner, nil, err
+		}
+		copies = append(copies, ids...)
+	}
+	return owner, copies, nil
+}
+
+func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, error) {
+	category, there := d.r.findCategory(categoryCode)
+	if !there {
+		return nil, fault.InvalidField("body.category", "没有这个分类")
+	}
+	estate, err := d.findEstate()
+	if err != nil {
+		return nil, err
+	}
+	first := d.c
+	c := &model.Complaint{
+		ID: store.NewID(), SplitFrom: first.ID, Status: complaint.Submitted, UpdatedAt: d.at,
+		Words: d.Vault.Seal(caseWords, d.act.Words), Kind: first.Kind, Channel: first.Channel,
+		AreaCode: first.AreaCode, EstateID: first.EstateID, Building: first.Building, Place: first.Place,
+		ResidentID: first.ResidentID, FiledBy: first.FiledBy, Anonymous: first.Anonymous,
+		ContactName: first.ContactName, ContactPhone: first.ContactPhone,
+		FiledAt: first.FiledAt, FiledMonth: first.FiledMonth, DueFrom: first.DueFrom, CentreDueAt: first.CentreDueAt,
+	}
+	d.r.setCategory(c, category, estate)
+	setDeadlines(c, d.cal)
+	c.FirstDueAt = c.DueAt
+	return c, nil
+}
+
+// markSplitDanger reads the new case's text. A danger that the first case has gains no time by the split,
+// and one that its resident denied stays suspected.
+func (d *runningStep) markSplitDanger(first *model.Complaint) error {
+	c := d.c
+	kind := dangerOf(complaint.Suggest(d.act.Words))
+	if kind == model.NoDanger {
+		return nil
+	}
+	if first.Danger == model.NoDanger && kind == first.SuspectedDanger {
+		c.SuspectedDanger = kind
+		return d.updateCase(d.tx, c)
+	}
+	if isUrgent(first) {
+		c.DueAt = first.DueAt // setDanger keeps a nearer deadline
+	}
+	return d.markDanger(kind, "拆出的事项提到：", "")
+}

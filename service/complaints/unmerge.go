@@ -1,0 +1,154 @@
+package complaints
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/calendar"
+)
+
+// UnmergeCase takes a merge back. The case goes on where it stood, by its own deadline. The other case loses
+// the followers, the danger and the earlier deadline that came with it, and so does any that it was merged into since.
+func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
+	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
+		c := d.c
+		if c.Status != complaint.Merged {
+			return d.refuseState()
+		}
+		history, err := readHistory(d.tx, id)
+		if err != nil {
+			return err
+		}
+		leaving, err := listFollowers(d.tx, c)
+		if err != nil {
+			return err
+		}
+		former := *c
+		c.MergedInto = ""
+		if err := d.resumeCase(model.StepUnmerge, reason, history); err != nil {
+			return err
+		}
+		if err := d.saveResumed(); err != nil {
+			return err
+		}
+		for err == nil && former.MergedInto != "" {
+			former, err = d.releaseHost(former, leaving)
+		}
+		return err
+	})
+}
+
+func listMergedInto(db *gorm.DB, id string) (merged []model.Complaint, _ error) {
+	if err := db.Raw("SELECT * FROM complaints WHERE merged_into = ? ORDER BY id", id).Scan(&merged).Error; err != nil {
+		return nil, fmt.Errorf("find the cases merged into %s: %w", id, err)
+	}
+	return merged, nil
+}
+
+// releaseHost updates the case into which a changed one was merged. It takes the changed case as it was,
+// and returns the host as it was.
+func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (former model.Complaint, _ error) {
+	host, err := d.lockCase(d.tx, changed.MergedInto)
+	if err != nil {
+		return former, err
+	}
+	former = *host
+	history, err := readHistory(d.tx, host.ID)
+	if err != nil {
+		return former, err
+	}
+	after, err := listMergedInto(d.tx, host.ID)
+	if err != nil {
+		return former, err
+	}
+	if err := dropMergedJoins(d.tx, host, history, after, leaving); err != nil {
+		return former, err
+	}
+	before := slices.DeleteFunc(slices.Clone(after), func(c model.Complaint) bool { return c.ID == changed.ID })
+	before = append(before, changed)
+	since := host.FiledAt
+	for _, c := range before {
+		since = earlierOf(since, c.FiledAt)
+	}
+	cal, err := calendar.Load(d.tx, quantity.DateOf(since))
+	if err != nil {
+		return former, err
+	}
+	if dropBorrowedTerm(host, replayTerm(former, history, before, cal), replayTerm(former, history, after, cal)) {
+		renewTerm(host, d.at, cal)
+	}
+	return former, d.saveHost(&former, host)
+}
+
+// saveHost stores the other case of an unmerge. Its residents hear of it only if their deadline changed.
+func (d *runningStep) saveHost(former, host *model.Complaint) error {
+	step := &model.ComplaintStep{Step: model.StepUnmerge, Detail: "编号 " + d.c.Number + " 改回单独办理"}
+	if host.Danger != former.Danger {
+		step.Detail += "，本件不再按“" + DangerWords[former.Danger] + "”办理"
+	}
+	if !host.DueAt.Equal(former.DueAt) {
+		step.Detail += "，本件的办结期限恢复为" + formatDeadline(host)
+		step.OpenToResident = true
+	}
+	if !isUrgent(host) {
+		cancelRobot(host)
+	}
+	if err := d.updateCase(d.tx, host); err != nil {
+		return err
+	}
+	if err := d.insertStep(d.tx, d.caller, host, step, ""); err != nil || !host.Status.Open() {
+		return err
+	}
+	if err := d.notifyOffice(d.tx, host, model.StepUnmerge, step.Detail, d.at); err != nil || !step.OpenToResident {
+		return err
+	}
+	return d.notifyReadersOfStep(d.tx, host, complaint.Merge, "您反映的事，答复的日子改了")
+}
+
+// dropMergedJoins removes the leaving residents from a host, unless they joined it themselves or follow
+// a case that stays merged.
+func dropMergedJoins(tx *gorm.DB, host *model.Complaint, history []model.ComplaintStep, merged []model.Complaint,
+	leaving []string) error {
+	var staying []string
+	for i := range merged {
+		followers, err := listFollowers(tx, &merged[i])
+		if err != nil {
+			return err
+		}
+		staying = append(staying, followers...)
+	}
+	var joins []model.ComplaintJoin
+	if err := tx.Raw("SELECT * FROM complaint_joins WHERE complaint_id = ?", host.ID).Scan(&joins).Error; err != nil {
+		return fmt.Errorf("read who joined case %s: %w", host.ID, err)
+	}
+	for _, j := range joins {
+		if !slices.Contains(leaving, j.ResidentID) || slices.Contains(staying, j.ResidentID) || !cameByMerge(j, history) {
+			continue
+		}
+		err := tx.Exec("DELETE FROM complaint_joins WHERE complaint_id = ? AND resident_id = ?", host.ID, j.ResidentID).Error
+		if err != nil {
+			return fmt.Errorf("end a join of case %s: %w", host.ID, err)
+		}
+	}
+	return nil
+}
+
+// mergeDuration is the most that a merge takes between writing its joins and its step.
+const mergeDuration = 2 * time.Second
+
+// cameByMerge reports whether a merge made a join. A row without origin is recognised by its time.
+func cameByMerge(j model.ComplaintJoin, history []model.ComplaintStep) bool {
+	if j.Origin != "" {
+		return j.Origin == model.JoinedByMerge
+	}
+	return slices.ContainsFunc(history, func(step model.ComplaintStep) bool {
+		return step.Step == model.StepAbsorbed && !step.At.Before(j.At) && step.At.Sub(j.At) <= mergeDuration
+	})
+}

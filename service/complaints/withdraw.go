@@ -1,0 +1,100 @@
+package complaints
+
+import (
+	"context"
+	"fmt"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/messages"
+)
+
+var errErased = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已过保存期限，内容已删除，不能恢复办理")
+
+// WithdrawAnswer takes a wrong answer back. The case is owed an answer again by the same deadline, as if
+// none had been given, and the resident loses no reopening.
+func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
+	id, reason string) (*model.Complaint, error) {
+	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
+		history, err := readHistory(d.tx, id)
+		if err != nil {
+			return err
+		}
+		answer := findLastStep(history, complaint.Answer)
+		if !d.c.Status.HasAnswer() || answer == nil {
+			return d.refuseState()
+		}
+		if err := d.resumeCase(model.StepWithdrawAnswer, reason, history); err != nil {
+			return err
+		}
+		if err := d.strikeAnswer(answer, history); err != nil {
+			return err
+		}
+		return d.saveResumed()
+	})
+}
+
+// strikeAnswer removes an answer of the history from the statistics, and from the phone: it may have been meant
+// for somebody else.
+func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.ComplaintStep) error {
+	c := d.c
+	answer.WithdrawnAt = &d.at
+	err := d.tx.Exec("UPDATE complaint_steps SET withdrawn_at = ?, open_to_resident = ? WHERE id = ?",
+		d.at, false, answer.ID).Error
+	if err != nil {
+		return fmt.Errorf("withdraw the answer of case %s: %w", c.ID, err)
+	}
+	d.step.Detail = "撤回" + messages.FormatInstant(answer.At) + "的答复。" + d.step.Detail
+	c.AnsweredAt = nil
+	c.DaysTaken = 0
+	if earlier := findLastStep(history, complaint.Answer); earlier != nil { // before a reopening
+		setAnswered(c, earlier.At)
+	}
+	part := model.PartTaken
+	if c.Status == complaint.Assigned || c.Status == complaint.Reopened {
+		part = model.PartAssigned
+	}
+	if err := d.advanceLead(part); err != nil {
+		return err
+	}
+	if err := d.clearRatings(); err != nil {
+		return err
+	}
+	return messages.Decided(d.tx, "complaint", c.ID)
+}
+
+// resumeCase returns a closed case to its last open state. Its term has run on, since the mistake was the office's.
+func (d *runningStep) resumeCase(step complaint.Step, reason string, history []model.ComplaintStep) error {
+	c := d.c
+	if c.Words == "" {
+		return errErased
+	}
+	if err := d.prepareStep(StepRequest{Step: step, Words: reason}); err != nil {
+		return err
+	}
+	c.Status = findLastOpenState(history)
+	renewTerm(c, d.at, d.cal) // the holidays may have been published meanwhile
+	d.step.Detail = "继续办理，办结期限为" + formatDeadline(c)
+	return d.dropRetiredHandlers()
+}
+
+// saveResumed stores a case that is back on somebody's desk, and raises its danger there.
+func (d *runningStep) saveResumed() error {
+	c := d.c
+	if isUrgent(c) && c.Status == complaint.Submitted && c.RobotAfter == nil {
+		scheduleRobot(c, d.at)
+	}
+	if err := d.saveStep(); err != nil {
+		return err
+	}
+	return d.notifyOfDanger(d.tx, c, d.at)
+}
+
+// formatDeadline names the day, or the minute where hours count.
+func formatDeadline(c *model.Complaint) string {
+	if isUrgent(c) || c.CentreDueAt != nil {
+		return messages.FormatInstant(c.DueAt)
+	}
+	return lastDay(c.DueAt, c.Provisional)
+}

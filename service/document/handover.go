@@ -1,0 +1,128 @@
+package document
+
+import (
+	"bytes"
+	"fmt"
+	"image/jpeg"
+	"io"
+	"slices"
+
+	"github.com/signintech/gopdf"
+
+	"gongdi/model/quantity"
+)
+
+// Handover gives a case to departments on paper (交办单). Empty values are left out.
+type Handover struct {
+	Number, Category, Place string
+	Filed, Due, Danger      string
+	Contact                 string
+	Text, Instruction       string
+	Additions               []string
+	Lead, Clause            string
+	Recipients              []string // each gets a paper of its own
+	Issuer, Telephone       string
+	AssignedOn              quantity.Date
+	Photos                  [][]byte // JPEG
+	OtherFiles              int      // recordings and documents, which cannot be printed
+}
+
+// WriteHandover writes for each recipient the case, its photos and a reply slip: A4.
+func WriteHandover(w io.Writer, h Handover) error {
+	s, err := newSheet("诉求交办单 " + h.Number)
+	if err != nil {
+		return err
+	}
+	for _, recipient := range h.Recipients {
+		s.beginPage()
+		s.section = 0
+		s.beginSection("诉求交办单 " + h.Number + " " + recipient)
+		s.drawHandover(h, recipient)
+		s.drawPhotos(h.Photos)
+		s.drawReplySlip(h, recipient)
+	}
+	return s.writeFile(w)
+}
+
+func (s *sheet) drawHandover(h Handover, recipient string) {
+	part := recipient + "（主办）"
+	if recipient != h.Lead {
+		part = recipient + "（协办；" + h.Lead + "主办）"
+	}
+	s.drawTitle("诉求交办单")
+	s.drawFacts(textWidth, fact{"编号", h.Number}, fact{"承办单位", part}, fact{"分类", h.Category},
+		fact{"险情", h.Danger}, fact{"地点", h.Place}, fact{"反映时间", h.Filed}, fact{"诉求人", h.Contact})
+	s.drawVerdict("办结期限：" + h.Due)
+	s.drawHeading("诉求内容")
+	s.drawPlain(h.Text)
+	for _, addition := range h.Additions {
+		s.drawPlain(addition)
+	}
+	if h.OtherFiles > 0 {
+		s.drawNote(fmt.Sprintf("另有录音或文件%d份，请向交办单位了解。", h.OtherFiles))
+	}
+	s.drawHeading("交办意见")
+	s.drawPlain(h.Instruction)
+	if recipient == h.Lead && h.Clause != "" {
+		s.drawNote("职责依据：" + h.Clause)
+	}
+	closing := "请在办结期限前填写回执，交回" + h.Issuer + "。本单仅用于办理此件诉求，请勿张贴或转发。"
+	if h.Telephone != "" {
+		closing += "联系电话：" + h.Telephone + "。"
+	}
+	s.endingSealed(closing, h.Issuer, dayText(h.AssignedOn))
+}
+
+// drawPhotos sets JPEG pictures two abreast, each in its own proportions.
+func (s *sheet) drawPhotos(photos [][]byte) {
+	const gap, height = 12.0, 190.0
+	const width = (textWidth - gap) / 2
+	if len(photos) == 0 {
+		return
+	}
+	heading := fmt.Sprintf("现场照片（%d张）", len(photos))
+	s.needHeight(s.headingHeight(heading) + height)
+	s.drawHeading(heading)
+	for row := range slices.Chunk(photos, 2) {
+		s.flushLines()
+		s.needHeight(height)
+		for i, photo := range row {
+			if err := s.drawPhoto(photo, left+float64(i)*(width+gap), width, height); err != nil {
+				s.keepError(fmt.Errorf("place a photo: %w", err))
+			}
+		}
+		s.y += height + gap
+	}
+}
+
+func (s *sheet) drawPhoto(photo []byte, x, width, height float64) error {
+	size, err := jpeg.DecodeConfig(bytes.NewReader(photo))
+	if err != nil {
+		return err
+	}
+	holder, err := gopdf.ImageHolderByBytes(photo)
+	if err != nil {
+		return err
+	}
+	scale := min(width/float64(size.Width), height/float64(size.Height))
+	box := gopdf.Rect{W: float64(size.Width) * scale, H: float64(size.Height) * scale}
+	return s.pdf.ImageByHolder(holder, x+(width-box.W)/2, s.y+(height-box.H)/2, &box)
+}
+
+// drawReplySlip sets the slip on a page of its own, which goes back without the resident's words or number.
+func (s *sheet) drawReplySlip(h Handover, recipient string) {
+	const room = 260.0
+	s.beginPage()
+	s.drawTitle("办理回执")
+	s.drawFacts(textWidth, fact{"编号", h.Number}, fact{"承办单位", recipient}, fact{"办结期限", h.Due},
+		fact{"交回", h.Issuer})
+	if recipient == h.Lead {
+		s.drawPlain("办理情况和答复（将告知诉求人和遇到同一问题的邻居，请勿写居民姓名）：")
+	} else {
+		s.drawPlain("协办情况：")
+	}
+	s.flushLines()
+	s.drawFrame(left, s.y+4, textWidth, room, 0.6)
+	s.y += room + bodyLead
+	s.signedAndSealed(recipient, "　　　年　　月　　日", "经办人", "联系电话")
+}
