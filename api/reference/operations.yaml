@@ -148,6 +148,8 @@ tasks:
         summary: 根据文字推荐类别并识别险情
       - id: get-estates-id-like-complaints
         summary: 查找附近的同类问题（不含原文）
+      - id: get-streets
+        summary: 列出街道（说不出小区时选择）
       - id: post-complaints
         summary: 提交诉求
       - id: get-complaints
@@ -156,6 +158,9 @@ tasks:
         summary: 查看诉求的办理进展
       - id: get-complaints-id-files-file_id
         summary: 下载诉求的照片或录音
+      - id: post-complaints-id-messages
+        summary: 回复留言，或者补充文字和照片
+        errors: [step_not_allowed, too_many_messages]
       - id: post-complaints-id-me-too
         summary: 加入邻居的诉求（我也遇到）
         errors: [complaint_closed, not_a_neighbour]
