@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/document"
 	"gongdi/service/identity"
@@ -240,7 +241,11 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		views[i].Consents = said[views[i].EstateID]
 		row := make([]any, 0, len(columns))
 		for _, c := range columns {
-			row = append(row, c.show(&views[i]))
+			cell := c.show(&views[i])
+			if c.read != nil && views[i].Total == 0 && cell == any(quantity.Fen(0)) {
+				cell = "" // without a total, planned money is unknown
+			}
+			row = append(row, cell)
 		}
 		ledger.Rows = append(ledger.Rows, row)
 		for _, work := range views[i].Works {
