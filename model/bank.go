@@ -49,3 +49,9 @@ type BankRow struct {
 	MovementID string
 	Known      bool // an earlier list named it
 }
+
+// BankReceipt ties a receipt to the movement that it was entered from, as the whole or as a part.
+type BankReceipt struct {
+	VoucherID  string `gorm:"primaryKey"`
+	MovementID string
+}

@@ -376,10 +376,11 @@ func caseWords() map[string]WordList {
 // moneyWords are of pledges, the ledger and bank lists.
 func moneyWords() map[string]WordList {
 	return map[string]WordList{
+		"area_review":    listOf([]word[string]{{"recompute", "按新面积重算"}, {"keep", "维持原金额"}}),
 		"bank_direction": listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
 		"bank_reason": listOf([]word[bank.Reason]{
 			{bank.WhyCode, "写了汇款码"}, {bank.WhyHome, "写了房号"}, {bank.WhyName, "姓名相同"}, {bank.WhyEstate, "写了小区"},
-			{bank.WhyFormerHome, "写的是旧门牌，请核实"},
+			{bank.WhyFormerHome, "写的是旧门牌，请核实"}, {bank.WhyNamedOwner, "写了业主姓名"},
 			{bank.WhyAmount, "金额相同"},
 		}),
 		"bank_row": listOf([]word[string]{

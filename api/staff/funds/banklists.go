@@ -1,12 +1,15 @@
 package funds
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -27,6 +30,8 @@ func (h *handlers) bankLists(a *api.API) {
 		model.KeepFunds)), h.showBankList)
 	api.HandleOn(a, h.onBankList(staff.PostRoute("/bank-lists/{id}/book", fundsTag,
 		"enter rows of a bank's list as receipts; another person books them", model.KeepFunds)), h.bookBankList)
+	api.Handle(a, staff.GetRoute("/bank-candidates", fundsTag, "find the homes and pledges that can take a transfer",
+		model.KeepFunds), h.searchBankCandidates)
 }
 
 func (h *handlers) onBankList(r api.Route) api.RouteOn[*model.BankList] {
@@ -60,6 +65,17 @@ type bankRowBody struct {
 	ReceiptID  string              `json:"receipt_id,omitempty"`
 	Proposed   string              `json:"proposed_pledge_id,omitempty" doc:"the one pledge that is sure"`
 	Candidates []bankCandidateBody `json:"candidates" doc:"the likeliest first"`
+
+	Open     quantity.Fen        `json:"open_fen" doc:"what can still be entered"`
+	Receipts []bankReceiptBody   `json:"receipts" doc:"entered or booked; several if it was divided"`
+	Parts    []bankCandidateBody `json:"proposed_parts" doc:"candidates whose left_fen add up to open_fen"`
+	Caution  string              `json:"caution,omitempty" doc:"why the likeliest candidate is not proposed"`
+}
+
+type bankReceiptBody struct {
+	ID     string       `json:"id"`
+	Label  string       `json:"label,omitempty" doc:"of the home"`
+	Amount quantity.Fen `json:"amount_fen"`
 }
 
 type bankCandidateBody struct {
@@ -67,6 +83,7 @@ type bankCandidateBody struct {
 	Purpose     fundbody.PurposeBody     `json:"purpose"`
 	Contributor fundbody.ContributorBody `json:"contributor"`
 	Source      model.Source             `json:"source,omitempty" enum:"@source" doc:"the part that it would fill; none when it is to be said"`
+	Estate      string                   `json:"estate"`
 	Collection  string                   `json:"collection_title,omitempty"`
 	Left        quantity.Fen             `json:"left_fen" doc:"still to come in"`
 	Sure        bank.Certainty           `json:"sure" enum:"@certainty"`
@@ -132,48 +149,91 @@ func bankRowOf(r *bank.Row) bankRowBody {
 	b := bankRowBody{
 		Sheet: r.Sheet, Row: r.Line, Status: "open", Known: r.Known, Direction: m.Direction, OnDate: m.OnDate,
 		Amount: m.Amount, Reference: m.Reference,
-		Payer: r.Payer, Words: r.Words, ReceiptID: r.Receipt,
+		Payer: r.Payer, Words: r.Words, Open: r.OpenAmount(),
 	}
 	switch {
 	case m.Direction == model.MoneyOut:
 		b.Status = "outgoing"
-	case r.Receipt != "":
-		b.Status = r.Stage
+	case !r.Open():
+		b.Status = r.Receipts.Stage()
+		b.ReceiptID = r.Receipts[0].ID
+	case len(r.Proposed) == 0:
+	case r.Proposed[0].Sure == bank.SureHigh:
+		b.Proposed = r.Proposed[0].Pledge.ID
+	default:
+		b.Caution = r.Proposed[0].Caution
+	}
+	for _, v := range r.Receipts {
+		b.Receipts = append(b.Receipts, bankReceiptBody{ID: v.ID, Label: v.Label, Amount: v.Amount})
 	}
 	for _, c := range r.Proposed {
-		p := c.Pledge
-		body := bankCandidateBody{
-			PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
-			Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle,
-			Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
-				Name: p.Called},
-		}
-		for _, why := range c.Reasons {
-			body.Reasons = append(body.Reasons, string(why))
-		}
-		if c.Sure == bank.SureHigh && b.Proposed == "" {
-			b.Proposed = p.ID
-		}
-		b.Candidates = append(b.Candidates, body)
+		b.Candidates = append(b.Candidates, newBankCandidateBody(c))
+	}
+	for _, c := range r.Parts {
+		b.Parts = append(b.Parts, newBankCandidateBody(c))
 	}
 	return b
+}
+
+func newBankCandidateBody(c bank.Candidate) bankCandidateBody {
+	p := c.Pledge
+	body := bankCandidateBody{
+		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
+		Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle, Estate: c.Estate,
+		Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
+			Name: p.Called},
+	}
+	for _, why := range c.Reasons {
+		body.Reasons = append(body.Reasons, string(why))
+	}
+	return body
+}
+
+func (h *handlers) searchBankCandidates(ctx context.Context, in *struct {
+	api.Page
+	Words string `query:"q" maxLength:"100" doc:"an estate, doors or remittance codes"`
+}) (*api.Body[api.List[bankCandidateBody]], error) {
+	found, err := h.Bank.SearchCandidates(ctx, api.Caller(ctx), in.Words)
+	if err != nil {
+		return nil, err
+	}
+	rest := found[min(in.Offset(), len(found)):]
+	return api.Answer(api.ListOf(rest[:min(in.PageSize, len(rest))], int64(len(found)), newBankCandidateBody)), nil
+}
+
+type bankPartRequest struct {
+	PledgeID string       `json:"pledge_id" minLength:"1" maxLength:"64"`
+	Amount   quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
+	Source   string       `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
 }
 
 func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, in *struct {
 	PledgePath
 	Body struct {
 		Rows []struct {
-			Sheet    string `json:"sheet,omitempty" maxLength:"100" doc:"needed where two sheets have the row"`
-			Row      int    `json:"row" minimum:"1" maximum:"2000000"`
-			PledgeID string `json:"pledge_id" minLength:"1" maxLength:"64"`
-			Source   string `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
+			Sheet    string            `json:"sheet,omitempty" maxLength:"100" doc:"needed where two sheets have the row"`
+			Row      int               `json:"row" minimum:"1" maximum:"2000000"`
+			PledgeID string            `json:"pledge_id,omitempty" minLength:"1" maxLength:"64" doc:"gets all that is open of the row"`
+			Parts    []bankPartRequest `json:"parts,omitempty" maxItems:"100" doc:"instead of pledge_id; they add up to open_fen, and all or none are entered"`
+			Source   string            `json:"source,omitempty" maxLength:"24" doc:"of a pledge from several sources"`
 		} `json:"rows" minItems:"1" maxItems:"200"`
 	}
 }) (*api.Body[bank.Entered], error) {
 	choices := make([]bank.Choice, 0, len(in.Body.Rows))
-	for _, r := range in.Body.Rows {
-		choices = append(choices, bank.Choice{Sheet: r.Sheet, Row: r.Row, PledgeID: r.PledgeID,
-			Source: fundbody.SourceOf(r.Source)})
+	for i, r := range in.Body.Rows {
+		field := fmt.Sprintf("body.rows[%d]", i)
+		if (r.PledgeID == "") == (len(r.Parts) == 0) {
+			return nil, fault.InvalidField(field+".pledge_id", "请选择一位出资人，或者分给几户，二者取一")
+		}
+		choice := bank.Choice{Sheet: r.Sheet, Row: r.Row}
+		if r.PledgeID != "" {
+			choice.Parts = []bank.Part{{Field: field, PledgeID: r.PledgeID, Source: fundbody.SourceOf(r.Source)}}
+		}
+		for j, part := range r.Parts {
+			choice.Parts = append(choice.Parts, bank.Part{Field: fmt.Sprintf("%s.parts[%d]", field, j),
+				PledgeID: part.PledgeID, Amount: part.Amount, Source: fundbody.SourceOf(cmp.Or(part.Source, r.Source))})
+		}
+		choices = append(choices, choice)
 	}
 	out, err := h.Bank.EnterBank(ctx, api.Caller(ctx), bankList, choices)
 	if err != nil {

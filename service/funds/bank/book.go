@@ -21,19 +21,27 @@ import (
 var (
 	ErrNothingEntered = fault.New(fault.Conflict, "nothing_entered", "没有一行可以登记，原因见各行")
 	ErrOutgoing       = fault.New(fault.Conflict, "row_outgoing", "这一行是支出，不能登记为到账")
+	ErrPartsDiffer    = fault.New(fault.Conflict, "parts_differ", "各户金额之和不等于这一笔尚未登记的金额")
 )
 
-// Choice is a row that a clerk has matched to a pledge.
+// Choice is a row that a clerk has matched to a pledge, or divided among several.
 type Choice struct {
-	Sheet    string // needed only where two sheets have the row
-	Row      int
+	Sheet string // needed only where two sheets have the row
+	Row   int
+	Parts []Part
+}
+
+// Part is what one pledge gets of a row.
+type Part struct {
+	Field    string // where the request has it, for errors
 	PledgeID string
+	Amount   quantity.Fen // 0 for all that is open of the row
 	Source   model.Source // empty for the pledge's only one, or the one that is filled
 }
 
 // Entered is what came of the rows.
 type Entered struct {
-	Entered []Outcome `json:"entered" doc:"receipts that wait for their check"`
+	Entered []Outcome `json:"entered" doc:"receipts that wait for their check, one for each part"`
 	Refused []Outcome `json:"refused"`
 }
 
@@ -60,7 +68,7 @@ func outcomeDetails(of []Outcome) []map[string]any {
 type choiceWithRow struct {
 	Choice
 	movementID string
-	pledge     *model.Pledge
+	pledges    []*model.Pledge // of its parts
 }
 
 // EnterBank enters rows of a list as receipts for pledges; another person
@@ -112,28 +120,45 @@ func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choi
 			return c.Sheet != "" &&
 				r.Sheet != c.Sheet
 		})
-		switch p := pledges[c.PledgeID]; {
+		switch {
 		case len(found) == 0:
 			return nil, fault.InvalidField(at+".row", "这份流水中没有这一行，或者这一行无法读取")
 		case len(found) > 1:
 			return nil, fault.InvalidField(at+".sheet", "有几个工作表都有这一行，请写明工作表")
 		case taken[found[0].MovementID]:
 			return nil, fault.InvalidField(at+".row", "同一行只能登记一次")
-		case p == nil:
-			return nil, fault.InvalidField(at+".pledge_id", "没有找到这笔认缴")
-		default:
-			taken[found[0].MovementID] = true
-			c.Sheet = found[0].Sheet
-			out = append(out, choiceWithRow{Choice: c, movementID: found[0].MovementID, pledge: p})
 		}
+		taken[found[0].MovementID] = true
+		c.Sheet = found[0].Sheet
+		row := choiceWithRow{Choice: c, movementID: found[0].MovementID}
+		if row.pledges, err = resolveParts(c.Parts, pledges); err != nil {
+			return nil, err
+		}
+		out = append(out, row)
 	}
 	return out, nil
+}
+
+func resolveParts(parts []Part, pledges map[string]*model.Pledge) (found []*model.Pledge, _ error) {
+	for i, part := range parts {
+		isSame := func(other Part) bool { return other.PledgeID == part.PledgeID && other.Source == part.Source }
+		switch {
+		case pledges[part.PledgeID] == nil:
+			return nil, fault.InvalidField(part.Field+".pledge_id", "没有找到这笔认缴")
+		case slices.ContainsFunc(parts[:i], isSame):
+			return nil, fault.InvalidField(part.Field+".pledge_id", "同一户只能列一次")
+		}
+		found = append(found, pledges[part.PledgeID])
+	}
+	return found, nil
 }
 
 func pledgesBy(tx *gorm.DB, caller model.Caller, choices []Choice) (map[string]*model.Pledge, error) {
 	ids := make([]string, 0, len(choices))
 	for _, c := range choices {
-		ids = append(ids, c.PledgeID)
+		for _, part := range c.Parts {
+			ids = append(ids, part.PledgeID)
+		}
 	}
 	var rows []model.Pledge
 	if err := tx.Raw("SELECT * FROM pledges WHERE id IN ?", ids).Scan(&rows).Error; err != nil {
@@ -162,7 +187,9 @@ func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model
 	var ledgers []model.Purpose
 	for _, r := range rows {
 		ids = append(ids, r.movementID)
-		ledgers = append(ledgers, model.Purpose{Type: r.pledge.PurposeType, ID: r.pledge.PurposeID})
+		for _, p := range r.pledges {
+			ledgers = append(ledgers, model.Purpose{Type: p.PurposeType, ID: p.PurposeID})
+		}
 	}
 	var found []model.BankMovement
 	if err := tx.Raw(s.DB.Locked("SELECT * FROM bank_movements WHERE id IN ? ORDER BY id"),
@@ -190,11 +217,13 @@ func (s *Service) holdBank(tx *gorm.DB, rows []choiceWithRow) (map[string]*model
 func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
 	m *model.BankMovement,
 	out *Entered) error {
-	receipt, err := s.enterMovement(ctx, tx, caller, c, m)
+	receipts, err := s.enterMovement(ctx, tx, caller, c, m)
 	var refused *fault.Error
 	switch {
 	case err == nil:
-		out.Entered = append(out.Entered, Outcome{Sheet: c.Sheet, Row: c.Row, Receipt: receipt})
+		for _, id := range receipts {
+			out.Entered = append(out.Entered, Outcome{Sheet: c.Sheet, Row: c.Row, Receipt: id})
+		}
 		return nil
 	case !errors.As(err, &refused):
 		return err
@@ -206,61 +235,102 @@ func (s *Service) enterRow(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if len(refused.Fields) > 0 {
 		o.Message = refused.Fields[0].Message
 	}
+	if part, known := refused.Extra["part"].(int); known {
+		o.Message = fmt.Sprintf("第 %d 户：%s", part, o.Message)
+	}
 	out.Refused = append(out.Refused, o)
 	return nil
 }
 
+// enterMovement enters what is open of a movement, and returns the ids of the receipts.
 func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
-	m *model.BankMovement) (string, error) {
+	m *model.BankMovement) ([]string, error) {
 	if m.Direction != model.MoneyIn {
-		return "", ErrOutgoing
+		return nil, ErrOutgoing
 	}
-	if err := notEntered(tx, m); err != nil {
-		return "", err
+	rows := []Row{{Movement: *m}}
+	if err := addReceipts(tx, rows); err != nil {
+		return nil, err
 	}
-	source, err := s.sourceFor(tx, c, m)
+	row := &rows[0]
+	var sum quantity.Fen
+	for _, part := range c.Parts {
+		sum += cmp.Or(part.Amount, row.OpenAmount())
+	}
+	switch {
+	case !row.Open():
+		return nil, funds.ErrKnownReceipt.Carrying("id", row.Receipts[0].ID)
+	case sum != row.OpenAmount():
+		return nil, ErrPartsDiffer
+	case len(c.Parts) > 1:
+		return s.enterParts(ctx, tx, caller, c, row)
+	}
+	id, err := s.enterPart(ctx, tx, caller, row, c.Parts[0], c.pledges[0])
+	return []string{id}, err
+}
+
+// enterParts enters all parts of a row or none, since the list goes on after a refused row.
+func (s *Service) enterParts(ctx context.Context, tx *gorm.DB, caller model.Caller, c *choiceWithRow,
+	row *Row) (ids []string, _ error) {
+	if err := tx.Exec("SAVEPOINT parts").Error; err != nil {
+		return nil, fmt.Errorf("begin to divide row %d: %w", c.Row, err)
+	}
+	for i, part := range c.Parts {
+		id, err := s.enterPart(ctx, tx, caller, row, part, c.pledges[i])
+		if refused, ok := errors.AsType[*fault.Error](err); ok {
+			if err := tx.Exec("ROLLBACK TO SAVEPOINT parts").Error; err != nil {
+				return nil, fmt.Errorf("undo the parts of row %d: %w", c.Row, err)
+			}
+			return nil, refused.Carrying("part", i+1)
+		}
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, id)
+	}
+	return ids, tx.Exec("RELEASE SAVEPOINT parts").Error
+}
+
+func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Caller, row *Row, part Part,
+	pledge *model.Pledge) (string, error) {
+	m := &row.Movement
+	part.Amount = cmp.Or(part.Amount, row.OpenAmount())
+	source, err := s.sourceFor(tx, part, pledge)
 	if err != nil {
 		return "", err
 	}
-	v, err := s.ReceiveIn(ctx, tx, caller, c.pledge.ID, funds.Entry{Source: source, Amount: m.Amount, OnDate: m.OnDate,
-		Reference: cmp.Or(m.Reference, "银行流水-"+m.Slot[:16])})
+	entry := funds.Entry{Source: source, Amount: part.Amount, OnDate: m.OnDate, Reference: row.newReference(pledge.ID)}
+	if part.Amount < m.Amount {
+		entry.Note = fmt.Sprintf("一笔 %s 元转账的一部分", m.Amount)
+	}
+	v, err := s.ReceiveIn(ctx, tx, caller, pledge.ID, entry)
 	if err != nil {
 		return "", err
 	}
+	// Writing the movement's own row makes two clerks conflict on different Galera nodes too.
 	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", v.ID, m.ID).Error; err != nil {
 		return "", fmt.Errorf("note the receipt of bank movement %s: %w", m.ID, err)
 	}
-	return v.ID, nil
+	return v.ID, tx.Create(&model.BankReceipt{VoucherID: v.ID, MovementID: m.ID}).Error
 }
 
-// notEntered refuses a movement for which a receipt stands.
-func notEntered(tx *gorm.DB, m *model.BankMovement) error {
-	var standing []string
-	if err := tx.Raw("SELECT id FROM vouchers WHERE id = ? AND stage IN ('entered', 'booked')",
-		m.VoucherID).Scan(&standing).Error; err != nil {
-		return fmt.Errorf("look for the receipt of bank movement %s: %w", m.ID, err)
+// newReference returns the bank's reference, with a number if the pledge has a part of the row already.
+func (r *Row) newReference(pledgeID string) string {
+	ofBank := cmp.Or(r.Movement.Reference, "银行流水-"+r.Movement.Slot[:16])
+	reference := ofBank
+	isTaken := func(v Receipt) bool { return v.PledgeID == pledgeID && v.Reference == reference }
+	for n := 2; slices.ContainsFunc(r.Receipts, isTaken); n++ {
+		reference = fmt.Sprintf("%s（%d）", ofBank, n)
 	}
-	if len(standing) > 0 {
-		return funds.ErrKnownReceipt.Carrying("id", standing[0])
-	}
-	if !namesOneMovement(m.Reference) {
-		return nil
-	}
-	known, err := findPapers(tx, []string{m.Reference})
-	for i := range known {
-		if known[i].matchesMovement(m) {
-			return funds.ErrKnownReceipt.Carrying("id", known[i].ID)
-		}
-	}
-	return err
+	return reference
 }
 
-// sourceFor is the part of a pledge that a row fills when the clerk names none.
-func (s *Service) sourceFor(tx *gorm.DB, c *choiceWithRow, m *model.BankMovement) (model.Source, error) {
-	if c.Source != "" || c.pledge.CollectionID != "" {
-		return c.Source, nil
+// sourceFor is the source of a pledge that a payment fills when the clerk names none.
+func (s *Service) sourceFor(tx *gorm.DB, paid Part, pledge *model.Pledge) (model.Source, error) {
+	if paid.Source != "" || pledge.CollectionID != "" {
+		return paid.Source, nil
 	}
-	all, err := s.ReadStandings(tx, []model.Pledge{*c.pledge})
+	all, err := s.ReadStandings(tx, []model.Pledge{*pledge})
 	if err != nil {
 		return "", err
 	}
@@ -269,5 +339,5 @@ func (s *Service) sourceFor(tx *gorm.DB, c *choiceWithRow, m *model.BankMovement
 	for _, part := range p.Parts {
 		open.left[part.Source] = p.RoomFor(part.Source)
 	}
-	return open.sourceFor(m.Amount), nil
+	return open.sourceFor(paid.Amount), nil
 }

@@ -7,14 +7,12 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
 
-// addAskedHomes lets a bank list match the homes of an area's running collections, with or without a pledge. A home
-// that has nothing left to pay is found by its code alone.
+// addAskedHomes lets a bank list match the homes of an area's running collections, with or without a pledge.
 func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[string]string) error {
 	var running []*model.Collection
 	err := db.Raw("SELECT * FROM collections WHERE area_code BETWEEN ? AND stage = 'open'",
@@ -30,13 +28,9 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, area string, estateNames map[st
 		for i := range homes {
 			h := &homes[i]
 			p := &openPledge{Pledged: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
-				left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", h.Label), estate: estateNames[c.EstateID]}
+				left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label), estate: estateNames[c.EstateID]}
 			p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
-			if p.whole > 0 {
-				o.addPledge(p)
-			} else {
-				o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
-			}
+			o.addPledge(p)
 		}
 	}
 	return nil

@@ -16,7 +16,10 @@ const WhyFormerHome Reason = "former_home"
 const formerHomeLabels = `SELECT f.place_id, f.label FROM estates e JOIN former_labels f ON f.estate_id = e.id
 AND f.place_type = 'home' WHERE e.area_code BETWEEN ?`
 
-type formerDoor struct{ unit, propertyID string }
+type formerDoor struct {
+	home       rule.Home
+	propertyID string
+}
 
 func (o *openPledges) addFormerDoors(db *gorm.DB, area string) error {
 	var labels []model.FormerLabel
@@ -25,18 +28,19 @@ func (o *openPledges) addFormerDoors(db *gorm.DB, area string) error {
 	}
 	o.byFormerDoor = map[string][]formerDoor{}
 	for _, l := range labels {
-		h := rule.Place("", "", l.Label)
-		o.byFormerDoor[homeLabel(h)] = append(o.byFormerDoor[homeLabel(h)], formerDoor{h.Unit, l.PlaceID})
+		h := readLabel(l.Label)
+		if h.Room != "" {
+			o.byFormerDoor[h.Room] = append(o.byFormerDoor[h.Room], formerDoor{h, l.PlaceID})
+		}
 	}
 	return nil
 }
 
 // findByFormerDoor returns the pledges of homes that had a label and no longer answer to it.
-func (o *openPledges) findByFormerDoor(h rule.Home) (found []*openPledge) {
-	fits := func(unit string) bool { return h.Unit == "" || unit == "" || h.Unit == unit }
-	for _, door := range o.byFormerDoor[homeLabel(h)] {
-		for _, p := range o.byProperty[door.propertyID] {
-			if fits(door.unit) && (homeLabel(p.home) != homeLabel(h) || !fits(p.home.Unit)) {
+func (o *openPledges) findByFormerDoor(d door) (found []*openPledge) {
+	for _, former := range o.byFormerDoor[d.Room] {
+		for _, p := range o.byProperty[former.propertyID] {
+			if d.fits(former.home) && !d.fits(p.home) {
 				found = append(found, p)
 			}
 		}

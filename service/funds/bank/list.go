@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
-	"strings"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -17,7 +17,6 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
 	"gongdi/service/registry"
 )
@@ -49,13 +48,16 @@ type Row struct {
 	Movement model.BankMovement
 	Payer    string
 	Words    string
-	Receipt  string             // that stands for it; empty for none
-	Stage    model.VoucherStage // of the receipt
-	Proposed []Candidate        // of one that came in and is not entered
+	Receipts Receipts    // that stand for it
+	Proposed []Candidate // of one that is open
+	Parts    []Candidate // among which it may be divided
 }
 
+// OpenAmount is what can still be entered of the row.
+func (r *Row) OpenAmount() quantity.Fen { return r.Receipts.subtractFrom(&r.Movement) }
+
 // Open reports whether the row can still be entered.
-func (r *Row) Open() bool { return r.Receipt == "" && r.Movement.Direction == model.MoneyIn }
+func (r *Row) Open() bool { return r.OpenAmount() > 0 }
 
 // errDryBank undoes what a dry run has kept.
 var errDryBank = errors.New("a dry run")
@@ -172,11 +174,10 @@ func (s *Service) BankList(ctx context.Context, caller model.Caller, list *model
 const (
 	bankCounts = `SELECT COUNT(*) AS ` + "`rows`" +
 		`, COALESCE(SUM(r.known), 0) AS known, COALESCE(SUM(CASE WHEN m.direction = 'out' THEN 1 ELSE 0 END), 0) AS outgoing,
-COALESCE(SUM(CASE WHEN v.id IS NULL THEN 0 ELSE 1 END), 0) AS entered ` + bankRowsOf
-	bankRowsOf = `FROM bank_rows r JOIN bank_movements m ON m.id = r.movement_id
-LEFT JOIN vouchers v ON v.id = m.voucher_id AND v.stage IN ('entered', 'booked') WHERE r.list_id = ?`
-	bankRowsPage = "SELECT m.*, r.sheet, r.line, r.known, COALESCE(v.id, '') AS receipt, COALESCE(v.stage, '') AS stage " +
-		bankRowsOf + " ORDER BY r.position LIMIT ? OFFSET ?"
+COALESCE(SUM(m.amount <= (SELECT SUM(v.amount) FROM bank_receipts b JOIN vouchers v ON v.id = b.voucher_id
+WHERE b.movement_id = m.id AND ` + isStanding + `)), 0) AS entered ` + bankRowsOf
+	bankRowsOf   = "FROM bank_rows r JOIN bank_movements m ON m.id = r.movement_id WHERE r.list_id = ?"
+	bankRowsPage = "SELECT m.*, r.sheet, r.line, r.known " + bankRowsOf + " ORDER BY r.position LIMIT ? OFFSET ?"
 )
 
 func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.BankList, offset,
@@ -190,17 +191,15 @@ func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.Ban
 	}
 	var rows []struct {
 		model.BankMovement
-		Sheet, Receipt string
-		Line           int
-		Known          bool
-		Stage          model.VoucherStage
+		Sheet string
+		Line  int
+		Known bool
 	}
 	if err := db.Raw(bankRowsPage, list.ID, limit, offset).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read bank list %s: %w", list.ID, err)
 	}
 	for _, r := range rows {
-		row := Row{Sheet: r.Sheet, Line: r.Line, Known: r.Known, Movement: r.BankMovement, Receipt: r.Receipt,
-			Stage: r.Stage}
+		row := Row{Sheet: r.Sheet, Line: r.Line, Known: r.Known, Movement: r.BankMovement}
 		var err error
 		if row.Payer, err = s.Vault.Reveal(bankPayer, r.Payer); err != nil {
 			return nil, fmt.Errorf("read who paid: %w", err)
@@ -210,68 +209,17 @@ func (s *Service) readBankList(db *gorm.DB, caller model.Caller, list *model.Ban
 		}
 		out.Rows = append(out.Rows, row)
 	}
-	if err := markPapers(db, out.Rows); err != nil {
+	if err := addReceipts(db, out.Rows); err != nil {
 		return nil, err
 	}
-	return out, s.proposeAll(db, caller, out.Rows)
-}
-
-// papersOf finds receipts that stand under a bank's reference, with the payer
-// of the movement that they were entered from, if any.
-const papersOf = `SELECT v.id, v.stage, v.reference, v.amount, COALESCE(b.payer_index, '') AS payer_index
-FROM vouchers v
-LEFT JOIN bank_movements b ON b.voucher_id = v.id WHERE v.kind = 'receipt' AND v.stage IN ('entered', 'booked')
-AND v.reference IN ?`
-
-type paper struct {
-	ID, Reference, PayerIndex string
-	Stage                     model.VoucherStage
-	Amount                    quantity.Fen
-}
-
-// matchesMovement reports whether a paper is a movement: the same reference and amount, and
-// not known to be another's.
-func (p *paper) matchesMovement(m *model.BankMovement) bool {
-	return namesOneMovement(m.Reference) && p.Reference == m.Reference && p.Amount == m.Amount &&
-		(p.PayerIndex == "" || m.PayerIndex == "" || p.PayerIndex == m.PayerIndex)
-}
-
-func findPapers(db *gorm.DB, references []string) (out []paper, err error) {
-	for some := range slices.Chunk(references, atOnce) {
-		var rows []paper
-		if err := db.Raw(papersOf, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("look for papers of a bank's list: %w", err)
-		}
-		out = append(out, rows...)
-	}
-	return out, nil
-}
-
-// markPapers finds what was entered by hand, or from a list that named it
-// otherwise.
-func markPapers(db *gorm.DB, rows []Row) error {
-	var references []string
-	for i := range rows {
-		if rows[i].Open() && namesOneMovement(rows[i].Movement.Reference) {
-			references = append(references, rows[i].Movement.Reference)
-		}
-	}
-	known, err := findPapers(db, references)
-	if err != nil {
-		return err
-	}
-	by := map[string][]paper{}
-	for _, p := range known {
-		by[p.Reference] = append(by[p.Reference], p)
-	}
-	for i := range rows {
-		for _, p := range by[rows[i].Movement.Reference] {
-			if rows[i].Open() && p.matchesMovement(&rows[i].Movement) {
-				rows[i].Receipt, rows[i].Stage = p.ID, p.Stage
+	for _, row := range out.Rows {
+		for i, receipt := range row.Receipts {
+			if !caller.Covers(receipt.AreaCode) {
+				row.Receipts[i].Label = ""
 			}
 		}
 	}
-	return nil
+	return out, s.proposeAll(db, caller, out.Rows)
 }
 
 func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []Row) error {
@@ -282,30 +230,50 @@ func (s *Service) proposeAll(db *gorm.DB, caller model.Caller, rows []Row) error
 	if err != nil {
 		return err
 	}
-	owned, err := s.ownedBy(db, rows)
-	if err != nil {
+	if open.homesOf, err = s.ownedBy(db, rows); err != nil {
 		return err
 	}
 	for i := range rows {
-		if r := &rows[i]; r.Open() {
-			r.Proposed = open.proposePledges(&r.Movement, r.Payer, r.Words, owned[registry.NameIndex(s.Vault, r.Payer)])
+		if rows[i].Open() {
+			open.proposeFor(&rows[i])
 		}
 	}
 	return nil
 }
 
-const ownersNamed = "SELECT DISTINCT o.name_index, o.property_id FROM owners o WHERE o.name_index IN ?"
-
-// ownedBy finds the homes of whoever paid, by the digest of the name.
-func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) {
-	var names []string
-	for i := range rows {
-		if index := registry.NameIndex(s.Vault, rows[i].Payer); index != "" && rows[i].Open() {
-			names = append(names, index)
+func (o *openPledges) proposeFor(r *Row) {
+	rest := r.Movement
+	rest.Amount = r.OpenAmount()
+	ranked := o.proposePledges(&rest, r.Payer, r.Words, o.homesOf[r.Payer])
+	r.Parts = proposeParts(ranked, rest.Amount)
+	r.Proposed = slices.Clone(ranked[:min(len(ranked), mostCandidates)])
+	if len(r.Receipts) > 0 { // the note does not say whose the rest is
+		for i := range r.Proposed {
+			r.Proposed[i].doubt()
 		}
 	}
-	slices.Sort(names)
-	names = slices.Compact(names)
+}
+
+const ownersNamed = "SELECT DISTINCT o.name_index, o.property_id FROM owners o WHERE o.name_index IN ?"
+
+// ownedBy finds the homes of whoever paid or is named in a note, by the digest of the name.
+func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) {
+	spellings := map[string][]string{} // by digest
+	isListed := map[string]bool{}
+	for i := range rows {
+		if !rows[i].Open() {
+			continue
+		}
+		for _, name := range append(listPossibleNames(rows[i].Payer, rows[i].Words), rows[i].Payer) {
+			if !isListed[name] {
+				isListed[name] = true
+				index := registry.NameIndex(s.Vault, name)
+				spellings[index] = append(spellings[index], name)
+			}
+		}
+	}
+	delete(spellings, "")
+	names := slices.Sorted(maps.Keys(spellings))
 	out := map[string][]string{}
 	for some := range slices.Chunk(names, atOnce) {
 		var found []struct{ NameIndex, PropertyID string }
@@ -313,7 +281,9 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 			return nil, fmt.Errorf("find whose homes payers own: %w", err)
 		}
 		for _, f := range found {
-			out[f.NameIndex] = append(out[f.NameIndex], f.PropertyID)
+			for _, name := range spellings[f.NameIndex] {
+				out[name] = append(out[name], f.PropertyID)
+			}
 		}
 	}
 	return out, nil
@@ -350,17 +320,19 @@ func (s *Service) openIn(db *gorm.DB, area string) (*openPledges, error) {
 		access.Area(area)).Scan(&estates).Error; err != nil {
 		return nil, fmt.Errorf("list the estates of area %s: %w", area, err)
 	}
-	called := map[string]string{}
-	for _, e := range estates {
-		called[e.ID] = strings.ToUpper(rule.Compact(e.Name))
-	}
 	out := &openPledges{
 		byCode: map[string][]*openPledge{}, byDoor: map[string][]*openPledge{}, byProperty: map[string][]*openPledge{},
 		byName: map[string][]*openPledge{},
-		byLeft: map[quantity.Fen][]*openPledge{},
+		byLeft: map[quantity.Fen][]*openPledge{}, estateNames: map[string]string{},
 	}
+	called := map[string]string{}
+	for _, e := range estates {
+		called[e.ID] = foldNote(e.Name)
+		out.estateNames[e.ID] = e.Name
+	}
+	out.estates = slices.SortedFunc(maps.Values(called), func(a, b string) int { return len(b) - len(a) })
 	for i := range all {
-		p := &openPledge{Pledged: &all[i], left: map[model.Source]quantity.Fen{}, home: rule.Place("", "", all[i].Label),
+		p := &openPledge{Pledged: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label),
 			estate: called[all[i].EstateID]}
 		for _, part := range p.Parts {
 			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)

@@ -2,7 +2,6 @@ package bank
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,11 +16,12 @@ type Reason string
 
 // The reasons.
 const (
-	WhyCode   Reason = "remit_code" // the pledge's own words stand in the row
-	WhyHome   Reason = "home"       // its home stands in the row
-	WhyName   Reason = "name"       // who paid owns the home, or made the pledge
-	WhyEstate Reason = "estate"     // its estate stands in the row
-	WhyAmount Reason = "amount"     // it is what is still to come in
+	WhyCode       Reason = "remit_code"  // the pledge's own words stand in the row
+	WhyHome       Reason = "home"        // its home stands in the row
+	WhyName       Reason = "name"        // who paid owns the home, or made the pledge
+	WhyNamedOwner Reason = "named_owner" // an owner of the home stands in the row
+	WhyEstate     Reason = "estate"      // its estate stands in the row
+	WhyAmount     Reason = "amount"      // it is what is still to come in
 )
 
 // Certainty is how sure a proposal is.
@@ -41,6 +41,8 @@ type Candidate struct {
 	Left    quantity.Fen // of the pledge, before this row
 	Reasons []Reason
 	Sure    Certainty
+	Estate  string
+	Caution string // why it is not preselected, in the office's words
 	points  int
 }
 
@@ -50,7 +52,7 @@ type openPledge struct {
 	left   map[model.Source]quantity.Fen
 	whole  quantity.Fen
 	home   rule.Home
-	estate string
+	estate string // folded like a note
 }
 
 // openPledges finds them by what a row may say.
@@ -58,15 +60,22 @@ type openPledges struct {
 	byCode, byDoor, byProperty, byName map[string][]*openPledge
 	byLeft                             map[quantity.Fen][]*openPledge
 	byFormerDoor                       map[string][]formerDoor
+
+	all         []*openPledge
+	estateNames map[string]string   // by id
+	estates     []string            // their folded names, the longest first
+	homesOf     map[string][]string // the homes of the owners that payers and notes name
 }
 
-func homeLabel(h rule.Home) string { return h.Building + "|" + h.Room }
-
+// addPledge indexes a pledge. One with nothing left to pay is proposed by its code or door alone.
 func (o *openPledges) addPledge(p *openPledge) {
+	o.all = append(o.all, p)
 	o.byCode[funds.RemitCode(p.ID)] = append(o.byCode[funds.RemitCode(p.ID)], p)
-	o.byCode[strings.ToUpper(p.ID)] = append(o.byCode[strings.ToUpper(p.ID)], p)
 	if p.home.Room != "" {
-		o.byDoor[homeLabel(p.home)] = append(o.byDoor[homeLabel(p.home)], p)
+		o.byDoor[p.home.Room] = append(o.byDoor[p.home.Room], p)
+	}
+	if p.whole == 0 {
+		return
 	}
 	if p.PropertyID != "" {
 		o.byProperty[p.PropertyID] = append(o.byProperty[p.PropertyID], p)
@@ -90,27 +99,6 @@ func (p *openPledge) fittingAmounts() []quantity.Fen {
 	return out
 }
 
-var (
-	codeForm = regexp.MustCompile(`[0-9A-Z]{8,26}`)
-	doorForm = regexp.MustCompile(`(?:[0-9A-Z]{1,3}|[一二三四五六七八九十]{1,3})(?:号楼|#楼|栋|幢|#|座)(?:(?:[0-9]{1,2}|` +
-		`[一二三四五六七八九十]{1,3}|[A-Z])单元)?-?(?:[0-9]{1,2}[层楼])?-?[0-9]{3,4}|[0-9]{1,3}-(?:[0-9]{1,2}-)?[0-9]{3,4}`)
-)
-
-// doorsIn reads the homes that a text names.
-func doorsIn(text string) []rule.Home {
-	var out []rule.Home
-	for _, at := range doorForm.FindAllStringIndex(text, 8) {
-		if at[1] < len(text) && (text[at[1]] >= '0' && text[at[1]] <= '9' || text[at[1]] == '-') || at[0] > 0 &&
-			(text[at[0]-1] >= '0' && text[at[0]-1] <= '9' || text[at[0]-1] == '-') {
-			continue
-		}
-		if h := rule.Place("", "", text[at[0]:at[1]]); h.Room != "" && h.Building != "" {
-			out = append(out, h)
-		}
-	}
-	return out
-}
-
 // mostCandidates are shown for a row.
 const mostCandidates = 5
 
@@ -125,33 +113,71 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 			}
 		}
 	}
-	text := strings.ToUpper(rule.Compact(words))
-	for _, code := range codeForm.FindAllString(text+" "+strings.ToUpper(m.Reference), 8) {
-		say(WhyCode, o.byCode[code])
-	}
-	for i := 0; i+8 <= len(text); i++ { // a code may touch a room number
-		say(WhyCode, o.byCode[text[i:i+8]])
-	}
-	for _, h := range doorsIn(text) {
-		say(WhyFormerHome, o.findByFormerDoor(h))
-		for _, p := range o.byDoor[homeLabel(h)] {
-			if h.Unit == "" || p.home.Unit == "" || h.Unit == p.home.Unit {
-				say(WhyHome, []*openPledge{p})
-			}
+	n := o.readNote(m, payer, words)
+	say(WhyCode, n.coded)
+	isClear := map[*openPledge]bool{}
+	for _, d := range n.doors {
+		if d.Building+d.Unit != "" {
+			say(WhyFormerHome, o.findByFormerDoor(d))
+			say(WhyHome, o.findByDoor(d, isClear))
 		}
+	}
+	for _, home := range n.homesNamed {
+		say(WhyNamedOwner, o.byProperty[home])
 	}
 	for _, home := range owned {
 		say(WhyName, o.byProperty[home])
 	}
 	say(WhyName, o.byName[rule.NameKey(payer)])
-	if len(found) == 0 && len(o.byLeft[m.Amount]) <= mostCandidates {
+	if len(found)+len(n.doors) == 0 && len(o.byLeft[m.Amount]) <= mostCandidates {
 		say(WhyAmount, o.byLeft[m.Amount])
 	}
+	text := foldNote(words)
 	out := make([]Candidate, 0, len(found))
 	for p, why := range found {
-		out = append(out, p.newCandidate(m.Amount, text, why))
+		c := p.newCandidate(m.Amount, text, why)
+		c.Estate = o.estateNames[p.EstateID]
+		if c.Caution = n.findCaution(p, why, isClear[p]); c.Caution != "" {
+			c.points -= 10
+			c.doubt()
+		}
+		out = append(out, c)
 	}
 	return rankCandidates(out)
+}
+
+// findByDoor returns the pledges whose homes a door fits, and marks those that it tells from every other home of
+// their estate.
+func (o *openPledges) findByDoor(d door, isClear map[*openPledge]bool) (found []*openPledge) {
+	meant := map[string]string{} // a home, by its estate
+	isAmbiguous := map[string]bool{}
+	for _, p := range o.byDoor[d.Room] {
+		if !d.mayMean(p.home) {
+			continue
+		}
+		found = append(found, p)
+		if other := meant[p.estate]; other != "" && other != p.PropertyID {
+			isAmbiguous[p.estate] = true
+		}
+		meant[p.estate] = p.PropertyID
+	}
+	for _, p := range found {
+		if !isAmbiguous[p.estate] && d.fits(p.home) && d.spellsOut(p.home) {
+			isClear[p] = true
+		}
+	}
+	return found
+}
+
+var reasonPoints = map[Reason]int{
+	WhyCode: 100, WhyHome: 40, WhyFormerHome: 40, WhyName: 40, WhyNamedOwner: 35, WhyEstate: 5, WhyAmount: 30,
+}
+
+// doubt keeps a candidate from being preselected.
+func (c *Candidate) doubt() {
+	if c.Sure == SureHigh {
+		c.Sure = SureMedium
+	}
 }
 
 func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason) Candidate {
@@ -164,7 +190,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason
 	}
 	c := Candidate{Pledge: p.Pledged, Source: p.sourceFor(amount), Left: p.whole, Reasons: why, Sure: SureLow}
 	for _, r := range why {
-		c.points += map[Reason]int{WhyCode: 100, WhyHome: 40, WhyFormerHome: 40, WhyName: 40, WhyEstate: 5, WhyAmount: 30}[r]
+		c.points += reasonPoints[r]
 	}
 	has := func(r Reason) bool { return slices.Contains(why, r) }
 	switch fits := amount <= p.whole || p.CollectionID != "" && p.whole > 0 && has(WhyCode); {
@@ -172,7 +198,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, text string, why []Reason
 		c.points -= 20
 	case has(WhyCode), has(WhyHome) && has(WhyName), (has(WhyHome) || has(WhyName)) && exact:
 		c.Sure = SureHigh
-	case has(WhyHome), has(WhyName), has(WhyFormerHome):
+	case has(WhyHome), has(WhyName), has(WhyFormerHome), has(WhyNamedOwner):
 		c.Sure = SureMedium
 	}
 	return c
@@ -199,17 +225,42 @@ func (p *openPledge) sourceFor(amount quantity.Fen) model.Source {
 	return ""
 }
 
-// rankCandidates orders candidates; of two that are as likely neither is sure.
+// rankCandidates orders candidates; of two that are as likely neither is sure, and none is surer than the first.
 func rankCandidates(of []Candidate) []Candidate {
 	slices.SortFunc(of, func(a, b Candidate) int {
 		return cmp.Or(cmp.Compare(b.points, a.points), cmp.Compare(a.Pledge.ID, b.Pledge.ID))
 	})
-	if len(of) > 1 && of[0].points == of[1].points {
+	if len(of) > 1 && (of[0].points == of[1].points || of[0].Sure != SureHigh) {
 		for i := range of {
-			if of[i].Sure == SureHigh {
-				of[i].Sure = SureMedium
-			}
+			of[i].doubt()
 		}
 	}
-	return of[:min(len(of), mostCandidates)]
+	return of
+}
+
+// proposeParts returns the candidates of one estate that a row names in the same way, if what they have left to
+// pay adds up to its amount.
+func proposeParts(ranked []Candidate, amount quantity.Fen) []Candidate {
+	if len(ranked) == 0 || ranked[0].Sure == SureHigh {
+		return nil
+	}
+	for _, ways := range [][]Reason{{WhyCode}, {WhyCode, WhyHome}, {WhyCode, WhyHome, WhyName, WhyNamedOwner}} {
+		var parts []Candidate
+		var sum quantity.Fen
+		for _, c := range ranked {
+			isNamed := slices.ContainsFunc(ways, func(why Reason) bool { return slices.Contains(c.Reasons, why) })
+			switch {
+			case !isNamed || c.Left == 0:
+			case c.Pledge.EstateID == ranked[0].Pledge.EstateID:
+				parts = append(parts, c)
+				sum += c.Left
+			case c.points == ranked[0].points:
+				return nil // another estate is as likely
+			}
+		}
+		if len(parts) > 1 && sum == amount {
+			return parts
+		}
+	}
+	return nil
 }

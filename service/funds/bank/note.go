@@ -1,0 +1,107 @@
+package bank
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/model"
+)
+
+// note is what the words of a transfer say about whom it is for.
+type note struct {
+	coded      []*openPledge // whose remittance codes it has
+	doors      []door
+	estates    []string
+	homesNamed []string // of the owners that it names, other than the payer
+	forAnother bool
+	forSeveral bool
+}
+
+var (
+	// These words contain 代, 替, 给 or 为, and name nobody else.
+	notForAnother = regexp.MustCompile(`代[收扣发理码表]|[现时年]代|替换|给排?水|[给为](?:了|电梯|加装|小区|改造|社区|本人|自己)`)
+	forAnother    = regexp.MustCompile(`[代替帮幫]|垫[付交缴资]|委托|之托|[给为].{1,16}[交缴付出转]|` +
+		`[爸妈爷奶婆哥姐弟妹叔姨舅姑]|父母|[父母]亲|岳[父母]|儿子|女儿|邻居|隔壁|对门|房东|朋友|亲戚`)
+	forSeveral = regexp.MustCompile(`(?:[两俩二三四五六几多]|(?:^|[^0-9])[2-9])[户套家]`)
+	hanRun     = regexp.MustCompile(`\p{Han}{2,}`)
+)
+
+// filler replaces a name, so that its characters are not read as numbers or as 代.
+const filler = "某"
+
+func removePayer(text, payer string) string {
+	if name := foldNote(payer); hanRun.MatchString(name) {
+		return strings.ReplaceAll(text, name, filler)
+	}
+	return text
+}
+
+// listPossibleNames returns each run of two to four characters that could be another owner's name.
+func listPossibleNames(payer, words string) (names []string) {
+	const most = 120
+	for _, run := range hanRun.FindAllString(removePayer(foldNote(words), payer), -1) {
+		runes := []rune(run)
+		for from := 0; from < len(runes) && len(names) < most; from++ {
+			for to := from + 2; to <= min(from+4, len(runes)); to++ {
+				names = append(names, string(runes[from:to]))
+			}
+		}
+	}
+	return names
+}
+
+func (o *openPledges) readNote(m *model.BankMovement, payer, words string) *note {
+	const codeLength = 8
+	n := &note{}
+	text := foldNote(words)
+	compact := strings.ReplaceAll(text, " ", "") + " " + strings.ToUpper(m.Reference)
+	for i := 0; i+codeLength <= len(compact); i++ { // a code may touch a room number
+		if code := compact[i : i+codeLength]; o.byCode[code] != nil {
+			n.coded = append(n.coded, o.byCode[code]...)
+			text = strings.ReplaceAll(text, code, filler)
+		}
+	}
+	for _, estate := range o.estates {
+		if strings.Contains(text, estate) {
+			n.estates = append(n.estates, estate)
+			text = strings.ReplaceAll(text, estate, filler)
+		}
+	}
+	text = removePayer(text, payer)
+	for _, name := range listPossibleNames(payer, text) {
+		n.homesNamed = append(n.homesNamed, o.homesOf[name]...)
+	}
+	n.doors = readDoors(text)
+	n.forAnother = forAnother.MatchString(notForAnother.ReplaceAllString(text, filler))
+	n.forSeveral = forSeveral.MatchString(text)
+	return n
+}
+
+// findCaution says why a candidate must not be preselected, or nothing.
+func (n *note) findCaution(p *openPledge, reasons []Reason, isClear bool) string {
+	has := func(why Reason) bool { return slices.Contains(reasons, why) }
+	otherCode := slices.ContainsFunc(n.coded, func(q *openPledge) bool { return q != p })
+	isRenumbered := has(WhyFormerHome) && len(n.doors) == 1
+	otherDoor := p.PropertyID != "" && !isRenumbered &&
+		slices.ContainsFunc(n.doors, func(d door) bool { return !d.mayMean(p.home) })
+	switch {
+	case n.forSeveral, otherCode && has(WhyCode), otherDoor && has(WhyHome):
+		return "附言写了不止一户"
+	case otherCode, otherDoor:
+		return "附言写的房号或汇款码对不上"
+	case n.forAnother && has(WhyName):
+		return "可能是替别人交的"
+	case has(WhyCode):
+		return ""
+	case len(n.estates) > 0 && !slices.Contains(n.estates, p.estate):
+		return "附言写的是另一个小区"
+	case len(n.homesNamed) > 0 && !has(WhyNamedOwner):
+		return "附言写了别户业主的姓名"
+	case has(WhyName), !has(WhyHome):
+		return ""
+	case !isClear:
+		return "房号没有写全，或与名册写法不同"
+	}
+	return ""
+}

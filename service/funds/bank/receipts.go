@@ -1,0 +1,129 @@
+package bank
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// Receipt is an entered or booked voucher that stands for a movement, or for a part of it.
+type Receipt struct {
+	ID, PledgeID, Label, AreaCode, Reference string
+	MovementID                               string // empty if it was entered by hand
+	Stage                                    model.VoucherStage
+	Amount                                   quantity.Fen
+}
+
+// Receipts are those of one movement.
+type Receipts []Receipt
+
+// subtractFrom returns the part of an incoming movement that the receipts do not cover.
+func (all Receipts) subtractFrom(m *model.BankMovement) quantity.Fen {
+	if m.Direction != model.MoneyIn {
+		return 0
+	}
+	rest := m.Amount
+	for _, r := range all {
+		rest -= r.Amount
+	}
+	return max(rest, 0)
+}
+
+// Stage is booked once every receipt is.
+func (all Receipts) Stage() model.VoucherStage {
+	if slices.ContainsFunc(all, func(r Receipt) bool { return r.Stage == model.VoucherEntered }) {
+		return model.VoucherEntered
+	}
+	return model.VoucherBooked
+}
+
+const (
+	isStanding      = "+v.stage IN ('entered', 'booked')"
+	receiptColumns  = "SELECT v.id, v.pledge_id, v.reference, v.stage, v.amount, v.area_code, p.label"
+	receiptsOfLists = receiptColumns + `, b.movement_id FROM bank_receipts b JOIN vouchers v ON v.id = b.voucher_id
+JOIN pledges p ON p.id = v.pledge_id WHERE b.movement_id IN ? AND ` + isStanding + " ORDER BY v.id"
+	receiptsByHand = receiptColumns + ` FROM vouchers v JOIN pledges p ON p.id = v.pledge_id
+WHERE v.reference IN ? AND v.kind = 'receipt' AND ` + isStanding + `
+AND NOT EXISTS (SELECT 1 FROM bank_receipts b WHERE b.voucher_id = v.id) ORDER BY v.id`
+	movementsByReference = `SELECT id, reference, amount, payer_index FROM bank_movements
+WHERE reference IN ? AND direction = 'in'`
+)
+
+// groupRows runs a query for some keys, and groups its rows by theirs.
+func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) string) (map[string][]T, error) {
+	var all []T
+	keys = slices.Sorted(slices.Values(keys))
+	for some := range slices.Chunk(slices.Compact(keys), atOnce) {
+		var rows []T
+		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("look for the receipts of a bank's list: %w", err)
+		}
+		all = append(all, rows...)
+	}
+	return store.GroupBy(all, keyOf), nil
+}
+
+// addReceipts finds what stands for each row: from any list that named it, or by hand under the bank's reference.
+func addReceipts(db *gorm.DB, rows []Row) error {
+	var ids, references []string
+	for i := range rows {
+		m := &rows[i].Movement
+		ids = append(ids, m.ID)
+		if namesOneMovement(m.Reference) {
+			references = append(references, m.Reference)
+		}
+	}
+	namesakes, err := groupRows(db, movementsByReference, references,
+		func(m *model.BankMovement) string { return m.Reference })
+	if err != nil {
+		return err
+	}
+	for _, movements := range namesakes {
+		for i := range movements {
+			ids = append(ids, movements[i].ID)
+		}
+	}
+	ofLists, err := groupRows(db, receiptsOfLists, ids, func(r *Receipt) string { return r.MovementID })
+	if err != nil {
+		return err
+	}
+	byHand, err := groupRows(db, receiptsByHand, references, func(r *Receipt) string { return r.Reference })
+	if err != nil {
+		return err
+	}
+	for i := range rows {
+		if m := &rows[i].Movement; m.Direction == model.MoneyIn {
+			rows[i].Receipts = pickReceipts(m, namesakes[m.Reference], ofLists, byHand[m.Reference])
+		}
+	}
+	return nil
+}
+
+// pickReceipts returns a movement's receipts. Another movement of its reference and amount is the same transfer,
+// unless its payer differs. Under a batch number, a smaller receipt by hand may be anybody's and does not count.
+func pickReceipts(m *model.BankMovement, namesakes []model.BankMovement, ofLists map[string][]Receipt,
+	byHand []Receipt) Receipts {
+	found := slices.Clone(ofLists[m.ID])
+	isBatch := false
+	for i := range namesakes {
+		other := &namesakes[i]
+		switch {
+		case other.ID == m.ID:
+		case other.Amount == m.Amount && (other.PayerIndex == "" || m.PayerIndex == "" || other.PayerIndex == m.PayerIndex):
+			found = append(found, ofLists[other.ID]...)
+		default:
+			isBatch = true
+		}
+	}
+	for _, r := range byHand {
+		if r.Amount == m.Amount || r.Amount < m.Amount && !isBatch {
+			found = append(found, r)
+		}
+	}
+	return found
+}
