@@ -27,7 +27,13 @@ type Collection struct {
 	CreatedAt       time.Time
 	PublishedAt     *time.Time
 	EndedAt         *time.Time
+	PausedBy        string // ids of the project stops that pause it, separated by spaces
+	// OverpaymentsFirst is false if it ended under the earlier rule, which shared overpayments like any payment.
+	OverpaymentsFirst bool
 }
+
+// IsPaused reports whether nobody is asked to pay until the office has decided how the collection goes on.
+func (c *Collection) IsPaused() bool { return c.PausedBy != "" }
 
 // AuditObject implements Audited.
 func (c *Collection) AuditObject() Object { return Object{"collection", c.ID, c.AreaCode} }
@@ -54,6 +60,7 @@ type CollectionHome struct {
 	PropertyID   string
 	Area         *quantity.Area // at publication
 	Standard     quantity.Fen   // by the basis, at publication
+	CheckedArea  *quantity.Area // a corrected area that the office has checked the amount against; 0 if unknown
 	Asked        quantity.Fen
 	Reason       string // of an exemption or a correction, encrypted
 }

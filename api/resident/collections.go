@@ -3,7 +3,6 @@ package resident
 import (
 	"context"
 	"net/http"
-	"slices"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
@@ -30,19 +29,14 @@ type ownCollectionBody struct {
 
 func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollection,
 	_ *LiftPath) (*api.Body[ownCollectionBody], error) {
-	v, err := h.Collections.ViewCollection(ctx, own.Collection)
+	v, err := h.Collections.ViewOwnCollection(ctx, own)
 	if err != nil {
 		return nil, err
 	}
 	body := ownCollectionBody{CollectionHead: fundbody.NewCollectionHead(v), Received: v.Progress.Received,
 		Progress: v.DescribePublicProgress()}
 	for i := range v.Homes {
-		if slices.Contains(own.PropertyIDs, v.Homes[i].PropertyID) {
-			if home := &v.Homes[i]; home.SellerKeeps {
-				home.RefundDue, home.Leaving, home.Refunded = 0, 0, 0
-			}
-			body.Homes = append(body.Homes, fundbody.NewAskedHomeBody(&v.Homes[i]))
-		}
+		body.Homes = append(body.Homes, fundbody.NewAskedHomeBody(&v.Homes[i]))
 	}
 	return api.Answer(body), nil
 }

@@ -1,4 +1,4 @@
-// Package cache holds answers in memory for at most a second, for what clients
+// Package cache holds answers in memory for a second, for what clients
 // request again and again. Another replica's change is seen within that second.
 package cache
 
@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// TTL is the longest time that a value is cached.
+// TTL is the longest time that Put caches a value.
 const TTL = time.Second
 
 const (
@@ -54,6 +54,11 @@ func (c *Cache[K, V]) Put(key K, value V, ticket Ticket, deadlines ...time.Time)
 			until = deadline
 		}
 	}
+	c.PutUntil(key, value, ticket, until)
+}
+
+// PutUntil may exceed TTL. It is for values whose reader checks their version against the database.
+func (c *Cache[K, V]) PutUntil(key K, value V, ticket Ticket, until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if ticket.generation != c.generation {

@@ -70,7 +70,7 @@ func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 		PrepareRevert: p.PrepareHomeRestoration,
 		Consequences: []endings.Consequence{
 			places.RetireHomes(), roll.DescribeRetirement(), lifts.DescribeOutdatedPlans(), s.Funds.WithdrawPledgesOfPlace(),
-			collection.DescribeRetiredAmounts(),
+			collection.LeaveOutRetiredHomes(),
 		},
 		Unaffected: map[string]string{
 			"history stays": homeHistory,

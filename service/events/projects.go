@@ -10,7 +10,7 @@ func (s *Services) projectEvents() []endings.Event {
 	return []endings.Event{{
 		Kind: projects.Stopped, Title: "终止项目", Causes: projects.StopCauses, Right: model.KeepProjects,
 		Prepare: s.Projects.PrepareStop, PrepareRevert: s.Projects.PrepareResume,
-		Consequences: s.Projects.StopConsequences(),
+		Consequences: append(s.Projects.StopConsequences(), s.Collections.PauseCollections()),
 		Columns:      "project_id",
 		Unaffected: map[string]string{
 			"the project's history":          "project_money project_papers project_reports project_steps project_works",

@@ -157,6 +157,9 @@ func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *Pledged, v *m
 	if err := s.assignVoucher(tx, v, p, cmp.Or(v.Source, source)); err != nil {
 		return err
 	}
+	if err := dues.OutdateSums(tx, c.EstateID); err != nil {
+		return err
+	}
 	if err := checkCollectedRefund(account, c, v); err != nil || c.EndedAt == nil {
 		return err
 	}
@@ -192,6 +195,9 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 		return err
 	}
 	if err := dues.CheckEarmarks(tx, v); err != nil {
+		return err
+	}
+	if err := dues.OutdateSums(tx, v.EstateID); err != nil {
 		return err
 	}
 	asked, err := dues.FindAskedPledges(tx, v.PledgeID)
@@ -241,6 +247,7 @@ func standCollected(tx *gorm.DB, all []Pledged) error {
 			continue
 		}
 		all[i].CollectionTitle = of.Title
+		st.awaitsOthers = of.IsPaused()
 		switch {
 		case of.EndedAt != nil && st.Received == 0:
 			st.Status, st.Ended = StatusLapsed, true
@@ -250,7 +257,9 @@ func standCollected(tx *gorm.DB, all []Pledged) error {
 					return err
 				}
 			}
-			st.RefundDue = dues.SumPayments(read[of.ID].ByPledge[of.PledgeID]).RefundDue
+			home := dues.SumPayments(read[of.ID].ByPledge[of.PledgeID])
+			st.RefundDue = home.RefundDue
+			st.Refund.Claim = home.Claim
 		}
 	}
 	return nil

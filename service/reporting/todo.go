@@ -151,13 +151,6 @@ AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.versio
 (SELECT s.outdated = 1 OR s.given_up = 0 AND l.stage = 'withdrawn' FROM lift_settlements s
 WHERE s.plan_id = l.id AND s.stage = 'confirmed'), l.stage = 'withdrawn' AND EXISTS (SELECT 1 FROM vouchers v
 WHERE v.purpose_type = 'lift' AND v.purpose_id = l.id AND v.kind = 'expense' AND v.stage = 'booked'))`
-	remaindersOpen = `SELECT c.id AS collection_id, c.title, e.id AS estate_id, e.name AS estate, 1 AS count
-FROM collections c JOIN estates e ON e.id = c.estate_id WHERE c.area_code BETWEEN @area AND c.ended_at IS NOT NULL
-AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount WHEN 'refund' THEN -v.amount ELSE 0 END)
-  FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id
-  WHERE h.collection_id = c.id AND v.stage = 'booked' AND v.source <> 'in_kind')
-> (SELECT COALESCE(SUM(o.amount), 0) FROM collection_outlays o JOIN vouchers v ON v.id = o.voucher_id
-  WHERE o.collection_id = c.id AND v.stage = 'booked' AND v.kind = 'expense') ORDER BY e.name, c.id`
 	revisionsWaiting = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, 1 AS count
 FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' ORDER BY n.audience_label, n.id`
@@ -197,7 +190,9 @@ var workKinds = []workKind{
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
 	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.KeepFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},
 	{"lift_settlements", "加装电梯结算待复核", "/lift-plans", model.CheckFunds, fmt.Sprintf(liftAccounts, settlementWaits)},
-	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, remaindersOpen},
+	{"collection_refunds", "筹资余款待退还", "/collections", model.KeepFunds, collectionRefunds},
+	{"collections_paused", "项目已终止，筹资待结束或继续", "/collections", model.KeepFunds, collectionsPaused},
+	{"collection_areas", "面积已更正，筹资金额待核对", "/collections", model.KeepFunds, collectionAreas},
 	{"vouchers", "收支凭证待复核", "/receipts", model.CheckFunds, vouchersEntered},
 	{"pay_accounts", "收款账户待复核", "/ledger/accounts", model.CheckFunds, accountsNamed},
 }

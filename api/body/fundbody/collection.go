@@ -40,13 +40,14 @@ type CollectionHead struct {
 	PayTo      *AccountBody          `json:"pay_to,omitempty" doc:"the account of the estate's ledger"`
 	EndedAt    *time.Time            `json:"ended_at,omitempty"`
 	EndReason  string                `json:"end_reason,omitempty"`
+	Paused     bool                  `json:"paused,omitempty" doc:"the project was stopped; nobody is asked to pay for now"`
 }
 
 // NewCollectionHead shows a collection without its figures.
 func NewCollectionHead(v *collection.View) CollectionHead {
 	return CollectionHead{
 		ID: v.ID, EstateID: v.EstateID, Status: v.Stage, BasisWords: v.DescribeBasis(), PayTo: AccountOf(v.PayTo),
-		EndedAt: v.EndedAt, EndReason: v.EndReason,
+		EndedAt: v.EndedAt, EndReason: v.EndReason, Paused: v.IsPaused(),
 		CollectionTerms: CollectionTerms{
 			Scope: CollectionScope{Type: v.ScopeType, ID: v.ScopeID, Label: v.ScopeLabel}, Title: v.Title, Basis: v.Basis,
 			Amount: v.Amount, DueOn: v.DueOn, Target: v.Target, WithAccessories: v.WithAccessories,
@@ -77,11 +78,13 @@ type CollectionBody struct {
 	CollectionProgress
 	Left      quantity.Fen `json:"left_fen" doc:"of its money, after the expenses and refunds that are entered"`
 	RefundDue quantity.Fen `json:"refund_due_fen"`
+	Claim     quantity.Fen `json:"refund_claim_fen" doc:"refund_due_fen, and the overpayments that it cannot pay yet"`
 }
 
 // NewCollectionBody shows a collection to the office.
 func NewCollectionBody(v *collection.View) CollectionBody {
-	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue}
+	return CollectionBody{NewCollectionHead(v), NewCollectionProgress(v.Progress, v.Target), v.Left, v.RefundDue,
+		v.Claim}
 }
 
 // AskedHomeBody is what a home is asked for and has paid.
@@ -101,13 +104,22 @@ type AskedHomeBody struct {
 	RefundDue  quantity.Fen   `json:"refund_due_fen" doc:"an overpayment; after the end, the home's part of what is left"`
 	PledgeID   string         `json:"pledge_id,omitempty" doc:"the id that its pledge has or will have; none in a draft"`
 	RemitCode  string         `json:"remit_code,omitempty"`
+
+	Claim       quantity.Fen   `json:"refund_claim_fen" doc:"refund_due_fen, and the overpayment that the collection cannot pay yet"`
+	AreaChanged bool           `json:"area_changed,omitempty" doc:"the area was corrected, and the office has yet to check the amount"`
+	CheckedArea *quantity.Area `json:"checked_area_m2,omitempty" doc:"the corrected area that the amount was checked against"`
 }
 
 // NewAskedHomeBody shows a home of a collection.
 func NewAskedHomeBody(h *dues.AskedHome) AskedHomeBody {
-	return AskedHomeBody{
+	body := AskedHomeBody{
 		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),
 		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,
 		Refunded: h.Refunded, RefundDue: h.RefundDue, PledgeID: h.ID, RemitCode: funds.RemitCode(h.ID),
+		Claim: h.Claim, AreaChanged: h.AreaChanged,
 	}
+	if h.CheckedArea != nil && *h.CheckedArea > 0 {
+		body.CheckedArea = h.CheckedArea
+	}
+	return body
 }

@@ -22,6 +22,8 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 		h.writeSlips)
 	api.HandleOn(a, h.onCollection(putRoute, "/homes/{property_id}", "exempt a home, correct its amount, or add it"),
 		h.correctAmount)
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/area-reviews", "recompute or keep the amounts of corrected areas"),
+		h.reviewAreas)
 	receive := h.onCollection(staff.PostRoute, "/homes/{property_id}/receipts",
 		"enter a home's payment, with or without a pledge; another person books it")
 	receive.Status = http.StatusCreated
@@ -98,6 +100,19 @@ func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *s
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, c.Stage,
 		h.Collections.CorrectAmount(ctx, api.Caller(ctx), c, in.PropertyID, in.Body.Asked, in.Body.Reason))
+}
+
+func (h *handlers) reviewAreas(ctx context.Context, c *model.Collection, in *struct {
+	PledgePath
+	Body struct {
+		Decision string                `json:"decision" enum:"@area_review"`
+		Homes    []collection.HomeArea `json:"homes" minItems:"1" maxItems:"200" doc:"as read in area_changes"`
+		Reason   string                `json:"reason" minLength:"1" maxLength:"200" doc:"read by the office only"`
+	}
+}) (*collectionAnswer, error) {
+	recompute := in.Body.Decision == "recompute"
+	return answerWithStage(c, c.Stage,
+		h.Collections.ReviewAreas(ctx, api.Caller(ctx), c, in.Body.Homes, recompute, in.Body.Reason))
 }
 
 // EntryRequest lets a request embed entryRequest: only exported fields are read.

@@ -41,6 +41,11 @@ func (h *handlers) registerCollections(a *api.API) {
 		})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/extend", "move the due date of a running collection"),
 		h.extendCollection)
+	api.HandleOn(a, h.onCollection(staff.PostRoute, "/continue", "let a collection go on after a project was stopped"),
+		func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
+			return answerWithStage(c, model.CollectionOpen,
+				h.Collections.ContinueCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
+		})
 	h.registerCollectionHomes(a)
 }
 
@@ -132,6 +137,8 @@ type collectionDetail struct {
 	Exemptions []collection.Exemption   `json:"exemptions"`
 	Buildings  []collectionBuilding     `json:"buildings"`
 	Unasked    []fundbody.AskedHomeBody `json:"unasked" doc:"homes that came into the scope after the publication"`
+
+	AreaChanges []collection.AreaChange `json:"area_changes" doc:"corrected areas that wait for a decision"`
 }
 
 type collectionBuilding struct {
@@ -160,6 +167,9 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 	}
 	for i, b := range body.Buildings {
 		body.Buildings[i].CollectionProgress = fundbody.NewCollectionProgress(*progress[b.Building], v.Target)
+	}
+	if body.AreaChanges, err = h.Collections.ListAreaChanges(ctx, v); err != nil {
+		return nil, err
 	}
 	unasked, err := h.Collections.ListUnaskedHomes(ctx, v)
 	for i := range unasked {

@@ -3,6 +3,7 @@ package collect
 
 import (
 	"errors"
+	"math/big"
 
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -21,6 +22,9 @@ const (
 // Whole is 100 % in hundredths of a percent.
 const Whole = 10_000
 
+// OneM2 is a square metre in the unit of areas.
+const OneM2 = 100
+
 // Why nothing can be asked.
 var (
 	ErrAreaUnknown = errors.New("the area of a home is unknown")
@@ -32,11 +36,10 @@ var (
 //
 // Choice: a price per m² is rounded half up; a total is shared by largest remainder.
 func Ask(basis Basis, amount quantity.Fen, areas []quantity.Area) ([]quantity.Fen, error) {
-	const oneM2 = 100
 	weights := make([]int64, len(areas))
 	for i, area := range areas {
 		if basis == PerHome {
-			area = oneM2
+			area = OneM2
 		}
 		if area <= 0 {
 			return nil, ErrAreaUnknown
@@ -48,13 +51,37 @@ func Ask(basis Basis, amount quantity.Fen, areas []quantity.Area) ([]quantity.Fe
 	}
 	asked, room := make([]quantity.Fen, len(areas)), quantity.MaxFen
 	for i, weight := range weights {
-		if amount > room*oneM2/quantity.Fen(weight) {
+		if amount > room*OneM2/quantity.Fen(weight) {
 			return nil, ErrTooLarge
 		}
-		asked[i] = (amount*quantity.Fen(weight) + oneM2/2) / oneM2
+		asked[i] = (amount*quantity.Fen(weight) + OneM2/2) / OneM2
 		room -= asked[i]
 	}
 	return asked, nil
+}
+
+// Rate is an amount for an area: a price for one m², or a total for all homes.
+type Rate struct {
+	Amount quantity.Fen
+	Area   quantity.Area
+}
+
+// Apply returns the amount of a corrected area, rounded half up. It reports false for an unknown area, and for an
+// amount that cannot be booked.
+//
+// Choice: a total is not shared again, so that no other home's amount changes.
+func (r Rate) Apply(area quantity.Area) (quantity.Fen, bool) {
+	if area <= 0 || r.Area <= 0 {
+		return 0, false
+	}
+	fen := big.NewInt(int64(r.Amount))
+	fen.Mul(fen, big.NewInt(int64(area)))
+	fen.Add(fen, big.NewInt(int64(r.Area/2)))
+	fen.Div(fen, big.NewInt(int64(r.Area)))
+	if fen.Cmp(big.NewInt(int64(quantity.MaxFen))) > 0 {
+		return 0, false
+	}
+	return quantity.Fen(fen.Int64()), true
 }
 
 // Progress is how much of what was asked has been paid.

@@ -21,7 +21,10 @@ import (
 )
 
 // Service manages collections.
-type Service struct{ *funds.Service }
+type Service struct {
+	*funds.Service
+	sums dues.Sums
+}
 
 // What is refused of collections.
 var (
@@ -48,13 +51,9 @@ var estateOfScope = map[model.ScopeType]string{
 
 const collectionByID = "SELECT * FROM collections WHERE id = ?"
 
-func readCollection(tx *gorm.DB, id string) (*model.Collection, error) {
-	return store.One[model.Collection](tx, "collection "+id, collectionByID, id)
-}
-
 // FindCollection returns a collection in the caller's area.
 func (s *Service) FindCollection(ctx context.Context, caller model.Caller, id string) (*model.Collection, error) {
-	c, err := readCollection(s.DB.Read(ctx), id)
+	c, err := dues.ReadCollection(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(c.AreaCode) {
 		return nil, fault.ErrNotFound
 	}
@@ -196,12 +195,7 @@ func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of 
 		if err != nil {
 			return err
 		}
-		homes, _, err := dues.ListAskedHomes(tx, c)
-		if err != nil {
-			return err
-		}
-		unpaid := slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return h.Unpaid() == 0 })
-		return s.notifyAsked(tx, c, unpaid, "交钱的期限延后了")
+		return s.notifyUnpaid(tx, c, "交钱的期限延后了")
 	})
 }
 
@@ -221,6 +215,8 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 		}
 		now := s.Now()
 		c.Stage, c.EndedAt, c.EndReason = stage, &now, reason
+		c.PausedBy = ""
+		c.OverpaymentsFirst = true
 		if err := tx.Save(c).Error; err != nil {
 			return err
 		}
@@ -256,13 +252,19 @@ func (s *Service) ReopenCollection(ctx context.Context, caller model.Caller, of 
 		if err := tx.Save(c).Error; err != nil {
 			return err
 		}
+		if homes, _, err = dues.ListAskedHomes(tx, c); err != nil { // the remainder is no claim any more
+			return err
+		}
 		return s.notifyAsked(tx, c, homes, "筹资恢复了")
 	})
 }
 
-// holdCollection holds a collection and its ledger, and reads it again.
+// holdCollection holds a collection and its ledger for a change, and reads it again.
 func (s *Service) holdCollection(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
 	if err := s.LockLedger(tx, of.Purpose()); err != nil {
+		return nil, err
+	}
+	if err := dues.OutdateSums(tx, of.EstateID); err != nil {
 		return nil, err
 	}
 	return store.One[model.Collection](tx, "collection "+of.ID, s.DB.Locked(collectionByID), of.ID)

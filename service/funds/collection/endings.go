@@ -94,9 +94,10 @@ func (s *Service) restorePromises(r *endings.Run, d *registry.Departure) error {
 	})
 }
 
-// DescribeRetiredAmounts says that running collections leave retired homes out.
-func DescribeRetiredAmounts() endings.Consequence {
-	return endings.Consequence{Tables: "collections collection_homes", Apply: func(r *endings.Run) error {
+// LeaveOutRetiredHomes takes retired homes out of the sums of running collections.
+func LeaveOutRetiredHomes() endings.Consequence {
+	outdate := func(r *endings.Run) error { return dues.OutdateSums(r.Tx, r.EstateID) }
+	return endings.Consequence{Tables: "collections collection_homes", Revert: outdate, Apply: func(r *endings.Run) error {
 		var rows []dues.AskedPledge
 		err := r.Tx.Raw(askedAtHomes, r.EstateID, registry.HomesAt(r.EstateID, r.SubjectID)).Scan(&rows).Error
 		if err != nil {
@@ -105,6 +106,6 @@ func DescribeRetiredAmounts() endings.Consequence {
 		if len(rows) > 0 {
 			r.Describe("不再计入进行中的筹资，其他住户的应出金额不变")
 		}
-		return nil
+		return outdate(r)
 	}}
 }

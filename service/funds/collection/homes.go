@@ -81,21 +81,41 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 		if err != nil {
 			return err
 		}
-		note := fmt.Sprintf("%s：应出由 %s 元改为 %s 元", h.Label, h.Asked, asked)
-		h.Asked, h.Reason = asked, s.Vault.Seal(homeReason, reason)
-		if err := tx.Save(&h.CollectionHome).Error; err != nil {
-			return fmt.Errorf("correct the amount of home %s: %w", propertyID, err)
+		return s.storeAmount(ctx, tx, caller, c, h, asked, reason)
+	})
+}
+
+// storeAmount sets a home's amount, which also answers a corrected area, and tells the owners of a change.
+func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Caller, c *model.Collection,
+	h *dues.AskedHome, asked quantity.Fen, reason string) error {
+	note := fmt.Sprintf("%s：应出由 %s 元改为 %s 元", h.Label, h.Asked, asked)
+	news := "筹资的金额改了"
+	if h.AreaChanged {
+		h.CheckedArea = &h.CurrentArea
+		news = "面积更正了，筹资的金额跟着改了"
+		if asked == h.Asked {
+			note = fmt.Sprintf("%s：面积更正后，应出仍为 %s 元", h.Label, asked)
+			news = "面积更正了，筹资的金额不变"
 		}
-		if h.Promised > asked {
-			if err := s.SetPromise(tx, c, h.ID, asked); err != nil {
-				return err
-			}
-		}
-		if err := s.notifyAsked(tx, c, []dues.AskedHome{*h}, "筹资的金额改了"); err != nil {
+	}
+	h.Asked = asked
+	h.Reason = s.Vault.Seal(homeReason, reason)
+	if err := tx.Save(&h.CollectionHome).Error; err != nil {
+		return fmt.Errorf("correct the amount of home %s: %w", h.PropertyID, err)
+	}
+	if h.Promised > asked {
+		if err := s.SetPromise(tx, c, h.ID, asked); err != nil {
 			return err
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, c, "correct", note)
-	})
+	}
+	stored, err := dues.ReadAskedHome(tx, c.ID, h.PropertyID)
+	if err != nil {
+		return err
+	}
+	if err := s.notifyAsked(tx, c, []dues.AskedHome{*stored}, news); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, c, "correct", note)
 }
 
 func newAskedHome(tx *gorm.DB, c *model.Collection, propertyID string) (*dues.AskedHome, error) {

@@ -2,10 +2,12 @@ package collection
 
 import (
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
 	"gongdi/service/messages"
 )
@@ -15,17 +17,39 @@ func (s *Service) notifyAsked(tx *gorm.DB, c *model.Collection, homes []dues.Ask
 	due := c.DueOn.Words()
 	return dues.NotifyOwners(tx, c, homes, news, s.Now(), func(h *dues.AskedHome) string {
 		switch {
+		case c.EndedAt != nil && h.Claim > h.RefundDue && !h.SellerKeeps:
+			return fmt.Sprintf("应退%s元，账上的钱不够，现在能退%s元，请找社区办理", h.Claim, h.RefundDue)
 		case c.EndedAt != nil && h.RefundDue > 0 && !h.SellerKeeps:
 			return fmt.Sprintf("可以退回%s元，请找社区办理", h.RefundDue)
 		case c.EndedAt != nil:
 			return "不用再交"
 		case h.Asked == 0:
-			return "不用出"
+			return "不用出" + describeOverpayment(h)
 		case h.Unpaid() == 0:
-			return fmt.Sprintf("应出%s元，已经交齐", h.Asked)
+			return fmt.Sprintf("应出%s元，已经交齐", h.Asked) + describeOverpayment(h)
+		case c.IsPaused():
+			return "先不用交，等社区通知"
+		case c.DueOn < quantity.DateOf(s.Now()):
+			return fmt.Sprintf("应出%s元，现在还可以交", h.Asked)
 		}
 		return fmt.Sprintf("应出%s元，%s前交", h.Asked, due)
 	})
+}
+
+func describeOverpayment(h *dues.AskedHome) string {
+	if h.Claim == 0 || h.SellerKeeps {
+		return ""
+	}
+	return fmt.Sprintf("，多交的%s元应退给您家，请找社区办理", h.Claim)
+}
+
+// notifyUnpaid tells a piece of news to the homes that have yet to pay.
+func (s *Service) notifyUnpaid(tx *gorm.DB, c *model.Collection, news string) error {
+	homes, _, err := dues.ListAskedHomes(tx, c)
+	if err != nil {
+		return err
+	}
+	return s.notifyAsked(tx, c, slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return h.Unpaid() == 0 }), news)
 }
 
 // notifySellers tells former owners of the refunds that they have kept for themselves.

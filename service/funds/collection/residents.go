@@ -30,9 +30,13 @@ type OwnAmount struct {
 	DueOn        quantity.Date         `json:"due_on" format:"date"`
 	Asked        quantity.Fen          `json:"asked_fen"`
 	Answered     bool                  `json:"answered" doc:"the home has promised or paid something"`
+	Paused       bool                  `json:"paused,omitempty" doc:"the project was stopped; nobody is asked to pay for now"`
+	Claim        quantity.Fen          `json:"refund_claim_fen,omitempty" doc:"what is to go back to the home"`
+	MayClaim     bool                  `json:"-"`
 }
 
 const ownAmounts = `SELECT h.collection_id, c.estate_id, h.property_id, c.title, p.label, c.stage, c.due_on, h.asked,
+c.paused_by <> '' AS paused, c.ended_at IS NOT NULL OR ` + dues.HasOverpayment + ` AS may_claim,
 EXISTS (SELECT 1 FROM pledges g WHERE g.id = h.id AND g.stage <> 'withdrawn')
 OR EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked' AND v.kind = 'refund') AS answered
 FROM properties p JOIN collections c ON c.estate_id = p.estate_id
@@ -43,7 +47,27 @@ ORDER BY c.due_on, c.id, p.sort_key`
 
 // ListOwnAmounts lists what published collections ask of the homes that a resident owns.
 func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]OwnAmount, error) {
-	return s.listOwnAmounts(s.DB.Read(ctx), caller)
+	db := s.DB.Read(ctx)
+	amounts, err := s.listOwnAmounts(db, caller)
+	if err != nil {
+		return nil, err
+	}
+	for i := range amounts {
+		own := &amounts[i]
+		if !own.Answered || !own.MayClaim {
+			continue
+		}
+		c, err := dues.ReadCollection(db, own.CollectionID)
+		if err != nil {
+			return nil, err
+		}
+		h, err := s.sums.ReadOwnHome(db, c, own.PropertyID, s.Now())
+		if err != nil {
+			return nil, err
+		}
+		own.Claim = h.Claim
+	}
+	return amounts, nil
 }
 
 func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAmount, _ error) {
@@ -78,8 +102,19 @@ func (s *Service) findOwnCollection(tx *gorm.DB, caller model.Caller, id string)
 	if len(own.PropertyIDs) == 0 {
 		return nil, fault.ErrNotFound
 	}
-	own.Collection, err = readCollection(tx, id)
+	own.Collection, err = dues.ReadCollection(tx, id)
 	return own, err
+}
+
+// ViewOwnCollection reads an owner's homes and the collection's total.
+func (s *Service) ViewOwnCollection(ctx context.Context, own *OwnCollection) (*View, error) {
+	db := s.DB.Read(ctx)
+	summary, err := s.sums.SummarizeForOwner(db, own.Collection, own.PropertyIDs, s.Now())
+	if err != nil {
+		return nil, err
+	}
+	account, err := funds.ReadPayAccount(db, own.EstateID)
+	return &View{Summary: *summary, PayTo: account}, err
 }
 
 // PromiseAmount turns the amount that an owner has read into the home's pledge.

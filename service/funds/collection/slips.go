@@ -22,7 +22,11 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View) (
 		Holder: v.PayTo.Holder, Bank: v.PayTo.Bank, Account: v.PayTo.AccountNumber, From: from}
 	for i := range v.Homes {
 		if h := &v.Homes[i]; h.Asked > 0 {
-			slips.Homes = append(slips.Homes, document.Slip{Home: h.Label, Code: funds.RemitCode(h.ID), Area: h.Area,
+			area := h.Area
+			if h.CheckedArea != nil && *h.CheckedArea > 0 && h.Asked != h.Standard {
+				area = h.CheckedArea
+			}
+			slips.Homes = append(slips.Homes, document.Slip{Home: h.Label, Code: funds.RemitCode(h.ID), Area: area,
 				Asked: h.Asked, Paid: h.Received + h.Arriving, Corrected: h.Asked != h.Standard})
 		}
 	}

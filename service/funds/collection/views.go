@@ -17,7 +17,7 @@ import (
 
 // View is a collection with its homes and figures. Those of a draft are a preview.
 type View struct {
-	dues.Summary        // its homes have their reasons decrypted
+	dues.Summary        // for the office, its homes have their reasons decrypted
 	Obstacle     string // what stops a draft from being published
 	PayTo        model.PayAccount
 }

@@ -17,6 +17,7 @@ type HomeMoney struct {
 	Arriving  quantity.Fen // receipts that wait for their check
 	Leaving   quantity.Fen // refunds that wait for their check
 	RefundDue quantity.Fen // can be entered now
+	Claim     quantity.Fen // RefundDue, and the overpayment that the collection cannot pay yet
 
 	Refunds []model.PledgePart `gorm:"-"` // RefundDue by source
 }
@@ -28,6 +29,8 @@ type SourcePayment struct {
 	Asked    quantity.Fen // of the home
 	Returned quantity.Fen // went back while the collection ran
 	HomeMoney
+
+	overpaid quantity.Fen // its part of what the home paid above its amount
 }
 
 // Held is what was booked and is not on its way back.
@@ -65,6 +68,7 @@ func SumPayments(all []*SourcePayment) (m HomeMoney) {
 	for _, p := range all {
 		m.Received, m.Refunded, m.RefundDue = m.Received+p.Received, m.Refunded+p.Refunded, m.RefundDue+p.RefundDue
 		m.Arriving, m.Leaving = m.Arriving+p.Arriving, m.Leaving+p.Leaving
+		m.Claim += p.Claim
 		if p.RefundDue > 0 {
 			m.Refunds = append(m.Refunds, model.PledgePart{Source: p.Source, Amount: p.RefundDue})
 		}
@@ -109,12 +113,56 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 			a.Payments = append(a.Payments, p)
 		}
 	}
+	if c.EndedAt == nil || c.OverpaymentsFirst {
+		for _, ofHome := range a.ByPledge {
+			claimOverpayment(ofHome, c.EndedAt != nil)
+		}
+	}
 	if c.EndedAt == nil {
 		return a, a.shareOverpayments()
 	}
-	return a, shareRefunds(a.Payments, a.SumLeft(), func(p *SourcePayment) settle.Claim {
-		return settle.Claim{Open: max(p.Held(), 0), Refunded: p.Refunded + p.Leaving}
+	return a, a.shareRemainder()
+}
+
+// claimOverpayment sets a home's claim to the money that it paid above its amount. No expense lowers it.
+func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
+	home := SumPayments(ofHome)
+	above := home.Received - ofHome[0].Asked
+	if !hasEnded {
+		above -= home.Leaving
+	}
+	for _, p := range ofHome {
+		if p.Source == model.InKind || above <= 0 {
+			continue
+		}
+		if hasEnded { // refunds count against the overpayment first
+			p.overpaid = min(above, p.Received)
+			p.Claim = max(p.overpaid-p.Refunded-p.Leaving, 0)
+		} else {
+			p.overpaid = max(min(above, p.Held()), 0)
+			p.Claim = p.overpaid
+		}
+		above -= p.overpaid
+	}
+}
+
+// shareRemainder divides what an ended collection has left: first among the overpayments, then in proportion to
+// the other money that each home paid.
+func (a *Account) shareRemainder() error {
+	err := shareRefunds(a.Payments, a.SumLeft(), func(p *SourcePayment) settle.Claim {
+		return settle.Claim{Open: p.Claim, Refunded: p.overpaid - p.Claim}
 	})
+	if err != nil {
+		return err
+	}
+	rest := a.SumLeft() - SumPayments(a.Payments).RefundDue
+	err = shareRefunds(a.Payments, rest, func(p *SourcePayment) settle.Claim {
+		return settle.Claim{Open: max(p.Held()-p.Claim, 0), Refunded: max(p.Refunded+p.Leaving-p.overpaid, 0)}
+	})
+	for _, p := range a.Payments {
+		p.Claim = max(p.Claim, p.RefundDue)
+	}
+	return err
 }
 
 // shareOverpayments makes refundable what homes paid above their amounts, as far as its source still holds it.

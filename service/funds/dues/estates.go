@@ -36,3 +36,10 @@ func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
 	}
 	return sums, nil
 }
+
+// HasOverpayment is the condition that the collection still has to refund money that home h paid above its amount.
+const HasOverpayment = `COALESCE((SELECT SUM(` + signedAmount + `) > h.asked
+AND SUM(CASE WHEN v.source = 'in_kind' THEN 0 ELSE ` + signedAmount + ` END) > 0
+FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked'), FALSE)`
+
+const signedAmount = "CASE v.kind WHEN 'receipt' THEN v.amount WHEN 'refund' THEN -v.amount ELSE 0 END"

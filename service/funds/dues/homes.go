@@ -18,7 +18,9 @@ type AskedHome struct {
 	Label, Building, Unit, Room string
 	Floor                       *int
 	Promised                    quantity.Fen
-	SellerKeeps                 bool // a former owner gets the refunds, as the two agreed
+	SellerKeeps                 bool          // a former owner gets the refunds, as the two agreed
+	CurrentArea                 quantity.Area // in the registry today; 0 if unknown
+	AreaChanged                 bool          // the office has yet to check the amount against CurrentArea
 	HomeMoney                   `gorm:"-"`
 }
 
@@ -27,6 +29,10 @@ func (h *AskedHome) IsExempt() bool { return h.Asked == 0 && h.Reason != "" }
 
 // Unpaid is what is missing of the home's amount. What waits for its check counts as paid.
 func (h *AskedHome) Unpaid() quantity.Fen { return max(h.Asked-h.Received-h.Arriving, 0) }
+
+// HasChangedArea is the condition that collection c asks home h by another area than its property p has today.
+const HasChangedArea = `(c.stage = 'open' AND c.basis <> 'per_home' AND h.asked > 0
+AND COALESCE(p.area, 0) <> COALESCE(h.checked_area, h.area, 0))`
 
 const (
 	homePlace     = "p.label, b.label AS building, u.label AS unit, p.room, p.floor"
@@ -38,7 +44,7 @@ AND (? OR p.property_use NOT IN ('parking', 'storage')) ORDER BY p.sort_key, p.i
 	// A home that is retired while the collection runs is asked no more.
 	isStillAsked = "(p.retired_at IS NULL OR p.retired_at > c.ended_at)"
 	askedHomes   = "SELECT h.*, COALESCE(g.promised, 0) AS promised, COALESCE(g.kept_by, '') <> '' AS seller_keeps, " +
-		homePlace + `
+		"COALESCE(p.area, 0) AS current_area, " + HasChangedArea + " AS area_changed, " + homePlace + `
 FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id` +
 		joinHomePlace + `LEFT JOIN pledges g ON g.id = h.id AND g.stage <> 'withdrawn'
 WHERE ` + isStillAsked + ` AND c.id = ?`
@@ -70,13 +76,17 @@ func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left q
 	return homes, account.SumLeft(), nil
 }
 
-// ReadAskedHome returns one home of a published collection with its money, but without what is refundable.
+// ReadAskedHome returns one home of a published collection with its money, and its overpayment as its
+// claim. What can be refunded now depends on the other homes, and is left out.
 func ReadAskedHome(tx *gorm.DB, collectionID, propertyID string) (*AskedHome, error) {
 	h, err := store.One[AskedHome](tx, "home "+propertyID, askedHomes+" AND h.property_id = ?", collectionID, propertyID)
 	if err != nil {
 		return nil, err
 	}
 	paid, err := ListHomePayments(tx, h.ID)
+	if len(paid) > 0 {
+		claimOverpayment(paid, false)
+	}
 	h.HomeMoney = SumPayments(paid)
 	return h, err
 }

@@ -60,7 +60,7 @@ func AnnounceAccount(tx *gorm.DB, purposeID string, now time.Time) error {
 		return err
 	}
 	for i := range all {
-		if all[i].EndedAt != nil {
+		if all[i].EndedAt != nil || all[i].IsPaused() {
 			continue
 		}
 		homes, _, err := ListAskedHomes(tx, &all[i])

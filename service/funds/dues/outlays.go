@@ -48,6 +48,11 @@ func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.Voucher
 	return rows, nil
 }
 
+// ReadCollection returns a collection by its id.
+func ReadCollection(tx *gorm.DB, id string) (*model.Collection, error) {
+	return store.One[model.Collection](tx, "collection "+id, "SELECT * FROM collections WHERE id = ?", id)
+}
+
 // ListPublished returns the collections whose money is in a ledger, the newest first. A lift's ledger has none.
 func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
 	err := tx.Raw("SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id",
@@ -90,7 +95,32 @@ func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
 			from = append(from, h)
 		}
 	}
+	if err := OutdateSums(tx, v.EstateID); err != nil {
+		return err
+	}
 	return insertOutlays(tx, v, rest, from)
+}
+
+// TakenFromRefunds returns by how much a stored expense lowers what the collections that pay it can refund.
+func TakenFromRefunds(tx *gorm.DB, v *model.Voucher) (taken quantity.Fen, _ error) {
+	var paying []*model.Collection
+	err := tx.Raw("SELECT c.* FROM collection_outlays o JOIN collections c ON c.id = o.collection_id "+
+		"WHERE o.voucher_id = ?", v.ID).Scan(&paying).Error
+	if err != nil {
+		return 0, fmt.Errorf("find the collections that pay voucher %s: %w", v.ID, err)
+	}
+	for _, c := range paying {
+		before, err := ReadAccount(tx, c, v.ID)
+		if err != nil {
+			return 0, err
+		}
+		after, err := ReadAccount(tx, c, "")
+		if err != nil {
+			return 0, err
+		}
+		taken += SumPayments(before.Payments).RefundDue - SumPayments(after.Payments).RefundDue
+	}
+	return taken, nil
 }
 
 // insertOutlays takes a part of a voucher from some earmarks, in proportion to what they hold.

@@ -18,6 +18,8 @@ type Summary struct {
 	Progress   collect.Progress
 	Left       quantity.Fen // of its money
 	RefundDue  quantity.Fen
+	Claim      quantity.Fen
+	HomeCount  int // of the whole collection, also where Homes holds only some
 }
 
 const scopeLabel = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.label, '')) FROM estates e
@@ -25,10 +27,11 @@ LEFT JOIN units u ON u.id = ? LEFT JOIN buildings b ON b.id = COALESCE(u.buildin
 
 // Summarize adds up the homes of a collection and names its scope; left is the money that it still has.
 func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantity.Fen) (*Summary, error) {
-	v := &Summary{Collection: *c, Homes: homes, Left: left}
+	v := &Summary{Collection: *c, Homes: homes, Left: left, HomeCount: len(homes)}
 	for i := range homes {
 		v.Progress.Add(homes[i].Asked, homes[i].Received)
 		v.RefundDue += homes[i].RefundDue
+		v.Claim += homes[i].Claim
 	}
 	if err := db.Raw(scopeLabel, c.ScopeID, c.ScopeID, c.EstateID).Scan(&v.ScopeLabel).Error; err != nil {
 		return nil, fmt.Errorf("name scope %s: %w", c.ScopeID, err)
@@ -39,7 +42,7 @@ func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantit
 // DescribePublicProgress says how far a collection is, in words that betray no exemption.
 func (v *Summary) DescribePublicProgress() string {
 	text := fmt.Sprintf("已收到%s元", v.Progress.Received)
-	switch tenths, shown := v.Progress.PublicTenths(len(v.Homes)); {
+	switch tenths, shown := v.Progress.PublicTenths(v.HomeCount); {
 	case shown && tenths == 0:
 		text += "，不到一成"
 	case shown:

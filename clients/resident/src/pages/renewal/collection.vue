@@ -5,6 +5,7 @@ import { call } from '../../api/call'
 import FormScreen from '../../parts/FormScreen.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
+import PaymentFacts from '../../parts/PaymentFacts.vue'
 import { go, goHome } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
@@ -76,14 +77,7 @@ onPageLoad((params) => {
   >
     <view class="ask">{{ view.head }}</view>
     <view class="lead">{{ view.why }}</view>
-    <view v-if="view.facts.length" class="paper">
-      <view class="facts first">
-        <template v-for="fact in view.facts" :key="fact.name">
-          <view class="name">{{ fact.name }}</view>
-          <view class="value">{{ fact.value }}</view>
-        </template>
-      </view>
-    </view>
+    <PaymentFacts :facts="view.facts" />
     <view v-if="view.advice" class="lead">{{ view.advice }}</view>
     <view class="paper list">
       <ListRow head="大家出了多少" :line="data.progress_words" @open="go('renewal/funds', { id: data.estate_id })" />

@@ -1,0 +1,123 @@
+package collection
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
+	"gongdi/service/funds"
+	"gongdi/service/funds/dues"
+)
+
+// ErrAreaChanged refuses a decision on an area that no longer waits for one.
+var ErrAreaChanged = fault.New(fault.Conflict, "collection_area_changed", "有房屋已经核对过，或者面积又有更正，请刷新后再办")
+
+// HomeArea is a home with the area that the registry has for it.
+type HomeArea struct {
+	PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
+	Area       quantity.Area `json:"area_m2,omitempty" doc:"in the registry today; none if unknown"`
+}
+
+// AreaChange is a home whose area was corrected after its amount was set.
+type AreaChange struct {
+	HomeArea
+	Label      string        `json:"label"`
+	FormerArea quantity.Area `json:"former_area_m2,omitempty"`
+	Asked      quantity.Fen  `json:"asked_fen"`
+	Proposed   *quantity.Fen `json:"proposed_fen,omitempty" doc:"for the new area, at the rate of the publication"`
+	Individual bool          `json:"individual" doc:"the office has set this home's amount by hand"`
+}
+
+// readRate returns the rate of the publication. Homes that were added later have no standard amount.
+func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
+	rate := collect.Rate{Amount: c.Amount, Area: collect.OneM2}
+	if c.Basis != collect.TotalByArea {
+		return rate, nil
+	}
+	err := tx.Raw("SELECT COALESCE(SUM(area), 0) FROM collection_homes WHERE collection_id = ? AND standard > 0",
+		c.ID).Scan(&rate.Area).Error
+	if err != nil {
+		return rate, fmt.Errorf("add up the areas of collection %s: %w", c.ID, err)
+	}
+	return rate, nil
+}
+
+// ListAreaChanges returns the homes of a view whose corrected areas wait for the office's decision.
+func (s *Service) ListAreaChanges(ctx context.Context, v *View) (changes []AreaChange, _ error) {
+	rate, err := readRate(s.DB.Read(ctx), &v.Collection)
+	if err != nil {
+		return nil, err
+	}
+	for i := range v.Homes {
+		h := &v.Homes[i]
+		if !h.AreaChanged {
+			continue
+		}
+		change := AreaChange{HomeArea: HomeArea{h.PropertyID, h.CurrentArea}, Label: h.Label, Asked: h.Asked}
+		if former := cmp.Or(h.CheckedArea, h.Area); former != nil {
+			change.FormerArea = *former
+		}
+		if fen, known := rate.Apply(h.CurrentArea); known {
+			change.Proposed = &fen
+		}
+		byFormerArea, _ := rate.Apply(change.FormerArea)
+		change.Individual = h.Asked != h.Standard && h.Asked != byFormerArea
+		changes = append(changes, change)
+	}
+	return changes, nil
+}
+
+// ReviewAreas recomputes the amounts of homes from the corrected areas that a clerk has read, or keeps them.
+func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *model.Collection, homes []HomeArea,
+	recompute bool, reason string) error {
+	if strings.TrimSpace(reason) == "" {
+		return fault.InvalidField("body.reason", "请写明原因")
+	}
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
+		c, err := s.holdCollection(tx, of)
+		if err != nil {
+			return err
+		}
+		if c.Stage != model.CollectionOpen {
+			return funds.ErrCollectionNotOpen
+		}
+		rate, err := readRate(tx, c)
+		if err != nil {
+			return err
+		}
+		for i, read := range homes {
+			h, err := readChangedHome(tx, c, read)
+			if err != nil {
+				return err
+			}
+			asked, known := rate.Apply(h.CurrentArea)
+			switch {
+			case !recompute:
+				asked = h.Asked
+			case !known:
+				return fault.InvalidField(fmt.Sprintf("body.homes[%d]", i), h.Label+"的面积不明或有误，无法重算")
+			}
+			if err := s.storeAmount(ctx, tx, caller, c, h, asked, reason); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func readChangedHome(tx *gorm.DB, c *model.Collection, read HomeArea) (*dues.AskedHome, error) {
+	h, err := dues.ReadAskedHome(tx, c.ID, read.PropertyID)
+	if errors.Is(err, fault.ErrNotFound) || err == nil && (!h.AreaChanged || h.CurrentArea != read.Area) {
+		return nil, ErrAreaChanged
+	}
+	return h, err
+}

@@ -1,0 +1,25 @@
+package reporting
+
+import "gongdi/service/funds/dues"
+
+// The work that waits on collections.
+const (
+	collectionPlace = "SELECT c.id AS collection_id, c.title, e.id AS estate_id, e.name AS estate, "
+	eachCollection  = collectionPlace + `1 AS count FROM collections c JOIN estates e ON e.id = c.estate_id
+WHERE c.area_code BETWEEN @area AND `
+	hasRemainder = `c.ended_at IS NOT NULL
+AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount WHEN 'refund' THEN -v.amount ELSE 0 END)
+  FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id
+  WHERE h.collection_id = c.id AND v.stage = 'booked' AND v.source <> 'in_kind')
+> (SELECT COALESCE(SUM(o.amount), 0) FROM collection_outlays o JOIN vouchers v ON v.id = o.voucher_id
+  WHERE o.collection_id = c.id AND v.stage = 'booked' AND v.kind = 'expense')`
+	owesOverpayment = `(c.stage = 'open' OR c.overpayments_first = 1)
+AND EXISTS (SELECT 1 FROM collection_homes h WHERE h.collection_id = c.id AND ` + dues.HasOverpayment + ")"
+
+	collectionRefunds = eachCollection + "(" + hasRemainder + " OR " + owesOverpayment + ") ORDER BY e.name, c.id"
+	collectionsPaused = eachCollection + "c.paused_by <> '' ORDER BY e.name, c.id"
+	collectionAreas   = collectionPlace + `COUNT(*) AS count FROM collections c JOIN estates e ON e.id = c.estate_id
+CROSS JOIN collection_homes h ON h.collection_id = c.id CROSS JOIN properties p ON p.id = h.property_id
+WHERE c.area_code BETWEEN @area AND p.retired_at IS NULL AND ` + dues.HasChangedArea + `
+GROUP BY c.id, c.title, e.id, e.name ORDER BY e.name, c.id`
+)

@@ -1,0 +1,223 @@
+package journey
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"gongdi/api/apitest"
+)
+
+func (c *collecting) onPhone(i int) apitest.Answer {
+	return c.Get(c.owners[i], "/api/v1/collections/"+c.id).Want(200)
+}
+
+// wantBoth checks a figure of each home in the office and on its owner's phone.
+func (c *collecting) wantBoth(field string, want ...int) {
+	c.T.Helper()
+	c.wantHomes(field, want...)
+	total := c.Get(c.clerk, c.path("")).Number("received_fen")
+	for i, fen := range want {
+		if page := c.onPhone(i); page.Number("homes", 0, field) != float64(fen) || page.Number("received_fen") != total {
+			c.T.Errorf("phone %d: want %s %d and a total of %v: %s", i, field, fen, total, page.Raw)
+		}
+	}
+}
+
+func (c *collecting) wantTask(code string, want bool) {
+	c.T.Helper()
+	if todo := c.Get(c.clerk, staffAPI+"todo").Want(200); strings.Contains(string(todo.Raw), code) != want {
+		c.T.Errorf("task %s: want %v in %s", code, want, todo.Raw)
+	}
+}
+
+func (c *collecting) setAmount(i, fen int) {
+	c.Put(c.clerk, c.path("/homes/"+c.flats[i]), object{"asked_fen": fen, "reason": "核实后更正"}).Want(200)
+}
+
+func TestAnExemptedHomeKeepsItsClaimOnACollection(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		c.start(object{"basis": "per_home", "amount_fen": 80000})
+		c.check(c.pay(0, 80000, "")).Want(200)
+		c.check(c.pay(1, 80000, "")).Want(200)
+		c.wantBoth("refund_claim_fen", 0, 0, 0, 0)
+		c.wantTask("collection_refunds", false)
+		c.setAmount(0, 0)
+		says(c.Get(c.owners[0], "/api/v1/inbox"), "多交的800.00元应退")
+		c.check(c.payBill(80000, "")).Want(200)
+		c.wantBoth("refund_due_fen", 80000, 0, 0, 0)
+
+		bill := c.payBill(80000, "")
+		c.wantBoth("refund_due_fen", 0, 0, 0, 0)
+		c.check(bill).Want(200)
+		for _, verb := range []string{"close", "reopen"} {
+			c.change(verb).Want(200)
+			c.wantBoth("refund_claim_fen", 80000, 0, 0, 0)
+			c.wantTask("collection_refunds", true)
+			says(c.Get(c.owners[0], "/api/v1/me/home"), `"refund_claim_fen":80000`)
+			says(c.Get(c.owners[0], "/api/v1/pledges"), `"refund_claim_fen":80000`)
+			c.payBack(0, 1, "").Code(409, "above_collection_refund")
+		}
+
+		c.check(c.pay(2, 30000, "")).Want(200)
+		c.wantBoth("refund_due_fen", 30000, 0, 0, 0)
+		refund := c.payBack(0, 30000, "")
+		c.wantBoth("refund_claim_fen", 50000, 0, 0, 0)
+		c.check(refund).Want(200)
+		c.check(c.pay(2, 50000, "")).Want(200)
+		c.check(c.payBack(0, 50000, "")).Want(200)
+		c.wantBoth("refund_claim_fen", 0, 0, 0, 0)
+		c.wantTask("collection_refunds", false)
+		c.wantReminded(0)
+	})
+}
+
+func TestAnEndedCollectionReturnsOverpaymentsFirst(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		for _, order := range [][]int{{0, 0, 2, 2}, {2, 0, 2, 0}} {
+			c.start(nil)
+			c.check(c.pay(0, 150000, "")).Want(200)
+			c.check(c.pay(2, 180000, "")).Want(200)
+			c.check(c.payBill(250000, "")).Want(200)
+			c.wantBoth("refund_due_fen", 30000, 0, 0, 0)
+			c.change("close").Want(200)
+			due := []int{50000, 0, 30000, 0}
+			half := []int{25000, 0, 15000, 0}
+			for _, i := range order {
+				c.wantBoth("refund_due_fen", due...)
+				c.wantBoth("refund_claim_fen", due...)
+				c.check(c.payBack(i, half[i], "")).Want(200)
+				due[i] -= half[i]
+			}
+			c.wantTask("collection_refunds", false)
+		}
+	})
+}
+
+func (c *collecting) stopProject(year int) (ending string) {
+	id := c.Post(c.clerk, projects, object{"estate_id": c.estateID, "batch_year": year}).Want(201).Text("id")
+	return c.Post(c.clerk, projects+"/"+id+"/stop", object{"reason": "资金没有落实"}).Want(200).Text("id")
+}
+
+func (c *collecting) wantPaused(want bool) {
+	c.T.Helper()
+	c.wantTask("collections_paused", want)
+	for _, page := range []apitest.Answer{c.Get(c.clerk, c.path("")), c.onPhone(0), c.Get(c.owners[0], "/api/v1/me/home")} {
+		if strings.Contains(string(page.Raw), `"paused":true`) != want {
+			c.T.Errorf("paused: want %v in %s", want, page.Raw)
+		}
+	}
+}
+
+func TestAStoppedProjectPausesACollection(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.promise(0, 120000).Want(200)
+		c.change("continue").Code(409, "collection_not_paused")
+		first := c.stopProject(2021)
+		second := c.stopProject(2022)
+		c.takeBackChange(first).Want(200)
+		c.wantPaused(true)
+		c.wantReminded(0)
+		account := c.Put(c.clerk, c.inLedger("ledger/account"), object{"due_on": c.day,
+			"account": object{"holder": "小区共管户", "bank": "某某银行", "number": "6200 0000 0000 0001"}}).Want(200)
+		c.Post(c.colleague, staffAPI+"ledger/accounts/"+account.Text("waiting", "id")+"/confirm", nil).Want(200)
+		says(c.Get(c.owners[0], "/api/v1/inbox"), "筹资暂停了", "收款账户", "pledge_due", "筹资继续")
+		if home := c.Get(c.owners[0], "/api/v1/me/home"); len(home.Items("payments")) > 0 {
+			t.Errorf("the phone asks for money: %s", home.Raw)
+		}
+		c.check(c.pay(2, 100, "")).Want(200)
+		c.takeBackChange(second).Want(200)
+		c.wantPaused(false)
+		c.wantReminded(1)
+
+		c.promise(1, 157100).Want(200)
+		c.stopProject(2023)
+		c.wantReminded(0)
+		c.change("continue").Want(200)
+		c.wantPaused(false)
+		c.wantReminded(1)
+		says(c.Get(c.owners[1], "/api/v1/inbox"), "筹资继续进行")
+
+		c.stopProject(2024)
+		c.change("close").Want(200)
+		c.wantPaused(false)
+		c.start(nil)
+		c.wantPaused(false)
+	})
+}
+
+func (c *collecting) correctArea(i int, area float64) {
+	c.Do("PATCH", c.clerk, staffHomes+c.flats[i], object{"area_m2": area, "reason": "产权证"}).Want(200)
+}
+
+func (c *collecting) reviewArea(i int, area float64, decision string) apitest.Answer {
+	return c.Post(c.clerk, c.path("/area-reviews"), object{"decision": decision, "reason": "按产权证",
+		"homes": []object{{"property_id": c.flats[i], "area_m2": area}}})
+}
+
+func TestACorrectedAreaIsATaskOnACollectionByArea(t *testing.T) {
+	t.Parallel()
+	for basis, amount := range map[string]int{"per_m2": 2000, "total_by_area": 657100} {
+		t.Run(basis, func(t *testing.T) {
+			eachCollecting(t, func(t *testing.T, c *collecting) {
+				c.start(object{"basis": "per_home"})
+				c.start(object{"basis": basis, "amount_fen": amount})
+				c.check(c.pay(2, 180000, "")).Want(200)
+				c.promise(0, 120000).Want(200)
+				c.correctArea(3, 50) // exempt
+				c.correctArea(1, 70)
+				c.correctArea(1, 78.55)
+				c.wantTask("collection_areas", false)
+
+				c.correctArea(2, 60)
+				c.wantTask("collection_areas", true)
+				says(c.onPhone(2), `"area_changed":true`)
+				says(c.Get(c.clerk, c.path("")), `"asked_fen":180000,"proposed_fen":120000,"individual":false`)
+				c.reviewArea(2, 61, "recompute").Code(409, "collection_area_changed")
+				c.reviewArea(2, 60, "recompute").Want(200)
+				c.reviewArea(2, 60, "recompute").Code(409, "collection_area_changed")
+				c.wantBoth("refund_claim_fen", 0, 0, 60000, 0)
+				c.wantTask("collection_areas", false)
+
+				c.Upload(c.clerk, importsPath, "again.xlsx", workbook(t,
+					[]any{"社区", "小区名称", "楼栋", "单元", "房号", "专有部分面积", "用途", "产权人"},
+					[]any{"新城社区", "筹资里", "1栋", "1单元", 101, "65", "住宅", "测试甲"},
+					[]any{"新城社区", "筹资里", "1栋", "1单元", 102, "78.5", "住宅", "测试乙"})).Want(201)
+				c.reviewArea(1, 78.5, "keep").Want(200)
+				c.wantTask("collection_areas", true)
+				c.setAmount(0, 130000)
+				c.wantTask("collection_areas", false)
+				c.wantBoth("asked_fen", 130000, 157100, 120000, 0)
+				c.wantBoth("promised_fen", 120000, 0, 0, 0)
+
+				c.correctArea(1, 70)
+				c.wantTask("collection_areas", true)
+				c.change("close").Want(200)
+				c.wantTask("collection_areas", false)
+			})
+		})
+	}
+}
+
+func TestACollectionsProgressOnThePhoneFollowsItsHomes(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		c.start(object{"target_bp": 5000})
+		paid := c.check(c.pay(2, 180000, "")).Want(200)
+		says(c.onPhone(0), "还没达到")
+		c.Post(c.clerk, staffHomes+c.flats[1]+"/retire", object{"reason": "重复"}).Want(200)
+		ending := c.Post(c.colleague, staffHomes+c.flats[1]+"/retire/confirm", nil).Want(200).Text("id")
+		says(c.onPhone(0), "已达到")
+		c.takeBackChange(ending).Want(200)
+		c.Post(c.colleague, fmt.Sprint(staffAPI, "endings/", ending, "/confirm"), nil).Want(200)
+		says(c.onPhone(0), "还没达到")
+		c.setAmount(1, 0)
+		says(c.onPhone(0), "已达到")
+		c.reverse(paid).Want(200)
+		says(c.onPhone(0), "已收到0.00元")
+	})
+}
