@@ -199,7 +199,7 @@ var owners = map[string]string{
 		complaint_words complaints emergency_numbers hotline_tickets mediations`,
 	"service/evidence": "signing_keys",
 	"internal/files":   "files",
-	"service/funds": `bank_lists bank_movements bank_rows fund_raises ledger_lines ledgers maintenance_balances
+	"service/funds": `bank_lists bank_movements bank_receipts bank_rows fund_raises ledger_lines ledgers maintenance_balances
 		collections collection_homes collection_outlays
 		lift_settlements top_ups pay_account_changes pledge_parts pledges seller_accounts vouchers`,
 	"service/identity": `failures privacy_acceptances residents sessions staff staff_recovery staff_wechat
