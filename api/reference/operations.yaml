@@ -128,7 +128,10 @@ tasks:
         errors: [agreement_signed, money_came_in, pledge_over]
       - id: post-pledges-id-top-up
         summary: 同意结算后超出签约份额的补缴
-        errors: [top_up_changed]
+        errors: [settlement_outdated, top_up_changed]
+      - id: post-pledges-id-top-up-decline
+        summary: 不同意补缴；以后仍可同意
+        errors: [settlement_outdated, top_up_changed]
       - id: get-pledges-id-certificate
         summary: 读取出资证明的文字
         errors: [nothing_to_certify]
