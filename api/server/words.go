@@ -561,6 +561,7 @@ func officeWords() map[string]WordList {
 		"task": listOf([]word[string]{
 			{"vote", "投票"}, {"help_vote", "替家里人投票"}, {"settle_conflict", "确认哪张算"},
 			{"settle_dispute", "商量好一个意见"}, {"read", "看一看"}, {"answer", "填写"}, {"rate", "评价"}, {"check", "核对"},
+			{"reply", "看留言"},
 		}),
 		"thing": listOf([]word[string]{
 			{"estate", "小区"}, {"building", "楼栋"}, {"unit", "单元"}, {"home", "房屋"}, {"person", "产权人"},
