@@ -17,7 +17,10 @@ type LiftSettlement struct {
 	PlanVersion int            // whose shares were used; 0 if no agreement came into force
 	GivenUp     bool           // the plan was withdrawn
 	Bookings    int            // how many the ledger held
-	Outdated    bool           // later bookings would give another result
+	LiftEnd     LiftEnd        // when it was computed
+	LapsedBy    string         // the annulment, or else the plan, by which the lift has ended or resumed since
+	Struck      bool           // a signature or a top-up was struck or restored since
+	Outdated    bool           // as last reviewed; an account computes it anew
 	Basis       settle.Account `gorm:"serializer:json"`
 	Result      settle.Result  `gorm:"serializer:json"`
 	ComputedBy  string
@@ -25,6 +28,28 @@ type LiftSettlement struct {
 	ConfirmedBy string
 	ConfirmedAt *time.Time
 }
+
+// LiftEnd is why a lift has ended; it is empty while the lift goes on.
+type LiftEnd string
+
+// The ends.
+const (
+	LiftEndWithdrawn    LiftEnd = "withdrawn"
+	LiftEndVoteEnded    LiftEnd = "vote_ended"    // annulled or replaced
+	LiftEndVoteLost     LiftEnd = "vote_lost"     // failed or cancelled
+	LiftEndOtherVariant LiftEnd = "other_variant" // is in force
+)
+
+// LiftEndWords are the ends in the office's words.
+var LiftEndWords = map[LiftEnd]string{
+	LiftEndWithdrawn:    "方案已撤回",
+	LiftEndVoteEnded:    "业主表决已撤销或被取代",
+	LiftEndVoteLost:     "业主表决未通过或已取消",
+	LiftEndOtherVariant: "本单元另一个方案已经生效",
+}
+
+// IsByVote reports whether the lift has ended with its vote.
+func (e LiftEnd) IsByVote() bool { return e == LiftEndVoteEnded || e == LiftEndVoteLost }
 
 // SettlementStage is how far a settlement has come.
 type SettlementStage string
@@ -37,16 +62,17 @@ const (
 	SettlementDropped   SettlementStage = "dropped"
 )
 
-// TopUp is a home's acceptance of a part above its signed share (同意补缴).
+// TopUp is a home's acceptance of a part above its signed share (同意补缴), or its refusal.
 type TopUp struct {
 	ID           string `gorm:"primaryKey"`
 	SettlementID string
 	PledgeID     string
-	Part         quantity.Fen // the most that the home bears in all
-	ResidentID   string       // on the phone
-	EnteredBy    string       // of a paper
-	PaperID      string       // the acceptance that holds the scans; an earlier one if this was carried over
-	AcceptedOn   quantity.Date
+	Part         quantity.Fen  // the most that the home bears in all
+	ResidentID   string        // on the phone
+	EnteredBy    string        // of a paper
+	PaperID      string        // the acceptance that holds the scans; an earlier one if this was carried over
+	AcceptedOn   quantity.Date // or declined
+	Declined     bool
 	RevokedAt    *time.Time
 }
 

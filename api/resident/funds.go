@@ -30,6 +30,8 @@ func (h *handlers) registerFunds(a *api.API) {
 	api.HandleOn(a, withdraw, h.withdrawPledge)
 	api.HandleOn(a, api.On(newRoute(http.MethodPost, "/pledges/{id}/top-up", tag,
 		"accept a settled part above the signed share"), api.ByID(h.Funds.OwnPledge)), h.acceptTopUp)
+	api.HandleOn(a, api.On(newRoute(http.MethodPost, "/pledges/{id}/top-up/decline", tag,
+		"decline a settled part above the signed share"), api.ByID(h.Funds.OwnPledge)), h.declineTopUp)
 	certificate := getRoute("/pledges/{id}/certificate.pdf", tag, "what one has pledged and paid for a purpose, A4")
 	api.HandleOn(a, api.On(certificate, api.ByID(h.Funds.VisiblePledge)), h.ownCertificate)
 	text := getRoute("/pledges/{id}/certificate", tag, "what one has pledged and paid for a purpose, as text")
@@ -100,8 +102,16 @@ func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *st
 	LiftPath
 	Body fundbody.TopUpBody
 }) (*api.Nothing, error) {
-	return nil, h.Settlements.AcceptTopUp(ctx, api.Caller(ctx), pledge,
-		settlement.Acceptance{SettlementID: in.Body.SettlementID, Part: in.Body.Part})
+	return nil, h.Settlements.AnswerTopUp(ctx, api.Caller(ctx), pledge,
+		settlement.Answer{SettlementID: in.Body.SettlementID, Part: in.Body.Part})
+}
+
+func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
+	LiftPath
+	Body fundbody.TopUpBody
+}) (*api.Nothing, error) {
+	return nil, h.Settlements.AnswerTopUp(ctx, api.Caller(ctx), pledge,
+		settlement.Answer{Declines: true, SettlementID: in.Body.SettlementID, Part: in.Body.Part})
 }
 
 func (h *handlers) ownCertificate(ctx context.Context, pledge *model.Pledge, in *LiftPath) (*api.File, error) {

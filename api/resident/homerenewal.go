@@ -44,6 +44,7 @@ type openBalanceBody struct {
 	PledgeID string       `json:"pledge_id"`
 	Label    string       `json:"label" doc:"of the home"`
 	Balance  quantity.Fen `json:"balance_fen" doc:"below 0 a refund"`
+	Outdated bool         `json:"outdated,omitempty" doc:"the settlement is: the balance is the claim by today's ledger"`
 }
 
 // addRenewals adds the renewal of each estate in which the caller has a verified home.
@@ -110,7 +111,8 @@ func (h *handlers) addPayments(ctx context.Context, caller model.Caller, body *h
 	due, balances, err := h.Funds.PaymentsDue(ctx, caller)
 	for i := range balances {
 		p := &balances[i]
-		body.Balances = append(body.Balances, openBalanceBody{p.ID, p.Label, p.Standing.Settled.Balance()})
+		body.Balances = append(body.Balances,
+			openBalanceBody{p.ID, p.Label, p.Standing.OpenBalance(), p.Standing.Settlement.Outdated})
 	}
 	for i := range due {
 		body.Payments = append(body.Payments, newPaymentBody(&due[i]))

@@ -263,6 +263,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages, Clock: o.Now}
 	s.Lifts.Pledges = s.Funds
+	s.Registry.OwnerBound = s.Funds.NotifyNewOwner
 	s.Lifts.TextOwners = s.Texting.QueueForLiftPaper
 	s.Bank = &bank.Service{Service: s.Funds}
 	s.Settlements = &settlement.Service{Service: s.Funds}

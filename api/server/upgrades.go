@@ -16,6 +16,9 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 2, Name: "guess the purposes of elections", Run: s.Voting.BackfillPurposes},
 		{Number: 3, Name: "moderate earlier texts", Run: s.Notices.CheckEarlier, Background: true},
 		{Number: 4, Name: "index owners for the search", Run: s.Registry.KeyEnds, Background: true},
+		{Number: 5, Name: "find outdated settlements", Run: func(ctx context.Context) error {
+			return s.Funds.BackfillSettlements(ctx, s.Endings)
+		}},
 	}}
 }
 

@@ -60,7 +60,7 @@ AND (g.gift <> 0 OR NOT EXISTS (SELECT 1 FROM lift_signatures s WHERE s.plan_id 
 t.entered_by, t.paper_id, g.kept_by = '' AS needs_owner, 1 AS counts
 FROM pledges g CROSS JOIN lift_settlements s ON s.plan_id = g.purpose_id AND s.stage = 'confirmed'
 CROSS JOIN top_ups t ON t.settlement_id = s.id AND t.pledge_id = g.id
-WHERE g.property_id IN @homes AND t.revoked_at IS NULL`,
+WHERE g.property_id IN @homes AND t.revoked_at IS NULL AND t.declined = 0`,
 }
 
 const (

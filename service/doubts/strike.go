@@ -35,10 +35,7 @@ func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 	case model.ActTopUp:
 		return s.Funds.StrikeTopUp(r, a)
 	default:
-		if err := s.Funds.Lifts.StrikeSignatures(r, d.listActIDs()); err != nil {
-			return err
-		}
-		return s.Funds.OutdateSettlement(r, a.PlanID)
+		return s.Funds.Lifts.StrikeSignatures(r, d.listActIDs())
 	}
 }
 

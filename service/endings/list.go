@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -61,12 +62,17 @@ func (r *Run) RevertedOn() quantity.Date {
 	if r.Status != model.EndingReverted {
 		return ""
 	}
+	return quantity.DateOf(r.RevertedAt())
+}
+
+// RevertedAt returns when a reverted ending was taken back.
+func (r *Run) RevertedAt() time.Time {
 	for _, step := range slices.Backward(r.content.Steps) {
 		if step.Action == "revert" || step.Action == "confirm" && step.At.After(*r.EffectiveAt) {
-			return quantity.DateOf(step.At)
+			return step.At
 		}
 	}
-	return quantity.DateOf(r.Now) // it is being taken back
+	return r.Now // it is being taken back
 }
 
 func (s *Service) decrypt(r *Run) error {

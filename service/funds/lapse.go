@@ -52,6 +52,9 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	if err := tx.Exec(restorePledges, p.Plan.ID, e.ID, e.EffectiveAt).Error; err != nil {
 		return nil, fmt.Errorf("restore the pledges to lift plan %s: %w", p.Plan.ID, err)
 	}
+	if err := restoreSettlement(tx, p.Plan.ID, e.ID); err != nil {
+		return nil, err
+	}
 	rows, err := findPledges(tx, "lapse <> '' AND property_id <> '' AND "+pledgesOfPlan, p.Plan.ID)
 	if err != nil {
 		return nil, fmt.Errorf("list the lapsed pledges to lift plan %s: %w", p.Plan.ID, err)

@@ -16,15 +16,15 @@ type fenBySource = map[model.Source]quantity.Fen
 
 // LiftAccount is a lift's whole ledger, by who paid.
 type LiftAccount struct {
-	state    *planState
-	agreed   *lifts.Agreed // nil if no agreement ever came into force
-	pledges  []Pledged
-	parties  []*party
-	spent    map[string]quantity.Fen // money, by source
-	held     fenBySource             // money
-	Bookings int
-	Waiting  int         // vouchers that are not checked yet
-	Current  *Settlement // the settlement in effect, with today's payments; nil for none
+	state     *planState
+	agreed    *lifts.Agreed // nil if no agreement ever came into force
+	pledges   []Pledged
+	parties   []*party
+	spent     map[string]quantity.Fen // money, by source
+	held      fenBySource             // money
+	Bookings  int
+	Waiting   int         // vouchers that are not checked yet
+	Confirmed *Settlement // outdated or not, with today's payments; nil for none
 }
 
 // party is a home, by its id, or a giver, by the id of the pledge.
@@ -35,6 +35,7 @@ type party struct {
 	holdings []holding
 	excess   quantity.Fen // paid beyond what its standing pledges promise
 	claim    quantity.Fen // to a refund; below 0 if it has paid too little
+	expected quantity.Fen // the claim that the next settlement would give, while the last is outdated
 	payable  quantity.Fen // of the claim, now
 	capped   bool         // no other refund is allowed
 }
@@ -102,6 +103,7 @@ func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (*LiftAccount, er
 	if err := a.readBookings(tx, a.groupPledges()); err != nil {
 		return nil, err
 	}
+	a.restoreShares()
 	if err := a.readSettlement(tx); err != nil {
 		return nil, err
 	}
@@ -116,7 +118,8 @@ func (a *LiftAccount) SumHeld() quantity.Fen { return sumFen(a.held) }
 
 func (a *LiftAccount) planID() string { return a.state.Plan.Plan.ID }
 
-func (a *LiftAccount) isGivenUp() bool { return a.state.Plan.Plan.Stage == model.LiftWithdrawn }
+// End returns why the lift has ended; it is empty while the lift goes on.
+func (a *LiftAccount) End() model.LiftEnd { return a.state.End() }
 
 func (a *LiftAccount) findParty(id string) *party {
 	if i := slices.IndexFunc(a.parties, func(p *party) bool { return p.ID == id }); i >= 0 {
@@ -280,7 +283,7 @@ func (s *Service) applyLiftAccounts(tx *gorm.DB, all []Pledged, states map[strin
 			return err
 		}
 		hasClaim := func(p Pledged) bool { return p.PurposeID == planID && p.Standing.RefundDue > 0 }
-		if !settled && !slices.ContainsFunc(all, hasClaim) {
+		if !settled && !state.Plan.IsJoining() && !slices.ContainsFunc(all, hasClaim) {
 			continue
 		}
 		a, err := s.readAccountIn(tx, state)

@@ -112,6 +112,7 @@ func (r *liftRows) addPayAccount(m *lift.Money, planID string) {
 func (a *LiftAccount) summarise(vouchers []model.Voucher, settlements []model.LiftSettlement,
 	topUps []model.TopUp) (lift.Money, error) {
 	m := lift.Money{IsBooked: a.Bookings > 0, Spent: sumFen(a.spent)}
+	a.restoreShares()
 	for _, row := range settlements {
 		if row.Stage == model.SettlementProposed {
 			m.Settlement = append(m.Settlement, row.ComputedBy)
@@ -120,15 +121,16 @@ func (a *LiftAccount) summarise(vouchers []model.Voucher, settlements []model.Li
 		if err := a.applySettlement(row, topUps); err != nil {
 			return m, err
 		}
-		if a.Current != nil {
+		if a.Confirmed != nil {
 			m.SettledOn = quantity.DateOf(*cmp.Or(row.ConfirmedAt, &row.ComputedAt))
-			m.IsOutdated = a.Current.Outdated
+			m.IsOutdated = a.Confirmed.Outdated || a.Confirmed.IsReshared
 			m.UnpaidBills = a.unpaidBills()
 		}
 	}
 	if err := a.computeRefunds(); err != nil {
 		return m, err
 	}
+	m.NeedsSettlement = a.needsSettlement()
 	a.addPledgeSums(&m)
 	a.addVoucherDates(&m, vouchers)
 	return m, nil
@@ -146,6 +148,9 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 			m.Asked += line.Part
 		} else if p.signed && !p.Standing.Ended {
 			m.Asked += p.Standing.Pledged
+		}
+		if p.Standing.NotAsked == NotAskedOtherVariant {
+			continue
 		}
 		if open := p.Standing.StillToCome(); open > 0 && (p.signed || p.Standing.Settled != nil) {
 			m.Owed += open

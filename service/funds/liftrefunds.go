@@ -27,7 +27,7 @@ type LiftRefund struct {
 // what was not spent of their money never stands in for a home that has not paid.
 func (a *LiftAccount) computeRefunds() (err error) {
 	available := sumFen(a.held) - a.unpaidBills()
-	if a.Current == nil {
+	if a.Current() == nil {
 		if available, err = a.claimWithoutSettlement(); err != nil {
 			return err
 		}
@@ -47,9 +47,9 @@ func (a *LiftAccount) computeRefunds() (err error) {
 	for _, p := range a.parties {
 		p.spreadClaim()
 	}
-	if a.Current != nil {
-		a.notePayable(a.Current.Homes)
-		a.notePayable(a.Current.Givers)
+	if a.Confirmed != nil {
+		a.notePayable(a.Confirmed.Homes)
+		a.notePayable(a.Confirmed.Givers)
 	}
 	return nil
 }
@@ -63,7 +63,8 @@ func (a *LiftAccount) notePayable(lines []SettledLine) {
 }
 
 // claimWithoutSettlement sets the claims of an unsettled lift, and returns the money available for them.
-// Once the plan has ended, they are what a settlement without open bills would give.
+// Once the plan has ended, they are what a settlement without open bills would give. The unpaid bills of an
+// outdated settlement stay reserved.
 func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	basis := a.toBasis(0)
 	for i := range basis.Parties {
@@ -73,28 +74,30 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 	if err != nil {
 		return 0, err
 	}
-	available, hasEnded := sumFen(a.held), a.state.refuseEnded() != nil
+	var ofGivers quantity.Fen // unspent, and not to be refunded
+	isFrozen := a.isOutdated() || a.hasLostJoiner()
 	for i, p := range a.parties {
 		unspent := p.Paid - result.Parts[i]
 		p.claim = min(p.excess, p.Money())
 		switch {
 		case p.Outside:
 			p.claim, p.capped = min(p.claim, unspent), p.Recalled
-			available -= max(unspent-max(p.claim, 0), 0)
-		case hasEnded:
+			ofGivers += max(unspent-max(p.claim, 0), 0)
+		case a.state.HasEnded():
 			p.claim, p.capped = min(p.claim, unspent), true
 		default:
 			p.capped = a.isJoinedOnly() && (p.claim > 0 || p.claim == 0 && p.Refunded > 0)
 		}
+		p.capped = p.capped || isFrozen
 	}
-	return available, nil
+	return sumFen(a.held) - max(ofGivers, a.unpaidBills()), nil
 }
 
 // isJoinedOnly reports whether the homes' claims come from a later joining, and from no settlement or lapse.
 func (a *LiftAccount) isJoinedOnly() bool {
-	return a.Current == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
+	return a.Current() == nil && a.agreed != nil && len(a.agreed.Joiners) > 0 &&
 		!slices.ContainsFunc(a.parties, func(p *party) bool {
-			return p.Share > 0 && p.pledge != nil && p.pledge.Standing.Ended
+			return p.Share > 0 && p.pledge != nil && p.pledge.Standing.Ended || a.isLostJoiner(p) && p.Money() > 0
 		})
 }
 
@@ -143,7 +146,7 @@ func (p *party) spreadClaim() {
 	slices.SortStableFunc(p.holdings, func(a, b holding) int {
 		return cmp.Or(cmp.Compare(rankPledge(a.pledge), rankPledge(b.pledge)), cmp.Compare(refundOrder(a), refundOrder(b)))
 	})
-	claim, payable := max(p.claim, 0), p.payable
+	claim, payable := max(p.claim, p.expected, 0), p.payable
 	for _, h := range p.holdings {
 		st := &h.pledge.Standing
 		st.Refund.capped = st.Refund.capped || p.capped || p.payable < p.claim
@@ -181,7 +184,7 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 	switch {
 	case v.Amount > st.BySource[v.Source]:
 		return false, ErrAboveReceived.Carrying("at_most_fen", int64(max(st.BySource[v.Source], 0)))
-	case v.Source == model.InKind && a.Current != nil:
+	case v.Source == model.InKind && a.Confirmed != nil:
 		refusal := ErrAboveRefundDue.Carrying("at_most_fen", int64(0))
 		refusal.Detail = "投工、捐物已计入结算的费用，不能退还"
 		return false, refusal
@@ -191,6 +194,10 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 		return v.Amount <= most, nil
 	case v.Amount > sumFen(a.held):
 		return false, ErrAboveAssets.Carrying("at_most_fen", int64(most))
+	case a.isOutdated():
+		refusal := ErrAboveRefundDue.Carrying("at_most_fen", int64(most))
+		refusal.Detail = "上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算"
+		return false, refusal
 	}
 	return false, ErrAboveRefundDue.Carrying("at_most_fen", int64(most))
 }

@@ -47,8 +47,8 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 		return "", nil, err
 	}
 	state := &planState{read}
-	if state.RefuseEnded() != nil {
-		return "", nil, nil //nolint:nilerr // no pledge stands on a plan that has ended
+	if state.HasEnded() {
+		return "", nil, nil
 	}
 	signed := []string{}
 	for i := range state.Homes {
@@ -62,7 +62,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 
 func (s *Service) standingSum(db *gorm.DB, of model.Purpose) (*Overview, error) {
 	var o Overview
-	if a, err := s.readSettledAccount(db, of); err != nil {
+	if a, err := s.readAdjustedAccount(db, of); err != nil {
 		return nil, err
 	} else if a != nil {
 		sums, pledges := a.sumPromised()
@@ -91,7 +91,7 @@ func (s *Service) PledgedTo(ctx context.Context, of model.Purpose) (map[model.So
 }
 
 func (s *Service) promisedTo(db *gorm.DB, of model.Purpose) (map[model.Source]Promised, error) {
-	if a, err := s.readSettledAccount(db, of); err != nil {
+	if a, err := s.readAdjustedAccount(db, of); err != nil {
 		return nil, err
 	} else if a != nil {
 		sums, _ := a.sumPromised()

@@ -148,6 +148,9 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 		return nil, err
 	}
 	out.Standing = standingOf(&out.Pledge, out.Parts, state, got[out.ID])
+	if out.Standing.Received > 0 { // a lapsed gift counts again
+		return out, s.reviewLedger(tx, p.Purpose)
+	}
 	return out, nil
 }
 
@@ -316,6 +319,9 @@ func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *mod
 		p.UpdatedAt = s.Now()
 		if err := tx.Save(&p.Pledge).Error; err != nil {
 			return nil, fmt.Errorf("%s pledge %s: %w", verb, p.ID, err)
+		}
+		if err := s.reviewLedger(tx, model.Purpose{Type: p.PurposeType, ID: p.PurposeID}); err != nil {
+			return nil, err
 		}
 		if p, _, err = s.readPledgeState(tx, &p.Pledge); err != nil || caller.Kind != model.StaffSession {
 			return p, err

@@ -43,19 +43,35 @@ func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) (due, ba
 		switch {
 		case p.Own.isDebtor && p.DueOn != "" && p.MoneyToCome() > 0:
 			due = append(due, p)
-		case p.Standing.Settled != nil && p.Standing.Settled.Balance() != 0:
+		case p.Standing.OpenBalance() != 0:
 			balances = append(balances, p)
 		}
 	}
 	return due, balances, err
 }
 
+// OpenBalance is the settled balance that waits for the home: not a request that it has declined, and of an outdated
+// settlement only today's claim to a refund.
+func (s PledgeState) OpenBalance() quantity.Fen {
+	switch {
+	case s.OutdatedLine != nil:
+		return -s.Refund.Claim
+	case s.Settled == nil:
+		return 0
+	case s.Settled.Refusal != nil:
+		return s.Settled.Owed()
+	}
+	return s.Settled.Balance()
+}
+
 // Owed is what has been agreed to and has not come in. Nobody is reminded of more.
 func (s PledgeState) Owed() quantity.Fen {
 	switch {
+	case s.NotAsked != "":
+		return 0
 	case s.Settled != nil:
 		return s.Settled.Owed()
-	case s.isOver(), s.awaitsOthers:
+	case s.isOver():
 		return 0
 	}
 	return s.StillToCome()

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/endings"
+	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
 
@@ -62,7 +63,56 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 				p.Label, p.MoneyToCome())
 		}
 	}
+	if err := s.notifyOfDebts(r.Tx, all, ""); err != nil { // a buyer may have been bound before the sale was recorded
+		return err
+	}
 	return doubtPayers(r, d, "过户日之后已有款项记在原产权人名下", "v.on_date > ?", r.HappenedOn)
+}
+
+// NotifyNewOwner tells an owner who has just been bound what they owe with the home.
+func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
+	rows, err := findPledges(tx, "property_id = ? AND +purpose_type = 'lift'", b.PropertyID)
+	if err != nil || len(rows) == 0 {
+		return err
+	}
+	all, err := s.ReadStandings(tx, rows)
+	if err != nil {
+		return err
+	}
+	return s.notifyOfDebts(tx, all, b.ResidentID)
+}
+
+// notifyOfDebts tells those who have taken over unpaid lift shares, or only one resident among them.
+func (s *Service) notifyOfDebts(tx *gorm.DB, all []Pledged, only string) error {
+	homes, err := s.readHouseholds(tx, pledgeRows(all))
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		p := &all[i]
+		h := homes[p.PropertyID]
+		if p.PurposeType != model.ForLift || p.MoneyToCome() == 0 || !h.isAgreed(p) {
+			continue
+		}
+		buyers := slices.DeleteFunc(h.listHolders(&p.Pledge), func(id string) bool {
+			return only != "" && id != only || !h.hasTakenOver(id, &p.Pledge)
+		})
+		err := messages.Send(tx, buyers, messages.Notification{
+			Kind: "payer_changed", AboutType: "pledge", AboutID: p.ID, PushText: "您的房子有一笔电梯的钱，请看一看",
+			Text: fmt.Sprintf("这套房子装电梯的钱还有%s元没交\n%s。按原房主签的协议，没交的钱和以后的退款都跟着房子走。"+
+				"另有约定或者有疑问，请找社区。手机上不收钱。", p.MoneyToCome(), p.Label),
+		}, s.Now())
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasTakenOver reports whether a holder of a pledge got it with the home, from those who promised it.
+func (h *household) hasTakenOver(residentID string, p *model.Pledge) bool {
+	promiser := h.promiserOf(p)
+	return p.ResidentID != residentID && promiser != h.holderOf(p) && !promiser.Has(h.AccountOf(residentID).MemberID())
 }
 
 // returnShares ends what sellers agreed with a buyer who never was one.

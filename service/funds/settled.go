@@ -20,7 +20,9 @@ var ErrNothingToSettle = fault.New(fault.Conflict, "nothing_to_settle", "这个�
 type Settlement struct {
 	model.LiftSettlement
 	Homes, Givers []SettledLine
-	Shares        quantity.Fen // all signed shares
+	Shares        quantity.Fen    // all signed shares
+	Because       OutdatedBecause // of the confirmed one
+	IsReshared    bool            // a home has joined since, and is not on its paper
 }
 
 // SettledLine is what a settlement means for one party.
@@ -30,17 +32,39 @@ type SettledLine struct {
 	Part            quantity.Fen
 	Agreed          quantity.Fen // the most that the home has signed for or accepted
 	TopUp           *model.TopUp
-	RefundDue       quantity.Fen // only in the settlement in effect
+	Refusal         *model.TopUp // of the request, while that is open
+	IsPaused        bool         // nothing is asked by it: the settlement is outdated, or the home has to sign again
+	RefundDue       quantity.Fen // only in the confirmed settlement
 }
 
 // Balance is 应补 above 0, and 应退 below.
 func (l *SettledLine) Balance() quantity.Fen { return l.Part - l.Paid }
 
 // Requested is the part of the balance that the home has not agreed to.
-func (l *SettledLine) Requested() quantity.Fen { return max(l.Part-max(l.Agreed, l.Paid), 0) }
+func (l *SettledLine) Requested() quantity.Fen {
+	if l.IsPaused {
+		return 0
+	}
+	return max(l.Part-max(l.Agreed, l.Paid), 0)
+}
 
 // Owed is the part of the balance that the home is reminded of.
-func (l *SettledLine) Owed() quantity.Fen { return max(l.Balance()-l.Requested(), 0) }
+func (l *SettledLine) Owed() quantity.Fen {
+	if l.IsPaused {
+		return 0
+	}
+	return max(l.Balance()-l.Requested(), 0)
+}
+
+// ListPapers returns the ids of the papers on which the home has answered.
+func (l *SettledLine) ListPapers() (ids []string) {
+	for _, t := range []*model.TopUp{l.TopUp, l.Refusal} {
+		if t != nil && t.PaperID != "" {
+			ids = append(ids, t.PaperID)
+		}
+	}
+	return ids
+}
 
 // Settle computes a settlement from the account; unpaid is the sum of the bills that are still open.
 func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err error) {
@@ -48,8 +72,8 @@ func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 		return row, ErrNothingToSettle
 	}
 	row = model.LiftSettlement{
-		PlanID: a.planID(), Stage: model.SettlementProposed, GivenUp: a.isGivenUp(), Bookings: a.Bookings,
-		Basis: a.toBasis(unpaid),
+		PlanID: a.planID(), Stage: model.SettlementProposed, Bookings: a.Bookings, Basis: a.toBasis(unpaid),
+		LiftEnd: a.End(), GivenUp: a.End() == model.LiftEndWithdrawn,
 	}
 	if a.agreed != nil {
 		row.PlanVersion = a.agreed.Version
@@ -60,7 +84,7 @@ func (a *LiftAccount) Settle(unpaid quantity.Fen) (row model.LiftSettlement, err
 
 // ProposeUnpaid is the agreed cost and compensation less what was spent, until a settlement has said otherwise.
 func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
-	if a.Current != nil || a.isGivenUp() {
+	if a.state.HasEnded() || a.Confirmed != nil && a.Confirmed.LiftEnd == "" {
 		return a.unpaidBills()
 	}
 	bill := a.state.Plan.As.Terms.Bill
@@ -75,7 +99,7 @@ func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 func (a *LiftAccount) Describe(row model.LiftSettlement) *Settlement {
 	out := &Settlement{LiftSettlement: row}
 	for i, then := range row.Basis.Parties {
-		line := SettledLine{Party: then, Part: row.Result.Parts[i], Agreed: then.Share}
+		line := SettledLine{Party: then, Part: row.Result.Parts[i], Agreed: a.findAgreed(then)}
 		if p := a.findParty(then.ID); p != nil {
 			if line.Label = p.label; p.pledge != nil {
 				line.PledgeID = p.pledge.ID
@@ -121,27 +145,39 @@ func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
 	return a.applySettlement(row, accepted)
 }
 
-// applySettlement applies the confirmed settlement to today's payments. It is no longer in effect
-// if the plan has since been withdrawn, or all homes have signed for another total.
-func (a *LiftAccount) applySettlement(row model.LiftSettlement, accepted []model.TopUp) (err error) {
-	if row.GivenUp != a.isGivenUp() {
-		return nil
-	}
-	if a.agreed != nil && a.agreed.Version != row.PlanVersion {
+// applySettlement applies the confirmed settlement to today's payments. It ceases to apply once all homes have
+// signed for another total.
+func (a *LiftAccount) applySettlement(row model.LiftSettlement, answers []model.TopUp) (err error) {
+	isReshared := a.agreed != nil && a.agreed.Version != row.PlanVersion
+	if isReshared {
 		if !a.replaceShares(&row.Basis) {
 			return nil
 		}
 		if row.Result, err = settle.Settle(row.Basis); err != nil {
 			return err
 		}
-		row.Outdated = true // its paper lacks the newcomer
 	}
-	a.Current = a.Describe(row)
-	for i := range a.Current.Homes {
-		a.applyToHome(&a.Current.Homes[i], accepted)
+	a.Confirmed = a.Describe(row)
+	a.Confirmed.IsReshared = isReshared
+	for i := range a.Confirmed.Homes {
+		a.updateLine(&a.Confirmed.Homes[i], answers)
 	}
-	for i := range a.Current.Givers {
-		a.applyToGiver(&a.Current.Givers[i])
+	for i := range a.Confirmed.Givers {
+		a.applyToGiver(&a.Confirmed.Givers[i])
+	}
+	today, err := settle.Settle(a.toBasis(a.unpaidBills()))
+	if err != nil {
+		return err
+	}
+	a.Confirmed.Because = a.findOutdated(today)
+	a.Confirmed.Outdated = a.Confirmed.Because != ""
+	for i := range a.Confirmed.Homes {
+		a.applyToHome(&a.Confirmed.Homes[i])
+	}
+	if a.isOutdated() && row.LiftEnd == "" && !a.state.HasEnded() {
+		for i, p := range a.parties {
+			p.expected = p.Paid - today.Parts[i]
+		}
 	}
 	return nil
 }
@@ -155,8 +191,12 @@ func (a *LiftAccount) applyToGiver(line *SettledLine) {
 	hasClaim := line.Balance() < 0
 	line.Paid = max(min(line.Paid, p.Paid), line.Part)
 	p.claim, p.capped = -line.Balance(), hasClaim || p.Recalled
-	wasRefunded := line.Refunded > 0 && (a.Current.Result.Burden == 0 || a.Current.Number > 1)
-	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && st.Settled == nil && !st.Ended {
+	wasRefunded := line.Refunded > 0 && (a.Confirmed.Result.Burden == 0 || a.Confirmed.Number > 1)
+	isShare := p.pledge.PropertyID != "" && !p.pledge.IsGift()
+	if a.Confirmed.LiftEnd != a.End() { // the giver has promised all of it again
+		return
+	}
+	if st := &p.pledge.Standing; (hasClaim || wasRefunded) && !isShare && !st.Ended {
 		st.Status, st.Pledged = StatusReceived, line.Part // its refund creates no debt
 		lowerParts(p.pledge.Parts, line.Part)
 	}
@@ -192,22 +232,44 @@ func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	return difference == 0
 }
 
-func (a *LiftAccount) applyToHome(line *SettledLine, accepted []model.TopUp) {
+// updateLine adds today's payments and the home's answers to its line, and sets its claim.
+func (a *LiftAccount) updateLine(line *SettledLine, answers []model.TopUp) {
 	p := a.findParty(line.ID)
 	if p == nil || p.pledge == nil {
 		return
 	}
-	line.Paid, p.claim, p.capped = p.Paid, p.Paid-line.Part, true
-	if p.pledge.Stage == model.PledgeWithdrawn { // its signature was struck
-		line.Agreed = 0
-	}
-	for i, t := range accepted {
-		if t.PledgeID == p.pledge.ID && t.Part > line.Agreed {
-			line.Agreed, line.TopUp = t.Part, &accepted[i]
+	line.Paid = p.Paid
+	p.claim = p.Paid - line.Part
+	p.capped = true
+	for i, t := range answers {
+		switch {
+		case t.PledgeID != p.pledge.ID:
+		case t.Declined && t.Part == line.Part:
+			line.Refusal = &answers[i]
+		case !t.Declined && t.Part > line.Agreed:
+			line.Agreed = t.Part
+			line.TopUp = &answers[i]
 		}
 	}
-	p.pledge.Standing.Settlement = a.Current
-	p.pledge.applyLine(line)
+	if line.Requested() == 0 {
+		line.Refusal = nil
+	}
+}
+
+func (a *LiftAccount) applyToHome(line *SettledLine) {
+	p := a.findParty(line.ID)
+	if p == nil || p.pledge == nil {
+		return
+	}
+	p.pledge.Standing.Settlement = a.Confirmed
+	switch {
+	case a.isOutdated():
+		a.applyOutdatedLine(p, line)
+	case a.staysOut(p.pledge) && line.Balance() > 0:
+		line.IsPaused = true
+	default:
+		p.pledge.applyLine(line)
+	}
 }
 
 // applyLine has a pledge promise the home's part, as far as that is agreed or paid.
@@ -215,15 +277,7 @@ func (p *Pledged) applyLine(line *SettledLine) {
 	st := &p.Standing
 	st.Settled, st.signedParts = line, p.Parts
 	if !st.Ended {
-		st.Pledged = line.Part - line.Requested()
-		before := earlierPledge{Parts: p.Parts, Money: st.BySource}
-		p.Parts = before.spreadShare(st.Pledged)
-		switch {
-		case line.Owed() == 0 && st.Received > 0:
-			st.Status = StatusReceived
-		case line.Paid > 0:
-			st.Status = StatusPartReceived
-		}
+		p.setAmount(line.Part-line.Requested(), line.Paid)
 	}
 	for _, source := range model.SourceOrder { // so that money can come and go by each
 		isUsed := st.BySource[source] > 0 || amountFrom(st.signedParts, source) > 0 || p.RoomFor(source) > 0
@@ -233,10 +287,26 @@ func (p *Pledged) applyLine(line *SettledLine) {
 	}
 }
 
+// setAmount has a standing pledge promise a sum, of which its home has paid some.
+func (p *Pledged) setAmount(fen, paid quantity.Fen) {
+	st := &p.Standing
+	st.Pledged = fen
+	before := earlierPledge{Parts: p.Parts, Money: st.BySource}
+	p.Parts = before.spreadShare(fen)
+	switch {
+	case paid >= fen && st.Received > 0:
+		st.Status = StatusReceived
+	case paid > 0:
+		st.Status = StatusPartReceived
+	}
+}
+
 // RoomFor is how much may still come in from a source. A settlement's balance is paid in cash,
 // or from what is open of the sources that the home had pledged.
 func (p *Pledged) RoomFor(source model.Source) quantity.Fen {
 	switch st := &p.Standing; {
+	case st.lateBalance() > 0 && source == model.Cash:
+		return st.lateBalance()
 	case st.Settled == nil:
 		return amountFrom(p.Parts, source) - st.BySource[source]
 	case source == model.Cash:
@@ -252,7 +322,7 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher)
 	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
 		return fmt.Errorf("find the receipts entered for pledge %s: %w", p.ID, err)
 	}
-	left := p.Standing.StillToCome()
+	left := max(p.Standing.StillToCome(), p.Standing.lateBalance())
 	for _, e := range entered {
 		left -= e.Amount
 	}
@@ -264,33 +334,43 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *Pledged, v *model.Voucher)
 	return s.checkLawful(tx, v)
 }
 
-// unpaidBills is what the settlement in effect still expects to be paid out.
+// unpaidBills is what the confirmed settlement, outdated or not, still expects to be paid out.
 func (a *LiftAccount) unpaidBills() quantity.Fen {
-	if a.Current == nil {
+	if a.Confirmed == nil {
 		return 0
 	}
-	return max(a.Current.Result.Spent+a.Current.Basis.Unpaid-sumFen(a.spent), 0)
+	return max(a.Confirmed.Result.Spent+a.Confirmed.Basis.Unpaid-sumFen(a.spent), 0)
 }
 
-// readSettledAccount returns nil unless the purpose is a lift with a settlement in effect.
-func (s *Service) readSettledAccount(tx *gorm.DB, of model.Purpose) (*LiftAccount, error) {
-	if settled, err := isSettled(tx, of); err != nil || !settled {
-		return nil, err
+const mayBeAdjusted = "SELECT EXISTS (SELECT 1 " + confirmedSettlement + `) OR EXISTS (SELECT 1 FROM pledges
+WHERE purpose_type = 'lift' AND purpose_id = ? AND stage = 'withdrawn' AND plan_version > 1)`
+
+// readAdjustedAccount returns nil unless a settlement or a lost joiner changes what a lift's stored pledges promise.
+func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccount, error) {
+	if of.Type != model.ForLift {
+		return nil, nil
+	}
+	var may bool
+	if err := tx.Raw(mayBeAdjusted, of.ID, of.ID).Scan(&may).Error; err != nil {
+		return nil, fmt.Errorf("look for a settlement of lift plan %s: %w", of.ID, err)
+	}
+	if !may {
+		return nil, nil
 	}
 	a, err := s.ReadLiftAccount(tx, of.ID)
-	if err != nil || a.Current == nil {
+	if err != nil || a.Confirmed == nil && !a.hasLostJoiner() {
 		return nil, err
 	}
 	return a, nil
 }
 
-// SettledBurden is what the homes bear by the settlement in effect; nil without one.
+// SettledBurden implements lifts.Pledges.
 func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
-	a, err := s.readSettledAccount(tx, liftOf(planID))
-	if a == nil {
+	a, err := s.readAdjustedAccount(tx, liftOf(planID))
+	if a == nil || a.Confirmed == nil || a.Confirmed.LiftEnd != a.End() {
 		return nil, err
 	}
-	return &a.Current.Result.Burden, nil
+	return &a.Confirmed.Result.Burden, nil
 }
 
 // sumPromised adds up the pledges that stand, by source, and counts them.
@@ -307,25 +387,4 @@ func (a *LiftAccount) sumPromised() (sums map[model.Source]Promised, pledges int
 		}
 	}
 	return sums, pledges
-}
-
-// reviewSettlement stores whether the ledger now gives another result, which makes settling a task.
-func (s *Service) reviewSettlement(tx *gorm.DB, of model.Purpose) error {
-	a, err := s.readSettledAccount(tx, of)
-	if a == nil {
-		return err
-	}
-	now, err := settle.Settle(a.toBasis(a.unpaidBills()))
-	if err != nil {
-		return err
-	}
-	then := a.Current.Result
-	outdated := now.Cost != then.Cost || now.Burden != then.Burden || now.Spent < then.Spent
-	for i, p := range a.parties { // money that the settlement does not know of
-		outdated = outdated || p.Paid-now.Parts[i] > max(p.claim, 0)
-	}
-	if err := tx.Exec("UPDATE lift_settlements SET outdated = ? WHERE id = ?", outdated, a.Current.ID).Error; err != nil {
-		return fmt.Errorf("review settlement %s: %w", a.Current.ID, err)
-	}
-	return nil
 }

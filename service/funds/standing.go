@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -11,7 +12,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
-	"gongdi/service/voting"
 )
 
 // Status is where a pledge stands. It follows from what was said, from the
@@ -53,14 +53,17 @@ type PledgeState struct {
 	LapsesIf  []Lapse
 	Because   Lapse // of one that has lapsed
 	Ended     bool  // withdrawn, lapsed or superseded: no money may come in for it any more
-	// awaitsOthers: its home joins later, by a version that is not fully signed yet.
-	awaitsOthers bool
+	NotAsked  NotAsked
 
-	Refund      LiftRefund
-	Settlement  *Settlement  // in effect, if this pledge takes a home's balance; even after it has ended
-	Settled     *SettledLine // the home's line in it
-	signedParts []model.PledgePart
+	Refund       LiftRefund
+	Settlement   *Settlement  // the confirmed one, if this pledge takes a home's balance; even after it has ended
+	Settled      *SettledLine // the home's line, while that is in effect
+	OutdatedLine *SettledLine // the home's line, while that is outdated
+	signedParts  []model.PledgePart
 }
+
+// Line returns the home's line in the confirmed settlement, outdated or not; nil for none.
+func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLine) }
 
 // isOver reports whether nothing is promised by a pledge now. One that was refunded
 // and has not ended is promised again when money comes in for it again.
@@ -86,7 +89,7 @@ func (s *planState) owesShare(propertyID string) bool {
 	return s != nil && s.Owes(propertyID)
 }
 
-// refuseEnded refuses what is for a lift that is withdrawn or voted down.
+// refuseEnded refuses what is for a lift that has ended.
 func (s *planState) refuseEnded() error {
 	if s == nil {
 		return nil
@@ -158,13 +161,13 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 		return ""
 	case p.Lapse != "":
 		return Lapse(p.Lapse)
-	case state.Plan.Plan.Stage == model.LiftWithdrawn:
+	case state.End() == model.LiftEndWithdrawn:
 		return LapseWithdrawn
 	case p.PropertyID != "" && p.PlanVersion != state.Plan.As.Version: // others have no share that changes
 		return LapseChanged
-	case state.Verdict == voting.VerdictNotPassed, state.Verdict.HasEnded():
+	case state.End().IsByVote():
 		return LapseMotion
-	case state.Rival != nil:
+	case state.End() == model.LiftEndOtherVariant:
 		return LapseVariant
 	case p.Most != nil && state.shareOf(p.PropertyID) > *p.Most:
 		return LapseShare
@@ -193,9 +196,10 @@ func standingOf(p *model.Pledge, parts []model.PledgePart, state *planState, got
 		st.Pledged += part.Amount
 	}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
-	st.awaitsOthers = state != nil && state.Earlier != nil && !p.IsGift() && state.shareOf(p.PropertyID) > 0 &&
-		!state.PaysEarlier(p.PropertyID)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
+	if !st.Ended {
+		st.NotAsked = state.findNotAsked(p)
+	}
 	switch {
 	case got.in > 0 && left == 0 && (st.Ended || !signed):
 		st.Status = StatusRefunded
@@ -286,7 +290,10 @@ func (s *Service) standAll(tx *gorm.DB, rows []model.Pledge, states map[string]*
 	if err := standCollected(tx, all); err != nil {
 		return nil, err
 	}
-	return all, s.applyLiftAccounts(tx, all, states)
+	if err := s.applyLiftAccounts(tx, all, states); err != nil {
+		return nil, err
+	}
+	return all, askForLatestPledge(tx, all)
 }
 
 // standEach says where each pledge stands by itself, whatever else is in its ledger.

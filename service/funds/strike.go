@@ -38,7 +38,11 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 		return nil
 	}
 	r.Describe("本户 %s 元的认缴撤回，不再催缴", p.Standing.Pledged)
-	if err := withdrawPledge(r.Tx, row.ID, r.Now); err != nil || p.Standing.Received == p.Standing.Refunded {
+	if err := withdrawPledge(r.Tx, row.ID, r.Now); err != nil {
+		return err
+	}
+	err = s.reviewLedger(r.Tx, model.Purpose{Type: row.PurposeType, ID: row.PurposeID})
+	if err != nil || p.Standing.Received == p.Standing.Refunded {
 		return err
 	}
 	return r.AddTask(row.Label+"作废的认缴已有款项到账，请核实交款人后退还", linkToLedger(row))
@@ -58,17 +62,20 @@ AND resident_id = ? AND accepted_on = ?`
 	return nil
 }
 
-// OutdateSettlement marks a lift's settlement as outdated, because something that it rested on was struck.
+// OutdateSettlement implements lifts.Pledges. It marks replaced settlements too, because one may stand again.
 func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 	if err := s.LockLedger(r.Tx, liftOf(planID)); err != nil {
 		return err
 	}
-	const outdate = "UPDATE lift_settlements SET outdated = 1 WHERE plan_id = ? AND stage = 'confirmed' AND outdated = 0"
-	done := r.Tx.Exec(outdate, planID)
-	if done.RowsAffected > 0 {
-		r.Describe("电梯的结算须重新计算")
+	done := r.Tx.Exec("UPDATE lift_settlements SET struck = 1 WHERE plan_id = ? AND stage <> 'dropped' AND struck = 0",
+		planID)
+	if done.Error != nil {
+		return fmt.Errorf("outdate the settlements of lift plan %s: %w", planID, done.Error)
 	}
-	return done.Error
+	if done.RowsAffected > 0 {
+		r.Describe("电梯的结算须重新计算；此前不按它催缴或退款")
+	}
+	return s.reviewLedger(r.Tx, liftOf(planID))
 }
 
 // dropDoubted leaves out the pledges that rest on an open doubt.

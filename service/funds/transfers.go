@@ -62,10 +62,13 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 	if err != nil {
 		return nil, err
 	}
+	if _, err := a.storeReview(tx); err != nil {
+		return nil, err
+	}
 	plan := a.Plan()
 	return a, s.transferFor(tx, a, a.sumRefundsDue(), &model.Voucher{
 		PurposeType: model.ForLift, PurposeID: plan.ID, EstateID: plan.EstateID, AreaCode: plan.AreaCode,
-		EnteredBy: computedBy, CheckedBy: confirmedBy, Reference: fmt.Sprintf("第%d次结算", a.Current.Number),
+		EnteredBy: computedBy, CheckedBy: confirmedBy, Reference: fmt.Sprintf("第%d次结算", a.Confirmed.Number),
 	})
 }
 

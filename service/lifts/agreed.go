@@ -24,6 +24,8 @@ type State struct {
 	Waiting int         // papers that a second person is still to compare
 	Earlier *State      // the version that all have signed, while this one lets homes join and lacks signatures
 	Rival   *Plan       // another variant of the stairwell that is in force
+
+	variants []*State // of the stairwell: at least the open ones with a vote or a signature
 }
 
 // HomeState is where one home stands.
@@ -203,8 +205,10 @@ func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef,
 	if held.Version != ref.Version {
 		return fault.InvalidField(at, "加装电梯方案在起草表决之后修改过，请重新选择")
 	}
-	_, err = s.linkVersion(tx, held, m, at)
-	return err
+	if _, err := s.linkVersion(tx, held, m, at); err != nil {
+		return err
+	}
+	return s.reconcile(tx, held.UnitID, "")
 }
 
 // linkVersion stores the motion, nil if there is none, that votes on the present version of a locked variant.

@@ -16,15 +16,20 @@ import (
 
 // Agreed is a version that came into force.
 type Agreed struct {
-	Version int
-	Shares  []model.LiftShare
-	Joiners []string // the homes that joined later, up to this version
+	Version  int
+	Shares   []model.LiftShare
+	Joiners  []string // the homes that joined later, up to this version
+	Unsigned []string // the homes whose signatures were struck or taken back since
+	// IsBackInForce says that a later version had let a home join, whose signature was struck.
+	IsBackInForce bool
 }
 
 // AgreedShares returns the latest version of a plan that ever came into force, whatever has ended it since;
-// nil if none did. The state is that of the present version.
+// nil if none did. A joining counts only while its joiners' signatures are not struck.
+// The state is that of the present version.
 func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 	p := state.Plan
+	agreed := &Agreed{}
 	var until *time.Time
 	if p.Plan.Stage == model.LiftWithdrawn {
 		until = &p.Plan.UpdatedAt
@@ -35,7 +40,15 @@ func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 			return nil, err
 		}
 		if came && (p != state.Plan || !state.lostTie()) {
-			break
+			signed, err := state.onVersion(tx, p)
+			if err != nil {
+				return nil, err
+			}
+			if !signed.hasLostJoiner() {
+				agreed.Unsigned = signed.listUnsigned()
+				break
+			}
+			agreed.IsBackInForce = true
 		}
 		if p.As.Version == 1 {
 			return nil, nil
@@ -45,7 +58,18 @@ func (s *Service) AgreedShares(tx *gorm.DB, state *State) (*Agreed, error) {
 			return nil, err
 		}
 	}
-	return &Agreed{Version: p.As.Version, Shares: p.Shares, Joiners: p.As.Joining.Joiners}, nil
+	agreed.Version = p.As.Version
+	agreed.Shares = p.Shares
+	agreed.Joiners = p.As.Joining.Joiners
+	return agreed, nil
+}
+
+// onVersion returns the signatures on a version of the same plan.
+func (s *State) onVersion(tx *gorm.DB, p *Plan) (*State, error) {
+	if p == s.Plan {
+		return s, nil
+	}
+	return readSignatures(tx, p)
 }
 
 const signaturesEverMade = `SELECT * FROM lift_signatures WHERE plan_id = ? AND version = ? AND ending_id = ''

@@ -2,12 +2,10 @@ package lifts
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/identity"
 	"gongdi/service/voting"
@@ -45,15 +43,6 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, p *model.Lif
 	)
 }
 
-// RefuseEnded refuses what would go towards a variant that is withdrawn, that the
-// owners have voted down, or beside which another is in force.
-func (s *State) RefuseEnded() error {
-	if s.Rival != nil && refuseFailed(s.Verdict) == nil {
-		return ErrOtherInForce
-	}
-	return errors.Join(refuseWithdrawn(&s.Plan.Plan), refuseFailed(s.Verdict))
-}
-
 func refuseWithdrawn(p *model.LiftPlan) error {
 	if p.Stage != model.LiftOpen {
 		return ErrPlanWithdrawn
@@ -65,20 +54,6 @@ func refuseWithdrawn(p *model.LiftPlan) error {
 func refuseDecided(verdict voting.Verdict) error {
 	if verdict == voting.VerdictPassed || verdict == voting.VerdictUndetermined {
 		return ErrVoted
-	}
-	return nil
-}
-
-// ErrMotionEnded refuses what would rest on an annulled or replaced vote.
-var ErrMotionEnded = fault.New(fault.Conflict, "motion_not_passed", "对这一版方案的表决已撤销或被取代，不能再签署或者认缴")
-
-// refuseFailed keeps homes from signing what the owners have voted down.
-func refuseFailed(verdict voting.Verdict) error {
-	if verdict.HasEnded() {
-		return ErrMotionEnded
-	}
-	if verdict == voting.VerdictNotPassed {
-		return ErrMotionFailed
 	}
 	return nil
 }

@@ -112,6 +112,9 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 		if err != nil {
 			return err
 		}
+		if err := s.Pledges.OutdateSettlement(r, plan.ID); err != nil {
+			return err
+		}
 		if err := s.markOfHome(r, plan, row.PropertyID, ids, endingID); err != nil {
 			return err
 		}

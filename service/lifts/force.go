@@ -28,9 +28,10 @@ func (s *State) Binding() *State {
 	return nil
 }
 
-const otherVotedPlans = `SELECT p.* FROM lift_plans p
+const otherVariants = `SELECT p.* FROM lift_plans p
 JOIN lift_plan_versions v ON v.plan_id = p.id AND v.version = p.version
-WHERE p.unit_id = ? AND p.id <> ? AND p.stage = 'open' AND v.motion_id <> ''`
+WHERE p.unit_id = ? AND p.id <> ? AND p.stage = 'open'
+AND (v.motion_id <> '' OR EXISTS (SELECT 1 FROM lift_signatures g WHERE g.plan_id = p.id))`
 
 // findRival sets State.Rival.
 func (s *Service) findRival(tx *gorm.DB, state *State) error {
@@ -38,7 +39,7 @@ func (s *Service) findRival(tx *gorm.DB, state *State) error {
 	if p.Stage != model.LiftOpen {
 		return nil
 	}
-	others, err := s.readStates(tx, otherVotedPlans, p.UnitID, p.ID)
+	others, err := s.readStates(tx, otherVariants, p.UnitID, p.ID)
 	if err != nil {
 		return err
 	}
@@ -79,11 +80,35 @@ func (s *Service) markRivals(tx *gorm.DB, states []*State) error {
 		}
 	}
 	for _, state := range states {
+		state.variants = states
 		if first != nil && state != first {
 			state.Rival = first.Plan
 		}
 	}
 	return nil
+}
+
+// SignedOtherLast reports whether no variant is in force, and the one that a home signed last is another.
+func (s *State) SignedOtherLast(propertyID string) bool {
+	var last *model.LiftSignature
+	for _, variant := range s.variants {
+		if variant.Binding() != nil {
+			return false
+		}
+		h := variant.Home(propertyID)
+		if h == nil || !h.Signed() || variant.HasEnded() {
+			continue
+		}
+		if last == nil || compareSignatures(h.Agreement, last) > 0 {
+			last = h.Agreement
+		}
+	}
+	return last != nil && last.PlanID != s.Plan.Plan.ID
+}
+
+// compareSignatures orders by the day of signing first, because a paper can be entered late.
+func compareSignatures(a, b *model.LiftSignature) int {
+	return cmp.Or(cmp.Compare(a.SignedOn, b.SignedOn), a.At.Compare(b.At), cmp.Compare(a.ID, b.ID))
 }
 
 // breakTie chooses between two complete variants, which one vote on both or an older program can leave.

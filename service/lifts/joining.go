@@ -33,10 +33,27 @@ func keptSince(signature string) string {
 		".version AND JSON_EXTRACT(n.joining, '$.Keeps[0]') IS NULL)"
 }
 
-// IsPending reports whether the version lets homes join and still waits for signatures.
+// IsPending reports whether the version lets homes join and waits for signatures, still or again.
 func (s *State) IsPending() bool {
 	came := s.Plan.As.CameIntoForce
-	return s.Plan.IsJoining() && !s.Formed() && (came == nil || !*came)
+	return s.Plan.IsJoining() && !s.Formed() && (came == nil || !*came || s.hasLostJoiner())
+}
+
+// listUnsigned returns the paying homes that have neither a signature that stands nor one that lapsed with the lift.
+func (s *State) listUnsigned() (homes []string) {
+	for i := range s.Homes {
+		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && !h.HasLapsed() {
+			homes = append(homes, h.Share.PropertyID)
+		}
+	}
+	return homes
+}
+
+// hasLostJoiner reports, of a version that came into force, whether a joiner's signature was struck.
+func (s *State) hasLostJoiner() bool {
+	return slices.ContainsFunc(s.listUnsigned(), func(id string) bool {
+		return slices.Contains(s.Plan.As.Joining.Joiners, id)
+	})
 }
 
 // findEarlier sets State.Earlier.
@@ -93,7 +110,7 @@ func (s *State) bases() []int {
 	p := s.Plan
 	oldest := 0
 	switch {
-	case refuseFailed(s.Verdict) != nil:
+	case s.End().IsByVote():
 		return nil
 	case !s.IsPending():
 		oldest = p.As.Version

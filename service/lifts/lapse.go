@@ -35,10 +35,13 @@ func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 		if annulmentID != "" && state.Verdict == voting.VerdictAnnulled {
 			by = annulmentID
 		}
-		if state.RefuseEnded() != nil {
+		if state.HasEnded() {
 			if err := s.storeLapse(tx, state, by); err != nil {
 				return err
 			}
+		}
+		if err := s.Pledges.ReviewSettlement(tx, state, by); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -62,7 +65,7 @@ func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 		return nil
 	}
 	why := "表决没有通过，或者已经取消"
-	if state.Verdict.HasEnded() {
+	if state.End() == model.LiftEndVoteEnded {
 		why = state.Verdict.EndedText()
 	} else if state.Rival != nil {
 		why = "本单元按“" + state.Rival.As.Title + "”办"
@@ -128,9 +131,9 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 	if err != nil {
 		return err
 	}
-	if state.RefuseEnded() != nil {
+	if state.HasEnded() {
 		r.Describe("电梯方案“%s”的签署和认缴不恢复：表决仍无效，或者另一个方案已经生效", p.Title)
-		return nil //nolint:nilerr // nothing revives on a plan that has ended
+		return nil
 	}
 	stayOut, err := s.Pledges.RestoreLapsed(r.Tx, state.Plan, &r.Ending)
 	if err != nil {
@@ -142,7 +145,7 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 	if err != nil {
 		return fmt.Errorf("restore the signatures on lift plan %s: %w", p.ID, err)
 	}
-	r.Describe("电梯方案“%s”上因这次撤销而失效的签署和认缴恢复；其间办过退款的不恢复", p.Title)
+	r.Describe("电梯方案“%s”上因这次撤销而失效的签署和认缴恢复；其间办过退款的不恢复。撤销以前有结算的随之恢复，其间的结算失效", p.Title)
 	if len(stayOut) > 0 {
 		r.Describe("%d 户须重新签署或认缴", len(stayOut))
 	}

@@ -16,6 +16,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/audit"
 	"gongdi/service/corrections"
+	"gongdi/service/endings"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
 	"gongdi/service/voting"
@@ -46,7 +47,8 @@ type Pledges interface {
 	ReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
 	LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// SettledBurden is what the homes bear by the settlement in effect; nil without one.
+	// SettledBurden is what the homes bear by the confirmed settlement; nil without one, and once the lift has ended
+	// or resumed since.
 	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
 	// EverReceivedFor is ReceivedFor before refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
@@ -54,6 +56,11 @@ type Pledges interface {
 	StoreLapses(tx *gorm.DB, state *State, by string) (int, error)
 	// RestoreLapsed undoes an ending's lapses, except after a refund. It returns the homes that stay lapsed.
 	RestoreLapsed(tx *gorm.DB, p *Plan, e *model.Ending) ([]string, error)
+	// ReviewSettlement follows a change of state: it stores whether settling is a task, and tells the homes if their
+	// settlement has become outdated or stands again. by is as for StoreLapses.
+	ReviewSettlement(tx *gorm.DB, state *State, by string) error
+	// OutdateSettlement marks a lift's settlements, because something that they rested on was struck or restored.
+	OutdateSettlement(r *endings.Run, planID string) error
 	// CarryOver moves the standing pledges of some homes to a new version.
 	CarryOver(tx *gorm.DB, p *Plan, homes []string) error
 	// FollowShares sets the homes' standing pledges to their shares, and reports whether one changed.

@@ -17,7 +17,7 @@ func (s *State) Note() string {
 			s.listHomes(func(h *HomeState) bool { return h.Share.Fen > 0 && !h.Signed() }), s.Earlier.Plan.As.Version)
 	case !slices.ContainsFunc(s.Homes, func(h HomeState) bool { return h.HasLapsed() }):
 		return ""
-	case refuseFailed(s.Verdict) != nil:
+	case s.End().IsByVote():
 		return "各户的签署和认缴已随表决失效。重新发起表决后须重新签署，未退的款项届时继续计入。"
 	}
 	return s.listHomes((*HomeState).HasLapsed) + " 先前的签署已失效，须重新签署；未退的款项在重新签署后继续计入。"
@@ -29,7 +29,7 @@ func (s *State) NoteFor(propertyID string) string {
 	switch {
 	case s.Rival != nil:
 		return "本单元按“" + s.Rival.As.Title + "”办。为这个方案交过钱的，请找社区退。"
-	case h == nil || !h.Share.Joins || s.RefuseEnded() != nil:
+	case h == nil || !h.Share.Joins || s.HasEnded():
 		return ""
 	case s.PaysEarlier(propertyID) && h.Signed():
 		return "有邻居要加入，您不用再签。大家签齐以后才按这个数算，在这以前还按原来的协议。"

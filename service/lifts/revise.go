@@ -192,7 +192,8 @@ func (s *Service) countTouched(tx *gorm.DB, p *Plan) (t Impact, err error) {
 			return t, err
 		}
 		t.Verdict = voting.VerdictOf(stage, outcome)
-		if stage != model.StageDraft && refuseFailed(t.Verdict) == nil {
+		state.Verdict = t.Verdict
+		if stage != model.StageDraft && !state.End().IsByVote() {
 			t.MotionID = p.As.MotionID
 		}
 	}

@@ -63,6 +63,16 @@ func (s *Service) withdrawPlan(tx *gorm.DB, p *model.LiftPlan, details string) e
 	if err := figurelog.RecordPurpose(tx, model.Purpose{Type: model.ForLift, ID: p.ID}); err != nil {
 		return err
 	}
+	state, err := s.StateIn(tx, p.ID, 0)
+	if err != nil {
+		return err
+	}
+	if err := s.Pledges.ReviewSettlement(tx, state, p.ID); err != nil {
+		return err
+	}
+	if err := s.reconcile(tx, p.UnitID, ""); err != nil { // it may have kept other variants out
+		return err
+	}
 	return s.notifyUnit(tx, present, "装电梯的方案撤回了："+present.As.Title+"\n"+details)
 }
 

@@ -144,7 +144,7 @@ func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) 
 	if w.Check.IsOnlyBy(caller.ID) {
 		row.Next.Link = ""
 	}
-	if w.money.Asked > 0 && w.Stage != lift.GivenUp && !w.state.Verdict.HasEnded() {
+	if w.money.Asked > 0 && !w.state.HasEnded() {
 		row.setMoney(w.money.Asked+w.sumUnsigned(), w.money.Asked-w.money.Owed)
 	}
 	return row

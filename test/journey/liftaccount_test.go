@@ -15,6 +15,7 @@ import (
 type liftAccount struct {
 	*money
 	pledges []string // by home
+	vote    string
 }
 
 // eachLiftAccount gives a test a way to make stairwells of six homes, the first of which sign for some shares.
@@ -36,6 +37,7 @@ func newLiftAccount(h *apitest.App, shares ...int) *liftAccount {
 	l := &liftAccount{money: moneyOf(s, name)}
 	l.plan = l.Post(l.clerk, lifts, l.fixedTerms(shares...)).Want(201).Text("id")
 	l.votes(l.plan, l.owners, func(motion apitest.Answer) {
+		l.vote = motion.Text("id")
 		l.Put(l.clerk, l.at("/motion"), map[string]any{"motion_id": motion.Text("id")}).Want(204)
 	})
 	for i := range shares {

@@ -78,6 +78,9 @@ type PledgeBody struct {
 	CollectionID    string `json:"collection_id,omitempty" doc:"of a pledge to a collection"`
 	CollectionTitle string `json:"collection_title,omitempty"`
 
+	Owed     quantity.Fen   `json:"owed_fen" doc:"of to_come_fen: what has been agreed to and is asked for"`
+	NotAsked funds.NotAsked `json:"not_asked_because,omitempty" enum:"other_variant,joining_pending"`
+
 	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"of a lift: refund_due_fen, and what the account cannot pay yet"`
 	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the home's balance; amount_fen then follows its part"`
 
@@ -126,7 +129,8 @@ func Pledge(p *funds.Pledged) PledgeBody {
 		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.Called},
 		Amount:      st.Pledged, Received: st.Received, Refunded: st.Refunded,
 		ToCome: st.StillToCome(), RefundDue: st.RefundDue,
-		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Settled),
+		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Line()),
+		Owed: st.Owed(), NotAsked: st.NotAsked,
 		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.Words, CreatedAt: p.CreatedAt,
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,

@@ -73,6 +73,8 @@ type voucherBody struct {
 	Checker   *api.StaffName     `json:"checked_staff,omitempty"`
 	Payer     *funds.PayerNames  `json:"payer,omitempty" doc:"in lists: who of a home paid, or was paid back"`
 	Details   *voucherDetails    `json:"details,omitempty" doc:"in the list of those that wait for their check"`
+
+	Warnings []funds.ExpenseWarning `json:"warnings,omitempty" doc:"of an expense that waits for its check"`
 }
 
 func voucherOf(v model.Voucher) voucherBody {
@@ -124,7 +126,8 @@ func (h *handlers) enterRefund(ctx context.Context, pledge *model.Pledge,
 }
 
 func (h *handlers) enterExpense(ctx context.Context, in *struct {
-	Body struct {
+	DryRun bool `query:"dry_run" doc:"show the warnings and store nothing"`
+	Body   struct {
 		Purpose   fundbody.PurposeBody `json:"purpose"`
 		Source    string               `json:"source" enum:"@source,housing_fund,labour"`
 		Amount    quantity.Fen         `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
@@ -142,15 +145,33 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return answerWithVoucher(h.Funds.Spend(ctx, api.Caller(ctx), p, funds.Entry{
+	entry := funds.Entry{
 		Source: fundbody.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
 		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files, CollectionID: b.CollectionID,
-	}))
+	}
+	if in.DryRun {
+		return answerWithWarnings(h.Funds.PreviewExpense(ctx, api.Caller(ctx), p, entry))
+	}
+	v, err := h.Funds.Spend(ctx, api.Caller(ctx), p, entry)
+	if err != nil {
+		return nil, err
+	}
+	return h.showVoucher(ctx, v, nil)
+}
+
+func answerWithWarnings(v *model.Voucher, warnings []funds.ExpenseWarning, err error) (*api.Body[voucherBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	body := voucherOf(*v)
+	body.Warnings = warnings
+	return api.Answer(body), nil
 }
 
 func (h *handlers) showVoucher(ctx context.Context, voucher *model.Voucher,
 	_ *PledgePath) (*api.Body[voucherBody], error) {
-	return answerWithVoucher(voucher, nil)
+	warnings, err := h.Funds.ListWarnings(ctx, voucher)
+	return answerWithWarnings(voucher, warnings, err)
 }
 
 func (h *handlers) voucherFile(ctx context.Context, in *struct {

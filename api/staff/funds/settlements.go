@@ -2,6 +2,7 @@ package funds
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"time"
 
@@ -38,9 +39,11 @@ func (h *handlers) registerSettlements(a *api.API) {
 	const topUp = "/pledges/{id}/top-up"
 	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp, fundsTag, "enter a home's signed acceptance of its part",
 		model.KeepFunds)), h.enterTopUp)
-	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/revoke", fundsTag, "take back a mistaken acceptance",
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/decline", fundsTag, "enter that a home declines its part",
+		model.KeepFunds)), h.declineTopUp)
+	api.HandleOn(a, h.onPledge(staff.PostRoute(topUp+"/revoke", fundsTag, "take back a mistaken answer",
 		model.KeepFunds)), h.revokeTopUp)
-	api.HandleOn(a, h.onPledge(staff.GetRoute(topUp+"/files/{file_id}", fundsTag, "a scan of an acceptance",
+	api.HandleOn(a, h.onPledge(staff.GetRoute(topUp+"/files/{file_id}", fundsTag, "a scan of an answer",
 		model.ReadFunds)), h.showTopUpFile)
 }
 
@@ -68,7 +71,7 @@ type settledPartyBody struct {
 	Label      string `json:"label"`
 	fundbody.SettledLineBody
 	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"in the settlement in effect: payable now"`
-	Files     []string     `json:"file_ids,omitempty" doc:"scans of its acceptance"`
+	Files     []string     `json:"file_ids,omitempty" doc:"scans of its answers"`
 }
 
 func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlementBody {
@@ -78,8 +81,8 @@ func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlemen
 		if !l.Outside {
 			b.PropertyID = l.ID
 		}
-		if l.TopUp != nil {
-			b.Files = scans[l.TopUp.PaperID]
+		for _, id := range l.ListPapers() {
+			b.Files = append(b.Files, scans[id]...)
 		}
 		return b
 	}
@@ -99,12 +102,14 @@ func answerWithSettlement(s *funds.Settlement, err error) (*api.Body[settlementB
 
 type settlementsBody struct {
 	api.List[settlementBody]
-	Current    *settlementBody `json:"current,omitempty" doc:"the one in effect, with today's payments"`
+	Current    *settlementBody `json:"current,omitempty" doc:"the confirmed one, outdated or not, with today's payments"`
 	Held       quantity.Fen    `json:"held_fen" doc:"money in the account"`
 	Unpaid     quantity.Fen    `json:"unpaid_fen" doc:"proposed for the next settlement"`
 	Bookings   int             `json:"bookings"`
 	Waiting    int             `json:"waiting" doc:"vouchers that are not checked yet, and so in no settlement"`
 	GivenUp    bool            `json:"given_up"`
+	End        model.LiftEnd   `json:"ended,omitempty" enum:"withdrawn,vote_ended,vote_lost,other_variant"`
+	EndWords   string          `json:"ended_words,omitempty"`
 	Withdrawal *withdrawalBody `json:"withdrawal,omitempty" doc:"that waits for a second person"`
 }
 
@@ -123,7 +128,7 @@ func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 	body := settlementsBody{
 		List: api.AllOf(found.All, func(s *funds.Settlement) settlementBody { return newSettlementBody(s, nil) }),
 		Held: found.Held, Unpaid: found.Unpaid, Bookings: found.Bookings, Waiting: found.Waiting,
-		GivenUp: plan.Stage == model.LiftWithdrawn,
+		GivenUp: found.End == model.LiftEndWithdrawn, End: found.End, EndWords: model.LiftEndWords[found.End],
 	}
 	if found.Current != nil {
 		scans, err := h.Settlements.TopUpScans(ctx, found.Current)
@@ -192,7 +197,20 @@ func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *str
 }) (*api.Nothing, error) {
 	b := in.Body
 	return nil, h.Settlements.EnterTopUp(ctx, api.Caller(ctx), pledge,
-		settlement.Acceptance{SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
+		settlement.Answer{SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
+}
+
+func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
+	PledgePath
+	Body struct {
+		fundbody.TopUpBody
+		SignedOn quantity.Date `json:"signed_on" format:"date" doc:"on which the home answered"`
+		Files    []string      `json:"file_ids,omitempty" maxItems:"20"`
+	}
+}) (*api.Nothing, error) {
+	b := in.Body
+	return nil, h.Settlements.EnterTopUp(ctx, api.Caller(ctx), pledge,
+		settlement.Answer{Declines: true, SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
 }
 
 func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *reasonRequest) (*api.Nothing, error) {
@@ -207,13 +225,17 @@ func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *
 	if err != nil {
 		return nil, err
 	}
-	line := p.Standing.Settled
-	if line == nil || line.TopUp == nil {
+	line := p.Standing.Line()
+	if line == nil {
 		return nil, fault.ErrNotFound
 	}
-	f, content, err := h.Files.Content(ctx, settlement.TopUpFiles(line.TopUp.PaperID), in.FileID)
-	if err != nil {
-		return nil, err
+	for _, id := range line.ListPapers() {
+		switch f, content, err := h.Files.Content(ctx, settlement.TopUpFiles(id), in.FileID); {
+		case err == nil:
+			return api.Shown(f, content), nil
+		case !errors.Is(err, fault.ErrNotFound):
+			return nil, err
+		}
 	}
-	return api.Shown(f, content), nil
+	return nil, fault.ErrNotFound
 }

@@ -41,6 +41,9 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	vouchers := make([]model.Voucher, len(rows))
 	for i := range rows {
 		vouchers[i] = rows[i].Voucher
+		if body.Items[i].Warnings, err = h.Funds.ListWarnings(ctx, &vouchers[i]); err != nil {
+			return nil, err
+		}
 	}
 	if err := h.addPayers(ctx, body.Items, vouchers); err != nil {
 		return nil, err

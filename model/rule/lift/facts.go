@@ -65,8 +65,9 @@ type Money struct {
 
 	FirstPaidOn, LastPaidOn, FirstSpentOn quantity.Date
 
-	SettledOn  quantity.Date // of the settlement in effect
-	IsOutdated bool          // it must be computed again
+	SettledOn       quantity.Date // of the settlement in effect
+	IsOutdated      bool          // it must be computed again
+	NeedsSettlement bool          // it is outdated, or the lift has ended with money spent and unsettled
 
 	Account, Vouchers, Settlement Check
 }

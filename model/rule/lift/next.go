@@ -77,7 +77,8 @@ func (f *Facts) findNext() *way.Step {
 		return cmp.Or(f.settleAgain(), f.payRefunds(), f.collectBalances(), f.payBills())
 	}
 	if f.RivalID != "" {
-		return cmp.Or(f.payRefunds(), f.at("/lifts/"+f.UnitID+"?plan="+f.RivalID, "follow_variant", "办理已生效的方案",
+		return cmp.Or(f.settleAgain(), f.payRefunds(), f.at("/lifts/"+f.UnitID+"?plan="+f.RivalID,
+			"follow_variant", "办理已生效的方案",
 			"本单元另一个方案已经生效。本方案可以撤回。", "打开已生效的方案"))
 	}
 	return cmp.Or(f.nextOfVote(), f.nextOfAgreement(), f.settleAgain(), f.payRefunds(), f.nextOfPublicity(),
@@ -218,9 +219,9 @@ func (f *Facts) settle() *way.Step {
 func (f *Facts) settleAgain() *way.Step {
 	switch m := &f.Money; {
 	case m.IsOutdated:
-		return f.onPage("settle_again", "重新结算", "上次结算以后，费用、补贴或者出资的住户有变动。", "重新结算")
-	case f.WithdrawnOn != "" && m.Spent > 0 && m.SettledOn == "":
-		return f.onPage("settle_again", "结算已撤回的方案", "已经花掉的钱由各户分担，其余退还。", "办理结算")
+		return f.onPage("settle_again", "重新结算", "上次结算以后，表决、签字、费用、补贴或者出资的住户有变动。", "重新结算")
+	case m.NeedsSettlement:
+		return f.onPage("settle_again", "结算已终止的方案", "已经花掉的钱由各户分担，其余退还。", "办理结算")
 	}
 	return nil
 }

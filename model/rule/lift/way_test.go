@@ -146,7 +146,7 @@ func TestStageAndNextStep(t *testing.T) {
 
 		{"a withdrawn plan without money needs nothing", all(passed, withdrawn), "given_up"},
 		{"a withdrawn plan gives its money back", all(paid, withdrawn, refundable), "given_up pay_refunds"},
-		{"it is settled first if money was spent", all(paid, withdrawn, refundable, spent(60)), "given_up settle_again"},
+		{"it is settled first if money was spent", all(paid, withdrawn, refundable, spent(60), func(f *lift.Facts) { f.Money.NeedsSettlement = true }), "given_up settle_again"},
 		{"a variant gives way to the one in force", all(passed, outvoted), "agreement follow_variant"},
 		{"after it has returned its money", all(passed, outvoted, refundable), "agreement pay_refunds"},
 		{"a revision is checked first", all(paid, func(f *lift.Facts) { f.Revision = lift.Check{"a"} }), "approval check_revision"},

@@ -16,7 +16,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
 	"gongdi/service/identity"
-	"gongdi/service/messages"
 )
 
 // Service manages settlements and top-ups.
@@ -33,9 +32,9 @@ var (
 func hasChangedSince(a *funds.LiftAccount, then *model.LiftSettlement) (bool, error) {
 	now, err := a.Settle(then.Basis.Unpaid)
 	isZero := func(f quantity.Fen) bool { return f == 0 } // a new pledge alone changes nothing
-	return now.Bookings != then.Bookings || now.GivenUp != then.GivenUp || now.PlanVersion != then.PlanVersion ||
-		!slices.Equal(slices.DeleteFunc(now.Result.Parts, isZero),
-			slices.DeleteFunc(slices.Clone(then.Result.Parts), isZero)), err
+	return now.Bookings != then.Bookings || now.LiftEnd != then.LiftEnd || now.PlanVersion != then.PlanVersion ||
+		then.Struck || !slices.Equal(slices.DeleteFunc(now.Result.Parts, isZero),
+		slices.DeleteFunc(slices.Clone(then.Result.Parts), isZero)), err
 }
 
 // PreviewSettlement computes a settlement and stores nothing.
@@ -150,20 +149,24 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 		if a, err = s.BookSettlementTransfers(tx, a, of.ComputedBy, caller.ID); err != nil {
 			return nil, err
 		}
-		for i := range a.Current.Homes {
-			line := &a.Current.Homes[i]
-			if err := s.notifyOfBalance(tx, a, line, "电梯的账算好了，"+describeBalance(line)); err != nil {
+		for i := range a.Confirmed.Homes {
+			line := &a.Confirmed.Homes[i]
+			if err := s.NotifyOfBalance(tx, a, line, "电梯的账算好了，"+describeBalance(line)); err != nil {
 				return nil, err
 			}
 		}
-		return a.Current, s.Audit.RecordOn(ctx, tx, caller, model.CheckFunds, a.Plan(), "confirm_settlement", reason)
+		return a.Confirmed, s.Audit.RecordOn(ctx, tx, caller, model.CheckFunds, a.Plan(), "confirm_settlement", reason)
 	})
 }
 
-const confirmedNumber = "SELECT number FROM lift_settlements WHERE plan_id = ? AND stage = 'confirmed'"
+const lastNumber = "SELECT MAX(number) FROM lift_settlements WHERE plan_id = ?"
 
 func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *model.LiftSettlement,
 	staffID string) error {
+	row, err := readSettlementRow(tx, row.PlanID, row.ID) // as it is under the lock
+	if err != nil {
+		return err
+	}
 	switch changed, err := hasChangedSince(a, row); {
 	case err != nil:
 		return err
@@ -171,13 +174,13 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *mode
 		return ErrLedgerChanged
 	}
 	var last int
-	if err := tx.Raw(confirmedNumber, row.PlanID).Scan(&last).Error; err != nil {
+	if err := tx.Raw(lastNumber, row.PlanID).Scan(&last).Error; err != nil {
 		return fmt.Errorf("number settlement %s: %w", row.ID, err)
 	}
 	if err := moveSettlements(tx, row.PlanID, model.SettlementConfirmed, model.SettlementReplaced); err != nil {
 		return err
 	}
-	err := tx.Exec("UPDATE lift_settlements SET stage = ?, number = ?, confirmed_by = ?, confirmed_at = ? WHERE id = ?",
+	err = tx.Exec("UPDATE lift_settlements SET stage = ?, number = ?, confirmed_by = ?, confirmed_at = ? WHERE id = ?",
 		model.SettlementConfirmed, last+1, staffID, s.Now(), row.ID).Error
 	if err != nil {
 		return fmt.Errorf("confirm settlement %s: %w", row.ID, err)
@@ -187,6 +190,8 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *mode
 
 func describeBalance(line *funds.SettledLine) string {
 	switch balance := line.Balance(); {
+	case line.IsPaused:
+		return "您家没有重新签字，现在不用交钱"
 	case balance < 0:
 		return fmt.Sprintf("您家应退%s元", -balance)
 	case line.Requested() > 0:
@@ -197,27 +202,13 @@ func describeBalance(line *funds.SettledLine) string {
 	return "您家不用补，也没有要退的"
 }
 
-func (s *Service) notifyOfBalance(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, text string) error {
-	p := a.FindPledge(line.PledgeID)
-	if p == nil {
-		return nil
-	}
-	residents, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})
-	if err != nil {
-		return err
-	}
-	return messages.Send(tx, residents[p.ID], messages.Notification{
-		Kind: "lift", AboutType: "pledge", AboutID: p.ID, PushText: "电梯的账有新消息，请看一看",
-		Text: text + "\n" + p.Label + "。手机上不收钱，也不会问您的银行密码。",
-	}, s.Now())
-}
-
 // Settlements is all that the office needs to settle a lift.
 type Settlements struct {
 	All      []*funds.Settlement // the newest first, without those that were dropped
-	Current  *funds.Settlement   // the one in effect, with today's payments; nil for none
-	Held     quantity.Fen        // money in the account
-	Unpaid   quantity.Fen        // proposed for the next
+	Current  *funds.Settlement   // the confirmed one, outdated or not, with today's payments; nil for none
+	End      model.LiftEnd
+	Held     quantity.Fen // money in the account
+	Unpaid   quantity.Fen // proposed for the next
 	Bookings int
 	Waiting  int // vouchers that are not checked yet, and so in no settlement
 }
@@ -235,18 +226,23 @@ func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settleme
 	if err != nil {
 		return nil, fmt.Errorf("list the settlements of lift plan %s: %w", planID, err)
 	}
-	out := &Settlements{Current: a.Current, Held: a.SumHeld(), Unpaid: a.ProposeUnpaid(), Bookings: a.Bookings,
-		Waiting: a.Waiting}
+	out := &Settlements{Current: a.Confirmed, Held: a.SumHeld(), Unpaid: a.ProposeUnpaid(), Bookings: a.Bookings,
+		Waiting: a.Waiting, End: a.End()}
 	for _, row := range rows {
 		if row.Stage == model.SettlementProposed {
 			if row.Outdated, err = hasChangedSince(a, &row); err != nil {
 				return nil, err
 			}
 		}
-		if row.Stage == model.SettlementConfirmed && a.Current == nil {
+		if row.Stage == model.SettlementConfirmed && a.Confirmed == nil {
 			row.Stage = model.SettlementReplaced
 		}
-		out.All = append(out.All, a.Describe(row))
+		one := a.Describe(row)
+		if row.Stage == model.SettlementConfirmed {
+			one.Outdated = a.Confirmed.Outdated
+			one.Because = a.Confirmed.Because
+		}
+		out.All = append(out.All, one)
 	}
 	return out, nil
 }

@@ -1,6 +1,7 @@
 package settlement
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -19,8 +20,12 @@ import (
 // ErrTopUpChanged refuses an answer to a request that no longer stands as it was read.
 var ErrTopUpChanged = fault.New(fault.Conflict, "top_up_changed", "要补的钱有变动，请重新打开看一看")
 
-// Acceptance is a home's yes to the part that it has read in a settlement.
-type Acceptance struct {
+// ErrOutdated refuses an answer to a settlement that has to be computed again.
+var ErrOutdated = fault.New(fault.Conflict, "settlement_outdated", "电梯的账要重新算，现在不用回话，请等新的结算")
+
+// Answer is a home's yes or no to the part that it has read in a settlement.
+type Answer struct {
+	Declines     bool
 	SettlementID string
 	Part         quantity.Fen
 	SignedOn     quantity.Date // of a paper
@@ -30,8 +35,9 @@ type Acceptance struct {
 // TopUpFiles is what the scans of an acceptance belong to.
 func TopUpFiles(paperID string) model.About { return model.About{Type: "top_up", ID: paperID} }
 
-// AcceptTopUp makes what lies above the signed share owed. Only an owner can accept; a repeat changes nothing.
-func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Acceptance) error {
+// AnswerTopUp makes what lies above the signed share owed, or declines it; a home that has declined can still accept.
+// Only an owner can answer, and a repeat changes nothing.
+func (s *Service) AnswerTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
 	switch tie, err := s.TieTo(ctx, caller, of.PropertyID); {
 	case of.KeptBy != "": // only the sellers who keep the share can act on it
 	case err != nil:
@@ -48,10 +54,10 @@ func (s *Service) AcceptTopUp(ctx context.Context, caller model.Caller, of *mode
 	})
 }
 
-// EnterTopUp records an acceptance on paper.
-func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Acceptance) error {
+// EnterTopUp records an answer on paper.
+func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, in Answer) error {
 	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
-		if in.SignedOn > quantity.DateOf(s.Now()) || in.SignedOn < quantity.DateOf(a.Current.ComputedAt) {
+		if in.SignedOn > quantity.DateOf(s.Now()) || in.SignedOn < quantity.DateOf(a.Confirmed.ComputedAt) {
 			return fault.InvalidField("body.signed_on", "签字日期不能早于这次结算，也不能在将来")
 		}
 		id := store.NewID()
@@ -66,16 +72,31 @@ func (s *Service) EnterTopUp(ctx context.Context, caller model.Caller, of *model
 	})
 }
 
-// RevokeTopUp takes back an acceptance that was entered or given by mistake; its row stays.
+// An answer is also revoked in the settlements that it was carried over from, because one of them may stand again.
+const revokeTopUp = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL
+AND settlement_id IN (SELECT id FROM lift_settlements WHERE plan_id = ?)
+AND pledge_id = ? AND paper_id = ? AND resident_id = ? AND accepted_on = ? AND declined = ? AND part >= ?`
+
+func describeAnswer(t *model.TopUp) string {
+	if t.Declined {
+		return "不同意"
+	}
+	return "同意"
+}
+
+// RevokeTopUp takes back the latest answer, which was entered or given by mistake; its row stays.
 func (s *Service) RevokeTopUp(ctx context.Context, caller model.Caller, of *model.Pledge, reason string) error {
 	return s.changeTopUp(ctx, of, func(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine) error {
-		if line.TopUp == nil {
+		t := cmp.Or(line.Refusal, line.TopUp)
+		if t == nil {
 			return ErrTopUpChanged
 		}
-		if err := tx.Exec("UPDATE top_ups SET revoked_at = ? WHERE id = ?", s.Now(), line.TopUp.ID).Error; err != nil {
-			return fmt.Errorf("revoke top-up %s: %w", line.TopUp.ID, err)
+		err := tx.Exec(revokeTopUp, s.Now(), a.Plan().ID, t.PledgeID, t.PaperID, t.ResidentID, t.AcceptedOn, t.Declined,
+			t.Part).Error
+		if err != nil {
+			return fmt.Errorf("revoke top-up %s: %w", t.ID, err)
 		}
-		if err := s.notifyOfBalance(tx, a, line, "社区撤销了您家同意补钱的记录："+reason); err != nil {
+		if err := s.NotifyOfBalance(tx, a, line, "社区撤销了您家"+describeAnswer(t)+"补钱的记录："+reason); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.KeepFunds, funds.AboutPledge(of.ID).In(of.AreaCode),
@@ -93,7 +114,7 @@ func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
 		if err != nil {
 			return err
 		}
-		line := a.FindPledge(of.ID).Standing.Settled
+		line := a.FindPledge(of.ID).Standing.Line()
 		if line == nil {
 			return ErrTopUpChanged
 		}
@@ -101,18 +122,26 @@ func (s *Service) changeTopUp(ctx context.Context, of *model.Pledge,
 	})
 }
 
-// insertTopUp stores an acceptance and tells the owners. A due date that has passed moves a week ahead.
-func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, in Acceptance,
+// insertTopUp stores an answer and tells the owners. Accepting moves a due date that has passed a week ahead.
+func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, in Answer,
 	row model.TopUp) (isNew bool, err error) {
-	if in.SettlementID != a.Current.ID || in.Part != line.Part {
+	switch {
+	case a.Confirmed.Outdated:
+		return false, ErrOutdated
+	case in.SettlementID != a.Confirmed.ID, in.Part != line.Part, in.Declines && line.Requested() == 0:
 		return false, ErrTopUpChanged
-	}
-	if line.Requested() == 0 {
+	case line.Requested() == 0, in.Declines && line.Refusal != nil:
 		return false, nil
 	}
+	row.Declined = in.Declines
 	row.SettlementID, row.PledgeID, row.Part, row.AcceptedOn = in.SettlementID, line.PledgeID, in.Part, in.SignedOn
 	if err := tx.Create(&row).Error; err != nil {
 		return false, fmt.Errorf("store a top-up of pledge %s: %w", row.PledgeID, err)
+	}
+	if row.Declined {
+		err = s.NotifyOfBalance(tx, a, line,
+			fmt.Sprintf("记下了，您家不同意为电梯多出%s元。改了主意还可以同意；记得不对请找社区", line.Requested()))
+		return err == nil, err
 	}
 	today := quantity.DateOf(s.Now())
 	err = tx.Exec("UPDATE pledges SET due_on = ? WHERE id = ? AND due_on <> '' AND due_on < ?",
@@ -127,7 +156,7 @@ func (s *Service) insertTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.Set
 func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.SettledLine, row *model.TopUp) error {
 	promise := fmt.Sprintf("同意为电梯多出%s元", line.Requested())
 	if row.EnteredBy == "" {
-		return s.notifyOfBalance(tx, a, line, "记下了，您家"+promise+"。不对的话请找社区")
+		return s.NotifyOfBalance(tx, a, line, "记下了，您家"+promise+"。不对的话请找社区")
 	}
 	p := a.FindPledge(line.PledgeID).Pledge
 	residents, err := s.ResidentsToTell(tx, []model.Pledge{p})
@@ -137,30 +166,27 @@ func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.S
 	return messages.Send(tx, residents[p.ID], funds.DescribeEntry(&p, promise), s.Now())
 }
 
-// carryTopUps keeps acceptances for the next settlement, up to the lower of the two parts.
+// carryTopUps keeps acceptances for the next settlement.
 func carryTopUps(tx *gorm.DB, before *funds.LiftAccount, next *funds.Settlement) error {
 	for i := range next.Homes {
-		line := &next.Homes[i]
-		p := before.FindPledge(line.PledgeID)
-		if p == nil || p.Standing.Settled == nil || p.Standing.Settled.TopUp == nil || line.Part <= line.Share {
+		row := before.CarryTopUp(&next.Homes[i])
+		if row == nil {
 			continue
 		}
-		row := *p.Standing.Settled.TopUp
-		row.ID, row.SettlementID, row.Part = store.NewID(), next.ID, min(row.Part, line.Part)
-		if err := tx.Create(&row).Error; err != nil {
-			return fmt.Errorf("carry over the top-up of pledge %s: %w", p.ID, err)
+		row.ID = store.NewID()
+		row.SettlementID = next.ID
+		if err := tx.Create(row).Error; err != nil {
+			return fmt.Errorf("carry over the top-up of pledge %s: %w", row.PledgeID, err)
 		}
 	}
 	return nil
 }
 
-// TopUpScans returns the file ids of a settlement's acceptances on paper, by paper.
+// TopUpScans returns the file ids of a settlement's answers on paper, by paper.
 func (s *Service) TopUpScans(ctx context.Context, of *funds.Settlement) (map[string][]string, error) {
 	papers := []string{""}
 	for i := range of.Homes {
-		if t := of.Homes[i].TopUp; t != nil {
-			papers = append(papers, t.PaperID)
-		}
+		papers = append(papers, of.Homes[i].ListPapers()...)
 	}
 	return files.IDsOf(s.DB.Read(ctx), TopUpFiles("").Type, papers)
 }

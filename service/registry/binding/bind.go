@@ -263,7 +263,14 @@ func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model
 	if err := tx.Create(b).Error; err != nil {
 		return fmt.Errorf("store a binding: %w", err)
 	}
-	return nil
+	return s.followBinding(tx, b)
+}
+
+func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
+	if s.OwnerBound == nil || b.Status != model.BindingVerified || b.Relation != model.RelationOwner {
+		return nil
+	}
+	return s.OwnerBound(tx, b)
 }
 
 const textRequested = "有人申请绑定您的房子，是您家里人吗？\n%s。不认识的话，请联系社区。"

@@ -102,6 +102,9 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id str
 		if err := messages.Send(tx, []string{b.ResidentID}, told, now); err != nil {
 			return Bound{}, err
 		}
+		if err := s.followBinding(tx, b); err != nil {
+			return Bound{}, err
+		}
 		area, err := s.AreaOf(tx, b.EstateID)
 		if err != nil {
 			return Bound{}, err

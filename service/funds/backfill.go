@@ -1,0 +1,121 @@
+package funds
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/endings"
+	"gongdi/service/lifts"
+	"gongdi/service/registry"
+	"gongdi/service/voting"
+	"gongdi/service/voting/motion"
+)
+
+const settledOrSpent = `SELECT plan_id FROM lift_settlements
+UNION SELECT purpose_id FROM vouchers WHERE purpose_type = 'lift' AND kind = 'expense'`
+
+// BackfillSettlements finds, in the history of endings, what the settlements of earlier releases rested on, and
+// stores which lifts need settling. It books nothing and sends no message.
+func (s *Service) BackfillSettlements(ctx context.Context, history *endings.Service) error {
+	var planIDs []string
+	if err := s.DB.Read(ctx).Raw(settledOrSpent).Scan(&planIDs).Error; err != nil {
+		return fmt.Errorf("list the lifts with settlements or expenses: %w", err)
+	}
+	for _, id := range planIDs {
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.backfillPlan(tx, history, id) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) backfillPlan(tx *gorm.DB, history *endings.Service, planID string) error {
+	a, err := s.LockLiftAccount(tx, planID)
+	if err != nil {
+		return err
+	}
+	var rows []model.LiftSettlement
+	err = tx.Raw("SELECT * FROM lift_settlements WHERE plan_id = ? AND lift_end IS NULL ORDER BY number", planID).
+		Scan(&rows).Error
+	if err != nil {
+		return fmt.Errorf("read the settlements of lift plan %s: %w", planID, err)
+	}
+	events, err := listEndingsOfPlan(tx, history, a.Plan())
+	if err != nil {
+		return err
+	}
+	for _, e := range events {
+		replayEnding(e, rows)
+	}
+	for _, row := range rows {
+		switch end := a.End(); {
+		case row.GivenUp:
+			row.LiftEnd = model.LiftEndWithdrawn
+		case !row.Basis.InForce && (end == model.LiftEndVoteLost || end == model.LiftEndOtherVariant):
+			row.LiftEnd = end // no ending dates these, and without an agreement nobody owes anything
+		}
+		err := tx.Exec("UPDATE lift_settlements SET lift_end = ?, lapsed_by = ?, struck = ? WHERE id = ?", row.LiftEnd,
+			row.LapsedBy, row.Struck, row.ID).Error
+		if err != nil {
+			return fmt.Errorf("upgrade settlement %s: %w", row.ID, err)
+		}
+	}
+	if a, err = s.readAccountIn(tx, a.state); err != nil {
+		return err
+	}
+	_, err = a.storeReview(tx)
+	return err
+}
+
+// listEndingsOfPlan returns the annulments and replacements of a plan's votes, and the strikes of its signatures.
+func listEndingsOfPlan(tx *gorm.DB, history *endings.Service, plan *model.LiftPlan) ([]*endings.Run, error) {
+	all, err := history.ListApplied(tx, []string{plan.EstateID}, voting.KindAnnulled, voting.KindReplaced,
+		registry.KindStrike)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	ids, err := lifts.ListCitedIDs(tx, plan.ID)
+	if err != nil {
+		return nil, err
+	}
+	cited := map[string]bool{}
+	for _, id := range ids {
+		cited[id] = true
+		switch m, err := motion.Read(tx, id); {
+		case err == nil:
+			cited[m.VoteID()] = true // a whole assembly can be annulled
+		case !errors.Is(err, fault.ErrNotFound):
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(all, func(e *endings.Run) bool { return !cited[e.ID] && !cited[e.SubjectID] }), nil
+}
+
+// replayEnding marks a plan's settlements, which are in the order of their numbers, as the ending would today.
+func replayEnding(e *endings.Run, rows []model.LiftSettlement) {
+	var standing *model.LiftSettlement
+	stands := e.Status == model.EndingEffective
+	for i := range rows {
+		row := &rows[i]
+		isEarlier := !row.ComputedAt.After(*e.EffectiveAt)
+		switch {
+		case e.Kind == registry.KindStrike:
+			row.Struck = row.Struck || isEarlier
+		case isEarlier && row.Number > 0:
+			standing = row
+		case !isEarlier && (stands || !row.ComputedAt.After(e.RevertedAt())):
+			row.LiftEnd = model.LiftEndVoteEnded
+		}
+	}
+	if standing != nil && stands {
+		standing.LapsedBy = cmp.Or(standing.LapsedBy, e.ID)
+	}
+}

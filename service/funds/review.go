@@ -1,0 +1,131 @@
+package funds
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/lifts"
+	"gongdi/service/messages"
+)
+
+const (
+	isReviewable = `SELECT COUNT(*) FROM ledgers l WHERE l.purpose_type = 'lift' AND l.purpose_id = ?
+AND (? OR l.needs_settlement = 1 OR EXISTS (SELECT 1 FROM lift_settlements s WHERE s.plan_id = l.purpose_id))`
+	lapseSettlement = `UPDATE lift_settlements SET lapsed_by = ?
+WHERE plan_id = ? AND stage = 'confirmed' AND lapsed_by = '' AND lift_end <> ?`
+)
+
+// ReviewSettlement implements lifts.Pledges.
+func (s *Service) ReviewSettlement(tx *gorm.DB, state *lifts.State, by string) error {
+	planID := state.Plan.Plan.ID
+	var ledgers int
+	if err := tx.Raw(isReviewable, planID, state.HasEnded()).Scan(&ledgers).Error; err != nil {
+		return fmt.Errorf("look for the ledger of lift plan %s: %w", planID, err)
+	}
+	if ledgers == 0 {
+		return nil
+	}
+	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
+		return err
+	}
+	if err := tx.Exec(lapseSettlement, by, planID, state.End()).Error; err != nil {
+		return fmt.Errorf("end the settlement of lift plan %s: %w", planID, err)
+	}
+	a, err := s.readAccountIn(tx, &planState{state})
+	if err != nil {
+		return err
+	}
+	if changed, err := a.storeReview(tx); err != nil || !changed {
+		return err
+	}
+	return s.notifyOfReview(tx, a)
+}
+
+// reviewLedger is ReviewSettlement after a change of money. The ledger must be locked.
+func (s *Service) reviewLedger(tx *gorm.DB, of model.Purpose) error {
+	if of.Type != model.ForLift {
+		return nil
+	}
+	state, err := s.Lifts.StateIn(tx, of.ID, 0)
+	if err != nil {
+		return err
+	}
+	return s.ReviewSettlement(tx, state, of.ID)
+}
+
+// storeReview stores for 今日待办 whether settling is a task, and reports whether the settlement has become outdated
+// or stands again since the last review.
+func (a *LiftAccount) storeReview(tx *gorm.DB) (changed bool, _ error) {
+	err := tx.Exec("UPDATE ledgers SET needs_settlement = ? WHERE purpose_type = 'lift' AND purpose_id = ?",
+		a.needsSettlement(), a.planID()).Error
+	if err != nil {
+		return false, fmt.Errorf("review the ledger of lift plan %s: %w", a.planID(), err)
+	}
+	if a.Confirmed == nil {
+		return false, nil
+	}
+	done := tx.Exec("UPDATE lift_settlements SET outdated = ? WHERE id = ? AND outdated <> ?", a.isOutdated(),
+		a.Confirmed.ID, a.isOutdated())
+	if done.Error != nil {
+		return false, fmt.Errorf("review settlement %s: %w", a.Confirmed.ID, done.Error)
+	}
+	return done.RowsAffected > 0, nil
+}
+
+// notifyOfReview tells the homes with an open balance, whose last message named a sum.
+func (s *Service) notifyOfReview(tx *gorm.DB, a *LiftAccount) error {
+	text := "电梯的账不用重算了，请看看您家现在的数"
+	if a.isOutdated() {
+		text = "电梯的账要重新算，上次算的数先不作数"
+	}
+	for i := range a.Confirmed.Homes {
+		line := &a.Confirmed.Homes[i]
+		if line.Balance() == 0 || line.IsPaused && !a.isOutdated() {
+			continue
+		}
+		if err := s.NotifyOfBalance(tx, a, line, text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// NotifyOfBalance sends a text to those who owe a settled line and get its refunds.
+func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine, text string) error {
+	p := a.FindPledge(line.PledgeID)
+	if p == nil {
+		return nil
+	}
+	residents, err := s.ResidentsToTell(tx, []model.Pledge{p.Pledge})
+	if err != nil {
+		return err
+	}
+	return messages.Send(tx, residents[p.ID], messages.Notification{
+		Kind: "lift", AboutType: "pledge", AboutID: p.ID, PushText: "电梯的账有新消息，请看一看",
+		Text: text + "\n" + p.Label + "。手机上不收钱，也不会问您的银行密码。",
+	}, s.Now())
+}
+
+// restoreSettlement has the settlement that an annulment outdated stand again, in place of any made since.
+func restoreSettlement(tx *gorm.DB, planID, annulmentID string) error {
+	var ids []string
+	err := tx.Raw("SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID,
+		annulmentID).Scan(&ids).Error
+	if err != nil {
+		return fmt.Errorf("find the earlier settlement of lift plan %s: %w", planID, err)
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	const replace = "UPDATE lift_settlements SET stage = 'replaced', outdated = 1 WHERE plan_id = ? AND stage = 'confirmed'"
+	if err := tx.Exec(replace, planID).Error; err != nil {
+		return fmt.Errorf("replace the settlement of lift plan %s: %w", planID, err)
+	}
+	err = tx.Exec("UPDATE lift_settlements SET stage = 'confirmed', lapsed_by = '' WHERE id = ?", ids[0]).Error
+	if err != nil {
+		return fmt.Errorf("restore settlement %s: %w", ids[0], err)
+	}
+	return nil
+}

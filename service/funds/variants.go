@@ -1,0 +1,60 @@
+package funds
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+)
+
+// NotAsked says why a home is not asked to pay a pledge that stands. Its money can still be booked.
+type NotAsked string
+
+// The causes.
+const (
+	NotAskedOtherVariant NotAsked = "other_variant"   // the home has chosen another variant of its stairwell since
+	NotAskedJoining      NotAsked = "joining_pending" // it joins by a version that is not fully signed yet
+)
+
+func (s *planState) findNotAsked(p *model.Pledge) NotAsked {
+	switch {
+	case s == nil || p.IsGift() || s.HasEnded():
+		return ""
+	case s.Earlier != nil && s.shareOf(p.PropertyID) > 0 && !s.PaysEarlier(p.PropertyID):
+		return NotAskedJoining
+	case s.SignedOtherLast(p.PropertyID):
+		return NotAskedOtherVariant
+	}
+	return ""
+}
+
+const pledgedAgainSince = `SELECT p.id FROM pledges p WHERE p.id IN ? AND EXISTS (SELECT 1 FROM pledges o
+JOIN lift_plans l ON l.id = o.purpose_id AND l.version = o.plan_version AND l.stage = 'open'
+WHERE o.property_id = p.property_id AND o.purpose_id <> p.purpose_id AND o.gift = 0 AND o.stage <> 'withdrawn'
+AND o.lapse = '' AND o.due_on <> '' AND (o.created_at > p.created_at OR o.created_at = p.created_at AND o.id > p.id))`
+
+// askForLatestPledge asks a home that has signed no variant only for the latest of its pledges that are due.
+func askForLatestPledge(tx *gorm.DB, all []Pledged) error {
+	var unsigned []string
+	for i := range all {
+		p := &all[i]
+		isShare := p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift()
+		if isShare && !p.signed && !p.Standing.Ended {
+			unsigned = append(unsigned, p.ID)
+		}
+	}
+	for some := range slices.Chunk(unsigned, atOnce) {
+		var ids []string
+		if err := tx.Raw(pledgedAgainSince, some).Scan(&ids).Error; err != nil {
+			return fmt.Errorf("find the pledges to other variants: %w", err)
+		}
+		for i := range all {
+			if slices.Contains(ids, all[i].ID) {
+				all[i].Standing.NotAsked = NotAskedOtherVariant
+			}
+		}
+	}
+	return nil
+}

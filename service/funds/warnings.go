@@ -1,0 +1,94 @@
+package funds
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// ExpenseWarning is what both clerks should know before an expense is booked. It refuses nothing.
+type ExpenseWarning struct {
+	Code    string       `json:"code" enum:"takes_from_refunds,lift_ended"`
+	Message string       `json:"message"`
+	Amount  quantity.Fen `json:"amount_fen" doc:"what the expense takes from the refunds"`
+}
+
+var errDryRun = errors.New("roll back the dry run")
+
+// PreviewExpense is Spend with its warnings, and stores nothing.
+func (s *Service) PreviewExpense(ctx context.Context, caller model.Caller, p *Purpose,
+	e Entry) (v *model.Voucher, warnings []ExpenseWarning, _ error) {
+	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
+		if v, err = s.enterExpense(ctx, tx, caller, p, e); err != nil {
+			return err
+		}
+		warnings, err = s.listWarnings(tx, v)
+		return cmp.Or(err, errDryRun)
+	})
+	if !errors.Is(err, errDryRun) {
+		return nil, nil, err
+	}
+	return v, warnings, nil
+}
+
+// ListWarnings returns the warnings of an expense that waits for its check; other vouchers have none.
+func (s *Service) ListWarnings(ctx context.Context, v *model.Voucher) ([]ExpenseWarning, error) {
+	return s.listWarnings(s.DB.Read(ctx), v)
+}
+
+const otherExpensesEntered = `SELECT COALESCE(SUM(amount), 0) FROM vouchers WHERE purpose_type = 'lift'
+AND purpose_id = ? AND kind = 'expense' AND stage = 'entered' AND source <> 'in_kind' AND id <> ?`
+
+func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning, error) {
+	if v.Kind != model.Expense || v.Stage != model.VoucherEntered || v.Source == model.InKind {
+		return nil, nil
+	}
+	if v.PurposeType != model.ForLift {
+		return nil, nil
+	}
+	a, err := s.ReadLiftAccount(tx, v.PurposeID)
+	if err != nil {
+		return nil, err
+	}
+	var others quantity.Fen
+	if err := tx.Raw(otherExpensesEntered, v.PurposeID, v.ID).Scan(&others).Error; err != nil {
+		return nil, fmt.Errorf("add up the expenses entered for lift plan %s: %w", v.PurposeID, err)
+	}
+	others = max(min(others, a.SumHeld()-v.Amount), 0) // no more can be booked beside it
+	taken := a.sumRefundableAfter(others) - a.sumRefundableAfter(others+v.Amount)
+	if !a.state.HasEnded() {
+		return warnOfRefunds("", taken), nil
+	}
+	ended := model.LiftEndWords[a.End()] + "。"
+	if taken == 0 && a.Current() == nil {
+		return []ExpenseWarning{{Code: "lift_ended", Message: ended + "请核实这笔支出确应支付，并办理结算。"}}, nil
+	}
+	return warnOfRefunds(ended, taken), nil
+}
+
+func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {
+	if taken <= 0 {
+		return nil
+	}
+	return []ExpenseWarning{{Code: "takes_from_refunds", Amount: taken,
+		Message: fmt.Sprintf("%s这笔支出会占用应退给出资人的 %s 元，请核实确应支付。", preface, taken)}}
+}
+
+// sumRefundableAfter returns how much of today's claims the account can still pay after further spending.
+func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
+	var claims quantity.Fen
+	for i := range a.pledges {
+		claims += a.pledges[i].Standing.Refund.Claim
+	}
+	if a.Current() != nil || !a.state.HasEnded() { // the claims already allow for these bills
+		spending = max(spending, a.unpaidBills())
+	}
+	return min(claims, max(a.SumHeld()-spending, 0))
+}

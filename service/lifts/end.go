@@ -1,0 +1,55 @@
+package lifts
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/service/voting"
+)
+
+// ErrMotionEnded refuses what would rest on an annulled or replaced vote.
+var ErrMotionEnded = fault.New(fault.Conflict, "motion_not_passed", "对这一版方案的表决已撤销或被取代，不能再签署或者认缴")
+
+// End returns why a lift has ended; it is empty while the lift goes on. Signing, pledges, reminders, the ledger and
+// settlements all follow it.
+func (s *State) End() model.LiftEnd {
+	switch {
+	case s.Plan.Plan.Stage == model.LiftWithdrawn:
+		return model.LiftEndWithdrawn
+	case s.Verdict.HasEnded():
+		return model.LiftEndVoteEnded
+	case s.Verdict == voting.VerdictNotPassed:
+		return model.LiftEndVoteLost
+	case s.Rival != nil:
+		return model.LiftEndOtherVariant
+	}
+	return ""
+}
+
+// HasEnded reports whether the lift has ended, for whatever reason.
+func (s *State) HasEnded() bool { return s.End() != "" }
+
+var refusalsOfEnds = map[model.LiftEnd]error{
+	model.LiftEndWithdrawn:    ErrPlanWithdrawn,
+	model.LiftEndVoteEnded:    ErrMotionEnded,
+	model.LiftEndVoteLost:     ErrMotionFailed,
+	model.LiftEndOtherVariant: ErrOtherInForce,
+}
+
+// RefuseEnded refuses what would go towards a lift that has ended.
+func (s *State) RefuseEnded() error { return refusalsOfEnds[s.End()] }
+
+const citedByPlan = `SELECT motion_id FROM lift_plan_versions WHERE plan_id = @plan
+UNION SELECT lapsed_by FROM lift_signatures WHERE plan_id = @plan
+UNION SELECT ending_id FROM lift_signatures WHERE plan_id = @plan`
+
+// ListCitedIDs returns the ids of a plan's votes, and of the endings that ended or struck its signatures.
+func ListCitedIDs(tx *gorm.DB, planID string) (ids []string, _ error) {
+	if err := tx.Raw(citedByPlan, map[string]any{"plan": planID}).Scan(&ids).Error; err != nil {
+		return nil, fmt.Errorf("list the votes and endings of lift plan %s: %w", planID, err)
+	}
+	return ids, nil
+}

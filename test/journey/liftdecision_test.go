@@ -1,0 +1,406 @@
+package journey
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/internal/store"
+)
+
+// homeMoney is, in yuan, what a home owes, is requested, can claim and can be refunded now.
+type homeMoney struct{ owed, requested, claim, due int }
+
+func allSix(m homeMoney) []homeMoney { return slices.Repeat([]homeMoney{m}, 6) }
+
+func readHomeMoney(pledge any) homeMoney {
+	yuan := func(of any, name string) int {
+		object, _ := of.(map[string]any)
+		fen, _ := object[name].(float64)
+		return int(fen) / 100
+	}
+	return homeMoney{yuan(pledge, "owed_fen"), yuan(pledge.(map[string]any)["settlement"], "requested_fen"),
+		yuan(pledge, "refund_claim_fen"), yuan(pledge, "refund_due_fen")}
+}
+
+// wantMoney checks every home in the office, in the phone's list, on its home screen and in a reminder.
+func (l *liftAccount) wantMoney(homes ...homeMoney) {
+	l.T.Helper()
+	var owed []int
+	var owing float64
+	for i, want := range homes {
+		office := l.Get(l.clerk, pledges+"/"+l.pledges[i]).Want(200)
+		own := l.Get(l.owners[i], "/api/v1/pledges").Want(200).Items("items")
+		at := slices.IndexFunc(own, func(p any) bool { return p.(map[string]any)["id"] == l.pledges[i] })
+		if got := readHomeMoney(office.At()); got != want || readHomeMoney(own[at]) != want {
+			l.T.Fatalf("home %d: want %+v, office %+v, phone %+v: %s", i, want, got, readHomeMoney(own[at]), office.Raw)
+		}
+		owed = append(owed, want.owed)
+		if want.owed > 0 {
+			owing++
+		}
+	}
+	l.wantDunned(owed...)
+	l.exec("UPDATE pledges SET reminded_on = ''")
+	l.wantReminded(owing)
+	l.sound()
+}
+
+// wantSettlement checks which settlement is the confirmed one, and why it is outdated; nil if it stands.
+func (l *liftAccount) wantSettlement(id string, because any) {
+	l.T.Helper()
+	got := l.Get(l.clerk, l.at("/settlements")).Want(200)
+	if got.Text("current", "id") != id || got.At("current", "outdated_because") != because {
+		l.T.Fatalf("want %s, outdated because of %v: %v", id, because, got.At("current"))
+	}
+	if because == nil {
+		l.wantTasks()
+	} else {
+		l.wantTasks("lifts_unsettled")
+	}
+}
+
+func (l *liftAccount) answerTopUp(home int, verb, settlement string, part int) apitest.Answer {
+	return l.Post(l.owners[home], "/api/v1/pledges/"+l.pledges[home]+"/top-up"+verb,
+		fields{"settlement_id": settlement, "part_fen": part * 100})
+}
+
+// overrun has six homes pay 50,000 each, and asks each for 10,000 more. The first two accept, and the first pays.
+func (l *liftAccount) overrun() (settlement string) {
+	l.pay(sixOf(50_000)...)
+	l.spend("cash", 300_000)
+	id := l.settle(60_000, sixOf(10_000)...)
+	l.answerTopUp(0, "", id, 60_000).Want(204)
+	l.answerTopUp(1, "", id, 60_000).Want(204)
+	l.pay(10_000)
+	l.wantMoney(afterOverrun...)
+	return id
+}
+
+// firstHomes names some homes; the others are like the last of them.
+func firstHomes(homes ...homeMoney) []homeMoney {
+	return append(homes, allSix(homes[len(homes)-1])...)[:6]
+}
+
+var afterOverrun = firstHomes(homeMoney{}, homeMoney{owed: 10_000}, homeMoney{requested: 10_000})
+
+func (l *liftAccount) annul() apitest.Answer {
+	l.Wait(time.Second)
+	defer l.Wait(time.Second)
+	return l.annulDecision(l.vote)
+}
+
+// strike finds that a home's account was an impostor's, strikes one kind of its acts, and binds the true owner.
+func (l *liftAccount) strike(home int, act string) {
+	l.T.Helper()
+	binding := l.Get(l.clerk, staffHomes+l.home(home)+"/page").Text("bindings", 0, "id")
+	l.Post(l.clerk, staffAPI+"bindings/"+binding+"/end", fields{"reason": "冒用", "cause": "not_the_person"}).Want(200)
+	open := l.Get(l.clerk, doubtsPath+"?status=open").Want(200)
+	for i := range open.Items("items") {
+		if open.Text("items", i, "act") == act {
+			l.strikeTogether(l.colleague, open.Text("items", i, "id"))
+		}
+	}
+	l.owners[home] = l.bind("owner of "+l.home(home), l.home(home), "owner")
+}
+
+func (l *liftAccount) enterExpense(query string, yuan int) apitest.Answer {
+	return l.Post(l.clerk, staffAPI+"expenses"+query, fields{"purpose": l.purpose(), "source": "cash",
+		"amount_fen": yuan * 100, "paid_on": l.day, "reference": store.NewID(), "note": "工程款"}).Want(201)
+}
+
+func eachSixHomes(t *testing.T, test func(t *testing.T, l *liftAccount)) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) { test(t, newLiftAccount(h, sixOf(50_000)...)) })
+}
+
+func TestLiftSettledDuringAMistakenAnnulmentRefundsNothing(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		l.pay(0, 50_000, 50_000, 50_000, 50_000, 50_000)
+		l.spend("cash", 60_000)
+		ending := l.annul()
+		l.wantTasks("lifts_unsettled")
+		id := l.settle(0)
+		l.wantMoney(firstHomes(homeMoney{owed: 10_000}, homeMoney{claim: 40_000, due: 38_000})...)
+		l.revertAnnulment(ending)
+		l.wantSettlement(id, "lift_resumed")
+		l.wantMoney(firstHomes(homeMoney{owed: 50_000}, homeMoney{})...)
+		l.enter(l.pledges[1], "refunds", "cash", 1).Code(409, "above_refund_due")
+		l.wantTold(1, "先不作数")
+		wantInAnswer(t, l.Get(l.clerk, l.at("/settlements")), `"unpaid_fen":24000000`)
+		l.annul()
+		l.wantSettlement(id, "lift_ended")
+	})
+}
+
+func TestLiftAnnulledAfterATopUpAsksNobodyUntilThatIsTakenBack(t *testing.T) {
+	eachSixHomes(t, func(_ *testing.T, l *liftAccount) {
+		id := l.overrun()
+		ending := l.annul()
+		l.wantSettlement(id, "lift_ended")
+		l.wantMoney(firstHomes(homeMoney{claim: 10_000}, homeMoney{})...)
+		l.answerTopUp(2, "", id, 60_000).Code(409, "settlement_outdated")
+		l.answerTopUp(2, "", l.settle(6_000), 51_000).Want(204)
+		l.revertAnnulment(ending)
+		l.wantSettlement(id, nil)
+		l.wantMoney(afterOverrun...)
+
+		ending = l.annul()
+		l.settle(0)
+		l.pay(-10_000)
+		l.revertAnnulment(ending)
+		l.wantMoney(afterOverrun...) // the refund is no debt
+
+		l.annul()
+		l.votes(l.plan, l.owners, func(motion apitest.Answer) {
+			l.Put(l.clerk, l.at("/motion"), fields{"motion_id": motion.Text("id")}).Want(204)
+		})
+		l.wantSettlement(id, "lift_resumed")
+		l.wantDunned(sixOf(0)...)
+	})
+}
+
+func TestLiftGivenUpKeepsAcceptedTopUps(t *testing.T) {
+	eachSixHomes(t, func(_ *testing.T, l *liftAccount) {
+		id := l.overrun()
+		l.spend("cash", 6_000)
+		l.giveUp()
+		l.wantSettlement(id, "lift_ended")
+		l.wantMoney(firstHomes(homeMoney{claim: 9_000}, homeMoney{})...)
+		l.wantSettlement(l.settle(0, -9_000, 1_000, 1_000, 1_000, 1_000, 1_000), nil)
+		l.wantMoney(firstHomes(homeMoney{claim: 9_000, due: 4_000}, homeMoney{owed: 1_000}, homeMoney{requested: 1_000})...)
+		l.settle(60_000)
+		l.wantMoney(firstHomes(homeMoney{requested: 1_000}, homeMoney{owed: 10_000, requested: 1_000},
+			homeMoney{requested: 11_000})...)
+	})
+}
+
+func TestLiftExpenseThatTakesFromRefundsIsWarnedOf(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		wantTaken := func(spent, taken int) {
+			t.Helper()
+			got := l.enterExpense("?dry_run=true", spent)
+			if taken == 0 && got.At("warnings") != nil || taken > 0 && got.Number("warnings", 0, "amount_fen") != float64(taken*100) {
+				t.Fatalf("want a warning of %d: %s", taken, got.Raw)
+			}
+		}
+		l.pay(sixOf(50_000)...)
+		wantTaken(300_000, 0)
+		ending := l.annul()
+		wantTaken(300_000, 300_000)
+		l.wantMoney(allSix(homeMoney{claim: 50_000, due: 50_000})...)
+		entered := l.enterExpense("", 60_000)
+		wantInAnswer(t, entered, "应退给出资人的 60,000.00 元")
+		wantInAnswer(t, l.Get(l.colleague, staffAPI+"receipts"), "应退给出资人的 60,000.00 元", `"total":1`)
+		l.check(entered).Want(200)
+		l.wantMoney(allSix(homeMoney{claim: 40_000, due: 40_000})...)
+
+		l.revertAnnulment(ending)
+		id := l.settle(210_000, sixOf(-5_000)...)
+		l.pay(-5_000)
+		wantTaken(210_000, 0)
+		wantTaken(216_000, 6_000)
+		l.spend("cash", 216_000)
+		l.wantSettlement(id, "ledger_changed")
+		l.wantMoney(firstHomes(homeMoney{}, homeMoney{claim: 4_000})...)
+	})
+}
+
+func TestLiftSettlementStaysOutdatedAfterAStrike(t *testing.T) {
+	for act, struck := range map[string]homeMoney{"top_up": {}, "signature": {claim: 50_000}} {
+		t.Run(act, func(t *testing.T) {
+			eachSixHomes(t, func(_ *testing.T, l *liftAccount) {
+				id := l.overrun()
+				l.answerTopUp(2, "", id, 60_000).Want(204)
+				waiting := l.at("/settlements/" + l.propose(60_000).Want(201).Text("id"))
+				l.strike(1, act)
+				l.Post(l.colleague, waiting+"/confirm", nil).Code(409, "ledger_changed")
+				l.Do("DELETE", l.clerk, waiting, nil).Want(204)
+				l.spend("cash", 6_000)
+				l.wantSettlement(id, "struck")
+				l.wantMoney(firstHomes(homeMoney{}, struck, homeMoney{})...)
+				l.enter(l.pledges[0], "refunds", "cash", 1).Code(409, "above_refund_due")
+				l.wantSettlement(l.settle(54_000), nil)
+				asked := homeMoney{requested: 10_000}
+				l.wantMoney(firstHomes(homeMoney{}, asked, homeMoney{owed: 10_000}, asked)...)
+			})
+		})
+	}
+}
+
+func TestLiftJoinerWhoseSignatureIsStruckClaimsAllHePaid(t *testing.T) {
+	t.Parallel()
+	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
+		for _, isSettled := range []bool{false, true} {
+			l := signed(sixOf(60_000)[:5]...)
+			l.pay(sixOf(60_000)[:5]...)
+			l.spend("cash", 300_000)
+			if isSettled {
+				l.settle(0)
+			}
+			l.revise(sixOf(50_000)...)
+			l.signShare(5, 2)
+			l.pay(0, 0, 0, 0, 0, 25_000)
+			l.pay(-5_000)
+			l.strike(5, "signature")
+			wantInAnswer(t, l.Get(l.clerk, l.at("/agreement")), `"in_force_version":1`)
+			want := allSix(homeMoney{})
+			want[5] = homeMoney{claim: 25_000, due: 20_000}
+			l.wantMoney(want...)
+			l.enter(l.pledges[1], "refunds", "cash", 1).Code(409, "above_refund_due")
+			if isSettled {
+				l.Do("DELETE", l.clerk, l.at("/buy-in"), nil).Want(200)
+				l.Post(l.colleague, l.at("/revision/confirm"), nil).Want(200)
+				l.wantMoney(want...)
+			}
+			l.settle(0, 5_000, 0, 0, 0, 0, -25_000)
+			want[0].requested = 5_000
+			l.wantMoney(want...)
+			l.pay(5_000, 0, 0, 0, 0, -25_000)
+			l.wantClosed()
+		}
+	})
+}
+
+func TestLiftAsksAHomeForOneVariant(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		withdraw := func(v *liftAccount) { v.Post(v.clerk, v.at("/withdraw"), fields{"reason": "另选"}).Want(204) }
+		newVariant := func() *liftAccount {
+			m := *l.money
+			m.plan = l.Post(l.clerk, lifts, l.fixedTerms(sixOf(50_000)...)).Want(201).Text("id")
+			v := &liftAccount{money: &m}
+			l.Wait(time.Second)
+			v.signShare(0, 1)
+			id := v.pledge(1, fields{"sources": []any{source("cash", 5_000_000)}}).Want(200).Text("id")
+			v.Post(v.clerk, pledges+"/"+id+"/confirm", fields{"due_on": v.day}).Want(200)
+			v.pledges = append(v.pledges, id)
+			return v
+		}
+		withdraw(l)
+		first := newVariant()
+		last := newVariant()
+		share := homeMoney{owed: 50_000}
+		first.wantMoney(homeMoney{}, homeMoney{})
+		last.wantMoney(share, share)
+		wantInAnswer(t, l.Get(l.owners[0], "/api/v1/pledges"), `"not_asked_because":"other_variant"`)
+		first.signs(1, 1).Want(200)
+		first.wantMoney(homeMoney{}, share)
+		last.wantMoney(share, homeMoney{})
+		withdraw(last)
+		first.wantMoney(share, share)
+	})
+}
+
+func TestLiftTopUpCanBeDeclinedAndAcceptedLater(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		id := l.overrun()
+		wantDeclined := func(homes int) {
+			t.Helper()
+			if got := l.Get(l.clerk, l.at("/settlements")).Raw; strings.Count(string(got), "declined_on") != homes {
+				t.Fatalf("want %d refusals: %s", homes, got)
+			}
+		}
+		l.answerTopUp(1, "/decline", id, 60_000).Code(409, "top_up_changed")
+		l.answerTopUp(2, "/decline", id, 60_000).Want(204)
+		l.answerTopUp(2, "/decline", id, 60_000).Want(204)
+		paper := pledges + "/" + l.pledges[3] + "/top-up"
+		scan := l.paperPicture(t)
+		l.Post(l.clerk, paper+"/decline", fields{"settlement_id": id, "part_fen": 6_000_000, "signed_on": l.day,
+			"file_ids": []string{scan}}).Want(204)
+		l.Get(l.colleague, paper+"/files/"+scan).Want(200)
+		l.wantTold(3, "不同意为电梯多出10,000.00元")
+		wantDeclined(2)
+		l.wantMoney(afterOverrun...)
+		if home := l.Get(l.owners[2], "/api/v1/me/home").Raw; strings.Contains(string(home), "balance_fen") {
+			t.Errorf("the home screen still asks: %s", home)
+		}
+		l.Post(l.clerk, paper+"/revoke", fields{"reason": "登错了"}).Want(204)
+		l.answerTopUp(2, "", id, 60_000).Want(204)
+		wantDeclined(0)
+		l.wantDunned(0, 10_000, 10_000, 0)
+	})
+}
+
+func TestLiftDebtIsToldToWhoTakesOverTheHome(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		buyer := inventedPerson("庚")
+		sell := func(home int) {
+			l.Post(l.clerk, staffHomes+l.home(home)+"/transfer",
+				fields{"owners": buyer.asOwner(), "transferred_on": l.day, "reason": "新证"}).Want(200)
+		}
+		bind := func(home int) { l.owners[home] = l.bind("buyer of "+l.home(home), l.home(home), "owner") }
+		wantTold := func(home, times int) {
+			t.Helper()
+			if got := l.Get(l.owners[home], "/api/v1/inbox").Raw; strings.Count(string(got), "元没交") != times {
+				t.Fatalf("home %d is to be told %d times: %s", home, times, got)
+			}
+		}
+		l.pay(0, 0, 50_000)
+		sell(0)
+		wantTold(0, 0)
+		bind(0)
+		l.wantTold(0, "还有50,000.00元没交")
+
+		bind(1)
+		wantTold(1, 0)
+		sell(1)
+		homes := l.Get(l.owners[1], "/api/v1/me/home")
+		t.Log(string(homes.Raw))
+		l.Post(l.clerk, staffAPI+"bindings/"+homes.Text("homes", 0, "id")+"/verify", nil).Want(200)
+		wantTold(1, 1)
+
+		sell(2)
+		bind(2)
+		wantTold(2, 0)
+		share := homeMoney{owed: 50_000}
+		l.wantMoney(firstHomes(share, share, homeMoney{}, share)...)
+	})
+}
+
+// The rows are left as the migration leaves those of 0.2.0, which did not store what a settlement rested on.
+func TestLiftUpgradeKeepsTheMoneyAndAsksNobodyAnew(t *testing.T) {
+	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
+		read := func() (all []string) {
+			for _, path := range []string{"/api/v1/inbox", "/api/v1/pledges", "/api/v1/me/home"} {
+				for _, owner := range l.owners[:3] {
+					all = append(all, string(l.Get(owner, path).Want(200).Raw))
+				}
+			}
+			return append(all, string(l.ledger().Raw))
+		}
+		upgrade := func(id string, because any) {
+			t.Helper()
+			before := read()
+			l.exec("UPDATE lift_settlements SET lift_end = NULL, lapsed_by = '', struck = 0, outdated = 0")
+			l.exec("UPDATE ledgers SET needs_settlement = 0")
+			for range 2 {
+				apitest.Check(t, l.Funds.BackfillSettlements(t.Context(), l.Endings))
+			}
+			for i, after := range read() {
+				if after != before[i] {
+					t.Fatalf("before: %s\nafter: %s", before[i], after)
+				}
+			}
+			l.wantSettlement(id, because)
+		}
+		id := l.overrun()
+		upgrade(id, nil)
+		ending := l.annul()
+		upgrade(id, "lift_ended")
+		upgrade(l.settle(0), nil)
+		l.revertAnnulment(ending)
+		upgrade(id, nil)
+
+		ending = l.annul()
+		since := l.settle(0)
+		l.exec("UPDATE lift_settlements SET lapsed_by = ''") // 0.2.0 did not bring the earlier one back
+		l.revertAnnulment(ending)
+		upgrade(since, "lift_resumed")
+		l.wantDunned(sixOf(0)...)
+		l.giveUp()
+		upgrade(since, "lift_ended")
+		upgrade(l.settle(6_000), nil)
+	})
+}
