@@ -49,7 +49,11 @@ func (s *Service) revise(ctx context.Context, tx *gorm.DB, caller model.Caller, 
 	if err != nil {
 		return nil, err
 	}
-	same := substanceOf(d.Terms) == substanceOf(present.As.Terms)
+	compared := d.Terms
+	if present.As.SignedBlankAsZero {
+		compared.Running.Free = false // its papers already say 0, so stating that changes nothing
+	}
+	same := substanceOf(compared) == substanceOf(present.As.Terms)
 	if same && (d.Title != present.As.Title || !slices.Equal(namesOf(d.Terms.Items), namesOf(present.As.Items()))) {
 		return present, s.correctWording(ctx, tx, caller, present, d)
 	}

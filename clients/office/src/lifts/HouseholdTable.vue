@@ -88,7 +88,7 @@ function set(home: Share, change: Partial<Household>) {
           />
         </td>
         <td class="n">{{ shares ? yuan(shareOf(home)?.share_fen ?? 0) : '' }}</td>
-        <td class="n">{{ shares ? yuan(shareOf(home)?.yearly_fen ?? 0) : '' }}</td>
+        <td class="n">{{ shares?.some((s) => s.yearly_fen) ? yuan(shareOf(home)?.yearly_fen ?? 0) : '' }}</td>
       </tr>
     </tbody>
   </table>

@@ -10,7 +10,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import StairwellShares from '../parts/StairwellShares.vue'
-import YuanField from '../parts/YuanField.vue'
+import HundredthsInput from '../parts/HundredthsInput.vue'
 import { CODES, yuan } from '../words'
 import ClauseFields from './ClauseFields.vue'
 import CostFields from './CostFields.vue'
@@ -167,7 +167,7 @@ const store = useAction(async () => {
           <section class="card">
             <h2>运行费用和工程信息</h2>
             <div class="form">
-              <YuanField v-model="form.yearly_fen" label="每年运行维护费" />
+              <label>每年运行维护费（元）<HundredthsInput v-model="form.yearly_fen" placeholder="未估算" /></label>
               <label>
                 运行费分摊
                 <select v-model="form.yearlySharing">

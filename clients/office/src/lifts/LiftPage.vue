@@ -134,7 +134,7 @@ async function withdraw(reason: string) {
           </p>
         </section>
       </div>
-      <p class="hint">每户出资，单位：元。已签协议（深色）{{ first.state.signed }} 户，未签 {{ first.state.paying - first.state.signed }} 户。总价 {{ yuan(first.listed.cost_fen) }} 元，补贴 {{ yuan(first.listed.subsidy_fen) }} 元，各户共出 {{ yuan(first.listed.to_share_fen) }} 元。</p>
+      <p class="hint">每户出资，单位：元。已签协议（深色）{{ first.state.signed }} 户，未签 {{ first.state.paying - first.state.signed }} 户。总价 {{ yuan(first.listed.cost_fen) }} 元，{{ first.listed.subsidy_fen ? `补贴 ${yuan(first.listed.subsidy_fen)} 元` : '未计补贴' }}，各户共出 {{ yuan(first.listed.to_share_fen) }} 元。</p>
       <p v-if="page.data.value!.withdrawn.length" class="hint deeds">已撤回的方案：<RouterLink v-for="p in page.data.value!.withdrawn" :key="p.id" :to="{ query: { plan: p.id } }">{{ p.title }}</RouterLink></p>
       <LiftHomes :id="first.listed.id" :key="'homes' + first.listed.id" :plan="first.plan" :state="first.state" :scans="page.data.value!.scans" @sign="signing = true" />
       <LiftSteps v-if="first.plan.status === 'open'" :id="first.listed.id" :key="'steps' + first.listed.id" :steps="page.data.value!.steps" @changed="page.refresh" />

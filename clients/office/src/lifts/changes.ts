@@ -39,7 +39,7 @@ function describe(terms: Terms, homes: Share[]): [string, string][] {
     ['其他资金', yuan(terms.other_fen ?? 0) + ' 元'],
     ['低层补偿', yuan(terms.compensation_fen ?? 0) + ' 元'],
     ['分摊方式', describeSharing(terms.sharing)],
-    ['每年运行维护费', running ? `${yuan(running.yearly_fen)} 元${yearlySharing}` : ''],
+    ['每年运行维护费', running ? `${yuan(running.yearly_fen)} 元${yearlySharing}` : '未估算'],
     ['工程信息', describeWorks(terms).join('；')],
     ['补充条款', (terms.clauses ?? []).map((clause, i) => `${i + 1}. ${clause}`).join(' ')],
     ...homes.map((home): [string, string] => [home.label, describeHousehold(terms, home.property_id)]),

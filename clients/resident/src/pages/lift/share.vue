@@ -71,7 +71,7 @@ const next = computed(() => {
       </view>
       <view class="row still">
         <view>
-          <view class="strong">以后每年{{ yuan(mine.yearly_fen) }}</view>
+          <view class="strong">以后每年{{ plan.running ? yuan(mine.yearly_fen) : '出多少，还没有估算' }}</view>
           <view class="small">电费和维护</view>
         </view>
       </view>
