@@ -325,7 +325,7 @@ func TestLiftTopUpCanBeDeclinedAndAcceptedLater(t *testing.T) {
 
 func TestLiftDebtIsToldToWhoTakesOverTheHome(t *testing.T) {
 	eachSixHomes(t, func(t *testing.T, l *liftAccount) {
-		buyer := inventedPerson("庚")
+		buyer := inventedPerson("戊")
 		sell := func(home int) {
 			l.Post(l.clerk, staffHomes+l.home(home)+"/transfer",
 				fields{"owners": buyer.asOwner(), "transferred_on": l.day, "reason": "新证"}).Want(200)
