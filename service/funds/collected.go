@@ -247,7 +247,9 @@ func standCollected(tx *gorm.DB, all []Pledged) error {
 			continue
 		}
 		all[i].CollectionTitle = of.Title
-		st.awaitsOthers = of.IsPaused()
+		if of.IsPaused() {
+			st.NotAsked = NotAskedPaused
+		}
 		switch {
 		case of.EndedAt != nil && st.Received == 0:
 			st.Status, st.Ended = StatusLapsed, true

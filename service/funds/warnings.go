@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/dues"
 )
 
 // ExpenseWarning is what both clerks should know before an expense is booked. It refuses nothing.
@@ -51,7 +52,8 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 		return nil, nil
 	}
 	if v.PurposeType != model.ForLift {
-		return nil, nil
+		taken, err := dues.TakenFromRefunds(tx, v)
+		return warnOfRefunds("", taken), err
 	}
 	a, err := s.ReadLiftAccount(tx, v.PurposeID)
 	if err != nil {

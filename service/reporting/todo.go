@@ -147,10 +147,8 @@ FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE l.area_code BETWEEN
 	withdrawalWaits = `l.stage = 'open'
 AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.version = l.version)`
 	settlementWaits  = "EXISTS (SELECT 1 FROM lift_settlements s WHERE s.plan_id = l.id AND s.stage = 'proposed')"
-	settlementNeeded = "NOT " + settlementWaits + ` AND COALESCE(
-(SELECT s.outdated = 1 OR s.given_up = 0 AND l.stage = 'withdrawn' FROM lift_settlements s
-WHERE s.plan_id = l.id AND s.stage = 'confirmed'), l.stage = 'withdrawn' AND EXISTS (SELECT 1 FROM vouchers v
-WHERE v.purpose_type = 'lift' AND v.purpose_id = l.id AND v.kind = 'expense' AND v.stage = 'booked'))`
+	settlementNeeded = "NOT " + settlementWaits + ` AND EXISTS (SELECT 1 FROM ledgers g
+WHERE g.purpose_type = 'lift' AND g.purpose_id = l.id AND g.needs_settlement = 1)`
 	revisionsWaiting = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, 1 AS count
 FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' ORDER BY n.audience_label, n.id`

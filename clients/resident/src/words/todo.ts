@@ -75,9 +75,10 @@ function paymentWay(p: Overview['payments'][number]): Way {
 }
 
 function collectionWay(c: Overview['collections'][number]): Way {
-  const isDue = !c.answered && daysAhead(c.due_on) >= 0 // an amount asked is no debt: after its day it only informs
+  const isDue = !c.answered && !c.paused && daysAhead(c.due_on) >= 0 // an amount asked is no debt: after its day it only informs
+  const asked = c.paused ? '小区筹资暂停了，先不用交' : `小区筹资，您家应出${yuan(c.asked_fen)}`
   return {
-    key: c.collection_id + c.property_id, head: c.answered ? '小区筹资，看您家的账' : `小区筹资，您家应出${yuan(c.asked_fen)}`, line: `${c.label}，${c.title}`,
+    key: c.collection_id + c.property_id, head: c.refund_claim_fen ? `小区筹资，该退给您家${yuan(c.refund_claim_fen)}` : asked, line: `${c.label}，${c.title}`,
     button: isDue ? '看怎么出' : '', page: 'renewal/collection', params: { id: c.collection_id, home: c.property_id },
   }
 }
@@ -107,7 +108,7 @@ export function listWaiting({ homes, disruptions = [], payments = [], balances =
     ...pressing.map(wayOf),
     ...payments.map(paymentWay),
     ...balances.map((b) => ({ key: b.pledge_id, head: sayBalance(b.balance_fen), line: b.label, button: '看怎么算的', page: 'lift/pay', params: { id: b.pledge_id } })),
-    ...collections.filter((c) => c.status === 'open' && c.asked_fen && !c.answered).map(collectionWay),
+    ...collections.filter((c) => c.refund_claim_fen || (c.status === 'open' && c.asked_fen && (c.paused || !c.answered))).map(collectionWay),
     ...scrutinies.filter((s) => s.papers).map((s) => ({
       key: 'papers' + s.motion_id, head: `${s.papers}张纸质票等您核对`, line: `您是监票人，${endDay(s.count_until)}前核对`,
       button: '去核对', page: 'scrutiny/papers', params: { id: s.motion_id },
