@@ -213,8 +213,9 @@ func (h *handlers) addCaseMessage(ctx context.Context, in *struct {
 	return h.newOpenedCaseBody(ctx, c)
 }
 
-func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.List[complaints.Street]], error) {
-	return api.AnswerAll(h.Complaints.ListStreets(ctx))
+func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.List[casebody.StreetBody]], error) {
+	streets, err := h.Complaints.ListStreets(ctx)
+	return api.Answer(api.AllOf(streets, casebody.Street)), err
 }
 
 type joinedBody struct {

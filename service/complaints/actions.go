@@ -14,9 +14,7 @@ import (
 
 // RelatedCase is the other case of a merge or a split.
 type RelatedCase struct {
-	ID       string `json:"id"`
-	Number   string `json:"number"`
-	Relation string `json:"relation" enum:"merged_into,absorbed,split_from,split_off"`
+	ID, Number, Relation string
 }
 
 // addActions adds what a reader may do with a case, and the cases to which it leads.

@@ -145,8 +145,12 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 	return d.saveDanger(d.c, origin, words)
 }
 
-// setDangerOfStep applies a danger that came with a step, once the state has moved.
+// setDangerOfStep applies a danger that came with a step or stands in the reason for reopening,
+// once the state has moved.
 func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
+	if d.act.Step == complaint.Reopen && d.c.Danger == model.NoDanger {
+		d.act.Danger = dangerOf(complaint.Suggest(d.act.Words))
+	}
 	if d.act.Danger == model.NoDanger {
 		return false, nil
 	}

@@ -18,19 +18,10 @@ const estateByID = "SELECT * FROM estates WHERE id = ?"
 
 var errNoEstate = fault.InvalidField("body.estate_id", "没有这个小区")
 
-// Street is a street that takes cases.
-type Street struct {
-	Code string `json:"code"`
-	Name string `json:"name"`
-}
-
 // ListStreets returns the county's streets. The first one gets the cases that have no place.
-func (s *Service) ListStreets(ctx context.Context) (streets []Street, _ error) {
+func (s *Service) ListStreets(ctx context.Context) ([]model.Area, error) {
 	division, err := county.ReadDivision(s.DB.Read(ctx))
-	for _, street := range division.Streets {
-		streets = append(streets, Street{Code: street.Code, Name: street.Name})
-	}
-	return streets, err
+	return division.Streets, err
 }
 
 func findStreet(division county.Division, code string) (model.Area, error) {

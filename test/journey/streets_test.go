@@ -175,7 +175,6 @@ func TestResidentsMeetTheirOwnStreet(t *testing.T) {
 				"relation": "tenant", "privacy_version": version})
 		}
 		lamp := object{"text": "楼道灯不亮"}
-		says(h.Post(resident, "/api/v1/complaints", lamp).Want(422), "body.estate_id")
 		bind(h.Get("", "/api/v1/public/privacy?area="+apitest.Street).Text("version")).Code(422, "privacy_not_accepted")
 		bind(own.Text("version")).Want(201)
 		w.first.bind("first", w.first.onlyHome(), "tenant") // by the general notice

@@ -20,6 +20,15 @@ type DepartmentBody struct {
 	Name string `json:"name"`
 }
 
+// StreetBody is a street that takes cases.
+type StreetBody struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
+}
+
+// Street shows a street.
+func Street(a model.Area) StreetBody { return StreetBody{Code: a.Code, Name: a.Name} }
+
 // NumberBody is whom to call in a danger.
 type NumberBody struct {
 	Number string `json:"number"`
@@ -197,6 +206,13 @@ type CaseStep struct {
 	WithdrawnAt *time.Time     `json:"withdrawn_at,omitempty" doc:"of an answer that was taken back; residents no longer get the step"`
 }
 
+// RelatedCase is the other case of a merge or a split.
+type RelatedCase struct {
+	ID       string `json:"id"`
+	Number   string `json:"number"`
+	Relation string `json:"relation" enum:"merged_into,absorbed,split_from,split_off"`
+}
+
 // OpenedCase is a case with what its reader may see of it.
 type OpenedCase struct {
 	CaseBody
@@ -212,10 +228,10 @@ type OpenedCase struct {
 	MergedInto string           `json:"merged_into,omitempty"`
 	Allowed    []string         `json:"allowed" enum:"@complaint_step" doc:"the steps that the state allows the reader, or the office"`
 
-	Street   string                   `json:"street"`
-	Callable bool                     `json:"callable" doc:"a number was left, and departments may call it"`
-	Actions  []string                 `json:"actions" enum:"message,transfer,split,unmerge,withdraw-answer,record-reply,handover" doc:"what this reader may do beside the allowed steps"`
-	Related  []complaints.RelatedCase `json:"related" doc:"merged and split cases that the reader can open"`
+	Street   string        `json:"street"`
+	Callable bool          `json:"callable" doc:"a number was left, and departments may call it"`
+	Actions  []string      `json:"actions" enum:"message,transfer,split,unmerge,withdraw-answer,record-reply,handover" doc:"what this reader may do beside the allowed steps"`
+	Related  []RelatedCase `json:"related" doc:"merged and split cases that the reader can open"`
 }
 
 // Opened shows a case that its reader opened.
@@ -223,10 +239,13 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 	body := OpenedCase{
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
 		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),
-		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions, Related: o.Related,
+		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions,
 		Callable: !o.Anonymous && o.ContactPhone != "",
 	}
 	body.CategoryIs, body.Joins = o.CategoryName, o.Joins
+	for _, related := range o.Related {
+		body.Related = append(body.Related, RelatedCase(related))
+	}
 	for _, f := range o.Files {
 		body.Files = append(body.Files, CaseFile{ID: f.ID, MediaType: f.MediaType})
 	}

@@ -6,6 +6,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/complaints"
@@ -31,13 +32,14 @@ func (h *handlers) registerActions(a *api.API) {
 	api.Handle(a, action("record-reply", "record the reply of a department that has no account",
 		model.ConductCases, http.StatusOK), h.recordReply)
 	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}/handover.pdf", tag,
-		"the handover (交办单) with deadline, photos and a reply slip", model.ConductCases)), h.printHandover)
+		"the printed handover with deadline, photos and a reply slip", model.ConductCases)), h.printHandover)
 	api.Handle(a, staff.GetRoute("/streets", tag, "the streets to which a case can be passed on", model.ConductCases),
 		h.listStreets)
 }
 
-func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.List[complaints.Street]], error) {
-	return api.AnswerAll(h.Complaints.ListStreets(ctx))
+func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.List[casebody.StreetBody]], error) {
+	streets, err := h.Complaints.ListStreets(ctx)
+	return api.Answer(api.AllOf(streets, casebody.Street)), err
 }
 
 func (h *handlers) addMessage(ctx context.Context, in *struct {
