@@ -95,7 +95,7 @@ func TestATransferKeepsNumberAndDeadline(t *testing.T) {
 		w.first.wantMessage(neighbour, "complaint", "岩孔镇")
 		says(h.Get(resident, "/api/v1/inbox"), "转交岩孔镇办理")
 		wantCase(h.Get(w.first.clerk, staffAPI+"complaints"), "total", 1.0)
-		w.second.correctRecord("complaints/"+id, object{"estate_id": w.second.estates["临江里"]}).Want(200)
+		w.second.correctRecord("complaints/"+id, object{"estate_id": w.second.estates["临江里"]}).Want(204)
 		wantCase(h.Get(w.second.clerk, cases+id), "estate", "临江里")
 		w.second.steps(w.second.clerk, id, "accept", "assign", "take", "answer")
 	})
