@@ -69,12 +69,13 @@ func (s *Service) searchTexts(db *gorm.DB, q *caseQuery, words []string) ([]stri
 	for i := range words {
 		words[i] = foldText(words[i])
 	}
+	hasDigits := strings.ContainsFunc(strings.Join(words, ""), unicode.IsDigit)
 	found := []string{}
 	cases := db.Raw("SELECT c.id, c.words, c.place "+s.fromCases(q), q.args...)
 	err = s.scanTexts(cases, caseWords, func(id, text string) {
 		text += conversations[id]
-		// Masked numbers must not be guessed digit by digit. Masking is slow, so only a hit pays for it.
-		if containsAll(text, words) && containsAll(maskNumbers(text), words) {
+		// Masked numbers must not be guessed digit by digit. Masking is slow, so it comes last.
+		if containsAll(text, words) && (!hasDigits || containsAll(maskNumbers(text), words)) {
 			found = append(found, id)
 		}
 	})

@@ -38,6 +38,7 @@ func WriteHandover(w io.Writer, h Handover) error {
 		s.section = 0
 		s.beginSection("诉求交办单 " + h.Number + " " + recipient)
 		s.drawHandover(h, recipient)
+		s.noteMissing()
 		s.drawPhotos(h.Photos)
 		s.drawReplySlip(h, recipient)
 	}

@@ -172,7 +172,8 @@ FROM pledges p
 JOIN pledge_parts t ON t.pledge_id = p.id WHERE p.resident_id = @id ORDER BY p.created_at, t.source`, nil},
 	{"sold_homes", `SELECT DISTINCT p.label AS home FROM seller_accounts a JOIN properties p ON p.id = a.property_id
 WHERE a.resident_id = @id ORDER BY 1`, nil},
-	{"top_ups", `SELECT p.label AS home, t.part, t.accepted_on FROM top_ups t JOIN pledges p ON p.id = t.pledge_id
+	{"top_ups", `SELECT p.label AS home, t.part, t.accepted_on, t.declined FROM top_ups t
+JOIN pledges p ON p.id = t.pledge_id
 WHERE t.resident_id = @id ORDER BY t.id`, nil},
 	{"survey_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at
 FROM survey_responses r JOIN surveys s ON s.id = r.survey_id WHERE r.resident_id = @id ORDER BY r.answered_at`,

@@ -3,6 +3,8 @@ package bench
 import (
 	"fmt"
 	"net/http"
+	"net/url"
+	"strings"
 	"testing"
 	"time"
 
@@ -15,15 +17,13 @@ import (
 	"gongdi/model/rule/complaint"
 )
 
-const manyCases = 100_000
-
 // BenchmarkCases reads what the office works with when the street has 100,000
 // cases of five years: its lists with their filters, and a month's figures; and
 // what a department works with, to which a quarter of them belong.
 func BenchmarkCases(b *testing.B) {
 	engines(b, func(b *testing.B, address string) {
 		t := found(b, address, 100, 1)
-		fileMany(b, t.DB, t.Now().UTC())
+		fileMany(b, t.DB, t.Now().UTC(), 100_000, "")
 		month := quantity.DateOf(t.Now().AddDate(0, -1, 0))[:7]
 		from, until := string(month)+"-01", string(month)+"-28"
 		water := t.Department("water", apitest.Street)
@@ -57,8 +57,24 @@ func BenchmarkCases(b *testing.B) {
 	})
 }
 
-// fileMany writes cases of the last five years: nineteen of twenty are done.
-func fileMany(b *testing.B, db *store.DB, now time.Time) {
+// BenchmarkCaseSearch compares a search of 12,000 encrypted texts of 100 characters with their statistics.
+func BenchmarkCaseSearch(b *testing.B) {
+	engines(b, func(b *testing.B, address string) {
+		t := found(b, address, 100, 1)
+		fileMany(b, t.DB, t.Now().UTC(), 12_000, t.Complaints.Vault.Seal("complaint.words", strings.Repeat("楼道的灯坏了好几天，", 10)))
+		get := func(path string) func(int, int64) error {
+			return func(int, int64) error {
+				return t.send(http.MethodGet, t.clerk, "/api/v1/staff/"+path, "", http.StatusOK)
+			}
+		}
+		compare(b, 1, arm{"figures", get("complaint-statistics")},
+			arm{"no-hit", get("complaints?q=" + url.QueryEscape("漏水"))},
+			arm{"all-hit", get("complaints?q=" + url.QueryEscape("楼道"))})
+	})
+}
+
+// fileMany writes cases, 20,000 a year: nineteen of twenty are done.
+func fileMany(b *testing.B, db *store.DB, now time.Time, count int, encryptedText string) {
 	b.Helper()
 	categories := []struct{ code, department string }{{"water_drain_works", "water"}, {"lift", "market_regulation"},
 		{"other", "street"}, {"greening", "urban_management"}}
@@ -66,8 +82,8 @@ func fileMany(b *testing.B, db *store.DB, now time.Time) {
 		complaint.InProgress}
 	apitest.Check(b, store.Tx(b.Context(), db, func(tx *gorm.DB) error {
 		rows, parts := make([]model.Complaint, 0, 1000), make([]model.ComplaintHandler, 0, 1000)
-		for i := range manyCases {
-			at := now.Add(-time.Duration(manyCases-i) * 26 * time.Minute)
+		for i := range count {
+			at := now.Add(-time.Duration(count-i) * 26 * time.Minute)
 			what := categories[i%len(categories)]
 			c := model.Complaint{
 				ID: store.NewID(), Number: fmt.Sprintf("25%07d", i), AreaCode: apitest.Street + fmt.Sprintf("%03d", i%12),
@@ -77,8 +93,9 @@ func fileMany(b *testing.B, db *store.DB, now time.Time) {
 				Status: complaint.Archived, FiledAt: at, DueFrom: at, AcceptDueAt: at.AddDate(0, 0, 1), DueAt: at.AddDate(0, 0, 7),
 				FirstDueAt: at.AddDate(0, 0, 7),
 				FiledMonth: string(quantity.DateOf(at))[:7], UpdatedAt: at, ResolveDays: 5, Stars: i % 6,
+				Words: encryptedText,
 			}
-			if i%20 == 0 && i > manyCases/2 {
+			if i%20 == 0 && i > count/2 {
 				c.Status = open[i/20%len(open)]
 			} else {
 				answered := at.Add(time.Duration(i%240) * time.Hour)
