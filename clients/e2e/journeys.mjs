@@ -29,6 +29,7 @@ const SLOW = {
   'phone/cut': 95,
   'install/lift-way': 100,
   'install/estate-way': 90,
+  'county/cases': 90,
   'office/counting': 75,
   'install/package': 60,
   'office/assembly': 45,

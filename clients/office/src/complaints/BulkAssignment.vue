@@ -6,7 +6,7 @@ import { Refusal } from '../api/refusal'
 import FormDialog from '../parts/FormDialog.vue'
 
 // Assigns several accepted cases at once. Those that fail stay in the form, each with its cause.
-const emit = defineEmits<{ close: []; assigned: [] }>()
+const emit = defineEmits<{ close: []; assigned: [results: Schema['StaffBulkBody'][]] }>()
 const waiting = useQuery(async () => {
   const lists = await Promise.all(
     (['accepted', 'returned'] as const).map((status) =>
@@ -24,7 +24,7 @@ async function assign() {
   if (!ids.value.length) throw new Refusal(422, 'invalid_request', '请勾选要派单的投诉。')
   const body = { ids: ids.value, text: form.text, department: form.department || undefined }
   const { items } = await want(api.POST('/api/v1/staff/complaint-assignments', { body }))
-  emit('assigned')
+  emit('assigned', items)
   const failed = items.filter((item) => item.code)
   if (!failed.length) return
   const causes = failed.map((f) => `${cases.value.find((c) => c.id === f.id)?.number}：${f.detail}`)
@@ -47,7 +47,9 @@ async function assign() {
       承办部门
       <select v-model="form.department">
         <option value="">按各件的类别</option>
-        <option v-for="d in departments.data.value?.items" :key="d.code" :value="d.code">{{ d.name }}</option>
+        <option v-for="d in departments.data.value?.items" :key="d.code" :value="d.code">
+          {{ d.name }}{{ d.has_account ? '' : '（没有账号）' }}
+        </option>
       </select>
     </label>
     <label class="w">派单意见<textarea v-model="form.text" rows="2" required maxlength="2000" /></label>

@@ -6,6 +6,8 @@ import { CODES, day, daysLeft, timeOf } from '../words'
 const props = defineProps<{ case: Schema['CaseBody']; open: boolean }>()
 
 const title = computed(() => (props.case.danger ? CODES.danger[props.case.danger] : props.case.gist || props.case.category_label))
+const isSuspected = computed(() => props.case.suspected_danger && !props.case.danger)
+const hasAddition = computed(() => props.case.last_message === 'resident')
 const due = computed(() => {
   const { danger, overdue, due_at, provisional } = props.case
   if (overdue) return `超期 ${Math.max(1, -daysLeft(due_at))} 天`
@@ -18,6 +20,10 @@ const due = computed(() => {
     <button :aria-current="open">
       <span><b class="cut" :title="title">{{ title }}</b><em :class="{ late: props.case.overdue || props.case.danger }">{{ due }}</em></span>
       <small><span class="cut" :title="props.case.estate">{{ props.case.estate }} {{ props.case.building }}</span><span>{{ CODES.complaint_status[props.case.status] }}</span></small>
+      <span v-if="isSuspected || hasAddition" class="marks">
+        <span v-if="isSuspected" class="tag late">疑似险情</span>
+        <span v-if="hasAddition" class="tag note">居民有补充</span>
+      </span>
     </button>
   </li>
 </template>
@@ -26,6 +32,8 @@ const due = computed(() => {
 li { padding: 0; }
 button { display: block; width: 100%; border: 0; background: none; padding: 9px 20px; text-align: left; }
 button > * { display: flex; justify-content: space-between; gap: 10px; }
+.marks { justify-content: flex-start; }
+.marks .tag { margin: 2px 0 0; }
 em { font-style: normal; }
 .cut ~ * { flex: none; }
 @media screen and (max-width: 600px) {

@@ -10,13 +10,14 @@ import { daysOf } from '../parts/days'
 import LoadState from '../parts/LoadState.vue'
 import RevealDialog from '../parts/RevealDialog.vue'
 import { CODES, dateOf, dayAndTime } from '../words'
+import HandoverNote from './HandoverNote.vue'
 import MediationCard from './MediationCard.vue'
-import { doneWords, isOpen, stepsFor, stepWords, type Case, type Step } from './steps'
+import { doneWords, isOpen, SELDOM, stepsFor, stepWords, type Case, type Step } from './steps'
 import StepForm from './StepForm.vue'
 import VoiceNote from './VoiceNote.vue'
 
 const props = defineProps<{ id: string }>()
-const emit = defineEmits<{ changed: [] }>()
+const emit = defineEmits<{ changed: []; transferred: [number: string] }>()
 
 const opened = useQuery(() => want(api.GET('/api/v1/staff/complaints/{id}', { params: { path: { id: props.id } } })))
 const c = computed(() => opened.data.value)
@@ -40,7 +41,7 @@ onUnmounted(() => removeEventListener('keydown', key))
 
 /** The building is said once, also where the place repeats it. */
 const placeOf = ({ estate, building, place }: Case) =>
-  [estate, place?.startsWith(building ?? '') ? '' : building, place].filter(Boolean).join(' ')
+  [estate || '未指明小区', place?.startsWith(building ?? '') ? '' : building, place].filter(Boolean).join(' ')
 
 const days = useQuery(async () => {
   if (!c.value || c.value.danger) return []
@@ -51,13 +52,16 @@ const days = useQuery(async () => {
   return daysOf(filed, due, dateOf(), named)
 })
 const running = computed(() => !!c.value && isOpen(c.value))
+const additions = computed(() => c.value?.steps.filter((s) => s.step === 'message' && s.by === 'resident') ?? [])
+const RELATIONS: Record<string, string> = { merged_into: '已并入', absorbed: '并入本件的', split_from: '拆分自', split_off: '已分出' }
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/complaints/{id}/reveal', { params: { path: { id: props.id } }, body: { reason } }))
-  return [[whole.name, whole.phone, whole.place]]
+  return [[whole.name, whole.phone, whole.place, ...(additions.value.length ? [whole.additions?.join('；')] : [])]]
 }
 
 async function taken() {
+  if (taking.value === 'transfer') return emit('transferred', c.value!.number)
   taking.value = undefined
   await changed()
 }
@@ -71,13 +75,22 @@ async function changed() {
   <section class="card">
     <LoadState :data="c" :failed="opened.failed.value" thing="这件投诉" @again="opened.refresh">
       <template v-if="c">
-        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }}</p>
+        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }} <span v-if="c.callable" class="tag done">可以打电话</span></p>
         <h2 class="words">{{ c.text }} <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span></h2>
         <p v-if="c.files.length" class="files">
           <VoiceNote v-for="file in c.files.filter(isVoice)" :key="file.id" :path="pathOf(file)" />
           <FileLinks :paths="c.files.filter((file) => !isVoice(file)).map(pathOf)" words="查看照片" />
         </p>
         <p v-if="c.danger && c.emergency_numbers.length" class="told late">先打电话：{{ c.emergency_numbers.map((n) => `${n.label} ${n.number}`).join('、') }}</p>
+        <p v-if="c.suspected_danger && !c.danger" class="told">
+          <b>疑似险情：{{ CODES.danger[c.suspected_danger] }}。</b>居民回答当时没有人有危险，按普通诉求办理。{{ running ? '核实有危险的，请点“标为险情”。' : '' }}
+        </p>
+        <p v-if="c.last_message === 'resident'" class="told ok said"><b>居民有补充：</b>{{ additions[additions.length - 1]?.text || '照片，见办理经过' }}</p>
+        <p v-else-if="c.last_message" class="told">已给居民留言，尚未回话。期限照常计算。</p>
+        <HandoverNote v-if="running" :id="id" :number="c.number" :departments="c.without_account" :printable="c.actions.includes('handover')" />
+        <p v-if="c.related?.length" class="files related">
+          <RouterLink v-for="other in c.related" :key="other.id + other.relation" :to="{ path: '/complaints/' + other.id, query: $route.query }">{{ RELATIONS[other.relation] }} {{ other.number }}</RouterLink>
+        </p>
         <p v-if="c.robot_note" class="told">{{ c.robot_note }}</p>
         <div class="term">
           <div v-if="running">
@@ -89,7 +102,7 @@ async function changed() {
         </div>
         <StepForm v-if="taking" :key="taking" :case="c" :step="taking" @taken="taken" @close="taking = undefined" />
         <p v-else class="acts">
-          <button v-for="(step, i) in steps" :key="step" :class="{ go: i === 0 && step !== 'mark-danger' }" @click="taking = step">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
+          <button v-for="(step, i) in steps" :key="step" :class="{ go: i === 0 && !SELDOM.includes(step) }" @click="taking = step">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
           <button class="link reveal" @click="revealing = true">查看联系方式</button>
           <CorrectButton v-if="session.member!.rights.includes('complaints.file')" :id="id" of="complaints" :name="c.number" @corrected="taken" />
         </p>
@@ -101,12 +114,12 @@ async function changed() {
               {{ doneWords(step) }}{{ step.corrected_at && '（已更正）' }}
               <FileLinks :paths="step.file_ids.map((id) => pathOf({ id }))" words="查看附图" />
               <CorrectButton v-if="step.by === 'staff' && step.step !== 'file'" :id="step.id" of="complaint-steps" :name="dayAndTime(step.at) + ' 的记录'" @corrected="changed" />
-              <small>{{ [step.text, step.detail].filter(Boolean).join('　') }}</small>
+              <small class="said">{{ [step.text, step.detail].filter(Boolean).join('　') }}</small>
             </span>
           </li>
         </ul>
         <MediationCard v-if="session.member!.rights.includes('complaints.mediate')" :id="id" />
-        <RevealDialog v-if="revealing" title="联系方式" :headings="['姓名', '电话', '地点']" :reveal="reveal" @close="revealing = false" />
+        <RevealDialog v-if="revealing" title="联系方式" :headings="['姓名', '电话', '地点', ...(additions.length ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
       </template>
     </LoadState>
   </section>
@@ -119,6 +132,9 @@ async function changed() {
 .reveal { margin-left: auto; }
 .files, .told { margin-bottom: 12px; }
 .files { display: flex; align-items: center; gap: 14px; }
+.related { flex-wrap: wrap; }
+.related a { color: var(--brand); text-decoration: underline; }
+.said { white-space: pre-wrap; overflow-wrap: anywhere; }
 h3 { font-size: 14px; margin: 14px 0 6px; }
 @media screen and (max-width: 600px) {
   .term { grid-template-columns: minmax(0, 1fr); gap: 10px; }

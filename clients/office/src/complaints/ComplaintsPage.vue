@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import LoadState from '../parts/LoadState.vue'
@@ -10,6 +10,7 @@ import PageHead from '../parts/PageHead.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import CaseRow from './CaseRow.vue'
 import CaseView from './CaseView.vue'
+import HandoverNote from './HandoverNote.vue'
 import TicketImport from './TicketImport.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import BulkAssignment from './BulkAssignment.vue'
@@ -47,9 +48,17 @@ function step(by: number) {
 const may = (right: string) => session.member!.rights.includes(right)
 const assigning = ref(false)
 const assignments = ref(0) // the open case is read anew after each
-function assigned() {
+const handovers = ref<Schema['StaffBulkBody'][]>([])
+function assigned(results: Schema['StaffBulkBody'][]) {
+  handovers.value.push(...results)
   assignments.value++
   void cases.refresh()
+}
+const transferred = ref('') // the number of the case that another street has now
+async function leaveTransferred(number: string) {
+  transferred.value = number
+  await cases.refresh()
+  await router.replace({ path: '/complaints', query: address.value })
 }
 const loadTable = () => api.GET('/api/v1/staff/complaints.xlsx', { params: { query: filter.value }, parseAs: 'blob' })
 const importing = ref(false)
@@ -67,15 +76,21 @@ const importing = ref(false)
     </MenuButton>
     <RouterLink v-if="may('complaints.file')" class="button go" to="/complaints/new">代居民登记</RouterLink>
   </PageHead>
+  <HandoverNote v-for="(h, i) in handovers" :id="h.id" :key="i" :number="h.number ?? ''" :departments="h.without_account ?? []" printable>{{ h.number }}：</HandoverNote>
   <div class="beside">
     <section class="card flat" :class="{ 'desk-only': id }">
       <div class="tabs">
         <button v-for="(label, name) in LISTS" :key="name" :class="{ on: list === name }" :aria-pressed="list === name" @click="list = name">{{ label }}</button>
-        <input v-model.lazy="words" class="in" aria-label="按编号、楼栋、小区查找" placeholder="查找" />
+        <input v-model.lazy="words" class="in" aria-label="按编号、楼栋、小区、内容查找" placeholder="查找编号、小区或居民说的话" />
       </div>
       <p v-if="estateId" class="told ok estate">
         只看{{ estateName }}
         <RouterLink :to="{ path: '/complaints', query: { ...address, estate_id: undefined } }">查看全部小区</RouterLink>
+      </p>
+      <p v-if="transferred" class="told ok estate" role="status">{{ transferred }} 已转交，对方街道已收到消息。</p>
+      <p v-if="filter.q && list !== 'all'" class="told estate">
+        只在“{{ LISTS[list] }}”中查找
+        <button class="link" @click="list = 'all'">查找所有投诉</button>
       </p>
       <LoadState :data="cases.data.value" :failed="cases.failed.value" @again="cases.refresh">
         <ul class="pick-list" tabindex="0" aria-label="投诉，用上下键选择" @keydown.down.prevent="step(1)" @keydown.up.prevent="step(-1)">
@@ -88,7 +103,7 @@ const importing = ref(false)
         </div>
       </LoadState>
     </section>
-    <CaseView v-if="opened" :id="opened" :key="opened + assignments" :class="{ 'desk-only': !id }" @changed="cases.refresh" />
+    <CaseView v-if="opened" :id="opened" :key="opened + assignments" :class="{ 'desk-only': !id }" @changed="cases.refresh" @transferred="leaveTransferred" />
     <section v-else class="card desk-only"><p class="soft">点左边一件，看它的办理经过。</p></section>
   </div>
   <BulkAssignment v-if="assigning" @close="assigning = false" @assigned="assigned" />

@@ -1,31 +1,41 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
+import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
+import FileField from '../parts/FileField.vue'
 import { CODES } from '../words'
 import CategoryChoice from './CategoryChoice.vue'
 import DangerChoice from './DangerChoice.vue'
-import { stepWords, type Act, type Case, type Step } from './steps'
+import { isLeadOnPaper, stepWords, type Act, type Case, type Step } from './steps'
 
 // One step of a case, written where the case stands.
 const props = defineProps<{ case: Case; step: Step }>()
 const emit = defineEmits<{ taken: []; close: [] }>()
 const words = stepWords(props.step)
-const form = reactive<Act>({ text: words.usual ?? '' })
+const form = reactive<Act & { street_code?: string }>({ text: words.usual ?? '' })
 if (words.needs === 'department') form.department = props.case.department.code
 const sorts = props.step === 'accept' || props.step === 'assign'
 if (sorts) {
   form.category = props.case.category_choices?.length ? '' : props.case.category
   form.danger = ''
 }
+if (words.needs === 'category') form.category = ''
+const repliers = props.case.without_account?.filter((d) => !d.answered) ?? []
+if (words.needs === 'replier') form.department = (repliers.find((d) => d.lead) ?? repliers[0])?.code
+if (props.step === 'answer' && isLeadOnPaper(props.case)) form.in_own_name = true
+const files = ref<File[]>([])
 const kept = useKept(`step ${props.case.id} ${props.step}`, form)
 kept.open()
 
 const departments = useQuery(async () => (words.needs === 'department' ? ((await want(api.GET('/api/v1/staff/departments'))).items ?? []) : []))
+const unreachable = computed(() => departments.data.value?.find((d) => d.code === form.department && !d.has_account))
+const streets = useQuery(async () => (words.needs === 'street' ? (await want(api.GET('/api/v1/staff/streets'))).items : []))
+const otherStreets = computed(() => streets.data.value?.filter((s) => s.code !== props.case.street_code))
 
 /** Another category has its own department, unless the clerk then names one. */
 function followCategory(code?: string) {
@@ -34,7 +44,9 @@ function followCategory(code?: string) {
 
 const take = useAction(async (more: Act = {}) => {
   const params = { path: { id: props.case.id } }
-  await want(api.POST(`/api/v1/staff/complaints/{id}/${props.step}`, { params, body: { ...form, ...more } }))
+  const body = { ...form, ...more, file_ids: words.files ? await uploadFiles(files.value) : undefined }
+  const route = props.step === 'message' ? 'messages' : props.step
+  await want(api.POST(`/api/v1/staff/complaints/{id}/${route}`, { params, body }))
   kept.finish()
   emit('taken')
 })
@@ -46,6 +58,14 @@ const take = useAction(async (more: Act = {}) => {
     <label v-if="words.needs === 'department'">承办单位
       <select v-model="form.department"><option v-if="form.category !== props.case.category" value="">按新的类别</option><option v-for="d in departments.data.value" :key="d.code" :value="d.code">{{ d.name }}</option></select>
     </label>
+    <p v-if="unreachable" class="late" role="status">{{ unreachable.name }}没有账号，收不到派单。派单后请打印交办单送去。</p>
+    <CategoryChoice v-if="words.needs === 'category'" v-model="form.category" />
+    <label v-if="words.needs === 'replier'">答复单位
+      <select v-model="form.department" required><option v-for="d in repliers" :key="d.code" :value="d.code">{{ d.name }}（{{ d.lead ? '主办' : '协办' }}）</option></select>
+    </label>
+    <label v-if="words.needs === 'street'">转给哪个街道
+      <select v-model="form.street_code" required><option v-for="s in otherStreets" :key="s.code" :value="s.code">{{ s.name }}</option></select>
+    </label>
     <label v-if="words.needs === 'working_days'">延几个工作日<input v-model.number="form.working_days" type="number" min="1" /></label>
     <label v-if="words.needs === 'into'">并入哪一件的编号<input v-model="form.into" required /></label>
     <label v-if="words.needs === 'reason'">为什么不予受理，居民会看到
@@ -55,8 +75,10 @@ const take = useAction(async (more: Act = {}) => {
       <select v-model="form.result" required><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
     </label>
     <DangerChoice v-if="sorts || words.needs === 'danger'" v-model="form.danger" :none="!sorts ? undefined : props.case.danger ? '不变：' + CODES.danger[props.case.danger] : '不是险情'" />
-    <p v-if="step === 'merge'">并入后，保留的那一件按两件中较早的期限办理，险情随之转入。</p>
+    <p v-if="words.effect">{{ words.effect }}</p>
+    <p v-if="form.in_own_name">这将记为街道自己的答复。{{ props.case.department.name }}交回的答复，请返回后点“登记部门答复”。</p>
     <label>{{ words.label }}<textarea v-model="form.text" rows="3" required maxlength="2000" autofocus /></label>
+    <FileField v-if="words.files" v-model="files" :label="words.files" accept="image/jpeg,image/png" />
     <KeptNote :kept="kept" />
     <ActionNote :refused="take.refused.value" />
     <p class="ends">

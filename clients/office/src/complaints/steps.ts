@@ -8,10 +8,12 @@ export type Act = Schema['StaffActBody']
 /** What a step is called, who takes it, and what is said with it. */
 interface StepWords {
   words: string
-  roles: string[]
+  roles?: string[] // without them the case's `actions` say who may
   label: string
   usual?: string // what is mostly said
-  needs?: 'department' | 'working_days' | 'into' | 'result' | 'reason' | 'danger'
+  needs?: 'department' | 'working_days' | 'into' | 'result' | 'reason' | 'danger' | 'street' | 'category' | 'replier'
+  effect?: string // what follows from it
+  files?: string // the label of its attachments, if it takes any
 }
 
 const OFFICE = ['street']
@@ -29,9 +31,18 @@ export const STEPS = {
   'call-back': { words: '登记回访', roles: ['street', 'community'], label: '居民意见', needs: 'result' },
   archive: { words: '归档', roles: OFFICE, label: '说明', usual: '已办结归档。' },
   notes: { words: '写督办意见', roles: OFFICE, label: '督办意见，部门会看到' },
-  merge: { words: '并入另一件', roles: OFFICE, label: '说明', usual: '同一件事，合并办理。', needs: 'into' },
+  merge: { words: '并入另一件', roles: OFFICE, label: '说明', usual: '同一件事，合并办理。', needs: 'into', effect: '并入后，保留的那一件按两件中较早的期限办理，险情随之转入。并错了可以撤销。' },
   'mark-danger': { words: '标为险情', roles: [...HANDLERS, 'community'], label: '现场情况，居民看不到', usual: '请立即到场处理。', needs: 'danger' },
   'lift-danger': { words: '解除险情', roles: OFFICE, label: '解除的理由，居民会看到；解除后按普通诉求的期限办理' },
+  message: { words: '询问居民', label: '要问或要告诉居民的话，也遇到的邻居看不到', effect: '居民在手机上回话。等回话期间，办理期限照常计算。', files: '附图（可不选）' },
+  'record-reply': {
+    words: '登记部门答复', label: '部门的答复，请不要写姓名', needs: 'replier', files: '现场照片（可不选）',
+    effect: '记为该部门的答复，并注明由您代录。主办部门的答复和照片，居民和也遇到的邻居都会看到。',
+  },
+  transfer: { words: '转交其他街道', label: '转交的理由，居民会看到', needs: 'street', effect: '编号和期限不变，由对方重新受理。转交后本街道不再能查看。' },
+  split: { words: '拆分', label: '要分出去的那件事，居民会看到', needs: 'category', effect: '分出的事另有编号，期限从最初反映时算起。原件的分类和险情不变。' },
+  unmerge: { words: '撤销并案', label: '撤销的理由，居民会看到', effect: '恢复并入前的状态和本件自己的期限；期限已过的，算作超期。' },
+  'withdraw-answer': { words: '撤回答复', label: '撤回的理由，居民会看到', effect: '本件恢复办理，期限不变。对原答复的评价和回访不再计入统计。' },
 } satisfies Record<string, StepWords>
 export type Step = keyof typeof STEPS
 
@@ -40,15 +51,25 @@ export const stepWords = (step: Step): StepWords => STEPS[step]
 const OPEN = ['submitted', 'accepted', 'assigned', 'returned', 'taken', 'in_progress', 'extension_asked', 'reopened']
 export const isOpen = (c: Case) => OPEN.includes(c.status)
 
+export const isLeadOnPaper = (c: Case) => !!c.without_account?.some((d) => d.lead)
+
+/** Steps for the exception, which are never the green button. */
+export const SELDOM: Step[] = ['mark-danger', 'message', 'transfer', 'split', 'unmerge', 'withdraw-answer']
+
 /** The steps of a case that somebody may take now, the one that is asked for first. */
 export function stepsFor(c: Case, member: StaffMember): Step[] {
-  const asked = ['accept', 'assign', 'take', 'decide-extension', 'answer', 'call-back']
+  const asked = ['accept', 'assign', ...(isLeadOnPaper(c) ? ['record-reply'] : []), 'take', 'decide-extension', 'answer', 'call-back']
   const over = ['archived', 'merged', 'refused'].includes(c.status)
   const danger = isOpen(c) ? [c.danger ? 'lift-danger' : 'mark-danger'] : []
-  return [...c.allowed, ...(over ? [] : ['notes']), ...danger]
-    .filter((step): step is Step => step in STEPS && stepWords(step as Step).roles.includes(member.role))
+  return [...c.allowed, ...c.actions, ...(over ? [] : ['notes']), ...danger]
+    .filter((step): step is Step => step in STEPS && (stepWords(step as Step).roles?.includes(member.role) ?? true))
     .sort((a, b) => (asked.indexOf(a) + 1 || 9) - (asked.indexOf(b) + 1 || 9))
 }
 
 /** 县水务局：签收 */
-export const doneWords = (step: Schema['CaseStep']) => (step.by === 'staff' && step.department ? step.department + '：' : '') + CODES.complaint_step[step.step]
+export function doneWords(step: Schema['CaseStep']): string {
+  if (step.step === 'message' && step.by === 'resident') return '居民：补充'
+  const office = step.by === 'staff' && step.department ? step.department + '：' : ''
+  const typist = step.typed_office ? `（${[step.typed_office, step.typed_by?.name].filter(Boolean).join(' ')}代录）` : ''
+  return office + CODES.complaint_step[step.step] + typist + (step.withdrawn_at ? '（已撤回）' : '')
+}

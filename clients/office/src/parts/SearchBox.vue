@@ -104,7 +104,7 @@ onUnmounted(() => removeEventListener('keydown', slash))
       </li>
       <li v-if="refused" class="none">{{ refused }}</li>
       <li v-else-if="!hits?.length && !actions.length && !sections.length" class="none">
-        没有找到。可以输入{{ findsRecords ? '全名、门牌、电话后四位，或者' : '' }}要办的事。
+        没有找到。可以输入{{ findsRecords ? '全名、门牌、电话后四位、投诉里的话，或者' : '' }}要办的事。
       </li>
     </ul>
     <p v-if="begun?.hint" class="begun" role="status">{{ begun.name }}：{{ begun.hint }}。<button type="button" class="link" @click="begun = undefined">知道了</button></p>

@@ -5,11 +5,20 @@ import { explainFailure, type Failure } from '../platform/failure'
 import { record, type Recorder } from '../platform/media'
 import { readStored, removeStored, writeStored } from '../platform/store'
 import { isSecondTap } from '../platform/taps'
+import type { Place } from '../report/place'
 import { dropUpload, sendUp, usePictures, type Picture } from './files'
 
 export const mostPictures = 6
+const blank = {
+  text: '',
+  at: undefined as Place | undefined, // once chosen
+  place: undefined as string | undefined, // once typed; until then the stairwell
+  injury: false,
+  callable: false,
+  phone: '',
+}
 // What was typed outlasts a closed app; pictures and recordings are the phone's own, and it drops them.
-export const report = reactive({ text: '', place: '', injury: false, ...readStored<object>('draft.report') })
+export const report = reactive({ ...blank, ...readStored<object>('draft.report') })
 watch(report, () => (report.text ? writeStored('draft.report', report) : removeStored('draft.report')))
 export const photos = usePictures(mostPictures)
 
@@ -78,7 +87,7 @@ export function removeVoice(): void {
 }
 
 export function clearReport(): void {
-  Object.assign(report, { text: '', place: '', injury: false })
+  Object.assign(report, blank)
   photos.clear()
   removeVoice()
 }

@@ -1,4 +1,4 @@
-// The place that the last scanned code named. Every way into the binding starts there.
+// The place that the last scanned code named. Every way into the binding starts there, and so does a report.
 import type { Schema } from '../api/call'
 import { go } from '../platform/navigate'
 import { readStored, removeStored, writeStored } from '../platform/store'
@@ -17,10 +17,17 @@ export function rememberPlace(place: Place): void {
 
 export const forgetPlace = (): void => removeStored('scanned')
 
+/** readScan returns the place scanned within the last day, and how many milliseconds ago that was. */
+export function readScan(): { place: Place; age: number } | undefined {
+  const scanned = readStored<{ place: Place; until: number }>('scanned')
+  if (!scanned || scanned.until < Date.now()) return undefined
+  return { place: scanned.place, age: Date.now() + LIFE - scanned.until }
+}
+
 /** findHome opens the first step of the binding that the code has not answered. */
 export function findHome(after: AfterBinding = {}): void {
-  const scanned = readStored<{ place: Place; until: number }>('scanned')
-  if (!scanned || scanned.until < Date.now()) return go('bind/stair', after)
+  const scanned = readScan()
+  if (!scanned) return go('bind/stair', after)
   const { estate_id: estate, estate: name, building, unit, unit_id } = scanned.place
   go(unit_id ? 'bind/door' : 'bind/stair', { estate, name, building, unit, ...after }) // a stairwell may have no name
 }

@@ -28,27 +28,45 @@ const steps: Record<string, (office: string, who: string) => string> = {
   'mark-danger': () => '按急事办',
   'lift-danger': (o) => `${o}改成按平常的事办`,
   archive: () => '办完了',
+  message: (o) => `${o}给您留了话`,
+  transfer: () => '转给了别的街道',
+  unmerge: () => '不是同一件事，分开办',
+  split: () => '分成两件事来办',
+  'withdraw-answer': () => '原来的答复不算，接着办',
 }
 
-const speaks = ['contact', 'answer', 'extend', 'decide-extension', 'refuse', 'lift-danger'] // steps whose words are meant for the person
+const speaks = ['contact', 'answer', 'extend', 'decide-extension', 'refuse', 'lift-danger', 'message', 'transfer', 'unmerge', 'split', 'withdraw-answer'] // steps whose words are meant for the person
 
 export interface Event {
   at: string
   words: string
   by?: string
   said?: string
+  isMessage?: boolean
+}
+
+function sayFiling(c: Case): string {
+  if (c.joined) return `邻居反映了${c.category_label}，您也遇到了`
+  const isSplitOff = c.related?.some((other) => other.relation === 'split_from')
+  return (isSplitOff ? '街道从您说的话里分出：' : '您说：') + (c.text || '（录音）')
 }
 
 /** eventsOf are the steps that tell somebody something, the newest first. */
 export function eventsOf(c: Case): Event[] {
   return c.steps
-    .flatMap((s) => {
-      if (s.step === 'file') return { at: s.at, words: c.joined ? `邻居反映了${c.category_label}，您也遇到了` : '您说：' + (c.text || '（录音）') }
+    .flatMap((s): Event | Event[] => {
+      if (s.step === 'file') return { at: s.at, words: sayFiling(c) }
+      if (s.step === 'message' && s.by === 'resident') return { at: s.at, words: '您补充了情况', by: '您', said: s.text || '（照片）' }
       const words = steps[s.step]?.(s.assigned_to || s.department || c.department.name, c.joined ? '邻居' : '您')
       if (s.step === 'lift-danger' && c.danger) return { at: s.at, words } // it is a danger again
-      return words ? { at: s.at, words, ...(speaks.includes(s.step) ? { by: s.department || c.department.name, said: [s.detail, s.text].filter(Boolean).join('。') + sayCorrected(s) } : {}) } : []
+      return words ? { at: s.at, words, isMessage: s.step === 'message', ...(speaks.includes(s.step) ? { by: s.department || c.department.name, said: [s.detail, s.text].filter(Boolean).join('。') + sayCorrected(s) } : {}) } : []
     })
     .reverse()
+}
+
+/** questionOf returns the office's message that the person has not answered yet. */
+export function questionOf(c: Case): Event | undefined {
+  return c.last_message === 'staff' ? eventsOf(c).find((e) => e.isMessage) : undefined
 }
 
 /** picturesOf are the office's pictures, the newest first, then one's own; a recording is none. */
@@ -72,8 +90,9 @@ const ended = ['answered', 'not_rated', 'rated', 'called_back', 'archived']
 export const isAnswered = (status: string): boolean => ended.includes(status)
 
 /** headOf says in one sentence how a case stands. */
-export function headOf(c: Pick<Case, 'status' | 'department' | 'practice'>): string {
+export function headOf(c: Pick<Case, 'status' | 'department' | 'practice' | 'last_message'>): string {
   if (c.practice) return '这是练习，不会派人来办'
+  if (c.last_message === 'staff') return '办事的人有话问您'
   if (c.status === 'submitted') return '社区很快就看'
   if (c.status === 'refused') return '这件事不归这里办'
   if (c.status === 'merged') return '和邻居说的是一件事，一起办'

@@ -116,6 +116,7 @@ onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene:
       <view class="small">到社区领一张纸质票，填好签名交回，一样算数。</view>
       <view v-if="place.at.telephone" class="small">社区电话 {{ place.at.telephone }}</view>
     </view>
+    <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>
     <SponsorLine :site="place.site" />
     <template #foot>
       <view class="say"><text class="strong">{{ endDayOfWeek(vote.closes_at) }}截止</text>，{{ left(vote.closes_at) }}</view>
@@ -129,6 +130,7 @@ onShareAppMessage(() => shareCard(headline.value, address('door/index', { scene:
     <view v-if="place.type === 'participation'" class="lead plain">先找到您家，就能核对您家的票。只有这次投票时的房主能看。</view>
     <view v-else class="lead plain">先找到您家，就能{{ place.type === 'survey' ? '填这份问卷' : '提意见' }}。</view>
     <button v-if="place.type === 'notice'" class="more" @click="go('text/index', { notice: place.id })">看全文 ›</button>
+    <button class="more" @click="go('report/say')">有别的事，反映问题 ›</button>
     <template #foot>
       <view v-if="waits" class="say">社区正在核实您家，核实了{{ sayHowTold('binding_verified') }}</view>
       <button class="do" @click="find">找到您家</button>

@@ -1,64 +1,88 @@
 <script setup lang="ts">
 // The report once more before it goes up, beside what neighbours have reported already.
 // Where there is danger, one leaves and calls first.
-import { computed, ref } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { call, type Schema } from '../../api/call'
 import ChoiceButton from '../../parts/Choice.vue'
-import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Pictures from '../../parts/Pictures.vue'
 import Screen from '../../parts/Screen.vue'
-import { dial } from '../../platform/media'
+import { showFailure } from '../../platform/failure'
 import { replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { isSecondTap } from '../../platform/taps'
+import CallChoice from '../../report/CallChoice.vue'
+import { useDangerCheck } from '../../report/danger'
+import DangerScreen from '../../report/DangerScreen.vue'
+import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
+import { listPlaces, proposePlace, type Place } from '../../report/place'
+import PlaceScreen from '../../report/PlaceScreen.vue'
+import UnsentScreen from '../../report/UnsentScreen.vue'
 import { sayUpload, sendUp } from '../../use/files'
-import { useQuery } from '../../use/query'
+import { readSeen, useQuery } from '../../use/query'
 import { clearReport, mostPictures, photos, recording, releaseMicrophoneOnLeave, removeVoice, report, speak, voice, voiceTrouble } from '../../use/report'
 import { useWrite } from '../../use/write'
-import { adviceFor } from '../../words/complaint'
 import { near } from '../../words/dates'
 
 const sameThing = '邻居反映过这些，您遇到的是同一件吗？'
 const { pictures, ids, take, send, remove } = photos
 releaseMicrophoneOnLeave()
-const home = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
-const guess = ref<Schema['ResidentSuggestedBody']>()
-const warned = ref(false)
-const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['FiledBody']>(() => 'report', filed)
+const me = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
+const home = readSeen<Schema['ResidentHomeBody']>('home') // serves until the account has loaded, and without a line
+const bindings = computed(() => me.data.value?.bindings ?? home?.homes ?? [])
+const knownPhone = computed(() => (me.data.value ?? home)?.phone_masked)
+const at = computed(() => report.at ?? proposePlace(bindings.value))
+const area = () => ({ estate_id: at.value?.estate_id, street_code: at.value?.street_code })
+const place = computed({
+  get: () => report.place ?? at.value?.stairwell ?? '',
+  set: (typed) => (report.place = typed),
+})
+const where = computed(() => (at.value ? `${at.value.name} ${place.value}` : '还没有选地方'))
+const choosing = ref<'place' | 'place and send'>()
+const checking = ref(false)
+const danger = useDangerCheck(() => report.text, area)
+const filing = reactive(useWrite<Schema['FiledBody']>(() => 'report', filed))
 const like = ref<Schema['ComplaintsNearbyCase'][]>([])
 const met = ref('') // the neighbour's case that one has met too
-const join = useWrite(() => 'met.' + met.value, joined)
-const at = computed(() => home.data.value?.bindings.find((b) => b.status === 'verified'))
-const danger = computed(() => (warned.value ? undefined : guess.value?.danger))
+const join = reactive(useWrite(() => 'met.' + met.value, joined))
+const unsent = computed(() => [filing, join].find((w) => w.held || w.slow || w.refused))
 const tapped = computed(() => (report.injury ? ('injury' as const) : undefined))
-const handler = computed(() => (guess.value?.items.some((s) => s.close) ? '街道看了再定谁办' : `交给${guess.value?.items[0]?.department.name}办`))
+const urgency = computed(() => (danger.denied ? undefined : danger.kind) ?? tapped.value)
+const handler = computed(() => {
+  const items = danger.reading?.items ?? []
+  if (!items.length || !at.value?.estate_id) return ''
+  return items.some((s) => s.close) ? '街道看了再定谁办' : `交给${items[0].department.name}办`
+})
 const pending = computed(() => photos.pending.value || (!!voice.value && !voice.value.id && !voice.value.failed))
 const failed = computed(() => photos.failed.value || !!voice.value?.failed)
-const ready = computed(
-  () => (report.text.trim() || voice.value?.id || ids.value.length) && !recording.value && !pending.value && !running.value,
-)
+const ready = computed(() => (report.text.trim() || voice.value?.id || ids.value.length) && !busy.value)
 const empty = computed(() => !report.text.trim() && !voice.value && !pictures.value.length)
 const question = computed(() => (empty.value ? '写下出了什么事' : '这样交上去，行吗？'))
-const button = computed(() => {
-  if (running.value) return '正在交'
+const busy = computed(() => {
+  if (filing.running || checking.value) return '正在交'
   if (recording.value) return '先按“说完了”'
   if (pending.value) return voice.value && !voice.value.id && !voice.value.failed ? '录音正在传' : '照片正在传'
+  return ''
+})
+const button = computed(() => {
+  if (busy.value) return busy.value
+  if (!at.value) return '选好地方，再交上去'
   return failed.value && ready.value ? '没传上的不要了，交上去' : '交上去'
 })
 
 onPageLoad(async () => {
   learnNews()
-  await home.show()
-  if (at.value && !report.place) report.place = at.value.building + at.value.unit
+  if (!report.text) Object.assign(report, { at: undefined, place: undefined }) // of a report that was given up
+  await me.show()
   findLike()
 })
 /** findLike asks what neighbours of the same building have reported, once the words say so of the same kind. */
 async function findLike() {
-  if (!at.value) return
-  const ask = { path: { id: at.value.estate_id }, query: { building: report.place, category: guess.value?.items[0]?.category } }
+  const id = at.value?.estate_id
+  if (!id || !bindings.value.some((b) => b.estate_id === id && b.status === 'verified')) return
+  const ask = { path: { id }, query: { building: place.value, category: danger.reading?.items[0]?.category } }
   const found = await call('get', '/api/v1/estates/{id}/like-complaints', ask).catch(() => undefined)
-  like.value = found?.items.slice(0, 3) ?? []
+  if (id === at.value?.estate_id) like.value = found?.items.slice(0, 3) ?? []
 }
 function toggleInjury() {
   if (!isSecondTap('injury')) report.injury = !report.injury
@@ -66,10 +90,10 @@ function toggleInjury() {
 /** meToo passes on a danger, tapped or typed, since the words themselves are not handed in. */
 async function meToo(id: string) {
   if (isSecondTap('me-too')) return
-  await judge()
-  if (running.value || join.running.value) return
+  if (!danger.reading) await danger.read()
+  if (filing.running || join.running) return
   met.value = id
-  join.submit('您也遇到的', 'report/check', 'post', '/api/v1/complaints/{id}/me-too', { path: { id }, body: { danger: guess.value?.danger ?? tapped.value } })
+  join.submit('您也遇到的', 'report/check', 'post', '/api/v1/complaints/{id}/me-too', { path: { id }, body: { danger: urgency.value } })
 }
 /** joined leaves what was typed: if it was another matter after all, it can still be handed in. */
 function joined() {
@@ -77,78 +101,114 @@ function joined() {
   replaceBy('report/case', { id: met.value, fresh: '1' })
 }
 const placeOf = (c: Schema['ComplaintsNearbyCase']) => `${near(c.filed_at)}，${c.building || '小区里'}` + (c.me_too ? `，还有${c.me_too}位邻居也遇到` : '')
-/** judge asks whom the words concern, and whether there is danger. */
-async function judge() {
-  if (!report.text.trim()) return
-  guess.value = await call('post', '/api/v1/complaint-suggestions', { body: { text: report.text, estate_id: at.value?.estate_id } }).catch(() => undefined)
+/** readWords warns of a danger as soon as the typing ends, once for the same words. */
+async function readWords() {
+  if (danger.reading) return
+  await (recording.value ? danger.read() : danger.ask())
+  findLike()
+}
+function choosePlace(chosen: Place) {
+  const sends = choosing.value === 'place and send'
+  choosing.value = undefined
+  if (at.value?.stairwell && report.place?.startsWith(at.value.stairwell))
+    report.place = chosen.stairwell + report.place.slice(at.value.stairwell.length)
+  report.at = chosen
+  like.value = []
+  if (sends) file()
+  else danger.read().then(findLike)
+}
+let offered = false
+function offerNews() {
+  if (!offered) askForNews('complaint')
+  offered = true
 }
 async function handIn() {
   if (!ready.value) return
-  askForNews('complaint')
-  await judge()
-  if (danger.value) return
+  offerNews()
+  checking.value = true
+  const isDanger = await danger.ask().finally(() => (checking.value = false))
+  if (!isDanger) file()
+}
+function fileAfterWarning() {
+  if (!ready.value) return
+  offerNews()
+  file()
+}
+function file() {
+  if (!ready.value) return
+  const phone = report.callable && !knownPhone.value ? report.phone.trim() : undefined
+  if (phone === '') return showFailure('还没有填电话', '请在“您的电话”里填上。不想留，就再点一下“可以给我打电话”。')
+  if (!at.value) {
+    choosing.value = urgency.value ? 'place and send' : 'place'
+    return
+  }
   const body = {
     text: report.text,
-    place: report.place,
+    ...area(),
+    place: place.value,
     file_ids: ids.value,
+    voice_id: voice.value?.id,
     danger: tapped.value,
-    estate_id: at.value?.estate_id,
-    ...(voice.value?.id ? { voice_id: voice.value.id } : {}),
+    no_danger: (danger.denied && !report.injury) || undefined,
+    contact: report.callable ? ('phone' as const) : undefined,
+    phone,
   }
-  submit('您说的', 'report/check', 'post', '/api/v1/complaints', { body })
+  filing.submit('您说的', 'report/check', 'post', '/api/v1/complaints', { body })
 }
 function filed(it: Schema['FiledBody']) {
   clearReport()
   replaceBy('report/case', { id: it.id, fresh: '1' })
 }
-function goOn() {
-  warned.value = true
-  handIn()
+function edit() {
+  filing.refused = ''
+  join.refused = ''
+  danger.asking = false
 }
 </script>
 <template>
-  <NotHandedIn v-if="held" title="反映问题" who="反映问题" :words="held.words" :no-network="noNetwork" @again="again" />
-  <NotHandedIn
-    v-else-if="join.held.value"
+  <UnsentScreen v-if="unsent" title="反映问题" :write="unsent" :numbers="danger.reading?.emergency_numbers" @edit="edit" />
+  <PlaceScreen v-else-if="choosing" :known="listPlaces(bindings)" :urgent="choosing === 'place and send'" @choose="choosePlace" @back="choosing = undefined" />
+  <DangerScreen
+    v-else-if="danger.asking && danger.reading"
     title="反映问题"
-    who="我也遇到"
-    :words="join.held.value.words"
-    :no-network="join.noNetwork.value"
-    @again="join.again"
-  />
-  <Screen v-else-if="danger" title="反映问题" :who="'您说：' + report.text" :aloud="['先离开，再打电话', adviceFor(danger)]">
-    <view class="ask now">先离开，再打电话</view>
-    <view class="lead plain">{{ adviceFor(danger) }}</view>
-    <template v-for="(n, i) in guess?.emergency_numbers" :key="n.number">
-      <button v-if="!i" class="do alarm first-number" @click="dial(n.number)">打 {{ n.number }}</button>
-      <view v-if="!i" class="small whom">{{ n.label }}</view>
-    </template>
-    <view class="pair">
-      <button v-for="n in guess?.emergency_numbers.slice(1)" :key="n.number" class="do calm" @click="dial(n.number)">
-        打 {{ n.number }}<text class="small">{{ n.label }}</text>
+    :who="where"
+    :reading="danger.reading"
+    :answer="danger.answer"
+    :certain="report.injury"
+    :busy="busy"
+    @answer="danger.answer = $event"
+    @send="fileAfterWarning"
+    @back="edit"
+  >
+    <CallChoice :known="knownPhone" />
+    <button class="more" @click="edit">改地方，改说的话 ›</button>
+  </DangerScreen>
+  <Screen v-else title="反映问题" :who="empty ? '反映问题' : '这是您说的，不对可以改'" :aloud="[question, report.text, where, '有人可能受伤', '可以给我打电话', ...(like.length ? [sameThing, ...like.flatMap((c) => [c.category_label, placeOf(c)])] : [])]">
+    <view class="ask">{{ question }}</view>
+    <view class="field said"><textarea v-model="report.text" class="input words" :maxlength="2000" placeholder-class="hint" placeholder="出了什么事" @blur="readWords" /></view>
+    <view class="paper list where">
+      <button class="row" @click="choosing = 'place'">
+        <view>
+          <view class="small">在哪里</view>
+          <view class="strong">{{ where }}</view>
+        </view>
       </button>
     </view>
-    <template #foot>
-      <view class="say soft">打完电话，再告诉街道</view>
-      <button class="do calm" data-eventsync="true" @click="goOn">把这件事交上去</button>
-    </template>
-  </Screen>
-  <Screen v-else title="反映问题" :who="empty ? '反映问题' : '这是您说的，不对可以改'" :aloud="[question, report.text, '有人可能受伤', ...(like.length ? [sameThing, ...like.flatMap((c) => [c.category_label, placeOf(c)])] : [])]">
-    <view class="ask">{{ question }}</view>
-    <view class="field said"><textarea v-model="report.text" class="input words" :maxlength="2000" placeholder-class="hint" placeholder="出了什么事" @blur="judge().then(findLike)" /></view>
     <ChoiceButton label="有人可能受伤" :note="report.injury ? '按急事办。要救人，先打120' : ''" many :on="report.injury" @choose="toggleInjury" />
+    <CallChoice :known="knownPhone" />
     <button v-if="voice?.failed" class="more now" @click="sendUp(voice)">录音没传上去，再传一次 ›</button>
     <view v-else-if="voice" class="lead">{{ voice.id ? '录音已经传上去了' : '录音' + sayUpload(voice) }}</view>
     <button v-if="voice" class="more" @click="removeVoice">不要这段录音</button>
     <view v-if="voiceTrouble" class="lead now">{{ voiceTrouble }}</view>
     <Pictures :pictures="pictures" :most="mostPictures" @take="take" @send="send" @remove="remove" />
+    <EmergencyNumbers v-if="failed" />
     <view class="pair more-said">
       <button class="do calm" @click="speak">{{ recording ? '说完了' : voice ? '重新说' : '说几句' }}</button>
       <button class="do calm" @click="take">拍张照片</button>
     </view>
     <view class="field">
-      <view class="name">在哪里</view>
-      <input v-model="report.place" class="input" :maxlength="100" @blur="findLike" />
+      <view class="name">几栋几单元，什么位置</view>
+      <input v-model="place" class="input" :maxlength="100" @blur="findLike" />
     </view>
     <template v-if="like.length">
       <view class="part">{{ sameThing }}</view>
@@ -163,15 +223,14 @@ function goOn() {
       </view>
     </template>
     <template #foot>
-      <view v-if="refused || join.refused.value" class="say now">{{ refused || join.refused.value }}</view>
-      <view v-else-if="guess?.items[0]" class="say soft">{{ handler }}</view>
+      <view v-if="handler" class="say soft">{{ handler }}</view>
       <button :class="['do', ready ? '' : 'off']" data-eventsync="true" @click="handIn">{{ button }}</button>
     </template>
   </Screen>
 </template>
 <style>
-.phone .first-number { min-height: 92px; margin-top: 22px; font-size: calc(34 * var(--px)); }
-.whom { margin: 6px 0 20px; text-align: center; }
+.phone .where { margin-top: 10px; }
+.phone .said .input.words { min-height: 128px; }
 .said { margin-top: 14px; }
 .met { flex: none; }
 .more-said { margin-top: 12px; }

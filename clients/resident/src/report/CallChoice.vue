@@ -1,0 +1,31 @@
+<script setup lang="ts">
+// Whether the office may call about the report. It asks for a number where the account has none.
+import { computed } from 'vue'
+import ChoiceButton from '../parts/Choice.vue'
+import { isSecondTap } from '../platform/taps'
+import { report } from '../use/report'
+
+const props = defineProps<{ known?: string }>() // the account's number, masked
+defineOptions({ options: { virtualHost: true } })
+const note = computed(() => (report.callable ? `办事的人能看到${props.known || '您的电话'}` : ''))
+
+function toggle() {
+  if (!isSecondTap('callable')) report.callable = !report.callable
+}
+</script>
+<template>
+  <view>
+    <ChoiceButton label="可以给我打电话" :note="note" many :on="report.callable" @choose="toggle" />
+    <view v-if="report.callable && !known" class="field">
+      <view class="name">您的电话</view>
+      <input
+        v-model="report.phone"
+        class="input"
+        type="number"
+        :maxlength="20"
+        :focus="!report.phone"
+        :cursor-spacing="120"
+      />
+    </view>
+  </view>
+</template>
