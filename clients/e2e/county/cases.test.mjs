@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from '../office/desk.mjs'
-import { download, fill, inspect, makeEstate, openPicture, PICTURE } from '../office/tasks.mjs'
+import { download, fill, inspect, makeEstate, PICTURE } from '../office/tasks.mjs'
 import { hiddenAnswers, hiddenButtons, hiddenQuestion, measure, misread, setWechatType } from '../phone/measure.mjs'
 import { answeredCase, ask, bind, login, makePerson, office, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
@@ -120,6 +120,10 @@ test('a tenant whose binding is pending reports gas, and the community can call 
   await p.tap(/^交上去$/)
   await p.sees('现在有人有危险吗？')
   await p.tap('可以给我打电话')
+  await p.settled()
+  await savePicture(p.page, 'case-number')
+  const input = await field(p, '您的电话').boundingBox()
+  assert.ok(input.y + input.height < (await p.page.locator('.foot:visible').boundingBox()).y)
   await field(p, '您的电话').fill('199')
   await p.tap('把这件事交上去')
   await p.sees('有危险不要等')
@@ -191,8 +195,12 @@ test('a report that cannot be sent shows the emergency numbers, and later arrive
   for (const number of ['119', '120', '110']) await p.button(new RegExp(number + '\\s*拨打')).waitFor()
   await inspectPhone(p, 'unsent')
   await p.page.unroute('**/api/v1/complaint*')
-  await p.page.reload()
+  await p.go('home/index')
+  await p.tap('1件正在办')
+  await p.tap(GAS)
   assert.equal((await readCase(await waitUntilFiled(p, owner))).danger, 'gas')
+  await p.go('report/check')
+  await p.sees('写下出了什么事') // the words are not offered again
 })
 
 test('a plain no makes an ordinary case marked 疑似险情; changed words void the no', async (t) => {
@@ -224,9 +232,8 @@ test('the office asks which floor; the resident answers with a photo, which no n
 
   const p = await openPhone(t, owner)
   await p.go('home/index')
-  await p.tap('条没看')
-  await p.sees('‹ 返回')
-  await p.page.locator('.row:visible').first().tap()
+  await p.sees('办事的人有话问您')
+  await p.tap(/去看看|有话问您/)
   await p.sees('请问是几楼？')
   await inspectPhone(p, 'asked')
   await p.tap('去回话')
@@ -241,7 +248,14 @@ test('the office asks which floor; the resident answers with a photo, which no n
 
   const page = await findCase('声控灯不亮')
   await page.getByText('居民有补充：三楼，我家门口').waitFor()
-  await openPicture(page, page.getByRole('button', { name: '查看附图' }))
+  const [link] = await Promise.all([
+    page.waitForResponse('**/file-links'),
+    page.getByRole('button', { name: '查看附图' }).click(),
+  ])
+  assert.match(
+    (await fetch(new URL((await link.json()).items[0].url, page.url()))).headers.get('Content-Type'),
+    /^image/,
+  )
   await inspect(page, 'case-conversation')
   const after = await readCase(id)
   assert.equal(after.due_at, due_at)
@@ -278,6 +292,17 @@ test('a department without an account gets a 交办单, and its reply is recorde
   await p.tap('去说一声')
   await p.sees('县自然资源局说')
   await p.sees('螺丝换好了')
+})
+
+test('assigning several cases at once leaves their 交办单 on the page', async () => {
+  const { id, number } = await file(await makeOwner(second), '双杠生锈了')
+  await ask('POST', `/staff/complaints/${id}/accept`, { text: '已受理' }, street)
+  const { page, dialog, click, send } = await at('street', '/complaints/' + id)
+  await click('批量派单')
+  await fill(dialog, { [number]: true, 承办部门: '县自然资源局（没有账号）' })
+  await send('派单')
+  await page.locator('.handover', { hasText: number }).getByRole('button', { name: '打印交办单' }).waitFor()
+  await inspect(page, 'case-bulk')
 })
 
 test('屋顶漏水 is merged into 路灯坏了 by mistake, and taken out again', async (t) => {

@@ -57,7 +57,7 @@ const RELATIONS: Record<string, string> = { merged_into: '已并入', absorbed: 
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/complaints/{id}/reveal', { params: { path: { id: props.id } }, body: { reason } }))
-  return [[whole.name, whole.phone, whole.place, ...(additions.value.length ? [whole.additions?.join('；')] : [])]]
+  return [[whole.name, whole.phone, whole.place, ...(additions.value.length ? [(whole.additions ?? []).join('；')] : [])]]
 }
 
 async function taken() {

@@ -87,7 +87,7 @@ const importing = ref(false)
         只看{{ estateName }}
         <RouterLink :to="{ path: '/complaints', query: { ...address, estate_id: undefined } }">查看全部小区</RouterLink>
       </p>
-      <p v-if="transferred" class="told ok estate" role="status">{{ transferred }} 已转交，对方街道已收到消息。</p>
+      <p v-if="transferred" class="told ok estate" role="status">{{ transferred }} 已转交，等对方街道受理。</p>
       <p v-if="filter.q && list !== 'all'" class="told estate">
         只在“{{ LISTS[list] }}”中查找
         <button class="link" @click="list = 'all'">查找所有投诉</button>

@@ -70,6 +70,7 @@ export function sendAgain(w: Waiting): Promise<unknown> {
       (answer) => {
         storeReceipt(answer, w.body)
         answers.set(w.name, answer)
+        removeStored('draft.' + w.name) // its page may be closed, and would offer the same words again
         forget(w)
         answered.value = Date.now()
         pause = firstPause

@@ -28,3 +28,5 @@ export const scrollToTop = (): void => void uni.pageScrollTo({ scrollTop: 0, dur
 
 /** readWindowWidth returns the window's width in px. */
 export const readWindowWidth = (): number => uni.getWindowInfo().windowWidth
+
+export const scrollPage = (scrollTop: number): void => void uni.pageScrollTo({ scrollTop, duration: 0 })

@@ -1,16 +1,22 @@
 <script setup lang="ts">
 // Whether the office may call about the report. It asks for a number where the account has none.
-import { computed } from 'vue'
+import { computed, nextTick } from 'vue'
 import ChoiceButton from '../parts/Choice.vue'
-import { isSecondTap } from '../platform/taps'
+import { scrollPage } from '../platform/screen'
+import { isSecondTap, shieldFromSecondTap } from '../platform/taps'
 import { report } from '../use/report'
 
 const props = defineProps<{ known?: string }>() // the account's number, masked
 defineOptions({ options: { virtualHost: true } })
 const note = computed(() => (report.callable ? `办事的人能看到${props.known || '您的电话'}` : ''))
 
-function toggle() {
-  if (!isSecondTap('callable')) report.callable = !report.callable
+async function toggle() {
+  if (isSecondTap('callable')) return
+  report.callable = !report.callable
+  if (!report.callable || props.known) return
+  shieldFromSecondTap()
+  await nextTick()
+  scrollPage(340) // the field opens behind the foot; this is about the height of what stands above the choice
 }
 </script>
 <template>

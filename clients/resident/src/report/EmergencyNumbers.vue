@@ -15,7 +15,7 @@ const shown = computed(() => (props.numbers?.length ? props.numbers : national))
 </script>
 <template>
   <view>
-    <view class="lead now strong">有危险不要等，先打电话</view>
+    <view class="lead"><text class="now strong">有危险不要等，先打电话</text></view>
     <view class="paper list">
       <CallRow v-for="n in shown" :key="n.number" :name="n.label" :number="n.number" />
     </view>

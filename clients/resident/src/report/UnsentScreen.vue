@@ -30,7 +30,7 @@ const words = computed(() => {
     @back="emit('edit')"
   >
     <view class="ask">{{ words[0] }}</view>
-    <view class="small text">{{ words[1] }}</view>
+    <view :class="write.refused ? 'lead plain text' : 'small text'">{{ words[1] }}</view>
     <EmergencyNumbers :numbers="numbers" />
     <template #foot>
       <button v-if="write.refused" class="do" @click="emit('edit')">回去看看</button>

@@ -1,6 +1,7 @@
 // A report while it is made: over several screens, until it is handed in.
 import { onHide, onUnload } from '@dcloudio/uni-app'
 import { reactive, ref, watch } from 'vue'
+import { answers, findWaiting } from '../api/write'
 import { explainFailure, type Failure } from '../platform/failure'
 import { record, type Recorder } from '../platform/media'
 import { readStored, removeStored, writeStored } from '../platform/store'
@@ -20,6 +21,7 @@ const blank = {
 // What was typed outlasts a closed app; pictures and recordings are the phone's own, and it drops them.
 export const report = reactive({ ...blank, ...readStored<object>('draft.report') })
 watch(report, () => (report.text ? writeStored('draft.report', report) : removeStored('draft.report')))
+watch(() => !!findWaiting('report'), (waits) => !waits && answers.has('report') && clearReport())
 export const photos = usePictures(mostPictures)
 
 export const voice = ref<Picture>()

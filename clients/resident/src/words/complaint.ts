@@ -45,17 +45,16 @@ export interface Event {
   isMessage?: boolean
 }
 
-function sayFiling(c: Case): string {
+function sayFiling(c: Case, isSplitOff: boolean): string {
   if (c.joined) return `邻居反映了${c.category_label}，您也遇到了`
-  const isSplitOff = c.related?.some((other) => other.relation === 'split_from')
   return (isSplitOff ? '街道从您说的话里分出：' : '您说：') + (c.text || '（录音）')
 }
 
 /** eventsOf are the steps that tell somebody something, the newest first. */
 export function eventsOf(c: Case): Event[] {
   return c.steps
-    .flatMap((s): Event | Event[] => {
-      if (s.step === 'file') return { at: s.at, words: sayFiling(c) }
+    .flatMap((s, i): Event | Event[] => {
+      if (s.step === 'file' || (s.step === 'split' && !i)) return { at: s.at, words: sayFiling(c, s.step === 'split') }
       if (s.step === 'message' && s.by === 'resident') return { at: s.at, words: '您补充了情况', by: '您', said: s.text || '（照片）' }
       const words = steps[s.step]?.(s.assigned_to || s.department || c.department.name, c.joined ? '邻居' : '您')
       if (s.step === 'lift-danger' && c.danger) return { at: s.at, words } // it is a danger again

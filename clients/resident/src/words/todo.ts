@@ -22,6 +22,7 @@ const says: Record<string, (t: Todo) => Said> = {
   settle_dispute: (t) => ({ head: '您家的意见还不一样', line: `这一票先不算，${endDay(t.ends_at!)}前商量好`, button: '怎么商量', page: 'motion/dispute' }),
   read: (t) => ({ head: t.title.replace(/^.*公示：(.*)$/, '$1正在公示'), line: t.ends_at ? `有意见，${endDay(t.ends_at)}前提` : '看一看', button: '去看看', page: 'notice/detail' }),
   answer: (t) => ({ head: t.title, line: `${endDay(t.ends_at!)}前填`, button: '去填', page: 'survey/fill' }),
+  reply: (t) => ({ head: '办事的人有话问您', line: t.title, button: '去看看', page: 'report/case' }),
   rate: (t) => ({ head: `${t.title}，办好了吗？`, line: '请您说一声', button: '去说一声', page: 'report/case' }),
   check: (t) => ({ head: '您家的面积、姓名，对不对？', line: `${endDay(t.ends_at!)}前核对`, button: '去核对', page: 'me/roll' }),
 }

@@ -13,6 +13,7 @@ import { go } from '../../platform/navigate'
 import { sayHowTold } from '../../platform/news'
 import { readStored, removeStored } from '../../platform/store'
 import TryOut from '../../platform/TryOut.vue'
+import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
 import { useQuery } from '../../use/query'
 import { findHome } from '../../use/scanned'
 import { phrases } from '../../words/plain'
@@ -72,6 +73,7 @@ const open = (w: Way) => go(w.page, w.params)
     <view v-for="l in lost" :key="l.name" class="paper first lost">
       <view class="sub now">{{ l.words }}没有交上</view>
       <view class="lead plain due">{{ l.why }}</view>
+      <EmergencyNumbers v-if="l.name.startsWith('report')" />
       <button class="do calm" @click="forgetLost(l)">知道了</button>
     </view>
     <view v-if="first" class="paper first">
@@ -87,7 +89,7 @@ const open = (w: Way) => go(w.page, w.params)
     </view>
     <view v-else class="paper first">
       <view class="sub">先找到您家</view>
-      <view class="lead due">找到了就能投票、看公告、反映问题</view>
+      <view class="lead due">找到了就能投票、看公告</view>
       <button class="do" @click="findHome()">找到您家</button>
     </view>
     <view v-for="d in workDays" :key="d.name">

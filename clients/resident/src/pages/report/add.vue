@@ -20,6 +20,7 @@ import { questionOf } from '../../words/complaint'
 
 const title = '补充情况'
 const id = ref('')
+const name = () => 'report.addition.' + id.value
 const text = ref('')
 const checking = ref(false)
 const photos = reactive(usePictures(mostPictures))
@@ -31,7 +32,7 @@ const danger = useDangerCheck(
   () => text.value,
   () => ({ estate_id: data.value?.estate_id }),
 )
-const write = reactive(useWrite(() => 'report.addition.' + id.value, leave))
+const write = reactive(useWrite(name, leave))
 const asked = computed(() => data.value && questionOf(data.value))
 const heading = computed(() => (asked.value ? '写下您的回话' : '还有什么要说的？'))
 const busy = computed(() => {
@@ -43,16 +44,12 @@ const button = computed(() => busy.value || (photos.failed && ready.value ? '没
 
 onPageLoad((q) => {
   id.value = q.id ?? ''
-  text.value = readStored<string>('draft.addition.' + id.value) ?? ''
+  text.value = readStored<string>('draft.' + name()) ?? ''
   learnNews()
   show()
 })
 
-// What waits to be sent is no draft: it may go up while this page is closed, and must not be offered again.
-watch(
-  () => (write.running || write.held ? '' : text.value),
-  (draft) => (draft ? writeStored('draft.addition.' + id.value, draft) : removeStored('draft.addition.' + id.value)),
-)
+watch(text, (draft) => (draft ? writeStored('draft.' + name(), draft) : removeStored('draft.' + name())))
 
 async function handIn() {
   if (!ready.value) return

@@ -20,7 +20,7 @@ import PlaceScreen from '../../report/PlaceScreen.vue'
 import UnsentScreen from '../../report/UnsentScreen.vue'
 import { sayUpload, sendUp } from '../../use/files'
 import { readSeen, useQuery } from '../../use/query'
-import { clearReport, mostPictures, photos, recording, releaseMicrophoneOnLeave, removeVoice, report, speak, voice, voiceTrouble } from '../../use/report'
+import { mostPictures, photos, recording, releaseMicrophoneOnLeave, removeVoice, report, speak, voice, voiceTrouble } from '../../use/report'
 import { useWrite } from '../../use/write'
 import { near } from '../../words/dates'
 
@@ -57,6 +57,11 @@ const pending = computed(() => photos.pending.value || (!!voice.value && !voice.
 const failed = computed(() => photos.failed.value || !!voice.value?.failed)
 const ready = computed(() => (report.text.trim() || voice.value?.id || ids.value.length) && !busy.value)
 const empty = computed(() => !report.text.trim() && !voice.value && !pictures.value.length)
+const who = computed(() => {
+  const attached = [voice.value && '录音', pictures.value.length && `${pictures.value.length}张照片`].filter(Boolean)
+  if (attached.length) return `${attached.join('和')}在下面`
+  return empty.value ? '反映问题' : '这是您说的，不对可以改'
+})
 const question = computed(() => (empty.value ? '写下出了什么事' : '这样交上去，行吗？'))
 const busy = computed(() => {
   if (filing.running || checking.value) return '正在交'
@@ -156,7 +161,6 @@ function file() {
   filing.submit('您说的', 'report/check', 'post', '/api/v1/complaints', { body })
 }
 function filed(it: Schema['FiledBody']) {
-  clearReport()
   replaceBy('report/case', { id: it.id, fresh: '1' })
 }
 function edit() {
@@ -183,7 +187,7 @@ function edit() {
     <CallChoice :known="knownPhone" />
     <button class="more" @click="edit">改地方，改说的话 ›</button>
   </DangerScreen>
-  <Screen v-else title="反映问题" :who="empty ? '反映问题' : '这是您说的，不对可以改'" :aloud="[question, report.text, where, '有人可能受伤', '可以给我打电话', ...(like.length ? [sameThing, ...like.flatMap((c) => [c.category_label, placeOf(c)])] : [])]">
+  <Screen v-else title="反映问题" :who="who" :aloud="[question, report.text, where, '有人可能受伤', '可以给我打电话', ...(like.length ? [sameThing, ...like.flatMap((c) => [c.category_label, placeOf(c)])] : [])]">
     <view class="ask">{{ question }}</view>
     <view class="field said"><textarea v-model="report.text" class="input words" :maxlength="2000" placeholder-class="hint" placeholder="出了什么事" @blur="readWords" /></view>
     <view class="paper list where">
@@ -230,7 +234,7 @@ function edit() {
 </template>
 <style>
 .phone .where { margin-top: 10px; }
-.phone .said .input.words { min-height: 128px; }
+.phone .said .input.words { min-height: 106px; }
 .said { margin-top: 14px; }
 .met { flex: none; }
 .more-said { margin-top: 12px; }
