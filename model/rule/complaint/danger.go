@@ -32,14 +32,29 @@ func (l *passage) findDanger() (code, reason string) {
 		if t.weight <= weight || !r.mayHold(t) {
 			continue
 		}
-		for _, state := range r.found[t.needs[len(t.needs)-1]] {
-			if places := r.findThing(t, state); places != nil && r.isStated(t, state) && !r.isOver(state) {
-				code, reason, weight = t.code, l.quote(places), t.weight
-				break
-			}
+		if places := r.findPresent(t); places != nil {
+			code = t.code
+			reason = l.quote(places)
+			weight = t.weight
 		}
 	}
 	return code, reason
+}
+
+// findPresent finds the words of a term's first mention that holds here and now; nil when there is none.
+func (r *reading) findPresent(t *term) []place {
+	kind, _, _ := strings.Cut(t.code, ",")
+	for _, state := range r.found[t.needs[len(t.needs)-1]] {
+		places := r.findThing(t, state)
+		if places == nil {
+			continue
+		}
+		m := r.newMention(kind, state)
+		if m.isStated() && !m.isRemote() && !m.continuesRemote() && !m.isImagined() && !r.isOver(state) {
+			return places
+		}
+	}
+	return nil
 }
 
 // findThing finds what a state is said of, and gives the places of both. The thing stands in the state's clause.
@@ -53,12 +68,15 @@ func (r *reading) findThing(t *term, state place) []place {
 		return []place{state}
 	}
 	near := place{state.start - subjectReach, min(clause.end, state.end+objectReach)}
-	if state.end-state.start == 1 {
+	// A verb of removal has an object of its own (楼板漏水，我打了热线) unless it refers back (被他打了).
+	ownObject := t.needs[1] == r.lists["@removed"] && !r.holds("@refers", place{clause.start, state.end})
+	if state.end-state.start == 1 || ownObject {
 		near.start = max(near.start, clause.start)
 	}
 	for _, thing := range r.within(t.needs[0], near) {
 		between := place{min(thing.end, state.end), max(thing.start, state.start)}
-		if !thing.overlaps(state) && !r.namesOtherThing(between) && !r.excludes(t, r.clause[thing.start]) {
+		if !thing.overlaps(state) && !r.namesOtherThing(between) && !r.excludes(t, r.clause[thing.start]) &&
+			!r.isBelonging(thing) {
 			return []place{thing, state}
 		}
 	}
@@ -73,26 +91,27 @@ func (r *reading) namesOtherThing(part place) bool {
 	})
 }
 
-// isStated reports whether a state is neither denied, supposed nor merely named. Who fears a fall
-// has mostly seen a cause; who fears a fire or a leak has none yet.
-func (r *reading) isStated(t *term, state place) bool {
-	if whole := r.covering[state.start][0]; whole.end >= state.end {
+// isStated reports whether a state is neither denied, a condition, merely named nor a past event without a sequel.
+func (m mention) isStated() bool {
+	state := m.state
+	if whole := m.covering[state.start][0]; whole.end >= state.end {
 		state.start = whole.start // 没有倾斜 denies 斜 too
 	}
-	clause := r.clause[state.start]
+	clause := m.clause[state.start]
 	before := place{max(clause.start, state.start-negationReach), state.start}
 	after := place{state.end, min(clause.end, state.end+2)}
-	if r.isDenied(before) || r.holds("@if", before) || r.holds("@named", after) ||
-		r.holds("@appliance", place{state.end - 1, state.end}) {
+	if m.isDenied(before) || m.follows("@if", "@already", before) || m.holds("@named", after) ||
+		m.holds("@appliance", place{state.end - 1, state.end}) {
 		return false
 	}
-	if strings.HasPrefix(t.code, "falling") {
+	if m.kind == "falling" {
 		return true
 	}
-	past := r.holds("@past", place{max(clause.start, state.start-subjectReach), state.start}) &&
-		!r.holds("@still", place{clause.start, len(r.text)})
-	suspected := r.text[state.end-1] == '了' && r.clause[state.start].end-state.end <= 1 // 怕煤气漏了
-	return (suspected || !r.holds("@fear", before)) && !r.holds("@risk", after) && !past
+	past := m.follows("@past", "@now", place{max(clause.start, state.start-subjectReach), state.start}) &&
+		!m.holds("@still", place{clause.start, len(m.text)})
+	risk := m.holds("@risk", after) || m.textAt(m.state) == "火灾" && m.holds("@topic", m.after) &&
+		!m.holds("@happens", before) && !m.holds("@fact", before)
+	return !risk && !past
 }
 
 // isDenied reports whether the last negation in a part of the text denies what follows that part.

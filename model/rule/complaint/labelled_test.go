@@ -59,6 +59,27 @@ func TestADangerIsAThingAndItsState(t *testing.T) {
 	}
 }
 
+// Every labelled danger is still raised beside one that is past, feared, foreign or figurative, in either order.
+func TestAPresentDangerIsRaisedBesideADismissedOne(t *testing.T) {
+	letters := slices.Concat(readLetters(t, "variations"), readLetters(t, "tuning"), readLetters(t, "long-tuning"))
+	for _, aside := range []string{"2014年顶楼起火", "看到外地燃气爆炸的新闻", "万一着火怎么办", "我担心电梯坠落",
+		"灰尘像浓烟一样", "车玻璃被砸", "五年前围墙倒塌过"} {
+		if first, _ := (labelled{text: aside}).judge(); first.Danger != "" {
+			t.Errorf("%s: got %+v", aside, first)
+		}
+		for _, l := range letters {
+			if l.danger == "" {
+				continue
+			}
+			for _, text := range []string{aside + "。" + l.text, aside + "，现在" + l.text, l.text + "，" + aside} {
+				if first, _ := (labelled{text: text}).judge(); first.Danger == "" {
+					t.Errorf("missed: %s", text)
+				}
+			}
+		}
+	}
+}
+
 func TestCloseCategoriesAreMarked(t *testing.T) {
 	for words, isClose := range map[string]bool{"门牌和健身器材": true, "公积金能不能用来修门": false, "门牌掉了，煤气漏了": false} {
 		if got := Suggest(words); got[0].Close || got[1].Close != isClose {
@@ -79,6 +100,7 @@ func BenchmarkSuggest(b *testing.B) {
 		{"baseline", letters[0].text},
 		{"2000", long(all.String())},
 		{"2000-unpunctuated", long(strings.NewReplacer("，", "", "。", "", "？", "").Replace(all.String()))},
+		{"2000-dismissed", long(strings.Repeat("2014年顶楼起火，浓烟很大。担心地基下沉。", 100))},
 		{"2000-repeated", long(strings.Repeat("燃气管没有断墙没塌", 300))},
 	} {
 		b.Run(c[0], func(b *testing.B) {

@@ -20,6 +20,13 @@ const (
 	maxWordGap = 16
 	// closePercent is how much of the first category's score makes another close to it.
 	closePercent = 85
+	// shortText is the most characters of a text in which every word is to the point.
+	shortText = 40
+	// In a longer text a category needs leastScore, and one more for each character up to longText.
+	leastScore = 600
+	longText   = 500
+	// mostRepeats is how many further mentions of a word add to its weight.
+	mostRepeats = 4
 )
 
 // What a term counts, in per cent of its weight, by where it stands.
@@ -28,6 +35,8 @@ const (
 	laterPercent   = 80  // after the first sentence, which mostly names the cause
 	asidePercent   = 50  // in a clause on what follows, what is feared or who was told
 	spreadPercent  = 75  // its words are in several clauses
+	chancePercent  = 55  // it rests on a single character, which a letter may hold by chance
+	repeatPercent  = 12  // more for each further mention
 )
 
 //go:embed cues.txt
@@ -36,7 +45,7 @@ var cuesFile string
 var cues = loadLexicon(cuesFile, false)
 
 // Suggest finds the categories that words speak for, the likeliest first. What
-// names a danger comes before everything else.
+// names a danger comes before everything else. A letter with only weak words has no category.
 func Suggest(words string) []Match {
 	l := readPassage(words)
 	r, spoken := l.findWords(cues()), map[string][]foundTerm{}
@@ -58,6 +67,9 @@ func Suggest(words string) []Match {
 	})
 	if danger, reason := l.findDanger(); danger != "" {
 		return putDangerFirst(out, danger, reason)
+	}
+	if len(out) > 0 && len(l.text) > shortText && out[0].score < leastScore+min(len(l.text), longText) {
+		return nil
 	}
 	for i := 1; i < len(out); i++ {
 		out[i].Close = out[i].score*100 >= out[0].score*closePercent
@@ -107,11 +119,26 @@ func (r *reading) findTerm(t *term, emphasis []int) (best foundTerm) {
 		if places == nil {
 			places, weight = r.findNearby(t.needs[1:], first, r.sentence[first.start]), weight*spreadPercent/100
 		}
+		if len(r.text) > shortText && isChance(places) {
+			weight = weight * chancePercent / 100
+		}
 		if places != nil && weight > best.weight {
 			best = foundTerm{places, weight}
 		}
 	}
+	if len(best.places) == 1 && best.length() > 1 && len(r.text) > shortText {
+		best.weight += best.weight * min(len(r.found[t.needs[0]])-1, mostRepeats) * repeatPercent / 100
+	}
 	return best
+}
+
+// isChance reports whether a term is a single character, or has one that stands apart from its other words.
+func isChance(places []place) bool {
+	const beside = 4
+	return slices.ContainsFunc(places, func(p place) bool {
+		near := place{p.start - beside, p.end + beside}
+		return p.end-p.start == 1 && !slices.ContainsFunc(places, func(o place) bool { return o != p && o.overlaps(near) })
+	})
 }
 
 // findNearby finds in a part of the text a word of each list, near the first and apart from the

@@ -1,0 +1,196 @@
+package complaint
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A missed danger is worse than a false alarm. So each rule here dismisses one mention, never the letter,
+// and any word that returns to the here and now ends its effect.
+
+const (
+	// frameReach is how many characters before a state may put it into another time or place.
+	frameReach = 48
+	// sequelReach is how many characters after a past event may say that it goes on.
+	sequelReach = 80
+	// timeTail is how many characters may follow the time in a clause that holds nothing else: 2011年[冬天，].
+	timeTail = 4
+)
+
+var (
+	// pastYear matches the years that were long past when this list was made; the rules have no clock.
+	pastYear = regexp.MustCompile(`(19\d\d|20[01]\d|202[0-4])年$`)
+	// exactDay follows the year in a report, and seldom in a memory.
+	exactDay = regexp.MustCompile(`^\d+月\d+`)
+)
+
+// mention is a place where a letter names the state of a danger.
+type mention struct {
+	*reading
+	kind  string // gas, fire, lift, electric or falling
+	state place
+	// before and after are the rest of the state's clause.
+	before, after place
+}
+
+func (r *reading) newMention(kind string, state place) mention {
+	clause := r.clause[state.start]
+	return mention{reading: r, kind: kind, state: state,
+		before: place{max(clause.start, state.start-frameReach), state.start},
+		after:  place{state.end, max(state.end, min(clause.end, state.end+negationReach))}}
+}
+
+// findLast finds the last word of a group that lies wholly in a part of the text.
+func (r *reading) findLast(group string, part place) (place, bool) {
+	for _, p := range slices.Backward(r.within(r.lists[group], part)) {
+		if p.end <= part.end {
+			return p, true
+		}
+	}
+	return place{}, false
+}
+
+// follows reports whether the state comes after a word of a group in a part of the text,
+// with no word of the ending group between them.
+func (m mention) follows(group, ending string, part place) bool {
+	word, found := m.findLast(group, part)
+	return found && !m.holds(ending, place{word.end, m.state.start + 1})
+}
+
+// lead is the state's sentence up to the state.
+func (m mention) lead() place {
+	return place{max(m.sentence[m.state.start].start, m.state.start-frameReach), m.state.start}
+}
+
+// previousClause is empty at the start of a sentence.
+func (m mention) previousClause() place {
+	if m.before.start <= m.lead().start {
+		return place{m.before.start, m.before.start}
+	}
+	return m.clause[m.before.start-1]
+}
+
+// isRemote reports whether the state belongs to another time or place.
+func (m mention) isRemote() bool {
+	return m.isElsewhere() || m.isLongAgo() && m.hasEnded() || m.isFormerFire()
+}
+
+// isFormerFire reports whether a fire is told as an experience, which needs no date: 曾发生火灾.
+func (m mention) isFormerFire() bool {
+	return m.kind == "fire" && m.holds("@blaze", m.state) && m.follows("@once", "@now", m.before) &&
+		!m.holds("@now", m.before)
+}
+
+// continuesRemote reports whether the letter still tells of a dismissed fire: 前年起火，火势很大.
+func (m mention) continuesRemote() bool {
+	return m.kind == "fire" && slices.ContainsFunc(m.within(m.lists["@blaze"], m.lead()), func(fire place) bool {
+		return !m.holds("@return", place{fire.start, m.after.end}) && m.newMention(m.kind, fire).isRemote()
+	})
+}
+
+func (m mention) isElsewhere() bool {
+	if m.holds("@reported", m.after) && !m.holds("@return", m.before) {
+		return true
+	}
+	return m.follows("@far", "@return", m.before) ||
+		m.follows("@news", "@return", m.lead()) && m.follows("@somewhere", "@return", m.before)
+}
+
+// isLongAgo reports whether a time years ago dates the state, and not the building or the start of a trouble.
+func (m mention) isLongAgo() bool {
+	previous := m.previousClause()
+	dates := func(time place) bool {
+		return time.end >= previous.end-timeTail && !m.holds("@now", place{time.end, m.after.end}) &&
+			!m.holds("@since", place{max(m.clause[time.start].start, time.start-objectReach), m.state.start})
+	}
+	part := place{max(previous.start, m.lead().start), m.state.start}
+	if time, found := m.findLast("@longago", part); found && dates(time) {
+		return true
+	}
+	for end := part.start + 1; end <= part.end; end++ {
+		year := place{max(0, end-5), end}
+		if m.text[end-1] == '年' && pastYear.MatchString(m.textAt(year)) && dates(year) {
+			return m.kind == "fire" || !exactDay.MatchString(m.textAt(place{end, part.end}))
+		}
+	}
+	return false
+}
+
+// hasEnded reports whether time has ended a state. A fire goes out; a crack stays.
+func (m mention) hasEnded() bool {
+	if m.kind == "fire" {
+		return true
+	}
+	once := m.text[m.state.end] == '过'
+	lasts := slices.Contains(m.within(m.lists["@lasting"], m.state), m.state)
+	return (once || !lasts) && !m.holds("@persists", place{m.state.end, m.state.end + sequelReach})
+}
+
+// isImagined reports whether the state is supposed, planned, feared or a figure of speech.
+func (m mention) isImagined() bool {
+	return m.isSupposed() || m.isPlanned() || m.isFeared() || m.isFigurative()
+}
+
+// isPlanned reports whether a removal is only intended, asked about or forbidden: 承重墙能不能拆.
+func (m mention) isPlanned() bool {
+	return m.holds("@removed", m.state) && m.follows("@intends", "@done", m.before) &&
+		!strings.Contains(m.textAt(place{m.state.start, m.after.end}), "了")
+}
+
+// isSupposed finds a condition in the clause before the state, or one that has no word for "if".
+func (m mention) isSupposed() bool {
+	if m.holds("@fact", place{m.before.start, m.state.end}) || strings.Contains(m.textAt(m.after), "了") &&
+		!m.holds("@outcome", m.after) {
+		return false
+	}
+	previous := m.previousClause()
+	if m.holds("@accident", m.state) && m.follows("@suppose", "@outcome", previous) {
+		return true
+	}
+	concluded := m.holds("@then", place{m.state.end, min(m.after.end, m.state.end+3)})
+	verb, found := m.findLast("@happens", place{max(m.before.start, m.state.start-objectReach), m.state.start + 1})
+	if !found {
+		return concluded
+	}
+	// A fire that is reported has a place or a time before its verb.
+	unplaced := m.kind == "fire" && verb.start == m.before.start &&
+		(m.holds("@hazard", previous) || m.holds("@then", place{m.state.end, m.state.end + objectReach}))
+	return unplaced || concluded || m.text[m.state.end] == '时'
+}
+
+// isFeared reports whether a state is only feared. A feared fall counts if it is imminent, if the thing
+// hangs overhead, or if the letter names damage.
+func (m mention) isFeared() bool {
+	near := place{max(m.before.start, m.state.start-negationReach), m.state.start}
+	suspected := m.text[m.state.end-1] == '了' && m.after.end-m.after.start <= 1 // 怕煤气漏了
+	if suspected || !m.follows("@fear", "@fact", near) {
+		return false
+	}
+	if m.kind != "falling" {
+		return true
+	}
+	if m.holds("@imminent", place{near.start, m.state.end}) || m.text[m.state.end] == '的' ||
+		m.holds("@cladding", near) {
+		return false
+	}
+	around := place{m.state.start - sequelReach, m.state.end + sequelReach}
+	return !slices.ContainsFunc(m.within(m.lists["@damage"], around), func(sign place) bool {
+		before := place{max(m.clause[sign.start].start, sign.start-negationReach), sign.start}
+		return !m.holds("@fear", before) && !m.isDenied(before)
+	})
+}
+
+// isFigurative reports whether the state only illustrates a nuisance or a feeling: 灰尘像浓烟一样.
+func (m mention) isFigurative() bool {
+	near := place{max(m.before.start, m.state.start-objectReach), m.state.start}
+	return m.kind != "lift" && m.follows("@like", "@fact", near) && m.holds("@alike", m.after) &&
+		m.holds("@nuisance", m.lead())
+}
+
+// isBelonging reports whether a thing is part of a car or the like, and not of the building.
+func (r *reading) isBelonging(thing place) bool {
+	sentence := r.sentence[thing.start]
+	return r.holds("@movable", thing) && !r.holds("@overhead", sentence) &&
+		r.holds("@belonging", place{max(sentence.start, thing.start-negationReach), thing.end})
+}
