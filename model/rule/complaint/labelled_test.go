@@ -30,9 +30,12 @@ func (l labelled) judge() (first Match, right bool) {
 	return first, l.categories == "*" || slices.Contains(strings.Fields(l.categories), first.Category)
 }
 
-// It names no letter, so that nobody tunes on those held out.
+// It names no letter, so that nobody tunes on those held out. The limits are the figures of docs/routing.md:
+// they guard against getting worse, and those of long-held-out fall short of the aims.
 func TestLettersAreReadByCauseAndRequest(t *testing.T) {
-	for _, name := range []string{"tuning", "held-out"} {
+	for name, limit := range map[string]struct{ right, missed, falseAlarms int }{
+		"tuning": {115, 0, 0}, "held-out": {52, 0, 0}, "long-tuning": {76, 0, 2}, "long-held-out": {32, 2, 11},
+	} {
 		letters, count := readLetters(t, name), map[string]int{}
 		for _, l := range letters {
 			first, right := l.judge()
@@ -45,8 +48,8 @@ func TestLettersAreReadByCauseAndRequest(t *testing.T) {
 			}
 		}
 		t.Logf("%s: %d letters, %v", name, len(letters), count)
-		if count["right"]*100 < len(letters)*85 || count["missed"] > 0 || count["false alarms"]*20 > count["calm"] {
-			t.Errorf("%s: want 85 %% right, no danger missed, and one false alarm in twenty at most", name)
+		if count["right"] < limit.right || count["missed"] > limit.missed || count["false alarms"] > limit.falseAlarms {
+			t.Errorf("%s: worse than %+v", name, limit)
 		}
 	}
 }
