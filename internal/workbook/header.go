@@ -43,6 +43,11 @@ type listReader[F comparable] struct {
 	lines          []string // that are no rows of a table
 }
 
+func (l *List[F]) newReader(sheet string) *listReader[F] {
+	return &listReader[F]{list: l, sheet: sheet, names: l.columnNames(), seen: map[string]namedColumn[F]{},
+		merged: map[Range]Cell{}}
+}
+
 // maxLinesAbove is how many lines above a table are remembered.
 const maxLinesAbove = 40
 
@@ -148,14 +153,22 @@ func (r *listReader[F]) columnNamed(text string) namedColumn[F] {
 	return named
 }
 
+// columnAt is columnNamed, unless the file's sender has named the column.
+func (r *listReader[F]) columnAt(index int, text string) namedColumn[F] {
+	if field, named := r.list.Named[HeadedColumn{r.sheet, index, text}]; named {
+		return namedColumn[F]{field: field, rank: -1, known: true}
+	}
+	return r.columnNamed(text)
+}
+
 // findColumns returns the columns of a row of names; nil when it is no header.
 func (r *listReader[F]) findColumns(texts []string) Columns[F] {
 	found, strange := Columns[F]{}, 0
 	for i, text := range texts {
-		if named := r.columnNamed(text); named.known {
+		if named := r.columnAt(i, text); named.known {
 			found[named.field] = append(found[named.field], i)
 		} else if text != "" {
-			if strange++; strange == 20 && len(found) == 0 {
+			if strange++; strange == 20 && len(found) == 0 && len(r.list.Named) == 0 {
 				return nil
 			}
 		}
@@ -167,7 +180,7 @@ func (r *listReader[F]) findColumns(texts []string) Columns[F] {
 	}
 	for _, at := range found {
 		slices.SortStableFunc(at, func(a, b int) int {
-			return cmp.Compare(r.columnNamed(texts[a]).rank, r.columnNamed(texts[b]).rank)
+			return cmp.Compare(r.columnAt(a, texts[a]).rank, r.columnAt(b, texts[b]).rank)
 		})
 	}
 	return found

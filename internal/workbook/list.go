@@ -24,6 +24,8 @@ type List[F comparable] struct {
 	Guess func(heading string) (F, bool)
 	// Grouped lets the second row of a header hold names that are not known (笔数 under 借方).
 	Grouped bool
+	// Named are the columns of one file that its sender has named. They rank first.
+	Named map[HeadedColumn]F
 }
 
 // Columns are the columns (from 0) in which each field stands, the better
@@ -119,9 +121,8 @@ func (l *List[F]) Read(ctx context.Context, src io.ReaderAt, size int64,
 	}
 	defer func() { err = cmp.Or(err, book.Close()) }()
 	book.limits = Small
-	names := l.columnNames()
 	for _, sheet := range book.Sheets() {
-		r := listReader[F]{list: l, sheet: sheet, names: names, seen: map[string]namedColumn[F]{}, merged: map[Range]Cell{}}
+		r := l.newReader(sheet)
 		err := book.Rows(ctx, sheet, func(row Row) error {
 			record := r.readRow(row)
 			if record == nil {

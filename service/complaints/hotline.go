@@ -42,6 +42,8 @@ type Tickets struct {
 	Closed   int // the centre has closed them; they are left out with a warning
 	Errors   []workbook.Finding
 	Warnings []workbook.Finding
+
+	UnknownColumns []workbook.Finding // also those that the clerk has named
 }
 
 // TicketFiled is a row that became a case.
@@ -57,10 +59,23 @@ var errDry = errors.New("a dry run")
 // ImportTickets files the rows of the 12345 centre's table, each in a
 // transaction of its own and each ticket once: a file that is sent again, or
 // was cut off, files only what is not here yet. The term runs from the time
-// that the centre took the call.
+// that the centre took the call. columns is what the clerk says of columns, as workbook.ParseColumnNames reads it.
 func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
-	dry bool) (Tickets, error) {
-	rows, err := ticketRows(ctx, src, size)
+	columns string, dry bool) (Tickets, error) {
+	headings, err := tickets.FindHeadings(ctx, src, size)
+	if err != nil {
+		return Tickets{}, err
+	}
+	named, err := nameColumns(headings, columns)
+	if err != nil {
+		return Tickets{}, err
+	}
+	unknown := listUnknownColumns(headings)
+	rows, err := ticketRows(ctx, src, size, named)
+	if errors.Is(err, ErrNoTickets) && len(unknown) > 0 {
+		err = ErrNoTickets.At("query.columns", "如果只是列名不同，请选出哪一列是工单编号、哪一列是诉求内容").
+			Carrying("unknown_columns", unknown)
+	}
 	if err != nil {
 		return Tickets{}, err
 	}
@@ -74,7 +89,8 @@ func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io
 		return Tickets{}, err
 	}
 	run := ticketImport{Service: s, caller: caller, dry: dry, now: now, cal: cal, estates: estates, categories: categories,
-		seen: map[[2]string]bool{}, out: Tickets{Rows: len(rows)}}
+		seen: map[[2]string]bool{},
+		out:  Tickets{Rows: len(rows), UnknownColumns: unknown, Warnings: listUnreadSheets(headings, rows)}}
 	for _, r := range rows {
 		if err := run.importRow(ctx, r); err != nil {
 			return run.out, fmt.Errorf("file row %d: %w", r.Number, err)
@@ -250,10 +266,14 @@ func (t *ticketImport) insertTicket(ctx context.Context, tx *gorm.DB, f Filing, 
 }
 
 // ticketRows reads the rows below the header of each sheet that has one.
-func ticketRows(ctx context.Context, src io.ReaderAt, size int64) ([]row, error) {
+func ticketRows(ctx context.Context, src io.ReaderAt, size int64,
+	named map[workbook.HeadedColumn]column) ([]row, error) {
 	var rows []row
-	headers, err := tickets.Read(ctx, src, size, func(r *workbook.Record[column]) error {
-		if !r.Says(slices.Collect(maps.Keys(r.Columns))...) {
+	list := tickets
+	list.Named = named
+	headers, err := list.Read(ctx, src, size, func(r *workbook.Record[column]) error {
+		read := slices.DeleteFunc(slices.Collect(maps.Keys(r.Columns)), func(c column) bool { return c == ignoredColumn })
+		if !r.Says(read...) {
 			return nil
 		}
 		if len(rows) == mostTickets {

@@ -23,7 +23,7 @@ func TestFilesOfTheCentreAreRead(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows, err := ticketRows(t.Context(), bytes.NewReader(file), int64(len(file)))
+		rows, err := ticketRows(t.Context(), bytes.NewReader(file), int64(len(file)), nil)
 		if err != nil || len(rows) != 1 {
 			t.Fatalf("%s: %d rows, %v", name, len(rows), err)
 		}
@@ -45,7 +45,7 @@ func FuzzTickets(f *testing.F) {
 		if len(table) > 2000 {
 			return
 		}
-		rows, err := ticketRows(t.Context(), strings.NewReader(table), int64(len(table)))
+		rows, err := ticketRows(t.Context(), strings.NewReader(table), int64(len(table)), nil)
 		if err != nil {
 			return
 		}
@@ -102,7 +102,7 @@ func TestUsualHeadingsOfTicketsAreKnown(t *testing.T) {
 		if err := book.Write(&file); err != nil {
 			t.Fatal(err)
 		}
-		rows, err := ticketRows(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()))
+		rows, err := ticketRows(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()), nil)
 		if err != nil || len(rows) != 1 {
 			t.Errorf("%s: %d rows, %v", heads, len(rows), err)
 			continue

@@ -34,6 +34,7 @@ const (
 	anonymousColumn
 	publicColumn // 否 is a wish for secrecy
 	stateColumn
+	ignoredColumn
 )
 
 // tickets are the names under which the columns are known, with or without

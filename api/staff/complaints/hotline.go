@@ -34,6 +34,8 @@ type ticketsBody struct {
 	Errors   []workbook.Finding `json:"errors" doc:"rows that were not filed"`
 	Warnings []workbook.Finding `json:"warnings" doc:"of rows that were filed, known or closed"`
 	Items    []ticketBody       `json:"items" doc:"the cases that were filed"`
+
+	UnknownColumns []workbook.Finding `json:"unknown_columns" doc:"read only if named in columns; the refusal tickets_no_header carries them too"`
 }
 
 type ticketBody struct {
@@ -55,19 +57,20 @@ type ticketsAnswer struct {
 
 func (h *handlers) importTickets(ctx context.Context, in *struct {
 	api.Upload
-	DryRun bool `query:"dry_run" doc:"report, and file nothing"`
+	DryRun  bool   `query:"dry_run" doc:"report, and file nothing"`
+	Columns string `query:"columns" maxLength:"8000" doc:"what columns are, by their letters, as JSON: {\"A\":\"ticket\",\"Sheet1!E\":\"text\"}; also title, name, phone, kind, place, estate, category, time, due, anonymous, public, state, ignore"`
 }) (*ticketsAnswer, error) {
 	content, size, _, err := in.Content()
 	if err != nil {
 		return nil, err
 	}
-	came, err := h.Complaints.ImportTickets(ctx, api.Caller(ctx), content, size, in.DryRun)
+	came, err := h.Complaints.ImportTickets(ctx, api.Caller(ctx), content, size, in.Columns, in.DryRun)
 	if err != nil {
 		return nil, err
 	}
 	answer := &ticketsAnswer{Status: http.StatusCreated, Body: ticketsBody{
 		Rows: came.Rows, Filed: len(came.Filed), Known: came.Known, Closed: came.Closed, Errors: came.Errors,
-		Warnings: came.Warnings,
+		Warnings: came.Warnings, UnknownColumns: came.UnknownColumns,
 	}}
 	if in.DryRun {
 		answer.Status = http.StatusOK

@@ -60,6 +60,30 @@ test('tickets show their warnings and who is kept secret, and are filed only aft
   assert.equal(await filed(), 1)
 })
 
+test('a clerk names the columns of tickets, and a changed answer is previewed before filing', async () => {
+  const { dialog, click, send } = await at('street', '/complaints')
+  const name = (heading, label) => dialog.getByLabel(`“${heading}”这一列是`).selectOption({ label })
+  await click('导入 12345 工单')
+  await choose(dialog.getByLabel(/12345 中心发来的表格/), csv('甲,乙', '1,选错了文件'))
+  await click('先核对')
+  await name('乙', '联系电话')
+  await choose(
+    dialog.getByLabel(/12345 中心发来的表格/),
+    csv('留言编号,留言用户,留言主题,留言详情,不具名,点赞数', 'CS-NAMED-1,测试甲,水压低,六楼的自来水上不来,是,3'),
+  )
+  await click('先核对')
+  await name('留言编号', '工单编号（看起来是）')
+  assert.equal(await dialog.getByLabel('“留言用户”这一列是').inputValue(), '')
+  await name('留言详情', '诉求内容（看起来是）')
+  await click('先核对')
+  await dialog.getByRole('row', { name: /^CS-NAMED-1 .*部门可见/ }).waitFor()
+  await name('不具名', '是否保密')
+  await click('照这样再核对')
+  await dialog.getByRole('row', { name: /^CS-NAMED-1 .*对部门保密/ }).waitFor()
+  await send('登记 1 件')
+  assert.equal((await call(await logIn('street'), 'GET', '/complaints?q=CS-NAMED-1')).total, 1)
+})
+
 test('a ledger shows what will change, in yuan', async () => {
   const { page, dialog, click } = await at('street', '/projects')
   const [project] = (await call(await logIn('street'), 'GET', '/projects')).items

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/access"
@@ -60,19 +61,7 @@ func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportO
 
 // ReadColumns reads what a caller says of columns, {"I": "area"}; nothing is none.
 func ReadColumns(text string) (map[string]string, error) {
-	if strings.TrimSpace(text) == "" {
-		return nil, nil
-	}
-	var columns map[string]string
-	if err := json.Unmarshal([]byte(text), &columns); err != nil {
-		return nil, fault.InvalidField("query.columns", "请写明哪一列是什么内容，例如 I 列是面积")
-	}
-	for letters, word := range columns {
-		if !roster.IsColumnName(word) {
-			return nil, fault.InvalidField("query.columns", letters+" 列：没有这种内容，请从列表中选择")
-		}
-	}
-	return columns, nil
+	return workbook.ParseColumnNames(text, roster.IsColumnName)
 }
 
 // longestCommunityName is in characters, as for a community that an administrator adds.

@@ -11,6 +11,7 @@ import { computed } from 'vue'
 import { loadAreas } from '../api/areas'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import ColumnChoice from '../parts/ColumnChoice.vue'
 import LoadState from '../parts/LoadState.vue'
 import ImportCommunity from './ImportCommunity.vue'
 
@@ -56,12 +57,7 @@ const estates = useQuery(async () => (namesNoEstate.value ? want(api.GET('/api/v
         </select>
         <span class="hint">登记簿中的“专有建筑面积”通常不含分摊面积。同一小区应按同一口径计算。</span>
       </label>
-      <label v-for="w in unknown" :key="w.column">“{{ w.heading }}”这一列是
-        <select :value="answers.columns[w.column] ?? ''" @change="answers.columns[w.column] = ($event.target as HTMLSelectElement).value">
-          <option value="">不用导入</option>
-          <option v-for="(words, name) in COLUMNS" :key="name" :value="name">{{ words }}{{ name === w.probably ? '（看起来是）' : '' }}</option>
-        </select>
-      </label>
+      <ColumnChoice v-for="w in unknown" :key="w.column" v-model="answers.columns[w.column]" :heading="w.heading" :probably="w.probably" :choices="COLUMNS" />
     </div>
     <p class="ends"><button :class="{ go: open }" :disabled="busy">{{ busy ? '正在核对…' : '照这样再核对' }}</button></p>
   </form>

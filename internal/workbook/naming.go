@@ -1,0 +1,102 @@
+package workbook
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"gongdi/internal/fault"
+)
+
+// ParseColumnNames reads what a caller says of columns by their letters, in every sheet or in one:
+// {"I": "area", "Sheet2!B": "room"}. An empty text names none.
+func ParseColumnNames(text string, isName func(string) bool) (map[string]string, error) {
+	if strings.TrimSpace(text) == "" {
+		return nil, nil
+	}
+	var columns map[string]string
+	if err := json.Unmarshal([]byte(text), &columns); err != nil {
+		return nil, fault.InvalidField("query.columns", "请写明哪一列是什么内容，例如 I 列是电话")
+	}
+	for letters, word := range columns {
+		if !isName(word) {
+			return nil, fault.InvalidField("query.columns", letters+" 列：没有这种内容，请从列表中选择")
+		}
+	}
+	return columns, nil
+}
+
+// HeadedColumn is a column of a sheet, counted from 0, under one heading.
+type HeadedColumn struct {
+	Sheet   string
+	Index   int
+	Heading string
+}
+
+// FoundHeading is a cell of the row that is, or most looks like, a sheet's header.
+type FoundHeading struct {
+	HeadedColumn
+	Row   int
+	Known bool // the list has a field for it
+}
+
+// errHeaderRead stops the reading of a sheet.
+var errHeaderRead = errors.New("the header is read")
+
+// FindHeadings returns the headings of each sheet, so that a caller can name the unknown ones in List.Named.
+// Where it knows no header, it takes the widest of the first rows that holds no data. It refuses as Read does.
+func (l *List[F]) FindHeadings(ctx context.Context, src io.ReaderAt, size int64) (found []FoundHeading, err error) {
+	book, err := Open(ctx, src, size)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = cmp.Or(err, book.Close()) }()
+	book.limits = Small
+	for _, sheet := range book.Sheets() {
+		r := l.newReader(sheet)
+		header, err := r.findLikelyHeader(ctx, book)
+		if err != nil {
+			return nil, err
+		}
+		for i, text := range header.Headings {
+			if text != "" {
+				found = append(found, FoundHeading{HeadedColumn{sheet, i, text}, header.Row, r.columnNamed(text).known})
+			}
+		}
+	}
+	return found, nil
+}
+
+func (r *listReader[F]) findLikelyHeader(ctx context.Context, book *Book) (*Header, error) {
+	likely := &Header{}
+	widest := 1
+	err := book.Rows(ctx, r.sheet, func(row Row) error {
+		if r.readRow(row) != nil {
+			return errHeaderRead
+		}
+		texts := textsOf(row.Cells)
+		width := len(filledOf(texts))
+		if row.Number <= maxLinesAbove && width > widest && !slices.ContainsFunc(texts, isData) {
+			likely = &Header{Row: row.Number, Headings: texts}
+			widest = width
+		}
+		return nil
+	})
+	if err != nil && !errors.Is(err, errHeaderRead) {
+		return nil, err
+	}
+	return cmp.Or(r.header, likely), nil
+}
+
+// dataForm matches a number, a serial number or a sentence.
+var dataForm = regexp.MustCompile(`\p{Nd}{3}|^\p{Nd}+$|-\p{Nd}|[,。]`)
+
+func isData(text string) bool {
+	name, _ := Heading(text)
+	return len(text) > maxHeading || dataForm.MatchString(strings.Replace(name, "12345", "", 1))
+}

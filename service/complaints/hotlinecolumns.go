@@ -1,0 +1,110 @@
+package complaints
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
+)
+
+// columnNames are the words by which a clerk names a column.
+var columnNames = map[string]column{
+	"ticket": ticketColumn, "text": wordsColumn, "title": titleColumn, "name": nameColumn, "phone": phoneColumn,
+	"kind": kindColumn, "place": placeColumn, "estate": estateColumn, "category": categoryColumn, "time": timeColumn,
+	"due": dueColumn, "anonymous": anonymousColumn, "public": publicColumn, "state": stateColumn,
+	"ignore": ignoredColumn,
+}
+
+// repeatableColumns are read from several columns at once; of the others a second one would be lost.
+var repeatableColumns = []column{timeColumn, dueColumn, anonymousColumn, publicColumn, stateColumn, ignoredColumn}
+
+// likelyColumns hint at what an unknown heading means; the first that fits counts. Only the clerk decides.
+var likelyColumns = []struct {
+	name string
+	form *regexp.Regexp
+}{
+	{"due", regexp.MustCompile(`时限|期限|截止`)},
+	{"", regexp.MustCompile(`答复|回复|办理|处理|承办`)},
+	{"phone", regexp.MustCompile(`电话|手机`)},
+	{"ticket", regexp.MustCompile(`编号|单号|编码`)},
+	{"title", regexp.MustCompile(`主题|标题`)},
+	{"text", regexp.MustCompile(`详情|内容|正文|描述`)},
+	{"time", regexp.MustCompile(`时间|日期`)},
+	{"place", regexp.MustCompile(`地址|地点|位置`)},
+	{"name", regexp.MustCompile(`用户|姓名|昵称|人$`)},
+}
+
+func isColumnName(word string) bool {
+	_, known := columnNames[word]
+	return known
+}
+
+// nameColumns applies what a clerk says of columns to the headings of a file.
+func nameColumns(headings []workbook.FoundHeading, said string) (map[workbook.HeadedColumn]column, error) {
+	names, err := workbook.ParseColumnNames(said, isColumnName)
+	if err != nil {
+		return nil, err
+	}
+	named := map[workbook.HeadedColumn]column{}
+	unused := maps.Clone(names)
+	taken := map[[2]string]string{} // the letters of a column by its sheet and name
+	for _, h := range headings {
+		letters := workbook.Letters(h.Index)
+		name := cmp.Or(names[h.Sheet+"!"+letters], names[letters])
+		if name == "" {
+			continue
+		}
+		delete(unused, letters)
+		delete(unused, h.Sheet+"!"+letters)
+		key := [2]string{h.Sheet, name}
+		if taken[key] != "" && !slices.Contains(repeatableColumns, columnNames[name]) {
+			return nil, fault.InvalidField("query.columns", taken[key]+" 列和 "+letters+" 列选了同一种内容，请只保留一列")
+		}
+		taken[key] = letters
+		named[h.HeadedColumn] = columnNames[name]
+	}
+	if left := slices.Sorted(maps.Keys(unused)); len(left) > 0 {
+		return nil, fault.InvalidField("query.columns", left[0]+" 列：表头中没有这一列")
+	}
+	return named, nil
+}
+
+// listUnknownColumns returns the columns that are read only if a clerk names them.
+func listUnknownColumns(headings []workbook.FoundHeading) []workbook.Finding {
+	unknown := []workbook.Finding{}
+	for _, h := range headings {
+		if h.Known {
+			continue
+		}
+		f := workbook.Finding{Sheet: h.Sheet, Row: h.Row, Column: workbook.Letters(h.Index),
+			Cell: workbook.CellName(h.Index, h.Row), Heading: maskNumbers(h.Heading), Code: "column_unknown",
+			Message: "不认识这一列，说明它是什么内容后才会导入"}
+		for _, likely := range likelyColumns {
+			if likely.form.MatchString(h.Heading) {
+				f.Probably = likely.name
+				break
+			}
+		}
+		unknown = append(unknown, f)
+	}
+	return unknown
+}
+
+// listUnreadSheets warns of each sheet that has headings and gave no row.
+func listUnreadSheets(headings []workbook.FoundHeading, rows []row) (unread []workbook.Finding) {
+	done := map[string]bool{}
+	for _, r := range rows {
+		done[r.Sheet] = true
+	}
+	for _, h := range headings {
+		if !done[h.Sheet] {
+			unread = append(unread, workbook.Finding{Sheet: h.Sheet, Row: h.Row, Code: "sheet_unread",
+				Message: "工作表“" + h.Sheet + "”中没有读到工单；工单应有“工单编号”和“诉求内容”两列"})
+		}
+		done[h.Sheet] = true
+	}
+	return unread
+}
