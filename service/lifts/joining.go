@@ -42,7 +42,7 @@ func (s *State) IsPending() bool {
 // listUnsigned returns the paying homes that have neither a signature that stands nor one that lapsed with the lift.
 func (s *State) listUnsigned() (homes []string) {
 	for i := range s.Homes {
-		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && !h.HasLapsed() {
+		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && (h.Lapsed == nil || !h.Lapsed.Accept) {
 			homes = append(homes, h.Share.PropertyID)
 		}
 	}

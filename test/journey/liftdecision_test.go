@@ -347,7 +347,6 @@ func TestLiftDebtIsToldToWhoTakesOverTheHome(t *testing.T) {
 		wantTold(1, 0)
 		sell(1)
 		homes := l.Get(l.owners[1], "/api/v1/me/home")
-		t.Log(string(homes.Raw))
 		l.Post(l.clerk, staffAPI+"bindings/"+homes.Text("homes", 0, "id")+"/verify", nil).Want(200)
 		wantTold(1, 1)
 
