@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { receive, spend } from '../phone/renewal-world.mjs'
 import { paidLift } from '../phone/settled-lift.mjs'
 import { phone } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { download, fill, inspect, PICTURE } from './tasks.mjs'
 
@@ -101,4 +102,57 @@ test('a paid lift is withdrawn by two people', async () => {
   await send('确认撤回')
   await page.getByText('请先结算，再退款').waitFor()
   await inspect(page, 'settlement-withdrawn')
+})
+
+test('a top-up is declined and accepted, and nobody is asked once the lift has ended', async (t) => {
+  const { plan, payers } = await paidLift()
+  const ledger = '/funds/lift/' + plan.id
+  await settle(ledger, '办理结算', { 结算事由: '补贴未到，先垫付' }, '20,000.00')
+  const p = await phone(t, payers[0].openid)
+  await p.go('home/index')
+  for (const words of ['看怎么算的', '去回话', /^\s*不同意/, '确定']) await p.tap(words)
+  await p.sees('这部分不会催您交')
+  await savePicture(p.page, 'top-up-declined')
+
+  const { page, dialog, click, send } = await at('street', ledger)
+  await rowOf(page, 101).getByText('日不同意').waitFor()
+  await rowOf(page, 102).getByRole('button', { name: '登记不同意' }).click()
+  await send('保存')
+  await rowOf(page, 102).getByText('日不同意').waitFor()
+  await inspect(page, 'settlement-declined')
+  for (const words of ['改主意了', /^\s*同意/, '确定']) await p.tap(words)
+  await p.sees('不要转给个人')
+
+  await receive(payers[2].pledge, 5_000_000)
+  await at('street', '/lifts/' + plan.unit_id)
+  await click('撤回')
+  await fill(dialog, { 撤回的原因: '管线迁不了' })
+  await send('撤回')
+  const second = await at('community', ledger)
+  await second.click('确认撤回')
+  await second.send('确认撤回')
+  await second.page.getByText('方案已撤回，这份结算已经失效').waitFor()
+  assert.equal(await second.page.getByRole('button', { name: /登记补缴|登记同意/ }).count(), 0)
+  await p.revisit('home/index')
+  for (const words of ['消息', '电梯的账要重新算']) await p.tap(words)
+  await p.sees('这个电梯方案停下了')
+  await p.sees('现在不用交钱')
+  await savePicture(p.page, 'settlement-outdated')
+
+  await at('street', ledger)
+  await click('登记支出')
+  await fill(dialog, { 金额: '6000', 收款方: '某设计院', 发票或者流水号: '设计费', 支出用途: '设计费' })
+  await dialog.getByRole('button', { name: '登记', exact: true }).click()
+  await dialog.getByText('应退给出资人的 6,000.00 元').waitFor()
+  await inspect(page, 'expense-warning')
+  await dialog.getByLabel('已核实，仍然登记').check()
+  await send('登记')
+  await page.getByRole('row', { name: '应退给出资人的 6,000.00 元' }).waitFor()
+  await inspect(page, 'settlement-outdated')
+  await book(ledger, '设计费')
+  await settle(ledger, '重新结算', { 结算事由: '不装了', 账单都已付清: true }, '1,200.00')
+  await p.revisit('home/index')
+  await p.tap('看怎么算的')
+  await p.sees('您家应补1,200元')
+  await p.sees('不要转给个人')
 })

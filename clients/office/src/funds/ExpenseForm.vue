@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { reactive, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
+import { Refusal } from '../api/refusal'
 import type { Collection } from '../collections/collection'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -15,8 +16,15 @@ const held = (Object.keys(SOURCES) as Source[]).filter((source) => props.balance
 const onlySource = (held.length === 1 ? held[0] : '') as Source // among several, the clerk chooses
 const form = reactive({ amount_fen: 0, paid_on: dateOf(), payee: '', reference: '', note: '', collection_id: '', source: onlySource })
 const files = ref<File[]>([])
+const warning = ref('') // that the clerk has been shown
+watch(() => [form.amount_fen, form.source, form.collection_id], () => (warning.value = ''))
 
 async function store() {
+  const params = { query: { dry_run: true } }
+  const { warnings = [] } = await want(api.POST('/api/v1/staff/expenses', { params, body: { ...form, purpose: props.purpose } }))
+  const shown = warning.value
+  warning.value = warnings.map((w) => w.message).join('')
+  if (warning.value && warning.value !== shown) throw new Refusal(409, '', '尚未登记：这笔支出须先核实。')
   await want(api.POST('/api/v1/staff/expenses', { body: { ...form, purpose: props.purpose, file_ids: await uploadFiles(files.value) } }))
   emit('stored')
 }
@@ -37,6 +45,15 @@ async function store() {
       </select>
     </label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />
+    <template v-if="warning">
+      <p class="told w">{{ warning }}</p>
+      <label :key="warning" class="w verified"><input type="checkbox" required />已核实，仍然登记</label>
+    </template>
     <p class="hint w">另一位同事核对后入账。</p>
   </FormDialog>
 </template>
+
+<style scoped>
+.verified { display: flex; align-items: center; gap: 8px; }
+.verified input { width: auto; margin: 0; }
+</style>

@@ -17,6 +17,14 @@ const emit = defineEmits<{ changed: [] }>()
 const entering = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const withdrawn = ref<Pledge>()
 const OVER = ['refunded', 'withdrawn', 'lapsed']
+const NOT_ASKED = { other_variant: '本户已改选其他方案', joining_pending: '后加入尚未签齐', paused: '筹资已暂停' }
+
+function describeStanding(p: Pledge): string {
+  if (p.not_asked_because && p.to_come_fen) return NOT_ASKED[p.not_asked_because] + '，暂不催缴'
+  const claim = p.refund_claim_fen ?? 0
+  if (p.settlement?.outdated) return '待重新结算' + (claim ? `，预计应退 ${yuan(claim)} 元` : '')
+  return claim > p.refund_due_fen ? `应退 ${yuan(claim)} 元，账上的钱不够` : ''
+}
 
 const confirm = useAction(async (id: string) => {
   await want(api.POST('/api/v1/staff/pledges/{id}/confirm', { params: { path: { id } }, body: {} }))
@@ -45,7 +53,7 @@ const certificate = useAction((p: Pledge) =>
       <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="p in pledges" :key="p.id">
-          <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => CODES.source[s.source]).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td>
+          <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => CODES.source[s.source]).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ yuan(p.amount_fen) }}</td><td class="n">{{ yuan(p.received_fen - p.refunded_fen) }}</td>
           <td class="n row-actions">
             <FormButton v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" words="出资依据" title="财政出资依据" :run="() => storeGround(p.id)" @open="ground = p.ground">
               <label class="w">政策依据<select v-model="ground" required><option v-for="(words, code) in CODES.fiscal_ground" :key="code" :value="code">{{ words }}</option></select></label>

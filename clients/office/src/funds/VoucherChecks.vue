@@ -35,6 +35,7 @@ const rows = computed(() => [
     purpose: r.estate + '维修资金',
     link: '/homes/' + r.property_id,
     files: [],
+    warnings: [],
   })),
 ])
 type Row = (typeof rows.value)[number]
@@ -73,6 +74,7 @@ async function reject({ of, id }: Row, reason: string) {
           <td>{{ row.who }}<br /><small class="soft">{{ row.what }}</small></td>
           <td>
             <RouterLink :to="row.link">{{ row.purpose }}</RouterLink><br /><small class="soft">{{ row.note }}</small>
+            <p v-for="w in row.warnings" :key="w.code" class="told">{{ w.message }}</p>
           </td>
           <td>{{ row.reference }}<br /><FileLinks :paths="row.files" words="查看单据" /></td>
           <td>{{ day(row.received_on) }}<br /><small class="soft">{{ row.entered_staff.name }}</small></td>

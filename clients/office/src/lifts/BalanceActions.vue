@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
@@ -11,7 +11,7 @@ import FileLinks from '../parts/FileLinks.vue'
 import FormButton from '../parts/FormButton.vue'
 import { dateOf, fullDay, yuan } from '../words'
 
-// What the office does about one settled balance: book it, or record that the home accepts it.
+// What the office does about one settled balance: book it, or record the home's answer.
 const props = defineProps<{ settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.party.pledge_id } }
@@ -19,15 +19,16 @@ const pledge = ref<Schema['PledgeBody']>()
 const open = useAction(async () => (pledge.value = await want(api.GET('/api/v1/staff/pledges/{id}', { params }))))
 const signedOn = ref(dateOf())
 const scans = ref<File[]>([])
+const isToPay = computed(() => props.party.balance_fen > 0 && !props.party.paused)
 
-async function enterAcceptance(): Promise<void> {
+async function enterAnswer(route: 'top-up' | 'top-up/decline'): Promise<void> {
   const body = {
     settlement_id: props.settlementId,
     part_fen: props.party.part_fen,
     signed_on: signedOn.value,
     file_ids: await uploadFiles(scans.value),
   }
-  await want(api.POST('/api/v1/staff/pledges/{id}/top-up', { params, body }))
+  await want(api.POST(`/api/v1/staff/pledges/{id}/${route}`, { params, body }))
   emit('changed')
 }
 async function revoke(reason: string): Promise<void> {
@@ -37,12 +38,14 @@ async function revoke(reason: string): Promise<void> {
 </script>
 
 <template>
-  <span v-if="!party.balance_fen" class="tag done">已结清</span>
+  <span v-if="party.paused" class="soft">{{ party.refund_due_fen ? `现在可退 ${yuan(party.refund_due_fen)} ` : '' }}</span>
+  <span v-else-if="!party.balance_fen" class="tag done">已结清</span>
   <span v-else-if="-party.balance_fen > (party.refund_due_fen ?? 0)" class="soft">
     现在可退 {{ yuan(party.refund_due_fen ?? 0) }}
   </span>
-  <template v-if="party.accepted_on">
-    <span class="soft">{{ fullDay(party.accepted_on) }}同意 </span>
+  <template v-if="party.accepted_on || party.declined_on">
+    <span v-if="party.accepted_on" class="soft">{{ fullDay(party.accepted_on) }}同意 </span>
+    <span v-if="party.declined_on" class="late">{{ fullDay(party.declined_on) }}不同意 </span>
     <FileLinks
       :paths="(party.file_ids ?? []).map((id) => `/api/v1/staff/pledges/${party.pledge_id}/top-up/files/${id}`)"
     />
@@ -50,11 +53,11 @@ async function revoke(reason: string): Promise<void> {
       v-if="party.balance_fen > 0"
       class="link"
       words="撤销"
-      title="撤销同意补缴的记录？"
+      :title="`撤销${party.declined_on ? '不同意' : '同意'}补缴的记录？`"
       reason="撤销原因，本户会看到"
       :run="revoke"
     >
-      {{ party.label }}超过协议分摊额的部分不再算欠款。
+      {{ party.label }}{{ party.declined_on ? '恢复为尚未答复' : '超过协议分摊额的部分不再算欠款' }}。
     </DeedButton>
   </template>
   <FormButton
@@ -62,25 +65,31 @@ async function revoke(reason: string): Promise<void> {
     class="link"
     words="登记同意"
     :title="'登记同意补缴 ' + party.label"
-    :run="enterAcceptance"
+    :run="() => enterAnswer('top-up')" @open="scans = []"
   >
     <p class="w">请产权人在结算表的副本上写明“同意共承担 {{ yuan(party.part_fen) }} 元”，并签字。</p>
     <label>签字日期<input v-model="signedOn" type="date" required /></label>
     <FileField v-model="scans" class="w" label="签字件（照片或者 PDF）" required />
   </FormButton>
+  <FormButton v-if="party.requested_fen && !party.declined_on" class="link" words="登记不同意"
+    :title="'登记不同意补缴 ' + party.label" :run="() => enterAnswer('top-up/decline')" @open="scans = []">
+    <p class="w">本户不同意多出 {{ yuan(party.requested_fen) }} 元，以后仍可同意。已绑定的产权人会收到消息。</p>
+    <label>答复日期<input v-model="signedOn" type="date" required /></label>
+    <FileField v-model="scans" class="w" label="书面答复（照片或者 PDF，可不传）" />
+  </FormButton>
   <button
-    v-if="party.balance_fen > 0 || party.refund_due_fen"
+    v-if="isToPay || party.refund_due_fen"
     class="link"
     :disabled="open.busy.value"
     @click="open.run"
   >
-    {{ party.balance_fen > 0 ? '登记补缴' : '登记退还' }}
+    {{ isToPay ? '登记补缴' : '登记退还' }}
   </button>
   <ActionNote :refused="open.refused.value" />
   <VoucherForm
     v-if="pledge"
     :pledge="pledge"
-    :kind="party.balance_fen > 0 ? 'receipts' : 'refunds'"
+    :kind="isToPay ? 'receipts' : 'refunds'"
     @close="pledge = undefined"
     @stored="emit('changed')"
   />

@@ -23,6 +23,16 @@ const {
 } = useQuery(() => want(api.GET('/api/v1/staff/lift-plans/{id}/settlements', { params })))
 defineExpose({ refresh })
 const proposed = computed(() => account.value?.items.find((s) => s.status === 'proposed'))
+const whyOutdated = computed(() => {
+  const because = account.value?.current?.outdated_because
+  const causes = {
+    lift_ended: account.value?.ended_words,
+    lift_resumed: '方案终止后又恢复办理',
+    struck: '有签字或补缴记录被作废、恢复',
+    ledger_changed: '费用、补贴或者出资有变动',
+  }
+  return because && causes[because]
+})
 const isComputing = ref(false)
 const usualReason = ref('')
 onAskedForm(['settle', 'settle_again'], (code) => {
@@ -102,7 +112,7 @@ const withdraw = () =>
       @stored="changed"
     />
     <template v-else-if="proposed">
-      <p v-if="proposed.outdated" class="told">这份结算提交以后台账或方案有变动，不能再复核，请重新结算。</p>
+      <p v-if="proposed.outdated" class="told">这份结算提交以后台账、方案或签字有变动，不能再复核，请重新结算。</p>
       <p v-else class="told">
         {{ proposed.computed_staff?.name }}提交，另一位同事复核后生效。事由：{{ proposed.reason }}
       </p>
@@ -125,7 +135,14 @@ const withdraw = () =>
     </template>
     <template v-else>
       <template v-if="account.current">
-        <p v-if="account.current.outdated" class="told">结算以后费用、补贴或者出资的住户有变动，请重新结算。</p>
+        <p v-if="whyOutdated" class="told">
+          {{ whyOutdated }}，这份结算已经失效，请重新结算。此前不按它催缴或退款，它的待付账单仍须留足；{{
+            account.ended ? '不向任何一户要钱' : '未交的协议分摊款照常收取'
+          }}。
+        </p>
+        <p v-else-if="account.current.reshared" class="told">
+          结算以后出资的住户有变动，下表已重新分摊。要张贴新的结算表，请重新结算。
+        </p>
         <SettlementTable v-slot="{ party }" :settlement="account.current">
           <BalanceActions
             :key="party.pledge_id"
@@ -135,14 +152,14 @@ const withdraw = () =>
           />
         </SettlementTable>
       </template>
-      <p v-else-if="account.given_up" class="told">方案已撤回。有支出或者未付账单的，请先结算，再退款。</p>
+      <p v-else-if="account.ended" class="told">{{ account.ended_words }}。有支出或者未付账单的，请先结算，再退款。</p>
       <p v-else class="soft">造价有增减、补贴晚到时在这里多退少补，不必修改方案，表决和签字继续有效。</p>
       <p class="ends">
         <button @click="isComputing = true">{{ account.total ? '重新结算' : '办理结算' }}</button>
       </p>
     </template>
     <p v-for="s in account.items" :key="s.id" class="soft">
-      {{ s.confirmed_at ? fullDay(s.confirmed_at) + '，' : '' }}{{ CODES.settlement_status[s.status] }}：{{ s.reason }}
+      {{ s.confirmed_at ? fullDay(s.confirmed_at) + '，' : '' }}{{ s.outdated_because ? '已失效' : CODES.settlement_status[s.status] }}：{{ s.reason }}
       <DownloadButton class="link" :name="name + '结算表.pdf'" :load="() => loadSheet(s.id)">{{
         s.number ? `打印第 ${s.number} 次结算表` : '打印草稿'
       }}</DownloadButton>

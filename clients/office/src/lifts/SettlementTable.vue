@@ -40,15 +40,20 @@ const positive = (fen: number): string => (fen > 0 ? yuan(fen) : '')
           <td class="n">{{ yuan(party.part_fen) }}</td>
           <td class="n">{{ yuan(party.paid_fen) }}</td>
           <td class="n">
-            <b>{{ positive(party.balance_fen) }}</b>
+            <s v-if="party.paused" class="soft">{{ positive(party.balance_fen) }}</s>
+<b v-else>{{ positive(party.balance_fen) }}</b>
           </td>
           <td class="n">
-            <b>{{ positive(-party.balance_fen) }}</b>
+            <s v-if="settlement.outdated" class="soft">{{ positive(-party.balance_fen) }}</s>
+<b v-else>{{ positive(-party.balance_fen) }}</b>
           </td>
           <td v-if="$slots.default" class="n row-actions"><slot :party="party" /></td>
         </tr>
       </tbody>
     </table>
+    <p v-if="!settlement.outdated && parties.some((party) => party.paused)" class="hint">
+      划去的金额暂不收取：该户的签字已失效，重新签字以后才计入。
+    </p>
     <p v-if="parties.some((party) => party.requested_fen)" class="hint">
       超过协议分摊额的部分可以先交；本户在手机上或者签字同意以后，才算欠款，才列入“提醒交款”。
     </p>

@@ -5,7 +5,7 @@ import { go, goHome, replaceBy } from '../platform/navigate'
 import { yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
 import { factsOfPayment, hasCertificate, sayWhosePledge, type Pledge } from '../words/pledge'
-import { listBurden, listOwnPart, sayBalance, sayNext, sayShare, type Settlement } from '../words/settlement'
+import { listBurden, listOwnPart, sayNext, sayOwnBalance, sayShare, type Settlement } from '../words/settlement'
 import CallRow from './CallRow.vue'
 import ListRow from './ListRow.vue'
 import PaymentFacts from './PaymentFacts.vue'
@@ -14,7 +14,7 @@ import SumList from './SumList.vue'
 
 const props = defineProps<{ pledge: Pledge; settlement: Settlement; strip: string; telephone?: string }>()
 defineOptions({ options: { virtualHost: true } })
-const head = computed(() => sayBalance(props.settlement.balance_fen))
+const head = computed(() => sayOwnBalance(props.settlement))
 const next = computed(() => sayNext(props.settlement, props.pledge.refund_due_fen))
 const facts = computed(() => factsOfPayment(props.pledge))
 const parts = computed(() => {
@@ -36,7 +36,10 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
   <Screen title="电梯结算" :who="pledge.contributor.label ?? ' '" :aloud="aloud" :strip="strip">
     <view class="ask">{{ head }}</view>
     <view v-if="next" class="lead">{{ next }}</view>
-    <view v-if="settlement.outdated" class="lead">后来账有变动，要等社区再算一次。</view>
+    <view v-if="settlement.reshared" class="lead">出钱的住户后来有变动，这是重新分过的数。</view>
+    <view v-if="mayAnswer && settlement.declined_on" class="paper list">
+      <ListRow head="改主意了，愿意补" @open="replaceBy('lift/topup', { id: pledge.id })" />
+    </view>
     <PaymentFacts :facts="facts" />
     <view v-for="part in parts" :key="part.name" class="paper">
       <view class="sub">{{ part.name }}</view>
@@ -49,7 +52,7 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
       <CallRow v-if="telephone" name="看不明白，问社区" :number="telephone" />
     </view>
     <template #foot>
-      <button v-if="mayAnswer" class="do" @click="replaceBy('lift/topup', { id: pledge.id })">去回话</button>
+      <button v-if="mayAnswer && !settlement.declined_on" class="do" @click="replaceBy('lift/topup', { id: pledge.id })">去回话</button>
       <button v-else class="do" @click="goHome">好了</button>
     </template>
   </Screen>

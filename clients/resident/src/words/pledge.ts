@@ -2,7 +2,7 @@
 import type { Schema } from '../api/call'
 import { yuan } from './amounts'
 import { dated } from './dates'
-import { sayBalance } from './settlement'
+import { sayExpectedRefund, sayOutdated, sayOwnBalance, sayRefund, type Settlement } from './settlement'
 
 export type Pledge = Schema['PledgeBody']
 
@@ -18,15 +18,41 @@ export function pledgeFor(pledges: Pledge[], plan: string, home?: string): Pledg
 /** paid is what came in and did not go back. */
 export const paid = (p: Pledge): number => p.received_fen - p.refunded_fen
 
-export const stillToPay = (p: Pledge): number => (p.settlement ? p.to_come_fen - p.settlement.requested_fen : isEnded(p) ? 0 : p.to_come_fen)
+export const stillToPay = (p: Pledge): number => p.owed_fen
+
+/** settlementOf is the settlement that applies to a pledge: none while it is outdated. */
+export const settlementOf = (p?: Pledge): Settlement | undefined => (p?.settlement?.outdated ? undefined : p?.settlement)
+
+const NOT_ASKED = {
+  other_variant: '您家后来选了另一个方案。一部电梯只交一份钱，最后按生效的方案交。',
+  joining_pending: '您家是后加入的，大家签齐以后再交钱。',
+  paused: '这次筹资暂停了，请等社区通知。',
+}
+
+/** sayWhyNotAsked explains why a pledge, or the balance of its settlement, is not asked for; else it is empty. */
+export function sayWhyNotAsked(p: Pledge): string {
+  if (p.not_asked_because && p.to_come_fen) return NOT_ASKED[p.not_asked_because]
+  if (!p.settlement?.outdated) return ''
+  return sayOutdated(p.settlement) + (p.owed_fen ? '签字答应的那一份还是要交。' : '')
+}
+
+/** sayClaim says how much of a pledge's claim can be refunded now. */
+export function sayClaim({ refund_claim_fen: claim = 0, refund_due_fen: due, settlement }: Pledge): string {
+  if (!settlement?.outdated || due >= claim) return sayRefund(claim, due)
+  return due ? `现在能退${yuan(due)}，请找社区办；其余的等重新算账。` : '退钱要等重新算账以后。'
+}
 
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.own?.payments_only && p.received_fen) return `您交过${yuan(p.received_fen)}`
   if (p.own?.seller_pays) return '这笔钱由原房主出，您不用交'
-  if (p.settlement) return sayBalance(p.settlement.balance_fen)
+  if (p.not_asked_because && p.to_come_fen) return '这笔钱现在不用交'
+  if (p.settlement && !p.settlement.outdated) return sayOwnBalance(p.settlement)
+  if (p.settlement && p.refund_claim_fen) return sayExpectedRefund(p.refund_claim_fen)
+  if (p.settlement && !p.owed_fen) return '电梯的账要重算，现在不用交钱'
   if (p.status === 'refunded') return `${yuan(p.refunded_fen)}退给您了`
-  if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (p.refund_due_fen ? `，${yuan(p.refund_due_fen)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
+  const claim = p.refund_claim_fen ?? p.refund_due_fen
+  if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (claim ? `，${yuan(claim)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
   if (p.refund_claim_fen) return `您家多交了，应退${yuan(p.refund_claim_fen)}`
   if (paid(p) >= p.amount_fen) return `${yuan(p.amount_fen)}收到了`
   if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
@@ -71,11 +97,11 @@ export function factsOfTransfer(to: Schema['AccountBody'], fen: number, code?: s
 /** factsOfPayment are to whom, into which account and by when one pays, and what came. */
 export function factsOfPayment(p: Pledge): PaymentFact[] {
   if (p.own?.seller_pays) return []
-  if (p.settlement) return stillToPay(p) ? listHowToPay(p) : []
+  if (settlementOf(p)) return stillToPay(p) ? listHowToPay(p) : []
   if (p.status === 'refunded') return [{ name: '已经退还', value: yuan(p.refunded_fen) }]
   if (isEnded(p)) return []
   const came = { name: '已经收到', value: yuan(paid(p)) }
-  if (paid(p) >= p.amount_fen) return [came]
+  if (!stillToPay(p)) return paid(p) ? [came] : []
   if (p.sources.every((s) => s.source === 'in_kind')) return [{ name: '怎么出', value: '出工、出物，请找社区商量' }, came]
   return [...listHowToPay(p), came]
 }

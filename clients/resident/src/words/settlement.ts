@@ -1,6 +1,7 @@
 // A lift's final account, as one home reads it.
 import type { Schema } from '../api/call'
 import { yuan } from './amounts'
+import { dated } from './dates'
 import type { Sum } from './funds'
 
 export type Settlement = Schema['OwnSettlementBody']
@@ -9,6 +10,24 @@ export function sayBalance(fen: number): string {
   if (!fen) return '电梯的账，您家结清了'
   return `电梯算完账，您家${fen > 0 ? '应补' : '应退'}${yuan(Math.abs(fen))}`
 }
+
+/** sayOwnBalance leaves out a request that the home has declined. */
+export function sayOwnBalance(s: Settlement): string {
+  if (!s.declined_on) return sayBalance(s.balance_fen)
+  return s.balance_fen > s.requested_fen ? sayBalance(s.balance_fen - s.requested_fen) : '电梯补钱的事，您家没有同意'
+}
+
+const CAUSES = {
+  lift_ended: '这个电梯方案停下了',
+  lift_resumed: '这个电梯方案又接着办了',
+  struck: '有住户的签字有变动',
+  ledger_changed: '电梯的账后来有变动',
+}
+
+export const sayOutdated = (s: Settlement): string =>
+  `${CAUSES[s.outdated_because ?? 'ledger_changed']}，上次算的数不作数，不按它补钱、退钱。社区算好了会告诉您。`
+
+export const sayExpectedRefund = (fen: number): string => `电梯的账要重算，估计退您家${yuan(fen)}`
 
 /** sayRefund says how a refund comes, and how much of it the account can pay now. */
 export function sayRefund(claim: number, due: number): string {
@@ -19,6 +38,7 @@ export function sayRefund(claim: number, due: number): string {
 /** sayNext is what follows from the balance for the home. */
 export function sayNext(s: Settlement, refundDue: number): string {
   if (s.balance_fen <= 0) return sayRefund(-s.balance_fen, refundDue)
+  if (s.declined_on) return `${dated(s.declined_on)}记下了：您家不同意多出${yuan(s.requested_fen)}。这部分不会催您交。`
   if (s.requested_fen) return `有${yuan(s.requested_fen)}超过了您家答应的数，您家同意了才算数。`
   return '只转到社区公布的账户，不要转给个人。'
 }
@@ -37,8 +57,13 @@ export const sayShare = (s: Settlement): string =>
     ? `按签字时的比例分：一共${yuan(s.shares_fen)}，您家占${yuan(s.share_fen)}。`
     : '协议没有生效，按各家交的钱分，谁都不用再补。'
 
+function nameBalance(s: Settlement): string {
+  if (s.declined_on) return '相差'
+  return s.balance_fen > 0 ? '应补' : '应退'
+}
+
 export const listOwnPart = (s: Settlement): Sum[] => [
   { name: '您家该出', fen: s.part_fen },
   { name: '交过的，不算退回的', fen: s.paid_fen },
-  ...(s.balance_fen ? [{ name: s.balance_fen > 0 ? '应补' : '应退', fen: Math.abs(s.balance_fen), total: true }] : []),
+  ...(s.balance_fen ? [{ name: nameBalance(s), fen: Math.abs(s.balance_fen), total: true }] : []),
 ]

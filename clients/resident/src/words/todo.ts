@@ -4,7 +4,7 @@ import { yuan } from './amounts'
 import { dated, dayOfWeek, daysAhead, endDay, until } from './dates'
 import { sayResult } from './motion'
 import { shortTitle } from './plain'
-import { sayBalance } from './settlement'
+import { sayBalance, sayExpectedRefund } from './settlement'
 import { isOn, sayWhen } from './works'
 
 export type Todo = Schema['ResidentTaskBody']
@@ -108,7 +108,7 @@ export function listWaiting({ homes, disruptions = [], payments = [], balances =
     ...outages.map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), button: '看通知', page: 'notice/detail', params: { id: d.notice_id } })),
     ...pressing.map(wayOf),
     ...payments.map(paymentWay),
-    ...balances.map((b) => ({ key: b.pledge_id, head: sayBalance(b.balance_fen), line: b.label, button: '看怎么算的', page: 'lift/pay', params: { id: b.pledge_id } })),
+    ...balances.map((b) => ({ key: b.pledge_id, head: b.outdated ? sayExpectedRefund(-b.balance_fen) : sayBalance(b.balance_fen), line: b.label, button: b.outdated ? '看您家的账' : '看怎么算的', page: 'lift/pay', params: { id: b.pledge_id } })),
     ...collections.filter((c) => c.refund_claim_fen || (c.status === 'open' && c.asked_fen && (c.paused || !c.answered))).map(collectionWay),
     ...scrutinies.filter((s) => s.papers).map((s) => ({
       key: 'papers' + s.motion_id, head: `${s.papers}张纸质票等您核对`, line: `您是监票人，${endDay(s.count_until)}前核对`,

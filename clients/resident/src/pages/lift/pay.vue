@@ -11,8 +11,7 @@ import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { whyNothingToPay } from '../../words/liftsteps'
-import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayWhosePledge } from '../../words/pledge'
-import { sayRefund } from '../../words/settlement'
+import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayClaim, sayWhosePledge, sayWhyNotAsked, settlementOf } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const id = ref('') // of the lift's variant, or of the pledge
@@ -23,13 +22,16 @@ const named = computed(() => all.value.find((p) => p.id === id.value))
 const pledge = computed(() => named.value ?? pledgeFor(all.value, id.value, mine.value?.property_id))
 const stands = computed(() => !!pledge.value && !isEnded(pledge.value) && !isPassedOn(pledge.value))
 const whose = computed(() => (pledge.value ? sayWhosePledge(pledge.value) : ''))
+const why = computed(() => (pledge.value ? sayWhyNotAsked(pledge.value) : ''))
+const settlement = computed(() => settlementOf(pledge.value))
 const certified = computed(() => !!pledge.value && hasCertificate(pledge.value))
 const signed = computed(() => !!mine.value?.agreement?.accept)
 const free = computed(() => (mine.value ? whyNothingToPay(mine.value) : ''))
 const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || '您家还没有说愿不愿意'))
 const facts = computed(() => (pledge.value ? factsOfPayment(pledge.value) : []))
 const advice = computed(() => {
-  if (pledge.value?.refund_claim_fen) return sayRefund(pledge.value.refund_claim_fen, pledge.value.refund_due_fen)
+  if (pledge.value?.refund_claim_fen) return sayClaim(pledge.value)
+  if (why.value && !pledge.value?.owed_fen) return ''
   if (!stands.value) return pledge.value?.refund_due_fen ? '请找社区办退钱。' : ''
   if (signed.value || pledge.value?.pay_to || pledge.value?.own?.away) return '只转到社区公布的账户，不要转给个人。'
   return plan.value ? '没有签字以前，这只是个打算。方案改了，或者投票没有通过，就作废。' : '这只是个打算，交钱以前可以收回。'
@@ -54,15 +56,16 @@ async function open() {
 }
 </script>
 <template>
-  <SettledScreen v-if="pledge && pledge.settlement" :pledge="pledge" :settlement="pledge.settlement" :strip="sayStale(failed, at)" :telephone="mine?.telephone" />
+  <SettledScreen v-if="pledge && settlement" :pledge="pledge" :settlement="settlement" :strip="sayStale(failed, at)" :telephone="mine?.telephone" />
   <Screen
     v-else-if="data && (named || mine)"
     title="交钱"
     :who="who"
-    :aloud="[head, ...facts.flatMap((f) => [f.name, f.value]), whose, advice]"
+    :aloud="[head, why, ...facts.flatMap((f) => [f.name, f.value]), whose, advice]"
     :strip="sayStale(failed, at)"
   >
     <view class="ask">{{ head }}</view>
+    <view v-if="why" class="lead">{{ why }}</view>
     <PaymentFacts :facts="facts" />
     <view v-if="whose" class="lead">{{ whose }}</view>
     <view v-if="advice" class="lead">{{ advice }}</view>

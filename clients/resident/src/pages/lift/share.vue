@@ -22,8 +22,8 @@ const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, min
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
 const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(priceOf(mine.value!))}`)
 const next = computed(() => {
-  if (pledge.value?.settlement || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, true), button: '看您家的账', page: 'lift/pay' }
   if (mustSignNow(mine.value!)) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
+  if (pledge.value?.settlement || pledge.value?.not_asked_because || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, true), button: '看您家的账', page: 'lift/pay' }
   if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
   if (whyNothingToPay(mine.value!)) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
   return { say: '现在只问愿不愿意，不用交钱', button: '下一步', page: 'lift/pledge' }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Accepting what a settlement asks above the signed share.
+// Accepting or declining what a settlement asks above the signed share.
 import { computed, reactive, ref } from 'vue'
 import ChoiceScreen from '../../parts/ChoiceScreen.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
@@ -24,8 +24,10 @@ const write = reactive(
 )
 
 function answer(value: string): void {
-  if (value !== 'accept' || !settlement.value) return void goBack()
-  write.submit('同意补钱', 'lift/topup', 'post', '/api/v1/pledges/{id}/top-up', {
+  if (value === 'later' || !settlement.value) return void goBack()
+  const accepts = value === 'accept'
+  const route = accepts ? '/api/v1/pledges/{id}/top-up' : '/api/v1/pledges/{id}/top-up/decline'
+  write.submit(accepts ? '同意补钱' : '不同意补钱', 'lift/topup', 'post', route, {
     path: { id: id.value },
     body: { settlement_id: settlement.value.id, part_fen: settlement.value.part_fen },
   })
@@ -44,7 +46,7 @@ onPageLoad((params) => {
     :title="title"
     :who="who"
     :question="`同意多出${yuan(settlement.requested_fen)}吗？`"
-    :answers="{ accept: '同意', later: '再想想' }"
+    :answers="{ accept: '同意', decline: '不同意', later: '再想想' }"
     :note="`同意了就要交，您家前后一共出${yuan(settlement.part_fen)}。`"
     verb="确定"
     :write="write"

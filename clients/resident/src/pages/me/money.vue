@@ -11,7 +11,7 @@ import { headOfPledge, isEnded } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const { all, data, at, failed, show } = usePledges()
-const shown = computed(() => all.value.filter((p) => !isEnded(p) || p.received_fen || p.refunded_fen))
+const shown = computed(() => all.value.filter((p) => !isEnded(p) || p.settlement || p.received_fen || p.refunded_fen))
 onShow(show)
 </script>
 <template>
