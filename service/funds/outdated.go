@@ -110,11 +110,11 @@ func (a *LiftAccount) isUnsigned(id string) bool {
 
 // findAgreed returns the most that a home owes without a top-up. What it received of a lost joiner's money is no debt.
 func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
-	switch {
+	switch p := a.findParty(home.ID); {
 	case a.isUnsigned(home.ID):
 		return 0
-	case home.Refunded > 0 && a.hasLostJoiner():
-		return min(home.Share, home.Paid)
+	case p != nil && p.pledge != nil && a.hasLostJoiner():
+		return max(home.Share-p.pledge.Standing.Refunded, min(home.Share, home.Paid))
 	}
 	return home.Share
 }

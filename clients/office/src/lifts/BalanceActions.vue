@@ -38,7 +38,9 @@ async function revoke(reason: string): Promise<void> {
 </script>
 
 <template>
-  <span v-if="party.paused" class="soft">{{ party.refund_due_fen ? `现在可退 ${yuan(party.refund_due_fen)} ` : '' }}</span>
+  <span v-if="party.paused" class="soft">{{
+    party.refund_due_fen ? `现在可退 ${yuan(party.refund_due_fen)} ` : ''
+  }}</span>
   <span v-else-if="!party.balance_fen" class="tag done">已结清</span>
   <span v-else-if="-party.balance_fen > (party.refund_due_fen ?? 0)" class="soft">
     现在可退 {{ yuan(party.refund_due_fen ?? 0) }}
@@ -65,24 +67,28 @@ async function revoke(reason: string): Promise<void> {
     class="link"
     words="登记同意"
     :title="'登记同意补缴 ' + party.label"
-    :run="() => enterAnswer('top-up')" @open="scans = []"
+    :run="() => enterAnswer('top-up')"
+    @open="scans = []"
   >
     <p class="w">请产权人在结算表的副本上写明“同意共承担 {{ yuan(party.part_fen) }} 元”，并签字。</p>
     <label>签字日期<input v-model="signedOn" type="date" required /></label>
     <FileField v-model="scans" class="w" label="签字件（照片或者 PDF）" required />
   </FormButton>
-  <FormButton v-if="party.requested_fen && !party.declined_on" class="link" words="登记不同意"
-    :title="'登记不同意补缴 ' + party.label" :run="() => enterAnswer('top-up/decline')" @open="scans = []">
-    <p class="w">本户不同意多出 {{ yuan(party.requested_fen) }} 元，以后仍可同意。已绑定的产权人会收到消息。</p>
+  <FormButton
+    v-if="party.requested_fen && !party.declined_on"
+    class="link"
+    words="登记不同意"
+    :title="'登记不同意补缴 ' + party.label"
+    :run="() => enterAnswer('top-up/decline')"
+    @open="scans = []"
+  >
+    <p class="w">
+      本户不同意多出 {{ yuan(party.requested_fen) }} 元，以后仍可同意。已绑定的产权人可在手机的“消息”里看到。
+    </p>
     <label>答复日期<input v-model="signedOn" type="date" required /></label>
     <FileField v-model="scans" class="w" label="书面答复（照片或者 PDF，可不传）" />
   </FormButton>
-  <button
-    v-if="isToPay || party.refund_due_fen"
-    class="link"
-    :disabled="open.busy.value"
-    @click="open.run"
-  >
+  <button v-if="isToPay || party.refund_due_fen" class="link" :disabled="open.busy.value" @click="open.run">
     {{ isToPay ? '登记补缴' : '登记退还' }}
   </button>
   <ActionNote :refused="open.refused.value" />

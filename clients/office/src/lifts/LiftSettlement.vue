@@ -159,7 +159,8 @@ const withdraw = () =>
       </p>
     </template>
     <p v-for="s in account.items" :key="s.id" class="soft">
-      {{ s.confirmed_at ? fullDay(s.confirmed_at) + '，' : '' }}{{ s.outdated_because ? '已失效' : CODES.settlement_status[s.status] }}：{{ s.reason }}
+      {{ s.confirmed_at ? fullDay(s.confirmed_at) + '，' : ''
+      }}{{ s.outdated_because ? '已失效' : CODES.settlement_status[s.status] }}：{{ s.reason }}
       <DownloadButton class="link" :name="name + '结算表.pdf'" :load="() => loadSheet(s.id)">{{
         s.number ? `打印第 ${s.number} 次结算表` : '打印草稿'
       }}</DownloadButton>

@@ -21,8 +21,10 @@ const preview = useQuery(() => {
   return want(api.GET('/api/v1/staff/lift-plans/{id}/settlement-preview', { params }))
 })
 const hint = computed(() => {
-  if (props.account.ended) return props.account.ended_words + '。请核实设计费、违约金等未付的账单；没有的，勾选“账单都已付清”。'
-  if (props.account.current?.outdated_because === 'lift_resumed') return '方案已恢复办理，请把尚未支付的工程款都计入待付金额。'
+  if (props.account.ended)
+    return props.account.ended_words + '。请核实设计费、违约金等未付的账单；没有的，勾选“账单都已付清”。'
+  if (props.account.current?.outdated_because === 'lift_resumed')
+    return '方案已恢复办理，请把尚未支付的工程款都计入待付金额。'
   const basis = props.account.current ? '上次结算的待付金额' : '协议造价和补偿'
   return `待付金额按${basis}扣除支出预填，请按实际账单核对。补贴入账以后才计入。`
 })

@@ -41,11 +41,11 @@ const positive = (fen: number): string => (fen > 0 ? yuan(fen) : '')
           <td class="n">{{ yuan(party.paid_fen) }}</td>
           <td class="n">
             <s v-if="party.paused" class="soft">{{ positive(party.balance_fen) }}</s>
-<b v-else>{{ positive(party.balance_fen) }}</b>
+            <b v-else>{{ positive(party.balance_fen) }}</b>
           </td>
           <td class="n">
             <s v-if="settlement.outdated" class="soft">{{ positive(-party.balance_fen) }}</s>
-<b v-else>{{ positive(-party.balance_fen) }}</b>
+            <b v-else>{{ positive(-party.balance_fen) }}</b>
           </td>
           <td v-if="$slots.default" class="n row-actions"><slot :party="party" /></td>
         </tr>

@@ -52,7 +52,13 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
       <CallRow v-if="telephone" name="看不明白，问社区" :number="telephone" />
     </view>
     <template #foot>
-      <button v-if="mayAnswer && !settlement.declined_on" class="do" @click="replaceBy('lift/topup', { id: pledge.id })">去回话</button>
+      <button
+        v-if="mayAnswer && !settlement.declined_on"
+        class="do"
+        @click="replaceBy('lift/topup', { id: pledge.id })"
+      >
+        去回话
+      </button>
       <button v-else class="do" @click="goHome">好了</button>
     </template>
   </Screen>

@@ -25,7 +25,7 @@ const CAUSES = {
 }
 
 export const sayOutdated = (s: Settlement): string =>
-  `${CAUSES[s.outdated_because ?? 'ledger_changed']}，上次算的数不作数，不按它补钱、退钱。社区算好了会告诉您。`
+  `${CAUSES[s.outdated_because ?? 'ledger_changed']}，上次算的数不作数，不按它补钱、退钱。社区算好以后，在这一页看。`
 
 export const sayExpectedRefund = (fen: number): string => `电梯的账要重算，估计退您家${yuan(fen)}`
 
