@@ -112,6 +112,9 @@ func (a *LiftAccount) sumJoinersMoney() (sum quantity.Fen) {
 			sum -= p.Refunded
 		}
 	}
+	if a.isOutdated() { // anything more would rest on its parts
+		return sum
+	}
 	open := quantity.Fen(0) // when all have paid, the rest is the others' whatever went back before
 	for _, p := range a.parties {
 		if !p.Outside {

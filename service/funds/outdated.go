@@ -61,10 +61,13 @@ func (a *LiftAccount) findOutdated(today settle.Result) OutdatedBecause {
 func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	line.IsPaused = true
 	p.pledge.Standing.OutdatedLine = line
-	if p.pledge.Standing.Ended || p.Share == 0 {
+	if p.pledge.Standing.Ended || p.Share == 0 && a.agreed != nil {
 		return
 	}
 	signed := a.findAgreed(p.Party)
+	if a.agreed == nil {
+		signed = p.pledge.Standing.Pledged
+	}
 	least := min(signed, line.Part)
 	if a.Confirmed.LiftEnd != "" { // its parts shared the cost of giving up
 		least = signed
@@ -113,10 +116,15 @@ func (a *LiftAccount) findAgreed(home settle.Party) quantity.Fen {
 	switch p := a.findParty(home.ID); {
 	case a.isUnsigned(home.ID):
 		return 0
-	case p != nil && p.pledge != nil && a.hasLostJoiner():
-		return max(home.Share-p.pledge.Standing.Refunded, min(home.Share, home.Paid))
+	case a.hasLostJoiner() && p != nil && p.pledge != nil:
+		return p.pledge.deductRefunds(home.Share, home.Paid)
 	}
 	return home.Share
+}
+
+// deductRefunds lowers an agreed sum by what went back on the pledge, but not below what is paid of it.
+func (p *Pledged) deductRefunds(agreed, paid quantity.Fen) quantity.Fen {
+	return max(agreed-p.Standing.Refunded, min(agreed, paid))
 }
 
 // restoreShares raises the pledges that a joining had lowered, once the earlier agreement is in force again.
@@ -144,15 +152,15 @@ func (a *LiftAccount) CarryTopUp(next *SettledLine) *model.TopUp {
 		return nil
 	}
 	row := *p.Standing.Line().TopUp
-	if !a.state.HasEnded() {
-		row.Part = min(row.Part, next.Part)
-	}
 	switch {
 	case !a.Confirmed.Struck:
 	case a.isUnsigned(next.ID):
 		return nil
 	case a.hasLostJoiner() && next.Refunded > 0 && a.Confirmed.PlanVersion <= a.agreed.Version:
-		row.Part = min(row.Part, next.Paid) // it was paid, and went back with the joiner's money
+		row.Part = p.deductRefunds(row.Part, next.Paid) // some went back with the joiner's money
+	}
+	if !a.state.HasEnded() {
+		row.Part = min(row.Part, next.Part)
 	}
 	if row.Part <= next.Agreed {
 		return nil

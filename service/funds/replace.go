@@ -252,7 +252,24 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 		out.ID, out.CreatedAt, out.DueOn = old.ID, old.CreatedAt, old.DueOn
 	}
 	out.Parts = old.spreadShare(own.Fen)
-	return s.writePledge(tx, out, before >= 0)
+	if err := s.writePledge(tx, out, before >= 0); err != nil {
+		return err
+	}
+	return moveTopUps(tx, all, out.ID)
+}
+
+// moveTopUps keeps a home's answers to a settlement when it signs again after a full refund, and so gets a new pledge.
+// Those of sellers who kept the share do not bind the buyer.
+func moveTopUps(tx *gorm.DB, from []earlierPledge, pledgeID string) error {
+	for i := range from {
+		if !from[i].Refunded || from[i].KeptBy != "" {
+			continue
+		}
+		if err := tx.Exec("UPDATE top_ups SET pledge_id = ? WHERE pledge_id = ?", pledgeID, from[i].ID).Error; err != nil {
+			return fmt.Errorf("move the top-ups of pledge %s: %w", from[i].ID, err)
+		}
+	}
+	return nil
 }
 
 // spreadShare divides a share by source: first what is paid, then what was pledged

@@ -367,7 +367,7 @@ func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccou
 // SettledBurden implements lifts.Pledges.
 func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
 	a, err := s.readAdjustedAccount(tx, liftOf(planID))
-	if a == nil || a.Confirmed == nil || a.Confirmed.LiftEnd != a.End() {
+	if a == nil || a.Current() == nil {
 		return nil, err
 	}
 	return &a.Confirmed.Result.Burden, nil

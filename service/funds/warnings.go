@@ -69,7 +69,7 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 		return warnOfRefunds("", taken), nil
 	}
 	ended := model.LiftEndWords[a.End()] + "。"
-	if taken == 0 && a.Current() == nil {
+	if taken == 0 && (a.Current() == nil || others+v.Amount > a.unpaidBills()) {
 		return []ExpenseWarning{{Code: "lift_ended", Message: ended + "请核实这笔支出确应支付，并办理结算。"}}, nil
 	}
 	return warnOfRefunds(ended, taken), nil

@@ -47,8 +47,7 @@ type Pledges interface {
 	ReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// LockReceived is ReceivedFor, and keeps others from booking until the transaction ends.
 	LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
-	// SettledBurden is what the homes bear by the confirmed settlement; nil without one, and once the lift has ended
-	// or resumed since.
+	// SettledBurden is what the homes bear by the settlement in effect; nil without one.
 	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
 	// EverReceivedFor is ReceivedFor before refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
