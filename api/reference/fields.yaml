@@ -494,7 +494,12 @@ schemas:
     contact: 为 none 时，承办部门看不到反映人
     file_ids: 已上传照片的编号
     voice_id: 已上传录音的编号
+    street_code: 不传小区时所选街道的代码；都不传则按绑定的房屋，再无则交给第一个街道
+    phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
+    no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
   FiledBody:
+    suspected_danger: 疑似险情：文字提到险情，但本人答复没有危险
+    last_message: 办理期间最后留言的一方，staff 工作人员，resident 居民
     number: 受理编号，供电话查询
     status: 办理状态
     kind: complaint 投诉，consultation 咨询，help 求助，suggestion 建议

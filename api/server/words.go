@@ -337,6 +337,13 @@ func caseWords() map[string]WordList {
 		"call_back": listOf([]word[model.CallBackResult]{
 			{model.CalledSettled, "已解决"}, {model.CalledNot, "未解决"}, {model.CalledNobody, "没有联系上"},
 		}),
+		"case_action": listOf([]word[string]{
+			{"message", "留言"}, {"transfer", "转交其他街道"}, {"split", "拆分"}, {"unmerge", "撤销并案"},
+			{"withdraw-answer", "撤回答复"}, {"record-reply", "登记部门答复"}, {"handover", "打印交办单"},
+		}),
+		"case_relation": listOf([]word[string]{
+			{"merged_into", "已并入"}, {"absorbed", "并入本件"}, {"split_from", "拆自"}, {"split_off", "从本件拆出"},
+		}),
 		"case_list": listOf([]word[complaints.Work]{
 			{complaints.WorkMine, "待办理"}, {complaints.WorkDueToday, "今天到期"}, {complaints.WorkOverdue, "超期"},
 			{complaints.WorkReturned, "退回的"}, {complaints.WorkReopened, "重办的"}, {complaints.WorkDanger, "险情"},

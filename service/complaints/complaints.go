@@ -151,6 +151,9 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.notifyOfDanger(tx, c, s.Now()); err != nil {
 		return Filed{}, err
 	}
+	if err := s.warnOfUnstaffedStreet(tx, c, r.directory.Division); err != nil {
+		return Filed{}, err
+	}
 	numbers, err := numbersFor(tx, c.AreaCode, c.Danger)
 	if err != nil || caller.Kind != model.StaffSession {
 		return Filed{Case: *c, Numbers: numbers}, err

@@ -8,6 +8,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/access"
+	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
 
@@ -141,8 +142,10 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 		if caller.Role == model.RoleDepartment {
 			q.where(handledBy+" AND state <> 'answered')", caller.Department)
 		} else {
-			q.where("(c.status NOT IN ? OR c.department_code = ?)",
-				[]complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}, model.StreetDepartment)
+			q.where("(c.status NOT IN ? OR c.department_code = ? OR c.department_code NOT IN ("+
+				messages.StaffedDepartments+"))",
+				[]complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}, model.StreetDepartment,
+				caller.AreaCode)
 		}
 	case WorkDueToday:
 		today := quantity.DateOf(now)

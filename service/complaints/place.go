@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/access"
 	"gongdi/service/county"
+	"gongdi/service/messages"
 )
 
 const estateByID = "SELECT * FROM estates WHERE id = ?"
@@ -40,6 +41,21 @@ func (s *Service) locateCase(tx *gorm.DB, caller model.Caller, c *model.Complain
 		c.EstateID = estate.ID
 	}
 	return estate, err
+}
+
+// warnOfUnstaffedStreet tells the administrators of a resident's case that nobody can accept.
+func (s *Service) warnOfUnstaffedStreet(tx *gorm.DB, c *model.Complaint, division county.Division) error {
+	if c.ResidentID == "" || access.IsPractice(c.AreaCode) {
+		return nil
+	}
+	if has, err := messages.HasStreetAccount(tx, c.AreaCode); err != nil || has {
+		return err
+	}
+	street, _ := division.FindStreet(c.AreaCode)
+	return messages.NotifyAdministrators(tx, messages.Notification{Kind: "case_unstaffed",
+		AboutType: "former_complaint", AboutID: c.ID, PushText: "一件诉求无人受理", // they cannot open it
+		Text: street.Name + "没有街道账号，诉求 " + c.Number + "（办结期限" + formatDeadline(c) + "）无人受理，请立即开通账号",
+	}, s.Now())
 }
 
 // findPlace returns where a report belongs. Staff file inside their own area. The estate may be nil.

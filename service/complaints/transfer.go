@@ -23,15 +23,8 @@ func (s *Service) TransferCase(ctx context.Context, caller model.Caller, id, str
 		if err != nil {
 			return err
 		}
-		if model.Within(d.c.AreaCode, street.Code) {
-			return fault.InvalidField("body.street_code", "这件诉求已经在"+street.Name+"，请选择另一个街道")
-		}
-		merged, err := listMergedInto(d.tx, id)
-		if err != nil {
+		if err := d.checkTransfer(street); err != nil {
 			return err
-		}
-		if len(merged) > 0 {
-			return errHasMerged
 		}
 		d.step.Detail = "转交" + street.Name + "办理，编号和期限不变"
 		if err := d.leaveStreet(street); err != nil {
@@ -40,6 +33,23 @@ func (s *Service) TransferCase(ctx context.Context, caller model.Caller, id, str
 		return d.enterStreet(street)
 	})
 	return err
+}
+
+func (d *runningStep) checkTransfer(street model.Area) error {
+	if model.Within(d.c.AreaCode, street.Code) {
+		return fault.InvalidField("body.street_code", "这件诉求已经在"+street.Name+"，请选择另一个街道")
+	}
+	merged, err := listMergedInto(d.tx, d.c.ID)
+	if err != nil {
+		return err
+	}
+	if len(merged) > 0 {
+		return errHasMerged
+	}
+	if has, err := messages.HasStreetAccount(d.tx, street.Code); err != nil || has {
+		return err
+	}
+	return fault.InvalidField("body.street_code", street.Name+"还没有街道账号，转过去无人受理。请先电话告知，并请管理员开通账号")
 }
 
 // leaveStreet tells those who lose sight of the case, and ends their parts in it.

@@ -36,12 +36,24 @@ func NotifyDesks(tx *gorm.DB, departments []string, area string, notification No
 		"street": model.StreetDepartment}, notification, at)
 }
 
+// StaffedDepartments selects the departments that have an active account. It takes the area.
+const StaffedDepartments = `SELECT DISTINCT department FROM staff WHERE disabled_at IS NULL AND role = 'department'
+AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
+
+// HasStreetAccount reports whether an active account of the street role covers an area.
+func HasStreetAccount(db *gorm.DB, area string) (has bool, _ error) {
+	const query = `SELECT COUNT(*) > 0 FROM staff WHERE disabled_at IS NULL AND role = 'street'
+AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
+	if err := db.Raw(query, area).Scan(&has).Error; err != nil {
+		return false, fmt.Errorf("find the accounts of a street: %w", err)
+	}
+	return has, nil
+}
+
 // ListStaffedDesks returns the departments that have an active account for an area, and the street.
 func ListStaffedDesks(db *gorm.DB, area string) ([]string, error) {
-	const query = `SELECT DISTINCT department FROM staff WHERE disabled_at IS NULL AND role = 'department'
-AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
 	var codes []string
-	if err := db.Raw(query, area).Scan(&codes).Error; err != nil {
+	if err := db.Raw(StaffedDepartments, area).Scan(&codes).Error; err != nil {
 		return nil, fmt.Errorf("find the departments that have an account: %w", err)
 	}
 	return append(codes, model.StreetDepartment), nil

@@ -57,6 +57,7 @@ func TestOnlyAMissingAccountLetsTheStreetSpeakForADepartment(t *testing.T) {
 		}
 		id, bulk := assign()
 		says(bulk, `"without_account":[{"code":"water"`)
+		d.wantInAnswer(d.clerk, staffAPI+"complaints?list=mine", id)
 		if text := printedWords(t, d.Get(d.clerk, cases+id+"/handover.pdf")); strings.Contains(text, "1990000") ||
 			strings.Contains(text, "测") {
 			t.Errorf("an anonymous caller is on the handover: %s", text)
@@ -70,6 +71,7 @@ func TestOnlyAMissingAccountLetsTheStreetSpeakForADepartment(t *testing.T) {
 		d.wantCount(d.Get(d.clerk, staffAPI+"departments"), `"has_account":true`, 2)
 		id, bulk = assign()
 		says(bulk, "assigned", `"water"`)
+		d.wantNotInAnswer(d.clerk, staffAPI+"complaints?list=mine", id)
 		d.act(id, "record-reply").Code(409, "department_has_account")
 		d.wantCount(d.act(id, "take").Want(200), "typed_office", 0)
 		d.exec("UPDATE staff SET disabled_at = ? WHERE department = 'water'", d.Now().UTC())

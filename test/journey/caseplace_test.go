@@ -79,6 +79,10 @@ func TestATransferKeepsNumberAndDeadline(t *testing.T) {
 		}
 		transfer(apitest.Street).Want(422)
 		transfer("520523099").Want(422)
+		h.Post(w.admin, staffAPI+"areas", object{"code": "520523003", "name": "西洛街道"}).Want(201)
+		says(transfer("520523003").Want(422), "还没有街道账号")
+		h.Post(resident, ownCasesPath, word("street_code", "520523003")).Want(201)
+		says(h.Get(w.admin, staffAPI+"inbox"), "西洛街道没有街道账号", "鼓场街道没有")
 		other := h.Post(resident, ownCasesPath, word()).Want(201).Text("id")
 		h.Post(w.first.clerk, cases+other+"/merge", word("into", id)).Want(200)
 		transfer(secondStreet).Code(409, "step_not_allowed")

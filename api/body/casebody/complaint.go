@@ -210,7 +210,7 @@ type CaseStep struct {
 type RelatedCase struct {
 	ID       string `json:"id"`
 	Number   string `json:"number"`
-	Relation string `json:"relation" enum:"merged_into,absorbed,split_from,split_off"`
+	Relation string `json:"relation" enum:"@case_relation"`
 }
 
 // OpenedCase is a case with what its reader may see of it.
@@ -230,7 +230,7 @@ type OpenedCase struct {
 
 	Street   string        `json:"street"`
 	Callable bool          `json:"callable" doc:"a number was left, and departments may call it"`
-	Actions  []string      `json:"actions" enum:"message,transfer,split,unmerge,withdraw-answer,record-reply,handover" doc:"what this reader may do beside the allowed steps"`
+	Actions  []string      `json:"actions" enum:"@case_action" doc:"what this reader may do beside the allowed steps"`
 	Related  []RelatedCase `json:"related" doc:"merged and split cases that the reader can open"`
 }
 

@@ -347,7 +347,7 @@ OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 			water: "status IN @open AND id IN (SELECT complaint_id FROM complaint_handlers WHERE state <> 'answered')",
 			h.Staff(model.RoleCommunity, street+"001"): "status IN ('rated', 'not_rated') AND area_code = '520523002001'",
 			h.Staff(model.RoleStreet, street): `(status IN ('submitted', 'accepted', 'returned', 'extension_asked', 'reopened')
-OR status IN @open AND department_code = 'street')`,
+OR status IN @open AND department_code <> 'water')`, // the only department with an account
 		} {
 			query := "SELECT id FROM complaints WHERE area_code LIKE '520523002%' AND filed_at <= @now AND " + where + work
 			if n := checkPages(t, h, token, "staff/complaints?list=mine", query, values); n < 5 {
