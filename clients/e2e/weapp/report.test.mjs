@@ -9,7 +9,7 @@ test('somebody unbound picks an estate, leaves a landline, denies a danger and a
   const p = weapp(t, openid)
   p.go('report/say')
   await p.tap('我来打字')
-  await p.tap('还没有选地方')
+  await p.tap('在哪里')
   await p.tap('临江花园')
   await p.tap('可以给我打电话')
   await p.sees('您的电话')

@@ -24,9 +24,8 @@ export function barTop(): number {
   // #endif
 }
 
-export const scrollToTop = (): void => void uni.pageScrollTo({ scrollTop: 0, duration: 0, fail: () => undefined }) // only a comfort
+export const scrollPage = (scrollTop: number): void => void uni.pageScrollTo({ scrollTop, duration: 0, fail: () => undefined }) // only a comfort
+export const scrollToTop = (): void => scrollPage(0)
 
 /** readWindowWidth returns the window's width in px. */
 export const readWindowWidth = (): number => uni.getWindowInfo().windowWidth
-
-export const scrollPage = (scrollTop: number): void => void uni.pageScrollTo({ scrollTop, duration: 0 })

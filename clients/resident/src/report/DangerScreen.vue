@@ -34,9 +34,12 @@ const button = computed(() => (props.answer === 'no' && !props.certain ? '按平
   <Screen :title="title" :who="who" :aloud="aloud" inner @back="emit('back')">
     <view class="ask now">先离开，再打电话</view>
     <view class="lead plain">{{ advice }}</view>
-    <button v-if="first" class="do alarm first-number" @click="dial(first.number)">
-      打 {{ first.number }}<text class="first-label">{{ first.label }}</text>
-    </button>
+    <view v-if="first" class="first-call">
+      <button class="do alarm" @click="dial(first.number)">
+        <text class="first-number">打 {{ first.number }}</text>
+        <text class="first-label">{{ first.label }}</text>
+      </button>
+    </view>
     <view class="pair">
       <button v-for="n in reading.emergency_numbers.slice(1)" :key="n.number" class="do calm" @click="dial(n.number)">
         打 {{ n.number }}<text class="small">{{ n.label }}</text>
@@ -66,8 +69,10 @@ const button = computed(() => (props.answer === 'no' && !props.certain ? '按平
   </Screen>
 </template>
 <style>
-.phone .do.first-number {
+.first-call {
   margin: 12px 0 10px;
+}
+.first-number {
   font-size: calc(34 * var(--px));
 }
 .first-label {

@@ -71,7 +71,7 @@ function back() {
       <EmergencyNumbers />
     </template>
     <view v-else-if="!found" class="lead">正在找</view>
-    <view v-else-if="!found.total" class="lead">没有找到</view>
+    <view v-else-if="!found?.total" class="lead">没有找到</view>
     <template v-else>
       <view class="paper list">
         <ListRow v-for="(p, i) in found.places" :key="i" :head="p.name" :line="p.source" @open="emit('choose', p)" />
