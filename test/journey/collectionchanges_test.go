@@ -1,11 +1,13 @@
 package journey
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
+	"gorm.io/gorm"
+
 	"gongdi/api/apitest"
+	"gongdi/internal/store"
 )
 
 func (c *collecting) onPhone(i int) apitest.Answer {
@@ -45,10 +47,14 @@ func TestAnExemptedHomeKeepsItsClaimOnACollection(t *testing.T) {
 		c.wantTask("collection_refunds", false)
 		c.setAmount(0, 0)
 		says(c.Get(c.owners[0], "/api/v1/inbox"), "多交的800.00元应退")
-		c.check(c.payBill(80000, "")).Want(200)
+		harmless := c.payBill(80000, "")
+		says(harmless, "entered", "takes_from_refunds")
+		c.check(harmless).Want(200)
 		c.wantBoth("refund_due_fen", 80000, 0, 0, 0)
 
 		bill := c.payBill(80000, "")
+		says(bill, "takes_from_refunds")
+		says(c.Get(c.colleague, staffAPI+"receipts"), "takes_from_refunds")
 		c.wantBoth("refund_due_fen", 0, 0, 0, 0)
 		c.check(bill).Want(200)
 		for _, verb := range []string{"close", "reopen"} {
@@ -93,6 +99,38 @@ func TestAnEndedCollectionReturnsOverpaymentsFirst(t *testing.T) {
 			}
 			c.wantTask("collection_refunds", false)
 		}
+	})
+}
+
+func TestClosingACollectionKeepsTheFractionOfShortRefunds(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(_ *testing.T, c *collecting) {
+		c.start(nil)
+		c.check(c.pay(0, 130000, "")).Want(200)
+		c.check(c.pay(2, 190000, "")).Want(200)
+		c.check(c.payBill(310000, "")).Want(200)
+		c.check(c.payBack(0, 5000, "")).Want(200)
+		c.change("close").Want(200)
+		c.wantBoth("refund_due_fen", 0, 0, 5000, 0)
+		c.wantBoth("refund_claim_fen", 5000, 0, 10000, 0)
+	})
+}
+
+func TestACollectionEndedByTheEarlierRuleKeepsItsRefunds(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.check(c.pay(0, 150000, "")).Want(200)
+		c.check(c.pay(2, 180000, "")).Want(200)
+		c.check(c.payBill(297000, "")).Want(200)
+		c.change("close").Want(200)
+		apitest.Check(t, store.Tx(t.Context(), c.DB, func(tx *gorm.DB) error {
+			return tx.Exec("UPDATE collections SET overpayments_first = 0").Error
+		}))
+		c.wantBoth("refund_claim_fen", 15000, 0, 18000, 0)
+		c.check(c.payBack(0, 15000, "")).Want(200)
+		c.check(c.payBack(2, 18000, "")).Want(200)
+		c.wantTask("collection_refunds", false)
 	})
 }
 
@@ -213,7 +251,7 @@ func TestACollectionsProgressOnThePhoneFollowsItsHomes(t *testing.T) {
 		ending := c.Post(c.colleague, staffHomes+c.flats[1]+"/retire/confirm", nil).Want(200).Text("id")
 		says(c.onPhone(0), "已达到")
 		c.takeBackChange(ending).Want(200)
-		c.Post(c.colleague, fmt.Sprint(staffAPI, "endings/", ending, "/confirm"), nil).Want(200)
+		c.Post(c.colleague, staffAPI+"endings/"+ending+"/confirm", nil).Want(200)
 		says(c.onPhone(0), "还没达到")
 		c.setAmount(1, 0)
 		says(c.onPhone(0), "已达到")

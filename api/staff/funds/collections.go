@@ -142,7 +142,8 @@ type collectionDetail struct {
 }
 
 type collectionBuilding struct {
-	Building string `json:"building"`
+	Building string       `json:"building"`
+	Claim    quantity.Fen `json:"refund_claim_fen"`
 	fundbody.CollectionProgress
 }
 
@@ -154,6 +155,7 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 	}
 	body := collectionDetail{CollectionBody: fundbody.NewCollectionBody(v), Obstacle: v.Obstacle}
 	progress := map[string]*collect.Progress{}
+	claims := map[string]quantity.Fen{}
 	for i := range v.Homes {
 		home := &v.Homes[i]
 		if progress[home.Building] == nil {
@@ -161,11 +163,13 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 			body.Buildings = append(body.Buildings, collectionBuilding{Building: home.Building})
 		}
 		progress[home.Building].Add(home.Asked, home.Received)
+		claims[home.Building] += home.Claim
 		if home.IsExempt() {
 			body.Exemptions = append(body.Exemptions, collection.Exemption{PropertyID: home.PropertyID, Reason: home.Reason})
 		}
 	}
 	for i, b := range body.Buildings {
+		body.Buildings[i].Claim = claims[b.Building]
 		body.Buildings[i].CollectionProgress = fundbody.NewCollectionProgress(*progress[b.Building], v.Target)
 	}
 	if body.AreaChanges, err = h.Collections.ListAreaChanges(ctx, v); err != nil {

@@ -41,8 +41,7 @@ EXISTS (SELECT 1 FROM pledges g WHERE g.id = h.id AND g.stage <> 'withdrawn')
 OR EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked' AND v.kind = 'refund') AS answered
 FROM properties p JOIN collections c ON c.estate_id = p.estate_id
 JOIN collection_homes h ON h.collection_id = c.id AND h.property_id = p.id
-WHERE p.id IN (SELECT b.property_id FROM ` + registry.ActiveBindings + ` b
-WHERE b.resident_id = ? AND b.relation = 'owner') AND c.stage <> 'draft' AND ` + registry.Living + `
+WHERE p.id IN ? AND c.stage <> 'draft' AND ` + registry.Living + `
 ORDER BY c.due_on, c.id, p.sort_key`
 
 // ListOwnAmounts lists what published collections ask of the homes that a resident owns.
@@ -71,7 +70,17 @@ func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]Ow
 }
 
 func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAmount, _ error) {
-	if err := tx.Raw(ownAmounts, s.Now(), caller.ID).Scan(&rows).Error; err != nil {
+	// The homes come first: with a subquery, MariaDB may read every home of the estate.
+	var homes []string
+	err := tx.Raw("SELECT b.property_id FROM "+registry.ActiveBindings+" b WHERE b.resident_id = ? "+
+		"AND b.relation = 'owner'", s.Now(), caller.ID).Scan(&homes).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the homes that a resident owns: %w", err)
+	}
+	if len(homes) == 0 {
+		return nil, nil
+	}
+	if err := tx.Raw(ownAmounts, homes).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list what a resident is asked for: %w", err)
 	}
 	return rows, nil

@@ -150,7 +150,10 @@ func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 // the other money that each home paid.
 func (a *Account) shareRemainder() error {
 	err := shareRefunds(a.Payments, a.SumLeft(), func(p *SourcePayment) settle.Claim {
-		return settle.Claim{Open: p.Claim, Refunded: p.overpaid - p.Claim}
+		if p.Claim == 0 {
+			return settle.Claim{}
+		}
+		return settle.Claim{Open: p.Claim, Refunded: p.overpaid - p.Claim + p.Returned}
 	})
 	if err != nil {
 		return err
