@@ -15,7 +15,9 @@ import PaymentForm from './PaymentForm.vue'
 const props = defineProps<{ collection: Detail }>()
 defineEmits<{ changed: [] }>()
 const SIZE = 200
-const building = ref(props.collection.buildings[0]?.building)
+const building = ref(
+  (props.collection.buildings.find((b) => b.refund_claim_fen) ?? props.collection.buildings[0])?.building,
+)
 const page = ref(1)
 const picked = ref<string>()
 watch(building, () => (page.value = 1))
@@ -33,11 +35,14 @@ const entering = ref<{ home: Home; isRefund: boolean }>()
 const describeBuilding = (b: Detail['buildings'][number]) =>
   isDraft.value
     ? b.building
-    : `${b.building}，出资率 ${percent(b.share_bp)}，交齐 ${b.homes_paid} / ${b.homes_asked} 户`
+    : `${b.building}，出资率 ${percent(b.share_bp)}，交齐 ${b.homes_paid} / ${b.homes_asked} 户` +
+      (b.refund_claim_fen ? `，应退 ${yuan(b.refund_claim_fen)} 元` : '')
 const describeHome = (h: Home) =>
   [
     (!isDraft.value || h.exempt) && STATES[stateOf(h)],
     h.reason,
+    h.checked_area_m2 && `面积已更正为 ${area(h.checked_area_m2)} ㎡`,
+    h.refund_claim_fen > h.refund_due_fen && `应退 ${yuan(h.refund_claim_fen)} 元，结余不足`,
     h.refund_to_seller && '退款归原产权人',
     h.refunded_fen && `已退 ${yuan(h.refunded_fen)} 元`,
     h.leaving_fen && `退还 ${yuan(h.leaving_fen)} 元待复核`,
@@ -55,7 +60,7 @@ const describeHome = (h: Home) =>
         </option>
       </select>
       <DownloadButton
-        v-if="isOpen"
+        v-if="isOpen && !collection.paused"
         :name="building + '交款通知单.pdf'"
         :load="() => loadSlips(collection.id, { building })"
         >打印本栋通知单</DownloadButton
@@ -97,7 +102,7 @@ const describeHome = (h: Home) =>
               </button>
               <template v-if="isOpen">
                 <DownloadButton
-                  v-if="home.asked_fen"
+                  v-if="home.asked_fen && !collection.paused"
                   class="link"
                   :name="home.label + '交款通知单.pdf'"
                   :load="() => loadSlips(collection.id, { property_id: home.property_id })"

@@ -11,7 +11,8 @@ import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES, count, fullDay, yuan } from '../words'
-import { loadSlips } from './collection'
+import AreaChanges from './AreaChanges.vue'
+import { describeStatus, loadSlips } from './collection'
 import CollectionForm from './CollectionForm.vue'
 import CollectionHomes from './CollectionHomes.vue'
 import SharePaid from './SharePaid.vue'
@@ -43,7 +44,7 @@ async function extend() {
   await want(api.POST('/api/v1/staff/collections/{id}/extend', { params: params.value, body: extension.value }))
   await refresh()
 }
-async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
+async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reason: string) {
   await want(api.POST(`/api/v1/staff/collections/{id}/${verb}`, { params: params.value, body: { reason } }))
   await refresh()
 }
@@ -55,9 +56,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
       <PageHead
         :title="c.title"
         :estate-id="c.estate_id"
-        :lead="
-          [CODES.collection_status[c.status], c.scope.label, c.basis_words, fullDay(c.due_on) + '前交'].join(' · ')
-        "
+        :lead="[describeStatus(c), c.scope.label, c.basis_words, fullDay(c.due_on) + '前交'].join(' · ')"
       >
         <template #crumb
           ><RouterLink to="/funds">资金</RouterLink> / <RouterLink :to="ledger">小区台账</RouterLink></template
@@ -73,13 +72,13 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           </DeedButton>
         </template>
         <template v-else-if="c.status === 'open'">
-          <FormButton words="延长期限" :run="extend">
+          <FormButton v-if="!c.paused" words="延长期限" :run="extend">
             <label>新的期限<input v-model="extension.due_on" type="date" :min="c.due_on" required /></label>
             <label class="w">原因<input v-model="extension.reason" maxlength="200" required /></label>
             <p class="hint w">已绑定、未交齐的业主可在手机的“消息”里看到。已发的通知单仍可用于交款。</p>
           </FormButton>
           <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
-          <MenuButton words="更多">
+          <MenuButton :words="c.paused ? '结束或取消' : '更多'">
             <DeedButton
               v-for="(words, verb) in ENDS"
               :key="verb"
@@ -89,11 +88,25 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
               :run="(reason) => changeStage(verb, reason)"
             >
               此后不再收款，未交的认缴失效。余款
-              {{ yuan(c.left_fen) }} 元按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
-              <b v-if="c.refund_due_fen">住户多交的 {{ yuan(c.refund_due_fen) }} 元请先退还，否则也只按比例退。</b>
+              {{
+                yuan(c.left_fen)
+              }}
+              元先退住户多交的部分，其余按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
+              <b v-if="c.refund_claim_fen > c.left_fen"
+                >住户多交的 {{ yuan(c.refund_claim_fen) }} 元已不够退，结束后仍须退还。</b
+              >
             </DeedButton>
           </MenuButton>
-          <DownloadButton class="go" :name="c.title + '交款通知单.pdf'" :load="() => loadSlips(id, {})"
+          <DeedButton
+            v-if="c.paused"
+            words="继续筹资"
+            title="项目已终止，仍继续筹资？"
+            reason="原因"
+            :run="(reason) => changeStage('continue', reason)"
+          >
+            恢复催缴。已绑定、未交齐的业主可在手机的“消息”里看到。
+          </DeedButton>
+          <DownloadButton v-else class="go" :name="c.title + '交款通知单.pdf'" :load="() => loadSlips(id, {})"
             >打印交款通知单</DownloadButton
           >
         </template>
@@ -107,11 +120,22 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           只能在退还余款以前恢复。已绑定的业主可在手机的“消息”里看到；已失效的认缴不恢复。
         </DeedButton>
       </PageHead>
+      <p v-if="c.paused" class="told late" role="status">
+        小区的改造项目已终止，这项筹资暂停催缴，居民看到的是“先不用交”。请决定结束还是继续。
+      </p>
       <section class="card">
         <p v-if="c.obstacle" class="late" role="alert">还不能发布：{{ c.obstacle }}。</p>
         <SharePaid v-else :collection="c" />
         <p v-if="c.status !== 'draft'" class="soft">
           到账 {{ yuan(c.received_fen) }} 元，结余 {{ yuan(c.left_fen) }} 元。
+        </p>
+        <p v-if="c.refund_claim_fen" class="late">
+          应退住户 {{ yuan(c.refund_claim_fen) }} 元。
+          <template v-if="c.refund_claim_fen > c.refund_due_fen">
+            结余不足，现在可退 {{ yuan(c.refund_due_fen) }} 元。其余的{{
+              c.ended_at ? '须' : '等新的交款到账后再退，或者'
+            }}在<RouterLink :to="ledger">台账</RouterLink>冲销支出，改由其他资金支付。
+          </template>
         </p>
         <p v-if="c.ended_at">{{ fullDay(c.ended_at) }}{{ CODES.collection_status[c.status] }}：{{ c.end_reason }}</p>
         <p v-else-if="c.pay_to" class="soft">交到 {{ c.pay_to.holder }}，{{ c.pay_to.bank }}，{{ c.pay_to.number }}</p>
@@ -119,6 +143,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen', reason: string) {
           尚未登记收款账户，居民只能到社区交款。<RouterLink :to="ledger + '?do=name_account'">登记收款账户</RouterLink>
         </p>
       </section>
+      <AreaChanges v-if="c.area_changes.length" :collection="c" @changed="refresh" />
       <VoucherChecks v-if="c.status !== 'draft'" ref="checks" :purpose-id="c.estate_id" @checked="refresh" />
       <CollectionHomes :key="c.id + c.scope.id" :collection="c" @changed="changed" />
       <CollectionForm v-if="isEditing" :draft="c" @close="isEditing = false" @stored="refresh" />

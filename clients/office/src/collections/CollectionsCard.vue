@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { session } from '../api/session'
-import { CODES } from '../words'
-import type { Collection } from './collection'
+import { yuan } from '../words'
+import { describeStatus, type Collection } from './collection'
 import SharePaid from './SharePaid.vue'
 
 defineProps<{ collections?: Collection[] }>()
@@ -16,9 +16,10 @@ defineProps<{ collections?: Collection[] }>()
           c.title
         }}</RouterLink>
         <template v-else>{{ c.title }}</template>
-        <span class="soft"> · {{ c.scope.label }} · {{ c.basis_words }} · {{ CODES.collection_status[c.status] }}</span>
+        <span class="soft"> · {{ c.scope.label }} · {{ c.basis_words }} · {{ describeStatus(c) }}</span>
       </p>
       <SharePaid :collection="c" />
+      <p v-if="c.refund_claim_fen" class="late">应退住户 {{ yuan(c.refund_claim_fen) }} 元</p>
     </div>
     <slot />
   </section>

@@ -1,4 +1,5 @@
 import { api, want, type Schema } from '../api/client'
+import { CODES } from '../words'
 
 export type Collection = Schema['CollectionBody']
 export type Detail = Schema['StaffCollectionDetail']
@@ -34,3 +35,5 @@ export const saveDraft = (id: string, body: Draft) =>
 
 export const loadSlips = (id: string, query: { building?: string; property_id?: string }) =>
   api.GET('/api/v1/staff/collections/{id}/slips.pdf', { params: { path: { id }, query }, parseAs: 'blob' })
+
+export const describeStatus = (c: Collection): string => (c.paused ? '已暂停催缴' : CODES.collection_status[c.status])

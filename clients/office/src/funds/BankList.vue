@@ -8,18 +8,21 @@ import FileField from '../parts/FileField.vue'
 import ImportPreview from '../parts/ImportPreview.vue'
 import PageHead from '../parts/PageHead.vue'
 import { formOf, snapshotOf, TABLE_FILES } from '../parts/tables'
-import { CODES, day, yuan } from '../words'
+import { fullDay, yuan } from '../words'
+import { describeCandidate, nameCandidate, type BankRow as Row, type Part } from './bank'
+import BankParts from './BankParts.vue'
 
 // A bank's list of a month: each row beside the pledge that it seems to belong to.
-type Row = Schema['StaffBankRowBody']
 const files = ref<File[]>([])
 const list = shallowRef<Schema['StaffBankListBody']>()
 const chosen = ref<Record<string, string>>({}) // the pledge of a row
+const divided = ref<Record<string, Part[]>>({}) // or its parts
+const dividing = shallowRef<Row>()
 const keyOf = (row: { sheet: string; row: number }) => `${row.sheet}!${row.row}`
 const open = computed(() => list.value?.items.filter((row) => row.status === 'open' && row.direction === 'in') ?? [])
-const ready = computed(() => open.value.filter((row) => chosen.value[keyOf(row)]))
+const ready = computed(() => open.value.filter((row) => divided.value[keyOf(row)] || chosen.value[keyOf(row)]))
 
-const receipts = computed(() => open.value.reduce((sum, row) => sum + row.amount_fen, 0))
+const receipts = computed(() => open.value.reduce((sum, row) => sum + row.open_fen, 0))
 const warned = computed(() => new Set(list.value?.warnings.map(keyOf)))
 const left = ref<Schema['BankOutcome'][]>([])
 const ROWS_A_REQUEST = 200
@@ -31,13 +34,15 @@ const send = (dry_run: boolean) =>
 const read = useAction(async () => {
   list.value = undefined
   left.value = []
+  divided.value = {}
+  booked.value = 0
   source = await snapshotOf(files.value[0]!)
   list.value = await send(true)
   const proposed = (row: Row) => (warned.value.has(keyOf(row)) ? '' : (row.proposed_pledge_id ?? '')) // the clerk decides
   chosen.value = Object.fromEntries(open.value.map((row) => [keyOf(row), proposed(row)]))
 })
 const book = useAction(async () => {
-  const all = ready.value.map((row) => ({ sheet: row.sheet, row: row.row, pledge_id: chosen.value[keyOf(row)]! }))
+  const all = ready.value.map((row) => ({ sheet: row.sheet, row: row.row, parts: listParts(row) }))
   const params = { path: { id: (await send(false)).id! } }
   left.value = []
   let entered = 0
@@ -61,7 +66,17 @@ function refusedRows(error: unknown) {
   if (refusal.code !== 'nothing_entered') throw error
   return { entered: [], refused: (refusal.problem as { refused?: Schema['BankOutcome'][] }).refused ?? [] }
 }
-const candidateWords = (c: Row['candidates'][number]) => `${c.contributor.label || c.contributor.name || CODES.contributor[c.contributor.type]}${c.collection_title ? `（${c.collection_title}）` : ''}，还差 ${yuan(c.left_fen)} 元`
+
+/** A whole row is sent with its amount too, so that it is refused if a colleague has entered a part meanwhile. */
+function listParts(row: Row) {
+  const parts = divided.value[keyOf(row)]?.map(({ to, amount_fen }) => ({ pledge_id: to.pledge_id, amount_fen }))
+  return parts ?? [{ pledge_id: chosen.value[keyOf(row)]!, amount_fen: row.open_fen }]
+}
+
+function divide(row: Row, parts: Part[]) {
+  divided.value[keyOf(row)] = parts
+  chosen.value[keyOf(row)] = ''
+}
 </script>
 
 <template>
@@ -79,16 +94,34 @@ const candidateWords = (c: Row['candidates'][number]) => `${c.contributor.label 
   <section v-if="list" class="card">
     <p>{{ list.rows }} 笔：可登记 {{ open.length }} 笔，共 {{ yuan(receipts) }} 元；支出 {{ list.outgoing }} 笔，已登记 {{ list.valid - list.outgoing - open.length }} 笔，不登记 {{ list.errors.length }} 笔。</p>
     <table v-if="open.length" class="t tight">
-      <thead><tr><th>日期</th><th class="n">行</th><th>付款人</th><th>附言</th><th class="n">金额（元）</th><th>对应出资人</th></tr></thead>
+      <thead><tr><th>日期</th><th class="n">行</th><th>付款人</th><th>附言</th><th class="n">金额（元）</th><th>对应出资人</th><td /></tr></thead>
       <tbody>
         <tr v-for="row in open" :key="keyOf(row)">
-          <td>{{ day(row.on) }}<span v-if="warned.has(keyOf(row))" class="tag wait">请核对</span></td><td class="n">{{ row.row }}</td><td>{{ row.payer }}</td><td class="soft">{{ row.words }}</td><td class="n">{{ yuan(row.amount_fen) }}</td>
-          <td><select v-model="chosen[keyOf(row)]" class="in" :aria-label="`第 ${row.row} 行对应的出资人`"><option value="">不登记</option><option v-for="c in row.candidates" :key="c.pledge_id" :value="c.pledge_id">{{ candidateWords(c) }}</option></select></td>
+          <td>{{ fullDay(row.on) }}<span v-if="warned.has(keyOf(row))" class="tag wait">请核对</span></td><td class="n">{{ row.row }}</td><td>{{ row.payer }}</td><td class="soft">{{ row.words }}</td><td class="n">{{ yuan(row.amount_fen) }}</td>
+          <td>
+            <p v-for="v in row.receipts" :key="v.id" class="soft">已登记 {{ v.label }} {{ yuan(v.amount_fen) }} 元</p>
+            <p v-if="row.receipts.length">还有 {{ yuan(row.open_fen) }} 元未登记</p>
+            <template v-if="divided[keyOf(row)]">
+              <p v-for="part in divided[keyOf(row)]" :key="part.to.pledge_id">{{ nameCandidate(part.to) }} {{ yuan(part.amount_fen) }} 元</p>
+            </template>
+            <template v-else>
+              <select v-model="chosen[keyOf(row)]" class="in" :aria-label="`第 ${row.row} 行对应的出资人`"><option value="">不登记</option><option v-for="c in row.candidates" :key="c.pledge_id" :value="c.pledge_id">{{ describeCandidate(c) }}</option></select>
+              <small v-if="row.caution" class="late">{{ row.caution }}，请核实</small>
+            </template>
+          </td>
+          <td class="n row-actions">
+            <template v-if="divided[keyOf(row)]">
+              <button class="link" @click="dividing = row">修改</button>
+              <button class="link" @click="delete divided[keyOf(row)]">不登记</button>
+            </template>
+            <button v-else class="link" @click="dividing = row">{{ row.proposed_parts.length ? `分给 ${row.proposed_parts.length} 户` : '另选或分户' }}</button>
+          </td>
         </tr>
       </tbody>
     </table>
     <p v-else class="soft">没有要登记的到账。</p>
   </section>
+  <BankParts v-if="dividing" :row="dividing" :chosen="divided[keyOf(dividing)]" @divided="divide(dividing, $event)" @close="dividing = undefined" />
 </template>
 
 <style scoped>

@@ -20,7 +20,7 @@ const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
 }
 
 /** Each place of these is a task of its own, which its title names. */
-const TASKS = ['collection_refunds', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
+const TASKS = ['collection_refunds', 'collections_paused', 'collection_areas', 'foundings', 'committee_members', 'committee_terms', 'managers', 'unserved']
 
 function linkToPlace(code: Job['code'], place: Place | undefined): string | undefined {
   if (LISTS[code] || !place) return LISTS[code]

@@ -11,7 +11,14 @@ import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { yuan } from '../../words/amounts'
-import { adviseOnAmount, explainAmount, factsOfAmount, headOfAmount, type Collection } from '../../words/collection'
+import {
+  adviseOnAmount,
+  explainAmount,
+  factsOfAmount,
+  headOfAmount,
+  isPayable,
+  type Collection,
+} from '../../words/collection'
 import { sayStale } from '../../words/stale'
 
 const title = '小区筹资'
@@ -30,7 +37,7 @@ const view = computed(() => {
     why: `${c.title}。${explainAmount(c, h)}`,
     facts: factsOfAmount(c, h),
     advice: adviseOnAmount(c, h),
-    mayPromise: c.status === 'open' && h.unpaid_fen > 0 && h.promised_fen < h.asked_fen,
+    mayPromise: isPayable(c, h) && h.promised_fen < h.asked_fen,
     otherHomes: c.homes.filter((other) => other !== h),
   }
 })

@@ -1,0 +1,20 @@
+import type { Schema } from '../api/client'
+import { CODES, yuan } from '../words'
+
+export type BankRow = Schema['StaffBankRowBody']
+export type Candidate = Schema['StaffBankCandidateBody']
+
+/** What one home or other contributor gets of a transfer. */
+export interface Part {
+  to: Candidate
+  amount_fen: number
+}
+
+export function nameCandidate(c: Candidate): string {
+  const who = c.contributor.label || c.contributor.name || CODES.contributor[c.contributor.type]
+  const purpose = c.collection_title || (c.purpose.type === 'lift' ? '加装电梯' : '小区改造')
+  return `${c.estate} ${who}（${purpose}）`
+}
+
+export const describeCandidate = (c: Candidate): string =>
+  nameCandidate(c) + (c.left_fen ? `，还差 ${yuan(c.left_fen)} 元` : '，不用再交')
