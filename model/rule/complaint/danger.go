@@ -104,7 +104,7 @@ func (m mention) isStated() bool {
 		m.holds("@appliance", place{state.end - 1, state.end}) {
 		return false
 	}
-	if m.kind == "falling" {
+	if m.kind == "falling" || m.kind == "lift" && m.holds("@plunges", m.state) {
 		return true
 	}
 	past := m.follows("@past", "@now", place{max(clause.start, state.start-subjectReach), state.start}) &&

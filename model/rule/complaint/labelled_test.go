@@ -34,7 +34,8 @@ func (l labelled) judge() (first Match, right bool) {
 // they guard against getting worse, and those of long-held-out fall short of the aims.
 func TestLettersAreReadByCauseAndRequest(t *testing.T) {
 	for name, limit := range map[string]struct{ right, missed, falseAlarms int }{
-		"tuning": {115, 0, 0}, "held-out": {52, 0, 0}, "long-tuning": {76, 0, 2}, "long-held-out": {32, 2, 11},
+		"tuning": {115, 0, 0}, "held-out": {52, 0, 0}, "long-tuning": {76, 0, 1}, "long-held-out": {33, 1, 11},
+		"hard": {71, 1, 16},
 	} {
 		letters, count := readLetters(t, name), map[string]int{}
 		for _, l := range letters {

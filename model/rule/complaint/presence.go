@@ -73,7 +73,22 @@ func (m mention) previousClause() place {
 
 // isRemote reports whether the state belongs to another time or place.
 func (m mention) isRemote() bool {
-	return m.isElsewhere() || m.isLongAgo() && m.hasEnded() || m.isFormerFire()
+	return m.isElsewhere() || m.isLongAgo() && m.hasEnded() || m.isFormerFire() || m.wasPutRight()
+}
+
+// wasPutRight reports whether a state is dated in the past, and the letter goes on to its repair or aftermath.
+func (m mention) wasPutRight() bool {
+	rest := place{m.state.end, m.state.end + sequelReach}
+	if !m.follows("@formerly", "@onwards", m.lead()) || m.holds("@unresolved", rest) || m.holds("@removed", m.state) {
+		return false
+	}
+	if m.holds("@blaze", m.state) && m.holds("@aftermath", rest) {
+		return true
+	}
+	return slices.ContainsFunc(m.within(m.lists["@cleared"], rest), func(p place) bool {
+		before := place{m.clause[p.start].start, p.start}
+		return !m.holds("@doubt", before) && !m.namesOtherThing(before)
+	})
 }
 
 // isFormerFire reports whether a fire is told as an experience, which needs no date: 曾发生火灾.
@@ -129,7 +144,13 @@ func (m mention) hasEnded() bool {
 
 // isImagined reports whether the state is supposed, planned, feared or a figure of speech.
 func (m mention) isImagined() bool {
-	return m.isSupposed() || m.isPlanned() || m.isFeared() || m.isFigurative()
+	return m.isSupposed() || m.isPlanned() || m.isFeared() || m.isFigurative() || m.isNuisance() ||
+		m.kind == "fire" && m.follows("@staged", "@real", m.lead())
+}
+
+// isNuisance reports whether smoke is the daily output of a stove.
+func (m mention) isNuisance() bool {
+	return m.holds("@smoke", m.state) && m.holds("@stove", m.lead()) && m.follows("@habit", "@real", m.lead())
 }
 
 // isPlanned reports whether a removal is only intended, asked about or forbidden: 承重墙能不能拆.
@@ -151,7 +172,7 @@ func (m mention) isSupposed() bool {
 	concluded := m.holds("@then", place{m.state.end, min(m.after.end, m.state.end+3)})
 	verb, found := m.findLast("@happens", place{max(m.before.start, m.state.start-objectReach), m.state.start + 1})
 	if !found {
-		return concluded
+		return concluded || m.holds("@when", place{m.state.end, m.state.end + 1}) && !m.holds("@now", m.before)
 	}
 	// A fire that is reported has a place or a time before its verb.
 	unplaced := m.kind == "fire" && verb.start == m.before.start &&
