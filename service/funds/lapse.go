@@ -52,7 +52,7 @@ func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (st
 	if err := tx.Exec(restorePledges, p.Plan.ID, e.ID, e.EffectiveAt).Error; err != nil {
 		return nil, fmt.Errorf("restore the pledges to lift plan %s: %w", p.Plan.ID, err)
 	}
-	if err := restoreSettlement(tx, p.Plan.ID, e.ID); err != nil {
+	if err := s.restoreSettlement(tx, p.Plan.ID, e); err != nil {
 		return nil, err
 	}
 	rows, err := findPledges(tx, "lapse <> '' AND property_id <> '' AND "+pledgesOfPlan, p.Plan.ID)

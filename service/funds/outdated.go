@@ -71,11 +71,17 @@ func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 	least := min(signed, line.Part)
 	if a.Confirmed.LiftEnd != "" { // its parts shared the cost of giving up
 		least = signed
-		if a.Confirmed.Number > 1 { // an earlier settlement may have refunded a surplus
+		if a.Confirmed.Number > 1 && !a.hasSignedSince(p.ID) { // an earlier settlement may have refunded a surplus
 			least -= min(line.Refunded, p.pledge.Standing.Refunded, least)
 		}
 	}
 	p.setPledged(max(least, min(p.Paid, max(signed, line.Part))))
+}
+
+// hasSignedSince reports whether a home has signed for its share after the settlement was computed.
+func (a *LiftAccount) hasSignedSince(id string) bool {
+	h := a.state.Home(id)
+	return h != nil && h.Agreement != nil && h.Agreement.At.After(a.Confirmed.ComputedAt)
 }
 
 // setPledged has a home's standing pledge promise another sum than the stored one.

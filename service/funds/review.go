@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/lifts"
 	"gongdi/service/messages"
 )
@@ -109,17 +110,22 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 }
 
 // restoreSettlement has the settlement that an annulment outdated stand again, in place of any made since.
-func restoreSettlement(tx *gorm.DB, planID, annulmentID string) error {
+// Top-ups that were accepted since do not pass to the lift that goes on.
+func (s *Service) restoreSettlement(tx *gorm.DB, planID string, annulment *model.Ending) error {
 	var ids []string
 	err := tx.Raw("SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID,
-		annulmentID).Scan(&ids).Error
+		annulment.ID).Scan(&ids).Error
 	if err != nil {
 		return fmt.Errorf("find the earlier settlement of lift plan %s: %w", planID, err)
 	}
 	if len(ids) == 0 {
-		return nil
+		const revoke = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL AND accepted_on >= ?
+AND settlement_id IN (SELECT id FROM lift_settlements WHERE plan_id = ? AND confirmed_at >= ?)`
+		since := *annulment.EffectiveAt
+		return tx.Exec(revoke, s.Now(), quantity.DateOf(since), planID, since).Error
 	}
-	const replace = "UPDATE lift_settlements SET stage = 'replaced', outdated = 1 WHERE plan_id = ? AND stage = 'confirmed'"
+	const replace = `UPDATE lift_settlements SET stage = 'replaced', outdated = 1
+WHERE plan_id = ? AND stage = 'confirmed'`
 	if err := tx.Exec(replace, planID).Error; err != nil {
 		return fmt.Errorf("replace the settlement of lift plan %s: %w", planID, err)
 	}

@@ -70,7 +70,8 @@ func (s *Service) storeLapse(tx *gorm.DB, state *State, by string) error {
 	} else if state.Rival != nil {
 		why = "本单元按“" + state.Rival.As.Title + "”办"
 	}
-	return s.notifyUnit(tx, p, "电梯方案“"+p.As.Title+"”上签的字、答应的钱都不算了\n"+why+"。为它交过钱的，请找社区办退款。")
+	return s.notifyUnit(tx, p, "电梯方案“"+p.As.Title+"”上签的字、答应的钱都不算了\n"+why+
+		"。为它交过钱的，请找社区办退款。如果已经花了钱，各家分担多少，等社区算账。")
 }
 
 // eachVotedPlan calls fn with the open variants that a vote, or a question of it, decides.

@@ -88,7 +88,8 @@ const withdraw = () =>
         :run="withdraw"
       >
         撤回后不能恢复，签过的字不再有效。账上的
-        {{ yuan(account.held_fen) }} 元按比例退还。已绑定的住户可在手机的“消息”里看到，其他住户请另行告知。
+        {{ yuan(account.held_fen) }}
+        元留足待付账单后按比例退还。已绑定的住户可在手机的“消息”里看到，其他住户请另行告知。
       </DeedButton>
     </p>
   </section>
