@@ -13,6 +13,8 @@ const street = await office()
 const first = await makeEstate(street, '松风')
 const second = await makeEstate(street, '竹影')
 await ask('POST', '/staff/areas', { name: '西洛街道', code: '520523190' }, await office('admin'))
+const clerk = { username: 'xiluo-clerk', password: 'Gong-Di-2027', name: '测试丙', role: 'street', area: '520523190' }
+await ask('POST', '/staff/accounts', clerk, await office('admin'))
 const at = deskOf('street', 'community')
 
 async function makeOwner(...estates) {

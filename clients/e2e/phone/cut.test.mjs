@@ -103,6 +103,10 @@ const writes = {
     ...r.owner, page: 'report/check', kept: 'complaints',
     act: async (p) => (await p.type('楼道的灯坏了'), await p.tap('交上去'), p.tap('拒绝')), counts: '一步一步',
   }),
+  'POST /complaints/{id}/messages': async (r) => ({
+    ...r.owner, page: 'report/case?id=' + (await ask('POST', '/complaints', { text: '门禁坏了' }, r.owner.token)).id, kept: 'complaint_messages',
+    act: async (p) => (await p.tap('补充情况'), await p.type('在东门'), await p.page.locator('.do:not(.off)', { hasText: '交上去' }).waitFor(), p.tap('交上去')), counts: '您补充了情况',
+  }),
   'POST /complaints/{id}/rating': async (r) => ({
     ...r.owner, page: 'report/case?id=' + (await answeredCase(r.owner.token)).id, kept: 'complaints', is: (c) => c.stars === 5,
     act: async (p) => (await p.tap('办好了，满意'), p.tap('提交：办好了，满意')), counts: '您说了办得怎么样',
