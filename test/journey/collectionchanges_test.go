@@ -232,6 +232,10 @@ func TestACorrectedAreaIsATaskOnACollectionByArea(t *testing.T) {
 				c.wantBoth("asked_fen", 130000, 157100, 120000, 0)
 				c.wantBoth("promised_fen", 120000, 0, 0, 0)
 
+				c.correctArea(0, 66)
+				c.reviewArea(0, 66, "keep").Want(200)
+				says(c.Get(c.clerk, c.path("/homes")), "核实后更正；按产权证")
+
 				c.correctArea(1, 70)
 				c.wantTask("collection_areas", true)
 				c.change("close").Want(200)

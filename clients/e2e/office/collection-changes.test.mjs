@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
+import { savePicture } from '../pictures.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
@@ -84,6 +85,7 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await resident.go('home/index')
   await resident.tap('小区筹资暂停了')
   await resident.sees('还筹不筹')
+  await savePicture(resident.page, 'phone-collection-paused')
 
   const { page, dialog, click, send } = await at('street', '/funds')
   async function openTask(label) {
@@ -116,9 +118,12 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   assert.match(await download(page, '打印交款通知单'), /60\.00[^]*您家应出\s*600.00/)
 
   await page.getByRole('link', { name: '小区台账', exact: true }).click()
-  await page.getByText('应退住户 200.00 元').waitFor()
+  await page.getByText('待退 200.00 元').waitFor()
   await click('登记支出')
   await fill(dialog, { 金额: '750', 收款方: '测试公司', 发票: '发票1', 支出用途: '勘察' })
+  await dialog.getByRole('button', { name: '登记', exact: true }).click()
+  await dialog.getByText('会占用应退给出资人的 150.00 元').waitFor()
+  await dialog.getByLabel('已核实，仍然登记').check()
   await send('登记')
   await bookAll()
   await openTask('筹资余款待退还')
@@ -127,4 +132,5 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await resident.revisit('home/index')
   await resident.tap('该退给您家200元')
   await resident.sees('眼下不够退')
+  await savePicture(resident.page, 'phone-collection-short')
 })

@@ -102,16 +102,28 @@ func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *mode
 			asked, known := rate.Apply(h.CurrentArea)
 			switch {
 			case !recompute:
-				asked = h.Asked
-			case !known:
-				return fault.InvalidField(fmt.Sprintf("body.homes[%d]", i), h.Label+"的面积不明或有误，无法重算")
+				err = s.keepAmount(ctx, tx, caller, c, h, reason)
+			case known:
+				err = s.storeAmount(ctx, tx, caller, c, h, asked, reason)
+			default:
+				err = fault.InvalidField(fmt.Sprintf("body.homes[%d]", i), h.Label+"的面积不明或有误，无法重算")
 			}
-			if err := s.storeAmount(ctx, tx, caller, c, h, asked, reason); err != nil {
+			if err != nil {
 				return err
 			}
 		}
 		return nil
 	})
+}
+
+// keepAmount also keeps the reason for which the amount was once set.
+func (s *Service) keepAmount(ctx context.Context, tx *gorm.DB, caller model.Caller, c *model.Collection,
+	h *dues.AskedHome, reason string) error {
+	former, err := s.Vault.Reveal(homeReason, h.Reason)
+	if err != nil {
+		return fmt.Errorf("read the reason of home %s: %w", h.PropertyID, err)
+	}
+	return s.storeAmount(ctx, tx, caller, c, h, h.Asked, strings.TrimPrefix(former+"；"+reason, "；"))
 }
 
 func readChangedHome(tx *gorm.DB, c *model.Collection, read HomeArea) (*dues.AskedHome, error) {

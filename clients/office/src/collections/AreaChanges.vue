@@ -81,6 +81,17 @@ async function decide(decision: 'recompute' | 'keep', reason: string): Promise<v
 </template>
 
 <style scoped>
+td label {
+  display: inline-flex;
+  gap: 8px;
+  align-items: center;
+  color: inherit;
+  font-size: inherit;
+}
+td label input {
+  width: auto;
+  margin: 0;
+}
 .decisions {
   display: flex;
   gap: 12px;

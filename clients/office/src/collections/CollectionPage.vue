@@ -88,9 +88,7 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
               :run="(reason) => changeStage(verb, reason)"
             >
               此后不再收款，未交的认缴失效。余款
-              {{
-                yuan(c.left_fen)
-              }}
+              {{ yuan(c.left_fen) }}
               元先退住户多交的部分，其余按各户所交比例退还，并通知业主。还有工程款要付的，请先登记支出。
               <b v-if="c.refund_claim_fen > c.left_fen"
                 >住户多交的 {{ yuan(c.refund_claim_fen) }} 元已不够退，结束后仍须退还。</b
@@ -129,13 +127,10 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
         <p v-if="c.status !== 'draft'" class="soft">
           到账 {{ yuan(c.received_fen) }} 元，结余 {{ yuan(c.left_fen) }} 元。
         </p>
-        <p v-if="c.refund_claim_fen" class="late">
-          应退住户 {{ yuan(c.refund_claim_fen) }} 元。
-          <template v-if="c.refund_claim_fen > c.refund_due_fen">
-            结余不足，现在可退 {{ yuan(c.refund_due_fen) }} 元。其余的{{
-              c.ended_at ? '须' : '等新的交款到账后再退，或者'
-            }}在<RouterLink :to="ledger">台账</RouterLink>冲销支出，改由其他资金支付。
-          </template>
+        <p v-if="c.refund_claim_fen > c.refund_due_fen" class="late">
+          结余不足，现在可退 {{ yuan(c.refund_due_fen) }} 元。{{
+            c.ended_at ? '请' : '可以等新的交款到账，或者'
+          }}在小区台账冲销支出，改由其他资金支付。
         </p>
         <p v-if="c.ended_at">{{ fullDay(c.ended_at) }}{{ CODES.collection_status[c.status] }}：{{ c.end_reason }}</p>
         <p v-else-if="c.pay_to" class="soft">交到 {{ c.pay_to.holder }}，{{ c.pay_to.bank }}，{{ c.pay_to.number }}</p>
@@ -152,6 +147,9 @@ async function changeStage(verb: keyof typeof ENDS | 'reopen' | 'continue', reas
 </template>
 
 <style scoped>
+.told {
+  margin-bottom: 16px;
+}
 .card a {
   text-decoration: underline;
 }

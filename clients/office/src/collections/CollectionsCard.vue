@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { session } from '../api/session'
-import { yuan } from '../words'
 import { describeStatus, type Collection } from './collection'
 import SharePaid from './SharePaid.vue'
 
@@ -19,7 +18,6 @@ defineProps<{ collections?: Collection[] }>()
         <span class="soft"> · {{ c.scope.label }} · {{ c.basis_words }} · {{ describeStatus(c) }}</span>
       </p>
       <SharePaid :collection="c" />
-      <p v-if="c.refund_claim_fen" class="late">应退住户 {{ yuan(c.refund_claim_fen) }} 元</p>
     </div>
     <slot />
   </section>

@@ -25,7 +25,7 @@ defineProps<{ collection: Collection }>()
       </span>
       <span>计入 {{ yuan(collection.counted_fen) }} / 应出 {{ yuan(collection.asked_fen) }} 元</span>
       <span>交齐 {{ count(collection.homes_paid) }} / {{ count(collection.homes_asked) }} 户</span>
-      <span v-if="collection.refund_due_fen" class="late">待退 {{ yuan(collection.refund_due_fen) }} 元</span>
+      <span v-if="collection.refund_claim_fen" class="late">待退 {{ yuan(collection.refund_claim_fen) }} 元</span>
     </p>
   </div>
 </template>

@@ -90,7 +90,7 @@ function divide(row: Row, parts: Part[]) {
   </form>
   <ActionNote :refused="read.refused.value ?? book.refused.value" :done="book.done.value && booked > 0">登记成功，待另一位同事核对后入账。</ActionNote>
   <p v-for="r in left" :key="r.sheet + r.row" class="told late">第 {{ r.row }} 行没有登记：{{ r.message }}</p>
-  <ImportPreview v-if="list" class="card" :errors="list.errors" :warnings="list.warnings" error-word="不登记" />
+  <ImportPreview v-if="list && list.errors.length + list.warnings.length" class="card" :errors="list.errors" :warnings="list.warnings" error-word="不登记" />
   <section v-if="list" class="card">
     <p>{{ list.rows }} 笔：可登记 {{ open.length }} 笔，共 {{ yuan(receipts) }} 元；支出 {{ list.outgoing }} 笔，已登记 {{ list.valid - list.outgoing - open.length }} 笔，不登记 {{ list.errors.length }} 笔。</p>
     <table v-if="open.length" class="t tight">

@@ -25,7 +25,7 @@ export function explainAmount(c: Collection, home: Home): string {
   if (c.status !== 'open') return `原因：${c.end_reason}`
   if (!home.asked_fen) return (home.refund_claim_fen ? '这次您家不用出。' : '') + '只有您家和社区知道，别家不用多出。'
   if (c.paused) return '小区的改造项目停了，还筹不筹，等社区通知。'
-  if (home.area_changed) return '您家的面积更正过，这还是原来的数，社区核对后会通知您。'
+  if (home.area_changed) return '您家的面积更正过，这还是原来的数，等社区核对了再来看。'
   if (home.checked_area_m2)
     return `您家的面积更正为${area(home.checked_area_m2)}，社区核定应出${yuan(home.asked_fen)}。`
   if (home.asked_fen !== home.standard_fen) return `社区给您家单独核定，应出${yuan(home.asked_fen)}。`
