@@ -75,7 +75,7 @@ func (a *LiftAccount) applyOutdatedLine(p *party, line *SettledLine) {
 			least -= min(line.Refunded, p.pledge.Standing.Refunded, least)
 		}
 	}
-	p.setPledged(max(least, min(p.Paid, max(signed, line.Part))))
+	p.setPledged(max(least, min(p.Paid, max(signed, p.Share, line.Part))))
 }
 
 // hasSignedSince reports whether a home has signed for its share after the settlement was computed.

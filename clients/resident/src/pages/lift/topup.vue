@@ -25,12 +25,10 @@ const write = reactive(
 
 function answer(value: string): void {
   if (value === 'later' || !settlement.value) return void goBack()
-  const accepts = value === 'accept'
-  const route = accepts ? '/api/v1/pledges/{id}/top-up' : '/api/v1/pledges/{id}/top-up/decline'
-  write.submit(accepts ? '同意补钱' : '不同意补钱', 'lift/topup', 'post', route, {
-    path: { id: id.value },
-    body: { settlement_id: settlement.value.id, part_fen: settlement.value.part_fen },
-  })
+  const path = { id: id.value }
+  const body = { settlement_id: settlement.value.id, part_fen: settlement.value.part_fen }
+  if (value === 'accept') write.submit('同意补钱', 'lift/topup', 'post', '/api/v1/pledges/{id}/top-up', { path, body })
+  else write.submit('不同意补钱', 'lift/topup', 'post', '/api/v1/pledges/{id}/top-up/decline', { path, body })
 }
 
 onPageLoad((params) => {
