@@ -67,6 +67,16 @@ export const renewalWrites = {
       kept: 'top_ups',
     }
   },
+  'POST /pledges/{id}/top-up/decline': async () => {
+    const payer = await askedToTopUp()
+    return {
+      ...payer,
+      page: 'lift/topup?id=' + payer.pledge,
+      act: taps(/^\s*不同意/, '确定'),
+      counts: '这部分不会催您交',
+      kept: 'top_ups',
+    }
+  },
   'PUT /collections/{id}/pledges/{property_id}': async () => ({
     ...(await made.askedToContribute()),
     act: taps('愿意出800.50元'),
