@@ -36,4 +36,4 @@ export const saveDraft = (id: string, body: Draft) =>
 export const loadSlips = (id: string, query: { building?: string; property_id?: string }) =>
   api.GET('/api/v1/staff/collections/{id}/slips.pdf', { params: { path: { id }, query }, parseAs: 'blob' })
 
-export const describeStatus = (c: Collection): string => (c.paused ? '已暂停催缴' : CODES.collection_status[c.status])
+export const describeStatus = (c: Collection) => (c.paused ? '已暂停催缴' : CODES.collection_status[c.status])
