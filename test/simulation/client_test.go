@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 )
 
@@ -65,6 +67,9 @@ func (w *world) request(token, request, mediaType string, body []byte) answer {
 	if method != http.MethodGet {
 		w.t.Logf("%s %.300s: %d %s", request, body, a.status, a.text("code")+a.text("id"))
 	}
+	if method != http.MethodGet && a.isOK() {
+		w.check(w.noteCall(request))
+	}
 	return a
 }
 
@@ -83,6 +88,32 @@ func (w *world) must(token, request string, body object) answer {
 	a := w.try(token, request, body)
 	w.require(a.isOK(), "%s", a)
 	return a
+}
+
+// expect requires the refusal that the model predicts, or success for "". It reports whether the request succeeded.
+func (w *world) expect(refusal string, a answer) bool {
+	if refusal == "" {
+		w.require(a.isOK(), "%s", a)
+		return true
+	}
+	w.require(!a.isOK() && a.text("code") == refusal, "want the refusal %s: %s", refusal, a)
+	w.refused[refusal]++
+	return false
+}
+
+// refuseIf returns a refusal's code if its condition holds, else "".
+func refuseIf(holds bool, code string) string {
+	if holds {
+		return code
+	}
+	return ""
+}
+
+// expectFigures compares members of an answer with the model.
+func (w *world) expectFigures(got object, want map[string]int, about any) {
+	for _, key := range slices.Sorted(maps.Keys(want)) {
+		w.require(got.number(key) == want[key], "%s is %d, want %d of %v: %v", key, got.number(key), want[key], about, got)
+	}
 }
 
 func (w *world) get(token, path string) answer { return w.must(token, "GET "+path, nil) }

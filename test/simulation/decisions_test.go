@@ -107,11 +107,10 @@ func (w *world) tryCasting(a *account, v *vote, choice string) answer {
 
 func (w *world) castFor(a *account, v *vote) bool {
 	line, choice := v.roll[a.home], []string{"agree", "oppose"}[w.draw(2)]
-	cast := w.tryCasting(a, v, choice)
-	if cast.status == 409 && line.choice != "" && (a.role == "tenant" || a.role == "agent") {
-		return false // an owner's own ballot goes first
+	isOutranked := line.standing() != nil && line.standing().by.rank() > a.rank()
+	if !w.expect(refuseIf(isOutranked, "owner_has_answered"), w.tryCasting(a, v, choice)) {
+		return false
 	}
-	w.require(cast.isOK(), "%s", cast)
 	if line.choice != choice || line.standing().by != a { // the same ballot again is no new one
 		line.addBallot(w.addAct(&act{kind: "ballot", home: a.home, vote: v, by: a}), choice)
 	}
@@ -197,10 +196,17 @@ func (w *world) startProject(e *estate) {
 	e.work = append(e.work, e.project)
 }
 
-// stopProject stops the estate's project and begins another.
 func (w *world) stopProject() bool {
-	e := w.pickHome().estate
-	w.record(w.street, "POST "+e.project+"/stop", object{}, nil)
-	w.startProject(e)
+	w.stopProjectOf(w.pickHome().estate)
 	return true
+}
+
+// stopProjectOf stops the estate's project, which pauses its collections, and begins another.
+func (w *world) stopProjectOf(e *estate) {
+	w.record(w.street, "POST "+e.project+"/stop", object{}, nil)
+	for _, p := range filter(w.pots, func(p *pot) bool { return p.estate == e && p.isCollecting() }) {
+		p.isPaused = true
+		w.checkPot(p)
+	}
+	w.startProject(e)
 }

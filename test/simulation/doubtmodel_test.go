@@ -15,6 +15,7 @@ type act struct {
 	vote  *vote
 	plan  string
 	stake *stake // the money that rests on it
+	fen   int    // what a top-up or a pledge to a collection agrees to
 
 	isOfKeptShare bool
 	isReplaced    bool // by a later ballot
@@ -94,7 +95,7 @@ func (a *act) listOpenCauses() (causes []string) {
 		causes = append(causes, "denied")
 	}
 	switch {
-	case !a.isInEffect() || a.isReplaced:
+	case !a.isInEffect() || a.isReplaced || a.kind == "pledge" && a.home.retired:
 	case a.by != nil && a.author().isImpostor:
 		causes = append(causes, "impostor")
 	case !a.wasEntitled():
@@ -147,6 +148,9 @@ func (d *doubt) decide(outcome string) {
 // strike retracts a paper and voids a ballot from a phone. After the seal the count stays.
 func (a *act) strike() {
 	a.isStruck = true
+	if a.stake != nil && a.stake.isShare() {
+		a.stake.followStrike(a)
+	}
 	if a.kind != "ballot" {
 		return
 	}

@@ -13,11 +13,14 @@ func (w *world) addAct(a *act) *act {
 		a.day = w.today()
 	}
 	w.acts = append(w.acts, a)
+	if a.stake != nil {
+		a.stake.acts = append(a.stake.acts, a)
+	}
 	return a
 }
 
-func (w *world) listActsOn(s *stake, kind string) []*act {
-	return filter(w.acts, func(a *act) bool { return a.stake == s && a.kind == kind && a.isInEffect() })
+func (s *stake) listActs(kind string) []*act {
+	return filter(s.acts, func(a *act) bool { return a.kind == kind && a.isInEffect() })
 }
 
 func endActs(acts []*act) {
@@ -26,8 +29,8 @@ func endActs(acts []*act) {
 	}
 }
 
-func (w *world) isDoubted(s *stake) bool {
-	return slices.ContainsFunc(w.acts, func(a *act) bool { return a.stake == s && len(a.listOpenCauses()) > 0 })
+func (s *stake) isDoubted() bool {
+	return slices.ContainsFunc(s.acts, func(a *act) bool { return len(a.listOpenCauses()) > 0 })
 }
 
 // describe and describeListed write a doubt of the model and one of the program alike.
@@ -154,24 +157,32 @@ func (w *world) decideSomeDoubt() bool {
 	return true
 }
 
-// decide strikes a doubt's acts or lets them stand. What the model of money rests on always stands.
+// decide strikes a doubt's acts or lets them stand. Gifts and the ballots on a lift always stand.
 func (w *world) decide(d *doubt) (outcome string) {
+	a := d.latest()
+	outcome = "struck"
+	isSpared := a.stake != nil && a.stake.giver != nil || a.vote != nil && a.vote.kind == "special"
+	if isSpared || !a.isStruck && !a.isGone && w.draw(4) == 0 {
+		outcome = "stands"
+	}
+	w.decideAs(d, outcome)
+	return outcome
+}
+
+func (w *world) decideAs(d *doubt, outcome string) {
 	a := d.latest()
 	w.focus = a.home
 	w.checkDoubts(a.home)
 	listed := w.readOpenDoubts(a.home)
 	id := listed[slices.IndexFunc(listed, func(o object) bool { return describeListed(o) == d.describe() })].text("id")
 	request := "POST /staff/doubts/" + id + "/decide"
-	body := object{"outcome": "struck", "reason": "比对了笔迹"}
-	carriesMoney := a.stake != nil || a.vote != nil && a.vote.kind == "special"
-	if carriesMoney || !a.isStruck && !a.isGone && w.draw(4) == 0 {
-		body["outcome"] = "stands"
+	body := object{"outcome": outcome, "reason": "比对了笔迹"}
+	if outcome == "stands" {
 		body["file_ids"] = w.uploadPaper(w.impartial)
 	} else if d.needsTwoToStrike() {
 		first := w.must(w.street, request, body)
 		w.require(first.text("status") == "open", "struck by one person: %s", first)
 	}
-	outcome = body.text("outcome")
 	decided := w.must(w.impartial, request, body)
 	w.require(decided.text("status") == outcome, "%s", decided)
 	d.decide(outcome)
@@ -179,7 +190,9 @@ func (w *world) decide(d *doubt) (outcome string) {
 	if v := a.vote; v != nil && v.kind != "election" && !v.hasEnded() && v.isChallenged() {
 		w.answerChallenge(v)
 	}
-	return outcome
+	if a.stake != nil {
+		w.checkPot(a.stake.pot)
+	}
 }
 
 // answerChallenge: the gates are shut until two people uphold the decision, which they do half of the time.

@@ -28,7 +28,6 @@ func (w *world) checkAfterStep() {
 			w.checkOwnMoney(a)
 		}
 	}
-	w.checkPot(w.pot)
 	w.checkGates(e)
 	w.checkAccess(e, e.work[turn%len(e.work)])
 	if sealed := filter(e.votes, func(v *vote) bool { return !isRunning(v) }); len(sealed) > 0 {
@@ -36,6 +35,20 @@ func (w *world) checkAfterStep() {
 	}
 	w.checkAuditLog()
 	w.checkOverview()
+}
+
+// checkMoneyMoved checks the pot that an action was about, and the phone of one who has a stake in it.
+func (w *world) checkMoneyMoved() {
+	p := w.pot
+	w.pot = nil
+	if p == nil || w.checks%*stride != 0 {
+		return
+	}
+	w.checkPot(p)
+	holders := filter(w.accounts, func(a *account) bool { return slices.ContainsFunc(p.stakes, a.holds) })
+	if len(holders) > 0 {
+		w.checkOwnMoney(holders[w.checks%len(holders)])
+	}
 }
 
 func (w *world) checkEverything() {
@@ -121,6 +134,7 @@ func (w *world) checkNewRoll(v *vote) {
 		for _, p := range h.owners {
 			w.require(strings.Contains(fmt.Sprint(voter["owners_masked"]), p.name[:3]+"*"+p.name[6:]), "%+v: %s", p, roll)
 		}
+		h.rolls++
 		v.roll[h] = &rollLine{voter: voter.text("voter_id"), area: h.area, owners: h.owners}
 	}
 }

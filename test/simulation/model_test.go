@@ -43,6 +43,7 @@ type home struct {
 	owners   []*person
 	retired  bool
 	onPlan   bool
+	rolls    int // how many were drawn with it
 
 	formerOwners []*person
 }
@@ -86,6 +87,17 @@ func (a *account) mayCast(v *vote) bool {
 		return v.kind == "willingness"
 	}
 	return line.belongsTo(a.person)
+}
+
+// rank: an owner's own ballot or paper goes before an agent's, and that before a tenant's.
+func (a *account) rank() int {
+	switch {
+	case a != nil && a.role == "tenant":
+		return 0
+	case a != nil && a.role == "agent":
+		return 1
+	}
+	return 2
 }
 
 type rollLine struct {

@@ -1,28 +1,31 @@
 package simulation
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 )
 
 // moneyActions are dealt from a deck of their own, one after each other action.
 var moneyActions = map[string]action{
-	"give":              {2, (*world).give},
-	"pay":               {7, (*world).pay},
-	"pay and reverse":   {1, (*world).payInError},
-	"spend":             {3, (*world).spend},
-	"refund":            {4, (*world).refund},
-	"remind":            {2, (*world).remind},
-	"agree on a lift":   {2, (*world).agreeOnLift},
-	"outside money":     {1, (*world).addOutsideMoney},
-	"settle":            {2, (*world).settleSomeLift},
-	"accept a top-up":   {2, (*world).acceptTopUp},
-	"give up a lift":    {1, (*world).giveUpLift},
-	"wind up a lift":    {1, (*world).windUpLift},
-	"sell, keep share":  {1, (*world).sellAndKeepShare},
-	"start collecting":  {1, (*world).startCollection},
-	"promise an amount": {2, (*world).promiseAmount},
-	"end a collection":  {1, (*world).endCollection},
+	"give":                {2, (*world).give},
+	"pay":                 {7, (*world).pay},
+	"pay and reverse":     {1, (*world).payInError},
+	"spend":               {3, (*world).spend},
+	"refund":              {4, (*world).refund},
+	"remind":              {2, (*world).remind},
+	"pay too much":        {2, (*world).payTooMuch},
+	"reject a slip":       {1, (*world).rejectSlip},
+	"bank list":           {2, (*world).importBankList},
+	"divide a transfer":   {1, (*world).divideTransfer},
+	"start collecting":    {1, (*world).startCollection},
+	"promise an amount":   {3, (*world).promiseAmount},
+	"exempt a home":       {1, (*world).exemptHome},
+	"correct an amount":   {1, (*world).correctAmount},
+	"review an area":      {1, (*world).reviewArea},
+	"go on collecting":    {1, (*world).continueCollection},
+	"end a collection":    {1, (*world).endCollection},
+	"reopen a collection": {1, (*world).reopenCollection},
 }
 
 func (w *world) newPot(kind, id string, e *estate) *pot {
@@ -55,6 +58,13 @@ func (w *world) pickStake(fits func(*stake) bool) *stake {
 func (p *pot) purpose() object {
 	kind, id := p.ledger()
 	return object{"type": kind, "id": id}
+}
+
+func (p *pot) path() string {
+	if p.isLift() {
+		return "/staff/lift-plans/" + p.id
+	}
+	return "/staff/collections/" + p.id
 }
 
 func (p *pot) query() string {
@@ -106,12 +116,18 @@ func (w *world) book(voucher answer) answer {
 	return w.must(w.second, "POST /staff/receipts/"+voucher.text("id")+"/check", nil)
 }
 
-func (w *world) move(s *stake, fen int) {
+func (w *world) move(s *stake, fen int) { w.notePayment(s, fen, w.book(w.enter(s, fen))) }
+
+func (w *world) notePayment(s *stake, fen int, voucher answer) {
 	by := s.payersNow()
 	if s.giver == nil && s.keptBy == nil {
 		by = filter(by, func(p *person) bool { return !p.dead || p.diedOn == w.today() })
 	}
-	s.payments = append(s.payments, payment{fen, w.book(w.enter(s, fen)).text("reference"), by})
+	s.pot.transferTo(s.source, -fen)
+	s.payments = append(s.payments, payment{fen, voucher.text("reference"), by, s.pledge})
+	if fen < 0 && s.pot.kind == "collection" { // a refund creates no debt
+		s.lowerPromise(s.paid())
+	}
 }
 
 func hasToCome(s *stake) bool { return s.toCome() > 0 }
@@ -125,10 +141,40 @@ func (w *world) pay() bool {
 		w.move(s, w.drawAmount(s.toCome()+w.draw(2)*300_00))
 		return true
 	}
-	above := w.enter(s, s.toCome()+1)
-	w.require(above.status == 409, "paid too much: %s", above)
 	w.move(s, w.drawAmount(s.toCome()))
 	return true
+}
+
+// payTooMuch offers a fen more than a pledge takes. Only a running collection takes any sum.
+func (w *world) payTooMuch() bool {
+	s := w.pickStake(func(s *stake) bool { return s.isLiving() && !s.pot.isCollecting() })
+	if s == nil {
+		return false
+	}
+	p := s.pot
+	most := s.toCome()
+	// A balance may be on its way when another booking outdates its settlement.
+	takesBalance := s.isShare() && p.settlement != nil && !p.settlement.isOverturned
+if takesBalance && !p.isSettled() {
+		most = max(most, s.part()-s.paid())
+	}
+isOver := !s.stands() && most == 0
+if s.isShare() && p.isSettled() {
+isOver = s.staysOut() && s.part() > s.paid()
+}
+	w.expect(cmp.Or(refuseIf(isCollection(p), "collection_not_open"), refuseIf(isOver, "pledge_over"), "above_pledge"),
+ w.enter(s, most+1))
+	return true
+}
+
+func (w *world) rejectSlip() bool {
+	s := w.pickStake(hasToCome)
+	if s != nil {
+		request := "POST /staff/receipts/" + w.enter(s, s.toCome()).text("id")
+		w.must(w.second, request+"/reject", object{"reason": "金额不符"})
+		w.expect("voucher_checked", w.try(w.second, request+"/check", nil))
+	}
+	return s != nil
 }
 
 // payInError books a payment and reverses it, which changes nothing in the model.
@@ -150,45 +196,59 @@ func (w *world) enterExpense(p *pot, source string, fen int) answer {
 	return w.try(w.clerk(p.estate), "POST /staff/expenses", body)
 }
 
-// payBill takes an amount from the sources that hold it. Transfers have moved money between them, so it asks.
+// payBill takes an amount from the sources that hold it. The clerk is warned of what it takes from refunds.
 func (w *world) payBill(p *pot, fen int) {
-	balances := w.get(w.street, "/staff/ledger"+p.query()).child("overview").child("balances")
 	first := w.draw(len(p.stakes))
 	for _, s := range slices.Concat(p.stakes[first:], p.stakes[:first]) {
-		if part := min(fen, balances.number(s.source)); part > 0 {
-			w.book(w.enterExpense(p, s.source, part))
-			p.spent[s.source], fen, balances[s.source] = p.spent[s.source]+part, fen-part, nil
+		part := min(fen, p.heldIn(s.source))
+		if part == 0 {
+			continue
 		}
+		before := p.sumRefundsDue()
+		entered := w.enterExpense(p, s.source, part)
+		w.book(entered)
+		p.spent[s.source] += part
+		fen -= part
+		taken := max(before-p.sumRefundsDue(), 0)
+		warnings := entered.by("warnings", "code")
+		w.require(warnings["takes_from_refunds"].number("amount_fen") == taken, "it takes %d from refunds: %s", taken, entered)
+		w.require((len(warnings) > 0) == (taken > 0 || p.isLift() && p.hasEnded()), "the warnings of %s", entered)
 	}
 	w.require(fen == 0, "the sources lack %d", fen)
 }
 
-func (w *world) spend() bool {
-	room := func(p *pot) int {
-		if p.ended || p.settlement != "" {
-			return min(p.held(), p.unpaid())
-		}
-		return p.held()
-	}
-	p := w.pickPot(func(p *pot) bool { return room(p) > 0 })
-	if p != nil {
-		above := w.enterExpense(p, p.stakes[0].source, p.held()+1)
-		w.require(above.status == 409, "overdrawn: %s", above)
-		w.payBill(p, 1+w.draw(room(p)))
-	}
-	return p != nil
+func (p *pot) sumRefundsDue() int {
+	due := p.computeRefunds()
+	return sumOf(p.stakes, func(s *stake) int { return due[s] })
 }
 
-// refund: one home's refund changes nobody's total, so the order does not matter.
-func (w *world) refund() bool {
-	s := w.pickStake(func(s *stake) bool { return s.claim() > 0 && s.pot.held() > s.pot.unpaid() })
-	if s == nil {
+func (w *world) spend() bool {
+	p := w.pickPot(func(p *pot) bool { return p.held() > 0 })
+	if p == nil {
 		return false
 	}
-	due := w.readRefundsDue(s.pot)
-	if s.pot.isLift() || s.pot.ended {
-		above := w.enter(s, -due[s]-1)
-		w.require(above.status == 409, "refunded too much: %s", above)
+	source := p.stakes[0].source
+	isInLedger := sumOf(w.listPotsOfLedger(p), func(other *pot) int { return other.heldIn(source) }) > p.heldIn(source)
+	w.expect(cmp.Or(refuseIf(isInLedger, "collection_money_short"), "above_assets"),
+		w.enterExpense(p, source, p.heldIn(source)+1))
+	most := p.held()
+	if p.unpaid() > 0 && w.draw(4) > 0 {
+		most = min(most, p.unpaid())
+	}
+	w.payBill(p, 1+w.draw(most))
+	return true
+}
+
+func (w *world) refund() bool {
+	s := w.pickStake(func(s *stake) bool { return s.claim() > 0 })
+	return s != nil && w.refundTo(s)
+}
+
+// refundTo: one home's refund changes nobody's total, so the order does not matter.
+func (w *world) refundTo(s *stake) bool {
+	due := s.pot.computeRefunds()
+	if refusal := s.refuseRefund(due[s] + 1); refusal != "" {
+		w.expect(refusal, w.enter(s, -due[s]-1))
 	}
 	if due[s] == 0 {
 		return false
@@ -196,35 +256,23 @@ func (w *world) refund() bool {
 	fen := w.drawAmount(due[s])
 	w.move(s, -fen)
 	due[s] -= fen
-	for other, now := range w.readRefundsDue(s.pot) {
-		w.require(now == due[other], "a refund to %+v changed that of %+v from %d to %d", s, other, due[other], now)
-	}
+	w.checkStakes(s.pot, due)
 	return true
 }
 
-func (w *world) startCollection() bool {
-	e := w.estates[w.draw(2)]
-	homes, amount := w.livingHomes(e), 1+w.draw(30_00)
-	basis, exempt := []string{"per_home", "per_m2", "total_by_area"}[w.draw(3)], homes[w.draw(len(homes))]
-	if basis != "per_m2" {
-		amount *= 101
+// refuseRefund predicts the answer to a refund above what is due. It is allowed while nobody else loses by it.
+func (s *stake) refuseRefund(fen int) string {
+	switch p := s.pot; {
+	case fen > s.paid():
+		return "above_received"
+	case !p.isLift():
+		return refuseIf(p.ended || p.spentInAll() > 0, "above_collection_refund")
+	case fen > p.held():
+		return "above_assets"
+	case p.settlement == nil && s.stands() && !p.isInForce() && fen > s.claim():
+		return ""
 	}
-	p := w.newPot("collection", w.must(w.clerk(e), "POST /staff/collections", object{
-		"scope": object{"type": "estate", "id": e.id}, "title": "筹资" + w.newReference(), "basis": basis, "amount_fen": amount,
-		"due_on": w.today(), "target_bp": 100 * targetPercent, "exemptions": []object{{"property_id": exempt.id, "reason": "低保"}},
-	}).text("id"), e)
-	path := "/staff/collections/" + p.id
-	w.must(w.clerk(e), "POST "+path+"/publish", nil)
-	e.work = append(e.work, path)
-	rows, area := w.get(w.street, path+"/homes").by("items", "property_id"), sumOf(homes, func(h *home) int { return h.area })
-	for _, h := range homes {
-		s := w.addStake(&stake{pot: p, home: h, source: "cash", pledge: rows[h.id].text("pledge_id"),
-			amount: rows[h.id].number("asked_fen")})
-		isRight := map[string]bool{"per_home": s.amount == amount, "per_m2": s.amount == amount*h.area,
-			"total_by_area": isPartOf(s.amount, amount, h.area, area)}[basis]
-		w.require(h != exempt && isRight || h == exempt && s.amount == 0, "%s of %d asks %d of %+v", basis, amount, s.amount, h)
-	}
-	return true
+	return "above_refund_due"
 }
 
 // pickHolder draws a stake that fits, and an owner's account that holds it.
@@ -237,42 +285,4 @@ func (w *world) pickHolder(fits func(*stake) bool) (*stake, *account) {
 		return nil, nil
 	}
 	return s, holders(s)[0]
-}
-
-func (w *world) promiseAmount() bool {
-	s, a := w.pickHolder(func(s *stake) bool { return s.pot.kind == "collection" && hasToCome(s) })
-	if s != nil {
-		w.must(a.token, "PUT /collections/"+s.pot.id+"/pledges/"+s.home.id, object{"amount_fen": s.amount})
-		s.promisers = append(s.promisers, a.person)
-		endActs(w.listActsOn(s, "pledge"))
-		w.addAct(&act{kind: "pledge", home: s.home, stake: s, by: a})
-	}
-	return s != nil
-}
-
-// lapsePromises ends what those who have left a home promised to running collections.
-func (w *world) lapsePromises(h *home) (undo func()) {
-	lapsed := filter(w.acts, func(a *act) bool {
-		return a.home == h && a.kind == "pledge" && a.isInEffect() && a.stake.pot.kind == "collection" &&
-			!a.by.isVerified()
-	})
-	endActs(lapsed)
-	return func() {
-		w.lapsePromises(h)
-		for _, a := range lapsed {
-			a.isGone = a.stake.pot.ended || len(w.listActsOn(a.stake, "pledge")) > 0
-		}
-	}
-}
-
-func (w *world) endCollection() bool {
-	p := w.pickPot(func(p *pot) bool { return p.kind == "collection" && !p.ended && p.held() > 0 })
-	if p != nil {
-		p.ended = w.must(w.street, "POST /staff/collections/"+p.id+[]string{"/close", "/cancel"}[w.draw(2)],
-			object{"reason": "结束"}).isOK()
-		for _, s := range p.stakes {
-			endActs(w.listActsOn(s, "pledge"))
-		}
-	}
-	return p != nil
 }

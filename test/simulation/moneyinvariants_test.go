@@ -10,21 +10,22 @@ import (
 
 const targetPercent = 30
 
-// isPartOf reports whether a part is a total's share by weight, rounded up or down to a fen.
-func isPartOf(part, total, weight, weights int) bool {
-	off := part*weights - total*weight
-	return max(off, -off) < max(weights, 1)
+// listFigures is what office and phone show of a pledge.
+func (s *stake) listFigures(due int) map[string]int {
+	figures := map[string]int{"received_fen": s.onPledge().received(), "refunded_fen": s.onPledge().refunded(),
+		"refund_claim_fen": s.claim(), "refund_due_fen": due}
+	if !isCollection(s.pot) {
+		figures["to_come_fen"] = s.toCome()
+		figures["owed_fen"] = s.owed()
+	}
+	return figures
 }
 
-func (w *world) readRefundsDue(p *pot) map[*stake]int {
-	pledges, due := w.get(w.street, "/staff/pledges"+p.query()).by("items", "id"), map[*stake]int{}
+func (w *world) checkStakes(p *pot, due map[*stake]int) {
+	pledges := w.get(w.street, "/staff/pledges"+p.query()).by("items", "id")
 	for _, s := range p.stakes {
-		got := pledges[s.pledge]
-		w.require(got.number("received_fen") == s.received() && got.number("refunded_fen") == s.refunded(), "%+v: %v", s, got)
-		w.require(p.kind == "collection" || got.number("to_come_fen") == s.toCome(), "want %d to come of %+v: %v", s.toCome(), s, got)
-		due[s] = got.number("refund_due_fen")
+		w.expectFigures(pledges[s.pledge], s.listFigures(due[s]), p.stakes)
 	}
-	return due
 }
 
 // totals are what came in, went back and was spent.
@@ -37,9 +38,11 @@ func totals(pots []*pot) (sums [3]int) {
 	return sums
 }
 
-func (w *world) totalsOfLedger(p *pot) [3]int {
-	return totals(filter(w.pots, func(other *pot) bool { return other.query() == p.query() }))
+func (w *world) listPotsOfLedger(p *pot) []*pot {
+	return filter(w.pots, func(other *pot) bool { return other.query() == p.query() })
 }
+
+func (w *world) totalsOfLedger(p *pot) [3]int { return totals(w.listPotsOfLedger(p)) }
 
 // checkPot: in less refunds less spending is the balance, never below 0, in the ledger and on the phone.
 func (w *world) checkPot(p *pot) {
@@ -52,45 +55,66 @@ func (w *world) checkPot(p *pot) {
 	for _, view := range views {
 		left, balances := want[0]-want[1]-want[2], view.child("balances")
 		for source := range balances {
-			w.require(balances.number(source) >= 0, "overdrawn: %v", view)
+			held := sumOf(w.listPotsOfLedger(p), func(other *pot) int { return other.heldIn(source) })
+			w.require(held >= 0 && balances.number(source) == held, "want %d of %s: %v", held, source, view)
 			left -= balances.number(source)
 		}
 		w.require(left == 0 && want == [3]int{view.number("in_fen"), view.number("refunded_fen"), view.number("out_fen")},
 			"want %v: %v", want, view)
 	}
-	w.checkRefunds(p)
-	if p.kind == "collection" && !p.ended {
-		w.checkSharePaid(p)
+	if p.isLift() {
+		w.checkSettlement(p)
+	}
+	w.checkStakes(p, p.computeRefunds())
+	if p.isCollecting() {
+		w.checkCollection(p)
 	}
 }
 
-// checkRefunds: what the pot holds after unpaid bills is payable, givers first, and to all homes by the same fraction.
-func (w *world) checkRefunds(p *pot) {
-	due, left := w.readRefundsDue(p), max(p.held()-p.unpaid(), 0)
-	for _, outside := range []bool{true, false} {
-		group := filter(p.stakes, func(s *stake) bool { return s.isOutside() == outside })
-		claims := sumOf(group, (*stake).claim)
-		payable := min(claims, left)
-		left -= payable
-		got := sumOf(group, func(s *stake) int { return due[s] })
-		w.require(got == payable, "%d are payable of %+v, want %d", got, p, payable)
-		for _, s := range group {
-			w.require(due[s] <= s.claim() && (sumOf(group, (*stake).refunded) > 0 || isPartOf(due[s], payable, s.claim(), claims)),
-				"%d of %d are payable to %+v", due[s], payable, s)
+// checkSettlement: the office reads whether the lift has ended, whether its settlement stands, and each home's line.
+func (w *world) checkSettlement(p *pot) {
+	got := w.get(w.street, p.path()+"/settlements")
+	current := got.child("current")
+	w.require((got.text("ended") != "") == p.hasEnded(), "want ended %t: %s", p.hasEnded(), got)
+	if p.settlement == nil {
+		w.require(current == nil, "nobody has settled: %v", current)
+		return
+	}
+	w.require(current.text("id") == p.settlement.id && current["outdated"] == !p.isSettled(),
+		"want settlement %s, standing %t: %v", p.settlement.id, p.isSettled(), current)
+	for _, s := range p.shares() {
+		line := current.by("homes", "property_id")[s.home.id]
+		w.expectFigures(line, map[string]int{"requested_fen": s.position().requested}, s)
+		if p.isSettled() {
+			w.expectFigures(line, map[string]int{"part_fen": s.part(), "balance_fen": s.part() - s.paid()}, s)
+		}
+		if isRequested(s) {
+			w.require((line.text("declined_on") != "") == s.hasDeclined, "want declined %t: %v", s.hasDeclined, line)
 		}
 	}
 }
 
-// checkSharePaid: an overpayment counts for no other home.
-func (w *world) checkSharePaid(p *pot) {
+// checkCollection: an overpayment counts for no other home, and a corrected area is pointed out.
+func (w *world) checkCollection(p *pot) {
 	homes := filter(p.stakes, func(s *stake) bool { return s.isLiving() && s.amount > 0 })
 	asked := sumOf(homes, (*stake).agreed)
 	counted, got := asked-sumOf(homes, (*stake).toCome), w.get(w.street, "/staff/collections/"+p.id)
-	for key, want := range map[string]int{"asked_fen": asked, "counted_fen": counted, "received_fen": sumOf(homes, (*stake).paid),
+	for key, want := range map[string]int{"asked_fen": asked, "counted_fen": counted, "received_fen": sumOf(p.stakes, (*stake).paid),
 		"homes_asked": len(homes), "homes_paid": len(homes) - len(filter(homes, hasToCome))} {
 		w.require(got.number(key) == want, "want %s %d: %s", key, want, got)
 	}
 	w.require(asked == 0 || got.object["target_met"] == (100*counted >= targetPercent*asked), "%s", got)
+	w.require((got.object["paused"] == true) == p.isPaused, "want paused %t: %s", p.isPaused, got)
+	rows := w.get(w.street, p.path()+"/homes").by("items", "property_id")
+	for _, s := range filter(p.stakes, (*stake).isLiving) {
+		w.expectFigures(rows[s.home.id], map[string]int{"asked_fen": s.amount, "promised_fen": s.promisedBy("pledge"),
+			"refund_claim_fen": s.claim()}, s)
+		proposed := 0
+		if s.isAskedByArea() && s.area != s.home.area {
+			proposed = p.askFor(s.home.area)
+		}
+		w.expectFigures(got.by("area_changes", "property_id")[s.home.id], map[string]int{"proposed_fen": proposed}, s)
+	}
 }
 
 func (w *world) checkOverviewMoney(e *estate, money object) {
@@ -108,27 +132,31 @@ func (w *world) checkOwnMoney(a *account) {
 			w.require(got == nil && ask == 0, "%+v reads another home's %v", a, got)
 			continue
 		}
-		isCollected := s.pot.kind == "collection" // its pledge may not exist yet, and its promise may have lapsed
-		payments, isVisible := a.sight(s)
+		isCollected := s.pot.kind == "collection" // its pledge may not exist yet
+		payments, isVisible := a.sight(s.onPledge())
 		own := stake{payments: payments}
 		w.require(((got != nil) == isVisible || got == nil && isCollected) && got.number("received_fen") == own.received() &&
 			got.number("refunded_fen") == own.refunded(), "%+v reads of %+v: %v", a, s, got)
 		w.require(a.holds(s) || got.number("to_come_fen")+got.number("refund_due_fen") == 0, "%+v does not hold %v", a, got)
-		if a.mayBeAsked(s) && !w.isDoubted(s) {
+		if a.holds(s) {
+			w.expectFigures(got, s.listFigures(s.pot.computeRefunds()[s]), s)
+		}
+		if a.mayBeAsked(s) {
 			want = s.owed()
 		}
-		w.require(ask == want || ask == 0 && isCollected, "%+v is asked for %d of %+v, want %d", a, ask, s, want)
+		w.require(ask == want, "%+v is asked for %d of %+v, want %d", a, ask, s, want)
 	}
 }
 
-// remind sends a ledger's reminders, and reads who got them.
 func (w *world) remind() bool {
 	p := w.pickPot(func(p *pot) bool {
 		return slices.ContainsFunc(p.stakes, func(s *stake) bool { return s.paid() < s.amount })
 	})
-	if p == nil {
-		return false
-	}
+	return p != nil && w.remindOf(p)
+}
+
+// remindOf sends a ledger's reminders, and reads who got them.
+func (w *world) remindOf(p *pot) bool {
 	before := map[*account]map[string]object{}
 	for _, a := range filter(w.accounts, func(a *account) bool { return a.home.estate == p.estate }) {
 		before[a] = w.get(a.token, "/inbox?page_size=200").by("items", "id")
@@ -137,7 +165,7 @@ func (w *world) remind() bool {
 	for a, known := range before {
 		for _, m := range w.get(a.token, "/inbox?page_size=200").list("items") {
 			w.require(known[m.text("id")] != nil || slices.ContainsFunc(w.stakes, func(s *stake) bool {
-				return s.pledge == m.child("about").text("id") && a.mayBeAsked(s) && !w.isDoubted(s)
+				return s.pledge == m.child("about").text("id") && a.mayBeAsked(s)
 			}), "%+v is reminded: %v", a, m)
 		}
 	}
@@ -176,10 +204,10 @@ func (w *world) checkPapers(p *pot) {
 			}), "no certificate of %v has %+v: %v", names, paid, certificates)
 		}
 	}
-	if p.settlement != "" {
-		sheet := w.readPaper(p.path() + "/settlements/" + p.settlement + "/sheet.pdf")
+	if p.settlement != nil {
+		sheet := w.readPaper(p.path() + "/settlements/" + p.settlement.id + "/sheet.pdf")
 		for _, s := range p.shares() {
-			w.require(strings.Contains(sheet, yuan(s.part)), "the part of %+v: %s", s, sheet)
+			w.require(strings.Contains(sheet, yuan(p.settlement.printed[s])) || p.settlement.printed[s] == 0, "the part of %+v: %s", s, sheet)
 		}
 	}
 }

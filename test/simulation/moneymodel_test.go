@@ -1,6 +1,9 @@
 package simulation
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // This file is the model of money, in fen. Like the rest of the model it imports nothing of the program.
 
@@ -12,9 +15,8 @@ type pot struct {
 	spent    map[string]int // by source
 	ended    bool           // given up, closed or cancelled
 
-	inForce    bool   // of a lift
-	settlement string // in effect
-	cost       int    // by that settlement
+	lift
+	collection
 }
 
 // stake is what one home, one person or one company has in a pot.
@@ -26,10 +28,16 @@ type stake struct {
 	amount         int      // the share, the gift, or what a collection asks
 	payments       []payment
 	keptBy         []*person // sellers who agreed to keep a share
-	promisers      []*person // who tapped a collection's amount
+	acts           []*act
 
-	isSettled      bool
-	part, accepted int
+	isLapsed, isStruck, hasDeclined bool // of a lift
+	area                            int  // of a collection: the one that was last checked
+	paidAtEnd                       int  // of a collection
+}
+
+func (s *stake) String() string {
+	return fmt.Sprintf("%s pledge %s (%d agreed, %d paid, lapsed %t, struck %t, %+v)",
+		s.pot.kind, s.pledge, s.amount, s.paid(), s.isLapsed, s.isStruck, s.position())
 }
 
 // payment is a refund below 0.
@@ -37,13 +45,7 @@ type payment struct {
 	fen       int
 	reference string
 	by        []*person
-}
-
-func sumOf[T any](things []T, value func(T) int) (sum int) {
-	for _, thing := range things {
-		sum += value(thing)
-	}
-	return sum
+	pledge    string // signing again after a full refund makes a new one
 }
 
 func (s *stake) paid() int { return sumOf(s.payments, func(p payment) int { return p.fen }) }
@@ -56,9 +58,13 @@ func (s *stake) isOutside() bool { return s.home == nil || s.giver != nil }
 func (s *stake) isShare() bool   { return s.pot.kind == "lift" && !s.isOutside() }
 func (s *stake) isLiving() bool  { return s.home == nil || s.home.isLiving() }
 
-func (p *pot) isLift() bool { return p.kind == "lift" }
-func (p *pot) held() int    { return sumOf(p.stakes, (*stake).paid) - p.spentInAll() }
-func (p *pot) unpaid() int  { return max(p.cost-p.spentInAll(), 0) }
+func (p *pot) isLift() bool   { return p.kind == "lift" }
+func (p *pot) held() int      { return sumOf(p.stakes, (*stake).paid) - p.spentInAll() }
+func (p *pot) hasEnded() bool { return p.ended || p.vote != nil && p.vote.annulled }
+
+func (p *pot) heldIn(source string) int {
+	return sumOf(filter(p.stakes, func(s *stake) bool { return s.source == source }), (*stake).paid) - p.spent[source]
+}
 
 func (p *pot) spentInAll() (sum int) {
 	for _, fen := range p.spent {
@@ -75,37 +81,46 @@ func (p *pot) ledger() (kind, id string) {
 	return "estate", p.estate.id
 }
 
-// toCome is what a home or giver would still pay.
-func (s *stake) toCome() int {
+// stands reports whether nothing has ended a pledge.
+func (s *stake) stands() bool { return !s.pot.hasEnded() && !s.isLapsed && !s.isStruck && s.isLiving() }
+
+func (s *stake) position() position {
 	switch {
-	case s.isSettled:
-		return max(s.part-s.paid(), 0)
-	case s.pot.ended || !s.isLiving():
-		return 0
+	case s.pot.isLift():
+		return s.positionInLift()
+	case s.pot.kind == "collection":
+		return s.positionInCollection()
+	case !s.stands():
+		return position{}
 	}
-	return max(s.amount-s.paid(), 0)
+	return position{toCome: s.amount - s.paid(), owed: s.amount - s.paid()}
 }
 
-// owed leaves out what lies above the signed share and was not accepted.
-func (s *stake) owed() int { return max(min(s.toCome(), max(s.amount, s.accepted)-s.paid()), 0) }
+func (s *stake) toCome() int { return s.position().toCome }
+func (s *stake) owed() int   { return s.position().owed }
+func (s *stake) claim() int  { return max(s.position().surplus, 0) }
 
-// claim is what has to go back, if the pot holds enough.
-func (s *stake) claim() int {
-	switch {
-	case s.isSettled:
-		return max(s.paid()-s.part, 0)
-	case s.pot.ended:
-		return s.paid()
+// promisedBy is the most that the standing acts of a kind agree to.
+func (s *stake) promisedBy(kind string) (fen int) {
+	for _, a := range s.listActs(kind) {
+		fen = max(fen, a.fen)
 	}
-	return max(s.paid()-s.amount, 0)
+	return fen
 }
 
-// outsidePart is how much of a giver's money pays a lift's cost. A lift has one giver, with a source of its own.
-func (s *stake) outsidePart() int {
-	if s.pot.ended {
-		return min(s.paid(), s.pot.spent[s.source])
+// computeRefunds returns what can be paid now on each claim.
+func (p *pot) computeRefunds() map[*stake]int {
+	if p.isLift() {
+		return p.computeLiftRefunds()
 	}
-	return min(s.paid(), s.pot.cost)
+	return p.computeCollectionRefunds()
+}
+
+// onPledge is a stake with the payments of its present pledge alone.
+func (s *stake) onPledge() *stake {
+	part := *s
+	part.payments = slices.DeleteFunc(slices.Clone(s.payments), func(p payment) bool { return p.pledge != s.pledge })
+	return &part
 }
 
 // payersNow are the people in whose name money moves today.
@@ -133,13 +148,7 @@ func (a *account) holds(s *stake) bool {
 
 // mayBeAsked: nobody is reminded of money that they did not agree to or take over with a home, or have paid.
 func (a *account) mayBeAsked(s *stake) bool {
-	switch {
-	case !a.holds(s) || s.owed() == 0:
-		return false
-	case s.pot.kind == "collection":
-		return slices.ContainsFunc(s.promisers, func(p *person) bool { return !p.dead && slices.Contains(s.home.owners, p) })
-	}
-	return s.giver == nil || a.role != "heir"
+	return a.holds(s) && s.owed() > 0 && !s.isDoubted() && (s.giver == nil || a.role != "heir")
 }
 
 // sight is what an account reads of a stake: all of it, or only its own payments.

@@ -35,11 +35,15 @@ func (w *world) bind() bool {
 		a.binding = w.requestBinding(a, object{"relation": "tenant", "name": "租户"}).text("id")
 		return w.must(w.clerk(h.estate), "POST /staff/bindings/"+a.binding+"/verify", nil).isOK()
 	}
-	a, _ := w.newAccount(h, "owner", h.owners[w.draw(len(h.owners))])
+	return !w.bindOwner(h, h.owners[w.draw(len(h.owners))]).ended
+}
+
+func (w *world) bindOwner(h *home, p *person) *account {
+	a, _ := w.newAccount(h, "owner", p)
 	bound := w.claim(a)
 	a.binding, a.ended = bound.text("id"), a.person.dead
 	w.require((bound.text("status") == "verified") == !a.ended, "binding as %+v: %s", a.person, bound)
-	return !a.ended
+	return a
 }
 
 func (w *world) pickAccount(fits func(*account) bool) *account {
@@ -109,7 +113,7 @@ func (w *world) signOnPaper() bool {
 	}
 	w.focus = h
 	paper := w.addAct(&act{kind: "signature", home: h, plan: h.plan, day: w.drawPastDay(h.plannedOn)})
-	w.enterSheet(h.estate, h.plan, []object{{"property_id": h.id, "signed_on": paper.day}})
+	w.enterSheet(h.estate, h.plan, 1, []object{{"property_id": h.id, "signed_on": paper.day}})
 	return true
 }
 
@@ -118,7 +122,12 @@ func (w *world) endBinding() bool {
 	if a == nil {
 		return false
 	}
-	w.record(w.clerk(a.home.estate), "POST /staff/bindings/"+a.binding+"/end", object{}, change(&a.ended, true))
+	living := filter(a.home.owners, isAlive)
+	ended := w.record(w.clerk(a.home.estate), "POST /staff/bindings/"+a.binding+"/end", object{}, change(&a.ended, true))
+	ended.refusal = func() string {
+		hasLeft := func(p *person) bool { return p.dead || !slices.Contains(a.home.owners, p) }
+		return refuseIf(slices.ContainsFunc(living, hasLeft), "ending_built_on")
+	}
 	if a.role == "owner" && w.draw(2) == 0 {
 		again := w.claim(a)
 		w.require(again.text("status") == "pending", "bound again without a clerk: %s", again)
@@ -158,11 +167,13 @@ func (w *world) recordDeathOf(h *home, p *person) bool {
 	p.diedOn = w.drawPastDay(p.boughtOn)
 	p.dead = true
 	restorePromises := w.lapsePromises(h)
-	return w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
+	death := w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/deaths",
 		object{"owner_id": w.ownerID(h, p), "on": p.diedOn}, func() {
 			p.dead = false
 			restorePromises()
-		}) != nil
+		})
+	death.refusal = func() string { return refuseIf(p.hasHeir || !slices.Contains(h.owners, p), "ending_built_on") }
+	return true
 }
 
 func (w *world) uploadPaper(clerk string) (fileIDs []string) {
@@ -223,6 +234,15 @@ func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 	}
 }
 
+// watchSale: a sale cannot be taken back once its buyer has sold, has died or is on a roll.
+func (h *home) watchSale() (refusal func() string) {
+	buyer := h.owners[0]
+	rolls := h.rolls
+	return func() string {
+		return refuseIf(h.owners[0] != buyer || buyer.dead || h.rolls > rolls, "ending_built_on")
+	}
+}
+
 func (w *world) sellByForm() bool { return w.transfer(w.pickHome()) }
 
 // transfer dates a sale after the home's last sale and death. It proposes to correct the rolls drawn since.
@@ -234,6 +254,7 @@ func (w *world) transfer(h *home) bool {
 	owners, undo := w.sell(h, on)
 	sale := w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/transfer",
 		object{"owners": owners, "transferred_on": on}, undo)
+	sale.refusal = h.watchSale()
 	later := filter(w.votes, func(v *vote) bool { return isRunning(v) && v.roll[h] != nil && on < v.publishedOn })
 	w.require(bytes.Count(sale.preview.raw, []byte("，提出名册更正")) == len(later), "want %d corrections: %s", len(later), sale.preview)
 	return true
@@ -242,7 +263,9 @@ func (w *world) transfer(h *home) bool {
 func (w *world) sellByPatch() bool {
 	h := w.pickHome()
 	owners, undo := w.sell(h, w.today())
-	return w.record(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, object{"owners": owners}, undo) != nil
+	sale := w.record(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, object{"owners": owners}, undo)
+	sale.refusal = h.watchSale()
+	return true
 }
 
 // sellByImport enters a sale by a new list. A list may overwrite what a list brought, so the older ones are dropped.

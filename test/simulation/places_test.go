@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -104,21 +105,29 @@ func (w *world) addHomeTo(s *stairwell) bool {
 }
 
 func (w *world) retireHome() bool {
-	h := pick(w, w.homes, func(h *home) bool { // the model keeps every home that has shared in a lift
+	h := pick(w, w.homes, func(h *home) bool { // the model keeps every home of a lift with money
 		return h.isLiving() && len(w.livingHomes(h.estate)) > 3 &&
-			!slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.home == h && s.isShare() })
+			!slices.ContainsFunc(w.pots, func(p *pot) bool { return slices.Contains(p.homes, h) })
 	})
 	if h == nil {
 		return false
 	}
 	w.focus = h
-	h.retired = w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/retire", object{},
-		func() { h.retired = false }, "agreement_stands", "money_stands") != nil
-	return h.retired
+	request := "POST /staff/properties/" + h.id + "/retire"
+	hasPaid := slices.ContainsFunc(w.stakes, func(s *stake) bool { return s.home == h && s.paid() != 0 })
+	hasSigned := slices.ContainsFunc(w.acts, func(a *act) bool { return a.home == h && a.kind == "signature" && a.isInEffect() })
+	if refusal := cmp.Or(refuseIf(hasPaid, "money_stands"), refuseIf(hasSigned, "agreement_stands")); refusal != "" {
+		return w.expect(refusal, w.try(w.clerk(h.estate), request, object{"reason": "重复登记"}))
+	}
+	w.record(w.clerk(h.estate), request, object{}, change(&h.retired, true))
+	return true
 }
 
 func (w *world) relabel(request, key string, field *string, label string) bool {
-	return w.record(w.clerk(w.focus.estate), request, object{key: label}, change(field, label)) != nil
+	h := w.focus
+	renumbered := w.record(w.clerk(h.estate), request, object{key: label}, change(field, label))
+	renumbered.refusal = func() string { return refuseIf(*field != label, "renumbered_since") }
+	return true
 }
 
 func (w *world) renumberHome() bool {
@@ -138,14 +147,23 @@ func (w *world) renumberStairwell() bool {
 
 func (w *world) renameEstate() bool {
 	e := w.pickHome().estate
-	return w.relabel("PATCH /staff/estates/"+e.id, "name", &e.name, w.newPerson().name+"花园")
+	name := w.newPerson().name + "花园"
+	return w.changeEstate(w.clerk(e), e, object{"name": name}, change(&e.name, name))
+}
+
+func (w *world) changeEstate(token string, e *estate, body object, undo func()) bool {
+	after := *e
+	changed := w.record(token, "PATCH /staff/estates/"+e.id, body, undo)
+	changed.refusal = func() string {
+		return refuseIf(e.name != after.name || e.community != after.community, "estate_changed_since")
+	}
+	return true
 }
 
 func (w *world) moveEstate() bool {
 	e := w.pickHome().estate
 	to := 1 - e.community
-	return w.record(w.street, "PATCH /staff/estates/"+e.id, object{"area_code": w.communities[to]},
-		change(&e.community, to)) != nil
+	return w.changeEstate(w.street, e, object{"area_code": w.communities[to]}, change(&e.community, to))
 }
 
 // retireEstate imports an estate in error and retires it.

@@ -103,7 +103,7 @@ func TestMain(m *testing.M) {
 		longPause = 11 * day
 	}
 	// Defaults that the command line overrides.
-	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": "1", "rapid.nofailfile": "true"} {
+	for name, value := range map[string]string{"rapid.checks": "1", "rapid.nofailfile": "true"} {
 		if err := flag.Set(name, value); err != nil {
 			panic(err)
 		}
@@ -111,10 +111,23 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
+// TestTwoYears plays fixed seeds, or the one that -rapid.seed names. MySQL takes only the first.
 func TestTwoYears(t *testing.T) {
-	t.Run("sqlite", func(t *testing.T) { simulate(t, dbtest.SQLiteAddress) })
+	seeds := []string{"90215", "1"}
+	if named := flag.Lookup("rapid.seed").Value.String(); named != "0" {
+		seeds = []string{named}
+	}
+	for _, seed := range seeds {
+		t.Run("sqlite/"+seed, func(t *testing.T) { simulate(t, seed, dbtest.SQLiteAddress) })
+	}
 	if os.Getenv("GONGDI_TEST_MYSQL") != "" {
-		t.Run("mysql", func(t *testing.T) { simulate(t, dbtest.ServerAddress) })
+		t.Run("mysql/"+seeds[0], func(t *testing.T) { simulate(t, seeds[0], dbtest.ServerAddress) })
+	}
+}
+
+func setSeed(t *testing.T, seed string) {
+	if err := flag.Set("rapid.seed", seed); err != nil {
+		t.Fatal(err)
 	}
 }
 
@@ -126,19 +139,21 @@ type runScoped struct {
 
 func (r runScoped) Cleanup(f func()) { r.run.Cleanup(f) }
 
-func simulate(t *testing.T, newDatabase func(testing.TB) string) {
-	steps, happened := 0, map[string]int{}
-	doubted := map[string]int{}
+func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
+	defer setSeed(t, flag.Lookup("rapid.seed").Value.String())
+	setSeed(t, seed)
+	steps := 0
+	met := newCoverage()
 	names := slices.AppendSeq(slices.Collect(maps.Keys(actions)), maps.Keys(moneyActions))
+	names = slices.AppendSeq(names, maps.Keys(liftActions))
 	rapid.Check(t, func(run *rapid.T) {
 		db, err := store.Open(t.Context(), newDatabase(runScoped{t, run}))
 		if err != nil {
 			run.Fatal(err)
 		}
-		w := newWorld(run, t, db)
-		w.doubted = doubted
+		w := newWorld(run, t, db, met)
 		run.Cleanup(func() { w.check(db.Close()) })
-		decks, seen := []*deck{{actions: actions}, {actions: moneyActions}}, map[string]bool{}
+		decks, seen := []*deck{{actions: actions}, {actions: liftActions}, {actions: moneyActions}}, map[string]bool{}
 		step := func(*rapid.T) {
 			steps++
 			w.advanceClock()
@@ -149,9 +164,11 @@ func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 				}
 				for _, name := range turns {
 					run.Logf("== %s", name)
+					w.app.Wait(time.Second)
 					if d.actions[name].run(w) {
-						happened[name]++
+						met.happened[name]++
 						seen[name] = true
+						w.checkMoneyMoved()
 					}
 				}
 			}
@@ -162,10 +179,12 @@ func simulate(t *testing.T, newDatabase func(testing.TB) string) {
 		}
 		w.checkEverything()
 	})
-	t.Logf("%d steps: %v", steps, happened)
-	t.Logf("doubts: %v", doubted)
+	t.Logf("%d steps: %v", steps, met.happened)
+	t.Logf("doubts: %v", met.doubted)
+	t.Logf("predicted refusals: %v", met.refused)
+	t.Logf("%d of %d writing operations succeeded", met.countCalled(), len(met.operations))
 	for _, name := range names {
-		if happened[name] == 0 {
+		if met.happened[name] == 0 {
 			t.Errorf("%q never succeeded", name)
 		}
 	}

@@ -21,6 +21,7 @@ var (
 
 // world is a running server beside the model of what it should hold.
 type world struct {
+	*coverage
 	t       *rapid.T
 	test    *testing.T
 	app     *apitest.App
@@ -42,30 +43,31 @@ type world struct {
 	endings    []*ending // those that can be taken back
 	focus      *home     // what the last step was about
 
-	acts    []*act
-	doubted map[string]int // how often each kind of doubt and decision was met
+	acts []*act
 
 	pots   []*pot
 	stakes []*stake
-	pot    *pot // what the last step with money was about
+	pot    *pot // what the last action with money was about, until it is checked
 }
 
 // ending is a recorded event, with what taking it back does to the model.
 type ending struct {
-	id   string
-	home *home
-	undo func()
+	id      string
+	home    *home
+	undo    func()
+	refusal func() string // of taking it back now
 
 	preview answer
 }
 
-func newWorld(t *rapid.T, test *testing.T, db *store.DB) *world {
+func newWorld(t *rapid.T, test *testing.T, db *store.DB, c *coverage) *world {
 	app := apitest.Open(runScoped{test, t}, db, nil)
 	app.Identity.StaffSession, app.Identity.StaffIdle, app.Identity.ResidentSession = 9*twoYears, 9*twoYears, 9*twoYears
 	app.Wait(22 * time.Hour) // 08:00 in China
-	w := &world{t: t, test: test, app: app, handler: app.API.Handler(),
+	w := &world{coverage: c, t: t, test: test, app: app, handler: app.API.Handler(),
 		street: app.Staff("street", apitest.Street), second: app.Staff("street", apitest.Street),
 		auditor: app.Staff("auditor", apitest.Street), admin: app.Staff("admin", apitest.Street)}
+	c.listOperations(app.API.Routes())
 	w.impartial = app.Staff("street", apitest.Street)
 	for community := range 2 {
 		e := w.importEstate(community, 2)
@@ -147,18 +149,14 @@ func (w *world) newPerson() *person {
 		document: document + "10X98765432"[sum:sum+1], phone: fmt.Sprintf("1990%07d", n)}
 }
 
-// record submits an ending, after its preview, and has it confirmed if it asks for that. The request may be
-// refused with the given codes only. It returns nil then.
-func (w *world) record(token, request string, body object, undo func(), refusals ...string) *ending {
+// record submits an ending, after its preview, and has it confirmed if it asks for that.
+func (w *world) record(token, request string, body object, undo func()) *ending {
 	body["reason"] = "模拟"
-	preview := w.try(token, request+"?dry_run=true", body)
-	if slices.Contains(refusals, preview.text("code")) {
-		return nil
-	}
-	w.require(preview.isOK(), "%s", preview)
+	preview := w.must(token, request+"?dry_run=true", body)
 	w.must(token, request, body)
 	e := &ending{id: w.get(w.street, "/staff/endings?page_size=1").list("items")[0].text("id"), home: w.focus, undo: undo}
 	e.preview = preview
+	e.refusal = func() string { return "" }
 	w.confirmIfAsked(token, e.id, preview)
 	if undo != nil {
 		w.endings = append(w.endings, e)
@@ -180,10 +178,14 @@ func (w *world) takeBack() bool {
 		return false
 	}
 	i := len(w.endings) - 1 - w.draw(min(6, len(w.endings)))
-	e := w.endings[i]
-	w.endings, w.focus = slices.Delete(w.endings, i, i+1), e.home
+	return w.revert(w.endings[i])
+}
+
+func (w *world) revert(e *ending) bool {
+	w.endings = filter(w.endings, func(other *ending) bool { return other != e })
+	w.focus = e.home
 	request, body := "POST /staff/endings/"+e.id+"/revert", object{"reason": "登记有误"}
-	if w.try(w.street, request+"?dry_run=true", body).status == http.StatusConflict {
+	if !w.expect(e.refusal(), w.try(w.street, request+"?dry_run=true", body)) {
 		return false
 	}
 	w.confirmIfAsked(w.street, e.id, w.must(w.street, request, body))

@@ -1,0 +1,297 @@
+package simulation
+
+import (
+"maps"
+"slices"
+)
+
+// This file is the model of a lift's money. Like the rest of the model it imports nothing of the program.
+
+// lift is what a pot knows of its plan.
+type lift struct {
+	vote       *vote // nil if the agreement never came into force
+	version    int
+	price      int
+	homes      []*home       // by door
+	areas      map[*home]int // as planned
+	outsider   *home         // takes no part at first
+	joiner     *stake        // the outsider's, once it has signed
+	settlement *settlement   // the one confirmed last
+	annulment  *ending
+	strikes    int
+}
+
+type settlement struct {
+	id           string
+	cost, burden int
+	parts        map[*stake]int
+	printed      map[*stake]int // the parts before anybody joined
+	afterEnd     bool
+	isOverturned bool // by a strike, or by a change of the lift's state
+}
+
+func (p *pot) shares() []*stake  { return filter(p.stakes, (*stake).isShare) }
+func (p *pot) givers() []*stake  { return filter(p.stakes, (*stake).isOutside) }
+func (p *pot) hasBookings() bool { return p.isLift() && sumOf(p.stakes, (*stake).received) > 0 }
+func (p *pot) hasJoined() bool   { return p.joiner != nil && !p.joiner.isStruck }
+
+func (p *pot) isInForce() bool {
+	return p.vote != nil && !p.hasEnded() &&
+		!slices.ContainsFunc(p.shares(), func(s *stake) bool { return s.amount > 0 && !s.stands() })
+}
+
+// unpaid are the bills that the last settlement reserves, outdated or not.
+func (p *pot) unpaid() int {
+	if p.settlement == nil {
+		return 0
+	}
+	return max(p.settlement.cost-p.spentInAll(), 0)
+}
+
+// planShares divides the price by area, with or without the outsider.
+func (p *pot) planShares(withOutsider bool) map[*home]int {
+	paying := filter(p.homes, func(h *home) bool { return withOutsider || h != p.outsider })
+	return divide(p.price, paying, func(h *home) int { return p.areas[h] })
+}
+
+// followAgreement gives each home its share of the version last in force, and of a settled burden.
+func (p *pot) followAgreement() {
+	for _, s := range p.shares() {
+		s.amount = p.planShares(p.hasJoined())[s.home]
+	}
+if p.settlement != nil && p.joiner != nil {
+maps.Copy(p.settlement.parts, p.shareBurden(p.settlement.burden))
+}
+}
+
+// computeSettlement starts from the whole ledger. A lift has one giver, with a source of its own.
+func (p *pot) computeSettlement(unpaid int) *settlement {
+	t := &settlement{cost: p.spentInAll() + unpaid, afterEnd: p.hasEnded()}
+	outsidePart := func(s *stake) int {
+		if s.stands() {
+			return min(s.paid(), t.cost)
+		}
+		return min(s.paid(), p.spent[s.source])
+	}
+	t.burden = t.cost - sumOf(p.givers(), outsidePart)
+	t.parts = p.shareBurden(t.burden)
+	for _, s := range p.givers() {
+		t.parts[s] = outsidePart(s)
+	}
+	return t
+}
+
+// shareBurden follows the signed shares. Without an agreement it follows what each paid, and nobody owes more.
+func (p *pot) shareBurden(burden int) map[*stake]int {
+	if p.vote != nil {
+		return divide(burden, p.shares(), (*stake).agreed)
+	}
+	return divideWithin(burden, p.shares(), (*stake).received, func(s *stake, part int) int { return min(part, s.paid()) })
+}
+
+// isSettled reports whether a settlement stands: nothing has overturned it, and the ledger still gives its result.
+func (p *pot) isSettled() bool {
+	if p.settlement == nil || p.settlement.isOverturned {
+		return false
+	}
+	now := p.computeSettlement(p.unpaid())
+	return now.cost == p.settlement.cost && now.burden == p.settlement.burden &&
+		!slices.ContainsFunc(p.givers(), func(s *stake) bool { _, isKnown := p.settlement.parts[s]; return !isKnown })
+}
+
+func (p *pot) overturnSettlement() {
+	if p.settlement != nil {
+		p.settlement.isOverturned = true
+	}
+}
+
+// staysOut: a home that was refunded during an annulment is asked for nothing until it signs again.
+func (s *stake) staysOut() bool { return s.isLapsed && !s.pot.hasEnded() }
+
+func (s *stake) part() int { return s.pot.settlement.parts[s] }
+
+// position is what a stake has to pay and to get back.
+type position struct {
+	toCome    int // can be paid
+	owed      int // of that, is asked for
+	requested int // of that, awaits the home's acceptance
+	surplus   int // its claim to a refund; below 0 if it has paid too little
+	withheld  int // of the claim, waits for the next settlement
+}
+
+func (s *stake) positionInLift() position {
+	switch p := s.pot; {
+	case p.isSettled():
+		return s.settledPosition()
+	case p.hasEnded(), s.isOutside() && !s.stands():
+		return position{surplus: s.paid() - p.computeSettlement(0).parts[s]}
+	case !s.stands():
+		return position{surplus: s.paid()}
+	case p.settlement != nil:
+		return s.outdatedPosition()
+	}
+rest := max(s.signedFor()-s.paid(), 0)
+return position{toCome: rest, owed: rest, surplus: s.paid() - s.amount}
+}
+
+// signedFor is the most that a home's signature binds it to. What it got of a struck joiner's money is no debt.
+func (s *stake) signedFor() int {
+	switch {
+	case s.isStruck:
+		return 0
+	case s.pot.joiner != nil && s.pot.joiner.isStruck && s.isShare():
+		return max(s.amount-s.onPledge().refunded(), min(s.amount, s.paid()))
+	}
+	return s.amount
+}
+
+func (s *stake) settledPosition() position {
+	balance := s.part() - s.paid()
+	at := position{surplus: -balance}
+	if s.staysOut() {
+		return at
+	}
+at.toCome = max(balance, 0)
+	at.owed = max(min(s.part(), max(s.signedFor(), s.promisedBy("top_up")))-s.paid(), 0)
+	at.requested = at.toCome - at.owed
+	return at
+}
+
+// outdatedPosition: the signed share stays owed, and nothing that rests on the settlement is asked or refunded.
+func (s *stake) outdatedPosition() position {
+	p := s.pot
+	part, isKnown := p.settlement.parts[s]
+	if !isKnown || p.settlement.afterEnd {
+		part = s.amount
+	}
+rest := max(min(s.signedFor(), part)-s.paid(), 0)
+undisputed := s.paid() - max(s.amount, part)
+surplus := undisputed
+if !p.settlement.afterEnd {
+surplus = max(surplus, s.paid()-p.computeSettlement(p.unpaid()).parts[s])
+}
+return position{toCome: rest, owed: rest, surplus: surplus, withheld: surplus - undisputed}
+}
+
+// refundedOnClaim leaves out refunds that were paid in again.
+func (s *stake) refundedOnClaim() (fen int) {
+	for _, paid := range s.payments {
+		fen = max(fen-paid.fen, 0)
+	}
+	return fen
+}
+
+// computeLiftRefunds: what the account holds after unpaid bills goes to the giver first, then to the homes.
+func (p *pot) computeLiftRefunds() map[*stake]int {
+	open := func(s *stake) int { return s.position().surplus - s.position().withheld }
+	money := max(p.held()-p.unpaid(), 0)
+	toGiver := func(s *stake) int { return max(min(open(s), p.held()-p.unpaid()), 0) }
+	for _, s := range p.givers() {
+		money -= toGiver(s)
+		if !p.isSettled() && s.stands() { // a gift is for the lift, and refunds no home before a settlement
+			money = min(money, p.held()-p.heldIn(s.source))
+		}
+	}
+	claimants := filter(p.shares(), func(s *stake) bool { return open(s) >= 0 })
+	if !p.isSettled() && p.hasJoined() && p.isInForce() { // the others get only what the newcomer has paid
+		others := filter(claimants, func(s *stake) bool { return s != p.joiner })
+		money = min(money, p.joiner.paid()-sumOf(others, (*stake).refundedOnClaim))
+	}
+	due := shareRefunds(money, claimants, open, (*stake).refundedOnClaim)
+	for _, s := range p.givers() {
+		due[s] = toGiver(s)
+	}
+	return due
+}
+
+// transferTo lets a refund go back the way it came: the other source takes over as much spending as this one lacks.
+func (p *pot) transferTo(source string, needed int) {
+	lacking := needed - p.heldIn(source)
+	if lacking <= 0 {
+		return
+	}
+	other := filter(p.stakes, func(s *stake) bool { return s.source != source })[0]
+	p.spent[source] -= lacking
+	p.spent[other.source] += lacking
+}
+
+// confirm puts a settlement in effect. While the lift goes on, an acceptance holds up to the lower of the two parts.
+func (p *pot) confirm(t *settlement) {
+	p.settlement = t
+	for _, s := range p.shares() {
+		s.hasDeclined = false
+		accepted := s.promisedBy("top_up")
+		for _, a := range s.listActs("top_up") {
+			a.isGone = a.fen < accepted || s.isStruck
+			if !p.hasEnded() {
+				a.fen = min(a.fen, s.part())
+				a.isGone = a.isGone || s.part() <= s.signedFor()
+			}
+		}
+	}
+	needed := map[string]int{}
+	for s, fen := range p.computeLiftRefunds() {
+		needed[s.source] += fen
+	}
+	for source, fen := range needed {
+		p.transferTo(source, fen)
+	}
+}
+
+// annul ends pledges and signatures. Taking it back restores them, unless there was a refund since, and the settlement
+// and top-ups from before.
+func (p *pot) annul() (undo func()) {
+	p.vote.annulled = true
+	var undos []func()
+	for _, s := range p.stakes {
+		undos = append(undos, s.lapse())
+	}
+	before := p.settlement
+	wasOverturned := before != nil && before.isOverturned
+	strikes := p.strikes
+	p.overturnSettlement()
+	return func() {
+		p.vote.annulled = false
+		if p.ended {
+			return
+		}
+		for _, undo := range undos {
+			undo()
+		}
+		p.overturnSettlement()
+		if before != nil {
+			p.settlement = before
+			before.isOverturned = wasOverturned || p.strikes > strikes
+		}
+	}
+}
+
+func (s *stake) lapse() (undo func()) {
+	before := *s
+	refunded := s.refunded()
+	topUps := s.listActs("top_up")
+	lapsed := slices.Concat(s.listActs("signature"), s.listActs("pledge"))
+	endActs(lapsed)
+	s.isLapsed = !s.isStruck
+	return func() {
+		s.isLapsed = before.isLapsed || s.isLapsed && s.refunded() > refunded
+		s.hasDeclined = before.hasDeclined
+		for _, a := range lapsed {
+			a.isGone = s.isLapsed
+		}
+		endActs(s.listActs("top_up"))
+		for _, a := range topUps {
+			a.isGone = false
+		}
+	}
+}
+
+// followStrike: without its joiner's signature, the earlier agreement is in force again.
+func (s *stake) followStrike(a *act) {
+	s.pot.strikes++
+	s.pot.overturnSettlement()
+	if a.kind == "signature" && len(s.listActs("signature")) == 0 {
+		s.isStruck = true
+		s.pot.followAgreement()
+	}
+}
