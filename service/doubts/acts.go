@@ -46,6 +46,7 @@ JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.prop
 WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
 
 	// A share's pledge follows its signature, and is no act of its own. Payments and checks also touch updated_at.
+	// On a withdrawn plan, a strike leaves that pledge as it is.
 	"pledges": `SELECT 'pledge' AS kind, g.id, ` + ofPledge + `, g.resident_id, g.created_at AS at, g.updated_at,
 g.promised_at, g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
 CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift = 0 AS needs_owner, 1 AS counts,
@@ -53,7 +54,8 @@ CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift =
 FROM pledges g WHERE g.property_id IN @homes AND g.stage <> 'withdrawn' AND g.lapsed_by = ''
 AND (g.collection_id = '' OR g.promised > 0)
 AND (g.gift <> 0 OR NOT EXISTS (SELECT 1 FROM lift_signatures s WHERE s.plan_id = g.purpose_id
-  AND s.property_id = g.property_id AND s.kind = 'agreement' AND s.accept AND s.ending_id = ''))`,
+  AND s.property_id = g.property_id AND s.kind = 'agreement' AND s.accept AND (s.ending_id = ''
+  OR EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = s.plan_id AND l.stage = 'withdrawn'))))`,
 
 	// Sellers who keep a share by agreement still answer for it.
 	"top_ups": `SELECT 'top_up' AS kind, t.id, ` + ofPledge + `, t.part AS amount, t.accepted_on AS day, t.resident_id,
