@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-"gongdi/api"
+	"gongdi/api"
 )
 
 // coverage is what the runs of one seed have met.

@@ -122,7 +122,11 @@ func (w *world) annulLift() bool {
 }
 
 func (w *world) restoreLift() bool {
-	p := w.pickPot(func(p *pot) bool { return p.hasEnded() && !p.ended })
+	isAnnulled := func(p *pot) bool { return p.hasEnded() && !p.ended }
+	if !slices.ContainsFunc(w.pots, isAnnulled) {
+		w.annulLift()
+	}
+	p := w.pickPot(isAnnulled)
 	return p != nil && w.revert(p.annulment)
 }
 

@@ -1,8 +1,8 @@
 package simulation
 
 import (
-"maps"
-"slices"
+	"maps"
+	"slices"
 )
 
 // This file is the model of a lift's money. Like the rest of the model it imports nothing of the program.
@@ -59,9 +59,9 @@ func (p *pot) followAgreement() {
 	for _, s := range p.shares() {
 		s.amount = p.planShares(p.hasJoined())[s.home]
 	}
-if p.settlement != nil && p.joiner != nil {
-maps.Copy(p.settlement.parts, p.shareBurden(p.settlement.burden))
-}
+	if p.settlement != nil && p.joiner != nil {
+		maps.Copy(p.settlement.parts, p.shareBurden(p.settlement.burden))
+	}
 }
 
 // computeSettlement starts from the whole ledger. A lift has one giver, with a source of its own.
@@ -130,8 +130,8 @@ func (s *stake) positionInLift() position {
 	case p.settlement != nil:
 		return s.outdatedPosition()
 	}
-rest := max(s.signedFor()-s.paid(), 0)
-return position{toCome: rest, owed: rest, surplus: s.paid() - s.amount}
+	rest := max(s.signedFor()-s.paid(), 0)
+	return position{toCome: rest, owed: rest, surplus: s.paid() - s.amount}
 }
 
 // signedFor is the most that a home's signature binds it to. What it got of a struck joiner's money is no debt.
@@ -151,7 +151,7 @@ func (s *stake) settledPosition() position {
 	if s.staysOut() {
 		return at
 	}
-at.toCome = max(balance, 0)
+	at.toCome = max(balance, 0)
 	at.owed = max(min(s.part(), max(s.signedFor(), s.promisedBy("top_up")))-s.paid(), 0)
 	at.requested = at.toCome - at.owed
 	return at
@@ -164,13 +164,13 @@ func (s *stake) outdatedPosition() position {
 	if !isKnown || p.settlement.afterEnd {
 		part = s.amount
 	}
-rest := max(min(s.signedFor(), part)-s.paid(), 0)
-undisputed := s.paid() - max(s.amount, part)
-surplus := undisputed
-if !p.settlement.afterEnd {
-surplus = max(surplus, s.paid()-p.computeSettlement(p.unpaid()).parts[s])
-}
-return position{toCome: rest, owed: rest, surplus: surplus, withheld: surplus - undisputed}
+	rest := max(min(s.signedFor(), part)-s.paid(), 0)
+	undisputed := s.paid() - max(s.amount, part)
+	surplus := undisputed
+	if !p.settlement.afterEnd {
+		surplus = max(surplus, s.paid()-p.computeSettlement(p.unpaid()).parts[s])
+	}
+	return position{toCome: rest, owed: rest, surplus: surplus, withheld: surplus - undisputed}
 }
 
 // refundedOnClaim leaves out refunds that were paid in again.
@@ -259,7 +259,7 @@ func (p *pot) annul() (undo func()) {
 			undo()
 		}
 		p.overturnSettlement()
-		if before != nil {
+		if before != nil && !before.afterEnd {
 			p.settlement = before
 			before.isOverturned = wasOverturned || p.strikes > strikes
 		}

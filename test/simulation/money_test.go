@@ -155,15 +155,15 @@ func (w *world) payTooMuch() bool {
 	most := s.toCome()
 	// A balance may be on its way when another booking outdates its settlement.
 	takesBalance := s.isShare() && p.settlement != nil && !p.settlement.isOverturned
-if takesBalance && !p.isSettled() {
+	if takesBalance && !p.isSettled() {
 		most = max(most, s.part()-s.paid())
 	}
-isOver := !s.stands() && most == 0
-if s.isShare() && p.isSettled() {
-isOver = s.staysOut() && s.part() > s.paid()
-}
+	isOver := !s.stands() && most == 0
+	if s.isShare() && p.isSettled() {
+		isOver = s.staysOut() && s.part() > s.paid()
+	}
 	w.expect(cmp.Or(refuseIf(isCollection(p), "collection_not_open"), refuseIf(isOver, "pledge_over"), "above_pledge"),
- w.enter(s, most+1))
+		w.enter(s, most+1))
 	return true
 }
 
@@ -204,22 +204,17 @@ func (w *world) payBill(p *pot, fen int) {
 		if part == 0 {
 			continue
 		}
-		before := p.sumRefundsDue()
+		taken := p.coverClaims(0) - p.coverClaims(part)
+		isUnforeseen := p.isLift() && p.hasEnded() && (!p.isSettled() || part > p.unpaid())
 		entered := w.enterExpense(p, s.source, part)
 		w.book(entered)
 		p.spent[s.source] += part
 		fen -= part
-		taken := max(before-p.sumRefundsDue(), 0)
 		warnings := entered.by("warnings", "code")
 		w.require(warnings["takes_from_refunds"].number("amount_fen") == taken, "it takes %d from refunds: %s", taken, entered)
-		w.require((len(warnings) > 0) == (taken > 0 || p.isLift() && p.hasEnded()), "the warnings of %s", entered)
+		w.require((len(warnings) > 0) == (taken > 0 || isUnforeseen), "the warnings of %s", entered)
 	}
 	w.require(fen == 0, "the sources lack %d", fen)
-}
-
-func (p *pot) sumRefundsDue() int {
-	due := p.computeRefunds()
-	return sumOf(p.stakes, func(s *stake) int { return due[s] })
 }
 
 func (w *world) spend() bool {

@@ -159,3 +159,11 @@ func (a *account) sight(s *stake) (payments []payment, isVisible bool) {
 	payments = slices.DeleteFunc(slices.Clone(s.payments), func(p payment) bool { return !a.standsFor(p.by) })
 	return payments, len(payments) > 0
 }
+
+// coverClaims is how much of today's claims the pot can pay after an expense. Bills that the claims allow for take nothing.
+func (p *pot) coverClaims(expense int) int {
+	if p.isSettled() || !p.hasEnded() {
+		expense = max(expense, p.unpaid())
+	}
+	return min(sumOf(p.stakes, (*stake).claim), max(p.held()-expense, 0))
+}

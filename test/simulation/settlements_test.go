@@ -1,8 +1,8 @@
 package simulation
 
 import (
-"maps"
-"slices"
+	"maps"
+	"slices"
 )
 
 func (w *world) settleSomeLift() bool {
@@ -45,7 +45,9 @@ func (w *world) settleTooEarly() bool {
 
 // windUpLift: when all balances and bills are paid, the account is empty.
 func (w *world) windUpLift() bool {
-	p := w.pickPot(func(p *pot) bool { return p.vote != nil && p.settlement != nil && !slices.ContainsFunc(p.shares(), (*stake).staysOut) && p.held() > 0 })
+	p := w.pickPot(func(p *pot) bool {
+		return p.vote != nil && p.settlement != nil && !slices.ContainsFunc(p.shares(), (*stake).staysOut) && p.held() > 0
+	})
 	if p == nil {
 		return false
 	}
