@@ -152,6 +152,9 @@ func (w *world) endCollection() bool {
 
 // reopenCollection is possible until the first refund.
 func (w *world) reopenCollection() bool {
+	if w.draw(2) == 0 {
+		w.endCollection()
+	}
 	p := w.pickPot(isCollection)
 	if p == nil {
 		return false

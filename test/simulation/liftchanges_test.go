@@ -21,6 +21,9 @@ func (w *world) joinLater() bool {
 	p.joiner = w.addStake(&stake{pot: p, home: p.outsider, source: "cash"})
 	slices.SortStableFunc(p.stakes, func(a, b *stake) int { return slices.Index(p.homes, a.home) - slices.Index(p.homes, b.home) })
 	w.signShares(p, p.joiner)
+	for _, s := range p.stakes {
+		s.hasDeclined = false // a lower sum is a new request
+	}
 	w.checkPot(p)
 	if hasToCome(p.joiner) {
 		w.move(p.joiner, w.drawAmount(p.joiner.toCome()))

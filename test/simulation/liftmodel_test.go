@@ -140,9 +140,13 @@ func (s *stake) signedFor() int {
 	case s.isStruck:
 		return 0
 	case s.pot.joiner != nil && s.pot.joiner.isStruck && s.isShare():
-		return max(s.amount-s.onPledge().refunded(), min(s.amount, s.paid()))
+		return s.lessRefunds(s.amount)
 	}
 	return s.amount
+}
+
+func (s *stake) lessRefunds(agreed int) int {
+	return max(agreed-s.onPledge().refunded(), min(agreed, s.paid()))
 }
 
 func (s *stake) settledPosition() position {
@@ -217,16 +221,25 @@ func (p *pot) transferTo(source string, needed int) {
 
 // confirm puts a settlement in effect. While the lift goes on, an acceptance holds up to the lower of the two parts.
 func (p *pot) confirm(t *settlement) {
+	hasLostJoiner := false // who came and went since the last settlement
+	if p.settlement != nil && p.joiner != nil {
+		_, wasKnown := p.settlement.printed[p.joiner]
+		hasLostJoiner = p.joiner.isStruck && !wasKnown
+	}
 	p.settlement = t
 	for _, s := range p.shares() {
 		s.hasDeclined = false
-		accepted := s.promisedBy("top_up")
 		for _, a := range s.listActs("top_up") {
-			a.isGone = a.fen < accepted || s.isStruck
+			a.isGone = a.fen < s.promisedBy("top_up") || s.isStruck
+		}
+		for _, a := range s.listActs("top_up") {
+			if hasLostJoiner {
+				a.fen = s.lessRefunds(a.fen)
+			}
 			if !p.hasEnded() {
 				a.fen = min(a.fen, s.part())
-				a.isGone = a.isGone || s.part() <= s.signedFor()
 			}
+			a.isGone = a.fen <= s.signedFor()
 		}
 	}
 	needed := map[string]int{}

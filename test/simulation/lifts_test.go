@@ -83,7 +83,11 @@ func (w *world) signShares(p *pot, shares ...*stake) {
 	for _, s := range shares {
 		if s.paid() == 0 && s.pledge != latest[s.home.id] {
 			s.pledge = latest[s.home.id]
-			s.keptBy = nil
+			if s.keptBy != nil { // the sellers are out, and their answers do not bind the buyer
+				endActs(s.listActs("top_up"))
+				s.hasDeclined = false
+				s.keptBy = nil
+			}
 		}
 		s.isLapsed = false
 		s.isStruck = false
