@@ -104,12 +104,26 @@ func (a *act) listOpenCauses() (causes []string) {
 	return slices.DeleteFunc(causes, func(cause string) bool { return slices.Contains(a.decided, cause) })
 }
 
+// ground is equal for acts that the same impostor, death or sale makes doubtful.
+func (a *act) ground() any {
+switch by := a.author(); {
+case by == nil:
+return nil
+case by.isImpostor:
+return by
+case by.person.livedOn(a.day) && !by.person.neverOwned:
+return by.person.boughtOn + by.person.soldOn
+default:
+return by.person
+}
+}
+
 func (d *doubt) latest() *act { return d.acts[len(d.acts)-1] }
 
 func (d *doubt) covers(a *act, cause string) bool {
 	b := d.latest()
 	return d.cause == cause && a.kind == b.kind && a.home == b.home && a.vote == b.vote && a.plan == b.plan &&
-		a.stake == b.stake && cause != "denied"
+		a.stake == b.stake && cause != "denied" && a.ground() == b.ground()
 }
 
 func listOpenDoubts(acts []*act) (open []*doubt) {

@@ -41,7 +41,7 @@ func (w *world) checkAfterStep() {
 func (w *world) checkMoneyMoved() {
 	p := w.pot
 	w.pot = nil
-	if p == nil || w.checks%*stride != 0 {
+	if p == nil {
 		return
 	}
 	w.checkPot(p)

@@ -66,6 +66,9 @@ func (w *world) strikeSignature() bool {
 }
 
 func (w *world) strikeJoiner() bool {
+if !slices.ContainsFunc(w.pots, func(p *pot) bool { return p.hasJoined() && !p.hasEnded() }) {
+w.joinLater()
+}
 	return w.strikeShare(func(s *stake) bool { return s == s.pot.joiner && !s.pot.hasEnded() })
 }
 
@@ -107,7 +110,7 @@ func (w *world) signAgain() bool {
 	return s != nil
 }
 
-// annulLift annuls the vote. Half of the time the office settles at once, and refunds.
+// annulLift annuls the vote. Half of the time the office settles at once, and asks or refunds.
 func (w *world) annulLift() bool {
 	p := w.pickPot(func(p *pot) bool { return p.vote != nil && !p.hasEnded() && p.hasBookings() })
 	if p == nil {
@@ -118,7 +121,10 @@ func (w *world) annulLift() bool {
 	w.remindOf(p)
 	if w.draw(2) == 0 {
 		w.checkPot(p)
-		w.settle(p, 0)
+		w.settle(p, []int{0, 0, 250_000_00}[w.draw(3)])
+if s := pick(w, p.stakes, isRequested); s != nil {
+w.acceptFor(s, w.pickOwner(s))
+}
 		w.refundSome(p)
 	}
 	return true

@@ -96,14 +96,14 @@ var actions = map[string]action{
 // longPause is the longest time between two steps. The short run has fewer steps in its two years.
 var longPause = 25 * day
 
-var stride = flag.Int("stride", 1, "check the invariants after every so many steps")
+var stride = flag.Int("stride", 1, "check the invariants other than those of money after every so many steps")
 
 func TestMain(m *testing.M) {
 	if os.Getenv("GONGDI_TEST_LONG") != "" {
 		longPause = 11 * day
 	}
 	// Defaults that the command line overrides.
-	for name, value := range map[string]string{"rapid.checks": "1", "rapid.nofailfile": "true"} {
+	for name, value := range map[string]string{"rapid.checks": "1", "rapid.steps": "3", "rapid.nofailfile": "true"} {
 		if err := flag.Set(name, value); err != nil {
 			panic(err)
 		}
@@ -172,10 +172,11 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 					}
 				}
 			}
+w.checkAfterStep()
 		}
 		// A run goes on for a while if an event has not had its chance.
 		for w.elapsed < twoYears || len(seen) < len(names) && w.elapsed < 2*twoYears {
-			run.Repeat(map[string]func(*rapid.T){"step": step, "": func(*rapid.T) { w.checkAfterStep() }})
+			run.Repeat(map[string]func(*rapid.T){"step": step})
 		}
 		w.checkEverything()
 	})
