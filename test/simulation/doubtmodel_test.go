@@ -106,16 +106,16 @@ func (a *act) listOpenCauses() (causes []string) {
 
 // ground is equal for acts that the same impostor, death or sale makes doubtful.
 func (a *act) ground() any {
-switch by := a.author(); {
-case by == nil:
-return nil
-case by.isImpostor:
-return by
-case by.person.livedOn(a.day) && !by.person.neverOwned:
-return by.person.boughtOn + by.person.soldOn
-default:
-return by.person
-}
+	switch by := a.author(); {
+	case by == nil:
+		return nil
+	case by.isImpostor:
+		return by
+	case by.person.livedOn(a.day) && !by.person.neverOwned:
+		return by.person.boughtOn + by.person.soldOn
+	default:
+		return by.person
+	}
 }
 
 func (d *doubt) latest() *act { return d.acts[len(d.acts)-1] }

@@ -66,9 +66,9 @@ func (w *world) strikeSignature() bool {
 }
 
 func (w *world) strikeJoiner() bool {
-if !slices.ContainsFunc(w.pots, func(p *pot) bool { return p.hasJoined() && !p.hasEnded() }) {
-w.joinLater()
-}
+	if !slices.ContainsFunc(w.pots, func(p *pot) bool { return p.hasJoined() && !p.hasEnded() }) {
+		w.joinLater()
+	}
 	return w.strikeShare(func(s *stake) bool { return s == s.pot.joiner && !s.pot.hasEnded() })
 }
 
@@ -122,9 +122,9 @@ func (w *world) annulLift() bool {
 	if w.draw(2) == 0 {
 		w.checkPot(p)
 		w.settle(p, []int{0, 0, 250_000_00}[w.draw(3)])
-if s := pick(w, p.stakes, isRequested); s != nil {
-w.acceptFor(s, w.pickOwner(s))
-}
+		if s := pick(w, p.stakes, isRequested); s != nil {
+			w.acceptFor(s, w.pickOwner(s))
+		}
 		w.refundSome(p)
 	}
 	return true

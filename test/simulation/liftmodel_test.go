@@ -86,7 +86,8 @@ func (p *pot) shareBurden(burden int) map[*stake]int {
 	if p.vote != nil {
 		return divide(burden, p.shares(), (*stake).agreed)
 	}
-	return divideWithin(burden, p.shares(), (*stake).received, func(s *stake, part int) int { return min(part, s.paid()) })
+	paidIn := func(s *stake) int { return s.paid() + s.refundedOnClaim() }
+	return divideWithin(burden, p.shares(), paidIn, func(s *stake, part int) int { return min(part, s.paid()) })
 }
 
 // isSettled reports whether a settlement stands: nothing has overturned it, and the ledger still gives its result.
@@ -169,7 +170,7 @@ func (s *stake) outdatedPosition() position {
 		part = s.amount
 	}
 	rest := max(min(s.signedFor(), part)-s.paid(), 0)
-	undisputed := s.paid() - max(s.amount, part)
+	undisputed := s.paid() - max(s.amount, s.part())
 	surplus := undisputed
 	if !p.settlement.afterEnd {
 		surplus = max(surplus, s.paid()-p.computeSettlement(p.unpaid()).parts[s])

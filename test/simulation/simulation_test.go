@@ -172,7 +172,7 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 					}
 				}
 			}
-w.checkAfterStep()
+			w.checkAfterStep()
 		}
 		// A run goes on for a while if an event has not had its chance.
 		for w.elapsed < twoYears || len(seen) < len(names) && w.elapsed < 2*twoYears {
