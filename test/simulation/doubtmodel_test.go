@@ -17,12 +17,11 @@ type act struct {
 	stake *stake // the money that rests on it
 	fen   int    // what a top-up or a pledge to a collection agrees to
 
-	isOfKeptShare bool
-	isReplaced    bool // by a later ballot
-	isGone        bool // lapsed or voided
-	isStruck      bool
-	isDenied      bool
-	decided       []string // the causes of its decided doubts
+	isReplaced bool // by a later ballot
+	isGone     bool // lapsed or voided
+	isStruck   bool
+	isDenied   bool
+	decided    []string // the causes of its decided doubts
 }
 
 // doubt gathers the acts of one home on one matter that are doubtful for one cause.
@@ -51,9 +50,9 @@ func (a *act) ownershipDay() string {
 	return a.day
 }
 
-// needsOwner is false for a gift, and for a top-up of sellers who kept the share.
+// needsOwner is false for a gift, and for a top-up of sellers while they keep the share.
 func (a *act) needsOwner() bool {
-	return a.stake == nil || a.stake.giver == nil && (a.kind != "top_up" || !a.isOfKeptShare)
+	return a.stake == nil || a.stake.giver == nil && (a.kind != "top_up" || a.stake.keptBy == nil)
 }
 
 func (a *act) isPaper() bool { return a.by == nil && a.candidate == nil }

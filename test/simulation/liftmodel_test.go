@@ -26,6 +26,7 @@ type settlement struct {
 	cost, burden int
 	parts        map[*stake]int
 	printed      map[*stake]int // the parts before anybody joined
+	strikes      int            // on its lift until then
 	afterEnd     bool
 	isOverturned bool // by a strike, or by a change of the lift's state
 }
@@ -66,7 +67,7 @@ func (p *pot) followAgreement() {
 
 // computeSettlement starts from the whole ledger. A lift has one giver, with a source of its own.
 func (p *pot) computeSettlement(unpaid int) *settlement {
-	t := &settlement{cost: p.spentInAll() + unpaid, afterEnd: p.hasEnded()}
+	t := &settlement{cost: p.spentInAll() + unpaid, afterEnd: p.hasEnded(), strikes: p.strikes}
 	outsidePart := func(s *stake) int {
 		if s.stands() {
 			return min(s.paid(), t.cost)
@@ -97,7 +98,10 @@ func (p *pot) isSettled() bool {
 	}
 	now := p.computeSettlement(p.unpaid())
 	return now.cost == p.settlement.cost && now.burden == p.settlement.burden &&
-		!slices.ContainsFunc(p.givers(), func(s *stake) bool { _, isKnown := p.settlement.parts[s]; return !isKnown })
+		!slices.ContainsFunc(p.givers(), func(s *stake) bool {
+			_, isKnown := p.settlement.parts[s]
+			return !isKnown && s.paid() > 0
+		})
 }
 
 func (p *pot) overturnSettlement() {
@@ -126,7 +130,7 @@ func (s *stake) positionInLift() position {
 		return s.settledPosition()
 	case p.hasEnded(), s.isOutside() && !s.stands():
 		return position{surplus: s.paid() - p.computeSettlement(0).parts[s]}
-	case !s.stands():
+	case !s.stands(), s.isUnsigned() && p.settlement == nil:
 		return position{surplus: s.paid()}
 	case p.settlement != nil:
 		return s.outdatedPosition()
@@ -135,10 +139,13 @@ func (s *stake) positionInLift() position {
 	return position{toCome: rest, owed: rest, surplus: s.paid() - s.amount}
 }
 
+// isUnsigned reports whether a home's signature on the version last in force was struck.
+func (s *stake) isUnsigned() bool { return s.isStruck || s.signedOnlyJoining && !s.pot.hasJoined() }
+
 // signedFor is the most that a home's signature binds it to. What it got of a struck joiner's money is no debt.
 func (s *stake) signedFor() int {
 	switch {
-	case s.isStruck:
+	case s.isUnsigned():
 		return 0
 	case s.pot.joiner != nil && s.pot.joiner.isStruck && s.isShare():
 		return s.lessRefunds(s.amount)
@@ -199,7 +206,7 @@ func (p *pot) computeLiftRefunds() map[*stake]int {
 	}
 	claimants := filter(p.shares(), func(s *stake) bool { return open(s) >= 0 })
 	if !p.isSettled() && p.hasJoined() && p.isInForce() { // the others get only what the newcomer has paid
-		others := filter(claimants, func(s *stake) bool { return s != p.joiner })
+		others := filter(p.shares(), func(s *stake) bool { return s != p.joiner && s.owed() == 0 })
 		money = min(money, p.joiner.paid()-sumOf(others, (*stake).refundedOnClaim))
 	}
 	due := shareRefunds(money, claimants, open, (*stake).refundedOnClaim)
@@ -227,11 +234,12 @@ func (p *pot) confirm(t *settlement) {
 		_, wasKnown := p.settlement.printed[p.joiner]
 		hasLostJoiner = p.joiner.isStruck && !wasKnown
 	}
+	followsStrike := p.settlement != nil && p.settlement.strikes < p.strikes
 	p.settlement = t
 	for _, s := range p.shares() {
 		s.hasDeclined = false
 		for _, a := range s.listActs("top_up") {
-			a.isGone = a.fen < s.promisedBy("top_up") || s.isStruck
+			a.isGone = a.fen < s.promisedBy("top_up") || s.isUnsigned() && followsStrike
 		}
 		for _, a := range s.listActs("top_up") {
 			if hasLostJoiner {
@@ -262,7 +270,6 @@ func (p *pot) annul() (undo func()) {
 	}
 	before := p.settlement
 	wasOverturned := before != nil && before.isOverturned
-	strikes := p.strikes
 	p.overturnSettlement()
 	return func() {
 		p.vote.annulled = false
@@ -275,7 +282,7 @@ func (p *pot) annul() (undo func()) {
 		p.overturnSettlement()
 		if before != nil && !before.afterEnd {
 			p.settlement = before
-			before.isOverturned = wasOverturned || p.strikes > strikes
+			before.isOverturned = wasOverturned || p.strikes > before.strikes
 		}
 	}
 }

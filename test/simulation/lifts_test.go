@@ -89,6 +89,7 @@ func (w *world) signShares(p *pot, shares ...*stake) {
 				s.keptBy = nil
 			}
 		}
+		s.signedOnlyJoining = s.signedOnlyJoining || s.isStruck && p.joiner != nil
 		s.isLapsed = false
 		s.isStruck = false
 		w.addAct(&act{kind: "signature", home: s.home, plan: p.id, stake: s})

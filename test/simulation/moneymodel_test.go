@@ -31,6 +31,7 @@ type stake struct {
 	acts           []*act
 
 	isLapsed, isStruck, hasDeclined bool // of a lift
+	signedOnlyJoining               bool // after its signature on the earlier version was struck
 	area                            int  // of a collection: the one that was last checked
 	paidAtEnd                       int  // of a collection
 }

@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"image"
 	"image/png"
@@ -239,7 +240,8 @@ func (h *home) watchSale() (refusal func() string) {
 	buyer := h.owners[0]
 	rolls := h.rolls
 	return func() string {
-		return refuseIf(h.owners[0] != buyer || buyer.dead || h.rolls > rolls, "ending_built_on")
+		return cmp.Or(refuseIf(h.retired, "property_retired"),
+			refuseIf(h.owners[0] != buyer || buyer.dead || h.rolls > rolls, "ending_built_on"))
 	}
 }
 

@@ -98,8 +98,7 @@ func (w *world) pickOwner(s *stake) *account {
 func (w *world) acceptFor(s *stake, a *account) *act {
 	w.expect("", w.answerTopUp(s, a, ""))
 	s.hasDeclined = false
-	return w.addAct(&act{kind: "top_up", home: s.home, plan: s.pot.id, stake: s, by: a, fen: s.part(),
-		isOfKeptShare: s.keptBy != nil})
+	return w.addAct(&act{kind: "top_up", home: s.home, plan: s.pot.id, stake: s, by: a, fen: s.part()})
 }
 
 func (w *world) acceptTopUp() bool {
