@@ -146,6 +146,9 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 	if err != nil {
 		return fmt.Errorf("restore the signatures on lift plan %s: %w", p.ID, err)
 	}
+	if err := s.withdrawStruckSince(r, p.ID); err != nil {
+		return err
+	}
 	r.Describe("电梯方案“%s”上因这次撤销而失效的签署和认缴恢复；其间办过退款的不恢复。撤销以前有结算的随之恢复，其间的结算失效", p.Title)
 	if len(stayOut) > 0 {
 		r.Describe("%d 户须重新签署或认缴", len(stayOut))
@@ -155,4 +158,28 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 		return err
 	}
 	return s.reconcile(r.Tx, p.UnitID, "")
+}
+
+const homesStruckSince = "SELECT DISTINCT s.property_id FROM lift_signatures s JOIN " + endings.Effective + ` e
+ON e.id = s.ending_id WHERE s.plan_id = ? AND s.kind = 'agreement' AND e.effective_at >= ? ORDER BY 1`
+
+// withdrawStruckSince withdraws the restored pledges whose signatures were struck during an annulment.
+func (s *Service) withdrawStruckSince(r *endings.Run, planID string) error {
+	var homes []string
+	if err := r.Tx.Raw(homesStruckSince, planID, r.EffectiveAt).Scan(&homes).Error; err != nil {
+		return fmt.Errorf("find the struck signatures on lift plan %s: %w", planID, err)
+	}
+	state, err := s.StateIn(r.Tx, planID, 0)
+	if err != nil {
+		return err
+	}
+	for _, home := range homes {
+		if state.Home(home) == nil || state.Owes(home) {
+			continue
+		}
+		if err := s.Pledges.FollowSignature(r.Tx, state.Plan, &model.LiftSignature{PropertyID: home}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
