@@ -311,7 +311,9 @@ func (s *stake) lapse() (undo func()) {
 func (s *stake) followStrike(a *act) {
 	s.pot.strikes++
 	s.pot.overturnSettlement()
-	if a.kind == "signature" && len(s.listActs("signature")) == 0 {
+	// Once the lift has ended, a signature that has merely lapsed still binds its home to a part.
+	binds := func(b *act) bool { return b.kind == "signature" && !b.isStruck && (!b.isGone || s.pot.hasEnded()) }
+	if a.kind == "signature" && !slices.ContainsFunc(s.acts, binds) {
 		s.isStruck = true
 		s.pot.followAgreement()
 	}
