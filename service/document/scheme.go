@@ -182,7 +182,9 @@ func (s *sheet) drawContents(p Scheme) {
 // drawMoney sets what a scheme costs and who gives it, with room below for the end.
 func (s *sheet) drawMoney(p Scheme, below float64) {
 	gap := p.Estimate - p.Funds
-	incomplete := slices.ContainsFunc(p.Classes, func(c SchemeClass) bool { return slices.ContainsFunc(c.Lines, lacksEstimate) })
+	incomplete := slices.ContainsFunc(p.Classes, func(c SchemeClass) bool {
+		return slices.ContainsFunc(c.Lines, lacksEstimate)
+	})
 	total := notEstimated
 	if p.Estimate > 0 {
 		total = estimateText(p.Estimate, incomplete) + " 元"

@@ -189,7 +189,8 @@ func (v *Version) describeEstimate(words string) string {
 	if v.As.Estimate == 0 {
 		return "费用还没有估算"
 	}
-	if slices.ContainsFunc(v.Lines, func(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }) {
+	isUnknown := func(l model.SchemeLine) bool { return l.State == scheme.Planned && l.Estimate == 0 }
+	if slices.ContainsFunc(v.Lines, isUnknown) {
 		return words + "（不含还没有估算的内容）"
 	}
 	return words
