@@ -178,8 +178,11 @@ schemas:
   ResidentRecentCase:
     status: 办理状态
   ResidentOpenBalanceBody:
+    outdated: 结算已过时，金额是按现在的台账预计的退款
     label: 门牌
   OwnAmount:
+    refund_claim_fen: 应退给本户的金额，分
+    paused: 项目已终止，暂不催缴
     answered: 本户是否已认缴或缴款
     asked_fen: 本户的金额，分
     label: 门牌
@@ -429,6 +432,8 @@ schemas:
   Post-pledgesRequest: {}
   SourceBody: {}
   PledgeBody:
+    owed_fen: 尚待缴纳的金额中，本户已同意、现在应缴的部分，分
+    not_asked_because: 暂不催缴的原因
     status: pledged 已认缴，confirmed 已确认，part_received 部分到账，received 已到账，refunded 已退款，withdrawn 已撤回，lapsed 已失效
     contributor: 出资方
     collection_title: 按户筹资的标题
@@ -466,6 +471,10 @@ schemas:
     names: 脱敏的姓名
     note: 与房屋或认缴的关系
   OwnSettlementBody:
+    paused: 暂不按此补缴：结算已过时，或者本户须重新签字
+    reshared: 结算后有住户加入，已重新分摊
+    declined_on: 不同意补缴的日期；以后仍可同意
+    outdated_because: 结算过时的原因
     confirmed_at: 结算确认的时间
     cost_fen: 实际总费用，分
     spent_fen: 已支出，分

@@ -79,7 +79,7 @@ type PledgeBody struct {
 	CollectionTitle string `json:"collection_title,omitempty"`
 
 	Owed     quantity.Fen   `json:"owed_fen" doc:"of to_come_fen: what has been agreed to and is asked for"`
-	NotAsked funds.NotAsked `json:"not_asked_because,omitempty" enum:"other_variant,joining_pending,paused"`
+	NotAsked funds.NotAsked `json:"not_asked_because,omitempty" enum:"@not_asked"`
 
 	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"refund_due_fen, and what the account cannot pay yet"`
 	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the home's balance; amount_fen then follows its part"`

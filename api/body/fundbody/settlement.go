@@ -20,7 +20,7 @@ type BurdenBody struct {
 	Shares      quantity.Fen          `json:"shares_fen" doc:"all signed shares; 0 if no agreement came into force"`
 	GivenUp     bool                  `json:"given_up"`
 	Outdated    bool                  `json:"outdated" doc:"the ledger or the plan has changed since; nothing is asked or refunded by it"`
-	Because     funds.OutdatedBecause `json:"outdated_because,omitempty" enum:"lift_ended,lift_resumed,struck,ledger_changed" doc:"of the confirmed one"`
+	Because     funds.OutdatedBecause `json:"outdated_because,omitempty" enum:"@outdated_because" doc:"of the confirmed one"`
 	IsReshared  bool                  `json:"reshared,omitempty" doc:"a home has joined since; the burden is shared anew and applies"`
 	ConfirmedAt *time.Time            `json:"confirmed_at,omitempty"`
 }

@@ -21,7 +21,11 @@ const stored = useQuery(async (): Promise<Omit<DraftOption, 'code'>[]> => {
     )
     return items
       .filter((s) => s.status === 'open' && s.published_at && s.scope.id === id)
-      .map((s) => ({ label: s.title, detail: `概算 ${describeEstimate(s.estimate_fen)}`, ref: { type: 'scheme', id: s.id } }))
+      .map((s) => ({
+        label: s.title,
+        detail: `概算 ${describeEstimate(s.estimate_fen)}`,
+        ref: { type: 'scheme', id: s.id },
+      }))
   }
   if (props.subject !== 'lift' || type !== 'unit' || !id) return []
   const { items } = await want(

@@ -17,10 +17,9 @@ const emit = defineEmits<{ changed: [] }>()
 const entering = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const withdrawn = ref<Pledge>()
 const OVER = ['refunded', 'withdrawn', 'lapsed']
-const NOT_ASKED = { other_variant: '本户已改选其他方案', joining_pending: '后加入尚未签齐', paused: '筹资已暂停' }
 
 function describeStanding(p: Pledge): string {
-  if (p.not_asked_because && p.to_come_fen) return NOT_ASKED[p.not_asked_because] + '，暂不催缴'
+  if (p.not_asked_because && p.to_come_fen) return CODES.not_asked[p.not_asked_because] + '，暂不催缴'
   const claim = p.refund_claim_fen ?? 0
   if (p.settlement?.outdated) return '待重新结算' + (claim ? `，预计应退 ${yuan(claim)} 元` : '')
   return claim > p.refund_due_fen ? `应退 ${yuan(claim)} 元，账上的钱不够` : ''

@@ -26,10 +26,8 @@ const proposed = computed(() => account.value?.items.find((s) => s.status === 'p
 const whyOutdated = computed(() => {
   const because = account.value?.current?.outdated_because
   const causes = {
+    ...CODES.outdated_because,
     lift_ended: account.value?.ended_words,
-    lift_resumed: '方案终止后又恢复办理',
-    struck: '有签字或补缴记录被作废、恢复',
-    ledger_changed: '费用、补贴或者出资有变动',
   }
   return because && causes[because]
 })
