@@ -154,7 +154,8 @@ func (c *crawler) compareLists(alone, beside map[string]string) {
 		c.Errorf("only %d lists were read", len(alone))
 	}
 	for _, name := range slices.Sorted(maps.Keys(beside)) {
-		if word := busyWords.FindString(beside[name]); word != "" {
+		isDirectory := strings.HasPrefix(name, ofStaff+"streets ") // the streets to which a case can be passed
+		if word := busyWords.FindString(beside[name]); word != "" && !isDirectory {
 			c.Errorf("%s names %s: %.300s", name, word, beside[name])
 		} else if alone[name] != beside[name] && !strings.HasPrefix(name, ofStaff+"audit") { // reading adds to the log
 			c.Errorf("%s changes with another street's data:\n%.400s\n%.400s", name, alone[name], beside[name])

@@ -88,8 +88,8 @@ func ReadScope(db *gorm.DB, caller model.Caller) (string, error) {
 	return d.ScopeOf(caller), err
 }
 
-const estatesOfResident = `SELECT * FROM estates
-WHERE id IN (SELECT estate_id FROM bindings WHERE resident_id = ? AND status IN ('pending', 'verified')) ORDER BY id`
+const estatesOfResident = `SELECT * FROM estates WHERE id IN
+(SELECT b.estate_id FROM bindings b WHERE b.resident_id = ? AND b.status IN ('pending', 'verified')) ORDER BY id`
 
 // ListResidentEstates returns the estates of a resident's homes, also where the binding is pending.
 func ListResidentEstates(db *gorm.DB, residentID string) (estates []model.Estate, _ error) {

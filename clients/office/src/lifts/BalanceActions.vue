@@ -21,14 +21,15 @@ const signedOn = ref(dateOf())
 const scans = ref<File[]>([])
 const isToPay = computed(() => props.party.balance_fen > 0 && !props.party.paused)
 
-async function enterAnswer(route: 'top-up' | 'top-up/decline'): Promise<void> {
+async function enterAnswer(answer: 'accept' | 'decline'): Promise<void> {
   const body = {
     settlement_id: props.settlementId,
     part_fen: props.party.part_fen,
     signed_on: signedOn.value,
     file_ids: await uploadFiles(scans.value),
   }
-  await want(api.POST(`/api/v1/staff/pledges/{id}/${route}`, { params, body }))
+  if (answer === 'accept') await want(api.POST('/api/v1/staff/pledges/{id}/top-up', { params, body }))
+  else await want(api.POST('/api/v1/staff/pledges/{id}/top-up/decline', { params, body }))
   emit('changed')
 }
 async function revoke(reason: string): Promise<void> {
@@ -67,7 +68,7 @@ async function revoke(reason: string): Promise<void> {
     class="link"
     words="登记同意"
     :title="'登记同意补缴 ' + party.label"
-    :run="() => enterAnswer('top-up')"
+    :run="() => enterAnswer('accept')"
     @open="scans = []"
   >
     <p class="w">请产权人在结算表的副本上写明“同意共承担 {{ yuan(party.part_fen) }} 元”，并签字。</p>
@@ -79,7 +80,7 @@ async function revoke(reason: string): Promise<void> {
     class="link"
     words="登记不同意"
     :title="'登记不同意补缴 ' + party.label"
-    :run="() => enterAnswer('top-up/decline')"
+    :run="() => enterAnswer('decline')"
     @open="scans = []"
   >
     <p class="w">
