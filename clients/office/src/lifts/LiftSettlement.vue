@@ -25,7 +25,7 @@ defineExpose({ refresh })
 const proposed = computed(() => account.value?.items.find((s) => s.status === 'proposed'))
 const whyOutdated = computed(() => {
   const because = account.value?.current?.outdated_because
-  const causes = {
+  const causes: Record<string, string | undefined> = {
     ...CODES.outdated_because,
     lift_ended: account.value?.ended_words,
   }
