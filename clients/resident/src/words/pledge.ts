@@ -103,7 +103,7 @@ export function factsOfPayment(p: Pledge): PaymentFact[] {
   const came = { name: '已经收到', value: yuan(paid(p)) }
   if (!stillToPay(p)) return paid(p) ? [came] : []
   if (p.sources.every((s) => s.source === 'in_kind')) return [{ name: '怎么出', value: '出工、出物，请找社区商量' }, came]
-  return [...listHowToPay(p), came]
+  return [came, ...listHowToPay(p)]
 }
 
 function listHowToPay(p: Pledge): PaymentFact[] {
