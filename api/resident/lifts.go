@@ -273,7 +273,9 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	if err := h.couldCover(ctx, tie, &body); err != nil {
 		return nil, err
 	}
-	body.Relation, body.Formed, body.Ended = tie.Relation, state.IsFinalFor(tie.PropertyID), state.HasEnded()
+	body.Relation = tie.Relation
+	body.Formed = state.IsFinalFor(tie.PropertyID)
+	body.Ended = state.HasEnded()
 	body.VoteEnded, body.Note = state.Verdict.HasEnded(), state.NoteFor(tie.PropertyID)
 	if state.Rival != nil {
 		body.OtherInForce = state.Rival.Plan.ID

@@ -217,7 +217,9 @@ func (d *runningStep) reopenCase() error {
 	if isUrgent(c) {
 		scheduleRobot(c, d.at)
 	}
-	c.ContactedAt, c.ReturnDueAt, c.ContactDueAt = nil, nil, nil
+	c.ContactedAt = nil
+	c.ReturnDueAt = nil
+	c.ContactDueAt = nil
 	c.Promise = describeTerm(c)
 	d.step.Detail = fmt.Sprintf("第%d次重办，%s", c.Reopened, c.Promise)
 	err := d.tx.Exec("UPDATE complaint_handlers SET state = 'assigned', round = ?, at = ? WHERE complaint_id = ?",
