@@ -5,5 +5,5 @@ import "embed"
 
 // Pages holds the Markdown pages and the pictures of the Chinese manual.
 //
-//go:embed *.md adr zh
+//go:embed use operate integrate develop adr zh
 var Pages embed.FS

@@ -50,7 +50,7 @@ function noRandomNumbers(): Plugin {
 }
 
 // In a browser, the pages from a scanned code to the ballot are part of the first script.
-// Loaded one by one, they cost several more round trips (docs/speed.md).
+// Loaded one by one, they cost several more round trips (docs/operate/speed.md).
 function ballotInFirstScript(): Plugin {
   const imports = ['door/index', 'motion/detail'].map((page) => `\nimport './pages/${page}.vue'`).join('')
   return {

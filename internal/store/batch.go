@@ -17,7 +17,7 @@ import (
 const (
 	maxBatch = 64
 	// minSecondBatch is the smallest batch that is worth running beside another: a batch as
-	// such costs about as much as four of its rows. See docs/speed.md.
+	// such costs about as much as four of its rows. See docs/operate/speed.md.
 	minSecondBatch = 8
 	// slowBatch is how long the next batch waits for the one before it, so that a
 	// connection that hangs stops only those who use it.

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// colloquial matches words that docs/terms.md rules out for the console and for paper.
+// colloquial matches words that docs/develop/terms.md rules out for the console and for paper.
 var colloquial = regexp.MustCompile(`存好|还没有|删掉|扔掉|就是它|办成|够数|有人不信|要过三分之二|验收结论不是合格`)
 
 func TestTheOfficeUsesOfficeWords(t *testing.T) {
@@ -27,7 +27,7 @@ func TestTheOfficeUsesOfficeWords(t *testing.T) {
 				t.Fatal(err)
 			}
 			if word := colloquial.Find(text); word != nil {
-				t.Errorf("%s says %s; docs/terms.md has the office's word", path, word)
+				t.Errorf("%s says %s; docs/develop/terms.md has the office's word", path, word)
 			}
 		}
 	}

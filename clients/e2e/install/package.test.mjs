@@ -61,7 +61,7 @@ before(async () => {
   chmodSync(root, 0o755)
   const unpacked = join(root, 'unpacked')
   execFileSync('dpkg-deb', ['--extract', process.env.GONGDI_DEB ?? buildPackage(), unpacked])
-  for (const name of ['THIRD-PARTY-NOTICES.txt', 'docs/operations.md']) {
+  for (const name of ['THIRD-PARTY-NOTICES.txt', 'docs/operate/operations.md']) {
     assert.ok(existsSync(join(unpacked, 'usr/share/doc/gongdi', name)), `${name} is in the package`)
   }
   link = await startUnit(unpacked)

@@ -1,5 +1,5 @@
 // Prints how long a resident waits at 1 Mbit/s and 300 ms: node phone/speed.mjs, with BASE naming a running demo.
-// docs/speed.md explains the method. ROUNDS sets the number of rounds.
+// docs/operate/speed.md explains the method. ROUNDS sets the number of rounds.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'

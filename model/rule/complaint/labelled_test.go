@@ -33,7 +33,7 @@ func (l labelled) judge() (first Match, right bool) {
 	return first, l.categories == "*" || slices.Contains(strings.Fields(l.categories), first.Category)
 }
 
-// It names no letter, so that nobody tunes on those held out. The limits are the figures of docs/routing.md:
+// It names no letter, so that nobody tunes on those held out. The limits are the figures of docs/use/complaint-classification.md:
 // they guard against getting worse, and the false alarms of the letters held out miss the aim.
 func TestLettersAreReadByCauseAndRequest(t *testing.T) {
 	for name, limit := range map[string]struct{ right, missed, falseAlarms int }{

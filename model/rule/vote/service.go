@@ -79,7 +79,7 @@ type Service struct {
 //
 // Law: 《业主大会和业主委员会指导规则》 (建房〔2009〕274号) art. 22 para. 2, 「采用书面征求意见形式的，应当将征求意见书
 // 送交每一位业主；无法送达的，应当在物业管理区域内公告」.
-// Choice: the article names no ways; see docs/service.md.
+// Choice: the article names no ways; see docs/use/ballot-delivery.md.
 func DecideService(tookPart, ballotBack bool, attempts []Attempt, closesAt time.Time) Service {
 	switch {
 	case tookPart:

@@ -23,7 +23,7 @@ import (
 // grant's estate, or because they log in to an account of the office with the
 // same WeChat.
 //
-// Choice: none of the office or the property company is an agent, docs/law.md.
+// Choice: none of the office or the property company is an agent, docs/develop/law.md.
 const barredIn = `SELECT COUNT(*) > 0 FROM barred_agents WHERE phone_index = ? AND phone_index <> ''
 AND ? LIKE CONCAT(area_code, '%')`
 

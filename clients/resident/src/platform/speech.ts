@@ -15,7 +15,7 @@ interface Speech {
   textToSpeech: (o: { lang: string; tts: boolean; content: string; success: (r: { filename: string }) => void; fail: () => void }) => void
 }
 declare const requirePlugin: (name: string) => Speech
-// WeChat's plugin 微信同声传译 is there only where the office has added it: see docs/miniprogram.md.
+// WeChat's plugin 微信同声传译 is there only where the office has added it: see docs/operate/miniprogram.md.
 // The server fills the version in after the build; a plain condition would be compiled away.
 const plugin = /./.test(import.meta.env.VITE_SPEECH ?? '') ? requirePlugin('WechatSI') : undefined
 possible = !!plugin

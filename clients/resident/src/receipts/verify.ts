@@ -1,4 +1,4 @@
-// Finds a receipt's ballot in a signed result, trusting nothing but the receipt: docs/evidence.md.
+// Finds a receipt's ballot in a signed result, trusting nothing but the receipt: docs/integrate/evidence.md.
 import sm2 from 'sm-crypto/src/sm2/index.js'
 import sm3 from 'sm-crypto/src/sm3/index.js'
 import type { Schema } from '../api/call'
