@@ -1,3 +1,39 @@
-// Package simulation runs two years of random events and ordinary work through the API, and compares the
-// answers with a small model that shares no code with the services. docs/develop/building.md lists its flags.
+// Package simulation runs two years of random events and ordinary work in two communities through the API, and
+// compares the answers with a small model that shares no code with the services.
+//
+// # What it checks
+//
+// After each step it compares rights, the registry, doubts, gates, access, a bundle, the audit log and the overview.
+// It checks the home concerned, the others in rotation, and all of them at the end. A run fails if some kind of
+// event never succeeded.
+//
+// Each step also moves money:
+//   - lifts: shares, gifts, settlements, top-ups, joining later, struck signatures, annulled and restored votes,
+//     and giving up;
+//   - collections: pledges, exemptions, corrected amounts and areas, stopped projects, ending and reopening;
+//   - every ledger: payments, expenses and their warnings, refunds, reminders, bank lists and divided transfers.
+//
+// The model computes every share, debt, claim and payable refund to the fen, and takes no sum from the server.
+// The ledger, the phone, the overview and the papers must agree with it, also on who paid and who is asked to pay.
+// The model predicts the code of each 409; only an old owners' list and a denial may be refused with any code.
+//
+// Sales, deaths, paper ballots and lift sheets are dated up to half a year back. From who owned a home and was alive
+// on each day, the model derives the doubtful acts, and GET /staff/doubts must list exactly those. The model also
+// predicts who may deny an act, which seal must wait, and which strike closes a gate.
+//
+// # What it leaves out
+//
+// It plays no concurrent requests, assemblies, rival variants, lost or replaced lift votes, housing or maintenance
+// funds, or labour. It revises a lift plan only to let a home join. It never strikes a gift or a ballot on a lift,
+// confirms no roll correction, and enters each home's sales in their order.
+//
+// # Running it
+//
+// A run has about 90 steps, or about 190 with GONGDI_TEST_LONG=1. The flag -v logs how many of the API's writing
+// operations succeeded. With -stride=10, everything but money is checked only after every tenth step.
+// TestTwoYears plays fixed seeds. To play more histories, or to replay the seed that a failure prints:
+//
+//	go test ./test/simulation -v -timeout 0 -rapid.checks=500 -rapid.seed=7
+//
+// A seed produces a different history once the actions change.
 package simulation
