@@ -52,6 +52,10 @@ func serveManual(engine *gin.Engine) {
 			c.Redirect(http.StatusFound, "/manual/zh/README.md")
 			return
 		}
+		if present, moved := docs.Moved[name]; moved {
+			c.Redirect(http.StatusFound, "/manual/"+present)
+			return
+		}
 		if name == "sections.json" {
 			serveSections(c)
 			return
