@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"strings"
 	"sync"
@@ -20,7 +19,9 @@ import (
 type Catalog struct {
 	huma       huma.API
 	operations operations
-	document   func() ([]byte, error)
+
+	document         func() ([]byte, error)
+	residentDocument func() ([]byte, error)
 
 	declaring sync.Mutex
 	complete  bool
@@ -31,7 +32,8 @@ func NewCatalog(version string) *Catalog {
 	configureHuma()
 	c := &Catalog{operations: operations{}}
 	c.huma = huma.NewAPI(newOpenAPIConfig(version), c.operations)
-	c.document = sync.OnceValues(func() ([]byte, error) { return json.Marshal(c.huma.OpenAPI()) })
+	c.document = sync.OnceValues(func() ([]byte, error) { return publish(c.huma.OpenAPI(), true) })
+	c.residentDocument = sync.OnceValues(func() ([]byte, error) { return publish(c.huma.OpenAPI(), false) })
 	return c
 }
 

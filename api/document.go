@@ -1,10 +1,7 @@
 package api
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
-	"fmt"
 	"net/http"
 	"path"
 	"reflect"
@@ -14,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/gin-gonic/gin"
 
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -48,6 +44,7 @@ func newOpenAPIConfig(version string) huma.Config {
 	config.Components.SecuritySchemes = map[string]*huma.SecurityScheme{
 		"bearer": {Type: "http", Scheme: "bearer", Description: "The opaque token of a log-in."},
 	}
+	config.Servers = []*huma.Server{{URL: "/", Description: "提供本文件的服务器"}}
 	config.Security = []map[string][]string{{"bearer": {}}}
 	return config
 }
@@ -90,39 +87,8 @@ func spellType(t reflect.Type) string {
 	return t.String()
 }
 
-// Description is what Document writes, for whoever holds answers against it.
+// Description returns the strict description, in which a response has no fields but the described ones.
 func (a *API) Description() *huma.OpenAPI { return a.catalog.huma.OpenAPI() }
-
-var (
-	shortValue = regexp.MustCompile(`\[(\n *".*",?)+\n *\]|\{\n.*\n *\}`)
-	lineBreak  = regexp.MustCompile(`\n *`)
-)
-
-// Document is the OpenAPI 3.1 description of all routes. It is indented, except for
-// lists of strings and objects of one member.
-func (a *API) Document() ([]byte, error) {
-	var text bytes.Buffer
-	compact, err := a.catalog.document()
-	if err == nil {
-		err = json.Indent(&text, compact, "", " ")
-	}
-	if err != nil {
-		return nil, fmt.Errorf("describe the routes: %w", err)
-	}
-	return shortValue.ReplaceAllFunc(text.Bytes(),
-		func(value []byte) []byte { return lineBreak.ReplaceAll(value, nil) }), nil
-}
-
-func (a *API) serveDocument() {
-	a.engine.GET("/openapi.json", func(c *gin.Context) {
-		text, err := a.catalog.document()
-		if err != nil {
-			writeProblem(c, problemOf(c.Request.Context(), err))
-			return
-		}
-		c.Data(http.StatusOK, "application/vnd.oai.openapi+json;version=3.1", text)
-	})
-}
 
 // EncodedAnswer is an answer whose body is JSON already. It names the type that was encoded.
 type EncodedAnswer interface{ BodyType() reflect.Type }

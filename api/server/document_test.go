@@ -49,6 +49,7 @@ func TestServingTheDescriptionDoesNotChangeIt(t *testing.T) {
 	before, err := json.Marshal(h.API.Description())
 	apitest.Check(t, err)
 	h.Get("", "/openapi.json").Want(http.StatusOK)
+	h.Get("", "/openapi-resident.json").Want(http.StatusOK)
 	after, err := json.Marshal(h.API.Description())
 	apitest.Check(t, err)
 	if !bytes.Equal(before, after) {

@@ -1,4 +1,4 @@
-// Shows one audience's part of /openapi.json in Swagger UI.
+// Shows one audience's part of the API description in Swagger UI.
 /* global SwaggerUIBundle */
 
 /** @typedef {{ operationId: string, tags: string[] }} Operation */
@@ -85,7 +85,7 @@ function resolveOnePath({ fn: { resolveSubtree: resolve } }) {
 
 async function start() {
   findElement(audience).setAttribute('aria-current', 'page')
-  const spec = selectOperations(await request('/openapi.json'))
+  const spec = selectOperations(await request(audience === 'staff' ? '/openapi.json' : '/openapi-resident.json'))
   const order = spec.tags.flatMap((task) => task.operations)
   /** @param {SwaggerEntry} entry whose own operationId is rewritten once it is opened */
   const rank = (entry) => order.indexOf(spec.paths[entry.get('path')][entry.get('method')].operationId)
