@@ -1,6 +1,6 @@
 // Gives every template its ARIA roles and states while it is compiled, and refuses a control that could have none.
 // uni-app draws <button> as an element without any, and a wrapper component would not work in WeChat:
-// styles do not reach into it, and its events leave the tap. docs/use/phone.md lists the rules.
+// styles do not reach into it, and its events leave the tap. docs/develop/clients.md lists the rules.
 import { baseParse, createSimpleExpression, findProp, NodeTypes } from '@vue/compiler-core'
 import type { DirectiveNode, ElementNode, RootNode, TemplateChildNode } from '@vue/compiler-core'
 

@@ -21,7 +21,7 @@ var (
 	listedRoute   = regexp.MustCompile("`((?:GET|POST|PUT|PATCH|DELETE) /[^`]*)`")
 )
 
-// TestRoutesWithoutAButtonAreListed holds the list in docs/use/console.md against the routes: every staff
+// TestRoutesWithoutAButtonAreListed holds the list in docs/develop/clients.md against the routes: every staff
 // route is either requested by the console or listed, never both, and only for programs or operators.
 func TestRoutesWithoutAButtonAreListed(t *testing.T) {
 	t.Chdir(root)
@@ -30,14 +30,14 @@ func TestRoutesWithoutAButtonAreListed(t *testing.T) {
 		hasButton := slices.ContainsFunc(requests, func(r consoleRequest) bool { return r.reaches(route) })
 		switch isListed := slices.Contains(listed, route); {
 		case hasButton && isListed:
-			t.Errorf("%s has a button; take it off the list in docs/use/console.md", route)
+			t.Errorf("%s has a button; take it off the list in docs/develop/clients.md", route)
 		case !hasButton && !isListed:
-			t.Errorf("%s has no button; give it one, or list it in docs/use/console.md if no clerk needs it", route)
+			t.Errorf("%s has no button; give it one, or list it in docs/develop/clients.md if no clerk needs it", route)
 		}
 	}
 	for _, route := range listed {
 		if !slices.Contains(routes, route) {
-			t.Errorf("docs/use/console.md lists %s, which is no route", route)
+			t.Errorf("docs/develop/clients.md lists %s, which is no route", route)
 		}
 	}
 }
@@ -143,7 +143,7 @@ func staffRoutes(t *testing.T) []string {
 // routesWithoutButton reads the table of routes, their users, and what a clerk does instead.
 func routesWithoutButton(t *testing.T) []string {
 	t.Helper()
-	text, err := os.ReadFile("docs/use/console.md")
+	text, err := os.ReadFile("docs/develop/clients.md")
 	if err != nil {
 		t.Fatal(err)
 	}

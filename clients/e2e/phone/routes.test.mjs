@@ -1,4 +1,5 @@
-// Every route that a resident may call is used by a page, or docs/use/phone.md says why not. It needs no server.
+// Every route that a resident may call is used by a page, or docs/develop/clients.md says why not.
+// It needs no server.
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
@@ -8,7 +9,7 @@ const source = root + 'clients/resident/src/'
 const read = (path) => readFileSync(path, 'utf8')
 const files = readdirSync(source, { recursive: true }).filter((f) => /\.(vue|ts)$/.test(f) && !f.endsWith('.d.ts'))
 const code = files.map((file) => read(source + file)).join('\n')
-const manual = read(root + 'docs/use/phone.md')
+const manual = read(root + 'docs/develop/clients.md')
 
 const nameRoute = (verb, path) => `${verb.toUpperCase()} ${path.replace('/api/v1', '').replace(/\$?\{[^}]*\}/g, '{}')}`
 
