@@ -147,7 +147,7 @@ func routesWithoutButton(t *testing.T) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(text), "## What stays a call\n")
+	_, section, _ := strings.Cut(string(text), "## Routes without a button\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	var routes []string
 	for line := range strings.Lines(section) {

@@ -9,7 +9,7 @@ const source = root + 'clients/resident/src/'
 const read = (path) => readFileSync(path, 'utf8')
 const files = readdirSync(source, { recursive: true }).filter((f) => /\.(vue|ts)$/.test(f) && !f.endsWith('.d.ts'))
 const code = files.map((file) => read(source + file)).join('\n')
-const manual = read(root + 'docs/develop/clients.md')
+const manual = read(root + 'docs/develop/clients.md').split('## Routes without a page')[1]
 
 const nameRoute = (verb, path) => `${verb.toUpperCase()} ${path.replace('/api/v1', '').replace(/\$?\{[^}]*\}/g, '{}')}`
 
