@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"net/url"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -21,6 +22,7 @@ const (
 
 // BenchmarkNewcomers measures a resident's first visit, seven requests, in estates of 500 and of 5,000 homes.
 // GONGDI_BENCH_BASELINE names the program of an earlier release, which then runs in the same rounds.
+// Nothing else may use the MySQL server meanwhile, because all of its processor time is counted.
 func BenchmarkNewcomers(b *testing.B) {
 	programs := map[string]string{"": buildProgram(b)}
 	if baseline := os.Getenv("GONGDI_BENCH_BASELINE"); baseline != "" {
@@ -28,24 +30,35 @@ func BenchmarkNewcomers(b *testing.B) {
 	}
 	for engine := range dbtest.EmptyAddresses(b) {
 		for _, liveTally := range []string{"participation", "full"} {
-			b.Run(engine+"/"+liveTally, func(b *testing.B) { compareNewcomers(b, programs, engine, liveTally) })
+			b.Run(engine+"/"+liveTally, func(b *testing.B) {
+				b.Run("time", func(b *testing.B) { compareNewcomers(b, programs, engine, liveTally) })
+				if engine == "mysql" {
+					b.Run("trips", func(b *testing.B) { countRoundTrips(b, programs, liveTally) })
+				}
+			})
 		}
 	}
 }
 
 func compareNewcomers(b *testing.B, programs map[string]string, engine, liveTally string) {
+	var database databaseProcess // none for SQLite, whose time is part of the program's
+	if engine == "mysql" {
+		var err error
+		if database, err = findDatabaseProcess(); err != nil {
+			b.Logf("the database's processor time cannot be measured, so no sum is reported: %v", err)
+		}
+	}
 	var arms []func(round int)
-	cpu, rate := map[string][]float64{}, map[string][]float64{}
+	figures := map[string][]float64{} // one value a round
 	for prefix, path := range programs {
 		for _, homes := range []int{500, 5000} {
-			p, name := startProgram(b, path, dbtest.EmptyAddresses(b)[engine]), fmt.Sprint(prefix, homes)
+			p := startProgram(b, path, dbtest.EmptyAddresses(b)[engine])
 			arms = append(arms, func(round int) {
-				v := p.openVote(round, homes, liveTally)
-				used, began := p.readMetric("process_cpu_seconds_total"), time.Now()
-				v.receiveNewcomers()
-				rate[name] = append(rate[name], newcomers/time.Since(began).Seconds())
-				cpu[name] = append(cpu[name], (p.readMetric("process_cpu_seconds_total")-used)*1000/newcomers)
-				b.ReportMetric(p.readMetric("process_resident_memory_bytes")/(1<<20), name+"-MiB")
+				for unit, value := range p.openVote(round, homes, liveTally).measureNewcomers(database) {
+					name := fmt.Sprintf("%s%d-%s", prefix, homes, unit)
+					figures[name] = append(figures[name], value)
+				}
+				b.ReportMetric(p.readMetric("process_resident_memory_bytes")/(1<<20), fmt.Sprint(prefix, homes, "-MiB"))
 			})
 		}
 	}
@@ -54,15 +67,50 @@ func compareNewcomers(b *testing.B, programs map[string]string, engine, liveTall
 			arms[i](round)
 		}
 	}
-	for name := range cpu {
-		b.ReportMetric(median(cpu[name]), name+"-cpu-ms")
-		b.ReportMetric(median(rate[name]), name+"-residents/s")
-		if baseline := "baseline-" + name; cpu[baseline] != nil {
-			b.ReportMetric(median(divide(cpu[name], cpu[baseline])), name+"-cpu/baseline")
-			b.ReportMetric(median(divide(rate[name], rate[baseline])), name+"-rate/baseline")
+	withoutUnit := strings.NewReplacer("-ms", "", "residents/s", "rate")
+	for name, values := range figures {
+		b.ReportMetric(median(values), name)
+		if baseline := figures["baseline-"+name]; baseline != nil {
+			b.ReportMetric(median(divide(values, baseline)), withoutUnit.Replace(name)+"/baseline")
 		}
 	}
-	b.ReportMetric(median(divide(cpu["5000"], cpu["500"])), "cpu-5000/500")
+	b.ReportMetric(median(divide(figures["5000-cpu-ms"], figures["500-cpu-ms"])), "cpu-5000/500")
+}
+
+// measureNewcomers runs one round and returns its figures by their units. Processor times are for one visit.
+func (v *openVote) measureNewcomers(database databaseProcess) map[string]float64 {
+	serverBefore := v.readMetric("process_cpu_seconds_total")
+	databaseBefore := database.readSeconds(v.b)
+	began := time.Now()
+	v.receiveNewcomers()
+	figures := map[string]float64{"residents/s": newcomers / time.Since(began).Seconds()}
+	figures["cpu-ms"] = (v.readMetric("process_cpu_seconds_total") - serverBefore) * 1000 / newcomers
+	if database != "" {
+		figures["db-cpu-ms"] = (database.readSeconds(v.b) - databaseBefore) * 1000 / newcomers
+		figures["sum-cpu-ms"] = figures["cpu-ms"] + figures["db-cpu-ms"]
+	}
+	return figures
+}
+
+// countRoundTrips lets newcomers come one at a time, so that they share no batch and no count.
+// The median leaves out the visits during which a background job ran.
+func countRoundTrips(b *testing.B, programs map[string]string, liveTally string) {
+	for prefix, path := range programs {
+		var trips atomic.Int64
+		p := startProgram(b, path, startCountingProxy(b, dbtest.EmptyAddresses(b)["mysql"], &trips))
+		v := p.openVote(0, 500, liveTally)
+		var ofVisit, ofHome []float64
+		var beforeHome int64
+		v.beforeHome = func() { beforeHome = trips.Load() }
+		for _, owner := range v.owners[:51] {
+			trips.Store(0)
+			apitest.Check(b, v.visit(owner))
+			ofVisit = append(ofVisit, float64(trips.Load()))
+			ofHome = append(ofHome, float64(trips.Load()-beforeHome))
+		}
+		b.ReportMetric(median(ofVisit), prefix+"trips/visit")
+		b.ReportMetric(median(ofHome), prefix+"trips/home")
+	}
 }
 
 // openVote is an owners' vote in an estate where nobody has logged in yet.
@@ -71,6 +119,7 @@ type openVote struct {
 	estate, motion, privacy string
 	owners                  []listedOwner
 	acknowledged            atomic.Int64
+	beforeHome              func() // called before a visit's last request; may be nil
 }
 
 type listedOwner struct{ building, unit, room, name, document string }
@@ -154,6 +203,9 @@ func (v *openVote) visit(o listedOwner) (err error) {
 	}
 	cast := v.acknowledged.Add(1)
 	step("GET "+v.motion+"/tally", nil)
+	if v.beforeHome != nil {
+		v.beforeHome()
+	}
 	step("GET /me/home", nil)
 	if err == nil && (got.Participating.Heads < cast || len(got.Running) != 1) {
 		err = fmt.Errorf("%d of %d ballots counted, %d votes done", got.Participating.Heads, cast, len(got.Running))
