@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync/atomic"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
 	sqlite "modernc.org/sqlite"
@@ -59,15 +60,18 @@ func mayEndTransaction(err error) bool {
 	return e.Number != mysqlNoDefault && e.Number != mysqlWrongValue && e.Number != mysqlCheckViolated
 }
 
-// guardedConnector puts a txGuard on every connection.
-type guardedConnector struct{ driver.Connector }
+// guardedConnector puts a txGuard on every connection, and counts the statements that they send.
+type guardedConnector struct {
+	driver.Connector
+	sent *atomic.Int64
+}
 
 func (c guardedConnector) Connect(ctx context.Context) (driver.Conn, error) {
 	conn, err := c.Connector.Connect(ctx)
 	if err != nil {
 		return nil, err
 	}
-	guarded := &guardedConn{driverConn: conn.(driverConn)}
+	guarded := &guardedConn{driverConn: conn.(driverConn), sent: c.sent}
 	guarded.checker, _ = conn.(driver.NamedValueChecker)
 	if hooks, ok := conn.(sqlite.HookRegisterer); ok {
 		hooks.RegisterRollbackHook(func() { guarded.rolledBack = true }) // not called for ROLLBACK TO

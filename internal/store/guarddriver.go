@@ -5,6 +5,7 @@ import (
 	"database/sql/driver"
 	"errors"
 	"io"
+	"sync/atomic"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
 )
@@ -41,6 +42,7 @@ type guardedConn struct {
 	txGuard
 	checker  driver.NamedValueChecker // nil for SQLite
 	readOnly bool                     // a server has refused it a write
+	sent     *atomic.Int64
 }
 
 // IsValid has the pool drop a read-only connection. It would stay on the former primary after
@@ -58,6 +60,7 @@ func (c *guardedConn) BeginTx(ctx context.Context, options driver.TxOptions) (dr
 	if err != nil {
 		return nil, err
 	}
+	c.sent.Add(2) // BEGIN, and its COMMIT or ROLLBACK
 	c.txGuard = txGuard{inTx: true}
 	return guardedTx{tx, &c.txGuard}, nil
 }
@@ -73,6 +76,7 @@ func (c *guardedConn) ExecContext(ctx context.Context, query string, args []driv
 	if c.ended != nil {
 		return nil, c.ended
 	}
+	c.sent.Add(1)
 	result, err := c.driverConn.ExecContext(ctx, query, args)
 	c.noteReadOnly(err)
 	return result, c.noteError(err)
@@ -82,6 +86,7 @@ func (c *guardedConn) QueryContext(ctx context.Context, query string, args []dri
 	if c.ended != nil {
 		return nil, c.ended
 	}
+	c.sent.Add(1)
 	rows, err := c.driverConn.QueryContext(ctx, query, args)
 	c.noteReadOnly(err)
 	return c.guardRows(rows, err)
@@ -91,6 +96,7 @@ func (c *guardedConn) PrepareContext(ctx context.Context, query string) (driver.
 	if c.ended != nil {
 		return nil, c.ended
 	}
+	c.sent.Add(1)
 	stmt, err := c.driverConn.PrepareContext(ctx, query)
 	if err != nil {
 		return nil, c.noteError(err)

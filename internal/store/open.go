@@ -42,6 +42,7 @@ type DB struct {
 	options     Options      // of a server, with the defaults filled in
 	connector   *breaker     // of its main pool
 	health      writeHealth
+	sent        *atomic.Int64
 }
 
 type engine string
@@ -80,19 +81,22 @@ func openSQLite(ctx context.Context, path string) (*DB, error) {
 	if err := restrictToOwner(path); err != nil {
 		return nil, err
 	}
+	sent := new(atomic.Int64)
 	// immediate: a transaction takes the write lock at its start, not at its first write.
 	// 32 MiB of cache: with the engine's 2 a long list goes to the log several times.
 	// temp_store: else savepoints and large sorts need a temporary folder, which a container may lack.
-	write, err := sqlitePool(ctx, path, 1, url.Values{"_txlock": {"immediate"},
+	write, err := sqlitePool(ctx, path, 1, sent, url.Values{"_txlock": {"immediate"},
 		"_pragma": {"synchronous(FULL)", "cache_size(-32768)", "temp_store(MEMORY)"}})
 	if err != nil {
 		return nil, err
 	}
-	read, err := sqlitePool(ctx, path, maxConnections, url.Values{"_pragma": {"query_only(1)", "temp_store(MEMORY)"}})
+	read, err := sqlitePool(ctx, path, maxConnections, sent,
+		url.Values{"_pragma": {"query_only(1)", "temp_store(MEMORY)"}})
 	if err != nil {
 		return nil, errors.Join(err, closePool(write))
 	}
-	return &DB{write: write, read: read, engine: engineSQLite, path: path, groupCommit: &groupCommit{write: write}}, nil
+	return &DB{write: write, read: read, engine: engineSQLite, path: path, sent: sent,
+		groupCommit: &groupCommit{write: write}}, nil
 }
 
 // restrictToOwner lets only the owner read the file; those beside it take its mode.
@@ -111,7 +115,8 @@ func restrictToOwner(path string) error {
 	return nil
 }
 
-func sqlitePool(ctx context.Context, path string, connections int, query url.Values) (*gorm.DB, error) {
+func sqlitePool(ctx context.Context, path string, connections int, sent *atomic.Int64,
+	query url.Values) (*gorm.DB, error) {
 	query["_pragma"] = append([]string{"busy_timeout(10000)", "journal_mode(WAL)", "foreign_keys(1)"}, query["_pragma"]...)
 	query.Set("_time_format", "sqlite")
 	query.Set("_texttotime", "1")
@@ -120,7 +125,7 @@ func sqlitePool(ctx context.Context, path string, connections int, query url.Val
 	if err != nil {
 		return nil, fmt.Errorf("open sqlite: %w", err)
 	}
-	pool := sql.OpenDB(guardedConnector{connector})
+	pool := sql.OpenDB(guardedConnector{connector, sent})
 	pool.SetMaxOpenConns(connections)
 	pool.SetMaxIdleConns(connections)
 	return openPool(ctx, pool, sqliteDialect{pool: pool})
@@ -151,18 +156,19 @@ func openMySQL(ctx context.Context, dsn string, options Options) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	pool := mysqlPool(connector, options.Connections)
+	sent := new(atomic.Int64)
+	pool := mysqlPool(connector, options.Connections, sent)
 	db, err := openPool(ctx, pool, mysql.New(mysql.Config{Conn: pool, SkipInitializeWithVersion: true}))
 	if err != nil {
 		return nil, err
 	}
-	return &DB{write: db, read: db, engine: engineMySQL, options: options, connector: connector,
-		pipelines:   mysqlPool(singleMariaDB{pipelined}, options.BatchConnections),
+	return &DB{write: db, read: db, engine: engineMySQL, options: options, connector: connector, sent: sent,
+		pipelines:   mysqlPool(singleMariaDB{pipelined}, options.BatchConnections, sent),
 		shareIfFree: findShareIfFree(db.WithContext(ctx))}, nil
 }
 
-func mysqlPool(connector driver.Connector, connections int) *sql.DB {
-	pool := sql.OpenDB(guardedConnector{readCommitted{connector}})
+func mysqlPool(connector driver.Connector, connections int, sent *atomic.Int64) *sql.DB {
+	pool := sql.OpenDB(guardedConnector{readCommitted{connector}, sent})
 	pool.SetMaxOpenConns(connections)
 	pool.SetMaxIdleConns(connections)
 	pool.SetConnMaxLifetime(30 * time.Minute)
@@ -279,6 +285,10 @@ func (d *DB) ReleaseCache(ctx context.Context) error {
 	}
 	return nil
 }
+
+// CountStatements returns how many statements were sent since Open, BEGIN and COMMIT included. A pipeline's packet
+// counts once, and so does a statement that is prepared for many rows.
+func (d *DB) CountStatements() int64 { return d.sent.Load() }
 
 // Ping reports whether the database answers.
 func (d *DB) Ping(ctx context.Context) error {

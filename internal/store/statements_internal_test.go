@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -24,7 +25,7 @@ type cacheFixture struct {
 
 func openCache(t *testing.T) *cacheFixture {
 	f := &cacheFixture{T: t, path: filepath.Join(t.TempDir(), "cache.db")}
-	db, err := sqlitePool(t.Context(), f.path, 2, url.Values{})
+	db, err := sqlitePool(t.Context(), f.path, 2, new(atomic.Int64), url.Values{})
 	f.check(err)
 	f.pool, err = db.DB()
 	f.check(err)
