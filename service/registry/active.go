@@ -127,6 +127,14 @@ COALESCE(b.decided_at, b.created_at) AS since, 0 AS former FROM bindings b WHERE
 b.lost_at AS since, 1 AS former FROM former_owners b WHERE b.resident_id <> '' AND b.ending_id = ''`
 )
 
+// HasFormerOwner is the condition that a home, given as a column of ids, has lost an owner.
+func HasFormerOwner(property string) string {
+	return "EXISTS (SELECT 1 FROM former_owners f WHERE f.property_id = " + property + ")"
+}
+
+// IsFormerOwner is the condition that a resident has ceased to own some home. It takes the resident's id.
+const IsFormerOwner = "EXISTS (SELECT 1 FROM former_owners f WHERE f.resident_id = ?)"
+
 // SoldBefore is the condition on a tie t of Ties that its home had lost one of
 // some owners, given as a column of ids, when the tie came about. An inheritance is no sale.
 func SoldBefore(owners string) string {

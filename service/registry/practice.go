@@ -32,18 +32,31 @@ type PracticeClaim struct {
 }
 
 const (
-	verifiedOfResident = " FROM " + ActiveBindingsNow + " a WHERE resident_id = @resident AND estate_id"
-	practiceClaim      = `SELECT (SELECT COALESCE(MAX(estate_id), '') FROM properties
-WHERE id = @home AND estate_id IN ` + access.PracticeEstates + `) AS estate_id,
-(SELECT COALESCE(MAX(property_id), '')` + verifiedOfResident + " IN " + access.PracticeEstates + `) AS practice_home,
-(SELECT COUNT(*) > 0` + verifiedOfResident + " NOT IN " + access.PracticeEstates + ") AS has_real_home"
+	isPractice = "e.area_code" + access.InPractice + " AS is_practice"
+	// The home that is asked for, and those that the resident has.
+	homesOfClaim = "SELECT 1 AS is_asked, p.id, p.estate_id, " + isPractice + " " + HomesJoined + `WHERE p.id = ?
+UNION ALL SELECT 0, b.property_id, b.estate_id, ` + isPractice + ` FROM bindings b
+CROSS JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = ? AND ` + ActiveBinding
 )
 
 // ReadPracticeClaim reads the PracticeClaim of a resident and a home.
 func ReadPracticeClaim(db *gorm.DB, residentID, propertyID string, now time.Time) (c PracticeClaim, _ error) {
-	args := map[string]any{"resident": residentID, "home": propertyID, "now": now}
-	if err := db.Raw(practiceClaim, args).Scan(&c).Error; err != nil {
+	var homes []struct {
+		ID, EstateID        string
+		IsAsked, IsPractice bool
+	}
+	if err := db.Raw(homesOfClaim, propertyID, residentID, now).Scan(&homes).Error; err != nil {
 		return c, fmt.Errorf("look for practice homes: %w", err)
+	}
+	for _, home := range homes {
+		switch {
+		case home.IsAsked && home.IsPractice:
+			c.EstateID = home.EstateID
+		case home.IsPractice:
+			c.PracticeHome = max(c.PracticeHome, home.ID)
+		case !home.IsAsked:
+			c.HasRealHome = true
+		}
 	}
 	return c, nil
 }

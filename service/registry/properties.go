@@ -39,9 +39,8 @@ const (
 	propertiesFrom = `FROM properties p JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
 JOIN estates e ON e.id = p.estate_id WHERE `
 	propertyColumns = "p.*, b.label AS building, u.label AS unit, e.name AS estate"
-	doorColumns     = `p.id, p.label, p.room, p.floor, p.property_use, b.label AS building, u.label AS unit,
-e.name AS estate`
-	walkingOrder = "p.estate_id, p.sort_key, p.id"
+	doorColumns     = "p.id, p.label, p.room, p.floor, p.property_use, b.label AS building, u.label AS unit"
+	walkingOrder    = "p.estate_id, p.sort_key, p.id"
 )
 
 // buildFrom returns the FROM and WHERE clauses for the homes of some estates, which are given as a placeholder or
@@ -80,6 +79,18 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 // Doors lists the homes of an estate in walking order, with nothing about
 // whose they are. An estate that is not there is not found.
 func (s *Service) Doors(ctx context.Context, h Homes) ([]Property, int64, error) {
+	if h.Offset == 0 && len(rule.BuildingSpellings(h.Building)) > 0 && h.Unit != "" {
+		// A stairwell usually fits on one page, which then needs no count.
+		var doors []Property
+		from, args := h.buildFrom(s.DB, "?", h.EstateID)
+		query := "SELECT " + doorColumns + " " + from + " ORDER BY " + walkingOrder + " LIMIT ?"
+		if err := s.DB.Read(ctx).Raw(query, append(args, h.Limit+1)...).Scan(&doors).Error; err != nil {
+			return nil, 0, fmt.Errorf("list the homes of a stairwell: %w", err)
+		}
+		if len(doors) > 0 && len(doors) <= h.Limit {
+			return doors, int64(len(doors)), nil
+		}
+	}
 	var p place
 	err := s.DB.Read(ctx).Raw(placeOfEstate, h.EstateID).Take(&p).Error
 	if err != nil {

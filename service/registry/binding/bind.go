@@ -14,7 +14,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/identity"
 	"gongdi/service/messages"
 	"gongdi/service/registry"
 )
@@ -35,7 +34,8 @@ type claim struct {
 	BindRequest
 	residentID string
 	phone      string
-	refused    error // what already forbids it, unless it is a repetition
+	refused    error        // what already forbids it, unless it is a repetition
+	home       homeBindings // read inside the transaction
 }
 
 // lastSix may be five characters where the whole number has no more, as on some officers' cards.
@@ -82,24 +82,26 @@ func (c claim) isTry() bool {
 	return c.Name == "" || c.Relation == model.RelationOwner && (c.IDLast6 != "" || c.phone != "")
 }
 
+var errUnknownHome = fault.InvalidField("body.property_id", "没有找到这套房屋")
+
 const homeThere = "SELECT id FROM properties WHERE id = ?"
 
 // preparePhone does what needs no transaction: a phone code works only once, so that
 // it is not spent on what is refused anyway.
 func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
+	if c.PhoneCode == "" {
+		return "", nil
+	}
 	var row struct{ ID string }
 	err := s.DB.Read(ctx).Raw(homeThere, c.PropertyID).Take(&row).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return "", fault.InvalidField("body.property_id", "没有找到这套房屋")
+		return "", errUnknownHome
 	}
 	if err != nil {
 		return "", fmt.Errorf("find home %s: %w", c.PropertyID, err)
 	}
-	if c.PhoneCode == "" {
-		return "", nil
-	}
 	if c.Relation == model.RelationOwner || c.Name == "" {
-		if err := s.refuseSpent(s.DB.Read(ctx), c.residentID); err != nil {
+		if _, err := s.checkTries(s.DB.Read(ctx), c); err != nil {
 			return "", err
 		}
 	}
@@ -115,10 +117,13 @@ AND resident_id = ? AND property_id = ? ORDER BY id`
 // bindHome runs with the resident and the home held, in this order, so that wrong
 // tries are counted exactly however many come at once.
 func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, error) {
-	if _, err := identity.HoldResident(s.DB, tx, c.residentID); err != nil {
+	if err := s.DB.HoldRows(tx, "residents", "id = ?", c.residentID); err != nil {
 		return Bound{}, err
 	}
 	p, err := s.holdHome(tx, c.PropertyID)
+	if errors.Is(err, fault.ErrNotFound) {
+		return Bound{}, errUnknownHome
+	}
 	if err != nil {
 		return Bound{}, err
 	}
@@ -128,11 +133,10 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 	if err := s.notifyOwners(ctx, tx, c); err != nil {
 		return Bound{}, err
 	}
-	var standing []model.Binding
-	if err := tx.Raw(PendingOrVerified, c.residentID, c.PropertyID).Scan(&standing).Error; err != nil {
-		return Bound{}, fmt.Errorf("find bindings to home %s: %w", c.PropertyID, err)
+	if c.home, err = s.readHomeBindings(tx, c.residentID, c.PropertyID); err != nil {
+		return Bound{}, err
 	}
-	for _, b := range standing {
+	for _, b := range c.home.standing {
 		if b.ActiveAt(s.Now()) && b.Relation == c.Relation {
 			return s.readBinding(tx, b.ID)
 		}
@@ -142,10 +146,10 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (Bound, er
 		return Bound{}, err
 	}
 	b.EstateID = p.EstateID
-	if err := s.ReplaceBinding(tx, b, standing); err != nil {
+	if err := s.ReplaceBinding(tx, b, c.home.standing); err != nil {
 		return Bound{}, err
 	}
-	if err := s.NotifyOfBinding(tx, b, p.Label); err != nil {
+	if err := s.notifyOtherOwners(tx, b, p.Label, c.home.owners); err != nil {
 		return Bound{}, err
 	}
 	if because == NothingMatched {
@@ -206,18 +210,19 @@ func (s *Service) judgeClaim(tx *gorm.DB, c claim) (*model.Binding, PendingBecau
 
 // checkMatching returns why the list cannot verify this account at this home; empty if it can.
 func (s *Service) checkMatching(tx *gorm.DB, c claim) (PendingBecause, error) {
-	if err := s.refuseSpent(tx, c.residentID); err != nil {
+	tries, err := s.checkTries(tx, c)
+	if err != nil {
 		return "", err
 	}
-	if waits, err := s.needsClerk(tx, c, false); err != nil || waits {
+	if waits, err := s.needsClerk(c, false); err != nil || waits {
 		return ForCommunity, err
 	}
-	return s.matchingEnded(tx, c)
+	return tries.matchingEnded(len(c.home.owners) > 0), nil
 }
 
 // checkPhoneProof returns why an owner's listed phone is not enough; empty if it is.
 func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (PendingBecause, error) {
-	if waits, err := s.needsClerk(tx, c, true); err != nil || waits {
+	if waits, err := s.needsClerk(c, true); err != nil || waits {
 		return ForCommunity, err
 	}
 	if wrong, err := hasWrongNumber(tx, ownerID); err != nil || wrong {
@@ -294,6 +299,11 @@ func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) e
 	if err != nil {
 		return err
 	}
+	return s.notifyOtherOwners(tx, b, label, others)
+}
+
+func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string, owners []string) error {
+	others := slices.DeleteFunc(slices.Clone(owners), func(id string) bool { return id == b.ResidentID })
 	return messages.Send(tx, others, registry.NewNotification(registry.MessageRequested, b.ID,
 		fmt.Sprintf(textRequested, label)), s.Now())
 }

@@ -26,6 +26,7 @@ type Bound struct {
 	CreatedAt time.Time
 	DecidedAt *time.Time
 	Pending   PendingBecause // of a request that was just made
+	Retired   bool           `json:"-"` // the home is; not stored with an idempotency key
 }
 
 // PendingBecause is why a request for a home was not settled at once.
@@ -40,7 +41,7 @@ const (
 
 const boundFrom = `SELECT b.id, b.property_id, b.relation, b.status, b.proof, b.reason, b.created_at,
 CONCAT(p.label, CASE WHEN p.retired_at IS NULL THEN '' ELSE '（已注销）' END) AS label,
-b.decided_at, ` + registry.EstateColumns + `,
+p.retired_at IS NOT NULL AS retired, b.decided_at, ` + registry.EstateColumns + `,
 COALESCE(g.id, '') AS building_id, COALESCE(g.label, '') AS building, COALESCE(u.id, '') AS unit_id,
 COALESCE(u.label, '') AS unit
 FROM bindings b JOIN properties p ON p.id = b.property_id JOIN estates e ON e.id = b.estate_id` +

@@ -70,14 +70,14 @@ func (s *Service) pickOwnedHomes(tx *gorm.DB, residentID string, ids []string) (
 
 func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 	source := home.source
-	var standing []model.Binding
-	if err := tx.Raw(PendingOrVerified, source.ResidentID, home.PropertyID).Scan(&standing).Error; err != nil {
-		return Bound{}, fmt.Errorf("find bindings to home %s: %w", home.PropertyID, err)
+	bound, err := s.readHomeBindings(tx, source.ResidentID, home.PropertyID)
+	if err != nil {
+		return Bound{}, err
 	}
-	if i := slices.IndexFunc(standing, s.isAlreadyAdded); i >= 0 {
-		return s.readBinding(tx, standing[i].ID)
+	if i := slices.IndexFunc(bound.standing, s.isAlreadyAdded); i >= 0 {
+		return s.readBinding(tx, bound.standing[i].ID)
 	}
-	because, err := s.checkOwnedHome(tx, home)
+	because, err := s.checkOwnedHome(tx, home, bound)
 	if err != nil {
 		return Bound{}, err
 	}
@@ -92,10 +92,10 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 		b.OwnerID = home.OwnerID
 		b.DecidedAt = &b.CreatedAt
 	}
-	if err := s.ReplaceBinding(tx, b, standing); err != nil {
+	if err := s.ReplaceBinding(tx, b, bound.standing); err != nil {
 		return Bound{}, err
 	}
-	if err := s.NotifyOfBinding(tx, b, home.Label); err != nil {
+	if err := s.notifyOtherOwners(tx, b, home.Label, bound.owners); err != nil {
 		return Bound{}, err
 	}
 	out, err := s.readBinding(tx, b.ID)
@@ -104,12 +104,13 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (Bound, error) {
 }
 
 // checkOwnedHome returns why the community has to verify the binding; empty if it need not.
-func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome) (PendingBecause, error) {
+func (s *Service) checkOwnedHome(tx *gorm.DB, home *ownedHome, bound homeBindings) (PendingBecause, error) {
 	phone, err := s.Vault.Reveal(registry.BoundPhoneField, home.source.Phone)
 	if err != nil {
 		return "", fmt.Errorf("read binding %s: %w", home.source.ID, err)
 	}
-	c := claim{BindRequest: BindRequest{PropertyID: home.PropertyID}, residentID: home.source.ResidentID, phone: phone}
+	c := claim{BindRequest: BindRequest{PropertyID: home.PropertyID}, residentID: home.source.ResidentID, phone: phone,
+		home: bound}
 	because, err := s.checkMatching(tx, c)
 	if err != nil || because != "" || home.source.Proof != model.ProofRosterPhone {
 		return because, err

@@ -133,13 +133,8 @@ var PointOutRemaining = endings.Consequence{
 
 // needsClerk reports whether the office has ended a binding of this account to the home, or, where a claim shows
 // a phone alone, one made with that phone: a new account must not get round it.
-func (s *Service) needsClerk(tx *gorm.DB, c claim, byPhone bool) (bool, error) {
-	var ended []model.Binding
-	err := tx.Raw("SELECT * FROM bindings WHERE property_id = ? AND ending_id <> ''", c.PropertyID).Scan(&ended).Error
-	if err != nil {
-		return false, fmt.Errorf("find the ended bindings of home %s: %w", c.PropertyID, err)
-	}
-	for _, b := range ended {
+func (s *Service) needsClerk(c claim, byPhone bool) (bool, error) {
+	for _, b := range c.home.removed {
 		phone, err := s.Vault.Reveal(registry.BoundPhoneField, b.Phone)
 		if err != nil || b.ResidentID == c.residentID || byPhone && (phone == c.phone || isErased(&b)) {
 			return true, err

@@ -34,55 +34,50 @@ const (
 	wrongWithinDays = 60
 )
 
-const (
-	triesByResident = "SELECT COUNT(*) FROM binding_tries WHERE resident_id = ? AND at >= ?"
-	triesAtHome     = "SELECT COUNT(*) FROM binding_tries WHERE property_id = ? AND at >= ?"
-	triesByOthers   = triesAtHome + " AND resident_id <> ?"
-	ownersBound     = "SELECT COUNT(*) FROM bindings b WHERE b.property_id = ? AND b.relation = 'owner' AND " +
-		registry.ActiveBinding
-)
+// wrongTries are the counts that limit one resident's request for one home.
+type wrongTries struct {
+	ByResidentToday int // at any home
+	AtHomeToday     int
+	AtHome          int
+	ByOthers        int // at this home
+}
 
-func countOf(db *gorm.DB, query string, args ...any) (int64, error) {
-	var n int64
-	if err := db.Raw(query, args...).Scan(&n).Error; err != nil {
-		return 0, fmt.Errorf("count wrong tries: %w", err)
+const triesOfClaim = `SELECT
+(SELECT COUNT(*) FROM binding_tries r WHERE r.resident_id = ? AND r.at >= ?) AS by_resident_today,
+COUNT(CASE WHEN at >= ? THEN 1 END) AS at_home_today, COUNT(*) AS at_home,
+COUNT(CASE WHEN resident_id <> ? THEN 1 END) AS by_others FROM binding_tries WHERE property_id = ? AND at >= ?`
+
+func (s *Service) countTries(db *gorm.DB, residentID, propertyID string) (tries wrongTries, _ error) {
+	today := quantity.DateOf(s.Now()).Start().UTC()
+	err := db.Raw(triesOfClaim, residentID, today, today, residentID, propertyID, s.triesCountFrom()).Scan(&tries).Error
+	if err != nil {
+		return tries, fmt.Errorf("count wrong tries: %w", err)
 	}
-	return n, nil
+	return tries, nil
 }
 
 // triesCountFrom is the instant since which wrong tries at a home count.
 func (s *Service) triesCountFrom() time.Time { return s.Now().AddDate(0, 0, -wrongWithinDays) }
 
-// refuseSpent is ErrTooManyTries when a resident may not try again today.
-func (s *Service) refuseSpent(db *gorm.DB, residentID string) error {
+// checkTries counts the wrong tries, and returns ErrTooManyTries when the resident may not try again today.
+func (s *Service) checkTries(db *gorm.DB, c claim) (wrongTries, error) {
 	now := s.Now()
-	today := quantity.DateOf(now)
-	n, err := countOf(db, triesByResident, residentID, today.Start().UTC())
-	if err != nil || n < wrongADay {
-		return err
+	tries, err := s.countTries(db, c.residentID, c.PropertyID)
+	if err != nil || tries.ByResidentToday < wrongADay {
+		return tries, err
 	}
-	return ErrTooManyTries.After(today.AddDays(1).Start().Sub(now))
+	return tries, ErrTooManyTries.After(quantity.DateOf(now).AddDays(1).Start().Sub(now))
 }
 
 // matchingEnded says why nobody is matched at a home now; empty when they are.
-func (s *Service) matchingEnded(tx *gorm.DB, c claim) (PendingBecause, error) {
-	today, err := countOf(tx, triesAtHome, c.PropertyID, quantity.DateOf(s.Now()).Start().UTC())
-	if err != nil || today >= wrongADay {
-		return MatchingPaused, err
+func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingBecause {
+	switch {
+	case t.AtHomeToday >= wrongADay:
+		return MatchingPaused
+	case t.AtHome >= wrongAtHome, t.ByOthers >= wrongByOthers && !hasBoundOwner:
+		return ForCommunity
 	}
-	all, err := countOf(tx, triesAtHome, c.PropertyID, s.triesCountFrom())
-	if err != nil || all >= wrongAtHome {
-		return ForCommunity, err
-	}
-	others, err := countOf(tx, triesByOthers, c.PropertyID, s.triesCountFrom(), c.residentID)
-	if err != nil || others < wrongByOthers {
-		return "", err
-	}
-	owners, err := countOf(tx, ownersBound, c.PropertyID, s.Now())
-	if err != nil || owners > 0 {
-		return "", err
-	}
-	return ForCommunity, nil
+	return ""
 }
 
 // insertTry counts a wrong try.
@@ -99,8 +94,8 @@ const textGuessed = "有人多次试着绑定您的房子，不认识的话请�
 // warnOwners tells every bound owner of a home of the wrong try that ended
 // matching there.
 func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error {
-	n, err := countOf(tx, triesAtHome, b.PropertyID, s.triesCountFrom())
-	if err != nil || n != wrongAtHome {
+	tries, err := s.countTries(tx, b.ResidentID, b.PropertyID)
+	if err != nil || tries.AtHome != wrongAtHome {
 		return err
 	}
 	owners, err := s.ownersToTell(tx, b.PropertyID, "")
