@@ -6,7 +6,6 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
-	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/collection"
 )
@@ -55,7 +54,7 @@ func (h *handlers) promiseAmount(ctx context.Context, own *collection.OwnCollect
 	return h.showCollection(ctx, own, nil)
 }
 
-func (h *handlers) addCollections(ctx context.Context, caller model.Caller, body *homeBody) (err error) {
-	body.Collections, err = h.Collections.ListOwnAmounts(ctx, caller)
+func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeBody) (err error) {
+	body.Collections, err = h.Collections.ListOwnAmounts(ctx, r.caller)
 	return err
 }

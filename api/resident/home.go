@@ -14,9 +14,10 @@ import (
 	"gongdi/service/funds/collection"
 	"gongdi/service/lifts"
 	"gongdi/service/registry/binding"
+	"gongdi/service/reporting"
 	"gongdi/service/system"
 	"gongdi/service/voting/authority"
-	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/roll"
 )
 
 // homeBody is all that the first screen shows, in one answer.
@@ -103,25 +104,64 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 	if err != nil {
 		return nil, err
 	}
+	ties, err := h.Bindings.BindingsOf(ctx, caller.ID)
+	if err != nil {
+		return nil, err
+	}
+	plan, err := h.Reporting.PlanHomeScreen(ctx, caller.ID, ties)
+	if err != nil {
+		return nil, err
+	}
 	body := homeBody{Nickname: person.Nickname, PhoneMasked: phone, Site: h.System.ReadSite()}
-	if body.Homes, err = h.placedHomes(ctx, caller); err != nil {
+	if body.Homes, err = h.placedHomes(ctx, ties, plan); err != nil {
 		return nil, err
 	}
-	if body.OtherHomes, err = h.Bindings.ListOtherHomes(ctx, caller.ID); err != nil {
-		return nil, err
+	parts := []struct {
+		isNeeded bool
+		add      func(context.Context, homeReader, *homeBody) error
+	}{
+		{plan.HasOtherHomes, h.offerOtherHomes},
+		{true, h.addMotions},
+		{plan.HasNotices, h.addNotices},
+		{plan.HasSurveys, h.addSurveys},
+		{plan.HasRollChecks, h.addChecks},
+		{plan.HasCases || plan.HasJoinedCases, h.addCases},
+		{plan.HasProjects || plan.HasSchemes, h.addRenewals},
+		{plan.HasNotices, h.addDisruptions},
+		{plan.HasPledges, h.addPayments},
+		{plan.IsScrutineer, h.addScrutinies},
+		{plan.HasCollections, h.addCollections},
+		{plan.HasLiftPlans, h.markSignedLifts},
+		{plan.HasUnread, h.addUnread},
 	}
-	for _, add := range []func(context.Context, model.Caller, *homeBody) error{h.addMotions, h.addNotices, h.addSurveys,
-		h.addChecks, h.addCases, h.addRenewals, h.addDisruptions, h.addPayments, h.addScrutinies, h.addCollections,
-		h.markSignedLifts} {
-		if err := add(ctx, caller, &body); err != nil {
+	for _, part := range parts {
+		if !part.isNeeded {
+			continue
+		}
+		if err := part.add(ctx, homeReader{caller, plan}, &body); err != nil {
 			return nil, err
 		}
 	}
 	slices.SortStableFunc(body.Waiting, compareUrgency)
 	slices.SortStableFunc(body.Running, compareUrgency)
-	inbox, err := h.Messages.InboxOf(ctx, caller, 0, 0)
+	return api.Answer(body), nil
+}
+
+// homeReader is the resident who opens the first screen, with what this request has read of their ties.
+type homeReader struct {
+	caller model.Caller
+	*reporting.HomeScreen
+}
+
+func (h *handlers) offerOtherHomes(ctx context.Context, r homeReader, body *homeBody) (err error) {
+	body.OtherHomes, err = h.Bindings.ListOtherHomes(ctx, r.caller.ID)
+	return err
+}
+
+func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) error {
+	inbox, err := h.Messages.InboxOf(ctx, r.caller, 0, 0)
 	body.Unread = inbox.Unread
-	return api.Answer(body), err
+	return err
 }
 
 // compareUrgency puts what is urgent first, then what ends first, then what has no end.
@@ -145,20 +185,11 @@ func compareEnds(t taskBody) int {
 	return 0
 }
 
-func (h *handlers) placedHomes(ctx context.Context, caller model.Caller) ([]placedHome, error) {
-	ties, err := h.Bindings.BindingsOf(ctx, caller.ID)
-	if err != nil {
-		return nil, err
-	}
-	var units []string
-	for _, t := range ties {
-		if t.Status == model.BindingVerified && t.UnitID != "" {
-			units = append(units, t.UnitID)
-		}
-	}
+func (h *handlers) placedHomes(ctx context.Context, ties []binding.Bound,
+	screen *reporting.HomeScreen) (_ []placedHome, err error) {
 	var plans []lifts.PlanTitle
-	if len(units) > 0 {
-		if plans, err = h.Lifts.TitlesIn(ctx, units); err != nil {
+	if screen.HasLiftPlans {
+		if plans, err = h.Lifts.TitlesIn(ctx, screen.Units); err != nil {
 			return nil, err
 		}
 	}
@@ -184,7 +215,11 @@ func (h *handlers) placedHomes(ctx context.Context, caller model.Caller) ([]plac
 // addVoteTasks adds what runs, and while the count goes on what is still to be settled.
 func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motions []model.Motion,
 	body *homeBody) error {
-	mine, err := h.Voting.Ballots.MineIn(ctx, caller, motions)
+	mine, err := h.Voting.Authority.VotersFor(ctx, caller, motions)
+	if err != nil {
+		return err
+	}
+	asked, err := h.readAskedHomes(ctx, mine)
 	if err != nil {
 		return err
 	}
@@ -193,7 +228,10 @@ func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motion
 		open, homes := m.StatusAt(h.Voting.Now()) == model.StatusOpen, map[string][]string{}
 		for _, v := range mine[m.ID] {
 			do := askedOf(v, open)
-			for _, p := range v.Properties {
+			if do == "" {
+				continue
+			}
+			for _, p := range asked[v.Voter.ID] {
 				homes[do] = append(homes[do], p.Label)
 			}
 		}
@@ -211,11 +249,25 @@ func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motion
 				body.Waiting = append(body.Waiting, task(do, homes[do], m.CountUntil))
 			}
 		}
-		if open && len(homes) == 1 && len(homes[""]) > 0 {
+		if open && len(mine[m.ID]) > 0 && len(homes) == 0 {
 			body.Running = append(body.Running, task(toVote, nil, m.ClosesAt))
 		}
 	}
 	return nil
+}
+
+// readAskedHomes returns the homes of those voters who may still have something to do.
+func (h *handlers) readAskedHomes(ctx context.Context,
+	mine map[string][]authority.RepresentedVoter) (map[string][]model.RollProperty, error) {
+	var asked []model.RollVoter
+	for _, voters := range mine {
+		for _, v := range voters {
+			if askedOf(v, true) != "" {
+				asked = append(asked, v.Voter)
+			}
+		}
+	}
+	return roll.HomesByVoter(h.Voting.DB.Read(ctx), asked)
 }
 
 // What a motion asks of somebody.
@@ -228,7 +280,7 @@ const (
 
 // askedOf is what a voter's ballot asks of somebody; nothing when it stands, or
 // when only an owner can settle it.
-func askedOf(v ballot.OwnVoter, open bool) string {
+func askedOf(v authority.RepresentedVoter, open bool) string {
 	isOwner := v.Relation == model.RelationOwner
 	switch {
 	case v.Voter.InvalidReason == model.InvalidDisputed && isOwner:
@@ -245,8 +297,8 @@ func askedOf(v ballot.OwnVoter, open bool) string {
 	return toVote
 }
 
-func (h *handlers) addSurveys(ctx context.Context, caller model.Caller, body *homeBody) error {
-	surveys, err := h.Surveys.Waiting(ctx, caller)
+func (h *handlers) addSurveys(ctx context.Context, r homeReader, body *homeBody) error {
+	surveys, err := h.Surveys.Waiting(ctx, r.caller)
 	for _, v := range surveys {
 		body.Waiting = append(body.Waiting, taskBody{Type: "survey", ID: v.ID, Do: "answer", Title: v.Title,
 			EndsAt: &v.ClosesAt})
@@ -254,8 +306,8 @@ func (h *handlers) addSurveys(ctx context.Context, caller model.Caller, body *ho
 	return err
 }
 
-func (h *handlers) addChecks(ctx context.Context, caller model.Caller, body *homeBody) error {
-	entries, err := h.Voting.Roll.ChecksOf(ctx, caller)
+func (h *handlers) addChecks(ctx context.Context, r homeReader, body *homeBody) error {
+	entries, err := h.Voting.Roll.ChecksOf(ctx, r.caller)
 	seen := map[string]bool{}
 	for _, e := range entries {
 		if !seen[e.MotionID] {
@@ -268,8 +320,8 @@ func (h *handlers) addChecks(ctx context.Context, caller model.Caller, body *hom
 }
 
 // addCases adds what one reported; what was answered waits for one's word on it.
-func (h *handlers) addCases(ctx context.Context, caller model.Caller, body *homeBody) error {
-	cases, total, err := h.Complaints.ListMine(ctx, caller, 0, mostTasks)
+func (h *handlers) addCases(ctx context.Context, r homeReader, body *homeBody) error {
+	cases, total, err := h.Complaints.ListMine(ctx, r.caller, 0, mostTasks)
 	body.Asked = ownCases{Total: total}
 	for i, c := range cases {
 		if c.Status.Open() {

@@ -8,7 +8,7 @@ import (
 
 // markSignedLifts says of each home's leading variant whether anything is left to sign. That is the last variant
 // that was put to the vote, and until then the first.
-func (h *handlers) markSignedLifts(ctx context.Context, _ model.Caller, body *homeBody) error {
+func (h *handlers) markSignedLifts(ctx context.Context, _ homeReader, body *homeBody) error {
 	for _, home := range body.Homes {
 		if len(home.LiftPlans) == 0 {
 			continue

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gongdi/model"
-	"gongdi/service/notices"
 )
 
 // currentNotices are the notices that still apply.
@@ -22,16 +21,18 @@ type currentNotice struct {
 }
 
 // addNotices adds the current notices: publicity periods and unread urgent ones as tasks, the others by title.
-func (h *handlers) addNotices(ctx context.Context, caller model.Caller, body *homeBody) error {
-	all, total, err := h.Notices.ForResident(ctx, caller, notices.Listing{Period: notices.Current, Limit: 200})
+func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody) error {
+	all, total, err := h.Notices.ListCurrent(ctx, r.Audiences, 200)
 	if err != nil {
 		return err
 	}
 	ids := make([]string, 0, len(all))
 	for _, n := range all {
-		ids = append(ids, n.ID)
+		if n.Urgent || n.Kind == model.Publicity {
+			ids = append(ids, n.ID)
+		}
 	}
-	read, err := h.Notices.ReadAmong(ctx, caller, ids)
+	read, err := h.Notices.ReadAmong(ctx, r.caller, ids)
 	if err != nil {
 		return err
 	}

@@ -48,27 +48,18 @@ type openBalanceBody struct {
 }
 
 // addRenewals adds the renewal of each estate in which the caller has a verified home.
-func (h *handlers) addRenewals(ctx context.Context, caller model.Caller, body *homeBody) error {
-	var estates []string
-	for i := range body.Homes {
-		if home := &body.Homes[i]; home.Status == model.BindingVerified && !slices.Contains(estates, home.EstateID) {
-			estates = append(estates, home.EstateID)
-		}
-	}
-	if len(estates) == 0 {
-		return nil
-	}
-	progress, err := h.Projects.WorksDoneIn(ctx, estates)
+func (h *handlers) addRenewals(ctx context.Context, r homeReader, body *homeBody) error {
+	progress, err := h.Projects.WorksDoneIn(ctx, r.Estates)
 	if err != nil {
 		return err
 	}
-	planned, err := h.Schemes.EstatesWithSchemes(ctx, estates)
+	planned, err := h.Schemes.EstatesWithSchemes(ctx, r.Estates)
 	if err != nil {
 		return err
 	}
-	for _, id := range estates {
+	for _, id := range r.Estates {
 		if p, hasProject := progress[id]; hasProject {
-			days, err := h.nearDays(ctx, caller, id)
+			days, err := h.nearDays(ctx, r.caller, id)
 			if err != nil {
 				return err
 			}
@@ -94,9 +85,9 @@ func (h *handlers) nearDays(ctx context.Context, caller model.Caller, estateID s
 	return days, err
 }
 
-func (h *handlers) addDisruptions(ctx context.Context, caller model.Caller, body *homeBody) error {
+func (h *handlers) addDisruptions(ctx context.Context, r homeReader, body *homeBody) error {
 	endOfTomorrow := quantity.DateOf(h.Notices.Now()).AddDays(2).Start()
-	all, err := h.Notices.Disruptions(ctx, caller, endOfTomorrow)
+	all, err := h.Notices.Disruptions(ctx, r.Audiences, endOfTomorrow)
 	for i := range all {
 		n := &all[i]
 		body.Disruptions = append(body.Disruptions, disruptionBody{
@@ -107,8 +98,8 @@ func (h *handlers) addDisruptions(ctx context.Context, caller model.Caller, body
 	return err
 }
 
-func (h *handlers) addPayments(ctx context.Context, caller model.Caller, body *homeBody) error {
-	due, balances, err := h.Funds.PaymentsDue(ctx, caller)
+func (h *handlers) addPayments(ctx context.Context, r homeReader, body *homeBody) error {
+	due, balances, err := h.Funds.PaymentsDue(ctx, r.caller)
 	for i := range balances {
 		p := &balances[i]
 		body.Balances = append(body.Balances,
@@ -127,7 +118,7 @@ func newPaymentBody(p *funds.Pledged) paymentBody {
 	}
 }
 
-func (h *handlers) addScrutinies(ctx context.Context, caller model.Caller, body *homeBody) (err error) {
-	body.Scrutinies, err = h.Voting.Authority.ScrutiniesOf(ctx, caller)
+func (h *handlers) addScrutinies(ctx context.Context, r homeReader, body *homeBody) (err error) {
+	body.Scrutinies, err = h.Voting.Authority.ScrutiniesOf(ctx, r.caller)
 	return err
 }

@@ -32,9 +32,9 @@ type finishedVote struct {
 }
 
 // addMotions adds the votes that are to come, that run, and that have just ended.
-func (h *handlers) addMotions(ctx context.Context, caller model.Caller, body *homeBody) error {
+func (h *handlers) addMotions(ctx context.Context, r homeReader, body *homeBody) error {
 	now := h.Voting.Now()
-	motions, err := h.Voting.Authority.ListCurrent(ctx, caller, now.Add(-resultShownFor))
+	motions, err := h.listCurrentMotions(ctx, r, now.Add(-resultShownFor))
 	if err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (h *handlers) addMotions(ctx context.Context, caller model.Caller, body *ho
 			others = append(others, m)
 		}
 	}
-	if others, err = h.Voting.Authority.FilterConcerning(ctx, caller, others); err != nil {
+	if others, err = h.Voting.Authority.FilterConcerning(ctx, r.caller, others); err != nil {
 		return err
 	}
 	for i := range others {
@@ -56,7 +56,14 @@ func (h *handlers) addMotions(ctx context.Context, caller model.Caller, body *ho
 	}
 	slices.SortStableFunc(body.Upcoming, func(a, b upcomingVote) int { return a.OpensAt.Compare(b.OpensAt) })
 	slices.SortStableFunc(body.Results, func(a, b finishedVote) int { return b.At.Compare(a.At) })
-	return h.addVoteTasks(ctx, caller, running, body)
+	return h.addVoteTasks(ctx, r.caller, running, body)
+}
+
+func (h *handlers) listCurrentMotions(ctx context.Context, r homeReader, endedAfter time.Time) ([]model.Motion, error) {
+	if r.IsAgent || r.IsFormerOwner {
+		return h.Voting.Authority.ListCurrent(ctx, r.caller, endedAfter)
+	}
+	return h.Voting.Authority.ListCurrentIn(ctx, r.Estates, endedAfter)
 }
 
 func (h *handlers) addVoteCard(ctx context.Context, m *model.Motion, now time.Time, body *homeBody) (err error) {

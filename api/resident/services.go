@@ -17,6 +17,7 @@ import (
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/reporting"
 	"gongdi/service/schemes"
 	"gongdi/service/surveys"
 	"gongdi/service/system"
@@ -40,6 +41,7 @@ type Services struct {
 	Privacy     *privacy.Service
 	Projects    *projects.Service
 	Registry    *registry.Service
+	Reporting   *reporting.Service
 	Schemes     *schemes.Service
 	Settlements *settlement.Service
 	Surveys     *surveys.Service

@@ -34,6 +34,7 @@ func (s *Server) registerRoutes() {
 		Files: s.Files, Funds: s.Funds, Identity: s.Identity, Lifts: s.Lifts, Messages: s.Messages, Notices: s.Notices,
 		Practice: s.Practice, Privacy: s.Privacy, Projects: s.Projects, Registry: s.Registry, Schemes: s.Schemes,
 		Settlements: s.Settlements, Surveys: s.Surveys, System: s.System, Voting: s.Voting, Doubts: s.Doubts,
+		Reporting: s.Reporting,
 	})
 	registry.Register(s.API, registry.Services{
 		Bindings: s.Bindings, Collections: s.Collections, Complaints: s.Complaints, Endings: s.Endings, Files: s.Files,

@@ -102,8 +102,8 @@ WHERE j.resident_id = ? AND ` + visibleToNeighbour + ") found"
 func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, limit int) ([]ListedCase, int64, error) {
 	ids, total, err := store.Page[string](s.DB.Read(ctx), store.List{Of: "a resident's cases", Columns: "id",
 		From: casesOfResident, Order: "filed_at DESC, id DESC", Args: []any{caller.ID, caller.ID, s.Now()}}, offset, limit)
-	if err != nil {
-		return nil, 0, err
+	if err != nil || len(ids) == 0 {
+		return nil, total, err
 	}
 	rows, err := s.readCases(ctx, caller, ids)
 	if err != nil {

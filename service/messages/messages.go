@@ -184,6 +184,9 @@ func (s *Service) InboxOf(ctx context.Context, caller model.Caller, offset, limi
 	if err := db.Raw(inboxCounts+own, caller.ID).Row().Scan(&in.Total, &in.Unread); err != nil {
 		return in, fmt.Errorf("count an inbox: %w", err)
 	}
+	if limit == 0 || in.Total == 0 {
+		return in, nil
+	}
 	if err := db.Raw(inboxPage+own+newestFirst, caller.ID, limit, offset).Scan(&in.Messages).Error; err != nil {
 		return in, fmt.Errorf("read an inbox: %w", err)
 	}

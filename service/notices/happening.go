@@ -14,16 +14,12 @@ const disruptionsForHomes = `SELECT * FROM notices WHERE audience_id IN ? AND st
 AND kind IN ('outage', 'works') AND happens_from < ?
 AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY happens_from, id`
 
-// Disruptions lists the outages and works announced for a resident's homes that
+// Disruptions lists the outages and works announced for some audiences that
 // have not ended and begin before the given instant, the earliest first.
-func (s *Service) Disruptions(ctx context.Context, caller model.Caller, before time.Time) ([]model.Notice, error) {
+func (s *Service) Disruptions(ctx context.Context, audiences []string, before time.Time) ([]model.Notice, error) {
 	db, now := s.DB.Read(ctx), s.Now()
-	audiences, err := s.audiencesOf(db, caller.ID)
-	if err != nil || len(audiences) == 0 {
-		return nil, err
-	}
 	var rows []model.Notice
-	err = db.Raw(disruptionsForHomes, audiences, now, before.UTC(), now, quantity.DateOf(now).Start().UTC()).
+	err := db.Raw(disruptionsForHomes, audiences, now, before.UTC(), now, quantity.DateOf(now).Start().UTC()).
 		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("list outages and works: %w", err)

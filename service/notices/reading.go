@@ -30,6 +30,8 @@ func (s *Service) audiencesOf(tx *gorm.DB, residentID string) ([]string, error) 
 const noticesForHomes = `FROM notices WHERE audience_id IN ? AND stage = 'published' AND published_at <= ?
 AND (? = '' OR kind = ?)`
 
+const pinnedFirst = "pinned DESC, published_at DESC"
+
 // ForResident lists the notices of one's own homes: pinned ones first, then
 // the newest.
 func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listing) ([]model.Notice, int64, error) {
@@ -39,7 +41,21 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listin
 	}
 	filter, args := l.Period.filter(s.Now())
 	args = append([]any{audiences, s.Now(), l.Kind, l.Kind}, args...)
-	return s.listNotices(ctx, noticesForHomes+filter, args, "pinned DESC, published_at DESC", l)
+	return s.listNotices(ctx, noticesForHomes+filter, args, pinnedFirst, l)
+}
+
+// ListCurrent returns the first current notices of some audiences in the order of ForResident, without their
+// text, and how many there are.
+func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int) ([]model.Notice, int64, error) {
+	filter, args := Current.filter(s.Now())
+	args = append([]any{audiences, s.Now(), "", ""}, args...)
+	var rows []model.Notice
+	query := "SELECT id, kind, title, urgent, ends_on, published_at, about_type, about_id " + noticesForHomes + filter +
+		" ORDER BY " + pinnedFirst + ", id DESC"
+	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
+		return nil, 0, fmt.Errorf("list current notices: %w", err)
+	}
+	return rows[:min(limit, len(rows))], int64(len(rows)), nil
 }
 
 // FindForResident is a notice that was shown to one of a resident's homes, or hears it as

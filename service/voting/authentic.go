@@ -64,7 +64,7 @@ func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismat
 		}
 	}
 	for some := range slices.Chunk(rows, 500) {
-		homes, err := roll.HomesByVoter(tx, m.ID, some)
+		homes, err := roll.HomesByVoter(tx, some)
 		if err != nil {
 			return x, err
 		}

@@ -3,6 +3,7 @@ package voting
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -159,17 +160,43 @@ func (s *Service) MarkNoticeTitle(ctx context.Context, n *model.Notice) (string,
 	}
 	m, err := motion.Read(s.DB.Read(ctx), n.AboutID)
 	switch {
-	case errors.Is(err, fault.ErrNotFound), err == nil && m.Ended() == "":
+	case errors.Is(err, fault.ErrNotFound):
 		return n.Title, nil
 	case err != nil:
 		return "", err
 	}
-	return "【表决" + m.Ended().Words() + "】" + n.Title, nil
+	return markTitle(n.Title, m), nil
+}
+
+func markTitle(title string, m *model.Motion) string {
+	if m.Ended() == "" {
+		return title
+	}
+	return "【表决" + m.Ended().Words() + "】" + title
 }
 
 // MarkNoticeTitles applies MarkNoticeTitle to a page of notices.
 func (s *Service) MarkNoticeTitles(ctx context.Context, notices []model.Notice) (err error) {
+	var ids []string
 	for i := range notices {
+		if notices[i].AboutType == "motion" {
+			ids = append(ids, notices[i].AboutID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	var motions []*model.Motion
+	if err := s.DB.Read(ctx).Raw("SELECT * FROM motions WHERE id IN ?", ids).Scan(&motions).Error; err != nil {
+		return fmt.Errorf("read the motions of notices: %w", err)
+	}
+	for i, n := range notices {
+		at := slices.IndexFunc(motions, func(m *model.Motion) bool { return n.AboutType == "motion" && m.ID == n.AboutID })
+		if at >= 0 {
+			notices[i].Title = markTitle(n.Title, motions[at])
+			continue
+		}
+		// It may be about an assembly's question, which has no row of its own.
 		if notices[i].Title, err = s.MarkNoticeTitle(ctx, &notices[i]); err != nil {
 			return err
 		}

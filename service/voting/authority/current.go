@@ -10,22 +10,35 @@ import (
 	"gongdi/service/registry"
 )
 
-var (
-	currentMotions = "SELECT * " + motionsOfResident + ` AND (stage = 'published' OR sealed_at > ? OR cancelled_at > ?)
+const currentOnly = ` AND (stage = 'published' OR sealed_at > ? OR cancelled_at > ?)
 ORDER BY stage = 'published' DESC, opens_at > ?, created_at DESC, id DESC LIMIT 100`
-	motionsConcerning = "SELECT DISTINCT m.id FROM " + registry.Ties(ofResident) + ` t
+
+var motionsConcerning = "SELECT DISTINCT m.id FROM " + registry.Ties(ofResident) + ` t
 CROSS JOIN roll_properties p ON p.property_id = t.property_id CROSS JOIN motions m ON m.id = p.motion_id
 WHERE p.motion_id IN ? AND (` + ownerThen + ` OR t.relation <> 'owner' AND m.kind = 'willingness'
 OR t.relation = 'owner' AND t.former = 0 AND m.stage <> 'published')
 UNION SELECT m.id FROM grants g CROSS JOIN motions m ON m.estate_id = g.estate_id
 WHERE g.agent_id = ? AND m.id IN ? AND m.stage <> 'published' AND ` + helpedIn
-)
 
 // ListCurrent returns the motions of one's own estates that have not ended, or ended after an instant.
 func (s *Service) ListCurrent(ctx context.Context, caller model.Caller, endedAfter time.Time) ([]model.Motion, error) {
+	return s.listCurrent(ctx, motionsOfResident, s.valuesOfOwnMotions(caller.ID), endedAfter)
+}
+
+// ListCurrentIn is ListCurrent for a resident of some estates who is neither an agent nor a former owner.
+func (s *Service) ListCurrentIn(ctx context.Context, estateIDs []string, endedAfter time.Time) ([]model.Motion, error) {
+	if len(estateIDs) == 0 {
+		return nil, nil
+	}
+	from := "FROM motions" + s.DB.ForceIndex("motions_estate") + " WHERE stage <> 'draft' AND estate_id IN ?"
+	return s.listCurrent(ctx, from, []any{estateIDs}, endedAfter)
+}
+
+func (s *Service) listCurrent(ctx context.Context, from string, args []any,
+	endedAfter time.Time) ([]model.Motion, error) {
 	var motions []model.Motion
-	args := append(s.valuesOfOwnMotions(caller.ID), endedAfter, endedAfter, s.Now())
-	if err := s.DB.Read(ctx).Raw(currentMotions, args...).Scan(&motions).Error; err != nil {
+	args = append(args, endedAfter, endedAfter, s.Now())
+	if err := s.DB.Read(ctx).Raw("SELECT * "+from+currentOnly, args...).Scan(&motions).Error; err != nil {
 		return nil, fmt.Errorf("list a resident's current motions: %w", err)
 	}
 	return motions, nil

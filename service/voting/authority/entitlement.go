@@ -87,7 +87,7 @@ var (
 	// bindingsOfVoters gives the same for homes that have lost no owner, and marks the others as former.
 	bindingsOfVoters = `SELECT p.motion_id, p.voter_id, IFNULL(b.resident_id, ''), IFNULL(b.relation, ''),
 IFNULL(b.proof, ''), IFNULL(b.representation_id, ''), f.property_id IS NOT NULL,
-IFNULL(b.relation = 'owner' AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0), 0)
+IFNULL(` + ownerOfUnsold + `, 0)
 FROM roll_properties p /*! FORCE INDEX (roll_properties_voter) */` +
 		registry.JoinBindingsAndSales("p.property_id") + " WHERE "
 )
@@ -151,6 +151,10 @@ const homesOfOne = "b.property_id IN (SELECT property_id FROM roll_properties WH
 var ownerThen = "(t.relation = 'owner' AND (t.former = 0 AND (p.owner_ids = '' OR t.owner_id = '' AND NOT " +
 	registry.SoldBefore("p.owner_ids") + `)
 OR t.owner_id <> '' AND ` + registry.OwnerOrHeir("t", "p.owner_ids") + "))"
+
+// ownerOfUnsold is ownerThen for a binding b to a home that has lost no owner.
+const ownerOfUnsold = `(b.relation = 'owner'
+AND (p.owner_ids = '' OR b.owner_id = '' OR INSTR(p.owner_ids, b.owner_id) > 0))`
 
 // givesSay reports whether a tie gives a say: an owner's always, unless they
 // bought after the roll was frozen; a tenant's or relative's only in a survey.

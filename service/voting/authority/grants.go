@@ -326,32 +326,51 @@ func (s *Service) GrantsOf(ctx context.Context, caller model.Caller) ([]GrantDet
 	if err := db.Raw(grantsOfResident, caller.ID, caller.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list a resident's grants: %w", err)
 	}
-	out := make([]GrantDetails, 0, len(rows))
-	for _, row := range rows {
-		g, err := s.newGranted(db, row)
-		if err != nil {
-			return nil, err
-		}
+	out, err := readGrantDetails(db, rows)
+	for i, g := range out {
 		if g.Status == model.GrantOffered && g.PrincipalID == caller.ID {
-			g.Token = s.tokenOf(g.ID)
+			out[i].Token = s.tokenOf(g.ID)
 		}
-		out = append(out, g)
 	}
-	return out, nil
+	return out, err
 }
 
-const homesOfGrant = `SELECT p.id AS property_id, p.label FROM grant_properties g
+const homesOfGrants = `SELECT g.grant_id, p.id AS property_id, p.label FROM grant_properties g
 JOIN properties p ON p.id = g.property_id
-WHERE g.grant_id = ? ORDER BY p.sort_key`
+WHERE g.grant_id IN ? ORDER BY p.sort_key`
 
 func (s *Service) newGranted(tx *gorm.DB, g model.Grant) (GrantDetails, error) {
-	out := GrantDetails{Grant: g}
-	if err := tx.Raw(homesOfGrant, g.ID).Scan(&out.Homes).Error; err != nil {
-		return out, fmt.Errorf("read the homes of grant %s: %w", g.ID, err)
+	details, err := readGrantDetails(tx, []model.Grant{g})
+	if err != nil {
+		return GrantDetails{}, err
 	}
-	var err error
-	out.Used, err = usedGrant(tx, g.ID)
-	return out, err
+	return details[0], nil
+}
+
+func readGrantDetails(tx *gorm.DB, grants []model.Grant) ([]GrantDetails, error) {
+	if len(grants) == 0 {
+		return nil, nil
+	}
+	var ids, used []string
+	for _, g := range grants {
+		ids = append(ids, g.ID)
+	}
+	var rows []struct{ GrantID, PropertyID, Label string }
+	if err := tx.Raw(homesOfGrants, ids).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("read the homes of grants: %w", err)
+	}
+	if err := tx.Raw("SELECT DISTINCT grant_id FROM ballots WHERE grant_id IN ?", ids).Scan(&used).Error; err != nil {
+		return nil, fmt.Errorf("find what was cast under grants: %w", err)
+	}
+	homes := map[string][]model.RollProperty{}
+	for _, r := range rows {
+		homes[r.GrantID] = append(homes[r.GrantID], model.RollProperty{PropertyID: r.PropertyID, Label: r.Label})
+	}
+	details := make([]GrantDetails, len(grants))
+	for i, g := range grants {
+		details[i] = GrantDetails{Grant: g, Homes: homes[g.ID], Used: slices.Contains(used, g.ID)}
+	}
+	return details, nil
 }
 
 func usedGrant(tx *gorm.DB, id string) (bool, error) {

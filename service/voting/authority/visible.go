@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"slices"
 
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -31,6 +34,11 @@ CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1
 	motionSeen = "SELECT * FROM motions WHERE id = ? AND stage <> 'draft' AND " + ownMotions
 )
 
+// motionAtHome is the first part of ownMotions for one motion. It suffices for most residents, and is much
+// cheaper to plan.
+const motionAtHome = " FROM " + registry.ActiveBindings + ` b CROSS JOIN motions m ON m.estate_id = b.estate_id
+WHERE b.resident_id = ? AND m.id = ? AND m.stage <> 'draft' LIMIT 1`
+
 // valuesOfOwnMotions are what ownMotions takes.
 func (s *Service) valuesOfOwnMotions(residentID string) []any {
 	now := s.Now()
@@ -42,6 +50,10 @@ func (s *Service) valuesOfOwnMotions(residentID string) []any {
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, motionID string) (*model.Motion, error) {
 	db := s.DB.Read(ctx)
 	return motion.OrQuestion(db, motionID, func(id string) (*model.Motion, error) {
+		m, err := store.One[model.Motion](db, "motion "+id, "SELECT m.*"+motionAtHome, s.Now(), caller.ID, id)
+		if !errors.Is(err, fault.ErrNotFound) {
+			return m, err
+		}
 		return store.One[model.Motion](db, "motion "+id, motionSeen, append([]any{id}, s.valuesOfOwnMotions(caller.ID)...)...)
 	})
 }
@@ -62,6 +74,40 @@ CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 WHERE p.motion_id IN ?
 ORDER BY v.position`
 
+// votersOfBindings is votersOfResident where no home has changed hands. It marks its rows where one has, and
+// where the resident holds a grant.
+var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
+	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
+OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
+FROM ` + registry.ActiveBindings + ` b CROSS JOIN roll_properties p ON p.property_id = b.property_id
+CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
+WHERE b.resident_id = ? AND p.motion_id IN ?`
+
+// tiedVoter is a voter with one of a resident's ties to its homes.
+type tiedVoter struct {
+	model.RollVoter
+	Relation          model.Relation
+	OwnerThen, Former bool
+	IsUnusual         bool
+}
+
+// readTiedVoters returns a resident's voters in the order of the roll, and whether the resident may hold a grant.
+func (s *Service) readTiedVoters(db *gorm.DB, residentID string, motionIDs []string) ([]tiedVoter, bool, error) {
+	now := s.Now()
+	var bound, all []tiedVoter
+	err := db.Raw(votersOfBindings, residentID, residentID, now, now, residentID, motionIDs).Scan(&bound).Error
+	if err != nil {
+		return nil, false, err
+	}
+	if len(bound) > 0 && !slices.ContainsFunc(bound, func(v tiedVoter) bool { return v.IsUnusual }) {
+		// ORDER BY would cost MariaDB a temporary table.
+		slices.SortStableFunc(bound, func(a, b tiedVoter) int { return a.Position - b.Position })
+		return bound, false, nil
+	}
+	err = db.Raw(votersOfResident, residentID, now, residentID, motionIDs).Scan(&all).Error
+	return all, true, err
+}
+
 // RepresentedVoter is a voter that a resident may cast for, and as what.
 type RepresentedVoter struct {
 	Voter    model.RollVoter
@@ -78,12 +124,8 @@ func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	var rows []struct {
-		model.RollVoter
-		Relation          model.Relation
-		OwnerThen, Former bool
-	}
-	if err := s.DB.Read(ctx).Raw(votersOfResident, caller.ID, s.Now(), caller.ID, ids).Scan(&rows).Error; err != nil {
+	rows, mayHoldGrant, err := s.readTiedVoters(s.DB.Read(ctx), caller.ID, ids)
+	if err != nil {
 		return nil, fmt.Errorf("find a resident's voters: %w", err)
 	}
 	mine, at := map[string][]RepresentedVoter{}, map[string]int{}
@@ -101,19 +143,23 @@ func (s *Service) VotersFor(ctx context.Context, caller model.Caller,
 		at[r.ID] = len(mine[r.MotionID])
 		mine[r.MotionID] = append(mine[r.MotionID], RepresentedVoter{Voter: r.RollVoter, Relation: r.Relation})
 	}
+	if !mayHoldGrant {
+		return mine, nil
+	}
 	return mine, s.addGranted(ctx, caller, ids, mine)
 }
 
 const votersGranted = `SELECT DISTINCT v.* FROM grants g CROSS JOIN grant_properties gp ON gp.grant_id = g.id
 CROSS JOIN roll_properties p ON p.property_id = gp.property_id CROSS JOIN roll_voters v ON v.motion_id = p.motion_id
 AND v.id = p.voter_id
-WHERE g.agent_id = ? AND g.status = 'active' AND p.motion_id IN ? ORDER BY v.position`
+WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ? AND g.motion_id IN ('', p.motion_id)
+AND p.motion_id IN ? ORDER BY v.position`
 
 // addGranted adds the voters that somebody may cast for under a grant.
 func (s *Service) addGranted(ctx context.Context, caller model.Caller, motionIDs []string,
 	mine map[string][]RepresentedVoter) error {
 	var rows []model.RollVoter
-	if err := s.DB.Read(ctx).Raw(votersGranted, caller.ID, motionIDs).Scan(&rows).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(votersGranted, caller.ID, s.Now(), motionIDs).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("find an agent's voters: %w", err)
 	}
 	for _, v := range rows {
@@ -146,8 +192,15 @@ func (s *Service) MaySee(ctx context.Context, caller model.Caller, motionID stri
 	if ok {
 		return nil
 	}
-	if _, err := s.FindForResident(ctx, caller, motionID); err != nil {
-		return err
+	var isAtHome bool
+	err := s.DB.Read(ctx).Raw("SELECT 1"+motionAtHome, s.Now(), caller.ID, motionID).Scan(&isAtHome).Error
+	if err != nil {
+		return fmt.Errorf("find motion %s in a resident's estates: %w", motionID, err)
+	}
+	if !isAtHome {
+		if _, err := s.FindForResident(ctx, caller, motionID); err != nil {
+			return err
+		}
 	}
 	s.seen.Put(key, struct{}{}, ticket)
 	return nil

@@ -167,7 +167,7 @@ func (s *Service) listWaiting(ctx context.Context, motionID, condition string, o
 	if err != nil {
 		return nil, 0, err
 	}
-	properties, err := roll.HomesByVoter(s.DB.Read(ctx), motionID, voters)
+	properties, err := roll.HomesByVoter(s.DB.Read(ctx), voters)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -237,7 +237,7 @@ func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]Disagreeme
 	for _, d := range rows {
 		voters = append(voters, model.RollVoter{ID: d.VoterID})
 	}
-	properties, err := roll.HomesByVoter(s.DB.Read(ctx), motionID, voters)
+	properties, err := roll.HomesByVoter(s.DB.Read(ctx), voters)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,10 @@ package ballot
 
 import (
 	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -39,19 +43,25 @@ func (s *Service) MineIn(ctx context.Context, caller model.Caller,
 
 // addBallots adds what each voter votes for and the ballot that stands.
 func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[string][]OwnVoter) error {
-	for motionID, voters := range mine {
-		rows := make([]model.RollVoter, 0, len(voters))
+	var rows []model.RollVoter
+	for _, voters := range mine {
 		for _, v := range voters {
 			rows = append(rows, v.Voter)
 		}
-		properties, err := roll.HomesByVoter(s.DB.Read(ctx), motionID, rows)
-		if err != nil {
-			return err
-		}
+	}
+	properties, err := roll.HomesByVoter(s.DB.Read(ctx), rows)
+	if err != nil {
+		return err
+	}
+	ballots, err := s.readStandingBallots(ctx, rows)
+	if err != nil {
+		return err
+	}
+	for _, voters := range mine {
 		for i := range voters {
 			v := &voters[i]
 			v.Properties = properties[v.Voter.ID]
-			if v.Standing, err = s.standingBallot(ctx, caller, v); err != nil {
+			if v.Standing, err = s.standingBallot(caller, v, ballots[v.Voter.ID]); err != nil {
 				return err
 			}
 			if v.Dispute, err = s.openDispute(ctx, v); err != nil {
@@ -82,17 +92,35 @@ func WayOut(own bool) string {
 	return "可以请提出异议的共有人撤回；" + agree
 }
 
+// readStandingBallots returns, by voter, the valid ballots that count.
+func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVoter) (map[string]*model.Ballot, error) {
+	var keys [][]any
+	for _, v := range voters {
+		if v.Choice != "" && v.Choice != vote.Invalid {
+			keys = append(keys, []any{v.MotionID, v.CurrentVersion, v.ID})
+		}
+	}
+	ballots := make(map[string]*model.Ballot, len(keys))
+	for some := range slices.Chunk(keys, 200) { // SQLite limits the depth of a condition
+		var rows []*model.Ballot
+		where, args := store.WhereKeys([]string{"motion_id", "version", "voter_id"}, some)
+		if err := s.DB.Read(ctx).Raw("SELECT * FROM ballots WHERE "+where, args...).Scan(&rows).Error; err != nil {
+			return nil, fmt.Errorf("read the standing ballots: %w", err)
+		}
+		if len(rows) < len(some) {
+			return nil, fmt.Errorf("read the standing ballots: %w", gorm.ErrRecordNotFound)
+		}
+		for _, b := range rows {
+			ballots[b.VoterID] = b
+		}
+	}
+	return ballots, nil
+}
+
 // standingBallot is the ballot that counts, shown to owners, and to a tenant or
 // relative only when it is their own.
-func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *OwnVoter) (*Cast, error) {
-	if v.Voter.Choice == "" || v.Voter.Choice == vote.Invalid {
-		return nil, nil
-	}
-	b, err := readBallot(s.DB.Read(ctx), v.Voter.MotionID, v.Voter.ID, v.Voter.CurrentVersion)
-	if err != nil {
-		return nil, err
-	}
-	if v.Relation != model.RelationOwner && b.ResidentID != caller.ID {
+func (s *Service) standingBallot(caller model.Caller, v *OwnVoter, b *model.Ballot) (*Cast, error) {
+	if b == nil || v.Relation != model.RelationOwner && b.ResidentID != caller.ID {
 		return nil, nil
 	}
 	cast, err := s.castOf(b, v.Voter.Ref)

@@ -21,7 +21,7 @@ func hasPhoneBallot(versions []model.Ballot) bool {
 // recordRetractionOverPhone names the home and the account that entered the paper, and no choice.
 func (s *Service) recordRetractionOverPhone(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	row *model.RollVoter, paper *model.Ballot) error {
-	homes, err := roll.HomesByVoter(tx, m.ID, []model.RollVoter{*row})
+	homes, err := roll.HomesByVoter(tx, []model.RollVoter{*row})
 	if err != nil {
 		return err
 	}

@@ -127,7 +127,7 @@ func (s *Service) List(ctx context.Context, d Query) ([]Door, int64, error) {
 		}
 	}
 	slices.SortFunc(voters, func(a, b model.RollVoter) int { return a.Position - b.Position })
-	properties, err := roll.HomesByVoter(s.DB.Read(ctx), d.MotionID, voters)
+	properties, err := roll.HomesByVoter(s.DB.Read(ctx), voters)
 	if err != nil {
 		return nil, 0, err
 	}

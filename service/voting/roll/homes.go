@@ -118,8 +118,8 @@ func HomesOf(tx *gorm.DB, motionID, voterID string) ([]model.RollProperty, error
 
 const propertiesOfVoters = "SELECT * FROM roll_properties WHERE voter_id IN ? ORDER BY position"
 
-// HomesByVoter reads the homes that some voters of a motion stand for.
-func HomesByVoter(db *gorm.DB, motionID string, voters []model.RollVoter) (map[string][]model.RollProperty, error) {
+// HomesByVoter reads the homes that some voters stand for, in one motion or in several.
+func HomesByVoter(db *gorm.DB, voters []model.RollVoter) (map[string][]model.RollProperty, error) {
 	if len(voters) == 0 {
 		return nil, nil
 	}
@@ -129,7 +129,7 @@ func HomesByVoter(db *gorm.DB, motionID string, voters []model.RollVoter) (map[s
 	}
 	var rows []model.RollProperty
 	if err := db.Raw(propertiesOfVoters, ids).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the properties of motion %s: %w", motionID, err)
+		return nil, fmt.Errorf("read the properties of %d voters: %w", len(voters), err)
 	}
 	properties := make(map[string][]model.RollProperty, len(voters))
 	for _, p := range rows {

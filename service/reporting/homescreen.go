@@ -1,0 +1,106 @@
+package reporting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongdi/model"
+	"gongdi/service/registry/binding"
+)
+
+// HomeScreen says where a resident lives, and which parts of the phone's home screen may have content.
+// It grants nothing: a true flag only means that the part's own query has to run.
+type HomeScreen struct {
+	Estates   []string // of the verified homes, in the order of the bindings
+	Units     []string
+	Audiences []string // of notices
+
+	IsAgent, IsFormerOwner, IsScrutineer bool
+
+	HasCases, HasJoinedCases, HasUnread, HasPledges        bool
+	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
+	HasNotices, HasProjects, HasSchemes, HasCollections    bool
+}
+
+// probe finds out whether some rows exist. Its condition may be wider than that of the part, but never narrower.
+type probe struct {
+	found *bool
+	from  string
+	args  []any
+}
+
+// PlanHomeScreen finds the empty parts of a resident's home screen in one statement. It takes the result of
+// BindingsOf.
+func (s *Service) PlanHomeScreen(ctx context.Context, residentID string, ties []binding.Bound) (*HomeScreen, error) {
+	screen := &HomeScreen{}
+	var homes []string
+	for _, tie := range ties {
+		if tie.Status == model.BindingVerified {
+			homes = append(homes, tie.PropertyID)
+			screen.addHome(tie)
+		}
+	}
+	probes := screen.probeAccount(residentID)
+	if len(homes) > 0 {
+		probes = append(probes, s.probeHomes(screen, homes)...)
+	}
+	var columns []string
+	var args, flags []any
+	for _, p := range probes {
+		columns = append(columns, "EXISTS (SELECT 1 FROM "+p.from+") AS found")
+		args = append(args, p.args...)
+		flags = append(flags, p.found)
+	}
+	if err := s.DB.Read(ctx).Raw("SELECT "+strings.Join(columns, ", "), args...).Row().Scan(flags...); err != nil {
+		return nil, fmt.Errorf("find the parts of a home screen: %w", err)
+	}
+	return screen, nil
+}
+
+func (h *HomeScreen) addHome(tie binding.Bound) {
+	if !slices.Contains(h.Estates, tie.EstateID) {
+		h.Estates = append(h.Estates, tie.EstateID)
+	}
+	if tie.UnitID != "" {
+		h.Units = append(h.Units, tie.UnitID)
+	}
+	for _, scope := range tie.Scopes() {
+		if !tie.Retired && !slices.Contains(h.Audiences, scope) {
+			h.Audiences = append(h.Audiences, scope)
+		}
+	}
+}
+
+// probeAccount covers what a resident can have without a home.
+func (h *HomeScreen) probeAccount(residentID string) []probe {
+	resident := []any{residentID}
+	return []probe{
+		{&h.IsAgent, "grants WHERE agent_id = ? AND status = 'active'", resident},
+		{&h.IsFormerOwner, "former_owners WHERE resident_id = ?", resident},
+		{&h.IsScrutineer, "scrutineers WHERE resident_id = ?", resident},
+		{&h.HasCases, "complaints WHERE resident_id = ?", resident},
+		{&h.HasJoinedCases, "complaint_joins WHERE resident_id = ?", resident},
+		{&h.HasUnread, "resident_tidings WHERE resident_id = ? AND read_at IS NULL", resident},
+		{&h.HasPledges, "bindings b CROSS JOIN pledges p ON p.property_id = b.property_id WHERE b.resident_id = ?", resident},
+	}
+}
+
+func (s *Service) probeHomes(h *HomeScreen, homes []string) []probe {
+	estates := []any{h.Estates}
+	return []probe{
+		{&h.HasOtherHomes, `owners one CROSS JOIN owners o ON o.document_end_index = one.document_end_index
+AND o.document_index = one.document_index AND o.property_id <> one.property_id
+WHERE one.property_id IN ? AND one.document_index <> ''`, []any{homes}},
+		{&h.HasLiftPlans, "lift_plans WHERE unit_id IN ? AND stage = 'open'", []any{h.Units}},
+		{&h.HasSurveys, `survey_homes h CROSS JOIN surveys s ON s.id = h.survey_id
+WHERE h.property_id IN ? AND s.closes_at > ?`, []any{homes, s.Now()}},
+		{&h.HasRollChecks, "motions" + s.DB.ForceIndex("motions_estate") +
+			" WHERE estate_id IN ? AND stage = 'draft' AND check_until > ?", []any{h.Estates, s.Now()}},
+		{&h.HasNotices, "notices WHERE audience_id IN ?", []any{h.Audiences}},
+		{&h.HasProjects, "projects WHERE estate_id IN ?", estates},
+		{&h.HasSchemes, "schemes WHERE estate_id IN ? AND published > 0", estates},
+		{&h.HasCollections, "collections WHERE estate_id IN ? AND stage <> 'draft'", estates},
+	}
+}
