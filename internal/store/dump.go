@@ -82,37 +82,42 @@ func tablesIn(ctx context.Context, q querier, e engine) (names []string, err err
 // row: whole numbers, texts, instants in UTC, or nil, the same on every engine.
 func (s *Snapshot) Rows(ctx context.Context, table string, columns func([]string) error,
 	row func([]any) error) (err error) {
-	names, err := columnsOf(ctx, s.tx, table)
+	//nolint:gosec // the name is the schema's own, and quoted
+	rows, err := s.tx.QueryContext(ctx, "SELECT * FROM "+quoteName(table))
+	if err != nil {
+		return fmt.Errorf("read table %s: %w", table, err)
+	}
+	defer func() { err = errors.Join(err, rows.Close()) }()
+	names, err := sortedColumns(rows, table)
 	if err != nil {
 		return err
 	}
 	if err := columns(names); err != nil {
 		return err
 	}
-	//nolint:gosec // the names are the schema's own, and quoted
-	rows, err := s.tx.QueryContext(ctx, "SELECT "+quoteNames(names)+" FROM "+quoteName(table))
-	if err != nil {
-		return fmt.Errorf("read table %s: %w", table, err)
-	}
-	defer func() { err = errors.Join(err, rows.Close()) }()
-	return eachRow(rows, len(names), row)
+	return eachRow(rows, names, row)
 }
 
-func eachRow(rows *sql.Rows, width int, row func([]any) error) error {
+// eachRow passes on each row with its values in the order of names.
+func eachRow(rows *sql.Rows, names []string, row func([]any) error) error {
 	types, err := rows.ColumnTypes()
 	if err != nil {
 		return fmt.Errorf("read a table's types: %w", err)
 	}
-	values, pointers := make([]any, width), make([]any, width)
-	for i := range values {
-		pointers[i] = &values[i]
+	values := make([]any, len(names))
+	kinds := make([]string, len(names))
+	pointers := make([]any, len(names))
+	for i, column := range types {
+		place := slices.Index(names, column.Name())
+		kinds[place] = column.DatabaseTypeName()
+		pointers[i] = &values[place]
 	}
 	for rows.Next() {
 		if err := rows.Scan(pointers...); err != nil {
 			return fmt.Errorf("read a row: %w", err)
 		}
 		for i, v := range values {
-			if values[i], err = neutralValue(v, types[i].DatabaseTypeName()); err != nil {
+			if values[i], err = neutralValue(v, kinds[i]); err != nil {
 				return err
 			}
 		}
@@ -144,17 +149,12 @@ func neutralValue(v any, kind string) (any, error) {
 	return nil, fmt.Errorf("a %s column holds a %T", kind, v)
 }
 
-func columnsOf(ctx context.Context, q querier, table string) (names []string, err error) {
-	rows, err := q.QueryContext(ctx, "SELECT * FROM "+quoteName(table)+" WHERE 1 = 0")
+func sortedColumns(rows *sql.Rows, table string) ([]string, error) {
+	names, err := rows.Columns()
 	if err != nil {
 		return nil, fmt.Errorf("read the columns of %s: %w", table, err)
 	}
-	defer func() { err = errors.Join(err, rows.Close()) }()
-	if names, err = rows.Columns(); err != nil {
-		return nil, fmt.Errorf("read the columns of %s: %w", table, err)
-	}
-	slices.Sort(names)
-	return names, rows.Err()
+	return slices.Sorted(slices.Values(names)), nil
 }
 
 func quoteName(name string) string { return "`" + strings.ReplaceAll(name, "`", "") + "`" }
@@ -172,8 +172,8 @@ var ErrNotEmpty = errors.New("the database is not empty: restore into a new one"
 
 // Loading puts rows into an empty database, all of them or none.
 type Loading struct {
-	tx     *sql.Tx
-	tables []string
+	tx      *sql.Tx
+	columns map[string][]string // sorted, by table
 }
 
 // Load makes the schema as it was at a version, lets fill put the rows in, and
@@ -205,7 +205,7 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 	if _, err := pool.ExecContext(ctx, createRestore); err != nil {
 		return fmt.Errorf("create table %s: %w", restoreTable, err)
 	}
-	l := &Loading{}
+	l := &Loading{columns: map[string][]string{}}
 	if l.tx, err = pool.BeginTx(ctx, nil); err != nil {
 		return fmt.Errorf("begin to restore: %w", err)
 	}
@@ -214,27 +214,23 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 			err = errors.Join(err, l.tx.Rollback())
 		}
 	}()
-	if l.tables, err = tablesIn(ctx, l.tx, db.engine); err != nil {
+	tables, err := tablesIn(ctx, l.tx, db.engine)
+	if err != nil {
 		return err
 	}
 	seeds, err := migration.Seeds(version)
 	if err != nil {
 		return err
 	}
-	for _, table := range l.tables {
+	for _, table := range tables {
 		if _, seeded := seeds[table]; seeded {
 			//nolint:gosec // a table of this program
 			if _, err := l.tx.ExecContext(ctx, "DELETE FROM "+quoteName(table)); err != nil {
 				return fmt.Errorf("clear table %s: %w", table, err)
 			}
-			continue
 		}
-		var n int64
-		if err := l.tx.QueryRowContext(ctx, "SELECT COUNT(*) FROM "+quoteName(table)).Scan(&n); err != nil {
-			return fmt.Errorf("look into table %s: %w", table, err)
-		}
-		if n > 0 {
-			return ErrNotEmpty
+		if err := l.inspectTable(ctx, table); err != nil {
+			return err
 		}
 	}
 	if err := fill(l); err != nil {
@@ -243,17 +239,31 @@ func loadDatabase(ctx context.Context, db *DB, version int64, fill func(*Loading
 	return l.tx.Commit()
 }
 
+// inspectTable notes a table's columns. It returns ErrNotEmpty if the table has a row.
+func (l *Loading) inspectTable(ctx context.Context, table string) (err error) {
+	//nolint:gosec // the name is the schema's own, and quoted
+	rows, err := l.tx.QueryContext(ctx, "SELECT * FROM "+quoteName(table)+" LIMIT 1")
+	if err != nil {
+		return fmt.Errorf("look into table %s: %w", table, err)
+	}
+	defer func() { err = errors.Join(err, rows.Close()) }()
+	if l.columns[table], err = sortedColumns(rows, table); err != nil {
+		return err
+	}
+	if rows.Next() {
+		return ErrNotEmpty
+	}
+	return rows.Err()
+}
+
 // mostPlaceholders of one statement stays below every engine's limit.
 const mostPlaceholders = 20_000
 
 // Insert puts rows into a table; what the schema does not have is refused.
 func (l *Loading) Insert(ctx context.Context, table string, columns []string, rows [][]any) error {
-	if !slices.Contains(l.tables, table) {
+	known, exists := l.columns[table]
+	if !exists {
 		return fmt.Errorf("the schema has no table %q", table)
-	}
-	known, err := columnsOf(ctx, l.tx, table)
-	if err != nil {
-		return err
 	}
 	if !slices.Equal(known, columns) {
 		return fmt.Errorf("table %s has other columns than the backup", table)

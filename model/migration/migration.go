@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 //go:embed *.sql
@@ -26,8 +27,12 @@ type Step struct {
 	Compatible bool
 }
 
-// Steps lists the whole schema in order.
-func Steps() ([]Step, error) {
+// Steps lists the whole schema in order. Callers share the list and must not change it.
+func Steps() ([]Step, error) { return cachedSteps() }
+
+var cachedSteps = sync.OnceValues(readSteps)
+
+func readSteps() ([]Step, error) {
 	names, err := fs.Glob(files, "*.sql")
 	if err != nil {
 		return nil, fmt.Errorf("list migrations: %w", err)

@@ -11,7 +11,7 @@ import (
 
 // Readable decrypts every text and upload, and returns how many there are.
 func Readable(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
-	opened, damaged, err := checkTexts(ctx, db, keys)
+	opened, damaged, err := checkTexts(ctx, db, keys, Columns)
 	if err != nil || len(damaged) > 0 {
 		return opened, fmt.Errorf("damaged %v: %w", damaged, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync/atomic"
 
 	"gongdi/internal/store"
@@ -30,8 +31,16 @@ func rehearseRestore(ctx context.Context, path string, lock Lock, w *Written) (e
 	}
 	defer os.RemoveAll(keyPlace)
 	database := filepath.Join(place, "gongdi.db")
-	if err := writeEmptyDatabase(ctx, database, w.Version); err != nil {
+	newest, err := store.Newest()
+	if err != nil {
 		return err
+	}
+	columns := Columns
+	if w.Version == newest { // else the restore migrates, which may also fill an empty table
+		if err := writeEmptyDatabase(ctx, database, newest); err != nil {
+			return err
+		}
+		columns = slices.DeleteFunc(slices.Clone(Columns), func(c Column) bool { return w.Tables[c.table].Rows == 0 })
 	}
 	to := Target{KeyFile: filepath.Join(keyPlace, "data.key")}
 	if to.DB, err = openThrowaway(ctx, database); err != nil {
@@ -50,7 +59,7 @@ func rehearseRestore(ctx context.Context, path string, lock Lock, w *Written) (e
 	if err != nil {
 		return err
 	}
-	w.Decrypted, w.DamagedTexts, err = checkTexts(ctx, to.DB, keys)
+	w.Decrypted, w.DamagedTexts, err = checkTexts(ctx, to.DB, keys, columns)
 	w.Decrypted += w.Files
 	if len(w.DamagedTexts) > 0 {
 		slog.WarnContext(ctx, "encrypted texts of the database are damaged", "texts", w.DamagedTexts)
@@ -72,11 +81,8 @@ func openThrowaway(ctx context.Context, path string) (*store.DB, error) {
 // emptyDatabase caches a migrated SQLite file: migrating costs more than a quiet night's backup.
 var emptyDatabase atomic.Pointer[[]byte]
 
-// writeEmptyDatabase prepares a file with this program's schema. It leaves an older version to the restore.
-func writeEmptyDatabase(ctx context.Context, path string, version int64) error {
-	if newest, err := store.Newest(); err != nil || version != newest {
-		return err
-	}
+// writeEmptyDatabase prepares a file with this program's schema.
+func writeEmptyDatabase(ctx context.Context, path string, newest int64) error {
 	if cached := emptyDatabase.Load(); cached != nil {
 		return os.WriteFile(path, *cached, 0o600)
 	}
@@ -84,7 +90,8 @@ func writeEmptyDatabase(ctx context.Context, path string, version int64) error {
 	if err != nil {
 		return err
 	}
-	if err := store.Migrate(ctx, db); err != nil {
+	// Unlike Migrate, Load also creates the restore's own table, so that no rehearsal changes the schema.
+	if err := store.Load(ctx, db, newest, func(*store.Loading) error { return nil }); err != nil {
 		return errors.Join(err, db.Close())
 	}
 	if err := errors.Join(db.CopyTo(ctx, path+".empty"), db.Close()); err != nil {
@@ -97,9 +104,10 @@ func writeEmptyDatabase(ctx context.Context, path string, version int64) error {
 	return err
 }
 
-// checkTexts decrypts every encrypted text. It returns how many opened, and names the others by column and row.
-func checkTexts(ctx context.Context, db *store.DB, keys *vault.Vault) (opened int, damaged []string, _ error) {
-	for _, c := range Columns {
+// checkTexts decrypts the texts of some columns. It returns how many opened, and names the others by column and row.
+func checkTexts(ctx context.Context, db *store.DB, keys *vault.Vault,
+	columns []Column) (opened int, damaged []string, _ error) {
+	for _, c := range columns {
 		err := c.eachSealedText(ctx, db, "", func(found []sealedText) error {
 			for _, s := range found {
 				if _, err := keys.Reveal(c.Field, s.text); err != nil {

@@ -192,7 +192,7 @@ func (s *server) wantRestored(address, name, passphrase string) {
 			s.t.Errorf("%s: upload %s differs: %v", name, id, err)
 		}
 	}
-	if opened, damaged, err := checkTexts(ctx, to.DB, keys); opened == 0 || len(damaged) > 0 || err != nil {
+	if opened, damaged, err := checkTexts(ctx, to.DB, keys, Columns); opened == 0 || len(damaged) > 0 || err != nil {
 		s.t.Errorf("%s: %d texts open, and not %v: %v", name, opened, damaged, err)
 	}
 }
