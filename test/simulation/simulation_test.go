@@ -151,6 +151,9 @@ func simulate(t *testing.T, seed string, newDatabase func(testing.TB) string) {
 		if err != nil {
 			run.Fatal(err)
 		}
+		if err := db.DisableSync(t.Context()); err != nil {
+			run.Fatal(err)
+		}
 		w := newWorld(run, t, db, met)
 		run.Cleanup(func() { w.check(db.Close()) })
 		decks, seen := []*deck{{actions: actions}, {actions: liftActions}, {actions: moneyActions}}, map[string]bool{}

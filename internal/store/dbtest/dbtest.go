@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync"
@@ -195,6 +196,9 @@ func migrateTemplate() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := db.DisableSync(ctx); err != nil {
+		return nil, err
+	}
 	if err := store.Migrate(ctx, db); err != nil {
 		return nil, err
 	}
@@ -204,8 +208,18 @@ func migrateTemplate() ([]byte, error) {
 	return os.ReadFile(path)
 }
 
+// collectLessOften trades memory for time, as .ci/run does by GOGC.
+var collectLessOften = sync.OnceFunc(func() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(400)
+	}
+})
+
 func sqliteCopy(t testing.TB) string {
 	t.Helper()
+	if _, isBenchmark := t.(*testing.B); !isBenchmark {
+		collectLessOften()
+	}
 	content, err := template()
 	if err != nil {
 		t.Fatal(err)
