@@ -19,7 +19,6 @@ import (
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/identity"
 	"gongdi/service/system"
 )
 
@@ -34,7 +33,6 @@ type watched struct {
 }
 
 func newWatched(t *testing.T, address string) *watched {
-	guessQuickly(t)
 	root, _ := install(t, "development")
 	w := &watched{now: time.Date(2027, 3, 1, 1, 0, 0, 0, time.UTC), folder: filepath.Join(root, "nightly")}
 	platform := standin.New(standin.Config{AppID: "wx", Secret: "secret", Now: time.Now})
@@ -54,7 +52,6 @@ func newWatched(t *testing.T, address string) *watched {
 		w.replicas, w.watches = append(w.replicas, h), append(w.watches, h.System.NewWatch())
 	}
 	w.App = &apitest.App{Server: w.replicas[0].Server, T: t, URL: serve(w.replicas[0].API.Handler()), Wechat: platform}
-	w.Identity.Cost = identity.Cost{MemoryKiB: 64, Passes: 1, Lanes: 1}
 	return w
 }
 

@@ -13,7 +13,7 @@ import (
 
 func TestStreetsAreAddedAndRenamedByCommand(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	folder, command := install(t, "development")
+	folder, command := installMigrated(t)
 	list := filepath.Join(folder, "list.csv")
 	apitest.Check(t, os.WriteFile(list, []byte("社区,小区,楼栋,房号,面积,产权人\n永丰社区,临江里,1栋,101,80,测试甲\n"), 0o600))
 	for _, step := range []struct {

@@ -66,10 +66,9 @@ func countAudit(t *testing.T, h *app, action string) (n int) {
 // database, uploads and key, and a restore, on a server too where there is one.
 func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
 	root, command := install(t, "development")
 	data, folder := filepath.Join(root, "data"), filepath.Join(root, "other disk")
-	if exit, said := command("a passphrase of tests", "restore", "testdata/releases/c8b6ff9/backup.age"); exit != 0 {
+	if exit, said := command("a passphrase of tests", "restore", copyWithCheapLock(t, releasedBackup)); exit != 0 {
 		t.Fatal(said)
 	}
 	now := time.Now()
@@ -125,7 +124,7 @@ func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 }
 
 func TestAMissingKeyIsNeverReplacedOnADatabaseInUse(t *testing.T) {
-	_, command := install(t, "development")
+	_, command := installMigrated(t)
 	openTestApp(t, time.Now)
 	key := os.Getenv("GONGDI_DATA_KEY_FILE")
 	apitest.Check(t, os.Remove(key))
@@ -152,8 +151,7 @@ func TestAMissingKeyIsNeverReplacedOnADatabaseInUse(t *testing.T) {
 // because an older one cannot hold a passphrase yet.
 func TestSQLiteIsSavedBeforeItIsMigrated(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
-	root, command := install(t, "development")
+	root, command := installMigrated(t)
 	h := openTestApp(t, time.Now)
 	apitest.Check(t, h.System.Backups.Migrate(t.Context()))
 	copied, err := store.Open(t.Context(), "sqlite:"+h.db.Path()+".before-upgrade")

@@ -46,6 +46,14 @@ func install(t *testing.T, env string) (folder string, command func(input string
 	}
 }
 
+// installMigrated is install in development, with a database that has its schema already.
+func installMigrated(t *testing.T) (folder string, command commandRunner) {
+	t.Helper()
+	folder, command = install(t, "development")
+	t.Setenv("GONGDI_DATABASE", dbtest.SQLiteAddress(t))
+	return folder, command
+}
+
 // TestAProductionInstallBeginsWithItsKey walks through the operations page on
 // an empty machine, up to the first account.
 func TestAProductionInstallBeginsWithItsKey(t *testing.T) {

@@ -106,7 +106,7 @@ func TestCodesWaitForTheMiniProgramsRelease(t *testing.T) {
 func TestAnUpgradedInstallationKeepsItsCodes(t *testing.T) {
 	for _, where := range []string{"environment", "console"} {
 		t.Run(where, func(t *testing.T) {
-			install(t, "development")
+			installMigrated(t)
 			if where == "environment" {
 				t.Setenv(settings.WechatAppID, "wx-old")
 			} else {

@@ -243,6 +243,7 @@ func TestEveryPaperOfTheDemoCanBePosted(t *testing.T) {
 	}
 	defer stop()
 	clock, settings := demo.NewClock(time.Now), demoSettings(t.TempDir(), address, 0)
+	settings.Database = dbtest.SQLiteAddress(t)
 	run := func(then func(h *app)) {
 		t.Helper()
 		h, err := openApp(env, settings, true, clock.Now)

@@ -47,7 +47,6 @@ after_state, at) VALUES (?, ?, ?, '', '', ?, 'note', ?, ?, ?)`, store.NewID(), h
 
 func TestPlainTextsOf020AreEncryptedWithoutRemainsAndSurviveAKeyRotation(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
 	const folder = "testdata/releases/7d6a9f1"
 	var recorded recording
 	apitest.Check(t, json.Unmarshal(readFixture(t, folder, "answers.json.gz"), &recorded))
@@ -55,7 +54,9 @@ func TestPlainTextsOf020AreEncryptedWithoutRemainsAndSurviveAKeyRotation(t *test
 		t.Run(engine, func(t *testing.T) {
 			_, command := install(t, "development")
 			t.Setenv("GONGDI_DATABASE", address)
-			restoreReleasedBackup(t, command, folder, "backup.age", releasePassphrase)
+			if code, said := command(releasePassphrase, "restore", copyWithCheapLock(t, folder+"/backup.age")); code != 0 {
+				t.Fatalf("restore: %s", said)
+			}
 			home := storePlainReasons(t, address)
 			h := openTestApp(t, func() time.Time { return recorded.At })
 			wantNoPlainText(t, h.db)

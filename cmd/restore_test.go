@@ -25,7 +25,7 @@ func TestARestoreThatIsKilledAfterItsCommitStillHoldsItsVotes(t *testing.T) {
 			t.Setenv("GONGDI_DATABASE", address)
 			settings, err := config.ReadWithoutKey("")
 			apitest.Check(t, err)
-			sum, err := restoreCommand{From: releasedBackup}.restoreBackup(t.Context(), "a passphrase of tests", settings)
+			sum, err := restoreCommand{From: copyWithCheapLock(t, releasedBackup)}.restoreBackup(t.Context(), "a passphrase of tests", settings)
 			apitest.Check(t, err)
 			openTestApp(t, time.Now)
 			h := openTestApp(t, time.Now)
@@ -51,14 +51,13 @@ func TestARestoreThatIsKilledAfterItsCommitStillHoldsItsVotes(t *testing.T) {
 
 func TestAnUpgradedInstallationWritesOneFileUntilItSwitches(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
 	install(t, "development")
 	if st, err := openTestApp(t, time.Now).System.Backups.ReadStatus(t.Context()); err != nil || !st.Incremental {
 		t.Errorf("a new installation: %+v, %v", st, err)
 	}
 	root, command := install(t, "development")
 	t.Setenv("GONGDI_BACKUP_COPY", "file:"+filepath.Join(root, "second"))
-	if exit, said := command("a passphrase of tests", "restore", releasedBackup); exit != 0 {
+	if exit, said := command("a passphrase of tests", "restore", copyWithCheapLock(t, releasedBackup)); exit != 0 {
 		t.Fatal(said)
 	}
 	now, folder := time.Now(), filepath.Join(root, "nightly")
@@ -85,8 +84,7 @@ func TestAnUpgradedInstallationWritesOneFileUntilItSwitches(t *testing.T) {
 		{[]string{"--from-copy", filepath.Base(whole)}, true, true},
 		{[]string{"--from-copy", "other.age"}, false, false},
 	} {
-		install(t, "development")
-		t.Setenv("GONGDI_DATABASE", dbtest.SQLiteAddress(t))
+		installMigrated(t)
 		t.Setenv("GONGDI_BACKUP_COPY", "file:"+filepath.Join(root, "second"))
 		exit, said := command(strings.ReplaceAll(sheetPassphrase, "-", ""), append([]string{"restore"}, c.args...)...)
 		if (exit == 0) != c.ok || c.ok && strings.Contains(said, "不在文件夹里") == c.complete {

@@ -25,7 +25,6 @@ const (
 
 func createAccount(h *apitest.App, name string, role model.Role) {
 	h.T.Helper()
-	h.Identity.Cost = identity.Cost{MemoryKiB: 64, Passes: 1, Lanes: 1}
 	_, err := h.Identity.CreateStaff(h.T.Context(), identity.Console, identity.NewStaff{Username: name, Role: role,
 		AreaCode: apitest.Street, Password: apitest.Password})
 	apitest.Check(h.T, err)
@@ -88,7 +87,7 @@ func TestStaffCallOnlyFromTheirNetworks(t *testing.T) {
 }
 
 func TestTheAccessLogNamesRoutesAndNothingThatWasSent(t *testing.T) {
-	folder, _ := install(t, "development")
+	folder, _ := installMigrated(t)
 	t.Setenv("GONGDI_ACCESS_LOG", filepath.Join(folder, "access"))
 	t.Setenv("GONGDI_TRUSTED_PROXIES", "127.0.0.1")
 	h := serveInProcess(t, time.Now)
@@ -142,8 +141,7 @@ func TestWrongSettingsOfTheReviewAreNamed(t *testing.T) {
 func TestTheEnvironmentsSponsorPrevails(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	const site = "/api/v1/staff/system/site"
-	guessQuickly(t)
-	data, _ := install(t, "development")
+	data, _ := installMigrated(t)
 	t.Setenv("GONGDI_SPONSOR", "织金县住房和城乡建设局")
 	h, code := startEmpty(t)
 	h.Post("", "/api/v1/public/setup", newSetup(code, data)).Want(204)

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheCommandPreviewsEveryHome(t *testing.T) {
-	folder, command := install(t, "development")
+	folder, command := installMigrated(t)
 	send := func(rows string, options ...string) string {
 		list := filepath.Join(folder, "list.csv")
 		apitest.Check(t, os.WriteFile(list, []byte("楼栋,房号,登记面积,产权人\n"+rows), 0o600))
@@ -33,7 +33,7 @@ func TestTheCommandPreviewsEveryHome(t *testing.T) {
 }
 
 func TestTheImportCountsOwnersWithoutADocumentNumber(t *testing.T) {
-	folder, command := install(t, "development")
+	folder, command := installMigrated(t)
 	const known, another = "11010519491231002X", "440524188001010014"
 	const first = "1,101,80,赵甲," + known + ",\n1,102,80,钱乙、孙丙,,\n1,103,80,李丁,,\n1,104,80,某某置业有限公司,,建设单位未售"
 	for _, c := range []struct{ name, rows, want string }{

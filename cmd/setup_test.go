@@ -20,17 +20,9 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/assess"
 	"gongdi/service/assessment"
-	"gongdi/service/backup"
 )
 
 const sheetPassphrase = "R8KD-5MWT-Q2HX-9FCN-J7VA-3PGE"
-
-func guessQuickly(t *testing.T) {
-	t.Helper()
-	before := backup.WorkFactor
-	backup.WorkFactor = 4
-	t.Cleanup(func() { backup.WorkFactor = before })
-}
 
 // startEmpty runs gongdi serve on a database without accounts, and returns a client and the link's code.
 func startEmpty(t *testing.T) (client *apitest.App, code string) {
@@ -74,7 +66,6 @@ func newSetup(code, folder string) map[string]any {
 func TestTheFirstStartIsCompletedOnceAndOnlyWithItsLink(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	const setup, system = "/api/v1/public/setup", "/api/v1/staff/system"
-	guessQuickly(t)
 	platform := standin.New(standin.Config{AppID: "wx-new", Secret: "the-secret", Now: time.Now})
 	defer platform.Close()
 	wechat := httptest.NewServer(platform)
@@ -149,7 +140,6 @@ func TestTheFirstStartIsCompletedOnceAndOnlyWithItsLink(t *testing.T) {
 
 func TestASetupStartsWithRanksHiddenAndTurnoutUnscored(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
 	dbtest.EachAddress(t, func(t *testing.T, address string) {
 		data, _ := install(t, "development")
 		t.Setenv("GONGDI_DATABASE", address)

@@ -27,8 +27,7 @@ func TestOnlyProductionHasTheSMSProvidersAddress(t *testing.T) {
 
 func TestARestoreEmptiesTheSMSQueue(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
-	folder, command := install(t, "development")
+	folder, command := installMigrated(t)
 	h, archive := openTestApp(t, time.Now), filepath.Join(folder, "backup.age")
 	run := &sms.Run{Street: apitest.Street, ExpiresAt: time.Now().Add(time.Hour)}
 	apitest.Check(t, store.Tx(t.Context(), h.db, func(tx *gorm.DB) error {

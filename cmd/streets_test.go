@@ -17,6 +17,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/cmd/demo"
 	"gongdi/internal/store"
+	"gongdi/internal/store/dbtest"
 	"gongdi/model"
 	"gongdi/service/identity"
 )
@@ -40,12 +41,12 @@ func TestEveryRouteWithTwoStreetsOfAnotherCounty(t *testing.T) {
 	defer func(code string) { demo.StreetCode = code }(demo.StreetCode)
 	demo.StreetCode = busyStreet
 	clock, settings := demo.NewClock(time.Now), demoSettings(t.TempDir(), address, 0)
+	settings.Database = dbtest.SQLiteAddress(t)
 	settings.County, settings.Area = "330106 西湖区", busyStreet+" 北山街道"
 	h, err := openApp(env, settings, true, clock.Now)
 	apitest.Check(t, err)
 	defer func() { apitest.Check(t, h.closeAll()) }()
 	apitest.Check(t, h.db.DisableSync(env))
-	h.Identity.Cost = identity.Cost{MemoryKiB: 64, Passes: 1, Lanes: 1}
 	h.Identity.StaffSession, h.Identity.StaffIdle = 1000*time.Hour, 1000*time.Hour
 
 	c := &crawler{T: t, app: h, street: busyStreet, found: map[string][]string{},

@@ -53,10 +53,9 @@ func TestARestoreWithoutAnAnswerIsARehearsal(t *testing.T) {
 
 // openReleased restores an office with homes and uploads, and returns it with a function that backs it up.
 func openReleased(t *testing.T, second string) (h *app, backUp func() string) {
-	guessQuickly(t)
 	root, command := install(t, "development")
 	t.Setenv("GONGDI_BACKUP_COPY", second)
-	if exit, said := command(releasePassphrase, "restore", "testdata/releases/7d6a9f1/backup.age"); exit != 0 {
+	if exit, said := command(releasePassphrase, "restore", copyWithCheapLock(t, "testdata/releases/7d6a9f1/backup.age")); exit != 0 {
 		t.Fatal(said)
 	}
 	now := time.Now().Add(-time.Hour)
@@ -90,8 +89,7 @@ func TestANewSetupAfterALossDoesNotPassForTheBackup(t *testing.T) {
 	}
 	restore := func(wantExit int, words string, args ...string) {
 		t.Helper()
-		_, command := install(t, "development")
-		t.Setenv("GONGDI_DATABASE", dbtest.SQLiteAddress(t))
+		_, command := installMigrated(t)
 		t.Setenv("GONGDI_BACKUP_COPY", second)
 		exit, said := command(sheetPassphrase, append([]string{"restore", "--from-copy"}, args...)...)
 		if exit != wantExit || !strings.Contains(said, words) {

@@ -27,7 +27,6 @@ func countRows(t *testing.T, db *store.DB, rows string) (n int) {
 
 func TestDataUpgradesRunOnceAndAgainAfterARestoreThatNeedsThem(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
-	guessQuickly(t)
 	restoreAndStart := func(path string) (h *app, backUp func() string) {
 		root, command := install(t, "development")
 		if code, said := command(releasePassphrase, "restore", path); code != 0 {
@@ -49,7 +48,7 @@ func TestDataUpgradesRunOnceAndAgainAfterARestoreThatNeedsThem(t *testing.T) {
 		}
 	}
 
-	h, backUp := restoreAndStart(firstReleaseBackup)
+	h, backUp := restoreAndStart(copyWithCheapLock(t, firstReleaseBackup))
 	owners := countRows(t, h.db, "owners")
 	if got := countRows(t, h.db, unindexedOwners); got != owners || got == 0 {
 		t.Fatalf("the start waited for a background upgrade: %d of %d owners are not indexed", got, owners)
@@ -74,7 +73,7 @@ func TestARowInTheDatabaseCannotPutOffTheAuthenticationOfVotes(t *testing.T) {
 	install(t, "development")
 	settings, err := config.ReadWithoutKey("")
 	apitest.Check(t, err)
-	_, err = restoreCommand{From: firstReleaseBackup}.restoreBackup(t.Context(), releasePassphrase, settings)
+	_, err = restoreCommand{From: copyWithCheapLock(t, firstReleaseBackup)}.restoreBackup(t.Context(), releasePassphrase, settings)
 	apitest.Check(t, err)
 	db, err := openDatabase(t.Context(), settings)
 	apitest.Check(t, err)
