@@ -107,6 +107,14 @@ func empty(t *testing.T) *office {
 	return o
 }
 
+// migrated is an empty office whose database has its schema, which spares a restore the migrations.
+func migrated(t *testing.T) *office {
+	t.Helper()
+	o := newOffice(t, dbtest.SQLite(t))
+	o.check(os.Remove(o.keyFile))
+	return o
+}
+
 func (o *office) count(table string) (n int64) {
 	o.t.Helper()
 	if err := o.db.Read(o.t.Context()).Raw("SELECT COUNT(*) FROM " + table).Scan(&n).Error; err != nil {
@@ -172,7 +180,7 @@ func TestFilesOfABucketAreBackedUpAndRestored(t *testing.T) {
 			o.upload(fmt.Sprint("file-", i), strings.Repeat("图", 1000))
 		}
 		content := o.backup()
-		bucket, folder := empty(t), empty(t)
+		bucket, folder := migrated(t), migrated(t)
 		copied := inBucket(bucket)
 		for _, there := range []*office{bucket, folder} {
 			sum, err := backup.Restore(t.Context(), bytes.NewReader(content), passphrase, there.target())
@@ -193,7 +201,7 @@ func TestFilesOfABucketAreBackedUpAndRestored(t *testing.T) {
 		}
 		copied.Down = true
 		if _, err := backup.Restore(t.Context(), bytes.NewReader(content), passphrase,
-			backup.Target{DB: empty(t).db, Files: bucket.folder, KeyFile: empty(t).keyFile}); err == nil {
+			backup.Target{DB: migrated(t).db, Files: bucket.folder, KeyFile: empty(t).keyFile}); err == nil {
 			t.Error("it restores into a bucket that refuses")
 		}
 	})
@@ -216,7 +224,7 @@ func TestKeysThatChangeDuringABackupAreInIt(t *testing.T) {
 	var file bytes.Buffer
 	_, err := backup.Create(t.Context(), from, passphrase, &file)
 	o.check(err)
-	there := empty(t)
+	there := migrated(t)
 	_, err = backup.Restore(t.Context(), &file, passphrase, there.target())
 	o.check(err)
 	keys, err := vault.Open(there.keyFile, false)
@@ -308,7 +316,7 @@ func TestARestoreTouchesNothingThatIsThere(t *testing.T) {
 	if n != 1 || err != nil {
 		t.Fatalf("%d: %v", n, err)
 	}
-	target := empty(t).target()
+	target := migrated(t).target()
 	target.Files = o.folder
 	if _, err := backup.Restore(t.Context(), bytes.NewReader(sealed), passphrase, target); !errors.Is(err,
 		backup.ErrOtherFiles) {
@@ -318,7 +326,7 @@ func TestARestoreTouchesNothingThatIsThere(t *testing.T) {
 		t.Errorf("the living office lost something: %d, %v", n, err)
 	}
 	// The key file may hold more than the backup's.
-	target = empty(t).target()
+	target = migrated(t).target()
 	target.KeyFile = o.keyFile
 	_, err = backup.Restore(t.Context(), bytes.NewReader(sealed), passphrase, target)
 	o.check(err)
