@@ -102,8 +102,9 @@ func (r *rows) votersOn(day quantity.Date, motionID string, stage *reporting.Sta
 	for _, d := range r.deliveries {
 		reached[d.VoterID] = true
 	}
+	end := day.AddDays(1).Start()
 	for _, b := range r.ballots {
-		took[b.VoterID] = took[b.VoterID] || quantity.DateOf(b.CastAt) <= day
+		took[b.VoterID] = took[b.VoterID] || b.CastAt.Before(end)
 	}
 	for _, v := range r.voters {
 		if v.MotionID != motionID {
