@@ -20,7 +20,7 @@ export async function openDesk(role, launched) {
  * Opens a page of the console anew. It passes through an empty page, or else the page before would stand there for a
  * moment, with links of like names. Only a console that is still at work is reloaded, since it may yet navigate.
  */
-async function showPage({ page, seen }, address) {
+export async function showPage({ page, seen }, address) {
   const wasBusy = seen.isBusy()
   const calls = seen.calls.length
   const empty = page.getByText('没有这一页')

@@ -3,15 +3,14 @@
 // work needs more of has tests of its own.
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { after, before, test } from 'node:test'
+import { findViolations } from '../axe.mjs'
 import { BASE, launch } from '../browser.mjs'
 import { dayAhead, today } from '../dates.mjs'
-import { openDesk } from './desk.mjs'
+import { openDesk, showPage } from './desk.mjs'
 import { openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const PICTURE = { name: '照片.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=', 'base64') }
 const TICKETS = new URL('../../../service/complaints/testdata/tickets-heads.xlsx', import.meta.url).pathname
 const WORDS = '测试时写的话' // in every field that must have words
@@ -152,8 +151,8 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
   test(`${role}: ${opener}${opener === deed ? '' : ' → ' + deed}`, async () => {
     const { page, seen } = people[role]
     const address = path.replace(/:(\w+)/, (_, name) => ids[name])
-    await page.goto(`${BASE}/office/#${address}`)
-    await page.reload()
+    await seen.settled() // else showPage would reload the console
+    await showPage(people[role], address)
     await page.locator('main h1').waitFor()
     await seen.settled()
     const button = page.locator('main').getByRole('button', { name: opener, exact: true }).first()
@@ -169,8 +168,7 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
     await openByKey()
     await dialog.waitFor()
     await seen.settled()
-    await page.evaluate(axe)
-    const { violations } = await page.evaluate(() => globalThis.axe.run('dialog', { resultTypes: ['violations'] }))
+    const violations = await findViolations(page, { within: 'dialog' })
     assert.deepEqual(violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target).join(' | ')}`), [])
     assert.ok(await dialog.evaluate((d) => d.contains(document.activeElement)), 'the focus is in the dialog')
     await page.keyboard.press('Escape')

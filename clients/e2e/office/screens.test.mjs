@@ -2,9 +2,8 @@
 // behind. No accessibility violation, everything by
 // keyboard, nothing wider than the window, no call refused, no error, no other host.
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { before, test } from 'node:test'
+import { findViolations } from '../axe.mjs'
 import { BASE, open } from '../browser.mjs'
 import { tooManyCalls } from '../calls.mjs'
 import { savePicture } from '../pictures.mjs'
@@ -12,7 +11,6 @@ import { makeLongest } from './long.mjs'
 import { openMainMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const DESK = { width: 1366, height: 650 }
 const ZOOMED = { width: 683, height: 384 } // the same window at 200 %
 // Screens of several cards ask once for each card; all others four times at most.
@@ -55,6 +53,22 @@ function readHeadButtons() {
   return { green: named(true), others: named(false) }
 }
 
+/**
+ * Sends all presses at once, as a held key does, so that the browser need not draw the page after each.
+ * A calendar opens and closes some time after a press, so a page with one gets them one by one.
+ *
+ * @param {import('playwright-core').Page} page
+ * @param {number} times
+ */
+async function pressTab(page, times) {
+  if (await page.locator('.el-date-editor').count()) {
+    for (let i = 0; i < times; i++) await page.keyboard.press('Tab')
+    return
+  }
+  await Promise.all(Array.from({ length: times }, () => page.keyboard.down('Tab')))
+  await page.keyboard.up('Tab')
+}
+
 /** Goes through a screen by Tab: what that does not reach, what shows no focus, and what only a mouse can click. */
 async function walkByKeyboard(page) {
   // A list with a place of its own, a calendar and the sheet of a list of owners have keys within.
@@ -80,7 +94,7 @@ async function walkByKeyboard(page) {
     document.activeElement.blur()
     return document.querySelectorAll(controls).length + 4 * document.querySelectorAll('input[type=date], .el-date-editor').length + 20 // each part of a date, an open calendar, the browser's own
   })
-  for (let i = 0; i < presses; i++) await page.keyboard.press('Tab')
+  await pressTab(page, presses)
   return page.evaluate(() => globalThis.endWalk())
 }
 
@@ -97,7 +111,6 @@ for (const role of Object.keys(behind)) {
     })
     await page.goto(`${BASE}/office/?demo=${role}`)
     await page.locator('.nav').waitFor()
-    await page.evaluate(axe)
     const entries = await page.locator('.nav nav').locator('a, button').count()
     if (entries > 9) faults.push(`the menu has ${entries} entries`)
     const menu = await (await openMainMenu(page)).evaluateAll((links) => links.map((a) => a.getAttribute('href').split('#')[1]))
@@ -114,7 +127,7 @@ for (const role of Object.keys(behind)) {
       await savePicture(page, name)
       const { green, others } = await page.evaluate(readHeadButtons)
       if (green.length > 1 || others.length > 2) faults.push(`${address}: the head has ${[...green, ...others]}`)
-      const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }))
+      const violations = await findViolations(page)
       for (const v of violations) faults.push(`${address}: ${v.id}: ${v.nodes.slice(0, 3).map((n) => n.target).join(' | ')}`)
       for (const [size, viewport] of Object.entries({ zoomed: ZOOMED, desk: DESK })) {
         await page.setViewportSize(viewport)

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { findViolations } from '../axe.mjs'
 import { BASE } from '../browser.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { call } from './staff.mjs'
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const { unzipSync } = createRequire(new URL('../../office/', import.meta.url))('fflate')
 
 export const PICTURE = {
@@ -118,8 +118,7 @@ export async function fillTimes(form, day, times) {
 /** Checks a screen in the middle of a task: it must pass axe and fit the window. */
 export async function inspect(page, name) {
   await savePicture(page, `task-${name}`, { fullPage: !(await page.getByRole('dialog').count()) })
-  await page.evaluate(axe)
-  const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }))
+  const violations = await findViolations(page)
   assert.deepEqual(
     violations.map((v) => `${v.id}: ${v.nodes.map((node) => node.target).join(' | ')}`),
     [],

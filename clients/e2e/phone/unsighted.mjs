@@ -1,10 +1,9 @@
 // The phone without sight: what axe finds, and a user who has only keys and accessible names.
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { findViolations } from '../axe.mjs'
 
 const require = createRequire(import.meta.url)
-const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 const { pages, subPackages } = require('../../resident/src/pages.json')
 const MOST_TABS = 80
 
@@ -17,17 +16,17 @@ export const allPages = [
 /** Lists axe's serious findings, and the buttons without a role, which axe takes for text. */
 export async function findBarriers(page) {
   await page.locator('uni-modal').waitFor({ state: 'hidden' }) // a fading dialog has little contrast
-  await page.evaluate(axe)
-  return page.evaluate(async () => {
-    const { violations } = await globalThis.axe.run({ resultTypes: ['violations'], preload: false })
-    const bare = document.querySelectorAll('uni-button:not([role][tabindex="0"]), .off:not([aria-disabled=true])')
-    return [
-      ...violations
-        .filter(({ impact }) => ['serious', 'critical'].includes(impact))
-        .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)),
-      ...[...bare].map((button) => 'no role or state: ' + button.textContent),
-    ]
+  const violations = await findViolations(page, { preload: false })
+  const bare = await page.evaluate(() => {
+    const buttons = document.querySelectorAll('uni-button:not([role][tabindex="0"]), .off:not([aria-disabled=true])')
+    return [...buttons].map((button) => button.textContent)
   })
+  return [
+    ...violations
+      .filter(({ impact }) => ['serious', 'critical'].includes(impact))
+      .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)),
+    ...bare.map((text) => 'no role or state: ' + text),
+  ]
 }
 
 /** Operates a phone by keys alone. Nothing here clicks, taps or sets the focus. */
