@@ -23,15 +23,15 @@ export function fileOf(name) {
 
 // Only those far above the usual are listed. A wrong figure costs time and nothing else.
 const SLOW = {
-  'office/screens': 160,
-  'office/forms': 160,
+  'office/screens': 120,
+  'office/forms': 120,
   'phone/screens': 185,
+  'install/package': 150, // it compiles nfpm on a new machine
   'phone/cut': 95,
   'install/lift-way': 100,
   'install/estate-way': 90,
   'county/cases': 90,
   'office/counting': 75,
-  'install/package': 60,
   'office/assembly': 45,
   'office/tasks-others': 45,
   'phone/renewal': 40,

@@ -7,9 +7,9 @@
 // GONGDI_PICTURES  1 saves screenshots in pictures/
 // BASE             a demo that runs already; all files then use it, one at a time
 // WEAPP            a built mini-program; without it the one that `gongdi miniprogram` writes
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { availableParallelism, tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
@@ -144,6 +144,17 @@ function unpackMiniProgram() {
   new Zip(zip).extractAllTo(env.WEAPP)
 }
 
+/**
+ * Puts this process and all that it starts under Linux's batch policy, where a thread that wakes does not interrupt
+ * the running one. A browser's threads wake each other constantly, so this saves nearly a tenth of the processor time.
+ */
+function useBatchScheduling() {
+  const chrt = '/usr/bin/chrt'
+  if (!existsSync(chrt)) return
+  const { status } = spawnSync(chrt, ['--batch', '--pid', '0', String(process.pid)], { stdio: 'inherit' })
+  if (status !== 0) console.warn('the journeys run without batch scheduling')
+}
+
 function printTimes(files) {
   const secondsOf = (file) => results.get(file)?.seconds ?? 0
   const print = (seconds, name) => console.log(`${seconds.toFixed(0).padStart(5)} s  ${name}`)
@@ -170,6 +181,7 @@ process.on('exit', () => {
 })
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
 
+useBatchScheduling()
 if (!env.GONGDI) {
   env.GONGDI = join(work, 'gongdi')
   execFileSync('go', ['build', '-o', env.GONGDI, '.'], { cwd: root, stdio: 'inherit' })
