@@ -233,7 +233,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 		return nil, err
 	}
 	body.Superseded = votebody.SealedMotionOf(later)
-	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m.ID); err != nil {
+	if body.Scheme, err = h.Schemes.FindVotedVersion(ctx, api.Caller(ctx), m); err != nil {
 		return nil, err
 	}
 	if len(body.MyBallots) == 0 && m.AssemblyID == "" {

@@ -26,6 +26,11 @@ const ActiveBindings = "(SELECT b.* FROM bindings b WHERE " + ActiveBinding + ")
 // ActiveBindingsNow is ActiveBindings in a query with names; it takes @now.
 const ActiveBindingsNow = "(SELECT b.* FROM bindings b WHERE " + activeUntil + "@now))"
 
+// ActiveBindingsOfOne is ActiveBindings for one resident, with the few columns that frequent queries need.
+// MariaDB plans it faster. It takes the present instant and the resident's id.
+const ActiveBindingsOfOne = `(SELECT b.property_id, b.estate_id, b.relation, b.owner_id
+FROM bindings b /*! FORCE INDEX (bindings_resident) */ WHERE ` + ActiveBinding + " AND b.resident_id = ?)"
+
 // BoundHome is a home with what binds a resident to it now.
 type BoundHome struct {
 	PropertyID, UnitID, BuildingID, EstateID, AreaCode string

@@ -35,8 +35,8 @@ const (
 	isPractice = "e.area_code" + access.InPractice + " AS is_practice"
 	// The home that is asked for, and those that the resident has.
 	homesOfClaim = "SELECT 1 AS is_asked, p.id, p.estate_id, " + isPractice + " " + HomesJoined + `WHERE p.id = ?
-UNION ALL SELECT 0, b.property_id, b.estate_id, ` + isPractice + ` FROM bindings b
-CROSS JOIN estates e ON e.id = b.estate_id WHERE b.resident_id = ? AND ` + ActiveBinding
+UNION ALL SELECT 0, b.property_id, b.estate_id, ` + isPractice + " FROM " + ActiveBindingsOfOne +
+		" b CROSS JOIN estates e ON e.id = b.estate_id"
 )
 
 // ReadPracticeClaim reads the PracticeClaim of a resident and a home.
@@ -45,7 +45,7 @@ func ReadPracticeClaim(db *gorm.DB, residentID, propertyID string, now time.Time
 		ID, EstateID        string
 		IsAsked, IsPractice bool
 	}
-	if err := db.Raw(homesOfClaim, propertyID, residentID, now).Scan(&homes).Error; err != nil {
+	if err := db.Raw(homesOfClaim, propertyID, now, residentID).Scan(&homes).Error; err != nil {
 		return c, fmt.Errorf("look for practice homes: %w", err)
 	}
 	for _, home := range homes {

@@ -6,7 +6,6 @@ import (
 
 	"gongdi/model"
 	"gongdi/service/registry"
-	"gongdi/service/voting/motion"
 )
 
 // EstatesWithSchemes returns those of the estates that have a published scheme.
@@ -32,17 +31,18 @@ WHERE v.motion_id = ? AND v.published_at IS NOT NULL ORDER BY v.version DESC LIM
 
 // FindVotedVersion returns the published version that a motion decides. It returns
 // nil when there is none, or when the caller has no home in its estate and so cannot read it.
-func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, motionID string) (*VotedVersion, error) {
+func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, m *model.Motion) (*VotedVersion, error) {
+	mayBeLinked := IsOnScheme(m) || m.VersionDigest != ""
+	if !mayBeLinked || m.HasOptions() { // each option names its own
+		return nil, nil
+	}
 	db := s.DB.Read(ctx)
 	var rows []VotedVersion
-	if err := db.Raw(versionOfMotion, motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the scheme of motion %s: %w", motionID, err)
+	if err := db.Raw(versionOfMotion, m.ID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("find the scheme of motion %s: %w", m.ID, err)
 	}
 	if len(rows) == 0 {
 		return nil, nil
-	}
-	if m, err := motion.Read(db, motionID); err != nil || m.HasOptions() { // each option names its own
-		return nil, err
 	}
 	if lives, err := registry.LivesIn(db, caller.ID, rows[0].EstateID, s.Now()); err != nil || !lives {
 		return nil, err

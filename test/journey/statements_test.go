@@ -93,6 +93,7 @@ func (p *countedPhone) visit(account, motion string, home int, owner inventedPer
 	return voter
 }
 
+// Each limit is that of the engine that needs most, and includes reading the log-in.
 func TestANewcomersVisitTakesFewStatements(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {

@@ -36,8 +36,8 @@ CROSS JOIN roll_properties p ON p.property_id = t.property_id WHERE t.former = 1
 
 // motionAtHome is the first part of ownMotions for one motion. It suffices for most residents, and is much
 // cheaper to plan.
-const motionAtHome = " FROM " + registry.ActiveBindings + ` b CROSS JOIN motions m ON m.estate_id = b.estate_id
-WHERE b.resident_id = ? AND m.id = ? AND m.stage <> 'draft' LIMIT 1`
+const motionAtHome = " FROM " + registry.ActiveBindingsOfOne + ` b CROSS JOIN motions m ON m.estate_id = b.estate_id
+WHERE m.id = ? AND m.stage <> 'draft' LIMIT 1`
 
 // valuesOfOwnMotions are what ownMotions takes.
 func (s *Service) valuesOfOwnMotions(residentID string) []any {
@@ -79,9 +79,9 @@ ORDER BY v.position`
 var votersOfBindings = "SELECT v.*, b.relation, " + ownerOfUnsold + " AS owner_then, " +
 	registry.HasFormerOwner("b.property_id") + " OR " + registry.IsFormerOwner + `
 OR EXISTS (SELECT 1 FROM grants g WHERE g.agent_id = ? AND g.status = 'active' AND g.until_at > ?) AS is_unusual
-FROM ` + registry.ActiveBindings + ` b CROSS JOIN roll_properties p ON p.property_id = b.property_id
-CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
-WHERE b.resident_id = ? AND p.motion_id IN ?`
+FROM ` + registry.ActiveBindingsOfOne + ` b CROSS JOIN roll_properties p ON p.property_id = b.property_id
+CROSS JOIN roll_voters v /*! FORCE INDEX (PRIMARY) */ ON v.motion_id = p.motion_id AND v.id = p.voter_id
+WHERE p.motion_id IN ?`
 
 // tiedVoter is a voter with one of a resident's ties to its homes.
 type tiedVoter struct {
