@@ -46,10 +46,9 @@ type blob struct {
 func (b blob) name() string { return path.Join(PoolFolder, files.PathOf(b.ID)+"."+b.Key) }
 
 // Uploads and blobs are read again in turn: about recheckBytes a night, and each within recheckDays.
-const (
-	recheckBytes = 4 << 20
-	recheckDays  = 30
-)
+var recheckBytes int64 = 4 << 20
+
+const recheckDays = 30
 
 // isDueForCheck reports whether it is the blob's turn, in a pool of so many bytes.
 func (b blob) isDueForCheck(poolBytes int64, now time.Time) bool {

@@ -18,7 +18,9 @@ func TestFourHundredNightsLoseNothing(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
 	s := newServer(t, dbtest.SQLite(t), true)
 	shelf := s.copyToBucket()
-	s.upload(8 << 20) // so that uploads are checked in turn
+	defer func(before int64) { recheckBytes = before }(recheckBytes)
+	recheckBytes = 512 << 10
+	s.upload(2 * int(recheckBytes)) // so that uploads are checked in turn
 	early, late, erased := s.upload(9000), s.upload(9000), s.upload(9000)
 	var repairs []string
 	var displaced, failed int
