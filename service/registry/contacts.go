@@ -92,14 +92,21 @@ func (s *Service) decryptContact(o *model.Owner, spare []string) (OwnerContact, 
 	address, errAddress := s.Vault.Reveal(ownerAddress, o.Address)
 	own, errPhone := s.Vault.Reveal(OwnerPhoneField, o.Phone)
 	c := OwnerContact{ID: o.ID, Name: name, NameMasked: o.NameMasked, Address: address}
-	for _, written := range append([]string{own}, spare...) {
-		phone, valid := rule.CleanPhone(written)
-		if valid && !slices.ContainsFunc(c.Numbers, func(n Number) bool { return n.Phone == phone }) {
-			c.Numbers = append(c.Numbers,
-				Number{Phone: phone, Index: s.Vault.Index(OwnerPhoneField, phone), Mobile: rule.IsMobile(phone)})
-		}
+	for _, phone := range listValidPhones(own, spare) {
+		c.Numbers = append(c.Numbers,
+			Number{Phone: phone, Index: s.Vault.Index(OwnerPhoneField, phone), Mobile: rule.IsMobile(phone)})
 	}
 	return c, cmp.Or(errName, errAddress, errPhone)
+}
+
+// listValidPhones normalizes an owner's numbers, and drops the invalid and the repeated ones.
+func listValidPhones(own string, spare []string) (phones []string) {
+	for _, written := range append([]string{own}, spare...) {
+		if phone, valid := rule.CleanPhone(written); valid && !slices.Contains(phones, phone) {
+			phones = append(phones, phone)
+		}
+	}
+	return phones
 }
 
 // SparePhonesRemark introduces, in a home's note, a list's numbers beyond one for each owner.

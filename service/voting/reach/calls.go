@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -44,7 +45,7 @@ type OpenCall struct {
 // ReadCallList counts who is left to call. It shows no number.
 func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *model.Motion) (CallList, error) {
 	db := s.DB.Read(ctx)
-	voters, err := Read(db, s.Vault, m, s.Now())
+	voters, err := s.readCallRoll(db, m)
 	if err != nil {
 		return CallList{}, err
 	}
@@ -67,7 +68,7 @@ func (s *Service) ReadCallList(ctx context.Context, caller model.Caller, m *mode
 // With early, it may be one that is not yet due again.
 func (s *Service) OpenNextCall(ctx context.Context, caller model.Caller, m *model.Motion,
 	early bool) (list CallList, _ error) {
-	voters, err := Read(s.DB.Read(ctx), s.Vault, m, s.Now()) // the long read, which no writer should wait for
+	voters, err := s.readCallRoll(s.DB.Read(ctx), m) // the long read, which no writer should wait for
 	if err != nil {
 		return list, err
 	}
@@ -85,7 +86,7 @@ func (s *Service) OpenNextCall(ctx context.Context, caller model.Caller, m *mode
 		if err := dropOpenCall(tx, caller, m); err != nil || !found {
 			return err
 		}
-		if list.Call, err = s.insertCall(tx, session, q, next); err != nil {
+		if list.Call, err = s.insertCall(tx, m, session, q, next); err != nil {
 			return err
 		}
 		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "telephone",
@@ -111,8 +112,17 @@ func (s *Service) readQueue(db *gorm.DB, caller model.Caller, m *model.Motion, v
 	return newQueue(m, voters, calls, caller.ID, s.Now()), nil
 }
 
-func (s *Service) insertCall(tx *gorm.DB, session *model.CallSession, q *queue, e entry) (*OpenCall, error) {
+func (s *Service) insertCall(tx *gorm.DB, m *model.Motion, session *model.CallSession, q *queue,
+	e entry) (*OpenCall, error) {
+	if err := s.revealNames(q, &e); err != nil {
+		return nil, err
+	}
 	person, ownerIDs := q.gatherPerson(e)
+	details, err := s.readDetails(tx, m, person.Homes)
+	if err != nil {
+		return nil, err
+	}
+	noSMS := slices.ContainsFunc(details.Contacts, func(c Contact) bool { return c.Phone == e.Phone && c.NoSMS })
 	call := model.PhoneCall{
 		ID: store.NewID(), MotionID: session.MotionID, StaffID: session.StaffID, OwnerIDs: strings.Join(ownerIDs, ","),
 		Doors: store.FitColumn(person.Label(), 200), Phone: s.Vault.Seal(calledPhone, e.Phone), At: q.now,
@@ -124,8 +134,8 @@ func (s *Service) insertCall(tx *gorm.DB, session *model.CallSession, q *queue, 
 		return nil, fmt.Errorf("open a call for motion %s: %w", call.MotionID, err)
 	}
 	shown := &OpenCall{
-		ID: call.ID, Name: e.Name, Phone: e.Phone, Homes: person.listHomes(), Area: person.Area, NoSMS: e.NoSMS,
-		Bound: len(person.Residents) > 0, HoldSeconds: int(holdLength / time.Second),
+		ID: call.ID, Name: e.Name, Phone: e.Phone, Homes: details.listHomes(), Area: person.Area, NoSMS: noSMS,
+		Bound: len(details.Residents) > 0, HoldSeconds: int(holdLength / time.Second),
 	}
 	if e.last != nil {
 		shown.LastOutcome, shown.LastAt = e.last.Outcome, e.last.At

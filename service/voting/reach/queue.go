@@ -68,6 +68,7 @@ func newQueue(m *model.Motion, voters []Voter, calls []model.PhoneCall, staffID 
 			q.byOwner[id] = append(q.byOwner[id], i)
 		}
 	}
+	q.entries = make([]entry, 0, len(voters))
 	var all, tookPart vote.Count
 	for i := range voters {
 		v := &voters[i]
@@ -190,9 +191,8 @@ func (q *queue) gatherPerson(of entry) (joined Voter, ownerIDs []string) {
 			continue
 		}
 		joined.Homes, joined.Area = append(joined.Homes, e.voter.Homes...), joined.Area+e.voter.Area
-		joined.Residents = append(joined.Residents, e.voter.Residents...)
 		for _, c := range e.voter.Contacts {
-			if c.Phone == of.Phone && !c.WrongNumber {
+			if c.Phone == of.Phone {
 				ownerIDs = append(ownerIDs, c.OwnerID)
 			}
 		}

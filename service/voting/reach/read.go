@@ -84,22 +84,33 @@ func readHomeFacts(db *gorm.DB, v *vault.Vault, m *model.Motion, homes []model.R
 	if f.contacts, err = registry.ReadContacts(db, v, ids); err != nil {
 		return f, err
 	}
-	var buyers []struct {
-		PropertyID, OwnerID string
-		Owners              int
-	}
-	if err := db.Raw(laterBuyers, ids, m.VoteID()).Scan(&buyers).Error; err != nil {
-		return f, fmt.Errorf("find who bought after motion %s was published: %w", m.ID, err)
-	}
-	f.buyers, f.owners = map[string][]string{}, map[string]int{}
-	for _, b := range buyers {
-		f.buyers[b.PropertyID], f.owners[b.PropertyID] = append(f.buyers[b.PropertyID], b.OwnerID), b.Owners
+	if err := f.readBuyers(db, m, ids); err != nil {
+		return f, err
 	}
 	f.residents, err = authority.ResidentsByHome(db, m, ids, now)
 	return f, err
 }
 
-func (f homeFacts) addHome(v *Voter, p model.RollProperty) {
+func (f *homeFacts) readBuyers(db *gorm.DB, m *model.Motion, homeIDs []string) error {
+	f.buyers = map[string][]string{}
+	f.owners = map[string]int{}
+	for some := range slices.Chunk(homeIDs, registry.BatchSize) {
+		var buyers []struct {
+			PropertyID, OwnerID string
+			Owners              int
+		}
+		if err := db.Raw(laterBuyers, some, m.VoteID()).Scan(&buyers).Error; err != nil {
+			return fmt.Errorf("find who bought after motion %s was published: %w", m.ID, err)
+		}
+		for _, b := range buyers {
+			f.buyers[b.PropertyID] = append(f.buyers[b.PropertyID], b.OwnerID)
+			f.owners[b.PropertyID] = b.Owners
+		}
+	}
+	return nil
+}
+
+func (f *homeFacts) addHome(v *Voter, p model.RollProperty) {
 	present, buyers := f.contacts[p.PropertyID], f.buyers[p.PropertyID]
 	home := Home{RollProperty: p, Sold: len(buyers) > 0 && len(buyers) == f.owners[p.PropertyID]}
 	if !home.Sold {

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/registry"
 )
 
 // Voter is a voter with the ways to those who may cast for it.
@@ -34,6 +35,8 @@ type Contact struct {
 	Name, NameMasked    string
 	Phone, Address      string
 	WrongNumber, NoSMS  bool
+
+	owner *registry.OwnerPhones // set by readCallRoll, in place of the name
 }
 
 // Pending reports whether the voter has neither taken part nor a paper that awaits its check.
