@@ -25,6 +25,14 @@ func ListRuns(db *gorm.DB, motionID string) ([]Run, error) {
 	return queryRuns(db, "motion_id = ?", motionID)
 }
 
+// CountRuns returns how many runs a vote has.
+func CountRuns(db *gorm.DB, motionID string) (runs int, _ error) {
+	if err := db.Raw("SELECT COUNT(*) FROM sms_runs WHERE motion_id = ?", motionID).Scan(&runs).Error; err != nil {
+		return 0, fmt.Errorf("count the SMS runs of motion %s: %w", motionID, err)
+	}
+	return runs, nil
+}
+
 // ListStopped returns the stopped runs of all streets with their counts, newest first.
 func ListStopped(db *gorm.DB) ([]Run, error) {
 	return queryRuns(db, "due_at IS NOT NULL AND state = ?", Stopped)

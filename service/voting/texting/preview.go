@@ -2,8 +2,6 @@ package texting
 
 import (
 	"context"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -12,7 +10,6 @@ import (
 
 	"gongdi/internal/fault"
 	provider "gongdi/internal/sms"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/sms"
@@ -57,8 +54,9 @@ type Preview struct {
 // plan is a preview with what its confirmation stores.
 type plan struct {
 	Preview
-	run      sms.Run
-	votersOf map[string][]string
+	run         sms.Run
+	votersOf    map[string][]string
+	earlierRuns int
 }
 
 // listKinds returns what can be sent now.
@@ -79,20 +77,29 @@ func (s *Service) Preview(ctx context.Context, m *model.Motion, d Draft) (Previe
 	return p.Preview, err
 }
 
-func (s *Service) makePlan(db *gorm.DB, m *model.Motion, d Draft) (p plan, _ error) {
-	now := s.Now()
+// readSettingsFor returns the settings, or the reason why this kind of SMS cannot be sent now.
+func (s *Service) readSettingsFor(db *gorm.DB, m *model.Motion, kind Kind) (*Settings, error) {
 	c, err := s.readSettings(db)
 	switch {
 	case err != nil:
-		return p, err
+		return nil, err
 	case !c.enabled:
-		return p, errOff
-	case d.Kind == Entered:
-		return p, fault.InvalidField("body.kind", "录入告知由系统自动发送")
-	case !slices.Contains(listKinds(m, now), d.Kind):
-		return p, motion.WhyNotOpen(m)
+		return nil, errOff
+	case kind == Entered:
+		return nil, fault.InvalidField("body.kind", "录入告知由系统自动发送")
+	case !slices.Contains(listKinds(m, s.Now()), kind):
+		return nil, motion.WhyNotOpen(m)
 	}
-	p.writeText(&c.Settings, m, d)
+	return &c.Settings, nil
+}
+
+func (s *Service) makePlan(db *gorm.DB, m *model.Motion, d Draft) (p plan, _ error) {
+	now := s.Now()
+	c, err := s.readSettingsFor(db, m, d.Kind)
+	if err != nil {
+		return p, err
+	}
+	p.writeText(c, m, d)
 	runs, err := sms.ListRuns(db, m.ID)
 	if err != nil {
 		return p, err
@@ -112,8 +119,9 @@ func (s *Service) makePlan(db *gorm.DB, m *model.Motion, d Draft) (p plan, _ err
 		return p, err
 	}
 	p.Problem = p.findProblem(m)
+	p.earlierRuns = len(runs)
 	// With the number of runs in it, a digest confirms one run, even if all of its messages fail.
-	p.Digest, err = s.digestOf(m.ID, p.run.TemplateID, p.Text, p.votersOf, len(runs))
+	p.Digest, err = s.digestOf(m.ID, p.run.TemplateID, p.Text, p.votersOf, p.earlierRuns)
 	return p, err
 }
 
@@ -150,41 +158,4 @@ func (p *Preview) findProblem(m *model.Motion) string {
 		}
 	}
 	return ""
-}
-
-// Confirm queues the run whose preview had this digest, and returns its id. If text or recipients have changed
-// since, or another run was confirmed, it queues nothing.
-func (s *Service) Confirm(ctx context.Context, caller model.Caller, motionID string, d Draft,
-	digest string) (string, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
-		m, err := s.LockMotion(tx, motionID)
-		if err != nil {
-			return "", err
-		}
-		p, err := s.makePlan(tx, m, d)
-		switch {
-		case err != nil:
-			return "", err
-		case p.Digest != digest:
-			return "", errStale
-		case p.Problem != "":
-			return "", errNotSendable.At("body", p.Problem)
-		}
-		p.run.CreatedBy = caller.ID
-		messageIDs, err := s.sender.Enqueue(tx, &p.run, slices.Sorted(maps.Keys(p.votersOf)))
-		if err != nil {
-			return "", err
-		}
-		var links []smsVoter
-		for number, voterIDs := range p.votersOf {
-			for _, id := range voterIDs {
-				links = append(links, smsVoter{RunID: p.run.ID, MessageID: messageIDs[number], VoterID: id})
-			}
-		}
-		if err := store.InsertAll(tx, links); err != nil {
-			return "", err
-		}
-		detail := fmt.Sprintf("%s，%d 个号码，预计计费 %d 条", KindWords[d.Kind], len(p.Recipients), p.Parts)
-		return p.run.ID, s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "send_sms", detail)
-	})
 }

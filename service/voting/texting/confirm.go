@@ -1,0 +1,100 @@
+package texting
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/sms"
+	"gongdi/service/voting/motion"
+)
+
+// Confirm queues the run whose preview had this digest, and returns its id. If text or recipients have changed
+// since, or another run was confirmed, it queues nothing.
+//
+// Ballots wait while the motion is locked, so the roll is read before the transaction and the lock is taken last.
+// A recipient who votes in between is skipped by checkBeforeSending, like one who votes later.
+func (s *Service) Confirm(ctx context.Context, caller model.Caller, motionID string, d Draft,
+	digest string) (string, error) {
+	p, planErr := s.remakePlan(s.DB.Read(ctx), motionID, d, digest)
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
+		if planErr != nil { // inside Do, so that a repeated request gets its first answer
+			return "", planErr
+		}
+		runID, err := s.insertRun(tx, caller, p)
+		if err != nil {
+			return "", err
+		}
+		m, err := s.LockMotion(tx, motionID)
+		if err != nil {
+			return "", err
+		}
+		if err := s.recheckPlan(tx, m, d, p); err != nil {
+			return "", err
+		}
+		detail := fmt.Sprintf("%s，%d 个号码，预计计费 %d 条", KindWords[d.Kind], len(p.Recipients), p.Parts)
+		return runID, s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "send_sms", detail)
+	})
+}
+
+// remakePlan returns the plan whose preview had this digest, if it can still be sent.
+func (s *Service) remakePlan(db *gorm.DB, motionID string, d Draft, digest string) (*plan, error) {
+	m, err := motion.Read(db, motionID)
+	if err != nil {
+		return nil, err
+	}
+	p, err := s.makePlan(db, m, d)
+	switch {
+	case err != nil:
+		return nil, err
+	case p.Digest != digest:
+		return nil, errStale
+	case p.Problem != "":
+		return nil, errNotSendable.At("body", p.Problem)
+	}
+	return &p, nil
+}
+
+// insertRun stores a plan's run with its messages and their voters, and returns its id.
+func (s *Service) insertRun(tx *gorm.DB, caller model.Caller, p *plan) (string, error) {
+	run := p.run
+	run.CreatedBy = caller.ID
+	messageIDs, err := s.sender.Enqueue(tx, &run, slices.Sorted(maps.Keys(p.votersOf)))
+	if err != nil {
+		return "", err
+	}
+	var links []smsVoter
+	for number, voterIDs := range p.votersOf {
+		for _, id := range voterIDs {
+			links = append(links, smsVoter{RunID: run.ID, MessageID: messageIDs[number], VoterID: id})
+		}
+	}
+	return run.ID, store.InsertAll(tx, links)
+}
+
+// recheckPlan refuses an inserted plan if the settings, the locked motion or its other runs have changed.
+func (s *Service) recheckPlan(tx *gorm.DB, m *model.Motion, d Draft, p *plan) error {
+	c, err := s.readSettingsFor(tx, m, d.Kind)
+	if err != nil {
+		return err
+	}
+	runs, err := sms.CountRuns(tx, m.ID)
+	if err != nil {
+		return err
+	}
+	var current plan
+	current.writeText(c, m, d)
+	if runs != p.earlierRuns+1 || !reflect.DeepEqual(current.run, p.run) {
+		return errStale
+	}
+	if problem := p.findProblem(m); problem != "" {
+		return errNotSendable.At("body", problem)
+	}
+	return nil
+}
