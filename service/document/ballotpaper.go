@@ -1,7 +1,6 @@
 package document
 
 import (
-	"bytes"
 	"fmt"
 	"io"
 	"regexp"
@@ -103,14 +102,7 @@ const papersInPart = 50
 // A4, to be printed on one side. The file is written in parts, each followed by the
 // PDF comment "%papers DONE/TOTAL", from which a client shows the progress.
 func BallotPapers(w io.Writer, p Papers) error {
-	file := newJoinedPDF(w)
-	var part bytes.Buffer
-	for from := 0; from < len(p.Voters); from += papersInPart {
-		to := min(from+papersInPart, len(p.Voters))
-		s, err := newSheet(p.Estate + p.ballotName())
-		if err != nil {
-			return err
-		}
+	return writeInParts(w, p.Estate+p.ballotName(), len(p.Voters), papersInPart, func(s *sheet, from, to int) {
 		for i := from; i < to; i++ {
 			if p.Mailing != nil {
 				s.drawLetter(p, i)
@@ -118,15 +110,7 @@ func BallotPapers(w io.Writer, p Papers) error {
 				s.drawVoter(p, i)
 			}
 		}
-		part.Reset()
-		if err := s.writeFile(&part); err != nil {
-			return err
-		}
-		if err := file.addPart(part.Bytes(), s.pages, fmt.Sprintf("papers %d/%d", to, len(p.Voters))); err != nil {
-			return fmt.Errorf("write papers: %w", err)
-		}
-	}
-	return file.finish()
+	})
 }
 
 // drawVoter sets one voter's paper, after the list to sign where a stairwell begins.

@@ -2,6 +2,7 @@ package document
 
 import (
 	"bytes"
+	"compress/zlib"
 	"errors"
 	"fmt"
 	"io"
@@ -19,18 +20,45 @@ type joinedPDF struct {
 	trees   []byte // references to the parts' page trees
 	pages   int
 	info    []byte // the first part's properties, as they stand in its trailer
+	zip     *zlib.Writer
 	err     error
 }
 
 var (
-	errNoTable = errors.New("a part has no cross-reference table")
-	xrefEntry  = regexp.MustCompile(`(\d{10}) 00000 n`)
-	reference  = regexp.MustCompile(`(\d+) 0 (R|obj)\b`)
-	infoEntry  = regexp.MustCompile(`(?s)/Info <<.*?>>\n`)
+	errNoTable  = errors.New("a part has no cross-reference table")
+	xrefEntry   = regexp.MustCompile(`(\d{10}) 00000 n`)
+	reference   = regexp.MustCompile(`(\d+) 0 (R|obj)\b`)
+	plainStream = regexp.MustCompile(`^(\d+ 0 obj\n)<<\n/Length (\d+)\n>>\nstream\n`)
+	infoEntry   = regexp.MustCompile(`(?s)/Info <<.*?>>\n`)
 )
+
+// writeInParts writes many papers as one PDF, and holds at most partSize of them in memory. draw draws the papers
+// [from, to) on a new sheet. Each part is followed by the PDF comment "%papers DONE/TOTAL".
+func writeInParts(w io.Writer, name string, total, partSize int, draw func(s *sheet, from, to int)) error {
+	file := newJoinedPDF(w)
+	var part bytes.Buffer
+	for from := 0; from < total; from += partSize {
+		to := min(from+partSize, total)
+		s, err := newSheet(name)
+		if err != nil {
+			return err
+		}
+		s.pdf.SetNoCompression() // see compressPage
+		draw(s, from, to)
+		part.Reset()
+		if err := s.writeFile(&part); err != nil {
+			return err
+		}
+		if err := file.addPart(part.Bytes(), s.pages, fmt.Sprintf("papers %d/%d", to, total)); err != nil {
+			return fmt.Errorf("write papers: %w", err)
+		}
+	}
+	return file.finish()
+}
 
 func newJoinedPDF(w io.Writer) *joinedPDF {
 	j := &joinedPDF{w: w, offsets: make([]int, 2)} // catalogue and root of the page tree come last
+	j.zip = zlib.NewWriter(nil)
 	j.write([]byte("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n"))
 	return j
 }
@@ -55,7 +83,10 @@ func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 	starts = append(starts, table)
 	shift := len(j.offsets) - 1 // the part's own catalogue is left out
 	for i := 1; i < len(starts)-1; i++ {
-		object := file[starts[i]:starts[i+1]]
+		object, err := j.compressPage(file[starts[i]:starts[i+1]])
+		if err != nil {
+			return err
+		}
 		end := bytes.Index(object, []byte("stream\n"))
 		if end < 0 {
 			end = len(object)
@@ -77,6 +108,26 @@ func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 	j.trees, j.pages = fmt.Appendf(j.trees, "%d 0 R ", 2+shift), j.pages+pages
 	j.write([]byte("%" + comment + "\n"))
 	return j.err
+}
+
+// compressPage compresses an object that is a page's content, and returns any other unchanged. gopdf would
+// allocate a new compressor, of about a megabyte, for each page.
+func (j *joinedPDF) compressPage(object []byte) ([]byte, error) {
+	head := plainStream.FindSubmatch(object)
+	if head == nil || toUnicode.Match(object) {
+		return object, nil
+	}
+	content := object[len(head[0]):][:atoi(head[2])]
+	var compressed bytes.Buffer
+	j.zip.Reset(&compressed)
+	if _, err := j.zip.Write(content); err != nil {
+		return nil, err
+	}
+	if err := j.zip.Close(); err != nil {
+		return nil, err
+	}
+	const format = "%s<<\n/Filter/FlateDecode/Length %d\n>>\nstream\n%s\nendstream\nendobj\n\n"
+	return fmt.Appendf(nil, format, head[1], compressed.Len(), compressed.Bytes()), nil
 }
 
 // atoi reads digits that a pattern has matched.

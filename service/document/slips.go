@@ -23,20 +23,26 @@ type Slip struct {
 	Corrected   bool // the amount does not follow from the basis
 }
 
+// slipsInPart is how many slips are held in memory. Each part embeds its own subset of the font.
+const slipsInPart = 200
+
 // WriteSlips writes one page for each home: A4.
 func WriteSlips(w io.Writer, all *Slips) error {
 	const name = "交款通知单"
-	s, err := newSheet(name)
-	if err != nil {
-		return err
-	}
-	for _, home := range all.Homes {
-		s.beginPage()
-		s.beginSection(name + "　" + home.Home)
-		s.drawTitle(all.Scope, name)
-		s.drawSlip(all, home)
-	}
-	return s.writeFile(w)
+	var missing []rune
+	return writeInParts(w, name, len(all.Homes), slipsInPart, func(s *sheet, from, to int) {
+		s.missing = missing
+		for _, home := range all.Homes[from:to] {
+			s.beginPage()
+			s.beginSection(name + "　" + home.Home)
+			s.drawTitle(all.Scope, name)
+			s.drawSlip(all, home)
+		}
+		if to < len(all.Homes) { // only the file's last page names the unprintable characters
+			missing = s.missing
+			s.missing = nil
+		}
+	})
 }
 
 func (s *sheet) drawSlip(all *Slips, home Slip) {
