@@ -56,15 +56,17 @@ func (s *Service) ProgressOf(ctx context.Context, about model.About) (Progress, 
 // ProgressFor is ProgressOf within the caller's street.
 func (s *Service) ProgressFor(ctx context.Context, caller model.Caller, about model.About) (Progress, error) {
 	where, args := "at > ?", []any{s.Now().AddDate(0, 0, -7)}
+	index := "resident_tidings_age" // a planner would rather read all messages in the order of their state
 	if about.ID != "" {
+		index = "resident_tidings_about"
 		where, args = "about_id = ? AND about_type = ?", []any{about.ID, about.Type}
 	}
 	where, args, err := narrowTo(s.DB.Read(ctx), caller, where, args...)
 	if err != nil {
 		return Progress{}, err
 	}
-	query := s.DB.Read(ctx).Raw("SELECT push_state AS state, COUNT(*) AS n FROM resident_tidings WHERE "+where+
-		" GROUP BY push_state", args...)
+	query := s.DB.Read(ctx).Raw("SELECT push_state AS state, COUNT(*) AS n FROM resident_tidings"+s.DB.ForceIndex(index)+
+		" WHERE "+where+" GROUP BY push_state", args...)
 	var rows []struct {
 		State string
 		N     int64

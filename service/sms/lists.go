@@ -8,6 +8,9 @@ import (
 	"gongdi/internal/fault"
 )
 
+// isSet is IS NOT NULL for an instant, written as a range so that SQLite uses the column's index.
+const isSet = " > '1970-01-01'"
+
 // FindRun returns a run with its counts, or fault.ErrNotFound.
 func FindRun(db *gorm.DB, id string) (*Run, error) {
 	runs, err := queryRuns(db, "id = ?", id)
@@ -35,12 +38,12 @@ func CountRuns(db *gorm.DB, motionID string) (runs int, _ error) {
 
 // ListStopped returns the stopped runs of all streets with their counts, newest first.
 func ListStopped(db *gorm.DB) ([]Run, error) {
-	return queryRuns(db, "due_at IS NOT NULL AND state = ?", Stopped)
+	return queryRuns(db, "due_at"+isSet+" AND state = ?", Stopped)
 }
 
 // CountQueued returns how many messages wait in a street's running runs.
 func CountQueued(db *gorm.DB, street string) (queued int, _ error) {
-	runs, err := queryRuns(db, "due_at IS NOT NULL AND state = ? AND street = ?", Running, street)
+	runs, err := queryRuns(db, "due_at"+isSet+" AND state = ? AND street = ?", Running, street)
 	for _, run := range runs {
 		queued += run.Counts.Queued
 	}
@@ -89,7 +92,7 @@ func queryMessages(db *gorm.DB, where string, args ...any) (found []Message, _ e
 
 // FindPullFailure returns the code with which the request for an awaited receipt last failed; empty for none.
 func FindPullFailure(db *gorm.DB) (string, error) {
-	found, err := queryMessages(db, "pull_after IS NOT NULL AND cause = ? LIMIT 1", PullFailed)
+	found, err := queryMessages(db, "pull_after"+isSet+" AND cause = ? LIMIT 1", PullFailed)
 	if err != nil || len(found) == 0 {
 		return "", err
 	}

@@ -49,12 +49,16 @@ func (c *Check) addAlarm(cause Cause, text string) {
 func (s *Service) ReadStatus(ctx context.Context) []Check { return s.runChecks(ctx, false) }
 
 func (s *Service) runChecks(ctx context.Context, onlyAlarms bool) (checks []Check) {
+	checkStorage := s.checkStorage
+	if onlyAlarms {
+		checkStorage = s.checkDisks // adding up all uploads raises no alarm
+	}
 	for _, c := range []struct {
 		item     string
 		check    func(context.Context) (Check, error)
 		mayAlarm bool
 	}{
-		{"version", s.checkVersion, false}, {"backup", s.checkBackup, true}, {"storage", s.checkStorage, true},
+		{"version", s.checkVersion, false}, {"backup", s.checkBackup, true}, {"storage", checkStorage, true},
 		{"wechat", s.checkWechat, true}, {"templates", s.checkTemplates, true}, {"messages", s.checkMessages, false},
 		{"holidays", s.checkHolidays, true}, {"site", s.checkSite, false}, {"networks", s.checkNetworks, false},
 		{"access_log", s.checkAccessLog, false}, {"areas", s.checkAreas, false}, {"backup_copy", s.checkCopy, true},
@@ -107,8 +111,13 @@ func (s *Service) checkStorage(ctx context.Context) (Check, error) {
 	if err != nil {
 		return Check{}, err
 	}
-	c := Check{Level: model.CheckOK, Summary: "数据库和上传文件均不在本机",
-		Detail: fmt.Sprintf("数据库 %s，上传文件 %s", formatBytes(database), formatBytes(uploads))}
+	c, err := s.checkDisks(ctx)
+	c.Detail = fmt.Sprintf("数据库 %s，上传文件 %s", formatBytes(database), formatBytes(uploads))
+	return c, err
+}
+
+func (s *Service) checkDisks(context.Context) (Check, error) {
+	c := Check{Level: model.CheckOK, Summary: "数据库和上传文件均不在本机"}
 	for _, folder := range s.Backups.DataFolders() {
 		disk, err := store.ReadDisk(folder)
 		if err != nil {
