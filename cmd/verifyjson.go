@@ -9,7 +9,8 @@ import (
 	"gongdi/service/evidence"
 )
 
-// verificationJSON is what verify --json prints. Its members and codes are stable; docs/integrate/evidence.md lists them.
+// verificationJSON is what verify --json prints. Its members and codes are stable;
+// docs/integrate/evidence.md lists them.
 type verificationJSON struct {
 	OK       bool               `json:"ok"`
 	Status   string             `json:"status"` // sound, mismatch, newer_format or unreadable
