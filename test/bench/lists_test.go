@@ -53,6 +53,10 @@ var unmeasured = map[string]string{
 	"lift-plans/{id}/steps?":                  "the resident's unit has no lift plan",
 	"schemes/{id}/versions?":                  "the resident's estate has no scheme",
 	"schemes/{id}/suggestions?":               "the resident's estate has no scheme",
+
+	"motions/{id}/participation?":                  "the vote shows no list of doors",
+	"staff/motions/{id}/sms/{run_id}/messages?":    "the generated county sends no SMS",
+	"street/staff/units/{unit_id}/missing-floors?": "the unit is in the large estate, where it is measured",
 }
 
 // measureLists reads the first, the middle and the last page of every list: as the county, the large
