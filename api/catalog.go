@@ -44,6 +44,8 @@ func (a *API) DeclareRoutes(declare func(), lists map[string][]string) error {
 	a.catalog.declaring.Lock()
 	defer a.catalog.declaring.Unlock()
 	declare()
+	a.serveDocument("/openapi.json", a.catalog.document)
+	a.serveDocument("/openapi-resident.json", a.catalog.residentDocument)
 	if a.catalog.complete {
 		return nil
 	}
