@@ -295,11 +295,11 @@ const textRequested = "有人申请绑定您的房子，是您家里人吗？\n%
 
 // NotifyOfBinding tells every other bound owner of the home, without saying who asks.
 func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) error {
-	others, err := s.ownersToTell(tx, b.PropertyID, b.ResidentID)
+	owners, err := s.ownersToTell(tx, b.PropertyID)
 	if err != nil {
 		return err
 	}
-	return s.notifyOtherOwners(tx, b, label, others)
+	return s.notifyOtherOwners(tx, b, label, owners)
 }
 
 func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string, owners []string) error {
@@ -308,14 +308,12 @@ func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string,
 		fmt.Sprintf(textRequested, label)), s.Now())
 }
 
-// ownersToTell are the residents bound as owners of a home, but for one.
-func (s *Service) ownersToTell(tx *gorm.DB, propertyID, except string) ([]string, error) {
+// ownersToTell are the residents bound as owners of a home.
+func (s *Service) ownersToTell(tx *gorm.DB, propertyID string) ([]string, error) {
 	owners, err := registry.OwnersOf(tx, []string{propertyID}, s.Now())
 	var ids []string
 	for _, o := range owners {
-		if o.ResidentID != except {
-			ids = append(ids, o.ResidentID)
-		}
+		ids = append(ids, o.ResidentID)
 	}
 	return ids, err
 }

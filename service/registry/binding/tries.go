@@ -98,7 +98,7 @@ func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error 
 	if err != nil || tries.AtHome != wrongAtHome {
 		return err
 	}
-	owners, err := s.ownersToTell(tx, b.PropertyID, "")
+	owners, err := s.ownersToTell(tx, b.PropertyID)
 	if err != nil {
 		return err
 	}
