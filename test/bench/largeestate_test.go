@@ -2,7 +2,6 @@ package bench
 
 import (
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
@@ -18,10 +17,7 @@ type figures map[string]float64
 // compareWithBaseline prepares this program and the one that GONGDI_BENCH_BASELINE names on each database, and runs
 // their rounds in turn. It reports each figure's median, and its median ratio to the baseline's.
 func compareWithBaseline(b *testing.B, times int, prepare func(b *testing.B, path, database string) (round func() figures)) {
-	programs := map[string]string{"": buildProgram(b)}
-	if baseline := os.Getenv("GONGDI_BENCH_BASELINE"); baseline != "" {
-		programs["baseline-"] = baseline
-	}
+	programs := listPrograms(b)
 	for engine := range dbtest.EmptyAddresses(b) {
 		b.Run(engine, func(b *testing.B) {
 			arms := map[string]func() figures{}
@@ -36,12 +32,7 @@ func compareWithBaseline(b *testing.B, times int, prepare func(b *testing.B, pat
 					}
 				}
 			}
-			for unit, values := range measured {
-				b.ReportMetric(median(values), unit)
-				if baseline := measured["baseline-"+unit]; baseline != nil {
-					b.ReportMetric(median(divide(values, baseline)), unit+"/baseline")
-				}
-			}
+			reportMedians(b, measured)
 		})
 	}
 }

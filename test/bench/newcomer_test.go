@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/url"
-	"os"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -24,10 +22,7 @@ const (
 // GONGDI_BENCH_BASELINE names the program of an earlier release, which then runs in the same rounds.
 // Nothing else may use the MySQL server meanwhile, because all of its processor time is counted.
 func BenchmarkNewcomers(b *testing.B) {
-	programs := map[string]string{"": buildProgram(b)}
-	if baseline := os.Getenv("GONGDI_BENCH_BASELINE"); baseline != "" {
-		programs["baseline-"] = baseline
-	}
+	programs := listPrograms(b)
 	for engine := range dbtest.EmptyAddresses(b) {
 		for _, liveTally := range []string{"participation", "full"} {
 			b.Run(engine+"/"+liveTally, func(b *testing.B) {
@@ -67,13 +62,7 @@ func compareNewcomers(b *testing.B, programs map[string]string, engine, liveTall
 			arms[i](round)
 		}
 	}
-	withoutUnit := strings.NewReplacer("-ms", "", "residents/s", "rate")
-	for name, values := range figures {
-		b.ReportMetric(median(values), name)
-		if baseline := figures["baseline-"+name]; baseline != nil {
-			b.ReportMetric(median(divide(values, baseline)), withoutUnit.Replace(name)+"/baseline")
-		}
-	}
+	reportMedians(b, figures)
 	b.ReportMetric(median(divide(figures["5000-cpu-ms"], figures["500-cpu-ms"])), "cpu-5000/500")
 }
 

@@ -138,3 +138,22 @@ func (p *program) readMetric(name string) float64 {
 	apitest.Check(p.b, err)
 	return value
 }
+
+// listPrograms returns this program and the one that GONGDI_BENCH_BASELINE names, by the prefix of their figures.
+func listPrograms(b *testing.B) map[string]string {
+	programs := map[string]string{"": buildProgram(b)}
+	if baseline := os.Getenv("GONGDI_BENCH_BASELINE"); baseline != "" {
+		programs["baseline-"] = baseline
+	}
+	return programs
+}
+
+// reportMedians reports each figure's median over the rounds, and its median ratio to the baseline's.
+func reportMedians(b *testing.B, measured map[string][]float64) {
+	for unit, values := range measured {
+		b.ReportMetric(median(values), unit)
+		if baseline := measured["baseline-"+unit]; baseline != nil {
+			b.ReportMetric(median(divide(values, baseline)), unit+"/baseline")
+		}
+	}
+}
