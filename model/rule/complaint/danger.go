@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"gongdi/model/quantity"
 )
 
 //go:embed dangers.txt
@@ -24,32 +26,61 @@ const (
 var denied = regexp.MustCompile(`^(有|得|是|会|再|见|过|被|的|像|算|属于|发现|发生|出现|存在|造成|闻到|闻见|看到|看见|查出|测出|` +
 	`什么|啥|任何|明显|一点|异|([燃煤]|天然|液化)气?|往[下外]|人员?[被受]?|..[和或、])*$`)
 
-// findDanger finds the weightiest danger that a letter states, and the words that do.
-func (l *passage) findDanger() (code, reason string) {
-	r, weight := l.findWords(dangers()), 0
-	for i := range r.terms {
-		t := &r.terms[i]
-		if t.weight <= weight || !r.mayHold(t) {
+// danger is a term that holds in a letter, with the words that say so.
+type danger struct {
+	*term
+	reason string
+}
+
+// kind is the first name in the code of a danger's term.
+func (t *term) kind() string {
+	kind, _, _ := strings.Cut(t.code, ",")
+	return kind
+}
+
+// FindDangers finds every kind of danger that a text states. The first is the one that Suggest names.
+func FindDangers(text string, day quantity.Date) []string {
+	var kinds []string
+	for _, d := range readLetter(text, day).findDangers() {
+		kinds = append(kinds, d.kind())
+	}
+	return kinds
+}
+
+// findDangers finds the weightiest term of each kind that a letter states, the weightiest first.
+// A thing without a state counts only if nothing else explains why the letter reads like a danger.
+func (l *passage) findDangers() (found []danger) {
+	r := l.findWords(dangers())
+	for _, t := range r.rankTerms() {
+		if slices.ContainsFunc(found, func(d danger) bool { return d.kind() == t.kind() || t.weight == hintWeight }) {
 			continue
 		}
 		if places := r.findPresent(t); places != nil {
-			code = t.code
-			reason = l.quote(places)
-			weight = t.weight
+			found = append(found, danger{t, l.quote(places)})
 		}
 	}
-	return code, reason
+	return found
+}
+
+// rankTerms gives the terms that may hold, the weightiest first.
+func (r *reading) rankTerms() (terms []*term) {
+	for i := range r.terms {
+		if t := &r.terms[i]; r.mayHold(t) {
+			terms = append(terms, t)
+		}
+	}
+	slices.SortStableFunc(terms, func(a, b *term) int { return b.weight - a.weight })
+	return terms
 }
 
 // findPresent finds the words of a term's first mention that holds here and now; nil when there is none.
 func (r *reading) findPresent(t *term) []place {
-	kind, _, _ := strings.Cut(t.code, ",")
 	for _, state := range r.found[t.needs[len(t.needs)-1]] {
 		places := r.findThing(t, state)
 		if places == nil {
 			continue
 		}
-		m := r.newMention(kind, state)
+		m := r.newMention(t.kind(), state)
 		if t.weight == hintWeight && !m.readsLikeDanger() {
 			continue
 		}
@@ -144,9 +175,9 @@ func (r *reading) isOver(state place) bool {
 
 // putDangerFirst gives the danger to the likeliest of the categories that can end it, and puts that first.
 // Its code is the danger and those categories, the usual one first: falling,daily_repair,quality.
-func putDangerFirst(matches []Match, code, reason string) []Match {
-	names := strings.Split(code, ",")
-	first := Match{Category: names[1], Danger: names[0], Reason: reason}
+func putDangerFirst(matches []Match, d danger) []Match {
+	names := strings.Split(d.code, ",")
+	first := Match{Category: names[1], Danger: names[0], Reason: d.reason}
 	const enough = 1200 // another category than the usual one needs more than a passing word
 	if i := slices.IndexFunc(matches, func(m Match) bool {
 		return m.score >= enough && slices.Contains(names[1:], m.Category)

@@ -50,8 +50,28 @@ var cues = loadLexicon(cuesFile, false)
 // names a danger comes before everything else. A letter with only weak words has no category.
 // The day of writing tells which years are long past.
 func Suggest(words string, written quantity.Date) []Match {
-	l := readPassage(words)
-	l.year = written.Start().Year()
+	l := readLetter(words, written)
+	matches := l.rankCategories()
+	if found := l.findDangers(); len(found) > 0 {
+		return putDangerFirst(matches, found[0])
+	}
+	return l.judgeScores(matches)
+}
+
+// SuggestCategories is Suggest as if the text stated no danger.
+func SuggestCategories(text string, day quantity.Date) []Match {
+	l := readLetter(text, day)
+	return l.judgeScores(l.rankCategories())
+}
+
+func readLetter(text string, day quantity.Date) *passage {
+	l := readPassage(text)
+	l.year = day.Start().Year()
+	return l
+}
+
+// rankCategories gives every category that a word speaks for, the likeliest first.
+func (l *passage) rankCategories() []Match {
 	r, spoken := l.findWords(cues()), map[string][]foundTerm{}
 	emphasis := r.weighClauses()
 	for i := range r.terms {
@@ -69,9 +89,11 @@ func Suggest(words string, written quantity.Date) []Match {
 		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(len(b.Reason), len(a.Reason)),
 			cmp.Compare(a.Category, b.Category))
 	})
-	if danger, reason := l.findDanger(); danger != "" {
-		return putDangerFirst(out, danger, reason)
-	}
+	return out
+}
+
+// judgeScores drops all categories if the first is weak, and marks those that are close to it.
+func (l *passage) judgeScores(out []Match) []Match {
 	if len(out) > 0 && len(l.text) > shortText && out[0].score < leastScore+min(len(l.text), longText) {
 		return nil
 	}

@@ -75,6 +75,27 @@ func TestAFireIsLongPastFromTheSecondYearAfterIt(t *testing.T) {
 	}
 }
 
+func TestADeniedDangerDoesNotChooseTheCategory(t *testing.T) {
+	got := SuggestCategories("物业乱收费，公共收益从不公示，保安也不管事，要求更换物业。去年还有业主被困电梯。", writtenOn)
+	if got[0].Category != "property_service" || slices.ContainsFunc(got, func(m Match) bool { return m.Danger != "" }) {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestEveryKindOfDangerIsFound(t *testing.T) {
+	for text, want := range map[string]string{
+		"路灯不亮":                "",
+		"漏到电线上冒火花了":           "electric",
+		"电梯里有老人被困住了":          "lift",
+		"围墙要倒了，大树也要倒了":        "falling",
+		"电梯困人了，楼道里有煤气味，车棚着火了": "gas fire lift",
+	} {
+		if got := strings.Join(FindDangers(text, writtenOn), " "); got != want {
+			t.Errorf("%s: %q, want %q", text, got, want)
+		}
+	}
+}
+
 func FuzzSuggest(f *testing.F) {
 	f.Add("一楼下水道堵了，　KTV\x00\xff")
 	f.Fuzz(func(t *testing.T, words string) {
