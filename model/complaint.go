@@ -1,6 +1,7 @@
 package model
 
 import (
+	"strings"
 	"time"
 
 	"gongdi/model/quantity"
@@ -22,6 +23,15 @@ type Department struct {
 
 // StreetDepartment is who owns every case, and gets what nobody else does.
 const StreetDepartment = "street"
+
+// CommunityPrefix begins the code of a community that handles a case. No department's code has a colon.
+const CommunityPrefix = "community:"
+
+// CommunityHandler returns the code under which the community of an area handles cases.
+func CommunityHandler(area string) string { return CommunityPrefix + area }
+
+// IsCommunityHandler reports whether a handler's code is that of a community.
+func IsCommunityHandler(code string) bool { return strings.HasPrefix(code, CommunityPrefix) }
 
 // Category is what a case is about, and whose it then is, from one day to
 // another.
@@ -143,8 +153,8 @@ type Complaint struct {
 	AnsweredAt  *time.Time
 	Stars       int // 0 while not rated
 	Resolved    bool
-	RatedAt     *time.Time
-	RatingWords string // sealed
+	RatedAt     *time.Time // nil until the latest answer is rated
+	RatingWords string     // sealed
 	CallBack    CallBackResult
 	MergedInto  string
 	Ticket      string // of the 12345 centre
@@ -167,6 +177,16 @@ type Complaint struct {
 	SuspectedDanger Danger // the words suggest it, and the resident said that nobody is in danger
 	LastMessageBy   string // staff or resident; empty once the case is closed
 	SplitFrom       string // the case of which this was a second matter
+
+	AboutCommunity  bool   // the resident says so; the community then does not answer
+	DangerAsked     bool   // the reporter has yet to answer the question about the danger
+	DangerLowerable bool   // only the reporter's words raised the danger, and nobody has accepted or confirmed it
+	RatedDepartment string // who gave the rated answer; if empty, the lead
+}
+
+// HasRating reports whether the reporter has rated an answer, perhaps an earlier one.
+func (c *Complaint) HasRating() bool {
+	return c.RatedAt != nil || c.Stars > 0 || c.RatedDepartment != ""
 }
 
 // CallBackResult is what the community heard when it called back (回访结果).

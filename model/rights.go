@@ -150,7 +150,7 @@ var rights = map[Right][]Role{
 	ReadComplaints:  {RoleStreet, RoleCommunity, RoleDepartment},
 	FileComplaints:  {RoleStreet, RoleCommunity},
 	ConductCases:    {RoleStreet},
-	HandleCases:     {RoleStreet, RoleDepartment},
+	HandleCases:     {RoleStreet, RoleCommunity, RoleDepartment},
 	CallBackCases:   {RoleStreet, RoleCommunity},
 	MarkDangers:     {RoleStreet, RoleCommunity, RoleDepartment},
 	RevealCase:      {RoleStreet, RoleCommunity, RoleDepartment},

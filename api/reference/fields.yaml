@@ -515,7 +515,18 @@ schemas:
     street_code: 不传小区时所选街道的代码；都不传则按绑定的房屋，再无则交给第一个街道
     phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
+    about_community: 这是对社区的意见，社区不能答复
+  ComplaintsDangerQuestion:
+    text: 问题
+    hint: 回答前的安全提示
+    answers: 可选的回答
+  ComplaintsDangerOption:
+    code: 留言时作为 danger_answer 传回；只有 past 会把险情改为疑似险情
+    label: 回答的文字
   FiledBody:
+    about_community: 这是对社区的意见
+    own_case_id: 我的哪一件诉求并入了这一件
+    danger_question: 显示应急电话之后，再问反映人的问题
     suspected_danger: 疑似险情：文字提到险情，但本人答复没有危险
     last_message: 办理期间最后留言的一方，staff 工作人员，resident 居民
     number: 受理编号，供电话查询

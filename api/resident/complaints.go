@@ -109,12 +109,14 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		NoDanger bool           `json:"no_danger,omitempty" doc:"the person was asked, and says that nobody is in danger now; danger outweighs it"`
 		Street   string         `json:"street_code,omitempty" maxLength:"12" doc:"used without estate_id; with neither, the place of one's homes, else the first street"`
 		Phone    string         `json:"phone,omitempty" maxLength:"40" doc:"with contact=phone, the number to call; the account's when left out"`
+
+		AboutCommunity bool `json:"about_community,omitempty" doc:"it is about the community, which then does not answer it"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
 	filed, err := h.Complaints.FileCase(ctx, api.Caller(ctx), complaints.Filing{
 		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
-		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger,
+		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger, AboutCommunity: b.AboutCommunity,
 		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone",
 	})
 	if err != nil {
@@ -183,12 +185,13 @@ func (h *handlers) rateComplaint(ctx context.Context, in *struct {
 func (h *handlers) reopenComplaint(ctx context.Context, in *struct {
 	ComplaintPath
 	Body struct {
+		Stars  int      `json:"stars,omitempty" minimum:"1" maximum:"5" doc:"rates the answer too"`
 		Reason string   `json:"reason" minLength:"1" maxLength:"2000"`
 		Files  []string `json:"file_ids,omitempty" maxItems:"9"`
 	}
 }) (*api.Body[casebody.OpenedCase], error) {
 	c, err := h.Complaints.TakeStep(ctx, api.Caller(ctx), in.ID,
-		complaints.StepRequest{Step: complaint.Reopen, Words: in.Body.Reason, Files: in.Body.Files})
+		complaints.StepRequest{Step: complaint.Reopen, Words: in.Body.Reason, Files: in.Body.Files, Stars: in.Body.Stars})
 	if err != nil {
 		return nil, err
 	}
@@ -202,11 +205,13 @@ func (h *handlers) addCaseMessage(ctx context.Context, in *struct {
 		Files    []string     `json:"file_ids,omitempty" maxItems:"9"`
 		Danger   model.Danger `json:"danger,omitempty" enum:"@danger"`
 		NoDanger bool         `json:"no_danger,omitempty" doc:"the person was asked, and says that nobody is in danger now; danger outweighs it"`
+
+		Answer complaints.DangerAnswer `json:"danger_answer,omitempty" enum:"yes,unsure,no,past" doc:"to danger_question; it needs no text"`
 	}
 }) (*api.Body[casebody.OpenedCase], error) {
 	b := in.Body
 	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID,
-		complaints.Message{Text: b.Text, Files: b.Files, Danger: b.Danger, NoDanger: b.NoDanger})
+		complaints.Message{Text: b.Text, Files: b.Files, Danger: b.Danger, NoDanger: b.NoDanger, Answer: b.Answer})
 	if err != nil {
 		return nil, err
 	}

@@ -330,7 +330,7 @@ func (h *handlers) addCases(ctx context.Context, r homeReader, body *homeBody) e
 		if i < mostAsked {
 			body.Asked.Items = append(body.Asked.Items, newRecentCase(c))
 		}
-		if c.Status.Open() && c.LastMessageBy == string(model.StaffSession) {
+		if (c.Status.Open() || c.MergedInto != "") && c.LastMessageBy == string(model.StaffSession) {
 			body.Waiting = append(body.Waiting, taskBody{Type: "complaint", ID: c.ID, Do: "reply", Title: c.Gist,
 				Urgent: c.Danger != model.NoDanger})
 		}

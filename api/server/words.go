@@ -341,6 +341,7 @@ func caseWords() map[string]WordList {
 		"case_action": listOf([]word[string]{
 			{"message", "留言"}, {"transfer", "转交其他街道"}, {"split", "拆分"}, {"unmerge", "撤销并案"},
 			{"withdraw-answer", "撤回答复"}, {"record-reply", "登记部门答复"}, {"handover", "打印交办单"},
+			{"direct-answer", "直接答复"},
 		}),
 		"case_relation": listOf([]word[string]{
 			{"merged_into", "已并入"}, {"absorbed", "并入本件"}, {"split_from", "拆自"}, {"split_off", "从本件拆出"},

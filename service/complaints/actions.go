@@ -23,25 +23,57 @@ func (s *Service) addActions(db *gorm.DB, caller model.Caller, o *OpenedCase, ha
 	if o.Related, err = s.listRelated(db, caller, c); err != nil {
 		return err
 	}
-	offer := func(action string, isPossible bool) {
-		if isPossible {
-			o.Actions = append(o.Actions, action)
+	chain, err := loadChain(db, c, readCase)
+	if err != nil {
+		return err
+	}
+	if len(chain) > 1 {
+		o.Host = chain.handled()
+	}
+	o.offer("message", chain.handled().Status.Open() && c.Channel == model.ByMiniProgram && c.Words != "")
+	if caller.Kind == model.StaffSession {
+		return s.addStaffActions(db, caller, o, hasOtherStreets)
+	}
+	o.Question = findDangerQuestion(c)
+	if o.Host != nil {
+		return s.addProgress(db, caller, o, chain)
+	}
+	o.Allowed = slices.DeleteFunc(o.Allowed, func(step complaint.Step) bool {
+		return step != complaint.Rate && step != complaint.Reopen
+	})
+	return nil
+}
+
+func (o *OpenedCase) offer(action string, isPossible bool) {
+	if isPossible {
+		o.Actions = append(o.Actions, action)
+	}
+}
+
+func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *OpenedCase, hasOtherStreets bool) (err error) {
+	c := &o.Complaint
+	if o.Merged, err = s.readMergedReports(db, caller, c.ID); err != nil {
+		return err
+	}
+	if caller.Role == model.RoleCommunity && c.Status.Open() {
+		if o.StreetOnly, err = explainStreetOnly(db, c); err != nil {
+			return err
 		}
 	}
-	offer("message", c.Status.Open() && c.Channel == model.ByMiniProgram)
-	if caller.Kind != model.StaffSession {
-		return nil
-	}
+	o.offer("direct-answer", isFreeToAnswer(caller, c) && o.StreetOnly == "")
 	if o.WithoutAccount, err = listPaperHandlers(db, c); err != nil || !caller.May(model.ConductCases) {
 		return err
 	}
-	offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
-	offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
-	offer("transfer", c.Status.Open() && hasOtherStreets)
-	offer("split", c.Status.Open())
-	offer("unmerge", c.Status == complaint.Merged && c.Words != "")
-	offer("withdraw-answer", c.Status.HasAnswer() && c.Words != "")
-	return nil
+	o.offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
+	o.offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
+	o.offer("transfer", c.Status.Open() && hasOtherStreets)
+	o.offer("split", c.Status.Open())
+	o.offer("unmerge", c.Status == complaint.Merged && c.Words != "")
+	o.offer("withdraw-answer", c.Status.HasAnswer() && c.Words != "")
+	if slices.Contains(o.Allowed, complaint.Assign) {
+		o.Community, _, err = findAssignableCommunity(db, c)
+	}
+	return err
 }
 
 const relatedCases = `SELECT c.*, 'merged_into' AS relation FROM complaints c WHERE id = ?

@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -45,15 +46,22 @@ func (d *runningStep) assignCase() error {
 // chooseLead settles the lead of an assignment, and gives those who help.
 func (d *runningStep) chooseLead(category model.Category) ([]string, error) {
 	c := d.c
-	if code := d.act.Department; code != "" && code != c.DepartmentCode {
-		named, there := d.r.departments[code]
-		if !there {
-			return nil, fault.InvalidField("body.department", "没有这个部门")
+	code := cmp.Or(d.act.Department, c.DepartmentCode)
+	named, there := d.r.departments[code]
+	toCommunity := code == model.CommunityHandler(c.AreaCode) || code == ownCommunity && !there
+	switch {
+	case toCommunity:
+		if err := d.giveToCommunity(); err != nil {
+			return nil, err
 		}
-		c.DepartmentCode, c.DepartmentName, c.Clause = named.Code, named.Name, named.Clause
+	case code == c.DepartmentCode:
+	case there:
+		setLead(c, named)
+	default:
+		return nil, fault.InvalidField("body.department", "没有这个部门")
 	}
 	helpers := d.act.Co
-	if helpers == nil {
+	if helpers == nil && !toCommunity {
 		for _, h := range d.r.helpersOf(category) {
 			helpers = append(helpers, h.Code)
 		}

@@ -76,12 +76,15 @@ type Filing struct {
 	Ticket      string    // of the 12345 centre
 	At          time.Time // when the centre took it; else now
 	Due         time.Time // until when the centre wants the answer; else by the days of the category
+
+	AboutCommunity bool
 }
 
 // Filed is a case that was taken, and whom to call at once.
 type Filed struct {
-	Case    model.Complaint
-	Numbers []model.EmergencyNumber // in a danger
+	Case     model.Complaint
+	Numbers  []model.EmergencyNumber // in a danger
+	Question *DangerQuestion
 }
 
 // FileCase takes a case and leads it to whose duty it is.
@@ -108,7 +111,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		ID: store.NewID(), Kind: f.Kind, Channel: f.Channel, Words: s.Vault.Seal(caseWords, f.Words),
 		Place:    s.Vault.Seal(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
-		Ticket: f.Ticket,
+		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
 	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)
@@ -137,6 +140,8 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	c.FiledDanger = c.Danger
 	if isUrgent(c) {
 		scheduleRobot(c, s.Now())
+		c.DangerAsked = c.ResidentID != ""
+		c.DangerLowerable = c.DangerAsked && mayBePast(f.Danger, f.Words, now)
 	}
 	if err := s.insertCase(tx, c); err != nil {
 		return Filed{}, err
@@ -156,7 +161,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	}
 	numbers, err := numbersFor(tx, c.AreaCode, c.Danger)
 	if err != nil || caller.Kind != model.StaffSession {
-		return Filed{Case: *c, Numbers: numbers}, err
+		return Filed{Case: *c, Numbers: numbers, Question: findDangerQuestion(c)}, err
 	}
 	return Filed{Case: *c, Numbers: numbers}, s.Audit.RecordOn(ctx, tx, caller, model.FileComplaints, c, "file", "")
 }

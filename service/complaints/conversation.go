@@ -28,21 +28,29 @@ type Message struct {
 	Files    []string
 	Danger   model.Danger // tapped by the resident
 	NoDanger bool         // the resident was asked, and says that nobody is in danger now
+	Answer   DangerAnswer // to the question that follows a danger
 }
 
-// AddMessage adds a message to an open case and tells the other side. It pauses no deadline.
+// AddMessage adds a message to an open case, or one merged into an open case, and tells the other side.
+// It pauses no deadline.
 func (s *Service) AddMessage(ctx context.Context, caller model.Caller, id string, m Message) (*model.Complaint, error) {
 	if strings.TrimSpace(m.Text) == "" && len(m.Files) > 0 {
 		m.Text = pictureOnlyText
 	}
-	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
+	return s.changeCase(ctx, caller, id, func(d *runningStep) (err error) {
 		if d.joined != nil {
 			return fault.ErrForbidden
 		}
-		if !d.c.Status.Open() {
+		if !d.chain.handled().Status.Open() {
 			return errConversationOver
 		}
-		if err := d.prepareStep(StepRequest{Step: model.StepMessage, Words: m.Text, Files: m.Files}); err != nil {
+		words := m.Text
+		if m.Answer != "" {
+			if words, err = wordAnswer(d.c, m); err != nil {
+				return err
+			}
+		}
+		if err := d.prepareStep(StepRequest{Step: model.StepMessage, Words: words, Files: m.Files}); err != nil {
 			return err
 		}
 		if caller.Kind == model.ResidentSession {
@@ -54,7 +62,7 @@ func (s *Service) AddMessage(ctx context.Context, caller model.Caller, id string
 
 // saveMessage stores a message, which settles any earlier question in the resident's inbox.
 func (d *runningStep) saveMessage() error {
-	if err := d.endConversation(); err != nil {
+	if err := endConversation(d.tx, d.c); err != nil {
 		return err
 	}
 	d.c.LastMessageBy = string(d.caller.Kind)
@@ -65,12 +73,31 @@ func (d *runningStep) saveMessage() error {
 }
 
 // endConversation stops waiting for either side.
-func (d *runningStep) endConversation() error {
-	if d.c.LastMessageBy == "" {
+func endConversation(tx *gorm.DB, c *model.Complaint) error {
+	if c.LastMessageBy == "" {
 		return nil
 	}
-	d.c.LastMessageBy = ""
-	return messages.Answered(d.tx, d.c.ResidentID, "complaint", d.c.ID)
+	c.LastMessageBy = ""
+	return messages.Answered(tx, c.ResidentID, "complaint", c.ID)
+}
+
+// endConversations ends the open questions of a case that closes, and of those that are merged into it.
+func (d *runningStep) endConversations() error {
+	merged, err := listAllMerged(d.tx, d.c.ID)
+	if err != nil {
+		return err
+	}
+	for i := range merged {
+		if err := endConversation(d.tx, &merged[i]); err != nil {
+			return err
+		}
+		const end = "UPDATE complaints SET last_message_by = '', danger_asked = 0, updated_at = ? WHERE id = ?"
+		if err := d.tx.Exec(end, d.at, merged[i].ID).Error; err != nil {
+			return fmt.Errorf("end the conversation of case %s: %w", merged[i].ID, err)
+		}
+	}
+	d.c.DangerAsked = false
+	return endConversation(d.tx, d.c)
 }
 
 func (d *runningStep) addStaffMessage() error {
@@ -96,19 +123,31 @@ func (d *runningStep) addResidentMessage(m Message) error {
 		return err
 	}
 	danger, suspected := decideDanger(m.Danger, readDanger(m.Text, d.at), m.NoDanger)
-	if danger != model.NoDanger && !isUrgent(c) {
-		scheduleRobot(c, d.at) // the case may be accepted, but nobody has seen its danger
-	} else if d.countRecentAdditions(history) >= maxMessagesPerDay {
+	isNewDanger := danger != model.NoDanger && !isUrgent(d.chain.handled())
+	isAwaited := m.Answer != "" && c.DangerAsked
+	if !isNewDanger && !isAwaited && d.countRecentAdditions(history) >= maxMessagesPerDay {
 		return errTooManyMessages
 	}
 	c.SuspectedDanger = pickDanger(suspected, c.SuspectedDanger)
 	if err := d.saveMessage(); err != nil {
 		return err
 	}
-	if err := d.notifyOfAddition(history); err != nil || danger == model.NoDanger {
+	if err := d.notifyOfAddition(history); err != nil {
 		return err
 	}
-	return d.markDanger(pickDanger(danger, c.Danger), "", "")
+	switch {
+	case danger != model.NoDanger:
+		isOwn := c.DangerLowerable || c.Danger == model.NoDanger && isUntouched(history)
+		if err := d.raiseReportedDanger(danger); err != nil {
+			return err
+		}
+		c.DangerAsked = true
+		c.DangerLowerable = isOwn && mayBePast(m.Danger, m.Text, d.at)
+		return d.updateCase(d.tx, c)
+	case m.Answer != "":
+		return d.applyDangerAnswer(m.Answer)
+	}
+	return nil
 }
 
 // isAddition reports whether a step holds more of the reporting resident's account.
@@ -126,9 +165,10 @@ func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) (n int
 	return n
 }
 
-// notifyOfAddition tells the street, the departments that have the case, and the lead or the community if it asked.
+// notifyOfAddition tells the street, the departments that have the case, and the lead or the community if it asked
+// or there is a danger.
 func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
-	c := d.c
+	c := d.chain.handled()
 	hasAsked := func(office string) bool {
 		return slices.ContainsFunc(history, func(step model.ComplaintStep) bool {
 			return step.Step == model.StepMessage && step.ActorName == office
@@ -138,19 +178,18 @@ func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
 	if c.Status.IsAssigned() || c.Danger != model.NoDanger || hasAsked(c.DepartmentName) {
 		to |= leadDesk | helperDesk
 	}
-	n := messages.Notification{Kind: "case_message", AboutType: "complaint", AboutID: c.ID,
-		Text: "诉求 " + c.Number + " 的诉求人有补充，请查看", PushText: "一件诉求有补充"}
-	if err := d.notifyOf(d.tx, c, to, n, d.at); err != nil {
+	community, err := readCommunity(d.tx, c)
+	if err != nil {
 		return err
 	}
-	var community string
-	if err := d.tx.Raw(areaName, c.AreaCode).Scan(&community).Error; err != nil {
-		return fmt.Errorf("name the community of case %s: %w", c.ID, err)
+	if c.Danger != model.NoDanger || hasAsked(community.Name) {
+		to |= communityDesk
 	}
-	if !hasAsked(community) {
-		return nil
+	text := "诉求 " + d.c.Number + " 的诉求人有补充，请查看"
+	if c != d.c {
+		text += "（已并入 " + c.Number + "）"
 	}
-	return messages.NotifyCommunity(d.tx, c.AreaCode, n, d.at)
+	return d.notifyOf(d.tx, c, to, messages.Notification{Kind: "case_message", Text: text, PushText: "一件诉求有补充"}, d.at)
 }
 
 // readAdditions returns what the resident added, in full. An anonymous case stays masked for a department.

@@ -143,10 +143,8 @@ func followArea(tx *gorm.DB, c *model.Complaint, estate *model.Estate) error {
 	if err != nil {
 		return err
 	}
-	if category, there := r.findCategory(c.CategoryCode); there && c.AssignedAt == nil {
-		days, closes := c.ResolveDays, c.Closes
-		r.setCategory(c, category, estate)
-		c.ResolveDays, c.Closes = days, closes
+	if c.AssignedAt == nil && !c.Status.IsAssigned() && !c.Status.HasAnswer() {
+		r.resetLead(c, estate)
 	}
 	return nil
 }
@@ -154,20 +152,15 @@ func followArea(tx *gorm.DB, c *model.Complaint, estate *model.Estate) error {
 func (s *Service) notifyOfficeOfCorrection(tx *gorm.DB, before, c *model.Complaint, text string) error {
 	n := messages.Notification{Kind: "case_corrected", AboutType: "complaint", AboutID: c.ID,
 		Text: "诉求 " + c.Number + " " + text, PushText: "一件诉求有更正"}
-	to := streetDesk
+	to := streetDesk | communityDesk
 	if c.AssignedAt != nil && c.Status != complaint.Returned || c.Danger != model.NoDanger {
 		to |= leadDesk | helperDesk
 	}
-	if err := s.notifyOf(tx, c, to, n, s.Now()); err != nil {
+	if err := s.notifyOf(tx, c, to, n, s.Now()); err != nil || before.AreaCode == c.AreaCode {
 		return err
 	}
-	for _, area := range slices.Compact([]string{c.AreaCode, before.AreaCode}) {
-		if err := messages.NotifyCommunity(tx, area, n, s.Now()); err != nil {
-			return err
-		}
-		n.AboutType = "former_complaint" // the former community can no longer open it
-	}
-	return nil
+	n.AboutType = "former_complaint" // the former community can no longer open it
+	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
 }
 
 // MediationRecord opens a mediation for correction. An agreement that was followed up counts as signed:

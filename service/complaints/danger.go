@@ -87,6 +87,8 @@ func clearDanger(c *model.Complaint) {
 	c.SuspectedDanger = model.NoDanger
 	c.DangerAt = nil
 	c.DangerDueAt = nil
+	c.DangerAsked = false
+	c.DangerLowerable = false
 }
 
 func earlierOf(a, b time.Time) time.Time {
@@ -140,6 +142,12 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 	if err != nil {
 		return err
 	}
+	if d.c.DangerLowerable { // even a mark that changes nothing else confirms the danger
+		d.c.DangerLowerable = false
+		if err := d.updateCase(d.tx, d.c); err != nil {
+			return err
+		}
+	}
 	if !setDanger(d.c, kind, d.at, cal) {
 		// Confirming a danger that came with a merge makes it the case's own, so that it outlasts the merge.
 		history, err := readHistory(d.tx, d.c.ID)
@@ -150,11 +158,35 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 	return d.saveDanger(d.c, origin, words)
 }
 
+// raiseReportedDanger marks the danger that a reporter adds to their case, and to its hosts if it is merged.
+func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
+	if handled := d.chain.handled(); !isUrgent(handled) {
+		scheduleRobot(handled, d.at) // the case may be accepted, but nobody has seen its danger
+	}
+	if err := d.markDanger(pickDanger(kind, d.c.Danger), "", ""); err != nil {
+		return err
+	}
+	for _, host := range d.chain[1:] {
+		cal, err := calendar.Load(d.tx, quantity.DateOf(host.DueFrom))
+		if err != nil {
+			return err
+		}
+		if !setDanger(host, pickDanger(kind, host.Danger), d.at, cal) {
+			continue
+		}
+		if err := d.saveDanger(host, mergedDangerPrefix, ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // setDangerOfStep applies a danger that came with a step or stands in the reason for reopening,
 // once the state has moved.
 func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	if d.act.Step == complaint.Reopen && d.c.Danger == model.NoDanger {
 		d.act.Danger = readDanger(d.act.Words, d.at)
+		d.c.DangerAsked = d.act.Danger != model.NoDanger
 	}
 	if d.act.Danger == model.NoDanger {
 		return false, nil

@@ -41,8 +41,7 @@ func (d *runningStep) applyStep() error {
 		setAnswered(c, d.at)
 		return d.advanceLead(model.PartAnswered)
 	case complaint.Rate:
-		c.Stars, c.Resolved, c.RatedAt, c.RatingWords = d.act.Stars, d.act.Resolved, &d.at,
-			d.Vault.Seal(ratingWords, d.act.Words)
+		d.setRating(c.DepartmentCode)
 		d.step.Detail = ratingOf(c.Stars, c.Resolved)
 	case complaint.CallBack:
 		return d.callBack()
@@ -130,7 +129,10 @@ func (d *runningStep) giveBack() error {
 	if clause == "" {
 		clause = d.r.departments[c.DepartmentCode].Clause
 	}
-	d.step.Detail = store.Truncate(fmt.Sprintf("第%d次退回，依据：%s", c.Returns, clause), 1000)
+	d.step.Detail = fmt.Sprintf("第%d次退回", c.Returns)
+	if clause != "" {
+		d.step.Detail = store.Truncate(d.step.Detail+"，依据："+clause, 1000)
+	}
 	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", c.ID).Error; err != nil {
 		return fmt.Errorf("end the parts of case %s: %w", c.ID, err)
 	}
@@ -227,7 +229,10 @@ func (d *runningStep) reopenCase() error {
 	if err != nil {
 		return fmt.Errorf("take case %s up again: %w", c.ID, err)
 	}
-	if err := d.clearRatings(); err != nil {
+	if d.act.Stars > 0 || c.Stars >= satisfiedStars { // who reopens a case is no longer satisfied
+		d.setRating(c.DepartmentCode)
+	}
+	if err := d.awaitRatings(); err != nil {
 		return err
 	}
 	return d.dropRetiredHandlers()
@@ -243,34 +248,24 @@ func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	setDeadlines(c, cal)
 }
 
-// clearRatings makes room for what is said of the next answer. The history keeps what was said of the last.
-func (d *runningStep) clearRatings() error {
-	c := d.c
-	c.CallBack = model.NotCalledBack
-	c.Stars = 0
-	c.Resolved = false
-	c.RatedAt = nil
-	c.RatingWords = ""
-	err := d.tx.Exec(`UPDATE complaint_joins SET stars = 0, resolved = 0, rating_words = '', rated_at = NULL
-WHERE complaint_id = ?`, c.ID).Error
-	if err != nil {
-		return fmt.Errorf("clear the ratings of case %s: %w", c.ID, err)
-	}
-	return nil
-}
-
-// dropRetiredHandlers takes a case from departments that were retired. The street takes the place of its lead.
+// dropRetiredHandlers takes a case from departments that were retired, and a reopened one from the community.
+// The street takes the place of its lead.
 func (d *runningStep) dropRetiredHandlers() error {
 	c := d.c
 	var helpers []string
 	if err := d.tx.Raw(helpersOf, c.ID, false).Scan(&helpers).Error; err != nil {
 		return fmt.Errorf("read who helps with case %s: %w", c.ID, err)
 	}
-	isRetired := func(code string) bool { return !d.r.directory.IsActive(code) }
+	isRetired := func(code string) bool {
+		if model.IsCommunityHandler(code) {
+			return c.Status == complaint.Reopened
+		}
+		return !d.r.directory.IsActive(code)
+	}
 	if isRetired(c.DepartmentCode) {
 		street := d.r.departments[model.StreetDepartment]
 		d.step.Detail = c.DepartmentName + "不再承办，改由" + street.Name + "办理。" + d.step.Detail
-		c.DepartmentCode, c.DepartmentName, c.Clause = street.Code, street.Name, street.Clause
+		setLead(c, street)
 		d.step.DepartmentCode, d.step.DepartmentName = street.Code, street.Name
 	} else if !slices.ContainsFunc(helpers, isRetired) {
 		return nil
@@ -323,13 +318,4 @@ func (d *runningStep) checkHelperStep() error {
 		return d.refuseStep(append([]complaint.Step{}, allowed...))
 	}
 	return nil
-}
-
-// ratingOf says what a resident thinks of an answer; stars are given or not.
-func ratingOf(stars int, resolved bool) string {
-	words := map[bool]string{true: "已解决", false: "未解决"}[resolved]
-	if stars == 0 {
-		return words
-	}
-	return fmt.Sprintf("%d星，%s", stars, words)
 }

@@ -107,7 +107,7 @@ func (s *Service) newCaseLine(c *ListedCase, answer string) (document.CaseLine, 
 	if c.AnsweredAt != nil {
 		line.AnsweredAt = *c.AnsweredAt
 	}
-	if c.RatedAt != nil {
+	if c.HasRating() {
 		line.Rating = ratingOf(c.Stars, c.Resolved)
 	}
 	if c.Overdue(s.Now()) {

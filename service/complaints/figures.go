@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"gorm.io/gorm"
@@ -64,7 +65,7 @@ var groupings = map[GroupBy]struct{ column, labels, word string }{
 
 // caseGroup counts the cases that are alike in everything the statistics ask.
 type caseGroup struct {
-	Part                                             string
+	Part, RatedPart                                  string
 	IsOpen, IsAnswered, IsLate                       bool
 	DaysTaken                                        int64
 	Cases                                            int64
@@ -72,11 +73,11 @@ type caseGroup struct {
 }
 
 // caseGroups takes the open states twice, then the present instant.
-const caseGroups = `SELECT %s AS part, c.status IN ? AS is_open, c.answered_at IS NOT NULL AS is_answered,
+const caseGroups = `SELECT %s AS part, %s AS rated_part, c.status IN ? AS is_open, c.answered_at IS NOT NULL AS is_answered,
 CASE WHEN c.status IN ? THEN c.due_at < ? ELSE COALESCE(c.answered_at > c.due_at, 0) END AS is_late, c.days_taken,
 COUNT(*) AS cases, SUM(c.returns > 0) AS returned, SUM(c.reopened > 0) AS reopened,
 SUM(c.call_back <> '') AS called_back, SUM(c.stars > 0) AS rated, SUM(c.stars > 3) AS satisfied
-%s GROUP BY 1, 2, 3, 4, 5`
+%s GROUP BY 1, 2, 3, 4, 5, 6`
 
 // Figures adds up the cases of a list part by part; the last is the whole.
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
@@ -84,19 +85,28 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 	if err := s.matchWords(db, caller, q, f.Query); err != nil {
 		return nil, err
 	}
+	ratedPart := "''"
+	if by == ByDepartment { // a rating stays with whoever gave the answer, also when the case moves on
+		ratedPart = "c.rated_department"
+	}
 	var groups []caseGroup
-	err := db.Raw(fmt.Sprintf(caseGroups, grouping.column, s.fromCases(q)),
+	err := db.Raw(fmt.Sprintf(caseGroups, grouping.column, ratedPart, s.fromCases(q)),
 		append([]any{openStates(), openStates(), s.Now()}, q.args...)...).Scan(&groups).Error
 	if err != nil {
 		return nil, fmt.Errorf("add up cases: %w", err)
 	}
 	parts, whole := map[string]*caseCounts{}, &caseCounts{Figures: Figures{Label: "合计"}}
 	for _, g := range groups {
-		if parts[g.Part] == nil {
-			parts[g.Part] = &caseCounts{Figures: Figures{Part: g.Part}}
+		rated := cmp.Or(g.RatedPart, g.Part)
+		for _, code := range []string{g.Part, rated} {
+			if parts[code] == nil {
+				parts[code] = &caseCounts{Figures: Figures{Part: code}}
+			}
 		}
 		parts[g.Part].addGroup(g)
+		parts[rated].addRatings(g)
 		whole.addGroup(g)
+		whole.addRatings(g)
 	}
 	labels, err := readLabels(db, caller.AreaCode, by, slices.Collect(maps.Keys(parts)))
 	if err != nil {
@@ -126,10 +136,18 @@ func readLabels(db *gorm.DB, area string, by GroupBy, parts []string) (map[strin
 	if err != nil {
 		return nil, err
 	}
+	var communities []string
 	for _, code := range parts {
 		labels[code] = d.NameOf(area, code)
+		if community, is := strings.CutPrefix(code, model.CommunityPrefix); is {
+			communities = append(communities, community)
+		}
 	}
-	return labels, nil
+	names, err := readLabels(db, area, ByCommunity, communities)
+	for community, name := range names {
+		labels[model.CommunityHandler(community)] = name
+	}
+	return labels, err
 }
 
 // readTexts runs a query of id and text for any number of ids. Of several texts for one id the last counts.
@@ -166,13 +184,17 @@ func (f *caseCounts) addGroup(g caseGroup) {
 		f.Unanswered += g.Cases
 	}
 	f.Returned, f.Reopened = f.Returned+g.Returned, f.Reopened+g.Reopened
-	f.Rated, f.Satisfied = f.Rated+g.Rated, f.Satisfied+g.Satisfied
 	if g.IsAnswered {
 		f.days = append(f.days, slices.Repeat([]int64{g.DaysTaken}, int(g.Cases))...)
 	}
 	if g.IsAnswered && !g.IsOpen {
 		f.Settled, f.CalledBack = f.Settled+g.Cases, f.CalledBack+g.CalledBack
 	}
+}
+
+func (f *caseCounts) addRatings(g caseGroup) {
+	f.Rated += g.Rated
+	f.Satisfied += g.Satisfied
 }
 
 // withPercentiles adds the median and the ninetieth percentile: the first day by

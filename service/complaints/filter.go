@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -71,7 +72,7 @@ func (s *Service) fromCases(q *caseQuery) string {
 const (
 	listIndex       = "complaints_listed"
 	openIndex       = "complaints_open_listed"
-	statisticsIndex = "complaints_counted"
+	statisticsIndex = "complaints_statistics"
 )
 
 // isOverdue takes the open states and the present instant.
@@ -130,12 +131,26 @@ func (s *Service) newListQuery(caller model.Caller, f Filter) *caseQuery {
 // handledBy takes a department, and leaves its bracket open for a further condition.
 const handledBy = "c.id IN (SELECT complaint_id FROM complaint_handlers WHERE department_code = ?"
 
+// handlersStates are those in which a case waits for its handler alone.
+var handlersStates = []complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}
+
+const ledByCommunity = "REPLACE(c.department_code, '" + model.CommunityPrefix + "', '') = c.area_code"
+
+// matchCommunityWork selects what a community can answer directly, was given, or has to call back.
+func (q *caseQuery) matchCommunityWork() {
+	unassigned := []complaint.State{complaint.Submitted, complaint.Accepted}
+	over := []complaint.State{complaint.Rated, complaint.NotRated}
+	q.where("c.status IN ?", slices.Concat(unassigned, handlersStates, over))
+	q.where("(c.status NOT IN ? OR "+isOrdinary+")", unassigned)
+	q.where("(c.status NOT IN ? OR "+ledByCommunity+")", handlersStates)
+}
+
 func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
-	if work == WorkMine && caller.Role == model.RoleCommunity { // it calls back when a case is over
-		q.where("c.status IN ?", []complaint.State{complaint.Rated, complaint.NotRated})
+	q.index = openIndex
+	if work == WorkMine && caller.Role == model.RoleCommunity {
+		q.matchCommunityWork()
 		return
 	}
-	q.index = openIndex
 	q.where("c.status IN ?", openStates())
 	switch work {
 	case WorkMine:
@@ -143,9 +158,8 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 			q.where(handledBy+" AND state <> 'answered')", caller.Department)
 		} else {
 			q.where("(c.status NOT IN ? OR c.department_code = ? OR c.department_code NOT IN ("+
-				messages.StaffedDepartments+"))",
-				[]complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}, model.StreetDepartment,
-				caller.AreaCode)
+				messages.StaffedDepartments+") AND NOT ("+ledByCommunity+" AND c.area_code IN ("+messages.StaffedCommunities+")))",
+				handlersStates, model.StreetDepartment, caller.AreaCode)
 		}
 	case WorkDueToday:
 		today := quantity.DateOf(now)

@@ -38,11 +38,18 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *mod
 	if h.Recipients = chooseRecipients(&o, department); len(h.Recipients) == 0 {
 		return fault.InvalidField("query.department", notAHandler)
 	}
-	if err := s.addContacts(s.DB.Read(ctx), caller, &o, &h); err != nil {
+	if err := s.addIssuer(s.DB.Read(ctx), caller, &h); err != nil {
 		return err
 	}
-	if err := s.addPhotos(ctx, &o, &h); err != nil {
+	if h.HandoverReport, err = s.newHandoverReport(ctx, &o); err != nil {
 		return err
+	}
+	for i := range o.Merged {
+		report, err := s.newHandoverReport(ctx, &o.Merged[i])
+		if err != nil {
+			return err
+		}
+		h.Merged = append(h.Merged, report)
 	}
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductCases, c, "print", "")
@@ -69,22 +76,32 @@ func chooseRecipients(o *OpenedCase, department string) (names []string) {
 }
 
 func newHandover(o *OpenedCase) document.Handover {
-	h := document.Handover{
-		Number: o.Number, Category: o.CategoryName, Place: strings.TrimSpace(o.Street + o.Estate + " " + o.Where),
-		Filed: quantity.InstantWords(o.FiledAt), Due: formatDeadline(&o.Complaint), Danger: DangerWords[o.Danger],
-		Text: o.Said, Clause: o.Clause,
-	}
+	h := document.Handover{Category: o.CategoryName, Due: formatDeadline(&o.Complaint), Danger: DangerWords[o.Danger],
+		Clause: o.Clause}
 	if o.Danger == model.NoDanger && o.SuspectedDanger != model.NoDanger {
 		h.Danger = "疑似险情（" + DangerWords[o.SuspectedDanger] + "），诉求人称当时无人处于危险中"
 	}
 	if len(o.Handlers) > 0 {
 		h.Lead = o.Handlers[0].Name
 	}
+	// A case that was reopened after a merge or a direct answer has no assignment among its steps.
+	h.Instruction = "诉求人要求重办，请继续办理。"
+	h.AssignedOn = quantity.DateOf(o.DueFrom)
 	for _, step := range o.Steps {
-		switch step.Step {
-		case complaint.Assign:
+		if step.Step == complaint.Assign {
 			h.Instruction = step.Said
 			h.AssignedOn = quantity.DateOf(step.At)
+		}
+	}
+	return h
+}
+
+// newHandoverReport returns what one reporter said and photographed, and how to reach them.
+func (s *Service) newHandoverReport(ctx context.Context, o *OpenedCase) (document.HandoverReport, error) {
+	h := document.HandoverReport{Number: o.Number, Place: strings.TrimSpace(o.Street + o.Estate + " " + o.Where),
+		Filed: quantity.InstantWords(o.FiledAt), Text: o.Said}
+	for _, step := range o.Steps {
+		switch step.Step {
 		case model.StepMessage, complaint.Reopen, model.StepWithdrawAnswer:
 			h.Additions = append(h.Additions,
 				quantity.InstantWords(step.At)+" "+cmp.Or(step.ActorName, "诉求人")+StepWords[step.Step]+"："+step.Said)
@@ -95,10 +112,14 @@ func newHandover(o *OpenedCase) document.Handover {
 		default:
 		}
 	}
-	return h
+	if err := s.addContact(o, &h); err != nil {
+		return h, err
+	}
+	err := s.addPhotos(ctx, o, &h)
+	return h, err
 }
 
-func (s *Service) addContacts(db *gorm.DB, caller model.Caller, o *OpenedCase, h *document.Handover) (err error) {
+func (s *Service) addIssuer(db *gorm.DB, caller model.Caller, h *document.Handover) (err error) {
 	if h.Issuer, err = s.officeOf(db, caller); err != nil {
 		return err
 	}
@@ -107,6 +128,10 @@ func (s *Service) addContacts(db *gorm.DB, caller model.Caller, o *OpenedCase, h
 		return err
 	}
 	h.Telephone = area.Telephone
+	return nil
+}
+
+func (s *Service) addContact(o *OpenedCase, h *document.HandoverReport) error {
 	if o.Anonymous || o.ContactPhone == "" {
 		h.Contact = "未向承办单位留电话，请通过交办单位联系"
 		return nil
@@ -119,7 +144,7 @@ func (s *Service) addContacts(db *gorm.DB, caller model.Caller, o *OpenedCase, h
 	return nil
 }
 
-func (s *Service) addPhotos(ctx context.Context, o *OpenedCase, h *document.Handover) error {
+func (s *Service) addPhotos(ctx context.Context, o *OpenedCase, h *document.HandoverReport) error {
 	all := []model.About{FilesOf(o.ID)}
 	for _, step := range o.Steps {
 		if step.Step == model.StepMessage || step.Step == complaint.Reopen || step.Step == complaint.Assign {

@@ -23,6 +23,7 @@ type ListedCase struct {
 	CategoryName string
 	Gist         string // the first words; of a neighbour's case its kind and block
 	Joins        bool   // it is a neighbour's, whom the reader joined
+	OwnCaseID    string // the reader's own case that is merged into it
 }
 
 // AsksForRating reports whether a case of ListMine waits for its reader's word
@@ -114,10 +115,18 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 		caller.ID).Scan(&joins).Error; err != nil {
 		return nil, 0, fmt.Errorf("read what a resident joined: %w", err)
 	}
+	if len(joins) == 0 {
+		return rows, total, nil
+	}
+	own, err := findOwnMerged(s.DB.Read(ctx), caller.ID)
+	if err != nil {
+		return nil, 0, err
+	}
 	for i := range rows {
 		for j := range joins {
 			if l := &rows[i]; l.ID == joins[j].ComplaintID && l.ResidentID != caller.ID {
 				l.Joins, l.Gist = true, "我也遇到："+l.CategoryName+" "+l.Building
+				l.OwnCaseID = own[l.ID]
 				ownRating(&l.Complaint, &joins[j])
 			}
 		}

@@ -24,6 +24,9 @@ func (d *runningStep) mergeCase() error {
 	if err != nil {
 		return err
 	}
+	if err := d.checkCommunityMerge(other); err != nil {
+		return err
+	}
 	c.MergedInto = other.ID
 	d.step.Detail = "并入编号 " + other.Number
 	residents, err := listFollowers(d.tx, c)
@@ -63,6 +66,7 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 	if err != nil {
 		return err
 	}
+	other.DangerLowerable = false
 	marked := passOnTerm(*d.c, other, d.at, cal)
 	step := &model.ComplaintStep{Step: model.StepAbsorbed, Detail: absorbedPrefix + d.c.Number}
 	isEarlier := other.DueAt.Before(due)
@@ -75,10 +79,17 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 	if marked {
 		return d.saveDanger(other, mergedDangerPrefix, "")
 	}
-	if err := d.updateCase(d.tx, other); err != nil || !isEarlier {
+	if err := d.updateCase(d.tx, other); err != nil {
 		return err
 	}
-	return d.notifyOffice(d.tx, other, model.StepAbsorbed, step.Detail, d.at)
+	if isEarlier {
+		return d.notifyOffice(d.tx, other, model.StepAbsorbed, step.Detail, d.at)
+	}
+	if !other.Status.IsAssigned() {
+		return nil
+	}
+	return d.notifyOf(d.tx, other, leadDesk|helperDesk, messages.Notification{Kind: "case_merged",
+		Text: "诉求 " + other.Number + " " + step.Detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
 }
 
 // passOnTerm reports whether the other case's danger changed. The deadlines without danger are compared too,

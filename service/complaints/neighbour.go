@@ -75,14 +75,22 @@ func (d *runningStep) rateForOneself() error {
 	if err := d.mayRate(); err != nil {
 		return err
 	}
-	const rate = `UPDATE complaint_joins SET stars = ?, resolved = ?, rating_words = ?, rated_at = ?
-WHERE complaint_id = ? AND resident_id = ?`
-	if err := d.tx.Exec(rate, d.act.Stars, d.act.Resolved, d.Vault.Seal(ratingWords, d.act.Words), d.at, d.c.ID,
-		d.caller.ID).Error; err != nil {
-		return fmt.Errorf("rate case %s: %w", d.c.ID, err)
+	if err := d.rateJoined(d.c); err != nil {
+		return err
 	}
 	step := &model.ComplaintStep{Step: complaint.Rate, Detail: "也遇到的邻居：" + ratingOf(d.act.Stars, d.act.Resolved)}
 	return d.insertStep(d.tx, d.caller, d.c, step, d.act.Words)
+}
+
+// rateJoined stores the caller's verdict with their part in somebody else's case.
+func (d *runningStep) rateJoined(c *model.Complaint) error {
+	const rate = `UPDATE complaint_joins SET stars = ?, resolved = ?, rating_words = ?, rated_at = ?
+WHERE complaint_id = ? AND resident_id = ?`
+	if err := d.tx.Exec(rate, d.act.Stars, d.act.Resolved, d.Vault.Seal(ratingWords, d.act.Words), d.at, c.ID,
+		d.caller.ID).Error; err != nil {
+		return fmt.Errorf("rate case %s: %w", c.ID, err)
+	}
+	return nil
 }
 
 // stepsForNeighbours are the steps whose words neighbours read too.
@@ -131,5 +139,7 @@ func ownRating(c *model.Complaint, j *model.ComplaintJoin) {
 	c.LastMessageBy = ""
 	c.SuspectedDanger = model.NoDanger
 	c.ContactPhone = ""
+	c.AboutCommunity = false
+	c.RatedDepartment = ""
 	c.Stars, c.Resolved, c.RatedAt = j.Stars, j.Resolved, j.RatedAt
 }

@@ -2,6 +2,7 @@ package complaints
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -92,6 +93,9 @@ func (d *runningStep) notifyResident() error {
 		return err
 	}
 	if notification.Asks {
+		if neighbours, err = d.askMergedReporters(notification, neighbours); err != nil {
+			return err
+		}
 		headline, notification.Asks = "有答复了，请看看办好了没有", false
 	}
 	notification.PushText = "您也遇到的事" + headline
@@ -99,14 +103,38 @@ func (d *runningStep) notifyResident() error {
 	return messages.Send(d.tx, neighbours, notification, d.at)
 }
 
+// askMergedReporters sends a reporter's request for a rating to those neighbours whose own case was merged,
+// and returns the others.
+func (d *runningStep) askMergedReporters(request messages.Notification, neighbours []string) ([]string, error) {
+	merged, err := listAllMerged(d.tx, d.c.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range merged {
+		i := slices.Index(neighbours, c.ResidentID)
+		if i < 0 {
+			continue
+		}
+		neighbours = slices.Delete(neighbours, i, i+1)
+		request.AboutID = c.ID
+		if err := messages.Send(d.tx, []string{c.ResidentID}, request, d.at); err != nil {
+			return nil, err
+		}
+	}
+	return neighbours, nil
+}
+
 // desks says which part of the office a notification is for.
 type desks int
 
 const (
-	leadDesk   desks = 1 << iota // the lead's accounts
-	helperDesk                   // those of who helps
-	streetDesk                   // the street's
+	leadDesk      desks = 1 << iota // the lead's accounts
+	helperDesk                      // those of who helps
+	streetDesk                      // the street's
+	communityDesk                   // those of the community in which the case lies
 )
+
+const allDesks = leadDesk | helperDesk | streetDesk | communityDesk
 
 // officeNotifications is what the office is told at once of a step that it has to act
 // on; the rest stands in its work lists.
@@ -121,7 +149,7 @@ var officeNotifications = map[complaint.Step]struct {
 	complaint.Reopen:          {"case_reopened", "诉求人要求重办", leadDesk | streetDesk},
 	model.StepCoAnswer:        {"case_co_answered", "协办部门已答复", leadDesk},
 	model.StepNote:            {"case_note", "有督办意见", leadDesk},
-	model.StepLiftDanger:      {"case_danger_lifted", "已解除险情", leadDesk | helperDesk | streetDesk},
+	model.StepLiftDanger:      {"case_danger_lifted", "已解除险情", allDesks},
 	model.StepAbsorbed:        {"case_due_earlier", "因并案期限提前", leadDesk | helperDesk},
 	model.StepTransfer:        {"case_transferred", "由其他街道转来，请受理", streetDesk},
 	model.StepUnmerge:         {"case_unmerged", "已撤销并案", leadDesk | helperDesk | streetDesk},
@@ -167,6 +195,9 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notificati
 	if to&streetDesk != 0 {
 		codes = append(codes, model.StreetDepartment)
 	}
+	if to&communityDesk != 0 {
+		codes = append(codes, model.CommunityHandler(c.AreaCode))
+	}
 	notification.AboutType, notification.AboutID = "complaint", c.ID
 	return messages.NotifyDesks(tx, codes, c.AreaCode, notification, at)
 }
@@ -200,12 +231,12 @@ func (s *Service) sendAlert(tx *gorm.DB, c *model.Complaint, kind model.AlertKin
 		messages.Notification{Kind: "case_" + string(kind), Text: text, PushText: alert.pushText}, at)
 }
 
-// notifyOfDanger tells the street and whose duty it is of a danger.
+// notifyOfDanger tells the street, the community and whose duty it is of a danger. For a merged case its host does.
 func (s *Service) notifyOfDanger(tx *gorm.DB, c *model.Complaint, at time.Time) error {
-	if c.Danger == model.NoDanger {
+	if c.Danger == model.NoDanger || c.Status == complaint.Merged {
 		return nil
 	}
 	text := "险情：诉求 " + c.Number + "（" + c.DepartmentName + "）须在" + messages.FormatInstant(c.DueAt) + "前处置，请立即处理"
-	return s.notifyOf(tx, c, leadDesk|helperDesk|streetDesk,
+	return s.notifyOf(tx, c, allDesks,
 		messages.Notification{Kind: "case_danger", Text: text, PushText: "一件险情，请立即处理"}, at)
 }

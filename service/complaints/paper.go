@@ -59,7 +59,7 @@ func listPaperHandlers(db *gorm.DB, c *model.Complaint) (handlers []PaperHandler
 	for _, p := range parts {
 		if !slices.Contains(staffed, p.DepartmentCode) {
 			handlers = append(handlers, PaperHandler{Code: p.DepartmentCode, Lead: p.LeadPart,
-				Name: directory.NameOf(c.AreaCode, p.DepartmentCode), Answered: p.State == model.PartAnswered})
+				Name: nameHandler(directory, c, p.DepartmentCode), Answered: p.State == model.PartAnswered})
 		}
 	}
 	return handlers, nil

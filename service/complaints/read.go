@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -53,6 +52,13 @@ type OpenedCase struct {
 	Actions        []string // what the reader may do beside the steps of the table
 	Related        []RelatedCase
 	WithoutAccount []PaperHandler
+
+	Question   *DangerQuestion   // for the reporter
+	Host       *model.Complaint  // of a merged case: the one on which the office works
+	OwnCaseID  string            // of a neighbour's case: the reader's own that is merged into it
+	Merged     []OpenedCase      // for staff: the reports that are merged into it
+	Community  *model.Department // for the street: the community to which it can be given
+	StreetOnly string            // for a community: why it may not answer directly
 }
 
 // OpenedStep is a step, readable.
@@ -73,24 +79,12 @@ type OpenedHandler struct {
 // neighbour who joined it less, to a department what it needs, masked.
 func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Complaint) (OpenedCase, error) {
 	db := s.DB.Read(ctx)
-	o := OpenedCase{Complaint: *c, Allowed: c.Facts().Allowed(s.Now())}
-	if caller.Kind == model.ResidentSession {
-		o.Allowed = slices.DeleteFunc(o.Allowed, func(step complaint.Step) bool {
-			return step != complaint.Rate &&
-				step != complaint.Reopen
-		})
-	}
-	if err := s.unsealCase(caller, &o); err != nil {
-		return o, fmt.Errorf("read case %s: %w", c.ID, err)
-	}
-	var err error
-	if o.Files, err = files.List(db, FilesOf(c.ID)); err != nil {
+	o, err := s.readReport(db, caller, c)
+	if err != nil {
 		return o, err
 	}
-	if o.Numbers, err = numbersFor(db, c.AreaCode, c.Danger); err != nil {
-		return o, err
-	}
-	if o.Steps, err = s.readSteps(db, caller, c.ID); err != nil {
+	o.Allowed = c.Facts().Allowed(s.Now())
+	if o.Numbers, err = numbersFor(db, c.AreaCode, findDangerToCall(&o)); err != nil {
 		return o, err
 	}
 	r, err := routingOn(db, c.AreaCode, quantity.DateOf(s.Now()))
@@ -104,16 +98,13 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	if err != nil {
 		return o, err
 	}
-	err = errors.Join(
-		db.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", c.ID).Scan(&o.Joined).Error,
-		db.Raw("SELECT COALESCE((SELECT name FROM estates WHERE id = ?), '')", c.EstateID).Scan(&o.Estate).Error,
-	)
+	err = db.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", c.ID).Scan(&o.Joined).Error
 	if err != nil {
 		return o, fmt.Errorf("read what belongs to case %s: %w", c.ID, err)
 	}
 	for _, p := range parts {
 		o.Handlers = append(o.Handlers, OpenedHandler{ComplaintHandler: p,
-			Name: r.directory.NameOf(c.AreaCode, p.DepartmentCode)})
+			Name: nameHandler(r.directory, c, p.DepartmentCode)})
 	}
 	street, _ := r.directory.FindStreet(c.AreaCode)
 	o.Street = street.Name
@@ -125,7 +116,30 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	if err != nil {
 		return OpenedCase{}, err
 	}
-	return o, s.openForNeighbour(&o, joined)
+	own, err := findOwnMerged(db, caller.ID)
+	if err != nil {
+		return OpenedCase{}, err
+	}
+	o.OwnCaseID = own[c.ID]
+	err = s.openForNeighbour(&o, joined)
+	return o, err
+}
+
+// readReport returns a case with its words, files and steps, masked for the reader.
+func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (o OpenedCase, err error) {
+	o.Complaint = *c
+	if err := s.unsealCase(caller, &o); err != nil {
+		return o, fmt.Errorf("read case %s: %w", c.ID, err)
+	}
+	if o.Files, err = files.List(db, FilesOf(c.ID)); err != nil {
+		return o, err
+	}
+	if err := db.Raw("SELECT COALESCE((SELECT name FROM estates WHERE id = ?), '')", c.EstateID).
+		Scan(&o.Estate).Error; err != nil {
+		return o, fmt.Errorf("name the estate of case %s: %w", c.ID, err)
+	}
+	o.Steps, err = s.readSteps(db, caller, c.ID)
+	return o, err
 }
 
 func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]OpenedStep, error) {
@@ -172,6 +186,17 @@ func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.C
 	steps, err := s.readSteps(s.DB.Read(ctx), caller, c.ID)
 	if err != nil {
 		return model.About{}, err
+	}
+	if caller.Kind == model.ResidentSession && !neighbour {
+		chain, err := loadChain(s.DB.Read(ctx), c, readCase)
+		if err != nil {
+			return model.About{}, err
+		}
+		ofHost, err := s.readHostSteps(s.DB.Read(ctx), caller, chain)
+		if err != nil {
+			return model.About{}, err
+		}
+		steps = append(steps, ofHost...)
 	}
 	for _, step := range steps {
 		if neighbour {

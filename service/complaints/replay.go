@@ -29,6 +29,8 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 	for _, step := range history {
 		other, isMerge := merges[step.ID]
 		switch {
+		case isMerge && other.DangerAt != nil && other.DangerAt.After(step.At): // its reporter added the danger later
+			passOnTerm(other, c, *other.DangerAt, cal)
 		case isMerge:
 			passOnTerm(other, c, step.At, cal)
 		case step.Step == model.StepMarkDanger && !isMergedDanger(&step):

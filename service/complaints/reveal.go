@@ -62,6 +62,14 @@ type Revealed struct {
 	Phone   string `json:"phone"`
 
 	Additions []string `json:"additions,omitempty" doc:"the resident's messages"`
+
+	Number string `json:"number"`
+}
+
+// RevealedCase is what a case keeps hidden, with the reports that are merged into it.
+type RevealedCase struct {
+	Revealed
+	Merged []Revealed `json:"merged,omitempty"`
 }
 
 // RevealHome lists all that who is tied to a home reported, also without leaving a
@@ -87,29 +95,46 @@ var errPurpose = fault.ErrInvalid.At("body.reason", "请填写用途")
 // goes into the audit log with who asked. To a department an anonymous contact
 // stays so.
 func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Complaint,
-	purpose string) (Revealed, error) {
+	purpose string) (RevealedCase, error) {
 	if strings.TrimSpace(purpose) == "" {
-		return Revealed{}, errPurpose
+		return RevealedCase{}, errPurpose
 	}
-	var out Revealed
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var errs [4]error
-		out.Said, errs[0] = s.Vault.Reveal(caseWords, c.Words)
-		out.Where, errs[1] = s.Vault.Reveal(casePlace, c.Place)
-		out.Contact, errs[2] = s.Vault.Reveal(contactName, c.ContactName)
-		out.Phone, errs[3] = s.Vault.Reveal(contactPhone, c.ContactPhone)
-		if err := errors.Join(errs[:]...); err != nil {
-			return fmt.Errorf("reveal case %s: %w", c.ID, err)
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (RevealedCase, error) {
+		merged, err := listAllMerged(tx, c.ID)
+		if err != nil {
+			return RevealedCase{}, err
 		}
-		if caller.Role == model.RoleDepartment && c.Anonymous {
-			out.Contact, out.Phone, out.Said = "", "", maskNumbers(out.Said)
+		var all []Revealed
+		for _, one := range append([]model.Complaint{*c}, merged...) {
+			revealed, err := s.revealReport(tx, caller, &one)
+			if err != nil {
+				return RevealedCase{}, err
+			}
+			if err := s.Audit.RecordOn(ctx, tx, caller, model.RevealCase, &one, "contact", purpose); err != nil {
+				return RevealedCase{}, err
+			}
+			all = append(all, revealed)
 		}
-		var err error
-		if out.Additions, err = s.readAdditions(tx, caller, c); err != nil {
-			return err
-		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.RevealCase, c, "contact", purpose)
+		return RevealedCase{Revealed: all[0], Merged: all[1:]}, nil
 	})
+}
+
+func (s *Service) revealReport(db *gorm.DB, caller model.Caller, c *model.Complaint) (out Revealed, err error) {
+	out.Number = c.Number
+	var errs [4]error
+	out.Said, errs[0] = s.Vault.Reveal(caseWords, c.Words)
+	out.Where, errs[1] = s.Vault.Reveal(casePlace, c.Place)
+	out.Contact, errs[2] = s.Vault.Reveal(contactName, c.ContactName)
+	out.Phone, errs[3] = s.Vault.Reveal(contactPhone, c.ContactPhone)
+	if err := errors.Join(errs[:]...); err != nil {
+		return out, fmt.Errorf("reveal case %s: %w", c.ID, err)
+	}
+	if caller.Role == model.RoleDepartment && c.Anonymous {
+		out.Contact = ""
+		out.Phone = ""
+		out.Said = maskNumbers(out.Said)
+	}
+	out.Additions, err = s.readAdditions(db, caller, c)
 	return out, err
 }
 

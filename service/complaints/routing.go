@@ -132,8 +132,11 @@ type Proposal struct {
 const mostSuggestions = 5
 
 // suggestCategories finds the categories of the day that words speak for, and their danger.
-func (r *routing) suggestCategories(words string) (p Proposal) {
-	matches := complaint.Suggest(words, r.day)
+func (r *routing) suggestCategories(words string) Proposal {
+	return r.newProposal(complaint.Suggest(words, r.day))
+}
+
+func (r *routing) newProposal(matches []complaint.Match) (p Proposal) {
 	p.Danger = dangerOf(matches)
 	for _, m := range matches {
 		if c, there := r.findCategory(m.Category); there && len(p.Categories) < mostSuggestions {
@@ -148,17 +151,42 @@ func (r *routing) suggestCategories(words string) (p Proposal) {
 func (r *routing) routeCase(c *model.Complaint, f Filing, estate *model.Estate) error {
 	p := r.suggestCategories(f.Words)
 	c.Danger, c.SuspectedDanger = decideDanger(f.Danger, p.Danger, f.NoDanger)
+	if c.SuspectedDanger != model.NoDanger { // a denied danger does not choose the category
+		p = r.newProposal(complaint.SuggestCategories(f.Words, r.day))
+	}
 	c.CategoryCode = f.Category
 	if f.Category == "" {
-		c.CategoryCode = model.UnclassifiedCategory
-		if len(p.Categories) > 0 {
-			c.CategoryCode, c.CategoryBy = p.Categories[0].Category.Code, p.Categories[0].Word
-		}
-		if i := slices.IndexFunc(p.Categories, func(s Suggestion) bool { return s.Close }); i >= 0 {
-			c.CloseCategory = p.Categories[i].Category.Code
-		}
-		c.ProposedCategory = c.CategoryCode
+		setProposal(c, p)
 	}
+	return r.followCategory(c, estate)
+}
+
+// setProposal gives a case the category that its text suggests.
+func setProposal(c *model.Complaint, p Proposal) {
+	c.CategoryCode = model.UnclassifiedCategory
+	c.CategoryBy = ""
+	c.CloseCategory = ""
+	if len(p.Categories) > 0 {
+		c.CategoryCode = p.Categories[0].Category.Code
+		c.CategoryBy = p.Categories[0].Word
+	}
+	if i := slices.IndexFunc(p.Categories, func(s Suggestion) bool { return s.Close }); i >= 0 {
+		c.CloseCategory = p.Categories[i].Category.Code
+	}
+	c.ProposedCategory = c.CategoryCode
+}
+
+// resetLead gives a case the lead of its category, if that still exists. Its term stays.
+func (r *routing) resetLead(c *model.Complaint, estate *model.Estate) {
+	if category, there := r.findCategory(c.CategoryCode); there {
+		category.ResolveDays = c.ResolveDays
+		category.Closes = c.Closes
+		r.setCategory(c, category, estate)
+	}
+}
+
+// followCategory gives a case the lead and the term of its category.
+func (r *routing) followCategory(c *model.Complaint, estate *model.Estate) error {
 	category, there := r.findCategory(c.CategoryCode)
 	if !there {
 		return fault.InvalidField("body.category", "没有这个分类")

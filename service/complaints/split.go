@@ -88,7 +88,7 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 		Words: d.Vault.Seal(caseWords, d.act.Words), Kind: first.Kind, Channel: first.Channel,
 		AreaCode: first.AreaCode, EstateID: first.EstateID, Building: first.Building, Place: first.Place,
 		ResidentID: first.ResidentID, FiledBy: first.FiledBy, Anonymous: first.Anonymous,
-		ContactName: first.ContactName, ContactPhone: first.ContactPhone,
+		ContactName: first.ContactName, ContactPhone: first.ContactPhone, AboutCommunity: first.AboutCommunity,
 		FiledAt: first.FiledAt, FiledMonth: first.FiledMonth, DueFrom: first.DueFrom, CentreDueAt: first.CentreDueAt,
 	}
 	d.r.setCategory(c, category, estate)

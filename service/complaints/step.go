@@ -3,6 +3,7 @@ package complaints
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -45,7 +46,8 @@ type StepRequest struct {
 	Result     model.CallBackResult // call-back: resolved unless said otherwise
 	Into       string               // merge: the id or number of the other case
 	InOwnName  bool                 // the street acts for itself, although the lead has no account
-	Stars      int                  // rate
+	Direct     bool                 // answer: the street or a community answers a case that no department has
+	Stars      int                  // rate, reopen
 	Resolved   bool                 // rate
 }
 
@@ -57,6 +59,7 @@ type runningStep struct {
 	caller model.Caller
 	act    StepRequest
 	c      *model.Complaint
+	chain  mergeChain // c and the cases into which it is merged
 	at     time.Time
 	step   model.ComplaintStep
 	cal    term.Calendar
@@ -102,12 +105,22 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 		return nil, err
 	}
 	d.act = act
-	c := d.c
-	if d.part != nil && !d.part.LeadPart {
-		return c, d.takeHelperStep()
+	if err := d.turnToOwnCase(s.lockCase); err != nil {
+		return nil, err
 	}
-	if d.joined != nil {
+	c := d.c
+	switch {
+	case d.part != nil && !d.part.LeadPart:
+		return c, d.takeHelperStep()
+	case d.joined != nil:
 		return c, d.rateForOneself()
+	case d.isMergedReporter():
+		return c, d.takeMergedStep()
+	case act.Direct && act.Step == complaint.Answer && caller.Role != model.RoleDepartment:
+		return c, d.answerDirectly()
+	}
+	if err := d.checkCommunityStep(); err != nil {
+		return nil, err
 	}
 	to, ok := c.Facts().Next(act.Step, d.at)
 	if !ok {
@@ -123,7 +136,11 @@ func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Calle
 		return nil, err
 	}
 	d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, c: c, at: s.Now()}
-	return d, d.checkOwnCase()
+	if err := d.checkOwnCase(); err != nil {
+		return nil, err
+	}
+	d.chain, err = loadChain(tx, c, s.lockCase)
+	return d, err
 }
 
 // changeCase runs change on a case of the caller's under its lock, and returns the case that d.c then names.
@@ -177,17 +194,19 @@ func (d *runningStep) takeLeadStep(to complaint.State) error {
 	if err := d.findAuthor(); err != nil {
 		return err
 	}
-	d.c.Status = to
-	if !to.Open() {
-		if err := d.endConversation(); err != nil {
-			return err
-		}
-	}
-	return d.finishStep()
+	return d.finishStep(to)
 }
 
 // finishStep applies and stores a lawful step, with the danger that came with it.
-func (d *runningStep) finishStep() error {
+func (d *runningStep) finishStep(to complaint.State) error {
+	isClosing := d.c.Status.Open() && !to.Open() && to != complaint.Merged
+	d.c.Status = to
+	d.c.DangerLowerable = false
+	if isClosing {
+		if err := d.endConversations(); err != nil {
+			return err
+		}
+	}
 	marked, err := d.setDangerOfStep()
 	if err != nil {
 		return err
@@ -217,11 +236,22 @@ func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string,
 	if err := d.checkOwnCase(); err != nil {
 		return err
 	}
-	if d.part != nil && !d.part.LeadPart {
-		return d.checkHelperStep()
+	if d.chain, err = loadChain(db, c, readCase); err != nil {
+		return err
 	}
-	if d.joined != nil {
+	if err := d.turnToOwnCase(readCase); err != nil {
+		return err
+	}
+	switch {
+	case d.part != nil && !d.part.LeadPart:
+		return d.checkHelperStep()
+	case d.joined != nil:
 		return d.mayRate()
+	case d.isMergedReporter():
+		_, err := d.checkMergedStep()
+		return err
+	case step == complaint.Answer && isFreeToAnswer(caller, c):
+		return nil // only the body says whether it is a direct answer
 	}
 	if _, ok := c.Facts().Next(step, d.at); !ok {
 		return d.refuseState()
@@ -239,7 +269,20 @@ func needsNoWords(step complaint.Step) bool {
 //
 // Choice: a case is a department's own from the moment that the duties lead it
 // there, or it has a part in it, until it leads to another (docs/adr/0018).
+// Staff who can open a case can open those that are merged into it.
 func (d *runningStep) checkOwnCase() error {
+	err := d.findOwnPart()
+	if !errors.Is(err, fault.ErrNotFound) || d.caller.Kind != model.StaffSession || d.c.MergedInto == "" {
+		return err
+	}
+	host, err := readCase(d.tx, d.c.MergedInto)
+	if err != nil {
+		return err
+	}
+	return (&runningStep{Service: d.Service, tx: d.tx, caller: d.caller, c: host}).checkOwnCase()
+}
+
+func (d *runningStep) findOwnPart() error {
 	switch {
 	case d.caller.Kind == "": // the clock
 		return nil
@@ -351,12 +394,21 @@ func (s *Service) insertStep(tx *gorm.DB, caller model.Caller, c *model.Complain
 	} else {
 		step.TypedOffice = office
 	}
+	step.Status = c.Status
+	step.At = s.Now()
+	return s.appendStep(tx, c, step, words)
+}
+
+// appendStep stores a step as the last of a case's history.
+func (s *Service) appendStep(tx *gorm.DB, c *model.Complaint, step *model.ComplaintStep, words string) error {
 	var last int
 	if err := tx.Raw("SELECT COALESCE(MAX(number), 0) FROM complaint_steps WHERE complaint_id = ?",
 		c.ID).Scan(&last).Error; err != nil {
 		return fmt.Errorf("count the steps of case %s: %w", c.ID, err)
 	}
-	step.ID, step.ComplaintID, step.Number, step.Status, step.At = store.NewID(), c.ID, last+1, c.Status, s.Now()
+	step.ID = store.NewID()
+	step.ComplaintID = c.ID
+	step.Number = last + 1
 	step.Words = s.Vault.Seal(stepWords, words)
 	if err := tx.Create(step).Error; err != nil {
 		return fmt.Errorf("note a step of case %s: %w", c.ID, err)

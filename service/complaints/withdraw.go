@@ -13,7 +13,7 @@ import (
 var errErased = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已过保存期限，内容已删除，不能恢复办理")
 
 // WithdrawAnswer takes a wrong answer back. The case is owed an answer again by the same deadline, as if
-// none had been given, and the resident loses no reopening.
+// none had been given, and the resident loses neither a reopening nor their rating.
 func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
 	id, reason string) (*model.Complaint, error) {
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
@@ -31,7 +31,10 @@ func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
 		if err := d.strikeAnswer(answer, history); err != nil {
 			return err
 		}
-		return d.saveResumed()
+		if err := d.saveResumed(); err != nil || d.c.Status.IsAssigned() {
+			return err
+		}
+		return d.releaseDirectAnswer()
 	})
 }
 
@@ -58,10 +61,16 @@ func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.
 	if err := d.advanceLead(part); err != nil {
 		return err
 	}
-	if err := d.clearRatings(); err != nil {
+	merged, err := listAllMerged(d.tx, c.ID)
+	if err != nil {
 		return err
 	}
-	return messages.Decided(d.tx, "complaint", c.ID)
+	for _, asked := range append(merged, *c) {
+		if err := messages.Decided(d.tx, "complaint", asked.ID); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // resumeCase returns a closed case to its last open state. Its term has run on, since the mistake was the office's.
@@ -76,6 +85,9 @@ func (d *runningStep) resumeCase(step complaint.Step, reason string, history []m
 	c.Status = findLastOpenState(history)
 	renewTerm(c, d.at, d.cal) // the holidays may have been published meanwhile
 	d.step.Detail = "继续办理，办结期限为" + formatDeadline(c)
+	if err := d.awaitRatings(); err != nil {
+		return err
+	}
 	return d.dropRetiredHandlers()
 }
 

@@ -14,17 +14,23 @@ import (
 
 // Handover gives a case to departments on paper (交办单). Empty values are left out.
 type Handover struct {
-	Number, Category, Place string
-	Filed, Due, Danger      string
-	Contact                 string
-	Text, Instruction       string
-	Additions               []string
-	Lead, Clause            string
-	Recipients              []string // each gets a paper of its own
-	Issuer, Telephone       string
-	AssignedOn              quantity.Date
-	Photos                  [][]byte // JPEG
-	OtherFiles              int      // recordings and documents, which cannot be printed
+	HandoverReport
+	Merged                []HandoverReport // the cases that are merged into it
+	Category, Due, Danger string
+	Instruction           string
+	Lead, Clause          string
+	Recipients            []string // each gets a paper of its own
+	Issuer, Telephone     string
+	AssignedOn            quantity.Date
+}
+
+// HandoverReport is one reporter's part of a Handover.
+type HandoverReport struct {
+	Number, Place, Filed string
+	Contact, Text        string
+	Additions            []string
+	Photos               [][]byte // JPEG
+	OtherFiles           int      // recordings and documents, which cannot be printed
 }
 
 // WriteHandover writes for each recipient the case, its photos and a reply slip: A4.
@@ -39,7 +45,10 @@ func WriteHandover(w io.Writer, h Handover) error {
 		s.beginSection("诉求交办单 " + h.Number + " " + recipient)
 		s.drawHandover(h, recipient)
 		s.noteMissing()
-		s.drawPhotos(h.Photos)
+		s.drawPhotos("现场照片", h.Photos)
+		for _, merged := range h.Merged {
+			s.drawPhotos("诉求 "+merged.Number+" 的照片", merged.Photos)
+		}
 		s.drawReplySlip(h, recipient)
 	}
 	return s.writeFile(w)
@@ -55,12 +64,11 @@ func (s *sheet) drawHandover(h Handover, recipient string) {
 		fact{"险情", h.Danger}, fact{"地点", h.Place}, fact{"反映时间", h.Filed}, fact{"诉求人", h.Contact})
 	s.drawVerdict("办结期限：" + h.Due)
 	s.drawHeading("诉求内容")
-	s.drawPlain(h.Text)
-	for _, addition := range h.Additions {
-		s.drawPlain(addition)
-	}
-	if h.OtherFiles > 0 {
-		s.drawNote(fmt.Sprintf("另有录音或文件%d份，请向交办单位了解。", h.OtherFiles))
+	s.drawReportedWords(h.HandoverReport)
+	for _, merged := range h.Merged {
+		s.drawHeading("并入的诉求 " + merged.Number)
+		s.drawFacts(textWidth, fact{"地点", merged.Place}, fact{"反映时间", merged.Filed}, fact{"诉求人", merged.Contact})
+		s.drawReportedWords(merged)
 	}
 	s.drawHeading("交办意见")
 	s.drawPlain(h.Instruction)
@@ -74,14 +82,24 @@ func (s *sheet) drawHandover(h Handover, recipient string) {
 	s.endingSealed(closing, h.Issuer, dayText(h.AssignedOn))
 }
 
+func (s *sheet) drawReportedWords(r HandoverReport) {
+	s.drawPlain(r.Text)
+	for _, addition := range r.Additions {
+		s.drawPlain(addition)
+	}
+	if r.OtherFiles > 0 {
+		s.drawNote(fmt.Sprintf("另有录音或文件%d份，请向交办单位了解。", r.OtherFiles))
+	}
+}
+
 // drawPhotos sets JPEG pictures two abreast, each in its own proportions.
-func (s *sheet) drawPhotos(photos [][]byte) {
+func (s *sheet) drawPhotos(title string, photos [][]byte) {
 	const gap, height = 12.0, 190.0
 	const width = (textWidth - gap) / 2
 	if len(photos) == 0 {
 		return
 	}
-	heading := fmt.Sprintf("现场照片（%d张）", len(photos))
+	heading := fmt.Sprintf("%s（%d张）", title, len(photos))
 	s.needHeight(s.headingHeight(heading) + height)
 	s.drawHeading(heading)
 	for row := range slices.Chunk(photos, 2) {

@@ -16,9 +16,10 @@ JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
 WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
 FROM staff a WHERE a.disabled_at IS NULL AND `
 
-// deskAccounts act for departments in an area, the street for what is its own.
+// deskAccounts act for departments in an area, the street and the community for what is their own.
 const deskAccounts = activeAccounts + `SUBSTR(@area, 1, LENGTH(a.area_code)) = a.area_code
-AND (a.role = 'department' AND a.department IN @departments OR a.role = 'street' AND @street IN @departments)
+AND (a.role = 'department' AND a.department IN @departments OR a.role = 'street' AND @street IN @departments
+OR a.role = 'community' AND @community IN @departments)
 ORDER BY a.id`
 
 // communityAccounts are those of one community.
@@ -33,12 +34,15 @@ func NotifyDesks(tx *gorm.DB, departments []string, area string, notification No
 		return nil
 	}
 	return notifyAccounts(tx, deskAccounts, map[string]any{"area": area, "departments": departments,
-		"street": model.StreetDepartment}, notification, at)
+		"street": model.StreetDepartment, "community": model.CommunityHandler(area)}, notification, at)
 }
 
 // StaffedDepartments selects the departments that have an active account. It takes the area.
 const StaffedDepartments = `SELECT DISTINCT department FROM staff WHERE disabled_at IS NULL AND role = 'department'
 AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
+
+// StaffedCommunities selects the areas of the communities that have an active account.
+const StaffedCommunities = "SELECT area_code FROM staff WHERE disabled_at IS NULL AND role = 'community'"
 
 // HasStreetAccount reports whether an active account of the street role covers an area.
 func HasStreetAccount(db *gorm.DB, area string) (has bool, _ error) {
@@ -50,11 +54,18 @@ AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
 	return has, nil
 }
 
-// ListStaffedDesks returns the departments that have an active account for an area, and the street.
+// ListStaffedDesks returns the street, and the departments and the community that have an active account for an area.
 func ListStaffedDesks(db *gorm.DB, area string) ([]string, error) {
 	var codes []string
 	if err := db.Raw(StaffedDepartments, area).Scan(&codes).Error; err != nil {
 		return nil, fmt.Errorf("find the departments that have an account: %w", err)
+	}
+	var communities []string
+	if err := db.Raw(StaffedCommunities+" AND area_code = ?", area).Scan(&communities).Error; err != nil {
+		return nil, fmt.Errorf("find the accounts of a community: %w", err)
+	}
+	if len(communities) > 0 {
+		codes = append(codes, model.CommunityHandler(area))
 	}
 	return append(codes, model.StreetDepartment), nil
 }

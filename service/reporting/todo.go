@@ -398,7 +398,7 @@ func (s *Service) caseJobs(ctx context.Context, caller model.Caller) (jobs []Job
 		return nil, 0, nil
 	}
 	lists := []complaints.Work{complaints.WorkMine}
-	if caller.Role.May(model.HandleCases) { // where others are late, a community can only look on
+	if caller.Role != model.RoleCommunity { // where others are late, a community can only look on
 		lists = append(lists, complaints.WorkDueToday, complaints.WorkOverdue)
 	}
 	places, cases, err := s.Complaints.CountWork(ctx, caller, lists...)

@@ -37,7 +37,7 @@ func TestACaseOffersExactlyTheActionsThatWork(t *testing.T) {
 				status     int
 				isPossible bool
 			}{
-				{"message", "messages", nil, 201, state.Open()},
+				{"message", "messages", nil, 201, state.Open() || state == complaint.Merged},
 				{"split", "split", []any{"category", "lift"}, 201, state.Open()},
 				{"unmerge", "unmerge", nil, 200, state == complaint.Merged},
 				{"withdraw-answer", "withdraw-answer", nil, 200, state.HasAnswer()},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
@@ -92,6 +93,9 @@ type CaseBody struct {
 
 	Suspected   model.Danger `json:"suspected_danger,omitempty" enum:"@danger" doc:"the words suggest it, and the resident said that nobody is in danger"`
 	LastMessage string       `json:"last_message,omitempty" enum:"staff,resident" doc:"who wrote last, while the case is open"`
+
+	AboutCommunity bool   `json:"about_community,omitempty" doc:"the resident says that it is about the community"`
+	OwnCaseID      string `json:"own_case_id,omitempty" doc:"of a joined case: the reader's own case that is merged into it"`
 }
 
 // Case shows a case at an instant.
@@ -103,14 +107,15 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 		Estate: estate, EstateID: c.EstateID, Building: c.Building, FiledAt: c.FiledAt, DueAt: c.DueAt,
 		Provisional: c.Provisional, Practice: access.IsPractice(c.AreaCode),
 		Overdue: c.Overdue(now), Reopened: c.Reopened, AnsweredAt: c.AnsweredAt, Stars: c.Stars,
+		AboutCommunity: c.AboutCommunity,
 	}
 	if c.Danger == model.NoDanger {
 		body.Suspected = c.SuspectedDanger
 	}
-	if c.Status.Open() {
+	if c.Status.Open() || c.Status == complaint.Merged {
 		body.LastMessage = c.LastMessageBy
 	}
-	if c.RatedAt != nil {
+	if c.HasRating() {
 		resolved := c.Resolved
 		body.Resolved = &resolved
 	}
@@ -122,6 +127,7 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 	return func(l complaints.ListedCase) CaseBody {
 		body := Case(&l.Complaint, l.Estate, now)
 		body.CategoryIs, body.Gist, body.Joins = l.CategoryName, l.Gist, l.Joins
+		body.OwnCaseID = l.OwnCaseID
 		return body
 	}
 }
@@ -130,11 +136,13 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 type FiledBody struct {
 	CaseBody
 	Numbers []NumberBody `json:"emergency_numbers" doc:"to be called at once, in a danger"`
+
+	Question *complaints.DangerQuestion `json:"danger_question,omitempty" doc:"to ask once the numbers are shown"`
 }
 
 // FiledCase shows a case that was taken.
 func FiledCase(f complaints.Filed, now time.Time) FiledBody {
-	return FiledBody{CaseBody: Case(&f.Case, "", now), Numbers: Numbers(f.Numbers)}
+	return FiledBody{CaseBody: Case(&f.Case, "", now), Numbers: Numbers(f.Numbers), Question: f.Question}
 }
 
 // Numbers shows whom to call.
@@ -180,7 +188,8 @@ func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.
 func AllowStep(c *complaints.Service, step complaint.Step) func(context.Context, model.Caller, api.Params) error {
 	return func(ctx context.Context, caller model.Caller, param api.Params) error {
 		err := c.CheckStep(ctx, caller, param("id"), step)
-		if api.MayRepeat(ctx) && errors.Is(err, complaints.ErrStep) {
+		hasLeftMerge := caller.Kind == model.ResidentSession && errors.Is(err, fault.ErrNotFound)
+		if api.MayRepeat(ctx) && (errors.Is(err, complaints.ErrStep) || hasLeftMerge) {
 			return nil
 		}
 		return err
@@ -232,6 +241,18 @@ type OpenedCase struct {
 	Callable bool          `json:"callable" doc:"a number was left, and departments may call it"`
 	Actions  []string      `json:"actions" enum:"@case_action" doc:"what this reader may do beside the allowed steps"`
 	Related  []RelatedCase `json:"related" doc:"merged and split cases that the reader can open"`
+
+	Question *complaints.DangerQuestion `json:"danger_question,omitempty" doc:"for the reporter, until it is answered"`
+	Progress *CaseProgress              `json:"progress,omitempty" doc:"of a merged case: how the case stands that is handled for both"`
+}
+
+// CaseProgress is how the case stands into which another was merged.
+type CaseProgress struct {
+	Status      complaint.State `json:"status" enum:"@complaint_status"`
+	Department  DepartmentBody  `json:"department"`
+	DueAt       time.Time       `json:"due_at"`
+	Provisional bool            `json:"provisional"`
+	Danger      model.Danger    `json:"danger,omitempty" enum:"@danger"`
 }
 
 // Opened shows a case that its reader opened.
@@ -240,7 +261,12 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
 		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),
 		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions,
-		Callable: !o.Anonymous && o.ContactPhone != "",
+		Callable: !o.Anonymous && o.ContactPhone != "", Question: o.Question,
+	}
+	body.OwnCaseID = o.OwnCaseID
+	if host := o.Host; host != nil {
+		body.Progress = &CaseProgress{Status: host.Status, DueAt: host.DueAt, Provisional: host.Provisional,
+			Department: DepartmentBody{host.DepartmentCode, host.DepartmentName}, Danger: host.Danger}
 	}
 	body.CategoryIs, body.Joins = o.CategoryName, o.Joins
 	for _, related := range o.Related {

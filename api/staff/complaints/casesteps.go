@@ -45,9 +45,9 @@ type actBody struct {
 	_          struct{}             `additionalProperties:"true"`
 	Text       string               `json:"text,omitempty" doc:"what is said with the step; needed, at most 2,000 characters"`
 	Files      []string             `json:"file_ids,omitempty"`
-	Category   string               `json:"category,omitempty" doc:"accept, assign: the right one"`
+	Category   string               `json:"category,omitempty" doc:"accept, assign, the street's direct answer: the right one"`
 	Danger     model.Danger         `json:"danger,omitempty" doc:"a kind as for mark-danger, with any step that leaves the case open"`
-	Department string               `json:"department,omitempty" doc:"assign: the lead, else the category's"`
+	Department string               `json:"department,omitempty" doc:"assign: the lead, else the category's; community is the case's own"`
 	Co         []string             `json:"co,omitempty" doc:"assign: who helps, else the category's"`
 	Complex    bool                 `json:"complex,omitempty" doc:"assign: the longer term"`
 	Reason     string               `json:"reason,omitempty" doc:"refuse: litigation, arbitration, reconsideration, petition, secret, out_of_scope, repeated; else found from the text"`
@@ -57,6 +57,7 @@ type actBody struct {
 	Result     model.CallBackResult `json:"result,omitempty" doc:"of call-back: resolved (also when empty), unresolved, unreached"`
 	Into       string               `json:"into,omitempty" doc:"merge: the id or number of the other case"`
 	InOwnName  bool                 `json:"in_own_name,omitempty" doc:"take, return, extend, answer: the street's own step, although the lead has no account"`
+	Direct     bool                 `json:"direct,omitempty" doc:"answer: the street or a community answers a case that no department has"`
 }
 
 func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
@@ -65,7 +66,7 @@ func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
 	}
 	return complaints.StepRequest{
 		Step: step, Words: b.Text, Files: b.Files, Category: b.Category, Department: b.Department, Co: b.Co,
-		Complex: b.Complex, Reason: b.Reason, Danger: b.Danger, InOwnName: b.InOwnName,
+		Complex: b.Complex, Reason: b.Reason, Danger: b.Danger, InOwnName: b.InOwnName, Direct: b.Direct,
 		Clause: b.Clause, Days: b.Days, Granted: b.Granted, Result: b.Result, Into: b.Into,
 	}
 }

@@ -61,6 +61,23 @@ type openedCase struct {
 
 	StreetCode     string                    `json:"street_code"`
 	WithoutAccount []complaints.PaperHandler `json:"without_account,omitempty" doc:"assigned departments that need a printed handover"`
+
+	Community  *casebody.DepartmentBody `json:"community,omitempty" doc:"for the street: the community to which it can be assigned now"`
+	StreetOnly string                   `json:"street_only,omitempty" doc:"for a community: why it may not answer directly"`
+	Merged     []mergedReport           `json:"merged_reports,omitempty" doc:"the cases merged into it; files and messages go by their own ids"`
+}
+
+// mergedReport is what the reporter of a merged case said.
+type mergedReport struct {
+	ID       string              `json:"id"`
+	Number   string              `json:"number"`
+	Text     string              `json:"text"`
+	Estate   string              `json:"estate,omitempty"`
+	Place    string              `json:"place,omitempty"`
+	Callable bool                `json:"callable"`
+	Channel  model.CaseChannel   `json:"channel" enum:"@complaint_channel"`
+	Files    []casebody.CaseFile `json:"files"`
+	Steps    []casebody.CaseStep `json:"steps"`
 }
 
 func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Body[openedCase], error) {
@@ -75,6 +92,15 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		Returns: c.Returns, AskedDays: c.AskedDays, Final: c.Final, Ticket: c.Ticket,
 		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
+		StreetOnly: o.StreetOnly,
+	}
+	if o.Community != nil {
+		body.Community = &casebody.DepartmentBody{Code: o.Community.Code, Name: o.Community.Name}
+	}
+	for _, merged := range o.Merged {
+		m := casebody.Opened(merged, h.Complaints.Now())
+		body.Merged = append(body.Merged, mergedReport{ID: m.ID, Number: m.Number, Text: m.Text, Estate: m.Estate,
+			Place: m.Place, Callable: m.Callable, Channel: merged.Channel, Files: m.Files, Steps: m.Steps})
 	}
 	if c.CloseCategory != "" && c.Status == complaint.Submitted {
 		body.Choices = []string{c.ProposedCategory, c.CloseCategory}
@@ -210,7 +236,7 @@ func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *ca
 }
 
 func (h *handlers) revealCase(ctx context.Context, c *model.Complaint,
-	in *staff.ReasonBody) (*api.Body[complaints.Revealed], error) {
+	in *staff.ReasonBody) (*api.Body[complaints.RevealedCase], error) {
 	r, err := h.Complaints.Reveal(ctx, api.Caller(ctx), c, in.Body.Reason)
 	return api.Answer(r), err
 }

@@ -1,0 +1,120 @@
+package complaints
+
+import (
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+)
+
+var (
+	errStreetMustAnswer = fault.New(fault.Forbidden, "street_must_answer", "这件诉求社区不能直接答复")
+	errHasHandler       = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已经派单，请由承办单位答复")
+)
+
+// isFreeToAnswer reports whether a case is open and lies with nobody who could keep the caller from answering it.
+func isFreeToAnswer(caller model.Caller, c *model.Complaint) bool {
+	if !c.Status.Open() || caller.Role != model.RoleStreet && caller.Role != model.RoleCommunity {
+		return false
+	}
+	if !c.Status.IsAssigned() || model.IsCommunityHandler(c.DepartmentCode) {
+		return true
+	}
+	return caller.Role == model.RoleStreet && c.DepartmentCode == model.StreetDepartment
+}
+
+// isOrdinary is the condition on a case c of which explainStreetOnly says nothing, merged cases aside.
+const isOrdinary = `c.danger = '' AND c.suspected_danger = '' AND c.came_by <> 'hotline_12345' AND c.reopened = 0
+AND c.about_community = 0`
+
+// explainStreetOnly says why a community may not answer a case directly. It is empty if it may.
+// The answer would also close the cases that are merged into it, so those count too.
+func explainStreetOnly(db *gorm.DB, c *model.Complaint) (string, error) {
+	const refusal = "，社区不能直接答复"
+	if c.Danger != model.NoDanger {
+		return "这是险情" + refusal, nil
+	}
+	merged, err := listAllMerged(db, c.ID)
+	if err != nil {
+		return "", err
+	}
+	for _, one := range append(merged, *c) {
+		switch {
+		case one.SuspectedDanger != model.NoDanger:
+			return "这是疑似险情" + refusal, nil
+		case one.Channel == model.ByHotline:
+			return "涉及12345工单" + refusal, nil
+		case one.Reopened > 0:
+			return "居民要求过重办" + refusal, nil
+		case one.AboutCommunity:
+			return aboutCommunityWords + refusal, nil
+		}
+	}
+	return "", nil
+}
+
+// answerDirectly makes the caller's office the lead of a case and answers it, in one step (直接答复).
+func (d *runningStep) answerDirectly() error {
+	c := d.c
+	if !c.Status.Open() {
+		return d.refuseState()
+	}
+	if !isFreeToAnswer(d.caller, c) {
+		return errHasHandler
+	}
+	if err := d.prepareStep(d.act); err != nil {
+		return err
+	}
+	office, err := d.findAnsweringOffice()
+	if err != nil {
+		return err
+	}
+	wasLead := c.Status.IsAssigned() && c.DepartmentCode == office.Code
+	if d.caller.May(model.ConductCases) {
+		if err := d.acceptCase(); err != nil {
+			return err
+		}
+		d.step.Detail = "" // the resident reads it as a part of the answer
+	}
+	setLead(c, office)
+	d.step.DepartmentCode = office.Code
+	d.step.DepartmentName = office.Name
+	if !wasLead {
+		if err := d.insertHandlers(nil); err != nil {
+			return err
+		}
+	}
+	return d.finishStep(complaint.Answered)
+}
+
+func (d *runningStep) findAnsweringOffice() (model.Department, error) {
+	if d.caller.Role == model.RoleStreet {
+		return d.r.departments[model.StreetDepartment], nil
+	}
+	reason, err := explainStreetOnly(d.tx, d.c)
+	if err != nil {
+		return model.Department{}, err
+	}
+	if reason != "" {
+		refusal := *errStreetMustAnswer
+		refusal.Detail = reason
+		return model.Department{}, &refusal
+	}
+	return readCommunity(d.tx, d.c)
+}
+
+// releaseDirectAnswer routes a case by its category again, after its direct answer was withdrawn.
+func (d *runningStep) releaseDirectAnswer() error {
+	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", d.c.ID).Error; err != nil {
+		return fmt.Errorf("end the parts of case %s: %w", d.c.ID, err)
+	}
+	estate, err := d.findEstate()
+	if err != nil {
+		return err
+	}
+	d.r.resetLead(d.c, estate)
+	return d.updateCase(d.tx, d.c)
+}

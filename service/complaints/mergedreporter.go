@@ -1,0 +1,230 @@
+package complaints
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"gorm.io/gorm"
+
+	"gongdi/internal/fault"
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+	"gongdi/service/messages"
+)
+
+// A merged case remains its reporter's: it stores their messages and their rating. The office works on its host,
+// the case into which it was merged. A host can be merged in turn.
+
+// mergeChain is a case followed by its hosts.
+type mergeChain []*model.Complaint
+
+// loadChain follows the merges of a case; load either reads or locks.
+func loadChain(db *gorm.DB, c *model.Complaint,
+	load func(*gorm.DB, string) (*model.Complaint, error)) (mergeChain, error) {
+	chain := mergeChain{c}
+	for chain.handled().MergedInto != "" {
+		host, err := load(db, chain.handled().MergedInto)
+		if err != nil {
+			return nil, err
+		}
+		chain = append(chain, host)
+	}
+	return chain, nil
+}
+
+// handled returns the case on which the office works.
+func (chain mergeChain) handled() *model.Complaint { return chain[len(chain)-1] }
+
+// listAllMerged returns the cases that are merged into one, also through others.
+func listAllMerged(db *gorm.DB, id string) ([]model.Complaint, error) {
+	all, err := listMergedInto(db, id)
+	if err != nil {
+		return nil, err
+	}
+	for i := 0; i < len(all); i++ {
+		more, err := listMergedInto(db, all[i].ID)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, more...)
+	}
+	return all, nil
+}
+
+// findOwnMerged returns the ids of a resident's merged cases, by the id of each of their hosts.
+func findOwnMerged(db *gorm.DB, residentID string) (map[string]string, error) {
+	var merged []model.Complaint
+	const query = "SELECT id, merged_into FROM complaints WHERE resident_id = ? AND merged_into <> '' ORDER BY filed_at"
+	if err := db.Raw(query, residentID).Scan(&merged).Error; err != nil {
+		return nil, fmt.Errorf("find a resident's merged cases: %w", err)
+	}
+	own := map[string]string{}
+	for i := range merged {
+		chain, err := loadChain(db, &merged[i], readCase)
+		if err != nil {
+			return nil, err
+		}
+		for _, host := range chain[1:] {
+			own[host.ID] = merged[i].ID
+		}
+	}
+	return own, nil
+}
+
+// turnToOwnCase makes the step of a merged reporter who addresses a host a step of their own case.
+func (d *runningStep) turnToOwnCase(load func(*gorm.DB, string) (*model.Complaint, error)) error {
+	if d.joined == nil {
+		return nil
+	}
+	own, err := findOwnMerged(d.tx, d.caller.ID)
+	if err != nil || own[d.c.ID] == "" {
+		return err
+	}
+	d.joined = nil
+	if d.c, err = load(d.tx, own[d.c.ID]); err != nil {
+		return err
+	}
+	d.chain, err = loadChain(d.tx, d.c, load)
+	return err
+}
+
+func (d *runningStep) isMergedReporter() bool {
+	return d.caller.Kind == model.ResidentSession && d.joined == nil && d.c.Status == complaint.Merged
+}
+
+// listMergedSteps returns what the reporter of a chain's first case may say of the answer to its last.
+func listMergedSteps(db *gorm.DB, caller model.Caller, chain mergeChain, now time.Time) ([]complaint.Step, error) {
+	allowed := []complaint.Step{}
+	host := chain.handled()
+	if !host.Status.HasAnswer() {
+		return allowed, nil
+	}
+	joined, err := joinOf(db, host, caller, now)
+	if err != nil && !errors.Is(err, fault.ErrNotFound) { // who reported both cases rates the host
+		return nil, err
+	}
+	if joined != nil && asksNeighbour(host.Status, joined) {
+		allowed = append(allowed, complaint.Rate)
+	}
+	facts := host.Facts()
+	facts.Reopened = chain[0].Reopened
+	if _, ok := facts.Next(complaint.Reopen, now); ok {
+		allowed = append(allowed, complaint.Reopen)
+	}
+	return allowed, nil
+}
+
+// checkMergedStep refuses a step that a merged reporter cannot take now, and reports whether they can reopen.
+func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
+	allowed, err := listMergedSteps(d.tx, d.caller, d.chain, d.at)
+	if err != nil {
+		return false, err
+	}
+	if !slices.Contains(allowed, d.act.Step) {
+		return false, d.refuseStep(allowed)
+	}
+	return slices.Contains(allowed, complaint.Reopen), nil
+}
+
+// takeMergedStep stores a merged reporter's verdict. 没办好 reopens their case, also when it comes as a rating.
+func (d *runningStep) takeMergedStep() error {
+	mayReopen, err := d.checkMergedStep()
+	if err != nil {
+		return err
+	}
+	host := d.chain.handled()
+	if err := messages.Answered(d.tx, d.caller.ID, "complaint", d.c.ID); err != nil {
+		return err
+	}
+	if d.act.Step == complaint.Rate {
+		d.setRating(host.DepartmentCode)
+	}
+	if mayReopen && !d.act.Resolved {
+		return d.reopenMerged()
+	}
+	if err := d.rateJoined(host); err != nil {
+		return err
+	}
+	if err := d.prepareStep(d.act); err != nil {
+		return err
+	}
+	d.step.Detail = ratingOf(d.act.Stars, d.act.Resolved)
+	return d.saveStep()
+}
+
+// reopenMerged takes a case out of its merge, and reopens it with those who answered. The host stays as it is.
+func (d *runningStep) reopenMerged() error {
+	c := d.c
+	host := d.chain.handled()
+	if err := d.copyAnswer(); err != nil {
+		return err
+	}
+	if err := d.leaveHosts(); err != nil {
+		return err
+	}
+	var helpers []string
+	if err := d.tx.Raw(helpersOf, host.ID, false).Scan(&helpers).Error; err != nil {
+		return fmt.Errorf("read who helps with case %s: %w", host.ID, err)
+	}
+	setLead(c, model.Department{Code: host.DepartmentCode, Name: host.DepartmentName, Clause: host.Clause})
+	if err := d.insertHandlers(helpers); err != nil {
+		return err
+	}
+	c.AssignedAt = &d.at
+	setAnswered(c, *host.AnsweredAt)
+	if c.Danger != model.NoDanger && host.Danger == model.NoDanger { // the street lifted it
+		clearDanger(c)
+	}
+	d.act.Step = complaint.Reopen
+	d.act.Words = cmp.Or(strings.TrimSpace(d.act.Words), "没办好")
+	return d.takeLeadStep(complaint.Reopened)
+}
+
+// copyAnswer puts the host's answer, as the reporter read it, into the history of their own case.
+func (d *runningStep) copyAnswer() error {
+	steps, err := d.readHostSteps(d.tx, d.caller, d.chain)
+	if err != nil {
+		return err
+	}
+	for _, step := range slices.Backward(steps) {
+		if step.Step == complaint.Answer {
+			step.Status = d.c.Status
+			return d.appendStep(d.tx, d.c, &step.ComplaintStep, step.Said)
+		}
+	}
+	return nil
+}
+
+func (d *runningStep) leaveHosts() error {
+	c := d.c
+	c.MergedInto = ""
+	if err := d.updateCase(d.tx, c); err != nil {
+		return err
+	}
+	leaving, err := listFollowers(d.tx, c)
+	if err != nil {
+		return err
+	}
+	for _, host := range d.chain[1:] {
+		history, err := readHistory(d.tx, host.ID)
+		if err != nil {
+			return err
+		}
+		staying, err := listMergedInto(d.tx, host.ID)
+		if err != nil {
+			return err
+		}
+		if err := dropMergedJoins(d.tx, host, history, staying, leaving); err != nil {
+			return err
+		}
+		step := &model.ComplaintStep{Step: model.StepUnmerge, Detail: "编号 " + c.Number + " 的诉求人说没办好，该件单独重办"}
+		if err := d.insertStep(d.tx, model.Caller{}, host, step, ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+package complaints
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/complaint"
+)
+
+// readMergedReports returns for staff the words, files and steps of the cases that are merged into one.
+func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string) (reports []OpenedCase, _ error) {
+	merged, err := listAllMerged(db, id)
+	if err != nil {
+		return nil, err
+	}
+	for i := range merged {
+		report, err := s.readReport(db, caller, &merged[i])
+		if err != nil {
+			return nil, err
+		}
+		reports = append(reports, report)
+	}
+	return reports, nil
+}
+
+// addProgress shows a merged reporter how their matter goes on, and what they may say of it.
+func (s *Service) addProgress(db *gorm.DB, caller model.Caller, o *OpenedCase, chain mergeChain) error {
+	steps, err := s.readHostSteps(db, caller, chain)
+	if err != nil {
+		return err
+	}
+	o.Steps = append(o.Steps, steps...)
+	slices.SortStableFunc(o.Steps, func(a, b OpenedStep) int { return a.At.Compare(b.At) })
+	o.Allowed, err = listMergedSteps(db, caller, chain, s.Now())
+	return err
+}
+
+// readHostSteps returns what the office did with the handled case since a merge, as a neighbour may read it.
+func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeChain) (shown []OpenedStep, _ error) {
+	host := chain.handled()
+	if len(chain) == 1 || host.CategoryCode == model.DisputeCategory && host.ResidentID != caller.ID {
+		return nil, nil
+	}
+	history, err := readHistory(db, chain[0].ID)
+	if err != nil {
+		return nil, err
+	}
+	merge := findLastStep(history, complaint.Merge)
+	steps, err := s.readSteps(db, caller, host.ID)
+	if err != nil {
+		return nil, err
+	}
+	reporter, err := s.Vault.Reveal(contactName, host.ContactName)
+	if err != nil {
+		return nil, fmt.Errorf("read case %s: %w", host.ID, err)
+	}
+	for _, step := range steps {
+		if slices.Contains(progressSteps, step.Step) && (merge == nil || !step.At.Before(merge.At)) {
+			forNeighbour(&step, reporter)
+			shown = append(shown, step)
+		}
+	}
+	return shown, nil
+}
+
+// progressSteps are those of a host that concern every reporter.
+var progressSteps = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Assign, complaint.Take,
+	complaint.Extend, complaint.DecideExtension, complaint.Answer, model.StepLiftDanger, model.StepWithdrawAnswer}

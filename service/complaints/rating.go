@@ -1,0 +1,44 @@
+package complaints
+
+import (
+	"cmp"
+	"fmt"
+
+	"gongdi/model"
+)
+
+// satisfiedStars is the lowest rating that counts as satisfied.
+const satisfiedStars = 4
+
+// setRating stores the step's verdict in place of any earlier one. It counts for the department that answered.
+func (d *runningStep) setRating(department string) {
+	c := d.c
+	c.Stars = d.act.Stars
+	c.Resolved = d.act.Resolved
+	c.RatedAt = &d.at
+	c.RatingWords = d.Vault.Seal(ratingWords, d.act.Words)
+	c.RatedDepartment = department
+}
+
+// awaitRatings lets everybody rate the next answer. Until they do, their last rating counts.
+func (d *runningStep) awaitRatings() error {
+	c := d.c
+	if c.HasRating() {
+		c.RatedDepartment = cmp.Or(c.RatedDepartment, c.DepartmentCode) // 0.3.0 and earlier did not store it
+	}
+	c.RatedAt = nil
+	c.CallBack = model.NotCalledBack
+	if err := d.tx.Exec("UPDATE complaint_joins SET rated_at = NULL WHERE complaint_id = ?", c.ID).Error; err != nil {
+		return fmt.Errorf("await new ratings of case %s: %w", c.ID, err)
+	}
+	return nil
+}
+
+// ratingOf says what a resident thinks of an answer; stars are given or not.
+func ratingOf(stars int, resolved bool) string {
+	words := map[bool]string{true: "已解决", false: "未解决"}[resolved]
+	if stars == 0 {
+		return words
+	}
+	return fmt.Sprintf("%d星，%s", stars, words)
+}

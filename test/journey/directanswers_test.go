@@ -1,0 +1,145 @@
+package journey
+
+import (
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+const crackedStair = "单元门口的台阶裂了"
+
+func (d dangerDesk) answerDirectly(token, id string) apitest.Answer {
+	return d.Post(token, cases+id+"/answer", word("direct", true))
+}
+
+func (d dangerDesk) rateAs(token, id string, stars int) apitest.Answer {
+	return d.Post(token, ownCasesPath+"/"+id+"/rating", object{"stars": stars, "resolved": stars > 1})
+}
+
+// wantHandlerFigures compares one handler's line of the statistics with pairs of name and count.
+func (d dangerDesk) wantHandlerFigures(label string, pairs ...any) {
+	d.T.Helper()
+	figures := d.Get(d.clerk, staffAPI+"complaint-statistics?by=department").Want(200)
+	for line := range figures.Items("items") {
+		if figures.Text("items", line, "label") != label {
+			continue
+		}
+		for i := 0; i < len(pairs); i += 2 {
+			if got := int(figures.Number("items", line, pairs[i])); got != pairs[i+1] {
+				d.T.Errorf("%s of %s is %d, want %d", pairs[i], label, got, pairs[i+1])
+			}
+		}
+		return
+	}
+	d.T.Errorf("no line for %s: %s", label, figures.Raw)
+}
+
+func TestADirectAnswerCountsForWhoGaveIt(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(_ *testing.T, d dangerDesk) {
+		community := d.openCommunity()
+		id := d.report(crackedStair)
+		name := d.column("SELECT a.name FROM areas a JOIN complaints c ON c.area_code = a.code")[0]
+		due := d.read(id).Text("due_at")
+		d.wantInAnswer(community, staffAPI+"complaints?list=mine", id)
+		d.Post(community, cases+id+"/answer", word()).Want(403)
+		d.Post(community, cases+id+"/answer", object{"direct": true}).Want(422)
+		wantCase(d.answerDirectly(community, id).Want(200), "status", "answered", "due_at", due)
+		d.answerDirectly(d.clerk, id).Code(409, "step_not_allowed")
+		d.wantMessage(d.resident, "complaint", name+"答复了")
+		d.rateAs(d.resident, id, 1).Want(200)
+		d.wantHandlerFigures(name, "received", 1, "in_time", 1, "satisfaction_base", 1, "satisfied", 0)
+
+		says(d.Post(d.resident, ownCasesPath+"/"+id+"/reopen", object{"reason": "还是裂的"}), `"department":{"code":"street"`)
+		d.answerDirectly(community, id).Want(409)
+		d.Post(community, cases+id+"/take", word()).Want(403)
+		d.pass(20 * 24 * time.Hour)
+		d.answerDirectly(d.clerk, id).Want(200)
+		d.wantHandlerFigures(name, "satisfaction_base", 1)
+		d.wantHandlerFigures("鼓场街道办事处", "late", 1, "satisfaction_base", 0)
+		d.rateAs(d.resident, id, 5).Want(200)
+		d.wantHandlerFigures("鼓场街道办事处", "satisfied", 1)
+		d.wantCaseFigures("satisfaction_base", 1)
+	})
+}
+
+func TestACommunityLeavesSomeCasesToTheStreet(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(_ *testing.T, d dangerDesk) {
+		community := d.openCommunity()
+		ticket := d.report(crackedStair)
+		d.exec("UPDATE complaints SET came_by = ? WHERE id = ?", model.ByHotline, ticket)
+		for reason, id := range map[string]string{
+			"这是险情": d.report(gasLeak), "疑似险情": d.report(gasLeak, "no_danger", true), "12345": ticket,
+			"对社区的意见": d.report("窗口没人", "about_community", true),
+		} {
+			d.wantNotInAnswer(community, staffAPI+"complaints?list=mine", id)
+			says(d.Get(community, cases+id), reason, "direct-answer")
+			says(d.answerDirectly(community, id).Code(403, "street_must_answer"), reason)
+			host := d.report(crackedStair)
+			d.act(id, "merge", "into", host).Want(200)
+			d.answerDirectly(community, host).Code(403, "street_must_answer")
+			d.answerDirectly(d.clerk, host).Want(200)
+		}
+		d.answerDirectly(community, d.Post(d.resident, ownCasesPath, word()).Text("id")).Want(404)
+
+		assigned := d.report("下水道堵了", "category", "water_drain_works")
+		d.answerDirectly(d.Department("water", apitest.Street), assigned).Want(409)
+		d.steps(d.clerk, assigned, "accept", "assign", "take")
+		d.answerDirectly(community, assigned).Want(409)
+		d.answerDirectly(d.clerk, assigned).Want(409)
+		d.Post(community, cases+assigned+"/answer", word()).Want(403)
+	})
+}
+
+func TestTheStreetGivesACaseToTheCommunityWhichCanReturnIt(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
+		id := d.report(crackedStair)
+		d.steps(d.clerk, id, "accept")
+		says(d.act(id, "assign", "department", "community").Want(422), "没有账号")
+		community := d.openCommunity()
+		assigned := d.act(id, "assign", "department", d.read(id).Text("community", "code")).Want(200)
+		wantCase(assigned, "without_account", nil)
+		d.wantInAnswer(community, staffAPI+"inbox", "case_assigned")
+		d.wantInAnswer(community, staffAPI+"complaints?list=mine", id)
+		d.wantNotInAnswer(d.clerk, staffAPI+"complaints?list=mine", id)
+
+		about := d.report("窗口没人", "about_community", true)
+		d.steps(d.clerk, about, "accept")
+		says(d.act(about, "assign", "department", "community").Want(422), "对社区的意见")
+		says(d.act(about, "merge", "into", id).Want(422), "对社区的意见")
+
+		d.steps(community, id, "return")
+		d.wantInAnswer(d.clerk, staffAPI+"complaints?list=mine", id)
+		d.wantNotInAnswer(community, staffAPI+"complaints?list=mine", id)
+		d.act(id, "assign", "department", "community").Want(200)
+		d.exec("UPDATE complaints SET due_at = ?, next_at = ? WHERE id = ?", d.Now().Add(-time.Hour).UTC(), d.Now().UTC(), id)
+		apitest.Check(t, d.Complaints.HandleDue(t.Context()))
+		d.wantInAnswer(community, staffAPI+"inbox", "case_overdue")
+		d.answerDirectly(community, id).Want(200)
+		d.wantHandlerFigures(assigned.Text("department", "name"), "late", 1, "returned", 1)
+		says(d.act(id, "withdraw-answer"), `"department":{"code":"community:`)
+	})
+}
+
+func TestARatingCountsUntilTheResidentGivesAnother(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(_ *testing.T, d dangerDesk) {
+		id := d.report("下水道堵了", "category", "water_drain_works")
+		d.answerDirectly(d.clerk, id).Want(200)
+		d.rateAs(d.resident, id, 1).Want(200)
+		d.exec("UPDATE complaints SET rated_department = ''") // as 0.3.0 stored it
+		says(d.act(id, "withdraw-answer").Want(200), `"department":{"code":"water"`)
+		d.wantHandlerFigures("鼓场街道办事处", "satisfaction_base", 1)
+		wantCase(d.answerDirectly(d.clerk, id), "stars", 1.0, "resolved", false)
+		d.wantCaseFigures("satisfaction_base", 1, "satisfied", 0)
+		d.rateAs(d.resident, id, 5).Want(200)
+		d.rateAs(d.resident, id, 5).Want(409)
+		d.wantCaseFigures("satisfaction_base", 1, "satisfied", 1)
+		d.Post(d.resident, ownCasesPath+"/"+id+"/reopen", object{"reason": "又堵了", "stars": 1}).Want(200)
+		d.wantCaseFigures("satisfaction_base", 1, "satisfied", 0)
+	})
+}
