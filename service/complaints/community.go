@@ -85,7 +85,7 @@ func (d *runningStep) giveToCommunity() error {
 // checkCommunityStep lets a community take a handler's steps only in a case that the street gave it.
 func (d *runningStep) checkCommunityStep() error {
 	isHandling := d.caller.Role == model.RoleCommunity && rightOf[d.act.Step] == model.HandleCases
-	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.caller.AreaCode) {
+	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.c.AreaCode) {
 		return fault.ErrForbidden
 	}
 	return nil

@@ -82,12 +82,18 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Li
 	return rows, total, err
 }
 
-const dangerFirst = "c.danger = '', c.due_at, c.id"
+const (
+	dangerFirst = "c.danger = '', c.due_at, c.id"
+	dangerLast  = "c.danger <> '', c.due_at DESC, c.id DESC"
+)
 
 func (f Filter) chooseOrder() (order, reversed string) {
 	switch {
+	case f.Work == WorkMine:
+		const isCallBack = "c.status IN ('rated', 'not_rated')" // a community answers first
+		return isCallBack + ", " + dangerFirst, isCallBack + " DESC, " + dangerLast
 	case f.Work != AllWork:
-		return dangerFirst, "c.danger <> '', c.due_at DESC, c.id DESC"
+		return dangerFirst, dangerLast
 	case f.Overdue != nil && *f.Overdue || f.Status.Open():
 		return "c.due_at, c.id", "c.due_at DESC, c.id DESC"
 	}

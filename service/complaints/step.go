@@ -252,6 +252,10 @@ func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string,
 		return err
 	case step == complaint.Answer && isFreeToAnswer(caller, c):
 		return nil // only the body says whether it is a direct answer
+	case step != complaint.Answer: // who comes second with a direct answer is told who was first
+		if err := d.checkCommunityStep(); err != nil {
+			return err
+		}
 	}
 	if _, ok := c.Facts().Next(step, d.at); !ok {
 		return d.refuseState()

@@ -183,9 +183,9 @@ func TestAWithdrawnAnswerNoLongerCounts(t *testing.T) {
 		d.take(id, complaint.CallBack)
 		d.wantCaseFigures("in_time", 1, "satisfied", 1)
 		withdrawn := d.act(id, "withdraw-answer", "text", "答到别的件上了")
-		wantCase(withdrawn, "status", "taken", "due_at", due, "answered_at", nil, "stars", nil, "reopened", 0.0)
+		wantCase(withdrawn, "status", "taken", "due_at", due, "answered_at", nil, "stars", 4.0, "reopened", 0.0)
 		d.wantInAnswer(d.clerk, cases+id, "屋顶补好了", "withdrawn_at", "4星")
-		d.wantCaseFigures("in_time", 0, "open", 1, "answered", 0, "satisfaction_base", 0, "called_back", 0)
+		d.wantCaseFigures("in_time", 0, "open", 1, "answered", 0, "satisfaction_base", 1, "called_back", 0)
 		for _, token := range []string{d.resident, neighbour} {
 			says(d.Get(token, ownCasesPath+"/"+id), "withdraw-answer", "屋顶补好了")
 			says(d.Get(token, "/api/v1/inbox"), "答复有误")

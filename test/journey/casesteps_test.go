@@ -141,7 +141,11 @@ func (w *walk) refused(id string, state complaint.State, step complaint.Step) {
 	token, path, body := w.call(id, step)
 	want := slices.Sorted(maps.Keys(complaint.Table[state]))
 	want = slices.DeleteFunc(want, func(s complaint.Step) bool { return s == complaint.Lapse })
-	for _, b := range append(slices.Clone(absurd), body) {
+	bodies := append(slices.Clone(absurd), body)
+	if step == complaint.Answer && state.Open() { // the body is read first, since it may ask for a direct answer
+		bodies = []any{"", object{}, word("direct", false), body}
+	}
+	for _, b := range bodies {
 		got := w.Post(token, path, b).Code(409, "step_not_allowed")
 		if said := got.Text("detail"); strings.ContainsFunc(said, func(r rune) bool { return r >= 'a' && r <= 'z' }) {
 			w.T.Errorf("%s is no sentence for people", said)

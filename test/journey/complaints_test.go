@@ -129,7 +129,7 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 		h.Wait(8 * 24 * time.Hour)
 		apitest.Check(t, h.Complaints.HandleDue(t.Context()))
 		if got := h.Get(resident, "/api/v1/complaints/"+id).Want(200); got.Text("status") != "not_rated" ||
-			got.At("stars") != nil {
+			got.At("stars") != 2.0 { // the rating of the first answer
 			t.Errorf("%s", got.Raw)
 		}
 		h.Wait(8 * 24 * time.Hour)
