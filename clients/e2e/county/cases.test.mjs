@@ -7,6 +7,7 @@ import { hiddenAnswers, hiddenButtons, hiddenQuestion, measure, misread, setWech
 import { answeredCase, ask, bind, login, makePerson, office, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
 import { printedCode } from '../weapp/phone.mjs'
+import { takeStep } from './steps.mjs'
 
 const GAS = '楼道里闻到煤气味'
 const street = await office()
@@ -72,15 +73,6 @@ async function findCase(words, role = 'street') {
   await page.getByRole('list', { name: '找到的' }).getByRole('button').filter({ hasText: words }).click()
   await page.getByRole('heading', { name: '办理经过' }).waitFor()
   return page
-}
-
-async function takeStep(page, name, values = {}, check = () => {}) {
-  await page.getByRole('button', { name, exact: true }).click()
-  const form = page.locator('form.step')
-  await fill(form, values)
-  await check(form)
-  await form.getByRole('button', { name, exact: true }).click()
-  await form.waitFor({ state: 'detached' })
 }
 
 test('a bound owner sees the place and sends in three taps, anonymously; a danger takes four', async (t) => {

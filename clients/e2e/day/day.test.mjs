@@ -12,7 +12,7 @@ const at = deskOf('community', 'department')
 async function workOffCases(role) {
   const { page } = await at(role, '/complaints')
   const none = page.getByText('没有待办理的投诉')
-  const next = page.locator('main .acts .go').filter({ hasText: /签收|答复居民|登记回访/ })
+  const next = page.locator('main .acts .go').filter({ hasText: /签收|直接答复|答复居民|登记回访/ })
   while (await none.or(next).first().textContent().then((words) => !words.includes('没有待办理'))) {
     await next.click()
     const form = page.locator('form.step')

@@ -5,26 +5,32 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
 import DayStrip from '../parts/DayStrip.vue'
-import FileLinks from '../parts/FileLinks.vue'
 import { daysOf } from '../parts/days'
 import LoadState from '../parts/LoadState.vue'
 import RevealDialog from '../parts/RevealDialog.vue'
 import { CODES, dateOf, dayAndTime } from '../words'
+import CaseHistory from './CaseHistory.vue'
 import HandoverNote from './HandoverNote.vue'
 import MediationCard from './MediationCard.vue'
-import { doneWords, isOpen, SELDOM, stepsFor, stepWords, type Case, type Step } from './steps'
+import MergedReport from './MergedReport.vue'
+import ReportFiles from './ReportFiles.vue'
+import { isByStaff, isOpen, stepsFor, stepWords, type Case, type Step } from './steps'
 import StepForm from './StepForm.vue'
-import VoiceNote from './VoiceNote.vue'
 
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: []; transferred: [number: string] }>()
 
 const opened = useQuery(() => want(api.GET('/api/v1/staff/complaints/{id}', { params: { path: { id: props.id } } })))
 const c = computed(() => opened.data.value)
-const isVoice = (file: { media_type: string }) => file.media_type.startsWith('audio/')
-const pathOf = (file: { id: string }) => `/api/v1/staff/complaints/${props.id}/files/${file.id}`
-const steps = computed(() => (c.value ? stepsFor(c.value, session.member!) : []))
+const offer = computed(() => c.value && stepsFor(c.value, session.member!))
+const steps = computed(() => offer.value?.steps ?? [])
 const taking = ref<Step>()
+const writingTo = ref<string>() // the merged case to whose reporter a message goes
+const correcting = ref(false)
+function begin(step: Step, mergedId?: string) {
+  taking.value = step
+  writingTo.value = mergedId
+}
 const revealing = ref(false)
 const KEYS: Partial<Record<string, Step>> = { a: 'answer', p: 'assign' }
 const keyOf = (step: Step) => Object.entries(KEYS).find(([, s]) => s === step)?.[0]?.toUpperCase()
@@ -34,7 +40,7 @@ function key(event: KeyboardEvent) {
   const typing = /INPUT|TEXTAREA|SELECT/.test((event.target as Element).tagName) || event.ctrlKey || event.altKey || event.metaKey
   if (!step || typing || !steps.value.includes(step)) return
   event.preventDefault()
-  taking.value = step
+  begin(step)
 }
 onMounted(() => addEventListener('keydown', key))
 onUnmounted(() => removeEventListener('keydown', key))
@@ -53,11 +59,17 @@ const days = useQuery(async () => {
 })
 const running = computed(() => !!c.value && isOpen(c.value))
 const additions = computed(() => c.value?.steps.filter((s) => s.step === 'message' && s.by === 'resident') ?? [])
-const RELATIONS: Record<string, string> = { merged_into: '已并入', absorbed: '并入本件的', split_from: '拆分自', split_off: '已分出' }
+const related = computed(() => c.value?.related.filter((other) => other.relation !== 'absorbed') ?? [])
+const hasMerged = computed(() => !!c.value?.merged_reports?.length)
+const revealsAdditions = computed(() => hasMerged.value || additions.value.length > 0)
+const RELATIONS: Record<string, string> = { merged_into: '已并入', split_from: '拆分自', split_off: '已分出' }
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/complaints/{id}/reveal', { params: { path: { id: props.id } }, body: { reason } }))
-  return [[whole.name, whole.phone, whole.place, ...(additions.value.length ? [(whole.additions ?? []).join('；')] : [])]]
+  return [whole, ...(whole.merged ?? [])].map((one) => [
+    ...(hasMerged.value ? [one.number] : []), one.name, one.phone, one.place,
+    ...(revealsAdditions.value ? [(one.additions ?? []).join('；')] : []),
+  ])
 }
 
 async function taken() {
@@ -75,22 +87,21 @@ async function changed() {
   <section class="card">
     <LoadState :data="c" :failed="opened.failed.value" thing="这件投诉" @again="opened.refresh">
       <template v-if="c">
-        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }} <span v-if="c.callable" class="tag done">可以打电话</span></p>
+        <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? '对部门不显示姓名' : c.contact_masked }} <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span></p>
         <h2 class="words">{{ c.text }} <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span></h2>
-        <p v-if="c.files.length" class="files">
-          <VoiceNote v-for="file in c.files.filter(isVoice)" :key="file.id" :path="pathOf(file)" />
-          <FileLinks :paths="c.files.filter((file) => !isVoice(file)).map(pathOf)" words="查看照片" />
-        </p>
+        <ReportFiles :id="id" :files="c.files" />
         <p v-if="c.danger && c.emergency_numbers.length" class="told late">先打电话：{{ c.emergency_numbers.map((n) => `${n.label} ${n.number}`).join('、') }}</p>
         <p v-if="c.suspected_danger && !c.danger" class="told">
-          <b>疑似险情：{{ CODES.danger[c.suspected_danger] }}。</b>居民回答当时没有人有危险，按普通诉求办理。{{ running ? '核实有危险的，请点“标为险情”。' : '' }}
+          <b>疑似险情：{{ CODES.danger[c.suspected_danger] }}。</b>居民回答当时已没有危险，按普通诉求办理。{{ running ? '核实有危险的，请点“标为险情”。' : '' }}
         </p>
         <p v-if="c.last_message === 'resident'" class="told ok said"><b>居民有补充：</b>{{ additions[additions.length - 1]?.text || '照片，见办理经过' }}</p>
         <p v-else-if="c.last_message" class="told">已给居民留言，尚未回话。期限照常计算。</p>
         <HandoverNote v-if="running" :id="id" :number="c.number" :departments="c.without_account" :printable="c.actions.includes('handover')" />
-        <p v-if="c.related?.length" class="files related">
-          <RouterLink v-for="other in c.related" :key="other.id + other.relation" :to="{ path: '/complaints/' + other.id, query: $route.query }">{{ RELATIONS[other.relation] }} {{ other.number }}</RouterLink>
+        <p v-if="related.length" class="related">
+          <RouterLink v-for="other in related" :key="other.id + other.relation" :to="{ path: '/complaints/' + other.id, query: $route.query }">{{ RELATIONS[other.relation] }} {{ other.number }}</RouterLink>
         </p>
+        <p v-if="c.street_only && !offer?.next" class="told">{{ c.street_only }}，由街道安排办理。</p>
+        <p v-if="c.resolved !== undefined" class="told">居民的评价：{{ c.stars ? c.stars + '星，' : '' }}{{ c.resolved ? '已解决' : '未解决' }}</p>
         <p v-if="c.robot_note" class="told">{{ c.robot_note }}</p>
         <div class="term">
           <div v-if="running">
@@ -98,28 +109,28 @@ async function changed() {
             <p>{{ c.promise || '尚未派单' }}<b v-if="c.danger" class="late">，{{ dayAndTime(c.due_at) }} 前要到场处理</b></p>
           </div>
           <p v-if="c.category_choices?.length"><b>分类待定</b><br /><span class="soft">有两个分类都相近，请街道在受理时选择。</span></p>
-          <p v-else-if="c.clause"><b>为什么由{{ c.department.name }}办</b><br /><span class="soft">“{{ c.clause }}”</span></p>
+          <div v-else>
+            <p><b>{{ c.category_label }}</b>　{{ (c.progress ?? c).department.name }}</p>
+            <details v-if="c.clause && !c.progress" class="soft"><summary>职责依据</summary>“{{ c.clause }}”</details>
+          </div>
         </div>
-        <StepForm v-if="taking" :key="taking" :case="c" :step="taking" @taken="taken" @close="taking = undefined" />
+        <StepForm v-if="taking && !writingTo" :key="taking" :case="c" :step="taking" @taken="taken" @close="taking = undefined" />
         <p v-else class="acts">
-          <button v-for="(step, i) in steps" :key="step" :class="{ go: i === 0 && !SELDOM.includes(step) }" @click="taking = step">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
+          <button v-for="step in steps" :key="step" :class="{ go: step === offer?.next && !taking }" @click="begin(step)">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
           <button class="link reveal" @click="revealing = true">查看联系方式</button>
           <CorrectButton v-if="session.member!.rights.includes('complaints.file')" :id="id" of="complaints" :name="c.number" @corrected="taken" />
         </p>
-        <h3>办理经过</h3>
-        <ul class="story">
-          <li v-for="step in [...(c.steps ?? [])].reverse()" :key="step.id">
-            <time>{{ dayAndTime(step.at) }}</time>
-            <span>
-              {{ doneWords(step) }}{{ step.corrected_at && '（已更正）' }}
-              <FileLinks :paths="step.file_ids.map((id) => pathOf({ id }))" words="查看附图" />
-              <CorrectButton v-if="step.by === 'staff' && step.step !== 'file'" :id="step.id" of="complaint-steps" :name="dayAndTime(step.at) + ' 的记录'" @corrected="changed" />
-              <small class="said">{{ [step.text, step.detail].filter(Boolean).join('　') }}</small>
-            </span>
-          </li>
-        </ul>
+        <MergedReport v-for="report in c.merged_reports" :key="report.id" :report="report">
+          <StepForm v-if="taking && writingTo === report.id" :case="c" step="message" :merged-id="report.id" @taken="taken" @close="taking = undefined" />
+          <button v-else-if="isOpen(c.progress ?? c) && report.channel === 'mini_program'" class="link" @click="begin('message', report.id)">给这位居民留言</button>
+        </MergedReport>
+        <div class="history-head">
+          <h3>办理经过</h3>
+          <button v-if="c.steps.some(isByStaff)" class="link" :aria-pressed="correcting" @click="correcting = !correcting">记录有误</button>
+        </div>
+        <CaseHistory :id="id" :steps="c.steps" :correcting="correcting" @corrected="changed" />
         <MediationCard v-if="session.member!.rights.includes('complaints.mediate')" :id="id" />
-        <RevealDialog v-if="revealing" title="联系方式" :headings="['姓名', '电话', '地点', ...(additions.length ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
+        <RevealDialog v-if="revealing" title="联系方式" :headings="[...(hasMerged ? ['编号'] : []), '姓名', '电话', '地点', ...(revealsAdditions ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
       </template>
     </LoadState>
   </section>
@@ -130,14 +141,14 @@ async function changed() {
 .term { display: grid; grid-template-columns: 1fr 1fr; gap: 28px; margin-bottom: 14px; }
 .acts { padding-bottom: 14px; border-bottom: 1px solid var(--line); flex-wrap: wrap; }
 .reveal { margin-left: auto; }
-.files, .told { margin-bottom: 12px; }
-.files { display: flex; align-items: center; gap: 14px; }
-.related { flex-wrap: wrap; }
+.related, .told { margin-bottom: 12px; }
+.related { display: flex; flex-wrap: wrap; gap: 14px; }
+.history-head { display: flex; align-items: baseline; justify-content: space-between; }
+summary { cursor: pointer; }
 .related a { color: var(--brand); text-decoration: underline; }
 .said { white-space: pre-wrap; overflow-wrap: anywhere; }
 h3 { font-size: 14px; margin: 14px 0 6px; }
 @media screen and (max-width: 600px) {
   .term { grid-template-columns: minmax(0, 1fr); gap: 10px; }
-  .files { flex-wrap: wrap; }
 }
 </style>

@@ -18,7 +18,8 @@ import BulkAssignment from './BulkAssignment.vue'
 // The cases on the left, the one that is open on the right. A phone shows one of the two.
 const props = defineProps<{ id?: string }>()
 const SIZE = 50
-const LISTS = { mine: session.member?.role === 'department' ? '待部门办理' : '待街道办理', danger: '险情', due_today: '今日到期', overdue: '超期', all: '全部' }
+const MINE: Record<string, string> = { department: '待部门办理', community: '待社区办理' }
+const LISTS = { mine: MINE[session.member?.role ?? ''] ?? '待街道办理', danger: '险情', due_today: '今日到期', overdue: '超期', all: '全部' }
 type ListName = keyof typeof LISTS
 
 const route = useRoute()
@@ -74,7 +75,7 @@ const importing = ref(false)
       <RouterLink v-if="may('complaints.conduct')" class="button" to="/complaints/alerts">预警与督办</RouterLink>
       <DownloadButton name="投诉清单.xlsx" :load="loadTable">下载当前清单</DownloadButton>
     </MenuButton>
-    <RouterLink v-if="may('complaints.file')" class="button go" to="/complaints/new">代居民登记</RouterLink>
+    <RouterLink v-if="may('complaints.file')" class="button" :class="{ go: cases.data.value && !opened }" to="/complaints/new">代居民登记</RouterLink>
   </PageHead>
   <HandoverNote v-for="(h, i) in handovers" :id="h.id" :key="i" :number="h.number ?? ''" :departments="h.without_account ?? []" printable>{{ h.number }}：</HandoverNote>
   <div class="beside">

@@ -14,8 +14,9 @@ import DangerChoice from './DangerChoice.vue'
 import { isLeadOnPaper, stepWords, type Act, type Case, type Step } from './steps'
 
 // One step of a case, written where the case stands.
-const props = defineProps<{ case: Case; step: Step }>()
+const props = defineProps<{ case: Case; step: Step; mergedId?: string }>() // with mergedId, a message goes to that case's reporter
 const emit = defineEmits<{ taken: []; close: [] }>()
+const id = props.mergedId ?? props.case.id
 const words = stepWords(props.step)
 const form = reactive<Act & { street_code?: string }>({ text: words.usual ?? '' })
 if (words.needs === 'department') form.department = props.case.department.code
@@ -28,8 +29,9 @@ if (words.needs === 'category') form.category = ''
 const repliers = props.case.without_account?.filter((d) => !d.answered) ?? []
 if (words.needs === 'replier') form.department = (repliers.find((d) => d.lead) ?? repliers[0])?.code
 if (props.step === 'answer' && isLeadOnPaper(props.case)) form.in_own_name = true
+if (props.step === 'direct-answer') form.direct = true
 const files = ref<File[]>([])
-const kept = useKept(`step ${props.case.id} ${props.step}`, form)
+const kept = useKept(`step ${id} ${props.step}`, form)
 kept.open()
 
 const departments = useQuery(async () => (words.needs === 'department' ? ((await want(api.GET('/api/v1/staff/departments'))).items ?? []) : []))
@@ -43,9 +45,9 @@ function followCategory(code?: string) {
 }
 
 const take = useAction(async (more: Act = {}) => {
-  const params = { path: { id: props.case.id } }
+  const params = { path: { id } }
   const body = { ...form, ...more, file_ids: words.files ? await uploadFiles(files.value) : undefined }
-  const route = props.step === 'message' ? 'messages' : props.step
+  const route = props.step === 'message' ? 'messages' : props.step === 'direct-answer' ? 'answer' : props.step
   await want(api.POST(`/api/v1/staff/complaints/{id}/${route}`, { params, body }))
   kept.finish()
   emit('taken')
@@ -56,7 +58,7 @@ const take = useAction(async (more: Act = {}) => {
   <form class="step" @submit.prevent="take.run()">
     <CategoryChoice v-if="sorts" v-model="form.category" :close="props.case.category_choices" @update:model-value="followCategory" />
     <label v-if="words.needs === 'department'">承办单位
-      <select v-model="form.department"><option v-if="form.category !== props.case.category" value="">按新的类别</option><option v-for="d in departments.data.value" :key="d.code" :value="d.code">{{ d.name }}</option></select>
+      <select v-model="form.department"><option v-if="form.category !== props.case.category" value="">按新的类别</option><option v-if="props.case.community" :value="props.case.community.code">{{ props.case.community.name }}（交给社区）</option><option v-for="d in departments.data.value" :key="d.code" :value="d.code">{{ d.name }}</option></select>
     </label>
     <p v-if="unreachable" class="late" role="status">{{ unreachable.name }}没有账号，收不到派单。派单后请打印交办单送去。</p>
     <CategoryChoice v-if="words.needs === 'category'" v-model="form.category" />

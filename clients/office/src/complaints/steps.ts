@@ -17,22 +17,26 @@ interface StepWords {
 }
 
 const OFFICE = ['street']
-const HANDLERS = ['street', 'department']
+const HANDLERS = ['street', 'department', 'community']
 export const STEPS = {
   accept: { words: '受理', roles: OFFICE, label: '告诉居民的话', usual: '已受理，会尽快安排。' },
   refuse: { words: '不予受理', roles: OFFICE, label: '告诉居民的话', needs: 'reason' },
   assign: { words: '派单', roles: OFFICE, label: '派单意见', usual: '请按职责办理。', needs: 'department' },
   take: { words: '签收', roles: HANDLERS, label: '说明', usual: '已签收。' },
-  return: { words: '退回', roles: HANDLERS, label: '为什么不归本部门，应当归谁' },
+  return: { words: '退回', roles: HANDLERS, label: '为什么不归本单位，应当归谁' },
   contact: { words: '已联系居民', roles: HANDLERS, label: '联系的情况' },
   extend: { words: '申请延期', roles: HANDLERS, label: '为什么要延期，居民会看到', needs: 'working_days' },
   'decide-extension': { words: '决定延期', roles: OFFICE, label: '理由，居民会看到' },
   answer: { words: '答复居民', roles: HANDLERS, label: '答复，居民和也遇到的邻居会看到，请不要写姓名' },
+  'direct-answer': {
+    words: '直接答复', label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（可不选）',
+    effect: '本件就此办结，记为本单位办理，由居民评价。',
+  },
   'call-back': { words: '登记回访', roles: ['street', 'community'], label: '居民意见', needs: 'result' },
   archive: { words: '归档', roles: OFFICE, label: '说明', usual: '已办结归档。' },
   notes: { words: '写督办意见', roles: OFFICE, label: '督办意见，部门会看到' },
-  merge: { words: '并入另一件', roles: OFFICE, label: '说明', usual: '同一件事，合并办理。', needs: 'into', effect: '并入后，保留的那一件按两件中较早的期限办理，险情随之转入。并错了可以撤销。' },
-  'mark-danger': { words: '标为险情', roles: [...HANDLERS, 'community'], label: '现场情况，居民看不到', usual: '请立即到场处理。', needs: 'danger' },
+  merge: { words: '并入另一件', roles: OFFICE, label: '说明', usual: '同一件事，合并办理。', needs: 'into', effect: '并入后，保留的那一件按两件中较早的期限办理，险情随之转入。本件的居民仍可补充、评价和要求重办。并错了可以撤销。' },
+  'mark-danger': { words: '标为险情', roles: HANDLERS, label: '现场情况，居民看不到', usual: '请立即到场处理。', needs: 'danger' },
   'lift-danger': { words: '解除险情', roles: OFFICE, label: '解除的理由，居民会看到；解除后按普通诉求的期限办理' },
   message: { words: '询问居民', label: '要问或要告诉居民的话，也遇到的邻居看不到', effect: '居民在手机上回话。等回话期间，办理期限照常计算。', files: '附图（可不选）' },
   'record-reply': {
@@ -42,33 +46,46 @@ export const STEPS = {
   transfer: { words: '转交其他街道', label: '转交的理由，居民会看到', needs: 'street', effect: '编号和期限不变，由对方重新受理。转交后本街道不再能查看。' },
   split: { words: '拆分', label: '要分出去的那件事，居民会看到', needs: 'category', effect: '分出的事另有编号，期限从最初反映时算起。原件的分类和险情不变。' },
   unmerge: { words: '撤销并案', label: '撤销的理由，居民会看到', effect: '恢复并入前的状态和本件自己的期限；期限已过的，算作超期。' },
-  'withdraw-answer': { words: '撤回答复', label: '撤回的理由，居民会看到', effect: '本件恢复办理，期限不变。对原答复的评价和回访不再计入统计。' },
+  'withdraw-answer': { words: '撤回答复', label: '撤回的理由，居民会看到', effect: '本件恢复办理，期限不变。居民的评价继续计入统计，直到居民重新评价。' },
 } satisfies Record<string, StepWords>
 export type Step = keyof typeof STEPS
 
 export const stepWords = (step: Step): StepWords => STEPS[step]
 
 const OPEN = ['submitted', 'accepted', 'assigned', 'returned', 'taken', 'in_progress', 'extension_asked', 'reopened']
-export const isOpen = (c: Case) => OPEN.includes(c.status)
+export const isOpen = (c: Pick<Case, 'status'>) => OPEN.includes(c.status)
 
 export const isLeadOnPaper = (c: Case) => !!c.without_account?.some((d) => d.lead)
 
-/** Steps for the exception, which are never the green button. */
-export const SELDOM: Step[] = ['mark-danger', 'message', 'transfer', 'split', 'unmerge', 'withdraw-answer']
+export const isByStaff = (step: Schema['CaseStep']): boolean => step.by === 'staff' && step.step !== 'file'
 
-/** The steps of a case that somebody may take now, the one that is asked for first. */
-export function stepsFor(c: Case, member: StaffMember): Step[] {
-  const asked = ['accept', 'assign', ...(isLeadOnPaper(c) ? ['record-reply'] : []), 'take', 'decide-extension', 'answer', 'call-back']
+export const pathOfFile = (id: string, file: string): string => `/api/v1/staff/complaints/${id}/files/${file}`
+
+const LEADS_STEPS = ['take', 'return', 'contact', 'extend', 'answer']
+const isCommunityLead = (c: Case): boolean => c.department.code.startsWith('community:') && !isLeadOnPaper(c)
+
+/** The steps of a case that somebody may take now, and the one that it waits for, which comes first. */
+export function stepsFor(c: Case, member: StaffMember): { steps: Step[]; next?: Step } {
   const over = ['archived', 'merged', 'refused'].includes(c.status)
   const danger = isOpen(c) ? [c.danger ? 'lift-danger' : 'mark-danger'] : []
-  return [...c.allowed, ...c.actions, ...(over ? [] : ['notes']), ...danger]
+  const mayLead = isCommunityLead(c) === (member.role === 'community')
+  const allowed: string[] = c.allowed.filter((step) => mayLead || !LEADS_STEPS.includes(step))
+  const actions = c.actions.filter((action) => action !== 'direct-answer' || !allowed.includes('answer'))
+  const steps = [...allowed, ...actions, ...(over ? [] : ['notes']), ...danger]
     .filter((step): step is Step => step in STEPS && (stepWords(step as Step).roles?.includes(member.role) ?? true))
-    .sort((a, b) => (asked.indexOf(a) + 1 || 9) - (asked.indexOf(b) + 1 || 9))
+
+  const asked: Step[] = ['accept', 'assign']
+  if (isLeadOnPaper(c)) asked.push('record-reply')
+  if (member.role === 'community' || !isCommunityLead(c)) asked.push('direct-answer')
+  asked.push('take', 'decide-extension', 'answer', 'call-back', 'archive')
+  const first = asked.filter((step) => steps.includes(step))
+  return { steps: [...new Set([...first, ...steps])], next: first[0] }
 }
 
 /** 县水务局：签收 */
 export function doneWords(step: Schema['CaseStep']): string {
   if (step.step === 'message' && step.by === 'resident') return '居民：补充'
+  if (step.step === 'lift-danger' && step.by === 'resident') return '改为疑似险情'
   const office = step.by === 'staff' && step.department ? step.department + '：' : ''
   const typist = step.typed_office ? `（${[step.typed_office, step.typed_by?.name].filter(Boolean).join(' ')}代录）` : ''
   return office + CODES.complaint_step[step.step] + typist + (step.withdrawn_at ? '（已撤回）' : '')

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Schema } from '../api/client'
+import CaseHistory from './CaseHistory.vue'
+import ReportFiles from './ReportFiles.vue'
+
+// What the reporter of a merged case said, on the page of the case that is handled for both.
+const props = defineProps<{ report: Schema['StaffMergedReport'] }>()
+const conversation = computed(() => props.report.steps.filter((s) => ['message', 'rate', 'reopen'].includes(s.step)))
+</script>
+
+<template>
+  <div class="merged">
+    <p class="soft">
+      <RouterLink :to="{ path: '/complaints/' + report.id, query: $route.query }">
+        并入本件的 {{ report.number }}
+      </RouterLink>
+      {{ report.estate }} {{ report.place }}
+      <span v-if="report.callable" class="tag done">可以打电话</span>
+    </p>
+    <p class="said">{{ report.text }}</p>
+    <ReportFiles :id="report.id" :files="report.files" />
+    <CaseHistory v-if="conversation.length" :id="report.id" :steps="conversation" />
+    <slot />
+  </div>
+</template>
+
+<style scoped>
+.merged {
+  margin-top: 14px;
+  padding-left: 14px;
+  border-left: 3px solid var(--line);
+}
+a {
+  color: var(--brand);
+  text-decoration: underline;
+}
+.said {
+  margin: 4px 0;
+  font-weight: 600;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+</style>
