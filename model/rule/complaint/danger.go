@@ -47,7 +47,7 @@ func FindDangers(text string, day quantity.Date) []string {
 	return kinds
 }
 
-// findDangers finds the weightiest term of each kind that a letter states, the weightiest first.
+// findDangers finds the weightiest term of each kind that a letter states, the weightiest first and an injury last.
 // A thing without a state counts only if nothing else explains why the letter reads like a danger.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
@@ -58,6 +58,9 @@ func (l *passage) findDangers() (found []danger) {
 		if places := r.findPresent(t); places != nil {
 			found = append(found, danger{t, l.quote(places)})
 		}
+	}
+	if injury, stated := l.findInjury(); stated {
+		found = append(found, injury)
 	}
 	return found
 }

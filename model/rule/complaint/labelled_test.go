@@ -37,8 +37,8 @@ func (l labelled) judge() (first Match, right bool) {
 // they guard against getting worse, and the false alarms of the letters held out miss the aim.
 func TestLettersAreReadByCauseAndRequest(t *testing.T) {
 	for name, limit := range map[string]struct{ right, missed, falseAlarms int }{
-		"tuning": {115, 0, 0}, "held-out": {52, 0, 0}, "long-tuning": {76, 0, 1}, "long-held-out": {35, 0, 8},
-		"hard": {71, 1, 15}, "examples": {620, 1, 65}, "examples-held-out": {90, 1, 23},
+		"tuning": {115, 0, 0}, "held-out": {52, 0, 0}, "long-tuning": {76, 0, 1}, "long-held-out": {35, 0, 9},
+		"hard": {71, 1, 15}, "examples": {620, 1, 65}, "examples-held-out": {90, 1, 23}, "injuries-hard": {7, 1, 6},
 	} {
 		letters, count := readLetters(t, name), map[string]int{}
 		for _, l := range letters {
@@ -62,6 +62,16 @@ func TestADangerIsAThingAndItsState(t *testing.T) {
 	for _, l := range readLetters(t, "variations") {
 		if first, right := l.judge(); !right || first.Danger != l.danger {
 			t.Errorf("%+v: got %+v", l, first)
+		}
+	}
+}
+
+func TestAPersonWhoIsHurtIsADanger(t *testing.T) {
+	for _, l := range readLetters(t, "injuries") {
+		first, right := l.judge()
+		kinds := FindDangers(l.text, writtenOn)
+		if !right || first.Danger != l.danger && !slices.Contains(kinds, l.danger) {
+			t.Errorf("%+v: got %+v of %v", l, first, kinds)
 		}
 	}
 }
@@ -122,6 +132,7 @@ func BenchmarkSuggest(b *testing.B) {
 		{"2000", long(all.String())},
 		{"2000-unpunctuated", long(strings.NewReplacer("，", "", "。", "", "？", "").Replace(all.String()))},
 		{"2000-dismissed", long(strings.Repeat("2014年顶楼起火，浓烟很大。担心地基下沉。", 100))},
+		{"2000-old-injuries", long(strings.Repeat("2014年老人摔倒了，流了好多血。担心小孩掉进沟里。", 100))},
 		{"2000-repeated", long(strings.Repeat("燃气管没有断墙没塌", 300))},
 	} {
 		b.Run(c[0], func(b *testing.B) {

@@ -54,7 +54,7 @@ func parseLexicon(text string) (*lexicon, error) {
 		case len(words) == 1:
 			return nil, fmt.Errorf("a line of one word: %q", line)
 		case strings.HasPrefix(words[0], "@"):
-			l.groups[words[0]] = append(l.groups[words[0]], words[1:]...)
+			l.groups[words[0]] = append(l.groups[words[0]], expandWords(words[1:])...)
 		case words[0] == "hide":
 			l.addHiding(words[1:])
 		default:
@@ -74,16 +74,24 @@ func parseLexicon(text string) (*lexicon, error) {
 	return l, nil
 }
 
-// addHiding notes words that hide the shorter ones in them; 怕/万一+起火/着火 are four words.
+// addHiding notes words that hide the shorter ones in them.
 func (l *lexicon) addHiding(words []string) {
+	for _, text := range expandWords(words) {
+		l.addWord(text).hiding = true
+	}
+}
+
+// expandWords spells out compounds: 怕/万一+起火/着火 are four words.
+func expandWords(words []string) (out []string) {
 	for _, written := range words {
 		first, second, _ := strings.Cut(written, "+")
 		for a := range strings.SplitSeq(first, "/") {
 			for b := range strings.SplitSeq(second, "/") {
-				l.addWord(a + b).hiding = true
+				out = append(out, a+b)
 			}
 		}
 	}
+	return out
 }
 
 func (l *lexicon) addTerms(words []string) error {

@@ -25,7 +25,7 @@ var exactDay = regexp.MustCompile(`^\d+月\d+`)
 // mention is a place where a letter names the state of a danger.
 type mention struct {
 	*reading
-	kind  string // gas, fire, lift, electric or falling
+	kind  string // gas, fire, lift, electric, falling or injury
 	state place
 	// before and after are the rest of the state's clause.
 	before, after place
@@ -132,7 +132,7 @@ func (m mention) isLongAgo() bool {
 // isYearLongPast reports whether words such as 2014年 name a year before last year, which may have ended yesterday.
 func (l *passage) isYearLongPast(words string) bool {
 	year, err := strconv.Atoi(strings.TrimSuffix(words, "年"))
-	return err == nil && year >= 1900 && year < l.year-1
+	return err == nil && year >= 1900 && year < l.written.Year()-1
 }
 
 // hasEnded reports whether time has ended a state. A fire goes out; a crack stays.

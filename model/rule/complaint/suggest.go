@@ -66,7 +66,7 @@ func SuggestCategories(text string, day quantity.Date) []Match {
 
 func readLetter(text string, day quantity.Date) *passage {
 	l := readPassage(text)
-	l.year = day.Start().Year()
+	l.written = day.Start()
 	return l
 }
 

@@ -84,6 +84,8 @@ func TestADeniedDangerDoesNotChooseTheCategory(t *testing.T) {
 
 func TestEveryKindOfDangerIsFound(t *testing.T) {
 	for text, want := range map[string]string{
+		"围墙垮了，有人被埋在下面":   "falling injury",
+		"电梯困人了，里面的老人晕倒了": "lift injury",
 		"路灯不亮":                "",
 		"漏到电线上冒火花了":           "electric",
 		"电梯里有老人被困住了":          "lift",
@@ -98,6 +100,8 @@ func TestEveryKindOfDangerIsFound(t *testing.T) {
 
 func FuzzSuggest(f *testing.F) {
 	f.Add("一楼下水道堵了，　KTV\x00\xff")
+	f.Add("12月1日孩子的脚被车压了")
+	f.Add("叫不醒个 人")
 	f.Fuzz(func(t *testing.T, words string) {
 		for _, m := range Suggest(words, writtenOn) {
 			if m.Category == "" || m.Reason == "" {

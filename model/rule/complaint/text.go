@@ -1,11 +1,12 @@
 package complaint
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 	"strings"
+	"time"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/width"
 )
@@ -18,16 +19,20 @@ func (p place) overlaps(o place) bool { return p.start < o.end && o.start < p.en
 // passage is a resident's text without its spaces, divided into sentences and clauses.
 type passage struct {
 	text             []rune
-	clause, sentence []place // of each character
-	scores           []int   // the classifier's running total, once it is needed
-	year             int     // in which it was written
+	clause, sentence []place   // of each character
+	scores           []int     // the classifier's running total, once it is needed
+	written          time.Time // the start of that day
 }
 
 func readPassage(words string) *passage {
-	l := &passage{}
+	size := utf8.RuneCountInString(words) + 1
+	l := &passage{text: make([]rune, 0, size), clause: make([]place, 0, size), sentence: make([]place, 0, size)}
 	closeAt := func(places []place) []place {
 		p := place{len(places), len(l.text)}
-		return append(places, slices.Repeat([]place{p}, p.end-p.start)...)
+		for len(places) < p.end {
+			places = append(places, p)
+		}
+		return places
 	}
 	for _, r := range strings.ToLower(width.Fold.String(words)) + "。" {
 		if !unicode.IsSpace(r) {
@@ -42,7 +47,8 @@ func readPassage(words string) *passage {
 	return l
 }
 
-func (l *passage) textAt(p place) string { return string(l.text[p.start:p.end]) }
+// textAt is empty for a place that ends before it starts, as the rest of a clause does after a word with a space in it.
+func (l *passage) textAt(p place) string { return string(l.text[p.start:max(p.start, p.end)]) }
 
 // quote gives the words at some places in the order of the text.
 func (l *passage) quote(places []place) string {
@@ -71,21 +77,14 @@ type foundWord struct {
 // findWords finds whole words. Of two that cross, the longer or else the first stands:
 // 一楼下水道 speaks of 下水道, not of 楼下.
 func (l *passage) findWords(x *lexicon) *reading {
-	var all []*foundWord
-	for start := range l.text {
-		w := &x.root
-		for end := start; end < len(l.text) && w.next[l.text[end]] != nil; end++ {
-			if w = w.next[l.text[end]]; w.text != "" {
-				all = append(all, &foundWord{place: place{start, end + 1}, word: w})
-			}
-		}
-	}
-	longestFirst := slices.Clone(all)
-	slices.SortFunc(longestFirst, func(a, b *foundWord) int {
-		return cmp.Or((b.end-b.start)-(a.end-a.start), a.start-b.start)
-	})
+	all := l.scanWords(x)
 	covering := make([][]*foundWord, len(l.text))
-	for _, w := range longestFirst {
+	const usual = 2 // words that hold one character
+	room := make([]*foundWord, usual*len(l.text))
+	for i := range covering {
+		covering[i] = room[usual*i : usual*i : usual*(i+1)]
+	}
+	for _, w := range longestFirst(all) {
 		hides := func(longer *foundWord) bool { return x.hides(longer, w) }
 		w.hidden = slices.ContainsFunc(covering[w.start], hides) || slices.ContainsFunc(covering[w.end-1], hides)
 		for i := w.start; i < w.end && !w.hidden; i++ {
@@ -93,12 +92,49 @@ func (l *passage) findWords(x *lexicon) *reading {
 		}
 	}
 	r := &reading{l, x, make([][]place, len(x.lists)), covering}
-	for _, w := range slices.DeleteFunc(all, func(w *foundWord) bool { return w.hidden }) {
+	for _, w := range all {
+		if w.hidden {
+			continue
+		}
 		for _, list := range w.lists {
 			r.found[list] = append(r.found[list], w.place)
 		}
 	}
 	return r
+}
+
+// scanWords finds every word of a lexicon, in the order of the text.
+func (l *passage) scanWords(x *lexicon) []foundWord {
+	all := make([]foundWord, 0, len(l.text)/2)
+	for start := range l.text {
+		w := &x.root
+		for end := start; end < len(l.text); end++ {
+			if w = w.next[l.text[end]]; w == nil {
+				break
+			}
+			if w.text != "" {
+				all = append(all, foundWord{place: place{start, end + 1}, word: w})
+			}
+		}
+	}
+	return all
+}
+
+// longestFirst keeps the order of words of one length. Words are short, so a pass for each length beats a sort.
+func longestFirst(words []foundWord) []*foundWord {
+	longest := 0
+	for _, w := range words {
+		longest = max(longest, w.end-w.start)
+	}
+	out := make([]*foundWord, 0, len(words))
+	for length := longest; length > 0; length-- {
+		for i := range words {
+			if words[i].end-words[i].start == length {
+				out = append(out, &words[i])
+			}
+		}
+	}
+	return out
 }
 
 // hides reports whether a longer word takes the place of one that it overlaps.

@@ -1,0 +1,160 @@
+package complaint
+
+import (
+	_ "embed" // the words are a file of their own
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+//go:embed injuries.txt
+var injuriesFile string
+
+var injuries = loadLexicon(injuriesFile, true)
+
+var (
+	// deniedHarm matches what stands between a negation and the harm that it denies: 没有[造成人员]受伤.
+	deniedHarm = regexp.MustCompile(`^(有|得|是|再|见|被|遭|让|把|发生|造成|出现|什么|怎么|用|需|人员?|老人|孩子|小孩|[摔砸撞])*$`)
+	// notAnEvent matches what makes a harm an experience, a date or an attribute:
+	// 摔倒[过], 骨折[三个月], 倒在[门口的垃圾].
+	notAnEvent = regexp.MustCompile(`^([去来人]?过([^去来程道路]|$)|的[^很厉不好满头]|了?[0-9一两二三四五六几半多]+个?多?[年月]|` +
+		`.{0,2}[去来面口边上]的[^上里下中内边旁了井坑沟池塘河洞道]*$|[以之]后)`)
+	// writtenDate matches a year, a month or a day.
+	writtenDate = regexp.MustCompile(`(?:(\d{4})年)?(\d{1,2})月(\d{1,2})|\d{4}年|[\d一二三四五六七八九十腊正]月`)
+)
+
+// findInjury finds the first harm that a person has just come to.
+func (l *passage) findInjury() (danger, bool) {
+	r := l.findWords(injuries())
+	for _, state := range r.found[r.lists["@harm"]] {
+		m := r.newMention("injury", state)
+		if !m.isToldAsEvent() || m.isUnreal() || m.isOldHarm() || !m.hasVictim() {
+			continue
+		}
+		for _, t := range r.rankTerms() {
+			if len(r.within(t.needs[0], m.surroundings())) > 0 {
+				return danger{t, l.textAt(state)}, true
+			}
+		}
+	}
+	return danger{}, false
+}
+
+// isWordOf reports whether the word at a place belongs to a group.
+func (r *reading) isWordOf(group string, word place) bool {
+	return slices.Contains(r.within(r.lists[group], word), word)
+}
+
+func (m mention) is(group string) bool { return m.isWordOf(group, m.state) }
+
+func (m mention) surroundings() place {
+	return place{max(0, m.state.start-frameReach), m.state.end + frameReach}
+}
+
+// isUnreal reports whether a harm is denied, feared, narrowly missed, habitual or a figure of speech.
+func (m mention) isUnreal() bool {
+	no, found := m.findLast("@not", m.before)
+	if found && deniedHarm.MatchString(m.textAt(place{no.end, m.state.start})) {
+		return true
+	}
+	near := place{max(m.before.start, m.state.start-negationReach), m.state.start}
+	switch {
+	case m.follows("@unreal", "@fresh", near), m.holds("@figure", place{near.start, m.after.end}),
+		notAnEvent.MatchString(m.textAt(m.after)),
+		m.holds("@averted", m.previousClause()) && strings.Contains(m.textAt(m.before), "就"):
+		return true
+	case m.holds("@fresh", m.before), m.holds("@pressing", m.after):
+		return false
+	}
+	return m.holds("@then", m.after) || !m.isCompleted() && (m.holds("@liable", near) || m.isConditional())
+}
+
+// isConditional reports whether a harm depends on an earlier clause, or is asked about: 掉下去怎么办.
+func (m mention) isConditional() bool {
+	if m.is("@cry") && m.before.start == m.state.start {
+		return false
+	}
+	return m.follows("@if", "@fresh", m.previousClause()) || m.follows("@suppose", "@fresh", m.lead()) ||
+		m.holds("@question", m.after) && !m.is("@hurt") && !m.is("@dizzy")
+}
+
+func (m mention) isCompleted() bool {
+	return strings.ContainsAny(m.textAt(place{m.state.start, m.after.end}), "了啦咯喽")
+}
+
+// isToldAsEvent tells 老人摔倒了 from the 老人摔倒 that a letter gives as a reason for a handrail.
+func (m mention) isToldAsEvent() bool {
+	switch {
+	case m.holds("@fresh", m.lead()), m.holds("@pressing", m.surroundings()):
+		return true
+	case m.is("@slight") && m.holds("@yesterday", m.lead()):
+		return false
+	case m.isCompleted(), len(m.text) <= shortText:
+		return true
+	case m.is("@slight"):
+		return strings.ContainsAny(m.textAt(place{m.state.start, m.state.end + 1}), "在到") || m.holds("@agent", m.before) ||
+			m.holds("@immobile", m.surroundings())
+	}
+	near := place{m.previousClause().start, m.after.end}
+	return !m.is("@hurt") || m.holds("@person", near) || m.holds("@body", near)
+}
+
+// isOldHarm reports whether a harm is dated in the past, or the letter has gone on to what came of it.
+func (m mention) isOldHarm() bool {
+	if m.isDatedEarlier() {
+		return true
+	}
+	rest := place{m.state.start, m.surroundings().end}
+	if m.holds("@pressing", rest) {
+		return false
+	}
+	around := place{m.lead().start, rest.end}
+	hasSequel := m.holds("@aftermath", around) || m.holds("@claim", around) && !m.isCompleted()
+	return m.holds("@unhurt", rest) || hasSequel && !m.holds("@fresh", m.lead())
+}
+
+// isDatedEarlier reports whether a past time dates the harm, and not its cause: 去年挖的沟.
+// The time of one harm holds for the next, also in a new sentence.
+func (m mention) isDatedEarlier() bool {
+	part := m.lead()
+	if earlier, found := m.findLast("@harm", place{m.state.start - subjectReach, part.start}); found {
+		part.start = m.newMention(m.kind, earlier).lead().start
+	}
+	when, found := m.findLast("@past", part)
+	if !found {
+		when, found = m.findPastDate(part)
+	}
+	if !found || m.holds("@fresh", place{when.end, m.state.start}) {
+		return false
+	}
+	if cause, found := m.findLast("@since", place{when.end, m.state.start}); found {
+		return m.holds("@harm", place{when.end, cause.start})
+	}
+	isNear := when.end > m.previousClause().start || m.clause[when.start].end-when.end <= timeTail
+	isAttribute := m.text[when.end] == '的' && !strings.ContainsRune("一时某事", m.text[when.end+1])
+	datesOtherHarm := m.holds("@harm", place{when.end, min(m.before.start, m.clause[when.start].end+negationReach)})
+	return m.isWordOf("@news", when) || !isAttribute && (isNear || datesOtherHarm)
+}
+
+// findPastDate finds the last date in a part of the text, unless it is the day of writing or the day before.
+func (l *passage) findPastDate(part place) (place, bool) {
+	text := l.textAt(part)
+	if !strings.ContainsAny(text, "年月") {
+		return place{}, false
+	}
+	dates := writtenDate.FindAllStringSubmatch(text, -1)
+	if dates == nil {
+		return place{}, false
+	}
+	date := dates[len(dates)-1]
+	fits := func(digits string, n int) bool { return strings.TrimPrefix(digits, "0") == strconv.Itoa(n) }
+	for _, day := range []time.Time{l.written, l.written.AddDate(0, 0, -1)} {
+		if (date[1] == "" || fits(date[1], day.Year())) && fits(date[2], int(day.Month())) && fits(date[3], day.Day()) {
+			return place{}, false
+		}
+	}
+	start := part.start + len([]rune(text[:strings.LastIndex(text, date[0])]))
+	return place{start, start + len([]rune(date[0]))}, true
+}

@@ -1,0 +1,205 @@
+package complaint
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// adverb matches a word between a subject and its verb that names nothing else.
+	adverb = regexp.MustCompile(`(们|儿|子|家|刚才?|今[天早晚]|昨[天晚]|[早晚]上|[上中下]午|现在|突然|忽然|一?不小心|不慎|意外|` +
+		`一下|一[头脚]|已经?|好像|可能|怕是|直接|整个|自己|结果|然后|真的|当场|半天|一直|一起|一同|` +
+		`有[一两几]个|.{1,2}一[翻滑歪断晃软]|没站稳|(没|过了|不到).{1,2}(分钟|久|会)|很快|想|为了|随后|没注意|` +
+		`[都也又就还全快正在给俩些])`)
+	adverbs = regexp.MustCompile(`^` + adverb.String() + `*$`)
+	// ownedThing matches words that end in a thing, and not in a place or a time: 我[晒的床单]掉下去了.
+	ownedThing = regexp.MustCompile(`^[^从踩]*的[^时上里边旁中处口前]+$`)
+	// beforeBodyPart matches what stands between a person and a part of their body: 孩子[的一只]脚.
+	beforeBodyPart = regexp.MustCompile(`^(.*[时把]|.*不小心)?[的一两半只条根个截左右大小下]*$`)
+	// circumstance matches what makes a thing the place or the cause of a fall: 墙[上], 盖板[一翻]就掉下去了.
+	circumstance = regexp.MustCompile(`^([上下里边旁顶]|一[翻滑歪断晃])`)
+	// timeClause matches words up to the end of a time, after which a new subject may stand: 我[做饭的时候]勺子.
+	timeClause = regexp.MustCompile(`^.*(时候?|[以之]后)`)
+	// governs matches what stands between a verb and the thing that it takes: 踩[到松动的]井盖.
+	governs = regexp.MustCompile(`^([到着了上].*|[^的时路车]?|[^的]+的)$`)
+	// beforeObject matches what stands between a verb and its object: 撞倒[了一个过路的]老人.
+	beforeObject = regexp.MustCompile(`^[去来]?[了到着]?(好?[一两二三四五几\d]?[个位名].{0,2}|我家|.{2,6}的)?[小老大]?$`)
+)
+
+// surnames are common ones that begin few other words.
+const surnames = "王李张刘陈杨赵吴徐孙朱郭罗郑谢宋唐韩冯邓曹彭肖袁潘蒋蔡廖"
+
+// bareCallLength is the most characters of a text that only calls for somebody to come.
+const bareCallLength = 7
+
+// belongingLength is the most characters in the name of an everyday thing.
+const belongingLength = 3
+
+// hasVictim reports whether a harm is said of a person, and not of a thing or an animal.
+func (m mention) hasVictim() bool {
+	switch {
+	case m.is("@call"):
+		return len(m.text) <= bareCallLength
+	case m.is("@cry"):
+		return m.isCryForPerson()
+	case !m.fitsSetting():
+		return false
+	case m.is("@dizzy") || m.is("@beneath") || m.hasPersonAsObject():
+		return true
+	}
+	return m.hasPersonAsSubject()
+}
+
+// fitsSetting reports whether a word that is harmless elsewhere has the surroundings in which it means harm.
+func (m mention) fitsSetting() bool {
+	near := place{m.lead().start, m.after.end}
+	switch {
+	case m.is("@dizzy") || m.is("@immobile"):
+		return m.is("@immobile") && m.holds("@knock", near) ||
+			m.is("@dizzy") && m.holds("@stove", m.surroundings()) && !m.isBesideNuisance()
+	case m.is("@beneath"):
+		return m.holds("@cavein", near)
+	case m.is("@cut"):
+		return m.holds("@body", place{m.before.start, m.after.end})
+	case m.is("@ride") && m.holds("@lift", near):
+		return m.holds("@body", m.before)
+	}
+	return !m.is("@stuck") || m.holds("@gap", place{m.before.start, m.after.end})
+}
+
+// isCryForPerson is false where 救命 is for a pet or sighs over a nuisance. A cry that somebody heard is always meant.
+func (m mention) isCryForPerson() bool {
+	sentence := m.sentence[m.state.start]
+	forPet := m.holds("@animal", sentence) && !m.holds("@person", sentence) && !m.holds("@agent", sentence)
+	return m.holds("@person", m.before) || !forPet && !m.isBesideNuisance()
+}
+
+func (m mention) isBesideNuisance() bool {
+	return m.holds("@nuisance", place{m.lead().start, m.state.end + negationReach})
+}
+
+func (m mention) hasPersonAsSubject() bool {
+	subject, named := m.findSubject()
+	isPerson := m.isWordOf("@person", subject)
+	switch {
+	case m.is("@hurt") || m.is("@slight") || m.is("@immobile"):
+		isThing := subject.end > m.before.start && m.leadsToState(subject.end)
+		return !named || isPerson || !isThing && !m.isWordOf("@animal", subject)
+	case m.is("@blow") && !m.isSuffered(subject):
+		return false
+	case m.is("@still"):
+		return isPerson && (m.holds("@lying", m.lead()) ||
+			m.isCompleted() && (m.after.end-m.after.start <= 2 || m.holds("@pressing", m.after)) &&
+				adverbs.MatchString(m.textAt(place{subject.end, m.state.start})))
+	case isPerson && m.leadsToState(max(subject.end, m.before.start)):
+		return true
+	}
+	return m.followsName() || m.followsBodyPart() && !m.isWordOf("@animal", subject) || !named && m.isBareReport()
+}
+
+// followsName reports whether the clause begins with what looks like a person's name.
+func (m mention) followsName() bool {
+	for end := m.before.start + 2; end <= min(m.before.start+3, m.state.start); end++ {
+		if strings.ContainsRune(surnames, m.text[m.before.start]) && m.leadsToState(end) {
+			return !m.holds("@subject", place{m.before.start, end})
+		}
+	}
+	return false
+}
+
+// followsBodyPart reports whether the clause speaks of a part of the body: 脚被压住了.
+func (m mention) followsBodyPart() bool {
+	part, found := m.findLast("@body", m.before)
+	return found && part.start == m.before.start && m.leadsToState(part.end)
+}
+
+// hasPersonAsObject tells 撞了邻居 from 撞了邻居的车.
+func (m mention) hasPersonAsObject() bool {
+	return slices.ContainsFunc(m.within(m.lists["@person"], m.after), func(person place) bool {
+		between := m.textAt(place{m.state.end, person.start})
+		if !beforeObject.MatchString(between) || m.is("@mishap") && !strings.ContainsAny(between, "个位名") {
+			return false
+		}
+		next := place{person.end, min(person.end+3, m.clause[person.start].end)}
+		if m.holds("@body", next) {
+			return true
+		}
+		return m.covering[person.start][0].end == person.end && !strings.ContainsAny(m.textAt(next), "的家楼") &&
+			!m.holds("@subject", place{person.end, person.end + 1})
+	})
+}
+
+// findSubject finds the last person, animal or thing before the harm that is neither its agent nor its place.
+func (m mention) findSubject() (place, bool) {
+	words := m.within(m.lists["@subject"], place{m.state.start - subjectReach, m.state.start})
+	for _, word := range slices.Backward(words) {
+		whole := m.covering[word.start][0].place
+		if word.end > m.state.start || whole != word && whole.end >= word.end && m.isWordOf("@subject", whole) {
+			continue
+		}
+		if !m.isCircumstance(word) {
+			return word, true
+		}
+	}
+	return place{}, false
+}
+
+// isCircumstance reports whether a word names an agent (被车), a place (墙上) or what somebody was busy with (骑车).
+func (m mention) isCircumstance(word place) bool {
+	before := place{max(m.clause[word.start].start, word.start-objectReach), word.start}
+	if _, found := m.findLast("@handles", before); found {
+		return false
+	}
+	if m.isWordOf("@person", word) {
+		agent, found := m.findLast("@agent", before)
+		return found && agent.end == word.start && word.start >= m.before.start && m.text[agent.start] != '着'
+	}
+	if m.holds("@agent", before) || circumstance.MatchString(m.textAt(place{word.end, m.state.start})) {
+		return true
+	}
+	verb, found := m.findLast("@doing", before)
+	return found && governs.MatchString(m.textAt(place{verb.end, word.start}))
+}
+
+// leadsToState reports whether the words from a position up to the harm bring in no subject that the lists lack.
+func (m mention) leadsToState(from int) bool {
+	between := place{from, m.state.start}
+	part, found := m.findLast("@body", between)
+	if found && beforeBodyPart.MatchString(m.textAt(place{from, part.start})) {
+		between.start = part.end
+	} else if m.holds("@body", place{m.state.start, m.state.start + 1}) {
+		return beforeBodyPart.MatchString(m.textAt(between))
+	}
+	between.start += len([]rune(timeClause.FindString(m.textAt(between))))
+	words := m.textAt(between)
+	if m.holds("@handles", between) || ownedThing.MatchString(words) && !m.holds("@agent", between) {
+		return false
+	}
+	// Right after a subject, a few unknown characters are a belonging (我手链), and more are what they were doing.
+	unknown := adverb.ReplaceAllString(words, "")
+	isActivity := len([]rune(unknown)) > belongingLength || strings.ContainsAny(unknown, "不没着")
+	if unknown == "" || isActivity && from > m.before.start && m.text[from] != '的' && !m.holds("@tells", between) {
+		return true
+	}
+	if verbs := m.within(m.lists["@doing"], between); len(verbs) > 0 {
+		between.end = verbs[0].start
+	}
+	return adverbs.MatchString(m.textAt(between))
+}
+
+// isSuffered reports whether the subject takes a blow, and does not deal it.
+func (m mention) isSuffered(subject place) bool {
+	if next := m.state.end; m.text[next] == '了' && m.holds("@object", place{next + 1, next + 2}) {
+		return false
+	}
+	return m.holds("@agent", place{max(subject.end, m.before.start), m.state.start}) ||
+		m.holds("@handles", place{max(m.before.start, subject.start-objectReach), subject.start}) ||
+		m.holds("@body", place{m.state.end, m.state.end + 2}) || m.holds("@body", place{m.state.start - 2, m.state.start})
+}
+
+// isBareReport reports whether a hurried text leaves the person out: 被车撞了.
+func (m mention) isBareReport() bool {
+	return len(m.text) <= shortText && !m.is("@stuck") && m.leadsToState(m.before.start) &&
+		(m.before.start == 0 || m.holds("@pressing", place{0, m.before.start}))
+}
