@@ -81,6 +81,57 @@ func TestTheCentresDeadlineIsReadAsItIsWritten(t *testing.T) {
 	}
 }
 
+func TestADayWithoutAYearIsTheLatestThatHasCome(t *testing.T) {
+	show := func(at time.Time) string {
+		if at.IsZero() {
+			return "none"
+		}
+		return at.In(quantity.Shanghai).Format("2006-01-02 15:04")
+	}
+	// The cells are 受理日期, 受理时间 and 办结时限. Each import is at 07:00, when it is still the day before in UTC.
+	for _, c := range []struct {
+		today       quantity.Date
+		cells, want string
+	}{
+		{"2027-01-01", ",12月30日 09:10,", "2026-12-30 09:10, none"},
+		{"2027-01-01", ",12月30日09:10,", "2026-12-30 09:10, none"},
+		{"2027-01-01", ",12月30日9时10分,", "2026-12-30 09:10, none"},
+		{"2027-01-01", ", １２月３０日 ０９：１０,", "2026-12-30 09:10, none"},
+		{"2027-01-01", ",12月30日 周三 下午3点,", "2026-12-30 15:00, none"},
+		{"2027-01-01", ",12-30 09:10,1/5 18:00", "2026-12-30 09:10, 2027-01-05 18:00"},
+		{"2027-01-01", ",12月30号,1月5号前", "2026-12-30 00:00, 2027-01-05 23:59"},
+		{"2027-01-01", "12月30日,09:10,24小时", "2026-12-30 09:10, 2026-12-31 09:10"},
+		{"2027-01-01", ",12月30日,1月5日", "2026-12-30 00:00, 2027-01-05 23:59"},
+		{"2027-01-01", ",12月30日,12月31日 18:00前", "2026-12-30 00:00, 2026-12-31 18:00"},
+		{"2027-01-01", ",12月30日,12月29日", "2026-12-30 00:00, none, deadline_unreadable"},
+		{"2027-01-01", ",12月30日,3-5天", "2026-12-30 00:00, none, deadline_unreadable"},
+		{"2027-01-01", ",,12月31日", "none, 2026-12-31 23:59"},
+		{"2027-01-01", ",01月01日 06:30,", "2027-01-01 06:30, none"},
+		{"2027-01-01", ",1月1日 09:10,", "none, none, time_unreadable"},
+		{"2027-01-06", ",1月5日,9月30日", "2027-01-05 00:00, 2027-09-30 23:59"},
+		{"2027-01-01", ",1月2日,", "2026-01-02 00:00, none"},
+		{"2027-01-01", ",13月1日,", "none, none, time_unreadable"},
+		{"2027-03-01", ",2月29日,", "none, none, time_unreadable"},
+		{"2028-01-01", ",12月30日,2月29日", "2027-12-30 00:00, 2028-02-29 23:59"},
+		{"2028-03-01", ",2月29日,", "2028-02-29 00:00, none"},
+		{"2029-01-01", ",2月29日,", "2028-02-29 00:00, none"},
+	} {
+		table := "工单编号,诉求内容,受理日期,受理时间,办结时限\nGD-1,灯不亮," + c.cells
+		rows, err := ticketRows(t.Context(), strings.NewReader(table), int64(len(table)), nil)
+		if err != nil || len(rows) != 1 {
+			t.Fatalf("%s: %d rows, %v", c.cells, len(rows), err)
+		}
+		filing, wrong, odd := rows[0].toFiling(c.today.Start().Add(7*time.Hour).UTC(), term.Calendar{})
+		got := show(filing.At) + ", " + show(filing.Due)
+		for _, f := range append(wrong, odd...) {
+			got += ", " + f.Code
+		}
+		if got != c.want {
+			t.Errorf("%s on %s: %q, want %q", c.cells, c.today, got, c.want)
+		}
+	}
+}
+
 // TestUsualHeadingsOfTicketsAreKnown has the heads of exports of several cities.
 func TestUsualHeadingsOfTicketsAreKnown(t *testing.T) {
 	for _, heads := range []string{

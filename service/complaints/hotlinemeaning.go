@@ -124,13 +124,14 @@ func (r row) readState() (closed, returned bool, at int) {
 }
 
 // instantOf reads a day with its time of day, which may stand in another of the field's columns.
-func (r row) instantOf(what column) (at time.Time, dayOnly, sound bool) {
+// A day without a year is the last such day up to a limit.
+func (r row) instantOf(what column, limit time.Time) (at time.Time, dayOnly, sound bool) {
 	for _, i := range r.Columns[what] {
 		c := r.Shown(i)
 		if _, clock := c.Clock(); clock || c.IsNothing() {
 			continue
 		}
-		if at, dayOnly, sound = c.Instant(quantity.Shanghai); !sound || !dayOnly {
+		if at, dayOnly, sound = addYear(c, limit).Instant(quantity.Shanghai); !sound || !dayOnly {
 			return at, dayOnly, sound
 		}
 		for _, other := range r.Columns[what] {

@@ -172,7 +172,7 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 // readTimes reads when the centre took the call and until when it wants the answer.
 func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workbook.Finding) {
 	if !r.Shown(r.Column(timeColumn)).IsNothing() {
-		took, _, sound := r.instantOf(timeColumn)
+		took, _, sound := r.instantOf(timeColumn, now)
 		if sound && !took.After(now) && took.After(now.AddDate(-1, 0, 0)) {
 			f.At = took.UTC()
 		} else {
@@ -185,7 +185,7 @@ func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workb
 			from = now
 		}
 		due, sound := deadlineIn(r.Cell(dueColumn), from, cal)
-		if at, dayOnly, dated := r.instantOf(dueColumn); dated && !dayOnly {
+		if at, dayOnly, dated := r.instantOf(dueColumn, latestDeadline(from)); dated && !dayOnly {
 			due, sound = at, true
 		}
 		if sound && due.After(f.At) && due.Before(now.AddDate(1, 0, 0)) {
@@ -199,7 +199,8 @@ func (r row) readTimes(f *Filing, now time.Time, cal term.Calendar) (odd []workb
 
 var (
 	periodForm  = regexp.MustCompile(`^([0-9]{1,3}|[一二三四五六七八九十])个?(工作日|小时|天|日)(?:以内|之内|内)?$`)
-	dayWithin   = regexp.MustCompile(`^([0-9]{1,2})月([0-9]{1,2})日`)
+	dayWithin   = regexp.MustCompile(`^[0-9]{1,2}(?:月[0-9]|[-/.][0-9]+:)`) // 3-5 alone may be a period
+	dayMark     = strings.NewReplacer("日", "日 ", "号", "日 ")
 	beforeWords = regexp.MustCompile(`(?:以前|之前|前)$`)
 )
 
@@ -225,18 +226,36 @@ func deadlineIn(c workbook.Cell, from time.Time, cal term.Calendar) (due time.Ti
 	}
 	if c.Kind == workbook.Text {
 		c.Text = beforeWords.ReplaceAllString(strings.TrimSpace(c.Text), "")
-		if dayWithin.MatchString(text) { // the year is that of the call, or the next
-			c.Text = strconv.Itoa(from.In(quantity.Shanghai).Year()) + "年" + c.Text
-		}
 	}
-	due, day, sound := c.Instant(quantity.Shanghai)
-	if sound && due.Before(from.AddDate(0, -6, 0)) && dayWithin.MatchString(text) {
-		due = due.AddDate(1, 0, 0)
-	}
+	due, day, sound := addYear(c, latestDeadline(from)).Instant(quantity.Shanghai)
 	if day {
 		due = due.AddDate(0, 0, 1).Add(-time.Second)
 	}
 	return due, sound
+}
+
+// latestDeadline is the last day that a deadline without a year can mean. It covers the rest of the call's year
+// and at least six months, but at most eleven: on 1 January, 12月31日 is yesterday.
+func latestDeadline(call time.Time) time.Time {
+	monthsLeft := int(time.December-call.In(quantity.Shanghai).Month()) + 1
+	return call.AddDate(0, min(max(monthsLeft, 6), 11), 0)
+}
+
+// addYear completes a day without a year, such as 12月30日, to the last such day up to a limit.
+// It looks back one year, so 29 February may stay unreadable.
+func addYear(c workbook.Cell, limit time.Time) workbook.Cell {
+	if c.Kind != workbook.Text || !dayWithin.MatchString(roster.Fold(c.Text)) {
+		return c
+	}
+	last := limit.In(quantity.Shanghai).Year()
+	for _, year := range []int{last, last - 1} {
+		dated := c
+		dated.Text = strconv.Itoa(year) + "年" + dayMark.Replace(strings.TrimSpace(c.Text))
+		if at, _, sound := dated.Instant(quantity.Shanghai); sound && quantity.DateOf(at) <= quantity.DateOf(limit) {
+			return dated
+		}
+	}
+	return c
 }
 
 // estateNames are the estates of an area by name.
