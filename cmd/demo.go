@@ -32,15 +32,21 @@ func (demoCommand) Help() string {
 }
 
 // Run seeds a street and serves it until the context ends.
+//
+// Browser tests seed once and serve copies, through a folder that GONGDI_TEST_DEMO names. If it is empty, the demo
+// saves its street there and exits. Otherwise it serves the saved street.
 func (c demoCommand) Run(s *environment) (err error) {
 	if err := startLog("error"); err != nil {
 		return err
 	}
-	folder, err := os.MkdirTemp("", "gongdi-demo")
-	if err != nil {
-		return fmt.Errorf("make the demo's folder: %w", err)
+	folder := os.Getenv("GONGDI_TEST_DEMO")
+	temporary := folder == ""
+	if temporary {
+		if folder, err = os.MkdirTemp("", "gongdi-demo"); err != nil {
+			return fmt.Errorf("make the demo's folder: %w", err)
+		}
+		defer func() { err = errors.Join(err, os.RemoveAll(folder)) }() //nolint:gosec // the folder made above
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
 	platform, platformAddress, stop, err := playPlatform(s)
 	if err != nil {
 		return err
@@ -59,8 +65,12 @@ func (c demoCommand) Run(s *environment) (err error) {
 		return err
 	}
 	street := demo.New(h.Server, platform, clock)
-	if err := street.Seed(s); err != nil {
+	loaded, err := street.LoadOrSeed(s, folder)
+	if err != nil {
 		return fmt.Errorf("seed the demo: %w", explainRefusal(err))
+	}
+	if !temporary && !loaded {
+		return street.Save(s, folder)
 	}
 	listener, err := listenNear(s, c.Listen)
 	if err != nil {
@@ -81,7 +91,9 @@ func (c demoCommand) Run(s *environment) (err error) {
 	remembered := make(chan struct{})
 	go func() {
 		defer close(remembered)
-		street.SeedPastYear(past)
+		if !loaded {
+			street.SeedPastYear(past)
+		}
 	}()
 	err = newWebServer(listener, settings).serveApp(s, h, settings)
 	forget()

@@ -106,4 +106,4 @@ for (const file of new Set([...main, ...related])) {
   else leftOut.push(file)
 }
 for (const file of chosen.sort()) console.log('clients/e2e/' + file)
-if (leftOut.length > 0) console.error(`left to the whole run: ${leftOut.sort().join(' ').replaceAll('.test.mjs', '')}`)
+if (leftOut.length > 0) console.error(`left to .ci/run all: ${leftOut.sort().join(' ').replaceAll('.test.mjs', '')}`)

@@ -9,15 +9,15 @@
 // WEAPP            a built mini-program; without it the one that `gongdi miniprogram` writes
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { closeSync, cpSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { availableParallelism, tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { lastMonth, untilMidnight } from './dates.mjs'
+import { dayAhead, untilMidnight } from './dates.mjs'
 import { costOf, fileOf, here, journeys, totalCostOf } from './journeys.mjs'
 
-const BATCH_FILES = 14 // they share a demo, because seeding one takes 7 to 10 processor seconds
+const BATCH_FILES = 14 // they share one copy of the demo
 const ALONE_FROM = 90 // processor seconds from which a file is a batch of its own
 const DEMO_TIMEOUT = 5 * 60_000
 const FILE_TIMEOUT = 30 * 60_000
@@ -28,9 +28,10 @@ const env = { ...process.env }
 const withoutDemo = ['office/hold', 'weapp/smoke'].map(fileOf)
 const needsDemo = (file) => !/^(install|webkit)\//.test(file) && !withoutDemo.includes(file)
 
-/** Returns the files that a folder or file names, either below clients/e2e or from the current folder. */
+/** Returns the files that a folder or file names, below clients/e2e or the current folder. .test.mjs is optional. */
 function findFiles(name) {
   const paths = [here, '.'].map((from) => relative(here, resolve(from, name)))
+  paths.push(...paths.map((path) => `${path}.test.mjs`))
   const files = journeys.filter((file) => paths.includes(file) || paths.includes(dirname(file)))
   if (files.length === 0) throw new Error(`no journeys in ${name}`)
   return files
@@ -67,7 +68,33 @@ function stop(child, signal = 'SIGTERM') {
   if (child.pid && children.has(child)) process.kill(-child.pid, signal)
 }
 
-/** Returns the address of a starting demo, when it has seeded everything. */
+const startDemo = (folder) =>
+  start(env.GONGDI, ['demo', '--sms-any-hour', '--listen', '127.0.0.1:0'], {
+    cwd: root,
+    env: { ...env, GONGDI_TEST_DEMO: folder },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+
+/** Returns a folder with the demo's data. Given an empty folder, the demo fills it and exits. */
+async function seedDemo() {
+  const folder = mkdtempSync(join(work, 'seed-'))
+  const [code, signal] = await once(startDemo(folder), 'exit', { signal: AbortSignal.timeout(DEMO_TIMEOUT) })
+  if (code !== 0) throw new Error(`the demo was not seeded (${signal ?? code})`)
+  return folder
+}
+
+const seeds = new Map() // by date, because the demo's dates count from the day of its seeding
+
+/** Returns a folder with a new copy of the demo's data. */
+async function copyDemo() {
+  const today = dayAhead(0)
+  if (!seeds.has(today)) seeds.set(today, seedDemo())
+  const folder = mkdtempSync(join(work, 'demo-'))
+  cpSync(await seeds.get(today), folder, { recursive: true })
+  return folder
+}
+
+/** Returns the address of a starting demo. */
 async function waitForDemo(demo) {
   let printed = ''
   for await (const part of demo.stdout.iterator({ destroyOnReturn: false })) {
@@ -76,24 +103,7 @@ async function waitForDemo(demo) {
   }
   if (!printed.includes('Seeded at')) throw new Error(`the demo did not start:\n${printed}`)
   demo.stdout.pipe(process.stdout) // a write to a closed pipe would end the demo
-  const base = printed.match(/^\s*API\s+(\S+)/m)[1]
-
-  // It adds a past year while it serves, and ends with the second version of last month's assessment.
-  const [, username, password] = printed.match(/^\s*street\s+(\S+)\s+(\S+)/m)
-  const headers = { 'Content-Type': 'application/json' }
-  const call = (method, path, body) =>
-    fetch(`${base}/api/v1/staff${path}`, { method, headers, body: JSON.stringify(body) })
-  headers.Authorization = 'Bearer ' + (await (await call('POST', '/session', { username, password })).json()).token
-  const month = lastMonth()
-  for (;;) {
-    const answer = await call('GET', `/assessments/${month}?version=2`)
-    const text = await answer.text()
-    if (answer.ok) break
-    if (answer.status !== 404) throw new Error(`the demo has no assessment: ${answer.status} ${text}`)
-    await sleep(250)
-  }
-  await call('DELETE', '/session')
-  return base
+  return printed.match(/^\s*API\s+(\S+)/m)[1]
 }
 
 /** Journeys compare with today's date, so none starts just before Shanghai's midnight. */
@@ -122,8 +132,7 @@ async function runBatch(batch) {
   try {
     if (!base && needsDemo(batch[0])) {
       await avoidMidnight()
-      const args = ['demo', '--sms-any-hour', '--listen', '127.0.0.1:0']
-      demo = start(env.GONGDI, args, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] })
+      demo = startDemo(await copyDemo())
       const timer = setTimeout(() => stop(demo), DEMO_TIMEOUT)
       base = await waitForDemo(demo).finally(() => clearTimeout(timer))
     }
@@ -131,7 +140,10 @@ async function runBatch(batch) {
   } catch (error) {
     console.error(`\n-- ${batch.join(' ')} FAILED\n`, error)
   } finally {
-    if (demo) stop(demo)
+    if (children.has(demo)) {
+      stop(demo, 'SIGKILL') // its copy is thrown away
+      await once(demo, 'exit')
+    }
   }
 }
 

@@ -98,6 +98,15 @@ async function walkByKeyboard(page) {
   return page.evaluate(() => globalThis.endWalk())
 }
 
+/** Describes a screen without its data: its buttons, and each kind of element with its parent. */
+function describeScreen() {
+  const kindOf = (e) => [e.tagName, ...e.classList, ...e.getAttributeNames(), e.matches('button') && e.textContent]
+  const kinds = [...document.querySelectorAll('main *')].map((e) => `${kindOf(e.parentElement)} > ${kindOf(e)}`)
+  return [...new Set(kinds)].sort().join('\n')
+}
+
+const inspected = new Set() // roles share many screens, and axe and the Tab walk take each once
+
 for (const role of Object.keys(behind)) {
   test(`screens of ${role}`, async (t) => {
     const { browser, page, seen } = await open(DESK)
@@ -127,7 +136,10 @@ for (const role of Object.keys(behind)) {
       await savePicture(page, name)
       const { green, others } = await page.evaluate(readHeadButtons)
       if (green.length > 1 || others.length > 2) faults.push(`${address}: the head has ${[...green, ...others]}`)
-      const violations = await findViolations(page)
+      const description = address + (await page.evaluate(describeScreen))
+      const isNew = address === menu[0] || !inspected.has(description) // each role has a menu of its own
+      inspected.add(description)
+      const violations = isNew ? await findViolations(page) : []
       for (const v of violations) faults.push(`${address}: ${v.id}: ${v.nodes.slice(0, 3).map((n) => n.target).join(' | ')}`)
       for (const [size, viewport] of Object.entries({ zoomed: ZOOMED, desk: DESK })) {
         await page.setViewportSize(viewport)
@@ -135,8 +147,9 @@ for (const role of Object.keys(behind)) {
         if (over > 0) faults.push(`${address}: ${over} px wider than the window, ${size}`)
         if (size === 'zoomed') await savePicture(page, `${name}-zoomed`)
       }
-      for (const fault of await walkByKeyboard(page)) faults.push(`${address}: ${fault}`)
+      if (isNew) for (const fault of await walkByKeyboard(page)) faults.push(`${address}: ${fault}`)
     }
+    t.diagnostic(`${names.length} screens; ${inspected.size} distinct ones of all roles so far`)
     assert.deepEqual([...faults, ...seen.errors, ...seen.outside], [])
   })
 }

@@ -1,0 +1,60 @@
+package demo
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"gongdi/api/server"
+)
+
+const savedFile = "street.json"
+
+// savedStreet is what a seeded street needs besides its database and uploads.
+type savedStreet struct {
+	Logins  []server.DemoAccount
+	First   string
+	OpenIDs []string
+}
+
+// Save adds the past year to a seeded street, and writes what LoadOrSeed reads into the folder of its database.
+func (s *Street) Save(ctx context.Context, folder string) error {
+	if err := s.fillYear(ctx); err != nil {
+		return err
+	}
+	if err := s.FreezeAssessment(ctx); err != nil {
+		return err
+	}
+	saved := savedStreet{Logins: s.logins, First: s.first}
+	for _, r := range s.phones {
+		saved.OpenIDs = append(saved.OpenIDs, r.openID)
+	}
+	content, err := json.Marshal(saved)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(folder, savedFile), content, 0o600)
+}
+
+// LoadOrSeed loads the street that was saved in a folder, or seeds one if there is none.
+func (s *Street) LoadOrSeed(ctx context.Context, folder string) (loaded bool, _ error) {
+	content, err := os.ReadFile(filepath.Join(folder, savedFile))
+	if errors.Is(err, os.ErrNotExist) {
+		return false, s.Seed(ctx)
+	}
+	if err != nil {
+		return false, err
+	}
+	var saved savedStreet
+	if err := json.Unmarshal(content, &saved); err != nil {
+		return false, err
+	}
+	s.logins = saved.Logins
+	s.first = saved.First
+	for _, openID := range saved.OpenIDs {
+		s.platform.LoginCode(openID) // makes the resident known to the new stand-in
+	}
+	return true, nil
+}
