@@ -3,13 +3,15 @@
 # Where `make dev` runs the server. The clients' development servers pass /api on to it.
 LISTEN ?= 127.0.0.1:8080
 
+GO = . .ci/flags && go
+
 .PHONY: demo test quick dev dev-server dev-office dev-resident release
 
 demo:
-	go run . demo
+	$(GO) run . demo
 
 test:
-	go test ./...
+	$(GO) test ./...
 
 quick:
 	.ci/run quick
@@ -19,7 +21,7 @@ dev: clients/office/node_modules clients/resident/node_modules
 	$(MAKE) -j3 dev-server dev-office dev-resident
 
 dev-server:
-	go run . demo --listen $(LISTEN)
+	$(GO) run . demo --listen $(LISTEN)
 
 dev-office:
 	cd clients/office && GONGDI_API=http://$(LISTEN) npm run dev -- --port 5173 --clearScreen false </dev/null

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -28,10 +29,11 @@ func Each(t *testing.T, test func(t *testing.T, db *store.DB)) {
 	EachAddress(t, func(t *testing.T, address string) { test(t, openDatabase(t, address)) })
 }
 
-// SkipUnlessLong skips a slow test unless GONGDI_TEST_LONG is set.
+// SkipUnlessLong skips a slow test unless GONGDI_TEST_LONG is set, or its name is a word of GONGDI_TEST_ALSO.
 func SkipUnlessLong(t testing.TB) {
 	t.Helper()
-	if os.Getenv("GONGDI_TEST_LONG") == "" {
+	named := slices.Contains(strings.Fields(os.Getenv("GONGDI_TEST_ALSO")), t.Name())
+	if os.Getenv("GONGDI_TEST_LONG") == "" && !named {
 		t.Skip("slow: set GONGDI_TEST_LONG")
 	}
 }
