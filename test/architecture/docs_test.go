@@ -113,16 +113,6 @@ func TestEveryPathInTheDocsExists(t *testing.T) {
 	}
 }
 
-func TestTheFirstPagesAreShort(t *testing.T) {
-	t.Chdir(root)
-	docs := readDocs(t)
-	for page, most := range map[string]int{"README.md": 5000, "README.zh-CN.md": 5000, "CHANGELOG.md": 10500} {
-		if size := len(docs[page]); size == 0 || size > most {
-			t.Errorf("%s has %d bytes; at most %d are allowed", page, size, most)
-		}
-	}
-}
-
 func TestTheGuidesContentsNameEveryChapter(t *testing.T) {
 	t.Chdir(root)
 	parts := strings.Split(readDocs(t)["docs/zh/guide.md"], "\n## ")

@@ -1,4 +1,4 @@
-// Package architecture tests the shape of the source tree: layers, table owners, names and docs.
+// Package architecture tests the shape of the source tree: layers, table owners and the links of the docs.
 package architecture
 
 // root is where each test runs, so that paths read as in the docs. A change of directory in TestMain
