@@ -70,7 +70,7 @@ import (
 )
 
 // Version is what this program calls itself.
-const Version = "0.3.0"
+const Version = "0.4.0"
 
 // Options are what a server stands on.
 type Options struct {
