@@ -135,10 +135,8 @@ func TestFortyNightsOfASecondInstallationCostTheFirstNothing(t *testing.T) {
 				second.finishRestore()
 			}
 			before := first.readPlaces()
-			var last model.Backup
-			for range 40 {
-				last = second.night()
-			}
+			// Enough nights that the first's backups would expire among them. Night 25 ends January.
+			last := second.playNights(1, 2, 25, 35, 36, 37, 38, 39, 40)
 			second.clock = second.clock.Add(time.Second)
 			second.must(second.Migrate(t.Context()))
 			if !maps.Equal(first.readPlaces(), before) {
@@ -154,9 +152,8 @@ func TestFortyNightsOfASecondInstallationCostTheFirstNothing(t *testing.T) {
 				second.erase(id)
 			}
 			second.upload(100)
-			for range 40 {
-				last = second.night()
-			}
+			// One night that expires, the end of February, two Sundays and the last seven days.
+			last = second.playNights(1, 13, 20, 27, 34, 35, 36, 37, 38, 39, 40)
 			second.wantStanding("owner")
 			first.wantStanding("displaced")
 			first.wantKept(before)

@@ -115,6 +115,17 @@ func (s *server) night() model.Backup {
 	return row
 }
 
+// playNights backs up in some nights, counted from today, and jumps over the others. It returns the last backup.
+func (s *server) playNights(nights ...int) (last model.Backup) {
+	s.t.Helper()
+	start := s.clock
+	for _, night := range nights {
+		s.clock = start.AddDate(0, 0, night-1)
+		last = s.night()
+	}
+	return last
+}
+
 func (s *server) copyToBucket() *filestest.Shelf {
 	shelf := &filestest.Shelf{Objects: map[string][]byte{}}
 	web := httptest.NewServer(shelf)

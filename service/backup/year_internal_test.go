@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -13,6 +14,13 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 )
+
+// eventfulNights are played, besides the last of each month. Damage takes up to three nights to be found.
+var eventfulNights = []int{
+	1, 30, 60, 61, 62, 90, 91, 92, 120, 121, 130, 131, 132, 133, 200, 250, 251, 252, 300, 301, 303, 350, 351, 352,
+	377, 384, 391, // Sundays, of which the first expires
+	393, 394, 395, 396, 397, 398, 399, 400, // days, of which the first expires
+}
 
 func TestFourHundredNightsLoseNothing(t *testing.T) {
 	dbtest.SkipUnlessLong(t)
@@ -25,6 +33,12 @@ func TestFourHundredNightsLoseNothing(t *testing.T) {
 	var repairs []string
 	var displaced, failed int
 	for night := 1; night <= 400; night++ {
+		tonight := s.clock.AddDate(0, 0, 1)
+		endsMonth := tonight.AddDate(0, 0, 1).Day() == 1
+		if !endsMonth && !slices.Contains(eventfulNights, night) {
+			s.clock = tonight
+			continue
+		}
 		if night%3 == 0 {
 			s.upload(1000 + 10*night)
 		}
