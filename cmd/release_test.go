@@ -29,7 +29,7 @@ import (
 func eachRelease(t *testing.T, test func(t *testing.T, folder string)) {
 	t.Helper()
 	backups, err := filepath.Glob("testdata/releases/*/backup.age")
-	if err != nil || len(backups) < 4 {
+	if err != nil || len(backups) < 5 {
 		t.Fatalf("fixtures of %d releases: %v", len(backups), err)
 	}
 	for _, path := range backups {
@@ -246,7 +246,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 	}
 }
 
-// releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1.
+// releasedWays are the stages and next steps of the demo's estates in the backups of 7d6a9f1 and c0571d2.
 // A restore puts the running votes on hold.
 var releasedWays = map[string]string{
 	"临江花园": "vote end_hold", "纺织厂宿舍": "works budget_review", "东门新村": "evaluation satisfaction",
@@ -267,7 +267,7 @@ func checkReleasedWays(t *testing.T, h *apitest.App, recorded recording, release
 		got[page.Text("estate", "name")] = stands
 	}
 	for name, want := range releasedWays {
-		if release == "7d6a9f1" && got[name] != want {
+		if (release == "7d6a9f1" || release == "c0571d2") && got[name] != want {
 			t.Errorf("%s is at %q, want %q", name, got[name], want)
 		}
 	}
@@ -392,8 +392,8 @@ func checkReleasedPayer(t *testing.T, h *apitest.App, recorded recording, pledge
 
 // intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
 var intendedDifferences = map[string]string{
-	`/motions.*\.hold is .*reason:restored.*was <nil>`:      "a restore puts open votes on hold",
-	`^(c8b6ff9|64ffd6d|7d6a9f1) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
+	`/motions.*\.hold is .*reason:restored.*was <nil>`:              "a restore puts open votes on hold",
+	`^(c8b6ff9|64ffd6d|7d6a9f1|c0571d2) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
 	`\.as_of `:                           "the time of the request",
 	`\.receipt\.signature `:              "SM2 signatures are randomised",
 	`\.steps\.missing`:                   "what a project's step needs is advice, not data",
