@@ -138,6 +138,9 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.addDoubts(o)
 	s.addReporting(o)
 	s.addEvents()
+	if err := s.checkHooks(); err != nil {
+		return nil, err
+	}
 	if err := s.DataUpgrades().RunAtStart(ctx); err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ type Service struct {
 	Events []Event
 	// OtherThan returns refusal if the caller is the person behind a staff account.
 	OtherThan func(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error
-	// AfterCommit, if set, clears caches after Transact. Within the transaction a reader could fill them again.
+	// AfterCommit clears caches after Transact. Within the transaction a reader could fill them again.
 	AfterCommit func()
 }
 
@@ -81,7 +81,7 @@ func (s *Service) commit(ctx context.Context, fn func(context.Context, *gorm.DB)
 		}
 		return view.ID, nil
 	})
-	if err == nil && s.AfterCommit != nil {
+	if err == nil {
 		s.AfterCommit()
 	}
 	if err != nil || id == "" || view != nil && view.ID == id {

@@ -34,7 +34,7 @@ type Service struct {
 	// set they hold it up until they are settled.
 	ObjectionsPass bool
 	Pledges        Pledges
-	// TextOwners queues the SMS about a paper for a home's owners who have not bound; nil without SMS.
+	// TextOwners queues the SMS about a paper for a home's owners who have not bound, if SMS is on.
 	TextOwners func(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error
 
 	opened voting.OpenedResults

@@ -32,7 +32,7 @@ func (s *Service) notifyOfPaper(tx *gorm.DB, p *Plan, row *model.LiftSignature) 
 	n := messages.Notification{Kind: messages.SignatureEntered, AboutType: "lift_plan", AboutID: row.PlanID,
 		PushText: "社区录入了您家的签字，请看一看",
 		Text:     "社区录入了您家的签字：" + declared + "\n" + sums + "。" + messages.DenialAdvice}
-	if err := registry.SendToOwners(tx, row.PropertyID, n, row.At); err != nil || s.TextOwners == nil {
+	if err := registry.SendToOwners(tx, row.PropertyID, n, row.At); err != nil {
 		return err
 	}
 	return s.TextOwners(tx, &p.Plan, row.PropertyID)

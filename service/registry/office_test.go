@@ -22,6 +22,7 @@ import (
 	"gongdi/service/audit"
 	"gongdi/service/corrections"
 	"gongdi/service/endings"
+	"gongdi/service/funds"
 	"gongdi/service/identity"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
@@ -104,6 +105,8 @@ func newOffice(t testing.TB, db *store.DB) *office {
 		Prepare: o.PrepareSale, PrepareRevert: registry.WithDeparture(o.PrepareSaleRevert),
 		Consequences: []endings.Consequence{o.ReplaceOwners(), o.EndBindings()}, // the registry's part of a sale
 	}}}
+	o.Endings.AfterCommit = func() {} // this office caches no tallies
+	o.OwnerBound = (&funds.Service{DB: db, Vault: v, Clock: now}).NotifyNewOwner
 	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}
 	o.must(store.Tx(o.ctx, db, createIn(&[]model.Area{
 		{Code: countyCode, Name: "测试县", Type: model.County, CreatedAt: start},

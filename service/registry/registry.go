@@ -35,7 +35,7 @@ type Service struct {
 	// Voted reports whether one of the homes is on the roll of a vote that was
 	// published at an instant or later.
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)
-	// OwnerBound runs in the transaction that verifies an owner's binding; it may be nil.
+	// OwnerBound runs in the transaction that verifies an owner's binding.
 	OwnerBound func(tx *gorm.DB, b *model.Binding) error
 	// BuiltUntil is the last year of completion within the scope of the
 	// renovation; zero is what the importer takes by itself.

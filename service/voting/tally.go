@@ -83,9 +83,6 @@ func (s *Service) loadTally(request context.Context, id string) (*count.Tally, e
 
 // addDoubts returns a tally with the doubts of its sealed vote. It copies the tally, which other readers may share.
 func (s *Service) addDoubts(ctx context.Context, t *count.Tally, m *model.Motion) (*count.Tally, error) {
-	if s.SummarizeDoubts == nil {
-		return t, nil
-	}
 	doubts, err := s.SummarizeDoubts(ctx, m)
 	if err != nil || doubts == nil {
 		return t, err

@@ -285,7 +285,7 @@ func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model
 }
 
 func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
-	if s.OwnerBound == nil || b.Status != model.BindingVerified || b.Relation != model.RelationOwner {
+	if b.Status != model.BindingVerified || b.Relation != model.RelationOwner {
 		return nil
 	}
 	return s.OwnerBound(tx, b)

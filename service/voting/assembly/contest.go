@@ -24,7 +24,7 @@ const mostToChooseFrom = 6
 // Service checks options and candidates against an estate's records.
 type Service struct {
 	*motion.Base
-	Committees Committees // nil where voting runs without them
+	Committees Committees
 }
 
 // FillContest checks and completes a motion's method, options and seats. An unfinished draft may lack options.

@@ -47,7 +47,7 @@ func LacksPurpose(m *model.Motion) bool {
 
 // StoreGuessedPurposes completes the elections of a locked, sealed vote. The caller renews its MAC.
 func (s *Service) StoreGuessedPurposes(tx *gorm.DB, m *model.Motion) error {
-	if s.Committees == nil || !LacksPurpose(m) {
+	if !LacksPurpose(m) {
 		return nil
 	}
 	purposes, err := s.Committees.GuessPurposes(tx, m)
@@ -75,7 +75,7 @@ func (s *Service) checkPurpose(db *gorm.DB, m *model.Motion, rules committee.Rul
 	case c.Purpose.Contradicts(m.Title):
 		return []motion.Remark{motion.NewRemark("purpose_differs", "“%s”的选举用途是“%s”，与名称不符；用途发布后不能更改，请核对",
 			m.Title, committee.PurposeWords[c.Purpose])}, nil
-	case c.Purpose == committee.ByElection && s.Committees != nil:
+	case c.Purpose == committee.ByElection:
 		open, err := s.Committees.CountOpenSeats(db, m)
 		if err != nil || c.Seats <= open {
 			return nil, err

@@ -38,7 +38,7 @@ func (s *Service) notifyOfEntry(tx *gorm.DB, versions []model.Ballot, b *model.B
 	if b.Standing != vote.Conflict && hasPhoneBallot(versions) {
 		n.Text = "您家在手机上投过，社区又录了一张纸质票\n工作人员会知道两张票选的是不是一样。" + messages.DenialAdvice
 	}
-	if err := notifyOwners(tx, b, n); err != nil || s.TextOwners == nil {
+	if err := notifyOwners(tx, b, n); err != nil {
 		return err
 	}
 	return s.TextOwners(tx, b.MotionID, b.VoterID)

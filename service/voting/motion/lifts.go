@@ -24,7 +24,7 @@ type FindLifts func(db *gorm.DB, question *model.Motion) ([]VotedLift, error)
 // ListLifts returns the lift plans of all of a vote's questions.
 func (s *Base) ListLifts(db *gorm.DB, m *model.Motion) (all []VotedLift, _ error) {
 	for _, q := range m.Motions() {
-		if q.Subject != "lift" || s.Lifts == nil {
+		if q.Subject != "lift" {
 			continue
 		}
 		found, err := s.Lifts(db, q)

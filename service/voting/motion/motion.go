@@ -42,7 +42,7 @@ type Base struct {
 	// Code draws the code that leads a phone to a motion, as a picture; nil where
 	// there is no mini-program, so that people vote on paper alone.
 	Code func(ctx context.Context, m *model.Motion) ([]byte, error)
-	// TextOwners queues the SMS about a paper for a voter's owners who have not bound; nil without SMS.
+	// TextOwners queues the SMS about a paper for a voter's owners who have not bound, if SMS is on.
 	TextOwners func(tx *gorm.DB, motionID, voterID string) error
 
 	// Versions find what an option may stand for, in the services that keep it.

@@ -17,11 +17,17 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/audit"
+	"gongdi/service/committees"
+	"gongdi/service/doubts"
+	"gongdi/service/endings"
 	"gongdi/service/evidence"
+	"gongdi/service/lifts"
 	"gongdi/service/notices"
+	"gongdi/service/sms"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
+	"gongdi/service/voting/texting"
 )
 
 // Start is nine in the morning in Shanghai; every office opens then.
@@ -93,7 +99,7 @@ func NewOffice(t *testing.T, db *store.DB) *Office {
 	key, err := evidence.LoadKey(o.Ctx, db, v)
 	o.Must(err)
 	log := &audit.Log{DB: db, Vault: v, Now: o.Time.Now}
-	o.Service = voting.New(&motion.Base{
+	o.Service = newVoting(&motion.Base{
 		Files: &files.Service{DB: db},
 		DB:    db, Vault: v, Audit: log, Key: key, Clock: o.Time.Now,
 		Surveys: &surveys.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now},
@@ -107,6 +113,18 @@ func NewOffice(t *testing.T, db *store.DB) *Office {
 	return o
 }
 
+// newVoting returns the voting service with the hooks that it always calls.
+func newVoting(b *motion.Base) *voting.Service {
+	s := voting.New(b)
+	s.Lifts = lifts.FindVoted
+	s.Assembly.Committees = &committees.Service{DB: b.DB, Vault: b.Vault, Key: b.Key, Clock: b.Clock}
+	doubted := &doubts.Service{DB: b.DB, Vault: b.Vault, Voting: s, Clock: b.Clock,
+		Endings: &endings.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}}
+	s.SummarizeDoubts = doubted.Summarize
+	texting.New(b, &sms.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}) // sets b.TextOwners
+	return s
+}
+
 // Replica is another process of the same office.
 func (o *Office) Replica() *Office { return o.On(o.Store) }
 
@@ -116,7 +134,7 @@ func (o *Office) On(db *store.DB) *Office {
 	r.Store = db
 	o.Must(db.UseVault(o.Vault))
 	log := &audit.Log{DB: db, Vault: o.Vault, Now: o.Now}
-	r.Service = voting.New(&motion.Base{DB: db, Vault: o.Vault, Audit: log, Key: o.Key, Clock: o.Now,
+	r.Service = newVoting(&motion.Base{DB: db, Vault: o.Vault, Audit: log, Key: o.Key, Clock: o.Now,
 		Notices: &notices.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now},
 		Surveys: &surveys.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now}, Terms: o.Terms})
 	return &r

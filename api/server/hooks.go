@@ -1,0 +1,46 @@
+package server
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// checkHooks returns an error that names the hooks that are not wired. A service calls another that it cannot
+// import through a hook, without a check for nil.
+func (s *Server) checkHooks() error {
+	var missing []string
+	for name, isWired := range map[string]bool{
+		"Calendar.Changed":           len(s.Calendar.Changed) > 0,
+		"Codes.Telephone":            s.Codes.Telephone != nil,
+		"Endings.AfterCommit":        s.Endings.AfterCommit != nil,
+		"Endings.Events":             len(s.Endings.Events) > 0,
+		"Endings.OtherThan":          s.Endings.OtherThan != nil,
+		"Funds.ListDoubtedActs":      s.Funds.ListDoubtedActs != nil,
+		"Lifts.Pledges":              s.Lifts.Pledges != nil,
+		"Lifts.TextOwners":           s.Lifts.TextOwners != nil,
+		"Registry.OwnerBound":        s.Registry.OwnerBound != nil,
+		"Registry.Voted":             s.Registry.Voted != nil,
+		"SMS.Check":                  s.SMS.Check != nil,
+		"SMS.ReadConfig":             s.SMS.ReadConfig != nil,
+		"Voting.Assembly.Committees": s.Voting.Assembly.Committees != nil,
+		"Voting.Code":                s.Voting.Code != nil || s.Codes.OnPaper,
+		"Voting.DoorListCode":        s.Voting.DoorListCode != nil || s.Codes.OnPaper,
+		"Voting.Lifts":               s.Voting.Lifts != nil,
+		"Voting.Links":               len(s.Voting.Links) > 0,
+		"Voting.OutcomeHooks":        len(s.Voting.OutcomeHooks) > 0,
+		"Voting.SummarizeDoubts":     s.Voting.SummarizeDoubts != nil,
+		"Voting.TextOwners":          s.Voting.TextOwners != nil,
+		"Voting.Unlinks":             len(s.Voting.Unlinks) > 0,
+		"Voting.Versions":            len(s.Voting.Versions) > 0,
+	} {
+		if !isWired {
+			missing = append(missing, name)
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	slices.Sort(missing)
+	return fmt.Errorf("hooks are not wired: %s", strings.Join(missing, ", "))
+}
