@@ -70,7 +70,7 @@ import (
 )
 
 // Version is what this program calls itself.
-const Version = "0.3.0"
+const Version = "0.4.0"
 
 // Options are what a server stands on.
 type Options struct {
@@ -138,6 +138,9 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.addDoubts(o)
 	s.addReporting(o)
 	s.addEvents()
+	if err := s.checkHooks(); err != nil {
+		return nil, err
+	}
 	if err := s.DataUpgrades().RunAtStart(ctx); err != nil {
 		return nil, err
 	}
