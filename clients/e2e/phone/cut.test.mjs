@@ -55,7 +55,7 @@ const nothingWaits = async (p) => {
   await p.sees('反映问题')
   await p.page.getByText('还没有交上去').waitFor({ state: 'detached' })
 }
-const notYet = /还没有交上去/
+const notYet = /还没有交上去|还没发出去/
 
 // Each other write of the phone: who, on which page, what is pressed, what says that it counts, and what is kept of it.
 const writes = {
@@ -102,7 +102,7 @@ const writes = {
   }),
   'POST /complaints': async (r) => ({
     ...r.owner, page: 'report/check', kept: 'complaints',
-    act: async (p) => (await p.type('楼道的灯坏了'), await p.tap('交上去'), p.tap('拒绝')), counts: '一步一步',
+    act: async (p) => (await p.type('楼道的灯坏了'), p.tap('交上去')), counts: '一步一步',
   }),
   'POST /complaints/{id}/messages': async (r) => ({
     ...r.owner, page: 'report/case?id=' + (await ask('POST', '/complaints', { text: '门禁坏了' }, r.owner.token)).id, kept: 'complaint_messages',

@@ -29,6 +29,7 @@ test('a resident says that somebody may be hurt; the clerk chooses the category,
   await p.button('有人可能受伤').dblclick()
   await p.sees('要救人，先打120')
   await p.tap(/^交上去$/)
+  await p.tap('看办到哪一步')
   await p.sees('按急事办，最晚')
   await p.sees('急救')
   const [{ id }] = (await ask('GET', '/complaints', undefined, owner.token)).items

@@ -98,8 +98,6 @@ test('a newcomer without sight', async (t) => {
     await keys.press('我来打字')
     await keys.type('出了什么事', '楼道的灯 坏了')
     await keys.press('交上去')
-    await keys.isOn('dialog', '微信')
-    await keys.press('拒绝')
     await keys.isOn('heading', /社区很快就看|正在办/)
     const [{ id }] = (await read('/complaints')).items
     assert.equal((await read('/complaints/' + id)).text, '楼道的灯 坏了')

@@ -21,6 +21,11 @@ async function choose(p, files) {
 
 /** Hands the report in, and returns the shape and two corners of each stored photo. */
 async function handIn(p) {
+  await p.sees('传好了')
+  await p.page
+    .getByText(/正在传|等着传/)
+    .first()
+    .waitFor({ state: 'detached' })
   const [answer] = await Promise.all([p.page.waitForResponse('**/api/v1/complaints'), p.tap(/^交上去$/)])
   const { id, files } = await asOwner('GET', '/complaints/' + (await answer.json()).id)
   const describe = async (src) => {

@@ -49,7 +49,7 @@ async function sendComplaint(page, photo) {
   await page.evaluate(() => addEventListener('change', (event) => (window.chosenAt ??= event.timeStamp), true))
   await camera.setFiles([photo, photo])
   await page.locator('textarea:visible').fill('楼道的灯坏了')
-  await button(/^交上去$/).waitFor()
+  await page.getByText('传好了').nth(1).waitFor()
   const [answer] = await Promise.all([page.waitForResponse('**/api/v1/complaints'), button(/^交上去$/).tap()])
   await page.waitForFunction(() => document.body.textContent.includes('一步一步'))
   const [ms, sizes] = await page.evaluate(() => [performance.now() - window.chosenAt, window.uploads])

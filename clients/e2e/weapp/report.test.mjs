@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ask, login, makePerson, office } from '../phone/world.mjs'
-import { weapp } from './phone.mjs'
+import { learned, templatesAsked, weapp } from './phone.mjs'
 
-test('somebody unbound picks an estate, leaves a landline, denies a danger and adds a photo', async (t) => {
+test('somebody unbound picks an estate, leaves a landline, reports gas, answers and adds a photo', async (t) => {
   const openid = makePerson()
   const p = weapp(t, openid)
   p.go('report/say')
@@ -16,20 +16,43 @@ test('somebody unbound picks an estate, leaves a landline, denies a danger and a
   p.type('楼道里闻到煤气味')
   p.type('08577200000', 1)
   await p.tap('交上去')
-  await p.sees('现在有人有危险吗？')
-  await p.tap('没有')
-  await p.tap('按平常的事交上去')
+  await p.sees('已经报给社区和街道')
+  await p.tap('闻不到')
+  await p.sees('您的回答记下了')
+  await p.tap('看办到哪一步')
   await p.tap('补充情况')
   await p.sees('还有什么要说的？')
   await p.tap('拍张照片')
   await p.sees('传好了')
   await p.tap('交上去')
+  await p.tap('看办到哪一步')
   await p.sees('您补充了情况')
+  assert.deepEqual(templatesAsked(p), [])
+  await p.tap('打开微信提醒')
+  await p.until('the panel', () => templatesAsked(p).length)
 
   const [{ id }] = (await ask('GET', '/complaints', undefined, await login(openid))).items
   const filed = await ask('GET', '/staff/complaints/' + id, undefined, await office())
-  assert.deepEqual([filed.estate, filed.danger, filed.suspected_danger], ['临江花园', undefined, 'gas'])
+  assert.deepEqual([filed.estate, filed.danger, filed.suspected_danger], ['临江花园', 'gas', undefined])
   assert.equal(filed.steps.at(-1).file_ids.length, 1)
   const { phone } = await ask('POST', `/staff/complaints/${id}/reveal`, { reason: '核实' }, await office())
   assert.equal(phone, '08577200000')
+})
+
+test('an ordinary report is sent again after a failure, and messages are offered on leaving its case', async (t) => {
+  let tries = 0
+  const instead = (_, { url }) => (url.endsWith('/v1/complaints') && !tries++ ? { statusCode: 502 } : undefined)
+  const p = weapp(t, makePerson(), { instead })
+  p.go('report/check')
+  await p.sees('写下出了什么事')
+  p.type('楼道的灯坏了')
+  await p.tap('交上去')
+  await p.sees('还没发出去，请打电话')
+  await p.tap('再试一次')
+  await p.sees('街道很快就看')
+  await learned(p)
+  assert.deepEqual(templatesAsked(p), [])
+  await p.tap('知道了')
+  await p.sees('1件正在办')
+  assert.ok(templatesAsked(p).length)
 })

@@ -56,6 +56,7 @@ export function write<V extends Verb, P extends With<V>>(
   const same = before && before.url === url && JSON.stringify(before.body) === JSON.stringify(body)
   const w: Waiting = { ...about, verb, url, body, key: same ? before.key : makeKey(), since: Date.now() }
   answers.delete(w.name)
+  removeStored(lostFolder + w.name)
   writeStored(folder + w.name, w)
   readWaiting()
   return sendAgain(w) as Promise<Good<Op<P, V>>>
@@ -117,10 +118,15 @@ export async function sendAllAgain(): Promise<void> {
   await Promise.all(
     waiting.value.map((w) =>
       sendAgain(w).catch((e) => {
-        if (e instanceof Refused) writeStored(lostFolder + w.name, { name: w.name, words: w.words, why: e.message })
+        if (e instanceof Refused) noteLost({ name: w.name, words: w.words, why: e.message })
       }),
     ),
   )
+  readWaiting()
+}
+
+export function noteLost(l: Lost): void {
+  writeStored(lostFolder + l.name, l)
   readWaiting()
 }
 

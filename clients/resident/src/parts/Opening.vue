@@ -14,6 +14,7 @@ defineOptions({ options: { virtualHost: true } })
 </script>
 <template>
   <Screen :title="title" :first="first" who=" ">
+    <slot />
     <view class="ask">{{ failed?.message ?? '正在打开' }}</view>
     <SelfCheckLink v-if="first && failed" />
     <template v-if="failed" #foot>

@@ -16,6 +16,7 @@ const props = defineProps<{
   first?: boolean // no way back
   who?: string
   whose?: boolean // who it is for stands out: one's home, or somebody else's
+  band?: 'sent' | 'unsent' // `who` says whether a report has arrived, on a coloured band
   aloud?: string[] // in the order of sight; without it the screen offers 大字
   strip?: string
   after?: boolean // nothing is chosen yet: on a small phone the foot comes after the answers, not over them
@@ -61,8 +62,8 @@ const back = () => (props.inner ? emit('back') : goBack())
       @mouseup="notePress(false)"
       @keyup="notePress(false)"
     >
-      <view v-if="who" class="who">
-        <view id="who" :class="whose ? 'strong' : ''">{{ who }}</view>
+      <view v-if="who" :class="['who', band ?? '']">
+        <view id="who" :role="band ? 'alert' : undefined" :class="whose ? 'strong' : ''">{{ who }}</view>
         <button class="tool" @click="tool">
           <view class="pill">{{ speaks ? (speaking ? '停' : '朗读') : large ? '小字' : '大字' }}</view>
         </button>

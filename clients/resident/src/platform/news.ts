@@ -42,6 +42,9 @@ export function sayHowTold(kind: string): string {
   return canCome ? '，微信会告诉您' : '，在首页的“消息”里看'
 }
 
+/** lacksConsent reports whether this kind of message needs a consent that the phone can ask for. */
+export const lacksConsent = (kind: string): boolean => templateOf(latest.value.templates, kind)?.allowed === 0
+
 /** sayConsentsLeft is the line under 微信提醒. */
 export function sayConsentsLeft(templates: Template[]): string {
   if (templates.length && templates.every((t) => t.long_term && t.allowed)) return '会一直提醒您'

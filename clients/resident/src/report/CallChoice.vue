@@ -5,6 +5,7 @@ import ChoiceButton from '../parts/Choice.vue'
 import { scrollPage } from '../platform/screen'
 import { isSecondTap, shieldFromSecondTap } from '../platform/taps'
 import { report } from '../use/report'
+import { readTelephone } from './telephone'
 
 const props = defineProps<{ known?: string }>() // the account's number, masked
 defineOptions({ options: { virtualHost: true } })
@@ -33,6 +34,9 @@ async function toggle() {
         :focus="!report.phone"
         :cursor-spacing="120"
       />
+      <view v-if="report.phone && !readTelephone(report.phone)" class="small" role="status"
+        >号码还不对，请再看一看</view
+      >
     </view>
   </view>
 </template>

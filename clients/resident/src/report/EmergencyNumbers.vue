@@ -1,23 +1,47 @@
 <script setup lang="ts">
-// Whom to call when a report has not arrived. The national numbers need no server.
+// What to do in a danger, and whom to call. The national numbers need no server.
 import { computed } from 'vue'
 import type { Schema } from '../api/call'
-import CallRow from '../parts/CallRow.vue'
+import { dial } from '../platform/media'
+import { readSeen } from '../use/query'
+import { adviceFor, type Danger } from '../words/danger'
 
-const props = defineProps<{ numbers?: Schema['NumberBody'][] }>()
+const props = defineProps<{
+  kind?: Danger
+  numbers?: Schema['NumberBody'][]
+  estate?: string // whose community to call; without it, that of the resident's home
+  headless?: boolean // the caller shows the heading
+}>()
 defineOptions({ options: { virtualHost: true } })
-const national = [
-  { number: '119', label: '火警、抢险救援' },
-  { number: '120', label: '急救' },
-  { number: '110', label: '报警' },
-]
-const shown = computed(() => (props.numbers?.length ? props.numbers : national))
+
+const rescue = { number: '119', label: '火警、抢险救援' }
+const ambulance = { number: '120', label: '急救' }
+const police = { number: '110', label: '报警' }
+const shown = computed(() => {
+  if (props.numbers?.length) return props.numbers
+  return props.kind === 'injury' ? [ambulance, rescue, police] : [rescue, ambulance, police]
+})
+const advice = computed(() => adviceFor(props.kind))
+const homes = readSeen<Schema['ResidentHomeBody']>('home')?.homes ?? []
+const community = computed(
+  () => homes.find((home) => home.telephone && (!props.estate || home.estate_id === props.estate))?.telephone,
+)
 </script>
 <template>
   <view>
-    <view class="lead"><text class="now strong">有危险不要等，先打电话</text></view>
-    <view class="paper list">
-      <CallRow v-for="n in shown" :key="n.number" :name="n.label" :number="n.number" />
+    <view v-if="!headless" class="sub now danger-heading">{{ advice[0] }}</view>
+    <view v-for="line in advice.slice(1)" :key="line" class="danger-advice">{{ line }}</view>
+    <view class="first-call">
+      <button :class="['do', kind ? 'alarm' : 'outlined-call']" @click="dial(shown[0].number)">
+        <text class="first-number">打 {{ shown[0].number }}</text>
+        <text class="call-label">{{ shown[0].label }}</text>
+      </button>
     </view>
+    <view class="pair">
+      <button v-for="n in shown.slice(1)" :key="n.number" class="do outlined-call" @click="dial(n.number)">
+        打 {{ n.number }}<text class="call-label">{{ n.label }}</text>
+      </button>
+    </view>
+    <button v-if="community" class="more" @click="dial(community)">打给社区 {{ community }}</button>
   </view>
 </template>

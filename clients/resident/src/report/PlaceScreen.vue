@@ -7,7 +7,7 @@ import Screen from '../parts/Screen.vue'
 import EmergencyNumbers from './EmergencyNumbers.vue'
 import { unknownPlace, type Place } from './place'
 
-const props = defineProps<{ known: Place[]; urgent: boolean }>()
+const props = defineProps<{ known: Place[] }>()
 const emit = defineEmits<{ choose: [Place]; back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
@@ -16,7 +16,6 @@ const name = ref('')
 const found = ref<{ places: Place[]; total: number }>()
 const trouble = ref('')
 const question = computed(() => (byStreet.value ? '在哪个街道？' : '是哪里的事？'))
-const who = computed(() => (props.urgent ? '点一个地方，马上交上去' : '反映问题'))
 let latest = 0
 
 async function findEstates() {
@@ -49,7 +48,7 @@ function back() {
 }
 </script>
 <template>
-  <Screen title="反映问题" :who="who" :whose="urgent" :aloud="[question]" :step="question" inner @back="back">
+  <Screen title="反映问题" who="反映问题" :aloud="[question]" :step="question" inner @back="back">
     <view class="ask">{{ question }}</view>
     <template v-if="!byStreet">
       <view v-if="known.length" class="paper list">

@@ -12,6 +12,8 @@ export interface Picture {
   failed?: boolean
   percent?: number // none while it waits for its turn
   dropped?: boolean
+  refused?: boolean // by the server, so that another try is useless
+  late?: boolean // its report has gone ahead, so that it outlasts the form
 }
 
 // One upload at a time: when the line breaks, the earlier files have arrived whole.
@@ -20,7 +22,7 @@ const aborts = new WeakMap<Picture, () => void>()
 
 /** sendUp sends a picture or a recording, and marks it when nobody answered: a tap sends it again. */
 export function sendUp(p: Picture): Promise<void> {
-  Object.assign(p, { failed: false, percent: undefined })
+  Object.assign(p, { failed: false, refused: false, percent: undefined })
   const send = () => sendNow(p)
   return (queue = queue.then(send, send))
 }
@@ -37,7 +39,8 @@ async function sendNow(p: Picture): Promise<void> {
   } catch (e) {
     p.failed = true
     if (!(e instanceof Refused || e instanceof Unanswered)) throw e
-    if (e instanceof Refused) showFailure('没有传上去', e.message)
+    p.refused = e instanceof Refused
+    if (p.refused && !p.late) showFailure('没有传上去', e.message)
   } finally {
     aborts.delete(p)
   }
@@ -45,6 +48,7 @@ async function sendNow(p: Picture): Promise<void> {
 
 /** dropUpload ends an upload that is no longer wanted. The server sweeps files that nothing names. */
 export function dropUpload(p: Picture): void {
+  if (p.late) return
   p.dropped = true
   aborts.get(p)?.()
 }

@@ -15,6 +15,7 @@ const blank = {
   at: undefined as Place | undefined, // once chosen
   place: undefined as string | undefined, // once typed; until then the stairwell
   injury: false,
+  aboutCommunity: false,
   callable: false,
   phone: '',
 }
@@ -58,7 +59,7 @@ function cancelRecording(): void {
   recording.value = false
 }
 
-async function finishRecording(): Promise<boolean> {
+export async function finishRecording(): Promise<boolean> {
   const running = recorder
   if (!running) return false
   recorder = undefined

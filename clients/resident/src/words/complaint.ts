@@ -1,17 +1,16 @@
-// Reports in plain words: how far they are, and what to do in danger.
+// Reports in plain words: how far they are.
 import type { Schema } from '../api/call'
 import { dated, endDay, moment, sayCorrected } from './dates'
 
 export type Case = Schema['OpenedCase']
+export type Filed = Schema['FiledBody'] & Pick<Case, 'progress'>
+type Listed = Schema['CaseBody'] & Pick<Case, 'progress'>
 
-const advice: Record<string, string> = {
-  gas: '不要开灯，不要点火。到楼外面再打。',
-  electric: '不要碰电线，也不要碰触电的人。离远一点再打。',
-  falling: '离开墙边和屋檐，叫别人也别靠近。',
-  lift: '不要扒门，按电梯里的红色按钮，等人来。',
-  fire: '弯腰走楼梯，不要坐电梯。到楼外面再打。',
-}
-export const adviceFor = (danger: string): string => advice[danger] ?? '先到安全的地方。'
+/** lateTexts are the texts of the additions that bring a report's files after it. */
+export const lateTexts = { photos: '（补传的照片）', voice: '（补传的录音）' }
+
+/** progressOf returns how a case stands; for a merged one, how the case stands that is handled for both. */
+export const progressOf = (c: Listed): NonNullable<Case['progress']> => c.progress ?? c
 
 const steps: Record<string, (office: string, who: string) => string> = {
   accept: () => '社区收到了',
@@ -56,9 +55,10 @@ export function eventsOf(c: Case): Event[] {
     .flatMap((s, i): Event | Event[] => {
       if (s.step === 'file' || (s.step === 'split' && !i)) return { at: s.at, words: sayFiling(c, s.step === 'split') }
       if (s.step === 'message' && s.by === 'resident') return { at: s.at, words: '您补充了情况', by: '您', said: s.text || '（照片）' }
-      const words = steps[s.step]?.(s.assigned_to || s.department || c.department.name, c.joined ? '邻居' : '您')
+      if (s.step === 'lift-danger' && s.by === 'resident') return { at: s.at, words: '已经没事了，改成按平常的事办' }
+      const words = steps[s.step]?.(s.assigned_to || s.department || progressOf(c).department.name, c.joined ? '邻居' : '您')
       if (s.step === 'lift-danger' && c.danger) return { at: s.at, words } // it is a danger again
-      return words ? { at: s.at, words, isMessage: s.step === 'message', ...(speaks.includes(s.step) ? { by: s.department || c.department.name, said: [s.detail, s.text].filter(Boolean).join('。') + sayCorrected(s) } : {}) } : []
+      return words ? { at: s.at, words, isMessage: s.step === 'message', ...(speaks.includes(s.step) ? { by: s.department || progressOf(c).department.name, said: [s.detail, s.text].filter(Boolean).join('。') + sayCorrected(s) } : {}) } : []
     })
     .reverse()
 }
@@ -71,8 +71,8 @@ export function questionOf(c: Case): Event | undefined {
 /** picturesOf are the office's pictures, the newest first, then one's own; a recording is none. */
 export function picturesOf(c: Case): { path: string; caption: string }[] {
   const own = c.files.filter((f) => !f.media_type.startsWith('audio/')).map((f) => [f.id, '您拍的'])
-  const ofSteps = c.steps.filter((s) => s.step !== 'file').reverse().flatMap((s) =>
-    s.file_ids.map((id) => [id, `${s.by === 'resident' ? '您' : s.department || c.department.name}${dated(s.at)}发的`]),
+  const ofSteps = c.steps.filter((s) => s.step !== 'file' && s.text !== lateTexts.voice).reverse().flatMap((s) =>
+    s.file_ids.map((id) => [id, `${s.by === 'resident' ? '您' : s.department || progressOf(c).department.name}${dated(s.at)}发的`]),
   )
   return [...ofSteps, ...own.filter(([id]) => !ofSteps.some(([other]) => other === id))]
     .map(([id, caption]) => ({ path: `/api/v1/complaints/${c.id}/files/${id}`, caption }))
@@ -88,20 +88,32 @@ export function ownRatingOf(c: Case): string {
 const ended = ['answered', 'not_rated', 'rated', 'called_back', 'archived']
 export const isAnswered = (status: string): boolean => ended.includes(status)
 
+export const isOpen = (c: Listed): boolean => ![...ended, 'refused', 'merged'].includes(progressOf(c).status)
+
+export const mergedNote = '和邻居说的是一件事，一起办'
+
 /** headOf says in one sentence how a case stands. */
-export function headOf(c: Pick<Case, 'status' | 'department' | 'practice' | 'last_message'>): string {
+export function headOf(c: Listed): string {
+  const { status, department } = progressOf(c)
   if (c.practice) return '这是练习，不会派人来办'
   if (c.last_message === 'staff') return '办事的人有话问您'
-  if (c.status === 'submitted') return '社区很快就看'
-  if (c.status === 'refused') return '这件事不归这里办'
-  if (c.status === 'merged') return '和邻居说的是一件事，一起办'
-  if (c.status === 'archived') return '办完了'
-  return isAnswered(c.status) ? `${c.department.name}答复了` : `${c.department.name}正在办`
+  if (status === 'submitted') return c.estate_id ? '社区很快就看' : '街道很快就看'
+  if (status === 'refused') return '这件事不归这里办'
+  if (status === 'merged') return mergedNote
+  if (status === 'archived') return '办完了'
+  return isAnswered(status) ? `${department.name}答复了` : `${department.name}正在办`
 }
 
-export function dueOf(c: Pick<Case, 'status' | 'due_at' | 'provisional' | 'danger' | 'practice'>): string {
+export function dueOf(c: Listed): string {
+  const { danger, due_at, provisional } = progressOf(c)
   if (c.practice) return '真有事，请直接找社区。'
-  if (isAnswered(c.status) || ['refused', 'merged'].includes(c.status)) return ''
-  if (c.danger) return `按急事办，最晚${moment(c.due_at)}处理。`
-  return `最晚${endDay(c.due_at)}${c.provisional ? '（暂定）' : ''}办完，给您答复。`
+  if (!isOpen(c)) return ''
+  if (danger) return `按急事办，最晚${moment(due_at)}处理。`
+  return `最晚${endDay(due_at)}${provisional ? '（暂定）' : ''}办完，给您答复。`
+}
+
+/** sayLacking asks for what a report was sent without. */
+export function sayLacking(place: boolean, phone: boolean): string {
+  const lacks = [place && '还没说在哪里', phone && '电话没留对'].filter(Boolean)
+  return lacks.length ? lacks.join('，') + '。方便的时候，请补充一下。' : ''
 }

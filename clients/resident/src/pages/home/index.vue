@@ -3,7 +3,7 @@
 import { onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
-import { forgetLost, lost, waiting } from '../../api/write'
+import { waiting } from '../../api/write'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -15,7 +15,9 @@ import { large } from '../../platform/screen'
 import { readStored, removeStored, writeStored } from '../../platform/store'
 import { shieldFromSecondTap } from '../../platform/taps'
 import TryOut from '../../platform/TryOut.vue'
-import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
+import { lateFilesNote } from '../../report/latefiles'
+import { isReport } from '../../report/sending'
+import UnsentCards from '../../report/UnsentCards.vue'
 import { useQuery } from '../../use/query'
 import { findHome } from '../../use/scanned'
 import { dated } from '../../words/dates'
@@ -73,9 +75,10 @@ const pending = computed(() => home.value?.homes.find((h) => h.status === 'pendi
 const telephone = computed(() => home.value?.homes.find((h) => h.telephone)?.telephone)
 const place = computed(() => sayHomes(home.value?.homes.map((h) => ({ label: `${h.estate} ${h.label}` })) ?? [], 1) || '共缔')
 const title = computed(() => ['共缔', home.value?.homes[0]?.community].filter(Boolean).join(' · '))
-const strip = computed(() =>
-  waiting.value.length ? `${waiting.value.length}件事还没有交上去，有网时会自动交` : sayStale(failed.value, at.value),
-)
+const strip = computed(() => {
+  const unsent = waiting.value.filter((w) => !isReport(w)).length // a report has its card
+  return unsent ? `${unsent}件事还没有交上去，有网时会自动交` : lateFilesNote.value || sayStale(failed.value, at.value)
+})
 const open = (w: Way) => go(w.page, w.params)
 </script>
 <template>
@@ -85,12 +88,7 @@ const open = (w: Way) => go(w.page, w.params)
     <template #foot><button class="do" @click="enter">重新进来</button></template>
   </Screen>
   <Screen v-else-if="home" :title="title" first :who="place" whose :strip="strip">
-    <view v-for="l in lost" :key="l.name" class="paper first lost">
-      <view class="sub now">{{ l.words }}没有交上</view>
-      <view class="lead plain due">{{ l.why }}</view>
-      <EmergencyNumbers v-if="l.name.startsWith('report')" />
-      <button class="do calm" @click="forgetLost(l)">知道了</button>
-    </view>
+    <UnsentCards />
     <view v-if="first && !first.button" class="paper list first">
       <ListRow :head="first.head" :line="first.line" @open="open(first)" />
     </view>
@@ -168,11 +166,10 @@ const open = (w: Way) => go(w.page, w.params)
     <SelfCheckLink />
     <SponsorLine :site="home.site" />
   </Screen>
-  <Opening v-else :title="title" first :failed="failed" @again="show" />
+  <Opening v-else :title="title" first :failed="failed" @again="show"><UnsentCards /></Opening>
 </template>
 <style>
 .due { margin: 6px 0 16px; }
-.phone .lost { margin-bottom: 16px; }
 /* The tiles stay on the first screen; the page behind the button has the whole text. */
 .clipped { display: -webkit-box; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; }
 .clipped.headline { -webkit-line-clamp: 3; }

@@ -1,22 +1,33 @@
 <script setup lang="ts">
 // A report, one's own or a neighbour's that one has joined: where it is; once answered, whether it is done.
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
-import CallRow from '../../parts/CallRow.vue'
+import { findWaiting } from '../../api/write'
 import ChoiceButton from '../../parts/Choice.vue'
 import FileGallery from '../../parts/FileGallery.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goBack, goHome } from '../../platform/navigate'
+import { askForNews, lacksConsent, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
-import { useQuery } from '../../use/query'
+import { readStored, removeStored, writeStored } from '../../platform/store'
+import { isSecondTap } from '../../platform/taps'
+import DangerQuestion from '../../report/DangerQuestion.vue'
+import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
+import { lateFilesNote } from '../../report/latefiles'
+import { useReading } from '../../report/reading'
+import { useSending } from '../../report/sending'
+import SendScreen from '../../report/SendScreen.vue'
+import { keepSeen, useQuery } from '../../use/query'
+import { report } from '../../use/report'
 import { useWrite } from '../../use/write'
-import { dueOf, eventsOf, headOf, ownRatingOf, picturesOf, questionOf, type Case } from '../../words/complaint'
+import { dueOf, eventsOf, headOf, isOpen, mergedNote, ownRatingOf, picturesOf, progressOf, questionOf, sayLacking, type Case } from '../../words/complaint'
+import { adviceFor } from '../../words/danger'
 import { moment } from '../../words/dates'
 
 type Verdict = 'good' | 'fair' | 'bad'
-const verdicts: { verdict: Verdict; label: string; note?: string }[] = [
+const allVerdicts: { verdict: Verdict; label: string; note?: string }[] = [
   { verdict: 'good', label: '办好了，满意' },
   { verdict: 'fair', label: '办好了，不太满意' },
   { verdict: 'bad', label: '没办好', note: '说一句哪里没好，会重新办' },
@@ -25,15 +36,16 @@ const id = ref('')
 const fresh = ref(false) // just handed in: behind it lies the empty form
 const verdict = ref<Verdict>()
 const why = ref('')
-const { data, failed, show } = useQuery(
-  () => 'case.' + id.value,
-  async () => (await call('get', '/api/v1/complaints/{id}', { path: { id: id.value } })) as Case,
-)
+const lacksPhone = ref(false) // the report went without the number that she meant to leave
+const reopened = ref<Case>() // as a danger
+const { data, failed, show } = useQuery(() => 'case.' + id.value, load)
+const ownId = computed<string>(() => data.value?.id ?? id.value)
 const events = computed(() => (data.value ? eventsOf(data.value) : []))
 const question = computed(() => data.value && questionOf(data.value))
 const said = computed(() => question.value ?? events.value.find((e) => e.said))
 const mayAdd = computed(() => data.value?.actions?.includes('message')) // an answer stored by an older program has none
 const relations: Record<string, string> = { merged_into: '一起办的那一件', absorbed: '并进来的那一件', split_from: '原来的那一件', split_off: '分出去的那一件' }
+const related = computed(() => data.value?.related?.filter((other) => other.relation !== 'merged_into' || !data.value?.progress) ?? [])
 const pictures = computed(() => (data.value ? picturesOf(data.value) : []))
 const title = computed(() => (data.value?.joined ? '我也遇到的' : '我反映的'))
 const what = computed(() => {
@@ -41,37 +53,101 @@ const what = computed(() => {
   if (!c) return ''
   return c.joined ? `${c.place}，${c.category_label}` : [c.estate || c.street, c.place].filter(Boolean).join(' ')
 })
-const leaveFirst = computed(() => (data.value?.emergency_numbers.length && dueOf(data.value) ? '有危险，先离开，再打电话' : ''))
+const open = computed(() => !!data.value && isOpen(data.value))
+const danger = computed(() => data.value && progressOf(data.value).danger)
+const advice = computed(() => (open.value && (danger.value || data.value?.emergency_numbers.length) ? adviceFor(danger.value) : []))
+const lacking = computed(() => {
+  const c = data.value
+  return c && fresh.value && mayAdd.value && !c.last_message ? sayLacking(!c.estate_id && !c.place, lacksPhone.value) : ''
+})
+const strip = computed(() => (findWaiting('report.addition.' + ownId.value) ? '您补充的还没发出去，请打电话' : lateFilesNote.value))
 const rating = computed(() => (data.value ? ownRatingOf(data.value) : ''))
-const asks = computed(() => data.value?.allowed.includes('rate'))
-const label = computed(() => verdicts.find((v) => v.verdict === verdict.value)?.label)
+const mayRate = computed(() => !!data.value?.allowed.includes('rate'))
+const mayReopen = computed(() => !!data.value?.allowed.includes('reopen'))
+const asks = computed(() => mayRate.value || (mayReopen.value && verdict.value === 'bad'))
+const verdicts = computed(() => allVerdicts.filter((v) => mayRate.value || v.verdict === 'bad'))
+const label = computed(() => allVerdicts.find((v) => v.verdict === verdict.value)?.label)
 const number = computed(() => data.value?.number.replace(/(\d{3})(?=\d)/g, '$1 '))
-const { running, refused, held, submit, again } = useWrite(() => 'rating.' + id.value, () => undefined)
+const { running, refused, held, submit, again } = useWrite(() => 'rating.' + ownId.value, showUpdated)
+const unresolvedName = () => 'report.unresolved.' + ownId.value
+const unresolved = useSending(unresolvedName, showUpdated)
+const { reading, read } = useReading(() => why.value, () => ({ estate_id: data.value?.estate_id }))
+const onlyRated = ref(false) // her 没办好 reopened nothing, so nobody acts on a danger in its words
 const ready = computed(() => verdict.value && (verdict.value !== 'bad' || why.value.trim()) && !running.value)
 
 onPageLoad((q) => {
   id.value = q.id ?? ''
   fresh.value = !!q.fresh
+  lacksPhone.value = !!q.nophone
   show()
 })
-const leave = () => (fresh.value ? goHome() : goBack())
+watch(open, (is) => is && learnNews())
+watch(ownId, () => (why.value = readStored<string>('draft.' + unresolvedName()) ?? ''))
+watch(why, (draft) => (draft ? writeStored('draft.' + unresolvedName(), draft) : removeStored('draft.' + unresolvedName())))
+
+/** load returns her own case in place of the one into which it was merged. */
+async function load(): Promise<Case> {
+  const get = (id: string) => call('get', '/api/v1/complaints/{id}', { path: { id } })
+  const found = await get(ownId.value)
+  if (!found.own_case_id) return found
+  const own = await get(found.own_case_id)
+  keepSeen('case.' + own.id, own)
+  return own
+}
+const offerNews = () => isSecondTap('news') || askForNews('complaint')
+/** leave offers messages to somebody who waits for the office, unless the panel would cover a danger. */
+async function leave() {
+  if (isSecondTap('leave')) return
+  const waits = fresh.value || data.value?.last_message === 'resident' || data.value?.status === 'reopened'
+  if (waits && !advice.value.length) await askForNews('complaint')
+  if (fresh.value) goHome()
+  else goBack()
+}
 function handIn() {
   if (!ready.value) return
-  const path = { id: id.value }
-  if (verdict.value === 'bad' && !data.value?.joined)
-    return submit('您说的', 'report/case', 'post', '/api/v1/complaints/{id}/reopen', { path, body: { reason: why.value } })
-  const stars = { good: 5, fair: 3, bad: 1 }[verdict.value!]
-  const body = { resolved: verdict.value !== 'bad', stars, ...(verdict.value === 'bad' && { words: why.value }) }
-  return submit('您说的', 'report/case', 'post', '/api/v1/complaints/{id}/rating', { path, body })
+  const path = { id: ownId.value }
+  if (verdict.value !== 'bad')
+    return submit('您说的', 'report/case', 'post', '/api/v1/complaints/{id}/rating', { path, body: { resolved: true, stars: verdict.value === 'good' ? 5 : 3 } })
+  if (mayReopen.value) unresolved.submit('您说的', 'report/case', 'post', '/api/v1/complaints/{id}/reopen', { path, body: { reason: why.value, stars: 1 } })
+  else unresolved.submit('您说的', 'report/case', 'post', '/api/v1/complaints/{id}/rating', { path, body: { resolved: false, stars: 1, words: why.value } })
+  read()
+}
+function showUpdated(updated: Case) {
+  data.value = updated
+  verdict.value = undefined
+  onlyRated.value = !isOpen(updated) && updated.resolved === false
+  if (!onlyRated.value) why.value = ''
+  if (isOpen(updated) && updated.danger) reopened.value = updated
+}
+function reportAnew() {
+  if (!report.text.includes(why.value)) report.text = `${why.value}\n${report.text}`.trim()
+  go('report/check')
 }
 </script>
 <template>
+  <SendScreen
+    v-if="reopened || unresolved.unsent"
+    :title="title"
+    :sending="unresolved"
+    :filed="reopened"
+    :expected="reading?.danger"
+    :numbers="reading?.emergency_numbers"
+    :estate="data?.estate_id"
+    @done="reopened = undefined"
+  />
+  <Screen v-else-if="onlyRated && reading?.danger" :title="title" who="只记了评价，不会派人来" band="unsent" :aloud="['只记了评价，不会派人来', ...adviceFor(reading.danger)]">
+    <view class="ask now">{{ adviceFor(reading.danger)[0] }}</view>
+    <EmergencyNumbers :kind="reading.danger" :numbers="reading.emergency_numbers" :estate="data?.estate_id" headless />
+    <template #foot><button class="do" @click="reportAnew">另外反映这件事</button></template>
+  </Screen>
   <Screen
-    v-if="data && asks"
+    v-else-if="data && asks"
     :title="title"
     :who="'编号 ' + number"
     :aloud="[`${data.category_label}，办好了吗？`, said?.said ?? '', ...verdicts.map((v) => v.label)]"
     :after="!label"
+    :inner="!mayRate"
+    @back="verdict = undefined"
   >
     <view class="ask">{{ data.category_label }}，办好了吗？</view>
     <view class="answers-first">
@@ -80,7 +156,7 @@ function handIn() {
         <view class="quote">{{ said.said }}</view>
       </view>
       <view>
-        <ChoiceButton v-for="v in verdicts" :key="v.verdict" :label="v.label" :note="data.joined ? '' : v.note" :on="verdict === v.verdict" @choose="verdict = v.verdict" />
+        <ChoiceButton v-for="v in verdicts" :key="v.verdict" :label="v.label" :note="mayReopen ? v.note : ''" :on="verdict === v.verdict" @choose="verdict = v.verdict" />
       </view>
     </view>
     <view v-if="verdict === 'bad'" class="field">
@@ -100,28 +176,31 @@ function handIn() {
       <button v-else :class="['do', ready ? '' : 'off']" @click="handIn">{{ running ? '正在交' : label ? `提交：${label}` : '先选一个' }}</button>
     </template>
   </Screen>
-  <Screen v-else-if="data" :title="title" :who="'编号 ' + number" :aloud="[headOf(data), question?.said ?? '', what, dueOf(data), leaveFirst, rating, ...events.map((e) => e.words)]">
+  <Screen v-else-if="data" :title="title" :who="'编号 ' + number" :strip="strip" :aloud="[headOf(data), question?.said ?? '', ...advice, what, dueOf(data), lacking, rating, ...events.map((e) => e.words)]">
     <view class="ask">{{ headOf(data) }}</view>
     <view v-if="question" class="paper">
       <view class="small">{{ question.by }}{{ moment(question.at) }}说</view>
       <view class="quote text">{{ question.said }}</view>
     </view>
+    <EmergencyNumbers v-if="advice.length" :kind="danger" :numbers="data.emergency_numbers" :estate="data.estate_id" />
+    <view v-if="data.danger_question" class="field">
+      <DangerQuestion :case-id="data.id" :question="data.danger_question" @answered="data = $event" />
+    </view>
+    <view v-if="data.progress" class="lead plain">{{ mergedNote }}</view>
     <view v-if="what" class="lead plain">{{ what }}</view>
     <view v-if="dueOf(data)" class="lead">{{ dueOf(data) }}</view>
-    <template v-if="leaveFirst">
-      <view class="part">{{ leaveFirst }}</view>
-      <view class="paper list first">
-        <CallRow v-for="n in data.emergency_numbers" :key="n.label" :name="n.label" :number="n.number" />
-      </view>
-    </template>
+    <view v-if="lacking" class="paper warning">{{ lacking }}</view>
+    <button v-if="advice.length && lacksConsent('complaint')" class="more" data-eventsync="true" @click="offerNews">打开微信提醒 ›</button>
     <view v-if="said && !question" class="paper">
       <view class="small">{{ said.by }}{{ moment(said.at) }}说</view>
       <view class="quote">{{ said.said }}</view>
     </view>
     <view v-if="rating" class="lead plain">{{ rating }}</view>
+    <button v-if="mayReopen" class="more" @click="verdict = 'bad'">没办好，请重新办 ›</button>
+    <button v-else-if="onlyRated" class="more" @click="reportAnew">还要人来办，另外反映 ›</button>
     <FileGallery :files="pictures" />
-    <view v-if="data.related?.length" class="paper list">
-      <ListRow v-for="other in data.related" :key="other.id" :head="relations[other.relation]" :line="'编号 ' + other.number" @open="go('report/case', { id: other.id })" />
+    <view v-if="related.length" class="paper list">
+      <ListRow v-for="other in related" :key="other.id" :head="relations[other.relation]" :line="'编号 ' + other.number" @open="go('report/case', { id: other.id })" />
     </view>
     <view class="part">一步一步</view>
     <view class="past">
@@ -133,8 +212,8 @@ function handIn() {
     </view>
     <template #foot>
       <view :class="mayAdd ? 'pair' : ''">
-        <button v-if="mayAdd" :class="['do', question ? '' : 'calm']" @click="go('report/add', { id })">{{ question ? '去回话' : '补充情况' }}</button>
-        <button :class="['do', question ? 'calm' : '']" @click="leave">知道了</button>
+        <button v-if="mayAdd" :class="['do', question ? '' : 'calm']" @click="go('report/add', { id: ownId })">{{ question ? '去回话' : '补充情况' }}</button>
+        <button :class="['do', question ? 'calm' : '']" data-eventsync="true" @click="leave">知道了</button>
       </view>
     </template>
   </Screen>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 // Something is wrong: say it, photograph it, or type it.
 import { computed } from 'vue'
+import { findWaiting } from '../../api/write'
 import Screen from '../../parts/Screen.vue'
 import { shrinking } from '../../platform/media'
 import { go } from '../../platform/navigate'
+import UnsentCards from '../../report/UnsentCards.vue'
 import { photos, recording, releaseMicrophoneOnLeave, speak, voice, voiceTrouble } from '../../use/report'
 
 releaseMicrophoneOnLeave()
@@ -17,7 +19,8 @@ async function photograph() {
 }
 </script>
 <template>
-  <Screen title="反映问题" who="反映问题" :aloud="['出了什么事？', '说本地话也行，社区的人会听录音。', words, '拍张照片', '我来打字']">
+  <Screen v-if="findWaiting('report')" title="反映问题" who="上一件发出去，才能说下一件"><UnsentCards /></Screen>
+  <Screen v-else title="反映问题" who="反映问题" :aloud="['出了什么事？', '说本地话也行，社区的人会听录音。', words, '拍张照片', '我来打字']">
     <view class="ask">出了什么事？</view>
     <view :class="['lead', voiceTrouble ? 'now' : '']">{{ voiceTrouble || '说本地话也行，社区的人会听录音。' }}</view>
     <button class="do speak" aria-live="polite" @click="say">{{ words }}</button>

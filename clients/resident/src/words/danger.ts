@@ -1,0 +1,23 @@
+// What to do in each kind of danger, and who has heard of it.
+import type { Schema } from '../api/call'
+
+export type Danger = NonNullable<Schema['CaseBody']['danger']>
+
+// The heading, then the advice. One kind covers several accidents, and each line must be safe in all of them.
+const advice: Record<Danger, string[]> = {
+  gas: ['先到楼外，再打电话', '不点火，不碰开关，不坐电梯', '马上走，不要等社区回话'],
+  electric: ['离远一点，再打电话', '不碰电线，不踩积水', '没断电，不要去拉触电的人'],
+  falling: ['先躲远，再打电话', '离开要掉、要塌的地方', '叫别人也不要靠近'],
+  lift: ['不要扒门，打电话等人救', '困在里面，按警铃，不要往外爬', '叫别人不要再坐这部电梯'],
+  fire: ['躲开烟火，马上打电话', '走得了就走楼梯，不坐电梯', '门外有浓烟，关紧门，到窗口呼救'],
+  injury: ['马上打电话叫人来救', '不要下井、下池、下坑去救人', '有毒气别进去，摔伤的别搬动'],
+}
+
+/** adviceFor returns a heading and its advice; for an unknown kind, only a general heading. */
+export const adviceFor = (kind?: Danger): string[] => (kind && advice[kind]) ?? ['有危险不要等，先打电话']
+
+/** sayRecipients names the offices that are told of a danger. */
+export function sayRecipients(filed: Pick<Schema['CaseBody'], 'practice' | 'estate_id'>): string {
+  if (filed.practice) return '这是练习，没有报给任何人'
+  return filed.estate_id ? '已经报给社区和街道' : '已经报给街道'
+}
