@@ -42,6 +42,6 @@ const community = computed(
         打 {{ n.number }}<text class="call-label">{{ n.label }}</text>
       </button>
     </view>
-    <button v-if="community" class="more" @click="dial(community)">打给社区 {{ community }}</button>
+    <button v-if="community" class="more community-call" @click="dial(community)">打给社区 {{ community }}</button>
   </view>
 </template>

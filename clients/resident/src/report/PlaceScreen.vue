@@ -7,7 +7,7 @@ import Screen from '../parts/Screen.vue'
 import EmergencyNumbers from './EmergencyNumbers.vue'
 import { unknownPlace, type Place } from './place'
 
-const props = defineProps<{ known: Place[] }>()
+defineProps<{ known: Place[] }>()
 const emit = defineEmits<{ choose: [Place]; back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 

@@ -27,9 +27,9 @@ async function retry() {
   <view>
     <view v-if="reports.length" class="paper first unsent-card">
       <view class="sub now">还没发出去，请打电话</view>
-      <view v-for="write in reports" :key="write.key" class="danger-advice">{{ quote(write) }}</view>
-      <view class="small text">有危险不要等。开着这一页，会自动再发。</view>
+      <view v-for="write in reports" :key="write.key" class="small text">{{ quote(write) }}</view>
       <EmergencyNumbers headless />
+      <view class="small">开着这一页，会自动再发</view>
       <button class="more" @click="retry">{{ running ? '正在发' : '现在再发一次 ›' }}</button>
     </view>
     <view v-for="write in lost" :key="write.name" class="paper first unsent-card">

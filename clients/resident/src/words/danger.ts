@@ -8,13 +8,14 @@ const advice: Record<Danger, string[]> = {
   gas: ['先到楼外，再打电话', '不点火，不碰开关，不坐电梯', '马上走，不要等社区回话'],
   electric: ['离远一点，再打电话', '不碰电线，不踩积水', '没断电，不要去拉触电的人'],
   falling: ['先躲远，再打电话', '离开要掉、要塌的地方', '叫别人也不要靠近'],
-  lift: ['不要扒门，打电话等人救', '困在里面，按警铃，不要往外爬', '叫别人不要再坐这部电梯'],
+  lift: ['不要扒门，打电话求救', '困在里面，按警铃，不要往外爬', '叫别人不要再坐这部电梯'],
   fire: ['躲开烟火，马上打电话', '走得了就走楼梯，不坐电梯', '门外有浓烟，关紧门，到窗口呼救'],
   injury: ['马上打电话叫人来救', '不要下井、下池、下坑去救人', '有毒气别进去，摔伤的别搬动'],
 }
+const general = ['有危险，马上打电话', '有煤气味，先到楼外再打', '没有危险的事，找社区就行']
 
-/** adviceFor returns a heading and its advice; for an unknown kind, only a general heading. */
-export const adviceFor = (kind?: Danger): string[] => (kind && advice[kind]) ?? ['有危险不要等，先打电话']
+/** adviceFor returns a heading and its advice; for an unknown kind, the general ones. */
+export const adviceFor = (kind?: Danger): string[] => (kind && advice[kind]) ?? general
 
 /** sayRecipients names the offices that are told of a danger. */
 export function sayRecipients(filed: Pick<Schema['CaseBody'], 'practice' | 'estate_id'>): string {

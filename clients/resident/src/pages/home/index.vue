@@ -3,7 +3,7 @@
 import { onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
-import { waiting } from '../../api/write'
+import { sendAllAgain, waiting } from '../../api/write'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -79,6 +79,7 @@ const strip = computed(() => {
   const unsent = waiting.value.filter((w) => !isReport(w)).length // a report has its card
   return unsent ? `${unsent}件事还没有交上去，有网时会自动交` : lateFilesNote.value || sayStale(failed.value, at.value)
 })
+const retry = () => Promise.all([sendAllAgain(), show()])
 const open = (w: Way) => go(w.page, w.params)
 </script>
 <template>
@@ -166,7 +167,7 @@ const open = (w: Way) => go(w.page, w.params)
     <SelfCheckLink />
     <SponsorLine :site="home.site" />
   </Screen>
-  <Opening v-else :title="title" first :failed="failed" @again="show"><UnsentCards /></Opening>
+  <Opening v-else :title="title" first :failed="failed" @again="retry"><UnsentCards /></Opening>
 </template>
 <style>
 .due { margin: 6px 0 16px; }
