@@ -44,11 +44,12 @@ export async function takeSteps(id, ...steps) {
 /** Checks the layout in large and in usual type: at most one green button, and the first number in sight. */
 export async function inspect(p, name) {
   const faults = []
+  const hasCard = await p.page.locator('.unsent-card').count() // it comes before the screen's own heading
+  const checks = [measure, hiddenButtons, ...(hasCard ? [] : [hiddenQuestion])]
   await p.page.locator('.shield').waitFor({ state: 'detached' })
   for (const large of [true, false]) {
     await p.page.evaluate(setWechatType, { percent: large ? 140 : 100 })
-    for (const check of [measure, hiddenQuestion, hiddenButtons])
-      faults.push(...(await p.page.evaluate(check, { large })))
+    for (const check of checks) faults.push(...(await p.page.evaluate(check, { large })))
     await savePicture(p.page, `report-${name}${large ? '-large' : ''}`)
     const covered = await p.page.locator('.first-number').evaluateAll((numbers) =>
       numbers.some((number) => {

@@ -124,6 +124,7 @@ test('somebody trapped in a lift is not told to leave; 是以前的事 lowers it
   await p.sees('一步一步')
   await p.lacks(/离开|楼外/)
   await p.tap('是以前的事')
+  await p.tap('真没事了')
   await p.sees('改成按平常的事办')
   await p.sees('打 119')
   await inspect(p, 'past')

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-// The question about a danger that has been reported. One tap answers it, and it may stay unanswered.
+// The question about a danger that has been reported. It may stay unanswered.
 import { computed, reactive } from 'vue'
 import type { Schema } from '../api/call'
+import { showDialog } from '../platform/dialog'
 import { shieldFromSecondTap } from '../platform/taps'
 import { useWrite } from '../use/write'
 
@@ -30,6 +31,17 @@ function answer(code: Question['answers'][number]['code']) {
   const body = { danger_answer: code }
   write.submit('您的回答', 'report/case', 'post', '/api/v1/complaints/{id}/messages', { path, body })
 }
+
+/** confirmPast guards the one answer that lowers a danger: its button lies where 交上去 was. */
+function confirmPast() {
+  showDialog({
+    title: '现在真的没事了？',
+    content: '没事了，就不再按急事办。',
+    cancel: '点错了',
+    confirm: '真没事了',
+    answered: (confirmed) => confirmed && answer('past'),
+  })
+}
 </script>
 <template>
   <view class="danger-question">
@@ -37,7 +49,7 @@ function answer(code: Question['answers'][number]['code']) {
     <view class="small" role="status">{{ hint }}</view>
     <view class="danger-answers">
       <button v-for="each in present" :key="each.code" class="tile" @click="answer(each.code)">{{ each.label }}</button>
-      <button v-if="past" class="tile whole-row" @click="answer('past')">{{ past.label }}</button>
+      <button v-if="past" class="tile whole-row" @click="confirmPast">{{ past.label }}</button>
     </view>
   </view>
 </template>

@@ -3,8 +3,8 @@
 import { computed, ref, watch } from 'vue'
 import type { Schema } from '../api/call'
 import Screen from '../parts/Screen.vue'
-import { progressOf, type Filed } from '../words/complaint'
-import { adviceFor, sayRecipients, type Danger } from '../words/danger'
+import type { Filed } from '../words/complaint'
+import { adviceFor, dangerOf, sayRecipients, type Danger } from '../words/danger'
 import DangerQuestion from './DangerQuestion.vue'
 import EmergencyNumbers from './EmergencyNumbers.vue'
 import { lateFilesNote } from './latefiles'
@@ -24,7 +24,7 @@ defineOptions({ options: { virtualHost: true } })
 
 const answered = ref<Filed>()
 const latest = computed(() => answered.value ?? props.filed)
-const kind = computed(() => (latest.value ? progressOf(latest.value).danger : props.expected))
+const kind = computed(() => (latest.value ? dangerOf(latest.value) : props.expected))
 const status = computed(() => {
   if (latest.value) return kind.value || latest.value.practice ? sayRecipients(latest.value) : '已经交上去了'
   return props.sending.running ? '正在发，还没有送到' : '还没发出去，请打电话'
@@ -57,6 +57,7 @@ const back = () => (latest.value ? emit('done') : props.sending.dismissRefusal()
     :who="status"
     :band="latest && !latest.practice ? 'sent' : 'unsent'"
     :aloud="aloud"
+    :step="question?.text"
     :inner="!!latest || !!sending.refused"
     @back="back"
   >

@@ -1,7 +1,9 @@
 // What to do in each kind of danger, and who has heard of it.
 import type { Schema } from '../api/call'
+import { progressOf, type Filed } from './complaint'
 
-export type Danger = NonNullable<Schema['CaseBody']['danger']>
+/** Danger is a kind of danger, or `past` for one that its reporter has lowered. */
+export type Danger = NonNullable<Schema['CaseBody']['danger']> | 'past'
 
 // The heading, then the advice. One kind covers several accidents, and each line must be safe in all of them.
 const advice: Record<Danger, string[]> = {
@@ -11,11 +13,16 @@ const advice: Record<Danger, string[]> = {
   lift: ['不要扒门，打电话求救', '困在里面，按警铃，不要往外爬', '叫别人不要再坐这部电梯'],
   fire: ['躲开烟火，马上打电话', '走得了就走楼梯，不坐电梯', '门外有浓烟，关紧门，到窗口呼救'],
   injury: ['马上打电话叫人来救', '不要下井、下池、下坑去救人', '有毒气别进去，摔伤的别搬动'],
+  past: ['再有危险，马上打电话'],
 }
-const general = ['有危险，马上打电话', '有煤气味，先到楼外再打', '没有危险的事，找社区就行']
+const general = ['要是有危险，先打电话', '要是有煤气味，到楼外再打', '没有危险的事，找社区就行']
 
 /** adviceFor returns a heading and its advice; for an unknown kind, the general ones. */
 export const adviceFor = (kind?: Danger): string[] => (kind && advice[kind]) ?? general
+
+/** dangerOf returns the danger for which a case shows emergency numbers. */
+export const dangerOf = (c: Filed): Danger | undefined =>
+  progressOf(c).danger ?? (c.emergency_numbers.length ? 'past' : undefined)
 
 /** sayRecipients names the offices that are told of a danger. */
 export function sayRecipients(filed: Pick<Schema['CaseBody'], 'practice' | 'estate_id'>): string {

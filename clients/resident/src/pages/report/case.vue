@@ -22,8 +22,8 @@ import SendScreen from '../../report/SendScreen.vue'
 import { keepSeen, useQuery } from '../../use/query'
 import { report } from '../../use/report'
 import { useWrite } from '../../use/write'
-import { dueOf, eventsOf, headOf, isOpen, mergedNote, ownRatingOf, picturesOf, progressOf, questionOf, sayLacking, type Case } from '../../words/complaint'
-import { adviceFor } from '../../words/danger'
+import { dueOf, eventsOf, headOf, isOpen, mergedNote, ownRatingOf, picturesOf, questionOf, sayLacking, type Case } from '../../words/complaint'
+import { adviceFor, dangerOf } from '../../words/danger'
 import { moment } from '../../words/dates'
 
 type Verdict = 'good' | 'fair' | 'bad'
@@ -54,8 +54,8 @@ const what = computed(() => {
   return c.joined ? `${c.place}，${c.category_label}` : [c.estate || c.street, c.place].filter(Boolean).join(' ')
 })
 const open = computed(() => !!data.value && isOpen(data.value))
-const danger = computed(() => data.value && progressOf(data.value).danger)
-const advice = computed(() => (open.value && (danger.value || data.value?.emergency_numbers.length) ? adviceFor(danger.value) : []))
+const danger = computed(() => data.value && dangerOf(data.value))
+const advice = computed(() => (open.value && danger.value ? adviceFor(danger.value) : []))
 const lacking = computed(() => {
   const c = data.value
   return c && fresh.value && mayAdd.value && !c.last_message ? sayLacking(!c.estate_id && !c.place, lacksPhone.value) : ''
