@@ -11,6 +11,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -40,11 +41,19 @@ func MayRepeat(ctx context.Context) bool {
 	return named
 }
 
+// detachedTimeout ends a request that its client cannot cancel.
+const detachedTimeout = time.Minute
+
 // authorize judges the network, the token, the right, and the right on the thing, in that
 // order and before anything of the body is read.
 func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 	draft := draftKindOf(r)
 	return func(hc huma.Context, next func(huma.Context)) {
+		if r.Detached {
+			detached, cancel := context.WithTimeout(context.WithoutCancel(hc.Context()), detachedTimeout)
+			defer cancel()
+			hc = huma.WithContext(hc, detached)
+		}
 		ctx, caller, err := a.admitCaller(r, hc)
 		ctx = context.WithValue(ctx, callerInContext{}, caller)
 		ctx = context.WithValue(ctx, namedInContext{}, hc.Header("Idempotency-Key") != "")

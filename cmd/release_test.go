@@ -407,6 +407,8 @@ var intendedDifferences = map[string]string{
 
 	`provisional is (false|<nil>), and was true$`: "the holidays of 2027 have come",
 	`\.promise is .*日, and was .*日（暂定）$`:          "the holidays of 2027 have come",
+
+	`^c0571d2 .*/complaints/.* \.actions has (4 items, and had 3|2 items, and had 1)$`: "direct answers, and messages in merged cases",
 }
 
 func isIntended(difference string) bool {

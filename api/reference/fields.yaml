@@ -516,11 +516,11 @@ schemas:
     phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
     about_community: 这是对社区的意见，社区不能答复
-  ComplaintsDangerQuestion:
+  DangerQuestion:
     text: 问题
     hint: 回答前的安全提示
     answers: 可选的回答
-  ComplaintsDangerOption:
+  DangerOption:
     code: 留言时作为 danger_answer 传回；只有 past 会把险情改为疑似险情
     label: 回答的文字
   FiledBody:

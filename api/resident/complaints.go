@@ -21,6 +21,7 @@ func (h *handlers) registerComplaints(a *api.API) {
 		"the category that words speak for, and whom to call at once"), h.suggestCategory)
 	file := newRoute(http.MethodPost, "/complaints", tag, "report something")
 	file.Status = http.StatusCreated
+	file.Detached = true
 	api.Handle(a, file, h.fileComplaint)
 	api.Handle(a, getRoute("/complaints", tag, "one's own cases"), h.listComplaints)
 	api.Handle(a, getRoute("/estates/{id}/like-complaints", tag,
@@ -30,6 +31,7 @@ func (h *handlers) registerComplaints(a *api.API) {
 		h.complaintFile)
 	ready := func(r api.Route, step complaint.Step) api.Route {
 		r.Check = casebody.AllowStep(h.Complaints, step)
+		r.Detached = true
 		return r
 	}
 	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/rating", tag,
@@ -38,9 +40,11 @@ func (h *handlers) registerComplaints(a *api.API) {
 		"have it taken up again, within 15 days, at most twice"), complaint.Reopen), h.reopenComplaint)
 	message := newRoute(http.MethodPost, "/complaints/{id}/messages", tag, "add words or photos to one's open case")
 	message.Status = http.StatusCreated
+	message.Detached = true
 	api.Handle(a, mine(message), h.addCaseMessage)
 	api.Handle(a, getRoute("/streets", tag, "the streets, for a report outside every estate"), h.listStreets)
 	join := newRoute(http.MethodPost, "/complaints/{id}/me-too", tag, "one has met the same, and is told of the answer")
+	join.Detached = true
 	join.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Complaints.HasNear(ctx, param("id"))
 	}
@@ -206,7 +210,7 @@ func (h *handlers) addCaseMessage(ctx context.Context, in *struct {
 		Danger   model.Danger `json:"danger,omitempty" enum:"@danger"`
 		NoDanger bool         `json:"no_danger,omitempty" doc:"the person was asked, and says that nobody is in danger now; danger outweighs it"`
 
-		Answer complaints.DangerAnswer `json:"danger_answer,omitempty" enum:"yes,unsure,no,past" doc:"to danger_question; it needs no text"`
+		Answer complaints.DangerAnswer `json:"danger_answer,omitempty" enum:"@danger_answer" doc:"to danger_question; it needs no text"`
 	}
 }) (*api.Body[casebody.OpenedCase], error) {
 	b := in.Body

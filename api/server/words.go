@@ -343,6 +343,10 @@ func caseWords() map[string]WordList {
 			{"withdraw-answer", "撤回答复"}, {"record-reply", "登记部门答复"}, {"handover", "打印交办单"},
 			{"direct-answer", "直接答复"},
 		}),
+		"danger_answer": listOf([]word[complaints.DangerAnswer]{
+			{complaints.DangerPresent, "险情仍在"}, {complaints.DangerUnsure, "说不准"},
+			{complaints.DangerAbsent, "现在未发现"}, {complaints.DangerPast, "是以前的事"},
+		}),
 		"case_relation": listOf([]word[string]{
 			{"merged_into", "已并入"}, {"absorbed", "并入本件"}, {"split_from", "拆自"}, {"split_off", "从本件拆出"},
 		}),

@@ -106,6 +106,7 @@ var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.Ste
 func forNeighbour(step *OpenedStep, whose string) {
 	if !slices.Contains(stepsForNeighbours, step.Step) {
 		step.Said, step.Files = "", []string{}
+		step.Voice = ""
 	}
 	step.Said = maskNumbers(step.Said)
 	if whose != "" {

@@ -26,15 +26,15 @@ const (
 
 // DangerQuestion asks a reporter about the thing that they reported.
 type DangerQuestion struct {
-	Text    string         `json:"text"`
-	Hint    string         `json:"hint"`
-	Answers []DangerOption `json:"answers"`
+	Text    string
+	Hint    string
+	Answers []DangerOption
 }
 
 // DangerOption is one answer to a DangerQuestion.
 type DangerOption struct {
-	Code  DangerAnswer `json:"code" enum:"yes,unsure,no,past"`
-	Label string       `json:"label"`
+	Code  DangerAnswer
+	Label string
 }
 
 var errNotAsked = fault.New(fault.Conflict, ErrStep.Code, "这件事现在不按急事办。还有危险的，请先打电话，再点“补充情况”")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -66,7 +67,21 @@ type OpenedStep struct {
 	model.ComplaintStep
 	Said    string
 	Files   []string
+	Voice   string // the recording among the files
 	TypedBy string // the member of staff, for staff only
+}
+
+// addFiles picks the step's own from the files of several steps.
+func (step *OpenedStep) addFiles(all []model.File) {
+	for _, f := range all {
+		if f.AboutID != step.ID {
+			continue
+		}
+		step.Files = append(step.Files, f.ID)
+		if strings.HasPrefix(f.MediaType, "audio/") {
+			step.Voice = f.ID
+		}
+	}
 }
 
 // OpenedHandler is a department's part, by name.
@@ -151,7 +166,7 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 	for i := range rows {
 		ids = append(ids, rows[i].ID)
 	}
-	papers, err := files.IDsOf(db, StepPapers("").Type, ids)
+	papers, err := files.ListOf(db, StepPapers("").Type, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +180,7 @@ func (s *Service) readSteps(db *gorm.DB, caller model.Caller, id string) ([]Open
 			if step.Said, err = s.Vault.Reveal(stepWords, row.Words); err != nil {
 				return nil, fmt.Errorf("read a step of case %s: %w", id, err)
 			}
-			step.Files = append(step.Files, papers[row.ID]...)
+			step.addFiles(papers)
 		}
 		if caller.Role == model.RoleDepartment {
 			step.Said = maskNumbers(step.Said)

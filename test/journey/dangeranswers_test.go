@@ -1,6 +1,10 @@
 package journey
 
 import (
+	"bufio"
+	"net"
+	"net/http"
+	"strings"
 	"testing"
 
 	"gongdi/api/apitest"
@@ -47,6 +51,25 @@ func TestADangerIsFiledFirstAndNoAnswerAboutThePresentLowersIt(t *testing.T) {
 			says(d.read(id), c.question+"答："+c.label)
 		}
 		d.addMessage(d.report("路灯坏了"), object{"danger_answer": "no"}).Code(409, "step_not_allowed")
+	})
+}
+
+func TestAReportIsFiledAlthoughItsSenderHangsUp(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
+		request, err := http.NewRequest(http.MethodPost, d.URL+ownCasesPath, strings.NewReader(`{"text":"`+gasLeak+`"}`))
+		apitest.Check(t, err)
+		request.Header.Set("Authorization", "Bearer "+d.resident)
+		request.Header.Set("Content-Type", "application/json")
+		request.Header.Set("Idempotency-Key", "closed-app-0001")
+		line, err := net.Dial("tcp", request.URL.Host)
+		apitest.Check(t, err)
+		defer line.Close()
+		apitest.Check(t, request.Write(line))
+		apitest.Check(t, line.(*net.TCPConn).CloseWrite()) // the server takes this for a disconnect
+		_, err = http.ReadResponse(bufio.NewReader(line), request)
+		apitest.Check(t, err)
+		wantCase(d.Get(d.clerk, staffAPI+"complaints?list=danger"), "total", 1.0)
 	})
 }
 

@@ -137,12 +137,12 @@ type FiledBody struct {
 	CaseBody
 	Numbers []NumberBody `json:"emergency_numbers" doc:"to be called at once, in a danger"`
 
-	Question *complaints.DangerQuestion `json:"danger_question,omitempty" doc:"to ask once the numbers are shown"`
+	Question *DangerQuestion `json:"danger_question,omitempty" doc:"to ask once the numbers are shown"`
 }
 
 // FiledCase shows a case that was taken.
 func FiledCase(f complaints.Filed, now time.Time) FiledBody {
-	return FiledBody{CaseBody: Case(&f.Case, "", now), Numbers: Numbers(f.Numbers), Question: f.Question}
+	return FiledBody{CaseBody: Case(&f.Case, "", now), Numbers: Numbers(f.Numbers), Question: newQuestion(f.Question)}
 }
 
 // Numbers shows whom to call.
@@ -207,6 +207,7 @@ type CaseStep struct {
 	Detail     string          `json:"detail,omitempty"`
 	Text       string          `json:"text,omitempty"`
 	Files      []string        `json:"file_ids"`
+	Voice      string          `json:"voice_id,omitempty" doc:"the recording among file_ids"`
 	At         time.Time       `json:"at"`
 
 	CorrectedAt *time.Time     `json:"corrected_at,omitempty"`
@@ -242,8 +243,8 @@ type OpenedCase struct {
 	Actions  []string      `json:"actions" enum:"@case_action" doc:"what this reader may do beside the allowed steps"`
 	Related  []RelatedCase `json:"related" doc:"merged and split cases that the reader can open"`
 
-	Question *complaints.DangerQuestion `json:"danger_question,omitempty" doc:"for the reporter, until it is answered"`
-	Progress *CaseProgress              `json:"progress,omitempty" doc:"of a merged case: how the case stands that is handled for both"`
+	Question *DangerQuestion `json:"danger_question,omitempty" doc:"for the reporter, until it is answered"`
+	Progress *CaseProgress   `json:"progress,omitempty" doc:"of a merged case: how the case stands that is handled for both"`
 }
 
 // CaseProgress is how the case stands into which another was merged.
@@ -261,7 +262,7 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
 		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),
 		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions,
-		Callable: !o.Anonymous && o.ContactPhone != "", Question: o.Question,
+		Callable: !o.Anonymous && o.ContactPhone != "", Question: newQuestion(o.Question),
 	}
 	body.OwnCaseID = o.OwnCaseID
 	if host := o.Host; host != nil {
@@ -281,7 +282,7 @@ func Opened(o complaints.OpenedCase, now time.Time) OpenedCase {
 			by = "clock"
 		}
 		step := CaseStep{Step: s.Step, Status: s.Status, By: by, Department: s.ActorName, Detail: s.Detail,
-			Text: s.Said, Files: s.Files, At: s.At, ID: s.ID, CorrectedAt: s.CorrectedAt,
+			Text: s.Said, Files: s.Files, Voice: s.Voice, At: s.At, ID: s.ID, CorrectedAt: s.CorrectedAt,
 			TypedOffice: s.TypedOffice, TypedBy: api.StaffOf(s.TypedBy), WithdrawnAt: s.WithdrawnAt}
 		if s.Step == complaint.Assign {
 			step.AssignedTo = s.DepartmentName

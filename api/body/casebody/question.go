@@ -1,0 +1,27 @@
+package casebody
+
+import "gongdi/service/complaints"
+
+// DangerQuestion asks a reporter about the danger that they have sent.
+type DangerQuestion struct {
+	Text    string         `json:"text"`
+	Hint    string         `json:"hint"`
+	Answers []DangerOption `json:"answers"`
+}
+
+// DangerOption is one answer to a DangerQuestion.
+type DangerOption struct {
+	Code  complaints.DangerAnswer `json:"code" enum:"@danger_answer"`
+	Label string                  `json:"label"`
+}
+
+func newQuestion(q *complaints.DangerQuestion) *DangerQuestion {
+	if q == nil {
+		return nil
+	}
+	body := &DangerQuestion{Text: q.Text, Hint: q.Hint}
+	for _, option := range q.Answers {
+		body.Answers = append(body.Answers, DangerOption(option))
+	}
+	return body
+}
