@@ -4,8 +4,9 @@ import { Refused, Unanswered } from '../api/call'
 import { answers, findWaiting, noteLost, write } from '../api/write'
 import { readStored, removeStored, storedNames, writeStored } from '../platform/store'
 import { sendUp, type Picture } from '../use/files'
-import { lateTexts } from '../words/complaint'
 
+/** lateTexts are the texts of the additions that bring a report's files after it. */
+const lateTexts = { photos: '（补传的照片）', voice: '（补传的录音）' }
 type Kind = keyof typeof lateTexts
 
 const folder = 'late.' // one marker for each batch, because the files themselves do not outlast the app

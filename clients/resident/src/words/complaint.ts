@@ -6,9 +6,6 @@ export type Case = Schema['OpenedCase']
 export type Filed = Schema['FiledBody'] & Pick<Case, 'progress'>
 type Listed = Schema['CaseBody'] & Pick<Case, 'progress'>
 
-/** lateTexts are the texts of the additions that bring a report's files after it. */
-export const lateTexts = { photos: '（补传的照片）', voice: '（补传的录音）' }
-
 /** progressOf returns how a case stands; for a merged one, how the case stands that is handled for both. */
 export const progressOf = (c: Listed): NonNullable<Case['progress']> => c.progress ?? c
 
@@ -71,8 +68,8 @@ export function questionOf(c: Case): Event | undefined {
 /** picturesOf are the office's pictures, the newest first, then one's own; a recording is none. */
 export function picturesOf(c: Case): { path: string; caption: string }[] {
   const own = c.files.filter((f) => !f.media_type.startsWith('audio/')).map((f) => [f.id, '您拍的'])
-  const ofSteps = c.steps.filter((s) => s.step !== 'file' && s.text !== lateTexts.voice).reverse().flatMap((s) =>
-    s.file_ids.map((id) => [id, `${s.by === 'resident' ? '您' : s.department || progressOf(c).department.name}${dated(s.at)}发的`]),
+  const ofSteps = c.steps.filter((s) => s.step !== 'file').reverse().flatMap((s) =>
+    s.file_ids.filter((id) => id !== s.voice_id).map((id) => [id, `${s.by === 'resident' ? '您' : s.department || progressOf(c).department.name}${dated(s.at)}发的`]),
   )
   return [...ofSteps, ...own.filter(([id]) => !ofSteps.some(([other]) => other === id))]
     .map(([id, caption]) => ({ path: `/api/v1/complaints/${c.id}/files/${id}`, caption }))
