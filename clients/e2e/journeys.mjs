@@ -32,6 +32,7 @@ const SLOW = {
   'install/estate-way': 90,
   'county/cases': 90,
   'office/counting': 75,
+  'phone/send-first': 60,
   'office/assembly': 45,
   'office/tasks-others': 45,
   'phone/renewal': 40,

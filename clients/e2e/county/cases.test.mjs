@@ -44,7 +44,11 @@ async function beginReport(t, person, words, start = 'home/index') {
 
 /** Waits until the phone shows the person's only case, and returns its id. */
 async function waitUntilFiled(p, { token }) {
-  await p.sees('一步一步')
+  await p.page
+    .getByText(/一步一步|已经报给/)
+    .filter({ visible: true })
+    .first()
+    .waitFor()
   const { items } = await ask('GET', '/complaints', undefined, token)
   assert.equal(items.length, 1)
   return items[0].id
@@ -75,19 +79,15 @@ async function findCase(words, role = 'street') {
   return page
 }
 
-test('a bound owner sees the place and sends in three taps, anonymously; a danger takes four', async (t) => {
-  for (const [words, taps] of [
-    ['垃圾三天没有人清', 3],
-    [GAS, 4],
-  ]) {
+test('a bound owner sees the place and sends in three taps, anonymously, a danger too', async (t) => {
+  for (const words of ['垃圾三天没有人清', GAS]) {
     const owner = await makeOwner(first)
     const p = await beginReport(t, owner, words)
     await p.sees(first.name + ' 1栋2单元')
     await inspectPhone(p, 'form')
     await p.tap(/^交上去$/)
-    if (words === GAS) await p.tap('把这件事交上去')
     const filed = await readCase(await waitUntilFiled(p, owner))
-    assert.equal(p.taps, taps)
+    assert.equal(p.taps, 3)
     assert.deepEqual([filed.estate_id, filed.anonymous], [first.id, true])
   }
 })
@@ -96,11 +96,10 @@ test('somebody unbound scans a stairwell’s code and reports gas there', async 
   const stranger = await makeOwner()
   const { scene } = await printedCode('unit', second.units[0].id)
   const p = await beginReport(t, stranger, GAS, 'door/index?scene=' + scene)
-  await p.tap(/^交上去$/)
-  await p.sees('现在有人有危险吗？')
   await p.sees(second.name + ' 1栋1单元')
+  await p.tap(/^交上去$/)
+  await p.sees('现在还闻得到煤气味吗？')
   await inspectPhone(p, 'danger')
-  await p.tap('把这件事交上去')
   const filed = await readCase(await waitUntilFiled(p, stranger))
   assert.deepEqual([filed.estate_id, filed.place, filed.danger], [second.id, '1栋1单元', 'gas'])
 })
@@ -111,22 +110,17 @@ test('a tenant whose binding is pending reports gas, and the community can call 
   const claim = { property_id: first.homes[0].id, name: '测试人', relation: 'tenant', privacy_version: version }
   assert.equal((await ask('POST', '/me/bindings', claim, tenant.token)).status, 'pending')
   const p = await beginReport(t, tenant, GAS)
-  await p.tap(/^交上去$/)
-  await p.sees('现在有人有危险吗？')
   await p.tap('可以给我打电话')
   await p.settled()
   await savePicture(p.page, 'case-number')
   const input = await field(p, '您的电话').boundingBox()
   assert.ok(input.y + input.height < (await p.page.locator('.foot:visible').boundingBox()).y)
   await field(p, '您的电话').fill('199')
-  await p.tap('把这件事交上去')
-  await p.sees('有危险不要等')
-  await inspectPhone(p, 'refused')
-  await p.tap('回去看看')
+  await p.sees('号码还不对')
   await field(p, '您的电话').fill('19900000069')
   await p.tap(/^交上去$/)
   await p.tap('说不准')
-  await p.tap('把这件事交上去')
+  await p.sees('您的回答记下了')
   const { number } = await readCase(await waitUntilFiled(p, tenant))
   const page = await findCase(number, 'community')
   await page.getByText(first.name + ' 1栋1单元').waitFor()
@@ -140,7 +134,7 @@ test('a tenant whose binding is pending reports gas, and the community can call 
 test('an owner in two estates reports on the second', async (t) => {
   const owner = await makeOwner(first, second)
   const p = await beginReport(t, owner, '垃圾三天没有人清')
-  await p.tap('选好地方，再交上去')
+  await p.tap('还没有选地方')
   await p.sees('是哪里的事？')
   await inspectPhone(p, 'places')
   await p.tap(second.name + ' 1栋')
@@ -167,10 +161,7 @@ test('somebody without a code or a home finds an estate by its name, or picks a 
 test('a danger without any place reaches the first street, which passes it on', async (t) => {
   const stranger = await makeOwner()
   const p = await beginReport(t, stranger, GAS)
-  await p.tap('再交上去')
-  await p.tap('把这件事交上去')
-  await p.tap('都不是，选街道')
-  await p.tap('说不清')
+  await p.tap(/^交上去$/)
   const { id, number } = await readCase(await waitUntilFiled(p, stranger))
   const page = await findCase(number)
   await takeStep(page, '转交其他街道', { 转给哪个街道: '西洛街道', 转交的理由: '在西洛的地界' }, () =>
@@ -186,7 +177,7 @@ test('a report that cannot be sent shows the emergency numbers, and later arrive
   const p = await beginReport(t, owner, GAS)
   await p.page.route('**/api/v1/complaint*', (route) => route.abort('connectionreset'))
   await p.tap(/^交上去$/)
-  for (const number of ['119', '120', '110']) await p.button(new RegExp(number + '\\s*拨打')).waitFor()
+  for (const number of ['119', '120', '110']) await p.sees('打 ' + number)
   await inspectPhone(p, 'unsent')
   await p.page.unroute('**/api/v1/complaint*')
   await p.go('home/index')
@@ -197,24 +188,17 @@ test('a report that cannot be sent shows the emergency numbers, and later arrive
   await p.sees('写下出了什么事') // the words are not offered again
 })
 
-test('a plain no makes an ordinary case marked 疑似险情; changed words void the no', async (t) => {
-  for (const changes of [false, true]) {
-    const owner = await makeOwner(first)
-    const p = await beginReport(t, owner, GAS)
-    await p.tap(/^交上去$/)
-    await p.tap(/^\s*没有\s*$/)
-    if (changes) {
-      await p.tap('改说的话')
-      await p.type(GAS + '，越来越重')
-      await p.tap(/^交上去$/)
-    }
-    await p.tap(changes ? '把这件事交上去' : '按平常的事交上去')
-    const { danger, number } = await readCase(await waitUntilFiled(p, owner))
-    assert.equal(danger, changes ? 'gas' : undefined)
-    const page = await findCase(number)
-    assert.equal(await page.getByText('疑似险情：燃气泄漏').count(), changes ? 0 : 1)
-    if (!changes) await inspect(page, 'case-suspected')
-  }
+test('是以前的事 makes an ordinary case marked 疑似险情', async (t) => {
+  const owner = await makeOwner(first)
+  const p = await beginReport(t, owner, '电梯里有老人被困住了')
+  await p.tap(/^交上去$/)
+  const { number } = await readCase(await waitUntilFiled(p, owner))
+  await p.tap('是以前的事')
+  await p.tap('真没事了')
+  await p.sees('您的回答记下了')
+  const page = await findCase(number)
+  await page.getByText('疑似险情：电梯困人').waitFor()
+  await inspect(page, 'case-suspected')
 })
 
 test('the office asks which floor; the resident answers with a photo, which no neighbour sees', async (t) => {
@@ -264,8 +248,9 @@ test('the office asks which floor; the resident answers with a photo, which no n
   await p.tap('补充情况')
   await p.type(GAS)
   await p.tap(/^交上去$/)
-  await p.tap(/^\s*有\s*$/)
-  await p.tap('把这件事交上去')
+  await p.tap('闻得到')
+  await p.sees('您的回答记下了')
+  await p.tap('看办到哪一步')
   await p.sees('按急事办，最晚')
 })
 

@@ -161,6 +161,7 @@ test('a photo and a recording that are still under way follow the report', async
   await p.page.getByText('还在传').waitFor({ state: 'detached' })
   const additions = (await p.onlyCase()).steps.filter((step) => step.file_ids.length === 1)
   assert.deepEqual(additions.map((step) => step.text).sort(), ['（补传的录音）', '（补传的照片）'])
+  for (const step of additions) assert.equal(step.voice_id, step.text.includes('录音') ? step.file_ids[0] : undefined)
 })
 
 test('a photo that is lost with the closed app is named on the home screen', async (t) => {
