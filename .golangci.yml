@@ -54,6 +54,9 @@ linters:
         linters: [errcheck, gosec, noctx, gocognit, bodyclose, revive, unparam, sqlclosecheck, lll]
       - source: '`\w+:".*"`' # Go cannot break a struct tag
         linters: [lll]
+      - path: roster/layout\.go # versions of the linter score this function differently
+        text: chooseOwners
+        linters: [gocognit]
       - path: dbtest/
         linters: [errcheck, gosec, noctx]
 formatters:

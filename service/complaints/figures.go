@@ -73,7 +73,8 @@ type caseGroup struct {
 }
 
 // caseGroups takes the open states twice, then the present instant.
-const caseGroups = `SELECT %s AS part, %s AS rated_part, c.status IN ? AS is_open, c.answered_at IS NOT NULL AS is_answered,
+const caseGroups = `SELECT %s AS part, %s AS rated_part,
+c.status IN ? AS is_open, c.answered_at IS NOT NULL AS is_answered,
 CASE WHEN c.status IN ? THEN c.due_at < ? ELSE COALESCE(c.answered_at > c.due_at, 0) END AS is_late, c.days_taken,
 COUNT(*) AS cases, SUM(c.returns > 0) AS returned, SUM(c.reopened > 0) AS reopened,
 SUM(c.call_back <> '') AS called_back, SUM(c.stars > 0) AS rated, SUM(c.stars > 3) AS satisfied
