@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deskOf } from '../office/desk.mjs'
+import { choose } from '../office/menus.mjs'
 import { download, fill, inspect, makeEstate, PICTURE } from '../office/tasks.mjs'
 import { hiddenAnswers, hiddenButtons, hiddenQuestion, measure, misread, setWechatType } from '../phone/measure.mjs'
 import { answeredCase, ask, bind, login, makePerson, office, phone } from '../phone/world.mjs'
@@ -276,8 +277,8 @@ test('a department without an account gets a 交办单, and its reply is recorde
 test('assigning several cases at once leaves their 交办单 on the page', async () => {
   const { id, number } = await file(await makeOwner(second), '双杠生锈了')
   await ask('POST', `/staff/complaints/${id}/accept`, { text: '已受理' }, street)
-  const { page, dialog, click, send } = await at('street', '/complaints/' + id)
-  await click('批量派单')
+  const { page, dialog, send } = await at('street', '/complaints/' + id)
+  await choose(page, '更多', '批量派单')
   await fill(dialog, { [number]: true, 承办部门: '县自然资源局（没有账号）' })
   await send('派单')
   await page.locator('.handover', { hasText: number }).getByRole('button', { name: '打印交办单' }).waitFor()

@@ -90,10 +90,10 @@ test('a mediated agreement is followed up', async () => {
 test('several cases are assigned at once, and the one that fails is named', async () => {
   const cases = [await fileCase('路灯不亮'), await fileCase('下水道堵了')]
   for (const { id } of cases) await post(`/complaints/${id}/accept`, { text: '已受理' })
-  const { page, dialog, click } = await at('street', '/complaints')
+  const { page, dialog } = await at('street', '/complaints')
   await openMenu(page, '更多')
   assert.match(await download(page, '下载当前清单'), new RegExp(cases[0].number))
-  await click('批量派单')
+  await choose(page, '更多', '批量派单')
   await fill(dialog, { [cases[0].number]: true, [cases[1].number]: true, 承办部门: '县水务局' })
   await post(`/complaints/${cases[1].id}/merge`, { text: '同一件事', into: cases[0].number })
   await dialog.getByRole('button', { name: '派单' }).click()
