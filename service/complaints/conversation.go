@@ -124,7 +124,7 @@ func (d *runningStep) addResidentMessage(m Message) error {
 	}
 	danger, suspected := decideDanger(m.Danger, readDanger(m.Text, d.at), m.NoDanger)
 	isNewDanger := danger != model.NoDanger && !isUrgent(d.chain.handled())
-	isAwaited := m.Answer != "" && c.DangerAsked
+	isAwaited := m.Answer != "" && c.DangerAsked && danger == model.NoDanger
 	if !isNewDanger && !isAwaited && d.countRecentAdditions(history) >= maxMessagesPerDay {
 		return errTooManyMessages
 	}

@@ -88,6 +88,9 @@ func TestMessagesAreValidatedAndErasedWithTheirCase(t *testing.T) {
 		}
 		d.addMessage(id, word()).Code(429, "too_many_messages")
 		d.addMessage(id, object{"text": gasLeak}).Want(201)
+		d.addMessage(id, object{"text": gasLeak, "danger_answer": "yes"}).Code(429, "too_many_messages")
+		d.answerDanger(id, "yes")
+		d.addMessage(id, object{"danger_answer": "yes"}).Code(429, "too_many_messages")
 		says(d.Get(d.resident, "/api/v1/me/data"), "在车棚旁边")
 		if d.count("SELECT COUNT(*) FROM complaint_steps WHERE words LIKE '%车棚%' OR detail LIKE '%车棚%'") > 0 {
 			t.Error("a message is stored in plain text")
