@@ -158,6 +158,7 @@ schemas:
     lift_plans: 本单元的电梯方案
   ResidentHomeBody:
     homes: 我绑定的房屋
+    next: 下一步要做的事，最要紧的在前
     waiting: 待办事项，紧急的和先截止的在前
     running: 我已办理、仍在进行的事项
     upcoming: 已发布、尚未开始的表决
@@ -223,6 +224,14 @@ schemas:
   ResidentFinishedVote:
     at: 封存或取消的时间
     cancelled: 是否已取消
+  ResidentNextStep:
+    code: 要做的事，如 check_entry 核对代录，vote 投票，sign 签字，pay 交款，answer_case 回复诉求，answer_survey 答卷；以后还会增加
+    target_id: 该表决、电梯方案、认缴或其他事项的编号
+    amount_fen: 涉及的金额，单位为分
+    topic: 所属事项
+    detail: 补充说明
+    button: 按钮上的文字，不含金额
+    ends_at: 截止时间
   ResidentTaskBody:
     type: 事项的种类
     id: 该表决、公告、问卷或诉求的编号

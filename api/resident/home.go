@@ -30,6 +30,8 @@ type homeBody struct {
 	Asked       ownCases     `json:"asked" doc:"what one has reported"`
 	Unread      int64        `json:"unread" doc:"messages"`
 
+	Next []nextStep `json:"next" doc:"what one is asked to do, the most urgent first"`
+
 	OtherHomes []binding.OtherHome `json:"other_homes,omitempty" doc:"as GET /me/other-homes"`
 	Notices    currentNotices      `json:"notices,omitzero"`
 
@@ -142,6 +144,7 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 			return nil, err
 		}
 	}
+	slices.SortStableFunc(body.Next, compareSteps)
 	slices.SortStableFunc(body.Waiting, compareUrgency)
 	slices.SortStableFunc(body.Running, compareUrgency)
 	return api.Answer(body), nil

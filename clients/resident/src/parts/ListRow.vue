@@ -1,6 +1,9 @@
 <script setup lang="ts">
 // One row of a list; it leads on unless it is `still`.
-defineProps<{ head: string; line?: string; still?: boolean }>()
+import type { IconName } from './icons'
+import LineIcon from './LineIcon.vue'
+
+defineProps<{ head: string; line?: string; still?: boolean; icon?: IconName }>()
 defineEmits<{ open: [] }>()
 defineOptions({ options: { virtualHost: true } })
 </script>
@@ -12,6 +15,7 @@ defineOptions({ options: { virtualHost: true } })
     </view>
   </view>
   <button v-else class="row" @click="$emit('open')">
+    <LineIcon v-if="icon" :name="icon" />
     <view>
       <view class="strong">{{ head }}</view>
       <view v-if="line" class="small">{{ line }}</view>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A screen that only tells something: that it is done, or why there is nothing to do.
-import { goHome } from '../platform/navigate'
+import NextButton from '../next/NextButton.vue'
 import Screen from './Screen.vue'
 
 defineProps<{ title: string; who: string; head: string; line?: string }>()
@@ -11,6 +11,6 @@ defineOptions({ options: { virtualHost: true } })
     <view class="ask">{{ head }}</view>
     <view v-if="line" class="lead plain text">{{ line }}</view>
     <slot />
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
 </template>

@@ -17,7 +17,7 @@ const props = defineProps<{
   who?: string
   whose?: boolean // who it is for stands out: one's home, or somebody else's
   band?: 'sent' | 'unsent' // `who` says whether a report has arrived, on a coloured band
-  aloud?: string[] // in the order of sight; without it the screen offers 大字
+  aloud?: string[] // in the order of sight
   strip?: string
   after?: boolean // nothing is chosen yet: on a small phone the foot comes after the answers, not over them
   step?: string | number // another value is another screen, such as the next question
@@ -27,7 +27,6 @@ const emit = defineEmits<{ back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 const top = barTop()
 const speaks = computed(() => canSpeak && !!props.aloud)
-const tool = () => (speaks.value ? readAloud(props.aloud!) : switchSize())
 const { crowded, notePress } = useFoot()
 readTypeScale()
 function begin() {
@@ -62,11 +61,15 @@ const back = () => (props.inner ? emit('back') : goBack())
       @mouseup="notePress(false)"
       @keyup="notePress(false)"
     >
-      <view v-if="who" :class="['who', band ?? '']">
+      <view :class="['who', band ?? '']">
         <view id="who" :role="band ? 'alert' : undefined" :class="whose ? 'strong' : ''">{{ who }}</view>
-        <button class="tool" @click="tool">
-          <view class="pill">{{ speaks ? (speaking ? '停' : '朗读') : large ? '小字' : '大字' }}</view>
-        </button>
+        <view class="tools">
+          <slot name="tools" />
+          <button v-if="speaks" class="tool" @click="readAloud(aloud!)">
+            <view class="pill">{{ speaking ? '停' : '朗读' }}</view>
+          </button>
+          <button class="tool" @click="switchSize"><view class="pill">{{ large ? '小字' : '大字' }}</view></button>
+        </view>
       </view>
       <slot />
     </view>

@@ -1,0 +1,36 @@
+// The Lucide icons that the phone uses, as SVG.
+import arrowUpDown from 'lucide-static/icons/arrow-up-down.svg?raw'
+import bell from 'lucide-static/icons/bell.svg?raw'
+import calculator from 'lucide-static/icons/calculator.svg?raw'
+import clipboardList from 'lucide-static/icons/clipboard-list.svg?raw'
+import dropletOff from 'lucide-static/icons/droplet-off.svg?raw'
+import fileSearch from 'lucide-static/icons/file-search.svg?raw'
+import fileText from 'lucide-static/icons/file-text.svg?raw'
+import house from 'lucide-static/icons/house.svg?raw'
+import image from 'lucide-static/icons/image.svg?raw'
+import landmark from 'lucide-static/icons/landmark.svg?raw'
+import megaphone from 'lucide-static/icons/megaphone.svg?raw'
+import messageSquareWarning from 'lucide-static/icons/message-square-warning.svg?raw'
+import penLine from 'lucide-static/icons/pen-line.svg?raw'
+import vote from 'lucide-static/icons/vote.svg?raw'
+import wallet from 'lucide-static/icons/wallet.svg?raw'
+
+export const icons = {
+  arrowUpDown,
+  bell,
+  calculator,
+  clipboardList,
+  dropletOff,
+  fileSearch,
+  fileText,
+  house,
+  image,
+  landmark,
+  megaphone,
+  messageSquareWarning,
+  penLine,
+  vote,
+  wallet,
+}
+
+export type IconName = keyof typeof icons
