@@ -182,6 +182,8 @@ type Complaint struct {
 	DangerAsked     bool   // the reporter has yet to answer the question about the danger
 	DangerLowerable bool   // only the reporter's words raised the danger, and nobody has accepted or confirmed it
 	RatedDepartment string // who gave the rated answer; if empty, the lead
+
+	LiftPlanID string // the lift plan to which an owner objects with this case
 }
 
 // HasRating reports whether the reporter has rated an answer, perhaps an earlier one.

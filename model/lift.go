@@ -160,6 +160,7 @@ type LiftTerms struct {
 	Running    LiftRunning
 	Works      LiftWorks `json:",omitzero"`
 	Clauses    []string  `json:",omitempty"` // that the office adds to the agreement
+	DrawingIDs []string  `json:",omitempty"` // uploads, in the order in which they are shown
 }
 
 // LiftWorks is what is built, in words.
