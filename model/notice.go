@@ -15,6 +15,7 @@ type Notice struct {
 	Subject       string // of a publicity period: which least number of days it has
 	Title         string
 	Reference     string // 文号, such as 鼓街办发〔2026〕12号; may be empty
+	Issuer        string // the office in whose name it was published; empty for a draft
 	Body          string // as typed: plain text with headings and pipe tables
 	HTML          string `gorm:"column:html"` // of the body, sanitised
 	AudienceType  AudienceType

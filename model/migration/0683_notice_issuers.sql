@@ -1,0 +1,2 @@
+-- compatible
+ALTER TABLE notices ADD COLUMN issuer VARCHAR(120) NOT NULL DEFAULT '';
