@@ -30,6 +30,7 @@ type Facts struct {
 // Agreement is how far the signing has come.
 type Agreement struct {
 	Missing                     []string // the rooms whose signature or consent is missing
+	Refused                     []string // those of them that have said no to this version
 	InForce                     bool
 	WasInForce                  bool // this version or an earlier one, at any time
 	FirstSignedOn, LastSignedOn quantity.Date

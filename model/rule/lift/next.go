@@ -111,19 +111,37 @@ func (f *Facts) nextOfVote() *way.Step {
 	return cmp.Or(v.Next(), v.AskAgain(f.pageLink("ask_owners")))
 }
 
+// AwaitsSignatures reports whether the vote has passed, and the lift needs signatures or consents to go on.
+func (f *Facts) AwaitsSignatures() bool {
+	return f.WithdrawnOn == "" && f.RivalID == "" && f.Vote.State == way.Passed && len(f.Agreement.Missing) > 0 &&
+		!f.wasEnteredLate()
+}
+
 func (f *Facts) nextOfAgreement() *way.Step {
-	missing := f.Agreement.Missing
-	if len(missing) == 0 || f.wasEnteredLate() {
+	if !f.AwaitsSignatures() {
 		return nil
 	}
-	rooms := strings.Join(missing[:min(len(missing), mostRooms)], "、")
-	if len(missing) > mostRooms {
-		rooms += " 等"
+	a := f.Agreement
+	step := f.onPage("collect_signatures", fmt.Sprintf("还差 %d 户签字", len(a.Missing)),
+		listRooms(a.Missing)+"。手机上或纸上都可以签。", "登记签字")
+	step.Waiting = len(a.Refused) == 0
+	if step.Waiting {
+		return step
 	}
-	step := f.onPage("collect_signatures", fmt.Sprintf("还差 %d 户签字", len(missing)),
-		rooms+"。手机上或纸上都可以签。", "登记签字")
-	step.Waiting = true
+	step.Title += fmt.Sprintf("，其中 %d 户不签", len(a.Refused))
+	step.Detail = listRooms(a.Refused) + " 表示不签，手机上不再提醒。请上门商量；仍不同意的，须修改方案、重新表决。"
+	silent := slices.DeleteFunc(slices.Clone(a.Missing), func(r string) bool { return slices.Contains(a.Refused, r) })
+	if len(silent) > 0 {
+		step.Detail += "尚未答复：" + listRooms(silent) + "。"
+	}
 	return step
+}
+
+func listRooms(rooms []string) string {
+	if len(rooms) > mostRooms {
+		return strings.Join(rooms[:mostRooms], "、") + " 等"
+	}
+	return strings.Join(rooms, "、")
 }
 
 func (f *Facts) nextOfPublicity() *way.Step {

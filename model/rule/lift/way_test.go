@@ -63,6 +63,7 @@ func dueOn(day quantity.Date) change {
 
 func posted(f *lift.Facts)     { f.Vote.ResultPosted = true }
 func objected(f *lift.Facts)   { f.Publicity.Objections = 1 }
+func refused(f *lift.Facts)    { f.Agreement.Refused = []string{"201"} }
 func settled(f *lift.Facts)    { f.Money.SettledOn = "2026-09-01" }
 func refundable(f *lift.Facts) { f.Money.Refundable = 10 }
 func billsOpen(f *lift.Facts)  { f.Money.UnpaidBills = 20 }
@@ -123,6 +124,7 @@ func TestStageAndNextStep(t *testing.T) {
 		{"an undetermined vote needs a new version", all(vote(way.Undetermined), posted), "vote revise_plan"},
 		{"a passed vote is posted", vote(way.Passed), "agreement post_result"},
 		{"then the homes sign", passed, "agreement collect_signatures …"},
+		{"a refusal is the office's task", all(passed, refused), "agreement collect_signatures"},
 		{"an agreed plan is posted", agreed, "publicity post_publicity"},
 		{"a publicity runs through its last day", all(agreed, publicityUntil("2026-10-12")), "publicity wait_publicity …"},
 		{"an objection is answered at once", all(agreed, publicityUntil("2026-10-12"), objected), "publicity answer_objections"},
