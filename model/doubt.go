@@ -97,6 +97,14 @@ type Act struct {
 	RollOwners  string     // their ids, by comma
 }
 
+// SeenEntry says that an owner has put away an act that staff entered. It is no evidence of consent.
+type SeenEntry struct {
+	ResidentID string `gorm:"primaryKey"`
+	ActID      string `gorm:"primaryKey"`
+	Amount     quantity.Fen
+	At         time.Time
+}
+
 // Challenge says that the ballots struck after the seal would turn a verdict. Until two people uphold the decision, it
 // opens no gate and no fund.
 type Challenge struct {

@@ -189,7 +189,7 @@ var owners = map[string]string{
 		assessment_weights assessments joint_decisions joint_meetings supervision_visits`,
 	"service/audit":       "audit_checkpoint audit_log",
 	"service/endings":     "ending_tasks endings",
-	"service/doubts":      "doubts",
+	"service/doubts":      "doubts earlier_entries seen_entries",
 	"service/corrections": "record_corrections",
 	"service/backup":      "backups",
 	"service/settings":    "settings",
