@@ -129,7 +129,7 @@ func (f *Facts) nextOfAgreement() *way.Step {
 		return step
 	}
 	step.Title += fmt.Sprintf("，其中 %d 户不签", len(a.Refused))
-	step.Detail = listRooms(a.Refused) + " 表示不签，手机上不再提醒。请上门商量；仍不同意的，须修改方案、重新表决。"
+	step.Detail = listRooms(a.Refused) + " 表示不签，手机上不再提醒。请上门商量；仍不同意的，须修改方案。"
 	silent := slices.DeleteFunc(slices.Clone(a.Missing), func(r string) bool { return slices.Contains(a.Refused, r) })
 	if len(silent) > 0 {
 		step.Detail += "尚未答复：" + listRooms(silent) + "。"
