@@ -53,8 +53,3 @@ func (h *handlers) promiseAmount(ctx context.Context, own *collection.OwnCollect
 	}
 	return h.showCollection(ctx, own, nil)
 }
-
-func (h *handlers) addCollections(ctx context.Context, r homeReader, body *homeBody) (err error) {
-	body.Collections, err = h.Collections.ListOwnAmounts(ctx, r.caller)
-	return err
-}

@@ -1,7 +1,6 @@
 package resident
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -73,6 +72,8 @@ type taskBody struct {
 	Homes    []string   `json:"homes,omitempty" doc:"of a motion: which homes are asked"`
 	Urgent   bool       `json:"urgent,omitempty"`
 	EndsAt   *time.Time `json:"ends_at,omitempty"`
+
+	propertyID string // if exactly one home is asked
 }
 
 type ownCases struct {
@@ -144,6 +145,9 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 			return nil, err
 		}
 	}
+	for _, task := range body.Waiting {
+		body.Next = append(body.Next, newTaskStep(task))
+	}
 	slices.SortStableFunc(body.Next, compareSteps)
 	slices.SortStableFunc(body.Waiting, compareUrgency)
 	slices.SortStableFunc(body.Running, compareUrgency)
@@ -170,19 +174,21 @@ func (h *handlers) addUnread(ctx context.Context, r homeReader, body *homeBody) 
 // compareUrgency puts what is urgent first, then what ends first, then what has no end.
 func compareUrgency(a, b taskBody) int {
 	switch {
-	case a.Urgent != b.Urgent:
-		if a.Urgent {
-			return -1
-		}
-		return 1
-	case a.EndsAt == nil || b.EndsAt == nil:
-		return cmp.Compare(compareEnds(a), compareEnds(b))
+	case a.Urgent == b.Urgent:
+		return compareEnds(a.EndsAt, b.EndsAt)
+	case a.Urgent:
+		return -1
 	}
-	return a.EndsAt.Compare(*b.EndsAt)
+	return 1
 }
 
-func compareEnds(t taskBody) int {
-	if t.EndsAt == nil {
+func compareEnds(a, b *time.Time) int {
+	switch {
+	case a != nil && b != nil:
+		return a.Compare(*b)
+	case a != nil:
+		return -1
+	case b != nil:
 		return 1
 	}
 	return 0
@@ -228,35 +234,40 @@ func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motion
 	}
 	for i := range motions {
 		m := &motions[i]
-		open, homes := m.StatusAt(h.Voting.Now()) == model.StatusOpen, map[string][]string{}
+		open, homes := m.StatusAt(h.Voting.Now()) == model.StatusOpen, map[string][]model.RollProperty{}
 		for _, v := range mine[m.ID] {
 			do := askedOf(v, open)
 			if do == "" {
 				continue
 			}
-			for _, p := range asked[v.Voter.ID] {
-				homes[do] = append(homes[do], p.Label)
-			}
-		}
-		task := func(do string, homes []string, end time.Time) taskBody {
-			return taskBody{Type: "motion", ID: m.ID, Do: do, Title: m.Title, Question: m.Question, Homes: homes,
-				EndsAt: &end}
+			homes[do] = append(homes[do], asked[v.Voter.ID]...)
 		}
 		for _, do := range []string{toVote, toHelp} {
 			if len(homes[do]) > 0 {
-				body.Waiting = append(body.Waiting, task(do, homes[do], m.ClosesAt))
+				body.Waiting = append(body.Waiting, newVoteTask(m, do, homes[do], m.ClosesAt))
 			}
 		}
 		for _, do := range []string{toSettleConflict, toSettleDispute} {
 			if len(homes[do]) > 0 {
-				body.Waiting = append(body.Waiting, task(do, homes[do], m.CountUntil))
+				body.Waiting = append(body.Waiting, newVoteTask(m, do, homes[do], m.CountUntil))
 			}
 		}
 		if open && len(mine[m.ID]) > 0 && len(homes) == 0 {
-			body.Running = append(body.Running, task(toVote, nil, m.ClosesAt))
+			body.Running = append(body.Running, newVoteTask(m, toVote, nil, m.ClosesAt))
 		}
 	}
 	return nil
+}
+
+func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end time.Time) taskBody {
+	task := taskBody{Type: "motion", ID: m.ID, Do: do, Title: m.Title, Question: m.Question, EndsAt: &end}
+	for _, home := range homes {
+		task.Homes = append(task.Homes, home.Label)
+	}
+	if len(homes) == 1 {
+		task.propertyID = homes[0].PropertyID
+	}
+	return task
 }
 
 // readAskedHomes returns the homes of those voters who may still have something to do.

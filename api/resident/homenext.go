@@ -3,6 +3,7 @@ package resident
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"gongdi/model/quantity"
@@ -20,6 +21,8 @@ type nextStep struct {
 	Detail string     `json:"detail,omitempty" example:"已有6户签字"`
 	Button string     `json:"button" example:"去签字" doc:"the words of its button, without the amount"`
 	EndsAt *time.Time `json:"ends_at,omitempty" doc:"when it is due"`
+
+	isDanger bool
 }
 
 type stepCode string
@@ -33,13 +36,70 @@ const (
 	stepHelpVote       stepCode = "help_vote"       // motion
 	stepConsent        stepCode = "consent"         // lift plan
 	stepSign           stepCode = "sign"            // lift plan
+	stepAnswerTopUp    stepCode = "answer_top_up"   // pledge
+	stepPledge         stepCode = "pledge"          // collection
 	stepPay            stepCode = "pay"             // pledge
+	stepCheckPapers    stepCode = "check_papers"    // motion
+	stepAnswerCase     stepCode = "answer_case"     // complaint
+	stepCheckRoll      stepCode = "check_roll"      // motion
+	stepReadNotice     stepCode = "read_notice"     // notice
+	stepAnswerSurvey   stepCode = "answer_survey"   // survey
+	stepRateCase       stepCode = "rate_case"       // complaint
+	stepSettleDispute  stepCode = "settle_dispute"  // motion
+	stepCollectRefund  stepCode = "collect_refund"  // pledge
 )
 
-// stepOrder lists the codes, the most urgent first.
-var stepOrder = []stepCode{stepReadUrgent, stepCheckEntry, stepSettleConflict, stepVote, stepHelpVote, stepConsent,
-	stepSign, stepPay}
+// stepTiers lists the codes, the most urgent first. Within a tier, what ends first comes first.
+var stepTiers = [][]stepCode{
+	{stepReadUrgent},
+	{stepCheckEntry},
+	{stepVote, stepHelpVote, stepSettleConflict, stepCheckPapers},
+	{stepConsent},
+	{stepSign, stepAnswerTopUp},
+	{stepPledge, stepPay, stepSettleDispute},
+	{stepAnswerCase},
+	{stepCheckRoll, stepReadNotice, stepAnswerSurvey, stepRateCase},
+	{stepCollectRefund},
+}
+
+func (s *nextStep) findTier() int {
+	code := s.Code
+	if s.isDanger { // it follows the entries, which are added first
+		code = stepCheckEntry
+	}
+	return slices.IndexFunc(stepTiers, func(tier []stepCode) bool { return slices.Contains(tier, code) })
+}
 
 func compareSteps(a, b nextStep) int {
-	return cmp.Compare(slices.Index(stepOrder, a.Code), slices.Index(stepOrder, b.Code))
+	return cmp.Or(cmp.Compare(a.findTier(), b.findTier()), compareEnds(a.EndsAt, b.EndsAt))
+}
+
+// taskSteps has the step for each kind of task. One without a title takes the task's.
+var taskSteps = map[string]nextStep{
+	toVote:           {Code: stepVote, Topic: "您家还没有投票", Button: "去投票"},
+	toHelp:           {Code: stepHelpVote, Topic: "帮忙投票", Button: "去帮忙投票"},
+	toSettleConflict: {Code: stepSettleConflict, Topic: "投票", Title: "您家投了两次，选的不一样", Button: "去选一个"},
+	toSettleDispute:  {Code: stepSettleDispute, Topic: "这一票先不算", Title: "您家的意见还不一样", Button: "看怎么商量"},
+	"check":          {Code: stepCheckRoll, Topic: "快要投票了", Title: "您家的面积、姓名，对不对？", Button: "去核对名册"},
+	"read":           {Code: stepReadNotice, Topic: "正在公示", Detail: "有意见可以提", Button: "去看看公示"},
+	"answer":         {Code: stepAnswerSurvey, Topic: "问卷", Button: "去填问卷"},
+	"reply":          {Code: stepAnswerCase, Topic: "办事的人有话问您", Button: "去看看问什么"},
+	"rate":           {Code: stepRateCase, Topic: "这件事办好了吗？", Button: "去说一声"},
+}
+
+func newTaskStep(task taskBody) nextStep {
+	step := taskSteps[task.Do]
+	switch {
+	case step.Code == stepHelpVote:
+		step.Detail = "您替" + strings.Join(task.Homes, "、") + "投"
+	case step.Code == stepAnswerCase:
+		step.isDanger = task.Urgent
+	case task.Urgent:
+		step = nextStep{Code: stepReadUrgent, Topic: "紧急通知", Button: "看通知"}
+	}
+	step.Title = cmp.Or(step.Title, task.Question, task.Title)
+	step.TargetID = task.ID
+	step.PropertyID = task.propertyID
+	step.EndsAt = task.EndsAt
+	return step
 }

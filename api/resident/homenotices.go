@@ -60,10 +60,5 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 }
 
 func newNoticeTask(n *model.Notice) taskBody {
-	task := taskBody{Type: "notice", ID: n.ID, Do: "read", Title: n.Title, Urgent: n.Urgent}
-	if n.EndsOn != "" {
-		end := n.EndsOn.AddDays(1).Start().Add(-time.Second) // still that day, as people read it
-		task.EndsAt = &end
-	}
-	return task
+	return taskBody{Type: "notice", ID: n.ID, Do: "read", Title: n.Title, Urgent: n.Urgent, EndsAt: findEndOfDay(n.EndsOn)}
 }

@@ -2,15 +2,14 @@ package resident
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
-	"gongdi/api/body/fundbody"
 	"gongdi/api/body/noticebody"
 	"gongdi/api/body/projectbody"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/funds"
 )
 
 // renewalBody says that an estate has a project or a published scheme.
@@ -29,22 +28,6 @@ type disruptionBody struct {
 	Audience noticebody.AudienceBody `json:"audience"`
 	From     time.Time               `json:"from"`
 	Until    *time.Time              `json:"until,omitempty"`
-}
-
-// paymentBody is a pledge that has a due date and is not paid in full.
-type paymentBody struct {
-	PledgeID string               `json:"pledge_id"`
-	Purpose  fundbody.PurposeBody `json:"purpose"`
-	Label    string               `json:"label" doc:"of the home"`
-	ToCome   quantity.Fen         `json:"to_come_fen"`
-	DueOn    quantity.Date        `json:"due_on" format:"date"`
-}
-
-type openBalanceBody struct {
-	PledgeID string       `json:"pledge_id"`
-	Label    string       `json:"label" doc:"of the home"`
-	Balance  quantity.Fen `json:"balance_fen" doc:"below 0 a refund"`
-	Outdated bool         `json:"outdated,omitempty" doc:"the settlement is: the balance is the claim by today's ledger"`
 }
 
 // addRenewals adds the renewal of each estate in which the caller has a verified home.
@@ -98,27 +81,13 @@ func (h *handlers) addDisruptions(ctx context.Context, r homeReader, body *homeB
 	return err
 }
 
-func (h *handlers) addPayments(ctx context.Context, r homeReader, body *homeBody) error {
-	due, balances, err := h.Funds.PaymentsDue(ctx, r.caller)
-	for i := range balances {
-		p := &balances[i]
-		body.Balances = append(body.Balances,
-			openBalanceBody{p.ID, p.Label, p.Standing.OpenBalance(), p.Standing.Settlement.Outdated})
-	}
-	for i := range due {
-		body.Payments = append(body.Payments, newPaymentBody(&due[i]))
-	}
-	return err
-}
-
-func newPaymentBody(p *funds.Pledged) paymentBody {
-	return paymentBody{
-		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Label: p.Label,
-		ToCome: p.MoneyToCome(), DueOn: p.DueOn,
-	}
-}
-
 func (h *handlers) addScrutinies(ctx context.Context, r homeReader, body *homeBody) (err error) {
 	body.Scrutinies, err = h.Voting.Authority.ScrutiniesOf(ctx, r.caller)
+	for _, s := range body.Scrutinies {
+		if s.Papers > 0 {
+			body.Next = append(body.Next, nextStep{Code: stepCheckPapers, Title: fmt.Sprintf("%d张纸质票等您核对", s.Papers),
+				Topic: "您是监票人", Button: "去核对纸质票", TargetID: s.MotionID, EndsAt: &s.CountUntil})
+		}
+	}
 	return err
 }

@@ -1,6 +1,9 @@
 package quantity
 
-import "strconv"
+import (
+	"strconv"
+	"strings"
+)
 
 // Fen is money in 0.01 yuan (分). The zero value is no money.
 type Fen int64
@@ -12,6 +15,9 @@ const MaxFen Fen = 1_000_000_000_000
 // String gives yuan as they are printed: thousands apart and exactly two
 // decimals, "13,461.54".
 func (f Fen) String() string { return grouped(int64(f)) }
+
+// Words returns the exact sum as the phone shows it: 36,750元 or 41,176.47元.
+func (f Fen) Words() string { return strings.TrimSuffix(f.String(), ".00") + "元" }
 
 // grouped writes hundredths as whole ones, thousands apart, with two decimals.
 func grouped(hundredths int64) string {

@@ -40,26 +40,31 @@ func (s *Service) UsesOf(ctx context.Context, of model.Purpose) ([]Use, error) {
 	return uses[:min(len(uses), mostEntries)], nil
 }
 
-const dueOrSettled = ` AND (p.stage <> 'withdrawn' AND p.due_on <> ''
+const dueOrSettled = ` AND (p.stage <> 'withdrawn' AND (p.due_on <> ''
+OR EXISTS (SELECT 1 FROM ledgers l WHERE l.purpose_type = 'lift' AND l.purpose_id = p.purpose_id AND l.due_on <> ''))
 OR EXISTS (SELECT 1 FROM lift_settlements t WHERE t.plan_id = p.purpose_id)) ORDER BY p.due_on, p.id`
 
-// PaymentsDue lists a resident's pledges that have a due date and for which money is still to come, the
-// earliest first; goods and labour are no payment. It also returns the others with an open settled balance.
-func (s *Service) PaymentsDue(ctx context.Context, caller model.Caller) (due, balances []Pledged, _ error) {
+// ListOpenPledges lists a resident's pledges that are to be paid or have an open settled balance, by due date.
+func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]Pledged, error) {
 	all, err := s.listOwn(s.DB.Read(ctx), caller.ID, dueOrSettled)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	all, err = s.dropDoubted(s.DB.Read(ctx), all)
-	for _, p := range all {
-		switch {
-		case p.Own.isDebtor && p.DueOn != "" && p.MoneyToCome() > 0:
-			due = append(due, p)
-		case p.Standing.OpenBalance() != 0:
-			balances = append(balances, p)
-		}
-	}
-	return due, balances, err
+	return slices.DeleteFunc(all, func(p Pledged) bool { return !p.IsToPay() && p.Standing.OpenBalance() == 0 }), err
+}
+
+// IsToPay reports whether the resident who reads a pledge is asked for money now; goods and labour are no payment.
+// A share that was signed after the account's due date has no date of its own.
+func (p *Pledged) IsToPay() bool {
+	isAsked := p.DueOn != "" || p.Standing.Settled != nil || p.signed && p.PayTo.DueOn != ""
+	return isAsked && p.Own.isDebtor && p.MoneyToCome() > 0
+}
+
+// AsksForTopUp reports whether the resident who reads a pledge has yet to accept or decline an extra amount.
+func (p *Pledged) AsksForTopUp() bool {
+	line := p.Standing.Settled
+	return line != nil && line.Requested() > 0 && line.Refusal == nil && !p.Own.Away
 }
 
 // OpenBalance is the settled balance that waits for the home: not a request that it has declined, and of an outdated

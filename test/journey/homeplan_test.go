@@ -72,7 +72,7 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 	apitest.Check(c.T, err)
 	inbox, err := c.Messages.InboxOf(ctx, caller, 0, 0)
 	apitest.Check(c.T, err)
-	due, balances, err := c.Funds.PaymentsDue(ctx, caller)
+	due, err := c.Funds.ListOpenPledges(ctx, caller)
 	apitest.Check(c.T, err)
 	return map[string]bool{
 		"IsAgent":        votesDiffer && !plan.IsFormerOwner,
@@ -81,7 +81,7 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 		"HasCases":       slices.ContainsFunc(cases, func(l complaints.ListedCase) bool { return !l.Joins }),
 		"HasJoinedCases": slices.ContainsFunc(cases, func(l complaints.ListedCase) bool { return l.Joins }),
 		"HasUnread":      inbox.Unread > 0,
-		"HasPledges":     len(due)+len(balances) > 0,
+		"HasPledges":     len(due) > 0,
 		"HasOtherHomes":  hasRows(c.Bindings.ListOtherHomes(ctx, caller.ID)),
 		"HasLiftPlans":   hasRows(c.Lifts.TitlesIn(ctx, plan.Units)),
 		"HasSurveys":     hasRows(c.Surveys.Waiting(ctx, caller)),

@@ -25,7 +25,8 @@ func eachLiftAccount(t *testing.T, test func(t *testing.T, signed func(shares ..
 	})
 }
 
-func newLiftAccount(h *apitest.App, shares ...int) *liftAccount {
+// newPlannedLift returns a stairwell of six bound owners with a plan on which nobody has voted.
+func newPlannedLift(h *apitest.App, shares ...int) *liftAccount {
 	s := &street{App: h, clerk: h.Staff(model.RoleStreet, apitest.Street), estates: map[string]string{}}
 	name := fmt.Sprintf("结算%v号院", s.Get(s.clerk, "/api/v1/staff/estates").Want(200).Number("total")+1)
 	list := "小区,社区,楼栋,单元,楼层,房号,面积,产权人\n"
@@ -36,6 +37,11 @@ func newLiftAccount(h *apitest.App, shares ...int) *liftAccount {
 		Text("estates", 0, "id")
 	l := &liftAccount{money: moneyOf(s, name)}
 	l.plan = l.Post(l.clerk, lifts, l.fixedTerms(shares...)).Want(201).Text("id")
+	return l
+}
+
+func newLiftAccount(h *apitest.App, shares ...int) *liftAccount {
+	l := newPlannedLift(h, shares...)
 	l.votes(l.plan, l.owners, func(motion apitest.Answer) {
 		l.vote = motion.Text("id")
 		l.Put(l.clerk, l.at("/motion"), map[string]any{"motion_id": motion.Text("id")}).Want(204)

@@ -177,7 +177,10 @@ func (f *Facts) nextOfPayment() *way.Step {
 	step := f.inLedger("collect_payments", "收取各户出资",
 		fmt.Sprintf("已交 %s 元，还有 %d 户共 %s 元未交。", m.Paid, m.OwingHomes, m.Owed), "登记到账")
 	step.DueOn = m.DueOn
-	step.Waiting = m.DueOn == "" || m.DueOn >= f.Today
+	step.Waiting = m.DueOn >= f.Today
+	if !m.HasAccount {
+		step.Detail += "尚未登记收款账户，住户在手机上看不到交到哪里。"
+	}
 	return step
 }
 
