@@ -1,6 +1,8 @@
 // Where each of the server's next steps is done. Their order and their words are the server's.
 import type { Schema } from '../api/call'
 import type { IconName } from '../parts/icons'
+import { readStored } from '../platform/store'
+import { dated, daysAhead, until } from '../words/dates'
 
 export type Step = Schema['ResidentNextStep']
 
@@ -13,6 +15,16 @@ const places: Record<string, { page: string; icon: IconName }> = {
   consent: { page: 'lift/consent', icon: 'arrowUpDown' },
   sign: { page: 'lift/sign', icon: 'arrowUpDown' },
   pay: { page: 'lift/pay', icon: 'wallet' },
+  answer_top_up: { page: 'lift/pay', icon: 'wallet' }, // she reads the settlement before she answers
+  collect_refund: { page: 'lift/pay', icon: 'wallet' },
+  pledge: { page: 'renewal/collection', icon: 'wallet' },
+  settle_dispute: { page: 'motion/dispute', icon: 'vote' },
+  check_papers: { page: 'scrutiny/papers', icon: 'fileSearch' },
+  check_roll: { page: 'me/roll', icon: 'fileSearch' },
+  read_notice: { page: 'notice/detail', icon: 'megaphone' },
+  answer_survey: { page: 'survey/fill', icon: 'clipboardList' },
+  answer_case: { page: 'report/case', icon: 'messageSquareWarning' },
+  rate_case: { page: 'report/case', icon: 'messageSquareWarning' },
 }
 
 /** findPlace returns a step's page and icon. A step of a newer server leads to the message about it. */
@@ -23,3 +35,12 @@ export const listParams = (step: Step): Record<string, string | undefined> => ({
   id: step.target_id,
   home: step.property_id,
 })
+
+/** listSteps leaves out a roll that she found right, which only this phone knows. An old stored answer has no steps. */
+export const listSteps = (home?: Schema['ResidentHomeBody']): Step[] =>
+  home?.next?.filter((step) => step.code !== 'check_roll' || !readStored('checked.' + step.target_id)) ?? []
+
+export function sayDue({ ends_at: end }: Step): string {
+  if (!end) return ''
+  return daysAhead(end) < 0 ? `${dated(end)}已经到期` : until(end)
+}

@@ -10,10 +10,12 @@ import { useFoot } from '../platform/foot'
 import { readTypeScale } from '../platform/typescale'
 import { hideUnopened } from '../platform/unopened'
 import DialogBox from './DialogBox.vue'
+import LineIcon from './LineIcon.vue'
 
 const props = defineProps<{
   title: string
   first?: boolean // no way back
+  branded?: boolean // the title is the community's name, on its colour
   who?: string
   whose?: boolean // who it is for stands out: one's home, or somebody else's
   band?: 'sent' | 'unsent' // `who` says whether a report has arrived, on a coloured band
@@ -42,14 +44,14 @@ const back = () => (props.inner ? emit('back') : goBack())
 </script>
 <template>
   <view
-    :class="['phone', large ? 'large' : '', crowded ? 'crowded' : '']"
+    :class="['phone', large ? 'large' : '', crowded ? 'crowded' : '', branded ? 'branded' : '']"
     :data-step="step"
     @touchend="noteTap"
     @mouseup="noteTap"
   >
     <DialogBox />
     <view class="bar" role="banner" :aria-hidden="!!dialog" :style="{ paddingTop: top + 'px' }">
-      <view class="title" role="heading" aria-level="1">{{ title }}</view>
+      <view class="title" role="heading" aria-level="1"><LineIcon v-if="branded" name="landmark" />{{ title }}</view>
       <button v-if="!first" class="back" @click="back">‹ 返回</button>
     </view>
     <view v-if="strip" class="strip" role="alert">{{ strip }}</view>

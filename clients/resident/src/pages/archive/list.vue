@@ -19,8 +19,9 @@ const { data, at, failed, show } = useQuery(
 )
 const pages = computed(() => Math.max(Math.ceil((data.value?.total ?? 0) / pageSize), 1))
 const isCurrent = computed(() => section.value === 'current')
-const title = computed(() => (isCurrent.value ? '公告' : '往期'))
-const head = computed(() => `${isCurrent.value ? '现在' : '以前'}的${sections[section.value]}`)
+const title = computed(() => (isCurrent.value || section.value === 'motions' ? sections[section.value] : '往期'))
+const heads: Partial<Record<Section, string>> = { current: '现在的公告', motions: '小区的投票' }
+const head = computed(() => heads[section.value] ?? `以前的${sections[section.value]}`)
 const turn = (by: number) => replaceBy('archive/list', { section: section.value, page: String(page.value + by) })
 
 onPageLoad((params) => {

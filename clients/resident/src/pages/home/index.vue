@@ -4,6 +4,9 @@ import { onShow } from '@dcloudio/uni-app'
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import { sendAllAgain, waiting } from '../../api/write'
+import { findPlace, listParams, listSteps, sayDue, type Step } from '../../next/steps'
+import TopCard from '../../next/TopCard.vue'
+import LineIcon from '../../parts/LineIcon.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -11,7 +14,6 @@ import SelfCheckLink from '../../parts/SelfCheckLink.vue'
 import SponsorLine from '../../parts/SponsorLine.vue'
 import { go } from '../../platform/navigate'
 import { sayHowTold } from '../../platform/news'
-import { large } from '../../platform/screen'
 import { readStored, removeStored, writeStored } from '../../platform/store'
 import { shieldFromSecondTap } from '../../platform/taps'
 import TryOut from '../../platform/TryOut.vue'
@@ -22,10 +24,9 @@ import { useQuery } from '../../use/query'
 import { findHome } from '../../use/scanned'
 import { dated } from '../../words/dates'
 import { sayHomes } from '../../words/homes'
-import { phrases } from '../../words/plain'
 import { sayStale } from '../../words/stale'
-import { hasUnlistedNotices, listLiftWays, listResults, listWaiting, wayOf, type Way } from '../../words/todo'
-import { isOn, listHappenings, sayRenewal } from '../../words/works'
+import { hasUnlistedNotices, listLiftWays, listMoney, listResults, listRunning, listUpcoming, type Way } from '../../words/todo'
+import { isOn, listHappenings, sayRenewal, sayWhen } from '../../words/works'
 import OtherHomes from '../bind/OtherHomes.vue'
 
 const { data: home, at, failed, show } = useQuery(() => 'home', () => call('get', '/api/v1/me/home', {}))
@@ -40,11 +41,13 @@ function enter() {
   show()
 }
 
-// A roll that one has found right waits no longer.
-const tasks = computed(() => home.value?.waiting.filter((t) => t.do !== 'check' || !readStored('checked.' + t.id)) ?? [])
-const ways = computed(() => (home.value ? listWaiting(home.value, tasks.value) : []))
-const first = computed<Way | undefined>(() => ways.value.find((w) => w.button) ?? ways.value[0])
-const rest = computed(() => ways.value.filter((w) => w !== first.value))
+const steps = computed(() => listSteps(home.value))
+const outages = computed(() => home.value?.disruptions?.filter((d) => d.kind === 'outage' && isOn(d, 0) && d.notice_id !== steps.value[0]?.target_id) ?? [])
+const news = computed(() => (home.value ? [...listUpcoming(home.value), ...listMoney(home.value)] : []))
+const running = computed(() => (home.value ? listRunning(home.value) : []))
+/** findDoor names a step's home for somebody who has several. */
+const findDoor = (step: Step) => (home.value!.homes.length > 1 ? home.value!.homes.find((h) => h.property_id === step.property_id)?.label : '')
+const sayStep = (step: Step) => [step.topic, findDoor(step), sayDue(step)].filter(Boolean).join(' · ')
 const results = computed(() => (home.value ? listResults(home.value) : []))
 // An outage or works of today and tomorrow has its row already.
 const notices = computed(() => home.value?.notices?.items.filter((n) => !home.value?.disruptions.some((d) => d.notice_id === n.id)) ?? [])
@@ -73,14 +76,19 @@ const estateOf = (id: string) => (renewals.value.length > 1 ? home.value?.homes.
 const verified = computed(() => home.value?.homes.some((h) => h.status === 'verified'))
 const pending = computed(() => home.value?.homes.find((h) => h.status === 'pending'))
 const telephone = computed(() => home.value?.homes.find((h) => h.telephone)?.telephone)
-const place = computed(() => sayHomes(home.value?.homes.map((h) => ({ label: `${h.estate} ${h.label}` })) ?? [], 1) || '共缔')
-const title = computed(() => ['共缔', home.value?.homes[0]?.community].filter(Boolean).join(' · '))
+const place = computed(() => sayHomes(home.value?.homes.map((h) => ({ label: `${h.estate} ${h.label}` })) ?? [], 1) || '小区的事，大家一起定')
+const title = computed(() => home.value?.homes[0]?.community || '共缔')
 const strip = computed(() => {
   const unsent = waiting.value.filter((w) => !isReport(w)).length // a report has its card
   return unsent ? `${unsent}件事还没有交上去，有网时会自动交` : lateFilesNote.value || sayStale(failed.value, at.value)
 })
 const retry = () => Promise.all([sendAllAgain(), show()])
 const open = (w: Way) => go(w.page, w.params)
+/** openList leads a newcomer, whose lists would be empty, to find her home first. */
+function openList(section: string) {
+  if (home.value?.homes.length || steps.value.length || running.value.length) go('archive/list', { section })
+  else findHome()
+}
 </script>
 <template>
   <Screen v-if="loggedOut" title="共缔" first who=" ">
@@ -88,51 +96,51 @@ const open = (w: Way) => go(w.page, w.params)
     <view class="lead plain">这部手机里没有您的资料了。</view>
     <template #foot><button class="do" @click="enter">重新进来</button></template>
   </Screen>
-  <Screen v-else-if="home" :title="title" first :who="place" whose :strip="strip">
+  <Screen v-else-if="home" :title="title" first branded :who="place" :strip="strip">
+    <template #tools>
+      <button class="tool" :aria-label="home.unread ? `消息，${home.unread}条没看` : '消息'" @click="go('inbox/index')">
+        <view :class="['pill', home.unread ? 'unread' : '']"><LineIcon name="bell" />消息</view>
+      </button>
+    </template>
     <UnsentCards />
-    <view v-if="first && !first.button" class="paper list first">
-      <ListRow :head="first.head" :line="first.line" @open="open(first)" />
-    </view>
-    <view v-else-if="first" class="paper first">
-      <view class="sub clipped headline">{{ phrases(first.head) }}</view>
-      <view :class="['lead', 'due', 'clipped', large ? 'small' : '']">{{ first.line }}</view>
-      <button class="do" @click="open(first)">{{ first.button }}</button>
-    </view>
+    <TopCard v-if="steps.length" :step="steps[0]" :door="findDoor(steps[0])" />
     <OtherHomes v-else-if="offered.length" :homes="offered" first dismissible @dismiss="dismissOffer" />
-    <view v-else-if="verified" class="paper first"><view class="sub">今天没有要办的事</view></view>
-    <view v-else-if="pending" class="paper first">
+    <view v-else-if="verified" class="paper first top-card"><view class="sub">今天没有要办的事</view></view>
+    <view v-else-if="pending" class="paper first top-card">
       <view class="sub">社区正在核实您家</view>
       <view class="lead">核实了{{ sayHowTold('binding_verified') }}。{{ pending.relation === 'owner' ? '着急投票，可以到社区领纸质票。' : '' }}{{ telephone ? '社区电话 ' + telephone : '' }}</view>
       <button class="more" @click="go('bind/name', { home: pending.property_id, label: pending.label, relation: pending.relation })">重新填一次 ›</button>
     </view>
-    <view v-else class="paper first">
+    <view v-else class="paper first top-card">
       <view class="sub">先找到您家</view>
-      <view class="lead due">找到了就能投票、看公告</view>
+      <view class="lead">找到了就能投票、看公告</view>
       <button class="do" @click="findHome()">找到您家</button>
     </view>
     <view class="tiles places">
-      <button class="tile place" @click="go('report/say')">反映问题<text class="small">说话、拍照</text></button>
-      <button class="tile place" @click="go('report/list')">
-        我反映的<text class="small">{{ home.asked.open ? `${home.asked.open}件正在办` : '办到哪一步' }}</text>
-      </button>
-      <button class="tile place" @click="go('inbox/index')">
-        消息<text class="small">{{ home.unread ? `${home.unread}条没看` : '都看过了' }}</text>
-      </button>
-      <button class="tile place" @click="go('me/index')">我家<text class="small">房子、资料</text></button>
+      <button class="tile place" @click="openList('motions')"><view class="badge"><LineIcon name="vote" /></view>投票</button>
+      <button class="tile place" @click="openList('current')"><view class="badge"><LineIcon name="megaphone" /></view>公告</button>
+      <button class="tile place" @click="go('report/say')"><view class="badge"><LineIcon name="messageSquareWarning" /></view>反映问题</button>
+      <button class="tile place" @click="go('me/index')"><view class="badge"><LineIcon name="house" /></view>我家</button>
     </view>
-    <OtherHomes v-if="first" :homes="offered" dismissible @dismiss="dismissOffer" />
+    <view v-if="outages.length" class="paper list">
+      <ListRow v-for="d in outages" :key="d.notice_id" icon="dropletOff" :head="d.title" :line="sayWhen(d)" @open="go('notice/detail', { id: d.notice_id })" />
+    </view>
+    <template v-if="steps.length > 1">
+      <view class="part">还有{{ steps.length - 1 }}件事</view>
+      <view class="paper list first">
+        <ListRow v-for="(s, i) in steps.slice(1)" :key="i" :icon="findPlace(s).icon" :head="s.title" :line="sayStep(s)" @open="go(findPlace(s).page, listParams(s))" />
+      </view>
+    </template>
+    <view v-if="news.length" class="paper list">
+      <ListRow v-for="w in news" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+    </view>
+    <OtherHomes v-if="steps.length" :homes="offered" dismissible @dismiss="dismissOffer" />
     <view v-for="d in workDays" :key="d.name">
       <view class="part">{{ d.name }}的施工安排</view>
       <view class="paper list first">
         <ListRow v-for="h in d.happenings" :key="h.key" :head="h.head" :line="h.line" @open="go(h.page, { id: h.id })" />
       </view>
     </view>
-    <template v-if="rest.length">
-      <view class="part">还有{{ rest.length }}件事</view>
-      <view class="paper list first">
-        <ListRow v-for="w in rest" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
-      </view>
-    </template>
     <template v-if="notices.length || hasMoreNotices">
       <view class="part">公告</view>
       <view class="paper list first">
@@ -140,21 +148,23 @@ const open = (w: Way) => go(w.page, w.params)
         <ListRow v-if="hasMoreNotices" :head="`现在的公告，一共${home.notices?.total}条`" @open="go('archive/list', { section: 'current' })" />
       </view>
     </template>
-    <template v-if="home.running.length">
+    <template v-if="running.length">
       <view class="part">您已经办过的</view>
       <view class="paper list first">
-        <ListRow v-for="w in home.running.map(wayOf)" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+        <ListRow v-for="w in running" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
       </view>
     </template>
-    <view v-if="renewals.length + liftWays.length" class="paper list">
+    <view v-if="renewals.length + liftWays.length + home.asked.total" class="paper list">
+      <ListRow v-if="home.asked.total" icon="messageSquareWarning" head="我反映的" :line="home.asked.open ? `${home.asked.open}件正在办` : '办到哪一步'" @open="go('report/list')" />
       <ListRow
         v-for="r in renewals"
         :key="r.estate_id"
+        icon="house"
         head="小区改造"
         :line="estateOf(r.estate_id) + sayRenewal(r.works_done_bp, r.stopped_on)"
         @open="go('renewal/index', { id: r.estate_id })"
       />
-      <ListRow v-for="w in liftWays" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+      <ListRow v-for="w in liftWays" :key="w.key" icon="arrowUpDown" :head="w.head" :line="w.line" @open="open(w)" />
     </view>
     <template v-if="results.length">
       <view class="part">刚结束的投票</view>
@@ -169,11 +179,3 @@ const open = (w: Way) => go(w.page, w.params)
   </Screen>
   <Opening v-else :title="title" first :failed="failed" @again="retry"><UnsentCards /></Opening>
 </template>
-<style>
-.due { margin: 6px 0 16px; }
-/* The tiles stay on the first screen; the page behind the button has the whole text. */
-.clipped { display: -webkit-box; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 2; }
-.clipped.headline { -webkit-line-clamp: 3; }
-.large .clipped.headline { -webkit-line-clamp: 2; }
-.places { margin-top: 16px; }
-</style>

@@ -2,10 +2,10 @@
 // Before a vote: whether the roll has one's homes right.
 import { computed, ref } from 'vue'
 import { call, type Schema } from '../../api/call'
+import MessageScreen from '../../parts/MessageScreen.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome } from '../../platform/navigate'
 import { writeStored } from '../../platform/store'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
@@ -17,6 +17,7 @@ import { shortTitle } from '../../words/plain'
 type Entry = Schema['ResidentCheckBody']
 const id = ref('')
 const wrong = ref<Entry>() // the home that one writes about
+const isChecked = ref(false)
 const words = ref('')
 const { data, failed, show } = useQuery(() => 'checks', () => call('get', '/api/v1/me/roll-checks', {}))
 const entries = computed(() => data.value?.items.filter((e) => e.motion_id === id.value) ?? [])
@@ -34,7 +35,7 @@ const factsOf = (e: Entry) => [
 ]
 function isRight() {
   writeStored('checked.' + id.value, true)
-  goHome()
+  isChecked.value = true
 }
 function handIn() {
   if (!words.value.trim() || running.value) return
@@ -46,6 +47,7 @@ function handIn() {
 </script>
 <template>
   <NotHandedIn v-if="held" title="核对" who="投票以前的核对" :words="held.words" :no-network="noNetwork" @again="again" />
+  <MessageScreen v-else-if="isChecked" title="核对" who="投票以前的核对" head="核对完了" />
   <Screen v-else-if="wrong" title="核对" :who="wrong.label" :aloud="['哪里不对？', '社区查了会答复您。']">
     <view class="ask">哪里不对？</view>
     <view class="field">
@@ -86,9 +88,6 @@ function handIn() {
       <button class="do" @click="isRight">都对</button>
     </template>
   </Screen>
-  <Screen v-else-if="data" title="核对" who=" ">
-    <view class="ask">核对已经结束了</view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
-  </Screen>
+  <MessageScreen v-else-if="data" title="核对" who=" " head="核对已经结束了" />
   <Opening v-else title="核对" :failed="failed" @again="show" />
 </template>

@@ -2,9 +2,9 @@
 // The code that hangs in the room of a meeting: one came.
 import { computed, ref } from 'vue'
 import type { Schema } from '../../api/call'
+import NextButton from '../../next/NextButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Screen from '../../parts/Screen.vue'
-import { goHome } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { findHome } from '../../use/scanned'
 import { useWrite } from '../../use/write'
@@ -23,6 +23,6 @@ onPageLoad((q) => {
   <Screen v-else title="签到" :who="meeting?.title ?? '开会签到'" :aloud="[head]">
     <view :class="['ask', meeting ? 'good' : '']">{{ head }}</view>
     <button v-if="refusedCode === 'not_invited'" class="more" @click="findHome({ scene: 's:' + code })">找到您家，再用手机签到 ›</button>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
 </template>

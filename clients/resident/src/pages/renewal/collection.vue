@@ -2,11 +2,12 @@
 // What a collection asks of one's home: one tap pledges it.
 import { computed, reactive, ref } from 'vue'
 import { call } from '../../api/call'
+import { useNextAct } from '../../next/nextact'
 import FormScreen from '../../parts/FormScreen.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import PaymentFacts from '../../parts/PaymentFacts.vue'
-import { go, goHome } from '../../platform/navigate'
+import { go } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -47,9 +48,10 @@ const write = reactive(
     (answer) => (data.value = answer),
   ),
 )
+const next = useNextAct(() => home.value?.pledge_id)
 
 function send() {
-  if (!home.value || !view.value?.mayPromise) return goHome()
+  if (!home.value || !view.value?.mayPromise) return next.proceed()
   const { property_id, asked_fen } = home.value
   write.submit(
     `您愿意出的${yuan(asked_fen)}`,
@@ -67,6 +69,7 @@ onPageLoad((params) => {
   id.value = params.id ?? ''
   homeId.value = params.home
   show()
+  next.load()
 })
 </script>
 <template>
@@ -76,7 +79,7 @@ onPageLoad((params) => {
     :who="home.label"
     :aloud="[view.head, view.why, ...view.facts.flatMap((f) => [f.name, f.value]), view.advice]"
     :write="write"
-    :button="view.mayPromise ? `愿意出${yuan(home.asked_fen)}` : '好了'"
+    :button="view.mayPromise ? `愿意出${yuan(home.asked_fen)}` : next.label.value"
     :hint="sayStale(failed, at) || (view.mayPromise ? '按了不扣钱，也可以直接去交' : '')"
     :step="home.property_id + view.head"
     ready

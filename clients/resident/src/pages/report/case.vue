@@ -2,7 +2,8 @@
 // A report, one's own or a neighbour's that one has joined: where it is; once answered, whether it is done.
 import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
-import { findWaiting } from '../../api/write'
+import { answered, findWaiting } from '../../api/write'
+import { useNextAct } from '../../next/nextact'
 import ChoiceButton from '../../parts/Choice.vue'
 import FileGallery from '../../parts/FileGallery.vue'
 import ListRow from '../../parts/ListRow.vue'
@@ -94,13 +95,17 @@ async function load(): Promise<Case> {
   keepSeen('case.' + own.id, own)
   return own
 }
+const next = useNextAct(() => ownId.value)
+watch([fresh, answered], next.load) // she has acted
+const leadsOn = computed(() => !!next.step.value && !advice.value.length && !question.value)
 const offerNews = () => isSecondTap('news') || askForNews('complaint')
 /** leave offers messages to somebody who waits for the office, unless the panel would cover a danger. */
 async function leave() {
   if (isSecondTap('leave')) return
   const waits = fresh.value || data.value?.last_message === 'resident' || data.value?.status === 'reopened'
   if (waits && !advice.value.length) await askForNews('complaint')
-  if (fresh.value) goHome()
+  if (leadsOn.value) next.proceed()
+  else if (fresh.value) goHome()
   else goBack()
 }
 function handIn() {
@@ -213,7 +218,7 @@ function reportAnew() {
     <template #foot>
       <view :class="mayAdd ? 'pair' : ''">
         <button v-if="mayAdd" :class="['do', question ? '' : 'calm']" @click="go('report/add', { id: ownId })">{{ question ? '去回话' : '补充情况' }}</button>
-        <button :class="['do', question ? 'calm' : '']" data-eventsync="true" @click="leave">知道了</button>
+        <button :class="['do', question ? 'calm' : '']" data-eventsync="true" @click="leave">{{ leadsOn ? next.label.value : '知道了' }}</button>
       </view>
     </template>
   </Screen>
