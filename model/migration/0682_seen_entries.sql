@@ -14,9 +14,10 @@ CREATE TABLE earlier_entries (
   amount BIGINT NOT NULL
 );
 
-INSERT INTO earlier_entries (act_id, amount)
-SELECT id, 0 FROM ballots WHERE staff_id <> '' AND (confirms = 0 OR word = 'settle')
+INSERT INTO earlier_entries (act_id, amount) SELECT e.id, e.amount FROM (
+SELECT id, 0 AS amount FROM ballots WHERE staff_id <> '' AND (confirms = 0 OR word = 'settle')
 UNION SELECT id, 0 FROM lift_signatures WHERE entered_by <> ''
 UNION SELECT paper_id, 0 FROM top_ups WHERE entered_by <> ''
 UNION SELECT g.id, SUM(x.amount) FROM pledges g JOIN pledge_parts x ON x.pledge_id = g.id
-WHERE g.resident_id = '' AND g.property_id <> '' GROUP BY g.id;
+WHERE g.resident_id = '' AND g.property_id <> '' GROUP BY g.id
+) e WHERE NOT EXISTS (SELECT 1 FROM earlier_entries);
