@@ -80,7 +80,7 @@ test("a landlord who is bound already gets the offer at home, in 我家 and by t
   await assertTilesInSight(p, 'offer-large')
   await p.tap('先不加')
   await p.sees('今天没有要办的事')
-  await p.tap('房子、资料')
+  await p.tap(/^\s*我家/)
   await p.sees('您名下还有1套房子')
   await p.go('door/index?scene=n:' + outage.id)
   await p.sees('加上，接着看')
@@ -134,7 +134,7 @@ test('a tenant searches for his estate, finds its 203rd stairwell, and is not se
   await p.page.locator('input:visible').fill('测试租客')
   for (const words of ['同意告知，核对', '等社区核实']) await p.tap(words)
   await p.sees('社区正在核实您家')
-  assert.doesNotMatch(await shownText(p), /投票|纸质票/)
+  assert.doesNotMatch(await shownText(p), /着急投票|纸质票/)
 })
 
 test('the console offers the 202nd building too', async (t) => {

@@ -36,7 +36,7 @@ test('a tenant sees the outage and the work of the day, the progress and whom to
   await made.announceOutage(place.unit)
   const p = await atHome(t, await made.residentOf(place.homes[1].id, 'tenant'))
   await p.sees('单元门口挖沟')
-  await p.follow('看通知', '知道了', '拒绝')
+  await p.follow('换水管，停水', '知道了', '拒绝')
   await p.sees('换水管，停水') // read, and still there
   await p.follow('小区改造')
   await p.sees('整个小区做完了41%')
@@ -198,7 +198,7 @@ test("a report shows one's own picture and the office's, and moving out ends the
   await p.sees('您拍的')
   await picturesLoad(p, 2)
   await p.go('home/index')
-  await p.follow('房子、资料', '搬走了', '去掉', '确定')
+  await p.follow(/^\s*我家/, '搬走了', '去掉', '确定')
   await p.sees('这套房子去掉了')
   assert.deepEqual((await ask('GET', '/me', undefined, tenant.token)).bindings, [])
 })

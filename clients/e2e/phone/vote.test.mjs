@@ -72,8 +72,8 @@ test('a visitor votes as the sample owner: the door turns green, and the vote wa
 
   await p.go('home/index')
   await p.page.locator('.part:has-text("您已经办过的") + .list').getByText('已经投好了').waitFor()
-  const { waiting, upcoming } = await ask('GET', '/me/home', undefined, token)
-  assert.deepEqual(await p.page.getByText(/\d件事$/).allInnerTexts(), waiting.length + upcoming.length > 1 ? [`还有${waiting.length + upcoming.length - 1}件事`] : [])
+  const { next } = await ask('GET', '/me/home', undefined, token)
+  assert.deepEqual(await p.page.getByText(/\d件事$/).allInnerTexts(), next.length > 1 ? [`还有${next.length - 1}件事`] : [])
 })
 
 const small = { width: 360, height: 640 }

@@ -131,7 +131,7 @@ func TestStageAndNextStep(t *testing.T) {
 		{"an objection outlasts the period", all(cleared, objected), "publicity answer_objections"},
 		{"homes need an account to pay into", all(agreed, publicityUntil("2026-10-11")), "payment name_account"},
 		{"payments wait through their last day", all(cleared, dueOn("2026-10-12")), "payment collect_payments …"},
-		{"nobody waits for homes that were not told where to pay", all(cleared, func(f *Facts) { f.Money.Paid = 1 }), "payment collect_payments"},
+		{"nobody waits for homes that were not told where to pay", all(cleared, func(f *lift.Facts) { f.Money.Paid = 1 }), "payment collect_payments"},
 		{"late payments are a task", all(cleared, dueOn("2026-10-11")), "payment collect_payments"},
 		{"a paid lift begins its official steps", paid, "approval record_step scheme"},
 		{"a step that a department has begun waits", all(paid, doneUpTo("assessment"), begun("permit")), "approval record_step permit …"},
