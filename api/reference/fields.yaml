@@ -205,7 +205,8 @@ schemas:
     type: 街道、社区、小区、楼栋或单元
   ResidentPlanTitle:
     asks_consent: 占用本户专有部分，业主尚未答复
-    nothing_to_sign: 本户不用再签字；只标在交付表决的方案上，没有则标在第一个方案上
+    nothing_to_sign: 本户不用再签字；只标在代表本单元的方案上
+    leading: 代表本单元的方案，与管理端看板一致
     displaced: 已有其他方案生效
     voted: 当前版本已提交表决
   ResidentPaymentBody:

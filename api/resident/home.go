@@ -11,7 +11,6 @@ import (
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
 	"gongdi/service/funds/collection"
-	"gongdi/service/lifts"
 	"gongdi/service/registry/binding"
 	"gongdi/service/reporting"
 	"gongdi/service/system"
@@ -50,16 +49,6 @@ type homeBody struct {
 type placedHome struct {
 	TieBody
 	LiftPlans []planTitle `json:"lift_plans"`
-}
-
-type planTitle struct {
-	ID          string `json:"id"`
-	Title       string `json:"title"`
-	Voted       bool   `json:"voted,omitempty" doc:"the present version is or was put to the owners' vote"`
-	Displaced   bool   `json:"displaced,omitempty" doc:"it was put to the vote, but another variant is in force"`
-	AsksConsent bool   `json:"asks_consent,omitempty" doc:"it occupies the home's own part, and no owner has answered"`
-
-	NothingToSign bool `json:"nothing_to_sign,omitempty" doc:"of the leading variant: the home or all who pay have signed, it has ended, or one is no owner"`
 }
 
 // taskBody is something that runs, and what one may do about it.
@@ -116,8 +105,8 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 		return nil, err
 	}
 	body := homeBody{Nickname: person.Nickname, PhoneMasked: phone, Site: h.System.ReadSite()}
-	if body.Homes, err = h.placedHomes(ctx, ties, plan); err != nil {
-		return nil, err
+	for _, tie := range ties {
+		body.Homes = append(body.Homes, placedHome{TieBody: newBindingBody(tie)})
 	}
 	parts := []struct {
 		isNeeded bool
@@ -134,7 +123,7 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 		{plan.HasPledges, h.addPayments},
 		{plan.IsScrutineer, h.addScrutinies},
 		{plan.HasCollections, h.addCollections},
-		{plan.HasLiftPlans, h.markSignedLifts},
+		{plan.HasLiftPlans, h.addLiftPlans},
 		{plan.HasUnread, h.addUnread},
 	}
 	for _, part := range parts {
@@ -192,33 +181,6 @@ func compareEnds(a, b *time.Time) int {
 		return 1
 	}
 	return 0
-}
-
-func (h *handlers) placedHomes(ctx context.Context, ties []binding.Bound,
-	screen *reporting.HomeScreen) (_ []placedHome, err error) {
-	var plans []lifts.PlanTitle
-	if screen.HasLiftPlans {
-		if plans, err = h.Lifts.TitlesIn(ctx, screen.Units); err != nil {
-			return nil, err
-		}
-	}
-	asked, err := h.Lifts.ConsentsAsked(ctx, plans)
-	if err != nil {
-		return nil, err
-	}
-	out := make([]placedHome, 0, len(ties))
-	for _, t := range ties {
-		home := placedHome{TieBody: newBindingBody(t)}
-		for _, p := range plans {
-			if p.UnitID == t.UnitID && t.Status == model.BindingVerified {
-				home.LiftPlans = append(home.LiftPlans, planTitle{ID: p.ID, Title: p.Title, Voted: p.MotionID != "",
-					Displaced:   p.HasRival,
-					AsksConsent: t.Relation == model.RelationOwner && slices.Contains(asked[p.ID], t.PropertyID)})
-			}
-		}
-		out = append(out, home)
-	}
-	return out, nil
 }
 
 // addVoteTasks adds what runs, and while the count goes on what is still to be settled.

@@ -2,34 +2,100 @@ package resident
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
 	"gongdi/model"
+	"gongdi/service/lifts"
+	"gongdi/service/reporting"
 )
 
-// markSignedLifts says of each home's leading variant whether anything is left to sign. That is the last variant
-// that was put to the vote, and until then the first.
-func (h *handlers) markSignedLifts(ctx context.Context, _ homeReader, body *homeBody) error {
-	for _, home := range body.Homes {
-		if len(home.LiftPlans) == 0 {
-			continue
-		}
-		plan := &home.LiftPlans[0]
-		for i, p := range home.LiftPlans {
-			if p.Voted && !p.Displaced {
-				plan = &home.LiftPlans[i]
+type planTitle struct {
+	ID          string `json:"id"`
+	Title       string `json:"title"`
+	Leading     bool   `json:"leading,omitempty" doc:"it stands for the stairwell, as on the office's board"`
+	Voted       bool   `json:"voted,omitempty" doc:"the present version is or was put to the owners' vote"`
+	Displaced   bool   `json:"displaced,omitempty" doc:"it was put to the vote, but another variant is in force"`
+	AsksConsent bool   `json:"asks_consent,omitempty" doc:"it occupies the home's own part, and no owner has answered"`
+
+	NothingToSign bool `json:"nothing_to_sign,omitempty" doc:"of the leading variant: the home or all who pay have signed, it has ended, or one is no owner"`
+}
+
+// addLiftPlans adds the variants before each home's stairwell, and the signatures that they ask of its owner.
+func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBody) error {
+	all, err := h.Reporting.ListLiftVariants(ctx, r.Units)
+	if err != nil {
+		return err
+	}
+	for i := range body.Homes {
+		home := &body.Homes[i]
+		variants := slices.DeleteFunc(slices.Clone(all), func(v reporting.LiftVariant) bool {
+			return v.Plan.Plan.UnitID != home.UnitID || home.Status != model.BindingVerified
+		})
+		for _, v := range variants {
+			home.LiftPlans = append(home.LiftPlans, newPlanTitle(v, home))
+			steps, err := h.listLiftSteps(ctx, v, home)
+			if err != nil {
+				return err
 			}
+			body.Next = append(body.Next, steps...)
 		}
-		if home.Relation != model.RelationOwner {
-			plan.NothingToSign = true
-			continue
-		}
-		state, err := h.Lifts.StateIn(h.Lifts.DB.Read(ctx), plan.ID, 0)
-		if err != nil {
-			return err
-		}
-		own := state.Home(home.PropertyID)
-		plan.NothingToSign = state.HasEnded() || own == nil || own.Signed() || state.Formed()
-		plan.AsksConsent = plan.AsksConsent && !state.HasEnded()
 	}
 	return nil
+}
+
+func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
+	own := v.Home(home.PropertyID)
+	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded()
+	isVoted := v.Plan.As.MotionID != ""
+	return planTitle{ID: v.Plan.Plan.ID, Title: v.Plan.As.Title, Leading: v.IsLeading, Voted: isVoted,
+		Displaced:     isVoted && v.Rival != nil,
+		AsksConsent:   maySign && own.OwesAnswer(model.LiftConsent),
+		NothingToSign: v.IsLeading && (!maySign || own.Signed() || v.Formed())}
+}
+
+// listLiftSteps returns what a variant asks of a home's owner. The leading one asks for consent before its vote
+// too, since a no changes the plan.
+func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, home *placedHome) ([]nextStep, error) {
+	own := v.Home(home.PropertyID)
+	if home.Relation != model.RelationOwner || own == nil || v.HasEnded() {
+		return nil, nil
+	}
+	asksConsent := (v.AwaitsSignatures || v.IsLeading) && own.OwesAnswer(model.LiftConsent)
+	asksSignature := v.AwaitsSignatures && own.OwesAnswer(model.LiftAgreement)
+	if !asksConsent && !asksSignature {
+		return nil, nil
+	}
+	if can, err := lifts.SignsByPhone(h.Lifts.DB.Read(ctx), home.PropertyID); err != nil || !can {
+		return nil, err
+	}
+	var steps []nextStep
+	if asksConsent {
+		steps = append(steps, newLiftStep(v, model.LiftConsent, home.PropertyID))
+	}
+	if !asksSignature {
+		return steps, nil
+	}
+	sign := newLiftStep(v, model.LiftAgreement, home.PropertyID)
+	sign.Amount = own.Share.Fen
+	settled, err := h.Lifts.SettledPart(ctx, v.Plan, home.PropertyID)
+	if settled != nil {
+		sign.Amount = min(sign.Amount, *settled)
+	}
+	return append(steps, sign), err
+}
+
+func newLiftStep(v reporting.LiftVariant, kind model.LiftPaper, propertyID string) nextStep {
+	step := nextStep{Code: stepSign, Title: v.SayRequest(kind, propertyID), PropertyID: propertyID,
+		TargetID: v.Plan.Plan.ID, Topic: "加装电梯", Button: "去签字"}
+	if kind == model.LiftConsent {
+		step.Code = stepConsent
+		step.Button = "去回话"
+	} else if signed := v.CountSigned(); signed > 0 {
+		step.Detail = fmt.Sprintf("已有%d户签字", signed)
+	}
+	if !v.IsLeading {
+		step.Detail = "另一个方案：" + v.Plan.As.Title
+	}
+	return step
 }

@@ -15,6 +15,7 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
+	"gongdi/service/voting"
 )
 
 func (h *handlers) registerLifts(a *api.API) {
@@ -237,6 +238,12 @@ type myShareBody struct {
 	Note         string        `json:"note,omitempty" doc:"of a lapse, a joining or another variant: what holds and what to do"`
 	SignsLast    bool          `json:"signs_last,omitempty" doc:"only this home has not signed, so its signature is final at once"`
 	SettledPart  *quantity.Fen `json:"settled_part_fen,omitempty" doc:"of a version that lets homes join after a settlement: what the share bears of the settled burden"`
+
+	Way          liftStageBody  `json:"way" doc:"the stage that the office sees"`
+	Verdict      voting.Verdict `json:"verdict" enum:"@verdict" doc:"of the owners' vote on this version"`
+	Refused      bool           `json:"refused,omitempty" doc:"the home has said that it does not sign this version"`
+	PaperWaiting bool           `json:"paper_waiting,omitempty" doc:"its paper on the agreement waits for the second check"`
+	PaperOnly    bool           `json:"paper_only,omitempty" doc:"an organisation owns the home, and signs on paper"`
 }
 
 func newVariantBody(m lifts.OwnShare) VariantBody {
@@ -262,11 +269,13 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	state, err := h.Lifts.StateOf(ctx, p, 0)
+	way, err := h.Reporting.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	body := myShareBody{PropertyID: tie.PropertyID, Label: tie.Label, VariantBody: newVariantBody(*of)}
+	state := way.State
+	body := myShareBody{PropertyID: tie.PropertyID, Label: tie.Label, VariantBody: newVariantBody(*of),
+		Way: newLiftStage(way), Verdict: state.Verdict, PaperOnly: tie.Tenure == model.TenureOrganisation}
 	for _, m := range variants {
 		body.Variants = append(body.Variants, newVariantBody(m))
 	}
@@ -286,6 +295,8 @@ func (h *handlers) myShare(ctx context.Context, p *model.LiftPlan, in *struct {
 	if own := state.Home(tie.PropertyID); own != nil {
 		body.Occupied, body.SignsLast = own.Share.Occupied, state.SignsLast(tie.PropertyID)
 		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
+		body.Refused = own.Refuses(model.LiftAgreement)
+		body.PaperWaiting = own.AwaitsCheck(model.LiftAgreement)
 	}
 	if err := h.addOtherHomes(ctx, p.UnitID, &body); err != nil {
 		return nil, err
@@ -356,7 +367,7 @@ type signRequest struct {
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Version int  `json:"agreement_version" minimum:"1" maximum:"100000" doc:"the version that was read"`
-		Accept  bool `json:"accept" doc:"false takes it back, until all who pay have signed"`
+		Accept  bool `json:"accept" doc:"false refuses this version, or takes a signature back until all who pay have signed"`
 	}
 }
 

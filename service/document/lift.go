@@ -64,13 +64,14 @@ func LiftAgreement(w io.Writer, p LiftPaper) error {
 	if err != nil {
 		return err
 	}
-	p.drawAgreement(s)
+	p.drawAgreedSums(s)
+	p.drawTerms(s)
 	return s.writeFile(w)
 }
 
 const agreementName = "加装电梯费用分摊协议"
 
-func (p LiftPaper) drawAgreement(s surface) {
+func (p LiftPaper) drawAgreedSums(s surface) {
 	s.drawHeading("方案和概算")
 	s.drawFacts(textWidth, p.variantFacts()...)
 	s.drawTable(p.costTable())
@@ -80,6 +81,9 @@ func (p LiftPaper) drawAgreement(s surface) {
 	if p.YearlyUnknown {
 		s.drawParagraph("每年的运行费用尚未估算，不含在以上出资中。")
 	}
+}
+
+func (p LiftPaper) drawTerms(s surface) {
 	s.drawHeading("约定")
 	for i, words := range p.agreementClauses() {
 		s.drawParagraph(fmt.Sprintf("%d. %s", i+1, words))

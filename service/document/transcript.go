@@ -25,6 +25,7 @@ type TextBlock struct {
 	Text    string     `json:"text,omitempty" doc:"plain text; a table has none"`
 	Columns []string   `json:"columns,omitempty"`
 	Rows    [][]string `json:"rows,omitempty"`
+	IsTerm  bool       `json:"is_term,omitempty" doc:"it belongs to an agreement's terms, which follow the sums"`
 }
 
 // transcript collects a paper's words. It leaves out the places to sign and to seal.
@@ -37,7 +38,12 @@ type transcript struct {
 func TranscribeAgreement(p LiftPaper) []TextBlock {
 	var t transcript
 	p.drawHead(&t, agreementName)
-	p.drawAgreement(&t)
+	p.drawAgreedSums(&t)
+	firstTerm := len(t.blocks)
+	p.drawTerms(&t)
+	for i := firstTerm; i < len(t.blocks); i++ {
+		t.blocks[i].IsTerm = true
+	}
 	return t.blocks
 }
 

@@ -35,6 +35,8 @@ type HomeState struct {
 	Consent   *model.LiftSignature
 	Paper     *model.LiftSignature // one that is not compared yet
 	Lapsed    *model.LiftSignature // the latest on the agreement that a lapse has ended
+
+	unchecked []model.LiftPaper // the kinds of all papers that are not compared yet
 }
 
 // HasLapsed reports whether the home's signature has lapsed, and it has not declared itself since.
@@ -104,6 +106,7 @@ func newState(p *Plan, rows []model.LiftSignature) *State {
 			h.Lapsed = row
 		case !row.Stands():
 			h.Paper = row
+			h.unchecked = append(h.unchecked, row.Kind)
 			out.Waiting++
 		case row.Kind == model.LiftAgreement:
 			h.Agreement = row

@@ -225,7 +225,7 @@ func (s *Service) finishSigning(tx *gorm.DB, state *State) error {
 	if p := state.Plan; p.IsJoining() && state.Formed() {
 		changed, err := s.Pledges.FollowShares(tx, p)
 		if err == nil && changed {
-			err = s.notifyUnit(tx, p, "后加入装电梯的手续签齐了，请看您家现在出多少\n多交的钱，等后加入的邻居交了钱，由社区退给您。方案："+p.As.Title)
+			err = s.notifyUnit(tx, p, "后加入装电梯的手续签齐了，请看新的分摊\n多交的钱，等后加入的邻居交了钱，由社区退给您。方案："+p.As.Title)
 		}
 		if err != nil {
 			return err

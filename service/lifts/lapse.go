@@ -13,8 +13,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// reconcile locks a stairwell's variants, and stores which one is in force and what has lapsed. It runs after every
-// change to a vote or a signature, and before it too, because older programs stored neither.
+// reconcile locks a stairwell's variants, stores which one is in force and what has lapsed, and asks for signatures.
+// It runs after every change to a vote or a signature, and before it too, because older programs stored none of this.
 // annulmentID names the annulment that is being recorded or reverted, if any.
 func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 	if err := s.DB.HoldRows(tx, "lift_plans", "unit_id = ?", unitID); err != nil {
@@ -41,6 +41,9 @@ func (s *Service) reconcile(tx *gorm.DB, unitID, annulmentID string) error {
 			}
 		}
 		if err := s.Pledges.ReviewSettlement(tx, state, by); err != nil {
+			return err
+		}
+		if err := s.requestSignatures(tx, state); err != nil {
 			return err
 		}
 	}

@@ -191,28 +191,3 @@ func weighJoiner(p *Plan, all []share.Home, joiner int, own model.LiftShare) int
 	}
 	return shares[0].Weight
 }
-
-var consentsAsked = `SELECT s.plan_id, s.property_id FROM lift_plans p
-JOIN lift_shares s ON s.plan_id = p.id AND s.version = p.version WHERE p.id IN ? AND s.occupied = ?
-AND NOT EXISTS (SELECT 1 FROM lift_signatures g WHERE g.plan_id = p.id AND ` + keptSince("g") + `
-AND g.property_id = s.property_id AND g.kind = ? AND g.ending_id = '')`
-
-// ConsentsAsked returns, by plan, the homes whose own part it occupies and that have not answered yet.
-func (s *Service) ConsentsAsked(ctx context.Context, plans []PlanTitle) (map[string][]string, error) {
-	homes := map[string][]string{}
-	if len(plans) == 0 {
-		return homes, nil
-	}
-	ids := make([]string, 0, len(plans))
-	for _, p := range plans {
-		ids = append(ids, p.ID)
-	}
-	var rows []model.LiftShare
-	if err := s.DB.Read(ctx).Raw(consentsAsked, ids, true, model.LiftConsent).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the homes that are asked for consent: %w", err)
-	}
-	for i := range rows {
-		homes[rows[i].PlanID] = append(homes[rows[i].PlanID], rows[i].PropertyID)
-	}
-	return homes, nil
-}

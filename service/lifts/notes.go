@@ -69,7 +69,7 @@ func joiningMessage(before, after *State) string {
 	case after.Plan.NeedsConsent():
 		return "有邻居要加入装电梯，价钱要请各家签字同意\n原来的各家不会多出钱，也不用重新表决。"
 	case !slices.Contains(after.Plan.As.Joining.Keeps, before.Plan.As.Version):
-		return "后加入装电梯的安排变了，请看您家出多少\n原来的协议和表决照旧；为上一次后加入签的字不算了。"
+		return "后加入装电梯的安排变了，请看一看\n原来的协议和表决照旧；为上一次后加入签的字不算了。"
 	}
 	return "有邻居要加入装电梯，签过字的不用再签\n请新加入的住户签字。原来的各家不会多出钱，也不用重新表决。"
 }

@@ -197,7 +197,7 @@ func (s *Service) ReturnSheet(ctx context.Context, caller model.Caller, planID, 
 		return fault.InvalidField("body.reason", "请填写退回的原因")
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		held, err := store.HoldOne[model.LiftPlan](s.DB, tx, "lift plan", "lift_plans", planID)
+		held, err := s.lockAnyPlan(tx, planID)
 		if err != nil {
 			return err
 		}
@@ -216,6 +216,9 @@ func (s *Service) ReturnSheet(ctx context.Context, caller model.Caller, planID, 
 			err = files.Discard(tx, FilesOf(sheetID))
 		}
 		if err != nil {
+			return err
+		}
+		if err := s.reconcile(tx, held.UnitID, ""); err != nil {
 			return err
 		}
 		note := reason + "（" + strings.Join(labels, "、") + "）"

@@ -138,26 +138,26 @@ func (s *Service) ReadLiftBoard(ctx context.Context, caller model.Caller, f Boar
 
 func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) *BoardRow {
 	row := &BoardRow{EstateID: w.EstateID, UnitID: w.UnitID, LiftPlanID: w.PlanID, Name: w.Unit, Street: estate.Street,
-		Community: estate.Community, Homes: int64(len(w.state.Homes)), Next: s.newBoardStep(w.Next, caller),
-		vote: w.state.VoteState()}
+		Community: estate.Community, Homes: int64(len(w.State.Homes)), Next: s.newBoardStep(w.Next, caller),
+		vote: w.State.VoteState()}
 	row.setStage(string(w.Stage), lift.StageNames[w.Stage], w.Since)
 	if w.Check.IsOnlyBy(caller.ID) {
 		row.Next.Link = ""
 	}
-	if w.money.Asked > 0 && !w.state.HasEnded() {
-		row.setMoney(w.money.Asked+w.sumUnsigned(), w.money.Asked-w.money.Owed)
+	if w.Facts.Money.Asked > 0 && !w.State.HasEnded() {
+		row.setMoney(w.Facts.Money.Asked+w.sumUnsigned(), w.Facts.Money.Asked-w.Facts.Money.Owed)
 	}
 	return row
 }
 
 // sumUnsigned adds up the shares that an agreement still lacks, so that the first home's payment is not 100 %.
 func (w *LiftWay) sumUnsigned() quantity.Fen {
-	if w.state.Binding() != nil || w.money.SettledOn != "" {
+	if w.State.Binding() != nil || w.Facts.Money.SettledOn != "" {
 		return 0
 	}
 	var sum quantity.Fen
-	for i := range w.state.Homes {
-		if home := &w.state.Homes[i]; !home.Signed() {
+	for i := range w.State.Homes {
+		if home := &w.State.Homes[i]; !home.Signed() {
 			sum += home.Share.Fen
 		}
 	}

@@ -84,8 +84,11 @@ func newLiftFacts(state *lifts.State) *lift.Facts {
 	a.InForce = state.Binding() != nil
 	for i := range state.Homes {
 		h := &state.Homes[i]
-		if h.Share.Fen > 0 && !h.Signed() || !h.Consents() {
+		if h.Lacks(model.LiftAgreement) || h.Lacks(model.LiftConsent) {
 			a.Missing = append(a.Missing, roomOf(h.Share.Label))
+		}
+		if h.Refuses(model.LiftAgreement) || h.Refuses(model.LiftConsent) {
+			a.Refused = append(a.Refused, roomOf(h.Share.Label))
 		}
 		if h.Paper != nil {
 			f.Signatures = append(f.Signatures, h.Paper.EnteredBy)

@@ -21,8 +21,8 @@ type LiftWay struct {
 	LeadingID                string // the variant that stands for the stairwell
 	lift.Way
 
-	state lifts.VotedState
-	money lift.Money
+	State lifts.VotedState
+	Facts *lift.Facts
 }
 
 // LiftFilter selects the lifts of an area, or of one estate in it.
@@ -54,7 +54,7 @@ func (s *Service) ReadLiftWay(ctx context.Context, p *model.LiftPlan) (*LiftWay,
 	return &ways[i], nil
 }
 
-func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWay, error) {
+func (s *Service) readLiftStates(db *gorm.DB, query string, args ...any) ([]lifts.VotedState, error) {
 	var plans []model.LiftPlan
 	if err := db.Raw(query, args...).Scan(&plans).Error; err != nil {
 		return nil, fmt.Errorf("list lift plans: %w", err)
@@ -62,24 +62,35 @@ func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWa
 	if len(plans) == 0 {
 		return nil, nil
 	}
-	states, err := s.Funds.Lifts.ReadStates(db, plans)
-	if err != nil {
+	return s.Funds.Lifts.ReadStates(db, plans)
+}
+
+func (s *Service) readLiftWays(db *gorm.DB, query string, args ...any) ([]LiftWay, error) {
+	states, err := s.readLiftStates(db, query, args...)
+	if err != nil || len(states) == 0 {
 		return nil, err
 	}
 	facts, err := s.readLiftFacts(db, states)
 	if err != nil {
 		return nil, err
 	}
+	leading := findLeadingVariants(facts)
+	ways := make([]LiftWay, len(states))
+	for i, state := range states {
+		p := &state.Plan.Plan
+		ways[i] = LiftWay{PlanID: p.ID, UnitID: p.UnitID, EstateID: p.EstateID, Unit: p.UnitLabel,
+			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i]), State: state, Facts: facts[i]}
+	}
+	return ways, nil
+}
+
+// findLeadingVariants returns the variant that stands for each stairwell, by the stairwell's id.
+func findLeadingVariants(facts []*lift.Facts) map[string]*lift.Facts {
 	leading := map[string]*lift.Facts{}
 	for _, f := range facts {
 		if first := leading[f.UnitID]; first == nil || first.WithdrawnOn != "" || lift.Leads(f, first) {
 			leading[f.UnitID] = f
 		}
 	}
-	ways := make([]LiftWay, len(plans))
-	for i, p := range plans {
-		ways[i] = LiftWay{PlanID: p.ID, UnitID: p.UnitID, EstateID: p.EstateID, Unit: p.UnitLabel,
-			LeadingID: leading[p.UnitID].PlanID, Way: lift.FindWay(facts[i]), state: states[i], money: facts[i].Money}
-	}
-	return ways, nil
+	return leading
 }

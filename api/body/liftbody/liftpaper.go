@@ -71,6 +71,7 @@ type LiftStateBody struct {
 type LiftHomeStateBody struct {
 	LiftShareBody
 	Signed    bool               `json:"signed"`
+	Refused   bool               `json:"refused,omitempty" doc:"it has said no to this version's agreement"`
 	Consents  bool               `json:"consents" doc:"or its consent is not needed"`
 	Agreement *LiftSignatureBody `json:"agreement,omitempty"`
 	Consent   *LiftSignatureBody `json:"consent,omitempty"`
@@ -81,7 +82,7 @@ type LiftHomeStateBody struct {
 // LiftState shows how far an agreement has come.
 func LiftState(s *lifts.State) LiftStateBody {
 	b := LiftStateBody{
-		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), Waiting: s.Waiting,
+		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), Waiting: s.Waiting, Signed: s.CountSigned(),
 		Homes: make([]LiftHomeStateBody, 0, len(s.Homes)), Joining: s.CanCancelJoining(), Note: s.Note(),
 	}
 	if binding := s.Binding(); binding != nil {
@@ -94,14 +95,11 @@ func LiftState(s *lifts.State) LiftStateBody {
 		h := &s.Homes[i]
 		if h.Share.Fen > 0 {
 			b.Paying++
-			if h.Signed() {
-				b.Signed++
-			}
 		}
 		b.Homes = append(b.Homes, LiftHomeStateBody{
 			LiftShareBody: LiftShare(h.Share), Signed: h.Signed(), Consents: h.Consents(),
 			Agreement: signatureOf(h.Agreement), Consent: signatureOf(h.Consent), Paper: signatureOf(h.Paper),
-			Lapsed: signatureOf(h.Lapsed),
+			Lapsed: signatureOf(h.Lapsed), Refused: h.Refuses(model.LiftAgreement),
 		})
 	}
 	return b
