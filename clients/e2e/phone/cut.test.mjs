@@ -6,7 +6,7 @@ import { assemblyWrites } from './assembly-writes.mjs'
 import { landlordWrites } from './landlord.mjs'
 import { ownerWithPaper } from './papers.mjs'
 import { newVote, seal } from './receipts.mjs'
-import { renewalWrites } from './renewal-writes.mjs'
+import { askedIfWilling, renewalWrites } from './renewal-writes.mjs'
 import {
   answeredCase, ask, bind, freeVoter, likeCase, login, makePerson, meetingNow, neighbour, newNumber, openMotion, openSurvey, ownerBound,
   paperDiffers, phone, rollUnderCheck, voterWithPhone,
@@ -124,21 +124,18 @@ const writes = {
     ...r.owner, page: 'me/roll?id=' + (await rollUnderCheck(r.motion.id)).id, kept: 'roll_reports',
     act: async (p) => (await p.tap('这里不对'), await p.type('面积少了一个阳台'), p.tap('交给社区')), counts: '您说不对，社区正在查',
   }),
-  'PUT /lift-plans/{id}/pledges/{property_id}': async (r) => ({
-    ...r.neighbour, page: 'lift/pledge?id=' + r.neighbour.plan.id, kept: 'pledges',
+  'PUT /lift-plans/{id}/pledges/{property_id}': async () => ({
+    ...(await askedIfWilling(4)), kept: 'pledges',
     act: async (p) => (await p.tap(/^\s*愿意/), p.tap('提交：愿意')), counts: /您家(愿意)?出/,
   }),
   'PUT /lift-plans/{id}/agreement/{property_id}': async (r) => ({
     ...r.neighbour, page: 'lift/sign?id=' + r.neighbour.plan.id, kept: 'lift_signatures',
     act: async (p) => (await p.tap('看完了'), await p.tap('我签字'), p.tap('提交：我签字')), counts: /签好了/,
   }),
-  'PUT /units/{unit_id}/lift-intents/{property_id}': async () => {
-    const unwilling = await neighbour()
-    return {
-      ...unwilling, page: 'lift/pledge?id=' + unwilling.plan.id, kept: 'lift_intents',
-      act: async (p) => (await p.tap('不愿意'), p.tap('提交：不愿意')), counts: '记下了，您家不愿意出',
-    }
-  },
+  'PUT /units/{unit_id}/lift-intents/{property_id}': async () => ({
+    ...(await askedIfWilling(5)), kept: 'lift_intents',
+    act: async (p) => (await p.tap('不愿意'), p.tap('提交：不愿意')), counts: '记下了，您家不愿意出',
+  }),
   'POST /motions/{id}/ballots/{voter_id}/dispute': async (r) => {
     const one = await agreed(r)
     r.coOwner = { openid: makePerson(), voter: one.voter }

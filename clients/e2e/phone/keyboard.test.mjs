@@ -77,7 +77,8 @@ test('a newcomer without sight', async (t) => {
 
   await t.test('signs', async () => {
     await keys.isOn('heading')
-    await keys.press('您家出多少')
+    await keys.press('我们单元的电梯')
+    await keys.press('这笔钱怎么算的')
     await keys.isOn('heading', /元/)
     await keys.press('下一步')
     await keys.check('radio', /^愿意/)

@@ -199,7 +199,7 @@ test('one signs only the version that was shown', async (t) => {
   for (const words of ['看完了', '我签字', '提交：我签字']) await p.tap(words)
   await p.sees('协议改过了，请重新看')
   await p.sees(clause)
-  const shown = await p.page.locator('.paper-text:visible').innerText()
+  const shown = (await p.page.locator('.paper-text:visible').allInnerTexts()).join('')
   const { blocks } = await asOwner('GET', `/lift-plans/${plan.id}/agreement`)
   for (const words of blocks.flatMap((block) => block.text ?? block.rows.flat()))
     assert.ok(shown.includes(words), words)

@@ -1,6 +1,6 @@
 // The screens of the renewal, for the test that measures every screen.
 import * as made from './renewal-world.mjs'
-import { askedToTopUp } from './settled-lift.mjs'
+import { askedToTopUp, passedLift } from './settled-lift.mjs'
 import { ask } from './world.mjs'
 
 const typed = (words) => (p) => p.page.locator('input:visible').fill(words)
@@ -41,6 +41,7 @@ export async function renewalScreens() {
   const report = await made.caseWithPictures(signer.token)
 
   const asked = await askedToTopUp()
+  const passed = await passedLift()
   const contributor = await made.askedToContribute()
   const checker = await made.scrutineer()
   const [binding] = (await ask('GET', '/me', undefined, checker.token)).bindings
@@ -60,12 +61,20 @@ export async function renewalScreens() {
       ['18d-ledger', 'notice/detail?id=' + ledger.notice_id],
       ['18d-ledger-text', 'text/index?notice=' + ledger.notice_id],
       ['18e-lift-steps', 'lift/steps' + lift],
-      ['18e-all-steps', 'lift/steps' + lift, '看全部'],
+      ['18e-all-steps', 'lift/official' + lift],
+      ['08b-pledge', 'lift/pledge' + lift],
+      ['08b-conditions', 'lift/pledge' + lift, '有条件地愿意', '下一步'],
       ['18g-share', 'lift/share' + lift],
       ['18g-pay', 'lift/pay?id=' + pledge.id],
       ['18g-withdraw', 'lift/withdraw?id=' + pledge.id],
       ['18h-pledge-form', 'renewal/pledge' + estate],
       ['18h-pledge-sum', 'renewal/pledge' + estate, '自己出钱', '下一步', typed('200.505')],
+    ],
+    [passed.payers[2].openid]: [
+      ['18e-lift-to-sign', 'lift/steps?id=' + passed.plan.id],
+      ['18e-agreement', 'lift/sign?id=' + passed.plan.id],
+      ['18e-refused', `lift/sign?id=${passed.plan.id}&again=1`, '看完了', /^\s*不签/, '提交'],
+      ['18e-lift-refused', 'lift/steps?id=' + passed.plan.id],
     ],
     [contributor.openid]: [['18h-collection', contributor.page]],
     [asked.openid]: [
@@ -75,6 +84,7 @@ export async function renewalScreens() {
       ['18g-top-up', 'lift/topup?id=' + asked.pledge],
     ],
     [ground.openid]: [
+      ['18e-lift-of-nothing', 'lift/steps' + lift],
       ['18g-share-of-nothing', 'lift/share' + lift],
       ['18g-consent', 'lift/consent' + lift, '看完了'],
       ['18g-consented', 'lift/consent' + lift, '看完了', /^\s*同意占用/, '提交'],

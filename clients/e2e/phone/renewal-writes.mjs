@@ -16,6 +16,12 @@ async function ownLift() {
   return (lift = { ...place, plan: await made.liftPlan(place) })
 }
 
+/** askedIfWilling is the nth payer of a lift that has had no vote, with the page that asks her. */
+export async function askedIfWilling(nth) {
+  const { plan } = await ownLift()
+  return { ...(await made.payerOf(plan, nth)), page: 'lift/pledge?id=' + plan.id }
+}
+
 async function newcomer(nth) {
   const { estate, unit, homes } = await made.stairwell('东门新村', 0)
   return { ...(await made.residentOf(homes[nth].id)), estate, unit }

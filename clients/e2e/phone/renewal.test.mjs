@@ -67,7 +67,7 @@ test('a share is pledged, due, paid and certified to the fen, and the ledger sho
   const payer = await made.payerOf(plan, 0)
   const fen = payer.share % 100
   assert.ok(fen, 'the share must have fen')
-  const p = await atHome(t, payer, '您家出多少', '下一步')
+  const p = await atHome(t, payer, '我们单元的电梯', '这笔钱怎么算的', '下一步')
   await p.sees(yuan(payer.share))
   await p.follow('有条件地愿意', '下一步', '提交')
   await p.sees('记下了，您家愿意出' + yuan(payer.share))
@@ -94,9 +94,9 @@ test('a share is pledged, due, paid and certified to the fen, and the ledger sho
 })
 
 test('a home that pays nothing is not asked to pay, and is asked about its occupied part', async (t) => {
-  const p = await atHome(t, await made.residentOf(place.homes[0].id), '您家出多少')
+  const p = await atHome(t, await made.residentOf(place.homes[0].id), '我们单元的电梯')
   await p.sees('您家不用出钱')
-  await p.follow('看办到哪一步了', '去回话', '看完了')
+  await p.follow('去回话', '看完了')
   await p.sees('给您家补偿2,000.50元')
   await p.follow('不同意占用', '提交', '想改一改', /^\s*同意占用/, '提交')
   await p.sees('记下了，您家同意占用')
@@ -120,7 +120,10 @@ test('a signature is taken back, and its pledge with it', async (t) => {
 test('an owner of two homes in a stairwell pledges for the second', async (t) => {
   const [one, other] = [await made.payerOf(plan, 2), plan.shares.filter((s) => s.share_fen).at(-4)]
   await bind(one.openid, other.property_id)
-  const p = await atHome(t, one, new RegExp(`您家出多少\\s*${other.label}`), '下一步', /^\s*愿意/, '提交')
+  const p = await atHome(t, one, '我们单元的电梯')
+  await p.sees(/^换成/)
+  if (await p.button('换成' + other.label).count()) await p.follow('换成' + other.label)
+  await p.follow('这笔钱怎么算的', '下一步', /^\s*愿意/, '提交')
   await p.sees('记下了')
   const items = await liftPledgesOf(one)
   assert.deepEqual(

@@ -3,8 +3,8 @@ import { makeEstate } from '../office/tasks.mjs'
 import * as made from './renewal-world.mjs'
 import { ask, office } from './world.mjs'
 
-/** paidLift costs 400,000 yuan. Three homes have paid 300,000, which are spent; the subsidy has not come. */
-export async function paidLift() {
+/** passedLift costs 400,000 yuan, of which three homes bear 300,000. Its vote has passed, and nobody has signed. */
+export async function passedLift() {
   const { units, homes } = await makeEstate(await office(), '结算')
   const shares = [6_000_000, 9_000_000, 15_000_000, 0, 0, 0]
   const plan = await made.asClerk('POST', '/lift-plans', {
@@ -31,13 +31,20 @@ export async function paidLift() {
     const owner = await made.residentOf(homes[i].id)
     const [{ voter_id }] = (await ask('GET', '/motions/' + id, undefined, owner.token)).my_ballots
     await ask('PUT', `/motions/${id}/ballots/${voter_id}`, { choice: 'agree' }, owner.token)
-    if (!share) continue
-    await made.sign(plan, owner)
-    const [pledge] = (await ask('GET', '/pledges', undefined, owner.token)).items
-    await made.receive(pledge.id, share)
-    payers.push({ ...owner, pledge: pledge.id })
+    if (share) payers.push({ ...owner, share })
   }
   await made.asClerk('POST', `/motions/${id}/close`, { reason: '全部投完' })
+  return { plan, payers }
+}
+
+/** paidLift is a passedLift whose shares are paid and spent; the subsidy has not come. */
+export async function paidLift() {
+  const { plan, payers } = await passedLift()
+  for (const payer of payers) {
+    await made.sign(plan, payer)
+    payer.pledge = (await ask('GET', '/pledges', undefined, payer.token)).items[0].id
+    await made.receive(payer.pledge, payer.share)
+  }
   const purpose = { type: 'lift', id: plan.id }
   await made.spend(purpose, '工程进度款', 30_000_000)
   return { plan, purpose, payers }

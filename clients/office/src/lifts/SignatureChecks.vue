@@ -27,7 +27,7 @@ async function sendBack(reason: string) {
     <h2>签字待复核 <small>{{ plan.title }}第 {{ sheet.agreement_version }} 版，{{ PAPERS[sheet.kind] }}，{{ sheet.homes.length }} 户</small></h2>
     <ul>
       <li v-for="home in sheet.homes" :key="home.property_id">
-        <b>{{ home.label }}</b> {{ fullDay(home.signed_on) }}{{ sheet.accept ? '同意' : '撤回签署' }}{{ sheet.kind === 'agreement' ? `，${yuan(home.share_fen ?? 0)} 元` : '' }}
+        <b>{{ home.label }}</b> {{ fullDay(home.signed_on) }}{{ sheet.accept ? '同意' : '不签或撤回签署' }}{{ sheet.kind === 'agreement' ? `，${yuan(home.share_fen ?? 0)} 元` : '' }}
       </li>
     </ul>
     <ActionNote :refused="confirm.refused.value" />

@@ -7,7 +7,7 @@ import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, yuan } from '../words'
 import { PAPERS, type HomeState, type Signature } from './signatures'
 
-// One paper on which homes signed, or took their signatures back; another person confirms the entry.
+// One paper on which homes signed, refused, or took their signatures back; another person confirms the entry.
 const props = defineProps<{ planId: string; state: Schema['LiftStateBody'] }>()
 const emit = defineEmits<{ close: []; stored: [warnings: string[]] }>()
 const form = reactive({ kind: 'agreement' as Signature['kind'], accept: true, signed_on: dateOf() })
@@ -15,8 +15,8 @@ const files = ref<File[]>([])
 
 function isOpen(home: HomeState) {
   if (home.paper?.kind === form.kind) return false
-  if (form.kind === 'consent') return home.occupied && home.consents !== form.accept
-  return home.joins && home.share_fen > 0 && home.signed !== form.accept
+  if (form.kind === 'consent') return home.occupied && home.consent?.accept !== form.accept
+  return home.joins && home.share_fen > 0 && !(form.accept ? home.signed : home.refused)
 }
 const homes = computed(() => props.state.homes.filter(isOpen))
 const ticked = ref<string[]>([])
@@ -51,7 +51,7 @@ const typed = { form, ticked, ownDates }
       住户意见
       <select v-model="form.accept">
         <option :value="true">同意并签署</option>
-        <option :value="false">撤回此前的签署</option>
+        <option :value="false">不签，或者撤回此前的签署</option>
       </select>
     </label>
     <label>签字日期<input v-model="form.signed_on" type="date" required /></label>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 // A home's settled balance: what it is, what to do about it, and how it was computed.
 import { computed } from 'vue'
-import { go, goHome, replaceBy } from '../platform/navigate'
+import NextButton from '../next/NextButton.vue'
+import { go, replaceBy } from '../platform/navigate'
 import { yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
 import { factsOfPayment, hasCertificate, sayWhosePledge, type Pledge } from '../words/pledge'
@@ -59,7 +60,7 @@ const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pl
       >
         去回话
       </button>
-      <button v-else class="do" @click="goHome">好了</button>
+      <NextButton v-else :after="pledge.id" />
     </template>
   </Screen>
 </template>

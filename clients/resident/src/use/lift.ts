@@ -9,14 +9,14 @@ import { useQuery } from './query'
 export function useShare() {
   const id = ref('')
   const home = ref<string>()
-  const { data, failed, show } = useQuery(() => `share.${id.value}.${home.value ?? ''}`, () =>
+  const { data, at, failed, show } = useQuery(() => `share.${id.value}.${home.value ?? ''}`, () =>
     call('get', '/api/v1/lift-plans/{id}/my-share', { path: { id: id.value }, query: { property_id: home.value } }),
   )
   function readParams(q: PageParams) {
     id.value = q.id ?? ''
     home.value = q.home
   }
-  return { id, params: computed(() => ({ id: id.value, home: home.value })), mine: data, failed, show, readParams }
+  return { id, params: computed(() => ({ id: id.value, home: home.value })), mine: data, at, failed, show, readParams }
 }
 
 export function useLift() {

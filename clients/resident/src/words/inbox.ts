@@ -16,7 +16,7 @@ const pages: Record<string, string> = {
   collection: 'renewal/collection', doubt: 'doubts/entered', property: 'me/index',
   estate: 'me/index', works: 'renewal/index', work_day: 'home/index', unit: 'lift/wish', binding: 'me/index', grant: inWechatBrowser ? 'home/index' : 'help/ask',
 }
-const pagesOfKind: Record<string, string> = { payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
+const pagesOfKind: Record<string, string> = { lift_sign: 'lift/sign', lift_consent: 'lift/consent', payer_changed: 'me/money', ballot_conflict: 'motion/conflict', roll_check: 'me/roll', roll_report: 'me/roll', evidence_request: 'motion/evidence' }
 for (const kind of ['ballot_entered', 'signature_entered', 'money_entered']) pagesOfKind[kind] = 'doubts/entered'
 
 /** rowsOf shows messages by their first lines; the server keeps one for each thing. */

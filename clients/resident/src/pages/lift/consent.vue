@@ -69,14 +69,15 @@ function answer(value: string) {
     line="只对这一版方案算数。方案改了，会重新问您。"
   >
     <button class="more" @click="changing = true">想改一改 ›</button>
+    <button class="more" @click="go('lift/object', { id, home: mine.property_id })">有意见，告诉社区 ›</button>
     <button v-if="mine.consent.channel === 'paper'" class="more" @click="go('doubts/entered')">
       纸上的字不是我签的 ›
     </button>
   </MessageScreen>
   <AgreementScreen
     v-else-if="unread && !write.held"
-    :plan-id="id"
-    :home="mine.label"
+    :plan="plan"
+    :mine="mine"
     :text="unread"
     :changed="readVersion > 0"
     @read="goOn"

@@ -1,16 +1,17 @@
 <script setup lang="ts">
 // What one's home has promised: to whom, into which account and by when one pays, and that it came.
 import { computed, ref } from 'vue'
+import NextButton from '../../next/NextButton.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import PaymentFacts from '../../parts/PaymentFacts.vue'
 import Screen from '../../parts/Screen.vue'
 import SettledScreen from '../../parts/SettledScreen.vue'
-import { go, goHome, replaceBy } from '../../platform/navigate'
+import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
-import { whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, whyNothingToPay } from '../../words/liftsteps'
 import { factsOfPayment, hasCertificate, headOfPledge, isEnded, isPassedOn, paid, pledgeFor, sayClaim, sayWhosePledge, sayWhyNotAsked, settlementOf } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
@@ -27,7 +28,8 @@ const settlement = computed(() => settlementOf(pledge.value))
 const certified = computed(() => !!pledge.value && hasCertificate(pledge.value))
 const signed = computed(() => !!mine.value?.agreement?.accept)
 const free = computed(() => (mine.value ? whyNothingToPay(mine.value) : ''))
-const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || '您家还没有说愿不愿意'))
+const isVoted = computed(() => !!mine.value && isVoteOver(mine.value))
+const head = computed(() => (pledge.value ? headOfPledge(pledge.value, signed.value) : free.value || (isVoted.value ? '您家现在不用交钱' : '您家还没有说愿不愿意')))
 const facts = computed(() => (pledge.value ? factsOfPayment(pledge.value) : []))
 const advice = computed(() => {
   if (pledge.value?.refund_claim_fen) return sayClaim(pledge.value)
@@ -71,7 +73,7 @@ async function open() {
     <view v-if="advice" class="lead">{{ advice }}</view>
     <view v-if="mine || stands || certified" class="paper list">
       <template v-if="mine && !signed && !free">
-        <ListRow v-if="!stands" :head="`看看您家出多少：${yuan(mine.share_fen)}`" line="再说愿不愿意" @open="go('lift/share', params)" />
+        <ListRow v-if="!stands && !isVoted" :head="`看看您家出多少：${yuan(mine.share_fen)}`" line="再说愿不愿意" @open="go('lift/share', params)" />
         <ListRow v-else-if="isOwner" head="费用怎么分，签个字" line="大家都签了才生效" @open="go('lift/sign', params)" />
       </template>
       <ListRow
@@ -86,7 +88,7 @@ async function open() {
       <ListRow v-if="isOwner && mine?.agreement?.channel === 'paper'" head="纸上的字不是我签的" @open="go('doubts/entered')" />
       <ListRow v-if="pledge && mayWithdraw" head="不想出了，收回" @open="go('lift/withdraw', { id: pledge.id })" />
     </view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton :after="pledge?.id" /></template>
   </Screen>
   <Opening v-else title="交钱" :failed="failed ?? shareFailed" @again="open" />
 </template>

@@ -11,7 +11,7 @@ import { useLift } from '../../use/lift'
 import { useWrite } from '../../use/write'
 import { parseYuan, yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
-import { whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, whyNothingToPay } from '../../words/liftsteps'
 
 type Will = 'yes' | 'if' | 'no'
 const wills: { will: Will; label: string }[] = [
@@ -72,6 +72,7 @@ function handIn() {
   <NotHandedIn v-if="held" title="加装电梯" :who="mine?.label ?? ' '" :words="held.words" :no-network="noNetwork" @again="again" />
   <MessageScreen v-else-if="declined" title="加装电梯" :who="mine?.label ?? ' '" head="记下了，您家不愿意出" line="改了主意，随时可以再来说。" />
   <MessageScreen v-else-if="mine && whyNothingToPay(mine)" title="加装电梯" :who="mine.label" :head="whyNothingToPay(mine)" />
+  <MessageScreen v-else-if="mine && isVoteOver(mine)" title="加装电梯" :who="mine.label" head="投票已经结束了" line="出不出钱，以签的协议为准。" />
   <Screen
     v-else-if="plan && mine"
     title="加装电梯"

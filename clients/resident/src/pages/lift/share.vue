@@ -9,7 +9,7 @@ import { onPageLoad } from '../../platform/params'
 import { useLift, usePledges } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { linesOf } from '../../words/lift'
-import { mustSignNow, priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, maySign, priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
 import { headOfPledge, isEnded, pledgeFor } from '../../words/pledge'
 
@@ -22,10 +22,11 @@ const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, min
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
 const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(priceOf(mine.value!))}`)
 const next = computed(() => {
-  if (mustSignNow(mine.value!)) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
+  const { verdict, note, refused, paper_waiting } = mine.value!
+  if ((verdict === 'passed' || note) && maySign(mine.value!) && !refused && !paper_waiting) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
   if (pledge.value?.settlement || pledge.value?.not_asked_because || pledge.value?.refund_claim_fen) return { say: headOfPledge(pledge.value, true), button: '看您家的账', page: 'lift/pay' }
   if (pledge.value && !isEnded(pledge.value)) return { say: `您家已经答应出${yuan(pledge.value.amount_fen)}`, button: '看怎么交钱', page: 'lift/pay' }
-  if (whyNothingToPay(mine.value!)) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
+  if (whyNothingToPay(mine.value!) || isVoteOver(mine.value!) || refused) return { say: '', button: '看办到哪一步了', page: 'lift/steps' }
   return { say: '现在只问愿不愿意，不用交钱', button: '下一步', page: 'lift/pledge' }
 })
 </script>
@@ -50,7 +51,7 @@ const next = computed(() => {
           <view :class="['sum', l.mine ? 'mine' : '']">{{ yuan(l.fen) }}</view>
         </template>
       </view>
-      <view v-if="exact" class="quote text">{{ mine.reason }}{{ '\n' }}您家出{{ yuan(mine.share_fen) }}</view>
+      <view v-if="exact" class="quote text">{{ mine.reason }}{{ mine.share_fen ? `\n您家出${yuan(mine.share_fen)}` : '' }}</view>
       <button class="more" :aria-expanded="exact" @click="exact = !exact">{{ exact ? '收起算式' : '看算式 ›' }}</button>
     </view>
     <view class="paper list">

@@ -1,31 +1,37 @@
 <script setup lang="ts">
-// Signing how the cost of a lift is shared.
+// Signing how the cost of a lift is shared, or refusing to.
 import { computed, ref, watch } from 'vue'
+import type { Schema } from '../../api/call'
 import AgreementScreen from '../../parts/AgreementScreen.vue'
 import ChoiceButton from '../../parts/Choice.vue'
+import ListRow from '../../parts/ListRow.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { go, goHome, replaceBy } from '../../platform/navigate'
+import { go, replaceBy } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useAgreement } from '../../use/agreement'
 import { useWrite } from '../../use/write'
 import { yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
-import { priceOf, sayStanding, whyNothingToPay } from '../../words/liftsteps'
+import { priceOf, sayStanding, whyNoSignature } from '../../words/liftsteps'
 
 const { id, params, plan, mine, unread, readVersion, failed, refresh } = useAgreement()
 const signs = ref<boolean>()
 const homes = computed(() => (plan.value ? homesIn(plan.value) : 0))
-const { running, refused, noNetwork, held, submit, again } = useWrite(
+const reconsiders = ref(false)
+const { running, refused, noNetwork, held, submit, again } = useWrite<Schema['LiftSignatureBody']>(
   () => `agreement.${id.value}.${mine.value?.property_id}`,
-  () => replaceBy('lift/pay', params.value),
+  ({ accept }) => {
+    if (accept) return replaceBy('lift/pay', params.value)
+    if (mine.value) mine.value.refused = true
+    reconsiders.value = false
+    signs.value = undefined
+  },
 )
-const obstacle = computed(() => {
-  if (!mine.value || running.value) return ''
-  if (mine.value.agreement?.accept) return '您家已经签了字'
-  return whyNothingToPay(mine.value) || (mine.value.relation === 'owner' ? '' : '这个字要房主来签')
-})
+const obstacle = computed(() => (mine.value && !running.value ? whyNoSignature(mine.value) : ''))
+onPageLoad((page) => (reconsiders.value = !!page.again))
 function goOn(version: number) {
   readVersion.value = version
   signs.value = undefined
@@ -34,10 +40,9 @@ function goOn(version: number) {
 watch(refused, (why) => why && refresh()) // there may be a newer version
 function handIn() {
   if (signs.value === undefined || !mine.value || running.value) return
-  if (!signs.value) return goHome()
-  submit('您的签字', 'lift/sign', 'put', '/api/v1/lift-plans/{id}/agreement/{property_id}', {
+  submit(signs.value ? '您的签字' : '您选的“不签”', 'lift/sign', 'put', '/api/v1/lift-plans/{id}/agreement/{property_id}', {
     path: { id: id.value, property_id: mine.value.property_id },
-    body: { accept: true, agreement_version: readVersion.value },
+    body: { accept: signs.value, agreement_version: readVersion.value },
   })
 }
 </script>
@@ -48,7 +53,13 @@ function handIn() {
     <button v-if="mine.agreement?.channel === 'paper' && mine.relation === 'owner'" class="more" @click="go('doubts/entered')">纸上的字不是我签的 ›</button>
     <button class="more" @click="go('text/paper', { plan: id })">看协议全文 ›</button>
   </MessageScreen>
-  <AgreementScreen v-else-if="mine && unread" :plan-id="id" :home="mine.label" :text="unread" :changed="readVersion > 0" @read="goOn" />
+  <MessageScreen v-else-if="mine?.refused && !reconsiders" title="签字" :who="mine.label" head="记下了，您家不签" line="这一版协议，手机上不再催您。社区看得到，可能会找您商量。">
+    <view class="paper list">
+      <ListRow icon="messageSquareWarning" head="有意见" line="告诉社区为什么" @open="go('lift/object', { id, home: mine.property_id })" />
+      <ListRow icon="penLine" head="改主意了，想签" @open="reconsiders = true" />
+    </view>
+  </MessageScreen>
+  <AgreementScreen v-else-if="plan && mine && unread" :plan="plan" :mine="mine" :text="unread" :changed="readVersion > 0" @read="goOn" />
   <Screen v-else-if="plan && mine" title="签字" :who="mine.label + '　装电梯'" :aloud="['费用这样分，您签字吗？', `您家出${yuan(priceOf(mine))}`, ...(plan.clauses ?? [])]" :after="signs === undefined">
     <view class="ask">费用这样分，您签字吗？</view>
     <view v-if="plan.clauses?.length" class="paper">
@@ -57,7 +68,7 @@ function handIn() {
     </view>
     <button class="more" @click="readVersion = 0">看协议全文 ›</button>
     <ChoiceButton :label="`我签字，出${yuan(priceOf(mine))}`" :note="mine.signs_last ? '只差您家了，签了就不能收回' : `${homes}户没签齐以前，可以收回`" :on="signs === true" @choose="signs = true" />
-    <ChoiceButton label="先不签" :on="signs === false" @choose="signs = false" />
+    <ChoiceButton label="不签" note="社区看得到，以后还可以改" :on="signs === false" @choose="signs = false" />
     <view class="paper">
       <view class="facts first">
         <view class="name">您家出</view><view class="value">{{ yuan(priceOf(mine)) }}</view>
@@ -68,7 +79,7 @@ function handIn() {
     <template #foot>
       <view :class="['say', refused ? 'now' : '']">{{ refused || `${homes}户都签了才生效。方案改了要重新签` }}</view>
       <button :class="['do', signs !== undefined && !running ? '' : 'off']" @click="handIn">
-        {{ running ? '正在交' : signs === undefined ? '先选一个' : signs ? '提交：我签字' : '好，先不签' }}
+        {{ running ? '正在交' : signs === undefined ? '先选一个' : signs ? '提交：我签字' : '提交：不签' }}
       </button>
     </template>
   </Screen>

@@ -1,38 +1,54 @@
 <script setup lang="ts">
-// How far one's lift is: what is done, what runs now, what comes next, and whether the home has to act.
-import { computed, ref } from 'vue'
+// One's lift: the office's stage, and the home's next step in it.
+import { computed } from 'vue'
 import { call } from '../../api/call'
+import { findPlace, listParams } from '../../next/steps'
 import CallRow from '../../parts/CallRow.vue'
+import LiftStage from '../../parts/LiftStage.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
+import OwnSum from '../../parts/OwnSum.vue'
 import Screen from '../../parts/Screen.vue'
-import { go, goBack, replaceBy } from '../../platform/navigate'
+import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { usePledges, useShare } from '../../use/lift'
 import { useQuery } from '../../use/query'
 import { yuan } from '../../words/amounts'
-import { currentSteps, findDuty, sayHeadline, sayStep, whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, maySign, priceOf, sayIdle, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { headOfPledge, pledgeFor } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
-const { id, params, mine, failed: shareFailed, show: showShare, readParams } = useShare()
-const { data, at, failed, show } = useQuery(
-  () => 'steps.' + id.value,
-  () => call('get', '/api/v1/lift-plans/{id}/steps', { path: { id: id.value } }),
+const { id, params, mine, at, failed: shareFailed, show: showShare, readParams } = useShare()
+const { data: home, failed: homeFailed, show: showHome } = useQuery(
+  () => 'home',
+  () => call('get', '/api/v1/me/home', {}),
 )
 const pledges = usePledges()
-const showsAll = ref(false)
-const steps = computed(() => data.value?.items ?? [])
-const done = computed(() => steps.value.filter((s) => s.status === 'done'))
-const current = computed(() => (mine.value?.ended ? [] : currentSteps(steps.value)))
-const next = computed(() => {
-  const last = steps.value.indexOf(current.value[current.value.length - 1])
-  return last < 0 ? undefined : steps.value.slice(last + 1).find((s) => s.status === 'waiting')
-})
+const failed = computed(() => shareFailed.value ?? homeFailed.value)
 const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?.property_id))
-const duty = computed(() => mine.value && findDuty(steps.value, mine.value, pledge.value))
-const advice = computed(() => duty.value?.line ?? (pledges.data.value ? '您家现在不用做什么。' : ''))
-const open = () => Promise.all([show(), showShare(), pledges.show()])
+const step = computed(() => {
+  const targets = [id.value, mine.value?.way?.motion_id, pledge.value?.id]
+  return home.value?.next?.find(
+    (s) => targets.includes(s.target_id) && (!s.property_id || s.property_id === mine.value?.property_id),
+  )
+})
+const head = computed(() => step.value?.title ?? sayIdle(mine.value!))
+const pays = computed(() => !whyNothingToPay(mine.value!))
+const sum = computed(() => {
+  if (step.value?.amount_fen) return { name: step.value.code === 'sign' ? '您家出' : '', fen: step.value.amount_fen }
+  return pays.value && !pledge.value ? { name: '按方案您家出', fen: priceOf(mine.value!) } : undefined
+})
+const advice = computed(() => {
+  const own = mine.value!
+  if (sayStanding(own) || own.ended) return sayStanding(own)
+  return step.value?.code === 'sign' ? '先看协议再签，也可以不签。' : whyNothingToPay(own)
+})
+const aloud = computed(() => {
+  const { way, ended } = mine.value!
+  const stage = ended ? [] : [`现在：${way.name}`, way.detail ?? '']
+  return [...stage, head.value, sum.value ? sum.value.name + yuan(sum.value.fen) : '', advice.value]
+})
+const open = () => Promise.all([showShare(), showHome(), pledges.show()])
 
 onPageLoad((page) => {
   readParams(page)
@@ -41,64 +57,84 @@ onPageLoad((page) => {
 </script>
 <template>
   <Screen
-    v-if="data && mine"
+    v-if="mine?.way && home && pledges.data.value"
     title="加装电梯"
-    :who="`${mine.label}，办完${done.length}步，共${steps.length}步`"
-    :aloud="[sayHeadline(steps, mine), advice]"
-    :strip="sayStale(failed ?? shareFailed, at)"
+    :who="mine.label"
+    :aloud="aloud"
+    :strip="sayStale(failed, at)"
   >
-    <view class="way">
-      <view v-for="step in steps" :key="step.step" :class="['mark', step.status === 'done' ? 'on' : '']" />
-    </view>
-    <view class="ask">{{ sayHeadline(steps, mine) }}</view>
-    <view class="lead plain">{{ advice }}</view>
-    <view v-if="showsAll" class="paper list">
-      <ListRow
-        v-for="(step, i) in steps"
-        :key="step.step"
-        :head="`${i + 1}. ${step.name}`"
-        :line="sayStep(step)"
-        still
-      />
-    </view>
-    <view v-else class="paper list">
-      <ListRow v-if="done.length" :head="`办完了：${done.length}步`" :line="done.map((s) => s.name).join('、')" still />
-      <ListRow
-        v-for="step in current"
-        :key="step.step"
-        :head="`现在：${step.name}`"
-        :line="[sayStep(step), ...step.unmet.map((gate) => gate.why)].join('。')"
-        still
-      />
-      <ListRow v-if="next" :head="`下一步：${next.name}`" :line="next.department" still />
-      <ListRow :head="`看全部${steps.length}步`" line="哪天办的，谁办的" @open="showsAll = true" />
+    <LiftStage v-if="!mine.ended" :way="mine.way" />
+    <view class="paper lift-task">
+      <view class="ask">{{ head }}</view>
+      <OwnSum v-if="sum" :name="sum.name" :fen="sum.fen" />
+      <view v-if="advice" class="small">{{ advice }}</view>
+      <button v-if="step" class="do" @click="go(findPlace(step).page, listParams(step))">{{ step.button }}</button>
+      <button v-else-if="mine.refused && maySign(mine)" class="more" @click="go('lift/sign', { ...params, again: '1' })">
+        改主意了，想签 ›
+      </button>
     </view>
     <view class="paper list">
       <ListRow
-        :head="whyNothingToPay(mine) || `您家出${yuan(mine.share_fen)}`"
-        line="看怎么算的"
-        @open="go('lift/share', params)"
+        v-if="mine.other_in_force"
+        icon="arrowUpDown"
+        head="看定下的方案"
+        @open="replaceBy('lift/steps', { ...params, id: mine.other_in_force })"
       />
       <ListRow
         v-if="pledge"
+        icon="wallet"
         :head="headOfPledge(pledge, !!mine.agreement?.accept)"
         line="交钱、证明"
         @open="go('lift/pay', params)"
       />
-      <ListRow v-if="mine.consent" head="占用您家的地方" line="看您的回话" @open="go('lift/consent', params)" />
-      <ListRow head="电梯的钱" line="从哪里来，花到哪里去" @open="go('lift/funds', params)" />
+      <ListRow
+        icon="calculator"
+        :head="pays ? '这笔钱怎么算的' : '看方案'"
+        :line="pays && !pledge && !isVoteOver(mine) ? '看了可以说愿不愿意' : ''"
+        @open="go('lift/share', params)"
+      />
+      <ListRow
+        v-if="mine.way.motion_id"
+        icon="vote"
+        :head="isVoteOver(mine) ? '看投票结果' : '看投票'"
+        @open="go(isVoteOver(mine) ? 'motion/result' : 'motion/detail', { id: mine.way.motion_id })"
+      />
+      <ListRow
+        v-if="mine.way.notice_id"
+        icon="megaphone"
+        head="看公示"
+        @open="go('notice/detail', { id: mine.way.notice_id })"
+      />
+      <ListRow
+        v-if="mine.consent"
+        icon="house"
+        head="占用您家的地方"
+        line="看您的回话"
+        @open="go('lift/consent', params)"
+      />
+      <ListRow
+        v-if="mine.relation === 'owner' && !mine.ended"
+        icon="messageSquareWarning"
+        head="有意见"
+        line="告诉社区"
+        @open="go('lift/object', { id, home: mine.property_id })"
+      />
+      <ListRow icon="landmark" head="电梯的钱" line="从哪里来，花到哪里去" @open="go('lift/funds', params)" />
+      <ListRow icon="clipboardList" head="看全部手续" line="哪天办的，谁办的" @open="go('lift/official', { id })" />
       <ListRow
         v-for="other in mine.other_homes"
         :key="other.id"
+        icon="house"
         :head="`换成${other.label}`"
         @open="replaceBy('lift/steps', { id, home: other.id })"
       />
       <CallRow v-if="mine.telephone" name="想问一问，找社区" :number="mine.telephone" />
     </view>
-    <template #foot>
-      <button v-if="duty" class="do" @click="go(duty.page, params)">{{ duty.button }}</button>
-      <button v-else class="do" @click="goBack">知道了</button>
-    </template>
   </Screen>
-  <Opening v-else title="加装电梯" :failed="failed ?? shareFailed" @again="open" />
+  <Opening v-else title="加装电梯" :failed="failed ?? pledges.failed.value" @again="open" />
 </template>
+<style>
+.phone .lift-task .do {
+  margin-top: 14px;
+}
+</style>
