@@ -42,7 +42,8 @@ func TestLiftRequestsFollowAPassedVote(t *testing.T) {
 		tenant := f.bind("tenant", f.home(0), "tenant")
 		f.exec("UPDATE properties SET tenure = 'organisation' WHERE id = ?", f.home(4))
 		f.sign(1)
-		vote := f.draftLiftVote(fields{"count_until": f.Now().Add(time.Hour)})
+		end := f.Now().Add(time.Hour)
+		vote := f.draftLiftVote(fields{"closes_at": end, "count_until": end})
 		f.Put(f.clerk, f.path("/motion"), fields{"motion_id": vote}).Want(204)
 		f.Post(f.clerk, staffAPI+"motions/"+vote+"/publish", nil).Want(200)
 		for i, owner := range f.owners {
@@ -121,7 +122,6 @@ func TestLiftRequestsPauseForAPaper(t *testing.T) {
 }
 
 func TestLiftRequestsReturnAfterAStrike(t *testing.T) {
-	t.Parallel()
 	eachSixHomes(t, func(_ *testing.T, l *liftAccount) {
 		l.strike(0, "signature")
 		l.wantRequested(0, "sign", 0) // the true owner bound afterwards
