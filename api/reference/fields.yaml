@@ -230,6 +230,7 @@ schemas:
     target_id: 该表决、电梯方案、认缴或其他事项的编号
     amount_fen: 涉及的金额，单位为分
     topic: 所属事项
+    entry: 请本人核对的代录记录
     detail: 补充说明
     button: 按钮上的文字，不含金额
     ends_at: 截止时间
@@ -239,6 +240,7 @@ schemas:
     do: 要做的事，如 vote 投票，read 阅读，answer 答卷，rate 评价
     ends_at: 截止时间
     homes: 涉及的门牌
+    note: 本户的票被否认或已作废时的说明
     urgent: 是否紧急
   Scrutiny:
     papers: 待复核的纸质票张数
@@ -299,10 +301,34 @@ schemas:
     conflict: 纸质票与手机票不一致，待确认
     paper: 不一致的纸质票的内容
     dispute: 未了结的共有人异议
+    doubt: 这张票被否认或已作废，仅业主可见
     disputed: 共有人尚有分歧，暂不计入
     in_result: 已计入封存的结果
     lift_plans: 所表决的电梯方案和我的分摊
     owner_has_answered: 业主已作答，只有业主能改
+  BallotDoubt:
+    status: open 待核实，struck 已作废，stands 认定有效
+    note: 给业主看的一句话
+    entry_id: 被否认的代录记录的编号
+  OwnEntry:
+    act: 种类，如 ballot 表决票，signature 电梯协议签字，pledge 认缴
+    amount_fen: 登记的金额，单位为分
+    by_involved: 街道没有未经手的人，由两人共同认定
+    decided_at: 核实时间
+    details: 业主大会每一题登记的选择
+    entered_at: 录入时间
+    lift_plan_id: 电梯方案编号
+    motion_open: 该表决仍可在手机上投票
+    pledge_id: 认缴编号
+    raised_at: 否认时间
+    reason: 核实结论的理由
+    says: 登记的选择或金额
+    scan_file_ids: 本人可看的扫描件
+    shares_paper: 同一张纸上有别家的签字，不提供扫描件
+    signed_on: 签署日期
+    status: open 待核实，struck 已作废，stands 认定有效；无人否认时省略
+    unseen: 首页仍在请本人核对
+    what: 登记的是什么
   ResidentOpenDispute:
     opened_at: 提出时间
     own: 由我提出，可以撤回

@@ -325,6 +325,8 @@ tasks:
       - id: post-me-entries-entry_id-denial
         summary: 否认一项代录的记录
         errors: [denial_decided, not_owner_then, nothing_to_deny]
+      - id: put-me-entries-entry_id-seen
+        summary: 把一项代录的记录从首页收起，之后仍可否认
       - id: get-me-entries-entry_id-scans-file_id
         summary: 查看代录记录的扫描件
   - name: 监票

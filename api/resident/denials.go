@@ -6,6 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/doubtbody"
+	"gongdi/model/quantity"
 	"gongdi/service/doubts"
 )
 
@@ -24,12 +25,30 @@ func (h *handlers) registerDenials(a *api.API) {
 	api.HandleOn(a, route("/me/entries/{entry_id}", "anything that staff entered"), h.denyEntry)
 	api.Handle(a, getRoute("/me/entries", tag, "all that staff entered in one's name, with denials and their answers"),
 		h.listEntries)
+	seen := newRoute(http.MethodPut, "/me/entries/{entry_id}/seen", tag,
+		"take an entry off one's home screen; it is no consent, and one can still deny it")
+	seen.Status = http.StatusNoContent
+	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, seen), h.markEntrySeen)
 	scan := getRoute("/me/entries/{entry_id}/scans/{file_id}", tag, "a scan of one's own entry")
 	api.Handle(a, doubtbody.OnTarget(h.Doubts, scan), h.showEntryScan)
 }
 
-func (h *handlers) listEntries(ctx context.Context, _ *struct{}) (*api.Body[api.List[doubts.EnteredAct]], error) {
+func (h *handlers) listEntries(ctx context.Context, in *struct {
+	Denied bool `query:"denied" doc:"only those that were denied"`
+}) (*api.Body[api.List[doubts.OwnEntry]], error) {
+	if in.Denied {
+		return api.AnswerAll(h.Doubts.ListDenied(ctx, api.Caller(ctx).ID))
+	}
 	return api.AnswerAll(h.Doubts.ListOwn(ctx, api.Caller(ctx).ID))
+}
+
+func (h *handlers) markEntrySeen(ctx context.Context, t *doubts.Target, in *struct {
+	EntryID string `path:"entry_id"`
+	Body    struct {
+		Amount quantity.Fen `json:"amount_fen,omitempty" doc:"as it was shown, if the entry has one"`
+	}
+}) (*struct{}, error) {
+	return nil, h.Doubts.MarkSeen(ctx, api.Caller(ctx).ID, t, in.Body.Amount)
 }
 
 func (h *handlers) showEntryScan(ctx context.Context, in *struct {

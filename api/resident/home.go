@@ -59,6 +59,7 @@ type taskBody struct {
 	Title    string     `json:"title"`
 	Question string     `json:"question,omitempty" doc:"of a motion"`
 	Homes    []string   `json:"homes,omitempty" doc:"of a motion: which homes are asked"`
+	Note     string     `json:"note,omitempty" doc:"of a motion: that one's ballot is denied or struck"`
 	Urgent   bool       `json:"urgent,omitempty"`
 	EndsAt   *time.Time `json:"ends_at,omitempty"`
 
@@ -113,6 +114,7 @@ func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBod
 		add      func(context.Context, homeReader, *homeBody) error
 	}{
 		{plan.HasOtherHomes, h.offerOtherHomes},
+		{plan.HasUnseenEntries, h.addEntries},
 		{true, h.addMotions},
 		{plan.HasNotices, h.addNotices},
 		{plan.HasSurveys, h.addSurveys},
@@ -184,9 +186,9 @@ func compareEnds(a, b *time.Time) int {
 }
 
 // addVoteTasks adds what runs, and while the count goes on what is still to be settled.
-func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motions []model.Motion,
+func (h *handlers) addVoteTasks(ctx context.Context, r homeReader, motions []model.Motion,
 	body *homeBody) error {
-	mine, err := h.Voting.Authority.VotersFor(ctx, caller, motions)
+	mine, err := h.Voting.Authority.VotersFor(ctx, r.caller, motions)
 	if err != nil {
 		return err
 	}
@@ -218,7 +220,10 @@ func (h *handlers) addVoteTasks(ctx context.Context, caller model.Caller, motion
 			body.Running = append(body.Running, newVoteTask(m, toVote, nil, m.ClosesAt))
 		}
 	}
-	return nil
+	if !r.HasDoubts {
+		return nil
+	}
+	return h.noteDoubts(ctx, mine, body)
 }
 
 func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end time.Time) taskBody {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/model/quantity"
+	"gongdi/service/doubts"
 )
 
 // nextStep is one thing that a resident is asked to do, in the words of the phone.
@@ -21,6 +22,8 @@ type nextStep struct {
 	Detail string     `json:"detail,omitempty" example:"已有6户签字"`
 	Button string     `json:"button" example:"去签字" doc:"the words of its button, without the amount"`
 	EndsAt *time.Time `json:"ends_at,omitempty" doc:"when it is due"`
+
+	Entry *doubts.OwnEntry `json:"entry,omitempty" doc:"of check_entry"`
 
 	isDanger bool
 }
@@ -98,6 +101,7 @@ func newTaskStep(task taskBody) nextStep {
 		step = nextStep{Code: stepReadUrgent, Topic: "紧急通知", Button: "看通知"}
 	}
 	step.Title = cmp.Or(step.Title, task.Question, task.Title)
+	step.Topic = cmp.Or(task.Note, step.Topic)
 	step.TargetID = task.ID
 	step.PropertyID = task.propertyID
 	step.EndsAt = task.EndsAt

@@ -56,7 +56,7 @@ func (h *handlers) addMotions(ctx context.Context, r homeReader, body *homeBody)
 	}
 	slices.SortStableFunc(body.Upcoming, func(a, b upcomingVote) int { return a.OpensAt.Compare(b.OpensAt) })
 	slices.SortStableFunc(body.Results, func(a, b finishedVote) int { return b.At.Compare(a.At) })
-	return h.addVoteTasks(ctx, r.caller, running, body)
+	return h.addVoteTasks(ctx, r, running, body)
 }
 
 func (h *handlers) listCurrentMotions(ctx context.Context, r homeReader, endedAfter time.Time) ([]model.Motion, error) {

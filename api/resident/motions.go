@@ -13,6 +13,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
+	"gongdi/service/doubts"
 	"gongdi/service/evidence"
 	"gongdi/service/schemes"
 	"gongdi/service/voting/authority"
@@ -91,6 +92,7 @@ type ballotBody struct {
 	Sealed   bool         `json:"in_result,omitempty" doc:"it was counted in the sealed result"`
 	votebody.Marked
 
+	Doubt *doubts.BallotDoubt `json:"doubt,omitempty" doc:"to owners: it is denied or struck, and no other ballot stands"`
 	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"that are voted on; of a motion by itself, not in lists"`
 }
 
@@ -176,7 +178,7 @@ func (h *handlers) listMotions(ctx context.Context, in *struct {
 			return nil, err
 		}
 	}
-	return api.Answer(list), nil
+	return api.Answer(list), h.addDoubts(ctx, mine, list.Items...)
 }
 
 // addOutcome adds the outcome of a motion that is sealed.
@@ -244,7 +246,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
 	if err := cmp.Or(h.addQuestionnaire(ctx, m.ID, &body), h.addLifts(ctx, m, body.MyBallots)); err != nil {
 		return nil, err
 	}
-	return api.Answer(body), nil
+	return api.Answer(body), h.addDoubts(ctx, mine, body)
 }
 
 // addQuestionnaire adds what a motion asks beside its choice, and what one

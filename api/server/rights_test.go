@@ -111,6 +111,7 @@ var who = map[string]string{
 	"POST /api/v1/lift-plans/{id}/agreement/{property_id}/denial":                     "resident",
 	"GET /api/v1/me/entries":                                                          "resident",
 	"POST /api/v1/me/entries/{entry_id}/denial":                                       "resident",
+	"PUT /api/v1/me/entries/{entry_id}/seen":                                          "resident",
 	"GET /api/v1/me/entries/{entry_id}/scans/{file_id}":                               "resident",
 	"POST /api/v1/staff/motions/{id}/ballots/{voter_id}/denial":                       "street community",
 	"POST /api/v1/staff/lift-plans/{id}/agreement/{property_id}/denial":               "street community",

@@ -31,7 +31,7 @@ CROSS JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
 CROSS JOIN motions m ON m.id = b.motion_id LEFT JOIN grants g ON g.id = b.grant_id
 WHERE p.property_id IN @homes AND @motion IN ('', p.motion_id) AND m.stage <> 'cancelled'
 AND (b.confirms = 0 OR b.word = 'settle')
-AND NOT EXISTS (SELECT 1 ` + onBallot + ` AND c.word = 'retract' AND c.standing = 'counted')`,
+AND ` + isNotRetracted,
 
 	"lift_signatures": `SELECT CASE g.kind WHEN 'agreement' THEN 'signature' ELSE 'consent' END AS kind, g.id,
 l.estate_id, g.property_id, x.label, v.title, g.plan_id, g.signed_on AS day, g.at, g.resident_id, g.entered_by,
@@ -50,12 +50,9 @@ WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
 	"pledges": `SELECT 'pledge' AS kind, g.id, ` + ofPledge + `, g.resident_id, g.created_at AS at, g.updated_at,
 g.promised_at, g.stage = '` + string(model.PledgeMade) + `' AND g.collection_id = '' AS is_as_updated,
 CASE g.resident_id WHEN '' THEN g.created_by ELSE '' END AS entered_by, g.gift = 0 AS needs_owner, 1 AS counts,
-(SELECT SUM(x.amount) FROM pledge_parts x WHERE x.pledge_id = g.id) AS amount
+` + pledgedSum + ` AS amount
 FROM pledges g WHERE g.property_id IN @homes AND g.stage <> 'withdrawn' AND g.lapsed_by = ''
-AND (g.collection_id = '' OR g.promised > 0)
-AND (g.gift <> 0 OR NOT EXISTS (SELECT 1 FROM lift_signatures s WHERE s.plan_id = g.purpose_id
-  AND s.property_id = g.property_id AND s.kind = 'agreement' AND s.accept AND (s.ending_id = ''
-  OR EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = s.plan_id AND l.stage = 'withdrawn'))))`,
+AND ` + isOwnAct,
 
 	// Sellers who keep a share by agreement still answer for it.
 	"top_ups": `SELECT 'top_up' AS kind, t.id, ` + ofPledge + `, t.part AS amount, t.accepted_on AS day, t.resident_id,
@@ -70,6 +67,12 @@ const (
 	ofPledge = `g.estate_id, g.property_id, g.label, g.id AS pledge_id,
 CASE g.purpose_type WHEN 'lift' THEN g.purpose_id ELSE '' END AS plan_id,
 CASE g.purpose_type WHEN 'lift' THEN '加装电梯' ELSE '小区改造' END AS title`
+	isNotRetracted = "NOT EXISTS (SELECT 1 " + onBallot + " AND c.word = 'retract' AND c.standing = 'counted')"
+	pledgedSum     = "(SELECT SUM(x.amount) FROM pledge_parts x WHERE x.pledge_id = g.id)"
+	isOwnAct       = `(g.collection_id = '' OR g.promised > 0)
+AND (g.gift <> 0 OR NOT EXISTS (SELECT 1 FROM lift_signatures s WHERE s.plan_id = g.purpose_id
+  AND s.property_id = g.property_id AND s.kind = 'agreement' AND s.accept AND (s.ending_id = ''
+  OR EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = s.plan_id AND l.stage = 'withdrawn'))))`
 	runningContests = `SELECT * FROM motions WHERE estate_id IN ? AND +stage = 'published'
 AND method IN ('election', 'assembly')`
 )
@@ -138,7 +141,8 @@ func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 				}
 				acts = append(acts, model.Act{Kind: model.ActCandidacy, ID: o.Code, EstateID: q.EstateID,
 					PropertyID: o.PropertyID, Label: o.Home, Title: q.Title, MotionID: q.VoteID(), QuestionID: q.ID,
-					OwnerID: o.OwnerID, Day: quantity.DateOf(*q.PublishedAt), At: *q.PublishedAt, Counts: true})
+					OwnerID: o.OwnerID, Day: quantity.DateOf(*q.PublishedAt), At: *q.PublishedAt, Counts: true,
+					EnteredBy: q.CreatedBy})
 			}
 		}
 	}
@@ -148,7 +152,7 @@ func listCandidacies(db *gorm.DB, estateIDs []string) ([]model.Act, error) {
 // listPapers returns what the scans of an act are attached to.
 func listPapers(a *model.Act) []model.About {
 	switch {
-	case a.EnteredBy == "" || a.Kind == model.ActPledge:
+	case a.EnteredBy == "" || a.Kind == model.ActPledge || a.Kind == model.ActCandidacy:
 		return nil
 	case a.Kind == model.ActBallot:
 		return ballot.ListScanHolders(a.PaperID, a.SheetID)

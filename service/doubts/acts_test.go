@@ -15,7 +15,7 @@ var holdsNoAct = map[string]string{
 	"it binds nobody": `complaints complaint_joins data_requests evidence_requests lift_campaigns lift_intents
 		meeting_attendees objections roll_reports suggestions survey_responses begun_responses`,
 	"it is about messages":              "consent_entries resident_tidings sms_refusals template_consents",
-	"it is a word on an act":            "disputes doubts paper_readings",
+	"it is a word on an act":            "disputes doubts paper_readings seen_entries",
 	"it records money, and not consent": "vouchers pay_account_changes fund_raises",
 }
 
@@ -25,6 +25,9 @@ func TestEveryTableOfActsHasAnEntry(t *testing.T) {
 JOIN pragma_table_info(m.name) c WHERE m.type = 'table' AND c.name IN ('resident_id', 'entered_by', 'signed_on')`).Scan(&tables).Error
 	if err != nil {
 		t.Fatal(err)
+	}
+	if len(enteredTables) != len(actQueries) {
+		t.Error("each table of acts needs an element in enteredTables")
 	}
 	var known []string
 	for table := range actQueries {

@@ -143,7 +143,7 @@ AND unconfirmed_by = ''`
 
 // needsSecondToStrike is false only for a denied paper that a clerk could retract alone, or that no longer counts.
 func (s *Service) needsSecondToStrike(r *endings.Run, d *Doubt, m *model.Motion) (bool, error) {
-	if d.Cause != model.DoubtDenied || m == nil || m.Stage == model.StageSealed {
+	if d.Cause != model.DoubtDenied || d.Latest().Kind != model.ActBallot || m.Stage == model.StageSealed {
 		return true, nil
 	}
 	isOwn := slices.ContainsFunc(d.Acts, func(a model.Act) bool { return a.EnteredBy == r.Caller.ID })

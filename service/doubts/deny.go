@@ -31,6 +31,7 @@ type Target struct {
 	MotionID, VoterID  string
 	PlanID, PropertyID string
 	homes              []string
+	entry              *Doubt // that a resident named by its id
 }
 
 // findIn prefers a lift's agreement to the consent beside it, and what is not decided yet.
@@ -73,6 +74,7 @@ func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*T
 		own, err := s.listOwn(db, caller.ID)
 		if d := pick(own, t.EntryID); d != nil {
 			t.homes = listHomes(d.Acts)
+			t.entry = d
 			return &t, nil
 		}
 		return nil, cmp.Or[error](err, fault.ErrNotFound)
@@ -218,6 +220,9 @@ func (s *Service) storeDenial(ctx context.Context, tx *gorm.DB, caller model.Cal
 		d.RecordedBy = caller.ID
 	} else {
 		d.ResidentID = caller.ID
+		if err := s.storeSeen(tx, caller.ID, d); err != nil {
+			return err
+		}
 	}
 	if err := tx.Create(&d.Doubt).Error; err != nil {
 		return fmt.Errorf("store denial %s: %w", d.ID, err)

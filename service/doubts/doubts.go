@@ -211,6 +211,9 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored
 	if err != nil {
 		return nil, err
 	}
+	for i := range acts {
+		acts[i].EnteredBy = "" // a candidate's death or sale puts no paper in question
+	}
 	for homes := range slices.Chunk(titles.ListUnsettled(), registry.BatchSize) {
 		some, err := listActs(db, homes, f.MotionID)
 		if err != nil {

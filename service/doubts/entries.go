@@ -42,6 +42,11 @@ func (s *Service) readEntries(db *gorm.DB, own []string) (*entries, error) {
 	if err != nil {
 		return nil, err
 	}
+	candidacies, err := listCandidacies(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	acts = append(acts, candidacies...)
 	stored, err := readStored(db, "estate_id IN ?", estateIDs)
 	if err != nil {
 		return nil, err

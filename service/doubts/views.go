@@ -92,21 +92,6 @@ func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (Entered
 	return e, err
 }
 
-// ListOwn returns all that staff entered in a resident's name, the latest first.
-func (s *Service) ListOwn(ctx context.Context, residentID string) ([]EnteredAct, error) {
-	own, err := s.listOwn(s.DB.Read(ctx), residentID)
-	if err != nil {
-		return nil, err
-	}
-	shown := make([]EnteredAct, len(own))
-	for i, d := range own {
-		if shown[i], err = s.newEntry(s.DB.Read(ctx), d, d.listShownPapers(true)); err != nil {
-			return nil, err
-		}
-	}
-	return shown, nil
-}
-
 // ListEntered returns all that staff entered for a target's homes, for the counter. It has no scans, which would show
 // a choice.
 func (s *Service) ListEntered(ctx context.Context, t *Target) ([]EnteredAct, error) {

@@ -24,8 +24,11 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 	}
 	ballots := voting.OpenMatter{Code: "doubt_open", Message: "%d 户的票可能不是有权的人所投，尚未核实；封存后照常计入"}
 	candidates := voting.OpenMatter{Code: "candidate_in_doubt", Message: "%d 名候选人已经去世或不再是产权人；不作废的，仍可能当选"}
+	unwilling := voting.OpenMatter{Code: denied.Code, Message: "%d 户业主否认同意过当候选人，核实以前不能封存"}
 	for _, d := range open {
 		switch {
+		case d.Cause == model.DoubtDenied && d.Latest().Kind == model.ActCandidacy:
+			unwilling.Homes = append(unwilling.Homes, d.Label())
 		case d.Cause == model.DoubtDenied:
 			denied.Homes = append(denied.Homes, d.Label())
 		case d.Latest().Kind == model.ActCandidacy:
@@ -35,7 +38,7 @@ func (s *Service) CheckSeal(ctx context.Context, m *model.Motion) ([]voting.Open
 		}
 	}
 	var warnings []voting.OpenMatter
-	for _, w := range []voting.OpenMatter{denied, ballots, candidates} {
+	for _, w := range []voting.OpenMatter{denied, unwilling, ballots, candidates} {
 		if len(w.Homes) > 0 {
 			w.Message = fmt.Sprintf(w.Message, len(w.Homes))
 			warnings = append(warnings, w)

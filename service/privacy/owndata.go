@@ -126,6 +126,7 @@ WHERE resident_id = @id ORDER BY entered_at`,
 	{"former_homes", `SELECT p.label AS home, f.name, f.lost_at FROM former_owners f
 JOIN properties p ON p.id = f.property_id WHERE f.resident_id = @id ORDER BY f.lost_at`,
 		map[string]vault.Field{"name": "owner.name"}},
+	{"entries_seen", "SELECT at FROM seen_entries WHERE resident_id = @id ORDER BY at", nil},
 	{"sms_refusals", "SELECT at FROM sms_refusals WHERE resident_id = @id ORDER BY at", nil},
 	{"denials", `SELECT words, status, answer, raised_at, decided_at FROM doubts WHERE resident_id = @id
 ORDER BY raised_at`, map[string]vault.Field{"words": "doubt.words", "answer": "doubt.answer"}},

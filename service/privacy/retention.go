@@ -29,6 +29,7 @@ var records = []string{
 	"ballots", "scrutineers", "former_owners", // who cast, who watched, who was entitled
 	"lift_signatures", "top_ups",
 	"objections", "disputes", "roll_reports", "doubts",
+	"seen_entries", // or the home screen would ask again
 	"sms_refusals", // until they are lifted
 	"pledges", "seller_accounts",
 	"audit_log",

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongdi/model"
+	"gongdi/service/doubts"
 	"gongdi/service/registry/binding"
 )
 
@@ -18,6 +19,7 @@ type HomeScreen struct {
 	Audiences []string // of notices
 
 	IsAgent, IsFormerOwner, IsScrutineer bool
+	HasUnseenEntries, HasDoubts          bool
 
 	HasCases, HasJoinedCases, HasUnread, HasPledges        bool
 	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
@@ -80,6 +82,8 @@ func (h *HomeScreen) probeAccount(residentID string) []probe {
 		{&h.IsAgent, "grants WHERE agent_id = ? AND status = 'active'", resident},
 		{&h.IsFormerOwner, "former_owners WHERE resident_id = ?", resident},
 		{&h.IsScrutineer, "scrutineers WHERE resident_id = ?", resident},
+		{&h.HasUnseenEntries, doubts.UnseenProbe, resident},
+		{&h.HasDoubts, doubts.DoubtedProbe, resident},
 		{&h.HasCases, "complaints WHERE resident_id = ?", resident},
 		{&h.HasJoinedCases, "complaint_joins WHERE resident_id = ?", resident},
 		{&h.HasUnread, "resident_tidings WHERE resident_id = ? AND read_at IS NULL", resident},

@@ -64,7 +64,7 @@ const (
   WHERE f.about_type = 'sheet' AND f.about_id = b.sheet_id)), 0) AS unscanned
 FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
 WHERE v.motion_id = ? AND b.staff_id <> '' AND b.word = '' AND b.choice <> 'invalid'`
-	doubtsOfVote = "SELECT cause, status, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
+	doubtsOfVote = "SELECT cause, status, acts, raised_at, decided_at, by_involved FROM doubts WHERE motion_id = ?"
 )
 
 // readPaperDoubts returns what a result's annex says about papers and denials. None of it is signed.
@@ -78,6 +78,9 @@ func readPaperDoubts(db *gorm.DB, m *model.Motion) (document.PaperDoubts, error)
 		return p, fmt.Errorf("read the doubts of motion %s: %w", m.ID, err)
 	}
 	for _, d := range doubts {
+		if d.Cause == model.DoubtDenied && d.Latest().Kind != model.ActBallot {
+			continue
+		}
 		isDenied := d.Cause == model.DoubtDenied && !d.RaisedAt.After(*m.SealedAt)
 		if isDenied {
 			p.Denied++

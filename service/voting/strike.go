@@ -77,6 +77,10 @@ func (s *Service) StrikeCandidate(r *endings.Run, a *model.Act, reason string) e
 	if err != nil {
 		return err
 	}
+	if m.Stage != model.StagePublished {
+		r.Describe("“%s”已经结束，只作标记", a.Title)
+		return nil
+	}
 	r.Describe("这位候选人退出“%s”：得票照常公布，但不能当选", a.Title)
 	return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error {
 		return s.withdrawOption(r.Ctx, r.Tx, r.Caller, m, m.FindMotion(a.QuestionID), a.ID, reason)

@@ -10,6 +10,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/complaints"
+	"gongdi/service/doubts"
 	"gongdi/service/notices"
 	"gongdi/service/reporting"
 )
@@ -74,7 +75,12 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 	apitest.Check(c.T, err)
 	due, err := c.Funds.ListOpenPledges(ctx, caller)
 	apitest.Check(c.T, err)
+	entries, err := c.Doubts.ListOwn(ctx, caller.ID)
+	apitest.Check(c.T, err)
 	return map[string]bool{
+		"HasUnseenEntries": slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Unseen }),
+		"HasDoubts":        slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Status != "" }),
+
 		"IsAgent":        votesDiffer && !plan.IsFormerOwner,
 		"IsFormerOwner":  votesDiffer && !plan.IsAgent,
 		"IsScrutineer":   hasRows(c.Voting.Authority.ScrutiniesOf(ctx, caller)),

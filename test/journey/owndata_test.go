@@ -152,7 +152,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 		"pledges": "pledges", "seller_accounts": "sold_homes",
 		"former_owners": "former_homes", "binding_tries": "wrong_tries", "survey_responses": "survey_responses",
 		"begun_responses": "survey_drafts", "evidence_requests": "evidence_requests",
-		"doubts": "denials", "sms_refusals": "sms_refusals",
+		"doubts": "denials", "seen_entries": "entries_seen", "sms_refusals": "sms_refusals",
 	}
 	err := store.TakeSnapshot(t.Context(), h.DB, h.Now, func(snap *store.Snapshot) error {
 		tables, err := snap.Tables(t.Context())

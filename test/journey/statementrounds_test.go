@@ -61,6 +61,7 @@ func (p *countedPhone) playVote(motion string) {
 	p.enterYes(motion, 0, object{"scan_file_ids": []string{scan}})
 	entry := p.send("GET /me/entries", nil).Text("items", 0, "id")
 	p.read("/me/entries/{entry_id}/scans/{file_id}", entry, scan)
+	p.send("PUT /me/entries/{entry_id}/seen", object{}, entry)
 	p.send("POST /motions/{id}/ballots/{voter_id}/conflict", object{"stands": "phone"}, motion, voter)
 	p.Post(p.clerk, staffMotion(motion)+"/close", object{"reason": "都投了"}).Want(200)
 	p.send("GET /motions/{id} (sealed)", nil, motion)

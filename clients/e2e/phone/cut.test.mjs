@@ -187,6 +187,10 @@ const writes = {
     ...(await ownerWithPaper()), page: 'doubts/entered', kept: 'denials',
     act: async (p) => (await p.tap('不是我签的'), p.tap('提交：不是我签的')), counts: '记下了，等街道核实',
   }),
+  'PUT /me/entries/{entry_id}/seen': async () => ({
+    ...(await ownerWithPaper()), page: 'home/index', kept: 'entries_seen',
+    act: (p) => p.tap('是我交的'), held: '还没有交上去', again: '是我交的', counts: '今天没有要办的事',
+  }),
   'PUT /me/sms': async (r) => {
     const { voter, number } = await voterWithPhone(r.motion.id)
     const openid = makePerson()

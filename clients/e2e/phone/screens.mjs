@@ -119,7 +119,7 @@ export async function allScreens() {
     ],
     [helped.openid]: [['03-home-voted', 'home/index'], ['05-cast-by-child', vote], ['dispute', vote, '不是我投的'], ['04-change', vote, '您自己投']],
     [denier.openid]: [
-      ['entered', 'doubts/entered'], ['entered-deny', 'doubts/entered', '不是我签的'],
+      ['entered-card', 'home/index'], ['entered', 'doubts/entered'], ['entered-deny', 'doubts/entered', '不是我签的'],
       ['entered-denied', 'doubts/entered', '不是我签的', '提交'], ['entered-result', 'motion/result?id=' + denier.motion],
       ['doors', 'motion/result?id=' + denier.motion, '哪些家交了票'],
       ['receipt', 'motion/result?id=' + denier.motion, '核对我的票'],

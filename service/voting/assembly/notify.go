@@ -22,7 +22,7 @@ func NotifyCandidates(tx *gorm.DB, of *model.Motion, now time.Time) error {
 			told[o.PropertyID] = true
 			n := messages.Notification{Kind: messages.CandidateEntered, AboutType: "motion", AboutID: of.ID,
 				PushText: "候选人名单公布了，请看一看",
-				Text:     "您家有人被列为候选人\n" + o.Home + "，“" + m.Title + "”。本人没有同意的，请告诉街道。"}
+				Text:     "您家有人被列为候选人\n" + o.Home + "，“" + m.Title + "”。本人没有同意的，请在首页点“不是我签的”，或者告诉街道。"}
 			if err := registry.SendToOwners(tx, o.PropertyID, n, now); err != nil {
 				return err
 			}

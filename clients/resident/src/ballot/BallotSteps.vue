@@ -5,7 +5,7 @@ import HoldNote from '../parts/HoldNote.vue'
 import Screen from '../parts/Screen.vue'
 import { go } from '../platform/navigate'
 import { endDay, endDayOfWeek, left } from '../words/dates'
-import { homesOf, sayDoorList, type Ballot, type Motion } from '../words/motion'
+import { homesOf, sayDoorList, sayDoubt, type Ballot, type Motion } from '../words/motion'
 import { phrases, shortTitle } from '../words/plain'
 import AgendaList from './AgendaList.vue'
 import { findMark, isAssembly, listMarkLines, listQuestions, sayAssembly, type Mark } from './marks'
@@ -94,6 +94,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     ]"
   >
     <view class="ask">{{ phrases(sayAssembly(motion)) }}</view>
+    <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <view v-if="helps" class="lead">{{ ASK_FAMILY }}</view>
     <AgendaList :vote="motion" />
@@ -128,6 +129,7 @@ const askChild = () => go('help/ask', { motion: props.motion.id, voter: props.ba
     @back="stepBack"
   >
     <view v-if="firstStep !== AGENDA">
+      <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
       <view class="lead">{{ endDay(motion.closes_at) }}截止。{{ helps ? ASK_FAMILY : '' }}</view>
       <button v-if="ballot.as === 'owner' && !ballot.choice" class="more" @click="askChild">请孩子帮我投 ›</button>
     </view>

@@ -5,6 +5,7 @@ import { go } from '../platform/navigate'
 import { large } from '../platform/screen'
 import { yuan } from '../words/amounts'
 import { phrases } from '../words/plain'
+import EntryCheck from './EntryCheck.vue'
 import { findPlace, listParams, sayDue, type Step } from './steps'
 
 defineProps<{ step: Step; door?: string }>()
@@ -16,9 +17,10 @@ defineOptions({ options: { virtualHost: true } })
       <LineIcon :name="findPlace(step).icon" />
       {{ [step.topic, door, large ? '' : step.detail].filter(Boolean).join(' · ') }}
     </view>
-    <view :class="['headline', step.amount_fen ? '' : 'clipped']">{{ phrases(step.title) }}</view>
+    <EntryCheck v-if="step.entry" :step="step" />
+    <view v-else :class="['headline', step.amount_fen ? '' : 'clipped']">{{ phrases(step.title) }}</view>
     <view v-if="step.ends_at" class="small">{{ sayDue(step) }}</view>
-    <button class="do" @click="go(findPlace(step).page, listParams(step))">
+    <button v-if="!step.entry" class="do" @click="go(findPlace(step).page, listParams(step))">
       {{ step.code === 'sign' && step.amount_fen ? `${step.button} ${yuan(step.amount_fen)}` : step.button }}
     </button>
   </view>

@@ -1,24 +1,21 @@
 // What staff entered in one's name, and what became of a denial, in everyday words.
 import type { Schema } from '../api/call'
-import { yuan } from './amounts'
 import { dated } from './dates'
 
-export type Entry = Schema['EnteredAct']
+export type Entry = Schema['OwnEntry']
 
-const acts: Record<Entry['act'], string> = {
-  ballot: '纸质票',
-  signature: '电梯协议上的签字',
-  consent: '电梯占用您家地方的签字',
-  pledge: '答应出钱或出力',
-  top_up: '答应补交',
-  candidacy: '当候选人',
+export const sayAct = (entry: Entry): string => [entry.what, entry.says].filter(Boolean).join('：')
+
+export function sayYes(entry: Entry): string {
+  if (entry.act === 'ballot') return '是我交的'
+  return entry.act === 'pledge' || entry.act === 'candidacy' ? '是我答应的' : '是我签的'
 }
 
-export function sayAct(entry: Entry): string {
-  if (!entry.amount_fen) return acts[entry.act]
-  const sum = yuan(entry.amount_fen)
-  return entry.act === 'pledge' ? `答应出${sum}` : `${acts[entry.act]}，您家一共出${sum}`
-}
+/** sayDenied names a denied or struck entry on the page of its matter. */
+export const sayDenied = (entry: Entry): { head: string; line: string } => ({
+  head: entry.status === 'struck' ? '核实过了，这一项不算数' : '您家说没有签过，等街道核实',
+  line: `${dated(entry.entered_at)}登记的“${sayAct(entry)}”`,
+})
 
 export const sayPlace = (entry: Entry): string => `${entry.label}，日期是${dated(entry.signed_on)}`
 

@@ -8,7 +8,7 @@ const causes: Record<Hold['reason'], (hold: Hold) => string> = {
   restored: (hold) => `社区的系统坏过一次，${moment(hold.from)}以后投的票可能没有存上。`,
   outage: (hold) => `社区的系统从${moment(hold.from)}到${moment(hold.until)}停过，那时投不了票。`,
   evidence_broken: () => '这次投票的记录有对不上的地方，要请街道查清楚。',
-  denial_open: () => '有房主说纸质票不是自己签的，街道正在核实。',
+  denial_open: () => '有房主说社区登记的不是自己签的，街道正在核实。',
 }
 
 /** sayHold explains a hold; `open` is true while ballots are still taken. */

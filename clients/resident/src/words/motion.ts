@@ -26,8 +26,13 @@ export function casterOf(b: Ballot): string {
   return b.cast_by ? casters[b.cast_by] : ''
 }
 
+/** sayDoubt says that a ballot is denied or struck; it is empty for any other, also one that was found to stand. */
+export const sayDoubt = (b?: Ballot): string => (b?.doubt && b.doubt.status !== 'stands' ? b.doubt.note : '')
+
 /** countedOf says what a ballot weighs: a survey of wishes counts households, an owners' vote their area too. */
 export function countedOf(m: Motion, b: Ballot): string {
+  if (b.doubt?.status === 'open') return '核实以前，这张票先算在里面'
+  if (b.doubt?.status === 'struck') return '这张票是数完票以后作废的，当时数的票数不改'
   const whose = b.as === 'agent' ? homesOf(b) : '您家'
   return whose + (m.kind === 'willingness' ? '这一户已计入' : `的${area(b.area_m2)}已计入`)
 }

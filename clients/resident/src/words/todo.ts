@@ -22,7 +22,7 @@ export interface Way {
 export const listRunning = ({ running }: Overview): Way[] =>
   running.map((t) => {
     const way = { key: t.id, head: t.question || t.title, params: { id: t.id } }
-    if (t.type === 'motion') return { ...way, line: `已经投好了，${until(t.ends_at!)}`, page: 'motion/detail' }
+    if (t.type === 'motion') return { ...way, line: t.note ?? `已经投好了，${until(t.ends_at!)}`, page: 'motion/detail' }
     return { ...way, line: t.ends_at ? `有意见，${endDay(t.ends_at)}前提` : '', page: 'notice/detail' }
   })
 

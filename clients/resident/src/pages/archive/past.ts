@@ -2,6 +2,7 @@
 import { call, type Schema } from '../../api/call'
 import { isYesOrNo } from '../../ballot/marks'
 import { dated } from '../../words/dates'
+import { sayDoubt } from '../../words/motion'
 import { shortTitle } from '../../words/plain'
 import { endedWords } from '../../words/result'
 
@@ -51,7 +52,8 @@ function motionRow(m: Schema['ResidentMotionBody']): PastRow {
   const outcome = m.outcome && (isYesOrNo(m) ? outcomes[m.outcome] : '结果出来了')
   const line = `${dated(m.opens_at)}开始，${m.ended ? endedWords[m.ended] : (outcome ?? motionStates[m.status])}`
   const page = m.status === 'open' ? 'motion/detail' : 'motion/result'
-  return { head: shortTitle(m.title), line, page, params: { id: m.id } }
+  const doubt = m.my_ballots.map(sayDoubt).find(Boolean)
+  return { head: shortTitle(m.title), line: doubt ? `${line}。${doubt}` : line, page, params: { id: m.id } }
 }
 
 function surveyRow(s: Schema['SurveyBody']): PastRow {

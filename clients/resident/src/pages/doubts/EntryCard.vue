@@ -3,10 +3,12 @@
 import { computed } from 'vue'
 import FileGallery from '../../parts/FileGallery.vue'
 import { go } from '../../platform/navigate'
-import { sayAct, sayAnswer, sayPlace, type Entry } from '../../words/entries'
+import { sayAnswer, sayPlace, type Entry } from '../../words/entries'
+import EntryAnswers from '../../entries/EntryAnswers.vue'
+import EntrySays from '../../entries/EntrySays.vue'
 
 const props = defineProps<{ entry: Entry; unsent: boolean }>()
-defineEmits<{ deny: [] }>()
+defineEmits<{ deny: []; seen: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
 const answer = computed(() => sayAnswer(props.entry))
@@ -20,17 +22,18 @@ const scans = computed(() =>
 <template>
   <view class="paper">
     <view class="strong">{{ entry.title }}</view>
-    <view>{{ sayAct(entry) }}</view>
+    <EntrySays :entry="entry" />
     <view class="small">{{ sayPlace(entry) }}</view>
     <view v-for="(line, i) in answer" :key="i" :class="i ? 'lead plain text' : 'sub entry-state'">{{ line }}</view>
     <FileGallery v-if="scans.length" :files="scans" />
     <view v-else-if="entry.shares_paper" class="small">那张纸上还有别家的签字，这里不显示照片。</view>
     <view v-else-if="!entry.status" class="small">没有留照片。</view>
-    <button v-if="!entry.status" class="do calm entry-state" @click="$emit('deny')">
+    <EntryAnswers v-if="entry.unseen && !entry.status && !unsent" :entry="entry" @deny="$emit('deny')" @seen="$emit('seen')" />
+    <button v-else-if="!entry.status" class="do calm entry-state" @click="$emit('deny')">
       {{ unsent ? '还没有交上去，再试试' : '不是我签的' }}
     </button>
     <button
-      v-if="entry.motion_open"
+      v-if="entry.motion_open && entry.act === 'ballot'"
       class="more"
       @click="go('motion/detail', { id: entry.motion_id, home: entry.property_id })"
     >

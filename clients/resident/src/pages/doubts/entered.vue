@@ -4,10 +4,12 @@ import { onShow } from '@dcloudio/uni-app'
 import { computed, reactive, ref } from 'vue'
 import { call } from '../../api/call'
 import { findWaiting } from '../../api/write'
+import NextButton from '../../next/NextButton.vue'
 import FormScreen from '../../parts/FormScreen.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { sayAct, sayAnswer, sayPlace, type Entry } from '../../words/entries'
@@ -18,21 +20,22 @@ const title = '替您登记的'
 const question = '这个不是您签的？'
 const advice = '也问问家里别的房主签过没有。交上去以后，街道查实了才作废。'
 const { data, at, failed, show } = useQuery(
-  () => 'entries',
+  () => 'ownEntries',
   () => call('get', '/api/v1/me/entries', {}),
 )
 onShow(show)
 
 const chosenId = ref('')
+const view = ref<'read' | 'deny' | 'seen'>('read')
 const words = ref('')
 const entries = computed(() => data.value?.items ?? [])
 const chosen = computed(() => entries.value.find((entry) => entry.id === chosenId.value))
 const shown = computed(() => (chosen.value ? [chosen.value] : entries.value))
 const isAsking = computed(() => shown.value.some((entry) => !entry.status))
-const head = computed(() => (isAsking.value ? '这些是您家签的吗？' : '您家说没有签过的'))
+const head = computed(() => (isAsking.value ? `${shown.value.length > 1 ? '这些' : '这'}是您家签的吗？` : '您家说没有签过的'))
 const aloud = computed(() => [
   head.value,
-  ...shown.value.flatMap((entry) => [entry.title, sayAct(entry), sayPlace(entry), ...sayAnswer(entry)]),
+  ...shown.value.flatMap((entry) => [entry.title, sayAct(entry), ...(entry.details ?? []), sayPlace(entry), ...sayAnswer(entry)]),
 ])
 
 const nameWrite = (id: string): string => 'denial.' + id
@@ -46,9 +49,12 @@ const write = reactive(
   ),
 )
 
-function choose(id: string): void {
+onPageLoad((params) => choose(params.id ?? '', params.deny ? 'deny' : 'read'))
+
+function choose(id: string, next: typeof view.value = 'read'): void {
   if (write.running) return
   chosenId.value = id
+  view.value = next
   words.value = ''
   write.refused = ''
 }
@@ -69,8 +75,15 @@ function deny(): void {
     head="没有查到替您登记的票和签字"
     line="只有核对过身份的房主，才查得到自己名下的。有疑问，请带上身份证到社区或街道问。"
   />
+  <MessageScreen
+    v-else-if="chosen && view === 'seen'"
+    :title="title"
+    :who="chosen.label"
+    head="记下了，首页不再问这一项"
+    line="以后发现不对，到“我家”的“替我登记的票和签字”里说。"
+  />
   <FormScreen
-    v-else-if="chosen && !chosen.status"
+    v-else-if="chosen && view === 'deny' && !chosen.status"
     :title="title"
     :who="chosen.label"
     :aloud="[question, chosen.title, sayAct(chosen), advice]"
@@ -85,7 +98,7 @@ function deny(): void {
       <view>{{ sayAct(chosen) }}</view>
     </view>
     <view class="lead plain">{{ advice }}</view>
-    <button class="more" @click="choose('')">点错了，不交 ›</button>
+    <button class="more" @click="choose(chosenId)">点错了，不交 ›</button>
     <view class="field">
       <view class="small">想对街道说的，可以不写</view>
       <textarea v-model="words" class="input words" aria-label="想对街道说的，可以不写" :maxlength="500" />
@@ -100,16 +113,17 @@ function deny(): void {
     :step="chosenId"
   >
     <view class="ask">{{ head }}</view>
-    <view v-if="isAsking" class="lead">是您家签的，就不用管。</view>
     <EntryCard
       v-for="entry in shown"
       :key="entry.id"
       :entry="entry"
       :unsent="isUnsent(entry)"
-      @deny="choose(entry.id)"
+      @deny="choose(entry.id, 'deny')"
+      @seen="choose(entry.id, 'seen')"
     />
     <button v-if="shown.length < entries.length" class="more" @click="choose('')">
       看全部{{ entries.length }}项 ›
     </button>
+    <template v-if="!isAsking" #foot><NextButton /></template>
   </Screen>
 </template>

@@ -9,6 +9,7 @@ import { go } from '../../platform/navigate'
 import { usePledges } from '../../use/lift'
 import { headOfPledge, isEnded } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
+import DeniedNote from '../../entries/DeniedNote.vue'
 
 const { all, data, at, failed, show } = usePledges()
 const shown = computed(() => all.value.filter((p) => !isEnded(p) || p.settlement || p.received_fen || p.refunded_fen))
@@ -16,6 +17,7 @@ onShow(show)
 </script>
 <template>
   <Screen v-if="data" title="我出的钱" who="答应的和交过的" :strip="sayStale(failed, at)">
+    <DeniedNote />
     <view v-if="shown.length" class="paper list first">
       <ListRow
         v-for="p in shown"

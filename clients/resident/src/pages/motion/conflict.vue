@@ -3,16 +3,18 @@
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import { isYesOrNo, listMarkLines, listMarks } from '../../ballot/marks'
+import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { go, goHome, replaceBy } from '../../platform/navigate'
+import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { day, endDay } from '../../words/dates'
 import { choiceWord, homesOf } from '../../words/motion'
+import DeniedNote from '../../entries/DeniedNote.vue'
 
 const id = ref('')
 const stands = ref<'phone' | 'paper'>()
@@ -63,6 +65,7 @@ function handIn() {
     :after="!chosen"
   >
     <view class="ask">您家投了两次，选的不一样，以哪次为准？</view>
+    <DeniedNote :of="id" />
     <ChoiceButton v-for="o in options" :key="o.stands" :label="o.label" :note="o.note" :on="stands === o.stands" @choose="stands = o.stands" />
     <view v-for="d in differences" :key="d.name" class="paper">
       <view class="small">{{ d.name }}</view>
@@ -78,7 +81,7 @@ function handIn() {
   </Screen>
   <Screen v-else-if="motion" title="投票" who=" ">
     <view class="ask">已经选好了</view>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <template #foot><NextButton /></template>
   </Screen>
   <Opening v-else title="投票" :failed="failed" @again="show" />
 </template>

@@ -4,10 +4,12 @@ import { onShareAppMessage, onShow } from '@dcloudio/uni-app'
 import { computed, ref, watch } from 'vue'
 import { call, Refused } from '../../api/call'
 import BallotSteps from '../../ballot/BallotSteps.vue'
+import DenialLink from '../../ballot/DenialLink.vue'
 import LiftCost from '../../ballot/LiftCost.vue'
 import { sayLifts } from '../../ballot/lifts'
 import MarkList from '../../ballot/MarkList.vue'
 import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } from '../../ballot/marks'
+import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import HoldNote from '../../parts/HoldNote.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
@@ -28,7 +30,7 @@ import { area, receiptNumber } from '../../words/amounts'
 import { endDay, endMoment, moment } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import {
-  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, type Choice,
+  ballotOf, ballotToAsk, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, type Choice,
 } from '../../words/motion'
 import { phrases, plain, shortTitle } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
@@ -135,13 +137,12 @@ async function counted() {
 function change() {
   forgetBallotDraft(name())
   learnNews()
-  chosen.value = ballot.value?.choice as Choice
+  chosen.value = ballot.value?.doubt ? undefined : (ballot.value?.choice as Choice) // a denied paper suggests nothing
   changing.value = true
 }
 
 function goOn() {
   if (next.value) replaceBy('motion/detail', { id: id.value, home: next.value.properties[0].id })
-  else goHome()
 }
 </script>
 <template>
@@ -150,9 +151,10 @@ function goOn() {
     title="投票"
     :who="helps ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[motion.question, sayLifts(ballot.lift_plans), plain(motion.summary), deadline, sayDoorList(motion), ...(slow ? [] : words), button]"
+    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), plain(motion.summary), deadline, sayDoorList(motion), ...(slow ? [] : words), button]"
   >
     <view class="ask">{{ phrases(motion.question) }}</view>
+    <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
     <view v-if="motion.summary" class="lead plain">{{ plain(motion.summary) }}</view>
@@ -185,7 +187,7 @@ function goOn() {
     :motion="motion"
     :ballot="ballot"
     :who="helps ? who : who + '　' + area(ballot.area_m2)"
-    :begun="readMarks(name()) ?? listMarks(motion, ballot)"
+    :begun="readMarks(name()) ?? (ballot.doubt ? [] : listMarks(motion, ballot))"
     :introduced="introduced"
     :running="running"
     :slow="slow"
@@ -198,8 +200,8 @@ function goOn() {
     title="意愿征询"
     :who="who"
     :questions="form"
-    :first-hint="[sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
-    :begun="changing ? { answers: formAnswersOf(ballot), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
+    :first-hint="[sayDoubt(ballot), sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
+    :begun="changing && !ballot.doubt ? { answers: formAnswersOf(ballot), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
     :until="endDay(motion.closes_at)"
     :running="running"
     :refused="refused"
@@ -228,17 +230,18 @@ function goOn() {
   <Screen v-else-if="motion && ballot && shows === 'answered'" title="投票" :who="homesOf(ballot)" :aloud="['房主已经投了', '以房主投的为准，您不用再投。']">
     <view class="ask">房主已经投了</view>
     <view class="lead plain">以房主投的为准，您不用再投。</view>
-    <template #foot><button class="do" @click="goOn">{{ next ? '接着投' : '好了' }}</button></template>
+    <template #foot><button v-if="next" class="do" @click="goOn">接着投</button><NextButton v-else /></template>
   </Screen>
   <Screen v-else-if="motion && ballot && shows === 'done'" title="投票" first>
-    <view class="ask huge good">{{ others ? '您家的票投好了' : '投好了' }}</view>
+    <view v-if="ballot.doubt" class="ask">{{ ballot.doubt.note }}</view>
+    <view v-else class="ask huge good">{{ others ? '您家的票投好了' : '投好了' }}</view>
     <view class="counted">{{ phrases(countedOf(motion, ballot)) }}</view>
     <OtherHomes :homes="offer.homes.value" />
     <MarkList v-if="!isYesOrNo(motion)" :vote="motion" :ballot="ballot" />
     <view class="paper">
       <view class="facts first">
         <template v-if="isYesOrNo(motion)">
-          <view class="name">{{ helps ? '您选的' : '您家选的' }}</view><view class="value">{{ choiceWord(ballot.choice) }}</view>
+          <view class="name">{{ helps ? '您选的' : ballot.doubt ? '票上写的' : '您家选的' }}</view><view class="value">{{ choiceWord(ballot.choice) }}</view>
         </template>
         <view class="name">谁投的</view><view class="value">{{ casterOf(ballot) }}</view>
         <view class="name">房子</view><view class="value">{{ homesOf(ballot) }}</view>
@@ -255,12 +258,12 @@ function goOn() {
         </view>
       </button>
     </view>
-    <button v-if="isOwnPaper(ballot)" class="more" @click="go('doubts/entered')">纸质票不是我签的 ›</button>
+    <DenialLink :ballot="ballot" />
     <ShareButton :label="shared ? '链接复制好了' : '请邻居也来投'" :link="link" calm @sent="shared = true" />
     <button v-if="others && ballot.as === 'owner'" class="more" @click="go('motion/dispute', { id, voter: ballot.voter_id })">{{ isOwnPaper(ballot) ? '家里别人签的' : '不是我投的' }}，我不同意 ›</button>
     <template #foot>
       <view class="say">{{ next ? `您还有一套：${homesOf(next)}` : '结果出来，这里能看到' }}</view>
-      <button class="do" @click="goOn">{{ next ? '接着投' : '好了' }}</button>
+      <button v-if="next" class="do" @click="goOn">接着投</button><NextButton v-else />
     </template>
   </Screen>
   <Screen v-else-if="motion?.why_not" title="投票" :who="shortTitle(motion.title)" :aloud="['这次投票，由原来的房主投', '以后的投票，由您投。']">

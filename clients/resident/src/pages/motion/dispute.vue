@@ -4,10 +4,10 @@ import { computed, ref } from 'vue'
 import { call } from '../../api/call'
 import MarkList from '../../ballot/MarkList.vue'
 import { isYesOrNo } from '../../ballot/marks'
+import NextButton from '../../next/NextButton.vue'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
-import { goBack } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
@@ -47,7 +47,7 @@ const withdraw = () =>
       <button class="more" @click="withdraw">商量好了，收回我的意见 ›</button>
     </template>
     <view v-else class="lead">商量好了，请提意见的房主收回，或者大家在一张纸上签名，交到社区。</view>
-    <template #foot><button class="do" @click="goBack">知道了</button></template>
+    <template #foot><NextButton :after="place.id" /></template>
   </Screen>
   <Opening v-else-if="!motion" title="投票" :failed="failed" @again="show" />
   <Screen v-else title="投票" :who="ballot ? homesOf(ballot) : ' '" :aloud="[head]">

@@ -3,12 +3,14 @@
 import { computed, ref } from 'vue'
 import { call, type Schema } from '../../api/call'
 import { loadAllPages } from '../../api/pages'
+import DenialLink from '../../ballot/DenialLink.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goBack, goHome } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
+import { sayDoubt } from '../../words/motion'
 import { shortTitle } from '../../words/plain'
 
 type DoorList = Schema['ResidentDoorListBody']
@@ -25,9 +27,19 @@ const LEGEND = '“—”是没有交票，或者票没有算上。'
 const id = ref('')
 const building = ref('')
 const { data, failed, show } = useQuery(() => 'doors.' + id.value + building.value, load)
+const motion = useQuery(
+  () => 'motion.' + id.value,
+  () => call('get', '/api/v1/motions/{id}', { path: { id: id.value } }),
+)
+const own = computed(() =>
+  (data.value?.own ?? []).map((door) => {
+    const ballot = motion.data.value?.my_ballots.find((b) => b.properties.some((p) => p.id === door.property_id))
+    return { ...door, words: sayDoubt(ballot) || OWN_WAYS[door.took_part], doubted: ballot?.doubt && ballot }
+  }),
+)
 const aloud = computed(() => [
   '您家的票，对不对？',
-  ...(data.value?.own ?? []).flatMap((door) => [door.label, OWN_WAYS[door.took_part]]),
+  ...own.value.flatMap((door) => [door.label, door.words]),
 ])
 
 function loadPage(query: { building?: string; page?: number; page_size: number }): Promise<DoorList> {
@@ -43,6 +55,7 @@ onPageLoad((q) => {
   id.value = q.id ?? ''
   building.value = q.building ?? ''
   show()
+  if (!building.value) motion.show()
 })
 </script>
 <template>
@@ -60,10 +73,11 @@ onPageLoad((q) => {
   </Screen>
   <Screen v-else :title="TITLE" :who="shortTitle(data.title)" :aloud="aloud">
     <view class="ask">您家的票，对不对？</view>
-    <view v-for="door in data.own" :key="door.property_id" class="paper">
+    <view v-for="door in own" :key="door.property_id" class="paper">
       <view class="small">{{ door.label }}</view>
-      <view class="strong">{{ OWN_WAYS[door.took_part] }}</view>
-      <button v-if="door.on_paper" class="do calm deny" @click="go('doubts/entered')">不是我签的</button>
+      <view class="strong">{{ door.words }}</view>
+      <DenialLink v-if="door.doubted" :ballot="door.doubted" />
+      <button v-else-if="door.on_paper" class="do calm deny" @click="go('doubts/entered')">不是我签的</button>
       <view v-else class="small">不对的话，请告诉街道办事处。</view>
     </view>
     <view class="part">看各栋，不写选了什么</view>

@@ -2,6 +2,7 @@
 // The phone looks for its ballot in the signed result, by the receipt that it stored, or else by the server's copy.
 import { computed, ref } from 'vue'
 import { call, Refused, Unanswered } from '../../api/call'
+import DenialLink from '../../ballot/DenialLink.vue'
 import MarkList from '../../ballot/MarkList.vue'
 import { isYesOrNo } from '../../ballot/marks'
 import Screen from '../../parts/Screen.vue'
@@ -16,7 +17,7 @@ import { COPY_NOTE, sayCheck, type Check } from '../../receipts/words'
 import { useQuery } from '../../use/query'
 import { receiptNumber } from '../../words/amounts'
 import { moment } from '../../words/dates'
-import { casterOf, choiceWord, homesOf } from '../../words/motion'
+import { casterOf, choiceWord, countedOf, homesOf, sayDoubt } from '../../words/motion'
 import { phrases, shortTitle } from '../../words/plain'
 
 const id = ref('')
@@ -47,7 +48,14 @@ const telephone = computed(() => {
 // An assembly or an election, whose marks take a list.
 const listed = computed(() => (motion.data.value && !isYesOrNo(motion.data.value) ? motion.data.value : undefined))
 const saysChoice = computed(() => !listed.value && !stored.value?.marks && !stored.value?.options)
-const words = computed(() => sayCheck(check.value, isCopy.value))
+const doubt = computed(() => sayDoubt(ballot.value))
+// That a doubted ballot is in the result is no good news.
+const isFoundInDoubt = computed(() => !!doubt.value && check.value === 'found')
+const words = computed(() =>
+  isFoundInDoubt.value
+    ? { head: doubt.value, line: countedOf(motion.data.value!, ballot.value!) + '。' }
+    : sayCheck(check.value, isCopy.value),
+)
 const number = computed(() => receiptNumber(stored.value?.receipt.digest ?? ''))
 const needsHelp = computed(() => ['missing', 'voided', 'invalid'].includes(check.value))
 
@@ -97,9 +105,11 @@ function save() {
     :who="motion.data.value ? shortTitle(motion.data.value.title) : ' '"
     :aloud="[words.head, isCopy ? COPY_NOTE : '', words.line, number && '回执号' + number]"
   >
-    <view :class="['ask', check === 'found' ? 'good' : '', needsHelp ? 'lacking' : '']">{{ phrases(words.head) }}</view>
+    <view :class="['ask', check === 'found' && !doubt ? 'good' : '', needsHelp ? 'lacking' : '']">{{ phrases(words.head) }}</view>
     <view v-if="isCopy" class="paper warning">{{ COPY_NOTE }}</view>
     <view class="lead plain">{{ words.line }}</view>
+    <view v-if="doubt && !isFoundInDoubt" class="paper warning">{{ doubt }}</view>
+    <DenialLink v-if="ballot && doubt" :ballot="ballot" />
     <view v-if="stored && check === 'missing'" class="paper">
       <view class="strong">1. 打电话给社区，报回执号</view>
       <view class="sub">{{ number }}</view>

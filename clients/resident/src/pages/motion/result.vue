@@ -2,10 +2,12 @@
 // A vote that is not open: that it is to come, that it is being counted, or what it came to, with one's own ballot.
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
+import DenialLink from '../../ballot/DenialLink.vue'
 import { findMark, hasOptions, isAssembly, isElection, listMarks, listQuestions, sayMark } from '../../ballot/marks'
 import StandingList from '../../ballot/StandingList.vue'
 import { listStandings, sayMajority, sayOutcome, sayReason, sayStamp } from '../../ballot/standings'
 import UpcomingVote from '../../ballot/UpcomingVote.vue'
+import NextButton from '../../next/NextButton.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
@@ -108,12 +110,13 @@ async function open() {
       </view>
     </view>
     <view v-for="b in mine" :key="b.voter_id" class="paper">
-      <view class="strong">{{ sayOwn(b) }}</view>
+      <view v-if="b.doubt" class="strong">{{ b.doubt.note }}</view>
+      <view v-if="b.choice || !b.doubt" :class="b.doubt ? '' : 'strong'">{{ sayOwn(b) }}</view>
       <view v-if="b.cast_at" class="small">{{ casterOf(b) }}，{{ moment(b.cast_at) }}</view>
       <view v-if="b.receipt" class="small">{{ countedOf(m, b) }}</view>
       <view v-if="b.receipt" class="small">回执号 {{ receiptNumber(b.receipt.digest) }}</view>
       <view v-if="mine.length > 1" class="small">{{ homesOf(b) }}</view>
-      <button v-if="isOwnPaper(b)" class="more" @click="go('doubts/entered')">纸质票不是我签的 ›</button>
+      <DenialLink :ballot="b" />
     </view>
     <view v-if="m.door_list && mine.some((b) => b.as === 'owner')" class="paper list">
       <ListRow head="哪些家交了票" line="看看您家写得对不对" @open="go('motion/doors', { id })" />
@@ -139,9 +142,11 @@ async function open() {
   <Screen v-else-if="m && (m.status !== 'closed' || count.data.value)" title="投票" :who="shortTitle(m.title)" :aloud="[state.head, state.line]">
     <view class="ask">{{ state.head }}</view>
     <view class="lead plain">{{ state.line }}</view>
-    <view v-if="m.status === 'counting' && mine.length" class="lead plain">{{ mine.some((b) => b.choice) ? '您家的票已计入。' : '您家这次没有投。' }}</view>
-    <button v-if="m.status === 'counting' && mine.some(isOwnPaper)" class="more" @click="go('doubts/entered')">纸质票不是我签的 ›</button>
-    <template #foot><button class="do" @click="goHome">好了</button></template>
+    <view v-for="b in m.status === 'counting' ? mine : []" :key="b.voter_id">
+      <view class="lead plain">{{ mine.length > 1 ? homesOf(b) + '：' : '' }}{{ b.doubt?.note ?? (b.choice ? '您家的票已计入' : '您家这次没有投') }}。</view>
+      <DenialLink :ballot="b" />
+    </view>
+    <template #foot><NextButton /></template>
   </Screen>
   <Opening v-else title="投票结果" :failed="motion.failed.value ?? count.failed.value" @again="open" />
 </template>

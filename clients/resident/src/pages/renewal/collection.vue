@@ -21,6 +21,7 @@ import {
   type Collection,
 } from '../../words/collection'
 import { sayStale } from '../../words/stale'
+import DeniedNote from '../../entries/DeniedNote.vue'
 
 const title = '小区筹资'
 const id = ref('')
@@ -87,6 +88,7 @@ onPageLoad((params) => {
   >
     <view class="ask">{{ view.head }}</view>
     <view class="lead">{{ view.why }}</view>
+    <DeniedNote v-if="home.pledge_id" :of="home.pledge_id" />
     <PaymentFacts :facts="view.facts" />
     <view v-if="view.advice" class="lead">{{ view.advice }}</view>
     <view class="paper list">

@@ -1,0 +1,50 @@
+package resident
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/authority"
+	"gongdi/service/voting/ballot"
+)
+
+// addDoubts marks the denied and struck ballots of some motions. Voting on the phone reads nothing for it: in an open
+// vote, a standing phone ballot is neither denied nor struck.
+func (h *handlers) addDoubts(ctx context.Context, mine map[string][]ballot.OwnVoter, motions ...motionBody) error {
+	var voters []authority.RepresentedVoter
+	for i := range motions {
+		for _, v := range mine[motions[i].ID] {
+			if motions[i].Status != model.StatusOpen || v.Voter.Version > 0 && v.Voter.Channel != vote.Online {
+				voters = append(voters, v.RepresentedVoter)
+			}
+		}
+	}
+	found, err := h.Doubts.FindOnBallots(ctx, voters)
+	for i := range motions {
+		for j := range motions[i].MyBallots {
+			b := &motions[i].MyBallots[j]
+			b.Doubt = found[b.VoterID]
+		}
+	}
+	return err
+}
+
+// noteDoubts puts on a vote's task that a ballot behind it is denied or struck.
+func (h *handlers) noteDoubts(ctx context.Context, mine map[string][]authority.RepresentedVoter, body *homeBody) error {
+	found, err := h.Doubts.FindOnBallots(ctx, slices.Concat(slices.Collect(maps.Values(mine))...))
+	note := func(tasks []taskBody, asked string) {
+		for i := range tasks {
+			for _, v := range mine[tasks[i].ID] {
+				if d := found[v.Voter.ID]; d != nil && tasks[i].Do == toVote && askedOf(v, true) == asked {
+					tasks[i].Note = d.Note
+				}
+			}
+		}
+	}
+	note(body.Waiting, toVote)
+	note(body.Running, "")
+	return err
+}

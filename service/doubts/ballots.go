@@ -1,0 +1,75 @@
+package doubts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/service/voting/authority"
+)
+
+// BallotDoubt tells an owner that the home's ballot is denied or struck.
+type BallotDoubt struct {
+	Status  model.DoubtStatus `json:"status" enum:"@doubt_status"`
+	Note    string            `json:"note" example:"纸质票核实过了，不算数"`
+	EntryID string            `json:"entry_id,omitempty" doc:"of a denial"`
+}
+
+var denialNotes = map[model.DoubtStatus]string{model.DoubtOpen: "您家说纸质票不是自己签的，等街道核实",
+	model.DoubtStruck: "纸质票核实过了，不算数", model.DoubtStands: "纸质票核实过了，仍然算数"}
+
+// FindOnBallots returns, by voter, the latest denial or strike that no other ballot has overtaken. Only owners get it.
+func (s *Service) FindOnBallots(ctx context.Context,
+	voters []authority.RepresentedVoter) (map[string]*BallotDoubt, error) {
+	owned := map[string]*model.RollVoter{}
+	var motionIDs []string
+	for i, v := range voters {
+		if v.Relation == model.RelationOwner {
+			owned[v.Voter.ID] = &voters[i].Voter
+			motionIDs = append(motionIDs, v.Voter.MotionID)
+		}
+	}
+	if len(owned) == 0 {
+		return nil, nil
+	}
+	db := s.DB.Read(ctx)
+	stored, err := readStored(db, "motion_id IN ? AND (cause = 'denied' OR status = 'struck') ORDER BY raised_at",
+		motionIDs)
+	if err != nil {
+		return nil, err
+	}
+	found := map[string]*BallotDoubt{}
+	for _, d := range stored {
+		v := owned[d.Latest().VoterID]
+		if v == nil {
+			continue
+		}
+		switch isOver, err := isOvertaken(db, d, v); {
+		case err != nil:
+			return nil, err
+		case isOver:
+		case d.Cause == model.DoubtDenied:
+			found[v.ID] = &BallotDoubt{Status: d.Status, Note: denialNotes[d.Status], EntryID: d.ID}
+		default:
+			found[v.ID] = &BallotDoubt{Status: d.Status, Note: "您家名下的票核实过了，不算数"}
+		}
+	}
+	return found, nil
+}
+
+// isOvertaken reports whether a voter's standing ballot is none of a doubt's.
+func isOvertaken(db *gorm.DB, d *Doubt, v *model.RollVoter) (bool, error) {
+	if v.Choice == "" {
+		return false, nil
+	}
+	var id string
+	err := db.Raw("SELECT id FROM ballots WHERE motion_id = ? AND voter_id = ? AND version = ?", v.MotionID, v.ID,
+		v.CurrentVersion).Scan(&id).Error
+	if err != nil {
+		return false, fmt.Errorf("read the standing ballot of voter %s: %w", v.ID, err)
+	}
+	return !slices.Contains(d.listActIDs(), id), nil
+}

@@ -1,0 +1,74 @@
+package doubts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+)
+
+// OwnEntry is an entry as those read it who may deny it. Unlike staff, they read the choice.
+type OwnEntry struct {
+	EnteredAct
+	Recorded
+	PledgeID  string    `json:"pledge_id,omitempty"`
+	EnteredAt time.Time `json:"entered_at" doc:"of a top-up, the beginning of signed_on"`
+	Unseen    bool      `json:"unseen,omitempty" doc:"the home screen asks about it"`
+}
+
+// DoubtedProbe follows FROM, takes a resident's id, and finds the stored doubts of the homes that they have owned.
+const DoubtedProbe = "bindings t CROSS JOIN doubts d ON d.estate_id = t.estate_id WHERE " + ofOwnerTies +
+	" AND INSTR(d.acts, t.property_id) > 0"
+
+// ListOwn returns all that staff entered in a resident's name, the latest first.
+func (s *Service) ListOwn(ctx context.Context, residentID string) ([]OwnEntry, error) {
+	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
+	if err != nil {
+		return nil, err
+	}
+	return s.showOwn(s.DB.Read(ctx), residentID, unseen, func(*Doubt) bool { return true })
+}
+
+// ListUnseen returns those of ListOwn that nobody has denied and the resident has not put away. What was entered
+// before the upgrade is among them only while its matter runs.
+func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry, error) {
+	unseen, err := readUnseen(s.DB.Read(ctx), residentID)
+	if err != nil || len(unseen.keys) == 0 {
+		return nil, err
+	}
+	return s.showOwn(s.DB.Read(ctx), residentID, unseen, unseen.has)
+}
+
+// ListDenied returns those of ListOwn that were denied.
+func (s *Service) ListDenied(ctx context.Context, residentID string) ([]OwnEntry, error) {
+	var doubted int
+	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM "+DoubtedProbe, residentID).Scan(&doubted).Error; err != nil {
+		return nil, fmt.Errorf("count a resident's doubts: %w", err)
+	}
+	if doubted == 0 {
+		return nil, nil
+	}
+	return s.showOwn(s.DB.Read(ctx), residentID, unseenSet{}, func(d *Doubt) bool { return d.Status != "" })
+}
+
+func (s *Service) showOwn(db *gorm.DB, residentID string, unseen unseenSet,
+	isWanted func(*Doubt) bool) ([]OwnEntry, error) {
+	own, err := s.listOwn(db, residentID)
+	if err != nil {
+		return nil, err
+	}
+	own = slices.DeleteFunc(own, func(d *Doubt) bool { return !isWanted(d) })
+	shown := make([]OwnEntry, len(own))
+	for i, d := range own {
+		shown[i] = OwnEntry{PledgeID: d.Latest().PledgeID, EnteredAt: d.Latest().At, Unseen: unseen.has(d)}
+		if shown[i].EnteredAct, err = s.newEntry(db, d, d.listShownPapers(true)); err != nil {
+			return nil, err
+		}
+		if shown[i].Recorded, err = readRecorded(db, d.Latest()); err != nil {
+			return nil, err
+		}
+	}
+	return shown, nil
+}

@@ -1,0 +1,114 @@
+package doubts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/vote"
+	"gongdi/service/voting/motion"
+)
+
+// Recorded is what an entry says, in the words of the phone.
+type Recorded struct {
+	What    string   `json:"what" example:"您家的纸质票" doc:"follows 社区登记了"`
+	Says    string   `json:"says,omitempty" example:"同意" doc:"the choice or the sum; left out for a voided ballot"`
+	Details []string `json:"details,omitempty" doc:"such as each answer on an assembly's paper"`
+}
+
+func readRecorded(db *gorm.DB, a *model.Act) (Recorded, error) {
+	switch a.Kind {
+	case model.ActBallot:
+		return readPaper(db, a)
+	case model.ActCandidacy:
+		return readCandidate(db, a)
+	case model.ActPledge:
+		return Recorded{What: "您家答应出的钱或力", Says: saySum(a)}, nil
+	case model.ActTopUp:
+		return Recorded{What: "您家答应补交", Says: "一共出" + saySum(a)}, nil
+	default:
+		return readSignature(db, a)
+	}
+}
+
+func saySum(a *model.Act) string { return strings.TrimSuffix(a.Amount.String(), ".00") + "元" }
+
+func readSignature(db *gorm.DB, a *model.Act) (Recorded, error) {
+	var accepts bool
+	if err := db.Raw("SELECT accept FROM lift_signatures WHERE id = ?", a.ID).Row().Scan(&accepts); err != nil {
+		return Recorded{}, fmt.Errorf("read signature %s: %w", a.ID, err)
+	}
+	r := Recorded{What: "您家签的电梯协议", Says: "同意"}
+	if a.Kind == model.ActConsent {
+		r.What = "电梯占用您家地方的签字"
+	}
+	if !accepts {
+		r.Says = "不同意"
+	} else if a.Amount > 0 {
+		r.Says = "出" + saySum(a)
+	}
+	return r, nil
+}
+
+func readCandidate(db *gorm.DB, a *model.Act) (Recorded, error) {
+	m, err := motion.Read(db, a.MotionID)
+	if err != nil {
+		return Recorded{}, err
+	}
+	return Recorded{What: "您家有人当候选人", Says: nameOptions(m.FindMotion(a.QuestionID), []string{a.ID})}, nil
+}
+
+func readPaper(db *gorm.DB, a *model.Act) (Recorded, error) {
+	const query = "SELECT channel, choice, marks FROM ballots WHERE motion_id = ? AND voter_id = ? AND id = ?"
+	r := Recorded{What: "您家的纸质票"}
+	var b model.Ballot
+	if err := db.Raw(query, a.MotionID, a.VoterID, a.ID).Scan(&b).Error; err != nil {
+		return r, fmt.Errorf("read ballot %s: %w", a.ID, err)
+	}
+	if b.Channel == vote.Proxy {
+		r.What = "别人替您家交的票"
+	}
+	r.Says = choiceWords[b.Choice]
+	if len(b.Marks) == 0 || b.Choice == vote.Invalid {
+		return r, nil
+	}
+	m, err := motion.Read(db, a.MotionID)
+	if err != nil {
+		return r, err
+	}
+	if !m.IsAssembly() {
+		r.Says = sayMark(m, &b)
+		return r, nil
+	}
+	r.Says = fmt.Sprintf("共%d题", len(m.Questions))
+	for _, q := range m.Motions() {
+		r.Details = append(r.Details, q.Title+"："+sayMark(q, &b))
+	}
+	return r, nil
+}
+
+var choiceWords = map[vote.Choice]string{vote.Agree: "同意", vote.Oppose: "不同意", vote.Abstain: "弃权", vote.Invalid: "废票"}
+
+func sayMark(q *model.Motion, b *model.Ballot) string {
+	switch mark := vote.MarkOn(q.ID, b.Choice, b.Marks); {
+	case q.HasOptions() && mark.Choice == vote.Agree:
+		return nameOptions(q, mark.Options)
+	case q.HasOptions() && mark.Choice == vote.Oppose:
+		return "都不同意"
+	default:
+		return choiceWords[mark.Choice]
+	}
+}
+
+func nameOptions(q *model.Motion, codes []string) string {
+	var labels []string
+	for _, o := range q.Contest.Options {
+		if slices.Contains(codes, o.Code) {
+			labels = append(labels, o.Label)
+		}
+	}
+	return strings.Join(labels, "、")
+}

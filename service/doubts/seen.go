@@ -1,0 +1,156 @@
+package doubts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"gongdi/internal/fault"
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/model/quantity"
+)
+
+// enteredRows is the SQL for one table's acts that staff entered for the home of a binding t.
+type enteredRows struct {
+	from, where string
+	id          string // as seenKeyOf
+	amount      string // where it changes under one id
+	isCurrent   string // nothing has replaced or ended the act
+	runs        string // its matter is not over
+}
+
+const (
+	liftRuns = `l.stage = 'open'
+AND NOT EXISTS (SELECT 1 FROM lift_settlements z WHERE z.plan_id = l.id AND z.stage = 'confirmed')
+AND NOT EXISTS (SELECT 1 FROM lift_steps z WHERE z.plan_id = l.id AND z.step = 'registration' AND z.done_on <> '')`
+	paidOnPledge = `(SELECT COALESCE(SUM(z.amount), 0) FROM vouchers z WHERE z.pledge_id = g.id AND z.kind = 'receipt'
+AND z.stage = 'booked')`
+	isPaper      = "b.staff_id <> '' AND (b.confirms = 0 OR b.word = 'settle')"
+	ofOwnerTies  = "t.resident_id = ? AND t.relation = 'owner'"
+	hasCandidate = `EXISTS (SELECT 1 FROM motions m WHERE m.estate_id = t.estate_id AND +m.stage = 'published'
+AND (INSTR(m.contest, t.property_id) > 0 OR INSTR(m.questions, t.property_id) > 0))`
+)
+
+// enteredTables has an element for each of actQueries.
+var enteredTables = []enteredRows{{
+	from:  "roll_properties p CROSS JOIN ballots b ON b.motion_id = p.motion_id AND b.voter_id = p.voter_id",
+	where: "p.property_id = t.property_id AND " + isPaper,
+	id:    "b.id",
+	isCurrent: `b.id = (SELECT b.id FROM ballots b WHERE b.motion_id = p.motion_id AND b.voter_id = p.voter_id AND ` +
+		isPaper + " AND " + isNotRetracted + ` ORDER BY b.cast_at DESC, b.id DESC LIMIT 1)
+AND EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage <> 'cancelled')`,
+	runs: "EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage = 'published')",
+}, {
+	from: `lift_shares x CROSS JOIN lift_signatures g ON g.plan_id = x.plan_id AND g.version = x.version
+AND g.property_id = x.property_id`,
+	where:     "x.property_id = t.property_id AND g.entered_by <> ''",
+	id:        "g.id",
+	isCurrent: "g.ending_id = '' AND g.lapsed_by = ''",
+	runs:      "EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.plan_id AND " + liftRuns + ")",
+}, {
+	from:      "pledges g",
+	where:     "g.property_id = t.property_id AND g.resident_id = '' AND g.created_by <> '' AND " + isOwnAct,
+	id:        "g.id",
+	amount:    pledgedSum,
+	isCurrent: "g.stage <> 'withdrawn' AND g.lapsed_by = ''",
+	runs: "g.purpose_type = 'estate' AND " + paidOnPledge + " < " + pledgedSum +
+		" OR EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.purpose_id AND " + liftRuns + ")",
+}, {
+	from: `pledges g CROSS JOIN lift_settlements s ON s.plan_id = g.purpose_id AND s.stage = 'confirmed'
+CROSS JOIN top_ups u ON u.settlement_id = s.id AND u.pledge_id = g.id`,
+	where:     "g.property_id = t.property_id AND u.entered_by <> '' AND u.declined = 0",
+	id:        "u.paper_id",
+	isCurrent: "u.revoked_at IS NULL",
+	runs:      paidOnPledge + " < u.part",
+}}
+
+// isNotIn is the condition that some rows e do not name the act.
+func (r enteredRows) isNotIn(rowsWhere string) string {
+	condition := "NOT EXISTS (SELECT 1 FROM " + rowsWhere + " e.act_id = " + r.id
+	if r.amount != "" {
+		condition += " AND e.amount = " + r.amount
+	}
+	return condition + ")"
+}
+
+// UnseenProbe follows FROM, takes a resident's id, and finds a row at least whenever ListUnseen would.
+// unseenActs takes that id once for each of its parts, and returns the keys of the acts to ask about.
+var UnseenProbe, unseenActs = buildUnseenQueries()
+
+// anyCandidacy stands for the candidacies among the keys: they are stored as JSON, which SQL only searches as text.
+const anyCandidacy = "candidacy"
+
+func buildUnseenQueries() (probe, keys string) {
+	conditions := []string{hasCandidate}
+	parts := []string{"SELECT '" + anyCandidacy + "' FROM bindings t WHERE " + ofOwnerTies + " AND " + hasCandidate}
+	for _, r := range enteredTables {
+		unseen := r.from + " WHERE " + r.where + " AND " + r.isNotIn("seen_entries e WHERE e.resident_id = t.resident_id AND")
+		conditions = append(conditions, "EXISTS (SELECT 1 FROM "+unseen+")")
+		parts = append(parts, fmt.Sprintf("SELECT %s FROM bindings t CROSS JOIN %s AND %s AND %s AND (%s OR %s)",
+			r.id, unseen, ofOwnerTies, r.isCurrent, r.isNotIn("earlier_entries e WHERE"), r.runs))
+	}
+	probe = "bindings t WHERE " + ofOwnerTies + " AND (" + strings.Join(conditions, " OR ") + ")"
+	return probe, strings.Join(parts, "\nUNION ALL ")
+}
+
+// seenKeyOf stays the same when a pledge is paid, or a new settlement carries a top-up over.
+func seenKeyOf(a *model.Act) string {
+	switch a.Kind {
+	case model.ActTopUp:
+		return a.PaperID
+	case model.ActCandidacy:
+		return a.QuestionID + a.OwnerID
+	default:
+		return a.ID
+	}
+}
+
+// unseenSet says which entries a resident has still to look at.
+type unseenSet struct {
+	keys     []string
+	seenKeys []string // read only for a candidate's home
+}
+
+func readUnseen(db *gorm.DB, residentID string) (u unseenSet, _ error) {
+	err := db.Raw(unseenActs, slices.Repeat([]any{residentID}, len(enteredTables)+1)...).Scan(&u.keys).Error
+	if err == nil && slices.Contains(u.keys, anyCandidacy) {
+		err = db.Raw("SELECT act_id FROM seen_entries WHERE resident_id = ?", residentID).Scan(&u.seenKeys).Error
+	}
+	if err != nil {
+		return u, fmt.Errorf("find the entries that a resident has not seen: %w", err)
+	}
+	return u, nil
+}
+
+func (u unseenSet) has(d *Doubt) bool {
+	switch a := d.Latest(); {
+	case d.Status != "":
+		return false
+	case a.Kind == model.ActCandidacy:
+		return !slices.Contains(u.seenKeys, seenKeyOf(a))
+	default:
+		return slices.Contains(u.keys, seenKeyOf(a))
+	}
+}
+
+// MarkSeen puts an entry away for one resident (是我交的), who can still deny it. It takes the sum that was shown:
+// an entry that has changed since is not found.
+func (s *Service) MarkSeen(ctx context.Context, residentID string, t *Target, shown quantity.Fen) error {
+	if t.entry.Latest().Amount != shown {
+		return fault.ErrNotFound
+	}
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.storeSeen(tx, residentID, t.entry) })
+}
+
+func (s *Service) storeSeen(tx *gorm.DB, residentID string, d *Doubt) error {
+	row := model.SeenEntry{ResidentID: residentID, ActID: seenKeyOf(d.Latest()), Amount: d.Latest().Amount, At: s.Now()}
+	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
+		return fmt.Errorf("put entry %s away: %w", d.ID, err)
+	}
+	return nil
+}
